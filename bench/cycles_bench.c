@@ -85,7 +85,7 @@ static double search_once(const struct bench *b, const struct kind *kind, const 
   const double began = processor_seconds();
   search_run(ts, &options, budget, &result);
   const double took = processor_seconds() - began;
-  const struct search_figures *f = &result.figures;
+  const struct search_stats *f = &result.stats;
   if (best < 0 || took < best)
     best = took;
   if (print)
@@ -122,7 +122,7 @@ static void measure_least(const struct ts *ts, struct budget *budget) {
 static const char *measure_products(const struct bench *b, const struct ts *ts,
                                     struct budget *budget) {
   const struct claim *claim = &ts->shape->claim[ts->shape->n_claims - 1];
-  const struct claim other = claim->general == NULL ? *claim : claim_general(claim);
+  const struct claim other = claim->generalised == NULL ? *claim : claim_generalised(claim);
   const char *why = NULL;
   struct ts *product = ts_product_open(ts, claim, budget, &why);
   struct ts *general = ts_product_open(ts, &other, budget, &why);
@@ -153,7 +153,7 @@ static const char *measure_model(const struct bench *b, const char *path, struct
   if (model == NULL)
     return why;
   struct native_failure failure = {0};
-  const struct native_options options = {.compiler = b->compiler, .patience = 1e9};
+  const struct native_options options = {.compiler = b->compiler, .cc_delay = 1e9};
   struct native *native = native_open(model, &options, budget, &failure);
   if (native == NULL)
     return failure.why;

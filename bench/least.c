@@ -189,7 +189,7 @@ static bool cut_and_try(struct product *p, struct least *least) {
   cut.part = p->part = malloc(p->n * sizeof *p->part);
   for (uint64_t i = 0; p->part != NULL && i < p->n; i++)
     p->part[i] = 1;
-  const bool fine = p->part != NULL && cut_part(&cut, 1);
+  const bool fine = p->part != NULL && cut_into_sccs(&cut, 1);
   uint8_t *accepts = calloc(cut.parts + 1, 1);
   const bool found = fine && accepts != NULL && bound(p, accepts, least);
   if (found)
@@ -208,7 +208,7 @@ bool least_lasso(const struct ts *ts, struct budget *budget, struct least *least
   p.work = p.store == NULL ? NULL : p.kind->begin(p.store);
   p.row = malloc(ts_stride(ts->shape));
   const bool fine = p.hash != NULL && p.work != NULL && p.row != NULL &&
-                    rows_open(&p.rows, ts->shape, budget, rows_events(ts->shape)) &&
+                    rows_open(&p.rows, ts->shape, budget, rows_max_events(ts->shape)) &&
                     list_all(&p);
   const bool found = fine && cut_and_try(&p, least);
   least->states = p.n;

@@ -41,14 +41,14 @@ static void measure(const struct bench *bench, const struct ts *ts, struct budge
                                    .keep_going = true,
                                    .parents = bench->parents,
                                    .limit.seconds = bench->seconds};
-  struct search_figures f = {0};
+  struct search_stats f = {0};
   const char *verdict = "";
   for (int i = 0; i < bench->runs; i++) {
     struct search_result result;
     double began = processor_seconds();
     search_run(ts, &options, budget, &result);
     double took = processor_seconds() - began;
-    f = result.figures;
+    f = result.stats;
     verdict = search_verdict_name(result.verdict);
     processor = i == 0 || took < processor ? took : processor;
     wall = i == 0 || f.seconds < wall ? f.seconds : wall;
@@ -73,7 +73,7 @@ static bool bench_model(const struct bench *bench, const char *path) {
   struct ir_model *model =
       source && language ? language->parse(arena, diag, source, NULL) : NULL;
   struct native_failure failure = {0};
-  struct native_options options = {.compiler = bench->compiler, .patience = 1e9};
+  struct native_options options = {.compiler = bench->compiler, .cc_delay = 1e9};
   struct native *native = model ? native_open(model, &options, budget, &failure) : NULL;
   if (native == NULL)
     fprintf(stderr, "%s: %s\n", path, failure.why != NULL ? failure.why : why);

@@ -13,10 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ARENA_ALIGN ((size_t)16)
-#define ARENA_FIRST ((size_t)8 << 10)
-#define ARENA_MOST  ((size_t)1 << 20)
-#define ARENA_POLL  64u /* allocations between two polls */
+#define ARENA_ALIGN     ((size_t)16)
+#define ARENA_FIRST     ((size_t)8 << 10)
+#define ARENA_MAX_CHUNK ((size_t)1 << 20)
+#define ARENA_POLL      64u /* allocations between two polls */
 
 struct chunk {
   struct chunk *next;
@@ -25,8 +25,8 @@ struct chunk {
   _Alignas(16) char data[];
 };
 
-struct ending {
-  struct ending *next;
+struct cleanup {
+  struct cleanup *next;
   void (*end)(void *);
   void *context;
 };
@@ -36,13 +36,13 @@ struct arena {
   enum budget_purpose purpose;
   struct chunk *chunk; /* the current chunk comes first */
   char *at;            /* the start of its free space */
-  size_t room;
+  size_t available;
   size_t next_bytes;
   unsigned allocations;
-  jmp_buf *guard, *last;
+  jmp_buf *guard, *fallback;
   const struct source *sources;
-  struct ending *ending;
-  struct arena *outer, *inside, *beside; /* parent, first nested arena, next sibling */
+  struct cleanup *cleanup;
+  struct arena *outer, *child, *sibling; /* parent, first nested arena, next sibling */
 };
 
 struct arena *arena_open(struct budget *budget, enum budget_purpose purpose) {
@@ -55,13 +55,13 @@ struct arena *arena_open(struct budget *budget, enum budget_purpose purpose) {
   return arena;
 }
 
-struct arena *arena_inside(struct arena *outer) {
+struct arena *arena_open_nested(struct arena *outer) {
   struct arena *arena = arena_open(outer->budget, outer->purpose);
   if (arena == NULL)
-    arena_spent(outer);
+    arena_fail(outer);
   arena->outer = outer;
-  arena->beside = outer->inside;
-  outer->inside = arena;
+  arena->sibling = outer->child;
+  outer->child = arena;
   return arena;
 }
 
@@ -70,19 +70,19 @@ struct arena *arena_outer(const struct arena *arena) {
 }
 
 static void leave_outer(struct arena *arena) {
-  struct arena **place = &arena->outer->inside;
-  while (*place != arena)
-    place = &(*place)->beside;
-  *place = arena->beside;
+  struct arena **link = &arena->outer->child;
+  while (*link != arena)
+    link = &(*link)->sibling;
+  *link = arena->sibling;
 }
 
 void arena_close(struct arena *arena) {
   if (arena == NULL)
     return;
-  while (arena->inside != NULL)
-    arena_close(arena->inside);
-  for (struct ending *ending = arena->ending; ending != NULL; ending = ending->next)
-    ending->end(ending->context);
+  while (arena->child != NULL)
+    arena_close(arena->child);
+  for (struct cleanup *cleanup = arena->cleanup; cleanup != NULL; cleanup = cleanup->next)
+    cleanup->end(cleanup->context);
   if (arena->outer != NULL)
     leave_outer(arena);
   struct budget *budget = arena->budget;
@@ -100,16 +100,16 @@ jmp_buf *arena_guard(struct arena *arena, jmp_buf *at) {
   return before;
 }
 
-jmp_buf *arena_guard_last(struct arena *arena, jmp_buf *at) {
-  jmp_buf *before = arena->last;
-  arena->last = at;
+jmp_buf *arena_guard_fallback(struct arena *arena, jmp_buf *at) {
+  jmp_buf *before = arena->fallback;
+  arena->fallback = at;
   return before;
 }
 
 void arena_at_close(struct arena *arena, void (*end)(void *), void *context) {
-  struct ending *ending = ARENA_NEW(arena, struct ending);
-  *ending = (struct ending){arena->ending, end, context};
-  arena->ending = ending;
+  struct cleanup *cleanup = ARENA_NEW(arena, struct cleanup);
+  *cleanup = (struct cleanup){arena->cleanup, end, context};
+  arena->cleanup = cleanup;
 }
 
 struct budget *arena_budget(const struct arena *arena) {
@@ -120,10 +120,10 @@ const struct source **arena_sources(struct arena *arena) {
   return &arena->sources;
 }
 
-_Noreturn void arena_spent(struct arena *arena) {
-  while (arena->guard == NULL && arena->last == NULL && arena->outer != NULL)
+_Noreturn void arena_fail(struct arena *arena) {
+  while (arena->guard == NULL && arena->fallback == NULL && arena->outer != NULL)
     arena = arena->outer;
-  jmp_buf *at = arena->guard != NULL ? arena->guard : arena->last;
+  jmp_buf *at = arena->guard != NULL ? arena->guard : arena->fallback;
   if (at != NULL)
     longjmp(*at, 1);
   fputs("cairn: the memory budget is exhausted\n", stderr);
@@ -132,13 +132,13 @@ _Noreturn void arena_spent(struct arena *arena) {
 
 void arena_poll(struct arena *arena) {
   if (phase_must_end())
-    arena_spent(arena);
+    arena_fail(arena);
 }
 
 static struct chunk *new_chunk(struct arena *arena, size_t bytes) {
   struct chunk *chunk = budget_alloc(arena->budget, arena->purpose, bytes);
   if (chunk == NULL)
-    arena_spent(arena);
+    arena_fail(arena);
   chunk->bytes = bytes;
   return chunk;
 }
@@ -146,39 +146,39 @@ static struct chunk *new_chunk(struct arena *arena, size_t bytes) {
 static void *own_chunk(struct arena *arena, size_t bytes) {
   struct chunk *chunk = new_chunk(arena, sizeof *chunk + bytes);
   chunk->is_alone = true;
-  struct chunk **place = arena->chunk == NULL ? &arena->chunk : &arena->chunk->next;
-  chunk->next = *place;
-  *place = chunk;
+  struct chunk **link = arena->chunk == NULL ? &arena->chunk : &arena->chunk->next;
+  chunk->next = *link;
+  *link = chunk;
   return chunk->data;
 }
 
 void *arena_alloc(struct arena *arena, size_t bytes) {
   if (bytes > SIZE_MAX / 2)
-    arena_spent(arena);
+    arena_fail(arena);
   if (++arena->allocations % ARENA_POLL == 0)
     arena_poll(arena);
   bytes = ((bytes == 0 ? 1 : bytes) + ARENA_ALIGN - 1) & ~(ARENA_ALIGN - 1);
-  if (bytes > arena->room) {
+  if (bytes > arena->available) {
     if (bytes > arena->next_bytes / 4)
       return own_chunk(arena, bytes);
     struct chunk *chunk = new_chunk(arena, arena->next_bytes);
     chunk->next = arena->chunk;
     arena->chunk = chunk;
     arena->at = chunk->data;
-    arena->room = chunk->bytes - sizeof *chunk;
-    if (arena->next_bytes < ARENA_MOST)
+    arena->available = chunk->bytes - sizeof *chunk;
+    if (arena->next_bytes < ARENA_MAX_CHUNK)
       arena->next_bytes *= 2;
   }
   void *block = arena->at;
   arena->at += bytes;
-  arena->room -= bytes;
+  arena->available -= bytes;
   return block;
 }
 
 void *arena_array(struct arena *arena, size_t count, size_t size) {
   size_t bytes = 0;
   if (__builtin_mul_overflow(count, size, &bytes))
-    arena_spent(arena);
+    arena_fail(arena);
   return arena_alloc(arena, bytes);
 }
 
@@ -211,30 +211,30 @@ char *arena_printf(struct arena *arena, const char *format, ...) {
 
 /* The link to the chunk that holds only this block, or NULL. */
 static struct chunk **find_alone(struct arena *arena, const void *at) {
-  for (struct chunk **place = &arena->chunk; *place != NULL; place = &(*place)->next)
-    if ((*place)->data == at)
-      return (*place)->is_alone ? place : NULL;
+  for (struct chunk **link = &arena->chunk; *link != NULL; link = &(*link)->next)
+    if ((*link)->data == at)
+      return (*link)->is_alone ? link : NULL;
   return NULL;
 }
 
 /* Enlarges a block that has a chunk to itself. NULL if it does not. */
 static void *grow_alone(struct arena *arena, void *at, size_t bytes) {
-  struct chunk **place = bytes > arena->next_bytes / 4 ? find_alone(arena, at) : NULL;
-  if (place == NULL)
+  struct chunk **link = bytes > arena->next_bytes / 4 ? find_alone(arena, at) : NULL;
+  if (link == NULL)
     return NULL;
-  const size_t size = sizeof **place + bytes;
+  const size_t size = sizeof **link + bytes;
   struct chunk *chunk =
-      budget_realloc(arena->budget, arena->purpose, *place, (*place)->bytes, size);
+      budget_realloc(arena->budget, arena->purpose, *link, (*link)->bytes, size);
   if (chunk == NULL)
-    arena_spent(arena);
+    arena_fail(arena);
   chunk->bytes = size;
-  *place = chunk;
+  *link = chunk;
   return chunk->data;
 }
 
 void *arena_grow(struct arena *arena, void *at, uint32_t n, uint32_t *capacity, size_t size) {
   if (*capacity > UINT32_MAX / 2)
-    arena_spent(arena);
+    arena_fail(arena);
   const uint32_t more = *capacity == 0 ? 8 : *capacity * 2;
   void *grown =
       n > 0 && more <= SIZE_MAX / 4 / size ? grow_alone(arena, at, more * size) : NULL;

@@ -18,7 +18,7 @@ struct arena *arena_open(struct budget *, enum budget_purpose);
 void arena_close(struct arena *);
 /* Opens a nested arena for temporary data. It may be closed before `outer`, and is otherwise
  * closed with it, so it does not leak after a jump to the outer guard. */
-struct arena *arena_inside(struct arena *outer);
+struct arena *arena_open_nested(struct arena *outer);
 /* The enclosing arena, or NULL. */
 struct arena *arena_outer(const struct arena *);
 
@@ -29,9 +29,9 @@ struct arena *arena_outer(const struct arena *);
 jmp_buf *arena_guard(struct arena *, jmp_buf *);
 /* Sets a fallback that is used while no guard is set; meant for the outermost caller. Returns
  * the previous one. */
-jmp_buf *arena_guard_last(struct arena *, jmp_buf *);
+jmp_buf *arena_guard_fallback(struct arena *, jmp_buf *);
 /* Jumps to the guard of this arena or, if it has none, of the nearest enclosing one. */
-_Noreturn void arena_spent(struct arena *);
+_Noreturn void arena_fail(struct arena *);
 /* Jumps to the guard if the current phase must end (phase.h). Allocation does so too; call this
  * in long loops that do not allocate. */
 void arena_poll(struct arena *);

@@ -35,11 +35,11 @@ void array_free(struct budget *budget, enum budget_purpose purpose, void *old, u
     budget_free(budget, purpose, old, bytes);
 }
 
-void *array_grow(struct budget *budget, enum budget_purpose purpose, void *old, uint64_t *room,
-                 size_t item) {
-  uint64_t bytes = array_size((*room + *room / 2 + 8) * item);
-  void *new = array_resize(budget, purpose, old, *room * item, bytes);
+void *array_grow(struct budget *budget, enum budget_purpose purpose, void *old,
+                 uint64_t *capacity, size_t item) {
+  uint64_t bytes = array_size((*capacity + *capacity / 2 + 8) * item);
+  void *new = array_resize(budget, purpose, old, *capacity * item, bytes);
   if (new)
-    *room = bytes / item;
+    *capacity = bytes / item;
   return new;
 }

@@ -21,6 +21,7 @@ uint64_t array_size(uint64_t bytes);
 
 /* Grows an array of *capacity items of `item` bytes by half, plus a few, and updates *capacity.
  * Fails like array_resize(). */
-void *array_grow(struct budget *, enum budget_purpose, void *old, uint64_t *room, size_t item);
+void *array_grow(struct budget *, enum budget_purpose, void *old, uint64_t *capacity,
+                 size_t item);
 
 #endif

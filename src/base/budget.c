@@ -28,7 +28,7 @@
 /* EXTRA is a little more than the libraries and an ordinary model's code add to the program.
  * MIN is the smallest size assumed for all of them together. */
 #define BUDGET_NOMINAL_EXTRA (UINT64_C(3400) << 10)
-#define BUDGET_NOMINAL_LEAST (UINT64_C(6) << 20)
+#define BUDGET_NOMINAL_MIN   (UINT64_C(6) << 20)
 
 struct budget {
   struct budget *whole; /* the parent of a share, otherwise NULL */
@@ -99,7 +99,7 @@ uint64_t budget_left(const struct budget *budget) {
 
 static uint64_t nominal_program(void) {
   const uint64_t bytes = machine_program_bytes() + BUDGET_NOMINAL_EXTRA;
-  return bytes > BUDGET_NOMINAL_LEAST ? bytes : BUDGET_NOMINAL_LEAST;
+  return bytes > BUDGET_NOMINAL_MIN ? bytes : BUDGET_NOMINAL_MIN;
 }
 
 uint64_t budget_left_nominal(const struct budget *budget) {
@@ -123,7 +123,7 @@ uint64_t budget_peak_resident(void) {
 }
 
 /* Counts a request, and returns true if an injected failure applies to it. */
-static bool struck(struct budget *budget) {
+static bool must_fail(struct budget *budget) {
   uint64_t n = atomic_load_explicit(&budget->fail, memory_order_relaxed);
   while (n > 1)
     if (atomic_compare_exchange_weak_explicit(&budget->fail, &n, n - 1, memory_order_relaxed,
@@ -145,7 +145,7 @@ bool budget_fail_once(struct budget *budget, uint64_t n) {
 }
 
 static bool charge(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
-  if (struck(budget))
+  if (must_fail(budget))
     return false;
   uint64_t all = atomic_load_explicit(&budget->all, memory_order_relaxed);
   do {

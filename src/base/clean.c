@@ -27,16 +27,16 @@ static const char *encoding_of(const struct clean_text *t) {
 }
 
 static bool convert(struct arena *arena, struct clean_text *t, const char *encoding) {
-  const size_t room = t->length / 2 * 3;
-  char *in = t->at, *const made = arena_alloc(arena, room + 2), *out = made;
-  size_t in_left = t->length, out_left = room;
+  const size_t capacity = t->length / 2 * 3;
+  char *in = t->at, *const made = arena_alloc(arena, capacity + 2), *out = made;
+  size_t in_left = t->length, out_left = capacity;
   iconv_t converter = iconv_open("UTF-8", encoding);
   if ((intptr_t)converter == -1)
     return false;
-  const bool fine = iconv(converter, &in, &in_left, &out, &out_left) != (size_t)-1;
+  const bool ok = iconv(converter, &in, &in_left, &out, &out_left) != (size_t)-1;
   iconv_close(converter);
-  *t = (struct clean_text){made, room - out_left};
-  return fine;
+  *t = (struct clean_text){made, capacity - out_left};
+  return ok;
 }
 
 static void cut(struct clean_text *t, char *at, size_t n) {
@@ -60,7 +60,7 @@ static void declare_utf8(struct clean_text *t, bool is_converted) {
   cut(t, at + 5, length - 5);
 }
 
-static void mend_lines(struct clean_text *t) {
+static void normalise_lines(struct clean_text *t) {
   size_t n = 0;
   for (size_t i = 0; i < t->length; i++)
     if (t->at[i] != '\r' || i + 1 == t->length || t->at[i + 1] != '\n')
@@ -86,7 +86,7 @@ const char *clean_text(struct arena *arena, struct clean_text *t, bool *changed)
     if (begins(t, "\xEF\xBB\xBF", 3))
       cut(t, t->at, 3);
     declare_utf8(t, encoding != NULL);
-    mend_lines(t);
+    normalise_lines(t);
   }
   t->at[t->length] = '\0';
   *changed = encoding != NULL || t->length != length || !had_newline;

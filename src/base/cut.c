@@ -63,10 +63,10 @@ static bool cut_from(struct cut *c, uint64_t id, uint64_t from, uint64_t to) {
   t.number = budget_alloc(c->budget, BUDGET_OTHER, words);
   t.low = budget_alloc(c->budget, BUDGET_OTHER, words);
   t.stack = budget_alloc(c->budget, BUDGET_OTHER, words);
-  const bool fine = t.frame != NULL && t.number != NULL && t.low != NULL && t.stack != NULL;
-  if (fine)
+  const bool ok = t.frame != NULL && t.number != NULL && t.low != NULL && t.stack != NULL;
+  if (ok)
     memset(t.number, 0, words);
-  for (uint64_t i = from; fine && i < to; i++) {
+  for (uint64_t i = from; ok && i < to; i++) {
     if (c->part[i] == id && t.number[i] == 0)
       enter(&t, i);
     while (t.depth > 0)
@@ -79,10 +79,10 @@ static bool cut_from(struct cut *c, uint64_t id, uint64_t from, uint64_t to) {
   budget_free(c->budget, BUDGET_OTHER, t.number, words);
   budget_free(c->budget, BUDGET_OTHER, t.low, words);
   budget_free(c->budget, BUDGET_OTHER, t.stack, words);
-  return fine;
+  return ok;
 }
 
-bool cut_part(struct cut *c, uint64_t id) {
+bool cut_into_sccs(struct cut *c, uint64_t id) {
   return cut_from(c, id, 0, c->n);
 }
 
@@ -105,8 +105,8 @@ uint32_t cut_graph(struct arena *arena, const struct cut_graph *g, uint32_t root
                   .to = graph_to};
   for (uint32_t i = 0; i < g->n; i++)
     c.part[i] = 1;
-  if (!(root == CUT_NONE ? cut_part(&c, 1) : cut_from(&c, 1, root, root + UINT64_C(1))))
-    arena_spent(arena);
+  if (!(root == CUT_NONE ? cut_into_sccs(&c, 1) : cut_from(&c, 1, root, root + UINT64_C(1))))
+    arena_fail(arena);
   for (uint32_t i = 0; i < g->n; i++)
     of[i] = c.part[i] == 1 ? CUT_NONE : (uint32_t)(c.part[i] - 2);
   return (uint32_t)(c.parts - 1);

@@ -21,7 +21,7 @@ struct cut {
 
 /* Splits a part into its components, each of which gets a new, higher id. False if memory ran
  * out; the parts are then invalid. */
-bool cut_part(struct cut *, uint64_t id);
+bool cut_into_sccs(struct cut *, uint64_t id);
 
 #define CUT_NONE UINT32_MAX
 

@@ -49,9 +49,9 @@ struct diag *diag_open(struct arena *arena) {
 }
 
 /* The length of the character at `at`, or 0 if it is invalid or a control character. */
-static uint32_t character(const char *at, size_t room) {
+static uint32_t character(const char *at, size_t available) {
   const unsigned char first = (unsigned char)at[0];
-  const uint32_t n = utf8_length_within(at, room);
+  const uint32_t n = utf8_length_within(at, available);
   const bool control = n == 1 ? first < ' ' || first == 0x7F
                               : n == 2 && first == 0xC2 && (unsigned char)at[1] < 0xA0;
   return control ? 0 : n;
@@ -136,7 +136,7 @@ void diag_hint(struct diag *diag, const char *format, ...) {
   diag->last->hint_end = &hint->next;
 }
 
-void diag_place(struct diag *diag, const struct source *part, struct span whole) {
+void diag_relocate(struct diag *diag, const struct source *part, struct span whole) {
   const bool same = part->length == whole.end - whole.begin;
   for (struct message *m = diag->first; m != NULL; m = m->next) {
     if (m->span.source != part)
@@ -277,7 +277,7 @@ void diag_print(const struct diag *diag, FILE *out, bool color) {
 
 /* ---- machine-readable output ---- */
 
-void diag_each(const struct diag *diag, void (*tell)(void *context, const struct diag_item *),
+void diag_each(const struct diag *diag, void (*report)(void *context, const struct diag_item *),
                void *context) {
   static const char *const name[] = {"error", "warning", "note", "note"};
   for (const struct message *at = diag->first; at != NULL; at = at->next) {
@@ -292,11 +292,11 @@ void diag_each(const struct diag *diag, void (*tell)(void *context, const struct
       item.end_line = source_line(source, end < begin ? begin : end);
       item.end_column = source_column(source, end < begin ? begin : end);
     }
-    tell(context, &item);
+    report(context, &item);
     item.severity = "hint";
     for (const struct hint *hint = at->hint; hint != NULL; hint = hint->next) {
       item.text = hint->text;
-      tell(context, &item);
+      report(context, &item);
     }
   }
 }

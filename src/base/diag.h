@@ -36,7 +36,7 @@ void diag_hint(struct diag *, const char *format, ...) __attribute__((format(pri
 /* Redirects the existing messages about `part` to the span of another source that its text was
  * taken from. If the lengths differ, as after squeezing blanks, they point at the whole
  * span. */
-void diag_place(struct diag *, const struct source *part, struct span);
+void diag_relocate(struct diag *, const struct source *part, struct span);
 
 uint32_t diag_errors(const struct diag *);
 void diag_print(const struct diag *, FILE *, bool color);
@@ -51,7 +51,7 @@ struct diag_item {
 };
 
 /* Calls `report` with each message, in order. */
-void diag_each(const struct diag *, void (*tell)(void *context, const struct diag_item *),
+void diag_each(const struct diag *, void (*report)(void *context, const struct diag_item *),
                void *context);
 
 /* One line for each, as compilers write them: "bakery.dve:12:7: error: unknown variable". */

@@ -29,7 +29,7 @@
 #endif
 
 #define GUARD_STACK ((size_t)64 << 10)
-enum { GUARD_LOOK = SIGURG, LOOKS_MS = 500 };
+enum { GUARD_POLL = SIGURG, POLL_MS = 500 };
 
 /* A call that is under way. */
 struct guard {
@@ -40,7 +40,7 @@ struct guard {
 
 /* The resources of a thread that makes guarded calls. */
 struct guard_thread {
-  struct guard_thread *next, *before;
+  struct guard_thread *next, *previous;
   void *stack; /* for handlers; NULL if the thread already had one */
   timer_t timer;
   bool has_timer;
@@ -52,7 +52,7 @@ static const int guard_signal[GUARD_CRASHES] = {[GUARD_SEGV] = SIGSEGV,
                                                 [GUARD_ILL] = SIGILL,
                                                 [GUARD_ABORT] = SIGABRT};
 
-const char *const guard_sentence[GUARD_CRASHES] = {
+const char *const guard_message[GUARD_CRASHES] = {
     [GUARD_SEGV] = "the model's C code reads or writes where it has no memory, or is out of "
                    "stack (SIGSEGV)",
     [GUARD_BUS] = "the model's C code reads or writes beyond the end of a file (SIGBUS)",
@@ -77,7 +77,7 @@ static unsigned opened;
 /* counts outermost guard_open() calls; timers last for one round */
 static atomic_uint round_now;
 static struct guard_thread *threads;
-static struct sigaction former[GUARD_CRASHES], former_look;
+static struct sigaction former[GUARD_CRASHES], former_poll;
 static pthread_key_t thread_key;
 static bool has_key;
 
@@ -90,7 +90,8 @@ static void leave_with(enum guard_crash crash) {
 }
 
 /* Calls the previous handler of the signal. False if there was none. */
-static bool pass_on(const struct sigaction *to, int number, siginfo_t *info, void *context) {
+static bool forward_signal(const struct sigaction *to, int number, siginfo_t *info,
+                           void *context) {
   if (to->sa_flags & SA_SIGINFO)
     to->sa_sigaction(number, info, context);
   else if (to->sa_handler != SIG_DFL && to->sa_handler != SIG_IGN)
@@ -114,20 +115,21 @@ static void on_crash(int number, siginfo_t *info, void *context) {
       continue;
     if (mine.innermost != NULL)
       leave_with((enum guard_crash)i);
-    if (!pass_on(&former[i], number, info, context))
+    if (!forward_signal(&former[i], number, info, context))
       end_with(number, info);
   }
 }
 
-bool guard_is_to_stop(void) {
-  return mine.stop.asks == NULL ? clock_stop_requested() : mine.stop.asks(mine.stop.context);
+bool guard_must_stop(void) {
+  return mine.stop.must_stop == NULL ? clock_stop_requested()
+                                     : mine.stop.must_stop(mine.stop.context);
 }
 
 /* A call that has been running since the last poll may never end, so it is ended if a stop is
  * requested. */
-static void on_look(int number, siginfo_t *info, void *context) {
+static void on_poll(int number, siginfo_t *info, void *context) {
   if (info->si_code != SI_TIMER) {
-    pass_on(&former_look, number, info, context);
+    forward_signal(&former_poll, number, info, context);
     return;
   }
   struct guard *guard = mine.innermost;
@@ -135,15 +137,15 @@ static void on_look(int number, siginfo_t *info, void *context) {
       guard != NULL && guard == mine.lasting && mine.entered == mine.entered_before;
   mine.lasting = guard;
   mine.entered_before = mine.entered;
-  if (lasts && guard_is_to_stop())
+  if (lasts && guard_must_stop())
     leave_with(GUARD_STOPPED);
 }
 
 /* ---- threads ---- */
 
 static void start_timer(struct guard_thread *t) {
-  struct sigevent event = {.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = GUARD_LOOK};
-  const struct timespec every = {LOOKS_MS / 1000, LOOKS_MS % 1000 * 1000000L};
+  struct sigevent event = {.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = GUARD_POLL};
+  const struct timespec every = {POLL_MS / 1000, POLL_MS % 1000 * 1000000L};
   const struct itimerspec times = {every, every};
   event.sigev_notify_thread_id = gettid();
   if (t->has_timer || timer_create(CLOCK_MONOTONIC, &event, &t->timer) != 0)
@@ -181,12 +183,12 @@ static void drop_stack(struct guard_thread *t) {
 /* Must be called by the thread that owns `t`. */
 static void drop_thread(struct guard_thread *t) {
   end_timer(t);
-  if (t->before != NULL)
-    t->before->next = t->next;
+  if (t->previous != NULL)
+    t->previous->next = t->next;
   else
     threads = t->next;
   if (t->next != NULL)
-    t->next->before = t->before;
+    t->next->previous = t->previous;
   drop_stack(t);
   free(t);
   mine.thread = NULL;
@@ -206,7 +208,7 @@ static struct guard_thread *add_thread(void) {
   make_stack(t);
   t->next = threads;
   if (threads != NULL)
-    threads->before = t;
+    threads->previous = t;
   threads = t;
   if (has_key)
     pthread_setspecific(thread_key, t);
@@ -229,7 +231,7 @@ static __attribute__((noinline)) void begin_round(void) {
 
 typedef void handler(int, siginfo_t *, void *);
 
-static void take(int number, handler *by, int flags, struct sigaction *before) {
+static void install_handler(int number, handler *by, int flags, struct sigaction *before) {
   struct sigaction action = {.sa_sigaction = by,
                              .sa_flags = SA_SIGINFO | SA_NODEFER | SA_ONSTACK | flags};
   sigemptyset(&action.sa_mask);
@@ -238,7 +240,7 @@ static void take(int number, handler *by, int flags, struct sigaction *before) {
 }
 
 /* Restores the previous handler, unless other code has replaced ours in the meantime. */
-static void give_back(int number, handler *by, const struct sigaction *before) {
+static void restore_handler(int number, handler *by, const struct sigaction *before) {
   struct sigaction now;
   if (sigaction(number, NULL, &now) == 0 && (now.sa_flags & SA_SIGINFO) &&
       now.sa_sigaction == by)
@@ -249,16 +251,16 @@ static void open_first(void) {
   has_key = has_key || pthread_key_create(&thread_key, on_thread_end) == 0;
   atomic_fetch_add(&round_now, 1);
   for (uint32_t i = GUARD_SEGV; i < GUARD_CRASHES; i++)
-    take(guard_signal[i], on_crash, 0, &former[i]);
-  take(GUARD_LOOK, on_look, SA_RESTART, &former_look);
+    install_handler(guard_signal[i], on_crash, 0, &former[i]);
+  install_handler(GUARD_POLL, on_poll, SA_RESTART, &former_poll);
 }
 
 static void close_last(void) {
   for (struct guard_thread *t = threads; t != NULL; t = t->next)
     end_timer(t);
   for (uint32_t i = GUARD_SEGV; i < GUARD_CRASHES; i++)
-    give_back(guard_signal[i], on_crash, &former[i]);
-  give_back(GUARD_LOOK, on_look, &former_look);
+    restore_handler(guard_signal[i], on_crash, &former[i]);
+  restore_handler(GUARD_POLL, on_poll, &former_poll);
   if (mine.thread == NULL)
     return;
   if (has_key)
@@ -291,7 +293,7 @@ struct guard_stop guard_stop_by(struct guard_stop stop) {
 enum guard_crash guard_call(void (*call)(void *), void *argument) {
   struct guard guard; /* no initialiser, to avoid clearing 200 bytes of saved registers */
   guard.outer = mine.innermost;
-  guard.crash = GUARD_FINE;
+  guard.crash = GUARD_OK;
   if (mine.round != atomic_load_explicit(&round_now, memory_order_relaxed))
     begin_round();
   mine.entered++;

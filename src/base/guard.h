@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 enum guard_crash {
-  GUARD_FINE,
+  GUARD_OK,
   GUARD_SEGV,
   GUARD_BUS,
   GUARD_FPE,
@@ -25,12 +25,12 @@ enum guard_crash {
 /* The condition for ending a long call. must_stop(context) is called from a signal handler, at
  * any point in the code. If it is NULL, clock_stop_requested() decides. */
 struct guard_stop {
-  bool (*asks)(void *context);
+  bool (*must_stop)(void *context);
   void *context;
 };
 
 /* A message for each kind of crash, without a source position. */
-extern const char *const guard_sentence[GUARD_CRASHES];
+extern const char *const guard_message[GUARD_CRASHES];
 
 /* Install and restore the signal handlers of the process. Calls may be nested. */
 void guard_open(void);
@@ -39,7 +39,7 @@ void guard_close(void);
 /* Sets the stop condition of this thread. Returns the previous one. */
 struct guard_stop guard_stop_by(struct guard_stop);
 /* Evaluates the stop condition of this thread. */
-bool guard_is_to_stop(void);
+bool guard_must_stop(void);
 
 /* Runs call(argument) and returns how it ended. */
 enum guard_crash guard_call(void (*call)(void *), void *argument);

@@ -31,7 +31,7 @@ struct resource {
   uint64_t (*level)(const char *folder, const struct group_files *);
 };
 
-static uint64_t least(uint64_t a, uint64_t b) {
+static uint64_t smaller(uint64_t a, uint64_t b) {
   return a < b ? a : b;
 }
 
@@ -68,7 +68,7 @@ static uint64_t group_level_free(const char *folder, const struct group_files *f
   group_number(folder, files->limit, "", &limit);
   if (files->throttle != NULL)
     group_number(folder, files->throttle, "", &throttle);
-  limit = least(limit, throttle);
+  limit = smaller(limit, throttle);
   if (limit == UINT64_MAX || !group_number(folder, files->usage, "", &usage))
     return UINT64_MAX;
   group_number(folder, "memory.stat", files->inactive, &inactive);
@@ -116,7 +116,7 @@ static uint64_t group_allows(const char *root, const struct resource *resource,
   const size_t top = strlen(root) + strlen(files->mount);
   uint64_t allowed = UINT64_MAX;
   for (;;) {
-    allowed = least(allowed, resource->level(folder, files));
+    allowed = smaller(allowed, resource->level(folder, files));
     if (strlen(folder) <= top)
       return allowed;
     *strrchr(folder, '/') = '\0';
@@ -154,9 +154,9 @@ static uint64_t groups_allow(const char *root, const struct resource *resource) 
     *group++ = '\0';
     controllers++;
     if (*controllers == '\0')
-      allowed = least(allowed, group_allows(root, resource, &resource->v2, group));
+      allowed = smaller(allowed, group_allows(root, resource, &resource->v2, group));
     else if (controls(controllers, resource->controller))
-      allowed = least(allowed, group_allows(root, resource, &resource->v1, group));
+      allowed = smaller(allowed, group_allows(root, resource, &resource->v1, group));
   }
   fclose(file);
   return allowed;
@@ -192,7 +192,7 @@ static uint64_t limits_free(void) {
   if (getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY)
     free_bytes = left(limit.rlim_cur, pages.total);
   if (getrlimit(RLIMIT_DATA, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY)
-    free_bytes = least(free_bytes, left(limit.rlim_cur, pages.data));
+    free_bytes = smaller(free_bytes, left(limit.rlim_cur, pages.data));
   return free_bytes;
 }
 
@@ -203,7 +203,7 @@ uint64_t machine_free_memory(const char *root) {
   uint64_t free_bytes = UINT64_MAX;
   if (read_number(path, "MemAvailable:", &kibibytes))
     free_bytes = kibibytes * 1024;
-  return least(free_bytes, least(groups_allow(root, &group_memory), limits_free()));
+  return smaller(free_bytes, smaller(groups_allow(root, &group_memory), limits_free()));
 }
 
 uint64_t machine_total_memory(const char *root) {
@@ -249,11 +249,11 @@ uint64_t machine_peak_resident(void) {
 /* The number of CPUs that the process may use. Retries with larger sets, because the kernel
  * refuses one smaller than its own. */
 static uint32_t affinity(void) {
-  for (size_t room = CPU_SETSIZE; room <= (size_t)1 << 20; room *= 2) {
-    cpu_set_t *set = CPU_ALLOC(room);
+  for (size_t capacity = CPU_SETSIZE; capacity <= (size_t)1 << 20; capacity *= 2) {
+    cpu_set_t *set = CPU_ALLOC(capacity);
     if (set == NULL)
       break;
-    const size_t bytes = CPU_ALLOC_SIZE(room);
+    const size_t bytes = CPU_ALLOC_SIZE(capacity);
     const int n = sched_getaffinity(0, bytes, set) == 0 ? CPU_COUNT_S(bytes, set) : 0;
     const bool is_small = n == 0 && errno == EINVAL;
     CPU_FREE(set);
@@ -264,5 +264,5 @@ static uint32_t affinity(void) {
 }
 
 uint32_t machine_cpus(const char *root) {
-  return (uint32_t)least(affinity(), groups_allow(root, &group_cpus));
+  return (uint32_t)smaller(affinity(), groups_allow(root, &group_cpus));
 }

@@ -17,7 +17,7 @@ void phase_begin(double grace) {
 
 bool phase_must_end(void) {
   if (phase.is_active && !phase.is_cut)
-    phase.is_cut = clock_now() >= phase.grace_ends && guard_is_to_stop();
+    phase.is_cut = clock_now() >= phase.grace_ends && guard_must_stop();
   return phase.is_cut;
 }
 

@@ -22,7 +22,7 @@ static void put_fields(const struct record *record, const uint8_t *object, struc
 
 static void skip(struct sink *sink, uint32_t bytes) {
   uint8_t ignored[256];
-  while (bytes > 0 && sink_is_fine(sink)) {
+  while (bytes > 0 && sink_is_ok(sink)) {
     const uint32_t some = bytes < sizeof ignored ? bytes : sizeof ignored;
     sink_take(sink, ignored, some);
     bytes -= some;
@@ -59,7 +59,7 @@ static void take_fields(const struct record *record, uint8_t *object, struct sin
   bool is_found[RECORD_MOST_FIELDS + 1] = {0};
   uint32_t n;
   sink_take(sink, &n, sizeof n);
-  for (uint32_t i = 0; i < n && sink_is_fine(sink); i++)
+  for (uint32_t i = 0; i < n && sink_is_ok(sink); i++)
     is_found[take_field(record, object, sink)] = true;
   for (uint32_t i = 0; i < record->n; i++)
     if (!is_found[i] && record->field[i].old_offset != RECORD_ADDED)
@@ -79,10 +79,10 @@ static void take_unnamed(const struct record *record, uint8_t *object, struct si
   skip(sink, record->old_bytes - at);
 }
 
-void record_pass(const struct record *record, void *object, struct sink *sink) {
+void record_serialize(const struct record *record, void *object, struct sink *sink) {
   if (record->n > RECORD_MOST_FIELDS)
     sink_refuse(sink, "needs a larger RECORD_MOST_FIELDS (internal error)");
-  else if (!sink_is_read(sink))
+  else if (!sink_is_reading(sink))
     put_fields(record, object, sink);
   else if (sink_is_unnamed(sink))
     take_unnamed(record, object, sink);

@@ -40,6 +40,6 @@ struct record {
 
 /* Writes or reads the listed members. Refuses a file in which a field has another size, or a
  * required one is missing. */
-void record_pass(const struct record *, void *object, struct sink *);
+void record_serialize(const struct record *, void *object, struct sink *);
 
 #endif

@@ -15,19 +15,19 @@
 
 /* A function of an interface: its name, the offset of its pointer, and the traits of which any
  * one requires it. With no traits, every kind must provide it. */
-struct seam_function {
+struct interface_function {
   const char *name;
   size_t at;
   unsigned traits;
 };
 
-#define SEAM(kind, function, with)                                                             \
+#define INTERFACE(kind, function, with)                                                        \
   { #function, offsetof(struct kind, function), with }
 
 /* The name of the first function that is missing, or present although no trait requires it.
  * NULL if all match the traits. */
-static inline const char *seam_broken(const void *kind, unsigned traits,
-                                      const struct seam_function *list, size_t n) {
+static inline const char *interface_mismatch(const void *kind, unsigned traits,
+                                             const struct interface_function *list, size_t n) {
   for (size_t i = 0; i < n; i++) {
     void (*function)(void);
     memcpy(&function, (const char *)kind + list[i].at, sizeof function);
@@ -38,9 +38,9 @@ static inline const char *seam_broken(const void *kind, unsigned traits,
 }
 
 /* True if `text`, up to the first of the characters in `ends`, equals `name`. */
-static inline bool seam_is_called(const char *name, const char *asked, const char *ends) {
-  size_t n = strcspn(asked, ends);
-  return strncmp(name, asked, n) == 0 && name[n] == '\0';
+static inline bool interface_has_name(const char *name, const char *text, const char *ends) {
+  size_t n = strcspn(text, ends);
+  return strncmp(name, text, n) == 0 && name[n] == '\0';
 }
 
 #endif

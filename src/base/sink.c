@@ -234,7 +234,7 @@ static bool read_block(struct sink *sink) {
 void sink_put(struct sink *sink, const void *bytes, size_t n) {
   const uint8_t *from = bytes;
   while (n > 0 && !sink->failed) {
-    size_t room = SINK_BLOCK - sink->at, some = n < room ? n : room;
+    size_t available = SINK_BLOCK - sink->at, some = n < available ? n : available;
     memcpy(sink->buffer + sink->at, from, some);
     sink->at += (uint32_t)some;
     from += some;
@@ -298,11 +298,11 @@ void sink_drop(struct sink *sink) {
   drop(sink);
 }
 
-bool sink_is_fine(const struct sink *sink) {
+bool sink_is_ok(const struct sink *sink) {
   return !sink->failed;
 }
 
-bool sink_is_read(const struct sink *sink) {
+bool sink_is_reading(const struct sink *sink) {
   return sink->direction == READS;
 }
 
@@ -344,22 +344,22 @@ void sink_section(struct sink *sink, const char *name) {
     fail(sink, "%.300s has something else where its part \"%s\" should begin", sink->path, own);
 }
 
-uint64_t sink_take_count(struct sink *sink, uint64_t most) {
+uint64_t sink_take_count(struct sink *sink, uint64_t max) {
   uint64_t number = sink_take_number(sink);
-  if (number <= most)
+  if (number <= max)
     return number;
   fail_damaged(sink);
   return 0;
 }
 
-void sink_pass_count(struct sink *sink, uint64_t *number, uint64_t most) {
+void sink_pass_count(struct sink *sink, uint64_t *number, uint64_t max) {
   if (sink->direction == READS)
-    *number = sink_take_count(sink, most);
+    *number = sink_take_count(sink, max);
   else
     sink_put_number(sink, *number);
 }
 
-void sink_same(struct sink *sink, uint64_t number, const char *what) {
+void sink_expect(struct sink *sink, uint64_t number, const char *what) {
   uint64_t found = number;
   sink_pass(sink, &found, sizeof found);
   if (found != number)

@@ -37,7 +37,7 @@ bool sink_commit(struct sink *);
 void sink_drop(struct sink *);
 
 /* False once something failed. */
-bool sink_is_fine(const struct sink *);
+bool sink_is_ok(const struct sink *);
 /* Describes the failure, with the path and without a full stop. Valid until the next file. */
 const char *sink_why(const struct sink *);
 /* Bytes of the file so far. */
@@ -46,7 +46,7 @@ uint64_t sink_bytes(const struct sink *);
 void sink_refuse(struct sink *, const char *what);
 
 /* Whether it is being read. */
-bool sink_is_read(const struct sink *);
+bool sink_is_reading(const struct sink *);
 
 /* Declares that the file being read holds structs without field names (record.h). */
 void sink_set_unnamed(struct sink *);
@@ -81,12 +81,12 @@ static inline void sink_pass_number(struct sink *sink, uint64_t *number) {
 }
 
 /* Reads a number. If it exceeds `max`, refuses the file and returns 0. */
-uint64_t sink_take_count(struct sink *, uint64_t most);
+uint64_t sink_take_count(struct sink *, uint64_t max);
 /* Writes a number, or reads it like sink_take_count(). */
-void sink_pass_count(struct sink *, uint64_t *, uint64_t most);
+void sink_pass_count(struct sink *, uint64_t *, uint64_t max);
 
 /* Writes a number or, when reading, refuses the file with the message `what` if it holds
  * another. */
-void sink_same(struct sink *, uint64_t number, const char *what);
+void sink_expect(struct sink *, uint64_t number, const char *what);
 
 #endif

@@ -61,7 +61,7 @@ struct input { /* a file being read */
   size_t length, capacity; /* the buffer has two more bytes, for a newline and a NUL */
 };
 
-static const char *no_model(const struct stat *status) {
+static const char *refusal_reason(const struct stat *status) {
   if (S_ISDIR(status->st_mode))
     return "it is a directory";
   if (S_ISBLK(status->st_mode) || S_ISSOCK(status->st_mode))
@@ -118,7 +118,7 @@ static bool read_input(struct arena *arena, struct input *in, const char **why) 
   if (fstat(in->file, &status) != 0)
     *why = strerror(errno);
   else
-    *why = no_model(&status);
+    *why = refusal_reason(&status);
   if (*why != NULL)
     return false;
   in->device = status.st_dev;
@@ -240,10 +240,10 @@ bool source_same_file(const char *a, const char *b) {
   struct stat x, y;
   if (strcmp(a, b) == 0)
     return true;
-  bool there = stat(a, &x) == 0;
-  if (there != (stat(b, &y) == 0))
+  bool exists = stat(a, &x) == 0;
+  if (exists != (stat(b, &y) == 0))
     return false;
-  if (there)
+  if (exists)
     return S_ISREG(x.st_mode) && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
   return strcmp(source_base_name(a), source_base_name(b)) == 0 &&
          stat_folder(a, source_base_name(a), &x) && stat_folder(b, source_base_name(b), &y) &&
@@ -311,8 +311,8 @@ const char *source_squeeze(struct arena *arena, struct span span, uint32_t width
     return arena_text(arena, "", 0);
   const uint32_t stop = span.end < span.source->length ? span.end : span.source->length;
   const char *end = span.source->text + stop;
-  const uint32_t most = stop - span.begin < width ? stop - span.begin : width;
-  char *out = arena_alloc(arena, (size_t)most + sizeof "…" + 1);
+  const uint32_t max = stop - span.begin < width ? stop - span.begin : width;
+  char *out = arena_alloc(arena, (size_t)max + sizeof "…" + 1);
   uint32_t n = 0;
   bool quoted = false;
   for (const char *at = skip_blank(span.source->text + span.begin, end); at < end;) {

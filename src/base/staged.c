@@ -17,7 +17,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { MOST_LINKS = 40, MOST_NAMES = 1000 };
+enum { MAX_LINKS = 40, MAX_NAMES = 1000 };
 
 static const char descriptors[] = "/proc/self/fd";
 
@@ -47,7 +47,7 @@ static bool is_descriptor(const char *path) {
 
 char *staged_resolve(const char *path) {
   char *at = strdup(path), link[PATH_MAX];
-  for (int i = 0; at != NULL && i <= MOST_LINKS; i++) {
+  for (int i = 0; at != NULL && i <= MAX_LINKS; i++) {
     const ssize_t n = readlink(at, link, sizeof link - 1);
     if (n < 0 || is_descriptor(at))
       return at;
@@ -81,7 +81,7 @@ static bool take_name(struct staged *s, const char *name) {
 }
 
 static bool take_unused_name(struct staged *s) {
-  for (int i = 0; i < MOST_NAMES; i++) {
+  for (int i = 0; i < MAX_NAMES; i++) {
     char name[NAME_MAX + 1];
     snprintf(name, sizeof name, ".%.200s.%ld-%d", source_base_name(s->target), (long)getpid(),
              i);

@@ -13,7 +13,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#define LEAST_COLUMNS 20u
+#define MIN_COLUMNS 20u
 
 static int file_of(FILE *stream) {
   return stream == stdout ? STDOUT_FILENO : stream == stderr ? STDERR_FILENO : fileno(stream);
@@ -29,9 +29,9 @@ uint32_t terminal_columns(FILE *stream) {
   if (!terminal_is(stream))
     return 0;
   const unsigned long n = given == NULL ? 0 : strtoul(given, NULL, 10);
-  if (n >= LEAST_COLUMNS && n < 100000)
+  if (n >= MIN_COLUMNS && n < 100000)
     return (uint32_t)n;
-  if (ioctl(file_of(stream), TIOCGWINSZ, &size) != 0 || size.ws_col < LEAST_COLUMNS)
+  if (ioctl(file_of(stream), TIOCGWINSZ, &size) != 0 || size.ws_col < MIN_COLUMNS)
     return 0;
   return size.ws_col;
 }
@@ -97,17 +97,17 @@ static size_t word(const char *text, size_t n) {
  * first three fifths of the width, or else four more than the line's own indent. */
 static uint32_t hanging(const struct terminal_fold *fold, const char *text, size_t n) {
   const size_t first = blanks(text, n);
-  const uint32_t most = fold->columns * 3 / 5;
+  const uint32_t max = fold->columns * 3 / 5;
   uint32_t column = (uint32_t)first + 4;
   for (size_t i = first; i < n;) {
     i += word(text + i, n - i);
     const size_t gap = blanks(text + i, n - i);
     const uint32_t after = width_of(text, i + gap);
-    if (gap >= 2 && i + gap < n && after <= most)
+    if (gap >= 2 && i + gap < n && after <= max)
       column = after;
     i += gap;
   }
-  return column < most ? column : most;
+  return column < max ? column : max;
 }
 
 /* Writes a line, given without its newline, breaking it between words. */
@@ -131,9 +131,9 @@ static bool put_folded(const struct terminal_fold *fold, const char *text, size_
 }
 
 static bool put_line(struct terminal_fold *fold, const char *text, size_t n) {
-  const bool whole = fold->is_copied || fold->is_begun || width_of(text, n) <= fold->columns;
+  const bool whole = fold->after_colon || fold->is_begun || width_of(text, n) <= fold->columns;
   fold->is_begun = false;
-  fold->is_copied = n > 0 && text[n - 1] == ':';
+  fold->after_colon = n > 0 && text[n - 1] == ':';
   return (whole ? put(fold, text, n) : put_folded(fold, text, n)) && put(fold, "\n", 1);
 }
 

@@ -22,8 +22,8 @@ bool terminal_is(FILE *);
 struct terminal_fold {
   int to;
   uint32_t columns;
-  bool is_copied; /* the previous line ended in a colon */
-  bool is_begun;  /* part of this line has already been written */
+  bool after_colon; /* the previous line ended in a colon */
+  bool is_begun;    /* part of this line has already been written */
 };
 
 /* Returns a stream to the same file that wraps lines at `columns`, or NULL if memory ran out.

@@ -66,9 +66,9 @@ void text_vprintf(struct text *text, const char *format, va_list arguments) {
   va_copy(again, arguments);
   /* Most fragments are short, so try the available space first. */
   if (reserve(text, 64)) {
-    const size_t room = text->capacity - text->length;
-    const int n = vsnprintf(text->at + text->length, room, format, arguments);
-    if (n >= 0 && (size_t)n >= room) {
+    const size_t available = text->capacity - text->length;
+    const int n = vsnprintf(text->at + text->length, available, format, arguments);
+    if (n >= 0 && (size_t)n >= available) {
       text->at[text->length] = '\0';
       if (reserve(text, (size_t)n))
         vsnprintf(text->at + text->length, (size_t)n + 1, format, again);

@@ -26,9 +26,9 @@ static inline uint32_t utf8_length(const unsigned char *text) {
 }
 
 /* Like utf8_length(), but reads at most `length` bytes, which must be at least 1. */
-static inline uint32_t utf8_length_within(const char *text, size_t room) {
+static inline uint32_t utf8_length_within(const char *text, size_t length) {
   unsigned char copy[5] = {0};
-  memcpy(copy, text, room < 4 ? room : 4);
+  memcpy(copy, text, length < 4 ? length : 4);
   return utf8_length(copy);
 }
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 /* Bounds the nesting of parentheses and unary operators, to protect the stack. */
-#define FORMULA_MOST_DEPTH 100u
+#define FORMULA_MAX_DEPTH 100u
 
 struct reader {
   const char *at;
@@ -43,28 +43,28 @@ static void skip_blanks(struct reader *r) {
 }
 
 /* Consumes the token if it comes next. */
-static bool take(struct reader *r, const char *mark) {
+static bool take(struct reader *r, const char *token) {
   skip_blanks(r);
-  size_t length = strlen(mark);
-  if (strncmp(r->at, mark, length) != 0)
+  size_t length = strlen(token);
+  if (strncmp(r->at, token, length) != 0)
     return false;
   r->at += length;
   return true;
 }
 
-static bool letter(char c) {
+static bool is_letter(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
 }
 
-static bool digit(char c) {
+static bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
 
-size_t formula_name(const char *text) {
+size_t formula_name_length(const char *text) {
   size_t n = 0;
-  if (letter(text[0]))
-    for (n = 1; letter(text[n]) || digit(text[n]) ||
-                (text[n] == '.' && (letter(text[n + 1]) || digit(text[n + 1])));)
+  if (is_letter(text[0]))
+    for (n = 1; is_letter(text[n]) || is_digit(text[n]) ||
+                (text[n] == '.' && (is_letter(text[n + 1]) || is_digit(text[n + 1])));)
       n++;
   return n;
 }
@@ -72,7 +72,7 @@ size_t formula_name(const char *text) {
 struct formula_value formula_value_of(const char *text, size_t length) {
   char copy[64], *end;
   if (length > 0 && length < sizeof copy &&
-      (digit(text[0]) || (text[0] == '-' && length > 1 && digit(text[1])))) {
+      (is_digit(text[0]) || (text[0] == '-' && length > 1 && is_digit(text[1])))) {
     memcpy(copy, text, length);
     copy[length] = '\0';
     double number = strtod(copy, &end);
@@ -82,7 +82,7 @@ struct formula_value formula_value_of(const char *text, size_t length) {
   return (struct formula_value){.kind = FORMULA_TEXT, .text = text, .length = length};
 }
 
-static bool truth(struct formula_value v) {
+static bool is_true(struct formula_value v) {
   return v.kind == FORMULA_TEXT ? v.length > 0 : v.kind == FORMULA_NUMBER && v.number != 0;
 }
 
@@ -95,7 +95,7 @@ static int compare_numbers(const void *a, const void *b) {
 
 enum reader_function { READER_MIN, READER_MAX, READER_MEDIAN, READER_BASE, READER_NONE };
 
-static double pick(enum reader_function function, double *value, uint32_t n) {
+static double aggregate(enum reader_function function, double *value, uint32_t n) {
   qsort(value, n, sizeof *value, compare_numbers);
   switch (function) {
   case READER_MIN:
@@ -111,12 +111,12 @@ static double pick(enum reader_function function, double *value, uint32_t n) {
 static struct formula_value over_repeats(struct reader *r, enum reader_function function) {
   const struct formula_scope *scope = r->scope;
   const char *begin = r->at;
-  double value[FORMULA_MOST_REPEATS];
+  double value[FORMULA_MAX_REPEATS];
   uint32_t n = 0, repeats = scope == NULL ? 0 : scope->repeats;
   if (r->repeating)
     fail(r, "min, max and median cannot be nested");
   r->repeating = true;
-  for (uint32_t i = 0; i < repeats && i < FORMULA_MOST_REPEATS; i++) {
+  for (uint32_t i = 0; i < repeats && i < FORMULA_MAX_REPEATS; i++) {
     struct formula_scope one = *scope;
     one.repeat = i;
     r->scope = &one;
@@ -131,7 +131,7 @@ static struct formula_value over_repeats(struct reader *r, enum reader_function 
   }
   r->scope = scope;
   r->repeating = false;
-  return n == 0 ? unknown() : number_of(pick(function, value, n));
+  return n == 0 ? unknown() : number_of(aggregate(function, value, n));
 }
 
 static struct formula_value of_baseline(struct reader *r) {
@@ -161,12 +161,12 @@ static enum reader_function function_of(const char *name, size_t length) {
 
 static struct formula_value read_name(struct reader *r) {
   const char *name = r->at;
-  size_t length = formula_name(name);
+  size_t length = formula_name_length(name);
   r->at += length;
   enum reader_function function = function_of(name, length);
   if (function != READER_NONE && take(r, "("))
     return call(r, function);
-  return r->scope == NULL ? unknown() : r->scope->look(r->scope, name, length);
+  return r->scope == NULL ? unknown() : r->scope->lookup(r->scope, name, length);
 }
 
 static struct formula_value read_text(struct reader *r) {
@@ -183,7 +183,7 @@ static struct formula_value read_text(struct reader *r) {
 
 static struct formula_value read_number(struct reader *r) {
   size_t n = 0;
-  while (digit(r->at[n]) || r->at[n] == '.' || r->at[n] == 'e' ||
+  while (is_digit(r->at[n]) || r->at[n] == '.' || r->at[n] == 'e' ||
          (n > 0 && r->at[n - 1] == 'e' && (r->at[n] == '-' || r->at[n] == '+')))
     n++;
   struct formula_value v = formula_value_of(r->at, n);
@@ -206,13 +206,13 @@ static struct formula_value read_factor_inside(struct reader *r) {
   }
   if (take(r, "!")) {
     struct formula_value v = read_factor(r);
-    return v.kind == FORMULA_UNKNOWN ? v : number_of(!truth(v));
+    return v.kind == FORMULA_UNKNOWN ? v : number_of(!is_true(v));
   }
   if (*r->at == '"')
     return read_text(r);
-  if (digit(*r->at))
+  if (is_digit(*r->at))
     return read_number(r);
-  if (formula_name(r->at) > 0)
+  if (formula_name_length(r->at) > 0)
     return read_name(r);
   fail(r,
        *r->at == '\0' ? "something is missing at the end" : "a figure or a number is expected");
@@ -222,7 +222,7 @@ static struct formula_value read_factor_inside(struct reader *r) {
 static struct formula_value read_factor(struct reader *r) {
   if (r->problem != NULL)
     return unknown();
-  if (r->depth >= FORMULA_MOST_DEPTH) {
+  if (r->depth >= FORMULA_MAX_DEPTH) {
     fail(r, "this is nested too deeply");
     return unknown();
   }
@@ -249,29 +249,29 @@ static struct formula_value arithmetic(char sign, struct formula_value a,
 }
 
 /* Reads operands joined by the left-associative operators in `operators`. */
-static struct formula_value read_row(struct reader *r, const char *signs,
-                                     struct formula_value (*part)(struct reader *)) {
-  struct formula_value v = part(r);
+static struct formula_value read_binary(struct reader *r, const char *operators,
+                                        struct formula_value (*operand)(struct reader *)) {
+  struct formula_value v = operand(r);
   for (;;) {
     skip_blanks(r);
     char sign = *r->at;
-    if (sign == '\0' || strchr(signs, sign) == NULL)
+    if (sign == '\0' || strchr(operators, sign) == NULL)
       return v;
     r->at++;
-    v = arithmetic(sign, v, part(r));
+    v = arithmetic(sign, v, operand(r));
   }
 }
 
 static struct formula_value read_product(struct reader *r) {
-  return read_row(r, "*/", read_factor);
+  return read_binary(r, "*/", read_factor);
 }
 
 static struct formula_value read_sum(struct reader *r) {
-  return read_row(r, "+-", read_product);
+  return read_binary(r, "+-", read_product);
 }
 
 /* A three-way comparison of two values of the same kind. */
-static int order_of(struct formula_value a, struct formula_value b) {
+static int compare_values(struct formula_value a, struct formula_value b) {
   if (a.kind == FORMULA_NUMBER)
     return (a.number > b.number) - (a.number < b.number);
   size_t n = a.length < b.length ? a.length : b.length;
@@ -292,17 +292,17 @@ static struct formula_value read_comparison(struct reader *r) {
     return unknown();
   if (a.kind != b.kind)
     return number_of(which == 1);
-  int order = order_of(a, b);
+  int order = compare_values(a, b);
   bool holds[] = {order == 0, order != 0, order <= 0, order >= 0, order<0, order> 0};
   return number_of(holds[which]);
 }
 
 /* Three-valued "and" (`deciding` is false) or "or" (true). One side that equals `deciding`
  * gives the result, even if the other is unknown. */
-static struct formula_value joined(struct formula_value a, struct formula_value b,
-                                   bool deciding) {
+static struct formula_value logical_join(struct formula_value a, struct formula_value b,
+                                         bool deciding) {
   bool known[] = {a.kind != FORMULA_UNKNOWN, b.kind != FORMULA_UNKNOWN};
-  if ((known[0] && truth(a) == deciding) || (known[1] && truth(b) == deciding))
+  if ((known[0] && is_true(a) == deciding) || (known[1] && is_true(b) == deciding))
     return number_of(deciding);
   return known[0] && known[1] ? number_of(!deciding) : unknown();
 }
@@ -310,14 +310,14 @@ static struct formula_value joined(struct formula_value a, struct formula_value 
 static struct formula_value read_and(struct reader *r) {
   struct formula_value v = read_comparison(r);
   while (take(r, "&&"))
-    v = joined(v, read_comparison(r), false);
+    v = logical_join(v, read_comparison(r), false);
   return v;
 }
 
 static struct formula_value read_formula(struct reader *r) {
   struct formula_value v = read_and(r);
   while (take(r, "||"))
-    v = joined(v, read_and(r), true);
+    v = logical_join(v, read_and(r), true);
   return v;
 }
 
@@ -335,10 +335,10 @@ struct formula_value formula_evaluate(const char *text, const struct formula_sco
 }
 
 bool formula_holds(const char *text, const struct formula_scope *scope) {
-  return truth(formula_evaluate(text, scope));
+  return is_true(formula_evaluate(text, scope));
 }
 
-const char *formula_problem(const char *text, uint32_t *at) {
+const char *formula_check(const char *text, uint32_t *at) {
   struct reader r = {.at = text};
   read_whole(&r);
   *at = r.problem == NULL ? 0 : (uint32_t)(r.where - text);

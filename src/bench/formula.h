@@ -32,7 +32,7 @@ struct formula_value {
 };
 
 struct formula_scope {
-  struct formula_value (*look)(const struct formula_scope *, const char *name, size_t length);
+  struct formula_value (*lookup)(const struct formula_scope *, const char *name, size_t length);
   const void *data;
   uint32_t repeats;                 /* the number of runs that min, max and median range over */
   uint32_t repeat;                  /* the run that names refer to outside those functions */
@@ -40,16 +40,16 @@ struct formula_scope {
 };
 
 /* Further repetitions are ignored. */
-#define FORMULA_MOST_REPEATS 1000u
+#define FORMULA_MAX_REPEATS 1000u
 
 struct formula_value formula_evaluate(const char *text, const struct formula_scope *);
 bool formula_holds(const char *text, const struct formula_scope *);
 
 /* Checks the syntax. Returns NULL, or a message with the error's byte offset in *at. */
-const char *formula_problem(const char *text, uint32_t *at);
+const char *formula_check(const char *text, uint32_t *at);
 
 /* The length of the name at the start of the text; 0 if there is none. */
-size_t formula_name(const char *text);
+size_t formula_name_length(const char *text);
 
 /* The text as a number if it is one, and otherwise as a string that points into it. */
 struct formula_value formula_value_of(const char *text, size_t length);

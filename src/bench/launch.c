@@ -24,7 +24,7 @@
 /* Seconds between SIGTERM and SIGKILL. */
 #define LAUNCH_GRACE 2.0
 
-static void signals_to_hold(sigset_t *set) {
+static void blocked_signals(sigset_t *set) {
   sigemptyset(set);
   sigaddset(set, SIGINT);
   sigaddset(set, SIGTERM);
@@ -32,35 +32,35 @@ static void signals_to_hold(sigset_t *set) {
   sigaddset(set, SIGCHLD);
 }
 
-void launch_hold_signals(void) {
+void launch_block_signals(void) {
   sigset_t set;
-  signals_to_hold(&set);
+  blocked_signals(&set);
   sigprocmask(SIG_BLOCK, &set, NULL);
 }
 
-bool launch_asked_to_stop(void) {
+bool launch_stop_requested(void) {
   sigset_t waiting;
   sigpending(&waiting);
   return sigismember(&waiting, SIGINT) || sigismember(&waiting, SIGTERM) ||
          sigismember(&waiting, SIGHUP);
 }
 
-static void replace(int fd, const char *path, int flags) {
+static void redirect(int fd, const char *path, int flags) {
   int file = open(path, flags | O_CLOEXEC, 0666);
   if (file < 0 || dup2(file, fd) < 0)
     _exit(127);
 }
 
 /* Sets up the child and executes the program. If that fails, writes errno to `report`. */
-static void become(const struct launch *l, pid_t parent, int report) {
+static void exec_child(const struct launch *l, pid_t parent, int report) {
   sigset_t none;
   setpgid(0, 0);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != parent)
     _exit(127);
-  replace(STDIN_FILENO, "/dev/null", O_RDONLY);
-  replace(STDOUT_FILENO, l->out, O_WRONLY | O_CREAT | O_TRUNC);
-  replace(STDERR_FILENO, l->err, O_WRONLY | O_CREAT | O_TRUNC);
+  redirect(STDIN_FILENO, "/dev/null", O_RDONLY);
+  redirect(STDOUT_FILENO, l->out, O_WRONLY | O_CREAT | O_TRUNC);
+  redirect(STDERR_FILENO, l->err, O_WRONLY | O_CREAT | O_TRUNC);
   signal(SIGPIPE, SIG_DFL);
   signal(SIGXFSZ, SIG_DFL);
   sigemptyset(&none);
@@ -73,32 +73,32 @@ static void become(const struct launch *l, pid_t parent, int report) {
     setenv(e[0], e[1], 1);
   if (chdir(l->folder) == 0)
     execvp(l->argv[0], l->argv);
-  int why = errno;
-  (void)!write(report, &why, sizeof why);
+  int error = errno;
+  (void)!write(report, &error, sizeof error);
   _exit(127);
 }
 
 /* Starts the child and returns its pid, or -1 with errno set. A failure of exec is detected
  * too, through a close-on-exec pipe. */
 static pid_t start(const struct launch *l) {
-  int report[2], why = 0;
+  int report[2], error = 0;
   if (pipe2(report, O_CLOEXEC) != 0)
     return -1;
   pid_t parent = getpid(), pid = fork();
   if (pid == 0)
-    become(l, parent, report[1]);
-  why = pid < 0 ? errno : 0;
+    exec_child(l, parent, report[1]);
+  error = pid < 0 ? errno : 0;
   close(report[1]);
   if (pid > 0) {
     setpgid(pid, pid);
-    while (read(report[0], &why, sizeof why) < 0 && errno == EINTR)
+    while (read(report[0], &error, sizeof error) < 0 && errno == EINTR)
       ;
   }
   close(report[0]);
-  if (pid > 0 && why != 0)
+  if (pid > 0 && error != 0)
     waitpid(pid, NULL, 0);
-  errno = why;
-  return why == 0 ? pid : -1;
+  errno = error;
+  return error == 0 ? pid : -1;
 }
 
 static bool has_ended(pid_t pid) {
@@ -108,21 +108,21 @@ static bool has_ended(pid_t pid) {
 }
 
 /* Sleeps for 0.1 s or until a child ends. True if a stop signal is pending. */
-static bool rest(void) {
+static bool wait_briefly(void) {
   sigset_t child;
   sigemptyset(&child);
   sigaddset(&child, SIGCHLD);
   struct timespec moment = {0, 100000000};
   sigtimedwait(&child, NULL, &moment);
-  return launch_asked_to_stop();
+  return launch_stop_requested();
 }
 
 /* Waits until the child ends, enforcing the time limit and stop signals. Does not reap it. */
 static enum launch_end watch(const struct launch *l, pid_t pid, double begin) {
   enum launch_end end = LAUNCH_EXITED;
-  double asked = 0;
+  double terminated_at = 0;
   while (!has_ended(pid)) {
-    bool stop = rest();
+    bool stop = wait_briefly();
     double now = clock_now();
     if (stop) {
       kill(-pid, SIGKILL);
@@ -130,8 +130,8 @@ static enum launch_end watch(const struct launch *l, pid_t pid, double begin) {
     } else if (end == LAUNCH_EXITED && l->seconds > 0 && now - begin > l->seconds) {
       kill(-pid, SIGTERM);
       end = LAUNCH_TIME;
-      asked = now;
-    } else if (end == LAUNCH_TIME && now - asked > LAUNCH_GRACE) {
+      terminated_at = now;
+    } else if (end == LAUNCH_TIME && now - terminated_at > LAUNCH_GRACE) {
       kill(-pid, SIGKILL);
     }
     if (l->tick != NULL)

@@ -33,10 +33,10 @@ struct launch_result {
 
 /* Blocks the stop signals (SIGINT, SIGTERM, SIGHUP) and SIGCHLD for the rest of the process, so
  * that launch_run() can end its child first. Call it once, before launch_run(). */
-void launch_hold_signals(void);
+void launch_block_signals(void);
 
 /* True if a stop signal is pending. */
-bool launch_asked_to_stop(void);
+bool launch_stop_requested(void);
 
 struct launch_result launch_run(const struct launch *);
 

@@ -18,11 +18,11 @@ static const struct varied {
 
 #define N_VARIED (sizeof varied / sizeof *varied)
 
-bool direct_asked(const struct options *o) {
+bool model_suite_is_requested(const struct options *o) {
   return language_of_file(o->operand[0]) != NULL;
 }
 
-enum option direct_option(const struct options *o) {
+enum option model_suite_option(const struct options *o) {
   static const enum option options[] = {OPTION_STORES, OPTION_ORDERS, OPTION_REDUCTIONS,
                                         OPTION_DEFINE, OPTION_TIME,   OPTION_MEMORY};
   for (uint32_t i = 0; i < sizeof options / sizeof *options; i++)
@@ -76,7 +76,7 @@ static void add_model(struct text *text, struct arena *arena, const struct optio
   uint32_t cursor = 0;
   text_printf(text, "model\t%s\t%s\t", source_base_name(path), path);
   for (const char *define; (define = options_next(o, OPTION_DEFINE, &cursor)) != NULL;)
-    text_printf(text, " -D %s", quoted_word(arena, define));
+    text_printf(text, " -D %s", shell_quote(arena, define));
   if (o->value[OPTION_TIME].given)
     text_printf(text, " --time %s", o->value[OPTION_TIME].text);
   if (o->value[OPTION_MEMORY].given)
@@ -86,8 +86,8 @@ static void add_model(struct text *text, struct arena *arena, const struct optio
 
 /* The error that `check` gives for one of the values alone, or NULL. Forbidden combinations are
  * reported later, by their rows. */
-static const char *wrong_value(struct arena *arena, const struct options *o,
-                               const struct varied *v) {
+static const char *check_values(struct arena *arena, const struct options *o,
+                                const struct varied *v) {
   uint32_t cursor = 0;
   for (const char *list; (list = options_next(o, v->list, &cursor)) != NULL;)
     for (const char *at = list; *at != '\0'; at += *at == ',') {
@@ -105,7 +105,7 @@ static const char *wrong_value(struct arena *arena, const struct options *o,
   return NULL;
 }
 
-static const char *problem_of(struct arena *arena, const struct options *o) {
+static const char *check_command_line(struct arena *arena, const struct options *o) {
   for (uint32_t i = 0; i < o->n_operands; i++) {
     const char *path = options_operand(o, i);
     if (language_of_file(path) == NULL)
@@ -117,17 +117,17 @@ static const char *problem_of(struct arena *arena, const struct options *o) {
     if (o->given[i].text != NULL && strpbrk(o->given[i].text, "\t\n\r$") != NULL)
       return "a value has a tab, a line's end or '$', which a suite cannot have";
   for (uint32_t i = 0; i < N_VARIED; i++) {
-    const char *why = wrong_value(arena, o, &varied[i]);
+    const char *why = check_values(arena, o, &varied[i]);
     if (why != NULL)
       return why;
   }
   return NULL;
 }
 
-const struct source *direct_suite(struct arena *arena, const struct options *o,
-                                  const char **why) {
+const struct source *model_suite_make(struct arena *arena, const struct options *o,
+                                      const char **why) {
   struct text text;
-  *why = problem_of(arena, o);
+  *why = check_command_line(arena, o);
   if (*why != NULL)
     return NULL;
   text_init(&text, arena_budget(arena), BUDGET_OTHER);

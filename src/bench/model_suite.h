@@ -8,13 +8,13 @@
 #include "base/source.h"
 
 /* True if the operands are models. Otherwise the only operand is a suite. */
-bool direct_asked(const struct options *);
+bool model_suite_is_requested(const struct options *);
 
 /* Generates the text of a suite that runs every model with every store, order and reduction
  * given. Returns NULL, with a message in *why, if an option or a name is invalid. */
-const struct source *direct_suite(struct arena *, const struct options *, const char **why);
+const struct source *model_suite_make(struct arena *, const struct options *, const char **why);
 
 /* A given option that is valid only with models, not with a suite; OPTIONS if there is none. */
-enum option direct_option(const struct options *);
+enum option model_suite_option(const struct options *);
 
 #endif

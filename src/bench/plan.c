@@ -12,9 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PLAN_MOST_EACH  16u /* `each` variables in one row */
-#define PLAN_MOST_DEPTH 16u /* nesting of variables in the values of variables */
-#define PLAN_MOST_ROWS  100000u
+#define PLAN_MAX_EACH  16u /* `each` variables in one row */
+#define PLAN_MAX_DEPTH 16u /* nesting of variables in the values of variables */
+#define PLAN_MAX_ROWS  100000u
 
 struct choice { /* the current value of an `each` line */
   const struct suite_line *line;
@@ -26,14 +26,14 @@ struct planner {
   struct diag *diag;
   struct plan *plan;
   const struct suite_line *model, *run;
-  struct choice choice[PLAN_MOST_EACH];
+  struct choice choice[PLAN_MAX_EACH];
   uint32_t n_choices;
   struct span at; /* the cell being expanded, for errors */
   bool labels;    /* `each` variables expand to their labels instead of their values */
   uint32_t depth;
 };
 
-static const char *fill(struct planner *p, const char *text);
+static const char *expand(struct planner *p, const char *text);
 
 const char *plan_label(const struct plan_row *row, const char *name, size_t length) {
   for (uint32_t i = 0; i < row->labels.n; i++)
@@ -78,30 +78,30 @@ static const char *raw_value(struct planner *p, const char *name, size_t length)
   return found != NULL ? found : getenv(arena_text(p->arena, name, length));
 }
 
-static struct formula_value look(const struct formula_scope *scope, const char *name,
-                                 size_t length) {
+static struct formula_value lookup_variable(const struct formula_scope *scope, const char *name,
+                                            size_t length) {
   struct planner *p = *(struct planner *const *)scope->data;
   const char *raw = raw_value(p, name, length);
   if (raw == NULL)
     return (struct formula_value){0};
-  const char *value = fill(p, raw);
+  const char *value = expand(p, raw);
   return formula_value_of(value, strlen(value));
 }
 
 /* Evaluates the inside of ${…}: NAME, NAME:-DEFAULT or a formula. */
 static const char *value_of(struct planner *p, const char *inside) {
-  size_t n = formula_name(inside);
+  size_t n = formula_name_length(inside);
   const char *raw = n > 0 ? raw_value(p, inside, n) : NULL;
   bool fallback = n > 0 && strncmp(inside + n, ":-", 2) == 0;
   if (n > 0 && (inside[n] == '\0' || fallback)) {
     if (raw != NULL && (*raw != '\0' || !fallback))
-      return fill(p, raw);
+      return expand(p, raw);
     if (fallback)
-      return fill(p, inside + n + 2);
+      return expand(p, inside + n + 2);
     diag_error(p->diag, p->at, "unknown variable '%.40s'", inside);
     return "";
   }
-  struct formula_scope scope = {.look = look, .data = &p, .repeats = 1};
+  struct formula_scope scope = {.lookup = lookup_variable, .data = &p, .repeats = 1};
   struct formula_value v = formula_evaluate(inside, &scope);
   if (v.kind == FORMULA_NUMBER)
     return arena_printf(p->arena, "%.0f", v.number);
@@ -110,7 +110,7 @@ static const char *value_of(struct planner *p, const char *inside) {
 }
 
 /* The brace that matches the one at `open`, or NULL. */
-static const char *closing(const char *open) {
+static const char *closing_brace(const char *open) {
   int depth = 0;
   for (const char *c = open; *c != '\0'; c++) {
     depth += *c == '{' ? 1 : *c == '}' ? -1 : 0;
@@ -120,11 +120,11 @@ static const char *closing(const char *open) {
   return NULL;
 }
 
-static const char *fill_inside(struct planner *p, const char *text) {
+static const char *expand_text(struct planner *p, const char *text) {
   const char *done = "";
   for (;;) {
     const char *mark = strstr(text, "${");
-    const char *end = mark == NULL ? NULL : closing(mark + 1);
+    const char *end = mark == NULL ? NULL : closing_brace(mark + 1);
     if (end == NULL)
       return *done == '\0' ? text : arena_printf(p->arena, "%s%s", done, text);
     const char *inside = arena_text(p->arena, mark + 2, (size_t)(end - mark - 2));
@@ -136,32 +136,32 @@ static const char *fill_inside(struct planner *p, const char *text) {
   }
 }
 
-static const char *fill(struct planner *p, const char *text) {
+static const char *expand(struct planner *p, const char *text) {
   if (strstr(text, "${") == NULL)
     return text;
-  if (p->depth >= PLAN_MOST_DEPTH) {
+  if (p->depth >= PLAN_MAX_DEPTH) {
     diag_error(p->diag, p->at, "a variable refers to itself");
     return "";
   }
   p->depth++;
-  const char *filled = fill_inside(p, text);
+  const char *filled = expand_text(p, text);
   p->depth--;
   return filled;
 }
 
-static const char *fill_at(struct planner *p, const char *text, struct span span) {
+static const char *expand_at(struct planner *p, const char *text, struct span span) {
   p->at = span;
-  return fill(p, text);
+  return expand(p, text);
 }
 
-static const char *fill_cell(struct planner *p, const struct suite_cell *cell) {
-  const char *text = fill_at(p, cell->text, cell->span);
+static const char *expand_cell(struct planner *p, const struct suite_cell *cell) {
+  const char *text = expand_at(p, cell->text, cell->span);
   return strcmp(text, "-") == 0 ? "" : text;
 }
 
-static const char *fill_name(struct planner *p, const struct suite_cell *cell) {
+static const char *expand_name(struct planner *p, const struct suite_cell *cell) {
   p->labels = true;
-  const char *name = fill_at(p, cell->text, cell->span);
+  const char *name = expand_at(p, cell->text, cell->span);
   p->labels = false;
   return name;
 }
@@ -171,7 +171,7 @@ static const char *fill_name(struct planner *p, const struct suite_cell *cell) {
 static bool mentions(const char *text, const char *name) {
   for (const char *c = strstr(text, "${"); c != NULL; c = strstr(c + 1, "${"))
     for (const char *d = c + 2; *d != '\0' && *d != '}'; d++) {
-      size_t n = formula_name(d);
+      size_t n = formula_name_length(d);
       if (n > 0 && same(name, d, n))
         return true;
       d += n > 0 ? n - 1 : 0;
@@ -197,7 +197,7 @@ static void find_choices(struct planner *p) {
     if (line->kind != SUITE_EACH || !(line_mentions(p->model, line->cells.at[0].text) ||
                                       line_mentions(p->run, line->cells.at[0].text)))
       continue;
-    if (p->n_choices == PLAN_MOST_EACH) {
+    if (p->n_choices == PLAN_MAX_EACH) {
       diag_error(p->diag, line->cells.at[0].span, "a run depends on too many variables");
       return;
     }
@@ -227,7 +227,7 @@ static void add_labels(struct planner *p, struct plan_row *row, const struct sui
   for (uint32_t i = 0; i < line->labels.n; i++) {
     const struct suite_label *l = &line->labels.at[i];
     if (strcmp(l->key, "for") != 0)
-      add_label(p, row, l->key, fill_at(p, l->value, l->span));
+      add_label(p, row, l->key, expand_at(p, l->value, l->span));
   }
 }
 
@@ -262,7 +262,7 @@ static void make_argv(struct planner *p, struct plan_row *row) {
   for (uint32_t i = 0; i < 2; i++) {
     if (cell[i] >= from[i]->cells.n)
       continue;
-    const char *at = fill_cell(p, &from[i]->cells.at[cell[i]]);
+    const char *at = expand_cell(p, &from[i]->cells.at[cell[i]]);
     for (char *word; (word = next_word(p, &at)) != NULL;)
       *ARENA_PUSH(p->arena, &words) = word;
   }
@@ -278,7 +278,7 @@ static void make_environment(struct planner *p, struct plan_row *row) {
   } pairs = {0};
   for (uint32_t i = 0; i < p->n_choices; i++) {
     const char *name = p->choice[i].line->cells.at[0].text;
-    const char *value = fill(p, value_of_each(p, &p->choice[i]));
+    const char *value = expand(p, value_of_each(p, &p->choice[i]));
     *ARENA_PUSH(p->arena, &pairs) = arena_text(p->arena, name, strlen(name));
     *ARENA_PUSH(p->arena, &pairs) = arena_text(p->arena, value, strlen(value));
   }
@@ -299,7 +299,7 @@ static void make_environment(struct planner *p, struct plan_row *row) {
 
 /* Expands the `let` variables in a shell command, since they are not in its environment. All
  * other variables are left to the shell. */
-static const char *fill_lets(struct planner *p, const struct suite_cell *cell) {
+static const char *expand_lets(struct planner *p, const struct suite_cell *cell) {
   const struct suite *s = p->plan->suite;
   const char *text = strcmp(cell->text, "-") == 0 ? "" : cell->text;
   for (uint32_t i = 0; i < s->lines.n; i++) {
@@ -307,7 +307,7 @@ static const char *fill_lets(struct planner *p, const struct suite_cell *cell) {
     if (line->kind != SUITE_LET)
       continue;
     const char *name = arena_printf(p->arena, "${%s}", line->cells.at[0].text);
-    const char *value = fill_at(p, line->cells.at[1].text, cell->span);
+    const char *value = expand_at(p, line->cells.at[1].text, cell->span);
     for (const char *at; (at = strstr(text, name)) != NULL && strstr(value, name) == NULL;)
       text =
           arena_printf(p->arena, "%.*s%s%s", (int)(at - text), text, value, at + strlen(name));
@@ -329,7 +329,7 @@ static void check_unique(struct planner *p, const char *key) {
     }
 }
 
-static bool wanted(const char *key, const char *const *only, uint32_t n) {
+static bool is_selected(const char *key, const char *const *only, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
     if (fnmatch(only[i], key, 0) == 0)
       return true;
@@ -337,14 +337,14 @@ static bool wanted(const char *key, const char *const *only, uint32_t n) {
 }
 
 static void make_row(struct planner *p, const char *const *only, uint32_t n_only) {
-  const char *model = fill_name(p, &p->model->cells.at[0]);
-  const char *run = fill_name(p, &p->run->cells.at[0]);
+  const char *model = expand_name(p, &p->model->cells.at[0]);
+  const char *run = expand_name(p, &p->run->cells.at[0]);
   const char *fits = suite_label(p->run, "for");
   struct plan_row row = {.line = p->run};
   row.key = arena_printf(p->arena, "%s/%s", model, run);
-  if ((fits != NULL && fnmatch(fits, model, 0) != 0) || !wanted(row.key, only, n_only))
+  if ((fits != NULL && fnmatch(fits, model, 0) != 0) || !is_selected(row.key, only, n_only))
     return;
-  row.model = absolute(p, fill_cell(p, &p->model->cells.at[1]));
+  row.model = absolute(p, expand_cell(p, &p->model->cells.at[1]));
   add_label(p, &row, "model", model);
   add_label(p, &row, "run", run);
   p->labels = true;
@@ -357,8 +357,8 @@ static void make_row(struct planner *p, const char *const *only, uint32_t n_only
     make_argv(p, &row);
   } else {
     make_environment(p, &row);
-    row.build = fill_lets(p, &p->run->cells.at[1]);
-    row.command = fill_lets(p, &p->run->cells.at[2]);
+    row.build = expand_lets(p, &p->run->cells.at[1]);
+    row.command = expand_lets(p, &p->run->cells.at[2]);
   }
   check_unique(p, row.key);
   *ARENA_PUSH(p->arena, &p->plan->rows) = row;
@@ -369,8 +369,8 @@ static void make_rows(struct planner *p, const char *const *only, uint32_t n_onl
   do {
     if (diag_errors(p->diag) > 0)
       return;
-    if (p->plan->rows.n >= PLAN_MOST_ROWS) {
-      diag_error(p->diag, p->run->cells.at[0].span, "more than %u rows", PLAN_MOST_ROWS);
+    if (p->plan->rows.n >= PLAN_MAX_ROWS) {
+      diag_error(p->diag, p->run->cells.at[0].span, "more than %u rows", PLAN_MAX_ROWS);
       return;
     }
     make_row(p, only, n_only);

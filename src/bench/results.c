@@ -23,13 +23,13 @@ static const char *end_name(enum launch_end end) {
 
 /* ---- reading ---- */
 
-struct reading {
+struct reader {
   struct arena *arena;
   struct results_run run;
   bool fields;
 };
 
-static bool is(const struct json_leaf *leaf, const char *path) {
+static bool has_path(const struct json_leaf *leaf, const char *path) {
   return strcmp(leaf->path, path) == 0;
 }
 
@@ -39,16 +39,17 @@ static const char *text_of(struct arena *arena, const struct json_leaf *leaf) {
   return text;
 }
 
-static void add_field(struct reading *r, const struct json_leaf *leaf) {
+static void add_field(struct reader *r, const struct json_leaf *leaf) {
   static const char prefix[] = "figures.";
   bool own = strncmp(leaf->path, prefix, sizeof prefix - 1) == 0;
   const char *name = own ? leaf->path + sizeof prefix - 1 : leaf->path;
   struct formula_value value = {.kind = FORMULA_TEXT};
-  if (leaf->in_array || (leaf->kind == JSON_WORD && leaf->length > 0 && leaf->text[0] == 'n'))
+  if (leaf->in_array ||
+      (leaf->kind == JSON_LITERAL && leaf->length > 0 && leaf->text[0] == 'n'))
     return;
   if (leaf->kind == JSON_NUMBER) {
     value = formula_value_of(leaf->text, leaf->length);
-  } else if (leaf->kind == JSON_WORD) {
+  } else if (leaf->kind == JSON_LITERAL) {
     value = (struct formula_value){.kind = FORMULA_NUMBER, .number = leaf->text[0] == 't'};
   } else {
     value.text = text_of(r->arena, leaf);
@@ -59,14 +60,14 @@ static void add_field(struct reading *r, const struct json_leaf *leaf) {
 }
 
 static void take_leaf(void *data, const struct json_leaf *leaf) {
-  struct reading *r = data;
-  if (is(leaf, "key"))
+  struct reader *r = data;
+  if (has_path(leaf, "key"))
     r->run.key = text_of(r->arena, leaf);
-  else if (is(leaf, "repeat"))
+  else if (has_path(leaf, "repeat"))
     r->run.repeat = (uint32_t)strtoul(leaf->text, NULL, 10);
-  else if (is(leaf, "fingerprint"))
+  else if (has_path(leaf, "fingerprint"))
     r->run.fingerprint = strtoull(leaf->text, NULL, 16);
-  else if (is(leaf, "good"))
+  else if (has_path(leaf, "good"))
     r->run.good = leaf->length == 4;
   else if (r->fields)
     add_field(r, leaf);
@@ -78,10 +79,10 @@ struct results *results_read(struct arena *arena, const char *path, bool fields)
   if (file == NULL)
     return errno == ENOENT ? results : NULL;
   char *line = NULL;
-  size_t room = 0;
+  size_t capacity = 0;
   ssize_t length;
-  while ((length = getline(&line, &room, file)) > 0) {
-    struct reading r = {.arena = arena, .fields = fields};
+  while ((length = getline(&line, &capacity, file)) > 0) {
+    struct reader r = {.arena = arena, .fields = fields};
     if (!json_read(line, (size_t)length, take_leaf, &r) || r.run.key == NULL)
       results->damaged += length > 1;
     else
@@ -124,18 +125,18 @@ static bool end_last_line(FILE *file) {
   return fseek(file, 0, SEEK_END) == 0 && (last == '\n' || fputc('\n', file) != EOF);
 }
 
-enum results_answer results_append(const char *path, bool fresh, FILE **file) {
+enum results_status results_append(const char *path, bool fresh, FILE **file) {
   *file = fopen(path, "a+");
   if (*file == NULL)
     return RESULTS_FAILED;
-  int why = flock(fileno(*file), LOCK_EX | LOCK_NB) == 0 ? 0 : errno;
-  if (why == 0 && fresh && ftruncate(fileno(*file), 0) != 0)
-    why = errno;
-  if (why == 0 && end_last_line(*file))
-    return RESULTS_FINE;
+  int error = flock(fileno(*file), LOCK_EX | LOCK_NB) == 0 ? 0 : errno;
+  if (error == 0 && fresh && ftruncate(fileno(*file), 0) != 0)
+    error = errno;
+  if (error == 0 && end_last_line(*file))
+    return RESULTS_OK;
   fclose(*file);
-  errno = why;
-  return why == EWOULDBLOCK ? RESULTS_IN_USE : RESULTS_FAILED;
+  errno = error;
+  return error == EWOULDBLOCK ? RESULTS_IN_USE : RESULTS_FAILED;
 }
 
 /* Writes everything but the statistics, which are already JSON text. */
@@ -155,11 +156,11 @@ static void write_head(FILE *out, const struct results_line *l) {
   json_string(&json, "fingerprint", fingerprint);
   json_string(&json, "date", date);
   json_bool(&json, "good", l->good);
-  json_string(&json, "end", end_name(l->how.end));
-  json_signed(&json, "status", l->how.status);
-  json_real(&json, "wall", l->how.wall);
-  json_real(&json, "cpu", l->how.cpu);
-  json_unsigned(&json, "peak", l->how.peak);
+  json_string(&json, "end", end_name(l->launch.end));
+  json_signed(&json, "status", l->launch.status);
+  json_real(&json, "wall", l->launch.wall);
+  json_real(&json, "cpu", l->launch.cpu);
+  json_unsigned(&json, "peak", l->launch.peak);
   json_real(&json, "load", l->load);
   json_string(&json, "message", l->message);
   json_close_object(&json);
@@ -192,7 +193,7 @@ bool results_write(FILE *file, const struct results_line *l) {
   fwrite(head, 1, length - 1, file); /* without the closing brace */
   free(head);
   fputs(", \"figures\": ", file);
-  write_flat(file, l->figures);
+  write_flat(file, l->stats);
   fputs("}\n", file);
   return fflush(file) == 0 && !ferror(file);
 }

@@ -53,17 +53,17 @@ struct results_line {
   uint32_t repeat;
   uint64_t fingerprint;
   bool good;
-  struct launch_result how;
+  struct launch_result launch;
   double load;
   const char *message; /* NULL: none */
-  const char *figures; /* the run's statistics as a JSON object */
+  const char *stats;   /* the run's statistics as a JSON object */
 };
 
-enum results_answer { RESULTS_FINE, RESULTS_IN_USE, RESULTS_FAILED };
+enum results_status { RESULTS_OK, RESULTS_IN_USE, RESULTS_FAILED };
 
 /* Opens and locks the file for appending, and empties it if `fresh`. RESULTS_IN_USE if another
  * suite holds the lock. */
-enum results_answer results_append(const char *path, bool fresh, FILE **);
+enum results_status results_append(const char *path, bool fresh, FILE **);
 /* False, with errno set, if the line could not be written. */
 bool results_write(FILE *, const struct results_line *);
 

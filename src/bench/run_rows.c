@@ -18,13 +18,13 @@
 #include <unistd.h>
 #include <xxhash.h>
 
-#define WORK_PROGRAM "/proc/self/exe"
-#define WORK_OUTPUT  ((size_t)64 << 20) /* bytes of a run's output that are read */
+#define BENCH_PROGRAM    "/proc/self/exe"
+#define BENCH_MAX_OUTPUT ((size_t)64 << 20) /* bytes of a run's output that are read */
 
-enum build_state { BUILD_DUE, BUILD_DONE, BUILD_FAILED };
+enum build_state { BUILD_PENDING, BUILD_DONE, BUILD_FAILED };
 
 struct worker {
-  const struct work *work;
+  const struct bench_job *job;
   struct arena *arena; /* for the whole job */
   const struct results *done;
   FILE *file;
@@ -49,7 +49,8 @@ static char *read_whole(const char *path, size_t *length) {
   char *text = NULL;
   *length = 0;
   if (fstat(fileno(file), &info) == 0 && S_ISREG(info.st_mode)) {
-    size_t size = (size_t)info.st_size < WORK_OUTPUT ? (size_t)info.st_size : WORK_OUTPUT;
+    size_t size =
+        (size_t)info.st_size < BENCH_MAX_OUTPUT ? (size_t)info.st_size : BENCH_MAX_OUTPUT;
     text = malloc(size + 1);
     if (text != NULL) {
       *length = fread(text, 1, size, file);
@@ -67,9 +68,9 @@ static bool hash_file(XXH3_state_t *state, const char *path) {
     return false;
   for (size_t n; (n = fread(block, 1, sizeof block, file)) > 0;)
     XXH3_64bits_update(state, block, n);
-  bool fine = !ferror(file);
+  bool ok = !ferror(file);
   fclose(file);
-  return fine;
+  return ok;
 }
 
 static int remove_entry(const char *path, const struct stat *info, int kind,
@@ -91,14 +92,14 @@ static void hash_text(XXH3_state_t *state, const char *text) {
 
 /* A hash of everything that a run depends on; 0 if its model cannot be read. */
 static uint64_t fingerprint_of(struct worker *w, const struct plan_row *row) {
-  const struct suite *suite = w->work->plan->suite;
+  const struct suite *suite = w->job->plan->suite;
   XXH3_state_t *state = XXH3_createState();
   if (state == NULL)
     return 0;
   XXH3_64bits_reset(state);
   XXH3_64bits_update(state, &suite->seconds, sizeof suite->seconds);
   XXH3_64bits_update(state, &suite->memory, sizeof suite->memory);
-  bool fine = hash_file(state, row->model);
+  bool ok = hash_file(state, row->model);
   if (row->line->kind == SUITE_RUN)
     XXH3_64bits_update(state, &w->program_hash, sizeof w->program_hash);
   for (char **word = row->argv; word != NULL && *word != NULL; word++)
@@ -114,7 +115,7 @@ static uint64_t fingerprint_of(struct worker *w, const struct plan_row *row) {
   }
   uint64_t hash = XXH3_64bits_digest(state);
   XXH3_freeState(state);
-  return fine ? hash | 1 : 0;
+  return ok ? hash | 1 : 0;
 }
 
 /* ---- progress and messages ---- */
@@ -128,17 +129,17 @@ static void clear_progress(struct worker *w) {
 static void show_progress(void *data, double seconds) {
   struct worker *w = data;
   char line[400];
-  if (!w->work->terminal)
+  if (!w->job->terminal)
     return;
   snprintf(line, sizeof line, "[%llu/%llu] %s, run %u of %u, %.0f s",
            (unsigned long long)w->n_done + 1, (unsigned long long)w->n_all, w->row->key,
-           w->repeat + 1, w->work->repeat, seconds);
+           w->repeat + 1, w->job->repeat, seconds);
   fprintf(stderr, "\r\033[K%.79s", line);
   fflush(stderr);
   w->shown = true;
 }
 
-static void complain(struct worker *w, const char *what, const char *detail) {
+static void report_failure(struct worker *w, const char *what, const char *detail) {
   clear_progress(w);
   w->failed = true;
   fprintf(stderr, "failed: %s: %s%s", w->row->key, what, detail[0] != '\0' ? ": " : "");
@@ -148,7 +149,7 @@ static void complain(struct worker *w, const char *what, const char *detail) {
 }
 
 /* Copies the last nonblank line of a file, cut to fit; "" if there is none. */
-static void last_line(const char *path, char *to, size_t room) {
+static void last_line(const char *path, char *to, size_t size) {
   size_t length;
   char *text = read_whole(path, &length);
   to[0] = '\0';
@@ -157,7 +158,7 @@ static void last_line(const char *path, char *to, size_t room) {
   while (length > 0 && (text[length - 1] == '\n' || text[length - 1] == ' '))
     text[--length] = '\0';
   const char *line = strrchr(text, '\n');
-  snprintf(to, room, "%s", line == NULL ? text : line + 1);
+  snprintf(to, size, "%s", line == NULL ? text : line + 1);
   free(text);
 }
 
@@ -168,8 +169,8 @@ struct found { /* the scope of a `figure` line's formula: `value` and the row's 
   double value;
 };
 
-static struct formula_value look_found(const struct formula_scope *scope, const char *name,
-                                       size_t length) {
+static struct formula_value lookup_match(const struct formula_scope *scope, const char *name,
+                                         size_t length) {
   const struct found *found = scope->data;
   if (length == 5 && memcmp(name, "value", 5) == 0)
     return (struct formula_value){.kind = FORMULA_NUMBER, .number = found->value};
@@ -180,8 +181,8 @@ static struct formula_value look_found(const struct formula_scope *scope, const 
 }
 
 /* Applies a `figure` line to a tool's output. False if it yields no number. */
-static bool find_figure(const struct worker *w, const struct suite_line *line, const char *text,
-                        double *number) {
+static bool extract_stat(const struct worker *w, const struct suite_line *line,
+                         const char *text, double *number) {
   regex_t regex;
   regmatch_t match[2];
   if (regcomp(&regex, line->cells.at[1].text, REG_EXTENDED | REG_NEWLINE) != 0)
@@ -193,7 +194,7 @@ static bool find_figure(const struct worker *w, const struct suite_line *line, c
   struct formula_value v =
       formula_value_of(text + match[1].rm_so, (size_t)(match[1].rm_eo - match[1].rm_so));
   struct found what = {w->row, v.number};
-  struct formula_scope scope = {.look = look_found, .data = &what, .repeats = 1};
+  struct formula_scope scope = {.lookup = lookup_match, .data = &what, .repeats = 1};
   if (v.kind == FORMULA_NUMBER && line->cells.n > 2)
     v = formula_evaluate(line->cells.at[2].text, &scope);
   *number = v.number;
@@ -201,7 +202,7 @@ static bool find_figure(const struct worker *w, const struct suite_line *line, c
 }
 
 /* The measurements in a tool's output, as JSON that the caller frees. */
-static char *figures_of_tool(const struct worker *w, const char *path) {
+static char *tool_stats(const struct worker *w, const char *path) {
   size_t length, size = 0;
   char *text = read_whole(path, &length), *json = NULL;
   FILE *out = open_memstream(&json, &size);
@@ -211,13 +212,13 @@ static char *figures_of_tool(const struct worker *w, const char *path) {
       fclose(out);
     return json;
   }
-  const struct suite *suite = w->work->plan->suite;
+  const struct suite *suite = w->job->plan->suite;
   const char *comma = "";
   fputc('{', out);
   for (uint32_t i = 0; i < suite->lines.n; i++) {
     double number;
     if (suite->lines.at[i].kind != SUITE_FIGURE ||
-        !find_figure(w, &suite->lines.at[i], text, &number))
+        !extract_stat(w, &suite->lines.at[i], text, &number))
       continue;
     fprintf(out, "%s\"%s\": %.15g", comma, suite->lines.at[i].cells.at[0].text, number);
     comma = ", ";
@@ -236,7 +237,7 @@ struct paths { /* of one row */
 
 static void make_paths(const struct worker *w, const struct plan_row *row, struct paths *p) {
   snprintf(p->folder, sizeof p->folder, "%s/%u", w->folder,
-           (unsigned)(row - w->work->plan->rows.at));
+           (unsigned)(row - w->job->plan->rows.at));
   snprintf(p->out, sizeof p->out, "%s/.out", p->folder);
   snprintf(p->err, sizeof p->err, "%s/.err", p->folder);
   snprintf(p->json, sizeof p->json, "%s/.json", p->folder);
@@ -254,7 +255,7 @@ static struct launch_result launch_shell(struct worker *w, const struct plan_row
 
 static struct launch_result launch_cairn(struct worker *w, const struct plan_row *row,
                                          struct paths *p) {
-  const struct suite *suite = w->work->plan->suite;
+  const struct suite *suite = w->job->plan->suite;
   uint32_t n = 0, at = 0;
   while (row->argv[n] != NULL)
     n++;
@@ -275,54 +276,54 @@ static struct launch_result launch_cairn(struct worker *w, const struct plan_row
   return launch_run(&launch);
 }
 
-static void describe(const struct worker *w, const struct launch_result *how, char *to,
-                     size_t room) {
-  switch (how->end) {
+static void describe(const struct worker *w, const struct launch_result *result, char *to,
+                     size_t size) {
+  switch (result->end) {
   case LAUNCH_EXITED:
-    snprintf(to, room, "exit status %d", how->status);
+    snprintf(to, size, "exit status %d", result->status);
     break;
   case LAUNCH_SIGNALLED:
-    snprintf(to, room, "ended by signal %d (%s)", how->status, strsignal(how->status));
+    snprintf(to, size, "ended by signal %d (%s)", result->status, strsignal(result->status));
     break;
   case LAUNCH_TIME:
-    snprintf(to, room, "more than %g seconds", w->work->plan->suite->seconds);
+    snprintf(to, size, "more than %g seconds", w->job->plan->suite->seconds);
     break;
   case LAUNCH_INTERRUPTED:
-    snprintf(to, room, "interrupted");
+    snprintf(to, size, "interrupted");
     break;
   case LAUNCH_NOT_STARTED:
-    snprintf(to, room, "it could not be started (%s)", strerror(how->status));
+    snprintf(to, size, "it could not be started (%s)", strerror(result->status));
     break;
   }
 }
 
 /* Runs the row's build command, once. False if it failed or was interrupted. */
 static bool build(struct worker *w, const struct plan_row *row, struct paths *p) {
-  uint8_t *state = &w->built[row - w->work->plan->rows.at];
-  if (*state == BUILD_DUE && row->line->kind == SUITE_TOOL && row->build[0] != '\0') {
-    struct launch_result how = launch_shell(w, row, p, row->build, 0, 0);
+  uint8_t *state = &w->built[row - w->job->plan->rows.at];
+  if (*state == BUILD_PENDING && row->line->kind == SUITE_TOOL && row->build[0] != '\0') {
+    struct launch_result result = launch_shell(w, row, p, row->build, 0, 0);
     char detail[300], what[120];
-    if (how.end == LAUNCH_INTERRUPTED)
+    if (result.end == LAUNCH_INTERRUPTED)
       return false;
-    if (how.end != LAUNCH_EXITED || how.status != 0) {
+    if (result.end != LAUNCH_EXITED || result.status != 0) {
       *state = BUILD_FAILED;
       last_line(p->err, detail, sizeof detail);
-      describe(w, &how, what, sizeof what);
-      complain(w, "its build line failed", detail[0] != '\0' ? detail : what);
+      describe(w, &result, what, sizeof what);
+      report_failure(w, "its build line failed", detail[0] != '\0' ? detail : what);
     }
   }
-  if (*state == BUILD_DUE)
+  if (*state == BUILD_PENDING)
     *state = BUILD_DONE;
   return *state == BUILD_DONE;
 }
 
 /* Cairn's exit statuses 1 and 3 are verdicts; 2 means that there was no search. */
-static bool is_good(const struct plan_row *row, const struct launch_result *how) {
-  if (how->end != LAUNCH_EXITED)
+static bool is_good(const struct plan_row *row, const struct launch_result *result) {
+  if (result->end != LAUNCH_EXITED)
     return false;
   return row->line->kind == SUITE_TOOL
-             ? how->status == 0
-             : how->status >= 0 && how->status <= 3 && how->status != 2;
+             ? result->status == 0
+             : result->status >= 0 && result->status <= 3 && result->status != 2;
 }
 
 static double load_now(void) {
@@ -330,34 +331,34 @@ static double load_now(void) {
   return getloadavg(load, 1) == 1 ? load[0] : 0;
 }
 
-static enum work_end record(struct worker *w, const struct plan_row *row, struct paths *p,
-                            const struct launch_result *how, double load) {
+static enum bench_status record(struct worker *w, const struct plan_row *row, struct paths *p,
+                                const struct launch_result *result, double load) {
   char message[300], what[120];
   size_t length;
-  bool good = is_good(row, how);
-  char *figures =
-      row->line->kind == SUITE_TOOL ? figures_of_tool(w, p->out) : read_whole(p->json, &length);
+  bool good = is_good(row, result);
+  char *stats =
+      row->line->kind == SUITE_TOOL ? tool_stats(w, p->out) : read_whole(p->json, &length);
   last_line(p->err, message, sizeof message);
   if (!good) {
-    describe(w, how, what, sizeof what);
-    complain(w, what, message);
+    describe(w, result, what, sizeof what);
+    report_failure(w, what, message);
   }
   struct results_line line = {row->key,
                               w->repeat,
-                              w->fingerprint[row - w->work->plan->rows.at],
+                              w->fingerprint[row - w->job->plan->rows.at],
                               good,
-                              *how,
+                              *result,
                               load,
                               message[0] != '\0' ? message : NULL,
-                              figures != NULL && figures[0] == '{' ? figures : "{}"};
+                              stats != NULL && stats[0] == '{' ? stats : "{}"};
   bool written = results_write(w->file, &line);
-  int why = errno;
-  free(figures);
+  int error = errno;
+  free(stats);
   if (written)
-    return WORK_DONE;
+    return BENCH_DONE;
   clear_progress(w);
-  fprintf(stderr, "error: %s cannot be written: %s\n", w->work->results, strerror(why));
-  return WORK_STOPPED;
+  fprintf(stderr, "error: %s cannot be written: %s\n", w->job->results, strerror(error));
+  return BENCH_STOPPED;
 }
 
 /* True if `check` would refuse the row's combination of methods, so that it need not be run. */
@@ -375,52 +376,52 @@ static bool is_refused(struct worker *w, const struct plan_row *row) {
   struct methods_judged judged;
   methods_judge(w->arena, (int)n + 3, argv, &judged);
   if (judged.broken != NULL && w->repeat == 0)
-    complain(w, "refused", judged.why);
+    report_failure(w, "refused", judged.why);
   return judged.broken != NULL;
 }
 
-static enum work_end run_row(struct worker *w, const struct plan_row *row) {
-  const struct suite *suite = w->work->plan->suite;
+static enum bench_status run_row(struct worker *w, const struct plan_row *row) {
+  const struct suite *suite = w->job->plan->suite;
   struct paths p;
   if (is_refused(w, row))
-    return WORK_DONE;
+    return BENCH_DONE;
   make_paths(w, row, &p);
   show_progress(w, 0);
   if (!build(w, row, &p))
-    return launch_asked_to_stop() ? WORK_INTERRUPTED : WORK_DONE;
+    return launch_stop_requested() ? BENCH_INTERRUPTED : BENCH_DONE;
   double load = load_now();
-  struct launch_result how =
+  struct launch_result result =
       row->line->kind == SUITE_TOOL
           ? launch_shell(w, row, &p, row->command, suite->seconds, suite->memory)
           : launch_cairn(w, row, &p);
-  if (how.end == LAUNCH_INTERRUPTED)
-    return WORK_INTERRUPTED;
-  return record(w, row, &p, &how, load);
+  if (result.end == LAUNCH_INTERRUPTED)
+    return BENCH_INTERRUPTED;
+  return record(w, row, &p, &result, load);
 }
 
 /* ---- all runs ---- */
 
 static bool is_done(const struct worker *w, uint32_t i, uint32_t repeat) {
-  return w->fingerprint[i] == 0 || results_find(w->done, w->work->plan->rows.at[i].key, repeat,
-                                                w->fingerprint[i]) != NULL;
+  return w->fingerprint[i] == 0 ||
+         results_find(w->done, w->job->plan->rows.at[i].key, repeat, w->fingerprint[i]) != NULL;
 }
 
-static enum work_end run_all(struct worker *w) {
-  const struct plan *plan = w->work->plan;
-  for (uint32_t repeat = 0; repeat < w->work->repeat; repeat++)
+static enum bench_status run_all(struct worker *w) {
+  const struct plan *plan = w->job->plan;
+  for (uint32_t repeat = 0; repeat < w->job->repeat; repeat++)
     for (uint32_t i = 0; i < plan->rows.n; i++)
       w->n_all += !is_done(w, i, repeat);
-  for (w->repeat = 0; w->repeat < w->work->repeat; w->repeat++)
+  for (w->repeat = 0; w->repeat < w->job->repeat; w->repeat++)
     for (uint32_t i = 0; i < plan->rows.n; i++) {
       w->row = &plan->rows.at[i];
       if (is_done(w, i, w->repeat) || w->built[i] == BUILD_FAILED)
         continue;
-      enum work_end end = launch_asked_to_stop() ? WORK_INTERRUPTED : run_row(w, w->row);
-      if (end != WORK_DONE)
+      enum bench_status end = launch_stop_requested() ? BENCH_INTERRUPTED : run_row(w, w->row);
+      if (end != BENCH_DONE)
         return end;
       w->n_done++;
     }
-  return w->failed ? WORK_FAILED : WORK_DONE;
+  return w->failed ? BENCH_FAILED : BENCH_DONE;
 }
 
 static bool make_folder(struct worker *w) {
@@ -435,46 +436,46 @@ static bool make_folder(struct worker *w) {
 
 /* Finds and hashes the running executable, which is the one to be measured. */
 static bool find_program(struct worker *w) {
-  ssize_t n = readlink(WORK_PROGRAM, w->program, sizeof w->program - 1);
+  ssize_t n = readlink(BENCH_PROGRAM, w->program, sizeof w->program - 1);
   XXH3_state_t *state = n > 0 ? XXH3_createState() : NULL;
   if (state == NULL)
     return false;
   w->program[n] = '\0';
   XXH3_64bits_reset(state);
-  bool fine = hash_file(state, WORK_PROGRAM);
+  bool ok = hash_file(state, BENCH_PROGRAM);
   w->program_hash = XXH3_64bits_digest(state);
   XXH3_freeState(state);
-  return fine;
+  return ok;
 }
 
 static void take_fingerprints(struct worker *w) {
-  const struct plan *plan = w->work->plan;
+  const struct plan *plan = w->job->plan;
   w->built = ARENA_ARRAY(w->arena, plan->rows.n, uint8_t);
   w->fingerprint = ARENA_ARRAY(w->arena, plan->rows.n, uint64_t);
   for (uint32_t i = 0; i < plan->rows.n; i++) {
     w->row = &plan->rows.at[i];
     w->fingerprint[i] = fingerprint_of(w, w->row);
     if (w->fingerprint[i] == 0)
-      complain(w, "its model cannot be read", w->row->model);
+      report_failure(w, "its model cannot be read", w->row->model);
   }
 }
 
-static enum work_end begin(struct worker *w) {
-  const char *path = w->work->results;
-  switch (results_append(path, w->work->fresh, &w->file)) {
+static enum bench_status begin(struct worker *w) {
+  const char *path = w->job->results;
+  switch (results_append(path, w->job->fresh, &w->file)) {
   case RESULTS_IN_USE:
     fprintf(stderr, "error: another suite is writing to %s\n", path);
-    return WORK_STOPPED;
+    return BENCH_STOPPED;
   case RESULTS_FAILED:
     fprintf(stderr, "error: %s cannot be written: %s\n", path, strerror(errno));
-    return WORK_STOPPED;
-  case RESULTS_FINE:
+    return BENCH_STOPPED;
+  case RESULTS_OK:
     break;
   }
   w->done = results_read(w->arena, path, false);
-  enum work_end end = WORK_STOPPED;
+  enum bench_status end = BENCH_STOPPED;
   if (w->done == NULL || !find_program(w)) {
-    fprintf(stderr, "error: %s cannot be read: %s\n", w->done == NULL ? path : WORK_PROGRAM,
+    fprintf(stderr, "error: %s cannot be read: %s\n", w->done == NULL ? path : BENCH_PROGRAM,
             strerror(errno));
   } else if (make_folder(w)) {
     take_fingerprints(w);
@@ -486,14 +487,14 @@ static enum work_end begin(struct worker *w) {
   return end;
 }
 
-enum work_end work_do(const struct work *work) {
-  struct worker w = {.work = work, .arena = arena_open(work->budget, BUDGET_OTHER)};
+enum bench_status run_rows(const struct bench_job *job) {
+  struct worker w = {.job = job, .arena = arena_open(job->budget, BUDGET_OTHER)};
   if (w.arena == NULL) {
     fprintf(stderr, "error: out of memory\n");
-    return WORK_STOPPED;
+    return BENCH_STOPPED;
   }
-  launch_hold_signals();
-  enum work_end end = begin(&w);
+  launch_block_signals();
+  enum bench_status end = begin(&w);
   arena_close(w.arena);
   return end;
 }

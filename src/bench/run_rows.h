@@ -6,7 +6,7 @@
 #include "bench/plan.h"
 #include "bench/results.h"
 
-struct work {
+struct bench_job {
   const struct plan *plan;
   struct budget *budget;
   const char *results; /* path of the results file */
@@ -15,15 +15,15 @@ struct work {
   bool terminal; /* progress may be shown on standard error */
 };
 
-enum work_end {
-  WORK_DONE,
-  WORK_FAILED, /* finished, but some run failed and was reported on standard error */
-  WORK_INTERRUPTED,
-  WORK_STOPPED /* the results cannot be written; the reason was printed */
+enum bench_status {
+  BENCH_DONE,
+  BENCH_FAILED, /* finished, but some run failed and was reported on standard error */
+  BENCH_INTERRUPTED,
+  BENCH_STOPPED /* the results cannot be written; the reason was printed */
 };
 
 /* Repetitions are interleaved: every row runs once before any runs again, so that one
  * disturbance does not affect all runs of a row. */
-enum work_end work_do(const struct work *);
+enum bench_status run_rows(const struct bench_job *);
 
 #endif

@@ -35,8 +35,8 @@ struct texts {
 
 /* ---- name lookup ---- */
 
-static struct formula_value look(const struct formula_scope *scope, const char *name,
-                                 size_t length) {
+static struct formula_value lookup_name(const struct formula_scope *scope, const char *name,
+                                        size_t length) {
   const struct entry *e = scope->data;
   const char *label = plan_label(e->row, name, length);
   if (label != NULL)
@@ -47,7 +47,8 @@ static struct formula_value look(const struct formula_scope *scope, const char *
 }
 
 static struct formula_scope scope_of(const struct entry *e) {
-  return (struct formula_scope){.look = look, .data = e, .repeats = e->n, .repeat = e->fastest};
+  return (struct formula_scope){
+      .lookup = lookup_name, .data = e, .repeats = e->n, .repeat = e->fastest};
 }
 
 static struct formula_value value_of(const struct entry *e, const char *formula) {
@@ -110,7 +111,7 @@ struct show *show_open(struct arena *arena, const struct plan *plan,
   return s;
 }
 
-uint32_t show_lacking(const struct show *s) {
+uint32_t show_count_incomplete(const struct show *s) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < s->plan->rows.n; i++)
     n += s->entry[i].n < s->repeat;
@@ -147,7 +148,7 @@ static void put_value(struct table *table, struct arena *arena, struct formula_v
 }
 
 /* The default table: one line per row, with the common measurements. */
-static void show_everything(const struct show *s, enum table_format format, FILE *out) {
+static void show_default_table(const struct show *s, enum table_format format, FILE *out) {
   static const char *const column[][2] = {
       {"states", "states.stored"}, {"events", "events"},
       {"cpu, s", "min(cpu)"},      {"median", "median(cpu)"},
@@ -235,7 +236,7 @@ static void fill_grid(struct grid *g) {
   }
 }
 
-static void put_heads(const struct grid *g, struct table *table) {
+static void put_headers(const struct grid *g, struct table *table) {
   struct arena *arena = g->s->arena;
   for (const char *at = g->rows; *at != '\0';) {
     size_t n = strcspn(at, ",");
@@ -307,7 +308,7 @@ static void show_grid(const struct show *s, const struct suite_line *line,
     }
   fill_grid(&g);
   struct table *table = table_open(s->arena, line->cells.at[0].text);
-  put_heads(&g, table);
+  put_headers(&g, table);
   for (uint32_t row = 0; row < g.row.n; row++) {
     put_tuple(&g, table, g.row.at[row]);
     for (uint32_t i = 0; i < g.column.n; i++)
@@ -336,7 +337,7 @@ void show_tables(const struct show *s, enum table_format format, FILE *out) {
       fputs(format == TABLE_JSON ? ",\n" : format == TABLE_TSV ? "\n" : "", out);
   }
   if (all == 0)
-    show_everything(s, format, out);
+    show_default_table(s, format, out);
   if (format == TABLE_JSON)
     fputs("]\n", out);
 }
@@ -354,7 +355,7 @@ static void add_points(const struct show *s, struct chart_plot *plot, const char
   }
 }
 
-enum chart_answer show_charts(const struct show *s, FILE *out) {
+enum chart_status show_charts(const struct show *s, FILE *out) {
   const struct suite *suite = s->plan->suite;
   struct {
     struct chart_plot *at;
@@ -383,19 +384,19 @@ enum chart_answer show_charts(const struct show *s, FILE *out) {
 
 /* ---- expectations ---- */
 
-uint32_t show_differences(const struct show *s) {
+uint32_t show_failed_expectations(const struct show *s) {
   const struct suite *suite = s->plan->suite;
   uint32_t n = 0;
   for (uint32_t i = 0; i < suite->lines.n; i++)
     for (uint32_t j = 0; suite->lines.at[i].kind == SUITE_EXPECT && j < s->plan->rows.n; j++) {
       struct entry one = s->entry[j];
-      bool fine = true;
+      bool ok = true;
       for (one.fastest = 0; one.fastest < one.n; one.fastest++)
-        fine &= holds(&one, suite->lines.at[i].cells.at[0].text);
-      if (!fine)
+        ok &= holds(&one, suite->lines.at[i].cells.at[0].text);
+      if (!ok)
         fprintf(stderr, "differs: %s: %s does not hold\n", one.row->key,
                 suite->lines.at[i].cells.at[0].text);
-      n += !fine;
+      n += !ok;
     }
   return n;
 }

@@ -18,13 +18,13 @@ struct show *show_open(struct arena *, const struct plan *, const struct results
 void show_tables(const struct show *, enum table_format, FILE *);
 
 /* Draws the suite's charts or, if it defines none, one of time against memory. */
-enum chart_answer show_charts(const struct show *, FILE *);
+enum chart_status show_charts(const struct show *, FILE *);
 
 /* Reports on standard error each row that violates an `expect` line. Returns the number of
  * violations. */
-uint32_t show_differences(const struct show *);
+uint32_t show_failed_expectations(const struct show *);
 
 /* The number of rows with failed or missing runs. */
-uint32_t show_lacking(const struct show *);
+uint32_t show_count_incomplete(const struct show *);
 
 #endif

@@ -11,8 +11,8 @@
 
 struct kind {
   const char *name;
-  uint32_t least, most; /* number of cells */
-  const char *keys;     /* the permitted label keys; "*": any; NULL: no labels */
+  uint32_t min_cells, max_cells; /* number of cells */
+  const char *keys;              /* the permitted label keys; "*": any; NULL: no labels */
   const char *usage;
 };
 
@@ -59,13 +59,13 @@ static struct span part_of(struct span span, size_t from, size_t length) {
 
 static void check_formula(struct parser *p, const char *text, struct span span) {
   uint32_t at;
-  const char *problem = formula_problem(text, &at);
+  const char *problem = formula_check(text, &at);
   if (problem != NULL)
     diag_error(p->diag, part_of(span, at, 1), "%s", problem);
 }
 
 static bool is_name(const char *text) {
-  return formula_name(text) > 0 && text[formula_name(text)] == '\0';
+  return formula_name_length(text) > 0 && text[formula_name_length(text)] == '\0';
 }
 
 static void check_name(struct parser *p, const struct suite_cell *cell) {
@@ -76,9 +76,9 @@ static void check_name(struct parser *p, const struct suite_cell *cell) {
 static void check_pattern(struct parser *p, const struct suite_cell *cell) {
   regex_t regex;
   char why[200];
-  int answer = regcomp(&regex, cell->text, REG_EXTENDED | REG_NEWLINE);
-  if (answer != 0) {
-    regerror(answer, &regex, why, sizeof why);
+  int status = regcomp(&regex, cell->text, REG_EXTENDED | REG_NEWLINE);
+  if (status != 0) {
+    regerror(status, &regex, why, sizeof why);
     diag_error(p->diag, cell->span, "the pattern is wrong: %s", why);
     return;
   }
@@ -90,7 +90,7 @@ static void check_pattern(struct parser *p, const struct suite_cell *cell) {
 /* ---- settings ---- */
 
 /* Parses a decimal number, with an optional K, M, G or T if `unit` is set. 0 if invalid. */
-static double amount(const char *text, bool unit) {
+static double parse_amount(const char *text, bool unit) {
   static const char units[] = "KMGT";
   char *end;
   if (text[0] < '0' || text[0] > '9')
@@ -107,13 +107,13 @@ static void take_setting(struct parser *p, const struct suite_cell *name,
                          const struct suite_cell *value) {
   static const char *const names[] = {"repeat", "seconds", "memory", "baseline"};
   struct suite *s = p->suite;
-  double number = amount(value->text, strcmp(name->text, "memory") == 0);
+  double number = parse_amount(value->text, strcmp(name->text, "memory") == 0);
   if (strcmp(name->text, "baseline") == 0) {
     s->baseline = value->text;
     return;
   }
   if (strcmp(name->text, "repeat") == 0)
-    s->repeat = number > FORMULA_MOST_REPEATS ? 0 : (uint32_t)number;
+    s->repeat = number > FORMULA_MAX_REPEATS ? 0 : (uint32_t)number;
   else if (strcmp(name->text, "seconds") == 0)
     s->seconds = number;
   else if (strcmp(name->text, "memory") == 0)
@@ -181,7 +181,7 @@ static void check_line(struct parser *p, const struct suite_line *line, struct s
 /* Adds the cell as a label if it has the form KEY=VALUE and the line may have labels. An
  * unknown key is an error. */
 static bool take_label(struct parser *p, struct suite_line *line, struct suite_cell cell) {
-  size_t n = formula_name(cell.text);
+  size_t n = formula_name_length(cell.text);
   const char *allowed = kinds[line->kind].keys;
   if (allowed == NULL || n == 0 || cell.text[n] != '=')
     return false;
@@ -241,17 +241,18 @@ static void parse_line(struct parser *p, const struct source *s, uint32_t at, ui
     }
     if (first && (cell.text[0] == '#' || !find_kind(p, cell, &line.kind)))
       return;
-    if (!first && !(line.cells.n >= kinds[line.kind].least && take_label(p, &line, cell)))
+    if (!first && !(line.cells.n >= kinds[line.kind].min_cells && take_label(p, &line, cell)))
       *ARENA_PUSH(p->arena, &line.cells) = cell;
     first = false;
   }
   if (first)
     return;
   const struct kind *kind = &kinds[line.kind];
-  if (line.cells.n < kind->least)
+  if (line.cells.n < kind->min_cells)
     diag_error(p->diag, (struct span){s, end, end}, "a cell is missing: %s", kind->usage);
-  else if (line.cells.n > kind->most)
-    diag_error(p->diag, line.cells.at[kind->most].span, "a cell too many: %s", kind->usage);
+  else if (line.cells.n > kind->max_cells)
+    diag_error(p->diag, line.cells.at[kind->max_cells].span, "a cell too many: %s",
+               kind->usage);
   else
     check_line(p, &line, whole);
   *ARENA_PUSH(p->arena, &p->suite->lines) = line;

@@ -15,15 +15,15 @@
 #include <string.h>
 #include <sys/stat.h>
 
-struct work {
+struct translation {
   const struct options *o;
   struct loaded loaded;
   struct translate_options how;
   struct format_automaton automaton;
 };
 
-static bool fail_with_messages(struct work *w) {
-  loaded_say(&w->loaded, w->loaded.diag);
+static bool fail_with_messages(struct translation *w) {
+  loaded_print_diag(&w->loaded, w->loaded.diag);
   w->loaded.status = 2;
   return false;
 }
@@ -40,17 +40,17 @@ static struct translate_options how(const struct options *o) {
 
 /* True if the formula is stutter-invariant. Unless its syntax shows that, the test needs the
  * automaton of its negation. */
-static bool is_invariant(struct work *w, const struct ltl_node *root) {
+static bool is_stutter_invariant(struct translation *w, const struct ltl_node *root) {
   struct translate_options other = w->how;
   const char *why;
   if (stutter_is_obvious(root))
     return true;
   other.negated = !other.negated;
-  const struct buchi *no = translate(w->loaded.arena, root, &other, &why);
-  return no != NULL && stutter_is_invariant(w->automaton.buchi, no);
+  const struct buchi *negation = translate(w->loaded.arena, root, &other, &why);
+  return negation != NULL && stutter_is_invariant(w->automaton.buchi, negation);
 }
 
-static void print(struct work *w) {
+static void print(struct translation *w) {
   struct format_automaton *a = &w->automaton;
   const struct option_value *format = &w->o->value[OPTION_FORMAT];
   a->kind = kind_of(a->buchi);
@@ -64,7 +64,7 @@ static void print(struct work *w) {
     format_dot(stdout, a);
 }
 
-static bool from_formula(struct work *w) {
+static bool from_formula(struct translation *w) {
   struct loaded *l = &w->loaded;
   struct format_automaton *a = &w->automaton;
   const char *text = w->o->operand[0];
@@ -75,7 +75,7 @@ static bool from_formula(struct work *w) {
   const struct ltl_formula *f = ltl_parse(l->arena, l->diag, source, NULL);
   if (f == NULL)
     return fail_with_messages(w);
-  loaded_say(l, l->diag);
+  loaded_print_diag(l, l->diag);
   a->buchi = translate(l->arena, f->root, &w->how, &why);
   if (a->buchi == NULL)
     return loaded_fail(l, 2, "the automaton of this formula is too large: %s", why);
@@ -84,12 +84,12 @@ static bool from_formula(struct work *w) {
     a->formula = arena_printf(l->arena, "!(%s)", a->formula);
   a->n_atoms = f->n_atoms;
   a->atom = f->atom;
-  a->stutter_invariant = is_invariant(w, f->root);
+  a->stutter_invariant = is_stutter_invariant(w, f->root);
   print(w);
   return true;
 }
 
-static bool from_file(struct work *w) {
+static bool from_file(struct translation *w) {
   struct loaded *l = &w->loaded;
   const char *why = NULL;
   if (w->how.negated)
@@ -100,7 +100,7 @@ static bool from_file(struct work *w) {
   const struct hoa *hoa = hoa_read(l->arena, l->diag, source);
   if (hoa == NULL)
     return fail_with_messages(w);
-  loaded_say(l, l->diag);
+  loaded_print_diag(l, l->diag);
   for (; hoa != NULL; hoa = hoa->next) {
     w->automaton.buchi = translate_reduce(hoa->buchi, &w->how);
     w->automaton.formula = hoa->name[0] != '\0' ? hoa->name : w->o->operand[0];
@@ -114,7 +114,7 @@ static bool from_file(struct work *w) {
 
 /* True if the operand names a HOA file, judged by extension or content. The name of any other
  * file is read as a formula, with a warning. */
-static bool names_automaton(struct work *w) {
+static bool names_automaton(struct translation *w) {
   const char *word = w->o->operand[0], *why = NULL;
   struct stat info;
   if (language_is_automaton(word))
@@ -132,7 +132,7 @@ static bool names_automaton(struct work *w) {
   return false;
 }
 
-static bool run(struct work *w) {
+static bool run(struct translation *w) {
   jmp_buf at;
   if (setjmp(at) != 0) {
     arena_guard(w->loaded.arena, NULL);
@@ -140,14 +140,14 @@ static bool run(struct work *w) {
   }
   arena_guard(w->loaded.arena, &at);
   w->how = how(w->o);
-  const bool fine = names_automaton(w) ? from_file(w) : from_formula(w);
+  const bool ok = names_automaton(w) ? from_file(w) : from_formula(w);
   arena_guard(w->loaded.arena, NULL);
-  return fine;
+  return ok;
 }
 
 int command_automaton(const struct options *o) {
-  struct work w = {.o = o, .automaton.asserts = o->is_for_spin};
-  const bool fine = loaded_start(&w.loaded, o) && run(&w);
+  struct translation w = {.o = o, .automaton.asserts = o->is_for_spin};
+  const bool ok = loaded_start(&w.loaded, o) && run(&w);
   loaded_close(&w.loaded);
-  return fine ? 0 : w.loaded.status;
+  return ok ? 0 : w.loaded.status;
 }

@@ -68,16 +68,16 @@ static bool has_run(const struct bench *b, const char *name) {
 static int prepare(struct bench *b) {
   const char *path = b->o->operand[0], *why = NULL, **only;
   uint32_t cursor = 0, n_only = 0;
-  const bool direct = direct_asked(b->o);
-  const enum option lacking = direct ? OPTIONS : direct_option(b->o);
-  if (lacking != OPTIONS)
+  const bool has_models = model_suite_is_requested(b->o);
+  const enum option misplaced = has_models ? OPTIONS : model_suite_option(b->o);
+  if (misplaced != OPTIONS)
     return fail_with(2, "--%s applies only to models: a suite specifies its own search options",
-                     options_entry(lacking)->name);
-  if (!direct && b->o->n_operands > 1)
+                     options_entry(misplaced)->name);
+  if (!has_models && b->o->n_operands > 1)
     return fail_with(2, "unexpected '%s': a suite must be the only operand", b->o->operand[1]);
   const struct source *source =
-      direct ? direct_suite(b->arena, b->o, &why) : source_read(b->arena, path, &why);
-  if (source == NULL && direct)
+      has_models ? model_suite_make(b->arena, b->o, &why) : source_read(b->arena, path, &why);
+  if (source == NULL && has_models)
     return fail_with(2, "%s", why);
   if (source == NULL)
     return fail_with(2, "%s cannot be read: %s", path, why);
@@ -85,7 +85,7 @@ static int prepare(struct bench *b) {
   only = ARENA_ARRAY(b->arena, b->o->n_given + 1, const char *);
   while ((only[n_only] = options_next(b->o, OPTION_ONLY, &cursor)) != NULL)
     n_only++;
-  b->suite = suite_parse(b->arena, diag, source, folder_of(b->arena, direct ? "-" : path));
+  b->suite = suite_parse(b->arena, diag, source, folder_of(b->arena, has_models ? "-" : path));
   struct plan *plan = plan_make(b->arena, diag, b->suite, only, n_only);
   b->plan = plan;
   diag_print(diag, stderr, loaded_color(b->o, stderr));
@@ -125,7 +125,7 @@ static int check_targets(const struct bench *b) {
       {OPTION_RESULTS, b->results, NULL, false},
       {OPTION_OUTPUT, v[OPTION_OUTPUT].text, NULL, false},
       {OPTION_CHART, v[OPTION_CHART].text, &outfile_chart, v[OPTION_FORCE].given}};
-  char why[TARGET_SENTENCE];
+  char why[TARGET_MESSAGE_SIZE];
   for (uint32_t i = 0; i < sizeof target / sizeof *target; i++) {
     if (target[i].path == NULL)
       continue;
@@ -175,11 +175,11 @@ static int write_chart(const struct bench *b, const struct show *show) {
     return 0;
   if (!outfile_open(&out, path))
     return fail_with(3, "%s cannot be written: %s", path, strerror(errno));
-  enum chart_answer answer = show_charts(show, out.file);
-  if (answer != CHART_DONE) {
+  enum chart_status status = show_charts(show, out.file);
+  if (status != CHART_DONE) {
     outfile_abandon(&out);
     return fail_with(
-        3, answer == CHART_NO_GNUPLOT
+        3, status == CHART_NO_GNUPLOT
                ? "no chart was drawn: gnuplot is not installed (the tables are complete)"
                : "no chart was drawn: gnuplot failed (the tables are complete)");
   }
@@ -196,10 +196,10 @@ static int show_all(const struct bench *b) {
             results->damaged == 1 ? "" : "s");
   struct show *show = show_open(b->arena, b->plan, results, b->repeat, b->baseline);
   int tables = write_tables(b, show), chart = write_chart(b, show);
-  uint32_t differ = show_differences(show), lacking = show_lacking(show);
-  if (lacking > 0)
-    fprintf(stderr, "%u of %u rows lack successful runs\n", lacking, b->plan->rows.n);
-  return tables != 0 ? tables : chart != 0 ? chart : differ > 0 || lacking > 0 ? 1 : 0;
+  uint32_t failed = show_failed_expectations(show), incomplete = show_count_incomplete(show);
+  if (incomplete > 0)
+    fprintf(stderr, "%u of %u rows lack successful runs\n", incomplete, b->plan->rows.n);
+  return tables != 0 ? tables : chart != 0 ? chart : failed > 0 || incomplete > 0 ? 1 : 0;
 }
 
 static int run_bench(struct bench *b) {
@@ -213,16 +213,16 @@ static int run_bench(struct bench *b) {
   if (status != 0)
     return status;
   if (!value[OPTION_SHOW].given) {
-    struct work work = {b->plan,
-                        b->budget,
-                        b->results,
-                        b->repeat,
-                        value[OPTION_FRESH].given,
-                        isatty(STDERR_FILENO) == 1};
-    enum work_end end = work_do(&work);
-    if (end == WORK_STOPPED)
+    struct bench_job job = {b->plan,
+                            b->budget,
+                            b->results,
+                            b->repeat,
+                            value[OPTION_FRESH].given,
+                            isatty(STDERR_FILENO) == 1};
+    enum bench_status end = run_rows(&job);
+    if (end == BENCH_STOPPED)
       return 3;
-    if (end == WORK_INTERRUPTED)
+    if (end == BENCH_INTERRUPTED)
       return fail_with(3, "interrupted; run the same command again to continue");
   }
   return show_all(b);
@@ -230,15 +230,15 @@ static int run_bench(struct bench *b) {
 
 int command_bench(const struct options *o) {
   struct bench b = {.o = o, .budget = budget_open(0)};
-  jmp_buf spent;
+  jmp_buf on_exhausted;
   int status = 3;
   b.arena = b.budget == NULL ? NULL : arena_open(b.budget, BUDGET_OTHER);
   if (b.arena == NULL) {
     budget_close(b.budget);
     return fail_with(3, "out of memory");
   }
-  if (setjmp(spent) == 0) {
-    arena_guard(b.arena, &spent);
+  if (setjmp(on_exhausted) == 0) {
+    arena_guard(b.arena, &on_exhausted);
     status = run_bench(&b);
   } else {
     fail_with(3, "out of memory");

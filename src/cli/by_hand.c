@@ -11,69 +11,72 @@
 #include <string.h>
 
 /* Further events are not listed, but can still be chosen by number. */
-#define HAND_LISTED 100u
+#define MAX_LISTED 100u
 
-enum hand_answer { HAND_EVENT, HAND_UNDO, HAND_QUIT };
+enum user_choice { CHOICE_EVENT, CHOICE_UNDO, CHOICE_QUIT };
 
 static void list_events(struct sim *s) {
   const struct ts_batch *b = &s->expand.batch;
-  const struct steps_labelling how = {s->steps.inside, s->length[s->n - 1], false};
+  const struct steps_label_options how = {s->steps.inside, s->length[s->n - 1], false};
   char label[400];
-  for (uint32_t i = 0; i < b->n && i < HAND_LISTED; i++) {
+  for (uint32_t i = 0; i < b->n && i < MAX_LISTED; i++) {
     steps_label(s->ts, &how, sim_state(s, s->n - 1), b->edge[i].event, label, sizeof label);
     printf("  %3u) %s%s\n", i + 1, label,
            b->edge[i].kind == TS_MODEL_ERROR ? "   (model error)" : "");
   }
-  if (b->n > HAND_LISTED)
+  if (b->n > MAX_LISTED)
     printf("       … up to %u\n", b->n);
   if (b->n == 0)
-    sim_say_end(s);
+    sim_report_end(s);
 }
 
 /* ---- predecessors ---- */
 
-static void say_before(struct sim *s, const struct list *list,
-                       const struct before_numbers *numbers, enum before_kind kind) {
+static void print_predecessors(struct sim *s, const struct list *list,
+                               const struct predecessors_totals *numbers,
+                               enum predecessors_kind kind) {
   char label[400];
   printf("  %" PRIu64 " event%s lead%s here, from %" PRIu64 " state%s, %s\n", numbers->events,
          numbers->events == 1 ? "" : "s", numbers->events == 1 ? "s" : "", numbers->states,
          numbers->states == 1 ? "" : "s",
-         kind == BEFORE_ALL ? "reachable or not" : "without those known to be unreachable");
-  for (uint32_t i = 0; i < list->batch.n && i < HAND_LISTED; i++) {
+         kind == PREDECESSORS_ALL ? "reachable or not"
+                                  : "without those known to be unreachable");
+  for (uint32_t i = 0; i < list->batch.n && i < MAX_LISTED; i++) {
     const struct ts_edge *edge = &list->batch.edge[i];
-    const struct steps_labelling how = {s->steps.inside, edge->length, false};
+    const struct steps_label_options how = {s->steps.inside, edge->length, false};
     steps_label(s->ts, &how, list_row(list, i), edge->event, label, sizeof label);
     printf("       %s\n", label);
     steps_state(&s->steps, list_row(list, i), false);
   }
-  if (numbers->events > HAND_LISTED || (list->batch.n == 0 && numbers->events > 0))
+  if (numbers->events > MAX_LISTED || (list->batch.n == 0 && numbers->events > 0))
     puts("       …");
 }
 
 /* Counts the events that lead to the current state and their source states, and lists the first
  * ones. */
-static void list_before(struct sim *s) {
+static void list_predecessors(struct sim *s) {
   struct list list;
-  struct before_numbers numbers;
+  struct predecessors_totals numbers;
   const uint8_t *state = sim_state(s, s->n - 1);
   const uint32_t length = s->length[s->n - 1];
   if (ts_code(s->ts)->all_predecessors == NULL) {
     printf("cannot compute predecessors for this model%s%s\n", s->product == NULL ? ": " : "",
-           s->product == NULL ? loaded_why_forward(&s->loaded) : "");
+           s->product == NULL ? loaded_why_no_predecessors(&s->loaded) : "");
     return;
   }
-  if (!list_open(&list, s->ts->shape, HAND_LISTED, s->loaded.budget))
+  if (!list_open(&list, s->ts->shape, MAX_LISTED, s->loaded.budget))
     return;
   /* Overwriting a single Promela int already gives too many predecessors to list them all. */
-  const bool all =
-      before_count(&list, s->ts, state, length, BEFORE_ALL, &numbers) == BEFORE_TOLD;
-  const enum before_kind kind = all ? BEFORE_ALL : BEFORE_COUNTED;
-  if (!all && before_count(&list, s->ts, state, length, kind, &numbers) != BEFORE_TOLD) {
+  const bool all = predecessors_count(&list, s->ts, state, length, PREDECESSORS_ALL,
+                                      &numbers) == PREDECESSORS_OK;
+  const enum predecessors_kind kind = all ? PREDECESSORS_ALL : PREDECESSORS_FILTERED;
+  if (!all &&
+      predecessors_count(&list, s->ts, state, length, kind, &numbers) != PREDECESSORS_OK) {
     puts("cannot compute the predecessors of this state: there are too many candidates");
   } else {
     if (!numbers.listed)
-      before_some(&list, s->ts, state, length, kind);
-    say_before(s, &list, &numbers, kind);
+      predecessors_list_some(&list, s->ts, state, length, kind);
+    print_predecessors(s, &list, &numbers, kind);
   }
   list_free(&list);
 }
@@ -119,7 +122,7 @@ static bool show(struct sim *s, const char *word) {
   else if (strcmp(word, "l") == 0)
     list_events(s);
   else if (strcmp(word, "b") == 0)
-    list_before(s);
+    list_predecessors(s);
   else if (strcmp(word, "?") == 0)
     help(s->expand.batch.n);
   else
@@ -127,7 +130,7 @@ static bool show(struct sim *s, const char *word) {
   return true;
 }
 
-static enum hand_answer ask(struct sim *s, uint32_t *event) {
+static enum user_choice prompt(struct sim *s, uint32_t *event) {
   char line[40];
   uint32_t n = s->expand.batch.n;
   while (!ferror(stdout)) {
@@ -137,57 +140,57 @@ static enum hand_answer ask(struct sim *s, uint32_t *event) {
     fflush(stdout);
     if (!read_line(line, sizeof line)) {
       fputc('\n', stdout);
-      return HAND_QUIT;
+      return CHOICE_QUIT;
     }
     char *word = trim(line), *end;
     if (strcmp(word, "q") == 0)
-      return HAND_QUIT;
+      return CHOICE_QUIT;
     if (strcmp(word, "u") == 0 && s->n > 1)
-      return HAND_UNDO;
+      return CHOICE_UNDO;
     unsigned long number = strtoul(word, &end, 10);
     if (*word >= '0' && *word <= '9' && *end == '\0' && number >= 1 && number <= n) {
       *event = (uint32_t)number - 1;
-      return HAND_EVENT;
+      return CHOICE_EVENT;
     }
     if (strcmp(word, "u") == 0)
       puts("this is the initial state");
     else if (!show(s, word))
       puts("that is not one of the choices");
   }
-  return HAND_QUIT;
+  return CHOICE_QUIT;
 }
 
 /* Discards the event and any error of a step that is no longer part of the run. */
-static void forget_later(struct sim *s) {
+static void discard_step(struct sim *s) {
   s->n_events -= s->keeps_events;
-  if (s->error_step > s->taken)
+  if (s->error_step > s->n_steps)
     s->error[0] = '\0';
 }
 
-bool by_hand_run(struct sim *s) {
+bool sim_run_interactive(struct sim *s) {
   for (;;) {
     uint32_t event;
-    bool over;
+    bool failed;
     ts_memory_request(s->ts, TS_MEMORY_MARK);
     if (!expand_state(&s->expand, sim_state(s, s->n - 1), s->length[s->n - 1]))
       return false;
     s->end = SIM_QUIT;
     s->why = (struct why){0};
     list_events(s);
-    switch (ask(s, &event)) {
-    case HAND_QUIT:
+    switch (prompt(s, &event)) {
+    case CHOICE_QUIT:
       return true;
-    case HAND_UNDO:
+    case CHOICE_UNDO:
       s->n--;
-      s->taken--;
-      forget_later(s);
-      printf("back after step %llu\n", (unsigned long long)s->taken);
+      s->n_steps--;
+      discard_step(s);
+      printf("back after step %llu\n", (unsigned long long)s->n_steps);
       break;
-    case HAND_EVENT:
-      if (!sim_take(s, event, &over))
+    case CHOICE_EVENT:
+      if (!sim_take(s, event, &failed))
         return false;
-      if (over) {
-        forget_later(s);
+      if (failed) {
+        discard_step(s);
         puts("      (no state follows; still before this event)");
       }
       break;

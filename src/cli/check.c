@@ -22,7 +22,7 @@ void command_check_refused(const struct options *o) {
   /* --force is ignored: the files that the model includes are unknown, and this could be
    * one. */
   const struct target target = {OPTION_JSON, path, &outfile_json, false};
-  char why[TARGET_SENTENCE];
+  char why[TARGET_MESSAGE_SIZE];
   bool overwrites =
       path != NULL && o->operand[0] != NULL && source_same_file(path, o->operand[0]);
   if (path == NULL || *path == '\0' || overwrites || target_refused(&target, NULL, why) ||
@@ -55,7 +55,7 @@ static int report(const struct options *o, struct driver *d) {
 }
 
 int command_check(const struct options *o) {
-  if (several_asked(o))
+  if (several_is_requested(o))
     return several_check(o);
   const struct driver_request request = {.options = o,
                                          .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,

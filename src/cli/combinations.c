@@ -17,17 +17,17 @@
 
 #include <string.h>
 
-#define SEAMS      6u
-#define MOST       16u /* values per dimension */
-#define MOST_WORDS 24u
+#define DIMENSIONS 6u
+#define MAX_VALUES 16u /* values per dimension */
+#define MAX_WORDS  24u
 
-struct seam {
+struct dimension {
   enum option option;
   const char *title;
   const char *none; /* the name of the value that omits the option, or NULL */
 };
 
-static const struct seam seams[SEAMS] = {
+static const struct dimension dimensions[DIMENSIONS] = {
     {OPTION_ORDER, "order", NULL},
     {OPTION_STORE, "store", NULL},
     {OPTION_REDUCE, "reduction", NULL},
@@ -42,32 +42,32 @@ struct value {
 
 struct table {
   struct arena *arena;
-  struct value value[SEAMS][MOST];
-  uint32_t n[SEAMS];
+  struct value value[DIMENSIONS][MAX_VALUES];
+  uint32_t n[DIMENSIONS];
   /* for each pair of values: the rules that are the only one broken by some combination */
-  rules_set reasons[SEAMS][MOST][SEAMS][MOST];
+  rules_set reasons[DIMENSIONS][MAX_VALUES][DIMENSIONS][MAX_VALUES];
   /* the rules that some combination with the pair satisfies */
-  rules_set spared[SEAMS][MOST][SEAMS][MOST];
-  bool allowed[SEAMS][MOST][SEAMS][MOST];
+  rules_set satisfied[DIMENSIONS][MAX_VALUES][DIMENSIONS][MAX_VALUES];
+  bool allowed[DIMENSIONS][MAX_VALUES][DIMENSIONS][MAX_VALUES];
   uint64_t n_all, n_allowed, n_unexplained;
 };
 
 /* ---- the values ---- */
 
-static void add_value(struct table *t, uint32_t seam, const char *name, const char *words) {
-  if (t->n[seam] < MOST)
-    t->value[seam][t->n[seam]++] = (struct value){name, words};
+static void add_value(struct table *t, uint32_t dim, const char *name, const char *words) {
+  if (t->n[dim] < MAX_VALUES)
+    t->value[dim][t->n[dim]++] = (struct value){name, words};
 }
 
-static void add_values(struct table *t, uint32_t seam) {
-  const struct option_entry *e = options_entry(seams[seam].option);
-  struct seams_value v;
-  if (seams[seam].none != NULL)
-    add_value(t, seam, seams[seam].none, "");
-  for (uint32_t i = 0; seams_value(seams[seam].option, i, &v); i++) {
+static void add_values(struct table *t, uint32_t dim) {
+  const struct option_entry *e = options_entry(dimensions[dim].option);
+  struct method_value v;
+  if (dimensions[dim].none != NULL)
+    add_value(t, dim, dimensions[dim].none, "");
+  for (uint32_t i = 0; method_value(dimensions[dim].option, i, &v); i++) {
     const char *sample = arena_text(t->arena, v.sample, strlen(v.sample));
     const char *name = e->kind == OPTION_SPECS ? sample : v.name;
-    add_value(t, seam, name, arena_printf(t->arena, "--%s %s", e->name, sample));
+    add_value(t, dim, name, arena_printf(t->arena, "--%s %s", e->name, sample));
   }
   if (e->kind != OPTION_CHOICES && e->kind != OPTION_CHOICE)
     return;
@@ -75,7 +75,7 @@ static void add_values(struct table *t, uint32_t seam) {
     size_t n = strcspn(c, "|");
     const char *name = arena_text(t->arena, c, n);
     if (strcmp(name, "auto") != 0) /* auto only picks one of the other values */
-      add_value(t, seam, name, arena_printf(t->arena, "--%s %s", e->name, name));
+      add_value(t, dim, name, arena_printf(t->arena, "--%s %s", e->name, name));
     c += n + (c[n] == '|');
   }
 }
@@ -83,10 +83,10 @@ static void add_values(struct table *t, uint32_t seam) {
 /* ---- trying every combination ---- */
 
 static void judge_words(struct arena *arena, const char *words, struct methods_judged *judged) {
-  char *argv[MOST_WORDS + 1] = {(char *)(uintptr_t) "cairn", (char *)(uintptr_t) "check"};
+  char *argv[MAX_WORDS + 1] = {(char *)(uintptr_t) "cairn", (char *)(uintptr_t) "check"};
   char *text = arena_printf(arena, "%s model", words), *rest = NULL;
   int argc = 2;
-  for (char *word = strtok_r(text, " ", &rest); word != NULL && argc < (int)MOST_WORDS;
+  for (char *word = strtok_r(text, " ", &rest); word != NULL && argc < (int)MAX_WORDS;
        word = strtok_r(NULL, " ", &rest))
     argv[argc++] = word;
   methods_judge(arena, argc, argv, judged);
@@ -94,13 +94,13 @@ static void judge_words(struct arena *arena, const char *words, struct methods_j
 
 /* Calls `each` for every choice of one value per dimension. */
 static void for_all(struct table *t, void (*each)(struct table *, const uint32_t *choice)) {
-  uint32_t choice[SEAMS] = {0};
+  uint32_t choice[DIMENSIONS] = {0};
   for (;;) {
     each(t, choice);
-    uint32_t seam = SEAMS;
-    while (seam > 0 && ++choice[seam - 1] == t->n[seam - 1])
-      choice[--seam] = 0;
-    if (seam == 0)
+    uint32_t dim = DIMENSIONS;
+    while (dim > 0 && ++choice[dim - 1] == t->n[dim - 1])
+      choice[--dim] = 0;
+    if (dim == 0)
       return;
   }
 }
@@ -108,7 +108,7 @@ static void for_all(struct table *t, void (*each)(struct table *, const uint32_t
 static rules_set judge_choice(struct table *t, const uint32_t *choice) {
   const char *words = "";
   struct methods_judged judged;
-  for (uint32_t s = 0; s < SEAMS; s++)
+  for (uint32_t s = 0; s < DIMENSIONS; s++)
     words = arena_printf(t->arena, "%s %s", words, t->value[s][choice[s]].words);
   judge_words(t->arena, words, &judged);
   return judged.why == NULL     ? 0
@@ -120,11 +120,11 @@ static void try_choice(struct table *t, const uint32_t *choice) {
   rules_set broken = judge_choice(t, choice);
   t->n_all++;
   t->n_allowed += broken == 0;
-  for (uint32_t a = 0; a < SEAMS; a++)
-    for (uint32_t b = 0; b < SEAMS; b++) {
+  for (uint32_t a = 0; a < DIMENSIONS; a++)
+    for (uint32_t b = 0; b < DIMENSIONS; b++) {
       if ((broken & (broken - 1)) == 0)
         t->reasons[a][choice[a]][b][choice[b]] |= broken;
-      t->spared[a][choice[a]][b][choice[b]] |= ~broken;
+      t->satisfied[a][choice[a]][b][choice[b]] |= ~broken;
       t->allowed[a][choice[a]][b][choice[b]] |= broken == 0;
     }
 }
@@ -132,25 +132,25 @@ static void try_choice(struct table *t, const uint32_t *choice) {
 /* Counts a choice that is refused although all pairs of its values are compatible. */
 static void count_unexplained(struct table *t, const uint32_t *choice) {
   bool pairs = true;
-  for (uint32_t a = 0; a < SEAMS; a++)
-    for (uint32_t b = a + 1; b < SEAMS; b++)
+  for (uint32_t a = 0; a < DIMENSIONS; a++)
+    for (uint32_t b = a + 1; b < DIMENSIONS; b++)
       pairs &= t->allowed[a][choice[a]][b][choice[b]];
   t->n_unexplained += pairs && judge_choice(t, choice) != 0;
 }
 
 /* ---- the page ---- */
 
-static void print_values(FILE *out, uint32_t seam) {
-  struct seams_value v;
+static void print_values(FILE *out, uint32_t dim) {
+  struct method_value v;
   fprintf(out, "\n## %c%s: `--%s`\n\n| value | what it does |\n| --- | --- |\n",
-          seams[seam].title[0] & ~0x20, seams[seam].title + 1,
-          options_entry(seams[seam].option)->name);
-  for (uint32_t i = 0; seams_value(seams[seam].option, i, &v); i++)
+          dimensions[dim].title[0] & ~0x20, dimensions[dim].title + 1,
+          options_entry(dimensions[dim].option)->name);
+  for (uint32_t i = 0; method_value(dimensions[dim].option, i, &v); i++)
     fprintf(out, "| `%s` | %s%s%s |\n", v.form, v.summary, v.argument[0] != '\0' ? "; " : "",
             v.argument);
 }
 
-static bool all_go_together(const struct table *t, uint32_t a, uint32_t b) {
+static bool all_compatible(const struct table *t, uint32_t a, uint32_t b) {
   for (uint32_t i = 0; i < t->n[a]; i++)
     for (uint32_t k = 0; k < t->n[b]; k++)
       if (!t->allowed[a][i][b][k])
@@ -161,21 +161,21 @@ static bool all_go_together(const struct table *t, uint32_t a, uint32_t b) {
 /* "no (9, 13)" */
 static void print_cell(FILE *out, bool allowed, rules_set reasons) {
   fputs(allowed ? " yes" : " no", out);
-  const char *before = " (";
+  const char *separator = " (";
   for (uint32_t i = 0; !allowed && rules[i].name != NULL; i++)
     if (reasons >> i & 1) {
-      fprintf(out, "%s%u", before, i + 1);
-      before = ", ";
+      fprintf(out, "%s%u", separator, i + 1);
+      separator = ", ";
     }
   fputs(!allowed && reasons != 0 ? ") |" : " |", out);
 }
 
 static void print_pairs(const struct table *t, FILE *out, uint32_t a, uint32_t b) {
-  if (all_go_together(t, a, b)) {
-    fprintf(out, "\nEvery %s goes with every %s.\n", seams[a].title, seams[b].title);
+  if (all_compatible(t, a, b)) {
+    fprintf(out, "\nEvery %s goes with every %s.\n", dimensions[a].title, dimensions[b].title);
     return;
   }
-  fprintf(out, "\n| %s, %s |", seams[a].title, seams[b].title);
+  fprintf(out, "\n| %s, %s |", dimensions[a].title, dimensions[b].title);
   for (uint32_t k = 0; k < t->n[b]; k++)
     fprintf(out, " %s |", t->value[b][k].name);
   fputs("\n| --- |", out);
@@ -186,7 +186,8 @@ static void print_pairs(const struct table *t, FILE *out, uint32_t a, uint32_t b
     fprintf(out, "| %s |", t->value[a][i].name);
     for (uint32_t k = 0; k < t->n[b]; k++)
       print_cell(out, t->allowed[a][i][b][k],
-                 t->reasons[a][i][b][k] != 0 ? t->reasons[a][i][b][k] : ~t->spared[a][i][b][k]);
+                 t->reasons[a][i][b][k] != 0 ? t->reasons[a][i][b][k]
+                                             : ~t->satisfied[a][i][b][k]);
     fputc('\n', out);
   }
 }
@@ -194,22 +195,22 @@ static void print_pairs(const struct table *t, FILE *out, uint32_t a, uint32_t b
 /* "- 7. **name**: sentence. Refused: `…`. Instead: `…`." */
 static void print_rules(struct table *t, FILE *out) {
   for (uint32_t i = 0; rules[i].name != NULL; i++) {
-    char sentence[METHODS_SENTENCE] = "";
+    char sentence[METHODS_MESSAGE_SIZE] = "";
     struct methods_judged judged;
     if (rules[i].example == NULL)
       continue;
     judge_words(t->arena, rules[i].example, &judged);
     if (judged.about != NULL)
       rules_print(&rules[i], judged.about, sentence, sizeof sentence);
-    const char *way = rules[i].way;
+    const char *alternative = rules[i].remedy;
     fprintf(out, "- %u. **%s**: %s.\n  Refused: `%s`. Instead: %s.\n", i + 1, rules[i].name,
             sentence, rules[i].example,
-            way[0] == '\0' ? "no option" : arena_printf(t->arena, "`%s`", way));
+            alternative[0] == '\0' ? "no option" : arena_printf(t->arena, "`%s`", alternative));
   }
 }
 
 static void print_page(struct table *t, FILE *out) {
-  struct seams_value v;
+  struct method_value v;
   fputs("# Which methods go together\n\n"
         "This page is printed by `cairn --combinations`, which tries every combination.\n"
         "How the methods work is in [orders.md](../methods/orders.md), "
@@ -220,8 +221,8 @@ static void print_page(struct table *t, FILE *out) {
         "or labels ask for cycles, `--cycles` says how they are\nlooked for; `none` below is a "
         "search for none, as for the properties of states.\n",
         out);
-  for (uint32_t s = 0; s < SEAMS; s++)
-    if (seams_value(seams[s].option, 0, &v))
+  for (uint32_t s = 0; s < DIMENSIONS; s++)
+    if (method_value(dimensions[s].option, 0, &v))
       print_values(out, s);
   fprintf(
       out,
@@ -234,8 +235,8 @@ static void print_page(struct table *t, FILE *out) {
             (unsigned long long)t->n_unexplained);
   else
     fputs("A combination is refused only if two of its values do not go together.\n", out);
-  for (uint32_t a = 0; a < SEAMS; a++)
-    for (uint32_t b = a + 1; b < SEAMS; b++)
+  for (uint32_t a = 0; a < DIMENSIONS; a++)
+    for (uint32_t b = a + 1; b < DIMENSIONS; b++)
       print_pairs(t, out, a, b);
   fputs("\n## Rules\n\n", out);
   print_rules(t, out);
@@ -247,7 +248,7 @@ int combinations_print(FILE *out) {
   if (arena != NULL) {
     struct table *t = ARENA_NEW(arena, struct table);
     t->arena = arena;
-    for (uint32_t s = 0; s < SEAMS; s++)
+    for (uint32_t s = 0; s < DIMENSIONS; s++)
       add_values(t, s);
     for_all(t, try_choice);
     for_all(t, count_unexplained);

@@ -14,28 +14,28 @@ static bool takes(enum command command, uint32_t option) {
 }
 
 /* Prints an option's values, joined by `separator`. False if it has no list of values. */
-static bool put_values(uint32_t option, const char *before, FILE *out) {
+static bool put_values(uint32_t option, const char *separator, FILE *out) {
   const struct option_entry *e = options_entry((enum option)option);
-  struct seams_value v;
+  struct method_value v;
   if (e->kind == OPTION_CHOICE || e->kind == OPTION_CHOICES) {
     const char *c = e->argument;
     for (bool first = true; *c != '\0'; first = false) {
       const size_t n = strcspn(c, "|");
-      fprintf(out, "%s%.*s", first ? "" : before, (int)n, c);
+      fprintf(out, "%s%.*s", first ? "" : separator, (int)n, c);
       c += n + (c[n] == '|');
     }
     return true;
   }
-  for (uint32_t k = 0; seams_value((enum option)option, k, &v); k++)
-    fprintf(out, "%s%s", k > 0 ? before : "", v.word);
-  return seams_value((enum option)option, 0, &v);
+  for (uint32_t k = 0; method_value((enum option)option, k, &v); k++)
+    fprintf(out, "%s%s", k > 0 ? separator : "", v.word);
+  return method_value((enum option)option, 0, &v);
 }
 
 static bool has_values(uint32_t option) {
   const struct option_entry *e = options_entry((enum option)option);
-  struct seams_value v;
+  struct method_value v;
   return e->kind == OPTION_CHOICE || e->kind == OPTION_CHOICES ||
-         seams_value((enum option)option, 0, &v);
+         method_value((enum option)option, 0, &v);
 }
 
 /* ---- bash ---- */

@@ -1,15 +1,15 @@
 /* expand.c - all successors of one state at once. */
 #include "cli/expand.h"
 
-#define EXPAND_FIRST 64u
+#define EXPAND_INITIAL_ROWS 64u
 
 bool expand_open(struct expand *e, const struct ts *ts, struct budget *budget) {
   uint32_t stride = ts_stride(ts->shape);
   *e = (struct expand){.ts = ts, .budget = budget};
   e->batch.stride = stride > 0 ? stride : 8;
-  e->batch.capacity = EXPAND_FIRST;
-  e->edge_bytes = EXPAND_FIRST * sizeof *e->batch.edge;
-  e->row_bytes = EXPAND_FIRST * e->batch.stride;
+  e->batch.capacity = EXPAND_INITIAL_ROWS;
+  e->edge_bytes = EXPAND_INITIAL_ROWS * sizeof *e->batch.edge;
+  e->row_bytes = EXPAND_INITIAL_ROWS * e->batch.stride;
   e->batch.edge = budget_alloc(budget, BUDGET_OTHER, e->edge_bytes);
   e->batch.rows = budget_alloc(budget, BUDGET_OTHER, e->row_bytes);
   return e->batch.edge != NULL && e->batch.rows != NULL;
@@ -27,13 +27,13 @@ static bool grow_block(struct expand *e, void **block, size_t *bytes) {
 
 static bool grow(struct expand *e) {
   void *edge = e->batch.edge, *rows = e->batch.rows;
-  bool fine = e->batch.capacity <= UINT32_MAX / 2 && grow_block(e, &edge, &e->edge_bytes) &&
-              grow_block(e, &rows, &e->row_bytes);
+  bool ok = e->batch.capacity <= UINT32_MAX / 2 && grow_block(e, &edge, &e->edge_bytes) &&
+            grow_block(e, &rows, &e->row_bytes);
   e->batch.edge = edge;
   e->batch.rows = rows;
-  if (fine)
+  if (ok)
     e->batch.capacity *= 2;
-  return fine;
+  return ok;
 }
 
 bool expand_state(struct expand *e, const uint8_t *state, uint32_t length) {

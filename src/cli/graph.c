@@ -23,10 +23,10 @@
 #include <string.h>
 
 /* Without --max-states, larger pictures get a warning, or are refused, respectively. */
-#define GRAPH_READABLE   100u
-#define GRAPH_DOT_STATES 1000u
+#define GRAPH_READABLE       100u
+#define GRAPH_DOT_STATES     1000u
 /* The default of --depth with --around. */
-#define GRAPH_NEAR       2u
+#define GRAPH_DEFAULT_RADIUS 2u
 
 struct explore {
   const struct options *o;
@@ -190,7 +190,7 @@ static bool is_shown(const struct explore *e, uint64_t id) {
 
 /* Extends the neighbourhood over the edges of `from`, in either direction: a state next to one
  * at `distance` gets distance + 1. */
-static bool widen(struct explore *e, uint64_t from, uint32_t distance) {
+static bool extend_distances(struct explore *e, uint64_t from, uint32_t distance) {
   uint64_t id;
   uint32_t length;
   if (!expand_id(e, from, &length))
@@ -208,7 +208,7 @@ static bool widen(struct explore *e, uint64_t from, uint32_t distance) {
   return true;
 }
 
-static bool measure(struct explore *e) {
+static bool measure_distances(struct explore *e) {
   e->n_measured = e->n_found;
   e->distance = budget_alloc(e->loaded.budget, BUDGET_OTHER, e->n_found * sizeof *e->distance);
   if (e->distance == NULL)
@@ -217,7 +217,7 @@ static bool measure(struct explore *e) {
     e->distance[i] = i == e->around ? 0 : UINT32_MAX;
   for (uint32_t d = 0; d < e->depth; d++)
     for (uint64_t from = 0; from < e->n_measured; from++)
-      if (!widen(e, from, d))
+      if (!extend_distances(e, from, d))
         return false;
   return true;
 }
@@ -245,7 +245,7 @@ static bool choose_states(struct explore *e) {
     return loaded_fail(&e->loaded, 2,
                        "--around %llu: the model has %s states, which are numbered from 0",
                        (unsigned long long)e->around, number_grouped(n).at);
-  if (e->is_around && !measure(e))
+  if (e->is_around && !measure_distances(e))
     return false;
   e->graph.n_edges += n_initial == 1 ? 0 : n_initial;
   if (shows_all(e)) {
@@ -288,15 +288,15 @@ static bool mark_run(struct explore *e) {
   const bool found = result.error.kind != SEARCH_NO_ERROR && trail->initial != TS_NONE;
   struct graph_mark *mark =
       found ? arena_alloc(e->loaded.arena, (trail->n_events + (size_t)1) * sizeof *mark) : NULL;
-  bool fine = !found || (mark != NULL ? put_initial(e, trail->initial, &id) : out_of_memory(e));
-  for (uint32_t i = 0; fine && mark != NULL && i < trail->n_events; i++) {
+  bool ok = !found || (mark != NULL ? put_initial(e, trail->initial, &id) : out_of_memory(e));
+  for (uint32_t i = 0; ok && mark != NULL && i < trail->n_events; i++) {
     mark[i] = (struct graph_mark){id, trail->event[i]};
-    fine = follow(e, trail->event[i], &id);
+    ok = follow(e, trail->event[i], &id);
   }
   e->graph.mark = mark;
   e->graph.n_marks = found ? trail->n_events : 0;
   search_result_free(&result);
-  return fine;
+  return ok;
 }
 
 /* Writes a state and its edges. The state comes first, so a first pass finds out whether any
@@ -305,19 +305,19 @@ static bool write_state(struct explore *e, const struct graph_format *format, ui
   const struct graph *g = &e->graph;
   uint64_t id;
   uint32_t length;
-  bool goes_on = false;
+  bool is_truncated = false;
   if (!expand_id(e, from, &length))
     return false;
-  for (uint32_t i = 0; i < e->expand.batch.n && !goes_on && !shows_all(e); i++) {
+  for (uint32_t i = 0; i < e->expand.batch.n && !is_truncated && !shows_all(e); i++) {
     if (e->expand.batch.edge[i].kind != TS_MODEL_ERROR && !id_of(e, i, &id))
       return false;
-    goes_on = e->expand.batch.edge[i].kind != TS_MODEL_ERROR && !is_shown(e, id);
+    is_truncated = e->expand.batch.edge[i].kind != TS_MODEL_ERROR && !is_shown(e, id);
   }
-  const bool stuck = e->expand.batch.n == 0 && !ts_ends(g->ts, e->row, length);
+  const bool stuck = e->expand.batch.n == 0 && !ts_is_valid_end(g->ts, e->row, length);
   format->state(g, from, e->row, length,
-                stuck     ? GRAPH_DEADLOCK
-                : goes_on ? GRAPH_GOES_ON
-                          : GRAPH_PLAIN);
+                stuck          ? GRAPH_DEADLOCK
+                : is_truncated ? GRAPH_TRUNCATED
+                               : GRAPH_PLAIN);
   for (uint32_t i = 0; i < e->expand.batch.n; i++) {
     const struct ts_edge *edge = &e->expand.batch.edge[i];
     id = STORE_NONE;
@@ -352,7 +352,7 @@ static bool write_file(struct explore *e) {
   const char *path = e->o->value[OPTION_OUTPUT].text;
   const struct target target = {OPTION_OUTPUT, path == NULL ? "-" : path, &outfile_graph,
                                 e->o->value[OPTION_FORCE].given};
-  char why[TARGET_SENTENCE];
+  char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
   if (target_refused(&target, e->loaded.arena, why))
     return loaded_fail(&e->loaded, 2, "%s", why);
@@ -416,17 +416,17 @@ int command_graph(const struct options *o) {
     e.limit = o->value[OPTION_FORMAT].number == OPTIONS_DOT ? GRAPH_DOT_STATES : UINT64_MAX;
   e.has_depth = o->value[OPTION_DEPTH].given;
   e.is_around = o->value[OPTION_AROUND].given;
-  e.depth = e.has_depth ? o->value[OPTION_DEPTH].number : GRAPH_NEAR;
+  e.depth = e.has_depth ? o->value[OPTION_DEPTH].number : GRAPH_DEFAULT_RADIUS;
   e.around = o->value[OPTION_AROUND].number;
   clock_watch_signals();
-  bool fine = loaded_start(&e.loaded, o);
-  e.loaded.places = IR_MAX_LIVE;
-  fine = fine && loaded_parse(&e.loaded, NULL, 0) && loaded_compile(&e.loaded, o, false);
-  if (fine) {
-    fine = open_parts(&e) && find_states(&e) && choose_states(&e) && mark_run(&e) &&
-           write_file(&e);
+  bool ok = loaded_start(&e.loaded, o);
+  e.loaded.process_slots = IR_MAX_LIVE;
+  ok = ok && loaded_parse(&e.loaded, NULL, 0) && loaded_compile(&e.loaded, o, false);
+  if (ok) {
+    ok = open_parts(&e) && find_states(&e) && choose_states(&e) && mark_run(&e) &&
+         write_file(&e);
     close_parts(&e);
   }
   loaded_close(&e.loaded);
-  return fine ? 0 : e.loaded.status;
+  return ok ? 0 : e.loaded.status;
 }

@@ -10,12 +10,12 @@
 
 #include <string.h>
 
-#define HELP_COLUMN   31
-#define HELP_WIDTH    79 /* unless the terminal is narrower */
-#define NAMES_COLUMN  24
-#define VALUES_COLUMN 16
-#define HELP_NAMES    400
-#define HELP_MOST     20u
+#define HELP_COLUMN      31
+#define HELP_WIDTH       79 /* unless the terminal is narrower */
+#define NAMES_COLUMN     24
+#define VALUES_COLUMN    16
+#define HELP_NAMES       400
+#define HELP_MAX_OPTIONS 20u
 
 static int width_for(FILE *out) {
   const uint32_t columns = terminal_columns(out);
@@ -43,7 +43,7 @@ static bool is_crowded(enum command command) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < OPTIONS; i++)
     n += takes(command, i);
-  return n > HELP_MOST;
+  return n > HELP_MAX_OPTIONS;
 }
 
 static void help_rare(enum command command, FILE *out) {
@@ -94,10 +94,10 @@ static void help_wrapped(const char *text, int left, int *column, FILE *out) {
 static void help_values(enum command command, FILE *out) {
   char names[HELP_NAMES], left[HELP_NAMES];
   for (uint32_t i = 0; i < OPTIONS; i++) {
-    struct seams_value v;
-    if (!takes(command, i) || !seams_value((enum option)i, 0, &v))
+    struct method_value v;
+    if (!takes(command, i) || !method_value((enum option)i, 0, &v))
       continue;
-    seams_names((enum option)i, names, sizeof names);
+    method_names_list((enum option)i, names, sizeof names);
     snprintf(left, sizeof left, "--%s:", options_entry((enum option)i)->name);
     int column = fprintf(out, "%-*s", VALUES_COLUMN, left);
     help_wrapped(names, VALUES_COLUMN, &column, out);
@@ -129,10 +129,10 @@ void options_help(enum command command, bool all, FILE *out) {
 
 void options_help_names(enum option option, FILE *out) {
   const struct option_entry *e = options_entry(option);
-  struct seams_value v;
+  struct method_value v;
   int column = 0;
   fprintf(out, "--%s: %s\n", e->name, e->help);
-  for (uint32_t i = 0; seams_value(option, i, &v); i++) {
+  for (uint32_t i = 0; method_value(option, i, &v); i++) {
     int n =
         fprintf(out, "  %s%s", v.form, strcmp(v.form, e->fallback) == 0 ? " (default)" : "");
     if (n >= NAMES_COLUMN)
@@ -168,7 +168,7 @@ static void man_text(const char *text, FILE *out) {
 
 static void man_option(enum option option, FILE *out) {
   const struct option_entry *e = options_entry(option);
-  struct seams_value v;
+  struct method_value v;
   fputs(".TP\n.B ", out);
   if (e->letter != '\0')
     fprintf(out, "\\-%c, ", e->letter);
@@ -183,7 +183,7 @@ static void man_option(enum option option, FILE *out) {
     man_text(e->more, out);
     fputs("\n", out);
   }
-  for (uint32_t i = 0; seams_value(option, i, &v); i++) {
+  for (uint32_t i = 0; method_value(option, i, &v); i++) {
     fputs(".br\n\\fB", out);
     man_text(v.form, out);
     fputs("\\fR: ", out);

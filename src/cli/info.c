@@ -53,7 +53,7 @@ static bool analyse(struct facts *f) {
   const char *why = NULL;
   jmp_buf at;
   if (setjmp(at) != 0)
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   arena_guard(l->arena, &at);
   if (!loaded_is_compiled(l)) {
     f->model = empty_model(f);
@@ -61,9 +61,9 @@ static bool analyse(struct facts *f) {
   } else {
     const struct native_options options = {0};
     struct native_failure failure = {0};
-    const bool fine = native_prepare(l->model, &options, l->budget, &failure);
-    struct ts_shape *shape = fine ? ir_layout(l->model, &why) : NULL;
-    why = fine ? why : failure.why;
+    const bool ok = native_prepare(l->model, &options, l->budget, &failure);
+    struct ts_shape *shape = ok ? ir_layout(l->model, &why) : NULL;
+    why = ok ? why : failure.why;
     f->model = l->model;
     f->shape = f->laid_out = shape;
     f->actions = shape == NULL ? NULL : ir_actions(l->model, &why);
@@ -71,7 +71,7 @@ static bool analyse(struct facts *f) {
       ir_access(l->model, f->actions, shape);
   }
   if (f->shape != NULL && (l->model == NULL || f->actions != NULL))
-    undone_find(&f->undone, l, f->actions, f->shape, f->laid_out);
+    undone_analyse(&f->undone, l, f->actions, f->shape, f->laid_out);
   arena_guard(l->arena, NULL);
   if (f->shape == NULL || (l->model != NULL && f->actions == NULL))
     return loaded_fail(l, 2, "%s: %s", l->path, why);
@@ -181,7 +181,7 @@ static void print_groups(const struct ts_shape *shape) {
   bool any = false;
   for (uint32_t g = 0; g < shape->n_groups; g++) {
     struct set_names names;
-    if (!set_names_group_is_apart(shape, g))
+    if (!set_names_group_is_named(shape, g))
       continue;
     if (!any)
       puts("\ngroups of variables in these sets");
@@ -204,7 +204,7 @@ static void print_actions(const struct facts *f) {
         snprintf(number, sizeof number, "%u", a);
       printf("  %5s  %s, line %u: %s -> %s  %s\n", number,
              mover->component == TS_NONE ? "" : shape->component[mover->component].name,
-             mover->place.line, mover->from == NULL ? "" : mover->from,
+             mover->position.line, mover->from == NULL ? "" : mover->from,
              mover->to == NULL ? "" : mover->to, mover->text == NULL ? "" : mover->text);
     }
     if (action->n_movers == 0)
@@ -304,7 +304,7 @@ static void json_variables(struct json *json, const struct ts_shape *shape) {
       json_unsigned(json, "bits", slot->bits);
       json_bool(json, "signed", slot->is_signed);
     }
-    json_unsigned(json, "line", v->place.line);
+    json_unsigned(json, "line", v->position.line);
     json_close_object(json);
   }
   json_close_array(json);
@@ -344,7 +344,7 @@ static void json_groups(struct json *json, const struct ts_shape *shape) {
   for (uint32_t g = 0; g < shape->n_groups; g++) {
     struct set_names names;
     char key[16];
-    if (!set_names_group_is_apart(shape, g))
+    if (!set_names_group_is_named(shape, g))
       continue;
     snprintf(key, sizeof key, "@%u", g);
     set_names_of_group(&names, shape, g);
@@ -368,7 +368,7 @@ static void json_actions(struct json *json, const struct facts *f) {
       json_string(json, "from", mover->from);
       json_string(json, "to", mover->to);
       json_string(json, "text", mover->text);
-      json_unsigned(json, "line", mover->place.line);
+      json_unsigned(json, "line", mover->position.line);
       json_close_object(json);
     }
     json_close_array(json);
@@ -423,31 +423,31 @@ static bool print_code(struct facts *f) {
   text_init(&text, f->loaded.budget, BUDGET_CODE);
   jmp_buf at;
   if (setjmp(at) != 0)
-    return loaded_spent(&f->loaded);
+    return loaded_exhausted(&f->loaded);
   arena_guard(f->loaded.arena, &at);
   const struct native_options options = {.undo = f->undone.undo};
-  bool fine = native_emit(f->model, f->actions, f->laid_out, &options, &text);
+  bool ok = native_emit(f->model, f->actions, f->laid_out, &options, &text);
   arena_guard(f->loaded.arena, NULL);
-  if (fine)
+  if (ok)
     fwrite(text.at, 1, text.length, stdout);
   text_free(&text);
-  return fine || loaded_spent(&f->loaded);
+  return ok || loaded_exhausted(&f->loaded);
 }
 
 int command_info(const struct options *o) {
   struct facts f = {.o = o};
   const char *json = o->value[OPTION_JSON].text;
-  bool fine = loaded_start(&f.loaded, o);
+  bool ok = loaded_start(&f.loaded, o);
   f.loaded.how.backward = o->value[OPTION_BACKWARD].given;
-  fine = fine && loaded_parse(&f.loaded, NULL, 0) && analyse(&f);
-  if (fine && o->value[OPTION_CODE].given) {
-    fine = print_code(&f);
-  } else if (fine) {
+  ok = ok && loaded_parse(&f.loaded, NULL, 0) && analyse(&f);
+  if (ok && o->value[OPTION_CODE].given) {
+    ok = print_code(&f);
+  } else if (ok) {
     if (json == NULL || strcmp(json, "-") != 0)
       print_text(&f);
-    fine =
-        json == NULL || written_file(&f.loaded, OPTION_JSON, &outfile_json, write_object, &f);
+    ok = json == NULL ||
+         write_option_file(&f.loaded, OPTION_JSON, &outfile_json, write_object, &f);
   }
   loaded_close(&f.loaded);
-  return fine ? 0 : f.loaded.status;
+  return ok ? 0 : f.loaded.status;
 }

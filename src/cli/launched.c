@@ -85,22 +85,22 @@ void launched_begin(struct launched *l, const struct options *given) {
   struct ranks *ranks = ranks_open(l->no_ranks, sizeof l->no_ranks);
   l->request = (struct driver_request){
       .options = o, .writes_trail = true, .ranks = ranks, .no_ranks = l->no_ranks};
-  if (o->problem[0] == '\0' && (several_asked(o) || strcmp(o->operand[0], "-") == 0))
-    options_wrong(o, "--mpi checks one model, from a file that every rank can read");
+  if (o->problem[0] == '\0' && (several_is_requested(o) || strcmp(o->operand[0], "-") == 0))
+    options_fail(o, "--mpi checks one model, from a file that every rank can read");
   long me = 0;
   if (o->problem[0] == '\0' && ranks != NULL && count_launched(&me) > (long)ranks->n)
-    options_wrong(o, "the processes cannot reach each other: start them with the mpirun of the "
-                     "MPI library that Cairn was built with");
+    options_fail(o, "the processes cannot reach each other: start them with the mpirun of the "
+                    "MPI library that Cairn was built with");
   clock_watch_signals();
   struct sigaction action = {.sa_handler = interrupt, .sa_flags = SA_RESTART};
   sigemptyset(&action.sa_mask);
   sigaction(SIGUSR1, &action, NULL);
-  const bool follows = ranks != NULL && ranks->me > 0;
-  FILE *nowhere = follows ? fopen("/dev/null", "we") : NULL;
-  o->messages = nowhere != NULL ? nowhere : o->messages;
+  const bool is_follower = ranks != NULL && ranks->me > 0;
+  FILE *dev_null = is_follower ? fopen("/dev/null", "we") : NULL;
+  o->messages = dev_null != NULL ? dev_null : o->messages;
   if (ranks != NULL)
     share_memory(o, ranks);
-  if (!follows) {
+  if (!is_follower) {
     l->request.host.terminal = find_terminal(ranks);
     return;
   }
@@ -113,7 +113,7 @@ void launched_begin(struct launched *l, const struct options *given) {
 
 void launched_dismiss(const struct launched *l) {
   if (l->request.ranks != NULL)
-    cluster_tell(l->request.ranks, CLUSTER_DISMISS);
+    cluster_send(l->request.ranks, CLUSTER_DISMISS);
 }
 
 /* MPI libraries do not free their memory, so no leak checker may run at the exit. */

@@ -82,24 +82,24 @@ static int finish(int status) {
   bool failed = fflush(stdout) != 0;
   if (!failed && !ferror(stdout))
     return status;
-  int why = failed ? errno : EIO;
+  int error = failed ? errno : EIO;
   /* An earlier write failed and its errno is lost. The output is damaged anyway, so write once
    * more to learn the cause. */
   if (!failed) {
     clearerr(stdout);
-    why = fputc('\n', stdout) == EOF || fflush(stdout) != 0 ? errno : EIO;
+    error = fputc('\n', stdout) == EOF || fflush(stdout) != 0 ? errno : EIO;
   }
   struct pollfd output = {.fd = STDOUT_FILENO, .events = POLLOUT};
-  if (why == EPIPE || (poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0))
+  if (error == EPIPE || (poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0))
     return status;
-  fprintf(stderr, "error: standard output cannot be written: %s\n", strerror(why));
+  fprintf(stderr, "error: standard output cannot be written: %s\n", strerror(error));
   return status != 0 ? status : 3;
 }
 
 /* If the caller closed a standard descriptor, the next file opened would get its number, and
  * messages could end up in a trail. So it is opened on /dev/null, in the mode that makes its
  * use fail. */
-static void take_places(void) {
+static void reserve_standard_fds(void) {
   for (int fd = 0; fd <= 2; fd++)
     if (fcntl(fd, F_GETFD) < 0 && open("/dev/null", fd == 0 ? O_WRONLY : O_RDONLY) < 0)
       return;
@@ -117,7 +117,7 @@ static void map_large_blocks(void) {
 
 /* Rewrites "cairn help" to "cairn --help", and "cairn help check" to "cairn check --help". True
  * if it did, which selects the long help. */
-static bool turn_help(int argc, char **argv) {
+static bool rewrite_help(int argc, char **argv) {
   static char help[] = "--help";
   if (argc < 2 || argc > 3 || strcmp(argv[1], "help") != 0)
     return false;
@@ -129,19 +129,19 @@ static bool turn_help(int argc, char **argv) {
 
 int main(int argc, char **argv) {
   struct options options;
-  take_places();
+  reserve_standard_fds();
   map_large_blocks();
   signal(SIGPIPE, SIG_IGN);
   signal(SIGXFSZ, SIG_IGN); /* exceeding the file size limit makes the write fail instead */
-  struct option_given *room = calloc((size_t)argc + 1, sizeof *room);
-  if (room == NULL) {
+  struct option_given *buffer = calloc((size_t)argc + 1, sizeof *buffer);
+  if (buffer == NULL) {
     fputs("error: out of memory\n", stderr);
     return 3;
   }
   int status;
-  const bool all = !spin_words_is_link(argc, argv) && turn_help(argc, argv);
-  const bool fine =
-      spin_words_take(&options, argc, argv) || options_parse(&options, argc, argv, room);
+  const bool all = !spin_words_is_link(argc, argv) && rewrite_help(argc, argv);
+  const bool ok =
+      spin_words_take(&options, argc, argv) || options_parse(&options, argc, argv, buffer);
   fit_terminal(&options);
   options.messages = stderr;
   if (options.command == COMMAND_CHECK && options.value[OPTION_MPI].given &&
@@ -149,7 +149,7 @@ int main(int argc, char **argv) {
     struct launched launched;
     launched_begin(&launched, &options);
     launched_exit(&launched, finish(command_check_launched(&launched)));
-  } else if (!fine) {
+  } else if (!ok) {
     fprintf(stderr, "error: %s\n", options.problem);
     if (argc < 2)
       options_help(COMMAND_NONE, false, stderr);
@@ -167,6 +167,6 @@ int main(int argc, char **argv) {
       launched_warn(&options);
     status = finish(run_command(&options));
   }
-  free(room);
+  free(buffer);
   return status;
 }

@@ -17,8 +17,8 @@
 struct manual {
   FILE *out;
   int width, column;
-  bool fills; /* troff's fill mode: source lines are joined and wrapped */
-  bool heads; /* the next line is the tag of a .TP paragraph */
+  bool fills;       /* troff's fill mode: source lines are joined and wrapped */
+  bool expects_tag; /* the next line is the tag of a .TP paragraph */
   int indent;
 };
 
@@ -61,11 +61,11 @@ static void put_text(struct manual *m, char *line) {
     c += n;
     c += strspn(c, " ");
   }
-  if (!m->fills || m->heads)
+  if (!m->fills || m->expects_tag)
     end_line(m);
-  if (m->heads)
+  if (m->expects_tag)
     m->indent = 2 * MANUAL_INDENT;
-  m->heads = false;
+  m->expects_tag = false;
 }
 
 static void put_line(struct manual *m, char *line) {
@@ -76,7 +76,7 @@ static void put_line(struct manual *m, char *line) {
   } else if (strcmp(line, ".TP") == 0) {
     end_line(m);
     m->indent = MANUAL_INDENT;
-    m->heads = true;
+    m->expects_tag = true;
   } else if (strcmp(line, ".br") == 0) {
     end_line(m);
   } else if (strcmp(line, ".nf") == 0 || strcmp(line, ".fi") == 0) {

@@ -20,14 +20,14 @@ static const struct ts_variable *variable_at(const struct ts_shape *shape, uint3
   return &shape->variable[shape->slot[slot].variable];
 }
 
-bool set_names_group_is_apart(const struct ts_shape *shape, uint32_t group) {
+bool set_names_group_is_named(const struct ts_shape *shape, uint32_t group) {
   const struct ts_range *r = &shape->group[shape->group_start[group]];
   return shape->group_start[group] + 1 != shape->group_start[group + 1] ||
          variable_at(shape, r->first) != variable_at(shape, r->first + r->n - 1);
 }
 
 /* Writes the first name of the remaining range, and removes its slots from the range. */
-static void name_of_rest(struct set_names *n, char *name, size_t size) {
+static void take_name(struct set_names *n, char *name, size_t size) {
   const struct ts_variable *v = variable_at(n->shape, n->rest.first);
   uint32_t taken = 1;
   if (v->is_array && n->rest.first == v->first_slot && n->rest.n >= v->n_slots) {
@@ -44,7 +44,7 @@ bool set_names_next(struct set_names *n, char *name, size_t size) {
     if (n->item == n->end)
       return false;
     uint32_t item = *n->item++, group = item - n->shape->n_slots;
-    if (item >= n->shape->n_slots && set_names_group_is_apart(n->shape, group)) {
+    if (item >= n->shape->n_slots && set_names_group_is_named(n->shape, group)) {
       snprintf(name, size, "@%u", group);
       return true;
     }
@@ -53,6 +53,6 @@ bool set_names_next(struct set_names *n, char *name, size_t size) {
   } else if (n->rest.n == 0) {
     n->rest = *n->range++;
   }
-  name_of_rest(n, name, size);
+  take_name(n, name, size);
   return true;
 }

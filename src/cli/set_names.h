@@ -19,6 +19,6 @@ void set_names_of_group(struct set_names *, const struct ts_shape *, uint32_t gr
 bool set_names_next(struct set_names *, char *name, size_t size);
 
 /* True if sets refer to the group as "@N" instead of listing its members. */
-bool set_names_group_is_apart(const struct ts_shape *, uint32_t group);
+bool set_names_group_is_named(const struct ts_shape *, uint32_t group);
 
 #endif

@@ -27,7 +27,7 @@
 #include <unistd.h>
 
 /* The texts that follow the header of a child's reply, in this order. */
-enum part { SENTENCE, AGAIN, MESSAGES, JSON, JUNIT, TEXTS };
+enum part { SENTENCE, TRAIL_COMMAND, MESSAGES, JSON, JUNIT, TEXTS };
 
 struct head {
   enum outcome_verdict verdict;
@@ -37,7 +37,7 @@ struct head {
   uint64_t length[TEXTS];
 };
 
-struct answer {
+struct reply {
   const char *path;
   struct head head;
   const char *text[TEXTS];
@@ -47,7 +47,7 @@ struct several {
   const struct options *o;
   struct arena *arena;
   struct several_paths paths;
-  struct answer *answer; /* n of them */
+  struct reply *reply; /* n of them */
   uint32_t n;
 };
 
@@ -56,7 +56,7 @@ static bool is_folder(const char *path) {
   return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
 }
 
-bool several_asked(const struct options *o) {
+bool several_is_requested(const struct options *o) {
   return o->n_operands > 1 || (o->n_operands == 1 && is_folder(o->operand[0]));
 }
 
@@ -75,7 +75,7 @@ static bool texts_open(struct texts *texts) {
   return true;
 }
 
-static void send_answer(int to, struct head *head, struct texts *texts) {
+static void send_reply(int to, struct head *head, struct texts *texts) {
   FILE *out = fdopen(to, "w");
   for (uint32_t i = 0; i < TEXTS; i++) {
     fclose(texts->file[i]);
@@ -110,18 +110,18 @@ static void check_one(const struct several *s, const char *path, int to) {
   const struct outcome *outcome = driver_result(d)->outcome;
   struct head head = {.verdict = outcome->verdict, .searched = outcome->result != NULL};
   if (head.searched) {
-    head.stored = outcome->result->figures.stored;
+    head.stored = outcome->result->stats.stored;
     head.seconds = outcome->totals.search_seconds;
   }
   outcome_print_sentence(outcome, texts.file[SENTENCE]);
   if (outcome->trail_file != NULL)
-    fputs(driver_result(d)->trail_command, texts.file[AGAIN]);
+    fputs(driver_result(d)->trail_command, texts.file[TRAIL_COMMAND]);
   driver_print_json(d, texts.file[JSON]);
   junit_write_suite(outcome, texts.file[JUNIT]);
   if (s->o->value[OPTION_STATS].given)
     driver_print(d, stdout);
   fflush(stdout);
-  send_answer(to, &head, &texts);
+  send_reply(to, &head, &texts);
   driver_close(d);
 }
 
@@ -140,25 +140,25 @@ static bool read_all(int from, void *to, uint64_t bytes) {
   return true;
 }
 
-static bool receive(struct arena *arena, int from, struct answer *answer) {
-  if (!read_all(from, &answer->head, sizeof answer->head))
+static bool receive(struct arena *arena, int from, struct reply *reply) {
+  if (!read_all(from, &reply->head, sizeof reply->head))
     return false;
   for (uint32_t i = 0; i < TEXTS; i++) {
-    char *text = arena_alloc(arena, answer->head.length[i] + 1);
-    if (!read_all(from, text, answer->head.length[i]))
+    char *text = arena_alloc(arena, reply->head.length[i] + 1);
+    if (!read_all(from, text, reply->head.length[i]))
       return false;
-    text[answer->head.length[i]] = '\0';
-    answer->text[i] = text;
+    text[reply->head.length[i]] = '\0';
+    reply->text[i] = text;
   }
   return true;
 }
 
 /* Fills in the reply of a child that ended without sending one. */
-static void note_loss(struct arena *arena, struct answer *answer, int status) {
-  answer->head = (struct head){.verdict = OUTCOME_INCONCLUSIVE};
+static void set_missing_reply(struct arena *arena, struct reply *reply, int status) {
+  reply->head = (struct head){.verdict = OUTCOME_INCONCLUSIVE};
   for (uint32_t i = 0; i < TEXTS; i++)
-    answer->text[i] = "";
-  answer->text[SENTENCE] =
+    reply->text[i] = "";
+  reply->text[SENTENCE] =
       WIFSIGNALED(status)
           ? arena_printf(arena, "the check was killed by signal %d: check this model alone",
                          WTERMSIG(status))
@@ -166,22 +166,22 @@ static void note_loss(struct arena *arena, struct answer *answer, int status) {
 }
 
 /* Prints the child's messages, with the model's path before those that lack a position. */
-static void show_messages(const struct answer *answer) {
+static void show_messages(const struct reply *reply) {
   static const char *const kind[] = {"error: ", "warning: ", "note: "};
-  for (const char *line = answer->text[MESSAGES]; *line != '\0';) {
+  for (const char *line = reply->text[MESSAGES]; *line != '\0';) {
     const size_t n = strcspn(line, "\n");
     for (uint32_t i = 0; i < sizeof kind / sizeof *kind; i++)
       if (strncmp(line, kind[i], strlen(kind[i])) == 0 &&
-          strncmp(line + strlen(kind[i]), answer->path, strlen(answer->path)) != 0)
-        fprintf(stderr, "%s: ", answer->path);
+          strncmp(line + strlen(kind[i]), reply->path, strlen(reply->path)) != 0)
+        fprintf(stderr, "%s: ", reply->path);
     fprintf(stderr, "%.*s\n", (int)n, line);
     line += n + (line[n] == '\n');
   }
 }
 
 /* Checks one model in a child process. False if none could be started. */
-static bool check_apart(struct several *s, const char *path) {
-  struct answer *answer = &s->answer[s->n];
+static bool check_in_child(struct several *s, const char *path) {
+  struct reply *reply = &s->reply[s->n];
   int ends[2], status = 0;
   if (pipe(ends) != 0)
     return false;
@@ -195,15 +195,15 @@ static bool check_apart(struct several *s, const char *path) {
     _exit(0);
   }
   close(ends[1]);
-  answer->path = path;
-  const bool heard = child > 0 && receive(s->arena, ends[0], answer);
+  reply->path = path;
+  const bool received = child > 0 && receive(s->arena, ends[0], reply);
   close(ends[0]);
   while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR)
     ;
-  if (child > 0 && !heard)
-    note_loss(s->arena, answer, status);
+  if (child > 0 && !received)
+    set_missing_reply(s->arena, reply, status);
   if (child > 0) {
-    show_messages(answer);
+    show_messages(reply);
     s->n++;
   }
   return child > 0;
@@ -217,18 +217,18 @@ static enum outcome_verdict verdict_of_all(const struct several *s) {
                                                OUTCOME_INCONCLUSIVE};
   for (uint32_t k = 0; k < sizeof order / sizeof *order; k++)
     for (uint32_t i = 0; i < s->n; i++)
-      if (s->answer[i].head.verdict == order[k])
+      if (s->reply[i].head.verdict == order[k])
         return order[k];
   return s->n < s->paths.n ? OUTCOME_INCONCLUSIVE : OUTCOME_VERIFIED;
 }
 
-static void print_row(const struct answer *answer, int width, bool color) {
+static void print_row(const struct reply *reply, int width, bool color) {
   static const char *const style[] = {[OUTCOME_VERIFIED] = STYLE_GOOD,
                                       [OUTCOME_VIOLATED] = STYLE_BAD,
                                       [OUTCOME_INCONCLUSIVE] = STYLE_WARN,
                                       [OUTCOME_REJECTED] = STYLE_BAD};
-  const struct head *head = &answer->head;
-  printf("%s%*s  %s%-12s%s", answer->path, width - utf8_width(answer->path), "",
+  const struct head *head = &reply->head;
+  printf("%s%*s  %s%-12s%s", reply->path, width - utf8_width(reply->path), "",
          style_on(color, style[head->verdict]), outcome_verdict_name(head->verdict),
          style_off(color));
   if (head->searched)
@@ -243,26 +243,26 @@ static void print_table(const struct several *s) {
   const bool quiet = s->o->value[OPTION_QUIET].given, color = loaded_color(s->o, stdout);
   int width = 5;
   for (uint32_t i = 0; i < s->n; i++)
-    width = utf8_width(s->answer[i].path) > width ? utf8_width(s->answer[i].path) : width;
+    width = utf8_width(s->reply[i].path) > width ? utf8_width(s->reply[i].path) : width;
   if (s->o->value[OPTION_STATS].given)
     putchar('\n');
   printf("%-*s  %-12s  %13s  %9s\n", width, "model", "verdict", "states", "time");
   for (uint32_t i = 0; i < s->n; i++) {
-    const struct answer *answer = &s->answer[i];
-    print_row(answer, width, color);
-    if (quiet || answer->head.verdict == OUTCOME_VERIFIED)
+    const struct reply *reply = &s->reply[i];
+    print_row(reply, width, color);
+    if (quiet || reply->head.verdict == OUTCOME_VERIFIED)
       continue;
-    if (answer->text[SENTENCE][0] != '\0')
-      printf("    %s\n", answer->text[SENTENCE]);
-    if (answer->text[AGAIN][0] != '\0')
-      printf("    %s\n", answer->text[AGAIN]);
+    if (reply->text[SENTENCE][0] != '\0')
+      printf("    %s\n", reply->text[SENTENCE]);
+    if (reply->text[TRAIL_COMMAND][0] != '\0')
+      printf("    %s\n", reply->text[TRAIL_COMMAND]);
   }
   printf("\n%u model%s", s->paths.n, number_plural(s->paths.n));
   const char *mark = ": ";
   for (uint32_t k = 0; k < sizeof all / sizeof *all; k++) {
     uint32_t n = 0;
     for (uint32_t i = 0; i < s->n; i++)
-      n += s->answer[i].head.verdict == all[k];
+      n += s->reply[i].head.verdict == all[k];
     if (n > 0) {
       printf("%s%u %s", mark, n, outcome_verdict_name(all[k]));
       mark = ", ";
@@ -279,8 +279,8 @@ static void write_objects(const struct several *s, FILE *out) {
   fprintf(out, "  \"not_checked\": %u,\n  \"models\": [\n", s->paths.n - s->n);
   const char *comma = "";
   for (uint32_t i = 0; i < s->n; i++)
-    if (s->answer[i].text[JSON][0] != '\0') {
-      fprintf(out, "%s%s", comma, s->answer[i].text[JSON]);
+    if (s->reply[i].text[JSON][0] != '\0') {
+      fprintf(out, "%s%s", comma, s->reply[i].text[JSON]);
       comma = ",\n";
     }
   fputs("  ]\n}\n", out);
@@ -293,9 +293,9 @@ static void write_suites(const struct several *s, FILE *out) {
     const struct outcome lost = {.model = s->paths.at[i],
                                  .verdict = OUTCOME_INCONCLUSIVE,
                                  .reason =
-                                     i < s->n ? s->answer[i].text[SENTENCE] : "not checked"};
-    if (i < s->n && s->answer[i].text[JUNIT][0] != '\0')
-      fputs(s->answer[i].text[JUNIT], out);
+                                     i < s->n ? s->reply[i].text[SENTENCE] : "not checked"};
+    if (i < s->n && s->reply[i].text[JUNIT][0] != '\0')
+      fputs(s->reply[i].text[JUNIT], out);
     else
       junit_write_suite(&lost, out);
   }
@@ -316,7 +316,7 @@ static int open_report(const struct several *s, const struct report *report,
                        struct outfile *out) {
   const char *path = s->o->value[report->option].text;
   const char *name = options_entry(report->option)->name;
-  char why[TARGET_SENTENCE];
+  char why[TARGET_MESSAGE_SIZE];
   const struct target target = {report->option, path, report->kind,
                                 s->o->value[OPTION_FORCE].given};
   if (path == NULL)
@@ -329,7 +329,7 @@ static int open_report(const struct several *s, const struct report *report,
   return outfile_open(out, path) ? 0 : fail_with(2, "--%s %s: %s", name, path, strerror(errno));
 }
 
-static int tell(const struct several *s, struct outfile *out) {
+static int write_reports(const struct several *s, struct outfile *out) {
   int status = outcome_verdict_status(verdict_of_all(s));
   if (!options_to_stdout(s->o, OPTION_JSON))
     print_table(s);
@@ -351,13 +351,13 @@ static int check_all(struct several *s) {
   int status = 0;
   for (uint32_t i = 0; i < N_REPORTS && status == 0; i++)
     status = open_report(s, &reports[i], &out[i]);
-  s->answer = ARENA_ARRAY(s->arena, s->paths.n, struct answer);
+  s->reply = ARENA_ARRAY(s->arena, s->paths.n, struct reply);
   clock_watch_signals();
   for (uint32_t i = 0; i < s->paths.n && status == 0 && !clock_stop_requested(); i++)
-    if (!check_apart(s, s->paths.at[i]))
+    if (!check_in_child(s, s->paths.at[i]))
       status = fail_with(3, "no process could be started: %s", strerror(errno));
   if (status == 0)
-    return tell(s, out);
+    return write_reports(s, out);
   for (uint32_t i = 0; i < N_REPORTS; i++)
     if (out[i].file != NULL)
       outfile_abandon(&out[i]);
@@ -385,7 +385,7 @@ static int find_models(struct several *s) {
 }
 
 /* Refuses options that need a single model. Returns 0, or the exit status. */
-static int find_clashes(const struct options *o) {
+static int check_options(const struct options *o) {
   static const enum option alone[] = {OPTION_TRAIL, OPTION_CHECKPOINT, OPTION_RESUME,
                                       OPTION_QUERIES, OPTION_ALL_TRAILS};
   for (uint32_t i = 0; i < sizeof alone / sizeof *alone; i++)
@@ -400,11 +400,11 @@ int several_check(const struct options *o) {
   struct budget *budget = budget_open(0);
   struct several s = {.o = o,
                       .arena = budget == NULL ? NULL : arena_open(budget, BUDGET_OTHER)};
-  jmp_buf spent;
+  jmp_buf on_exhausted;
   int status = 3;
-  if (s.arena != NULL && setjmp(spent) == 0) {
-    arena_guard(s.arena, &spent);
-    status = find_clashes(o);
+  if (s.arena != NULL && setjmp(on_exhausted) == 0) {
+    arena_guard(s.arena, &on_exhausted);
+    status = check_options(o);
     if (status == 0)
       status = find_models(&s);
     if (status == 0)

@@ -13,7 +13,7 @@ struct several_paths {
 };
 
 /* Whether the command line names more than one model file, or a folder. */
-bool several_asked(const struct options *);
+bool several_is_requested(const struct options *);
 
 /* Checks all models and prints a table. Returns 2 if any model was rejected, else 1 if any is
  * violated, else 3 if any is inconclusive, else 0. */

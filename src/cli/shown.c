@@ -12,7 +12,7 @@
 
 #include <stdlib.h>
 
-struct showing {
+struct display {
   const struct shown *run;
   const struct options *o;
   struct outcome outcome;
@@ -21,7 +21,7 @@ struct showing {
   struct why why;
 };
 
-static void print_heading(const struct showing *s) {
+static void print_heading(const struct display *s) {
   const uint32_t n = s->run->error->trail.n_events;
   if (s->run->error->kind == SEARCH_NO_ERROR)
     printf("a run of %u step%s, saved by putrail()\n", n, n == 1 ? "" : "s");
@@ -44,7 +44,7 @@ static bool replay_quietly(void *context, uint32_t n, const struct ts_edge *edge
   return !ferror(steps->out);
 }
 
-static bool print_steps(struct showing *s) {
+static bool print_steps(struct display *s) {
   struct budget *budget = s->run->loaded->budget;
   const struct search_trail *trail = &s->run->error->trail;
   struct steps steps;
@@ -65,7 +65,7 @@ static bool print_steps(struct showing *s) {
   return true;
 }
 
-static bool print_chart(struct showing *s) {
+static bool print_chart(struct display *s) {
   print_heading(s);
   const struct sequence_pen pen = sequence_text(stdout);
   sequence_draw(s->run->ts, &s->run->error->trail, s->run->loaded->budget,
@@ -74,61 +74,61 @@ static bool print_chart(struct showing *s) {
 }
 
 static void write_json(void *context, FILE *out) {
-  struct showing *s = context;
+  struct display *s = context;
   outcome_write_run_json(&s->outcome, out);
 }
 
 static void write_page(void *context, FILE *out) {
-  struct showing *s = context;
+  struct display *s = context;
   page_write(&s->outcome, s->run->loaded->source, out);
 }
 
 /* The chart's title is like "model.pml: assertion: x < 3 (model.pml:7) after 4 steps". */
 static void write_svg(void *context, FILE *out) {
-  struct showing *s = context;
+  struct display *s = context;
   char *sentence = NULL;
   size_t size = 0;
   FILE *to = open_memstream(&sentence, &size);
   if (to == NULL)
     return;
   outcome_print_sentence(&s->outcome, to);
-  const bool fine = fclose(to) == 0;
+  const bool ok = fclose(to) == 0;
   struct arena *arena = s->run->loaded->arena;
   const char *title =
-      arena_printf(arena, "%s: %s", s->run->loaded->path, fine ? sentence : "a counterexample");
+      arena_printf(arena, "%s: %s", s->run->loaded->path, ok ? sentence : "a counterexample");
   free(sentence);
   const struct sequence_pen pen = sequence_svg(out, title);
   sequence_draw(s->run->ts, &s->run->error->trail, s->run->loaded->budget, arena, &pen);
 }
 
-static bool print_all(struct showing *s) {
+static bool print_all(struct display *s) {
   const bool json = s->o->value[OPTION_JSON].given, page = s->o->value[OPTION_HTML].given;
   const bool svg = s->o->value[OPTION_SVG].given;
-  bool fine = true;
+  bool ok = true;
   if (s->run->error->kind == SEARCH_NO_ERROR && (json || page || svg))
     return loaded_fail(s->run->loaded, 2,
                        "%s was saved by putrail() and has no error to report: leave out "
                        "--json, --html and --svg",
                        s->run->trail);
   if (s->o->value[OPTION_SEQUENCE].given)
-    fine = print_chart(s);
+    ok = print_chart(s);
   else if (s->o->value[OPTION_QUIET].given ||
            (!page && !svg && !options_to_stdout(s->o, OPTION_JSON)))
-    fine = print_steps(s);
-  if (fine && svg)
-    fine = written_file(s->run->loaded, OPTION_SVG, &outfile_chart, write_svg, s);
-  if (fine && json)
-    fine = written_file(s->run->loaded, OPTION_JSON, &outfile_json, write_json, s);
-  if (fine && page)
-    fine = written_file(s->run->loaded, OPTION_HTML, &outfile_html, write_page, s);
-  return fine;
+    ok = print_steps(s);
+  if (ok && svg)
+    ok = write_option_file(s->run->loaded, OPTION_SVG, &outfile_chart, write_svg, s);
+  if (ok && json)
+    ok = write_option_file(s->run->loaded, OPTION_JSON, &outfile_json, write_json, s);
+  if (ok && page)
+    ok = write_option_file(s->run->loaded, OPTION_HTML, &outfile_html, write_page, s);
+  return ok;
 }
 
 bool shown_print(const struct shown *run) {
   struct loaded *l = run->loaded;
-  struct showing *s = ARENA_NEW(l->arena, struct showing);
-  jmp_buf spent;
-  *s = (struct showing){.run = run, .o = l->o, .search.fairness = run->fairness};
+  struct display *s = ARENA_NEW(l->arena, struct display);
+  jmp_buf on_exhausted;
+  *s = (struct display){.run = run, .o = l->o, .search.fairness = run->fairness};
   s->result = (struct search_result){.verdict = SEARCH_VIOLATED, .error = *run->error};
   s->outcome = (struct outcome){.version = CAIRN_VERSION,
                                 .model = l->path,
@@ -139,13 +139,13 @@ bool shown_print(const struct shown *run) {
                                 .trail_file = run->trail,
                                 .replayed = run->ts,
                                 .budget = l->budget};
-  if (setjmp(spent) != 0)
-    return loaded_spent(l);
-  arena_guard(l->arena, &spent);
+  if (setjmp(on_exhausted) != 0)
+    return loaded_exhausted(l);
+  arena_guard(l->arena, &on_exhausted);
   if (run->error->kind != SEARCH_NO_ERROR &&
       why_find(run->ts, run->error, l->budget, l->arena, &s->why))
     s->outcome.why = &s->why;
-  const bool fine = print_all(s);
+  const bool ok = print_all(s);
   arena_guard(l->arena, NULL);
-  return fine;
+  return ok;
 }

@@ -16,18 +16,18 @@
 
 static bool run_random(struct sim *s) {
   uint64_t steps = s->o->value[OPTION_STEPS].number;
-  bool over = false;
-  while (!over && s->taken < steps && !ferror(stdout)) {
+  bool failed = false;
+  while (!failed && s->n_steps < steps && !ferror(stdout)) {
     ts_memory_request(s->ts, TS_MEMORY_MARK);
     if (!expand_state(&s->expand, sim_state(s, s->n - 1), s->length[s->n - 1]))
       return false;
     if (s->expand.batch.n == 0) {
-      sim_say_end(s);
-      s->broke |= s->ts->shape->deadlock_is_error && s->end != SIM_PROPER;
+      sim_report_end(s);
+      s->has_error |= s->ts->shape->deadlock_is_error && s->end != SIM_VALID_END;
       return true;
     }
     uint32_t i = (uint32_t)(bits_next_random(&s->random) % s->expand.batch.n);
-    if (!sim_take(s, i, &over))
+    if (!sim_take(s, i, &failed))
       return false;
   }
   return true;
@@ -42,7 +42,7 @@ static void draw_seed(struct sim *s) {
     drawn = (uint64_t)time(NULL);
   s->seed = drawn % SIM_SEEDS;
   if (!s->is_silent)
-    fprintf(s->shows || s->o->value[OPTION_SEQUENCE].given ? stdout : stderr,
+    fprintf(s->shows_steps || s->o->value[OPTION_SEQUENCE].given ? stdout : stderr,
             "a random run; --seed %llu repeats it\n", (unsigned long long)s->seed);
 }
 
@@ -50,9 +50,9 @@ static void prepare(struct sim *s) {
   const struct option_value *v = s->o->value;
   const bool charts = v[OPTION_SEQUENCE].given || v[OPTION_SVG].given;
   s->is_silent = options_to_stdout(s->o, OPTION_JSON) || options_to_stdout(s->o, OPTION_SVG);
-  s->by_hand = v[OPTION_INTERACTIVE].given;
-  s->prints = v[OPTION_QUIET].given;
-  s->shows = s->by_hand || (!s->is_silent && !s->prints && !charts);
+  s->is_interactive = v[OPTION_INTERACTIVE].given;
+  s->is_quiet = v[OPTION_QUIET].given;
+  s->shows_steps = s->is_interactive || (!s->is_silent && !s->is_quiet && !charts);
   s->keeps_events = v[OPTION_JSON].given || charts;
   s->seed = v[OPTION_SEED].number;
 }
@@ -62,14 +62,14 @@ static bool run(struct sim *s) {
   if (!single_claim_open(&s->loaded, s->o, &s->product))
     return false;
   s->ts = s->product != NULL ? s->product : s->loaded.ts;
-  if (!s->by_hand && !s->o->value[OPTION_SEED].given)
+  if (!s->is_interactive && !s->o->value[OPTION_SEED].given)
     draw_seed(s);
   s->random = s->seed;
-  bool fine = steps_open(&s->steps, s->ts, stdout, s->loaded.budget) &&
-              expand_open(&s->expand, s->ts, s->loaded.budget);
+  bool ok = steps_open(&s->steps, s->ts, stdout, s->loaded.budget) &&
+            expand_open(&s->expand, s->ts, s->loaded.budget);
   s->steps.color = loaded_color(s->o, stdout);
-  fine = fine && sim_begin(s) && (s->by_hand ? by_hand_run(s) : run_random(s));
-  if (!fine)
+  ok = ok && sim_begin(s) && (s->is_interactive ? sim_run_interactive(s) : run_random(s));
+  if (!ok)
     return loaded_fail(&s->loaded, 3, "the memory budget was reached");
   return sim_show(s);
 }
@@ -91,19 +91,21 @@ static void free_run(struct sim *s) {
 int command_sim(const struct options *o) {
   struct sim s = {.o = o};
   uint32_t n = 0;
-  bool fine = loaded_start(&s.loaded, o);
-  if (fine) {
+  bool ok = loaded_start(&s.loaded, o);
+  if (ok) {
     const char *const *invariant = loaded_invariants(&s.loaded, o, &n);
-    s.loaded.places = IR_MAX_LIVE;
+    s.loaded.process_slots = IR_MAX_LIVE;
     s.loaded.how.backward = o->value[OPTION_INTERACTIVE].given;
-    fine = loaded_parse(&s.loaded, invariant, n) && loaded_compile(&s.loaded, o, false);
+    ok = loaded_parse(&s.loaded, invariant, n) && loaded_compile(&s.loaded, o, false);
   }
-  if (fine) {
-    fine = run(&s);
+  if (ok) {
+    ok = run(&s);
     free_run(&s);
   }
   loaded_close(&s.loaded);
-  if (!fine)
+  if (!ok)
     return s.loaded.status;
-  return s.broke && !s.by_hand ? 1 : 0; /* in an interactive run, the user has seen the error */
+  return s.has_error && !s.is_interactive
+             ? 1
+             : 0; /* in an interactive run, the user has seen the error */
 }

@@ -10,7 +10,14 @@
 #include "ts/memory.h"
 
 /* Why the run ended. SIM_CLAIM_STUCK: the product with the claim has no successor. */
-enum sim_end { SIM_LIMIT, SIM_PROPER, SIM_STUCK, SIM_REFUSED, SIM_MODEL_ERROR, SIM_QUIT };
+enum sim_end {
+  SIM_LIMIT,
+  SIM_VALID_END,
+  SIM_DEADLOCK,
+  SIM_CLAIM_STUCK,
+  SIM_MODEL_ERROR,
+  SIM_QUIT
+};
 
 /* The longest error message. */
 #define SIM_TEXT 400u
@@ -22,15 +29,15 @@ struct sim {
   struct ts *product;  /* the latter, or NULL */
   struct steps steps;
   struct expand expand;
-  bool by_hand;
-  bool shows;      /* steps are printed on standard output */
-  bool prints;     /* --quiet: only the model's own output is printed */
-  bool is_silent;  /* an option sends a file to standard output */
-  bool broke;      /* the run violated a property, or an event ended in a model error */
-  uint8_t *states; /* one row each: the whole run if interactive, else its last state */
+  bool is_interactive;
+  bool shows_steps; /* steps are printed on standard output */
+  bool is_quiet;    /* --quiet: only the model's own output is printed */
+  bool is_silent;   /* an option sends a file to standard output */
+  bool has_error;   /* the run violated a property, or an event ended in a model error */
+  uint8_t *states;  /* one row each: the whole run if interactive, else its last state */
   uint32_t *length;
   uint64_t n, capacity;
-  uint64_t taken; /* steps so far */
+  uint64_t n_steps; /* steps so far */
   uint64_t seed, random;
   enum sim_end end;
   uint32_t initial;
@@ -52,13 +59,13 @@ bool sim_begin(struct sim *);
 
 /* Fires event `i` of the current state and shows it. Sets *failed if it has no successor. False
  * if memory ran out. */
-bool sim_take(struct sim *, uint32_t i, bool *over);
+bool sim_take(struct sim *, uint32_t i, bool *failed);
 
 /* For a state without events: sets `end` and reports it. */
-void sim_say_end(struct sim *);
+void sim_report_end(struct sim *);
 
 /* Lets the user choose each event (by_hand.c). False if memory ran out. */
-bool by_hand_run(struct sim *);
+bool sim_run_interactive(struct sim *);
 
 /* After the run, writes the charts and JSON that the options request (sim_shown.c). False after
  * an error, which has been reported. */

@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-static bool make_room(struct sim *s) {
+static bool reserve_state(struct sim *s) {
   if (s->n < s->capacity)
     return true;
   uint64_t new = s->capacity == 0 ? 64 : 2 * s->capacity;
@@ -31,9 +31,9 @@ static bool make_room(struct sim *s) {
 }
 
 static bool push_state(struct sim *s, const uint8_t *row, uint32_t length) {
-  if (!s->by_hand)
+  if (!s->is_interactive)
     s->n = 0;
-  if (!make_room(s))
+  if (!reserve_state(s))
     return false;
   memcpy(sim_state(s, s->n), row, s->expand.batch.stride);
   s->length[s->n++] = length;
@@ -41,24 +41,24 @@ static bool push_state(struct sim *s, const uint8_t *row, uint32_t length) {
 }
 
 /* Records an error; only the first is kept. With --quiet it is printed on standard error. */
-static void note(struct sim *s, uint64_t step, const char *text) {
-  s->broke = true;
+static void record_error(struct sim *s, uint64_t step, const char *text) {
+  s->has_error = true;
   if (*s->error == '\0') {
     snprintf(s->error, sizeof s->error, "%s", text);
     s->error_step = step;
   }
-  if (s->prints)
+  if (s->is_quiet)
     fprintf(stderr, "%s\n", text);
 }
 
-static void say(struct sim *s, const char *text) {
-  note(s, s->taken, text);
-  if (s->shows)
+static void report_error(struct sim *s, const char *text) {
+  record_error(s, s->n_steps, text);
+  if (s->shows_steps)
     printf("      %s\n", text);
 }
 
 /* Reports every property that the current state violates. */
-static void name_violations(struct sim *s) {
+static void report_violations(struct sim *s) {
   const struct ts_shape *shape = s->ts->shape;
   const uint8_t *state = sim_state(s, s->n - 1);
   uint32_t length = s->length[s->n - 1], fault = TS_NONE;
@@ -70,19 +70,19 @@ static void name_violations(struct sim *s) {
       return;
     if (fault != TS_NONE) {
       snprintf(text, sizeof text, "model error: %s", shape->fault[fault].message);
-      say(s, text);
+      report_error(s, text);
       return;
     }
     static const struct {
       const char *before, *after;
-    } said[] = {[TS_PROPERTY_ASSERTION] = {"assertion '", "' fails here"},
-                [TS_PROPERTY_INVARIANT] = {"invariant '", "' fails here"},
-                [TS_PROPERTY_CLAIM] = {"", " has come to its end"},
-                [TS_PROPERTY_FORMULA] = {"", ": whatever follows, this run is an error"}};
+    } wording[] = {[TS_PROPERTY_ASSERTION] = {"assertion '", "' fails here"},
+                   [TS_PROPERTY_INVARIANT] = {"invariant '", "' fails here"},
+                   [TS_PROPERTY_CLAIM] = {"", " has come to its end"},
+                   [TS_PROPERTY_FORMULA] = {"", ": whatever follows, this run is an error"}};
     const enum ts_property_kind kind = shape->property[i].kind;
-    snprintf(text, sizeof text, "%s%s%s", said[kind].before, shape->property[i].text,
-             said[kind].after);
-    say(s, text);
+    snprintf(text, sizeof text, "%s%s%s", wording[kind].before, shape->property[i].text,
+             wording[kind].after);
+    report_error(s, text);
   }
 }
 
@@ -97,11 +97,11 @@ bool sim_begin(struct sim *s) {
   s->initial = which;
   if (!push_state(s, row, length))
     return false;
-  if (s->shows) {
+  if (s->shows_steps) {
     printf("%*u  initial state\n", s->steps.number_width, 0);
     steps_state(&s->steps, sim_state(s, 0), false);
   }
-  name_violations(s);
+  report_violations(s);
   return true;
 }
 
@@ -115,7 +115,7 @@ static bool is_accepting(const struct sim *s, struct ts_event event) {
 }
 
 /* Records the event's fault, if any. steps_step() has printed it if steps are shown. */
-static void note_fault(struct sim *s, const struct ts_edge *edge) {
+static void record_fault(struct sim *s, const struct ts_edge *edge) {
   const struct ts_shape *shape = s->ts->shape;
   if (edge->kind == TS_FINE || edge->fault >= shape->n_faults)
     return;
@@ -124,12 +124,12 @@ static void note_fault(struct sim *s, const struct ts_edge *edge) {
                          ? "assertion"
                          : "model error";
   char text[SIM_TEXT];
-  if (fault->place.file != NULL)
-    snprintf(text, sizeof text, "%s: %s (%s:%u)", kind, fault->message, fault->place.file,
-             fault->place.line);
+  if (fault->position.file != NULL)
+    snprintf(text, sizeof text, "%s: %s (%s:%u)", kind, fault->message, fault->position.file,
+             fault->position.line);
   else
     snprintf(text, sizeof text, "%s: %s", kind, fault->message);
-  note(s, s->taken + 1, text); /* the step has not been counted yet */
+  record_error(s, s->n_steps + 1, text); /* the step has not been counted yet */
 }
 
 static bool keep_event(struct sim *s, struct ts_event event) {
@@ -148,44 +148,44 @@ static bool keep_event(struct sim *s, struct ts_event event) {
 
 static void show_step(struct sim *s, const struct ts_edge *edge, const uint8_t *after) {
   const uint64_t last = s->n - 1;
-  if (s->shows)
-    steps_step(&s->steps, s->taken + 1, edge, sim_state(s, last), s->length[last], after);
-  else if (s->prints)
+  if (s->shows_steps)
+    steps_step(&s->steps, s->n_steps + 1, edge, sim_state(s, last), s->length[last], after);
+  else if (s->is_quiet)
     steps_output(&s->steps, edge->event, sim_state(s, last), s->length[last]);
-  note_fault(s, edge);
+  record_fault(s, edge);
 }
 
-bool sim_take(struct sim *s, uint32_t i, bool *over) {
+bool sim_take(struct sim *s, uint32_t i, bool *failed) {
   const struct ts_edge *edge = &s->expand.batch.edge[i];
   const uint8_t *row = expand_row(&s->expand, i);
-  *over = edge->kind == TS_MODEL_ERROR;
-  s->broke |= edge->kind != TS_FINE;
-  show_step(s, edge, *over ? NULL : row);
+  *failed = edge->kind == TS_MODEL_ERROR;
+  s->has_error |= edge->kind != TS_FINE;
+  show_step(s, edge, *failed ? NULL : row);
   if (!keep_event(s, edge->event))
     return false;
-  if (*over) {
+  if (*failed) {
     s->end = SIM_MODEL_ERROR;
     return true;
   }
-  if (s->shows && is_accepting(s, edge->event))
+  if (s->shows_steps && is_accepting(s, edge->event))
     puts("      (the claim accepts if this happens again and again)");
   if (!push_state(s, row, edge->length))
     return false;
-  s->taken++;
-  name_violations(s);
+  s->n_steps++;
+  report_violations(s);
   return true;
 }
 
-static bool is_proper_end(const struct sim *s) {
-  return ts_ends(s->ts, sim_state(s, s->n - 1), s->length[s->n - 1]);
+static bool is_valid_end(const struct sim *s) {
+  return ts_is_valid_end(s->ts, sim_state(s, s->n - 1), s->length[s->n - 1]);
 }
 
 /* Finds what each process waits for. The explanation is omitted if memory runs out. */
 static void find_waiters(struct sim *s) {
-  jmp_buf spent;
+  jmp_buf on_exhausted;
   s->why = (struct why){0};
-  if (setjmp(spent) == 0) {
-    arena_guard(s->loaded.arena, &spent);
+  if (setjmp(on_exhausted) == 0) {
+    arena_guard(s->loaded.arena, &on_exhausted);
     ts_explain_waiters(s->ts, sim_state(s, s->n - 1), s->loaded.arena, &s->why.waiters);
     s->why.is_stuck = true;
   }
@@ -193,22 +193,24 @@ static void find_waiters(struct sim *s) {
   ts_copy(s->ts->shape, s->steps.previous, sim_state(s, s->n - 1), s->length[s->n - 1]);
 }
 
-void sim_say_end(struct sim *s) {
-  const unsigned long long n = s->taken;
+void sim_report_end(struct sim *s) {
+  const unsigned long long n = s->n_steps;
   const char *plural = n == 1 ? "" : "s";
-  s->end = s->product != NULL ? SIM_REFUSED : is_proper_end(s) ? SIM_PROPER : SIM_STUCK;
-  if (s->end == SIM_STUCK)
+  s->end = s->product != NULL ? SIM_CLAIM_STUCK
+           : is_valid_end(s)  ? SIM_VALID_END
+                              : SIM_DEADLOCK;
+  if (s->end == SIM_DEADLOCK)
     find_waiters(s);
-  FILE *to = s->shows ? stdout : stderr;
-  if (!s->shows && (!s->prints || s->end == SIM_PROPER))
+  FILE *to = s->shows_steps ? stdout : stderr;
+  if (!s->shows_steps && (!s->is_quiet || s->end == SIM_VALID_END))
     return;
-  if (s->end == SIM_REFUSED)
+  if (s->end == SIM_CLAIM_STUCK)
     fprintf(to, "%s accepts no run that goes on from here, after %llu step%s\n",
-            s->ts->shape->product_of->what, n, plural);
-  else if (s->end == SIM_PROPER)
+            s->ts->shape->product_of->description, n, plural);
+  else if (s->end == SIM_VALID_END)
     fprintf(to, "the run ends properly after %llu step%s\n", n, plural);
   else
     fprintf(to, "deadlock: no event is enabled after %llu step%s\n", n, plural);
-  if (s->shows && s->why.is_stuck)
+  if (s->shows_steps && s->why.is_stuck)
     why_print(&s->why, &s->steps);
 }

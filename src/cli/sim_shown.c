@@ -15,9 +15,9 @@ static struct search_trail trail_of(const struct sim *s) {
 static void write_json(void *context, FILE *out) {
   const struct sim *s = context;
   static const char *const end[] = {[SIM_LIMIT] = "steps",
-                                    [SIM_PROPER] = "end",
-                                    [SIM_STUCK] = "deadlock",
-                                    [SIM_REFUSED] = "claim-accepts-nothing",
+                                    [SIM_VALID_END] = "end",
+                                    [SIM_DEADLOCK] = "deadlock",
+                                    [SIM_CLAIM_STUCK] = "claim-accepts-nothing",
                                     [SIM_MODEL_ERROR] = "model-error",
                                     [SIM_QUIT] = "quit"};
   const struct search_trail trail = trail_of(s);
@@ -27,7 +27,7 @@ static void write_json(void *context, FILE *out) {
   json_unsigned(&json, "format", 1);
   json_string(&json, "cairn", CAIRN_VERSION);
   json_string(&json, "model", s->loaded.path);
-  if (s->by_hand)
+  if (s->is_interactive)
     json_null(&json, "seed");
   else
     json_unsigned(&json, "seed", s->seed);
@@ -55,7 +55,7 @@ static void draw(const struct sim *s, const struct sequence_pen *pen) {
 static void write_svg(void *context, FILE *out) {
   const struct sim *s = context;
   char which[40] = "a run by hand";
-  if (!s->by_hand)
+  if (!s->is_interactive)
     snprintf(which, sizeof which, "a run with seed %llu", (unsigned long long)s->seed);
   const struct sequence_pen pen =
       sequence_svg(out, arena_printf(s->loaded.arena, "%s: %s%s%s", s->loaded.path, which,
@@ -65,18 +65,18 @@ static void write_svg(void *context, FILE *out) {
 
 bool sim_show(struct sim *s) {
   const struct option_value *v = s->o->value;
-  jmp_buf spent;
-  if (setjmp(spent) != 0)
-    return loaded_spent(&s->loaded);
-  arena_guard(s->loaded.arena, &spent);
+  jmp_buf on_exhausted;
+  if (setjmp(on_exhausted) != 0)
+    return loaded_exhausted(&s->loaded);
+  arena_guard(s->loaded.arena, &on_exhausted);
   if (v[OPTION_SEQUENCE].given) {
     const struct sequence_pen pen = sequence_text(stdout);
     draw(s, &pen);
   }
-  const bool fine = (!v[OPTION_SVG].given ||
-                     written_file(&s->loaded, OPTION_SVG, &outfile_chart, write_svg, s)) &&
-                    (!v[OPTION_JSON].given ||
-                     written_file(&s->loaded, OPTION_JSON, &outfile_json, write_json, s));
+  const bool ok = (!v[OPTION_SVG].given ||
+                   write_option_file(&s->loaded, OPTION_SVG, &outfile_chart, write_svg, s)) &&
+                  (!v[OPTION_JSON].given ||
+                   write_option_file(&s->loaded, OPTION_JSON, &outfile_json, write_json, s));
   arena_guard(s->loaded.arena, NULL);
-  return fine;
+  return ok;
 }

@@ -26,10 +26,10 @@ struct show {
   void *context;
   struct options named; /* the user's options, with the default trail if none was named */
   struct loaded loaded;
-  const struct ts *ts;  /* the model, or `product` */
-  struct claim claim;   /* the claim that the trail names */
-  struct ts *product;   /* of the model and that claim, or NULL */
-  struct options asked; /* the user's options, plus those from the file that were not given */
+  const struct ts *ts;   /* the model, or `product` */
+  struct claim claim;    /* the claim that the trail names */
+  struct ts *product;    /* of the model and that claim, or NULL */
+  struct options merged; /* the user's options, plus those from the file that were not given */
   struct trailfile file;
   /* The result of the replay: */
   uint8_t *state; /* the last one */
@@ -45,9 +45,9 @@ static bool find_file(struct show *s) {
   if (s->o->n_operands > 1)
     return true;
   const char *own = rerun_default_name(l, "");
-  const char *of_spin = arena_printf(l->arena, "%s.trail", source_base_name(l->path));
+  const char *spin_name = arena_printf(l->arena, "%s.trail", source_base_name(l->path));
   s->named = *s->o;
-  s->named.operand[1] = access(own, F_OK) == 0 ? own : of_spin;
+  s->named.operand[1] = access(own, F_OK) == 0 ? own : spin_name;
   s->o = &s->named;
   return access(s->o->operand[1], F_OK) == 0 ||
          loaded_fail(l, 2,
@@ -65,7 +65,7 @@ static bool read_file(struct show *s) {
   struct diag *diag = diag_open(l->arena);
   if (trailfile_read(l->arena, diag, source, &s->file))
     return true;
-  loaded_say(l, diag);
+  loaded_print_diag(l, diag);
   l->status = 2;
   return false;
 }
@@ -84,7 +84,7 @@ static bool is_given(const struct options *o, const char *word) {
   return false;
 }
 
-static bool changes_the_model(const char *word) {
+static bool is_model_option(const char *word) {
   size_t length = strcspn(word, "=");
   for (uint32_t i = 0; i < OPTIONS; i++) {
     const struct option_entry *e = options_entry((enum option)i);
@@ -98,18 +98,18 @@ static bool changes_the_model(const char *word) {
 static bool take_options(struct show *s) {
   const struct options *o = s->o;
   struct arena *arena = s->loaded.arena;
-  s->asked = *o;
-  s->asked.given =
+  s->merged = *o;
+  s->merged.given =
       ARENA_ARRAY(arena, o->n_given + (size_t)s->file.n_options + 1, struct option_given);
-  memcpy(s->asked.given, o->given, o->n_given * sizeof *o->given);
+  memcpy(s->merged.given, o->given, o->n_given * sizeof *o->given);
   for (uint32_t i = 0; i < s->file.n_options; i++) {
     const char *word = s->file.option[i];
-    if (!changes_the_model(word) ||
-        (!is_given(o, word) && !options_add(&s->asked, arena_printf(arena, "--%s", word))))
+    if (!is_model_option(word) ||
+        (!is_given(o, word) && !options_add(&s->merged, arena_printf(arena, "--%s", word))))
       return loaded_fail(&s->loaded, 2, "%s: this version has no option '%.60s' for a model",
                          o->operand[1], word);
   }
-  loaded_read_how(&s->loaded, &s->asked);
+  loaded_read_options(&s->loaded, &s->merged);
   const char *claim = s->file.claim == NULL ? "" : s->file.claim;
   s->loaded.how.acceptance = s->file.acceptance || strcmp(claim, "acceptance") == 0;
   s->loaded.how.progress = s->file.progress || strcmp(claim, "progress") == 0;
@@ -117,15 +117,15 @@ static bool take_options(struct show *s) {
 }
 
 /* The name of a model option that the user gave, or NULL. */
-static const char *own_option(const struct options *o) {
+static const char *user_model_option(const struct options *o) {
   for (uint32_t i = 0; i < o->n_given; i++)
     if (options_entry(o->given[i].option)->commands & OPTIONS_MODEL)
       return options_entry(o->given[i].option)->name;
   return NULL;
 }
 
-static bool is_no_trail(struct show *s) {
-  const char *own = own_option(s->o);
+static bool fail_wrong_model(struct show *s) {
+  const char *own = user_model_option(s->o);
   if (s->file.format == 1)
     return loaded_fail(&s->loaded, 2,
                        "%s is not a trail of %s: it belongs to another model, or to another "
@@ -146,13 +146,13 @@ static bool is_no_trail(struct show *s) {
  * because the hash covers them first. */
 static bool parse_model(struct show *s, bool *is_same) {
   struct loaded *l = &s->loaded;
-  l->places = s->file.places;
+  l->process_slots = s->file.places;
   const bool has_claims = l->how.n_formulas + l->how.n_claims > 0;
   const uint32_t n_read = has_claims ? s->file.n_invariants : 0;
   if (!loaded_parse(l, s->file.invariant, n_read))
     return false;
   if (!loaded_is_compiled(l)) {
-    *is_same = loaded_open_again(l, s->file.invariant, s->file.n_invariants) &&
+    *is_same = loaded_reopen(l, s->file.invariant, s->file.n_invariants) &&
                loaded_hash(l) == s->file.model_hash;
     return true;
   }
@@ -182,8 +182,8 @@ static bool load_model(struct show *s) {
   struct loaded *l = &s->loaded;
   bool is_same = false;
   l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
-  l->how.asked = s->file.invariant;
-  l->how.n_asked = s->file.n_invariants;
+  l->how.condition = s->file.invariant;
+  l->how.n_conditions = s->file.n_invariants;
   if (!parse_model(s, &is_same))
     return false;
   if (!is_same && was_cleaned(l)) {
@@ -193,11 +193,11 @@ static bool load_model(struct show *s) {
     l->is_silent = false;
   }
   if (!is_same)
-    return is_no_trail(s);
+    return fail_wrong_model(s);
   if (!loaded_is_compiled(l))
     return true;
   /* Formats 1 and 2 number the actions of a layout with all process slots. */
-  l->places = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
+  l->process_slots = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
   l->reductions = s->file.merges ? IR_MERGE : 0;
   l->merging = s->file.merging;
   return loaded_compile(l, s->o, false);
@@ -212,20 +212,20 @@ static bool open_product(struct show *s) {
     return true;
   for (uint32_t i = 0; i < shape->n_claims; i++)
     if (strcmp(shape->claim[i].name, s->file.claim) == 0) {
-      if (s->file.general && shape->claim[i].general == NULL)
+      if (s->file.is_generalised && shape->claim[i].generalised == NULL)
         break;
-      s->claim = s->file.general ? claim_general(&shape->claim[i]) : shape->claim[i];
+      s->claim = s->file.is_generalised ? claim_generalised(&shape->claim[i]) : shape->claim[i];
       s->ts = s->product = ts_product_open(s->loaded.ts, &s->claim, s->loaded.budget, &why);
       return s->product != NULL || loaded_fail(&s->loaded, 3, "%s: %s", s->o->operand[1], why);
     }
   return loaded_fail(&s->loaded, 2, "%s: the model has no claim '%.60s'%s", s->o->operand[1],
-                     s->file.claim, s->file.general ? " with several marks" : "");
+                     s->file.claim, s->file.is_generalised ? " with several marks" : "");
 }
 
 /* ---- validation ---- */
 
-static bool remember(void *context, uint32_t n, const struct ts_edge *edge,
-                     const uint8_t *state, uint32_t length) {
+static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
+                        const uint8_t *state, uint32_t length) {
   struct show *s = context;
   s->n_events = n;
   if (edge != NULL)
@@ -240,11 +240,11 @@ static bool remember(void *context, uint32_t n, const struct ts_edge *edge,
 
 static bool is_deadlock(struct show *s) {
   struct expand expand;
-  bool fine = expand_open(&expand, s->ts, s->loaded.budget) &&
-              expand_state(&expand, s->state, s->length);
+  bool ok = expand_open(&expand, s->ts, s->loaded.budget) &&
+            expand_state(&expand, s->state, s->length);
   bool none = expand.batch.n == 0;
   expand_close(&expand);
-  return fine && none && !ts_ends(s->ts, s->state, s->length);
+  return ok && none && !ts_is_valid_end(s->ts, s->state, s->length);
 }
 
 static bool property_fails(struct show *s, enum search_error_kind kind, uint32_t index) {
@@ -256,7 +256,7 @@ static bool property_fails(struct show *s, enum search_error_kind kind, uint32_t
          fault == TS_NONE;
 }
 
-static bool working_out_fails(struct show *s, uint32_t index) {
+static bool evaluation_fails(struct show *s, uint32_t index) {
   const struct ts *ts = s->ts;
   uint32_t i = 0;
   while (i < ts->shape->n_properties) {
@@ -290,7 +290,7 @@ static bool error_holds(struct show *s) {
   case SEARCH_CLAIM:
     return property_fails(s, error->kind, error->index);
   case SEARCH_MODEL_ERROR:
-    return working_out_fails(s, error->index);
+    return evaluation_fails(s, error->index);
   case SEARCH_NO_ERROR: /* written by putrail() */
     return error->index == TS_NONE && ts_trail_requests(s->ts) != NULL;
   default:
@@ -303,7 +303,7 @@ static bool error_holds(struct show *s) {
 static bool fairness_holds(struct show *s) {
   struct cycle cycle;
   if (s->file.fairness == SEARCH_UNFAIR ||
-      !cycle_find(s->ts, &s->file.error.trail, s->loaded.budget, s->loaded.arena, &cycle))
+      !cycle_analyse(s->ts, &s->file.error.trail, s->loaded.budget, s->loaded.arena, &cycle))
     return true;
   return cycle.excluded_by == SEARCH_UNFAIR ||
          (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);
@@ -324,7 +324,7 @@ static void renumber_claim_fault(struct show *s) {
 }
 
 /* Why the model does not confirm the trail, or NULL if it does. */
-static const char *objection(struct show *s) {
+static const char *validate_trail(struct show *s) {
   const struct search_trail *trail = &s->file.error.trail;
   const struct ts_shape *shape = s->ts->shape;
   struct arena *arena = s->loaded.arena;
@@ -335,7 +335,7 @@ static const char *objection(struct show *s) {
       return arena_printf(arena, "step %u: the model has no action %u", i + 1,
                           trail->event[i].action);
   s->state = arena_alloc(arena, ts_stride(shape) + 8u);
-  if (!search_replay(s->ts, trail, s->loaded.budget, remember, s) ||
+  if (!search_replay(s->ts, trail, s->loaded.budget, replay_step, s) ||
       s->n_events != trail->n_events)
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
   renumber_claim_fault(s);
@@ -357,14 +357,14 @@ static bool loosen_bound(struct show *s) {
 }
 
 static bool trail_holds(struct show *s) {
-  const char *why = objection(s);
+  const char *why = validate_trail(s);
   if (why == NULL)
     return true;
   while (loosen_bound(s)) {
-    if (!loaded_again(&s->loaded, s->o, false))
+    if (!loaded_recompile(&s->loaded, s->o, false))
       return false;
     s->ts = s->loaded.ts;
-    if (objection(s) == NULL)
+    if (validate_trail(s) == NULL)
       return true;
   }
   return loaded_fail(
@@ -375,12 +375,12 @@ static bool trail_holds(struct show *s) {
 }
 
 static bool confirm_and_show(struct show *s) {
-  jmp_buf spent;
-  if (setjmp(spent) != 0)
+  jmp_buf on_exhausted;
+  if (setjmp(on_exhausted) != 0)
     return out_of_memory(s);
-  arena_guard_last(s->loaded.arena, &spent);
+  arena_guard_fallback(s->loaded.arena, &on_exhausted);
   const bool holds = trail_holds(s);
-  arena_guard_last(s->loaded.arena, NULL);
+  arena_guard_fallback(s->loaded.arena, NULL);
   const struct shown shown = {&s->loaded,       s->ts,     &s->file.error, s->o->operand[1],
                               s->file.fairness, s->context};
   return holds && s->show(&shown);
@@ -389,11 +389,11 @@ static bool confirm_and_show(struct show *s) {
 int command_trail_with(const struct options *o, bool (*show)(const struct shown *),
                        void *context) {
   struct show s = {.o = o, .show = show, .context = context};
-  bool fine = loaded_start(&s.loaded, o) && find_file(&s) && read_file(&s) &&
-              take_options(&s) && load_model(&s) && open_product(&s) && confirm_and_show(&s);
+  bool ok = loaded_start(&s.loaded, o) && find_file(&s) && read_file(&s) && take_options(&s) &&
+            load_model(&s) && open_product(&s) && confirm_and_show(&s);
   ts_product_close(s.product);
   loaded_close(&s.loaded);
-  return fine ? 0 : s.loaded.status;
+  return ok ? 0 : s.loaded.status;
 }
 
 int command_trail(const struct options *o) {

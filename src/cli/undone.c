@@ -16,57 +16,57 @@ static void count_compiled(struct undone *u, struct loaded *l, const struct ir_a
   text_free(&text);
 }
 
-void undone_find(struct undone *u, struct loaded *l, const struct ir_actions *actions,
-                 const struct ts_shape *shape, struct ts_shape *laid_out) {
-  u->asked = l->o->value[OPTION_BACKWARD].given;
+void undone_analyse(struct undone *u, struct loaded *l, const struct ir_actions *actions,
+                    const struct ts_shape *shape, struct ts_shape *laid_out) {
+  u->is_requested = l->o->value[OPTION_BACKWARD].given;
   u->has_claims = shape->n_claims > 0;
-  if (u->asked && actions != NULL) {
-    u->undo = ir_undo(l->model, actions, shape, &u->why_not);
+  if (u->is_requested && actions != NULL) {
+    u->undo = undo_prepare(l->model, actions, shape, &u->why_not);
     if (u->undo != NULL)
       count_compiled(u, l, actions, laid_out);
-  } else if (u->asked) {
-    u->exactly = ts_code(l->ts)->predecessors != NULL;
-    u->why_not = u->exactly ? NULL : loaded_why_forward(l);
+  } else if (u->is_requested) {
+    u->all_exact = ts_code(l->ts)->predecessors != NULL;
+    u->why_not = u->all_exact ? NULL : loaded_why_no_predecessors(l);
   }
 }
 
-static struct undo_manner manner_of(const struct undone *u, uint32_t action) {
-  return u->exactly ? (struct undo_manner){UNDO_EXACT, 1} : undo_manner(u->undo, action);
+static struct undo_cost mode_of(const struct undone *u, uint32_t action) {
+  return u->all_exact ? (struct undo_cost){UNDO_EXACT, 1} : undo_cost(u->undo, action);
 }
 
 void undone_print(const struct undone *u) {
-  if (u->asked && u->why_not == NULL)
+  if (u->is_requested && u->why_not == NULL)
     printf("backward    yes%s\n",
            u->has_claims ? ", but not while a claim is checked: --property safety leaves "
                            "claims out"
                          : "");
-  else if (u->asked)
+  else if (u->is_requested)
     printf("backward    no: %s\n", u->why_not);
   if (u->undo != NULL)
     printf("counted     %u of %u actions by compiled code\n", u->n_compiled, u->n);
 }
 
 void undone_print_action(const struct undone *u, uint32_t action) {
-  if (!u->asked || u->why_not != NULL)
+  if (!u->is_requested || u->why_not != NULL)
     return;
-  const struct undo_manner manner = manner_of(u, action);
+  const struct undo_cost mode = mode_of(u, action);
   char number[32] = "very many";
-  if (manner.ways < UINT64_MAX)
-    snprintf(number, sizeof number, "up to %llu", (unsigned long long)manner.ways);
-  if (manner.way == UNDO_EXACT)
+  if (mode.n_candidates < UINT64_MAX)
+    snprintf(number, sizeof number, "up to %llu", (unsigned long long)mode.n_candidates);
+  if (mode.kind == UNDO_EXACT)
     puts("           undone exactly");
-  else if (manner.way == UNDO_CANNOT)
+  else if (mode.kind == UNDO_IMPOSSIBLE)
     puts("           not undone: only assignments, run, process termination, and sends and "
          "receives of up to 256 values can be reversed");
   else
     printf("           undone by trying %s states%s\n", number,
-           manner.way == UNDO_LIMITED
+           mode.kind == UNDO_LIMITED
                ? "; if that is too many, the predecessors cannot be computed"
                : "");
 }
 
 void undone_json(const struct undone *u, struct json *json) {
-  if (!u->asked)
+  if (!u->is_requested)
     return;
   json_object(json, "backward", true);
   json_bool(json, "can", u->why_not == NULL);
@@ -79,12 +79,12 @@ void undone_json(const struct undone *u, struct json *json) {
 
 void undone_json_action(const struct undone *u, struct json *json, uint32_t action) {
   static const char *const names[] = {"exactly", "by-trying", "limited", "not"};
-  if (!u->asked || u->why_not != NULL)
+  if (!u->is_requested || u->why_not != NULL)
     return;
-  const struct undo_manner manner = manner_of(u, action);
+  const struct undo_cost mode = mode_of(u, action);
   json_object(json, "undone", true);
-  json_string(json, "how", names[manner.way]);
-  if (manner.way != UNDO_CANNOT && manner.ways < UINT64_MAX)
-    json_unsigned(json, "states", manner.ways);
+  json_string(json, "how", names[mode.kind]);
+  if (mode.kind != UNDO_IMPOSSIBLE && mode.n_candidates < UINT64_MAX)
+    json_unsigned(json, "states", mode.n_candidates);
   json_close_object(json);
 }

@@ -11,7 +11,7 @@
 
 struct undone {
   /* --backward was given; all actions are reversed exactly, without a table */
-  bool asked, exactly;
+  bool is_requested, all_exact;
   bool has_claims;        /* predecessors are available only while no claim is checked */
   const char *why_not;    /* why predecessors cannot be computed, or NULL */
   struct undo *undo;      /* how each action is reversed; NULL if the model is not compiled */
@@ -21,8 +21,8 @@ struct undone {
 /* Analyses the model. Without --backward it does nothing, and the functions below print
  * nothing. `laid_out` is the shape, writable; it and the actions are NULL if the model is not
  * compiled. */
-void undone_find(struct undone *, struct loaded *, const struct ir_actions *,
-                 const struct ts_shape *, struct ts_shape *laid_out);
+void undone_analyse(struct undone *, struct loaded *, const struct ir_actions *,
+                    const struct ts_shape *, struct ts_shape *laid_out);
 void undone_print(const struct undone *);
 void undone_print_action(const struct undone *, uint32_t action);
 void undone_json(const struct undone *, struct json *);

@@ -6,11 +6,11 @@
 #include <errno.h>
 #include <string.h>
 
-bool written_file(struct loaded *l, enum option option, const struct outfile_kind *kind,
-                  void (*write)(void *context, FILE *), void *context) {
+bool write_option_file(struct loaded *l, enum option option, const struct outfile_kind *kind,
+                       void (*write)(void *context, FILE *), void *context) {
   const char *path = l->o->value[option].text, *name = options_entry(option)->name;
   const struct target target = {option, path, kind, l->o->value[OPTION_FORCE].given};
-  char why[TARGET_SENTENCE];
+  char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
   if (target_refused(&target, l->arena, why))
     return loaded_fail(l, 2, "%s", why);

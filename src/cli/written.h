@@ -9,7 +9,7 @@
 /* Opens the file, calls `write` and commits the file; "-" is standard output. Never overwrites
  * an input of this run, nor a file of another kind without --force (target.h). False after an
  * error, which has been reported. */
-bool written_file(struct loaded *, enum option, const struct outfile_kind *,
-                  void (*write)(void *context, FILE *), void *context);
+bool write_option_file(struct loaded *, enum option, const struct outfile_kind *,
+                       void (*write)(void *context, FILE *), void *context);
 
 #endif

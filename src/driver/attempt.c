@@ -70,21 +70,21 @@ bool attempt_open(struct attempt *a, const char **refusal) {
 
 /* True if `a` should be reported instead of the earlier result `b`. The first error wins;
  * without errors, the result with more states does. */
-static bool tells_more(const struct search_result *a, const struct search_result *b) {
+static bool is_better_result(const struct search_result *a, const struct search_result *b) {
   bool error = a->error.kind != SEARCH_NO_ERROR, other = b->error.kind != SEARCH_NO_ERROR;
   if (error || other)
     return !other;
-  return a->figures.stored > b->figures.stored;
+  return a->stats.stored > b->stats.stored;
 }
 
 /* If the user gives no number of hash bits for a bit store, the state count of the first run
  * determines the best number for the later runs. */
 static void choose_bits(struct search_options *search, const struct search_result *first) {
-  const struct store_usage *store = &first->figures.memory.store;
+  const struct store_usage *store = &first->stats.memory.store;
   bool chosen = first->store == search->store.kind; /* the store did not migrate */
-  chosen &= first->limit != SEARCH_PLACES;          /* and the run is valid */
+  chosen &= first->limit != SEARCH_PROCESS_SLOTS;   /* and the run is valid */
   if (chosen && search->store.parameter == 0 && store->set_bits > 0)
-    search->store.parameter = store_best_bits(store->table_bits, first->figures.stored);
+    search->store.parameter = store_best_bits(store->table_bits, first->stats.stored);
 }
 
 /* False if the result is invalid because the model must be recompiled. */
@@ -93,39 +93,38 @@ static bool search_once(struct attempt *a, bool is_tentative, struct search_resu
   if (!is_tentative)
     return pilot_search(&a->plan->methods.pilot, a->system.ts, &a->search, budget, result);
   search_run_once(a->system.ts, &a->search, budget, result);
-  return result->limit != SEARCH_PLACES;
+  return result->limit != SEARCH_PROCESS_SLOTS;
 }
 
 struct runs { /* those of --runs, or the single default run */
   struct outcome_run *run;
   uint32_t n;
   uint64_t seed; /* of the first run */
-  bool has_result, counts, are_over;
+  bool has_result, are_valid, are_done;
 };
 
 /* Records a finished run. Keeps the better of its result and the attempt's, and frees the
  * other. */
-static void note_run(struct attempt *a, struct runs *runs, struct search_result *result,
-                     bool counts) {
-  runs->run[runs->n] =
-      (struct outcome_run){.seed = runs->seed + runs->n,
-                           .stored = result->figures.stored,
-                           .wrong_matches = result->figures.expected_wrong_matches,
-                           .complete = result->limit == SEARCH_NO_LIMIT};
+static void record_run(struct attempt *a, struct runs *runs, struct search_result *result,
+                       bool is_valid) {
+  runs->run[runs->n] = (struct outcome_run){.seed = runs->seed + runs->n,
+                                            .stored = result->stats.stored,
+                                            .wrong_matches = result->stats.expected_omissions,
+                                            .complete = result->limit == SEARCH_NO_LIMIT};
   runs->n++;
-  runs->are_over |= result->error.kind != SEARCH_NO_ERROR ||
-                    result->limit == SEARCH_INTERRUPTED || !counts ||
+  runs->are_done |= result->error.kind != SEARCH_NO_ERROR ||
+                    result->limit == SEARCH_INTERRUPTED || !is_valid ||
                     result->guarantee == SEARCH_EXACT;
   choose_bits(&a->search, result);
   struct search_result worse = *result;
-  if (!runs->has_result || !counts || tells_more(result, &a->result)) {
+  if (!runs->has_result || !is_valid || is_better_result(result, &a->result)) {
     worse = a->result;
     a->result = *result;
   }
   if (runs->has_result)
     search_result_free(&worse);
   runs->has_result = true;
-  runs->counts &= counts;
+  runs->are_valid &= is_valid;
 }
 
 void attempt_agree(struct attempt *a, const struct search_result *result) {
@@ -138,20 +137,20 @@ void attempt_agree(struct attempt *a, const struct search_result *result) {
 static bool search_on_ranks(struct attempt *a, bool is_tentative,
                             struct search_result *result) {
   *result = (struct search_result){.budget = a->result.budget};
-  cluster_tell(a->search.parallel.ranks, CLUSTER_SEARCH);
+  cluster_send(a->search.parallel.ranks, CLUSTER_SEARCH);
   if (!cluster_agree(a->search.parallel.ranks, &a->failure))
     return false;
-  const bool counts = search_once(a, is_tentative, result);
+  const bool is_valid = search_once(a, is_tentative, result);
   attempt_agree(a, result);
-  return counts;
+  return is_valid;
 }
 
 static void search_next(struct attempt *a, struct runs *runs, bool is_tentative) {
   struct search_result result;
   a->search.seed = runs->seed + runs->n;
-  const bool counts = (a->search.parallel.ranks != NULL ? search_on_ranks : search_once)(
+  const bool is_valid = (a->search.parallel.ranks != NULL ? search_on_ranks : search_once)(
       a, is_tentative, &result);
-  note_run(a, runs, &result, counts);
+  record_run(a, runs, &result, is_valid);
 }
 
 static void search_wave(struct attempt *a, struct runs *runs, struct swarm_run *run,
@@ -160,13 +159,13 @@ static void search_wave(struct attempt *a, struct runs *runs, struct swarm_run *
                                   n};
   swarm_search(&wave, run);
   for (uint32_t i = 0; i < n; i++)
-    if (run[i].is_overtaken) {
+    if (run[i].is_stopped) {
       runs->run[runs->n] = (struct outcome_run){
-          .seed = runs->seed + runs->n, .stored = run[i].stored, .is_overtaken = true};
+          .seed = runs->seed + runs->n, .stored = run[i].stored, .is_stopped = true};
       runs->n++;
     } else {
-      runs->are_over |= swarm_is_ended_by(&run[i].result);
-      note_run(a, runs, &run[i].result, run[i].result.limit != SEARCH_PLACES);
+      runs->are_done |= swarm_is_ended_by(&run[i].result);
+      record_run(a, runs, &run[i].result, run[i].result.limit != SEARCH_PROCESS_SLOTS);
     }
 }
 
@@ -181,24 +180,24 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
   struct swarm_run *wave = width == 0 ? NULL : ARENA_ARRAY(l->arena, width, struct swarm_run);
   struct runs runs = {.run = ARENA_ARRAY(l->arena, all, struct outcome_run),
                       .seed = a->search.seed,
-                      .counts = true};
+                      .are_valid = true};
   const double seconds = a->search.limit.seconds, began = clock_now();
-  while (runs.n < all && !runs.are_over) {
+  while (runs.n < all && !runs.are_done) {
     if (width > 0)
       search_wave(a, &runs, wave, all - runs.n < width ? all - runs.n : width);
     else
       search_next(a, &runs, is_tentative);
     if (seconds > 0) {
       a->search.limit.seconds = began + seconds - clock_now();
-      runs.are_over |= a->search.limit.seconds <= 0;
+      runs.are_done |= a->search.limit.seconds <= 0;
     }
   }
   a->search.limit.seconds = seconds;
   a->outcome.run = runs.run;
   a->outcome.n_runs = runs.n;
   a->outcome.runs_at_once = width > 0 ? width : 1;
-  a->is_searched = true;
-  return runs.counts;
+  a->has_result = true;
+  return runs.are_valid;
 }
 
 /* ---- after the search ---- */
@@ -216,8 +215,8 @@ void attempt_judge(struct attempt *a) {
     outcome->merged = l->reductions & IR_MERGE ? &a->n_merged : NULL;
     outcome->cleared = l->reductions & IR_DEAD ? &a->n_cleared : NULL;
   }
-  if (a->net.model != NULL && !a->result.figures.choice.is_used) { /* no marking was skipped */
-    a->marking = (struct outcome_marking){a->net.most.in_marking, a->net.most.in_place};
+  if (a->net.model != NULL && !a->result.stats.por.is_used) { /* no marking was skipped */
+    a->marking = (struct outcome_marking){a->net.max.in_marking, a->net.max.in_place};
     outcome->marking = &a->marking;
   }
   outcome->reason = judge_limit(l, outcome);
@@ -247,7 +246,7 @@ bool attempt_has_trail(const struct attempt *a) {
 }
 
 void attempt_close(struct attempt *a, struct variants *variants) {
-  if (a->is_searched)
+  if (a->has_result)
     search_result_free(&a->result);
   system_close(&a->system);
   variants_release(variants, a->unreduced);

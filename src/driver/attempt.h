@@ -26,7 +26,7 @@ struct attempt {
   struct system system;
   struct search_result result;
   struct outcome outcome;
-  bool is_searched;               /* the result has to be freed */
+  bool has_result;                /* the result has to be freed */
   struct cluster_failure failure; /* of any rank; the result is then invalid */
   /* Set after a violation. */
   struct variant *unreduced; /* in which the counterexample is shown; NULL: `variant` */

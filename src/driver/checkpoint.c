@@ -32,7 +32,7 @@ enum format {
   SET_FORMAT = 19 /* FORMAT, written by several ranks */
 };
 
-enum { EVERY = 600 /* seconds */, MOST_TEXT = 1 << 24 };
+enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
 
 #define FIELD(...) RECORD_FIELD(struct checkpoint_stage, __VA_ARGS__)
 static const struct record_field stage_fields[] = {
@@ -54,10 +54,10 @@ static uint64_t text_hash(const char *text) {
 /* ---- the file ---- */
 
 static void put_head(struct checkpoint *c, struct sink *sink) {
-  size_t n = strnlen(c->options, MOST_TEXT);
+  size_t n = strnlen(c->options, MAX_TEXT);
   sink_section(sink, "checkpoint");
-  sink_put_number(sink, c->shape->places);
-  record_pass(RECORD(stage_fields, 16), &c->stage, sink);
+  sink_put_number(sink, c->shape->process_slots);
+  record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
   sink_put_number(sink, n);
   sink_put(sink, c->options, n);
   sink_put_number(sink, text_hash(c->options));
@@ -67,8 +67,8 @@ static void put_head(struct checkpoint *c, struct sink *sink) {
   sink_put_number(sink, ts_stride(c->shape));
   sink_put_number(sink, c->shape->n_actions);
   for (uint32_t i = 0; i < 2; i++)
-    if (c->note[i] != NULL)
-      sink_put_number(sink, *c->note[i]);
+    if (c->extra[i] != NULL)
+      sink_put_number(sink, *c->extra[i]);
 }
 
 const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
@@ -82,18 +82,18 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
 static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
-  l->places = (uint32_t)sink_take_count(sink, UINT32_MAX);
+  l->process_slots = (uint32_t)sink_take_count(sink, UINT32_MAX);
   c->stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY};
   c->has_job = c->format > OLDEST;
   c->has_partitions = c->format > SEQUENTIAL;
   if (c->format > OLDEST)
-    record_pass(RECORD(stage_fields, 16), &c->stage, sink);
-  const uint64_t n = sink_take_count(sink, MOST_TEXT);
+    record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
+  const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);
   found[n] = '\0';
   const uint64_t hash = sink_take_number(sink);
-  if (!sink_is_fine(sink))
+  if (!sink_is_ok(sink))
     return sink_why(sink);
   if (hash == text_hash(c->options))
     return NULL;
@@ -102,13 +102,13 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
     return checkpoint_mismatch(c, l->arena,
                                "it holds only a part of them, so repeat them exactly");
   const struct options *saved = settings_merge(c->typed, found, true, l->arena);
-  c->asked = settings_merge(c->typed, found, false, l->arena);
-  const char *problem = saved->problem[0] != '\0' ? saved->problem : c->asked->problem;
+  c->merged = settings_merge(c->typed, found, false, l->arena);
+  const char *problem = saved->problem[0] != '\0' ? saved->problem : c->merged->problem;
   if (*problem != '\0')
     return checkpoint_mismatch(c, l->arena, problem);
   c->options = settings_text(saved, l->arena);
   l->o = saved;
-  loaded_read_how(l, saved);
+  loaded_read_options(l, saved);
   return NULL;
 }
 
@@ -144,7 +144,7 @@ static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *s
   struct ranks *ranks = c->ranks;
   c->part = checkpoint_set_path(set, c->write, ranks->me);
   if (sink_create(c->sink, c->part.at, SET_FORMAT)) {
-    checkpoint_set_pass_part(set, ranks->me, c->sink);
+    checkpoint_set_serialize_part(set, ranks->me, c->sink);
     search_save(search, c->sink);
   }
   if (!sink_commit(c->sink))
@@ -171,7 +171,7 @@ static bool write_set(struct checkpoint *c, struct search *search) {
   if (c->ranks->me > 0)
     return failure.status == 0;
   if (failure.status == 0 && sink_create(c->sink, c->write, SET_FORMAT)) {
-    checkpoint_set_pass_manifest(&set, c->ranks, c->sink);
+    checkpoint_set_serialize_manifest(&set, c->ranks, c->sink);
     put_head(c, c->sink);
   }
   if (failure.status == 0 && !sink_commit(c->sink))
@@ -250,7 +250,7 @@ static const char *open_write(struct checkpoint *c, const char *given, struct ar
   char *text = arena_text(arena, given, strlen(given));
   if (text == NULL)
     return "too little memory for --checkpoint";
-  options->seconds = EVERY;
+  options->seconds = DEFAULT_INTERVAL;
   const char *why = cut_seconds(text, &options->seconds);
   if (why != NULL || *text == '\0')
     return why != NULL ? why : "--checkpoint needs the name of a file";
@@ -277,7 +277,7 @@ static uint32_t read_file(struct sink *sink, const char *path) {
  * its manifest a second name. */
 static void take_manifest(struct checkpoint *c) {
   struct stat info;
-  checkpoint_set_pass_manifest(&c->resumed, c->ranks, c->sink);
+  checkpoint_set_serialize_manifest(&c->resumed, c->ranks, c->sink);
   if (c->write != NULL && source_same_file(c->write, c->resume) && stat(c->write, &info) == 0 &&
       info.st_nlink == 1)
     c->own = c->resumed;
@@ -304,22 +304,22 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
     take_manifest(c);
   else if (c->ranks != NULL)
     sink_refuse(c->sink, "was written without --mpi: resume it without");
-  return sink_is_fine(c->sink) ? take_head(c, l) : sink_why(c->sink);
+  return sink_is_ok(c->sink) ? take_head(c, l) : sink_why(c->sink);
 }
 
 /* This and take_layout() read the end of what put_head() wrote. */
 static void take_model(struct checkpoint *c, const struct ts_shape *shape) {
-  sink_same(c->sink, shape->model_hash, "was written for another model");
+  sink_expect(c->sink, shape->model_hash, "was written for another model");
   if (c->has_partitions)
-    sink_same(c->sink, c->headers, "was written for a model with other headers");
+    sink_expect(c->sink, c->headers, "was written for a model with other headers");
 }
 
 static void take_layout(struct checkpoint *c, const struct ts_shape *shape) {
-  sink_same(c->sink, ts_stride(shape), "was written for another layout of the model");
-  sink_same(c->sink, shape->n_actions, "was written for another layout of the model");
+  sink_expect(c->sink, ts_stride(shape), "was written for another layout of the model");
+  sink_expect(c->sink, shape->n_actions, "was written for another layout of the model");
   for (uint32_t i = 0; i < 2; i++)
-    if (c->note[i] != NULL)
-      *c->note[i] = sink_take_number(c->sink);
+    if (c->extra[i] != NULL)
+      *c->extra[i] = sink_take_number(c->sink);
 }
 
 /* Only rank 0 reads the manifest to its end. */
@@ -328,7 +328,7 @@ static void open_part(struct checkpoint *c) {
     return;
   c->part = checkpoint_set_path(&c->resumed, c->resume, c->ranks->me);
   if (read_file(c->sink, c->part.at) != 0)
-    checkpoint_set_pass_part(&c->resumed, c->ranks->me, c->sink);
+    checkpoint_set_serialize_part(&c->resumed, c->ranks->me, c->sink);
 }
 
 /* ---- searches that an earlier version may have got wrong ---- */
@@ -362,7 +362,7 @@ static bool has_dropped_value(const struct ir_model *model) {
       return true;
   for (uint32_t i = 0; i < model->n_processes; i++)
     for (uint32_t k = 0; k < model->process[i]->n_edges; k++)
-      if (has_failing_print(ir_plain_edge(model->process[i], k)))
+      if (has_failing_print(ir_original_edge(model->process[i], k)))
         return true;
   return false;
 }
@@ -395,7 +395,7 @@ bool checkpoint_distrusts(struct checkpoint *c, const struct loaded *l,
   return feature != NULL;
 }
 
-static void note_distrust(const struct checkpoint *c) {
+static void report_distrust(const struct checkpoint *c) {
   if (c->distrusted != NULL && !c->typed->value[OPTION_QUIET].given)
     fprintf(c->typed->messages,
             "note: the version that wrote %s could miss errors under %s; the affected searches "
@@ -428,9 +428,9 @@ const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
     if (c->ranks != NULL)
       open_part(c);
   }
-  if (!sink_is_fine(c->sink))
+  if (!sink_is_ok(c->sink))
     return sink_why(c->sink);
-  note_distrust(c);
+  report_distrust(c);
   return NULL;
 }
 

@@ -21,7 +21,7 @@ struct checkpoint_stage {
 };
 
 /* Versions of the automatic plan. The first searches bit stores breadth-first. */
-enum { CHECKPOINT_PLAN_LEVELS = 1, CHECKPOINT_PLAN = 2 };
+enum { CHECKPOINT_PLAN_BFS = 1, CHECKPOINT_PLAN = 2 };
 
 struct checkpoint {
   struct checkpoint_stage stage;
@@ -34,13 +34,13 @@ struct checkpoint {
   uint32_t partitions;        /* of the resumed search; 0: it is sequential */
   void (*put_job)(void *job, struct sink *); /* saves the caller's other progress */
   void *job;
-  double last;                 /* when the last file was written, or the command began */
-  const char *options;         /* those that affect the search, as text */
-  const struct options *typed; /* the command line */
-  const struct options *asked; /* `typed`, completed from the file; NULL: nothing to compare */
+  double last;                  /* when the last file was written, or the command began */
+  const char *options;          /* those that affect the search, as text */
+  const struct options *typed;  /* the command line */
+  const struct options *merged; /* `typed`, completed from the file; NULL: nothing to compare */
   const struct ts_shape *shape;
-  uint64_t headers;  /* headers_hash() of the model; in files with partitions */
-  uint64_t *note[2]; /* the caller's numbers to save and restore, or NULL */
+  uint64_t headers;   /* headers_hash() of the model; in files with partitions */
+  uint64_t *extra[2]; /* the caller's numbers to save and restore, or NULL */
   struct sink *sink;
   uint64_t written, bytes;            /* number of checkpoints; size of the last one */
   double seconds;                     /* total time spent writing */

@@ -48,15 +48,15 @@ struct checkpoint_path checkpoint_set_path(const struct checkpoint_set *set,
   return path;
 }
 
-void checkpoint_set_pass_manifest(struct checkpoint_set *set, const struct ranks *ranks,
-                                  struct sink *sink) {
+void checkpoint_set_serialize_manifest(struct checkpoint_set *set, const struct ranks *ranks,
+                                       struct sink *sink) {
   uint64_t n = ranks == NULL ? 0 : ranks->n;
   char what[120];
   sink_section(sink, "ranks");
-  sink_same(sink, MANIFEST,
-            "is the part of one rank: resume from the file that --checkpoint named");
+  sink_expect(sink, MANIFEST,
+              "is the part of one rank: resume from the file that --checkpoint named");
   sink_pass_count(sink, &n, UINT32_MAX);
-  record_pass(RECORD(set_fields, 240), set, sink);
+  record_serialize(RECORD(set_fields, 240), set, sink);
   snprintf(what, sizeof what,
            "was written by %u rank%s: resume it with mpirun -np %u and --mpi", (unsigned)n,
            n == 1 ? "" : "s", (unsigned)n);
@@ -67,13 +67,13 @@ void checkpoint_set_pass_manifest(struct checkpoint_set *set, const struct ranks
     sink_refuse(sink, "is damaged");
 }
 
-void checkpoint_set_pass_part(const struct checkpoint_set *set, uint32_t rank,
-                              struct sink *sink) {
+void checkpoint_set_serialize_part(const struct checkpoint_set *set, uint32_t rank,
+                                   struct sink *sink) {
   static const char other[] = "belongs to another checkpoint";
   sink_section(sink, "ranks");
-  sink_same(sink, PART, other);
-  sink_same(sink, set->id, other);
-  sink_same(sink, rank, "was written by another rank");
+  sink_expect(sink, PART, other);
+  sink_expect(sink, set->id, other);
+  sink_expect(sink, rank, "was written by another rank");
 }
 
 void checkpoint_set_remove(const struct checkpoint_set *set, const char *manifest, uint32_t n) {

@@ -29,9 +29,10 @@ struct checkpoint_path checkpoint_set_path(const struct checkpoint_set *, const 
                                            uint32_t rank);
 /* Writes or reads the header of a manifest. Reading fails unless the number of ranks
  * matches. */
-void checkpoint_set_pass_manifest(struct checkpoint_set *, const struct ranks *, struct sink *);
+void checkpoint_set_serialize_manifest(struct checkpoint_set *, const struct ranks *,
+                                       struct sink *);
 /* Writes or checks the header of a part. */
-void checkpoint_set_pass_part(const struct checkpoint_set *, uint32_t rank, struct sink *);
+void checkpoint_set_serialize_part(const struct checkpoint_set *, uint32_t rank, struct sink *);
 /* Deletes the parts of all ranks. */
 void checkpoint_set_remove(const struct checkpoint_set *, const char *manifest, uint32_t n);
 

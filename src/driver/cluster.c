@@ -9,12 +9,12 @@
 #include <string.h>
 #include <xxhash.h>
 
-void cluster_share(struct ranks *ranks, struct cluster_command *command) {
+void cluster_broadcast(struct ranks *ranks, struct cluster_command *command) {
   ranks_broadcast(ranks, 0, command, sizeof *command);
 }
 
-void cluster_tell(struct ranks *ranks, enum cluster_verb verb) {
-  cluster_share(ranks, &(struct cluster_command){.verb = verb});
+void cluster_send(struct ranks *ranks, enum cluster_verb verb) {
+  cluster_broadcast(ranks, &(struct cluster_command){.verb = verb});
 }
 
 void cluster_fail(struct cluster_failure *failure, uint32_t status, const char *why) {

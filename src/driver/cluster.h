@@ -38,9 +38,9 @@ struct cluster_failure {
 };
 
 /* Collective: broadcasts the command of rank 0. */
-void cluster_share(struct ranks *, struct cluster_command *);
+void cluster_broadcast(struct ranks *, struct cluster_command *);
 /* In rank 0: sends a command that has only a verb. */
-void cluster_tell(struct ranks *, enum cluster_verb);
+void cluster_send(struct ranks *, enum cluster_verb);
 
 void cluster_fail(struct cluster_failure *, uint32_t status, const char *why);
 /* Collective: true if no rank has failed. Otherwise all ranks get the failure of the lowest

@@ -27,7 +27,7 @@ struct driver {
   struct rerun rerun;
   struct why why;
   struct driver_result result;
-  jmp_buf spent; /* the outermost handler for an arena that runs out of memory */
+  jmp_buf out_of_memory; /* the outermost handler for an arena that runs out of memory */
   bool has_run;
   const char *no_ranks;
   struct cluster_identity identity;
@@ -37,14 +37,14 @@ struct driver {
  * amount per rank. */
 enum { MPI_BYTES = 1 << 20, MPI_RANK_BYTES = 64 << 10 };
 
-static bool follows(const struct driver *d) {
+static bool is_follower(const struct driver *d) {
   return d->plan.ranks != NULL && d->plan.ranks->me > 0;
 }
 
 static const char *ranks_refusal(const struct driver *d) {
   if (d->plan.ranks != NULL)
-    return d->plan.ranks->n > SEARCH_MOST_PARTITIONS ? "--mpi is for at most 65,536 ranks"
-                                                     : NULL;
+    return d->plan.ranks->n > SEARCH_MAX_PARTITIONS ? "--mpi is for at most 65,536 ranks"
+                                                    : NULL;
   return d->plan.o->value[OPTION_MPI].given ? d->no_ranks : NULL;
 }
 
@@ -53,12 +53,12 @@ static bool reserve_for_ranks(struct driver *d) {
   return ranks == NULL ||
          budget_claim(d->loaded.budget, BUDGET_OTHER,
                       MPI_BYTES + (uint64_t)ranks->n * MPI_RANK_BYTES) ||
-         loaded_spent(&d->loaded);
+         loaded_exhausted(&d->loaded);
 }
 
 /* True if --property excludes acceptance. Claims that Cairn cannot check then do not affect the
  * verdict. */
-static bool asks_of_states_only(const struct options *o) {
+static bool excludes_acceptance(const struct options *o) {
   const struct option_value *property = &o->value[OPTION_PROPERTY];
   return property->given && (property->number & OPTIONS_ACCEPTANCE) == 0;
 }
@@ -70,7 +70,7 @@ static void set_options(struct driver *d, const struct options *o) {
   *d->outcome = (struct outcome){.version = CAIRN_VERSION,
                                  .model = o->operand[0],
                                  .verdict = OUTCOME_REJECTED,
-                                 .asked = asks_of_states_only(o),
+                                 .ignores_unchecked = excludes_acceptance(o),
                                  .counted_all = options_keep_going(o),
                                  .order = o->value[OPTION_ORDER].text,
                                  .reduce = o->value[OPTION_REDUCE].text,
@@ -90,7 +90,7 @@ static bool load(struct driver *d) {
   struct loaded *l = &d->loaded;
   bool fine = loaded_start(l, d->plan.o) && reserve_for_ranks(d);
   if (fine) {
-    arena_guard_last(l->arena, &d->spent);
+    arena_guard_fallback(l->arena, &d->out_of_memory);
     const char *refusal = ranks_refusal(d);
     const char *why =
         refusal != NULL && d->plan.o->value[OPTION_RESUME].given
@@ -112,7 +112,7 @@ static bool load(struct driver *d) {
     d->outcome->reduce = d->plan.methods.reduce_text;
     fine = loaded_parse(l, d->plan.invariant, d->plan.n_invariants) &&
            queries_load(&d->plan.queries, l);
-    why = fine && !follows(d) ? outputs_refusal(l, d->checkpoint.write) : NULL;
+    why = fine && !is_follower(d) ? outputs_refusal(l, d->checkpoint.write) : NULL;
     if (why != NULL)
       return job_refuse(&d->job, why);
     fine = fine && flaws_accept_net(l) &&
@@ -125,9 +125,9 @@ static bool load(struct driver *d) {
     d->checkpoint.headers = headers_hash(l);
   d->plan.is_automatic = d->checkpoint.resume != NULL ? d->checkpoint.stage.is_automatic != 0
                                                       : stages_apply(d->plan.o, l);
-  d->plan.keeps_levels = d->checkpoint.resume != NULL &&
-                         d->checkpoint.stage.is_automatic == CHECKPOINT_PLAN_LEVELS;
-  const uint64_t plan = d->plan.keeps_levels ? CHECKPOINT_PLAN_LEVELS : CHECKPOINT_PLAN;
+  d->plan.keeps_bfs =
+      d->checkpoint.resume != NULL && d->checkpoint.stage.is_automatic == CHECKPOINT_PLAN_BFS;
+  const uint64_t plan = d->plan.keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
   d->checkpoint.stage = (struct checkpoint_stage){l->merging, d->plan.is_automatic ? plan : 0};
   threads_choose(&d->plan);
   const char *why = plan_choose(&d->plan);
@@ -135,7 +135,7 @@ static bool load(struct driver *d) {
   rerun_prepare(&d->rerun, l, &d->checkpoint);
   if (d->plan.ranks != NULL)
     d->identity = cluster_identify(l, d->checkpoint.headers, d->checkpoint.resumed.id);
-  if (why == NULL && !follows(d))
+  if (why == NULL && !is_follower(d))
     why = checkpoint_keep_old(&d->checkpoint, l->arena);
   return why == NULL || job_refuse(&d->job, why);
 }
@@ -145,8 +145,8 @@ static bool compare_ranks(struct driver *d) {
   struct cluster_failure failure = {0};
   if (d->plan.ranks == NULL)
     return true;
-  cluster_share(d->plan.ranks,
-                &(struct cluster_command){.verb = CLUSTER_COMPARE, .identity = d->identity});
+  cluster_broadcast(d->plan.ranks, &(struct cluster_command){.verb = CLUSTER_COMPARE,
+                                                             .identity = d->identity});
   if (cluster_agree(d->plan.ranks, &failure))
     return true;
   loaded_fail(&d->loaded, (int)failure.status, "%s", failure.why);
@@ -154,10 +154,10 @@ static bool compare_ranks(struct driver *d) {
 }
 
 /* Computes the explanation of the counterexample, which is omitted if memory runs out. */
-static void find_why(struct driver *d, const struct attempt *shown) {
-  jmp_buf spent;
-  if (setjmp(spent) == 0) {
-    arena_guard(d->loaded.arena, &spent);
+static void explain_error(struct driver *d, const struct attempt *shown) {
+  jmp_buf out_of_memory;
+  if (setjmp(out_of_memory) == 0) {
+    arena_guard(d->loaded.arena, &out_of_memory);
     if (why_find(shown->system.base, &shown->result.error, d->loaded.budget, d->loaded.arena,
                  &d->why))
       d->outcome->why = &d->why;
@@ -165,7 +165,7 @@ static void find_why(struct driver *d, const struct attempt *shown) {
   arena_guard(d->loaded.arena, NULL);
 }
 
-static void note_costs(struct driver *d) {
+static void record_costs(struct driver *d) {
   const struct budget *budget = d->loaded.budget;
   struct outcome *outcome = d->outcome;
   outcome->parse_seconds = d->job.variants.parse_seconds;
@@ -199,21 +199,21 @@ static void finish(struct driver *d) {
       numbered_report(&d->job.task[i].attempt->numbered);
   if (attempt_has_trail(shown)) {
     d->result.trail_command = shown->rerun.trail_command;
-    find_why(d, shown);
+    explain_error(d, shown);
     d->outcome->replayed = shown->system.base;
     d->outcome->budget = d->loaded.budget;
   }
-  note_costs(d);
+  record_costs(d);
 }
 
 /* Lets the time limit or an interrupt stop a long call of the model's own code, even outside a
  * search. */
 static bool is_time_up(void *driver) {
   const struct driver *d = driver;
-  return job_stop(&d->job) != SEARCH_NO_LIMIT;
+  return job_stop_reason(&d->job) != SEARCH_NO_LIMIT;
 }
 
-static void note_spent(struct driver *d) {
+static void record_out_of_memory(struct driver *d) {
   d->result = (struct driver_result){.outcome = &d->job.blank};
   d->outcome = &d->job.blank;
   d->outcome->reason = "the memory budget was reached";
@@ -221,20 +221,20 @@ static void note_spent(struct driver *d) {
 }
 
 static void run(struct driver *d) {
-  if (setjmp(d->spent) != 0) {
-    note_spent(d);
+  if (setjmp(d->out_of_memory) != 0) {
+    record_out_of_memory(d);
   } else if (load(d) && compare_ranks(d) && runner_run(&d->job)) {
     finish(d);
   }
   if (d->loaded.arena != NULL)
-    arena_guard_last(d->loaded.arena, NULL);
+    arena_guard_fallback(d->loaded.arena, NULL);
   d->outcome->diag = d->loaded.diag;
   d->has_run = true;
 }
 
 static bool open_to_follow(struct driver *d) {
-  if (setjmp(d->spent) != 0) {
-    note_spent(d);
+  if (setjmp(d->out_of_memory) != 0) {
+    record_out_of_memory(d);
     return false;
   }
   d->job.deadline += d->job.deadline > 0 ? FOLLOW_DELAY : 0;
@@ -252,7 +252,7 @@ static bool open_to_follow(struct driver *d) {
 static void follow(struct driver *d) {
   const bool is_open = open_to_follow(d);
   if (d->loaded.arena != NULL)
-    arena_guard_last(d->loaded.arena, NULL);
+    arena_guard_fallback(d->loaded.arena, NULL);
   follow_run(&d->job, is_open ? &d->identity : NULL);
 }
 
@@ -263,7 +263,7 @@ struct driver *driver_run(const struct driver_request *request) {
     return NULL;
   const double began = clock_now(), seconds = o->value[OPTION_TIME].seconds;
   d->plan.loaded = &d->loaded;
-  d->plan.manner = request->manner;
+  d->plan.mode = request->mode;
   d->plan.ranks = d->checkpoint.ranks = request->ranks;
   d->no_ranks = request->no_ranks;
   d->job = (struct job){.plan = &d->plan,
@@ -276,7 +276,7 @@ struct driver *driver_run(const struct driver_request *request) {
   d->result.outcome = d->outcome = &d->job.blank;
   set_options(d, o);
   const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
-  if (follows(d))
+  if (is_follower(d))
     follow(d);
   else if (o->problem[0] != '\0')
     d->outcome->reason = o->problem;
@@ -321,7 +321,7 @@ bool driver_write_reports(struct driver *d) {
 }
 
 void driver_print_resume(const struct driver *d) {
-  rerun_print_resume(&d->rerun, &d->checkpoint, d->job.ending);
+  rerun_print_resume(&d->rerun, &d->checkpoint, d->job.ended_by);
 }
 
 void driver_close(struct driver *d) {

@@ -18,7 +18,7 @@ struct driver_request {
   const struct options *options; /* must outlive the driver; a `problem` rejects the request */
   struct progress_host host;
   bool writes_trail; /* even without --trail */
-  struct driver_manner manner;
+  struct driver_mode mode;
   /* For --mpi. In ranks other than 0, driver_run() serves until rank 0 sends CLUSTER_DISMISS
    * (cluster.h), and has no result. */
   struct ranks *ranks;

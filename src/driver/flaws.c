@@ -33,7 +33,7 @@ static uint32_t judge(void *flaws) {
 }
 
 static bool survey(void *flaws, const uint8_t *state) {
-  return terminal_survey(&((struct flaws *)flaws)->terminal, state);
+  return terminal_visit(&((struct flaws *)flaws)->terminal, state);
 }
 
 static uint32_t judge_all(void *flaws) {
@@ -56,8 +56,8 @@ const char *flaws_attach(struct flaws *f, const struct loaded *l,
                          ((property & OPTIONS_LIVE) || f->is_query ? TERMINAL_LIVE : 0u) |
                          ((property & OPTIONS_REVERSIBLE) ? TERMINAL_REVERSIBLE : 0u);
   terminal_open(&f->terminal, loaded_net(l), asked);
-  f->asked = (struct search_terminal){f, add, judge, survey, judge_all};
-  search->terminal = &f->asked;
+  f->callbacks = (struct search_terminal){f, add, judge, survey, judge_all};
+  search->terminal = &f->callbacks;
   return words[asked];
 }
 
@@ -65,7 +65,7 @@ const char *flaws_attach(struct flaws *f, const struct loaded *l,
 
 struct replay {
   const struct net_model *net;
-  uint32_t begins; /* number of events before the repeated part */
+  uint32_t n_prefix; /* number of events before the repeated part */
   uint8_t *low, *before;
   const uint8_t *high;
   bool repeats;
@@ -74,9 +74,9 @@ struct replay {
 static bool step(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                  uint32_t length) {
   struct replay *r = context;
-  if (n == r->begins)
+  if (n == r->n_prefix)
     memcpy(r->low, state, length);
-  if (n > r->begins)
+  if (n > r->n_prefix)
     r->repeats = r->repeats && edge->kind == TS_FINE &&
                  pump_repeats(r->net, (const uint8_t *const[]){r->low, r->high}, r->before,
                               edge->event.action);
@@ -90,7 +90,7 @@ static bool is_pump(const struct loaded *l, const struct search_error *error,
                     const uint8_t *last) {
   const size_t bytes = ts_stride(l->ts->shape) + 8u;
   struct replay r = {.net = loaded_net(l),
-                     .begins = error->trail.n_events - error->trail.n_cycle,
+                     .n_prefix = error->trail.n_events - error->trail.n_cycle,
                      .low = arena_alloc(l->arena, bytes),
                      .before = arena_alloc(l->arena, bytes),
                      .high = last,
@@ -114,7 +114,7 @@ static uint32_t start_later(const struct ts *ts, uint32_t which, uint8_t *row) {
 }
 
 /* False if the marking refutes the flaw. */
-static bool agrees(void *future, const struct search_visited *visited) {
+static bool is_consistent(void *future, const struct search_visited *visited) {
   const struct future *f = future;
   if (f->index == TS_NO_COMPLETION)
     return !final_is_reached(f->model.net, f->model.layout, visited->state);
@@ -124,12 +124,12 @@ static bool agrees(void *future, const struct search_visited *visited) {
 }
 
 /* Searches all markings reachable from `last`. True if none refutes the flaw. */
-static bool lasts(const struct loaded *l, uint32_t index, const uint8_t *last) {
+static bool flaw_persists(const struct loaded *l, uint32_t index, const uint8_t *last) {
   uint8_t *initial = arena_alloc(l->arena, ts_stride(l->ts->shape) + 8u);
   struct future f = {*loaded_net(l), last, initial, index};
   const struct search_options options = {.order.kind = frontier_kinds[0],
                                          .store.kind = store_kinds[0],
-                                         .visit = agrees,
+                                         .visit = is_consistent,
                                          .visitor = &f};
   struct search_result result;
   ts_code(l->ts)->initial(l->ts, 0, initial);
@@ -141,7 +141,7 @@ static bool lasts(const struct loaded *l, uint32_t index, const uint8_t *last) {
              is_spent = result.limit == SEARCH_MEMORY;
   search_result_free(&result);
   if (is_spent)
-    arena_spent(l->arena);
+    arena_fail(l->arena);
   return holds;
 }
 
@@ -156,5 +156,5 @@ bool flaws_confirm(const struct loaded *l, const struct search_error *error,
   const bool has_node = flaw == TS_NEVER_FIRES || flaw == TS_NOT_LIVE;
   return node < (has_node ? loaded_net(l)->net->n_transition_groups : 1) &&
          error->trail.n_cycle == 0 && (flaw != TS_NEVER_FIRES || error->trail.n_events == 0) &&
-         lasts(l, error->index, last);
+         flaw_persists(l, error->index, last);
 }

@@ -10,7 +10,7 @@
 
 struct flaws {
   struct terminal terminal;
-  struct search_terminal asked;
+  struct search_terminal callbacks;
   bool is_query;  /* a flaw answers --queries Liveness, and is no error */
   bool has_found; /* some terminal component has a flaw */
 };

@@ -52,14 +52,14 @@ static void prepare(struct job *job, const struct cluster_command *command,
                     struct cluster_failure *failure) {
   struct arena *arena = job->plan->loaded->arena;
   jmp_buf spent;
-  jmp_buf *const before = arena_guard_last(arena, &spent);
+  jmp_buf *const before = arena_guard_fallback(arena, &spent);
   job_drop_inner(job);
   failure->status = 0;
   if (setjmp(spent) == 0)
     open_attempt(job, command, failure);
   else
-    cluster_fail(failure, 3, LOADED_SPENT);
-  arena_guard_last(arena, before);
+    cluster_fail(failure, 3, LOADED_NO_MEMORY);
+  arena_guard_fallback(arena, before);
 }
 
 static void search(struct job *job, struct cluster_failure *failure) {
@@ -69,9 +69,9 @@ static void search(struct job *job, struct cluster_failure *failure) {
     if (job->deadline > 0)
       a->search.limit.seconds = search_seconds_until(job->deadline);
     search_run_once(a->system.ts, &a->search, a->variant->loaded->budget, &a->result);
-    a->is_searched = true;
+    a->has_result = true;
     attempt_agree(a, &a->result);
-    if (a->result.limit == SEARCH_PLACES && loaded_is_compiled(a->variant->loaded))
+    if (a->result.limit == SEARCH_PROCESS_SLOTS && loaded_is_compiled(a->variant->loaded))
       variants_retire(&job->variants, a->variant);
   }
   job_drop_inner(job);
@@ -82,7 +82,7 @@ void follow_run(struct job *job, const struct cluster_identity *own) {
   struct cluster_command command = {0};
   struct cluster_failure failure = {0};
   do {
-    cluster_share(job->plan->ranks, &command);
+    cluster_broadcast(job->plan->ranks, &command);
     if (command.verb == CLUSTER_COMPARE)
       compare(job, own, &command.identity);
     else if (command.verb == CLUSTER_PREPARE)

@@ -18,7 +18,7 @@ void job_open(struct job *job) {
   struct plan *plan = job->plan;
   struct loaded *l = plan->loaded;
   variants_open(&job->variants, l);
-  job->places = job->variants.first.key.places;
+  job->process_slots = job->variants.first.key.places;
   job->task = ARENA_ARRAY(l->arena, plan->n_tasks, struct job_task);
   plan->methods.pilot.wraps = !loaded_is_compiled(l);
   for (uint32_t i = 0; i < plan->n_tasks; i++)
@@ -61,7 +61,7 @@ bool job_refuse(struct job *job, const char *why) {
 
 /* ---- open tasks ---- */
 
-enum search_limit job_stop(const struct job *job) {
+enum search_limit job_stop_reason(const struct job *job) {
   if (job->host_stops || clock_stop_requested())
     return SEARCH_INTERRUPTED;
   return job->deadline > 0 && clock_now() >= job->deadline ? SEARCH_TIME : SEARCH_NO_LIMIT;
@@ -70,7 +70,7 @@ enum search_limit job_stop(const struct job *job) {
 /* True if the implied safety search is unnecessary. It cannot change a violation or an
  * inconclusive result, and adds nothing to a search that finds every safety error. It always
  * runs if there are invariants, or facts to test with --check. */
-static bool is_spared(const struct job *job, uint32_t implied) {
+static bool is_redundant(const struct job *job, uint32_t implied) {
   const struct plan *plan = job->plan;
   if (plan->n_invariants > 0 || plan->loaded->checked != 0)
     return false;
@@ -79,7 +79,7 @@ static bool is_spared(const struct job *job, uint32_t implied) {
     const struct attempt *a = task->attempt;
     if (task->is_done ? a->result.limit != SEARCH_NO_LIMIT || !a->outcome.is_partial ||
                             (a->outcome.verdict == OUTCOME_VIOLATED && !a->search.keep_going)
-                      : task->will_cover || job->ending != SEARCH_NO_LIMIT)
+                      : task->will_cover || job->ended_by != SEARCH_NO_LIMIT)
       return true;
   }
   return false;
@@ -87,7 +87,7 @@ static bool is_spared(const struct job *job, uint32_t implied) {
 
 bool job_is_open(const struct job *job, uint32_t task) {
   return !job->task[task].is_done &&
-         !(job->plan->task[task].is_implied && is_spared(job, task));
+         !(job->plan->task[task].is_implied && is_redundant(job, task));
 }
 
 uint32_t job_count_open(const struct job *job) {
@@ -109,7 +109,7 @@ bool job_reduces(const struct job *job, uint32_t task) {
 static struct variant_key key_of(const struct job *job, uint32_t task, enum plan_stage stage) {
   struct variant_key key = job->variants.first.key;
   const unsigned of_model = job->task[task].reductions.of_model;
-  key.places = job->places;
+  key.places = job->process_slots;
   if (stage != PLAN_FIRST && job_reduces(job, task)) {
     key.reductions |= of_model;
     for (uint32_t i = 0; i < job->plan->n_tasks; i++)
@@ -133,7 +133,7 @@ static uint32_t partitions_of(const struct job *job, const struct job_request *r
 }
 
 /* Only the outer search reports its progress. */
-static bool show_progress(void *context, const struct search_figures *figures) {
+static bool show_progress(void *context, const struct search_stats *figures) {
   struct job *job = context;
   if (job->inner == NULL) {
     job->shown = *figures;
@@ -157,7 +157,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   struct search_options *search = &a->search;
   plan_begin(plan, a->task, request->partitions);
   *search = plan->search;
-  search->store.move_after = plan->o->value[OPTION_MOVE_AFTER].number;
+  search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
   search->progress = show_progress;
   search->stop_compiler = stop_compiler;
@@ -206,7 +206,7 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
   const char *refusal = NULL;
   if (a == NULL) {
     variants_release(&job->variants, variant);
-    return fail(job, request->task, 3, LOADED_SPENT);
+    return fail(job, request->task, 3, LOADED_NO_MEMORY);
   }
   *a = (struct attempt){.plan = job->plan,
                         .task = &job->plan->task[request->task],
@@ -217,7 +217,8 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
   choose_methods(job, request, a);
   if (attempt_open(a, &refusal))
     return a;
-  fail(job, request->task, refusal == NULL ? 3 : 2, refusal == NULL ? LOADED_SPENT : refusal);
+  fail(job, request->task, refusal == NULL ? 3 : 2,
+       refusal == NULL ? LOADED_NO_MEMORY : refusal);
   drop(job, a);
   return NULL;
 }
@@ -235,7 +236,7 @@ static void prepare_ranks(struct job *job, const struct job_request *request,
                                     .retires_first = job->variants.first.is_retired};
   command.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
   if (job->plan->ranks != NULL && request->partitions > 0)
-    cluster_share(job->plan->ranks, &command);
+    cluster_broadcast(job->plan->ranks, &command);
 }
 
 /* Stops the system's C compiler on the first variant if no remaining main search uses it. */
@@ -264,8 +265,8 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
   }
   const bool was_pending = checkpoint_is_pending(job->checkpoint);
   job->progress.limit = &search->limit;
-  job->checkpoint->note[0] = a->net.model == NULL ? NULL : &a->net.most.in_marking;
-  job->checkpoint->note[1] = a->net.model == NULL ? NULL : &a->net.most.in_place;
+  job->checkpoint->extra[0] = a->net.model == NULL ? NULL : &a->net.max.in_marking;
+  job->checkpoint->extra[1] = a->net.model == NULL ? NULL : &a->net.max.in_place;
   const char *why =
       checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape, search);
   if (was_pending && search->checkpoint.resume == NULL)
@@ -365,26 +366,27 @@ void job_announce(struct job *job) {
 
 static void add_totals(struct outcome_totals *totals, const struct search_result *result) {
   totals->searches++;
-  totals->states += outcome_reached(&result->figures);
-  totals->events += result->figures.events;
-  totals->search_seconds += result->figures.seconds;
+  totals->states += outcome_reached(&result->stats);
+  totals->events += result->stats.events;
+  totals->search_seconds += result->stats.seconds;
 }
 
 /* True if the search must restart; the job's settings are then changed for the next attempt. */
-static bool starts_again(struct job *job, struct attempt *a, bool counts) {
+static bool needs_restart(struct job *job, struct attempt *a, bool is_valid) {
   const struct loaded *l = a->variant->loaded;
   const enum search_error_kind error = a->result.error.kind;
   if (a->drops_fairness && (error == SEARCH_ACCEPTANCE || error == SEARCH_NONPROGRESS ||
                             (error != SEARCH_NO_ERROR && a->search.keep_going)))
     job->task[a->task - job->plan->task].effort.has_cycle = true;
-  else if (counts && judge_merging(l, &a->search, &a->result))
+  else if (is_valid && judge_merging(l, &a->search, &a->result))
     job->is_unmerged = true;
-  else if (counts)
-    return widen_counters(a, job->deadline, &job->places);
-  else if (a->result.limit == SEARCH_PLACES && native_more_places(l->model) > job->places)
-    job->places = native_more_places(l->model);
+  else if (is_valid)
+    return widen_counters(a, job->deadline, &job->process_slots);
+  else if (a->result.limit == SEARCH_PROCESS_SLOTS &&
+           native_more_slots(l->model) > job->process_slots)
+    job->process_slots = native_more_slots(l->model);
   if (loaded_is_compiled(l) &&
-      (a->variant->assumed != NULL || a->result.limit == SEARCH_PLACES))
+      (a->variant->assumed != NULL || a->result.limit == SEARCH_PROCESS_SLOTS))
     variants_retire(&job->variants, a->variant);
   return true;
 }
@@ -398,7 +400,7 @@ static bool is_decisive(const struct job_request *request, const struct attempt 
     return true;
   if (r->limit == SEARCH_STEP_LIMIT && request->stage == PLAN_FIRST)
     return true;
-  if (r->limit == SEARCH_MAX_STATES && r->figures.stored > a->search.limit.states)
+  if (r->limit == SEARCH_MAX_STATES && r->stats.stored > a->search.limit.states)
     return true; /* resumed with a smaller limit */
   if (r->error.kind != SEARCH_NO_ERROR)
     return !a->search.keep_going || !request->is_tentative ||
@@ -411,8 +413,8 @@ static bool is_decisive(const struct job_request *request, const struct attempt 
 /* True if the task, which is then made sequential, should be searched again. Partitions need
  * more memory than one store, so one thread may get further. A resumed search is not repeated,
  * because that would overwrite its checkpoint. */
-static bool goes_on_alone(struct job *job, const struct job_request *request,
-                          const struct attempt *a) {
+static bool retries_sequentially(struct job *job, const struct job_request *request,
+                                 const struct attempt *a) {
   const struct plan *plan = job->plan;
   if (request->partitions == 0 || request->is_tentative || !plan->threads.is_automatic ||
       a->search.checkpoint.resume != NULL || a->result.limit != SEARCH_MEMORY ||
@@ -434,7 +436,7 @@ static struct attempt *furthest(struct job *job, struct attempt *a) {
   if (before == NULL || task->is_done || before->search.parallel.partitions == 0 ||
       before->result.limit != SEARCH_MEMORY || a->result.limit != SEARCH_MEMORY ||
       a->result.error.kind != SEARCH_NO_ERROR || job->inner != NULL ||
-      a->result.figures.stored >= before->result.figures.stored)
+      a->result.stats.stored >= before->result.stats.stored)
     return a;
   task->attempt = NULL;
   job->outer = before;
@@ -444,16 +446,16 @@ static struct attempt *furthest(struct job *job, struct attempt *a) {
 
 /* Records a limit that ends the whole job. The depth limit masks the limit that ended the
  * search, so the clock is polled too. */
-static void note_ending(struct job *job, const struct job_request *request,
-                        enum search_limit limit) {
+static void record_ending(struct job *job, const struct job_request *request,
+                          enum search_limit limit) {
   if (limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0))
-    job->ending = limit;
-  else if (limit == SEARCH_MAX_DEPTH && job_stop(job) != SEARCH_NO_LIMIT)
-    job->ending = job_stop(job);
+    job->ended_by = limit;
+  else if (limit == SEARCH_MAX_DEPTH && job_stop_reason(job) != SEARCH_NO_LIMIT)
+    job->ended_by = job_stop_reason(job);
 }
 
-uint64_t job_search(struct job *job, const struct job_request *asked) {
-  struct job_request chosen = *asked;
+uint64_t job_search(struct job *job, const struct job_request *original) {
+  struct job_request chosen = *original;
   const struct job_request *request = &chosen;
   const bool is_outer = job->outer == NULL;
   struct attempt **running = is_outer ? &job->outer : &job->inner;
@@ -468,20 +470,20 @@ uint64_t job_search(struct job *job, const struct job_request *asked) {
       retire_first(job);
     bool fine = set_limits(job, request, a);
     *running = a;
-    const bool counts = fine && widen_search(a, request->is_tentative, job->deadline);
+    const bool is_valid = fine && widen_search(a, request->is_tentative, job->deadline);
     fine &= a->failure.status == 0;
     if (fine && a->result.limit == SEARCH_UNREADABLE)
       fine = job_refuse(job, sink_why(job->checkpoint->sink));
     add_totals(&job->totals, &a->result);
-    if (fine && !starts_again(job, a, counts)) {
+    if (fine && !needs_restart(job, a, is_valid)) {
       const uint64_t work = a->result.work;
-      if (goes_on_alone(job, request, a)) {
+      if (retries_sequentially(job, request, a)) {
         job_keep(job, a, false);
         budget_trim();
         continue;
       }
       if (is_outer)
-        note_ending(job, request, a->result.limit);
+        record_ending(job, request, a->result.limit);
       const bool decides = is_decisive(request, a);
       job_keep(job, decides ? furthest(job, a) : a, decides);
       return work;

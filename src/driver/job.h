@@ -46,14 +46,14 @@ struct job {
   struct variants variants;
   struct job_task *task;
   uint32_t n_done;
-  uint32_t places;                /* for later searches; for a net, bits per counter */
+  uint32_t process_slots;         /* for later searches; for a net, bits per counter */
   bool is_unmerged, is_unreduced; /* merging is ruled out; the reduced model did not compile */
   struct outcome_totals totals;   /* of the searches that have ended */
   struct attempt *outer, *inner;  /* the running search, and one in its pause; or NULL */
   struct attempt *violation;      /* the first that was found, or NULL */
-  enum search_limit ending;       /* set if the time limit or an interrupt has ended the job */
+  enum search_limit ended_by;     /* set if the time limit or an interrupt has ended the job */
   struct progress progress;
-  struct search_figures shown; /* the outer search's latest statistics, for the host */
+  struct search_stats shown; /* the outer search's latest statistics, for the host */
   bool host_stops;
 };
 
@@ -71,7 +71,7 @@ void job_close(struct job *);
 
 /* Why the job must stop: SEARCH_INTERRUPTED, SEARCH_TIME, or else SEARCH_NO_LIMIT. Safe in a
  * signal handler. */
-enum search_limit job_stop(const struct job *);
+enum search_limit job_stop_reason(const struct job *);
 
 /* True if a search for the task is still needed. */
 bool job_is_open(const struct job *, uint32_t task);

@@ -37,27 +37,27 @@ static const struct record_field key_fields[] = {
 };
 #undef FIELD
 
-static void pass_key(struct variant_key *key, struct sink *sink) {
-  record_pass(RECORD(key_fields, 12), key, sink);
+static void serialize_key(struct variant_key *key, struct sink *sink) {
+  record_serialize(RECORD(key_fields, 12), key, sink);
 }
 
-static void pass_effort(struct job *job, struct sink *sink) {
+static void serialize_effort(struct job *job, struct sink *sink) {
   sink_section(sink, "job");
-  sink_same(sink, loaded_hash(job->plan->loaded), other_model);
-  sink_same(sink, job->plan->n_tasks, other_model);
-  record_pass(RECORD(totals_fields, 40), &job->totals, sink);
+  sink_expect(sink, loaded_hash(job->plan->loaded), other_model);
+  sink_expect(sink, job->plan->n_tasks, other_model);
+  record_serialize(RECORD(totals_fields, 40), &job->totals, sink);
   sink_pass(sink, &job->is_unmerged, sizeof job->is_unmerged);
   sink_pass(sink, &job->is_unreduced, sizeof job->is_unreduced);
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    record_pass(RECORD(effort_fields, 48), &job->task[i].effort, sink);
+    record_serialize(RECORD(effort_fields, 48), &job->task[i].effort, sink);
 }
 
-static bool pass_result(struct attempt *a, struct sink *sink) {
-  sink_pass_number(sink, &a->net.most.in_marking);
-  sink_pass_number(sink, &a->net.most.in_place);
+static bool serialize_result(struct attempt *a, struct sink *sink) {
+  sink_pass_number(sink, &a->net.max.in_marking);
+  sink_pass_number(sink, &a->net.max.in_place);
   if (a->search.parallel.partitions > 0)
-    search_parallel_pass(&a->result.parallel, sink);
-  return search_result_pass(&a->result, a->system.ts->shape, sink);
+    search_parallel_serialize(&a->result.parallel, sink);
+  return search_result_serialize(&a->result, a->system.ts->shape, sink);
 }
 
 static void put_search(const struct job *job, const struct attempt *a, struct sink *sink) {
@@ -73,7 +73,7 @@ void job_file_put(void *context, struct sink *sink) {
   const bool is_unmerged = job->is_unmerged;
   job->totals.seconds += clock_now() - job->began;
   job->is_unmerged &= !(job->outer->variant->key.reductions & IR_MERGE);
-  pass_effort(job, sink);
+  serialize_effort(job, sink);
   job->totals.seconds = before;
   job->is_unmerged = is_unmerged;
   for (uint32_t rank = 0; rank < job->n_done; rank++)
@@ -86,8 +86,8 @@ void job_file_put(void *context, struct sink *sink) {
         continue;
       sink_put_number(sink, true);
       put_search(job, a, sink);
-      pass_key(&a->variant->key, sink);
-      pass_result(a, sink);
+      serialize_key(&a->variant->key, sink);
+      serialize_result(a, sink);
     }
   sink_put_number(sink, false);
   put_search(job, job->outer, sink);
@@ -98,26 +98,26 @@ static struct job_request take_search(const struct job *job, struct sink *sink) 
   request.task = (uint32_t)sink_take_count(sink, job->plan->n_tasks - 1);
   request.stage = (enum plan_stage)sink_take_count(sink, PLAN_PROBE);
   if (job->checkpoint->has_partitions)
-    request.partitions = (uint32_t)sink_take_count(sink, SEARCH_MOST_PARTITIONS);
+    request.partitions = (uint32_t)sink_take_count(sink, SEARCH_MAX_PARTITIONS);
   return request;
 }
 
 static bool take_result(struct job *job, struct sink *sink) {
   const struct job_request request = take_search(job, sink);
   struct variant_key key = {0};
-  pass_key(&key, sink);
-  job->variants.has_answer = true;
-  struct attempt *a = sink_is_fine(sink) ? job_begin(job, &request, &key) : NULL;
-  job->variants.has_answer = false;
+  serialize_key(&key, sink);
+  job->variants.ignores_deadline = true;
+  struct attempt *a = sink_is_ok(sink) ? job_begin(job, &request, &key) : NULL;
+  job->variants.ignores_deadline = false;
   if (a == NULL)
     return false;
   job->outer = a;
-  a->is_searched = true;
-  if (!pass_result(a, sink))
+  a->has_result = true;
+  if (!serialize_result(a, sink))
     return false;
   if (a->result.error.kind == SEARCH_NO_ERROR &&
       checkpoint_distrusts(job->checkpoint, a->variant->loaded, a->system.ts->shape,
-                           a->result.figures.choice.is_used)) {
+                           a->result.stats.por.is_used)) {
     job->outer = NULL;
     job->inner = a;
     job_drop_inner(job);
@@ -133,7 +133,7 @@ bool job_file_take(struct job *job, uint32_t *task, enum plan_stage *stage) {
   struct job_request request = {.stage = PLAN_MAIN};
   bool fine = true;
   if (job->checkpoint->has_job) {
-    pass_effort(job, sink);
+    serialize_effort(job, sink);
     while (fine && sink_take_count(sink, true) != 0)
       fine = take_result(job, sink);
     if (fine)
@@ -142,7 +142,7 @@ bool job_file_take(struct job *job, uint32_t *task, enum plan_stage *stage) {
   *task = request.task;
   *stage = request.stage;
   job->checkpoint->partitions = request.partitions;
-  if (!sink_is_fine(sink))
+  if (!sink_is_ok(sink))
     return job_refuse(job, sink_why(sink));
   return fine;
 }

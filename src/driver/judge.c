@@ -40,12 +40,12 @@ const char *judge_limit(const struct loaded *l, const struct outcome *outcome) {
       r->limit_fault >= outcome->shape->n_faults)
     return NULL;
   const struct ts_fault *fault = &outcome->shape->fault[r->limit_fault];
-  const char *place =
-      fault->place.file == NULL
+  const char *position =
+      fault->position.file == NULL
           ? ""
-          : arena_printf(l->arena, " (%s:%u)", fault->place.file, fault->place.line);
+          : arena_printf(l->arena, " (%s:%u)", fault->position.file, fault->position.line);
   return arena_printf(l->arena, "%s: %s%s; no error so far", search_limit_text(r->limit),
-                      fault->message, place);
+                      fault->message, position);
 }
 
 /* A run that stays in an atomic sequence forever is not a path of the product. The claim
@@ -54,16 +54,17 @@ const char *judge_limit(const struct loaded *l, const struct outcome *outcome) {
 const char *judge_endless(const struct loaded *l, const struct outcome *outcome) {
   const struct claim *claim = outcome->shape->product_of;
   const struct search_result *r = outcome->result;
-  if (claim == NULL || (claim->stutters && !claim->has_cycles) || r->verdict != SEARCH_VERIFIED)
+  if (claim == NULL || (claim->stutter_invariant && !claim->has_cycles) ||
+      r->verdict != SEARCH_VERIFIED)
     return NULL;
   for (uint32_t i = 0; i < r->n_statements; i++) {
-    const struct ts_place *place = &ts_notes(l->ts->shape)->statement[i].place;
+    const struct ts_position *position = &ts_notes(l->ts->shape)->statement[i].position;
     if (r->endless[i])
       return arena_printf(l->arena,
                           "a run can stay in an atomic sequence forever (%s:%u), and %s was "
                           "not checked on such runs: bound the loop or move it out of 'atomic'",
-                          place->file != NULL ? place->file : l->path, place->line,
-                          claim->what);
+                          position->file != NULL ? position->file : l->path, position->line,
+                          claim->description);
   }
   return NULL;
 }
@@ -73,17 +74,17 @@ const char *judge_fairness(const struct loaded *l, const struct ts *ts,
                            const struct outcome *outcome) {
   const struct search_trail *trail = &outcome->result->error.trail;
   const enum search_fairness fairness = outcome->search->fairness;
-  const uint32_t most = FAIR_GOALS - ts->shape->n_marks;
+  const uint32_t max = FAIR_GOALS - ts->shape->n_marks;
   struct cycle cycle;
-  if (fairness == SEARCH_UNFAIR || trail->n_cycle == 0 || fair_processes(ts->shape) <= most)
+  if (fairness == SEARCH_UNFAIR || trail->n_cycle == 0 || fair_processes(ts->shape) <= max)
     return NULL;
-  if (cycle_find(ts, trail, l->budget, l->arena, &cycle) && cycle.excluded_by != SEARCH_WEAK &&
-      cycle.excluded_by != fairness)
+  if (cycle_analyse(ts, trail, l->budget, l->arena, &cycle) &&
+      cycle.excluded_by != SEARCH_WEAK && cycle.excluded_by != fairness)
     return NULL;
   return arena_printf(l->arena,
                       "--fairness covers the first %u processes, and the cycle that was found "
                       "is unfair to a later one",
-                      most);
+                      max);
 }
 
 /* A product numbers the claim's faults and property after those of the system. */
@@ -105,15 +106,15 @@ static const struct claim *claim_of(const struct loaded *l, const struct plan_ta
   return task->claim == TS_NONE ? NULL : &l->ts->shape->claim[task->claim];
 }
 
-static const char *what_of(const struct claim *claim) {
-  return claim == NULL ? "properties of states" : claim->what;
+static const char *description_of(const struct claim *claim) {
+  return claim == NULL ? "properties of states" : claim->description;
 }
 
 struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_task *task,
                                       const char *why) {
   const struct claim *claim = claim_of(l, task);
   return (struct outcome_claim){.name = claim == NULL ? NULL : claim->name,
-                                .what = what_of(claim),
+                                .description = description_of(claim),
                                 .sentence = arena_printf(l->arena, "not searched: %s", why),
                                 .verdict = OUTCOME_INCONCLUSIVE,
                                 .guarantee = SEARCH_PARTIAL,
@@ -136,23 +137,23 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
   }
   const struct outcome_claim answer = {
       .name = claim == NULL ? NULL : claim->name,
-      .what = what_of(claim),
+      .description = description_of(claim),
       .sentence = text == NULL ? "" : arena_text(l->arena, text, strlen(text)),
       .verdict = undecided ? OUTCOME_INCONCLUSIVE : outcome->verdict,
       .is_undecided = undecided,
       .covers = !outcome->is_partial,
       .trail_file = outcome->trail_file,
       .is_implied = task->is_implied,
-      .deadlocks = r->figures.deadlocks,
+      .deadlocks = r->stats.deadlocks,
       .guarantee = r->guarantee,
       .fairness = outcome_fairness(outcome),
       .error = r->error.kind,
       .has_trail = r->error.trail.initial != TS_NONE,
       .length = r->error.trail.n_events,
       .n_cycle = r->error.trail.n_cycle,
-      .stored = r->figures.stored,
-      .events = r->figures.events,
-      .seconds = r->figures.seconds};
+      .stored = r->stats.stored,
+      .events = r->stats.events,
+      .seconds = r->stats.seconds};
   free(text);
   return answer;
 }

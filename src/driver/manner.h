@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-struct driver_manner { /* all zero: behave like `cairn check` */
+struct driver_mode { /* all zero: behave like `cairn check` */
   /* Claims are searched only for errors without a cycle. The outcome does not record this, so
    * the client must report it. */
   bool skips_cycles;

@@ -16,12 +16,12 @@
 #include <string.h>
 
 static void name_file(const struct numbered *n, long number, char path[static PATH_MAX]) {
-  const struct driver_manner *manner = &n->plan->manner;
+  const struct driver_mode *mode = &n->plan->mode;
   char infix[32] = "";
-  if (manner->trail_stem != NULL) {
+  if (mode->trail_stem != NULL) {
     if (number > 0)
       snprintf(infix, sizeof infix, "%ld", number);
-    snprintf(path, PATH_MAX, "%s%s.%s", manner->trail_stem, infix, manner->trail_suffix);
+    snprintf(path, PATH_MAX, "%s%s.%s", mode->trail_stem, infix, mode->trail_suffix);
     return;
   }
   if (n->task > 0)
@@ -31,11 +31,11 @@ static void name_file(const struct numbered *n, long number, char path[static PA
 
 /* Writes the trail. On failure, returns false with the reason in `why`. */
 static bool save(const struct numbered *n, const char *path, const struct search_error *error,
-                 char why[static TARGET_SENTENCE]) {
+                 char why[static TARGET_MESSAGE_SIZE]) {
   const struct plan *plan = n->plan;
-  const bool force = plan->manner.trail_stem != NULL || plan->o->value[OPTION_FORCE].given;
+  const bool force = plan->mode.trail_stem != NULL || plan->o->value[OPTION_FORCE].given;
   if (error->trail.initial == TS_NONE) {
-    snprintf(why, TARGET_SENTENCE, "the search could not rebuild the run");
+    snprintf(why, TARGET_MESSAGE_SIZE, "the search could not rebuild the run");
     return false;
   }
   if (target_refused(&(struct target){OPTIONS, path, &outfile_trail, force},
@@ -46,13 +46,13 @@ static bool save(const struct numbered *n, const char *path, const struct search
   trail.error = *error;
   if (outputs_save_trail(path, &trail))
     return true;
-  snprintf(why, TARGET_SENTENCE, "%.400s: %s", path, strerror(errno));
+  snprintf(why, TARGET_MESSAGE_SIZE, "%.400s: %s", path, strerror(errno));
   return false;
 }
 
 void numbered_write(void *context, long number, const struct search_error *error) {
   struct numbered *n = context;
-  char path[PATH_MAX], why[TARGET_SENTENCE];
+  char path[PATH_MAX], why[TARGET_MESSAGE_SIZE];
   name_file(n, number, path);
   if (!save(n, path, error, why)) {
     if (n->lost++ > 0)
@@ -62,18 +62,18 @@ void numbered_write(void *context, long number, const struct search_error *error
     fputc('\n', n->plan->o->messages);
     return;
   }
-  n->least = n->written == 0 || number < n->least ? number : n->least;
-  n->most = n->written == 0 || number > n->most ? number : n->most;
+  n->min = n->written == 0 || number < n->min ? number : n->min;
+  n->max = n->written == 0 || number > n->max ? number : n->max;
   n->written++;
-  if (n->plan->manner.trail_written != NULL)
-    n->plan->manner.trail_written(path);
+  if (n->plan->mode.trail_written != NULL)
+    n->plan->mode.trail_written(path);
 }
 
 void numbered_attach(struct numbered *n, struct search_options *search) {
   const struct option_value *v = n->plan->o->value;
   n->fairness = n->plan->search.fairness;
   if (n->is_wanted || v[OPTION_ALL_TRAILS].given || v[OPTION_TRAIL].given ||
-      n->plan->manner.trail_stem != NULL)
+      n->plan->mode.trail_stem != NULL)
     search->trails =
         (struct search_trail_options){numbered_write, n, v[OPTION_ALL_TRAILS].given};
 }
@@ -89,10 +89,10 @@ void numbered_report(const struct numbered *n) {
   const struct options *o = n->plan->o;
   if (n->lost > 1)
     fprintf(o->messages, "warning: %s trails were not written\n", number_grouped(n->lost).at);
-  if (n->written == 0 || n->plan->manner.trail_stem != NULL || o->value[OPTION_QUIET].given)
+  if (n->written == 0 || n->plan->mode.trail_stem != NULL || o->value[OPTION_QUIET].given)
     return;
-  print_name(n, "note: wrote ", n->least);
-  if (n->most > n->least)
-    print_name(n, " to ", n->most);
+  print_name(n, "note: wrote ", n->min);
+  if (n->max > n->min)
+    print_name(n, " to ", n->max);
   fputc('\n', o->messages);
 }

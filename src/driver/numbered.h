@@ -19,7 +19,7 @@ struct numbered {
   /* Set by numbered_attach() and later calls. */
   enum search_fairness fairness;
   uint64_t written, lost;
-  long least, most; /* range of the numbers written */
+  long min, max; /* range of the numbers written */
 };
 
 /* Installs numbered_write() as the search's trail callback, if trails are wanted. */

@@ -15,9 +15,9 @@
 #include "search/frontier/frontier.h"
 
 enum {
-  PROBE_PART = 10, /* probes get this fraction of a task's work */
-  TURN_PART = 4,   /* a round of turns gets this fraction of the main search's work */
-  TURN_GROWS = 4   /* minimum ratio between successive allowances of a task */
+  PROBE_DIVISOR = 10, /* probes get this fraction of a task's work */
+  TURN_DIVISOR = 4,   /* a round of turns gets this fraction of the main search's work */
+  TURN_GROWTH = 4     /* minimum ratio between successive allowances of a task */
 };
 
 bool pauses_allow_restart(const struct job *job) {
@@ -33,7 +33,7 @@ bool pauses_allow_nesting(const struct job *job) {
   const struct ts *ts = job->plan->loaded->ts;
   return pauses_allow_restart(job) && search->forget.kind == NULL &&
          !search->store.kind->sized && search->order.measure == NULL && ts->memory == NULL &&
-         ts->remembers == NULL;
+         ts->stateful == NULL;
 }
 
 static uint64_t first_states(const struct job *job) {
@@ -41,24 +41,24 @@ static uint64_t first_states(const struct job *job) {
 }
 
 /* A lower bound on the work needed to exceed `states` states; 0 if the search already has. */
-static uint64_t work_to(uint64_t states, const struct search_figures *figures) {
-  const uint64_t seen = figures->stored > figures->visited ? figures->stored : figures->visited;
+static uint64_t work_to_exceed(uint64_t states, const struct search_stats *stats) {
+  const uint64_t seen = stats->stored > stats->visited ? stats->stored : stats->visited;
   return seen > states ? 0 : states - seen + 1;
 }
 
 /* ---- bounded searches ---- */
 
-static bool within_states(void *job, const struct search_figures *figures, uint64_t work,
+static bool within_states(void *job, const struct search_stats *stats, uint64_t work,
                           uint64_t *due) {
   if (work < *due)
     return true;
-  *due = work + work_to(first_states(job), figures);
+  *due = work + work_to_exceed(first_states(job), stats);
   return *due > work;
 }
 
-static bool within_work(void *allowance, const struct search_figures *figures, uint64_t work,
+static bool within_work(void *allowance, const struct search_stats *stats, uint64_t work,
                         uint64_t *due) {
-  (void)figures;
+  (void)stats;
   *due = *(const uint64_t *)allowance;
   return work < *due;
 }
@@ -90,18 +90,19 @@ struct pauses {
   struct job *job;
   uint32_t task;
   double share_ends; /* 0: time is not shared, or the timed turns are over */
-  bool is_spent;     /* a pause ran out of memory, so none follow */
+  bool lacks_memory; /* a pause ran out of memory, so none follow */
 };
 
 static bool gets_turn(const struct pauses *p, uint32_t task) {
-  return task != p->task && job_is_open(p->job, task) && job_stop(p->job) == SEARCH_NO_LIMIT;
+  return task != p->task && job_is_open(p->job, task) &&
+         job_stop_reason(p->job) == SEARCH_NO_LIMIT;
 }
 
 static void probe(const struct pauses *p, uint32_t task, uint64_t work) {
   struct job_effort *effort = &p->job->task[task].effort;
-  const uint64_t all = (effort->first + work) / PROBE_PART;
+  const uint64_t all = (effort->first + work) / PROBE_DIVISOR;
   if (!stages_may_probe(p->job->plan) || all <= effort->probed ||
-      job_stop(p->job) != SEARCH_NO_LIMIT)
+      job_stop_reason(p->job) != SEARCH_NO_LIMIT)
     return;
   effort->probed += search_inner(p->job, task, PLAN_PROBE, all - effort->probed, 0);
   effort->probes++;
@@ -118,10 +119,10 @@ static void probe_all(const struct pauses *p, uint64_t work) {
 static void give_turns(const struct pauses *p, uint64_t work) {
   struct job *job = p->job;
   const uint32_t open = job_count_open(job);
-  const uint64_t allowance = open < 2 ? 0 : work / TURN_PART / (open - 1);
+  const uint64_t allowance = open < 2 ? 0 : work / TURN_DIVISOR / (open - 1);
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
     struct job_effort *effort = &job->task[i].effort;
-    if (gets_turn(p, i) && allowance > 0 && allowance / TURN_GROWS >= effort->turn) {
+    if (gets_turn(p, i) && allowance > 0 && allowance / TURN_GROWTH >= effort->turn) {
       effort->turn = allowance;
       search_inner(job, i, PLAN_MAIN, allowance, 0);
     }
@@ -140,11 +141,10 @@ static void share_time(const struct pauses *p) {
 
 /* If there was no first search, probes and turns wait until the main search exceeds the size of
  * one. */
-static void work_in_pause(struct pauses *p, const struct search_figures *figures,
-                          uint64_t work) {
+static void work_in_pause(struct pauses *p, const struct search_stats *stats, uint64_t work) {
   struct job_task *task = &p->job->task[p->task];
   struct job_effort *effort = &task->effort;
-  const uint64_t wait = effort->first > 0 ? 0 : work_to(first_states(p->job), figures);
+  const uint64_t wait = effort->first > 0 ? 0 : work_to_exceed(first_states(p->job), stats);
   if (work >= effort->pause) {
     effort->pause = work + (wait > 0 ? wait : effort->first + work);
     if (wait == 0)
@@ -160,20 +160,20 @@ static void work_in_pause(struct pauses *p, const struct search_figures *figures
 
 /* The pause callback. It catches an arena that runs out of memory, so that the main search is
  * not lost. */
-static bool pause_main(void *context, const struct search_figures *figures, uint64_t work,
+static bool pause_main(void *context, const struct search_stats *stats, uint64_t work,
                        uint64_t *due) {
   struct pauses *p = context;
   struct job *job = p->job;
   struct arena *arena = job->plan->loaded->arena;
-  jmp_buf spent;
-  jmp_buf *const before = arena_guard_last(arena, &spent);
-  if (setjmp(spent) != 0)
-    p->is_spent = true;
-  if (!p->is_spent)
-    work_in_pause(p, figures, work);
-  arena_guard_last(arena, before);
+  jmp_buf out_of_memory;
+  jmp_buf *const before = arena_guard_fallback(arena, &out_of_memory);
+  if (setjmp(out_of_memory) != 0)
+    p->lacks_memory = true;
+  if (!p->lacks_memory)
+    work_in_pause(p, stats, work);
+  arena_guard_fallback(arena, before);
   job_drop_inner(job);
-  *due = p->is_spent ? UINT64_MAX : job->task[p->task].effort.pause;
+  *due = p->lacks_memory ? UINT64_MAX : job->task[p->task].effort.pause;
   return job_is_open(job, p->task);
 }
 

@@ -17,20 +17,20 @@
 #include <string.h>
 
 /* The liveness properties that --property names; 0 if there are none. */
-static uint64_t asked_of_runs(const struct options *o) {
+static uint64_t requested_liveness(const struct options *o) {
   return o->value[OPTION_PROPERTY].number & (OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS);
 }
 
 /* True if the claim is to be checked. Formulas from the command line always are. The model's
  * claims are too, unless --claim selects others or --property excludes them. */
 static bool is_chosen(const struct options *o, const struct claim *claim) {
-  const uint64_t runs = asked_of_runs(o);
+  const uint64_t runs = requested_liveness(o);
   const bool named = o->value[OPTION_CLAIM].given;
   if (claim->kind == CLAIM_ACCEPTANCE)
     return (runs & OPTIONS_ACCEPTANCE) != 0;
   if (claim->kind == CLAIM_PROGRESS)
     return (runs & OPTIONS_PROGRESS) != 0;
-  if (claim->is_asked)
+  if (claim->is_requested)
     return true;
   if (named)
     return claim_names_given(o, claim);
@@ -38,7 +38,7 @@ static bool is_chosen(const struct options *o, const struct claim *claim) {
 }
 
 /* True if the command asks for the safety search, by name or by default. */
-static bool asks_of_states(const struct plan *p, uint32_t n_claims) {
+static bool requests_safety(const struct plan *p, uint32_t n_claims) {
   const struct options *o = p->o;
   const uint64_t property = o->value[OPTION_PROPERTY].number;
   const bool states = (property & ~(uint64_t)(OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS)) != 0;
@@ -52,8 +52,8 @@ static bool asks_of_states(const struct plan *p, uint32_t n_claims) {
 
 /* Refuses a liveness --property that would hold vacuously because only Promela has the labels
  * for it. Returns the message, or NULL. */
-static const char *nothing_to_ask(const struct plan *p, uint32_t n_claims) {
-  const uint64_t runs = asked_of_runs(p->o);
+static const char *refuse_vacuous(const struct plan *p, uint32_t n_claims) {
+  const uint64_t runs = requested_liveness(p->o);
   const struct ts_shape *shape = p->loaded->ts->shape;
   bool progress = false;
   for (uint32_t i = 0; i < shape->n_claims; i++)
@@ -74,7 +74,7 @@ static const struct engine *engine_of(const struct plan *p, const struct claim *
   const char *name = p->o->value[OPTION_CYCLES].text;
   if (claim == NULL)
     return methods_need_components(p->o) ? &engine_terminal : NULL;
-  if (!claim->has_cycles || p->manner.skips_cycles)
+  if (!claim->has_cycles || p->mode.skips_cycles)
     return NULL;
   const bool by_levels = p->o->value[OPTION_ORDER].given
                              ? (p->search.order.kind->traits & FRONTIER_NUMBERED) != 0
@@ -86,37 +86,36 @@ static const struct engine *engine_of(const struct plan *p, const struct claim *
 
 /* Returns the claim's generalised Buchi form if the engine supports several acceptance marks
  * and fairness leaves enough goals for them; else the claim itself. */
-static const struct claim *form_of(const struct plan *p, const struct claim *claim) {
+static const struct claim *claim_form(const struct plan *p, const struct claim *claim) {
   const struct engine *engine = engine_of(p, claim);
   const bool fair = p->search.fairness != SEARCH_UNFAIR;
-  if (claim->general == NULL || engine == NULL || (engine->needs & ENGINE_ONE_MARK) ||
-      (fair && fair_processes(p->loaded->ts->shape) + claim->general->n_marks > FAIR_GOALS))
+  if (claim->generalised == NULL || engine == NULL || (engine->needs & ENGINE_ONE_MARK) ||
+      (fair && fair_processes(p->loaded->ts->shape) + claim->generalised->n_marks > FAIR_GOALS))
     return claim;
   struct claim *general = ARENA_NEW(p->loaded->arena, struct claim);
-  *general = claim_general(claim);
+  *general = claim_generalised(claim);
   return general;
 }
 
 /* A fair cycle has one goal per process and one per acceptance mark. Returns a refusal if there
  * are too many, or NULL. */
-static const char *too_many(const struct plan *p, const struct claim *claim) {
-  const uint32_t n = fair_processes(p->loaded->ts->shape), most = FAIR_GOALS - claim->n_marks;
-  if (p->search.fairness == SEARCH_UNFAIR || !claim->has_cycles || n <= most)
+static const char *refuse_fairness(const struct plan *p, const struct claim *claim) {
+  const uint32_t n = fair_processes(p->loaded->ts->shape), max = FAIR_GOALS - claim->n_marks;
+  if (p->search.fairness == SEARCH_UNFAIR || !claim->has_cycles || n <= max)
     return NULL;
   return arena_printf(p->loaded->arena,
                       "--fairness is for at most %u processes, and the model has %u: leave it "
                       "out",
-                      most, n);
+                      max, n);
 }
 
 /* True if the plan searches a bit store depth-first, and hence on one thread. A table that
  * fills up breadth-first hides all but the first levels. A depth limit, however, needs
  * levels. */
-static bool descends(const struct plan *p) {
+static bool forces_dfs(const struct plan *p) {
   const struct option_value *v = p->o->value;
-  return p->is_automatic && p->search.store.kind->sized && !p->keeps_levels &&
-         p->ranks == NULL && !v[OPTION_ORDER].given && !v[OPTION_NO_PARENTS].given &&
-         !v[OPTION_MAX_DEPTH].given;
+  return p->is_automatic && p->search.store.kind->sized && !p->keeps_bfs && p->ranks == NULL &&
+         !v[OPTION_ORDER].given && !v[OPTION_NO_PARENTS].given && !v[OPTION_MAX_DEPTH].given;
 }
 
 /* Without --order, chooses an order that the engine supports. The runs of a swarm differ most
@@ -127,7 +126,7 @@ static void choose_order(struct plan *p, const struct engine *engine) {
   const bool varies = p->threads.is_swarm && engine == NULL &&
                       !p->o->value[OPTION_NO_PARENTS].given &&
                       !p->o->value[OPTION_MAX_DEPTH].given;
-  const bool is_deep = varies || (engine == NULL && descends(p));
+  const bool is_deep = varies || (engine == NULL && forces_dfs(p));
   p->search.order.kind = is_deep ? frontier_by_name("dfs") : methods_order(engine);
   p->order = p->search.order.kind->name;
 }
@@ -138,7 +137,7 @@ static void choose_reduction(struct plan *p) {
   if (p->search.reduce.automatic && p->loaded->ts->shape->control == NULL)
     p->search.reduce.kind = NULL;
   else if (p->search.reduce.automatic)
-    reducing_choose_kind(&p->search, &p->methods.judged, p->methods.automatic);
+    reductions_choose_kind(&p->search, &p->methods.combination, p->methods.automatic);
 }
 
 static const struct claim *claim_of(const struct plan *p, const struct plan_task *task) {
@@ -150,24 +149,24 @@ bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
   return claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
 }
 
-uint32_t plan_demands(const struct plan *p, const struct plan_task *task) {
-  const bool is_spared = descends(p) || (p->is_automatic && plan_needs_fairness(p, task));
-  if (is_spared || p->o->value[OPTION_RUNS].number > 1)
+uint32_t plan_required_partitions(const struct plan *p, const struct plan_task *task) {
+  const bool is_sequential = forces_dfs(p) || (p->is_automatic && plan_needs_fairness(p, task));
+  if (is_sequential || p->o->value[OPTION_RUNS].number > 1)
     return 0;
   return p->ranks != NULL ? p->ranks->n : methods_threads(p->o);
 }
 
 void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partitions) {
   const struct claim *claim = claim_of(p, task);
-  unsigned *asked = &p->methods.judged.asked;
-  *asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_FORWARD | RULES_COMPONENTS);
+  unsigned *asked = &p->methods.combination.asked;
+  *asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_NO_PREDECESSORS | RULES_COMPONENTS);
   *asked |= claim == NULL && methods_need_components(p->o) ? RULES_COMPONENTS : 0u;
   *asked |= p->loaded->reductions & IR_MERGE ? RULES_MERGED : 0u;
-  *asked |= claim != NULL && !claim->stutters ? RULES_COUNTS : 0u;
+  *asked |= claim != NULL && !claim->stutter_invariant ? RULES_COUNTS : 0u;
   const bool backward = claim == NULL && ts_code(p->loaded->ts)->predecessors != NULL;
-  *asked |= backward ? 0u : RULES_FORWARD;
-  p->methods.judged.why_forward =
-      backward || claim != NULL ? NULL : loaded_why_forward(p->loaded);
+  *asked |= backward ? 0u : RULES_NO_PREDECESSORS;
+  p->methods.combination.why_no_predecessors =
+      backward || claim != NULL ? NULL : loaded_why_no_predecessors(p->loaded);
   p->search.parallel.partitions = partitions;
   p->search.parallel.threads = partitions < p->threads.n ? partitions : p->threads.n;
   p->search.parallel.ranks = partitions > 0 ? p->ranks : NULL;
@@ -178,17 +177,17 @@ void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partition
 
 /* Sets the methods that the command requires, without automatic threads. */
 static void choose_methods(struct plan *p, const struct plan_task *task) {
-  plan_begin(p, task, plan_demands(p, task));
+  plan_begin(p, task, plan_required_partitions(p, task));
 }
 
 /* Formats a rule's message for the first task that breaks it. */
-static const char *sentence_of(struct plan *p, uint32_t rule) {
+static const char *rule_message(struct plan *p, uint32_t rule) {
   uint32_t i = 0;
   do
     choose_methods(p, &p->task[i]);
-  while (!rules[rule].broken(&p->methods.judged) && ++i < p->n_tasks);
-  char *sentence = arena_alloc(p->loaded->arena, METHODS_SENTENCE);
-  rules_print(&rules[rule], &p->methods.judged, sentence, METHODS_SENTENCE);
+  while (!rules[rule].broken(&p->methods.combination) && ++i < p->n_tasks);
+  char *sentence = arena_alloc(p->loaded->arena, METHODS_MESSAGE_SIZE);
+  rules_print(&rules[rule], &p->methods.combination, sentence, METHODS_MESSAGE_SIZE);
   return sentence;
 }
 
@@ -198,16 +197,16 @@ static const char *refusal(struct plan *p) {
   rules_set any = 0, all = ~(rules_set)0;
   for (uint32_t i = 0; i < p->n_tasks; i++) {
     choose_methods(p, &p->task[i]);
-    const rules_set broken = rules_all_broken(&p->methods.judged);
+    const rules_set broken = rules_all_broken(&p->methods.combination);
     any |= broken;
     all &= broken;
   }
   for (uint32_t i = 0; rules[i].name != NULL; i++)
     if ((rules[i].is_idle ? all : any) >> i & 1)
-      return sentence_of(p, i);
+      return rule_message(p, i);
   for (uint32_t i = 0; i < p->n_tasks; i++) {
     const struct claim *claim = claim_of(p, &p->task[i]);
-    const char *why = claim == NULL ? NULL : too_many(p, claim);
+    const char *why = claim == NULL ? NULL : refuse_fairness(p, claim);
     if (why != NULL)
       return why;
   }
@@ -215,17 +214,17 @@ static const char *refusal(struct plan *p) {
 }
 
 /* Warns if the model or one of its claims prevents the requested partial order reduction. */
-static void warn_counted(const struct plan *p) {
-  if (p->loaded->names_choosing && p->loaded->language->traits & LANGUAGE_IS_PROGRAM)
+static void warn_no_por(const struct plan *p) {
+  if (p->loaded->names_por && p->loaded->language->traits & LANGUAGE_IS_PROGRAM)
     fputs("warning: --reduce por has no effect on a model in C, which does not describe its "
           "processes\n",
           p->o->messages);
-  for (uint32_t i = 0; i < p->n_tasks && p->loaded->names_choosing; i++) {
+  for (uint32_t i = 0; i < p->n_tasks && p->loaded->names_por; i++) {
     const struct claim *claim = claim_of(p, &p->task[i]);
-    if (claim != NULL && !claim->stutters && p->loaded->ts->shape->control != NULL)
+    if (claim != NULL && !claim->stutter_invariant && p->loaded->ts->shape->control != NULL)
       fprintf(p->o->messages,
               "warning: --reduce por leaves nothing out for %s: it may count steps\n",
-              claim->what);
+              claim->description);
   }
 }
 
@@ -234,7 +233,7 @@ bool plan_covers(const struct claim *claim, const struct search_options *search)
   return claim == NULL || (claim_follows_all(claim) && search->reduce.kind == NULL);
 }
 
-static void note_idle_fairness(const struct plan *p) {
+static void note_unused_fairness(const struct plan *p) {
   for (uint32_t i = 0; i < p->n_tasks; i++)
     if (p->task[i].claim != TS_NONE && claim_of(p, &p->task[i])->has_cycles)
       return;
@@ -242,8 +241,8 @@ static void note_idle_fairness(const struct plan *p) {
     fputs("note: --fairness has no effect: no liveness property is checked\n", p->o->messages);
 }
 
-static void note_idle_threads(const struct plan *p) {
-  if (descends(p) && !p->threads.is_swarm && methods_threads(p->o) > 0 &&
+static void note_unused_threads(const struct plan *p) {
+  if (forces_dfs(p) && !p->threads.is_swarm && methods_threads(p->o) > 0 &&
       !p->o->value[OPTION_QUIET].given)
     fputs("note: a bit store is searched depth-first, on one thread; --order bfs uses all\n",
           p->o->messages);
@@ -253,7 +252,7 @@ static void note_idle_threads(const struct plan *p) {
 static bool may_be_unsafe(const struct loaded *l) {
   const struct ts_shape *shape = l->ts->shape;
   for (uint32_t i = 0; i < shape->n_faults && loaded_net(l) == NULL; i++)
-    if (!shape->fault[i].is_limit && i + 1 != shape->no_place)
+    if (!shape->fault[i].is_limit && i + 1 != shape->no_slot_fault)
       return true;
   return shape->n_properties > 0;
 }
@@ -280,7 +279,7 @@ static const char *choose_tasks(struct plan *p) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < shape->n_claims; i++)
     n += is_chosen(p->o, &shape->claim[i]);
-  const bool states = asks_of_states(p, n);
+  const bool states = requests_safety(p, n);
   p->task = task;
   p->n_tasks = 0;
   if (states)
@@ -289,23 +288,23 @@ static const char *choose_tasks(struct plan *p) {
     if (is_chosen(p->o, &shape->claim[i]))
       task[p->n_tasks++] = (struct plan_task){.claim = i};
   if (n == 0 && shape->n_unchecked == 0)
-    p->methods.judged.asked |= RULES_STATES;
+    p->methods.combination.asked |= RULES_SAFETY_ONLY;
   if (!states)
-    p->methods.judged.asked |= RULES_RUNS_ONLY;
+    p->methods.combination.asked |= RULES_LIVENESS_ONLY;
   const char *why = claim_names_unknown(p->loaded->arena, p->loaded->ts->shape, p->o);
   if (why == NULL)
-    why = nothing_to_ask(p, n);
+    why = refuse_vacuous(p, n);
   if (why == NULL && n == 0 && shape->n_unchecked == 0 &&
-      (asked_of_runs(p->o) & OPTIONS_ACCEPTANCE))
+      (requested_liveness(p->o) & OPTIONS_ACCEPTANCE))
     fputs("warning: --property acceptance has no effect: the model has no label accept and no "
           "claim\n",
           p->o->messages);
   if (why == NULL)
     why = refusal(p);
   if (why == NULL) {
-    warn_counted(p);
-    note_idle_fairness(p);
-    note_idle_threads(p);
+    warn_no_por(p);
+    note_unused_fairness(p);
+    note_unused_threads(p);
   }
   if (why == NULL && !states && implies_safety(p))
     task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE, .is_implied = true};
@@ -327,7 +326,7 @@ static bool may_fall_back(const struct plan *p) {
 }
 
 const char *plan_choose(struct plan *p) {
-  const unsigned asked = p->methods.judged.asked;
+  const unsigned asked = p->methods.combination.asked;
   const char *why = choose_tasks(p);
   if (why == NULL || !may_fall_back(p))
     return why;
@@ -336,7 +335,7 @@ const char *plan_choose(struct plan *p) {
   *safety = *typed;
   safety->value[OPTION_PROPERTY] =
       (struct option_value){.given = true, .text = "safety", .number = OPTIONS_SAFETY};
-  p->methods.judged.asked = asked;
+  p->methods.combination.asked = asked;
   p->o = safety;
   const bool fine = choose_tasks(p) == NULL;
   p->o = typed;
@@ -354,7 +353,7 @@ const char *plan_choose(struct plan *p) {
 
 const struct claim *plan_claim(const struct plan *p, const struct plan_task *task,
                                const struct loaded *l) {
-  return task->claim == TS_NONE ? NULL : form_of(p, &l->ts->shape->claim[task->claim]);
+  return task->claim == TS_NONE ? NULL : claim_form(p, &l->ts->shape->claim[task->claim]);
 }
 
 const char *plan_omission(const struct plan *p) {

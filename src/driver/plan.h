@@ -22,14 +22,14 @@ struct plan_threads { /* see threads.h */
 
 struct plan {
   /* The request, set by the caller. */
-  struct driver_manner manner;
+  struct driver_mode mode;
   const struct options *o;
   struct loaded *loaded;
   const char *const *invariant;
   uint32_t n_invariants;
   struct net_queries queries; /* n is 0: none were given */
   bool is_automatic;          /* tasks go through the stages of stages.h */
-  bool keeps_levels; /* resuming a release whose plan searched bit stores breadth-first */
+  bool keeps_bfs; /* resuming a release whose plan searched bit stores breadth-first */
   struct plan_threads threads;
   struct ranks *ranks; /* of --mpi, or NULL */
   /* From methods_read(), then adjusted to the current task. */
@@ -50,7 +50,7 @@ void plan_begin(struct plan *, const struct plan_task *, uint32_t partitions);
 /* True if only fair cycles violate the task's claim. */
 bool plan_needs_fairness(const struct plan *, const struct plan_task *);
 /* The partitions that --threads N or --mpi demands for a task, or 0. */
-uint32_t plan_demands(const struct plan *, const struct plan_task *);
+uint32_t plan_required_partitions(const struct plan *, const struct plan_task *);
 /* The task's claim in a variant of the model, as the engine needs it; NULL for safety. */
 const struct claim *plan_claim(const struct plan *, const struct plan_task *,
                                const struct loaded *);

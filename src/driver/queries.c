@@ -21,7 +21,7 @@ static bool read_one(struct loaded *l, const char *text, struct queries_list *li
     return loaded_fail(l, 2, "--queries %s: %s", text, why);
   struct diag *diag = diag_open(l->arena);
   bool fine = queries_read(list, net, diag, source);
-  loaded_say(l, diag);
+  loaded_print_diag(l, diag);
   if (!fine) {
     l->status = 2;
     l->why = "the formulas have errors";
@@ -41,7 +41,7 @@ static bool read_all(struct net_queries *q, struct loaded *l) {
     return loaded_fail(l, 2, "--queries: there is no formula in it");
   net_queries_begin(q, loaded_net(l), list.at, list.n);
   for (uint32_t i = 0; i < list.n; i++)
-    if (list.at[i].kind == NET_RUNS)
+    if (list.at[i].kind == NET_LTL)
       net_add_claims(l->ts, list.at[i].atom, list.at[i].claim->n_atoms, list.at[i].claim, 1);
   return true;
 }
@@ -51,7 +51,7 @@ bool queries_load(struct net_queries *q, struct loaded *l) {
   if (!l->o->value[OPTION_QUERIES].given)
     return true;
   if (setjmp(at) != 0)
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   arena_guard(l->arena, &at);
   bool fine = read_all(q, l);
   arena_guard(l->arena, NULL);
@@ -88,20 +88,20 @@ void queries_answer(struct net_queries *q, const struct loaded *l, struct outcom
                         r->error.kind == SEARCH_NO_ERROR && outcome->reason == NULL;
   const struct outcome_marking most =
       outcome->marking != NULL ? *outcome->marking : (struct outcome_marking){0};
-  const uint64_t figure[NET_FIGURES] = {r->figures.stored, r->figures.events,
-                                        most.most_in_place, most.most};
+  const uint64_t stats[NET_STATS] = {r->stats.stored, r->stats.events, most.most_in_place,
+                                     most.most};
   if (claim == NULL && complete)
-    net_queries_end(q, figure, is_live);
+    net_queries_end(q, stats, is_live);
   else if (claim != NULL && (complete || is_accepted(outcome)))
-    net_queries_found(q, claim->name, !complete);
+    net_queries_answer_ltl(q, claim->name, !complete);
   struct outcome_answer *answer = ARENA_ARRAY(l->arena, q->n, struct outcome_answer);
   for (uint32_t i = 0; i < q->n; i++) {
     const struct net_query *query = &q->query[i];
     answer[i].id = query->id;
-    answer[i].is_figure = query->kind == NET_FIGURE;
+    answer[i].is_statistic = query->kind == NET_STATISTIC;
     answer[i].answer = answer_text(l, query);
     if (answer[i].answer == NULL)
-      answer[i].why = query->why != NULL ? query->why : "not all markings were visited";
+      answer[i].reason = query->why != NULL ? query->why : "not all markings were visited";
   }
   outcome->answer = answer;
   outcome->n_answers = q->n;

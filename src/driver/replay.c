@@ -15,9 +15,9 @@ static bool open_unreduced(struct attempt *a, struct variants *variants, struct 
   struct variant_key key = a->variant->key;
   key.reductions &= ~(uint32_t)IR_DEAD;
   key.control = 0;
-  variants->has_answer = true;
+  variants->ignores_deadline = true;
   a->unreduced = variants_take(variants, key, NULL);
-  variants->has_answer = false;
+  variants->ignores_deadline = false;
   if (a->unreduced == NULL)
     return false;
   const struct loaded *l = a->unreduced->loaded;
@@ -27,7 +27,7 @@ static bool open_unreduced(struct attempt *a, struct variants *variants, struct 
 }
 
 /* Copies one iteration of the cycle into the prefix. False if memory ran out. */
-static bool go_round(const struct loaded *l, struct outcome *outcome) {
+static bool unroll_cycle(const struct loaded *l, struct outcome *outcome) {
   struct search_trail *trail = &outcome->result->error.trail;
   const size_t cycle = trail->n_cycle * sizeof *trail->event;
   struct ts_event *event =
@@ -52,8 +52,8 @@ static bool count(void *context, uint32_t n, const struct ts_edge *edge, const u
 }
 
 /* True if the trail replays in this system, and its cycle, if any, closes. */
-static bool is_run(const struct loaded *l, const struct system *s,
-                   const struct search_trail *trail) {
+static bool can_replay(const struct loaded *l, const struct system *s,
+                       const struct search_trail *trail) {
   uint32_t n = 0;
   if (trail->n_cycle > 0)
     return search_trail_cycles(s->base, trail, l->budget);
@@ -68,9 +68,9 @@ bool replay_unreduced(struct attempt *a, struct variants *variants) {
   if (!(l->reductions & IR_DEAD) || l->model == NULL)
     return true;
   bool fine = open_unreduced(a, variants, &s);
-  if (fine && trail->n_cycle > 0 && !is_run(l, &s, trail))
-    fine = go_round(l, outcome);
-  if (fine && is_run(l, &s, trail)) {
+  if (fine && trail->n_cycle > 0 && !can_replay(l, &s, trail))
+    fine = unroll_cycle(l, outcome);
+  if (fine && can_replay(l, &s, trail)) {
     system_close(&a->system);
     a->system = s;
     outcome->shape = s.base->shape;

@@ -76,39 +76,39 @@ static bool has_expression(const struct options *o, const struct option_given *g
 
 /* ---- methods ---- */
 
-static bool same_order(const struct plan *p, const struct side *asked) {
-  const struct search_order_options *a = &asked->search.order, *b = &p->search.order;
+static bool same_order(const struct plan *p, const struct side *requested) {
+  const struct search_order_options *a = &requested->search.order, *b = &p->search.order;
   return a->kind == b->kind && memcmp(a->parameter, b->parameter, sizeof a->parameter) == 0 &&
-         (a->measure == NULL ||
-          same_expression(asked->o->value[OPTION_ORDER].text, p->o->value[OPTION_ORDER].text));
+         (a->measure == NULL || same_expression(requested->o->value[OPTION_ORDER].text,
+                                                p->o->value[OPTION_ORDER].text));
 }
 
 /* An omitted parameter or size matches the saved one. */
-static bool same_store(const struct side *asked, const struct side *saved) {
-  const struct search_store_options *a = &asked->search.store, *b = &saved->search.store;
+static bool same_store(const struct side *requested, const struct side *saved) {
+  const struct search_store_options *a = &requested->search.store, *b = &saved->search.store;
   const uint32_t parameter =
       b->parameter == 0 && b->kind->sized ? STORE_DEFAULT_BITS : b->parameter;
-  return a->kind == b->kind && a->moves == b->moves &&
+  return a->kind == b->kind && a->migrates == b->migrates &&
          (a->parameter == 0 || a->parameter == parameter) &&
-         (asked->o->value[OPTION_STORE].size == 0 || a->size == b->size) &&
+         (requested->o->value[OPTION_STORE].size == 0 || a->size == b->size) &&
          memcmp(&a->rebuild, &b->rebuild, sizeof a->rebuild) == 0;
 }
 
-static bool same_forgetting(const struct side *asked, const struct side *saved) {
-  const struct search_forget_options *a = &asked->search.forget, *b = &saved->search.forget;
+static bool same_forgetting(const struct side *requested, const struct side *saved) {
+  const struct search_forget_options *a = &requested->search.forget, *b = &saved->search.forget;
   return a->kind == b->kind && a->cache_size == b->cache_size && a->parameter == b->parameter &&
-         asked->methods.pilot.stage == saved->methods.pilot.stage &&
-         same_expression(asked->methods.strategy_text, saved->methods.strategy_text);
+         requested->methods.pilot.stage == saved->methods.pilot.stage &&
+         same_expression(requested->methods.strategy_text, saved->methods.strategy_text);
 }
 
 /* `l` and `search` hold the saved reductions, either as named or as adapted to this model. */
-static bool same_reductions(const struct side *asked, const struct loaded *l,
+static bool same_reductions(const struct side *requested, const struct loaded *l,
                             const struct search_options *search) {
-  const struct search_reduce_options *a = &asked->search.reduce, *b = &search->reduce;
-  return a->kind == b->kind && a->beside == b->beside && a->parameter == b->parameter &&
-         a->forced == b->forced && a->always == b->always && a->without == b->without &&
-         asked->search.forget.chain == search->forget.chain &&
-         asked->loaded.reductions == l->reductions;
+  const struct search_reduce_options *a = &requested->search.reduce, *b = &search->reduce;
+  return a->kind == b->kind && a->secondary == b->secondary && a->parameter == b->parameter &&
+         a->forced == b->forced && a->always == b->always && a->disabled == b->disabled &&
+         requested->search.forget.chain == search->forget.chain &&
+         requested->loaded.reductions == l->reductions;
 }
 
 /* ---- what is checked ---- */
@@ -126,42 +126,43 @@ static uint64_t properties(const struct plan *p, const struct options *o) {
 static bool same_claim(const struct plan *p, const char *name) {
   const struct claim *claim =
       p->task[0].claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[p->task[0].claim];
-  if (options_gives(p->o, OPTION_CLAIM, name))
+  if (options_has_value(p->o, OPTION_CLAIM, name))
     return true;
   if (strcmp(name, "none") == 0)
-    return claim == NULL || claim->is_asked;
+    return claim == NULL || claim->is_requested;
   return claim != NULL && strcmp(claim->name, name) == 0;
 }
 
 static bool agrees(const struct plan *p, const struct option_given *given,
-                   const struct side *asked, const struct side *saved) {
-  const struct option_value *a = &asked->o->value[given->option],
+                   const struct side *requested, const struct side *saved) {
+  const struct option_value *a = &requested->o->value[given->option],
                             *b = &p->o->value[given->option];
   const struct option_entry *e = options_entry(given->option);
   switch (given->option) {
   case OPTION_PLAN:
     return (a->number == OPTIONS_PLAN_AUTO) == p->is_automatic;
   case OPTION_ORDER:
-    return same_order(p, asked);
+    return same_order(p, requested);
   case OPTION_STORE:
-    return same_store(asked, saved);
+    return same_store(requested, saved);
   case OPTION_FORGET:
-    return same_forgetting(asked, saved);
+    return same_forgetting(requested, saved);
   case OPTION_REDUCE:
-    return same_reductions(asked, &saved->loaded, &saved->search) ||
-           same_reductions(asked, p->loaded, &p->search);
+    return same_reductions(requested, &saved->loaded, &saved->search) ||
+           same_reductions(requested, p->loaded, &p->search);
   case OPTION_PROGRESS:
-    return asked->methods.level != TS_NONE ? asked->methods.level == saved->methods.level
-                                           : same_expression(a->text, b->text);
+    return requested->methods.level != TS_NONE
+               ? requested->methods.level == saved->methods.level
+               : same_expression(a->text, b->text);
   case OPTION_CYCLES:
     return strcmp(a->text, "auto") == 0 || a->number == b->number ||
            engine_by_name(a->text) == p->search.engine;
   case OPTION_PROPERTY:
-    return properties(p, asked->o) == properties(p, p->o) && a->size == b->size;
+    return properties(p, requested->o) == properties(p, p->o) && a->size == b->size;
   case OPTION_CLAIM:
     return same_claim(p, given->text);
   case OPTION_DEFINE:
-    return same_expression(defined(asked->o, given->text), defined(p->o, given->text));
+    return same_expression(defined(requested->o, given->text), defined(p->o, given->text));
   default:
     break;
   }
@@ -173,18 +174,18 @@ static bool agrees(const struct plan *p, const struct option_given *given,
 }
 
 const char *resume_compare(struct checkpoint *file, const struct plan *p) {
-  const struct options *typed = file->typed, *o = file->asked;
-  struct side asked, saved;
+  const struct options *typed = file->typed, *o = file->merged;
+  struct side requested, saved;
   if (o == NULL)
     return NULL;
-  file->asked = NULL;
-  const char *why = read_side(&asked, p, o);
+  file->merged = NULL;
+  const char *why = read_side(&requested, p, o);
   if (why == NULL)
     why = read_side(&saved, p, p->o);
   for (uint32_t i = 0; why == NULL && i < typed->n_given; i++) {
     const struct option_given *given = &typed->given[i];
     if (settings_has(given->option) && !applicable_is_ignored(p->loaded, given->option) &&
-        !agrees(p, given, &asked, &saved))
+        !agrees(p, given, &requested, &saved))
       why = checkpoint_mismatch(file, p->loaded->arena,
                                 arena_printf(p->loaded->arena,
                                              "--%s differs; leave it out to resume",

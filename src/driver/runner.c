@@ -16,12 +16,12 @@
 /* A violation is announced early only if the user would have to wait for the other results. */
 static const double WAIT_SECONDS = 0.5;
 
-static bool goes_on(const struct job *job) {
-  return !job_is_refused(job) && job->ending == SEARCH_NO_LIMIT;
+static bool is_running(const struct job *job) {
+  return !job_is_refused(job) && job->ended_by == SEARCH_NO_LIMIT;
 }
 
-static bool is_due(const struct job *job, uint32_t task) {
-  return goes_on(job) && job_is_open(job, task) && job->task[task].failure == NULL;
+static bool is_pending(const struct job *job, uint32_t task) {
+  return is_running(job) && job_is_open(job, task) && job->task[task].failure == NULL;
 }
 
 /* A single task needs a first search only if its main search uses other methods. */
@@ -32,7 +32,7 @@ static bool needs_first(const struct job *job, uint32_t task) {
 
 static void search_first(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks && pauses_allow_restart(job); i++) {
-    if (!is_due(job, i) || job->task[i].effort.first > 0 || !needs_first(job, i))
+    if (!is_pending(job, i) || job->task[i].effort.first > 0 || !needs_first(job, i))
       continue;
     if (clock_now() - job->began >= WAIT_SECONDS)
       job_announce(job);
@@ -49,8 +49,8 @@ static void search_main(struct job *job, uint32_t task, double seconds) {
   if (job->task[task].failure == NULL || !job_reduces(job, task) || is_resumed)
     return;
   job->task[task].failure = NULL;
-  job->ending = job_stop(job);
-  if (goes_on(job)) {
+  job->ended_by = job_stop_reason(job);
+  if (is_running(job)) {
     job->is_unreduced = true;
     pauses_search_main(job, task, seconds);
   } else if (job->checkpoint->write != NULL) {
@@ -63,7 +63,7 @@ static void search_main(struct job *job, uint32_t task, double seconds) {
 static double share_of(const struct job *job, uint32_t task) {
   uint32_t waiting = 0;
   for (uint32_t i = task; i < job->plan->n_tasks; i++)
-    waiting += is_due(job, i);
+    waiting += is_pending(job, i);
   if (job->deadline == 0 || waiting < 2 || pauses_allow_nesting(job) ||
       job->checkpoint->write != NULL)
     return 0;
@@ -74,12 +74,12 @@ static double share_of(const struct job *job, uint32_t task) {
 /* A task that used up its share is restarted if more time than that is left. */
 static void search_all_main(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (is_due(job, i))
+    if (is_pending(job, i))
       search_main(job, i, share_of(job, i));
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
     const struct attempt *a = job->task[i].attempt;
-    if (is_due(job, i) && (job->deadline == 0 || a == NULL ||
-                           job->deadline - clock_now() > a->result.figures.seconds))
+    if (is_pending(job, i) && (job->deadline == 0 || a == NULL ||
+                               job->deadline - clock_now() > a->result.stats.seconds))
       search_main(job, i, 0);
   }
 }
@@ -105,7 +105,8 @@ static void resume(struct job *job) {
       search_main(job, task, 0);
   }
   if (checkpoint_is_pending(job->checkpoint))
-    job->ending = job_stop(job) != SEARCH_NO_LIMIT ? job_stop(job) : SEARCH_MEMORY;
+    job->ended_by =
+        job_stop_reason(job) != SEARCH_NO_LIMIT ? job_stop_reason(job) : SEARCH_MEMORY;
 }
 
 bool runner_run(struct job *job) {

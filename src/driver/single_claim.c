@@ -11,7 +11,7 @@
 #include <string.h>
 
 /* True if the options name a claim or a formula. */
-static bool asks_for_any(const struct options *o) {
+static bool requests_claim(const struct options *o) {
   uint32_t cursor = 0;
   for (const char *text; (text = options_next(o, OPTION_CLAIM, &cursor)) != NULL;)
     if (strcmp(text, "none") != 0)
@@ -28,21 +28,21 @@ bool single_claim_open(struct loaded *l, const struct options *o, struct ts **pr
   if (why != NULL)
     return loaded_fail(l, 2, "%s", why);
   for (uint32_t i = 0; i < shape->n_claims; i++) {
-    if (!shape->claim[i].is_asked && !claim_names_given(o, &shape->claim[i]))
+    if (!shape->claim[i].is_requested && !claim_names_given(o, &shape->claim[i]))
       continue;
     if (shape->claim[i].continues_file) {
       fprintf(o->messages, "warning: %s is ignored: this command runs only one claim\n",
-              shape->claim[i].what);
+              shape->claim[i].description);
       continue;
     }
     if (claim != NULL)
       return loaded_fail(l, 2,
                          "only one claim at a time can run with the model: leave out --%s",
-                         shape->claim[i].is_asked ? "ltl" : "claim");
+                         shape->claim[i].is_requested ? "ltl" : "claim");
     claim = &shape->claim[i];
   }
   if (claim == NULL)
-    return !asks_for_any(o) || loaded_fail(l, 2, "the model has no such claim");
+    return !requests_claim(o) || loaded_fail(l, 2, "the model has no such claim");
   *product = ts_product_open(l->ts, claim, l->budget, &why);
   return *product != NULL || loaded_fail(l, 3, "%s", why);
 }

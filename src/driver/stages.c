@@ -49,18 +49,18 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
 static const char fairness[] = "--fairness";
 
 static struct span first_c_text(const struct ir_embedded *c) {
-  if (c->pieces.n > 0)
-    return c->pieces.at[0]->span;
-  for (uint32_t i = 0; i < c->parts.n; i++)
-    if (c->parts.at[i].span.source != NULL)
-      return c->parts.at[i].span;
-  return c->kept.n > 0 ? c->kept.at[0].span : (struct span){0};
+  if (c->fragments.n > 0)
+    return c->fragments.at[0]->span;
+  for (uint32_t i = 0; i < c->globals.n; i++)
+    if (c->globals.at[i].span.source != NULL)
+      return c->globals.at[i].span;
+  return c->c_states.n > 0 ? c->c_states.at[0].span : (struct span){0};
 }
 
 static struct plan_obstacle obstacle(unsigned reductions, const char *cause, struct span span) {
   struct plan_obstacle found = {.reductions = reductions, .cause = cause};
   if (span.source != NULL)
-    found.place = ir_place(span);
+    found.place = ir_position(span);
   return found;
 }
 
@@ -82,10 +82,10 @@ static struct plan_obstacle find_obstacle(const struct plan *p, const struct cla
   if (m == NULL && p->loaded->ts->shape->control == NULL)
     return obstacle(steps, loaded_net(p->loaded) != NULL ? "the size of the net" : "C code",
                     nowhere);
-  if (claim != NULL && !claim->stutters) {
-    const bool is_ltl = strncmp(claim->what, "ltl ", 4) == 0;
+  if (claim != NULL && !claim->stutter_invariant) {
+    const bool is_ltl = strncmp(claim->description, "ltl ", 4) == 0;
     return (struct plan_obstacle){steps, is_ltl ? "X in" : "step counting possible in",
-                                  claim->what, claim->place};
+                                  claim->description, claim->position};
   }
   const bool is_fair =
       claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
@@ -105,14 +105,14 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
     return found;
   struct loaded chosen = {.how = l->how, .checked = l->checked};
   struct search_options search = p->search;
-  struct rules_case judged = p->methods.judged;
+  struct rules_case judged = p->methods.combination;
   judged.search = &search;
   search.fairness = SEARCH_UNFAIR;
-  search.reduce.kind = reducing_automatic();
-  reducing_choose(&chosen, &search, &judged);
+  search.reduce.kind = reductions_automatic();
+  reductions_choose(&chosen, &search, &judged);
   found.obstacle =
       find_obstacle(p, task->claim == TS_NONE ? NULL : &l->ts->shape->claim[task->claim]);
-  if (!(l->language->heeds & LANGUAGE_STATEMENTS)) {
+  if (!(l->language->supports & LANGUAGE_STATEMENTS)) {
     chosen.reductions = 0;
     found.obstacle.reductions &= PLAN_POR;
   }
@@ -144,8 +144,8 @@ void stages_make_probe(struct search_options *search, uint64_t n, bool is_beside
       siblings[search->engine == NULL || is_beside_parallel ? n % 3 : 1 + n % 2];
   if (search->order.siblings == SEARCH_SHUFFLED)
     search->reduce.kind = NULL;
-  search->store.moves = search->store.allow_lossy = false;
-  search->store.move_after = 0;
+  search->store.migrates = search->store.allow_lossy = false;
+  search->store.migrate_after = 0;
   search->seed += n;
   search->shortens = true;
 }

@@ -15,8 +15,8 @@ static bool is_reported(const struct job *job, uint32_t task) {
 
 /* The limit that left an open task undecided. */
 static enum search_limit limit_of(const struct job *job, const struct job_task *task) {
-  if (job->ending != SEARCH_NO_LIMIT)
-    return job->ending;
+  if (job->ended_by != SEARCH_NO_LIMIT)
+    return job->ended_by;
   return task->failure != NULL ? SEARCH_MEMORY : SEARCH_TIME;
 }
 
@@ -25,8 +25,8 @@ static const char *why_unsearched(const struct job *job, const struct job_task *
 }
 
 static unsigned reductions_of(const struct attempt *a) {
-  return (a->result.figures.choice.is_used ? PLAN_POR : 0u) |
-         (a->n_merged > 0 ? PLAN_MERGE : 0u) | (a->n_cleared > 0 ? PLAN_DEAD : 0u);
+  return (a->result.stats.por.is_used ? PLAN_POR : 0u) | (a->n_merged > 0 ? PLAN_MERGE : 0u) |
+         (a->n_cleared > 0 ? PLAN_DEAD : 0u);
 }
 
 static void answer_all(struct summary *s, struct job *job) {
@@ -65,7 +65,7 @@ static struct attempt *choose_shown(const struct job *job) {
 }
 
 /* A property that was not searched for leaves the job inconclusive. */
-static void note_unsearched(const struct job *job, struct outcome *outcome) {
+static void record_unsearched(const struct job *job, struct outcome *outcome) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (is_reported(job, i) && job->task[i].attempt == NULL &&
         (outcome->result == NULL || outcome->verdict == OUTCOME_VERIFIED)) {
@@ -101,8 +101,8 @@ static void report_plan(struct summary *s, const struct job *job) {
     const struct job_task *task = &job->task[i];
     const struct attempt *b = task->attempt;
     report->probes += task->effort.probes;
-    if (b == NULL || (task->effort.first == 0 && b->stage != PLAN_PROBE &&
-                      b->result.figures.stored <= small))
+    if (b == NULL ||
+        (task->effort.first == 0 && b->stage != PLAN_PROBE && b->result.stats.stored <= small))
       continue;
     if (job->violation == NULL && b->result.work > a->result.work)
       a = b;
@@ -124,7 +124,7 @@ static void report_plan(struct summary *s, const struct job *job) {
   report->has_trail = attempt_has_trail(s->shown);
   report->is_shortest = report->has_trail && r->error.trail.n_cycle == 0 &&
                         (s->shown->search.order.kind->traits & FRONTIER_SHORTEST) &&
-                        !r->figures.choice.is_used && s->shown->n_merged == 0;
+                        !r->stats.por.is_used && s->shown->n_merged == 0;
 }
 
 /* True if --reduce auto would add a reduction to the search. */
@@ -142,13 +142,13 @@ void summary_make(struct summary *s, struct job *job) {
   s->shown = choose_shown(job);
   struct outcome *outcome = s->shown == NULL ? &job->blank : &s->shown->outcome;
   if (s->shown == NULL || plan->queries.n == 0)
-    note_unsearched(job, outcome);
+    record_unsearched(job, outcome);
   if (s->shown == NULL)
     return;
   outcome->checkpoints = (struct outcome_checkpoints){c->written, c->bytes, c->seconds};
   outcome->could_reduce = could_reduce(job, s->shown);
   if (s->shown->variant->loaded->native != NULL) {
-    native_figures(s->shown->variant->loaded->native, &s->native);
+    native_stats(s->shown->variant->loaded->native, &s->native);
     const bool by_cc =
         s->native.swapped || plan->o->value[OPTION_COMPILER].number == OPTIONS_CC;
     outcome->compiler = by_cc ? "cc" : "tcc";

@@ -15,26 +15,29 @@
 
 #include <pthread.h>
 
-enum { MARKS = 64, APART = 128 /* bytes between blocks, so that they share no cache line */ };
+enum {
+  MAX_SAMPLES = 64,
+  PADDING = 128 /* bytes between blocks, so that they share no cache line */
+};
 
-static const uint64_t LEAST_SHARE = UINT64_C(4) << 20; /* the smallest budget for a run */
+static const uint64_t MIN_SHARE = UINT64_C(4) << 20; /* the smallest budget for a run */
 
 struct member {
   struct swarm *swarm;
   struct budget *share;
   void *block; /* this run's block of the search summary, or NULL */
-  uint32_t n_marks;
+  uint32_t n_samples;
   struct {
     uint64_t work, stored;
-  } mark[MARKS]; /* taken whenever the work has doubled */
+  } sample[MAX_SAMPLES]; /* taken whenever the work has doubled */
 };
 
 struct swarm {
   const struct swarm_wave *wave;
   struct swarm_run *run;
   struct member *member;
-  _Atomic uint64_t least; /* the least work of a run that has ended the swarm */
-  atomic_bool is_stopped; /* by the caller's progress() */
+  _Atomic uint64_t min_work; /* the least work of a run that has ended the swarm */
+  atomic_bool is_stopped;    /* by the caller's progress() */
   double began;
   pthread_t caller;
   pthread_mutex_t lock; /* around stop_compiler() */
@@ -42,15 +45,14 @@ struct swarm {
 
 bool swarm_is_ended_by(const struct search_result *r) {
   return r->error.kind != SEARCH_NO_ERROR || r->guarantee == SEARCH_EXACT ||
-         r->limit == SEARCH_PLACES || r->limit == SEARCH_ANSWERED;
+         r->limit == SEARCH_PROCESS_SLOTS || r->limit == SEARCH_ANSWERED;
 }
 
 /* A table of fixed size may take four fifths of a run's share; the rest is for open states. */
 uint32_t swarm_width(const struct search_options *options, const struct budget *budget,
                      uint32_t threads) {
   const uint64_t table = options->store.size + options->store.size / 4;
-  const uint64_t fit =
-      budget_left_nominal(budget) / (table > LEAST_SHARE ? table : LEAST_SHARE);
+  const uint64_t fit = budget_left_nominal(budget) / (table > MIN_SHARE ? table : MIN_SHARE);
   threads = pool_fit((struct pool_threads){threads, options->parallel.stack_bytes}, budget);
   return fit < 1 ? 1 : fit < threads ? (uint32_t)fit : threads;
 }
@@ -58,23 +60,23 @@ uint32_t swarm_width(const struct search_options *options, const struct budget *
 /* ---- one run ---- */
 
 /* The pause callback: samples the state count, and abandons a run that can no longer win. */
-static bool may_win(void *member, const struct search_figures *figures, uint64_t work,
+static bool may_win(void *member, const struct search_stats *stats, uint64_t work,
                     uint64_t *due) {
   struct member *m = member;
-  if (work >= *due && m->n_marks < MARKS) {
-    m->mark[m->n_marks].work = work;
-    m->mark[m->n_marks++].stored = figures->stored;
+  if (work >= *due && m->n_samples < MAX_SAMPLES) {
+    m->sample[m->n_samples].work = work;
+    m->sample[m->n_samples++].stored = stats->stored;
     *due = 2 * work + 1;
   }
-  return work <= atomic_load(&m->swarm->least);
+  return work <= atomic_load(&m->swarm->min_work);
 }
 
 /* The caller's progress() is invoked only on the caller's own thread. */
-static bool show_progress(void *member, const struct search_figures *figures) {
+static bool show_progress(void *member, const struct search_stats *stats) {
   struct swarm *s = ((struct member *)member)->swarm;
   const struct search_options *options = s->wave->options;
   if (options->progress != NULL && pthread_equal(pthread_self(), s->caller) &&
-      !options->progress(options->context, figures))
+      !options->progress(options->context, stats))
     atomic_store(&s->is_stopped, true);
   return !atomic_load(&s->is_stopped) && !clock_stop_requested();
 }
@@ -91,13 +93,13 @@ static bool visit(void *member, const struct search_visited *visited) {
   const struct search_options *options = m->swarm->wave->options;
   return !options->summary->visit(options->visitor, m->block, visited->state,
                                   visited->length) ||
-         !visitor_has_enough(options->visitor, m->block);
+         !visitor_is_done(options->visitor, m->block);
 }
 
 /* Reductions that depend on the order of actions need the successors in firing order. */
 static enum search_siblings siblings_of(const struct search_options *options, uint32_t run) {
   if (run == 0 || !rules_is_path(options->order.kind) ||
-      rules_leaning(&options->reduce) != NULL)
+      rules_by_discovery(&options->reduce) != NULL)
     return SEARCH_AS_FIRED;
   return run == 1 ? SEARCH_REVERSED : SEARCH_SHUFFLED;
 }
@@ -119,16 +121,16 @@ static void make_run(void *swarm, uint32_t i) {
     options.limit.seconds = search_seconds_until(s->began + options.limit.seconds);
   search_run_once(s->wave->ts, &options, m->share, result);
   result->budget = s->wave->budget; /* the result outlives the share, and is charged here too */
-  uint64_t least = atomic_load(&s->least);
-  while (swarm_is_ended_by(result) && result->work < least &&
-         !atomic_compare_exchange_weak(&s->least, &least, result->work))
+  uint64_t min_work = atomic_load(&s->min_work);
+  while (swarm_is_ended_by(result) && result->work < min_work &&
+         !atomic_compare_exchange_weak(&s->min_work, &min_work, result->work))
     continue;
 }
 
 /* ---- a wave ---- */
 
 static size_t block_bytes(const struct swarm *s) {
-  return s->wave->options->summary == NULL ? 0 : s->wave->options->summary->bytes + APART;
+  return s->wave->options->summary == NULL ? 0 : s->wave->options->summary->bytes + PADDING;
 }
 
 static bool open_members(struct swarm *s) {
@@ -160,17 +162,17 @@ static void close_members(struct swarm *s) {
 }
 
 /* Discards run `i` if it did more work than the winner; otherwise merges its summary. */
-static void settle(struct swarm *s, uint32_t i) {
+static void finish_run(struct swarm *s, uint32_t i) {
   const struct search_options *options = s->wave->options;
   const struct member *m = &s->member[i];
   struct swarm_run *run = &s->run[i];
-  const uint64_t least = atomic_load(&s->least);
-  run->is_overtaken = run->result.work > least;
+  const uint64_t min_work = atomic_load(&s->min_work);
+  run->is_stopped = run->result.work > min_work;
   run->stored = 0;
-  if (run->is_overtaken) {
+  if (run->is_stopped) {
     search_result_free(&run->result);
-    for (uint32_t k = 0; k < m->n_marks && m->mark[k].work <= least; k++)
-      run->stored = m->mark[k].stored;
+    for (uint32_t k = 0; k < m->n_samples && m->sample[k].work <= min_work; k++)
+      run->stored = m->sample[k].stored;
   } else if (m->block != NULL) {
     options->summary->merge(options->visitor, m->block);
   }
@@ -179,7 +181,7 @@ static void settle(struct swarm *s, uint32_t i) {
 void swarm_search(const struct swarm_wave *wave, struct swarm_run *run) {
   struct swarm s = {.wave = wave,
                     .run = run,
-                    .least = UINT64_MAX,
+                    .min_work = UINT64_MAX,
                     .began = clock_now(),
                     .caller = pthread_self(),
                     .lock = PTHREAD_MUTEX_INITIALIZER};
@@ -189,7 +191,7 @@ void swarm_search(const struct swarm_wave *wave, struct swarm_run *run) {
   if (pool != NULL && s.member != NULL && open_members(&s)) {
     pool_run(pool, make_run, &s, POOL_LONG);
     for (uint32_t i = 0; i < wave->n; i++)
-      settle(&s, i);
+      finish_run(&s, i);
   } else {
     for (uint32_t i = 0; i < wave->n; i++)
       run[i] =

@@ -18,7 +18,7 @@ struct swarm_run {
   struct search_result result;
   /* Another run ended the swarm with less work. There is then no result, only `stored`: this
    * run's state count at a deterministic earlier point. */
-  bool is_overtaken;
+  bool is_stopped;
   uint64_t stored;
 };
 

@@ -51,23 +51,23 @@ void system_close(struct system *s) {
 
 /* Reports on --check merge and --check dead. Returns the number of states left untested. */
 static uint64_t judge_reductions(const struct system *s, const struct options *o,
-                                 const char **doubt) {
+                                 const char **reason) {
   if (s->facts == NULL)
     return 0;
   const char *complaint = ts_facts_complaint(s->facts);
   if (complaint != NULL) {
     fprintf(o->messages, "internal error: %s\n", complaint);
-    *doubt = "what a reduction takes for granted is wrong";
+    *reason = "what a reduction takes for granted is wrong";
   } else if (!o->value[OPTION_QUIET].given) {
     fprintf(o->messages, "note: %llu facts about states hold\n",
             (unsigned long long)ts_facts_tested(s->facts));
   }
   const struct ts_fault *failure = ts_facts_failure(s->facts);
-  if (failure != NULL && failure->place.file != NULL)
+  if (failure != NULL && failure->position.file != NULL)
     fprintf(o->messages,
             "note: a step that would be merged fails (%s:%u); with --keep-going, a merged "
             "search is then repeated without merging\n",
-            failure->place.file, failure->place.line);
+            failure->position.file, failure->position.line);
   return ts_facts_untested(s->facts);
 }
 
@@ -87,7 +87,7 @@ static void print_por_note(FILE *out, const struct por_check_report *report,
                            const struct outcome *outcome, bool has_proviso) {
   if (report->sets == 0) {
     fprintf(out, "note: --check por had nothing to test: %s\n",
-            outcome->result->figures.choice.is_used && outcome->shape->control != NULL
+            outcome->result->stats.por.is_used && outcome->shape->control != NULL
                 ? "every state was fully expanded"
                 : "partial order reduction does not apply to this search");
     return;
@@ -120,26 +120,26 @@ static bool judge_por(const struct system *s, const struct options *o,
 }
 
 void system_judge(const struct system *s, const struct options *o, struct outcome *outcome) {
-  const char **doubt = &outcome->reason;
-  if (s->ts->remembers != NULL && unmatched_is_spent(s->ts->remembers))
-    *doubt = "memory ran out for what c_track keeps of each state";
+  const char **reason = &outcome->reason;
+  if (s->ts->stateful != NULL && unmatched_lacked_memory(s->ts->stateful))
+    *reason = "memory ran out for what c_track keeps of each state";
   uint64_t untested = s->checker == NULL ? 0 : ts_check_untested(s->checker);
   const char *complaint = s->checker == NULL ? NULL : ts_check_complaint(s->checker);
   if (complaint != NULL) {
     fprintf(o->messages, "internal error: a fact about the model is wrong: %s\n", complaint);
-    *doubt = "a compiled fact about the model is wrong";
+    *reason = "a compiled fact about the model is wrong";
   }
   complaint = s->diamond == NULL ? NULL : ts_diamond_complaint(s->diamond);
   untested += s->diamond == NULL ? 0 : ts_diamond_untested(s->diamond);
   if (complaint != NULL) {
     fprintf(o->messages, "internal error: %s\n", complaint);
-    *doubt = "actions that are said to be independent do not commute";
+    *reason = "actions that are said to be independent do not commute";
   } else if (s->diamond != NULL && !o->value[OPTION_QUIET].given) {
     fprintf(o->messages, "note: %llu pairs of independent events commute\n",
             (unsigned long long)ts_diamond_pairs(s->diamond));
   }
-  untested += judge_reductions(s, o, doubt);
+  untested += judge_reductions(s, o, reason);
   untested += judge_por(s, o, outcome);
-  if (untested > 0 && *doubt == NULL)
-    *doubt = "memory ran out while facts about the model were tested: not all were";
+  if (untested > 0 && *reason == NULL)
+    *reason = "memory ran out while facts about the model were tested: not all were";
 }

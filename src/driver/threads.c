@@ -11,7 +11,7 @@
 #include <stdlib.h>
 
 /* OWCTY passes over the states several times, so it takes this many workers to beat ndfs. */
-enum { OWCTY_LEAST_WORKERS = 4 };
+enum { OWCTY_MIN_WORKERS = 4 };
 
 /* The memory budget needed for each automatic worker. */
 static const uint64_t WORKER_BYTES = UINT64_C(64) << 20;
@@ -25,14 +25,14 @@ static uint64_t count_cpus(void) {
 }
 
 static uint32_t count_automatic(const struct budget *budget) {
-  const uint64_t most = options_entry(OPTION_THREADS)->high, cpus = count_cpus();
+  const uint64_t max = options_entry(OPTION_THREADS)->high, cpus = count_cpus();
   uint64_t n = budget_limit(budget) / WORKER_BYTES;
   n = n < cpus ? n : cpus;
-  return (uint32_t)(n < 1 ? 1 : n < most ? n : most);
+  return (uint32_t)(n < 1 ? 1 : n < max ? n : max);
 }
 
 static bool allows_swarm(const struct plan *p) {
-  struct rules_case judged = p->methods.judged;
+  struct rules_case judged = p->methods.combination;
   judged.asked &= ~(unsigned)RULES_SWARM;
   const rules_set before = rules_all_broken(&judged);
   judged.asked |= RULES_SWARM;
@@ -42,7 +42,7 @@ static bool allows_swarm(const struct plan *p) {
 void threads_choose(struct plan *p) {
   const struct option_value *v = p->o->value, *asked = &v[OPTION_THREADS];
   struct plan_threads *t = &p->threads;
-  p->methods.judged.asked |= p->loaded->ts->is_serial ? RULES_SERIAL : 0u;
+  p->methods.combination.asked |= p->loaded->ts->is_serial ? RULES_SERIAL : 0u;
   if (p->ranks != NULL) {
     *t = (struct plan_threads){.n = 1};
     return;
@@ -59,9 +59,9 @@ void threads_choose(struct plan *p) {
  * without effect count only with `counts_idle`. */
 static bool breaks_more(struct plan *p, const struct plan_task *task, bool counts_idle) {
   plan_begin(p, task, 0);
-  const rules_set before = rules_all_broken(&p->methods.judged);
+  const rules_set before = rules_all_broken(&p->methods.combination);
   plan_begin(p, task, 2);
-  const rules_set more = rules_all_broken(&p->methods.judged) & ~before;
+  const rules_set more = rules_all_broken(&p->methods.combination) & ~before;
   for (uint32_t i = 0; rules[i].name != NULL; i++)
     if ((more >> i & 1) && (counts_idle || !rules[i].is_idle))
       return true;
@@ -80,12 +80,12 @@ uint32_t threads_partitions(struct plan *p, const struct plan_task *task) {
   if (plan_needs_fairness(p, task) && (v[OPTION_THREADS].given || p->ranks != NULL) &&
       !v[OPTION_QUIET].given)
     fprintf(p->o->messages, "note: %s is checked on one thread because of --fairness\n",
-            p->loaded->ts->shape->claim[task->claim].what);
-  if (plan_demands(p, task) > 0 || p->ranks != NULL)
-    return plan_demands(p, task);
+            p->loaded->ts->shape->claim[task->claim].description);
+  if (plan_required_partitions(p, task) > 0 || p->ranks != NULL)
+    return plan_required_partitions(p, task);
   if (breaks_more(p, task, true))
     return 0;
-  return t->is_automatic && p->search.engine != NULL && t->n < OWCTY_LEAST_WORKERS ? 0 : t->n;
+  return t->is_automatic && p->search.engine != NULL && t->n < OWCTY_MIN_WORKERS ? 0 : t->n;
 }
 
 /* Bounds the stack needed for the states inside an atomic sequence

@@ -11,11 +11,11 @@
 #include <string.h>
 
 static struct net_findings *findings_in(void *block) {
-  return (struct net_findings *)(void *)((struct net_most *)block + 1);
+  return (struct net_findings *)(void *)((struct net_maxima *)block + 1);
 }
 
 static const struct net_findings *findings_of(const void *block) {
-  return (const struct net_findings *)(const void *)((const struct net_most *)block + 1);
+  return (const struct net_findings *)(const void *)((const struct net_maxima *)block + 1);
 }
 
 static const uint8_t *marking_of(const struct visitor *v, const uint8_t *state) {
@@ -26,7 +26,7 @@ static const uint8_t *marking_of(const struct visitor *v, const uint8_t *state) 
 static bool visit(void *visitor, const struct search_visited *visited) {
   const struct visitor *v = visitor;
   if (v->is_of_product || visited->from == STORE_NONE)
-    net_survey_state(v->survey, &v->survey->most, marking_of(v, visited->state));
+    net_survey_state(v->survey, &v->survey->max, marking_of(v, visited->state));
   else
     net_survey_event(v->survey, visited->state, visited->by.action, visited->from);
   return v->queries == NULL || net_queries_visit(v->queries, visited->state);
@@ -43,7 +43,7 @@ static bool visit_block(const void *visitor, void *block, const uint8_t *state,
   const struct visitor *v = visitor;
   (void)length;
   net_survey_state(v->survey, block, marking_of(v, state));
-  return v->queries != NULL && net_queries_look(v->queries, findings_in(block), state);
+  return v->queries != NULL && net_queries_evaluate(v->queries, findings_in(block), state);
 }
 
 static bool merge_block(void *visitor, const void *block) {
@@ -52,12 +52,12 @@ static bool merge_block(void *visitor, const void *block) {
   return v->queries == NULL || net_queries_merge(v->queries, findings_of(block));
 }
 
-bool visitor_has_enough(const struct visitor *v, const void *block) {
+bool visitor_is_done(const struct visitor *v, const void *block) {
   return v->queries != NULL && findings_of(block)->n_open == 0;
 }
 
 void visitor_attach(struct visitor *v, struct search_options *search) {
-  const size_t bytes = sizeof(struct net_most) + (v->queries == NULL ? 0 : v->queries->bytes);
+  const size_t bytes = sizeof(struct net_maxima) + (v->queries == NULL ? 0 : v->queries->bytes);
   v->summary =
       (struct search_summary){(bytes + 7) & ~(size_t)7, begin_block, visit_block, merge_block};
   search->visit = visit;

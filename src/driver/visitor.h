@@ -17,6 +17,6 @@ struct visitor {
  * three members. */
 void visitor_attach(struct visitor *, struct search_options *);
 /* True if one block of its summary answers every query. */
-bool visitor_has_enough(const struct visitor *, const void *block);
+bool visitor_is_done(const struct visitor *, const void *block);
 
 #endif

@@ -10,7 +10,7 @@
 
 enum {
   FIRST_WORK = 1 << 14, /* for the proof attempt before a search */
-  LEAST_WORK = 1 << 20, /* for the attempt after it, */
+  MIN_WORK = 1 << 20,   /* for the attempt after it, */
   WORK_FACTOR = 8,      /* plus this multiple of the search's work */
   FEW_STATES = 1000     /* state limit of a search whose verdict is known */
 };
@@ -30,7 +30,7 @@ static bool has_overflowed(const struct attempt *a) {
 
 /* True if the command asks neither for other errors nor for the statistics of a bounded
  * search. */
-static bool asks_no_more(const struct attempt *a) {
+static bool may_end_early(const struct attempt *a) {
   const struct option_value *v = a->plan->o->value;
   const struct search_options *s = &a->search;
   return a->system.product == NULL && !v[OPTION_INVARIANT].given && !s->keep_going &&
@@ -50,7 +50,7 @@ static void report(struct attempt *a, const struct pump *pump) {
                                    .index = TS_FLAWS * pump->place + TS_UNBOUNDED,
                                    .trail = {0, pump->n_events, pump->n_repeated, pump->event}};
   r->verdict = SEARCH_VIOLATED;
-  r->figures.errors += r->figures.errors == 0;
+  r->stats.errors += r->stats.errors == 0;
   if (a->system.product == NULL)
     return;
   system_close(&a->system);
@@ -63,7 +63,7 @@ bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
   struct search_result *r = &a->result;
   struct pump pump = {0};
   const bool is_known =
-      net != NULL && asks_no_more(a) && pump_find(net, FIRST_WORK, deadline, &pump);
+      net != NULL && may_end_early(a) && pump_find(net, FIRST_WORK, deadline, &pump);
   if (is_known)
     a->search.limit.states = FEW_STATES;
   const bool counts = attempt_search(a, is_tentative);
@@ -77,7 +77,7 @@ bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
                            (is_open || r->error.kind == SEARCH_MODEL_ERROR);
   if (needs_proof &&
       (is_known ||
-       pump_find(net, LEAST_WORK + (is_open ? 0 : WORK_FACTOR * r->work), deadline, &pump)))
+       pump_find(net, MIN_WORK + (is_open ? 0 : WORK_FACTOR * r->work), deadline, &pump)))
     report(a, &pump);
   else if (is_known)
     budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
@@ -89,7 +89,7 @@ static bool is_unbounded(const struct attempt *a, double deadline) {
   struct pump pump;
   if (a->result.error.kind == SEARCH_UNBOUNDED || a->result.error.kind == SEARCH_MODEL_ERROR)
     return a->result.error.kind == SEARCH_UNBOUNDED;
-  if (!pump_find(may_overflow(a), LEAST_WORK + WORK_FACTOR * a->result.work, deadline, &pump))
+  if (!pump_find(may_overflow(a), MIN_WORK + WORK_FACTOR * a->result.work, deadline, &pump))
     return false;
   budget_free(a->plan->loaded->budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
   return true;

@@ -29,7 +29,7 @@ static void write_names(struct text *text, const struct cairn_model *model) {
                 model->label[i].name, i);
 }
 
-static void forget_names(struct text *text, const struct cairn_model *model) {
+static void undefine_names(struct text *text, const struct cairn_model *model) {
   for (uint32_t i = 0; i < model->n_variables; i++)
     text_printf(text, "#undef %s\n", model->variable[i].name);
   for (uint32_t i = 0; i < model->n_labels; i++)
@@ -55,7 +55,7 @@ static void write_all(struct text *text, const struct cairn_model *model,
   write_names(text, model);
   for (uint32_t i = 0; i < n; i++)
     write_expression(text, expression[i], i);
-  forget_names(text, model);
+  undefine_names(text, model);
   text_puts(text, "static int64_t (*const values[])(const struct cairn_model *, "
                   "const unsigned char *) = {");
   for (uint32_t i = 0; i < n; i++)
@@ -63,30 +63,32 @@ static void write_all(struct text *text, const struct cairn_model *model,
   text_printf(text,
               "0};\nconst struct { uint32_t abi, n; int64_t (*const *value)(const struct "
               "cairn_model *, const unsigned char *); } cairn_asks = {%u, %u, values};\n",
-              ASKS_ABI, n);
+              FOREIGN_EXPRS_ABI, n);
 }
 
-const struct asks *asks_open(struct arena *arena, const struct cairn_model *model,
-                             const char *const *expression, uint32_t n,
-                             enum native_compiler compiler, const char **why,
-                             uint32_t *number) {
-  static const struct asks none = {.abi = ASKS_ABI};
+const struct foreign_exprs *foreign_exprs_open(struct arena *arena,
+                                               const struct cairn_model *model,
+                                               const char *const *expression, uint32_t n,
+                                               enum native_compiler compiler, const char **why,
+                                               uint32_t *number) {
+  static const struct foreign_exprs none = {.abi = FOREIGN_EXPRS_ABI};
   if (n == 0)
     return &none;
   struct text text;
   text_init(&text, arena_budget(arena), BUDGET_CODE);
   write_all(&text, model, expression, n);
-  const struct program_order order = {.path = "expressions",
-                                      .text = text.at,
-                                      .length = text.length,
-                                      .symbol = "cairn_asks",
-                                      .abi = ASKS_ABI,
-                                      .compiler = compiler};
+  const struct program_request request = {.path = "expressions",
+                                          .text = text.at,
+                                          .length = text.length,
+                                          .symbol = "cairn_asks",
+                                          .abi = FOREIGN_EXPRS_ABI,
+                                          .compiler = compiler};
   uint32_t line = 0;
-  const struct asks *asks = text.failed ? NULL : program_open(arena, &order, why, &line);
+  const struct foreign_exprs *exprs =
+      text.failed ? NULL : program_open(arena, &request, why, &line);
   if (text.failed)
     *why = "the memory budget has no room for what is asked";
   *number = line > 0 && line <= n ? line - 1 : TS_NONE;
   text_free(&text);
-  return asks;
+  return exprs;
 }

@@ -11,18 +11,19 @@
 #include "foreign/program.h"
 #include "ts/ts.h"
 
-#define ASKS_ABI 1u
+#define FOREIGN_EXPRS_ABI 1u
 
 /* One function per expression. The generated code declares the same layout. */
-struct asks {
+struct foreign_exprs {
   uint32_t abi, n;
   int64_t (*const *value)(const struct cairn_model *, const unsigned char *state);
 };
 
 /* Compiles n expressions; the code lives as long as the arena. On failure, returns NULL with a
  * message in *why and the index of the faulty expression, or TS_NONE, in *number. */
-const struct asks *asks_open(struct arena *, const struct cairn_model *,
-                             const char *const *expression, uint32_t n, enum native_compiler,
-                             const char **why, uint32_t *number);
+const struct foreign_exprs *foreign_exprs_open(struct arena *, const struct cairn_model *,
+                                               const char *const *expression, uint32_t n,
+                                               enum native_compiler, const char **why,
+                                               uint32_t *number);
 
 #endif

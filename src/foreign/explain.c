@@ -14,73 +14,74 @@
 
 /* The model's function may crash and be abandoned, so its reports go into preallocated
  * buffers. */
-#define TOLD_MOST 64u /* statements */
-#define TOLD_NAME 80u
-#define TOLD_TEXT 240u
+#define MAX_ENTRIES 64u /* statements */
+#define ENTRY_NAME  80u
+#define ENTRY_TEXT  240u
 
-struct told {
-  char process[TOLD_NAME], statement[TOLD_TEXT], needs[TOLD_TEXT];
+struct stuck_entry {
+  char process[ENTRY_NAME], statement[ENTRY_TEXT], needs[ENTRY_TEXT];
   uint32_t line;
   bool is_at_end;
 };
 
-struct telling {
+struct explain_call {
   struct cairn_stuck stuck; /* first, because the model passes it back */
   const struct foreign *f;
   const uint8_t *state;
-  struct told *told;
+  struct stuck_entry *entry;
   uint32_t n, more;
 };
 
-static void put(char *to, size_t size, const char *text) {
+static void copy_printable(char *to, size_t size, const char *text) {
   snprintf(to, size, "%s", text == NULL ? "" : text);
   for (; *to != '\0'; to++)
     if ((unsigned char)*to < 32 || *to == 127)
       *to = ' ';
 }
 
-static void tell(struct cairn_stuck *stuck, const char *process, uint32_t line,
-                 const char *statement, const char *needs, int is_at_end) {
-  struct telling *t = (struct telling *)(void *)stuck;
-  if (t->n == TOLD_MOST) {
+static void on_stuck(struct cairn_stuck *stuck, const char *process, uint32_t line,
+                     const char *statement, const char *needs, int is_at_end) {
+  struct explain_call *t = (struct explain_call *)(void *)stuck;
+  if (t->n == MAX_ENTRIES) {
     t->more++;
     return;
   }
-  struct told *told = &t->told[t->n++];
-  put(told->process, sizeof told->process, process);
-  put(told->statement, sizeof told->statement, statement);
-  put(told->needs, sizeof told->needs, needs);
-  told->line = line;
-  told->is_at_end = is_at_end != 0;
+  struct stuck_entry *entry = &t->entry[t->n++];
+  copy_printable(entry->process, sizeof entry->process, process);
+  copy_printable(entry->statement, sizeof entry->statement, statement);
+  copy_printable(entry->needs, sizeof entry->needs, needs);
+  entry->line = line;
+  entry->is_at_end = is_at_end != 0;
 }
 
 static void explain(void *context) {
-  struct telling *t = context;
+  struct explain_call *t = context;
   t->f->model->explain(t->state, &t->stuck);
 }
 
-static struct ts_place place_of(const struct foreign *f, uint32_t line) {
-  const struct ts_place nowhere = {0}, there = {f->shape.name, line, 1};
+static struct ts_position position_of(const struct foreign *f, uint32_t line) {
+  const struct ts_position nowhere = {0}, there = {f->shape.name, line, 1};
   return line == 0 ? nowhere : there;
 }
 
 /* Groups consecutive entries with the same process name into one waiting process. */
-static void gather(const struct telling *t, struct arena *arena, struct ts_waiters *out) {
+static void gather(const struct explain_call *t, struct arena *arena, struct ts_waiters *out) {
   struct ts_waiter *list = ARENA_ARRAY(arena, t->n, struct ts_waiter), *last = NULL;
-  struct ts_need *need = ARENA_ARRAY(arena, t->n, struct ts_need);
+  struct ts_blocked *need = ARENA_ARRAY(arena, t->n, struct ts_blocked);
   out->at = list;
   for (uint32_t i = 0; i < t->n; i++) {
-    const struct told *told = &t->told[i];
-    const struct ts_place place = place_of(t->f, told->line);
-    if (last == NULL || strcmp(last->process, told->process) != 0) {
+    const struct stuck_entry *entry = &t->entry[i];
+    const struct ts_position position = position_of(t->f, entry->line);
+    if (last == NULL || strcmp(last->process, entry->process) != 0) {
       last = &list[out->n++];
-      *last = (struct ts_waiter){.process = told->process, .place = place, .need = need};
+      *last =
+          (struct ts_waiter){.process = entry->process, .position = position, .blocked = need};
     }
-    last->is_at_end |= told->is_at_end;
-    if (*told->statement == '\0' && *told->needs == '\0')
+    last->is_at_end |= entry->is_at_end;
+    if (*entry->statement == '\0' && *entry->needs == '\0')
       continue;
-    *need++ = (struct ts_need){told->statement, told->needs, place};
-    last->n_needs++;
+    *need++ = (struct ts_blocked){entry->statement, entry->needs, position};
+    last->n_blocked++;
   }
   if (last != NULL)
     last->n_more = t->more;
@@ -88,8 +89,8 @@ static void gather(const struct telling *t, struct arena *arena, struct ts_waite
 
 void foreign_waiters(const struct ts_explain *x, const uint8_t *state, struct arena *arena,
                      struct ts_waiters *out) {
-  struct telling t = {.stuck = {tell}, .f = x->model, .state = state};
-  t.told = ARENA_ARRAY(arena, TOLD_MOST, struct told);
+  struct explain_call t = {.stuck = {on_stuck}, .f = x->model, .state = state};
+  t.entry = ARENA_ARRAY(arena, MAX_ENTRIES, struct stuck_entry);
   foreign_call(t.f, explain, &t);
   if (t.n > 0)
     gather(&t, arena, out);
@@ -97,7 +98,7 @@ void foreign_waiters(const struct ts_explain *x, const uint8_t *state, struct ar
 
 /* ---- values ---- */
 
-#define ELEMENTS_MOST 8u
+#define MAX_ELEMENTS 8u
 
 /* Formats "name = value". `index` is the text after the name: a constant index there selects
  * one element of an array, and otherwise the first elements are shown. */
@@ -105,21 +106,21 @@ static const char *values_of(const struct foreign *f, const struct ts_variable *
                              const char *index, const uint8_t *state, struct arena *arena) {
   char text[200];
   if (!v->is_array) {
-    foreign_word_value(&f->shape, v->first_slot, state, text, sizeof text);
+    foreign_print_value(&f->shape, v->first_slot, state, text, sizeof text);
     return arena_printf(arena, "%s = %s", v->name, text);
   }
   const bool is_one = index[0] == '[' && isdigit((unsigned char)index[1]);
   const unsigned long one = is_one ? strtoul(index + 1, NULL, 0) : 0;
   if (is_one && one < v->n_slots) {
-    foreign_word_value(&f->shape, v->first_slot + (uint32_t)one, state, text, sizeof text);
+    foreign_print_value(&f->shape, v->first_slot + (uint32_t)one, state, text, sizeof text);
     return arena_printf(arena, "%s[%lu] = %s", v->name, one, text);
   }
   const char *all = arena_printf(arena, "%s = {", v->name);
-  for (uint32_t k = 0; k < v->n_slots && k < ELEMENTS_MOST; k++) {
-    foreign_word_value(&f->shape, v->first_slot + k, state, text, sizeof text);
+  for (uint32_t k = 0; k < v->n_slots && k < MAX_ELEMENTS; k++) {
+    foreign_print_value(&f->shape, v->first_slot + k, state, text, sizeof text);
     all = arena_printf(arena, "%s%s%s", all, k > 0 ? ", " : "", text);
   }
-  return arena_printf(arena, "%s%s}", all, v->n_slots > ELEMENTS_MOST ? ", …" : "");
+  return arena_printf(arena, "%s%s}", all, v->n_slots > MAX_ELEMENTS ? ", …" : "");
 }
 
 static bool is_named(const char *name, const char *at, size_t length) {

@@ -5,21 +5,21 @@
 
 #include <string.h>
 
-static void let_go(void *unused) {
+static void close_guard(void *unused) {
   (void)unused;
   guard_close();
 }
 
 /* All initial states are computed in one guarded call, so that the time limit can abort it like
  * any other. */
-struct beginnings {
+struct initial_states {
   const struct foreign *f;
   uint8_t *row;
   volatile uint32_t at;
 };
 
-static void begin_all(void *context) {
-  struct beginnings *b = context;
+static void compute_initial_states(void *context) {
+  struct initial_states *b = context;
   for (; b->at < b->f->shape.n_initial; b->at++) {
     memset(b->row, 0, ts_stride(&b->f->shape));
     b->f->model->initial(b->at, b->row);
@@ -29,15 +29,15 @@ static void begin_all(void *context) {
 /* Checks that `initial` does not crash. No search is running yet, so a crash is reported as an
  * error in the input. Hitting the time limit is not: that recurs in the search, which reports
  * it. */
-static bool begins(const struct foreign *f, struct arena *arena, struct diag *diag,
-                   const struct foreign_order *order) {
-  struct beginnings b = {f, ARENA_ARRAY(arena, ts_stride(&f->shape), uint8_t), 0};
-  const enum guard_crash crash = foreign_call(f, begin_all, &b);
-  if (crash == GUARD_FINE || (crash == GUARD_STOPPED && !clock_stop_requested()))
+static bool check_initial(const struct foreign *f, struct arena *arena, struct diag *diag,
+                          const struct foreign_request *request) {
+  struct initial_states b = {f, ARENA_ARRAY(arena, ts_stride(&f->shape), uint8_t), 0};
+  const enum guard_crash crash = foreign_call(f, compute_initial_states, &b);
+  if (crash == GUARD_OK || (crash == GUARD_STOPPED && !clock_stop_requested()))
     return true;
-  diag_error(diag, (struct span){0}, "%s: the function initial: %s%s", order->source->name,
+  diag_error(diag, (struct span){0}, "%s: the function initial: %s%s", request->source->name,
              b.at == 0 ? "" : arena_printf(arena, "of state %u: ", b.at),
-             crash == GUARD_STOPPED ? "it was stopped" : guard_sentence[crash]);
+             crash == GUARD_STOPPED ? "it was stopped" : guard_message[crash]);
   return false;
 }
 
@@ -54,27 +54,27 @@ static struct span span_of(const struct source *source, uint32_t line) {
 
 /* Compiles or loads the model, and installs the crash guard until the arena is closed. */
 static const struct cairn_model *open_program(struct arena *arena, struct diag *diag,
-                                              const struct foreign_order *order) {
-  const struct program_order program = {.path = order->source->name,
-                                        .text = order->source->text,
-                                        .length = order->source->length,
-                                        .is_object = order->is_object,
-                                        .symbol = "cairn_model",
-                                        .abi = CAIRN_MODEL_ABI,
-                                        .oldest = FOREIGN_OLDEST,
-                                        .flags = CAIRN_THREAD_SAFE,
-                                        .define = order->define,
-                                        .n_defines = order->n_defines,
-                                        .compiler = order->compiler};
+                                              const struct foreign_request *request) {
+  const struct program_request program = {.path = request->source->name,
+                                          .text = request->source->text,
+                                          .length = request->source->length,
+                                          .is_object = request->is_object,
+                                          .symbol = "cairn_model",
+                                          .abi = CAIRN_MODEL_ABI,
+                                          .oldest = FOREIGN_OLDEST_ABI,
+                                          .flags = CAIRN_THREAD_SAFE,
+                                          .define = request->define,
+                                          .n_defines = request->n_defines,
+                                          .compiler = request->compiler};
   const char *why = NULL;
   uint32_t line = 0;
   const struct cairn_model *model = program_open(arena, &program, &why, &line);
   if (model == NULL) {
-    diag_error(diag, span_of(order->source, line), "%s", why);
+    diag_error(diag, span_of(request->source, line), "%s", why);
     return NULL;
   }
   guard_open();
-  arena_at_close(arena, let_go, NULL);
+  arena_at_close(arena, close_guard, NULL);
   return model;
 }
 
@@ -83,20 +83,21 @@ static uint32_t abi_of(const struct cairn_model *model) {
 }
 
 static const struct cairn_model *take_functions(struct diag *diag,
-                                                const struct foreign_order *order) {
-  const struct cairn_model *model = order->functions;
-  if (abi_of(model) <= CAIRN_MODEL_ABI && abi_of(model) >= FOREIGN_OLDEST)
+                                                const struct foreign_request *request) {
+  const struct cairn_model *model = request->functions;
+  if (abi_of(model) <= CAIRN_MODEL_ABI && abi_of(model) >= FOREIGN_OLDEST_ABI)
     return model;
   diag_error(diag, (struct span){0},
              "%s: the functions are of another version of cairn/model.h (%u, here %u)",
-             order->source->name, abi_of(model), CAIRN_MODEL_ABI);
+             request->source->name, abi_of(model), CAIRN_MODEL_ABI);
   return NULL;
 }
 
 /* Copies a model into the current struct. Members that its version lacks are zero. */
-static const struct cairn_model *complete(struct arena *arena,
-                                          const struct cairn_model *model) {
-  static const size_t bytes[] = {[FOREIGN_OLDEST] = offsetof(struct cairn_model, print_state),
+static const struct cairn_model *upgrade_model(struct arena *arena,
+                                               const struct cairn_model *model) {
+  static const size_t bytes[] = {[FOREIGN_OLDEST_ABI] =
+                                     offsetof(struct cairn_model, print_state),
                                  [CAIRN_MODEL_ABI] = sizeof *model};
   struct cairn_model *all = ARENA_NEW(arena, struct cairn_model);
   memcpy(all, model, bytes[abi_of(model)]);
@@ -104,40 +105,43 @@ static const struct cairn_model *complete(struct arena *arena,
 }
 
 struct foreign *foreign_open(struct arena *arena, struct diag *diag,
-                             const struct foreign_order *order) {
+                             const struct foreign_request *request) {
   struct foreign *f = ARENA_NEW(arena, struct foreign);
-  f->is_trusted = order->functions != NULL;
-  f->model = f->is_trusted ? take_functions(diag, order) : open_program(arena, diag, order);
+  f->is_trusted = request->functions != NULL;
+  f->model = f->is_trusted ? take_functions(diag, request) : open_program(arena, diag, request);
   if (f->model == NULL)
     return NULL;
-  f->model = complete(arena, f->model);
-  f->words_are_endless = ARENA_NEW(arena, bool);
-  return foreign_shape(f, arena, diag, order) && begins(f, arena, diag, order) ? f : NULL;
+  f->model = upgrade_model(arena, f->model);
+  f->printing_hung = ARENA_NEW(arena, bool);
+  return foreign_shape(f, arena, diag, request) && check_initial(f, arena, diag, request)
+             ? f
+             : NULL;
 }
 
-void foreign_finish(struct foreign *f, struct arena *arena, const struct foreign_asked *asked) {
+void foreign_finish(struct foreign *f, struct arena *arena,
+                    const struct foreign_properties *properties) {
   struct ts_shape *shape = &f->shape;
-  const uint32_t own = f->model->n_invariants, n = own + asked->n_invariants;
+  const uint32_t own = f->model->n_invariants, n = own + properties->n_invariants;
   struct ts_property *property = ARENA_ARRAY(arena, n, struct ts_property);
-  struct ts_measure *measure = ARENA_ARRAY(arena, asked->n_measures, struct ts_measure);
-  struct ts_atom *atom = ARENA_ARRAY(arena, asked->n_atoms, struct ts_atom);
-  const char *const *text = asked->text;
+  struct ts_measure *measure = ARENA_ARRAY(arena, properties->n_measures, struct ts_measure);
+  struct ts_atom *atom = ARENA_ARRAY(arena, properties->n_atoms, struct ts_atom);
+  const char *const *text = properties->text;
   for (uint32_t i = 0; i < n; i++)
     property[i] = (struct ts_property){
         TS_PROPERTY_INVARIANT, i < own ? f->model->invariant[i].name : *text++, {0}};
-  for (uint32_t i = 0; i < asked->n_measures; i++)
+  for (uint32_t i = 0; i < properties->n_measures; i++)
     measure[i] = (struct ts_measure){*text++, INT32_MIN, INT32_MAX};
-  for (uint32_t i = 0; i < asked->n_atoms; i++)
+  for (uint32_t i = 0; i < properties->n_atoms; i++)
     atom[i].text = *text++;
   shape->n_properties = n;
   shape->property = property;
-  shape->n_measures = asked->n_measures;
+  shape->n_measures = properties->n_measures;
   shape->measure = measure;
-  shape->n_atoms = asked->n_atoms;
+  shape->n_atoms = properties->n_atoms;
   shape->atom = atom;
-  shape->claim = asked->claim;
-  shape->n_claims = asked->n_claims;
-  f->asks = asked->asks;
+  shape->claim = properties->claim;
+  shape->n_claims = properties->n_claims;
+  f->exprs = properties->exprs;
   f->ts.shape = shape;
   f->ts.self = f;
   f->ts.is_serial = !(f->model->abi & CAIRN_THREAD_SAFE);

@@ -44,40 +44,40 @@ static bool write_header(const char *folder) {
 /* ---- compiling ---- */
 
 /* Prepends the prologue and the defines. The text keeps its line numbers and file name. */
-static void write_text(struct text *text, const struct program_order *order) {
+static void write_text(struct text *text, const struct program_request *request) {
   text_puts(text, users_prologue);
-  for (uint32_t i = 0; i < order->n_defines; i++) {
-    const char *define = order->define[i], *value = strchr(define, '=');
+  for (uint32_t i = 0; i < request->n_defines; i++) {
+    const char *define = request->define[i], *value = strchr(define, '=');
     const int name = (int)(value == NULL ? strlen(define) : (size_t)(value - define));
     text_printf(text, "#define %.*s %s\n", name, define, value == NULL ? "1" : value + 1);
   }
-  users_put_line(text, order->path, 1);
-  text_add(text, order->text, order->length);
+  users_put_line(text, request->path, 1);
+  text_add(text, request->text, request->length);
   text_puts(text, "\n");
 }
 
 static bool compile_text(struct program *program, struct arena *arena,
-                         const struct program_order *order, struct reason *why) {
+                         const struct program_request *request, struct reason *why) {
   struct text text, folder;
   text_init(&text, program->budget, BUDGET_CODE);
   text_init(&folder, program->budget, BUDGET_CODE);
-  write_text(&text, order);
+  write_text(&text, request);
   bool done = false;
   if (text.failed) {
     reason_limit(why, "the memory budget has no room for the text");
   } else if (!file_make_folder(&folder)) {
     reason_limit(why, "no temporary folder can be made for the compiler");
   } else {
-    const char *beside = dirname(arena_text(arena, order->path, strlen(order->path)));
+    const char *model_folder = dirname(arena_text(arena, request->path, strlen(request->path)));
     const struct unit unit = {.text = text.at,
-                              .symbol = order->symbol,
-                              .abi = order->abi,
-                              .oldest = order->oldest,
-                              .flags = order->flags,
-                              .is_users = true,
-                              .folder = {folder.at, beside}};
+                              .symbol = request->symbol,
+                              .abi = request->abi,
+                              .oldest = request->oldest,
+                              .flags = request->flags,
+                              .is_user_code = true,
+                              .folder = {folder.at, model_folder}};
     if (write_header(folder.at))
-      done = users_build(&program->code, &unit, order->compiler, program->budget, why);
+      done = users_build(&program->code, &unit, request->compiler, program->budget, why);
     else
       reason_limit(why, "no temporary file can be made for the compiler");
     file_remove_folder(folder.at);
@@ -87,16 +87,16 @@ static bool compile_text(struct program *program, struct arena *arena,
   return done;
 }
 
-static bool load(struct program *program, const struct program_order *order,
+static bool load(struct program *program, const struct program_request *request,
                  struct reason *why) {
-  const struct unit unit = {.symbol = order->symbol,
-                            .abi = order->abi,
-                            .oldest = order->oldest,
-                            .flags = order->flags,
-                            .is_users = true};
+  const struct unit unit = {.symbol = request->symbol,
+                            .abi = request->abi,
+                            .oldest = request->oldest,
+                            .flags = request->flags,
+                            .is_user_code = true};
   struct text object;
   text_init(&object, program->budget, BUDGET_CODE);
-  text_add(&object, order->text, order->length);
+  text_add(&object, request->text, request->length);
   bool done =
       !object.failed && load_object(&object, &unit, program->budget, &program->code.cc, why);
   if (object.failed)
@@ -107,15 +107,15 @@ static bool load(struct program *program, const struct program_order *order,
 
 /* ---- opening ---- */
 
-const void *program_open(struct arena *arena, const struct program_order *order,
+const void *program_open(struct arena *arena, const struct program_request *request,
                          const char **why, uint32_t *line) {
   struct program *program = ARENA_NEW(arena, struct program);
   *program = (struct program){.budget = arena_budget(arena), .code.cc = LOAD_NONE};
   struct reason reason;
   reason_init(&reason, program->budget);
   arena_at_close(arena, program_close, program);
-  bool done = order->is_object ? load(program, order, &reason)
-                               : compile_text(program, arena, order, &reason);
+  bool done = request->is_object ? load(program, request, &reason)
+                                 : compile_text(program, arena, request, &reason);
   *why = done ? NULL : users_sentence(arena, &reason, line);
   reason_free(&reason);
   if (done)

@@ -5,7 +5,7 @@
 #include "base/arena.h"
 #include "native/native.h"
 
-struct program_order {
+struct program_request {
   const char *path; /* of the text, for messages and #include */
   const char *text; /* C, or the bytes of a shared object */
   size_t length;
@@ -21,7 +21,7 @@ struct program_order {
 /* Returns the exported structure; it and the code live as long as the arena. On failure,
  * returns NULL with a message in *why, in the arena. For a compile error, that is the
  * compiler's message, and *line is its line number; otherwise *line is 0. */
-const void *program_open(struct arena *, const struct program_order *, const char **why,
+const void *program_open(struct arena *, const struct program_request *, const char **why,
                          uint32_t *line);
 
 #endif

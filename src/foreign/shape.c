@@ -9,22 +9,22 @@
 #include <ctype.h>
 #include <string.h>
 
-#define MOST_COMPONENTS 63u
-#define MOST_ACTIONS    (UINT32_C(1) << 20)
+#define MAX_COMPONENTS 63u
+#define MAX_ACTIONS    (UINT32_C(1) << 20)
 
-struct shaping {
+struct shape_builder {
   struct foreign *f;
   struct arena *arena;
   struct diag *diag;
-  const struct foreign_order *order;
+  const struct foreign_request *request;
   const struct cairn_model *model;
-  uint32_t *at;    /* [byte]: the variable that it belongs to, plus 1; 0: none */
-  uint32_t *group; /* [variable of the model]: its item in read and write sets */
+  uint32_t *variable_at; /* [byte]: the variable that it belongs to, plus 1; 0: none */
+  uint32_t *group;       /* [variable of the model]: its item in read and write sets */
 };
 
-static bool complain(const struct shaping *s, const char *sentence) {
-  diag_error(s->diag, (struct span){0}, "%s: cairn_model: %s", s->order->source->name,
-             sentence);
+static bool reject(const struct shape_builder *s, const char *message) {
+  diag_error(s->diag, (struct span){0}, "%s: cairn_model: %s", s->request->source->name,
+             message);
   return false;
 }
 
@@ -39,80 +39,79 @@ static bool is_name(const char *name) {
   return true;
 }
 
-static bool check_variable(struct shaping *s, uint32_t i) {
+static bool check_variable(struct shape_builder *s, uint32_t i) {
   const struct cairn_variable *v = &s->model->variable[i];
   const uint64_t n = v->n == 0 ? 1 : v->n, end = v->offset + n * v->bytes;
   if (!is_name(v->name))
-    return complain(s,
-                    arena_printf(s->arena, "the name of variable %u is not a C identifier", i));
+    return reject(s,
+                  arena_printf(s->arena, "the name of variable %u is not a C identifier", i));
   if (v->bytes != 1 && v->bytes != 2 && v->bytes != 4)
-    return complain(
-        s,
-        arena_printf(s->arena, "variable '%s' has elements of %u bytes: 1, 2 or 4 are possible",
-                     v->name, v->bytes));
+    return reject(s,
+                  arena_printf(s->arena,
+                               "variable '%s' has elements of %u bytes: 1, 2 or 4 are possible",
+                               v->name, v->bytes));
   if (v->offset % v->bytes != 0)
-    return complain(
+    return reject(
         s, arena_printf(s->arena,
                         "variable '%s' is at byte %u, which is not a multiple of its %u bytes",
                         v->name, v->offset, v->bytes));
   if (end > s->model->state_bytes)
-    return complain(s,
-                    arena_printf(s->arena, "variable '%s' ends after the %u bytes of a state",
-                                 v->name, s->model->state_bytes));
+    return reject(s, arena_printf(s->arena, "variable '%s' ends after the %u bytes of a state",
+                                  v->name, s->model->state_bytes));
   for (uint64_t k = v->offset; k < end; k++) {
-    if (s->at[k] != 0)
-      return complain(s,
-                      arena_printf(s->arena, "variables '%s' and '%s' share byte %u", v->name,
-                                   s->model->variable[s->at[k] - 1].name, (unsigned)k));
-    s->at[k] = i + 1;
+    if (s->variable_at[k] != 0)
+      return reject(s,
+                    arena_printf(s->arena, "variables '%s' and '%s' share byte %u", v->name,
+                                 s->model->variable[s->variable_at[k] - 1].name, (unsigned)k));
+    s->variable_at[k] = i + 1;
   }
   return true;
 }
 
-static bool check_action(const struct shaping *s, uint32_t i) {
+static bool check_action(const struct shape_builder *s, uint32_t i) {
   const struct cairn_action *a = &s->model->action[i];
   if (a->name == NULL)
-    return complain(s, arena_printf(s->arena, "action %u has no name", i));
+    return reject(s, arena_printf(s->arena, "action %u has no name", i));
   for (uint32_t side = 0; side < 2 && a->knows != 0; side++) {
     const uint32_t n = side == 0 ? a->n_reads : a->n_writes;
     const uint32_t *of = side == 0 ? a->reads : a->writes;
     for (uint32_t k = 0; k < n; k++)
       if (of == NULL || of[k] >= s->model->n_variables)
-        return complain(
-            s,
-            arena_printf(s->arena, "action '%s' reads or writes a variable that does not exist",
-                         a->name));
+        return reject(s,
+                      arena_printf(s->arena,
+                                   "action '%s' reads or writes a variable that does not exist",
+                                   a->name));
   }
   return true;
 }
 
-static bool check_conditions(const struct shaping *s) {
+static bool check_conditions(const struct shape_builder *s) {
   const struct cairn_model *m = s->model;
   for (uint32_t i = 0; i < m->n_invariants; i++)
     if (m->invariant[i].name == NULL || m->invariant[i].holds == NULL)
-      return complain(s, arena_printf(s->arena, "invariant %u has no name, or no function", i));
+      return reject(s, arena_printf(s->arena, "invariant %u has no name, or no function", i));
   for (uint32_t i = 0; i < m->n_labels; i++)
     if (!is_name(m->label[i].name) || m->label[i].holds == NULL)
-      return complain(
+      return reject(
           s, arena_printf(s->arena,
                           "label %u has no function, or its name is not a C identifier", i));
   for (uint32_t i = 0; i < m->n_errors; i++)
     if (m->error[i] == NULL)
-      return complain(s, arena_printf(s->arena, "error %u has no text", i));
+      return reject(s, arena_printf(s->arena, "error %u has no text", i));
   return true;
 }
 
-static bool check_all(struct shaping *s) {
+static bool check_all(struct shape_builder *s) {
   const struct cairn_model *m = s->model;
   if (m->initial == NULL || m->successors == NULL)
-    return complain(s, "it needs the functions initial and successors");
+    return reject(s, "it needs the functions initial and successors");
   if (m->state_bytes == 0 || m->state_bytes > TS_MAX_BYTES)
-    return complain(s, arena_printf(s->arena, "a state has %u bytes: 1 to %u are possible",
-                                    m->state_bytes, TS_MAX_BYTES));
-  if (m->n_actions > MOST_ACTIONS)
-    return complain(s, arena_printf(s->arena, "%u actions: at most %u are possible",
-                                    m->n_actions, MOST_ACTIONS));
-  s->at = ARENA_ARRAY(s->arena, m->state_bytes, uint32_t);
+    return reject(s, arena_printf(s->arena, "a state has %u bytes: 1 to %u are possible",
+                                  m->state_bytes, TS_MAX_BYTES));
+  if (m->n_actions > MAX_ACTIONS)
+    return reject(s, arena_printf(s->arena, "%u actions: at most %u are possible", m->n_actions,
+                                  MAX_ACTIONS));
+  s->variable_at = ARENA_ARRAY(s->arena, m->state_bytes, uint32_t);
   for (uint32_t i = 0; i < m->n_variables; i++)
     if (!check_variable(s, i))
       return false;
@@ -125,7 +124,7 @@ static bool check_all(struct shaping *s) {
 /* ---- variables, slots, components ---- */
 
 /* The arrays under construction. A state has no more variables or slots than bytes. */
-struct building {
+struct slot_builder {
   struct ts_variable *variable;
   struct ts_slot *slot;
   struct ts_component *component;
@@ -133,10 +132,10 @@ struct building {
   const char *component_name;
 };
 
-static void add_component(struct shaping *s, struct building *b, const char *name,
+static void add_component(struct shape_builder *s, struct slot_builder *b, const char *name,
                           uint32_t offset) {
   const bool same = b->n_components > 0 && strcmp(name, b->component_name) == 0;
-  if (same || b->n_components == MOST_COMPONENTS)
+  if (same || b->n_components == MAX_COMPONENTS)
     return;
   b->component_name = name;
   b->component[b->n_components++] =
@@ -145,7 +144,7 @@ static void add_component(struct shaping *s, struct building *b, const char *nam
                             .offset = offset};
 }
 
-static void add_declared(struct shaping *s, struct building *b, uint32_t i) {
+static void add_declared(struct shape_builder *s, struct slot_builder *b, uint32_t i) {
   const struct cairn_variable *v = &s->model->variable[i];
   const uint32_t n = v->n == 0 ? 1 : v->n;
   add_component(s, b, v->component == NULL ? "state" : v->component, v->offset);
@@ -170,9 +169,9 @@ static void add_declared(struct shaping *s, struct building *b, uint32_t i) {
 
 /* Adds the bytes up to the next declared variable as an array. Returns the offset after
  * them. */
-static uint32_t add_undeclared(struct shaping *s, struct building *b, uint32_t from) {
+static uint32_t add_undeclared(struct shape_builder *s, struct slot_builder *b, uint32_t from) {
   uint32_t to = from;
-  while (to < s->model->state_bytes && s->at[to] == 0)
+  while (to < s->model->state_bytes && s->variable_at[to] == 0)
     to++;
   add_component(s, b, b->n_components == 0 ? "state" : b->component_name, from);
   b->number[b->n_variables] = TS_NONE;
@@ -193,7 +192,7 @@ static uint32_t add_undeclared(struct shaping *s, struct building *b, uint32_t f
   return to;
 }
 
-static void end_components(const struct shaping *s, struct building *b) {
+static void end_components(const struct shape_builder *s, struct slot_builder *b) {
   for (uint32_t i = 0; i < b->n_components; i++) {
     const bool is_last = i + 1 == b->n_components;
     struct ts_component *c = &b->component[i];
@@ -202,19 +201,20 @@ static void end_components(const struct shaping *s, struct building *b) {
   }
 }
 
-static void add_slots(struct shaping *s) {
+static void add_slots(struct shape_builder *s) {
   const uint32_t bytes = s->model->state_bytes;
-  struct building b = {.variable = ARENA_ARRAY(s->arena, bytes, struct ts_variable),
-                       .slot = ARENA_ARRAY(s->arena, bytes, struct ts_slot),
-                       .component = ARENA_ARRAY(s->arena, MOST_COMPONENTS, struct ts_component),
-                       .number = ARENA_ARRAY(s->arena, bytes, uint32_t)};
+  struct slot_builder b = {.variable = ARENA_ARRAY(s->arena, bytes, struct ts_variable),
+                           .slot = ARENA_ARRAY(s->arena, bytes, struct ts_slot),
+                           .component =
+                               ARENA_ARRAY(s->arena, MAX_COMPONENTS, struct ts_component),
+                           .number = ARENA_ARRAY(s->arena, bytes, uint32_t)};
   for (uint32_t at = 0; at < bytes;) {
-    if (s->at[at] == 0) {
+    if (s->variable_at[at] == 0) {
       at = add_undeclared(s, &b, at);
       continue;
     }
-    const struct cairn_variable *v = &s->model->variable[s->at[at] - 1];
-    add_declared(s, &b, s->at[at] - 1);
+    const struct cairn_variable *v = &s->model->variable[s->variable_at[at] - 1];
+    add_declared(s, &b, s->variable_at[at] - 1);
     at += (v->n == 0 ? 1 : v->n) * v->bytes;
   }
   end_components(s, &b);
@@ -228,7 +228,7 @@ static void add_slots(struct shaping *s) {
   s->f->number = b.number;
 }
 
-static void add_changes(struct shaping *s) {
+static void add_changes(struct shape_builder *s) {
   const struct ts_shape *shape = &s->f->shape;
   uint64_t *changed = ARENA_ARRAY(s->arena, ts_stride(shape) / 8, uint64_t);
   for (uint32_t i = 0; i < shape->n_components; i++) {
@@ -241,7 +241,7 @@ static void add_changes(struct shaping *s) {
 
 /* ---- actions, faults ---- */
 
-static void add_actions(struct shaping *s) {
+static void add_actions(struct shape_builder *s) {
   const struct cairn_model *m = s->model;
   const uint32_t own = m->n_actions == 0 ? 1 : m->n_actions;
   struct ts_action *action = ARENA_ARRAY(s->arena, own + 1, struct ts_action);
@@ -259,7 +259,7 @@ static void add_actions(struct shaping *s) {
     mover[i].name = a->process == NULL ? "model" : a->process;
     mover[i].text = a->name;
     if (a->line > 0)
-      mover[i].place = (struct ts_place){s->order->source->name, a->line, 1};
+      mover[i].position = (struct ts_position){s->request->source->name, a->line, 1};
   }
   s->f->shape.action = action;
   s->f->shape.n_actions = own + 1;
@@ -267,7 +267,7 @@ static void add_actions(struct shaping *s) {
 }
 
 /* Group 0 is all slots, group v + 1 variable v of the shape. */
-static void add_groups(struct shaping *s) {
+static void add_groups(struct shape_builder *s) {
   struct ts_shape *shape = &s->f->shape;
   struct ts_range *group = ARENA_ARRAY(s->arena, shape->n_variables + 1u, struct ts_range);
   uint32_t *start = ARENA_ARRAY(s->arena, shape->n_variables + 2u, uint32_t);
@@ -287,7 +287,7 @@ static void add_groups(struct shaping *s) {
 
 /* Builds the read or write sets. An action that declares none accesses all slots, except that
  * the crash action writes nothing. */
-static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
+static void add_sets(struct shape_builder *s, struct ts_rows *rows, bool writes) {
   const struct foreign *f = s->f;
   const struct cairn_action *action = s->model->action;
   uint64_t most = f->shape.n_actions;
@@ -310,7 +310,7 @@ static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
   *rows = (struct ts_rows){start, item};
 }
 
-static void add_faults(struct shaping *s) {
+static void add_faults(struct shape_builder *s) {
   static const char *const own[FOREIGN_FAULTS] = {
       [FOREIGN_NO_ACTION] = "the model gives a successor of an action that it does not have "
                             "(see n_actions)",
@@ -326,36 +326,37 @@ static void add_faults(struct shaping *s) {
     fault[n + i] = (struct ts_fault){.message = own[i]};
   s->f->crash_fault = n + FOREIGN_FAULTS;
   for (uint32_t i = GUARD_SEGV; i < GUARD_CRASHES; i++)
-    fault[s->f->crash_fault + i - GUARD_SEGV] = (struct ts_fault){.message = guard_sentence[i]};
+    fault[s->f->crash_fault + i - GUARD_SEGV] = (struct ts_fault){.message = guard_message[i]};
   s->f->shape.fault = fault;
   s->f->shape.n_faults = s->f->crash_fault + GUARD_CRASHES - GUARD_SEGV;
 }
 
 bool foreign_shape(struct foreign *f, struct arena *arena, struct diag *diag,
-                   const struct foreign_order *order) {
-  struct shaping s = {.f = f, .arena = arena, .diag = diag, .order = order, .model = f->model};
+                   const struct foreign_request *request) {
+  struct shape_builder s = {
+      .f = f, .arena = arena, .diag = diag, .request = request, .model = f->model};
   if (!check_all(&s))
     return false;
-  f->shape = (struct ts_shape){.name = order->source->name,
-                               .model_hash = order->hash,
+  f->shape = (struct ts_shape){.name = request->source->name,
+                               .model_hash = request->hash,
                                .max_bytes = f->model->state_bytes,
                                .fixed_length = true,
                                .deadlock_is_error = f->model->deadlock_is_error != 0,
-                               .has_ends = f->model->ends != NULL,
+                               .has_end_states = f->model->ends != NULL,
                                .n_initial = f->model->n_initial == 0 ? 1 : f->model->n_initial,
-                               .most_events = TS_NONE,
+                               .max_events = TS_NONE,
                                .notes = &f->notes};
   f->words =
-      (struct ts_words){.shape = &f->shape,
-                        .value = foreign_word_value,
-                        .event = f->model->print_event == NULL ? NULL : foreign_word_event,
-                        .state = f->model->print_state == NULL ? NULL : foreign_word_state};
+      (struct ts_printer){.shape = &f->shape,
+                          .value = foreign_print_value,
+                          .event = f->model->print_event == NULL ? NULL : foreign_print_event,
+                          .state = f->model->print_state == NULL ? NULL : foreign_print_state};
   f->explain =
       (struct ts_explain){.model = f,
                           .shape = &f->shape,
                           .waiters = f->model->explain == NULL ? NULL : foreign_waiters,
                           .property = foreign_values};
-  f->notes = (struct ts_notes){.words = &f->words, .explain = &f->explain};
+  f->notes = (struct ts_notes){.printer = &f->words, .explain = &f->explain};
   add_slots(&s);
   add_changes(&s);
   add_actions(&s);

@@ -11,14 +11,14 @@
 
 #include <string.h>
 
-struct giving {
+struct successor_call {
   struct cairn_out out; /* first, because the model passes it back */
   const struct foreign *f;
   const uint8_t *state;
   const uint64_t *skip;
   struct ts_batch *batch;
   struct ts_event from, at; /* the cursor; the event of the last successor */
-  bool has_begun, is_over;  /* `at` is valid; further successors are ignored */
+  bool has_begun, is_done;  /* `at` is valid; further successors are ignored */
   bool is_full;
 };
 
@@ -27,7 +27,8 @@ static bool is_before(struct ts_event a, struct ts_event b) {
 }
 
 /* The bitmap of the components that may differ between a state and its successor. */
-static uint64_t changes(const struct foreign *f, const uint8_t *state, const uint8_t *row) {
+static uint64_t changed_components(const struct foreign *f, const uint8_t *state,
+                                   const uint8_t *row) {
   uint64_t changed = 0;
   const uint64_t *old = (const uint64_t *)(const void *)state;
   const uint64_t *new = (const uint64_t *)(const void *)row;
@@ -37,13 +38,13 @@ static uint64_t changes(const struct foreign *f, const uint8_t *state, const uin
   return changed;
 }
 
-static void append(struct giving *g, struct ts_event event, enum ts_fault_kind kind,
+static void append(struct successor_call *g, struct ts_event event, enum ts_fault_kind kind,
                    uint32_t fault, const void *state) {
   struct ts_batch *batch = g->batch;
   if (is_before(event, g->from) || (g->skip != NULL && bits_test(g->skip, event.action)))
     return;
   if (batch->n == batch->capacity) {
-    g->is_full = g->is_over = true;
+    g->is_full = g->is_done = true;
     g->from = event;
     return;
   }
@@ -57,17 +58,17 @@ static void append(struct giving *g, struct ts_event event, enum ts_fault_kind k
                        .length = state == NULL ? 0 : bytes,
                        .kind = (uint16_t)kind,
                        .fault = fault,
-                       .changed = state == NULL ? 0 : changes(g->f, g->state, row)};
+                       .changed = state == NULL ? 0 : changed_components(g->f, g->state, row)};
 }
 
 /* Reports a crash or a breach of contract as the state's last event. */
-static void stop_with(struct giving *g, uint32_t fault) {
+static void stop_with(struct successor_call *g, uint32_t fault) {
   append(g, (struct ts_event){g->f->crash_action, 0}, TS_MODEL_ERROR, fault, NULL);
-  g->is_over = true;
+  g->is_done = true;
 }
 
 /* Sets g->at to the event of the next successor. False if the action breaks the contract. */
-static bool next_event(struct giving *g, uint32_t action) {
+static bool next_event(struct successor_call *g, uint32_t action) {
   const uint32_t faults = g->f->crash_fault - FOREIGN_FAULTS;
   if (action >= g->f->crash_action) {
     stop_with(g, faults + FOREIGN_NO_ACTION);
@@ -83,15 +84,16 @@ static bool next_event(struct giving *g, uint32_t action) {
   return true;
 }
 
-static void next(struct cairn_out *out, uint32_t action, const void *state) {
-  struct giving *g = (struct giving *)(void *)out;
-  if (!g->is_over && next_event(g, action))
+static void on_successor(struct cairn_out *out, uint32_t action, const void *state) {
+  struct successor_call *g = (struct successor_call *)(void *)out;
+  if (!g->is_done && next_event(g, action))
     append(g, g->at, TS_FINE, 0, state);
 }
 
-static void fail(struct cairn_out *out, uint32_t action, uint32_t error, const void *state) {
-  struct giving *g = (struct giving *)(void *)out;
-  if (g->is_over || !next_event(g, action))
+static void on_failure(struct cairn_out *out, uint32_t action, uint32_t error,
+                       const void *state) {
+  struct successor_call *g = (struct successor_call *)(void *)out;
+  if (g->is_done || !next_event(g, action))
     return;
   if (error >= g->f->model->n_errors)
     stop_with(g, g->f->crash_fault - FOREIGN_FAULTS + FOREIGN_NO_ERROR);
@@ -99,71 +101,71 @@ static void fail(struct cairn_out *out, uint32_t action, uint32_t error, const v
     append(g, g->at, state == NULL ? TS_MODEL_ERROR : TS_ASSERTION, error, state);
 }
 
-static void give(void *context) {
-  struct giving *g = context;
+static void call_successors(void *context) {
+  struct successor_call *g = context;
   g->f->model->successors(g->state, &g->out);
 }
 
 static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                           struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
-  struct giving g = {.out = {next, fail},
-                     .f = foreign_of(ts),
-                     .state = state,
-                     .skip = skip,
-                     .batch = out,
-                     .from = *cursor};
+  struct successor_call g = {.out = {on_successor, on_failure},
+                             .f = foreign_of(ts),
+                             .state = state,
+                             .skip = skip,
+                             .batch = out,
+                             .from = *cursor};
   (void)length;
-  const enum guard_crash crash = foreign_call(g.f, give, &g);
+  const enum guard_crash crash = foreign_call(g.f, call_successors, &g);
   if (crash == GUARD_STOPPED)
     return 2;
-  if (crash != GUARD_FINE && !g.is_over)
+  if (crash != GUARD_OK && !g.is_done)
     stop_with(&g, g.f->crash_fault + crash - GUARD_SEGV);
   *cursor = g.from;
   return g.is_full ? 1 : 0;
 }
 
-struct beginning {
+struct initial_call {
   const struct foreign *f;
   uint32_t which;
   uint8_t *row;
 };
 
-static void begin(void *context) {
-  const struct beginning *b = context;
+static void call_initial(void *context) {
+  const struct initial_call *b = context;
   b->f->model->initial(b->which, b->row);
 }
 
 /* foreign_open() has already checked that this call does not crash. */
 static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
-  struct beginning b = {foreign_of(ts), which, row};
-  foreign_call(b.f, begin, &b);
+  struct initial_call b = {foreign_of(ts), which, row};
+  foreign_call(b.f, call_initial, &b);
   return b.f->shape.max_bytes;
 }
 
 /* ---- conditions ---- */
 
-struct asking {
+struct condition_call {
   const struct foreign *f;
   int (*own)(const void *state);
-  uint32_t asked;
+  uint32_t expression;
   const uint8_t *state;
   int64_t value;
 };
 
-static void ask(void *context) {
-  struct asking *a = context;
-  a->value =
-      a->own != NULL ? a->own(a->state) : a->f->asks->value[a->asked](a->f->model, a->state);
+static void call_condition(void *context) {
+  struct condition_call *a = context;
+  a->value = a->own != NULL ? a->own(a->state)
+                            : a->f->exprs->value[a->expression](a->f->model, a->state);
 }
 
 /* Evaluates the model's predicate `own`, or if that is NULL the command line's expression
  * number `expression`. *fault is the fault of a crash, or TS_NONE. */
-static int64_t value_of(const struct foreign *f, int (*own)(const void *), uint32_t asked,
+static int64_t value_of(const struct foreign *f, int (*own)(const void *), uint32_t expression,
                         const uint8_t *state, uint32_t *fault) {
-  struct asking a = {f, own, asked, state, 0};
-  const enum guard_crash crash = foreign_call(f, ask, &a);
-  *fault = crash == GUARD_FINE || crash == GUARD_STOPPED ? TS_NONE
-                                                         : f->crash_fault + crash - GUARD_SEGV;
+  struct condition_call a = {f, own, expression, state, 0};
+  const enum guard_crash crash = foreign_call(f, call_condition, &a);
+  *fault = crash == GUARD_OK || crash == GUARD_STOPPED ? TS_NONE
+                                                       : f->crash_fault + crash - GUARD_SEGV;
   return a.value;
 }
 
@@ -206,11 +208,11 @@ static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t lengt
   (void)length;
   *fault = TS_NONE;
   for (uint32_t i = 0; i < n; i++) {
-    uint32_t mine;
-    const bool holds = value_of(f, NULL, before + i, state, &mine) != 0;
-    found |= (uint64_t)(holds && mine == TS_NONE) << i;
-    if (mine != TS_NONE)
-      *fault = mine;
+    uint32_t atom_fault;
+    const bool holds = value_of(f, NULL, before + i, state, &atom_fault) != 0;
+    found |= (uint64_t)(holds && atom_fault == TS_NONE) << i;
+    if (atom_fault != TS_NONE)
+      *fault = atom_fault;
   }
   return found;
 }

@@ -7,7 +7,7 @@ static const struct foreign *of_shape(const struct ts_shape *shape) {
   return (const struct foreign *)(const void *)shape;
 }
 
-struct printing {
+struct print_call {
   const struct cairn_model *model;
   const uint8_t *state;
   uint32_t which, index;
@@ -16,31 +16,31 @@ struct printing {
 };
 
 static void print_value(void *context) {
-  const struct printing *p = context;
+  const struct print_call *p = context;
   p->model->print_value(p->state, p->which, p->index, p->text, p->size);
 }
 
 static void print_state(void *context) {
-  const struct printing *p = context;
+  const struct print_call *p = context;
   p->model->print_state(p->state, p->text, p->size);
 }
 
 static void print_event(void *context) {
-  const struct printing *p = context;
+  const struct print_call *p = context;
   p->model->print_event(p->state, p->which, p->index, p->text, p->size);
 }
 
 /* Calls a print function, unless one has hung before, and terminates the text whatever it
  * wrote. */
-static void say(const struct foreign *f, void (*call)(void *), struct printing *p) {
-  if (*f->words_are_endless)
+static void call_printer(const struct foreign *f, void (*call)(void *), struct print_call *p) {
+  if (*f->printing_hung)
     return;
-  *f->words_are_endless = foreign_call(f, call, p) == GUARD_STOPPED;
+  *f->printing_hung = foreign_call(f, call, p) == GUARD_STOPPED;
   p->text[p->size - 1] = '\0';
 }
 
-void foreign_word_value(const struct ts_shape *shape, uint32_t slot, const uint8_t *state,
-                        char *text, size_t size) {
+void foreign_print_value(const struct ts_shape *shape, uint32_t slot, const uint8_t *state,
+                         char *text, size_t size) {
   const struct foreign *f = of_shape(shape);
   const struct ts_slot *s = &shape->slot[slot];
   const struct ts_variable *v = &shape->variable[s->variable];
@@ -52,24 +52,24 @@ void foreign_word_value(const struct ts_shape *shape, uint32_t slot, const uint8
     snprintf(text, size, "%lld", (long long)value);
   if (variable == TS_NONE || f->model->print_value == NULL)
     return;
-  struct printing p = {f->model, state, variable, s->index, text, size};
-  say(f, print_value, &p);
+  struct print_call p = {f->model, state, variable, s->index, text, size};
+  call_printer(f, print_value, &p);
 }
 
-void foreign_word_event(const struct ts_shape *shape, struct ts_event event,
-                        const uint8_t *state, char *text, size_t size) {
+void foreign_print_event(const struct ts_shape *shape, struct ts_event event,
+                         const uint8_t *state, char *text, size_t size) {
   const struct foreign *f = of_shape(shape);
   snprintf(text, size, "%s", shape->action[event.action].mover->text);
   if (event.action == f->crash_action)
     return;
-  struct printing p = {f->model, state, event.action, event.choice, text, size};
-  say(f, print_event, &p);
+  struct print_call p = {f->model, state, event.action, event.choice, text, size};
+  call_printer(f, print_event, &p);
 }
 
-void foreign_word_state(const struct ts_shape *shape, const uint8_t *state, char *text,
-                        size_t size) {
+void foreign_print_state(const struct ts_shape *shape, const uint8_t *state, char *text,
+                         size_t size) {
   const struct foreign *f = of_shape(shape);
-  struct printing p = {f->model, state, 0, 0, text, size};
+  struct print_call p = {f->model, state, 0, 0, text, size};
   text[0] = '\0';
-  say(f, print_state, &p);
+  call_printer(f, print_state, &p);
 }

@@ -15,7 +15,7 @@
 #include "ir/types.h"
 
 /* C text at the top level, outside all processes. */
-struct ir_part {
+struct ir_c_global {
   const char *text;
   struct span span; /* has no source if Cairn generated the text */
 };
@@ -25,16 +25,16 @@ struct ir_view {
   struct ir_variable *variable;
   uint32_t number; /* index in ir_embedded.views */
   uint32_t first, n;
-  bool is_row;      /* the member is an array of n */
-  bool is_opaque;   /* declared by C; n is its whole length, once that is known */
-  bool is_always;   /* even if not named, since the user's functions may use it */
-  bool escapes;     /* C may keep a pointer to it: copied for every fragment and instance */
-  const char *path; /* now.a[1].b */
-  const char *root; /* the first member of the path */
+  bool is_array;      /* the member is an array of n */
+  bool is_opaque;     /* declared by C; n is its whole length, once that is known */
+  bool always_copied; /* even if not named, since the user's functions may use it */
+  bool escapes;       /* C may keep a pointer to it: copied for every fragment and instance */
+  const char *path;   /* now.a[1].b */
+  const char *root;   /* the first member of the path */
 };
 
 /* Bytes that C keeps in the state. */
-struct ir_kept {
+struct ir_c_state {
   struct ir_variable *variable;
   struct span span;
   const char *declaration, *initial; /* c_state: the member; an initialiser or NULL */
@@ -43,7 +43,7 @@ struct ir_kept {
 };
 
 /* A c_code statement or a c_expr. */
-struct ir_piece {
+struct ir_fragment {
   uint32_t number;
   struct span span;
   const char *text;
@@ -59,21 +59,21 @@ enum ir_pan_names { IR_PUTRAIL = 1 /* and Nr_Trails */, IR_UERROR = 2 /* and Uer
 
 struct ir_embedded {
   struct {
-    struct ir_part *at;
+    struct ir_c_global *at;
     uint32_t n, capacity;
-  } parts;
+  } globals;
   struct {
     struct ir_view **at;
     uint32_t n, capacity;
   } views;
   struct {
-    struct ir_kept *at;
+    struct ir_c_state *at;
     uint32_t n, capacity;
-  } kept;
+  } c_states;
   struct {
-    struct ir_piece **at;
+    struct ir_fragment **at;
     uint32_t n, capacity;
-  } pieces;
+  } fragments;
   struct {
     const char **at;
     uint32_t n, capacity;

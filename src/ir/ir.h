@@ -70,7 +70,7 @@ struct ir_effect {
   struct ir_expr *value;
   const char *text; /* PRINT: the format, with escapes resolved; see struct ts_print */
   struct ir_process *process;
-  const struct ir_piece *piece;
+  const struct ir_fragment *fragment;
   uint32_t n_arguments;
   struct ir_expr *const *argument;
 };
@@ -87,8 +87,8 @@ struct ir_effect {
 enum ir_sync { IR_NO_SYNC, IR_SEND, IR_RECEIVE };
 
 enum ir_edge_flag {
-  IR_KEEPS = 1, /* the process keeps control afterwards */
-  IR_ENDS = 2,  /* removes the process; executable only if it is the youngest */
+  IR_KEEPS_CONTROL = 1, /* the process keeps control afterwards */
+  IR_ENDS = 2,          /* removes the process; executable only if it is the youngest */
 };
 
 struct ir_edge {
@@ -102,10 +102,10 @@ struct ir_edge {
   bool late;                            /* buffered: the operation follows the effects (DVE) */
   const struct ir_operation *operation; /* on a channel value, or NULL; excludes `sync` */
   unsigned flags;                       /* enum ir_edge_flag */
-  bool has_arguments; /* `shown` is the span's text with an inline's arguments */
-  const char *shown;  /* the statement's text if the span covers more, or NULL */
-  struct span called; /* for a statement of an inline: the call */
-  const void *call;   /* identifies that call, for reports */
+  bool has_arguments;    /* `shown` is the span's text with an inline's arguments */
+  const char *shown;     /* the statement's text if the span covers more, or NULL */
+  struct span call_site; /* for a statement of an inline: the call */
+  const void *call;      /* identifies that call, for reports */
   /* 0, or the number of an escape sequence (`unless`). A location's edges are tried in order.
    * An executable edge with a number disables the later ones that have a different number */
   uint32_t escape;
@@ -114,8 +114,8 @@ struct ir_edge {
 };
 
 /* A statement to which no control path leads, for reports. */
-struct ir_dead {
-  struct span span, called; /* as in ir_edge */
+struct ir_unreachable {
+  struct span span, call_site; /* as in ir_edge */
   const void *call;
   bool is_end;
 };
@@ -128,10 +128,10 @@ struct ir_process {
   uint32_t n_variables, n_locations, n_edges;
   struct ir_variable **variable;
   const struct ir_location *location;
-  const struct ir_edge *edge;  /* in the order of the text */
-  const struct ir_edge *plain; /* the edges before optimisation, or NULL if unchanged */
-  uint32_t n_dead;
-  const struct ir_dead *dead;
+  const struct ir_edge *edge;     /* in the order of the text */
+  const struct ir_edge *original; /* the edges before optimisation, or NULL if unchanged */
+  uint32_t n_unreachable;
+  const struct ir_unreachable *unreachable;
   uint32_t initial;              /* location */
   uint32_t n_parameters;         /* the parameters are the first variables */
   uint32_t n_starts;             /* `start` holds the effects that run when an instance is */
@@ -149,24 +149,24 @@ struct ir_process {
    * another instance are shifted by a constant. */
   uint32_t frame_bytes, frame_slot, frame_variable;
   uint32_t priority_offset; /* one byte, if the model uses priorities */
-  uint32_t n_seats, n_own_channels;
+  uint32_t n_instances, n_own_channels;
   bool can_end; /* an IR_ENDS edge is reachable in the control graph */
 };
 
 /* Edge i as it was before optimisation, for reports. */
-static inline const struct ir_edge *ir_plain_edge(const struct ir_process *p, uint32_t i) {
-  return p->plain != NULL ? &p->plain[i] : &p->edge[i];
+static inline const struct ir_edge *ir_original_edge(const struct ir_process *p, uint32_t i) {
+  return p->original != NULL ? &p->original[i] : &p->edge[i];
 }
 
 /* A value that may be known statically. */
 struct ir_value {
-  int32_t at;
+  int32_t value;
   bool known;
 };
 static const struct ir_value ir_unknown = {0, false};
 
 /* A possible process: one template in one process slot. */
-struct ir_seat {
+struct ir_instance {
   struct ir_process *process;
   const struct ir_value *argument;     /* initial values of the parameters; NULL: unknown */
   uint32_t first_slot, first_variable; /* of this frame, in the shape */
@@ -177,8 +177,8 @@ struct ir_seat {
  * its instances overlap. If there are several, the first byte is a *tag* that names the current
  * template: its index in model->process + 1, or 0 if the slot is empty. */
 struct ir_slot {
-  uint32_t n_seats;
-  struct ir_seat *seat;
+  uint32_t n_instances;
+  struct ir_instance *instance;
   uint32_t offset, bytes, component;
   uint32_t tag_slot; /* TS_NONE if there is only one instance */
 };
@@ -218,9 +218,9 @@ struct ir_trace_edge {
 struct ir_trace {
   struct span span;
   const char *message;            /* reported when it is violated */
-  struct ir_variable *at;         /* the global that holds its location */
+  struct ir_variable *location;   /* the global that holds its location */
   bool negated, has_accept_label; /* accept labels have no effect */
-  uint32_t over;                  /* the final location, which has no edges */
+  uint32_t end;                   /* the final location, which has no edges */
   uint32_t n_edges;
   const struct ir_trace_edge *edge; /* sorted by `from` */
   uint32_t n_channels;              /* length of `watched` */
@@ -243,13 +243,13 @@ struct ir_exclusive_claim {
 /* A use of a channel that may need a run-time check. */
 struct ir_exclusive_use {
   struct ir_expr *channel; /* the channel expression; may be overwritten with EXCLUSIVE */
-  struct ir_expr plain;    /* a copy of it as the front end made it */
+  struct ir_expr original; /* a copy of it as the front end made it */
   const struct ir_process *process;
   unsigned use; /* enum ir_use */
 };
 
 /* An instance whose claim a use may violate. */
-struct ir_rival {
+struct ir_claimant {
   const struct ir_exclusive_claim *claim;
   uint32_t number;         /* its process slot */
   struct ir_value channel; /* the claimed channel's number, if that is constant */
@@ -259,7 +259,7 @@ struct ir_rival {
 struct ir_exclusion {
   const struct ir_process *process; /* the template that uses the channel */
   uint32_t n;
-  const struct ir_rival *rival;
+  const struct ir_claimant *claimant;
 };
 
 struct ir_exclusives {
@@ -328,7 +328,7 @@ struct ir_model {
   uint32_t n_cleared;   /* effects that set dead variables to zero */
   uint32_t n_active;
   struct ir_process **active; /* the initial processes by number */
-  uint32_t places;            /* process slots that ir_layout() should provide; 0: it decides */
+  uint32_t wanted_slots;      /* process slots that ir_layout() should provide; 0: it decides */
   /* How ir_layout() bounds the number of processes. The looser bounds reproduce the action
    * numbers in trails of format 1. */
   enum ir_live_bound { IR_LIVE_TIGHT, IR_LIVE_BY_LOCALS, IR_LIVE_UNBOUNDED } live_bound;
@@ -337,7 +337,7 @@ struct ir_model {
   struct ir_slot *slot;
   /* bound on the process slots needed. If it exceeds n_slots, a `run` that finds no free slot
    * requests a new layout */
-  uint32_t most_slots;
+  uint32_t max_slots;
   const char *slots_limit; /* describes the limit of Cairn that lowered max_slots, or NULL */
   bool has_tags;           /* frames begin with a byte for the tag */
   bool live_varies;        /* processes start or end, so one byte of the state counts them */
@@ -358,8 +358,8 @@ struct ir_model {
   struct ir_exclusives exclusives;
   struct ir_embedded *embedded; /* NULL: no embedded C */
   struct ir_claims claims;
-  struct ir_names unasked; /* claims in the text that were not loaded */
-  uint32_t claim_start;    /* see ts_notes */
+  struct ir_names unselected; /* claims in the text that were not loaded */
+  uint32_t claim_start;       /* see ts_notes */
   bool is_revised; /* revisions 0 and 1 of the language's rules differ for this model, so trails
                     * and checkpoints record which one applies */
 };
@@ -377,7 +377,8 @@ void ir_add_variable(struct ir_model *, struct ir_variable *, struct ir_process 
 
 /* Adds a one-state claim that accepts the runs on which the condition holds infinitely often.
  * `description` is used in messages and is not copied. */
-void ir_add_acceptance(struct ir_model *, const char *what, struct span, struct ir_expr *);
+void ir_add_acceptance(struct ir_model *, const char *description, struct span,
+                       struct ir_expr *);
 
 /* ---- hidden variables ---- */
 
@@ -398,13 +399,13 @@ struct ts_shape *ir_layout(struct ir_model *, const char **why);
 
 /* After ir_layout(): wraps in EXCLUSIVE each use of a channel that may violate the `xr` or `xs`
  * claim of another process. */
-void ir_exclude(struct ir_model *);
+void ir_add_exclusive_checks(struct ir_model *);
 /* Undoes ir_add_exclusive_checks(). */
-void ir_include(struct ir_model *);
+void ir_remove_exclusive_checks(struct ir_model *);
 
 /* The first phase of ir_layout() for a model with instances: decides which templates may occupy
  * each process slot (process_slots.c). It assigns no offsets. */
-void ir_live(struct ir_model *);
+void ir_assign_slots(struct ir_model *);
 /* The slots, variables and components of a model with instances (frames.c). ir_frames() returns
  * false if they exceed a limit. */
 struct ir_frames {
@@ -423,7 +424,7 @@ struct ts_variable;
 void ir_channels(const struct ir_model *, struct ts_variable *, struct ts_shape *);
 
 /* File, line and column of the beginning of a span. */
-struct ts_place ir_place(struct span);
+struct ts_position ir_position(struct span);
 
 /* The position in the state vector of one field of one buffered message. Message 0 is the
  * oldest, and unused cells are zero. */

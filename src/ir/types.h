@@ -33,10 +33,10 @@ struct ir_variable {
   /* never assigned, and not in the state vector. A constant array is a table in the code; a
    * scalar is folded, and listed only for its name */
   bool is_const;
-  struct ir_process *owner;     /* NULL: global */
-  const int32_t *initial;       /* length values, already in range; NULL: zeros */
-  const int32_t *plain_initial; /* `initial` before optimisation, or NULL if unchanged */
-  bool is_hidden;               /* zero in every stored state; see ir_is_carried() */
+  struct ir_process *owner;        /* NULL: global */
+  const int32_t *initial;          /* length values, already in range; NULL: zeros */
+  const int32_t *original_initial; /* `initial` before optimisation, or NULL if unchanged */
+  bool is_hidden;                  /* zero in every stored state; see ir_is_carried() */
   /* filled by ir_layout(): */
   uint32_t offset, first_slot, variable;
   uint32_t position; /* with instances: its index among the globals or its owner's variables */
@@ -152,14 +152,14 @@ enum ir_expr_kind {
   IR_NUMBER,
   IR_ALIVE,
   IR_LOCATED,
-  IR_PLACE,
+  IR_PC_VALUE,
   IR_ENABLED,
   IR_STUCK,
   IR_NONPROGRESS,
   IR_ACCEPTED,
   IR_PRIORITY,
   IR_LENGTH,
-  IR_ROOM,
+  IR_FREE_SPACE,
   IR_POLL,
   IR_ELSE,
   IR_TIMEOUT,
@@ -171,7 +171,7 @@ enum ir_expr_kind {
 
 struct ir_operation;
 struct ir_exclusion;
-struct ir_piece;
+struct ir_fragment;
 
 /* Large models consist mostly of expressions, so members that no kind uses together share a
  * union. Read them only for a kind that has them. `a` and `b` are NULL where unused. */
@@ -189,7 +189,7 @@ struct ir_expr {
     struct ir_process *process;
     const struct ir_operation *operation;
     const struct ir_exclusion *exclusion;
-    const struct ir_piece *piece;
+    const struct ir_fragment *fragment;
     struct ir_expr *c;
   };
   struct ir_expr *a, *b;
@@ -207,9 +207,9 @@ static inline const struct ir_operation *ir_polled(const struct ir_expr *e) {
 
 /* True if `holds` is true of the expression or of any subexpression. The operands of a POLL's
  * operation are not visited; `holds` must handle them. */
-bool ir_any_part(const struct ir_expr *,
-                 bool (*holds)(const struct ir_expr *, const void *context),
-                 const void *context);
+bool ir_any_subexpr(const struct ir_expr *,
+                    bool (*holds)(const struct ir_expr *, const void *context),
+                    const void *context);
 
 /* True if both are the same constant, the same variable, or identical sums and differences of
  * these. False for any other kind. NULL equals only NULL. */
@@ -264,7 +264,7 @@ static inline uint32_t ir_type_bits(const struct ir_type *type) {
   return type == NULL ? 32 : type->bits;
 }
 /* Truncates a value to 0 to 32 bits, and extends the sign if is_signed. */
-int32_t ir_cut(int32_t value, uint32_t bits, bool is_signed);
+int32_t ir_truncate(int32_t value, uint32_t bits, bool is_signed);
 
 /* True if it contains an argument of an inline. */
 bool ir_expr_has_argument(const struct ir_expr *);

@@ -15,9 +15,9 @@
 #define FORMULA_WIDTH 200u /* bytes of a formula that are shown */
 
 /* Limits on an automaton read from a file. */
-enum { MOST_STATES = 4096, MOST_EDGES = 65536 };
+enum { MAX_STATES = 4096, MAX_EDGES = 65536 };
 
-struct reading {
+struct atom_reader {
   struct arena *arena;
   const struct language_atoms *atoms;
   uint32_t n;
@@ -27,7 +27,7 @@ struct reading {
 /* Numbers the atoms of a formula. Equal texts share a number; a new one is added to the
  * model. */
 static bool read_atom(void *context, struct diag *diag, struct span span, uint32_t *number) {
-  struct reading *r = context;
+  struct atom_reader *r = context;
   const char *text = source_squeeze(r->arena, span, UINT32_MAX);
   for (*number = 0; *number < r->n; ++*number)
     if (strcmp(r->text[*number], text) == 0)
@@ -36,7 +36,7 @@ static bool read_atom(void *context, struct diag *diag, struct span span, uint32
     return true; /* the parser refuses this number */
   const struct source *part = source_make(r->arena, "formula", text, (uint32_t)strlen(text));
   const bool added = r->atoms->add(r->atoms->context, diag, part, span);
-  diag_place(diag, part, span);
+  diag_relocate(diag, part, span);
   if (!added)
     return false;
   r->text[r->n++] = text;
@@ -45,7 +45,7 @@ static bool read_atom(void *context, struct diag *diag, struct span span, uint32
 
 static bool formula_claim(struct arena *arena, struct diag *diag, const struct source *source,
                           const struct language_atoms *atoms, struct claim *claim) {
-  struct reading reading = {.arena = arena, .atoms = atoms};
+  struct atom_reader reading = {.arena = arena, .atoms = atoms};
   const struct ltl_reader reader = {read_atom, &reading};
   const struct span all = {source, 0, source->length};
   const struct ltl_formula *f = ltl_parse(arena, diag, source, &reader);
@@ -54,8 +54,8 @@ static bool formula_claim(struct arena *arena, struct diag *diag, const struct s
     return false;
   const char *text = source_squeeze(arena, all, FORMULA_WIDTH);
   *claim = (struct claim){.name = text,
-                          .what = arena_printf(arena, "ltl %s", text),
-                          .is_asked = true,
+                          .description = arena_printf(arena, "ltl %s", text),
+                          .is_requested = true,
                           .n_atoms = reading.n};
   const bool fits = ltl_claim_make(arena, f->root, claim, &why);
   if (!fits)
@@ -66,23 +66,23 @@ static bool formula_claim(struct arena *arena, struct diag *diag, const struct s
 static bool automaton_claim(struct arena *arena, struct diag *diag, const struct source *source,
                             const struct hoa *hoa, const struct language_atoms *atoms,
                             struct claim *claim) {
-  if (hoa->buchi->n_states > MOST_STATES || hoa->buchi->n_edges > MOST_EDGES) {
+  if (hoa->buchi->n_states > MAX_STATES || hoa->buchi->n_edges > MAX_EDGES) {
     diag_error(diag, (struct span){source, 0, 0},
-               "the automaton has more than %d states or %d edges", MOST_STATES, MOST_EDGES);
+               "the automaton has more than %d states or %d edges", MAX_STATES, MAX_EDGES);
     return false;
   }
   for (uint32_t i = 0; i < hoa->n_atoms; i++) {
     const struct source *part =
         source_make(arena, "proposition", hoa->atom[i], (uint32_t)strlen(hoa->atom[i]));
-    if (!atoms->add(atoms->context, diag, part, hoa->place[i]))
+    if (!atoms->add(atoms->context, diag, part, hoa->position[i]))
       return false;
   }
   *claim = (struct claim){.kind = CLAIM_AUTOMATON,
                           .name = source->name,
                           .alias = source->name,
                           .n_atoms = hoa->n_atoms,
-                          .stutters = hoa->stutter_invariant};
-  ltl_claim_take(hoa->buchi, claim);
+                          .stutter_invariant = hoa->stutter_invariant};
+  ltl_claim_from_buchi(hoa->buchi, claim);
   return true;
 }
 
@@ -93,9 +93,9 @@ static void push(struct arena *arena, struct language_claims *claims, struct cla
 }
 
 /* Adds the claim of a formula, or one for each automaton of a file: FILE, FILE#2 and so on. */
-static bool take(struct arena *arena, struct diag *diag, const struct source *source,
-                 const struct language_atoms *atoms, struct language_claims *claims,
-                 bool is_formula) {
+static bool read_claims(struct arena *arena, struct diag *diag, const struct source *source,
+                        const struct language_atoms *atoms, struct language_claims *claims,
+                        bool is_formula) {
   struct claim claim;
   claims->hash = XXH3_64bits_withSeed(source->text, source->length, claims->hash);
   if (is_formula) {
@@ -111,7 +111,7 @@ static bool take(struct arena *arena, struct diag *diag, const struct source *so
     claim.continues_file = n++ > 0;
     if (claim.continues_file)
       claim.name = arena_printf(arena, "%s#%u", source->name, n);
-    claim.what = arena_printf(arena, "automaton %s", claim.name);
+    claim.description = arena_printf(arena, "automaton %s", claim.name);
     push(arena, claims, &claim);
   }
   return n > 0;
@@ -120,22 +120,22 @@ static bool take(struct arena *arena, struct diag *diag, const struct source *so
 /* ---- models that bypass the IR ---- */
 
 bool language_read_claims(struct arena *arena, struct diag *diag,
-                          const struct language_options *how,
+                          const struct language_options *options,
                           const struct language_atoms *atoms, struct language_claims *claims) {
-  for (uint32_t i = 0; i < how->n_formulas; i++) {
-    const char *text = how->formula[i];
+  for (uint32_t i = 0; i < options->n_formulas; i++) {
+    const char *text = options->formula[i];
     const struct source *source = source_make(arena, "--ltl", text, (uint32_t)strlen(text));
-    if (!take(arena, diag, source, atoms, claims, true))
+    if (!read_claims(arena, diag, source, atoms, claims, true))
       return false;
   }
-  for (uint32_t i = 0; i < how->n_claims; i++) {
-    const char *why = NULL, *path = how->claim[i];
+  for (uint32_t i = 0; i < options->n_claims; i++) {
+    const char *why = NULL, *path = options->claim[i];
     if (!language_is_automaton(path))
       continue;
-    const struct source *source = source_read_as(arena, path, how->is_exact, &why);
+    const struct source *source = source_read_as(arena, path, options->is_exact, &why);
     if (source == NULL)
       diag_error(diag, (struct span){0}, "%s: %s", path, why);
-    if (source == NULL || !take(arena, diag, source, atoms, claims, false))
+    if (source == NULL || !read_claims(arena, diag, source, atoms, claims, false))
       return false;
   }
   return true;
@@ -143,14 +143,14 @@ bool language_read_claims(struct arena *arena, struct diag *diag,
 
 /* ---- IR models ---- */
 
-struct asking {
+struct ir_context {
   const struct language *language;
   struct ir_model *model;
 };
 
 static bool add_condition(void *context, struct diag *diag, const struct source *text,
                           struct span span) {
-  const struct asking *a = context;
+  const struct ir_context *a = context;
   struct ir_expr *condition = a->language->read_atom != NULL
                                   ? a->language->read_atom(a->model, diag, text)
                                   : a->language->read(a->model, diag, text);
@@ -161,10 +161,10 @@ static bool add_condition(void *context, struct diag *diag, const struct source 
 
 static bool add_claim(const struct language *language, struct ir_model *model,
                       struct diag *diag, const struct source *source, bool is_formula) {
-  struct asking asking = {language, model};
+  struct ir_context asking = {language, model};
   const struct language_atoms atoms = {&asking, add_condition};
   struct language_claims claims = {.n_atoms = model->atoms.n, .hash = model->hash};
-  if (!take(model->arena, diag, source, &atoms, &claims, is_formula))
+  if (!read_claims(model->arena, diag, source, &atoms, &claims, is_formula))
     return false;
   for (uint32_t i = 0; i < claims.n; i++)
     *ARENA_PUSH(model->arena, &model->claims) = claims.at[i];

@@ -7,21 +7,21 @@
 #include <string.h>
 #include <strings.h>
 
-static const struct seam_function functions[] = {
-    SEAM(language, recognises, 0),
-    SEAM(language, parse, LANGUAGE_CHECKED),
-    SEAM(language, read, LANGUAGE_CHECKED),
-    SEAM(language, open, LANGUAGE_RUNS),
+static const struct interface_function functions[] = {
+    INTERFACE(language, recognises, 0),
+    INTERFACE(language, parse, LANGUAGE_CHECKED),
+    INTERFACE(language, read, LANGUAGE_CHECKED),
+    INTERFACE(language, open, LANGUAGE_RUNS),
 };
 
-const char *language_broken(const struct language *language) {
-  return seam_broken(language, language->traits, functions,
-                     sizeof functions / sizeof *functions);
+const char *language_validate(const struct language *language) {
+  return interface_mismatch(language, language->traits, functions,
+                            sizeof functions / sizeof *functions);
 }
 
-static bool has_ending(const char *path, const char *endings) {
+static bool has_extension(const char *path, const char *extensions) {
   size_t length = strlen(path);
-  for (const char *at = endings; *at != '\0';) {
+  for (const char *at = extensions; *at != '\0';) {
     size_t ending = strcspn(at, " ");
     if (length > ending && strncasecmp(path + length - ending, at, ending) == 0)
       return true;
@@ -33,7 +33,7 @@ static bool has_ending(const char *path, const char *endings) {
 
 const struct language *language_of_file(const char *path) {
   for (uint32_t i = 0; languages[i] != NULL; i++)
-    if (has_ending(path, languages[i]->extensions))
+    if (has_extension(path, languages[i]->extensions))
       return languages[i];
   return NULL;
 }

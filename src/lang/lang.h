@@ -31,17 +31,17 @@ struct language_options {
   uint32_t n_claims;
   const char *const *formula; /* LTL formulas of the command line, parsed later */
   uint32_t n_formulas;
-  bool acceptance, progress; /* add claims for accept labels; for progress labels */
-  bool sends_may_lose;       /* a send to a full channel loses the message */
-  bool end_needs_empty;      /* a valid end needs empty channels */
-  const char *const *asked;  /* conditions of the command line, parsed later */
-  uint32_t n_asked;
-  bool as_spin;      /* follow Spin where it departs from its language reference */
-  bool allow_c;      /* C code in the model may run */
-  bool no_remarks;   /* no notes on where Spin differs */
-  unsigned compiler; /* enum native_compiler: for models in C */
-  bool backward;     /* compute predecessors, if the model allows it */
-  bool lists;        /* predecessors will often be listed, not only counted */
+  bool acceptance, progress;    /* add claims for accept labels; for progress labels */
+  bool sends_may_lose;          /* a send to a full channel loses the message */
+  bool end_needs_empty;         /* a valid end needs empty channels */
+  const char *const *condition; /* conditions of the command line, parsed later */
+  uint32_t n_conditions;
+  bool as_spin;            /* follow Spin where it departs from its language reference */
+  bool allow_c;            /* C code in the model may run */
+  bool no_remarks;         /* no notes on where Spin differs */
+  unsigned compiler;       /* enum native_compiler: for models in C */
+  bool backward;           /* compute predecessors, if the model allows it */
+  bool lists_predecessors; /* predecessors will often be listed, not only counted */
   /* a C model given by callbacks; NULL: compile the text */
   const struct cairn_model *functions;
   uint32_t token_bits; /* nets: width of counters without a proven bound; 0: the smallest */
@@ -54,7 +54,7 @@ struct language_options {
 
 /* An expression of the command line that is evaluated in each state: an invariant or a
  * measure. */
-struct language_question {
+struct language_expression {
   const struct source *source;
   bool is_measure;
 };
@@ -64,7 +64,7 @@ struct language_question {
 
 /* The options that a language supports. Others are refused, or draw a warning that they have no
  * effect (driver/load/loader.c). */
-enum language_heeds {
+enum language_support {
   LANGUAGE_DEFINES = 1,
   LANGUAGE_CHANNELS = 2,    /* sends_may_lose, end_needs_empty */
   LANGUAGE_SPIN = 4,        /* as_spin, no_remarks */
@@ -86,8 +86,8 @@ struct language {
   const char *name;       /* "dve" */
   const char *extensions; /* ".dve"; several are separated by spaces */
   const char *summary;
-  unsigned traits; /* enum language_traits */
-  unsigned heeds;  /* enum language_support */
+  unsigned traits;   /* enum language_traits */
+  unsigned supports; /* enum language_support */
 
   /* Parses a model. Returns NULL after errors, which are in the diag; warnings may be there in
    * either case. NULL options mean the defaults. */
@@ -97,7 +97,7 @@ struct language {
   /* Replaces `parse` and `read` in languages that bypass the IR: reads a model, adds the
    * expressions, and makes it ready to run, all in the arena. NULL after errors. */
   struct ts *(*open)(struct arena *, struct diag *, const struct source *,
-                     const struct language_options *, const struct language_question *,
+                     const struct language_options *, const struct language_expression *,
                      uint32_t n_questions);
 
   /* Whether the text looks like this language, for files without a known extension. */
@@ -119,7 +119,7 @@ extern const struct language *const languages[];
 
 /* Checks a language's functions against its traits. Returns the name of the first one that is
  * missing or undeclared, or NULL. */
-const char *language_broken(const struct language *);
+const char *language_validate(const struct language *);
 
 /* The language with this file's extension, or NULL. */
 const struct language *language_of_file(const char *path);

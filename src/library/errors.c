@@ -12,9 +12,9 @@ int library_fail(struct cairn *c, const char *format, ...) {
 }
 
 void library_enter(struct cairn *c) {
-  c->outside = uselocale(c->plain);
+  c->caller_locale = uselocale(c->c_locale);
 }
 
 void library_leave(struct cairn *c) {
-  uselocale(c->outside);
+  uselocale(c->caller_locale);
 }

@@ -26,41 +26,41 @@ struct cairn *cairn_open(void) {
   struct cairn *c = calloc(1, sizeof *c);
   if (c == NULL)
     return NULL;
-  c->plain = newlocale(LC_ALL_MASK, "C", (locale_t)0);
-  if (c->plain != (locale_t)0)
+  c->c_locale = newlocale(LC_ALL_MASK, "C", (locale_t)0);
+  if (c->c_locale != (locale_t)0)
     return c;
   free(c);
   return NULL;
 }
 
 /* Frees the results of the last run. */
-static void forget_run(struct cairn *c) {
-  library_forget_steps(c);
+static void free_run(struct cairn *c) {
+  library_free_steps(c);
   driver_close(c->driver);
   c->driver = NULL;
   if (c->messages != NULL)
     fclose(c->messages);
   c->messages = NULL;
   for (uint32_t i = 0; i < LIBRARY_TEXTS; i++) {
-    free(c->said[i]);
-    c->said[i] = NULL;
+    free(c->output[i]);
+    c->output[i] = NULL;
   }
-  free(c->room);
+  free(c->option_buffer);
   free(c->argv);
-  c->room = NULL;
+  c->option_buffer = NULL;
   c->argv = NULL;
 }
 
 void cairn_close(struct cairn *c) {
   if (c == NULL)
     return;
-  forget_run(c);
-  for (uint32_t i = 0; i < c->words.n; i++)
-    free(c->words.at[i]);
-  free(c->words.at);
+  free_run(c);
+  for (uint32_t i = 0; i < c->args.n; i++)
+    free(c->args.at[i]);
+  free(c->args.at);
   free(c->model);
   free(c->text);
-  freelocale(c->plain);
+  freelocale(c->c_locale);
   free(c);
 }
 
@@ -83,7 +83,7 @@ static int set_model(struct cairn *c, const char *name, char *text, struct given
     free(text);
     return library_fail(c, "out of memory");
   }
-  forget_run(c); /* it points into the old model and text */
+  free_run(c); /* it points into the old model and text */
   free(c->model);
   free(c->text);
   c->model = own;
@@ -131,39 +131,39 @@ int cairn_model_functions(struct cairn *c, const char *name, const struct cairn_
 /* ---- options ---- */
 
 /* A command line, "cairn check OPTIONS -- MODEL", with the buffer that its parser needs. */
-struct line {
+struct command_line {
   char **argv;
   int argc;
-  struct option_given *room;
+  struct option_given *option_buffer;
 };
 
-static void drop_line(struct line *line) {
+static void free_line(struct command_line *line) {
   free(line->argv);
-  free(line->room);
+  free(line->option_buffer);
 }
 
-static bool make_line(const struct cairn *c, const char *model, struct line *line) {
+static bool make_line(const struct cairn *c, const char *model, struct command_line *line) {
   static const char *const first[] = {"cairn", "check"};
-  const size_t n = c->words.n + 5u;
+  const size_t n = c->args.n + 5u;
   line->argv = calloc(n, sizeof *line->argv);
-  line->room = calloc(n, sizeof *line->room);
-  if (line->argv == NULL || line->room == NULL) {
-    drop_line(line);
+  line->option_buffer = calloc(n, sizeof *line->option_buffer);
+  if (line->argv == NULL || line->option_buffer == NULL) {
+    free_line(line);
     return false;
   }
   /* argv is not written to; its type is that of main(). */
   line->argc = 0;
   for (uint32_t i = 0; i < 2; i++)
     line->argv[line->argc++] = (char *)(uintptr_t)first[i];
-  for (uint32_t i = 0; i < c->words.n; i++)
-    line->argv[line->argc++] = c->words.at[i];
+  for (uint32_t i = 0; i < c->args.n; i++)
+    line->argv[line->argc++] = c->args.at[i];
   line->argv[line->argc++] = (char *)(uintptr_t) "--";
   line->argv[line->argc++] = (char *)(uintptr_t)model;
   return true;
 }
 
 /* True, with the error set, if an option makes sense only on the command line. */
-static bool is_for_terminals(struct cairn *c, const struct options *o) {
+static bool has_cli_only_option(struct cairn *c, const struct options *o) {
   const char *json = o->value[OPTION_JSON].text;
   if (o->value[OPTION_MPI].given)
     return library_fail(c, "--mpi is for the command line; the library has --threads");
@@ -174,45 +174,45 @@ static bool is_for_terminals(struct cairn *c, const struct options *o) {
 }
 
 /* Checks the options set so far. Returns 0, or -1 with the error set. */
-static int judge_words(struct cairn *c) {
-  struct line line;
+static int validate_options(struct cairn *c) {
+  struct command_line line;
   if (!make_line(c, c->model == NULL ? "model" : c->model, &line))
     return library_fail(c, "out of memory");
   struct options *o = calloc(1, sizeof *o);
   int status = 0;
   if (o == NULL)
     status = library_fail(c, "out of memory");
-  else if (!options_parse(o, line.argc, line.argv, line.room))
+  else if (!options_parse(o, line.argc, line.argv, line.option_buffer))
     status = library_fail(c, "%s", o->problem);
-  else if (is_for_terminals(c, o))
+  else if (has_cli_only_option(c, o))
     status = -1;
   free(o);
-  drop_line(&line);
+  free_line(&line);
   return status;
 }
 
 int cairn_set(struct cairn *c, const char *option, const char *value) {
   if (option == NULL || *option == '\0' || *option == '-')
     return library_fail(c, "the name of an option is written without dashes, as \"store\"");
-  char **words = realloc(c->words.at, (c->words.n + 1) * sizeof *words);
-  if (words == NULL)
+  char **args = realloc(c->args.at, (c->args.n + 1) * sizeof *args);
+  if (args == NULL)
     return library_fail(c, "out of memory");
-  c->words.at = words;
+  c->args.at = args;
   const size_t length = strlen(option) + (value == NULL ? 0 : strlen(value)) + 4;
-  char *word = malloc(length);
-  if (word == NULL)
+  char *arg = malloc(length);
+  if (arg == NULL)
     return library_fail(c, "out of memory");
-  snprintf(word, length, "--%s%s%s", option, value == NULL ? "" : "=",
+  snprintf(arg, length, "--%s%s%s", option, value == NULL ? "" : "=",
            value == NULL ? "" : value);
-  words[c->words.n++] = word;
+  args[c->args.n++] = arg;
   library_enter(c);
-  const int status = judge_words(c);
+  const int status = validate_options(c);
   library_leave(c);
   if (status == 0) {
     c->error[0] = '\0';
     return 0;
   }
-  free(words[--c->words.n]);
+  free(args[--c->args.n]);
   return status;
 }
 
@@ -228,16 +228,16 @@ void cairn_stop(struct cairn *c) {
   atomic_store(&c->stop, true);
 }
 
-static bool show_progress(void *context, const struct search_figures *figures) {
+static bool show_progress(void *context, const struct search_stats *stats) {
   struct cairn *c = context;
-  const struct cairn_progress progress = {figures->stored, figures->open, figures->events,
-                                          figures->seconds};
+  const struct cairn_progress progress = {stats->stored, stats->open, stats->events,
+                                          stats->seconds};
   if (c->progress == NULL)
     return true;
   library_leave(c);
-  const bool goes_on = c->progress(c->context, &progress) == 0;
+  const bool continues = c->progress(c->context, &progress) == 0;
   library_enter(c);
-  return goes_on;
+  return continues;
 }
 
 /* Sets the error to the reason why the run gave no answer, or clears it. */
@@ -251,12 +251,13 @@ static void note_reason(struct cairn *c) {
 
 /* Runs the check, and takes ownership of the line's arrays. False if memory ran out before
  * there was an outcome. */
-static bool check_it(struct cairn *c, const struct line *line) {
+static bool run_check(struct cairn *c, const struct command_line *line) {
   struct options *o = &c->options;
   c->argv = line->argv;
-  c->room = line->room;
-  options_parse(o, line->argc, line->argv, line->room); /* the driver reports any error */
-  c->messages = open_memstream(&c->said[LIBRARY_MESSAGES], &c->said_bytes);
+  c->option_buffer = line->option_buffer;
+  options_parse(o, line->argc, line->argv,
+                line->option_buffer); /* the driver reports any error */
+  c->messages = open_memstream(&c->output[LIBRARY_MESSAGES], &c->message_bytes);
   if (c->messages == NULL)
     return false;
   o->messages = c->messages;
@@ -271,8 +272,8 @@ static bool check_it(struct cairn *c, const struct line *line) {
 }
 
 enum cairn_verdict cairn_run(struct cairn *c) {
-  struct line line;
-  forget_run(c);
+  struct command_line line;
+  free_run(c);
   if (c->model == NULL) {
     library_fail(c, "there is no model: cairn_model_file() and the like give one");
     return CAIRN_REJECTED;
@@ -283,7 +284,7 @@ enum cairn_verdict cairn_run(struct cairn *c) {
   }
   library_enter(c);
   const atomic_bool *outer = clock_stop_by(&c->stop);
-  const bool fine = check_it(c, &line);
+  const bool fine = run_check(c, &line);
   clock_stop_by(outer);
   atomic_store(&c->stop, false);
   library_leave(c);

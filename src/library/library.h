@@ -29,23 +29,23 @@ struct cairn {
   struct {
     char **at; /* such as "--store=tree"; owned by the handle */
     uint32_t n;
-  } words;
+  } args;
   char *model, *text; /* owned: the model's name, and its text or NULL */
   struct given_model given;
   int (*progress)(void *context, const struct cairn_progress *);
   void *context;
   atomic_bool stop;
-  locale_t plain, outside; /* the "C" locale, for numbers; the caller's locale */
+  locale_t c_locale, caller_locale; /* the "C" locale, for numbers; the caller's locale */
   char error[700];
 
   /* Of the last run. */
   struct options options;
-  struct option_given *room;
+  struct option_given *option_buffer;
   char **argv;
-  FILE *messages;            /* writes to output[LIBRARY_MESSAGES] */
-  struct driver *driver;     /* or NULL */
-  char *said[LIBRARY_TEXTS]; /* NULL: not built yet */
-  size_t said_bytes;         /* of the messages */
+  FILE *messages;              /* writes to output[LIBRARY_MESSAGES] */
+  struct driver *driver;       /* or NULL */
+  char *output[LIBRARY_TEXTS]; /* NULL: not built yet */
+  size_t message_bytes;        /* of the messages */
   struct library_steps *steps;
 };
 
@@ -58,6 +58,6 @@ void library_enter(struct cairn *);
 void library_leave(struct cairn *);
 
 /* Frees the replayed counterexample. */
-void library_forget_steps(struct cairn *);
+void library_free_steps(struct cairn *);
 
 #endif

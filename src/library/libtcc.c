@@ -11,7 +11,7 @@
 FILE *cairn_tcc_stdout, *cairn_tcc_stderr;
 char **cairn_tcc_environ;
 
-__attribute__((constructor)) static void set(void) {
+__attribute__((constructor)) static void copy_libc_variables(void) {
   cairn_tcc_stdout = stdout;
   cairn_tcc_stderr = stderr;
   cairn_tcc_environ = environ;

@@ -17,8 +17,8 @@ const char *cairn_error(struct cairn *c) {
 const char *cairn_messages(struct cairn *c) {
   if (c->messages != NULL)
     fflush(c->messages);
-  const char *said = c->said[LIBRARY_MESSAGES];
-  return said == NULL ? "" : said;
+  const char *text = c->output[LIBRARY_MESSAGES];
+  return text == NULL ? "" : text;
 }
 
 static void write_sentence(struct cairn *c, FILE *out) {
@@ -40,8 +40,8 @@ static void write_run_json(struct cairn *c, FILE *out) {
 /* Returns a text, building it on first use. NULL if there was no run or memory ran out. */
 static const char *text_of(struct cairn *c, enum library_text kind,
                            void (*write)(struct cairn *, FILE *)) {
-  if (c->said[kind] != NULL || c->driver == NULL)
-    return c->said[kind];
+  if (c->output[kind] != NULL || c->driver == NULL)
+    return c->output[kind];
   size_t size = 0;
   char *text = NULL;
   FILE *out = open_memstream(&text, &size);
@@ -58,7 +58,7 @@ static const char *text_of(struct cairn *c, enum library_text kind,
     library_fail(c, "out of memory");
     return NULL;
   }
-  return c->said[kind] = text;
+  return c->output[kind] = text;
 }
 
 const char *cairn_sentence(struct cairn *c) {
@@ -83,35 +83,35 @@ const char *cairn_run_json(struct cairn *c) {
 
 /* ---- statistics ---- */
 
-struct asked {
+struct stat_lookup {
   const char *name;
   bool found;
   double value;
 };
 
-static void look(void *context, const struct json_leaf *leaf) {
-  struct asked *asked = context;
+static void match_leaf(void *context, const struct json_leaf *leaf) {
+  struct stat_lookup *lookup = context;
   char number[40];
-  if (leaf->in_array || leaf->kind != JSON_NUMBER || strcmp(leaf->path, asked->name) != 0 ||
+  if (leaf->in_array || leaf->kind != JSON_NUMBER || strcmp(leaf->path, lookup->name) != 0 ||
       leaf->length >= sizeof number)
     return;
   memcpy(number, leaf->text, leaf->length);
   number[leaf->length] = '\0';
-  asked->value = strtod(number, NULL);
-  asked->found = true;
+  lookup->value = strtod(number, NULL);
+  lookup->found = true;
 }
 
 int cairn_figure(struct cairn *c, const char *name, double *value) {
-  struct asked asked = {.name = name};
+  struct stat_lookup lookup = {.name = name};
   const char *json = cairn_json(c);
   if (json == NULL)
     return library_fail(c, "there is no run of which there could be figures");
   library_enter(c);
-  json_read(json, strlen(json), look, &asked);
+  json_read(json, strlen(json), match_leaf, &lookup);
   library_leave(c);
-  if (!asked.found)
+  if (!lookup.found)
     return library_fail(c, "the run has no figure '%.60s': docs/reference/json.md lists them",
                         name);
-  *value = asked.value;
+  *value = lookup.value;
   return 0;
 }

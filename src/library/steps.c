@@ -15,7 +15,7 @@ struct library_steps {
   const struct ts *ts;
   struct budget *budget;
   uint32_t n; /* states stored, including the initial one */
-  uint32_t stride, most;
+  uint32_t stride, capacity;
   uint8_t *state;   /* capacity * stride bytes */
   uint32_t *length; /* of each; 0: the event led to no state */
   struct ts_event *event;
@@ -27,8 +27,8 @@ struct library_steps {
 
 static const struct search_trail *trail_of(const struct cairn *c) {
   const struct outcome *outcome = c->driver == NULL ? NULL : driver_result(c->driver)->outcome;
-  const bool is_there = outcome != NULL && outcome->replayed != NULL && outcome->result != NULL;
-  return is_there ? &outcome->result->error.trail : NULL;
+  const bool exists = outcome != NULL && outcome->replayed != NULL && outcome->result != NULL;
+  return exists ? &outcome->result->error.trail : NULL;
 }
 
 int cairn_has_run(struct cairn *c) {
@@ -45,23 +45,23 @@ uint32_t cairn_cycle_steps(struct cairn *c) {
   return trail == NULL ? 0 : trail->n_cycle;
 }
 
-void library_forget_steps(struct cairn *c) {
+void library_free_steps(struct cairn *c) {
   struct library_steps *s = c->steps;
   if (s == NULL)
     return;
   c->steps = NULL;
   if (s->has_inside)
     inside_close(&s->inside);
-  budget_free(s->budget, BUDGET_OTHER, s->state, (size_t)s->most * s->stride);
-  budget_free(s->budget, BUDGET_OTHER, s->length, s->most * sizeof *s->length);
-  budget_free(s->budget, BUDGET_OTHER, s->event, s->most * sizeof *s->event);
+  budget_free(s->budget, BUDGET_OTHER, s->state, (size_t)s->capacity * s->stride);
+  budget_free(s->budget, BUDGET_OTHER, s->length, s->capacity * sizeof *s->length);
+  budget_free(s->budget, BUDGET_OTHER, s->event, s->capacity * sizeof *s->event);
   budget_free(s->budget, BUDGET_OTHER, s, sizeof *s);
 }
 
-static bool keep(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                 uint32_t length) {
+static bool store_step(void *context, uint32_t n, const struct ts_edge *edge,
+                       const uint8_t *state, uint32_t length) {
   struct library_steps *s = context;
-  if (n >= s->most)
+  if (n >= s->capacity)
     return false;
   if (edge != NULL)
     s->event[n] = edge->event;
@@ -87,17 +87,17 @@ static struct library_steps *steps_of(struct cairn *c) {
   s->ts = driver_result(c->driver)->outcome->replayed;
   s->budget = budget;
   s->stride = ts_stride(s->ts->shape) + 8u; /* states are copied by words */
-  s->most = trail->n_events + 1;
-  s->state = budget_alloc(budget, BUDGET_OTHER, (size_t)s->most * s->stride);
-  s->length = budget_alloc(budget, BUDGET_OTHER, s->most * sizeof *s->length);
-  s->event = budget_alloc(budget, BUDGET_OTHER, s->most * sizeof *s->event);
+  s->capacity = trail->n_events + 1;
+  s->state = budget_alloc(budget, BUDGET_OTHER, (size_t)s->capacity * s->stride);
+  s->length = budget_alloc(budget, BUDGET_OTHER, s->capacity * sizeof *s->length);
+  s->event = budget_alloc(budget, BUDGET_OTHER, s->capacity * sizeof *s->event);
   const bool fine = s->state != NULL && s->length != NULL && s->event != NULL &&
-                    search_replay(s->ts, trail, budget, keep, s);
+                    search_replay(s->ts, trail, budget, store_step, s);
   s->has_inside = fine && ts_notes(s->ts->shape)->n_statements > 0 &&
                   inside_open(&s->inside, s->ts, budget);
   if (fine)
     return s;
-  library_forget_steps(c);
+  library_free_steps(c);
   library_fail(c, "out of memory");
   return NULL;
 }
@@ -110,8 +110,8 @@ static const uint8_t *state_of(const struct library_steps *s, uint32_t step) {
 }
 
 static bool has_step(struct cairn *c, const struct library_steps *s, uint32_t step,
-                     uint32_t least) {
-  if (s != NULL && step >= least && step < s->n)
+                     uint32_t first) {
+  if (s != NULL && step >= first && step < s->n)
     return true;
   if (s != NULL || trail_of(c) == NULL)
     library_fail(c, "the run has no step %u", step);
@@ -123,8 +123,8 @@ const char *cairn_step_text(struct cairn *c, uint32_t step) {
   if (!has_step(c, s, step, 1))
     return NULL;
   library_enter(c);
-  const struct steps_labelling how = {.inside = s->has_inside ? &s->inside : NULL,
-                                      .length = s->length[step - 1]};
+  const struct steps_label_options how = {.inside = s->has_inside ? &s->inside : NULL,
+                                          .length = s->length[step - 1]};
   steps_label(s->ts, &how, state_of(s, step - 1), s->event[step], s->text, sizeof s->text);
   library_leave(c);
   return s->text;
@@ -142,11 +142,11 @@ const char *cairn_step_place(struct cairn *c, uint32_t step, uint32_t *line) {
                   s->length[step - 1], s->event[step], action);
   for (uint32_t i = 0; i < n; i++)
     for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++) {
-      const struct ts_place *place = &shape->action[action[i]].mover[m].place;
-      if (place->file == NULL)
+      const struct ts_position *position = &shape->action[action[i]].mover[m].position;
+      if (position->file == NULL)
         continue;
-      *line = place->line;
-      return place->file;
+      *line = position->line;
+      return position->file;
     }
   return NULL;
 }
@@ -160,7 +160,8 @@ int cairn_values(struct cairn *c, uint32_t step,
   const uint8_t *state = state_of(s, step);
   for (uint32_t i = 0; i < s->ts->shape->n_slots; i++) {
     library_enter(c);
-    const bool is_shown = value_read(s->ts->shape, i, state, &s->value) && !s->value.is_own;
+    const bool is_shown =
+        value_read(s->ts->shape, i, state, &s->value) && !s->value.is_own_channel;
     library_leave(c);
     if (is_shown)
       call(context, s->value.name, s->value.text);

@@ -18,7 +18,7 @@
 #include <string.h>
 
 struct native {
-  const char *unable; /* why predecessors cannot be computed, or NULL */
+  const char *no_predecessors; /* why predecessors cannot be computed, or NULL */
   struct budget *budget;
   struct ts ts;
   struct ts *outer; /* the decorator around `ts` (ts/unmatched.h), or NULL */
@@ -59,7 +59,7 @@ static uint32_t n_compiled(const struct ts *ts, const uint8_t *state, uint32_t l
 static uint32_t n_predecessors(const struct ts *ts, const uint8_t *state, uint32_t length) {
   const uint32_t compiled = n_compiled(ts, state, length);
   const uint32_t rest =
-      compiled == TS_NONE ? TS_NONE : undo_n_rest(ts->self, ts, state, length);
+      compiled == TS_NONE ? TS_NONE : undo_count_interpreted(ts->self, ts, state, length);
   return rest == TS_NONE ? TS_NONE : compiled + rest;
 }
 
@@ -102,12 +102,12 @@ static struct native *open_shape(struct ir_model *model, const struct ir_actions
     native->ts.shape = shape;
     if (model->embedded != NULL)
       pieces_name_faults(model, shape);
-    native->ts.pieces = model->embedded != NULL ? pieces_door(model) : NULL;
+    native->ts.fragments = model->embedded != NULL ? pieces_entry(model) : NULL;
     native->ts.memory = model->embedded != NULL ? pieces_memory(model) : NULL;
     native->ts.is_serial = model->embedded != NULL;
     native->ts.self = options->undo;
     if (options->undo != NULL)
-      undo_compiled(options->undo);
+      undo_index_interpreted(options->undo);
     native->build = build_open(&native->ts, &source, options,
                                options->undo == NULL ? NULL : &backward, budget, why);
   }
@@ -119,7 +119,7 @@ static struct native *open_shape(struct ir_model *model, const struct ir_actions
 }
 
 /* Adds the decorator for UnMatched data, if there is any. False if the budget is exhausted. */
-static bool wrap(const struct ir_model *model, struct native *native) {
+static bool wrap_unmatched(const struct ir_model *model, struct native *native) {
   uint32_t n = 0;
   const struct ts_range *range = model->embedded == NULL ? NULL : pieces_unmatched(model, &n);
   if (range != NULL)
@@ -153,7 +153,7 @@ static const struct ir_actions *reduce(struct ir_model *model, const struct ts_s
 static struct native *open_model(struct ir_model *model, const struct native_options *options,
                                  struct budget *budget, struct native_failure *failure) {
   *failure = (struct native_failure){0};
-  model->places = options->places;
+  model->wanted_slots = options->process_slots;
   ir_unreduce(model);
   if (!native_prepare(model, options, budget, failure))
     return NULL;
@@ -161,8 +161,8 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
   if (shape == NULL)
     return NULL;
   if (model->embedded != NULL)
-    pieces_place(model);
-  ir_exclude(model);
+    pieces_set_offsets(model);
+  ir_add_exclusive_checks(model);
   const struct ir_actions *actions = reduce(model, shape, &failure->why);
   if (actions == NULL)
     return NULL;
@@ -174,13 +174,14 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
   ir_explain(model, actions, shape);
   if (model->wants_control && model->embedded == NULL)
     ir_control(model, actions, shape);
-  const char *unable = NULL;
+  const char *no_predecessors = NULL;
   struct native_options all = *options;
-  all.undo = model->wants_backward ? ir_undo(model, actions, shape, &unable) : NULL;
+  all.undo =
+      model->wants_backward ? undo_prepare(model, actions, shape, &no_predecessors) : NULL;
   struct reason reason;
   reason_init(&reason, budget);
   struct native *native = open_shape(model, actions, shape, &all, budget, &reason);
-  if (native != NULL && !wrap(model, native)) {
+  if (native != NULL && !wrap_unmatched(model, native)) {
     native_close(native);
     native = NULL;
   }
@@ -189,7 +190,7 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
   else
     reason_free(&reason);
   if (native != NULL)
-    native->unable = unable;
+    native->no_predecessors = no_predecessors;
   return native;
 }
 
@@ -247,20 +248,20 @@ void native_close(struct native *native) {
   budget_free(native->budget, BUDGET_CODE, native, sizeof *native);
 }
 
-uint32_t native_more_places(const struct ir_model *model) {
-  return 2 * model->n_slots < model->most_slots ? 2 * model->n_slots : model->most_slots;
+uint32_t native_more_slots(const struct ir_model *model) {
+  return 2 * model->n_slots < model->max_slots ? 2 * model->n_slots : model->max_slots;
 }
 
 struct ts *native_ts(struct native *native) {
   return native->outer != NULL ? native->outer : &native->ts;
 }
 
-const char *native_unable(const struct native *native) {
+const char *native_no_predecessors(const struct native *native) {
   return native->outer != NULL ? "some bytes of its states do not tell them apart"
-                               : native->unable;
+                               : native->no_predecessors;
 }
 
-void native_figures(const struct native *native, struct native_figures *figures) {
-  build_figures(native->build, figures);
-  figures->emit = native->emit;
+void native_stats(const struct native *native, struct native_stats *stats) {
+  build_stats(native->build, stats);
+  stats->emit = native->emit;
 }

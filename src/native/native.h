@@ -22,16 +22,16 @@ enum native_compiler { NATIVE_AUTO, NATIVE_TCC, NATIVE_CC };
 
 struct native_options {
   enum native_compiler compiler;
-  double patience;        /* seconds before cc starts under auto; 2 by default */
+  double cc_delay;        /* seconds before cc starts under auto; 2 by default */
   bool report_truncation; /* generated code records truncated values */
   const char *cache;      /* directory; NULL: the XDG default; "": no cache */
-  uint32_t places;        /* 0: the layout chooses the number */
+  uint32_t process_slots; /* 0: the layout chooses the number */
   struct undo *undo;      /* predecessor rules to compile, or NULL; set by native_open() */
   uint32_t failed_start;  /* 1 + the fault in the initial values, or 0; set by native_open() */
   bool fold_all; /* for tests: use emit/common/shared_cases.c even in small processes */
 };
 
-struct native_figures {
+struct native_stats {
   double emit, tcc, cc; /* seconds per phase; 0 if it did not run */
   bool cc_from_cache;
   bool swapped;       /* cc's code is in use */
@@ -57,10 +57,10 @@ void native_close(struct native *);
 
 struct ts *native_ts(struct native *);
 /* If predecessors were requested but cannot be computed, returns the reason. */
-const char *native_unable(const struct native *);
+const char *native_no_predecessors(const struct native *);
 /* The number of process slots to request after a search ran out of them. */
-uint32_t native_more_places(const struct ir_model *);
-void native_figures(const struct native *, struct native_figures *);
+uint32_t native_more_slots(const struct ir_model *);
+void native_stats(const struct native *, struct native_stats *);
 
 /* The first step of native_open(), for callers that lay out the model themselves. Compiles the
  * embedded C, which determines how many bytes it adds to the state. On failure, returns false

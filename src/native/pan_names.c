@@ -19,13 +19,13 @@ void pan_names_define(unsigned uses, struct text *t) {
   text_printf(t,
               "static struct { long *next; unsigned n; long number[%u]; char error[%u]; }\n"
               "  cairn_pan = {%s};\n",
-              TS_MOST_REQUESTS, PAN_NAMES_TEXT, uses & IR_PUTRAIL ? "&Nr_Trails" : "0");
+              TS_MAX_REQUESTS, PAN_NAMES_TEXT, uses & IR_PUTRAIL ? "&Nr_Trails" : "0");
   if (uses & IR_PUTRAIL)
     text_printf(t,
                 "void putrail(void) {\n"
                 "  if (cairn_pan.n < %u) cairn_pan.number[cairn_pan.n] = Nr_Trails;\n"
                 "  cairn_pan.n++;\n  Nr_Trails++;\n}\n",
-                TS_MOST_REQUESTS);
+                TS_MAX_REQUESTS);
   if (uses & IR_UERROR)
     text_puts(t, "void uerror(char *text) {\n"
                  "  snprintf(cairn_pan.error, sizeof cairn_pan.error, \"%s\",\n"
@@ -36,7 +36,7 @@ void pan_names_define(unsigned uses, struct text *t) {
 
 void pan_names_take_error(struct pan_names *pan, char *sentence) {
   snprintf(sentence, PAN_NAMES_TEXT, "%.*s", (int)PAN_NAMES_TEXT - 1,
-           pan->error[0] != '\0' ? pan->error : guard_sentence[GUARD_ABORT]);
+           pan->error[0] != '\0' ? pan->error : guard_message[GUARD_ABORT]);
   pan->error[0] = '\0';
   for (char *c = sentence; *c != '\0'; c++)
     if ((unsigned char)*c < ' ' || *c == 127)

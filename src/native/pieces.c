@@ -20,7 +20,7 @@
 #include <string.h>
 
 struct pieces {
-  struct ts_pieces door; /* must be first: call() casts it back */
+  struct ts_pieces entry; /* must be first: call() casts it back */
   struct budget *budget;
   struct users_code code;
   struct untracked *untracked; /* NULL if the code has no memory of its own */
@@ -31,38 +31,38 @@ struct pieces {
 /* ---- calls ---- */
 
 /* arguments and result of a guarded call */
-struct calling {
+struct call_args {
   const struct pieces_table *table;
   uint8_t *row;
-  uint32_t piece, frame, self, live;
+  uint32_t fragment, frame, self, live;
   int32_t *value;
   int holds;
 };
 
-static void call_piece(void *context) {
-  struct calling *c = context;
-  c->holds = c->table->call[c->piece](c->row, c->frame, c->self, c->live, c->value);
+static void call_fragment(void *context) {
+  struct call_args *c = context;
+  c->holds = c->table->call[c->fragment](c->row, c->frame, c->self, c->live, c->value);
 }
 
 /* Implements ts_pieces.call. */
-static uint32_t call(const struct ts_pieces *door, uint32_t piece, uint8_t *row, uint32_t frame,
-                     uint32_t self, uint32_t live, int32_t *value) {
-  const struct pieces *p = (const struct pieces *)(const void *)door;
-  struct calling c = {.table = p->table,
-                      .row = row,
-                      .piece = piece,
-                      .frame = frame,
-                      .self = self,
-                      .live = live,
-                      .value = value};
-  const enum guard_crash crash = guard_call(call_piece, &c);
+static uint32_t call(const struct ts_pieces *entry, uint32_t fragment, uint8_t *row,
+                     uint32_t frame, uint32_t self, uint32_t live, int32_t *value) {
+  const struct pieces *p = (const struct pieces *)(const void *)entry;
+  struct call_args c = {.table = p->table,
+                        .row = row,
+                        .fragment = fragment,
+                        .frame = frame,
+                        .self = self,
+                        .live = live,
+                        .value = value};
+  const enum guard_crash crash = guard_call(call_fragment, &c);
   if (p->untracked != NULL)
-    untracked_after_call(p->untracked, piece);
+    untracked_after_call(p->untracked, fragment);
   if (crash == GUARD_ABORT && p->aborted != NULL)
     pan_names_take_error(p->table->pan, p->aborted);
   if (crash == GUARD_STOPPED)
     return TS_PIECE_STOPPED;
-  return crash != GUARD_FINE ? (uint32_t)crash : c.holds ? 0 : TS_PIECE_REFUSED;
+  return crash != GUARD_OK ? (uint32_t)crash : c.holds ? 0 : TS_PIECE_REFUSED;
 }
 
 /* ---- opening ---- */
@@ -83,17 +83,17 @@ static bool compile(const struct ir_model *model, const struct native_options *o
   bool done = false;
   if (text.failed) {
     reason_limit(why, "the memory budget has no room for the text");
-  } else if (c->arguments.n > UNIT_MOST_ARGUMENTS) {
-    text_printf(&why->text, "-I and --link may be given %u times in all", UNIT_MOST_ARGUMENTS);
+  } else if (c->arguments.n > UNIT_MAX_ARGUMENTS) {
+    text_printf(&why->text, "-I and --link may be given %u times in all", UNIT_MAX_ARGUMENTS);
   } else if (c->needs_cc && options->compiler == NATIVE_TCC) {
     text_puts(&why->text, "--link needs the system's compiler: leave out --compiler tcc");
   } else {
-    const char *beside = dirname(arena_text(model->arena, model->name, strlen(model->name)));
+    const char *directory = dirname(arena_text(model->arena, model->name, strlen(model->name)));
     const struct unit unit = {.text = text.at,
                               .symbol = "cairn_pieces",
                               .abi = PIECES_VERSION,
-                              .is_users = true,
-                              .folder = {beside},
+                              .is_user_code = true,
+                              .folder = {directory},
                               .argument = c->arguments.at,
                               .n_arguments = c->arguments.n};
     done = users_build(&p->code, &unit, c->needs_cc ? NATIVE_CC : options->compiler, p->budget,
@@ -115,18 +115,18 @@ static void fail(struct ir_model *model, const struct reason *why,
                : arena_printf(model->arena, "the embedded C cannot be compiled: %s", sentence);
 }
 
-#define PIECES_MOST_BYTES 65536u
+#define PIECES_MAX_BYTES 65536u
 
-struct beginning {
+struct init_args {
   struct ir_model *model;
   const struct pieces_table *table;
   const char *why;
 };
 
 /* Sizes the byte array of C state k, and fetches its initial value. */
-static void take_bytes(struct beginning *b, uint32_t k) {
+static void read_initial_bytes(struct init_args *b, uint32_t k) {
   struct ir_model *model = b->model;
-  struct ir_variable *x = model->embedded->kept.at[k].variable;
+  struct ir_variable *x = model->embedded->c_states.at[k].variable;
   const uint32_t n = b->table->size[k];
   uint8_t *bytes = ARENA_ARRAY(model->arena, n + (size_t)1, uint8_t);
   int32_t *initial = ARENA_ARRAY(model->arena, n + (size_t)1, int32_t);
@@ -140,38 +140,39 @@ static void take_bytes(struct beginning *b, uint32_t k) {
   x->extent = extent;
 }
 
-static void begin(void *context) {
-  struct beginning *b = context;
+static void run_initialisers(void *context) {
+  struct init_args *b = context;
   b->table->begin();
-  for (uint32_t k = 0; k < b->model->embedded->kept.n; k++) {
-    if (b->table->size[k] > PIECES_MOST_BYTES) {
+  for (uint32_t k = 0; k < b->model->embedded->c_states.n; k++) {
+    if (b->table->size[k] > PIECES_MAX_BYTES) {
       b->why = "is too large";
       return;
     }
-    take_bytes(b, k);
+    read_initial_bytes(b, k);
   }
 }
 
 /* An opaque view covers its whole variable, whose length is known only now. */
-static void set_opaque(struct ir_embedded *c) {
+static void size_opaque_views(struct ir_embedded *c) {
   for (uint32_t i = 0; i < c->views.n; i++)
     if (c->views.at[i]->is_opaque)
       c->views.at[i]->n = c->views.at[i]->variable->length;
 }
 
 /* Runs the initialisers under a guard. On failure, returns false and fills *failure. */
-static bool start(struct ir_model *model, struct pieces *p, struct native_failure *failure) {
-  struct beginning b = {model, p->table, NULL};
-  const enum guard_crash crash = guard_call(begin, &b);
-  if (crash != GUARD_FINE)
-    b.why = crash == GUARD_STOPPED ? "the search was stopped" : guard_sentence[crash];
+static bool initialise(struct ir_model *model, struct pieces *p,
+                       struct native_failure *failure) {
+  struct init_args b = {model, p->table, NULL};
+  const enum guard_crash crash = guard_call(run_initialisers, &b);
+  if (crash != GUARD_OK)
+    b.why = crash == GUARD_STOPPED ? "the search was stopped" : guard_message[crash];
   if (b.why == NULL) {
-    set_opaque(model->embedded);
+    size_opaque_views(model->embedded);
     return true;
   }
   failure->is_limit = crash == GUARD_STOPPED;
   failure->why =
-      crash == GUARD_FINE
+      crash == GUARD_OK
           ? "what c_state or c_track keeps in the state is too large: 65536 bytes are allowed"
           : arena_printf(model->arena, "the initial values of c_state and c_track: %s", b.why);
   return false;
@@ -182,7 +183,7 @@ bool pieces_open(struct ir_model *model, const struct native_options *options,
   if (model->embedded->loaded != NULL)
     return true;
   struct pieces *p = ARENA_NEW(model->arena, struct pieces);
-  *p = (struct pieces){.door = {call}, .budget = budget, .code.cc = LOAD_NONE};
+  *p = (struct pieces){.entry = {call}, .budget = budget, .code.cc = LOAD_NONE};
   struct reason why;
   reason_init(&why, budget);
   guard_open();
@@ -194,7 +195,7 @@ bool pieces_open(struct ir_model *model, const struct native_options *options,
   if (!done)
     return false;
   p->table = users_symbol(&p->code);
-  if (!start(model, p, failure))
+  if (!initialise(model, p, failure))
     return false;
   if (model->embedded->has_memory) {
     p->untracked = untracked_open(model, &p->code, p->budget);
@@ -211,31 +212,32 @@ bool pieces_open(struct ir_model *model, const struct native_options *options,
   return true;
 }
 
-void pieces_place(struct ir_model *model) {
+void pieces_set_offsets(struct ir_model *model) {
   const struct ir_embedded *c = model->embedded;
   const struct pieces *p = c->loaded;
   for (uint32_t i = 0; i < c->views.n; i++) {
     const struct ir_view *v = c->views.at[i];
-    p->table->at[i] = v->variable->offset + v->first * ir_type_bytes(v->variable->type);
+    p->table->offset[i] = v->variable->offset + v->first * ir_type_bytes(v->variable->type);
   }
-  for (uint32_t k = 0; k < c->kept.n; k++)
-    p->table->at[c->views.n + k] = c->kept.at[k].variable->offset;
+  for (uint32_t k = 0; k < c->c_states.n; k++)
+    p->table->offset[c->views.n + k] = c->c_states.at[k].variable->offset;
   if (c->claim_count != NULL)
-    p->table->at[c->views.n + c->kept.n] = c->claim_count->offset;
+    p->table->offset[c->views.n + c->c_states.n] = c->claim_count->offset;
   for (uint32_t i = 0; i < model->n_slots; i++) {
     const struct ir_slot *slot = &model->slot[i];
     p->table->slot[i][0] = slot->offset;
-    p->table->slot[i][1] = slot->n_seats == 1 ? slot->seat[0].process->index + 1 : 0;
+    p->table->slot[i][1] = slot->n_instances == 1 ? slot->instance[0].process->index + 1 : 0;
   }
 }
 
 const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *n) {
   const struct ir_embedded *c = model->embedded;
-  struct ts_range *range = ARENA_ARRAY(model->arena, c->kept.n + (size_t)1, struct ts_range);
+  struct ts_range *range =
+      ARENA_ARRAY(model->arena, c->c_states.n + (size_t)1, struct ts_range);
   *n = 0;
-  for (uint32_t k = 0; k < c->kept.n; k++) {
-    const struct ir_variable *x = c->kept.at[k].variable;
-    if (c->kept.at[k].is_unmatched && x->length > 0)
+  for (uint32_t k = 0; k < c->c_states.n; k++) {
+    const struct ir_variable *x = c->c_states.at[k].variable;
+    if (c->c_states.at[k].is_unmatched && x->length > 0)
       range[(*n)++] = (struct ts_range){x->first_slot, x->length};
   }
   return *n > 0 ? range : NULL;
@@ -249,14 +251,14 @@ void pieces_name_faults(const struct ir_model *model, struct ts_shape *shape) {
   struct ts_fault *fault = ARENA_ARRAY(model->arena, shape->n_faults + 1, struct ts_fault);
   for (uint32_t i = 0; i < shape->n_faults; i++) {
     fault[i] = shape->fault[i];
-    if (strcmp(fault[i].message, guard_sentence[GUARD_ABORT]) == 0)
+    if (strcmp(fault[i].message, guard_message[GUARD_ABORT]) == 0)
       fault[i].message = p->aborted;
   }
   shape->fault = fault;
 }
 
-const struct ts_pieces *pieces_door(const struct ir_model *model) {
-  return &((const struct pieces *)model->embedded->loaded)->door;
+const struct ts_pieces *pieces_entry(const struct ir_model *model) {
+  return &((const struct pieces *)model->embedded->loaded)->entry;
 }
 
 struct ts_memory *pieces_memory(const struct ir_model *model) {

@@ -11,20 +11,20 @@
 bool pieces_open(struct ir_model *, const struct native_options *, struct budget *,
                  struct native_failure *);
 /* Call after the layout. Passes the offsets of variables and frames to the compiled code. */
-void pieces_place(struct ir_model *);
+void pieces_set_offsets(struct ir_model *);
 /* The slot ranges that state matching ignores, in the model's arena. NULL if there are none. */
 const struct ts_range *pieces_unmatched(const struct ir_model *, uint32_t *n);
 /* Call once the shape has its faults. Makes aborts show the latest uerror() message. */
 void pieces_name_faults(const struct ir_model *, struct ts_shape *);
 /* The entry point through which generated code calls the fragments. */
-const struct ts_pieces *pieces_door(const struct ir_model *);
+const struct ts_pieces *pieces_entry(const struct ir_model *);
 /* NULL if the embedded C has no memory of its own. */
 struct ts_memory *pieces_memory(const struct ir_model *);
 
 /* What the compiled embedded C exports, as `cairn_pieces`. */
 struct pieces_table {
   uint32_t version;
-  uint32_t *at;        /* offsets of the views, then of the C states, then of the claim count */
+  uint32_t *offset;    /* offsets of the views, then of the C states, then of the claim count */
   uint32_t *size;      /* bytes of each C state (c_state or c_track) */
   void (*begin)(void); /* runs the initialisers and fills in `size` */
   /* Writes the initial bytes of a C state to `out`. */

@@ -31,10 +31,10 @@ static void put_line(struct text *t, struct span span) {
 /* ---- variables ---- */
 
 /* True if the C member has the same representation as the state, so memcpy() can copy it. */
-static bool is_alike(const struct ir_view *v) {
+static bool has_same_layout(const struct ir_view *v) {
   const struct ir_type *t = v->variable->type;
   return v->is_opaque ||
-         (v->is_row && (t->bits == 8 || t->bits == 32 || (t->bits == 16 && t->is_signed)));
+         (v->is_array && (t->bits == 8 || t->bits == 32 || (t->bits == 16 && t->is_signed)));
 }
 
 static const char *cell_type(const struct ir_type *t) {
@@ -62,18 +62,18 @@ static void put_cells(struct text *t, const struct ir_view *v, bool in) {
   const char *cell = cell_type(type);
   text_puts(t, "  {\n    unsigned cairn_i;\n");
   text_printf(t, "    for (cairn_i = 0; cairn_i < %u; cairn_i++) {\n      %s cairn_cell;\n",
-              v->is_row ? v->n : 1, cell);
+              v->is_array ? v->n : 1, cell);
   if (in)
     text_printf(t,
                 "      memcpy(&cairn_cell, cairn_row + cairn_at[%u]%s + cairn_i * %u, %u);\n"
                 "      %s%s = cairn_cell;\n",
                 v->number, frame, ir_type_bytes(type), ir_type_bytes(type), v->path,
-                v->is_row ? "[cairn_i]" : "");
+                v->is_array ? "[cairn_i]" : "");
   else
     text_printf(t,
                 "      cairn_cell = (%s)(%s%s & 0x%xu);\n"
                 "      memcpy(cairn_row + cairn_at[%u]%s + cairn_i * %u, &cairn_cell, %u);\n",
-                cell, v->path, v->is_row ? "[cairn_i]" : "",
+                cell, v->path, v->is_array ? "[cairn_i]" : "",
                 type->bits < 32 ? (1u << type->bits) - 1 : UINT32_MAX, v->number, frame,
                 ir_type_bytes(type), ir_type_bytes(type));
   text_puts(t, "    }\n  }\n");
@@ -81,23 +81,23 @@ static void put_cells(struct text *t, const struct ir_view *v, bool in) {
 
 /* Copies the memory named by c_track, unless its address is still NULL. */
 static void put_tracked(struct text *t, const struct ir_embedded *c, bool in) {
-  for (uint32_t k = 0; k < c->kept.n; k++) {
-    const struct ir_kept *kept = &c->kept.at[k];
-    if (kept->address == NULL)
+  for (uint32_t k = 0; k < c->c_states.n; k++) {
+    const struct ir_c_state *c_state = &c->c_states.at[k];
+    if (c_state->address == NULL)
       continue;
-    put_line(t, kept->span);
-    text_printf(t, "  if ((%s) != 0) memcpy(", kept->address);
+    put_line(t, c_state->span);
+    text_printf(t, "  if ((%s) != 0) memcpy(", c_state->address);
     if (in)
-      text_printf(t, "%s, cairn_row + cairn_at[%u]", kept->address, c->views.n + k);
+      text_printf(t, "%s, cairn_row + cairn_at[%u]", c_state->address, c->views.n + k);
     else
-      text_printf(t, "cairn_row + cairn_at[%u], %s", c->views.n + k, kept->address);
-    text_printf(t, ", __builtin_constant_p(%s) ? (%s) : cairn_size[%u]);\n", kept->bytes,
-                kept->bytes, k);
+      text_printf(t, "cairn_row + cairn_at[%u], %s", c->views.n + k, c_state->address);
+    text_printf(t, ", __builtin_constant_p(%s) ? (%s) : cairn_size[%u]);\n", c_state->bytes,
+                c_state->bytes, k);
   }
 }
 
 static void put_view(struct text *t, const struct ir_view *v, bool in) {
-  if (is_alike(v))
+  if (has_same_layout(v))
     put_copy(t, v, in);
   else
     put_cells(t, v, in);
@@ -170,12 +170,12 @@ static void put_share(struct text *t, const struct ir_model *m, bool in) {
 
 /* Copies the tracked memory and all variables that a fragment may access. */
 static void put_members(struct text *t, const struct ir_embedded *c,
-                        const struct ir_piece *piece, bool in) {
+                        const struct ir_fragment *fragment, bool in) {
   bool shares = false;
   if (in)
     put_tracked(t, c, in);
-  for (uint32_t i = 0; i < piece->n_views; i++) {
-    const struct ir_view *v = piece->view[i];
+  for (uint32_t i = 0; i < fragment->n_views; i++) {
+    const struct ir_view *v = fragment->view[i];
     if (is_shared(v))
       shares = true;
     else
@@ -189,51 +189,53 @@ static void put_members(struct text *t, const struct ir_embedded *c,
 
 /* ---- fragments ---- */
 
-static void put_user_text(struct text *t, const struct ir_piece *piece) {
-  const uint32_t n = piece->number;
-  if (piece->precondition != NULL) {
+static void put_user_text(struct text *t, const struct ir_fragment *fragment) {
+  const uint32_t n = fragment->number;
+  if (fragment->precondition != NULL) {
     text_printf(t, "static int cairn_allows_%u(void) {\n", n);
-    put_line(t, piece->span);
-    text_printf(t, "return (%s\n) != 0;\n}\n", piece->precondition);
+    put_line(t, fragment->span);
+    text_printf(t, "return (%s\n) != 0;\n}\n", fragment->precondition);
   }
-  text_printf(t, "static %s cairn_text_%u(void) {\n", piece->is_expression ? "int" : "void", n);
-  put_line(t, piece->span);
-  if (!piece->is_expression) {
-    text_printf(t, "%s\n;\n}\n", piece->text);
+  text_printf(t, "static %s cairn_text_%u(void) {\n", fragment->is_expression ? "int" : "void",
+              n);
+  put_line(t, fragment->span);
+  if (!fragment->is_expression) {
+    text_printf(t, "%s\n;\n}\n", fragment->text);
     return;
   }
   /* A nonzero pointer or a fraction such as 0.5 is true, even if it converts to the int 0. */
-  text_printf(t, "__typeof__((%s\n) + 0) cairn_v = (%s\n);\n", piece->text, piece->text);
+  text_printf(t, "__typeof__((%s\n) + 0) cairn_v = (%s\n);\n", fragment->text, fragment->text);
   text_puts(t, "return cairn_v == 0 ? 0 : (int)cairn_v != 0 ? (int)cairn_v : 1;\n}\n");
 }
 
-static void put_piece(struct text *t, const struct ir_embedded *c,
-                      const struct ir_piece *piece) {
-  put_user_text(t, piece);
+static void put_fragment(struct text *t, const struct ir_embedded *c,
+                         const struct ir_fragment *fragment) {
+  put_user_text(t, fragment);
   text_printf(t,
               "static int cairn_piece_%u(uchar *cairn_row, unsigned cairn_frame, unsigned "
               "cairn_self,\n    unsigned cairn_live, int *cairn_value) {\n",
-              piece->number);
+              fragment->number);
   text_puts(t, "  cairn_pid = cairn_self;\n  now._nr_pr = (uchar)cairn_live;\n");
   if (c->claim_count != NULL)
-    text_printf(t, "  now._nr_pr += cairn_row[cairn_at[%u]];\n", c->views.n + c->kept.n);
-  if (piece->process != NULL)
-    text_printf(t, "  cairn_p%u._pid = (uchar)cairn_self;\n", piece->process->index);
-  put_members(t, c, piece, true);
-  if (piece->precondition != NULL)
-    text_printf(t, "  if (!cairn_allows_%u()) return 0;\n", piece->number);
-  text_printf(t, "  %scairn_text_%u();\n", piece->is_expression ? "*cairn_value = " : "",
-              piece->number);
-  if (!piece->is_expression)
-    put_members(t, c, piece, false);
+    text_printf(t, "  now._nr_pr += cairn_row[cairn_at[%u]];\n", c->views.n + c->c_states.n);
+  if (fragment->process != NULL)
+    text_printf(t, "  cairn_p%u._pid = (uchar)cairn_self;\n", fragment->process->index);
+  put_members(t, c, fragment, true);
+  if (fragment->precondition != NULL)
+    text_printf(t, "  if (!cairn_allows_%u()) return 0;\n", fragment->number);
+  text_printf(t, "  %scairn_text_%u();\n", fragment->is_expression ? "*cairn_value = " : "",
+              fragment->number);
+  if (!fragment->is_expression)
+    put_members(t, c, fragment, false);
   text_puts(t, "  return 1;\n}\n");
 }
 
 /* ---- c_state and c_track ---- */
 
-static const struct ir_view *view_of(const struct ir_embedded *c, const struct ir_kept *kept) {
+static const struct ir_view *view_of(const struct ir_embedded *c,
+                                     const struct ir_c_state *c_state) {
   uint32_t i = 0;
-  while (c->views.at[i]->variable != kept->variable)
+  while (c->views.at[i]->variable != c_state->variable)
     i++;
   return c->views.at[i];
 }
@@ -243,30 +245,30 @@ static void put_begin(struct text *t, const struct ir_embedded *c) {
   text_puts(t, "static void cairn_begin(void) {\n");
   for (uint32_t i = 0; i < c->starts.n; i++)
     text_puts(t, c->starts.at[i]);
-  for (uint32_t k = 0; k < c->kept.n; k++) {
-    const struct ir_kept *kept = &c->kept.at[k];
-    put_line(t, kept->span);
-    if (kept->address != NULL) {
-      text_printf(t, "  cairn_size[%u] = (%s);\n", k, kept->bytes);
+  for (uint32_t k = 0; k < c->c_states.n; k++) {
+    const struct ir_c_state *c_state = &c->c_states.at[k];
+    put_line(t, c_state->span);
+    if (c_state->address != NULL) {
+      text_printf(t, "  cairn_size[%u] = (%s);\n", k, c_state->bytes);
       continue;
     }
-    const char *path = view_of(c, kept)->path;
+    const char *path = view_of(c, c_state)->path;
     text_printf(t, "  cairn_size[%u] = sizeof %s;\n", k, path);
-    if (kept->initial != NULL)
-      text_printf(t, "  %s = %s;\n", path, kept->initial);
+    if (c_state->initial != NULL)
+      text_printf(t, "  %s = %s;\n", path, c_state->initial);
   }
   text_puts(t, "}\nstatic void cairn_initial(unsigned cairn_k, uchar *cairn_out) {\n"
                "  switch (cairn_k) {\n");
-  for (uint32_t k = 0; k < c->kept.n; k++) {
-    const struct ir_kept *kept = &c->kept.at[k];
-    put_line(t, kept->span);
-    if (kept->address != NULL)
+  for (uint32_t k = 0; k < c->c_states.n; k++) {
+    const struct ir_c_state *c_state = &c->c_states.at[k];
+    put_line(t, c_state->span);
+    if (c_state->address != NULL)
       text_printf(t,
                   "  case %u: if ((%s) != 0) memcpy(cairn_out, %s, cairn_size[%u]); break;\n",
-                  k, kept->address, kept->address, k);
+                  k, c_state->address, c_state->address, k);
     else
       text_printf(t, "  case %u: memcpy(cairn_out, &%s, cairn_size[%u]); break;\n", k,
-                  view_of(c, kept)->path, k);
+                  view_of(c, c_state)->path, k);
   }
   text_puts(t, "  default: break;\n  }\n}\n");
 }
@@ -286,10 +288,10 @@ static void put_regions(struct text *t, const struct ir_model *m) {
     text_puts(t, "  cairn_f(cairn_c, &Nr_Trails, sizeof Nr_Trails, 0);\n");
   for (uint32_t i = 0; i < m->n_processes; i++)
     text_printf(t, "  cairn_f(cairn_c, cairn_frames_%u, sizeof cairn_frames_%u, 0);\n", i, i);
-  for (uint32_t k = 0; k < m->embedded->kept.n; k++)
-    if (m->embedded->kept.at[k].address != NULL)
+  for (uint32_t k = 0; k < m->embedded->c_states.n; k++)
+    if (m->embedded->c_states.at[k].address != NULL)
       text_printf(t, "  cairn_f(cairn_c, %s, cairn_size[%u], 0);\n",
-                  m->embedded->kept.at[k].address, k);
+                  m->embedded->c_states.at[k].address, k);
   text_puts(t, "}\n");
 }
 
@@ -302,25 +304,25 @@ void pieces_text(const struct ir_model *model, struct text *t) {
   text_puts(t, head);
   pan_names_define(c->uses, t);
   put_frames(t, model);
-  for (uint32_t i = 0; i < c->parts.n; i++) {
-    put_line(t, c->parts.at[i].span);
-    text_puts(t, c->parts.at[i].text);
-    text_puts(t, c->parts.at[i].span.source != NULL ? "\n" : "");
+  for (uint32_t i = 0; i < c->globals.n; i++) {
+    put_line(t, c->globals.at[i].span);
+    text_puts(t, c->globals.at[i].text);
+    text_puts(t, c->globals.at[i].span.source != NULL ? "\n" : "");
   }
-  text_printf(t, "static unsigned cairn_at[%u], cairn_size[%u];\n", c->views.n + c->kept.n + 1,
-              c->kept.n + 1);
+  text_printf(t, "static unsigned cairn_at[%u], cairn_size[%u];\n",
+              c->views.n + c->c_states.n + 1, c->c_states.n + 1);
   text_printf(t, "static unsigned cairn_slot[%u][2];\n", IR_MAX_LIVE);
   put_share(t, model, true);
   put_share(t, model, false);
-  for (uint32_t i = 0; i < c->pieces.n; i++)
-    put_piece(t, c, c->pieces.at[i]);
+  for (uint32_t i = 0; i < c->fragments.n; i++)
+    put_fragment(t, c, c->fragments.at[i]);
   put_begin(t, c);
   put_regions(t, model);
   text_puts(
       t, "static int (*const cairn_call[])(uchar *, unsigned, unsigned, unsigned, int *) = {");
-  for (uint32_t i = 0; i < c->pieces.n; i++)
+  for (uint32_t i = 0; i < c->fragments.n; i++)
     text_printf(t, "%s cairn_piece_%u", i > 0 ? "," : "", i);
-  text_puts(t, c->pieces.n > 0 ? "};\n" : "0};\n");
+  text_puts(t, c->fragments.n > 0 ? "};\n" : "0};\n");
   text_printf(
       t,
       "const struct {\n  unsigned version;\n  unsigned *at, *size;\n"

@@ -46,8 +46,8 @@ struct untracked {
     uint32_t n, capacity;
   } chunks;
   size_t bytes;
-  int64_t *credit; /* by fragment: bytes that may be compared after its calls */
-  uint64_t unseen; /* calls since the last comparison */
+  int64_t *credit;          /* by fragment: bytes that may be compared after its calls */
+  uint64_t unchecked_calls; /* calls since the last comparison */
   bool has_mark;
 };
 
@@ -131,27 +131,28 @@ static const char *changed_variable(const struct untracked *u, const struct chun
 }
 
 static void compare(struct untracked *u) {
-  for (uint32_t i = 0; u->unseen > 0 && i < u->chunks.n && !u->memory.has_changed; i++) {
+  for (uint32_t i = 0; u->unchecked_calls > 0 && i < u->chunks.n && !u->memory.has_changed;
+       i++) {
     const struct chunk *c = &u->chunks.at[i];
     if (memcmp(c->at, c->initial, c->bytes) != 0) {
       u->memory.has_changed = true;
       u->memory.variable = changed_variable(u, c);
     }
   }
-  u->unseen = 0;
+  u->unchecked_calls = 0;
 }
 
-void untracked_after_call(struct untracked *u, uint32_t piece) {
+void untracked_after_call(struct untracked *u, uint32_t fragment) {
   if (u->memory.has_changed)
     return;
-  const bool is_only_suspect = u->unseen++ == 0;
-  u->credit[piece] += BYTES_PER_CALL;
-  if (u->credit[piece] < 0)
+  const bool is_only_suspect = u->unchecked_calls++ == 0;
+  u->credit[fragment] += BYTES_PER_CALL;
+  if (u->credit[fragment] < 0)
     return;
-  u->credit[piece] -= (int64_t)u->bytes;
+  u->credit[fragment] -= (int64_t)u->bytes;
   compare(u);
   if (u->memory.has_changed && is_only_suspect)
-    u->memory.place = ir_place(u->model->embedded->pieces.at[piece]->span);
+    u->memory.position = ir_position(u->model->embedded->fragments.at[fragment]->span);
 }
 
 /* ---- restoring ---- */
@@ -206,7 +207,7 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
 
 struct untracked *untracked_open(const struct ir_model *model, const struct users_code *code,
                                  struct budget *budget) {
-  const uint32_t n = model->embedded->pieces.n;
+  const uint32_t n = model->embedded->fragments.n;
   struct untracked *u = ARENA_NEW(model->arena, struct untracked);
   *u = (struct untracked){
       .memory.request = request, .model = model, .code = code, .budget = budget};

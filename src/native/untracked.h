@@ -17,7 +17,7 @@ void untracked_snapshot(struct untracked *);
 void untracked_close(struct untracked *);
 
 /* Checks for a change after a fragment has run. */
-void untracked_after_call(struct untracked *, uint32_t piece);
+void untracked_after_call(struct untracked *, uint32_t fragment);
 
 struct ts_memory *untracked_interface(struct untracked *);
 

@@ -23,7 +23,7 @@
 #include <string.h>
 
 struct net_backward {
-  struct net turned;
+  struct net reversed;
   const struct fire *fire;
   const uint32_t *action;      /* [reversed action]: the forward one; TS_NONE: never enabled */
   uint64_t *never;             /* bitmap of the never enabled ones, or NULL if there are none */
@@ -46,14 +46,14 @@ static const struct net_layout *without_bounds(const struct net *net,
 }
 
 /* Fewer than w tokens before a transition means fewer than w plus its change after it. */
-static void turn_inhibitors(const struct net *net, struct net_arcs *turned) {
-  turned->at = ARENA_ARRAY(net->arena, net_count_arcs(net, &net->below), struct net_arc);
+static void reverse_inhibitors(const struct net *net, struct net_arcs *reversed) {
+  reversed->at = ARENA_ARRAY(net->arena, net_count_arcs(net, &net->inhibitor), struct net_arc);
   for (uint32_t t = 0; t < net->n_transitions; t++)
-    for (uint32_t k = net->below.start[t]; k < net->below.start[t + 1]; k++) {
-      const uint32_t place = net->below.at[k].place;
-      const int64_t weight = (int64_t)net->below.at[k].weight +
+    for (uint32_t k = net->inhibitor.start[t]; k < net->inhibitor.start[t + 1]; k++) {
+      const uint32_t place = net->inhibitor.at[k].place;
+      const int64_t weight = (int64_t)net->inhibitor.at[k].weight +
                              net_weight(&net->out, t, place) - net_weight(&net->in, t, place);
-      turned->at[k] = (struct net_arc){place, weight < 0 ? 0 : (uint32_t)weight};
+      reversed->at[k] = (struct net_arc){place, weight < 0 ? 0 : (uint32_t)weight};
     }
 }
 
@@ -62,11 +62,11 @@ const struct net_backward *net_backward_make(const struct net *net,
                                              uint32_t component_words, const uint32_t *fault,
                                              const struct fire *forward) {
   struct net_backward *b = ARENA_NEW(net->arena, struct net_backward);
-  b->turned = *net;
-  b->turned.in = net->out;
-  b->turned.out = net->in;
-  turn_inhibitors(net, &b->turned.below);
-  b->fire = fire_make(&b->turned, without_bounds(net, layout), component_words, fault);
+  b->reversed = *net;
+  b->reversed.in = net->out;
+  b->reversed.out = net->in;
+  reverse_inhibitors(net, &b->reversed.inhibitor);
+  b->fire = fire_make(&b->reversed, without_bounds(net, layout), component_words, fault);
   const uint32_t n = b->fire->n_actions;
   uint32_t *action = ARENA_ARRAY(net->arena, n + (size_t)1, uint32_t);
   for (uint32_t i = 0; i < n; i++) {
@@ -78,26 +78,27 @@ const struct net_backward *net_backward_make(const struct net *net,
     bits_set(b->never, i);
   }
   b->action = action;
-  b->sums = net_sums_make(net, &b->turned, layout, b->fire);
+  b->sums = net_sums_make(net, &b->reversed, layout, b->fire);
   return b;
 }
 
 /* Returns a bitmap of actions whose predecessor is known to be unreachable: `buffer`, or
  * b->never, which may be NULL. */
 static const uint64_t *ruled_out(const struct net_backward *b, const uint8_t *state,
-                                 uint64_t room[SUMS_WORDS]) {
+                                 uint64_t buffer[SUMS_WORDS]) {
   if (b->sums == NULL)
     return b->never;
   for (uint32_t i = 0; i < BITS_WORDS(b->fire->n_actions); i++)
-    room[i] = b->never == NULL ? 0 : b->never[i];
-  net_sums_rule_out(b->sums, state, room);
-  return room;
+    buffer[i] = b->never == NULL ? 0 : b->never[i];
+  net_sums_rule_out(b->sums, state, buffer);
+  return buffer;
 }
 
 /* Appends the predecessors for the actions that are not in `skip`, dropping rows that
  * overflow. */
-static int32_t list(const struct net_backward *b, const uint8_t *state, struct ts_event *cursor,
-                    const uint64_t *skip, struct ts_batch *out) {
+static int32_t list_predecessors(const struct net_backward *b, const uint8_t *state,
+                                 struct ts_event *cursor, const uint64_t *skip,
+                                 struct ts_batch *out) {
   uint32_t kept = out->n, from = kept;
   int32_t left = fire_successors(b->fire, state, cursor, skip, out);
   for (uint32_t i = from; i < out->n; i++) {
@@ -114,20 +115,20 @@ static int32_t list(const struct net_backward *b, const uint8_t *state, struct t
 
 int32_t net_predecessors(const struct net_backward *b, const uint8_t *state,
                          struct ts_event *cursor, struct ts_batch *out) {
-  uint64_t room[SUMS_WORDS];
-  return list(b, state, cursor, ruled_out(b, state, room), out);
+  uint64_t buffer[SUMS_WORDS];
+  return list_predecessors(b, state, cursor, ruled_out(b, state, buffer), out);
 }
 
 int32_t net_all_predecessors(const struct net_backward *b, const uint8_t *state,
                              struct ts_event *cursor, struct ts_batch *out) {
-  return list(b, state, cursor, b->never, out);
+  return list_predecessors(b, state, cursor, b->never, out);
 }
 
 uint32_t net_n_predecessors(const struct net_backward *b, const uint8_t *state) {
-  uint64_t room[SUMS_WORDS];
-  return fire_count(b->fire, state, ruled_out(b, state, room));
+  uint64_t buffer[SUMS_WORDS];
+  return fire_count(b->fire, state, ruled_out(b, state, buffer));
 }
 
-uint32_t net_most_predecessors(const struct net_backward *b) {
-  return fire_most(b->fire);
+uint32_t net_max_predecessors(const struct net_backward *b) {
+  return fire_max_enabled(b->fire);
 }

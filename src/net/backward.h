@@ -19,6 +19,6 @@ uint32_t net_n_predecessors(const struct net_backward *, const uint8_t *state);
 int32_t net_all_predecessors(const struct net_backward *, const uint8_t *state,
                              struct ts_event *cursor, struct ts_batch *out);
 /* An upper bound on net_n_predecessors(); TS_NONE if unknown. */
-uint32_t net_most_predecessors(const struct net_backward *);
+uint32_t net_max_predecessors(const struct net_backward *);
 
 #endif

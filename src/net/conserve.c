@@ -14,11 +14,11 @@
 #include <string.h>
 
 /* Work limit of one search, in arcs visited. */
-#define CONSERVE_WORK 20000u
+#define CONSERVE_WORK       20000u
 /* Work limit of all searches until conserve_reset_work(): about a fifth of a second. */
-#define CONSERVE_ALL  15000000u
+#define CONSERVE_TOTAL_WORK 15000000u
 /* Maximum size of a set. */
-#define CONSERVE_MOST 65536u
+#define CONSERVE_MAX_PLACES 65536u
 
 struct choice {              /* a backtracking point: a transition with further candidates */
   uint32_t transition, next; /* the next candidate to try */
@@ -28,10 +28,10 @@ struct choice {              /* a backtracking point: a transition with further 
 struct conserve {
   const struct net *net;
   const struct changes *change;
-  const struct conserve_want *want;
+  const struct conserve_goal *goal;
   bool *in_set;           /* [place] */
   uint64_t *takes, *puts; /* [transition]: tokens taken from the set, and put into it */
-  uint32_t n_broken;      /* transitions */
+  uint32_t n_unbalanced;  /* transitions */
   uint32_t *set, n_set;
   uint32_t *open, n_open; /* stack of transitions to check */
   struct choice *choice;
@@ -58,11 +58,12 @@ struct conserve *conserve_open(const struct net *net, const struct changes *chan
 
 /* Whether a place may join the set. In an exact set, a transition may take and put at most one
  * token, since it could never fire otherwise. */
-static bool fits(struct conserve *c, uint32_t place) {
-  if (c->in_set[place] || (c->want->barred != NULL && c->want->barred[place]) ||
-      c->n_set == CONSERVE_MOST || c->tokens + c->net->place[place].initial > c->want->most)
+static bool can_join(struct conserve *c, uint32_t place) {
+  if (c->in_set[place] || (c->goal->excluded != NULL && c->goal->excluded[place]) ||
+      c->n_set == CONSERVE_MAX_PLACES ||
+      c->tokens + c->net->place[place].initial > c->goal->max_tokens)
     return false;
-  if (!c->want->exact)
+  if (!c->goal->exact)
     return true;
   for (uint32_t k = c->change->place_start[place]; k < c->change->place_start[place + 1]; k++) {
     const struct change *change = &c->change->by_place[k];
@@ -74,18 +75,18 @@ static bool fits(struct conserve *c, uint32_t place) {
   return true;
 }
 
-static bool is_broken(const struct conserve *c, uint32_t t) {
-  return c->puts[t] > c->takes[t] || (c->want->exact && c->puts[t] < c->takes[t]);
+static bool is_unbalanced(const struct conserve *c, uint32_t t) {
+  return c->puts[t] > c->takes[t] || (c->goal->exact && c->puts[t] < c->takes[t]);
 }
 
 static void count_change(struct conserve *c, const struct change *change, bool add) {
   uint32_t t = change->transition;
-  c->n_broken -= is_broken(c, t);
+  c->n_unbalanced -= is_unbalanced(c, t);
   if (change->by > 0)
     c->puts[t] += (uint64_t)(add ? change->by : -change->by);
   else
     c->takes[t] += (uint64_t)(add ? -change->by : change->by);
-  c->n_broken += is_broken(c, t);
+  c->n_unbalanced += is_unbalanced(c, t);
   c->work++;
 }
 
@@ -100,7 +101,7 @@ static void add(struct conserve *c, uint32_t place) {
 }
 
 /* Removes the places that joined last, until n_set remain. */
-static void undo(struct conserve *c, uint32_t n_set) {
+static void shrink_set(struct conserve *c, uint32_t n_set) {
   while (c->n_set > n_set) {
     uint32_t place = c->set[--c->n_set];
     c->in_set[place] = false;
@@ -117,7 +118,7 @@ static uint32_t candidate(struct conserve *c, uint32_t t, uint32_t from, uint32_
   for (uint32_t k = c->change->start[t] + from; k < c->change->start[t + 1]; k++) {
     const struct change *change = &c->change->at[k];
     c->work++;
-    if ((change->by < 0) == needs_take && fits(c, change->place)) {
+    if ((change->by < 0) == needs_take && can_join(c, change->place)) {
       *at = k - c->change->start[t];
       return change->place;
     }
@@ -129,7 +130,7 @@ static uint32_t candidate(struct conserve *c, uint32_t t, uint32_t from, uint32_
 static bool backtrack(struct conserve *c) {
   while (c->n_choices > 0) {
     struct choice *last = &c->choice[c->n_choices - 1];
-    undo(c, last->n_set);
+    shrink_set(c, last->n_set);
     c->n_open = last->n_open;
     uint32_t at = 0, place = candidate(c, last->transition, last->next, &at);
     if (place != TS_NONE) {
@@ -144,7 +145,7 @@ static bool backtrack(struct conserve *c) {
 
 /* Adds a place to balance a transition, or backtracks if there is none. Untried candidates are
  * recorded as a choice. False if the search has failed. */
-static bool mend(struct conserve *c, uint32_t t) {
+static bool balance(struct conserve *c, uint32_t t) {
   uint32_t at = 0, other = 0, place = candidate(c, t, 0, &at);
   if (place == TS_NONE)
     return backtrack(c);
@@ -156,46 +157,46 @@ static bool mend(struct conserve *c, uint32_t t) {
 
 /* Finds an unbalanced transition by scanning the set. Backtracking restores the height of the
  * `open` stack but not its contents, so the stack may be empty while n_unbalanced is not 0. */
-static uint32_t some_broken(struct conserve *c) {
+static uint32_t find_unbalanced(struct conserve *c) {
   for (uint32_t i = 0; i < c->n_set; i++)
     for (uint32_t k = c->change->place_start[c->set[i]];
          k < c->change->place_start[c->set[i] + 1]; k++) {
       c->work++;
-      if (is_broken(c, c->change->by_place[k].transition))
+      if (is_unbalanced(c, c->change->by_place[k].transition))
         return c->change->by_place[k].transition;
     }
   return TS_NONE;
 }
 
 static bool search(struct conserve *c, uint32_t place) {
-  if (c->all_work > CONSERVE_ALL || !fits(c, place))
+  if (c->all_work > CONSERVE_TOTAL_WORK || !can_join(c, place))
     return false;
   add(c, place);
   while (c->work < CONSERVE_WORK) {
-    if (c->n_broken == 0)
+    if (c->n_unbalanced == 0)
       return true;
-    uint32_t t = c->n_open > 0 ? c->open[--c->n_open] : some_broken(c);
-    if (t == TS_NONE || (is_broken(c, t) && !mend(c, t)))
+    uint32_t t = c->n_open > 0 ? c->open[--c->n_open] : find_unbalanced(c);
+    if (t == TS_NONE || (is_unbalanced(c, t) && !balance(c, t)))
       return false;
-    if (t != TS_NONE && is_broken(c, t))
+    if (t != TS_NONE && is_unbalanced(c, t))
       c->open[c->n_open++] = t;
   }
   return false;
 }
 
-void conserve_renew(struct conserve *c) {
+void conserve_reset_work(struct conserve *c) {
   c->all_work = 0;
 }
 
-uint32_t conserve_find(struct conserve *c, uint32_t place, const struct conserve_want *want,
+uint32_t conserve_find(struct conserve *c, uint32_t place, const struct conserve_goal *goal,
                        const uint32_t **place_out, uint64_t *tokens) {
-  c->want = want;
+  c->goal = goal;
   c->n_choices = c->n_open = c->work = 0;
   bool found = search(c, place);
   uint32_t n = found ? c->n_set : 0;
   c->all_work += c->work;
   *tokens = c->tokens;
-  undo(c, 0);
+  shrink_set(c, 0);
   *place_out = c->set;
   return n;
 }

@@ -15,39 +15,42 @@
 #include <string.h>
 
 /* The reduction keeps bits for each pair of transitions. */
-enum { TRANSITIONS_MOST = 4096 };
+enum { MAX_TRANSITIONS = 4096 };
 
-struct making {
+struct control_builder {
   const struct net *net;
   const struct net_layout *layout;
   const struct fire *fire;
-  struct ts_touch *touch, *guard_touch;
+  struct ts_access *access, *guard_access;
   struct ts_guard *guard;
   struct ts_term *term;
-  uint32_t *first_touch, *first_guard, n_touches, n_guards;
-  uint32_t own; /* the first access of the current transition */
+  uint32_t *first_access, *first_guard, n_accesses, n_guards;
+  uint32_t first_own; /* the first access of the current transition */
 };
 
 /* The access kinds of a transition that takes and puts so many tokens at a place. */
-static unsigned ways_of(const struct making *m, uint32_t place, uint32_t takes, uint32_t puts) {
-  const struct net_slot *slot = &m->layout->slot[m->layout->spot[place].slot];
-  unsigned ways = takes > 0 ? TS_ANY : 0;
+static unsigned access_kinds(const struct control_builder *m, uint32_t place, uint32_t takes,
+                             uint32_t puts) {
+  const struct net_slot *slot = &m->layout->slot[m->layout->encoding[place].slot];
+  unsigned kinds = takes > 0 ? TS_NEMPTY : 0;
   if (puts > takes)
-    ways |= slot->is_bounded ? TS_LEAVE : TS_READ | TS_WRITE;
+    kinds |= slot->is_bounded ? TS_COMMUTING : TS_READ | TS_WRITE;
   else if (takes > puts)
-    ways = TS_RECEIVE;
-  return ways;
+    kinds = TS_RECEIVE;
+  return kinds;
 }
 
-static void add_touch(struct making *m, uint32_t place, uint32_t takes, uint32_t puts) {
-  m->touch[m->n_touches++] = (struct ts_touch){.item = place,
-                                               .ways = (uint16_t)ways_of(m, place, takes, puts),
-                                               .guard = (uint16_t)(takes > 0 ? TS_READ : 0)};
+static void add_access(struct control_builder *m, uint32_t place, uint32_t takes,
+                       uint32_t puts) {
+  m->access[m->n_accesses++] =
+      (struct ts_access){.item = place,
+                         .kinds = (uint16_t)access_kinds(m, place, takes, puts),
+                         .guard = (uint16_t)(takes > 0 ? TS_READ : 0)};
 }
 
 /* Adds the guard that the place holds at least `weight` tokens. */
-static void add_guard(struct making *m, uint32_t place, uint32_t weight) {
-  struct net_spot spot = m->layout->spot[place];
+static void add_guard(struct control_builder *m, uint32_t place, uint32_t weight) {
+  struct net_encoding spot = m->layout->encoding[place];
   bool is_unit = m->layout->slot[spot.slot].is_unit;
   uint32_t i = m->n_guards++;
   struct ts_term *term = m->term + 3 * (size_t)i;
@@ -55,56 +58,58 @@ static void add_guard(struct making *m, uint32_t place, uint32_t weight) {
   term[1] = (struct ts_term){TS_TERM_CONST, (int32_t)(is_unit ? spot.value : weight), 0};
   term[2] = (struct ts_term){is_unit ? TS_TERM_EQ : TS_TERM_GE, 0, 0};
   m->guard[i] = (struct ts_guard){3 * i, 3, i, 1};
-  m->guard_touch[i] = (struct ts_touch){.item = place, .ways = TS_WRITE | TS_LEAVE};
+  m->guard_access[i] = (struct ts_access){.item = place, .kinds = TS_WRITE | TS_COMMUTING};
 }
 
 /* Adds access kinds to the current transition's access to a place, creating it if needed. */
-static void add_ways(struct making *m, uint32_t place, unsigned ways, unsigned guard) {
-  uint32_t i = m->own;
-  while (i < m->n_touches && m->touch[i].item != place)
+static void merge_access(struct control_builder *m, uint32_t place, unsigned kinds,
+                         unsigned guard) {
+  uint32_t i = m->first_own;
+  while (i < m->n_accesses && m->access[i].item != place)
     i++;
-  m->n_touches += i == m->n_touches;
-  m->touch[i].item = place;
-  m->touch[i].ways |= (uint16_t)ways;
-  m->touch[i].guard |= (uint16_t)guard;
+  m->n_accesses += i == m->n_accesses;
+  m->access[i].item = place;
+  m->access[i].kinds |= (uint16_t)kinds;
+  m->access[i].guard |= (uint16_t)guard;
 }
 
-static void add_special_arcs(struct making *m, uint32_t t) {
-  const struct net_arcs *below = &m->net->below, *reset = &m->net->reset;
+static void add_special_arcs(struct control_builder *m, uint32_t t) {
+  const struct net_arcs *below = &m->net->inhibitor, *reset = &m->net->reset;
   for (uint32_t i = below->start[t]; i < below->start[t + 1]; i++) {
-    add_ways(m, below->at[i].place, TS_READ, TS_READ);
+    merge_access(m, below->at[i].place, TS_READ, TS_READ);
     add_guard(m, below->at[i].place, below->at[i].weight);
     m->term[3 * (size_t)m->n_guards - 1].kind = TS_TERM_LT;
-    m->guard_touch[m->n_guards - 1].ways = TS_WRITE | TS_RECEIVE;
+    m->guard_access[m->n_guards - 1].kinds = TS_WRITE | TS_RECEIVE;
   }
   for (uint32_t i = reset->start[t]; i < reset->start[t + 1]; i++)
-    add_ways(m, reset->at[i].place, TS_READ | TS_WRITE, 0);
+    merge_access(m, reset->at[i].place, TS_READ | TS_WRITE, 0);
 }
 
-static void add_transition(struct making *m, uint32_t t) {
-  m->own = m->n_touches;
+static void add_transition(struct control_builder *m, uint32_t t) {
+  m->first_own = m->n_accesses;
   const struct net_arcs *in = &m->net->in, *out = &m->net->out;
   for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++) {
     uint32_t place = in->at[i].place;
-    add_touch(m, place, in->at[i].weight, net_weight(out, t, place));
+    add_access(m, place, in->at[i].weight, net_weight(out, t, place));
     add_guard(m, place, in->at[i].weight);
   }
   for (uint32_t i = out->start[t]; i < out->start[t + 1]; i++)
     if (net_weight(in, t, out->at[i].place) == 0)
-      add_touch(m, out->at[i].place, 0, out->at[i].weight);
+      add_access(m, out->at[i].place, 0, out->at[i].weight);
   add_special_arcs(m, t);
 }
 
-static void open_rooms(struct making *m, uint32_t n) {
+static void allocate_arrays(struct control_builder *m, uint32_t n) {
   struct arena *arena = m->net->arena;
   const struct net *net = m->net;
-  const size_t in = (size_t)net_count_arcs(net, &net->in) + net_count_arcs(net, &net->below);
+  const size_t in =
+      (size_t)net_count_arcs(net, &net->in) + net_count_arcs(net, &net->inhibitor);
   const size_t out = (size_t)net_count_arcs(net, &net->out) + net_count_arcs(net, &net->reset);
-  m->touch = ARENA_ARRAY(arena, in + out + 1, struct ts_touch);
-  m->guard_touch = ARENA_ARRAY(arena, in + 1, struct ts_touch);
+  m->access = ARENA_ARRAY(arena, in + out + 1, struct ts_access);
+  m->guard_access = ARENA_ARRAY(arena, in + 1, struct ts_access);
   m->guard = ARENA_ARRAY(arena, in + 1, struct ts_guard);
   m->term = ARENA_ARRAY(arena, 3 * in + 1, struct ts_term);
-  m->first_touch = ARENA_ARRAY(arena, n + (size_t)1, uint32_t);
+  m->first_access = ARENA_ARRAY(arena, n + (size_t)1, uint32_t);
   m->first_guard = ARENA_ARRAY(arena, n + (size_t)1, uint32_t);
 }
 
@@ -128,39 +133,39 @@ static void add_processes(const struct net *net, struct ts_control *c, uint32_t 
   c->process = process;
   c->step = step;
   c->first_step = number;
-  c->of = (struct ts_rows){number, number};
+  c->action_steps = (struct ts_rows){number, number};
   c->starts = (struct ts_rows){ARENA_ARRAY(net->arena, n + (size_t)1, uint32_t), number};
 }
 
 /* Invariants are assumed to read every place. */
 static void watch_all(const struct net *net, struct ts_control *c) {
-  struct ts_touch *watched = ARENA_ARRAY(net->arena, net->n_places, struct ts_touch);
+  struct ts_access *watched = ARENA_ARRAY(net->arena, net->n_places, struct ts_access);
   for (uint32_t i = 0; i < net->n_places; i++)
-    watched[i] = (struct ts_touch){.item = i, .ways = TS_READ};
-  c->n_watched = net->n_places;
-  c->watched = watched;
+    watched[i] = (struct ts_access){.item = i, .kinds = TS_READ};
+  c->n_visible = net->n_places;
+  c->visible = watched;
 }
 
 const struct ts_control *net_control(const struct net *net, const struct net_layout *layout,
                                      const struct fire *fire, bool has_properties) {
-  struct making m = {.net = net, .layout = layout, .fire = fire};
+  struct control_builder m = {.net = net, .layout = layout, .fire = fire};
   struct ts_control *c;
-  if (fire->n_actions == 0 || fire->n_actions > TRANSITIONS_MOST || net->has_priorities)
+  if (fire->n_actions == 0 || fire->n_actions > MAX_TRANSITIONS || net->has_priorities)
     return NULL;
   c = ARENA_NEW(net->arena, struct ts_control);
-  open_rooms(&m, fire->n_actions);
+  allocate_arrays(&m, fire->n_actions);
   for (uint32_t i = 0; i < fire->n_actions; i++) {
     add_transition(&m, fire->transition[i]);
-    m.first_touch[i + 1] = m.n_touches;
+    m.first_access[i + 1] = m.n_accesses;
     m.first_guard[i + 1] = m.n_guards;
   }
   add_processes(net, c, fire->n_actions);
   c->n_items = net->n_places;
-  c->first_touch = m.first_touch;
-  c->touch = m.touch;
+  c->first_access = m.first_access;
+  c->access = m.access;
   c->first_guard = m.first_guard;
   c->guard = m.guard;
-  c->guard_touch = m.guard_touch;
+  c->guard_access = m.guard_access;
   c->term = m.term;
   if (has_properties)
     watch_all(net, c);

@@ -11,33 +11,33 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define EXPLAIN_MOST   12u /* transitions that are listed */
-#define EXPLAIN_PLACES 4u  /* places listed for each */
+#define EXPLAIN_TRANSITIONS 12u /* transitions that are listed */
+#define EXPLAIN_PLACES      4u  /* places listed for each */
 
-struct explained {
+struct explainer {
   const struct net *net;
   const struct net_layout *layout;
   const struct net_term *const *holds; /* by property */
   const uint32_t *transition;          /* by action */
 };
 
-struct lack {
+struct blocked {
   uint32_t transition, places; /* how many places have too few tokens, or too many */
 };
 
-static uint32_t lacks(const struct explained *m, uint32_t t, const uint8_t *state) {
+static uint32_t count_blocking(const struct explainer *m, uint32_t t, const uint8_t *state) {
   const struct net_arcs *in = &m->net->in;
   uint32_t n = 0;
   for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++)
     n += net_tokens(m->layout, in->at[i].place, state) < in->at[i].weight;
-  const struct net_arcs *below = &m->net->below;
+  const struct net_arcs *below = &m->net->inhibitor;
   for (uint32_t i = below->start[t]; i < below->start[t + 1]; i++)
     n += net_tokens(m->layout, below->at[i].place, state) >= below->at[i].weight;
   return n;
 }
 
-static int fewer(const void *a, const void *b) {
-  const struct lack *x = a, *y = b;
+static int by_blocking_places(const void *a, const void *b) {
+  const struct blocked *x = a, *y = b;
   if (x->places != y->places)
     return x->places < y->places ? -1 : 1;
   return x->transition < y->transition ? -1 : 1;
@@ -58,8 +58,8 @@ static const char *limit_text(const struct net *net, uint32_t t, const struct ne
 }
 
 /* Describes the places that disable transition t. */
-static const char *lack_text(const struct explained *m, uint32_t t, const uint8_t *state,
-                             struct arena *arena) {
+static const char *blocking_text(const struct explainer *m, uint32_t t, const uint8_t *state,
+                                 struct arena *arena) {
   const struct net_arcs *in = &m->net->in;
   const char *text = "";
   uint32_t n = 0, more = 0;
@@ -75,7 +75,7 @@ static const char *lack_text(const struct explained *m, uint32_t t, const uint8_
           arena_printf(arena, "%s%s%u token%s in %s, has %u", text, n > 1 ? "; " : "", weight,
                        weight == 1 ? "" : "s", m->net->place[in->at[i].place].name, has);
   }
-  const struct net_arcs *below = &m->net->below;
+  const struct net_arcs *below = &m->net->inhibitor;
   for (uint32_t i = below->start[t]; i < below->start[t + 1]; i++) {
     const uint32_t has = net_tokens(m->layout, below->at[i].place, state);
     if (has < below->at[i].weight)
@@ -91,35 +91,37 @@ static const char *lack_text(const struct explained *m, uint32_t t, const uint8_
 
 static void waiters(const struct ts_explain *x, const uint8_t *state, struct arena *arena,
                     struct ts_waiters *out) {
-  const struct explained *m = x->model;
+  const struct explainer *m = x->model;
   const struct net *net = m->net;
   if (net->n_transitions == 0)
     return;
-  struct lack *lack = ARENA_ARRAY(arena, net->n_transitions, struct lack);
+  struct blocked *blocked = ARENA_ARRAY(arena, net->n_transitions, struct blocked);
   for (uint32_t t = 0; t < net->n_transitions; t++)
-    lack[t] = (struct lack){t, lacks(m, t, state)};
-  qsort(lack, net->n_transitions, sizeof *lack, fewer);
-  const uint32_t n = net->n_transitions < EXPLAIN_MOST ? net->n_transitions : EXPLAIN_MOST;
-  struct ts_need *need = ARENA_ARRAY(arena, n, struct ts_need);
+    blocked[t] = (struct blocked){t, count_blocking(m, t, state)};
+  qsort(blocked, net->n_transitions, sizeof *blocked, by_blocking_places);
+  const uint32_t n =
+      net->n_transitions < EXPLAIN_TRANSITIONS ? net->n_transitions : EXPLAIN_TRANSITIONS;
+  struct ts_blocked *need = ARENA_ARRAY(arena, n, struct ts_blocked);
   for (uint32_t i = 0; i < n; i++) {
-    const struct net_transition *t = &net->transition[lack[i].transition];
-    need[i] = (struct ts_need){.statement = t->name,
-                               .why = lack_text(m, lack[i].transition, state, arena),
-                               .place = net->transition_group[t->group].where};
+    const struct net_transition *t = &net->transition[blocked[i].transition];
+    need[i] =
+        (struct ts_blocked){.statement = t->name,
+                            .reason = blocking_text(m, blocked[i].transition, state, arena),
+                            .position = net->transition_group[t->group].position};
   }
   struct ts_waiter *all = ARENA_NEW(arena, struct ts_waiter);
   *all = (struct ts_waiter){.process = "",
-                            .place = need[0].place,
-                            .n_needs = n,
+                            .position = need[0].position,
+                            .n_blocked = n,
                             .n_more = net->n_transitions - n,
-                            .need = need};
+                            .blocked = need};
   *out = (struct ts_waiters){1, all};
 }
 
 /* ---- conditions ---- */
 
 struct tokens {
-  const struct explained *model;
+  const struct explainer *model;
   const uint8_t *state;
   struct arena *arena;
   const char *text;
@@ -156,7 +158,7 @@ static void add_tokens(struct tokens *t, const struct net_term *term) {
 
 static const char *property(const struct ts_explain *x, uint32_t i, const uint8_t *state,
                             struct arena *arena) {
-  const struct explained *m = x->model;
+  const struct explainer *m = x->model;
   struct tokens t = {m, state, arena, "", 0};
   if (i >= x->shape->n_properties)
     return NULL;
@@ -168,17 +170,17 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
 
 /* Describes an overflow, as in "q has 255 tokens, and t puts 1 there". */
 static const char *fault(const struct ts_explain *x, const uint8_t *before,
-                         const struct ts_event_part *part, struct arena *arena) {
-  const struct explained *m = x->model;
+                         const struct ts_event_prefix *part, struct arena *arena) {
+  const struct explainer *m = x->model;
   const uint32_t t = m->transition[part->action[part->n - 1]];
   const struct net_arcs *out = &m->net->out;
   for (uint32_t i = out->start[t]; i < out->start[t + 1]; i++) {
     const uint32_t place = out->at[i].place, puts = out->at[i].weight;
     const uint32_t takes = net_weight(&m->net->in, t, place);
     const uint64_t has = net_tokens(m->layout, place, before);
-    const struct net_slot *slot = &m->layout->slot[m->layout->spot[place].slot];
+    const struct net_slot *slot = &m->layout->slot[m->layout->encoding[place].slot];
     const uint64_t keeps = net_arc_at(&m->net->reset, t, place) != NULL ? 0 : has - takes;
-    if (slot->is_bounded || slot->n_places > 1 || keeps + puts <= slot->most)
+    if (slot->is_bounded || slot->n_places > 1 || keeps + puts <= slot->max)
       continue;
     const char *taken = takes == 0 ? "" : arena_printf(arena, "takes %u and ", takes);
     return arena_printf(arena, "%s has %llu tokens, and %s %sputs %u there",
@@ -194,7 +196,7 @@ static const char *transition_name(const struct net *net, uint32_t group) {
 }
 
 static void flaw(const struct ts_explain *x, uint32_t index, char *text, size_t size) {
-  const struct net *net = ((const struct explained *)x->model)->net;
+  const struct net *net = ((const struct explainer *)x->model)->net;
   const uint32_t node = index / TS_FLAWS;
   switch (index % TS_FLAWS) {
   case TS_UNBOUNDED:
@@ -219,8 +221,8 @@ const struct ts_explain *net_explain(const struct net *net, const struct net_lay
                                      const struct net_term *const *holds,
                                      const uint32_t *transition) {
   struct ts_explain *explain = ARENA_NEW(net->arena, struct ts_explain);
-  struct explained *m = ARENA_NEW(net->arena, struct explained);
-  *m = (struct explained){net, layout, holds, transition};
+  struct explainer *m = ARENA_NEW(net->arena, struct explainer);
+  *m = (struct explainer){net, layout, holds, transition};
   *explain = (struct ts_explain){.model = m,
                                  .shape = shape,
                                  .waiters = waiters,

@@ -40,10 +40,10 @@ struct ray {
 struct farkas {
   const struct net *net;
   struct arena *arena;
-  uint32_t width, words; /* values of a ray, words of a support */
-  struct ray *ray;       /* [FARKAS_RAYS] */
-  uint32_t n, made;      /* rays in use; rays whose arrays are allocated */
-  uint32_t most;         /* rays that fit into the memory limit */
+  uint32_t width, words;   /* values of a ray, words of a support */
+  struct ray *ray;         /* [FARKAS_RAYS] */
+  uint32_t n, n_allocated; /* rays in use; rays whose arrays are allocated */
+  uint32_t max_rays;       /* rays that fit into the memory limit */
   uint64_t work;
 };
 
@@ -53,13 +53,13 @@ bool farkas_is_small(const struct net *net) {
 
 /* Appends a ray with an empty support and undefined values. NULL if the limit is reached. */
 static struct ray *add_ray(struct farkas *f) {
-  if (f->n == f->most)
+  if (f->n == f->max_rays)
     return NULL;
   struct ray *ray = &f->ray[f->n++];
-  if (f->n > f->made) {
+  if (f->n > f->n_allocated) {
     ray->value = ARENA_ARRAY(f->arena, f->width, int64_t);
     ray->support = ARENA_ARRAY(f->arena, f->words, uint64_t);
-    f->made = f->n;
+    f->n_allocated = f->n;
   }
   memset(ray->support, 0, f->words * sizeof *ray->support);
   return ray;
@@ -72,7 +72,7 @@ static void drop_ray(struct farkas *f, uint32_t i) {
   f->ray[f->n] = ray;
 }
 
-static void begin(struct farkas *f, const struct changes *change) {
+static void add_unit_rays(struct farkas *f, const struct changes *change) {
   for (uint32_t i = 0; i < f->net->n_places; i++) {
     struct ray *ray = add_ray(f);
     if (ray == NULL)
@@ -87,7 +87,7 @@ static void begin(struct farkas *f, const struct changes *change) {
 
 /* ---- sums ---- */
 
-static int64_t divisor(int64_t a, int64_t b) {
+static int64_t gcd(int64_t a, int64_t b) {
   while (b != 0) {
     int64_t rest = a % b;
     a = b;
@@ -99,31 +99,31 @@ static int64_t divisor(int64_t a, int64_t b) {
 static void reduce(struct farkas *f, int64_t *value) {
   int64_t common = 0;
   for (uint32_t i = 0; i < f->width && common != 1; i++)
-    common = divisor(common, value[i]);
+    common = gcd(common, value[i]);
   for (uint32_t i = 0; i < f->width && common > 1; i++)
     value[i] /= common;
 }
 
 /* Combines two rays into `value` so that entry `at` becomes 0. False on overflow. */
-static bool sum_up(struct farkas *f, int64_t *value, const struct ray *grows,
-                   const struct ray *shrinks, uint32_t at) {
-  int64_t common = divisor(grows->value[at], shrinks->value[at]);
+static bool combine(struct farkas *f, int64_t *value, const struct ray *grows,
+                    const struct ray *shrinks, uint32_t at) {
+  int64_t common = gcd(grows->value[at], shrinks->value[at]);
   int64_t a = -(shrinks->value[at] / common), b = grows->value[at] / common, x, y;
-  bool large = false;
+  bool overflows = false;
   for (uint32_t i = 0; i < f->width; i++) {
-    large |= __builtin_mul_overflow(grows->value[i], a, &x);
-    large |= __builtin_mul_overflow(shrinks->value[i], b, &y);
-    large |= __builtin_add_overflow(x, y, &value[i]);
-    large |= value[i] == INT64_MIN; /* cannot be negated */
+    overflows |= __builtin_mul_overflow(grows->value[i], a, &x);
+    overflows |= __builtin_mul_overflow(shrinks->value[i], b, &y);
+    overflows |= __builtin_add_overflow(x, y, &value[i]);
+    overflows |= value[i] == INT64_MIN; /* cannot be negated */
   }
   f->work += f->width;
-  if (!large)
+  if (!overflows)
     reduce(f, value);
-  return !large;
+  return !overflows;
 }
 
 /* True if no other of the first n rays has its support within the union of a's and b's. */
-static bool are_neighbours(struct farkas *f, uint32_t a, uint32_t b, uint32_t n) {
+static bool are_adjacent(struct farkas *f, uint32_t a, uint32_t b, uint32_t n) {
   const uint64_t *of_a = f->ray[a].support, *of_b = f->ray[b].support;
   for (uint32_t i = 0; i < n; i++) {
     const uint64_t *support = f->ray[i].support;
@@ -168,14 +168,14 @@ static bool add_sums(struct farkas *f, uint32_t t, uint32_t n) {
         continue;
       if (f->work > FARKAS_WORK)
         return false;
-      if (!are_neighbours(f, a, b, n))
+      if (!are_adjacent(f, a, b, n))
         continue;
       struct ray *sum = add_ray(f);
       if (sum == NULL)
         return false;
       for (uint32_t k = 0; k < f->words; k++)
         sum->support[k] = f->ray[a].support[k] | f->ray[b].support[k];
-      if (!sum_up(f, sum->value, &f->ray[a], &f->ray[b], t))
+      if (!combine(f, sum->value, &f->ray[a], &f->ray[b], t))
         f->n--;
     }
   }
@@ -204,12 +204,12 @@ static void find_rays(struct farkas *f) {
 
 /* ---- bounds ---- */
 
-static void use_ray(const struct farkas *f, const struct ray *ray, uint32_t *bound) {
+static void tighten_bounds(const struct farkas *f, const struct ray *ray, uint32_t *bound) {
   uint64_t sum = 0, product;
   for (uint32_t i = 0; i < f->net->n_places; i++) {
-    bool large = __builtin_mul_overflow((uint64_t)ray->value[i],
-                                        (uint64_t)f->net->place[i].initial, &product);
-    if (large || __builtin_add_overflow(sum, product, &sum))
+    bool overflows = __builtin_mul_overflow((uint64_t)ray->value[i],
+                                            (uint64_t)f->net->place[i].initial, &product);
+    if (overflows || __builtin_add_overflow(sum, product, &sum))
       return;
   }
   for (uint32_t i = 0; i < f->net->n_places; i++)
@@ -219,12 +219,12 @@ static void use_ray(const struct farkas *f, const struct ray *ray, uint32_t *bou
 
 static void find(struct farkas *f, const struct net *net, const struct changes *change) {
   uint32_t width = net->n_places + net->n_transitions;
-  struct arena *arena = arena_inside(net->arena);
+  struct arena *arena = arena_open_nested(net->arena);
   *f = (struct farkas){.net = net, .arena = arena, .width = width, .words = (width + 63) / 64};
-  uint32_t room = FARKAS_ARENA / (uint32_t)(8 * (f->width + f->words) + 1);
-  f->most = room < FARKAS_RAYS ? room : FARKAS_RAYS;
-  f->ray = ARENA_ARRAY(arena, f->most, struct ray);
-  begin(f, change);
+  uint32_t capacity = FARKAS_ARENA / (uint32_t)(8 * (f->width + f->words) + 1);
+  f->max_rays = capacity < FARKAS_RAYS ? capacity : FARKAS_RAYS;
+  f->ray = ARENA_ARRAY(arena, f->max_rays, struct ray);
+  add_unit_rays(f, change);
   find_rays(f);
 }
 
@@ -232,7 +232,7 @@ void farkas_bounds(const struct net *net, const struct changes *change, uint32_t
   struct farkas f;
   find(&f, net, change);
   for (uint32_t i = 0; i < f.n; i++)
-    use_ray(&f, &f.ray[i], bound);
+    tighten_bounds(&f, &f.ray[i], bound);
   arena_close(f.arena);
 }
 
@@ -243,13 +243,13 @@ static bool shrinks(const struct farkas *f, const struct ray *ray) {
   return t < f->width;
 }
 
-uint32_t farkas_sums(const struct net *net, struct farkas_sum *sum, uint32_t most) {
+uint32_t farkas_sums(const struct net *net, struct farkas_sum *sum, uint32_t max) {
   struct farkas f;
   struct changes change;
   uint32_t n = 0;
   change_make(&change, net);
   find(&f, net, &change);
-  for (uint32_t i = 0; i < f.n && n < most; i++) {
+  for (uint32_t i = 0; i < f.n && n < max; i++) {
     if (!shrinks(&f, &f.ray[i]))
       continue;
     int64_t *value = ARENA_ARRAY(net->arena, f.width, int64_t);

@@ -18,6 +18,6 @@ struct farkas_sum {
 };
 
 /* Finds up to `max` such sums, allocated in the net's arena. Returns their number. */
-uint32_t farkas_sums(const struct net *, struct farkas_sum *, uint32_t most);
+uint32_t farkas_sums(const struct net *, struct farkas_sum *, uint32_t max);
 
 #endif

@@ -39,7 +39,7 @@ static bool wide_guards_hold(const struct fire *f, const struct fire_action *a,
   const struct fire_wide *guard = f->wide_guard + a->wide_guard;
   for (uint32_t i = 0; i < a->n_wide_guards; i++) {
     uint32_t value = load(state + guard[i].offset, guard[i].bytes);
-    if (value < guard[i].low || value > guard[i].most)
+    if (value < guard[i].low || value > guard[i].max)
       return false;
   }
   return true;
@@ -76,20 +76,22 @@ static inline void copy(uint8_t *to, const uint8_t *from, uint32_t bytes) {
   }
 }
 
-static void do_wide(const struct fire *f, const struct fire_action *a, uint8_t *row) {
+static void apply_wide_effects(const struct fire *f, const struct fire_action *a,
+                               uint8_t *row) {
   const struct fire_wide *effect = f->wide_effect + a->wide_effect;
   for (uint32_t i = 0; i < a->n_wide_effects; i++) {
     uint8_t *at = row + effect[i].offset;
-    store(at, effect[i].bytes, (load(at, effect[i].bytes) & effect[i].most) + effect[i].by);
+    store(at, effect[i].bytes, (load(at, effect[i].bytes) & effect[i].max) + effect[i].by);
   }
 }
 
 /* The first counter that the action would overflow, or NULL. */
-static const struct fire_limit *passed(const struct fire *f, const struct fire_action *a,
-                                       const uint8_t *state) {
+static const struct fire_limit *first_overflow(const struct fire *f,
+                                               const struct fire_action *a,
+                                               const uint8_t *state) {
   const struct fire_limit *limit = f->limit + a->limit;
   for (uint32_t i = 0; i < a->n_limits; i++)
-    if (limit[i].never || load(state + limit[i].offset, limit[i].bytes) > limit[i].most)
+    if (limit[i].always_fails || load(state + limit[i].offset, limit[i].bytes) > limit[i].max)
       return &limit[i];
   return NULL;
 }
@@ -107,8 +109,8 @@ static inline void emit(const struct fire *f, uint32_t action, const uint8_t *st
   *edge = (struct ts_edge){
       .event = {action, 0}, .length = f->bytes, .kind = TS_FINE, .changed = a->changed};
   if (__builtin_expect((a->n_wide_effects | a->n_limits) != 0, 0)) {
-    const struct fire_limit *limit = passed(f, a, state);
-    do_wide(f, a, row);
+    const struct fire_limit *limit = first_overflow(f, a, state);
+    apply_wide_effects(f, a, row);
     if (limit != NULL) {
       edge->kind = TS_MODEL_ERROR;
       edge->fault = limit->fault;
@@ -132,7 +134,7 @@ static uint32_t count_range(const struct firing *w, uint32_t a, uint32_t b) {
   for (uint32_t i = a; i < b; i++) {
     const struct fire_action *action = &f->action[i];
     *w->counted += guards_hold(f, action, w->state) &&
-                   (action->n_limits == 0 || passed(f, action, w->state) == NULL) &&
+                   (action->n_limits == 0 || first_overflow(f, action, w->state) == NULL) &&
                    (w->skip == NULL || !bits_test(w->skip, i));
   }
   return b;
@@ -276,8 +278,8 @@ static uint32_t first_ranked(const struct fire *f, const uint8_t *state) {
 __attribute__((noinline)) static uint32_t fire_highest(struct firing w) {
   const struct fire *f = w.f;
   const uint32_t first = first_ranked(f, w.state);
-  for (uint32_t i = first; i < f->n_actions && f->ranked[i].rank == f->ranked[first].rank;
-       i++) {
+  for (uint32_t i = first;
+       i < f->n_actions && f->ranked[i].priority == f->ranked[first].priority; i++) {
     const uint32_t action = f->ranked[i].action;
     if (has_tokens(f, action, w.state) && fire_range(&w, action, action + 1) == action)
       return action;
@@ -298,7 +300,7 @@ int32_t fire_successors(const struct fire *f, const uint8_t *state, struct ts_ev
 }
 
 /* Each unit contributes its largest range, and each counter all the actions it watches. */
-uint32_t fire_most(const struct fire *f) {
+uint32_t fire_max_enabled(const struct fire *f) {
   uint64_t most = f->n_always + f->counter[8 * f->n_words] - f->counter[0];
   for (uint32_t i = 0; i < f->n_wide + f->n_units; i++) {
     const struct fire_unit *unit = &f->wide[i];
@@ -315,14 +317,15 @@ uint32_t fire_most(const struct fire *f) {
 bool fire_enabled(const struct fire *f, uint32_t action, const uint8_t *state) {
   if (!has_tokens(f, action, state))
     return false;
-  return f->ranked == NULL || f->ranked[first_ranked(f, state)].rank ==
-                                  f->net->transition[f->transition[action]].rank;
+  return f->ranked == NULL || f->ranked[first_ranked(f, state)].priority ==
+                                  f->net->transition[f->transition[action]].priority;
 }
 
 /* Subtracts the effects modulo the slot size, just as they were added, so the predecessor is
  * unique. The guards may not notice if the subtraction wraps, but such a state is
  * unreachable. */
-bool fire_undo(const struct fire *f, uint32_t action, const uint8_t *state, uint8_t *row) {
+bool fire_predecessor(const struct fire *f, uint32_t action, const uint8_t *state,
+                      uint8_t *row) {
   const struct fire_action *a = &f->action[action];
   const struct fire_effect *effect = f->effect + a->effect;
   const struct fire_wide *wide = f->wide_effect + a->wide_effect;

@@ -24,13 +24,13 @@ struct fire_effect { /* on a slot of one byte: += by, modulo 256 */
 
 struct fire_wide { /* a guard or effect on a slot of 2 or 4 bytes, or a reset of any slot */
   uint32_t offset, bytes;
-  uint32_t low, most; /* guard: low <= value <= max; effect: (value & max) + by */
+  uint32_t low, max; /* guard: low <= value <= max; effect: (value & max) + by */
   uint32_t by;
 };
 
 struct fire_limit { /* overflow check of a counter: before firing, it may hold at most `max` */
-  uint32_t offset, bytes, most, fault;
-  bool never; /* the action adds more than the slot can hold, even if it is empty */
+  uint32_t offset, bytes, max, fault;
+  bool always_fails; /* the action adds more than the slot can hold, even if it is empty */
 };
 
 enum fire_watching { FIRE_UNWATCHED, FIRE_BYTE, FIRE_WIDE };
@@ -52,7 +52,7 @@ struct fire_unit {
 };
 
 struct fire_ranked {
-  uint32_t action, rank;
+  uint32_t action, priority;
 };
 
 struct fire {
@@ -89,14 +89,14 @@ bool fire_enabled(const struct fire *, uint32_t action, const uint8_t *state);
 
 /* Writes to `row` the only state from which the action can have led to `state`. False if the
  * action is not enabled there. Not for nets with reset arcs. */
-bool fire_undo(const struct fire *, uint32_t action, const uint8_t *state, uint8_t *row);
+bool fire_predecessor(const struct fire *, uint32_t action, const uint8_t *state, uint8_t *row);
 
 /* Counts the enabled actions that overflow no counter and are not in the bitmap `skip` (or
  * NULL). Not for nets with priorities. */
 uint32_t fire_count(const struct fire *, const uint8_t *state, const uint64_t *skip);
 
 /* An upper bound on the number of actions enabled in one state; TS_NONE if unknown. */
-uint32_t fire_most(const struct fire *);
+uint32_t fire_max_enabled(const struct fire *);
 
 /* Whether any action is enabled. */
 bool fire_any(const struct fire *, const uint8_t *state);

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct laying {
+struct layout_builder {
   const struct net *net;
   const struct changes *change;
   struct conserve *search;
@@ -30,7 +30,7 @@ static int ascending(const void *left, const void *right) {
 }
 
 /* Sorts the places, so that the unit's values do not depend on the order of discovery. */
-static void make_unit(struct laying *l, const uint32_t *place, uint32_t n) {
+static void make_unit(struct layout_builder *l, const uint32_t *place, uint32_t n) {
   uint32_t *sorted = ARENA_ARRAY(l->net->arena, n, uint32_t);
   memcpy(sorted, place, n * sizeof *sorted);
   qsort(sorted, n, sizeof *sorted, ascending);
@@ -38,12 +38,12 @@ static void make_unit(struct laying *l, const uint32_t *place, uint32_t n) {
   *slot = (struct net_slot){.bytes = n <= 256 ? 1 : 2,
                             .is_unit = true,
                             .is_bounded = true,
-                            .most = n - 1,
+                            .max = n - 1,
                             .n_places = n,
                             .place = sorted};
   for (uint32_t i = 0; i < n; i++) {
     l->taken[sorted[i]] = true;
-    l->layout->spot[sorted[i]] = (struct net_spot){l->n, i};
+    l->layout->encoding[sorted[i]] = (struct net_encoding){l->n, i};
     if (l->net->place[sorted[i]].initial > 0)
       slot->initial = i;
   }
@@ -52,22 +52,22 @@ static void make_unit(struct laying *l, const uint32_t *place, uint32_t n) {
 
 /* Sets `taken` for the places that must not join a unit: a reset would break the unit's
  * invariant, and an inhibitor arc needs a counter to compare with. */
-static void set_special(struct laying *l, bool taken) {
+static void reserve_special(struct layout_builder *l, bool taken) {
   const struct net *net = l->net;
-  for (uint32_t k = 0; k < net_count_arcs(net, &net->below); k++)
-    l->taken[net->below.at[k].place] = taken;
+  for (uint32_t k = 0; k < net_count_arcs(net, &net->inhibitor); k++)
+    l->taken[net->inhibitor.at[k].place] = taken;
   for (uint32_t k = 0; k < net_count_arcs(net, &net->reset); k++)
     l->taken[net->reset.at[k].place] = taken;
 }
 
-static void find_units(struct laying *l) {
-  struct conserve_want want = {.exact = true, .most = 1, .barred = l->taken};
+static void find_units(struct layout_builder *l) {
+  struct conserve_goal goal = {.exact = true, .max_tokens = 1, .excluded = l->taken};
   for (uint32_t i = 0; i < l->net->n_places; i++) {
     const uint32_t *place = NULL;
     uint64_t tokens = 0;
     if (l->taken[i] || l->net->place[i].initial != 1)
       continue;
-    uint32_t n = conserve_find(l->search, i, &want, &place, &tokens);
+    uint32_t n = conserve_find(l->search, i, &goal, &place, &tokens);
     if (n > 1 && tokens == 1)
       make_unit(l, place, n);
   }
@@ -78,20 +78,20 @@ static void find_units(struct laying *l) {
 /* Returns a bound for each place outside the units, or UINT32_MAX where none is found. A set
  * whose token count never grows bounds all its places at once; sets with few tokens are tried
  * first. In small nets, weighted sums are used as well. */
-static uint32_t *find_bounds(struct laying *l) {
+static uint32_t *find_bounds(struct layout_builder *l) {
   static const uint64_t round[] = {1, 255, 65535, INT32_MAX};
   const struct net *net = l->net;
   uint32_t *bound = ARENA_ARRAY(net->arena, net->n_places, uint32_t);
   memset(bound, 0xFF, net->n_places * sizeof *bound);
   for (uint32_t r = 0; r < sizeof round / sizeof *round; r++) {
-    conserve_renew(l->search);
+    conserve_reset_work(l->search);
     for (uint32_t i = 0; i < net->n_places; i++) {
-      struct conserve_want want = {.exact = false, .most = round[r]};
+      struct conserve_goal goal = {.exact = false, .max_tokens = round[r]};
       const uint32_t *set = NULL;
       uint64_t tokens = 0;
       if (l->taken[i] || bound[i] != UINT32_MAX)
         continue;
-      uint32_t n = conserve_find(l->search, i, &want, &set, &tokens);
+      uint32_t n = conserve_find(l->search, i, &goal, &set, &tokens);
       for (uint32_t k = 0; k < n; k++)
         if (bound[set[k]] > tokens)
           bound[set[k]] = (uint32_t)tokens;
@@ -108,20 +108,20 @@ static uint32_t *find_bounds(struct laying *l) {
   return bound;
 }
 
-static void make_counter(struct laying *l, uint32_t place, uint32_t bound) {
+static void make_counter(struct layout_builder *l, uint32_t place, uint32_t bound) {
   uint32_t initial = l->net->place[place].initial;
   bool is_bounded = bound != UINT32_MAX;
-  uint32_t room = l->bits == 8 ? 255 : l->bits == 16 ? 65535 : UINT32_MAX;
-  uint32_t most = is_bounded ? bound : initial > room ? UINT32_MAX : room;
+  uint32_t capacity = l->bits == 8 ? 255 : l->bits == 16 ? 65535 : UINT32_MAX;
+  uint32_t max = is_bounded ? bound : initial > capacity ? UINT32_MAX : capacity;
   uint32_t *own = ARENA_ARRAY(l->net->arena, 1, uint32_t);
   *own = place;
   l->taken[place] = true;
-  l->layout->spot[place] = (struct net_spot){l->n, 0};
-  l->slot[l->n++] = (struct net_slot){.bytes = most <= 255     ? 1
-                                               : most <= 65535 ? 2
-                                                               : 4,
+  l->layout->encoding[place] = (struct net_encoding){l->n, 0};
+  l->slot[l->n++] = (struct net_slot){.bytes = max <= 255     ? 1
+                                               : max <= 65535 ? 2
+                                                              : 4,
                                       .is_bounded = is_bounded,
-                                      .most = most,
+                                      .max = max,
                                       .n_places = 1,
                                       .place = own,
                                       .initial = initial};
@@ -129,12 +129,12 @@ static void make_counter(struct laying *l, uint32_t place, uint32_t bound) {
 
 /* ---- order and offsets ---- */
 
-static uint32_t rank(const struct net_slot *slot) {
+static uint32_t slot_class(const struct net_slot *slot) {
   return slot->bytes == 4 ? 0 : slot->bytes == 2 ? 1 : slot->is_unit ? 2 : 3;
 }
 
 /* Sorts the slots stably by slot_class(), assigns their offsets and renumbers them. */
-static void place_slots(struct laying *l) {
+static void assign_offsets(struct layout_builder *l) {
   struct net_layout *layout = l->layout;
   uint32_t *number = ARENA_ARRAY(l->net->arena, l->n, uint32_t);
   uint32_t n = 0, offset = 0;
@@ -145,7 +145,7 @@ static void place_slots(struct laying *l) {
     if (want == 3)
       layout->counter_begin = offset;
     for (uint32_t i = 0; i < l->n; i++) {
-      if (rank(&l->slot[i]) != want)
+      if (slot_class(&l->slot[i]) != want)
         continue;
       number[i] = n;
       layout->slot[n] = l->slot[i];
@@ -157,27 +157,27 @@ static void place_slots(struct laying *l) {
   layout->n_slots = n;
   layout->bytes = (offset + 7) & ~7u;
   for (uint32_t i = 0; i < l->net->n_places; i++)
-    layout->spot[i].slot = number[layout->spot[i].slot];
+    layout->encoding[i].slot = number[layout->encoding[i].slot];
 }
 
 struct net_layout *net_layout(const struct net *net, uint32_t bits, const char **why) {
   struct arena *arena = net->arena;
   struct changes change;
   change_make(&change, net);
-  struct laying l = {
+  struct layout_builder l = {
       .net = net, .change = &change, .search = conserve_open(net, &change), .bits = bits};
   l.layout = ARENA_NEW(arena, struct net_layout);
-  l.layout->spot = ARENA_ARRAY(arena, net->n_places, struct net_spot);
+  l.layout->encoding = ARENA_ARRAY(arena, net->n_places, struct net_encoding);
   l.slot = ARENA_ARRAY(arena, net->n_places, struct net_slot);
   l.taken = ARENA_ARRAY(arena, net->n_places, bool);
-  set_special(&l, true);
+  reserve_special(&l, true);
   find_units(&l);
-  set_special(&l, false);
+  reserve_special(&l, false);
   const uint32_t *bound = find_bounds(&l);
   for (uint32_t i = 0; i < net->n_places; i++)
     if (!l.taken[i])
       make_counter(&l, i, bound[i]);
-  place_slots(&l);
+  assign_offsets(&l);
   if (l.layout->bytes <= TS_MAX_BYTES)
     return l.layout;
   *why =
@@ -197,7 +197,7 @@ uint64_t net_group_tokens(const struct net_layout *layout, const struct net_grou
 }
 
 uint32_t net_tokens(const struct net_layout *layout, uint32_t place, const uint8_t *state) {
-  struct net_spot spot = layout->spot[place];
+  struct net_encoding spot = layout->encoding[place];
   const struct net_slot *slot = &layout->slot[spot.slot];
   const uint8_t *at = state + slot->offset;
   uint32_t value = at[0];

@@ -16,20 +16,20 @@ struct net_slot {
   uint8_t bytes; /* 1, 2 or 4 */
   bool is_unit;
   bool is_bounded;   /* of a counter: `max` is a proven bound, not just the slot's capacity */
-  uint32_t most;     /* largest value */
+  uint32_t max;      /* largest value */
   uint32_t n_places; /* 1 for a counter */
   const uint32_t *place; /* of a unit: the marked place for each value */
   uint32_t initial;
 };
 
-struct net_spot {       /* where a place is stored */
+struct net_encoding {   /* where a place is stored */
   uint32_t slot, value; /* value: that of the unit when this place is marked */
 };
 
 struct net_layout {
   uint32_t n_slots, bytes; /* bytes: a multiple of 8 */
   struct net_slot *slot;   /* by offset: 4 bytes, 2 bytes, one-byte units, one-byte counters */
-  struct net_spot *spot;   /* [place] */
+  struct net_encoding *encoding; /* [place] */
   /* The offsets at which the one-byte units begin, and the one-byte counters begin and end. */
   uint32_t unit_begin, counter_begin, counter_end;
 };

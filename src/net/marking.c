@@ -4,7 +4,8 @@
 #include "net/final.h"
 #include "net/fire.h"
 
-static int64_t count(const struct fire *f, const struct net_term *term, const uint8_t *state) {
+static int64_t count_tokens(const struct fire *f, const struct net_term *term,
+                            const uint8_t *state) {
   uint64_t sum = (uint64_t)term->value;
   for (uint32_t i = 0; i < term->n; i++)
     sum += net_tokens(f->layout, term->item[i], state);
@@ -19,15 +20,15 @@ static bool any_enabled(const struct fire *f, const struct net_term *term,
   return false;
 }
 
-static bool is_bounded(const struct fire *f, int64_t most, const uint8_t *state) {
+static bool is_bounded(const struct fire *f, int64_t bound, const uint8_t *state) {
   for (uint32_t i = 0; i < f->net->n_place_groups; i++)
-    if (f->net->place_group[i].most_constant > (uint64_t)most)
+    if (f->net->place_group[i].max_constant > (uint64_t)bound)
       return false;
   for (uint32_t i = 0; i < f->layout->n_slots; i++) {
     const struct net_slot *slot = &f->layout->slot[i];
     if (slot->is_unit
-            ? most < 1
-            : slot->most > most && net_tokens(f->layout, slot->place[0], state) > most)
+            ? bound < 1
+            : slot->max > bound && net_tokens(f->layout, slot->place[0], state) > bound)
       return false;
   }
   return true;
@@ -57,7 +58,7 @@ int64_t net_evaluate(const struct fire *f, const struct net_term *term, const ui
   case NET_CONST:
     return term->value;
   case NET_TOKENS:
-    return count(f, term, state);
+    return count_tokens(f, term, state);
   case NET_FIREABLE:
     return any_enabled(f, term, state);
   case NET_DEAD:

@@ -15,7 +15,7 @@
 
 #include <string.h>
 
-struct shaping {
+struct shape_builder {
   const struct net *net;
   const struct net_layout *layout;
   const struct fire *fire;
@@ -26,7 +26,7 @@ struct shaping {
 
 /* ---- variables, slots, components ---- */
 
-static const char *slot_name(const struct shaping *s, const struct net_slot *slot) {
+static const char *slot_name(const struct shape_builder *s, const struct net_slot *slot) {
   const char *first = s->net->place[slot->place[0]].name;
   if (!slot->is_unit)
     return first;
@@ -36,10 +36,10 @@ static const char *slot_name(const struct shaping *s, const struct net_slot *slo
 }
 
 static uint8_t bits_of(const struct net_slot *slot) {
-  return (uint8_t)(slot->most == 0 ? 0 : 32 - __builtin_clz(slot->most));
+  return (uint8_t)(slot->max == 0 ? 0 : 32 - __builtin_clz(slot->max));
 }
 
-static void add_variable(struct shaping *s, uint32_t i, struct ts_variable *variable,
+static void add_variable(struct shape_builder *s, uint32_t i, struct ts_variable *variable,
                          struct ts_slot *ts_slot) {
   const struct net_slot *slot = &s->layout->slot[i];
   uint32_t component = slot->offset / 8 / s->component_words;
@@ -50,7 +50,7 @@ static void add_variable(struct shaping *s, uint32_t i, struct ts_variable *vari
                                    .n_slots = 1,
                                    .is_location = slot->is_unit,
                                    .type = slot->is_unit ? "unit" : "tokens",
-                                   .place = group->where};
+                                   .position = group->position};
   *ts_slot = (struct ts_slot){
       .variable = i, .offset = slot->offset, .bytes = slot->bytes, .bits = bits_of(slot)};
   if (!slot->is_unit)
@@ -64,7 +64,7 @@ static void add_variable(struct shaping *s, uint32_t i, struct ts_variable *vari
 
 /* Components are ranges of whole words, so incremental hashing visits one range for each. There
  * are at most 63, so that each has its own bit in ts_edge.changed. */
-static void add_components(struct shaping *s) {
+static void add_components(struct shape_builder *s) {
   uint32_t bytes = 8 * s->component_words, slot = 0;
   uint32_t n = (s->layout->bytes + bytes - 1) / bytes;
   struct ts_component *component = ARENA_ARRAY(s->net->arena, n, struct ts_component);
@@ -84,7 +84,7 @@ static void add_components(struct shaping *s) {
   s->shape->component = component;
 }
 
-static void add_slots(struct shaping *s) {
+static void add_slots(struct shape_builder *s) {
   uint32_t n = s->layout->n_slots;
   struct ts_variable *variable = ARENA_ARRAY(s->net->arena, n, struct ts_variable);
   struct ts_slot *slot = ARENA_ARRAY(s->net->arena, n, struct ts_slot);
@@ -96,7 +96,7 @@ static void add_slots(struct shaping *s) {
 }
 
 /* Adds an overflow fault for each counter without a proven bound. */
-static void add_faults(struct shaping *s) {
+static void add_faults(struct shape_builder *s) {
   struct arena *arena = s->net->arena;
   uint32_t n = s->layout->n_slots;
   struct ts_fault *fault = ARENA_ARRAY(arena, n, struct ts_fault);
@@ -110,19 +110,19 @@ static void add_faults(struct shaping *s) {
     fault[s->shape->n_faults++] = (struct ts_fault){
         .message = slot->bytes == 4
                        ? arena_printf(arena, "place %s would hold more than %u tokens",
-                                      place->name, slot->most)
+                                      place->name, slot->max)
                        : arena_printf(arena,
                                       "place %s would hold more than the %u tokens that there "
                                       "is room for: try --token-bits %u",
-                                      place->name, slot->most, slot->bytes == 1 ? 16 : 32),
-        .place = s->net->place_group[place->group].where};
+                                      place->name, slot->max, slot->bytes == 1 ? 16 : 32),
+        .position = s->net->place_group[place->group].position};
   }
   s->shape->fault = fault;
 }
 
 /* ---- actions ---- */
 
-static void add_actions(struct shaping *s) {
+static void add_actions(struct shape_builder *s) {
   const struct fire *f = s->fire;
   struct ts_action *action = ARENA_ARRAY(s->net->arena, f->n_actions, struct ts_action);
   struct ts_mover *mover = ARENA_ARRAY(s->net->arena, f->n_actions, struct ts_mover);
@@ -131,7 +131,7 @@ static void add_actions(struct shaping *s) {
     mover[i] = (struct ts_mover){.component = TS_NONE,
                                  .name = "net",
                                  .text = t->name,
-                                 .place = s->net->transition_group[t->group].where};
+                                 .position = s->net->transition_group[t->group].position};
     action[i] = (struct ts_action){1, &mover[i]};
   }
   s->shape->n_actions = f->n_actions;
@@ -139,10 +139,10 @@ static void add_actions(struct shaping *s) {
 }
 
 /* Adds the slots of t's arcs to a set of n slots, without duplicates. Returns the new size. */
-static uint32_t add_special(const struct shaping *s, const struct net_arcs *arcs, uint32_t t,
-                            uint32_t *set, uint32_t n) {
+static uint32_t add_special(const struct shape_builder *s, const struct net_arcs *arcs,
+                            uint32_t t, uint32_t *set, uint32_t n) {
   for (uint32_t k = arcs->start[t]; k < arcs->start[t + 1]; k++) {
-    const uint32_t slot = s->layout->spot[arcs->at[k].place].slot;
+    const uint32_t slot = s->layout->encoding[arcs->at[k].place].slot;
     uint32_t i = 0;
     while (i < n && set[i] != slot)
       i++;
@@ -154,7 +154,7 @@ static uint32_t add_special(const struct shaping *s, const struct net_arcs *arcs
 
 /* Adds a group of all slots. Transitions below the highest priority read it, because whether
  * they may fire can depend on any place. */
-static void add_whole_group(struct shaping *s) {
+static void add_whole_group(struct shape_builder *s) {
   static const uint32_t start[] = {0, 1};
   struct ts_range *all = ARENA_NEW(s->net->arena, struct ts_range);
   *all = (struct ts_range){0, s->layout->n_slots};
@@ -165,11 +165,11 @@ static void add_whole_group(struct shaping *s) {
 
 /* Builds the read sets, or the write sets. A transition reads the slots of all its arcs, and
  * writes those whose value it may change. */
-static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
+static void add_sets(struct shape_builder *s, struct ts_rows *rows, bool writes) {
   const struct fire *f = s->fire;
   const struct net *net = s->net;
   size_t most = (size_t)net->in.start[net->n_transitions] + net->out.start[net->n_transitions] +
-                net_count_arcs(net, &net->below) + net_count_arcs(net, &net->reset) +
+                net_count_arcs(net, &net->inhibitor) + net_count_arcs(net, &net->reset) +
                 f->n_actions;
   uint32_t *start = ARENA_ARRAY(net->arena, (size_t)f->n_actions + 1, uint32_t);
   uint32_t *item = ARENA_ARRAY(net->arena, most, uint32_t), n = 0;
@@ -180,7 +180,7 @@ static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
     for (uint32_t side = 0; side < 2; side++) {
       const struct net_arcs *arcs = side == 0 ? &net->in : &net->out;
       for (uint32_t k = arcs->start[t]; k < arcs->start[t + 1]; k++) {
-        struct net_spot spot = s->layout->spot[arcs->at[k].place];
+        struct net_encoding spot = s->layout->encoding[arcs->at[k].place];
         bool is_unit = s->layout->slot[spot.slot].is_unit;
         int64_t amount = is_unit ? spot.value : arcs->at[k].weight;
         if (seen[spot.slot] != i + 1)
@@ -196,8 +196,9 @@ static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
         item[kept++] = item[k];
     n = from + add_special(s, &net->reset, t, item + from, kept - from);
     if (!writes)
-      n = from + add_special(s, &net->below, t, item + from, n - from);
-    if (!writes && s->shape->n_groups > 0 && net->transition[t].rank < f->ranked[0].rank) {
+      n = from + add_special(s, &net->inhibitor, t, item + from, n - from);
+    if (!writes && s->shape->n_groups > 0 &&
+        net->transition[t].priority < f->ranked[0].priority) {
       n = from;
       item[n++] = s->layout->n_slots;
     }
@@ -207,7 +208,7 @@ static void add_sets(struct shaping *s, struct ts_rows *rows, bool writes) {
 }
 
 /* Lists the 8-byte words that each action writes, ascending and without duplicates. */
-static void add_words(struct shaping *s) {
+static void add_words(struct shape_builder *s) {
   const struct ts_rows *writes = &s->shape->writes;
   const uint32_t n_actions = s->shape->n_actions;
   struct arena *arena = s->net->arena;
@@ -230,7 +231,7 @@ static void add_words(struct shaping *s) {
 
 /* ---- properties ---- */
 
-static void add_properties(struct shaping *s, const struct net_options *options) {
+static void add_properties(struct shape_builder *s, const struct net_options *options) {
   struct ts_property *property =
       ARENA_ARRAY(s->net->arena, options->n_properties, struct ts_property);
   for (uint32_t i = 0; i < options->n_properties; i++)
@@ -329,7 +330,7 @@ static int32_t ends(const struct ts *ts, const uint8_t *state, uint32_t length) 
 
 static uint32_t undo(const struct ts *ts, const uint8_t *state, uint32_t length,
                      struct ts_event event, uint8_t *row) {
-  return fire_undo(net_model_of(ts)->fire, event.action, state, row) ? length : 0;
+  return fire_predecessor(net_model_of(ts)->fire, event.action, state, row) ? length : 0;
 }
 
 static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
@@ -356,13 +357,14 @@ static const struct ts_code net_code = {.abi = TS_ABI,
                                         .measure = measure,
                                         .letter = letter};
 
-static void make_shape(struct shaping *s, const struct net_options *options) {
-  *s->shape = (struct ts_shape){.name = s->net->name,
-                                .model_hash = s->net->hash,
-                                .max_bytes = s->layout->bytes,
-                                .fixed_length = true,
-                                .places = options->is_widened ? options->counter_bits : 0,
-                                .n_initial = 1};
+static void make_shape(struct shape_builder *s, const struct net_options *options) {
+  *s->shape =
+      (struct ts_shape){.name = s->net->name,
+                        .model_hash = s->net->hash,
+                        .max_bytes = s->layout->bytes,
+                        .fixed_length = true,
+                        .process_slots = options->is_widened ? options->counter_bits : 0,
+                        .n_initial = 1};
   add_slots(s);
   add_components(s);
   add_faults(s);
@@ -374,12 +376,12 @@ static void make_shape(struct shaping *s, const struct net_options *options) {
   add_sets(s, &s->shape->writes, true);
   if (patch_is_long(s->shape))
     add_words(s);
-  s->shape->most_events = fire_most(s->fire);
+  s->shape->max_events = fire_max_enabled(s->fire);
   add_properties(s, options);
   s->shape->control = net_control(s->net, s->layout, s->fire, options->n_properties > 0);
 }
 
-static void add_explanations(struct shaping *s, const struct net_options *options) {
+static void add_explanations(struct shape_builder *s, const struct net_options *options) {
   struct arena *arena = s->net->arena;
   struct ts_notes *notes = ARENA_NEW(arena, struct ts_notes);
   const struct net_term **holds =
@@ -397,10 +399,10 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
   if (layout == NULL)
     return NULL;
   struct net_model *model = ARENA_NEW(net->arena, struct net_model);
-  struct shaping s = {.net = net,
-                      .layout = layout,
-                      .shape = ARENA_NEW(net->arena, struct ts_shape),
-                      .component_words = (layout->bytes / 8 + 62) / 63};
+  struct shape_builder s = {.net = net,
+                            .layout = layout,
+                            .shape = ARENA_NEW(net->arena, struct ts_shape),
+                            .component_words = (layout->bytes / 8 + 62) / 63};
   if (s.component_words == 0)
     s.component_words = 1;
   make_shape(&s, options);
@@ -418,9 +420,9 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
   model->code.ends = net->n_finals > 0 ? ends : NULL;
   model->code.undo = net_count_arcs(net, &net->reset) > 0 ? NULL : undo;
   model->wants_backward = options->backward;
-  if (options->backward && net_why_forward(net) == NULL) {
+  if (options->backward && net_why_no_predecessors(net) == NULL) {
     model->backward = net_backward_make(net, layout, s.component_words, s.fault, s.fire);
-    s.shape->most_predecessors = net_most_predecessors(model->backward);
+    s.shape->max_predecessors = net_max_predecessors(model->backward);
     model->code.predecessors = predecessors;
     model->code.n_predecessors = n_predecessors;
     model->code.all_predecessors = all_predecessors;
@@ -447,7 +449,7 @@ struct net_model *net_widen(const struct net_model *model, uint32_t bits, const 
   return net_open(model->net, &options, why);
 }
 
-const char *net_why_forward(const struct net *net) {
+const char *net_why_no_predecessors(const struct net *net) {
   return net_count_arcs(net, &net->reset) > 0 ? "it has reset arcs"
          : net->has_priorities                ? "it has priorities"
                                               : NULL;
@@ -469,6 +471,6 @@ bool net_group_enabled(const struct net_model *model, uint32_t group, const uint
   return false;
 }
 
-const struct net_model *net_model_if(const struct ts *ts) {
+const struct net_model *net_model_or_null(const struct ts *ts) {
   return ts_code(ts)->successors == successors ? net_model_of(ts) : NULL;
 }

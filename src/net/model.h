@@ -59,7 +59,7 @@ struct net_model *net_open(const struct net *, const struct net_options *, const
 struct net_model *net_widen(const struct net_model *, uint32_t bits, const char **why);
 
 /* Why the predecessors of the net's markings cannot be computed, or NULL if they can. */
-const char *net_why_forward(const struct net *);
+const char *net_why_no_predecessors(const struct net *);
 
 /* Appends claims and their atoms to the model. The new claims' atom numbers index `atom`. */
 void net_add_claims(struct ts *, const struct net_atom *atom, uint32_t n_atoms,
@@ -71,7 +71,7 @@ static inline const struct net_model *net_model_of(const struct ts *ts) {
 }
 
 /* The model of any ts, or NULL if it is not a net. */
-const struct net_model *net_model_if(const struct ts *);
+const struct net_model *net_model_or_null(const struct ts *);
 
 /* The initial marking, in the net's arena. */
 const uint8_t *net_initial(const struct net_model *);

@@ -42,17 +42,17 @@ struct net_place {
 
 struct net_transition {
   const char *name;
-  uint32_t group; /* the declared transition that it was unfolded from */
-  uint32_t rank;  /* it fires only if no transition of a higher priority could */
+  uint32_t group;    /* the declared transition that it was unfolded from */
+  uint32_t priority; /* it fires only if no transition of a higher priority could */
 };
 
 /* A place or transition as declared in the file, with all its colours. */
 struct net_group {
   const char *id, *name;
-  struct ts_place where;
-  uint32_t first, n;      /* its unfolded places or transitions, which are consecutive */
-  uint64_t constant;      /* of a place: total tokens in its dropped (constant) places */
-  uint64_t most_constant; /* the maximum in one dropped place */
+  struct ts_position position;
+  uint32_t first, n;     /* its unfolded places or transitions, which are consecutive */
+  uint64_t constant;     /* of a place: total tokens in its dropped (constant) places */
+  uint64_t max_constant; /* the maximum in one dropped place */
 };
 
 /* Arcs, with one row per transition. A row is sorted by place and has no place twice. */
@@ -80,13 +80,13 @@ struct net {
   struct net_transition *transition;
   struct net_group *place_group, *transition_group;
   struct net_arcs in, out;
-  struct net_arcs below;                /* the place must hold fewer tokens than the weight */
+  struct net_arcs inhibitor;            /* the place must hold fewer tokens than the weight */
   struct net_arcs reset;                /* weights are unused */
   bool has_priorities;                  /* not all priorities are equal */
   bool places_by_id, transitions_by_id; /* unfolded names are built from ids, not from names */
   uint32_t n_finals;
   const struct net_final *final;
-  struct ts_place unmodelled_at;
+  struct ts_position unmodelled_at;
   const char *unmodelled; /* an ignored feature of the file, such as "a data guard"; or NULL */
   struct net_dropped *dropped; /* by net_trim() */
   uint32_t n_dropped;

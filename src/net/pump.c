@@ -19,7 +19,7 @@
 struct node {
   uint32_t parent, action; /* TS_NONE: the initial marking */
   /* tokens in all counters: in this marking, and the minimum on its path */
-  uint64_t tokens, least;
+  uint64_t tokens, min_tokens;
   uint8_t state[];
 };
 
@@ -28,7 +28,7 @@ struct tree {
   struct budget *budget;
   size_t size; /* of a node */
   uint8_t *nodes;
-  uint64_t n, room;
+  uint64_t n, capacity;
   uint32_t *table; /* hash table of node numbers plus 1; 0: empty */
   uint64_t slots, work;
 };
@@ -50,8 +50,8 @@ static bool grows(const struct net_model *m, const uint8_t *const ends[2], uint3
   return net_tokens(m->layout, place, ends[1]) > net_tokens(m->layout, place, ends[0]);
 }
 
-static bool meets_growth(const struct net_model *m, const uint8_t *const ends[2],
-                         const struct net_arcs *arcs, uint32_t t) {
+static bool has_growing_place(const struct net_model *m, const uint8_t *const ends[2],
+                              const struct net_arcs *arcs, uint32_t t) {
   for (uint32_t k = arcs->start[t]; k < arcs->start[t + 1]; k++)
     if (grows(m, ends, arcs->at[k].place))
       return true;
@@ -61,7 +61,7 @@ static bool meets_growth(const struct net_model *m, const uint8_t *const ends[2]
 /* Whether transition t is disabled in `state`, and stays so however much the places grow. */
 static bool stays_disabled(const struct net_model *m, const uint8_t *const ends[2],
                            const uint8_t *state, uint32_t t) {
-  const struct net_arcs *in = &m->net->in, *below = &m->net->below;
+  const struct net_arcs *in = &m->net->in, *below = &m->net->inhibitor;
   for (uint32_t k = in->start[t]; k < in->start[t + 1]; k++)
     if (net_tokens(m->layout, in->at[k].place, state) < in->at[k].weight &&
         !grows(m, ends, in->at[k].place))
@@ -77,11 +77,11 @@ bool pump_repeats(const struct net_model *m, const uint8_t *const low_and_high[2
   const struct net *net = m->net;
   const uint32_t t = m->fire->transition[action];
   for (uint32_t u = 0; net->has_priorities && u < net->n_transitions; u++)
-    if (net->transition[u].rank > net->transition[t].rank &&
+    if (net->transition[u].priority > net->transition[t].priority &&
         !stays_disabled(m, low_and_high, state, u))
       return false;
-  return !meets_growth(m, low_and_high, &net->below, t) &&
-         !meets_growth(m, low_and_high, &net->reset, t);
+  return !has_growing_place(m, low_and_high, &net->inhibitor, t) &&
+         !has_growing_place(m, low_and_high, &net->reset, t);
 }
 
 /* ---- the search ---- */
@@ -99,9 +99,9 @@ static uint32_t *slot_of(const struct tree *t, const uint8_t *state) {
 }
 
 /* Reserves memory for node n. False if memory ran out. */
-static bool make_room(struct tree *t) {
-  if (t->n == t->room) {
-    uint8_t *more = array_grow(t->budget, BUDGET_OTHER, t->nodes, &t->room, t->size);
+static bool reserve_node(struct tree *t) {
+  if (t->n == t->capacity) {
+    uint8_t *more = array_grow(t->budget, BUDGET_OTHER, t->nodes, &t->capacity, t->size);
     if (more == NULL)
       return false;
     t->nodes = more;
@@ -130,8 +130,8 @@ static bool add_node(struct tree *t, uint32_t parent, uint32_t action) {
   for (uint32_t i = 0; i < layout->n_slots; i++)
     if (!layout->slot[i].is_unit)
       node->tokens += net_tokens(layout, layout->slot[i].place[0], node->state);
-  const uint64_t before = parent == TS_NONE ? UINT64_MAX : node_at(t, parent)->least;
-  node->least = before < node->tokens ? before : node->tokens;
+  const uint64_t before = parent == TS_NONE ? UINT64_MAX : node_at(t, parent)->min_tokens;
+  node->min_tokens = before < node->tokens ? before : node->tokens;
   return true;
 }
 
@@ -147,7 +147,7 @@ static bool path_repeats(struct tree *t, const struct node *low, const struct no
  * and returns true. */
 static bool ends_pump(struct tree *t, struct pump *pump) {
   const struct node *high = node_at(t, t->n - 1), *low = high;
-  for (pump->n_repeated = 1; low->parent != TS_NONE && low->least < high->tokens;
+  for (pump->n_repeated = 1; low->parent != TS_NONE && low->min_tokens < high->tokens;
        pump->n_repeated++) {
     low = node_at(t, low->parent);
     t->work++;
@@ -175,7 +175,7 @@ static bool write_path(const struct tree *t, struct pump *pump) {
 static bool expand(struct tree *t, uint32_t i, struct pump *pump) {
   struct ts_event cursor = {0, 0};
   for (int32_t more = 1; more != 0;) {
-    if (!make_room(t)) {
+    if (!reserve_node(t)) {
       t->work = UINT64_MAX;
       return false;
     }
@@ -194,7 +194,7 @@ bool pump_find(const struct net_model *m, uint64_t work, double deadline, struct
                    .budget = arena_budget(m->net->arena),
                    .size = sizeof(struct node) + m->layout->bytes};
   bool found = false;
-  if (make_room(&t)) {
+  if (reserve_node(&t)) {
     ts_code(&m->ts)->initial(&m->ts, 0, node_at(&t, 0)->state);
     add_node(&t, TS_NONE, TS_NONE);
   }
@@ -204,7 +204,7 @@ bool pump_find(const struct net_model *m, uint64_t work, double deadline, struct
     found = expand(&t, i, pump);
   }
   found = found && write_path(&t, pump);
-  array_free(t.budget, BUDGET_OTHER, t.nodes, t.room * t.size);
+  array_free(t.budget, BUDGET_OTHER, t.nodes, t.capacity * t.size);
   budget_free(t.budget, BUDGET_OTHER, t.table, t.slots * sizeof *t.table);
   return found;
 }

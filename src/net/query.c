@@ -22,7 +22,7 @@ static uint32_t groups_of(const struct net *net, const struct net_query *query) 
 }
 
 /* The answer when no group is left. */
-static enum net_answer exhausted(const struct net_query *query) {
+static enum net_answer answer_if_empty(const struct net_query *query) {
   return query->kind == NET_STABLE ? NET_FALSE : NET_TRUE;
 }
 
@@ -32,8 +32,8 @@ static uint64_t tokens_of(const struct net_queries *q, uint32_t group, const uin
 }
 
 /* Keeps the groups that this marking leaves undecided. Returns their number. */
-static uint32_t sieve(const struct net_queries *q, const struct net_query *query,
-                      uint32_t *left, uint32_t n_left, const uint8_t *state) {
+static uint32_t keep_undecided(const struct net_queries *q, const struct net_query *query,
+                               uint32_t *left, uint32_t n_left, const uint8_t *state) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < n_left; i++) {
     bool stays = query->kind == NET_STABLE
@@ -68,8 +68,8 @@ static bool is_one_safe(const struct net_queries *q, const uint8_t *state) {
 
 /* ---- one query and one marking ---- */
 
-static void look(const struct net_queries *q, const struct net_query *query,
-                 struct net_finding *found, uint32_t *lists, const uint8_t *state) {
+static void evaluate_query(const struct net_queries *q, const struct net_query *query,
+                           struct net_finding *found, uint32_t *lists, const uint8_t *state) {
   int64_t value = 0;
   switch (query->kind) {
   case NET_POSSIBLE:
@@ -92,18 +92,18 @@ static void look(const struct net_queries *q, const struct net_query *query,
     if (q->model->net->n_transition_groups > 0 && !fire_any(q->model->fire, state))
       found->answer = NET_FALSE;
     break;
-  case NET_FIGURE:
+  case NET_STATISTIC:
     break;
   default:
-    found->n_left = sieve(q, query, lists + query->list, found->n_left, state);
+    found->n_left = keep_undecided(q, query, lists + query->list, found->n_left, state);
     if (found->n_left == 0)
-      found->answer = exhausted(query);
+      found->answer = answer_if_empty(query);
   }
 }
 
 /* The answer that follows from the trimmed net alone, or NET_UNKNOWN. A place whose colours
  * were all dropped is stable, and a transition with no binding left is never enabled. */
-static enum net_answer answer_at_once(const struct net *net, const struct net_query *query) {
+static enum net_answer static_answer(const struct net *net, const struct net_query *query) {
   for (uint32_t i = 0; i < groups_of(net, query); i++)
     if ((query->kind == NET_STABLE ? net->place_group : net->transition_group)[i].n == 0)
       return query->kind == NET_STABLE ? NET_TRUE : NET_FALSE;
@@ -133,31 +133,31 @@ void net_queries_begin(struct net_queries *q, const struct net_model *model,
   q->known->n_open = 0;
   uint32_t *lists = lists_of(q, q->known);
   for (uint32_t i = 0; i < n; i++) {
-    query[i].answer = answer_at_once(net, &query[i]);
+    query[i].answer = static_answer(net, &query[i]);
     q->known->of[i] =
         (struct net_finding){INT64_MIN, query[i].answer, groups_of(net, &query[i])};
     for (uint32_t k = 0; k < q->known->of[i].n_left; k++)
       lists[query[i].list + k] = k;
-    if (query[i].kind < NET_RUNS && query[i].answer == NET_UNKNOWN)
+    if (query[i].kind < NET_LTL && query[i].answer == NET_UNKNOWN)
       lists[q->known->n_open++] = i;
   }
 }
 
-bool net_queries_look(const struct net_queries *q, struct net_findings *f,
-                      const uint8_t *state) {
+bool net_queries_evaluate(const struct net_queries *q, struct net_findings *f,
+                          const uint8_t *state) {
   uint32_t *open = lists_of(q, f), n = 0;
-  bool has_news = false;
+  bool has_changed = false;
   for (uint32_t i = 0; i < f->n_open; i++) {
     struct net_finding *found = &f->of[open[i]];
     const uint32_t n_left = found->n_left;
-    look(q, &q->query[open[i]], found, open, state);
-    has_news |= found->n_left != n_left;
+    evaluate_query(q, &q->query[open[i]], found, open, state);
+    has_changed |= found->n_left != n_left;
     if (found->answer == NET_UNKNOWN)
       open[n++] = open[i];
   }
-  has_news |= n != f->n_open || n == 0;
+  has_changed |= n != f->n_open || n == 0;
   f->n_open = n;
-  return has_news;
+  return has_changed;
 }
 
 /* Copies the known answers into the queries. False if all are decided. */
@@ -171,7 +171,7 @@ static bool publish(struct net_queries *q) {
 }
 
 bool net_queries_visit(struct net_queries *q, const uint8_t *state) {
-  return !net_queries_look(q, q->known, state) || publish(q);
+  return !net_queries_evaluate(q, q->known, state) || publish(q);
 }
 
 bool net_queries_merge(struct net_queries *q, const struct net_findings *f) {
@@ -184,7 +184,7 @@ bool net_queries_merge(struct net_queries *q, const struct net_findings *f) {
     const uint32_t n_left = known->n_left;
     known->number = other->number > known->number ? other->number : known->number;
     known->n_left = intersect(open + query->list, n_left, lists + query->list, other->n_left);
-    known->answer = n_left > 0 && known->n_left == 0 ? exhausted(query) : other->answer;
+    known->answer = n_left > 0 && known->n_left == 0 ? answer_if_empty(query) : other->answer;
     if (known->answer == NET_UNKNOWN)
       open[n++] = open[i];
   }
@@ -192,24 +192,24 @@ bool net_queries_merge(struct net_queries *q, const struct net_findings *f) {
   return publish(q);
 }
 
-void net_queries_found(struct net_queries *q, const char *id, bool accepted) {
+void net_queries_answer_ltl(struct net_queries *q, const char *id, bool accepted) {
   for (uint32_t i = 0; i < q->n; i++)
-    if (q->query[i].kind == NET_RUNS && strcmp(q->query[i].id, id) == 0)
+    if (q->query[i].kind == NET_LTL && strcmp(q->query[i].id, id) == 0)
       q->query[i].answer = accepted != q->query[i].inverted ? NET_FALSE : NET_TRUE;
 }
 
-void net_queries_end(struct net_queries *q, const uint64_t figure[NET_FIGURES], bool is_live) {
+void net_queries_end(struct net_queries *q, const uint64_t stats[NET_STATS], bool is_live) {
   static const enum net_answer answer[] = {
       [NET_POSSIBLE] = NET_FALSE, [NET_ALWAYS] = NET_TRUE,      [NET_BOUND] = NET_NUMBER,
       [NET_ONE_SAFE] = NET_TRUE,  [NET_QUASI_LIVE] = NET_FALSE, [NET_STABLE] = NET_TRUE,
-      [NET_LIVE] = NET_TRUE,      [NET_FIGURE] = NET_NUMBER};
+      [NET_LIVE] = NET_TRUE,      [NET_STATISTIC] = NET_NUMBER};
   const uint32_t *open = lists_of(q, q->known);
   for (uint32_t i = 0; i < q->known->n_open; i++) {
     const struct net_query *query = &q->query[open[i]];
     struct net_finding *found = &q->known->of[open[i]];
     found->answer = query->kind == NET_LIVE && !is_live ? NET_FALSE : answer[query->kind];
-    if (query->kind == NET_FIGURE)
-      found->number = (int64_t)figure[query->figure];
+    if (query->kind == NET_STATISTIC)
+      found->number = (int64_t)stats[query->statistic];
   }
   q->known->n_open = 0;
   publish(q);

@@ -17,18 +17,12 @@ enum net_query_kind {
   NET_QUASI_LIVE,  /* every transition is enabled in some marking, for some binding */
   NET_STABLE,      /* some place has a constant token count, summed over its colours */
   NET_LIVE,        /* every transition can always fire again; see terminal.h */
-  NET_FIGURE,      /* a statistic of the state space, passed to net_queries_end() */
-  NET_RUNS,        /* the claim accepts no run; needs its own search */
+  NET_STATISTIC,   /* a statistic of the state space, passed to net_queries_end() */
+  NET_LTL,         /* the claim accepts no run; needs its own search */
   NET_NOT_ANSWERED /* unsupported; `why` gives the reason */
 };
 
-enum net_figure {
-  NET_MARKINGS,
-  NET_FIRINGS,
-  NET_MOST_IN_PLACE,
-  NET_MOST_IN_MARKING,
-  NET_FIGURES
-};
+enum net_stat { NET_MARKINGS, NET_FIRINGS, NET_MAX_IN_PLACE, NET_MAX_IN_MARKING, NET_STATS };
 
 enum net_answer { NET_UNKNOWN, NET_TRUE, NET_FALSE, NET_NUMBER };
 
@@ -40,7 +34,7 @@ struct net_query {
   const struct claim *claim; /* LTL: a claim over `atom`, named after the id */
   const struct net_atom *atom;
   bool inverted; /* LTL: the answer is true if a run is accepted */
-  enum net_figure figure;
+  enum net_stat statistic;
   enum net_answer answer;
   int64_t number; /* the value, if the answer is NET_NUMBER */
   uint32_t list;  /* QUASI_LIVE, STABLE: where its groups begin in the lists of net_findings */
@@ -78,12 +72,13 @@ void net_queries_use(struct net_queries *, const struct net_model *);
 bool net_queries_visit(struct net_queries *, const uint8_t *state);
 /* Like net_queries_visit(), but updates a copy of `known`, so threads may call it concurrently.
  * True if a query or a group was decided, or if the copy has no open query left. */
-bool net_queries_look(const struct net_queries *, struct net_findings *, const uint8_t *state);
+bool net_queries_evaluate(const struct net_queries *, struct net_findings *,
+                          const uint8_t *state);
 /* Merges a copy into `known`; doing so again is harmless. False if all queries are decided. */
 bool net_queries_merge(struct net_queries *, const struct net_findings *);
 /* Records the result of an LTL query's search: whether its claim accepts a run. */
-void net_queries_found(struct net_queries *, const char *id, bool accepted);
+void net_queries_answer_ltl(struct net_queries *, const char *id, bool accepted);
 /* Answers the open queries after all markings have been visited. */
-void net_queries_end(struct net_queries *, const uint64_t figure[NET_FIGURES], bool is_live);
+void net_queries_end(struct net_queries *, const uint64_t stats[NET_STATS], bool is_live);
 
 #endif

@@ -10,7 +10,7 @@ enum { SUMS_WORDS = 16 }; /* words of an action bitmap; nets with more actions g
 
 /* Finds the sums, in the net's arena. `reversed` is the net with its arcs reversed, and
  * `backward` has its actions. Returns NULL if no useful sum is found. */
-const struct net_sums *net_sums_make(const struct net *, const struct net *turned,
+const struct net_sums *net_sums_make(const struct net *, const struct net *reversed,
                                      const struct net_layout *, const struct fire *backward);
 
 /* Adds to `skip` the actions that lead from this reachable marking back to an unreachable

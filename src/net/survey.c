@@ -12,12 +12,12 @@
 
 #if defined(__x86_64__)
 #include <immintrin.h>
-#define SURVEY_WIDE __attribute__((target("avx2")))
+#define SURVEY_SIMD __attribute__((target("avx2")))
 #endif
 
 struct tally { /* of bytes */
   uint64_t sum;
-  uint32_t most;
+  uint32_t max;
 };
 
 /* The sum and maximum of bytes [from, to), without vector instructions. */
@@ -25,18 +25,18 @@ static struct tally tally_bytes(const uint8_t *state, uint32_t from, uint32_t to
   struct tally tally = {0, 0};
   for (uint32_t i = from; i < to; i++) {
     tally.sum += state[i];
-    tally.most = state[i] > tally.most ? state[i] : tally.most;
+    tally.max = state[i] > tally.max ? state[i] : tally.max;
   }
   return tally;
 }
 
-#ifdef SURVEY_WIDE
-static bool is_wide(void) {
+#ifdef SURVEY_SIMD
+static bool has_simd(void) {
   return __builtin_cpu_supports("avx2");
 }
 
 /* Takes four vectors per round while possible, since the loop overhead equals that of one. */
-SURVEY_WIDE static struct tally tally_wide(const uint8_t *state, uint32_t from, uint32_t to) {
+SURVEY_SIMD static struct tally tally_simd(const uint8_t *state, uint32_t from, uint32_t to) {
   enum { BYTES = 32, STEP = 4 * BYTES };
   const __m256i zero = _mm256_setzero_si256();
   __m256i sum = zero, most = zero;
@@ -54,16 +54,16 @@ SURVEY_WIDE static struct tally tally_wide(const uint8_t *state, uint32_t from, 
   _mm_storeu_si128((__m128i *)(void *)byte, _mm_max_epu8(_mm256_castsi256_si128(most),
                                                          _mm256_extracti128_si256(most, 1)));
   struct tally tally = tally_bytes(state, from, to);
-  uint32_t largest = tally_bytes(byte, 0, sizeof byte).most;
+  uint32_t largest = tally_bytes(byte, 0, sizeof byte).max;
   tally.sum += word[0] + word[1] + word[2] + word[3];
-  tally.most = largest > tally.most ? largest : tally.most;
+  tally.max = largest > tally.max ? largest : tally.max;
   return tally;
 }
 #else
-static bool is_wide(void) {
+static bool has_simd(void) {
   return false;
 }
-#define tally_wide tally_bytes
+#define tally_simd tally_bytes
 #endif
 
 static const int64_t *find_growth(const struct net_model *model) {
@@ -83,54 +83,55 @@ static const int64_t *find_growth(const struct net_model *model) {
 void net_survey_begin(struct net_survey *s, const struct net_model *model) {
   const struct net *net = model->net;
   *s = (struct net_survey){
-      .model = model, .is_wide = is_wide(), .growth = find_growth(model), .from = UINT64_MAX};
+      .model = model, .has_simd = has_simd(), .growth = find_growth(model), .from = UINT64_MAX};
   for (uint32_t i = 0; i < net->n_place_groups; i++) {
     s->constant += net->place_group[i].constant;
-    if (net->place_group[i].most_constant > s->most.in_place)
-      s->most.in_place = net->place_group[i].most_constant;
+    if (net->place_group[i].max_constant > s->max.in_place)
+      s->max.in_place = net->place_group[i].max_constant;
   }
-  s->most.in_marking = s->constant;
+  s->max.in_marking = s->constant;
 }
 
 /* Sums the tokens in slots of more than one byte, which come first, and updates *max. */
-static uint64_t count_wide(const struct net_survey *s, const uint8_t *state, uint32_t *most) {
+static uint64_t count_wide(const struct net_survey *s, const uint8_t *state, uint32_t *max) {
   const struct net_layout *layout = s->model->layout;
   uint64_t sum = 0;
   for (uint32_t i = 0; i < layout->n_slots && layout->slot[i].bytes > 1; i++) {
     const struct net_slot *slot = &layout->slot[i];
     uint32_t tokens = slot->is_unit ? 1 : net_tokens(layout, slot->place[0], state);
     sum += tokens;
-    *most = tokens > *most ? tokens : *most;
+    *max = tokens > *max ? tokens : *max;
   }
   return sum;
 }
 
 /* Returns the token count of a marking, and updates seen->in_place. */
-static uint64_t survey_all(const struct net_survey *s, struct net_most *seen,
+static uint64_t survey_all(const struct net_survey *s, struct net_maxima *seen,
                            const uint8_t *state) {
   enum { FEW = 64 };
   const struct net_layout *layout = s->model->layout;
   uint32_t from = layout->counter_begin, to = layout->counter_end;
-  uint32_t units = from - layout->unit_begin, most = units > 0;
-  bool wide = s->is_wide && to - from >= FEW;
-  struct tally bytes = (wide ? tally_wide : tally_bytes)(state, from, to);
-  most = bytes.most > most ? bytes.most : most;
-  uint64_t tokens = s->constant + units + bytes.sum + count_wide(s, state, &most);
-  seen->in_place = most > seen->in_place ? most : seen->in_place;
+  uint32_t units = from - layout->unit_begin, max = units > 0;
+  bool wide = s->has_simd && to - from >= FEW;
+  struct tally bytes = (wide ? tally_simd : tally_bytes)(state, from, to);
+  max = bytes.max > max ? bytes.max : max;
+  uint64_t tokens = s->constant + units + bytes.sum + count_wide(s, state, &max);
+  seen->in_place = max > seen->in_place ? max : seen->in_place;
   return tokens;
 }
 
-static void note_tokens(struct net_most *most, uint64_t tokens) {
-  most->in_marking = tokens > most->in_marking ? tokens : most->in_marking;
+static void note_tokens(struct net_maxima *max, uint64_t tokens) {
+  max->in_marking = tokens > max->in_marking ? tokens : max->in_marking;
 }
 
-void net_survey_state(const struct net_survey *s, struct net_most *most, const uint8_t *state) {
-  note_tokens(most, survey_all(s, most, state));
+void net_survey_state(const struct net_survey *s, struct net_maxima *max,
+                      const uint8_t *state) {
+  note_tokens(max, survey_all(s, max, state));
 }
 
-void net_survey_merge(struct net_survey *s, const struct net_most *most) {
-  note_tokens(&s->most, most->in_marking);
-  s->most.in_place = most->in_place > s->most.in_place ? most->in_place : s->most.in_place;
+void net_survey_merge(struct net_survey *s, const struct net_maxima *max) {
+  note_tokens(&s->max, max->in_marking);
+  s->max.in_place = max->in_place > s->max.in_place ? max->in_place : s->max.in_place;
 }
 
 /* Places that gained no tokens were already recorded with the source marking. */
@@ -141,16 +142,16 @@ void net_survey_event(struct net_survey *s, const uint8_t *state, uint32_t actio
   const struct net_arcs *out = &model->net->out;
   /* a reset's effect depends on the marking */
   if (net_count_arcs(model->net, &model->net->reset) > 0) {
-    net_survey_state(s, &s->most, state);
+    net_survey_state(s, &s->max, state);
     return;
   }
   if (from != s->from) {
-    s->tokens = survey_all(s, &s->most, state) - (uint64_t)s->growth[action];
+    s->tokens = survey_all(s, &s->max, state) - (uint64_t)s->growth[action];
     s->from = from;
   }
-  note_tokens(&s->most, s->tokens + (uint64_t)s->growth[action]);
+  note_tokens(&s->max, s->tokens + (uint64_t)s->growth[action]);
   for (uint32_t k = out->start[t]; k < out->start[t + 1]; k++) {
     uint32_t tokens = net_tokens(model->layout, out->at[k].place, state);
-    s->most.in_place = tokens > s->most.in_place ? tokens : s->most.in_place;
+    s->max.in_place = tokens > s->max.in_place ? tokens : s->max.in_place;
   }
 }

@@ -4,15 +4,15 @@
 
 #include "net/model.h"
 
-struct net_most { /* tokens */
+struct net_maxima { /* tokens */
   uint64_t in_marking, in_place;
 };
 
 struct net_survey {
   const struct net_model *model;
   uint64_t constant; /* tokens in places that were dropped */
-  bool is_wide;      /* counters can be summed with vector instructions */
-  struct net_most most;
+  bool has_simd;     /* counters can be summed with vector instructions */
+  struct net_maxima max;
   const int64_t *growth; /* [action]: tokens produced minus tokens consumed */
   uint64_t from;         /* identifies the source marking of the last event */
   uint64_t tokens;       /* the token count of that marking */
@@ -20,9 +20,9 @@ struct net_survey {
 
 void net_survey_begin(struct net_survey *, const struct net_model *);
 /* Updates `max`, which is the survey's own or a thread's, with a marking. */
-void net_survey_state(const struct net_survey *, struct net_most *most, const uint8_t *state);
+void net_survey_state(const struct net_survey *, struct net_maxima *max, const uint8_t *state);
 /* Merges a thread's maxima into the survey's. */
-void net_survey_merge(struct net_survey *, const struct net_most *);
+void net_survey_merge(struct net_survey *, const struct net_maxima *);
 /* Records a marking that `action` reached from an already recorded one, which `from` identifies
  * consistently across calls. Further successors of the same marking take less time. */
 void net_survey_event(struct net_survey *, const uint8_t *state, uint32_t action,

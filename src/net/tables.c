@@ -9,15 +9,15 @@
 #include <string.h>
 
 /* A transition's condition on one slot (low <= value <= max) and its effect on it. */
-struct need {
-  uint32_t slot, low, most;
-  uint32_t by;       /* added, modulo the slot size */
-  bool wants, grows; /* it has an input arc; the value increases */
-  bool is_capped;    /* `max` comes from an inhibitor arc */
-  bool is_reset;     /* `by` is added to 0 */
+struct slot_access {
+  uint32_t slot, low, max;
+  uint32_t by;          /* added, modulo the slot size */
+  bool is_input, grows; /* it has an input arc; the value increases */
+  bool is_capped;       /* `max` comes from an inhibitor arc */
+  bool is_reset;        /* `by` is added to 0 */
 };
 
-struct order { /* the sort key of an action */
+struct action_key { /* the sort key of an action */
   uint64_t key;
   uint32_t transition, watch; /* watch: unused */
 };
@@ -28,13 +28,13 @@ struct tables {
   const uint32_t *fault;
   uint32_t component_words;
   struct fire *fire;
-  struct order *order;
+  struct action_key *order;
   struct {
-    struct need *at;
+    struct slot_access *at;
     uint32_t n, capacity;
-  } need; /* of the current transition */
+  } access; /* of the current transition */
   /* [slot]: its index in `access`, valid if that entry names the slot */
-  uint32_t *need_of_slot;
+  uint32_t *access_of_slot;
   struct {
     struct fire_guard *at;
     uint32_t n, capacity;
@@ -59,105 +59,106 @@ struct tables {
 
 /* ---- the accesses of a transition ---- */
 
-static struct need *need_of(struct tables *t, uint32_t slot) {
-  uint32_t i = t->need_of_slot[slot];
-  if (i < t->need.n && t->need.at[i].slot == slot)
-    return &t->need.at[i];
-  t->need_of_slot[slot] = t->need.n;
-  struct need *need = ARENA_PUSH(t->net->arena, &t->need);
-  *need = (struct need){.slot = slot, .most = UINT32_MAX};
-  return need;
+static struct slot_access *access_of(struct tables *t, uint32_t slot) {
+  uint32_t i = t->access_of_slot[slot];
+  if (i < t->access.n && t->access.at[i].slot == slot)
+    return &t->access.at[i];
+  t->access_of_slot[slot] = t->access.n;
+  struct slot_access *access = ARENA_PUSH(t->net->arena, &t->access);
+  *access = (struct slot_access){.slot = slot, .max = UINT32_MAX};
+  return access;
 }
 
 /* False if the transition can never be enabled: it needs two tokens from a unit, or more than a
  * place can hold. */
 static bool add_input(struct tables *t, const struct net_arc *arc) {
-  struct net_spot spot = t->layout->spot[arc->place];
+  struct net_encoding spot = t->layout->encoding[arc->place];
   const struct net_slot *slot = &t->layout->slot[spot.slot];
-  struct need *need = need_of(t, spot.slot);
+  struct slot_access *access = access_of(t, spot.slot);
   if (slot->is_unit) {
-    if (arc->weight > 1 || need->wants)
+    if (arc->weight > 1 || access->is_input)
       return false;
-    need->low = need->most = spot.value;
-    need->by -= spot.value;
+    access->low = access->max = spot.value;
+    access->by -= spot.value;
   } else {
-    if (arc->weight > slot->most)
+    if (arc->weight > slot->max)
       return false;
-    need->low = arc->weight;
-    need->most = slot->most;
-    need->by -= arc->weight;
+    access->low = arc->weight;
+    access->max = slot->max;
+    access->by -= arc->weight;
   }
-  need->wants = true;
+  access->is_input = true;
   return true;
 }
 
 static void add_output(struct tables *t, const struct net_arc *arc) {
-  struct net_spot spot = t->layout->spot[arc->place];
+  struct net_encoding spot = t->layout->encoding[arc->place];
   bool is_unit = t->layout->slot[spot.slot].is_unit;
-  need_of(t, spot.slot)->by += is_unit ? spot.value : arc->weight;
+  access_of(t, spot.slot)->by += is_unit ? spot.value : arc->weight;
 }
 
 /* The arc's place always has a counter. False if the transition can never be enabled. */
 static bool add_inhibitor(struct tables *t, const struct net_arc *arc) {
-  const uint32_t slot = t->layout->spot[arc->place].slot;
-  if (arc->weight > t->layout->slot[slot].most)
+  const uint32_t slot = t->layout->encoding[arc->place].slot;
+  if (arc->weight > t->layout->slot[slot].max)
     return true;
-  struct need *need = need_of(t, slot);
-  need->is_capped = true;
-  need->most = arc->weight - 1;
-  return arc->weight > need->low;
+  struct slot_access *access = access_of(t, slot);
+  access->is_capped = true;
+  access->max = arc->weight - 1;
+  return arc->weight > access->low;
 }
 
 /* Fills t->access for a transition. False if it can never be enabled. */
-static bool gather(struct tables *t, uint32_t transition) {
+static bool collect_accesses(struct tables *t, uint32_t transition) {
   const struct net *net = t->net;
-  t->need.n = 0;
+  t->access.n = 0;
   for (uint32_t i = net->in.start[transition]; i < net->in.start[transition + 1]; i++)
     if (!add_input(t, &net->in.at[i]))
       return false;
-  for (uint32_t i = net->below.start[transition]; i < net->below.start[transition + 1]; i++)
-    if (!add_inhibitor(t, &net->below.at[i]))
+  for (uint32_t i = net->inhibitor.start[transition]; i < net->inhibitor.start[transition + 1];
+       i++)
+    if (!add_inhibitor(t, &net->inhibitor.at[i]))
       return false;
   for (uint32_t i = net->reset.start[transition]; i < net->reset.start[transition + 1]; i++) {
-    struct need *need = need_of(t, t->layout->spot[net->reset.at[i].place].slot);
-    need->is_reset = true;
-    need->by = 0;
+    struct slot_access *access = access_of(t, t->layout->encoding[net->reset.at[i].place].slot);
+    access->is_reset = true;
+    access->by = 0;
   }
   for (uint32_t i = net->out.start[transition]; i < net->out.start[transition + 1]; i++)
     add_output(t, &net->out.at[i]);
-  for (uint32_t i = 0; i < t->need.n; i++)
-    t->need.at[i].grows = t->need.at[i].by != 0 && t->need.at[i].by < 1u << 31;
+  for (uint32_t i = 0; i < t->access.n; i++)
+    t->access.at[i].grows = t->access.at[i].by != 0 && t->access.at[i].by < 1u << 31;
   return true;
 }
 
 /* ---- choosing the watch ---- */
 
 /* Estimates how often the slot satisfies an input arc, in thousandths. */
-static uint32_t often(const struct net_slot *slot) {
+static uint32_t marked_permille(const struct net_slot *slot) {
   if (slot->is_unit)
     return 1000 / slot->n_places;
   if (slot->initial > 0)
-    return slot->most == 1 ? 600 : 800;
-  return slot->most == 1 ? 400 : 500;
+    return slot->max == 1 ? 600 : 800;
+  return slot->max == 1 ? 400 : 500;
 }
 
-static int by_rareness(const void *left, const void *right, void *context) {
+static int by_selectivity(const void *left, const void *right, void *context) {
   const struct tables *t = context;
-  const struct need *a = left, *b = right;
-  uint32_t of_a = a->wants ? often(&t->layout->slot[a->slot]) : 2000;
-  uint32_t of_b = b->wants ? often(&t->layout->slot[b->slot]) : 2000;
+  const struct slot_access *a = left, *b = right;
+  uint32_t of_a = a->is_input ? marked_permille(&t->layout->slot[a->slot]) : 2000;
+  uint32_t of_b = b->is_input ? marked_permille(&t->layout->slot[b->slot]) : 2000;
   if (of_a != of_b)
     return of_a < of_b ? -1 : 1;
   return a->slot < b->slot ? -1 : a->slot > b->slot;
 }
 
-static void sort_needs(struct tables *t) {
-  if (t->need.n > 1)
-    qsort_r(t->need.at, t->need.n, sizeof *t->need.at, by_rareness, t);
+static void sort_accesses(struct tables *t) {
+  if (t->access.n > 1)
+    qsort_r(t->access.at, t->access.n, sizeof *t->access.at, by_selectivity, t);
 }
 
 static int by_key(const void *left, const void *right) {
-  const struct order *a = left, *b = right;
+  const struct action_key *a = left, *b = right;
   if (a->key != b->key)
     return a->key < b->key ? -1 : 1;
   return a->transition < b->transition ? -1 : a->transition > b->transition;
@@ -167,15 +168,15 @@ static int by_key(const void *left, const void *right) {
  * input place have key 0 and come first. */
 static void order_actions(struct tables *t) {
   struct fire *f = t->fire;
-  t->order = ARENA_ARRAY(t->net->arena, t->net->n_transitions, struct order);
+  t->order = ARENA_ARRAY(t->net->arena, t->net->n_transitions, struct action_key);
   for (uint32_t i = 0; i < t->net->n_transitions; i++) {
-    if (!gather(t, i))
+    if (!collect_accesses(t, i))
       continue;
-    struct order *order = &t->order[f->n_actions++];
+    struct action_key *order = &t->order[f->n_actions++];
     order->transition = i;
-    sort_needs(t);
-    const struct need *first = t->need.n > 0 ? &t->need.at[0] : NULL;
-    if (first == NULL || !first->wants) {
+    sort_accesses(t);
+    const struct slot_access *first = t->access.n > 0 ? &t->access.at[0] : NULL;
+    if (first == NULL || !first->is_input) {
       f->n_always++;
       continue;
     }
@@ -188,74 +189,76 @@ static void order_actions(struct tables *t) {
 
 /* ---- actions ---- */
 
-static void add_guard(struct tables *t, struct fire_action *a, const struct need *need,
+static void add_guard(struct tables *t, struct fire_action *a, const struct slot_access *access,
                       bool is_watch) {
-  const struct net_slot *slot = &t->layout->slot[need->slot];
+  const struct net_slot *slot = &t->layout->slot[access->slot];
   if (slot->bytes > 1) {
     *ARENA_PUSH(t->net->arena, &t->wide_guard) =
-        (struct fire_wide){slot->offset, slot->bytes, need->low, need->most, 0};
+        (struct fire_wide){slot->offset, slot->bytes, access->low, access->max, 0};
     a->n_wide_guards += !is_watch;
     a->wide_guard += is_watch;
   } else {
-    uint32_t span = slot->is_unit ? 0 : (need->is_capped ? need->most : 255) - need->low;
+    uint32_t span = slot->is_unit ? 0 : (access->is_capped ? access->max : 255) - access->low;
     *ARENA_PUSH(t->net->arena, &t->guard) =
-        (struct fire_guard){(uint16_t)slot->offset, (uint8_t)need->low, (uint8_t)span};
+        (struct fire_guard){(uint16_t)slot->offset, (uint8_t)access->low, (uint8_t)span};
     a->n_guards += !is_watch;
     a->guard += is_watch;
   }
 }
 
-static void add_effect(struct tables *t, struct fire_action *a, const struct need *need) {
-  const struct net_slot *slot = &t->layout->slot[need->slot];
+static void add_effect(struct tables *t, struct fire_action *a,
+                       const struct slot_access *access) {
+  const struct net_slot *slot = &t->layout->slot[access->slot];
   uint32_t component = slot->offset / 8 / t->component_words;
-  if (need->by == 0 && !need->is_reset)
+  if (access->by == 0 && !access->is_reset)
     return;
   a->changed |= UINT64_C(1) << (component < 63 ? component : 63);
-  if (slot->bytes > 1 || need->is_reset) {
+  if (slot->bytes > 1 || access->is_reset) {
     *ARENA_PUSH(t->net->arena, &t->wide_effect) =
         (struct fire_wide){.offset = slot->offset,
                            .bytes = slot->bytes,
-                           .most = need->is_reset ? 0 : UINT32_MAX,
-                           .by = need->by};
+                           .max = access->is_reset ? 0 : UINT32_MAX,
+                           .by = access->by};
     a->n_wide_effects++;
   } else {
     *ARENA_PUSH(t->net->arena, &t->effect) =
-        (struct fire_effect){(uint16_t)slot->offset, (uint8_t)need->by};
+        (struct fire_effect){(uint16_t)slot->offset, (uint8_t)access->by};
     a->n_effects++;
   }
-  if (!slot->is_bounded && need->grows) {
-    bool never = need->by > slot->most;
-    uint32_t most = never ? 0 : slot->most - (need->is_reset ? 0 : need->by);
+  if (!slot->is_bounded && access->grows) {
+    bool never = access->by > slot->max;
+    uint32_t most = never ? 0 : slot->max - (access->is_reset ? 0 : access->by);
     *ARENA_PUSH(t->net->arena, &t->limit) =
-        (struct fire_limit){slot->offset, slot->bytes, most, t->fault[need->slot], never};
+        (struct fire_limit){slot->offset, slot->bytes, most, t->fault[access->slot], never};
     a->n_limits++;
   }
 }
 
 /* The first access is the watch. For a counter, the watch only tests for non-zero, so a
  * stricter condition is added again as an ordinary guard. */
-static void add_action(struct tables *t, struct fire_action *a, const struct order *order) {
-  gather(t, order->transition);
-  sort_needs(t);
+static void add_action(struct tables *t, struct fire_action *a,
+                       const struct action_key *order) {
+  collect_accesses(t, order->transition);
+  sort_accesses(t);
   *a = (struct fire_action){.guard = t->guard.n,
                             .effect = t->effect.n,
                             .wide_guard = t->wide_guard.n,
                             .wide_effect = t->wide_effect.n,
                             .limit = t->limit.n};
-  for (uint32_t i = 0; i < t->need.n; i++) {
-    const struct need *need = &t->need.at[i];
-    if (!need->wants && !need->is_capped)
+  for (uint32_t i = 0; i < t->access.n; i++) {
+    const struct slot_access *access = &t->access.at[i];
+    if (!access->is_input && !access->is_capped)
       continue;
-    if (i == 0 && need->wants) {
-      a->watching = t->layout->slot[need->slot].bytes > 1 ? FIRE_WIDE : FIRE_BYTE;
-      add_guard(t, a, need, true);
-      if (t->layout->slot[need->slot].is_unit || (need->low <= 1 && !need->is_capped))
+    if (i == 0 && access->is_input) {
+      a->watching = t->layout->slot[access->slot].bytes > 1 ? FIRE_WIDE : FIRE_BYTE;
+      add_guard(t, a, access, true);
+      if (t->layout->slot[access->slot].is_unit || (access->low <= 1 && !access->is_capped))
         continue;
     }
-    add_guard(t, a, need, false);
+    add_guard(t, a, access, false);
   }
-  for (uint32_t i = 0; i < t->need.n; i++)
-    add_effect(t, a, &t->need.at[i]);
+  for (uint32_t i = 0; i < t->access.n; i++)
+    add_effect(t, a, &t->access.at[i]);
 }
 
 /* ---- ranges ---- */
@@ -327,24 +330,24 @@ static void begin_tables(struct tables *t) {
   struct arena *arena = t->net->arena;
   *ARENA_PUSH(arena, &t->guard) = (struct fire_guard){.span = 255};
   *ARENA_PUSH(arena, &t->effect) = (struct fire_effect){.by = 0};
-  *ARENA_PUSH(arena, &t->wide_guard) = (struct fire_wide){.most = UINT32_MAX};
+  *ARENA_PUSH(arena, &t->wide_guard) = (struct fire_wide){.max = UINT32_MAX};
   *ARENA_PUSH(arena, &t->wide_effect) = (struct fire_wide){.by = 0};
-  *ARENA_PUSH(arena, &t->limit) = (struct fire_limit){.most = UINT32_MAX};
+  *ARENA_PUSH(arena, &t->limit) = (struct fire_limit){.max = UINT32_MAX};
   *ARENA_PUSH(arena, &t->range) = 0;
 }
 
-static int by_rank(const void *left, const void *right) {
+static int by_priority(const void *left, const void *right) {
   const struct fire_ranked *a = left, *b = right;
-  if (a->rank != b->rank)
-    return a->rank > b->rank ? -1 : 1;
+  if (a->priority != b->priority)
+    return a->priority > b->priority ? -1 : 1;
   return a->action < b->action ? -1 : a->action > b->action;
 }
 
 static void rank_actions(struct fire *f) {
   struct fire_ranked *ranked = ARENA_ARRAY(f->net->arena, f->n_actions, struct fire_ranked);
   for (uint32_t i = 0; i < f->n_actions; i++)
-    ranked[i] = (struct fire_ranked){i, f->net->transition[f->transition[i]].rank};
-  qsort(ranked, f->n_actions, sizeof *ranked, by_rank);
+    ranked[i] = (struct fire_ranked){i, f->net->transition[f->transition[i]].priority};
+  qsort(ranked, f->n_actions, sizeof *ranked, by_priority);
   f->ranked = ranked;
 }
 
@@ -361,7 +364,7 @@ struct fire *fire_make(const struct net *net, const struct net_layout *layout,
   f->net = net;
   f->layout = layout;
   f->bytes = layout->bytes;
-  t->need_of_slot = ARENA_ARRAY(arena, layout->n_slots, uint32_t);
+  t->access_of_slot = ARENA_ARRAY(arena, layout->n_slots, uint32_t);
   begin_tables(t);
   order_actions(t);
   struct fire_action *action = ARENA_ARRAY(arena, f->n_actions, struct fire_action);

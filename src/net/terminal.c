@@ -8,12 +8,12 @@
 /* Fills the list with all transitions if the check `when` is wanted, and empties it
  * otherwise. */
 static void list_all(const struct terminal *t, struct terminal_unseen *unseen, unsigned when) {
-  unseen->n = (t->asked & when) != 0 ? t->model->net->n_transition_groups : 0;
+  unseen->n = (t->checks & when) != 0 ? t->model->net->n_transition_groups : 0;
   for (uint32_t i = 0; i < unseen->n; i++)
     unseen->group[i] = i;
 }
 
-static void strike_enabled(const struct terminal *t, struct terminal_unseen *unseen,
+static void remove_enabled(const struct terminal *t, struct terminal_unseen *unseen,
                            const uint8_t *state) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < unseen->n; i++)
@@ -23,14 +23,14 @@ static void strike_enabled(const struct terminal *t, struct terminal_unseen *uns
 }
 
 static void begin_component(struct terminal *t) {
-  t->has_final = !(t->asked & TERMINAL_SOUND);
-  t->has_initial = !(t->asked & TERMINAL_REVERSIBLE);
+  t->has_final = !(t->checks & TERMINAL_SOUND);
+  t->has_initial = !(t->checks & TERMINAL_REVERSIBLE);
   list_all(t, &t->here, TERMINAL_LIVE);
 }
 
-void terminal_open(struct terminal *t, const struct net_model *model, unsigned asked) {
+void terminal_open(struct terminal *t, const struct net_model *model, unsigned checks) {
   const struct net *net = model->net;
-  *t = (struct terminal){.model = model, .asked = asked, .initial = net_initial(model)};
+  *t = (struct terminal){.model = model, .checks = checks, .initial = net_initial(model)};
   t->anywhere.group = ARENA_ARRAY(net->arena, net->n_transition_groups, uint32_t);
   t->here.group = ARENA_ARRAY(net->arena, net->n_transition_groups, uint32_t);
   list_all(t, &t->anywhere, TERMINAL_SOUND);
@@ -41,7 +41,7 @@ void terminal_add(struct terminal *t, const uint8_t *state) {
   const struct net_model *m = t->model;
   t->has_final = t->has_final || final_is_reached(m->net, m->layout, state);
   t->has_initial = t->has_initial || memcmp(state, t->initial, m->layout->bytes) == 0;
-  strike_enabled(t, &t->here, state);
+  remove_enabled(t, &t->here, state);
 }
 
 uint32_t terminal_judge(struct terminal *t) {
@@ -53,8 +53,8 @@ uint32_t terminal_judge(struct terminal *t) {
   return flaw;
 }
 
-bool terminal_survey(struct terminal *t, const uint8_t *state) {
-  strike_enabled(t, &t->anywhere, state);
+bool terminal_visit(struct terminal *t, const uint8_t *state) {
+  remove_enabled(t, &t->anywhere, state);
   return t->anywhere.n > 0;
 }
 

@@ -17,14 +17,14 @@ struct terminal_unseen { /* declared transitions that no marking has enabled yet
 
 struct terminal {
   const struct net_model *model;
-  unsigned asked;
+  unsigned checks;
   const uint8_t *initial;
   struct terminal_unseen anywhere, here; /* in all markings; in the current component */
   bool has_final, has_initial; /* the current component has such a marking, or needs none */
 };
 
 /* Prepares the checks in `checks`, a set of TERMINAL_ flags. Allocates in the net's arena. */
-void terminal_open(struct terminal *, const struct net_model *, unsigned asked);
+void terminal_open(struct terminal *, const struct net_model *, unsigned checks);
 
 /* Adds a marking of the current terminal component. */
 void terminal_add(struct terminal *, const uint8_t *state);
@@ -33,7 +33,7 @@ uint32_t terminal_judge(struct terminal *);
 
 /* Records the transitions that a reachable marking enables. False if no more markings are
  * needed. */
-bool terminal_survey(struct terminal *, const uint8_t *state);
+bool terminal_visit(struct terminal *, const uint8_t *state);
 /* After all markings: the error index for a dead transition, which makes the net unsound, or
  * TS_NONE. */
 uint32_t terminal_judge_all(const struct terminal *);

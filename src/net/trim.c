@@ -20,7 +20,7 @@ struct trim {
   bool *live, *marked; /* [transition], [place]: may fire, may hold tokens */
   bool *changes;       /* [place] */
   /* lists of input arcs by place; [transition]: inputs not yet marked */
-  uint32_t *first, *next, *waits;
+  uint32_t *first, *next, *n_missing;
   uint32_t *queue;
 };
 
@@ -51,7 +51,7 @@ static void fire(struct trim *t, uint32_t transition, uint32_t *n) {
 
 /* Computes `live` and `marked` without the disabled transitions. `owner` has the transition of
  * each input arc. */
-static void find_live(struct trim *t, const bool *barred, const uint32_t *owner) {
+static void find_live(struct trim *t, const bool *disabled, const uint32_t *owner) {
   const struct net *net = t->net;
   uint32_t n = 0;
   memset(t->live, 0, net->n_transitions * sizeof *t->live);
@@ -60,13 +60,13 @@ static void find_live(struct trim *t, const bool *barred, const uint32_t *owner)
     if (net->place[i].initial > 0)
       mark(t, i, &n);
   for (uint32_t i = 0; i < net->n_transitions; i++) {
-    t->waits[i] = net->in.start[i + 1] - net->in.start[i];
-    if (t->waits[i] == 0 && !barred[i])
+    t->n_missing[i] = net->in.start[i + 1] - net->in.start[i];
+    if (t->n_missing[i] == 0 && !disabled[i])
       fire(t, i, &n);
   }
   for (uint32_t i = 0; i < n; i++)
     for (uint32_t k = t->first[t->queue[i]]; k != TS_NONE; k = t->next[k])
-      if (--t->waits[owner[k]] == 0 && !barred[owner[k]])
+      if (--t->n_missing[owner[k]] == 0 && !disabled[owner[k]])
         fire(t, owner[k], &n);
 }
 
@@ -92,7 +92,7 @@ static void note_changes(struct trim *t, uint32_t transition) {
 
 /* Disables the live transitions that need more tokens in a constant place than it has, or
  * fewer. True if there were any. */
-static bool bar(struct trim *t, bool *barred) {
+static bool disable_blocked(struct trim *t, bool *disabled) {
   const struct net *net = t->net;
   bool any = false;
   memset(t->changes, 0, net->n_places * sizeof *t->changes);
@@ -103,13 +103,14 @@ static bool bar(struct trim *t, bool *barred) {
     for (uint32_t k = net->in.start[i]; t->live[i] && k < net->in.start[i + 1]; k++) {
       const struct net_arc *arc = &net->in.at[k];
       if (!t->changes[arc->place] && net->place[arc->place].initial < arc->weight)
-        barred[i] = any = true;
+        disabled[i] = any = true;
     }
   for (uint32_t i = 0; i < net->n_transitions; i++)
-    for (uint32_t k = net->below.start[i]; t->live[i] && k < net->below.start[i + 1]; k++) {
-      const struct net_arc *arc = &net->below.at[k];
+    for (uint32_t k = net->inhibitor.start[i]; t->live[i] && k < net->inhibitor.start[i + 1];
+         k++) {
+      const struct net_arc *arc = &net->inhibitor.at[k];
       if ((t->changes[arc->place] ? 0 : net->place[arc->place].initial) >= arc->weight)
-        any = barred[i] = true;
+        any = disabled[i] = true;
     }
   return any;
 }
@@ -133,8 +134,8 @@ static void keep_places(struct trim *t, uint32_t *number) {
     }
     net->dropped[net->n_dropped++] = (struct net_dropped){place.name, place.initial};
     group->constant += place.initial;
-    if (place.initial > group->most_constant)
-      group->most_constant = place.initial;
+    if (place.initial > group->max_constant)
+      group->max_constant = place.initial;
   }
   net->n_places = n;
 }
@@ -163,7 +164,7 @@ static void keep_transitions(struct trim *t) {
     if (group->n++ == 0)
       group->first = n;
     net->transition[n++] = net->transition[i];
-    net->has_priorities |= net->transition[i].rank != net->transition[0].rank;
+    net->has_priorities |= net->transition[i].priority != net->transition[0].priority;
   }
   net->n_transitions = n;
 }
@@ -177,24 +178,24 @@ void net_trim(struct net *net) {
   t.changes = ARENA_ARRAY(arena, net->n_places, bool);
   t.first = ARENA_ARRAY(arena, net->n_places, uint32_t);
   t.queue = ARENA_ARRAY(arena, net->n_places, uint32_t);
-  t.waits = ARENA_ARRAY(arena, net->n_transitions, uint32_t);
+  t.n_missing = ARENA_ARRAY(arena, net->n_transitions, uint32_t);
   t.next = ARENA_ARRAY(arena, arcs, uint32_t);
-  bool *barred = ARENA_ARRAY(arena, net->n_transitions, bool);
+  bool *disabled = ARENA_ARRAY(arena, net->n_transitions, bool);
   uint32_t *owner = ARENA_ARRAY(arena, arcs, uint32_t);
   for (uint32_t i = 0; i < net->n_transitions; i++)
     for (uint32_t k = net->in.start[i]; k < net->in.start[i + 1]; k++)
       owner[k] = i;
   index_inputs(&t);
-  find_live(&t, barred, owner);
-  for (uint32_t round = 0; bar(&t, barred) && round < TRIM_ROUNDS; round++)
-    find_live(&t, barred, owner);
+  find_live(&t, disabled, owner);
+  for (uint32_t round = 0; disable_blocked(&t, disabled) && round < TRIM_ROUNDS; round++)
+    find_live(&t, disabled, owner);
   for (uint32_t i = 0; i < net->n_transitions; i++)
-    t.live[i] = t.live[i] && !barred[i];
+    t.live[i] = t.live[i] && !disabled[i];
   uint32_t *number = ARENA_ARRAY(arena, net->n_places, uint32_t);
   keep_places(&t, number);
   keep_arcs(&t, &net->in, number);
   keep_arcs(&t, &net->out, number);
-  keep_arcs(&t, &net->below, number);
+  keep_arcs(&t, &net->inhibitor, number);
   keep_arcs(&t, &net->reset, number);
   keep_transitions(&t);
 }

@@ -12,17 +12,19 @@
 /* ---- files ---- */
 
 /* The options that name an output file, or "-" for standard output. */
-static const enum option written[] = {OPTION_TRAIL, OPTION_JSON, OPTION_OUTPUT, OPTION_RESULTS,
-                                      OPTION_CHART, OPTION_SVG,  OPTION_HTML,   OPTION_JUNIT};
+static const enum option output_options[] = {OPTION_TRAIL,   OPTION_JSON,  OPTION_OUTPUT,
+                                             OPTION_RESULTS, OPTION_CHART, OPTION_SVG,
+                                             OPTION_HTML,    OPTION_JUNIT};
 
 /* No two outputs may name the same file. */
 static bool check_targets(struct options *o) {
-  for (uint32_t i = 0; i < sizeof written / sizeof written[0]; i++)
-    for (uint32_t k = i + 1; k < sizeof written / sizeof written[0]; k++)
-      if (o->value[written[i]].given && o->value[written[k]].given &&
-          source_same_file(o->value[written[i]].text, o->value[written[k]].text))
-        return options_wrong(o, "--%s and --%s name the same file",
-                             options_entry(written[i])->name, options_entry(written[k])->name);
+  for (uint32_t i = 0; i < sizeof output_options / sizeof output_options[0]; i++)
+    for (uint32_t k = i + 1; k < sizeof output_options / sizeof output_options[0]; k++)
+      if (o->value[output_options[i]].given && o->value[output_options[k]].given &&
+          source_same_file(o->value[output_options[i]].text, o->value[output_options[k]].text))
+        return options_fail(o, "--%s and --%s name the same file",
+                            options_entry(output_options[i])->name,
+                            options_entry(output_options[k])->name);
   return true;
 }
 
@@ -34,7 +36,7 @@ static bool check_stdout(struct options *o) {
   for (uint32_t i = 0; i < sizeof file / sizeof file[0]; i++)
     for (uint32_t k = 0; k < sizeof shown / sizeof shown[0]; k++)
       if (options_to_stdout(o, file[i]) && o->value[shown[k]].given)
-        return options_wrong(
+        return options_fail(
             o, "--%s writes to standard output: name a file with --%s instead of -",
             options_entry(shown[k])->name, options_entry(file[i])->name);
   return true;
@@ -44,23 +46,24 @@ static bool check_stdout(struct options *o) {
  * reader. */
 static bool check_files(struct options *o) {
   if (options_to_stdout(o, OPTION_TRAIL))
-    return options_wrong(
+    return options_fail(
         o, "--trail needs a file; standard output shows the counterexample anyway");
   if (options_to_stdout(o, OPTION_JUNIT))
-    return options_wrong(o, "--junit needs a file; standard output shows the verdict");
+    return options_fail(o, "--junit needs a file; standard output shows the verdict");
   if (!check_targets(o) || !check_stdout(o))
     return false;
-  for (uint32_t i = 0; i < sizeof written / sizeof written[0]; i++)
+  for (uint32_t i = 0; i < sizeof output_options / sizeof output_options[0]; i++)
     for (uint32_t k = 0; k < o->n_operands && (k == 0 || o->command == COMMAND_CHECK); k++)
-      if (o->value[written[i]].given && !options_to_stdout(o, written[i]) &&
-          source_same_file(o->value[written[i]].text, options_operand(o, k)))
-        return options_wrong(o, "--%s names the %s itself", options_entry(written[i])->name,
-                             o->command == COMMAND_BENCH ? "suite" : "model");
+      if (o->value[output_options[i]].given && !options_to_stdout(o, output_options[i]) &&
+          source_same_file(o->value[output_options[i]].text, options_operand(o, k)))
+        return options_fail(o, "--%s names the %s itself",
+                            options_entry(output_options[i])->name,
+                            o->command == COMMAND_BENCH ? "suite" : "model");
   if (o->n_operands == 2 && o->command == COMMAND_TRAIL && strcmp(o->operand[0], "-") == 0 &&
       strcmp(o->operand[1], "-") == 0)
-    return options_wrong(o, "only one of MODEL and FILE can come from standard input");
+    return options_fail(o, "only one of MODEL and FILE can come from standard input");
   if (o->value[OPTION_INTERACTIVE].given && strcmp(o->operand[0], "-") == 0)
-    return options_wrong(
+    return options_fail(
         o, "--interactive reads standard input, so the model cannot come from there");
   return true;
 }
@@ -71,25 +74,25 @@ static bool check_values(struct options *o) {
   const struct option_value *format = &o->value[OPTION_FORMAT];
   const uint64_t warn = o->value[OPTION_WARN].number;
   if (o->command == COMMAND_GRAPH && format->number > OPTIONS_AUT)
-    return options_wrong(o, "--format %s is for cairn automaton; cairn graph writes dot or aut",
-                         format->text);
+    return options_fail(o, "--format %s is for cairn automaton; cairn graph writes dot or aut",
+                        format->text);
   if (o->command == COMMAND_GRAPH && format->number == OPTIONS_AUT &&
       o->value[OPTION_AROUND].given)
-    return options_wrong(o, "--around needs --format dot, because --format aut numbers states "
-                            "consecutively from 0");
+    return options_fail(o, "--around needs --format dot, because --format aut numbers states "
+                           "consecutively from 0");
   if (o->command == COMMAND_AUTOMATON && format->given && format->number == OPTIONS_AUT)
-    return options_wrong(
+    return options_fail(
         o, "--format aut is for cairn graph; cairn automaton writes dot, never or hoa");
   if (o->value[OPTION_NO_DEADLOCK].given &&
       (o->value[OPTION_PROPERTY].number & OPTIONS_DEADLOCK) != 0)
-    return options_wrong(o, "--no-deadlock and --property deadlock contradict each other");
+    return options_fail(o, "--no-deadlock and --property deadlock contradict each other");
   if (o->value[OPTION_QUERIES].given && (o->value[OPTION_PROPERTY].number & OPTIONS_TERMINAL))
-    return options_wrong(o, "--queries cannot be combined with --property sound, live or "
-                            "reversible: check them in a separate run");
+    return options_fail(o, "--queries cannot be combined with --property sound, live or "
+                           "reversible: check them in a separate run");
   if ((warn & OPTIONS_WARN_SPIN) && (warn & OPTIONS_WARN_NO_SPIN))
-    return options_wrong(o, "--warn spin and --warn no-spin contradict each other");
+    return options_fail(o, "--warn spin and --warn no-spin contradict each other");
   if ((warn & OPTIONS_TRUNCATION) && o->command != COMMAND_CHECK)
-    return options_wrong(o, "--warn truncation has no effect with this command");
+    return options_fail(o, "--warn truncation has no effect with this command");
   return true;
 }
 
@@ -101,17 +104,17 @@ static bool check_numbering(struct options *o) {
   const enum option own = v[OPTION_ALL_TRAILS].given ? OPTION_ALL_TRAILS : OPTION_MAX_ERRORS;
   for (uint32_t i = 0; i < sizeof other / sizeof *other && v[own].given; i++)
     if (v[other[i]].given)
-      return options_wrong(o, "--%s numbers the errors of one whole search: leave out --%s",
-                           options_entry(own)->name, options_entry(other[i])->name);
+      return options_fail(o, "--%s numbers the errors of one whole search: leave out --%s",
+                          options_entry(own)->name, options_entry(other[i])->name);
   const bool plans = v[OPTION_PLAN].given && v[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
-  const bool reduces = v[OPTION_REDUCE].given && !options_gives(o, OPTION_REDUCE, "none");
+  const bool reduces = v[OPTION_REDUCE].given && !options_has_value(o, OPTION_REDUCE, "none");
   if (v[OPTION_ALL_TRAILS].given && (plans || reduces))
-    return options_wrong(o, "--all-trails needs every error, and %s skips some: leave it out",
-                         plans ? "--plan auto" : "--reduce");
+    return options_fail(o, "--all-trails needs every error, and %s skips some: leave it out",
+                        plans ? "--plan auto" : "--reduce");
   return true;
 }
 
-static bool check_together(struct options *o) {
+static bool check_conflicts(struct options *o) {
   static const struct {
     enum command command;
     enum option a, b;
@@ -141,12 +144,12 @@ static bool check_together(struct options *o) {
   for (uint32_t i = 0; i < sizeof clash / sizeof clash[0]; i++)
     if (o->command == clash[i].command && o->value[clash[i].a].given &&
         o->value[clash[i].b].given)
-      return options_wrong(o, "--%s has no effect with --%s: %s",
-                           options_entry(clash[i].b)->name, options_entry(clash[i].a)->name,
-                           clash[i].why);
+      return options_fail(o, "--%s has no effect with --%s: %s",
+                          options_entry(clash[i].b)->name, options_entry(clash[i].a)->name,
+                          clash[i].why);
   return check_files(o) && check_values(o) && check_numbering(o);
 }
 
-bool options_parse(struct options *o, int argc, char **argv, struct option_given *room) {
-  return options_read(o, argc, argv, room) && (o->wants_help || check_together(o));
+bool options_parse(struct options *o, int argc, char **argv, struct option_given *buffer) {
+  return options_read(o, argc, argv, buffer) && (o->wants_help || check_conflicts(o));
 }

@@ -9,14 +9,14 @@ void fail_print_clean(FILE *out, const char *text) {
 }
 
 int fail_with(int status, const char *format, ...) {
-  char said[600];
+  char message[600];
   va_list list;
   va_start(list, format);
   /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it was begun one line above */
-  vsnprintf(said, sizeof said, format, list);
+  vsnprintf(message, sizeof message, format, list);
   va_end(list);
   fputs("error: ", stderr);
-  fail_print_clean(stderr, said);
+  fail_print_clean(stderr, message);
   fputc('\n', stderr);
   return status;
 }

@@ -9,23 +9,23 @@
 #include <string.h>
 
 /* A reduction whose parameter has at most this many values is listed once for each. */
-enum { REDUCE_FEW = 4 };
+enum { REDUCE_MAX_LISTED = 4 };
 
 #define NAME_NONE "none"
 
-static bool plain(struct seams_value *v, const char *name, const char *summary) {
-  *v = (struct seams_value){.name = name, .summary = summary};
+static bool plain_value(struct method_value *v, const char *name, const char *summary) {
+  *v = (struct method_value){.name = name, .summary = summary};
   snprintf(v->form, sizeof v->form, "%s", name);
   snprintf(v->word, sizeof v->word, "%s", name);
   snprintf(v->sample, sizeof v->sample, "%s", name);
   return true;
 }
 
-static bool order_value(uint32_t i, struct seams_value *v) {
+static bool order_value(uint32_t i, struct method_value *v) {
   const struct frontier_kind *kind = frontier_kinds[i];
   if (kind == NULL)
     return false;
-  plain(v, kind->name, kind->summary);
+  plain_value(v, kind->name, kind->summary);
   if (kind->argument == NULL)
     return true;
   snprintf(v->form, sizeof v->form, "%s:%s", kind->name, kind->argument);
@@ -35,16 +35,17 @@ static bool order_value(uint32_t i, struct seams_value *v) {
   return true;
 }
 
-static bool store_value(uint32_t i, struct seams_value *v) {
+static bool store_value(uint32_t i, struct method_value *v) {
   if (i == 0)
-    return plain(v, "auto",
-                 "start with full and switch to smaller exact stores when memory runs low; "
-                 "with --allow-lossy, to lossy stores too");
+    return plain_value(
+        v, "auto",
+        "start with full and switch to smaller exact stores when memory runs low; "
+        "with --allow-lossy, to lossy stores too");
   const struct store_kind *kind = store_kinds[i - 1];
   if (kind == NULL)
     return false;
-  plain(v, kind->name, kind->summary);
-  snprintf(v->form, sizeof v->form, "%s%s%s", kind->name, kind->most > 0 ? "[:N]" : "",
+  plain_value(v, kind->name, kind->summary);
+  snprintf(v->form, sizeof v->form, "%s%s%s", kind->name, kind->max_parameter > 0 ? "[:N]" : "",
            kind->sized ? "[,SIZE]" : "");
   if (kind->has & STORE_REBUILDS) {
     snprintf(v->form, sizeof v->form, "%s[:WORD+...]", kind->name);
@@ -52,23 +53,23 @@ static bool store_value(uint32_t i, struct seams_value *v) {
              "WORD: cache=N, anchors=N, shorten, numbers, forward, backward, actions; "
              "docs/methods/comback.md");
   }
-  if (kind->most > 0)
-    snprintf(v->argument, sizeof v->argument, "N: %s, %u to %u%s", kind->parameter, kind->least,
-             kind->most, kind->sized ? "; SIZE: table size" : "");
+  if (kind->max_parameter > 0)
+    snprintf(v->argument, sizeof v->argument, "N: %s, %u to %u%s", kind->parameter,
+             kind->min_parameter, kind->max_parameter, kind->sized ? "; SIZE: table size" : "");
   return true;
 }
 
-static bool forget_value(uint32_t i, struct seams_value *v) {
+static bool forget_value(uint32_t i, struct method_value *v) {
   if (i == 0)
-    return plain(v, NAME_NONE, "keep all visited states");
+    return plain_value(v, NAME_NONE, "keep all visited states");
   const struct forget_kind *kind = forget_kinds[i - 1];
   if (kind == NULL)
     return false;
-  plain(v, kind->name, kind->summary);
+  plain_value(v, kind->name, kind->summary);
   if (!(kind->traits & FORGET_ONCE)) {
     snprintf(v->form, sizeof v->form, "%s[:STRATEGY][,size=N]%s", kind->name,
              kind->traits & FORGET_CLASSES ? "" : "[,remote=pin]");
-  } else if (kind->traits & FORGET_DROPS) {
+  } else if (kind->traits & FORGET_EVICTS) {
     snprintf(v->form, sizeof v->form, "%s[:pilot[=N]][,size=N]", kind->name);
     snprintf(v->argument, sizeof v->argument,
              "pilot: a first search of at most N states infers invariants, so more states can "
@@ -76,7 +77,7 @@ static bool forget_value(uint32_t i, struct seams_value *v) {
   } else if (kind->argument != NULL) {
     snprintf(v->form, sizeof v->form, "%s[:%s]", kind->name, kind->argument);
     snprintf(v->argument, sizeof v->argument, "%s: %s, %u to %u", kind->argument,
-             kind->argument_means, kind->least, kind->most);
+             kind->argument_help, kind->least, kind->most);
   }
   if (kind->traits & FORGET_CLASSES) /* needs a progress measure */
     snprintf(v->sample, sizeof v->sample, "%s --progress auto:3", kind->name);
@@ -86,49 +87,51 @@ static bool forget_value(uint32_t i, struct seams_value *v) {
 /* The number of unforced entries of a reduction: one per parameter value if there are few, and
  * otherwise one. */
 static uint32_t reduce_numbers(const struct reduction_kind *kind) {
-  uint32_t more = kind->most - kind->least;
-  return more < REDUCE_FEW ? more + 1 : 1;
+  uint32_t more = kind->max_parameter - kind->min_parameter;
+  return more < REDUCE_MAX_LISTED ? more + 1 : 1;
 }
 
 static void reduce_fill(const struct reduction_kind *kind, uint32_t number, bool forced,
-                        struct seams_value *v) {
+                        struct method_value *v) {
   const bool chooses = (kind->traits & REDUCTION_CHOOSES) != 0;
   const char *force = !forced ? "" : chooses ? ":always" : ":force";
-  plain(v, kind->name,
-        !forced ? kind->summary
-        : chooses
-            ? "as above, even where it costs more time than it saves; needs less memory"
-            : "as above, but continue where states may be missed; the search is then partial");
+  plain_value(
+      v, kind->name,
+      !forced ? kind->summary
+      : chooses
+          ? "as above, even where it costs more time than it saves; needs less memory"
+          : "as above, but continue where states may be missed; the search is then partial");
   if (forced && chooses)
     snprintf(v->argument, sizeof v->argument,
              "alone, chosen or stubborn instead of always: only local steps, process sets or "
              "stubborn sets");
-  if (kind->most == 0)
+  if (kind->max_parameter == 0)
     snprintf(v->form, sizeof v->form, "%s%s", kind->name, force);
   else
     snprintf(v->form, sizeof v->form, "%s:%u%s", kind->name, number, force);
   snprintf(v->sample, sizeof v->sample, "%s", v->form);
   snprintf(v->word, sizeof v->word, "%.31s", v->form);
-  if (kind->most - kind->least < REDUCE_FEW)
+  if (kind->max_parameter - kind->min_parameter < REDUCE_MAX_LISTED)
     return;
   snprintf(v->form, sizeof v->form, "%s:N%s", kind->name, force);
   snprintf(v->word, sizeof v->word, "%s:", kind->name);
-  snprintf(v->argument, sizeof v->argument, "N: %u to %u", kind->least, kind->most);
+  snprintf(v->argument, sizeof v->argument, "N: %u to %u", kind->min_parameter,
+           kind->max_parameter);
 }
 
 /* The i-th valid pair of a reduction that chooses a reduced set and one that can run with it,
  * the latter with its smallest parameter. */
-static bool reduce_pair(uint32_t i, struct seams_value *v) {
+static bool reduce_pair(uint32_t i, struct method_value *v) {
   for (uint32_t c = 0; reduction_kinds[c] != NULL; c++)
     for (uint32_t k = 0; reduction_kinds[k] != NULL; k++) {
       const struct reduction_kind *kind = reduction_kinds[k];
       if (!(reduction_kinds[c]->traits & REDUCTION_CHOOSES) ||
-          !(kind->traits & REDUCTION_BESIDE) || i-- > 0)
+          !(kind->traits & REDUCTION_WITH_POR) || i-- > 0)
         continue;
-      plain(v, reduction_kinds[c]->name,
-            "both: the second reduction prunes the transitions that the first one keeps");
-      snprintf(v->form, sizeof v->form, kind->most > 0 ? "%s,%s:%u" : "%s,%s",
-               reduction_kinds[c]->name, kind->name, kind->least);
+      plain_value(v, reduction_kinds[c]->name,
+                  "both: the second reduction prunes the transitions that the first one keeps");
+      snprintf(v->form, sizeof v->form, kind->max_parameter > 0 ? "%s,%s:%u" : "%s,%s",
+               reduction_kinds[c]->name, kind->name, kind->min_parameter);
       snprintf(v->word, sizeof v->word, "%.31s", v->form);
       snprintf(v->sample, sizeof v->sample, "%s", v->form);
       return true;
@@ -138,48 +141,51 @@ static bool reduce_pair(uint32_t i, struct seams_value *v) {
 
 /* Lists the built-in values, then each reduction with its parameters and forced forms, and then
  * the pairs. */
-static bool reduce_value(uint32_t i, struct seams_value *v) {
+static bool reduce_value(uint32_t i, struct method_value *v) {
   if (i == 0)
-    return plain(v, NAME_NONE, "explore all transitions");
+    return plain_value(v, NAME_NONE, "explore all transitions");
   if (i == 1)
-    return plain(v, "auto", "por, merge, dead and chain, where they preserve the property");
+    return plain_value(v, "auto",
+                       "por, merge, dead and chain, where they preserve the property");
   if (i == 2)
-    return plain(
+    return plain_value(
         v, "chain",
         "chain reduction: with --forget, do not keep states that have a single successor");
   if (i == 3)
-    return plain(v, "merge",
-                 "statement merging: join local steps to the preceding step and do not store "
-                 "the states in between");
+    return plain_value(
+        v, "merge",
+        "statement merging: join local steps to the preceding step and do not store "
+        "the states in between");
   if (i == 4)
-    return plain(v, "dead",
-                 "dead variable elimination: reset local variables that will be written before "
-                 "they are read again");
+    return plain_value(
+        v, "dead",
+        "dead variable elimination: reset local variables that will be written before "
+        "they are read again");
   uint32_t at = 5;
   for (uint32_t k = 0; reduction_kinds[k] != NULL; k++) {
     const struct reduction_kind *kind = reduction_kinds[k];
     for (uint32_t n = 0; n < reduce_numbers(kind); n++) {
-      uint32_t number = kind->least + n;
-      uint32_t ways =
+      uint32_t number = kind->min_parameter + n;
+      uint32_t n_forms =
           reduction_may_lose(kind, number) || (kind->traits & REDUCTION_CHOOSES) ? 2 : 1;
-      if (i < at + ways) {
+      if (i < at + n_forms) {
         reduce_fill(kind, number, i > at, v);
         return true;
       }
-      at += ways;
+      at += n_forms;
     }
   }
   return reduce_pair(i - at, v);
 }
 
-static bool action_value(uint32_t i, struct seams_value *v) {
+static bool action_value(uint32_t i, struct method_value *v) {
   static const char *const names[] = {"model", "reverse", "random"};
   static const char *const summaries[] = {"the order of the actions in the model",
                                           "the reverse of the model's order",
                                           "a random order determined by SEED"};
   if (i >= sizeof names / sizeof *names)
     return false;
-  plain(v, names[i], summaries[i]);
+  plain_value(v, names[i], summaries[i]);
   if (i == 2) {
     snprintf(v->form, sizeof v->form, "random:SEED");
     snprintf(v->word, sizeof v->word, "random:");
@@ -187,7 +193,7 @@ static bool action_value(uint32_t i, struct seams_value *v) {
   return true;
 }
 
-bool seams_value(enum option option, uint32_t i, struct seams_value *value) {
+bool method_value(enum option option, uint32_t i, struct method_value *value) {
   switch (option) {
   case OPTION_ORDER:
   case OPTION_ORDERS:
@@ -207,16 +213,16 @@ bool seams_value(enum option option, uint32_t i, struct seams_value *value) {
   }
 }
 
-void seams_names(enum option option, char *text, size_t size) {
-  struct seams_value v;
-  const char *before = "";
+void method_names_list(enum option option, char *text, size_t size) {
+  struct method_value v;
+  const char *previous = "";
   size_t at = 0;
   *text = '\0';
-  for (uint32_t i = 0; seams_value(option, i, &v); i++) {
-    if (strcmp(before, v.name) == 0) /* another form of the same name */
+  for (uint32_t i = 0; method_value(option, i, &v); i++) {
+    if (strcmp(previous, v.name) == 0) /* another form of the same name */
       continue;
     int n = snprintf(text + at, size - at, "%s%s", at > 0 ? ", " : "", v.name);
     at += (size_t)n < size - at ? (size_t)n : size - at - 1;
-    before = v.name;
+    previous = v.name;
   }
 }

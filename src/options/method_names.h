@@ -10,7 +10,7 @@
 
 #include "options/options.h"
 
-struct seams_value {
+struct method_value {
   const char *name;    /* "bbfs" */
   char form[48];       /* its syntax: "bbfs:W", "compact[:N]" */
   char word[32];       /* for completion: "bbfs:" if an argument must follow */
@@ -20,9 +20,9 @@ struct seams_value {
 };
 
 /* Gets the i-th value of an option. False past the last, or if the option names no methods. */
-bool seams_value(enum option, uint32_t i, struct seams_value *);
+bool method_value(enum option, uint32_t i, struct method_value *);
 
 /* Writes the names as "bfs, dfs, …", cut to `size`. */
-void seams_names(enum option, char *text, size_t size);
+void method_names_list(enum option, char *text, size_t size);
 
 #endif

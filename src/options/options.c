@@ -56,7 +56,7 @@ const struct command_entry *options_command(enum command command) {
 /* ---- errors ---- */
 
 /* Bytes that could disturb a terminal become "?". */
-bool options_wrong(struct options *o, const char *format, ...) {
+bool options_fail(struct options *o, const char *format, ...) {
   if (o->problem[0] != '\0')
     return false;
   va_list list;
@@ -79,14 +79,14 @@ static bool unknown_option(struct options *o, const char *name, int length) {
   snprintf(word, sizeof word, "%.*s", length, name);
   const char *closest = diag_closest(word, names, n);
   if (closest != NULL)
-    return options_wrong(o, "unknown option '--%.40s'; did you mean '--%s'?", word, closest);
-  return options_wrong(o, "unknown option '--%.40s'", word);
+    return options_fail(o, "unknown option '--%.40s'; did you mean '--%s'?", word, closest);
+  return options_fail(o, "unknown option '--%.40s'", word);
 }
 
 /* ---- values ---- */
 
 /* Parses digits and sets *end after them. False if there are none or the number overflows. */
-static bool digits(const char *text, uint64_t *number, const char **end) {
+static bool parse_digits(const char *text, uint64_t *number, const char **end) {
   const char *c = text;
   uint64_t value = 0;
   for (; *c >= '0' && *c <= '9'; c++)
@@ -105,26 +105,26 @@ static bool take_number(struct options *o, const struct option_entry *e, const c
   const char *end;
   if (has_auto && strcmp(text, "auto") == 0)
     return true;
-  if (!digits(text, &value->number, &end) || *end != '\0')
-    return options_wrong(o, "--%s needs a number%s, not '%.60s'", e->name,
-                         has_auto ? " or auto" : "", text);
+  if (!parse_digits(text, &value->number, &end) || *end != '\0')
+    return options_fail(o, "--%s needs a number%s, not '%.60s'", e->name,
+                        has_auto ? " or auto" : "", text);
   if (value->number < e->low || value->number > e->high)
-    return options_wrong(o, "--%s must be from %llu to %llu, not '%.30s'", e->name,
-                         (unsigned long long)e->low, (unsigned long long)e->high, text);
+    return options_fail(o, "--%s must be from %llu to %llu, not '%.30s'", e->name,
+                        (unsigned long long)e->low, (unsigned long long)e->high, text);
   return true;
 }
 
 /* Parses a size with an optional unit; decimals need a unit. Saturates at UINT64_MAX. */
-static bool size_of(const char *text, uint64_t *size) {
+static bool parse_size(const char *text, uint64_t *size) {
   static const char units[] = "KMGT";
   const char *end;
-  double part = 0, place = 1;
-  if (!digits(text, size, &end))
+  double part = 0, scale = 1;
+  if (!parse_digits(text, size, &end))
     return false;
   const bool has_point = *end == '.' && end[1] >= '0' && end[1] <= '9';
   if (has_point)
     for (end++; *end >= '0' && *end <= '9'; end++)
-      part += (*end - '0') * (place /= 10);
+      part += (*end - '0') * (scale /= 10);
   const char *unit = *end == '\0' ? NULL : strchr(units, *end & ~0x20);
   if (*end == '\0')
     return !has_point;
@@ -142,13 +142,13 @@ static bool size_of(const char *text, uint64_t *size) {
 
 static bool take_size(struct options *o, const struct option_entry *e, const char *text,
                       struct option_value *value) {
-  if (!size_of(text, &value->number))
-    return options_wrong(o, "--%s needs a size such as 512M or 1.5G, not '%.60s'", e->name,
-                         text);
+  if (!parse_size(text, &value->number))
+    return options_fail(o, "--%s needs a size such as 512M or 1.5G, not '%.60s'", e->name,
+                        text);
   if (value->number < e->low)
-    return options_wrong(o, "--%s %.40s is too small: at least 1M is needed", e->name, text);
+    return options_fail(o, "--%s %.40s is too small: at least 1M is needed", e->name, text);
   if (value->number > e->high)
-    return options_wrong(o, "--%s %.40s is more than any machine has", e->name, text);
+    return options_fail(o, "--%s %.40s is more than any machine has", e->name, text);
   return true;
 }
 
@@ -157,19 +157,20 @@ static bool take_method(struct options *o, const struct option_entry *e, const c
                         struct option_value *value) {
   const char *end = text + strcspn(text, ":,");
   if (end == text)
-    return options_wrong(o, "--%s needs a name, not '%.60s'", e->name, text);
+    return options_fail(o, "--%s needs a name, not '%.60s'", e->name, text);
   if (*end == ':' && end[1] == '\0')
-    return options_wrong(o, "--%s %.60s ends in a colon: leave it out, or see --%s help",
-                         e->name, text, e->name);
+    return options_fail(o, "--%s %.60s ends in a colon: leave it out, or see --%s help",
+                        e->name, text, e->name);
   if (*end == ':' && end[1] >= 'a' && end[1] <= 'z')
     return true;
-  if (*end == ':' && (!digits(end + 1, &value->number, &end) || (*end != '\0' && *end != ',')))
-    return options_wrong(o, "--%s %.60s: expected a number after the colon", e->name, text);
+  if (*end == ':' &&
+      (!parse_digits(end + 1, &value->number, &end) || (*end != '\0' && *end != ',')))
+    return options_fail(o, "--%s %.60s: expected a number after the colon", e->name, text);
   if (text[strcspn(text, ":,")] == ':' && (value->number == 0 || value->number > UINT32_MAX))
-    return options_wrong(o, "--%s %.60s: the number is out of range", e->name, text);
-  if (*end == ',' && (!size_of(end + 1, &value->size) || value->size == 0))
-    return options_wrong(o, "--%s %.60s: expected a size such as 512M after the comma", e->name,
-                         text);
+    return options_fail(o, "--%s %.60s: the number is out of range", e->name, text);
+  if (*end == ',' && (!parse_size(end + 1, &value->size) || value->size == 0))
+    return options_fail(o, "--%s %.60s: expected a size such as 512M after the comma", e->name,
+                        text);
   return true;
 }
 
@@ -185,10 +186,10 @@ static bool take_seconds(struct options *o, const struct option_entry *e, const 
     for (c++; *c >= '0' && *c <= '9'; c++, any = true)
       seconds += (*c - '0') * (unit /= 10);
   if (!any || *c != '\0')
-    return options_wrong(o, "--%s needs seconds such as 60 or 0.5, not '%.60s'", e->name, text);
+    return options_fail(o, "--%s needs seconds such as 60 or 0.5, not '%.60s'", e->name, text);
   if (!(seconds > (double)e->low) || seconds > (double)e->high)
-    return options_wrong(o, "--%s must be above 0 and at most 1000000000 seconds, not '%.30s'",
-                         e->name, text);
+    return options_fail(o, "--%s must be above 0 and at most 1000000000 seconds, not '%.30s'",
+                        e->name, text);
   value->seconds = seconds;
   return true;
 }
@@ -212,7 +213,7 @@ static int choice_with_number(const char *choices, const char *word, size_t leng
                               uint64_t *number) {
   char with_two[32];
   const char *end;
-  if (!digits(word, number, &end) || *number == 0)
+  if (!parse_digits(word, number, &end) || *number == 0)
     return -1;
   const int n =
       snprintf(with_two, sizeof with_two, "2%.*s", (int)(length - (size_t)(end - word)), end);
@@ -223,11 +224,11 @@ static bool take_choice(struct options *o, const struct option_entry *e, const c
                         struct option_value *value) {
   int index = choice_index(e->argument, text, strlen(text));
   if (index < 0 && o->command == COMMAND_GRAPH && e == &option_table[OPTION_FORMAT])
-    return options_wrong(
+    return options_fail(
         o, "--format must be dot or aut, not '%.60s'; dot -Tsvg makes a picture of the first",
         text);
   if (index < 0)
-    return options_wrong(o, "--%s must be %s, not '%.60s'", e->name, e->argument, text);
+    return options_fail(o, "--%s must be %s, not '%.60s'", e->name, e->argument, text);
   value->number = (uint64_t)index;
   return true;
 }
@@ -243,8 +244,8 @@ static bool take_choices(struct options *o, const struct option_entry *e, const 
     else
       index = choice_index(e->argument, c, n);
     if (index < 0)
-      return options_wrong(o, "--%s must be %s, not '%.*s'", e->name, e->argument,
-                           (int)(n > 60 ? 60 : n), c);
+      return options_fail(o, "--%s must be %s, not '%.*s'", e->name, e->argument,
+                          (int)(n > 60 ? 60 : n), c);
     value->number |= UINT64_C(1) << index;
     if (c[n] == '\0')
       return true;
@@ -257,7 +258,7 @@ static bool take_value(struct options *o, enum option option, const char *text) 
   struct option_value *value = &o->value[option];
   if (value->given && e->kind != OPTION_TEXTS && e->kind != OPTION_CHOICES &&
       e->kind != OPTION_SPECS)
-    return options_wrong(o, "--%s is given twice", e->name);
+    return options_fail(o, "--%s is given twice", e->name);
   value->given = true;
   value->text = text;
   switch (e->kind) {
@@ -267,7 +268,7 @@ static bool take_value(struct options *o, enum option option, const char *text) 
   case OPTION_SPEC:
   case OPTION_SPECS:
   case OPTION_TEXTS:
-    return *text != '\0' || options_wrong(o, "--%s needs a non-empty value", e->name);
+    return *text != '\0' || options_fail(o, "--%s needs a non-empty value", e->name);
   case OPTION_NUMBER:
     return take_number(o, e, text, value);
   case OPTION_SIZE:
@@ -318,21 +319,21 @@ static bool take_option(struct options *o, int argc, char **argv, int *at) {
   } else {
     option = find_letter(word[1]);
     if (option == OPTIONS)
-      return options_wrong(o, "unknown option '%.40s'%s", word, spin_words_hint(o, word));
+      return options_fail(o, "unknown option '%.40s'%s", word, spin_words_hint(o, word));
     if (word[2] != '\0' && option_table[option].kind == OPTION_FLAG)
-      return options_wrong(o, "'%.40s': give each short option separately", word);
+      return options_fail(o, "'%.40s': give each short option separately", word);
     equals = word[2] != '\0' ? word + 2 : NULL;
   }
   const struct option_entry *e = &option_table[option];
   if (!(e->commands >> o->command & 1)) {
     const char *where = o->command == COMMAND_NONE ? "here" : "with this command";
-    return options_wrong(o, "--%s has no effect %s", e->name, where);
+    return options_fail(o, "--%s has no effect %s", e->name, where);
   }
   if (e->kind == OPTION_FLAG && equals != NULL)
-    return options_wrong(o, "--%s takes no value", e->name);
+    return options_fail(o, "--%s takes no value", e->name);
   if (e->kind != OPTION_FLAG && equals == NULL) {
     if (*at + 1 >= argc)
-      return options_wrong(o, "--%s needs a value: %s", e->name, e->argument);
+      return options_fail(o, "--%s needs a value: %s", e->name, e->argument);
     equals = argv[++*at];
   }
   o->given[o->n_given++] = (struct option_given){option, equals};
@@ -350,25 +351,25 @@ static bool take_command(struct options *o, const char *word) {
   }
   const char *closest = diag_closest(word, names, COMMANDS - 1);
   if (closest != NULL)
-    return options_wrong(o, "unknown command '%.60s'; did you mean '%s'?", word, closest);
+    return options_fail(o, "unknown command '%.60s'; did you mean '%s'?", word, closest);
   if (strchr(word, '.') != NULL || strchr(word, '/') != NULL)
-    return options_wrong(o, "unknown command '%.60s'; did you mean 'cairn check %.60s'?", word,
-                         word);
-  return options_wrong(o, "unknown command '%.60s'; see cairn --help", word);
+    return options_fail(o, "unknown command '%.60s'; did you mean 'cairn check %.60s'?", word,
+                        word);
+  return options_fail(o, "unknown command '%.60s'; see cairn --help", word);
 }
 
 static bool take_operand(struct options *o, const char *word) {
   const struct command_entry *command = &command_table[o->command];
   if (o->n_operands >= command->most) {
     if (o->command == COMMAND_NONE)
-      return options_wrong(o, "unexpected '%.60s'", word);
-    return options_wrong(o, "unexpected '%.60s': cairn %s takes %s", word, command->name,
-                         command->operands);
+      return options_fail(o, "unexpected '%.60s'", word);
+    return options_fail(o, "unexpected '%.60s': cairn %s takes %s", word, command->name,
+                        command->operands);
   }
   if (*word == '\0')
-    return options_wrong(o, o->command == COMMAND_AUTOMATON
-                                ? "the formula is empty: write one such as '[] p'"
-                                : "a file name is empty");
+    return options_fail(o, o->command == COMMAND_AUTOMATON
+                               ? "the formula is empty: write one such as '[] p'"
+                               : "a file name is empty");
   /* Options and operands together are at most argc, so the two ends of the buffer never
    * meet. */
   if (o->n_operands < sizeof o->operand / sizeof *o->operand)
@@ -392,7 +393,7 @@ static void set_defaults(struct options *o) {
       value->number = (uint64_t)choice_index(e->argument, e->fallback, strlen(e->fallback));
     else if (e->kind == OPTION_NUMBER) {
       const char *end;
-      digits(e->fallback, &value->number, &end);
+      parse_digits(e->fallback, &value->number, &end);
     }
     if (e->kind == OPTION_CHOICE || e->kind == OPTION_METHOD || e->kind == OPTION_SPEC)
       value->text = e->fallback;
@@ -402,21 +403,21 @@ static void set_defaults(struct options *o) {
 /* ---- the command line ---- */
 
 static bool take_words(struct options *o, int argc, char **argv, int at) {
-  bool only_operands = false, fine = true;
+  bool only_operands = false, ok = true;
   for (; at < argc; at++) {
     const char *word = argv[at];
     if (!only_operands && strcmp(word, "--") == 0)
       only_operands = true;
     else if (!only_operands && word[0] == '-' && word[1] != '\0')
-      fine &= take_option(o, argc, argv, &at);
+      ok &= take_option(o, argc, argv, &at);
     else
-      fine &= take_operand(o, word);
+      ok &= take_operand(o, word);
   }
-  return fine;
+  return ok;
 }
 
 /* The option that was given "help" in place of a method, or OPTIONS. */
-static enum option asked_about(const struct options *o) {
+static enum option find_help_topic(const struct options *o) {
   for (uint32_t i = 0; i < o->n_given; i++) {
     const enum option option = o->given[i].option;
     const enum option_kind kind = option_table[option].kind;
@@ -429,34 +430,34 @@ static enum option asked_about(const struct options *o) {
   return OPTIONS;
 }
 
-bool options_read(struct options *o, int argc, char **argv, struct option_given *room) {
+bool options_read(struct options *o, int argc, char **argv, struct option_given *buffer) {
   memset(o, 0, sizeof *o);
   o->messages = stderr;
-  o->given = room;
-  o->last_operand = &room[argc > 0 ? argc - 1 : 0];
+  o->given = buffer;
+  o->last_operand = &buffer[argc > 0 ? argc - 1 : 0];
   o->program = argc > 0 && argv[0][0] != '\0' ? argv[0] : "cairn";
   int at = 1;
   if (at >= argc)
-    return options_wrong(o, "a command is missing");
+    return options_fail(o, "a command is missing");
   if (argv[at][0] != '-' && !take_command(o, argv[at++]))
     return false;
-  bool fine = take_words(o, argc, argv, at);
-  o->help_about = asked_about(o);
+  bool ok = take_words(o, argc, argv, at);
+  o->help_about = find_help_topic(o);
   o->wants_help = o->value[OPTION_HELP].given || o->help_about != OPTIONS;
   if (o->wants_help)
     return true;
-  if (!fine)
+  if (!ok)
     return false;
   if (o->command == COMMAND_NONE && o->n_given == 0)
-    return options_wrong(o, "a command is missing");
+    return options_fail(o, "a command is missing");
   set_defaults(o);
   const struct command_entry *command = &command_table[o->command];
   if (o->n_operands < command->least) {
     const char *missing = command->operands;
     for (uint32_t i = 0; i < o->n_operands; i++)
       missing += strcspn(missing, " ") + 1;
-    return options_wrong(o, "%.*s is missing: cairn %s %s", (int)strcspn(missing, " ."),
-                         missing, command->name, command->operands);
+    return options_fail(o, "%.*s is missing: cairn %s %s", (int)strcspn(missing, " ."), missing,
+                        command->name, command->operands);
   }
   return true;
 }
@@ -480,7 +481,7 @@ bool options_to_stdout(const struct options *o, enum option option) {
   return o->value[option].given && strcmp(o->value[option].text, "-") == 0;
 }
 
-bool options_gives(const struct options *o, enum option option, const char *text) {
+bool options_has_value(const struct options *o, enum option option, const char *text) {
   uint32_t cursor = 0;
   for (const char *given; (given = options_next(o, option, &cursor)) != NULL;)
     if (strcmp(given, text) == 0)

@@ -109,10 +109,10 @@ struct options {
 /* Parses the arguments. `buffer` must have argc entries and, like argv, outlive the result. On
  * failure, returns false and sets `problem`. With a known command, --help overrides all other
  * errors, and so does "help" as the name of a method. */
-bool options_parse(struct options *, int argc, char **argv, struct option_given *room);
+bool options_parse(struct options *, int argc, char **argv, struct option_given *buffer);
 
 /* The first half of options_parse(): checks each argument, but not for conflicts. */
-bool options_read(struct options *, int argc, char **argv, struct option_given *room);
+bool options_read(struct options *, int argc, char **argv, struct option_given *buffer);
 
 /* Operand i, for i < n_operands. */
 const char *options_operand(const struct options *, uint32_t i);
@@ -127,7 +127,7 @@ const char *options_next(const struct options *, enum option, uint32_t *cursor);
 bool options_to_stdout(const struct options *, enum option);
 
 /* Whether a repeatable option was given with this text. */
-bool options_gives(const struct options *, enum option, const char *text);
+bool options_has_value(const struct options *, enum option, const char *text);
 
 /* The table itself, for help, manual and completion. */
 enum option_kind {
@@ -173,7 +173,7 @@ const struct option_entry *options_entry(enum option);
 const struct command_entry *options_command(enum command);
 
 /* Sets `problem`, unless it is already set. Always returns false. */
-bool options_wrong(struct options *, const char *format, ...)
+bool options_fail(struct options *, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* True if --check names this test. */

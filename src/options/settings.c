@@ -101,7 +101,7 @@ const struct options *settings_merge(const struct options *o, const char *text, 
   while (*text != '\0') {
     const struct option_given saved = next_option(&text, arena);
     if (saved.option == OPTIONS) {
-      options_wrong(merged, "this version does not support all of the saved options");
+      options_fail(merged, "this version does not support all of the saved options");
       return merged;
     }
     truncation |= saved.option == OPTION_WARN && saved.text != NULL &&
@@ -117,7 +117,7 @@ const struct options *settings_merge(const struct options *o, const char *text, 
   options_parse(merged, (int)words.n, words.at,
                 ARENA_ARRAY(arena, words.n, struct option_given));
   if (asks_truncation && !truncation)
-    options_wrong(merged, "--warn truncation differs; leave it out to resume");
+    options_fail(merged, "--warn truncation differs; leave it out to resume");
   merged->messages = o->messages;
   merged->model = o->model;
   return merged;

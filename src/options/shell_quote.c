@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-const char *quoted_word(struct arena *arena, const char *word) {
+const char *shell_quote(struct arena *arena, const char *word) {
   static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
                               "./_-+=:,@%";
   if (*word != '\0' && word[strspn(word, plain)] == '\0')

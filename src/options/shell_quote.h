@@ -5,6 +5,6 @@
 #include "base/arena.h"
 
 /* The word, quoted if it is empty or has anything but letters, digits and ./_-+=:,@%. */
-const char *quoted_word(struct arena *, const char *word);
+const char *shell_quote(struct arena *, const char *word);
 
 #endif

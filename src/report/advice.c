@@ -10,7 +10,7 @@
 #include <string.h>
 
 /* True if `kind` is exact and may be combined with the search's other options. */
-static bool would_do(const struct outcome *run, const struct store_kind *kind) {
+static bool is_usable_store(const struct outcome *run, const struct store_kind *kind) {
   struct search_options other = *run->search;
   other.store = (struct search_store_options){.kind = kind};
   return (kind->has & STORE_EXACT) && search_refusal(&other) == NULL;
@@ -24,29 +24,29 @@ static void print_bytes(double bytes, FILE *out) {
 /* Prints "NAME (about N bytes per state, N MiB for these)", or ranges if the estimate is
  * imprecise. */
 static void print_store(const struct outcome *run, const struct search_estimate *e, FILE *out) {
-  const double states = (double)outcome_reached(&run->result->figures);
-  const uint64_t least = (uint64_t)(e->least * states), most = (uint64_t)(e->most * states);
-  const bool sure = e->most <= OUTCOME_SURE * e->least;
-  fprintf(out, "%s (%s", e->kind->name, sure ? "about " : "");
-  print_bytes(sure ? e->bytes : e->least, out);
-  if (!sure) {
+  const double states = (double)outcome_reached(&run->result->stats);
+  const uint64_t least = (uint64_t)(e->low * states), most = (uint64_t)(e->high * states);
+  const bool is_precise = e->high <= OUTCOME_PRECISE * e->low;
+  fprintf(out, "%s (%s", e->kind->name, is_precise ? "about " : "");
+  print_bytes(is_precise ? e->bytes : e->low, out);
+  if (!is_precise) {
     fputs(" to ", out);
-    print_bytes(e->most, out);
+    print_bytes(e->high, out);
   }
   fprintf(out, " bytes per state, %s%s%s for these)",
-          number_bytes(sure ? (uint64_t)(e->bytes * states) : least).at, sure ? "" : " to ",
-          sure ? "" : number_bytes(most).at);
+          number_bytes(is_precise ? (uint64_t)(e->bytes * states) : least).at,
+          is_precise ? "" : " to ", is_precise ? "" : number_bytes(most).at);
 }
 
 /* Says what the estimates are based on: all states reached, or only the first ones. */
-static void print_seen(const struct search_result *r, FILE *out) {
+static void print_estimate_basis(const struct search_result *r, FILE *out) {
   uint64_t all = 0, least = UINT64_MAX;
   for (uint32_t i = 0; i < r->n_estimates; i++) {
     const uint64_t states = r->estimate[i].states;
     all = states > all ? states : all;
     least = states < least ? states : least;
   }
-  if (least == outcome_reached(&r->figures))
+  if (least == outcome_reached(&r->stats))
     fputs(",\n            as the same search with these took", out);
   else
     fprintf(out, ",\n            as estimated from the first %s%s%s states",
@@ -80,7 +80,7 @@ static uint32_t count_smaller_stores(const struct outcome *run) {
   const struct search_result *r = run->result;
   uint32_t smaller = 0;
   for (uint32_t i = 0; i < r->n_estimates; i++)
-    smaller += would_do(run, r->estimate[i].kind) &&
+    smaller += is_usable_store(run, r->estimate[i].kind) &&
                r->estimate[i].bytes < search_estimated(r, r->store);
   return smaller;
 }
@@ -94,19 +94,19 @@ static bool print_stores(const struct outcome *run, bool only_smaller, const cha
   uint32_t n = 0;
   for (uint32_t i = 0; i < r->n_estimates; i++) {
     const struct search_estimate *e = &r->estimate[i];
-    if (!would_do(run, e->kind) || (only_smaller && e->bytes >= now))
+    if (!is_usable_store(run, e->kind) || (only_smaller && e->bytes >= now))
       continue;
     fputs(n++ > 0 ? ",\n            " : head, out);
     print_store(run, e, out);
   }
-  if (n > 0 && now > 0 && (only_smaller || !would_do(run, r->store)))
+  if (n > 0 && now > 0 && (only_smaller || !is_usable_store(run, r->store)))
     fprintf(out, ";\n            %s takes about %.1f here", r->store->name, now);
   if (n > 0)
-    print_seen(r, out);
+    print_estimate_basis(r, out);
   return n > 0;
 }
 
-static bool looks_for_cycles(const struct outcome *run) {
+static bool is_cycle_search(const struct outcome *run) {
   return run->shape->product_of != NULL && run->shape->product_of->has_cycles;
 }
 
@@ -115,12 +115,12 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
   const struct search_result *r = run->result;
   const bool exact = (r->store->has & STORE_EXACT) != 0;
   const bool is_auto = strcmp(run->store, "auto") == 0;
-  const bool keeps_all = !r->figures.forgetting.is_used && !looks_for_cycles(run);
+  const bool keeps_all = !r->stats.forgetting.is_used && !is_cycle_search(run);
   if (count_smaller_stores(run) > 0) {
     begin_option(a, true);
     print_stores(run, true, "--store ", a->out);
   }
-  add_option(a, exact && !is_auto && !looks_for_cycles(run) && r->n_estimates == 0,
+  add_option(a, exact && !is_auto && !is_cycle_search(run) && r->n_estimates == 0,
              "--store auto");
   add_option(a, keeps_all,
              is_auto || rules_can_forget(r->store) ? "--forget cache"
@@ -145,13 +145,13 @@ static void advise_on_revisits(const struct outcome *run, struct advice *a) {
 }
 
 static void advise_on_time(const struct outcome *run, struct advice *a) {
-  const bool is_saved = run->search->checkpoint.write != NULL;
-  add_option(a, true, is_saved ? "--resume" : "more --time");
-  add_option(a, !is_saved && run->n_answers == 0 && run->n_runs < 2,
+  const bool has_checkpoint = run->search->checkpoint.write != NULL;
+  add_option(a, true, has_checkpoint ? "--resume" : "more --time");
+  add_option(a, !has_checkpoint && run->n_answers == 0 && run->n_runs < 2,
              "--checkpoint FILE to go on later");
   add_option(a,
-             run->plan == NULL && run->result->figures.level.known && run->n_answers == 0 &&
-                 run->search->parents && !looks_for_cycles(run),
+             run->plan == NULL && run->result->stats.level.known && run->n_answers == 0 &&
+                 run->search->parents && !is_cycle_search(run),
              "--order dfs for deep errors");
 }
 
@@ -159,19 +159,19 @@ static void advise_on_time(const struct outcome *run, struct advice *a) {
 void outcome_print_advice(const struct outcome *run, FILE *out) {
   const enum search_limit limit = run->result->limit;
   const bool sized = run->forget != NULL && strstr(run->forget, "size=") != NULL;
-  const bool wants_memory = limit == SEARCH_MEMORY || (limit == SEARCH_TREE && !sized);
+  const bool needs_memory = limit == SEARCH_MEMORY || (limit == SEARCH_TREE && !sized);
   struct advice a = {out, NOTHING};
   if (limit == SEARCH_NO_LIMIT || limit == SEARCH_INTERRUPTED || limit == SEARCH_ANSWERED ||
       limit == SEARCH_STEP_LIMIT || (run->verdict != OUTCOME_INCONCLUSIVE && !run->counted_all))
     return;
-  if (wants_memory && count_smaller_stores(run) == 0 &&
+  if (needs_memory && count_smaller_stores(run) == 0 &&
       print_stores(run, false, "estimates   ", out))
     fputc('\n', out);
   if (run->could_reduce && limit != SEARCH_MAX_DEPTH && limit != SEARCH_REVISITS) {
     begin_option(&a, true);
     fputs("--reduce auto", out);
   }
-  if (wants_memory)
+  if (needs_memory)
     advise_on_memory(run, &a);
   else if (limit == SEARCH_REVISITS)
     advise_on_revisits(run, &a);

@@ -56,13 +56,13 @@ static void put_logarithmic(char axis, double least, double most, FILE *to) {
     fputs("autofreq\n", to);
     return;
   }
-  const char *before = "(";
+  const char *separator = "(";
   for (int power = (int)floor(log10(least)); power <= (int)ceil(log10(most)); power++)
     for (int digit = 1; digit <= 5; digit += digit == 1 ? 1 : 3) {
       double at = digit * pow(10, power);
       if (at >= least && at <= most) {
-        fprintf(to, "%s'%.9g' %.9g", before, at, at);
-        before = ", ";
+        fprintf(to, "%s'%.9g' %.9g", separator, at, at);
+        separator = ", ";
       }
     }
   fputs(")\n", to);
@@ -83,9 +83,9 @@ static void put_axis(const struct chart_plot *plot, char axis, bool relative, FI
     put_logarithmic(axis, least / 1.3, most * 1.3, to);
     return;
   }
-  const double room = most > least ? (most - least) / 20 : most != 0 ? fabs(most) / 20 : 1;
-  fprintf(to, "set %ctics autofreq\nset %crange [%.9g:%.9g]\n", axis, axis, least - room,
-          most + room);
+  const double margin = most > least ? (most - least) / 20 : most != 0 ? fabs(most) / 20 : 1;
+  fprintf(to, "set %ctics autofreq\nset %crange [%.9g:%.9g]\n", axis, axis, least - margin,
+          most + margin);
 }
 
 static void put_axes(const struct chart_plot *plot, bool relative, FILE *to) {
@@ -141,7 +141,7 @@ static pid_t start_gnuplot(int input, int unused, FILE *out) {
   char name[] = "gnuplot";
   char *argv[] = {name, NULL};
   posix_spawn_file_actions_t actions;
-  posix_spawnattr_t how;
+  posix_spawnattr_t attributes;
   sigset_t none, usual;
   pid_t pid;
   sigemptyset(&none);
@@ -151,18 +151,18 @@ static pid_t start_gnuplot(int input, int unused, FILE *out) {
   posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO);
   posix_spawn_file_actions_adddup2(&actions, fileno(out), STDOUT_FILENO);
   posix_spawn_file_actions_addclose(&actions, unused);
-  posix_spawnattr_init(&how);
-  posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-  posix_spawnattr_setsigmask(&how, &none);
-  posix_spawnattr_setsigdefault(&how, &usual);
-  int why = posix_spawnp(&pid, name, &actions, &how, argv, environ);
-  posix_spawnattr_destroy(&how);
+  posix_spawnattr_init(&attributes);
+  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+  posix_spawnattr_setsigmask(&attributes, &none);
+  posix_spawnattr_setsigdefault(&attributes, &usual);
+  int error = posix_spawnp(&pid, name, &actions, &attributes, argv, environ);
+  posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);
-  errno = why;
-  return why == 0 ? pid : -1;
+  errno = error;
+  return error == 0 ? pid : -1;
 }
 
-enum chart_answer chart_write(const struct chart_plot *plot, uint32_t n, bool relative,
+enum chart_status chart_write(const struct chart_plot *plot, uint32_t n, bool relative,
                               FILE *out) {
   int end[2], status = -1;
   if (fflush(out) != 0 || pipe(end) != 0)

@@ -19,10 +19,10 @@ struct chart_plot {
   } points;
 };
 
-enum chart_answer { CHART_DONE, CHART_NO_GNUPLOT, CHART_FAILED };
+enum chart_status { CHART_DONE, CHART_NO_GNUPLOT, CHART_FAILED };
 
 /* Writes the plots to `out`, one below the other. An axis is logarithmic if its values are
  * positive and span a factor of 10. If `relative`, two lines mark the baseline at 100. */
-enum chart_answer chart_write(const struct chart_plot *, uint32_t n, bool relative, FILE *out);
+enum chart_status chart_write(const struct chart_plot *, uint32_t n, bool relative, FILE *out);
 
 #endif

@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-#define CHECKED_MOST 6u /* claims listed by name */
+#define CHECKED_MAX_CLAIMS 6u /* claims listed by name */
 
 /* A comma-separated list. `head` is printed before the first item. */
 struct list {
@@ -30,12 +30,12 @@ static void end_list(struct list *list) {
     fputc('\n', list->out);
 }
 
-static void item(struct list *list, const char *text) {
+static void add_item(struct list *list, const char *text) {
   begin_item(list);
   fputs(text, list->out);
 }
 
-static void counted(struct list *list, uint32_t n, const char *what) {
+static void add_count(struct list *list, uint32_t n, const char *what) {
   if (n == 0)
     return;
   begin_item(list);
@@ -51,7 +51,7 @@ static bool was_searched(const struct outcome *run, const struct claim *claim) {
 }
 
 /* True if a separate safety search was requested in addition to the claims. */
-static bool states_were_searched(const struct outcome *run) {
+static bool has_safety_search(const struct outcome *run) {
   for (uint32_t i = 0; i < run->n_claims; i++)
     if (run->claim[i].name == NULL && !run->claim[i].is_implied)
       return true;
@@ -66,7 +66,7 @@ static bool is_covered(const struct outcome *run) {
   return run->n_claims == 0;
 }
 
-static uint32_t invariants(const struct ts_shape *shape) {
+static uint32_t count_invariants(const struct ts_shape *shape) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < shape->n_properties; i++)
     n += shape->property[i].kind == TS_PROPERTY_INVARIANT;
@@ -89,29 +89,29 @@ static void print_checked(const struct outcome *run, FILE *out) {
   struct list list = {out, ended_early(run) ? "looked for  " : "checked     ", 0};
   const bool safety = is_covered(run) || ended_early(run);
   if (safety) {
-    counted(&list, ts_notes(run->system)->n_asserts, "assertion");
-    counted(&list, invariants(run->system), "invariant");
+    add_count(&list, ts_notes(run->system)->n_asserts, "assertion");
+    add_count(&list, count_invariants(run->system), "invariant");
   }
   if (run->ends_are_errors)
-    item(&list, run->system->has_ends ? "invalid end states" : "deadlocks");
-  else if (states_were_searched(run))
-    item(&list, "properties of states");
+    add_item(&list, run->system->has_end_states ? "invalid end states" : "deadlocks");
+  else if (has_safety_search(run))
+    add_item(&list, "properties of states");
   if (run->components != NULL)
-    item(&list, run->components);
+    add_item(&list, run->components);
   if (safety && has_trace(run->system))
-    item(&list, "the trace");
+    add_item(&list, "the trace");
   for (uint32_t i = 0, named = 0; i < run->n_claims; i++)
-    if (run->claim[i].name != NULL && named++ < CHECKED_MOST)
-      item(&list, run->claim[i].what);
+    if (run->claim[i].name != NULL && named++ < CHECKED_MAX_CLAIMS)
+      add_item(&list, run->claim[i].description);
   if (safety)
-    item(&list, "model errors");
+    add_item(&list, "model errors");
   if (ended_early(run))
     fputs("; the search ended at this error", out);
   end_list(&list);
 }
 
 static void add_claim(struct list *list, const char *what, const char *name, uint32_t *named) {
-  if ((*named)++ >= CHECKED_MOST)
+  if ((*named)++ >= CHECKED_MAX_CLAIMS)
     return;
   begin_item(list);
   fprintf(list->out, "%s (--claim %s)", what, name);
@@ -123,28 +123,28 @@ static void add_claims(const struct outcome *run, struct list *list) {
   for (uint32_t i = 0; i < run->system->n_claims; i++) {
     const struct claim *claim = &run->system->claim[i];
     if (!claim_is_label(claim) && !was_searched(run, claim))
-      add_claim(list, claim->what, claim->name, &named);
+      add_claim(list, claim->description, claim->name, &named);
   }
-  for (uint32_t i = 0; i < ts_notes(run->system)->n_unasked; i++)
-    add_claim(list, ts_notes(run->system)->unasked[i], ts_notes(run->system)->unasked[i],
+  for (uint32_t i = 0; i < ts_notes(run->system)->n_unselected; i++)
+    add_claim(list, ts_notes(run->system)->unselected[i], ts_notes(run->system)->unselected[i],
               &named);
-  if (named > CHECKED_MOST) {
+  if (named > CHECKED_MAX_CLAIMS) {
     begin_item(list);
-    fprintf(list->out, "%u more claims", named - CHECKED_MOST);
+    fprintf(list->out, "%u more claims", named - CHECKED_MAX_CLAIMS);
   }
 }
 
 /* True if deadlocks are errors in this model, but only claims were searched for. Those searches
  * ignore end states. */
-static bool skips_ends(const struct outcome *run) {
+static bool skips_end_states(const struct outcome *run) {
   return run->system->deadlock_is_error && !run->ends_are_errors && run->n_claims > 0 &&
-         !states_were_searched(run);
+         !has_safety_search(run);
 }
 
 /* True if the command line gave a formula. */
 static bool has_formula(const struct outcome *run) {
   for (uint32_t i = 0; i < run->system->n_claims; i++)
-    if (run->system->claim[i].is_asked)
+    if (run->system->claim[i].is_requested)
       return true;
   return false;
 }
@@ -157,37 +157,39 @@ static void add_labels(const struct outcome *run, struct list *list) {
     progresses |= claim->kind == CLAIM_PROGRESS && was_searched(run, claim);
   }
   if (ts_notes(run->system)->has_accepting && !accepts)
-    item(list, "labels 'accept' (--property acceptance)");
+    add_item(list, "labels 'accept' (--property acceptance)");
   if (ts_notes(run->system)->has_progress && !progresses)
-    item(list, "labels 'progress' (--property progress)");
+    add_item(list, "labels 'progress' (--property progress)");
 }
 
 static void print_unchecked(const struct outcome *run, FILE *out) {
-  const uint64_t deadlocks = run->result->figures.deadlocks;
+  const uint64_t deadlocks = run->result->stats.deadlocks;
   struct list list = {out, "not checked ", 0};
   if (!is_covered(run) && !ended_early(run)) {
-    counted(&list, ts_notes(run->system)->n_asserts, "assertion");
-    counted(&list, invariants(run->system), "invariant");
+    add_count(&list, ts_notes(run->system)->n_asserts, "assertion");
+    add_count(&list, count_invariants(run->system), "invariant");
     if (has_trace(run->system))
-      item(&list, "the trace");
+      add_item(&list, "the trace");
     fputs(list.n++ > 0 ? " and " : list.head, out);
     fputs("model errors in states that no claim reaches (--property safety)", out);
   }
-  if (!run->ends_are_errors && deadlocks > 0 && !skips_ends(run)) {
+  if (!run->ends_are_errors && deadlocks > 0 && !skips_end_states(run)) {
     begin_item(&list);
     fprintf(out, "%s %s%s (%s)", number_grouped(deadlocks).at,
-            run->system->has_ends ? "invalid end state" : "deadlock", number_plural(deadlocks),
-            run->system->has_ends ? "without --no-deadlock" : "--property deadlock");
+            run->system->has_end_states ? "invalid end state" : "deadlock",
+            number_plural(deadlocks),
+            run->system->has_end_states ? "without --no-deadlock" : "--property deadlock");
   }
-  if (skips_ends(run))
-    item(&list, has_formula(run) ? "invalid end states (--property safety)"
-                                 : "invalid end states (without --claim)");
+  if (skips_end_states(run))
+    add_item(&list, has_formula(run) ? "invalid end states (--property safety)"
+                                     : "invalid end states (without --claim)");
   add_claims(run, &list);
   add_labels(run, &list);
   for (uint32_t i = 0; i < run->system->n_unchecked; i++)
-    item(&list, run->system->unchecked[i]);
+    add_item(&list, run->system->unchecked[i]);
   end_list(&list);
-  if (run->system->n_unchecked > 0 && !run->asked && run->verdict != OUTCOME_VIOLATED)
+  if (run->system->n_unchecked > 0 && !run->ignores_unchecked &&
+      run->verdict != OUTCOME_VIOLATED)
     fputs(
         "advice      --property safety asks for no more than was checked; --claim none leaves "
         "out formulas and claims\n",
@@ -206,13 +208,13 @@ void outcome_write_not_covered(const struct outcome *run, struct json *json) {
   if (!is_covered(run)) {
     if (ts_notes(run->system)->n_asserts > 0)
       json_string(json, NULL, "assertions");
-    if (invariants(run->system) > 0)
+    if (count_invariants(run->system) > 0)
       json_string(json, NULL, "invariants");
     if (has_trace(run->system))
       json_string(json, NULL, "trace");
     json_string(json, NULL, "model errors");
   }
-  if (run->n_claims > 0 && !states_were_searched(run))
+  if (run->n_claims > 0 && !has_safety_search(run))
     json_string(json, NULL, "deadlocks");
   json_close_array(json);
 }

@@ -16,37 +16,37 @@ struct process {
   uint32_t counted; /* the last step counted in `enabled`, so that no state counts twice */
 };
 
-struct finding {
+struct analysis {
   const struct ts *ts;
   struct cycle *cycle;
   struct movers *movers;
   struct process *process; /* by component */
-  uint32_t begins, step;
+  uint32_t cycle_start, step;
   uint8_t *state; /* before the step */
   uint32_t length;
 };
 
 static void note_move(void *context, uint32_t component) {
-  const struct finding *f = context;
+  const struct analysis *f = context;
   f->process[component].moves = true;
 }
 
 static void note_enabled(void *context, uint32_t component) {
-  const struct finding *f = context;
+  const struct analysis *f = context;
   struct process *p = &f->process[component];
   p->enabled += p->counted != f->step;
   p->counted = f->step;
 }
 
 /* The callback for search_replay(). It ignores the steps before the cycle. */
-static bool follow(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                   uint32_t length) {
-  struct finding *f = context;
+static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
+                        const uint8_t *state, uint32_t length) {
+  struct analysis *f = context;
   f->step = n;
-  if (n < f->begins)
+  if (n < f->cycle_start)
     return true;
   const struct propositions values = propositions_read(f->ts, state, length);
-  if (n == f->begins) {
+  if (n == f->cycle_start) {
     f->cycle->values = values;
   } else {
     f->cycle->constant &= ~propositions_changed(f->cycle->values, values);
@@ -60,14 +60,14 @@ static bool follow(void *context, uint32_t n, const struct ts_edge *edge, const 
 
 /* The name of the instance that occupies a process slot in `state`; NULL if the slot is
  * empty. */
-static const char *name_in(const struct ts_shape *shape, uint32_t component,
-                           const uint8_t *state) {
+static const char *instance_name(const struct ts_shape *shape, uint32_t component,
+                                 const uint8_t *state) {
   const char *name = shape->component[component].name;
   for (uint32_t i = 0; i < shape->n_variables; i++) {
     const struct ts_variable *v = &shape->variable[i];
     if (!v->is_location || v->component != component)
       continue;
-    if (ts_is_there(shape, v->first_slot, state))
+    if (ts_slot_exists(shape, v->first_slot, state))
       return v->name;
     name = NULL;
   }
@@ -81,13 +81,13 @@ static enum search_fairness excluded_by(const struct cycle *cycle,
                                          : SEARCH_UNFAIR;
 }
 
-static void list_idlers(const struct finding *f, struct cycle_idler *idle) {
+static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
   const struct ts_shape *shape = f->ts->shape;
   struct cycle *cycle = f->cycle;
   for (uint32_t c = 0; c < shape->n_components; c++) {
     if (!movers_is_process(shape, c))
       continue;
-    const struct cycle_idler idler = {name_in(shape, c, f->state), f->process[c].enabled};
+    const struct cycle_idler idler = {instance_name(shape, c, f->state), f->process[c].enabled};
     cycle->n_moving += f->process[c].moves;
     if (f->process[c].moves || idler.name == NULL)
       continue;
@@ -97,23 +97,23 @@ static void list_idlers(const struct finding *f, struct cycle_idler *idle) {
   }
 }
 
-bool cycle_find(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
-                struct arena *arena, struct cycle *cycle) {
+bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
+                   struct arena *arena, struct cycle *cycle) {
   const uint32_t n = ts->shape->n_components;
   *cycle = (struct cycle){0};
   if (trail->n_cycle == 0)
     return false;
   struct cycle_idler *idle = ARENA_ARRAY(arena, n, struct cycle_idler);
-  struct finding f = {.ts = ts,
-                      .cycle = cycle,
-                      .process = ARENA_ARRAY(arena, n, struct process),
-                      .begins = trail->n_events - trail->n_cycle,
-                      .state = arena_alloc(arena, ts_stride(ts->shape) + 8u)};
+  struct analysis f = {.ts = ts,
+                       .cycle = cycle,
+                       .process = ARENA_ARRAY(arena, n, struct process),
+                       .cycle_start = trail->n_events - trail->n_cycle,
+                       .state = arena_alloc(arena, ts_stride(ts->shape) + 8u)};
   cycle->constant = bits_lowest(propositions_count(ts));
   f.movers = movers_open(ts, budget);
-  const bool fine = f.movers != NULL && search_replay(ts, trail, budget, follow, &f);
+  const bool ok = f.movers != NULL && search_replay(ts, trail, budget, replay_step, &f);
   movers_close(f.movers);
-  if (!fine)
+  if (!ok)
     return false;
   cycle->length = trail->n_cycle;
   cycle->idle = idle;

@@ -26,8 +26,8 @@ struct cycle {
 
 /* Replays a lasso and analyses its cycle. The result lives in the arena, which jumps to its
  * guard if memory runs out. False if the trail has no cycle, or the budget is exhausted. */
-bool cycle_find(const struct ts *, const struct search_trail *, struct budget *, struct arena *,
-                struct cycle *);
+bool cycle_analyse(const struct ts *, const struct search_trail *, struct budget *,
+                   struct arena *, struct cycle *);
 
 /* Prints the analysis, which follows the last step of the counterexample. */
 void cycle_print(const struct cycle *, const struct steps *);

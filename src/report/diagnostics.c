@@ -1,7 +1,7 @@
 /* diagnostics.c - messages about a model as JSON, in an array or line by line. */
 #include "report/diagnostics.h"
 
-static void number(struct json *json, const char *key, bool known, uint32_t value) {
+static void write_optional(struct json *json, const char *key, bool known, uint32_t value) {
   if (known)
     json_unsigned(json, key, value);
   else
@@ -14,10 +14,10 @@ static void write_item(void *context, const struct diag_item *item) {
   json_object(json, NULL, true);
   json_string(json, "severity", item->severity);
   json_string(json, "file", item->file);
-  number(json, "line", known, item->line);
-  number(json, "column", known, item->column);
-  number(json, "end_line", known, item->end_line);
-  number(json, "end_column", known, item->end_column);
+  write_optional(json, "line", known, item->line);
+  write_optional(json, "column", known, item->column);
+  write_optional(json, "end_line", known, item->end_line);
+  write_optional(json, "end_column", known, item->end_column);
   json_string(json, "message", item->text);
   json_close_object(json);
 }

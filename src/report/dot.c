@@ -35,7 +35,7 @@ static void dot_initial(const struct graph *g, uint64_t state) {
   fprintf(g->out, "  i%llu [shape=point];\n  i%llu -> s%llu;\n", n, n, n);
 }
 
-static bool breaks_property(const struct ts *ts, const uint8_t *state, uint32_t length) {
+static bool violates_property(const struct ts *ts, const uint8_t *state, uint32_t length) {
   uint32_t fault = TS_NONE;
   uint32_t first = ts_code(ts)->violated(ts, state, length, 0, &fault);
   return first < ts->shape->n_properties || fault != TS_NONE;
@@ -56,7 +56,7 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
     struct value value;
-    if (!value_read(shape, i, state, &value) || value.is_own ||
+    if (!value_read(shape, i, state, &value) || value.is_own_channel ||
         (!v->is_location && value.is_zero))
       continue;
     fputs("\\n", g->out);
@@ -64,12 +64,13 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
     fputs(" = ", g->out);
     print_escaped(g->out, value.text);
   }
-  const bool breaks = breaks_property(g->ts, state, length), goes_on = kind == GRAPH_GOES_ON;
+  const bool violates = violates_property(g->ts, state, length),
+             is_truncated = kind == GRAPH_TRUNCATED;
   fprintf(g->out, "\"%s%s];\n", kind == GRAPH_DEADLOCK ? ", color=red, penwidth=2" : "",
-          breaks && goes_on ? ", style=\"rounded,filled,dashed\", fillcolor=\"#f4b8b0\""
-          : breaks          ? ", style=\"rounded,filled\", fillcolor=\"#f4b8b0\""
-          : goes_on         ? ", style=\"rounded,dashed\""
-                            : "");
+          violates && is_truncated ? ", style=\"rounded,filled,dashed\", fillcolor=\"#f4b8b0\""
+          : violates               ? ", style=\"rounded,filled\", fillcolor=\"#f4b8b0\""
+          : is_truncated           ? ", style=\"rounded,dashed\""
+                                   : "");
 }
 
 /* Long statements would make the picture unreadable. A label is cut to DOT_LABEL bytes, of
@@ -120,7 +121,7 @@ static bool is_marked(const struct graph *g, uint64_t from, struct ts_event even
 static void dot_edge(const struct graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200], text[DOT_LABEL + 8];
-  const struct steps_labelling how = {g->inside, length, true};
+  const struct steps_label_options how = {g->inside, length, true};
   steps_label(g->ts, &how, before, edge->event, label, sizeof label);
   shorten(label, text, sizeof text);
   unsigned long long a = from;

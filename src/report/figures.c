@@ -6,19 +6,19 @@
 #include <math.h>
 
 /* At most this many level widths are printed; the JSON has all. */
-#define FIGURES_WIDTHS 16u
+#define STATS_MAX_WIDTHS  16u
 /* With fewer states, the store's initial allocation dominates the bytes per state. */
-#define FIGURES_MANY   1000u
+#define STATS_MIN_STATES  1000u
 /* The rate of a search shorter than this many seconds is meaningless. */
-#define FIGURES_LONG   0.1
+#define STATS_MIN_SECONDS 0.1
 
-static void print_widths(const struct search_figures *f, FILE *out) {
+static void print_widths(const struct search_stats *f, FILE *out) {
   if (f->level.width == NULL || f->level.n < 2)
     return;
   fputs("widths      ", out);
   for (uint64_t i = 0; i < f->level.n; i++) {
-    if (f->level.n > FIGURES_WIDTHS && i == FIGURES_WIDTHS / 2) {
-      i = f->level.n - FIGURES_WIDTHS / 2;
+    if (f->level.n > STATS_MAX_WIDTHS && i == STATS_MAX_WIDTHS / 2) {
+      i = f->level.n - STATS_MAX_WIDTHS / 2;
       fputs(" …", out);
     }
     fprintf(out, "%s%s", i > 0 ? " " : "", number_grouped(f->level.width[i]).at);
@@ -26,7 +26,7 @@ static void print_widths(const struct search_figures *f, FILE *out) {
   fputc('\n', out);
 }
 
-static void print_shape(const struct search_figures *f, FILE *out) {
+static void print_levels(const struct search_stats *f, FILE *out) {
   if (f->level.known) {
     fprintf(out, "levels      %s, the widest %s\n", number_grouped(f->level.n).at,
             number_grouped(f->level.widest).at);
@@ -43,7 +43,7 @@ static void print_shape(const struct search_figures *f, FILE *out) {
 
 /* The benefit and cost of forgetting: peak storage and expansions, relative to the states
  * reached. */
-static void print_shares(const struct search_figures *f, FILE *out) {
+static void print_shares(const struct search_stats *f, FILE *out) {
   double reached = (double)outcome_reached(f);
   if (reached > 0)
     fprintf(out, "of all      at most %.1f %% stored at a time; %.1f %% visited\n",
@@ -51,7 +51,7 @@ static void print_shares(const struct search_figures *f, FILE *out) {
 }
 
 static void print_reductions(const struct outcome *run, FILE *out) {
-  const struct search_choice *choice = &run->result->figures.choice;
+  const struct search_por_stats *choice = &run->result->stats.por;
   if (run->merged != NULL)
     fprintf(out, "merged      %s step%s with the next one\n", number_grouped(*run->merged).at,
             number_plural(*run->merged));
@@ -62,19 +62,19 @@ static void print_reductions(const struct outcome *run, FILE *out) {
     fprintf(out,
             "reduced     %s state%s by local steps, %s by process sets, %s by stubborn sets; "
             "%s fully expanded for the proviso\n",
-            number_grouped(choice->reduced[SEARCH_GRADE_ALONE]).at,
-            number_plural(choice->reduced[SEARCH_GRADE_ALONE]),
-            number_grouped(choice->reduced[SEARCH_GRADE_CLUSTER]).at,
-            number_grouped(choice->reduced[SEARCH_GRADE_STUBBORN]).at,
+            number_grouped(choice->reduced[POR_LOCAL]).at,
+            number_plural(choice->reduced[POR_LOCAL]),
+            number_grouped(choice->reduced[POR_CLUSTER]).at,
+            number_grouped(choice->reduced[POR_STUBBORN]).at,
             number_grouped(choice->refused).at);
 }
 
 /* The states that a complete pseudo-root search never deleted, because a counted predecessor
  * was not reached or their counter overflowed. */
-static void print_kept(const struct search_figures *f, FILE *out) {
+static void print_kept(const struct search_stats *f, FILE *out) {
   if (!f->forgetting.kept_known)
     return;
-  const uint64_t full = f->forgetting.full;
+  const uint64_t full = f->forgetting.saturated;
   fprintf(out, "kept        %s state%s only for predecessors that were never reached",
           number_grouped(f->stored - full).at, number_plural(f->stored - full));
   if (full > 0)
@@ -83,7 +83,7 @@ static void print_kept(const struct search_figures *f, FILE *out) {
 }
 
 /* Statistics of the tree of open states, forgetting, a first pass and the sweep-line. */
-static void print_forgotten(const struct search_figures *f, FILE *out) {
+static void print_forgotten(const struct search_stats *f, FILE *out) {
   if (f->peak.tree > 0) {
     fprintf(out, "tree        at most %s state%s, open or with open descendants",
             number_grouped(f->peak.tree).at, number_plural(f->peak.tree));
@@ -109,7 +109,7 @@ static void print_forgotten(const struct search_figures *f, FILE *out) {
     fprintf(out, "first pass  %s state%s, %s event%s in %s%s; %s of %s\n",
             number_grouped(f->first.visited).at, number_plural(f->first.visited),
             number_grouped(f->first.events).at, number_plural(f->first.events),
-            number_seconds(f->first.seconds).at, f->first.is_whole ? "" : ", not all",
+            number_seconds(f->first.seconds).at, f->first.is_complete ? "" : ", not all",
             number_bytes(f->first.bytes).at,
             !f->first.is_pilot  ? "counters"
             : f->first.has_held ? "invariants, which held"
@@ -124,11 +124,11 @@ static void print_forgotten(const struct search_figures *f, FILE *out) {
 
 /* Prints a fraction as a percentage, with enough digits that it never rounds up to 100 %. */
 static void print_percent(double part, FILE *out) {
-  enum { MOST_DIGITS = 9 };
+  enum { MAX_DIGITS = 9 };
   int digits = 1;
-  for (double left = 1 - part; left < 0.05 && digits < MOST_DIGITS; left *= 10)
+  for (double left = 1 - part; left < 0.05 && digits < MAX_DIGITS; left *= 10)
     digits++;
-  if (digits == MOST_DIGITS)
+  if (digits == MAX_DIGITS)
     fputs("more than 99.9999999 %", out);
   else
     fprintf(out, "%.*f %%", digits, 100 * part);
@@ -136,7 +136,7 @@ static void print_percent(double part, FILE *out) {
 
 /* Prints the hash factor (table bits per state) of a bitstate search. Adds the optimal number
  * of bits to set, ln 2 times the factor, if it differs from the one used. */
-static void print_factor(const struct store_usage *store, uint64_t stored, FILE *out) {
+static void print_hash_factor(const struct store_usage *store, uint64_t stored, FILE *out) {
   double factor = (double)store->table_bits / (double)(stored > 0 ? stored : 1);
   uint32_t best = store_best_bits(store->table_bits, stored);
   fprintf(out, "kept        %u bit%s per state; hash factor %s (bits of the table per state)",
@@ -148,25 +148,25 @@ static void print_factor(const struct store_usage *store, uint64_t stored, FILE 
 
 /* For a lossy store: the expected omissions and the coverage. */
 static void print_estimate(const struct outcome *run, FILE *out) {
-  const struct search_figures *f = &run->result->figures;
+  const struct search_stats *f = &run->result->stats;
   const struct store_usage *store = &f->memory.store;
   if (run->result->guarantee == SEARCH_EXACT || (store->kept_bits == 0 && store->set_bits == 0))
     return;
   if (store->kept_bits > 0)
     fprintf(out, "kept        %u bits of each state's hash\n", store->kept_bits);
   else
-    print_factor(store, f->stored, out);
+    print_hash_factor(store, f->stored, out);
   fprintf(out, "omitted     %s states expected, by hash collisions; probability of none: ",
-          number_rough(f->expected_wrong_matches).at);
-  print_percent(exp(-f->expected_wrong_matches), out);
+          number_rough(f->expected_omissions).at);
+  print_percent(exp(-f->expected_omissions), out);
   fputc('\n', out);
   fputs("coverage    ", out);
-  print_percent(outcome_coverage(f->stored, f->expected_wrong_matches), out);
+  print_percent(outcome_coverage(f->stored, f->expected_omissions), out);
   fputs(" of the states reached, estimated; states behind an omitted one are not counted\n",
         out);
-  if (store->wrong_chance > OUTCOME_ROUGH) {
+  if (store->omission_chance > OUTCOME_ROUGH) {
     fputs("too small   a new state would now be omitted with a probability of ", out);
-    print_percent(store->wrong_chance, out);
+    print_percent(store->omission_chance, out);
     fputs(": the estimate is rough\n", out);
   }
 }
@@ -176,7 +176,7 @@ static void print_runs(const struct outcome *run, FILE *out) {
     return;
   for (uint32_t i = 0; i < run->n_runs; i++) {
     const struct outcome_run *r = &run->run[i];
-    if (r->is_overtaken)
+    if (r->is_stopped)
       fprintf(out, "run %-8uat least %s states with seed %llu (stopped by another run)\n",
               i + 1, number_grouped(r->stored).at, (unsigned long long)r->seed);
     else
@@ -195,20 +195,20 @@ static void print_runs(const struct outcome *run, FILE *out) {
 static void print_stores(const struct outcome *run, FILE *out) {
   const struct search_result *r = run->result;
   fputs(run->store, out);
-  for (uint32_t i = 0; i < r->n_moves; i++)
-    fprintf(out, "%s %s from %s states on", i == 0 ? ":" : ",", r->move[i].to->name,
-            number_grouped(r->move[i].states).at);
+  for (uint32_t i = 0; i < r->n_migrations; i++)
+    fprintf(out, "%s %s from %s states on", i == 0 ? ":" : ",", r->migration[i].to->name,
+            number_grouped(r->migration[i].states).at);
 }
 
 static void print_memory(const struct outcome *run, bool all, FILE *out) {
-  const struct search_figures *f = &run->result->figures;
+  const struct search_stats *f = &run->result->stats;
   if (all)
     fprintf(out, "open        at most %s state%s, %s\n", number_grouped(f->peak.open).at,
             f->peak.open == 1 ? "" : "s", number_bytes(f->memory.open).at);
   fputs("store       ", out);
   print_stores(run, out);
   fprintf(out, ", %s", number_bytes(f->memory.store.bytes).at);
-  if (f->memory.store.states >= FIGURES_MANY)
+  if (f->memory.store.states >= STATS_MIN_STATES)
     fprintf(out, ", %.1f bytes per state",
             (double)f->memory.store.bytes / (double)f->memory.store.states);
   if (all)
@@ -222,7 +222,7 @@ static void print_memory(const struct outcome *run, bool all, FILE *out) {
 }
 
 static void print_states(const struct outcome *run, bool all, FILE *out) {
-  const struct search_figures *f = &run->result->figures;
+  const struct search_stats *f = &run->result->stats;
   if (all || f->forgetting.is_used)
     fprintf(out, "states      %s stored, %s visited, %s matched\n",
             number_grouped(f->stored).at, number_grouped(f->visited).at,
@@ -230,7 +230,7 @@ static void print_states(const struct outcome *run, bool all, FILE *out) {
   else
     fprintf(out, "states      %s\n", number_grouped(f->stored).at);
   fprintf(out, "events      %s\n", number_grouped(f->events).at);
-  if (f->events > 0 && f->seconds > (all ? 0 : FIGURES_LONG))
+  if (f->events > 0 && f->seconds > (all ? 0 : STATS_MIN_SECONDS))
     fprintf(out, "rate        %s events per second\n",
             number_short((double)f->events / f->seconds).at);
   uint64_t deadlocks;
@@ -277,17 +277,17 @@ static void print_time(const struct outcome *run, bool all, FILE *out) {
   fprintf(out, ", search %s\n", number_seconds(run->totals.search_seconds).at);
 }
 
-void outcome_print_figures(const struct outcome *run, bool all, FILE *out) {
+void outcome_print_stats(const struct outcome *run, bool all, FILE *out) {
   if (run->result == NULL)
     return;
-  const struct search_figures *f = &run->result->figures;
+  const struct search_stats *f = &run->result->stats;
   print_states(run, all, out);
   if (run->marking != NULL)
     fprintf(out, "marking     at most %s token%s, %s in a place\n",
             number_grouped(run->marking->most).at, run->marking->most == 1 ? "" : "s",
             number_grouped(run->marking->most_in_place).at);
   if (all)
-    print_shape(f, out);
+    print_levels(f, out);
   fprintf(out, "depth       %s\n", number_grouped(f->depth).at);
   if (all || run->plan == NULL)
     print_reductions(run, out);

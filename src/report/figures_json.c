@@ -56,7 +56,7 @@ static void write_claims(struct json *json, const struct outcome *run) {
     const struct outcome_claim *c = &run->claim[i];
     json_object(json, NULL, true);
     json_string(json, "name", c->name);
-    json_string(json, "what", c->what);
+    json_string(json, "what", c->description);
     json_string(json, "verdict", outcome_verdict_name(c->verdict));
     json_string(json, "guarantee", search_guarantee_name(c->guarantee));
     json_string(json, "fairness", cycle_fairness_name(c->fairness));
@@ -89,7 +89,7 @@ static void write_head(struct json *json, const struct outcome *run) {
   if (r == NULL)
     json_null(json, "expected_wrong_matches");
   else
-    json_real(json, "expected_wrong_matches", r->figures.expected_wrong_matches);
+    json_real(json, "expected_wrong_matches", r->stats.expected_omissions);
   write_error(json, run);
   write_reasons(json, run);
   if (run->replayed == NULL)
@@ -99,7 +99,7 @@ static void write_head(struct json *json, const struct outcome *run) {
   if (r == NULL)
     json_null(json, "errors");
   else
-    json_unsigned(json, "errors", r->figures.errors);
+    json_unsigned(json, "errors", r->stats.errors);
   json_array(json, "unchecked", true);
   for (uint32_t i = 0; run->shape != NULL && i < run->shape->n_unchecked; i++)
     json_string(json, NULL, run->shape->unchecked[i]);
@@ -127,8 +127,8 @@ void outcome_write_run_json(const struct outcome *run, FILE *file) {
 }
 
 /* Writes `value`, or null if `f` is NULL, which is how callers mark it as not applicable. */
-static void figure(struct json *json, const char *key, const struct search_figures *f,
-                   uint64_t value) {
+static void write_stat(struct json *json, const char *key, const struct search_stats *f,
+                       uint64_t value) {
   if (f == NULL)
     json_null(json, key);
   else
@@ -137,15 +137,15 @@ static void figure(struct json *json, const char *key, const struct search_figur
 
 /* The coverage estimate of a lossy store, or null. */
 static void write_estimate(struct json *json, const struct outcome *run) {
-  const struct search_figures *f = run->result == NULL ? NULL : &run->result->figures;
+  const struct search_stats *f = run->result == NULL ? NULL : &run->result->stats;
   if (f == NULL || (f->memory.store.kept_bits == 0 && f->memory.store.set_bits == 0)) {
     json_null(json, "estimate");
     return;
   }
   json_object(json, "estimate", true);
-  json_real(json, "coverage", outcome_coverage(f->stored, f->expected_wrong_matches));
-  json_real(json, "chance_of_none", exp(-f->expected_wrong_matches));
-  json_real(json, "chance_at_end", f->memory.store.wrong_chance);
+  json_real(json, "coverage", outcome_coverage(f->stored, f->expected_omissions));
+  json_real(json, "chance_of_none", exp(-f->expected_omissions));
+  json_real(json, "chance_at_end", f->memory.store.omission_chance);
   json_unsigned(json, "kept_bits", f->memory.store.kept_bits);
   json_unsigned(json, "set_bits", f->memory.store.set_bits);
   json_unsigned(json, "table_bits", f->memory.store.table_bits);
@@ -159,7 +159,7 @@ static void write_estimate(struct json *json, const struct outcome *run) {
     json_object(json, NULL, true);
     json_unsigned(json, "seed", run->run[i].seed);
     json_unsigned(json, "stored", run->run[i].stored);
-    if (run->run[i].is_overtaken)
+    if (run->run[i].is_stopped)
       json_null(json, "expected_wrong_matches");
     else
       json_real(json, "expected_wrong_matches", run->run[i].wrong_matches);
@@ -171,7 +171,7 @@ static void write_estimate(struct json *json, const struct outcome *run) {
 }
 
 /* Peak storage and expansions as fractions of the states reached. */
-static void write_shares(struct json *json, const struct search_figures *f) {
+static void write_shares(struct json *json, const struct search_stats *f) {
   double reached = (double)outcome_reached(f);
   if (!f->forgetting.is_used || reached <= 0) {
     json_null(json, "stored_share");
@@ -183,21 +183,21 @@ static void write_shares(struct json *json, const struct search_figures *f) {
 }
 
 /* Statistics of partial order reduction. */
-static void write_choice(struct json *json, const struct search_figures *f) {
-  if (f == NULL || !f->choice.is_used) {
+static void write_choice(struct json *json, const struct search_stats *f) {
+  if (f == NULL || !f->por.is_used) {
     json_null(json, "reduced");
     return;
   }
   json_object(json, "reduced", true);
-  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
-    json_unsigned(json, search_grade_name((enum search_grade)g), f->choice.reduced[g]);
-  json_unsigned(json, "refused", f->choice.refused);
-  json_unsigned(json, "untried", f->choice.untried);
-  json_unsigned(json, "left_out", f->choice.left_out);
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
+    json_unsigned(json, search_strategy_name((enum por_strategy)g), f->por.reduced[g]);
+  json_unsigned(json, "refused", f->por.refused);
+  json_unsigned(json, "untried", f->por.untried);
+  json_unsigned(json, "left_out", f->por.skipped);
   json_array(json, "stopped", true);
-  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
-    if (f->choice.stopped[g])
-      json_string(json, NULL, search_grade_name((enum search_grade)g));
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
+    if (f->por.stopped[g])
+      json_string(json, NULL, search_strategy_name((enum por_strategy)g));
   json_close_array(json);
   json_close_object(json);
 }
@@ -210,7 +210,7 @@ static void write_answers(struct json *json, const struct outcome *run) {
     json_object(json, NULL, true);
     json_string(json, "id", run->answer[i].id);
     json_string(json, "answer", run->answer[i].answer);
-    json_string(json, "reason", run->answer[i].why);
+    json_string(json, "reason", run->answer[i].reason);
     json_close_object(json);
   }
   json_close_array(json);
@@ -226,7 +226,7 @@ static void write_marking(struct json *json, const struct outcome *run) {
 }
 
 /* Statistics of the first pass of in-degree or pilot forgetting. */
-static void write_first(struct json *json, const struct search_figures *f) {
+static void write_first_pass(struct json *json, const struct search_stats *f) {
   if (f == NULL || !f->first.is_used) {
     json_null(json, "first_pass");
     return;
@@ -236,7 +236,7 @@ static void write_first(struct json *json, const struct search_figures *f) {
   json_unsigned(json, "events", f->first.events);
   json_real(json, "seconds", f->first.seconds);
   json_unsigned(json, "counters", f->first.bytes);
-  json_bool(json, "complete", f->first.is_whole);
+  json_bool(json, "complete", f->first.is_complete);
   json_unsigned(json, "uncounted", f->forgetting.uncounted);
   if (f->first.is_pilot)
     json_bool(json, "held", f->first.has_held);
@@ -246,42 +246,42 @@ static void write_first(struct json *json, const struct search_figures *f) {
 }
 
 static void write_counts(struct json *json, const struct outcome *run,
-                         const struct search_figures *f) {
-  static const struct search_figures none;
-  const struct search_figures *v = f == NULL ? &none : f;
-  const struct search_figures *leveled = v->level.known ? f : NULL;
+                         const struct search_stats *f) {
+  static const struct search_stats none;
+  const struct search_stats *v = f == NULL ? &none : f;
+  const struct search_stats *if_levels = v->level.known ? f : NULL;
   json_object(json, "states", true);
-  figure(json, "stored", f, v->stored);
-  figure(json, "visited", f, v->visited);
-  figure(json, "matched", f, v->matched);
-  figure(json, "open", f, v->open);
-  figure(json, "peak_stored", f, v->peak.stored);
-  figure(json, "peak_open", f, v->peak.open);
-  const struct search_figures *treed = v->peak.tree > 0 ? f : NULL;
-  figure(json, "peak_tree", treed, v->peak.tree);
-  figure(json, "peak_stack", v->peak.stack > 0 ? f : NULL, v->peak.stack);
-  figure(json, "forgotten", v->forgetting.is_used ? f : NULL, v->forgetting.states);
-  const struct search_figures *kept = v->forgetting.kept_known ? f : NULL;
-  figure(json, "kept_unreached", kept, v->stored - v->forgetting.full);
-  figure(json, "kept_full", kept, v->forgetting.full);
-  figure(json, "dropped_open", v->forgetting.is_used ? f : NULL, v->forgetting.dropped);
-  figure(json, "reached", f, outcome_reached(v));
-  figure(json, "revisited", v->forgetting.is_used ? f : NULL, v->forgetting.revisited);
+  write_stat(json, "stored", f, v->stored);
+  write_stat(json, "visited", f, v->visited);
+  write_stat(json, "matched", f, v->matched);
+  write_stat(json, "open", f, v->open);
+  write_stat(json, "peak_stored", f, v->peak.stored);
+  write_stat(json, "peak_open", f, v->peak.open);
+  const struct search_stats *if_tree = v->peak.tree > 0 ? f : NULL;
+  write_stat(json, "peak_tree", if_tree, v->peak.tree);
+  write_stat(json, "peak_stack", v->peak.stack > 0 ? f : NULL, v->peak.stack);
+  write_stat(json, "forgotten", v->forgetting.is_used ? f : NULL, v->forgetting.states);
+  const struct search_stats *if_kept = v->forgetting.kept_known ? f : NULL;
+  write_stat(json, "kept_unreached", if_kept, v->stored - v->forgetting.saturated);
+  write_stat(json, "kept_full", if_kept, v->forgetting.saturated);
+  write_stat(json, "dropped_open", v->forgetting.is_used ? f : NULL, v->forgetting.dropped);
+  write_stat(json, "reached", f, outcome_reached(v));
+  write_stat(json, "revisited", v->forgetting.is_used ? f : NULL, v->forgetting.revisited);
   write_shares(json, v);
-  figure(json, "persistent", v->sweep.is_used ? f : NULL, v->sweep.persistent);
-  figure(json, "widest_class", v->sweep.is_used ? f : NULL, v->sweep.widest_class);
-  figure(json, "rounds", v->sweep.is_used ? f : NULL, v->sweep.rounds);
+  write_stat(json, "persistent", v->sweep.is_used ? f : NULL, v->sweep.persistent);
+  write_stat(json, "widest_class", v->sweep.is_used ? f : NULL, v->sweep.widest_class);
+  write_stat(json, "rounds", v->sweep.is_used ? f : NULL, v->sweep.rounds);
   json_close_object(json);
-  figure(json, "events", f, v->events);
+  write_stat(json, "events", f, v->events);
   uint64_t deadlocks;
   const bool counted = outcome_deadlocks(run, &deadlocks);
-  figure(json, "deadlocks", counted ? f : NULL, deadlocks);
-  figure(json, "levels", leveled, v->level.n);
-  const struct search_figures *backed = v->level.back_edges_known ? f : NULL;
-  figure(json, "back_level_edges", backed, v->level.back_edges);
-  figure(json, "longest_back_level_edge", backed, v->level.longest_back_edge);
-  figure(json, "widest_level", leveled, v->level.widest);
-  if (leveled == NULL || v->level.width == NULL) {
+  write_stat(json, "deadlocks", counted ? f : NULL, deadlocks);
+  write_stat(json, "levels", if_levels, v->level.n);
+  const struct search_stats *if_back_edges = v->level.back_edges_known ? f : NULL;
+  write_stat(json, "back_level_edges", if_back_edges, v->level.back_edges);
+  write_stat(json, "longest_back_level_edge", if_back_edges, v->level.longest_back_edge);
+  write_stat(json, "widest_level", if_levels, v->level.widest);
+  if (if_levels == NULL || v->level.width == NULL) {
     json_null(json, "level_widths");
   } else {
     json_array(json, "level_widths", true);
@@ -289,15 +289,15 @@ static void write_counts(struct json *json, const struct outcome *run,
       json_unsigned(json, NULL, v->level.width[i]);
     json_close_array(json);
   }
-  figure(json, "depth", f, v->depth);
-  figure(json, "refired", v->memory.store.rebuilds ? f : NULL, v->memory.store.refired);
-  figure(json, "nested", v->nested > 0 ? f : NULL, v->nested);
+  write_stat(json, "depth", f, v->depth);
+  write_stat(json, "refired", v->memory.store.rebuilds ? f : NULL, v->memory.store.refired);
+  write_stat(json, "nested", v->nested > 0 ? f : NULL, v->nested);
 }
 
 static void write_costs(struct json *json, const struct outcome *run,
-                        const struct search_figures *f) {
-  static const struct search_figures none;
-  const struct search_figures *v = f == NULL ? &none : f;
+                        const struct search_stats *f) {
+  static const struct search_stats none;
+  const struct search_stats *v = f == NULL ? &none : f;
   json_object(json, "seconds", true);
   json_real(json, "parse", run->parse_seconds);
   json_real(json, "compile", run->compile_seconds);
@@ -315,17 +315,17 @@ static void write_costs(struct json *json, const struct outcome *run,
     json_null(json, "events_per_second");
   json_object(json, "memory", true);
   json_unsigned(json, "peak_resident", run->peak_resident);
-  figure(json, "store", f, v->memory.store.bytes);
+  write_stat(json, "store", f, v->memory.store.bytes);
   /* An interrupted migration has lost states, so the ratio would be wrong. */
-  if (v->memory.store.states > 0 && (run->result == NULL || !run->result->cut_in_move))
+  if (v->memory.store.states > 0 && (run->result == NULL || !run->result->migration_failed))
     json_real(json, "bytes_per_state",
               (double)v->memory.store.bytes / (double)v->memory.store.states);
   else
     json_null(json, "bytes_per_state");
-  figure(json, "store_index", f, v->memory.store.index_bytes);
-  figure(json, "store_vectors", f, v->memory.store.vector_bytes);
-  figure(json, "open", f, v->memory.open);
-  figure(json, "parents", f, v->memory.parents);
+  write_stat(json, "store_index", f, v->memory.store.index_bytes);
+  write_stat(json, "store_vectors", f, v->memory.store.vector_bytes);
+  write_stat(json, "open", f, v->memory.open);
+  write_stat(json, "parents", f, v->memory.parents);
   json_unsigned(json, "model", run->model_bytes);
   json_unsigned(json, "code", run->code_bytes);
   json_unsigned(json, "budget", run->memory_limit);
@@ -336,11 +336,11 @@ static void write_costs(struct json *json, const struct outcome *run,
 static void write_stores(struct json *json, const struct search_result *r) {
   json_string(json, "store_in_use", r == NULL || r->store == NULL ? NULL : r->store->name);
   json_array(json, "moves", true);
-  for (uint32_t i = 0; r != NULL && i < r->n_moves; i++) {
+  for (uint32_t i = 0; r != NULL && i < r->n_migrations; i++) {
     json_object(json, NULL, true);
-    json_string(json, "to", r->move[i].to->name);
-    json_unsigned(json, "states", r->move[i].states);
-    json_real(json, "seconds", r->move[i].seconds);
+    json_string(json, "to", r->migration[i].to->name);
+    json_unsigned(json, "states", r->migration[i].states);
+    json_real(json, "seconds", r->migration[i].seconds);
     json_close_object(json);
   }
   json_close_array(json);
@@ -349,11 +349,11 @@ static void write_stores(struct json *json, const struct search_result *r) {
     json_object(json, NULL, true);
     json_string(json, "store", r->estimate[i].kind->name);
     json_real(json, "bytes_per_state", r->estimate[i].bytes);
-    json_real(json, "least", r->estimate[i].least);
-    json_real(json, "most", r->estimate[i].most);
+    json_real(json, "least", r->estimate[i].low);
+    json_real(json, "most", r->estimate[i].high);
     json_unsigned(json, "states", r->estimate[i].states);
     json_unsigned(json, "bytes",
-                  (uint64_t)(r->estimate[i].bytes * (double)outcome_reached(&r->figures)));
+                  (uint64_t)(r->estimate[i].bytes * (double)outcome_reached(&r->stats)));
     json_close_object(json);
   }
   json_close_array(json);
@@ -389,7 +389,7 @@ static void write_parallel(struct json *json, const struct search_result *r) {
 void outcome_write_json(const struct outcome *run, FILE *file) {
   struct json json;
   const struct search_result *r = run->result;
-  const struct search_figures *f = r == NULL ? NULL : &r->figures;
+  const struct search_stats *f = r == NULL ? NULL : &r->stats;
   json_begin(&json, file);
   json_object(&json, NULL, false);
   write_head(&json, run);
@@ -412,7 +412,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   if (run->reduce != NULL)
     json_string(&json, "reduce", run->reduce);
   write_choice(&json, f);
-  write_first(&json, f);
+  write_first_pass(&json, f);
   if (run->merged == NULL)
     json_null(&json, "merged");
   else

@@ -19,7 +19,7 @@ struct graph_mark { /* an event that is shown in red */
 };
 
 /* GRAPH_DEADLOCK: no events, and not a valid end. GRAPH_TRUNCATED: successors are omitted. */
-enum graph_state { GRAPH_PLAIN, GRAPH_DEADLOCK, GRAPH_GOES_ON };
+enum graph_state { GRAPH_PLAIN, GRAPH_DEADLOCK, GRAPH_TRUNCATED };
 
 struct graph {
   const struct ts *ts;

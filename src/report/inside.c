@@ -14,8 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define INSIDE_WORDS 1024u      /* initial capacity of the trace */
-#define INSIDE_MOST  (1u << 26) /* longer traces are not shown */
+#define INSIDE_WORDS     1024u      /* initial capacity of the trace */
+#define INSIDE_MAX_WORDS (1u << 26) /* longer traces are not shown */
 
 bool inside_open(struct inside *in, const struct ts *ts, struct budget *budget) {
   *in = (struct inside){.budget = budget, .stride = ts_stride(ts->shape) + 8};
@@ -40,7 +40,7 @@ void inside_close(struct inside *in) {
 
 static bool grow(struct inside *in, uint32_t words) {
   struct ts_trace *t = &in->trace;
-  if (words > INSIDE_MOST)
+  if (words > INSIDE_MAX_WORDS)
     return false;
   uint32_t *at = budget_realloc(in->budget, BUDGET_OTHER, t->at, t->capacity * sizeof *at,
                                 words * sizeof *at);
@@ -51,7 +51,7 @@ static bool grow(struct inside *in, uint32_t words) {
   return true;
 }
 
-static bool keep_step(struct inside *in, uint32_t record) {
+static bool add_step(struct inside *in, uint32_t record) {
   if (in->n_steps == in->capacity) {
     uint32_t *step =
         array_grow(in->budget, BUDGET_OTHER, in->step, &in->capacity, sizeof *step);
@@ -64,9 +64,9 @@ static bool keep_step(struct inside *in, uint32_t record) {
 }
 
 /* Collects the steps from the last to the first, and then reverses them. */
-static bool follow_back(struct inside *in) {
+static bool collect_steps(struct inside *in) {
   for (uint32_t at = in->trace.last; at != TS_NONE; at = in->trace.at[at + 2])
-    if (!keep_step(in, at))
+    if (!add_step(in, at))
       return false;
   for (uint32_t i = 0, k = in->n_steps; i + 1 < k; i++) {
     uint32_t swap = in->step[i];
@@ -90,7 +90,7 @@ bool inside_read(struct inside *in, const struct ts *ts, const uint8_t *state, u
     if (!ts_fire_traced(ts, state, length, event, &edge, in->row, &in->trace))
       return false;
     if (in->trace.n <= in->trace.capacity)
-      return follow_back(in);
+      return collect_steps(in);
     if (!grow(in, in->trace.n))
       return false;
   }
@@ -155,8 +155,8 @@ static void print_format(const struct ts_shape *shape, const uint32_t *word, uin
  * created or destroyed it. Sets *state to the state last tried. */
 static uint32_t channel_of(const struct inside *in, const struct ts_shape *shape,
                            uint32_t number, const uint8_t **state) {
-  uint32_t index = ts_channel_numbered(shape, number, *state = in->before);
-  return index != TS_NONE ? index : ts_channel_numbered(shape, number, *state = in->row);
+  uint32_t index = ts_find_channel(shape, number, *state = in->before);
+  return index != TS_NONE ? index : ts_find_channel(shape, number, *state = in->row);
 }
 
 static void print_message(const struct inside *in, const struct ts_shape *shape,
@@ -174,9 +174,9 @@ static void print_message(const struct inside *in, const struct ts_shape *shape,
 }
 
 /* Passes one record to `visit` as text. The record is skipped if memory runs out. */
-static void tell_record(const struct inside *in, const struct ts_shape *shape, uint32_t at,
-                        void (*tell)(void *context, const struct inside_note *),
-                        void *context) {
+static void visit_record(const struct inside *in, const struct ts_shape *shape, uint32_t at,
+                         void (*visit)(void *context, const struct inside_note *),
+                         void *context) {
   const uint32_t *word = &in->trace.at[at + 2];
   const uint32_t kind = in->trace.at[at], n = in->trace.at[at + 1];
   struct inside_note note = {.kind = kind == TS_TRACE_PRINT  ? INSIDE_PRINT
@@ -198,27 +198,27 @@ static void tell_record(const struct inside *in, const struct ts_shape *shape, u
   }
   if (fclose(out) == 0) {
     note.text = text;
-    tell(context, &note);
+    visit(context, &note);
   }
   free(text);
 }
 
 void inside_each(const struct inside *in, const struct ts_shape *shape, uint32_t i,
-                 void (*tell)(void *context, const struct inside_note *), void *context) {
+                 void (*visit)(void *context, const struct inside_note *), void *context) {
   const struct ts_trace *t = &in->trace;
   for (uint32_t at = in->step[i] + 4; at < t->n && t->at[at] != TS_TRACE_STEP;
        at += 2 + t->at[at + 1])
-    tell_record(in, shape, at, tell, context);
+    visit_record(in, shape, at, visit, context);
 }
 
-struct printing {
+struct printer {
   FILE *out;
   int indent;
 };
 
 /* Each line of a print gets its own prefix and indentation. */
 static void print_note(void *context, const struct inside_note *note) {
-  const struct printing *p = context;
+  const struct printer *p = context;
   if (note->kind != INSIDE_PRINT) {
     fprintf(p->out, "%*s%s %s%s%s\n", p->indent, "", note->channel,
             note->kind == INSIDE_SEND ? "!" : "?", *note->text == '\0' ? "" : " ", note->text);
@@ -234,6 +234,6 @@ static void print_note(void *context, const struct inside_note *note) {
 
 void inside_print(const struct inside *in, const struct ts_shape *shape, uint32_t i, int indent,
                   FILE *out) {
-  struct printing p = {out, indent};
+  struct printer p = {out, indent};
   inside_each(in, shape, i, print_note, &p);
 }

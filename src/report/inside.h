@@ -46,7 +46,7 @@ struct inside_note {
 
 /* Calls `visit` with each message and print of step i, in order. */
 void inside_each(const struct inside *, const struct ts_shape *, uint32_t i,
-                 void (*tell)(void *context, const struct inside_note *), void *context);
+                 void (*visit)(void *context, const struct inside_note *), void *context);
 
 /* Prints the messages and prints of step i, each on an indented line. */
 void inside_print(const struct inside *, const struct ts_shape *, uint32_t i, int indent,

@@ -48,7 +48,7 @@ static void write_string(FILE *file, const char *value) {
 }
 
 /* Writes the comma, line break and key that precede a value. */
-static void lead(struct json *json, const char *key) {
+static void begin_value(struct json *json, const char *key) {
   if (json->depth > 0) {
     if (!json->first)
       fputs(is_compact(json) ? ", " : ",", json->file);
@@ -63,7 +63,7 @@ static void lead(struct json *json, const char *key) {
 
 static void open_group(struct json *json, const char *key, bool compact, char bracket) {
   bool outer = is_compact(json);
-  lead(json, key);
+  begin_value(json, key);
   fputc(bracket, json->file);
   json->depth++;
   if (json->depth < 64) {
@@ -99,7 +99,7 @@ void json_close_array(struct json *json) {
 }
 
 void json_string(struct json *json, const char *key, const char *value) {
-  lead(json, key);
+  begin_value(json, key);
   if (value == NULL)
     fputs("null", json->file);
   else
@@ -107,17 +107,17 @@ void json_string(struct json *json, const char *key, const char *value) {
 }
 
 void json_unsigned(struct json *json, const char *key, uint64_t value) {
-  lead(json, key);
+  begin_value(json, key);
   fprintf(json->file, "%llu", (unsigned long long)value);
 }
 
 void json_signed(struct json *json, const char *key, int64_t value) {
-  lead(json, key);
+  begin_value(json, key);
   fprintf(json->file, "%lld", (long long)value);
 }
 
 void json_real(struct json *json, const char *key, double value) {
-  lead(json, key);
+  begin_value(json, key);
   if (isfinite(value))
     fprintf(json->file, "%.9g", value);
   else
@@ -125,11 +125,11 @@ void json_real(struct json *json, const char *key, double value) {
 }
 
 void json_bool(struct json *json, const char *key, bool value) {
-  lead(json, key);
+  begin_value(json, key);
   fputs(value ? "true" : "false", json->file);
 }
 
 void json_null(struct json *json, const char *key) {
-  lead(json, key);
+  begin_value(json, key);
   fputs("null", json->file);
 }

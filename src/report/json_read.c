@@ -18,8 +18,8 @@ struct input {
 
 static bool read_value(struct input *in);
 
-static bool one_of(char c, const char *marks) {
-  return c != '\0' && strchr(marks, c) != NULL;
+static bool one_of(char c, const char *chars) {
+  return c != '\0' && strchr(chars, c) != NULL;
 }
 
 static void skip_space(struct input *in) {
@@ -35,14 +35,14 @@ static bool take(struct input *in, char mark) {
   return true;
 }
 
-static bool hand_over(struct input *in, enum json_leaf_kind kind, const char *text,
+static bool emit_leaf(struct input *in, enum json_leaf_kind kind, const char *text,
                       size_t length) {
   struct json_leaf leaf = {in->path, in->arrays > 0, kind, text, length};
   in->leaf(in->data, &leaf);
   return true;
 }
 
-static bool hexadecimal(char c) {
+static bool is_hex_digit(char c) {
   return one_of(c, "0123456789abcdefABCDEF");
 }
 
@@ -54,13 +54,13 @@ static bool read_escape(struct input *in) {
   if (kind != 'u')
     return one_of(kind, "\"\\/bfnrt");
   for (unsigned i = 0; i < 4; i++)
-    if (in->at == in->end || !hexadecimal(*in->at++))
+    if (in->at == in->end || !is_hex_digit(*in->at++))
       return false;
   return true;
 }
 
 /* Reads a string, after its opening quote. *length excludes the quotes. */
-static bool read_text(struct input *in, const char **text, size_t *length) {
+static bool read_string(struct input *in, const char **text, size_t *length) {
   *text = in->at;
   while (in->at < in->end && *in->at != '"') {
     char c = *in->at++;
@@ -72,8 +72,8 @@ static bool read_text(struct input *in, const char **text, size_t *length) {
 }
 
 /* Consumes the next character if it is one of `chars`. Does not skip white space. */
-static bool take_one(struct input *in, const char *marks) {
-  bool there = in->at < in->end && one_of(*in->at, marks);
+static bool take_one(struct input *in, const char *chars) {
+  bool there = in->at < in->end && one_of(*in->at, chars);
   in->at += there;
   return there;
 }
@@ -95,16 +95,16 @@ static bool read_number(struct input *in) {
     return false;
   if (take_one(in, "eE") && (take_one(in, "+-"), !take_digits(in)))
     return false;
-  return hand_over(in, JSON_NUMBER, begin, (size_t)(in->at - begin));
+  return emit_leaf(in, JSON_NUMBER, begin, (size_t)(in->at - begin));
 }
 
-static bool read_word(struct input *in) {
+static bool read_literal(struct input *in) {
   static const char *const words[] = {"true", "false", "null"};
   for (unsigned i = 0; i < 3; i++) {
     size_t n = strlen(words[i]);
     if ((size_t)(in->end - in->at) >= n && memcmp(in->at, words[i], n) == 0) {
       in->at += n;
-      return hand_over(in, JSON_WORD, in->at - n, n);
+      return emit_leaf(in, JSON_LITERAL, in->at - n, n);
     }
   }
   return false;
@@ -113,7 +113,7 @@ static bool read_word(struct input *in) {
 static bool read_member(struct input *in) {
   const char *key;
   size_t length, before = in->path_length;
-  if (!take(in, '"') || !read_text(in, &key, &length) || !take(in, ':') ||
+  if (!take(in, '"') || !read_string(in, &key, &length) || !take(in, ':') ||
       before + length + 2 > sizeof in->path)
     return false;
   if (before > 0)
@@ -121,10 +121,10 @@ static bool read_member(struct input *in) {
   memcpy(in->path + in->path_length, key, length);
   in->path_length += length;
   in->path[in->path_length] = '\0';
-  bool fine = read_value(in);
+  bool ok = read_value(in);
   in->path_length = before;
   in->path[before] = '\0';
-  return fine;
+  return ok;
 }
 
 static bool read_list(struct input *in, bool (*item)(struct input *), char end) {
@@ -139,9 +139,9 @@ static bool read_list(struct input *in, bool (*item)(struct input *), char end) 
 
 static bool read_array(struct input *in) {
   in->arrays++;
-  bool fine = read_list(in, read_value, ']');
+  bool ok = read_list(in, read_value, ']');
   in->arrays--;
-  return fine;
+  return ok;
 }
 
 static bool read_value(struct input *in) {
@@ -150,25 +150,25 @@ static bool read_value(struct input *in) {
   if (in->depth >= JSON_READ_DEPTH)
     return false;
   in->depth++;
-  bool fine;
+  bool ok;
   if (take(in, '{'))
-    fine = read_list(in, read_member, '}');
+    ok = read_list(in, read_member, '}');
   else if (take(in, '['))
-    fine = read_array(in);
+    ok = read_array(in);
   else if (take(in, '"'))
-    fine = read_text(in, &text, &length) && hand_over(in, JSON_TEXT, text, length);
+    ok = read_string(in, &text, &length) && emit_leaf(in, JSON_STRING, text, length);
   else
-    fine = in->at < in->end && (read_word(in) || read_number(in));
+    ok = in->at < in->end && (read_literal(in) || read_number(in));
   in->depth--;
-  return fine;
+  return ok;
 }
 
 bool json_read(const char *text, size_t length, void (*leaf)(void *, const struct json_leaf *),
                void *data) {
   struct input in = {.at = text, .end = text + length, .leaf = leaf, .data = data};
-  bool fine = read_value(&in);
+  bool ok = read_value(&in);
   skip_space(&in);
-  return fine && in.at == in.end;
+  return ok && in.at == in.end;
 }
 
 static char escaped(char c) {
@@ -187,9 +187,9 @@ static char unicode(const char *digits, size_t n) {
   return code > 0 && code < 128 && end == four + 4 ? (char)code : '?';
 }
 
-void json_unescape(const char *text, size_t length, char *to, size_t room) {
+void json_unescape(const char *text, size_t length, char *to, size_t size) {
   size_t n = 0;
-  for (size_t i = 0; i < length && n + 1 < room; i++) {
+  for (size_t i = 0; i < length && n + 1 < size; i++) {
     if (text[i] != '\\' || i + 1 == length) {
       to[n++] = text[i];
     } else if (text[++i] == 'u') {

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-enum json_leaf_kind { JSON_NUMBER, JSON_TEXT, JSON_WORD /* true, false, null */ };
+enum json_leaf_kind { JSON_NUMBER, JSON_STRING, JSON_LITERAL /* true, false, null */ };
 
 struct json_leaf {
   const char *path; /* keys joined by "."; elements of arrays have no key */
@@ -26,6 +26,6 @@ bool json_read(const char *text, size_t length, void (*leaf)(void *, const struc
 
 /* Copies the text of a leaf with its escapes decoded, NUL-terminated and cut to `size` bytes.
  * Escaped characters outside ASCII become "?". */
-void json_unescape(const char *text, size_t length, char *to, size_t room);
+void json_unescape(const char *text, size_t length, char *to, size_t size);
 
 #endif

@@ -17,10 +17,10 @@ struct test {
 static void write_text(const char *text, FILE *out) {
   for (const unsigned char *at = (const unsigned char *)text; *at != '\0';) {
     const uint32_t length = utf8_length(at);
-    const bool is_barred = length == 3 && at[0] == 0xEF && at[1] == 0xBF && at[2] >= 0xBE;
+    const bool is_forbidden = length == 3 && at[0] == 0xEF && at[1] == 0xBF && at[2] >= 0xBE;
     if (strchr("&<>\"\t\n\r", *at) != NULL)
       fprintf(out, "&#%u;", *at);
-    else if (length == 0 || *at < ' ' || is_barred)
+    else if (length == 0 || *at < ' ' || is_forbidden)
       fputs("&#xFFFD;", out);
     else
       fwrite(at, 1, length, out);
@@ -71,11 +71,11 @@ static bool needs_overall(const struct outcome *run) {
 static struct test test_of(const struct outcome *run, uint32_t i, const char *sentence) {
   if (i < run->n_claims) {
     const struct outcome_claim *c = &run->claim[i];
-    return (struct test){c->what, c->sentence, c->trail_file, c->verdict, c->seconds};
+    return (struct test){c->description, c->sentence, c->trail_file, c->verdict, c->seconds};
   }
   if (i < run->n_answers) {
     const struct outcome_answer *a = &run->answer[i];
-    return (struct test){a->id, a->answer != NULL ? a->answer : a->why, NULL,
+    return (struct test){a->id, a->answer != NULL ? a->answer : a->reason, NULL,
                          a->answer != NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE, 0};
   }
   return (struct test){run->result == NULL ? "model" : "properties of states", sentence,
@@ -110,7 +110,7 @@ void junit_write_suite(const struct outcome *run, FILE *out) {
 }
 
 void junit_begin(FILE *out) {
-  fprintf(out, "%s>\n", outfile_junit.begins[0]);
+  fprintf(out, "%s>\n", outfile_junit.prefix[0]);
 }
 
 void junit_end(FILE *out) {

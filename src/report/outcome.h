@@ -23,18 +23,18 @@ enum outcome_verdict {
 
 /* If a lossy store omits a new state with a higher probability than this, the coverage estimate
  * is reported as rough. */
-#define OUTCOME_ROUGH 0.05
+#define OUTCOME_ROUGH   0.05
 /* An estimate is shown as one number, not a range, if its upper bound is at most this multiple
  * of its lower bound. */
-#define OUTCOME_SURE  1.25
+#define OUTCOME_PRECISE 1.25
 
 /* One of several searches with different hash functions (--runs). */
 struct outcome_run {
   uint64_t seed, stored;
   double wrong_matches; /* expected number of states lost to hash collisions */
   bool complete;        /* no limit cut it short */
-  bool is_overtaken;    /* another run of a swarm stopped it: only `stored`, a lower bound, is
-                           known */
+  bool is_stopped;      /* another run of a swarm stopped it: only `stored`, a lower bound, is
+                             known */
 };
 
 /* For Petri nets: the most tokens seen in a marking and in a single place. */
@@ -46,14 +46,14 @@ struct outcome_marking {
 struct outcome_answer {
   const char *id;
   const char *answer; /* "TRUE", "FALSE" or a number; NULL if unanswered */
-  const char *why;    /* why there is no answer, or NULL */
-  bool is_figure;     /* a statistic of the state space, not a formula */
+  const char *reason; /* why there is no answer, or NULL */
+  bool is_statistic;  /* a statistic of the state space, not a formula */
 };
 
 /* The result for one claim or for safety. These are listed only if there were several searches,
  * or one for a claim. */
 struct outcome_claim {
-  const char *name, *what; /* the name is NULL for safety */
+  const char *name, *description; /* the name is NULL for safety */
   const char *sentence;
   const char *trail_file; /* or NULL */
   const char *stage;      /* of the automatic plan, or NULL */
@@ -96,7 +96,7 @@ struct outcome {
   const char *reason; /* why there was no search, or why its result is in doubt; or NULL */
   /* --property was given without acceptance, so unchecked properties do not affect the
    * verdict. */
-  bool asked;
+  bool ignores_unchecked;
   /* the property of terminal components checked ("soundness"), or NULL */
   const char *components;
   bool ends_are_errors; /* a deadlock or invalid end state is an error */
@@ -151,7 +151,7 @@ char *outcome_reason(const struct outcome *);
  * claims do not detect deadlocks. */
 bool outcome_deadlocks(const struct outcome *, uint64_t *n);
 /* The number of distinct states reached; an estimate if states were forgotten. */
-uint64_t outcome_reached(const struct search_figures *);
+uint64_t outcome_reached(const struct search_stats *);
 /* The estimated fraction of reached states that a lossy store kept: stored / (stored +
  * wrong_matches). It cannot account for states that lie behind an omitted one. */
 double outcome_coverage(uint64_t stored, double wrong_matches);
@@ -176,7 +176,7 @@ void outcome_print_sentence(const struct outcome *, FILE *);
 void outcome_print_properties(const struct outcome *, FILE *, bool color);
 void outcome_print_totals(const struct outcome *, FILE *);
 /* The table of statistics, either the main ones or all, followed by the plan and advice. */
-void outcome_print_figures(const struct outcome *, bool all, FILE *);
+void outcome_print_stats(const struct outcome *, bool all, FILE *);
 /* After a limit: what to try, the most promising first. */
 void outcome_print_advice(const struct outcome *, FILE *);
 /* The properties that were checked, and those that were not, with the options that check

@@ -33,9 +33,9 @@ bool outfile_holds_other(const char *path, const struct outfile_kind *kind) {
   size_t n = file == NULL ? 0 : fread(head, 1, sizeof head, file);
   if (file != NULL)
     fclose(file);
-  for (uint32_t i = 0; kind->begins[i] != NULL; i++)
-    if (n >= strlen(kind->begins[i]) &&
-        memcmp(head, kind->begins[i], strlen(kind->begins[i])) == 0)
+  for (uint32_t i = 0; kind->prefix[i] != NULL; i++)
+    if (n >= strlen(kind->prefix[i]) &&
+        memcmp(head, kind->prefix[i], strlen(kind->prefix[i])) == 0)
       return false;
   return true;
 }
@@ -73,20 +73,20 @@ bool outfile_open(struct outfile *out, const char *path) {
 
 bool outfile_commit(struct outfile *out) {
   errno = 0;
-  bool fine = fflush(out->file) == 0 && !ferror(out->file);
-  int why = errno;
-  if (out->file != stdout && fclose(out->file) != 0 && fine) {
-    fine = false;
-    why = errno;
+  bool ok = fflush(out->file) == 0 && !ferror(out->file);
+  int error = errno;
+  if (out->file != stdout && fclose(out->file) != 0 && ok) {
+    ok = false;
+    error = errno;
   }
-  if (fine && out->staged.target != NULL && !staged_commit(&out->staged, false)) {
-    fine = false;
-    why = errno;
+  if (ok && out->staged.target != NULL && !staged_commit(&out->staged, false)) {
+    ok = false;
+    error = errno;
   }
   staged_drop(&out->staged);
   out->file = NULL;
-  errno = why != 0 ? why : EIO;
-  return fine;
+  errno = error != 0 ? error : EIO;
+  return ok;
 }
 
 void outfile_abandon(struct outfile *out) {

@@ -19,8 +19,8 @@ struct outfile {
 
 /* How Cairn recognises its own output of one kind, which it may overwrite. */
 struct outfile_kind {
-  const char *what;      /* "a trail" */
-  const char *begins[4]; /* the possible beginnings of such a file, terminated by NULL */
+  const char *description; /* "a trail" */
+  const char *prefix[4];   /* the possible beginnings of such a file, terminated by NULL */
 };
 
 extern const struct outfile_kind outfile_trail, outfile_json, outfile_junit, outfile_graph,

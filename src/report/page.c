@@ -16,7 +16,7 @@ static void put_escaped(const char *text, size_t size, FILE *out) {
 }
 
 static void write_source(struct json *json, const struct source *source) {
-  if (source == NULL || source->length > PAGE_SOURCE) {
+  if (source == NULL || source->length > PAGE_MAX_SOURCE) {
     json_null(json, "source");
     return;
   }

@@ -11,7 +11,7 @@
 #include "base/source.h"
 
 /* A model's source is left out if it has more bytes than this. */
-#define PAGE_SOURCE (UINT32_C(200) << 10)
+#define PAGE_MAX_SOURCE (UINT32_C(200) << 10)
 
 extern const char page_text[]; /* page.html */
 

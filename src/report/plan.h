@@ -19,7 +19,7 @@ struct plan_obstacle {
   unsigned reductions; /* enum plan_reduction */
   const char *cause;   /* follows "because of" */
   const char *claim;   /* follows the cause; or NULL */
-  struct ts_place place;
+  struct ts_position place;
 };
 
 struct plan_report {

@@ -23,14 +23,14 @@ struct progress {
 /* The limits must outlive the struct progress. */
 void progress_begin(struct progress *, FILE *out, const struct search_limit_options *,
                     uint64_t memory);
-void progress_show(struct progress *, const struct search_figures *);
+void progress_show(struct progress *, const struct search_stats *);
 void progress_end(struct progress *);
 
 /* Where the progress of a verification is reported. */
 struct progress_host {
   FILE *terminal; /* gets a progress line; or NULL */
   /* Called about ten times per second, and returns false to stop the search; or NULL. */
-  bool (*progress)(void *context, const struct search_figures *);
+  bool (*progress)(void *context, const struct search_stats *);
   void *context;
 };
 

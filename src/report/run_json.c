@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-struct writing {
+struct writer {
   struct json *json;
   const struct ts *ts;
   struct inside *inside; /* or NULL */
@@ -24,20 +24,20 @@ static void write_state(struct json *json, const char *key, const struct ts_shap
   json_object(json, key, true);
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     struct value value;
-    if (value_read(shape, i, state, &value) && !value.is_own)
+    if (value_read(shape, i, state, &value) && !value.is_own_channel)
       json_string(json, value.name, value.text);
   }
   json_close_object(json);
 }
 
 /* The model's own text for a state, or null if it has none. */
-static void write_own_state(struct json *json, const char *key, const struct ts_shape *shape,
-                            const uint8_t *state) {
+static void write_custom_state(struct json *json, const char *key, const struct ts_shape *shape,
+                               const uint8_t *state) {
   char text[WORDING_STATE];
   json_string(json, key, wording_state(shape, state, text, sizeof text) ? text : NULL);
 }
 
-static void write_changes(struct writing *w, const uint8_t *after) {
+static void write_changes(struct writer *w, const uint8_t *after) {
   const struct ts_shape *shape = w->ts->shape;
   struct json *json = w->json;
   json_array(json, "changes", true);
@@ -46,7 +46,7 @@ static void write_changes(struct writing *w, const uint8_t *after) {
     const bool is_now = value_read(shape, i, after, &new);
     const bool was = value_read(shape, i, w->previous, &old);
     const struct value *any = is_now ? &new : &old;
-    if ((!is_now && !was) || any->is_own ||
+    if ((!is_now && !was) || any->is_own_channel ||
         (is_now == was && !value_differs(shape, any, i, w->previous, after)))
       continue;
     json_object(json, NULL, true);
@@ -69,21 +69,21 @@ static void write_note(void *context, const struct inside_note *note) {
   json_close_object(json);
 }
 
-static void write_place(struct json *json, const struct ts_place *place) {
-  json_string(json, "file", place->file);
-  if (place->file == NULL)
+static void write_position(struct json *json, const struct ts_position *position) {
+  json_string(json, "file", position->file);
+  if (position->file == NULL)
     json_null(json, "line");
   else
-    json_unsigned(json, "line", place->line);
+    json_unsigned(json, "line", position->line);
 }
 
 /* Writes one process's part of an action. Messages and prints go with the first mover. */
-static void write_move(struct writing *w, const struct ts_mover *m, uint32_t inner,
+static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inner,
                        bool is_first) {
   struct json *json = w->json;
   json_object(json, NULL, true);
   json_string(json, "process", steps_mover(w->ts->shape, m));
-  write_place(json, &m->place);
+  write_position(json, &m->position);
   json_string(json, "from", m->from);
   json_string(json, "to", m->to);
   json_string(json, "statement", steps_statement(w->ts->shape, m));
@@ -94,7 +94,7 @@ static void write_move(struct writing *w, const struct ts_mover *m, uint32_t inn
   json_close_object(json);
 }
 
-static void write_moves(struct writing *w, struct ts_event event) {
+static void write_moves(struct writer *w, struct ts_event event) {
   const struct ts_shape *shape = w->ts->shape;
   uint32_t action[STEPS_INNER];
   const uint32_t n = steps_inner(w->ts, w->inside, w->previous, w->length, event, action);
@@ -105,19 +105,19 @@ static void write_moves(struct writing *w, struct ts_event event) {
   json_close_array(w->json);
 }
 
-static void write_fault(struct writing *w, const struct ts_edge *edge) {
+static void write_fault(struct writer *w, const struct ts_edge *edge) {
   const struct ts_shape *shape = w->ts->shape;
-  const bool is_fine = edge->kind == TS_FINE || edge->fault >= shape->n_faults;
-  json_string(w->json, "fault", is_fine ? NULL : shape->fault[edge->fault].message);
+  const bool is_ok = edge->kind == TS_FINE || edge->fault >= shape->n_faults;
+  json_string(w->json, "fault", is_ok ? NULL : shape->fault[edge->fault].message);
 }
 
-static void write_values(struct writing *w, const char *key, const uint8_t *state,
+static void write_values(struct writer *w, const char *key, const uint8_t *state,
                          uint32_t length) {
   if (w->ts->shape->product_of != NULL)
     propositions_write(w->json, key, w->ts, propositions_read(w->ts, state, length));
 }
 
-static void write_propositions(struct writing *w) {
+static void write_propositions(struct writer *w) {
   if (w->ts->shape->product_of == NULL)
     return;
   json_array(w->json, "propositions", true);
@@ -128,7 +128,7 @@ static void write_propositions(struct writing *w) {
 
 /* ---- the run ---- */
 
-static void write_step(struct writing *w, uint32_t n, const struct ts_edge *edge,
+static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
                        const uint8_t *state) {
   char text[VALUE_TEXT] = "";
   json_object(w->json, NULL, false);
@@ -137,8 +137,8 @@ static void write_step(struct writing *w, uint32_t n, const struct ts_edge *edge
   json_string(w->json, "text", *text == '\0' ? NULL : text);
   write_moves(w, edge->event);
   write_changes(w, edge->kind == TS_MODEL_ERROR ? w->previous : state);
-  write_own_state(w->json, "state", w->ts->shape,
-                  edge->kind == TS_MODEL_ERROR ? w->previous : state);
+  write_custom_state(w->json, "state", w->ts->shape,
+                     edge->kind == TS_MODEL_ERROR ? w->previous : state);
   write_fault(w, edge);
   write_values(w, "propositions", edge->kind == TS_MODEL_ERROR ? w->previous : state,
                edge->kind == TS_MODEL_ERROR ? w->length : edge->length);
@@ -146,12 +146,12 @@ static void write_step(struct writing *w, uint32_t n, const struct ts_edge *edge
 }
 
 /* The callback for search_replay(). */
-static bool write(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                  uint32_t length) {
-  struct writing *w = context;
+static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
+                        const uint8_t *state, uint32_t length) {
+  struct writer *w = context;
   if (edge == NULL) {
     write_state(w->json, "initial", w->ts->shape, state);
-    write_own_state(w->json, "initial_state", w->ts->shape, state);
+    write_custom_state(w->json, "initial_state", w->ts->shape, state);
     write_propositions(w);
     write_values(w, "initial_propositions", state, length);
     json_array(w->json, "steps", false);
@@ -167,28 +167,28 @@ static bool write(void *context, uint32_t n, const struct ts_edge *edge, const u
 
 /* The trail must be a run of the model, because replay_step() opens the array "steps" at the
  * initial state. */
-static void write_run(struct writing *w, const struct search_trail *trail,
+static void write_run(struct writer *w, const struct search_trail *trail,
                       struct budget *budget) {
-  search_replay(w->ts, trail, budget, write, w);
+  search_replay(w->ts, trail, budget, replay_step, w);
   json_close_array(w->json);
   json_unsigned(w->json, "left_out", w->skip_to - w->skip_from);
   write_state(w->json, "final", w->ts->shape, w->previous);
-  write_own_state(w->json, "final_state", w->ts->shape, w->previous);
+  write_custom_state(w->json, "final_state", w->ts->shape, w->previous);
 }
 
 void run_json_write(struct json *json, const char *key, const struct ts *ts,
                     const struct search_trail *trail, bool all, struct budget *budget) {
   const size_t bytes = ts_stride(ts->shape) + 8u;
-  struct writing w = {.json = json, .ts = ts};
+  struct writer w = {.json = json, .ts = ts};
   struct inside inside;
   w.previous = budget_alloc(budget, BUDGET_OTHER, bytes);
   if (w.previous == NULL) {
     json_null(json, key);
     return;
   }
-  if (!all && trail->n_events > RUN_JSON_MOST) {
-    w.skip_from = RUN_JSON_MOST / 2 + 1;
-    w.skip_to = trail->n_events - RUN_JSON_MOST / 2 + 1;
+  if (!all && trail->n_events > RUN_JSON_MAX_STEPS) {
+    w.skip_from = RUN_JSON_MAX_STEPS / 2 + 1;
+    w.skip_to = trail->n_events - RUN_JSON_MAX_STEPS / 2 + 1;
   }
   if (ts_notes(ts->shape)->n_statements > 0 && inside_open(&inside, ts, budget))
     w.inside = &inside;

@@ -12,7 +12,7 @@
 #include "ts/ts.h"
 
 /* A run with more steps loses its middle, unless `all` is set. */
-#define RUN_JSON_MOST 10000u
+#define RUN_JSON_MAX_STEPS 10000u
 
 /* Replays the trail and writes the run under `key`, or null if the budget is exhausted. */
 void run_json_write(struct json *, const char *key, const struct ts *,

@@ -15,7 +15,7 @@
 #include <string.h>
 
 /* Further processes are not shown. */
-#define SEQUENCE_MOST 64u
+#define SEQUENCE_MAX_COLUMNS 64u
 
 struct message { /* a message that was sent */
   const char *channel, *text;
@@ -30,12 +30,12 @@ struct sequence {
   struct inside *inside; /* or NULL */
   uint8_t *previous;
   uint32_t length, step;
-  bool prints; /* false in the first pass, which only finds the columns */
+  bool is_drawing; /* false in the first pass, which only finds the columns */
   uint32_t n_columns;
-  const char *name[SEQUENCE_MOST]; /* of the processes, by column */
-  struct sequence_row row;         /* the row being built */
-  uint32_t mover;                  /* the column of the moving process, for draw_note() */
-  uint32_t waited;                 /* buffered messages so far, which gives their numbers */
+  const char *name[SEQUENCE_MAX_COLUMNS]; /* of the processes, by column */
+  struct sequence_row row;                /* the row being built */
+  uint32_t mover;      /* the column of the moving process, for draw_note() */
+  uint32_t n_buffered; /* buffered messages so far, which gives their numbers */
   struct {
     struct message *at;
     uint32_t n, capacity;
@@ -50,11 +50,11 @@ static void mark(struct sequence *s, uint32_t from, uint32_t to, const char *tex
     s->row.mark[s->row.n++] = (struct sequence_mark){from, to, text};
 }
 
-static void local(struct sequence *s, uint32_t column, const char *text) {
+static void mark_local(struct sequence *s, uint32_t column, const char *text) {
   mark(s, column, column, text);
 }
 
-static void end_line(struct sequence *s) {
+static void end_row(struct sequence *s) {
   s->row.step = s->step;
   s->pen.row(&s->pen, &s->row);
   s->row.n = 0;
@@ -71,7 +71,7 @@ static uint32_t column_of(struct sequence *s, const struct ts_mover *m) {
   for (uint32_t i = 0; i < s->n_columns; i++)
     if (s->name[i] == name || strcmp(s->name[i], name) == 0)
       return i;
-  if (s->prints || s->n_columns == SEQUENCE_MOST)
+  if (s->is_drawing || s->n_columns == SEQUENCE_MAX_COLUMNS)
     return TS_NONE;
   s->name[s->n_columns] = name;
   return s->n_columns++;
@@ -79,23 +79,23 @@ static uint32_t column_of(struct sequence *s, const struct ts_mover *m) {
 
 /* ---- steps ---- */
 
-static void send(struct sequence *s, const struct inside_note *note) {
+static void draw_send(struct sequence *s, const struct inside_note *note) {
   struct message *m = ARENA_PUSH(s->arena, &s->sent);
   *m = (struct message){.channel = arena_text(s->arena, note->channel, strlen(note->channel)),
                         .text = arena_text(s->arena, note->text, strlen(note->text)),
                         .column = s->mover,
                         .step = s->step,
-                        .number = ++s->waited};
-  local(s, s->mover, arena_printf(s->arena, "%s!%s  #%u", m->channel, m->text, m->number));
+                        .number = ++s->n_buffered};
+  mark_local(s, s->mover, arena_printf(s->arena, "%s!%s  #%u", m->channel, m->text, m->number));
 }
 
 /* The pending send was half of a rendezvous: takes back its mark and its number. */
-static void handshake(struct sequence *s) {
+static void undo_send(struct sequence *s) {
   s->row.n = 0;
-  s->waited--;
+  s->n_buffered--;
 }
 
-static void receive(struct sequence *s, const struct inside_note *note) {
+static void draw_receive(struct sequence *s, const struct inside_note *note) {
   const char *label = arena_printf(s->arena, "%s: %s", note->channel, note->text);
   for (uint32_t i = 0; i < s->sent.n; i++) {
     struct message *m = &s->sent.at[i];
@@ -106,46 +106,46 @@ static void receive(struct sequence *s, const struct inside_note *note) {
     if (m->step != s->step)
       label = arena_printf(s->arena, "#%u %s", m->number, label);
     else
-      handshake(s);
+      undo_send(s);
     if (m->column == s->mover)
-      local(s, s->mover, label);
+      mark_local(s, s->mover, label);
     else
       mark(s, m->column, s->mover, label);
     return;
   }
-  local(s, s->mover, label);
+  mark_local(s, s->mover, label);
 }
 
-struct part {
+struct event_drawing {
   struct sequence *s;
-  bool is_shown; /* the current action was drawn as a message */
-  bool waits;    /* the row holds a send that may turn out to be half of a rendezvous */
+  bool is_shown;   /* the current action was drawn as a message */
+  bool is_pending; /* the row holds a send that may turn out to be half of a rendezvous */
 };
 
-static void tell(void *context, const struct inside_note *note) {
-  struct part *part = context;
-  struct sequence *s = part->s;
+static void draw_note(void *context, const struct inside_note *note) {
+  struct event_drawing *drawing = context;
+  struct sequence *s = drawing->s;
   if (note->kind == INSIDE_PRINT)
     return;
-  part->is_shown = true;
+  drawing->is_shown = true;
   if (note->kind == INSIDE_SEND) {
-    if (part->waits)
-      end_line(s);
-    send(s, note);
-    part->waits = true;
+    if (drawing->is_pending)
+      end_row(s);
+    draw_send(s, note);
+    drawing->is_pending = true;
     return;
   }
-  if (part->waits && (s->sent.n == 0 || s->sent.at[s->sent.n - 1].step != s->step ||
-                      strcmp(s->sent.at[s->sent.n - 1].channel, note->channel) != 0))
-    end_line(s);
-  receive(s, note);
-  end_line(s);
-  part->waits = false;
+  if (drawing->is_pending && (s->sent.n == 0 || s->sent.at[s->sent.n - 1].step != s->step ||
+                              strcmp(s->sent.at[s->sent.n - 1].channel, note->channel) != 0))
+    end_row(s);
+  draw_receive(s, note);
+  end_row(s);
+  drawing->is_pending = false;
 }
 
 /* The label of a rendezvous in a language that does not trace messages (DVE): the action's sync
  * clause, or else its whole text. */
-static const char *handshake_text(struct sequence *s, const char *text) {
+static const char *rendezvous_text(struct sequence *s, const char *text) {
   const char *sync = text == NULL ? NULL : strstr(text, "sync ");
   if (sync == NULL)
     return text == NULL ? "" : text;
@@ -153,26 +153,26 @@ static const char *handshake_text(struct sequence *s, const char *text) {
 }
 
 static void draw_action(struct sequence *s, const struct ts_action *action, uint32_t inner,
-                        struct part *part) {
+                        struct event_drawing *drawing) {
   const struct ts_mover *m = action->mover;
-  part->is_shown = false;
+  drawing->is_shown = false;
   s->mover = action->n_movers > 0 ? column_of(s, &m[0]) : TS_NONE;
   if (s->mover == TS_NONE)
     return;
   if (action->n_movers == 2 && column_of(s, &m[1]) != TS_NONE) {
-    mark(s, s->mover, column_of(s, &m[1]), handshake_text(s, m[0].text));
-    end_line(s);
+    mark(s, s->mover, column_of(s, &m[1]), rendezvous_text(s, m[0].text));
+    end_row(s);
     return;
   }
   if (s->inside != NULL && inner < s->inside->n_steps)
-    inside_each(s->inside, s->ts->shape, inner, tell, part);
-  if (part->is_shown)
+    inside_each(s->inside, s->ts->shape, inner, draw_note, drawing);
+  if (drawing->is_shown)
     return;
-  if (part->waits)
-    end_line(s);
-  part->waits = false;
-  local(s, s->mover, steps_statement(s->ts->shape, &m[0]));
-  end_line(s);
+  if (drawing->is_pending)
+    end_row(s);
+  drawing->is_pending = false;
+  mark_local(s, s->mover, steps_statement(s->ts->shape, &m[0]));
+  end_row(s);
 }
 
 static void find_columns(struct sequence *s, const struct ts_action *action) {
@@ -181,15 +181,15 @@ static void find_columns(struct sequence *s, const struct ts_action *action) {
 }
 
 /* Draws an event with the model's own text for it. False if there is none. */
-static bool draw_own_words(struct sequence *s, struct ts_event event) {
+static bool draw_custom_event(struct sequence *s, struct ts_event event) {
   const struct ts_action *action = &s->ts->shape->action[event.action];
   char text[256];
-  if (!s->prints || !wording_event(s->ts->shape, event, s->previous, text, sizeof text))
+  if (!s->is_drawing || !wording_event(s->ts->shape, event, s->previous, text, sizeof text))
     return false;
   s->mover = action->n_movers > 0 ? column_of(s, &action->mover[0]) : TS_NONE;
   if (s->mover != TS_NONE) {
-    local(s, s->mover, arena_text(s->arena, text, strlen(text)));
-    end_line(s);
+    mark_local(s, s->mover, arena_text(s->arena, text, strlen(text)));
+    end_row(s);
   }
   return true;
 }
@@ -197,21 +197,21 @@ static bool draw_own_words(struct sequence *s, struct ts_event event) {
 static void draw_event(struct sequence *s, struct ts_event event) {
   const struct ts_shape *shape = s->ts->shape;
   uint32_t action[STEPS_INNER];
-  struct part part = {.s = s};
-  if (draw_own_words(s, event))
+  struct event_drawing drawing = {.s = s};
+  if (draw_custom_event(s, event))
     return;
   const uint32_t n = steps_inner(s->ts, s->inside, s->previous, s->length, event, action);
   for (uint32_t i = 0; i < n; i++)
-    if (s->prints)
-      draw_action(s, &shape->action[action[i]], i, &part);
+    if (s->is_drawing)
+      draw_action(s, &shape->action[action[i]], i, &drawing);
     else
       find_columns(s, &shape->action[action[i]]);
-  if (part.waits)
-    end_line(s);
+  if (drawing.is_pending)
+    end_row(s);
 }
 
-static bool follow(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                   uint32_t length) {
+static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
+                        const uint8_t *state, uint32_t length) {
   struct sequence *s = context;
   s->step = n;
   if (edge != NULL)
@@ -225,12 +225,12 @@ static bool follow(void *context, uint32_t n, const struct ts_edge *edge, const 
 
 /* Replays the trail twice: first to find the columns, then to draw. */
 static void draw(struct sequence *s, const struct search_trail *trail, struct budget *budget) {
-  search_replay(s->ts, trail, budget, follow, s);
-  s->prints = true;
+  search_replay(s->ts, trail, budget, replay_step, s);
+  s->is_drawing = true;
   s->pen.n_columns = s->n_columns;
   s->pen.name = s->name;
   s->pen.begin(&s->pen);
-  search_replay(s->ts, trail, budget, follow, s);
+  search_replay(s->ts, trail, budget, replay_step, s);
   s->pen.end(&s->pen);
 }
 

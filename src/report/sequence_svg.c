@@ -13,19 +13,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SVG_NUMBER 44u  /* width of the step numbers */
-#define SVG_COLUMN 190u /* from one process to the next */
-#define SVG_TOP    70u  /* y of the first row */
-#define SVG_ROW    24u
-#define SVG_LETTER 7.3 /* width of a character, a little more than in most fonts */
+#define SVG_NUMBER     44u  /* width of the step numbers */
+#define SVG_COLUMN     190u /* from one process to the next */
+#define SVG_TOP        70u  /* y of the first row */
+#define SVG_ROW        24u
+#define SVG_CHAR_WIDTH 7.3 /* width of a character, a little more than in most fonts */
 
 /* Writes at most `max_chars` characters of escaped text. Invalid UTF-8 and control characters
  * become the replacement character. */
-static void put(FILE *out, const char *text, uint32_t most) {
+static void put(FILE *out, const char *text, uint32_t max_chars) {
   uint32_t n = 0;
   for (const unsigned char *c = (const unsigned char *)text; *c != '\0'; n++) {
     const uint32_t length = utf8_length(c);
-    if (n + 1 == most && c[length == 0 ? 1 : length] != '\0') {
+    if (n + 1 == max_chars && c[length == 0 ? 1 : length] != '\0') {
       fputs("…", out);
       return;
     }
@@ -43,8 +43,8 @@ static uint32_t x_of(uint32_t column) {
   return SVG_NUMBER + 20 + column * SVG_COLUMN;
 }
 
-static uint32_t letters(uint32_t width) {
-  return (uint32_t)(width / SVG_LETTER);
+static uint32_t chars_that_fit(uint32_t width) {
+  return (uint32_t)(width / SVG_CHAR_WIDTH);
 }
 
 /* Rows are buffered, because the header of the file needs their number. */
@@ -66,7 +66,7 @@ static void put_mark(FILE *to, const struct sequence_mark *m, uint32_t y) {
             "<circle cx=\"%u\" cy=\"%u\" r=\"3\"/><path class=\"m\" d=\"M%u %uH%u\"/>"
             "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">",
             a, y, a, y, a < b ? b - 2 : b + 2, (low + high) / 2, y - 4);
-  put(to, m->text, letters(a == b ? SVG_COLUMN - 16 : high - low - 24));
+  put(to, m->text, chars_that_fit(a == b ? SVG_COLUMN - 16 : high - low - 24));
   fputs("</text></g>\n", to);
 }
 
@@ -82,7 +82,7 @@ static void row(struct sequence_pen *pen, const struct sequence_row *row) {
 
 static void put_head(const struct sequence_pen *pen) {
   FILE *out = pen->out;
-  const uint32_t title = (uint32_t)(20 + SVG_LETTER * (double)strlen(pen->title));
+  const uint32_t title = (uint32_t)(20 + SVG_CHAR_WIDTH * (double)strlen(pen->title));
   const uint32_t columns = SVG_NUMBER + 20 + pen->n_columns * SVG_COLUMN;
   const uint32_t width = columns > title ? columns : title;
   const uint32_t height = SVG_TOP + SVG_ROW * pen->n_rows;
@@ -106,7 +106,7 @@ static void put_head(const struct sequence_pen *pen) {
     const uint32_t x = x_of(i);
     fprintf(out, "<path class=\"l\" d=\"M%u %uV%u\"/><text class=\"p\" x=\"%u\" y=\"44\">", x,
             50u, height - 8, x - 6);
-    put(out, pen->name[i], letters(SVG_COLUMN - 10));
+    put(out, pen->name[i], chars_that_fit(SVG_COLUMN - 10));
     fputs("</text>\n", out);
   }
 }

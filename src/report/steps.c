@@ -11,13 +11,13 @@
 #include <string.h>
 
 /* A long atomic sequence is shown by this many first and last statements. */
-#define STEPS_HEAD   8u
-#define STEPS_TAIL   4u
+#define STEPS_HEAD          8u
+#define STEPS_TAIL          4u
 /* Buffer size for a source position. */
-#define STEPS_PLACE  300
+#define STEPS_POSITION_SIZE 300
 /* Longer positions and process names do not widen their columns. */
-#define STEPS_FAR    40
-#define STEPS_WIDEST 24
+#define STEPS_MAX_POSITION  40
+#define STEPS_MAX_NAME      24
 
 #define STEPS_COLUMNS 96 /* where there is no terminal */
 
@@ -81,8 +81,8 @@ static uint32_t first_shown(const struct ts_shape *shape) {
 }
 
 /* Prints the model's own text for a state, unless it equals that for `before` (or NULL). */
-static void print_own_state(const struct steps *steps, const uint8_t *before,
-                            const uint8_t *state) {
+static void print_custom_state(const struct steps *steps, const uint8_t *before,
+                               const uint8_t *state) {
   char text[WORDING_STATE], old[WORDING_STATE];
   if (!wording_state(steps->ts->shape, state, text, sizeof text) ||
       (before != NULL && wording_state(steps->ts->shape, before, old, sizeof old) &&
@@ -97,13 +97,13 @@ static void print_own_state(const struct steps *steps, const uint8_t *before,
 
 void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
   const struct ts_shape *shape = steps->ts->shape;
-  print_own_state(steps, NULL, state);
+  print_custom_state(steps, NULL, state);
   struct list list = {.steps = steps, .indent = indent_of(steps)};
   bool zero = false, empty = false;
   for (uint32_t i = first_shown(shape); i < shape->n_slots; i++) {
     const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
     struct value value;
-    if (!value_read(shape, i, state, &value) || value.is_own)
+    if (!value_read(shape, i, state, &value) || value.is_own_channel)
       continue;
     if (!full && !v->is_location && value.is_zero) {
       zero |= !value.is_channel;
@@ -136,7 +136,7 @@ static int name_width(const struct ts_shape *shape, const struct ts_mover *m) {
 
 /* True if control locations are source positions, as in Promela. They then have a name only
  * where the source has a label. */
-static bool goes_by_statements(const struct ts_shape *shape) {
+static bool has_statements(const struct ts_shape *shape) {
   return ts_notes(shape)->n_statements > 0;
 }
 
@@ -146,13 +146,13 @@ static bool is_label(const char *location) {
 }
 
 /* "model.pml:12 (loop)": the label in front of the statement, if there is one. */
-static int text_of_place(const struct ts_shape *shape, const struct ts_mover *m, char *text,
+static int position_text(const struct ts_shape *shape, const struct ts_mover *m, char *text,
                          size_t size) {
-  if (m->place.file == NULL)
+  if (m->position.file == NULL)
     return snprintf(text, size, "%s", "");
-  if (goes_by_statements(shape) && is_label(m->from))
-    return snprintf(text, size, "%s:%u (%s)", m->place.file, m->place.line, m->from);
-  return snprintf(text, size, "%s:%u", m->place.file, m->place.line);
+  if (has_statements(shape) && is_label(m->from))
+    return snprintf(text, size, "%s:%u (%s)", m->position.file, m->position.line, m->from);
+  return snprintf(text, size, "%s:%u", m->position.file, m->position.line);
 }
 
 bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budget *budget) {
@@ -162,13 +162,13 @@ bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budg
   for (uint32_t a = 0; a < shape->n_actions; a++)
     for (uint32_t m = 0; m < shape->action[a].n_movers; m++) {
       const struct ts_mover *mover = &shape->action[a].mover[m];
-      char place[STEPS_PLACE];
+      char position[STEPS_POSITION_SIZE];
       int name = name_width(shape, mover);
-      int where = text_of_place(shape, mover, place, sizeof place);
-      if (name > steps->process_width && name <= STEPS_WIDEST)
+      int where = position_text(shape, mover, position, sizeof position);
+      if (name > steps->process_width && name <= STEPS_MAX_NAME)
         steps->process_width = name;
-      if (where > steps->place_width && where <= STEPS_FAR)
-        steps->place_width = where;
+      if (where > steps->position_width && where <= STEPS_MAX_POSITION)
+        steps->position_width = where;
     }
   steps->previous = budget_alloc(budget, BUDGET_OTHER, ts_stride(shape) + 8u);
   if (steps->previous == NULL)
@@ -194,14 +194,14 @@ void steps_close(struct steps *steps, struct budget *budget) {
 
 const char *steps_statement(const struct ts_shape *shape, const struct ts_mover *m) {
   const char *text = m->text == NULL ? "" : m->text;
-  return *text == '\0' && goes_by_statements(shape) ? "the process ends" : text;
+  return *text == '\0' && has_statements(shape) ? "the process ends" : text;
 }
 
 /* The mover's statement, preceded by "from -> to" in languages with named locations. */
 static void mover_text(const struct ts_shape *shape, const struct ts_mover *m, char *text,
                        size_t size) {
   const char *statement = steps_statement(shape, m);
-  if (goes_by_statements(shape))
+  if (has_statements(shape))
     snprintf(text, size, "%s", statement);
   else if (m->from != NULL && m->to != NULL)
     snprintf(text, size, "%s -> %s%s%s", m->from, m->to, *statement == '\0' ? "" : "  ",
@@ -215,19 +215,19 @@ static void mover_text(const struct ts_shape *shape, const struct ts_mover *m, c
 static void print_mover(const struct steps *steps, const char *number, const struct ts_mover *m,
                         const struct ts_mover *last) {
   const struct ts_shape *shape = steps->ts->shape;
-  char place[STEPS_PLACE], before[STEPS_PLACE] = "", text[600];
+  char position[STEPS_POSITION_SIZE], before[STEPS_POSITION_SIZE] = "", text[600];
   const char *name = steps_mover(shape, m);
-  text_of_place(shape, m, place, sizeof place);
+  position_text(shape, m, position, sizeof position);
   mover_text(shape, m, text, sizeof text);
   if (last != NULL && strcmp(name, steps_mover(shape, last)) == 0) {
     name = "";
-    text_of_place(shape, last, before, sizeof before);
-    if (strcmp(place, before) == 0)
-      place[0] = '\0';
+    position_text(shape, last, before, sizeof before);
+    if (strcmp(position, before) == 0)
+      position[0] = '\0';
   }
   fprintf(steps->out, "%*s  %-*s  %s%-*s%s  %s\n", steps->number_width, number,
-          steps->process_width, name, style_on(steps->color, STYLE_DIM), steps->place_width,
-          place, style_off(steps->color), text);
+          steps->process_width, name, style_on(steps->color, STYLE_DIM), steps->position_width,
+          position, style_off(steps->color), text);
 }
 
 uint32_t steps_inner(const struct ts *ts, struct inside *inside, const uint8_t *before,
@@ -248,8 +248,8 @@ uint32_t steps_inner(const struct ts *ts, struct inside *inside, const uint8_t *
 }
 
 /* True if the slot is the location of one of the movers. */
-static bool told_by_movers(const struct ts_shape *shape, uint32_t slot, const uint32_t *action,
-                           uint32_t n) {
+static bool is_mover_location(const struct ts_shape *shape, uint32_t slot,
+                              const uint32_t *action, uint32_t n) {
   const struct ts_variable *v = &shape->variable[shape->slot[slot].variable];
   if (!v->is_location)
     return false;
@@ -261,14 +261,15 @@ static bool told_by_movers(const struct ts_shape *shape, uint32_t slot, const ui
 }
 
 /* Lists the processes that the step started or removed. */
-static void list_lives(struct list *list, const uint8_t *before, const uint8_t *after) {
+static void list_process_changes(struct list *list, const uint8_t *before,
+                                 const uint8_t *after) {
   const struct ts_shape *shape = list->steps->ts->shape;
   for (uint32_t i = 0; i < shape->n_variables; i++) {
     const struct ts_variable *v = &shape->variable[i];
-    if (!v->is_location || v->given_most == 0)
+    if (!v->is_location || v->exists_max == 0)
       continue;
-    const bool was = ts_is_there(shape, v->first_slot, before);
-    const bool is = ts_is_there(shape, v->first_slot, after);
+    const bool was = ts_slot_exists(shape, v->first_slot, before);
+    const bool is = ts_slot_exists(shape, v->first_slot, after);
     if (was != is)
       list_add(list, v->name, is ? " starts" : " is gone");
   }
@@ -278,16 +279,16 @@ static void print_changes(const struct steps *steps, const uint8_t *before,
                           const uint8_t *after, const uint32_t *action, uint32_t n) {
   const struct ts_shape *shape = steps->ts->shape;
   struct list list = {.steps = steps, .indent = indent_of(steps)};
-  print_own_state(steps, before, after);
-  list_lives(&list, before, after);
+  print_custom_state(steps, before, after);
+  list_process_changes(&list, before, after);
   for (uint32_t i = first_shown(shape); i < shape->n_slots; i++) {
     struct value old, new;
     char text[2 * VALUE_TEXT + 16];
     if (!value_read(shape, i, after, &new) || !value_differs(shape, &new, i, before, after) ||
-        told_by_movers(shape, i, action, n))
+        is_mover_location(shape, i, action, n))
       continue;
     bool was_there = value_read(shape, i, before, &old);
-    if (new.is_own && (!was_there || old.is_zero))
+    if (new.is_own_channel && (!was_there || old.is_zero))
       continue;
     if (!was_there)
       snprintf(old.text, sizeof old.text, new.is_channel ? "[]" : "0");
@@ -309,16 +310,16 @@ static void print_fault(const struct steps *steps, const struct ts_edge *edge) {
                                        : "assertion";
   fprintf(steps->out, "%*s%s%s: %s%s", indent_of(steps), "", style_on(steps->color, STYLE_BAD),
           kind, fault->message, style_off(steps->color));
-  if (fault->place.file != NULL)
-    fprintf(steps->out, " (%s:%u)", fault->place.file, fault->place.line);
+  if (fault->position.file != NULL)
+    fprintf(steps->out, " (%s:%u)", fault->position.file, fault->position.line);
   fputc('\n', steps->out);
 }
 
-static void print_own_words(const struct steps *steps, uint64_t number, const char *text) {
+static void print_custom_event(const struct steps *steps, uint64_t number, const char *text) {
   fprintf(steps->out, "%*llu  %s\n", steps->number_width, (unsigned long long)number, text);
 }
 
-static void note_that(void *context, const struct inside_note *note) {
+static void set_flag(void *context, const struct inside_note *note) {
   (void)note;
   *(bool *)context = true;
 }
@@ -326,12 +327,12 @@ static void note_that(void *context, const struct inside_note *note) {
 /* True for the middle statements of a long atomic sequence, unless they send, receive or
  * print. */
 static bool is_left_out(const struct steps *steps, uint32_t i, uint32_t n) {
-  bool tells = false;
+  bool has_notes = false;
   if (steps->full || n <= STEPS_HEAD + STEPS_TAIL + 1 || i < STEPS_HEAD || i + STEPS_TAIL >= n)
     return false;
   if (steps->inside != NULL && i < steps->inside->n_steps)
-    inside_each(steps->inside, steps->ts->shape, i, note_that, &tells);
-  return !tells;
+    inside_each(steps->inside, steps->ts->shape, i, set_flag, &has_notes);
+  return !has_notes;
 }
 
 static void print_movers(const struct steps *steps, uint64_t number, const uint32_t *action,
@@ -368,7 +369,7 @@ void steps_step(const struct steps *steps, uint64_t number, const struct ts_edge
       steps_inner(steps->ts, steps->inside, before, before_length, edge->event, action);
   char text[VALUE_TEXT];
   if (wording_event(steps->ts->shape, edge->event, before, text, sizeof text))
-    print_own_words(steps, number, text);
+    print_custom_event(steps, number, text);
   else
     print_movers(steps, number, action, n);
   print_fault(steps, edge);
@@ -412,8 +413,8 @@ static void label_action(const struct ts_shape *shape, const struct ts_action *a
   }
 }
 
-void steps_label(const struct ts *ts, const struct steps_labelling *how, const uint8_t *before,
-                 struct ts_event event, char *text, size_t size) {
+void steps_label(const struct ts *ts, const struct steps_label_options *how,
+                 const uint8_t *before, struct ts_event event, char *text, size_t size) {
   enum { HEAD = 3, TAIL = 2 };
   const struct ts_shape *shape = ts->shape;
   uint32_t action[STEPS_INNER];

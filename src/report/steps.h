@@ -22,7 +22,7 @@ struct steps {
   bool full; /* whole states instead of changes */
   bool color;
   int columns; /* the line width, from steps_columns() */
-  int process_width, place_width, number_width;
+  int process_width, position_width, number_width;
   /* For steps_replay(): steps in [skip_from, skip_to) are left out. */
   uint32_t skip_from, skip_to;
   uint32_t n_events, n_cycle; /* of the trail; n_cycle is 0 if it has no cycle */
@@ -69,7 +69,7 @@ const char *steps_statement(const struct ts_shape *, const struct ts_mover *);
 uint32_t steps_inner(const struct ts *, struct inside *, const uint8_t *before, uint32_t length,
                      struct ts_event, uint32_t *action);
 
-struct steps_labelling {
+struct steps_label_options {
   struct inside *inside; /* finds the steps inside an event, or NULL */
   uint32_t length;       /* of the source state */
   bool statements;       /* omit locations, which the graph's nodes already show */
@@ -77,7 +77,7 @@ struct steps_labelling {
 
 /* The statements of an event on one line: "P_0: NCS -> choose {…}; Q: …". Cut to
  * fit; control bytes become "?". */
-void steps_label(const struct ts *, const struct steps_labelling *, const uint8_t *before,
+void steps_label(const struct ts *, const struct steps_label_options *, const uint8_t *before,
                  struct ts_event, char *text, size_t size);
 
 /* A step function for search_replay(); the context is the struct steps. */

@@ -32,13 +32,13 @@ static bool has_fairness(const struct trailfile *trail) {
   return trail->fairness != SEARCH_UNFAIR && trail->error.trail.n_cycle > 0;
 }
 
-static bool needs_new_lines(const struct trailfile *trail) {
+static bool needs_format_4(const struct trailfile *trail) {
   return has_fairness(trail) || trail->acceptance || trail->progress;
 }
 
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
   const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
-  fprintf(out, "cairn trail %d\nmodel %016llx ", is_new || needs_new_lines(trail) ? 4 : 3,
+  fprintf(out, "cairn trail %d\nmodel %016llx ", is_new || needs_format_4(trail) ? 4 : 3,
           (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
   fputc('\n', out);
@@ -51,7 +51,7 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
   write_texts(out, "invariant ", trail->invariant, trail->n_invariants);
   if (trail->places > 0)
     fprintf(out, "places %u\n", trail->places);
-  if (trail->merging == TS_MERGE_LEGACY && needs_new_lines(trail))
+  if (trail->merging == TS_MERGE_LEGACY && needs_format_4(trail))
     fputs("legacy\n", out);
   if (trail->merges)
     fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n" : "merge\n", out);
@@ -61,7 +61,7 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
     fputs("labels progress\n", out);
   if (trail->claim != NULL)
     write_texts(out, "claim ", &trail->claim, 1);
-  if (trail->general)
+  if (trail->is_generalised)
     fputs("general\n", out);
   if (has_fairness(trail))
     fprintf(out, "fairness %s\n", cycle_fairness_name(trail->fairness));
@@ -132,8 +132,8 @@ static bool take_number(struct reader *r, uint32_t *value) {
   uint64_t number = 0;
   while (r->at < r->end && text[r->at] >= '0' && text[r->at] <= '9' && r->at - from < 10)
     number = number * 10 + (uint64_t)(text[r->at++] - '0');
-  bool fine = r->at > from && number <= UINT32_MAX && (text[from] != '0' || r->at == from + 1);
-  if (!fine) {
+  bool ok = r->at > from && number <= UINT32_MAX && (text[from] != '0' || r->at == from + 1);
+  if (!ok) {
     r->at = from;
     return damaged(r, "a number");
   }
@@ -190,7 +190,7 @@ static bool take_text(struct reader *r, const char **value) {
 
 /* Reports an error and returns true if the first line is from a Spin trail: three numbers
  * separated by colons. */
-static bool is_of_spin(const struct reader *r) {
+static bool reject_spin_trail(const struct reader *r) {
   const char *at = r->source->text;
   for (uint32_t i = 0; i < 3; i++) {
     const size_t n = strspn(at, "-0123456789");
@@ -205,13 +205,13 @@ static bool is_of_spin(const struct reader *r) {
 }
 
 static bool read_head(struct reader *r, struct trailfile *trail) {
-  if (!next_line(r, "'cairn trail 3'") || is_of_spin(r))
+  if (!next_line(r, "'cairn trail 3'") || reject_spin_trail(r))
     return false;
   if (!take_word(r, "cairn trail "))
     return damaged(r, "'cairn trail 3'");
   uint32_t at = r->at;
-  trail->merging = take_word(r, "4") ? TS_MERGE_USUAL : TS_MERGE_LEGACY;
-  r->has_claims = trail->merging == TS_MERGE_USUAL || take_word(r, "3");
+  trail->merging = take_word(r, "4") ? TS_MERGE_DEFAULT : TS_MERGE_LEGACY;
+  r->has_claims = trail->merging == TS_MERGE_DEFAULT || take_word(r, "3");
   r->has_options = r->has_claims || take_word(r, "2");
   if ((!r->has_options && !take_word(r, "1")) || r->at != r->end) {
     struct span span = {r->source, at, r->end};
@@ -248,7 +248,7 @@ static bool read_texts(struct reader *r, const char *word, const char *const **t
   return true;
 }
 
-static bool read_meaning(struct reader *r, struct trailfile *trail) {
+static bool read_options(struct reader *r, struct trailfile *trail) {
   if (!next_line(r, "'initial'"))
     return false;
   if (r->has_options && !read_texts(r, "option ", &trail->option, &trail->n_options))
@@ -281,7 +281,7 @@ static bool read_legacy(struct reader *r, struct trailfile *trail) {
 /* Present only if statements were merged. */
 static bool read_merge(struct reader *r, struct trailfile *trail) {
   trail->merges = take_word(r, "merge");
-  if (trail->merges && trail->merging == TS_MERGE_USUAL && take_word(r, " fair"))
+  if (trail->merges && trail->merging == TS_MERGE_DEFAULT && take_word(r, " fair"))
     trail->merging = TS_MERGE_FAIR;
   return !trail->merges || (finish_line(r) && next_line(r, "'initial'"));
 }
@@ -297,8 +297,8 @@ static bool read_claim(struct reader *r, struct trailfile *trail) {
     return true;
   if (!take_text(r, &trail->claim) || !finish_line(r) || !next_line(r, "'initial'"))
     return false;
-  trail->general = take_word(r, "general");
-  return !trail->general || (finish_line(r) && next_line(r, "'initial'"));
+  trail->is_generalised = take_word(r, "general");
+  return !trail->is_generalised || (finish_line(r) && next_line(r, "'initial'"));
 }
 
 static bool read_fairness(struct reader *r, struct trailfile *trail) {
@@ -388,7 +388,7 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
                     struct trailfile *trail) {
   struct reader r = {.arena = arena, .diag = diag, .source = source};
   *trail = (struct trailfile){0};
-  if (!read_head(&r, trail) || !read_meaning(&r, trail) || !read_places(&r, &trail->places) ||
+  if (!read_head(&r, trail) || !read_options(&r, trail) || !read_places(&r, &trail->places) ||
       !read_legacy(&r, trail) || !read_merge(&r, trail) ||
       !read_labels(&r, "labels acceptance", &trail->acceptance) ||
       !read_labels(&r, "labels progress", &trail->progress) || !read_claim(&r, trail) ||

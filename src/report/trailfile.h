@@ -46,7 +46,7 @@ struct trailfile {
   const char *const *option; /* "NAME=VALUE" or "NAME", as after the dashes of a command line */
   const char *const *invariant;
   const char *claim;             /* its name, or NULL */
-  bool general;                  /* the claim's generalised automaton was used */
+  bool is_generalised;           /* the claim's generalised automaton was used */
   enum search_fairness fairness; /* assumed by the search; recorded for lassos only */
   uint32_t places;               /* as in struct ts_shape; 0 if there is no line "places" */
   bool merges;                   /* statements are merged */

@@ -14,22 +14,23 @@
 struct head {
   FILE *file;
   char *line;
-  size_t room;
+  size_t capacity;
 };
 
-static bool begins(const char *line, const char *word) {
+static bool starts_with(const char *line, const char *word) {
   return strncmp(line, word, strlen(word)) == 0;
 }
 
 /* The next line that identifies the model or its options, or NULL. */
 static const char *next_line(struct head *head) {
-  while (getline(&head->line, &head->room, head->file) > 0) {
+  while (getline(&head->line, &head->capacity, head->file) > 0) {
     char *line = head->line;
     line[strcspn(line, "\n")] = '\0';
-    if (begins(line, "initial "))
+    if (starts_with(line, "initial "))
       return NULL;
-    if (begins(line, "model ") || (begins(line, "option ") && !begins(line, "option claim=") &&
-                                   !begins(line, "option ltl=")))
+    if (starts_with(line, "model ") ||
+        (starts_with(line, "option ") && !starts_with(line, "option claim=") &&
+         !starts_with(line, "option ltl=")))
       return line;
   }
   return NULL;
@@ -48,30 +49,30 @@ static bool differ(struct head *a, struct head *b) {
     const char *one = next_line(a), *other = next_line(b);
     if (one == NULL || other == NULL)
       return one != other;
-    if (begins(one, "model ") ? !is_same_model(one, other) : strcmp(one, other) != 0)
+    if (starts_with(one, "model ") ? !is_same_model(one, other) : strcmp(one, other) != 0)
       return true;
   }
 }
 
 bool trailfile_is_other(const char *path, const struct trailfile *trail) {
-  struct head there = {.file = fopen(path, "r")}, own = {0};
+  struct head existing = {.file = fopen(path, "r")}, own = {0};
   char *text = NULL;
   size_t size = 0;
-  FILE *to = there.file == NULL ? NULL : open_memstream(&text, &size);
+  FILE *to = existing.file == NULL ? NULL : open_memstream(&text, &size);
   bool other = false;
   if (to != NULL) {
     trailfile_write_head(to, trail);
     if (fclose(to) == 0)
       own.file = fmemopen(text, size, "r");
   }
-  if (own.file != NULL && getline(&there.line, &there.room, there.file) > 0)
-    other = begins(there.line, "cairn trail ") && differ(&there, &own);
+  if (own.file != NULL && getline(&existing.line, &existing.capacity, existing.file) > 0)
+    other = starts_with(existing.line, "cairn trail ") && differ(&existing, &own);
   if (own.file != NULL)
     fclose(own.file);
-  if (there.file != NULL)
-    fclose(there.file);
+  if (existing.file != NULL)
+    fclose(existing.file);
   free(own.line);
-  free(there.line);
+  free(existing.line);
   free(text);
   return other;
 }

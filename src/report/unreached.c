@@ -19,15 +19,16 @@ static int compare(const void *a, const void *b) {
   const struct item *x = a, *y = b;
   const struct ts_statement *s = x->statement, *t = y->statement;
   int order = strcmp(s->process, t->process);
-  if (order == 0 && s->place.file != NULL && t->place.file != NULL)
-    order = strcmp(s->place.file, t->place.file);
+  if (order == 0 && s->position.file != NULL && t->position.file != NULL)
+    order = strcmp(s->position.file, t->position.file);
   if (order == 0)
-    order = s->place.line < t->place.line ? -1 : s->place.line > t->place.line;
+    order = s->position.line < t->position.line ? -1 : s->position.line > t->position.line;
   if (order == 0)
-    order = s->place.column < t->place.column ? -1 : s->place.column > t->place.column;
+    order =
+        s->position.column < t->position.column ? -1 : s->position.column > t->position.column;
   if (order == 0 && s->call != t->call)
-    order = s->called.line != t->called.line
-                ? (s->called.line < t->called.line ? -1 : 1)
+    order = s->call_site.line != t->call_site.line
+                ? (s->call_site.line < t->call_site.line ? -1 : 1)
                 : ((uintptr_t)s->call < (uintptr_t)t->call ? -1 : 1);
   return order != 0 ? order : strcmp(s->text, t->text);
 }
@@ -41,82 +42,84 @@ static bool is_known(const struct outcome *run) {
           (run->counted_all && run->shape->product_of == NULL));
 }
 
-struct work {
+struct scratch {
   struct item *item;
-  uint8_t *place; /* by control location: 1 if it was reached */
+  uint8_t *location_reached; /* by control location: 1 if it was reached */
   size_t item_bytes;
 };
 
-static void release(const struct outcome *run, struct work *w) {
+static void scratch_free(const struct outcome *run, struct scratch *w) {
   struct budget *budget = run->result->budget;
   if (w->item != NULL)
     budget_free(budget, BUDGET_OTHER, w->item, w->item_bytes);
-  if (w->place != NULL)
-    budget_free(budget, BUDGET_OTHER, w->place, ts_notes(run->shape)->n_places + (size_t)1);
+  if (w->location_reached != NULL)
+    budget_free(budget, BUDGET_OTHER, w->location_reached,
+                ts_notes(run->shape)->n_locations + (size_t)1);
 }
 
-static bool take(const struct outcome *run, struct work *w) {
+static bool scratch_alloc(const struct outcome *run, struct scratch *w) {
   struct budget *budget = run->result->budget;
   w->item_bytes = ts_notes(run->shape)->n_statements * sizeof(struct item);
   w->item = budget_alloc(budget, BUDGET_OTHER, w->item_bytes);
-  w->place = budget_alloc(budget, BUDGET_OTHER, ts_notes(run->shape)->n_places + (size_t)1);
-  if (w->item != NULL && w->place != NULL)
+  w->location_reached =
+      budget_alloc(budget, BUDGET_OTHER, ts_notes(run->shape)->n_locations + (size_t)1);
+  if (w->item != NULL && w->location_reached != NULL)
     return true;
-  release(run, w);
+  scratch_free(run, w);
   return false;
 }
 
-static void mark_places(const struct outcome *run, uint8_t *place) {
+static void mark_locations(const struct outcome *run, uint8_t *location_reached) {
   const struct ts_shape *shape = run->shape;
-  memset(place, 0, ts_notes(shape)->n_places);
+  memset(location_reached, 0, ts_notes(shape)->n_locations);
   for (uint32_t i = 0; i < ts_notes(shape)->n_statements; i++) {
     const struct ts_statement *s = &ts_notes(shape)->statement[i];
     bool done = run->result->reached[i] != 0;
     if (s->from == TS_NONE)
       continue;
-    if (done || s->is_first)
-      place[s->from] = 1;
+    if (done || s->is_initial)
+      location_reached[s->from] = 1;
     if (done)
-      place[s->to] = 1;
+      location_reached[s->to] = 1;
     if (done && s->starts != TS_NONE)
-      place[s->starts] = 1;
+      location_reached[s->starts] = 1;
   }
 }
 
-static bool was_at(const struct work *w, uint32_t place) {
-  return place != TS_NONE && w->place[place] != 0;
+static bool is_location_reached(const struct scratch *w, uint32_t location) {
+  return location != TS_NONE && w->location_reached[location] != 0;
 }
 
 bool unreached_each(const struct outcome *run, enum unreached_kind kind,
-                    void (*tell)(void *context, const struct ts_statement *), void *context) {
+                    void (*visit)(void *context, const struct ts_statement *), void *context) {
   const struct ts_shape *shape = run->shape;
-  struct work w;
+  struct scratch w;
   uint32_t n = 0;
-  if (!take(run, &w))
+  if (!scratch_alloc(run, &w))
     return false;
-  mark_places(run, w.place);
+  mark_locations(run, w.location_reached);
   for (uint32_t i = 0; i < ts_notes(shape)->n_statements; i++) {
     const struct ts_statement *s = &ts_notes(shape)->statement[i];
-    if (!s->is_plain && s->place.file != NULL)
+    if (!s->is_trivial && s->position.file != NULL)
       w.item[n++] = (struct item){s, i};
   }
   qsort(w.item, n, sizeof *w.item, compare);
   for (uint32_t i = 0, k; i < n; i = k) {
-    bool done = false, tried = false;
+    bool executed = false, arrived = false;
     for (k = i; k < n && compare(&w.item[k], &w.item[i]) == 0; k++) {
-      done |= run->result->reached[w.item[k].number] != 0;
-      tried |= was_at(&w, w.item[k].statement->from);
+      executed |= run->result->reached[w.item[k].number] != 0;
+      arrived |= is_location_reached(&w, w.item[k].statement->from);
     }
     /* it may only be waiting for younger processes */
     bool is_end = w.item[i].statement->is_end;
-    if (kind == UNREACHED ? !tried : tried && !done && !is_end)
-      tell(context, w.item[i].statement);
+    if (kind == UNREACHED ? !arrived : arrived && !executed && !is_end)
+      visit(context, w.item[i].statement);
   }
-  release(run, &w);
+  scratch_free(run, &w);
   return true;
 }
 
-struct printing {
+struct printer {
   const struct ts_notes *notes;
   FILE *out;
   const char *head;
@@ -129,44 +132,44 @@ static bool is_idle_end(const struct ts_notes *notes, const struct ts_statement 
   for (uint32_t i = 0; s->is_end && i < notes->n_statements; i++)
     if (notes->statement[i].to == s->from && !notes->statement[i].is_end)
       return false;
-  return s->is_end && !s->is_first;
+  return s->is_end && !s->is_initial;
 }
 
-static void print(void *context, const struct ts_statement *s) {
-  struct printing *p = context;
+static void print_statement(void *context, const struct ts_statement *s) {
+  struct printer *p = context;
   if (is_idle_end(p->notes, s))
     return;
   if (p->process == NULL || strcmp(p->process, s->process) != 0)
     fprintf(p->out, "%s%s in %s\n", p->process == NULL ? "\n" : "", p->head, s->process);
   p->process = s->process;
-  fprintf(p->out, "  %s:%u  %s", s->place.file, s->place.line, s->text);
-  if (s->called.file != NULL)
-    fprintf(p->out, "  (called at line %u)", s->called.line);
+  fprintf(p->out, "  %s:%u  %s", s->position.file, s->position.line, s->text);
+  if (s->call_site.file != NULL)
+    fprintf(p->out, "  (called at line %u)", s->call_site.line);
   fputc('\n', p->out);
 }
 
 bool outcome_print_unreached(const struct outcome *run, FILE *out) {
   if (!is_known(run))
     return false;
-  struct printing unreached = {ts_notes(run->shape), out, "unreached", NULL};
-  struct printing never = {ts_notes(run->shape), out, "never possible", NULL};
-  unreached_each(run, UNREACHED, print, &unreached);
-  unreached_each(run, UNREACHED_NEVER_POSSIBLE, print, &never);
+  struct printer unreached = {ts_notes(run->shape), out, "unreached", NULL};
+  struct printer never = {ts_notes(run->shape), out, "never possible", NULL};
+  unreached_each(run, UNREACHED, print_statement, &unreached);
+  unreached_each(run, UNREACHED_NEVER_POSSIBLE, print_statement, &never);
   return unreached.process != NULL || never.process != NULL;
 }
 
-static void write(void *context, const struct ts_statement *s) {
+static void write_statement(void *context, const struct ts_statement *s) {
   struct json *json = context;
   json_object(json, NULL, true);
   json_string(json, "process", s->process);
-  json_string(json, "file", s->place.file);
-  json_unsigned(json, "line", s->place.line);
-  json_unsigned(json, "column", s->place.column);
+  json_string(json, "file", s->position.file);
+  json_unsigned(json, "line", s->position.line);
+  json_unsigned(json, "column", s->position.column);
   json_string(json, "text", s->text);
-  if (s->called.file == NULL)
+  if (s->call_site.file == NULL)
     json_null(json, "called");
   else
-    json_unsigned(json, "called", s->called.line);
+    json_unsigned(json, "called", s->call_site.line);
   json_close_object(json);
 }
 
@@ -177,7 +180,7 @@ static void write_list(struct json *json, const struct outcome *run, const char 
     return;
   }
   json_array(json, key, false);
-  unreached_each(run, kind, write, json);
+  unreached_each(run, kind, write_statement, json);
   json_close_array(json);
 }
 

@@ -13,7 +13,7 @@ enum unreached_kind {
 /* Calls `visit` with each statement of this kind, ordered by proctype and source position. The
  * result must have `reached`. False if memory ran out. */
 bool unreached_each(const struct outcome *, enum unreached_kind,
-                    void (*tell)(void *context, const struct ts_statement *), void *context);
+                    void (*visit)(void *context, const struct ts_statement *), void *context);
 
 /* Writes the keys "unreached" and "never_possible": arrays of objects, or null if unknown. */
 void unreached_write(struct json *, const struct outcome *);

@@ -10,7 +10,7 @@ void value_number(const struct ts_shape *shape, const struct ts_field *field, in
                   const uint8_t *state, char *text, size_t size) {
   uint32_t channel = TS_NONE;
   if (field->is_channel && number > 0)
-    channel = ts_channel_numbered(shape, number, state);
+    channel = ts_find_channel(shape, number, state);
   if (channel != TS_NONE)
     snprintf(text, size, "%s", ts_notes(shape)->channel[channel].name);
   else if (field->values != NULL && number >= 0 && number < (int64_t)field->n_values &&
@@ -65,7 +65,7 @@ bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *stat
                 struct value *out) {
   const struct ts_slot *s = &shape->slot[slot];
   const struct ts_variable *v = &shape->variable[s->variable];
-  if (v->is_hidden || !ts_is_there(shape, slot, state))
+  if (v->is_hidden || !ts_slot_exists(shape, slot, state))
     return false;
   *out = (struct value){.n_slots = 1};
   if (v->channel > 0) {
@@ -85,7 +85,7 @@ bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *stat
   if (!wording_value(shape, slot, state, out->text, sizeof out->text))
     value_number(shape, &field, ts_value(s, state), state, out->text, sizeof out->text);
   out->is_zero = ts_value(s, state) == 0;
-  out->is_own = v->is_channel && strcmp(out->name, out->text) == 0;
+  out->is_own_channel = v->is_channel && strcmp(out->name, out->text) == 0;
   return true;
 }
 

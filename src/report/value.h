@@ -14,8 +14,8 @@
 
 struct value {
   char name[VALUE_NAME], text[VALUE_TEXT];
-  bool is_zero; /* 0, or a channel without messages */
-  bool is_own;  /* a variable whose value is the channel of the same name */
+  bool is_zero;        /* 0, or a channel without messages */
+  bool is_own_channel; /* a variable whose value is the channel of the same name */
   bool is_channel;
   uint32_t n_slots; /* slots covered, starting at the one that was read */
 };

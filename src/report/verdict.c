@@ -15,7 +15,7 @@
 #include <string.h>
 
 static bool unchecked_matters(const struct outcome *run) {
-  return run->shape != NULL && run->shape->n_unchecked > 0 && !run->asked;
+  return run->shape != NULL && run->shape->n_unchecked > 0 && !run->ignores_unchecked;
 }
 
 /* With queries, the verdict depends on whether all were answered, not on errors found. */
@@ -33,7 +33,7 @@ static void judge_answers(struct outcome *run) {
 void outcome_print_answers(const struct outcome *run, FILE *out) {
   for (uint32_t i = 0; i < run->n_answers; i++) {
     const struct outcome_answer *a = &run->answer[i];
-    const char *head = a->is_figure ? "" : "FORMULA ";
+    const char *head = a->is_statistic ? "" : "FORMULA ";
     if (a->answer != NULL)
       fprintf(out, "%s%s %s TECHNIQUES EXPLICIT\n", head, a->id, a->answer);
     else
@@ -83,10 +83,10 @@ int outcome_status(const struct outcome *run) {
 }
 
 /* Appends " (file:line)" if the position is known. */
-static void add_place(char *text, size_t size, const struct ts_place *place) {
+static void add_position(char *text, size_t size, const struct ts_position *position) {
   size_t used = strlen(text);
-  if (place->file != NULL && used < size)
-    snprintf(text + used, size - used, " (%s:%u)", place->file, place->line);
+  if (position->file != NULL && used < size)
+    snprintf(text + used, size - used, " (%s:%u)", position->file, position->line);
 }
 
 /* True if the error is a fault of the last event, not a property of the last state. */
@@ -106,15 +106,15 @@ static bool claim_text(const struct search_error *error, const struct claim *cla
              claim->kind == CLAIM_FORMULA     ? "%s does not hold"
              : claim->kind == CLAIM_AUTOMATON ? "%s accepts a run"
                                               : "%s has come to its end",
-             claim->what);
+             claim->description);
   else if (error->kind == SEARCH_NONPROGRESS)
     snprintf(text, size, "a cycle without progress");
   else if (error->kind == SEARCH_ACCEPTANCE && claim->kind == CLAIM_ACCEPTANCE)
-    snprintf(text, size, "a cycle through %s", claim->what);
+    snprintf(text, size, "a cycle through %s", claim->description);
   else if (error->kind == SEARCH_ACCEPTANCE && claim->kind == CLAIM_FORMULA)
-    snprintf(text, size, "%s does not hold", claim->what);
+    snprintf(text, size, "%s does not hold", claim->description);
   else if (error->kind == SEARCH_ACCEPTANCE)
-    snprintf(text, size, "%s accepts a run", claim->what);
+    snprintf(text, size, "%s accepts a run", claim->description);
   else
     return false;
   return true;
@@ -142,14 +142,14 @@ bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
              : fault->is_trace                   ? "trace"
                                                  : "assertion",
              fault->message);
-    add_place(text, size, &fault->place);
+    add_position(text, size, &fault->position);
   } else if (!is_fault(error) && error->index < shape->n_properties) {
     const struct ts_property *property = &shape->property[error->index];
     snprintf(text, size, "%s '%s' fails",
              property->kind == TS_PROPERTY_INVARIANT ? "invariant" : "assertion",
              property->text);
     if (property->kind == TS_PROPERTY_ASSERTION)
-      add_place(text, size, &property->place);
+      add_position(text, size, &property->position);
   } else {
     snprintf(text, size, "%s", search_error_name(error->kind));
   }
@@ -175,7 +175,7 @@ enum search_fairness outcome_any_fairness(const struct outcome *run) {
 }
 
 bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
-  *n = run->result == NULL ? 0 : run->result->figures.deadlocks;
+  *n = run->result == NULL ? 0 : run->result->stats.deadlocks;
   for (uint32_t i = 0; i < run->n_claims; i++)
     if (run->claim[i].name == NULL) {
       *n = run->claim[i].deadlocks;
@@ -184,16 +184,16 @@ bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
   return run->result != NULL && run->n_claims == 0 && run->shape->product_of == NULL;
 }
 
-uint64_t outcome_reached(const struct search_figures *f) {
+uint64_t outcome_reached(const struct search_stats *f) {
   return f->forgetting.states > 0 ? f->forgetting.reached : f->stored;
 }
 
 /* True if the number of states reached is an estimate. */
-static bool is_estimated(const struct search_figures *f) {
+static bool is_estimated(const struct search_stats *f) {
   return f->forgetting.states > 0 && !f->forgetting.once;
 }
 
-static const char *about(const struct search_figures *f) {
+static const char *about(const struct search_stats *f) {
   return is_estimated(f) ? "about " : "";
 }
 
@@ -209,29 +209,29 @@ double outcome_union_coverage(const struct outcome *run) {
   return 1 - missed;
 }
 
-static bool is_lossy(const struct search_figures *f) {
+static bool is_lossy(const struct search_stats *f) {
   return f->memory.store.kept_bits > 0 || f->memory.store.set_bits > 0;
 }
 
-static void say_missed(const struct outcome *run, FILE *out) {
-  const struct search_figures *f = &run->result->figures;
+static void print_missed(const struct outcome *run, FILE *out) {
+  const struct search_stats *f = &run->result->stats;
   fprintf(out, ", but states may have been missed: about %s lost to hash collisions",
-          number_rough(f->expected_wrong_matches).at);
+          number_rough(f->expected_omissions).at);
   if (run->n_runs > 1)
     fprintf(out, " in the run shown, one of %u", run->n_runs);
-  if (f->memory.store.wrong_chance > OUTCOME_ROUGH)
+  if (f->memory.store.omission_chance > OUTCOME_ROUGH)
     fputs(", a rough estimate because the store is too small", out);
 }
 
-static void say_unchecked(const struct outcome *run, FILE *out) {
+static void print_unchecked(const struct outcome *run, FILE *out) {
   fputs("not checked in this version: ", out);
   for (uint32_t i = 0; i < run->shape->n_unchecked; i++)
     fprintf(out, "%s%s", i > 0 ? ", " : "", run->shape->unchecked[i]);
 }
 
 /* Says why a migration to another store did not save the search. */
-static void say_unmoved(const struct search_result *r, FILE *out) {
-  if (r->cut_in_move)
+static void print_failed_migration(const struct search_result *r, FILE *out) {
+  if (r->migration_failed)
     fprintf(out, "; states were on their way to the store %s, and not all arrived",
             r->store->name);
   else if (r->next_kind != NULL)
@@ -240,21 +240,20 @@ static void say_unmoved(const struct search_result *r, FILE *out) {
 
 /* A depth-limited search covers all states within the limit only if it is breadth-first and
  * unreduced. Otherwise it may reach a state by a path that is not the shortest. */
-static void say_inconclusive(const struct outcome *run, FILE *out) {
+static void print_inconclusive(const struct outcome *run, FILE *out) {
   const struct search_result *r = run->result;
   if (run->reason != NULL) { /* there may have been no search */
     fputs(run->reason, out);
     return;
   }
-  const struct search_figures *f = &r->figures;
+  const struct search_stats *f = &r->stats;
   const struct number n = number_grouped(outcome_reached(f));
   const char *plural = number_plural(outcome_reached(f));
   if (r->limit == SEARCH_MAX_DEPTH)
     fprintf(out, "%s; no error in the %s%s state%s %s", search_limit_text(r->limit), about(f),
             n.at, plural,
-            f->level.known && !f->choice.is_used
-                ? "within it"
-                : "reached within it, where there may be others");
+            f->level.known && !f->por.is_used ? "within it"
+                                              : "reached within it, where there may be others");
   else if (r->limit == SEARCH_CYCLE)
     fprintf(out, "%s; no error in the %s state%s reached", search_limit_text(r->limit), n.at,
             plural);
@@ -267,19 +266,19 @@ static void say_inconclusive(const struct outcome *run, FILE *out) {
             about(f), n.at, plural);
   if (unchecked_matters(run)) {
     fputs(r->limit != SEARCH_NO_LIMIT ? "; " : "", out);
-    say_unchecked(run, out);
+    print_unchecked(run, out);
   }
   if (r->limit == SEARCH_NO_LIMIT)
     fprintf(out, "%s error in %s%s state%s", unchecked_matters(run) ? "; no other" : "no",
             about(f), n.at, plural);
   if (is_lossy(f) && (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_MAX_DEPTH))
-    say_missed(run, out);
-  say_unmoved(r, out);
+    print_missed(run, out);
+  print_failed_migration(r, out);
 }
 
 /* The search may be exact even though the number of states is an estimate. */
-static void say_verified(const struct outcome *run, FILE *out) {
-  const struct search_figures *f = &run->result->figures;
+static void print_verified(const struct outcome *run, FILE *out) {
+  const struct search_stats *f = &run->result->stats;
   const struct number n = number_grouped(outcome_reached(f));
   const char *guarantee = search_guarantee_name(run->result->guarantee);
   if (is_estimated(f))
@@ -290,7 +289,7 @@ static void say_verified(const struct outcome *run, FILE *out) {
             guarantee);
 }
 
-static void say_violated(const struct outcome *run, FILE *out) {
+static void print_violated(const struct outcome *run, FILE *out) {
   const struct search_result *r = run->result;
   char text[600];
   if (outcome_error_text(run, text, sizeof text))
@@ -306,12 +305,12 @@ static void say_violated(const struct outcome *run, FILE *out) {
                                               : ", a cycle of %s",
             number_grouped(r->error.trail.n_cycle).at);
   if (r->limit == SEARCH_MAX_ERRORS)
-    fprintf(out, "; stopped at error %s", number_grouped(r->figures.errors).at);
-  else if (run->counted_all && r->figures.errors > 1)
+    fprintf(out, "; stopped at error %s", number_grouped(r->stats.errors).at);
+  else if (run->counted_all && r->stats.errors > 1)
     fprintf(out,
-            r->figures.forgetting.revisited > 0 ? "; errors were reached %s times"
-                                                : "; %s errors in all",
-            number_grouped(r->figures.errors).at);
+            r->stats.forgetting.revisited > 0 ? "; errors were reached %s times"
+                                              : "; %s errors in all",
+            number_grouped(r->stats.errors).at);
 }
 
 char *outcome_reason(const struct outcome *run) {
@@ -325,13 +324,13 @@ char *outcome_reason(const struct outcome *run) {
   if (run->result == NULL || run->reason != NULL)
     fputs(run->reason == NULL ? "" : run->reason, out);
   else
-    say_inconclusive(run, out);
+    print_inconclusive(run, out);
   fclose(out);
   return text;
 }
 
 /* A finite counterexample does not depend on fairness. */
-static void say_fairness(const struct outcome *run, FILE *out) {
+static void print_fairness(const struct outcome *run, FILE *out) {
   const char *name = cycle_fairness_name(outcome_any_fairness(run));
   if (name == NULL || run->result == NULL)
     return;
@@ -343,19 +342,19 @@ static void say_fairness(const struct outcome *run, FILE *out) {
 void outcome_print_sentence(const struct outcome *run, FILE *out) {
   switch (run->verdict) {
   case OUTCOME_VERIFIED:
-    say_verified(run, out);
+    print_verified(run, out);
     break;
   case OUTCOME_VIOLATED:
-    say_violated(run, out);
+    print_violated(run, out);
     break;
   case OUTCOME_INCONCLUSIVE:
-    say_inconclusive(run, out);
+    print_inconclusive(run, out);
     break;
   case OUTCOME_REJECTED:
     fputs(run->reason, out);
     return;
   }
-  say_fairness(run, out);
+  print_fairness(run, out);
 }
 
 const char *outcome_verdict_name(enum outcome_verdict verdict) {
@@ -378,7 +377,9 @@ void outcome_print_verdict(const struct outcome *run, FILE *out, bool color) {
 static int widest_property(const struct outcome *run) {
   int width = 0;
   for (uint32_t i = 0; i < run->n_claims; i++)
-    width = utf8_width(run->claim[i].what) > width ? utf8_width(run->claim[i].what) : width;
+    width = utf8_width(run->claim[i].description) > width
+                ? utf8_width(run->claim[i].description)
+                : width;
   return width;
 }
 
@@ -393,7 +394,7 @@ void outcome_print_properties(const struct outcome *run, FILE *out, bool color) 
     word = strlen(word_of(&run->claim[i])) > word ? strlen(word_of(&run->claim[i])) : word;
   for (uint32_t i = 0; i < run->n_claims; i++) {
     const struct outcome_claim *c = &run->claim[i];
-    fprintf(out, "%s%*s  ", c->what, width - utf8_width(c->what), "");
+    fprintf(out, "%s%*s  ", c->description, width - utf8_width(c->description), "");
     if (c->is_undecided)
       fputs("undecided: ", out);
     else

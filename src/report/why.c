@@ -10,7 +10,7 @@
 
 /* ---- analysis ---- */
 
-struct finding {
+struct analysis {
   const struct ts *ts;
   struct arena *arena;
   uint32_t n;
@@ -21,9 +21,9 @@ struct finding {
 };
 
 /* The callback for search_replay(): keeps the last event and the states around it. */
-static bool keep(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
-                 uint32_t length) {
-  struct finding *f = context;
+static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
+                        const uint8_t *state, uint32_t length) {
+  struct analysis *f = context;
   f->n = n;
   if (edge != NULL)
     f->edge = *edge;
@@ -36,17 +36,18 @@ static bool keep(void *context, uint32_t n, const struct ts_edge *edge, const ui
   return true;
 }
 
-static const char *fault_values(struct finding *f, uint32_t index) {
+static const char *fault_values(struct analysis *f, uint32_t index) {
   const struct ts_shape *shape = f->ts->shape;
   uint32_t *action = ARENA_ARRAY(f->arena, STEPS_INNER, uint32_t);
   if (index >= shape->n_faults || f->n == 0)
     return NULL;
-  struct ts_event_part part = {.action = action, .place = shape->fault[index].place};
+  struct ts_event_prefix part = {.action = action, .position = shape->fault[index].position};
   part.n = steps_inner(f->ts, f->inside, f->before, f->before_length, f->edge.event, action);
   return ts_explain_fault(f->ts, f->before, &part, f->arena);
 }
 
-static void find(struct finding *f, const struct search_error *error, struct why *why) {
+static void explain_error(struct analysis *f, const struct search_error *error,
+                          struct why *why) {
   switch (error->kind) {
   case SEARCH_DEADLOCK:
   case SEARCH_INVALID_END:
@@ -68,21 +69,22 @@ static void find(struct finding *f, const struct search_error *error, struct why
 bool why_find(const struct ts *ts, const struct search_error *error, struct budget *budget,
               struct arena *arena, struct why *why) {
   const size_t stride = ts_stride(ts->shape) + 8u;
-  struct finding f = {.ts = ts, .arena = arena};
+  struct analysis f = {.ts = ts, .arena = arena};
   *why = (struct why){0};
   if (error->kind >= SEARCH_UNBOUNDED)
     return false;
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0)
-    return cycle_find(ts, &error->trail, budget, arena, &why->cycle);
+    return cycle_analyse(ts, &error->trail, budget, arena, &why->cycle);
   f.before = arena_alloc(arena, stride);
   f.last = arena_alloc(arena, stride);
   if (error->kind == SEARCH_NO_ERROR || error->trail.initial == TS_NONE ||
-      !search_replay(ts, &error->trail, budget, keep, &f) || f.n != error->trail.n_events)
+      !search_replay(ts, &error->trail, budget, replay_step, &f) ||
+      f.n != error->trail.n_events)
     return false;
   struct inside inside;
   if (ts_notes(ts->shape)->n_statements > 0 && inside_open(&inside, ts, budget))
     f.inside = &inside;
-  find(&f, error, why);
+  explain_error(&f, error, why);
   if (f.inside != NULL)
     inside_close(f.inside);
   return why->is_stuck || why->values != NULL;
@@ -97,43 +99,43 @@ static const char *label_of(const struct ts_waiter *w) {
 
 /* True if the statement need not be printed: it is empty, or contains the condition that the
  * explanation quotes. */
-static bool is_said(const struct ts_need *need) {
-  const char *end = strstr(need->why, ", is ");
+static bool is_redundant(const struct ts_blocked *need) {
+  const char *end = strstr(need->reason, ", is ");
   if (end == NULL)
-    end = strstr(need->why, ", with ");
-  const size_t n = end == NULL ? strlen(need->why) : (size_t)(end - need->why);
+    end = strstr(need->reason, ", with ");
+  const size_t n = end == NULL ? strlen(need->reason) : (size_t)(end - need->reason);
   char condition[WHY_TEXT];
-  snprintf(condition, sizeof condition, "%.*s", (int)n, need->why);
+  snprintf(condition, sizeof condition, "%.*s", (int)n, need->reason);
   return *need->statement == '\0' || (n > 0 && strstr(need->statement, condition) != NULL);
 }
 
-static void need_text(const struct ts_need *need, char *text, size_t size) {
-  const bool said = is_said(need);
-  if (*need->why == '\0')
+static void need_text(const struct ts_blocked *need, char *text, size_t size) {
+  const bool redundant = is_redundant(need);
+  if (*need->reason == '\0')
     snprintf(text, size, "%s", need->statement);
   else
-    snprintf(text, size, "%s%sneeds %s", said ? "" : need->statement, said ? "" : "  ",
-             need->why);
+    snprintf(text, size, "%s%sneeds %s", redundant ? "" : need->statement,
+             redundant ? "" : "  ", need->reason);
 }
 
-static void place_text(const struct ts_place *place, const char *label, char *text,
-                       size_t size) {
-  if (place->file == NULL)
+static void position_text(const struct ts_position *position, const char *label, char *text,
+                          size_t size) {
+  if (position->file == NULL)
     snprintf(text, size, "%s%s%s", label == NULL ? "" : "(", label == NULL ? "" : label,
              label == NULL ? "" : ")");
   else
-    snprintf(text, size, "%s:%u%s%s%s", place->file, place->line, label == NULL ? "" : " (",
-             label == NULL ? "" : label, label == NULL ? "" : ")");
+    snprintf(text, size, "%s:%u%s%s%s", position->file, position->line,
+             label == NULL ? "" : " (", label == NULL ? "" : label, label == NULL ? "" : ")");
 }
 
 struct widths {
-  int process, place;
+  int process, position;
 };
 
 static void widen(int *width, const char *text) {
-  enum { WIDEST = 40 };
+  enum { MAX_WIDTH = 40 };
   const int n = (int)strlen(text);
-  if (n > *width && n <= WIDEST)
+  if (n > *width && n <= MAX_WIDTH)
     *width = n;
 }
 
@@ -142,9 +144,9 @@ static struct widths measure(const struct why *why) {
   char text[WHY_TEXT];
   for (uint32_t i = 0; i < why->waiters.n; i++) {
     const struct ts_waiter *w = &why->waiters.at[i];
-    place_text(&w->place, label_of(w), text, sizeof text);
+    position_text(&w->position, label_of(w), text, sizeof text);
     widen(&widths.process, w->process);
-    widen(&widths.place, text);
+    widen(&widths.position, text);
   }
   return widths;
 }
@@ -173,20 +175,20 @@ static void print_wrapped(const struct steps *steps, const char *text, int colum
 static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
                          const struct steps *steps) {
   const int indent = steps->number_width + 2;
-  const int column = indent + widths->process + 2 + widths->place + 2;
-  const uint32_t lines = w->n_needs > 0 ? w->n_needs : 1;
+  const int column = indent + widths->process + 2 + widths->position + 2;
+  const uint32_t lines = w->n_blocked > 0 ? w->n_blocked : 1;
   for (uint32_t i = 0; i < lines; i++) {
-    char place[WHY_TEXT], text[WHY_TEXT + 40] = "", need[WHY_TEXT] = "";
-    const struct ts_place *at = i == 0 ? &w->place : &w->need[i].place;
-    place_text(at, i == 0 ? label_of(w) : NULL, place, sizeof place);
-    if (w->n_needs > 0)
-      need_text(&w->need[i], need, sizeof need);
+    char position[WHY_TEXT], text[WHY_TEXT + 40] = "", need[WHY_TEXT] = "";
+    const struct ts_position *at = i == 0 ? &w->position : &w->blocked[i].position;
+    position_text(at, i == 0 ? label_of(w) : NULL, position, sizeof position);
+    if (w->n_blocked > 0)
+      need_text(&w->blocked[i], need, sizeof need);
     snprintf(text, sizeof text, "%s%s%s", i == 0 && w->is_at_end ? "at a valid end" : "",
-             i == 0 && w->is_at_end && w->n_needs > 0 ? "; " : "", need);
+             i == 0 && w->is_at_end && w->n_blocked > 0 ? "; " : "", need);
     fprintf(steps->out, "%*s%s%-*s%s  %s%-*s%s  ", indent, "",
             style_on(steps->color, STYLE_NAME), widths->process, i == 0 ? w->process : "",
-            style_off(steps->color), style_on(steps->color, STYLE_DIM), widths->place, place,
-            style_off(steps->color));
+            style_off(steps->color), style_on(steps->color, STYLE_DIM), widths->position,
+            position, style_off(steps->color));
     print_wrapped(steps, *text == '\0' ? "has no statement left" : text, column);
   }
   if (w->n_more > 0)
@@ -212,15 +214,15 @@ void why_print(const struct why *why, const struct steps *steps) {
 
 /* ---- JSON ---- */
 
-static void write_place(struct json *json, const struct ts_place *place) {
-  json_string(json, "file", place->file);
-  if (place->file == NULL) {
+static void write_position(struct json *json, const struct ts_position *position) {
+  json_string(json, "file", position->file);
+  if (position->file == NULL) {
     json_null(json, "line");
     json_null(json, "column");
     return;
   }
-  json_unsigned(json, "line", place->line);
-  json_unsigned(json, "column", place->column);
+  json_unsigned(json, "line", position->line);
+  json_unsigned(json, "column", position->column);
 }
 
 void why_write_json(const struct why *why, struct json *json) {
@@ -233,15 +235,15 @@ void why_write_json(const struct why *why, struct json *json) {
     const struct ts_waiter *w = &why->waiters.at[i];
     json_object(json, NULL, false);
     json_string(json, "process", *w->process == '\0' ? NULL : w->process);
-    write_place(json, &w->place);
+    write_position(json, &w->position);
     json_string(json, "label", label_of(w));
     json_bool(json, "valid_end", w->is_at_end);
     json_array(json, "waits", false);
-    for (uint32_t k = 0; k < w->n_needs; k++) {
+    for (uint32_t k = 0; k < w->n_blocked; k++) {
       json_object(json, NULL, true);
-      json_string(json, "statement", w->need[k].statement);
-      write_place(json, &w->need[k].place);
-      json_string(json, "needs", w->need[k].why);
+      json_string(json, "statement", w->blocked[k].statement);
+      write_position(json, &w->blocked[k].position);
+      json_string(json, "needs", w->blocked[k].reason);
       json_close_object(json);
     }
     json_close_array(json);

@@ -29,7 +29,7 @@
 #include "ts/hash.h"
 
 /* The most rows that are put into the store in one range. */
-#define SEARCH_MOST_ROWS 4096u
+#define SEARCH_MAX_ROWS 4096u
 
 /* Where the first error was found. The trail is built from this. */
 struct search_found {
@@ -44,18 +44,18 @@ struct search_trend {
 };
 
 /* When and where the states migrate next, and the buffers for doing so. */
-struct search_moving {
+struct search_migration_state {
   const struct store_kind *next;    /* the target, or NULL if there is none */
   uint64_t at;                      /* this many stored states force a migration */
-  uint64_t look;                    /* at this many, search_migrate_if_due() is called */
+  uint64_t check_at;                /* at this many, search_migrate_if_due() is called */
   const struct store_kind *refused; /* an attempt to migrate to this one failed */
   bool stopped_compiler;            /* the C compiler was stopped to free its memory */
   struct search_trend trend[2];     /* at two earlier checks, the older first */
-  bool is_moving;
-  bool estimated;      /* the sizes of other stores were estimated, or that was tried */
-  double wrong_before; /* expected false matches in earlier stores */
-  uint64_t cursor;     /* position of the migration in the old store */
-  struct rows rows;    /* the states in transit */
+  bool is_running;
+  bool estimated;           /* the sizes of other stores were estimated, or that was tried */
+  double earlier_omissions; /* expected false matches in earlier stores */
+  uint64_t cursor;          /* position of the migration in the old store */
+  struct rows rows;         /* the states in transit */
   uint64_t *old_ref, *bits;
   size_t bytes;
 };
@@ -77,15 +77,15 @@ struct search {
 
   const struct store_kind *store_kind;
   struct store *store;
-  uint32_t store_bits;              /* opaque bits per state */
-  bool store_has_marks;             /* those bits are the queue proviso's enum onward_mark */
+  uint32_t store_bits;  /* opaque bits per state */
+  bool store_has_marks; /* those bits are the queue proviso's enum queue_proviso_mark */
   struct store_config store_config; /* the store's configuration, without pointers */
   struct store_halves *halves;      /* NULL: no store of this search keeps pairs */
   bool resumes_tree;                /* the checkpoint being loaded holds a built tree */
-  struct search_moving moving;
+  struct search_migration_state migration;
 
   struct tree *tree; /* of open states (tree/tree.h); NULL if none is ever needed */
-  struct way way;    /* of counterexamples */
+  struct path_source path_source; /* of counterexamples */
   struct parents parents;
   struct search_found found;          /* locates result->error */
   struct ts_event *kept_trail;        /* of an error that an earlier one may still replace */
@@ -112,8 +112,8 @@ struct worker_clock {
 struct worker_ahead {
   uint32_t n; /* rows */
   bool more;
-  bool hashed;  /* the rows have no faults and are hashed */
-  uint32_t how; /* enum por_outcome */
+  bool hashed;      /* the rows have no faults and are hashed */
+  uint32_t outcome; /* enum por_outcome */
   struct ts_event cursor;
 };
 
@@ -123,22 +123,23 @@ struct worker {
   const struct frontier_kind *order;
   struct frontier *frontier;
   struct reducer reducer;
-  struct rows_met met; /* installed in the rows that are put */
+  struct rows_match_hook on_match; /* installed in the rows that are put */
   struct watches watches;
   struct worker_ahead ahead;
-  struct search_figures figures;
+  struct search_stats stats;
   uint64_t found;        /* states that were new */
   uint64_t lost;         /* events without a successor */
   uint64_t rows_settled; /* for search_found.order */
   struct worker_clock clock;
-  bool attention; /* something is due before the next expansion */
-  bool is_cut;    /* a call of the model's own code was aborted, so later results are invalid */
+  bool attention;   /* something is due before the next expansion */
+  bool was_aborted; /* a call of the model's own code was aborted, so later results are invalid
+                     */
   /* In a partition: whether it owns the state with this raw hash. NULL if all states are
    * local. */
   bool (*owns)(const struct worker *, const uint8_t *row, uint64_t raw);
-  const struct open_range *asked; /* the range that the order is settling, or NULL */
+  const struct open_range *settling; /* the range that the order is settling, or NULL */
   const struct engine *engine;
-  void *engine_own;                         /* the engine's private data */
+  void *engine_data;                        /* the engine's private data */
   const struct frontier_listener *listener; /* set by the engine, or NULL */
   struct ts_batch walk;                     /* a few rows for replaying trails */
   size_t walk_bytes;
@@ -165,8 +166,8 @@ void search_close_parts(struct search *);
 bool search_open_notes(struct search_result *, const struct ts_shape *);
 /* Save or load a search. The head decides how the parts are opened; the rest is loaded into
  * freshly opened parts. False if memory ran out or the sink refused. */
-bool search_pass_head(struct search *, struct sink *);
-bool search_pass(struct search *, struct sink *);
+bool search_serialize_head(struct search *, struct sink *);
+bool search_serialize(struct search *, struct sink *);
 /* Called between two expansions. Writes a checkpoint if one is due and the order can be
  * saved. */
 void worker_checkpoint(struct worker *);
@@ -174,13 +175,13 @@ void worker_checkpoint(struct worker *);
 bool worker_checkpoint_is_due(const struct worker *);
 void worker_write_checkpoint(struct worker *);
 /* Saves or loads the migrations of a result. */
-void search_pass_moves(struct search_result *, struct sink *);
+void search_serialize_migrations(struct search_result *, struct sink *);
 
 /* order.c */
 
 /* Opens the search order. With `skips_root` it starts empty, and the caller adds the open
  * states. False if the budget is exhausted. */
-bool worker_open_order(struct worker *, bool begun);
+bool worker_open_order(struct worker *, bool skips_root);
 void worker_close_order(struct worker *);
 
 /* reduce/apply.c */
@@ -188,9 +189,9 @@ void worker_close_order(struct worker *);
 /* The set of actions that need not be fired in a state because of how it was discovered, as
  * with sleep sets. NULL if there are none. */
 static inline const uint64_t *worker_skip(const struct worker *w, const struct open *open) {
-  if (w->reducer.beside != NULL)
-    return w->reducer.beside_kind->skip(w->reducer.beside, open);
-  return w->reducer.reduction == NULL || w->reducer.chooses
+  if (w->reducer.secondary != NULL)
+    return w->reducer.secondary_kind->skip(w->reducer.secondary, open);
+  return w->reducer.reduction == NULL || w->reducer.uses_por
              ? NULL
              : w->reducer.kind->skip(w->reducer.reduction, open);
 }
@@ -198,7 +199,7 @@ static inline const uint64_t *worker_skip(const struct worker *w, const struct o
 bool search_wants_marks(const struct search *, const struct store_kind *);
 /* For reducer.sorts_events: sorts the newly fired rows [from, n) by the rank of their
  * actions. */
-void worker_put_in_order(struct worker *, struct ts_batch *, uint32_t from);
+void worker_sort_events(struct worker *, struct ts_batch *, uint32_t from);
 /* For reducer.reports_fired: passes the newly fired rows to the reductions. */
 void worker_reduction_fired(struct worker *, const struct open *, uint32_t from, bool done);
 /* Whether a state that yielded no successors has an enabled event, which a reduction
@@ -209,24 +210,24 @@ bool worker_any_enabled(const struct worker *, const struct open *);
 
 /* With partial order reduction, before the first event of a state is fired: whether the cost
  * model wants a reduction to be tried. If so, call worker_fire_reduced(). */
-static inline bool worker_tries(struct worker *w, const struct open *open) {
-  streaks_come_to(&w->reducer.streaks, open->depth);
-  return w->reducer.worth.tries != 0;
+static inline bool worker_tries_por(struct worker *w, const struct open *open) {
+  stack_proviso_unwind(&w->reducer.stack_proviso, open->depth);
+  return w->reducer.cost_model.tries != 0;
 }
 /* Appends the successors of a reduced set of the state's events, or of all events if no set is
  * acceptable, and sets w->reducer.outcome. The rows are hashed unless one has a fault. Returns
  * true if not all fit; *cursor is then the next event. */
-bool worker_fire_enough(struct worker *, const struct open *, struct ts_event *cursor);
+bool worker_fire_reduced(struct worker *, const struct open *, struct ts_event *cursor);
 /* Counts an expansion with this enum por_outcome, in the statistics and the cost model. */
-static inline void worker_count_choice(struct worker *w, uint32_t how, uint32_t events) {
-  struct search_choice *choice = &w->figures.choice;
-  if (how == CHOOSE_NOT)
+static inline void worker_count_choice(struct worker *w, uint32_t outcome, uint32_t events) {
+  struct search_por_stats *choice = &w->stats.por;
+  if (outcome == POR_UNTRIED)
     choice->untried++;
-  else if (how >= CHOOSE_LEFT)
-    choice->reduced[how - CHOOSE_LEFT]++;
+  else if (outcome >= POR_REDUCED)
+    choice->reduced[outcome - POR_REDUCED]++;
   else
-    choice->refused += how == CHOOSE_REST;
-  worth_turn(&w->reducer.worth, how < CHOOSE_LEFT, events);
+    choice->refused += outcome == POR_REFUSED;
+  cost_model_count(&w->reducer.cost_model, outcome < POR_REDUCED, events);
 }
 /* Reports the expansion of a state, with the rows from `from` on, to --check por. */
 void worker_report_choice(struct worker *, const struct open *, uint32_t from);
@@ -236,11 +237,11 @@ static inline void worker_check_choice(struct worker *w, const struct open *open
     worker_report_choice(w, open, from);
 }
 /* Reports the new states among the answered rows [from, to) to the cost model. */
-void worker_see_reached(struct worker *, const struct rows *, uint32_t from, uint32_t to);
+void worker_note_reached(struct worker *, const struct rows *, uint32_t from, uint32_t to);
 /* For the queue proviso in a partition. The first returns the mark of a stored state. The
  * second marks an expanded state as leading to a fully expanded one. */
-enum onward_mark worker_mark_of(const struct worker *, uint64_t ref);
-void worker_mark_leading(struct worker *, uint64_t number, uint64_t name);
+enum queue_proviso_mark worker_mark_of(const struct worker *, uint64_t ref);
+void worker_mark_leading(struct worker *, uint64_t number, uint64_t ref);
 /* Recomputes the reduced set that an edge's nonzero note identifies, to replay a path. Returns
  * the actions that were skipped, valid until the next call. */
 const uint64_t *worker_choose_again(struct worker *, const uint8_t *row, uint32_t length,
@@ -250,17 +251,17 @@ const uint64_t *worker_choose_again(struct worker *, const uint8_t *row, uint32_
  * POR_NOTE_SKIPPED means that only worker_skip() was left out. No note exceeds POR_NOTE_MAX.
  * The bits outside POR_NOTE_MASK and OPEN_REDUCED belong to the engine. */
 enum {
-  CHOOSE_EACH = 4,
-  CHOOSE_MOST = CHOOSE_EACH * SEARCH_GRADES,
-  CHOOSE_BESIDE,
-  CHOOSE_NOTES = CHOOSE_BESIDE,
-  CHOOSE_NOTE = 0x7F
+  POR_SETS_EACH = 4,
+  POR_NOTE_LAST_SET = POR_SETS_EACH * POR_STRATEGIES,
+  POR_NOTE_SKIPPED,
+  POR_NOTE_MAX = POR_NOTE_SKIPPED,
+  POR_NOTE_MASK = 0x7F
 };
 /* Notes in rows [from, n) that they are all the successors except for worker_skip(). */
-static inline void worker_note_beside(const struct worker *w, struct ts_batch *batch,
-                                      uint32_t from) {
-  for (uint32_t i = from; w->reducer.chooses && i < batch->n; i++)
-    batch->edge[i].note = CHOOSE_BESIDE;
+static inline void worker_note_skipped(const struct worker *w, struct ts_batch *batch,
+                                       uint32_t from) {
+  for (uint32_t i = from; w->reducer.uses_por && i < batch->n; i++)
+    batch->edge[i].note = POR_NOTE_SKIPPED;
 }
 
 /* stop.c */
@@ -280,7 +281,7 @@ void worker_pause(struct worker *);
  * search. */
 enum search_limit search_reached_limit(const struct search *);
 /* Whether a long call of the model's own code must be aborted (base/guard.h). */
-bool worker_asks_to_stop(void *worker);
+bool worker_must_stop(void *worker);
 /* The tick of a batch, called during events of many steps. Nonzero if the search must stop. */
 int32_t worker_tick(void *worker);
 /* For optional work, such as sampling states or shortening a trail: true from shortly after the
@@ -308,9 +309,9 @@ static inline bool search_is_decided(const struct search *s) {
  * before. */
 bool worker_count_error(struct worker *);
 /* Pass the trail of the error just counted to trails.write, if the options ask for that. */
-void search_tell_error(struct search *, const struct search_error *,
+void search_emit_error(struct search *, const struct search_error *,
                        const struct search_found *);
-void search_tell_lasso(struct search *, const struct search_error *);
+void search_emit_lasso(struct search *, const struct search_error *);
 /* If search.requests is set, call these before and after firing a state. */
 void search_open_requests(struct search *);
 void search_serve_requests(struct search *, const struct open *);
@@ -319,20 +320,20 @@ void search_serve_requests(struct search *, const struct open *);
 
 /* Chooses the source of paths, unless the tree is installed as one. False if the budget is
  * exhausted. */
-bool way_open(struct search *);
+bool path_source_open(struct search *);
 /* Starts to record parent links. Call it before the first state is stored. False if the budget
  * is exhausted. */
-bool way_keep_parents(struct search *);
+bool path_source_keep_parents(struct search *);
 /* Leaves the search without a source of paths. The parent links recorded so far stay until they
  * are freed. */
-void way_close(struct search *);
+void path_source_close(struct search *);
 /* Whether a parent link with this `nth` comes from a reduced set (open.by_reduced). */
-static inline bool way_is_of_few(const struct worker *w, uint32_t nth) {
-  uint32_t note = w->reducer.chooses ? nth % (CHOOSE_NOTES + 1) : 0;
-  return note > 0 && note <= CHOOSE_MOST;
+static inline bool parent_link_is_reduced(const struct worker *w, uint32_t nth) {
+  uint32_t note = w->reducer.uses_por ? nth % (POR_NOTE_MAX + 1) : 0;
+  return note > 0 && note <= POR_NOTE_LAST_SET;
 }
 /* As path_source.path, from the parent links, even if they are no longer the source. */
-uint64_t way_of_parents(struct search *, uint64_t number, struct ts_event *);
+uint64_t path_from_parents(struct search *, uint64_t number, struct ts_event *);
 
 /* error/trail.c */
 
@@ -393,20 +394,20 @@ void search_confirm_trail(struct search *);
 /* move/move.c */
 
 /* Allocates the buffers of a migration in advance. False if the budget is exhausted. */
-bool search_open_moving(struct search *);
-void search_close_moving(struct search *);
+bool search_open_migration(struct search *);
+void search_close_migration(struct search *);
 /* Migrates all states to the next store. Rows [from, to), if any, have been answered but not
  * yet passed to the order. Returns false if no migration is possible, which changes nothing, or
  * if states were lost, which sets the limit. */
-bool search_move(struct search *, struct rows *, uint32_t from, uint32_t to);
+bool search_migrate(struct search *, struct rows *, uint32_t from, uint32_t to);
 /* Called when the order or the engine runs out of memory. As search_migrate(), for the range
  * that is being settled, if any. */
-bool worker_relieve(struct worker *);
+bool worker_reclaim(struct worker *);
 /* Rows [from, to) were answered by the old store. Replaces their references by those of the new
  * store, and keeps the answers. */
-void search_ask_anew(struct search *, struct rows *, uint32_t from, uint32_t to);
+void search_refresh_refs(struct search *, struct rows *, uint32_t from, uint32_t to);
 /* Sets migration.check_at, which depends only on the budget and the number of stored states. */
-void search_schedule_look(struct search *);
+void search_schedule_check(struct search *);
 /* Sets migration.next and migration.check_at. */
 void search_choose_next_store(struct search *);
 
@@ -414,7 +415,7 @@ void search_choose_next_store(struct search *);
 
 /* Called when migration.check_at states are stored. Migrates if memory is nearly exhausted, and
  * schedules the next check. */
-void search_move_if_due(struct search *);
+void search_migrate_if_due(struct search *);
 /* If at most `bytes` are left because the C compiler is running, waits briefly for it to
  * finish, and then stops it. */
 void search_await_memory(struct search *, uint64_t bytes);
@@ -424,7 +425,7 @@ void search_await_memory(struct search *, uint64_t bytes);
 /* Whether a migration to this kind of store must use search_copy_states(). */
 bool search_must_copy(const struct search *, const struct store_kind *);
 /* Hashes the first n rows of migration.rows. */
-void search_hash_cargo(struct search *, uint32_t n);
+void search_hash_migrating(struct search *, uint32_t n);
 /* Copies all states of a store with STORE_LISTS, which stays intact, into another. False if
  * memory ran out or the search was stopped. */
 bool search_copy_states(struct search *, const struct store_kind *, struct store_work *to);
@@ -437,7 +438,7 @@ bool search_finish_copy(struct search *);
 /* Allocates search.halves if a store may need it. False if memory ran out. */
 bool search_open_halves(struct search *);
 /* Collects up to `max` reachable states; `max` is a power of two. False if memory ran out. */
-bool search_open_sample(struct search *, uint32_t most, struct ts_batch *, size_t *bytes);
+bool search_open_sample(struct search *, uint32_t max, struct ts_batch *, size_t *bytes);
 void search_close_sample(struct search *, struct ts_batch *, size_t bytes);
 /* Opens a store, giving it the shape, the budget and a sample of states. False if memory ran
  * out. */

@@ -36,7 +36,7 @@ enum engine_needs {
 };
 
 /* A state that has migrated: its references in the old and the new store, and its bits. */
-struct engine_moved {
+struct engine_migrated {
   uint64_t old_ref, ref, bits;
   const uint8_t *row;
   uint32_t length;
@@ -62,8 +62,8 @@ struct engine {
    * changes nothing, if the engine cannot migrate or memory is short. `state_migrated` is then
    * called for each state, in the old store's order, and returns false if memory ran out. Both
    * may be NULL. */
-  bool (*move)(struct worker *, const struct store_kind *to);
-  bool (*moved)(struct worker *, const struct engine_moved *);
+  bool (*begin_migration)(struct worker *, const struct store_kind *to);
+  bool (*state_migrated)(struct worker *, const struct engine_migrated *);
 };
 
 /* Every engine, ended by NULL; the first is the default. */

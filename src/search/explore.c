@@ -31,7 +31,7 @@
  * likely to be expanded next, and prefetches for its successors. If no row seems new,
  * prefetches for the rows that the order will submit soon. */
 static void fire_ahead(struct worker *w, struct open_range *range) {
-  uint64_t hash[FRONTIER_SOON];
+  uint64_t hash[FRONTIER_PREFETCH_MAX];
   struct open open;
   uint32_t i = step_guess(w, range);
   if (i < range->to) {
@@ -45,26 +45,26 @@ static void fire_ahead(struct worker *w, struct open_range *range) {
 
 /* True if the proviso will consult the store when the next state is fired. That state cannot be
  * fired ahead, because the store is not up to date yet. */
-static bool next_asks(const struct worker *w) {
-  return w->reducer.asks_to_fire && w->reducer.worth.tries != 0;
+static bool proviso_needs_store(const struct worker *w) {
+  return w->reducer.proviso_uses_store && w->reducer.cost_model.tries != 0;
 }
 
 /* Submits a range to the store, and passes the answers to the order. */
-static void ask(struct worker *w, struct open_range *range) {
+static void submit(struct worker *w, struct open_range *range) {
   struct search *s = w->search;
   bool ahead = (w->order->traits & FRONTIER_AHEAD) && (s->store_kind->has & STORE_GUESSES) &&
-               !next_asks(w) && s->requests == NULL;
-  if (ahead && range->ask == OPEN_FIRST && range->from < range->to)
+               !proviso_needs_store(w) && s->requests == NULL;
+  if (ahead && range->request == OPEN_FIRST && range->from < range->to)
     fire_ahead(w, range);
-  step_ask(w, range);
-  if (__builtin_expect(s->result->cut_in_move, 0))
+  step_submit(w, range);
+  if (__builtin_expect(s->result->migration_failed, 0))
     return; /* states were lost, so the answers are invalid */
-  w->asked = range;
+  w->settling = range;
   if (!w->order->settled(w->frontier, range))
     search_limit(s, SEARCH_MEMORY);
-  w->asked = NULL;
-  if (__builtin_expect(w->figures.stored >= s->moving.look, 0) && !s->stop)
-    search_move_if_due(s);
+  w->settling = NULL;
+  if (__builtin_expect(w->stats.stored >= s->migration.check_at, 0) && !s->stop)
+    search_migrate_if_due(s);
 }
 
 /* Fires the events of an open state, as many as fit, and passes the rows to the order. A state
@@ -76,8 +76,8 @@ static void expand(struct worker *w, struct open *open) {
       search_limit(w->search, SEARCH_MEMORY);
     return;
   }
-  uint64_t most = w->search->options->limit.visits;
-  if (most != 0 && w->figures.visited >= most && open->number != STORE_NONE &&
+  uint64_t max_visits = w->search->options->limit.visits;
+  if (max_visits != 0 && w->stats.visited >= max_visits && open->number != STORE_NONE &&
       !open_is_noted(open)) {
     search_limit(w->search, SEARCH_MAX_VISITS);
     return;
@@ -93,7 +93,7 @@ static void expand(struct worker *w, struct open *open) {
 void engine_explore_flush(struct worker *w) {
   struct open_range range;
   while (!w->search->stop && w->order->ready(w->frontier, true, &range))
-    ask(w, &range);
+    submit(w, &range);
 }
 
 /* After the first error, in an order that promises a shortest counterexample: looks up the rows
@@ -106,7 +106,7 @@ static void finish_first_error(struct worker *w) {
   if (!(order->traits & FRONTIER_SHORTEST))
     return;
   if (!s->stop && order->ready(w->frontier, true, &range))
-    ask(w, &range);
+    submit(w, &range);
   if (!s->options->deadlock_is_error)
     return;
   while (!s->stop && order->next(w->frontier, &open) && open.number != STORE_NONE &&
@@ -122,14 +122,14 @@ static void finish_first_error(struct worker *w) {
 
 /* Periodic work between two expansions: limits, the tree, the engine, pauses and
  * checkpoints. */
-static void look_around(struct worker *w) {
+static void housekeeping(struct worker *w) {
   if (w->clock.work >= w->clock.next) {
     worker_check_limits(w);
-    tree_look(w);
+    tree_poll(w);
   }
   if (w->attention) {
     w->attention = false;
-    tree_attend(w);
+    tree_build_if_due(w);
     if (w->engine->attend != NULL)
       w->engine->attend(w);
   }
@@ -144,13 +144,13 @@ void engine_explore_run(struct worker *w) {
   w->attention = s->options->checkpoint.visits > 0;
   while (!s->stop && !search_is_decided(s)) {
     if (w->order->ready(w->frontier, false, &range))
-      ask(w, &range);
+      submit(w, &range);
     else if (w->order->next(w->frontier, &open))
       expand(w, &open);
     else if (!tree_resume(w))
       break;
     if (w->clock.work >= w->clock.next || w->clock.work >= w->clock.due || w->attention)
-      look_around(w);
+      housekeeping(w);
   }
   if (search_is_decided(s))
     finish_first_error(w);

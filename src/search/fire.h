@@ -31,8 +31,8 @@ static inline bool worker_fire(struct worker *w, const struct open *open,
   if (left == 2)
     batch->n = from;
   assert(left == 0 || batch->n > from || w->search->stop);
-  if (w->reducer.puts_in_order)
-    worker_put_in_order(w, batch, from);
+  if (w->reducer.sorts_events)
+    worker_sort_events(w, batch, from);
   return left != 0;
 }
 

@@ -8,17 +8,17 @@
 #include "base/clock.h"
 #include "search/tree/tree.h"
 
-enum { FIRST_STEP = 64, LEAST_STEP = 1, MOST_STEP = 1 << 14 };
+enum { FIRST_STEP = 64, MIN_STEP = 1, MAX_STEP = 1 << 14 };
 static const double PATIENCE_SECONDS = 2, PROGRESS_SECONDS = 0.1, LONG_SECONDS = 0.02,
                     SHORT_SECONDS = 0.002;
 /* Optional work continues this long after a limit, so that short work is reproducible. */
 static const double GRACE_SECONDS = 0.25;
 /* A search that begins after its deadline still gets this long, to write its checkpoint. */
-static const double LEAST_SECONDS = 0.001;
+static const double MIN_SECONDS = 0.001;
 
 double search_seconds_until(double deadline) {
   const double left = deadline - clock_now();
-  return left > LEAST_SECONDS ? left : LEAST_SECONDS;
+  return left > MIN_SECONDS ? left : MIN_SECONDS;
 }
 
 void worker_begin_clock(struct worker *w) {
@@ -34,36 +34,34 @@ void worker_begin_clock(struct worker *w) {
 
 /* Collects the statistics that the store, the tree, the order and the budget keep
  * themselves. */
-static void ask_parts(struct search *s, struct search_figures *figures) {
+static void collect_stats(struct search *s, struct search_stats *stats) {
   struct worker *w = s->worker;
-  figures->seconds = s->before + (clock_now() - s->began);
+  stats->seconds = s->before + (clock_now() - s->began);
   if (s->store != NULL) {
-    s->store_kind->usage(s->store, &figures->memory.store);
-    figures->expected_wrong_matches =
-        s->moving.wrong_before + figures->memory.store.wrong_matches;
+    s->store_kind->usage(s->store, &stats->memory.store);
+    stats->expected_omissions = s->migration.earlier_omissions + stats->memory.store.omissions;
   }
-  tree_report(s, figures);
+  tree_report(s, stats);
   uint64_t open = budget_used(s->budget, BUDGET_OPEN);
   uint64_t parents = budget_used(s->budget, BUDGET_PARENTS);
-  figures->memory.open = open > figures->memory.open ? open : figures->memory.open;
-  figures->memory.parents =
-      parents > figures->memory.parents ? parents : figures->memory.parents;
-  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
-    figures->choice.stopped[g] =
-        w->reducer.worth.grade[g].stopped && !(s->options->reduce.without >> g & 1);
-  figures->memory.resident = budget_peak_resident();
+  stats->memory.open = open > stats->memory.open ? open : stats->memory.open;
+  stats->memory.parents = parents > stats->memory.parents ? parents : stats->memory.parents;
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
+    stats->por.stopped[g] =
+        w->reducer.cost_model.strategy[g].stopped && !(s->options->reduce.disabled >> g & 1);
+  stats->memory.resident = budget_peak_resident();
   if (w->frontier != NULL)
-    w->order->report(w->frontier, figures);
+    w->order->report(w->frontier, stats);
 }
 
 void search_report(struct search *s) {
-  ask_parts(s, &s->worker->figures);
-  s->result->figures = s->worker->figures;
+  collect_stats(s, &s->worker->stats);
+  s->result->stats = s->worker->stats;
   s->result->work = s->worker->clock.work;
 }
 
 /* Stops the search. With checkpoints, it first gets up to PATIENCE_SECONDS to write one. */
-static void end(struct worker *w, enum search_limit limit, double now) {
+static void stop_after_checkpoint(struct worker *w, enum search_limit limit, double now) {
   struct worker_clock *clock = &w->clock;
   if (w->search->options->checkpoint.write == NULL ||
       (clock->ending != SEARCH_NO_LIMIT && now >= clock->ends_by)) {
@@ -82,19 +80,19 @@ void worker_check_limits(struct worker *w) {
   double now = clock_now(), passed = now - clock->checked;
   clock->checked = now;
   if (passed > LONG_SECONDS)
-    clock->step = LEAST_STEP + (uint64_t)((double)clock->step * LONG_SECONDS / passed / 2);
-  else if (passed < SHORT_SECONDS && 2 * clock->step <= MOST_STEP)
+    clock->step = MIN_STEP + (uint64_t)((double)clock->step * LONG_SECONDS / passed / 2);
+  else if (passed < SHORT_SECONDS && 2 * clock->step <= MAX_STEP)
     clock->step *= 2;
   clock->next = clock->work + clock->step;
-  if (tree_is_revisited(w))
+  if (tree_too_many_visits(w))
     search_limit(s, SEARCH_REVISITS);
   if (options->limit.seconds > 0 && now - s->began >= options->limit.seconds)
-    end(w, SEARCH_TIME, now);
+    stop_after_checkpoint(w, SEARCH_TIME, now);
   if (options->progress != NULL && now >= clock->next_progress) {
     clock->next_progress = now + PROGRESS_SECONDS;
     search_report(s);
-    if (!options->progress(options->context, &s->result->figures))
-      end(w, SEARCH_INTERRUPTED, now);
+    if (!options->progress(options->context, &s->result->stats))
+      stop_after_checkpoint(w, SEARCH_INTERRUPTED, now);
   }
 }
 
@@ -106,7 +104,7 @@ void worker_pause(struct worker *w) {
       w->clock.ending != SEARCH_NO_LIMIT)
     return;
   const double began = clock_now();
-  if (!pause->call(pause->context, &w->figures, w->clock.work, &w->clock.due))
+  if (!pause->call(pause->context, &w->stats, w->clock.work, &w->clock.due))
     search_limit(s, SEARCH_ABANDONED);
   const double passed = clock_now() - began;
   s->before -= passed;
@@ -121,14 +119,14 @@ enum search_limit search_reached_limit(const struct search *s) {
 }
 
 /* Runs in a signal handler, so it may only read and set plain numbers. */
-bool worker_asks_to_stop(void *worker) {
+bool worker_must_stop(void *worker) {
   struct worker *w = worker;
   const enum search_limit limit = search_reached_limit(w->search);
   if (limit == SEARCH_NO_LIMIT)
     return false;
-  end(w, limit, clock_now());
-  w->is_cut = w->search->stop;
-  return w->is_cut;
+  stop_after_checkpoint(w, limit, clock_now());
+  w->was_aborted = w->search->stop;
+  return w->was_aborted;
 }
 
 int32_t worker_tick(void *worker) {

@@ -82,7 +82,7 @@ const char *search_limit_text(enum search_limit limit) {
   return text[limit];
 }
 
-const char *search_grade_name(enum search_grade grade) {
-  static const char *const names[SEARCH_GRADES] = {"alone", "chosen", "stubborn"};
-  return names[grade];
+const char *search_strategy_name(enum por_strategy strategy) {
+  static const char *const names[POR_STRATEGIES] = {"alone", "chosen", "stubborn"};
+  return names[strategy];
 }

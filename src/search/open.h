@@ -11,7 +11,7 @@
 struct open {
   /* its rank in discovery order, or its node if a tree is kept; STORE_NONE for the root */
   uint64_t number;
-  uint64_t name; /* in the store; valid only if into->has_parents */
+  uint64_t ref; /* in the store; valid only if into->has_parents */
   const uint8_t *row;
   uint32_t length;
   uint64_t raw;           /* its hash before hash_finish() */
@@ -24,8 +24,8 @@ struct open {
   /* the event that discovered it; its action is TS_NONE for an initial state; undefined for the
    * root */
   struct ts_event by;
-  bool of_few; /* `by` belongs to a reduced set: OPEN_REDUCED */
-  bool ahead;  /* already fired by step_ahead() */
+  bool by_reduced; /* `by` belongs to a reduced set: OPEN_REDUCED */
+  bool ahead;      /* already fired by step_ahead() */
   /* Receives the successors. */
   struct rows *into;
 };
@@ -37,18 +37,18 @@ struct open {
  * because compilers zero a whole struct with a string instruction that takes longer than the
  * rest of handing out a state. */
 static inline void open_clear(struct open *open, struct rows *into) {
-  open->number = open->name = 0;
+  open->number = open->ref = 0;
   open->row = NULL;
   open->length = 0;
   open->raw = open->depth = 0;
-  open->hashed = open->of_few = open->ahead = false;
+  open->hashed = open->by_reduced = open->ahead = false;
   open->cursor = open->noted = open->by = (struct ts_event){0, 0};
   open->into = into;
 }
 
 static inline void open_copy(struct open *to, const struct open *from) {
   to->number = from->number;
-  to->name = from->name;
+  to->ref = from->ref;
   to->row = from->row;
   to->length = from->length;
   to->raw = from->raw;
@@ -60,13 +60,13 @@ static inline void open_copy(struct open *to, const struct open *from) {
   to->noted.choice = from->noted.choice;
   to->by.action = from->by.action;
   to->by.choice = from->by.choice;
-  to->of_few = from->of_few;
+  to->by_reduced = from->by_reduced;
   to->ahead = from->ahead;
   to->into = from->into;
 }
 
 /* True if none of its events has been fired yet. */
-static inline bool open_begins(const struct open *open) {
+static inline bool open_is_unfired(const struct open *open) {
   return open->cursor.action == 0 && open->cursor.choice == 0;
 }
 
@@ -76,10 +76,10 @@ static inline bool open_is_noted(const struct open *open) {
 }
 
 /* A bit in an edge's note: the event belongs to a reduced set of partial order reduction. */
-enum { OPEN_OF_FEW = 0x80 };
+enum { OPEN_REDUCED = 0x80 };
 
-static inline bool open_is_of_few(const struct ts_edge *edge) {
-  return (edge->note & OPEN_OF_FEW) != 0;
+static inline bool open_edge_is_reduced(const struct ts_edge *edge) {
+  return (edge->note & OPEN_REDUCED) != 0;
 }
 
 /* The fixed order of a state's events. */
@@ -89,10 +89,10 @@ static inline bool open_before(struct ts_event a, struct ts_event b) {
 
 /* How the store treats a range. A row that was only looked up and not found is submitted again
  * later. */
-enum open_ask {
-  OPEN_PUT,   /* store all new rows */
-  OPEN_FIRST, /* look up all rows, and store the first new one */
-  OPEN_PASS   /* look up rows, and cut the range at the first new one */
+enum open_request {
+  OPEN_PUT,     /* store all new rows */
+  OPEN_FIRST,   /* look up all rows, and store the first new one */
+  OPEN_SKIP_OLD /* look up rows, and cut the range at the first new one */
 };
 
 /* Rows [from, to) that are ready for the store. With OPEN_PUT and OPEN_FIRST they all have the
@@ -100,7 +100,7 @@ enum open_ask {
 struct open_range {
   struct rows *rows;
   uint32_t from, to;
-  enum open_ask ask;
+  enum open_request request;
   bool guessed;   /* step_guess() has just been called; not with OPEN_PUT */
   uint32_t first; /* output, except with OPEN_PUT: the first new row, or `to` */
   uint64_t depth; /* events from an initial state */

@@ -6,20 +6,20 @@
 #include "ts/patch.h"
 
 /* Called when the order runs out of memory. */
-static bool relieve(void *context) {
-  return worker_relieve(context);
+static bool reclaim(void *context) {
+  return worker_reclaim(context);
 }
 
 /* Whether the store profits from knowing the reference of each row's parent. With a tree, the
  * parent may have been forgotten, so its reference is unsafe unless the store rebuilds
  * states. */
-static bool names_are_of_use(const struct search *s) {
+static bool wants_parent_refs(const struct search *s) {
   unsigned has = s->store_kind->has;
   bool uses = (has & STORE_USES_PARENTS) || ((has & STORE_PATCHES) && patch_is_long(s->shape));
-  return (has & STORE_IDS) && uses && (!tree_names_states(s) || (has & STORE_REBUILDS));
+  return (has & STORE_IDS) && uses && (!tree_holds_refs(s) || (has & STORE_REBUILDS));
 }
 
-bool worker_open_order(struct worker *w, bool begun) {
+bool worker_open_order(struct worker *w, bool skips_root) {
   struct search *s = w->search;
   const struct search_options *options = s->options;
   struct search_result *result = s->result;
@@ -32,15 +32,15 @@ bool worker_open_order(struct worker *w, bool begun) {
       .reached = result->reached,
       .endless = result->endless,
       .tick = worker_tick,
-      .relieve = relieve,
+      .reclaim = reclaim,
       .context = w,
-      .figures = &w->figures,
-      .names = names_are_of_use(s) && !s->is_partition,
-      .tells_by = options->reduce.kind != NULL && !s->is_partition,
-      .is_led = s->is_partition,
+      .stats = &w->stats,
+      .uses_parents = wants_parent_refs(s) && !s->is_partition,
+      .needs_origins = options->reduce.kind != NULL && !s->is_partition,
+      .external_levels = s->is_partition,
       .tree = tree_nodes(s),
       .forgets = tree_forgets_once(w),
-      .begun = begun,
+      .skips_root = skips_root,
       .measure = options->order.measure,
       .parameter = {options->order.parameter[0], options->order.parameter[1]},
       .seed = options->seed,

@@ -37,17 +37,18 @@ static bool order_without_expression(const struct rules_case *c) {
 static bool order_without_counters(const struct rules_case *c) {
   const struct forget_kind *kind = c->search->forget.kind;
   return (c->search->order.kind->traits & FRONTIER_COUNTED) &&
-         (kind == NULL || !rules_goes_backward(kind));
+         (kind == NULL || !rules_uses_predecessors(kind));
 }
 
 static bool number_without_use(const struct rules_case *c) {
-  return c->search->store.parameter != 0 && c->search->store.kind->most == 0;
+  return c->search->store.parameter != 0 && c->search->store.kind->max_parameter == 0;
 }
 
 static bool number_out_of_range(const struct rules_case *c) {
   const struct store_kind *store = c->search->store.kind;
   uint32_t number = c->search->store.parameter;
-  return number != 0 && store->most > 0 && (number < store->least || number > store->most);
+  return number != 0 && store->max_parameter > 0 &&
+         (number < store->min_parameter || number > store->max_parameter);
 }
 
 static bool size_without_use(const struct rules_case *c) {
@@ -58,22 +59,22 @@ static bool table_too_large(const struct rules_case *c) {
   return c->memory > 0 && c->search->store.size >= c->memory;
 }
 
-static bool never_moves(const struct rules_case *c) {
+static bool never_migrates(const struct rules_case *c) {
   const struct search_options *s = c->search;
-  return !s->store.moves || s->forget.kind != NULL || !rules_can_move(s->order.kind);
+  return !s->store.migrates || s->forget.kind != NULL || !rules_can_migrate(s->order.kind);
 }
 
-static bool lossy_moves_in_cycles(const struct rules_case *c) {
-  return c->search->store.moves && c->search->store.allow_lossy && looks_for_cycles(c) &&
+static bool lossy_migration_in_cycles(const struct rules_case *c) {
+  return c->search->store.migrates && c->search->store.allow_lossy && looks_for_cycles(c) &&
          (engine_needs(c) & (ENGINE_BITS | ENGINE_GETS | ENGINE_NUMBERS)) != 0;
 }
 
-static bool lossy_without_moves(const struct rules_case *c) {
-  return c->search->store.allow_lossy && never_moves(c);
+static bool lossy_without_migration(const struct rules_case *c) {
+  return c->search->store.allow_lossy && never_migrates(c);
 }
 
-static bool moves_after_without_moves(const struct rules_case *c) {
-  return (c->asked & RULES_MOVE_AFTER) && never_moves(c);
+static bool migrate_after_without_use(const struct rules_case *c) {
+  return (c->asked & RULES_MIGRATE_AFTER) && never_migrates(c);
 }
 
 static bool runs_without_use(const struct rules_case *c) {
@@ -86,25 +87,25 @@ static bool parents_without_use(const struct rules_case *c) {
 }
 
 /* The reduction that skips events by how a state was discovered, or NULL. */
-static const struct reduction_kind *leaning(const struct rules_case *c) {
-  return rules_leaning(&c->search->reduce);
+static const struct reduction_kind *by_discovery(const struct rules_case *c) {
+  return rules_by_discovery(&c->search->reduce);
 }
 
 static bool reduces_without_stack(const struct rules_case *c) {
-  return leaning(c) != NULL && rules_by_path(leaning(c)) &&
+  return by_discovery(c) != NULL && rules_by_path(by_discovery(c)) &&
          !rules_has_stack(c->search->order.kind);
 }
 
 static bool reduces_and_forgets(const struct rules_case *c) {
   const struct forget_kind *forget = c->search->forget.kind;
-  return leaning(c) != NULL && rules_by_path(leaning(c)) && forget != NULL &&
-         !rules_sleeps_in_cache(leaning(c), c->search->reduce.parameter, forget);
+  return by_discovery(c) != NULL && rules_by_path(by_discovery(c)) && forget != NULL &&
+         !rules_sleeps_in_cache(by_discovery(c), c->search->reduce.parameter, forget);
 }
 
 static bool reduction_out_of_range(const struct rules_case *c) {
   const struct reduction_kind *kind = rules_numbered(&c->search->reduce);
   uint32_t number = c->search->reduce.parameter;
-  return kind != NULL && (number < kind->least || number > kind->most);
+  return kind != NULL && (number < kind->min_parameter || number > kind->max_parameter);
 }
 
 static bool forces_without_use(const struct rules_case *c) {
@@ -114,17 +115,17 @@ static bool forces_without_use(const struct rules_case *c) {
 }
 
 static bool ranks_without_use(const struct rules_case *c) {
-  return c->search->reduce.action_rank != NULL && leaning(c) == NULL;
+  return c->search->reduce.action_rank != NULL && by_discovery(c) == NULL;
 }
 
 /* A secondary reduction needs partial order reduction, and must not rely on seeing all
  * events. */
-static bool reduces_what_is_chosen(const struct rules_case *c) {
-  const struct reduction_kind *beside = c->search->reduce.beside;
-  return beside != NULL &&
-         (!(beside->traits & REDUCTION_BESIDE) || c->search->reduce.kind == NULL ||
-          !rules_chooses(c->search->reduce.kind) ||
-          (beside->exact_from > 0 && c->search->reduce.parameter >= beside->exact_from));
+static bool secondary_conflicts(const struct rules_case *c) {
+  const struct reduction_kind *secondary = c->search->reduce.secondary;
+  return secondary != NULL &&
+         (!(secondary->traits & REDUCTION_WITH_POR) || c->search->reduce.kind == NULL ||
+          !rules_is_por(c->search->reduce.kind) ||
+          (secondary->exact_from > 0 && c->search->reduce.parameter >= secondary->exact_from));
 }
 
 static bool saves_runs(const struct rules_case *c) {
@@ -139,29 +140,29 @@ static bool saves_formulas(const struct rules_case *c) {
   return (c->asked & RULES_CHECKPOINT) && (c->asked & RULES_FORMULAS);
 }
 
-static bool saves_without_form(const struct rules_case *c) {
+static bool saves_unsavable_store(const struct rules_case *c) {
   return (c->asked & RULES_CHECKPOINT) && !(c->search->store.kind->has & STORE_SAVES);
 }
 
-static bool formulas_of_a_part(const struct rules_case *c) {
+static bool formulas_with_reduction(const struct rules_case *c) {
   return (c->asked & RULES_FORMULAS) &&
          (c->search->reduce.kind != NULL || c->search->forget.kind != NULL);
 }
 
-static bool formulas_beside_claims(const struct rules_case *c) {
+static bool formulas_with_claims(const struct rules_case *c) {
   return (c->asked & RULES_FORMULAS) && (c->asked & RULES_NAMED);
 }
 
-static bool checks_what_is_made(const struct rules_case *c) {
-  return (c->asked & RULES_DOUBTED) != 0;
+static bool checks_applied_reduction(const struct rules_case *c) {
+  return (c->asked & RULES_CHECKS_APPLIED) != 0;
 }
 
-static bool merges_what_counts(const struct rules_case *c) {
+static bool merges_counted_steps(const struct rules_case *c) {
   return (c->asked & RULES_MERGED) && (c->asked & RULES_COUNTS);
 }
 
-static bool deadlocks_without_states(const struct rules_case *c) {
-  return (c->asked & RULES_DEADLOCKS) && (c->asked & RULES_RUNS_ONLY);
+static bool deadlocks_without_safety(const struct rules_case *c) {
+  return (c->asked & RULES_DEADLOCKS) && (c->asked & RULES_LIVENESS_ONLY);
 }
 
 /* ---- the table ---- */
@@ -226,7 +227,7 @@ const struct rule rules[] = {
      "a liveness check would miss cycles through states that --forget has deleted",
      "leave out --forget, or use --property safety",
      "--ltl []<>x==0 --cycles ndfs --forget cache", "--forget cache", false},
-    {"forgetting, backward", forgets_backward,
+    {"forgetting, backward", forgets_without_predecessors,
      "--forget {forget} needs the predecessors of states, which cannot be computed for this "
      "model ({why not backward})",
      "use --forget {forgetting forward}", "--forget pseudo-root --ltl []x<9",
@@ -239,7 +240,7 @@ const struct rule rules[] = {
      "cannot be used with it",
      "leave out :pilot", "--forget pseudo-root:pilot --self-check",
      "--forget pseudo-root --self-check", false},
-    {"store, backward", undoes_forward,
+    {"store, backward", rebuilds_without_predecessors,
      "--store {store}:backward needs the predecessors of states, which cannot be computed for "
      "this model ({why not backward})",
      "leave out backward", "--store comback:backward --ltl []x<9",
@@ -252,18 +253,18 @@ const struct rule rules[] = {
      "add that option, or leave out --reduce chain", "--reduce chain",
      "--reduce chain --forget cache", true},
 
-    {"moves, cycles", lossy_moves_in_cycles,
+    {"moves, cycles", lossy_migration_in_cycles,
      "--cycles {cycles} keeps data with each state, and the stores that --allow-lossy permits "
      "have no room for it",
      "leave out --allow-lossy, or use --cycles ndfs",
      "--ltl []<>x==0 --cycles scc --allow-lossy", "--ltl []<>x==0 --cycles ndfs --allow-lossy",
      true},
-    {"moves, lossy", lossy_without_moves,
+    {"moves, lossy", lossy_without_migration,
      "--allow-lossy only has an effect with --store auto, with --order {orders that move} and "
      "without --forget",
      "use those options, or leave out --allow-lossy", "--allow-lossy --store tree",
      "--allow-lossy", true},
-    {"moves, after", moves_after_without_moves,
+    {"moves, after", migrate_after_without_use,
      "--move-after only has an effect with --store auto, with --order {orders that move} and "
      "without --forget",
      "use those options, or leave out --move-after", "--move-after 100 --store tree",
@@ -296,7 +297,7 @@ const struct rule rules[] = {
      "leave out --forget, or use --reduce {reductions for every order}",
      "--reduce tnf --order dfs --forget cache", "--reduce edge-lean --order dfs --forget cache",
      false},
-    {"reductions", reduces_what_is_chosen,
+    {"reductions", secondary_conflicts,
      "--reduce {reduction} needs every transition of the states on the search path, and "
      "{choice} skips some",
      "use --reduce {choice},edge-lean or {choice},sleep:1, or one of them alone",
@@ -306,22 +307,22 @@ const struct rule rules[] = {
      "add that option, or leave out --action-order", "--action-order reverse",
      "--action-order reverse --reduce edge-lean", true},
 
-    {"facts", checks_what_is_made,
+    {"facts", checks_applied_reduction,
      "--check merge and --check dead need a search without the reduction that they test",
      "leave out one of them", "--check merge --reduce merge", "--reduce merge", false},
-    {"merging, claims", merges_what_counts,
+    {"merging, claims", merges_counted_steps,
      "--reduce merge combines several steps into one, and this claim may count steps",
      "use a formula without X, or leave out --reduce merge", "--reduce merge --ltl X(true)",
      "--reduce merge --ltl true", false},
-    {"formulas", formulas_of_a_part,
+    {"formulas", formulas_with_reduction,
      "--queries needs a search that reports every reachable marking",
      "leave out --reduce and --forget", "--queries FILE --reduce edge-lean",
      "--reduce edge-lean", false},
-    {"formulas, claims", formulas_beside_claims,
+    {"formulas, claims", formulas_with_claims,
      "--queries cannot be combined with --ltl or --claim, which need searches of their own",
      "leave them out, or check them in a separate run", "--queries FILE --ltl true",
      "--ltl true", false},
-    {"checkpoint, store", saves_without_form,
+    {"checkpoint, store", saves_unsavable_store,
      "--checkpoint and --resume need a store that can be written to a file, and --store "
      "{store} "
      "cannot",
@@ -337,7 +338,7 @@ const struct rule rules[] = {
      "a checkpoint cannot save the partial answers to --queries", "leave out one of them",
      "--checkpoint FILE --queries FILE", "--checkpoint FILE", false},
 
-    {"components, part", components_of_a_part,
+    {"components, part", components_with_reduction,
      "--property sound, live and reversible, and --queries Liveness, need every marking and "
      "every firing",
      "leave out --reduce and --forget", "--property live --reduce por",
@@ -358,11 +359,11 @@ const struct rule rules[] = {
      "{use --threads 1 or auto|leave out --mpi}", "--property live --threads 2",
      "--property live --threads auto --max-states 5", false},
 
-    {"deadlocks", deadlocks_without_states,
+    {"deadlocks", deadlocks_without_safety,
      "--no-deadlock and --end-queues only have an effect when safety properties are checked",
      "add --property safety, or leave them out", "--ltl []<>x==0 --no-deadlock",
      "--ltl []<>x==0 --no-deadlock --property safety", true},
-    {"cycles", cycles_without_runs, "--cycles only has an effect on a liveness property",
+    {"cycles", cycles_without_liveness, "--cycles only has an effect on a liveness property",
      "add --ltl, --claim or --property acceptance, or leave it out", "--cycles ndfs", "", true},
     {"cycles, order", cycles_without_path,
      "--cycles {cycles} needs the stack of a depth-first search, and --order {order} has none",
@@ -393,7 +394,7 @@ const struct rule rules[] = {
      "--cycles {cycles} needs a store that numbers its states, and --store {store} does not",
      "use --store {stores that number}", "--ltl []<>x==0 --cycles owcty --store tree",
      "--ltl []<>x==0 --cycles owcty --store full", false},
-    {"fairness", fairness_not_judged,
+    {"fairness", fairness_unsupported,
      "--fairness needs strongly connected components, which --cycles {cycles} does not compute",
      "use --cycles {engines that judge fairness}",
      "--ltl []<>x==0 --cycles ndfs --fairness weak",
@@ -445,7 +446,7 @@ const struct rule rules[] = {
      "{threads|ranks}",
      "use --store {stores that split}, or {--threads 1|leave out --mpi}",
      "--threads 2 --store comback", "--threads 2 --store tree", false},
-    {"threads, reduction", threads_and_leaning,
+    {"threads, reduction", threads_and_discovery,
      "--reduce {reduction} depends on how a state was reached, which is not passed between "
      "{threads|ranks}",
      "use --reduce por, or {--threads 1|leave out --mpi}", "--threads 2 --reduce edge-lean",
@@ -460,4 +461,4 @@ const struct rule rules[] = {
      "--threads 2 --forget cache", false},
     {0}};
 
-_Static_assert(sizeof rules / sizeof *rules <= RULES_MOST, "a bit for each");
+_Static_assert(sizeof rules / sizeof *rules <= RULES_MAX, "a bit for each");

@@ -17,7 +17,7 @@ struct rule {
   const char *instead; /* the nearest sound alternative; both have placeholders */
   /* Options of `cairn check` that break this rule and no earlier one, and the nearest options
    * that break none. The tests run both. NULL if the command line cannot break the rule. */
-  const char *example, *way;
+  const char *example, *remedy;
   /* The rule only says that an option has no effect. If a command runs several searches, it is
    * enough that the option has an effect in one of them. */
   bool is_idle;
@@ -28,7 +28,7 @@ extern const struct rule rules[];
 
 /* A bit for each rule. */
 __extension__ typedef unsigned __int128 rules_set;
-enum { RULES_MOST = 128 };
+enum { RULES_MAX = 128 };
 
 rules_set rules_all_broken(const struct rules_case *);
 

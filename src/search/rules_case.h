@@ -10,33 +10,33 @@ struct rules_case {
   unsigned asked;  /* enum rules_asked: facts that `search` does not show */
   uint64_t memory; /* the budget, bytes; 0: not known */
   /* why the model has no predecessors; NULL if a claim is the reason */
-  const char *why_forward;
+  const char *why_no_predecessors;
 };
 
 enum rules_asked {
   RULES_RUNS = 1,
-  RULES_MOVE_AFTER = 2,
+  RULES_MIGRATE_AFTER = 2,
   RULES_NO_PARENTS = 4,
-  RULES_CHECKPOINT = 8,       /* one is written or resumed */
-  RULES_CHECKED = 16,         /* the model's declared facts are checked during the search */
-  RULES_FORMULAS = 32,        /* --queries */
-  RULES_CYCLES = 128,         /* --cycles */
-  RULES_STATES = 256,         /* only safety properties are checked */
-  RULES_RUNS_ONLY = 512,      /* only liveness properties are checked */
-  RULES_DEADLOCKS = 1024,     /* an option says which deadlocks are errors */
-  RULES_MERGED = 2048,        /* statements of the model are merged */
-  RULES_COUNTS = 4096,        /* a claim may count steps */
-  RULES_DOUBTED = 8192,       /* a reduction is both applied and tested by --check */
-  RULES_NAMED = 16384,        /* --ltl or --claim */
-  RULES_FORWARD = 32768,      /* the model or product is known to have no predecessors */
-  RULES_PILOT = 65536,        /* invariants inferred by a pilot search are assumed */
-  RULES_SWARM = 131072,       /* several runs are made in parallel */
-  RULES_SERIAL = 262144,      /* the model is known not to be thread-safe */
-  RULES_RANKS = 524288,       /* the partitions are the ranks of --mpi */
-  RULES_THREADS = 1048576,    /* several threads were requested */
-  RULES_EACH_ERROR = 2097152, /* errors are numbered as they are found */
-  RULES_COMPONENTS = 4194304, /* the terminal components of the state space are analysed */
-  RULES_CHECKS_POR = 8388608  /* --check por */
+  RULES_CHECKPOINT = 8,          /* one is written or resumed */
+  RULES_CHECKED = 16,            /* the model's declared facts are checked during the search */
+  RULES_FORMULAS = 32,           /* --queries */
+  RULES_CYCLES = 128,            /* --cycles */
+  RULES_SAFETY_ONLY = 256,       /* only safety properties are checked */
+  RULES_LIVENESS_ONLY = 512,     /* only liveness properties are checked */
+  RULES_DEADLOCKS = 1024,        /* an option says which deadlocks are errors */
+  RULES_MERGED = 2048,           /* statements of the model are merged */
+  RULES_COUNTS = 4096,           /* a claim may count steps */
+  RULES_CHECKS_APPLIED = 8192,   /* a reduction is both applied and tested by --check */
+  RULES_NAMED = 16384,           /* --ltl or --claim */
+  RULES_NO_PREDECESSORS = 32768, /* the model or product is known to have no predecessors */
+  RULES_PILOT = 65536,           /* invariants inferred by a pilot search are assumed */
+  RULES_SWARM = 131072,          /* several runs are made in parallel */
+  RULES_SERIAL = 262144,         /* the model is known not to be thread-safe */
+  RULES_RANKS = 524288,          /* the partitions are the ranks of --mpi */
+  RULES_THREADS = 1048576,       /* several threads were requested */
+  RULES_EACH_ERROR = 2097152,    /* errors are numbered as they are found */
+  RULES_COMPONENTS = 4194304,    /* the terminal components of the state space are analysed */
+  RULES_CHECKS_POR = 8388608     /* --check por */
 };
 
 #endif

@@ -14,8 +14,8 @@ static inline bool looks_for_cycles(const struct rules_case *c) {
   return (engine_needs(c) & ENGINE_CYCLES) != 0;
 }
 
-static inline bool cycles_without_runs(const struct rules_case *c) {
-  return (c->asked & RULES_CYCLES) && (c->asked & RULES_STATES);
+static inline bool cycles_without_liveness(const struct rules_case *c) {
+  return (c->asked & RULES_CYCLES) && (c->asked & RULES_SAFETY_ONLY);
 }
 
 static inline bool cycles_without_path(const struct rules_case *c) {
@@ -38,7 +38,7 @@ static inline bool cycles_without_numbers(const struct rules_case *c) {
   return (engine_needs(c) & ENGINE_NUMBERS) && !rules_numbers(c->search->store.kind);
 }
 
-static inline bool fairness_not_judged(const struct rules_case *c) {
+static inline bool fairness_unsupported(const struct rules_case *c) {
   return looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR &&
          !(engine_needs(c) & ENGINE_FAIR);
 }
@@ -48,7 +48,7 @@ static inline bool cycles_and_forgets(const struct rules_case *c) {
 }
 
 static inline bool cycles_and_reduces(const struct rules_case *c) {
-  return looks_for_cycles(c) && rules_leaning(&c->search->reduce) != NULL;
+  return looks_for_cycles(c) && rules_by_discovery(&c->search->reduce) != NULL;
 }
 
 static inline bool fairness_and_reduces(const struct rules_case *c) {
@@ -56,7 +56,7 @@ static inline bool fairness_and_reduces(const struct rules_case *c) {
          c->search->reduce.kind != NULL;
 }
 
-static inline bool components_of_a_part(const struct rules_case *c) {
+static inline bool components_with_reduction(const struct rules_case *c) {
   return (c->asked & RULES_COMPONENTS) &&
          (c->search->reduce.kind != NULL || c->search->forget.kind != NULL);
 }

@@ -20,7 +20,7 @@ static inline bool forgets_in_rebuilding(const struct rules_case *c) {
 
 static inline bool forgets_ancestors(const struct rules_case *c) {
   return forgets_in_rebuilding(c) &&
-         (!rules_drops(c->search->forget.kind) || rules_by_progress(c->search->forget.kind));
+         (!rules_evicts(c->search->forget.kind) || rules_by_progress(c->search->forget.kind));
 }
 
 static inline bool forgets_in_variant(const struct rules_case *c) {
@@ -33,9 +33,9 @@ static inline bool sweeps_without_progress(const struct rules_case *c) {
          c->search->forget.progress == NULL;
 }
 
-static inline bool forgets_backward(const struct rules_case *c) {
-  return c->search->forget.kind != NULL && rules_goes_backward(c->search->forget.kind) &&
-         (c->asked & RULES_FORWARD);
+static inline bool forgets_without_predecessors(const struct rules_case *c) {
+  return c->search->forget.kind != NULL && rules_uses_predecessors(c->search->forget.kind) &&
+         (c->asked & RULES_NO_PREDECESSORS);
 }
 
 static inline bool pilots_and_saves(const struct rules_case *c) {
@@ -46,8 +46,9 @@ static inline bool pilots_and_checks(const struct rules_case *c) {
   return (c->asked & RULES_PILOT) && (c->asked & (RULES_CHECKED | RULES_CHECKS_POR));
 }
 
-static inline bool undoes_forward(const struct rules_case *c) {
-  return (c->search->store.rebuild.variants & STORE_BACKWARD) && (c->asked & RULES_FORWARD);
+static inline bool rebuilds_without_predecessors(const struct rules_case *c) {
+  return (c->search->store.rebuild.variants & STORE_BACKWARD) &&
+         (c->asked & RULES_NO_PREDECESSORS);
 }
 
 static inline bool progress_without_use(const struct rules_case *c) {
@@ -57,7 +58,7 @@ static inline bool progress_without_use(const struct rules_case *c) {
 
 static inline bool chains_without_use(const struct rules_case *c) {
   const struct forget_kind *kind = c->search->forget.kind;
-  return c->search->forget.chain && (kind == NULL || !rules_drops(kind));
+  return c->search->forget.chain && (kind == NULL || !rules_evicts(kind));
 }
 
 #endif

@@ -26,7 +26,7 @@ static const char *order_if(uint32_t i, bool (*fits)(const struct frontier_kind 
 }
 
 static bool has_number(const struct store_kind *store) {
-  return store->most > 0;
+  return store->max_parameter > 0;
 }
 
 static bool has_size(const struct store_kind *store) {
@@ -91,8 +91,8 @@ static const char *with_path(uint32_t i) {
   return order_if(i, rules_is_path);
 }
 
-static const char *moving(uint32_t i) {
-  return order_if(i, rules_can_move);
+static const char *migrating(uint32_t i) {
+  return order_if(i, rules_can_migrate);
 }
 
 static const char *with_parents(uint32_t i) {
@@ -103,23 +103,23 @@ static const char *with_stack(uint32_t i) {
   return order_if(i, rules_has_stack);
 }
 
-static const char *for_room(uint32_t i) {
-  return forget_kinds[i] == NULL        ? NULL
-         : rules_drops(forget_kinds[i]) ? forget_kinds[i]->name
-                                        : "";
+static const char *evicting(uint32_t i) {
+  return forget_kinds[i] == NULL         ? NULL
+         : rules_evicts(forget_kinds[i]) ? forget_kinds[i]->name
+                                         : "";
 }
 
 static const char *forward(uint32_t i) {
   const struct forget_kind *kind = forget_kinds[i];
-  return kind == NULL                                                      ? NULL
-         : (kind->traits & FORGET_ONCE) != 0 && !rules_goes_backward(kind) ? kind->name
-                                                                           : "";
+  return kind == NULL                                                          ? NULL
+         : (kind->traits & FORGET_ONCE) != 0 && !rules_uses_predecessors(kind) ? kind->name
+                                                                               : "";
 }
 
 static const char *backward(uint32_t i) {
-  return forget_kinds[i] == NULL                ? NULL
-         : rules_goes_backward(forget_kinds[i]) ? forget_kinds[i]->name
-                                                : "";
+  return forget_kinds[i] == NULL                    ? NULL
+         : rules_uses_predecessors(forget_kinds[i]) ? forget_kinds[i]->name
+                                                    : "";
 }
 
 static const char *by_progress(uint32_t i) {
@@ -129,9 +129,9 @@ static const char *by_progress(uint32_t i) {
 }
 
 static const char *by_order(uint32_t i) {
-  return reduction_kinds[i] == NULL           ? NULL
-         : !rules_chooses(reduction_kinds[i]) ? reduction_kinds[i]->name
-                                              : "";
+  return reduction_kinds[i] == NULL          ? NULL
+         : !rules_is_por(reduction_kinds[i]) ? reduction_kinds[i]->name
+                                             : "";
 }
 
 static const char *everywhere(uint32_t i) {
@@ -148,7 +148,7 @@ static const struct {
              {"stores that forget", forgettable},
              {"stores that are saved", saved},
              {"lossy stores", lossy},
-             {"orders that move", moving},
+             {"orders that move", migrating},
              {"orders with a path", with_path},
              {"orders that number", numbered_orders},
              {"stores with bits", with_bits},
@@ -158,7 +158,7 @@ static const struct {
              {"engines that judge fairness", fair},
              {"orders with parents", with_parents},
              {"orders with a stack", with_stack},
-             {"forgetting for room", for_room},
+             {"forgetting for room", evicting},
              {"forgetting forward", forward},
              {"forgetting backward", backward},
              {"forgetting by progress", by_progress},
@@ -167,14 +167,14 @@ static const struct {
 
 struct writer {
   char *to;
-  size_t room; /* including the terminating 0 */
+  size_t capacity; /* including the terminating 0 */
 };
 
 static void write_text(struct writer *w, const char *text, size_t length) {
-  size_t n = length < w->room ? length : w->room - 1;
+  size_t n = length < w->capacity ? length : w->capacity - 1;
   memcpy(w->to, text, n);
   w->to += n;
-  w->room -= n;
+  w->capacity -= n;
   *w->to = '\0';
 }
 
@@ -204,68 +204,68 @@ static void write_list(struct writer *w, const char *(*item)(uint32_t i)) {
 }
 
 /* The text for a placeholder that names a chosen method, or NULL. */
-static const char *name_of(const struct search_options *s, const char *mark, size_t n) {
-  if (n == 5 && memcmp(mark, "store", n) == 0)
-    return s->store.moves ? "auto" : s->store.kind->name;
-  if (n == 5 && memcmp(mark, "order", n) == 0)
+static const char *name_of(const struct search_options *s, const char *placeholder, size_t n) {
+  if (n == 5 && memcmp(placeholder, "store", n) == 0)
+    return s->store.migrates ? "auto" : s->store.kind->name;
+  if (n == 5 && memcmp(placeholder, "order", n) == 0)
     return s->order.kind->name;
-  if (n == 14 && memcmp(mark, "order argument", n) == 0)
+  if (n == 14 && memcmp(placeholder, "order argument", n) == 0)
     return s->order.kind->argument;
-  if (n == 6 && memcmp(mark, "forget", n) == 0)
+  if (n == 6 && memcmp(placeholder, "forget", n) == 0)
     return s->forget.kind == NULL ? NULL : s->forget.kind->name;
-  if (n == 9 && memcmp(mark, "reduction", n) == 0)
+  if (n == 9 && memcmp(placeholder, "reduction", n) == 0)
     return rules_numbered(&s->reduce) == NULL ? NULL : rules_numbered(&s->reduce)->name;
-  if (n == 6 && memcmp(mark, "choice", n) == 0)
+  if (n == 6 && memcmp(placeholder, "choice", n) == 0)
     return s->reduce.kind == NULL ? NULL : s->reduce.kind->name;
-  if (n == 6 && memcmp(mark, "cycles", n) == 0)
+  if (n == 6 && memcmp(placeholder, "cycles", n) == 0)
     return s->engine == NULL ? NULL : s->engine->name;
-  if (n == 15 && memcmp(mark, "store parameter", n) == 0)
+  if (n == 15 && memcmp(placeholder, "store parameter", n) == 0)
     return s->store.kind->parameter;
   return NULL;
 }
 
-static bool write_bound(struct writer *w, const struct search_options *s, const char *mark,
-                        size_t n) {
-  bool least = n > 6 && memcmp(mark + n - 6, " least", 6) == 0;
-  bool most = n > 5 && memcmp(mark + n - 5, " most", 5) == 0;
-  if (!least && !most)
+static bool write_bound(struct writer *w, const struct search_options *s,
+                        const char *placeholder, size_t n) {
+  bool is_min = n > 6 && memcmp(placeholder + n - 6, " least", 6) == 0;
+  bool is_max = n > 5 && memcmp(placeholder + n - 5, " most", 5) == 0;
+  if (!is_min && !is_max)
     return false;
-  if (memcmp(mark, "store", 5) == 0)
-    write_number(w, least ? s->store.kind->least : s->store.kind->most);
+  if (memcmp(placeholder, "store", 5) == 0)
+    write_number(w, is_min ? s->store.kind->min_parameter : s->store.kind->max_parameter);
   else if (rules_numbered(&s->reduce) != NULL)
-    write_number(w,
-                 least ? rules_numbered(&s->reduce)->least : rules_numbered(&s->reduce)->most);
+    write_number(w, is_min ? rules_numbered(&s->reduce)->min_parameter
+                           : rules_numbered(&s->reduce)->max_parameter);
   return true;
 }
 
 /* Without a specific reason, as for a claim or an unknown model, says which models have
  * predecessors. */
-static const char *why_forward(const struct rules_case *c) {
-  return c->why_forward != NULL
-             ? c->why_forward
+static const char *why_no_predecessors(const struct rules_case *c) {
+  return c->why_no_predecessors != NULL
+             ? c->why_no_predecessors
              : "they are available for nets, DVE and Promela, but not with a claim";
 }
 
-static void write_mark(struct writer *w, const struct rules_case *c, const char *mark,
-                       size_t n) {
+static void write_placeholder(struct writer *w, const struct rules_case *c,
+                              const char *placeholder, size_t n) {
   const struct search_options *s = c->search;
-  const char *bar = memchr(mark, '|', n);
+  const char *bar = memchr(placeholder, '|', n);
   if (bar != NULL) {
-    const size_t first = (size_t)(bar - mark);
+    const size_t first = (size_t)(bar - placeholder);
     const bool is_second = (c->asked & RULES_RANKS) != 0;
-    write_text(w, is_second ? bar + 1 : mark, is_second ? n - first - 1 : first);
+    write_text(w, is_second ? bar + 1 : placeholder, is_second ? n - first - 1 : first);
     return;
   }
   for (uint32_t i = 0; i < sizeof lists / sizeof *lists; i++)
-    if (strlen(lists[i].mark) == n && memcmp(lists[i].mark, mark, n) == 0) {
+    if (strlen(lists[i].mark) == n && memcmp(lists[i].mark, placeholder, n) == 0) {
       write_list(w, lists[i].item);
       return;
     }
-  const bool forward = n == 16 && memcmp(mark, "why not backward", n) == 0;
-  const char *name = forward ? why_forward(c) : name_of(s, mark, n);
+  const bool forward = n == 16 && memcmp(placeholder, "why not backward", n) == 0;
+  const char *name = forward ? why_no_predecessors(c) : name_of(s, placeholder, n);
   if (name != NULL)
     write_text(w, name, strlen(name));
-  else if (!write_bound(w, s, mark, n))
+  else if (!write_bound(w, s, placeholder, n))
     write_text(w, "NAME", 4);
 }
 
@@ -277,7 +277,7 @@ static void write_filled(struct writer *w, const struct rules_case *c, const cha
     if (*at == '\0')
       return;
     n = strcspn(++at, "}");
-    write_mark(w, c, at, n);
+    write_placeholder(w, c, at, n);
     at += n + 1;
   }
 }

@@ -51,13 +51,13 @@ static inline bool threads_without_numbers(const struct rules_case *c) {
   return is_partitioned(c) && cycles_without_numbers(c);
 }
 
-static inline bool threads_and_leaning(const struct rules_case *c) {
-  return is_partitioned(c) && rules_leaning(&c->search->reduce) != NULL;
+static inline bool threads_and_discovery(const struct rules_case *c) {
+  return is_partitioned(c) && rules_by_discovery(&c->search->reduce) != NULL;
 }
 
 static inline bool threads_and_forgets(const struct rules_case *c) {
   const struct forget_kind *kind = c->search->forget.kind;
-  return is_partitioned(c) && kind != NULL && (!rules_drops(kind) || rules_by_progress(kind));
+  return is_partitioned(c) && kind != NULL && (!rules_evicts(kind) || rules_by_progress(kind));
 }
 
 static inline bool threads_and_chains(const struct rules_case *c) {

@@ -21,16 +21,16 @@ static inline bool rules_by_progress(const struct forget_kind *forget) {
 }
 
 /* Whether the method always evicts states that may be reached again when memory is needed. */
-static inline bool rules_drops(const struct forget_kind *forget) {
-  return (forget->traits & FORGET_DROPS) != 0 && (forget->traits & FORGET_ONCE) == 0;
+static inline bool rules_evicts(const struct forget_kind *forget) {
+  return (forget->traits & FORGET_EVICTS) != 0 && (forget->traits & FORGET_ONCE) == 0;
 }
 
-static inline bool rules_goes_backward(const struct forget_kind *forget) {
+static inline bool rules_uses_predecessors(const struct forget_kind *forget) {
   return (forget->traits & FORGET_BACKWARD) != 0;
 }
 
-static inline bool rules_can_move(const struct frontier_kind *order) {
-  return (order->traits & FRONTIER_MOVES) != 0;
+static inline bool rules_can_migrate(const struct frontier_kind *order) {
+  return (order->traits & FRONTIER_MIGRATES) != 0;
 }
 
 static inline bool rules_needs_parents(const struct frontier_kind *order) {
@@ -45,22 +45,22 @@ static inline bool rules_by_path(const struct reduction_kind *reduction) {
   return (reduction->traits & REDUCTION_PATH) != 0;
 }
 
-static inline bool rules_chooses(const struct reduction_kind *reduction) {
+static inline bool rules_is_por(const struct reduction_kind *reduction) {
   return (reduction->traits & REDUCTION_CHOOSES) != 0;
 }
 
 /* The reduction that skips events by how a state was discovered, or NULL. */
-static inline const struct reduction_kind *rules_leaning(
+static inline const struct reduction_kind *rules_by_discovery(
     const struct search_reduce_options *reduce) {
-  return reduce->beside != NULL || reduce->kind == NULL || rules_chooses(reduce->kind)
-             ? reduce->beside
+  return reduce->secondary != NULL || reduce->kind == NULL || rules_is_por(reduce->kind)
+             ? reduce->secondary
              : reduce->kind;
 }
 
 /* The reduction that `parameter` and `forced` apply to, or NULL. */
 static inline const struct reduction_kind *rules_numbered(
     const struct search_reduce_options *reduce) {
-  return reduce->beside != NULL ? reduce->beside : reduce->kind;
+  return reduce->secondary != NULL ? reduce->secondary : reduce->kind;
 }
 
 static inline bool rules_is_path(const struct frontier_kind *order) {
@@ -95,8 +95,8 @@ static inline bool rules_keeps_bits(const struct store_kind *store) {
  * then by visits rather than states (docs/methods/reductions.md). */
 static inline bool rules_sleeps_in_cache(const struct reduction_kind *kind, uint32_t parameter,
                                          const struct forget_kind *forget) {
-  return (kind->traits & REDUCTION_BESIDE) && reduction_may_lose(kind, parameter) &&
-         rules_drops(forget) && !rules_by_progress(forget);
+  return (kind->traits & REDUCTION_WITH_POR) && reduction_may_lose(kind, parameter) &&
+         rules_evicts(forget) && !rules_by_progress(forget);
 }
 
 #endif

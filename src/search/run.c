@@ -13,12 +13,12 @@ static void run(const struct ts *ts, const struct search_options *options,
   struct search s;
   struct worker w;
   search_begin(&s, &w, ts, options, budget, result);
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){worker_asks_to_stop, &w});
+  const struct guard_stop outer = guard_stop_by((struct guard_stop){worker_must_stop, &w});
   struct sink *resume = options->checkpoint.resume;
   if (search_open_parts(&s) && (resume == NULL || sink_commit(resume))) {
     ts_memory_request(ts, TS_MEMORY_RESET);
-    if (ts->remembers != NULL)
-      unmatched_begin(ts->remembers, w.order != NULL && rules_is_path(w.order));
+    if (ts->stateful != NULL)
+      unmatched_reset(ts->stateful, w.order != NULL && rules_is_path(w.order));
     w.engine->run(&w);
   } else {
     search_give_up(&s);

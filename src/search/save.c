@@ -32,99 +32,98 @@ static const struct record_field found_fields[] = {
 };
 #undef FIELD
 
-static void pass_store_kind(const struct store_kind **kind, struct sink *sink) {
-  uint32_t n = 0, which = sink_is_read(sink) ? 0 : store_position(*kind);
+static void serialize_store_kind(const struct store_kind **kind, struct sink *sink) {
+  uint32_t n = 0, which = sink_is_reading(sink) ? 0 : store_position(*kind);
   while (store_kinds[n] != NULL)
     n++;
   sink_pass(sink, &which, sizeof which);
   if (which >= n)
     sink_refuse(sink, "has a store that is not known");
-  else if (sink_is_read(sink))
+  else if (sink_is_reading(sink))
     *kind = store_kinds[which];
 }
 
-void search_pass_moves(struct search_result *result, struct sink *sink) {
-  sink_pass(sink, &result->n_moves, sizeof result->n_moves);
-  if (result->n_moves > SEARCH_MOST_MOVES)
+void search_serialize_migrations(struct search_result *result, struct sink *sink) {
+  sink_pass(sink, &result->n_migrations, sizeof result->n_migrations);
+  if (result->n_migrations > SEARCH_MAX_MIGRATIONS)
     sink_refuse(sink, "has more moves of states than there can be");
-  for (uint32_t i = 0; i < result->n_moves && sink_is_fine(sink); i++) {
-    struct search_move *move = &result->move[i];
-    pass_store_kind(&move->to, sink);
-    sink_pass(sink, &move->states, sizeof move->states);
-    sink_pass(sink, &move->seconds, sizeof move->seconds);
+  for (uint32_t i = 0; i < result->n_migrations && sink_is_ok(sink); i++) {
+    struct search_migration *migration = &result->migration[i];
+    serialize_store_kind(&migration->to, sink);
+    sink_pass(sink, &migration->states, sizeof migration->states);
+    sink_pass(sink, &migration->seconds, sizeof migration->seconds);
   }
 }
 
-static void pass_halves(struct search *s, struct sink *sink) {
+static void serialize_halves(struct search *s, struct sink *sink) {
   if (s->halves == NULL) {
     sink_refuse(sink, "was written for another store");
     return;
   }
   sink_pass(sink, s->halves, store_halves_bytes(s->shape));
-  s->halves->is_fixed |= sink_is_read(sink);
+  s->halves->is_fixed |= sink_is_reading(sink);
 }
 
 /* Optional parts of a saved search. Format 14 has only the first. */
 enum { SAVED_TREE = 1, SAVED_MARKS = 2, SAVED_HALVES = 4 };
 
-bool search_pass_head(struct search *s, struct sink *sink) {
+bool search_serialize_head(struct search *s, struct sink *sink) {
   struct store_config *config = &s->store_config;
-  uint8_t parts = (tree_is_made(s) ? SAVED_TREE : 0) | (s->store_has_marks ? SAVED_MARKS : 0);
+  uint8_t parts = (tree_is_built(s) ? SAVED_TREE : 0) | (s->store_has_marks ? SAVED_MARKS : 0);
   if (s->halves != NULL && (s->halves->is_fixed || (s->store_kind->has & STORE_PAIRS)))
     parts |= SAVED_HALVES;
-  if (sink_is_read(sink))
+  if (sink_is_reading(sink))
     sink_stop_by(sink, worker_is_overdue, s->worker);
   sink_section(sink, "search");
-  pass_store_kind(&s->store_kind, sink);
+  serialize_store_kind(&s->store_kind, sink);
   sink_pass(sink, &config->parameter, sizeof config->parameter);
   sink_pass(sink, &config->size, sizeof config->size);
   sink_pass(sink, &config->hash_bits, sizeof config->hash_bits);
-  record_pass(RECORD(rebuild_fields, 12), &config->rebuild, sink);
+  record_serialize(RECORD(rebuild_fields, 12), &config->rebuild, sink);
   sink_pass(sink, &config->kept_bits, sizeof config->kept_bits);
   sink_pass(sink, &config->states, sizeof config->states);
-  sink_pass(sink, &config->room, sizeof config->room);
+  sink_pass(sink, &config->available, sizeof config->available);
   sink_pass(sink, &parts, sizeof parts);
-  s->resumes_tree = (parts & SAVED_TREE) && sink_is_read(sink);
+  s->resumes_tree = (parts & SAVED_TREE) && sink_is_reading(sink);
   s->store_has_marks = (parts & SAVED_MARKS) != 0;
   if (parts & SAVED_HALVES)
-    pass_halves(s, sink);
-  search_pass_moves(s->result, sink);
-  return sink_is_fine(sink);
+    serialize_halves(s, sink);
+  search_serialize_migrations(s->result, sink);
+  return sink_is_ok(sink);
 }
 
-static bool pass_trail(struct search_result *result, struct sink *sink) {
+static bool serialize_trail(struct search_result *result, struct sink *sink) {
   struct search_trail *trail = &result->error.trail;
   bool has_trail = trail->event != NULL;
   sink_pass(sink, &has_trail, sizeof has_trail);
   if (!has_trail)
-    return sink_is_fine(sink);
+    return sink_is_ok(sink);
   sink_pass(sink, &trail->initial, sizeof trail->initial);
   sink_pass(sink, &trail->n_events, sizeof trail->n_events);
   sink_pass(sink, &trail->n_cycle, sizeof trail->n_cycle);
   uint64_t bytes = (trail->n_events + UINT64_C(1)) * sizeof *trail->event;
-  if (sink_is_read(sink)) {
-    trail->event =
-        sink_is_fine(sink) ? budget_alloc(result->budget, BUDGET_OTHER, bytes) : NULL;
+  if (sink_is_reading(sink)) {
+    trail->event = sink_is_ok(sink) ? budget_alloc(result->budget, BUDGET_OTHER, bytes) : NULL;
     if (trail->event == NULL)
       return false;
     result->trail_bytes = bytes;
   }
   sink_pass(sink, trail->event, trail->n_events * sizeof *trail->event);
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }
 
-static void pass_error_kind(struct search_error *error, struct sink *sink) {
+static void serialize_error_kind(struct search_error *error, struct sink *sink) {
   sink_pass(sink, &error->kind, sizeof error->kind);
   sink_pass(sink, &error->index, sizeof error->index);
   sink_pass(sink, &error->in_last_event, sizeof error->in_last_event);
 }
 
 /* The first error, and its trail if that was built. */
-static bool pass_error(struct search *s, struct sink *sink) {
-  pass_error_kind(&s->result->error, sink);
-  record_pass(RECORD(found_fields, 32), &s->found, sink);
-  const bool fine = pass_trail(s->result, sink);
-  if (sink_is_read(sink))
+static bool serialize_error(struct search *s, struct sink *sink) {
+  serialize_error_kind(&s->result->error, sink);
+  record_serialize(RECORD(found_fields, 32), &s->found, sink);
+  const bool fine = serialize_trail(s->result, sink);
+  if (sink_is_reading(sink))
     s->kept_trail = s->result->error.trail.event;
   return fine;
 }
@@ -146,9 +145,9 @@ bool search_open_notes(struct search_result *result, const struct ts_shape *shap
 }
 
 /* The truncations and the statement coverage. */
-static void pass_notes(struct search_result *result, struct sink *sink) {
-  sink_same(sink, result->truncated_bytes, "is of another model");
-  sink_same(sink, result->n_statements, "is of another model");
+static void serialize_notes(struct search_result *result, struct sink *sink) {
+  sink_expect(sink, result->truncated_bytes, "is of another model");
+  sink_expect(sink, result->n_statements, "is of another model");
   if (result->truncated != NULL)
     sink_pass(sink, result->truncated, result->truncated_bytes);
   if (result->reached != NULL) {
@@ -157,75 +156,75 @@ static void pass_notes(struct search_result *result, struct sink *sink) {
   }
 }
 
-static bool pass_figures(struct search *s, struct sink *sink) {
+static bool serialize_stats(struct search *s, struct sink *sink) {
   struct worker *w = s->worker;
   double now = clock_now(), seconds = s->before + (now - s->began);
   sink_section(sink, "figures");
   if (sink_is_unnamed(sink))
     sink_take_number(sink); /* the size of the struct that follows */
-  search_figures_pass(&w->figures, sink);
-  worth_pass(&w->reducer.worth, sink);
+  search_stats_serialize(&w->stats, sink);
+  cost_model_serialize(&w->reducer.cost_model, sink);
   sink_pass(sink, &seconds, sizeof seconds);
   sink_pass(sink, &w->found, sizeof w->found);
   sink_pass(sink, &w->lost, sizeof w->lost);
   sink_pass(sink, &w->rows_settled, sizeof w->rows_settled);
   sink_pass(sink, &w->clock.work, sizeof w->clock.work);
-  sink_pass(sink, &s->moving.wrong_before, sizeof s->moving.wrong_before);
-  sink_pass(sink, &s->moving.at, sizeof s->moving.at);
+  sink_pass(sink, &s->migration.earlier_omissions, sizeof s->migration.earlier_omissions);
+  sink_pass(sink, &s->migration.at, sizeof s->migration.at);
   sink_pass(sink, &s->result->limit, sizeof s->result->limit);
-  if (sink_is_read(sink)) {
+  if (sink_is_reading(sink)) {
     s->before = seconds;
     w->clock.next = w->clock.work;
-    search_schedule_look(s);
+    search_schedule_check(s);
   }
-  return pass_error(s, sink);
+  return serialize_error(s, sink);
 }
 
-static bool pass_store(struct search *s, struct sink *sink) {
+static bool serialize_store(struct search *s, struct sink *sink) {
   sink_section(sink, "store");
   if (!(s->store_kind->has & STORE_SAVES))
     sink_refuse(sink, "cannot hold a store of this kind");
-  if (!sink_is_fine(sink))
+  if (!sink_is_ok(sink))
     return false;
-  if (sink_is_read(sink))
+  if (sink_is_reading(sink))
     return s->store_kind->load(s->store, sink);
   s->store_kind->save(s->store, sink);
   return true;
 }
 
-bool search_pass(struct search *s, struct sink *sink) {
+bool search_serialize(struct search *s, struct sink *sink) {
   struct worker *w = s->worker;
-  if (!pass_figures(s, sink))
+  if (!serialize_stats(s, sink))
     return false;
-  pass_notes(s->result, sink);
-  if (!pass_store(s, sink) || !tree_pass(s, sink))
+  serialize_notes(s->result, sink);
+  if (!serialize_store(s, sink) || !tree_serialize(s, sink))
     return false;
-  if (s->way.of == WAY_PARENTS && !parents_pass(&s->parents, sink))
+  if (s->path_source.kind == PATH_FROM_PARENTS && !parents_serialize(&s->parents, sink))
     return false;
   sink_section(sink, w->order->name);
   if (!w->order->pass(w->frontier, sink))
     return false;
-  if (!reducer_pass(&w->reducer, s->budget, sink))
+  if (!reducer_serialize(&w->reducer, s->budget, sink))
     return false;
   sink_section(sink, w->engine->name);
   if (w->engine->pass != NULL && !w->engine->pass(w, sink))
     return false;
   sink_section(sink, "end");
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }
 
 void search_save(struct search *s, struct sink *sink) {
   if (s->save != NULL)
     s->save(s, sink);
-  else if (search_pass_head(s, sink))
-    search_pass(s, sink);
+  else if (search_serialize_head(s, sink))
+    search_serialize(s, sink);
 }
 
-static bool pass_widths(struct search_result *result, struct sink *sink) {
-  struct search_levels *level = &result->figures.level;
+static bool serialize_widths(struct search_result *result, struct sink *sink) {
+  struct search_levels *level = &result->stats.level;
   uint64_t *width = (uint64_t *)(uintptr_t)level->width, n = width == NULL ? 0 : level->n;
   sink_pass_count(sink, &n, level->n);
-  if (n > 0 && sink_is_read(sink)) {
+  if (n > 0 && sink_is_reading(sink)) {
     width = array_resize(result->budget, BUDGET_OPEN, NULL, 0, n * sizeof *width);
     if (width == NULL)
       return false;
@@ -237,11 +236,11 @@ static bool pass_widths(struct search_result *result, struct sink *sink) {
   return true;
 }
 
-bool search_result_pass(struct search_result *result, const struct ts_shape *shape,
-                        struct sink *sink) {
+bool search_result_serialize(struct search_result *result, const struct ts_shape *shape,
+                             struct sink *sink) {
   sink_section(sink, "result");
-  search_figures_pass(&result->figures, sink);
-  if (sink_is_read(sink)) {
+  search_stats_serialize(&result->stats, sink);
+  if (sink_is_reading(sink)) {
     result->error.trail.initial = TS_NONE;
     if (!search_open_notes(result, shape))
       return false;
@@ -249,11 +248,11 @@ bool search_result_pass(struct search_result *result, const struct ts_shape *sha
   sink_pass(sink, &result->verdict, sizeof result->verdict);
   sink_pass(sink, &result->guarantee, sizeof result->guarantee);
   sink_pass(sink, &result->work, sizeof result->work);
-  pass_store_kind(&result->store, sink);
-  search_pass_moves(result, sink);
-  pass_notes(result, sink);
-  pass_error_kind(&result->error, sink);
-  return pass_widths(result, sink) && pass_trail(result, sink);
+  serialize_store_kind(&result->store, sink);
+  search_serialize_migrations(result, sink);
+  serialize_notes(result, sink);
+  serialize_error_kind(&result->error, sink);
+  return serialize_widths(result, sink) && serialize_trail(result, sink);
 }
 
 static bool counts_visits(const struct worker *w) {
@@ -266,7 +265,7 @@ bool worker_checkpoint_is_due(const struct worker *w) {
     return false;
   if (w->clock.ending != SEARCH_NO_LIMIT)
     return true;
-  return counts_visits(w) ? w->figures.visited >= options->visits
+  return counts_visits(w) ? w->stats.visited >= options->visits
                           : options->seconds > 0 && clock_now() >= w->clock.next_checkpoint;
 }
 

@@ -32,7 +32,7 @@ static bool open_store(struct search *s) {
         !(s->store_kind->has & STORE_IDS) && search_wants_marks(s, s->store_kind);
   s->store_bits = s->store_kind->has & STORE_KEEPS_BITS ? s->worker->engine->bits : 0;
   if (s->store_has_marks)
-    s->store_bits = ONWARD_MARK_BITS;
+    s->store_bits = PROVISO_MARK_BITS;
   if (options->forget.kind != NULL) {
     s->store_bits = options->forget.kind->bits(s->shape, options);
     config.recycles = true;
@@ -61,7 +61,7 @@ bool search_open_parts(struct search *s) {
   const struct engine *engine = w->engine;
   struct sink *resume = s->options->checkpoint.resume;
   if (!search_open_notes(s->result, s->shape) || !search_open_halves(s) ||
-      (resume != NULL && !search_pass_head(s, resume)))
+      (resume != NULL && !search_serialize_head(s, resume)))
     return false;
   s->hash = hash_open(s->shape, s->options->seed, s->budget);
   if (s->hash == NULL || !open_store(s) || !worker_open_walk(w) || !tree_open(w, worker_tick))
@@ -69,23 +69,23 @@ bool search_open_parts(struct search *s) {
   if (s->options->reduce.kind != NULL &&
       !reducer_open(&w->reducer, s->shape, s->options, s->budget))
     return false;
-  w->figures.choice.is_used = w->reducer.chooses;
+  w->stats.por.is_used = w->reducer.uses_por;
   if (engine->open != NULL && !engine->open(w))
     return false;
   if ((engine->needs & ENGINE_ORDER) && !worker_open_order(w, false))
     return false;
-  if (!way_open(s) || !search_open_moving(s))
+  if (!path_source_open(s) || !search_open_migration(s))
     return false;
   if (s->options->visit != NULL)
     watches_add(&w->watches,
-                (struct watch){.hears = WATCH_ANSWERED, .context = w, .answered = visit});
+                (struct watch){.events = WATCH_ANSWERED, .context = w, .answered = visit});
   if (s->options->growth != NULL)
     watches_add(
         &w->watches,
-        (struct watch){.hears = WATCH_ANSWERED, .context = w, .answered = search_note_growth});
+        (struct watch){.events = WATCH_ANSWERED, .context = w, .answered = search_note_growth});
   if (s->options->watch != NULL)
     watches_add(&w->watches, *s->options->watch);
-  return resume == NULL || search_pass(s, resume);
+  return resume == NULL || search_serialize(s, resume);
 }
 
 /* Engines allow this to be called twice. */
@@ -107,8 +107,8 @@ void search_close_parts(struct search *s) {
   worker_close_order(w);
   close_engine(w);
   worker_close_walk(w);
-  search_close_moving(s);
-  way_close(s);
+  search_close_migration(s);
+  path_source_close(s);
   parents_free(&s->parents);
   reducer_close(&w->reducer, s->budget);
   tree_close(s);
@@ -122,7 +122,7 @@ void search_close_parts(struct search *s) {
 /* Asserts the invariants of the statistics, the store and the tree. */
 static void check_sums(const struct search *s) {
   const struct worker *w = s->worker;
-  const struct search_figures *f = &s->result->figures;
+  const struct search_stats *f = &s->result->stats;
   const char *broken = NULL;
   if (s->result->limit == SEARCH_NO_LIMIT && !search_is_decided(s)) {
     assert(w->found + f->matched == f->events - w->lost + s->shape->n_initial);
@@ -158,19 +158,19 @@ void search_conclude(struct search *s) {
   struct search_result *result = s->result;
   struct worker *w = s->worker;
   search_report(s);
-  result->figures.forgetting.kept_known &= result->limit == SEARCH_NO_LIMIT &&
-                                           result->figures.open == 0 &&
-                                           !result->figures.forgetting.caches;
+  result->stats.forgetting.kept_known &= result->limit == SEARCH_NO_LIMIT &&
+                                         result->stats.open == 0 &&
+                                         !result->stats.forgetting.caches;
   result->has_failed_event = w->lost > 0;
   result->store = s->store_kind;
-  result->next_kind = result->limit == SEARCH_MEMORY ? s->moving.next : NULL;
+  result->next_kind = result->limit == SEARCH_MEMORY ? s->migration.next : NULL;
 #ifndef NDEBUG
   check_sums(s);
 #endif
-  if (!s->options->keep_going && result->figures.errors > 1)
-    result->figures.errors = 1;
+  if (!s->options->keep_going && result->stats.errors > 1)
+    result->stats.errors = 1;
   if (w->frontier != NULL && (w->order->traits & FRONTIER_LEVELS))
-    result->figures.level.width = w->order->widths(w->frontier, &result->level_bytes);
+    result->stats.level.width = w->order->widths(w->frontier, &result->level_bytes);
   worker_close_order(w); /* the trail may need its memory */
   const bool shortens = s->options->shortens && result->error.trail.n_cycle == 0;
   if (shortens)
@@ -198,7 +198,7 @@ static void drop_loaded(struct search *s) {
   s->kept_trail = NULL;
   result->trail_bytes = 0;
   result->error = (struct search_error){.index = TS_NONE, .trail = {.initial = TS_NONE}};
-  result->n_moves = 0;
+  result->n_migrations = 0;
 }
 
 void search_give_up(struct search *s) {
@@ -206,7 +206,7 @@ void search_give_up(struct search *s) {
   if (resume != NULL)
     drop_loaded(s);
   const enum search_limit reached = search_reached_limit(s);
-  if (resume != NULL && !sink_is_fine(resume) && !sink_is_stopped(resume))
+  if (resume != NULL && !sink_is_ok(resume) && !sink_is_stopped(resume))
     search_limit(s, SEARCH_UNREADABLE);
   else
     search_limit(s, reached != SEARCH_NO_LIMIT ? reached : SEARCH_MEMORY);
@@ -231,15 +231,15 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
   *w = (struct worker){.search = s,
                        .order = options->order.kind,
                        .engine = options->engine == NULL ? engines[0] : options->engine};
-  w->figures.forgetting.is_used = options->forget.kind != NULL;
+  w->stats.forgetting.is_used = options->forget.kind != NULL;
   parents_init(&s->parents, budget);
   worker_begin_clock(w);
 }
 
 void search_result_trim(struct search_result *result) {
-  array_free(result->budget, BUDGET_OPEN, (uint64_t *)(uintptr_t)result->figures.level.width,
+  array_free(result->budget, BUDGET_OPEN, (uint64_t *)(uintptr_t)result->stats.level.width,
              result->level_bytes);
-  result->figures.level.width = NULL;
+  result->stats.level.width = NULL;
   result->level_bytes = 0;
 }
 

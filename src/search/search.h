@@ -28,12 +28,13 @@ enum search_limit {
   SEARCH_INTERRUPTED,
   SEARCH_TREE, /* the states that must not be forgotten exceed the cache */
   SEARCH_MAX_VISITS,
-  SEARCH_PLACES,     /* more processes are alive than there are slots: ts_shape.no_slot_fault */
-  SEARCH_REVISITS,   /* forgotten states are revisited too often */
-  SEARCH_UNREADABLE, /* the checkpoint was refused; the sink has the reason */
-  SEARCH_ANSWERED,   /* the visitor needs no more states */
-  SEARCH_CYCLE,      /* an event led back to the stack, where the reduction may lose states */
-  SEARCH_ABANDONED,  /* by the caller, in a pause */
+  SEARCH_PROCESS_SLOTS, /* more processes are alive than there are slots: ts_shape.no_slot_fault
+                         */
+  SEARCH_REVISITS,      /* forgotten states are revisited too often */
+  SEARCH_UNREADABLE,    /* the checkpoint was refused; the sink has the reason */
+  SEARCH_ANSWERED,      /* the visitor needs no more states */
+  SEARCH_CYCLE,     /* an event led back to the stack, where the reduction may lose states */
+  SEARCH_ABANDONED, /* by the caller, in a pause */
   SEARCH_MAX_ERRORS,
   SEARCH_STEP_LIMIT /* an event cannot be computed within a limit: see limit_fault */
 };
@@ -63,7 +64,7 @@ struct frontier_kind;
 struct measure;
 struct por_check;
 struct reduction_kind;
-struct search_figures;
+struct search_stats;
 struct strategy;
 struct watch;
 
@@ -83,11 +84,11 @@ struct search_store_options {
   uint64_t size;
   struct store_rebuild rebuild;
   uint32_t hash_bits; /* for tests; as in struct store_config */
-  bool moves;         /* to a more compact exact store when memory is short */
+  bool migrates;      /* to a more compact exact store when memory is short */
   bool allow_lossy;   /* and then to stores that may miss states */
   /* for tests: migrate, or build the tree of open states, after this many states; 0: when
    * memory is short */
-  uint64_t move_after;
+  uint64_t migrate_after;
 };
 
 struct search_forget_options {
@@ -109,13 +110,13 @@ struct search_reduce_options {
   const struct reduction_kind *kind; /* NULL: all events are fired */
   /* applied on top of partial order reduction, to skip events by how a state was discovered; or
    * NULL */
-  const struct reduction_kind *beside;
+  const struct reduction_kind *secondary;
   bool automatic;     /* the user did not ask for the kind, so it may be dropped */
   uint32_t parameter; /* of `secondary` if set, else of `kind`; likewise `forced` */
   bool forced;        /* continue where states may be lost; the result is then partial */
   bool always;        /* try partial order reduction in every state, whatever it costs */
   const uint32_t *action_rank; /* rank of each action; NULL: its number */
-  unsigned without;            /* disabled strategies, 1 << enum por_strategy */
+  unsigned disabled;           /* disabled strategies, 1 << enum por_strategy */
   /* for tests: the cost model first judges after this many states; 0: the default */
   uint64_t judge_at;
   struct por_check *check; /* receives each expansion (ts/check/por_check.h); or NULL */
@@ -159,7 +160,7 @@ struct search_pause_options {
    * raises, and a few hundred times per second in between. False ends the search
    * (SEARCH_ABANDONED). Its time counts towards the time limit, but not in the statistics.
    * NULL: no pauses. */
-  bool (*call)(void *context, const struct search_figures *, uint64_t work, uint64_t *due);
+  bool (*call)(void *context, const struct search_stats *, uint64_t work, uint64_t *due);
   void *context;
 };
 
@@ -203,7 +204,7 @@ struct search_terminal {
   uint32_t (*judge_all)(void *context);
 };
 
-#define SEARCH_MOST_PARTITIONS 65536u
+#define SEARCH_MAX_PARTITIONS 65536u
 
 struct ranks;
 
@@ -251,7 +252,7 @@ struct search_options {
   const struct watch *watch; /* an observer (watch.h), or NULL */
   /* Called about ten times per second with the statistics so far; may be NULL. False stops the
    * search (SEARCH_INTERRUPTED). */
-  bool (*progress)(void *context, const struct search_figures *);
+  bool (*progress)(void *context, const struct search_stats *);
   /* Stops the C compiler when the search needs its memory; may be NULL. */
   void (*stop_compiler)(void *context);
   void *context;
@@ -283,14 +284,15 @@ struct search_forgetting {
   /* the search is complete; the states still stored await predecessors that were never
    * reached */
   bool kept_known;
-  uint64_t full; /* of those, the ones whose predecessors are too many to count, or unknown */
+  uint64_t
+      saturated; /* of those, the ones whose predecessors are too many to count, or unknown */
 };
 
 struct search_first { /* of the preliminary search that counts in-degrees */
   bool is_used;
-  bool is_whole; /* it reached every state */
-  bool is_pilot; /* it inferred invariants instead of counting */
-  bool has_held; /* no later state violated them */
+  bool is_complete; /* it reached every state */
+  bool is_pilot;    /* it inferred invariants instead of counting */
+  bool has_held;    /* no later state violated them */
   uint64_t visited, events;
   uint64_t bytes; /* of the counters or the observed values */
   double seconds;
@@ -302,20 +304,20 @@ struct search_sweep { /* of the sweep-line */
 };
 
 /* The strategies by which partial order reduction finds a reduced set, the cheapest first. */
-enum search_grade {
-  SEARCH_GRADE_ALONE,    /* steps that are always independent of other processes */
-  SEARCH_GRADE_CLUSTER,  /* all steps of some processes */
-  SEARCH_GRADE_STUBBORN, /* some steps of some processes */
-  SEARCH_GRADES
+enum por_strategy {
+  POR_LOCAL,    /* steps that are always independent of other processes */
+  POR_CLUSTER,  /* all steps of some processes */
+  POR_STUBBORN, /* some steps of some processes */
+  POR_STRATEGIES
 };
 
-struct search_choice { /* partial order reduction; the counts are of states */
+struct search_por_stats { /* partial order reduction; the counts are of states */
   bool is_used;
-  uint64_t reduced[SEARCH_GRADES]; /* in which some events were skipped */
-  uint64_t refused;                /* fully expanded because the proviso refused every set */
-  uint64_t untried;                /* in which the cost model tried no strategy */
-  uint64_t left_out;               /* skipped events, counted only if they were computed */
-  bool stopped[SEARCH_GRADES];     /* the strategy cost more than it saved */
+  uint64_t reduced[POR_STRATEGIES]; /* in which some events were skipped */
+  uint64_t refused;                 /* fully expanded because the proviso refused every set */
+  uint64_t untried;                 /* in which the cost model tried no strategy */
+  uint64_t skipped;                 /* skipped events, counted only if they were computed */
+  bool stopped[POR_STRATEGIES];     /* the strategy cost more than it saved */
 };
 
 struct search_levels { /* breadth-first only */
@@ -331,7 +333,7 @@ struct search_memory {
   uint64_t resident;      /* peak of the process, bytes */
 };
 
-struct search_figures {
+struct search_stats {
   uint64_t stored;    /* states in memory at the end */
   uint64_t open;      /* states seen and not fully expanded, at the end */
   uint64_t visited;   /* expansions */
@@ -342,12 +344,12 @@ struct search_figures {
   uint64_t depth;     /* longest path from an initial state that was followed, in events */
   uint64_t nested;    /* expansions by the nested search for cycles */
   double seconds;
-  double expected_wrong_matches;
+  double expected_omissions;
   struct search_peaks peak;
   struct search_forgetting forgetting;
   struct search_sweep sweep;
   struct search_first first;
-  struct search_choice choice;
+  struct search_por_stats por;
   struct search_levels level;
   struct search_memory memory;
 };
@@ -372,23 +374,23 @@ struct search_error {
 };
 
 /* A completed migration to another store. */
-struct search_move {
+struct search_migration {
   const struct store_kind *to;
   uint64_t states; /* stored by then */
   double seconds;  /* since the search began, when it was done */
 };
 
-#define SEARCH_MOST_MOVES 4u
+#define SEARCH_MAX_MIGRATIONS 4u
 
 /* The bytes per state that a store would need, extrapolated from the first states, with a
  * likely range. */
 struct search_estimate {
   const struct store_kind *kind;
-  double bytes, least, most;
+  double bytes, low, high;
   uint64_t states; /* in the sample; if that is all of them, the value is exact */
 };
 
-#define SEARCH_MOST_ESTIMATES 8u
+#define SEARCH_MAX_ESTIMATES 8u
 
 struct search_parallel { /* all 0: the search was sequential */
   uint32_t partitions, threads, ranks;
@@ -410,19 +412,19 @@ struct search_result {
   enum search_limit limit; /* the first that was hit */
   struct search_error
       error; /* the first found; with bfs, a shortest (not with the sweep-line) */
-  struct search_figures figures;
+  struct search_stats stats;
   struct search_parallel parallel;
   uint64_t work;                  /* events and expansions */
   const struct store_kind *store; /* in use at the end */
-  struct search_move move[SEARCH_MOST_MOVES];
-  uint32_t n_moves;
+  struct search_migration migration[SEARCH_MAX_MIGRATIONS];
+  uint32_t n_migrations;
   /* smallest first; made for a migration, or after memory ran out */
-  struct search_estimate estimate[SEARCH_MOST_ESTIMATES];
+  struct search_estimate estimate[SEARCH_MAX_ESTIMATES];
   uint32_t n_estimates;
   long next_trail;       /* number of the next trail for trails.write */
   uint32_t limit_fault;  /* with SEARCH_STEP_LIMIT: the fault that names it */
   bool has_failed_event; /* some event was an error without a successor */
-  bool cut_in_move;      /* the last migration lost states and ended the search */
+  bool migration_failed; /* the last migration lost states and ended the search */
   /* the store that there was too little memory to migrate to; or NULL */
   const struct store_kind *next_kind;
   uint64_t *truncated; /* as in a batch (ts/abi.h), or NULL */
@@ -441,13 +443,13 @@ struct search_result {
 void search_save(struct search *, struct sink *);
 
 /* Save or load all members but the pointers. */
-void search_figures_pass(struct search_figures *, struct sink *);
-void search_parallel_pass(struct search_parallel *, struct sink *);
+void search_stats_serialize(struct search_stats *, struct sink *);
+void search_parallel_serialize(struct search_parallel *, struct sink *);
 
 /* Saves the result of a complete search, or loads it into one that has only its budget. The
  * estimates are left out. False if memory ran out or the sink refused.
  */
-bool search_result_pass(struct search_result *, const struct ts_shape *, struct sink *);
+bool search_result_serialize(struct search_result *, const struct ts_shape *, struct sink *);
 
 /* Runs a search. Always fills *result, even if memory runs out; free it with
  * search_result_free(). A counterexample has been checked by replaying it. */
@@ -473,7 +475,7 @@ bool search_trail_cycles(const struct ts *, const struct search_trail *, struct 
 
 const char *search_verdict_name(enum search_verdict);     /* "verified" … */
 const char *search_guarantee_name(enum search_guarantee); /* "exact" … */
-const char *search_grade_name(enum search_grade);         /* "alone" … */
+const char *search_strategy_name(enum por_strategy);      /* "alone" … */
 const char *search_error_name(enum search_error_kind); /* as in the JSON: "model-error" … */
 /* The kind of error for a state that violates the property. */
 enum search_error_kind search_property_error(const struct ts_property *);

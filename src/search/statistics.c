@@ -6,7 +6,7 @@
 
 #include "base/record.h"
 
-#define FIELD(...) RECORD_FIELD(struct search_figures, __VA_ARGS__)
+#define FIELD(...) RECORD_FIELD(struct search_stats, __VA_ARGS__)
 static const struct record_field sequential[] = {
     FIELD("stored", stored, 0),
     FIELD("open", open, 8),
@@ -18,7 +18,7 @@ static const struct record_field sequential[] = {
     FIELD("depth", depth, 56),
     FIELD("nested", nested, 64),
     FIELD("seconds", seconds, 72),
-    FIELD("expected_wrong_matches", expected_wrong_matches, 80),
+    FIELD("expected_wrong_matches", expected_omissions, 80),
     FIELD("peak.stored", peak.stored, 88),
     FIELD("peak.open", peak.open, 96),
     FIELD("peak.stack", peak.stack, 104),
@@ -32,29 +32,29 @@ static const struct record_field sequential[] = {
     FIELD("forgetting.dropped", forgetting.dropped, 168),
     FIELD("forgetting.caches", forgetting.caches, 176),
     FIELD("forgetting.kept_known", forgetting.kept_known, 177),
-    FIELD("forgetting.full", forgetting.full, 184),
+    FIELD("forgetting.full", forgetting.saturated, 184),
     FIELD("sweep.is_used", sweep.is_used, 192),
     FIELD("sweep.persistent", sweep.persistent, 200),
     FIELD("sweep.widest_class", sweep.widest_class, 208),
     FIELD("sweep.rounds", sweep.rounds, 216),
     FIELD("first.is_used", first.is_used, 224),
-    FIELD("first.is_whole", first.is_whole, 225),
+    FIELD("first.is_whole", first.is_complete, 225),
     FIELD("first.is_pilot", first.is_pilot, 226),
     FIELD("first.has_held", first.has_held, 227),
     FIELD("first.visited", first.visited, 232),
     FIELD("first.events", first.events, 240),
     FIELD("first.bytes", first.bytes, 248),
     FIELD("first.seconds", first.seconds, 256),
-    FIELD("por.is_used", choice.is_used, 264),
-    FIELD("por.local.reduced", choice.reduced[SEARCH_GRADE_ALONE], 272),
-    FIELD("por.cluster.reduced", choice.reduced[SEARCH_GRADE_CLUSTER], 280),
-    FIELD("por.stubborn.reduced", choice.reduced[SEARCH_GRADE_STUBBORN], 288),
-    FIELD("por.refused", choice.refused, 296),
-    FIELD("por.untried", choice.untried, 304),
-    FIELD("por.left_out", choice.left_out, 312),
-    FIELD("por.local.stopped", choice.stopped[SEARCH_GRADE_ALONE], 320),
-    FIELD("por.cluster.stopped", choice.stopped[SEARCH_GRADE_CLUSTER], 321),
-    FIELD("por.stubborn.stopped", choice.stopped[SEARCH_GRADE_STUBBORN], 322),
+    FIELD("por.is_used", por.is_used, 264),
+    FIELD("por.local.reduced", por.reduced[POR_LOCAL], 272),
+    FIELD("por.cluster.reduced", por.reduced[POR_CLUSTER], 280),
+    FIELD("por.stubborn.reduced", por.reduced[POR_STUBBORN], 288),
+    FIELD("por.refused", por.refused, 296),
+    FIELD("por.untried", por.untried, 304),
+    FIELD("por.left_out", por.skipped, 312),
+    FIELD("por.local.stopped", por.stopped[POR_LOCAL], 320),
+    FIELD("por.cluster.stopped", por.stopped[POR_CLUSTER], 321),
+    FIELD("por.stubborn.stopped", por.stopped[POR_STUBBORN], 322),
     FIELD("level.known", level.known, 328),
     FIELD("level.back_edges_known", level.back_edges_known, 329),
     FIELD("level.n", level.n, 336),
@@ -66,8 +66,8 @@ static const struct record_field sequential[] = {
     FIELD("store.reserved", memory.store.reserved, 392),
     FIELD("store.index_bytes", memory.store.index_bytes, 400),
     FIELD("store.vector_bytes", memory.store.vector_bytes, 408),
-    FIELD("store.wrong_matches", memory.store.wrong_matches, 424),
-    FIELD("store.wrong_chance", memory.store.wrong_chance, 432),
+    FIELD("store.wrong_matches", memory.store.omissions, 424),
+    FIELD("store.wrong_chance", memory.store.omission_chance, 432),
     FIELD("store.kept_bits", memory.store.kept_bits, 440),
     FIELD("store.set_bits", memory.store.set_bits, 444),
     FIELD("store.table_bits", memory.store.table_bits, 448),
@@ -89,10 +89,10 @@ static const struct record_field parallel[] = {
 };
 #undef FIELD
 
-void search_figures_pass(struct search_figures *figures, struct sink *sink) {
-  record_pass(RECORD(sequential, 496), figures, sink);
+void search_stats_serialize(struct search_stats *stats, struct sink *sink) {
+  record_serialize(RECORD(sequential, 496), stats, sink);
 }
 
-void search_parallel_pass(struct search_parallel *figures, struct sink *sink) {
-  record_pass(RECORD(parallel, 64), figures, sink);
+void search_parallel_serialize(struct search_parallel *stats, struct sink *sink) {
+  record_serialize(RECORD(parallel, 64), stats, sink);
 }

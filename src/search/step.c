@@ -22,12 +22,12 @@
 #include "search/fire.h"
 
 /* Keeps rare cases out of the functions that run for every state. */
-#define STEP_APART __attribute__((noinline, cold))
+#define STEP_COLD __attribute__((noinline, cold))
 
 /* ---- firing ---- */
 
 /* Appends the initial states from the cursor on. True if not all fit. */
-static STEP_APART bool fire_root(struct worker *w, struct open *open) {
+static STEP_COLD bool fire_root(struct worker *w, struct open *open) {
   const struct search *s = w->search;
   struct ts_batch *batch = &open->into->batch;
   const struct ts_code *code = ts_code(s->ts);
@@ -50,31 +50,31 @@ static bool fire(struct worker *w, const struct open *open, struct ts_event *cur
   const uint32_t from = open->into->batch.n;
   bool more = worker_fire(w, open, cursor, skip);
   if (skip != NULL)
-    worker_note_beside(w, &open->into->batch, from);
+    worker_note_skipped(w, &open->into->batch, from);
   return more;
 }
 
 /* Continues a partly expanded state. If the order had to discard some of its rows, the reduced
  * set that they came from is unknown. Then no event is skipped, and OPEN_REDUCED keeps the
  * secondary reduction from skipping any in the successors. */
-static bool fire_again(struct worker *w, struct open *open) {
+static bool fire_rest(struct worker *w, struct open *open) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t from = batch->n;
   bool again = open->noted.action != 0 || open->noted.choice != 0;
-  if (!w->reducer.chooses || !again)
+  if (!w->reducer.uses_por || !again)
     return fire(w, open, &open->cursor);
   bool more = worker_fire(w, open, &open->cursor, NULL);
   for (uint32_t i = from; i < batch->n; i++)
-    batch->edge[i].note = OPEN_OF_FEW;
+    batch->edge[i].note = OPEN_REDUCED;
   return more;
 }
 
 /* Starts to expand a state. If partial order reduction is tried, this fires a reduced set, and
  * hashes the rows unless one has a fault. */
 static bool fire_first(struct worker *w, const struct open *open, struct ts_event *cursor) {
-  if (w->reducer.chooses && worker_tries(w, open))
-    return worker_fire_enough(w, open, cursor);
-  w->reducer.how = CHOOSE_NOT;
+  if (w->reducer.uses_por && worker_tries_por(w, open))
+    return worker_fire_reduced(w, open, cursor);
+  w->reducer.outcome = POR_UNTRIED;
   return fire(w, open, cursor);
 }
 
@@ -83,18 +83,18 @@ void step_ahead(struct worker *w, struct open *open) {
   struct worker_ahead *ahead = &w->ahead;
   ahead->cursor = (struct ts_event){0, 0};
   /* the store is not up to date, so the proviso cannot be checked */
-  if (w->reducer.asks_to_fire) {
-    w->reducer.how = CHOOSE_NOT;
+  if (w->reducer.proviso_uses_store) {
+    w->reducer.outcome = POR_UNTRIED;
     ahead->more = fire(w, open, &ahead->cursor);
   } else {
     ahead->more = fire_first(w, open, &ahead->cursor);
   }
-  ahead->how = w->reducer.how;
+  ahead->outcome = w->reducer.outcome;
   ahead->n = rows->batch.n;
   ahead->hashed = worker_faults(&rows->batch, 0) == TS_FINE;
   if (!ahead->hashed)
     return;
-  if (ahead->how == CHOOSE_NOT)
+  if (ahead->outcome == POR_UNTRIED)
     worker_hash(w, open, 0);
   w->search->store_kind->prefetch(w->store, rows->hash, ahead->n);
 }
@@ -103,7 +103,7 @@ void step_ahead(struct worker *w, struct open *open) {
 static bool fire_state(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   uint32_t from = rows->batch.n;
-  bool begins = open_begins(open), more;
+  bool begins = open_is_unfired(open), more;
   const bool serves = __builtin_expect(w->search->requests != NULL, 0);
   if (serves)
     search_open_requests(w->search);
@@ -111,17 +111,17 @@ static bool fire_state(struct worker *w, struct open *open) {
     rows->batch.n = w->ahead.n;
     open->cursor = w->ahead.cursor;
     more = w->ahead.more;
-    w->reducer.how = w->ahead.how;
+    w->reducer.outcome = w->ahead.outcome;
   } else if (begins) {
     more = fire_first(w, open, &open->cursor);
   } else {
-    w->reducer.how = CHOOSE_NOT;
-    more = fire_again(w, open);
+    w->reducer.outcome = POR_UNTRIED;
+    more = fire_rest(w, open);
   }
   if (serves)
     search_serve_requests(w->search, open);
-  if (w->reducer.chooses && begins) {
-    worker_count_choice(w, w->reducer.how, rows->batch.n - from);
+  if (w->reducer.uses_por && begins) {
+    worker_count_choice(w, w->reducer.outcome, rows->batch.n - from);
     worker_check_choice(w, open, from);
   }
   if (rows->batch.n == from) {
@@ -134,13 +134,14 @@ static bool fire_state(struct worker *w, struct open *open) {
   bool faults = worker_faults(&rows->batch, from) != TS_FINE;
   if (faults)
     worker_note_faults(w, open, from);
-  if (faults || w->reducer.how == CHOOSE_NOT) /* otherwise worker_fire_reduced() hashed them */
+  if (faults ||
+      w->reducer.outcome == POR_UNTRIED) /* otherwise worker_fire_reduced() hashed them */
     worker_hash(w, open, from);
   return more;
 }
 
 /* Whether `row` equals one of rows [0, n), which have not been submitted to the store yet. */
-static bool is_waiting(const struct rows *rows, uint32_t n, uint32_t row) {
+static bool is_pending(const struct rows *rows, uint32_t n, uint32_t row) {
   const struct ts_edge *edge = rows->batch.edge;
   for (uint32_t i = 0; i < n; i++)
     if (edge[i].length == edge[row].length &&
@@ -150,7 +151,7 @@ static bool is_waiting(const struct rows *rows, uint32_t n, uint32_t row) {
 }
 
 /* Whether rows [from, n) hold a new state or a fault. */
-static bool leads_on(struct worker *w, const struct open *open, uint32_t from) {
+static bool has_new_or_fault(struct worker *w, const struct open *open, uint32_t from) {
   struct rows *rows = open->into;
   uint32_t n = rows->batch.n;
   if (worker_faults(&rows->batch, from) != TS_FINE)
@@ -158,12 +159,12 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from) {
   worker_hash(w, open, from);
   if (w->search->is_partition) /* their owners look them up */
     return false;
-  uint64_t name = rows->has_parents ? tree_name(w->search, open) : STORE_NONE;
+  uint64_t ref = rows->has_parents ? tree_ref(w->search, open) : STORE_NONE;
   for (uint32_t i = from; i < n; i++)
-    rows->parent[i] = name;
+    rows->parent[i] = ref;
   w->search->store_kind->find(w->store, rows, from, n);
   for (uint32_t i = from; i < n; i++)
-    if (rows->answer[i] == STORE_NEW && !is_waiting(rows, from, i))
+    if (rows->answer[i] == STORE_NEW && !is_pending(rows, from, i))
       return true;
   return false;
 }
@@ -171,12 +172,12 @@ static bool leads_on(struct worker *w, const struct open *open, uint32_t from) {
 /* Fires a state at the depth limit. Events that lead to known states count as usual, and the
  * search stays complete. The first batch with a new state or a fault is discarded, records
  * SEARCH_MAX_DEPTH, and ends the expansion. */
-static STEP_APART bool look_deeper(struct worker *w, struct open *open) {
+static STEP_COLD bool fire_at_depth_limit(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   uint32_t from = rows->batch.n;
-  bool begins = open_begins(open), more = fire(w, open, &open->cursor);
-  w->reducer.how = CHOOSE_NOT;
-  if (rows->batch.n > from && leads_on(w, open, from)) {
+  bool begins = open_is_unfired(open), more = fire(w, open, &open->cursor);
+  w->reducer.outcome = POR_UNTRIED;
+  if (rows->batch.n > from && has_new_or_fault(w, open, from)) {
     search_limit(w->search, SEARCH_MAX_DEPTH);
     rows->batch.n = from;
     return false;
@@ -188,8 +189,8 @@ static STEP_APART bool look_deeper(struct worker *w, struct open *open) {
 }
 
 /* Sets the parent's number and reference in rows [from, n). */
-static inline void name_parent(struct rows *rows, uint32_t from, uint64_t number,
-                               uint64_t name) {
+static inline void set_parents(struct rows *rows, uint32_t from, uint64_t number,
+                               uint64_t ref) {
   uint64_t *pred = rows->pred, *parent = rows->parent;
   uint32_t n = rows->batch.n;
   if (!rows->has_parents) {
@@ -199,12 +200,12 @@ static inline void name_parent(struct rows *rows, uint32_t from, uint64_t number
   }
   for (uint32_t i = from; i < n; i++) {
     pred[i] = number;
-    parent[i] = name;
+    parent[i] = ref;
   }
 }
 
 /* Reverses or shuffles rows [from, n). */
-static STEP_APART void arrange(struct worker *w, struct rows *rows, uint32_t from) {
+static STEP_COLD void permute_siblings(struct worker *w, struct rows *rows, uint32_t from) {
   const struct search_options *options = w->search->options;
   const uint32_t n = rows->batch.n;
   uint64_t random = options->seed * UINT64_C(0x9E3779B97F4A7C15) + w->clock.work;
@@ -223,25 +224,25 @@ bool step_fire(struct worker *w, struct open *open) {
   uint32_t from = rows->batch.n;
   bool root = open->number == STORE_NONE, more = false;
   if (!root && s->options->limit.depth != 0 && open->depth >= s->options->limit.depth)
-    more = look_deeper(w, open);
+    more = fire_at_depth_limit(w, open);
   else
     more = root ? fire_root(w, open) : fire_state(w, open);
-  if (w->reducer.tells_fired && !root)
+  if (w->reducer.reports_fired && !root)
     worker_reduction_fired(w, open, from, !more);
   if (s->options->order.siblings != SEARCH_AS_FIRED)
-    arrange(w, rows, from);
+    permute_siblings(w, rows, from);
   uint32_t n = rows->batch.n;
-  name_parent(rows, from, open->number, rows->has_parents ? tree_name(s, open) : STORE_NONE);
-  if ((w->watches.hear & WATCH_FIRED) && !watches_fired(&w->watches, open, from, more))
+  set_parents(rows, from, open->number, rows->has_parents ? tree_ref(s, open) : STORE_NONE);
+  if ((w->watches.events & WATCH_FIRED) && !watches_fired(&w->watches, open, from, more))
     search_limit(s, SEARCH_MEMORY);
-  w->figures.visited += !root && !more && !open_is_noted(open);
+  w->stats.visited += !root && !more && !open_is_noted(open);
   w->clock.work += n - from + 1;
   return more;
 }
 
 void step_check_deadlock(struct worker *w, struct open *open) {
   struct ts_batch *batch = &open->into->batch;
-  bool begins = open_begins(open);
+  bool begins = open_is_unfired(open);
   batch->n = 0;
   bool more = fire(w, open, &open->cursor);
   if (begins && batch->n == 0 && !more && !worker_any_enabled(w, open))
@@ -263,21 +264,22 @@ uint32_t step_guess(struct worker *w, struct open_range *range) {
 
 /* Passes rows [from, to) of the range to the watches. Returns the first row for which memory
  * ran out even after a migration, or `to`. */
-static uint32_t tell(struct worker *w, struct open_range *range, uint32_t from, uint32_t to) {
+static uint32_t notify_watches(struct worker *w, struct open_range *range, uint32_t from,
+                               uint32_t to) {
   struct watches *watches = &w->watches;
-  bool put = range->ask == OPEN_PUT;
-  unsigned hears = put ? WATCH_ANSWERED : WATCH_LOOKED;
-  uint32_t least = to;
+  bool put = range->request == OPEN_PUT;
+  unsigned event = put ? WATCH_ANSWERED : WATCH_LOOKED_UP;
+  uint32_t first_failed = to;
   for (uint32_t i = 0; i < watches->n; i++) {
     struct watch *watch = &watches->at[i];
-    if (!(watch->hears & hears))
+    if (!(watch->events & event))
       continue;
     uint32_t at = watch->answered(watch->context, range->rows, from, to, put);
-    while (at < to && put && search_move(w->search, range->rows, range->from, to))
+    while (at < to && put && search_migrate(w->search, range->rows, range->from, to))
       at = watch->answered(watch->context, range->rows, at, to, put);
-    least = at < least ? at : least;
+    first_failed = at < first_failed ? at : first_failed;
   }
-  return least;
+  return first_failed;
 }
 
 /* Checks the properties of the new states among rows [from, to), until an error ends the
@@ -285,12 +287,12 @@ static uint32_t tell(struct worker *w, struct open_range *range, uint32_t from, 
 static void check_states(struct worker *w, const struct open_range *range, uint32_t from,
                          uint32_t to) {
   const struct rows *rows = range->rows;
-  uint64_t errors = w->figures.errors;
+  uint64_t errors = w->stats.errors;
   for (uint32_t i = from; i < to; i++) {
     if (rows->answer[i] != STORE_NEW)
       continue;
     worker_check_state(w, rows, i, tree_depth(w->search, rows->pred[i], range->depth));
-    if (w->figures.errors > errors && search_is_decided(w->search))
+    if (w->stats.errors > errors && search_is_decided(w->search))
       return;
   }
 }
@@ -299,45 +301,45 @@ static void check_states(struct worker *w, const struct open_range *range, uint3
  * the first row for which a watch ran out of memory, or `to`. */
 static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from, uint32_t to) {
   struct search *s = w->search;
-  struct search_figures *figures = &w->figures;
+  struct search_stats *stats = &w->stats;
   struct rows *rows = range->rows;
   uint32_t n = to - from, fresh = 0;
   for (uint32_t i = from; i < to; i++)
     fresh += rows->answer[i];
   bool root = n > 0 && rows->pred[from] == STORE_NONE;
-  figures->stored += fresh;
-  if (figures->stored > figures->peak.stored)
-    figures->peak.stored = figures->stored;
+  stats->stored += fresh;
+  if (stats->stored > stats->peak.stored)
+    stats->peak.stored = stats->stored;
   w->found += fresh;
-  figures->matched += n - fresh;
-  figures->events += root ? 0 : n;
+  stats->matched += n - fresh;
+  stats->events += root ? 0 : n;
   if (s->shape->n_properties > 0)
     check_states(w, range, from, to);
-  if (w->reducer.chooses && w->reducer.worth.n_notes > 0)
-    worker_see_reached(w, rows, from, to);
-  return w->watches.hear & WATCH_ANSWERED ? tell(w, range, from, to) : to;
+  if (w->reducer.uses_por && w->reducer.cost_model.n_notes > 0)
+    worker_note_reached(w, rows, from, to);
+  return w->watches.events & WATCH_ANSWERED ? notify_watches(w, range, from, to) : to;
 }
 
 /* How many more states may be stored, under the state limit and the size of the cache. A full
  * cache evicts a state if it can, to allow one more. */
-static uint64_t room_for(struct worker *w) {
+static uint64_t capacity_left(struct worker *w) {
   const struct search_options *options = w->search->options;
   uint64_t states = options->limit.states == 0 ? UINT64_MAX : options->limit.states;
-  uint64_t stored = w->figures.stored;
+  uint64_t stored = w->stats.stored;
   if (stored >= states)
     return 0;
-  uint64_t room = tree_room(w->search);
-  return room < states - stored ? room : states - stored;
+  uint64_t capacity = tree_capacity_left(w->search);
+  return capacity < states - stored ? capacity : states - stored;
 }
 
 /* Puts rows [at, end), or only looks them up if the capacity is 0. Returns the first row that
  * was not answered. */
 static uint32_t put_some(struct worker *w, struct rows *rows, uint32_t at, uint32_t end,
-                         uint64_t room) {
+                         uint64_t capacity) {
   const struct store_kind *kind = w->search->store_kind;
-  if (store_was_met(rows, at))
+  if (store_was_handled(rows, at))
     return at + 1;
-  if (room > 0)
+  if (capacity > 0)
     return kind->put(w->store, rows, at, end);
   kind->find(w->store, rows, at, end);
   return rows->answer[at] == STORE_OLD ? end : at;
@@ -349,22 +351,26 @@ static void put(struct worker *w, struct open_range *range) {
   struct search *s = w->search;
   struct rows *rows = range->rows;
   uint32_t at = range->from, to = range->to;
-  rows->met = w->met;
+  rows->on_match = w->on_match;
   while (at < to) {
-    uint64_t room = room_for(w);
-    bool again = at < rows->met.told;
-    uint32_t end = room == 0 || again ? at + 1 : room < to - at ? at + (uint32_t)room : to;
-    uint32_t answered = put_some(w, rows, at, end, room);
+    uint64_t capacity = capacity_left(w);
+    bool again = at < rows->on_match.notified;
+    uint32_t end = capacity == 0 || again ? at + 1
+                   : capacity < to - at   ? at + (uint32_t)capacity
+                                          : to;
+    uint32_t answered = put_some(w, rows, at, end, capacity);
     at = settle(w, range, at, answered);
     if (at < answered) {
       search_limit(s, SEARCH_MEMORY);
       break;
     }
-    if (answered < end &&
-        (room == 0 || !(search_move(s, rows, range->from, answered) || tree_make_room(s)))) {
-      uint64_t most = s->options->limit.states;
-      bool enough = most != 0 && w->figures.stored >= most;
-      search_limit(s, room > 0 ? SEARCH_MEMORY : enough ? SEARCH_MAX_STATES : SEARCH_TREE);
+    if (answered < end && (capacity == 0 || !(search_migrate(s, rows, range->from, answered) ||
+                                              tree_free_memory(s)))) {
+      uint64_t max_states = s->options->limit.states;
+      bool is_at_limit = max_states != 0 && w->stats.stored >= max_states;
+      search_limit(s, capacity > 0  ? SEARCH_MEMORY
+                      : is_at_limit ? SEARCH_MAX_STATES
+                                    : SEARCH_TREE);
       break;
     }
   }
@@ -374,7 +380,7 @@ static void put(struct worker *w, struct open_range *range) {
 }
 
 /* Looks rows up and counts the stored ones. The order submits the others again later. */
-static void look(struct worker *w, struct open_range *range) {
+static void look_up(struct worker *w, struct open_range *range) {
   const struct store_kind *kind = w->search->store_kind;
   struct rows *rows = range->rows;
   uint32_t old = 0, from = range->from, first = range->to;
@@ -385,14 +391,15 @@ static void look(struct worker *w, struct open_range *range) {
     old += is_old;
   }
   range->first = first;
-  if (range->ask == OPEN_PASS) {
+  if (range->request == OPEN_SKIP_OLD) {
     range->to = first;
     old = first - from;
   }
   bool root = range->to > from && rows->pred[from] == STORE_NONE;
-  w->figures.matched += old;
-  w->figures.events += root ? 0 : old;
-  if ((w->watches.hear & WATCH_LOOKED) && tell(w, range, from, range->to) < range->to)
+  w->stats.matched += old;
+  w->stats.events += root ? 0 : old;
+  if ((w->watches.events & WATCH_LOOKED_UP) &&
+      notify_watches(w, range, from, range->to) < range->to)
     search_limit(w->search, SEARCH_MEMORY);
 }
 
@@ -410,15 +417,15 @@ static void put_first(struct worker *w, struct open_range *range) {
     range->to = first;
 }
 
-void step_ask(struct worker *w, struct open_range *range) {
-  if (range->ask == OPEN_PUT) {
+void step_submit(struct worker *w, struct open_range *range) {
+  if (range->request == OPEN_PUT) {
     put(w, range);
     return;
   }
-  const uint32_t moves = w->search->result->n_moves;
-  look(w, range);
-  if (range->ask == OPEN_FIRST)
+  const uint32_t migrations = w->search->result->n_migrations;
+  look_up(w, range);
+  if (range->request == OPEN_FIRST)
     put_first(w, range);
-  if (__builtin_expect(w->search->result->n_moves != moves, 0))
-    search_ask_anew(w->search, range->rows, range->from, range->to);
+  if (__builtin_expect(w->search->result->n_migrations != migrations, 0))
+    search_refresh_refs(w->search, range->rows, range->from, range->to);
 }

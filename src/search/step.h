@@ -26,7 +26,7 @@ void step_check_deadlock(struct worker *, struct open *);
 /* Puts or looks up the rows of a range, as range->request says. At a limit, and with
  * OPEN_SKIP_OLD, the range is cut after the last answered row. With OPEN_FIRST it is cut before
  * the first new row if that could not be stored. */
-void step_ask(struct worker *, struct open_range *);
+void step_submit(struct worker *, struct open_range *);
 
 /* For OPEN_SKIP_OLD and OPEN_FIRST: returns the row that is probably the first new one, or
  * range->to. The store must not change before step_submit() is called for the range. */

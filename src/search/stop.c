@@ -6,9 +6,9 @@
 #include "search/core.h"
 
 void search_limit(struct search *s, enum search_limit limit) {
-  if (s->result->limit == SEARCH_NO_LIMIT || limit == SEARCH_PLACES)
+  if (s->result->limit == SEARCH_NO_LIMIT || limit == SEARCH_PROCESS_SLOTS)
     s->result->limit = limit;
-  bool goes_on = limit == SEARCH_CYCLE && s->options->reduce.forced;
-  if (limit != SEARCH_MAX_DEPTH && !goes_on)
+  bool continues = limit == SEARCH_CYCLE && s->options->reduce.forced;
+  if (limit != SEARCH_MAX_DEPTH && !continues)
     s->stop = true;
 }

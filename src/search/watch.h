@@ -14,15 +14,15 @@
 
 #include <assert.h>
 
-enum watch_hears {
+enum watch_event {
   WATCH_FIRED = 1,
-  WATCH_ANSWERED = 2, /* rows that were put */
-  WATCH_LOOKED = 4,   /* rows that were looked up */
+  WATCH_ANSWERED = 2,  /* rows that were put */
+  WATCH_LOOKED_UP = 4, /* rows that were looked up */
   WATCH_CLOSED = 8
 };
 
 struct watch {
-  unsigned hears; /* enum watch_event; the other callbacks are not called */
+  unsigned events; /* enum watch_event; the other callbacks are not called */
   void *context;
 
   /* Rows [from, n) of open->into are successors of `open`, or initial states if it is the root.
@@ -36,18 +36,18 @@ struct watch {
   bool (*closed)(void *context, uint64_t number);
 };
 
-enum { WATCH_MOST = 4 };
+enum { WATCH_MAX = 4 };
 
 struct watches {
-  struct watch at[WATCH_MOST];
+  struct watch at[WATCH_MAX];
   uint32_t n;
-  unsigned hear; /* the union of their subscriptions */
+  unsigned events; /* the union of their subscriptions */
 };
 
 static inline void watches_add(struct watches *watches, struct watch watch) {
-  assert(watches->n < WATCH_MOST);
+  assert(watches->n < WATCH_MAX);
   watches->at[watches->n++] = watch;
-  watches->hear |= watch.hears;
+  watches->events |= watch.events;
 }
 
 /* Removes the watches with this context. */
@@ -63,15 +63,15 @@ static inline bool watches_fired(const struct watches *watches, const struct ope
                                  uint32_t from, bool more) {
   bool fine = true;
   for (uint32_t i = 0; i < watches->n; i++)
-    if (watches->at[i].hears & WATCH_FIRED)
+    if (watches->at[i].events & WATCH_FIRED)
       fine = watches->at[i].fired(watches->at[i].context, open, from, more) && fine;
   return fine;
 }
 
 static inline bool watches_closed(const struct watches *watches, uint64_t number) {
   bool fine = true;
-  for (uint32_t i = 0; i < watches->n && (watches->hear & WATCH_CLOSED); i++)
-    if (watches->at[i].hears & WATCH_CLOSED)
+  for (uint32_t i = 0; i < watches->n && (watches->events & WATCH_CLOSED); i++)
+    if (watches->at[i].events & WATCH_CLOSED)
       fine = watches->at[i].closed(watches->at[i].context, number) && fine;
   return fine;
 }

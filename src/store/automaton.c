@@ -45,26 +45,27 @@ struct store {
 };
 
 /* Per-worker data: the word of the current row, and its path through the automaton. */
-struct own {
+struct automaton_worker {
   struct store_work base;
   struct parts_work parts;
-  uint32_t valid; /* letters of `word` that the automaton follows; all: it is stored */
-  uint32_t known; /* nodes that exist for the digits of the next letter */
-  uint32_t alone; /* nodes before this index of `path` are used by no other word */
-  bool same_row;  /* `word` belongs to the row just before the current batch */
-  uint32_t *word; /* [length] */
-  uint32_t *path; /* [length * DIGITS + 1]: the node before each digit, then the end */
+  uint32_t valid;    /* letters of `word` that the automaton follows; all: it is stored */
+  uint32_t known;    /* nodes that exist for the digits of the next letter */
+  uint32_t unshared; /* nodes before this index of `path` are used by no other word */
+  bool has_previous; /* `word` belongs to the row just before the current batch */
+  uint32_t *word;    /* [length] */
+  uint32_t *path;    /* [length * DIGITS + 1]: the node before each digit, then the end */
   /* Per row: the first and last letter that differ from the previous row. */
   uint32_t first[PARTS_BATCH], last[PARTS_BATCH];
   uint32_t block[];
 };
 
-static inline struct own *own_of(struct store_work *work) {
-  return (struct own *)(void *)work;
+static inline struct automaton_worker *worker_of(struct store_work *work) {
+  return (struct automaton_worker *)(void *)work;
 }
 
-static size_t own_bytes(const struct store *s) {
-  return sizeof(struct own) + ((1 + DIGITS) * (size_t)s->length + 1) * sizeof(uint32_t);
+static size_t worker_bytes(const struct store *s) {
+  return sizeof(struct automaton_worker) +
+         ((1 + DIGITS) * (size_t)s->length + 1) * sizeof(uint32_t);
 }
 
 static void automaton_close(struct store *s) {
@@ -81,20 +82,20 @@ static void automaton_close(struct store *s) {
  * varies. */
 static bool number_sample(struct store *s, const struct ts_batch *sample) {
   struct parts_work parts;
-  bool fine = parts_begin(&parts, &s->parts);
-  if (!fine)
+  bool ok = parts_begin(&parts, &s->parts);
+  if (!ok)
     return false;
-  for (uint32_t from = 0, n; fine && from < sample->n; from += n) {
+  for (uint32_t from = 0, n; ok && from < sample->n; from += n) {
     n = sample->n - from < PARTS_BATCH ? sample->n - from : PARTS_BATCH;
     parts_cut(&parts, sample, from, n);
-    fine = parts_number(&parts, n, true) == n;
+    ok = parts_number(&parts, n, true) == n;
   }
   parts_end(&parts);
   return true; /* if memory ran out, part of the sample will do */
 }
 
 static uint64_t values_of(const struct store *s, uint32_t top) {
-  return s->parts.place[s->parts.top[top]].nodes.n;
+  return s->parts.position[s->parts.top[top]].nodes.n;
 }
 
 /* Sorts the components by their number of values, descending and stably. */
@@ -109,7 +110,7 @@ static void choose_order(struct store *s) {
     s->column[d] = s->parts.top[s->order[d]] * PARTS_COLUMN + 1;
 }
 
-static bool take_block(struct store *s) {
+static bool allocate_block(struct store *s) {
   size_t n = s->length;
   s->size = 2 * n * sizeof(uint32_t);
   s->block = budget_alloc(s->budget, BUDGET_STORE, s->size);
@@ -131,7 +132,7 @@ static struct store *automaton_open(const struct store_config *config) {
     return NULL;
   }
   s->length = s->parts.tops;
-  if (!take_block(s) ||
+  if (!allocate_block(s) ||
       !automaton_nodes_open(&s->nodes, s->budget,
                             bits > 0 && bits < 32 ? (1u << bits) - 1 : UINT32_MAX)) {
     automaton_close(s);
@@ -146,30 +147,30 @@ static struct store *automaton_open(const struct store_config *config) {
 }
 
 static struct store_work *automaton_begin(struct store *s) {
-  struct own *own = budget_alloc(s->budget, BUDGET_STORE, own_bytes(s));
-  if (own && !parts_begin(&own->parts, &s->parts)) {
-    budget_free(s->budget, BUDGET_STORE, own, own_bytes(s));
-    own = NULL;
+  struct automaton_worker *worker = budget_alloc(s->budget, BUDGET_STORE, worker_bytes(s));
+  if (worker && !parts_begin(&worker->parts, &s->parts)) {
+    budget_free(s->budget, BUDGET_STORE, worker, worker_bytes(s));
+    worker = NULL;
   }
-  if (!own)
+  if (!worker)
     return NULL;
-  own->base.store = s;
-  own->word = own->block;
-  own->path = own->word + s->length;
-  s->work_bytes += own_bytes(s);
-  return &own->base;
+  worker->base.store = s;
+  worker->word = worker->block;
+  worker->path = worker->word + s->length;
+  s->work_bytes += worker_bytes(s);
+  return &worker->base;
 }
 
 static void automaton_end(struct store_work *work) {
   struct store *s = work->store;
-  parts_end(&own_of(work)->parts);
-  s->work_bytes -= own_bytes(s);
-  budget_free(s->budget, BUDGET_STORE, work, own_bytes(s));
+  parts_end(&worker_of(work)->parts);
+  s->work_bytes -= worker_bytes(s);
+  budget_free(s->budget, BUDGET_STORE, work, worker_bytes(s));
 }
 
 /* Splits a letter into digits, most significant first, and returns their number. The code is
  * prefix-free and preserves the order of letters. */
-static inline uint32_t cut_letter(uint32_t letter, uint32_t *digit) {
+static inline uint32_t split_letter(uint32_t letter, uint32_t *digit) {
   if (letter < PLAIN) {
     digit[0] = letter;
     return 1;
@@ -187,19 +188,19 @@ static inline uint32_t cut_letter(uint32_t letter, uint32_t *digit) {
 }
 
 /* Letter d of row i of the current batch. */
-static inline uint32_t letter_at(const struct own *w, uint32_t d, uint32_t i) {
+static inline uint32_t letter_at(const struct automaton_worker *w, uint32_t d, uint32_t i) {
   return w->parts.id[w->base.store->column[d] + i];
 }
 
-static inline uint32_t *nodes_of(const struct own *w, uint32_t letter) {
+static inline uint32_t *nodes_of(const struct automaton_worker *w, uint32_t letter) {
   return w->path + (size_t)letter * DIGITS;
 }
 
 /* Follows a letter of several digits from node[0], and records the intermediate nodes after it.
  * Returns the target, or AUTOMATON_DEAD; then w->known of the nodes exist. */
-static uint32_t follow_digits(struct own *w, uint32_t *node, uint32_t letter) {
+static uint32_t follow_digits(struct automaton_worker *w, uint32_t *node, uint32_t letter) {
   struct store *s = w->base.store;
-  uint32_t digit[DIGITS], n = cut_letter(letter, digit), to = node[0];
+  uint32_t digit[DIGITS], n = split_letter(letter, digit), to = node[0];
   for (uint32_t k = 0; k < n; k++) {
     w->known = k;
     if (to == AUTOMATON_DEAD)
@@ -212,7 +213,7 @@ static uint32_t follow_digits(struct own *w, uint32_t *node, uint32_t letter) {
 }
 
 /* Fills w->first and w->last for the n rows of the current batch. */
-static void find_differing(struct own *w, uint32_t n) {
+static void find_differing(struct automaton_worker *w, uint32_t n) {
   struct store *s = w->base.store;
   for (uint32_t i = 0; i < n; i++) {
     w->first[i] = s->length;
@@ -227,16 +228,16 @@ static void find_differing(struct own *w, uint32_t n) {
       w->first[i] = d;
     }
   }
-  if (!w->same_row) {
+  if (!w->has_previous) {
     w->first[0] = 0;
     w->last[0] = s->length;
     w->valid = 0;
   }
-  w->same_row = true;
+  w->has_previous = true;
 }
 
 /* Reads the rest of a word that is rejected after `valid` letters. Always returns false. */
-static bool read_word(struct own *w, uint32_t valid, uint32_t i) {
+static bool read_word(struct automaton_worker *w, uint32_t valid, uint32_t i) {
   struct store *s = w->base.store;
   w->valid = valid;
   for (uint32_t d = valid; d < s->length; d++)
@@ -247,7 +248,7 @@ static bool read_word(struct own *w, uint32_t valid, uint32_t i) {
 /* Loads the word of row i and follows it as far as possible. True if it is accepted. If the
  * previous word is stored, the walk ends as soon as it rejoins that path and no later letter
  * differs. */
-static bool walk(struct own *w, uint32_t i) {
+static bool walk(struct automaton_worker *w, uint32_t i) {
   struct store *s = w->base.store;
   uint32_t d = w->first[i] < w->valid ? w->first[i] : w->valid, last = w->last[i];
   bool complete = w->valid == s->length;
@@ -275,13 +276,13 @@ static bool walk(struct own *w, uint32_t i) {
 }
 
 /* Reserves all memory that adding the word may need. False if memory ran out. */
-static bool reserve(struct own *w) {
+static bool reserve(struct automaton_worker *w) {
   struct store *s = w->base.store;
   uint64_t most = (uint64_t)s->length * DIGITS, nodes = 0, edges = 0;
-  if (automaton_nodes_room(&s->nodes, most))
+  if (automaton_nodes_fit(&s->nodes, most))
     return true;
   for (uint32_t d = 0; d < s->length; d++) {
-    uint32_t digit[DIGITS], n = cut_letter(w->word[d], digit);
+    uint32_t digit[DIGITS], n = split_letter(w->word[d], digit);
     uint32_t known = d < w->valid ? n : d == w->valid ? w->known : 0;
     nodes += n;
     edges += 2 * n;
@@ -293,18 +294,18 @@ static bool reserve(struct own *w) {
 
 /* Sets w->unshared. A node is shared if it or an earlier node of the path has several
  * references or is reached by a range of symbols. */
-static void find_own(struct own *w) {
+static void find_unshared(struct automaton_worker *w) {
   struct store *s = w->base.store;
-  w->alone = 0;
+  w->unshared = 0;
   for (uint32_t d = 0; d <= w->valid && d < s->length; d++) {
-    uint32_t digit[DIGITS], cut = cut_letter(w->word[d], digit);
+    uint32_t digit[DIGITS], cut = split_letter(w->word[d], digit);
     uint32_t n = d < w->valid ? cut : w->known;
     for (uint32_t k = 0; k < n; k++) {
       const struct automaton_node *node = automaton_node(&s->nodes, nodes_of(w, d)[k]);
-      w->alone = d * DIGITS + k;
+      w->unshared = d * DIGITS + k;
       if (node->refs > 1)
         return;
-      w->alone++;
+      w->unshared++;
       if (!automaton_is_alone(node, digit[k]))
         return;
     }
@@ -314,16 +315,17 @@ static void find_own(struct own *w) {
 /* Updates the nodes of letter d, of which `known` exist, so that the letter leads to *child,
  * and sets *child to the first of them. True if a node kept its id, so that nothing before it
  * changes. */
-static bool add_letter(struct own *w, uint32_t d, uint32_t known, uint32_t *child) {
+static bool add_letter(struct automaton_worker *w, uint32_t d, uint32_t known,
+                       uint32_t *child) {
   struct store *s = w->base.store;
   uint32_t digit[DIGITS], *node = nodes_of(w, d);
-  for (uint32_t k = cut_letter(w->word[d], digit); k-- > 0;) {
+  for (uint32_t k = split_letter(w->word[d], digit); k-- > 0;) {
     uint32_t id = k < known ? node[k] : 0;
     struct automaton_change change;
     automaton_change(&change, k < known ? automaton_node(&s->nodes, id) : NULL, digit[k],
                      *child);
-    node[k] =
-        automaton_make(&s->nodes, id, k < known && d * DIGITS + k < w->alone, &change, *child);
+    node[k] = automaton_make(&s->nodes, id, k < known && d * DIGITS + k < w->unshared, &change,
+                             *child);
     if (k < known && node[k] == id)
       return true;
     *child = node[k];
@@ -333,13 +335,13 @@ static bool add_letter(struct own *w, uint32_t d, uint32_t known, uint32_t *chil
 
 /* Adds the word that walk() rejected, and leaves its path in w->path. False, and nothing
  * changes, if memory ran out. */
-static bool add_word(struct own *w) {
+static bool add_word(struct automaton_worker *w) {
   struct store *s = w->base.store;
   uint32_t child = AUTOMATON_WORD;
   bool done = false;
   if (!reserve(w))
     return false;
-  find_own(w);
+  find_unshared(w);
   *nodes_of(w, s->length) = AUTOMATON_WORD;
   for (uint32_t d = s->length; !done && d-- > 0;)
     done = add_letter(w, d, d < w->valid ? DIGITS : d > w->valid ? 0 : w->known, &child);
@@ -353,8 +355,8 @@ static bool add_word(struct own *w) {
 }
 
 /* Computes the letters of up to PARTS_BATCH rows. Returns how many rows were done. */
-static uint32_t number_rows(struct own *w, const struct ts_batch *batch, uint32_t from,
-                            uint32_t to, bool add) {
+static uint32_t number_rows(struct automaton_worker *w, const struct ts_batch *batch,
+                            uint32_t from, uint32_t to, bool add) {
   uint32_t n = to - from < PARTS_BATCH ? to - from : PARTS_BATCH;
   parts_cut(&w->parts, batch, from, n);
   n = parts_number(&w->parts, n, add);
@@ -365,7 +367,7 @@ static uint32_t number_rows(struct own *w, const struct ts_batch *batch, uint32_
 
 static uint32_t automaton_put(struct store_work *work, struct rows *rows, uint32_t from,
                               uint32_t to) {
-  struct own *w = own_of(work);
+  struct automaton_worker *w = worker_of(work);
   while (from < to) {
     uint32_t done = number_rows(w, &rows->batch, from, to, true);
     if (done == 0)
@@ -375,7 +377,7 @@ static uint32_t automaton_put(struct store_work *work, struct rows *rows, uint32
       rows->answer[from] = old ? STORE_OLD : STORE_NEW;
       rows->ref[from] = 0;
       if (!old && !add_word(w)) {
-        w->same_row = false;
+        w->has_previous = false;
         return from;
       }
     }
@@ -385,7 +387,7 @@ static uint32_t automaton_put(struct store_work *work, struct rows *rows, uint32
 
 static void automaton_find(struct store_work *work, struct rows *rows, uint32_t from,
                            uint32_t to) {
-  struct own *w = own_of(work);
+  struct automaton_worker *w = worker_of(work);
   while (from < to) {
     uint32_t n = number_rows(w, &rows->batch, from, to, false);
     for (uint32_t i = 0; i < n; i++, from++) {
@@ -414,18 +416,18 @@ static void automaton_usage(const struct store *s, struct store_usage *usage) {
 }
 
 /* Checks that w->path is the path of the valid prefix of the last word. */
-static const char *check_path(const struct own *w) {
+static const char *check_path(const struct automaton_worker *w) {
   const struct store *s = w->base.store;
   uint32_t to = s->root;
-  for (uint32_t d = 0; w->same_row && d < w->valid; d++) {
-    uint32_t digit[DIGITS], n = cut_letter(w->word[d], digit);
+  for (uint32_t d = 0; w->has_previous && d < w->valid; d++) {
+    uint32_t digit[DIGITS], n = split_letter(w->word[d], digit);
     for (uint32_t k = 0; k < n; k++) {
       if (nodes_of(w, d)[k] != to || to <= AUTOMATON_WORD)
         return "automaton: the last path is not that of the last word";
       to = automaton_follow(automaton_node(&s->nodes, to), digit[k]);
     }
   }
-  return w->same_row && w->valid == s->length && to != AUTOMATON_WORD
+  return w->has_previous && w->valid == s->length && to != AUTOMATON_WORD
              ? "automaton: the last word is not accepted"
              : NULL;
 }
@@ -438,20 +440,20 @@ static const char *automaton_check(struct store_work *work) {
     broken = automaton_nodes_check(&s->nodes, s->root, &words);
   if (!broken && words != s->states)
     broken = "automaton: it accepts another number of words than were stored";
-  return broken ? broken : check_path(own_of(work));
+  return broken ? broken : check_path(worker_of(work));
 }
 
 /* Saves the order of the components, or checks it when loading. It depends on the sample with
  * which the store was opened. */
-static void same_order(const struct store *s, struct sink *sink) {
+static void serialize_order(const struct store *s, struct sink *sink) {
   for (uint32_t d = 0; d < s->length; d++)
-    sink_same(sink, s->order[d], "has the components of states in another order");
+    sink_expect(sink, s->order[d], "has the components of states in another order");
 }
 
 static void automaton_save(const struct store *s, struct sink *sink) {
   sink_put_number(sink, s->states);
   sink_put_number(sink, s->root);
-  same_order(s, sink);
+  serialize_order(s, sink);
   parts_save(&s->parts, sink);
   automaton_nodes_save(&s->nodes, sink);
 }
@@ -459,7 +461,7 @@ static void automaton_save(const struct store *s, struct sink *sink) {
 static bool automaton_load(struct store *s, struct sink *sink) {
   s->states = sink_take_number(sink);
   s->root = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  same_order(s, sink);
+  serialize_order(s, sink);
   return parts_load(&s->parts, sink) && automaton_nodes_load(&s->nodes, sink);
 }
 

@@ -19,21 +19,21 @@ static inline struct automaton_node *node_at(const struct automaton_nodes *t, ui
 }
 
 /* The size class of a node with n edges. Sets *capacity to the edges that the class holds. */
-static uint32_t size_class(uint32_t n, uint32_t *room) {
+static uint32_t size_class(uint32_t n, uint32_t *capacity) {
   if (n <= EXACT) {
-    *room = n;
+    *capacity = n;
     return n;
   }
   uint32_t log = 31u - (uint32_t)__builtin_clz(n - 1), step = 1u << (log - 2);
   uint32_t part = (n - 1 - (1u << log)) / step;
-  *room = (1u << log) + (part + 1) * step;
+  *capacity = (1u << log) + (part + 1) * step;
   return EXACT + 1 + 4 * (log - 5) + part;
 }
 
-static uint32_t room_of(uint32_t n) {
-  uint32_t room;
-  size_class(n, &room);
-  return room;
+static uint32_t capacity_of(uint32_t n) {
+  uint32_t capacity;
+  size_class(n, &capacity);
+  return capacity;
 }
 
 static inline uint32_t edge_hash(struct automaton_edge e) {
@@ -43,8 +43,8 @@ static inline uint32_t edge_hash(struct automaton_edge e) {
 }
 
 static inline uint32_t *slot_of(const struct automaton_nodes *t, uint32_t hash) {
-  uint64_t own = (hash & t->hash_mask) * UINT64_C(0x9E3779B97F4A7C15) >> 32;
-  return t->slot + (own & (t->slots - 1));
+  uint64_t mixed = (hash & t->hash_mask) * UINT64_C(0x9E3779B97F4A7C15) >> 32;
+  return t->slot + (mixed & (t->slots - 1));
 }
 
 bool automaton_nodes_open(struct automaton_nodes *t, struct budget *budget,
@@ -90,16 +90,16 @@ bool automaton_nodes_load(struct automaton_nodes *t, struct sink *sink) {
   t->free_units = sink_take_count(sink, t->end);
   t->widest = (uint32_t)sink_take_count(sink, UINT32_MAX);
   sink_take(sink, t->free, sizeof t->free);
-  bool fine =
+  bool ok =
       array_load(sink, t->budget, BUDGET_STORE, &unit, &t->capacity, t->end, sizeof *t->unit) &&
       array_load(sink, t->budget, BUDGET_STORE, &slot, &t->slots, 0, sizeof *t->slot);
   t->unit = unit;
   t->slot = slot;
-  if (fine)
+  if (ok)
     sink_take(sink, t->slot, t->slots * sizeof *t->slot);
   if ((t->slots & (t->slots - 1)) != 0)
     sink_refuse(sink, "has nodes in a table of another form");
-  return fine && sink_is_fine(sink);
+  return ok && sink_is_ok(sink);
 }
 
 /* Doubles the hash table in place. The chain of slot i splits between slots i and i + old. */
@@ -147,10 +147,10 @@ bool automaton_nodes_reserve(struct automaton_nodes *t, uint64_t nodes, uint64_t
 
 /* Appends an edge to the change, unless it has the same child as the previous one. */
 static void add(struct automaton_change *c, uint32_t low, uint32_t child) {
-  uint32_t last = c->come > 0 ? c->edge[c->come - 1].child : AUTOMATON_DEAD;
-  if ((c->come > 0 || c->from == 0) && last == child)
+  uint32_t last = c->n_added > 0 ? c->edge[c->n_added - 1].child : AUTOMATON_DEAD;
+  if ((c->n_added > 0 || c->from == 0) && last == child)
     return;
-  c->edge[c->come++] = (struct automaton_edge){low, child};
+  c->edge[c->n_added++] = (struct automaton_edge){low, child};
 }
 
 void automaton_change(struct automaton_change *c, const struct automaton_node *old,
@@ -166,7 +166,7 @@ void automaton_change(struct automaton_change *c, const struct automaton_node *o
     at = to = 0;
   }
   c->old = old;
-  c->come = 0;
+  c->n_added = 0;
   c->from = inside && at > 0 ? at - 1 : at;
   if (c->from < at)
     add(c, old->edge[c->from].low, old->edge[c->from].child);
@@ -179,27 +179,27 @@ void automaton_change(struct automaton_change *c, const struct automaton_node *o
     add(c, old->edge[to].low, old->edge[to].child);
     to++;
   }
-  c->gone = to - c->from;
-  for (uint32_t i = 0; i < c->gone; i++)
+  c->n_removed = to - c->from;
+  for (uint32_t i = 0; i < c->n_removed; i++)
     hash -= edge_hash(old->edge[c->from + i]);
-  for (uint32_t i = 0; i < c->come; i++)
+  for (uint32_t i = 0; i < c->n_added; i++)
     hash += edge_hash(c->edge[i]);
   c->hash = hash;
 }
 
 static inline uint32_t edges_after(const struct automaton_change *c) {
-  return (c->old ? c->old->n : 0) - c->gone + c->come;
+  return (c->old ? c->old->n : 0) - c->n_removed + c->n_added;
 }
 
 /* Whether the node equals the result of the change. The hash mask costs one instruction;
  * without it, tests would never reach the comparison of edges. */
-static bool is_it(const struct automaton_nodes *t, const struct automaton_node *node,
-                  const struct automaton_change *c) {
+static bool equals_change(const struct automaton_nodes *t, const struct automaton_node *node,
+                          const struct automaton_change *c) {
   const struct automaton_edge *edge = node->edge;
-  uint32_t n = edges_after(c), rest = c->from + c->come, size = sizeof *edge;
+  uint32_t n = edges_after(c), rest = c->from + c->n_added, size = sizeof *edge;
   if (((node->hash ^ c->hash) & t->hash_mask) != 0 || node->n != n)
     return false;
-  for (uint32_t i = 0; i < c->come; i++) {
+  for (uint32_t i = 0; i < c->n_added; i++) {
     if (edge[c->from + i].low != c->edge[i].low || edge[c->from + i].child != c->edge[i].child)
       return false;
   }
@@ -207,17 +207,17 @@ static bool is_it(const struct automaton_nodes *t, const struct automaton_node *
     return true;
   return (c->from == 0 || memcmp(edge, c->old->edge, c->from * size) == 0) &&
          (n == rest ||
-          memcmp(edge + rest, c->old->edge + c->from + c->gone, (n - rest) * size) == 0);
+          memcmp(edge + rest, c->old->edge + c->from + c->n_removed, (n - rest) * size) == 0);
 }
 
 static uint32_t look_up(const struct automaton_nodes *t, const struct automaton_change *c) {
   uint32_t id = *slot_of(t, c->hash);
-  while (id != 0 && !is_it(t, node_at(t, id), c))
+  while (id != 0 && !equals_change(t, node_at(t, id), c))
     id = node_at(t, id)->next;
   return id;
 }
 
-static inline void hold(const struct automaton_nodes *t, uint32_t id) {
+static inline void retain(const struct automaton_nodes *t, uint32_t id) {
   if (id > AUTOMATON_WORD)
     node_at(t, id)->refs++;
 }
@@ -240,15 +240,15 @@ static void unlink_node(struct automaton_nodes *t, uint32_t id) {
 }
 
 /* Allocates a node for n edges, from a free list or from the reserved end of the array. */
-static uint32_t take_room(struct automaton_nodes *t, uint32_t n) {
-  uint32_t room, list = size_class(n, &room), id = t->free[list];
+static uint32_t allocate_node(struct automaton_nodes *t, uint32_t n) {
+  uint32_t capacity, list = size_class(n, &capacity), id = t->free[list];
   if (id != 0) {
     t->free[list] = node_at(t, id)->next;
-    t->free_units -= HEAD_UNITS + room;
+    t->free_units -= HEAD_UNITS + capacity;
     return id;
   }
   id = (uint32_t)t->end;
-  t->end += HEAD_UNITS + room;
+  t->end += HEAD_UNITS + capacity;
   return id;
 }
 
@@ -262,8 +262,8 @@ void automaton_drop(struct automaton_nodes *t, uint32_t id) {
   unlink_node(t, id);
   for (uint32_t i = 0; i < node->n; i++)
     automaton_drop(t, node->edge[i].child);
-  uint32_t room, list = size_class(node->n, &room);
-  t->free_units += HEAD_UNITS + room;
+  uint32_t capacity, list = size_class(node->n, &capacity);
+  t->free_units += HEAD_UNITS + capacity;
   node->next = t->free[list];
   node->refs = 0;
   t->free[list] = id;
@@ -271,19 +271,20 @@ void automaton_drop(struct automaton_nodes *t, uint32_t id) {
 
 /* Creates a node with the changed edges. */
 static uint32_t copy(struct automaton_nodes *t, const struct automaton_change *c) {
-  uint32_t n = edges_after(c), rest = c->from + c->come, id = take_room(t, n);
+  uint32_t n = edges_after(c), rest = c->from + c->n_added, id = allocate_node(t, n);
   struct automaton_node *node = node_at(t, id);
   node->refs = 1;
   node->hash = c->hash;
   node->n = n;
   t->widest = n > t->widest ? n : t->widest;
-  memcpy(node->edge + c->from, c->edge, c->come * sizeof *c->edge);
+  memcpy(node->edge + c->from, c->edge, c->n_added * sizeof *c->edge);
   if (c->old) {
     memcpy(node->edge, c->old->edge, c->from * sizeof *c->edge);
-    memcpy(node->edge + rest, c->old->edge + c->from + c->gone, (n - rest) * sizeof *c->edge);
+    memcpy(node->edge + rest, c->old->edge + c->from + c->n_removed,
+           (n - rest) * sizeof *c->edge);
   }
   for (uint32_t i = 0; i < n; i++)
-    hold(t, node->edge[i].child);
+    retain(t, node->edge[i].child);
   link_node(t, id);
   return id;
 }
@@ -292,29 +293,29 @@ static uint32_t copy(struct automaton_nodes *t, const struct automaton_change *c
 static void change_in_place(struct automaton_nodes *t, uint32_t id,
                             const struct automaton_change *c) {
   struct automaton_node *node = node_at(t, id);
-  uint32_t n = edges_after(c), rest = c->from + c->come;
+  uint32_t n = edges_after(c), rest = c->from + c->n_added;
   uint32_t old[5];
   unlink_node(t, id);
-  for (uint32_t i = 0; i < c->come; i++)
-    hold(t, c->edge[i].child);
-  for (uint32_t i = 0; i < c->gone; i++)
+  for (uint32_t i = 0; i < c->n_added; i++)
+    retain(t, c->edge[i].child);
+  for (uint32_t i = 0; i < c->n_removed; i++)
     old[i] = node->edge[c->from + i].child;
-  memmove(node->edge + rest, node->edge + c->from + c->gone, (n - rest) * sizeof *c->edge);
-  memcpy(node->edge + c->from, c->edge, c->come * sizeof *c->edge);
+  memmove(node->edge + rest, node->edge + c->from + c->n_removed, (n - rest) * sizeof *c->edge);
+  memcpy(node->edge + c->from, c->edge, c->n_added * sizeof *c->edge);
   node->n = n;
   t->widest = n > t->widest ? n : t->widest;
   node->hash = c->hash;
   link_node(t, id);
-  for (uint32_t i = 0; i < c->gone; i++)
+  for (uint32_t i = 0; i < c->n_removed; i++)
     automaton_drop(t, old[i]);
 }
 
-uint32_t automaton_make(struct automaton_nodes *t, uint32_t id, bool own,
+uint32_t automaton_make(struct automaton_nodes *t, uint32_t id, bool unshared,
                         const struct automaton_change *c, uint32_t child) {
   uint32_t made = look_up(t, c);
   if (made != 0) {
-    hold(t, made);
-  } else if (own && room_of(edges_after(c)) == room_of(c->old->n)) {
+    retain(t, made);
+  } else if (unshared && capacity_of(edges_after(c)) == capacity_of(c->old->n)) {
     change_in_place(t, id, c);
     made = id;
   } else {
@@ -370,7 +371,7 @@ static const char *check_slots(const struct automaton_nodes *t, uint64_t *units)
         return "automaton: the list of a slot is broken";
       if (slot_of(t, node_at(t, id)->hash) != t->slot + i)
         return "automaton: a node is in another's slot";
-      *units += HEAD_UNITS + room_of(node_at(t, id)->n);
+      *units += HEAD_UNITS + capacity_of(node_at(t, id)->n);
     }
   }
   return found == t->nodes ? NULL : "automaton: the number of nodes is wrong";
@@ -381,10 +382,10 @@ static const char *check_free(const struct automaton_nodes *t, uint64_t used) {
   uint64_t units = 0;
   for (uint32_t list = 0; list < AUTOMATON_SIZES; list++) {
     for (uint32_t id = t->free[list]; id != 0; id = node_at(t, id)->next) {
-      uint32_t room;
-      if (id >= t->end || units > t->end || size_class(node_at(t, id)->n, &room) != list)
+      uint32_t capacity;
+      if (id >= t->end || units > t->end || size_class(node_at(t, id)->n, &capacity) != list)
         return "automaton: a list of free nodes is broken";
-      units += HEAD_UNITS + room;
+      units += HEAD_UNITS + capacity;
     }
   }
   return units == t->free_units && units + used + 2 == t->end
@@ -394,8 +395,8 @@ static const char *check_free(const struct automaton_nodes *t, uint64_t used) {
 
 /* The number of words accepted from a node, memoised in `known`. Also recounts references into
  * `refs`. */
-static uint64_t count(const struct automaton_nodes *t, uint32_t id, uint64_t *known,
-                      uint32_t *refs) {
+static uint64_t count_words(const struct automaton_nodes *t, uint32_t id, uint64_t *known,
+                            uint32_t *refs) {
   if (id <= AUTOMATON_WORD)
     return id;
   const struct automaton_node *node = node_at(t, id);
@@ -404,7 +405,7 @@ static uint64_t count(const struct automaton_nodes *t, uint32_t id, uint64_t *kn
     return known[id];
   for (uint32_t i = 0; i + 1 < node->n; i++)
     known[id] += (node->edge[i + 1].low - node->edge[i].low) *
-                 count(t, node->edge[i].child, known, refs);
+                 count_words(t, node->edge[i].child, known, refs);
   return known[id];
 }
 
@@ -443,7 +444,7 @@ const char *automaton_nodes_check(const struct automaton_nodes *t, uint32_t root
   if (!known)
     return NULL;
   uint32_t *refs = (uint32_t *)(known + t->end);
-  *words = count(t, root, known, refs);
+  *words = count_words(t, root, known, refs);
   broken = check_refs(t, refs);
   budget_free(t->budget, BUDGET_OTHER, known, size);
   return broken;

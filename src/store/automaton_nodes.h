@@ -37,7 +37,7 @@ struct automaton_node {
  * by the first n_added of `edge`. `hash` is that of the result. */
 struct automaton_change {
   const struct automaton_node *old; /* NULL: no edges */
-  uint32_t from, gone, come, hash;
+  uint32_t from, n_removed, n_added, hash;
   struct automaton_edge edge[5];
 };
 
@@ -63,7 +63,7 @@ void automaton_nodes_close(struct automaton_nodes *);
 bool automaton_nodes_reserve(struct automaton_nodes *, uint64_t nodes, uint64_t edges);
 
 /* A quick, conservative test whether changed copies of any `nodes` nodes fit. */
-static inline bool automaton_nodes_room(const struct automaton_nodes *t, uint64_t nodes) {
+static inline bool automaton_nodes_fit(const struct automaton_nodes *t, uint64_t nodes) {
   uint64_t edges = t->widest + 2u;
   return t->nodes + nodes <= t->slots &&
          t->end + nodes * (3 + edges + edges / 4) <= t->capacity;
@@ -117,7 +117,7 @@ void automaton_change(struct automaton_change *, const struct automaton_node *, 
 /* Finds or creates the changed node. The caller gains a reference to it and gives up one to
  * `child`. If `unshared`, no other path uses node `id`; it may then be changed in place and
  * returned without a new reference. The memory must have been reserved. */
-uint32_t automaton_make(struct automaton_nodes *, uint32_t id, bool own,
+uint32_t automaton_make(struct automaton_nodes *, uint32_t id, bool unshared,
                         const struct automaton_change *, uint32_t child);
 
 /* Releases a reference. A node without references is freed and releases its children. */

@@ -15,7 +15,7 @@
 
 #include <string.h>
 
-enum { PIECE_BITS = 9, PIECES = 64 / PIECE_BITS /* per word */ };
+enum { FIELD_BITS = 9, FIELDS = 64 / FIELD_BITS /* per word */ };
 
 struct store {
   struct bits_table table;
@@ -41,12 +41,12 @@ static inline double chance(const struct store *s) {
 
 /* Computes the k bits of a state as a mask over a line. */
 static inline void pattern(uint32_t k, uint64_t hash, uint64_t bits[BITS_LINE_WORDS]) {
-  uint64_t pieces = 0;
+  uint64_t fields = 0;
   memset(bits, 0, BITS_LINE / 8);
-  for (uint32_t i = 0; i < k; i++, pieces >>= PIECE_BITS) {
-    if (i % PIECES == 0)
-      pieces = bits_mixed(hash, i);
-    bits[pieces >> 6 & (BITS_LINE_WORDS - 1)] |= UINT64_C(1) << (pieces & 63);
+  for (uint32_t i = 0; i < k; i++, fields >>= FIELD_BITS) {
+    if (i % FIELDS == 0)
+      fields = bits_mixed(hash, i);
+    bits[fields >> 6 & (BITS_LINE_WORDS - 1)] |= UINT64_C(1) << (fields & 63);
   }
 }
 
@@ -61,7 +61,7 @@ static inline uint64_t *line_of(const struct bits_table *t, uint64_t hash) {
 }
 
 static inline bool is_set(const struct bits_table *t, uint64_t hash) {
-  if (__builtin_expect(number_of_line(t, hash) >= t->made, 0))
+  if (__builtin_expect(number_of_line(t, hash) >= t->allocated, 0))
     return false;
   uint64_t bits[BITS_LINE_WORDS], missing = 0, *line = line_of(t, hash);
   pattern(t->k, hash, bits);
@@ -95,7 +95,7 @@ static void bitline_prefetch(const struct store_work *work, const uint64_t *hash
 /* Stores a new state. False if there is no memory for its line. */
 static inline bool put_new(struct store *s, uint64_t hash) {
   uint64_t line = number_of_line(&s->table, hash);
-  if (__builtin_expect(line >= s->table.made, 0) && !bits_make(&s->table, line + 1))
+  if (__builtin_expect(line >= s->table.allocated, 0) && !bits_reserve(&s->table, line + 1))
     return false;
   set(s, hash);
   return true;
@@ -108,11 +108,11 @@ static uint32_t bitline_put(struct store_work *work, struct rows *rows, uint32_t
     uint32_t end = to - from < BITS_BATCH ? to : from + BITS_BATCH;
     prefetch(&s->table, rows->hash + from, end - from);
     for (; from < end; from++) {
-      uint64_t own = bits_hash(&s->table, rows->hash[from]);
-      bool old = is_set(&s->table, own);
+      uint64_t hashed = bits_hash(&s->table, rows->hash[from]);
+      bool old = is_set(&s->table, hashed);
       rows->answer[from] = old ? STORE_OLD : STORE_NEW;
       rows->ref[from] = 0;
-      if (!old && !put_new(s, own))
+      if (!old && !put_new(s, hashed))
         return from;
     }
   }
@@ -155,8 +155,8 @@ const struct store_kind store_bitline = {
     .summary =
         "like bitstate, with a state's bits in one cache line; faster, but misses more states",
     .has = STORE_SAVES,
-    .least = 1,
-    .most = BITS_MOST,
+    .min_parameter = 1,
+    .max_parameter = BITS_MAX_K,
     .parameter = "bits set per state",
     .sized = true,
     .open = bitline_open,

@@ -50,7 +50,7 @@ static inline void set(struct bits_table *t, uint64_t hash) {
 
 static inline void prefetch(const struct bits_table *t, const uint64_t *hash, uint32_t n) {
   for (uint32_t r = 0; r < n; r++) {
-    uint64_t own = bits_hash(t, hash[r]), g = own, step = bits_mixed(own, 0) | 1;
+    uint64_t hashed = bits_hash(t, hash[r]), g = hashed, step = bits_mixed(hashed, 0) | 1;
     for (uint32_t i = 0; i < t->k; i++, g += step)
       prefetch_write(&t->word[bits_scale(g, t->bits) / 64]);
   }
@@ -67,12 +67,12 @@ static uint32_t bitstate_put(struct store_work *work, struct rows *rows, uint32_
     uint32_t end = to - from < BITS_BATCH ? to : from + BITS_BATCH;
     prefetch(t, rows->hash + from, end - from);
     for (; from < end; from++) {
-      uint64_t own = bits_hash(t, rows->hash[from]);
-      bool old = is_set(t, own);
+      uint64_t hashed = bits_hash(t, rows->hash[from]);
+      bool old = is_set(t, hashed);
       rows->answer[from] = old ? STORE_OLD : STORE_NEW;
       rows->ref[from] = 0;
       if (!old)
-        set(t, own);
+        set(t, hashed);
     }
   }
   return to;
@@ -108,8 +108,8 @@ const struct store_kind store_bitstate = {
     .name = "bitstate",
     .summary = "bitstate hashing: a few bits per state in a fixed-size table; may miss states",
     .has = STORE_SAVES,
-    .least = 1,
-    .most = BITS_MOST,
+    .min_parameter = 1,
+    .max_parameter = BITS_MAX_K,
     .parameter = "bits set per state",
     .sized = true,
     .open = bitstate_open,

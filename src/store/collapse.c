@@ -37,13 +37,13 @@ struct store {
 };
 
 /* Per-worker data. */
-struct own {
+struct collapse_worker {
   struct store_work base;
   struct relative row; /* the current row */
 };
 
-static inline struct own *own_of(struct store_work *work) {
-  return (struct own *)(void *)work;
+static inline struct collapse_worker *worker_of(struct store_work *work) {
+  return (struct collapse_worker *)(void *)work;
 }
 
 static void collapse_close(struct store *s) {
@@ -73,12 +73,12 @@ static struct store *collapse_open(const struct store_config *config) {
   return NULL;
 }
 
-static size_t own_bytes(const struct own *w) {
+static size_t worker_bytes(const struct collapse_worker *w) {
   return sizeof *w + w->row.size;
 }
 
 static struct store_work *collapse_begin(struct store *s) {
-  struct own *w = budget_alloc(s->budget, BUDGET_STORE, sizeof *w);
+  struct collapse_worker *w = budget_alloc(s->budget, BUDGET_STORE, sizeof *w);
   if (!w)
     return NULL;
   if (!relative_begin(&w->row, &s->tables)) {
@@ -86,38 +86,39 @@ static struct store_work *collapse_begin(struct store *s) {
     return NULL;
   }
   w->base.store = s;
-  s->work_bytes += own_bytes(w);
+  s->work_bytes += worker_bytes(w);
   return &w->base;
 }
 
 static void collapse_end(struct store_work *work) {
   struct store *s = work->store;
-  struct own *w = own_of(work);
-  s->work_bytes -= own_bytes(w);
+  struct collapse_worker *w = worker_of(work);
+  s->work_bytes -= worker_bytes(w);
   relative_end(&w->row);
   budget_free(s->budget, BUDGET_STORE, w, sizeof *w);
 }
 
-static inline uint64_t own_hash(const struct store *s, uint64_t hash) {
+static inline uint64_t masked_hash(const struct store *s, uint64_t hash) {
   return store_hash(s->hash_mask, hash);
 }
 
 static void collapse_prefetch(const struct store_work *work, const uint64_t *hash, uint32_t n) {
   const struct store *s = work->store;
   for (uint32_t i = 0; i < n; i++)
-    index_prefetch(&s->index, own_hash(s, hash[i]));
+    index_prefetch(&s->index, masked_hash(s, hash[i]));
 }
 
-static inline bool is_own(const void *context, uint64_t id) {
+static inline bool is_same_tuple(const void *context, uint64_t id) {
   const struct relative *w = context;
-  return tuples_same(&w->tables->tuples, id, w->tuple, w->seen);
+  return tuples_same(&w->tables->tuples, id, w->tuple, w->stored);
 }
 
 /* Stores the current row. False, and it is not stored, if memory ran out. */
-static bool insert(struct own *w, enum relative_result numbered, uint64_t hash, uint64_t *end) {
+static bool insert(struct collapse_worker *w, enum relative_result numbered, uint64_t hash,
+                   uint64_t *end) {
   struct store *s = w->base.store;
   uint64_t id = s->tables.tuples.n;
-  if (!extra_make(&s->extra, id))
+  if (!extra_reserve(&s->extra, id))
     return false;
   if ((numbered == RELATIVE_WIDE || s->tables.tuples.epochs == 0) && !relative_widen(&w->row))
     return false;
@@ -129,16 +130,16 @@ static bool insert(struct own *w, enum relative_result numbered, uint64_t hash, 
 
 /* Looks a row up by the numbers of its parts, and stores it if it is new. False if memory ran
  * out. */
-INDEX_INLINE bool put_row(struct own *w, struct rows *rows, uint32_t i, uint64_t hash,
-                          bool wide) {
+INDEX_INLINE bool put_row(struct collapse_worker *w, struct rows *rows, uint32_t i,
+                          uint64_t hash, bool wide) {
   struct store *s = w->base.store;
-  struct single row = relative_take(&s->tables, &w->row, rows, i);
+  struct single row = relative_select(&s->tables, &w->row, rows, i);
   enum relative_result numbered = relative_number(&s->tables, &w->row, &row, true, wide);
   uint64_t *end = NULL, id = INDEX_NONE;
   if (numbered == RELATIVE_NONE)
     return false;
   if (numbered == RELATIVE_FITS)
-    id = index_find(&s->index, hash, is_own, &w->row, wide, &end);
+    id = index_find(&s->index, hash, is_same_tuple, &w->row, wide, &end);
   rows->answer[i] = id == INDEX_NONE ? STORE_NEW : STORE_OLD;
   rows->ref[i] = id == INDEX_NONE ? s->tables.tuples.n : id;
   return id != INDEX_NONE || insert(w, numbered, hash, end);
@@ -147,66 +148,68 @@ INDEX_INLINE bool put_row(struct own *w, struct rows *rows, uint32_t i, uint64_t
 /* Probes the index for n rows, starting at `from`, and compares them with the candidates.
  * Matches are answered as old. The other rows, nearly always new states, are provisionally
  * marked new. */
-INDEX_INLINE void recognise(struct own *w, struct rows *rows, struct glance *g, uint32_t from,
-                            uint32_t n, bool wide) {
+INDEX_INLINE void match_candidates(struct collapse_worker *w, struct rows *rows,
+                                   struct batch_probe *probe, uint32_t from, uint32_t n,
+                                   bool wide) {
   const struct store *s = w->base.store;
   uint8_t *answer = rows->answer;
   uint64_t *ref = rows->ref;
   memset(answer + from, STORE_NEW, n);
-  glance_rows(&s->index, n, g, wide);
-  for (uint32_t k = 0; k < g->n_likely; k++)
-    tuples_prefetch(&s->tables.tuples, g->id[k]);
-  for (uint32_t k = 0; k < g->n_likely; k++) {
-    uint32_t i = from + g->likely[k];
-    struct single row = relative_take(&s->tables, &w->row, rows, i);
-    if (__builtin_expect(relative_is(&s->tables, &w->row, &row, g->id[k], wide), 1)) {
+  batch_probe_rows(&s->index, n, probe, wide);
+  for (uint32_t k = 0; k < probe->n_likely; k++)
+    tuples_prefetch(&s->tables.tuples, probe->id[k]);
+  for (uint32_t k = 0; k < probe->n_likely; k++) {
+    uint32_t i = from + probe->likely[k];
+    struct single row = relative_select(&s->tables, &w->row, rows, i);
+    if (__builtin_expect(relative_matches(&s->tables, &w->row, &row, probe->id[k], wide), 1)) {
       answer[i] = STORE_OLD;
-      ref[i] = g->id[k];
+      ref[i] = probe->id[k];
     }
   }
 }
 
 /* Puts n rows, starting at `from`, whose masked hashes are in the probe. Returns the first
  * unanswered row. */
-INDEX_INLINE uint32_t put_rows(struct own *w, struct rows *rows, struct glance *g,
-                               uint32_t from, uint32_t n, bool wide) {
-  uint32_t rest[GLANCE_ROWS] = {0}, n_rest = 0;
+INDEX_INLINE uint32_t put_rows(struct collapse_worker *w, struct rows *rows,
+                               struct batch_probe *probe, uint32_t from, uint32_t n,
+                               bool wide) {
+  uint32_t rest[BATCH_PROBE_ROWS] = {0}, n_rest = 0;
   const uint8_t *answer = rows->answer;
-  recognise(w, rows, g, from, n, wide);
+  match_candidates(w, rows, probe, from, n, wide);
   for (uint32_t k = 0; k < n; k++) {
     rest[n_rest] = from + k;
     n_rest += answer[from + k] == STORE_NEW;
   }
   for (uint32_t k = 0; k < n_rest; k++) {
     uint32_t i = rest[k];
-    if (!put_row(w, rows, i, g->hash[i - from], wide))
+    if (!put_row(w, rows, i, probe->hash[i - from], wide))
       return i;
   }
   return from + n;
 }
 
-INDEX_WIDE static uint32_t put_wide(struct own *w, struct rows *rows, struct glance *g,
-                                    uint32_t from, uint32_t n) {
+INDEX_WIDE static uint32_t put_wide(struct collapse_worker *w, struct rows *rows,
+                                    struct batch_probe *probe, uint32_t from, uint32_t n) {
   if (n == 1)
-    return from + put_row(w, rows, from, g->hash[0], true);
-  return put_rows(w, rows, g, from, n, true);
+    return from + put_row(w, rows, from, probe->hash[0], true);
+  return put_rows(w, rows, probe, from, n, true);
 }
 
-static uint32_t put_plain(struct own *w, struct rows *rows, struct glance *g, uint32_t from,
-                          uint32_t n) {
-  return put_rows(w, rows, g, from, n, false);
+static uint32_t put_plain(struct collapse_worker *w, struct rows *rows,
+                          struct batch_probe *probe, uint32_t from, uint32_t n) {
+  return put_rows(w, rows, probe, from, n, false);
 }
 
 static uint32_t collapse_put(struct store_work *work, struct rows *rows, uint32_t from,
                              uint32_t to) {
-  struct own *w = own_of(work);
+  struct collapse_worker *w = worker_of(work);
   const struct store *s = work->store;
-  struct glance g;
+  struct batch_probe probe;
   while (from < to) {
-    uint32_t n = to - from < GLANCE_ROWS ? to - from : GLANCE_ROWS;
+    uint32_t n = to - from < BATCH_PROBE_ROWS ? to - from : BATCH_PROBE_ROWS;
     for (uint32_t i = 0; i < n; i++)
-      g.hash[i] = own_hash(s, rows->hash[from + i]);
-    uint32_t done = (s->wide ? put_wide : put_plain)(w, rows, &g, from, n);
+      probe.hash[i] = masked_hash(s, rows->hash[from + i]);
+    uint32_t done = (s->wide ? put_wide : put_plain)(w, rows, &probe, from, n);
     if (done < from + n)
       return done;
     from = done;
@@ -217,7 +220,7 @@ static uint32_t collapse_put(struct store_work *work, struct rows *rows, uint32_
 INDEX_INLINE void guess_all(const struct store *s, const uint64_t *hash, uint32_t n,
                             uint64_t *ref, bool wide) {
   for (uint32_t i = 0; i < n; i++) {
-    ref[i] = glance_one(&s->index, own_hash(s, hash[i]), wide);
+    ref[i] = batch_probe_one(&s->index, masked_hash(s, hash[i]), wide);
     if (ref[i] != STORE_NONE)
       tuples_prefetch(&s->tables.tuples, ref[i]);
   }
@@ -241,40 +244,40 @@ static void collapse_guess(struct store_work *work, struct rows *rows, uint32_t 
 }
 
 /* The id of the current row, found by the numbers of its parts, or STORE_NONE. */
-INDEX_INLINE uint64_t find_row(struct own *w, const struct single *row, uint64_t hash,
-                               bool wide) {
+INDEX_INLINE uint64_t find_row(struct collapse_worker *w, const struct single *row,
+                               uint64_t hash, bool wide) {
   struct store *s = w->base.store;
   uint64_t *end;
   if (s->tables.tuples.n == 0 ||
       relative_number(&s->tables, &w->row, row, false, wide) != RELATIVE_FITS)
     return STORE_NONE;
-  return index_find(&s->index, own_hash(s, hash), is_own, &w->row, wide, &end);
+  return index_find(&s->index, masked_hash(s, hash), is_same_tuple, &w->row, wide, &end);
 }
 
-INDEX_INLINE void confirm_all(struct own *w, struct rows *rows, uint32_t from, uint32_t to,
-                              bool wide) {
+INDEX_INLINE void confirm_all(struct collapse_worker *w, struct rows *rows, uint32_t from,
+                              uint32_t to, bool wide) {
   struct store *s = w->base.store;
   uint8_t *answer = rows->answer;
   uint64_t *ref = rows->ref;
   for (uint32_t i = from; i < to; i++) {
     answer[i] = STORE_NEW;
-    if (ref[i] == STORE_NONE && s->index.n_strays == 0)
+    if (ref[i] == STORE_NONE && s->index.n_overflow == 0)
       continue;
-    struct single row = relative_take(&s->tables, &w->row, rows, i);
-    if (ref[i] == STORE_NONE || !relative_is(&s->tables, &w->row, &row, ref[i], wide))
+    struct single row = relative_select(&s->tables, &w->row, rows, i);
+    if (ref[i] == STORE_NONE || !relative_matches(&s->tables, &w->row, &row, ref[i], wide))
       ref[i] = find_row(w, &row, rows->hash[i], wide);
     answer[i] = ref[i] == STORE_NONE ? STORE_NEW : STORE_OLD;
   }
 }
 
-INDEX_WIDE static void confirm_wide(struct own *w, struct rows *rows, uint32_t from,
+INDEX_WIDE static void confirm_wide(struct collapse_worker *w, struct rows *rows, uint32_t from,
                                     uint32_t to) {
   confirm_all(w, rows, from, to, true);
 }
 
 static void collapse_confirm(struct store_work *work, struct rows *rows, uint32_t from,
                              uint32_t to) {
-  struct own *w = own_of(work);
+  struct collapse_worker *w = worker_of(work);
   if (work->store->wide)
     confirm_wide(w, rows, from, to);
   else
@@ -284,7 +287,7 @@ static void collapse_confirm(struct store_work *work, struct rows *rows, uint32_
 static void collapse_find(struct store_work *work, struct rows *rows, uint32_t from,
                           uint32_t to) {
   for (uint32_t end; from < to; from = end) {
-    end = to - from < GLANCE_ROWS ? to : from + GLANCE_ROWS;
+    end = to - from < BATCH_PROBE_ROWS ? to : from + BATCH_PROBE_ROWS;
     collapse_guess(work, rows, from, end);
     collapse_confirm(work, rows, from, end);
   }
@@ -292,9 +295,9 @@ static void collapse_find(struct store_work *work, struct rows *rows, uint32_t f
 
 static uint32_t collapse_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   const struct store *s = work->store;
-  if (ref >= s->tables.tuples.n || !relative_assemble(&own_of(work)->row, ref))
+  if (ref >= s->tables.tuples.n || !relative_assemble(&worker_of(work)->row, ref))
     return 0;
-  return parts_unrow(&own_of(work)->row.parts, row);
+  return parts_unrow(&worker_of(work)->row.parts, row);
 }
 
 static uint64_t collapse_bits(const struct store_work *work, uint64_t ref) {
@@ -325,7 +328,7 @@ static const char *collapse_check(struct store_work *work) {
   const char *broken = index_check(&s->index);
   if (!broken && s->index.entries + s->index.lost != s->tables.tuples.n)
     broken = "collapse: the index and the number of states differ";
-  return broken ? broken : relative_check(&own_of(work)->row);
+  return broken ? broken : relative_check(&worker_of(work)->row);
 }
 
 static void collapse_save(const struct store *s, struct sink *sink) {

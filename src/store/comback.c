@@ -30,9 +30,9 @@
 #include <assert.h>
 #include <string.h>
 
-#define ROWS   1152u /* rows that are looked up together */
-#define APART  8u    /* the initial default for the events between anchors */
-#define CACHED 256u  /* the default size of the cache, in states */
+#define ROWS       1152u /* rows that are looked up together */
+#define ANCHOR_GAP 8u    /* the initial default for the events between anchors */
+#define CACHED     256u  /* the default size of the cache, in states */
 
 struct store {
   struct budget *budget;
@@ -42,12 +42,12 @@ struct store {
   uint64_t hash_mask; /* for tests; 0: all bits */
   uint64_t cached;    /* states in each worker's cache */
   bool shortens, numbers, backward;
-  bool chooses;        /* the distance between anchors is chosen automatically */
+  bool auto_anchors;   /* the distance between anchors is chosen automatically */
   uint64_t work_bytes; /* of all workers */
 };
 
 /* Per-worker data. */
-struct own {
+struct comback_worker {
   struct store_work base;
   struct rebuild rebuild;
   uint64_t states; /* states stored before the current rows */
@@ -59,13 +59,14 @@ struct own {
   struct rows *rows;
 };
 
-static inline struct own *own_of(struct store_work *work) {
-  return (struct own *)(void *)work;
+static inline struct comback_worker *worker_of(struct store_work *work) {
+  return (struct comback_worker *)(void *)work;
 }
 
-static size_t own_bytes(const struct store *s) {
+static size_t worker_bytes(const struct store *s) {
   size_t rows = s->back.hash == NULL ? 0 : 2 * (size_t)pack_stride(s->back.pack);
-  return sizeof(struct own) + rows + ROWS * sizeof(uint32_t) + pack_room(s->back.pack) + 16;
+  return sizeof(struct comback_worker) + rows + ROWS * sizeof(uint32_t) +
+         pack_spacing(s->back.pack) + 16;
 }
 
 static void comback_close(struct store *s) {
@@ -101,33 +102,33 @@ static struct store *comback_open(const struct store_config *config) {
   s->back.index = &s->index;
   s->back.hash_mask = s->hash_mask;
   s->back.hash = config->rebuild.variants & STORE_ACTIONS ? config->hash : NULL;
-  s->chooses = config->rebuild.anchors == 0;
-  s->back.apart = s->chooses                                    ? APART
-                  : config->rebuild.anchors == STORE_NO_ANCHORS ? 0
-                                                                : config->rebuild.anchors;
+  s->auto_anchors = config->rebuild.anchors == 0;
+  s->back.anchor_gap = s->auto_anchors                               ? ANCHOR_GAP
+                       : config->rebuild.anchors == STORE_NO_ANCHORS ? 0
+                                                                     : config->rebuild.anchors;
   return s;
 }
 
 static void comback_end(struct store_work *work) {
   struct store *s = work->store;
-  rebuild_close(&own_of(work)->rebuild);
-  s->work_bytes -= own_bytes(s);
-  budget_free(s->budget, BUDGET_STORE, work, own_bytes(s));
+  rebuild_close(&worker_of(work)->rebuild);
+  s->work_bytes -= worker_bytes(s);
+  budget_free(s->budget, BUDGET_STORE, work, worker_bytes(s));
 }
 
 static struct store_work *comback_begin(struct store *s) {
-  struct own *own = budget_alloc(s->budget, BUDGET_STORE, own_bytes(s));
-  if (own == NULL)
+  struct comback_worker *worker = budget_alloc(s->budget, BUDGET_STORE, worker_bytes(s));
+  if (worker == NULL)
     return NULL;
-  own->base.store = s;
-  own->fresh = (uint32_t *)(own + 1);
-  own->row[0] = (uint8_t *)(own->fresh + ROWS);
-  own->row[1] = own->row[0] + (s->back.hash == NULL ? 0 : pack_stride(s->back.pack));
-  own->packed = own->row[1] + (s->back.hash == NULL ? 0 : pack_stride(s->back.pack));
-  s->work_bytes += own_bytes(s);
-  if (rebuild_open(&own->rebuild, &s->back, s->cached))
-    return &own->base;
-  comback_end(&own->base);
+  worker->base.store = s;
+  worker->fresh = (uint32_t *)(worker + 1);
+  worker->row[0] = (uint8_t *)(worker->fresh + ROWS);
+  worker->row[1] = worker->row[0] + (s->back.hash == NULL ? 0 : pack_stride(s->back.pack));
+  worker->packed = worker->row[1] + (s->back.hash == NULL ? 0 : pack_stride(s->back.pack));
+  s->work_bytes += worker_bytes(s);
+  if (rebuild_open(&worker->rebuild, &s->back, s->cached))
+    return &worker->base;
+  comback_end(&worker->base);
   return NULL;
 }
 
@@ -141,15 +142,15 @@ static void comback_prefetch(const struct store_work *work, const uint64_t *hash
 
 /* The row being looked up. */
 struct sought {
-  struct own *own;
+  struct comback_worker *own;
   uint32_t row;
 };
 
-static void pack_one(struct own *own, uint32_t i) {
-  const struct rows *rows = own->rows;
-  if (own->bytes == 0)
-    own->bytes = pack_row(own->base.store->back.pack, rows_at(rows, i),
-                          rows->batch.edge[i].length, own->packed);
+static void pack_one(struct comback_worker *worker, uint32_t i) {
+  const struct rows *rows = worker->rows;
+  if (worker->bytes == 0)
+    worker->bytes = pack_row(worker->base.store->back.pack, rows_at(rows, i),
+                             rows->batch.edge[i].length, worker->packed);
 }
 
 static bool is_row(const struct rows *rows, uint32_t i, const uint8_t *row, uint32_t length) {
@@ -159,14 +160,15 @@ static bool is_row(const struct rows *rows, uint32_t i, const uint8_t *row, uint
 /* The event to record for row i, whose parent must be stored. For variant 5 this counts the
  * earlier outcomes with the same hash. They are usually the preceding rows of the batch; any
  * others are fired. */
-static struct ts_event event_of(struct own *own, const struct rows *rows, uint32_t i) {
-  const struct store *s = own->base.store;
+static struct ts_event event_of(struct comback_worker *worker, const struct rows *rows,
+                                uint32_t i) {
+  const struct store *s = worker->base.store;
   struct ts_event event = rows->batch.edge[i].event;
   uint64_t hash = store_hash(s->hash_mask, rows->hash[i]);
   uint32_t before = 0, left = event.choice;
   if (s->back.hash == NULL || event.choice == 0)
     return event;
-  for (uint32_t k = i; left > 1 && k-- > own->first; left--) {
+  for (uint32_t k = i; left > 1 && k-- > worker->first; left--) {
     struct ts_event other = rows->batch.edge[k].event;
     if (rows->parent[k] != rows->parent[i] || other.action != event.action ||
         other.choice != left - 1)
@@ -175,9 +177,9 @@ static struct ts_event event_of(struct own *own, const struct rows *rows, uint32
   }
   event.choice = left;
   if (left > 1) {
-    uint32_t length = rebuild_state(&own->rebuild, rows->parent[i], own->row[0]);
-    before +=
-        choices_before(&own->base.store->back, own->row[0], length, event, hash, own->row[1]);
+    uint32_t length = rebuild_state(&worker->rebuild, rows->parent[i], worker->row[0]);
+    before += choices_before(&worker->base.store->back, worker->row[0], length, event, hash,
+                             worker->row[1]);
   }
   event.choice = 1 + before;
   return event;
@@ -185,9 +187,10 @@ static struct ts_event event_of(struct own *own, const struct rows *rows, uint32
 
 /* Variant 1: gives a matched state the backedge of row i if that shortens its path. Paths are
  * measured only to the nearest state kept in full, since that is what reconstruction costs. */
-static void shorten(struct own *own, const struct rows *rows, uint32_t i, uint64_t state) {
+static void shorten(struct comback_worker *worker, const struct rows *rows, uint32_t i,
+                    uint64_t state) {
   enum { MOST = 1 << 20 };
-  struct store *s = own->base.store;
+  struct store *s = worker->base.store;
   struct back *b = &s->back;
   uint64_t parent = rows->has_parents ? rows->parent[i] : STORE_NONE;
   if (!s->shortens || parent == STORE_NONE || b->ts == NULL)
@@ -196,59 +199,61 @@ static void shorten(struct own *own, const struct rows *rows, uint32_t i, uint64
   if (now < 2 || back_distance(b, parent, now - 1) >= now - 1)
     return;
   struct backedge edge = {.parent = parent};
-  if (events_number(&b->events, event_of(own, rows, i), &edge.event))
+  if (events_number(&b->events, event_of(worker, rows, i), &edge.event))
     backedges_set(&b->edges, state, edge);
 }
 
-static void answer_old(struct own *own, uint32_t i, uint64_t state) {
-  struct rows *rows = own->rows;
+static void answer_old(struct comback_worker *worker, uint32_t i, uint64_t state) {
+  struct rows *rows = worker->rows;
   rows->answer[i] = STORE_OLD;
   rows->ref[i] = state;
-  shorten(own, rows, i, state);
+  shorten(worker, rows, i, state);
 }
 
 /* Caches a reconstructed state, because a state that was matched once is soon matched again.
  * Compared with caching only new states, depth-first search on ten models takes 0.71 of the
  * time (geometric mean; 0.23 to 0.94). Breadth-first search is unaffected. */
-static void keep(struct own *own, uint64_t state, const uint8_t *row, uint32_t length) {
-  if (own->rebuild.cache.places == 0 || length == 0)
+static void cache_state(struct comback_worker *worker, uint64_t state, const uint8_t *row,
+                        uint32_t length) {
+  if (worker->rebuild.cache.slots == 0 || length == 0)
     return;
-  rebuild_keep(&own->rebuild, state, own->packed,
-               pack_row(own->base.store->back.pack, row, length, own->packed));
-  own->bytes = 0;
+  rebuild_keep(&worker->rebuild, state, worker->packed,
+               pack_row(worker->base.store->back.pack, row, length, worker->packed));
+  worker->bytes = 0;
 }
 
 /* Compares a reconstructed state with all rows that requested it. */
-static void found(void *context, uint64_t state, uint32_t want, const uint8_t *row,
-                  uint32_t length) {
-  struct own *own = context;
-  const struct rebuild *r = &own->rebuild;
-  keep(own, state, row, length);
-  for (; want != REBUILD_NONE; want = r->want[want].next) {
-    uint32_t i = r->want[want].row;
-    if (own->rows->answer[i] == STORE_NEW && is_row(own->rows, i, row, length))
-      answer_old(own, i, state);
+static void compare_rebuilt(void *context, uint64_t state, uint32_t request, const uint8_t *row,
+                            uint32_t length) {
+  struct comback_worker *worker = context;
+  const struct rebuild *r = &worker->rebuild;
+  cache_state(worker, state, row, length);
+  for (; request != REBUILD_NONE; request = r->request[request].next) {
+    uint32_t i = r->request[request].row;
+    if (worker->rows->answer[i] == STORE_NEW && is_row(worker->rows, i, row, length))
+      answer_old(worker, i, state);
   }
 }
 
 /* Reconstructs and compares a state whose path is too long for rebuild_add(). */
-static void rebuild_alone(struct own *own, uint64_t state, uint32_t i) {
-  struct rebuild *r = &own->rebuild;
+static void rebuild_alone(struct comback_worker *worker, uint64_t state, uint32_t i) {
+  struct rebuild *r = &worker->rebuild;
   uint32_t length = rebuild_state(r, state, r->row[0]);
-  if (is_row(own->rows, i, r->row[0], length))
-    answer_old(own, i, state);
+  if (is_row(worker->rows, i, r->row[0], length))
+    answer_old(worker, i, state);
 }
 
 /* Compares the row with a state by undoing events, if that is enabled and possible. */
-static enum rebuild_answer undo(const struct sought *sought, uint64_t state) {
-  struct own *own = sought->own;
-  if (!own->base.store->backward || !rebuild_undoes(&own->rebuild))
-    return REBUILD_OPEN;
-  enum rebuild_answer answer = rebuild_is(&own->rebuild, state, rows_at(own->rows, sought->row),
-                                          own->rows->batch.edge[sought->row].length);
+static enum rebuild_answer compare_backward(const struct sought *sought, uint64_t state) {
+  struct comback_worker *worker = sought->own;
+  if (!worker->base.store->backward || !rebuild_can_undo(&worker->rebuild))
+    return REBUILD_UNDECIDED;
+  enum rebuild_answer answer =
+      rebuild_compare(&worker->rebuild, state, rows_at(worker->rows, sought->row),
+                      worker->rows->batch.edge[sought->row].length);
   if (answer == REBUILD_SAME) {
-    pack_one(own, sought->row);
-    rebuild_keep(&own->rebuild, state, own->packed, own->bytes);
+    pack_one(worker, sought->row);
+    rebuild_keep(&worker->rebuild, state, worker->packed, worker->bytes);
   }
   return answer;
 }
@@ -257,53 +262,54 @@ static enum rebuild_answer undo(const struct sought *sought, uint64_t state) {
  * candidate's reconstruction and returns false; compare_rebuilt() may answer the row later. */
 static inline bool is_known_same(const void *context, uint64_t state) {
   const struct sought *sought = context;
-  struct own *own = sought->own;
-  struct rebuild *r = &own->rebuild;
+  struct comback_worker *worker = sought->own;
+  struct rebuild *r = &worker->rebuild;
   const struct back *b = r->back;
   const uint8_t *known = back_known(b, state);
   if (known == NULL)
     known = rebuild_cached(r, state);
   if (known != NULL) {
-    pack_one(own, sought->row);
-    return back_same(b, known, own->packed, own->bytes);
+    pack_one(worker, sought->row);
+    return back_same(b, known, worker->packed, worker->bytes);
   }
-  const enum rebuild_answer undone = undo(sought, state);
-  if (undone != REBUILD_OPEN)
+  const enum rebuild_answer undone = compare_backward(sought, state);
+  if (undone != REBUILD_UNDECIDED)
     return undone == REBUILD_SAME;
   if (rebuild_add(r, state, sought->row))
     return false;
-  rebuild_all(r, found, own);
-  if (own->rows->answer[sought->row] == STORE_NEW && !rebuild_add(r, state, sought->row))
-    rebuild_alone(own, state, sought->row);
-  return own->rows->answer[sought->row] == STORE_OLD;
+  rebuild_all(r, compare_rebuilt, worker);
+  if (worker->rows->answer[sought->row] == STORE_NEW && !rebuild_add(r, state, sought->row))
+    rebuild_alone(worker, state, sought->row);
+  return worker->rows->answer[sought->row] == STORE_OLD;
 }
 
 /* Answers rows [from, to) without storing any. */
-static void look_up(struct own *own, struct rows *rows, uint32_t from, uint32_t to) {
+static void look_up(struct comback_worker *worker, struct rows *rows, uint32_t from,
+                    uint32_t to) {
   enum { AHEAD = 16 };
-  struct store *s = own->base.store;
-  own->rows = rows;
-  own->first = from;
+  struct store *s = worker->base.store;
+  worker->rows = rows;
+  worker->first = from;
   for (uint32_t i = from; i < to; i++) {
-    struct sought sought = {own, i};
+    struct sought sought = {worker, i};
     uint64_t *end;
     if (i + AHEAD < to)
       index_prefetch(&s->index, store_hash(s->hash_mask, rows->hash[i + AHEAD]));
-    own->bytes = 0;
+    worker->bytes = 0;
     rows->answer[i] = STORE_NEW;
     rows->ref[i] = STORE_NONE;
     uint64_t state = index_find(&s->index, store_hash(s->hash_mask, rows->hash[i]),
                                 is_known_same, &sought, false, &end);
     if (state != INDEX_NONE && rows->answer[i] == STORE_NEW)
-      answer_old(own, i, state);
+      answer_old(worker, i, state);
   }
-  if (own->rebuild.n > 0)
-    rebuild_all(&own->rebuild, found, own);
+  if (worker->rebuild.n > 0)
+    rebuild_all(&worker->rebuild, compare_rebuilt, worker);
 }
 
 static void comback_find(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
-  look_up(own_of(work), rows, from, to);
+  look_up(worker_of(work), rows, from, to);
 }
 
 /* ---- storing ---- */
@@ -311,20 +317,20 @@ static void comback_find(struct store_work *work, struct rows *rows, uint32_t fr
 /* Whether the row equals a state that was stored for an earlier row of this batch. */
 static inline bool is_fresh_same(const void *context, uint64_t state) {
   const struct sought *sought = context;
-  const struct own *own = sought->own;
-  const struct rows *rows = own->rows;
-  if (state < own->states)
+  const struct comback_worker *worker = sought->own;
+  const struct rows *rows = worker->rows;
+  if (state < worker->states)
     return false; /* look_up() has compared it */
-  uint32_t row = own->fresh[state - own->states];
+  uint32_t row = worker->fresh[state - worker->states];
   return is_row(rows, row, rows_at(rows, sought->row), rows->batch.edge[sought->row].length);
 }
 
-static struct back_way way_of(struct own *own, uint32_t i) {
-  const struct rows *rows = own->rows;
-  struct back_way way = {BACKEDGES_NONE, rows->batch.edge[i].event};
+static struct back_origin origin_of(struct comback_worker *worker, uint32_t i) {
+  const struct rows *rows = worker->rows;
+  struct back_origin origin = {BACKEDGES_NONE, rows->batch.edge[i].event};
   if (rows->has_parents && rows->parent[i] != STORE_NONE)
-    way = (struct back_way){rows->parent[i], event_of(own, rows, i)};
-  return way;
+    origin = (struct back_origin){rows->parent[i], event_of(worker, rows, i)};
+  return origin;
 }
 
 /* Adjusts the distance between anchors from time to time, unless the user fixed it. The target
@@ -332,45 +338,45 @@ static struct back_way way_of(struct own *own, uint32_t i) {
  * lower while there are few states, since fixed costs weigh more then. */
 static void space_anchors(struct store *s) {
   /* BYTES, FEW and INDEX are in sixteenths of a byte */
-  enum { BYTES = 234, FEW = 230, INDEX = 171, LEAST = 4, OFTEN = 1024 };
+  enum { BYTES = 234, FEW = 230, INDEX = 171, MIN_GAP = 4, PERIOD = 1024 };
   struct back *b = &s->back;
   uint64_t n = b->edges.n, taken = backedges_reserved(&b->edges) * 16 / (n + 1) + INDEX;
   uint64_t whole = vectors_used(&b->whole) * 16 / (b->whole.n + 1);
-  if (!s->chooses || n % OFTEN != OFTEN / 2)
+  if (!s->auto_anchors || n % PERIOD != PERIOD / 2)
     return;
   uint64_t most = n < 1 << 16 ? FEW : BYTES;
-  b->apart = taken + 1 < most ? whole / (most - taken) : whole;
-  b->apart = b->apart < LEAST ? LEAST : b->apart;
+  b->anchor_gap = taken + 1 < most ? whole / (most - taken) : whole;
+  b->anchor_gap = b->anchor_gap < MIN_GAP ? MIN_GAP : b->anchor_gap;
 }
 
 /* Stores row i. False, and it is not stored, if memory ran out. */
-static bool insert(struct own *own, uint32_t i, uint64_t hash, uint64_t *end) {
-  struct store *s = own->base.store;
+static bool insert(struct comback_worker *worker, uint32_t i, uint64_t hash, uint64_t *end) {
+  struct store *s = worker->base.store;
   struct back_next next;
   uint64_t state = s->back.edges.n;
-  own->bytes = 0;
+  worker->bytes = 0;
   space_anchors(s);
-  pack_one(own, i);
-  if (!extra_make(&s->extra, state) ||
-      !back_make(&s->back, way_of(own, i), own->bytes, &next) ||
+  pack_one(worker, i);
+  if (!extra_reserve(&s->extra, state) ||
+      !back_reserve(&s->back, origin_of(worker, i), worker->bytes, &next) ||
       !index_insert_at(&s->index, hash, state, end))
     return false;
-  back_add(&s->back, &next, own->packed, own->bytes);
+  back_add(&s->back, &next, worker->packed, worker->bytes);
   if (!next.whole)
-    rebuild_keep(&own->rebuild, state, own->packed, own->bytes);
-  own->rows->ref[i] = state;
-  own->fresh[state - own->states] = i;
+    rebuild_keep(&worker->rebuild, state, worker->packed, worker->bytes);
+  worker->rows->ref[i] = state;
+  worker->fresh[state - worker->states] = i;
   return true;
 }
 
-static bool put_new(struct own *own, uint32_t i) {
-  struct store *s = own->base.store;
-  struct rows *rows = own->rows;
-  struct sought sought = {own, i};
+static bool put_new(struct comback_worker *worker, uint32_t i) {
+  struct store *s = worker->base.store;
+  struct rows *rows = worker->rows;
+  struct sought sought = {worker, i};
   uint64_t *end, hash = store_hash(s->hash_mask, rows->hash[i]);
   uint64_t state = index_find(&s->index, hash, is_fresh_same, &sought, false, &end);
   if (state == INDEX_NONE)
-    return insert(own, i, hash, end);
+    return insert(worker, i, hash, end);
   rows->answer[i] = STORE_OLD;
   rows->ref[i] = state;
   return true;
@@ -378,13 +384,13 @@ static bool put_new(struct own *own, uint32_t i) {
 
 static uint32_t comback_put(struct store_work *work, struct rows *rows, uint32_t from,
                             uint32_t to) {
-  struct own *own = own_of(work);
+  struct comback_worker *worker = worker_of(work);
   for (uint32_t end; from < to; from = end) {
     end = to - from < ROWS ? to : from + ROWS;
-    look_up(own, rows, from, end);
-    own->states = work->store->back.edges.n;
+    look_up(worker, rows, from, end);
+    worker->states = work->store->back.edges.n;
     for (uint32_t i = from; i < end; i++)
-      if (rows->answer[i] == STORE_NEW && !put_new(own, i))
+      if (rows->answer[i] == STORE_NEW && !put_new(worker, i))
         return i;
   }
   return to;
@@ -396,7 +402,7 @@ static uint32_t comback_get(struct store_work *work, uint64_t ref, uint8_t *row)
   struct store *s = work->store;
   if (ref >= s->back.edges.n)
     return 0;
-  return rebuild_state(&own_of(work)->rebuild, ref, row);
+  return rebuild_state(&worker_of(work)->rebuild, ref, row);
 }
 
 static void comback_shed(struct store_work *work, uint64_t first) {
@@ -429,7 +435,7 @@ static void comback_usage(const struct store *s, struct store_usage *usage) {
 static const char *comback_check(struct store_work *work) {
   enum { SAMPLE = 64 };
   struct store *s = work->store;
-  struct rebuild *r = &own_of(work)->rebuild;
+  struct rebuild *r = &worker_of(work)->rebuild;
   const struct ts *ts = s->back.ts;
   uint64_t n = s->back.edges.n, step = n / SAMPLE + 1;
   bool empty = ts != NULL && ts->shape->max_bytes == 0;

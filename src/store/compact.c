@@ -24,21 +24,21 @@ struct store {
   struct values values;
   uint64_t states; /* states accepted as new */
   /* The expected number of omitted states. */
-  double wrong;
-  double one;         /* probability that a hash has a given value */
-  uint64_t hash_mask; /* for tests; 0: all bits */
-  uint32_t hash_bits; /* for tests; 64: all bits */
-  bool automatic;     /* the width may shrink */
-  uint64_t moving;    /* states that migrate here from a store that frees memory as they do */
+  double omissions;
+  double value_chance; /* probability that a hash has a given value */
+  uint64_t hash_mask;  /* for tests; 0: all bits */
+  uint32_t hash_bits;  /* for tests; 64: all bits */
+  bool automatic;      /* the width may shrink */
+  uint64_t migrating;  /* states that migrate here from a store that frees memory as they do */
 };
 
 /* Must be called whenever the width changes. */
 static void set_chance(struct store *s) {
   uint32_t width = s->values.layout.width, bits = width < s->hash_bits ? width : s->hash_bits;
-  s->one = 1 / ((double)(UINT64_C(1) << (bits - 1)) * 2);
+  s->value_chance = 1 / ((double)(UINT64_C(1) << (bits - 1)) * 2);
 }
 
-static inline uint64_t own_hash(const struct store *s, uint64_t hash) {
+static inline uint64_t masked_hash(const struct store *s, uint64_t hash) {
   return store_hash(s->hash_mask, hash) & s->values.kept;
 }
 
@@ -51,35 +51,38 @@ static bool narrow(struct store *s) {
 
 /* Whether to drop bits rather than grow: growing would take more than a quarter of the free
  * budget, and the values are wider than is needed to distinguish the states. */
-static bool is_dear(const struct values *v) {
-  enum { SURE = 10 }; /* with 2 log2 n + SAFE_BITS bits, 1 search in 2000 has an omission */
+static bool should_narrow(const struct values *v) {
+  enum {
+    SAFE_BITS = 10
+  }; /* with 2 log2 n + SAFE_BITS bits, 1 search in 2000 has an omission */
   uint64_t left = budget_left_nominal(v->budget);
   uint32_t log = 64u - (uint32_t)__builtin_clzll(v->entries | 1);
-  return v->bytes / 4 > left / 4 && v->layout.width > 2 * log + SURE;
+  return v->bytes / 4 > left / 4 && v->layout.width > 2 * log + SAFE_BITS;
 }
 
 /* Makes sure that one more entry fits. A table that can neither grow nor narrow is filled
  * beyond its usual load. False if that limit is reached too. */
-static bool make_room(struct store *s) {
+static bool reserve_entry(struct store *s) {
   struct values *v = &s->values;
   if (v->broken)
     return false;
   if (!values_is_full(v))
     return true;
-  if ((s->automatic && is_dear(v) && narrow(s)) || values_grow(v, 4) ||
-      (s->automatic && narrow(s)) || (v->entries < s->moving && values_grow(v, VALUES_FINE)))
+  if ((s->automatic && should_narrow(v) && narrow(s)) || values_grow(v, 4) ||
+      (s->automatic && narrow(s)) ||
+      (v->entries < s->migrating && values_grow(v, VALUES_MAX_DIVISOR)))
     return !v->broken;
-  return values_press(v);
+  return values_overfill(v);
 }
 
 /* The largest width at which a table in two thirds of the available memory holds twice the
  * migrating states, but not less than MARGIN requires. */
 static uint32_t fitting_width(const struct store_config *config) {
-  uint32_t width = VALUES_MOST_WIDTH,
+  uint32_t width = VALUES_MAX_WIDTH,
            log = 64u - (uint32_t)__builtin_clzll(2 * config->states | 1);
-  uint64_t homes = config->room / LINE / 3 * 2;
-  if (config->states == 0 || homes < VALUES_LEAST_HOMES)
-    return VALUES_MOST_WIDTH;
+  uint64_t homes = config->available / LINE / 3 * 2;
+  if (config->states == 0 || homes < VALUES_MIN_HOMES)
+    return VALUES_MAX_WIDTH;
   while (width > log + MARGIN &&
          line_layout(homes, width).slots * homes / 8 * 7 < 2 * config->states)
     width--;
@@ -97,7 +100,7 @@ static struct store *compact_open(const struct store_config *config) {
   }
   s->work.store = s;
   s->automatic = config->parameter == 0;
-  s->moving = config->states;
+  s->migrating = config->states;
   s->hash_bits = config->hash_bits > 0 && config->hash_bits < 64 ? config->hash_bits : 64;
   s->hash_mask = store_hash_mask(config);
   set_chance(s);
@@ -122,7 +125,7 @@ static void compact_end(struct store_work *work) {
 
 static inline void prefetch(const struct store *s, const uint64_t *hash, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
-    values_prefetch(&s->values, own_hash(s, hash[i]));
+    values_prefetch(&s->values, masked_hash(s, hash[i]));
 }
 
 static void compact_prefetch(const struct store_work *work, const uint64_t *hash, uint32_t n) {
@@ -139,20 +142,20 @@ static uint32_t compact_put(struct store_work *work, struct rows *rows, uint32_t
     prefetch(s, hash + from, end - from);
     for (; from < end; from++) {
       rows->ref[from] = 0;
-      answer[from] = values_has(&s->values, own_hash(s, hash[from])) ? STORE_OLD : STORE_NEW;
+      answer[from] = values_has(&s->values, masked_hash(s, hash[from])) ? STORE_OLD : STORE_NEW;
       if (answer[from] == STORE_OLD)
         continue;
       if (__builtin_expect(values_is_full(&s->values), 0)) {
-        if (!make_room(s))
+        if (!reserve_entry(s))
           return from;
-        if (values_has(&s->values, own_hash(s, hash[from]))) { /* matches at the new width */
+        if (values_has(&s->values, masked_hash(s, hash[from]))) { /* matches at the new width */
           answer[from] = STORE_OLD;
           continue;
         }
       }
-      double p = (double)s->values.entries * s->one;
-      s->wrong += p / (1 - p);
-      values_add(&s->values, own_hash(s, hash[from]));
+      double p = (double)s->values.entries * s->value_chance;
+      s->omissions += p / (1 - p);
+      values_add(&s->values, masked_hash(s, hash[from]));
       s->states++;
     }
   }
@@ -166,7 +169,7 @@ static void compact_find(struct store_work *work, struct rows *rows, uint32_t fr
     uint32_t end = to - from < COMPACT_BATCH ? to : from + COMPACT_BATCH;
     prefetch(s, rows->hash + from, end - from);
     for (; from < end; from++) {
-      bool old = values_has(&s->values, own_hash(s, rows->hash[from]));
+      bool old = values_has(&s->values, masked_hash(s, rows->hash[from]));
       rows->answer[from] = old ? STORE_OLD : STORE_NEW;
       rows->ref[from] = old ? 0 : STORE_NONE;
     }
@@ -185,8 +188,8 @@ static void compact_release(struct store_work *work, uint64_t cursor, uint32_t n
 }
 
 static void compact_usage(const struct store *s, struct store_usage *usage) {
-  *usage = (struct store_usage){.states = s->states, .wrong_matches = s->wrong};
-  usage->wrong_chance = (double)s->values.entries * s->one;
+  *usage = (struct store_usage){.states = s->states, .omissions = s->omissions};
+  usage->omission_chance = (double)s->values.entries * s->value_chance;
   usage->kept_bits = s->values.layout.width;
   usage->index_bytes = (s->values.bytes + 4095) & ~(uint64_t)4095;
   usage->reserved = usage->bytes = usage->index_bytes + sizeof *s;
@@ -203,16 +206,16 @@ static const char *compact_check(struct store_work *work) {
 static void compact_save(const struct store *s, struct sink *sink) {
   sink_section(sink, "compact");
   sink_put_number(sink, s->states);
-  sink_put_number(sink, s->moving);
-  sink_put(sink, &s->wrong, sizeof s->wrong);
+  sink_put_number(sink, s->migrating);
+  sink_put(sink, &s->omissions, sizeof s->omissions);
   values_save(&s->values, sink);
 }
 
 static bool compact_load(struct store *s, struct sink *sink) {
   sink_section(sink, "compact");
   s->states = sink_take_number(sink);
-  s->moving = sink_take_number(sink);
-  sink_take(sink, &s->wrong, sizeof s->wrong);
+  s->migrating = sink_take_number(sink);
+  sink_take(sink, &s->omissions, sizeof s->omissions);
   if (!values_load(&s->values, sink, !s->automatic))
     return false;
   set_chance(s);
@@ -223,8 +226,8 @@ const struct store_kind store_compact = {
     .name = "compact",
     .summary = "hash compaction: a few hash bits per state; small, but may miss states",
     .has = STORE_DRAINS | STORE_SAVES,
-    .least = 16,
-    .most = 64,
+    .min_parameter = 16,
+    .max_parameter = 64,
     .parameter = "bits kept per state",
     .open = compact_open,
     .close = compact_close,

@@ -24,8 +24,8 @@
 #include <assert.h>
 #include <string.h>
 
-#define FULL_BATCH  GLANCE_ROWS /* the most rows that are handled at once */
-#define FULL_PACKED (32u << 10) /* the most bytes that they may take when packed */
+#define FULL_BATCH  BATCH_PROBE_ROWS /* the most rows that are handled at once */
+#define FULL_PACKED (32u << 10)      /* the most bytes that they may take when packed */
 
 struct store {
   struct budget *budget;
@@ -38,25 +38,25 @@ struct store {
   uint64_t states, hash_mask; /* states currently stored; the mask for store_hash() */
   struct extra extra;         /* opaque bits */
   struct vacant removed;
-  uint32_t room;       /* buffer bytes per packed row */
+  uint32_t row_bytes;  /* buffer bytes per packed row */
   uint32_t rows;       /* rows that are packed at once */
   bool draining;       /* the index has been freed, and perhaps the first states */
   uint64_t work_bytes; /* of all workers */
 };
 
 /* Per-worker data, with a buffer for packed rows. */
-struct own {
+struct full_worker {
   struct store_work base;
   struct packer packer;
   uint8_t packed[]; /* [rows * row_bytes] */
 };
 
-static inline struct own *own_of(struct store_work *work) {
-  return (struct own *)(void *)work;
+static inline struct full_worker *worker_of(struct store_work *work) {
+  return (struct full_worker *)(void *)work;
 }
 
-static size_t own_bytes(const struct store *s) {
-  return sizeof(struct own) + (size_t)s->rows * s->room;
+static size_t worker_bytes(const struct store *s) {
+  return sizeof(struct full_worker) + (size_t)s->rows * s->row_bytes;
 }
 
 static void full_close(struct store *s) {
@@ -72,7 +72,7 @@ static void full_close(struct store *s) {
 
 static struct store *full_open(const struct store_config *config) {
   struct pack *pack = pack_open_sparse(config->shape, config->budget);
-  uint32_t room = pack ? pack_room(pack) : 1, rows = FULL_PACKED / room;
+  uint32_t row_bytes = pack ? pack_spacing(pack) : 1, rows = FULL_PACKED / row_bytes;
   rows = rows < 1 ? 1 : rows > FULL_BATCH ? FULL_BATCH : rows;
   struct store *s = pack ? budget_alloc(config->budget, BUDGET_STORE, sizeof *s) : NULL;
   if (s && !index_open(&s->index, config->budget, BUDGET_STORE, config->hash_bits != 0)) {
@@ -85,10 +85,10 @@ static struct store *full_open(const struct store_config *config) {
   }
   s->budget = config->budget;
   s->pack = pack;
-  s->room = room;
+  s->row_bytes = row_bytes;
   s->rows = rows;
   s->hash_mask = store_hash_mask(config);
-  if (!config->recycles && patch_is_of_use(pack, config->shape))
+  if (!config->recycles && patch_is_useful(pack, config->shape))
     s->patched = config->shape;
   vectors_init(&s->vectors, pack, s->budget);
   extra_init(&s->extra, s->budget, config->bits);
@@ -101,31 +101,31 @@ static struct store *full_open(const struct store_config *config) {
 
 static void full_end(struct store_work *work) {
   struct store *s = work->store;
-  packer_close(&own_of(work)->packer);
-  s->work_bytes -= own_bytes(s) + packer_bytes(s->pack, s->patched);
-  budget_free(s->budget, BUDGET_STORE, work, own_bytes(s));
+  packer_close(&worker_of(work)->packer);
+  s->work_bytes -= worker_bytes(s) + packer_bytes(s->pack, s->patched);
+  budget_free(s->budget, BUDGET_STORE, work, worker_bytes(s));
 }
 
 static struct store_work *full_begin(struct store *s) {
-  struct own *own = budget_alloc(s->budget, BUDGET_STORE, own_bytes(s));
-  if (!own)
+  struct full_worker *worker = budget_alloc(s->budget, BUDGET_STORE, worker_bytes(s));
+  if (!worker)
     return NULL;
-  own->base.store = s;
-  s->work_bytes += own_bytes(s) + packer_bytes(s->pack, s->patched);
-  if (packer_open(&own->packer, &s->vectors, s->patched, s->budget))
-    return &own->base;
-  full_end(&own->base);
+  worker->base.store = s;
+  s->work_bytes += worker_bytes(s) + packer_bytes(s->pack, s->patched);
+  if (packer_open(&worker->packer, &s->vectors, s->patched, s->budget))
+    return &worker->base;
+  full_end(&worker->base);
   return NULL;
 }
 
-static inline uint64_t own_hash(const struct store *s, uint64_t hash) {
+static inline uint64_t masked_hash(const struct store *s, uint64_t hash) {
   return store_hash(s->hash_mask, hash);
 }
 
 static void full_prefetch(const struct store_work *work, const uint64_t *hash, uint32_t n) {
   const struct store *s = work->store;
   for (uint32_t i = 0; i < n; i++)
-    index_prefetch(&s->index, own_hash(s, hash[i]));
+    index_prefetch(&s->index, masked_hash(s, hash[i]));
 }
 
 struct sought { /* the packed state being looked up */
@@ -141,13 +141,15 @@ static inline bool is_same(const void *context, uint64_t id) {
 }
 
 /* Packs row i into the worker's buffer. */
-static inline struct sought seek(struct own *own, const struct rows *rows, uint32_t i) {
-  const struct store *s = own->base.store;
-  return (struct sought){s, own->packed, packer_row(&own->packer, rows, i, own->packed)};
+static inline struct sought pack_sought(struct full_worker *worker, const struct rows *rows,
+                                        uint32_t i) {
+  const struct store *s = worker->base.store;
+  return (struct sought){s, worker->packed,
+                         packer_row(&worker->packer, rows, i, worker->packed)};
 }
 
-struct work { /* the rows that are being put together */
-  struct glance glance;
+struct chunk { /* the rows that are being put together */
+  struct batch_probe probe;
   const uint8_t *packed;
   uint32_t bytes[FULL_BATCH]; /* size of packed row k, which is at packed + k * s->row_bytes */
 };
@@ -159,33 +161,35 @@ static inline void prefetch_vector(const struct store *s, uint64_t id) {
   prefetch_read(at + (s->vectors.fixed ? s->vectors.bytes - 1 : 64));
 }
 
-INDEX_INLINE void look_at_all(const struct store *s, uint32_t n, struct glance *g, bool wide) {
-  glance_rows(&s->index, n, g, wide);
-  for (uint32_t k = 0; k < g->n_likely; k++)
-    prefetch_vector(s, g->id[k]);
+INDEX_INLINE void probe_all(const struct store *s, uint32_t n, struct batch_probe *probe,
+                            bool wide) {
+  batch_probe_rows(&s->index, n, probe, wide);
+  for (uint32_t k = 0; k < probe->n_likely; k++)
+    prefetch_vector(s, probe->id[k]);
 }
 
-INDEX_WIDE static void look_wide(const struct store *s, uint32_t n, struct glance *g) {
-  look_at_all(s, n, g, true);
+INDEX_WIDE static void probe_wide(const struct store *s, uint32_t n,
+                                  struct batch_probe *probe) {
+  probe_all(s, n, probe, true);
 }
 
-static inline struct sought packed_row(const struct store *s, const struct work *w,
+static inline struct sought packed_row(const struct store *s, const struct chunk *w,
                                        uint32_t k) {
-  return (struct sought){s, w->packed + (size_t)k * s->room, w->bytes[k]};
+  return (struct sought){s, w->packed + (size_t)k * s->row_bytes, w->bytes[k]};
 }
 
 /* Compares n rows, starting at `from`, with the candidates that the probe found. Matches are
  * answered as old. The other rows, nearly always new states, are provisionally marked new. */
-static void recognise(const struct store *s, uint32_t from, const struct work *w, uint32_t n,
-                      uint8_t *answer, uint64_t *ref) {
-  const struct glance *g = &w->glance;
+static void match_candidates(const struct store *s, uint32_t from, const struct chunk *w,
+                             uint32_t n, uint8_t *answer, uint64_t *ref) {
+  const struct batch_probe *probe = &w->probe;
   memset(answer + from, STORE_NEW, n);
-  for (uint32_t k = 0; k < g->n_likely; k++) {
-    uint32_t i = from + g->likely[k];
-    struct sought sought = packed_row(s, w, g->likely[k]);
-    if (__builtin_expect(is_same(&sought, g->id[k]), 1)) {
+  for (uint32_t k = 0; k < probe->n_likely; k++) {
+    uint32_t i = from + probe->likely[k];
+    struct sought sought = packed_row(s, w, probe->likely[k]);
+    if (__builtin_expect(is_same(&sought, probe->id[k]), 1)) {
       answer[i] = STORE_OLD;
-      ref[i] = g->id[k];
+      ref[i] = probe->id[k];
     }
   }
 }
@@ -207,20 +211,20 @@ static bool reuse(struct store *s, uint64_t hash, const struct sought *sought, u
 static inline bool insert(struct store *s, uint64_t hash, const struct sought *sought,
                           uint64_t *end, uint64_t *ref) {
   uint64_t id = s->vectors.n;
-  uint32_t bytes = sought->bytes, room = bytes;
+  uint32_t bytes = sought->bytes, reserved = bytes;
   if (__builtin_expect(s->removed.reuses, 0)) {
     if (vacant_take(&s->removed, bytes, ref))
       return reuse(s, hash, sought, end, *ref);
-    room = vacant_room(&s->removed, bytes);
+    reserved = vacant_entry_bytes(&s->removed, bytes);
   }
   *ref = id;
-  if (!extra_make(&s->extra, id))
+  if (!extra_reserve(&s->extra, id))
     return false;
-  uint8_t *at = vectors_reserve(&s->vectors, room);
+  uint8_t *at = vectors_reserve(&s->vectors, reserved);
   if (!at || !index_insert_at(&s->index, hash, id, end))
     return false;
   vectors_write(at, sought->packed, bytes);
-  vectors_commit(&s->vectors, room);
+  vectors_commit(&s->vectors, reserved);
   s->states++;
   return true;
 }
@@ -235,23 +239,26 @@ INDEX_INLINE bool put_row(struct store *s, uint64_t hash, const struct sought *s
 }
 
 /* Puts a single row, as depth-first search does. */
-INDEX_INLINE bool put_alone(struct own *own, struct rows *rows, uint32_t i, bool wide) {
-  struct store *s = own->base.store;
-  struct sought sought = seek(own, rows, i);
-  return put_row(s, own_hash(s, rows->hash[i]), &sought, &rows->answer[i], &rows->ref[i], wide);
+INDEX_INLINE bool put_alone(struct full_worker *worker, struct rows *rows, uint32_t i,
+                            bool wide) {
+  struct store *s = worker->base.store;
+  struct sought sought = pack_sought(worker, rows, i);
+  return put_row(s, masked_hash(s, rows->hash[i]), &sought, &rows->answer[i], &rows->ref[i],
+                 wide);
 }
 
-INDEX_WIDE static bool put_alone_wide(struct own *own, struct rows *rows, uint32_t i) {
-  return put_alone(own, rows, i, true);
+INDEX_WIDE static bool put_alone_wide(struct full_worker *worker, struct rows *rows,
+                                      uint32_t i) {
+  return put_alone(worker, rows, i, true);
 }
 
-static bool put_alone_plain(struct own *own, struct rows *rows, uint32_t i) {
-  return put_alone(own, rows, i, false);
+static bool put_alone_plain(struct full_worker *worker, struct rows *rows, uint32_t i) {
+  return put_alone(worker, rows, i, false);
 }
 
 /* Puts the rows that are marked new. Returns the first unanswered row. */
-INDEX_INLINE uint32_t put_rest(struct store *s, const struct work *w, uint32_t from, uint32_t n,
-                               uint8_t *answer, uint64_t *ref, bool wide) {
+INDEX_INLINE uint32_t put_rest(struct store *s, const struct chunk *w, uint32_t from,
+                               uint32_t n, uint8_t *answer, uint64_t *ref, bool wide) {
   uint32_t rest[FULL_BATCH] = {0}, n_rest = 0;
   for (uint32_t i = 0; i < n; i++) {
     rest[n_rest] = i;
@@ -260,34 +267,35 @@ INDEX_INLINE uint32_t put_rest(struct store *s, const struct work *w, uint32_t f
   for (uint32_t k = 0; k < n_rest; k++) {
     uint32_t i = from + rest[k];
     struct sought sought = packed_row(s, w, rest[k]);
-    if (!put_row(s, w->glance.hash[rest[k]], &sought, &answer[i], &ref[i], wide))
+    if (!put_row(s, w->probe.hash[rest[k]], &sought, &answer[i], &ref[i], wide))
       return i;
   }
   return from + n;
 }
 
-INDEX_WIDE static uint32_t put_rest_wide(struct store *s, const struct work *w, uint32_t from,
+INDEX_WIDE static uint32_t put_rest_wide(struct store *s, const struct chunk *w, uint32_t from,
                                          uint32_t n, uint8_t *answer, uint64_t *ref) {
   return put_rest(s, w, from, n, answer, ref, true);
 }
 
-static uint32_t put_many(struct own *own, struct rows *rows, uint32_t from, uint32_t to) {
-  struct store *s = own->base.store;
+static uint32_t put_many(struct full_worker *worker, struct rows *rows, uint32_t from,
+                         uint32_t to) {
+  struct store *s = worker->base.store;
   uint8_t *answer = rows->answer;
   uint64_t *ref = rows->ref;
-  struct work w;
-  w.packed = own->packed;
+  struct chunk w;
+  w.packed = worker->packed;
   while (from < to) {
     uint32_t n = to - from < s->rows ? to - from : s->rows;
     for (uint32_t i = 0; i < n; i++)
-      w.glance.hash[i] = own_hash(s, rows->hash[from + i]);
+      w.probe.hash[i] = masked_hash(s, rows->hash[from + i]);
     if (s->index.wide)
-      look_wide(s, n, &w.glance);
+      probe_wide(s, n, &w.probe);
     else
-      look_at_all(s, n, &w.glance, false);
-    packer_rows(&own->packer, rows, from, from + n, own->packed, w.bytes);
-    recognise(s, from, &w, n, answer, ref);
-    rows_hear(rows, from, from + n);
+      probe_all(s, n, &w.probe, false);
+    packer_rows(&worker->packer, rows, from, from + n, worker->packed, w.bytes);
+    match_candidates(s, from, &w, n, answer, ref);
+    rows_notify_matches(rows, from, from + n);
     uint32_t done = s->index.wide ? put_rest_wide(s, &w, from, n, answer, ref)
                                   : put_rest(s, &w, from, n, answer, ref, false);
     if (done < from + n)
@@ -299,17 +307,17 @@ static uint32_t put_many(struct own *own, struct rows *rows, uint32_t from, uint
 
 static uint32_t full_put(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
-  struct own *own = own_of(work);
+  struct full_worker *worker = worker_of(work);
   if (to - from != 1)
-    return put_many(own, rows, from, to);
-  bool fine = (work->store->index.wide ? put_alone_wide : put_alone_plain)(own, rows, from);
-  return fine ? to : from;
+    return put_many(worker, rows, from, to);
+  bool ok = (work->store->index.wide ? put_alone_wide : put_alone_plain)(worker, rows, from);
+  return ok ? to : from;
 }
 
 INDEX_INLINE void guess_all(const struct store *s, const uint64_t *hash, uint32_t n,
                             uint64_t *ref, bool wide) {
   for (uint32_t i = 0; i < n; i++) {
-    ref[i] = glance_one(&s->index, own_hash(s, hash[i]), wide);
+    ref[i] = batch_probe_one(&s->index, masked_hash(s, hash[i]), wide);
     if (ref[i] != STORE_NONE)
       prefetch_vector(s, ref[i]);
   }
@@ -336,11 +344,12 @@ static void full_confirm(struct store_work *work, struct rows *rows, uint32_t fr
   uint64_t *ref = rows->ref, *end;
   for (uint32_t i = from; i < to; i++) {
     answer[i] = STORE_NEW;
-    if (ref[i] == STORE_NONE && s->index.n_strays == 0)
+    if (ref[i] == STORE_NONE && s->index.n_overflow == 0)
       continue;
-    struct sought sought = seek(own_of(work), rows, i);
+    struct sought sought = pack_sought(worker_of(work), rows, i);
     if (ref[i] == STORE_NONE || !is_same(&sought, ref[i]))
-      ref[i] = index_find(&s->index, own_hash(s, rows->hash[i]), is_same, &sought, false, &end);
+      ref[i] =
+          index_find(&s->index, masked_hash(s, rows->hash[i]), is_same, &sought, false, &end);
     answer[i] = ref[i] == STORE_NONE ? STORE_NEW : STORE_OLD;
   }
 }
@@ -365,7 +374,7 @@ static bool full_remove(struct store_work *work, uint64_t ref, uint64_t hash) {
   struct store *s = work->store;
   if (ref >= s->vectors.n || vacant_has(&s->removed, ref))
     return false;
-  if (!vacant_make_room(&s->removed, ref) || !index_remove(&s->index, own_hash(s, hash), ref))
+  if (!vacant_reserve(&s->removed, ref) || !index_remove(&s->index, masked_hash(s, hash), ref))
     return false;
   s->states--;
   return vacant_add(&s->removed, ref);
@@ -421,23 +430,23 @@ static void full_usage(const struct store *s, struct store_usage *usage) {
 }
 
 /* The context for checking each entry of the index. */
-struct census {
+struct index_audit {
   const struct store *store;
-  uint64_t *met; /* bitmap of the ids found so far */
+  uint64_t *found; /* bitmap of the ids found so far */
   const char *broken;
 };
 
-static bool meet(void *context, uint64_t id) {
-  struct census *c = context;
+static bool check_entry(void *context, uint64_t id) {
+  struct index_audit *c = context;
   uint64_t bit = UINT64_C(1) << (id % 64);
   if (id >= c->store->vectors.n)
     c->broken = "full: the index leads to a state that does not exist";
   else if (vacant_has(&c->store->removed, id))
     c->broken = "full: the index leads to a removed state";
-  else if (c->met[id / 64] & bit)
+  else if (c->found[id / 64] & bit)
     c->broken = "full: the index leads to a state twice";
   else
-    c->met[id / 64] |= bit;
+    c->found[id / 64] |= bit;
   return !c->broken;
 }
 
@@ -451,11 +460,11 @@ static const char *full_check(struct store_work *work) {
   if (s->index.entries + s->index.lost != s->states)
     return "full: the index and the number of states differ";
   size_t size = s->vectors.n / 64 * 8 + 8;
-  struct census census = {s, budget_alloc(s->budget, BUDGET_OTHER, size), NULL};
-  if (census.met)
-    index_each(&s->index, meet, &census);
-  budget_free(s->budget, BUDGET_OTHER, census.met, size);
-  return census.broken ? census.broken : vacant_check(&s->removed);
+  struct index_audit audit = {s, budget_alloc(s->budget, BUDGET_OTHER, size), NULL};
+  if (audit.found)
+    index_each(&s->index, check_entry, &audit);
+  budget_free(s->budget, BUDGET_OTHER, audit.found, size);
+  return audit.broken ? audit.broken : vacant_check(&s->removed);
 }
 
 static void full_save(const struct store *s, struct sink *sink) {

@@ -5,22 +5,22 @@
  */
 #include "store/rows.h"
 
-uint32_t rows_enough(const struct ts_shape *shape) {
-  enum { MOST = 112, LEAST = 32, BYTES = 48 << 10 };
+uint32_t rows_batch_size(const struct ts_shape *shape) {
+  enum { MAX_ROWS = 112, MIN_ROWS = 32, BYTES = 48 << 10 };
   uint32_t stride = ts_stride(shape);
-  uint32_t rows = stride == 0 ? MOST : BYTES / stride;
-  return rows < LEAST ? LEAST : rows > MOST ? MOST : rows;
+  uint32_t rows = stride == 0 ? MAX_ROWS : BYTES / stride;
+  return rows < MIN_ROWS ? MIN_ROWS : rows > MAX_ROWS ? MAX_ROWS : rows;
 }
 
-uint32_t rows_events(const struct ts_shape *shape) {
-  enum { MOST = 128 };
-  uint32_t n = shape->most_events;
-  return n < 1 ? 1 : n > MOST ? MOST : n;
+uint32_t rows_max_events(const struct ts_shape *shape) {
+  enum { MAX_ROWS = 128 };
+  uint32_t n = shape->max_events;
+  return n < 1 ? 1 : n > MAX_ROWS ? MAX_ROWS : n;
 }
 
 /* Takes `bytes` from the block, keeping the 64-byte alignment that vector instructions
  * prefer. */
-static void *cut(uint8_t **at, size_t bytes) {
+static void *carve(uint8_t **at, size_t bytes) {
   uint8_t *piece = *at;
   *at += (bytes + 63) & ~(size_t)63;
   return piece;
@@ -36,15 +36,15 @@ bool rows_open(struct rows *rows, const struct ts_shape *shape, struct budget *b
   if (at == NULL)
     return false;
   *rows = (struct rows){.bytes = bytes};
-  rows->batch.rows = cut(&at, n * stride);
-  rows->batch.edge = cut(&at, n * sizeof *rows->batch.edge);
-  rows->raw = cut(&at, n * sizeof(uint64_t));
-  rows->hash = cut(&at, n * sizeof(uint64_t));
-  rows->parent = cut(&at, n * sizeof(uint64_t));
-  rows->ref = cut(&at, n * sizeof(uint64_t));
-  rows->number = cut(&at, n * sizeof(uint64_t));
-  rows->pred = cut(&at, n * sizeof(uint64_t));
-  rows->answer = cut(&at, n);
+  rows->batch.rows = carve(&at, n * stride);
+  rows->batch.edge = carve(&at, n * sizeof *rows->batch.edge);
+  rows->raw = carve(&at, n * sizeof(uint64_t));
+  rows->hash = carve(&at, n * sizeof(uint64_t));
+  rows->parent = carve(&at, n * sizeof(uint64_t));
+  rows->ref = carve(&at, n * sizeof(uint64_t));
+  rows->number = carve(&at, n * sizeof(uint64_t));
+  rows->pred = carve(&at, n * sizeof(uint64_t));
+  rows->answer = carve(&at, n);
   rows->batch.stride = stride;
   rows->batch.capacity = capacity;
   return true;
@@ -56,7 +56,7 @@ void rows_close(struct rows *rows, struct budget *budget) {
   *rows = (struct rows){0};
 }
 
-void rows_pass(struct rows *rows, struct sink *sink) {
+void rows_serialize(struct rows *rows, struct sink *sink) {
   uint64_t n = rows->batch.n;
   uint64_t *const word[] = {rows->raw, rows->hash,   rows->parent,
                             rows->ref, rows->number, rows->pred};

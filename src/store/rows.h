@@ -26,10 +26,10 @@ struct rows;
  * inserted, and can be among the states matched. The hook may remove states from the store. It
  * sets ref to STORE_NONE for the rows that it has dealt with, and `notified` to `to`: if put()
  * then runs out of memory at an earlier row, those rows must not be put again. */
-struct rows_met {
-  void (*hear)(void *context, struct rows *, uint32_t from, uint32_t to); /* or NULL */
+struct rows_match_hook {
+  void (*notify)(void *context, struct rows *, uint32_t from, uint32_t to); /* or NULL */
   void *context;
-  uint32_t told;
+  uint32_t notified;
 };
 
 struct rows {
@@ -43,7 +43,7 @@ struct rows {
   /* parent[i] is the current store's ref of a stored state, or STORE_NONE, and the edges say
    * what changed since. If false, a store must not read parent. */
   bool has_parents;
-  struct rows_met met;
+  struct rows_match_hook on_match;
   size_t bytes; /* size of the block that holds all arrays; 0 if they are borrowed */
 };
 
@@ -52,12 +52,12 @@ bool rows_open(struct rows *, const struct ts_shape *, struct budget *, uint32_t
 void rows_close(struct rows *, struct budget *);
 
 /* Saves the current rows, or loads them into rows of the same shape and capacity. */
-void rows_pass(struct rows *, struct sink *);
+void rows_serialize(struct rows *, struct sink *);
 
 /* For stores: calls the match hook, if there is one, for rows [from, to). */
-static inline void rows_hear(struct rows *rows, uint32_t from, uint32_t to) {
-  if (rows->met.hear != NULL)
-    rows->met.hear(rows->met.context, rows, from, to);
+static inline void rows_notify_matches(struct rows *rows, uint32_t from, uint32_t to) {
+  if (rows->on_match.notify != NULL)
+    rows->on_match.notify(rows->on_match.context, rows, from, to);
 }
 
 static inline uint8_t *rows_at(const struct rows *rows, uint32_t i) {
@@ -98,9 +98,9 @@ static inline void rows_set(struct rows *rows, const uint8_t *row, uint32_t leng
 
 /* A good number of rows per batch: enough to hide memory latency, and few enough to stay in the
  * fastest caches. */
-uint32_t rows_enough(const struct ts_shape *);
+uint32_t rows_batch_size(const struct ts_shape *);
 /* The number of events per state to allocate rows for: the shape's bound, clamped to 1 to
  * 128. */
-uint32_t rows_events(const struct ts_shape *);
+uint32_t rows_max_events(const struct ts_shape *);
 
 #endif

@@ -88,7 +88,8 @@ struct store_config {
   uint32_t
       kept_bits;   /* only this many high bits of each hash are known, the rest are 0; 0: all */
   uint64_t states; /* the number of states about to migrate into it; 0: unknown */
-  uint64_t room;   /* bytes that it can expect to get, for these and later states; 0: unknown */
+  uint64_t
+      available; /* bytes that it can expect to get, for these and later states; 0: unknown */
   /* Some states of the model, for kinds that adapt their layout to it, or NULL. Only open()
    * reads them. */
   const struct ts_batch *sample;
@@ -107,10 +108,10 @@ struct store_usage {
   uint64_t reserved; /* exactly what was taken from the budget, workers included */
   uint64_t index_bytes, vector_bytes;
   const struct index
-      *index;           /* its hash index, or NULL; index_bytes_for() predicts its growth */
-  double wrong_matches; /* expected number of omitted states for a uniform hash; 0 if exact */
-  double wrong_chance;  /* probability that a new state would now be reported as old */
-  uint32_t kept_bits;   /* hash compaction: bits kept of each hash; otherwise 0 */
+      *index;             /* its hash index, or NULL; index_bytes_for() predicts its growth */
+  double omissions;       /* expected number of omitted states for a uniform hash; 0 if exact */
+  double omission_chance; /* probability that a new state would now be reported as old */
+  uint32_t kept_bits;     /* hash compaction: bits kept of each hash; otherwise 0 */
   uint32_t set_bits; /* bitstate hashing: bits set per state, out of table_bits; otherwise 0 */
   uint64_t table_bits;
   bool rebuilds;    /* it reconstructs states by firing events */
@@ -127,10 +128,10 @@ struct store_work {
 struct store_kind {
   const char *name, *summary;
   unsigned has;
-  uint32_t least, most;  /* range of the parameter; maximum 0: there is none */
-  const char *parameter; /* its description */
-  bool sized;            /* it uses store_config.size */
-  uint32_t samples;      /* states wanted in store_config.sample: a power of two, or 0 */
+  uint32_t min_parameter, max_parameter; /* range of the parameter; maximum 0: there is none */
+  const char *parameter;                 /* its description */
+  bool sized;                            /* it uses store_config.size */
+  uint32_t samples; /* states wanted in store_config.sample: a power of two, or 0 */
 
   /* Every kind has the functions from open() to check(). */
 
@@ -259,8 +260,9 @@ uint32_t store_position(const struct store_kind *);
 
 /* Whether rows->on_match has already dealt with row i, in a put() that then ran out of memory
  * at an earlier row. */
-static inline bool store_was_met(const struct rows *rows, uint32_t i) {
-  return i < rows->met.told && rows->answer[i] == STORE_OLD && rows->ref[i] == STORE_NONE;
+static inline bool store_was_handled(const struct rows *rows, uint32_t i) {
+  return i < rows->on_match.notified && rows->answer[i] == STORE_OLD &&
+         rows->ref[i] == STORE_NONE;
 }
 
 #endif

@@ -25,15 +25,15 @@
 
 #include "base/bits.h"
 
-#define TREE_LEAST_SWEEP 4096u /* removals before a sweep pays off */
+#define TREE_MIN_SWEEP     4096u /* removals before a sweep pays off */
 /* When memory runs out, sweep only if at least this fraction of the states was removed. */
-#define TREE_WORTH       16u
+#define TREE_SWEEP_DIVISOR 16u
 
 struct store {
   struct budget *budget;
   struct parts parts;
   struct cleary root;
-  bool whole;           /* states have less than 64 bits and are their own pairs */
+  bool one_leaf;        /* states have less than 64 bits and are their own pairs */
   uint32_t low_bits[2]; /* bits of each number of a pair that go into the key's order */
   uint32_t order_mask;
   bool removes;        /* some state was ever removed */
@@ -43,13 +43,13 @@ struct store {
 };
 
 /* Per-worker data. */
-struct own {
+struct tree_worker {
   struct store_work base;
   struct parts_work parts;
 };
 
-static inline struct own *own_of(struct store_work *work) {
-  return (struct own *)(void *)work;
+static inline struct tree_worker *worker_of(struct store_work *work) {
+  return (struct tree_worker *)(void *)work;
 }
 
 /* An invertible hash of the bits in `mask`: two rounds of multiplying and shifting for 32 bits,
@@ -71,7 +71,7 @@ static uint32_t unscramble(uint32_t x, uint32_t mask) {
 }
 
 /* A hash of the high bits of both numbers, to be XORed into the order. */
-static uint32_t stir(uint32_t a, uint32_t b, uint32_t mask) {
+static uint32_t hash_high(uint32_t a, uint32_t b, uint32_t mask) {
   uint64_t sum = (a * UINT64_C(0xD6E8FEB86659FD93)) ^ (b * UINT64_C(0xA0761D6478BD642F));
   sum ^= sum >> 32;
   sum *= UINT64_C(0xE7037ED1A0B428DB);
@@ -85,11 +85,12 @@ static inline struct cleary_key key_of(const struct store *s, uint64_t ref) {
   uint32_t low = (left & ((1u << s->low_bits[0]) - 1)) | (right & ((1u << s->low_bits[1]) - 1))
                                                              << s->low_bits[0];
   uint32_t a = left >> s->low_bits[0], b = right >> s->low_bits[1];
-  return (struct cleary_key){scramble(low, s->order_mask) ^ stir(a, b, s->order_mask), a, b};
+  return (struct cleary_key){scramble(low, s->order_mask) ^ hash_high(a, b, s->order_mask), a,
+                             b};
 }
 
 static uint64_t ref_of(const struct store *s, struct cleary_key key) {
-  uint32_t low = unscramble(key.order ^ stir(key.a, key.b, s->order_mask), s->order_mask);
+  uint32_t low = unscramble(key.order ^ hash_high(key.a, key.b, s->order_mask), s->order_mask);
   uint32_t left = (low & ((1u << s->low_bits[0]) - 1)) | key.a << s->low_bits[0];
   uint32_t right = low >> s->low_bits[0] | key.b << s->low_bits[1];
   return left | (uint64_t)right << 32;
@@ -110,7 +111,7 @@ static struct store *tree_open(const struct store_config *config) {
     return NULL;
   }
   s->budget = config->budget;
-  s->whole = s->parts.leaves == 1;
+  s->one_leaf = s->parts.leaves == 1;
   s->low_bits[0] = order / 2;
   s->low_bits[1] = order - order / 2;
   s->order_mask = UINT32_MAX >> (32 - order);
@@ -126,24 +127,24 @@ static void tree_close(struct store *s) {
 }
 
 static struct store_work *tree_begin(struct store *s) {
-  struct own *own = budget_alloc(s->budget, BUDGET_STORE, sizeof *own);
-  if (own && !parts_begin(&own->parts, &s->parts)) {
-    budget_free(s->budget, BUDGET_STORE, own, sizeof *own);
-    own = NULL;
+  struct tree_worker *worker = budget_alloc(s->budget, BUDGET_STORE, sizeof *worker);
+  if (worker && !parts_begin(&worker->parts, &s->parts)) {
+    budget_free(s->budget, BUDGET_STORE, worker, sizeof *worker);
+    worker = NULL;
   }
-  if (!own)
+  if (!worker)
     return NULL;
-  own->base.store = s;
-  s->work_bytes += sizeof *own;
-  return &own->base;
+  worker->base.store = s;
+  s->work_bytes += sizeof *worker;
+  return &worker->base;
 }
 
 static void tree_end(struct store_work *work) {
   struct store *s = work->store;
-  struct own *own = own_of(work);
-  parts_end(&own->parts);
-  s->work_bytes -= sizeof *own;
-  budget_free(s->budget, BUDGET_STORE, own, sizeof *own);
+  struct tree_worker *worker = worker_of(work);
+  parts_end(&worker->parts);
+  s->work_bytes -= sizeof *worker;
+  budget_free(s->budget, BUDGET_STORE, worker, sizeof *worker);
 }
 
 /* The pair of a state of less than 64 bits. */
@@ -154,13 +155,13 @@ static inline uint64_t halves(const struct store *s, uint64_t key) {
 
 /* Computes the pairs of rows [from, from + n). Returns n, or the number of rows done before
  * memory ran out. */
-static uint32_t pair_rows(struct own *own, const struct ts_batch *batch, uint32_t from,
-                          uint32_t n, bool add, uint64_t *ref) {
-  struct parts_work *p = &own->parts;
+static uint32_t pair_rows(struct tree_worker *worker, const struct ts_batch *batch,
+                          uint32_t from, uint32_t n, bool add, uint64_t *ref) {
+  struct parts_work *p = &worker->parts;
   parts_cut(p, batch, from, n);
-  if (own->base.store->whole) {
+  if (worker->base.store->one_leaf) {
     for (uint32_t i = 0; i < n; i++)
-      ref[i] = halves(own->base.store, p->key[i]);
+      ref[i] = halves(worker->base.store, p->key[i]);
     return n;
   }
   uint32_t done = parts_number(p, n, add);
@@ -170,39 +171,40 @@ static uint32_t pair_rows(struct own *own, const struct ts_batch *batch, uint32_
 }
 
 /* Whether both halves have numbers. An unknown part yields NODES_NONE. */
-static inline bool is_whole(uint64_t ref) {
+static inline bool has_both_parts(uint64_t ref) {
   return (uint32_t)ref != NODES_NONE && ref >> 32 != NODES_NONE;
 }
 
-static bool sweep_parts(struct own *own);
+static bool sweep_parts(struct tree_worker *worker);
 
 /* Looks up n rows that are about to be put, and calls the match hook. */
-static void meet(const struct store *s, struct rows *rows, uint32_t from, uint32_t n,
-                 const struct cleary_key *key) {
+static void report_matches(const struct store *s, struct rows *rows, uint32_t from, uint32_t n,
+                           const struct cleary_key *key) {
   for (uint32_t i = 0; i < n; i++)
     rows->answer[from + i] = cleary_has(&s->root, key[i]) ? STORE_OLD : STORE_NEW;
-  rows_hear(rows, from, from + n);
+  rows_notify_matches(rows, from, from + n);
 }
 
 /* Puts up to PARTS_BATCH rows. Returns n, or the number done before memory ran out. */
-static uint32_t put_some(struct own *own, struct rows *rows, uint32_t from, uint32_t n) {
-  struct store *s = own->base.store;
+static uint32_t put_some(struct tree_worker *worker, struct rows *rows, uint32_t from,
+                         uint32_t n) {
+  struct store *s = worker->base.store;
   struct cleary_key key[PARTS_BATCH];
   uint8_t *answer = rows->answer + from;
   uint64_t *ref = rows->ref + from;
-  const bool met = rows->met.hear != NULL && n > 1;
-  n = pair_rows(own, &rows->batch, from, n, true, ref);
+  const bool has_hook = rows->on_match.notify != NULL && n > 1;
+  n = pair_rows(worker, &rows->batch, from, n, true, ref);
   for (uint32_t i = 0; i < n; i++) {
     key[i] = key_of(s, ref[i]);
     cleary_prefetch(&s->root, key[i].order);
   }
-  if (met)
-    meet(s, rows, from, n, key);
+  if (has_hook)
+    report_matches(s, rows, from, n, key);
   for (uint32_t i = 0; i < n; i++) {
-    if (met && answer[i] == STORE_OLD)
+    if (has_hook && answer[i] == STORE_OLD)
       continue;
     enum cleary_answer found = cleary_put(&s->root, key[i]);
-    if (found == CLEARY_SPENT)
+    if (found == CLEARY_NO_MEMORY)
       return i;
     answer[i] = found == CLEARY_NEW ? STORE_NEW : STORE_OLD;
   }
@@ -211,17 +213,17 @@ static uint32_t put_some(struct own *own, struct rows *rows, uint32_t from, uint
 
 static uint32_t tree_put(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
-  struct own *own = own_of(work);
+  struct tree_worker *worker = worker_of(work);
   struct store *s = work->store;
   while (from < to) {
-    if (s->removed > s->root.entries + TREE_LEAST_SWEEP)
-      sweep_parts(own);
+    if (s->removed > s->root.entries + TREE_MIN_SWEEP)
+      sweep_parts(worker);
     uint32_t n = to - from < PARTS_BATCH ? to - from : PARTS_BATCH;
-    if (from < rows->met.told) /* a retry: the hook must not see a row twice */
+    if (from < rows->on_match.notified) /* a retry: the hook must not see a row twice */
       n = 1;
-    uint32_t done = store_was_met(rows, from) ? 1 : put_some(own, rows, from, n);
+    uint32_t done = store_was_handled(rows, from) ? 1 : put_some(worker, rows, from, n);
     from += done;
-    if (done < n && !(s->removed > s->root.entries / TREE_WORTH && sweep_parts(own)))
+    if (done < n && !(s->removed > s->root.entries / TREE_SWEEP_DIVISOR && sweep_parts(worker)))
       break;
   }
   return from;
@@ -233,13 +235,13 @@ static void tree_find(struct store_work *work, struct rows *rows, uint32_t from,
   uint64_t *ref = rows->ref;
   for (uint32_t n; from < to; from += n) {
     n = to - from < PARTS_BATCH ? to - from : PARTS_BATCH;
-    pair_rows(own_of(work), &rows->batch, from, n, false, ref + from);
+    pair_rows(worker_of(work), &rows->batch, from, n, false, ref + from);
     for (uint32_t i = 0; i < n; i++) {
       key[i] = key_of(s, ref[from + i]);
       cleary_prefetch(&s->root, key[i].order);
     }
     for (uint32_t i = 0; i < n; i++) {
-      bool found = is_whole(ref[from + i]) && cleary_has(&s->root, key[i]);
+      bool found = has_both_parts(ref[from + i]) && cleary_has(&s->root, key[i]);
       rows->answer[from + i] = found ? STORE_OLD : STORE_NEW;
       if (!found)
         ref[from + i] = STORE_NONE;
@@ -255,29 +257,29 @@ static void tree_prefetch(const struct store_work *work, const uint64_t *hash, u
 }
 
 /* Loads the two numbers of a pair into parts_work.down. */
-static void descend_from(const struct own *own, uint64_t ref) {
-  const struct parts_work *p = &own->parts;
+static void set_tops(const struct tree_worker *worker, uint64_t ref) {
+  const struct parts_work *p = &worker->parts;
   p->down[p->parts->top[0]] = (uint32_t)ref;
   p->down[p->parts->top[1]] = (uint32_t)(ref >> 32);
 }
 
 /* Collects the leaves of a state in parts_work.leaf. False if one of its parts does not
  * exist. */
-static bool assemble(const struct own *own, uint64_t ref) {
-  const struct store *s = own->base.store;
-  if (s->whole) {
-    parts_assemble_leaf(&own->parts, (uint32_t)ref | ref >> 32 << (s->parts.bits + 1) / 2);
+static bool assemble(const struct tree_worker *worker, uint64_t ref) {
+  const struct store *s = worker->base.store;
+  if (s->one_leaf) {
+    parts_assemble_leaf(&worker->parts, (uint32_t)ref | ref >> 32 << (s->parts.bits + 1) / 2);
     return true;
   }
-  descend_from(own, ref);
-  return parts_assemble(&own->parts);
+  set_tops(worker, ref);
+  return parts_assemble(&worker->parts);
 }
 
 static uint32_t tree_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   const struct store *s = work->store;
   if (s->removes && !cleary_has(&s->root, key_of(s, ref)))
     return 0;
-  return assemble(own_of(work), ref) ? parts_unrow(&own_of(work)->parts, row) : 0;
+  return assemble(worker_of(work), ref) ? parts_unrow(&worker_of(work)->parts, row) : 0;
 }
 
 static bool tree_remove(struct store_work *work, uint64_t ref, uint64_t hash) {
@@ -302,15 +304,15 @@ static void tree_set_bits(struct store_work *work, uint64_t ref, uint64_t bits) 
 
 /* The context for visiting all entries of the root table. */
 struct walk {
-  const struct own *own;
+  const struct tree_worker *own;
   struct parts_marks *marks; /* for a sweep */
-  uint8_t *room;             /* for a check */
+  uint8_t *buffer;           /* for a check */
   const char *broken;
 };
 
 static bool mark_root(void *context, const struct cleary_entry *entry) {
   struct walk *walk = context;
-  descend_from(walk->own, ref_of(walk->own->base.store, entry->key));
+  set_tops(walk->own, ref_of(walk->own->base.store, entry->key));
   parts_mark(walk->marks);
   return true;
 }
@@ -322,17 +324,17 @@ static void mark_roots(void *context, struct parts_marks *marks) {
 
 /* Frees the parts that no state uses. False if there is no memory for that, or if the root
  * table has lost a state: get() may still be called with its handle, so its parts must stay. */
-static bool sweep_parts(struct own *own) {
-  struct store *s = own->base.store;
+static bool sweep_parts(struct tree_worker *worker) {
+  struct store *s = worker->base.store;
   s->removed = 0;
   if (s->root.lost > 0)
     return false;
-  return !s->whole && parts_sweep(&own->parts, mark_roots, own);
+  return !s->one_leaf && parts_sweep(&worker->parts, mark_roots, worker);
 }
 
 static uint32_t tree_each(struct store_work *work, uint64_t *cursor, struct rows *rows,
                           uint64_t *bits) {
-  const struct own *own = own_of(work);
+  const struct tree_worker *worker = worker_of(work);
   const struct store *s = work->store;
   struct ts_batch *batch = &rows->batch;
   struct cleary_entry entry[CLEARY_LISTED];
@@ -344,8 +346,8 @@ static uint32_t tree_each(struct store_work *work, uint64_t *cursor, struct rows
       uint32_t at = batch->n++;
       rows->ref[at] = ref_of(s, entry[i].key);
       bits[at] = entry[i].extra;
-      assemble(own, rows->ref[at]);
-      batch->edge[at].length = parts_unrow(&own->parts, rows_at(rows, at));
+      assemble(worker, rows->ref[at]);
+      batch->edge[at].length = parts_unrow(&worker->parts, rows_at(rows, at));
     }
   }
   return batch->n;
@@ -375,9 +377,9 @@ static void tree_usage(const struct store *s, struct store_usage *usage) {
 
 static bool check_root(void *context, const struct cleary_entry *entry) {
   struct walk *walk = context;
-  const struct own *own = walk->own;
-  walk->broken = assemble(own, ref_of(own->base.store, entry->key))
-                     ? parts_check_row(&own->parts, walk->room)
+  const struct tree_worker *worker = walk->own;
+  walk->broken = assemble(worker, ref_of(worker->base.store, entry->key))
+                     ? parts_check_row(&worker->parts, walk->buffer)
                      : "tree: a state has a part that does not exist";
   return !walk->broken;
 }
@@ -387,22 +389,23 @@ static const char *tree_check(struct store_work *work) {
   if (s->draining)
     return NULL;
   const char *broken = cleary_check(&s->root);
-  if (!broken && !s->whole)
+  if (!broken && !s->one_leaf)
     broken = parts_check(&s->parts);
   if (broken)
     return broken;
-  size_t size = parts_check_room(&s->parts);
-  struct walk walk = {.own = own_of(work), .room = budget_alloc(s->budget, BUDGET_OTHER, size)};
-  if (walk.room)
+  size_t size = parts_check_bytes(&s->parts);
+  struct walk walk = {.own = worker_of(work),
+                      .buffer = budget_alloc(s->budget, BUDGET_OTHER, size)};
+  if (walk.buffer)
     cleary_each(&s->root, check_root, &walk);
-  budget_free(s->budget, BUDGET_OTHER, walk.room, size);
+  budget_free(s->budget, BUDGET_OTHER, walk.buffer, size);
   return walk.broken;
 }
 
 static void tree_save(const struct store *s, struct sink *sink) {
   sink_put_number(sink, s->removed);
   sink_put_number(sink, s->removes);
-  sink_same(sink, s->root.extra_bits, "has other bits for each state");
+  sink_expect(sink, s->root.extra_bits, "has other bits for each state");
   parts_save(&s->parts, sink);
   cleary_save(&s->root, sink);
 }
@@ -410,7 +413,7 @@ static void tree_save(const struct store *s, struct sink *sink) {
 static bool tree_load(struct store *s, struct sink *sink) {
   s->removed = sink_take_number(sink);
   s->removes = sink_take_count(sink, 1) != 0;
-  sink_same(sink, s->root.extra_bits, "has other bits for each state");
+  sink_expect(sink, s->root.extra_bits, "has other bits for each state");
   return parts_load(&s->parts, sink) && cleary_load(&s->root, sink);
 }
 

@@ -50,9 +50,9 @@ static int count_of(size_t bytes) {
 }
 
 static void swap(struct ranks *ranks, uint32_t other, const void *out, size_t bytes, void *in,
-                 size_t room) {
+                 size_t capacity) {
   MPI_Request *request = requests(ranks, other);
-  MPI_Irecv(in, count_of(room), MPI_BYTE, (int)other, 0, MPI_COMM_WORLD, &request[0]);
+  MPI_Irecv(in, count_of(capacity), MPI_BYTE, (int)other, 0, MPI_COMM_WORLD, &request[0]);
   MPI_Isend(out, count_of(bytes), MPI_BYTE, (int)other, 0, MPI_COMM_WORLD, &request[1]);
 }
 

@@ -23,7 +23,7 @@ struct slot {               /* job i and thread i */
   double seconds;           /* that it took then */
   struct pool *pool;
   pthread_t thread;
-  char apart[96]; /* padding against false sharing */
+  char padding[96]; /* padding against false sharing */
 };
 
 struct pool {
@@ -101,16 +101,16 @@ void pool_close(struct pool *pool) {
 }
 
 /* Waits until a counter has reached `target`; returns its value. */
-static uint64_t await(struct pool *pool, _Atomic uint64_t *counter, uint64_t least,
+static uint64_t await(struct pool *pool, _Atomic uint64_t *counter, uint64_t target,
                       pthread_cond_t *raised) {
   const double end = clock_now() + SPIN_SECONDS;
   uint64_t value = atomic_load(counter);
-  while (value < least && pool->spins && clock_now() < end)
+  while (value < target && pool->spins && clock_now() < end)
     value = atomic_load(counter);
-  if (value >= least)
+  if (value >= target)
     return value;
   pthread_mutex_lock(&pool->lock);
-  while ((value = atomic_load(counter)) < least)
+  while ((value = atomic_load(counter)) < target)
     pthread_cond_wait(raised, &pool->lock);
   pthread_mutex_unlock(&pool->lock);
   return value;

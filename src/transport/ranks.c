@@ -8,15 +8,15 @@
 #include <unistd.h>
 
 /* Relative to the program: in the build tree, and in an installation. */
-static const char *const places[] = {"cairn-mpi.so", "../lib/cairn/cairn-mpi.so"};
+static const char *const module_paths[] = {"cairn-mpi.so", "../lib/cairn/cairn-mpi.so"};
 
 static bool find_module(char *path, size_t size) {
   char program[PATH_MAX] = "";
   if (readlink("/proc/self/exe", program, sizeof program - 1) <= 0)
     return false;
   const char *slash = strrchr(program, '/');
-  for (size_t i = 0; slash != NULL && i < sizeof places / sizeof *places; i++) {
-    snprintf(path, size, "%.*s/%s", (int)(slash - program), program, places[i]);
+  for (size_t i = 0; slash != NULL && i < sizeof module_paths / sizeof *module_paths; i++) {
+    snprintf(path, size, "%.*s/%s", (int)(slash - program), program, module_paths[i]);
     if (access(path, F_OK) == 0)
       return true;
   }

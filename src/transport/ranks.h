@@ -16,7 +16,7 @@ struct ranks {
   uint32_t on_host; /* ranks that share this one's memory, itself included */
   /* Starts to send `bytes` to another rank, and to receive at most `capacity` bytes from it. */
   void (*swap)(struct ranks *, uint32_t other, const void *out, size_t bytes, void *in,
-               size_t room);
+               size_t capacity);
   /* Waits until the last message from that rank is there. May be called again. */
   void (*await)(struct ranks *, uint32_t other);
   /* Waits until everything that was started is complete. */

@@ -24,11 +24,11 @@ static uint64_t n_boxes(const struct transport *t) {
 }
 
 static size_t box_bytes(const struct transport *t) {
-  return (sizeof(struct box) + t->room + BOX_SLACK + LINE - 1) / LINE * LINE;
+  return (sizeof(struct box) + t->capacity + BOX_SLACK + LINE - 1) / LINE * LINE;
 }
 
-bool transport_make_boxes(struct transport *t, size_t room) {
-  t->room = room;
+bool transport_make_boxes(struct transport *t, size_t capacity) {
+  t->capacity = capacity;
   const size_t bytes = n_boxes(t) * box_bytes(t);
   t->boxes = budget_map(t->budget, BUDGET_OPEN, bytes, false);
   return t->boxes != NULL;
@@ -58,7 +58,7 @@ void transport_exchange(struct transport *t) {
       const uint32_t other = (t->first + t->n - k) % t->n;
       const struct box *out = box_at(t, t->side, t->first, other);
       t->ranks->swap(t->ranks, other, out, sizeof *out + out->used,
-                     box_at(t, RECEIVED, t->first, other), sizeof *out + t->room);
+                     box_at(t, RECEIVED, t->first, other), sizeof *out + t->capacity);
     }
   }
   t->side ^= 1;

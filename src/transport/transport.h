@@ -23,7 +23,7 @@ enum { BOX_SLACK = 16 };
 struct transport {
   uint32_t n;              /* partitions */
   uint32_t first, n_local; /* those of this process */
-  size_t room;             /* of a box */
+  size_t capacity;         /* of a box */
   struct ranks *ranks;     /* or NULL */
   struct pool *pool;
   struct budget *budget;
@@ -37,7 +37,7 @@ bool transport_open(struct transport *, uint32_t n, struct pool_threads, struct 
                     struct budget *);
 /* Makes empty boxes. `capacity` must be the same in all ranks. False if the budget is
  * exhausted. */
-bool transport_make_boxes(struct transport *, size_t room);
+bool transport_make_boxes(struct transport *, size_t capacity);
 void transport_close(struct transport *);
 
 static inline bool transport_is_local(const struct transport *t, uint32_t partition) {

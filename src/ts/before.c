@@ -11,31 +11,34 @@
 
 /* Makes one call of the model's predecessor function, and returns its result. */
 static int32_t fill_once(struct list *list, const struct ts *ts, const uint8_t *state,
-                         uint32_t length, enum before_kind kind, struct ts_event *cursor) {
+                         uint32_t length, enum predecessors_kind kind,
+                         struct ts_event *cursor) {
   const struct ts_code *code = ts_code(ts);
-  return kind == BEFORE_ALL ? code->all_predecessors(ts, state, length, cursor, &list->batch)
-                            : code->predecessors(ts, state, length, cursor, &list->batch);
+  return kind == PREDECESSORS_ALL
+             ? code->all_predecessors(ts, state, length, cursor, &list->batch)
+             : code->predecessors(ts, state, length, cursor, &list->batch);
 }
 
-bool before_some(struct list *list, const struct ts *ts, const uint8_t *state, uint32_t length,
-                 enum before_kind kind) {
+bool predecessors_list_some(struct list *list, const struct ts *ts, const uint8_t *state,
+                            uint32_t length, enum predecessors_kind kind) {
   struct ts_event cursor = {0, 0};
   list->batch.n = 0;
-  const bool told = fill_once(list, ts, state, length, kind, &cursor) != 3;
-  list->batch.n = told ? list->batch.n : 0;
-  return told;
+  const bool known = fill_once(list, ts, state, length, kind, &cursor) != 3;
+  list->batch.n = known ? list->batch.n : 0;
+  return known;
 }
 
-enum before_answer before_fill(struct list *list, const struct ts *ts, const uint8_t *state,
-                               uint32_t length, enum before_kind kind) {
+enum predecessors_status predecessors_list(struct list *list, const struct ts *ts,
+                                           const uint8_t *state, uint32_t length,
+                                           enum predecessors_kind kind) {
   struct ts_event cursor = {0, 0};
   list->batch.n = 0;
   for (;;) {
     const int32_t more = fill_once(list, ts, state, length, kind, &cursor);
     if (more != 1)
-      return more == 0 ? BEFORE_TOLD : BEFORE_NOT_TOLD;
+      return more == 0 ? PREDECESSORS_OK : PREDECESSORS_UNKNOWN;
     if (!list_grow(list))
-      return BEFORE_SPENT;
+      return PREDECESSORS_NO_MEMORY;
   }
 }
 
@@ -51,7 +54,7 @@ static uint64_t hash_of(const uint8_t *row, uint64_t bytes) {
 }
 
 /* Stores the number of distinct rows in *n. False if the budget is exhausted. */
-static bool different(const struct list *list, uint32_t *n) {
+static bool count_distinct(const struct list *list, uint32_t *n) {
   const struct ts_batch *batch = &list->batch;
   uint64_t size = 8;
   while (size < 2 * (uint64_t)batch->n)
@@ -72,20 +75,21 @@ static bool different(const struct list *list, uint32_t *n) {
   return true;
 }
 
-enum before_answer before_count(struct list *list, const struct ts *ts, const uint8_t *state,
-                                uint32_t length, enum before_kind kind,
-                                struct before_numbers *out) {
+enum predecessors_status predecessors_count(struct list *list, const struct ts *ts,
+                                            const uint8_t *state, uint32_t length,
+                                            enum predecessors_kind kind,
+                                            struct predecessors_totals *out) {
   const struct ts_code *code = ts_code(ts);
   uint32_t n;
-  *out = (struct before_numbers){0, 0, false};
-  if (code->n_sources != NULL &&
-      code->n_sources(ts, state, length, kind == BEFORE_ALL, &out->states, &out->events) != 0)
-    return BEFORE_TOLD;
-  const enum before_answer answer = before_fill(list, ts, state, length, kind);
-  if (answer != BEFORE_TOLD)
-    return answer;
-  if (!different(list, &n))
-    return BEFORE_SPENT;
-  *out = (struct before_numbers){n, list->batch.n, true};
-  return BEFORE_TOLD;
+  *out = (struct predecessors_totals){0, 0, false};
+  if (code->n_sources != NULL && code->n_sources(ts, state, length, kind == PREDECESSORS_ALL,
+                                                 &out->states, &out->events) != 0)
+    return PREDECESSORS_OK;
+  const enum predecessors_status status = predecessors_list(list, ts, state, length, kind);
+  if (status != PREDECESSORS_OK)
+    return status;
+  if (!count_distinct(list, &n))
+    return PREDECESSORS_NO_MEMORY;
+  *out = (struct predecessors_totals){n, list->batch.n, true};
+  return PREDECESSORS_OK;
 }

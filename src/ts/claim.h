@@ -22,7 +22,7 @@
 
 /* A conjunction of atoms and negated atoms. */
 struct claim_cube {
-  uint64_t yes, no; /* bitmaps of the atoms that must be true, and false */
+  uint64_t positive, negative; /* bitmaps of the atoms that must be true, and false */
 };
 
 struct claim_edge {
@@ -48,26 +48,26 @@ struct claim {
   const char *name; /* by which the user selects it; unique within a model */
   const char
       *alias; /* another name that selects it, or NULL; the automata of a file share one */
-  const char *what;      /* "ltl p", "never claim never_0" */
-  struct ts_place place; /* in the model; none if it comes from the command line */
-  bool is_asked;         /* supplied by the user, not by the model */
-  bool continues_file;   /* an automaton after the first of its file */
+  const char *description;     /* "ltl p", "never claim never_0" */
+  struct ts_position position; /* in the model; none if it comes from the command line */
+  bool is_requested;           /* supplied by the user, not by the model */
+  bool continues_file;         /* an automaton after the first of its file */
   uint32_t n_states, initial, n_marks;
-  uint32_t n_stops;              /* states from this one on are transient; 0: none is */
+  uint32_t first_transient;      /* states from this one on are transient; 0: none is */
   const struct claim_edge *edge; /* sorted by source state */
   const uint32_t *first;         /* each state's first edge; n_states + 1 entries */
   uint32_t n_atoms, first_atom;  /* its range of shape->atom; at most 64 atoms */
   const uint8_t *is_error;       /* by state: 1 if reaching it is an error; NULL if none is */
   /* Finite runs of the system are ignored. Otherwise their last state repeats forever (the
    * stutter extension). */
-  bool ends;
-  bool stutters; /* repeating a letter never affects acceptance */
+  bool ignores_finite_runs;
+  bool stutter_invariant; /* repeating a letter never affects acceptance */
   /* false if every accepted run reaches an error, so no cycle search is needed */
   bool has_cycles;
   /* An equivalent generalised Büchi automaton, with more marks and usually fewer states, or
    * NULL. Only the members that describe the automaton are set; see claim_generalised(). */
-  const struct claim *general;
-  bool is_general; /* this is a result of claim_generalised() */
+  const struct claim *generalised;
+  bool is_generalised; /* this is a result of claim_generalised() */
   uint32_t n_faults;
   const struct ts_fault *fault;
 };
@@ -81,7 +81,7 @@ static inline bool claim_is_label(const struct claim *claim) {
   return claim->kind == CLAIM_ACCEPTANCE || claim->kind == CLAIM_PROGRESS;
 }
 
-static inline bool claim_is_called(const struct claim *claim, const char *name) {
+static inline bool claim_has_name(const struct claim *claim, const char *name) {
   return strcmp(claim->name, name) == 0 ||
          (claim->alias != NULL && strcmp(claim->alias, name) == 0);
 }
@@ -89,7 +89,7 @@ static inline bool claim_is_called(const struct claim *claim, const char *name) 
 /* True of a self-loop that reads every letter. */
 static inline bool claim_edge_waits(const struct claim_edge *e) {
   for (uint32_t k = 0; e->to == e->from && k < e->n_cubes; k++)
-    if (e->cube[k].yes == 0 && e->cube[k].no == 0)
+    if (e->cube[k].positive == 0 && e->cube[k].negative == 0)
       return true;
   return false;
 }
@@ -104,17 +104,17 @@ static inline bool claim_follows_all(const struct claim *claim) {
 }
 
 /* A copy of the claim that uses its generalised automaton, which must exist. */
-static inline struct claim claim_general(const struct claim *claim) {
+static inline struct claim claim_generalised(const struct claim *claim) {
   struct claim general = *claim;
-  general.n_states = claim->general->n_states;
-  general.initial = claim->general->initial;
-  general.n_marks = claim->general->n_marks;
-  general.edge = claim->general->edge;
-  general.first = claim->general->first;
-  general.is_error = claim->general->is_error;
-  general.has_cycles = claim->general->has_cycles;
-  general.general = NULL;
-  general.is_general = true;
+  general.n_states = claim->generalised->n_states;
+  general.initial = claim->generalised->initial;
+  general.n_marks = claim->generalised->n_marks;
+  general.edge = claim->generalised->edge;
+  general.first = claim->generalised->first;
+  general.is_error = claim->generalised->is_error;
+  general.has_cycles = claim->generalised->has_cycles;
+  general.generalised = NULL;
+  general.is_generalised = true;
   return general;
 }
 

@@ -7,15 +7,15 @@
 
 #include <assert.h>
 
-unsigned ts_touch_against(unsigned ways, const unsigned table[TS_TOUCH_WAYS]) {
+unsigned ts_access_lookup(unsigned kinds, const unsigned table[TS_ACCESS_KINDS]) {
   unsigned all = 0;
-  for (uint32_t way = 0; way < TS_TOUCH_WAYS; way++)
-    if (ways >> way & 1)
-      all |= table[way];
+  for (uint32_t kind = 0; kind < TS_ACCESS_KINDS; kind++)
+    if (kinds >> kind & 1)
+      all |= table[kind];
   return all;
 }
 
-static int32_t of_two(enum ts_term_kind kind, int32_t a, int32_t b) {
+static int32_t apply_binary(enum ts_term_kind kind, int32_t a, int32_t b) {
   switch (kind) {
   case TS_TERM_ADD:
     return (int32_t)((uint32_t)a + (uint32_t)b);
@@ -36,7 +36,7 @@ uint32_t ts_term_apply(const struct ts_term *term, int32_t stack[TS_TERM_DEPTH],
   if (term->kind >= TS_TERM_ADD) {
     assert(n >= 2);
     n--;
-    stack[n - 1] = of_two((enum ts_term_kind)term->kind, stack[n - 1], stack[n]);
+    stack[n - 1] = apply_binary((enum ts_term_kind)term->kind, stack[n - 1], stack[n]);
     return n;
   }
   if (term->kind == TS_TERM_CONST)

@@ -19,65 +19,66 @@
 #include "ts/ts.h"
 
 /* Kinds of access, as bits. A step may access one item with several kinds. */
-enum ts_touch_way {
+enum ts_access_kind {
   TS_READ = 1,
   TS_WRITE = 2,
   TS_SEND = 4,    /* appends a message to a channel that is not full */
   TS_RECEIVE = 8, /* removes a message from a channel that is not empty */
   /* An update that commutes with others of its kind: either their order is fixed, as for
    * terminating processes, or it does not affect the result. */
-  TS_LEAVE = 16,
-  TS_CALL = 32,   /* rendezvous send */
-  TS_ANSWER = 64, /* rendezvous receive */
-  TS_ROOM = 128,  /* requires that a channel is not full, and changes nothing */
-  TS_ANY = 256    /* requires that it is not empty, and may read its first message */
+  TS_COMMUTING = 16,
+  TS_RV_SEND = 32,    /* rendezvous send */
+  TS_RV_RECEIVE = 64, /* rendezvous receive */
+  TS_NFULL = 128,     /* requires that a channel is not full, and changes nothing */
+  TS_NEMPTY = 256     /* requires that it is not empty, and may read its first message */
 };
 
-enum { TS_TOUCH_WAYS = 9 };
+enum { TS_ACCESS_KINDS = 9 };
 
 /* Two tables, indexed by the bit number of a kind with which a step accesses an item. Each
  * entry is a set of kinds of access to that item by another process.
  *   CONFLICTS: the step is enabled, and its order relative to these accesses matters.
  *   ENABLES:   the step is disabled, its guard makes the access, and these may enable it. */
-#define TS_TOUCH_READS   (TS_READ | TS_ROOM | TS_ANY)
-#define TS_TOUCH_CHANGES (TS_WRITE | TS_SEND | TS_RECEIVE | TS_LEAVE | TS_CALL | TS_ANSWER)
-#define TS_TOUCH_CONFLICTS                                                                     \
+#define TS_ACCESS_READS (TS_READ | TS_NFULL | TS_NEMPTY)
+#define TS_ACCESS_CHANGES                                                                      \
+  (TS_WRITE | TS_SEND | TS_RECEIVE | TS_COMMUTING | TS_RV_SEND | TS_RV_RECEIVE)
+#define TS_ACCESS_CONFLICTS                                                                    \
   {                                                                                            \
-    TS_TOUCH_CHANGES, TS_TOUCH_READS | TS_TOUCH_CHANGES,                                       \
-        TS_READ | TS_WRITE | TS_SEND | TS_ROOM, TS_READ | TS_WRITE | TS_RECEIVE | TS_ANY,      \
-        TS_READ | TS_WRITE, TS_READ | TS_WRITE | TS_ANSWER, TS_READ | TS_WRITE | TS_CALL,      \
-        TS_WRITE | TS_SEND, TS_WRITE | TS_RECEIVE                                              \
+    TS_ACCESS_CHANGES, TS_ACCESS_READS | TS_ACCESS_CHANGES,                                    \
+        TS_READ | TS_WRITE | TS_SEND | TS_NFULL, TS_READ | TS_WRITE | TS_RECEIVE | TS_NEMPTY,  \
+        TS_READ | TS_WRITE, TS_READ | TS_WRITE | TS_RV_RECEIVE,                                \
+        TS_READ | TS_WRITE | TS_RV_SEND, TS_WRITE | TS_SEND, TS_WRITE | TS_RECEIVE             \
   }
-#define TS_TOUCH_ENABLES                                                                       \
+#define TS_ACCESS_ENABLES                                                                      \
   {                                                                                            \
-    TS_TOUCH_CHANGES, TS_TOUCH_CHANGES, TS_WRITE | TS_RECEIVE, TS_WRITE | TS_SEND,             \
-        TS_WRITE | TS_LEAVE, TS_WRITE | TS_ANSWER, TS_WRITE | TS_CALL, TS_WRITE | TS_RECEIVE,  \
-        TS_WRITE | TS_SEND                                                                     \
+    TS_ACCESS_CHANGES, TS_ACCESS_CHANGES, TS_WRITE | TS_RECEIVE, TS_WRITE | TS_SEND,           \
+        TS_WRITE | TS_COMMUTING, TS_WRITE | TS_RV_RECEIVE, TS_WRITE | TS_RV_SEND,              \
+        TS_WRITE | TS_RECEIVE, TS_WRITE | TS_SEND                                              \
   }
 
 /* How one step accesses one item. The 16-bit members are sets of enum ts_access_kind. */
-struct ts_touch {
+struct ts_access {
   uint32_t item;
-  uint16_t ways;  /* of the whole step, until other processes may move again */
+  uint16_t kinds; /* of the whole step, until other processes may move again */
   uint16_t guard; /* the kinds that decide whether the step is enabled */
   /* Kinds that are an error for every other process while this one lives (`xr`, `xs`). They
    * never cause a conflict. */
-  uint16_t apart;
-  uint16_t tested;  /* the kinds that come only from listed guards (ts_guard) */
-  uint16_t picked;  /* the kinds that come only from a ts_indexed_access */
-  uint16_t certain; /* the channel operation that every execution of the step performs */
-  bool bounded;     /* a write leaves the value unchanged, or between `low` and `high` */
+  uint16_t exclusive;
+  uint16_t guard_only;   /* the kinds that come only from listed guards (ts_guard) */
+  uint16_t indexed_only; /* the kinds that come only from a ts_indexed_access */
+  uint16_t certain;      /* the channel operation that every execution of the step performs */
+  bool bounded;          /* a write leaves the value unchanged, or between `low` and `high` */
   int32_t low, high;
 };
 
 /* An access to an array element that is resolved in each state. Let i be the value of `slot`
  * before the step, plus `offset`. If 0 <= i < length, the step accesses item first + i, and
  * otherwise none of these items. The step also has a read access to `slot`. */
-struct ts_pick {
+struct ts_indexed_access {
   uint32_t slot;
   int32_t offset;
   uint32_t first, length;
-  uint16_t ways;
+  uint16_t kinds;
 };
 
 /* A guard is an expression over slots, stored as terms in postfix order. Arithmetic has 32
@@ -116,11 +117,11 @@ struct ts_term {
 struct ts_guard {
   uint32_t first_term, n_terms;
   /* A range of ts_control.guard_access: the accesses that may make the guard true. */
-  uint32_t first_touch, n_touches;
+  uint32_t first_access, n_accesses;
 };
 
 /* The union of the entries for all of `kinds` in TS_ACCESS_CONFLICTS or TS_ACCESS_ENABLES. */
-unsigned ts_touch_against(unsigned ways, const unsigned table[TS_TOUCH_WAYS]);
+unsigned ts_access_lookup(unsigned kinds, const unsigned table[TS_ACCESS_KINDS]);
 
 /* Applies a term that reads no slot to a stack of n operands. Returns the new depth. */
 uint32_t ts_term_apply(const struct ts_term *, int32_t stack[TS_TERM_DEPTH], uint32_t n);
@@ -147,10 +148,11 @@ static inline bool ts_relation_holds(enum ts_term_kind relation, int32_t a, int3
 bool ts_guard_holds(const struct ts_shape *, const struct ts_guard *, const uint8_t *state);
 
 enum ts_step_flag {
-  TS_STEP_WAITS = 1,  /* enabled only if no process has an enabled step without this flag */
-  TS_STEP_PART = 2,   /* its events may appear under the action of another process */
-  TS_STEP_ENDS = 4,   /* terminates its process */
-  TS_STEP_CLOSES = 8, /* in a product: every cycle of states has an event with such a step */
+  TS_STEP_TIMEOUT = 1, /* enabled only if no process has an enabled step without this flag */
+  TS_STEP_PASSIVE = 2, /* its events may appear under the action of another process */
+  TS_STEP_ENDS = 4,    /* terminates its process */
+  TS_STEP_CLOSES_CYCLE =
+      8, /* in a product: every cycle of states has an event with such a step */
   /* Never in a reduced set, for one of two reasons. It may be enabled together with
    * TS_STEP_TIMEOUT steps, as `g || timeout` is. Or its rendezvous may lead to another one, and
    * so move a process a second time. */
@@ -182,28 +184,28 @@ struct ts_control {
   uint32_t first_slot; /* slot i here is slot first_slot + i of the shape */
   uint32_t n_processes, n_locations, n_steps, n_items;
   const struct ts_process *process;
-  const struct ts_step *step;   /* sorted by source location */
-  const uint32_t *first_step;   /* by location */
-  const uint32_t *first_touch;  /* by step */
-  const struct ts_touch *touch; /* at most one for each step and item */
-  uint32_t n_slot_items;        /* an item below this is the slot with that number */
-  const uint32_t *first_pick;   /* by step; NULL if there are none */
-  const struct ts_pick *pick;
+  const struct ts_step *step;     /* sorted by source location */
+  const uint32_t *first_step;     /* by location */
+  const uint32_t *first_access;   /* by step */
+  const struct ts_access *access; /* at most one for each step and item */
+  uint32_t n_slot_items;          /* an item below this is the slot with that number */
+  const uint32_t *first_indexed;  /* by step; NULL if there are none */
+  const struct ts_indexed_access *indexed;
   /* By step: the guards that are known, which need not be all. NULL if none is. */
   const uint32_t *first_guard;
   const struct ts_guard *guard;
-  const struct ts_touch *guard_touch;
+  const struct ts_access *guard_access;
   const struct ts_term *term;
-  struct ts_rows of;     /* by action: its steps */
-  struct ts_rows starts; /* by step: the processes that it may start */
+  struct ts_rows action_steps; /* by action: its steps */
+  struct ts_rows starts;       /* by step: the processes that it may start */
   /* By item: a slot that is not 0 while a receive finds a message in that channel, or TS_NONE.
    * No send can then change the message that the receive finds. */
-  const uint32_t *filled;
-  uint32_t n_watched; /* accesses of the properties; steps that affect them are visible */
-  const struct ts_touch *watched;
+  const uint32_t *count_slot;
+  uint32_t n_visible; /* accesses of the properties; steps that affect them are visible */
+  const struct ts_access *visible;
   /* By atom of the shape: the accesses that evaluate it. NULL if they are unknown. */
-  const uint32_t *first_asked;
-  const struct ts_touch *asked;
+  const uint32_t *first_atom_access;
+  const struct ts_access *atom_access;
 };
 
 #endif

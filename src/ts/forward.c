@@ -101,7 +101,7 @@ void forward_open(struct forward *f, const struct ts *inner) {
   f->code.n_sources = code->n_sources == NULL ? NULL : forward_n_sources;
   f->ts.shape = inner->shape;
   f->ts.self = f;
-  f->ts.remembers = inner->remembers;
+  f->ts.stateful = inner->stateful;
   f->ts.memory = inner->memory;
   f->ts.is_serial = inner->is_serial;
   atomic_init(&f->ts.code, &f->code);

@@ -135,8 +135,8 @@ static uint64_t mix_parts(const struct hash *h, const uint8_t *old, const uint8_
   return sum;
 }
 
-static inline uint64_t what_changed(const struct hash *h, const uint8_t *old,
-                                    const uint8_t *new, const struct ts_edge *edge) {
+static inline uint64_t hash_delta(const struct hash *h, const uint8_t *old, const uint8_t *new,
+                                  const struct ts_edge *edge) {
   if (h->listed.start != NULL)
     return mix_listed(h, old, new, edge->event.action);
   return h->ordered ? mix_parts(h, old, new, edge->changed)
@@ -204,7 +204,7 @@ void hash_successors(const struct hash *h, const struct hash_parent *parent,
     }
     if (!h->fixed)
       sum ^= parent->length ^ edge->length;
-    sum ^= what_changed(h, parent->row, row, edge);
+    sum ^= hash_delta(h, parent->row, row, edge);
     raw[i] = sum;
     hash[i] = hash_finish(sum);
   }

@@ -18,10 +18,10 @@
 
 #include <string.h>
 
-#define ROWS_LEAST 64u /* this many rows are cached, however long they are */
-#define ROWS_PART  32u /* more rows may take up to 1/32 of the budget */
+#define MIN_ROWS        64u /* this many rows are cached, however long they are */
+#define BUDGET_FRACTION 32u /* more rows may take up to 1/32 of the budget */
 
-struct turned { /* for each item, the actions whose set contains it */
+struct inverted { /* for each item, the actions whose set contains it */
   uint32_t *start, *item;
   size_t start_bytes, item_bytes;
 };
@@ -31,12 +31,12 @@ struct independence {
   const uint32_t *rank; /* or NULL */
   struct budget *budget;
   uint32_t words; /* of one bitmap; a row has two */
-  struct turned readers, writers;
+  struct inverted readers, writers;
   /* By action, or NULL: the bitmap of the independent actions, followed by the bitmap of those
    * of lower rank. */
   uint64_t **row;
   uint32_t *kept; /* a ring of the cached actions; the oldest is at n_evicted % n_kept */
-  uint32_t n_kept, n_made, most;
+  uint32_t n_kept, n_evicted, max_rows;
 };
 
 static uint32_t n_items(const struct ts_shape *shape) {
@@ -44,24 +44,25 @@ static uint32_t n_items(const struct ts_shape *shape) {
 }
 
 /* Inverts the read or write sets by a counting sort. False if the budget is exhausted. */
-static bool turn(struct independence *ind, const struct ts_rows *rows, struct turned *turned) {
+static bool invert(struct independence *ind, const struct ts_rows *rows,
+                   struct inverted *inverted) {
   const struct ts_shape *shape = ind->shape;
   uint32_t n = rows->start == NULL ? 0 : shape->n_actions, end = n > 0 ? rows->start[n] : 0;
-  turned->start_bytes = (n_items(shape) + (size_t)3) * sizeof *turned->start;
-  turned->item_bytes = (end + (size_t)1) * sizeof *turned->item;
-  turned->start = budget_alloc(ind->budget, BUDGET_OTHER, turned->start_bytes);
-  turned->item = budget_alloc(ind->budget, BUDGET_OTHER, turned->item_bytes);
-  if (turned->start == NULL || turned->item == NULL)
+  inverted->start_bytes = (n_items(shape) + (size_t)3) * sizeof *inverted->start;
+  inverted->item_bytes = (end + (size_t)1) * sizeof *inverted->item;
+  inverted->start = budget_alloc(ind->budget, BUDGET_OTHER, inverted->start_bytes);
+  inverted->item = budget_alloc(ind->budget, BUDGET_OTHER, inverted->item_bytes);
+  if (inverted->start == NULL || inverted->item == NULL)
     return false;
   /* after counting, at[s] is where the list of item s begins */
-  uint32_t *at = turned->start + 1;
+  uint32_t *at = inverted->start + 1;
   for (uint32_t i = 0; i < end; i++)
     at[rows->item[i] + 1]++;
   for (uint32_t s = 1; s < n_items(shape); s++)
     at[s] += at[s - 1];
   for (uint32_t a = 0; a < n; a++)
     for (uint32_t i = rows->start[a]; i < rows->start[a + 1]; i++)
-      turned->item[at[rows->item[i]]++] = a;
+      inverted->item[at[rows->item[i]]++] = a;
   return true; /* at[s] is now the end of list s, so start[s] is its beginning */
 }
 
@@ -69,10 +70,10 @@ static size_t row_bytes(const struct independence *ind) {
   return 2 * ind->words * sizeof(uint64_t);
 }
 
-static uint32_t most_rows(const struct independence *ind) {
-  uint64_t most = budget_limit(ind->budget) / ROWS_PART / (row_bytes(ind) + 1);
-  most = most < ROWS_LEAST ? ROWS_LEAST : most;
-  return most < ind->shape->n_actions ? (uint32_t)most : ind->shape->n_actions;
+static uint32_t row_limit(const struct independence *ind) {
+  uint64_t max = budget_limit(ind->budget) / BUDGET_FRACTION / (row_bytes(ind) + 1);
+  max = max < MIN_ROWS ? MIN_ROWS : max;
+  return max < ind->shape->n_actions ? (uint32_t)max : ind->shape->n_actions;
 }
 
 struct independence *independence_open(const struct ts_shape *shape, const uint32_t *rank,
@@ -84,20 +85,21 @@ struct independence *independence_open(const struct ts_shape *shape, const uint3
   ind->rank = rank;
   ind->budget = budget;
   ind->words = BITS_WORDS(shape->n_actions);
-  ind->most = most_rows(ind);
+  ind->max_rows = row_limit(ind);
   ind->row =
       budget_alloc(budget, BUDGET_OTHER, (shape->n_actions + (size_t)1) * sizeof *ind->row);
-  ind->kept = budget_alloc(budget, BUDGET_OTHER, (ind->most + (size_t)1) * sizeof *ind->kept);
-  if (ind->row != NULL && ind->kept != NULL && turn(ind, &shape->reads, &ind->readers) &&
-      turn(ind, &shape->writes, &ind->writers))
+  ind->kept =
+      budget_alloc(budget, BUDGET_OTHER, (ind->max_rows + (size_t)1) * sizeof *ind->kept);
+  if (ind->row != NULL && ind->kept != NULL && invert(ind, &shape->reads, &ind->readers) &&
+      invert(ind, &shape->writes, &ind->writers))
     return ind;
   independence_close(ind);
   return NULL;
 }
 
-static void drop(struct independence *ind, struct turned *turned) {
-  budget_free(ind->budget, BUDGET_OTHER, turned->start, turned->start_bytes);
-  budget_free(ind->budget, BUDGET_OTHER, turned->item, turned->item_bytes);
+static void free_inverted(struct independence *ind, struct inverted *inverted) {
+  budget_free(ind->budget, BUDGET_OTHER, inverted->start, inverted->start_bytes);
+  budget_free(ind->budget, BUDGET_OTHER, inverted->item, inverted->item_bytes);
 }
 
 void independence_close(struct independence *ind) {
@@ -108,43 +110,43 @@ void independence_close(struct independence *ind) {
   budget_free(ind->budget, BUDGET_OTHER, ind->row,
               (ind->shape->n_actions + (size_t)1) * sizeof *ind->row);
   budget_free(ind->budget, BUDGET_OTHER, ind->kept,
-              (ind->most + (size_t)1) * sizeof *ind->kept);
-  drop(ind, &ind->readers);
-  drop(ind, &ind->writers);
+              (ind->max_rows + (size_t)1) * sizeof *ind->kept);
+  free_inverted(ind, &ind->readers);
+  free_inverted(ind, &ind->writers);
   budget_free(ind->budget, BUDGET_OTHER, ind, sizeof *ind);
 }
 
 /* ---- rows ---- */
 
-static void take_out(uint64_t *row, const struct turned *turned, uint32_t item) {
-  for (uint32_t i = turned->start[item]; i < turned->start[item + 1]; i++)
-    row[turned->item[i] >> 6] &= ~(UINT64_C(1) << (turned->item[i] & 63));
+static void remove_users(uint64_t *row, const struct inverted *inverted, uint32_t item) {
+  for (uint32_t i = inverted->start[item]; i < inverted->start[item + 1]; i++)
+    row[inverted->item[i] >> 6] &= ~(UINT64_C(1) << (inverted->item[i] & 63));
 }
 
-static bool is_used(const struct turned *turned, uint32_t item) {
-  return turned->start[item] < turned->start[item + 1];
+static bool is_used(const struct inverted *inverted, uint32_t item) {
+  return inverted->start[item] < inverted->start[item + 1];
 }
 
-static bool group_meets(const struct ts_shape *shape, uint32_t group, uint32_t item) {
-  return item < shape->n_slots ? sets_group_has(shape, group, item)
-                               : sets_groups_meet(shape, group, item - shape->n_slots);
+static bool group_overlaps(const struct ts_shape *shape, uint32_t group, uint32_t item) {
+  return item < shape->n_slots ? sets_group_contains(shape, group, item)
+                               : sets_groups_overlap(shape, group, item - shape->n_slots);
 }
 
 /* Removes from the row all actions whose set shares a slot with `item`. */
-static void take_out_all(const struct independence *ind, uint64_t *row,
-                         const struct turned *turned, uint32_t item) {
+static void remove_overlapping(const struct independence *ind, uint64_t *row,
+                               const struct inverted *inverted, uint32_t item) {
   const struct ts_shape *shape = ind->shape;
   if (item < shape->n_slots) {
-    take_out(row, turned, item);
+    remove_users(row, inverted, item);
   } else {
     uint32_t g = item - shape->n_slots;
     for (uint32_t k = shape->group_start[g]; k < shape->group_start[g + 1]; k++)
       for (uint32_t i = 0; i < shape->group[k].n; i++)
-        take_out(row, turned, shape->group[k].first + i);
+        remove_users(row, inverted, shape->group[k].first + i);
   }
   for (uint32_t g = 0; g < shape->n_groups; g++)
-    if (is_used(turned, shape->n_slots + g) && group_meets(shape, g, item))
-      take_out(row, turned, shape->n_slots + g);
+    if (is_used(inverted, shape->n_slots + g) && group_overlaps(shape, g, item))
+      remove_users(row, inverted, shape->n_slots + g);
 }
 
 /* Copies to `smaller` those actions of `row` that have a lower rank than `action`. */
@@ -171,27 +173,27 @@ static void fill_row(const struct independence *ind, uint32_t action, uint64_t *
     row[ind->words - 1] = bits_lowest(shape->n_actions % 64);
   bits_clear(row, action);
   for (uint32_t i = writes->start[action]; i < writes->start[action + 1]; i++) {
-    take_out_all(ind, row, &ind->readers, writes->item[i]);
-    take_out_all(ind, row, &ind->writers, writes->item[i]);
+    remove_overlapping(ind, row, &ind->readers, writes->item[i]);
+    remove_overlapping(ind, row, &ind->writers, writes->item[i]);
   }
   for (uint32_t i = reads->start[action]; i < reads->start[action + 1]; i++)
-    take_out_all(ind, row, &ind->writers, reads->item[i]);
+    remove_overlapping(ind, row, &ind->writers, reads->item[i]);
   add_smaller(ind, action, row, row + ind->words);
 }
 
 /* Returns a zeroed row for the action: a new one, or the oldest if the cache is full. NULL if
  * the budget is exhausted. */
-static uint64_t *room_for(struct independence *ind, uint32_t action) {
+static uint64_t *allocate_row(struct independence *ind, uint32_t action) {
   uint64_t *row = NULL;
-  if (ind->n_kept < ind->most)
+  if (ind->n_kept < ind->max_rows)
     row = budget_alloc(ind->budget, BUDGET_OTHER, row_bytes(ind));
   if (row != NULL) {
     ind->kept[ind->n_kept++] = action;
     return row;
   }
-  if (ind->n_kept < ROWS_LEAST)
+  if (ind->n_kept < MIN_ROWS)
     return NULL;
-  uint32_t *oldest = &ind->kept[ind->n_made++ % ind->n_kept];
+  uint32_t *oldest = &ind->kept[ind->n_evicted++ % ind->n_kept];
   row = ind->row[*oldest];
   ind->row[*oldest] = NULL;
   *oldest = action;
@@ -202,7 +204,7 @@ static uint64_t *room_for(struct independence *ind, uint32_t action) {
 const uint64_t *independence_of(struct independence *ind, uint32_t action) {
   if (ind->row[action] != NULL)
     return ind->row[action];
-  uint64_t *row = room_for(ind, action);
+  uint64_t *row = allocate_row(ind, action);
   if (row != NULL)
     fill_row(ind, action, row);
   return ind->row[action] = row;

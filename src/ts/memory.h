@@ -14,21 +14,21 @@ enum ts_memory_request {
   TS_MEMORY_COMPARE /* update `has_changed` */
 };
 
-#define TS_MOST_REQUESTS 64u
+#define TS_MAX_REQUESTS 64u
 
 /* The trails that embedded C has requested with putrail(). Both the model's code and the search
  * write to this. */
 struct ts_trail_requests {
   long *next; /* Nr_Trails: the number of the next trail */
   uint32_t n; /* may exceed TS_MAX_REQUESTS */
-  long number[TS_MOST_REQUESTS];
+  long number[TS_MAX_REQUESTS];
 };
 
 struct ts_memory {
   void (*request)(struct ts_memory *, enum ts_memory_request);
   bool has_changed;                   /* at some time since the model was loaded */
   const char *variable;               /* the first one seen to change; NULL: unknown */
-  struct ts_place place;              /* of the code that changed it; file NULL: unknown */
+  struct ts_position position;        /* of the code that changed it; file NULL: unknown */
   struct ts_trail_requests *requests; /* NULL: the code makes none */
 };
 

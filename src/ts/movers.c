@@ -1,7 +1,7 @@
 /* movers.c - which processes take part in an event. See movers.h. */
 #include "ts/movers.h"
 
-enum { TRACE_WORDS = 65536, MOST_STEPS = 256, ROWS = 8 };
+enum { TRACE_WORDS = 65536, MAX_STEPS = 256, ROWS = 8 };
 
 struct movers {
   const struct ts *ts;
@@ -49,9 +49,9 @@ void movers_of_event(struct movers *m, const uint8_t *state, uint32_t length,
   if (m->trace.at != NULL) {
     visit_traced(m, state, length, event, visit, context);
   } else if (code->steps != NULL && ts_notes(m->ts->shape)->n_statements == 0) {
-    uint32_t action[MOST_STEPS];
-    const uint32_t n = code->steps(m->ts, state, length, event, action, MOST_STEPS);
-    for (uint32_t i = 0; i < n && i < MOST_STEPS; i++)
+    uint32_t action[MAX_STEPS];
+    const uint32_t n = code->steps(m->ts, state, length, event, action, MAX_STEPS);
+    for (uint32_t i = 0; i < n && i < MAX_STEPS; i++)
       visit_action(m, action[i], visit, context);
   }
 }

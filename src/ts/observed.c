@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-struct watched {
+struct slot_range {
   struct ts_slot slot;
   int32_t low, high;
   int32_t last; /* in the state that was added last */
@@ -23,7 +23,7 @@ struct observed {
   uint32_t n_slots, n_listed, stride;
   uint64_t bytes;
   uint8_t *row;
-  struct watched *watched;
+  struct slot_range *range;
   struct listed *listed;
   /* By slot, for the state that was added last: the bit of its value, and that value's array in
    * listed.with. They are 0 and NULL if the slot has too many values to list. */
@@ -31,13 +31,13 @@ struct observed {
   uint64_t *with[OBSERVED_SLOTS];
 };
 
-static void *room(struct observed *o, size_t n, size_t size) {
+static void *allocate(struct observed *o, size_t n, size_t size) {
   void *at = budget_alloc(o->budget, BUDGET_OTHER, (n + 1) * size);
   o->bytes += at == NULL ? 0 : (n + 1) * size;
   return at;
 }
 
-static void give_back(const struct observed *o, void *at, size_t n, size_t size) {
+static void release(const struct observed *o, void *at, size_t n, size_t size) {
   budget_free(o->budget, BUDGET_OTHER, at, (n + 1) * size);
 }
 
@@ -46,10 +46,10 @@ void observed_close(struct observed *o) {
     return;
   for (uint32_t i = 0; o->listed != NULL && i < o->n_listed; i++)
     for (uint32_t k = 0; k < o->listed[i].n; k++)
-      give_back(o, o->listed[i].with[k], o->n_listed, sizeof(uint64_t));
-  give_back(o, o->listed, o->n_listed, sizeof *o->listed);
-  give_back(o, o->watched, o->n_slots, sizeof *o->watched);
-  give_back(o, o->row, o->stride, 1);
+      release(o, o->listed[i].with[k], o->n_listed, sizeof(uint64_t));
+  release(o, o->listed, o->n_listed, sizeof *o->listed);
+  release(o, o->range, o->n_slots, sizeof *o->range);
+  release(o, o->row, o->stride, 1);
   budget_free(o->budget, BUDGET_OTHER, o, sizeof *o);
 }
 
@@ -62,24 +62,24 @@ struct observed *observed_open(const struct ts_shape *shape, struct budget *budg
   o->n_slots = shape->n_slots;
   o->n_listed = o->n_slots < OBSERVED_SLOTS ? o->n_slots : OBSERVED_SLOTS;
   o->stride = ts_stride(shape);
-  o->row = room(o, o->stride, 1);
-  o->watched = room(o, o->n_slots, sizeof *o->watched);
-  o->listed = room(o, o->n_listed, sizeof *o->listed);
-  if (o->row == NULL || o->watched == NULL || o->listed == NULL) {
+  o->row = allocate(o, o->stride, 1);
+  o->range = allocate(o, o->n_slots, sizeof *o->range);
+  o->listed = allocate(o, o->n_listed, sizeof *o->listed);
+  if (o->row == NULL || o->range == NULL || o->listed == NULL) {
     observed_close(o);
     return NULL;
   }
   for (uint32_t i = 0; i < o->n_slots; i++)
-    o->watched[i] = (struct watched){shape->slot[i], INT32_MAX, INT32_MIN, 0};
+    o->range[i] = (struct slot_range){shape->slot[i], INT32_MAX, INT32_MIN, 0};
   return o;
 }
 
 /* The index of a value in the list, or it->n if it is absent. */
-static uint32_t place_of(const struct listed *it, int32_t value) {
-  uint32_t place = 0;
-  while (place < it->n && it->value[place] != value)
-    place++;
-  return place;
+static uint32_t index_of(const struct listed *it, int32_t value) {
+  uint32_t position = 0;
+  while (position < it->n && it->value[position] != value)
+    position++;
+  return position;
 }
 
 /* Makes this the current value of a listed slot. True if it was not in the list. */
@@ -87,16 +87,16 @@ static bool list_value(struct observed *o, uint32_t slot, int32_t value) {
   struct listed *it = &o->listed[slot];
   if (it->has_many)
     return false;
-  const uint32_t place = place_of(it, value);
-  const bool is_new = place == it->n;
-  if (is_new && place < OBSERVED_VALUES) {
-    it->value[place] = value;
-    it->with[place] = room(o, o->n_listed, sizeof(uint64_t));
-    it->n += it->with[place] != NULL;
+  const uint32_t position = index_of(it, value);
+  const bool is_new = position == it->n;
+  if (is_new && position < OBSERVED_VALUES) {
+    it->value[position] = value;
+    it->with[position] = allocate(o, o->n_listed, sizeof(uint64_t));
+    it->n += it->with[position] != NULL;
   }
-  it->has_many = place == it->n;
-  o->bit[slot] = it->has_many ? 0 : UINT64_C(1) << place;
-  o->with[slot] = it->has_many ? NULL : it->with[place];
+  it->has_many = position == it->n;
+  o->bit[slot] = it->has_many ? 0 : UINT64_C(1) << position;
+  o->with[slot] = it->has_many ? NULL : it->with[position];
   return is_new;
 }
 
@@ -122,7 +122,7 @@ bool observed_add(struct observed *o, const uint8_t *state, uint32_t length) {
   memcpy(o->row, state, length);
   memset(o->row + length, 0, o->stride - length);
   for (uint32_t i = 0; i < o->n_slots; i++) {
-    struct watched *it = &o->watched[i];
+    struct slot_range *it = &o->range[i];
     const int32_t value = (int32_t)ts_value(&it->slot, o->row);
     if (value == it->last && it->low <= it->high)
       continue;
@@ -143,8 +143,8 @@ bool observed_add(struct observed *o, const uint8_t *state, uint32_t length) {
 /* The bit of a listed slot's value in this row, or 0 if the value is not listed. */
 static uint64_t bit_of(const struct observed *o, uint32_t slot, const uint8_t *row) {
   const struct listed *it = &o->listed[slot];
-  const uint32_t place = place_of(it, (int32_t)ts_value(&o->watched[slot].slot, row));
-  return it->has_many || place == it->n ? 0 : UINT64_C(1) << place;
+  const uint32_t position = index_of(it, (int32_t)ts_value(&o->range[slot].slot, row));
+  return it->has_many || position == it->n ? 0 : UINT64_C(1) << position;
 }
 
 /* True if the summary allows `row`, as far as it differs from `state`. `known` holds bit_of()
@@ -155,7 +155,7 @@ static bool allows(const struct observed *o, const uint8_t *state, const uint64_
   uint32_t changed[OBSERVED_SLOTS], n_changed = 0;
   memcpy(bit, known, o->n_listed * sizeof *bit);
   for (uint32_t i = 0; i < o->n_slots; i++) {
-    const struct watched *it = &o->watched[i];
+    const struct slot_range *it = &o->range[i];
     if (it->slot.bytes == 1 && row[it->slot.offset] == state[it->slot.offset])
       continue;
     const int32_t value = (int32_t)ts_value(&it->slot, row);
@@ -188,7 +188,7 @@ uint32_t observed_count(const struct observed *o, const uint8_t *state,
 }
 
 struct observed_values observed_values(const struct observed *o, uint32_t slot) {
-  struct observed_values values = {o->watched[slot].low, o->watched[slot].high, 0, NULL};
+  struct observed_values values = {o->range[slot].low, o->range[slot].high, 0, NULL};
   if (slot < o->n_listed && !o->listed[slot].has_many) {
     values.n = o->listed[slot].n;
     values.at = o->listed[slot].value;
@@ -196,9 +196,9 @@ struct observed_values observed_values(const struct observed *o, uint32_t slot) 
   return values;
 }
 
-uint64_t observed_with(const struct observed *o, uint32_t slot, uint32_t place,
-                       uint32_t other) {
-  return o->listed[slot].with[place][other];
+uint64_t observed_pairs(const struct observed *o, uint32_t slot, uint32_t position,
+                        uint32_t other) {
+  return o->listed[slot].with[position][other];
 }
 
 uint64_t observed_bytes(const struct observed *o) {

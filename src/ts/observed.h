@@ -40,7 +40,8 @@ struct observed_values {
 struct observed_values observed_values(const struct observed *, uint32_t slot);
 /* For two slots whose values are listed: a bitmap, by index in the list of `other`, of the
  * values that occurred together with value number `index` of `slot`. */
-uint64_t observed_with(const struct observed *, uint32_t slot, uint32_t place, uint32_t other);
+uint64_t observed_pairs(const struct observed *, uint32_t slot, uint32_t position,
+                        uint32_t other);
 /* The memory that the summary takes. */
 uint64_t observed_bytes(const struct observed *);
 

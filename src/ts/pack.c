@@ -23,7 +23,7 @@
 #define PACK_LONG     17u
 /* Rows of at most this many words are packed by unrolled code. */
 #define PACK_UNROLLED 8u
-#define PACK_APART    __attribute__((noinline))
+#define PACK_NOINLINE __attribute__((noinline))
 
 static bool is_narrow(const struct ts_slot *slot) {
   return slot->is_signed && slot->bits > 0 && slot->bits < 8 * slot->bytes;
@@ -38,11 +38,11 @@ static struct pack_moves moves_for(uint64_t mask) {
       gap++;
       continue;
     }
-    uint32_t place = bit;
+    uint32_t position = bit;
     for (uint32_t i = 0; i < 6; i++) {
       if (gap >> i & 1) {
-        moves.step[i] |= UINT64_C(1) << place;
-        place -= 1u << i;
+        moves.step[i] |= UINT64_C(1) << position;
+        position -= 1u << i;
       }
     }
   }
@@ -71,12 +71,12 @@ static uint32_t whole_bytes(uint32_t bits) {
   return bits == 0 ? 1 : (bits + 7) / 8;
 }
 
-static uint32_t bytes_for(const struct pack *p, uint32_t length);
+static uint32_t dense_size(const struct pack *p, uint32_t length);
 
 /* Derives the remaining tables and the maximum packed size from the masks. */
 static void finish_words(struct pack *p, bool sparse) {
-  p->marks = sparse ? (p->words + 7) / 8 : 0;
-  p->most = p->header + p->marks;
+  p->bitmap_bytes = sparse ? (p->words + 7) / 8 : 0;
+  p->max_packed = p->header + p->bitmap_bytes;
   for (uint32_t i = 0; i < p->words; i++) {
     uint32_t bits = (uint32_t)__builtin_popcountll(p->word[i].mask);
     p->moves[i] = moves_for(p->word[i].mask);
@@ -84,10 +84,10 @@ static void finish_words(struct pack *p, bool sparse) {
     p->word[i].fill = p->end[i] % 64;
     p->word[i].spill = (uint8_t)(p->end[i] % 64 + bits < 64 ? 0 : 64 - p->end[i] % 64);
     p->word[i].bytes = (uint8_t)((bits + 7) / 8);
-    p->most += p->word[i].bytes;
+    p->max_packed += p->word[i].bytes;
   }
   if (!sparse)
-    p->most = bytes_for(p, p->max_bytes);
+    p->max_packed = dense_size(p, p->max_bytes);
 }
 
 static struct pack *open_form(const struct ts_shape *shape, struct budget *budget,
@@ -136,24 +136,24 @@ void pack_force_portable(struct pack *p) {
 }
 
 /* The size of the dense form of a state of `length` bytes. */
-static uint32_t bytes_for(const struct pack *p, uint32_t length) {
+static uint32_t dense_size(const struct pack *p, uint32_t length) {
   return p->header + whole_bytes(p->end[(length + 7) / 8]);
 }
 
 uint32_t pack_bytes(const struct pack *p) {
-  return p->most;
+  return p->max_packed;
 }
 
 bool pack_is_sparse(const struct pack *p) {
-  return p->marks > 0;
+  return p->bitmap_bytes > 0;
 }
 
 bool pack_is_native(const struct pack *p) {
   return p->native;
 }
 
-uint32_t pack_room(const struct pack *p) {
-  return (p->most + 8 + 7) & ~7u;
+uint32_t pack_spacing(const struct pack *p) {
+  return (p->max_packed + 8 + 7) & ~7u;
 }
 
 uint32_t pack_stride(const struct pack *p) {
@@ -161,13 +161,13 @@ uint32_t pack_stride(const struct pack *p) {
 }
 
 uint32_t pack_header(const struct pack *p) {
-  return p->header + p->marks;
+  return p->header + p->bitmap_bytes;
 }
 
 uint32_t pack_size(const struct pack *p, const uint8_t *packed) {
-  if (p->marks == 0)
-    return bytes_for(p, pack_length(p, packed));
-  uint32_t size = p->header + p->marks;
+  if (p->bitmap_bytes == 0)
+    return dense_size(p, pack_length(p, packed));
+  uint32_t size = p->header + p->bitmap_bytes;
   for (uint32_t i = 0; i < p->words; i++)
     size += packed[p->header + i / 8] >> i % 8 & 1 ? p->word[i].bytes : 0;
   return size;
@@ -175,7 +175,7 @@ uint32_t pack_size(const struct pack *p, const uint8_t *packed) {
 
 /* Writes the dense form of a row, without its header. `words` may exceed the state's length. */
 PACK_INLINE void gather(const struct pack *p, const uint8_t *row, uint32_t words, uint8_t *out,
-                        pack_word_of *word) {
+                        pack_extract_fn *word) {
   const struct pack_word *w = p->word;
   const struct pack_moves *moves = p->moves;
   uint64_t buffer = 0;
@@ -191,58 +191,62 @@ PACK_INLINE void gather(const struct pack *p, const uint8_t *row, uint32_t words
   pack_store(out, buffer);
 }
 
-typedef uint32_t row_of(const struct pack *, const uint8_t *row, uint32_t length,
-                        uint8_t *packed);
+typedef uint32_t pack_row_fn(const struct pack *, const uint8_t *row, uint32_t length,
+                             uint8_t *packed);
 
 /* Writes the bitmap and the nonzero words of the sparse form. Returns their total size. */
 PACK_INLINE uint32_t gather_sparse(const struct pack *p, const uint8_t *row, uint32_t words,
-                                   uint8_t *out, pack_word_of *word, pack_marks_of *find) {
+                                   uint8_t *out, pack_extract_fn *word,
+                                   pack_bitmap_fn *find_nonzero) {
   const struct pack_moves *moves = p->moves;
-  uint8_t *at = out + p->marks;
+  uint8_t *at = out + p->bitmap_bytes;
   for (uint32_t from = 0; from < p->words; from += 64, row += 512) {
     const struct pack_word *w = p->word + from;
-    uint64_t marks = find(row, words <= from ? 0 : words - from < 64 ? words - from : 64);
-    for (uint64_t left = marks; left != 0; left &= left - 1) {
+    uint64_t bitmap = find_nonzero(row, words <= from       ? 0
+                                        : words - from < 64 ? words - from
+                                                            : 64);
+    for (uint64_t left = bitmap; left != 0; left &= left - 1) {
       uint32_t i = (uint32_t)__builtin_ctzll(left);
       pack_store(at, word(&w[i], &moves[from + i], pack_load(row + 8 * i)));
       at += w[i].bytes;
     }
-    for (uint32_t i = from / 8; i < p->marks && i < from / 8 + 8; i++, marks >>= 8)
-      out[i] = (uint8_t)marks;
+    for (uint32_t i = from / 8; i < p->bitmap_bytes && i < from / 8 + 8; i++, bitmap >>= 8)
+      out[i] = (uint8_t)bitmap;
   }
   return (uint32_t)(at - out);
 }
 
 /* Packs one row in either form, with its header. Returns the packed size. */
 PACK_INLINE uint32_t pack_one(const struct pack *p, const uint8_t *row, uint32_t length,
-                              uint8_t *packed, pack_word_of *word, pack_marks_of *find) {
+                              uint8_t *packed, pack_extract_fn *word,
+                              pack_bitmap_fn *find_nonzero) {
   uint8_t *out = packed + p->header;
   memcpy(packed, &length, 4); /* partly or wholly overwritten if the header is shorter */
-  if (p->marks > 0)
-    return p->header + gather_sparse(p, row, (length + 7) / 8, out, word, find);
+  if (p->bitmap_bytes > 0)
+    return p->header + gather_sparse(p, row, (length + 7) / 8, out, word, find_nonzero);
   gather(p, row, (length + 7) / 8, out, word);
-  return bytes_for(p, length);
+  return dense_size(p, length);
 }
 
 /* Packs rows in the dense form. `words` is a constant, so that gather() is unrolled. */
 PACK_INLINE void pack_short(const struct pack *p, const struct ts_batch *batch, uint32_t from,
                             uint32_t to, uint8_t *packed, uint32_t *bytes, uint32_t words,
-                            pack_word_of *word) {
-  uint32_t room = pack_room(p), header = p->header, most = p->most;
+                            pack_extract_fn *word) {
+  uint32_t spacing = pack_spacing(p), header = p->header, max = p->max_packed;
   const uint8_t *row = batch->rows + from * batch->stride;
-  for (uint32_t i = from; i < to; i++, packed += room, row += batch->stride) {
+  for (uint32_t i = from; i < to; i++, packed += spacing, row += batch->stride) {
     uint32_t length = batch->edge[i].length;
     memcpy(packed, &length, 4);
     gather(p, row, words, packed + header, word);
-    *bytes++ = header == 0 ? most : bytes_for(p, length);
+    *bytes++ = header == 0 ? max : dense_size(p, length);
   }
 }
 
 PACK_INLINE void pack_all(const struct pack *p, const struct ts_batch *batch, uint32_t from,
-                          uint32_t to, uint8_t *packed, uint32_t *bytes, pack_word_of *word,
-                          pack_marks_of *find) {
+                          uint32_t to, uint8_t *packed, uint32_t *bytes, pack_extract_fn *word,
+                          pack_bitmap_fn *find_nonzero) {
   static_assert(PACK_UNROLLED == 8, "one case each");
-  switch (p->marks > 0 ? 0 : p->words) {
+  switch (p->bitmap_bytes > 0 ? 0 : p->words) {
   case 1:
     pack_short(p, batch, from, to, packed, bytes, 1, word);
     return;
@@ -268,23 +272,23 @@ PACK_INLINE void pack_all(const struct pack *p, const struct ts_batch *batch, ui
     pack_short(p, batch, from, to, packed, bytes, 8, word);
     return;
   default:
-    for (uint32_t i = from; i < to; i++, packed += pack_room(p))
-      *bytes++ =
-          pack_one(p, batch->rows + i * batch->stride,
-                   p->header == 0 ? p->max_bytes : batch->edge[i].length, packed, word, find);
+    for (uint32_t i = from; i < to; i++, packed += pack_spacing(p))
+      *bytes++ = pack_one(p, batch->rows + i * batch->stride,
+                          p->header == 0 ? p->max_bytes : batch->edge[i].length, packed, word,
+                          find_nonzero);
   }
 }
 
 static void pack_all_portable(const struct pack *p, const struct ts_batch *batch, uint32_t from,
                               uint32_t to, uint8_t *packed, uint32_t *bytes) {
-  pack_all(p, batch, from, to, packed, bytes, pack_squeezed, pack_marks_portable);
+  pack_all(p, batch, from, to, packed, bytes, pack_extract_portable, pack_bitmap_portable);
 }
 
 #ifdef PACK_BMI2
 PACK_BMI2 static void pack_all_native(const struct pack *p, const struct ts_batch *batch,
                                       uint32_t from, uint32_t to, uint8_t *packed,
                                       uint32_t *bytes) {
-  pack_all(p, batch, from, to, packed, bytes, pack_extracted, pack_marks_native);
+  pack_all(p, batch, from, to, packed, bytes, pack_extract_native, pack_bitmap_native);
 }
 #else
 #define pack_all_native pack_all_portable
@@ -297,11 +301,11 @@ void pack_rows(const struct pack *p, const struct ts_batch *batch, uint32_t from
 
 /* Packs a single row. For dense rows of a few words everything fits into registers, which keeps
  * the call cheap for searches that pack one row at a time. Other rows are passed to `rest`. */
-PACK_INLINE uint32_t pack_alone(const struct pack *p, const uint8_t *row, uint32_t length,
-                                uint8_t *packed, pack_word_of *word, row_of *rest) {
+PACK_INLINE uint32_t pack_single(const struct pack *p, const uint8_t *row, uint32_t length,
+                                 uint8_t *packed, pack_extract_fn *word, pack_row_fn *rest) {
   uint8_t *out = packed + p->header;
   memcpy(packed, &length, 4);
-  switch (p->marks > 0 ? 0 : p->words) {
+  switch (p->bitmap_bytes > 0 ? 0 : p->words) {
   case 1:
     gather(p, row, 1, out, word);
     break;
@@ -317,30 +321,31 @@ PACK_INLINE uint32_t pack_alone(const struct pack *p, const uint8_t *row, uint32
   default:
     return rest(p, row, length, packed);
   }
-  return p->header == 0 ? p->most : bytes_for(p, length);
+  return p->header == 0 ? p->max_packed : dense_size(p, length);
 }
 
-static PACK_APART uint32_t pack_rest_portable(const struct pack *p, const uint8_t *row,
-                                              uint32_t length, uint8_t *packed) {
-  return pack_one(p, row, p->header == 0 ? p->max_bytes : length, packed, pack_squeezed,
-                  pack_marks_portable);
+static PACK_NOINLINE uint32_t pack_rest_portable(const struct pack *p, const uint8_t *row,
+                                                 uint32_t length, uint8_t *packed) {
+  return pack_one(p, row, p->header == 0 ? p->max_bytes : length, packed, pack_extract_portable,
+                  pack_bitmap_portable);
 }
 
 static uint32_t pack_row_portable(const struct pack *p, const uint8_t *row, uint32_t length,
                                   uint8_t *packed) {
-  return pack_alone(p, row, length, packed, pack_squeezed, pack_rest_portable);
+  return pack_single(p, row, length, packed, pack_extract_portable, pack_rest_portable);
 }
 
 #ifdef PACK_BMI2
-PACK_BMI2 static PACK_APART uint32_t pack_rest_native(const struct pack *p, const uint8_t *row,
-                                                      uint32_t length, uint8_t *packed) {
-  return pack_one(p, row, p->header == 0 ? p->max_bytes : length, packed, pack_extracted,
-                  pack_marks_native);
+PACK_BMI2 static PACK_NOINLINE uint32_t pack_rest_native(const struct pack *p,
+                                                         const uint8_t *row, uint32_t length,
+                                                         uint8_t *packed) {
+  return pack_one(p, row, p->header == 0 ? p->max_bytes : length, packed, pack_extract_native,
+                  pack_bitmap_native);
 }
 
 PACK_BMI2 static uint32_t pack_row_native(const struct pack *p, const uint8_t *row,
                                           uint32_t length, uint8_t *packed) {
-  return pack_alone(p, row, length, packed, pack_extracted, pack_rest_native);
+  return pack_single(p, row, length, packed, pack_extract_native, pack_rest_native);
 }
 #else
 #define pack_row_native pack_row_portable

@@ -42,7 +42,7 @@ uint32_t pack_stride(const struct pack *);
 uint32_t pack_row(const struct pack *, const uint8_t *row, uint32_t length, uint8_t *packed);
 
 /* The distance in bytes between packed states in the output of pack_rows(). */
-uint32_t pack_room(const struct pack *);
+uint32_t pack_spacing(const struct pack *);
 /* Packs rows [from, to) of a batch. Row from + k goes to packed + k * pack_spacing(), and its
  * size to bytes[k]. */
 void pack_rows(const struct pack *, const struct ts_batch *, uint32_t from, uint32_t to,

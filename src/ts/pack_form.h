@@ -36,13 +36,13 @@ struct pack_narrow { /* a signed slot with fewer bits than its bytes hold */
 
 struct pack {
   struct budget *budget;
-  size_t size;        /* of this block, all tables included */
-  uint32_t stride;    /* of rows */
-  uint32_t words;     /* of the longest row */
-  uint32_t max_bytes; /* of a row */
-  uint32_t header;    /* bytes of the length prefix; 0: fixed length */
-  uint32_t marks;     /* bytes of the bitmap that follows it; 0: dense form */
-  uint32_t most;      /* bytes of the longest packed row */
+  size_t size;           /* of this block, all tables included */
+  uint32_t stride;       /* of rows */
+  uint32_t words;        /* of the longest row */
+  uint32_t max_bytes;    /* of a row */
+  uint32_t header;       /* bytes of the length prefix; 0: fixed length */
+  uint32_t bitmap_bytes; /* bytes of the bitmap that follows it; 0: dense form */
+  uint32_t max_packed;   /* bytes of the longest packed row */
   uint32_t n_narrow;
   bool native;                /* use pext and pdep */
   struct pack_word *word;     /* [words] */
@@ -73,54 +73,55 @@ static inline uint64_t pack_squeeze(uint64_t word, uint64_t mask,
 }
 
 /* The portable and the native pext, with the common type pack_extract_fn. */
-PACK_INLINE uint64_t pack_squeezed(const struct pack_word *w, const struct pack_moves *moves,
-                                   uint64_t word) {
+PACK_INLINE uint64_t pack_extract_portable(const struct pack_word *w,
+                                           const struct pack_moves *moves, uint64_t word) {
   return pack_squeeze(word, w->mask, moves);
 }
 
 #ifdef PACK_BMI2
-PACK_BMI2 static inline uint64_t pack_extracted(const struct pack_word *w,
-                                                const struct pack_moves *moves, uint64_t word) {
+PACK_BMI2 static inline uint64_t pack_extract_native(const struct pack_word *w,
+                                                     const struct pack_moves *moves,
+                                                     uint64_t word) {
   (void)moves;
   return _pext_u64(word, w->mask);
 }
 #else
-#define pack_extracted pack_squeezed
+#define pack_extract_native pack_extract_portable
 #endif
 
-typedef uint64_t pack_word_of(const struct pack_word *, const struct pack_moves *,
-                              uint64_t word);
+typedef uint64_t pack_extract_fn(const struct pack_word *, const struct pack_moves *,
+                                 uint64_t word);
 
 /* A bitmap of the nonzero words among [from, n), where n <= 64. No mask is needed: the bits
  * outside it are zero, or copies of a sign bit inside it. */
-PACK_INLINE uint64_t pack_marks_plain(const uint8_t *row, uint32_t from, uint32_t n) {
-  uint64_t marks = 0;
+PACK_INLINE uint64_t pack_bitmap_range(const uint8_t *row, uint32_t from, uint32_t n) {
+  uint64_t bitmap = 0;
   for (uint32_t i = from; i < n; i++)
-    marks |= (uint64_t)(pack_load(row + 8 * i) != 0) << i;
-  return marks;
+    bitmap |= (uint64_t)(pack_load(row + 8 * i) != 0) << i;
+  return bitmap;
 }
 
-static inline uint64_t pack_marks_portable(const uint8_t *row, uint32_t n) {
-  return pack_marks_plain(row, 0, n);
+static inline uint64_t pack_bitmap_portable(const uint8_t *row, uint32_t n) {
+  return pack_bitmap_range(row, 0, n);
 }
 
 #ifdef PACK_BMI2
-PACK_BMI2 static inline uint64_t pack_marks_native(const uint8_t *row, uint32_t n) {
+PACK_BMI2 static inline uint64_t pack_bitmap_native(const uint8_t *row, uint32_t n) {
   const __m256i zero = _mm256_setzero_si256();
-  uint64_t marks = 0;
+  uint64_t bitmap = 0;
   uint32_t i = 0;
   for (; i + 4 <= n; i += 4) {
     __m256i four = _mm256_loadu_si256((const __m256i *)(const void *)(row + 8 * i));
     __m256d same = _mm256_castsi256_pd(_mm256_cmpeq_epi64(four, zero));
-    marks |= (uint64_t)(~(uint32_t)_mm256_movemask_pd(same) & 15) << i;
+    bitmap |= (uint64_t)(~(uint32_t)_mm256_movemask_pd(same) & 15) << i;
   }
-  return marks | pack_marks_plain(row, i, n);
+  return bitmap | pack_bitmap_range(row, i, n);
 }
 #else
-#define pack_marks_native pack_marks_portable
+#define pack_bitmap_native pack_bitmap_portable
 #endif
 
-typedef uint64_t pack_marks_of(const uint8_t *row, uint32_t n);
+typedef uint64_t pack_bitmap_fn(const uint8_t *row, uint32_t n);
 
 /* The length in bytes of the state when it is unpacked. */
 static inline uint32_t pack_length(const struct pack *p, const uint8_t *packed) {

@@ -12,22 +12,22 @@
 
 /* Patching pays off from this many words on. A shorter row is packed in the time that copying
  * the runs would take. */
-#define PATCH_LEAST 64u
+#define PATCH_MIN_WORDS 64u
 
 struct patch {
   struct budget *budget;
   const struct pack *pack;
-  const uint8_t *from;                  /* the packed parent */
+  const uint8_t *parent;                /* the packed parent */
   struct words_range part[WORDS_PARTS]; /* by bit of ts_edge.changed */
   struct ts_rows listed;                /* ts_shape.words */
   uint32_t at[];                        /* [words + 1]: the offset of each word in `parent` */
 };
 
 bool patch_is_long(const struct ts_shape *shape) {
-  return ts_stride(shape) / 8 >= PATCH_LEAST;
+  return ts_stride(shape) / 8 >= PATCH_MIN_WORDS;
 }
 
-bool patch_is_of_use(const struct pack *p, const struct ts_shape *shape) {
+bool patch_is_useful(const struct pack *p, const struct ts_shape *shape) {
   struct words_range part[WORDS_PARTS];
   return patch_is_long(shape) && pack_is_sparse(p) && words_of_parts(shape, p->words, part);
 }
@@ -53,14 +53,14 @@ void patch_close(struct patch *patch) {
     budget_free(patch->budget, BUDGET_STORE, patch, patch_bytes(patch->pack));
 }
 
-void patch_from(struct patch *patch, const uint8_t *packed) {
+void patch_set_parent(struct patch *patch, const uint8_t *packed) {
   const struct pack *p = patch->pack;
-  const uint8_t *mark = packed + p->header;
-  uint32_t at = p->header + p->marks;
-  patch->from = packed;
+  const uint8_t *bitmap = packed + p->header;
+  uint32_t at = p->header + p->bitmap_bytes;
+  patch->parent = packed;
   for (uint32_t i = 0; i < p->words; i++) {
     patch->at[i] = at;
-    at += mark[i / 8] >> i % 8 & 1 ? p->word[i].bytes : 0;
+    at += bitmap[i / 8] >> i % 8 & 1 ? p->word[i].bytes : 0;
   }
   patch->at[p->words] = at;
 }
@@ -68,16 +68,17 @@ void patch_from(struct patch *patch, const uint8_t *packed) {
 /* Packs a range of words to `out`, and updates their bits in the bitmap. Returns the new end of
  * the output. */
 PACK_INLINE uint8_t *put_words(const struct pack *p, const uint8_t *row, struct words_range r,
-                               uint8_t *mark, uint8_t *out, pack_word_of *word,
-                               pack_marks_of *find) {
+                               uint8_t *bitmap, uint8_t *out, pack_extract_fn *word,
+                               pack_bitmap_fn *find_nonzero) {
   enum { STEP = 56 }; /* this many bits fit into eight bytes at any bit offset */
   for (uint32_t from = r.from; from < r.to; from += STEP) {
     uint32_t n = r.to - from < STEP ? r.to - from : STEP;
-    uint64_t marks = find(row + 8 * (size_t)from, n), all = pack_load(mark + from / 8);
+    uint64_t nonzero = find_nonzero(row + 8 * (size_t)from, n),
+             all = pack_load(bitmap + from / 8);
     all &= ~(bits_lowest(n) << from % 8);
-    pack_store(mark + from / 8, all | marks << from % 8);
-    for (; marks != 0; marks &= marks - 1) {
-      uint32_t i = from + (uint32_t)__builtin_ctzll(marks);
+    pack_store(bitmap + from / 8, all | nonzero << from % 8);
+    for (; nonzero != 0; nonzero &= nonzero - 1) {
+      uint32_t i = from + (uint32_t)__builtin_ctzll(nonzero);
       pack_store(out, word(&p->word[i], &p->moves[i], pack_load(row + 8 * (size_t)i)));
       out += p->word[i].bytes;
     }
@@ -93,47 +94,48 @@ struct patched {
 
 /* Copies the unchanged words before a range from the parent, and packs the range. */
 PACK_INLINE void put_range(const struct patch *patch, const uint8_t *row, struct words_range r,
-                           struct patched *to, pack_word_of *word, pack_marks_of *find) {
+                           struct patched *to, pack_extract_fn *word,
+                           pack_bitmap_fn *find_nonzero) {
   const struct pack *p = patch->pack;
   const uint32_t *at = patch->at;
   r.from = r.from > to->done ? r.from : to->done;
   if (r.from >= r.to)
     return;
-  memcpy(to->out, patch->from + at[to->done], at[r.from] - at[to->done]);
+  memcpy(to->out, patch->parent + at[to->done], at[r.from] - at[to->done]);
   to->out += at[r.from] - at[to->done];
-  to->out = put_words(p, row, r, to->packed + p->header, to->out, word, find);
+  to->out = put_words(p, row, r, to->packed + p->header, to->out, word, find_nonzero);
   to->done = r.to;
 }
 
 PACK_INLINE uint32_t patch_one(const struct patch *patch, const uint8_t *row,
-                               const struct ts_edge *edge, uint8_t *packed, pack_word_of *word,
-                               pack_marks_of *find) {
+                               const struct ts_edge *edge, uint8_t *packed,
+                               pack_extract_fn *word, pack_bitmap_fn *find_nonzero) {
   const struct pack *p = patch->pack;
   const uint32_t *at = patch->at, *start = patch->listed.start, action = edge->event.action;
   struct patched to = {packed, packed + at[0], 0};
-  memcpy(packed, patch->from, at[0]);
+  memcpy(packed, patch->parent, at[0]);
   memcpy(packed, &edge->length, p->header);
   if (start != NULL)
     for (uint32_t i = start[action]; i < start[action + 1]; i++) {
       uint32_t one = patch->listed.item[i];
-      put_range(patch, row, (struct words_range){one, one + 1}, &to, word, find);
+      put_range(patch, row, (struct words_range){one, one + 1}, &to, word, find_nonzero);
     }
   else
     for (uint64_t changed = edge->changed; changed != 0; changed &= changed - 1)
-      put_range(patch, row, patch->part[__builtin_ctzll(changed)], &to, word, find);
-  memcpy(to.out, patch->from + at[to.done], at[p->words] - at[to.done]);
+      put_range(patch, row, patch->part[__builtin_ctzll(changed)], &to, word, find_nonzero);
+  memcpy(to.out, patch->parent + at[to.done], at[p->words] - at[to.done]);
   return (uint32_t)(to.out - packed) + at[p->words] - at[to.done];
 }
 
 static uint32_t patch_portable(const struct patch *patch, const uint8_t *row,
                                const struct ts_edge *edge, uint8_t *packed) {
-  return patch_one(patch, row, edge, packed, pack_squeezed, pack_marks_portable);
+  return patch_one(patch, row, edge, packed, pack_extract_portable, pack_bitmap_portable);
 }
 
 #ifdef PACK_BMI2
 PACK_BMI2 static uint32_t patch_native(const struct patch *patch, const uint8_t *row,
                                        const struct ts_edge *edge, uint8_t *packed) {
-  return patch_one(patch, row, edge, packed, pack_extracted, pack_marks_native);
+  return patch_one(patch, row, edge, packed, pack_extract_native, pack_bitmap_native);
 }
 #else
 #define patch_native patch_portable

@@ -15,7 +15,7 @@ struct patch; /* one for each worker */
 bool patch_is_long(const struct ts_shape *);
 /* True if patching should be used: rows are long, the form is sparse, and the components are in
  * ascending order. */
-bool patch_is_of_use(const struct pack *, const struct ts_shape *);
+bool patch_is_useful(const struct pack *, const struct ts_shape *);
 
 /* NULL if the budget is exhausted. */
 struct patch *patch_open(const struct pack *, const struct ts_shape *, struct budget *);
@@ -24,7 +24,7 @@ void patch_close(struct patch *);
 size_t patch_bytes(const struct pack *);
 
 /* Sets the parent for later calls of patch_row(). It is not copied, so it must not move. */
-void patch_from(struct patch *, const uint8_t *packed);
+void patch_set_parent(struct patch *, const uint8_t *packed);
 
 /* Gives the same result as pack_row(), for a row that the edge leads to from the parent. */
 uint32_t patch_row(const struct patch *, const uint8_t *row, const struct ts_edge *,

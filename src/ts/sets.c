@@ -27,7 +27,7 @@ bool sets_next(struct sets_walk *w, struct ts_range *range) {
   return true;
 }
 
-bool sets_group_has(const struct ts_shape *shape, uint32_t group, uint32_t slot) {
+bool sets_group_contains(const struct ts_shape *shape, uint32_t group, uint32_t slot) {
   uint32_t low = shape->group_start[group], high = shape->group_start[group + 1];
   while (low < high) {
     uint32_t middle = low + (high - low) / 2;
@@ -42,18 +42,18 @@ bool sets_group_has(const struct ts_shape *shape, uint32_t group, uint32_t slot)
   return false;
 }
 
-bool sets_have(const struct ts_shape *shape, const struct ts_rows *rows, uint32_t row,
-               uint32_t slot) {
+bool sets_contain(const struct ts_shape *shape, const struct ts_rows *rows, uint32_t row,
+                  uint32_t slot) {
   for (uint32_t i = rows->start[row]; i < rows->start[row + 1]; i++) {
     uint32_t item = rows->item[i];
     if (item == slot ||
-        (item >= shape->n_slots && sets_group_has(shape, item - shape->n_slots, slot)))
+        (item >= shape->n_slots && sets_group_contains(shape, item - shape->n_slots, slot)))
       return true;
   }
   return false;
 }
 
-bool sets_groups_meet(const struct ts_shape *shape, uint32_t a, uint32_t b) {
+bool sets_groups_overlap(const struct ts_shape *shape, uint32_t a, uint32_t b) {
   uint32_t i = shape->group_start[a], k = shape->group_start[b];
   while (i < shape->group_start[a + 1] && k < shape->group_start[b + 1]) {
     const struct ts_range *x = &shape->group[i], *y = &shape->group[k];

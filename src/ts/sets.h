@@ -17,10 +17,10 @@ void sets_begin(struct sets_walk *, const struct ts_shape *, const struct ts_row
 bool sets_next(struct sets_walk *, struct ts_range *);
 
 /* True if the slot is in set number `row`, or in the group. */
-bool sets_have(const struct ts_shape *, const struct ts_rows *, uint32_t row, uint32_t slot);
-bool sets_group_has(const struct ts_shape *, uint32_t group, uint32_t slot);
+bool sets_contain(const struct ts_shape *, const struct ts_rows *, uint32_t row, uint32_t slot);
+bool sets_group_contains(const struct ts_shape *, uint32_t group, uint32_t slot);
 
 /* True if two groups share a slot. */
-bool sets_groups_meet(const struct ts_shape *, uint32_t a, uint32_t b);
+bool sets_groups_overlap(const struct ts_shape *, uint32_t a, uint32_t b);
 
 #endif

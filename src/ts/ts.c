@@ -62,27 +62,26 @@ void ts_slot_name(const struct ts_shape *shape, uint32_t slot, char *text, size_
     snprintf(text, size, "%s", v->name);
 }
 
-bool ts_is_there(const struct ts_shape *shape, uint32_t slot, const uint8_t *state) {
+bool ts_slot_exists(const struct ts_shape *shape, uint32_t slot, const uint8_t *state) {
   const struct ts_variable *v = &shape->variable[shape->slot[slot].variable];
-  if (v->given_most == 0)
+  if (v->exists_max == 0)
     return true;
-  int64_t value = ts_value(&shape->slot[v->given], state);
-  return value >= v->given_least && value <= v->given_most;
+  int64_t value = ts_value(&shape->slot[v->exists_slot], state);
+  return value >= v->exists_min && value <= v->exists_max;
 }
 
-uint32_t ts_channel_numbered(const struct ts_shape *shape, int64_t number,
-                             const uint8_t *state) {
+uint32_t ts_find_channel(const struct ts_shape *shape, int64_t number, const uint8_t *state) {
   for (uint32_t i = 0; i < ts_notes(shape)->n_channels; i++) {
     const struct ts_channel *c = &ts_notes(shape)->channel[i];
-    int64_t value = c->given_most == 0 ? 0 : ts_value(&shape->slot[c->given], state);
-    bool there = c->given_most == 0 || (value >= c->given_least && value <= c->given_most);
-    if (there && --number == 0)
+    int64_t value = c->exists_max == 0 ? 0 : ts_value(&shape->slot[c->exists_slot], state);
+    bool exists = c->exists_max == 0 || (value >= c->exists_min && value <= c->exists_max);
+    if (exists && --number == 0)
       return i;
   }
   return TS_NONE;
 }
 
-bool ts_ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
+bool ts_is_valid_end(const struct ts *ts, const uint8_t *state, uint32_t length) {
   const struct ts_code *code = ts_code(ts);
   return code->ends != NULL && code->ends(ts, state, length) != 0;
 }

@@ -44,7 +44,7 @@ struct ts_range { /* n slots, starting at `first` */
   uint32_t first, n;
 };
 
-struct ts_place { /* a position in the source text; `file` is NULL if there is none */
+struct ts_position { /* a position in the source text; `file` is NULL if there is none */
   const char *file;
   uint32_t line, column;
 };
@@ -64,11 +64,11 @@ struct ts_variable { /* a variable, array, control location or channel part */
   const char *const *values; /* names of the values, or NULL */
   uint32_t n_values;
   const char *type; /* as the language names it */
-  struct ts_place place;
+  struct ts_position position;
   /* Processes that exist at different times may share a part of the state vector. The variable
    * exists only while slot `exists_slot` has a value from exists_min to exists_max. If
    * exists_max is 0, it always exists. */
-  uint32_t given, given_least, given_most;
+  uint32_t exists_slot, exists_min, exists_max;
 };
 
 struct ts_slot { /* one number in the state vector */
@@ -92,7 +92,7 @@ struct ts_mover {        /* one process's part of an action */
   const char *name;      /* of the process; NULL: use the component's name */
   const char *from, *to; /* control locations, or NULL */
   const char *text;      /* the statement on one line */
-  struct ts_place place;
+  struct ts_position position;
 };
 
 struct ts_action {
@@ -110,7 +110,7 @@ enum ts_property_kind {
 struct ts_property { /* must hold in every state */
   enum ts_property_kind kind;
   const char *text;
-  struct ts_place place;
+  struct ts_position position;
 };
 
 /* An atomic proposition of a claim. Unlike a property, it may be false. */
@@ -119,19 +119,19 @@ struct ts_atom {
 };
 
 struct claim;
-struct claim_part;
+struct claim_scc;
 
 /* A numeric expression that the user wants evaluated in each state. */
 struct ts_measure {
   const char *text;
-  int64_t least, most; /* bounds on its value */
+  int64_t min, max; /* bounds on its value */
 };
 
 /* An error that an event can raise. By default it is a model error, such as a division by
  * zero. */
 struct ts_fault {
   const char *message; /* one sentence, without the position */
-  struct ts_place place;
+  struct ts_position position;
   bool is_assertion; /* even if the event never ends, and so has no successor */
   bool is_limit;     /* a limit of Cairn, not a mistake in the model */
   bool is_trace;     /* an assertion that is reported as a violated `trace` */
@@ -144,19 +144,19 @@ struct ts_fault {
  * it. */
 struct ts_statement {
   const char *process, *text; /* `process` is the template's name */
-  struct ts_place place;
-  struct ts_place called; /* for a statement of an inline: the position of the call */
-  const void *call;       /* identifies that call */
-  bool is_plain;          /* else, skip or a jump: not worth reporting */
-  bool is_end;            /* the end of the process */
-  bool is_first;          /* control is here from the start */
-  uint32_t from, to;      /* control locations, numbered across all templates */
-  uint32_t starts;        /* initial location of the process that it runs, or TS_NONE */
+  struct ts_position position;
+  struct ts_position call_site; /* for a statement of an inline: the position of the call */
+  const void *call;             /* identifies that call */
+  bool is_trivial;              /* else, skip or a jump: not worth reporting */
+  bool is_end;                  /* the end of the process */
+  bool is_initial;              /* control is here from the start */
+  uint32_t from, to;            /* control locations, numbered across all templates */
+  uint32_t starts;              /* initial location of the process that it runs, or TS_NONE */
 };
 
 struct ts_print {     /* a print statement */
   const char *format; /* with conversions d, u, x, o, c, and e for a symbol's name */
-  struct ts_place place;
+  struct ts_position position;
 };
 
 struct ts_field { /* of a message */
@@ -177,13 +177,13 @@ struct ts_channel {
    * same field of later messages follows it. */
   uint32_t first, n_slots, count;
   const uint32_t *cells;
-  uint32_t given, given_least, given_most; /* as in ts_variable */
+  uint32_t exists_slot, exists_min, exists_max; /* as in ts_variable */
 };
 
 /* Which statements may be merged. This decides what the events of a model are, so trails and
  * checkpoints record it. */
 enum ts_merging {
-  TS_MERGE_USUAL,
+  TS_MERGE_DEFAULT,
   TS_MERGE_FAIR,  /* also preserves which processes are enabled */
   TS_MERGE_LEGACY /* of trail format 3 and checkpoint format 14: also merges atomic loops */
 };
@@ -206,7 +206,7 @@ struct ts_shape;
 
 /* Functions with which a model prints itself. Where one is NULL, reports use the names and
  * texts in the shape. Call them through describe/wording.h. */
-struct ts_words {
+struct ts_printer {
   const struct ts_shape *shape; /* the model's own shape, to which the arguments refer */
   /* Prints the value of a slot. */
   void (*value)(const struct ts_shape *, uint32_t slot, const uint8_t *state, char *text,
@@ -220,14 +220,14 @@ struct ts_words {
 
 /* Information for reports that only some languages provide. */
 struct ts_notes {
-  const struct ts_words *words;     /* or NULL */
+  const struct ts_printer *printer; /* or NULL */
   const struct ts_explain *explain; /* ts/describe/explain.h, or NULL */
-  const char *const *unasked;       /* names of claims in the text that were not loaded */
-  uint32_t n_unasked;
+  const char *const *unselected;    /* names of claims in the text that were not loaded */
+  uint32_t n_unselected;
   uint32_t claim_start; /* 1 + the change that a claim applies to the initial state, or 0 */
   uint32_t n_asserts;   /* assertions in the text */
   bool has_accepting, has_progress; /* whether any process has such a label */
-  uint32_t n_places;                /* control locations that `statement` refers to */
+  uint32_t n_locations;             /* control locations that `statement` refers to */
   uint32_t n_statements, n_prints, n_channels, n_symbols;
   const struct ts_statement *statement; /* indexed like ts_batch.reached */
   const struct ts_print *print;
@@ -242,7 +242,7 @@ struct ts_shape {
   uint32_t max_bytes;     /* longest vector */
   bool fixed_length;      /* all vectors have max_bytes bytes */
   bool deadlock_is_error; /* unless the user says otherwise */
-  bool has_ends;          /* valid end states exist, so a deadlock is an invalid end state */
+  bool has_end_states;    /* valid end states exist, so a deadlock is an invalid end state */
   const char *const *unchecked; /* properties in the model that Cairn does not check */
   uint32_t n_unchecked;
   uint32_t n_initial;
@@ -250,18 +250,18 @@ struct ts_shape {
    * event that needs more raises fault no_slot_fault - 1 (0: no event can). That is not an
    * error of the model, which has to be laid out again with more process slots. In a net,
    * `process_slots` is the number of bits of the widened counters. */
-  uint32_t places, no_place;
+  uint32_t process_slots, no_slot_fault;
   uint32_t n_variables, n_slots, n_components, n_actions, n_properties, n_faults, n_truncations;
-  uint32_t most_events;       /* bound on the events of one state; TS_NONE: unknown */
-  uint32_t most_predecessors; /* bound on the events into one state; 0: unknown */
+  uint32_t max_events;       /* bound on the events of one state; TS_NONE: unknown */
+  uint32_t max_predecessors; /* bound on the events into one state; 0: unknown */
   const struct ts_variable *variable;
   const struct ts_slot *slot;
   const struct ts_component *component;
   const struct ts_action *action;
   const struct ts_property *property;
   const struct ts_fault *fault;
-  const struct ts_place *truncation; /* assignments that may truncate a value */
-  const struct ts_notes *notes;      /* NULL: none; see ts_notes() */
+  const struct ts_position *truncation; /* assignments that may truncate a value */
+  const struct ts_notes *notes;         /* NULL: none; see ts_notes() */
   uint32_t n_measures;
   const struct ts_measure *measure; /* for ts_code.measure */
   uint32_t n_atoms;
@@ -272,7 +272,7 @@ struct ts_shape {
   const struct claim *claim; /* properties of infinite runs; see ts/claim.h */
   uint32_t n_marks;          /* in a product: acceptance marks for ts_code.marks, at most 64 */
   const struct claim *product_of; /* the claim of this product; NULL if it is not a product */
-  const struct claim_part *claim_part; /* by state of that claim; see ts/product/claim_sccs.h */
+  const struct claim_scc *claim_scc; /* by state of that claim; see ts/product/claim_sccs.h */
   /* By action: what its guard and effect may read and write. An item below n_slots is that
    * slot, and item n_slots + g stands for all slots of group g. Actions share groups, which
    * keeps the sets short with long arrays or many processes. Group g is group[group_start[g]]
@@ -295,13 +295,13 @@ static inline const struct ts_notes *ts_notes(const struct ts_shape *shape) {
 }
 
 struct ts {
-  const struct ts_pieces *pieces; /* embedded C, or NULL; must be first (see abi.h) */
+  const struct ts_pieces *fragments; /* embedded C, or NULL; must be first (see abi.h) */
   const struct ts_shape *shape;
   _Atomic(const struct ts_code *) code;
   const void *self; /* private data of a decorator or of a model written in C */
   /* The decorator that keeps data about the states it has seen (ts/unmatched.h), or NULL. It is
    * reset before each search. */
-  struct ts *remembers;
+  struct ts *stateful;
   struct ts_memory *memory; /* ts/memory.h; NULL: the model has none */
   /* The code keeps data between calls, so only one thread may use it. Otherwise any number of
    * threads may call it at once, each with its own batch. */
@@ -334,13 +334,13 @@ static inline void ts_write(uint8_t *at, uint32_t bytes, uint32_t value) {
 void ts_slot_name(const struct ts_shape *, uint32_t slot, char *text, size_t size);
 
 /* True if the slot's variable exists in this state; see ts_variable.exists_slot. */
-bool ts_is_there(const struct ts_shape *, uint32_t slot, const uint8_t *state);
+bool ts_slot_exists(const struct ts_shape *, uint32_t slot, const uint8_t *state);
 
 /* The index in notes->channel of the channel with this number in a state, or TS_NONE. */
-uint32_t ts_channel_numbered(const struct ts_shape *, int64_t number, const uint8_t *state);
+uint32_t ts_find_channel(const struct ts_shape *, int64_t number, const uint8_t *state);
 
 /* True if a state without events is a valid end state, and so not a deadlock. */
-bool ts_ends(const struct ts *, const uint8_t *state, uint32_t length);
+bool ts_is_valid_end(const struct ts *, const uint8_t *state, uint32_t length);
 
 /* Fires one event, and writes the result to *edge and `row` (ts_stride() bytes). False if the
  * event is not enabled in the state. */

@@ -22,8 +22,8 @@
 
 enum {
   LIST = 32,
-  FIRST_PLACES = 1024,
-  ROOM = 16 /* more than pack_row() may write beyond a packed state */
+  INITIAL_BUCKETS = 1024,
+  SLACK = 16 /* more than pack_row() may write beyond a packed state */
 };
 
 struct unmatched {
@@ -40,12 +40,12 @@ struct unmatched {
   /* Each entry has the unmatched bytes, a byte that is 1 once the state was expanded, and the
    * packed state. */
   uint8_t *entries;
-  uint64_t used, room;
-  uint64_t *place; /* hash table of 1 + offset in `entries`; 0: empty */
-  uint64_t n_places, n;
+  uint64_t used, capacity;
+  uint64_t *bucket; /* hash table of 1 + offset in `entries`; 0: empty */
+  uint64_t n_buckets, n;
   atomic_bool stop;
-  const atomic_bool *stop_before;
-  bool spent, depth_first;
+  const atomic_bool *previous_stop;
+  bool lacked_memory, depth_first;
 };
 
 static struct unmatched *unmatched_of(const struct ts *ts) {
@@ -54,11 +54,11 @@ static struct unmatched *unmatched_of(const struct ts *ts) {
 
 /* Notes that memory ran out, and asks the search to stop. */
 static void fail(struct unmatched *u) {
-  if (u->spent)
+  if (u->lacked_memory)
     return;
-  u->spent = true;
+  u->lacked_memory = true;
   atomic_store(&u->stop, true);
-  u->stop_before = clock_stop_by(&u->stop);
+  u->previous_stop = clock_stop_by(&u->stop);
 }
 
 /* ---- the unmatched bytes ---- */
@@ -84,22 +84,22 @@ static uint64_t hash_entry(const struct unmatched *u, uint64_t at) {
   return XXH3_64bits(state, pack_size(u->pack, state));
 }
 
-static bool grow_places(struct unmatched *u) {
-  const uint64_t n = 2 * u->n_places;
-  uint64_t *place = array_resize(u->budget, BUDGET_STORE, NULL, 0, n * sizeof *place);
-  if (place == NULL)
+static bool grow_table(struct unmatched *u) {
+  const uint64_t n = 2 * u->n_buckets;
+  uint64_t *bucket = array_resize(u->budget, BUDGET_STORE, NULL, 0, n * sizeof *bucket);
+  if (bucket == NULL)
     return false;
-  for (uint64_t i = 0; i < u->n_places; i++) {
-    if (u->place[i] == 0)
+  for (uint64_t i = 0; i < u->n_buckets; i++) {
+    if (u->bucket[i] == 0)
       continue;
-    uint64_t k = hash_entry(u, u->place[i] - 1) & (n - 1);
-    while (place[k] != 0)
+    uint64_t k = hash_entry(u, u->bucket[i] - 1) & (n - 1);
+    while (bucket[k] != 0)
       k = (k + 1) & (n - 1);
-    place[k] = u->place[i];
+    bucket[k] = u->bucket[i];
   }
-  array_free(u->budget, BUDGET_STORE, u->place, u->n_places * sizeof *place);
-  u->place = place;
-  u->n_places = n;
+  array_free(u->budget, BUDGET_STORE, u->bucket, u->n_buckets * sizeof *bucket);
+  u->bucket = bucket;
+  u->n_buckets = n;
   return true;
 }
 
@@ -109,41 +109,41 @@ static uint64_t *find(struct unmatched *u, const uint8_t *state, uint32_t length
   memcpy(u->full, state, length);
   memset(u->full + length, 0, ts_stride(&u->shape) - length);
   const uint32_t size = pack_row(u->pack, u->full, length, u->packed);
-  uint64_t k = XXH3_64bits(u->packed, size) & (u->n_places - 1);
-  for (; u->place[k] != 0; k = (k + 1) & (u->n_places - 1)) {
-    const uint8_t *other = u->entries + u->place[k] - 1 + u->n_bytes + 1;
+  uint64_t k = XXH3_64bits(u->packed, size) & (u->n_buckets - 1);
+  for (; u->bucket[k] != 0; k = (k + 1) & (u->n_buckets - 1)) {
+    const uint8_t *other = u->entries + u->bucket[k] - 1 + u->n_bytes + 1;
     if (pack_size(u->pack, other) == size && memcmp(other, u->packed, size) == 0)
       break;
   }
-  return &u->place[k];
+  return &u->bucket[k];
 }
 
-static uint8_t *known(struct unmatched *u, const uint8_t *state, uint32_t length) {
+static uint8_t *find_entry(struct unmatched *u, const uint8_t *state, uint32_t length) {
   const uint64_t at = *find(u, state, length);
   return at == 0 ? NULL : u->entries + at - 1;
 }
 
 /* Removes the unmatched bytes from a state and records them if the state is new. In a
  * depth-first search they also replace those of a state that is not yet expanded. */
-static void meet(struct unmatched *u, uint8_t *state, uint32_t length) {
-  const uint64_t most = u->n_bytes + 1 + pack_bytes(u->pack) + ROOM;
-  while (u->room - u->used < most && !u->spent) {
-    void *larger = array_grow(u->budget, BUDGET_STORE, u->entries, &u->room, 1);
+static void record_state(struct unmatched *u, uint8_t *state, uint32_t length) {
+  const uint64_t max = u->n_bytes + 1 + pack_bytes(u->pack) + SLACK;
+  while (u->capacity - u->used < max && !u->lacked_memory) {
+    void *larger = array_grow(u->budget, BUDGET_STORE, u->entries, &u->capacity, 1);
     u->entries = larger == NULL ? u->entries : larger;
     if (larger == NULL)
       fail(u);
   }
-  if (!u->spent && 2 * u->n >= u->n_places && !grow_places(u))
+  if (!u->lacked_memory && 2 * u->n >= u->n_buckets && !grow_table(u))
     fail(u);
-  if (u->spent) {
+  if (u->lacked_memory) {
     take_bytes(u, state, u->bytes);
     return;
   }
   uint8_t *entry = u->entries + u->used;
   take_bytes(u, state, entry);
-  uint64_t *place = find(u, state, length);
-  if (*place != 0) {
-    uint8_t *old = u->entries + *place - 1;
+  uint64_t *bucket = find(u, state, length);
+  if (*bucket != 0) {
+    uint8_t *old = u->entries + *bucket - 1;
     if (u->depth_first && !old[u->n_bytes])
       memcpy(old, entry, u->n_bytes);
     return;
@@ -151,15 +151,16 @@ static void meet(struct unmatched *u, uint8_t *state, uint32_t length) {
   entry[u->n_bytes] = 0;
   const uint32_t size = pack_size(u->pack, u->packed);
   memcpy(entry + u->n_bytes + 1, u->packed, size);
-  *place = u->used + 1;
+  *bucket = u->used + 1;
   u->used += u->n_bytes + 1 + size;
   u->n++;
 }
 
 /* Returns a copy of the state with its unmatched bytes, valid until the next lookup. A state
  * that was never recorded, such as one made by a check, gets the bytes of the previous call. */
-static const uint8_t *whole(struct unmatched *u, const uint8_t *state, uint32_t length) {
-  const uint8_t *entry = known(u, state, length);
+static const uint8_t *restore_state(struct unmatched *u, const uint8_t *state,
+                                    uint32_t length) {
+  const uint8_t *entry = find_entry(u, state, length);
   if (entry != NULL)
     memcpy(u->bytes, entry, u->n_bytes);
   put_bytes(u, u->full, u->bytes);
@@ -172,25 +173,25 @@ static uint32_t unmatched_initial(const struct ts *ts, uint32_t which, uint8_t *
   struct unmatched *u = unmatched_of(ts);
   const struct ts *inner = u->forward.inner;
   const uint32_t length = ts_code(inner)->initial(inner, which, row);
-  meet(u, row, length);
+  record_state(u, row, length);
   return length;
 }
 
-static void meet_rows(struct unmatched *u, const struct ts_batch *batch, uint32_t from) {
+static void record_rows(struct unmatched *u, const struct ts_batch *batch, uint32_t from) {
   for (uint32_t i = from; i < batch->n; i++)
     if (batch->edge[i].kind != TS_MODEL_ERROR)
-      meet(u, batch->rows + i * batch->stride, batch->edge[i].length);
+      record_state(u, batch->rows + i * batch->stride, batch->edge[i].length);
 }
 
 /* Records all successors of a state, if this is its first expansion. */
 static void expand(struct unmatched *u, const uint8_t *state, uint32_t length) {
   const struct ts *inner = u->forward.inner;
-  uint8_t *entry = known(u, state, length);
+  uint8_t *entry = find_entry(u, state, length);
   if (entry == NULL || entry[u->n_bytes])
     return;
   entry[u->n_bytes] = 1;
-  if (list_fill(&u->list, inner, ts_code(inner), whole(u, state, length), length, NULL))
-    meet_rows(u, &u->list.batch, 0);
+  if (list_fill(&u->list, inner, ts_code(inner), restore_state(u, state, length), length, NULL))
+    record_rows(u, &u->list.batch, 0);
   else
     fail(u);
 }
@@ -202,53 +203,55 @@ static int32_t unmatched_successors(const struct ts *ts, const uint8_t *state, u
   const struct ts *inner = u->forward.inner;
   const uint32_t from = out->n;
   expand(u, state, length);
-  const int32_t more =
-      ts_code(inner)->successors(inner, whole(u, state, length), length, cursor, skip, out);
-  meet_rows(u, out, from);
-  return u->spent ? 2 : more;
+  const int32_t more = ts_code(inner)->successors(inner, restore_state(u, state, length),
+                                                  length, cursor, skip, out);
+  record_rows(u, out, from);
+  return u->lacked_memory ? 2 : more;
 }
 
 static uint32_t unmatched_violated(const struct ts *ts, const uint8_t *state, uint32_t length,
                                    uint32_t from, uint32_t *fault) {
   struct unmatched *u = unmatched_of(ts);
   const struct ts *inner = u->forward.inner;
-  return ts_code(inner)->violated(inner, whole(u, state, length), length, from, fault);
+  return ts_code(inner)->violated(inner, restore_state(u, state, length), length, from, fault);
 }
 
 static uint32_t unmatched_steps(const struct ts *ts, const uint8_t *state, uint32_t length,
                                 struct ts_event event, uint32_t *action, uint32_t capacity) {
   struct unmatched *u = unmatched_of(ts);
   const struct ts *inner = u->forward.inner;
-  return ts_code(inner)->steps(inner, whole(u, state, length), length, event, action, capacity);
+  return ts_code(inner)->steps(inner, restore_state(u, state, length), length, event, action,
+                               capacity);
 }
 
 static int32_t unmatched_ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
   struct unmatched *u = unmatched_of(ts);
   const struct ts *inner = u->forward.inner;
-  return ts_code(inner)->ends(inner, whole(u, state, length), length);
+  return ts_code(inner)->ends(inner, restore_state(u, state, length), length);
 }
 
 static int32_t unmatched_measure(const struct ts *ts, const uint8_t *state, uint32_t length,
                                  uint32_t which) {
   struct unmatched *u = unmatched_of(ts);
   const struct ts *inner = u->forward.inner;
-  return ts_code(inner)->measure(inner, whole(u, state, length), length, which);
+  return ts_code(inner)->measure(inner, restore_state(u, state, length), length, which);
 }
 
 static uint64_t unmatched_letter(const struct ts *ts, const uint8_t *state, uint32_t length,
                                  uint32_t first, uint32_t n, uint32_t *fault) {
   struct unmatched *u = unmatched_of(ts);
   const struct ts *inner = u->forward.inner;
-  return ts_code(inner)->letter(inner, whole(u, state, length), length, first, n, fault);
+  return ts_code(inner)->letter(inner, restore_state(u, state, length), length, first, n,
+                                fault);
 }
 
 static uint32_t unmatched_change(const struct ts *ts, uint8_t *state, uint32_t length,
                                  uint32_t which) {
   struct unmatched *u = unmatched_of(ts);
   const struct ts *inner = u->forward.inner;
-  memcpy(state, whole(u, state, length), length);
+  memcpy(state, restore_state(u, state, length), length);
   const uint32_t fault = ts_code(inner)->change(inner, state, length, which);
-  meet(u, state, length);
+  record_state(u, state, length);
   return fault;
 }
 
@@ -256,12 +259,12 @@ static uint64_t unmatched_marks(const struct ts *ts, const uint8_t *state, uint3
                                 struct ts_event event) {
   struct unmatched *u = unmatched_of(ts);
   const struct ts *inner = u->forward.inner;
-  return ts_code(inner)->marks(inner, whole(u, state, length), length, event);
+  return ts_code(inner)->marks(inner, restore_state(u, state, length), length, event);
 }
 
 /* ---- opening ---- */
 
-static void take_over(struct unmatched *u, const struct ts *inner) {
+static void override_code(struct unmatched *u, const struct ts *inner) {
   struct ts_code *code = &u->forward.code;
   forward_open(&u->forward, inner);
   code->initial = unmatched_initial;
@@ -279,7 +282,7 @@ static void take_over(struct unmatched *u, const struct ts *inner) {
   code->all_predecessors = NULL;
   code->n_sources = NULL;
   u->forward.ts.shape = &u->shape;
-  u->forward.ts.remembers = &u->forward.ts;
+  u->forward.ts.stateful = &u->forward.ts;
   u->forward.ts.is_serial = true;
 }
 
@@ -309,34 +312,34 @@ struct ts *unmatched_open(const struct ts *inner, const struct ts_range *range, 
   u->forward.ts.self = u;
   const size_t stride = ts_stride(inner->shape);
   if (open_shape(u, inner->shape))
-    take_over(u, inner);
-  u->full = budget_alloc(budget, BUDGET_MODEL, 2 * (stride + u->n_bytes) + ROOM);
+    override_code(u, inner);
+  u->full = budget_alloc(budget, BUDGET_MODEL, 2 * (stride + u->n_bytes) + SLACK);
   if (u->full != NULL) {
     u->bytes = u->full + stride;
     u->packed = u->bytes + u->n_bytes;
   }
   u->pack = u->slot == NULL ? NULL : pack_open(&u->shape, budget);
-  u->place = array_resize(budget, BUDGET_STORE, NULL, 0, FIRST_PLACES * sizeof *u->place);
-  u->n_places = FIRST_PLACES;
+  u->bucket = array_resize(budget, BUDGET_STORE, NULL, 0, INITIAL_BUCKETS * sizeof *u->bucket);
+  u->n_buckets = INITIAL_BUCKETS;
   if (list_open(&u->list, inner->shape, LIST, budget) && u->full != NULL && u->pack != NULL &&
-      u->place != NULL)
+      u->bucket != NULL)
     return &u->forward.ts;
   unmatched_close(&u->forward.ts);
   return NULL;
 }
 
-void unmatched_begin(struct ts *ts, bool depth_first) {
+void unmatched_reset(struct ts *ts, bool depth_first) {
   struct unmatched *u = unmatched_of(ts);
-  memset(u->place, 0, u->n_places * sizeof *u->place);
+  memset(u->bucket, 0, u->n_buckets * sizeof *u->bucket);
   u->used = u->n = 0;
-  if (u->spent)
-    clock_stop_by(u->stop_before);
-  u->spent = false;
+  if (u->lacked_memory)
+    clock_stop_by(u->previous_stop);
+  u->lacked_memory = false;
   u->depth_first = depth_first;
 }
 
-bool unmatched_is_spent(const struct ts *ts) {
-  return unmatched_of(ts)->spent;
+bool unmatched_lacked_memory(const struct ts *ts) {
+  return unmatched_of(ts)->lacked_memory;
 }
 
 void unmatched_close(struct ts *ts) {
@@ -344,14 +347,14 @@ void unmatched_close(struct ts *ts) {
     return;
   struct unmatched *u = unmatched_of(ts);
   const size_t stride = ts_stride(u->forward.inner->shape);
-  if (u->spent)
-    clock_stop_by(u->stop_before);
+  if (u->lacked_memory)
+    clock_stop_by(u->previous_stop);
   list_free(&u->list);
   pack_close(u->pack);
-  array_free(u->budget, BUDGET_STORE, u->entries, u->room);
-  array_free(u->budget, BUDGET_STORE, u->place,
-             u->place == NULL ? 0 : u->n_places * sizeof *u->place);
-  budget_free(u->budget, BUDGET_MODEL, u->full, 2 * (stride + u->n_bytes) + ROOM);
+  array_free(u->budget, BUDGET_STORE, u->entries, u->capacity);
+  array_free(u->budget, BUDGET_STORE, u->bucket,
+             u->bucket == NULL ? 0 : u->n_buckets * sizeof *u->bucket);
+  budget_free(u->budget, BUDGET_MODEL, u->full, 2 * (stride + u->n_bytes) + SLACK);
   budget_free(u->budget, BUDGET_MODEL, u->slot,
               (u->forward.inner->shape->n_slots + (size_t)1) * sizeof *u->slot);
   budget_free(u->budget, BUDGET_MODEL, u, sizeof *u);

@@ -19,9 +19,9 @@ void unmatched_close(struct ts *);
 
 /* Forgets all states, before a search. With `depth_first`, a state gets the bytes with which it
  * was last generated before its expansion, since the search enters it along that edge. */
-void unmatched_begin(struct ts *, bool depth_first);
+void unmatched_reset(struct ts *, bool depth_first);
 
 /* True if memory ran out. The search was then asked to stop, and its result is invalid. */
-bool unmatched_is_spent(const struct ts *);
+bool unmatched_lacked_memory(const struct ts *);
 
 #endif

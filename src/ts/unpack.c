@@ -24,26 +24,26 @@ static uint64_t spread(uint64_t word, uint64_t mask, const struct pack_moves *mo
   return word;
 }
 
-typedef uint64_t bits_of(const struct pack_word *, const struct pack_moves *, uint64_t bits);
+typedef uint64_t deposit_fn(const struct pack_word *, const struct pack_moves *, uint64_t bits);
 
-PACK_INLINE uint64_t spread_out(const struct pack_word *w, const struct pack_moves *moves,
-                                uint64_t bits) {
+PACK_INLINE uint64_t deposit_portable(const struct pack_word *w, const struct pack_moves *moves,
+                                      uint64_t bits) {
   return spread(bits, w->mask, moves);
 }
 
 #ifdef PACK_BMI2
-PACK_BMI2 static inline uint64_t deposited(const struct pack_word *w,
-                                           const struct pack_moves *moves, uint64_t bits) {
+PACK_BMI2 static inline uint64_t deposit_native(const struct pack_word *w,
+                                                const struct pack_moves *moves, uint64_t bits) {
   (void)moves;
   return _pdep_u64(bits, w->mask);
 }
 #else
-#define deposited spread_out
+#define deposit_native deposit_portable
 #endif
 
 /* Unpacks the dense form, which `packed` points to after its header. */
 PACK_INLINE void scatter(const struct pack *p, const uint8_t *packed, uint32_t words,
-                         uint8_t *restrict row, bits_of *word) {
+                         uint8_t *restrict row, deposit_fn *word) {
   const struct pack_word *w = p->word;
   const struct pack_moves *moves = p->moves;
   const uint32_t *end = p->end;
@@ -54,17 +54,17 @@ PACK_INLINE void scatter(const struct pack *p, const uint8_t *packed, uint32_t w
 }
 
 PACK_INLINE void scatter_sparse(const struct pack *p, const uint8_t *packed, uint32_t words,
-                                uint8_t *restrict row, bits_of *word) {
-  const uint8_t *at = packed + p->marks;
+                                uint8_t *restrict row, deposit_fn *word) {
+  const uint8_t *at = packed + p->bitmap_bytes;
   memset(row, 0, (size_t)8 * words);
   for (uint32_t from = 0; from < words; from += 64, row += 512) {
     const struct pack_word *w = p->word + from;
     const struct pack_moves *moves = p->moves + from;
-    uint64_t marks = 0;
-    uint32_t bytes = p->marks - from / 8;
-    memcpy(&marks, packed + from / 8, bytes < 8 ? bytes : 8);
-    for (; marks != 0; marks &= marks - 1) {
-      uint32_t i = (uint32_t)__builtin_ctzll(marks);
+    uint64_t bitmap = 0;
+    uint32_t bytes = p->bitmap_bytes - from / 8;
+    memcpy(&bitmap, packed + from / 8, bytes < 8 ? bytes : 8);
+    for (; bitmap != 0; bitmap &= bitmap - 1) {
+      uint32_t i = (uint32_t)__builtin_ctzll(bitmap);
       pack_store(row + 8 * i, word(&w[i], &moves[i], pack_load(at)));
       at += w[i].bytes;
     }
@@ -72,8 +72,8 @@ PACK_INLINE void scatter_sparse(const struct pack *p, const uint8_t *packed, uin
 }
 
 PACK_INLINE void scatter_any(const struct pack *p, const uint8_t *packed, uint32_t words,
-                             uint8_t *row, bits_of *word) {
-  if (p->marks > 0)
+                             uint8_t *row, deposit_fn *word) {
+  if (p->bitmap_bytes > 0)
     scatter_sparse(p, packed, words, row, word);
   else
     scatter(p, packed, words, row, word);
@@ -81,13 +81,13 @@ PACK_INLINE void scatter_any(const struct pack *p, const uint8_t *packed, uint32
 
 static void scatter_portable(const struct pack *p, const uint8_t *packed, uint32_t words,
                              uint8_t *row) {
-  scatter_any(p, packed, words, row, spread_out);
+  scatter_any(p, packed, words, row, deposit_portable);
 }
 
 #ifdef PACK_BMI2
 PACK_BMI2 static void scatter_native(const struct pack *p, const uint8_t *packed,
                                      uint32_t words, uint8_t *row) {
-  scatter_any(p, packed, words, row, deposited);
+  scatter_any(p, packed, words, row, deposit_native);
 }
 #else
 #define scatter_native scatter_portable

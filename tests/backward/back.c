@@ -216,11 +216,11 @@ static bool compare(const char *path, const struct space *s, uint64_t to,
 /* The numbers of different states and of events are those of the list that was read; also where
  * they are worked out by products. */
 static bool compare_numbers(const char *path, const struct space *s, uint64_t to,
-                            struct list *list, enum before_kind kind) {
+                            struct list *list, enum predecessors_kind kind) {
   const uint64_t events = list->batch.n, states = sources(s->told, events);
-  struct before_numbers got;
-  if (before_count(list, s->ts, s->row, rows_length(&s->rows, s->row), kind, &got) !=
-      BEFORE_TOLD)
+  struct predecessors_totals got;
+  if (predecessors_count(list, s->ts, s->row, rows_length(&s->rows, s->row), kind, &got) !=
+      PREDECESSORS_OK)
     return false;
   totals.by_products += !got.listed;
   if (got.states != states)
@@ -265,10 +265,11 @@ static bool compare_counted(const char *path, struct space *s, struct list *list
       ts_code(s->ts)->n_predecessors(s->ts, s->row, rows_length(&s->rows, s->row));
   if (n < arrivals(s, to))
     return wrong(path, to, "counted fewer than come", n, arrivals(s, to));
-  switch (before_fill(list, s->ts, s->row, rows_length(&s->rows, s->row), BEFORE_COUNTED)) {
-  case BEFORE_SPENT:
+  switch (predecessors_list(list, s->ts, s->row, rows_length(&s->rows, s->row),
+                            PREDECESSORS_FILTERED)) {
+  case PREDECESSORS_NO_MEMORY:
     return false;
-  case BEFORE_NOT_TOLD:
+  case PREDECESSORS_UNKNOWN:
     totals.counted_not_told++;
     return true;
   default:
@@ -278,23 +279,25 @@ static bool compare_counted(const char *path, struct space *s, struct list *list
       return wrong(path, to, "no state", 0, 0);
     return compare(path, s, to, list, true) &&
            ((compiles_lists && !s->reachable[to]) || /* products are not compiled */
-            compare_numbers(path, s, to, list, BEFORE_COUNTED));
+            compare_numbers(path, s, to, list, PREDECESSORS_FILTERED));
   }
 }
 
 static bool compare_both(const char *path, struct space *s, struct list *list, uint64_t to) {
   totals.states++;
   totals.events += s->first[to + 1] - s->first[to];
-  switch (before_fill(list, s->ts, s->row, rows_length(&s->rows, s->row), BEFORE_ALL)) {
-  case BEFORE_SPENT:
+  switch (
+      predecessors_list(list, s->ts, s->row, rows_length(&s->rows, s->row), PREDECESSORS_ALL)) {
+  case PREDECESSORS_NO_MEMORY:
     return false;
-  case BEFORE_NOT_TOLD:
+  case PREDECESSORS_UNKNOWN:
     totals.not_told++;
     break;
   default:
     if (!read_told(s, list, to))
       return wrong(path, to, "no state", 0, 0);
-    if (!compare(path, s, to, list, false) || !compare_numbers(path, s, to, list, BEFORE_ALL))
+    if (!compare(path, s, to, list, false) ||
+        !compare_numbers(path, s, to, list, PREDECESSORS_ALL))
       return false;
   }
   return compare_counted(path, s, list, to);

@@ -12,12 +12,12 @@
 static struct digit digit_of(const struct ts *ts, uint32_t i) {
   const struct ts_slot *s = &ts->shape->slot[i];
   const struct ts_variable *v = &ts->shape->variable[s->variable];
-  const struct net_model *net = net_model_if(ts);
+  const struct net_model *net = net_model_or_null(ts);
   const struct ts_notes *notes = ts_notes(ts->shape);
   const struct ts_channel *c = v->channel == 0 ? NULL : &notes->channel[v->channel - 1];
   const int64_t half = s->bits == 0 ? 0 : INT64_C(1) << (s->bits - 1);
   if (net != NULL)
-    return (struct digit){i, 0, (uint64_t)net->layout->slot[i].most + 1};
+    return (struct digit){i, 0, (uint64_t)net->layout->slot[i].max + 1};
   if (v->is_location)
     return (struct digit){i, 0, v->n_values};
   if (c != NULL && c->count == i)
@@ -48,8 +48,8 @@ static uint32_t value(const struct rows *s, uint32_t slot, const uint8_t *row) {
 
 static bool is_there(const struct rows *s, uint32_t slot, const uint8_t *row) {
   const struct ts_variable *v = &s->shape->variable[s->shape->slot[slot].variable];
-  return v->given_most == 0 || (value(s, v->given, row) >= v->given_least &&
-                                value(s, v->given, row) <= v->given_most);
+  return v->exists_max == 0 || (value(s, v->exists_slot, row) >= v->exists_min &&
+                                value(s, v->exists_slot, row) <= v->exists_max);
 }
 
 static uint32_t live(const struct rows *s, const uint8_t *row) {
@@ -96,9 +96,9 @@ static bool channels_are_clean(const struct rows *s, const uint8_t *row) {
 
 /* Whether a process that may have this place is there, and not within a d_step. */
 static bool is_taken(const struct rows *s, const struct ir_slot *place, const uint8_t *row) {
-  for (uint32_t i = 0; i < place->n_seats; i++) {
-    const struct ir_process *p = place->seat[i].process;
-    const uint32_t at = place->seat[i].first_slot + (p->location_slot - p->frame_slot);
+  for (uint32_t i = 0; i < place->n_instances; i++) {
+    const struct ir_process *p = place->instance[i].process;
+    const uint32_t at = place->instance[i].first_slot + (p->location_slot - p->frame_slot);
     if (is_there(s, at, row))
       return (p->location[value(s, at, row)].flags & IR_IN_DSTEP) == 0;
   }

@@ -16,23 +16,24 @@ ROOT = Path(__file__).resolve().parents[2]
 STRUCTS = [
     ("ts/abi.h", "ts_event", 8, "action:0:4 choice:4:4"),
     ("ts/abi.h", "ts_edge", 32, "event:0:8 length:8:4 kind:12:2 note:14:2 fault:16:4 source:20:4 changed:24:8"),
-    ("net/survey.h", "net_most", 16, "in_marking:0:8 in_place:8:8"),
+    ("net/survey.h", "net_maxima", 16, "in_marking:0:8 in_place:8:8"),
     ("search/parallel/team.h", "waiter", 32,
-     "number:0:8 name:8:8 sent:16:8 length:24:4 spared:28:1 n_moves:30:1 flags:31:1"),
+     "number:0:8 ref:8:8 sent:16:8 length:24:4 skipped:28:1 n_migrations:30:1 flags:31:1"),
     ("search/error/parents.h", "parents_far", 16, "id:0:8 nth:8:4"),
-    ("search/reduce/commute/tnf.c", "link", 8, "before:0:4 after:4:4"),
-    ("search/reduce/commute/tnf.c", "step", 8, "action:0:4 after:4:4"),
-    ("search/tree/buckets.h", "bucket_link", 12, "next:0:4 before:4:4 number:8:2 waits:10:1"),
+    ("search/reduce/commute/tnf.c", "link", 8, "prev:0:4 next:4:4"),
+    ("search/reduce/commute/tnf.c", "undo_record", 8, "action:0:4 next:4:4"),
+    ("search/tree/buckets.h", "bucket_link", 12, "next:0:4 prev:4:4 key:8:2 is_queued:10:1"),
     ("search/tree/heap.h", "heap_item", 16, "key:0:8 age:8:4 node:12:4"),
     ("search/tree/tdtree.h", "tdtree_node", 32,
-     "pred:0:4 refs:4:4 event:8:8 depth:16:4 flags:20:1 entry:21:1 degree:22:1 load:23:1 ref:24:8"),
+     "pred:0:4 refs:4:4 event:8:8 depth:16:4 flags:20:1 entry:21:1 degree:22:1 child_shares:23:1 ref:24:8"),
     ("search/cycles/scc.c", "root", 32, "number:0:8 goals:8:8 enter:16:8 stage:24:1"),
-    ("search/forget/counters.h", "counters_cost", 32, "visited:0:8 events:8:8 seconds:16:8 is_whole:24:1"),
+    ("search/forget/counters.h", "counters_cost", 32, "visited:0:8 events:8:8 seconds:16:8 is_complete:24:1"),
     ("search/frontier/levels.c", "level", 32, "begin:0:8 head:8:8 cursor:16:8 noted:24:8"),
     ("store/store.h", "store_halves", 8, "middle:0:4 has_front:4:2 is_fixed:6:2"),
-    ("store/index/place.h", "index_stray", 16, "top:0:8 id:8:8"),
+    ("store/index/place.h", "index_overflow", 16, "top:0:8 id:8:8"),
     ("store/cleary/set.h", "cleary_entry", 24, "key:0:12 extra:16:8"),
-    ("store/back/backedges.h", "backedges_block", 56, "at:0:8 whole:8:32 rank:40:8 distance_bits:48:1 event_bits:49:1"),
+    ("store/back/backedges.h", "backedges_block", 56,
+     "at:0:8 whole:8:32 rank:40:8 distance_bits:48:1 event_bits:49:1"),
     ("store/parts/tuples.h", "tuples_epoch", 24, "first:0:8 offset:8:8 bytes:16:4"),
     ("store/parts/tuples.h", "tuples_field", 8, "at:0:4 width:4:4"),
 ]
@@ -42,12 +43,12 @@ ENUMERATIONS = [
     ("search/search.h", "SEARCH_VERIFIED SEARCH_VIOLATED SEARCH_INCONCLUSIVE"),
     ("search/search.h", "SEARCH_EXACT SEARCH_PROBABLE SEARCH_PARTIAL"),
     ("search/search.h", """SEARCH_NO_LIMIT SEARCH_MEMORY SEARCH_TIME SEARCH_MAX_STATES SEARCH_MAX_DEPTH
-        SEARCH_INTERRUPTED SEARCH_TREE SEARCH_MAX_VISITS SEARCH_PLACES SEARCH_REVISITS SEARCH_UNREADABLE SEARCH_ANSWERED
+        SEARCH_INTERRUPTED SEARCH_TREE SEARCH_MAX_VISITS SEARCH_PROCESS_SLOTS SEARCH_REVISITS SEARCH_UNREADABLE SEARCH_ANSWERED
         SEARCH_CYCLE SEARCH_ABANDONED SEARCH_MAX_ERRORS"""),
     ("search/search.h", """SEARCH_NO_ERROR SEARCH_ASSERTION SEARCH_DEADLOCK SEARCH_INVARIANT SEARCH_MODEL_ERROR
         SEARCH_INVALID_END SEARCH_CLAIM SEARCH_ACCEPTANCE SEARCH_NONPROGRESS SEARCH_EXCLUSIVE SEARCH_UNBOUNDED
         SEARCH_UNSOUND SEARCH_NOT_LIVE SEARCH_NOT_REVERSIBLE"""),
-    ("ts/ts.h", "TS_MERGE_USUAL TS_MERGE_FAIR TS_MERGE_LEGACY"),
+    ("ts/ts.h", "TS_MERGE_DEFAULT TS_MERGE_FAIR TS_MERGE_LEGACY"),
     ("report/plan.h", "PLAN_FIRST PLAN_MAIN PLAN_PROBE"),
 ]
 

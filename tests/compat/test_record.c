@@ -65,14 +65,14 @@ static struct sink *reopen(struct world *w) {
 
 static void assert_upgraded(struct sink *sink) {
   struct after read = {.added = {7}};
-  record_pass(RECORD(after_fields, 24), &read, sink);
+  record_serialize(RECORD(after_fields, 24), &read, sink);
   assert_true(sink_commit(sink));
   assert_true(read.flag == 1 && read.states == 2 && read.depth == 3 && read.added[0] == 7);
 }
 
 static void test_an_added_member_keeps_its_value(void **state) {
   struct world *w = *state;
-  record_pass(RECORD(before_fields, 24), &(struct before){1, 2, 3}, w->sink);
+  record_serialize(RECORD(before_fields, 24), &(struct before){1, 2, 3}, w->sink);
   assert_upgraded(reopen(w));
 }
 
@@ -87,28 +87,28 @@ static void test_a_raw_struct_is_read_by_its_old_layout(void **state) {
 static void test_an_unknown_field_is_skipped(void **state) {
   struct world *w = *state;
   struct before read = {0};
-  record_pass(RECORD(after_fields, 24), &(struct after){{9}, 3, 2, 1}, w->sink);
-  record_pass(RECORD(before_fields, 24), &read, reopen(w));
+  record_serialize(RECORD(after_fields, 24), &(struct after){{9}, 3, 2, 1}, w->sink);
+  record_serialize(RECORD(before_fields, 24), &read, reopen(w));
   assert_true(sink_commit(w->sink));
   assert_true(read.flag == 1 && read.states == 2 && read.depth == 3);
 }
 
 static void assert_refused(struct world *w, const char *why) {
-  record_pass(RECORD(before_fields, 24), &(struct before){0}, reopen(w));
+  record_serialize(RECORD(before_fields, 24), &(struct before){0}, reopen(w));
   assert_false(sink_commit(w->sink));
   assert_non_null(strstr(sink_why(w->sink), why));
 }
 
 static void test_a_missing_field_is_refused(void **state) {
   struct world *w = *state;
-  record_pass(&(struct record){before_fields, 2, 24}, &(struct before){0}, w->sink);
+  record_serialize(&(struct record){before_fields, 2, 24}, &(struct before){0}, w->sink);
   assert_refused(w, "lacks the field 'depth'");
 }
 
 static void test_a_field_of_another_size_is_refused(void **state) {
   static const struct record_field wide[] = {RECORD_FIELD(struct after, "states", added, 0)};
   struct world *w = *state;
-  record_pass(RECORD(wide, 0), &(struct after){0}, w->sink);
+  record_serialize(RECORD(wide, 0), &(struct after){0}, w->sink);
   assert_refused(w, "another size for the field 'states'");
 }
 
@@ -129,16 +129,16 @@ static void assert_no_word_is_zero(const void *object, size_t bytes) {
 static void test_every_counter_is_saved(void **state) {
   struct world *w = *state;
   struct {
-    struct search_figures figures;
+    struct search_stats figures;
     struct search_parallel parallel;
-    struct worth worth;
+    struct cost_model worth;
   } all;
   for (int is_read = 0; is_read < 2; is_read++) {
     struct sink *sink = is_read ? reopen(w) : w->sink;
     memset(&all, !is_read, sizeof all);
-    search_figures_pass(&all.figures, sink);
-    search_parallel_pass(&all.parallel, sink);
-    worth_pass(&all.worth, sink);
+    search_stats_serialize(&all.figures, sink);
+    search_parallel_serialize(&all.parallel, sink);
+    cost_model_serialize(&all.worth, sink);
   }
   assert_true(sink_commit(w->sink));
   assert_true(all.figures.level.width == NULL && all.figures.memory.store.index == NULL);

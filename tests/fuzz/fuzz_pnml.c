@@ -54,7 +54,7 @@ static const struct source *question_in(struct arena *arena, const char *text,
 void fuzz_read_model(struct arena *arena, const char *text, uint32_t length) {
   const struct language *pnml = language_of_file("m.pnml");
   struct diag *diag = diag_open(arena);
-  const struct language_question question = {question_in(arena, text, length), false};
+  const struct language_expression question = {question_in(arena, text, length), false};
   const struct source *source = source_make(arena, "m.pnml", text, length);
   struct ts *ts = pnml->open(arena, diag, source, NULL, &question, question.source != NULL);
   fuzz_require((ts == NULL) == (diag_errors(diag) > 0));

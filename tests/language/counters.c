@@ -26,7 +26,7 @@ struct counters {
   struct ts ts;
   struct ts_shape shape;
   struct ts_notes notes;
-  struct ts_words words;
+  struct ts_printer words;
   uint32_t n;
   char name[MOST][20];
   uint32_t modulus[MOST];
@@ -123,7 +123,7 @@ static bool read_counters(struct counters *c, struct diag *diag, const struct so
 }
 
 static bool read_question(struct counters *c, struct diag *diag,
-                          const struct language_question *question) {
+                          const struct language_expression *question) {
   char name[20];
   struct condition *condition = &c->condition[c->shape.n_properties];
   const struct source *text = question->source;
@@ -155,7 +155,7 @@ static void make_shape(struct counters *c) {
   }
   c->row[c->n] = c->n;
   c->shape.max_bytes = c->shape.n_slots = c->shape.n_variables = c->n;
-  c->shape.n_components = c->shape.n_actions = c->shape.most_events = c->n;
+  c->shape.n_components = c->shape.n_actions = c->shape.max_events = c->n;
   c->shape.fixed_length = true;
   c->shape.n_initial = 1;
   c->shape.variable = c->variable;
@@ -164,15 +164,16 @@ static void make_shape(struct counters *c) {
   c->shape.action = c->action;
   c->shape.property = c->property;
   c->shape.reads = c->shape.writes = (struct ts_rows){c->row, c->item};
-  c->words = (struct ts_words){.shape = &c->shape, .value = print_value, .event = print_event};
-  c->notes.words = &c->words;
+  c->words =
+      (struct ts_printer){.shape = &c->shape, .value = print_value, .event = print_event};
+  c->notes.printer = &c->words;
   c->shape.notes = &c->notes;
 }
 
 static struct ts *counters_open(struct arena *arena, struct diag *diag,
                                 const struct source *source,
                                 const struct language_options *options,
-                                const struct language_question *question, uint32_t n) {
+                                const struct language_expression *question, uint32_t n) {
   struct counters *c = ARENA_NEW(arena, struct counters);
   (void)options;
   if (!read_counters(c, diag, source))

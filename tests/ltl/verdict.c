@@ -19,7 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define MOST_STATES 100000u
+#define MAX_STATES 100000u
 
 struct work {
   struct budget *budget;
@@ -60,8 +60,8 @@ static uint32_t number_of(struct search *s, const uint8_t *row, uint32_t length)
     hash ^= row[i];
     hash = bits_next_random(&hash);
   }
-  uint32_t at = (uint32_t)hash % (2 * MOST_STATES);
-  for (; s->slot[at] != 0; at = (at + 1) % (2 * MOST_STATES)) {
+  uint32_t at = (uint32_t)hash % (2 * MAX_STATES);
+  for (; s->slot[at] != 0; at = (at + 1) % (2 * MAX_STATES)) {
     const struct state *other = &s->states.at[s->slot[at] - 1];
     if (other->length == length && memcmp(other->row, row, length) == 0)
       return s->slot[at] - 1;
@@ -87,7 +87,7 @@ static bool expand(struct search *s, struct list *list, uint32_t from) {
         from, to, ts_code(s->product)->marks(s->product, state.row, state.length, e->event),
         label_true};
   }
-  return s->states.n < MOST_STATES;
+  return s->states.n < MAX_STATES;
 }
 
 static bool explore(struct search *s) {
@@ -121,7 +121,7 @@ static int search_product(struct work *w, const struct ts *system, const struct 
     return give_up(w, why);
   struct search s = {
       .w = w, .product = product, .checked = checked, .stride = ts_stride(product->shape)};
-  s.slot = ARENA_ARRAY(w->arena, 2 * MOST_STATES, uint32_t);
+  s.slot = ARENA_ARRAY(w->arena, 2 * MAX_STATES, uint32_t);
   const bool fine = explore(&s);
   if (fine)
     printf("%s\t%u\n", has_accepting_cycle(&s, claim->n_marks) ? "acceptance-cycle" : "ok",

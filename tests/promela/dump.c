@@ -22,8 +22,9 @@ static void print_process(struct arena *arena, const struct ir_process *p) {
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_edge *e = &p->edge[i];
     const char *text = e->span.source == NULL ? "" : source_squeeze(arena, e->span, 60);
-    printf("E %u %u %s%s- %u %s\n", e->from, e->to, (e->flags & IR_KEEPS) != 0 ? "A" : "",
-           (e->flags & IR_ENDS) != 0 ? "E" : "", e->escape, text);
+    printf("E %u %u %s%s- %u %s\n", e->from, e->to,
+           (e->flags & IR_KEEPS_CONTROL) != 0 ? "A" : "", (e->flags & IR_ENDS) != 0 ? "E" : "",
+           e->escape, text);
   }
 }
 

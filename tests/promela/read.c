@@ -13,7 +13,7 @@
 #define MAX_DEFINES 64
 
 static bool print_tokens(struct arena *arena, struct diag *diag, const struct source *source,
-                         struct promela_defines defines) {
+                         struct promela_pp_options defines) {
   struct promela_tokens tokens = {0};
   struct arena *texts;
   if (!promela_preprocess(arena, diag, source, defines, &tokens, &texts))
@@ -47,8 +47,8 @@ int main(int argc, char **argv) {
   if (source == NULL)
     fprintf(stderr, "%s: %s\n", path, why);
   else if (only_tokens)
-    status =
-        !print_tokens(arena, diag, source, (struct promela_defines){.at = defines, .n = n});
+    status = !print_tokens(arena, diag, source,
+                           (struct promela_pp_options){.define = defines, .n_defines = n});
   else
     status =
         promela_read(arena, diag, source,

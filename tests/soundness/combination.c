@@ -48,7 +48,7 @@ static void add(struct making *m, const char *strategy) {
   struct combination *to = &m->list[m->n++];
   *to = *one;
   snprintf(to->name, sizeof to->name, "%s/%s%s%s/%s%s%s%s", m->order, one->kind->name,
-           one->narrow ? "~" : "", options->store.moves ? ">" : "",
+           one->narrow ? "~" : "", options->store.migrates ? ">" : "",
            options->forget.kind == NULL ? "none" : options->forget.kind->name,
            strategy == NULL ? "" : ":", strategy == NULL ? "" : strategy,
            options->forget.chain ? "^" : "");
@@ -56,7 +56,7 @@ static void add(struct making *m, const char *strategy) {
     return;
   static const char *const orders[] = {"", "<", "?"};
   char *end = to->name + strlen(to->name);
-  const struct reduction_kind *beside = options->reduce.beside;
+  const struct reduction_kind *beside = options->reduce.secondary;
   snprintf(end, sizeof to->name - strlen(to->name), "/%s%s%s%.0u%s%s",
            options->reduce.kind->name, beside == NULL ? "" : "+",
            beside == NULL ? "" : beside->name, options->reduce.parameter,
@@ -91,8 +91,10 @@ static void add_forgetting(struct making *m) {
 
 /* The number after this one that is tried: the first, one between, and the last are enough. */
 static uint32_t next_number(const struct reduction_kind *kind, uint32_t number) {
-  uint32_t middle = kind->least + (kind->most - kind->least) / 2;
-  return number == kind->most ? number + 1 : number < middle ? middle : kind->most;
+  uint32_t middle = kind->min_parameter + (kind->max_parameter - kind->min_parameter) / 2;
+  return number == kind->max_parameter ? number + 1
+         : number < middle             ? middle
+                                       : kind->max_parameter;
 }
 
 /* The same beside each one that chooses. */
@@ -102,11 +104,11 @@ static void add_beside(struct making *m) {
   for (uint32_t r = 0; reduction_kinds[r] != NULL; r++)
     if ((reduction_kinds[r]->traits & REDUCTION_CHOOSES) && reduction_kinds[r] != kind) {
       reduce->kind = reduction_kinds[r];
-      reduce->beside = kind;
+      reduce->secondary = kind;
       add_forgetting(m);
     }
   reduce->kind = kind;
-  reduce->beside = NULL;
+  reduce->secondary = NULL;
 }
 
 /* Every reduction with every order of actions, and none. */
@@ -118,11 +120,11 @@ static void add_reductions(struct making *m) {
   m->one.action_order = 0;
   add_forgetting(m);
   for (uint32_t r = 0; reduction_kinds[r] != NULL; r++)
-    for (uint32_t p = reduction_kinds[r]->least; p <= reduction_kinds[r]->most;
+    for (uint32_t p = reduction_kinds[r]->min_parameter; p <= reduction_kinds[r]->max_parameter;
          p = next_number(reduction_kinds[r], p))
       for (uint32_t forced = 0; forced < 2; forced++)
         for (uint32_t order = 0; order < 3; order++) {
-          if (forced && !(reduction_kinds[r]->traits & REDUCTION_LOSES))
+          if (forced && !(reduction_kinds[r]->traits & REDUCTION_MAY_LOSE))
             continue;
           options->reduce.kind = reduction_kinds[r];
           options->reduce.parameter = p;
@@ -148,7 +150,7 @@ static void add_stores(struct making *m) {
           continue;
         m->one.kind = m->one.options.store.kind = kind;
         m->one.narrow = narrow;
-        m->one.options.store.moves = moves;
+        m->one.options.store.migrates = moves;
         m->one.options.store.size = kind->sized ? 4096 : 0;
         add_reductions(m);
       }
@@ -248,8 +250,9 @@ struct search_options combination_options(struct combination *one, const struct 
     one->store.open = open_narrow;
   }
   struct search_options options = one->options;
-  options.store.kind = one->options.store.moves ? one->kind : &one->store;
-  options.store.move_after = options.store.moves ? 1 + bits_next_random(&random) % n_states : 0;
+  options.store.kind = one->options.store.migrates ? one->kind : &one->store;
+  options.store.migrate_after =
+      options.store.migrates ? 1 + bits_next_random(&random) % n_states : 0;
   options.parallel = seeds_partitions(options.parallel.partitions, seed);
   if (options.parallel.partitions > 0 && options.forget.kind != NULL &&
       bits_next_random(&random) % 2 == 0)
@@ -272,12 +275,12 @@ struct search_options combination_options(struct combination *one, const struct 
     options.reduce.action_rank = one->rank;
   }
   if (options.reduce.kind != NULL && bits_next_random(&random) % 2 == 0)
-    options.reduce.without =
-        (unsigned)(bits_next_random(&random) % ((1u << SEARCH_GRADES) - 1));
+    options.reduce.disabled =
+        (unsigned)(bits_next_random(&random) % ((1u << POR_STRATEGIES) - 1));
   if (options.reduce.kind != NULL && bits_next_random(&random) % 2 == 0)
     options.reduce.judge_at = 4 + bits_next_random(&random) % 32; /* grades rest, and stop */
   if (options.forget.kind != NULL) {
-    if ((options.forget.kind->traits & FORGET_DROPS) &&
+    if ((options.forget.kind->traits & FORGET_EVICTS) &&
         (!(options.forget.kind->traits & FORGET_ONCE) || bits_next_random(&random) % 2 == 0))
       options.forget.cache_size = some_size(n_states + 3, &random);
     if (options.forget.kind->traits & FORGET_COUNTS) { /* some are shared */
@@ -293,7 +296,7 @@ struct search_options combination_options(struct combination *one, const struct 
     }
     options.limit.visits = 300 * (uint64_t)n_states;
     if (bits_next_random(&random) % 2 == 0) /* the tree is made later, where that can be */
-      options.store.move_after = 1 + bits_next_random(&random) % n_states;
+      options.store.migrate_after = 1 + bits_next_random(&random) % n_states;
     if (options.forget.progress != NULL && bits_next_random(&random) % 2 == 0)
       options.forget.cache_size = 0;
   }
@@ -302,6 +305,7 @@ struct search_options combination_options(struct combination *one, const struct 
 
 bool combination_may_lose(const struct search_options *options) {
   const struct search_reduce_options *reduce = &options->reduce;
-  const struct reduction_kind *last = reduce->beside != NULL ? reduce->beside : reduce->kind;
+  const struct reduction_kind *last =
+      reduce->secondary != NULL ? reduce->secondary : reduce->kind;
   return last != NULL && reduction_may_lose(last, reduce->parameter);
 }

@@ -69,14 +69,14 @@ static bool only_asks(const struct making *m, const struct system_letter *l, uin
 }
 
 /* The same item twice in one step becomes one. */
-static void add_touch(struct making *m, struct ts_touch t) {
+static void add_touch(struct making *m, struct ts_access t) {
   for (uint32_t i = m->c->first_touch[m->c->control.n_steps]; i < m->n_touches; i++) {
-    struct ts_touch *touch = &m->c->touch[i];
+    struct ts_access *touch = &m->c->touch[i];
     if (touch->item != t.item)
       continue;
-    touch->ways |= t.ways;
+    touch->kinds |= t.kinds;
     touch->guard |= t.guard;
-    touch->tested &= (uint16_t)~t.ways;
+    touch->guard_only &= (uint16_t)~t.kinds;
     touch->bounded = false;
     return;
   }
@@ -84,7 +84,7 @@ static void add_touch(struct making *m, struct ts_touch t) {
 }
 
 static void touch_variable(struct making *m, const struct system_letter *l, uint32_t part) {
-  struct ts_touch touch = {.item = part, .guard = TS_READ};
+  struct ts_access touch = {.item = part, .guard = TS_READ};
   unsigned change = changes(m, l, part) ? TS_WRITE : 0;
   touch.low = SYSTEM_VALUES;
   for (uint32_t k = 0; k < l->n_choices; k++)
@@ -94,12 +94,14 @@ static void touch_variable(struct making *m, const struct system_letter *l, uint
       touch.high = is >= 0 && is != v && is > touch.high ? is : touch.high;
     }
   touch.bounded = change != 0;
-  touch.tested = only_asks(m, l, part) ? TS_READ : 0;
-  touch.ways = (uint16_t)(TS_READ | change);
+  touch.guard_only = only_asks(m, l, part) ? TS_READ : 0;
+  touch.kinds = (uint16_t)(TS_READ | change);
   if (counts(m, l, part, 1))
-    touch = (struct ts_touch){.item = part, .ways = TS_SEND, .guard = TS_SEND, .certain = TS_SEND};
+    touch = (struct ts_access){
+        .item = part, .kinds = TS_SEND, .guard = TS_SEND, .certain = TS_SEND};
   else if (counts(m, l, part, -1))
-    touch = (struct ts_touch){.item = part, .ways = TS_RECEIVE, .guard = TS_RECEIVE, .certain = TS_RECEIVE};
+    touch = (struct ts_access){
+        .item = part, .kinds = TS_RECEIVE, .guard = TS_RECEIVE, .certain = TS_RECEIVE};
   add_touch(m, touch);
 }
 
@@ -113,9 +115,9 @@ static void add_guard_touch(struct making *m, const struct system_letter *l, uin
   bool receives = !is_process(m, part) && counts(m, l, part, -1);
   unsigned ways = sends      ? TS_WRITE | TS_RECEIVE
                   : receives ? TS_WRITE | TS_SEND
-                             : TS_TOUCH_CHANGES;
+                             : TS_ACCESS_CHANGES;
   m->c->guard_touch[m->n_guard_touches++] =
-      (struct ts_touch){.item = part, .ways = (uint16_t)ways};
+      (struct ts_access){.item = part, .kinds = (uint16_t)ways};
 }
 
 /* That a part has one of the values for which the letter has a map. */
@@ -137,13 +139,13 @@ static void add_condition(struct making *m, const struct system_letter *l, uint3
 /* A guard for these parts, all in one. */
 static void add_guard(struct making *m, const struct system_letter *l, uint32_t parts) {
   struct ts_guard *guard = &m->c->guard[m->n_guards++];
-  *guard = (struct ts_guard){.first_term = m->n_terms, .first_touch = m->n_guard_touches};
+  *guard = (struct ts_guard){.first_term = m->n_terms, .first_access = m->n_guard_touches};
   for (uint32_t p = 0; p < m->system->n_parts; p++) {
     if (!(parts >> p & 1))
       continue;
     add_guard_touch(m, l, p);
     add_condition(m, l, p);
-    if (guard->n_touches++ > 0)
+    if (guard->n_accesses++ > 0)
       add_term(m, TS_TERM_AND, 0);
   }
   guard->n_terms = m->n_terms - guard->first_term;
@@ -169,20 +171,21 @@ static void add_touches(struct making *m, uint32_t a, uint32_t home, uint32_t to
       touch_variable(m, l, p);
     } else if (p == home) {
       if (changes(m, l, p))
-        add_touch(m, (struct ts_touch){.item = p,
-                                       .ways = TS_WRITE,
-                                       .bounded = true,
-                                       .low = (int32_t)to,
-                                       .high = (int32_t)to});
+        add_touch(m, (struct ts_access){.item = p,
+                                        .kinds = TS_WRITE,
+                                        .bounded = true,
+                                        .low = (int32_t)to,
+                                        .high = (int32_t)to});
     } else {
       uint32_t low = p < home ? p : home, high = p < home ? home : p;
       uint32_t item = SYSTEM_PARTS + (a * SYSTEM_PARTS + low) * SYSTEM_PARTS + high;
-      uint16_t way = home == low ? TS_CALL : TS_ANSWER;
-      add_touch(m, (struct ts_touch){.item = item, .ways = way, .guard = way, .certain = way});
+      uint16_t way = home == low ? TS_RV_SEND : TS_RV_RECEIVE;
+      add_touch(m,
+                (struct ts_access){.item = item, .kinds = way, .guard = way, .certain = way});
     }
   }
   if (l->fault.kind != TS_FINE && l->fault.part != home)
-    add_touch(m, (struct ts_touch){.item = l->fault.part, .ways = TS_READ});
+    add_touch(m, (struct ts_access){.item = l->fault.part, .kinds = TS_READ});
 }
 
 static void add_step(struct making *m, uint32_t a, uint32_t home, uint32_t from, uint32_t to) {
@@ -248,8 +251,8 @@ static void watch(struct making *m) {
   const struct system *s = m->system;
   for (uint32_t i = 0; i < s->n_bad; i++)
     for (uint32_t k = 0; k < 2; k++)
-      m->c->watched[m->c->control.n_watched++] =
-          (struct ts_touch){.item = s->bad[i].part[k], .ways = TS_READ};
+      m->c->watched[m->c->control.n_visible++] =
+          (struct ts_access){.item = s->bad[i].part[k], .kinds = TS_READ};
 }
 
 const struct ts_control *table_control(struct table *t) {
@@ -262,16 +265,16 @@ const struct ts_control *table_control(struct table *t) {
                                    .process = c->process,
                                    .step = c->step,
                                    .first_step = c->first_step,
-                                   .first_touch = c->first_touch,
-                                   .touch = c->touch,
-                                   .of = {c->of_start, c->of_item},
+                                   .first_access = c->first_touch,
+                                   .access = c->touch,
+                                   .action_steps = {c->of_start, c->of_item},
                                    .starts = {c->no_start, c->of_item},
-                                   .filled = c->filled,
+                                   .count_slot = c->filled,
                                    .first_guard = c->first_guard,
                                    .guard = c->guard,
-                                   .guard_touch = c->guard_touch,
+                                   .guard_access = c->guard_touch,
                                    .term = c->term,
-                                   .watched = c->watched};
+                                   .visible = c->watched};
   m.processes = (uint32_t)bits_next_random(&random) & ((1u << s->n_parts) - 1);
   if (bits_next_random(&random) % 2 == 0) /* those that were made as such */
     m.processes = ((1u << s->n_automata) - 1) & ((1u << s->n_parts) - 1);

@@ -327,7 +327,7 @@ static bool complain(const char *what, uint64_t seed, const struct search_option
   printf("FAIL seed %" PRIu64 ", --cycles %s --order %s --store %s --move-after %" PRIu64
          "%s: %s\n",
          seed, o->engine->name, o->order.kind->name,
-         o->store.moves ? "auto" : o->store.kind->name, o->store.move_after,
+         o->store.migrates ? "auto" : o->store.kind->name, o->store.migrate_after,
          o->store.allow_lossy ? " --allow-lossy" : "", what);
   return false;
 }
@@ -360,8 +360,8 @@ static bool search_one(struct run *run, const struct ts *ts, const struct search
   const bool may_end = refusal.from > 0;
   refusal.from = 0;
   const bool found = result.error.kind == SEARCH_ACCEPTANCE;
-  const bool exact = result.store != NULL && result.figures.memory.store.wrong_matches < 1e-6;
-  run->moved += result.n_moves;
+  const bool exact = result.store != NULL && result.stats.memory.store.omissions < 1e-6;
+  run->moved += result.n_migrations;
   run->cut_short += result.limit != SEARCH_NO_LIMIT;
   bool fine = true;
   if (result.internal_error != NULL)
@@ -386,14 +386,14 @@ static bool search_moving(struct run *run, const struct ts *ts, struct search_op
                           bool want, uint64_t seed) {
   bool fine = true;
   uint64_t random = seed;
-  options.store.moves = true;
+  options.store.migrates = true;
   for (uint32_t lossy = 0; lossy < 2; lossy++) {
     options.store.allow_lossy = lossy;
-    options.store.move_after = 1 + below(&random, run->graph->n + 1);
+    options.store.migrate_after = 1 + below(&random, run->graph->n + 1);
     if (search_refusal(&options) != NULL)
       continue;
     fine = search_one(run, ts, &options, want, seed) && fine;
-    options.store.move_after = 0;
+    options.store.migrate_after = 0;
     refusal.from = 1 + below(&random, run->graph->n + 1);
     refusal.to = refusal.from + 1 + below(&random, 4);
     refusal.after = below(&random, 3);

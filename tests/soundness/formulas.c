@@ -67,18 +67,18 @@ static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t lengt
 
 /* An item for each part is that of its value. */
 static void ask(struct table *t, uint64_t *random) {
-  static struct ts_touch touch[ATOMS];
+  static struct ts_access touch[ATOMS];
   static uint32_t first[ATOMS + 1];
   const struct system *s = t->system;
   asked.table = t;
   for (uint32_t k = 0; k < ATOMS; k++) {
     asked.part[k] = (uint8_t)below(random, s->n_parts);
     asked.value[k] = (uint8_t)below(random, s->values[asked.part[k]]);
-    touch[k] = (struct ts_touch){.item = asked.part[k], .ways = TS_READ};
+    touch[k] = (struct ts_access){.item = asked.part[k], .kinds = TS_READ};
     first[k + 1] = k + 1;
   }
-  t->control.control.first_asked = first;
-  t->control.control.asked = touch;
+  t->control.control.first_atom_access = first;
+  t->control.control.atom_access = touch;
 }
 
 static bool make_claim(struct arena *arena, uint64_t *random, struct claim *claim) {
@@ -87,20 +87,20 @@ static bool make_claim(struct arena *arena, uint64_t *random, struct claim *clai
   do
     f = naive_formula(arena, random, 1 + below(random, 5), ATOMS);
   while (!stutter_is_obvious(f));
-  *claim = (struct claim){.name = "random", .what = "random", .n_atoms = ATOMS};
+  *claim = (struct claim){.name = "random", .description = "random", .n_atoms = ATOMS};
   return ltl_claim_make(arena, f, claim, &why);
 }
 
 /* What it comes to: an error or none. */
 static bool is_violated(struct run *run, const struct ts *ts, const struct search_options *o,
-                        struct search_figures *figures, const char **why) {
+                        struct search_stats *figures, const char **why) {
   struct search_result result;
   search_run(ts, o, run->budget, &result);
   const bool found = result.error.kind != SEARCH_NO_ERROR;
   *why = result.internal_error;
   if (*why == NULL && result.limit != SEARCH_NO_LIMIT)
     *why = "a limit";
-  *figures = result.figures;
+  *figures = result.stats;
   search_result_free(&result);
   run->searches++;
   return found;
@@ -108,13 +108,13 @@ static bool is_violated(struct run *run, const struct ts *ts, const struct searc
 
 static bool complain(const char *what, uint64_t seed, const struct search_options *o) {
   printf("FAIL seed %" PRIu64 ", --cycles %s --order %s --store %s without %u: %s\n", seed,
-         o->engine->name, o->order.kind->name, o->store.kind->name, o->reduce.without, what);
+         o->engine->name, o->order.kind->name, o->store.kind->name, o->reduce.disabled, what);
   return false;
 }
 
 static bool compare(struct run *run, const struct ts *ts, struct search_options *o,
                     uint64_t seed) {
-  struct search_figures plain, reduced;
+  struct search_stats plain, reduced;
   const char *why;
   uint64_t random = seed;
   o->reduce.kind = NULL;
@@ -129,12 +129,12 @@ static bool compare(struct run *run, const struct ts *ts, struct search_options 
   run->violated += want;
   run->holds += !want;
   o->reduce.kind = por();
-  o->reduce.without = below(&random, 2) * below(&random, (1u << SEARCH_GRADES) - 1);
+  o->reduce.disabled = below(&random, 2) * below(&random, (1u << POR_STRATEGIES) - 1);
   if (below(&random, 2) == 0)
     o->reduce.judge_at = 4 + below(&random, 32);
   const bool found = is_violated(run, ts, o, &reduced, &why);
-  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
-    run->chosen += reduced.choice.reduced[g];
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
+    run->chosen += reduced.por.reduced[g];
   run->states += plain.stored;
   run->fewer += reduced.stored;
   if (why != NULL)
@@ -223,8 +223,8 @@ static bool try_seed(void *context, uint64_t seed) {
   bool fine = true;
   if (make_claim(arena, &random, &claim)) {
     fine = try_claim(run, &claim, seed);
-    if (claim.general != NULL) {
-      const struct claim general = claim_general(&claim);
+    if (claim.generalised != NULL) {
+      const struct claim general = claim_generalised(&claim);
       fine = try_claim(run, &general, seed) && fine;
     }
   } else {

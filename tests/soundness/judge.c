@@ -101,7 +101,7 @@ static bool is_shortest(const struct search_options *options) {
 static bool judge_any(struct judge *j, const struct table *t,
                       const struct search_options *options,
                       const struct search_result *result) {
-  const struct search_figures *f = &result->figures;
+  const struct search_stats *f = &result->stats;
   bool has_error = t->shortest != TS_NONE;
   bool exact = options->store.kind->has & STORE_EXACT;
   if (t->watch.impossible != NULL)
@@ -141,7 +141,7 @@ static bool gives_up(enum search_limit limit) {
 
 static bool judge_given_up(struct judge *j, const struct search_options *options,
                            const struct search_result *result) {
-  const struct search_figures *f = &result->figures;
+  const struct search_stats *f = &result->stats;
   uint64_t kept = f->peak.tree + f->sweep.persistent, size = options->forget.cache_size;
   j->gave_up = true;
   if (result->limit == SEARCH_MAX_VISITS) {
@@ -165,7 +165,7 @@ static bool must_end(const struct search_options *options) {
 /* Where only states are forgotten that are not reached again, each is expanded once, but where
  * a first search counted too little: then twice at most. */
 static bool judge_once(struct judge *j, const struct table *t,
-                       const struct search_options *options, const struct search_figures *f) {
+                       const struct search_options *options, const struct search_stats *f) {
   const unsigned traits = options->forget.kind->traits;
   const bool sure = !(traits & FORGET_COUNTS) ||
                     (options->reduce.kind == NULL && options->store.hash_bits == 0);
@@ -187,7 +187,7 @@ static bool judge_once(struct judge *j, const struct table *t,
 static bool judge_whole(struct judge *j, const struct table *t,
                         const struct search_options *options,
                         const struct search_result *result) {
-  const struct search_figures *f = &result->figures;
+  const struct search_stats *f = &result->stats;
   uint64_t errors = t->failing + t->lost;
   if (result->limit == SEARCH_MAX_VISITS && must_end(options))
     return fail(j, "the sweep-line does not end");
@@ -223,7 +223,7 @@ static bool judge_whole(struct judge *j, const struct table *t,
             equal(j, "matched", f->matched,
                   f->events + t->system->n_initials - f->visited - f->forgetting.dropped)) &&
            (f->deadlocks >= t->deadlocks || fail(j, "too few deadlocks")) &&
-           (options->forget.cache_size == 0 || options->store.move_after > 0 ||
+           (options->forget.cache_size == 0 || options->store.migrate_after > 0 ||
             f->peak.stored <= options->forget.cache_size ||
             fail(j, "more states stored than the cache has room for"));
   if (chooses(options)) {
@@ -258,8 +258,8 @@ static bool run(struct judge *j, struct table *t, const struct search_options *o
   t->watch.refires = rebuilds_tree(options);
   search_run(&t->ts, options, j->budget, &result);
   j->searches++;
-  j->expanded += result.figures.visited;
-  j->events += result.figures.events;
+  j->expanded += result.stats.visited;
+  j->events += result.stats.events;
   bool fine =
       judge_any(j, t, options, &result) && (!whole || judge_whole(j, t, options, &result));
   search_result_free(&result);

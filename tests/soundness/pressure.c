@@ -101,7 +101,7 @@ static const char *judge(const struct search_options *options, const struct toy_
     return "a limit was hit, and the guarantee is not partial";
   if (r->guarantee == SEARCH_EXACT && options->keep_going && watch.n != toy->states)
     return "exact, and states are missing";
-  if (verified && options->forget.kind == NULL && r->figures.stored != toy->states)
+  if (verified && options->forget.kind == NULL && r->stats.stored != toy->states)
     return "a wrong number of states";
   if (watch.n > toy->states)
     return "more states than there are";
@@ -152,9 +152,9 @@ static struct given some_given(struct combination *how, const struct ts *ts, uin
   options->limit.visits = 8 * states;
   if (options->forget.kind != NULL && bits_next_random(random) % 2 == 0)
     options->forget.cache_size = 0;
-  if (options->store.moves) {
-    options->store.move_after =
-        bits_next_random(random) % 2 == 0 ? 0 : options->store.move_after;
+  if (options->store.migrates) {
+    options->store.migrate_after =
+        bits_next_random(random) % 2 == 0 ? 0 : options->store.migrate_after;
     options->store.allow_lossy = bits_next_random(random) % 2 == 0;
   }
   given.memory = 200000 + bits_next_random(random) % 1000000;

@@ -34,16 +34,15 @@ static bool write_it(void *context, struct search *search) {
 }
 
 /* What is compared: everything but seconds, bytes and pointers. */
-static struct search_figures comparable(const struct search_figures *figures) {
-  struct search_figures f = *figures;
+static struct search_stats comparable(const struct search_stats *figures) {
+  struct search_stats f = *figures;
   f.seconds = f.first.seconds = 0;
   memset(&f.memory, 0, sizeof f.memory);
   f.level.width = NULL;
   return f;
 }
 
-static const char *compare_levels(const struct search_figures *a,
-                                  const struct search_figures *b) {
+static const char *compare_levels(const struct search_stats *a, const struct search_stats *b) {
   for (uint64_t i = 0; i < a->level.n && a->level.width != NULL; i++)
     if (b->level.width == NULL || a->level.width[i] != b->level.width[i])
       return "the widths of levels differ";
@@ -52,7 +51,7 @@ static const char *compare_levels(const struct search_figures *a,
 
 static const char *compare(const struct search_result *a, const struct search_result *b) {
   static char why[200];
-  struct search_figures x = comparable(&a->figures), y = comparable(&b->figures);
+  struct search_stats x = comparable(&a->stats), y = comparable(&b->stats);
   if (a->limit != b->limit || a->verdict != b->verdict || a->guarantee != b->guarantee)
     return "the verdict differs";
   size_t at = 0; /* byte by byte: whatever figure is added is compared, too */
@@ -77,7 +76,7 @@ static const char *compare(const struct search_result *a, const struct search_re
     return "the trail differs";
   if (b->internal_error != NULL)
     return b->internal_error;
-  return compare_levels(&a->figures, &b->figures);
+  return compare_levels(&a->stats, &b->stats);
 }
 
 /* Saves it after some visits, if it ever rests by then, and resumes it. */
@@ -113,7 +112,7 @@ const char *resumed_differs(const struct ts *ts, const struct search_options *as
   if (saving.sink == NULL)
     return "no memory";
   search_run(ts, &options, budget, &whole);
-  uint64_t visited = whole.figures.visited;
+  uint64_t visited = whole.stats.visited;
   options.checkpoint.visits = 1 + bits_next_random(&seed) % (visited + 1);
   const char *why = again(ts, options, budget, &whole, &saving);
   search_result_free(&whole);

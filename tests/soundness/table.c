@@ -439,7 +439,7 @@ void table_fill(struct table *t, const struct system *s) {
                                .n_actions = s->n_letters,
                                .n_properties = s->n_bad,
                                .n_faults = s->n_letters,
-                               .most_events = TS_NONE,
+                               .max_events = TS_NONE,
                                .variable = variable,
                                .slot = t->slot,
                                .component = t->component,

@@ -5,10 +5,10 @@
  */
 #include "search/core.h"
 
-enum onward_mark __wrap_worker_mark_of(const struct worker *, uint64_t ref);
+enum queue_proviso_mark __wrap_worker_mark_of(const struct worker *, uint64_t ref);
 
-enum onward_mark __wrap_worker_mark_of(const struct worker *w, uint64_t ref) {
+enum queue_proviso_mark __wrap_worker_mark_of(const struct worker *w, uint64_t ref) {
   (void)w;
   (void)ref;
-  return ONWARD_OPEN;
+  return PROVISO_OPEN;
 }

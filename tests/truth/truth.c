@@ -109,7 +109,7 @@ static uint32_t witness_put(struct store_work *work, struct rows *rows, uint32_t
     if (s->kind->put(s->asked_work, rows, from, from + 1) == from || !witness(s, rows, from))
       return from;
     s->kind->usage(s->asked, &after);
-    double odds = after.wrong_matches - before.wrong_matches;
+    double odds = after.omissions - before.omissions;
     counted.variance += odds * (1 + odds);
   }
   return to;
@@ -142,8 +142,8 @@ static const char *witness_check(struct store_work *work) {
 
 static const struct store_kind store_witness = {.name = "witness",
                                                 .summary = "asks two stores",
-                                                .least = 1,
-                                                .most = 64,
+                                                .min_parameter = 1,
+                                                .max_parameter = 64,
                                                 .sized = true,
                                                 .open = witness_open,
                                                 .close = witness_close,
@@ -183,9 +183,9 @@ static uint64_t search(const struct ts *ts, const struct plan *plan, struct budg
                                    .seed = seed};
   struct search_result result;
   search_run(ts, &options, budget, &result);
-  uint64_t stored = result.figures.stored;
+  uint64_t stored = result.stats.stored;
   if (estimate != NULL)
-    *estimate = result.figures.expected_wrong_matches;
+    *estimate = result.stats.expected_omissions;
   if (tested != NULL && result.guarantee != SEARCH_PROBABLE)
     counted.contradictions++;
   search_result_free(&result);

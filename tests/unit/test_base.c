@@ -348,11 +348,11 @@ static void test_arena_inside(void **state) {
   struct budget *budget = ((struct world *)*state)->budget;
   const uint64_t before = budget_used_all(budget);
   struct arena *outer = arena_open(budget, BUDGET_MODEL);
-  struct arena *first = arena_inside(outer), *second = arena_inside(outer);
+  struct arena *first = arena_open_nested(outer), *second = arena_open_nested(outer);
   arena_alloc(outer, 100);
   const uint64_t without = budget_used_all(budget);
   arena_alloc(first, 100000);
-  arena_alloc(arena_inside(second), 100000);
+  arena_alloc(arena_open_nested(second), 100000);
   arena_close(first);
   assert_true(budget_used_all(budget) - without < 150000);
   jmp_buf at;

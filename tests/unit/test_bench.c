@@ -211,9 +211,9 @@ static struct formula_value look(const struct formula_scope *scope, const char *
 
 static const bool yes = true, no = false;
 static const struct formula_scope base_scope = {
-    .look = look, .data = &yes, .repeats = 1, .repeat = 0};
+    .lookup = look, .data = &yes, .repeats = 1, .repeat = 0};
 static const struct formula_scope scope = {
-    .look = look, .data = &no, .repeats = 3, .repeat = 2, .base = &base_scope};
+    .lookup = look, .data = &no, .repeats = 3, .repeat = 2, .base = &base_scope};
 
 static void test_formulas(void **state) {
   (void)state;
@@ -255,7 +255,7 @@ static void test_formulas(void **state) {
   uint32_t at;
   for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
     struct formula_value v = formula_evaluate(cases[i].text, &scope);
-    if (formula_problem(cases[i].text, &at) != NULL || v.kind != FORMULA_NUMBER ||
+    if (formula_check(cases[i].text, &at) != NULL || v.kind != FORMULA_NUMBER ||
         v.number < cases[i].number - 1e-9 || v.number > cases[i].number + 1e-9)
       fail_msg("%s: kind %d, %g", cases[i].text, v.kind, v.number);
   }
@@ -270,7 +270,7 @@ static void test_formulas_unknown(void **state) {
       "base(base(n))", "a.b + 1",      "-a.b",         "base(n) / (n - n)"};
   uint32_t at;
   for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
-    if (formula_problem(texts[i], &at) != NULL ||
+    if (formula_check(texts[i], &at) != NULL ||
         formula_evaluate(texts[i], &scope).kind != FORMULA_UNKNOWN ||
         formula_holds(texts[i], &scope))
       fail_msg("known: %s", texts[i]);
@@ -291,20 +291,20 @@ static void test_formula_mistakes(void **state) {
                {"1e", 0},     {"base()", 5},    {"12e99999", 0}, {"é", 0}};
   for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
     uint32_t at = UINT32_MAX;
-    const char *problem = formula_problem(cases[i].text, &at);
+    const char *problem = formula_check(cases[i].text, &at);
     if (problem == NULL || at != cases[i].at)
       fail_msg("%s: %s at %u", cases[i].text, problem == NULL ? "fine" : problem, at);
     assert_int_equal(formula_evaluate(cases[i].text, &scope).kind, FORMULA_UNKNOWN);
   }
   uint32_t at;
-  assert_non_null(formula_problem("min(max(n))", &at));
-  assert_non_null(formula_problem("base(min(base(median(n))))", &at));
+  assert_non_null(formula_check("min(max(n))", &at));
+  assert_non_null(formula_check("base(min(base(median(n))))", &at));
   /* Nesting must not eat the stack. */
   char *deep = malloc(100001);
   for (const char *mark = "(-!"; *mark != '\0'; mark++) {
     memset(deep, *mark, 100000);
     deep[100000] = '\0';
-    assert_non_null(formula_problem(deep, &at));
+    assert_non_null(formula_check(deep, &at));
     assert_in_range(at, 1, 1000);
   }
   free(deep);
@@ -319,9 +319,9 @@ static void test_values(void **state) {
                                       "nan", "inf", "+3",   ".5", "- 5"};
   for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
     assert_int_equal(formula_value_of(texts[i], strlen(texts[i])).kind, FORMULA_TEXT);
-  assert_int_equal(formula_name("states.stored + 1"), 13);
-  assert_int_equal(formula_name("states. "), 6);
-  assert_int_equal(formula_name("1a"), 0);
+  assert_int_equal(formula_name_length("states.stored + 1"), 13);
+  assert_int_equal(formula_name_length("states. "), 6);
+  assert_int_equal(formula_name_length("1a"), 0);
 }
 
 /* ---- results ---------------------------------------------------------------------- */
@@ -333,20 +333,20 @@ static void test_results(void **state) {
   assert_true(handle >= 0);
   close(handle);
   FILE *file;
-  assert_int_equal(results_append(path, true, &file), RESULTS_FINE);
+  assert_int_equal(results_append(path, true, &file), RESULTS_OK);
   struct results_line line = {.key = "m \"1\"/r",
                               .repeat = 1,
                               .fingerprint = UINT64_MAX,
                               .good = true,
                               .message = "a\nb",
-                              .figures = "{\n  \"states\": {\"stored\": 7},\n  \"list\": [1],\n"
-                                         "  \"note\": \"a \\\" b\", \"none\": null\n}\n"};
+                              .stats = "{\n  \"states\": {\"stored\": 7},\n  \"list\": [1],\n"
+                                       "  \"note\": \"a \\\" b\", \"none\": null\n}\n"};
   FILE *second;
   assert_int_equal(results_append(path, false, &second), RESULTS_IN_USE);
   assert_true(results_write(file, &line));
   fputs("{\"key\": \"m/r\", \"rep", file);
   fclose(file);
-  assert_int_equal(results_append(path, false, &file), RESULTS_FINE);
+  assert_int_equal(results_append(path, false, &file), RESULTS_OK);
   line.fingerprint = 5;
   assert_true(results_write(file, &line));
   fclose(file);

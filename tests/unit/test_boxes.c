@@ -51,14 +51,14 @@ static void put(struct boxes *boxes, const struct made *m) {
                (uint32_t)value_of(i, (uint32_t)__builtin_ctz(m->digits[i])));
   boxes_add(boxes, (const uint8_t *)row, m->group);
   for (uint32_t i = 0; i < SLOTS; i++) {
-    struct values values = values_none();
+    struct values values = values_empty();
     for (uint32_t d = 0; d < VALUES; d++) {
       const struct values one = values_one(value_of(i, d));
       if (m->digits[i] >> d & 1)
         values_unite(&values, &one);
     }
     if (bits_count(m->digits[i]) != 1)
-      boxes_free_slot(boxes, i, &values);
+      boxes_set_unknown(boxes, i, &values);
   }
 }
 
@@ -114,20 +114,20 @@ static void test_limits(void **state) {
   assert_true(boxes_count(&boxes, &states, &sum));
   assert_true(states == 0 && sum == 0);
   boxes_add(&boxes, (const uint8_t *)row, 0);
-  boxes_free_slot(&boxes, 2, &all);
-  boxes_free_slot(&boxes, 0, &byte);
+  boxes_set_unknown(&boxes, 2, &all);
+  boxes_set_unknown(&boxes, 0, &byte);
   assert_true(boxes_count(&boxes, &states, &sum));
   assert_true(states == UINT64_C(1) << 40 && sum == states);
   boxes_add(&boxes, (const uint8_t *)row, 0);
-  boxes_free_slot(&boxes, 2, &all);
-  boxes_free_slot(&boxes, 1, &all);
+  boxes_set_unknown(&boxes, 2, &all);
+  boxes_set_unknown(&boxes, 1, &all);
   assert_false(boxes_count(&boxes, &states, &sum));
   boxes_open(&boxes, &shape);
-  for (uint32_t i = 0; i + 1 < BOXES_MOST; i++) /* one place is for what two have in common */
+  for (uint32_t i = 0; i + 1 < BOXES_MAX; i++) /* one place is for what two have in common */
     boxes_add(&boxes, (const uint8_t *)row, i);
   assert_true(boxes_count(&boxes, &states, &sum));
-  assert_true(states == 1 && sum == BOXES_MOST - 1);
-  boxes_add(&boxes, (const uint8_t *)row, BOXES_MOST);
+  assert_true(states == 1 && sum == BOXES_MAX - 1);
+  boxes_add(&boxes, (const uint8_t *)row, BOXES_MAX);
   assert_false(boxes_count(&boxes, &states, &sum));
 }
 

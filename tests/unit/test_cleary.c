@@ -86,12 +86,12 @@ static void loses_entries_honestly(void **state) {
     assert_int_equal(count_found(&set, N), set.entries);
     for (uint32_t i = 0; set.lost > 0 && i < 2 * N; i++) {
       bool there = cleary_has(&set, nth_key(i));
-      assert_int_equal(cleary_put(&set, nth_key(i)), there ? CLEARY_OLD : CLEARY_SPENT);
+      assert_int_equal(cleary_put(&set, nth_key(i)), there ? CLEARY_OLD : CLEARY_NO_MEMORY);
     }
     if (set.lost > 0) { /* not even wider slots */
       struct cleary_key wide = {1, UINT32_MAX, UINT32_MAX - 1};
-      assert_int_equal(cleary_put(&set, wide), CLEARY_SPENT);
-      assert_false(cleary_make_room(&set));
+      assert_int_equal(cleary_put(&set, wide), CLEARY_NO_MEMORY);
+      assert_false(cleary_raise_capacity(&set));
     }
     cleary_close(&set);
   }
@@ -124,18 +124,18 @@ static void keeps_strays(void **state) {
   assert_true(cleary_open(&set, budget, BUDGET_STORE, 32, 0));
   for (uint32_t i = 0; i < N; i++)
     assert_int_equal(cleary_put(&set, (struct cleary_key){1u << 30, i, 0}), CLEARY_NEW);
-  assert_true(set.n_strays > 0);
+  assert_true(set.n_overflow > 0);
   for (uint32_t i = 0; i < OTHERS; i++)
     assert_int_equal(cleary_put(&set, (struct cleary_key){i * 0x9E3779B1u, i, 1}), CLEARY_NEW);
   for (uint32_t i = 0; i < OTHERS; i += 2)
     assert_true(cleary_remove(&set, (struct cleary_key){i * 0x9E3779B1u, i, 1}));
-  assert_true(set.n_strays > 0);
+  assert_true(set.n_overflow > 0);
   assert_null(cleary_check(&set));
   for (uint32_t i = 0; i < N; i++)
     assert_true(cleary_has(&set, (struct cleary_key){1u << 30, i, 0}));
   for (uint32_t i = 0; i < N; i++)
     assert_true(cleary_remove(&set, (struct cleary_key){1u << 30, i, 0}));
-  assert_int_equal(set.n_strays, 0);
+  assert_int_equal(set.n_overflow, 0);
   assert_int_equal(set.entries, OTHERS / 2);
   assert_null(cleary_check(&set));
   cleary_close(&set);
@@ -158,7 +158,7 @@ static void lists_each_entry_once(void **state) {
       assert_int_equal(cleary_put(&set, key), CLEARY_NEW);
       cleary_set_extra(&set, key, i);
     }
-    assert_true(set.n_strays > CLEARY_LISTED);
+    assert_true(set.n_overflow > CLEARY_LISTED);
     for (uint32_t n; (n = cleary_list(&set, &cursor, entry)) > 0; listed += n) {
       for (uint32_t k = 0; k < n; k++) {
         assert_true(entry[k].key.a < N && !seen[entry[k].key.a]);
@@ -189,7 +189,7 @@ static void goes_on_after_failures(void **state) {
     budget_fail_after(budget, 0);
     assert_int_equal(set.lost, 0);
     assert_int_equal(set.entries, i + (answer == CLEARY_NEW));
-    if (answer == CLEARY_SPENT) {
+    if (answer == CLEARY_NO_MEMORY) {
       spent++;
       assert_null(cleary_check(&set));
       assert_int_equal(cleary_put(&set, nth_key(i)), CLEARY_NEW);

@@ -120,7 +120,7 @@ static void example_open_with(struct example *e, uint32_t cached, unsigned varia
                                .n_slots = 1,
                                .n_components = 1,
                                .n_actions = 2,
-                               .most_events = 2,
+                               .max_events = 2,
                                .variable = &e->variable,
                                .slot = &e->slot,
                                .component = &e->component};
@@ -261,12 +261,12 @@ static void undoes_only_what_can_have_happened(void **unused) {
   for (size_t i = 0; i < sizeof order; i++)
     example_process(&e, numbered[order[i]], order[i] + 1);
   atomic_store(&e.ts.code, &example_code_undoing);
-  struct rebuild *r = &own_of(e.work)->rebuild;
-  assert_true(rebuild_undoes(r));
+  struct rebuild *r = &worker_of(e.work)->rebuild;
+  assert_true(rebuild_can_undo(r));
   for (uint64_t i = 1; i < sizeof numbered; i++) /* all but the first, which is known */
     for (uint8_t state = S1; state <= S6; state++) {
       const uint8_t row[8] = {state};
-      assert_int_equal(rebuild_is(r, i, row, 1),
+      assert_int_equal(rebuild_compare(r, i, row, 1),
                        numbered[i] == state ? REBUILD_SAME : REBUILD_OTHER);
     }
   example_close(&e);
@@ -294,8 +294,8 @@ static void goes_forward_where_it_cannot_be_told(void **unused) {
   example_process(&e, S6, 3);
   assert_int_equal(e.rows.answer[0], STORE_OLD);
   assert_int_equal(e.rows.ref[0], 4);
-  assert_int_equal(rebuild_is(&own_of(e.work)->rebuild, 4, (const uint8_t[8]){S4}, 1),
-                   REBUILD_OPEN);
+  assert_int_equal(rebuild_compare(&worker_of(e.work)->rebuild, 4, (const uint8_t[8]){S4}, 1),
+                   REBUILD_UNDECIDED);
   example_close(&e);
 }
 
@@ -659,7 +659,7 @@ static void goes_long_ways(void **unused) {
   explorer_open(x, &config, false);
   explore(x);
   assert_int_equal(x->reached, GRAPH_MOST);
-  assert_true(own_of(x->work)->rebuild.room < GRAPH_MOST);
+  assert_true(worker_of(x->work)->rebuild.capacity < GRAPH_MOST);
   expect_all(x);
   explorer_expand(x, GRAPH_MOST - 2); /* finds the end again */
   assert_int_equal(x->reached, GRAPH_MOST);

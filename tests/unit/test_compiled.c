@@ -155,10 +155,10 @@ static bool check(const char *path, struct native *native, struct native *other,
   const char *wrong = "out of memory";
   if (open_visit(&visit, budget, inner->shape, most) && ts != NULL)
     wrong = walk(&visit, ts, other != NULL ? native_ts(other) : NULL);
-  struct native_figures figures, later = {0};
-  native_figures(native, &figures);
+  struct native_stats figures, later = {0};
+  native_stats(native, &figures);
   if (other != NULL)
-    native_figures(other, &later);
+    native_stats(other, &later);
   printf("%s %s: %u states, %llu events; emit %.1f ms, tcc %.1f ms, cc %.0f ms%s%s\n",
          wrong == NULL ? "ok  " : "FAIL", path, visit.n, (unsigned long long)visit.edges,
          figures.emit * 1e3, figures.tcc * 1e3, later.cc * 1e3, wrong == NULL ? "" : "\n     ",

@@ -39,14 +39,14 @@ static const struct store_kind plain = {.usage = grown},
                                indexed = {.usage = grown, .has = STORE_GETS};
 
 /* Of a store that grows like this, for that many states, after at most `seen` of them. */
-static struct curve_end look(const struct store_kind *kind, struct store s, uint64_t states,
-                             uint64_t seen, struct curve *c) {
+static struct curve_estimate look(const struct store_kind *kind, struct store s,
+                                  uint64_t states, uint64_t seen, struct curve *c) {
   curve_begin(c, kind, states);
   while (curve_next(c) <= seen) {
     s.states = curve_next(c);
-    curve_look(c, kind, &s);
+    curve_measure(c, kind, &s);
   }
-  return curve_extend(c);
+  return curve_extrapolate(c);
 }
 
 static void assert_near(double a, double b, double share) {
@@ -58,10 +58,10 @@ static void test_all_seen(void **state) {
   const struct store s = {.entry = 9, .rest = 100, .power = 0.3};
   struct curve c;
   (void)state;
-  struct curve_end end = look(&plain, s, 123457, UINT64_MAX - 1, &c);
+  struct curve_estimate end = look(&plain, s, 123457, UINT64_MAX - 1, &c);
   assert_int_equal(curve_seen(&c), 123457);
   assert_int_equal((uint64_t)end.likely, (uint64_t)at(&s, 123457));
-  assert_true(end.least == end.likely && end.most == end.likely);
+  assert_true(end.low == end.likely && end.high == end.likely);
   assert_true(curve_next(&c) == STORE_NONE);
 }
 
@@ -82,13 +82,13 @@ static void test_part_seen(void **state) {
   (void)state;
   assert_true(index_open(&index, budget, BUDGET_STORE, false));
   for (size_t i = 0; i < sizeof of / sizeof *of; i++) {
-    const struct curve_end end = look(of[i].kind, of[i].store, 1 << 20, 1 << 17, &c);
+    const struct curve_estimate end = look(of[i].kind, of[i].store, 1 << 20, 1 << 17, &c);
     assert_int_equal(curve_seen(&c), 1 << 17);
     assert_near(end.likely, at(&of[i].store, 1 << 20), of[i].share);
-    assert_true(end.least < end.likely && end.likely < end.most);
-    assert_near(end.most / end.likely, end.likely / end.least, 0.001);
-    const struct curve_end later = look(of[i].kind, of[i].store, 1 << 20, 1 << 19, &c);
-    assert_true(later.most / later.least < end.most / end.least);
+    assert_true(end.low < end.likely && end.likely < end.high);
+    assert_near(end.high / end.likely, end.likely / end.low, 0.001);
+    const struct curve_estimate later = look(of[i].kind, of[i].store, 1 << 20, 1 << 19, &c);
+    assert_true(later.high / later.low < end.high / end.low);
   }
   index_close(&index);
   budget_close(budget);

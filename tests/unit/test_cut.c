@@ -133,7 +133,7 @@ static void cut_shape(const struct shapes *s, bool native, bool halves, uint64_t
   struct pack *pack = pack_open(&s->shape, budget);
   struct plan plan;
   struct cut cut;
-  struct cut_before before = {0};
+  struct cut_previous before = {0};
   uint32_t header = 8 * pack_header(pack), bits = header, stride = ts_stride(&s->shape);
   for (uint32_t i = 0; i < s->shape.n_slots; i++)
     bits += s->slot[i].bits;

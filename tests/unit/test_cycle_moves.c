@@ -99,21 +99,21 @@ static void judge(const struct search_result *r) {
   const bool want = world.want.error.kind == SEARCH_ACCEPTANCE;
   assert_null(r->internal_error);
   assert_true(want || !found);
-  if (!partial && r->figures.memory.store.wrong_matches < 1e-6)
+  if (!partial && r->stats.memory.store.omissions < 1e-6)
     assert_int_equal(found, want);
   if (r->verdict == SEARCH_VERIFIED) {
     assert_false(want || partial);
-    assert_int_equal(r->figures.stored, world.want.figures.stored);
-    assert_int_equal(r->figures.nested, world.want.figures.nested);
+    assert_int_equal(r->stats.stored, world.want.stats.stored);
+    assert_int_equal(r->stats.nested, world.want.stats.nested);
   }
   if (found && r->error.trail.initial != TS_NONE)
     assert_true(search_trail_cycles(&world.graph.ts, &r->error.trail, world.budget));
   seen.partial += partial;
   seen.found += found;
-  seen.verified += r->verdict == SEARCH_VERIFIED && r->n_moves > 0;
-  seen.moved += r->n_moves > 0;
-  seen.relieved += world.memory.claimed > 0 && r->n_moves > 0 &&
-                   r->figures.stored > r->move[r->n_moves - 1].states;
+  seen.verified += r->verdict == SEARCH_VERIFIED && r->n_migrations > 0;
+  seen.moved += r->n_migrations > 0;
+  seen.relieved += world.memory.claimed > 0 && r->n_migrations > 0 &&
+                   r->stats.stored > r->migration[r->n_migrations - 1].states;
 }
 
 /* One search; false: nothing was cut short. */
@@ -157,7 +157,7 @@ static const struct way ways[] = {{"ndfs", "dfs", SEARCH_UNFAIR, false},
 
 /* What the search finds that has all the memory, and does not move. */
 static void look_first(struct search_options options) {
-  options.store.moves = options.store.allow_lossy = false;
+  options.store.migrates = options.store.allow_lossy = false;
   world.budget = budget_open(0);
   world.memory.refuse_at = world.memory.claim_at = 0;
   search_run(&world.graph.ts, &options, world.budget, &world.want);
@@ -175,7 +175,7 @@ static void each(void (*test)(const struct search_options *), uint32_t nodes) {
       const struct search_options options = {.engine = engine_by_name(ways[i].engine),
                                              .order.kind = frontier_by_name(ways[i].order),
                                              .store.kind = store_by_name("full"),
-                                             .store.moves = true,
+                                             .store.migrates = true,
                                              .store.allow_lossy = ways[i].lossy,
                                              .fairness = ways[i].fairness,
                                              .parents = true,
@@ -189,8 +189,8 @@ static void each(void (*test)(const struct search_options *), uint32_t nodes) {
 
 static void after_each_number(const struct search_options *asked) {
   struct search_options options = *asked;
-  for (uint64_t after = 1; after < world.want.figures.stored; after += 1 + after / 4) {
-    options.store.move_after = after;
+  for (uint64_t after = 1; after < world.want.stats.stored; after += 1 + after / 4) {
+    options.store.migrate_after = after;
     assert_false(search(&options, 0, 0));
   }
 }
@@ -203,7 +203,7 @@ static void test_all_there(void **state) {
 
 static void refuse_all(const struct search_options *asked) {
   struct search_options options = *asked;
-  options.store.move_after = EARLY;
+  options.store.migrate_after = EARLY;
   for (uint64_t n = 1; search(&options, 0, n); n++)
     assert_true(n < 3000);
 }
@@ -216,8 +216,8 @@ static void test_refused_from_then_on(void **state) {
 
 static void refuse_for_a_while(const struct search_options *asked) {
   struct search_options options = *asked;
-  options.store.move_after = EARLY;
-  for (uint32_t at = 1; at < world.want.figures.visited; at += 23) {
+  options.store.migrate_after = EARLY;
+  for (uint32_t at = 1; at < world.want.stats.visited; at += 23) {
     world.memory.refuse_at = at;
     world.memory.refuse_after = at % 3;
     world.memory.refuse_calls = at % 4 == 0 ? MANY : 1 + at % 7;
@@ -234,7 +234,7 @@ static void test_refused_for_a_while(void **state) {
 /* After a single failure the search goes on, and must find its parts in order. */
 static void refuse_each_alone(const struct search_options *asked) {
   struct search_options options = *asked;
-  options.store.move_after = EARLY / 5;
+  options.store.migrate_after = EARLY / 5;
   for (world.fail_once = 1; world.fail_once > 0; world.fail_once += world.fail_once > 0)
     search(&options, 0, 0);
 }
@@ -261,7 +261,7 @@ static void test_limits(void **state) {
 
 /* What is left is not enough for the next piece of the stack, or of what an engine keeps. */
 static void squeeze(const struct search_options *options) {
-  const uint64_t visited = world.want.figures.visited;
+  const uint64_t visited = world.want.stats.visited;
   for (uint64_t at = 50; at < visited; at += 50 + visited / 30) {
     world.memory.claim_at = at;
     world.memory.left = (20 + at % 180) << 10;

@@ -286,7 +286,7 @@ static void visit(const struct subject *s) {
     compare(s, state, NULL, ROWS);
     check_properties(s, state);
     check_steps(s, state);
-    assert_true(s->shape->most_events == TS_NONE || found.n <= s->shape->most_events);
+    assert_true(s->shape->max_events == TS_NONE || found.n <= s->shape->max_events);
     for (uint32_t k = 0; k < found.n; k++)
       if (found.edge[k].kind == TS_FINE)
         n = remember(n, found.row[k], stride);

@@ -125,7 +125,7 @@ static void compare(const struct graph *g, struct how how) {
   struct search_result result;
   how.keep_going = true;
   search(g, &how, budget, &result);
-  const struct search_figures *f = &result.figures;
+  const struct search_stats *f = &result.stats;
   assert_null(result.internal_error);
   tally.searches++;
   tally.gave_up += result.limit != SEARCH_NO_LIMIT;
@@ -379,7 +379,7 @@ static void test_strategies(void **state) {
   assert_true(strategy_rank(&s, &a) < strategy_rank(&s, &b));
   assert_int_equal(strategy_rank(&s, &b), strategy_rank(&s, &c));
   for (uint64_t n = 0; n < UINT64_C(1) << 40; n += 1 + n / 9)
-    assert_true(strategy_step(n) <= strategy_step(n + 1) && strategy_step(n) < 256);
+    assert_true(strategy_quantize(n) <= strategy_quantize(n + 1) && strategy_quantize(n) < 256);
 }
 
 static void test_distinct(void **state) {

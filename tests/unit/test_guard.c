@@ -67,12 +67,12 @@ static void test_crashes(void **state) {
   unsigned depth = 0;
   guard_open();
   assert_int_equal(guard_call(fall, NULL), GUARD_SEGV);
-  assert_int_equal(guard_call(do_nothing, &n), GUARD_FINE);
+  assert_int_equal(guard_call(do_nothing, &n), GUARD_OK);
   assert_int_equal(guard_call(give_up, NULL), GUARD_ABORT);
   assert_int_equal(guard_call(divide, NULL), GUARD_FPE);
   assert_int_equal(guard_call(dig_deep, &depth), GUARD_SEGV);
   assert_int_equal(guard_call(dig_deep, &depth), GUARD_SEGV);
-  assert_int_equal(guard_call(do_nothing, &n), GUARD_FINE);
+  assert_int_equal(guard_call(do_nothing, &n), GUARD_OK);
   assert_int_equal(n, 2);
   guard_close();
 }
@@ -92,7 +92,7 @@ static void *crash_often(void *argument) {
     unsigned depth = 0;
     guard_open();
     t->wrong += guard_call(fall, NULL) != GUARD_SEGV;
-    t->wrong += guard_call(do_nothing, &n) != GUARD_FINE;
+    t->wrong += guard_call(do_nothing, &n) != GUARD_OK;
     t->wrong += guard_call(divide, NULL) != GUARD_FPE;
     if (i % 50 == 0)
       t->wrong += guard_call(dig_deep, &depth) != GUARD_SEGV;
@@ -172,7 +172,7 @@ static void test_handlers_of_the_program(void **state) {
     assert_int_equal(came, SIGSEGV);
     assert_int_equal(guard_call(fall, NULL), GUARD_SEGV);
   }
-  assert_int_equal(guard_call(do_nothing, &n), GUARD_FINE);
+  assert_int_equal(guard_call(do_nothing, &n), GUARD_OK);
   sleep_for(0.6); /* the guard looks by the same signal, and the program does not see it */
   assert_int_equal(looks, 0);
   raise(SIGURG);

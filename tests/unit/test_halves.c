@@ -113,7 +113,7 @@ static void says_no_where_it_cannot_know(void **state) {
   struct world w;
   uint64_t random = 1, before[8];
   world_open(&w, 2 * PAIRS);
-  shapes_paired(&w.shapes, &w.sample, HALVES_LEAST - 1, &random);
+  shapes_paired(&w.shapes, &w.sample, HALVES_MIN_SAMPLE - 1, &random);
   cut_at(&w, PAIRS);
   memcpy(before, w.front, sizeof before);
   assert_false(choose(&w));

@@ -61,7 +61,7 @@ static struct ts_shape shape_of(const uint32_t *start, const uint32_t *item) {
                            .n_variables = 2,
                            .n_slots = 2,
                            .n_actions = 3,
-                           .most_events = 3,
+                           .max_events = 3,
                            .variable = variables,
                            .slot = slots,
                            .action = actions,
@@ -100,9 +100,11 @@ static void groups(void **unused) {
                            .group = group,
                            .reads = {read_from, read},
                            .writes = {write_from, write}};
-  assert_true(sets_have(&shape, &shape.reads, 0, 3) && sets_have(&shape, &shape.reads, 0, 9));
-  assert_false(sets_have(&shape, &shape.reads, 0, 4) || sets_have(&shape, &shape.reads, 0, 10));
-  assert_true(sets_groups_meet(&shape, 0, 1));
+  assert_true(sets_contain(&shape, &shape.reads, 0, 3) &&
+              sets_contain(&shape, &shape.reads, 0, 9));
+  assert_false(sets_contain(&shape, &shape.reads, 0, 4) ||
+               sets_contain(&shape, &shape.reads, 0, 10));
+  assert_true(sets_groups_overlap(&shape, 0, 1));
   struct budget *budget = budget_open(0);
   struct independence *ind = independence_open(&shape, NULL, budget);
   /* 0 and 1 read {0-3, 8-9}, 2 reads {5, 9-11} and writes 14; 3 writes that, reads 0; 4 writes
@@ -297,12 +299,12 @@ static void facts(void **unused) {
   const struct ts_at always = {TS_NONE, 0, TS_NONE, 0, TS_NONE, 0, false};
   const struct ts_at zero = {1, 0, TS_NONE, 0, TS_NONE, 0, false};
   const struct ts_range first = {0, 1};
-  const struct ts_quiet quiet = {zero, 0, 1}, loud = {always, 0, 1}, swapped = {always, 2, 1};
-  const struct ts_unread unread = {always, &first, 1};
-  doubt(&(struct ts_facts){.quiet = &quiet, .n_quiet = 1}, NULL);
-  doubt(&(struct ts_facts){.quiet = &loud, .n_quiet = 1}, "depends on: action 2 (x--)");
-  doubt(&(struct ts_facts){.quiet = &swapped, .n_quiet = 1}, "depends on: action 0 (x++)");
-  doubt(&(struct ts_facts){.unread = &unread, .n_unread = 1}, "makes a difference to");
+  const struct ts_local quiet = {zero, 0, 1}, loud = {always, 0, 1}, swapped = {always, 2, 1};
+  const struct ts_dead unread = {always, &first, 1};
+  doubt(&(struct ts_facts){.local = &quiet, .n_local = 1}, NULL);
+  doubt(&(struct ts_facts){.local = &loud, .n_local = 1}, "depends on: action 2 (x--)");
+  doubt(&(struct ts_facts){.local = &swapped, .n_local = 1}, "depends on: action 0 (x++)");
+  doubt(&(struct ts_facts){.dead = &unread, .n_dead = 1}, "makes a difference to");
 }
 
 int main(void) {

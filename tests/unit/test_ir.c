@@ -234,20 +234,20 @@ static void test_actions(void **unused) {
   assert_ptr_equal(actions->at[2].move[1].edge, &s.q_edges[1]);
   assert_ptr_equal(actions->at[3].move[0].edge, &s.q_edges[2]);
   ir_access(&s.model, actions, shape);
-  assert_int_equal(shape->most_events, 2);
+  assert_int_equal(shape->max_events, 2);
   assert_int_equal(shape->action[1].n_movers, 2);
   assert_string_equal(shape->action[1].mover[0].from, "q");
   assert_string_equal(shape->action[0].mover[0].text, "c!b, P.x");
   assert_string_equal(shape->action[3].mover[0].text, "a[1] == 2; a[b] = 3");
-  assert_true(sets_have(shape, &shape->reads, 0, s.b.first_slot));
-  assert_true(sets_have(shape, &shape->reads, 0, s.c.count_slot));
-  assert_true(sets_have(shape, &shape->writes, 0, s.c.count_slot));
-  assert_false(sets_have(shape, &shape->writes, 0, s.x.first_slot));
-  assert_true(sets_have(shape, &shape->reads, 3, s.a.first_slot + 1));
-  assert_true(sets_have(shape, &shape->writes, 3, s.a.first_slot + 2));
-  assert_true(sets_have(shape, &shape->reads, 3, s.b.first_slot));
-  assert_false(sets_have(shape, &shape->writes, 3, s.b.first_slot));
-  assert_true(sets_have(shape, &shape->writes, 1, s.q.location_slot));
+  assert_true(sets_contain(shape, &shape->reads, 0, s.b.first_slot));
+  assert_true(sets_contain(shape, &shape->reads, 0, s.c.count_slot));
+  assert_true(sets_contain(shape, &shape->writes, 0, s.c.count_slot));
+  assert_false(sets_contain(shape, &shape->writes, 0, s.x.first_slot));
+  assert_true(sets_contain(shape, &shape->reads, 3, s.a.first_slot + 1));
+  assert_true(sets_contain(shape, &shape->writes, 3, s.a.first_slot + 2));
+  assert_true(sets_contain(shape, &shape->reads, 3, s.b.first_slot));
+  assert_false(sets_contain(shape, &shape->writes, 3, s.b.first_slot));
+  assert_true(sets_contain(shape, &shape->writes, 1, s.q.location_slot));
   close_arena(o);
 }
 
@@ -265,7 +265,7 @@ static void test_committed(void **unused) {
   assert_int_equal(actions->n, 3);
   assert_ptr_equal(actions->at[1].move[1].edge, &s.q_edges[0]);
   ir_access(&s.model, actions, shape);
-  assert_true(sets_have(shape, &shape->reads, 2, s.p.location_slot));
+  assert_true(sets_contain(shape, &shape->reads, 2, s.p.location_slot));
   close_arena(o);
 }
 

@@ -184,7 +184,7 @@ static void values_without_a_line(void **state) {
   uint64_t first = (UINT64_MAX / v.layout.homes * HOME / step + 2) * step;
   for (uint64_t i = 0; i < n; i++)
     values_add(&v, first + i * step);
-  assert_int_equal(v.n_strays, STRAYS);
+  assert_int_equal(v.n_overflow, STRAYS);
   for (uint32_t round = 0; round < 2; round++) {
     assert_null(values_check(&v));
     for (uint64_t i = 0; i < 2 * n; i++)
@@ -246,10 +246,9 @@ static void compact_narrows(void **state) {
     }
   } while (done == ROWS);
   print_message("1 MiB: %llu states, %u bits left, %llu wrong, %.1f expected\n",
-                (unsigned long long)r.put, width, (unsigned long long)wrong,
-                usage.wrong_matches);
-  double off = (double)wrong - usage.wrong_matches;
-  assert_true(off * off <= 16 * (usage.wrong_matches + 1));
+                (unsigned long long)r.put, width, (unsigned long long)wrong, usage.omissions);
+  double off = (double)wrong - usage.omissions;
+  assert_true(off * off <= 16 * (usage.omissions + 1));
   assert_true(narrowed > 2 && r.put > 300000);
   expect_sound(&r);
   run_close(&r);
@@ -281,9 +280,9 @@ static void bits_forget_nothing(const char *name, uint32_t k, uint64_t size, uin
   assert_int_equal(usage.set_bits, k == 0 ? 3 : k);
   print_message("%s:%u, %.1f bits per state: %llu of %llu wrong, %.1f expected\n", name, k,
                 (double)usage.table_bits / (double)n, (unsigned long long)wrong,
-                (unsigned long long)n, usage.wrong_matches);
-  double off = (double)wrong - usage.wrong_matches;
-  assert_true(off * off <= 16 * (usage.wrong_matches * 2 + 1));
+                (unsigned long long)n, usage.omissions);
+  double off = (double)wrong - usage.omissions;
+  assert_true(off * off <= 16 * (usage.omissions * 2 + 1));
   run_close(&r);
 }
 
@@ -293,7 +292,7 @@ static void compact_grows_while_states_move(void **state) {
   (void)state;
   enum { STATES = 700000, PAGE = 4096, SPARE = 64 * PAGE };
   struct run r;
-  run_open(&r, "compact", (struct store_config){.states = STATES, .room = 4 * STATES});
+  run_open(&r, "compact", (struct store_config){.states = STATES, .available = 4 * STATES});
   size_t ballast = limit - budget_used_all(r.budget) - SPARE;
   ballast -= ballast % PAGE;
   void *held = budget_map(r.budget, BUDGET_OTHER, ballast, false);
@@ -340,7 +339,7 @@ static uint32_t chosen_bits(uint64_t states, uint32_t told) {
                                 .budget = budget,
                                 .parameter = told,
                                 .states = states,
-                                .room = states > 0 ? (64 << 10) / 3 * 4 : 0,
+                                .available = states > 0 ? (64 << 10) / 3 * 4 : 0,
                                 .size = 64 << 10};
   struct store *store = kind->open(&config);
   struct store_usage usage;
@@ -414,7 +413,8 @@ static void goes_on_as_if_never_stopped(void **state) {
   save_beside("compact", (struct store_config){.parameter = 20}, sink, path);
   save_beside("bitstate", (struct store_config){.parameter = 3, .size = 1 << 16}, sink, path);
   save_beside("bitline", (struct store_config){.size = 1 << 16}, sink, path);
-  save_beside("bitline", (struct store_config){.states = 1 << 20, .room = 1 << 28}, sink, path);
+  save_beside("bitline", (struct store_config){.states = 1 << 20, .available = 1 << 28}, sink,
+              path);
   sink_close(sink);
   budget_close(budget);
   unlink(path);

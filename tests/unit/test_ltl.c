@@ -119,7 +119,7 @@ static void test_reader(void **state) {
   open_reading(&r, "p1 U p2", 7);
   const struct ltl_formula *f = ltl_parse(r.arena, r.diag, r.source, &reader);
   assert_true(f != NULL && f->n_atoms == 1 && asked == 2);
-  assert_int_equal(f->place[0].begin, 0);
+  assert_int_equal(f->position[0].begin, 0);
   const struct source *wrong = source_make(r.arena, "formula", "[] q && p", 9);
   assert_null(ltl_parse(r.arena, r.diag, wrong, &reader));
   assert_int_equal(diag_errors(r.diag), 1);

@@ -84,9 +84,9 @@ static void make_world(uint32_t form, uint64_t seed, uint32_t bad, uint32_t node
 static struct search_options options_of(const char *order, bool lossy, bool keep_going) {
   return (struct search_options){.store.kind = store_by_name("full"),
                                  .order.kind = frontier_by_name(order),
-                                 .store.moves = true,
+                                 .store.migrates = true,
                                  .store.allow_lossy = lossy,
-                                 .store.move_after = LEAST,
+                                 .store.migrate_after = LEAST,
                                  .parents = true,
                                  .keep_going = keep_going,
                                  .seed = 1};
@@ -114,8 +114,8 @@ static void judge(const struct search_options *options, const struct search_resu
   if (r->verdict == SEARCH_VERIFIED || (r->guarantee == SEARCH_EXACT && options->keep_going)) {
     assert_false(partial);
     assert_int_equal(world.n, world.toy.states);
-    assert_int_equal(r->figures.stored, world.toy.states);
-    assert_int_equal(r->figures.events, world.toy.events);
+    assert_int_equal(r->stats.stored, world.toy.states);
+    assert_int_equal(r->stats.events, world.toy.events);
   }
   if (r->verdict == SEARCH_VERIFIED) {
     assert_int_equal(r->guarantee, SEARCH_EXACT);
@@ -127,9 +127,9 @@ static void judge(const struct search_options *options, const struct search_resu
   seen.partial += partial;
   seen.errors += found;
   seen.probable += r->guarantee == SEARCH_PROBABLE;
-  seen.moved += r->n_moves > 0;
+  seen.moved += r->n_migrations > 0;
   seen.cut_in_move +=
-      partial && r->n_moves > 0 && r->figures.memory.store.states < r->figures.stored;
+      partial && r->n_migrations > 0 && r->stats.memory.store.states < r->stats.stored;
 }
 
 /* One search; false: nothing was cut short. */
@@ -151,8 +151,9 @@ static bool search(const struct search_options *options, uint64_t room, uint64_t
   budget_return(world.budget, BUDGET_OTHER, world.memory.claimed);
   world.memory.claim_at = 0;
   judge(options, &result);
-  if (world.memory.claimed > 0 && result.n_moves > 0) /* more than was left, so after a move */
-    seen.relieved += result.figures.memory.open > world.open + world.memory.left;
+  if (world.memory.claimed > 0 &&
+      result.n_migrations > 0) /* more than was left, so after a move */
+    seen.relieved += result.stats.memory.open > world.open + world.memory.left;
   bool cut = result.limit != SEARCH_NO_LIMIT;
   search_result_free(&result);
   assert_int_equal(budget_used_all(world.budget), base);
@@ -176,14 +177,14 @@ static void all_there(const struct search_options *asked) {
   options.keep_going = true;
   for (uint64_t after = 1; 4 * after < world.toy.states; after += 1 + after / 2) {
     struct search_result result;
-    options.store.move_after = after;
+    options.store.migrate_after = after;
     assert_false(search(&options, 0, 0));
     world.budget = budget_open(0);
     search_run(&world.graph.ts, &options, world.budget, &result);
-    assert_int_equal(result.n_moves, options.store.allow_lossy ? 3 : 1);
+    assert_int_equal(result.n_migrations, options.store.allow_lossy ? 3 : 1);
     /* Compact keeps 64 bits, so even it misses none of so few; bitline may. */
     if (!options.store.allow_lossy)
-      assert_int_equal(result.figures.memory.store.states, world.toy.states);
+      assert_int_equal(result.stats.memory.store.states, world.toy.states);
     search_result_free(&result);
     budget_close(world.budget);
   }
@@ -232,7 +233,7 @@ static void test_refused_for_a_while(void **state) {
 static void limit_all(const struct search_options *asked) {
   struct search_options options = *asked;
   uint64_t room = 16 << 10;
-  options.store.move_after = 0;
+  options.store.migrate_after = 0;
   while (search(&options, room, 0) && room < 4 << 20)
     room += 4000 + room / 100;
   assert_true(room < 4 << 20);
@@ -249,7 +250,7 @@ static void test_limits(void **state) {
  * its share, but not for the next piece of the stack. */
 static void squeeze(const struct search_options *asked) {
   struct search_options options = *asked;
-  options.store.move_after = 0;
+  options.store.migrate_after = 0;
   for (uint32_t at = 50; at < world.toy.states; at += 50 + (uint32_t)(world.toy.states / 40))
     for (uint64_t left = 40 << 10; left < 64 << 10; left += 8 << 10) {
       world.memory.claim_at = at;
@@ -271,7 +272,7 @@ static void test_no_pilot_too_late(void **state) {
   (void)state;
   make_world(0, 0, 0, MANY);
   world.memory.refuse_at = 0;
-  options.store.moves = false;
+  options.store.migrates = false;
   for (uint32_t rests = 0; rests < 2; rests++) {
     struct search_result result;
     memset(world.expanded, 0, sizeof world.expanded);
@@ -303,7 +304,7 @@ static void test_waits_for_the_compiler(void **state) {
   (void)state;
   make_world(0, 0, 0, MANY);
   world.memory.refuse_at = 0;
-  options.store.move_after = 0;
+  options.store.migrate_after = 0;
   options.stop_compiler = end_compiler;
   world.budget = budget_open(0);
   const uint64_t base = budget_used_all(world.budget);
@@ -313,7 +314,7 @@ static void test_waits_for_the_compiler(void **state) {
   search_run(&world.graph.ts, &options, world.budget, &result);
   assert_int_equal(budget_used(world.budget, BUDGET_CODE), 0);
   assert_int_equal(result.verdict, SEARCH_VERIFIED);
-  assert_int_equal(result.n_moves, 0);
+  assert_int_equal(result.n_migrations, 0);
   search_result_free(&result);
   budget_close(world.budget);
 }

@@ -179,7 +179,7 @@ struct trial {
 
 static void start(const struct world *world, struct trial *trial, const char *end,
                   enum native_compiler compiler, double patience, const char *cache) {
-  struct native_options options = {.compiler = compiler, .patience = patience, .cache = cache};
+  struct native_options options = {.compiler = compiler, .cc_delay = patience, .cache = cache};
   struct text source;
   *trial = (struct trial){0};
   reason_init(&trial->why, world->budget);
@@ -208,11 +208,11 @@ static uint8_t next(const struct ts *ts, uint8_t value) {
 }
 
 /* Waits until the remark or the swap is there. */
-static struct native_figures settled(const struct trial *trial) {
-  struct native_figures figures = {0};
+static struct native_stats settled(const struct trial *trial) {
+  struct native_stats figures = {0};
   double end = clock_now() + 90;
   do {
-    build_figures(trial->build, &figures);
+    build_stats(trial->build, &figures);
     if (figures.swapped || figures.remark != NULL)
       return figures;
     usleep(2000);
@@ -235,8 +235,8 @@ static void test_tcc(void **state) {
   assert_non_null(trial.build);
   assert_int_equal(who(&trial), BY_TCC);
   assert_int_equal(next(&trial.ts, 41), 42);
-  struct native_figures figures;
-  build_figures(trial.build, &figures);
+  struct native_stats figures;
+  build_stats(trial.build, &figures);
   assert_true(figures.tcc > 0 && !figures.swapped && figures.remark == NULL);
   finish(&trial);
 }
@@ -331,7 +331,7 @@ static void test_cc_and_cache(void **state) {
   struct world *world = *state;
   if (!has_cc())
     skip();
-  struct native_figures figures;
+  struct native_stats figures;
   for (int round = 0; round < 3; round++) {
     struct trial trial;
     start(world, &trial, good_end, round < 2 ? NATIVE_CC : NATIVE_AUTO, 60, world->cache);
@@ -339,7 +339,7 @@ static void test_cc_and_cache(void **state) {
       fail_msg("%s", trial.why.text.at);
     assert_int_equal(who(&trial), BY_CC);
     assert_int_equal(next(&trial.ts, 255), 0);
-    build_figures(trial.build, &figures);
+    build_stats(trial.build, &figures);
     assert_true(figures.swapped && figures.cc > 0 && figures.remark == NULL);
     assert_int_equal(figures.cc_from_cache, round > 0);
     finish(&trial);
@@ -430,7 +430,7 @@ static void test_swap_during_calls(void **state) {
   while (caller.calls < 2)
     usleep(1000);
   close(open(ready, O_CREAT | O_WRONLY, 0600));
-  struct native_figures figures = settled(&trial);
+  struct native_stats figures = settled(&trial);
   while (figures.swapped && caller.by_cc == 0)
     usleep(1000);
   atomic_store(&caller.end, true);
@@ -464,7 +464,7 @@ static void background_fails(const struct world *world, const char *body, const 
   struct trial trial;
   start(world, &trial, good_end, NATIVE_AUTO, 0, world->cache);
   assert_non_null(trial.build);
-  struct native_figures figures = settled(&trial);
+  struct native_stats figures = settled(&trial);
   if (figures.remark == NULL || strstr(figures.remark, remark) == NULL)
     fail_msg("expected '%s', got '%s'", remark, figures.remark ? figures.remark : "nothing");
   assert_false(figures.swapped);
@@ -631,9 +631,9 @@ static void test_cache_round_trip(void **state) {
   struct cache *cache = open_cache(world);
   assert_non_null(cache);
   assert_int_equal(got(world, cache, key, 5000), 0);
-  assert_true(put(world, cache, key, 'a', 5000, CACHE_MOST));
+  assert_true(put(world, cache, key, 'a', 5000, CACHE_MAX_BYTES));
   assert_int_equal(got(world, cache, key, 5000), 'a');
-  assert_true(put(world, cache, key, 'b', 70000, CACHE_MOST));
+  assert_true(put(world, cache, key, 'b', 70000, CACHE_MAX_BYTES));
   assert_int_equal(got(world, cache, key, 70000), 'b');
   assert_int_equal(got(world, cache, other_key, 5000), 0);
   cache_close(cache);
@@ -648,7 +648,7 @@ static void test_cache_distrusts(void **state) {
   in_cache(world, entry, path);
   in_cache(world, "elsewhere", foreign);
   for (int kind = 0; kind < 9; kind++) {
-    assert_true(put(world, cache, key, 'a', 5000, CACHE_MOST));
+    assert_true(put(world, cache, key, 'a', 5000, CACHE_MAX_BYTES));
     assert_int_equal(got(world, cache, key, 5000), 'a');
     int fd = open(path, O_RDWR);
     if (kind == 0)
@@ -668,14 +668,15 @@ static void test_cache_distrusts(void **state) {
     else if (kind == 7 && geteuid() == 0)
       assert_int_equal(fchown(fd, 65534, 65534), 0);
     else
-      assert_true(put(world, cache, other_key, 'a', 5000, CACHE_MOST) && unlink(path) == 0 &&
+      assert_true(put(world, cache, other_key, 'a', 5000, CACHE_MAX_BYTES) &&
+                  unlink(path) == 0 &&
                   (in_cache(world, "00000000000000040000000000000003.so", foreign),
                    rename(foreign, path) == 0));
     close(fd);
     assert_int_equal(got(world, cache, key, 5000), 0);
     unlink(foreign);
   }
-  assert_true(put(world, cache, key, 'c', 5000, CACHE_MOST));
+  assert_true(put(world, cache, key, 'c', 5000, CACHE_MAX_BYTES));
   assert_int_equal(got(world, cache, key, 5000), 'c');
   cache_close(cache);
 }
@@ -727,7 +728,7 @@ static int child_read_only(struct world *world) {
   if (geteuid() == 0 && (chown(world->cache, 65534, 65534) != 0 || setuid(65534) != 0))
     return 77;
   chmod(world->cache, 0500);
-  bool done = put(world, cache, key, 'a', 100, CACHE_MOST);
+  bool done = put(world, cache, key, 'a', 100, CACHE_MAX_BYTES);
   return done || got(world, cache, key, 100) != 0;
 }
 
@@ -737,9 +738,9 @@ static int child_full_disk(struct world *world) {
   struct rlimit limit = {3000, 3000};
   if (setrlimit(RLIMIT_FSIZE, &limit) != 0)
     return 77;
-  if (put(world, cache, key, 'a', 5000, CACHE_MOST) || got(world, cache, key, 5000) != 0)
+  if (put(world, cache, key, 'a', 5000, CACHE_MAX_BYTES) || got(world, cache, key, 5000) != 0)
     return 1;
-  if (!put(world, cache, key, 'a', 500, CACHE_MOST) || got(world, cache, key, 500) != 'a')
+  if (!put(world, cache, key, 'a', 500, CACHE_MAX_BYTES) || got(world, cache, key, 500) != 'a')
     return 2;
   struct trial trial;
   start(world, &trial, good_end, NATIVE_AUTO, 0, world->cache);
@@ -807,7 +808,7 @@ static int child_cache_user(struct world *world) {
   struct cache *cache = open_cache(world);
   char letter = (char)('a' + getpid() % 26);
   for (int i = 0; i < 60; i++) {
-    if (!put(world, cache, key, letter, 20000, CACHE_MOST))
+    if (!put(world, cache, key, letter, 20000, CACHE_MAX_BYTES))
       return 1;
     if (got(world, cache, key, 20000) <= 0)
       return 2;

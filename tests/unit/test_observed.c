@@ -25,7 +25,8 @@ static void compare(const struct observed *o, uint32_t a, uint32_t b) {
   assert_true(mine.n > 0);
   for (uint32_t i = 0; i < mine.n; i++)
     for (uint32_t k = 0; k < other.n; k++)
-      assert_int_equal(observed_with(o, a, i, b) >> k & 1, came[a][mine.at[i]][b][other.at[k]]);
+      assert_int_equal(observed_pairs(o, a, i, b) >> k & 1,
+                       came[a][mine.at[i]][b][other.at[k]]);
 }
 
 /* One value changes at a time, and some states are shorter. */

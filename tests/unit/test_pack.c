@@ -66,7 +66,7 @@ static uint32_t pack_sparsely(const struct shapes *s, const uint8_t *row, uint32
 /* Many rows at once are what they are one by one. */
 static void packs_many(const struct shapes *s, struct pack *pack, uint64_t *random) {
   uint8_t packed[ROOM], all[3 * ROOM];
-  uint32_t stride = ts_stride(&s->shape), bytes[3], room = pack_room(pack);
+  uint32_t stride = ts_stride(&s->shape), bytes[3], room = pack_spacing(pack);
   uint64_t rows[4 * ROOM / 8];
   struct ts_edge edge[4];
   struct ts_batch batch = {.edge = edge, .rows = (uint8_t *)rows, .stride = stride, .n = 4};
@@ -159,7 +159,7 @@ static void patches(const struct shapes *s, struct pack *pack, struct patch *pat
   uint8_t row[ROOM], after[ROOM], from[ROOM], packed[ROOM], patched[ROOM];
   uint32_t length = shapes_row(s, row, random);
   pack_row(pack, row, length, from);
-  patch_from(patch, from);
+  patch_set_parent(patch, from);
   for (uint32_t i = 0; i < 3; i++) {
     uint32_t next = row_after(s, row, length, after, random);
     memset(patched, 0xAA, sizeof patched);
@@ -181,7 +181,7 @@ static void patches_what_changed(void **state) {
     struct shapes s;
     shapes_random(&s, 1 + i, i % 3 != 0, &random);
     struct pack *pack = pack_open_sparse(&s.shape, budget);
-    of_use += patch_is_of_use(pack, &s.shape);
+    of_use += patch_is_useful(pack, &s.shape);
     if (i % 2 == 0)
       s.shape.words = (struct ts_rows){words->start, words->item};
     if (pack_is_sparse(pack)) {

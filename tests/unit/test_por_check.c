@@ -74,7 +74,7 @@ static const struct claim_cube any_letter = {0, 0};
 static const struct claim_edge claim_loop = {.cube = &any_letter, .n_cubes = 1};
 static const uint32_t claim_first[] = {0, 1};
 static const struct claim claim = {
-    .name = "c", .what = "c", .n_states = 1, .edge = &claim_loop, .first = claim_first};
+    .name = "c", .description = "c", .n_states = 1, .edge = &claim_loop, .first = claim_first};
 
 struct scenario {
   struct graph graph;

@@ -147,7 +147,7 @@ static void make_system(struct system *s, uint64_t *random) {
                                .n_properties = PROPERTIES,
                                .n_atoms = 1 + ATOMS,
                                .n_faults = FAULTY,
-                               .most_events = 12,
+                               .max_events = 12,
                                .variable = variables,
                                .slot = slots,
                                .component = components,
@@ -222,7 +222,7 @@ static bool is_readable(const struct system *s, const struct claim_edge *e, uint
   const bool p = s->atom[1][state], q = s->atom[2][state];
   const uint64_t letter = (p ? 1u : 0u) | (q ? 2u : 0u);
   for (uint32_t i = 0; i < e->n_cubes; i++)
-    if ((e->cube[i].yes & ~letter) == 0 && (e->cube[i].no & letter) == 0)
+    if ((e->cube[i].positive & ~letter) == 0 && (e->cube[i].negative & letter) == 0)
       return true;
   return false;
 }

@@ -79,7 +79,8 @@ static void check_preprocessed(const char *text, const char *wanted) {
   struct promela_tokens out = {0};
   struct arena *tokens;
   if (promela_preprocess(r.arena, r.diag, source,
-                         (struct promela_defines){.at = defines, .n = 3}, &out, &tokens)) {
+                         (struct promela_pp_options){.define = defines, .n_defines = 3}, &out,
+                         &tokens)) {
     char *line = arena_alloc(r.arena, 1);
     for (uint32_t i = 0; i + 1 < out.n; i++)
       line = arena_printf(r.arena, "%s%s%.*s", line, i > 0 ? " " : "", (int)out.at[i].length,
@@ -331,9 +332,9 @@ static void test_embedded_c(void **state) {
       "c_decl { typedef struct { int a; } S; }\nc_state \"S s\" \"Global\"\n"
       "c_track \"&s\" \"sizeof(S)\" \"Matched\"\n"
       "init { c_code [now.s.a > 1] { now.s.a = 'x' + \"}\"[0]; }\nc_expr { now.s.a == 1 } }");
-  assert_int_equal(r.model->c_parts.n, 3);
-  assert_string_equal(r.model->c_parts.at[1].text[1], "Global");
-  assert_string_equal(r.model->c_parts.at[2].text[2], "Matched");
+  assert_int_equal(r.model->c_globals.n, 3);
+  assert_string_equal(r.model->c_globals.at[1].text[1], "Global");
+  assert_string_equal(r.model->c_globals.at[2].text[2], "Matched");
   assert_string_equal(body_of(&r, 0)->at[0]->precondition, "now.s.a > 1");
   assert_non_null(strstr(body_of(&r, 0)->at[0]->text, "now.s.a = 'x' + \"}\"[0];"));
   assert_int_equal(body_of(&r, 0)->at[1]->a->kind, PROMELA_C_EXPR);

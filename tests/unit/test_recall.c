@@ -38,8 +38,8 @@ static const struct ts_control control = {.n_processes = 2,
 static const struct ts_shape shape = {.n_slots = 4, .slot = slots, .control = &control};
 
 static struct budget *budget;
-static struct seen seen;
-static struct recall recall;
+static struct guard_cache seen;
+static struct choice_cache recall;
 static uint8_t row[BYTES];
 static struct ts_edge edge[3] = {{.event = {4, 0}}, {.event = {5, 0}}, {.event = {7, 0}}};
 
@@ -47,8 +47,8 @@ static struct ts_edge edge[3] = {{.event = {4, 0}}, {.event = {5, 0}}, {.event =
 static int open_within(uint64_t room) {
   memset(row, 0, sizeof row);
   budget = budget_open(machine_own_memory() + room);
-  return budget != NULL && seen_open(&seen, &shape, budget) &&
-                 recall_open(&recall, &shape, &seen, budget)
+  return budget != NULL && guard_cache_open(&seen, &shape, budget) &&
+                 choice_cache_open(&recall, &shape, &seen, budget)
              ? 0
              : 1;
 }
@@ -65,39 +65,39 @@ static int open_small(void **state) {
 
 static int close_all(void **state) {
   (void)state;
-  recall_close(&recall);
-  seen_close(&seen);
+  choice_cache_close(&recall);
+  guard_cache_close(&seen);
   budget_close(budget);
   return 0;
 }
 
-static const struct reduction_choice *find(enum search_grade grade, uint32_t n) {
+static const struct reduction_choice *find(enum por_strategy grade, uint32_t n) {
   seen.stamp++;
   seen.row = row;
-  recall_look(&recall, BYTES);
-  return recall_find(&recall, grade, edge, n);
+  choice_cache_begin(&recall, BYTES);
+  return choice_cache_find(&recall, grade, edge, n);
 }
 
 /* It is not known. It asks for the first guard, and for the second one if the first one holds;
  * then it leaves out these events. */
-static void learn(enum search_grade grade, uint32_t n, uint64_t leave) {
+static void learn(enum por_strategy grade, uint32_t n, uint64_t leave) {
   assert_null(find(grade, n));
-  if (seen_holds(&seen, 0))
-    seen_holds(&seen, 1);
-  recall_keep(&recall, grade, &(struct reduction_choice){true, leave, 10 * leave});
+  if (guard_cache_holds(&seen, 0))
+    guard_cache_holds(&seen, 1);
+  choice_cache_add(&recall, grade, &(struct reduction_choice){true, leave, 10 * leave});
 }
 
-static void assert_known(enum search_grade grade, uint32_t n, uint64_t leave) {
+static void assert_known(enum por_strategy grade, uint32_t n, uint64_t leave) {
   const struct reduction_choice *choice = find(grade, n);
   assert_non_null(choice);
-  assert_true(choice->is_some);
-  assert_int_equal(choice->leave, leave);
+  assert_true(choice->is_reduced);
+  assert_int_equal(choice->skipped, leave);
   assert_int_equal(choice->work, 10 * leave);
 }
 
 static void test_depends(void **state) {
   (void)state;
-  const enum search_grade cluster = SEARCH_GRADE_CLUSTER, stubborn = SEARCH_GRADE_STUBBORN;
+  const enum por_strategy cluster = POR_CLUSTER, stubborn = POR_STUBBORN;
   learn(cluster, 2, 1);
   assert_known(cluster, 2, 1);
   row[OTHER] = 1; /* is not asked for */
@@ -130,18 +130,18 @@ static void test_guesses(void **state) {
   (void)state;
   uint32_t n = 0;
   const uint32_t guess[] = {3, 1};
-  find(SEARCH_GRADE_CLUSTER, 1);
-  assert_null(recall_guesses(&recall, &n));
-  recall_keep_guesses(&recall, guess, 2);
+  find(POR_CLUSTER, 1);
+  assert_null(choice_cache_local(&recall, &n));
+  choice_cache_add_local(&recall, guess, 2);
   row[FIRST] = 200;
-  find(SEARCH_GRADE_CLUSTER, 1);
-  assert_null(recall_guesses(&recall, &n));
-  recall_keep_guesses(&recall, guess, 0);
-  assert_non_null(recall_guesses(&recall, &n));
+  find(POR_CLUSTER, 1);
+  assert_null(choice_cache_local(&recall, &n));
+  choice_cache_add_local(&recall, guess, 0);
+  assert_non_null(choice_cache_local(&recall, &n));
   assert_int_equal(n, 0);
   row[FIRST] = 0;
-  find(SEARCH_GRADE_CLUSTER, 1);
-  assert_memory_equal(recall_guesses(&recall, &n), guess, sizeof guess);
+  find(POR_CLUSTER, 1);
+  assert_memory_equal(choice_cache_local(&recall, &n), guess, sizeof guess);
   assert_int_equal(n, 2);
 }
 
@@ -151,13 +151,13 @@ static void test_full(void **state) {
   for (uint32_t i = 0; i < 30000; i++) {
     row[FIRST] = (uint8_t)i;
     row[SECOND] = (uint8_t)(i >> 8);
-    if (find(SEARCH_GRADE_CLUSTER, 2) == NULL) {
-      recall_keep(&recall, SEARCH_GRADE_CLUSTER, &(struct reduction_choice){true, i, 10 * i});
-      if (find(SEARCH_GRADE_CLUSTER, 2) == NULL) /* it began anew just then, or is given up */
+    if (find(POR_CLUSTER, 2) == NULL) {
+      choice_cache_add(&recall, POR_CLUSTER, &(struct reduction_choice){true, i, 10 * i});
+      if (find(POR_CLUSTER, 2) == NULL) /* it began anew just then, or is given up */
         continue;
     }
     for (uint32_t k = 0; k < 3; k++)
-      assert_known(SEARCH_GRADE_CLUSTER, 2, i);
+      assert_known(POR_CLUSTER, 2, i);
   }
   assert_false(recall.rate[1].off);
 }
@@ -168,10 +168,10 @@ static void test_off(void **state) {
   for (uint32_t i = 0; i < 30000; i++) {
     row[FIRST] = (uint8_t)i;
     row[SECOND] = (uint8_t)(i >> 8);
-    find(SEARCH_GRADE_CLUSTER, 2);
+    find(POR_CLUSTER, 2);
   }
   assert_true(recall.rate[0].off);
-  assert_null(find(SEARCH_GRADE_CLUSTER, 2));
+  assert_null(find(POR_CLUSTER, 2));
 }
 
 /* Of a small budget nothing is taken for it. */
@@ -180,10 +180,10 @@ static void test_small(void **state) {
   uint32_t n = 0;
   assert_null(recall.key);
   for (int i = 0; i < 2; i++) {
-    assert_null(find(SEARCH_GRADE_CLUSTER, 2));
-    assert_null(recall_guesses(&recall, &n));
-    recall_keep_guesses(&recall, &n, 1);
-    recall_keep(&recall, SEARCH_GRADE_CLUSTER, &(struct reduction_choice){true, 1, 1});
+    assert_null(find(POR_CLUSTER, 2));
+    assert_null(choice_cache_local(&recall, &n));
+    choice_cache_add_local(&recall, &n, 1);
+    choice_cache_add(&recall, POR_CLUSTER, &(struct reduction_choice){true, 1, 1});
   }
 }
 

@@ -125,7 +125,7 @@ static void test_diamond(void **state) {
                                    .order.kind = frontier_by_name("bfs")};
   struct search_result result;
   search_run(diamond, &options, budget, &result);
-  assert_int_equal(result.figures.stored, STATES);
+  assert_int_equal(result.stats.stored, STATES);
   assert_null(ts_diamond_complaint(diamond));
   assert_true(ts_diamond_pairs(diamond) > 0);
   search_result_free(&result);
@@ -138,14 +138,14 @@ static void test_tnf_misses(void **state) {
   (void)state;
   for (uint32_t way = 0; way < 2; way++) {
     struct search_result result = searched(way == 0 ? "tnf" : "sleep", way, true, NULL);
-    assert_int_equal(result.figures.stored, STATES - 1);
+    assert_int_equal(result.stats.stored, STATES - 1);
     assert_false(expanded[6]);
     assert_int_equal(result.limit, SEARCH_CYCLE);
     assert_int_equal(result.guarantee, SEARCH_PARTIAL);
     assert_int_equal(result.verdict, SEARCH_INCONCLUSIVE);
     result = searched(way == 0 ? "tnf" : "sleep", way, false, NULL);
     assert_int_equal(result.limit, SEARCH_CYCLE);
-    assert_true(result.figures.stored < STATES - 1);
+    assert_true(result.stats.stored < STATES - 1);
   }
 }
 
@@ -160,10 +160,10 @@ static void test_others_cover(void **state) {
     if (seen != 15)
       continue;
     struct search_result result = searched("edge-lean", 0, false, rank);
-    assert_int_equal(result.figures.stored, STATES);
+    assert_int_equal(result.stats.stored, STATES);
     assert_int_equal(result.guarantee, SEARCH_EXACT);
     result = searched("sleep", 2, false, rank);
-    assert_int_equal(result.figures.stored, STATES);
+    assert_int_equal(result.stats.stored, STATES);
     assert_int_equal(result.guarantee, SEARCH_EXACT);
   }
 }
@@ -173,7 +173,7 @@ static void assert_origin(const struct origins *o, uint64_t number, uint32_t act
   struct open open;
   origins_of(o, number, &open);
   assert_int_equal(open.by.action, action);
-  assert_int_equal(open.of_few, of_few);
+  assert_int_equal(open.by_reduced, of_few);
 }
 
 /* The ring of a queue against a plain array, with few and with very many actions, and without
@@ -198,7 +198,7 @@ static void test_origins(void **state) {
         uint32_t action = (uint32_t)(bits_next_random(&random) % (n + 1));
         edge[i].event.action = action == n ? TS_NONE : action;
         answer[i] = bits_next_random(&random) % 2 == 0;
-        edge[i].note = bits_next_random(&random) % 2 == 0 ? OPEN_OF_FEW : 3;
+        edge[i].note = bits_next_random(&random) % 2 == 0 ? OPEN_REDUCED : 3;
         of_few[end] = edge[i].note != 3;
         if (answer[i])
           kept[end++] = edge[i].event.action;
@@ -227,60 +227,60 @@ static const struct search_reduce_options judged_soon = {.judge_at = 4096};
 
 /* A grade that leaves out in each state what is reached all the same, or is not. */
 static bool stops(bool reached, uint64_t work) {
-  struct worth w;
-  worth_open(&w, &judged_soon);
+  struct cost_model w;
+  cost_model_open(&w, &judged_soon);
   for (uint64_t i = 0; i < 4096; i++) {
-    if (worth_won(&w, SEARCH_GRADE_CLUSTER, 1))
-      worth_note(&w, SEARCH_GRADE_CLUSTER, i, false);
-    worth_tried(&w, SEARCH_GRADE_CLUSTER, work);
-    worth_turn(&w, false, 1);
+    if (cost_model_won(&w, POR_CLUSTER, 1))
+      cost_model_note(&w, POR_CLUSTER, i, false);
+    cost_model_tried(&w, POR_CLUSTER, work);
+    cost_model_count(&w, false, 1);
     if (reached)
-      worth_reached(&w, i);
+      cost_model_reached(&w, i);
   }
-  return w.grade[SEARCH_GRADE_CLUSTER].stopped;
+  return w.strategy[POR_CLUSTER].stopped;
 }
 
 /* A grade of which one of four states that it leaves out stays away, where a part of all
  * states is visited: `found` of 64 ends of walks. */
 static bool stops_by_walks(uint64_t found, uint64_t work) {
-  struct worth w;
-  worth_open(&w, &judged_soon);
+  struct cost_model w;
+  cost_model_open(&w, &judged_soon);
   for (uint64_t i = 0; i < 4096; i++) {
-    if (worth_walks(&w))
-      worth_note_walk(&w, 10000 + i, w.walks < found);
-    if (worth_won(&w, SEARCH_GRADE_CLUSTER, 1))
-      worth_note(&w, SEARCH_GRADE_CLUSTER, i, i % 4 != 0);
-    worth_tried(&w, SEARCH_GRADE_CLUSTER, work);
-    worth_turn(&w, i % 2 == 0, 2);
+    if (cost_model_wants_walk(&w))
+      cost_model_note_walk(&w, 10000 + i, w.walks < found);
+    if (cost_model_won(&w, POR_CLUSTER, 1))
+      cost_model_note(&w, POR_CLUSTER, i, i % 4 != 0);
+    cost_model_tried(&w, POR_CLUSTER, work);
+    cost_model_count(&w, i % 2 == 0, 2);
   }
-  return w.grade[SEARCH_GRADE_CLUSTER].stopped;
+  return w.strategy[POR_CLUSTER].stopped;
 }
 
 /* Whether a grade is tried in all states that leaves something out in one of `often`. */
-static bool is_active(enum search_grade grade, uint64_t often) {
-  struct worth w;
-  worth_open(&w, &judged_soon);
+static bool is_active(enum por_strategy grade, uint64_t often) {
+  struct cost_model w;
+  cost_model_open(&w, &judged_soon);
   for (uint64_t i = 0; i < 1 << 16; i++) {
-    worth_tried(&w, grade, 1);
+    cost_model_tried(&w, grade, 1);
     if (i % often == 0)
-      worth_won(&w, grade, 1);
+      cost_model_won(&w, grade, 1);
   }
-  return worth_is_active(&w, grade);
+  return cost_model_is_active(&w, grade);
 }
 
 /* After how many times of being judged a grade has stopped, up to 20. It leaves something out
  * in one state of `often`, which stays away the first `good` times; `lost` of 64 walks miss. */
 static uint32_t times_to_stop(uint32_t good, uint64_t often, uint32_t lost) {
-  struct worth w;
+  struct cost_model w;
   uint32_t times = 0;
-  worth_open(&w, &judged_soon);
-  while (times < 20 && !w.grade[SEARCH_GRADE_CLUSTER].stopped) {
-    if (worth_walks(&w))
-      worth_note_walk(&w, w.turn, w.walks >= lost);
-    if (w.turn % often == 0 && worth_won(&w, SEARCH_GRADE_CLUSTER, 1))
-      worth_note(&w, SEARCH_GRADE_CLUSTER, w.turn, times >= good);
-    worth_tried(&w, SEARCH_GRADE_CLUSTER, 300);
-    worth_turn(&w, true, 2);
+  cost_model_open(&w, &judged_soon);
+  while (times < 20 && !w.strategy[POR_CLUSTER].stopped) {
+    if (cost_model_wants_walk(&w))
+      cost_model_note_walk(&w, w.turn, w.walks >= lost);
+    if (w.turn % often == 0 && cost_model_won(&w, POR_CLUSTER, 1))
+      cost_model_note(&w, POR_CLUSTER, w.turn, times >= good);
+    cost_model_tried(&w, POR_CLUSTER, 300);
+    cost_model_count(&w, true, 2);
     times += w.judged == w.turn;
   }
   return times;
@@ -295,11 +295,11 @@ static void test_worth(void **state) {
   assert_true(stops_by_walks(64, 500));
   assert_false(stops_by_walks(32, 500));
   assert_false(stops_by_walks(64, 120)); /* that none is missed may be luck */
-  assert_true(is_active(SEARCH_GRADE_ALONE, 64));
-  assert_false(is_active(SEARCH_GRADE_ALONE, 400));
-  assert_true(is_active(SEARCH_GRADE_CLUSTER, 400));
-  assert_true(is_active(SEARCH_GRADE_STUBBORN, 4));
-  assert_false(is_active(SEARCH_GRADE_STUBBORN, 64));
+  assert_true(is_active(POR_LOCAL, 64));
+  assert_false(is_active(POR_LOCAL, 400));
+  assert_true(is_active(POR_CLUSTER, 400));
+  assert_true(is_active(POR_STUBBORN, 4));
+  assert_false(is_active(POR_STUBBORN, 64));
   assert_true(stops(true, 200));
   assert_false(stops(false, 200));
   assert_false(stops(true, 10));
@@ -322,15 +322,15 @@ static void test_no_memory(void **state) {
     struct search_options options = {.store.kind = store_kinds[0],
                                      .order.kind = frontier_by_name("dfs"),
                                      .reduce.kind = &por,
-                                     .reduce.beside = &sleep,
+                                     .reduce.secondary = &sleep,
                                      .reduce.parameter = 1,
                                      .reduce.forced = true};
     struct search_result result;
-    por.traits = named("por")->traits | (way & 1 ? REDUCTION_FAILS : 0u);
+    por.traits = named("por")->traits | (way & 1 ? REDUCTION_ALLOCATES : 0u);
     por.failed = way & 1 ? fails : NULL;
     sleep.failed = way & 2 ? fails : named("sleep")->failed;
     if (way < 2)
-      options.reduce.beside = named("edge-lean");
+      options.reduce.secondary = named("edge-lean");
     search_run(&ts, &options, budget, &result);
     assert_true((result.limit == SEARCH_MEMORY) == (way > 0));
     search_result_free(&result);

@@ -173,7 +173,7 @@ static void test_verdicts(void **state) {
   shape.unchecked = unchecked;
   shape.n_unchecked = 1;
   expect_verdict(&run, 3, "inconclusive: not checked in this version: ltl p");
-  run.asked = true;
+  run.ignores_unchecked = true;
   expect_verdict(&run, 0, "verified:");
   /* What is not exact is never verified, whatever the search may say. */
   result.guarantee = SEARCH_PROBABLE;
@@ -188,11 +188,11 @@ static void test_verdicts(void **state) {
                                 .limit = SEARCH_MEMORY,
                                 .store = &tree,
                                 .next_kind = &compact};
-  struct outcome ended = {.shape = &shape, .result = &spent, .asked = true};
+  struct outcome ended = {.shape = &shape, .result = &spent, .ignores_unchecked = true};
   expect_verdict(&ended, 3,
                  "inconclusive: the memory budget was reached after 0 states; no error "
                  "so far; there was no room to move the states to the store compact");
-  spent.cut_in_move = true;
+  spent.migration_failed = true;
   expect_verdict(&ended, 3,
                  "inconclusive: the memory budget was reached after 0 states; no error "
                  "so far; states were on their way to the store tree, and not all");

@@ -208,7 +208,7 @@ static void expand(struct visit *v, uint32_t i) {
   assert_true(list_fill(&v->list, v->check, ts_code(v->check), state, v->length[i], NULL));
   const struct ts_batch *b = &v->list.batch;
   if (b->n == 0)
-    f->stuck += !ts_ends(v->check, state, v->length[i]);
+    f->stuck += !ts_is_valid_end(v->check, state, v->length[i]);
   for (uint32_t k = 0; k < b->n; k++) {
     f->events++;
     f->assertions += b->edge[k].kind == TS_ASSERTION;
@@ -287,9 +287,9 @@ static void test_atomic_blocks(void **state) {
   open_world(&w);
   struct ir_variable *x = variable(&w, "x", NULL);
   struct made *p = process(&w, "P", 5);
-  assigns(&w, edge(p, 0, 1, NULL, IR_KEEPS), x, plus(&w, x, 1));
+  assigns(&w, edge(p, 0, 1, NULL, IR_KEEPS_CONTROL), x, plus(&w, x, 1));
   assigns(&w, edge(p, 1, 2, NULL, 0), x, plus(&w, x, 1));
-  edge(p, 2, 3, two(&w, IR_EQ, use(&w, x), number(&w, 4)), IR_KEEPS);
+  edge(p, 2, 3, two(&w, IR_EQ, use(&w, x), number(&w, 4)), IR_KEEPS_CONTROL);
   assigns(&w, edge(p, 3, 4, NULL, 0), x, number(&w, 0));
   edge(p, 4, 4, NULL, IR_ENDS);
   activate(&w, p);
@@ -315,7 +315,8 @@ static void test_handshakes(void **state) {
   edge(p, 1, 2, NULL, 0);
   edge(p, 2, 2, NULL, IR_ENDS);
   for (uint32_t i = 0; i < 3; i++)
-    runs(&w, edge(init, i, i + 1, NULL, i < 2 ? IR_KEEPS : 0), p, number(&w, (int32_t)i + 1));
+    runs(&w, edge(init, i, i + 1, NULL, i < 2 ? IR_KEEPS_CONTROL : 0), p,
+         number(&w, (int32_t)i + 1));
   edge(init, 3, 3, NULL, IR_ENDS);
   activate(&w, init);
   expect(&w, (struct figures){565, 1851, 0, 0, 9});
@@ -373,7 +374,8 @@ static void test_endless_atomic(void **state) {
   open_world(&w);
   struct ir_variable *x = variable(&w, "x", NULL);
   struct made *p = process(&w, "P", 1);
-  assigns(&w, edge(p, 0, 0, NULL, IR_KEEPS), x, two(&w, IR_SUB, number(&w, 1), use(&w, x)));
+  assigns(&w, edge(p, 0, 0, NULL, IR_KEEPS_CONTROL), x,
+          two(&w, IR_SUB, number(&w, 1), use(&w, x)));
   activate(&w, p);
   struct visit *v = malloc(sizeof *v);
   open_visit(v, &w);
@@ -503,7 +505,8 @@ static void test_trace(void **state) {
   open_world(&w);
   struct ir_variable *x = variable(&w, "x", NULL);
   struct made *p = process(&w, "P", 3);
-  struct ir_edge *first = edge(p, 0, 1, NULL, IR_KEEPS), *second = edge(p, 1, 2, NULL, 0);
+  struct ir_edge *first = edge(p, 0, 1, NULL, IR_KEEPS_CONTROL),
+                 *second = edge(p, 1, 2, NULL, 0);
   struct ir_expr *argument = use(&w, x);
   assigns(&w, first, x, number(&w, 7));
   does(&w, first,

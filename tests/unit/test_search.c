@@ -55,7 +55,7 @@ static bool walk_step(void *context, uint32_t n, const struct ts_edge *edge,
 /* What must hold of any finished search, and of the trail if there is an error. */
 static void check_result(const struct graph *g, const struct search_result *result,
                          uint64_t lost, bool has_trail) {
-  const struct search_figures *f = &result->figures;
+  const struct search_stats *f = &result->stats;
   uint64_t initial = f->visited + f->stored == 0 ? 0 : g->shape.n_initial;
   if (result->limit == SEARCH_NO_LIMIT)
     assert_int_equal(f->matched + f->stored, f->events - lost + initial);
@@ -75,7 +75,7 @@ static void check_result(const struct graph *g, const struct search_result *resu
   budget_close(budget);
 }
 
-static void check_levels(const struct search_figures *f, const struct toy_result *toy) {
+static void check_levels(const struct search_stats *f, const struct toy_result *toy) {
   assert_true(f->level.known);
   assert_int_equal(f->level.n, toy->levels);
   assert_int_equal(f->level.widest, toy->widest_level);
@@ -102,7 +102,7 @@ static void compare(const struct graph *g, const struct store_kind *store, const
   assert_null(search_refusal(&options));
   struct search_result result;
   search_run(&g->ts, &options, budget, &result);
-  const struct search_figures *f = &result.figures;
+  const struct search_stats *f = &result.stats;
   assert_int_equal(f->stored, toy.states);
   assert_int_equal(f->visited, toy.states);
   assert_int_equal(f->events, toy.events);
@@ -126,7 +126,7 @@ static void compare(const struct graph *g, const struct store_kind *store, const
   search_run(&g->ts, &options, budget, &stopped);
   assert_int_equal(stopped.error.kind, first.kind);
   assert_int_equal(stopped.error.index, first.index);
-  assert_int_equal(stopped.figures.errors, toy.errors > 0);
+  assert_int_equal(stopped.stats.errors, toy.errors > 0);
   assert_int_equal(stopped.error.trail.n_events, first.trail.n_events);
   if (first.kind != SEARCH_NO_ERROR)
     assert_memory_equal(stopped.error.trail.event, first.trail.event,
@@ -199,12 +199,12 @@ static void test_dfs_depth(void **state) {
   graph_make(&g, KIND_PATH, FORM_SHORT, 1, 100000, 1);
   struct search_options options = options_for("dfs", &store_plain);
   search_run(&g.ts, &options, budget, &result);
-  assert_int_equal(result.figures.depth, 99999);
-  assert_int_equal(result.figures.peak.open, 100000);
+  assert_int_equal(result.stats.depth, 99999);
+  assert_int_equal(result.stats.peak.open, 100000);
   search_result_free(&result);
   graph_make(&g, KIND_STAR, FORM_SHORT, 1, 1000, 1);
   search_run(&g.ts, &options, budget, &result);
-  assert_int_equal(result.figures.depth, 1);
+  assert_int_equal(result.stats.depth, 1);
   search_result_free(&result);
   budget_close(budget);
 }
@@ -225,12 +225,11 @@ static void test_max_states(void **state) {
         options.limit.states = most;
         search_run(&g.ts, &options, budget, &result);
         bool whole = most >= toy.states;
-        assert_int_equal(result.figures.stored, whole ? toy.states : most);
+        assert_int_equal(result.stats.stored, whole ? toy.states : most);
         assert_int_equal(result.limit, whole ? SEARCH_NO_LIMIT : SEARCH_MAX_STATES);
         assert_int_equal(result.verdict, whole ? SEARCH_VERIFIED : SEARCH_INCONCLUSIVE);
         assert_int_equal(result.guarantee, whole ? SEARCH_EXACT : SEARCH_PARTIAL);
-        assert_int_equal(result.figures.matched + result.figures.stored,
-                         result.figures.events + 1);
+        assert_int_equal(result.stats.matched + result.stats.stored, result.stats.events + 1);
         search_result_free(&result);
         if (most > 60 && toy.states > most + 40)
           most = toy.states - 20;
@@ -282,8 +281,8 @@ static void test_watch(void **state) {
       struct search_options options = options_for(frontier_kinds[order]->name, &store_plain);
       struct search_result result;
       struct heard heard = {0};
-      struct watch watch = {.hears = WATCH_FIRED | WATCH_ANSWERED | WATCH_LOOKED |
-                                     (i % 2 ? WATCH_CLOSED : 0u),
+      struct watch watch = {.events = WATCH_FIRED | WATCH_ANSWERED | WATCH_LOOKED_UP |
+                                      (i % 2 ? WATCH_CLOSED : 0u),
                             .context = &heard,
                             .fired = hear_fired,
                             .answered = hear_answered,
@@ -292,7 +291,7 @@ static void test_watch(void **state) {
       options.order.parameter[0] = options.order.parameter[1] = 1 + i % 5;
       search_run(&g.ts, &options, budget, &result);
       assert_int_equal(heard.fresh, toy.states);
-      assert_int_equal(heard.old, result.figures.matched);
+      assert_int_equal(heard.old, result.stats.matched);
       assert_int_equal(heard.old + heard.fresh, toy.events + 1);
       assert_true(heard.fired >= toy.events + 1);
       assert_int_equal(heard.closed, i % 2 ? toy.states : 0);
@@ -312,8 +311,8 @@ static void test_max_depth(void **state) {
     struct search_options options = options_for(frontier_kinds[order]->name, &store_plain);
     options.limit.depth = 100;
     search_run(&g.ts, &options, budget, &result);
-    assert_int_equal(result.figures.stored, 101);
-    assert_int_equal(result.figures.depth, 100);
+    assert_int_equal(result.stats.stored, 101);
+    assert_int_equal(result.stats.depth, 100);
     assert_int_equal(result.limit, SEARCH_MAX_DEPTH);
     assert_int_equal(result.verdict, SEARCH_INCONCLUSIVE);
     search_result_free(&result);
@@ -330,7 +329,7 @@ struct watcher {
   uint64_t last;
 };
 
-static bool watch(void *context, const struct search_figures *figures) {
+static bool watch(void *context, const struct search_stats *figures) {
   struct watcher *watcher = context;
   assert_true(figures->stored >= watcher->last);
   assert_null(figures->level.width);
@@ -353,8 +352,8 @@ static void test_time_and_interrupt(void **state) {
     search_run(&g.ts, &options, budget, &result);
     assert_int_equal(result.limit, SEARCH_TIME);
     assert_int_equal(result.verdict, SEARCH_INCONCLUSIVE);
-    assert_true(result.figures.seconds >= 0.2);
-    assert_true(result.figures.stored > 0 && result.figures.events > 0);
+    assert_true(result.stats.seconds >= 0.2);
+    assert_true(result.stats.stored > 0 && result.stats.events > 0);
     search_result_free(&result);
     options.limit.seconds = 100;
     options.progress = watch;
@@ -394,7 +393,7 @@ static void test_no_memory(void **state) {
       else if (result.error.kind != SEARCH_NO_ERROR)
         assert_int_equal(result.verdict, SEARCH_VIOLATED);
       else
-        assert_int_equal(result.figures.stored, toy.states);
+        assert_int_equal(result.stats.stored, toy.states);
       check_result(&g, &result, 0, result.error.trail.initial != TS_NONE);
       if (result.error.kind != SEARCH_NO_ERROR && result.error.trail.initial == TS_NONE)
         more = 1;
@@ -441,7 +440,7 @@ static void test_without_parents(void **state) {
   assert_int_equal(result.error.kind, SEARCH_DEADLOCK);
   assert_int_equal(result.error.trail.initial, TS_NONE);
   search_result_free(&result);
-  assert_int_equal(result.figures.memory.parents > 0, false);
+  assert_int_equal(result.stats.memory.parents > 0, false);
   budget_close(budget);
 }
 
@@ -488,11 +487,11 @@ static void test_each_refusal(void **state) {
   options.store.parameter = 3;
   refused(&options, "store, number");
   options = options_for("bfs", store_by_name("compact"));
-  options.store.parameter = options.store.kind->most;
+  options.store.parameter = options.store.kind->max_parameter;
   assert_null(search_refusal(&options));
   options.store.parameter++;
   refused(&options, "store, range");
-  options.store.parameter = options.store.kind->least - 1;
+  options.store.parameter = options.store.kind->min_parameter - 1;
   refused(&options, "store, range");
   options = fine;
   options.store.size = 1;
@@ -549,9 +548,9 @@ static void copy_parents(struct parents *from, struct parents *to, struct budget
   char path[] = "/tmp/test_search.XXXXXX";
   close(mkstemp(path));
   struct sink *sink = sink_open(budget);
-  assert_true(sink_create(sink, path, 1) && parents_pass(from, sink) && sink_commit(sink));
+  assert_true(sink_create(sink, path, 1) && parents_serialize(from, sink) && sink_commit(sink));
   parents_init(to, budget);
-  assert_true(sink_read(sink, path, 1, &(uint32_t){1}) && parents_pass(to, sink) &&
+  assert_true(sink_read(sink, path, 1, &(uint32_t){1}) && parents_serialize(to, sink) &&
               sink_commit(sink));
   sink_close(sink);
   unlink(path);
@@ -584,7 +583,7 @@ static void test_delta(void **state) {
   (void)state;
   enum { MOST = 8192 };
   static uint8_t a[8 * MOST], b[8 * MOST], row[8 * MOST];
-  static uint8_t delta[MOST * DELTA_MOST + DELTA_SLACK];
+  static uint8_t delta[MOST * DELTA_WORD_MAX + DELTA_SLACK];
   static const uint32_t words[] = {1, 2, 3, 4, 5, 17, 1023, 1024, 1025, MOST};
   uint64_t random = 1;
   for (uint32_t round = 0; round < 20000; round++) {
@@ -598,7 +597,7 @@ static void test_delta(void **state) {
     b[bytes - 1] = round % 5 == 0 ? a[bytes - 1] ^ 1 : b[bytes - 1];
     uint8_t *end = delta_write(a, b, n, delta);
     assert_true((end == delta) == (memcmp(a, b, bytes) == 0));
-    assert_true(end - delta <= (ptrdiff_t)n * DELTA_MOST);
+    assert_true(end - delta <= (ptrdiff_t)n * DELTA_WORD_MAX);
     memset(end, 0xA5, DELTA_SLACK);
     memcpy(row, a, bytes);
     delta_apply(row, n, delta, end);
@@ -621,7 +620,7 @@ static void test_pile(void **state) {
     if (up && n < most) {
       uint32_t bytes = (uint32_t)(graph_mix(n, 1, 2) % 12) * 8 + (n % 1000 == 999 ? 70000 : 0);
       bytes += n % 500 == 250 ? PILE_LONG - 12 : 0;
-      uint8_t *at = pile_room(&pile, bytes + sizeof n + PILE_TAIL);
+      uint8_t *at = pile_reserve(&pile, bytes + sizeof n + PILE_TAIL);
       assert_non_null(at);
       memcpy(at, &n, sizeof n);
       memset(at + sizeof n, (int)(n & 0xFF), bytes);

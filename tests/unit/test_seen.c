@@ -71,15 +71,15 @@ static void test_guards(void **state) {
     struct ts_control control = {
         .n_steps = 1, .first_guard = first_guard, .guard = &guard, .term = term};
     struct ts_shape shape = {.n_slots = SLOTS, .slot = slots, .control = &control};
-    struct seen seen;
-    assert_true(seen_open(&seen, &shape, budget));
+    struct guard_cache seen;
+    assert_true(guard_cache_open(&seen, &shape, budget));
     seen.row = row;
     for (uint32_t k = 0; k < 50; k++) {
       fill(row);
       bool holds = ts_guard_holds(&shape, &guard, row);
-      assert_int_equal(seen_look(&seen, 0), holds);
+      assert_int_equal(guard_cache_evaluate(&seen, 0), holds);
     }
-    seen_close(&seen);
+    guard_cache_close(&seen);
   }
   assert_int_equal(budget_used_all(budget), start);
   budget_close(budget);

@@ -104,7 +104,7 @@ static void store(const struct world *w, const uint8_t *file, size_t n) {
 
 static void refuses(struct world *w, const char *word) {
   assert_false(read_file(w));
-  assert_false(sink_is_fine(w->sink));
+  assert_false(sink_is_ok(w->sink));
   assert_non_null(strstr(sink_why(w->sink), w->path));
   if (word != NULL && strstr(sink_why(w->sink), word) == NULL)
     fail_msg("%s: no \"%s\"", sink_why(w->sink), word);
@@ -191,10 +191,10 @@ static void says_what_is_wrong(void **state) {
 static void refuses_for_its_user(void **state) {
   struct world *w = *state;
   assert_true(sink_create(w->sink, w->path, FORMAT));
-  sink_same(w->sink, 5, "never");
+  sink_expect(w->sink, 5, "never");
   assert_true(sink_commit(w->sink));
   assert_true(sink_read(w->sink, w->path, FORMAT, &(uint32_t){FORMAT}));
-  sink_same(w->sink, 6, "is of six");
+  sink_expect(w->sink, 6, "is of six");
   assert_false(sink_commit(w->sink));
   assert_non_null(strstr(sink_why(w->sink), "is of six"));
 }

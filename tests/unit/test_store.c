@@ -606,7 +606,7 @@ static void refuse_damage(const char *kind, struct file *f) {
     bytes[at] = was;
     struct store *store = r.kind->open(&config);
     assert_false(load(r.kind, store, f));
-    assert_false(sink_is_fine(f->sink));
+    assert_false(sink_is_ok(f->sink));
     r.kind->close(store);
   }
   save(&r, f);
@@ -616,7 +616,7 @@ static void refuse_damage(const char *kind, struct file *f) {
     budget_fail_after(r.budget, request);
     loaded = load(r.kind, store, f);
     budget_fail_after(r.budget, 0);
-    assert_true(loaded || sink_is_fine(f->sink));
+    assert_true(loaded || sink_is_ok(f->sink));
     r.kind->close(store);
   }
   config.bits = 8;
@@ -708,7 +708,7 @@ static void hear_and_remove(void *context, struct rows *rows, uint32_t from, uin
       rows->ref[i] = STORE_NONE;
     }
   }
-  rows->met.told = to;
+  rows->on_match.notified = to;
 }
 
 /* Row i is state n of 65,536 that have few parts: only the table of roots grows with them. */
@@ -742,14 +742,14 @@ static void tree_tells_of_a_row_once(void **state) {
     }
     for (uint32_t i = 0; i < BATCH; i++)
       set_numbered(&r, i, i + 1 < BATCH ? n + i : n - BATCH);
-    r.rows.met = (struct rows_met){hear_and_remove, &hearer, 0};
+    r.rows.on_match = (struct rows_match_hook){hear_and_remove, &hearer, 0};
     done = r.kind->put(r.work, &r.rows, 0, BATCH);
-    assert_true(n == BATCH || store_was_met(&r.rows, BATCH - 1));
+    assert_true(n == BATCH || store_was_handled(&r.rows, BATCH - 1));
   }
   /* With memory the others are put, and the state that has gone does not come back. */
   budget_return(r.budget, BUDGET_OTHER, rest);
   assert_int_equal(r.kind->put(r.work, &r.rows, done, BATCH), BATCH);
-  assert_true(store_was_met(&r.rows, BATCH - 1));
+  assert_true(store_was_handled(&r.rows, BATCH - 1));
   assert_null(r.kind->check(r.work));
   run_close(&r);
 }
@@ -943,7 +943,7 @@ static void index_grows_through_all_sizes(void **state) {
 
 /* The k-th hash with this home. */
 static uint64_t hash_at_home(const struct index *index, uint64_t home, uint64_t k) {
-  uint64_t hash = (place_least_top(index->width, home) + 4 + k) << 16;
+  uint64_t hash = (place_min_top(index->width, home) + 4 + k) << 16;
   assert_int_equal(index_home(index, index_top(hash)), home);
   return hash;
 }

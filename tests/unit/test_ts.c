@@ -208,7 +208,7 @@ static struct ts_shape shape_of(enum lie lie) {
                            .n_components = 2,
                            .n_actions = ACTIONS,
                            .n_faults = 2,
-                           .most_events = lie == MORE_THAN_MOST ? 2 : 4,
+                           .max_events = lie == MORE_THAN_MOST ? 2 : 4,
                            .variable = variables,
                            .slot = slots,
                            .component = components,
@@ -421,7 +421,7 @@ static void test_slots_that_change_together(void **unused) {
                              .n_variables = 4,
                              .n_slots = 4,
                              .n_actions = 2,
-                             .most_events = 2,
+                             .max_events = 2,
                              .variable = bits,
                              .slot = bit,
                              .action = actions,
@@ -445,13 +445,13 @@ static void test_given_range(void **unused) {
                                          {.variable = 1, .offset = 1, .bytes = 1, .bits = 8}};
   static const struct ts_variable given[2] = {
       {.name = "kind"},
-      {.name = "of", .first_slot = 1, .given = 0, .given_least = 2, .given_most = 4}};
+      {.name = "of", .first_slot = 1, .exists_slot = 0, .exists_min = 2, .exists_max = 4}};
   const struct ts_shape shape = {
       .n_variables = 2, .n_slots = 2, .variable = given, .slot = slot};
   for (uint8_t kind = 0; kind < 8; kind++) {
     const uint8_t state[2] = {kind, 0};
-    assert_true(ts_is_there(&shape, 0, state));
-    assert_int_equal(ts_is_there(&shape, 1, state), kind >= 2 && kind <= 4);
+    assert_true(ts_slot_exists(&shape, 0, state));
+    assert_int_equal(ts_slot_exists(&shape, 1, state), kind >= 2 && kind <= 4);
   }
 }
 
@@ -459,9 +459,9 @@ static void test_given_range(void **unused) {
 static void test_channel_numbers(void **unused) {
   (void)unused;
   static const struct ts_slot slot = {.bytes = 1, .bits = 8};
-  static const struct ts_channel channel[3] = {{.given_least = 2, .given_most = 3},
-                                               {.given_most = 0},
-                                               {.given_least = 3, .given_most = 5}};
+  static const struct ts_channel channel[3] = {{.exists_min = 2, .exists_max = 3},
+                                               {.exists_max = 0},
+                                               {.exists_min = 3, .exists_max = 5}};
   static const struct ts_notes notes = {.n_channels = 3, .channel = channel};
   const struct ts_shape shape = {.n_slots = 1, .slot = &slot, .notes = &notes};
   for (uint8_t kind = 0; kind < 8; kind++) {
@@ -469,9 +469,9 @@ static void test_channel_numbers(void **unused) {
     int64_t number = 0;
     for (uint32_t i = 0; i < 3; i++)
       if (there[i])
-        assert_int_equal(ts_channel_numbered(&shape, ++number, &kind), i);
-    assert_int_equal(ts_channel_numbered(&shape, number + 1, &kind), TS_NONE);
-    assert_int_equal(ts_channel_numbered(&shape, 0, &kind), TS_NONE);
+        assert_int_equal(ts_find_channel(&shape, ++number, &kind), i);
+    assert_int_equal(ts_find_channel(&shape, number + 1, &kind), TS_NONE);
+    assert_int_equal(ts_find_channel(&shape, 0, &kind), TS_NONE);
   }
 }
 

@@ -18,7 +18,7 @@ static int32_t random_from(uint64_t *seed, int32_t low, int32_t high) {
 
 /* A few values near the bits' bounds and far from them, or an interval. */
 static struct values random_set(uint64_t *seed) {
-  struct values s = values_none();
+  struct values s = values_empty();
   const int32_t reach = random_from(seed, 0, 2) == 0 ? SPAN : random_from(seed, 1, 300);
   const int32_t n = random_from(seed, 0, 5);
   for (int32_t i = 0; i < n; i++) {
@@ -31,8 +31,8 @@ static struct values random_set(uint64_t *seed) {
 }
 
 static void assert_same(const struct values *s, const struct values *t) {
-  assert_int_equal(values_is_none(s), values_is_none(t));
-  if (values_is_none(s))
+  assert_int_equal(values_is_empty(s), values_is_empty(t));
+  if (values_is_empty(s))
     return;
   assert_int_equal(s->low, t->low);
   assert_int_equal(s->high, t->high);
@@ -50,17 +50,17 @@ static void test_parts(void **state) {
   for (uint32_t round = 0; round < ROUNDS; round++) {
     const struct values s = random_set(&seed);
     const int32_t low = random_from(&seed, -SPAN, SPAN), high = random_from(&seed, low, SPAN);
-    struct values part = values_none();
+    struct values part = values_empty();
     uint64_t n = 0;
     for (int32_t v = -SPAN; v <= SPAN; v++) {
-      n += values_have(&s, v);
-      if (v >= low && v <= high && values_have(&s, v))
+      n += values_contain(&s, v);
+      if (v >= low && v <= high && values_contain(&s, v))
         add(&part, v);
     }
     const struct values got = values_within(&s, low, high);
     assert_int_equal(values_count(&s), n);
     for (int32_t v = -SPAN; v <= SPAN; v++)
-      assert_int_equal(values_have(&got, v), v >= low && v <= high && values_have(&s, v));
+      assert_int_equal(values_contain(&got, v), v >= low && v <= high && values_contain(&s, v));
     assert_same(&got, &part);
   }
 }
@@ -72,7 +72,7 @@ static void test_between(void **state) {
     const int32_t low = random_from(&seed, -100, 300), high = random_from(&seed, low - 1, 320);
     const struct values s = values_between(low, high);
     for (int32_t v = -130; v <= 330; v++)
-      assert_int_equal(values_have(&s, v), v >= low && v <= high);
+      assert_int_equal(values_contain(&s, v), v >= low && v <= high);
     assert_int_equal(values_count(&s), high - low + 1);
   }
 }
@@ -84,10 +84,10 @@ static void test_cut(void **state) {
     const struct values s = random_set(&seed);
     const struct ir_type type = {.bits = (uint8_t)random_from(&seed, 1, 12),
                                  .is_signed = random_from(&seed, 0, 1) != 0};
-    struct values want = values_none();
+    struct values want = values_empty();
     for (int64_t v = INT64_MIN; values_next(&s, &v);)
-      add(&want, values_cut_one((int32_t)v, &type));
-    const struct values got = values_cut(&s, &type);
+      add(&want, values_truncate_one((int32_t)v, &type));
+    const struct values got = values_truncate(&s, &type);
     if (values_count(&s) <= 4096)
       assert_same(&got, &want);
   }
@@ -96,7 +96,7 @@ static void test_cut(void **state) {
 /* What each two values give. */
 static struct values by_pairs(enum ir_expr_kind kind, const struct values *a,
                               const struct values *b) {
-  struct values all = values_none();
+  struct values all = values_empty();
   for (int64_t x = INT64_MIN; values_next(a, &x);)
     for (int64_t y = INT64_MIN; values_next(b, &y);) {
       int32_t value;
@@ -112,13 +112,14 @@ static void test_operators(void **state) {
   for (uint32_t round = 0; round < ROUNDS; round++) {
     const struct values a = random_set(&seed), b = random_set(&seed);
     const bool is_few = values_count(&a) * values_count(&b) <= 4096;
-    if (values_is_none(&a) || values_is_none(&b) || values_count(&a) * values_count(&b) > 20000)
+    if (values_is_empty(&a) || values_is_empty(&b) ||
+        values_count(&a) * values_count(&b) > 20000)
       continue;
     for (enum ir_expr_kind kind = IR_NOT; kind < IR_COND; kind++) {
       const struct values want = by_pairs(kind, &a, &b), got = values_of_operator(kind, &a, &b);
       if (is_few)
         assert_same(&got, &want);
-      assert_true(values_is_none(&want) || (got.low <= want.low && got.high >= want.high));
+      assert_true(values_is_empty(&want) || (got.low <= want.low && got.high >= want.high));
       for (uint32_t i = 0; i < VALUES_WORDS; i++)
         assert_true((want.bit[i] & ~got.bit[i]) == 0);
     }

@@ -143,7 +143,7 @@ static void make_system(struct system *s, uint64_t *random) {
                                .n_actions = ACTIONS,
                                .n_atoms = ATOMS,
                                .n_faults = 1,
-                               .most_events = ACTIONS,
+                               .max_events = ACTIONS,
                                .variable = variables,
                                .slot = slots,
                                .component = components,
@@ -196,9 +196,9 @@ static void make_table(struct table *c, uint64_t *random) {
   c->first[STOPS + PASSES] = n;
   c->claim = (struct claim){.kind = CLAIM_NEVER,
                             .name = "claim",
-                            .what = "claim",
+                            .description = "claim",
                             .n_states = STOPS + PASSES,
-                            .n_stops = STOPS,
+                            .first_transient = STOPS,
                             .n_marks = 1,
                             .edge = c->edge,
                             .first = c->first,
@@ -226,7 +226,7 @@ static void go(const struct table *c, uint32_t state, struct way here, struct wa
   for (uint32_t i = c->first[here.to]; i < c->first[here.to + 1] && !out->faulty; i++) {
     const struct claim_edge *e = &c->edge[i];
     struct way next = here;
-    if ((l & e->cube->yes) != e->cube->yes || (l & e->cube->no) != 0)
+    if ((l & e->cube->positive) != e->cube->positive || (l & e->cube->negative) != 0)
       continue;
     if (e->change > 0 && !changed_value(e->change - 1, state, &next.value)) {
       out->faulty = true;

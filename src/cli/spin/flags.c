@@ -28,7 +28,7 @@ struct flag {
 
 static const char leave_out[] = "leave it out";
 
-static const struct flag of_spin[] = {
+static const struct flag spin_flags[] = {
     {"--", ALONE, SPIN_HELP, ""},
     {"--help", ALONE, SPIN_HELP, ""},
     {"-V", ALONE, SPIN_VERSION, ""},
@@ -40,15 +40,15 @@ static const struct flag of_spin[] = {
     {"-t", MAYBE_NUMBER, SPIN_REPLAY, ""},
     {"-k", NEXT, SPIN_TRAIL, ""},
     {"-f", NEXT, SPIN_FORMULA, ""},
-    {"-F", NEXT, SPIN_FORMULA_IN, ""},
+    {"-F", NEXT, SPIN_FORMULA_PATH, ""},
     {"-i", ALONE, SPIN_INTERACTIVE, ""},
     {"-M", ALONE, SPIN_CHART, ""},
-    {"-D", TEXT, SPIN_READING, "--define="},
-    {"-E-D", TEXT, SPIN_READING, "--define="},
-    {"-E-I", TEXT, SPIN_READING, "--include="},
-    {"-N", NEXT, SPIN_READING, "--claim-file="},
-    {"-m", ALONE, SPIN_READING, "--send-full=lose"},
-    {"-link", NEXT, SPIN_READING, "--link="},
+    {"-D", TEXT, SPIN_MODEL_OPTION, "--define="},
+    {"-E-D", TEXT, SPIN_MODEL_OPTION, "--define="},
+    {"-E-I", TEXT, SPIN_MODEL_OPTION, "--include="},
+    {"-N", NEXT, SPIN_MODEL_OPTION, "--claim-file="},
+    {"-m", ALONE, SPIN_MODEL_OPTION, "--send-full=lose"},
+    {"-link", NEXT, SPIN_MODEL_OPTION, "--link="},
     {"-p", ALONE, SPIN_STATEMENTS, ""},
     {"-g", ALONE, SPIN_GLOBALS, ""},
     {"-l", ALONE, SPIN_LOCALS, ""},
@@ -72,7 +72,7 @@ static const struct flag of_spin[] = {
     {"-I", TEXT, SPIN_REFUSED, "write -E-IDIR to search DIR for included files"},
     {0}};
 
-static const struct flag of_pan[] = {
+static const struct flag pan_flags[] = {
     {"--", ALONE, SPIN_HELP, ""},
     {"-V", ALONE, SPIN_VERSION, ""},
     {"-a", ALONE, SPIN_ACCEPTANCE, ""},
@@ -97,7 +97,7 @@ static const struct flag of_pan[] = {
     {"-r", MAYBE_NUMBER, SPIN_REPLAY, ""},
     {"-S", ALONE, SPIN_ONLY_PRINTF, ""},
     {"-C", ALONE, SPIN_COLUMNS, ""},
-    {"-link", NEXT, SPIN_READING, "--link="},
+    {"-link", NEXT, SPIN_MODEL_OPTION, "--link="},
     {"-safety", ALONE, SPIN_SAFETY, ""},
     {"-np", ALONE, SPIN_PROGRESS, ""},
     {"-noclaim", ALONE, SPIN_NO_CLAIM, ""},
@@ -157,7 +157,7 @@ static const struct flag of_pan[] = {
     {0}};
 
 const char *spin_macro(uint32_t i) {
-  for (const struct flag *f = of_pan; f->name != NULL; f++)
+  for (const struct flag *f = pan_flags; f->name != NULL; f++)
     if (f->form >= MACRO && i-- == 0)
       return f->name + 2;
   return NULL;
@@ -192,9 +192,9 @@ static const char *match(const struct flag *f, const char *word) {
 }
 
 static void take(struct spin *s, const struct flag *f, const char *argument) {
-  if (f->setting == SPIN_READING || f->setting == SPIN_C_MACRO)
-    spin_add(s, f->setting == SPIN_READING ? &s->reading : &s->c_macros, "%s%s", f->value,
-             argument);
+  if (f->setting == SPIN_MODEL_OPTION || f->setting == SPIN_C_MACRO)
+    spin_add(s, f->setting == SPIN_MODEL_OPTION ? &s->model_options : &s->c_macros, "%s%s",
+             f->value, argument);
   else
     s->set[f->setting] = arena_printf(s->arena, "%s%s", f->value, argument);
   if (f->setting == SPIN_ALL_TRAILS) /* in pan, -e undoes an earlier -c */
@@ -204,7 +204,7 @@ static void take(struct spin *s, const struct flag *f, const char *argument) {
 /* Reads the flag at **at, and advances *at if it takes the next word. False after a message. */
 static bool read_flag(struct spin *s, char ***at) {
   const bool is_pan = spin_has(s, SPIN_RUN) || spin_has(s, SPIN_PAN);
-  const struct flag *f = is_pan ? of_pan : of_spin;
+  const struct flag *f = is_pan ? pan_flags : spin_flags;
   const char *word = **at, *argument = NULL;
   while (f->name != NULL && (argument = match(f, word)) == NULL)
     f++;

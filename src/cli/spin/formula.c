@@ -29,11 +29,11 @@ static void insert(struct rewriting *r, uint32_t at, const char *text) {
 }
 
 static bool opens(struct ltl_token t) {
-  return t.kind == LTL_T_OPEN || t.kind == LTL_T_BRACKET;
+  return t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET;
 }
 
 static bool closes(struct ltl_token t) {
-  return t.kind == LTL_T_CLOSE || t.kind == LTL_T_BACK || t.kind == LTL_T_END;
+  return t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET || t.kind == LTL_T_END;
 }
 
 /* The precedence of a Boolean operator for Cairn; 0 for any other token. */
@@ -46,10 +46,10 @@ static int precedence(struct ltl_token t) {
 /* True for c_expr, and for operators that Promela's expressions do not have. */
 static bool makes_formula(const struct source *source, struct ltl_token t) {
   if (t.kind == LTL_T_BINARY)
-    return !ltl_token_spells(source, t, "&&") && !ltl_token_spells(source, t, "||");
+    return !ltl_token_is(source, t, "&&") && !ltl_token_is(source, t, "||");
   if (t.kind == LTL_T_NOT)
-    return !ltl_token_spells(source, t, "!");
-  return t.kind == LTL_T_UNARY || ltl_token_spells(source, t, "c_expr");
+    return !ltl_token_is(source, t, "!");
+  return t.kind == LTL_T_UNARY || ltl_token_is(source, t, "c_expr");
 }
 
 struct group {
@@ -89,7 +89,8 @@ static bool ends_operand(struct ltl_token next) {
 
 /* Spin copies a proposition verbatim. `cairn automaton` does so only for one in braces. Promela
  * does not accept braces, so with a model parentheses are used. */
-static void keep_whole(struct rewriting *r, struct ltl_token open, struct ltl_token close) {
+static void keep_proposition(struct rewriting *r, struct ltl_token open,
+                             struct ltl_token close) {
   const char pair[] = {r->source->text[open.begin], r->source->text[close.begin], '\0'};
   if (strcmp(pair, "()") != 0 && strcmp(pair, "{}") != 0)
     return;
@@ -118,8 +119,8 @@ static void rewrite(struct rewriting *r, uint32_t from, struct group g, uint32_t
       if (t.kind == LTL_T_OPEN && inner.is_formula && depth < LTL_HEIGHT)
         rewrite(r, t.end, inner, depth + 1);
       else if (begins_operand && ends_operand(next) &&
-               (inner.has_logic || t.kind == LTL_T_BRACKET))
-        keep_whole(r, t, inner.end);
+               (inner.has_logic || t.kind == LTL_T_LBRACKET))
+        keep_proposition(r, t, inner.end);
     }
     begins_operand = t.kind == LTL_T_BINARY || t.kind == LTL_T_UNARY || t.kind == LTL_T_NOT;
     t = next;
@@ -130,9 +131,9 @@ static const struct source *read_formula(struct spin *s) {
   const char *why = NULL, *text = s->set[SPIN_FORMULA];
   if (text != NULL)
     return source_make(s->arena, "formula", text, (uint32_t)strlen(text));
-  const struct source *file = source_read(s->arena, s->set[SPIN_FORMULA_IN], &why);
+  const struct source *file = source_read(s->arena, s->set[SPIN_FORMULA_PATH], &why);
   if (file == NULL)
-    fail_with(SPIN_FAILED, "%s: %s", s->set[SPIN_FORMULA_IN], why);
+    fail_with(SPIN_FAILED, "%s: %s", s->set[SPIN_FORMULA_PATH], why);
   return file;
 }
 

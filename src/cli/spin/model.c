@@ -31,21 +31,21 @@ bool spin_parse(struct spin *s, struct loaded *l, bool warns) {
   if (spin_has_formula(s) && !spin_has(s, SPIN_PAN) && !write_formula(s))
     return false;
   if (spin_has_formula(s))
-    spin_add(s, &s->reading, "--claim-file=" SPIN_FORMULA_FILE);
+    spin_add(s, &s->model_options, "--claim-file=" SPIN_FORMULA_FILE);
   struct spin_words words = spin_command(s, "check");
   spin_add(s, &words, "--property=acceptance");
   struct options *o = spin_options(s, words, NULL);
   if (o == NULL)
     return false;
-  char *said = NULL;
+  char *messages = NULL;
   size_t size = 0;
-  FILE *held = warns ? NULL : open_memstream(&said, &size);
-  o->messages = held != NULL ? held : stderr;
+  FILE *buffer = warns ? NULL : open_memstream(&messages, &size);
+  o->messages = buffer != NULL ? buffer : stderr;
   const bool fine = loaded_start(l, o) && loaded_parse(l, NULL, 0);
   o->messages = stderr;
-  if (held != NULL && fclose(held) == 0 && !fine)
-    fputs(said, stderr);
-  free(said);
+  if (buffer != NULL && fclose(buffer) == 0 && !fine)
+    fputs(messages, stderr);
+  free(messages);
   return fine;
 }
 

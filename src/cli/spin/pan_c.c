@@ -141,12 +141,13 @@ static void list_formulas(const struct loaded *l) {
     if (claim->kind != CLAIM_FORMULA)
       continue;
     const struct source *f =
-        claim->place.file == NULL ? NULL : source_of_name(l->arena, claim->place.file);
+        claim->position.file == NULL ? NULL : source_of_name(l->arena, claim->position.file);
     struct span span = {0};
-    if (f != NULL && claim->place.line - 1 < f->n_lines) {
-      const uint32_t line = f->line[claim->place.line - 1];
+    if (f != NULL && claim->position.line - 1 < f->n_lines) {
+      const uint32_t line = f->line[claim->position.line - 1];
       const uint32_t from =
-          line + (claim->place.column - 1 < f->length - line ? claim->place.column - 1 : 0);
+          line +
+          (claim->position.column - 1 < f->length - line ? claim->position.column - 1 : 0);
       const uint32_t brace = from + (uint32_t)strcspn(f->text + from, "{}");
       const uint32_t begin = f->text[brace] == '{' ? brace + 1 : from;
       span = (struct span){f, begin, begin + (uint32_t)strcspn(f->text + begin, "}")};

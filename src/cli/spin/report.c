@@ -22,7 +22,7 @@ static void print_fault(const struct ts_fault *fault, enum search_error_kind kin
 
 /* True if the cycle is only the stutter step of a system that has ended, which is the last
  * action of a product. */
-static bool stands_still(const struct outcome *outcome) {
+static bool is_stutter_cycle(const struct outcome *outcome) {
   const struct search_trail *trail = &outcome->result->error.trail;
   return trail->n_events > 0 &&
          trail->event[trail->n_events - 1].action == outcome->shape->n_actions - 1;
@@ -35,7 +35,7 @@ void spin_print_error(const struct outcome *outcome) {
     return;
   fputs("pan:1: ", stdout);
   if (error->kind == SEARCH_ACCEPTANCE && claim->kind == CLAIM_ACCEPTANCE &&
-      stands_still(outcome))
+      is_stutter_cycle(outcome))
     fputs("accept stutter", stdout);
   else if (error->kind == SEARCH_ACCEPTANCE)
     fputs("acceptance cycle", stdout);
@@ -74,8 +74,8 @@ static void list_statement(void *context, const struct ts_statement *s) {
     return;
   l->n++;
   fputc('\t', stdout);
-  fail_print_clean(stdout, s->place.file);
-  printf(":%u, state %u, \"%s\"\n", s->place.line, count_statements(l, s) + 1,
+  fail_print_clean(stdout, s->position.file);
+  printf(":%u, state %u, \"%s\"\n", s->position.line, count_statements(l, s) + 1,
          s->is_end ? "-end-" : s->text);
 }
 
@@ -102,11 +102,11 @@ static void print_unreached(const struct outcome *outcome) {
 
 /* True if the search was not completed. Prints the reason, unless that is an error. A cycle may
  * end even a search that continues after errors. */
-static bool is_incomplete(const struct outcome *outcome, bool leaves_out) {
+static bool is_incomplete(const struct outcome *outcome, bool has_unchecked) {
   const struct search_result *r = outcome->result;
   const bool is_cut = r->limit != SEARCH_NO_LIMIT && r->limit != SEARCH_MAX_ERRORS;
   const bool is_unchecked =
-      r->verdict == SEARCH_VERIFIED && (leaves_out || outcome->verdict != OUTCOME_VERIFIED);
+      r->verdict == SEARCH_VERIFIED && (has_unchecked || outcome->verdict != OUTCOME_VERIFIED);
   if (r->limit == SEARCH_MEMORY)
     puts("pan: out of memory: reached -DMEMLIM bound or the memory of the machine");
   else if (r->limit == SEARCH_INTERRUPTED)
@@ -142,8 +142,8 @@ static void print_properties(const struct spin *s, const struct spin_search *sea
                                                                    : "+");
 }
 
-static void print_figures(const struct spin *s, const struct outcome *outcome) {
-  const struct search_figures *f = &outcome->result->figures;
+static void print_stats(const struct spin *s, const struct outcome *outcome) {
+  const struct search_stats *f = &outcome->result->stats;
   printf("\nState-vector %u byte, depth reached %llu, errors: %llu\n",
          outcome->shape->max_bytes, (unsigned long long)f->depth,
          (unsigned long long)f->errors);
@@ -152,7 +152,7 @@ static void print_figures(const struct spin *s, const struct outcome *outcome) {
          (unsigned long long)f->stored + f->matched);
   if (!(outcome->result->store->has & STORE_EXACT))
     printf("\nlossy store: states may have been missed (%.3g wrong matches are expected)\n",
-           f->expected_wrong_matches);
+           f->expected_omissions);
   if (spin_has(s, SPIN_STORE) && strcmp(s->set[SPIN_STORE], "bitstate") == 0 && f->stored > 0)
     printf("hash factor: %g (best if > 100.)\n",
            8.0 * (double)spin_table_bytes(s) / (double)f->stored);
@@ -163,17 +163,17 @@ static void print_figures(const struct spin *s, const struct outcome *outcome) {
 void spin_print_summary(const struct spin *s, const struct spin_search *search,
                         const struct outcome *outcome) {
   const struct search_result *r = outcome->result;
-  const bool is_cut = is_incomplete(outcome, search->leaves_out);
+  const bool is_cut = is_incomplete(outcome, search->has_unchecked);
   printf("\n(Cairn %s, with the command line of Spin Version 6.5.2)\n", outcome->version);
   if (is_cut)
     puts("Warning: Search not completed");
-  if (r->figures.choice.is_used)
+  if (r->stats.por.is_used)
     puts("\t+ Partial Order Reduction");
   printf("\n%s search for:\n", r->store->has & STORE_EXACT              ? "Full statespace"
                                : strcmp(r->store->name, "compact") == 0 ? "Hash-Compact"
                                                                         : "Bit statespace");
   print_properties(s, search);
-  print_figures(s, outcome);
+  print_stats(s, outcome);
   if (!is_cut && r->reached != NULL && !spin_has(s, SPIN_NO_UNREACHED))
     print_unreached(outcome);
   printf("\npan: elapsed time %.3g seconds\n", outcome->totals.seconds);

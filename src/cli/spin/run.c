@@ -22,11 +22,11 @@
 struct run {
   struct spin *s;
   const struct ts *ts;
-  const struct search_trail *trail; /* NULL in a simulation */
-  struct steps steps;               /* `previous` is the current state */
-  uint64_t step, most, skipped;     /* statements so far, and the values of -u and -j */
-  uint32_t created, columns;        /* processes created, and those in the heading of -c */
-  const struct ts_action *action;   /* whose messages and output are being shown */
+  const struct search_trail *trail;  /* NULL in a simulation */
+  struct steps steps;                /* `previous` is the current state */
+  uint64_t step, max_steps, skipped; /* statements so far, and the values of -u and -j */
+  uint32_t created, columns;         /* processes created, and those in the heading of -c */
+  const struct ts_action *action;    /* whose messages and output are being shown */
 };
 
 /* ---- steps ---- */
@@ -59,8 +59,7 @@ static void print_in_column(struct run *r, const struct inside_note *note, uint3
 
 static bool is_rendezvous(const struct run *r, uint32_t queue) {
   const struct ts_shape *shape = r->ts->shape;
-  const uint32_t i =
-      queue == 0 ? TS_NONE : ts_channel_numbered(shape, queue, r->steps.previous);
+  const uint32_t i = queue == 0 ? TS_NONE : ts_find_channel(shape, queue, r->steps.previous);
   return i != TS_NONE && ts_notes(shape)->channel[i].capacity == 0;
 }
 
@@ -81,7 +80,7 @@ static void print_note(void *context, const struct inside_note *note) {
   if (shows(r, SPIN_COLUMNS)) {
     print_in_column(r, note, queue, p.pid);
   } else if (shows(r, sends ? SPIN_SENDS : SPIN_RECEIVES)) {
-    spin_print_mover(r->step, &p, m->place);
+    spin_print_mover(r->step, &p, m->position);
     fputs(!sends ? " Recv " : is_rendezvous(r, queue) ? " Sent " : " Send ", stdout);
     print_fields(note->text);
     printf("\t%s queue %u (%s)\n", sends ? "->" : "<-", queue,
@@ -100,18 +99,18 @@ static void print_statements(const struct run *r, uint32_t action) {
              p.length, p.type);
       continue;
     }
-    spin_print_mover(r->step, &p, m->place);
+    spin_print_mover(r->step, &p, m->position);
     printf(" (state %u)\t[%s]\n", action + 1, m->text);
   }
 }
 
-static void print_failure(const struct run *r, struct ts_place place, const char *text,
+static void print_failure(const struct run *r, struct ts_position position, const char *text,
                           bool is_assertion) {
   if (spin_has(r->s, SPIN_ONLY_PRINTF))
     return;
   fputs("spin: ", stdout);
-  fail_print_clean(stdout, place.file == NULL ? r->s->model : place.file);
-  printf(":%u, Error: %s\n", place.line, is_assertion ? "assertion violated" : text);
+  fail_print_clean(stdout, position.file == NULL ? r->s->model : position.file);
+  printf(":%u, Error: %s\n", position.line, is_assertion ? "assertion violated" : text);
   if (is_assertion)
     printf("spin: text of failed assertion: assert(%s)\n", text);
 }
@@ -121,7 +120,7 @@ static void show_event(struct run *r, const struct ts_edge *edge) {
   struct inside *inside = r->steps.inside;
   const bool is_known = inside != NULL && inside_read(inside, r->ts, r->steps.previous,
                                                       r->steps.previous_length, edge->event);
-  for (uint32_t i = 0; i < (is_known ? inside->n_steps : 1) && r->step < r->most; i++) {
+  for (uint32_t i = 0; i < (is_known ? inside->n_steps : 1) && r->step < r->max_steps; i++) {
     const uint32_t action = is_known ? inside_action(inside, i) : edge->event.action;
     r->action = &shape->action[action];
     r->step++;
@@ -130,7 +129,7 @@ static void show_event(struct run *r, const struct ts_edge *edge) {
     print_statements(r, action);
   }
   if (edge->kind != TS_FINE && edge->fault < shape->n_faults)
-    print_failure(r, shape->fault[edge->fault].place, shape->fault[edge->fault].message,
+    print_failure(r, shape->fault[edge->fault].position, shape->fault[edge->fault].message,
                   search_fault_error(shape, edge) == SEARCH_ASSERTION);
 }
 
@@ -140,7 +139,7 @@ static bool state_fails(const struct run *r) {
   uint32_t fault = TS_NONE;
   ts_code(r->ts)->violated(r->ts, r->steps.previous, r->steps.previous_length, 0, &fault);
   if (fault != TS_NONE)
-    print_failure(r, r->ts->shape->fault[fault].place, r->ts->shape->fault[fault].message,
+    print_failure(r, r->ts->shape->fault[fault].position, r->ts->shape->fault[fault].message,
                   false);
   return fault != TS_NONE;
 }
@@ -186,13 +185,13 @@ static bool show_step(void *context, uint32_t n, const struct ts_edge *edge,
     puts("  <<<<<START OF CYCLE>>>>>");
   if (spin_has(r->s, SPIN_FLUSH))
     fflush(stdout);
-  return r->step < r->most && !ferror(stdout);
+  return r->step < r->max_steps && !ferror(stdout);
 }
 
 static bool begin(struct run *r, const struct ts *ts, struct loaded *l) {
   r->ts = ts;
-  r->most = spin_number(r->s, SPIN_STEPS, 0);
-  r->most = r->most == 0 ? UINT64_MAX : r->most;
+  r->max_steps = spin_number(r->s, SPIN_STEPS, 0);
+  r->max_steps = r->max_steps == 0 ? UINT64_MAX : r->max_steps;
   r->skipped = spin_number(r->s, SPIN_SKIP, 0);
   return steps_open(&r->steps, ts, stdout, l->budget);
 }
@@ -200,8 +199,9 @@ static bool begin(struct run *r, const struct ts *ts, struct loaded *l) {
 static void print_end(const struct run *r) {
   if (spin_has(r->s, SPIN_ONLY_PRINTF))
     return;
-  if (r->step >= r->most)
-    printf("-------------\ndepth-limit (-u%llu steps) reached\n", (unsigned long long)r->most);
+  if (r->step >= r->max_steps)
+    printf("-------------\ndepth-limit (-u%llu steps) reached\n",
+           (unsigned long long)r->max_steps);
   else if (r->trail != NULL)
     printf("spin: trail ends after %llu steps\n", (unsigned long long)r->step);
   if (spin_has(r->s, SPIN_NO_FINAL))
@@ -230,14 +230,15 @@ static bool show_trail(const struct shown *shown) {
   struct budget *budget = shown->loaded->budget;
   const bool fine = begin(&r, shown->ts, shown->loaded) &&
                     search_replay(r.ts, r.trail, budget, show_step, &r);
-  if (fine && r.step < r.most && !error->in_last_event && error->kind == SEARCH_CLAIM) {
+  if (fine && r.step < r.max_steps && !error->in_last_event && error->kind == SEARCH_CLAIM) {
     const struct ts_property *p = &r.ts->shape->property[error->index];
     const bool is_formula = p->kind == TS_PROPERTY_FORMULA;
     const struct claim *claim = r.ts->shape->product_of;
-    print_failure(&r, claim != NULL && p->place.line == 0 ? claim->place : p->place,
+    print_failure(&r, claim != NULL && p->position.line == 0 ? claim->position : p->position,
                   is_formula ? p->text : "end state in claim reached", is_formula);
   }
-  if (fine && r.step < r.most && !error->in_last_event && error->kind == SEARCH_MODEL_ERROR)
+  if (fine && r.step < r.max_steps && !error->in_last_event &&
+      error->kind == SEARCH_MODEL_ERROR)
     state_fails(&r);
   if (fine)
     print_end(&r);
@@ -293,9 +294,9 @@ static bool walk(struct run *r, struct expand *expand, bool *has_failed) {
   memset(row, 0, expand->batch.stride);
   ts_memory_request(r->ts, TS_MEMORY_RESET);
   const uint32_t length = ts_code(r->ts)->initial(r->ts, 0, row);
-  bool goes_on = show_step(r, 0, NULL, row, length);
+  bool continues = show_step(r, 0, NULL, row, length);
   *has_failed = state_fails(r);
-  while (goes_on && !*has_failed) {
+  while (continues && !*has_failed) {
     ts_memory_request(r->ts, TS_MEMORY_MARK);
     if (!expand_state(expand, r->steps.previous, r->steps.previous_length))
       return false;
@@ -303,7 +304,7 @@ static bool walk(struct run *r, struct expand *expand, bool *has_failed) {
       break;
     const uint32_t i = (uint32_t)(bits_next_random(&random) % expand->batch.n);
     const struct ts_edge *edge = &expand->batch.edge[i];
-    goes_on = show_step(r, 0, edge, expand_row(expand, i), edge->length);
+    continues = show_step(r, 0, edge, expand_row(expand, i), edge->length);
     *has_failed = edge->kind != TS_FINE;
   }
   for (uint32_t i = 0; i < r->ts->shape->n_variables && expand->batch.n == 0 && !*has_failed;
@@ -321,7 +322,7 @@ static int simulate(struct spin *s, const struct options *o) {
   struct run r = {.s = s};
   struct expand expand = {0};
   bool has_failed = false, fine = loaded_start(&l, o);
-  l.places = IR_MAX_LIVE;
+  l.process_slots = IR_MAX_LIVE;
   fine = fine && loaded_parse(&l, NULL, 0) && loaded_compile(&l, o, false);
   if (fine) {
     fine = (begin(&r, l.ts, &l) && expand_open(&expand, l.ts, l.budget) &&
@@ -338,19 +339,19 @@ static int simulate(struct spin *s, const struct options *o) {
 /* As in Spin, claims play no part. */
 int spin_simulate(struct spin *s) {
   struct spin_words words = spin_command(s, "sim");
-  const bool by_hand = spin_has(s, SPIN_INTERACTIVE), draws = spin_has(s, SPIN_CHART);
+  const bool is_interactive = spin_has(s, SPIN_INTERACTIVE), draws = spin_has(s, SPIN_CHART);
   spin_add(s, &words, "--claim=none");
   add_chart(s, &words);
-  if (by_hand)
+  if (is_interactive)
     spin_add(s, &words, "--interactive");
-  if (draws && !by_hand && spin_number(s, SPIN_STEPS, 0) > 0)
+  if (draws && !is_interactive && spin_number(s, SPIN_STEPS, 0) > 0)
     spin_add(s, &words, "--steps=%s", s->set[SPIN_STEPS]);
-  if (draws && !by_hand && spin_has(s, SPIN_SEED))
+  if (draws && !is_interactive && spin_has(s, SPIN_SEED))
     spin_add(s, &words, "--seed=%s", s->set[SPIN_SEED]);
   const struct options *o = spin_options(s, words, NULL);
   if (o == NULL)
     return SPIN_FAILED;
-  if (by_hand || draws)
+  if (is_interactive || draws)
     return command_sim(o) > 1 ? SPIN_FAILED : 0;
   return simulate(s, o);
 }

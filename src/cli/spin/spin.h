@@ -24,8 +24,8 @@ enum spin_setting {
   SPIN_IGNORED,
   SPIN_REFUSED,
   /* Repeatable; the value is an option of Cairn's. */
-  SPIN_READING, /* for every command that reads the model */
-  SPIN_C_MACRO, /* for its embedded C, if it has any */
+  SPIN_MODEL_OPTION, /* for every command that reads the model */
+  SPIN_C_MACRO,      /* for its embedded C, if it has any */
   /* What to do. */
   SPIN_HELP,
   SPIN_VERSION,
@@ -36,7 +36,7 @@ enum spin_setting {
   SPIN_TRAIL,
   SPIN_SUFFIX,
   SPIN_FORMULA,
-  SPIN_FORMULA_IN,
+  SPIN_FORMULA_PATH,
   SPIN_INTERACTIVE,
   SPIN_CHART,
   /* How to show a run. */
@@ -92,7 +92,7 @@ struct spin {
   char **word;                    /* the arguments, ended by NULL */
   const char *model;              /* the last word; NULL: there is none */
   const char *set[SPIN_SETTINGS]; /* the last value given; "" for a plain flag; NULL if unset */
-  struct spin_words reading, c_macros;
+  struct spin_words model_options, c_macros;
   struct {
     struct given_file *at;
     uint32_t n, capacity;
@@ -104,7 +104,7 @@ static inline bool spin_has(const struct spin *s, enum spin_setting setting) {
 }
 
 static inline bool spin_has_formula(const struct spin *s) {
-  return spin_has(s, SPIN_FORMULA) || spin_has(s, SPIN_FORMULA_IN);
+  return spin_has(s, SPIN_FORMULA) || spin_has(s, SPIN_FORMULA_PATH);
 }
 
 /* flags.c */
@@ -160,8 +160,8 @@ int spin_verify(struct spin *);
 struct spin_search { /* what the search checks */
   const char *claim; /* or NULL */
   bool acceptance, progress;
-  bool skips_ends; /* -a disables the check for invalid end states */
-  bool leaves_out; /* the model has a property that Cairn cannot check */
+  bool skips_ends;    /* -a disables the check for invalid end states */
+  bool has_unchecked; /* the model has a property that Cairn cannot check */
 };
 
 /* Prints the line "pan:1: …", if there is an error. */

@@ -20,18 +20,19 @@ bool spin_process_of(const char *name, struct spin_process *p) {
 bool spin_is_alive(const struct ts_shape *shape, uint32_t i, const uint8_t *state) {
   const struct ts_variable *v = &shape->variable[i];
   return v->is_location && strchr(v->name, '[') != NULL &&
-         ts_is_there(shape, v->first_slot, state);
+         ts_slot_exists(shape, v->first_slot, state);
 }
 
-void spin_print_mover(uint64_t step, const struct spin_process *p, struct ts_place place) {
+void spin_print_mover(uint64_t step, const struct spin_process *p,
+                      struct ts_position position) {
   printf("%3llu:\tproc %2u (%.*s:1) ", (unsigned long long)step, p->pid, p->length, p->type);
-  fail_print_clean(stdout, place.file == NULL ? "-" : place.file);
-  printf(":%u", place.line);
+  fail_print_clean(stdout, position.file == NULL ? "-" : position.file);
+  printf(":%u", position.line);
 }
 
 uint32_t spin_channel_number(const struct ts_shape *shape, const char *name,
                              const uint8_t *state) {
-  for (uint32_t n = 1, index; (index = ts_channel_numbered(shape, n, state)) != TS_NONE; n++)
+  for (uint32_t n = 1, index; (index = ts_find_channel(shape, n, state)) != TS_NONE; n++)
     if (strcmp(ts_notes(shape)->channel[index].name, name) == 0)
       return n;
   return 0;
@@ -76,8 +77,8 @@ void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
   for (uint32_t i = 0; i < shape->n_slots && (which.globals || which.locals); i++) {
     const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
     struct value value;
-    if (v->is_location || !value_read(shape, i, state, &value) || value.is_own ||
-        (v->place.file == NULL && !value.is_channel))
+    if (v->is_location || !value_read(shape, i, state, &value) || value.is_own_channel ||
+        (v->position.file == NULL && !value.is_channel))
       continue;
     const bool is_local = spin_channel_name(value.name) != value.name;
     if (!(is_local ? which.locals : which.globals) ||
@@ -90,16 +91,16 @@ void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
 }
 
 /* The source position of a statement that leaves the location, or else that of the process. */
-static struct ts_place place_of(const struct ts_shape *shape, const struct ts_variable *v,
-                                const char *location) {
+static struct ts_position position_of(const struct ts_shape *shape, const struct ts_variable *v,
+                                      const char *location) {
   for (uint32_t a = 0; a < shape->n_actions; a++)
     for (uint32_t i = 0; i < shape->action[a].n_movers; i++) {
       const struct ts_mover *m = &shape->action[a].mover[i];
       if (m->from != NULL && strcmp(m->from, location) == 0 &&
           strcmp(steps_mover(shape, m), v->name) == 0)
-        return m->place;
+        return m->position;
     }
-  return v->place;
+  return v->position;
 }
 
 void spin_print_final(const struct ts_shape *shape, const uint8_t *state, uint64_t step,
@@ -119,7 +120,7 @@ void spin_print_final(const struct ts_shape *shape, const uint8_t *state, uint64
     const uint32_t at = (uint32_t)ts_value(&shape->slot[v->first_slot], state);
     const char *location = at < v->n_values && v->values[at] != NULL ? v->values[at] : "";
     const bool may_end = strcmp(location, "-end-") == 0 || strncmp(location, "end", 3) == 0;
-    spin_print_mover(step, &p, place_of(shape, v, location));
+    spin_print_mover(step, &p, position_of(shape, v, location));
     printf(" (state %u)%s\n", at + 1, may_end ? " <valid end state>" : "");
     spin_print_values(shape, state, (struct spin_values){.locals = locals, .process = v->name});
   }

@@ -16,7 +16,7 @@ bool spin_process_of(const char *name, struct spin_process *);
 /* True if variable `i` is the location of a process that exists in the state. */
 bool spin_is_alive(const struct ts_shape *, uint32_t i, const uint8_t *state);
 /* Prints "  7:\tproc  1 (P:1) file:3". */
-void spin_print_mover(uint64_t step, const struct spin_process *, struct ts_place);
+void spin_print_mover(uint64_t step, const struct spin_process *, struct ts_position);
 /* The number of the channel of this name in the state; 0: there is none. */
 uint32_t spin_channel_number(const struct ts_shape *, const char *name, const uint8_t *state);
 /* A channel's name without its process. */

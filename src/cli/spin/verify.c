@@ -31,7 +31,7 @@ struct verification {
 static const struct claim *named_claim(const struct ir_model *model, const char *name) {
   for (uint32_t i = 0; i < model->claims.n; i++) {
     const struct claim *claim = &model->claims.at[i];
-    if (!claim_is_label(claim) && claim_is_called(claim, name))
+    if (!claim_is_label(claim) && claim_has_name(claim, name))
       return claim;
   }
   return NULL;
@@ -43,7 +43,7 @@ static bool begins_with(const char *text, const char *start) {
 
 /* Warns of properties that pan would check and Cairn cannot. Returns how many of them are
  * claims. */
-static uint32_t note_unchecked(struct verification *v, const struct ir_model *model,
+static uint32_t warn_unchecked(struct verification *v, const struct ir_model *model,
                                bool needs_claims) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < model->n_unchecked; i++) {
@@ -53,7 +53,7 @@ static uint32_t note_unchecked(struct verification *v, const struct ir_model *mo
     if (is_claim && !needs_claims)
       continue;
     printf("warning: Cairn cannot check %s\n", what);
-    v->search.leaves_out = true;
+    v->search.has_unchecked = true;
   }
   return n;
 }
@@ -64,7 +64,7 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
   const char *name = s->set[SPIN_CLAIM];
   const struct claim *named = name == NULL ? NULL : named_claim(l->model, name);
   const bool has_none = spin_has(s, SPIN_NO_CLAIM) || spin_has(s, SPIN_NP);
-  uint32_t n = note_unchecked(v, l->model, !has_none && named == NULL);
+  uint32_t n = warn_unchecked(v, l->model, !has_none && named == NULL);
   for (uint32_t i = 0; i < l->model->claims.n; i++) {
     const struct claim *c = &l->model->claims.at[i];
     v->has_accept_labels |= c->kind == CLAIM_ACCEPTANCE;
@@ -146,7 +146,7 @@ static bool choose_cycles(struct verification *v) {
     puts("warning: non-progress claim requires -l flag to fully verify");
   if (v->trace_accepts && v->search.acceptance) {
     puts("warning: Cairn cannot check accept labels in a trace");
-    v->search.leaves_out = true;
+    v->search.has_unchecked = true;
   }
   if (v->claim_has_cycles && !v->search.acceptance)
     puts("warning: never claim + accept labels requires -a flag to fully verify");
@@ -231,7 +231,7 @@ static void add_store(struct spin *s, struct spin_words *words) {
 
 /* ---- searching ---- */
 
-static void say_written(const char *path) {
+static void print_written(const char *path) {
   fputs("pan: wrote ", stdout);
   fail_print_clean(stdout, path);
   fputc('\n', stdout);
@@ -253,10 +253,10 @@ static struct driver *search_with(struct verification *v, FILE *messages) {
   const struct driver_request request = {
       .options = o,
       .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
-      .manner = {.skips_cycles = !v->search.acceptance && !v->search.progress,
-                 .trail_stem = source_base_name(s->model),
-                 .trail_suffix = spin_has(s, SPIN_SUFFIX) ? s->set[SPIN_SUFFIX] : "trail",
-                 .trail_written = say_written}};
+      .mode = {.skips_cycles = !v->search.acceptance && !v->search.progress,
+               .trail_stem = source_base_name(s->model),
+               .trail_suffix = spin_has(s, SPIN_SUFFIX) ? s->set[SPIN_SUFFIX] : "trail",
+               .trail_written = print_written}};
   struct driver *d = driver_run(&request);
   o->messages = stderr;
   if (d == NULL)
@@ -268,16 +268,16 @@ static struct driver *search_with(struct verification *v, FILE *messages) {
  * exact default store. */
 static struct driver *search(struct verification *v) {
   struct spin *s = v->s;
-  char *said = NULL;
+  char *messages = NULL;
   size_t size = 0;
-  FILE *held = spin_has(s, SPIN_STORE) ? open_memstream(&said, &size) : NULL;
-  struct driver *d = search_with(v, held != NULL ? held : stderr);
-  if (held == NULL)
+  FILE *buffer = spin_has(s, SPIN_STORE) ? open_memstream(&messages, &size) : NULL;
+  struct driver *d = search_with(v, buffer != NULL ? buffer : stderr);
+  if (buffer == NULL)
     return d;
   const bool is_refused = d != NULL && driver_result(d)->outcome->verdict == OUTCOME_REJECTED;
-  if (fclose(held) == 0 && !is_refused)
-    fputs(said, stderr);
-  free(said);
+  if (fclose(buffer) == 0 && !is_refused)
+    fputs(messages, stderr);
+  free(messages);
   if (!is_refused)
     return d;
   driver_close(d);
@@ -298,8 +298,7 @@ static int report(const struct verification *v, struct driver *d) {
   if (outcome->result == NULL || outcome->verdict == OUTCOME_REJECTED)
     return SPIN_FAILED;
   spin_print_error(outcome);
-  if (!spin_has(v->s, SPIN_ALL_TRAILS) && errors > 0 &&
-      outcome->result->figures.errors >= errors)
+  if (!spin_has(v->s, SPIN_ALL_TRAILS) && errors > 0 && outcome->result->stats.errors >= errors)
     driver_write_trail(d);
   spin_print_summary(v->s, &v->search, outcome);
   return 0;

@@ -12,7 +12,7 @@ static const struct {
   uint64_t values; /* 0: all */
   unsigned heeds;
   bool mild;
-} heeded[] = {
+} requirements[] = {
     {OPTION_DEFINE, 0, LANGUAGE_DEFINES, true},
     {OPTION_SEND_FULL, 0, LANGUAGE_CHANNELS, true},
     {OPTION_END_QUEUES, 0, LANGUAGE_CHANNELS, true},
@@ -34,22 +34,22 @@ static const struct {
 };
 
 bool applicable_is_ignored(const struct loaded *l, enum option option) {
-  for (uint32_t i = 0; i < sizeof heeded / sizeof *heeded; i++)
-    if (heeded[i].option == option && heeded[i].values == 0 && heeded[i].mild)
-      return !(l->language->heeds & heeded[i].heeds);
+  for (uint32_t i = 0; i < sizeof requirements / sizeof *requirements; i++)
+    if (requirements[i].option == option && requirements[i].values == 0 && requirements[i].mild)
+      return !(l->language->supports & requirements[i].heeds);
   return false;
 }
 
 /* The analyses behind the reductions cannot see what embedded C does, so the reductions are
  * switched off: silently, if --reduce auto chose them. */
-static void heed_embedded(struct loaded *l) {
+static void check_embedded(struct loaded *l) {
   if (l->model == NULL)
     return;
   if (l->model->embedded == NULL) {
     if (l->how.n_links > 0)
       fputs("warning: --link has no effect: there is no embedded C in the model\n",
             l->o->messages);
-    if (l->o->value[OPTION_ALLOW_C].given && (l->language->heeds & LANGUAGE_SPIN))
+    if (l->o->value[OPTION_ALLOW_C].given && (l->language->supports & LANGUAGE_SPIN))
       fputs("warning: --allow-c has no effect: there is no embedded C in the model\n",
             l->o->messages);
     return;
@@ -58,7 +58,7 @@ static void heed_embedded(struct loaded *l) {
     fprintf(l->o->messages,
             "warning: --reduce merge, --reduce dead and their checks have no effect in "
             "models with embedded C\n");
-  if (l->names_choosing)
+  if (l->names_por)
     fputs("warning: --reduce por has no effect in models with embedded C: Cairn cannot tell "
           "which variables the C code reads and writes\n",
           l->o->messages);
@@ -66,61 +66,61 @@ static void heed_embedded(struct loaded *l) {
 }
 
 /* Why ir_control() provides no facts for partial order reduction, or NULL. */
-static const char *why_uncontrolled(const struct ir_model *m) {
+static const char *why_no_por(const struct ir_model *m) {
   return m->synchronous     ? "all its processes move at once"
          : m->uses_priority ? "it uses process priorities"
          : m->uses_last     ? "it uses _last, which each step changes"
                             : NULL;
 }
 
-static void heed_control(const struct loaded *l) {
-  const struct net_model *net = l->ts == NULL ? NULL : net_model_if(l->ts);
-  if (net != NULL && net->net->has_priorities && l->names_choosing)
+static void check_control(const struct loaded *l) {
+  const struct net_model *net = l->ts == NULL ? NULL : net_model_or_null(l->ts);
+  if (net != NULL && net->net->has_priorities && l->names_por)
     fputs("warning: --reduce por has no effect in this model: it has priorities\n",
           l->o->messages);
   if (net != NULL && net->net->unmodelled == NULL && l->o->value[OPTION_UNDERLYING_NET].given)
     fputs("warning: --underlying-net has no effect: Cairn models all of this net\n",
           l->o->messages);
   const struct ir_model *m = l->model;
-  if (m == NULL || m->embedded != NULL || !l->names_choosing)
+  if (m == NULL || m->embedded != NULL || !l->names_por)
     return;
-  const char *why = why_uncontrolled(m);
+  const char *why = why_no_por(m);
   if (why != NULL)
     fprintf(l->o->messages, "warning: --reduce por has no effect in this model: %s\n", why);
 }
 
 /* Why the model's embedded C rules out the requested checkpoint, or NULL. */
-static const char *why_unsaved(const struct loaded *l) {
+static const char *why_no_checkpoint(const struct loaded *l) {
   const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
   const bool saves = l->o->value[OPTION_CHECKPOINT].given || l->o->value[OPTION_RESUME].given;
   if (saves && c != NULL && (c->uses & IR_PUTRAIL))
     return "models that call putrail() cannot be searched with --checkpoint and --resume: a "
            "checkpoint does not save the number of the next trail";
-  for (uint32_t k = 0; saves && c != NULL && k < c->kept.n; k++)
-    if (c->kept.at[k].is_unmatched)
+  for (uint32_t k = 0; saves && c != NULL && k < c->c_states.n; k++)
+    if (c->c_states.at[k].is_unmatched)
       return "models with \"UnMatched\" memory cannot be searched with --checkpoint and "
              "--resume: a checkpoint does not save that memory";
   return NULL;
 }
 
 const char *applicable_to_language(struct loaded *l) {
-  bool heeds = l->language->heeds & LANGUAGE_STATEMENTS;
-  l->reductions = heeds || l->names_reductions ? l->reductions : 0;
-  if (l->reductions != 0 && !heeds)
+  bool is_supported = l->language->supports & LANGUAGE_STATEMENTS;
+  l->reductions = is_supported || l->names_reductions ? l->reductions : 0;
+  if (l->reductions != 0 && !is_supported)
     fprintf(
         l->o->messages,
         "warning: --reduce merge and --reduce dead have no effect in models of the language "
         "%s\n",
         l->language->name);
-  for (uint32_t i = 0; i < sizeof heeded / sizeof *heeded; i++) {
-    const struct option_entry *e = options_entry(heeded[i].option);
-    const struct option_value *v = &l->o->value[heeded[i].option];
+  for (uint32_t i = 0; i < sizeof requirements / sizeof *requirements; i++) {
+    const struct option_entry *e = options_entry(requirements[i].option);
+    const struct option_value *v = &l->o->value[requirements[i].option];
     const uint64_t values = e->kind == OPTION_CHOICE ? UINT64_C(1) << v->number : v->number;
-    const bool some = heeded[i].values != 0;
-    if (!v->given || (l->language->heeds & heeded[i].heeds) ||
-        (some && !(values & heeded[i].values)))
+    const bool some = requirements[i].values != 0;
+    if (!v->given || (l->language->supports & requirements[i].heeds) ||
+        (some && !(values & requirements[i].values)))
       continue;
-    if (!heeded[i].mild)
+    if (!requirements[i].mild)
       return arena_printf(l->arena,
                           "--%s%s%s has no effect in models of the language %s: leave it out",
                           e->name, some ? " " : "", some ? v->text : "", l->language->name);
@@ -131,14 +131,14 @@ const char *applicable_to_language(struct loaded *l) {
 }
 
 const char *applicable_to_model(struct loaded *l) {
-  heed_embedded(l);
-  heed_control(l);
-  return why_unsaved(l);
+  check_embedded(l);
+  check_control(l);
+  return why_no_checkpoint(l);
 }
 
 void applicable_to_code(const struct loaded *l) {
-  if (l->names_choosing && !l->is_silent && l->ts->shape->control == NULL &&
-      l->model->embedded == NULL && why_uncontrolled(l->model) == NULL)
+  if (l->names_por && !l->is_silent && l->ts->shape->control == NULL &&
+      l->model->embedded == NULL && why_no_por(l->model) == NULL)
     fputs(
         "warning: --reduce por has no effect in this model: its atomic sequences are too long "
         "to analyse\n",

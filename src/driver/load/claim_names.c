@@ -7,23 +7,23 @@
 #include <string.h>
 
 bool claim_names_given(const struct options *o, const struct claim *claim) {
-  return options_gives(o, OPTION_CLAIM, claim->name) ||
-         (claim->alias != NULL && options_gives(o, OPTION_CLAIM, claim->alias));
+  return options_has_value(o, OPTION_CLAIM, claim->name) ||
+         (claim->alias != NULL && options_has_value(o, OPTION_CLAIM, claim->alias));
 }
 
 bool claim_names_has(const struct ir_model *model, const char *name) {
   for (uint32_t i = 0; i < model->claims.n; i++)
-    if (claim_is_called(&model->claims.at[i], name))
+    if (claim_has_name(&model->claims.at[i], name))
       return true;
-  for (uint32_t i = 0; i < model->unasked.n; i++)
-    if (strcmp(model->unasked.at[i], name) == 0)
+  for (uint32_t i = 0; i < model->unselected.n; i++)
+    if (strcmp(model->unselected.at[i], name) == 0)
       return true;
   return false;
 }
 
 static bool has_claim(const struct ts_shape *shape, const char *name) {
   for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (claim_is_called(&shape->claim[i], name))
+    if (claim_has_name(&shape->claim[i], name))
       return true;
   for (uint32_t i = 0; i < shape->n_unchecked; i++)
     if (strstr(shape->unchecked[i], name) != NULL)
@@ -35,12 +35,13 @@ static bool has_claim(const struct ts_shape *shape, const char *name) {
 static const char *known_names(struct arena *arena, const struct ts_shape *shape) {
   const struct ts_notes *notes = ts_notes(shape);
   const char *names = "";
-  for (uint32_t i = 0; i < shape->n_claims + notes->n_unasked; i++) {
-    const bool asked = i < shape->n_claims;
-    if (asked && (claim_is_label(&shape->claim[i]) || shape->claim[i].is_asked))
+  for (uint32_t i = 0; i < shape->n_claims + notes->n_unselected; i++) {
+    const bool is_selected = i < shape->n_claims;
+    if (is_selected && (claim_is_label(&shape->claim[i]) || shape->claim[i].is_requested))
       continue;
     names = arena_printf(arena, "%s%s%s", names, *names == '\0' ? "" : ", ",
-                         asked ? shape->claim[i].name : notes->unasked[i - shape->n_claims]);
+                         is_selected ? shape->claim[i].name
+                                     : notes->unselected[i - shape->n_claims]);
   }
   return names;
 }

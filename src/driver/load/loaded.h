@@ -29,16 +29,16 @@ struct loaded {
   unsigned reductions; /* of the model (enum ir_reduction), set before loaded_compile() */
   enum ts_merging merging;
   bool names_reductions;      /* the user named `merge` or `dead` */
-  bool names_choosing;        /* the user named partial order reduction */
+  bool names_por;             /* the user named partial order reduction */
   bool merges_unless_counted; /* drop IR_MERGE if a claim may count steps */
   unsigned checked;           /* the reductions whose facts --check tests */
-  uint32_t places;            /* set before loaded_compile(); 0: automatic */
+  uint32_t process_slots;     /* set before loaded_compile(); 0: automatic */
   double parse_seconds, compile_seconds;
   bool ignores_deadline; /* neither --time nor a signal cuts the compilation short */
   bool is_silent;        /* failures are not printed */
   int status;            /* after a failure: the exit status */
   const char *why;       /* and the message */
-  char said[600];        /* holds `why`, so that failing needs no allocation */
+  char message[600];     /* holds `why`, so that failing needs no allocation */
 };
 
 #endif

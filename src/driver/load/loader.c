@@ -23,7 +23,7 @@
 #include <unistd.h>
 #include <xxhash.h>
 
-void loaded_say(const struct loaded *l, const struct diag *diag) {
+void loaded_print_diag(const struct loaded *l, const struct diag *diag) {
   const uint64_t how = l->o->value[OPTION_DIAGNOSTICS].number;
   if (how == OPTIONS_DIAGNOSTICS_GCC)
     diag_print_lines(diag, l->o->messages);
@@ -47,14 +47,14 @@ bool loaded_fail(struct loaded *l, int status, const char *format, ...) {
   va_list list;
   va_start(list, format);
   /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it was begun one line above */
-  vsnprintf(l->said, sizeof l->said, format, list);
+  vsnprintf(l->message, sizeof l->message, format, list);
   va_end(list);
   l->status = status;
-  l->why = l->said;
+  l->why = l->message;
   if (l->is_silent)
     return false;
   fprintf(l->o->messages, "%serror:%s ", style_on(l->color, STYLE_BAD), style_off(l->color));
-  fail_print_clean(l->o->messages, l->said);
+  fail_print_clean(l->o->messages, l->message);
   fputc('\n', l->o->messages);
   return false;
 }
@@ -69,16 +69,16 @@ static bool fail_cut(struct loaded *l) {
 }
 
 /* The step's jump buffer is about to go out of scope, so the arena's guard is removed. */
-bool loaded_spent(struct loaded *l) {
+bool loaded_exhausted(struct loaded *l) {
   if (l->arena != NULL)
     arena_guard(l->arena, NULL);
-  return phase_end() ? fail_cut(l) : loaded_fail(l, 3, LOADED_SPENT);
+  return phase_end() ? fail_cut(l) : loaded_fail(l, 3, LOADED_NO_MEMORY);
 }
 
 /* Checks --memory, since exceeding the machine's memory gets the process killed without a
  * verdict. More than the total is an error. More than is free only causes a warning, because
  * that may change. */
-static bool is_there(struct loaded *l, uint64_t wanted) {
+static bool check_memory(struct loaded *l, uint64_t wanted) {
   uint64_t available = machine_free_memory(""), all = machine_total_memory("");
   if (wanted > all)
     return loaded_fail(l, 2, "--memory is %s, but this machine has %s", number_bytes(wanted).at,
@@ -90,18 +90,18 @@ static bool is_there(struct loaded *l, uint64_t wanted) {
 }
 
 /* The memory, besides the program's own, needed to compile and search a small Promela model. */
-#define LOADED_LEAST  ((uint64_t)1 << 20)
+#define LOADED_MIN_BYTES    ((uint64_t)1 << 20)
 /* The memory, besides the program's own, in a budget that had to be raised. */
-#define LOADED_RAISED ((uint64_t)2 << 20)
+#define LOADED_RAISED_BYTES ((uint64_t)2 << 20)
 
 /* Raises a budget that is too small for any model. NULL if memory ran out. */
 static struct budget *open_budget(const struct options *o) {
   struct budget *budget = budget_open(o->value[OPTION_MEMORY].number);
   if (budget == NULL || !o->value[OPTION_MEMORY].given ||
-      budget_used_all(budget) + LOADED_LEAST <= budget_limit(budget))
+      budget_used_all(budget) + LOADED_MIN_BYTES <= budget_limit(budget))
     return budget;
   const uint64_t own = budget_used_all(budget), limit = budget_limit(budget);
-  const unsigned long long mib = ((own + LOADED_RAISED) >> 20) + 1;
+  const unsigned long long mib = ((own + LOADED_RAISED_BYTES) >> 20) + 1;
   budget_close(budget);
   fprintf(o->messages,
           "warning: --memory %s is too small: the program itself needs %s; raised to %lluM\n",
@@ -125,7 +125,7 @@ static enum native_compiler compiler_of(const struct options *o) {
   return compiler[o->value[OPTION_COMPILER].number];
 }
 
-void loaded_read_how(struct loaded *l, const struct options *o) {
+void loaded_read_options(struct loaded *l, const struct options *o) {
   const struct option_value *v = o->value;
   l->how.define = texts(l, o, OPTION_DEFINE, &l->how.n_defines);
   l->how.include = texts(l, o, OPTION_INCLUDE, &l->how.n_includes);
@@ -147,37 +147,37 @@ void loaded_read_how(struct loaded *l, const struct options *o) {
 
 /* Registers the in-memory files of the options. source_read() prefers a source in an outer
  * arena to the file of the same name. */
-static void stand_in_for_files(struct loaded *l) {
+static void register_files(struct loaded *l) {
   for (uint32_t i = 0; i < l->o->n_files; i++) {
     const struct given_file *file = &l->o->file[i];
     struct source *source = source_make(l->arena, file->name, file->text, file->length);
     source->earlier = *arena_sources(l->arena);
     *arena_sources(l->arena) = source;
   }
-  struct arena *inner = arena_inside(l->arena);
+  struct arena *inner = arena_open_nested(l->arena);
   arena_guard(inner, arena_guard(l->arena, NULL));
   l->arena = inner;
 }
 
 bool loaded_start(struct loaded *l, const struct options *o) {
   *l = (struct loaded){.path = o->operand[0], .o = o, .color = loaded_color(o, o->messages)};
-  if (o->value[OPTION_MEMORY].given && !is_there(l, o->value[OPTION_MEMORY].number))
+  if (o->value[OPTION_MEMORY].given && !check_memory(l, o->value[OPTION_MEMORY].number))
     return false;
   l->budget = open_budget(o);
   if (l->budget == NULL)
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   /* The one allocation without a guard: there is no arena to guard yet. */
   l->arena = arena_open(l->budget, BUDGET_MODEL);
   if (l->arena == NULL)
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   jmp_buf at;
   if (setjmp(at) != 0)
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   arena_guard(l->arena, &at);
   if (o->n_files > 0)
-    stand_in_for_files(l);
+    register_files(l);
   l->diag = diag_open(l->arena);
-  loaded_read_how(l, o);
+  loaded_read_options(l, o);
   arena_guard(l->arena, NULL);
   return true;
 }
@@ -220,28 +220,29 @@ static bool read_source(struct loaded *l) {
 /* Opens a model whose language builds the transition system itself. */
 static bool open_all(struct loaded *l, const char *const *invariant, uint32_t n) {
   uint32_t all = n + l->n_measures;
-  struct language_question *question = ARENA_ARRAY(l->arena, all, struct language_question);
+  struct language_expression *expression =
+      ARENA_ARRAY(l->arena, all, struct language_expression);
   for (uint32_t i = 0; i < all; i++) {
     const char *text = i < n ? invariant[i] : l->measure[i - n];
-    question[i].is_measure = i >= n;
-    question[i].source = source_make(l->arena, i < n ? "--invariant" : "expression", text,
-                                     (uint32_t)strlen(text));
+    expression[i].is_measure = i >= n;
+    expression[i].source = source_make(l->arena, i < n ? "--invariant" : "expression", text,
+                                       (uint32_t)strlen(text));
   }
-  if (l->places > 0 && !l->o->value[OPTION_TOKEN_BITS].given && l->how.token_bits == 8)
-    l->how.widened = l->places > 16 ? 32 : 16;
-  l->ts = l->language->open(l->arena, l->diag, l->source, &l->how, question, all);
+  if (l->process_slots > 0 && !l->o->value[OPTION_TOKEN_BITS].given && l->how.token_bits == 8)
+    l->how.widened = l->process_slots > 16 ? 32 : 16;
+  l->ts = l->language->open(l->arena, l->diag, l->source, &l->how, expression, all);
   return l->ts != NULL;
 }
 
-bool loaded_open_again(struct loaded *l, const char *const *invariant, uint32_t n) {
-  struct diag *said = l->diag;
+bool loaded_reopen(struct loaded *l, const char *const *invariant, uint32_t n) {
+  struct diag *saved_diag = l->diag;
   jmp_buf at;
   if (setjmp(at) != 0)
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   arena_guard(l->arena, &at);
   l->diag = diag_open(l->arena);
   bool fine = open_all(l, invariant, n);
-  l->diag = said;
+  l->diag = saved_diag;
   arena_guard(l->arena, NULL);
   return fine;
 }
@@ -285,8 +286,8 @@ static bool parse_all(struct loaded *l, const char *const *invariant, uint32_t n
   if (!loaded_is_compiled(l))
     return open_all(l, invariant, n);
   if (n > 0) { /* otherwise keep those that a trail may have set */
-    l->how.asked = invariant;
-    l->how.n_asked = n;
+    l->how.condition = invariant;
+    l->how.n_conditions = n;
   }
   l->model = l->language->parse(l->arena, l->diag, l->source, &l->how);
   bool fine = l->model != NULL;
@@ -313,7 +314,7 @@ bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
   double begin = clock_now();
   jmp_buf at;
   if (setjmp(at) != 0)
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   arena_guard(l->arena, &at);
   bool fine = read_source(l) && accepts(l, applicable_to_language(l));
   if (fine) {
@@ -322,7 +323,7 @@ bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
     phase_end();
     const char *refusal = applicable_to_model(l);
     fine = fine && accepts(l, refusal);
-    loaded_say(l, l->diag);
+    loaded_print_diag(l, l->diag);
     if (!fine && l->why == NULL) {
       l->status = 2;
       l->why = "the model has errors";
@@ -342,14 +343,14 @@ bool loaded_copy(struct loaded *l, const struct loaded *original, bool ignores_d
   l->compile_seconds = 0;
   l->is_silent = true;
   l->ignores_deadline = ignores_deadline;
-  l->arena = arena_inside(original->arena);
+  l->arena = arena_open_nested(original->arena);
   if (setjmp(at) != 0)
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   arena_guard(l->arena, &at);
   l->diag = diag_open(l->arena);
   if (!ignores_deadline)
     phase_begin(LOADED_GRACE);
-  const bool fine = parse_all(l, l->how.asked, l->how.n_asked);
+  const bool fine = parse_all(l, l->how.condition, l->how.n_conditions);
   phase_end();
   arena_guard(l->arena, NULL);
   l->parse_seconds = clock_now() - begin;
@@ -362,11 +363,11 @@ bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits
   *l = *original;
   l->is_silent = true;
   l->parse_seconds = 0;
-  l->arena = arena_inside(original->arena);
+  l->arena = arena_open_nested(original->arena);
   jmp_buf *const before = arena_guard(original->arena, &at);
   if (setjmp(at) != 0) {
     arena_guard(original->arena, before);
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   }
   struct net_model *wide = net_widen(loaded_net(original), bits, &why);
   arena_guard(original->arena, before);
@@ -379,14 +380,15 @@ void loaded_close_copy(struct loaded *l) {
   arena_close(l->arena);
 }
 
-const char *loaded_why_forward(const struct loaded *l) {
-  if (loaded_net(l) != NULL && net_why_forward(loaded_net(l)->net) != NULL)
-    return net_why_forward(loaded_net(l)->net);
-  return l->native != NULL ? native_unable(l->native) : "its language has no backward steps";
+const char *loaded_why_no_predecessors(const struct loaded *l) {
+  if (loaded_net(l) != NULL && net_why_no_predecessors(loaded_net(l)->net) != NULL)
+    return net_why_no_predecessors(loaded_net(l)->net);
+  return l->native != NULL ? native_no_predecessors(l->native)
+                           : "its language has no backward steps";
 }
 
 const struct net_model *loaded_net(const struct loaded *l) {
-  return l->ts == NULL ? NULL : net_model_if(l->ts);
+  return l->ts == NULL ? NULL : net_model_or_null(l->ts);
 }
 
 uint64_t loaded_hash(const struct loaded *l) {
@@ -398,24 +400,24 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
     return true;
   double begin = clock_now();
   struct native_options options = {.compiler = compiler_of(o),
-                                   .patience = 2,
-                                   .places = l->places,
+                                   .cc_delay = 2,
+                                   .process_slots = l->process_slots,
                                    .report_truncation = report_truncation};
   struct native_failure failure;
   jmp_buf at;
   if (setjmp(at) != 0)
-    return loaded_spent(l);
+    return loaded_exhausted(l);
   arena_guard(l->arena, &at);
   if (!l->ignores_deadline)
     phase_begin(LOADED_GRACE);
   if (l->language->finish != NULL)
     l->language->finish(l->model);
   for (uint32_t i = 0; i < l->model->claims.n && l->merges_unless_counted; i++)
-    if (!l->model->claims.at[i].stutters)
+    if (!l->model->claims.at[i].stutter_invariant)
       l->reductions &= ~(unsigned)IR_MERGE;
   l->model->wants_control = l->wants_control;
   l->model->wants_backward = l->how.backward;
-  l->model->wants_lists = l->how.lists;
+  l->model->wants_lists = l->how.lists_predecessors;
   l->model->reductions = l->reductions;
   l->model->merging = l->merging;
   l->model->checked = l->checked;
@@ -434,7 +436,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   return true;
 }
 
-bool loaded_again(struct loaded *l, const struct options *o, bool report_truncation) {
+bool loaded_recompile(struct loaded *l, const struct options *o, bool report_truncation) {
   native_close(l->native);
   l->native = NULL;
   return loaded_compile(l, o, report_truncation);

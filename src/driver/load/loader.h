@@ -8,11 +8,11 @@
  * failure and returns false. loaded_close() must be called in any case. */
 bool loaded_start(struct loaded *, const struct options *);
 /* Fills `how` from the options. loaded_start() has already done so once. */
-void loaded_read_how(struct loaded *, const struct options *);
+void loaded_read_options(struct loaded *, const struct options *);
 bool loaded_parse(struct loaded *, const char *const *invariant, uint32_t n);
 bool loaded_compile(struct loaded *, const struct options *, bool report_truncation);
 /* Recompiles the model with its current settings. The previous `ts` becomes invalid. */
-bool loaded_again(struct loaded *, const struct options *, bool report_truncation);
+bool loaded_recompile(struct loaded *, const struct options *, bool report_truncation);
 void loaded_close(struct loaded *);
 
 /* Parses a compiled model again, silently and from the same texts, so that it can be compiled
@@ -32,12 +32,12 @@ static inline bool loaded_is_compiled(const struct loaded *l) {
 
 /* Reopens a model that is not compiled, with other invariants. False if memory ran out or,
  * without a message, if they are invalid for this model. */
-bool loaded_open_again(struct loaded *, const char *const *invariant, uint32_t n);
+bool loaded_reopen(struct loaded *, const char *const *invariant, uint32_t n);
 
 /* The net, after loaded_parse(); NULL for other models. */
 const struct net_model *loaded_net(const struct loaded *);
 /* For a model whose predecessors cannot be computed: the reason. */
-const char *loaded_why_forward(const struct loaded *);
+const char *loaded_why_no_predecessors(const struct loaded *);
 
 /* The hash of the model, after loaded_parse(). */
 uint64_t loaded_hash(const struct loaded *);
@@ -49,12 +49,12 @@ const char *const *loaded_invariants(struct loaded *, const struct options *, ui
 bool loaded_fail(struct loaded *, int status, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-#define LOADED_SPENT "the memory budget was reached before the model could run"
+#define LOADED_NO_MEMORY "the memory budget was reached before the model could run"
 /* Fails the current step after it ran out of memory or time. Returns false. */
-bool loaded_spent(struct loaded *);
+bool loaded_exhausted(struct loaded *);
 
 /* Prints diagnostics about the model in the format that --diagnostics selects. */
-void loaded_say(const struct loaded *, const struct diag *);
+void loaded_print_diag(const struct loaded *, const struct diag *);
 
 /* Whether text on this stream is to be coloured. */
 bool loaded_color(const struct options *, FILE *);

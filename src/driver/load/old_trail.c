@@ -23,7 +23,7 @@ static bool matches(const struct trailfile *trail, const struct loaded *l, const
 }
 
 bool old_trail_matches(const struct trailfile *trail, const struct loaded *l) {
-  if (trail->format > 2 || !(l->language->heeds & LANGUAGE_SPIN))
+  if (trail->format > 2 || !(l->language->supports & LANGUAGE_SPIN))
     return false;
   if (l->how.n_claims > 0)
     return matches(trail, l, l->how.claim[0]);

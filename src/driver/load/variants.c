@@ -5,7 +5,8 @@
 
 void variants_open(struct variants *v, struct loaded *l) {
   *v = (struct variants){
-      .first = {.key = {l->reductions, l->wants_control, l->ts->shape->places}, .loaded = l},
+      .first = {.key = {l->reductions, l->wants_control, l->ts->shape->process_slots},
+                .loaded = l},
       .parse_seconds = l->parse_seconds,
       .compile_seconds = l->compile_seconds};
 }
@@ -14,13 +15,13 @@ static bool compile(struct variants *v, struct variant *variant) {
   struct loaded *l = &variant->copy;
   if (!loaded_is_compiled(v->first.loaded))
     return loaded_widen(l, v->first.loaded, variant->key.places);
-  if (!loaded_copy(l, v->first.loaded, v->has_answer))
+  if (!loaded_copy(l, v->first.loaded, v->ignores_deadline))
     return false;
   l->reductions = variant->key.reductions;
   l->merges_unless_counted = false;
   l->wants_control = variant->key.control != 0;
   if (variant->key.places != v->first.key.places)
-    l->places = variant->key.places;
+    l->process_slots = variant->key.places;
   l->model->assumed = variant->assumed;
   const bool fine = loaded_compile(l, l->o, options_warn_truncation(l->o));
   l->model->assumed = NULL;
@@ -41,7 +42,7 @@ static struct variant *add(struct variants *v, struct variant_key key,
   struct variant *variant =
       budget_alloc(v->first.loaded->budget, BUDGET_MODEL, sizeof *variant);
   v->status = 3;
-  snprintf(v->why, sizeof v->why, "%s", LOADED_SPENT);
+  snprintf(v->why, sizeof v->why, "%s", LOADED_NO_MEMORY);
   if (variant == NULL)
     return NULL;
   *variant = (struct variant){

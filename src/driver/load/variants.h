@@ -26,8 +26,8 @@ struct variant {
 };
 
 struct variants {
-  struct variant first; /* the model as it was loaded */
-  bool has_answer;      /* set while compiling for a result that is already known */
+  struct variant first;  /* the model as it was loaded */
+  bool ignores_deadline; /* set while compiling for a result that is already known */
   double parse_seconds, compile_seconds;
   int status; /* after a failure, as in struct loaded */
   char why[600];

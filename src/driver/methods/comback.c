@@ -11,7 +11,7 @@
 struct word {
   const char *name;
   bool number;
-  uint32_t least, most;
+  uint32_t min, max;
 };
 
 enum { CACHE, ANCHORS, HASH, SHORTEN, NUMBERS, FORWARD, BACKWARD, ACTIONS, WORDS };
@@ -70,7 +70,7 @@ static int read_word(const char *text, size_t n, struct search_store_options *st
     if (!word->number || length == n || *digit < '0' || *digit > '9')
       return WORDS;
     unsigned long long number = strtoull(digit, &end, 10);
-    if (end != text + n || number < word->least || number > word->most)
+    if (end != text + n || number < word->min || number > word->max)
       return WORDS;
     set(store, i, (uint32_t)number);
     return i;
@@ -78,8 +78,8 @@ static int read_word(const char *text, size_t n, struct search_store_options *st
   return WORDS;
 }
 
-const char *rebuilding_read(struct arena *arena, const char *text,
-                            struct search_store_options *store) {
+const char *comback_read_options(struct arena *arena, const char *text,
+                                 struct search_store_options *store) {
   const char *at = text + strcspn(text, ":");
   uint32_t seen = 0;
   if (*at == '\0' || at[1] < 'a' || at[1] > 'z')

@@ -8,6 +8,7 @@
 
 /* Parses "NAME:WORD+WORD=N" into the store's options. Returns an error message, or NULL. Text
  * with nothing or a number after the colon is ignored. */
-const char *rebuilding_read(struct arena *, const char *text, struct search_store_options *);
+const char *comback_read_options(struct arena *, const char *text,
+                                 struct search_store_options *);
 
 #endif

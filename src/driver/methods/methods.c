@@ -31,9 +31,9 @@ static bool number(const char **text, const char *ends, uint64_t *value) {
   return true;
 }
 
-static const char *no_such(struct loaded *l, enum option option, const char *text) {
+static const char *unknown_value(struct loaded *l, enum option option, const char *text) {
   char names[300];
-  seams_names(option, names, sizeof names);
+  method_names_list(option, names, sizeof names);
   const char *name = options_entry(option)->name;
   return arena_printf(l->arena, "--%s: unknown value '%.40s'; choose from %s; see --%s help",
                       name, text, names, name);
@@ -42,21 +42,21 @@ static const char *no_such(struct loaded *l, enum option option, const char *tex
 static const char *read_store(struct loaded *l, const struct options *o,
                               struct search_options *search) {
   const struct option_value *v = &o->value[OPTION_STORE];
-  uint64_t few = UINT64_C(64) << 20;
-  uint64_t limit = l->budget == NULL ? 4 * few : budget_limit(l->budget);
-  search->store.moves = strncmp(v->text, "auto", 4) == 0 && strcspn(v->text, ":,") == 4;
-  search->store.kind = search->store.moves ? store_kinds[0] : store_by_name(v->text);
+  uint64_t default_size = UINT64_C(64) << 20;
+  uint64_t limit = l->budget == NULL ? 4 * default_size : budget_limit(l->budget);
+  search->store.migrates = strncmp(v->text, "auto", 4) == 0 && strcspn(v->text, ":,") == 4;
+  search->store.kind = search->store.migrates ? store_kinds[0] : store_by_name(v->text);
   search->store.parameter = (uint32_t)v->number;
   search->store.size = v->size;
   if (search->store.kind == NULL)
-    return no_such(l, OPTION_STORE, v->text);
-  const char *why = rebuilding_read(l->arena, v->text, &search->store);
+    return unknown_value(l, OPTION_STORE, v->text);
+  const char *why = comback_read_options(l->arena, v->text, &search->store);
   if (why != NULL)
     return why;
   l->how.backward |= (search->store.rebuild.variants & STORE_BACKWARD) != 0;
   /* The default budget is most of the machine's memory, which is too much for a table. */
   if (search->store.kind->sized && search->store.size == 0 && !o->value[OPTION_MEMORY].given)
-    search->store.size = few < limit / 4 ? few : limit / 4;
+    search->store.size = default_size < limit / 4 ? default_size : limit / 4;
   return NULL;
 }
 
@@ -72,7 +72,7 @@ static const char *read_order(struct methods *m, struct loaded *l, const char *t
                               struct search_options *search) {
   const struct frontier_kind *kind = frontier_by_name(text);
   if (kind == NULL)
-    return no_such(l, OPTION_ORDER, text);
+    return unknown_value(l, OPTION_ORDER, text);
   const char *rest = text + strlen(kind->name);
   search->order.kind = kind;
   rest += *rest == ':';
@@ -106,9 +106,9 @@ static const char *strategy_in(const char *after_name, const struct frontier_kin
 /* Consumes `word` if it comes next and is followed by a comma or the end. */
 static bool take_word(const char **rest, const char *word) {
   const size_t n = strlen(word);
-  const bool is_there = strncmp(*rest, word, n) == 0 && strcspn(*rest + n, ",") == 0;
-  *rest += is_there ? n : 0;
-  return is_there;
+  const bool matches = strncmp(*rest, word, n) == 0 && strcspn(*rest + n, ",") == 0;
+  *rest += matches ? n : 0;
+  return matches;
 }
 
 /* Parses the settings after a method: the number of states to keep, and the scheme of a
@@ -164,7 +164,7 @@ static const char *read_forget_once(struct methods *m, struct loaded *l, const c
                           kind->name, kind->argument, kind->least, kind->most);
     search->forget.parameter = (uint32_t)n;
   }
-  if ((kind->traits & FORGET_DROPS) && *rest != ':') {
+  if ((kind->traits & FORGET_EVICTS) && *rest != ':') {
     const char *why = NULL;
     search->forget.strategy = &m->strategy;
     return strategy_parse(&m->strategy, strategy_in("", search->order.kind), &why)
@@ -186,7 +186,7 @@ static const char *read_forget(struct methods *m, struct loaded *l, const char *
     return NULL;
   search->forget.kind = forget_by_name(text);
   if (search->forget.kind == NULL)
-    return no_such(l, OPTION_FORGET, text);
+    return unknown_value(l, OPTION_FORGET, text);
   l->how.backward |= (search->forget.kind->traits & FORGET_BACKWARD) != 0;
   if (search->forget.kind->traits & FORGET_ONCE)
     return read_forget_once(m, l, text, rest, search);
@@ -247,17 +247,17 @@ uint32_t methods_threads(const struct options *o) {
 
 bool methods_need_components(const struct options *o) {
   return (o->value[OPTION_PROPERTY].number & OPTIONS_TERMINAL) != 0 ||
-         options_gives(o, OPTION_QUERIES, "Liveness");
+         options_has_value(o, OPTION_QUERIES, "Liveness");
 }
 
 /* The RULES_ flags for what the command requests besides the search options. */
-static unsigned asked(const struct options *o) {
+static unsigned request_flags(const struct options *o) {
   const unsigned runs = RULES_RUNS | (methods_threads(o) > 0 ? RULES_SWARM : 0u);
   const unsigned check = options_checks(o, OPTIONS_POR) ? RULES_CHECKS_POR : RULES_CHECKED;
   return (o->value[OPTION_RUNS].number > 1 ? runs : 0u) |
          (o->value[OPTION_MPI].given ? RULES_RANKS : 0u) |
          (o->value[OPTION_THREADS].number > 1 ? RULES_THREADS : 0u) |
-         (o->value[OPTION_MOVE_AFTER].given ? RULES_MOVE_AFTER : 0u) |
+         (o->value[OPTION_MOVE_AFTER].given ? RULES_MIGRATE_AFTER : 0u) |
          (o->value[OPTION_NO_PARENTS].given ? RULES_NO_PARENTS : 0u) |
          (either(o, OPTION_CHECKPOINT, OPTION_RESUME) ? RULES_CHECKPOINT : 0u) |
          (o->value[OPTION_SELF_CHECK].given ? RULES_CHECKED : 0u) |
@@ -287,7 +287,7 @@ static const char *read_all(struct methods *m, const struct options *o, struct l
   if (why == NULL && v[OPTION_PROGRESS].given)
     why = read_progress(m, l, v[OPTION_PROGRESS].text, search);
   if (why == NULL)
-    why = reducing_read(o, l, search, &m->reduce_text);
+    why = reductions_read(o, l, search, &m->reduce_text);
   return why;
 }
 
@@ -301,7 +301,7 @@ static const char *judge(struct methods *m, const struct options *o, struct load
   *m = (struct methods){.order_expression = TS_NONE, .level = TS_NONE};
   search->store.allow_lossy = o->value[OPTION_ALLOW_LOSSY].given;
   search->limit.visits = o->value[OPTION_MAX_VISITS].number;
-  search->limit.visits_per_state = o->value[OPTION_MAX_VISITS].given ? 0 : METHODS_VISITS;
+  search->limit.visits_per_state = o->value[OPTION_MAX_VISITS].given ? 0 : METHODS_MAX_VISITS;
   search->parallel.partitions = o->value[OPTION_RUNS].number > 1 ? 0 : methods_threads(o);
   const char *why = read_all(m, o, l, search);
   if (why != NULL)
@@ -313,22 +313,23 @@ static const char *judge(struct methods *m, const struct options *o, struct load
                                        [OPTIONS_POR] = 0};
     l->checked = checked[o->value[OPTION_CHECK].number];
   }
-  const unsigned both = l->reductions & l->checked ? RULES_DOUBTED : 0u;
+  const unsigned both = l->reductions & l->checked ? RULES_CHECKS_APPLIED : 0u;
   const unsigned merged = (l->reductions & IR_MERGE) ? RULES_MERGED : 0u;
-  l->how.lists = lists_often(o, search);
+  l->how.lists_predecessors = lists_often(o, search);
   const unsigned pilot = m->pilot.stage == PILOT_NONE ? 0u : RULES_PILOT;
-  m->judged = (struct rules_case){search, asked(o) | merged | both | pilot, memory, NULL};
-  l->merging = search->fairness == SEARCH_UNFAIR ? TS_MERGE_USUAL : TS_MERGE_FAIR;
+  m->combination =
+      (struct rules_case){search, request_flags(o) | merged | both | pilot, memory, NULL};
+  l->merging = search->fairness == SEARCH_UNFAIR ? TS_MERGE_DEFAULT : TS_MERGE_FAIR;
   l->names_reductions = l->reductions != 0;
-  l->names_choosing = l->wants_control && !search->reduce.automatic;
+  l->names_por = l->wants_control && !search->reduce.automatic;
   if (search->reduce.automatic)
-    reducing_choose(l, search, &m->judged);
+    reductions_choose(l, search, &m->combination);
   m->automatic = search->reduce.automatic ? search->reduce.kind : NULL;
-  m->broken = rules_broken(&m->judged);
+  m->broken = rules_broken(&m->combination);
   if (m->broken == NULL)
     return NULL;
-  char *sentence = arena_alloc(l->arena, METHODS_SENTENCE);
-  rules_print(m->broken, &m->judged, sentence, METHODS_SENTENCE);
+  char *sentence = arena_alloc(l->arena, METHODS_MESSAGE_SIZE);
+  rules_print(m->broken, &m->combination, sentence, METHODS_MESSAGE_SIZE);
   return sentence;
 }
 
@@ -338,19 +339,19 @@ const char *methods_read(struct methods *m, const struct options *o, struct load
 }
 
 void methods_judge(struct arena *arena, int argc, char **argv, struct methods_judged *judged) {
-  struct option_given *room = ARENA_ARRAY(arena, (size_t)argc + 1, struct option_given);
+  struct option_given *given = ARENA_ARRAY(arena, (size_t)argc + 1, struct option_given);
   struct options *o = ARENA_NEW(arena, struct options);
   struct search_options *search = ARENA_NEW(arena, struct search_options);
   struct methods *m = ARENA_NEW(arena, struct methods);
   struct loaded l = {.arena = arena};
   *judged = (struct methods_judged){.why = o->problem};
-  if (!options_parse(o, argc, argv, room))
+  if (!options_parse(o, argc, argv, given))
     return;
   uint64_t memory = o->value[OPTION_MEMORY].given ? o->value[OPTION_MEMORY].number : 0;
   const char *cycles = o->value[OPTION_CYCLES].text;
   search->engine = cycles == NULL ? NULL : engine_by_name(cycles);
   judged->why = judge(m, o, &l, search, memory);
-  judged->about = m->judged.search == NULL ? NULL : &m->judged;
+  judged->about = m->combination.search == NULL ? NULL : &m->combination;
   judged->broken = m->broken;
 }
 
@@ -359,7 +360,7 @@ const char *methods_measure(struct methods *m, const struct options *o, struct l
   m->order_measure = m->progress = (struct measure){.ts = ts};
   if (m->order_expression != TS_NONE)
     measure_add_expression(&m->order_measure, m->order_expression);
-  const char *why = reducing_order(o, l, ts, search);
+  const char *why = reductions_order_actions(o, l, ts, search);
   if (why != NULL)
     return why;
   for (uint32_t i = 0; i < m->n_progress; i++)

@@ -9,9 +9,9 @@
 #include "search/forget/strategy.h"
 #include "search/rules.h"
 
-#define METHODS_SENTENCE 500u
+#define METHODS_MESSAGE_SIZE 500u
 /* The average number of visits per state at which a search that forgets gives up. */
-#define METHODS_VISITS   20u
+#define METHODS_MAX_VISITS   20u
 
 struct methods {
   struct strategy strategy;
@@ -23,7 +23,7 @@ struct methods {
   uint32_t first_progress, n_progress; /* likewise, for --progress */
   uint32_t level;                      /* of derived progress, or TS_NONE */
   struct pilot pilot;
-  struct rules_case judged;
+  struct rules_case combination;
   const struct rule *broken; /* the rule that refuses them, or NULL */
 };
 

@@ -18,13 +18,13 @@ static bool observe(void *visitor, const struct search_visited *visited) {
 
 struct confirming {
   struct pilot *pilot;
-  const struct search_options *asked; /* the caller's; its visitor is called too */
+  const struct search_options *original; /* the caller's; its visitor is called too */
 };
 
 static bool confirm(void *visitor, const struct search_visited *visited) {
   const struct confirming *c = visitor;
   if (!observed_add(c->pilot->observed, visited->state, visited->length))
-    return c->asked->visit == NULL || c->asked->visit(c->asked->visitor, visited);
+    return c->original->visit == NULL || c->original->visit(c->original->visitor, visited);
   c->pilot->stage = PILOT_REFUTED;
   return false;
 }
@@ -44,20 +44,20 @@ static void run_pilot(struct pilot *p, const struct ts *ts,
   if (p->states > 0 && (first.limit.states == 0 || p->states < first.limit.states))
     first.limit.states = p->states;
   search_run_once(ts, &first, budget, result);
-  p->cost = (struct search_first){.is_whole = first_is_whole(&first, result),
-                                  .visited = result->figures.visited,
-                                  .events = result->figures.events,
+  p->cost = (struct search_first){.is_complete = first_is_complete(&first, result),
+                                  .visited = result->stats.visited,
+                                  .events = result->stats.events,
                                   .bytes = observed_bytes(p->observed),
-                                  .seconds = result->figures.seconds};
+                                  .seconds = result->stats.seconds};
 }
 
 /* Without memory for the wrapper nothing is assumed, which only keeps more states. */
 static void run_assuming(struct pilot *p, const struct ts *ts,
-                         const struct search_options *asked, struct budget *budget,
+                         const struct search_options *original, struct budget *budget,
                          struct search_result *result) {
   struct ts *wrapped = p->wraps ? assuming_open(ts, p->observed, budget) : NULL;
-  struct confirming confirming = {p, asked};
-  struct search_options options = *asked;
+  struct confirming confirming = {p, original};
+  struct search_options options = *original;
   options.visit = confirm;
   options.visitor = &confirming;
   search_run(wrapped != NULL ? wrapped : ts, &options, budget, result);
@@ -73,14 +73,14 @@ bool pilot_search(struct pilot *p, const struct ts *ts, const struct search_opti
     run_assuming(p, ts, options, budget, result);
   else
     search_run(ts, options, budget, result);
-  if (result->limit == SEARCH_PLACES && stage != PILOT_NONE)
+  if (result->limit == SEARCH_PROCESS_SLOTS && stage != PILOT_NONE)
     p->stage = PILOT_DUE; /* the state layout will change */
   if (p->stage != PILOT_ASSUMED)
     pilot_close(p);
   if (stage != PILOT_NONE) {
-    result->figures.first = p->cost;
-    result->figures.first.is_used = result->figures.first.is_pilot = true;
-    result->figures.first.has_held = p->stage == PILOT_ASSUMED;
+    result->stats.first = p->cost;
+    result->stats.first.is_used = result->stats.first.is_pilot = true;
+    result->stats.first.has_held = p->stage == PILOT_ASSUMED;
   }
-  return p->stage == stage && result->limit != SEARCH_PLACES;
+  return p->stage == stage && result->limit != SEARCH_PROCESS_SLOTS;
 }

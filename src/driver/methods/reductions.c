@@ -16,7 +16,7 @@
 #define NAME_DEAD  "dead"
 
 /* Partial order reduction saves states, and costs little where it has no effect. */
-const struct reduction_kind *reducing_automatic(void) {
+const struct reduction_kind *reductions_automatic(void) {
   uint32_t i = 0;
   while (reduction_kinds[i] != NULL && !(reduction_kinds[i]->traits & REDUCTION_CHOOSES))
     i++;
@@ -35,12 +35,12 @@ static const struct reduction_kind *by_name(const char *name, size_t length) {
 }
 
 /* Parses "always", or the name of the one strategy that is always tried. */
-static bool read_grades(const char *text, const char *end, struct search_reduce_options *r) {
+static bool read_strategy(const char *text, const char *end, struct search_reduce_options *r) {
   const size_t length = (size_t)(end - text);
-  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
-    if (is_word(text, length, search_grade_name((enum search_grade)g)))
-      r->without = ((1u << SEARCH_GRADES) - 1) & ~(1u << g);
-  r->always = r->without != 0 || is_word(text, length, "always");
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
+    if (is_word(text, length, search_strategy_name((enum por_strategy)g)))
+      r->disabled = ((1u << POR_STRATEGIES) - 1) & ~(1u << g);
+  r->always = r->disabled != 0 || is_word(text, length, "always");
   return r->always;
 }
 
@@ -48,17 +48,17 @@ static bool read_grades(const char *text, const char *end, struct search_reduce_
 static bool read_rest(const struct reduction_kind *kind, const char *text, const char *end,
                       struct search_reduce_options *r) {
   char *after;
-  if (kind->most > 0) {
+  if (kind->max_parameter > 0) {
     if (*text != ':' || text[1] < '0' || text[1] > '9')
       return false;
     unsigned long number = strtoul(text + 1, &after, 10);
     r->parameter = number > UINT32_MAX ? UINT32_MAX : (uint32_t)number;
     text = after;
   }
-  if ((kind->traits & REDUCTION_CHOOSES) && *text == ':' && read_grades(text + 1, end, r))
+  if ((kind->traits & REDUCTION_CHOOSES) && *text == ':' && read_strategy(text + 1, end, r))
     return true;
   bool forced = is_word(text, (size_t)(end - text), ":force");
-  if (forced && r->beside != NULL && kind == r->kind)
+  if (forced && r->secondary != NULL && kind == r->kind)
     return false; /* :force belongs to the other reduction */
   r->forced |= forced;
   return forced || text == end;
@@ -74,10 +74,10 @@ static const struct reduction_kind *add_kind(const struct reduction_kind *kind,
     r->kind = kind;
   else if (chooses == is_first)
     return r->kind;
-  else if (r->beside != NULL)
-    return r->beside;
+  else if (r->secondary != NULL)
+    return r->secondary;
   else {
-    r->beside = chooses ? r->kind : kind;
+    r->secondary = chooses ? r->kind : kind;
     r->kind = chooses ? kind : r->kind;
   }
   return NULL;
@@ -89,10 +89,10 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
   size_t length = (size_t)(end - word), name = strcspn(word, ":,");
   int shown = length > 60 ? 60 : (int)length;
   bool is_auto = is_word(word, length, NAME_AUTO);
-  const struct reduction_kind *kind = is_auto ? reducing_automatic() : by_name(word, name);
+  const struct reduction_kind *kind = is_auto ? reductions_automatic() : by_name(word, name);
   search->reduce.automatic |= is_auto;
   char names[300];
-  seams_names(OPTION_REDUCE, names, sizeof names);
+  method_names_list(OPTION_REDUCE, names, sizeof names);
   if (kind == NULL)
     return arena_printf(l->arena, "unknown reduction '%.*s'; choose from %s; see --reduce help",
                         shown, word, names);
@@ -104,25 +104,25 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
   if (other != NULL)
     return arena_printf(l->arena, "--reduce %s and %s cannot be combined: choose one",
                         other->name, kind->name);
-  if (search->reduce.automatic && search->reduce.beside != NULL)
+  if (search->reduce.automatic && search->reduce.secondary != NULL)
     return arena_printf(l->arena,
                         "--reduce auto cannot be combined with %s: use --reduce %s,%s, or "
                         "leave out one of them",
-                        search->reduce.beside->name, search->reduce.kind->name,
-                        search->reduce.beside->name);
+                        search->reduce.secondary->name, search->reduce.kind->name,
+                        search->reduce.secondary->name);
   l->wants_control |= (kind->traits & REDUCTION_CHOOSES) != 0;
   if (read_rest(kind, word + name, end, &search->reduce))
     return NULL;
-  if (kind->most > 0)
+  if (kind->max_parameter > 0)
     return arena_printf(l->arena, "--reduce %.*s: write %s:N, with N from %u to %u", shown,
-                        word, kind->name, kind->least, kind->most);
+                        word, kind->name, kind->min_parameter, kind->max_parameter);
   if (kind->traits & REDUCTION_CHOOSES)
     return arena_printf(
         l->arena, "--reduce %.*s: expected :always, :alone, :chosen or :stubborn after %s",
         shown, word, kind->name);
   return arena_printf(l->arena, "--reduce %.*s: %s after %s: leave it out", shown, word,
-                      kind->traits & REDUCTION_LOSES ? "only :force is allowed"
-                                                     : "no argument is allowed",
+                      kind->traits & REDUCTION_MAY_LOSE ? "only :force is allowed"
+                                                        : "no argument is allowed",
                       kind->name);
 }
 
@@ -142,7 +142,7 @@ static const char *read_word(struct loaded *l, const char *word, const char *end
 }
 
 /* True if the list contains this word and at least one more. */
-static bool has_beside(const char *list, const char *word) {
+static bool has_with_others(const char *list, const char *word) {
   size_t n = strlen(word);
   for (const char *at = list; at != NULL; at = strchr(at, ',')) {
     at += *at == ',';
@@ -161,12 +161,12 @@ static bool is_repeated(const char *list, const char *word, const char *end) {
   return false;
 }
 
-const char *reducing_read(const struct options *o, struct loaded *l,
-                          struct search_options *search, const char **text) {
+const char *reductions_read(const struct options *o, struct loaded *l,
+                            struct search_options *search, const char **text) {
   uint32_t cursor = 0;
   for (const char *list; (list = options_next(o, OPTION_REDUCE, &cursor)) != NULL;) {
     *text = *text == NULL ? list : arena_printf(l->arena, "%s,%s", *text, list);
-    if (has_beside(*text, NAME_NONE))
+    if (has_with_others(*text, NAME_NONE))
       return "--reduce none cannot be combined with a reduction: leave out one of them";
   }
   const bool checks_por = options_checks(o, OPTIONS_POR);
@@ -180,7 +180,7 @@ const char *reducing_read(const struct options *o, struct loaded *l,
     at = *end == ',' ? end + 1 : NULL;
   }
   if (checks_por &&
-      (search->reduce.kind != reducing_automatic() || search->reduce.beside != NULL))
+      (search->reduce.kind != reductions_automatic() || search->reduce.secondary != NULL))
     return "--check por needs partial order reduction, without edge-lean search or sleep sets: "
            "use --reduce por or auto, or leave out --reduce";
   search->reduce.always |= checks_por;
@@ -193,8 +193,8 @@ const char *reducing_read(const struct options *o, struct loaded *l,
   return NULL;
 }
 
-void reducing_choose_kind(struct search_options *search, const struct rules_case *judged,
-                          const struct reduction_kind *kind) {
+void reductions_choose_kind(struct search_options *search, const struct rules_case *judged,
+                            const struct reduction_kind *kind) {
   struct search_reduce_options *reduce = &search->reduce;
   reduce->kind = NULL;
   const rules_set before = rules_all_broken(judged);
@@ -205,24 +205,24 @@ void reducing_choose_kind(struct search_options *search, const struct rules_case
 
 /* Enables a reduction of the model (enum ir_reduction), unless it would break a further
  * rule. */
-static void choose_of_model(struct loaded *l, struct rules_case *judged, unsigned reduction,
-                            unsigned asked) {
+static void choose_model_reduction(struct loaded *l, struct rules_case *judged,
+                                   unsigned reduction, unsigned asked) {
   const rules_set before = rules_all_broken(judged);
   const unsigned old = judged->asked;
-  judged->asked |= asked | (l->checked & reduction ? RULES_DOUBTED : 0u);
+  judged->asked |= asked | (l->checked & reduction ? RULES_CHECKS_APPLIED : 0u);
   if (rules_all_broken(judged) & ~before)
     judged->asked = old;
   else
     l->reductions |= reduction;
 }
 
-void reducing_choose(struct loaded *l, struct search_options *search,
-                     struct rules_case *judged) {
+void reductions_choose(struct loaded *l, struct search_options *search,
+                       struct rules_case *judged) {
   const bool merges = (l->reductions & IR_MERGE) != 0;
-  reducing_choose_kind(search, judged, search->reduce.kind);
+  reductions_choose_kind(search, judged, search->reduce.kind);
   if (!l->how.backward) /* predecessors of merged steps cost more to compute */
-    choose_of_model(l, judged, IR_MERGE, RULES_MERGED);
-  choose_of_model(l, judged, IR_DEAD, 0);
+    choose_model_reduction(l, judged, IR_MERGE, RULES_MERGED);
+  choose_model_reduction(l, judged, IR_DEAD, 0);
   l->merges_unless_counted = !merges && (l->reductions & IR_MERGE);
   const rules_set before = rules_all_broken(judged);
   const bool chains = search->forget.chain;
@@ -239,8 +239,8 @@ static void shuffle(uint32_t *rank, uint32_t n, uint64_t seed) {
   }
 }
 
-const char *reducing_order(const struct options *o, struct loaded *l, const struct ts *ts,
-                           struct search_options *search) {
+const char *reductions_order_actions(const struct options *o, struct loaded *l,
+                                     const struct ts *ts, struct search_options *search) {
   const char *text = o->value[OPTION_ACTION_ORDER].text;
   uint32_t n = ts->shape->n_actions;
   bool reverse = strcmp(text, "reverse") == 0;

@@ -8,21 +8,21 @@
 
 /* Reads --reduce, and records whether actions are reordered. Returns an error message in the
  * arena, or NULL. All values of --reduce are appended to *text. */
-const char *reducing_read(const struct options *, struct loaded *, struct search_options *,
-                          const char **text);
+const char *reductions_read(const struct options *, struct loaded *, struct search_options *,
+                            const char **text);
 
 /* The partial order reduction that --reduce auto uses. */
-const struct reduction_kind *reducing_automatic(void);
+const struct reduction_kind *reductions_automatic(void);
 /* For --reduce auto, before the model is loaded: enables every reduction that breaks no further
  * rule. `judged` describes the rest of the request, and is updated with the choices. */
-void reducing_choose(struct loaded *, struct search_options *, struct rules_case *judged);
+void reductions_choose(struct loaded *, struct search_options *, struct rules_case *judged);
 /* Selects this reduction, or none if it would break a further rule. */
-void reducing_choose_kind(struct search_options *, const struct rules_case *,
-                          const struct reduction_kind *);
+void reductions_choose_kind(struct search_options *, const struct rules_case *,
+                            const struct reduction_kind *);
 
 /* Applies --action-order to the loaded model. Returns an error message, or NULL. The ranks of
  * the actions are allocated in the arena. */
-const char *reducing_order(const struct options *, struct loaded *, const struct ts *,
-                           struct search_options *);
+const char *reductions_order_actions(const struct options *, struct loaded *, const struct ts *,
+                                     struct search_options *);
 
 #endif

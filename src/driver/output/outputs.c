@@ -30,7 +30,7 @@ static bool probe(const struct report *report, const struct options *o,
     return true;
   const struct target target = {report->option, path, report->kind,
                                 o->value[OPTION_FORCE].given};
-  char why[TARGET_SENTENCE];
+  char why[TARGET_MESSAGE_SIZE];
   if (target_refused(&target, NULL, why)) {
     fprintf(o->messages, "error: %s\n", why);
     return false;
@@ -58,12 +58,12 @@ static bool clashes(const struct target *target, uint32_t n, const char *resume,
       continue;
     if (resume != NULL && target[i].option != OPTION_CHECKPOINT &&
         source_same_file(path, resume)) {
-      snprintf(why, TARGET_SENTENCE, "--%s and --resume name the same file", name);
+      snprintf(why, TARGET_MESSAGE_SIZE, "--%s and --resume name the same file", name);
       return true;
     }
     for (uint32_t k = i + 1; k < n; k++)
       if (target[k].path != NULL && source_same_file(path, target[k].path)) {
-        snprintf(why, TARGET_SENTENCE, "--%s and --%s name the same file", name,
+        snprintf(why, TARGET_MESSAGE_SIZE, "--%s and --%s name the same file", name,
                  options_entry(target[k].option)->name);
         return true;
       }
@@ -81,7 +81,7 @@ const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
       {OPTION_JUNIT, o->value[OPTION_JUNIT].text, &outfile_junit, o->value[OPTION_FORCE].given},
       {OPTION_TRAIL, o->value[OPTION_TRAIL].text, &outfile_trail, o->value[OPTION_FORCE].given},
       {OPTION_CHECKPOINT, checkpoint, &outfile_checkpoint, o->value[OPTION_FORCE].given}};
-  char why[TARGET_SENTENCE];
+  char why[TARGET_MESSAGE_SIZE];
   bool refused = clashes(target, 4, o->value[OPTION_RESUME].text, why);
   for (uint32_t i = 0; i < 4 && !refused; i++)
     refused = target[i].path != NULL && target_refused(&target[i], l->arena, why);
@@ -94,7 +94,7 @@ static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
   const bool is_given = o->value[OPTION_TRAIL].given && *rerun->suffix == '\0';
   const struct target target = {is_given ? OPTION_TRAIL : OPTIONS, rerun->trail_path,
                                 &outfile_trail, o->value[OPTION_FORCE].given};
-  char why[TARGET_SENTENCE];
+  char why[TARGET_MESSAGE_SIZE];
   bool refused = target_refused(&target, l->arena, why);
   for (uint32_t i = 0; i < sizeof reports / sizeof *reports && !refused; i++) {
     const char *path = o->value[reports[i].option].text;
@@ -109,14 +109,14 @@ static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
 }
 
 /* True if the file can be read back, unlike /dev/null or a pipe. */
-static bool is_kept(const char *path) {
+static bool is_regular_file(const char *path) {
   struct stat info;
   return stat(path, &info) == 0 && S_ISREG(info.st_mode);
 }
 
 /* Records the label checks that a replay must know of: checked labels stop statement merging,
  * and with --spin a claim counts as a process. */
-static void note_labels(const struct loaded *l, struct trailfile *trail) {
+static void record_labels(const struct loaded *l, struct trailfile *trail) {
   const char *claim = trail->claim == NULL ? "" : trail->claim;
   trail->acceptance = l->how.acceptance && trail->merges && strcmp(claim, "acceptance") != 0;
   trail->progress =
@@ -129,16 +129,17 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
       .model = outcome->shape->name,
       .model_hash = l->ts->shape->model_hash,
       .claim = outcome->shape->product_of == NULL ? NULL : outcome->shape->product_of->name,
-      .general = outcome->shape->product_of != NULL && outcome->shape->product_of->is_general,
+      .is_generalised =
+          outcome->shape->product_of != NULL && outcome->shape->product_of->is_generalised,
       .n_options = rerun->n_trail_options,
       .option = rerun->trail_option,
       .n_invariants = plan->n_invariants,
       .invariant = plan->invariant,
-      .places = outcome->shape->places,
+      .places = outcome->shape->process_slots,
       .merges = (l->reductions & IR_MERGE) != 0,
       .is_revised = l->model != NULL && l->model->is_revised,
       .merging = l->merging};
-  note_labels(l, &trail);
+  record_labels(l, &trail);
   return trail;
 }
 
@@ -161,7 +162,7 @@ void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct
   if (!may_write_trail(plan->loaded, rerun))
     return;
   const bool fine = outputs_save_trail(rerun->trail_path, &trail);
-  if (fine && is_kept(rerun->trail_path))
+  if (fine && is_regular_file(rerun->trail_path))
     outcome->trail_file = rerun->trail_path;
   else if (!fine)
     fprintf(o->messages, "warning: the counterexample cannot be written to %s: %s\n",
@@ -180,7 +181,7 @@ static bool write_report(const struct report *report, const struct loaded *l,
   const struct target target = {report->option, path, report->kind,
                                 o->value[OPTION_FORCE].given &&
                                     outcome->verdict != OUTCOME_REJECTED};
-  char why[TARGET_SENTENCE], option[16];
+  char why[TARGET_MESSAGE_SIZE], option[16];
   snprintf(option, sizeof option, "--%s", name);
   if (target_refused(&target, l->arena, why)) {
     /* not reported yet */

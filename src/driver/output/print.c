@@ -37,15 +37,15 @@ static void print_counterexample(const struct loaded *l, const struct outcome *o
   steps_close(&steps, l->budget);
 }
 
-static void add_warning(const struct loaded *l, struct diag *diag, struct ts_place place,
+static void add_warning(const struct loaded *l, struct diag *diag, struct ts_position position,
                         const char *text) {
-  const struct source *source = source_of_name(l->arena, place.file);
-  if (source == NULL || place.line > source->n_lines) {
-    diag_warning(diag, (struct span){0}, "%s:%u:%u: %s", place.file, place.line, place.column,
-                 text);
+  const struct source *source = source_of_name(l->arena, position.file);
+  if (source == NULL || position.line > source->n_lines) {
+    diag_warning(diag, (struct span){0}, "%s:%u:%u: %s", position.file, position.line,
+                 position.column, text);
     return;
   }
-  uint32_t at = source->line[place.line - 1] + place.column - 1;
+  uint32_t at = source->line[position.line - 1] + position.column - 1;
   diag_warning(diag, (struct span){source, at, at + 1}, "%s", text);
 }
 
@@ -76,8 +76,8 @@ static void add_endless(const struct loaded *l, const struct outcome *outcome,
   const struct ts_shape *shape = outcome->shape;
   for (uint32_t i = 0; outcome->result->endless != NULL && i < ts_notes(shape)->n_statements;
        i++)
-    if (outcome->result->endless[i] != 0 && ts_notes(shape)->statement[i].place.file != NULL)
-      add_warning(l, diag, ts_notes(shape)->statement[i].place,
+    if (outcome->result->endless[i] != 0 && ts_notes(shape)->statement[i].position.file != NULL)
+      add_warning(l, diag, ts_notes(shape)->statement[i].position,
                   "an atomic sequence may never end here, and lets no other process move");
 }
 
@@ -96,8 +96,8 @@ static void add_untracked(const struct variants *variants, struct diag *diag) {
                    "C memory outside the state changes during the search%s; if a later step "
                    "depends on it, errors may be missed: add it to the state with c_track",
                    name);
-  if (memory->place.file != NULL)
-    add_warning(l, diag, memory->place, text);
+  if (memory->position.file != NULL)
+    add_warning(l, diag, memory->position, text);
   else
     diag_warning(diag, (struct span){0}, "%s", text);
 }
@@ -105,9 +105,9 @@ static void add_untracked(const struct variants *variants, struct diag *diag) {
 void print_warnings(const struct variants *variants, const struct loaded *searched,
                     const struct outcome *outcome) {
   const struct loaded *l = variants->first.loaded;
-  jmp_buf spent;
-  if (setjmp(spent) == 0) {
-    arena_guard(l->arena, &spent);
+  jmp_buf out_of_memory;
+  if (setjmp(out_of_memory) == 0) {
+    arena_guard(l->arena, &out_of_memory);
     struct diag *diag = diag_open(l->arena);
     add_truncations(l, searched->ts, outcome, diag);
     add_endless(l, outcome, diag);
@@ -117,7 +117,7 @@ void print_warnings(const struct variants *variants, const struct loaded *search
                    "the search was resumed under the rules of the version that began it, which "
                    "have been corrected for this model (docs/reference/compatibility.md): "
                    "check it afresh to apply them");
-    loaded_say(l, diag);
+    loaded_print_diag(l, diag);
   } else {
     fputs("warning: no memory was left to show the warnings of this run\n", l->o->messages);
   }
@@ -137,7 +137,7 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
                   const struct rerun *rerun, FILE *out) {
   const bool all = l->o->value[OPTION_STATS].given;
   const bool quiet = l->o->value[OPTION_QUIET].given;
-  bool much = all;
+  bool repeats_verdict = all;
   print_verdict(l, outcome, out);
   if (quiet && outcome->n_claims > 1)
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
@@ -145,21 +145,21 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
     return;
   if (outcome->replayed != NULL) {
     print_counterexample(l, outcome, rerun, out);
-    much = true;
+    repeats_verdict = true;
   } else if (outcome->verdict == OUTCOME_VIOLATED && l->o->value[OPTION_NO_PARENTS].given) {
     fputs("(no counterexample: --no-parents)\n", out);
   }
   fputc('\n', out);
-  outcome_print_figures(outcome, all, out);
+  outcome_print_stats(outcome, all, out);
   outcome_print_checked(outcome, out);
-  much |= outcome_print_unreached(outcome, out);
-  much |= outcome->totals.search_seconds >= CHECK_LONG;
+  repeats_verdict |= outcome_print_unreached(outcome, out);
+  repeats_verdict |= outcome->totals.search_seconds >= CHECK_LONG;
   if (outcome->n_claims > 1) {
     fputc('\n', out);
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
     outcome_print_totals(outcome, out);
   }
-  if (much && outcome->n_answers == 0) {
+  if (repeats_verdict && outcome->n_answers == 0) {
     fputc('\n', out);
     outcome_print_verdict(outcome, out, loaded_color(l->o, out));
   }

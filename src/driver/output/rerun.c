@@ -16,8 +16,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define AGAIN_MOST 1000u /* file names to try */
-#define NAME_MOST  64u   /* bytes of a property's name in a file name */
+#define MAX_TRIES 1000u /* file names to try */
+#define MAX_NAME  64u   /* bytes of a property's name in a file name */
 
 /* The length of a path without the extension of its file. */
 static int stem_length(const char *path) {
@@ -47,7 +47,7 @@ void rerun_numbered(const struct rerun *r, const char *infix, long number, char 
 }
 
 /* Returns " < FILE" if the model was read from a file on standard input, else "". */
-static const char *input_again(const struct rerun *r) {
+static const char *stdin_redirection(const struct rerun *r) {
   char path[PATH_MAX], folder[PATH_MAX];
   struct stat info;
   if (strcmp(r->loaded->path, "-") != 0 || fstat(STDIN_FILENO, &info) != 0 ||
@@ -61,7 +61,7 @@ static const char *input_again(const struct rerun *r) {
   if (getcwd(folder, sizeof folder) != NULL && strncmp(path, folder, strlen(folder)) == 0 &&
       path[strlen(folder)] == '/')
     name += strlen(folder) + 1;
-  return arena_printf(r->loaded->arena, " < %s", quoted_word(r->loaded->arena, name));
+  return arena_printf(r->loaded->arena, " < %s", shell_quote(r->loaded->arena, name));
 }
 
 static const char *command_of(const struct rerun *r) {
@@ -71,10 +71,10 @@ static const char *command_of(const struct rerun *r) {
   const char *granted = r->loaded->how.allow_c ? "--allow-c " : "";
   for (uint32_t i = 0; i < r->loaded->how.n_links; i++)
     granted = arena_printf(arena, "%s--link %s ", granted,
-                           quoted_word(arena, r->loaded->how.link[i]));
-  return arena_printf(arena, "%s trail %s%s%s %s%s", quoted_word(arena, r->loaded->o->program),
-                      granted, dashes ? "-- " : "", quoted_word(arena, model),
-                      quoted_word(arena, trail), input_again(r));
+                           shell_quote(arena, r->loaded->how.link[i]));
+  return arena_printf(arena, "%s trail %s%s%s %s%s", shell_quote(arena, r->loaded->o->program),
+                      granted, dashes ? "-- " : "", shell_quote(arena, model),
+                      shell_quote(arena, trail), stdin_redirection(r));
 }
 
 /* The command line as it was typed, but resuming from this file. */
@@ -83,20 +83,20 @@ static const char *resume_command(const struct rerun *r, const struct checkpoint
   const struct options *o = p->typed;
   const struct ranks *ranks = p->ranks;
   struct arena *arena = r->loaded->arena;
-  const char *words = "", *model = quoted_word(arena, r->loaded->path);
+  const char *words = "", *model = shell_quote(arena, r->loaded->path);
   for (uint32_t i = 0; i < o->n_given; i++) {
     const char *text = o->given[i].text;
     if (o->given[i].option != OPTION_RESUME)
       words =
           arena_printf(arena, "%s--%s %s%s", words, options_entry(o->given[i].option)->name,
-                       text == NULL ? "" : quoted_word(arena, text), text == NULL ? "" : " ");
+                       text == NULL ? "" : shell_quote(arena, text), text == NULL ? "" : " ");
   }
-  words = arena_printf(arena, "%s--resume %s", words, quoted_word(arena, file));
+  words = arena_printf(arena, "%s--resume %s", words, shell_quote(arena, file));
   const bool dashes = r->loaded->path[0] == '-' && r->loaded->path[1] != '\0';
   const char *launcher = ranks == NULL ? "" : arena_printf(arena, "mpirun -np %u ", ranks->n);
-  return arena_printf(arena, "%s%s check %s %s%s%s", launcher, quoted_word(arena, o->program),
+  return arena_printf(arena, "%s%s check %s %s%s%s", launcher, shell_quote(arena, o->program),
                       dashes ? words : model, dashes ? "-- " : "", dashes ? model : words,
-                      input_again(r));
+                      stdin_redirection(r));
 }
 
 void rerun_print_resume(const struct rerun *r, const struct checkpoint *p,
@@ -111,7 +111,7 @@ void rerun_print_resume(const struct rerun *r, const struct checkpoint *p,
           r->loaded->o->messages);
   else
     fprintf(r->loaded->o->messages, "note: this command resumes the search%s:\n%s\n",
-            r->model_is_gone ? ", with the model on standard input" : "", command);
+            r->model_is_piped ? ", with the model on standard input" : "", command);
 }
 
 void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpoint *p) {
@@ -135,7 +135,7 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
   }
   r->trail_option = option;
   r->trail_command = command_of(r);
-  r->model_is_gone = strcmp(r->loaded->path, "-") == 0 && *input_again(r) == '\0';
+  r->model_is_piped = strcmp(r->loaded->path, "-") == 0 && *stdin_redirection(r) == '\0';
 }
 
 bool rerun_name(struct rerun *r, const char *property, uint32_t number) {
@@ -150,7 +150,7 @@ bool rerun_name(struct rerun *r, const char *property, uint32_t number) {
     return false;
   if (property == NULL)
     r->suffix = ".safety";
-  else if (property[length] == '\0' && length <= NAME_MOST &&
+  else if (property[length] == '\0' && length <= MAX_NAME &&
            !isdigit((unsigned char)*property) && strcmp(property, "safety") != 0)
     r->suffix = arena_printf(arena, ".%s", property);
   else
@@ -164,13 +164,13 @@ bool rerun_name(struct rerun *r, const char *property, uint32_t number) {
 }
 
 void rerun_choose(struct rerun *r, const struct trailfile *trail) {
-  jmp_buf spent;
+  jmp_buf out_of_memory;
   if (r->loaded->o->value[OPTION_TRAIL].given || !trailfile_is_other(r->trail_path, trail))
     return;
   const char *volatile path = r->trail_path;
-  if (setjmp(spent) == 0) {
-    arena_guard(r->loaded->arena, &spent);
-    for (uint32_t i = 2; i < AGAIN_MOST && trailfile_is_other(r->trail_path, trail); i++)
+  if (setjmp(out_of_memory) == 0) {
+    arena_guard(r->loaded->arena, &out_of_memory);
+    for (uint32_t i = 2; i < MAX_TRIES && trailfile_is_other(r->trail_path, trail); i++)
       r->trail_path = name_of(r, i);
     r->trail_command = command_of(r);
   } else {
@@ -183,5 +183,5 @@ void rerun_choose(struct rerun *r, const struct trailfile *trail) {
 
 void rerun_print_trail(const struct rerun *r, FILE *out) {
   fprintf(out, "\nwritten to %s; this shows it again%s:\n%s\n", r->trail_path,
-          r->model_is_gone ? ", with the model on standard input" : "", r->trail_command);
+          r->model_is_piped ? ", with the model on standard input" : "", r->trail_command);
 }

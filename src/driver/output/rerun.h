@@ -14,7 +14,7 @@ struct rerun {
   const char *const *trail_option; /* "NAME=VALUE": those that change the model */
   uint32_t n_trail_options;
   const char *from_write, *from_resume; /* the commands that resume from these files, or NULL */
-  bool model_is_gone;                   /* it came from a pipe */
+  bool model_is_piped;                  /* it came from a pipe */
 };
 
 /* "dir/bakery.3.dve" gives "bakery.3.trail", with the suffix before the extension. */

@@ -20,13 +20,14 @@ bool target_refused(const struct target *target, struct arena *arena, char *why)
     snprintf(name, sizeof name, "--%s %.300s", options_entry(target->option)->name,
              target->path);
   if (arena != NULL && source_was_read(arena, target->path)) {
-    snprintf(why, TARGET_SENTENCE, "%s was read, and is not written: name another file", name);
+    snprintf(why, TARGET_MESSAGE_SIZE, "%s was read, and is not written: name another file",
+             name);
     return true;
   }
   if (target->kind == NULL || target->force || !outfile_holds_other(target->path, target->kind))
     return false;
-  snprintf(why, TARGET_SENTENCE,
+  snprintf(why, TARGET_MESSAGE_SIZE,
            "%s is there and is not %s: name another file, or replace it with --force", name,
-           target->kind->what);
+           target->kind->description);
   return true;
 }

@@ -14,7 +14,7 @@ struct target {
   bool force;
 };
 
-enum { TARGET_SENTENCE = 600 };
+enum { TARGET_MESSAGE_SIZE = 600 };
 
 /* True, with a message in `why` (TARGET_MESSAGE_SIZE bytes), if the file must not be written. A
  * file that was read into the arena is never written. A file of another kind is written only

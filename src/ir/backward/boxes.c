@@ -29,7 +29,7 @@ static uint64_t *mask_of(struct boxes *b, uint32_t i) {
 /* Appends a box whose row and mask the caller must write. False if the capacity is
  * exhausted. */
 static bool begin(struct boxes *b, uint32_t group) {
-  if (b->n == BOXES_MOST || ((size_t)b->n + 1) * 2 * b->words > BOXES_WORDS) {
+  if (b->n == BOXES_MAX || ((size_t)b->n + 1) * 2 * b->words > BOXES_WORDS) {
     b->full = true;
     return false;
   }
@@ -53,7 +53,7 @@ void boxes_add(struct boxes *b, const uint8_t *row, uint32_t group) {
   memset(mask_of(b, b->n - 1), 0xFF, (size_t)8 * b->words);
 }
 
-void boxes_free_slot(struct boxes *b, uint32_t slot, const struct values *values) {
+void boxes_set_unknown(struct boxes *b, uint32_t slot, const struct values *values) {
   const struct ts_slot *s = &b->shape->slot[slot];
   if (b->full)
     return;
@@ -83,16 +83,16 @@ static const struct boxes_set *set_of(const struct boxes *b, uint32_t i, uint32_
 
 /* Restricts the unknown slots of box i by box k. With `add_sets`, slots that are unknown in
  * both are added to the last box. False if a slot has no value left. */
-static bool add_common(struct boxes *b, uint32_t i, uint32_t k, bool again) {
+static bool add_common(struct boxes *b, uint32_t i, uint32_t k, bool add_sets) {
   const struct box box = b->box[i];
   for (uint32_t s = box.first; s < box.first + box.n_sets && !b->full; s++) {
     const struct boxes_set *mine = &b->set[s], *other = set_of(b, k, mine->slot);
     if (other == NULL) {
       const uint8_t *row = (const uint8_t *)row_of(b, k);
-      if (!values_have(&mine->values, (int32_t)ts_value(&b->shape->slot[mine->slot], row)))
+      if (!values_contain(&mine->values, (int32_t)ts_value(&b->shape->slot[mine->slot], row)))
         return false;
-    } else if (again) {
-      const struct values both = values_both(&mine->values, &other->values);
+    } else if (add_sets) {
+      const struct values both = values_intersect(&mine->values, &other->values);
       if (values_count(&both) == 0)
         return false;
       add_set(b, mine->slot, &both);
@@ -102,7 +102,7 @@ static bool add_common(struct boxes *b, uint32_t i, uint32_t k, bool again) {
 }
 
 /* Appends the intersection of boxes i and k, unless it is empty. */
-static void add_both(struct boxes *b, uint32_t i, uint32_t k) {
+static void add_intersection(struct boxes *b, uint32_t i, uint32_t k) {
   const uint32_t n = b->n, n_sets = b->n_sets;
   if (!begin(b, b->box[k].group))
     return;
@@ -127,37 +127,37 @@ static uint64_t size_of(struct boxes *b, uint32_t i) {
   return n;
 }
 
-static uint64_t united(struct boxes *b, uint32_t first);
+static uint64_t union_size(struct boxes *b, uint32_t first);
 
 /* The number of states of box i that also lie in one of the boxes first..i-1. The intersections
  * are appended temporarily. They inherit their groups, since subsets of disjoint boxes are
  * disjoint. */
-static uint64_t found_before(struct boxes *b, uint32_t first, uint32_t i) {
+static uint64_t overlap_size(struct boxes *b, uint32_t first, uint32_t i) {
   const uint32_t n = b->n, n_sets = b->n_sets;
   const uint64_t size = size_of(b, i);
   uint64_t found = 0;
   for (uint32_t k = first; k < i && found < size && !b->full; k++) {
-    b->full |= ++b->work > BOXES_MOST_WORK;
+    b->full |= ++b->work > BOXES_MAX_WORK;
     if (b->box[k].group == b->box[i].group || !agree(b, i, k))
       continue;
     const uint32_t before = b->n;
-    add_both(b, i, k);
+    add_intersection(b, i, k);
     if (b->n > before && size_of(b, before) == size)
       found = size;
   }
   if (found < size)
-    found = united(b, n);
+    found = union_size(b, n);
   b->n = n;
   b->n_sets = n_sets;
   return found;
 }
 
 /* The size of the union of the boxes from `first` on. */
-static uint64_t united(struct boxes *b, uint32_t first) {
+static uint64_t union_size(struct boxes *b, uint32_t first) {
   const uint32_t end = b->n;
   uint64_t states = 0;
   for (uint32_t i = first; i < end && !b->full; i++)
-    if (__builtin_add_overflow(states, size_of(b, i) - found_before(b, first, i), &states))
+    if (__builtin_add_overflow(states, size_of(b, i) - overlap_size(b, first, i), &states))
       b->full = true;
   return states;
 }
@@ -167,6 +167,6 @@ bool boxes_count(struct boxes *b, uint64_t *states, uint64_t *sum) {
   for (uint32_t i = 0; i < b->n && !b->full; i++)
     if (__builtin_add_overflow(*sum, size_of(b, i), sum))
       b->full = true;
-  *states = b->full ? 0 : united(b, 0);
+  *states = b->full ? 0 : union_size(b, 0);
   return !b->full;
 }

@@ -12,7 +12,7 @@
 
 /* Limits for the predecessors of one state: the number of boxes, including the intersections
  * made while counting; words for their rows; value sets; and comparisons of two boxes. */
-enum { BOXES_MOST = 2048, BOXES_WORDS = 1 << 15, BOXES_SETS = 4096, BOXES_MOST_WORK = 1 << 22 };
+enum { BOXES_MAX = 2048, BOXES_WORDS = 1 << 15, BOXES_SETS = 4096, BOXES_MAX_WORK = 1 << 22 };
 
 struct boxes_set { /* the values of an unknown slot */
   uint32_t slot;
@@ -28,7 +28,7 @@ struct boxes {
   const struct ts_shape *shape;
   uint32_t n, n_sets, words, work;
   bool full; /* a limit was exceeded, so the count is unknown */
-  struct box box[BOXES_MOST];
+  struct box box[BOXES_MAX];
   uint64_t word[BOXES_WORDS]; /* per box: a row, then a mask of its known bytes */
   struct boxes_set set[BOXES_SETS];
 };
@@ -39,7 +39,7 @@ void boxes_open(struct boxes *, const struct ts_shape *);
 void boxes_add(struct boxes *, const uint8_t *row, uint32_t group);
 /* Lets a slot of the last box range over `values`. The slot must be 0 in the row. An empty set
  * makes the box empty. */
-void boxes_free_slot(struct boxes *, uint32_t slot, const struct values *);
+void boxes_set_unknown(struct boxes *, uint32_t slot, const struct values *);
 
 /* Sets *states to the size of the union and *sum to the sum of the sizes of the boxes. False if
  * a limit was exceeded. */

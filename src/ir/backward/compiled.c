@@ -15,16 +15,16 @@ static int32_t found(void *context, uint8_t *row, uint32_t action) {
   w->row.at = row;
   w->action = action;
   w->event = (struct ts_event){action, 0};
-  if (w->u->seats != NULL)
-    undo_fire_seats(w);
+  if (w->u->instances != NULL)
+    undo_fire_instances(w);
   else
     undo_found(w);
   w->row.at = state;
-  return undo_is_over(w);
+  return undo_is_stopped(w);
 }
 
-void undo_by_code(struct walk *w, uint32_t action) {
+void undo_list_compiled(struct walk *w, uint32_t action) {
   const struct ts_lister lister = {found, w};
   if (ts_code(w->ts)->list_compiled(w->row.at, action, &lister) == TS_NONE && !w->full)
-    w->cannot = true;
+    w->gave_up = true;
 }

@@ -5,26 +5,26 @@
 
 /* ---- building expressions ---- */
 
-static struct ir_expr *new_expr(const struct ways *w, struct ir_expr e) {
+static struct ir_expr *new_expr(const struct path_builder *w, struct ir_expr e) {
   struct ir_expr *own = ARENA_NEW(w->arena, struct ir_expr);
   *own = e;
   return own;
 }
 
-struct ir_expr *ways_both(const struct ways *w, struct ir_expr *a, struct ir_expr *b) {
+struct ir_expr *paths_and(const struct path_builder *w, struct ir_expr *a, struct ir_expr *b) {
   if (a == NULL || b == NULL)
     return a == NULL ? b : a;
   return new_expr(w, (struct ir_expr){.kind = IR_AND, .span = a->span, .a = a, .b = b});
 }
 
-static struct ir_expr *number(const struct ways *w, int32_t value) {
+static struct ir_expr *number(const struct path_builder *w, int32_t value) {
   return new_expr(w, (struct ir_expr){.kind = IR_CONST, .value = value});
 }
 
 /* The condition that a buffered channel is not full (send) or not empty (receive). NULL if the
  * channel is unknown or a rendezvous, or if the receive matches values. */
-static struct ir_expr *room(const struct ways *w, const struct ir_operation *o,
-                            const struct ir_channel *c) {
+static struct ir_expr *buffer_ready(const struct path_builder *w, const struct ir_operation *o,
+                                    const struct ir_channel *c) {
   if (c == NULL || c->capacity == 0)
     return NULL;
   for (uint32_t i = 0; !o->is_send && i < o->n_values; i++)
@@ -38,11 +38,11 @@ static struct ir_expr *room(const struct ways *w, const struct ir_operation *o,
                                       .b = number(w, o->is_send ? (int32_t)c->capacity : 0)});
 }
 
-static struct ir_expr *negated(const struct ways *w, struct ir_expr *e) {
+static struct ir_expr *negated(const struct path_builder *w, struct ir_expr *e) {
   return new_expr(w, (struct ir_expr){.kind = IR_NOT, .span = e->span, .a = e});
 }
 
-static uint32_t action_of(const struct ways *w, const struct ir_process *p,
+static uint32_t action_of(const struct path_builder *w, const struct ir_process *p,
                           const struct ir_edge *e) {
   const uint32_t to = e->flags & IR_ENDS ? p->n_locations : e->to;
   const uint32_t *start = &w->u->start[w->u->first[p->index] + to];
@@ -52,26 +52,26 @@ static uint32_t action_of(const struct ways *w, const struct ir_process *p,
   return w->u->order[i];
 }
 
-bool ways_has_escapes(const struct ir_process *p, uint32_t location) {
+bool paths_has_escapes(const struct ir_process *p, uint32_t location) {
   for (uint32_t i = 0; i < p->n_edges; i++)
     if (p->edge[i].from == location && p->edge[i].escape != 0)
       return true;
   return false;
 }
 
-bool ways_is_checked(const struct ways *w, const struct ir_process *p,
-                     const struct ir_edge *e) {
-  return w->u->seats->apart->seat[p->index].is_checked[e - p->edge];
+bool paths_check_dropped(const struct path_builder *w, const struct ir_process *p,
+                         const struct ir_edge *e) {
+  return w->u->instances->flat->instance[p->index].check_dropped[e - p->edge];
 }
 
-bool ways_is_hard(const struct ir_expr *e) {
-  return e != NULL && (apart_is_unseen(e) || small_steps_may_fail(e));
+bool paths_is_complex(const struct ir_expr *e) {
+  return e != NULL && (flatten_is_opaque(e) || small_steps_may_fail(e));
 }
 
 /* ---- rendezvous partners ---- */
 
 /* An expression that reads a one-byte slot which belongs to no variable. */
-static struct ir_expr *byte_at(const struct ways *w, uint32_t slot, uint32_t offset) {
+static struct ir_expr *byte_at(const struct path_builder *w, uint32_t slot, uint32_t offset) {
   static const struct ir_type byte = {.name = "byte", .bits = 8, .is_signed = false};
   struct ir_variable *v = ARENA_NEW(w->arena, struct ir_variable);
   *v = (struct ir_variable){
@@ -79,33 +79,33 @@ static struct ir_expr *byte_at(const struct ways *w, uint32_t slot, uint32_t off
   return new_expr(w, (struct ir_expr){.kind = IR_VARIABLE, .variable = v});
 }
 
-static struct ir_expr *compared(const struct ways *w, enum ir_expr_kind kind, struct ir_expr *a,
-                                struct ir_expr *b) {
+static struct ir_expr *compared(const struct path_builder *w, enum ir_expr_kind kind,
+                                struct ir_expr *a, struct ir_expr *b) {
   return new_expr(w, (struct ir_expr){.kind = kind, .span = a->span, .a = a, .b = b});
 }
 
 /* The condition that the process exists and is at the location. */
-static struct ir_expr *is_at(const struct ways *w, const struct ir_process *p,
+static struct ir_expr *is_at(const struct path_builder *w, const struct ir_process *p,
                              uint32_t location) {
   const struct ir_model *m = w->u->model;
-  const struct apart_seat *seat = &w->u->seats->apart->seat[p->index];
-  const struct ir_slot *slot = &m->slot[seat->number];
+  const struct flat_instance *instance = &w->u->instances->flat->instance[p->index];
+  const struct ir_slot *slot = &m->slot[instance->number];
   struct ir_expr *all = NULL;
   if (m->live_varies)
     all = compared(w, IR_GT, byte_at(w, m->live_slot, m->live_offset),
-                   number(w, (int32_t)seat->number));
+                   number(w, (int32_t)instance->number));
   if (slot->tag_slot != TS_NONE)
-    all = ways_both(w, all,
+    all = paths_and(w, all,
                     compared(w, IR_EQ, byte_at(w, slot->tag_slot, slot->offset),
-                             number(w, (int32_t)seat->seat->process->index + 1)));
-  return ways_both(w, all,
+                             number(w, (int32_t)instance->instance->process->index + 1)));
+  return paths_and(w, all,
                    new_expr(w, (struct ir_expr){.kind = IR_AT,
                                                 .process = m->process[p->index],
                                                 .location = location}));
 }
 
 /* The sent value, truncated to the type of the field. NULL if that cannot be expressed. */
-static struct ir_expr *as_field(const struct ways *w, struct ir_expr *value,
+static struct ir_expr *as_field(const struct path_builder *w, struct ir_expr *value,
                                 const struct ir_type *type) {
   const struct ir_range has = ir_range(value), fits = ir_type_range(type);
   if (has.low >= fits.low && has.high <= fits.high)
@@ -116,42 +116,43 @@ static struct ir_expr *as_field(const struct ways *w, struct ir_expr *value,
 }
 
 /* The condition that the receive accepts the send, or NULL if it cannot be expressed. */
-static struct ir_expr *takes(const struct ways *w, const struct ir_operation *send,
-                             uint32_t receive) {
+static struct ir_expr *accepts(const struct path_builder *w, const struct ir_operation *send,
+                               uint32_t receive) {
   const struct ir_move *move = w->u->actions->at[receive].move;
-  const struct ir_channel *c = w->u->seats->apart->constant[receive];
+  const struct ir_channel *c = w->u->instances->flat->constant[receive];
   const struct ir_operation *o = move->edge->operation;
   if (c == NULL || o->keep || o->n_values != c->n_fields || send->n_values != c->n_fields ||
-      ways_is_hard(move->edge->guard) || ways_is_checked(w, move->process, move->edge) ||
-      move->process->provided != NULL || ways_has_escapes(move->process, move->edge->from))
+      paths_is_complex(move->edge->guard) ||
+      paths_check_dropped(w, move->process, move->edge) || move->process->provided != NULL ||
+      paths_has_escapes(move->process, move->edge->from))
     return NULL;
   struct ir_expr *all =
-      ways_both(w, is_at(w, move->process, move->edge->from), move->edge->guard);
+      paths_and(w, is_at(w, move->process, move->edge->from), move->edge->guard);
   for (uint32_t i = 0; i < o->n_values && all != NULL; i++) {
     struct ir_expr *value = o->value[i]->kind == IR_MATCH ? o->value[i]->a : o->value[i];
     if (o->value[i]->kind != IR_MATCH && o->value[i]->kind != IR_CONST)
       continue;
     struct ir_expr *sent =
-        ways_is_hard(send->value[i]) ? NULL : as_field(w, send->value[i], c->field[i]);
-    if (sent == NULL || ways_is_hard(value))
+        paths_is_complex(send->value[i]) ? NULL : as_field(w, send->value[i], c->field[i]);
+    if (sent == NULL || paths_is_complex(value))
       return NULL;
-    all = ways_both(w, all, compared(w, IR_EQ, sent, value));
+    all = paths_and(w, all, compared(w, IR_EQ, sent, value));
   }
   return all;
 }
 
 /* The condition that a rendezvous send has a partner, or NULL if it cannot be expressed. */
-static struct ir_expr *has_partner(const struct ways *w, uint32_t send) {
+static struct ir_expr *has_partner(const struct path_builder *w, uint32_t send) {
   const struct undo *u = w->u;
   const struct ir_move *move = u->actions->at[send].move;
   struct ir_expr *any = number(w, 0);
   for (uint32_t i = 0; i < u->actions->n; i++) {
     const struct ir_operation *o = u->actions->at[i].move->edge->operation;
-    const struct ir_channel *c = u->seats->apart->constant[i];
+    const struct ir_channel *c = u->instances->flat->constant[i];
     if (o == NULL || o->is_send || u->actions->at[i].move->number == move->number ||
-        (c != NULL && c != u->seats->apart->constant[send]))
+        (c != NULL && c != u->instances->flat->constant[send]))
       continue;
-    struct ir_expr *one = takes(w, move->edge->operation, i);
+    struct ir_expr *one = accepts(w, move->edge->operation, i);
     if (one == NULL)
       return NULL;
     any = compared(w, IR_OR, any, one);
@@ -163,30 +164,30 @@ static struct ir_expr *has_partner(const struct ways *w, uint32_t send) {
 
 /* The condition that the edge's channel operation is executable, or NULL if it cannot be
  * expressed. */
-static struct ir_expr *can_be_done(const struct ways *w, const struct ir_process *p,
-                                   const struct ir_edge *e) {
+static struct ir_expr *is_executable(const struct path_builder *w, const struct ir_process *p,
+                                     const struct ir_edge *e) {
   const uint32_t action = action_of(w, p, e);
-  const struct ir_channel *c = w->u->seats->apart->constant[action];
+  const struct ir_channel *c = w->u->instances->flat->constant[action];
   if (c == NULL || c->capacity > 0)
-    return room(w, e->operation, c);
+    return buffer_ready(w, e->operation, c);
   if (e->operation->keep || (p->location[e->from].flags & IR_IN_DSTEP) != 0)
     return NULL;
   return e->operation->is_send ? has_partner(w, action) : number(w, 0);
 }
 
 /* The condition that the edge is not executable, or NULL if it cannot be expressed. */
-static struct ir_expr *is_blocked(const struct ways *w, const struct ir_process *p,
+static struct ir_expr *is_blocked(const struct path_builder *w, const struct ir_process *p,
                                   const struct ir_edge *e) {
   struct ir_expr *can = e->guard;
-  if (ways_is_checked(w, p, e) || e->escape != 0 || (e->flags & IR_ENDS) != 0)
+  if (paths_check_dropped(w, p, e) || e->escape != 0 || (e->flags & IR_ENDS) != 0)
     return NULL;
-  if (ways_is_hard(can))
+  if (paths_is_complex(can))
     return NULL;
   if (e->operation != NULL) {
-    struct ir_expr *has = can_be_done(w, p, e);
+    struct ir_expr *has = is_executable(w, p, e);
     if (has == NULL)
       return NULL;
-    can = ways_both(w, can, has);
+    can = paths_and(w, can, has);
   }
   return can == NULL ? number(w, 0) : negated(w, can);
 }
@@ -199,8 +200,8 @@ static bool has_else(const struct ir_process *p, uint32_t location, const struct
   return false;
 }
 
-struct ir_expr *ways_are_blocked(const struct ways *w, const struct ir_process *p,
-                                 uint32_t location, const struct ir_edge *end, bool *always) {
+struct ir_expr *paths_all_blocked(const struct path_builder *w, const struct ir_process *p,
+                                  uint32_t location, const struct ir_edge *end, bool *always) {
   struct ir_expr *all = NULL;
   *always = false;
   if (has_else(p, location, end))
@@ -211,23 +212,24 @@ struct ir_expr *ways_are_blocked(const struct ways *w, const struct ir_process *
     struct ir_expr *one = is_blocked(w, p, e);
     if (one == NULL)
       return NULL;
-    all = ways_both(w, all, one);
+    all = paths_and(w, all, one);
   }
   *always = all == NULL;
   return all;
 }
 
-bool ways_condition(const struct ways *w, const struct ir_move *move, struct ir_expr **asked) {
+bool paths_condition(const struct path_builder *w, const struct ir_move *move,
+                     struct ir_expr **condition) {
   const struct ir_process *p = move->process;
   const struct ir_edge *e = move->edge;
   const bool is_else = e->guard != NULL && e->guard->kind == IR_ELSE;
   bool always = true;
-  *asked = is_else ? NULL : e->guard;
-  if (*asked != NULL && apart_is_unseen(*asked))
+  *condition = is_else ? NULL : e->guard;
+  if (*condition != NULL && flatten_is_opaque(*condition))
     return false;
   if (!is_else && (p->location[e->from].flags & IR_IN_DSTEP) == 0)
     return true;
-  struct ir_expr *others = ways_are_blocked(w, p, e->from, e, &always);
-  *asked = ways_both(w, others, *asked);
+  struct ir_expr *others = paths_all_blocked(w, p, e->from, e, &always);
+  *condition = paths_and(w, others, *condition);
   return others != NULL || always;
 }

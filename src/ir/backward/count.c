@@ -11,11 +11,11 @@
 #include "base/bits.h"
 
 struct slot_of {
-  const struct holes *row;
+  const struct partial_state *row;
   uint32_t slot;
 };
 
-static bool asks_for(const struct ir_expr *e, const void *context) {
+static bool reads_slot(const struct ir_expr *e, const void *context) {
   const struct slot_of *of = context;
   if (e->kind == IR_AT)
     return e->process->location_slot == of->slot;
@@ -24,19 +24,19 @@ static bool asks_for(const struct ir_expr *e, const void *context) {
   if ((e->kind != IR_VARIABLE && e->kind != IR_ELEMENT) || e->variable->is_const)
     return false;
   const struct ir_variable *v = e->variable;
-  const uint32_t at = holes_slot(of->row, e);
+  const uint32_t at = partial_slot(of->row, e);
   return at == of->slot ||
          (at == TS_NONE && of->slot >= v->first_slot && of->slot < v->first_slot + v->length);
 }
 
 /* True if a conjunct of the guard is still undecided and reads the slot. */
-static bool guard_asks_for(const struct walk *w, const struct ir_expr *e, uint32_t slot) {
+static bool guard_reads(const struct walk *w, const struct ir_expr *e, uint32_t slot) {
   const struct slot_of of = {&w->row, slot};
   if (e == NULL)
     return false;
   if (e->kind == IR_AND)
-    return guard_asks_for(w, e->a, slot) || guard_asks_for(w, e->b, slot);
-  return !holes_known(&w->row, e).known && ir_any_part(e, asks_for, &of);
+    return guard_reads(w, e->a, slot) || guard_reads(w, e->b, slot);
+  return !partial_evaluate(&w->row, e).known && ir_any_subexpr(e, reads_slot, &of);
 }
 
 static bool is_paired(const struct walk *w, uint32_t slot) {
@@ -45,10 +45,10 @@ static bool is_paired(const struct walk *w, uint32_t slot) {
 
 /* True if some candidate value of the slot is incompatible with a candidate value of the
  * unknown `other`. */
-static bool is_tied_to(const struct walk *w, uint32_t slot, uint32_t other) {
+static bool depends_on(const struct walk *w, uint32_t slot, uint32_t other) {
   const struct pairs *p = w->u->pairs;
-  const uint64_t left = pairs_left(p, &w->row, w->now, other);
-  uint64_t mine = pairs_left(p, &w->row, w->now, slot);
+  const uint64_t left = pairs_candidates(p, &w->row, w->now, other);
+  uint64_t mine = pairs_candidates(p, &w->row, w->now, slot);
   for (; mine != 0; mine &= mine - 1) {
     const uint64_t *with = pairs_row(p, p->number[slot], (uint32_t)__builtin_ctzll(mine));
     if ((left & ~pairs_get(p, with, p->number[other])) != 0)
@@ -59,39 +59,39 @@ static bool is_tied_to(const struct walk *w, uint32_t slot, uint32_t other) {
 
 /* True if the slot helps to select the element of a store, which may rule out some of its
  * values. */
-static bool store_asks_for(const struct walk *w, uint32_t slot) {
+static bool store_reads(const struct walk *w, uint32_t slot) {
   const struct slot_of of = {&w->row, slot};
   for (uint32_t i = 0; i < w->steps->n; i++) {
     const struct small_step *s = &w->steps->at[i];
-    if (s->kind == SMALL_STORE && holes_slot(&w->row, s->expr) == TS_NONE &&
-        ir_any_part(s->expr, asks_for, &of))
+    if (s->kind == SMALL_STORE && partial_slot(&w->row, s->expr) == TS_NONE &&
+        ir_any_subexpr(s->expr, reads_slot, &of))
       return true;
   }
   return false;
 }
 
-static bool is_tied(const struct walk *w, uint32_t slot) {
+static bool is_dependent(const struct walk *w, uint32_t slot) {
   const struct ir_action *a = &w->u->actions->at[w->action];
-  const struct holes *row = &w->row;
-  if (!w->u->is_plain || w->steps->may_fail || store_asks_for(w, slot))
+  const struct partial_state *row = &w->row;
+  if (!w->u->is_plain || w->steps->may_fail || store_reads(w, slot))
     return true;
   for (uint32_t i = 0; i < a->n_moves; i++)
-    if (guard_asks_for(w, a->move[i].edge->guard, slot))
+    if (guard_reads(w, a->move[i].edge->guard, slot))
       return true;
   for (uint32_t i = 0; i < row->n_changes && is_paired(w, slot); i++) {
     const uint32_t other = row->change[i].slot;
-    if (other != slot && holes_is(row, other) && is_paired(w, other) &&
-        is_tied_to(w, slot, other))
+    if (other != slot && partial_is_unknown(row, other) && is_paired(w, other) &&
+        depends_on(w, slot, other))
       return true;
   }
   return false;
 }
 
-uint32_t undo_next_hole(const struct walk *w) {
-  const struct holes *row = &w->row;
+uint32_t undo_next_unknown(const struct walk *w) {
+  const struct partial_state *row = &w->row;
   for (uint32_t i = 0; i < row->n_changes; i++) {
     const uint32_t slot = row->change[i].slot;
-    if (holes_is(row, slot) && (w->boxes == NULL || is_tied(w, slot)))
+    if (partial_is_unknown(row, slot) && (w->boxes == NULL || is_dependent(w, slot)))
       return slot;
   }
   return TS_NONE;
@@ -102,24 +102,24 @@ static struct values values_left(const struct walk *w, uint32_t slot) {
   const struct values *all = bounds_at(w->u->bounds, slot, w->row.at);
   if (!is_paired(w, slot))
     return *all;
-  const uint64_t left = pairs_left(w->u->pairs, &w->row, w->now, slot);
-  struct values some = values_none();
+  const uint64_t left = pairs_candidates(w->u->pairs, &w->row, w->now, slot);
+  struct values some = values_empty();
   for (int64_t v = INT64_MIN; values_next(all, &v);) {
     const struct values one = values_one((int32_t)v);
-    if (pairs_have(w->u->pairs, left, slot, (int32_t)v))
+    if (pairs_is_candidate(w->u->pairs, left, slot, (int32_t)v))
       values_unite(&some, &one);
   }
   return some;
 }
 
 void undo_add_box(struct walk *w) {
-  const struct holes *row = &w->row;
+  const struct partial_state *row = &w->row;
   boxes_add(w->boxes, row->at, w->action);
   for (uint32_t i = 0; i < BITS_WORDS(w->u->shape->n_slots); i++)
-    for (uint64_t left = row->hole[i]; left != 0; left &= left - 1) {
+    for (uint64_t left = row->unknown[i]; left != 0; left &= left - 1) {
       const uint32_t slot = 64 * i + (uint32_t)__builtin_ctzll(left);
       const struct values values = values_left(w, slot);
-      boxes_free_slot(w->boxes, slot, &values);
+      boxes_set_unknown(w->boxes, slot, &values);
     }
-  w->cannot |= w->boxes->full;
+  w->gave_up |= w->boxes->full;
 }

@@ -10,18 +10,20 @@ bool undo_holds(struct walk *w, const struct ir_expr *e) {
     return true;
   if (e->kind == IR_AND)
     return undo_holds(w, e->a) && undo_holds(w, e->b);
-  struct ir_value value = holes_known(&w->row, e);
+  struct ir_value value = partial_evaluate(&w->row, e);
   if (value.known || e->kind != IR_EQ)
-    return !value.known || value.at != 0;
-  const struct ir_value a = holes_known(&w->row, e->a), b = holes_known(&w->row, e->b);
+    return !value.known || value.value != 0;
+  const struct ir_value a = partial_evaluate(&w->row, e->a),
+                        b = partial_evaluate(&w->row, e->b);
   uint32_t slot;
   int32_t only;
-  if (a.known == b.known || !holes_solve(&w->row, a.known ? e->b : e->a,
-                                         (uint32_t)(a.known ? a.at : b.at), 32, &slot, &only))
+  if (a.known == b.known ||
+      !partial_solve(&w->row, a.known ? e->b : e->a, (uint32_t)(a.known ? a.value : b.value),
+                     32, &slot, &only))
     return true;
-  holes_set(&w->row, slot, only);
-  value = holes_known(&w->row, e);
-  return !value.known || value.at != 0;
+  partial_set(&w->row, slot, only);
+  value = partial_evaluate(&w->row, e);
+  return !value.known || value.value != 0;
 }
 
 static bool guards_hold(struct walk *w) {
@@ -36,8 +38,8 @@ static void fire(struct walk *w) {
   if (!undo_may_fire(w))
     return;
   w->event = (struct ts_event){w->action, 0};
-  if (w->u->seats != NULL) {
-    undo_fire_seats(w);
+  if (w->u->instances != NULL) {
+    undo_fire_instances(w);
     return;
   }
   if (w->u->is_plain && !w->steps->may_fail) {
@@ -49,12 +51,12 @@ static void fire(struct walk *w) {
 }
 
 static bool may_have(const struct walk *w, uint32_t slot) {
-  return holes_is(&w->row, slot) ||
-         values_have(bounds_at(w->u->bounds, slot, w->row.at), holes_value(&w->row, slot));
+  return partial_is_unknown(&w->row, slot) ||
+         values_contain(bounds_at(w->u->bounds, slot, w->row.at), partial_value(&w->row, slot));
 }
 
 /* True if the known slots of the process are within the bounds for its location. */
-static bool may_be_where_it_is(const struct walk *w, const struct ir_process *p) {
+static bool process_in_bounds(const struct walk *w, const struct ir_process *p) {
   uint32_t n;
   const uint32_t *slot = bounds_own(w->u->bounds, p, &n);
   for (uint32_t k = 0; k < n; k++)
@@ -65,51 +67,51 @@ static bool may_be_where_it_is(const struct walk *w, const struct ir_process *p)
 
 /* True if the process of a later step exists in the row. The bounds do not apply to a process
  * that the event itself creates. */
-static bool was_there(const struct walk *w, uint32_t action) {
-  return undo_lives(w, w->u->actions->at[action].move->process->index);
+static bool mover_exists(const struct walk *w, uint32_t action) {
+  return undo_is_live(w, w->u->actions->at[action].move->process->index);
 }
 
 static bool may_be_reached(const struct walk *w) {
   const struct ir_action *a = &w->u->actions->at[w->action];
   for (uint32_t i = 0; i < a->n_moves; i++)
-    if (!may_be_where_it_is(w, a->move[i].process))
+    if (!process_in_bounds(w, a->move[i].process))
       return false;
   for (uint32_t i = 0; i + 1 < w->n_path; i++) {
     const struct ir_process *p = w->u->actions->at[w->path[i]].move->process;
-    if (p != a->move->process && was_there(w, w->path[i]) && !may_be_where_it_is(w, p))
+    if (p != a->move->process && mover_exists(w, w->path[i]) && !process_in_bounds(w, p))
       return false;
   }
   return true;
 }
 
-static bool steps_may_be(const struct walk *w, const struct small_steps *steps) {
+static bool targets_in_bounds(const struct walk *w, const struct small_steps *steps) {
   for (uint32_t i = 0; i < steps->n; i++) {
     const struct small_step *s = &steps->at[i];
     if (s->kind != SMALL_STORE)
       continue;
-    const uint32_t slot = holes_slot(&w->row, s->expr);
+    const uint32_t slot = partial_slot(&w->row, s->expr);
     if (slot != TS_NONE && !may_have(w, slot))
       return false;
   }
   return true;
 }
 
-static bool stored_may_be(const struct walk *w) {
+static bool stores_in_bounds(const struct walk *w) {
   for (uint32_t i = 0; i + 1 < w->n_path; i++)
-    if (was_there(w, w->path[i]) && !steps_may_be(w, &w->u->steps[w->path[i]]))
+    if (mover_exists(w, w->path[i]) && !targets_in_bounds(w, &w->u->steps[w->path[i]]))
       return false;
-  return steps_may_be(w, w->steps);
+  return targets_in_bounds(w, w->steps);
 }
 
-static bool goes_together(const struct walk *w) {
+static bool passes_pairs(const struct walk *w) {
   return w->u->pairs == NULL || pairs_allow(w->u->pairs, &w->row, w->now);
 }
 
 /* Enumerates the remaining unknowns, and fires each complete row. */
 static void fill(struct walk *w) {
-  const uint32_t slot = undo_next_hole(w);
+  const uint32_t slot = undo_next_unknown(w);
   if (slot == TS_NONE) {
-    if (stored_may_be(w)) /* an index may have become known only now */
+    if (stores_in_bounds(w)) /* an index may have become known only now */
       fire(w);
     return;
   }
@@ -117,30 +119,30 @@ static void fill(struct walk *w) {
   const uint32_t mark = w->row.n_changes;
   const struct pairs *pairs = w->u->pairs;
   const bool is_paired = pairs != NULL && pairs->number[slot] != TS_NONE;
-  const uint64_t left = is_paired ? pairs_left(pairs, &w->row, w->now, slot) : 0;
+  const uint64_t left = is_paired ? pairs_candidates(pairs, &w->row, w->now, slot) : 0;
   w->filled += is_paired ? bits_count(left) : values_count(values);
-  if (w->filled > (uint64_t)w->u->patience * w->u->patience * UNDO_MOST_FILLED) {
-    w->cannot = true;
+  if (w->filled > (uint64_t)w->u->limit_scale * w->u->limit_scale * UNDO_MAX_FILLED) {
+    w->gave_up = true;
     return;
   }
-  for (int64_t v = INT64_MIN; !undo_is_over(w) && values_next(values, &v);) {
-    if (is_paired && !pairs_have(pairs, left, slot, (int32_t)v))
+  for (int64_t v = INT64_MIN; !undo_is_stopped(w) && values_next(values, &v);) {
+    if (is_paired && !pairs_is_candidate(pairs, left, slot, (int32_t)v))
       continue;
-    holes_set(&w->row, slot, (int32_t)v);
-    if (guards_hold(w) && (w->row.n_changes == mark + 1 || goes_together(w)))
+    partial_set(&w->row, slot, (int32_t)v);
+    if (guards_hold(w) && (w->row.n_changes == mark + 1 || passes_pairs(w)))
       fill(w);
-    holes_take_back(&w->row, mark);
+    partial_rollback(&w->row, mark);
   }
 }
 
 /* Zeroes the unknown hidden variables. False if a known one is not zero, as it is in every
  * stored state. */
-static bool hide(struct walk *w) {
-  const struct undo_seats *s = w->u->seats;
+static bool zero_hidden(struct walk *w) {
+  const struct undo_instances *s = w->u->instances;
   for (uint32_t i = 0; s != NULL && i < s->n_hidden; i++) {
-    if (holes_is(&w->row, s->hidden[i]))
-      holes_set(&w->row, s->hidden[i], 0);
-    if (holes_value(&w->row, s->hidden[i]) != 0)
+    if (partial_is_unknown(&w->row, s->hidden[i]))
+      partial_set(&w->row, s->hidden[i], 0);
+    if (partial_value(&w->row, s->hidden[i]) != 0)
       return false;
   }
   return true;
@@ -148,7 +150,7 @@ static bool hide(struct walk *w) {
 
 static bool is_committed(const struct walk *w, const struct ir_process *p) {
   return !p->is_property &&
-         p->location[holes_value(&w->row, p->location_slot)].flags & IR_COMMITTED;
+         p->location[partial_value(&w->row, p->location_slot)].flags & IR_COMMITTED;
 }
 
 /* False if another, committed process had to move first. Locations are never unknown, so the
@@ -164,10 +166,10 @@ static bool has_turn(const struct walk *w) {
   return true;
 }
 
-void undo_begin(struct walk *w) {
+void undo_event_start(struct walk *w) {
   const uint32_t mark = w->row.n_changes;
-  if (has_turn(w) && hide(w) && may_be_reached(w) && guards_hold(w) && may_be_reached(w) &&
-      stored_may_be(w) && goes_together(w))
+  if (has_turn(w) && zero_hidden(w) && may_be_reached(w) && guards_hold(w) &&
+      may_be_reached(w) && stores_in_bounds(w) && passes_pairs(w))
     fill(w);
-  holes_take_back(&w->row, mark);
+  partial_rollback(&w->row, mark);
 }

@@ -15,11 +15,12 @@
 
 /* ---- chains ---- */
 
-uint32_t undo_where(const struct walk *w, uint32_t process) {
+uint32_t undo_location(const struct walk *w, uint32_t process) {
   const struct ir_process *p = w->u->model->process[process];
-  if (undo_lives(w, process))
-    return (uint32_t)holes_value(&w->row, p->location_slot);
-  return w->u->seats->apart->seat[process].number == undo_live(w) && w->u->model->live_varies
+  if (undo_is_live(w, process))
+    return (uint32_t)partial_value(&w->row, p->location_slot);
+  return w->u->instances->flat->instance[process].number == undo_n_live(w) &&
+                 w->u->model->live_varies
              ? p->n_locations
              : TS_NONE;
 }
@@ -28,23 +29,23 @@ uint32_t undo_where(const struct walk *w, uint32_t process) {
 static void undo_edge(struct walk *w, uint32_t action);
 
 /* Undoes each step that leads to the source of `move` and keeps control. */
-static void go_back(struct walk *w, const struct ir_move *move) {
+static void undo_previous(struct walk *w, const struct ir_move *move) {
   const struct undo *u = w->u;
   const uint32_t *start = &u->start[u->first[move->process->index] + move->edge->from];
-  for (uint32_t i = start[0]; i < start[1] && !undo_is_over(w); i++)
-    if (seat_keeps(move->process, u->actions->at[u->order[i]].move->edge))
+  for (uint32_t i = start[0]; i < start[1] && !undo_is_stopped(w); i++)
+    if (instance_keeps_control(move->process, u->actions->at[u->order[i]].move->edge))
       undo_edge(w, u->order[i]);
 }
 
 /* Undoes each send of another process that leads to that process's current location. */
 static void find_sender(struct walk *w) {
   const struct undo *u = w->u;
-  for (uint32_t p = 0; p < u->model->n_processes && !undo_is_over(w); p++) {
-    if (u->seats->apart->seat[p].number == w->offer.receiver || !undo_lives(w, p))
+  for (uint32_t p = 0; p < u->model->n_processes && !undo_is_stopped(w); p++) {
+    if (u->instances->flat->instance[p].number == w->offer.receiver || !undo_is_live(w, p))
       continue;
-    const uint32_t at = (uint32_t)holes_value(&w->row, u->model->process[p]->location_slot);
+    const uint32_t at = (uint32_t)partial_value(&w->row, u->model->process[p]->location_slot);
     const uint32_t *start = &u->start[u->first[p] + at];
-    for (uint32_t i = start[0]; i < start[1] && !undo_is_over(w); i++) {
+    for (uint32_t i = start[0]; i < start[1] && !undo_is_stopped(w); i++) {
       const struct ir_operation *o = u->actions->at[u->order[i]].move->edge->operation;
       if (o != NULL && o->is_send)
         undo_edge(w, u->order[i]);
@@ -53,56 +54,57 @@ static void find_sender(struct walk *w) {
 }
 
 /* Called when an edge is undone: tries everything that may have preceded it. */
-static void link(struct walk *w) {
+static void extend_chain(struct walk *w) {
   const uint32_t action = w->path[w->n_path - 1], mark = w->row.n_changes;
   const struct ir_move *move = w->u->actions->at[action].move;
   if (undo_holds(w, move->edge->guard)) {
-    if (w->offer.is != NULL) {
+    if (w->offer.channel != NULL) {
       find_sender(w);
     } else {
-      if (w->u->seats->rests[action]) {
+      if (w->u->instances->may_start[action]) {
         w->action = action;
-        undo_begin(w);
+        undo_event_start(w);
       }
-      if (w->u->seats->follows[action] && !undo_is_over(w) &&
+      if (w->u->instances->may_follow[action] && !undo_is_stopped(w) &&
           undo_is_new(w, w->u->actions->n + move->process->index))
-        go_back(w, move);
+        undo_previous(w, move);
     }
   }
-  holes_take_back(&w->row, mark);
+  partial_rollback(&w->row, mark);
 }
 
 static void undo_edge(struct walk *w, uint32_t action) {
   const struct small_steps *steps = w->steps;
-  if (w->n_path == UNDO_MOST_STEPS || ++w->work > w->u->patience * UNDO_MOST_WORK) {
-    w->cannot = true;
+  if (w->n_path == UNDO_MAX_STEPS || ++w->work > w->u->limit_scale * UNDO_MAX_WORK) {
+    w->gave_up = true;
     return;
   }
   w->path[w->n_path++] = action;
-  undo_with_room(w, &w->u->steps[action]);
+  undo_nested(w, &w->u->steps[action]);
   w->steps = steps;
   w->n_path--;
 }
 
-void undo_with_room(struct walk *w, const struct small_steps *steps) {
+void undo_nested(struct walk *w, const struct small_steps *steps) {
   struct temporary *const before = w->temporary;
-  if (steps->more || w->n_temporaries + steps->n_temporaries > UNDO_ROOM_TEMPORARIES) {
-    w->cannot = true;
+  if (steps->is_incomplete ||
+      w->n_temporaries + steps->n_temporaries > UNDO_EVENT_TEMPORARIES) {
+    w->gave_up = true;
     return;
   }
   w->temporary = w->all_temporaries + w->n_temporaries;
   w->n_temporaries += steps->n_temporaries;
   w->steps = steps;
-  w->undo_before(w, steps->n);
+  w->undo_steps(w, steps->n);
   w->n_temporaries -= steps->n_temporaries;
   w->temporary = before;
 }
 
 void undo_last(struct walk *w, uint32_t action) {
   w->n_path = w->work = w->n_temporaries = 0;
-  w->then = link;
-  w->offer.is = NULL;
-  if (!w->u->seats->goes_on[action])
+  w->then = extend_chain;
+  w->offer.channel = NULL;
+  if (!w->u->instances->never_last[action])
     undo_edge(w, action);
 }
 
@@ -130,7 +132,8 @@ static const bool *may_rest(const struct ir_model *m, const struct ir_process *p
     rests[i] = !reached || !never[i] || i == p->initial;
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_operation *o = p->edge[i].operation;
-    rests[p->edge[i].to] |= !seat_keeps(p, &p->edge[i]) || (o != NULL && o->is_send);
+    rests[p->edge[i].to] |=
+        !instance_keeps_control(p, &p->edge[i]) || (o != NULL && o->is_send);
   }
   for (uint32_t i = 0; i < p->n_locations; i++)
     rests[i] &= (p->location[i].flags & IR_IN_DSTEP) == 0;
@@ -141,16 +144,17 @@ static const bool *may_rest(const struct ir_model *m, const struct ir_process *p
 static const bool *is_kept(const struct ir_model *m, const struct ir_process *p) {
   bool *kept = ARENA_ARRAY(m->arena, p->n_locations + (size_t)1, bool);
   for (uint32_t i = 0; i < p->n_edges; i++)
-    kept[p->edge[i].to] |= seat_keeps(p, &p->edge[i]);
+    kept[p->edge[i].to] |= instance_keeps_control(p, &p->edge[i]);
   return kept;
 }
 
-static void find_rests(struct undo_seats *s, const struct ir_model *plain, bool reached) {
-  const struct ir_actions *actions = s->apart->actions;
-  bool *is_long = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
-  bool *rests = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
-  bool *goes_on = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
-  bool *follows = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
+static void classify_actions(struct undo_instances *s, const struct ir_model *plain,
+                             bool reached) {
+  const struct ir_actions *actions = s->flat->actions;
+  bool *may_continue = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
+  bool *may_start = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
+  bool *never_last = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
+  bool *may_follow = ARENA_ARRAY(plain->arena, actions->n + (size_t)1, bool);
   const bool *may = NULL, *never = NULL, *kept = NULL;
   for (uint32_t i = 0; i < actions->n; i++) {
     const struct ir_move *move = actions->at[i].move;
@@ -160,20 +164,20 @@ static void find_rests(struct undo_seats *s, const struct ir_model *plain, bool 
       may = may_rest(plain, p, never, reached);
       kept = is_kept(plain, p);
     }
-    is_long[i] = seat_is_long(s->apart, i);
-    s->any_long |= is_long[i];
-    rests[i] = may[move->edge->from];
-    follows[i] = kept[move->edge->from];
-    goes_on[i] = seat_keeps(p, move->edge) &&
-                 (never[move->edge->to] || p->location[move->edge->to].flags & IR_IN_DSTEP);
+    may_continue[i] = instance_may_continue(s->flat, i);
+    s->any_chains |= may_continue[i];
+    may_start[i] = may[move->edge->from];
+    may_follow[i] = kept[move->edge->from];
+    never_last[i] = instance_keeps_control(p, move->edge) &&
+                    (never[move->edge->to] || p->location[move->edge->to].flags & IR_IN_DSTEP);
   }
-  s->is_long = is_long;
-  s->rests = rests;
-  s->goes_on = goes_on;
-  s->follows = follows;
+  s->may_continue = may_continue;
+  s->may_start = may_start;
+  s->never_last = never_last;
+  s->may_follow = may_follow;
 }
 
-static void find_hidden(struct undo_seats *s, const struct ir_model *m) {
+static void find_hidden(struct undo_instances *s, const struct ir_model *m) {
   struct {
     uint32_t *at;
     uint32_t n, capacity;
@@ -186,29 +190,29 @@ static void find_hidden(struct undo_seats *s, const struct ir_model *m) {
   s->n_hidden = hidden.n;
 }
 
-void undo_take_apart(struct undo *u, const struct ir_model *m, const struct ir_actions *actions,
-                     bool reached) {
-  struct undo_seats *s = ARENA_NEW(m->arena, struct undo_seats);
-  s->apart = apart_of(m, actions, reached);
-  s->start = seat_starts(s->apart);
-  find_rests(s, s->apart->plain, reached);
+void undo_flatten(struct undo *u, const struct ir_model *m, const struct ir_actions *actions,
+                  bool reached) {
+  struct undo_instances *s = ARENA_NEW(m->arena, struct undo_instances);
+  s->flat = flatten_model(m, actions, reached);
+  s->start = instance_start_steps(s->flat);
+  classify_actions(s, s->flat->plain, reached);
   find_hidden(s, m);
-  u->seats = s;
-  u->model = s->apart->plain;
-  u->actions = s->apart->actions;
-  u->steps = seat_steps(s->apart);
+  u->instances = s;
+  u->model = s->flat->plain;
+  u->actions = s->flat->actions;
+  u->steps = instance_edge_steps(s->flat);
 }
 
-bool undo_open_seats(struct undo *u, const struct ir_model *m, const struct ir_actions *actions,
-                     const struct ts_shape *shape) {
-  undo_take_apart(u, m, actions, true);
-  const struct undo_seats *s = u->seats;
-  const struct seat_all *all = seat_all(s->apart);
+bool undo_open_instances(struct undo *u, const struct ir_model *m,
+                         const struct ir_actions *actions, const struct ts_shape *shape) {
+  undo_flatten(u, m, actions, true);
+  const struct undo_instances *s = u->instances;
+  const struct instance_actions *all = instance_actions(s->flat);
   if (all == NULL)
     return false;
-  bool *looked = ARENA_ARRAY(m->arena, s->apart->plain->n_processes + (size_t)1, bool);
-  for (uint32_t i = 0; i < s->apart->plain->n_processes; i++)
-    looked[i] = s->apart->seat[i].is_alone;
+  bool *looked = ARENA_ARRAY(m->arena, s->flat->plain->n_processes + (size_t)1, bool);
+  for (uint32_t i = 0; i < s->flat->plain->n_processes; i++)
+    looked[i] = s->flat->instance[i].is_sole_template;
   /* A step may end inside an event, where the pilot search has observed no values. */
   u->bounds = bounds_find(u->model, all->actions, shape, all->steps, NULL);
   u->pairs = pairs_find(u->model, all->actions, shape, all->steps, u->bounds, looked);

@@ -22,74 +22,75 @@ static bool is_hidden(const struct small_step *step) {
   return step->kind == SMALL_STORE && step->expr->variable->is_hidden;
 }
 
-static bool steps_are_taken(const struct small_steps *steps) {
-  bool taken = !steps->more;
-  for (uint32_t i = 0; i < steps->n && taken; i++) {
+static bool steps_supported(const struct small_steps *steps) {
+  bool supported = !steps->is_incomplete;
+  for (uint32_t i = 0; i < steps->n && supported; i++) {
     const struct small_step *s = &steps->at[i];
-    taken = !s->is_unseen && s->kind != SMALL_RUN && !is_hidden(s);
+    supported = !s->is_opaque && s->kind != SMALL_RUN && !is_hidden(s);
   }
-  return taken;
+  return supported;
 }
 
 /* Only the interpreter can restore the channels of a terminated process. */
-static bool end_is_taken(const struct ir_move *move) {
+static bool end_supported(const struct ir_move *move) {
   return !(move->edge->flags & IR_ENDS) || move->process->n_own_channels == 0;
 }
 
 /* Assertions and printed values must neither fail to evaluate nor need more than the row. */
-static bool effects_are_taken(const struct ir_edge *e) {
+static bool effects_supported(const struct ir_edge *e) {
   for (uint32_t i = 0; i < e->n_effects; i++) {
     const struct ir_effect *effect = &e->effect[i];
-    if (effect->kind == IR_ASSERT && ways_is_hard(effect->value))
+    if (effect->kind == IR_ASSERT && paths_is_complex(effect->value))
       return false;
     for (uint32_t k = 0; effect->kind == IR_PRINT && k < effect->n_arguments; k++)
-      if (ways_is_hard(effect->argument[k]))
+      if (paths_is_complex(effect->argument[k]))
         return false;
   }
   return true;
 }
 
-static bool operation_is_taken(const struct ir_operation *o, const struct ir_channel *c) {
+static bool operation_supported(const struct ir_operation *o, const struct ir_channel *c) {
   if (o == NULL)
     return true;
   if (c == NULL || o->sorted || o->random || o->keep || o->n_values != c->n_fields)
     return false;
   for (uint32_t i = 0; i < o->n_values && !o->is_send; i++) {
     const struct ir_expr *e = o->value[i];
-    if (e->kind == IR_MATCH && apart_is_unseen(e->a))
+    if (e->kind == IR_MATCH && flatten_is_opaque(e->a))
       return false;
   }
   return true;
 }
 
-static bool is_taken(const struct ways *w, uint32_t action) {
+static bool is_supported(const struct path_builder *w, uint32_t action) {
   const struct ir_move *move = w->u->actions->at[action].move;
   const struct ir_edge *e = move->edge;
-  struct ir_expr *asked;
-  return move->process->provided == NULL && !ways_is_checked(w, move->process, e) &&
-         steps_are_taken(&w->u->steps[action]) && effects_are_taken(e) &&
-         operation_is_taken(e->operation, w->u->seats->apart->constant[action]) &&
-         end_is_taken(move) && !ways_has_escapes(move->process, e->from) &&
-         ways_condition(w, move, &asked);
+  struct ir_expr *condition;
+  return move->process->provided == NULL && !paths_check_dropped(w, move->process, e) &&
+         steps_supported(&w->u->steps[action]) && effects_supported(e) &&
+         operation_supported(e->operation, w->u->instances->flat->constant[action]) &&
+         end_supported(move) && !paths_has_escapes(move->process, e->from) &&
+         paths_condition(w, move, &condition);
 }
 
 /* ---- one path ---- */
 
-static void ask(struct making *m, const struct ir_expr *e) {
+static void add_guard(struct step_builder *m, const struct ir_expr *e) {
   if (e != NULL)
-    making_add(m, SMALL_ASK)->expr = e;
+    step_builder_add(m, SMALL_GUARD)->expr = e;
 }
 
 /* Appends the steps of an action, with fresh temporaries. A rendezvous operation is left
  * out. */
-static void add_steps(struct ways *w, struct making *m, uint32_t action, bool is_handshake) {
+static void add_steps(struct path_builder *w, struct step_builder *m, uint32_t action,
+                      bool is_rendezvous_op) {
   const struct small_steps *steps = &w->u->steps[action];
-  const uint32_t base = making_temporaries(m, steps->n_temporaries);
+  const uint32_t base = step_builder_temporaries(m, steps->n_temporaries);
   for (uint32_t i = 0; i < steps->n; i++) {
     const struct small_step *from = &steps->at[i];
-    if (from->kind == SMALL_OPERATE && is_handshake)
+    if (from->kind == SMALL_OPERATE && is_rendezvous_op)
       continue;
-    struct small_step *step = making_add(m, from->kind);
+    struct small_step *step = step_builder_add(m, from->kind);
     *step = *from;
     step->temporary += base;
   }
@@ -106,23 +107,24 @@ static const struct small_step *operation_of(const struct small_steps *steps) {
 
 /* Appends a rendezvous receive, which finds the message in the sender's temporaries, from
  * `sent` on. */
-static void add_received(struct ways *w, struct making *m, uint32_t action, uint32_t sent) {
+static void add_received(struct path_builder *w, struct step_builder *m, uint32_t action,
+                         uint32_t sent) {
   const struct small_steps *steps = &w->u->steps[action];
   const struct small_step *operate = operation_of(steps);
-  const uint32_t base = making_temporaries(m, steps->n_temporaries);
+  const uint32_t base = step_builder_temporaries(m, steps->n_temporaries);
   for (uint32_t i = 0; i < steps->n; i++) {
     const struct small_step *from = &steps->at[i];
     for (uint32_t k = 0; from == operate && k < operate->n; k++) {
       const struct ir_expr *value = operate->operation->value[k];
       if (value->kind != IR_MATCH && value->kind != IR_CONST)
         continue;
-      struct small_step *same = making_add(m, SMALL_SAME);
+      struct small_step *same = step_builder_add(m, SMALL_MATCH);
       same->expr = value->kind == IR_MATCH ? value->a : value;
       same->temporary = sent + k;
     }
     if (from == operate)
       continue;
-    struct small_step *step = making_add(m, from->kind);
+    struct small_step *step = step_builder_add(m, from->kind);
     const uint32_t t = from->temporary;
     *step = *from;
     step->temporary = t >= operate->temporary && t < operate->temporary + operate->n
@@ -133,29 +135,29 @@ static void add_received(struct ways *w, struct making *m, uint32_t action, uint
   m->steps.size += steps->size;
 }
 
-static bool shakes_hands(const struct ways *w, uint32_t action, bool is_send) {
+static bool is_rendezvous(const struct path_builder *w, uint32_t action, bool is_send) {
   const struct ir_operation *o = w->u->actions->at[action].move->edge->operation;
   return o != NULL && o->is_send == is_send &&
-         w->u->seats->apart->constant[action]->capacity == 0;
+         w->u->instances->flat->constant[action]->capacity == 0;
 }
 
 /* Appends all steps of the path. *before receives the condition of the first step. */
-static void add_all(struct ways *w, struct making *m, struct ir_expr **before) {
+static void add_all(struct path_builder *w, struct step_builder *m, struct ir_expr **before) {
   for (uint32_t i = w->n_path; i-- > 0;) {
     const uint32_t action = w->path[i];
     const bool is_first = i + 1 == w->n_path;
-    struct ir_expr *asked = NULL, *other = NULL;
-    ways_condition(w, w->u->actions->at[action].move, &asked);
-    if (!shakes_hands(w, action, true)) {
-      *before = is_first ? asked : *before;
-      ask(m, is_first ? NULL : asked);
+    struct ir_expr *condition = NULL, *other = NULL;
+    paths_condition(w, w->u->actions->at[action].move, &condition);
+    if (!is_rendezvous(w, action, true)) {
+      *before = is_first ? condition : *before;
+      add_guard(m, is_first ? NULL : condition);
       add_steps(w, m, action, false);
       continue;
     }
     const uint32_t receive = w->path[--i];
-    ways_condition(w, w->u->actions->at[receive].move, &other);
-    *before = is_first ? ways_both(w, asked, other) : *before;
-    ask(m, is_first ? NULL : ways_both(w, asked, other));
+    paths_condition(w, w->u->actions->at[receive].move, &other);
+    *before = is_first ? paths_and(w, condition, other) : *before;
+    add_guard(m, is_first ? NULL : paths_and(w, condition, other));
     const uint32_t base = m->steps.n_temporaries;
     add_steps(w, m, action, true);
     add_received(w, m, receive, base + operation_of(&w->u->steps[action])->temporary);
@@ -164,14 +166,15 @@ static void add_all(struct ways *w, struct making *m, struct ir_expr **before) {
 
 /* Finds the source and target of each process that moves, in the order of their first steps.
  * Returns their number, or 0 if there are too many. */
-static uint32_t find_moves(const struct ways *w, struct ir_move *move, struct ir_edge *edge) {
+static uint32_t find_moves(const struct path_builder *w, struct ir_move *move,
+                           struct ir_edge *edge) {
   uint32_t n = 0;
   for (uint32_t i = w->n_path; i-- > 0;) {
     const struct ir_move *one = w->u->actions->at[w->path[i]].move;
     uint32_t k = 0;
     while (k < n && move[k].process != one->process)
       k++;
-    if (k == WAYS_MOVERS)
+    if (k == PATHS_MAX_MOVERS)
       return 0;
     if (k == n) {
       edge[n] = (struct ir_edge){.span = one->edge->span, .from = one->edge->from};
@@ -186,60 +189,61 @@ static uint32_t find_moves(const struct ways *w, struct ir_move *move, struct ir
 }
 
 /* Adds the current path to the list. False if it cannot be expressed or the list is full. */
-static bool add_way(struct ways *w) {
+static bool add_path(struct path_builder *w) {
   const uint32_t last = w->path[0], first = w->path[w->n_path - 1];
   const struct ir_move *end = w->u->actions->at[last].move;
-  struct making m = {.arena = w->arena};
-  struct ir_move *move = ARENA_ARRAY(w->arena, WAYS_MOVERS, struct ir_move);
-  struct ir_edge *edge = ARENA_ARRAY(w->arena, WAYS_MOVERS, struct ir_edge);
+  struct step_builder m = {.arena = w->arena};
+  struct ir_move *move = ARENA_ARRAY(w->arena, PATHS_MAX_MOVERS, struct ir_move);
+  struct ir_edge *edge = ARENA_ARRAY(w->arena, PATHS_MAX_MOVERS, struct ir_edge);
   const uint32_t n_moves = find_moves(w, move, edge);
   struct ir_expr *before = NULL;
-  if (n_moves == 0 || w->found->way.n == WAYS_MOST)
+  if (n_moves == 0 || w->found->path.n == PATHS_MAX)
     return false;
   add_all(w, &m, &before);
   edge[0].guard = before;
-  if (seat_keeps(end->process, end->edge)) {
+  if (instance_keeps_control(end->process, end->edge)) {
     bool always;
-    struct ir_expr *stuck = ways_are_blocked(
+    struct ir_expr *stuck = paths_all_blocked(
         w, end->process, end->edge->to, end->process->edge + end->process->n_edges, &always);
     if (stuck == NULL && !always)
       return false;
-    ask(&m, stuck);
+    add_guard(&m, stuck);
   }
-  *ARENA_PUSH(w->arena, &w->found->way) =
-      (struct undo_way){first, last, {n_moves, move}, m.steps};
+  *ARENA_PUSH(w->arena, &w->found->path) =
+      (struct undo_path){first, last, {n_moves, move}, m.steps};
   return true;
 }
 
 /* ---- all paths ---- */
 
-static bool go_on(struct ways *w, uint32_t action);
+static bool extend_path(struct path_builder *w, uint32_t action);
 
-static bool find_senders(struct ways *w, uint32_t receive) {
+static bool find_senders(struct path_builder *w, uint32_t receive) {
   const struct undo *u = w->u;
-  const struct apart *a = u->seats->apart;
+  const struct flat_model *a = u->instances->flat;
   for (uint32_t i = 0; i < u->actions->n; i++) {
     const struct ir_move *move = u->actions->at[i].move;
     const struct ir_operation *o = move->edge->operation;
     if (o == NULL || !o->is_send || move->number == u->actions->at[receive].move->number)
       continue;
-    if (a->constant[i] == NULL || (a->constant[i] == a->constant[receive] && !go_on(w, i)))
+    if (a->constant[i] == NULL ||
+        (a->constant[i] == a->constant[receive] && !extend_path(w, i)))
       return false;
   }
   return true;
 }
 
-static bool find_before(struct ways *w, const struct ir_move *move) {
+static bool find_previous(struct path_builder *w, const struct ir_move *move) {
   const struct undo *u = w->u;
   const uint32_t *start = &u->start[u->first[move->process->index] + move->edge->from];
   for (uint32_t i = start[0]; i < start[1]; i++) {
     const struct ir_edge *e = u->actions->at[u->order[i]].move->edge;
-    if (!seat_keeps(move->process, e))
+    if (!instance_keeps_control(move->process, e))
       continue;
-    const struct ir_channel *c = u->seats->apart->constant[u->order[i]];
+    const struct ir_channel *c = u->instances->flat->constant[u->order[i]];
     if (e->operation != NULL && e->operation->is_send && c != NULL && c->capacity == 0)
       continue; /* control passes to the receiver */
-    if (!go_on(w, u->order[i]))
+    if (!extend_path(w, u->order[i]))
       return false;
   }
   return true;
@@ -247,77 +251,77 @@ static bool find_before(struct ways *w, const struct ir_move *move) {
 
 /* Prepends the action and lists all paths that continue backward from it. False if the list is
  * incomplete. */
-static bool go_on(struct ways *w, uint32_t action) {
-  const struct undo_seats *s = w->u->seats;
-  if (w->n_path == WAYS_STEPS || !is_taken(w, action))
+static bool extend_path(struct path_builder *w, uint32_t action) {
+  const struct undo_instances *s = w->u->instances;
+  if (w->n_path == PATHS_MAX_STEPS || !is_supported(w, action))
     return false;
   w->path[w->n_path++] = action;
   bool good = true;
-  if (shakes_hands(w, action, false)) {
+  if (is_rendezvous(w, action, false)) {
     good = find_senders(w, action);
   } else {
-    if (s->rests[action])
-      good = add_way(w);
-    if (good && s->follows[action])
-      good = find_before(w, w->u->actions->at[action].move);
+    if (s->may_start[action])
+      good = add_path(w);
+    if (good && s->may_follow[action])
+      good = find_previous(w, w->u->actions->at[action].move);
   }
   w->n_path--;
   return good;
 }
 
-struct undo_ways undo_ways(const struct undo *u, uint32_t action) {
-  struct undo_ways found = {{NULL, 0, 0}, true};
-  struct ways w = {.u = u, .arena = u->model->arena, .found = &found};
-  const struct ir_channel *c = u->seats->apart->constant[action];
+struct undo_paths undo_paths(const struct undo *u, uint32_t action) {
+  struct undo_paths found = {{NULL, 0, 0}, true};
+  struct path_builder w = {.u = u, .arena = u->model->arena, .found = &found};
+  const struct ir_channel *c = u->instances->flat->constant[action];
   const struct ir_operation *o = u->actions->at[action].move->edge->operation;
   const bool offers = o != NULL && o->is_send && c != NULL && c->capacity == 0;
-  if (!u->seats->goes_on[action] && !offers)
-    found.are_all = go_on(&w, action);
+  if (!u->instances->never_last[action] && !offers)
+    found.is_complete = extend_path(&w, action);
   return found;
 }
 
 /* ---- groups of actions (union-find) ---- */
 
-static uint32_t first_of(uint32_t *together, uint32_t action) {
-  while (together[action] != action)
-    action = together[action] = together[together[action]];
+static uint32_t find_root(uint32_t *group, uint32_t action) {
+  while (group[action] != action)
+    action = group[action] = group[group[action]];
   return action;
 }
 
-static void unite(uint32_t *together, uint32_t a, uint32_t b) {
-  together[first_of(together, a)] = first_of(together, b);
+static void unite(uint32_t *group, uint32_t a, uint32_t b) {
+  group[find_root(group, a)] = find_root(group, b);
 }
 
 static bool may_send(const struct undo *u, uint32_t action) {
   const struct ir_operation *o = u->actions->at[action].move->edge->operation;
-  return o != NULL && o->is_send && seat_is_long(u->seats->apart, action);
+  return o != NULL && o->is_send && instance_may_continue(u->instances->flat, action);
 }
 
 static bool may_receive(const struct undo *u, uint32_t action) {
   const struct ir_operation *o = u->actions->at[action].move->edge->operation;
-  return o != NULL && !o->is_send && seat_is_long(u->seats->apart, action);
+  return o != NULL && !o->is_send && instance_may_continue(u->instances->flat, action);
 }
 
 /* Whether both may be on the same channel. */
 static bool may_meet(const struct undo *u, uint32_t send, uint32_t receive) {
-  const struct ir_channel *const *constant = u->seats->apart->constant;
+  const struct ir_channel *const *constant = u->instances->flat->constant;
   return constant[send] == NULL || constant[receive] == NULL ||
          constant[send] == constant[receive];
 }
 
-void undo_ways_together(const struct undo *u, uint32_t *together) {
+void undo_group_actions(const struct undo *u, uint32_t *group) {
   for (uint32_t i = 0; i < u->actions->n; i++)
-    together[i] = i;
+    group[i] = i;
   for (uint32_t i = 0; i < u->actions->n; i++) {
     const struct ir_move *move = u->actions->at[i].move;
     const uint32_t *start = &u->start[u->first[move->process->index] + move->edge->from];
-    for (uint32_t k = start[0]; k < start[1] && u->seats->follows[i]; k++)
-      if (seat_keeps(move->process, u->actions->at[u->order[k]].move->edge))
-        unite(together, i, u->order[k]);
+    for (uint32_t k = start[0]; k < start[1] && u->instances->may_follow[i]; k++)
+      if (instance_keeps_control(move->process, u->actions->at[u->order[k]].move->edge))
+        unite(group, i, u->order[k]);
     for (uint32_t k = 0; k < u->actions->n && may_receive(u, i); k++)
       if (may_send(u, k) && may_meet(u, k, i))
-        unite(together, i, k);
+        unite(group, i, k);
   }
   for (uint32_t i = 0; i < u->actions->n; i++)
-    together[i] = first_of(together, i);
+    group[i] = find_root(group, i);
 }

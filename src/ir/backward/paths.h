@@ -5,55 +5,57 @@
 
 #include "ir/backward/walk.h"
 
-enum { WAYS_STEPS = 48, WAYS_MOST = 64, WAYS_MOVERS = 4 };
+enum { PATHS_MAX_STEPS = 48, PATHS_MAX = 64, PATHS_MAX_MOVERS = 4 };
 
 /* A whole event. Each move of `action` gives the source and target location of one process. The
  * guard of the first move is the condition that must hold before the first step. */
-struct undo_way {
+struct undo_path {
   uint32_t first, last; /* its first and its last action */
   struct ir_action action;
   struct small_steps steps;
 };
 
-struct undo_ways {
+struct undo_paths {
   struct {
-    struct undo_way *at;
+    struct undo_path *at;
     uint32_t n, capacity;
-  } way;
-  bool are_all; /* the list is complete: no other event ends with this action */
+  } path;
+  bool is_complete; /* the list is complete: no other event ends with this action */
 };
 
 /* Lists the events whose last step is `action`. Allocates in the arena of the model. */
-struct undo_ways undo_ways(const struct undo *, uint32_t action);
+struct undo_paths undo_paths(const struct undo *, uint32_t action);
 
 /* Partitions the actions into groups: those that may be steps of the same event share a group.
  * The interpreter (ir/backward/instances.c) can only count a group as a whole. Writes the
  * representative of each action's group to `group`, which has u->actions->n entries. */
-void undo_ways_together(const struct undo *, uint32_t *together);
+void undo_group_actions(const struct undo *, uint32_t *group);
 
 /* ---- conditions.c ---- */
 
 /* Context for listing the events that end with one action. */
-struct ways {
+struct path_builder {
   const struct undo *u;
   struct arena *arena;
-  struct undo_ways *found;
-  uint32_t path[WAYS_STEPS], n_path; /* actions, the last one first */
+  struct undo_paths *found;
+  uint32_t path[PATHS_MAX_STEPS], n_path; /* actions, the last one first */
 };
 
 /* The conjunction of two conditions, either of which may be NULL for true. */
-struct ir_expr *ways_both(const struct ways *, struct ir_expr *, struct ir_expr *);
+struct ir_expr *paths_and(const struct path_builder *, struct ir_expr *, struct ir_expr *);
 /* True if evaluating the expression needs more than the row, or may fail. */
-bool ways_is_hard(const struct ir_expr *);
+bool paths_is_complex(const struct ir_expr *);
 /* True if flattening dropped a run-time check of the edge. */
-bool ways_is_checked(const struct ways *, const struct ir_process *, const struct ir_edge *);
-bool ways_has_escapes(const struct ir_process *, uint32_t location);
+bool paths_check_dropped(const struct path_builder *, const struct ir_process *,
+                         const struct ir_edge *);
+bool paths_has_escapes(const struct ir_process *, uint32_t location);
 /* The condition that no edge from `location` that precedes `end` is executable. Returns NULL if
  * it cannot be expressed, or if it always holds; *always tells which. */
-struct ir_expr *ways_are_blocked(const struct ways *, const struct ir_process *,
-                                 uint32_t location, const struct ir_edge *end, bool *always);
+struct ir_expr *paths_all_blocked(const struct path_builder *, const struct ir_process *,
+                                  uint32_t location, const struct ir_edge *end, bool *always);
 /* Sets *condition to what must hold for the edge to be taken, or to NULL for true. False if it
  * cannot be expressed. */
-bool ways_condition(const struct ways *, const struct ir_move *, struct ir_expr **asked);
+bool paths_condition(const struct path_builder *, const struct ir_move *,
+                     struct ir_expr **condition);
 
 #endif

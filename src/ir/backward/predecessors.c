@@ -25,39 +25,39 @@
 /* ---- undoing ---- */
 
 /* Undoes steps k-1 down to 0. */
-static void undo_before(struct walk *w, uint32_t k);
+static void undo_steps(struct walk *w, uint32_t k);
 
 static bool is_of(const struct ir_expr *e, const void *variable) {
   return (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT) && e->variable == variable;
 }
 
 static bool mentions(const struct ir_expr *e, const struct ir_variable *v) {
-  return ir_any_part(e, is_of, v);
+  return ir_any_subexpr(e, is_of, v);
 }
 
 /* Continues only if the index of store k selected `element` before the store. */
 static void check_index(struct walk *w, uint32_t k, uint32_t element) {
   const struct ir_expr *index = w->steps->at[k].expr->a;
-  const struct ir_value value = holes_known(&w->row, index);
+  const struct ir_value value = partial_evaluate(&w->row, index);
   if (!value.known)
-    undo_with_each(w, index, check_index, k, element);
-  else if (value.at == (int32_t)element)
-    undo_before(w, k);
+    undo_enumerate(w, index, check_index, k, element);
+  else if (value.value == (int32_t)element)
+    undo_steps(w, k);
 }
 
 static void undo_store_to(struct walk *w, uint32_t k, uint32_t slot) {
   const struct small_step *step = &w->steps->at[k];
   struct temporary *t = &w->temporary[step->temporary];
   const uint32_t mark = w->row.n_changes;
-  t->known = !holes_is(&w->row, slot);
-  t->value = t->known ? holes_value(&w->row, slot) : 0;
+  t->known = !partial_is_unknown(&w->row, slot);
+  t->value = t->known ? partial_value(&w->row, slot) : 0;
   t->type = step->expr->variable->type;
-  holes_make(&w->row, slot);
+  partial_set_unknown(&w->row, slot);
   if (step->expr->kind == IR_VARIABLE)
-    undo_before(w, k);
+    undo_steps(w, k);
   else
     check_index(w, k, slot - step->expr->variable->first_slot);
-  holes_take_back(&w->row, mark);
+  partial_rollback(&w->row, mark);
 }
 
 static void undo_store(struct walk *w, uint32_t k, uint32_t unused) {
@@ -67,38 +67,38 @@ static void undo_store(struct walk *w, uint32_t k, uint32_t unused) {
   if (target->kind == IR_VARIABLE) {
     undo_store_to(w, k, v->first_slot);
   } else if (mentions(target->a, v)) { /* the store may have changed its own index */
-    for (uint32_t i = 0; i < v->length && !undo_is_over(w); i++)
+    for (uint32_t i = 0; i < v->length && !undo_is_stopped(w); i++)
       undo_store_to(w, k, v->first_slot + i);
   } else {
-    const struct ir_value index = holes_known(&w->row, target->a);
+    const struct ir_value index = partial_evaluate(&w->row, target->a);
     if (!index.known)
-      undo_with_each(w, target->a, undo_store, k, 0);
-    else if (index.at >= 0 && (uint32_t)index.at < v->length)
-      undo_store_to(w, k, v->first_slot + (uint32_t)index.at);
+      undo_enumerate(w, target->a, undo_store, k, 0);
+    else if (index.value >= 0 && (uint32_t)index.value < v->length)
+      undo_store_to(w, k, v->first_slot + (uint32_t)index.value);
   }
 }
 
-static void undo_work_out(struct walk *w, uint32_t k, uint32_t unused) {
+static void undo_evaluate(struct walk *w, uint32_t k, uint32_t unused) {
   const struct small_step *step = &w->steps->at[k];
   const struct temporary *t = &w->temporary[step->temporary];
-  const struct ir_value value = t->known ? holes_known(&w->row, step->expr) : ir_unknown;
+  const struct ir_value value = t->known ? partial_evaluate(&w->row, step->expr) : ir_unknown;
   uint32_t bits = ir_type_bits(step->type), slot;
   int32_t only;
   (void)unused;
-  if (!t->known || (!value.known && step->is_unseen)) {
-    undo_before(w, k);
+  if (!t->known || (!value.known && step->is_opaque)) {
+    undo_steps(w, k);
   } else if (value.known) {
-    if (values_cut_one(values_cut_one(value.at, step->type), t->type) == t->value)
-      undo_before(w, k);
+    if (values_truncate_one(values_truncate_one(value.value, step->type), t->type) == t->value)
+      undo_steps(w, k);
   } else {
     bits = ir_type_bits(t->type) < bits ? ir_type_bits(t->type) : bits;
-    if (!holes_solve(&w->row, step->expr, (uint32_t)t->value, bits, &slot, &only)) {
-      undo_with_each(w, step->expr, undo_work_out, k, 0);
-    } else if (values_have(bounds_ever(w->u->bounds, slot), only)) {
+    if (!partial_solve(&w->row, step->expr, (uint32_t)t->value, bits, &slot, &only)) {
+      undo_enumerate(w, step->expr, undo_evaluate, k, 0);
+    } else if (values_contain(bounds_ever(w->u->bounds, slot), only)) {
       const uint32_t mark = w->row.n_changes;
-      holes_set(&w->row, slot, only);
-      undo_work_out(w, k, 0);
-      holes_take_back(&w->row, mark);
+      partial_set(&w->row, slot, only);
+      undo_evaluate(w, k, 0);
+      partial_rollback(&w->row, mark);
     }
   }
 }
@@ -106,29 +106,30 @@ static void undo_work_out(struct walk *w, uint32_t k, uint32_t unused) {
 static void undo_move(struct walk *w, uint32_t k) {
   const struct small_step *step = &w->steps->at[k];
   const uint32_t slot = step->process->location_slot, mark = w->row.n_changes;
-  if (holes_value(&w->row, slot) != (int32_t)step->edge->to)
+  if (partial_value(&w->row, slot) != (int32_t)step->edge->to)
     return;
   if (step->edge->from != step->edge->to)
-    holes_set(&w->row, slot, (int32_t)step->edge->from);
-  undo_before(w, k);
-  holes_take_back(&w->row, mark);
+    partial_set(&w->row, slot, (int32_t)step->edge->from);
+  undo_steps(w, k);
+  partial_rollback(&w->row, mark);
 }
 
 static void undo_put(struct walk *w, uint32_t k) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_channel *c = step->channel;
-  const uint32_t count = (uint32_t)holes_value(&w->row, c->count_slot), mark = w->row.n_changes;
+  const uint32_t count = (uint32_t)partial_value(&w->row, c->count_slot),
+                 mark = w->row.n_changes;
   if (count == 0)
     return;
-  holes_set(&w->row, c->count_slot, (int32_t)count - 1);
+  partial_set(&w->row, c->count_slot, (int32_t)count - 1);
   for (uint32_t i = 0; i < step->n; i++) {
     const uint32_t slot = ir_channel_cell(c, count - 1, i).slot;
     w->temporary[step->temporary + i] =
-        (struct temporary){holes_value(&w->row, slot), true, NULL};
-    holes_set(&w->row, slot, 0);
+        (struct temporary){partial_value(&w->row, slot), true, NULL};
+    partial_set(&w->row, slot, 0);
   }
-  undo_before(w, k);
-  holes_take_back(&w->row, mark);
+  undo_steps(w, k);
+  partial_rollback(&w->row, mark);
 }
 
 /* Restores the first message, from field i on, with each value that agrees with what the
@@ -138,59 +139,60 @@ static void undo_taken(struct walk *w, uint32_t k, uint32_t i) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_channel *c = step->channel;
   if (i == c->n_fields) {
-    undo_before(w, k);
+    undo_steps(w, k);
     return;
   }
   const struct temporary *t = i < step->n ? &w->temporary[step->temporary + i] : &lost;
   const uint32_t slot = ir_channel_cell(c, 0, i).slot, mark = w->row.n_changes;
   const struct values *values = bounds_ever(w->u->bounds, slot);
   if (t->known && ir_type_bits(c->field[i]) <= ir_type_bits(t->type)) {
-    const int32_t only = values_cut_one(t->value, c->field[i]);
-    if (values_cut_one(only, t->type) != t->value || !values_have(values, only))
+    const int32_t only = values_truncate_one(t->value, c->field[i]);
+    if (values_truncate_one(only, t->type) != t->value || !values_contain(values, only))
       return;
-    holes_set(&w->row, slot, only);
+    partial_set(&w->row, slot, only);
     undo_taken(w, k, i + 1);
-    holes_take_back(&w->row, mark);
+    partial_rollback(&w->row, mark);
     return;
   }
   if (!undo_may_try(w, values))
     return;
-  for (int64_t v = INT64_MIN; !undo_is_over(w) && values_next(values, &v);) {
-    if (t->known && values_cut_one((int32_t)v, t->type) != t->value)
+  for (int64_t v = INT64_MIN; !undo_is_stopped(w) && values_next(values, &v);) {
+    if (t->known && values_truncate_one((int32_t)v, t->type) != t->value)
       continue;
-    holes_set(&w->row, slot, (int32_t)v);
+    partial_set(&w->row, slot, (int32_t)v);
     undo_taken(w, k, i + 1);
-    holes_take_back(&w->row, mark);
+    partial_rollback(&w->row, mark);
   }
 }
 
 static void undo_take(struct walk *w, uint32_t k) {
   const struct ir_channel *c = w->steps->at[k].channel;
-  const uint32_t count = (uint32_t)holes_value(&w->row, c->count_slot), mark = w->row.n_changes;
+  const uint32_t count = (uint32_t)partial_value(&w->row, c->count_slot),
+                 mark = w->row.n_changes;
   if (count == c->capacity)
     return;
-  holes_set(&w->row, c->count_slot, (int32_t)count + 1);
+  partial_set(&w->row, c->count_slot, (int32_t)count + 1);
   for (uint32_t i = 0; i < c->n_fields; i++)
     for (uint32_t m = count; m > 0; m--)
-      holes_set(&w->row, ir_channel_cell(c, m, i).slot,
-                holes_value(&w->row, ir_channel_cell(c, m - 1, i).slot));
+      partial_set(&w->row, ir_channel_cell(c, m, i).slot,
+                  partial_value(&w->row, ir_channel_cell(c, m - 1, i).slot));
   undo_taken(w, k, 0);
-  holes_take_back(&w->row, mark);
+  partial_rollback(&w->row, mark);
 }
 
-static void undo_before(struct walk *w, uint32_t k) {
-  if (undo_is_over(w))
+static void undo_steps(struct walk *w, uint32_t k) {
+  if (undo_is_stopped(w))
     return;
   if (k-- == 0) {
     if (w->then == NULL)
-      undo_begin(w);
+      undo_event_start(w);
     else
       w->then(w);
     return;
   }
   switch (w->steps->at[k].kind) {
-  case SMALL_WORK_OUT:
-    undo_work_out(w, k, 0);
+  case SMALL_EVALUATE:
+    undo_evaluate(w, k, 0);
     return;
   case SMALL_STORE:
     undo_store(w, k, 0);
@@ -202,7 +204,7 @@ static void undo_before(struct walk *w, uint32_t k) {
     undo_put(w, k);
     return;
   case SMALL_OPERATE:
-    undo_operate(w, k, 0);
+    undo_channel_op(w, k, 0);
     return;
   case SMALL_RUN:
     undo_run(w, k);
@@ -224,92 +226,95 @@ static void forget_temporaries(struct walk *w) {
 
 static void undo_action(struct walk *w, uint32_t action) {
   const struct ir_action *a = &w->u->actions->at[action];
-  w->tries = 0; /* limits are per action, so splitting a list into batches does not change it */
+  w->n_candidates =
+      0; /* limits are per action, so splitting a list into batches does not change it */
   w->filled = w->tried = 0;
   if (w->u->lists && w->u->compiled[action] && w->out != NULL) {
-    undo_by_code(w, action);
+    undo_list_compiled(w, action);
     return;
   }
-  if (w->u->seats != NULL) {
+  if (w->u->instances != NULL) {
     undo_last(w, action);
     return;
   }
   if (a->n_moves == 0) {
-    undo_common(w, action);
+    undo_joint_step(w, action);
     return;
   }
   for (uint32_t i = 1; i < a->n_moves; i++)
-    if (holes_value(&w->row, a->move[i].process->location_slot) != (int32_t)a->move[i].edge->to)
+    if (partial_value(&w->row, a->move[i].process->location_slot) !=
+        (int32_t)a->move[i].edge->to)
       return;
   w->action = action;
   w->steps = &w->u->steps[action];
-  if (w->steps->more || w->steps->n_temporaries > UNDO_MOST_TEMPORARIES) {
-    w->cannot = true;
+  if (w->steps->is_incomplete || w->steps->n_temporaries > UNDO_MAX_TEMPORARIES) {
+    w->gave_up = true;
     return;
   }
   forget_temporaries(w);
-  undo_before(w, w->steps->n);
+  undo_steps(w, w->steps->n);
 }
 
 /* ---- all actions ---- */
 
 /* The buffers of a walk, kept on the stack. */
-struct room {
-  uint64_t row[TS_MAX_BYTES / 8], fired[TS_MAX_BYTES / 8], hole[TS_MAX_BYTES / 64];
-  struct holes_change change[HOLES_CHANGES];
-  struct temporary temporary[UNDO_ROOM_TEMPORARIES];
+struct buffers {
+  uint64_t row[TS_MAX_BYTES / 8], fired[TS_MAX_BYTES / 8], unknown[TS_MAX_BYTES / 64];
+  struct partial_change change[PARTIAL_CHANGES];
+  struct temporary temporary[UNDO_EVENT_TEMPORARIES];
   uint8_t now[TS_MAX_BYTES];
   struct undo_seen seen;
   uint64_t others[IR_MAX_ACTIONS / 64];
 };
 
-static void begin_seats(struct walk *w, struct room *room) {
-  const struct undo_seats *s = w->u->seats;
+static void begin_instances(struct walk *w, struct buffers *buffers) {
+  const struct undo_instances *s = w->u->instances;
   for (uint32_t i = 0; i < s->n_hidden; i++)
-    holes_make(&w->row, s->hidden[i]);
-  if (!s->any_long)
+    partial_set_unknown(&w->row, s->hidden[i]);
+  if (!s->any_chains)
     return;
-  w->seen = &room->seen;
-  w->others = room->others;
+  w->seen = &buffers->seen;
+  w->others = buffers->others;
   w->seen->n = 0;
-  memset(w->seen->place, 0, sizeof w->seen->place);
+  memset(w->seen->bucket, 0, sizeof w->seen->bucket);
   memset(w->others, 0xFF, BITS_WORDS(w->u->actions->n) * sizeof *w->others);
 }
 
 static struct walk walk_from(const struct undo *u, const struct ts *ts, const uint8_t *state,
-                             uint32_t length, struct ts_batch *out, struct room *room) {
-  struct walk w = {.u = u,
-                   .ts = ts,
-                   .after = state,
-                   .length = length,
-                   .row = {u->shape, (uint8_t *)room->row, room->hole, room->change, 0, false},
-                   .fired = (uint8_t *)room->fired,
-                   .now = room->now,
-                   .temporary = room->temporary,
-                   .all_temporaries = room->temporary,
-                   .out = out,
-                   .undo_before = undo_before,
-                   .before = length};
+                             uint32_t length, struct ts_batch *out, struct buffers *buffers) {
+  struct walk w = {
+      .u = u,
+      .ts = ts,
+      .after = state,
+      .length = length,
+      .row = {u->shape, (uint8_t *)buffers->row, buffers->unknown, buffers->change, 0, false},
+      .fired = (uint8_t *)buffers->fired,
+      .now = buffers->now,
+      .temporary = buffers->temporary,
+      .all_temporaries = buffers->temporary,
+      .out = out,
+      .undo_steps = undo_steps,
+      .source_length = length};
   ts_copy(u->shape, w.row.at, state, length);
-  memset(room->hole, 0, BITS_WORDS(u->shape->n_slots) * sizeof *room->hole);
-  if (u->seats != NULL)
-    begin_seats(&w, room);
+  memset(buffers->unknown, 0, BITS_WORDS(u->shape->n_slots) * sizeof *buffers->unknown);
+  if (u->instances != NULL)
+    begin_instances(&w, buffers);
   if (u->pairs != NULL && (!u->lists || u->has_rest || out == NULL))
     pairs_read(u->pairs, &w.row, w.now);
   return w;
 }
 
 /* The location of the process, as in undo_location(). */
-static uint32_t where_is(const struct walk *w, uint32_t process) {
-  return w->u->seats != NULL
-             ? undo_where(w, process)
-             : (uint32_t)holes_value(&w->row, w->u->model->process[process]->location_slot);
+static uint32_t location_of(const struct walk *w, uint32_t process) {
+  return w->u->instances != NULL
+             ? undo_location(w, process)
+             : (uint32_t)partial_value(&w->row, w->u->model->process[process]->location_slot);
 }
 
 /* undo_count_interpreted() for a model with instances. */
-static uint32_t count_rest(const struct undo *u, const struct ts *ts, const uint8_t *state,
-                           uint32_t length) {
-  struct room room;
+static uint32_t count_with_instances(const struct undo *u, const struct ts *ts,
+                                     const uint8_t *state, uint32_t length) {
+  struct buffers buffers;
   struct walk w;
   bool begun = false;
   for (uint32_t p = 0; p < u->model->n_processes; p++) {
@@ -317,13 +322,13 @@ static uint32_t count_rest(const struct undo *u, const struct ts *ts, const uint
     if (first[0] == u->rest_start[u->first[p + 1]])
       continue;
     if (!begun)
-      w = walk_from(u, ts, state, length, NULL, &room);
+      w = walk_from(u, ts, state, length, NULL, &buffers);
     begun = true;
-    const uint32_t at = undo_where(&w, p);
+    const uint32_t at = undo_location(&w, p);
     const uint32_t *start = at == TS_NONE ? NULL : &u->rest_start[u->first[p] + at];
     for (uint32_t i = at == TS_NONE ? 0 : start[0]; at != TS_NONE && i < start[1]; i++) {
       undo_action(&w, u->rest[i]);
-      if (w.cannot || w.row.spent)
+      if (w.gave_up || w.row.overflowed)
         return TS_NONE;
     }
   }
@@ -335,33 +340,33 @@ static uint32_t count_rest(const struct undo *u, const struct ts *ts, const uint
 static int32_t undo_all(const struct undo *u, const struct ts *ts, const uint8_t *state,
                         uint32_t length, struct ts_event *cursor, struct ts_batch *out,
                         uint32_t *n) {
-  struct room room;
-  struct walk w = walk_from(u, ts, state, length, out, &room);
+  struct buffers buffers;
+  struct walk w = walk_from(u, ts, state, length, out, &buffers);
   /* With chains, the duplicate set is shared by all actions, so a resumed list must be
    * recomputed from its beginning. */
-  const bool in_one = u->seats != NULL && u->seats->any_long;
+  const bool is_one_list = u->instances != NULL && u->instances->any_chains;
   w.skip = cursor->choice;
   for (uint32_t p = 0; p < u->model->n_processes; p++) {
     if (u->model->process[p]->is_property)
       continue;
-    const uint32_t at = where_is(&w, p);
+    const uint32_t at = location_of(&w, p);
     if (at == TS_NONE)
       continue;
     const uint32_t *start = &u->start[u->first[p] + at];
     for (uint32_t i = start[0]; i < start[1]; i++) {
       if (i < cursor->action)
         continue;
-      if (!in_one) {
+      if (!is_one_list) {
         w.n = 0;
         w.skip = i == cursor->action ? cursor->choice : 0;
       }
       const uint32_t before = w.n;
       undo_action(&w, u->order[i]);
       *n += w.n - before;
-      if (w.cannot || w.row.spent)
+      if (w.gave_up || w.row.overflowed)
         return 3;
       if (w.full) {
-        *cursor = (struct ts_event){in_one ? 0 : i, w.n};
+        *cursor = (struct ts_event){is_one_list ? 0 : i, w.n};
         return 1;
       }
     }
@@ -377,17 +382,17 @@ int32_t undo_predecessors(const struct undo *u, const struct ts *ts, const uint8
 
 int32_t undo_all_predecessors(const struct undo *u, const struct ts *ts, const uint8_t *state,
                               uint32_t length, struct ts_event *cursor, struct ts_batch *out) {
-  return undo_predecessors(u->all, ts, state, length, cursor, out);
+  return undo_predecessors(u->unfiltered, ts, state, length, cursor, out);
 }
 
-uint32_t undo_n_rest(const struct undo *u, const struct ts *ts, const uint8_t *state,
-                     uint32_t length) {
-  struct room room;
+uint32_t undo_count_interpreted(const struct undo *u, const struct ts *ts, const uint8_t *state,
+                                uint32_t length) {
+  struct buffers buffers;
   struct walk w;
   uint32_t n = 0;
   bool begun = false;
-  if (u->seats != NULL)
-    return u->has_rest ? count_rest(u, ts, state, length) : 0;
+  if (u->instances != NULL)
+    return u->has_rest ? count_with_instances(u, ts, state, length) : 0;
   for (uint32_t p = 0; u->has_rest && p < u->model->n_processes; p++) {
     const struct ir_process *process = u->model->process[p];
     const uint32_t *first = &u->rest_start[u->first[p]];
@@ -397,10 +402,10 @@ uint32_t undo_n_rest(const struct undo *u, const struct ts *ts, const uint8_t *s
     const uint32_t *start = &u->rest_start[u->first[p] + at];
     for (uint32_t i = start[0]; i < start[1]; i++) {
       if (!begun)
-        w = walk_from(u, ts, state, length, NULL, &room);
+        w = walk_from(u, ts, state, length, NULL, &buffers);
       begun = true;
       undo_action(&w, u->rest[i]);
-      if (w.cannot || w.row.spent)
+      if (w.gave_up || w.row.overflowed)
         return TS_NONE;
       n = w.n;
     }
@@ -410,21 +415,21 @@ uint32_t undo_n_rest(const struct undo *u, const struct ts *ts, const uint8_t *s
 
 bool undo_n_sources(const struct undo *u, const struct ts *ts, const uint8_t *state,
                     uint32_t length, bool all, uint64_t *states, uint64_t *events) {
-  struct room room;
+  struct buffers buffers;
   struct boxes boxes;
-  if (u->seats != NULL || u->model->synchronous)
+  if (u->instances != NULL || u->model->synchronous)
     return false;
-  struct walk w = walk_from(all ? u->all : u, ts, state, length, NULL, &room);
+  struct walk w = walk_from(all ? u->unfiltered : u, ts, state, length, NULL, &buffers);
   boxes_open(&boxes, u->shape);
   w.boxes = &boxes;
   for (uint32_t p = 0; p < u->model->n_processes; p++) {
     const uint32_t *start = &u->start[u->first[p]];
     if (u->model->process[p]->is_property)
       continue;
-    start += where_is(&w, p);
+    start += location_of(&w, p);
     for (uint32_t i = start[0]; i < start[1]; i++) {
       undo_action(&w, u->order[i]);
-      if (w.cannot || w.row.spent)
+      if (w.gave_up || w.row.overflowed)
         return false;
     }
   }
@@ -436,13 +441,13 @@ static uint32_t undo_one(struct walk *w, const struct ts_event *event) {
   const struct undo *u = w->u;
   w->only = event;
   for (uint32_t p = 0; p < u->model->n_processes; p++) {
-    const uint32_t at = undo_where(w, p);
+    const uint32_t at = undo_location(w, p);
     for (uint32_t i = at == TS_NONE ? 0 : u->start[u->first[p] + at];
          at != TS_NONE && i < u->start[u->first[p] + at + 1]; i++) {
-      if (!u->seats->is_long[event->action] && u->order[i] != event->action)
+      if (!u->instances->may_continue[event->action] && u->order[i] != event->action)
         continue;
       undo_action(w, u->order[i]);
-      if (w->cannot || w->row.spent || w->full)
+      if (w->gave_up || w->row.overflowed || w->full)
         return TS_NONE;
     }
   }
@@ -451,19 +456,19 @@ static uint32_t undo_one(struct walk *w, const struct ts_event *event) {
 
 uint32_t undo_event(const struct undo *u, const struct ts *ts, const uint8_t *state,
                     uint32_t length, struct ts_event event, uint8_t *row) {
-  struct room room;
+  struct buffers buffers;
   struct ts_edge edge;
   struct ts_batch one = {.rows = row, .edge = &edge, .capacity = 1};
   one.stride = ts_stride(u->shape);
-  struct walk w = walk_from(u, ts, state, length, &one, &room);
-  if (u->seats != NULL)
+  struct walk w = walk_from(u, ts, state, length, &one, &buffers);
+  if (u->instances != NULL)
     return undo_one(&w, &event);
   const struct ir_move *move = u->actions->at[event.action].move;
   if (u->model->synchronous
           ? event.action + 1 != u->actions->n /* an edge never fires alone */
-          : holes_value(&w.row, move->process->location_slot) != (int32_t)move->edge->to)
+          : partial_value(&w.row, move->process->location_slot) != (int32_t)move->edge->to)
     return 0;
   w.only = &event;
   undo_action(&w, event.action);
-  return w.cannot || w.row.spent || w.full ? TS_NONE : w.n == 0 ? 0 : length;
+  return w.gave_up || w.row.overflowed || w.full ? TS_NONE : w.n == 0 ? 0 : length;
 }

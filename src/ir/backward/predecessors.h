@@ -15,8 +15,8 @@ struct undo;
 
 /* Analyses a model whose shape is complete, allocating in its arena. Returns NULL and sets *why
  * to the reason if the model does not support predecessors. */
-struct undo *ir_undo(const struct ir_model *, const struct ir_actions *,
-                     const struct ts_shape *, const char **why);
+struct undo *undo_prepare(const struct ir_model *, const struct ir_actions *,
+                          const struct ts_shape *, const char **why);
 
 /* These implement the corresponding functions of ts_code. Candidates are confirmed by firing
  * them with the code of `ts`. */
@@ -26,13 +26,13 @@ int32_t undo_all_predecessors(const struct undo *, const struct ts *, const uint
                               uint32_t length, struct ts_event *cursor, struct ts_batch *out);
 /* Counts the predecessors through the actions that compiled code does not count. TS_NONE if the
  * count is unknown. */
-uint32_t undo_n_rest(const struct undo *, const struct ts *, const uint8_t *state,
-                     uint32_t length);
+uint32_t undo_count_interpreted(const struct undo *, const struct ts *, const uint8_t *state,
+                                uint32_t length);
 /* Implements ts_code.n_sources(). */
 bool undo_n_sources(const struct undo *, const struct ts *, const uint8_t *state,
                     uint32_t length, bool all, uint64_t *states, uint64_t *events);
 /* Call after filling in undo.compiled: indexes the actions that are left to the interpreter. */
-void undo_compiled(struct undo *);
+void undo_index_interpreted(struct undo *);
 /* The number of actions whose predecessors compiled code counts. */
 uint32_t undo_n_compiled(const struct undo *);
 /* Writes to `row` the state from which the event leads to `state`, and returns its length.
@@ -41,16 +41,16 @@ uint32_t undo_event(const struct undo *, const struct ts *, const uint8_t *state
                     uint32_t length, struct ts_event, uint8_t *row);
 
 /* The cost of undoing an action, in the worst case over all states. */
-enum undo_way {
-  UNDO_EXACT,   /* no overwritten value has to be enumerated */
-  UNDO_TRIES,   /* at most `n_candidates` states are tried */
-  UNDO_LIMITED, /* likewise, but a limit may be exceeded; then the result is unknown */
-  UNDO_CANNOT   /* the action cannot be undone */
+enum undo_class {
+  UNDO_EXACT,      /* no overwritten value has to be enumerated */
+  UNDO_ENUMERATES, /* at most `n_candidates` states are tried */
+  UNDO_LIMITED,    /* likewise, but a limit may be exceeded; then the result is unknown */
+  UNDO_IMPOSSIBLE  /* the action cannot be undone */
 };
-struct undo_manner {
-  enum undo_way way;
-  uint64_t ways; /* saturates at UINT64_MAX */
+struct undo_cost {
+  enum undo_class kind;
+  uint64_t n_candidates; /* saturates at UINT64_MAX */
 };
-struct undo_manner undo_manner(const struct undo *, uint32_t action);
+struct undo_cost undo_cost(const struct undo *, uint32_t action);
 
 #endif

@@ -5,7 +5,7 @@
 #include "ir/backward/predecessors.h"
 
 /* The reason why the model does not support predecessors, or NULL. */
-static const char *why_not(const struct ir_model *m, const struct ts_shape *shape) {
+static const char *unsupported_reason(const struct ir_model *m, const struct ts_shape *shape) {
   if (shape->n_slots > TS_MAX_BYTES)
     return "its states are too long";
   if (m->embedded != NULL)
@@ -50,7 +50,7 @@ static uint32_t leads_to(const struct undo *u, uint32_t action) {
 
 /* sort_actions() for a synchronous system: only the joint step fires, and it may lead to any
  * location of the first process. */
-static const uint32_t *sort_common(const struct undo *u, uint32_t *start) {
+static const uint32_t *sort_joint(const struct undo *u, uint32_t *start) {
   const struct ir_model *m = u->model;
   const uint32_t n = u->first[m->n_processes];
   uint32_t *order = ARENA_ARRAY(m->arena, n + (size_t)1, uint32_t), p = 0;
@@ -71,7 +71,7 @@ static const uint32_t *sort_actions(const struct undo *u, const uint32_t **start
   uint32_t *at = ARENA_ARRAY(m->arena, n + (size_t)2, uint32_t);
   *start = at;
   if (m->synchronous)
-    return sort_common(u, at);
+    return sort_joint(u, at);
   uint32_t *order = ARENA_ARRAY(m->arena, u->actions->n + (size_t)1, uint32_t);
   for (uint32_t i = 0; i < u->actions->n; i++) {
     at[u->first[u->actions->at[i].move->process->index] + leads_to(u, i) + 2] +=
@@ -94,7 +94,7 @@ static const uint32_t *number_locations(const struct ir_model *m) {
   return first;
 }
 
-void undo_compiled(struct undo *u) {
+void undo_index_interpreted(struct undo *u) {
   u->rest = sort_actions(u, &u->rest_start);
   u->has_rest = u->rest_start[u->first[u->model->n_processes]] > 0;
 }
@@ -108,15 +108,15 @@ uint32_t undo_n_compiled(const struct undo *u) {
 
 /* A copy of `u` that limits values only by their types, and so keeps unreachable
  * predecessors. */
-static const struct undo *of_types(const struct undo *u, const struct ir_model *m,
-                                   const struct ir_actions *actions) {
+static const struct undo *make_unfiltered(const struct undo *u, const struct ir_model *m,
+                                          const struct ir_actions *actions) {
   struct undo *all = ARENA_NEW(u->model->arena, struct undo);
   *all = *u;
   if (m->has_instances)
-    undo_take_apart(all, m, actions, false);
+    undo_flatten(all, m, actions, false);
   all->bounds = bounds_of_types(all->model, u->shape);
   all->pairs = NULL;
-  all->patience = UNDO_PATIENCE;
+  all->limit_scale = UNDO_UNFILTERED_SCALE;
   return all;
 }
 
@@ -142,24 +142,24 @@ static void open_plain(struct undo *u, const struct ir_model *m,
   u->commits = any_committed(m);
 }
 
-struct undo *ir_undo(const struct ir_model *m, const struct ir_actions *actions,
-                     const struct ts_shape *shape, const char **why) {
-  *why = why_not(m, shape);
+struct undo *undo_prepare(const struct ir_model *m, const struct ir_actions *actions,
+                          const struct ts_shape *shape, const char **why) {
+  *why = unsupported_reason(m, shape);
   if (*why != NULL)
     return NULL;
   struct undo *u = ARENA_NEW(m->arena, struct undo);
   u->shape = shape;
-  if (m->has_instances && !undo_open_seats(u, m, actions, shape)) {
+  if (m->has_instances && !undo_open_instances(u, m, actions, shape)) {
     *why = "it has too many actions";
     return NULL;
   }
   if (!m->has_instances)
     open_plain(u, m, actions);
-  u->patience = 1;
+  u->limit_scale = 1;
   u->first = number_locations(u->model);
   u->compiled = ARENA_ARRAY(m->arena, u->actions->n + (size_t)1, bool);
   u->order = sort_actions(u, &u->start);
-  undo_compiled(u);
-  u->all = of_types(u, m, actions);
+  undo_index_interpreted(u);
+  u->unfiltered = make_unfiltered(u, m, actions);
   return u;
 }

@@ -15,11 +15,11 @@
 
 #include <string.h>
 
-struct common {
+struct joint_step {
   struct walk *w;
-  uint32_t n_open;   /* this many initial changes of the row made variables unknown */
-  uint32_t *writers; /* by slot: the number of stores that write it, or still may */
-  uint32_t *stored;  /* slots that the chosen edges have written */
+  uint32_t n_unknowns; /* this many initial changes of the row made variables unknown */
+  uint32_t *writers;   /* by slot: the number of stores that write it, or still may */
+  uint32_t *stored;    /* slots that the chosen edges have written */
   uint32_t n_stored;
 };
 
@@ -59,41 +59,41 @@ static struct ts_range targets(const struct ir_effect *effect) {
   return (struct ts_range){v->first_slot, v->length};
 }
 
-static void count_edge(struct common *c, const struct ir_edge *edge, int32_t more) {
+static void count_edge(struct joint_step *c, const struct ir_edge *edge, int32_t delta) {
   for (uint32_t i = 0; i < edge->n_effects; i++) {
     const struct ts_range r = targets(&edge->effect[i]);
     for (uint32_t slot = r.first; slot < r.first + r.n; slot++)
-      c->writers[slot] += (uint32_t)more;
+      c->writers[slot] += (uint32_t)delta;
   }
 }
 
-static void count_process(struct common *c, uint32_t p, int32_t more) {
+static void count_process(struct joint_step *c, uint32_t p, int32_t delta) {
   const struct ir_actions *actions = c->w->u->actions;
   for (uint32_t i = actions->first[p]; i < actions->first[p + 1]; i++)
     if (leads_here(c->w, actions->at[i].move))
-      count_edge(c, actions->at[i].move->edge, more);
+      count_edge(c, actions->at[i].move->edge, delta);
 }
 
 /* ---- propagation ---- */
 
 /* Sets the slot to `value` if it is unknown. False if it has a different value. */
-static bool have(struct holes *row, uint32_t slot, int32_t value) {
-  if (holes_is(row, slot))
-    holes_set(row, slot, value);
-  return holes_value(row, slot) == value;
+static bool unify(struct partial_state *row, uint32_t slot, int32_t value) {
+  if (partial_is_unknown(row, slot))
+    partial_set(row, slot, value);
+  return partial_value(row, slot) == value;
 }
 
 static bool may_have(const struct walk *w, uint32_t slot) {
-  return holes_is(&w->row, slot) ||
-         values_have(bounds_at(w->u->bounds, slot, w->row.at), holes_value(&w->row, slot));
+  return partial_is_unknown(&w->row, slot) ||
+         values_contain(bounds_at(w->u->bounds, slot, w->row.at), partial_value(&w->row, slot));
 }
 
 /* Fills the unknowns that are now determined. False on a contradiction. */
-static bool settle(struct common *c, const struct chosen *chosen) {
+static bool propagate(struct joint_step *c, const struct chosen *chosen) {
   struct walk *w = c->w;
-  for (uint32_t i = 0; i < c->n_open; i++) {
+  for (uint32_t i = 0; i < c->n_unknowns; i++) {
     const uint32_t slot = w->row.change[i].slot;
-    if (c->writers[slot] == 0 && !have(&w->row, slot, value_after(w, slot)))
+    if (c->writers[slot] == 0 && !unify(&w->row, slot, value_after(w, slot)))
       return false;
   }
   for (; chosen != NULL; chosen = chosen->before) {
@@ -108,17 +108,17 @@ static bool settle(struct common *c, const struct chosen *chosen) {
   return w->u->pairs == NULL || pairs_allow(w->u->pairs, &w->row, w->now);
 }
 
-static void with_each(struct common *c, const struct chosen *chosen, uint32_t slot,
+static void enumerate(struct joint_step *c, const struct chosen *chosen, uint32_t slot,
                       const struct values *values,
-                      void (*go_on)(struct common *, const struct chosen *)) {
+                      void (*resume)(struct joint_step *, const struct chosen *)) {
   struct walk *w = c->w;
   const uint32_t mark = w->row.n_changes;
   if (!undo_may_try(w, values))
     return;
-  for (int64_t v = INT64_MIN; !undo_is_over(w) && values_next(values, &v);) {
-    if (have(&w->row, slot, (int32_t)v) && settle(c, chosen))
-      go_on(c, chosen);
-    holes_take_back(&w->row, mark);
+  for (int64_t v = INT64_MIN; !undo_is_stopped(w) && values_next(values, &v);) {
+    if (unify(&w->row, slot, (int32_t)v) && propagate(c, chosen))
+      resume(c, chosen);
+    partial_rollback(&w->row, mark);
   }
 }
 
@@ -138,7 +138,7 @@ static uint32_t choice_of(const struct walk *w, const struct chosen *chosen) {
       if (e == chosen->move->edge)
         choice += weight * enabled;
       enabled += e->from == chosen->move->edge->from &&
-                 (e->guard == NULL || holes_known(&w->row, e->guard).at != 0);
+                 (e->guard == NULL || partial_evaluate(&w->row, e->guard).value != 0);
     }
     weight *= enabled;
   }
@@ -146,19 +146,19 @@ static uint32_t choice_of(const struct walk *w, const struct chosen *chosen) {
 }
 
 /* Enumerates the unknowns that no effect has read, and fires each complete row. */
-static void fill(struct common *c, const struct chosen *chosen) {
+static void fill(struct joint_step *c, const struct chosen *chosen) {
   struct walk *w = c->w;
-  for (uint32_t i = 0; i < c->n_open; i++) {
+  for (uint32_t i = 0; i < c->n_unknowns; i++) {
     const uint32_t slot = w->row.change[i].slot;
     if (!may_have(w, slot))
       return;
-    if (holes_is(&w->row, slot)) {
-      with_each(c, chosen, slot, bounds_at(w->u->bounds, slot, w->row.at), fill);
+    if (partial_is_unknown(&w->row, slot)) {
+      enumerate(c, chosen, slot, bounds_at(w->u->bounds, slot, w->row.at), fill);
       return;
     }
   }
   /* A guard may have filled the last unknown of one that was checked earlier. */
-  if (!settle(c, chosen) || !undo_may_fire(w))
+  if (!propagate(c, chosen) || !undo_may_fire(w))
     return;
   w->event = (struct ts_event){w->action, choice_of(w, chosen)};
   undo_fire(w);
@@ -180,40 +180,40 @@ static bool is_last_store(const struct ir_edge *edge, uint32_t effect, uint32_t 
 static bool assign(struct walk *w, const struct ir_edge *edge, uint32_t i, struct need *need) {
   const struct ir_effect *e = &edge->effect[i];
   const struct ir_type *type = e->target->variable->type;
-  const uint32_t slot = holes_slot(&w->row, e->target);
+  const uint32_t slot = partial_slot(&w->row, e->target);
   if (slot == TS_NONE) {
-    need->slot = holes_in(&w->row, e->target->a);
+    need->slot = partial_find_unknown(&w->row, e->target->a);
     return false;
   }
-  const struct ir_value value = holes_known(&w->row, e->value);
+  const struct ir_value value = partial_evaluate(&w->row, e->value);
   const bool is_last = is_last_store(edge, i, slot);
   if (value.known) {
-    holes_set(&w->row, slot, values_cut_one(value.at, type));
-    return !is_last || holes_value(&w->row, slot) == value_after(w, slot);
+    partial_set(&w->row, slot, values_truncate_one(value.value, type));
+    return !is_last || partial_value(&w->row, slot) == value_after(w, slot);
   }
-  need->is_solved = is_last && holes_solve(&w->row, e->value, (uint32_t)value_after(w, slot),
-                                           ir_type_bits(type), &need->slot, &need->only);
+  need->is_solved = is_last && partial_solve(&w->row, e->value, (uint32_t)value_after(w, slot),
+                                             ir_type_bits(type), &need->slot, &need->only);
   if (!need->is_solved)
-    need->slot = holes_in(&w->row, e->value);
+    need->slot = partial_find_unknown(&w->row, e->value);
   return false;
 }
 
 /* True if the edge stores the values that the state has; its slots are then added to c->stored.
  * Leaves the row unchanged. */
-static bool fits(struct common *c, const struct ir_move *move, struct need *need) {
-  struct holes *row = &c->w->row;
+static bool fits(struct joint_step *c, const struct ir_move *move, struct need *need) {
+  struct partial_state *row = &c->w->row;
   const uint32_t mark = row->n_changes;
   bool fine = true;
-  holes_set(row, move->process->location_slot, (int32_t)move->edge->to);
+  partial_set(row, move->process->location_slot, (int32_t)move->edge->to);
   for (uint32_t i = 0; fine && i < move->edge->n_effects; i++)
     fine = move->edge->effect[i].kind != IR_ASSIGN || assign(c->w, move->edge, i, need);
   for (uint32_t i = mark; fine && i < row->n_changes; i++)
-    fine = holes_value(row, row->change[i].slot) == value_after(c->w, row->change[i].slot);
-  c->w->cannot |= c->n_stored + (row->n_changes - mark) > HOLES_CHANGES;
-  fine = fine && !undo_is_over(c->w);
+    fine = partial_value(row, row->change[i].slot) == value_after(c->w, row->change[i].slot);
+  c->w->gave_up |= c->n_stored + (row->n_changes - mark) > PARTIAL_CHANGES;
+  fine = fine && !undo_is_stopped(c->w);
   for (uint32_t i = mark; fine && i < row->n_changes; i++)
     c->stored[c->n_stored++] = row->change[i].slot;
-  holes_take_back(row, mark);
+  partial_rollback(row, mark);
   return fine;
 }
 
@@ -226,30 +226,30 @@ static struct values values_needed(const struct walk *w, const struct need *need
   return need->is_solved ? values_within(ever, need->only, need->only) : *ever;
 }
 
-static void choose(struct common *c, const struct chosen *before);
+static void choose(struct joint_step *c, const struct chosen *before);
 
-static void take_edge(struct common *c, const struct chosen *chosen) {
+static void take_edge(struct joint_step *c, const struct chosen *chosen) {
   const uint32_t first = c->n_stored;
   struct need need = {.slot = TS_NONE};
   if (fits(c, chosen->move, &need)) {
     count_edge(c, chosen->move->edge, -1); /* the elements that it writes are now known */
     for (uint32_t i = first; i < c->n_stored; i++)
       c->writers[c->stored[i]]++;
-    if (settle(c, chosen))
+    if (propagate(c, chosen))
       choose(c, chosen);
     while (c->n_stored > first)
       c->writers[c->stored[--c->n_stored]]--;
     count_edge(c, chosen->move->edge, 1);
   } else if (need.slot != TS_NONE) {
     const struct values values = values_needed(c->w, &need);
-    with_each(c, chosen, need.slot, &values, take_edge);
+    enumerate(c, chosen, need.slot, &values, take_edge);
   }
 }
 
 /* ---- all processes ---- */
 
 /* Tries each edge of the next process. */
-static void choose(struct common *c, const struct chosen *before) {
+static void choose(struct joint_step *c, const struct chosen *before) {
   const struct ir_model *m = c->w->u->model;
   const struct ir_actions *actions = c->w->u->actions;
   uint32_t p = before == NULL ? 0 : before->move->process->index + 1;
@@ -260,60 +260,61 @@ static void choose(struct common *c, const struct chosen *before) {
     return;
   }
   count_process(c, p, -1);
-  for (uint32_t i = actions->first[p]; i < actions->first[p + 1] && !undo_is_over(c->w); i++) {
+  for (uint32_t i = actions->first[p]; i < actions->first[p + 1] && !undo_is_stopped(c->w);
+       i++) {
     const struct chosen chosen = {actions->at[i].move, before};
     if (!leads_here(c->w, chosen.move))
       continue;
     const struct values from = values_one((int32_t)chosen.move->edge->from);
     count_edge(c, chosen.move->edge, 1);
-    with_each(c, &chosen, m->process[p]->location_slot, &from, take_edge);
+    enumerate(c, &chosen, m->process[p]->location_slot, &from, take_edge);
     count_edge(c, chosen.move->edge, -1);
   }
   count_process(c, p, 1);
 }
 
-void undo_common(struct walk *w, uint32_t action) {
+void undo_joint_step(struct walk *w, uint32_t action) {
   const struct ir_model *m = w->u->model;
-  uint32_t writers[TS_MAX_BYTES], stored[HOLES_CHANGES];
-  struct common c = {.w = w, .writers = writers, .stored = stored};
+  uint32_t writers[TS_MAX_BYTES], stored[PARTIAL_CHANGES];
+  struct joint_step c = {.w = w, .writers = writers, .stored = stored};
   w->action = action;
   memset(writers, 0, w->u->shape->n_slots * sizeof *writers);
   for (uint32_t p = 0; p < m->n_processes; p++)
     count_process(&c, p, 1);
   for (uint32_t slot = 0; slot < w->u->shape->n_slots; slot++)
     if (writers[slot] > 0)
-      holes_make(&w->row, slot);
-  c.n_open = w->row.n_changes;
+      partial_set_unknown(&w->row, slot);
+  c.n_unknowns = w->row.n_changes;
   for (uint32_t p = 0; p < m->n_processes; p++)
     if (!m->process[p]->is_property)
-      holes_make(&w->row, m->process[p]->location_slot);
+      partial_set_unknown(&w->row, m->process[p]->location_slot);
   choose(&c, NULL);
-  holes_take_back(&w->row, 0);
+  partial_rollback(&w->row, 0);
 }
 
 /* ---- static estimate ---- */
 
 /* Bounds the candidates of an edge: each store overwrote some value of one of its target
  * slots. */
-static uint64_t ways_of_edge(const struct undo *u, const struct ir_edge *edge) {
-  uint64_t ways = 1;
+static uint64_t edge_candidates(const struct undo *u, const struct ir_edge *edge) {
+  uint64_t candidates = 1;
   for (uint32_t i = 0; i < edge->n_effects; i++) {
     const struct ts_range r = targets(&edge->effect[i]);
     uint64_t n = r.n == 0;
     for (uint32_t slot = r.first; slot < r.first + r.n; slot++)
       n += values_count(bounds_ever(u->bounds, slot));
-    ways = undo_times(ways, n);
+    candidates = undo_times(candidates, n);
   }
-  return ways;
+  return candidates;
 }
 
-uint64_t undo_common_ways(const struct undo *u) {
-  uint64_t ways = 1;
+uint64_t undo_joint_candidates(const struct undo *u) {
+  uint64_t candidates = 1;
   for (uint32_t p = 0; p < u->model->n_processes; p++) {
     uint64_t n = u->model->process[p]->is_property;
     for (uint32_t i = u->actions->first[p]; i < u->actions->first[p + 1]; i++)
-      n = undo_plus(n, ways_of_edge(u, u->actions->at[i].move->edge));
-    ways = undo_times(ways, n);
+      n = undo_plus(n, edge_candidates(u, u->actions->at[i].move->edge));
+    candidates = undo_times(candidates, n);
   }
-  return ways;
+  return candidates;
 }

@@ -8,23 +8,23 @@
 
 /* A send or receive, whether the edge names its channel (DVE) or computes its number
  * (Promela). */
-struct deed {
+struct channel_op {
   uint32_t channel; /* an index into ts_notes.channel, or TS_NONE */
   bool sends;
 };
 
-static struct deed deed_of(const struct evaluation *e, const struct ir_edge *edge) {
-  struct deed deed = {TS_NONE, false};
+static struct channel_op channel_op_of(const struct evaluation *e, const struct ir_edge *edge) {
+  struct channel_op op = {TS_NONE, false};
   if (edge->operation != NULL) {
-    deed.channel = evaluate_channel(e, edge->operation->channel);
-    deed.sends = edge->operation->is_send;
+    op.channel = evaluate_channel(e, edge->operation->channel);
+    op.sends = edge->operation->is_send;
   } else if (edge->sync != IR_NO_SYNC) {
-    deed.channel = edge->channel->index;
-    deed.sends = edge->sync == IR_SEND;
+    op.channel = edge->channel->index;
+    op.sends = edge->sync == IR_SEND;
   }
-  if (deed.channel >= ts_notes(e->shape)->n_channels)
-    deed.channel = TS_NONE;
-  return deed;
+  if (op.channel >= ts_notes(e->shape)->n_channels)
+    op.channel = TS_NONE;
+  return op;
 }
 
 /* ---- messages ---- */
@@ -37,7 +37,7 @@ static const char *field_text(struct arena *arena, const struct evaluation *e,
                               const struct ts_channel *c, uint32_t field, int64_t value) {
   const struct ts_field *f = &c->field[field];
   const uint32_t channel =
-      f->is_channel && value > 0 ? ts_channel_numbered(e->shape, value, e->state) : TS_NONE;
+      f->is_channel && value > 0 ? ts_find_channel(e->shape, value, e->state) : TS_NONE;
   if (channel != TS_NONE)
     return ts_notes(e->shape)->channel[channel].name;
   if (f->values != NULL && value >= 0 && value < (int64_t)f->n_values &&
@@ -57,8 +57,8 @@ static const char *message_text(struct arena *arena, const struct evaluation *e,
 }
 
 /* Lists the non-constant values that the receive matches against. */
-static const char *wanted(struct arena *arena, const struct evaluation *e,
-                          const struct ir_operation *o) {
+static const char *matched_values(struct arena *arena, const struct evaluation *e,
+                                  const struct ir_operation *o) {
   const char *text = "";
   for (uint32_t i = 0; i < o->n_values; i++) {
     const struct ir_expr *x = o->value[i];
@@ -66,7 +66,7 @@ static const char *wanted(struct arena *arena, const struct evaluation *e,
         x->kind == IR_MATCH ? evaluate(e, x->a) : (struct ir_value){0, false};
     if (value.known && x->a->kind != IR_CONST)
       text = arena_printf(arena, "%s%s%s = %s", text, *text == '\0' ? " (" : ", ",
-                          reason_text(arena, x->a), reason_value(arena, e, x->a, value.at));
+                          reason_text(arena, x->a), reason_value(arena, e, x->a, value.value));
   }
   return *text == '\0' ? "" : arena_printf(arena, "%s)", text);
 }
@@ -79,12 +79,13 @@ static const char *receive(struct arena *arena, const struct evaluation *e,
   if (o == NULL)
     return "";
   for (uint32_t i = 0; i < n && (i == 0 || o->random); i++)
-    if (evaluate_fits(e, o, c, i))
+    if (evaluate_matches(e, o, c, i))
       return "";
-  return o->random ? arena_printf(arena, "such a message in %s, which has none%s among its %u",
-                                  c->name, wanted(arena, e, o), n)
-                   : arena_printf(arena, "such a message%s: the first in %s is %s",
-                                  wanted(arena, e, o), c->name, message_text(arena, e, c, 0));
+  return o->random
+             ? arena_printf(arena, "such a message in %s, which has none%s among its %u",
+                            c->name, matched_values(arena, e, o), n)
+             : arena_printf(arena, "such a message%s: the first in %s is %s",
+                            matched_values(arena, e, o), c->name, message_text(arena, e, c, 0));
 }
 
 static const char *send(struct arena *arena, const struct evaluation *e,
@@ -100,56 +101,57 @@ static const char *send(struct arena *arena, const struct evaluation *e,
 
 struct partner {
   const char *name; /* a process that is at the opposite operation, or NULL */
-  bool is_open;     /* its guard is not known to be false */
+  bool guard_holds; /* its guard is not known to be false */
   uint32_t line;
 };
 
 /* Records in *out an edge from the current location of `other` that has the opposite operation,
  * preferring one whose guard holds. */
 static void find_in(const struct evaluation *e, const struct evaluation *other,
-                    const struct ir_process *p, const char *name, struct deed deed,
+                    const struct ir_process *p, const char *name, struct channel_op op,
                     struct partner *out) {
-  const uint32_t at = evaluate_location(other, p, other->seat);
+  const uint32_t at = evaluate_location(other, p, other->instance);
   (void)e;
-  for (uint32_t i = 0; i < p->n_edges && !out->is_open; i++) {
+  for (uint32_t i = 0; i < p->n_edges && !out->guard_holds; i++) {
     const struct ir_edge *edge = &p->edge[i];
     if (edge->from != at)
       continue;
-    const struct deed half = deed_of(other, edge);
-    if (half.channel != deed.channel || half.sends == deed.sends)
+    const struct channel_op half = channel_op_of(other, edge);
+    if (half.channel != op.channel || half.sends == op.sends)
       continue;
     const struct ir_value guard =
         edge->guard == NULL ? (struct ir_value){1, true} : evaluate(other, edge->guard);
-    *out = (struct partner){name, !guard.known || guard.at != 0, ir_place(edge->span).line};
+    *out =
+        (struct partner){name, !guard.known || guard.value != 0, ir_position(edge->span).line};
   }
 }
 
 static struct partner find_partner(struct arena *arena, const struct evaluation *e,
-                                   struct deed deed) {
+                                   struct channel_op op) {
   const struct ir_model *m = e->model;
   struct partner found = {0};
   struct evaluation other = *e;
   const uint32_t n = m->has_instances ? m->n_slots : m->n_processes;
-  for (uint32_t i = 0; i < n && !found.is_open; i++) {
+  for (uint32_t i = 0; i < n && !found.guard_holds; i++) {
     other.self = i;
-    other.seat = m->has_instances ? evaluate_seat(m, e->shape, e->state, i) : NULL;
-    if (i == e->self || (m->has_instances ? other.seat == NULL : m->process[i]->is_property))
+    other.instance = m->has_instances ? evaluate_instance(m, e->shape, e->state, i) : NULL;
+    if (i == e->self ||
+        (m->has_instances ? other.instance == NULL : m->process[i]->is_property))
       continue;
-    const struct ir_process *p = m->has_instances ? other.seat->process : m->process[i];
+    const struct ir_process *p = m->has_instances ? other.instance->process : m->process[i];
     find_in(e, &other, p,
-            m->has_instances ? arena_printf(arena, "%s[%u]", p->name, i) : p->name, deed,
-            &found);
+            m->has_instances ? arena_printf(arena, "%s[%u]", p->name, i) : p->name, op, &found);
   }
   return found;
 }
 
-static const char *handshake(struct arena *arena, const struct evaluation *e,
-                             const struct ts_channel *c, struct deed deed) {
-  const struct partner p = find_partner(arena, e, deed);
-  const char *half = deed.sends ? "receives from" : "sends to";
+static const char *rendezvous(struct arena *arena, const struct evaluation *e,
+                              const struct ts_channel *c, struct channel_op op) {
+  const struct partner p = find_partner(arena, e, op);
+  const char *half = op.sends ? "receives from" : "sends to";
   if (p.name == NULL)
     return arena_printf(arena, "a partner that %s %s: nobody does now", half, c->name);
-  return p.is_open
+  return p.guard_holds
              ? arena_printf(arena,
                             "a partner that %s %s: %s (line %u) does not fit the message", half,
                             c->name, p.name, p.line)
@@ -159,15 +161,15 @@ static const char *handshake(struct arena *arena, const struct evaluation *e,
 
 const char *channel_wait(struct arena *arena, const struct evaluation *e,
                          const struct ir_edge *edge) {
-  const struct deed deed = deed_of(e, edge);
-  if (deed.channel == TS_NONE)
+  const struct channel_op op = channel_op_of(e, edge);
+  if (op.channel == TS_NONE)
     return edge->operation == NULL ? ""
                                    : arena_printf(arena, "a channel: %s is none",
                                                   reason_text(arena, edge->operation->channel));
-  const struct ts_channel *c = &ts_notes(e->shape)->channel[deed.channel];
+  const struct ts_channel *c = &ts_notes(e->shape)->channel[op.channel];
   if (e->model->synchronous)
     return "";
   if (c->capacity == 0)
-    return handshake(arena, e, c, deed);
-  return deed.sends ? send(arena, e, c) : receive(arena, e, c, edge->operation);
+    return rendezvous(arena, e, c, op);
+  return op.sends ? send(arena, e, c) : receive(arena, e, c, edge->operation);
 }

@@ -5,19 +5,20 @@
 
 /* ---- processes ---- */
 
-const struct ir_seat *evaluate_seat(const struct ir_model *m, const struct ts_shape *shape,
-                                    const uint8_t *state, uint32_t number) {
+const struct ir_instance *evaluate_instance(const struct ir_model *m,
+                                            const struct ts_shape *shape, const uint8_t *state,
+                                            uint32_t number) {
   const uint32_t live =
       m->live_varies ? (uint32_t)ts_value(&shape->slot[m->live_slot], state) : m->n_active;
   if (number >= live || number >= m->n_slots)
     return NULL;
   const struct ir_slot *slot = &m->slot[number];
   if (slot->tag_slot == TS_NONE)
-    return slot->n_seats > 0 ? &slot->seat[0] : NULL;
+    return slot->n_instances > 0 ? &slot->instance[0] : NULL;
   const int64_t tag = ts_value(&shape->slot[slot->tag_slot], state);
-  for (uint32_t i = 0; i < slot->n_seats; i++)
-    if ((int64_t)slot->seat[i].process->index + 1 == tag)
-      return &slot->seat[i];
+  for (uint32_t i = 0; i < slot->n_instances; i++)
+    if ((int64_t)slot->instance[i].process->index + 1 == tag)
+      return &slot->instance[i];
   return NULL;
 }
 
@@ -26,35 +27,37 @@ uint32_t evaluate_live(const struct evaluation *e) {
   const uint32_t before = m->live_varies
                               ? (uint32_t)ts_value(&e->shape->slot[m->live_slot], e->state)
                               : m->n_active;
-  return before + e->born;
+  return before + e->n_created;
 }
 
 /* The offset of an instance's slots from the slot numbers given in its template. */
-static uint32_t further(const struct ir_seat *seat) {
-  return seat == NULL ? 0 : seat->first_slot - seat->process->frame_slot;
+static uint32_t slot_offset(const struct ir_instance *instance) {
+  return instance == NULL ? 0 : instance->first_slot - instance->process->frame_slot;
 }
 
 uint32_t evaluate_location(const struct evaluation *e, const struct ir_process *p,
-                           const struct ir_seat *seat) {
-  return (uint32_t)ts_value(&e->shape->slot[p->location_slot + further(seat)], e->state);
+                           const struct ir_instance *instance) {
+  return (uint32_t)ts_value(&e->shape->slot[p->location_slot + slot_offset(instance)],
+                            e->state);
 }
 
 /* The live instance that a FOREIGN, NUMBER or LOCATED expression refers to, or NULL. *number
  * receives its process number. */
-static const struct ir_seat *other_seat(const struct evaluation *e, const struct ir_expr *x,
-                                        uint32_t *number) {
+static const struct ir_instance *remote_instance(const struct evaluation *e,
+                                                 const struct ir_expr *x, uint32_t *number) {
   uint32_t from = 0, to = e->model->n_slots;
   if (x->a != NULL) {
     const struct ir_value given = evaluate(e, x->a);
-    if (!given.known || given.at < 0 || (uint32_t)given.at >= to)
+    if (!given.known || given.value < 0 || (uint32_t)given.value >= to)
       return NULL;
-    from = (uint32_t)given.at;
+    from = (uint32_t)given.value;
     to = from + 1;
   }
   for (*number = from; *number < to; (*number)++) {
-    const struct ir_seat *seat = evaluate_seat(e->model, e->shape, e->state, *number);
-    if (seat != NULL && seat->process == x->process)
-      return seat;
+    const struct ir_instance *instance =
+        evaluate_instance(e->model, e->shape, e->state, *number);
+    if (instance != NULL && instance->process == x->process)
+      return instance;
   }
   return NULL;
 }
@@ -62,32 +65,32 @@ static const struct ir_seat *other_seat(const struct evaluation *e, const struct
 /* ---- variables ---- */
 
 static uint32_t slot_of(const struct evaluation *e, const struct ir_expr *x,
-                        const struct ir_seat *seat) {
+                        const struct ir_instance *instance) {
   const struct ir_variable *v = x->variable;
   if (v->is_const || v->length == 0)
     return TS_NONE;
   uint32_t slot = v->first_slot;
   if (v->owner != NULL && e->model->has_instances) {
-    if (seat == NULL || seat->process != v->owner)
+    if (instance == NULL || instance->process != v->owner)
       return TS_NONE;
-    slot += further(seat);
+    slot += slot_offset(instance);
   }
   if (x->kind == IR_VARIABLE)
     return slot;
   const struct ir_value index = evaluate(e, x->a);
-  if (!index.known || index.at < 0 || (uint32_t)index.at >= v->length)
+  if (!index.known || index.value < 0 || (uint32_t)index.value >= v->length)
     return TS_NONE;
-  return slot + (uint32_t)index.at;
+  return slot + (uint32_t)index.value;
 }
 
 uint32_t evaluate_slot(const struct evaluation *e, const struct ir_expr *x) {
   if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT)
-    return slot_of(e, x, e->seat);
+    return slot_of(e, x, e->instance);
   if (x->kind != IR_FOREIGN)
     return TS_NONE;
   uint32_t number;
-  const struct ir_seat *seat = other_seat(e, x, &number);
-  return seat == NULL ? TS_NONE : slot_of(e, x->b, seat);
+  const struct ir_instance *instance = remote_instance(e, x, &number);
+  return instance == NULL ? TS_NONE : slot_of(e, x->b, instance);
 }
 
 static struct ir_value at_slot(const struct evaluation *e, uint32_t slot) {
@@ -99,8 +102,8 @@ static struct ir_value at_slot(const struct evaluation *e, uint32_t slot) {
 
 uint32_t evaluate_channel(const struct evaluation *e, const struct ir_expr *number) {
   const struct ir_value value = evaluate(e, number);
-  return value.known && value.at > 0 ? ts_channel_numbered(e->shape, value.at, e->state)
-                                     : TS_NONE;
+  return value.known && value.value > 0 ? ts_find_channel(e->shape, value.value, e->state)
+                                        : TS_NONE;
 }
 
 static struct ir_value messages(const struct evaluation *e, const struct ir_expr *x) {
@@ -111,17 +114,17 @@ static struct ir_value messages(const struct evaluation *e, const struct ir_expr
   if (c->capacity == 0)
     return value_known(0);
   const int32_t n = (int32_t)ts_value(&e->shape->slot[c->count], e->state);
-  return value_known(x->kind == IR_ROOM ? (int32_t)c->capacity - n : n);
+  return value_known(x->kind == IR_FREE_SPACE ? (int32_t)c->capacity - n : n);
 }
 
-bool evaluate_fits(const struct evaluation *e, const struct ir_operation *o,
-                   const struct ts_channel *c, uint32_t message) {
+bool evaluate_matches(const struct evaluation *e, const struct ir_operation *o,
+                      const struct ts_channel *c, uint32_t message) {
   for (uint32_t i = 0; i < o->n_values && i < c->n_fields; i++) {
     const struct ir_expr *x = o->value[i];
     if (x->kind != IR_MATCH && x->kind != IR_CONST)
       continue;
     const struct ir_value want = evaluate(e, x->kind == IR_MATCH ? x->a : x);
-    if (!want.known || want.at != ts_value(&e->shape->slot[c->cells[i] + message], e->state))
+    if (!want.known || want.value != ts_value(&e->shape->slot[c->cells[i] + message], e->state))
       return false;
   }
   return true;
@@ -136,7 +139,7 @@ static struct ir_value polled(const struct evaluation *e, const struct ir_operat
     return value_known(0);
   const uint32_t n = (uint32_t)ts_value(&e->shape->slot[c->count], e->state);
   for (uint32_t i = 0; i < n && (i == 0 || o->random); i++)
-    if (evaluate_fits(e, o, c, i))
+    if (evaluate_matches(e, o, c, i))
       return value_known(1);
   return value_known(0);
 }
@@ -145,7 +148,7 @@ static struct ir_value polled(const struct evaluation *e, const struct ir_operat
 
 static struct ir_value leaf(const void *context, const struct ir_expr *x) {
   const struct evaluation *e = context;
-  const struct ir_seat *seat;
+  const struct ir_instance *instance;
   uint32_t number;
   switch (x->kind) {
   case IR_VARIABLE:
@@ -163,16 +166,17 @@ static struct ir_value leaf(const void *context, const struct ir_expr *x) {
   case IR_LAST:
     return at_slot(e, e->model->last_slot);
   case IR_NUMBER:
-    return other_seat(e, x, &number) == NULL ? ir_unknown : value_known((int32_t)number);
+    return remote_instance(e, x, &number) == NULL ? ir_unknown : value_known((int32_t)number);
   case IR_ALIVE:
   case IR_LOCATED:
-    seat = other_seat(e, x, &number);
-    if (seat == NULL && e->born > 0)
+    instance = remote_instance(e, x, &number);
+    if (instance == NULL && e->n_created > 0)
       return ir_unknown;
-    return value_known(seat != NULL && (x->kind == IR_ALIVE ||
-                                        evaluate_location(e, x->process, seat) == x->location));
+    return value_known(
+        instance != NULL &&
+        (x->kind == IR_ALIVE || evaluate_location(e, x->process, instance) == x->location));
   case IR_LENGTH:
-  case IR_ROOM:
+  case IR_FREE_SPACE:
     return messages(e, x);
   case IR_POLL:
     return polled(e, x->operation);
@@ -191,9 +195,9 @@ struct ir_value evaluate(const struct evaluation *e, const struct ir_expr *x) {
 static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {
   uint32_t number;
   if (x->kind == IR_FOREIGN || x->kind == IR_NUMBER)
-    return e->born == 0 && other_seat(e, x, &number) == NULL &&
+    return e->n_created == 0 && remote_instance(e, x, &number) == NULL &&
            (x->a == NULL || evaluate(e, x->a).known);
-  if (x->kind == IR_LENGTH || x->kind == IR_ROOM)
+  if (x->kind == IR_LENGTH || x->kind == IR_FREE_SPACE)
     return evaluate_channel(e, x->a) == TS_NONE && evaluate(e, x->a).known;
   if (x->kind != IR_ELEMENT && x->kind != IR_CHECKED && x->kind != IR_DIV &&
       x->kind != IR_MOD && x->kind != IR_SHL && x->kind != IR_SHR)
@@ -203,10 +207,10 @@ static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {
   if (is_binary) {
     const struct ir_value b = evaluate(e, x->b);
     int32_t value;
-    return a.known && b.known && !ir_fold(x->kind, a.at, b.at, &value);
+    return a.known && b.known && !ir_fold(x->kind, a.value, b.value, &value);
   }
   const int64_t length = x->kind == IR_ELEMENT ? (int64_t)x->variable->length : x->value;
-  return a.known && (a.at < 0 || a.at >= length);
+  return a.known && (a.value < 0 || a.value >= length);
 }
 
 const struct ir_expr *evaluate_failing(const struct evaluation *e, const struct ir_expr *x) {
@@ -217,10 +221,10 @@ const struct ir_expr *evaluate_failing(const struct evaluation *e, const struct 
     return inside;
   const struct ir_value a = x->a == NULL ? ir_unknown : evaluate(e, x->a);
   if (x->kind == IR_COND)
-    return a.known ? evaluate_failing(e, a.at ? x->b : ir_third(x)) : NULL;
+    return a.known ? evaluate_failing(e, a.value ? x->b : ir_third(x)) : NULL;
   const bool decided =
-      a.known && ((x->kind == IR_AND && a.at == 0) || (x->kind == IR_OR && a.at != 0) ||
-                  (x->kind == IR_IMPLY && a.at == 0));
+      a.known && ((x->kind == IR_AND && a.value == 0) || (x->kind == IR_OR && a.value != 0) ||
+                  (x->kind == IR_IMPLY && a.value == 0));
   if (!decided)
     inside = evaluate_failing(e, x->b);
   if (inside != NULL)

@@ -13,12 +13,12 @@
 
 /* The context of an evaluation: a state, and the process that evaluates. */
 struct evaluation {
-  uint32_t born; /* processes created since `state`; only their existence is known */
+  uint32_t n_created; /* processes created since `state`; only their existence is known */
   const struct ir_model *model;
   const struct ts_shape *shape;
   const uint8_t *state;
-  const struct ir_seat *seat; /* the evaluating instance; NULL if there is none */
-  uint32_t self;              /* its process number */
+  const struct ir_instance *instance; /* the evaluating instance; NULL if there is none */
+  uint32_t self;                      /* its process number */
 };
 
 /* The result is unknown if evaluation is a model error, or needs more than the state. */
@@ -32,21 +32,21 @@ const struct ir_expr *evaluate_failing(const struct evaluation *, const struct i
 uint32_t evaluate_slot(const struct evaluation *, const struct ir_expr *);
 
 /* The live instance that has this process number, or NULL. */
-const struct ir_seat *evaluate_seat(const struct ir_model *, const struct ts_shape *,
-                                    const uint8_t *state, uint32_t number);
+const struct ir_instance *evaluate_instance(const struct ir_model *, const struct ts_shape *,
+                                            const uint8_t *state, uint32_t number);
 
 /* The number of live processes. */
 uint32_t evaluate_live(const struct evaluation *);
 
 /* The control location of a process. The instance is NULL in a model without instances. */
 uint32_t evaluate_location(const struct evaluation *, const struct ir_process *,
-                           const struct ir_seat *);
+                           const struct ir_instance *);
 
 /* The channel that the expression denotes, as an index into ts_notes.channel, or TS_NONE. */
 uint32_t evaluate_channel(const struct evaluation *, const struct ir_expr *number);
 
 /* True if the message at that position is known to match the receive. */
-bool evaluate_fits(const struct evaluation *, const struct ir_operation *,
-                   const struct ts_channel *, uint32_t message);
+bool evaluate_matches(const struct evaluation *, const struct ir_operation *,
+                      const struct ts_channel *, uint32_t message);
 
 #endif

@@ -15,7 +15,7 @@
 #include <string.h>
 
 /* The most statements listed for one process. */
-#define EXPLAIN_MOST 12u
+#define EXPLAIN_MAX 12u
 
 struct waiting {
   struct arena *arena;
@@ -23,20 +23,21 @@ struct waiting {
   const struct ir_process *process;
   struct ts_waiter *out;
   struct {
-    struct ts_need *at;
+    struct ts_blocked *at;
     uint32_t n, capacity;
-  } need;
+  } blocked;
 };
 
 /* Names the next younger process, which must terminate before this one can. Returns "" if there
  * is none. */
 static const char *younger(const struct waiting *w) {
   const uint32_t next = w->e.self + 1;
-  const struct ir_seat *seat = evaluate_seat(w->e.model, w->e.shape, w->e.state, next);
-  if (seat == NULL)
+  const struct ir_instance *instance =
+      evaluate_instance(w->e.model, w->e.shape, w->e.state, next);
+  if (instance == NULL)
     return "";
   return arena_printf(w->arena, "that %s[%u], which was started later, ends first",
-                      seat->process->name, next);
+                      instance->process->name, next);
 }
 
 /* Why the edge is blocked, or "" if no reason is known. */
@@ -48,12 +49,12 @@ static const char *waits_for(const struct waiting *w, const struct ir_edge *edge
     if (failure != NULL)
       return failure;
     value = evaluate(&w->e, edge->guard);
-    if (!value.known || value.at == 0)
+    if (!value.known || value.value == 0)
       return reason_condition(w->arena, &w->e, edge->guard);
   }
   if (provided != NULL) {
     value = evaluate(&w->e, provided);
-    if (value.known && value.at == 0)
+    if (value.known && value.value == 0)
       return arena_printf(w->arena, "provided %s", reason_condition(w->arena, &w->e, provided));
   }
   if (edge->flags & IR_ENDS)
@@ -62,58 +63,58 @@ static const char *waits_for(const struct waiting *w, const struct ir_edge *edge
 }
 
 /* Equal statements on one line that are blocked for the same reason are listed once. */
-static bool is_listed(const struct waiting *w, const struct ts_need *need) {
-  for (uint32_t i = 0; i < w->need.n; i++)
-    if (w->need.at[i].place.line == need->place.line &&
-        strcmp(w->need.at[i].why, need->why) == 0 &&
-        strcmp(w->need.at[i].statement, need->statement) == 0)
+static bool is_listed(const struct waiting *w, const struct ts_blocked *blocked) {
+  for (uint32_t i = 0; i < w->blocked.n; i++)
+    if (w->blocked.at[i].position.line == blocked->position.line &&
+        strcmp(w->blocked.at[i].reason, blocked->reason) == 0 &&
+        strcmp(w->blocked.at[i].statement, blocked->statement) == 0)
       return true;
   return false;
 }
 
 static void add_edge(struct waiting *w, const struct ir_edge *edge) {
-  struct ts_need need = {.statement = ir_edge_text(w->arena, w->e.model, edge),
-                         .place = ir_place(edge->span),
-                         .why = waits_for(w, edge)};
-  if (is_listed(w, &need))
+  struct ts_blocked blocked = {.statement = ir_edge_text(w->arena, w->e.model, edge),
+                               .position = ir_position(edge->span),
+                               .reason = waits_for(w, edge)};
+  if (is_listed(w, &blocked))
     return;
-  if (w->need.n == EXPLAIN_MOST)
+  if (w->blocked.n == EXPLAIN_MAX)
     w->out->n_more++;
   else
-    *ARENA_PUSH(w->arena, &w->need) = need;
+    *ARENA_PUSH(w->arena, &w->blocked) = blocked;
 }
 
 static void add_process(struct arena *arena, const struct evaluation *e,
                         const struct ir_process *p, const char *name, struct ts_waiter *out) {
   struct waiting w = {.arena = arena, .e = *e, .process = p, .out = out};
-  const uint32_t at = evaluate_location(e, p, e->seat);
+  const uint32_t at = evaluate_location(e, p, e->instance);
   const struct ir_location *location = &p->location[at];
   *out = (struct ts_waiter){.process = name,
                             .at = location->name,
-                            .place = ir_place(location->span),
+                            .position = ir_position(location->span),
                             .is_at_end = (location->flags & IR_VALID_END) != 0};
   for (uint32_t i = 0; i < p->n_edges; i++)
     if (p->edge[i].from == at)
-      add_edge(&w, ir_plain_edge(p, i));
-  out->n_needs = w.need.n;
-  out->need = w.need.at;
-  if (w.need.n > 0 && w.need.at[0].place.file != NULL)
-    out->place = w.need.at[0].place;
+      add_edge(&w, ir_original_edge(p, i));
+  out->n_blocked = w.blocked.n;
+  out->blocked = w.blocked.at;
+  if (w.blocked.n > 0 && w.blocked.at[0].position.file != NULL)
+    out->position = w.blocked.at[0].position;
 }
 
 static void waiters(const struct ts_explain *x, const uint8_t *state, struct arena *arena,
                     struct ts_waiters *out) {
-  const struct ir_model *m = ((const struct explained *)x->model)->model;
-  const uint32_t most = m->has_instances ? m->n_slots : m->n_processes;
-  struct ts_waiter *list = ARENA_ARRAY(arena, most + 1u, struct ts_waiter);
+  const struct ir_model *m = ((const struct explain_model *)x->model)->model;
+  const uint32_t max = m->has_instances ? m->n_slots : m->n_processes;
+  struct ts_waiter *list = ARENA_ARRAY(arena, max + 1u, struct ts_waiter);
   struct evaluation e = {.model = m, .shape = x->shape, .state = state};
   out->at = list;
-  for (uint32_t i = 0; i < most; i++) {
+  for (uint32_t i = 0; i < max; i++) {
     e.self = i;
-    e.seat = m->has_instances ? evaluate_seat(m, x->shape, state, i) : NULL;
-    if (m->has_instances && e.seat != NULL)
-      add_process(arena, &e, e.seat->process,
-                  arena_printf(arena, "%s[%u]", e.seat->process->name, i), &list[out->n++]);
+    e.instance = m->has_instances ? evaluate_instance(m, x->shape, state, i) : NULL;
+    if (m->has_instances && e.instance != NULL)
+      add_process(arena, &e, e.instance->process,
+                  arena_printf(arena, "%s[%u]", e.instance->process->name, i), &list[out->n++]);
     else if (!m->has_instances && !m->process[i]->is_property)
       add_process(arena, &e, m->process[i], m->process[i]->name, &list[out->n++]);
   }
@@ -121,7 +122,7 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
 
 static const char *property(const struct ts_explain *x, uint32_t i, const uint8_t *state,
                             struct arena *arena) {
-  const struct ir_model *m = ((const struct explained *)x->model)->model;
+  const struct ir_model *m = ((const struct explain_model *)x->model)->model;
   const struct evaluation e = {.model = m, .shape = x->shape, .state = state, .self = TS_NONE};
   if (i >= m->n_properties)
     return NULL;
@@ -133,13 +134,13 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
 }
 
 static const char *fault(const struct ts_explain *x, const uint8_t *before,
-                         const struct ts_event_part *part, struct arena *arena) {
+                         const struct ts_event_prefix *part, struct arena *arena) {
   return failing_values(x, before, part, arena);
 }
 
 /* ---- counting what the model checks ---- */
 
-static int by_place(const void *a, const void *b) {
+static int by_position(const void *a, const void *b) {
   const struct span *x = a, *y = b;
   if (x->source != y->source)
     return (uintptr_t)x->source < (uintptr_t)y->source ? -1 : 1;
@@ -154,19 +155,19 @@ struct spans {
 static void add_asserts(const struct ir_model *m, const struct ir_process *p,
                         struct spans *spans) {
   for (uint32_t i = 0; i < p->n_edges; i++)
-    for (uint32_t k = 0; k < ir_plain_edge(p, i)->n_effects; k++)
-      if (ir_plain_edge(p, i)->effect[k].kind == IR_ASSERT)
-        *ARENA_PUSH(m->arena, spans) = ir_plain_edge(p, i)->effect[k].span;
+    for (uint32_t k = 0; k < ir_original_edge(p, i)->n_effects; k++)
+      if (ir_original_edge(p, i)->effect[k].kind == IR_ASSERT)
+        *ARENA_PUSH(m->arena, spans) = ir_original_edge(p, i)->effect[k].span;
 }
 
 /* Counts distinct spans, so that an assertion in an inline counts once however often it is
  * expanded. */
-static uint32_t different(struct spans *spans) {
+static uint32_t count_distinct(struct spans *spans) {
   uint32_t n = 0;
   if (spans->n > 0)
-    qsort(spans->at, spans->n, sizeof *spans->at, by_place);
+    qsort(spans->at, spans->n, sizeof *spans->at, by_position);
   for (uint32_t i = 0; i < spans->n; i++)
-    n += i == 0 || by_place(&spans->at[i - 1], &spans->at[i]) != 0;
+    n += i == 0 || by_position(&spans->at[i - 1], &spans->at[i]) != 0;
   return n;
 }
 
@@ -183,19 +184,19 @@ static void count_checks(const struct ir_model *m, struct ts_notes *notes) {
       notes->has_progress |= (p->location[k].flags & IR_PROGRESS) != 0;
     }
   }
-  notes->unasked = m->unasked.at;
-  notes->n_unasked = m->unasked.n;
+  notes->unselected = m->unselected.at;
+  notes->n_unselected = m->unselected.n;
   notes->claim_start = m->claim_start;
-  notes->n_asserts = different(&spans);
+  notes->n_asserts = count_distinct(&spans);
   for (uint32_t i = 0; i < m->n_properties; i++)
     notes->n_asserts += m->property[i].is_assertion;
 }
 
 void ir_explain(const struct ir_model *m, const struct ir_actions *actions,
                 struct ts_shape *shape) {
-  struct explained *both = ARENA_NEW(m->arena, struct explained);
+  struct explain_model *both = ARENA_NEW(m->arena, struct explain_model);
   struct ts_explain *explain = ARENA_NEW(m->arena, struct ts_explain);
-  *both = (struct explained){m, actions};
+  *both = (struct explain_model){m, actions};
   *explain = (struct ts_explain){
       .model = both, .shape = shape, .waiters = waiters, .property = property, .fault = fault};
   struct ts_notes *notes = ir_notes(m, shape);

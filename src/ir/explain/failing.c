@@ -14,7 +14,7 @@ struct replay {
   struct arena *arena;
   struct evaluation e;
   uint8_t *state; /* a writable alias of e.state */
-  struct ts_place fault;
+  struct ts_position fault;
   int32_t *passed;   /* the message of a rendezvous, or NULL */
   uint32_t n_passed; /* 0 unless a rendezvous is in progress */
 };
@@ -24,14 +24,14 @@ struct replay {
 /* Stores a value, truncated to the width of the slot. */
 static void put(struct replay *r, uint32_t slot, int32_t value) {
   const struct ts_slot *s = &r->e.shape->slot[slot];
-  ts_write(r->state + s->offset, s->bytes, (uint32_t)ir_cut(value, s->bits, s->is_signed));
+  ts_write(r->state + s->offset, s->bytes, (uint32_t)ir_truncate(value, s->bits, s->is_signed));
 }
 
 static bool assign(struct replay *r, const struct ir_expr *target, struct ir_value value) {
   const uint32_t slot = evaluate_slot(&r->e, target);
   if (slot == TS_NONE || !value.known)
     return false;
-  put(r, slot, value.at);
+  put(r, slot, value.value);
   return true;
 }
 
@@ -49,7 +49,7 @@ static bool receive(struct replay *r, const struct ir_operation *o, const struct
                     uint32_t n) {
   const struct ts_slot *slot = r->e.shape->slot;
   uint32_t message = 0;
-  while (message < n && !evaluate_fits(&r->e, o, c, message))
+  while (message < n && !evaluate_matches(&r->e, o, c, message))
     message = o->random ? message + 1 : n;
   if (message == n)
     return false;
@@ -74,7 +74,7 @@ static bool send(struct replay *r, const struct ir_operation *o, const struct ts
     const struct ir_value value = evaluate(&r->e, o->value[i]);
     if (!value.known)
       return false;
-    put(r, c->cells[i] + n, value.at);
+    put(r, c->cells[i] + n, value.value);
   }
   put(r, c->count, (int32_t)n + 1);
   return true;
@@ -82,7 +82,8 @@ static bool send(struct replay *r, const struct ir_operation *o, const struct ts
 
 /* ---- rendezvous ---- */
 
-static bool pass(struct replay *r, const struct ir_operation *o, const struct ts_channel *c) {
+static bool rendezvous_send(struct replay *r, const struct ir_operation *o,
+                            const struct ts_channel *c) {
   if (o->n_values != c->n_fields)
     return false;
   r->passed = ARENA_ARRAY(r->arena, c->n_fields, int32_t);
@@ -90,13 +91,13 @@ static bool pass(struct replay *r, const struct ir_operation *o, const struct ts
     const struct ir_value value = evaluate(&r->e, o->value[i]);
     if (!value.known)
       return false;
-    r->passed[i] = ir_cut(value.at, c->field[i].bits, c->field[i].is_signed);
+    r->passed[i] = ir_truncate(value.value, c->field[i].bits, c->field[i].is_signed);
   }
   r->n_passed = c->n_fields;
   return true;
 }
 
-static bool accept(struct replay *r, const struct ir_operation *o) {
+static bool rendezvous_receive(struct replay *r, const struct ir_operation *o) {
   if (o->n_values != r->n_passed)
     return false;
   for (uint32_t i = 0; i < o->n_values; i++) {
@@ -118,7 +119,8 @@ static bool do_operation(struct replay *r, const struct ir_edge *edge) {
     return false;
   const struct ts_channel *c = &ts_notes(r->e.shape)->channel[index];
   if (c->capacity == 0)
-    return edge->operation->is_send ? pass(r, edge->operation, c) : accept(r, edge->operation);
+    return edge->operation->is_send ? rendezvous_send(r, edge->operation, c)
+                                    : rendezvous_receive(r, edge->operation);
   const uint32_t n = (uint32_t)ts_value(&r->e.shape->slot[c->count], r->state);
   return edge->operation->is_send ? send(r, edge->operation, c, n)
                                   : receive(r, edge->operation, c, n);
@@ -127,37 +129,37 @@ static bool do_operation(struct replay *r, const struct ir_edge *edge) {
 /* ---- finding the failure ---- */
 
 /* True if the span begins at the position of the fault, or if that position is unknown. */
-static bool is_there(const struct replay *r, struct span span) {
-  const struct ts_place place = ir_place(span);
-  return r->fault.file == NULL ||
-         (place.file != NULL && place.line == r->fault.line && place.column == r->fault.column);
+static bool is_at_fault(const struct replay *r, struct span span) {
+  const struct ts_position position = ir_position(span);
+  return r->fault.file == NULL || (position.file != NULL && position.line == r->fault.line &&
+                                   position.column == r->fault.column);
 }
 
 static const char *failure(struct replay *r, const struct ir_expr *x) {
   return x == NULL ? NULL : reason_failure(r->arena, &r->e, x);
 }
 
-static const char *out_of_values(struct replay *r, const struct ir_expr *x) {
+static const char *values_or_null(struct replay *r, const struct ir_expr *x) {
   const char *values = reason_values(r->arena, &r->e, x);
   return *values == '\0' ? NULL : values;
 }
 
 /* Explains why an effect fails, or returns NULL if it is not known to. */
 static const char *effect_failure(struct replay *r, const struct ir_effect *effect) {
-  if (effect->kind == IR_ASSERT && is_there(r, effect->span)) {
+  if (effect->kind == IR_ASSERT && is_at_fault(r, effect->span)) {
     const struct ir_value value = evaluate(&r->e, effect->value);
-    if (value.known && value.at == 0)
-      return out_of_values(r, effect->value);
+    if (value.known && value.value == 0)
+      return values_or_null(r, effect->value);
   }
   const char *why = failure(r, effect->value);
   if (why == NULL)
     why = failure(r, effect->target);
   for (uint32_t i = 0; i < effect->n_arguments && why == NULL; i++)
     why = failure(r, effect->argument[i]);
-  if (why == NULL && effect->kind == IR_SET_PRIORITY && is_there(r, effect->span))
+  if (why == NULL && effect->kind == IR_SET_PRIORITY && is_at_fault(r, effect->span))
     why = reason_number(r->arena, &r->e, effect->value);
   if (why == NULL && effect->kind == IR_RUN && r->fault.file != NULL &&
-      is_there(r, effect->span))
+      is_at_fault(r, effect->span))
     why = arena_printf(r->arena, "there are %u processes", evaluate_live(&r->e));
   return why;
 }
@@ -173,7 +175,7 @@ static const char *no_channel(struct replay *r, const struct ir_operation *o) {
 /* The new process gets the next number, because processes terminate youngest first. */
 static bool begin_process(struct replay *r, const struct ir_expr *target) {
   const struct ir_value number = {(int32_t)evaluate_live(&r->e), true};
-  r->e.born++;
+  r->e.n_created++;
   return target == NULL || assign(r, target, number);
 }
 
@@ -188,7 +190,7 @@ static bool do_effect(struct replay *r, const struct ir_effect *effect) {
 
 /* Explains why the edge fails. Otherwise replays it and returns NULL, with *replayed false if
  * its result is unknown. */
-static const char *edge_failure(struct replay *r, const struct ir_edge *edge, bool *goes_on) {
+static const char *edge_failure(struct replay *r, const struct ir_edge *edge, bool *replayed) {
   const char *why = failure(r, edge->guard);
   const struct ir_operation *o = edge->operation;
   if (why == NULL && o != NULL)
@@ -197,11 +199,11 @@ static const char *edge_failure(struct replay *r, const struct ir_edge *edge, bo
     why = failure(r, o->value[i]->kind == IR_MATCH ? o->value[i]->a : o->value[i]);
   for (uint32_t i = 0; i < edge->n_values && why == NULL; i++)
     why = failure(r, edge->value[i]);
-  *goes_on = why == NULL && !(edge->flags & IR_ENDS) && do_operation(r, edge);
+  *replayed = why == NULL && !(edge->flags & IR_ENDS) && do_operation(r, edge);
   for (uint32_t i = 0; i < edge->n_effects && why == NULL; i++) {
     why = effect_failure(r, &edge->effect[i]);
     if (why == NULL && !do_effect(r, &edge->effect[i])) {
-      *goes_on = false;
+      *replayed = false;
       return NULL;
     }
   }
@@ -211,36 +213,37 @@ static const char *edge_failure(struct replay *r, const struct ir_edge *edge, bo
 /* Moves the process to the target of the edge. */
 static void move(struct replay *r, const struct ir_move *move) {
   const struct ir_process *p = move->process;
-  const uint32_t shift = r->e.seat == NULL ? 0 : r->e.seat->first_slot - p->frame_slot;
+  const uint32_t shift = r->e.instance == NULL ? 0 : r->e.instance->first_slot - p->frame_slot;
   put(r, p->location_slot + shift, (int32_t)move->edge->to);
 }
 
 const char *failing_values(const struct ts_explain *explain, const uint8_t *before,
-                           const struct ts_event_part *part, struct arena *arena) {
-  const struct explained *x = explain->model;
+                           const struct ts_event_prefix *part, struct arena *arena) {
+  const struct explain_model *x = explain->model;
   const struct ts_shape *shape = explain->shape;
   uint8_t *state = arena_alloc(arena, ts_stride(shape) + 8u);
   memcpy(state, before, ts_stride(shape));
   struct replay r = {.arena = arena,
                      .e = {.model = x->model, .shape = shape, .state = state},
                      .state = state,
-                     .fault = part->place};
+                     .fault = part->position};
   for (uint32_t i = 0; i < part->n; i++) {
     const struct ir_action *action = &x->actions->at[part->action[i]];
     for (uint32_t k = 0; k < action->n_moves; k++) {
       const struct ir_move *m = &action->move[k];
-      bool goes_on;
+      bool replayed;
       r.e.self = m->number;
-      r.e.seat =
-          x->model->has_instances ? evaluate_seat(x->model, shape, state, m->number) : NULL;
-      if (x->model->has_instances && (r.e.seat == NULL || r.e.seat->process != m->process))
+      r.e.instance =
+          x->model->has_instances ? evaluate_instance(x->model, shape, state, m->number) : NULL;
+      if (x->model->has_instances &&
+          (r.e.instance == NULL || r.e.instance->process != m->process))
         return NULL;
       const char *why = failure(&r, m->process->provided);
       if (why != NULL)
         return why;
       move(&r, m);
-      why = edge_failure(&r, m->edge, &goes_on);
-      if (why != NULL || !goes_on)
+      why = edge_failure(&r, m->edge, &replayed);
+      if (why != NULL || !replayed)
         return why;
     }
   }

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define REASON_WIDTH 160u /* bytes of the text of one condition */
-#define REASON_MOST  8u   /* values that are listed */
+#define REASON_MAX   8u   /* values that are listed */
 
 const char *reason_text(struct arena *arena, const struct ir_expr *x) {
   return x->span.source != NULL && x->kind != IR_AT && !ir_expr_has_argument(x)
@@ -30,7 +30,7 @@ const char *reason_value(struct arena *arena, const struct evaluation *e,
                          const struct ir_expr *x, int32_t value) {
   const struct ir_type *type = type_of(x);
   if (type != NULL && type->is_channel && value > 0) {
-    const uint32_t channel = ts_channel_numbered(e->shape, value, e->state);
+    const uint32_t channel = ts_find_channel(e->shape, value, e->state);
     if (channel != TS_NONE)
       return ts_notes(e->shape)->channel[channel].name;
   }
@@ -42,12 +42,12 @@ const char *reason_value(struct arena *arena, const struct evaluation *e,
 
 /* Collects "name = value" for the variables and similar terms of an expression, in source
  * order. */
-struct values {
+struct value_list {
   struct arena *arena;
   const struct evaluation *e;
   const char *text;
   uint32_t n;
-  const char *name[REASON_MOST];
+  const char *name[REASON_MAX];
 };
 
 static bool is_named(const struct ir_expr *x) {
@@ -64,7 +64,7 @@ static bool is_named(const struct ir_expr *x) {
   case IR_NUMBER:
   case IR_LOCATED:
   case IR_LENGTH:
-  case IR_ROOM:
+  case IR_FREE_SPACE:
   case IR_POLL:
     return true;
   default:
@@ -72,9 +72,9 @@ static bool is_named(const struct ir_expr *x) {
   }
 }
 
-static void add_value(struct values *v, const struct ir_expr *x) {
+static void add_value(struct value_list *v, const struct ir_expr *x) {
   const struct ir_value value = evaluate(v->e, x);
-  if (!value.known || v->n == REASON_MOST)
+  if (!value.known || v->n == REASON_MAX)
     return;
   const char *name = reason_text(v->arena, x);
   for (uint32_t i = 0; i < v->n; i++)
@@ -82,11 +82,11 @@ static void add_value(struct values *v, const struct ir_expr *x) {
       return;
   v->name[v->n] = name;
   v->text = arena_printf(v->arena, "%s%s%s = %s", v->text, v->n > 0 ? ", " : "", name,
-                         reason_value(v->arena, v->e, x, value.at));
+                         reason_value(v->arena, v->e, x, value.value));
   v->n++;
 }
 
-static void add_values(struct values *v, const struct ir_expr *x) {
+static void add_values(struct value_list *v, const struct ir_expr *x) {
   if (x == NULL)
     return;
   if (is_named(x))
@@ -100,7 +100,7 @@ static void add_values(struct values *v, const struct ir_expr *x) {
 
 const char *reason_values(struct arena *arena, const struct evaluation *e,
                           const struct ir_expr *x) {
-  struct values v = {.arena = arena, .e = e, .text = ""};
+  struct value_list v = {.arena = arena, .e = e, .text = ""};
   add_values(&v, x);
   return v.text;
 }
@@ -119,7 +119,7 @@ static bool is_constant(const struct ir_expr *x) {
  * variable. */
 static const char *parts(struct arena *arena, const struct evaluation *e,
                          const struct ir_expr *side) {
-  struct values v = {.arena = arena, .e = e, .text = ""};
+  struct value_list v = {.arena = arena, .e = e, .text = ""};
   if (is_named(side)) {
     add_values(&v, side->kind == IR_AT || side->kind == IR_COUNT ? NULL : side->a);
     if (side->kind == IR_FOREIGN)
@@ -137,11 +137,11 @@ static const char *compared(struct arena *arena, const struct evaluation *e,
   if (!value.known)
     return reason_text(arena, x);
   return arena_printf(arena, "%s, is %s%s", reason_text(arena, x),
-                      reason_value(arena, e, side, value.at), parts(arena, e, side));
+                      reason_value(arena, e, side, value.value), parts(arena, e, side));
 }
 
-static const char *one(struct arena *arena, const struct evaluation *e,
-                       const struct ir_expr *x) {
+static const char *explain_conjunct(struct arena *arena, const struct evaluation *e,
+                                    const struct ir_expr *x) {
   if (is_comparison(x) && is_constant(x->a) != is_constant(x->b))
     return compared(arena, e, x);
   if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT)
@@ -160,9 +160,9 @@ static const char *one(struct arena *arena, const struct evaluation *e,
 const char *reason_condition(struct arena *arena, const struct evaluation *e,
                              const struct ir_expr *x) {
   if (x->kind != IR_AND)
-    return one(arena, e, x);
+    return explain_conjunct(arena, e, x);
   const struct ir_value a = evaluate(e, x->a), b = evaluate(e, x->b);
-  const bool first = !a.known || a.at == 0, second = !b.known || b.at == 0;
+  const bool first = !a.known || a.value == 0, second = !b.known || b.value == 0;
   if (!first)
     return reason_condition(arena, e, x->b);
   if (!second || (a.known && !b.known))
@@ -178,7 +178,7 @@ const char *reason_number(struct arena *arena, const struct evaluation *e,
   const struct ir_value value = evaluate(e, x);
   if (!value.known)
     return NULL;
-  return arena_printf(arena, "%s is %d%s", reason_text(arena, x), (int)value.at,
+  return arena_printf(arena, "%s is %d%s", reason_text(arena, x), (int)value.value,
                       is_constant(x) ? "" : parts(arena, e, x));
 }
 
@@ -187,20 +187,21 @@ static const char *no_process(struct arena *arena, const struct evaluation *e,
                               const struct ir_expr *x) {
   if (x->a == NULL)
     return arena_printf(arena, "there is no process %s", x->process->name);
-  const int32_t number = evaluate(e, x->a).at;
-  const struct ir_seat *seat =
-      number < 0 ? NULL : evaluate_seat(e->model, e->shape, e->state, (uint32_t)number);
+  const int32_t number = evaluate(e, x->a).value;
+  const struct ir_instance *instance =
+      number < 0 ? NULL : evaluate_instance(e->model, e->shape, e->state, (uint32_t)number);
   const char *values = is_constant(x->a) ? "" : parts(arena, e, x->a);
   if (is_named(x->a))
     values = arena_printf(arena, " (%s = %d)", reason_text(arena, x->a), (int)number);
-  if (seat == NULL)
+  if (instance == NULL)
     return arena_printf(arena, "there is no process %d%s", (int)number, values);
-  return arena_printf(arena, "process %d%s is %s", (int)number, values, seat->process->name);
+  return arena_printf(arena, "process %d%s is %s", (int)number, values,
+                      instance->process->name);
 }
 
 static const char *number_of(struct arena *arena, const struct evaluation *e,
                              const struct ir_expr *x) {
-  return arena_printf(arena, "%d", (int)evaluate(e, x).at);
+  return arena_printf(arena, "%d", (int)evaluate(e, x).value);
 }
 
 const char *reason_failure(struct arena *arena, const struct evaluation *e,
@@ -210,7 +211,7 @@ const char *reason_failure(struct arena *arena, const struct evaluation *e,
     return NULL;
   if (failing->kind == IR_FOREIGN || failing->kind == IR_NUMBER)
     return no_process(arena, e, failing);
-  if (failing->kind == IR_LENGTH || failing->kind == IR_ROOM)
+  if (failing->kind == IR_LENGTH || failing->kind == IR_FREE_SPACE)
     return reason_number(arena, e, failing->a);
   if (failing->kind == IR_ELEMENT || failing->kind == IR_CHECKED) {
     const struct ir_expr *index = failing->a;

@@ -33,12 +33,12 @@ static const struct ts_field *fields_of(struct listing *l, const struct ir_chann
 }
 
 /* `shift` is the distance in slots from the template's first instance to this one. */
-static void find_slots(struct listing *l, const struct ir_channel *c, uint32_t further,
+static void find_slots(struct listing *l, const struct ir_channel *c, uint32_t shift,
                        struct ts_channel *out) {
   uint32_t *cells = ARENA_ARRAY(l->model->arena, c->n_fields, uint32_t);
-  out->count = out->first = c->count_slot + further;
+  out->count = out->first = c->count_slot + shift;
   for (uint32_t i = 0; i < c->n_fields; i++) {
-    cells[i] = ir_channel_cell(c, 0, i).slot + further;
+    cells[i] = ir_channel_cell(c, 0, i).slot + shift;
     if (cells[i] < out->first)
       out->first = cells[i];
   }
@@ -49,29 +49,30 @@ static void find_slots(struct listing *l, const struct ir_channel *c, uint32_t f
 }
 
 static void add(struct listing *l, const struct ir_channel *c, const char *name,
-                const struct ir_seat *seat) {
+                const struct ir_instance *instance) {
   struct ts_channel *out = ARENA_PUSH(l->model->arena, &l->list);
   *out = (struct ts_channel){
       .name = name, .capacity = c->capacity, .n_fields = c->n_fields, .field = fields_of(l, c)};
-  uint32_t further = 0;
-  if (seat != NULL) {
-    const struct ts_variable *location = &l->variable[seat->first_variable];
-    out->given = location->given;
-    out->given_least = location->given_least;
-    out->given_most = location->given_most;
-    further = seat->first_slot - seat->process->frame_slot;
+  uint32_t shift = 0;
+  if (instance != NULL) {
+    const struct ts_variable *location = &l->variable[instance->first_variable];
+    out->exists_slot = location->exists_slot;
+    out->exists_min = location->exists_min;
+    out->exists_max = location->exists_max;
+    shift = instance->first_slot - instance->process->frame_slot;
   }
   if (c->capacity > 0)
-    find_slots(l, c, further, out);
+    find_slots(l, c, shift, out);
 }
 
-static void add_own(struct listing *l, const struct ir_seat *seat, uint32_t number) {
+static void add_own(struct listing *l, const struct ir_instance *instance, uint32_t number) {
   const struct ir_model *m = l->model;
   for (uint32_t i = 0; i < m->n_channels; i++)
-    if (m->channel[i]->owner == seat->process)
+    if (m->channel[i]->owner == instance->process)
       add(l, m->channel[i],
-          arena_printf(m->arena, "%s[%u]:%s", seat->process->name, number, m->channel[i]->name),
-          seat);
+          arena_printf(m->arena, "%s[%u]:%s", instance->process->name, number,
+                       m->channel[i]->name),
+          instance);
 }
 
 void ir_channels(const struct ir_model *m, struct ts_variable *variable,
@@ -81,9 +82,9 @@ void ir_channels(const struct ir_model *m, struct ts_variable *variable,
     if (m->channel[i]->owner == NULL)
       add(&l, m->channel[i], m->channel[i]->name, NULL);
   for (uint32_t i = 0; m->has_instances && i < m->n_slots; i++)
-    for (uint32_t k = 0; k < m->slot[i].n_seats; k++)
-      if (m->slot[i].seat[k].process->n_own_channels > 0)
-        add_own(&l, &m->slot[i].seat[k], i);
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
+      if (m->slot[i].instance[k].process->n_own_channels > 0)
+        add_own(&l, &m->slot[i].instance[k], i);
   if (l.list.n > 0) {
     struct ts_notes *notes = ir_notes(m, shape);
     notes->channel = l.list.at;

@@ -13,7 +13,7 @@
 #include "base/bits.h"
 #include "ts/ts.h"
 
-#define FRAMES_MOST_SLOTS (1u << 20)
+#define FRAMES_MAX_SLOTS (1u << 20)
 
 struct frames {
   struct ir_model *model;
@@ -33,7 +33,7 @@ struct frames {
   } components;
   /* the current position, and the existence condition of the variables being placed */
   uint64_t offset;
-  uint32_t component, given, least, most;
+  uint32_t component, exists_slot, exists_min, exists_max;
   const char *prefix; /* of names */
 };
 
@@ -75,10 +75,10 @@ static struct ts_variable *place(struct frames *f, const char *name, const struc
                             .values = type->values,
                             .n_values = type->n_values,
                             .is_channel = type->is_channel,
-                            .place = ir_place(span),
-                            .given = f->given,
-                            .given_least = f->least,
-                            .given_most = f->most};
+                            .position = ir_position(span),
+                            .exists_slot = f->exists_slot,
+                            .exists_min = f->exists_min,
+                            .exists_max = f->exists_max};
   return v;
 }
 
@@ -122,11 +122,11 @@ static void place_channel(struct frames *f, const struct ir_channel *c) {
 }
 
 static uint32_t channel_alignment(struct ir_channel *c) {
-  uint32_t most = c->count_bytes = bytes_of(bits_for((uint64_t)c->capacity + 1));
+  uint32_t max = c->count_bytes = bytes_of(bits_for((uint64_t)c->capacity + 1));
   for (uint32_t k = 0; k < c->n_fields; k++)
-    if (ir_type_bytes(c->field[k]) > most)
-      most = ir_type_bytes(c->field[k]);
-  return most;
+    if (ir_type_bytes(c->field[k]) > max)
+      max = ir_type_bytes(c->field[k]);
+  return max;
 }
 
 /* Computes the offset and slot of the channel's message count. */
@@ -210,16 +210,16 @@ static void place_location(struct frames *f, const struct ir_process *p, const c
 }
 
 static uint32_t frame_alignment(struct frames *f, const struct ir_process *p) {
-  uint32_t most = bytes_of(bits_for(p->n_locations));
+  uint32_t max = bytes_of(bits_for(p->n_locations));
   for (uint32_t i = 0; i < p->n_variables; i++)
-    if (in_vector(p->variable[i]) && ir_type_bytes(p->variable[i]->type) > most)
-      most = ir_type_bytes(p->variable[i]->type);
+    if (in_vector(p->variable[i]) && ir_type_bytes(p->variable[i]->type) > max)
+      max = ir_type_bytes(p->variable[i]->type);
   for (uint32_t i = 0; i < f->model->n_channels; i++) {
     struct ir_channel *c = f->model->channel[i];
-    if (c->owner == p && c->capacity && channel_alignment(c) > most)
-      most = channel_alignment(c);
+    if (c->owner == p && c->capacity && channel_alignment(c) > max)
+      max = channel_alignment(c);
   }
-  return most;
+  return max;
 }
 
 static void place_own_channel(struct frames *f, struct ir_channel *c, uint64_t base,
@@ -280,7 +280,7 @@ static void place_tag(struct frames *f, struct ir_slot *slot, uint32_t number) {
   for (uint32_t i = 0; i < m->n_processes; i++)
     names[i + 1] = m->process[i]->name;
   f->prefix = "";
-  f->least = f->most = 0;
+  f->exists_min = f->exists_max = 0;
   slot->tag_slot = f->slots.n;
   struct ts_variable *v = place(f, arena_printf(f->arena, "process %u", number), &tag_type,
                                 bits_for(m->n_processes + 1u), 1, (struct span){0});
@@ -292,27 +292,27 @@ static void place_slot(struct frames *f, uint32_t number, bool *seen) {
   struct ir_model *m = f->model;
   struct ir_slot *slot = &m->slot[number];
   uint32_t alignment = 1, first = f->slots.n;
-  for (uint32_t i = 0; i < slot->n_seats; i++)
-    if (frame_alignment(f, slot->seat[i].process) > alignment)
-      alignment = frame_alignment(f, slot->seat[i].process);
+  for (uint32_t i = 0; i < slot->n_instances; i++)
+    if (frame_alignment(f, slot->instance[i].process) > alignment)
+      alignment = frame_alignment(f, slot->instance[i].process);
   uint64_t base = open_component(f, alignment), end = base + 1;
   slot->offset = (uint32_t)base;
   slot->component = f->component;
   slot->tag_slot = TS_NONE;
-  if (slot->n_seats > 1)
+  if (slot->n_instances > 1)
     place_tag(f, slot, number);
-  for (uint32_t i = 0; i < slot->n_seats; i++) {
-    struct ir_seat *seat = &slot->seat[i];
-    struct ir_process *p = seat->process;
-    seat->first_slot = f->slots.n;
-    seat->first_variable = f->variables.n;
-    if (slot->n_seats > 1) {
-      f->given = slot->tag_slot;
-      f->least = f->most = p->index + 1;
+  for (uint32_t i = 0; i < slot->n_instances; i++) {
+    struct ir_instance *instance = &slot->instance[i];
+    struct ir_process *p = instance->process;
+    instance->first_slot = f->slots.n;
+    instance->first_variable = f->variables.n;
+    if (slot->n_instances > 1) {
+      f->exists_slot = slot->tag_slot;
+      f->exists_min = f->exists_max = p->index + 1;
     } else if (m->live_varies) {
-      f->given = m->live_slot;
-      f->least = number + 1;
-      f->most = m->n_slots;
+      f->exists_slot = m->live_slot;
+      f->exists_min = number + 1;
+      f->exists_max = m->n_slots;
     }
     const char *name = arena_printf(f->arena, "%s[%u]", p->name, number);
     f->prefix = arena_printf(f->arena, "%s:", name);
@@ -321,21 +321,21 @@ static void place_slot(struct frames *f, uint32_t number, bool *seen) {
     end = f->offset > end ? f->offset : end;
   }
   f->prefix = "";
-  f->least = f->most = f->given = 0;
+  f->exists_min = f->exists_max = f->exists_slot = 0;
   f->offset = end;
   slot->bytes = (uint32_t)(end - base);
   close_component(f,
-                  slot->n_seats == 1
-                      ? arena_printf(f->arena, "%s[%u]", slot->seat[0].process->name, number)
-                      : arena_printf(f->arena, "process %u", number),
+                  slot->n_instances == 1 ? arena_printf(f->arena, "%s[%u]",
+                                                        slot->instance[0].process->name, number)
+                                         : arena_printf(f->arena, "process %u", number),
                   first, base);
 }
 
 /* Discounts the instances of the process slots from `first` on, which are being dropped. */
-static void drop_seats(struct ir_model *m, uint32_t first) {
+static void drop_instances(struct ir_model *m, uint32_t first) {
   for (uint32_t i = first; i < m->n_slots; i++)
-    for (uint32_t k = 0; k < m->slot[i].n_seats; k++)
-      m->slot[i].seat[k].process->n_seats--;
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
+      m->slot[i].instance[k].process->n_instances--;
 }
 
 /* Drops the process slots that would make the vector too long; a `run` that needs one reaches a
@@ -346,7 +346,7 @@ static bool place_slots(struct frames *f) {
   for (uint32_t i = 0; i < m->n_slots; i++) {
     struct frames before = *f;
     place_slot(f, i, seen);
-    if (f->offset <= TS_MAX_BYTES && f->slots.n <= FRAMES_MOST_SLOTS)
+    if (f->offset <= TS_MAX_BYTES && f->slots.n <= FRAMES_MAX_SLOTS)
       continue;
     if (i < m->n_active || i == 0)
       return false;
@@ -359,13 +359,13 @@ static bool place_slots(struct frames *f) {
             : arena_printf(
                   f->arena,
                   "process %u does not fit in the state vector, whose limit is %u values", i,
-                  FRAMES_MOST_SLOTS);
-    drop_seats(m, i);
+                  FRAMES_MAX_SLOTS);
+    drop_instances(m, i);
     f->slots.n = before.slots.n;
     f->variables.n = before.variables.n;
     f->components.n = before.components.n;
     f->offset = before.offset;
-    m->n_slots = m->most_slots = i;
+    m->n_slots = m->max_slots = i;
   }
   return true;
 }
@@ -386,11 +386,11 @@ bool ir_frames(struct ir_model *m, struct ir_frames *out) {
   struct frames f = {.model = m, .arena = m->arena, .out = out, .prefix = ""};
   if (array_slots(m) > TS_MAX_BYTES || m->n_processes > IR_MAX_TEMPLATES)
     return false;
-  ir_live(m);
+  ir_assign_slots(m);
   m->slots_limit = NULL;
   m->has_tags = false;
   for (uint32_t i = 0; i < m->n_slots; i++)
-    m->has_tags |= m->slot[i].n_seats > 1;
+    m->has_tags |= m->slot[i].n_instances > 1;
   for (uint32_t p = 0; p < m->n_processes; p++) {
     m->process[p]->n_own_channels = 0;
     for (uint32_t i = 0; i < m->n_channels; i++)

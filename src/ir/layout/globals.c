@@ -31,8 +31,8 @@ static struct writers *writers_of(const struct scan *s, const struct ir_expr *ta
 }
 
 /* Records a write. A NULL `value` is unknown. */
-static void note(const struct scan *s, const struct ir_process *p, const struct ir_expr *target,
-                 const struct ir_expr *value) {
+static void note_write(const struct scan *s, const struct ir_process *p,
+                       const struct ir_expr *target, const struct ir_expr *value) {
   struct writers *w = writers_of(s, target);
   if (w == NULL)
     return;
@@ -45,26 +45,28 @@ static void note(const struct scan *s, const struct ir_process *p, const struct 
     w->value = value->value;
 }
 
-static void note_piece(const struct scan *s, const struct ir_process *p,
-                       const struct ir_piece *piece) {
-  for (uint32_t i = 0; i < piece->n_views; i++) {
-    const struct ir_expr target = {.kind = IR_VARIABLE, .variable = piece->view[i]->variable};
-    note(s, p, &target, NULL);
+static void note_fragment(const struct scan *s, const struct ir_process *p,
+                          const struct ir_fragment *fragment) {
+  for (uint32_t i = 0; i < fragment->n_views; i++) {
+    const struct ir_expr target = {.kind = IR_VARIABLE,
+                                   .variable = fragment->view[i]->variable};
+    note_write(s, p, &target, NULL);
   }
 }
 
 static void note_edge(const struct scan *s, const struct ir_process *p,
                       const struct ir_edge *e) {
   for (uint32_t i = 0; i < e->n_effects; i++) {
-    note(s, p, e->effect[i].target, e->effect[i].kind == IR_ASSIGN ? e->effect[i].value : NULL);
+    note_write(s, p, e->effect[i].target,
+               e->effect[i].kind == IR_ASSIGN ? e->effect[i].value : NULL);
     if (e->effect[i].kind == IR_C_CODE)
-      note_piece(s, p, e->effect[i].piece);
+      note_fragment(s, p, e->effect[i].fragment);
   }
   for (uint32_t i = 0; e->sync == IR_RECEIVE && i < e->n_values; i++)
-    note(s, p, e->value[i], NULL);
+    note_write(s, p, e->value[i], NULL);
   for (uint32_t i = 0;
        e->operation != NULL && !e->operation->is_send && i < e->operation->n_values; i++)
-    note(s, p, e->operation->value[i], NULL);
+    note_write(s, p, e->operation->value[i], NULL);
 }
 
 bool ir_is_single(const struct ir_model *m, const struct ir_process *p) {
@@ -78,24 +80,24 @@ bool ir_is_single(const struct ir_model *m, const struct ir_process *p) {
   return n == 1;
 }
 
-static bool is_plain(const struct ir_model *m, const struct ir_variable *v) {
+static bool is_plain_scalar(const struct ir_model *m, const struct ir_variable *v) {
   for (uint32_t i = 0; i < m->n_channels; i++)
     if (m->channel[i]->handle == v)
       return false;
   return !v->is_array && !v->is_const && !v->is_hidden && v->length == 1;
 }
 
-struct follow_globals *follow_globals(const struct ir_model *m) {
+struct spawn_globals *spawn_globals(const struct ir_model *m) {
   struct scan s = {m, ARENA_ARRAY(m->arena, m->n_globals, struct writers)};
   bool *is_single = ARENA_ARRAY(m->arena, m->n_processes, bool);
-  struct follow_globals *found = ARENA_NEW(m->arena, struct follow_globals);
+  struct spawn_globals *found = ARENA_NEW(m->arena, struct spawn_globals);
   for (uint32_t k = 0; k < m->n_processes; k++) {
     const struct ir_process *p = m->process[k];
     is_single[k] = ir_is_single(m, p);
     for (uint32_t i = 0; i < p->n_edges; i++)
       note_edge(&s, p, &p->edge[i]);
     for (uint32_t i = 0; i < p->n_starts; i++)
-      note(&s, p, p->start[i].target, NULL);
+      note_write(&s, p, p->start[i].target, NULL);
   }
   for (uint32_t i = 0; i < m->n_globals; i++) {
     if (m->claim_start != 0 &&
@@ -103,12 +105,12 @@ struct follow_globals *follow_globals(const struct ir_model *m) {
       continue; /* its initial value depends on the search */
     const struct writers *w = &s.writer[i];
     struct ir_range fits = ir_type_range(m->global[i]->type);
-    if (!w->written || !is_plain(m, m->global[i]))
+    if (!w->written || !is_plain_scalar(m, m->global[i]))
       continue;
     if (!w->several && is_single[w->only->index])
-      *ARENA_PUSH(m->arena, found) = (struct follow_global){m->global[i], w->only};
+      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], w->only};
     else if (!w->varies && w->value >= fits.low && w->value <= fits.high)
-      *ARENA_PUSH(m->arena, found) = (struct follow_global){m->global[i], NULL};
+      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], NULL};
   }
   return found;
 }

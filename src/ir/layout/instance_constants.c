@@ -10,14 +10,14 @@
 
 #include <string.h>
 
-struct value_births {
+struct instance_constants {
   const struct ir_model *model;
   bool **written;           /* by template and variable: written after creation */
   struct ir_value ***value; /* by process slot and instance; NULL: not yet computed */
 };
 
 /* The context of leaf(): the evaluating instance. */
-struct asking {
+struct scope {
   const struct ir_process *process;
   const struct ir_value *value; /* of its variables */
   uint32_t number;
@@ -28,7 +28,7 @@ static uint32_t index_of(const struct ir_process *p, const struct ir_variable *v
   return i < p->n_variables && p->variable[i] == v ? i : p->n_variables;
 }
 
-static void note_write(struct value_births *b, const struct ir_expr *target) {
+static void note_write(struct instance_constants *b, const struct ir_expr *target) {
   if (target != NULL && target->kind == IR_FOREIGN)
     target = target->b;
   if (target == NULL || (target->kind != IR_VARIABLE && target->kind != IR_ELEMENT) ||
@@ -40,18 +40,18 @@ static void note_write(struct value_births *b, const struct ir_expr *target) {
     b->written[p->index][i] = true;
 }
 
-static void note_piece(struct value_births *b, const struct ir_piece *piece) {
-  for (uint32_t i = 0; i < piece->n_views; i++) {
-    struct ir_expr target = {.kind = IR_VARIABLE, .variable = piece->view[i]->variable};
+static void note_fragment(struct instance_constants *b, const struct ir_fragment *fragment) {
+  for (uint32_t i = 0; i < fragment->n_views; i++) {
+    struct ir_expr target = {.kind = IR_VARIABLE, .variable = fragment->view[i]->variable};
     note_write(b, &target);
   }
 }
 
-static void note_edge(struct value_births *b, const struct ir_edge *e) {
+static void note_edge(struct instance_constants *b, const struct ir_edge *e) {
   for (uint32_t i = 0; i < e->n_effects; i++) {
     note_write(b, e->effect[i].target);
     if (e->effect[i].kind == IR_C_CODE)
-      note_piece(b, e->effect[i].piece);
+      note_fragment(b, e->effect[i].fragment);
   }
   for (uint32_t i = 0; e->sync == IR_RECEIVE && i < e->n_values; i++)
     note_write(b, e->value[i]);
@@ -61,15 +61,15 @@ static void note_edge(struct value_births *b, const struct ir_edge *e) {
     note_write(b, e->operation->value[i]);
 }
 
-struct value_births *value_births(const struct ir_model *m) {
-  struct value_births *b = ARENA_NEW(m->arena, struct value_births);
+struct instance_constants *instance_constants(const struct ir_model *m) {
+  struct instance_constants *b = ARENA_NEW(m->arena, struct instance_constants);
   b->model = m;
   b->written = ARENA_ARRAY(m->arena, m->n_processes, bool *);
   b->value = ARENA_ARRAY(m->arena, m->n_slots, struct ir_value **);
   for (uint32_t p = 0; p < m->n_processes; p++)
     b->written[p] = ARENA_ARRAY(m->arena, m->process[p]->n_variables, bool);
   for (uint32_t i = 0; i < m->n_slots; i++)
-    b->value[i] = ARENA_ARRAY(m->arena, m->slot[i].n_seats, struct ir_value *);
+    b->value[i] = ARENA_ARRAY(m->arena, m->slot[i].n_instances, struct ir_value *);
   for (uint32_t p = 0; p < m->n_processes; p++)
     for (uint32_t i = 0; i < m->process[p]->n_edges; i++)
       note_edge(b, &m->process[p]->edge[i]);
@@ -77,7 +77,7 @@ struct value_births *value_births(const struct ir_model *m) {
 }
 
 static struct ir_value leaf(const void *context, const struct ir_expr *e) {
-  const struct asking *a = context;
+  const struct scope *a = context;
   if (a->process == NULL)
     return ir_unknown;
   if (e->kind == IR_SELF)
@@ -100,12 +100,12 @@ static void forget_handles(const struct ir_model *m, const struct ir_process *p,
   }
 }
 
-static void begin(const struct ir_seat *seat, struct ir_value *value) {
-  const struct ir_process *p = seat->process;
+static void set_initial_values(const struct ir_instance *instance, struct ir_value *value) {
+  const struct ir_process *p = instance->process;
   for (uint32_t i = 0; i < p->n_variables; i++) {
     const struct ir_variable *v = p->variable[i];
     if (i < p->n_parameters)
-      value[i] = seat->argument != NULL ? seat->argument[i] : ir_unknown;
+      value[i] = instance->argument != NULL ? instance->argument[i] : ir_unknown;
     else
       value[i] = v->is_array ? ir_unknown : value_known(v->initial ? v->initial[0] : 0);
   }
@@ -113,13 +113,13 @@ static void begin(const struct ir_seat *seat, struct ir_value *value) {
 
 /* Computes the constants of an instance: starts from its arguments and initial values, applies
  * the start effects, and forgets the variables that are written later. */
-static struct ir_value *give_birth(const struct value_births *b, const struct ir_seat *seat,
-                                   uint32_t number) {
-  const struct ir_process *p = seat->process;
+static struct ir_value *compute_constants(const struct instance_constants *b,
+                                          const struct ir_instance *instance, uint32_t number) {
+  const struct ir_process *p = instance->process;
   struct ir_value *value =
       ARENA_ARRAY(b->model->arena, p->n_variables + (size_t)1, struct ir_value);
-  struct asking own = {p, value, number};
-  begin(seat, value);
+  struct scope own = {p, value, number};
+  set_initial_values(instance, value);
   forget_handles(b->model, p, value);
   for (uint32_t i = 0; i < p->n_starts; i++) {
     const struct ir_expr *target = p->start[i].target;
@@ -127,7 +127,7 @@ static struct ir_value *give_birth(const struct value_births *b, const struct ir
       continue;
     struct ir_value v =
         p->start[i].value != NULL ? value_of(p->start[i].value, leaf, &own) : ir_unknown;
-    value[index_of(p, target->variable)] = value_fitting(v, target->variable->type);
+    value[index_of(p, target->variable)] = value_if_fits(v, target->variable->type);
   }
   forget_handles(b->model, p, value);
   for (uint32_t i = 0; i < p->n_variables; i++)
@@ -136,32 +136,34 @@ static struct ir_value *give_birth(const struct value_births *b, const struct ir
   return value;
 }
 
-struct ir_value value_for(struct value_births *b, const struct ir_seat *seat, uint32_t number,
-                          const struct ir_expr *e) {
-  struct asking who = {NULL, NULL, number};
-  if (seat != NULL) {
-    struct ir_value **value = &b->value[number][seat - b->model->slot[number].seat];
+struct ir_value value_for(struct instance_constants *b, const struct ir_instance *instance,
+                          uint32_t number, const struct ir_expr *e) {
+  struct scope scope = {NULL, NULL, number};
+  if (instance != NULL) {
+    struct ir_value **value = &b->value[number][instance - b->model->slot[number].instance];
     if (*value == NULL)
-      *value = give_birth(b, seat, number);
-    who = (struct asking){seat->process, *value, number};
+      *value = compute_constants(b, instance, number);
+    scope = (struct scope){instance->process, *value, number};
   }
-  return value_of(e, leaf, &who);
+  return value_of(e, leaf, &scope);
 }
 
-const struct ir_channel *value_own_channel(struct value_births *b, const struct ir_seat *seat,
-                                           uint32_t number, const struct ir_expr *e) {
-  if (seat == NULL || (e->kind != IR_VARIABLE && e->kind != IR_ELEMENT) ||
-      e->variable->owner != seat->process)
+const struct ir_channel *value_own_channel(struct instance_constants *b,
+                                           const struct ir_instance *instance, uint32_t number,
+                                           const struct ir_expr *e) {
+  if (instance == NULL || (e->kind != IR_VARIABLE && e->kind != IR_ELEMENT) ||
+      e->variable->owner != instance->process)
     return NULL;
-  uint32_t i = index_of(seat->process, e->variable);
+  uint32_t i = index_of(instance->process, e->variable);
   struct ir_value element =
-      e->kind == IR_ELEMENT ? value_for(b, seat, number, e->a) : value_known(0);
-  if (i == seat->process->n_variables || b->written[seat->process->index][i] || !element.known)
+      e->kind == IR_ELEMENT ? value_for(b, instance, number, e->a) : value_known(0);
+  if (i == instance->process->n_variables || b->written[instance->process->index][i] ||
+      !element.known)
     return NULL;
   for (uint32_t c = 0; c < b->model->n_channels; c++) {
     const struct ir_channel *channel = b->model->channel[c];
-    if (channel->owner == seat->process && channel->handle == e->variable &&
-        channel->handle_element == (uint32_t)element.at)
+    if (channel->owner == instance->process && channel->handle == e->variable &&
+        channel->handle_element == (uint32_t)element.value)
       return channel;
   }
   return NULL;

@@ -91,7 +91,7 @@ static struct ts_variable *place_variable(struct layout *l, const char *name,
                             .values = type->values,
                             .n_values = type->n_values,
                             .is_channel = type->is_channel,
-                            .place = ir_place(span)};
+                            .position = ir_position(span)};
   for (uint32_t i = 0; i < n; i++) {
     struct ts_slot *s = &l->slot[l->slots++];
     *s = (struct ts_slot){l->variables,   i, (uint32_t)l->offset, (uint8_t)bytes, (uint8_t)bits,
@@ -199,7 +199,7 @@ static const struct ts_property *properties(struct layout *l) {
     const struct ir_property *p = &m->property[i];
     at[i].kind = p->is_assertion ? TS_PROPERTY_ASSERTION : TS_PROPERTY_INVARIANT;
     at[i].text = p->text;
-    at[i].place = ir_place(p->span);
+    at[i].position = ir_position(p->span);
   }
   return at;
 }
@@ -210,10 +210,10 @@ static const struct ts_measure *measures(struct layout *l) {
   for (uint32_t i = 0; i < m->n_measures; i++) {
     struct ir_range range = ir_range(m->measure[i].value);
     at[i] = (struct ts_measure){m->measure[i].text, range.low, range.high};
-    if (at[i].least > 0) /* a measure that cannot be evaluated is 0 */
-      at[i].least = 0;
-    if (at[i].most < 0)
-      at[i].most = 0;
+    if (at[i].min > 0) /* a measure that cannot be evaluated is 0 */
+      at[i].min = 0;
+    if (at[i].max < 0)
+      at[i].max = 0;
   }
   return at;
 }
@@ -257,12 +257,12 @@ static struct ts_shape *make_shape(struct layout *l) {
                              .unchecked = m->unchecked,
                              .n_unchecked = m->n_unchecked,
                              .n_initial = 1,
-                             .places = m->places,
+                             .process_slots = m->wanted_slots,
                              .n_variables = l->variables,
                              .n_slots = l->slots,
                              .n_components = l->components,
                              .n_properties = m->n_properties,
-                             .most_events = TS_NONE,
+                             .max_events = TS_NONE,
                              .variable = l->variable,
                              .slot = l->slot,
                              .component = l->component,

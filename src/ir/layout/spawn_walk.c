@@ -15,25 +15,25 @@
 
 #include <string.h>
 
-#define FOLLOW_NODES  16000u     /* limit on the abstract states of one process */
-#define FOLLOW_VALUES (1u << 18) /* limit on the values in all of them */
+#define WALK_MAX_NODES  16000u     /* limit on the abstract states of one process */
+#define WALK_MAX_VALUES (1u << 18) /* limit on the values in all of them */
 
 struct node { /* an abstract state: location, `run`s so far, tracked values */
   uint32_t location, runs;
-  bool free;     /* other processes may have moved since the first `run` */
-  uint32_t done; /* 1 + `interleaved` at its last expansion, or 0 */
-  uint32_t from; /* its parent; the root is its own */
+  bool interleaved; /* other processes may have moved since the first `run` */
+  uint32_t done;    /* 1 + `interleaved` at its last expansion, or 0 */
+  uint32_t parent;  /* its parent; the root is its own */
   struct ir_value *value;
 };
 
-struct way {
+struct walk {
   const struct ir_model *model;
   const struct ir_process *process;
-  const struct control *control;
-  struct follow *out;
+  const struct control_graph *control;
+  struct spawns *out;
   struct arena *arena;
   struct ir_variable **tracked; /* variables whose values are followed */
-  uint32_t n_tracked, most_nodes;
+  uint32_t n_tracked, max_nodes;
   struct {
     struct node *at;
     uint32_t n, capacity;
@@ -43,7 +43,7 @@ struct way {
 
 /* ---- what is tracked ---- */
 
-static uint32_t index_of(const struct way *w, const struct ir_variable *v) {
+static uint32_t index_of(const struct walk *w, const struct ir_variable *v) {
   uint32_t i = 0;
   while (i < w->n_tracked && w->tracked[i] != v)
     i++;
@@ -65,7 +65,7 @@ static bool is_foreign(const struct ir_model *m, const struct ir_variable *v) {
   return false;
 }
 
-static bool may_track(const struct way *w, const struct follow_globals *globals,
+static bool may_track(const struct walk *w, const struct spawn_globals *globals,
                       const struct ir_variable *v) {
   if (v->is_const || v->is_array)
     return false;
@@ -77,7 +77,7 @@ static bool may_track(const struct way *w, const struct follow_globals *globals,
   return false;
 }
 
-static void track(struct way *w, const struct follow_globals *globals,
+static void track(struct walk *w, const struct spawn_globals *globals,
                   const struct ir_expr *e) {
   if (e == NULL)
     return;
@@ -89,20 +89,20 @@ static void track(struct way *w, const struct follow_globals *globals,
   track(w, globals, ir_third(e));
 }
 
-static bool leads_on(const struct way *w, uint32_t location) {
-  return w->control->runs[w->control->group[location]];
+static bool reaches_run(const struct walk *w, uint32_t location) {
+  return w->control->runs[w->control->scc[location]];
 }
 
 /* Tracks the variables that guards and `run` arguments read, and those that they depend on. */
-static void find_tracked(struct way *w, const struct follow_globals *globals) {
-  const struct control *c = w->control;
+static void find_tracked(struct walk *w, const struct spawn_globals *globals) {
+  const struct control_graph *c = w->control;
   w->tracked = ARENA_ARRAY(w->arena, w->process->n_variables + (size_t)w->model->n_globals,
                            struct ir_variable *);
   for (uint32_t before = UINT32_MAX; before != w->n_tracked;) {
     before = w->n_tracked;
     for (uint32_t i = 0; i < w->process->n_edges; i++) {
       const struct ir_edge *e = &w->process->edge[i];
-      if (c->group[e->from] == UINT32_MAX || !leads_on(w, e->from))
+      if (c->scc[e->from] == UINT32_MAX || !reaches_run(w, e->from))
         continue;
       track(w, globals, e->guard);
       for (uint32_t k = 0; k < e->n_effects; k++) {
@@ -119,66 +119,66 @@ static void find_tracked(struct way *w, const struct follow_globals *globals) {
 
 /* ---- values ---- */
 
-struct knowledge {
-  const struct way *way;
+struct scope {
+  const struct walk *walk;
   const struct node *node;
 };
 
 static struct ir_value tracked_value(const void *context, const struct ir_expr *e) {
-  const struct knowledge *k = context;
+  const struct scope *k = context;
   if (e->kind != IR_VARIABLE)
     return ir_unknown;
-  uint32_t i = index_of(k->way, e->variable);
-  return i < k->way->n_tracked ? k->node->value[i] : ir_unknown;
+  uint32_t i = index_of(k->walk, e->variable);
+  return i < k->walk->n_tracked ? k->node->value[i] : ir_unknown;
 }
 
-static struct ir_value evaluate(const struct way *w, const struct node *n,
+static struct ir_value evaluate(const struct walk *w, const struct node *n,
                                 const struct ir_expr *e) {
-  return value_of(e, tracked_value, &(struct knowledge){w, n});
+  return value_of(e, tracked_value, &(struct scope){w, n});
 }
 
-static void assign(const struct way *w, struct node *n, const struct ir_expr *target,
+static void assign(const struct walk *w, struct node *n, const struct ir_expr *target,
                    struct ir_value v) {
   if (target == NULL || target->kind != IR_VARIABLE)
     return;
   uint32_t i = index_of(w, target->variable);
   if (i < w->n_tracked)
-    n->value[i] = value_fitting(v, target->variable->type);
+    n->value[i] = value_if_fits(v, target->variable->type);
 }
 
 /* ---- nodes ---- */
 
-static uint64_t hash_of(const struct way *w, const struct node *n) {
+static uint64_t hash_of(const struct walk *w, const struct node *n) {
   uint64_t h = n->location * UINT64_C(0x9E3779B97F4A7C15) + n->runs;
   for (uint32_t i = 0; i < w->n_tracked; i++)
-    h = (h ^ (uint64_t)(uint32_t)n->value[i].at ^ ((uint64_t)n->value[i].known << 32)) *
+    h = (h ^ (uint64_t)(uint32_t)n->value[i].value ^ ((uint64_t)n->value[i].known << 32)) *
         UINT64_C(0xBF58476D1CE4E5B9);
   return h ^ h >> 29;
 }
 
-static bool is_alike(const struct way *w, const struct node *a, const struct node *b) {
+static bool same_state(const struct walk *w, const struct node *a, const struct node *b) {
   if (a->location != b->location)
     return false;
   for (uint32_t i = 0; i < w->n_tracked; i++)
-    if (a->value[i].known != b->value[i].known || a->value[i].at != b->value[i].at)
+    if (a->value[i].known != b->value[i].known || a->value[i].value != b->value[i].value)
       return false;
   return true;
 }
 
 /* True if an ancestor is the same state with fewer `run`s. The process can then repeat the
  * cycle any number of times. */
-static bool goes_round(const struct way *w, const struct node *n) {
-  uint32_t i = n->from;
-  while (!(w->nodes.at[i].runs < n->runs && is_alike(w, &w->nodes.at[i], n))) {
-    if (w->nodes.at[i].from == i)
+static bool closes_run_cycle(const struct walk *w, const struct node *n) {
+  uint32_t i = n->parent;
+  while (!(w->nodes.at[i].runs < n->runs && same_state(w, &w->nodes.at[i], n))) {
+    if (w->nodes.at[i].parent == i)
       return false;
-    i = w->nodes.at[i].from;
+    i = w->nodes.at[i].parent;
   }
   return true;
 }
 
 /* Doubles the hash table. */
-static void grow_table(struct way *w) {
+static void grow_table(struct walk *w) {
   w->table_size = w->table_size == 0 ? 64 : 2 * w->table_size;
   w->table = ARENA_ARRAY(w->arena, w->table_size, uint32_t);
   for (uint32_t k = 0; k < w->nodes.n; k++) {
@@ -189,20 +189,20 @@ static void grow_table(struct way *w) {
   }
 }
 
-static void add_node(struct way *w, const struct node *n) {
+static void add_node(struct walk *w, const struct node *n) {
   if (2 * w->nodes.n >= w->table_size)
     grow_table(w);
   uint32_t i = (uint32_t)hash_of(w, n) % w->table_size;
   for (; w->table[i] != 0; i = (i + 1) % w->table_size) {
     struct node *old = &w->nodes.at[w->table[i] - 1];
-    if (old->runs == n->runs && is_alike(w, old, n)) {
-      old->free |= n->free;
+    if (old->runs == n->runs && same_state(w, old, n)) {
+      old->interleaved |= n->interleaved;
       return;
     }
   }
-  if (w->nodes.n == w->most_nodes ||
-      (w->nodes.n > 0 && n->runs > w->nodes.at[n->from].runs && goes_round(w, n))) {
-    w->out->endless = true;
+  if (w->nodes.n == w->max_nodes ||
+      (w->nodes.n > 0 && n->runs > w->nodes.at[n->parent].runs && closes_run_cycle(w, n))) {
+    w->out->gave_up = true;
     return;
   }
   struct node *kept = ARENA_PUSH(w->arena, &w->nodes);
@@ -215,56 +215,58 @@ static void add_node(struct way *w, const struct node *n) {
 
 /* ---- runs ---- */
 
-void follow_join(struct arena *arena, struct ir_value **all, const struct ir_value *one,
-                 uint32_t n) {
+void spawn_join(struct arena *arena, struct ir_value **all, const struct ir_value *one,
+                uint32_t n) {
   bool first = *all == NULL;
   if (first)
     *all = ARENA_ARRAY(arena, n + (size_t)1, struct ir_value);
   for (uint32_t i = 0; i < n; i++)
     if (first)
       (*all)[i] = one[i];
-    else if (!one[i].known || one[i].at != (*all)[i].at)
+    else if (!one[i].known || one[i].value != (*all)[i].value)
       (*all)[i] = ir_unknown;
 }
 
-static void note_arguments(struct way *w, const struct node *n, const struct ir_effect *e) {
+static void note_arguments(struct walk *w, const struct node *n, const struct ir_effect *e) {
   const struct ir_process *child = e->process;
-  struct ir_value *given = ARENA_ARRAY(w->arena, child->n_parameters, struct ir_value);
+  struct ir_value *arguments = ARENA_ARRAY(w->arena, child->n_parameters, struct ir_value);
   for (uint32_t i = 0; i < child->n_parameters && i < e->n_arguments; i++)
-    given[i] = value_fitting(evaluate(w, n, e->argument[i]), child->variable[i]->type);
-  follow_join(w->arena, &w->out->run[n->runs].argument[child->index], given,
-              child->n_parameters);
+    arguments[i] = value_if_fits(evaluate(w, n, e->argument[i]), child->variable[i]->type);
+  spawn_join(w->arena, &w->out->run[n->runs].argument[child->index], arguments,
+             child->n_parameters);
 }
 
-static void note_run(struct way *w, struct node *n, const struct ir_effect *e) {
+static void note_run(struct walk *w, struct node *n, const struct ir_effect *e) {
   if (n->runs >= IR_MAX_LIVE) {
-    w->out->endless = true;
+    w->out->gave_up = true;
     return;
   }
-  w->out->apart |= n->runs > 0 && n->free;
+  w->out->interleaved |= n->runs > 0 && n->interleaved;
   if (n->runs == 0)
-    n->free = false;
-  struct follow_run *run = &w->out->run[n->runs];
+    n->interleaved = false;
+  struct spawn_run *run = &w->out->run[n->runs];
   if (run->may_be == NULL) {
     run->may_be = ARENA_ARRAY(w->arena, w->model->n_processes, bool);
     run->argument = ARENA_ARRAY(w->arena, w->model->n_processes, struct ir_value *);
   }
   run->may_be[e->process->index] = true;
   note_arguments(w, n, e);
-  if (++n->runs > w->out->most)
-    w->out->most = n->runs;
+  if (++n->runs > w->out->max_runs)
+    w->out->max_runs = n->runs;
 }
 
 /* ---- edges ---- */
 
-static void forget_views(const struct way *w, struct node *n, const struct ir_piece *piece) {
-  for (uint32_t i = 0; i < piece->n_views; i++) {
-    const struct ir_expr target = {.kind = IR_VARIABLE, .variable = piece->view[i]->variable};
+static void forget_views(const struct walk *w, struct node *n,
+                         const struct ir_fragment *fragment) {
+  for (uint32_t i = 0; i < fragment->n_views; i++) {
+    const struct ir_expr target = {.kind = IR_VARIABLE,
+                                   .variable = fragment->view[i]->variable};
     assign(w, n, &target, ir_unknown);
   }
 }
 
-static void follow_effects(struct way *w, struct node *n, const struct ir_edge *edge) {
+static void follow_effects(struct walk *w, struct node *n, const struct ir_edge *edge) {
   for (uint32_t i = 0; i < edge->n_effects; i++) {
     const struct ir_effect *e = &edge->effect[i];
     if (e->kind == IR_RUN) {
@@ -273,40 +275,41 @@ static void follow_effects(struct way *w, struct node *n, const struct ir_edge *
     } else if (e->kind == IR_ASSIGN) {
       assign(w, n, e->target, evaluate(w, n, e->value));
     } else if (e->kind == IR_C_CODE) {
-      forget_views(w, n, e->piece);
+      forget_views(w, n, e->fragment);
     }
   }
 }
 
-static void follow_edge(struct way *w, uint32_t number, const struct node *from,
-                        const struct ir_edge *e, struct ir_value *room) {
+static void follow_edge(struct walk *w, uint32_t number, const struct node *from,
+                        const struct ir_edge *e, struct ir_value *scratch) {
   if (e->guard != NULL) {
     struct ir_value guard = evaluate(w, from, e->guard);
-    if (guard.known && !guard.at)
+    if (guard.known && !guard.value)
       return;
   }
   struct node n = *from;
-  n.value = room;
+  n.value = scratch;
   if (w->n_tracked > 0)
-    memcpy(room, from->value, w->n_tracked * sizeof *room);
+    memcpy(scratch, from->value, w->n_tracked * sizeof *scratch);
   n.location = e->to;
   n.done = 0;
-  n.from = number;
+  n.parent = number;
   if (e->operation != NULL && !e->operation->is_send)
     for (uint32_t i = 0; i < e->operation->n_values; i++)
       assign(w, &n, e->operation->value[i], ir_unknown);
   for (uint32_t i = 0; e->sync == IR_RECEIVE && i < e->n_values; i++)
     assign(w, &n, e->value[i], ir_unknown);
   follow_effects(w, &n, e);
-  bool keeps = (e->flags & IR_KEEPS) || (w->process->location[e->to].flags & IR_IN_DSTEP);
-  n.free = !keeps || (from->free && n.runs == from->runs) || e->operation != NULL;
-  if (leads_on(w, e->to))
+  bool keeps =
+      (e->flags & IR_KEEPS_CONTROL) || (w->process->location[e->to].flags & IR_IN_DSTEP);
+  n.interleaved = !keeps || (from->interleaved && n.runs == from->runs) || e->operation != NULL;
+  if (reaches_run(w, e->to))
     add_node(w, &n);
 }
 
 /* True if the process may block here, which lets others move even within an atomic sequence. */
-static bool may_block(const struct way *w, const struct node *n) {
-  const struct control *c = w->control;
+static bool may_block(const struct walk *w, const struct node *n) {
+  const struct control_graph *c = w->control;
   if (w->process->provided != NULL)
     return true;
   for (uint32_t i = c->first[n->location]; i < c->first[n->location + 1]; i++) {
@@ -317,7 +320,7 @@ static bool may_block(const struct way *w, const struct node *n) {
       return false;
     if (e->guard != NULL && e->operation == NULL) {
       struct ir_value v = evaluate(w, n, e->guard);
-      if (v.known && v.at)
+      if (v.known && v.value)
         return false;
     }
   }
@@ -326,7 +329,7 @@ static bool may_block(const struct way *w, const struct node *n) {
 
 /* ---- the walk ---- */
 
-static struct ir_value begins_with(const struct way *w, const struct ir_variable *v) {
+static struct ir_value initial_value(const struct walk *w, const struct ir_variable *v) {
   struct ir_value initial = value_known(v->initial != NULL ? v->initial[0] : 0);
   if (v->owner == NULL) { /* a private global starts with its declared value */
     for (uint32_t i = 0; i < w->model->n_active; i++)
@@ -346,66 +349,67 @@ static struct ir_value begins_with(const struct way *w, const struct ir_variable
   return initial;
 }
 
-static void first_node(struct way *w, const struct follow_globals *globals) {
-  struct node n = {.location = w->process->initial, .free = true};
+static void first_node(struct walk *w, const struct spawn_globals *globals) {
+  struct node n = {.location = w->process->initial, .interleaved = true};
   n.value = ARENA_ARRAY(w->arena, w->n_tracked, struct ir_value);
   for (uint32_t i = 0; i < w->n_tracked; i++)
-    n.value[i] = begins_with(w, w->tracked[i]);
+    n.value[i] = initial_value(w, w->tracked[i]);
   for (uint32_t i = 0; i < globals->n; i++) /* a settled global may already be written */
     if (globals->at[i].owner == NULL && index_of(w, globals->at[i].variable) < w->n_tracked)
       n.value[index_of(w, globals->at[i].variable)] = ir_unknown;
   add_node(w, &n);
 }
 
-static void follow_nodes(struct way *w) {
-  struct ir_value *room = ARENA_ARRAY(w->arena, w->n_tracked, struct ir_value);
-  for (bool again = true; again && !w->out->endless;) {
+static void follow_nodes(struct walk *w) {
+  struct ir_value *scratch = ARENA_ARRAY(w->arena, w->n_tracked, struct ir_value);
+  for (bool again = true; again && !w->out->gave_up;) {
     again = false;
-    for (uint32_t i = 0; i < w->nodes.n && !w->out->endless; i++) {
+    for (uint32_t i = 0; i < w->nodes.n && !w->out->gave_up; i++) {
       if (may_block(w, &w->nodes.at[i]))
-        w->nodes.at[i].free = true;
+        w->nodes.at[i].interleaved = true;
       struct node n = w->nodes.at[i];
-      if (n.done == n.free + 1u)
+      if (n.done == n.interleaved + 1u)
         continue;
-      w->nodes.at[i].done = n.free + 1u;
+      w->nodes.at[i].done = n.interleaved + 1u;
       again = true;
       for (uint32_t k = w->control->first[n.location]; k < w->control->first[n.location + 1];
            k++)
-        follow_edge(w, i, &n, w->control->edge[k], room);
+        follow_edge(w, i, &n, w->control->edge[k], scratch);
     }
   }
 }
 
 /* Takes the smaller of the bounds from the walk and from the control graph. */
-static void bound_runs(struct follow *f, const struct ir_model *m) {
+static void bound_runs(struct spawns *f, const struct ir_model *m) {
   for (uint32_t q = 0; q < m->n_processes; q++) {
     uint32_t seen = 0;
     for (uint32_t k = 0; k < IR_MAX_LIVE; k++)
       seen += f->run[k].may_be != NULL && f->run[k].may_be[q];
-    f->of[q] = f->control->most[q];
-    if (m->live_bound != IR_LIVE_TIGHT && f->of[q] > 0)
-      f->of[q] = IR_MAX_LIVE;
-    if (!f->endless && seen < f->of[q])
-      f->of[q] = seen;
+    f->max_instances[q] = f->control->max_runs[q];
+    if (m->live_bound != IR_LIVE_TIGHT && f->max_instances[q] > 0)
+      f->max_instances[q] = IR_MAX_LIVE;
+    if (!f->gave_up && seen < f->max_instances[q])
+      f->max_instances[q] = seen;
   }
 }
 
-struct follow *follow_process(const struct ir_model *m, const struct ir_process *p,
-                              const struct follow_globals *globals) {
-  struct follow *f = ARENA_NEW(m->arena, struct follow);
-  f->control = control_of(m, p);
-  f->of = ARENA_ARRAY(m->arena, m->n_processes, uint32_t);
-  f->any = f->control->runs[f->control->group[p->initial]];
+struct spawns *spawn_analyse(const struct ir_model *m, const struct ir_process *p,
+                             const struct spawn_globals *globals) {
+  struct spawns *f = ARENA_NEW(m->arena, struct spawns);
+  f->control = control_graph_of(m, p);
+  f->max_instances = ARENA_ARRAY(m->arena, m->n_processes, uint32_t);
+  f->any = f->control->runs[f->control->scc[p->initial]];
   if (!f->any)
     return f;
-  f->run = ARENA_ARRAY(m->arena, IR_MAX_LIVE, struct follow_run);
-  struct way w = {.model = m, .process = p, .control = f->control, .out = f, .arena = m->arena};
+  f->run = ARENA_ARRAY(m->arena, IR_MAX_LIVE, struct spawn_run);
+  struct walk w = {
+      .model = m, .process = p, .control = f->control, .out = f, .arena = m->arena};
   find_tracked(&w, globals);
-  w.most_nodes =
-      w.n_tracked * FOLLOW_NODES > FOLLOW_VALUES ? FOLLOW_VALUES / w.n_tracked : FOLLOW_NODES;
+  w.max_nodes = w.n_tracked * WALK_MAX_NODES > WALK_MAX_VALUES ? WALK_MAX_VALUES / w.n_tracked
+                                                               : WALK_MAX_NODES;
   first_node(&w, globals);
   follow_nodes(&w);
-  f->endless |= m->live_bound == IR_LIVE_UNBOUNDED;
+  f->gave_up |= m->live_bound == IR_LIVE_UNBOUNDED;
   bound_runs(f, m);
   return f;
 }

@@ -7,38 +7,38 @@
 
 /* A global whose value can be tracked. A private one is written by only one process. A settled
  * one is only ever assigned one constant, so it keeps that value once it has it. */
-struct follow_global {
+struct spawn_global {
   struct ir_variable *variable;
   const struct ir_process *owner; /* its only writer; NULL if it is settled */
 };
 
-struct follow_globals {
-  struct follow_global *at;
+struct spawn_globals {
+  struct spawn_global *at;
   uint32_t n, capacity;
 };
 
 /* Finds the trackable globals of a model (globals.c). */
-struct follow_globals *follow_globals(const struct ir_model *);
+struct spawn_globals *spawn_globals(const struct ir_model *);
 
 /* What one instance of a template may run. */
-struct follow {
-  const struct control *control;
-  bool any;      /* a `run` is reachable */
-  bool endless;  /* the analysis gave up, so the next three members are incomplete */
-  bool apart;    /* other processes may move between the first `run` and a later one */
-  uint32_t most; /* bound on the `run`s of one path */
-  struct follow_run {
+struct spawns {
+  const struct control_graph *control;
+  bool any;          /* a `run` is reachable */
+  bool gave_up;      /* the analysis gave up, so the next three members are incomplete */
+  bool interleaved;  /* other processes may move between the first `run` and a later one */
+  uint32_t max_runs; /* bound on the `run`s of one path */
+  struct spawn_run {
     bool *may_be;               /* by template: this `run` may start it */
     struct ir_value **argument; /* by template: the arguments, where they are constant */
-  } * run;      /* the k-th `run` of a path, for k < IR_MAX_LIVE; may_be is NULL if none */
-  uint32_t *of; /* by template: how many of its instances one process may run */
+  } * run; /* the k-th `run` of a path, for k < IR_MAX_LIVE; may_be is NULL if none */
+  uint32_t *max_instances; /* by template: how many of its instances one process may run */
 };
 
-struct follow *follow_process(const struct ir_model *, const struct ir_process *,
-                              const struct follow_globals *);
+struct spawns *spawn_analyse(const struct ir_model *, const struct ir_process *,
+                             const struct spawn_globals *);
 
 /* Joins the n values of `one` into *all: those that differ become unknown. If *all is NULL, it
  * becomes a copy of `one`. */
-void follow_join(struct arena *, struct ir_value **all, const struct ir_value *one, uint32_t n);
+void spawn_join(struct arena *, struct ir_value **all, const struct ir_value *one, uint32_t n);
 
 #endif

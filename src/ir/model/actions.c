@@ -26,7 +26,7 @@ static bool is_committed(const struct ir_process *p, uint32_t location) {
   return p->location[location].flags & IR_COMMITTED;
 }
 
-static bool is_handshake(const struct ir_model *m, const struct ir_edge *e) {
+static bool is_rendezvous(const struct ir_model *m, const struct ir_edge *e) {
   return !m->synchronous && e->sync != IR_NO_SYNC && e->channel->capacity == 0;
 }
 
@@ -37,7 +37,7 @@ static void collect_receivers(struct builder *b) {
     const struct ir_process *process = m->process[p];
     for (uint32_t i = 0; !process->is_property && i < process->n_edges; i++) {
       const struct ir_edge *e = &process->edge[i];
-      if (is_handshake(m, e) && e->sync == IR_RECEIVE) {
+      if (is_rendezvous(m, e) && e->sync == IR_RECEIVE) {
         struct receivers *list = &b->receiver[e->channel->index];
         *ARENA_PUSH(m->arena, list) = (struct ir_move){process, e, 0};
       }
@@ -57,7 +57,7 @@ static void add_action(struct builder *b, struct ir_move first, const struct ir_
   b->n_moves += second ? 2 : 1;
 }
 
-static void add_handshakes(struct builder *b, struct ir_move sender) {
+static void add_rendezvous(struct builder *b, struct ir_move sender) {
   const struct receivers *list = &b->receiver[sender.edge->channel->index];
   bool committed = is_committed(sender.process, sender.edge->from);
   for (uint32_t i = 0; i < list->n; i++)
@@ -68,10 +68,10 @@ static void add_handshakes(struct builder *b, struct ir_move sender) {
 
 static void add_edge(struct builder *b, const struct ir_process *p, const struct ir_edge *e) {
   struct ir_move move = {p, e, 0};
-  if (!is_handshake(b->model, e))
+  if (!is_rendezvous(b->model, e))
     add_action(b, move, NULL);
   else if (e->sync == IR_SEND)
-    add_handshakes(b, move);
+    add_rendezvous(b, move);
 }
 
 const struct ir_edge **ir_edges_in_order(struct arena *arena, const struct ir_process *p) {
@@ -123,11 +123,12 @@ static struct ir_actions *too_many(const struct ir_model *m, const char **why) {
 }
 
 /* One action per edge of each instance, highest process slot first. */
-static const struct ir_actions *seat_actions(const struct ir_model *m, const char **why) {
+static const struct ir_actions *instance_actions_of(const struct ir_model *m,
+                                                    const char **why) {
   uint64_t n = 0;
   for (uint32_t i = 0; i < m->n_slots; i++)
-    for (uint32_t k = 0; k < m->slot[i].n_seats; k++)
-      n += m->slot[i].seat[k].process->n_edges;
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
+      n += m->slot[i].instance[k].process->n_edges;
   if (n > IR_MAX_ACTIONS)
     return too_many(m, why);
   const struct ir_edge ***sorted =
@@ -138,9 +139,9 @@ static const struct ir_actions *seat_actions(const struct ir_model *m, const cha
   struct ir_move *move = ARENA_ARRAY(m->arena, n, struct ir_move);
   uint32_t a = 0;
   for (uint32_t i = m->n_slots; i-- > 0;)
-    for (uint32_t k = 0; k < m->slot[i].n_seats; k++) {
-      const struct ir_process *p = m->slot[i].seat[k].process;
-      m->slot[i].seat[k].first_action = a;
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++) {
+      const struct ir_process *p = m->slot[i].instance[k].process;
+      m->slot[i].instance[k].first_action = a;
       for (uint32_t j = 0; j < p->n_edges; j++, a++) {
         move[a] = (struct ir_move){p, sorted[p->index][j], i};
         action[a] = (struct ir_action){1, &move[a]};
@@ -154,7 +155,7 @@ static const struct ir_actions *seat_actions(const struct ir_model *m, const cha
 const struct ir_actions *ir_actions(const struct ir_model *m, const char **why) {
   struct builder b = {.model = m};
   if (m->has_instances)
-    return seat_actions(m, why);
+    return instance_actions_of(m, why);
   collect_receivers(&b);
   const struct ir_edge ***sorted =
       ARENA_ARRAY(m->arena, m->n_processes, const struct ir_edge **);

@@ -4,7 +4,7 @@
 #include "base/cut.h"
 
 /* Marks every location from which a marked one is reached without giving up control. */
-static bool *spread_back(struct arena *arena, const struct ir_process *p, bool *marked) {
+static bool *propagate_backward(struct arena *arena, const struct ir_process *p, bool *marked) {
   uint32_t *into = ARENA_ARRAY(arena, p->n_locations, uint32_t); /* linked lists of edge + 1 */
   uint32_t *next = ARENA_ARRAY(arena, p->n_edges, uint32_t);
   uint32_t *open = ARENA_ARRAY(arena, p->n_locations, uint32_t), n = 0;
@@ -41,7 +41,7 @@ const bool *atomic_may_loop(const struct ir_model *m, const struct ir_process *p
                       component[e->from] == component[e->to] &&
                       !(p->location[e->from].flags & IR_IN_DSTEP);
   }
-  return spread_back(m->arena, p, loops);
+  return propagate_backward(m->arena, p, loops);
 }
 
 static bool may_be_rendezvous(const struct ir_model *m, const struct ir_edge *e) {
@@ -68,36 +68,36 @@ static bool never_blocks(const struct ir_edge *e) {
          (g == NULL || g->kind == IR_ELSE || (g->kind == IR_CONST && g->value != 0));
 }
 
-const bool *atomic_may_rest(const struct ir_model *m, const struct ir_process *p) {
-  bool *rests = ARENA_ARRAY(m->arena, p->n_locations, bool);
+const bool *atomic_may_be_stored(const struct ir_model *m, const struct ir_process *p) {
+  bool *stored = ARENA_ARRAY(m->arena, p->n_locations, bool);
   for (uint32_t l = 0; l < p->n_locations; l++)
-    rests[l] = !(p->location[l].flags & IR_IN_DSTEP);
+    stored[l] = !(p->location[l].flags & IR_IN_DSTEP);
   for (uint32_t k = 0; k < p->n_edges && p->provided == NULL; k++)
-    rests[p->edge[k].from] &= !never_blocks(&p->edge[k]);
+    stored[p->edge[k].from] &= !never_blocks(&p->edge[k]);
   for (uint32_t k = 0; k < p->n_edges; k++) {
     const struct ir_edge *e = &p->edge[k];
     const bool meets = may_be_rendezvous(m, e);
-    rests[e->from] |= meets;
-    rests[e->to] |= meets || !atomic_continues(p, e);
+    stored[e->from] |= meets;
+    stored[e->to] |= meets || !atomic_continues(p, e);
   }
-  rests[p->initial] = true;
-  return rests;
+  stored[p->initial] = true;
+  return stored;
 }
 
 /* True where a sequence may take part in a rendezvous. */
-static bool *may_meet(const struct ir_model *m, const struct ir_process *p) {
+static bool *may_reach_rendezvous(const struct ir_model *m, const struct ir_process *p) {
   bool *meets = ARENA_ARRAY(m->arena, p->n_locations, bool);
   for (uint32_t k = 0; k < p->n_edges; k++)
     meets[p->edge[k].from] |= may_be_rendezvous(m, &p->edge[k]);
-  return spread_back(m->arena, p, meets);
+  return propagate_backward(m->arena, p, meets);
 }
 
-const bool *atomic_may_approach(const struct ir_model *m, const struct ir_process *p) {
-  const bool *meets = may_meet(m, p);
+const bool *atomic_may_end_at_rendezvous(const struct ir_model *m, const struct ir_process *p) {
+  const bool *meets = may_reach_rendezvous(m, p);
   bool *approaches = ARENA_ARRAY(m->arena, p->n_locations, bool);
   for (uint32_t k = 0; k < p->n_edges; k++)
     approaches[p->edge[k].from] |= meets[p->edge[k].to];
-  return spread_back(m->arena, p, approaches);
+  return propagate_backward(m->arena, p, approaches);
 }
 
 const bool **atomic_may_never_end(const struct ir_model *m) {
@@ -107,7 +107,7 @@ const bool **atomic_may_never_end(const struct ir_model *m) {
   for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
     endless[i] = atomic_may_loop(m, p);
-    meets[i] = may_meet(m, p);
+    meets[i] = may_reach_rendezvous(m, p);
     for (uint32_t k = 0; k < p->n_edges; k++) {
       const struct ir_edge *e = &p->edge[k];
       receivers |= may_be_rendezvous(m, e) && !e->operation->is_send &&

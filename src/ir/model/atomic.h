@@ -10,7 +10,7 @@
 
 /* True if the process keeps control after the edge. */
 static inline bool atomic_continues(const struct ir_process *p, const struct ir_edge *e) {
-  return (e->flags & IR_KEEPS) != 0 || (p->location[e->to].flags & IR_IN_DSTEP) != 0;
+  return (e->flags & IR_KEEPS_CONTROL) != 0 || (p->location[e->to].flags & IR_IN_DSTEP) != 0;
 }
 
 /* True where a sequence may enter a loop that never gives up control. Loops within one d_step
@@ -22,10 +22,10 @@ const bool *atomic_may_loop(const struct ir_model *, const struct ir_process *);
 const bool **atomic_may_never_end(const struct ir_model *);
 
 /* True where a sequence may end at a location from which a rendezvous is possible. */
-const bool *atomic_may_approach(const struct ir_model *, const struct ir_process *);
+const bool *atomic_may_end_at_rendezvous(const struct ir_model *, const struct ir_process *);
 
 /* True where the process may be in a stored state: it starts there, gives up control on an edge
  * that leads there, or may block there within a sequence. */
-const bool *atomic_may_rest(const struct ir_model *, const struct ir_process *);
+const bool *atomic_may_be_stored(const struct ir_model *, const struct ir_process *);
 
 #endif

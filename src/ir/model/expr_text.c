@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define TEXT_MOST 2000
+#define TEXT_MAX 2000
 
 struct writer {
   struct arena *arena;
@@ -31,7 +31,7 @@ static const struct operator_text operators[] = {
 };
 
 static void put(struct writer *w, const char *text) {
-  for (; *text && w->n < TEXT_MOST; text++)
+  for (; *text && w->n < TEXT_MAX; text++)
     *ARENA_PUSH(w->arena, w) = *text;
 }
 
@@ -117,15 +117,15 @@ static void put_call(struct writer *w, const char *name, const struct ir_expr *a
 /* Prints a Promela-only kind: its source text if there is any, or else a descriptive name. */
 static void put_special(struct writer *w, const struct ir_expr *e) {
   static const char *const name[] = {
-      [IR_LIVE] = "processes",    [IR_LAST] = "last",         [IR_PLACE] = "place",
+      [IR_LIVE] = "processes",    [IR_LAST] = "last",         [IR_PC_VALUE] = "place",
       [IR_ENABLED] = "enabled",   [IR_STUCK] = "stuck",       [IR_NONPROGRESS] = "np",
       [IR_ACCEPTED] = "accepted", [IR_PRIORITY] = "priority", [IR_LENGTH] = "len",
-      [IR_ROOM] = "room",         [IR_POLL] = "poll",         [IR_ELSE] = "else",
+      [IR_FREE_SPACE] = "room",   [IR_POLL] = "poll",         [IR_ELSE] = "else",
       [IR_TIMEOUT] = "timeout",   [IR_SELF] = "self",         [IR_DROP] = "_",
       [IR_CHECKED] = "",          [IR_MATCH] = "eval",        [IR_LOCATED] = "at",
       [IR_FOREIGN] = "of",        [IR_NUMBER] = "number",     [IR_ALIVE] = "alive"};
   if (e->span.source)
-    put(w, source_squeeze(w->arena, e->span, TEXT_MOST / 4));
+    put(w, source_squeeze(w->arena, e->span, TEXT_MAX / 4));
   else if (e->kind == IR_CHECKED || e->kind == IR_EXCLUSIVE)
     put_expr(w, e->a, 11);
   else if (e->kind == IR_FOREIGN)
@@ -135,7 +135,7 @@ static void put_special(struct writer *w, const struct ir_expr *e) {
 }
 
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
-  if (w->n >= TEXT_MOST)
+  if (w->n >= TEXT_MAX)
     return;
   if (e->kind > IR_COND) {
     put_special(w, e);
@@ -159,7 +159,7 @@ bool ir_expr_has_argument(const struct ir_expr *e) {
 const char *ir_expr_text(struct arena *arena, const struct ir_expr *e) {
   struct writer w = {.arena = arena, .is_inlined = ir_expr_has_argument(e)};
   put_expr(&w, e, -1);
-  if (w.n >= TEXT_MOST)
+  if (w.n >= TEXT_MAX)
     return arena_printf(arena, "%.*s…", (int)w.n, w.at);
   *ARENA_PUSH(arena, &w) = 0;
   return w.at;

@@ -43,7 +43,7 @@ static int32_t bitwise(enum ir_expr_kind kind, int32_t a, int32_t b) {
   return kind == IR_BAND ? a & b : kind == IR_BOR ? a | b : a ^ b;
 }
 
-static int32_t decide(enum ir_expr_kind kind, bool a, bool b) {
+static int32_t logical(enum ir_expr_kind kind, bool a, bool b) {
   return kind == IR_AND ? a && b : kind == IR_OR ? a || b : !a || b;
 }
 
@@ -83,7 +83,7 @@ bool ir_fold(enum ir_expr_kind kind, int32_t a, int32_t b, int32_t *value) {
   case IR_AND:
   case IR_OR:
   case IR_IMPLY:
-    return *value = decide(kind, a != 0, b != 0), true;
+    return *value = logical(kind, a != 0, b != 0), true;
   default:
     return false;
   }

@@ -11,41 +11,41 @@
  */
 #include "ir/ir.h"
 
-#define HIDDEN_MOST_ELEMENTS 1024u /* longer arrays count as carried */
+#define HIDDEN_MAX_ELEMENTS 1024u /* longer arrays count as carried */
 
-struct question {
+struct query {
   const struct ir_model *model;
   const struct ir_variable *variable;
   int32_t element;
 };
 
 /* True if the expression certainly denotes the queried element. */
-static bool is_it(const struct question *q, const struct ir_expr *e) {
+static bool is_element(const struct query *q, const struct ir_expr *e) {
   if (e == NULL || e->variable != q->variable)
     return false;
   return e->kind == IR_VARIABLE ||
          (e->kind == IR_ELEMENT && e->a->kind == IR_CONST && e->a->value == q->element);
 }
 
-static bool may_be_it(const struct question *q, const struct ir_expr *e) {
-  return is_it(q, e) ||
+static bool may_be_element(const struct query *q, const struct ir_expr *e) {
+  return is_element(q, e) ||
          (e->kind == IR_ELEMENT && e->variable == q->variable && e->a->kind != IR_CONST);
 }
 
 /* ---- reads ---- */
 
-static bool operation_reads(const struct question *q, const struct ir_operation *o);
+static bool operation_reads(const struct query *q, const struct ir_operation *o);
 
-static bool part_reads(const struct ir_expr *e, const void *question) {
-  return may_be_it(question, e) || operation_reads(question, ir_polled(e));
+static bool node_reads(const struct ir_expr *e, const void *query) {
+  return may_be_element(query, e) || operation_reads(query, ir_polled(e));
 }
 
-static bool reads(const struct question *q, const struct ir_expr *e) {
-  return ir_any_part(e, part_reads, q);
+static bool reads(const struct query *q, const struct ir_expr *e) {
+  return ir_any_subexpr(e, node_reads, q);
 }
 
 /* An assignment target reads only its indices. */
-static bool target_reads(const struct question *q, const struct ir_expr *e) {
+static bool target_reads(const struct query *q, const struct ir_expr *e) {
   return e != NULL && (reads(q, e->a) || (e->kind == IR_FOREIGN && reads(q, e->b)));
 }
 
@@ -53,7 +53,7 @@ static bool is_target(const struct ir_expr *e) {
   return e->kind == IR_VARIABLE || e->kind == IR_ELEMENT || e->kind == IR_FOREIGN;
 }
 
-static bool operation_reads(const struct question *q, const struct ir_operation *o) {
+static bool operation_reads(const struct query *q, const struct ir_operation *o) {
   bool any = o != NULL && reads(q, o->channel);
   for (uint32_t i = 0; o != NULL && i < o->n_values && !any; i++)
     any = !o->is_send && is_target(o->value[i]) ? target_reads(q, o->value[i])
@@ -61,14 +61,14 @@ static bool operation_reads(const struct question *q, const struct ir_operation 
   return any;
 }
 
-static bool start_reads(const struct question *q, const struct ir_process *p) {
+static bool start_reads(const struct query *q, const struct ir_process *p) {
   bool any = false;
   for (uint32_t i = 0; i < p->n_starts && !any; i++)
     any = reads(q, p->start[i].value) || target_reads(q, p->start[i].target);
   return any;
 }
 
-static bool part_may_fail(const struct ir_expr *e, const void *none) {
+static bool node_may_fail(const struct ir_expr *e, const void *none) {
   (void)none;
   const bool plain = e->kind == IR_CONST || e->kind == IR_VARIABLE ||
                      (e->kind >= IR_NOT && e->kind <= IR_MUL) || e->kind == IR_ADD ||
@@ -78,11 +78,11 @@ static bool part_may_fail(const struct ir_expr *e, const void *none) {
 
 /* True if the expression has a value whatever its variables hold. */
 static bool never_fails(const struct ir_expr *e) {
-  return !ir_any_part(e, part_may_fail, NULL);
+  return !ir_any_subexpr(e, node_may_fail, NULL);
 }
 
-static bool effect_reads(const struct question *q, const struct ir_effect *f) {
-  if (f->kind == IR_ASSIGN && is_it(q, f->target) && never_fails(f->value))
+static bool effect_reads(const struct query *q, const struct ir_effect *f) {
+  if (f->kind == IR_ASSIGN && is_element(q, f->target) && never_fails(f->value))
     return false;
   bool any = reads(q, f->value) || target_reads(q, f->target);
   for (uint32_t i = 0; i < f->n_arguments && !any; i++)
@@ -95,7 +95,7 @@ static bool effect_reads(const struct question *q, const struct ir_effect *f) {
 enum outcome { STALE, WRITTEN, READ };
 
 /* What an edge does with a stale value. */
-static enum outcome step(const struct question *q, const struct ir_edge *e) {
+static enum outcome step(const struct query *q, const struct ir_edge *e) {
   if (e->sync != IR_NO_SYNC || reads(q, e->guard))
     return READ;
   bool written = false;
@@ -104,13 +104,13 @@ static enum outcome step(const struct question *q, const struct ir_edge *e) {
     if (operation_reads(q, o))
       return READ;
     for (uint32_t i = 0; i < o->n_values && !o->is_send; i++)
-      written |= is_it(q, o->value[i]);
+      written |= is_element(q, o->value[i]);
   }
   for (uint32_t i = 0; i < e->n_effects && !written; i++) {
     const struct ir_effect *f = &e->effect[i];
     if (effect_reads(q, f))
       return READ;
-    written = is_it(q, f->target) && !reads(q, f->value);
+    written = is_element(q, f->target) && !reads(q, f->value);
   }
   return written ? WRITTEN : STALE;
 }
@@ -131,8 +131,8 @@ static bool may_wait(const struct ir_model *m, const struct ir_process *p, uint3
 }
 
 /* True if the process may lose control after the edge. A rendezvous sender always does. */
-static bool gives_control(const struct ir_model *m, const struct ir_edge *e) {
-  if ((e->flags & IR_KEEPS) == 0)
+static bool releases_control(const struct ir_model *m, const struct ir_edge *e) {
+  if ((e->flags & IR_KEEPS_CONTROL) == 0)
     return true;
   if (e->operation == NULL || !e->operation->is_send)
     return false;
@@ -144,18 +144,19 @@ static bool gives_control(const struct ir_model *m, const struct ir_edge *e) {
 /* ---- processes ---- */
 
 /* Marks the locations where an event may begin. */
-static void mark_begins(const struct ir_model *m, const struct ir_process *p, bool *stale) {
+static void mark_event_starts(const struct ir_model *m, const struct ir_process *p,
+                              bool *stale) {
   stale[p->initial] = true;
   for (uint32_t i = 0; i < p->n_edges; i++)
-    if (gives_control(m, &p->edge[i]) || may_wait(m, p, p->edge[i].to))
+    if (releases_control(m, &p->edge[i]) || may_wait(m, p, p->edge[i].to))
       stale[p->edge[i].to] = true;
 }
 
-static bool process_carries(const struct question *q, const struct ir_process *p) {
+static bool process_carries(const struct query *q, const struct ir_process *p) {
   if (reads(q, p->provided) || start_reads(q, p))
     return true;
   bool *stale = ARENA_ARRAY(q->model->arena, p->n_locations + (size_t)1, bool);
-  mark_begins(q->model, p, stale);
+  mark_event_starts(q->model, p, stale);
   for (bool changed = true; changed;) {
     changed = false;
     for (uint32_t i = 0; i < p->n_edges; i++) {
@@ -175,12 +176,12 @@ static bool process_carries(const struct question *q, const struct ir_process *p
 bool ir_is_read(const struct ir_expr *e, const struct ir_variable *v) {
   bool any = false;
   for (uint32_t k = 0; k < v->length && !any; k++)
-    any = reads(&(struct question){NULL, v, (int32_t)k}, e);
+    any = reads(&(struct query){NULL, v, (int32_t)k}, e);
   return any;
 }
 
 bool ir_is_carried(const struct ir_model *m, const struct ir_variable *v) {
-  if (v->length > HIDDEN_MOST_ELEMENTS)
+  if (v->length > HIDDEN_MAX_ELEMENTS)
     return true;
   for (uint32_t i = 0; i < m->n_properties; i++)
     if (ir_is_read(m->property[i].condition, v))
@@ -190,7 +191,7 @@ bool ir_is_carried(const struct ir_model *m, const struct ir_variable *v) {
       return true;
   for (uint32_t k = 0; k < v->length; k++)
     for (uint32_t i = 0; i < m->n_processes; i++)
-      if (process_carries(&(struct question){m, v, (int32_t)k}, m->process[i]))
+      if (process_carries(&(struct query){m, v, (int32_t)k}, m->process[i]))
         return true;
   return false;
 }

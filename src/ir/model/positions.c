@@ -13,14 +13,14 @@ uint32_t ir_type_bytes(const struct ir_type *type) {
   return type->bits <= 8 ? 1 : type->bits <= 16 ? 2 : 4;
 }
 
-struct ts_place ir_place(struct span span) {
-  struct ts_place place = {NULL, 0, 0};
+struct ts_position ir_position(struct span span) {
+  struct ts_position position = {NULL, 0, 0};
   if (span.source) {
-    place.file = span.source->name;
-    place.line = source_line(span.source, span.begin);
-    place.column = source_column(span.source, span.begin);
+    position.file = span.source->name;
+    position.line = source_line(span.source, span.begin);
+    position.column = source_column(span.source, span.begin);
   }
-  return place;
+  return position;
 }
 
 /* A channel is stored as one column per field, widest first. The count follows the columns that

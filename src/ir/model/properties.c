@@ -4,10 +4,10 @@
 
 #include <xxhash.h>
 
-#define ASKED_WIDTH 200u /* bytes of a text that are shown */
+#define SHOWN_WIDTH 200u /* bytes of a text that are shown */
 
 static const char *text_of(const struct ir_model *m, const struct source *source) {
-  return source_squeeze(m->arena, (struct span){source, 0, source->length}, ASKED_WIDTH);
+  return source_squeeze(m->arena, (struct span){source, 0, source->length}, SHOWN_WIDTH);
 }
 
 void ir_add_invariant(struct ir_model *m, const struct source *source,
@@ -30,7 +30,7 @@ uint32_t ir_add_atom(struct ir_model *m, const char *text, struct span span,
   return m->atoms.n - 1;
 }
 
-void ir_add_acceptance(struct ir_model *m, const char *what, struct span span,
+void ir_add_acceptance(struct ir_model *m, const char *description, struct span span,
                        struct ir_expr *condition) {
   static const struct claim_cube cube[] = {{1, 0}, {0, 1}};
   static const struct claim_edge edge[] = {{0, 0, 1, &cube[0], 1, 0, 0},
@@ -39,14 +39,14 @@ void ir_add_acceptance(struct ir_model *m, const char *what, struct span span,
   const uint32_t atom = ir_add_atom(m, "accept", span, condition);
   *ARENA_PUSH(m->arena, &m->claims) = (struct claim){.kind = CLAIM_ACCEPTANCE,
                                                      .name = "acceptance",
-                                                     .what = what,
+                                                     .description = description,
                                                      .n_states = 1,
                                                      .n_marks = 1,
                                                      .edge = edge,
                                                      .first = first,
                                                      .first_atom = atom,
                                                      .n_atoms = 1,
-                                                     .stutters = true,
+                                                     .stutter_invariant = true,
                                                      .has_cycles = true};
 }
 

@@ -13,22 +13,22 @@ struct wide { /* exact bounds, before wrapping */
   int64_t low, high;
 };
 
-static const struct ir_range everything = {INT32_MIN, INT32_MAX};
+static const struct ir_range full_range = {INT32_MIN, INT32_MAX};
 
 static struct ir_range range_at(const struct ir_expr *, uint32_t depth);
 
 struct ir_range ir_type_range(const struct ir_type *type) {
   if (!type)
-    return everything;
+    return full_range;
   if (type->is_signed)
     return (struct ir_range){(int32_t) - (INT64_C(1) << (type->bits - 1)),
                              (int32_t)((INT64_C(1) << (type->bits - 1)) - 1)};
   if (type->bits >= 32)
-    return everything;
+    return full_range;
   return (struct ir_range){0, (int32_t)((INT64_C(1) << type->bits) - 1)};
 }
 
-int32_t ir_cut(int32_t value, uint32_t bits, bool is_signed) {
+int32_t ir_truncate(int32_t value, uint32_t bits, bool is_signed) {
   if (bits >= 32)
     return value;
   const uint32_t mask = (1u << bits) - 1, kept = (uint32_t)value & mask;
@@ -62,12 +62,12 @@ static struct wide divide(struct ir_range a, struct ir_range b) {
 
 /* The remainder has the sign of the dividend and is smaller than the divisor. */
 static struct wide remainder_of(struct ir_range a, struct ir_range b) {
-  int64_t most = magnitude(b) - 1;
-  if (most < 0)
-    most = 0;
-  if (magnitude(a) < most)
-    most = magnitude(a);
-  return (struct wide){a.low < 0 ? -most : 0, a.high > 0 ? most : 0};
+  int64_t max = magnitude(b) - 1;
+  if (max < 0)
+    max = 0;
+  if (magnitude(a) < max)
+    max = magnitude(a);
+  return (struct wide){a.low < 0 ? -max : 0, a.high > 0 ? max : 0};
 }
 
 static struct wide shift(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
@@ -88,8 +88,8 @@ static struct wide bitwise(enum ir_expr_kind kind, struct ir_range a, struct ir_
     return (struct wide){exact, exact};
   }
   if (kind == IR_BAND && (a.low >= 0 || b.low >= 0)) {
-    int64_t most = a.low < 0 ? b.high : b.low < 0 ? a.high : a.high < b.high ? a.high : b.high;
-    return (struct wide){0, most};
+    int64_t max = a.low < 0 ? b.high : b.low < 0 ? a.high : a.high < b.high ? a.high : b.high;
+    return (struct wide){0, max};
   }
   if (a.low < 0 || b.low < 0)
     return (struct wide){INT32_MIN, INT32_MAX};
@@ -220,9 +220,9 @@ static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
     return (struct wide){0, 255};
   case IR_FOREIGN:
     return wide_at(e->b, depth);
-  case IR_PLACE:
+  case IR_PC_VALUE:
   case IR_LENGTH:
-  case IR_ROOM:
+  case IR_FREE_SPACE:
     return (struct wide){0, 1 << 24};
   case IR_AT:
   case IR_ALIVE:
@@ -258,15 +258,15 @@ static bool fits(struct wide w) {
 
 static struct ir_range range_at(const struct ir_expr *e, uint32_t depth) {
   if (depth > RANGE_DEPTH)
-    return everything;
+    return full_range;
   struct wide w = wide_at(e, depth);
-  return fits(w) ? (struct ir_range){(int32_t)w.low, (int32_t)w.high} : everything;
+  return fits(w) ? (struct ir_range){(int32_t)w.low, (int32_t)w.high} : full_range;
 }
 
 struct ir_range ir_range_of_operator(enum ir_expr_kind kind, struct ir_range a,
                                      struct ir_range b) {
   const struct wide w = kind <= IR_CPL ? unary(kind, a) : binary(kind, a, b);
-  return fits(w) ? (struct ir_range){(int32_t)w.low, (int32_t)w.high} : everything;
+  return fits(w) ? (struct ir_range){(int32_t)w.low, (int32_t)w.high} : full_range;
 }
 
 struct ir_range ir_range(const struct ir_expr *e) {
@@ -282,7 +282,7 @@ static bool is_within(const struct ir_expr *e, int64_t n) {
   return r.low >= 0 && r.high < n;
 }
 
-static bool fails_itself(const struct ir_expr *e, const void *unused) {
+static bool node_may_fail(const struct ir_expr *e, const void *unused) {
   (void)unused;
   switch (e->kind) {
   case IR_ELEMENT:
@@ -296,7 +296,7 @@ static bool fails_itself(const struct ir_expr *e, const void *unused) {
   case IR_MOD:
     return ir_range(e->b).low <= 0 && ir_range(e->b).high >= 0;
   case IR_LENGTH:
-  case IR_ROOM:
+  case IR_FREE_SPACE:
     return e->a->kind != IR_CONST || e->a->value == 0;
   case IR_FOREIGN:
   case IR_NUMBER:
@@ -311,5 +311,5 @@ static bool fails_itself(const struct ir_expr *e, const void *unused) {
 }
 
 bool ir_may_fail(const struct ir_expr *e) {
-  return ir_any_part(e, fails_itself, NULL);
+  return ir_any_subexpr(e, node_may_fail, NULL);
 }

@@ -5,13 +5,13 @@
  */
 #include "ir/model/static_value.h"
 
-struct ir_value value_known(int32_t at) {
-  return (struct ir_value){at, true};
+struct ir_value value_known(int32_t value) {
+  return (struct ir_value){value, true};
 }
 
-struct ir_value value_fitting(struct ir_value v, const struct ir_type *type) {
+struct ir_value value_if_fits(struct ir_value v, const struct ir_type *type) {
   struct ir_range r = ir_type_range(type);
-  return v.known && v.at >= r.low && v.at <= r.high ? v : ir_unknown;
+  return v.known && v.value >= r.low && v.value <= r.high ? v : ir_unknown;
 }
 
 static struct ir_value folded(enum ir_expr_kind kind, int32_t a, int32_t b) {
@@ -21,9 +21,9 @@ static struct ir_value folded(enum ir_expr_kind kind, int32_t a, int32_t b) {
 
 /* An element of a constant array. */
 static struct ir_value entry(const struct ir_variable *v, struct ir_value index) {
-  if (!index.known || index.at < 0 || (uint32_t)index.at >= v->length)
+  if (!index.known || index.value < 0 || (uint32_t)index.value >= v->length)
     return ir_unknown;
-  return value_known(v->initial ? v->initial[index.at] : 0);
+  return value_known(v->initial ? v->initial[index.value] : 0);
 }
 
 struct ir_value value_of(const struct ir_expr *e,
@@ -37,7 +37,7 @@ struct ir_value value_of(const struct ir_expr *e,
     return entry(e->variable, value_of(e->a, leaf, context));
   if (e->kind == IR_CHECKED) {
     struct ir_value v = value_of(e->a, leaf, context);
-    return v.known && v.at >= 0 && v.at < e->value ? v : ir_unknown;
+    return v.known && v.value >= 0 && v.value < e->value ? v : ir_unknown;
   }
   if (e->kind == IR_EXCLUSIVE)
     return value_of(e->a, leaf, context);
@@ -45,15 +45,15 @@ struct ir_value value_of(const struct ir_expr *e,
     return leaf(context, e);
   struct ir_value a = value_of(e->a, leaf, context), b;
   if (e->kind == IR_COND)
-    return a.known ? value_of(a.at ? e->b : e->c, leaf, context) : ir_unknown;
+    return a.known ? value_of(a.value ? e->b : e->c, leaf, context) : ir_unknown;
   if (e->kind <= IR_CPL)
-    return a.known ? folded(e->kind, a.at, 0) : ir_unknown;
+    return a.known ? folded(e->kind, a.value, 0) : ir_unknown;
   b = value_of(e->b, leaf, context);
-  if (e->kind == IR_AND && ((a.known && !a.at) || (b.known && !b.at)))
+  if (e->kind == IR_AND && ((a.known && !a.value) || (b.known && !b.value)))
     return value_known(0);
-  if (e->kind == IR_OR && ((a.known && a.at) || (b.known && b.at)))
+  if (e->kind == IR_OR && ((a.known && a.value) || (b.known && b.value)))
     return value_known(1);
-  if (e->kind == IR_IMPLY && ((a.known && !a.at) || (b.known && b.at)))
+  if (e->kind == IR_IMPLY && ((a.known && !a.value) || (b.known && b.value)))
     return value_known(1);
-  return a.known && b.known ? folded(e->kind, a.at, b.at) : ir_unknown;
+  return a.known && b.known ? folded(e->kind, a.value, b.value) : ir_unknown;
 }

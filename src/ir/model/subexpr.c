@@ -1,12 +1,12 @@
 /* subexpr.c - searching and comparing expression trees. */
 #include "ir/types.h"
 
-bool ir_any_part(const struct ir_expr *e,
-                 bool (*holds)(const struct ir_expr *, const void *context),
-                 const void *context) {
+bool ir_any_subexpr(const struct ir_expr *e,
+                    bool (*holds)(const struct ir_expr *, const void *context),
+                    const void *context) {
   return e != NULL &&
-         (holds(e, context) || ir_any_part(e->a, holds, context) ||
-          ir_any_part(e->b, holds, context) || ir_any_part(ir_third(e), holds, context));
+         (holds(e, context) || ir_any_subexpr(e->a, holds, context) ||
+          ir_any_subexpr(e->b, holds, context) || ir_any_subexpr(ir_third(e), holds, context));
 }
 
 bool ir_same_sum(const struct ir_expr *a, const struct ir_expr *b) {

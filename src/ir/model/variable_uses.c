@@ -8,114 +8,118 @@
 
 #include "ts/ts.h"
 
-bool naming_has(const struct ir_model *m, const struct ir_variable *v) {
+bool uses_in_vector(const struct ir_model *m, const struct ir_variable *v) {
   return !v->is_const && v->length > 0 &&
          (v->owner == NULL ||
-          (!v->owner->is_property && (!m->has_instances || v->owner->n_seats > 0)));
+          (!v->owner->is_property && (!m->has_instances || v->owner->n_instances > 0)));
 }
 
 /* Records one use. `foreign` means a remote reference, which always counts as a read. */
-static void name(struct naming *n, const struct ir_variable *v, bool foreign, bool reads) {
-  if (!naming_has(n->model, v))
+static void note_use(struct variable_uses *n, const struct ir_variable *v, bool foreign,
+                     bool reads) {
+  if (!uses_in_vector(n->model, v))
     return;
   uint32_t *user = &n->user[v->variable];
   bool own = n->process != NULL && !foreign && (v->owner == NULL || v->owner == n->process);
-  if (!own || (*user != NAMING_NOBODY && *user != n->process->index + 1))
-    *user = NAMING_MANY;
+  if (!own || (*user != USES_NONE && *user != n->process->index + 1))
+    *user = USES_MANY;
   else
     *user = n->process->index + 1;
   n->read[v->variable] |= reads || foreign || n->process == NULL;
 }
 
-static void name_operation(struct naming *n, const struct ir_operation *o);
+static void note_operation(struct variable_uses *n, const struct ir_operation *o);
 
-static void name_all(struct naming *n, const struct ir_expr *e, bool foreign) {
+static void note_expr(struct variable_uses *n, const struct ir_expr *e, bool foreign) {
   if (e == NULL)
     return;
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
-    name(n, e->variable, foreign, true);
+    note_use(n, e->variable, foreign, true);
   if (ir_polled(e) != NULL)
-    name_operation(n, ir_polled(e));
-  name_all(n, e->a, false);
-  name_all(n, e->b, e->kind == IR_FOREIGN);
-  name_all(n, ir_third(e), false);
+    note_operation(n, ir_polled(e));
+  note_expr(n, e->a, false);
+  note_expr(n, e->b, e->kind == IR_FOREIGN);
+  note_expr(n, ir_third(e), false);
 }
 
-static void name_target(struct naming *n, const struct ir_expr *e) {
+static void note_target(struct variable_uses *n, const struct ir_expr *e) {
   if (e == NULL || (e->kind != IR_VARIABLE && e->kind != IR_ELEMENT)) {
-    name_all(n, e, false);
+    note_expr(n, e, false);
     return;
   }
-  name(n, e->variable, false, false);
-  name_all(n, e->a, false);
+  note_use(n, e->variable, false, false);
+  note_expr(n, e->a, false);
 }
 
-static void name_values(struct naming *n, bool is_send, struct ir_expr *const *value,
+static void note_values(struct variable_uses *n, bool is_send, struct ir_expr *const *value,
                         uint32_t count) {
   for (uint32_t i = 0; i < count; i++)
     if (is_send)
-      name_all(n, value[i], false);
+      note_expr(n, value[i], false);
     else
-      name_target(n, value[i]);
+      note_target(n, value[i]);
 }
 
-static void name_operation(struct naming *n, const struct ir_operation *o) {
-  name_all(n, o->channel, false);
-  name_values(n, o->is_send, o->value, o->n_values);
+static void note_operation(struct variable_uses *n, const struct ir_operation *o) {
+  note_expr(n, o->channel, false);
+  note_values(n, o->is_send, o->value, o->n_values);
 }
 
-static void name_effects(struct naming *n, const struct ir_effect *effect, uint32_t count) {
+static void note_effects(struct variable_uses *n, const struct ir_effect *effect,
+                         uint32_t count) {
   for (uint32_t i = 0; i < count; i++) {
-    name_target(n, effect[i].target);
-    name_all(n, effect[i].value, false);
+    note_target(n, effect[i].target);
+    note_expr(n, effect[i].value, false);
     for (uint32_t k = 0; k < effect[i].n_arguments; k++)
-      name_all(n, effect[i].argument[k], false);
+      note_expr(n, effect[i].argument[k], false);
   }
 }
 
-static void name_edge(struct naming *n, const struct ir_edge *e) {
-  name_all(n, e->guard, false);
-  name_values(n, e->sync == IR_SEND, e->value, e->n_values);
+static void note_edge(struct variable_uses *n, const struct ir_edge *e) {
+  note_expr(n, e->guard, false);
+  note_values(n, e->sync == IR_SEND, e->value, e->n_values);
   if (e->operation != NULL)
-    name_operation(n, e->operation);
-  name_effects(n, e->effect, e->n_effects);
+    note_operation(n, e->operation);
+  note_effects(n, e->effect, e->n_effects);
 }
 
 /* Records the uses outside edges, which make a variable shared. */
-static void name_questions(struct naming *n, const struct ir_model *m) {
+static void note_observers(struct variable_uses *n, const struct ir_model *m) {
   n->process = NULL;
   for (uint32_t i = 0; i < m->n_properties; i++)
-    name_all(n, m->property[i].condition, false);
+    note_expr(n, m->property[i].condition, false);
   for (uint32_t i = 0; i < m->atoms.n; i++)
-    name_all(n, m->atoms.at[i].condition, false);
+    note_expr(n, m->atoms.at[i].condition, false);
   for (uint32_t i = 0; i < m->n_measures; i++)
-    name_all(n, m->measure[i].value, false);
+    note_expr(n, m->measure[i].value, false);
   for (uint32_t i = 0; i < m->changes.n; i++)
-    name_effects(n, m->changes.at[i].effect, m->changes.at[i].n_effects);
+    note_effects(n, m->changes.at[i].effect, m->changes.at[i].n_effects);
   for (uint32_t i = 0; m->trace != NULL && i < m->trace->n_edges; i++)
     for (uint32_t k = 0; k < m->trace->edge[i].n_values; k++)
-      name_all(n, m->trace->edge[i].value[k], false);
+      note_expr(n, m->trace->edge[i].value[k], false);
   for (uint32_t i = 0; i < m->n_processes; i++)
-    name_all(n, m->process[i]->provided, false);
+    note_expr(n, m->process[i]->provided, false);
   for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
-    name_all(n, m->exclusives.claim.at[i].channel, false);
+    note_expr(n, m->exclusives.claim.at[i].channel, false);
   for (uint32_t i = 0; i < m->n_channels; i++) /* a handle must keep the channel's number */
     if (m->channel[i]->handle != NULL)
-      name(n, m->channel[i]->handle, true, true);
+      note_use(n, m->channel[i]->handle, true, true);
 }
 
-static void name_process(struct naming *n, const struct ir_process *p) {
+static void note_process(struct variable_uses *n, const struct ir_process *p) {
   n->process = p->is_property ? NULL : p;
   for (uint32_t k = 0; k < p->n_edges; k++)
-    name_edge(n, &p->edge[k]);
-  name_effects(n, p->start, p->n_starts);
+    note_edge(n, &p->edge[k]);
+  note_effects(n, p->start, p->n_starts);
 }
 
-void naming_find(struct naming *n, const struct ir_model *m, const struct ts_shape *shape) {
-  *n = (struct naming){.model = m,
-                       .user = ARENA_ARRAY(m->arena, shape->n_variables + (size_t)1, uint32_t),
-                       .read = ARENA_ARRAY(m->arena, shape->n_variables + (size_t)1, bool)};
-  name_questions(n, m);
+void uses_find(struct variable_uses *n, const struct ir_model *m,
+               const struct ts_shape *shape) {
+  *n = (struct variable_uses){
+      .model = m,
+      .user = ARENA_ARRAY(m->arena, shape->n_variables + (size_t)1, uint32_t),
+      .read = ARENA_ARRAY(m->arena, shape->n_variables + (size_t)1, bool)};
+  note_observers(n, m);
   for (uint32_t i = 0; i < m->n_processes; i++)
-    name_process(n, m->process[i]);
+    note_process(n, m->process[i]);
 }

@@ -5,9 +5,9 @@
 
 #include "ir/ir.h"
 
-enum { NAMING_NOBODY = 0, NAMING_MANY = UINT32_MAX };
+enum { USES_NONE = 0, USES_MANY = UINT32_MAX };
 
-struct naming {
+struct variable_uses {
   const struct ir_model *model;
   /* by variable of the shape: 1 + the only template that uses it, USES_NONE or USES_MANY */
   uint32_t *user;
@@ -17,9 +17,9 @@ struct naming {
 
 /* Analyses all variables; call it after ir_layout(). A variable that a property, claim or
  * measure refers to gets USES_MANY. */
-void naming_find(struct naming *, const struct ir_model *, const struct ts_shape *);
+void uses_find(struct variable_uses *, const struct ir_model *, const struct ts_shape *);
 
 /* True if the variable is in the state vector, and so has a number in the shape. */
-bool naming_has(const struct ir_model *, const struct ir_variable *);
+bool uses_in_vector(const struct ir_model *, const struct ir_variable *);
 
 #endif

@@ -44,7 +44,7 @@ static void clear_at(const struct dead *d, const struct ir_edge *e, uint64_t *af
 }
 
 /* Adds the variables that are dirty when the process starts, before any clearing. */
-static void begin_dirty(const struct dead *d, uint64_t *set) {
+static void initial_dirty(const struct dead *d, uint64_t *set) {
   const struct ir_process *p = d->process;
   for (uint32_t i = 0; i < d->n; i++) {
     const struct ir_variable *v = d->variable[i];
@@ -63,7 +63,7 @@ static void find_dirty(struct dead *d) {
   const struct ir_process *p = d->process;
   uint64_t *after = ARENA_ARRAY(d->arena, d->words, uint64_t);
   uint64_t *first = dead_at(d, d->dirty, p->initial);
-  begin_dirty(d, first);
+  initial_dirty(d, first);
   for (uint32_t w = 0; w < d->words; w++) /* clear_initial() has zeroed the rest */
     first[w] &= dead_at(d, d->live, p->initial)[w];
   for (bool again = true; again;) {
@@ -131,15 +131,15 @@ static uint32_t add_effects(const struct dead *d, const struct ir_effect **effec
 
 /* Variables that are dead at the initial location start at zero. Parameters and targets of
  * start effects are cleared by further start effects, since no edge precedes that location. */
-static void clear_beginning(const struct dead *d, struct ir_process *p) {
+static void clear_initial(const struct dead *d, struct ir_process *p) {
   const uint64_t *live = dead_at(d, d->live, p->initial);
   for (uint32_t i = 0; i < d->n; i++)
     if (!bits_test(live, i) && d->variable[i]->initial != NULL) {
-      d->variable[i]->plain_initial = d->variable[i]->initial;
+      d->variable[i]->original_initial = d->variable[i]->initial;
       d->variable[i]->initial = NULL;
     }
   memset(d->set, 0, d->words * sizeof *d->set);
-  begin_dirty(d, d->set);
+  initial_dirty(d, d->set);
   for (uint32_t w = 0; w < d->words; w++)
     d->set[w] &= ~live[w];
   p->n_cleared = add_effects(d, &p->start, &p->n_starts, p->span);
@@ -149,7 +149,7 @@ static uint32_t clear_process(struct dead *d, struct ir_process *p) {
   struct ir_edge *edge = ARENA_ARRAY(d->arena, p->n_edges, struct ir_edge);
   uint64_t *after = ARENA_ARRAY(d->arena, d->words, uint64_t);
   uint32_t n = 0;
-  clear_beginning(d, p);
+  clear_initial(d, p);
   find_dirty(d);
   for (uint32_t k = 0; k < p->n_edges; k++) {
     edge[k] = p->edge[k];
@@ -157,7 +157,7 @@ static uint32_t clear_process(struct dead *d, struct ir_process *p) {
     n += add_effects(d, &edge[k].effect, &edge[k].n_effects, edge[k].span);
   }
   if (n > 0) {
-    p->plain = p->plain == NULL ? p->edge : p->plain;
+    p->original = p->original == NULL ? p->edge : p->original;
     p->edge = edge;
   }
   return n;

@@ -21,11 +21,11 @@
 #include <string.h>
 
 /* Longer arrays are never cleared, since that would cost more time than it saves. */
-#define DEAD_MOST_ELEMENTS   64u
+#define DEAD_MAX_ELEMENTS  64u
 /* The sets of a template take this many bits, or DEAD_MIN_VARIABLES per location if that is
  * more. Variables that do not fit are never cleared. */
-#define DEAD_MOST_BITS       (1u << 24)
-#define DEAD_LEAST_VARIABLES 256u
+#define DEAD_MAX_BITS      (1u << 24)
+#define DEAD_MIN_VARIABLES 256u
 
 /* ---- the variables of a template ---- */
 
@@ -47,17 +47,17 @@ static bool lives_once(const struct ir_model *m, const struct ir_process *p) {
 }
 
 static void add_variable(struct dead *d, struct ir_variable *v) {
-  if (!naming_has(d->model, v) || v->is_hidden || v->length > DEAD_MOST_ELEMENTS ||
+  if (!uses_in_vector(d->model, v) || v->is_hidden || v->length > DEAD_MAX_ELEMENTS ||
       (d->user[v->variable] != d->process->index + 1 && d->read[v->variable]))
     return;
   d->variable[d->n++] = v;
-  d->place[v->variable] = d->n;
+  d->bit[v->variable] = d->n;
 }
 
 /* 1 + the bit of the variable that `e` refers to, or 0 if that is no candidate. */
-static uint32_t place_of(const struct dead *d, const struct ir_expr *e) {
+static uint32_t bit_of(const struct dead *d, const struct ir_expr *e) {
   bool is_one = e != NULL && (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT);
-  return is_one && naming_has(d->model, e->variable) ? d->place[e->variable->variable] : 0;
+  return is_one && uses_in_vector(d->model, e->variable) ? d->bit[e->variable->variable] : 0;
 }
 
 static bool is_target(const struct ir_expr *e) {
@@ -70,12 +70,12 @@ static bool is_zero(const struct ir_expr *e) {
 
 void dead_mark_dirty(const struct dead *d, uint64_t *set, const struct ir_expr *target,
                      const struct ir_expr *value) {
-  if (place_of(d, target) == 0)
+  if (bit_of(d, target) == 0)
     return;
   if (target->kind == IR_VARIABLE && is_zero(value))
-    bits_clear(set, place_of(d, target) - 1);
+    bits_clear(set, bit_of(d, target) - 1);
   else if (!is_zero(value))
-    bits_set(set, place_of(d, target) - 1);
+    bits_set(set, bit_of(d, target) - 1);
 }
 
 void dead_after_operation(const struct dead *d, uint64_t *set, const struct ir_edge *e) {
@@ -98,18 +98,18 @@ static void drop_unwritten(struct dead *d) {
       dead_mark_dirty(d, written, p->edge[k].effect[i].target, NULL);
   }
   for (uint32_t i = 0; i < d->n; i++) {
-    d->place[d->variable[i]->variable] = 0;
+    d->bit[d->variable[i]->variable] = 0;
     if (bits_test(written, i))
       d->variable[n++] = d->variable[i];
   }
   for (d->n = 0; d->n < n; d->n++)
-    d->place[d->variable[d->n]->variable] = d->n + 1;
+    d->bit[d->variable[d->n]->variable] = d->n + 1;
 }
 
 static void drop_excess(struct dead *d) {
-  const uint32_t most = DEAD_MOST_BITS / (d->process->n_locations + 1);
-  while (d->n > most && d->n > DEAD_LEAST_VARIABLES)
-    d->place[d->variable[--d->n]->variable] = 0;
+  const uint32_t max = DEAD_MAX_BITS / (d->process->n_locations + 1);
+  while (d->n > max && d->n > DEAD_MIN_VARIABLES)
+    d->bit[d->variable[--d->n]->variable] = 0;
 }
 
 static void choose_variables(struct dead *d) {
@@ -130,7 +130,7 @@ static void choose_variables(struct dead *d) {
 
 void dead_end(struct dead *d) {
   for (uint32_t i = 0; i < d->n; i++)
-    d->place[d->variable[i]->variable] = 0;
+    d->bit[d->variable[i]->variable] = 0;
 }
 
 /* ---- backwards: what is live ---- */
@@ -140,8 +140,8 @@ static void read_operation(const struct dead *d, uint64_t *set, const struct ir_
 static void read_all(const struct dead *d, uint64_t *set, const struct ir_expr *e) {
   if (e == NULL)
     return;
-  if (place_of(d, e) > 0)
-    bits_set(set, place_of(d, e) - 1);
+  if (bit_of(d, e) > 0)
+    bits_set(set, bit_of(d, e) - 1);
   if (ir_polled(e) != NULL)
     read_operation(d, set, ir_polled(e));
   read_all(d, set, e->a);
@@ -167,8 +167,8 @@ static void read_operation(const struct dead *d, uint64_t *set, const struct ir_
 
 /* Only a write to a scalar makes it dead. */
 static void write_target(const struct dead *d, uint64_t *set, const struct ir_expr *e) {
-  if (e != NULL && e->kind == IR_VARIABLE && place_of(d, e) > 0)
-    bits_clear(set, place_of(d, e) - 1);
+  if (e != NULL && e->kind == IR_VARIABLE && bit_of(d, e) > 0)
+    bits_clear(set, bit_of(d, e) - 1);
 }
 
 /* Updates the live set backwards over the values of a send or receive. */
@@ -240,13 +240,13 @@ static void find_live(struct dead *d) {
 }
 
 void dead_open(struct dead *d, const struct ir_model *m, const struct ts_shape *shape) {
-  struct naming names;
-  naming_find(&names, m, shape);
+  struct variable_uses uses;
+  uses_find(&uses, m, shape);
   *d = (struct dead){.model = m,
                      .arena = m->arena,
-                     .user = names.user,
-                     .read = names.read,
-                     .place = ARENA_ARRAY(m->arena, shape->n_variables + (size_t)1, uint32_t)};
+                     .user = uses.user,
+                     .read = uses.read,
+                     .bit = ARENA_ARRAY(m->arena, shape->n_variables + (size_t)1, uint32_t)};
 }
 
 bool dead_begin(struct dead *d, const struct ir_process *p) {
@@ -267,15 +267,15 @@ bool dead_begin(struct dead *d, const struct ir_process *p) {
 
 /* ---- facts for the self-check ---- */
 
-struct unreads {
-  struct ts_unread *at;
+struct dead_list {
+  struct ts_dead *at;
   uint32_t n, capacity;
 };
 
 /* Lists the dead slots at each location of a process. `shift` is its distance in slots from the
  * template's first instance. */
-static void add_unreads(const struct dead *d, struct ts_at at_process, uint32_t shift,
-                        struct unreads *list) {
+static void add_dead(const struct dead *d, struct ts_at at_process, uint32_t shift,
+                     struct dead_list *list) {
   const struct ir_process *p = d->process;
   for (uint32_t l = 0; l < p->n_locations; l++) {
     struct ts_range *slots = ARENA_ARRAY(d->arena, d->n, struct ts_range);
@@ -287,63 +287,63 @@ static void add_unreads(const struct dead *d, struct ts_at at_process, uint32_t 
                               d->variable[i]->length};
     at_process.location = l;
     if (n > 0)
-      *ARENA_PUSH(d->arena, list) = (struct ts_unread){at_process, slots, n};
+      *ARENA_PUSH(d->arena, list) = (struct ts_dead){at_process, slots, n};
   }
 }
 
 /* The globals that only this process uses are dead once it has ended. */
-static void add_ended(const struct dead *d, struct ts_at process, struct unreads *list) {
+static void add_ended(const struct dead *d, struct ts_at process, struct dead_list *list) {
   struct ts_range *slots = ARENA_ARRAY(d->arena, d->n, struct ts_range);
   uint32_t n = 0;
   for (uint32_t i = 0; i < d->n; i++) {
     const struct ir_variable *v = d->variable[i];
-    if (v->owner == NULL && (d->process->n_seats == 1 || !d->read[v->variable]))
+    if (v->owner == NULL && (d->process->n_instances == 1 || !d->read[v->variable]))
       slots[n++] = (struct ts_range){v->first_slot, v->length};
   }
   process.gone = true;
   if (n > 0)
-    *ARENA_PUSH(d->arena, list) = (struct ts_unread){process, slots, n};
+    *ARENA_PUSH(d->arena, list) = (struct ts_dead){process, slots, n};
 }
 
 /* Lists the facts of each instance of the template. */
-static void add_seats(const struct dead *d, struct unreads *list) {
+static void add_instances(const struct dead *d, struct dead_list *list) {
   const struct ir_model *m = d->model;
   const struct ir_process *p = d->process;
   for (uint32_t i = 0; i < m->n_slots; i++)
-    for (uint32_t k = 0; k < m->slot[i].n_seats; k++) {
-      const struct ir_seat *seat = &m->slot[i].seat[k];
-      if (seat->process != p)
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++) {
+      const struct ir_instance *instance = &m->slot[i].instance[k];
+      if (instance->process != p)
         continue;
-      uint32_t shift = seat->first_slot - p->frame_slot;
+      uint32_t shift = instance->first_slot - p->frame_slot;
       const struct ts_at process = {.location_slot = p->location_slot + shift,
                                     .live_slot = m->live_varies ? m->live_slot : TS_NONE,
                                     .number = i,
                                     .tag_slot = m->slot[i].tag_slot,
                                     .tag = p->index + 1};
-      add_unreads(d, process, shift, list);
+      add_dead(d, process, shift, list);
       add_ended(d, process, list);
     }
 }
 
 void ir_dead_facts(struct ir_model *m, struct ts_shape *shape) {
   struct dead d;
-  struct unreads list = {0};
+  struct dead_list list = {0};
   struct ts_facts *facts = ARENA_NEW(m->arena, struct ts_facts);
   dead_open(&d, m, shape);
   for (uint32_t i = 0; i < m->n_processes; i++) {
     if (dead_begin(&d, m->process[i]) && m->has_instances)
-      add_seats(&d, &list);
+      add_instances(&d, &list);
     else if (d.n > 0)
-      add_unreads(&d,
-                  (struct ts_at){.location_slot = m->process[i]->location_slot,
-                                 .live_slot = TS_NONE,
-                                 .tag_slot = TS_NONE},
-                  0, &list);
+      add_dead(&d,
+               (struct ts_at){.location_slot = m->process[i]->location_slot,
+                              .live_slot = TS_NONE,
+                              .tag_slot = TS_NONE},
+               0, &list);
     dead_end(&d);
   }
   if (shape->facts != NULL)
     *facts = *shape->facts;
-  facts->unread = list.at;
-  facts->n_unread = list.n;
+  facts->dead = list.at;
+  facts->n_dead = list.n;
   shape->facts = facts;
 }

@@ -12,7 +12,7 @@ struct dead {
   /* `user` and `read` are those of struct variable_uses. */
   const uint32_t *user;
   const bool *read;
-  uint32_t *place; /* by variable of the shape: its bit + 1, or 0 */
+  uint32_t *bit; /* by variable of the shape: its bit + 1, or 0 */
   struct ir_variable **variable;
   uint32_t n, words;
   uint64_t *live;  /* by location: may be read before it is written */

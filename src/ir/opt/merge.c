@@ -24,17 +24,17 @@
 #include <string.h>
 
 /* A location is merged only if at most this many paths of merged steps start there. */
-#define MERGE_MOST_WAYS 8u
+#define MERGE_MAX_PATHS 8u
 
-enum { NOBODY = 0, MANY = UINT32_MAX };
+enum { NO_USER = 0, MANY_USERS = UINT32_MAX };
 
 struct merge {
   const struct ir_model *model;
   struct arena *scratch; /* holds the facts */
   const struct ts_control *control;
   uint32_t *user;    /* by item: 1 + the only process that accesses it, NO_USER or MANY_USERS */
-  uint16_t *ways;    /* by item: the kinds of access by all processes */
-  uint16_t *watched; /* by item: the kinds of access by properties and claims */
+  uint16_t *kinds;   /* by item: the kinds of access by all processes */
+  uint16_t *visible; /* by item: the kinds of access by properties and claims */
   bool has_timeout;
 };
 
@@ -46,15 +46,15 @@ static const struct ts_control *control_with_claims(const struct ir_model *m,
                                                     struct arena *arena,
                                                     const struct ir_actions *actions,
                                                     const struct ts_shape *shape) {
-  struct ir_model asked = *m;
+  struct ir_model copy = *m;
   struct ts_shape facts = *shape;
-  asked.arena = arena;
-  asked.wants_control = false; /* merging must not depend on partial order reduction */
-  asked.n_properties = m->n_properties + m->atoms.n;
-  asked.property = ARENA_ARRAY(m->arena, asked.n_properties + (size_t)1, struct ir_property);
-  for (uint32_t i = 0; i < asked.n_properties; i++)
-    asked.property[i] = i < m->n_properties ? m->property[i] : m->atoms.at[i - m->n_properties];
-  ir_control(&asked, actions, &facts);
+  copy.arena = arena;
+  copy.wants_control = false; /* merging must not depend on partial order reduction */
+  copy.n_properties = m->n_properties + m->atoms.n;
+  copy.property = ARENA_ARRAY(m->arena, copy.n_properties + (size_t)1, struct ir_property);
+  for (uint32_t i = 0; i < copy.n_properties; i++)
+    copy.property[i] = i < m->n_properties ? m->property[i] : m->atoms.at[i - m->n_properties];
+  ir_control(&copy, actions, &facts);
   return facts.control;
 }
 
@@ -62,40 +62,41 @@ static void find_users(struct merge *m) {
   const struct ts_control *c = m->control;
   struct arena *arena = m->scratch;
   m->user = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint32_t);
-  m->ways = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint16_t);
-  m->watched = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint16_t);
+  m->kinds = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint16_t);
+  m->visible = ARENA_ARRAY(arena, c->n_items + (size_t)1, uint16_t);
   for (uint32_t s = 0; s < c->n_steps; s++)
-    for (uint32_t i = c->first_touch[s]; i < c->first_touch[s + 1]; i++) {
-      uint32_t item = c->touch[i].item, process = c->step[s].process + 1;
-      m->ways[item] |= c->touch[i].ways;
-      m->user[item] = m->user[item] == NOBODY || m->user[item] == process ? process : MANY;
+    for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++) {
+      uint32_t item = c->access[i].item, process = c->step[s].process + 1;
+      m->kinds[item] |= c->access[i].kinds;
+      m->user[item] =
+          m->user[item] == NO_USER || m->user[item] == process ? process : MANY_USERS;
     }
   for (uint32_t s = 0; s < c->n_steps; s++)
-    m->has_timeout |= (c->step[s].flags & TS_STEP_WAITS) != 0;
-  for (uint32_t i = 0; i < c->n_watched; i++)
-    m->watched[c->watched[i].item] |= c->watched[i].ways;
+    m->has_timeout |= (c->step[s].flags & TS_STEP_TIMEOUT) != 0;
+  for (uint32_t i = 0; i < c->n_visible; i++)
+    m->visible[c->visible[i].item] |= c->visible[i].kinds;
 }
 
 /* True if the access is visible, conflicts with another process, or may be enabled by one. */
-static bool is_noticed(const struct merge *m, const struct ts_touch *t) {
-  static const unsigned conflicts[] = TS_TOUCH_CONFLICTS, enables[] = TS_TOUCH_ENABLES;
-  unsigned minds = ts_touch_against(t->ways, conflicts);
-  if (minds & m->watched[t->item])
+static bool is_observable(const struct merge *m, const struct ts_access *t) {
+  static const unsigned conflicts[] = TS_ACCESS_CONFLICTS, enables[] = TS_ACCESS_ENABLES;
+  unsigned conflicting = ts_access_lookup(t->kinds, conflicts);
+  if (conflicting & m->visible[t->item])
     return true;
-  if (m->user[t->item] != MANY)
+  if (m->user[t->item] != MANY_USERS)
     return false;
-  return ((minds | ts_touch_against(t->guard, enables)) & m->ways[t->item]) != 0;
+  return ((conflicting | ts_access_lookup(t->guard, enables)) & m->kinds[t->item]) != 0;
 }
 
 /* True if a location, numbered as in ts_control, has steps and all of them are local. */
-static bool is_quiet_there(const struct merge *m, uint32_t location) {
+static bool is_local_location(const struct merge *m, uint32_t location) {
   const struct ts_control *c = m->control;
   for (uint32_t s = c->first_step[location]; s < c->first_step[location + 1]; s++) {
     if ((c->step[s].flags & ~(unsigned)TS_STEP_GLOBAL) != 0 ||
         c->starts.start[s] != c->starts.start[s + 1])
       return false;
-    for (uint32_t i = c->first_touch[s]; i < c->first_touch[s + 1]; i++)
-      if (is_noticed(m, &c->touch[i]))
+    for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++)
+      if (is_observable(m, &c->access[i]))
         return false;
   }
   return c->first_step[location] < c->first_step[location + 1];
@@ -107,36 +108,36 @@ struct graph {
   const struct ir_process *process;
   const struct ir_edge **edge; /* sorted by location */
   const uint32_t *first;       /* by location: its first edge */
-  bool *quiet;                 /* by location */
+  bool *local;                 /* by location */
   uint8_t *color;
   uint32_t *stack, *next;
   uint32_t *order, n_order; /* depth-first postorder */
-  uint32_t *ways;
+  uint32_t *paths;
   /* Strongly connected components of the edges that keep control. Later cuts may split them. */
   uint32_t *component;
   uint32_t *seen, stamp;
   uint64_t work; /* edges visited since the components were found */
 };
 
-enum { NEW, ON_THE_WAY, LEFT };
+enum { NEW, ON_STACK, FINISHED };
 
 static void open_graph(struct graph *g, const struct ir_model *m, const struct ir_process *p) {
   uint32_t n = p->n_locations;
   *g = (struct graph){.process = p,
                       .edge = ir_edges_in_order(m->arena, p),
                       .first = ir_edges_first(m->arena, p),
-                      .quiet = ARENA_ARRAY(m->arena, n, bool),
+                      .local = ARENA_ARRAY(m->arena, n, bool),
                       .color = ARENA_ARRAY(m->arena, n, uint8_t),
                       .stack = ARENA_ARRAY(m->arena, n, uint32_t),
                       .next = ARENA_ARRAY(m->arena, n, uint32_t),
                       .order = ARENA_ARRAY(m->arena, n, uint32_t),
-                      .ways = ARENA_ARRAY(m->arena, n, uint32_t),
+                      .paths = ARENA_ARRAY(m->arena, n, uint32_t),
                       .component = ARENA_ARRAY(m->arena, n, uint32_t),
                       .seen = ARENA_ARRAY(m->arena, n, uint32_t)};
 }
 
 static void enter(struct graph *g, uint32_t *n, uint32_t location) {
-  g->color[location] = ON_THE_WAY;
+  g->color[location] = ON_STACK;
   g->next[location] = g->first[location];
   g->stack[(*n)++] = location;
 }
@@ -149,15 +150,15 @@ static void visit(struct graph *g, uint32_t root, bool cuts) {
   while (n > 0) {
     uint32_t at = g->stack[n - 1];
     if (g->next[at] == g->first[at + 1]) {
-      g->color[at] = LEFT;
+      g->color[at] = FINISHED;
       g->order[g->n_order++] = at;
       n--;
       continue;
     }
     uint32_t to = g->edge[g->next[at]++]->to;
-    if (cuts && g->color[to] == ON_THE_WAY)
-      g->quiet[to] = false;
-    else if (g->color[to] == NEW && (!cuts || g->quiet[to]))
+    if (cuts && g->color[to] == ON_STACK)
+      g->local[to] = false;
+    else if (g->color[to] == NEW && (!cuts || g->local[to]))
       enter(g, &n, to);
   }
 }
@@ -173,16 +174,16 @@ static void cut_cycles(struct graph *g, struct arena *arena) {
   memset(g->color, NEW, n);
   g->n_order = 0;
   for (uint32_t i = n_reached; i-- > 0;)
-    if (g->quiet[reached[i]] && g->color[reached[i]] == NEW)
+    if (g->local[reached[i]] && g->color[reached[i]] == NEW)
       visit(g, reached[i], true);
 }
 
 static bool keeps_control(const struct graph *g, const struct ir_edge *e) {
-  return g->quiet[e->to] || atomic_continues(g->process, e);
+  return g->local[e->to] || atomic_continues(g->process, e);
 }
 
 static void find_components(struct graph *g, struct arena *outer) {
-  struct arena *arena = arena_inside(outer);
+  struct arena *arena = arena_open_nested(outer);
   uint32_t *to = ARENA_ARRAY(arena, g->process->n_edges, uint32_t);
   for (uint32_t k = 0; k < g->process->n_edges; k++)
     to[k] = keeps_control(g, g->edge[k]) ? g->edge[k]->to : g->edge[k]->from;
@@ -228,8 +229,8 @@ static void cut_sequences(struct graph *g, struct arena *arena) {
     again = false;
     for (uint32_t k = 0; k < p->n_edges; k++) {
       const struct ir_edge *e = &p->edge[k];
-      if (g->quiet[e->to] && !atomic_continues(p, e) && is_on_cycle(g, e, arena)) {
-        g->quiet[e->to] = false;
+      if (g->local[e->to] && !atomic_continues(p, e) && is_on_cycle(g, e, arena)) {
+        g->local[e->to] = false;
         again = true;
       }
     }
@@ -238,34 +239,34 @@ static void cut_sequences(struct graph *g, struct arena *arena) {
 
 /* Limits the branching within one event. Repeated branching would add more events than merging
  * saves states. */
-static void bound_ways(struct graph *g) {
+static void bound_paths(struct graph *g) {
   for (uint32_t i = 0; i < g->n_order; i++) {
-    uint32_t at = g->order[i], ways = 0;
-    for (uint32_t k = g->first[at]; k < g->first[at + 1] && ways <= MERGE_MOST_WAYS; k++) {
+    uint32_t at = g->order[i], paths = 0;
+    for (uint32_t k = g->first[at]; k < g->first[at + 1] && paths <= MERGE_MAX_PATHS; k++) {
       uint32_t to = g->edge[k]->to;
-      ways += g->quiet[to] ? g->ways[to] : 1;
+      paths += g->local[to] ? g->paths[to] : 1;
     }
-    g->ways[at] = ways;
-    g->quiet[at] &= ways <= MERGE_MOST_WAYS;
+    g->paths[at] = paths;
+    g->local[at] &= paths <= MERGE_MAX_PATHS;
   }
 }
 
 /* Finds the locations that are local in every instance of the template. */
-static void find_quiet(const struct merge *m, struct graph *g) {
+static void find_local(const struct merge *m, struct graph *g) {
   const struct ir_model *model = m->model;
   const struct ir_process *p = g->process;
   uint32_t process = 0;
   for (uint32_t l = 0; l < p->n_locations; l++)
-    g->quiet[l] = p->n_seats > 0 && (p->location[l].flags & IR_IN_DSTEP) == 0;
+    g->local[l] = p->n_instances > 0 && (p->location[l].flags & IR_IN_DSTEP) == 0;
   for (uint32_t k = 0; k < p->n_edges; k++)
-    g->quiet[p->edge[k].from] &= (p->edge[k].flags & IR_ENDS) == 0;
+    g->local[p->edge[k].from] &= (p->edge[k].flags & IR_ENDS) == 0;
   for (uint32_t i = 0; i < model->n_slots; i++)
-    for (uint32_t k = 0; k < model->slot[i].n_seats; k++, process++) {
+    for (uint32_t k = 0; k < model->slot[i].n_instances; k++, process++) {
       uint32_t first = m->control->process[process].first;
-      if (model->slot[i].seat[k].process != p)
+      if (model->slot[i].instance[k].process != p)
         continue;
       for (uint32_t l = 0; l < p->n_locations; l++)
-        g->quiet[l] &= is_quiet_there(m, first + l);
+        g->local[l] &= is_local_location(m, first + l);
     }
 }
 
@@ -275,15 +276,15 @@ static void find_quiet(const struct merge *m, struct graph *g) {
 static bool apply_rule(const struct merge *m, struct graph *g) {
   const enum ts_merging rule = m->model->merging;
   const bool *loops = atomic_may_loop(m->model, g->process);
-  const bool *approaches = atomic_may_approach(m->model, g->process);
+  const bool *approaches = atomic_may_end_at_rendezvous(m->model, g->process);
   bool unfair = false;
   for (uint32_t l = 0; l < g->process->n_locations; l++) {
     const bool enables = m->has_timeout || approaches[l];
     if (loops[l] && rule != TS_MERGE_LEGACY)
-      g->quiet[l] = false;
+      g->local[l] = false;
     if (enables && rule == TS_MERGE_FAIR)
-      g->quiet[l] = false;
-    unfair |= enables && g->quiet[l];
+      g->local[l] = false;
+    unfair |= enables && g->local[l];
   }
   return unfair;
 }
@@ -291,7 +292,7 @@ static bool apply_rule(const struct merge *m, struct graph *g) {
 /* ---- edges ---- */
 
 /* True for a known rendezvous send, after which the sender loses control whatever its flags. */
-static bool gives_control(const struct ir_model *m, const struct ir_edge *e) {
+static bool releases_control(const struct ir_model *m, const struct ir_edge *e) {
   if (e->operation == NULL || !e->operation->is_send)
     return false;
   const struct ir_expr *c = e->operation->channel;
@@ -301,18 +302,19 @@ static bool gives_control(const struct ir_model *m, const struct ir_edge *e) {
 
 static bool is_merged(const struct ir_model *m, const struct graph *g,
                       const struct ir_edge *e) {
-  return g->quiet[e->to] && (e->flags & (IR_KEEPS | IR_ENDS)) == 0 && !gives_control(m, e);
+  return g->local[e->to] && (e->flags & (IR_KEEPS_CONTROL | IR_ENDS)) == 0 &&
+         !releases_control(m, e);
 }
 
 static uint32_t merge_process(const struct merge *m, struct ir_process *p, bool *unfair) {
   struct graph g;
   uint32_t n = 0;
   open_graph(&g, m->model, p);
-  find_quiet(m, &g);
+  find_local(m, &g);
   *unfair |= apply_rule(m, &g);
   cut_cycles(&g, m->model->arena);
   cut_sequences(&g, m->scratch);
-  bound_ways(&g);
+  bound_paths(&g);
   for (uint32_t k = 0; k < p->n_edges; k++)
     n += is_merged(m->model, &g, &p->edge[k]);
   if (n == 0)
@@ -321,9 +323,9 @@ static uint32_t merge_process(const struct merge *m, struct ir_process *p, bool 
   for (uint32_t k = 0; k < p->n_edges; k++) {
     edge[k] = p->edge[k];
     if (is_merged(m->model, &g, &edge[k]))
-      edge[k].flags |= IR_KEEPS;
+      edge[k].flags |= IR_KEEPS_CONTROL;
   }
-  p->plain = p->plain == NULL ? p->edge : p->plain;
+  p->original = p->original == NULL ? p->edge : p->original;
   p->edge = edge;
   return n;
 }
@@ -333,7 +335,7 @@ static bool open_merge(struct merge *m, struct ir_model *model,
   *m = (struct merge){.model = model};
   if (!model->has_instances)
     return false;
-  m->scratch = arena_inside(model->arena);
+  m->scratch = arena_open_nested(model->arena);
   m->control = control_with_claims(model, m->scratch, actions, shape);
   if (m->control == NULL) {
     arena_close(m->scratch);
@@ -356,22 +358,22 @@ bool ir_merge(struct ir_model *model, const struct ir_actions *actions,
 
 /* ---- facts for the self-check ---- */
 
-static uint32_t quiet_of_seat(const struct ir_model *m, uint32_t number,
-                              const struct ir_seat *seat, const struct graph *g,
-                              struct ts_quiet *quiet) {
-  const struct ir_process *p = seat->process;
+static uint32_t add_local_facts(const struct ir_model *m, uint32_t number,
+                                const struct ir_instance *instance, const struct graph *g,
+                                struct ts_local *local) {
+  const struct ir_process *p = instance->process;
   uint32_t n = 0;
   for (uint32_t l = 0; l < p->n_locations; l++) {
-    if (!g->quiet[l])
+    if (!g->local[l])
       continue;
-    quiet[n] = (struct ts_quiet){
-        .at = {.location_slot = seat->first_slot + (p->location_slot - p->frame_slot),
+    local[n] = (struct ts_local){
+        .at = {.location_slot = instance->first_slot + (p->location_slot - p->frame_slot),
                .location = l,
                .live_slot = m->live_varies ? m->live_slot : TS_NONE,
                .number = number,
                .tag_slot = m->slot[number].tag_slot,
                .tag = p->index + 1},
-        .first = seat->first_action + g->first[l],
+        .first = instance->first_action + g->first[l],
         .n = g->first[l + 1] - g->first[l]};
     n++;
   }
@@ -388,16 +390,16 @@ void ir_merge_facts(struct ir_model *model, const struct ir_actions *actions,
   facts->fair = model->merging == TS_MERGE_FAIR;
   if (!open_merge(&m, model, actions, shape))
     return;
-  struct ts_quiet *quiet = ARENA_ARRAY(model->arena, m.control->n_locations, struct ts_quiet);
+  struct ts_local *local = ARENA_ARRAY(model->arena, m.control->n_locations, struct ts_local);
   for (uint32_t i = 0; i < model->n_slots; i++)
-    for (uint32_t k = 0; k < model->slot[i].n_seats; k++) {
-      const struct ir_seat *seat = &model->slot[i].seat[k];
+    for (uint32_t k = 0; k < model->slot[i].n_instances; k++) {
+      const struct ir_instance *instance = &model->slot[i].instance[k];
       struct graph g;
-      open_graph(&g, model, seat->process);
-      find_quiet(&m, &g);
+      open_graph(&g, model, instance->process);
+      find_local(&m, &g);
       apply_rule(&m, &g);
-      facts->n_quiet += quiet_of_seat(model, i, seat, &g, quiet + facts->n_quiet);
+      facts->n_local += add_local_facts(model, i, instance, &g, local + facts->n_local);
     }
-  facts->quiet = quiet;
+  facts->local = local;
   arena_close(m.scratch);
 }

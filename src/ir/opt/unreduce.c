@@ -7,25 +7,25 @@
 #include "ir/opt/opt.h"
 
 static void restore(struct ir_variable *v) {
-  if (v->plain_initial == NULL)
+  if (v->original_initial == NULL)
     return;
-  v->initial = v->plain_initial;
-  v->plain_initial = NULL;
+  v->initial = v->original_initial;
+  v->original_initial = NULL;
 }
 
 void ir_unreduce(struct ir_model *m) {
   m->n_merged = m->n_cleared = 0;
   m->merges_unfairly = false;
-  ir_include(m);
+  ir_remove_exclusive_checks(m);
   for (uint32_t i = 0; i < m->n_globals; i++)
     restore(m->global[i]);
   for (uint32_t i = 0; i < m->n_processes; i++) {
     struct ir_process *p = m->process[i];
     for (uint32_t k = 0; k < p->n_variables; k++)
       restore(p->variable[k]);
-    if (p->plain != NULL)
-      p->edge = p->plain;
-    p->plain = NULL;
+    if (p->original != NULL)
+      p->edge = p->original;
+    p->original = NULL;
     p->n_starts -= p->n_cleared;
     p->n_cleared = 0;
   }

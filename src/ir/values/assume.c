@@ -13,10 +13,10 @@ const struct values *bounds_assumed(const struct observed *observed,
                                     const struct ts_shape *shape, struct arena *arena) {
   struct values *all = ARENA_ARRAY(arena, shape->n_slots + (size_t)1, struct values);
   for (uint32_t slot = 0; slot < shape->n_slots; slot++) {
-    const struct observed_values had = observed_values(observed, slot);
-    all[slot] = had.n == 0 ? values_between(had.low, had.high) : values_none();
-    for (uint32_t i = 0; i < had.n; i++) {
-      const struct values one = values_one(had.at[i]);
+    const struct observed_values seen = observed_values(observed, slot);
+    all[slot] = seen.n == 0 ? values_between(seen.low, seen.high) : values_empty();
+    for (uint32_t i = 0; i < seen.n; i++) {
+      const struct values one = values_one(seen.at[i]);
       values_unite(&all[slot], &one);
     }
   }
@@ -26,10 +26,10 @@ const struct values *bounds_assumed(const struct observed *observed,
 /* Converts a bit set over the slot's list of observed values to a bit set over its indices in
  * the table. */
 static uint64_t indices(const struct pairs *p, uint32_t number,
-                        const struct observed_values *had, uint64_t places) {
+                        const struct observed_values *seen, uint64_t positions) {
   uint64_t bits = 0;
-  for (; places != 0; places &= places - 1) {
-    const uint32_t index = pairs_index(p, number, had->at[__builtin_ctzll(places)]);
+  for (; positions != 0; positions &= positions - 1) {
+    const uint32_t index = pairs_index(p, number, seen->at[__builtin_ctzll(positions)]);
     bits |= index < PAIRS_VALUES ? UINT64_C(1) << index : 0;
   }
   return bits;
@@ -50,13 +50,13 @@ static void fill(struct pairs *p, const struct observed *observed, uint32_t a, u
     const uint32_t index = pairs_index(p, a, mine.at[i]);
     if (index < PAIRS_VALUES)
       pairs_put(p, pairs_row(p, a, index), b,
-                indices(p, b, &other, observed_with(observed, p->slot[a], i, p->slot[b])));
+                indices(p, b, &other, observed_pairs(observed, p->slot[a], i, p->slot[b])));
   }
 }
 
 const struct pairs *pairs_assumed(const struct ir_model *m, const struct ts_shape *shape,
-                                  const struct bounds *bounds, const bool *looked) {
-  struct pairs *p = pairs_open(m, shape, bounds, looked);
+                                  const struct bounds *bounds, const bool *tracked) {
+  struct pairs *p = pairs_open(m, shape, bounds, tracked);
   for (uint32_t a = 0; p != NULL && a < p->n; a++)
     for (uint32_t b = 0; b < p->n; b++)
       fill(p, m->assumed, a, b);

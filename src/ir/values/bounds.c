@@ -13,25 +13,25 @@
 
 #include "ir/values/result_cache.h"
 
-enum { MOST_GROWTH = 16 };
-#define MOST_SETS (UINT32_C(1) << 20)
-#define MOST_WORK (UINT32_C(4) << 20)
+enum { MAX_GROWTH = 16 };
+#define MAX_SETS (UINT32_C(1) << 20)
+#define MAX_WORK (UINT32_C(4) << 20)
 
-struct reading { /* what an action read when it last ran, in round `done` */
-  uint32_t *at;  /* numbers of sets */
+struct read_set { /* what an action read when it last ran, in round `done` */
+  uint32_t *at;   /* numbers of sets */
   uint32_t n, capacity, done;
 };
 
-struct finding { /* the working state; each execution of an action is a round */
+struct analysis { /* the working state; each execution of an action is a round */
   struct bounds *b;
   const struct ir_action *action;
   struct values *now; /* [slot]: its values within the current action */
   uint32_t *stamp;    /* [slot]: the round for which `now` is valid */
   uint32_t round, work;
   struct values *temporary;
-  struct reading *reading; /* of the current action */
-  uint32_t *read, *grew;   /* [set]: the last round in which it was read, and grew */
-  struct outcomes *outcomes;
+  struct read_set *reads; /* of the current action */
+  uint32_t *read, *grew;  /* [set]: the last round in which it was read, and grew */
+  struct result_cache *cache;
   const struct values *assumed;
   bool changed;
 };
@@ -39,42 +39,43 @@ struct finding { /* the working state; each execution of an action is a round */
 /* ---- the writers of slots ---- */
 
 /* The range of slots that a variable or element may denote, given the values of its index. */
-static struct ts_range reach(const struct ir_expr *e, const struct values *index) {
+static struct ts_range slot_range(const struct ir_expr *e, const struct values *index) {
   const struct ir_variable *v = e->variable;
   if (e->kind == IR_VARIABLE)
     return (struct ts_range){v->first_slot, 1};
   const struct values in = values_within(index, 0, (int64_t)v->length - 1);
-  if (values_is_none(&in))
+  if (values_is_empty(&in))
     return (struct ts_range){v->first_slot, 0};
   return (struct ts_range){v->first_slot + (uint32_t)in.low, (uint32_t)(in.high - in.low) + 1};
 }
 
 static void note_writer(uint16_t *writer, struct ts_range slots, uint32_t process) {
   for (uint32_t i = slots.first; i < slots.first + slots.n; i++)
-    writer[i] = process < BOUNDS_NOBODY && (writer[i] == BOUNDS_NOBODY || writer[i] == process)
-                    ? (uint16_t)process
-                    : BOUNDS_SHARED;
+    writer[i] =
+        process < BOUNDS_UNWRITTEN && (writer[i] == BOUNDS_UNWRITTEN || writer[i] == process)
+            ? (uint16_t)process
+            : BOUNDS_SHARED;
 }
 
 static void note_writers(const struct ir_action *action, const struct small_steps *steps,
                          uint16_t *writer) {
   /* Stores before the first move belong to the receiver, or to the only process. */
-  const struct ir_process *who = action->move[action->n_moves - 1].process;
+  const struct ir_process *mover = action->move[action->n_moves - 1].process;
   for (uint32_t i = 0; i < steps->n; i++) {
     const struct small_step *s = &steps->at[i];
     if (s->kind == SMALL_MOVE)
-      who = s->process;
+      mover = s->process;
     if (s->kind != SMALL_STORE)
       continue;
-    struct values index = values_none();
+    struct values index = values_empty();
     if (s->expr->kind == IR_ELEMENT) {
       const struct ir_range r = ir_range(s->expr->a);
       index = values_between(r.low, r.high);
     }
     /* A hidden variable is reset by every event, whichever process moves. Passing
      * BOUNDS_UNWRITTEN as the writer makes the slots shared. */
-    note_writer(writer, reach(s->expr, &index),
-                s->expr->variable->is_hidden || s->is_shared ? BOUNDS_NOBODY : who->index);
+    note_writer(writer, slot_range(s->expr, &index),
+                s->expr->variable->is_hidden || s->is_shared ? BOUNDS_UNWRITTEN : mover->index);
   }
 }
 
@@ -89,38 +90,39 @@ static const struct ir_move *mover_of(const struct ir_action *action, uint32_t p
 
 /* The set of a slot when its writer's location is unknown. It follows the per-location sets and
  * is their union. */
-static uint32_t at_any(const struct bounds *b, uint32_t slot) {
+static uint32_t any_location_set(const struct bounds *b, uint32_t slot) {
   return b->first[slot + 1] - 1;
 }
 
-static void note_read(struct finding *f, uint32_t set) {
+static void note_read(struct analysis *f, uint32_t set) {
   if (f->read[set] == f->round)
     return;
   f->read[set] = f->round;
-  *ARENA_PUSH(f->b->model->arena, f->reading) = set;
+  *ARENA_PUSH(f->b->model->arena, f->reads) = set;
 }
 
-static struct values now(struct finding *f, uint32_t slot) {
+static struct values current_values(struct analysis *f, uint32_t slot) {
   const struct bounds *b = f->b;
   if (f->stamp[slot] == f->round)
     return f->now[slot];
   const struct ir_move *move =
-      b->writer[slot] < BOUNDS_NOBODY ? mover_of(f->action, b->writer[slot]) : NULL;
-  const uint32_t set = move != NULL ? b->first[slot] + move->edge->from : at_any(b, slot);
+      b->writer[slot] < BOUNDS_UNWRITTEN ? mover_of(f->action, b->writer[slot]) : NULL;
+  const uint32_t set =
+      move != NULL ? b->first[slot] + move->edge->from : any_location_set(b, slot);
   note_read(f, set);
   return b->set[set];
 }
 
-static void set_now(struct finding *f, uint32_t slot, const struct values *values) {
+static void set_current_values(struct analysis *f, uint32_t slot, const struct values *values) {
   f->now[slot] = *values;
   f->stamp[slot] = f->round;
 }
 
-static struct values may_be(struct finding *f, const struct ir_expr *e);
+static struct values evaluate(struct analysis *f, const struct ir_expr *e);
 
 /* The values of a constant array at the given indices. */
-static struct values entries(const struct ir_variable *v, const struct values *index) {
-  struct values all = values_none();
+static struct values constant_values(const struct ir_variable *v, const struct values *index) {
+  struct values all = values_empty();
   const struct values in = values_within(index, 0, (int64_t)v->length - 1);
   for (int64_t i = INT64_MIN; values_next(&in, &i);) {
     const struct values one = values_one(v->initial == NULL ? 0 : v->initial[i]);
@@ -129,74 +131,74 @@ static struct values entries(const struct ir_variable *v, const struct values *i
   return all;
 }
 
-static struct values reference(struct finding *f, const struct ir_expr *e) {
+static struct values reference_values(struct analysis *f, const struct ir_expr *e) {
   const struct ir_variable *v = e->variable;
   if (e->kind == IR_VARIABLE && !v->is_const)
-    return now(f, v->first_slot);
-  const struct values index = e->kind == IR_ELEMENT ? may_be(f, e->a) : values_one(0);
+    return current_values(f, v->first_slot);
+  const struct values index = e->kind == IR_ELEMENT ? evaluate(f, e->a) : values_one(0);
   if (v->is_const)
-    return entries(v, &index);
-  struct values all = values_none();
+    return constant_values(v, &index);
+  struct values all = values_empty();
   const struct values in = values_within(&index, 0, (int64_t)v->length - 1);
   for (int64_t i = INT64_MIN; values_next(&in, &i);) {
-    const struct values one = now(f, v->first_slot + (uint32_t)i);
+    const struct values one = current_values(f, v->first_slot + (uint32_t)i);
     values_unite(&all, &one);
   }
   return all;
 }
 
-static struct values may_be(struct finding *f, const struct ir_expr *e) {
+static struct values evaluate(struct analysis *f, const struct ir_expr *e) {
   f->work++;
   if (e->kind == IR_CONST)
     return values_one(e->value);
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
-    return reference(f, e);
+    return reference_values(f, e);
   if (e->kind < IR_NOT || e->kind > IR_COND) {
     const struct ir_range r = ir_range(e);
     return values_between(r.low, r.high);
   }
-  const struct values a = may_be(f, e->a);
+  const struct values a = evaluate(f, e->a);
   if (e->kind == IR_COND) {
-    struct values b = may_be(f, e->b);
-    const struct values c = may_be(f, ir_third(e));
+    struct values b = evaluate(f, e->b);
+    const struct values c = evaluate(f, ir_third(e));
     values_unite(&b, &c);
     return b;
   }
-  const struct values b = e->kind <= IR_CPL ? values_one(0) : may_be(f, e->b);
-  return outcomes_of(f->outcomes, e->kind, &a, &b);
+  const struct values b = e->kind <= IR_CPL ? values_one(0) : evaluate(f, e->b);
+  return result_cache_apply(f->cache, e->kind, &a, &b);
 }
 
 /* ---- guards ---- */
 
 /* The slot that e certainly denotes, or TS_NONE. */
-static uint32_t certain_slot(struct finding *f, const struct ir_expr *e) {
+static uint32_t certain_slot(struct analysis *f, const struct ir_expr *e) {
   if ((e->kind != IR_VARIABLE && e->kind != IR_ELEMENT) || e->variable->is_const)
     return TS_NONE;
   if (e->kind == IR_VARIABLE)
     return e->variable->first_slot;
-  const struct values index = may_be(f, e->a);
-  const struct ts_range r = reach(e, &index);
+  const struct values index = evaluate(f, e->a);
+  const struct ts_range r = slot_range(e, &index);
   return r.n == 1 ? r.first : TS_NONE;
 }
 
 /* Narrows the current values to those that the guard allows. Returns false if it cannot
  * hold. */
-static bool assume(struct finding *f, const struct ir_expr *e);
+static bool assume(struct analysis *f, const struct ir_expr *e);
 
-static bool assume_related(struct finding *f, enum ir_expr_kind kind, const struct ir_expr *a,
+static bool assume_related(struct analysis *f, enum ir_expr_kind kind, const struct ir_expr *a,
                            const struct ir_expr *b) {
   const uint32_t slot = certain_slot(f, a);
   if (slot == TS_NONE)
     return true;
-  const struct values before = now(f, slot), other = may_be(f, b);
-  if (values_is_none(&other))
+  const struct values before = current_values(f, slot), other = evaluate(f, b);
+  if (values_is_empty(&other))
     return false;
   const struct values rest = values_related(kind, &before, &other);
-  set_now(f, slot, &rest);
-  return !values_is_none(&rest);
+  set_current_values(f, slot, &rest);
+  return !values_is_empty(&rest);
 }
 
-static bool assume(struct finding *f, const struct ir_expr *e) {
+static bool assume(struct analysis *f, const struct ir_expr *e) {
   if (e == NULL)
     return true;
   if (e->kind == IR_AND)
@@ -204,16 +206,16 @@ static bool assume(struct finding *f, const struct ir_expr *e) {
   if (e->kind >= IR_LT && e->kind <= IR_NE && !assume_related(f, e->kind, e->a, e->b))
     return false;
   if (e->kind >= IR_LT && e->kind <= IR_NE &&
-      !assume_related(f, values_turned(e->kind), e->b, e->a))
+      !assume_related(f, values_swap_relation(e->kind), e->b, e->a))
     return false;
-  const struct values truth = may_be(f, e);
+  const struct values truth = evaluate(f, e);
   return truth.low != 0 || truth.high != 0;
 }
 
 /* ---- steps ---- */
 
 /* Sets a set to everything that the slot's bytes can hold. */
-static void give_up(struct bounds *b, uint32_t slot, struct values *set) {
+static void widen_fully(struct bounds *b, uint32_t slot, struct values *set) {
   const struct ts_slot *s = &b->shape->slot[slot];
   const int64_t half = INT64_C(1) << (8 * s->bytes - 1);
   const bool is_signed = s->is_signed || s->bytes == 4;
@@ -221,43 +223,43 @@ static void give_up(struct bounds *b, uint32_t slot, struct values *set) {
 }
 
 /* Adds values to set `which` of a slot, and widens it if it has grown too often. */
-static void grow(struct finding *f, uint32_t slot, uint32_t which,
+static void grow(struct analysis *f, uint32_t slot, uint32_t which,
                  const struct values *values) {
   struct bounds *b = f->b;
   const bool is_assumed =
       f->assumed != NULL && b->shape->variable[b->shape->slot[slot].variable].channel == 0;
-  const struct values more = is_assumed ? values_both(values, &f->assumed[slot]) : *values;
+  const struct values more = is_assumed ? values_intersect(values, &f->assumed[slot]) : *values;
   if (!values_unite(&b->set[which], &more))
     return;
   f->changed = true;
   f->grew[which] = f->round;
-  const bool is_too_much = ++b->grown[which] > MOST_GROWTH || f->work > MOST_WORK;
+  const bool is_too_much = ++b->n_growths[which] > MAX_GROWTH || f->work > MAX_WORK;
   if (is_too_much && is_assumed)
     values_unite(&b->set[which], &f->assumed[slot]);
-  else if (f->work > MOST_WORK)
-    give_up(b, slot, &b->set[which]);
+  else if (f->work > MAX_WORK)
+    widen_fully(b, slot, &b->set[which]);
   else if (is_too_much)
     b->set[which] = values_widened(&b->set[which]);
-  if (values_unite(&b->set[at_any(b, slot)], &b->set[which]))
-    f->grew[at_any(b, slot)] = f->round;
+  if (values_unite(&b->set[any_location_set(b, slot)], &b->set[which]))
+    f->grew[any_location_set(b, slot)] = f->round;
 }
 
-static void store(struct finding *f, const struct small_step *step) {
+static void store(struct analysis *f, const struct small_step *step) {
   const struct ir_variable *v = step->expr->variable;
   const struct values index =
-      step->expr->kind == IR_ELEMENT ? may_be(f, step->expr->a) : values_one(0);
+      step->expr->kind == IR_ELEMENT ? evaluate(f, step->expr->a) : values_one(0);
   const struct values in = values_within(&index, 0, (int64_t)v->length - 1);
-  const struct values put = values_cut(&f->temporary[step->temporary], v->type);
+  const struct values put = values_truncate(&f->temporary[step->temporary], v->type);
   for (int64_t i = INT64_MIN; values_next(&in, &i);) {
     const uint32_t slot = v->first_slot + (uint32_t)i;
-    struct values after = in.low == in.high ? put : now(f, slot);
+    struct values after = in.low == in.high ? put : current_values(f, slot);
     values_unite(&after, &put);
-    set_now(f, slot, &after);
+    set_current_values(f, slot, &after);
     values_unite(&f->b->ever[slot], &after);
   }
 }
 
-static void put(struct finding *f, const struct small_step *step) {
+static void put(struct analysis *f, const struct small_step *step) {
   const struct values zero = values_one(0);
   for (uint32_t i = 0; i < step->channel->n_fields; i++) {
     const uint32_t slot = ir_channel_cell(step->channel, 0, i).slot;
@@ -265,7 +267,7 @@ static void put(struct finding *f, const struct small_step *step) {
   }
 }
 
-static void take(struct finding *f, const struct small_step *step) {
+static void take(struct analysis *f, const struct small_step *step) {
   for (uint32_t i = 0; i < step->n; i++) {
     const uint32_t slot = ir_channel_cell(step->channel, 0, i).slot;
     note_read(f, f->b->first[slot]);
@@ -274,7 +276,7 @@ static void take(struct finding *f, const struct small_step *step) {
 }
 
 /* Gives a new process its arguments and initial values, at its initial location. */
-static void be_born(struct finding *f, const struct small_step *step) {
+static void create_process(struct analysis *f, const struct small_step *step) {
   struct bounds *b = f->b;
   const struct ir_process *p = step->process;
   for (uint32_t k = 0; k < p->n_variables; k++) {
@@ -284,22 +286,22 @@ static void be_born(struct finding *f, const struct small_step *step) {
       struct values values =
           values_one(v->initial == NULL || k < p->n_parameters ? 0 : v->initial[i]);
       if (k < step->n && k < p->n_parameters)
-        values = values_cut(&f->temporary[step->temporary + k], v->type);
-      grow(f, slot, b->first[slot] + (b->writer[slot] < BOUNDS_NOBODY ? p->initial : 0),
+        values = values_truncate(&f->temporary[step->temporary + k], v->type);
+      grow(f, slot, b->first[slot] + (b->writer[slot] < BOUNDS_UNWRITTEN ? p->initial : 0),
            &values);
     }
   }
 }
 
-static void do_step(struct finding *f, const struct small_step *step) {
+static void do_step(struct analysis *f, const struct small_step *step) {
   struct values value;
   switch (step->kind) {
-  case SMALL_BIRTH:
-    be_born(f, step);
+  case SMALL_CREATE:
+    create_process(f, step);
     return;
-  case SMALL_WORK_OUT:
-    value = may_be(f, step->expr);
-    f->temporary[step->temporary] = values_cut(&value, step->type);
+  case SMALL_EVALUATE:
+    value = evaluate(f, step->expr);
+    f->temporary[step->temporary] = values_truncate(&value, step->type);
     return;
   case SMALL_STORE:
     store(f, step);
@@ -316,7 +318,7 @@ static void do_step(struct finding *f, const struct small_step *step) {
 }
 
 /* Adds what the action stored in shared slots to their sets. */
-static void keep_shared(struct finding *f, const struct small_steps *steps) {
+static void commit_shared(struct analysis *f, const struct small_steps *steps) {
   for (uint32_t i = 0; i < steps->n; i++) {
     const struct small_step *s = &steps->at[i];
     if (s->kind != SMALL_STORE)
@@ -331,7 +333,7 @@ static void keep_shared(struct finding *f, const struct small_steps *steps) {
 }
 
 /* Propagates the slots that only the mover writes to its target location. */
-static void keep_own(struct finding *f, const struct ir_move *move) {
+static void commit_own(struct analysis *f, const struct ir_move *move) {
   const struct bounds *b = f->b;
   const uint32_t p = move->process->index;
   for (uint32_t i = 0; i < b->own[p].n; i++) {
@@ -348,15 +350,15 @@ static void keep_own(struct finding *f, const struct ir_move *move) {
 
 /* True if repeating the action would add nothing: no set that it read has grown since it last
  * started. */
-static bool is_settled(const struct finding *f) {
-  const struct reading *r = f->reading;
+static bool is_settled(const struct analysis *f) {
+  const struct read_set *r = f->reads;
   bool settled = r->done > 0;
   for (uint32_t i = 0; settled && i < r->n; i++)
     settled = f->grew[r->at[i]] < r->done;
   return settled;
 }
 
-static void do_action(struct finding *f, const struct small_steps *steps, bool **reached) {
+static void do_action(struct analysis *f, const struct small_steps *steps, bool **reached) {
   const struct ir_action *a = f->action;
   f->round++;
   f->work++;
@@ -365,43 +367,43 @@ static void do_action(struct finding *f, const struct small_steps *steps, bool *
       return;
   if (is_settled(f))
     return;
-  f->reading->n = 0;
-  f->reading->done = f->round;
+  f->reads->n = 0;
+  f->reads->done = f->round;
   for (uint32_t i = 0; i < a->n_moves; i++)
     if (!assume(f, a->move[i].edge->guard))
       return;
   for (uint32_t i = 0; i < steps->n; i++)
     do_step(f, &steps->at[i]);
-  keep_shared(f, steps);
+  commit_shared(f, steps);
   for (uint32_t i = 0; i < a->n_moves; i++) {
     bool *there = &reached[a->move[i].process->index][a->move[i].edge->to];
     f->changed |= !*there;
     *there = true;
-    keep_own(f, &a->move[i]);
+    commit_own(f, &a->move[i]);
   }
 }
 
 /* ---- the fixed point ---- */
 
-static void begin_variable(struct bounds *b, const struct ir_variable *v) {
+static void init_variable(struct bounds *b, const struct ir_variable *v) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++) {
     const uint32_t slot = v->first_slot + i, writer = b->writer[slot];
-    const uint32_t at = writer < BOUNDS_NOBODY ? b->model->process[writer]->initial : 0;
+    const uint32_t at = writer < BOUNDS_UNWRITTEN ? b->model->process[writer]->initial : 0;
     b->set[b->first[slot] + at] =
         values_one(v->initial == NULL || v->is_hidden ? 0 : v->initial[i]);
-    b->ever[slot] = b->set[at_any(b, slot)] = b->set[b->first[slot] + at];
-    if (writer < BOUNDS_NOBODY)
+    b->ever[slot] = b->set[any_location_set(b, slot)] = b->set[b->first[slot] + at];
+    if (writer < BOUNDS_UNWRITTEN)
       *ARENA_PUSH(b->model->arena, &b->own[writer]) = slot;
   }
 }
 
-static void begin(struct bounds *b) {
+static void init_sets(struct bounds *b) {
   const struct ir_model *m = b->model;
   for (uint32_t i = 0; i < m->n_globals; i++)
-    begin_variable(b, m->global[i]);
+    init_variable(b, m->global[i]);
   for (uint32_t p = 0; p < m->n_processes; p++)
     for (uint32_t i = 0; !m->process[p]->is_property && i < m->process[p]->n_variables; i++)
-      begin_variable(b, m->process[p]->variable[i]);
+      init_variable(b, m->process[p]->variable[i]);
   if (m->live_varies)
     b->set[b->first[m->live_slot]] = values_between(0, m->n_slots);
 }
@@ -412,10 +414,10 @@ static uint32_t number_sets(const struct ir_model *m, uint16_t *writer, uint32_t
                             uint32_t n_slots) {
   uint64_t n = 0;
   for (uint32_t i = 0; i < n_slots; i++) {
-    n += writer[i] < BOUNDS_NOBODY ? m->process[writer[i]]->n_locations + 1 : 1;
+    n += writer[i] < BOUNDS_UNWRITTEN ? m->process[writer[i]]->n_locations + 1 : 1;
     first[i + 1] = (uint32_t)n;
   }
-  for (uint32_t i = 0; n > MOST_SETS && i < n_slots; i++) {
+  for (uint32_t i = 0; n > MAX_SETS && i < n_slots; i++) {
     first[i + 1] = i + 1;
     writer[i] = BOUNDS_SHARED;
   }
@@ -439,7 +441,7 @@ static struct bounds *open_bounds(const struct ir_model *m, const struct ir_acti
   uint16_t *writer = ARENA_ARRAY(arena, shape->n_slots + (size_t)1, uint16_t);
   uint32_t *first = ARENA_ARRAY(arena, shape->n_slots + (size_t)1, uint32_t);
   for (uint32_t i = 0; i < shape->n_slots; i++)
-    writer[i] = BOUNDS_NOBODY;
+    writer[i] = BOUNDS_UNWRITTEN;
   for (uint32_t i = 0; i < actions->n; i++)
     note_writers(&actions->at[i], &steps[i], writer);
   const uint32_t n = number_sets(m, writer, first, shape->n_slots);
@@ -449,14 +451,14 @@ static struct bounds *open_bounds(const struct ir_model *m, const struct ir_acti
   b->first = first;
   b->n_sets = n;
   b->set = ARENA_ARRAY(arena, n + (size_t)1, struct values);
-  b->grown = ARENA_ARRAY(arena, n + (size_t)1, uint16_t);
+  b->n_growths = ARENA_ARRAY(arena, n + (size_t)1, uint16_t);
   b->ever = ARENA_ARRAY(arena, shape->n_slots + (size_t)1, struct values);
   b->own = arena_array(arena, m->n_processes + (size_t)1, sizeof *b->own);
   for (uint32_t i = 0; i < n; i++)
-    b->set[i] = values_none();
+    b->set[i] = values_empty();
   for (uint32_t i = 0; i < shape->n_slots; i++)
-    b->ever[i] = values_none();
-  begin(b);
+    b->ever[i] = values_empty();
+  init_sets(b);
   return b;
 }
 
@@ -465,25 +467,25 @@ const struct bounds *bounds_find(const struct ir_model *m, const struct ir_actio
                                  const struct values *assumed) {
   struct bounds *b = open_bounds(m, actions, shape, steps);
   bool **reached = initial_locations(m);
-  const uint32_t most = small_steps_most_temporaries(steps, actions->n);
-  struct reading *reading = arena_array(m->arena, actions->n + (size_t)1, sizeof *reading);
-  struct finding f = {.b = b,
-                      .assumed = assumed,
-                      .now = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, struct values),
-                      .stamp = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, uint32_t),
-                      .temporary = ARENA_ARRAY(m->arena, most, struct values),
-                      .read = ARENA_ARRAY(m->arena, b->n_sets + (size_t)1, uint32_t),
-                      .grew = ARENA_ARRAY(m->arena, b->n_sets + (size_t)1, uint32_t),
-                      .outcomes = outcomes_open(m->arena)};
+  const uint32_t most = small_steps_max_temporaries(steps, actions->n);
+  struct read_set *reads = arena_array(m->arena, actions->n + (size_t)1, sizeof *reads);
+  struct analysis f = {.b = b,
+                       .assumed = assumed,
+                       .now = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, struct values),
+                       .stamp = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, uint32_t),
+                       .temporary = ARENA_ARRAY(m->arena, most, struct values),
+                       .read = ARENA_ARRAY(m->arena, b->n_sets + (size_t)1, uint32_t),
+                       .grew = ARENA_ARRAY(m->arena, b->n_sets + (size_t)1, uint32_t),
+                       .cache = result_cache_open(m->arena)};
   do {
     f.changed = false;
     for (uint32_t i = 0; i < actions->n; i++) {
       f.action = &actions->at[i];
-      f.reading = &reading[i];
+      f.reads = &reads[i];
       do_action(&f, &steps[i], reached);
     }
   } while (f.changed);
   for (uint32_t i = 0; i < shape->n_slots; i++)
-    values_unite(&b->ever[i], &b->set[at_any(b, i)]);
+    values_unite(&b->ever[i], &b->set[any_location_set(b, i)]);
   return b;
 }

@@ -12,7 +12,7 @@
 
 #include "ts/ts.h"
 
-enum { BOUNDS_SHARED = UINT16_MAX, BOUNDS_NOBODY = UINT16_MAX - 1 };
+enum { BOUNDS_SHARED = UINT16_MAX, BOUNDS_UNWRITTEN = UINT16_MAX - 1 };
 
 struct bounds {
   const struct ir_model *model;
@@ -21,7 +21,7 @@ struct bounds {
   const uint32_t *first;  /* [slot]: its set, or the first of its per-location sets */
   uint32_t n_sets;
   struct values *set;
-  uint16_t *grown;
+  uint16_t *n_growths;
   struct values *ever; /* [slot]: see bounds_ever() */
   struct {
     uint32_t *at;

@@ -2,7 +2,8 @@
  * types give. */
 #include "ir/values/bounds.h"
 
-static void have_types(struct values *set, struct ir_variable *const *variable, uint32_t n) {
+static void fill_from_types(struct values *set, struct ir_variable *const *variable,
+                            uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
     for (uint32_t k = 0; !variable[i]->is_const && k < variable[i]->length; k++)
       set[variable[i]->first_slot + k] = values_of_type(variable[i]->type);
@@ -17,10 +18,10 @@ const struct bounds *bounds_of_types(const struct ir_model *m, const struct ts_s
     writer[i] = BOUNDS_SHARED;
     first[i] = i;
   }
-  have_types(set, m->global, m->n_globals);
+  fill_from_types(set, m->global, m->n_globals);
   for (uint32_t p = 0; p < m->n_processes; p++)
     if (!m->process[p]->is_property)
-      have_types(set, m->process[p]->variable, m->process[p]->n_variables);
+      fill_from_types(set, m->process[p]->variable, m->process[p]->n_variables);
   for (uint32_t c = 0; c < m->n_channels; c++)
     for (uint32_t i = 0; m->channel[c]->capacity > 0 && i < m->channel[c]->n_fields; i++)
       set[ir_channel_cell(m->channel[c], 0, i).slot] = values_of_type(m->channel[c]->field[i]);
@@ -33,7 +34,7 @@ const struct bounds *bounds_of_types(const struct ir_model *m, const struct ts_s
 const struct values *bounds_at(const struct bounds *b, uint32_t slot, const uint8_t *state) {
   const uint32_t writer = b->writer[slot];
   uint32_t at = 0;
-  if (writer < BOUNDS_NOBODY)
+  if (writer < BOUNDS_UNWRITTEN)
     at = (uint32_t)ts_value(&b->shape->slot[b->model->process[writer]->location_slot], state);
   return &b->set[b->first[slot] + at];
 }

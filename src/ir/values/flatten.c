@@ -7,23 +7,23 @@
  */
 #include "ir/values/flatten.h"
 
-struct making {
-  const struct ir_model *whole;
+struct flattener {
+  const struct ir_model *original;
   struct arena *arena;
-  struct value_births *births;
-  bool reached;             /* initial values of an instance may be assumed */
+  struct instance_constants *births;
+  bool reachable_only;      /* initial values of an instance may be assumed */
   struct ir_variable *live; /* the number of live processes; NULL if constant */
   /* the instance being flattened: */
-  const struct ir_seat *seat;
+  const struct ir_instance *instance;
   uint32_t number;
   struct ir_process *process;
   struct ir_channel **channel;
-  bool checks; /* in the current edge */
+  bool check_dropped; /* in the current edge */
 };
 
 /* The distance from the template's slot numbers to this instance's. */
-static uint32_t further(const struct making *m) {
-  return m->seat->first_slot - m->seat->process->frame_slot;
+static uint32_t slot_shift(const struct flattener *m) {
+  return m->instance->first_slot - m->instance->process->frame_slot;
 }
 
 static uint32_t index_of(const struct ir_process *p, const struct ir_variable *v) {
@@ -33,47 +33,47 @@ static uint32_t index_of(const struct ir_process *p, const struct ir_variable *v
   return i;
 }
 
-static struct ir_variable *own_variable(const struct making *m, struct ir_variable *v) {
-  const struct ir_process *p = m->seat->process;
+static struct ir_variable *own_variable(const struct flattener *m, struct ir_variable *v) {
+  const struct ir_process *p = m->instance->process;
   const uint32_t i = v->owner == p ? index_of(p, v) : p->n_variables;
   return i < p->n_variables ? m->process->variable[i] : v;
 }
 
 /* ---- expressions ---- */
 
-static struct ir_expr *copy(const struct making *m, const struct ir_expr *e) {
+static struct ir_expr *copy(const struct flattener *m, const struct ir_expr *e) {
   struct ir_expr *own = ARENA_NEW(m->arena, struct ir_expr);
   *own = *e;
   return own;
 }
 
-static struct ir_expr *constant(const struct making *m, const struct ir_expr *e,
+static struct ir_expr *constant(const struct flattener *m, const struct ir_expr *e,
                                 int32_t value) {
   struct ir_expr *own = ARENA_NEW(m->arena, struct ir_expr);
   *own = (struct ir_expr){.kind = IR_CONST, .value = value, .span = e->span};
   return own;
 }
 
-static struct ir_expr *how_many_live(const struct making *m, const struct ir_expr *e) {
+static struct ir_expr *live_count(const struct flattener *m, const struct ir_expr *e) {
   if (m->live == NULL)
-    return constant(m, e, (int32_t)m->whole->n_active);
+    return constant(m, e, (int32_t)m->original->n_active);
   struct ir_expr *own = ARENA_NEW(m->arena, struct ir_expr);
   *own = (struct ir_expr){.kind = IR_VARIABLE, .span = e->span, .variable = m->live};
   return own;
 }
 
-static struct ir_channel *own_channel(const struct making *m, const struct ir_channel *c) {
+static struct ir_channel *own_channel(const struct flattener *m, const struct ir_channel *c) {
   uint32_t k = 0;
   for (uint32_t i = 0; i < c->index; i++)
-    k += m->whole->channel[i]->owner == c->owner;
-  return c->owner != NULL ? m->channel[k] : m->whole->channel[c->index];
+    k += m->original->channel[i]->owner == c->owner;
+  return c->owner != NULL ? m->channel[k] : m->original->channel[c->index];
 }
 
 /* Rewrites len() or the free capacity of a constant channel in terms of its message count.
  * Returns e if the channel is not constant. */
-static struct ir_expr *messages(const struct making *m, struct ir_expr *e) {
-  const struct which w =
-      which_channels(m->whole, m->births, m->reached ? m->seat : NULL, m->number, e->a);
+static struct ir_expr *specialise_length(const struct flattener *m, struct ir_expr *e) {
+  const struct alias w =
+      alias_of(m->original, m->births, m->reachable_only ? m->instance : NULL, m->number, e->a);
   if (w.one == NULL)
     return e;
   struct ir_expr *count = ARENA_NEW(m->arena, struct ir_expr);
@@ -83,19 +83,19 @@ static struct ir_expr *messages(const struct making *m, struct ir_expr *e) {
     return constant(m, e, 0);
   if (e->kind == IR_LENGTH)
     return count;
-  struct ir_expr *room = ARENA_NEW(m->arena, struct ir_expr);
-  *room = (struct ir_expr){.kind = IR_SUB,
-                           .span = e->span,
-                           .a = constant(m, e, (int32_t)w.one->capacity),
-                           .b = count};
-  return room;
+  struct ir_expr *free_capacity = ARENA_NEW(m->arena, struct ir_expr);
+  *free_capacity = (struct ir_expr){.kind = IR_SUB,
+                                    .span = e->span,
+                                    .a = constant(m, e, (int32_t)w.one->capacity),
+                                    .b = count};
+  return free_capacity;
 }
 
-static struct ir_expr *own(struct making *m, struct ir_expr *e);
+static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e);
 
-static struct ir_expr *with_own_parts(struct making *m, struct ir_expr *e) {
-  struct ir_expr *a = own(m, e->a), *b = own(m, e->b);
-  struct ir_expr *c = e->kind == IR_COND ? own(m, e->c) : NULL;
+static struct ir_expr *specialise_operands(struct flattener *m, struct ir_expr *e) {
+  struct ir_expr *a = specialise(m, e->a), *b = specialise(m, e->b);
+  struct ir_expr *c = e->kind == IR_COND ? specialise(m, e->c) : NULL;
   if (a == e->a && b == e->b && (e->kind != IR_COND || c == e->c))
     return e;
   struct ir_expr *x = copy(m, e);
@@ -113,29 +113,29 @@ static bool may_be_outside(const struct ir_expr *e) {
 }
 
 /* Specialises e for the current instance. Unchanged subexpressions are shared. */
-static struct ir_expr *own(struct making *m, struct ir_expr *e) {
+static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e) {
   if (e == NULL)
     return NULL;
   switch (e->kind) {
   case IR_SELF:
     return constant(m, e, (int32_t)m->number);
   case IR_LIVE:
-    return how_many_live(m, e);
+    return live_count(m, e);
   case IR_CHECKED:
-    m->checks |= may_be_outside(e);
-    return own(m, e->a);
+    m->check_dropped |= may_be_outside(e);
+    return specialise(m, e->a);
   case IR_EXCLUSIVE:
-    m->checks = true;
-    return own(m, e->a);
+    m->check_dropped = true;
+    return specialise(m, e->a);
   case IR_LENGTH:
-  case IR_ROOM:
-    return messages(m, e);
+  case IR_FREE_SPACE:
+    return specialise_length(m, e);
   case IR_MATCH:
-    return with_own_parts(m, e);
+    return specialise_operands(m, e);
   case IR_VARIABLE:
   case IR_ELEMENT: {
     struct ir_variable *v = own_variable(m, e->variable);
-    struct ir_expr *a = own(m, e->a);
+    struct ir_expr *a = specialise(m, e->a);
     if (v == e->variable && a == e->a)
       return e;
     struct ir_expr *x = copy(m, e);
@@ -144,96 +144,96 @@ static struct ir_expr *own(struct making *m, struct ir_expr *e) {
     return x;
   }
   default:
-    return e->kind >= IR_NOT && e->kind <= IR_COND ? with_own_parts(m, e) : e;
+    return e->kind >= IR_NOT && e->kind <= IR_COND ? specialise_operands(m, e) : e;
   }
 }
 
-bool apart_is_unseen(const struct ir_expr *e) {
+bool flatten_is_opaque(const struct ir_expr *e) {
   if (e == NULL)
     return false;
   if (e->kind > IR_COND || e->kind == IR_AT)
     return true;
-  return apart_is_unseen(e->a) || apart_is_unseen(e->b) || apart_is_unseen(ir_third(e));
+  return flatten_is_opaque(e->a) || flatten_is_opaque(e->b) || flatten_is_opaque(ir_third(e));
 }
 
 /* ---- edges ---- */
 
-static struct ir_expr *const *own_list(struct making *m, struct ir_expr *const *list,
-                                       uint32_t n) {
+static struct ir_expr *const *specialise_list(struct flattener *m, struct ir_expr *const *list,
+                                              uint32_t n) {
   struct ir_expr **mine = ARENA_ARRAY(m->arena, n + (size_t)1, struct ir_expr *);
   for (uint32_t i = 0; i < n; i++)
-    mine[i] = own(m, list[i]);
+    mine[i] = specialise(m, list[i]);
   return mine;
 }
 
-static const struct ir_effect *own_effects(struct making *m, const struct ir_effect *effect,
-                                           uint32_t n) {
+static const struct ir_effect *specialise_effects(struct flattener *m,
+                                                  const struct ir_effect *effect, uint32_t n) {
   struct ir_effect *mine = ARENA_ARRAY(m->arena, n + (size_t)1, struct ir_effect);
   for (uint32_t i = 0; i < n; i++) {
     mine[i] = effect[i];
-    mine[i].target = own(m, effect[i].target);
-    mine[i].value = own(m, effect[i].value);
-    mine[i].argument = own_list(m, effect[i].argument, effect[i].n_arguments);
+    mine[i].target = specialise(m, effect[i].target);
+    mine[i].value = specialise(m, effect[i].value);
+    mine[i].argument = specialise_list(m, effect[i].argument, effect[i].n_arguments);
   }
   return mine;
 }
 
-static const struct ir_operation *own_operation(struct making *m,
-                                                const struct ir_operation *o) {
+static const struct ir_operation *specialise_operation(struct flattener *m,
+                                                       const struct ir_operation *o) {
   if (o == NULL)
     return NULL;
   struct ir_operation *mine = ARENA_NEW(m->arena, struct ir_operation);
   *mine = *o;
-  mine->channel = own(m, o->channel);
-  mine->value = own_list(m, o->value, o->n_values);
+  mine->channel = specialise(m, o->channel);
+  mine->value = specialise_list(m, o->value, o->n_values);
   return mine;
 }
 
 /* Specialises the edges, and sets check_dropped[i] for each. */
-static const struct ir_edge *own_edges(struct making *m, bool *is_checked) {
-  const struct ir_process *p = m->seat->process;
+static const struct ir_edge *specialise_edges(struct flattener *m, bool *check_dropped) {
+  const struct ir_process *p = m->instance->process;
   struct ir_edge *edge = ARENA_ARRAY(m->arena, p->n_edges + (size_t)1, struct ir_edge);
   for (uint32_t i = 0; i < p->n_edges; i++) {
-    m->checks = false;
+    m->check_dropped = false;
     edge[i] = p->edge[i];
-    edge[i].guard = own(m, p->edge[i].guard);
-    edge[i].operation = own_operation(m, p->edge[i].operation);
-    edge[i].effect = own_effects(m, p->edge[i].effect, p->edge[i].n_effects);
-    is_checked[i] = m->checks;
+    edge[i].guard = specialise(m, p->edge[i].guard);
+    edge[i].operation = specialise_operation(m, p->edge[i].operation);
+    edge[i].effect = specialise_effects(m, p->edge[i].effect, p->edge[i].n_effects);
+    check_dropped[i] = m->check_dropped;
   }
   return edge;
 }
 
 /* ---- instances ---- */
 
-static struct ir_variable **own_variables(const struct making *m) {
-  const struct ir_process *p = m->seat->process;
+static struct ir_variable **own_variables(const struct flattener *m) {
+  const struct ir_process *p = m->instance->process;
   struct ir_variable **list =
       ARENA_ARRAY(m->arena, p->n_variables + (size_t)1, struct ir_variable *);
   for (uint32_t i = 0; i < p->n_variables; i++) {
     list[i] = ARENA_NEW(m->arena, struct ir_variable);
     *list[i] = *p->variable[i];
     list[i]->owner = m->process;
-    list[i]->first_slot += further(m);
-    list[i]->offset += m->whole->slot[m->number].offset;
+    list[i]->first_slot += slot_shift(m);
+    list[i]->offset += m->original->slot[m->number].offset;
   }
   return list;
 }
 
-static struct ir_channel **own_channels(const struct making *m) {
-  const struct ir_process *p = m->seat->process;
+static struct ir_channel **own_channels(const struct flattener *m) {
+  const struct ir_process *p = m->instance->process;
   struct ir_channel **list =
       ARENA_ARRAY(m->arena, p->n_own_channels + (size_t)1, struct ir_channel *);
-  for (uint32_t i = 0, k = 0; i < m->whole->n_channels; i++) {
-    if (m->whole->channel[i]->owner != p)
+  for (uint32_t i = 0, k = 0; i < m->original->n_channels; i++) {
+    if (m->original->channel[i]->owner != p)
       continue;
     list[k] = ARENA_NEW(m->arena, struct ir_channel);
-    *list[k] = *m->whole->channel[i];
+    *list[k] = *m->original->channel[i];
     list[k]->owner = m->process;
-    list[k]->count_slot += further(m);
-    list[k]->data_slot += further(m);
-    list[k]->count_offset += m->whole->slot[m->number].offset;
-    list[k]->data_offset += m->whole->slot[m->number].offset;
+    list[k]->count_slot += slot_shift(m);
+    list[k]->data_slot += slot_shift(m);
+    list[k]->count_offset += m->original->slot[m->number].offset;
+    list[k]->data_offset += m->original->slot[m->number].offset;
     if (list[k]->handle != NULL)
       list[k]->handle = own_variable(m, list[k]->handle);
     k++;
@@ -242,8 +242,8 @@ static struct ir_channel **own_channels(const struct making *m) {
 }
 
 /* True if the variable that was initialised with this channel is never assigned. */
-static bool keeps_handle(const struct making *m, const struct ir_channel *c) {
-  const struct ir_process *p = m->seat->process;
+static bool keeps_handle(const struct flattener *m, const struct ir_channel *c) {
+  const struct ir_process *p = m->instance->process;
   struct ir_expr index = {.kind = IR_CONST, .value = (int32_t)c->handle_element};
   const struct ir_expr handle = {.kind = IR_ELEMENT, .variable = c->handle, .a = &index};
   if (c->handle == NULL || c->handle->is_const || c->handle->length == 0)
@@ -251,35 +251,36 @@ static bool keeps_handle(const struct making *m, const struct ir_channel *c) {
   for (uint32_t i = 0; i < p->n_starts; i++)
     if (p->start[i].target != NULL && ir_is_read(p->start[i].target, c->handle))
       return false;
-  return value_own_channel(m->births, m->seat, m->number, &handle) == c;
+  return value_own_channel(m->births, m->instance, m->number, &handle) == c;
 }
 
-static void make_seat(struct making *m, const struct ir_seat *seat, uint32_t number,
-                      struct ir_process *process, struct apart_seat *as) {
-  const struct ir_process *p = seat->process;
+static void flatten_instance(struct flattener *m, const struct ir_instance *instance,
+                             uint32_t number, struct ir_process *process,
+                             struct flat_instance *as) {
+  const struct ir_process *p = instance->process;
   const uint32_t index = process->index;
   *process = *p;
   process->index = index;
-  m->seat = seat;
+  m->instance = instance;
   m->number = number;
   m->process = process;
   process->variable = own_variables(m);
-  process->location_slot += further(m);
-  process->location_offset += m->whole->slot[number].offset;
-  process->frame_slot = seat->first_slot;
+  process->location_slot += slot_shift(m);
+  process->location_offset += m->original->slot[number].offset;
+  process->frame_slot = instance->first_slot;
   m->channel = own_channels(m);
-  bool *is_checked = ARENA_ARRAY(m->arena, p->n_edges + (size_t)1, bool);
-  process->edge = own_edges(m, is_checked);
-  process->start = own_effects(m, p->start, p->n_starts);
-  bool *is_named = ARENA_ARRAY(m->arena, p->n_own_channels + (size_t)1, bool);
-  for (uint32_t i = 0; m->reached && i < p->n_own_channels; i++)
-    is_named[i] = keeps_handle(m, m->whole->channel[m->channel[i]->index]);
-  as->is_named = is_named;
-  as->seat = seat;
+  bool *check_dropped = ARENA_ARRAY(m->arena, p->n_edges + (size_t)1, bool);
+  process->edge = specialise_edges(m, check_dropped);
+  process->start = specialise_effects(m, p->start, p->n_starts);
+  bool *has_fixed_handle = ARENA_ARRAY(m->arena, p->n_own_channels + (size_t)1, bool);
+  for (uint32_t i = 0; m->reachable_only && i < p->n_own_channels; i++)
+    has_fixed_handle[i] = keeps_handle(m, m->original->channel[m->channel[i]->index]);
+  as->has_fixed_handle = has_fixed_handle;
+  as->instance = instance;
   as->number = number;
   as->channel = m->channel;
   as->start = process->start;
-  as->is_checked = is_checked;
+  as->check_dropped = check_dropped;
 }
 
 /* ---- the whole model ---- */
@@ -301,58 +302,59 @@ static struct ir_variable *live_variable(const struct ir_model *m) {
 }
 
 /* The initial processes, as processes of the plain model. */
-static struct ir_process **own_active(const struct apart *a) {
-  const struct ir_model *m = a->whole;
+static struct ir_process **own_active(const struct flat_model *a) {
+  const struct ir_model *m = a->original;
   struct ir_process **active =
       ARENA_ARRAY(m->arena, m->n_active + (size_t)1, struct ir_process *);
   for (uint32_t i = 0; i < m->n_active; i++)
     for (uint32_t s = a->first[i]; s < a->first[i + 1]; s++)
-      if (a->seat[s].seat->process == m->active[i])
+      if (a->instance[s].instance->process == m->active[i])
         active[i] = a->plain->process[s];
   return active;
 }
 
-static const struct ir_channel *channel_of_seat(const struct apart *a, uint32_t seat,
-                                                const struct ir_channel *c) {
+static const struct ir_channel *instance_channel(const struct flat_model *a, uint32_t instance,
+                                                 const struct ir_channel *c) {
   uint32_t k = 0;
   for (uint32_t i = 0; c->owner != NULL && i < c->index; i++)
-    k += a->whole->channel[i]->owner == c->owner;
-  return c->owner == NULL ? c : a->seat[seat].channel[k];
+    k += a->original->channel[i]->owner == c->owner;
+  return c->owner == NULL ? c : a->instance[instance].channel[k];
 }
 
 /* Finds the channels that each action's operation may use. */
-static void find_channels(struct apart *a, const struct making *m,
+static void find_channels(struct flat_model *a, const struct flattener *m,
                           const struct ir_actions *actions) {
-  struct arena *arena = a->whole->arena;
+  struct arena *arena = a->original->arena;
   const struct ir_channel **constant =
       ARENA_ARRAY(arena, actions->n + (size_t)1, const struct ir_channel *);
-  struct which *which = ARENA_ARRAY(arena, actions->n + (size_t)1, struct which);
+  struct alias *which = ARENA_ARRAY(arena, actions->n + (size_t)1, struct alias);
   for (uint32_t i = 0; i < actions->n; i++) {
     const struct ir_move *move = actions->at[i].move;
     const struct ir_operation *o = move->edge->operation;
-    const uint32_t seat = a->actions->at[i].move->process->index;
+    const uint32_t instance = a->actions->at[i].move->process->index;
     if (o == NULL)
       continue;
-    which[i] = which_channels(a->whole, m->births, m->reached ? a->seat[seat].seat : NULL,
-                              move->number, o->channel);
+    which[i] = alias_of(a->original, m->births,
+                        m->reachable_only ? a->instance[instance].instance : NULL, move->number,
+                        o->channel);
     if (which[i].one != NULL)
-      constant[i] = channel_of_seat(a, seat, which[i].one);
+      constant[i] = instance_channel(a, instance, which[i].one);
   }
   a->constant = constant;
   a->which = which;
 }
 
-static const struct ir_actions *own_actions(const struct apart *a,
+static const struct ir_actions *own_actions(const struct flat_model *a,
                                             const struct ir_actions *actions) {
-  struct arena *arena = a->whole->arena;
+  struct arena *arena = a->original->arena;
   struct ir_action *at = ARENA_ARRAY(arena, actions->n + (size_t)1, struct ir_action);
   struct ir_move *move = ARENA_ARRAY(arena, actions->n + (size_t)1, struct ir_move);
   for (uint32_t i = 0; i < actions->n; i++) {
     const struct ir_move *m = actions->at[i].move;
-    uint32_t seat = a->first[m->number];
-    while (a->seat[seat].seat->process != m->process)
-      seat++;
-    const struct ir_process *p = a->plain->process[seat];
+    uint32_t instance = a->first[m->number];
+    while (a->instance[instance].instance->process != m->process)
+      instance++;
+    const struct ir_process *p = a->plain->process[instance];
     move[i] = (struct ir_move){p, &p->edge[m->edge - m->process->edge], m->number};
     at[i] = (struct ir_action){1, &move[i]};
   }
@@ -361,8 +363,8 @@ static const struct ir_actions *own_actions(const struct apart *a,
   return own;
 }
 
-static void list_channels(struct apart *a, struct ir_model *plain) {
-  const struct ir_model *m = a->whole;
+static void list_channels(struct flat_model *a, struct ir_model *plain) {
+  const struct ir_model *m = a->original;
   struct ir_channel **global =
       ARENA_ARRAY(m->arena, m->n_channels + (size_t)1, struct ir_channel *);
   uint32_t n = 0;
@@ -378,26 +380,26 @@ static void list_channels(struct apart *a, struct ir_model *plain) {
     all[n++] = global[i];
   for (uint32_t i = 0; i < plain->n_processes; i++)
     for (uint32_t k = 0; k < plain->process[i]->n_own_channels; k++)
-      all[n++] = a->seat[i].channel[k];
+      all[n++] = a->instance[i].channel[k];
   a->global_channel = global;
   plain->channel = all;
   plain->n_channels = n;
 }
 
-const struct apart *apart_of(const struct ir_model *m, const struct ir_actions *actions,
-                             bool reached) {
+const struct flat_model *flatten_model(const struct ir_model *m,
+                                       const struct ir_actions *actions, bool reachable_only) {
   struct arena *arena = m->arena;
-  struct apart *a = ARENA_NEW(arena, struct apart);
+  struct flat_model *a = ARENA_NEW(arena, struct flat_model);
   struct ir_model *plain = ARENA_NEW(arena, struct ir_model);
   uint32_t *first = ARENA_ARRAY(arena, m->n_slots + (size_t)1, uint32_t), n = 0;
   for (uint32_t i = 0; i < m->n_slots; first[++i] = n)
-    n += m->slot[i].n_seats;
-  struct apart_seat *seat = ARENA_ARRAY(arena, n + (size_t)1, struct apart_seat);
-  struct making making = {.whole = m,
-                          .arena = arena,
-                          .births = value_births(m),
-                          .reached = reached,
-                          .live = live_variable(m)};
+    n += m->slot[i].n_instances;
+  struct flat_instance *instance = ARENA_ARRAY(arena, n + (size_t)1, struct flat_instance);
+  struct flattener builder = {.original = m,
+                              .arena = arena,
+                              .births = instance_constants(m),
+                              .reachable_only = reachable_only,
+                              .live = live_variable(m)};
   *plain = *m;
   plain->has_instances = false;
   plain->process = ARENA_ARRAY(arena, n + (size_t)1, struct ir_process *);
@@ -405,20 +407,20 @@ const struct apart *apart_of(const struct ir_model *m, const struct ir_actions *
   plain->global = ARENA_ARRAY(arena, m->n_globals + (size_t)1, struct ir_variable *);
   for (uint32_t i = 0; i < m->n_globals; i++)
     plain->global[i] = m->global[i];
-  if (making.live != NULL)
-    plain->global[plain->n_globals++] = making.live;
+  if (builder.live != NULL)
+    plain->global[plain->n_globals++] = builder.live;
   for (uint32_t i = 0; i < m->n_slots; i++)
-    for (uint32_t k = 0; k < m->slot[i].n_seats; k++) {
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++) {
       struct ir_process *p = ARENA_NEW(arena, struct ir_process);
       p->index = first[i] + k;
       plain->process[p->index] = p;
-      make_seat(&making, &m->slot[i].seat[k], i, p, &seat[p->index]);
-      seat[p->index].is_alone = m->slot[i].n_seats == 1;
+      flatten_instance(&builder, &m->slot[i].instance[k], i, p, &instance[p->index]);
+      instance[p->index].is_sole_template = m->slot[i].n_instances == 1;
     }
-  *a = (struct apart){.whole = m, .plain = plain, .seat = seat, .first = first};
+  *a = (struct flat_model){.original = m, .plain = plain, .instance = instance, .first = first};
   list_channels(a, plain);
   plain->active = own_active(a);
   a->actions = own_actions(a, actions);
-  find_channels(a, &making, actions);
+  find_channels(a, &builder, actions);
   return a;
 }

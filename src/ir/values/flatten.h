@@ -6,26 +6,26 @@
 
 #include "ir/deps/channel_alias.h"
 
-struct apart_seat {
-  const struct ir_seat *seat;
+struct flat_instance {
+  const struct ir_instance *instance;
   uint32_t number;                   /* its process slot */
-  bool is_alone;                     /* no other template can occupy that slot */
+  bool is_sole_template;             /* no other template can occupy that slot */
   struct ir_channel *const *channel; /* its own channels, in the model's order */
-  const bool *is_named;              /* [own channel]: its variable always holds its number */
+  const bool *has_fixed_handle;      /* [own channel]: its variable always holds its number */
   const struct ir_effect *start;     /* the effects that run when it is created */
   /* [edge]: an index check or an xr/xs check was dropped from it */
-  const bool *is_checked;
+  const bool *check_dropped;
 };
 
-struct apart {
+struct flat_model {
   /* both have the same slots; offsets in `plain` count from the start of the state */
-  const struct ir_model *whole, *plain;
-  const struct apart_seat *seat; /* [process of `plain`] */
-  const uint32_t *first;         /* [process slot]: its first instance; n_slots + 1 entries */
+  const struct ir_model *original, *plain;
+  const struct flat_instance *instance; /* [process of `plain`] */
+  const uint32_t *first; /* [process slot]: its first instance; n_slots + 1 entries */
   const struct ir_actions *actions; /* numbered as before, with the processes of `plain` */
   /* [action]: the channel of its operation if that is constant, or NULL */
   const struct ir_channel *const *constant;
-  const struct which *which; /* [action]: its possible channels, in the original model */
+  const struct alias *which; /* [action]: its possible channels, in the original model */
   uint32_t n_global_channels;
   struct ir_channel *const *global_channel; /* [channel number - 1] */
 };
@@ -34,9 +34,10 @@ struct apart {
  * of other processes, or about channels whose number is unknown, are left as they are. With
  * `reachable_only`, the result need hold only in reachable states, where a variable that is
  * never assigned keeps its initial value. */
-const struct apart *apart_of(const struct ir_model *, const struct ir_actions *, bool reached);
+const struct flat_model *flatten_model(const struct ir_model *, const struct ir_actions *,
+                                       bool reachable_only);
 
 /* True if the expression cannot be evaluated from the slots of a partial state. */
-bool apart_is_unseen(const struct ir_expr *);
+bool flatten_is_opaque(const struct ir_expr *);
 
 #endif

@@ -7,22 +7,22 @@
 #include "ir/values/small_steps.h"
 
 /* For each action, which is one edge of one instance: the steps of that edge alone. */
-const struct small_steps *seat_steps(const struct apart *);
+const struct small_steps *instance_edge_steps(const struct flat_model *);
 /* For each instance: the steps that initialise it when it is created. */
-const struct small_steps *seat_starts(const struct apart *);
+const struct small_steps *instance_start_steps(const struct flat_model *);
 
 /* The actions for the value analyses, over the plain model. A rendezvous is an action with two
  * moves, a channel operation has an action for each possible channel, and initialisation is an
  * action of the new process. instance_actions() returns NULL if there are too many. */
-struct seat_all {
+struct instance_actions {
   const struct ir_actions *actions;
   const struct small_steps *steps;
 };
-const struct seat_all *seat_all(const struct apart *);
+const struct instance_actions *instance_actions(const struct flat_model *);
 
 /* True if an event that starts with this action may continue with other edges. */
-bool seat_is_long(const struct apart *, uint32_t action);
+bool instance_may_continue(const struct flat_model *, uint32_t action);
 /* True if the process keeps control after the edge, in an atomic sequence or a d_step. */
-bool seat_keeps(const struct ir_process *, const struct ir_edge *);
+bool instance_keeps_control(const struct ir_process *, const struct ir_edge *);
 
 #endif

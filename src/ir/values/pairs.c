@@ -16,15 +16,15 @@
 
 #include <string.h>
 
-enum { MOST_BRANCHES = 512, MOST_DEPTH = 24, GUARDS = UINT16_MAX };
-#define MOST_WORK (UINT64_C(60) << 20)
+enum { MAX_BRANCHES = 512, MAX_DEPTH = 24, GUARDS = UINT16_MAX };
+#define MAX_WORK (UINT64_C(60) << 20)
 
 struct temporary {
   int32_t value;
   bool known;
 };
 
-struct looked { /* the table rows that an action read when it last ran */
+struct read_rows { /* the table rows that an action read when it last ran */
   uint64_t *row;
   uint32_t done; /* the round of that run; 0: never */
 };
@@ -35,8 +35,8 @@ struct search {
   const struct ir_action *action;
   const struct small_steps *steps;
   const struct ts_shape *shape;
-  struct holes row;
-  uint64_t *cur; /* [depth]: the set of values compatible with all assumptions */
+  struct partial_state state;
+  uint64_t *compatible; /* [depth]: the set of values compatible with all assumptions */
   const uint64_t *uncommitted;
   uint32_t depth;
   uint32_t branches; /* the remaining budget for branching */
@@ -44,23 +44,23 @@ struct search {
   uint32_t *written, n_written; /* numbers of tracked slots */
   bool *is_written;
   uint64_t work;
-  uint32_t round;        /* executions of actions so far */
-  uint32_t *grew;        /* [table row]: the last round in which it grew */
-  struct looked *looked; /* of the current action */
+  uint32_t round;          /* executions of actions so far */
+  uint32_t *grew;          /* [table row]: the last round in which it grew */
+  struct read_rows *reads; /* of the current action */
 };
 
 static uint64_t *current(const struct search *s) {
-  return &s->cur[(uint64_t)s->depth * s->p->words];
+  return &s->compatible[(uint64_t)s->depth * s->p->words];
 }
 
-static uint64_t may_have(const struct search *s, uint32_t number) {
+static uint64_t possible_values(const struct search *s, uint32_t number) {
   return pairs_get(s->p, current(s), number);
 }
 
 /* ---- adding pairs ---- */
 
 /* Makes the value with this bit compatible with all values in the set, and vice versa. */
-static void add(struct search *s, uint32_t bit, const uint64_t *set) {
+static void add_pairs(struct search *s, uint32_t bit, const uint64_t *set) {
   const uint64_t words = s->p->words;
   uint64_t *with = &s->p->with[bit * words];
   s->work += words;
@@ -75,11 +75,11 @@ static void add(struct search *s, uint32_t bit, const uint64_t *set) {
 }
 
 /* The values that a written slot may now have: all of them if it is unknown. */
-static uint64_t left_in(const struct search *s, uint32_t number) {
+static uint64_t written_values(const struct search *s, uint32_t number) {
   const uint32_t slot = s->p->slot[number];
-  if (holes_is(&s->row, slot))
+  if (partial_is_unknown(&s->state, slot))
     return bits_lowest(s->p->n_values[number]);
-  const uint32_t index = pairs_index(s->p, number, holes_value(&s->row, slot));
+  const uint32_t index = pairs_index(s->p, number, partial_value(&s->state, slot));
   return index == PAIRS_NO_VALUE ? 0 : UINT64_C(1) << index;
 }
 
@@ -88,13 +88,13 @@ static uint64_t left_in(const struct search *s, uint32_t number) {
 static void end_of_action(struct search *s) {
   uint64_t *after = current(s);
   for (uint32_t i = 0; i < s->n_written; i++)
-    pairs_put(s->p, after, s->written[i], left_in(s, s->written[i]));
+    pairs_put(s->p, after, s->written[i], written_values(s, s->written[i]));
   for (uint32_t i = 0; i < s->n_written; i++) {
     const uint32_t number = s->written[i];
-    const uint64_t mine = may_have(s, number);
+    const uint64_t mine = possible_values(s, number);
     for (uint64_t rest = mine; rest != 0; rest &= rest - 1) {
       pairs_put(s->p, after, number, rest & -rest);
-      add(s, s->p->first[number] + (uint32_t)__builtin_ctzll(rest), after);
+      add_pairs(s, s->p->first[number] + (uint32_t)__builtin_ctzll(rest), after);
     }
     pairs_put(s->p, after, number, mine);
   }
@@ -103,23 +103,23 @@ static void end_of_action(struct search *s) {
 /* ---- executing an action ---- */
 
 /* Executes the action from step `at`, or from the start if `at` is GUARDS. */
-static void go_on(struct search *s, uint32_t at);
+static void execute_from(struct search *s, uint32_t at);
 
 static bool can_branch(const struct search *s, uint32_t slot) {
   const uint32_t number = slot == TS_NONE ? TS_NONE : s->p->number[slot];
   return number != TS_NONE && !s->is_written[number] &&
-         bits_count(may_have(s, number)) <= s->branches && s->depth + 1 < MOST_DEPTH &&
-         holes_is(&s->row, slot);
+         bits_count(possible_values(s, number)) <= s->branches && s->depth + 1 < MAX_DEPTH &&
+         partial_is_unknown(&s->state, slot);
 }
 
 /* Assumes a value for a slot, one level deeper. Returns false if that leaves some slot without
  * a possible value. */
-static bool learn(struct search *s, uint32_t number, uint32_t index) {
+static bool assume_value(struct search *s, uint32_t number, uint32_t index) {
   const uint64_t *now = current(s), *with = pairs_row(s->p, number, index);
   s->depth++;
   uint64_t *next = current(s), empty = 0;
   s->work += s->p->words;
-  bits_set(s->looked->row, s->p->first[number] + index);
+  bits_set(s->reads->row, s->p->first[number] + index);
   for (uint32_t w = 0; w < s->p->words; w++) {
     const uint64_t lower =
         s->p->all[w] & ~s->p->last[w]; /* the sum carries into the last bit */
@@ -131,15 +131,16 @@ static bool learn(struct search *s, uint32_t number, uint32_t index) {
 
 /* Resumes the action at `at` with each possible value of an unknown slot. */
 static void branch(struct search *s, uint32_t slot, uint32_t at) {
-  const uint32_t number = s->p->number[slot], mark = s->row.n_changes, n_written = s->n_written;
-  const uint32_t branches = s->branches, n_values = bits_count(may_have(s, number));
+  const uint32_t number = s->p->number[slot], mark = s->state.n_changes,
+                 n_written = s->n_written;
+  const uint32_t branches = s->branches, n_values = bits_count(possible_values(s, number));
   s->branches = n_values == 0 ? 0 : branches / n_values; /* split the budget */
-  for (uint64_t rest = may_have(s, number); rest != 0; rest &= rest - 1) {
+  for (uint64_t rest = possible_values(s, number); rest != 0; rest &= rest - 1) {
     const uint32_t index = (uint32_t)__builtin_ctzll(rest);
-    if (learn(s, number, index)) {
-      holes_set(&s->row, slot, s->p->value[s->p->first[number] + index]);
-      go_on(s, at);
-      holes_take_back(&s->row, mark);
+    if (assume_value(s, number, index)) {
+      partial_set(&s->state, slot, s->p->value[s->p->first[number] + index]);
+      execute_from(s, at);
+      partial_rollback(&s->state, mark);
     }
     s->depth--;
     while (s->n_written > n_written)
@@ -155,48 +156,48 @@ static void write(struct search *s, uint32_t slot, struct temporary value) {
     s->written[s->n_written++] = number;
   }
   if (value.known)
-    holes_set(&s->row, slot, value.value);
-  else if (!holes_is(&s->row, slot))
-    holes_make(&s->row, slot);
+    partial_set(&s->state, slot, value.value);
+  else if (!partial_is_unknown(&s->state, slot))
+    partial_set_unknown(&s->state, slot);
 }
 
-enum outcome { GOES_ON, BRANCHED, FAILS };
+enum outcome { CONTINUES, BRANCHED, FAILS };
 
-static enum outcome work_out(struct search *s, uint32_t at) {
+static enum outcome evaluate(struct search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
-  const struct ir_value value = holes_known(&s->row, step->expr);
+  const struct ir_value value = partial_evaluate(&s->state, step->expr);
   if (!value.known) {
-    const uint32_t slot = holes_in(&s->row, step->expr);
+    const uint32_t slot = partial_find_unknown(&s->state, step->expr);
     if (can_branch(s, slot)) {
       branch(s, slot, at);
       return BRANCHED;
     }
   }
-  s->temporary[step->temporary] =
-      (struct temporary){value.known ? values_cut_one(value.at, step->type) : 0, value.known};
-  return GOES_ON;
+  s->temporary[step->temporary] = (struct temporary){
+      value.known ? values_truncate_one(value.value, step->type) : 0, value.known};
+  return CONTINUES;
 }
 
 static enum outcome store(struct search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
   const struct ir_variable *v = step->expr->variable;
   struct temporary value = s->temporary[step->temporary];
-  value.value = values_cut_one(value.value, v->type);
-  const uint32_t slot = holes_slot(&s->row, step->expr);
+  value.value = values_truncate_one(value.value, v->type);
+  const uint32_t slot = partial_slot(&s->state, step->expr);
   if (slot != TS_NONE) {
     write(s, slot, value);
-    return GOES_ON;
+    return CONTINUES;
   }
-  if (holes_known(&s->row, step->expr->a).known)
+  if (partial_evaluate(&s->state, step->expr->a).known)
     return FAILS;
-  const uint32_t in_index = holes_in(&s->row, step->expr->a);
+  const uint32_t in_index = partial_find_unknown(&s->state, step->expr->a);
   if (can_branch(s, in_index)) {
     branch(s, in_index, at);
     return BRANCHED;
   }
   for (uint32_t i = 0; i < v->length; i++)
     write(s, v->first_slot + i, (struct temporary){0, false});
-  return GOES_ON;
+  return CONTINUES;
 }
 
 static enum outcome change_count(struct search *s, uint32_t at) {
@@ -207,9 +208,9 @@ static enum outcome change_count(struct search *s, uint32_t at) {
     branch(s, c->count_slot, at);
     return BRANCHED;
   }
-  struct temporary count = {0, !holes_is(&s->row, c->count_slot)};
+  struct temporary count = {0, !partial_is_unknown(&s->state, c->count_slot)};
   if (count.known) {
-    const int32_t n = holes_value(&s->row, c->count_slot);
+    const int32_t n = partial_value(&s->state, c->count_slot);
     if (n == (is_put ? (int32_t)c->capacity : 0))
       return FAILS;
     count.value = is_put ? n + 1 : n - 1;
@@ -217,7 +218,7 @@ static enum outcome change_count(struct search *s, uint32_t at) {
   write(s, c->count_slot, count);
   for (uint32_t i = 0; !is_put && i < step->n; i++)
     s->temporary[step->temporary + i] = (struct temporary){0, false};
-  return GOES_ON;
+  return CONTINUES;
 }
 
 /* ---- process creation and termination ---- */
@@ -231,19 +232,19 @@ static enum outcome change_live(struct search *s, uint32_t at, int32_t from, int
     branch(s, slot, at);
     return BRANCHED;
   }
-  if (!holes_is(&s->row, slot) && holes_value(&s->row, slot) != from)
+  if (!partial_is_unknown(&s->state, slot) && partial_value(&s->state, slot) != from)
     return FAILS;
   write(s, slot, (struct temporary){to, true});
-  return GOES_ON;
+  return CONTINUES;
 }
 
 static void write_variable(struct search *s, const struct ir_variable *v,
-                           const struct temporary *given, bool is_born) {
+                           const struct temporary *given, bool is_created) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++) {
-    struct temporary value = {is_born && v->initial != NULL ? v->initial[i] : 0, true};
+    struct temporary value = {is_created && v->initial != NULL ? v->initial[i] : 0, true};
     if (given != NULL) {
       value = *given;
-      value.value = values_cut_one(value.value, v->type);
+      value.value = values_truncate_one(value.value, v->type);
     }
     write(s, v->first_slot + i, value);
   }
@@ -253,7 +254,7 @@ static enum outcome end_process(struct search *s, uint32_t at) {
   const struct ir_process *p = s->steps->at[at].process;
   const int32_t number = (int32_t)s->steps->at[at].number;
   const enum outcome outcome = change_live(s, at, number + 1, number);
-  if (outcome != GOES_ON)
+  if (outcome != CONTINUES)
     return outcome;
   write(s, p->location_slot, (struct temporary){0, true});
   for (uint32_t i = 0; i < p->n_variables; i++)
@@ -261,7 +262,7 @@ static enum outcome end_process(struct search *s, uint32_t at) {
   for (uint32_t i = 0; i < s->model->n_channels; i++)
     if (s->model->channel[i]->owner == p && s->model->channel[i]->capacity > 0)
       write(s, s->model->channel[i]->count_slot, (struct temporary){0, true});
-  return GOES_ON;
+  return CONTINUES;
 }
 
 static void forget_process(struct search *s, const struct ir_process *p) {
@@ -275,13 +276,13 @@ static enum outcome begin_process(struct search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
   const struct ir_process *p = step->process;
   const int32_t number = (int32_t)step->number;
-  if (step->is_unseen) { /* this instance or another one */
+  if (step->is_opaque) { /* this instance or another one */
     write(s, s->model->live_slot, (struct temporary){0, false});
     forget_process(s, p);
-    return GOES_ON;
+    return CONTINUES;
   }
   const enum outcome outcome = change_live(s, at, number, number + 1);
-  if (outcome != GOES_ON)
+  if (outcome != CONTINUES)
     return outcome;
   write(s, p->location_slot, (struct temporary){(int32_t)p->initial, true});
   for (uint32_t i = 0; i < p->n_variables; i++) {
@@ -291,22 +292,22 @@ static enum outcome begin_process(struct search *s, uint32_t at) {
       given = &s->temporary[step->temporary + i];
     write_variable(s, p->variable[i], given, true);
   }
-  return GOES_ON;
+  return CONTINUES;
 }
 
 static enum outcome do_step(struct search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
   switch (step->kind) {
-  case SMALL_WORK_OUT:
-    return work_out(s, at);
+  case SMALL_EVALUATE:
+    return evaluate(s, at);
   case SMALL_STORE:
     return store(s, at);
   case SMALL_MOVE:
     write(s, step->process->location_slot, (struct temporary){(int32_t)step->edge->to, true});
-    return GOES_ON;
+    return CONTINUES;
   case SMALL_END:
     return end_process(s, at);
-  case SMALL_BIRTH:
+  case SMALL_CREATE:
     return begin_process(s, at);
   default:
     return change_count(s, at);
@@ -314,34 +315,34 @@ static enum outcome do_step(struct search *s, uint32_t at) {
 }
 
 /* Tests the conjuncts of a guard in order. One that cannot be decided is assumed to hold. */
-static enum outcome hold(struct search *s, const struct ir_expr *e) {
+static enum outcome test_guard(struct search *s, const struct ir_expr *e) {
   if (e == NULL)
-    return GOES_ON;
+    return CONTINUES;
   if (e->kind == IR_AND) {
-    const enum outcome first = hold(s, e->a);
-    return first == GOES_ON ? hold(s, e->b) : first;
+    const enum outcome first = test_guard(s, e->a);
+    return first == CONTINUES ? test_guard(s, e->b) : first;
   }
-  const struct ir_value value = holes_known(&s->row, e);
+  const struct ir_value value = partial_evaluate(&s->state, e);
   if (value.known)
-    return value.at != 0 ? GOES_ON : FAILS;
-  const uint32_t slot = holes_in(&s->row, e);
+    return value.value != 0 ? CONTINUES : FAILS;
+  const uint32_t slot = partial_find_unknown(&s->state, e);
   if (!can_branch(s, slot))
-    return GOES_ON;
+    return CONTINUES;
   branch(s, slot, GUARDS);
   return BRANCHED;
 }
 
-static void go_on(struct search *s, uint32_t at) {
-  enum outcome outcome = GOES_ON;
+static void execute_from(struct search *s, uint32_t at) {
+  enum outcome outcome = CONTINUES;
   s->work += s->steps->size;
   if (at == GUARDS) {
-    for (uint32_t i = 0; outcome == GOES_ON && i < s->action->n_moves; i++)
-      outcome = hold(s, s->action->move[i].edge->guard);
+    for (uint32_t i = 0; outcome == CONTINUES && i < s->action->n_moves; i++)
+      outcome = test_guard(s, s->action->move[i].edge->guard);
     at = 0;
   }
-  for (; outcome == GOES_ON && at < s->steps->n; at++)
+  for (; outcome == CONTINUES && at < s->steps->n; at++)
     outcome = do_step(s, at);
-  if (outcome == GOES_ON)
+  if (outcome == CONTINUES)
     end_of_action(s);
 }
 
@@ -361,44 +362,44 @@ static const uint64_t *uncommitted(const struct search *s) {
 }
 
 /* A process that moves is live, so the number of processes exceeds its own number. */
-static void learn_live(struct search *s) {
+static void assume_live(struct search *s) {
   const struct ir_model *m = s->model;
   const uint32_t number = m->live_varies ? s->p->number[m->live_slot] : TS_NONE;
   for (uint32_t i = 0; number != TS_NONE && i < s->action->n_moves; i++)
     pairs_put(s->p, current(s), number,
-              may_have(s, number) & ~bits_lowest(s->action->move[i].number + 1));
+              possible_values(s, number) & ~bits_lowest(s->action->move[i].number + 1));
 }
 
 static void do_action(struct search *s) {
   s->depth = 0;
-  s->branches = MOST_BRANCHES;
+  s->branches = MAX_BRANCHES;
   /* Unless the action starts at a committed location, no process can be at one. */
   const struct ir_move *first = s->action->move;
   const bool is_committed = first->process->location[first->edge->from].flags & IR_COMMITTED;
   memcpy(current(s), is_committed ? s->p->all : s->uncommitted,
          s->p->words * sizeof *s->p->all);
-  learn_live(s);
-  const uint32_t mark = s->row.n_changes;
+  assume_live(s);
+  const uint32_t mark = s->state.n_changes;
   bool possible = true;
   for (uint32_t i = 0; possible && i < s->action->n_moves; i++) {
     const struct ir_move *move = &s->action->move[i];
     const uint32_t slot = move->process->location_slot;
-    holes_set(&s->row, slot, (int32_t)move->edge->from);
+    partial_set(&s->state, slot, (int32_t)move->edge->from);
     if (s->p->number[slot] != TS_NONE)
-      possible = learn(s, s->p->number[slot], move->edge->from);
+      possible = assume_value(s, s->p->number[slot], move->edge->from);
   }
   if (possible)
-    go_on(s, GUARDS);
+    execute_from(s, GUARDS);
   while (s->n_written > 0)
     s->is_written[s->written[--s->n_written]] = false;
-  holes_take_back(&s->row, mark);
+  partial_rollback(&s->state, mark);
 }
 
 /* ---- the fixed point ---- */
 
-static void begin_variable(struct search *s, const struct ir_variable *v) {
+static void init_variable(struct search *s, const struct ir_variable *v) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++)
-    holes_set(&s->row, v->first_slot + i, v->initial == NULL ? 0 : v->initial[i]);
+    partial_set(&s->state, v->first_slot + i, v->initial == NULL ? 0 : v->initial[i]);
 }
 
 /* True if the process exists in the initial state. */
@@ -410,55 +411,56 @@ static bool is_active(const struct ir_model *m, const struct ir_process *p) {
 }
 
 /* Adds the pairs of the initial state, and then makes every slot unknown. */
-static void begin(struct search *s, const struct ir_model *m) {
+static void add_initial_pairs(struct search *s, const struct ir_model *m) {
   const struct pairs *p = s->p;
   uint8_t *now = ARENA_ARRAY(m->arena, p->n, uint8_t);
-  for (uint32_t i = 0; i < m->n_globals; i++, s->row.n_changes = 0)
-    begin_variable(s, m->global[i]);
+  for (uint32_t i = 0; i < m->n_globals; i++, s->state.n_changes = 0)
+    init_variable(s, m->global[i]);
   for (uint32_t k = 0; k < m->n_processes; k++) {
     if (m->process[k]->is_property || !is_active(m, m->process[k]))
       continue;
-    for (uint32_t i = 0; i < m->process[k]->n_variables; i++, s->row.n_changes = 0)
-      begin_variable(s, m->process[k]->variable[i]);
-    holes_set(&s->row, m->process[k]->location_slot, (int32_t)m->process[k]->initial);
+    for (uint32_t i = 0; i < m->process[k]->n_variables; i++, s->state.n_changes = 0)
+      init_variable(s, m->process[k]->variable[i]);
+    partial_set(&s->state, m->process[k]->location_slot, (int32_t)m->process[k]->initial);
   }
-  s->row.n_changes = 0;
-  pairs_read(p, &s->row, now);
+  s->state.n_changes = 0;
+  pairs_read(p, &s->state, now);
   for (uint32_t a = 0; a < p->n; a++)
     for (uint32_t b = 0; b < p->n; b++)
       bits_set(pairs_row(p, a, now[a]), p->first[b] + now[b]);
-  memset(s->row.hole, 0xFF, BITS_WORDS(s->shape->n_slots) * sizeof *s->row.hole);
+  memset(s->state.unknown, 0xFF, BITS_WORDS(s->shape->n_slots) * sizeof *s->state.unknown);
 }
 
 /* True if repeating the action would add nothing: no row that it read has grown. */
-static bool is_done(const struct search *s, const struct looked *looked) {
-  for (uint32_t w = 0; looked->done > 0 && w < s->p->words; w++)
-    for (uint64_t rest = looked->row[w]; rest != 0; rest &= rest - 1)
-      if (s->grew[64 * w + (uint32_t)__builtin_ctzll(rest)] >= looked->done)
+static bool is_settled(const struct search *s, const struct read_rows *reads) {
+  for (uint32_t w = 0; reads->done > 0 && w < s->p->words; w++)
+    for (uint64_t rest = reads->row[w]; rest != 0; rest &= rest - 1)
+      if (s->grew[64 * w + (uint32_t)__builtin_ctzll(rest)] >= reads->done)
         return false;
-  return looked->done > 0;
+  return reads->done > 0;
 }
 
 /* Repeats the actions until no pair is added. Returns false if a limit is exceeded. */
 static bool find_all(struct search *s, const struct ir_actions *actions,
                      const struct small_steps *steps) {
   const uint32_t words = s->p->words;
-  struct looked *looked = ARENA_ARRAY(s->model->arena, actions->n + (size_t)1, struct looked);
+  struct read_rows *reads =
+      ARENA_ARRAY(s->model->arena, actions->n + (size_t)1, struct read_rows);
   for (uint32_t i = 0; i < actions->n; i++)
-    looked[i].row = ARENA_ARRAY(s->model->arena, words + (size_t)1, uint64_t);
+    reads[i].row = ARENA_ARRAY(s->model->arena, words + (size_t)1, uint64_t);
   for (bool changed = true; changed;) {
     changed = false;
     for (uint32_t i = 0; i < actions->n; i++) {
-      if (is_done(s, &looked[i]))
+      if (is_settled(s, &reads[i]))
         continue;
       changed = true;
       s->action = &actions->at[i];
       s->steps = &steps[i];
-      s->looked = &looked[i];
-      s->looked->done = ++s->round;
-      memset(s->looked->row, 0, words * sizeof *s->looked->row);
+      s->reads = &reads[i];
+      s->reads->done = ++s->round;
+      memset(s->reads->row, 0, words * sizeof *s->reads->row);
       do_action(s);
-      if (s->work > MOST_WORK || s->row.spent)
+      if (s->work > MAX_WORK || s->state.overflowed)
         return false;
     }
   }
@@ -467,26 +469,26 @@ static bool find_all(struct search *s, const struct ir_actions *actions,
 
 const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions *actions,
                                const struct ts_shape *shape, const struct small_steps *steps,
-                               const struct bounds *bounds, const bool *looked) {
+                               const struct bounds *bounds, const bool *tracked) {
   if (m->assumed != NULL)
-    return pairs_assumed(m, shape, bounds, looked);
+    return pairs_assumed(m, shape, bounds, tracked);
   struct arena *arena = m->arena;
   struct search s = {.model = m, .shape = shape};
-  s.p = pairs_open(m, shape, bounds, looked);
+  s.p = pairs_open(m, shape, bounds, tracked);
   if (s.p == NULL)
     return NULL;
-  s.row = (struct holes){
+  s.state = (struct partial_state){
       .shape = shape,
       .at = (uint8_t *)ARENA_ARRAY(arena, ts_stride(shape) / 8 + (size_t)1, uint64_t),
-      .hole = ARENA_ARRAY(arena, BITS_WORDS(shape->n_slots) + (size_t)1, uint64_t),
-      .change = ARENA_ARRAY(arena, HOLES_CHANGES, struct holes_change)};
-  s.cur = ARENA_ARRAY(arena, (uint64_t)MOST_DEPTH * s.p->words, uint64_t);
+      .unknown = ARENA_ARRAY(arena, BITS_WORDS(shape->n_slots) + (size_t)1, uint64_t),
+      .change = ARENA_ARRAY(arena, PARTIAL_CHANGES, struct partial_change)};
+  s.compatible = ARENA_ARRAY(arena, (uint64_t)MAX_DEPTH * s.p->words, uint64_t);
   s.uncommitted = uncommitted(&s);
   s.temporary =
-      ARENA_ARRAY(arena, small_steps_most_temporaries(steps, actions->n), struct temporary);
+      ARENA_ARRAY(arena, small_steps_max_temporaries(steps, actions->n), struct temporary);
   s.grew = ARENA_ARRAY(arena, (size_t)64 * s.p->words, uint32_t);
   s.written = ARENA_ARRAY(arena, s.p->n, uint32_t);
   s.is_written = ARENA_ARRAY(arena, s.p->n, bool);
-  begin(&s, m);
+  add_initial_pairs(&s, m);
   return find_all(&s, actions, steps) ? s.p : NULL;
 }

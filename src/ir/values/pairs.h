@@ -14,7 +14,7 @@
 #include "base/bits.h"
 
 /* The most values of a tracked slot, and the indices for an impossible and an unknown value. */
-enum { PAIRS_VALUES = 64, PAIRS_NO_VALUE = 255, PAIRS_HOLE = 254 };
+enum { PAIRS_VALUES = 64, PAIRS_NO_VALUE = 255, PAIRS_UNKNOWN = 254 };
 
 struct pairs {
   uint32_t n;
@@ -62,28 +62,30 @@ static inline uint32_t pairs_index(const struct pairs *p, uint32_t number, int32
 /* Selects the slots to track and allocates an empty table. Returns NULL if no useful table fits
  * the size limit. */
 struct pairs *pairs_open(const struct ir_model *, const struct ts_shape *,
-                         const struct bounds *, const bool *looked);
+                         const struct bounds *, const bool *tracked);
 
 /* Runs the analysis in the model's arena. Returns NULL if it would take too much time or
  * memory. tracked[p] says whether the slots of process p may be tracked; they are zero while it
  * does not exist. If `tracked` is NULL, all may be, and all processes always exist. */
 const struct pairs *pairs_find(const struct ir_model *, const struct ir_actions *,
                                const struct ts_shape *, const struct small_steps *steps,
-                               const struct bounds *, const bool *looked);
+                               const struct bounds *, const bool *tracked);
 
 /* The table of the pairs that a pilot search observed. pairs_find() returns it if the model has
  * `assumed`. */
 const struct pairs *pairs_assumed(const struct ir_model *, const struct ts_shape *,
-                                  const struct bounds *, const bool *looked);
+                                  const struct bounds *, const bool *tracked);
 
 /* Sets now[number] to the index of each tracked slot's value in the state. */
-void pairs_read(const struct pairs *, const struct holes *, uint8_t *now);
+void pairs_read(const struct pairs *, const struct partial_state *, uint8_t *now);
 /* True if each changed slot is compatible with all known slots of the state. `now` holds the
  * indices from before the logged changes; it is used as scratch space and restored. */
-bool pairs_allow(const struct pairs *, const struct holes *, uint8_t *now);
+bool pairs_allow(const struct pairs *, const struct partial_state *, uint8_t *now);
 /* pairs_candidates() returns the indices that an unknown, tracked slot may have, given the
  * known slots. pairs_is_candidate() tests a value against that result. */
-uint64_t pairs_left(const struct pairs *, const struct holes *, uint8_t *now, uint32_t slot);
-bool pairs_have(const struct pairs *, uint64_t left, uint32_t slot, int32_t value);
+uint64_t pairs_candidates(const struct pairs *, const struct partial_state *, uint8_t *now,
+                          uint32_t slot);
+bool pairs_is_candidate(const struct pairs *, uint64_t candidates, uint32_t slot,
+                        int32_t value);
 
 #endif

@@ -1,19 +1,21 @@
 /* pairs_query.c - checks a partial state against the table of compatible pairs. */
 #include "ir/values/pairs.h"
 
-static uint8_t read_one(const struct pairs *p, const struct holes *row, uint32_t number) {
+static uint8_t read_one(const struct pairs *p, const struct partial_state *state,
+                        uint32_t number) {
   const uint32_t slot = p->slot[number];
-  return holes_is(row, slot) ? PAIRS_HOLE
-                             : (uint8_t)pairs_index(p, number, holes_value(row, slot));
+  return partial_is_unknown(state, slot)
+             ? PAIRS_UNKNOWN
+             : (uint8_t)pairs_index(p, number, partial_value(state, slot));
 }
 
-void pairs_read(const struct pairs *p, const struct holes *row, uint8_t *now) {
+void pairs_read(const struct pairs *p, const struct partial_state *state, uint8_t *now) {
   for (uint32_t i = 0; i < p->n; i++)
-    now[i] = read_one(p, row, i);
+    now[i] = read_one(p, state, i);
 }
 
-static bool goes_with_all(const struct pairs *p, const uint8_t *now, uint32_t number) {
-  if (now[number] == PAIRS_HOLE)
+static bool is_compatible(const struct pairs *p, const uint8_t *now, uint32_t number) {
+  if (now[number] == PAIRS_UNKNOWN)
     return true;
   if (now[number] == PAIRS_NO_VALUE)
     return false;
@@ -25,48 +27,49 @@ static bool goes_with_all(const struct pairs *p, const uint8_t *now, uint32_t nu
 }
 
 /* Updates `now` for the logged changes, and saves the old indices in `before`. */
-static void read_changes(const struct pairs *p, const struct holes *row, uint8_t *now,
+static void read_changes(const struct pairs *p, const struct partial_state *state, uint8_t *now,
                          uint8_t *before) {
-  for (uint32_t i = 0; i < row->n_changes; i++) {
-    const uint32_t number = p->number[row->change[i].slot];
+  for (uint32_t i = 0; i < state->n_changes; i++) {
+    const uint32_t number = p->number[state->change[i].slot];
     before[i] = number == TS_NONE ? PAIRS_NO_VALUE : now[number];
     if (number != TS_NONE)
-      now[number] = read_one(p, row, number);
+      now[number] = read_one(p, state, number);
   }
 }
 
-static void forget_changes(const struct pairs *p, const struct holes *row, uint8_t *now,
-                           const uint8_t *before) {
-  for (uint32_t i = row->n_changes; i-- > 0;)
-    if (p->number[row->change[i].slot] != TS_NONE)
-      now[p->number[row->change[i].slot]] = before[i];
+static void restore_indices(const struct pairs *p, const struct partial_state *state,
+                            uint8_t *now, const uint8_t *before) {
+  for (uint32_t i = state->n_changes; i-- > 0;)
+    if (p->number[state->change[i].slot] != TS_NONE)
+      now[p->number[state->change[i].slot]] = before[i];
 }
 
-bool pairs_allow(const struct pairs *p, const struct holes *row, uint8_t *now) {
-  uint8_t before[HOLES_CHANGES];
+bool pairs_allow(const struct pairs *p, const struct partial_state *state, uint8_t *now) {
+  uint8_t before[PARTIAL_CHANGES];
   bool allow = true;
-  read_changes(p, row, now, before);
-  for (uint32_t i = 0; allow && i < row->n_changes; i++) {
-    const uint32_t number = p->number[row->change[i].slot];
-    allow = number == TS_NONE || goes_with_all(p, now, number);
+  read_changes(p, state, now, before);
+  for (uint32_t i = 0; allow && i < state->n_changes; i++) {
+    const uint32_t number = p->number[state->change[i].slot];
+    allow = number == TS_NONE || is_compatible(p, now, number);
   }
-  forget_changes(p, row, now, before);
+  restore_indices(p, state, now, before);
   return allow;
 }
 
-uint64_t pairs_left(const struct pairs *p, const struct holes *row, uint8_t *now,
-                    uint32_t slot) {
-  uint8_t before[HOLES_CHANGES];
-  uint64_t left = UINT64_MAX;
-  read_changes(p, row, now, before);
-  for (uint32_t t = 0; t < p->n && left != 0; t++)
+uint64_t pairs_candidates(const struct pairs *p, const struct partial_state *state,
+                          uint8_t *now, uint32_t slot) {
+  uint8_t before[PARTIAL_CHANGES];
+  uint64_t candidates = UINT64_MAX;
+  read_changes(p, state, now, before);
+  for (uint32_t t = 0; t < p->n && candidates != 0; t++)
     if (now[t] < PAIRS_VALUES)
-      left &= pairs_with(p, t, now[t], p->number[slot]);
-  forget_changes(p, row, now, before);
-  return left;
+      candidates &= pairs_with(p, t, now[t], p->number[slot]);
+  restore_indices(p, state, now, before);
+  return candidates;
 }
 
-bool pairs_have(const struct pairs *p, uint64_t left, uint32_t slot, int32_t value) {
+bool pairs_is_candidate(const struct pairs *p, uint64_t candidates, uint32_t slot,
+                        int32_t value) {
   const uint32_t index = pairs_index(p, p->number[slot], value);
-  return index < PAIRS_VALUES && (left >> index & 1);
+  return index < PAIRS_VALUES && (candidates >> index & 1);
 }

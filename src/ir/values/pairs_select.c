@@ -3,28 +3,28 @@
 
 #include <string.h>
 
-#define MOST_ENTRIES (UINT64_C(1) << 19)
+#define MAX_ENTRIES (UINT64_C(1) << 19)
 
-static bool is_looked_at(const struct ir_process *p, const bool *looked) {
-  return !p->is_property && (looked == NULL || looked[p->index]);
+static bool is_tracked(const struct ir_process *p, const bool *tracked) {
+  return !p->is_property && (tracked == NULL || tracked[p->index]);
 }
 
 /* Fills in the values of variables. With `tracked`, a process may not exist, so its variables
  * may also be zero. */
 static void values_of_variables(const struct ir_model *m, const struct ts_shape *shape,
-                                const struct bounds *bounds, const bool *looked,
+                                const struct bounds *bounds, const bool *tracked,
                                 struct values *all) {
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
-    all[i] = v->channel > 0 || shape->slot[i].bits == 0 || v->given_most > 0
-                 ? values_none()
+    all[i] = v->channel > 0 || shape->slot[i].bits == 0 || v->exists_max > 0
+                 ? values_empty()
                  : *bounds_ever(bounds, i);
   }
   for (uint32_t p = 0; p < m->n_processes; p++)
-    for (uint32_t k = 0; is_looked_at(m->process[p], looked) && k < m->process[p]->n_variables;
+    for (uint32_t k = 0; is_tracked(m->process[p], tracked) && k < m->process[p]->n_variables;
          k++) {
       const struct ir_variable *v = m->process[p]->variable[k];
-      const struct values zero = looked == NULL ? values_none() : values_one(0);
+      const struct values zero = tracked == NULL ? values_empty() : values_one(0);
       for (uint32_t i = 0; !v->is_const && i < v->length; i++) {
         all[v->first_slot + i] = *bounds_ever(bounds, v->first_slot + i);
         values_unite(&all[v->first_slot + i], &zero);
@@ -34,51 +34,51 @@ static void values_of_variables(const struct ir_model *m, const struct ts_shape 
 
 /* The possible values of each slot. An empty set means that it cannot be tracked. */
 static struct values *values_of_slots(const struct ir_model *m, const struct ts_shape *shape,
-                                      const struct bounds *bounds, const bool *looked) {
+                                      const struct bounds *bounds, const bool *tracked) {
   struct values *all = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, struct values);
-  values_of_variables(m, shape, bounds, looked, all);
+  values_of_variables(m, shape, bounds, tracked, all);
   for (uint32_t p = 0; p < m->n_processes; p++)
-    if (is_looked_at(m->process[p], looked))
+    if (is_tracked(m->process[p], tracked))
       all[m->process[p]->location_slot] =
           values_between(0, (int64_t)m->process[p]->n_locations - 1);
   for (uint32_t i = 0; i < m->n_channels; i++) {
     const struct ir_channel *c = m->channel[i];
-    if (c->capacity > 0 && (c->owner == NULL || is_looked_at(c->owner, looked)))
+    if (c->capacity > 0 && (c->owner == NULL || is_tracked(c->owner, tracked)))
       all[c->count_slot] = values_between(0, c->capacity);
   }
   return all;
 }
 
-static bool is_taken(const struct values *values, uint32_t most) {
-  return values_count(values) > 1 && values_count(values) <= most &&
+static bool is_trackable(const struct values *values, uint32_t limit) {
+  return values_count(values) > 1 && values_count(values) <= limit &&
          values->low >= VALUES_FIRST && values->high < VALUES_FIRST + VALUES_BITS;
 }
 
 /* The largest limit on values per tracked slot, a power of two, for which the table fits.
  * Returns 0 if there is none that leaves two slots. */
-static uint32_t most_values(const struct values *values, uint32_t n_slots) {
-  for (uint32_t most = PAIRS_VALUES; most > 1; most /= 2) {
+static uint32_t value_limit(const struct values *values, uint32_t n_slots) {
+  for (uint32_t limit = PAIRS_VALUES; limit > 1; limit /= 2) {
     uint64_t n = 0, rows = 0;
     for (uint32_t i = 0; i < n_slots; i++)
-      if (is_taken(&values[i], most)) {
+      if (is_trackable(&values[i], limit)) {
         n++;
         rows += values_count(&values[i]);
       }
-    if (n > 1 && n * rows <= MOST_ENTRIES)
-      return most;
+    if (n > 1 && n * rows <= MAX_ENTRIES)
+      return limit;
   }
   return 0;
 }
 
 static struct pairs *number_slots(struct arena *arena, const struct values *values,
                                   uint32_t n_slots) {
-  const uint32_t most = most_values(values, n_slots);
-  if (most == 0)
+  const uint32_t limit = value_limit(values, n_slots);
+  if (limit == 0)
     return NULL;
   struct pairs *p = ARENA_NEW(arena, struct pairs);
   uint32_t *number = ARENA_ARRAY(arena, n_slots, uint32_t), rows = 0;
   for (uint32_t i = 0; i < n_slots; i++)
-    number[i] = is_taken(&values[i], most) ? p->n++ : TS_NONE;
+    number[i] = is_trackable(&values[i], limit) ? p->n++ : TS_NONE;
   uint32_t *slot = ARENA_ARRAY(arena, p->n, uint32_t);
   uint32_t *first = ARENA_ARRAY(arena, p->n, uint32_t);
   uint32_t *count = ARENA_ARRAY(arena, p->n, uint32_t);
@@ -117,6 +117,6 @@ static struct pairs *number_slots(struct arena *arena, const struct values *valu
 }
 
 struct pairs *pairs_open(const struct ir_model *m, const struct ts_shape *shape,
-                         const struct bounds *bounds, const bool *looked) {
-  return number_slots(m->arena, values_of_slots(m, shape, bounds, looked), shape->n_slots);
+                         const struct bounds *bounds, const bool *tracked) {
+  return number_slots(m->arena, values_of_slots(m, shape, bounds, tracked), shape->n_slots);
 }

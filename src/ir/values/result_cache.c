@@ -3,19 +3,19 @@
 
 #include <string.h>
 
-enum { PLACE_BITS = 8, LARGE = 16 }; /* narrower operands bypass the cache */
+enum { INDEX_BITS = 8, LARGE = 16 }; /* narrower operands bypass the cache */
 
-struct outcome {
+struct cache_entry {
   enum ir_expr_kind kind; /* IR_CONST: the entry is empty */
-  struct values a, b, is;
+  struct values a, b, result;
 };
 
-struct outcomes {
-  struct outcome at[1 << PLACE_BITS];
+struct result_cache {
+  struct cache_entry at[1 << INDEX_BITS];
 };
 
-struct outcomes *outcomes_open(struct arena *arena) {
-  return ARENA_NEW(arena, struct outcomes);
+struct result_cache *result_cache_open(struct arena *arena) {
+  return ARENA_NEW(arena, struct result_cache);
 }
 
 static bool is_equal(const struct values *a, const struct values *b) {
@@ -30,12 +30,12 @@ static uint64_t mix(uint64_t hash, const struct values *s) {
   return hash;
 }
 
-struct values outcomes_of(struct outcomes *outcomes, enum ir_expr_kind kind,
-                          const struct values *a, const struct values *b) {
+struct values result_cache_apply(struct result_cache *cache, enum ir_expr_kind kind,
+                                 const struct values *a, const struct values *b) {
   if ((int64_t)a->high - a->low + b->high - b->low < LARGE)
     return values_of_operator(kind, a, b);
-  struct outcome *o = &outcomes->at[mix(mix(kind, a), b) >> (64 - PLACE_BITS)];
+  struct cache_entry *o = &cache->at[mix(mix(kind, a), b) >> (64 - INDEX_BITS)];
   if (o->kind != kind || !is_equal(&o->a, a) || !is_equal(&o->b, b))
-    *o = (struct outcome){kind, *a, *b, values_of_operator(kind, a, b)};
-  return o->is;
+    *o = (struct cache_entry){kind, *a, *b, values_of_operator(kind, a, b)};
+  return o->result;
 }

@@ -8,13 +8,13 @@
 
 #include "ir/values/value_set.h"
 
-struct outcomes;
+struct result_cache;
 
 /* Makes an empty cache in the arena. */
-struct outcomes *outcomes_open(struct arena *);
+struct result_cache *result_cache_open(struct arena *);
 
 /* A cached values_of_operator(). */
-struct values outcomes_of(struct outcomes *, enum ir_expr_kind, const struct values *a,
-                          const struct values *b);
+struct values result_cache_apply(struct result_cache *, enum ir_expr_kind,
+                                 const struct values *a, const struct values *b);
 
 #endif

@@ -2,7 +2,7 @@
  * defines. */
 #include "ir/values/small_steps.h"
 
-struct small_step *making_add(struct making *m, enum small_step_kind kind) {
+struct small_step *step_builder_add(struct step_builder *m, enum small_step_kind kind) {
   struct small_step *step = ARENA_PUSH(m->arena, &m->steps);
   step->kind = kind;
   return step;
@@ -21,58 +21,60 @@ static bool part_may_fail(const struct ir_expr *e, const void *none) {
 }
 
 bool small_steps_may_fail(const struct ir_expr *e) {
-  return ir_any_part(e, part_may_fail, NULL);
+  return ir_any_subexpr(e, part_may_fail, NULL);
 }
 
 static uint32_t size_of(const struct ir_expr *e) {
   return e == NULL ? 0 : 1 + size_of(e->a) + size_of(e->b) + size_of(ir_third(e));
 }
 
-static void note_expr(struct making *m, const struct ir_expr *e) {
+static void record_expr(struct step_builder *m, const struct ir_expr *e) {
   m->steps.may_fail |= small_steps_may_fail(e);
   m->steps.size += size_of(e);
 }
 
-struct small_step *making_work_out(struct making *m, const struct ir_expr *value,
-                                   const struct ir_type *type, uint32_t temporary) {
-  struct small_step *step = making_add(m, SMALL_WORK_OUT);
+struct small_step *step_builder_evaluate(struct step_builder *m, const struct ir_expr *value,
+                                         const struct ir_type *type, uint32_t temporary) {
+  struct small_step *step = step_builder_add(m, SMALL_EVALUATE);
   step->expr = value;
-  note_expr(m, value);
+  record_expr(m, value);
   step->type = type;
   step->temporary = temporary;
   return step;
 }
 
-void making_store(struct making *m, const struct ir_expr *target, uint32_t temporary) {
-  struct small_step *step = making_add(m, SMALL_STORE);
+void step_builder_store(struct step_builder *m, const struct ir_expr *target,
+                        uint32_t temporary) {
+  struct small_step *step = step_builder_add(m, SMALL_STORE);
   step->expr = target;
-  note_expr(m, target);
+  record_expr(m, target);
   step->temporary = temporary;
 }
 
-uint32_t making_temporaries(struct making *m, uint32_t n) {
+uint32_t step_builder_temporaries(struct step_builder *m, uint32_t n) {
   const uint32_t first = m->steps.n_temporaries;
   m->steps.n_temporaries += n;
   return first;
 }
 
-static void work_out_message(struct making *m, const struct ir_edge *sender, uint32_t first) {
+static void evaluate_message(struct step_builder *m, const struct ir_edge *sender,
+                             uint32_t first) {
   for (uint32_t i = 0; i < sender->n_values; i++)
-    making_work_out(m, sender->value[i], sender->channel->field[i], first + i);
+    step_builder_evaluate(m, sender->value[i], sender->channel->field[i], first + i);
 }
 
-static void store_message(struct making *m, const struct ir_edge *receiver, uint32_t first,
-                          uint32_t n) {
+static void store_message(struct step_builder *m, const struct ir_edge *receiver,
+                          uint32_t first, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
-    making_store(m, receiver->value[i], first + i);
+    step_builder_store(m, receiver->value[i], first + i);
 }
 
-static void operation(struct making *m, const struct ir_edge *edge) {
-  const uint32_t first = making_temporaries(m, edge->n_values);
+static void add_buffered_operation(struct step_builder *m, const struct ir_edge *edge) {
+  const uint32_t first = step_builder_temporaries(m, edge->n_values);
   const bool is_send = edge->sync == IR_SEND;
   if (is_send)
-    work_out_message(m, edge, first);
-  struct small_step *step = making_add(m, is_send ? SMALL_PUT : SMALL_TAKE);
+    evaluate_message(m, edge, first);
+  struct small_step *step = step_builder_add(m, is_send ? SMALL_PUT : SMALL_TAKE);
   step->channel = edge->channel;
   step->temporary = first;
   step->n = edge->n_values;
@@ -80,34 +82,34 @@ static void operation(struct making *m, const struct ir_edge *edge) {
     store_message(m, edge, first, edge->n_values);
 }
 
-static void move_and_effects(struct making *m, const struct ir_move *move) {
-  struct small_step *step = making_add(m, SMALL_MOVE);
+static void move_and_effects(struct step_builder *m, const struct ir_move *move) {
+  struct small_step *step = step_builder_add(m, SMALL_MOVE);
   step->process = move->process;
   step->edge = move->edge;
   for (uint32_t i = 0; i < move->edge->n_effects; i++) {
     const struct ir_effect *effect = &move->edge->effect[i];
     if (effect->kind == IR_ASSIGN) {
-      const uint32_t temporary = making_temporaries(m, 1);
-      making_work_out(m, effect->value, NULL, temporary);
-      making_store(m, effect->target, temporary);
+      const uint32_t temporary = step_builder_temporaries(m, 1);
+      step_builder_evaluate(m, effect->value, NULL, temporary);
+      step_builder_store(m, effect->target, temporary);
     } else {
-      m->steps.more |= effect->kind != IR_ASSERT && effect->kind != IR_PRINT;
+      m->steps.is_incomplete |= effect->kind != IR_ASSERT && effect->kind != IR_PRINT;
     }
   }
 }
 
 struct small_steps small_steps_of(const struct ir_model *model,
                                   const struct ir_action *action) {
-  struct making m = {.arena = model->arena};
+  struct step_builder m = {.arena = model->arena};
   const struct ir_move *move = action->move;
   const struct ir_edge *edge = move->edge;
   for (uint32_t i = 0; i < action->n_moves; i++)
-    note_expr(&m, move[i].edge->guard);
+    record_expr(&m, move[i].edge->guard);
   if (action->n_moves == 2) {
     const struct ir_edge *other = move[1].edge;
     const uint32_t n = edge->n_values < other->n_values ? edge->n_values : other->n_values;
-    const uint32_t first = making_temporaries(&m, edge->n_values);
-    work_out_message(&m, edge, first);
+    const uint32_t first = step_builder_temporaries(&m, edge->n_values);
+    evaluate_message(&m, edge, first);
     store_message(&m, other, first, n);
     move_and_effects(&m, &move[1]);
     move_and_effects(&m, move);
@@ -115,15 +117,15 @@ struct small_steps small_steps_of(const struct ir_model *model,
   }
   const bool buffered = edge->sync != IR_NO_SYNC && !model->synchronous;
   if (buffered && !edge->late)
-    operation(&m, edge);
+    add_buffered_operation(&m, edge);
   move_and_effects(&m, move);
   if (buffered && edge->late)
-    operation(&m, edge);
-  m.steps.more |= edge->operation != NULL || edge->flags != 0;
+    add_buffered_operation(&m, edge);
+  m.steps.is_incomplete |= edge->operation != NULL || edge->flags != 0;
   return m.steps;
 }
 
-uint32_t small_steps_most_temporaries(const struct small_steps *steps, uint32_t n) {
+uint32_t small_steps_max_temporaries(const struct small_steps *steps, uint32_t n) {
   uint32_t most = 1;
   for (uint32_t i = 0; i < n; i++)
     most = steps[i].n_temporaries > most ? steps[i].n_temporaries : most;

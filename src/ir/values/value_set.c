@@ -12,7 +12,7 @@ static bool has_bit(int64_t v) {
   return v >= VALUES_FIRST && v <= VALUES_LAST;
 }
 
-struct values values_none(void) {
+struct values values_empty(void) {
   return (struct values){.low = 1, .high = 0};
 }
 
@@ -29,7 +29,7 @@ static void add_bits(struct values *s, int64_t low, int64_t high) {
 }
 
 struct values values_between(int64_t low, int64_t high) {
-  struct values s = values_none();
+  struct values s = values_empty();
   low = low < INT32_MIN ? INT32_MIN : low;
   high = high > INT32_MAX ? INT32_MAX : high;
   if (low > high)
@@ -52,13 +52,13 @@ struct values values_of_type(const struct ir_type *type) {
   return values_between(r.low, r.high);
 }
 
-bool values_have(const struct values *s, int32_t v) {
+bool values_contain(const struct values *s, int32_t v) {
   return v >= s->low && v <= s->high &&
          (!has_bit(v) || bits_test(s->bit, (uint64_t)(v - VALUES_FIRST)));
 }
 
 uint64_t values_count(const struct values *s) {
-  if (values_is_none(s))
+  if (values_is_empty(s))
     return 0;
   uint64_t n = 0;
   for (uint32_t i = 0; i < VALUES_WORDS; i++)
@@ -89,21 +89,21 @@ bool values_next(const struct values *s, int64_t *at) {
 /* Moves `low` and `high` inwards to the outermost members. */
 static void tighten(struct values *s) {
   int64_t first = (int64_t)s->low - 1;
-  if (values_is_none(s))
+  if (values_is_empty(s))
     return;
   if (!values_next(s, &first)) {
-    *s = values_none();
+    *s = values_empty();
     return;
   }
   s->low = (int32_t)first;
-  while (has_bit(s->high) && !values_have(s, s->high))
+  while (has_bit(s->high) && !values_contain(s, s->high))
     s->high--;
 }
 
 bool values_unite(struct values *s, const struct values *more) {
-  if (values_is_none(more))
+  if (values_is_empty(more))
     return false;
-  if (values_is_none(s)) {
+  if (values_is_empty(s)) {
     *s = *more;
     return true;
   }
@@ -117,12 +117,12 @@ bool values_unite(struct values *s, const struct values *more) {
   return grows;
 }
 
-struct values values_both(const struct values *a, const struct values *b) {
+struct values values_intersect(const struct values *a, const struct values *b) {
   struct values s = *a;
   s.low = a->low > b->low ? a->low : b->low;
   s.high = a->high < b->high ? a->high : b->high;
-  if (values_is_none(&s))
-    return values_none();
+  if (values_is_empty(&s))
+    return values_empty();
   for (uint32_t i = 0; i < VALUES_WORDS; i++)
     s.bit[i] = a->bit[i] & b->bit[i];
   tighten(&s);
@@ -133,7 +133,7 @@ struct values values_within(const struct values *s, int64_t low, int64_t high) {
   if (s->low >= low && s->high <= high)
     return *s;
   const struct values part = values_between(low, high);
-  return values_both(s, &part);
+  return values_intersect(s, &part);
 }
 
 struct values values_widened(const struct values *s) {
@@ -147,12 +147,12 @@ struct values values_widened(const struct values *s) {
 
 static struct values values_without(const struct values *s, int32_t v) {
   struct values rest = *s;
-  if (!values_have(s, v))
+  if (!values_contain(s, v))
     return rest;
   if (has_bit(v))
     bits_clear(rest.bit, (uint64_t)(v - VALUES_FIRST));
   else if (v == s->low && v == s->high)
-    return values_none();
+    return values_empty();
   else if (v == s->low)
     rest.low++;
   else if (v == s->high)
@@ -161,14 +161,14 @@ static struct values values_without(const struct values *s, int32_t v) {
   return rest;
 }
 
-int32_t values_cut_one(int32_t v, const struct ir_type *type) {
-  return type == NULL ? v : ir_cut(v, type->bits, type->is_signed);
+int32_t values_truncate_one(int32_t v, const struct ir_type *type) {
+  return type == NULL ? v : ir_truncate(v, type->bits, type->is_signed);
 }
 
 /* ---- operators ---- */
 
 static void add_one(struct values *s, int32_t v) {
-  if (values_is_none(s)) {
+  if (values_is_empty(s)) {
     *s = values_one(v);
     return;
   }
@@ -180,7 +180,7 @@ static void add_one(struct values *s, int32_t v) {
 
 /* Word w of the bit set shifted up by `by`. Sums and truncations work on whole words, not value
  * by value, which halves the analysis time for models with much arithmetic. */
-static uint64_t moved_word(const uint64_t *bit, int64_t w, int64_t by) {
+static uint64_t shifted_word(const uint64_t *bit, int64_t w, int64_t by) {
   const int64_t from = 64 * w - by; /* the old position of its lowest bit */
   const int64_t first = from >= 0 ? from / 64 : (from - 63) / 64;
   const uint32_t rest = (uint32_t)(from - 64 * first);
@@ -191,12 +191,12 @@ static uint64_t moved_word(const uint64_t *bit, int64_t w, int64_t by) {
 }
 
 /* Adds `by` to every member. The set must not be empty, and no sum may overflow. */
-static struct values moved(const struct values *s, int64_t by) {
+static struct values shifted(const struct values *s, int64_t by) {
   struct values to = {.low = (int32_t)(s->low + by), .high = (int32_t)(s->high + by)};
   if (by == 0)
     return *s;
   for (int64_t w = 0; w < VALUES_WORDS; w++)
-    to.bit[w] = moved_word(s->bit, w, by);
+    to.bit[w] = shifted_word(s->bit, w, by);
   if (s->low < VALUES_FIRST)
     add_bits(&to, s->low + by, (s->high < VALUES_FIRST ? s->high : VALUES_FIRST - 1) + by);
   if (s->high > VALUES_LAST)
@@ -204,24 +204,24 @@ static struct values moved(const struct values *s, int64_t by) {
   return to;
 }
 
-struct values values_cut(const struct values *s, const struct ir_type *type) {
+struct values values_truncate(const struct values *s, const struct ir_type *type) {
   const struct ir_range r = ir_type_range(type);
-  if (values_is_none(s) || (s->low >= r.low && s->high <= r.high))
+  if (values_is_empty(s) || (s->low >= r.low && s->high <= r.high))
     return *s;
   if (values_count(s) > VALUES_PAIRS)
     return values_of_type(type);
   const int64_t width = (int64_t)r.high - r.low + 1;
-  struct values cut = values_none();
+  struct values result = values_empty();
   for (int64_t low = s->low - (((int64_t)s->low - r.low) % width + width) % width;
        low <= s->high; low += width) {
     const struct values part = values_within(s, low, low + width - 1);
-    const struct values one = values_is_none(&part) ? part : moved(&part, r.low - low);
-    values_unite(&cut, &one);
+    const struct values one = values_is_empty(&part) ? part : shifted(&part, r.low - low);
+    values_unite(&result, &one);
   }
-  return cut;
+  return result;
 }
 
-enum ir_expr_kind values_turned(enum ir_expr_kind kind) {
+enum ir_expr_kind values_swap_relation(enum ir_expr_kind kind) {
   switch (kind) {
   case IR_LT:
     return IR_GT;
@@ -248,13 +248,13 @@ struct values values_related(enum ir_expr_kind kind, const struct values *values
   case IR_GE:
     return values_within(values, other->low, INT32_MAX);
   case IR_EQ:
-    return values_both(values, other);
+    return values_intersect(values, other);
   default:
     return other->low == other->high ? values_without(values, other->low) : *values;
   }
 }
 
-static bool may_be_other(const struct values *s) {
+static bool may_be_nonzero(const struct values *s) {
   return s->low != 0 || s->high != 0;
 }
 
@@ -271,16 +271,16 @@ static bool may_hold(enum ir_expr_kind kind, const struct values *a, const struc
   case IR_GE:
     return a->high >= b->low;
   case IR_EQ:
-    both = values_both(a, b);
-    return !values_is_none(&both);
+    both = values_intersect(a, b);
+    return !values_is_empty(&both);
   case IR_NE:
     return a->low != a->high || b->low != b->high || a->low != b->low;
   case IR_AND:
-    return may_be_other(a) && may_be_other(b);
+    return may_be_nonzero(a) && may_be_nonzero(b);
   case IR_OR:
-    return may_be_other(a) || may_be_other(b);
+    return may_be_nonzero(a) || may_be_nonzero(b);
   default:
-    return values_have(a, 0) || may_be_other(b);
+    return values_contain(a, 0) || may_be_nonzero(b);
   }
 }
 
@@ -300,11 +300,11 @@ static bool may_fail(enum ir_expr_kind kind, const struct values *a, const struc
   case IR_NE:
     return may_hold(IR_EQ, a, b);
   case IR_AND:
-    return values_have(a, 0) || values_have(b, 0);
+    return values_contain(a, 0) || values_contain(b, 0);
   case IR_OR:
-    return values_have(a, 0) && values_have(b, 0);
+    return values_contain(a, 0) && values_contain(b, 0);
   default:
-    return may_be_other(a) && values_have(b, 0);
+    return may_be_nonzero(a) && values_contain(b, 0);
   }
 }
 
@@ -312,15 +312,15 @@ static bool may_fail(enum ir_expr_kind kind, const struct values *a, const struc
  * result may overflow. */
 static bool sums(enum ir_expr_kind kind, const struct values *a, const struct values *b,
                  struct values *all) {
-  const bool is_turned = kind == IR_ADD && values_count(a) < values_count(b);
-  const struct values *moves = is_turned ? a : b, *s = is_turned ? b : a;
+  const bool is_swapped = kind == IR_ADD && values_count(a) < values_count(b);
+  const struct values *offsets = is_swapped ? a : b, *s = is_swapped ? b : a;
   const int64_t low = kind == IR_ADD ? (int64_t)a->low + b->low : (int64_t)a->low - b->high;
   const int64_t high = kind == IR_ADD ? (int64_t)a->high + b->high : (int64_t)a->high - b->low;
   if (low < INT32_MIN || high > INT32_MAX)
     return false;
-  *all = values_none();
-  for (int64_t by = INT64_MIN; values_next(moves, &by);) {
-    const struct values one = moved(s, kind == IR_ADD ? by : -by);
+  *all = values_empty();
+  for (int64_t by = INT64_MIN; values_next(offsets, &by);) {
+    const struct values one = shifted(s, kind == IR_ADD ? by : -by);
     values_unite(all, &one);
   }
   return true;
@@ -328,7 +328,7 @@ static bool sums(enum ir_expr_kind kind, const struct values *a, const struct va
 
 static struct values by_pairs(enum ir_expr_kind kind, const struct values *a,
                               const struct values *b) {
-  struct values all = values_none();
+  struct values all = values_empty();
   if ((kind == IR_ADD || kind == IR_SUB) && sums(kind, a, b, &all))
     return all;
   int32_t second[VALUES_PAIRS], value;
@@ -346,10 +346,10 @@ struct values values_of_operator(enum ir_expr_kind kind, const struct values *a,
                                  const struct values *b) {
   /* With short-circuit evaluation there can be a result even if an operand has none. */
   if (kind == IR_AND || kind == IR_OR || kind == IR_IMPLY)
-    if (values_is_none(b) || values_is_none(a))
+    if (values_is_empty(b) || values_is_empty(a))
       return values_between(0, 1);
-  if (values_is_none(a) || values_is_none(b))
-    return values_none();
+  if (values_is_empty(a) || values_is_empty(b))
+    return values_empty();
   if ((kind >= IR_LT && kind <= IR_NE) || (kind >= IR_AND && kind <= IR_IMPLY))
     return values_between(!may_fail(kind, a, b), may_hold(kind, a, b));
   if (values_count(a) <= VALUES_PAIRS && values_count(b) <= VALUES_PAIRS &&

@@ -16,23 +16,23 @@ struct values { /* empty if low > high */
   uint64_t bit[VALUES_WORDS]; /* bits outside low..high are 0 */
 };
 
-struct values values_none(void);
+struct values values_empty(void);
 struct values values_one(int32_t);
 struct values values_between(int64_t low, int64_t high);
 struct values values_of_type(const struct ir_type *);
 
-static inline bool values_is_none(const struct values *s) {
+static inline bool values_is_empty(const struct values *s) {
   return s->low > s->high;
 }
 
-bool values_have(const struct values *, int32_t);
+bool values_contain(const struct values *, int32_t);
 uint64_t values_count(const struct values *);
 /* Advances *at to the least member above it. Returns false if there is none. */
 bool values_next(const struct values *, int64_t *at);
 
 /* Adds all members of the second set to the first. Returns true if it grew. */
 bool values_unite(struct values *, const struct values *);
-struct values values_both(const struct values *, const struct values *);
+struct values values_intersect(const struct values *, const struct values *);
 /* The members from low to high. */
 struct values values_within(const struct values *, int64_t low, int64_t high);
 
@@ -41,10 +41,10 @@ struct values values_within(const struct values *, int64_t low, int64_t high);
 struct values values_widened(const struct values *);
 
 /* The values after assignment to a variable of this type. */
-struct values values_cut(const struct values *, const struct ir_type *);
-int32_t values_cut_one(int32_t, const struct ir_type *);
+struct values values_truncate(const struct values *, const struct ir_type *);
+int32_t values_truncate_one(int32_t, const struct ir_type *);
 /* The comparison with its operands swapped: IR_LT for IR_GT, and so on. */
-enum ir_expr_kind values_turned(enum ir_expr_kind);
+enum ir_expr_kind values_swap_relation(enum ir_expr_kind);
 /* The members that can satisfy the comparison with some member of `other`, which is not
  * empty. */
 struct values values_related(enum ir_expr_kind, const struct values *,

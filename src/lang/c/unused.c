@@ -8,7 +8,7 @@
 #include <ctype.h>
 #include <string.h>
 
-static bool is_part(char c) {
+static bool is_word_char(char c) {
   return isalnum((unsigned char)c) || c == '_';
 }
 
@@ -16,9 +16,9 @@ static bool is_part(char c) {
 static struct span next_word(const struct source *source, uint32_t *at) {
   const char *text = source->text;
   uint32_t begin = *at, end;
-  while (begin < source->length && !is_part(text[begin]))
+  while (begin < source->length && !is_word_char(text[begin]))
     begin++;
-  for (end = begin; end < source->length && is_part(text[end]);)
+  for (end = begin; end < source->length && is_word_char(text[end]);)
     end++;
   *at = end;
   return (struct span){source, begin, end};

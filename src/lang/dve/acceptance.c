@@ -27,7 +27,7 @@ static struct ir_expr *at_any(struct dve_lower *l, struct ir_process *p, const b
 
 /* ---- Büchi acceptance ---- */
 
-static struct ir_expr *accepting(struct dve_lower *l) {
+static struct ir_expr *at_accepting(struct dve_lower *l) {
   struct ir_expr *any = NULL;
   for (uint32_t i = 0; i < l->model->n_processes; i++) {
     struct ir_process *p = l->model->process[i];
@@ -58,8 +58,8 @@ static void add_edge(struct acceptances *a, struct buchi_edge e) {
 
 /* Adds one atom and self-loop for all locations with the same marks as location `at`, unless an
  * earlier one of them has done so. */
-static void add_alike(struct acceptances *a, struct ir_process *p, uint32_t state, uint32_t at,
-                      uint64_t here) {
+static void add_location_class(struct acceptances *a, struct ir_process *p, uint32_t state,
+                               uint32_t at, uint64_t here) {
   const uint64_t *marks = a->condition.marks;
   bool *alike = ARENA_ARRAY(a->l->arena, p->n_locations, bool);
   for (uint32_t k = 0; k < p->n_locations; k++) {
@@ -98,15 +98,15 @@ static void add_process(struct acceptances *a, struct ir_process *p,
     a->why = "acceptance of too many sets";
   add_edge(a, (struct buchi_edge){.from = 0, .to = state, .label = label_true});
   for (uint32_t k = 0; k < p->n_locations && a->why == NULL; k++)
-    add_alike(a, p, state, k, here);
+    add_location_class(a, p, state, k, here);
 }
 
-static const char *of_every_kind(struct dve_lower *l, const struct dve_file *file) {
+static const char *add_general_claim(struct dve_lower *l, const struct dve_file *file) {
   struct acceptances a = {.l = l, .first = l->model->atoms.n, .n_states = 1};
   struct claim claim = {.kind = CLAIM_ACCEPTANCE,
                         .name = "acceptance",
-                        .what = "states that a process accepts",
-                        .stutters = true,
+                        .description = "states that a process accepts",
+                        .stutter_invariant = true,
                         .first_atom = a.first};
   for (uint32_t i = 0; i < l->model->n_processes && a.why == NULL; i++) {
     const struct dve_process *declared = file->processes.at[i];
@@ -119,7 +119,7 @@ static const char *of_every_kind(struct dve_lower *l, const struct dve_file *fil
   const struct buchi *b = remove_fin(l->arena, a.n_states, 0, &a.edges, &a.any);
   if (b == NULL)
     return "acceptance of too many sets for its size";
-  ltl_claim_take(b, &claim);
+  ltl_claim_from_buchi(b, &claim);
   claim.n_atoms = a.n_atoms;
   *ARENA_PUSH(l->arena, &l->model->claims) = claim;
   return NULL;
@@ -129,8 +129,8 @@ const char *dve_lower_acceptance(struct dve_lower *l, const struct dve_file *fil
   for (uint32_t i = 0; i < l->model->n_processes; i++)
     if (!l->model->process[i]->is_property &&
         file->processes.at[i]->acceptance.kind != DVE_ACCEPTS_BUCHI)
-      return of_every_kind(l, file);
-  struct ir_expr *condition = accepting(l);
+      return add_general_claim(l, file);
+  struct ir_expr *condition = at_accepting(l);
   if (condition != NULL)
     ir_add_acceptance(l->model, "an accepting state", condition->span, condition);
   return NULL;

@@ -66,7 +66,7 @@ static bool cube_of(struct property *p, struct ir_expr *condition, struct claim_
   if (atom >= LTL_ATOMS)
     p->why = "more than 64 conditions";
   else
-    cube->yes = UINT64_C(1) << atom;
+    cube->positive = UINT64_C(1) << atom;
   return true;
 }
 
@@ -107,7 +107,7 @@ static void push_failure(struct property *p, uint32_t state, struct span asserti
   *ARENA_PUSH(p->l->arena, &p->faults) =
       (struct ts_fault){.message = arena_printf(p->l->arena, "%s.%s", p->process->name,
                                                 source_squeeze(p->l->arena, assertion, 200)),
-                        .place = ir_place(assertion)};
+                        .position = ir_position(assertion)};
   push_edge(
       p,
       (struct claim_edge){.from = state, .to = p->process->n_locations, .fault = p->faults.n},
@@ -117,8 +117,8 @@ static void push_failure(struct property *p, uint32_t state, struct span asserti
 /* Sets *hold to the letters that satisfy all assertions of a location, or returns false if one
  * always fails. Only the first copy gets edges for failures, because any run that reaches one
  * does so there too. */
-static bool assertions(struct property *p, bool is_first, uint32_t state, uint32_t location,
-                       struct claim_cube *hold) {
+static bool add_assertions(struct property *p, bool is_first, uint32_t state, uint32_t location,
+                           struct claim_cube *hold) {
   const struct dve_assertions *list = &p->declared->assertions;
   *hold = (struct claim_cube){0, 0};
   for (uint32_t i = 0; i < list->n; i++) {
@@ -126,14 +126,14 @@ static bool assertions(struct property *p, bool is_first, uint32_t state, uint32
       continue;
     struct ir_expr *condition = p->l->asserted[i];
     struct claim_cube cube, fails = *hold;
-    const bool may = cube_of(p, condition, &cube);
-    if (may && cube.yes == 0)
+    const bool satisfiable = cube_of(p, condition, &cube);
+    if (satisfiable && cube.positive == 0)
       continue;
-    fails.no |= cube.yes;
+    fails.negative |= cube.positive;
     if (is_first)
       push_failure(p, state, list->at[i].span, fails);
-    hold->yes |= cube.yes;
-    if (!may)
+    hold->positive |= cube.positive;
+    if (!satisfiable)
       return false;
   }
   return true;
@@ -164,15 +164,15 @@ static void add_steps(struct property *p, const struct copy *own, uint32_t level
 static void add_edges(struct property *p, const struct copy *own, uint32_t level,
                       uint32_t location) {
   struct claim_cube hold;
-  if (!assertions(p, own == p->copies.at, state_of(p, own->first_level + level, location),
-                  location, &hold))
+  if (!add_assertions(p, own == p->copies.at, state_of(p, own->first_level + level, location),
+                      location, &hold))
     return;
   for (uint32_t i = 0; i < p->process->n_edges; i++) {
     const struct ir_edge *e = &p->process->edge[i];
     struct claim_cube cube;
     if (e->from != location || !cube_of(p, e->guard, &cube))
       continue;
-    cube.yes |= hold.yes;
+    cube.positive |= hold.positive;
     if (e->n_effects > 0)
       *ARENA_PUSH(p->l->arena, &p->l->model->changes) =
           (struct ir_change){e->n_effects, e->effect};
@@ -204,29 +204,29 @@ static void move_variables(struct property *p) {
  * (ts/product/claim_steps.c). Neither can occur here. */
 static void add_limits(struct property *p) {
   const struct ts_fault limit = {.message = "a step of the property has too many ways",
-                                 .place = ir_place(p->process->span)};
+                                 .position = ir_position(p->process->span)};
   for (int i = 0; i < 2; i++)
     *ARENA_PUSH(p->l->arena, &p->faults) = limit;
 }
 
-static void take(struct property *p, struct claim *claim) {
+static void translate_directly(struct property *p, struct claim *claim) {
   make_copies(p);
-  const uint32_t nowhere = p->process->n_locations, n = (nowhere + 1) * p->n_levels;
+  const uint32_t sink_state = p->process->n_locations, n = (sink_state + 1) * p->n_levels;
   uint32_t *first = ARENA_ARRAY(p->l->arena, n + (size_t)1, uint32_t);
-  const bool varies = p->process->n_variables > 0;
+  const bool has_variables = p->process->n_variables > 0;
   move_variables(p);
   for (uint32_t c = 0; c < p->copies.n; c++)
     for (uint32_t level = 0; level < p->copies.at[c].n_levels; level++)
-      for (uint32_t s = 0; s <= nowhere && p->why == NULL; s++) {
+      for (uint32_t s = 0; s <= sink_state && p->why == NULL; s++) {
         first[state_of(p, p->copies.at[c].first_level + level, s)] = p->edges.n;
-        if (s != nowhere)
+        if (s != sink_state)
           add_edges(p, &p->copies.at[c], level, s);
       }
   first[n] = p->edges.n;
-  if (varies)
+  if (has_variables)
     add_limits(p);
   claim->n_states = n;
-  claim->n_stops = varies ? n : 0;
+  claim->first_transient = has_variables ? n : 0;
   claim->initial = p->process->initial;
   claim->n_marks = 1;
   claim->edge = p->edges.at;
@@ -249,8 +249,9 @@ static void simplify(struct property *p, struct claim *claim) {
         .from = e->from,
         .to = e->to,
         .marks = p->condition.marks[e->from],
-        .label = cube.yes == 0 ? label_true
-                               : label_of_cube(p->l->arena, (struct label_cube){cube.yes, 0})};
+        .label = cube.positive == 0
+                     ? label_true
+                     : label_of_cube(p->l->arena, (struct label_cube){cube.positive, 0})};
   }
   if (p->why != NULL)
     return;
@@ -259,7 +260,7 @@ static void simplify(struct property *p, struct claim *claim) {
   if (b == NULL)
     p->why = "acceptance of too many sets for its size";
   else
-    ltl_claim_take(b, claim);
+    ltl_claim_from_buchi(b, claim);
 }
 
 const char *dve_lower_claim(struct dve_lower *l, struct ir_process *process,
@@ -268,12 +269,12 @@ const char *dve_lower_claim(struct dve_lower *l, struct ir_process *process,
       .l = l, .declared = declared, .process = process, .first = l->model->atoms.n};
   struct claim claim = {.kind = CLAIM_FORMULA,
                         .name = process->name,
-                        .what = arena_printf(l->arena, "property %s", process->name),
-                        .place = ir_place(declared->name),
+                        .description = arena_printf(l->arena, "property %s", process->name),
+                        .position = ir_position(declared->name),
                         .first_atom = p.first};
   p.why = dve_condition_of(l, process, declared, &p.condition);
   if (p.why == NULL && (process->n_variables > 0 || declared->assertions.n > 0))
-    take(&p, &claim);
+    translate_directly(&p, &claim);
   else if (p.why == NULL)
     simplify(&p, &claim);
   claim.n_atoms = l->model->atoms.n - p.first;

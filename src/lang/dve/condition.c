@@ -52,21 +52,21 @@ static void add_or(struct conditions *s, struct acceptance *to, uint64_t inf, ui
     s->why = "acceptance of too many sets";
 }
 
-static void all_sets(struct conditions *s, uint32_t n) {
+static void build_buchi(struct conditions *s, uint32_t n) {
   uint64_t inf = 0;
   for (uint32_t k = 0; k < n; k++)
     inf |= mark_set(s, k);
   add_or(s, &s->c->accepted, inf, 0);
 }
 
-static void some_pair(struct conditions *s) {
+static void build_rabin(struct conditions *s) {
   for (uint32_t k = 0; k < s->a->sets.n; k += 2) {
     const uint64_t inf = mark_set(s, k);
     add_or(s, &s->c->accepted, inf, mark_set(s, k + 1));
   }
 }
 
-static void all_pairs(struct conditions *s) {
+static void build_streett(struct conditions *s) {
   add_or(s, &s->c->accepted, 0, 0);
   for (uint32_t k = 0; k < s->a->sets.n && s->why == NULL; k += 2) {
     struct acceptance pair = {0};
@@ -79,7 +79,7 @@ static void all_pairs(struct conditions *s) {
 
 /* For each set, every member has its own mark, which must recur. All other locations share one,
  * which must not. */
-static void just_a_set(struct conditions *s) {
+static void build_muller(struct conditions *s) {
   const uint32_t n = s->process->n_locations;
   uint64_t *own = ARENA_ARRAY(s->l->arena, n, uint64_t);
   bool *inside = ARENA_ARRAY(s->l->arena, n, bool);
@@ -121,21 +121,21 @@ const char *dve_condition_of(struct dve_lower *l, const struct ir_process *proce
   c->accepted = (struct acceptance){0};
   switch (s.a->kind) {
   case DVE_ACCEPTS_BUCHI:
-    all_sets(&s, 1);
+    build_buchi(&s, 1);
     break;
   case DVE_ACCEPTS_GENBUCHI:
-    all_sets(&s, s.a->sets.n);
+    build_buchi(&s, s.a->sets.n);
     break;
   case DVE_ACCEPTS_RABIN:
     warn_of_pairs(&s);
-    some_pair(&s);
+    build_rabin(&s);
     break;
   case DVE_ACCEPTS_STREETT:
     warn_of_pairs(&s);
-    all_pairs(&s);
+    build_streett(&s);
     break;
   case DVE_ACCEPTS_MULLER:
-    just_a_set(&s);
+    build_muller(&s);
     break;
   }
   return s.why;

@@ -13,7 +13,7 @@ struct record {
   uint32_t channel, variable, element; /* variable: the offset of its declaration */
   uint32_t process;
   enum ir_sync side;
-  const struct ir_variable *what;
+  const struct ir_variable *target;
   struct span span;
 };
 
@@ -34,7 +34,7 @@ static int compare_records(const void *va, const void *vb) {
   return 0;
 }
 
-static bool is_same_place(const struct record *a, const struct record *b) {
+static bool is_same_target(const struct record *a, const struct record *b) {
   return a->channel == b->channel && a->variable == b->variable && a->element == b->element;
 }
 
@@ -53,7 +53,7 @@ static void collect_target(struct dve_lower *l, const struct ir_expr *target, ui
                                                    .element = element,
                                                    .process = process,
                                                    .side = edge->sync,
-                                                   .what = target->variable,
+                                                   .target = target->variable,
                                                    .span = target->span};
 }
 
@@ -91,7 +91,7 @@ static void warn(struct dve_lower *l, const struct record *sender,
                  const struct record *receiver) {
   diag_warning(l->diag, sender->span,
                "both partners of a handshake on '%s' may assign '%s'; the sender's value stays",
-               l->model->channel[sender->channel]->name, sender->what->name);
+               l->model->channel[sender->channel]->name, sender->target->name);
   diag_add(l->diag, DIAG_NOTE, receiver->span, "the receiver assigns it here");
 }
 
@@ -106,7 +106,7 @@ void dve_check_handshakes(struct dve_lower *l) {
   for (uint32_t begin = 0, end; begin < records.n; begin = end) {
     const struct record *sender, *receiver;
     for (end = begin + 1; end < records.n; end++)
-      if (!is_same_place(&records.at[begin], &records.at[end]))
+      if (!is_same_target(&records.at[begin], &records.at[end]))
         break;
     if (find_pair(&records.at[begin], end - begin, &sender, &receiver))
       warn(l, sender, receiver);

@@ -27,7 +27,7 @@ static const struct spelling keywords[] = {
 };
 
 /* Longer spellings precede their prefixes. */
-static const struct spelling signs[] = {
+static const struct spelling punctuation[] = {
     {"->", DVE_ARROW},      {"=>", DVE_WIDE_ARROW}, {"==", DVE_EQ},
     {"!=", DVE_NE},         {"<=", DVE_LE},         {">=", DVE_GE},
     {"<<", DVE_SHL},        {">>", DVE_SHR},        {"&&", DVE_AND_SIGN},
@@ -164,11 +164,11 @@ static struct dve_token lex_number(struct dve_lexer *x) {
   return token;
 }
 
-static const struct spelling *find_sign(const struct dve_lexer *x) {
-  for (size_t i = 0; i < COUNT(signs); i++) {
-    const char *text = signs[i].text;
+static const struct spelling *find_punctuation(const struct dve_lexer *x) {
+  for (size_t i = 0; i < COUNT(punctuation); i++) {
+    const char *text = punctuation[i].text;
     if (peek(x, 0) == text[0] && (text[1] == '\0' || peek(x, 1) == text[1]))
-      return &signs[i];
+      return &punctuation[i];
   }
   return NULL;
 }
@@ -178,7 +178,7 @@ static struct dve_token lex_stray(struct dve_lexer *x) {
   uint32_t begin = x->at;
   while (x->at < x->source->length) {
     char c = peek(x, 0);
-    if (is_space(c) || is_name_part(c) || find_sign(x) != NULL)
+    if (is_space(c) || is_name_part(c) || find_punctuation(x) != NULL)
       break;
     x->at++;
   }
@@ -204,7 +204,7 @@ struct dve_token dve_lex(struct dve_lexer *x) {
     return lex_word(x);
   if (is_digit(c))
     return lex_number(x);
-  const struct spelling *sign = find_sign(x);
+  const struct spelling *sign = find_punctuation(x);
   if (sign == NULL)
     return lex_stray(x);
   uint32_t begin = x->at;
@@ -226,8 +226,8 @@ const char *dve_token_name(enum dve_token_kind kind) {
   for (size_t i = 0; i < COUNT(keywords); i++)
     if (keywords[i].kind == kind)
       return keywords[i].text;
-  for (size_t i = 0; i < COUNT(signs); i++)
-    if (signs[i].kind == kind)
-      return signs[i].text;
+  for (size_t i = 0; i < COUNT(punctuation); i++)
+    if (punctuation[i].kind == kind)
+      return punctuation[i].text;
   return "?";
 }

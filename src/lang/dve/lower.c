@@ -35,8 +35,8 @@ static void lower_processes(struct dve_lower *l, const struct dve_file *file) {
 
 /* Adds the claim of a property process. Returns NULL, or its entry for the list of unchecked
  * properties. */
-static const char *claim_of(struct dve_lower *l, struct ir_process *p,
-                            const struct dve_process *d) {
+static const char *lower_property(struct dve_lower *l, struct ir_process *p,
+                                  const struct dve_process *d) {
   const char *why = dve_lower_claim(l, p, d);
   return why == NULL ? NULL : arena_printf(l->arena, "property %s (%s)", p->name, why);
 }
@@ -49,7 +49,7 @@ static void lower_claims(struct dve_lower *l, const struct dve_file *file, bool 
   for (uint32_t i = 0; i < model->n_processes; i++) {
     const char *text = NULL;
     if (model->process[i]->is_property)
-      text = claim_of(l, model->process[i], file->processes.at[i]);
+      text = lower_property(l, model->process[i], file->processes.at[i]);
     if (text != NULL)
       model->unchecked[model->n_unchecked++] = text;
   }
@@ -73,7 +73,7 @@ static void warn_of_syncs(struct dve_lower *l, const struct dve_file *file) {
   }
 }
 
-static void check_size(struct dve_lower *l) {
+static void check_has_process(struct dve_lower *l) {
   for (uint32_t i = 0; i < l->model->n_processes; i++)
     if (!l->model->process[i]->is_property)
       return;
@@ -100,7 +100,7 @@ struct ir_model *dve_lower_file(struct arena *arena, struct diag *diag,
   model->global = dve_lower_variables(&l, &file->variables, NULL, &model->n_globals);
   dve_lower_channels(&l, &file->channels);
   lower_processes(&l, file);
-  check_size(&l);
+  check_has_process(&l);
   model->property = l.properties.at;
   model->n_properties = l.properties.n;
   if (diag_errors(diag) > errors)

@@ -27,11 +27,11 @@ struct dve_lower {
   struct dve_names *names;
   const struct dve_channels *channels; /* their syntax, in the order of model->channel */
   const struct ir_process *scope;      /* the process being lowered; NULL: top level */
-  uint32_t here;     /* the location in which the current expression is evaluated */
+  uint32_t location; /* the location in which the current expression is evaluated */
   bool initialising; /* variables stand for their initial values */
   bool failed;
-  bool bare_array; /* the warning about an array without an index was given */
-  bool is_inside;  /* the current expression is an operand or index */
+  bool warned_bare_array; /* the warning about an array without an index was given */
+  bool in_operand;        /* the current expression is an operand or index */
   struct ir_expr *leaf[1u << DVE_LEAVES_BITS]; /* a cache of shareable leaves */
   struct dve_properties properties;
   struct ir_expr **asserted; /* conditions of the property process's assertions, in order */
@@ -42,12 +42,12 @@ struct dve_lower {
 #define DVE_LOWER_ERROR(l, span, ...)                                                          \
   ((l)->failed ? false : ((l)->failed = true, diag_error((l)->diag, (span), __VA_ARGS__), true))
 
-static inline int dve_width(struct span name) {
+static inline int dve_name_length(struct span name) {
   return (int)(name.end - name.begin);
 }
 
 /* The two arguments that print a span with "%.*s". */
-#define DVE_NAME(span) dve_width(span), (span).source->text + (span).begin
+#define DVE_NAME(span) dve_name_length(span), (span).source->text + (span).begin
 
 /* Adds "did you mean" to the last error if a name is close. */
 void dve_suggest(struct dve_lower *, unsigned kinds, const struct ir_process *scope,

@@ -49,7 +49,7 @@ bool dve_declare(struct dve_lower *l, const struct dve_symbol *s) {
   return false;
 }
 
-static int32_t cut(const struct ir_type *type, int32_t value) {
+static int32_t truncate_to(const struct ir_type *type, int32_t value) {
   return type == &byte_type ? (uint8_t)value : (int16_t)value;
 }
 
@@ -74,7 +74,7 @@ static bool lower_initial_value(struct dve_lower *l, const struct dve_expr *e,
   int32_t given;
   if (!dve_lower_constant(l, e, "an initial value", &given))
     return false;
-  *value = cut(type, given);
+  *value = truncate_to(type, given);
   if (*value != given)
     diag_warning(l->diag, e->span, "%d does not fit in %s: it is truncated to %d", given,
                  type->name, *value);

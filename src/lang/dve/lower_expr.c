@@ -22,7 +22,7 @@ static struct ir_expr *leaf(struct dve_lower *l, struct ir_variable *v, int32_t 
                             struct span span) {
   const enum ir_expr_kind kind = v == NULL ? IR_CONST : IR_VARIABLE;
   struct ir_expr **shared = shared_leaf(l, v, value), *e = *shared;
-  if (l->is_inside && e != NULL && e->kind == kind &&
+  if (l->in_operand && e != NULL && e->kind == kind &&
       (v == NULL ? e->value == value : e->variable == v))
     return e;
   e = new_expr(l, kind, span);
@@ -30,7 +30,7 @@ static struct ir_expr *leaf(struct dve_lower *l, struct ir_variable *v, int32_t 
     e->value = value;
   else
     e->variable = v;
-  if (l->is_inside)
+  if (l->in_operand)
     *shared = e;
   return e;
 }
@@ -40,11 +40,11 @@ static struct ir_expr *constant(struct dve_lower *l, int32_t value, struct span 
 }
 
 /* Lowers an operand or index, whose leaves may be shared. */
-static struct ir_expr *lower_inside(struct dve_lower *l, const struct dve_expr *e) {
-  const bool before = l->is_inside;
-  l->is_inside = true;
+static struct ir_expr *lower_operand(struct dve_lower *l, const struct dve_expr *e) {
+  const bool before = l->in_operand;
+  l->in_operand = true;
   struct ir_expr *lowered = dve_lower_expr(l, e);
-  l->is_inside = before;
+  l->in_operand = before;
   return lowered;
 }
 
@@ -59,7 +59,7 @@ void dve_suggest(struct dve_lower *l, unsigned kinds, const struct ir_process *s
 
 /* ---- variables ---- */
 
-static bool is_inside(const struct ir_variable *v, int32_t index) {
+static bool is_valid_index(const struct ir_variable *v, int32_t index) {
   return index >= 0 && (uint32_t)index < v->length;
 }
 
@@ -69,11 +69,11 @@ static int32_t initial_value(const struct ir_variable *v, int32_t index) {
 
 static struct ir_expr *lower_element(struct dve_lower *l, const struct dve_expr *e,
                                      struct ir_variable *v) {
-  struct ir_expr *index = e->a == NULL ? constant(l, 0, e->span) : lower_inside(l, e->a);
+  struct ir_expr *index = e->a == NULL ? constant(l, 0, e->span) : lower_operand(l, e->a);
   if (index == NULL)
     return NULL;
   bool known = index->kind == IR_CONST;
-  if (known && !is_inside(v, index->value))
+  if (known && !is_valid_index(v, index->value))
     diag_warning(l->diag, e->a == NULL ? e->span : e->a->span,
                  "'%s' has the elements 0 to %u, and none with index %d", v->name,
                  v->length - 1, index->value);
@@ -89,10 +89,10 @@ static struct ir_expr *lower_element(struct dve_lower *l, const struct dve_expr 
  * this. The warning is given only once. */
 static void warn_of_bare_array(struct dve_lower *l, const struct dve_expr *e,
                                const struct ir_variable *v) {
-  if (!l->bare_array)
+  if (!l->warned_bare_array)
     diag_warning(l->diag, e->span, "'%s' is an array: without an index it is its element 0",
                  v->name);
-  l->bare_array = true;
+  l->warned_bare_array = true;
 }
 
 /* Lowers the reference e to variable v, with or without an index. */
@@ -184,7 +184,7 @@ static struct ir_expr *lower_location(struct dve_lower *l, const struct dve_expr
   const bool is_known = s->process->is_property;
   struct ir_expr *at = new_expr(l, is_known ? IR_CONST : IR_AT, e->span);
   if (is_known) {
-    at->value = s->location == l->here;
+    at->value = s->location == l->location;
   } else {
     at->process = s->process;
     at->location = s->location;
@@ -224,7 +224,7 @@ static struct ir_expr *lower_foreign(struct dve_lower *l, const struct dve_expr 
 
 /* True if the left operand is a constant that short-circuits `op`. *value is then the
  * result. */
-static bool decides(enum ir_expr_kind op, const struct ir_expr *a, int32_t *value) {
+static bool short_circuits(enum ir_expr_kind op, const struct ir_expr *a, int32_t *value) {
   if (a->kind != IR_CONST)
     return false;
   *value = op != IR_AND;
@@ -236,7 +236,7 @@ struct ir_expr *dve_lower_binary(struct dve_lower *l, enum ir_expr_kind op,
                                  struct ir_expr *left, struct ir_expr *right,
                                  struct span span) {
   int32_t value;
-  if (decides(op, left, &value))
+  if (short_circuits(op, left, &value))
     return constant(l, value, span);
   if (left->kind == IR_CONST && right->kind == IR_CONST &&
       ir_fold(op, left->value, right->value, &value))
@@ -254,7 +254,7 @@ struct ir_expr *dve_lower_binary(struct dve_lower *l, enum ir_expr_kind op,
 }
 
 static struct ir_expr *lower_unary(struct dve_lower *l, const struct dve_expr *e) {
-  struct ir_expr *a = lower_inside(l, e->a);
+  struct ir_expr *a = lower_operand(l, e->a);
   if (a == NULL)
     return NULL;
   int32_t value;
@@ -271,7 +271,7 @@ static struct ir_expr *lower_chain(struct dve_lower *l, const struct dve_expr *e
                                    uint32_t begin, uint32_t end) {
   struct dve_expr *const *item = e->items.at;
   if (end - begin == 1)
-    return e->items.n == 1 ? dve_lower_expr(l, item[begin]) : lower_inside(l, item[begin]);
+    return e->items.n == 1 ? dve_lower_expr(l, item[begin]) : lower_operand(l, item[begin]);
   uint32_t middle = begin + (end - begin) / 2;
   struct ir_expr *left = lower_chain(l, e, begin, middle);
   struct ir_expr *right = left == NULL ? NULL : lower_chain(l, e, middle, end);
@@ -296,8 +296,8 @@ struct ir_expr *dve_lower_expr(struct dve_lower *l, const struct dve_expr *e) {
   case DVE_FORM_BINARY:
     break;
   }
-  struct ir_expr *a = lower_inside(l, e->a);
-  struct ir_expr *b = a == NULL ? NULL : lower_inside(l, e->b);
+  struct ir_expr *a = lower_operand(l, e->a);
+  struct ir_expr *b = a == NULL ? NULL : lower_operand(l, e->b);
   return b == NULL ? NULL : dve_lower_binary(l, e->op, a, b, e->span);
 }
 

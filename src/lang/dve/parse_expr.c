@@ -74,7 +74,7 @@ static bool parse_index(struct dve_parser *p, struct dve_expr *e, uint32_t begin
 }
 
 /* reference = name index | name "." name index | name "->" name index */
-struct dve_expr *dve_parse_place(struct dve_parser *p) {
+struct dve_expr *dve_parse_reference(struct dve_parser *p) {
   uint32_t begin = p->token.begin;
   struct span first;
   if (!dve_expect_name(p, "the name of a variable", &first))
@@ -114,7 +114,7 @@ static struct dve_expr *parse_parentheses(struct dve_parser *p) {
   p->depth--;
   if (e == NULL || !dve_expect(p, DVE_CLOSE, "to close '('"))
     return NULL;
-  e->closed = true;
+  e->parenthesised = true;
   e->span = dve_span_from(p, begin);
   return e;
 }
@@ -129,7 +129,7 @@ static struct dve_expr *parse_primary(struct dve_parser *p) {
   case DVE_FALSE:
     return parse_constant(p, 0);
   case DVE_ID:
-    return dve_parse_place(p);
+    return dve_parse_reference(p);
   case DVE_OPEN:
     return parse_parentheses(p);
   default:
@@ -174,17 +174,17 @@ static struct dve_expr *parse_unary(struct dve_parser *p) {
 static struct dve_expr *join_chain(struct dve_parser *p, enum ir_expr_kind op,
                                    struct dve_expr *left, struct dve_expr *right) {
   struct dve_expr *e = left;
-  if (left->form != DVE_FORM_CHAIN || left->op != op || left->closed) {
+  if (left->form != DVE_FORM_CHAIN || left->op != op || left->parenthesised) {
     e = new_expr(p, DVE_FORM_CHAIN, left->span.begin);
     e->op = (uint8_t)op;
-    e->highest = left->height;
+    e->item_height = left->height;
     *ARENA_PUSH(p->arena, &e->items) = left;
   }
   *ARENA_PUSH(p->arena, &e->items) = right;
-  if (right->height > e->highest)
-    e->highest = right->height;
+  if (right->height > e->item_height)
+    e->item_height = right->height;
   /* A chain is lowered to a balanced tree, which adds the logarithm of its length. */
-  e->height = e->highest;
+  e->height = e->item_height;
   for (uint32_t n = e->items.n - 1; n > 0; n >>= 1)
     e->height++;
   e->span = dve_span_from(p, left->span.begin);

@@ -63,7 +63,7 @@ static bool is_operator(const struct dve_parser *p) {
 }
 
 /* Reports the token that stands where an assignment needs '=', with a hint. Returns false. */
-static bool no_assignment(struct dve_parser *p) {
+static bool report_missing_assign(struct dve_parser *p) {
   bool is_colon = dve_at(p, DVE_COLON);
   bool is_equal = dve_at(p, DVE_EQ);
   bool silent = p->panic;
@@ -81,11 +81,11 @@ static bool no_assignment(struct dve_parser *p) {
 static bool parse_assignment(struct dve_parser *p, struct dve_assignments *list) {
   uint32_t begin = p->token.begin;
   struct dve_assignment a = {0};
-  a.target = dve_parse_place(p);
+  a.target = dve_parse_reference(p);
   if (a.target == NULL)
     return false;
   if (!dve_take(p, DVE_ASSIGN))
-    return no_assignment(p);
+    return report_missing_assign(p);
   a.value = dve_parse_expr(p);
   if (a.value == NULL)
     return false;
@@ -106,32 +106,32 @@ static bool parse_effect(struct dve_parser *p, struct dve_transition *t) {
 static bool parse_part(struct dve_parser *p, struct dve_transition *t) {
   uint32_t begin = p->token.begin;
   struct span keyword = dve_token_span(p);
-  bool again = false;
-  bool fine;
+  bool repeated = false;
+  bool ok;
   switch (p->token.kind) {
   case DVE_GUARD:
-    again = t->guard.n > 0;
+    repeated = t->guard.n > 0;
     dve_advance(p);
-    fine = parse_guard(p, t);
+    ok = parse_guard(p, t);
     break;
   case DVE_SYNC:
-    again = t->sync != IR_NO_SYNC;
+    repeated = t->sync != IR_NO_SYNC;
     dve_advance(p);
-    fine = parse_sync(p, t, begin);
+    ok = parse_sync(p, t, begin);
     break;
   case DVE_EFFECT:
-    again = t->effects.n > 0;
+    repeated = t->effects.n > 0;
     dve_advance(p);
-    fine = parse_effect(p, t);
+    ok = parse_effect(p, t);
     break;
   default:
     return dve_unexpected(p, "'guard', 'sync', 'effect' or '}'");
   }
-  if (fine && again) {
+  if (ok && repeated) {
     (void)DVE_PARSE_ERROR(p, keyword, "a transition has one part of each kind");
     p->panic = false;
   }
-  return fine;
+  return ok;
 }
 
 /* body = "{" [guard] [sync] [effect] "}", with the parts in any order

@@ -53,18 +53,19 @@ struct span dve_span_from(const struct dve_parser *p, uint32_t begin) {
 }
 
 /* Reports that `wanted` was expected at `position`, and returns false. */
-static bool report_missing(struct dve_parser *p, struct span place, const char *wanted) {
-  if (dve_at(p, DVE_BAD) || (dve_at(p, DVE_END) && (p->lexer.open_comment || p->ended))) {
+static bool report_missing(struct dve_parser *p, struct span position, const char *wanted) {
+  if (dve_at(p, DVE_BAD) ||
+      (dve_at(p, DVE_END) && (p->lexer.open_comment || p->end_reported))) {
     p->panic = true;
     return false;
   }
-  p->ended = dve_at(p, DVE_END);
+  p->end_reported = dve_at(p, DVE_END);
   struct span span = dve_token_span(p);
   uint32_t length = span.end - span.begin;
   if (dve_at(p, DVE_END))
     (void)DVE_PARSE_ERROR(p, last_end_of(p), "expected %s, but the text ends here", wanted);
   else
-    (void)DVE_PARSE_ERROR(p, place, "expected %s, but found '%.*s'", wanted,
+    (void)DVE_PARSE_ERROR(p, position, "expected %s, but found '%.*s'", wanted,
                           (int)(length < 40 ? length : 40), span.source->text + span.begin);
   return false;
 }
@@ -75,7 +76,7 @@ bool dve_unexpected(struct dve_parser *p, const char *wanted) {
 
 /* Where to report a missing token: at the lookahead, or after the previous token if a line
  * break lies between. */
-static struct span missing_place(const struct dve_parser *p) {
+static struct span missing_position(const struct dve_parser *p) {
   struct span here = dve_token_span(p);
   for (uint32_t i = p->last_end; i < here.begin; i++)
     if (here.source->text[i] == '\n')
@@ -87,7 +88,7 @@ bool dve_expect(struct dve_parser *p, enum dve_token_kind kind, const char *wher
   if (dve_take(p, kind))
     return true;
   if (!p->panic)
-    report_missing(p, missing_place(p),
+    report_missing(p, missing_position(p),
                    arena_printf(p->arena, "'%s' %s", dve_token_name(kind), where));
   return false;
 }

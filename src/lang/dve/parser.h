@@ -19,7 +19,7 @@ struct dve_parser {
   uint32_t depth;         /* nesting of the current expression */
   uint32_t braces;        /* unclosed list braces in the current statement */
   bool panic;
-  bool ended; /* a premature end of the text has been reported */
+  bool end_reported; /* a premature end of the text has been reported */
 };
 
 void dve_parser_start(struct dve_parser *, struct arena *, struct diag *,
@@ -65,7 +65,7 @@ bool dve_at_section(const struct dve_parser *); /* a section's keyword is next *
 /* Returns NULL after reporting an error. */
 struct dve_expr *dve_parse_expr(struct dve_parser *);
 /* Parses x, P.x or P->x, with an optional index. */
-struct dve_expr *dve_parse_place(struct dve_parser *);
+struct dve_expr *dve_parse_reference(struct dve_parser *);
 /* Parses expr {"," expr} and appends to the list. */
 bool dve_parse_exprs(struct dve_parser *, struct dve_exprs *);
 

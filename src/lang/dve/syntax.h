@@ -53,11 +53,11 @@ struct dve_range {
 
 /* Large models consist mostly of expressions, so members of different forms share a union. */
 struct dve_expr {
-  uint8_t form;     /* enum dve_form */
-  uint8_t op;       /* enum ir_expr_kind */
-  bool closed;      /* a chain in parentheses is not extended */
-  uint16_t height;  /* roughly that of the tree that it is lowered to */
-  uint16_t highest; /* CHAIN: the greatest height of an item */
+  uint8_t form;         /* enum dve_form */
+  uint8_t op;           /* enum ir_expr_kind */
+  bool parenthesised;   /* a chain in parentheses is not extended */
+  uint16_t height;      /* roughly that of the tree that it is lowered to */
+  uint16_t item_height; /* CHAIN: the greatest height of an item */
   struct span span;
   struct dve_expr *a;
   union {

@@ -83,7 +83,7 @@ static struct acceptance_part part_of(struct acceptance_alternative a) {
 
 /* Sets *part to "*part or a", by distribution. Returns false and leaves it unchanged if that
  * takes too many clauses. */
-static bool unite(struct acceptance_part *part, struct acceptance_alternative a) {
+static bool add_to_part(struct acceptance_part *part, struct acceptance_alternative a) {
   struct acceptance_part both = {.fin = part->fin};
   for (uint32_t i = 0; i < part->n; i++)
     for (uint64_t rest = a.inf; rest != 0; rest &= rest - 1) {
@@ -99,7 +99,8 @@ struct acceptance_parts acceptance_parts(struct arena *arena, const struct accep
   struct acceptance_parts parts = {0};
   for (uint32_t i = 0; i < a->n; i++) {
     uint32_t k = 0;
-    while (k < parts.n && (parts.at[k].fin != a->at[i].fin || !unite(&parts.at[k], a->at[i])))
+    while (k < parts.n &&
+           (parts.at[k].fin != a->at[i].fin || !add_to_part(&parts.at[k], a->at[i])))
       k++;
     if (k == parts.n)
       *ARENA_PUSH(arena, &parts) = part_of(a->at[i]);

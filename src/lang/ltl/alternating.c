@@ -41,8 +41,8 @@ static const uint64_t *join(const struct alternating *a, const uint64_t *x, cons
 
 /* True if y subsumes x: it reads x's letters, fulfils x's promises and leaves no more
  * obligations. */
-static bool needless(const struct alternating *a, const struct alternating_move *x,
-                     const struct alternating_move *y) {
+static bool is_subsumed(const struct alternating *a, const struct alternating_move *x,
+                        const struct alternating_move *y) {
   return label_cube_within(x->cube, y->cube) && (x->fulfilled & ~y->fulfilled) == 0 &&
          alternating_subset(a, y->target, x->target);
 }
@@ -53,10 +53,10 @@ static bool add(const struct alternating *a, struct alternating_moves *moves,
                 struct alternating_move move) {
   uint32_t kept = 0;
   for (uint32_t i = 0; i < moves->n; i++)
-    if (needless(a, &move, &moves->at[i]))
+    if (is_subsumed(a, &move, &moves->at[i]))
       return true;
   for (uint32_t i = 0; i < moves->n; i++)
-    if (!needless(a, &moves->at[i], &move))
+    if (!is_subsumed(a, &moves->at[i], &move))
       moves->at[kept++] = moves->at[i];
   moves->n = kept;
   if (moves->n == ALTERNATING_MOVES)
@@ -91,13 +91,13 @@ static const struct alternating_moves *expand(struct build *b, const struct core
 static void set_formula(const struct build *b, const struct core *f, uint64_t *set) {
   if (f->op == CORE_AND)
     for (uint32_t i = 0; i < f->n; i++)
-      bits_set(set, b->index[f->of[i]->id]);
+      bits_set(set, b->index[f->operand[i]->id]);
   else if (f->op != CORE_TRUE)
     bits_set(set, b->index[f->id]);
 }
 
 /* The move of X f: it reads any letter and leads to f. */
-static struct alternating_move later(const struct build *b, const struct core *f) {
+static struct alternating_move next_move(const struct build *b, const struct core *f) {
   uint64_t *set = new_set(b->a);
   set_formula(b, f, set);
   return (struct alternating_move){.target = set};
@@ -117,17 +117,17 @@ static void multiply(struct build *b, const struct alternating_moves *x,
 }
 
 /* True for [] <> g. */
-static bool is_repeated(const struct core *f) {
-  return core_is_always(f) && core_is_eventually(f->of[1]);
+static bool is_always_eventually(const struct core *f) {
+  return core_is_always(f) && core_is_eventually(f->operand[1]);
 }
 
 /* a U b: the moves of b, and those of a combined with a self-loop. */
 static void expand_until(struct build *b, const struct core *f, struct alternating_moves *out) {
-  struct alternating_move self = later(b, f);
+  struct alternating_move self = next_move(b, f);
   const struct alternating_moves again = {.at = &self, .n = 1};
   struct alternating_moves wait;
-  multiply(b, expand(b, f->of[0]), &again, &wait);
-  add_all(b, out, expand(b, f->of[1]));
+  multiply(b, expand(b, f->operand[0]), &again, &wait);
+  add_all(b, out, expand(b, f->operand[1]));
   add_all(b, out, &wait);
 }
 
@@ -135,29 +135,29 @@ static void expand_until(struct build *b, const struct core *f, struct alternati
  * with or without a move of g. */
 static void expand_release(struct build *b, const struct core *f,
                            struct alternating_moves *out) {
-  struct alternating_move self = later(b, f);
+  struct alternating_move self = next_move(b, f);
   struct alternating_moves again = {0};
   add(b->a, &again, self);
-  if (is_repeated(f)) {
-    multiply(b, expand(b, f->of[1]->of[1]), &again, out);
+  if (is_always_eventually(f)) {
+    multiply(b, expand(b, f->operand[1]->operand[1]), &again, out);
     for (uint32_t i = 0; i < out->n; i++)
       out->at[i].fulfilled = 1; /* assign_fulfilled() replaces this by the mark */
     if (!add(b->a, out, self))
       b->failed = true;
     return;
   }
-  add_all(b, &again, expand(b, f->of[0]));
-  multiply(b, expand(b, f->of[1]), &again, out);
+  add_all(b, &again, expand(b, f->operand[0]));
+  multiply(b, expand(b, f->operand[1]), &again, out);
 }
 
 static void expand_many(struct build *b, const struct core *f, struct alternating_moves *out) {
-  add_all(b, out, expand(b, f->of[0]));
+  add_all(b, out, expand(b, f->operand[0]));
   for (uint32_t i = 1; i < f->n && !b->failed; i++) {
     struct alternating_moves product;
     if (f->op == CORE_OR) {
-      add_all(b, out, expand(b, f->of[i]));
+      add_all(b, out, expand(b, f->operand[i]));
     } else {
-      multiply(b, out, expand(b, f->of[i]), &product);
+      multiply(b, out, expand(b, f->operand[i]), &product);
       *out = product;
     }
   }
@@ -165,9 +165,9 @@ static void expand_many(struct build *b, const struct core *f, struct alternatin
 
 /* The moves of f for use in an enclosing formula, where they fulfil no promise. At this stage
  * only the moves of [] <> g have `fulfilled` set. */
-static const struct alternating_moves *plain(struct build *b, const struct core *f,
-                                             const struct alternating_moves *moves) {
-  if (!is_repeated(f))
+static const struct alternating_moves *without_promises(struct build *b, const struct core *f,
+                                                        const struct alternating_moves *moves) {
+  if (!is_always_eventually(f))
     return moves;
   struct alternating_moves *out = ARENA_NEW(b->a->arena, struct alternating_moves);
   for (uint32_t i = 0; i < moves->n; i++) {
@@ -191,7 +191,7 @@ static void expand_state(struct build *b, const struct core *f, struct alternati
     add(b->a, out, move);
     return;
   case CORE_NEXT:
-    add(b->a, out, later(b, f->of[0]));
+    add(b->a, out, next_move(b, f->operand[0]));
     return;
   case CORE_UNTIL:
     expand_until(b, f, out);
@@ -210,7 +210,7 @@ static const struct alternating_moves *expand(struct build *b, const struct core
     b->expanded[b->index[f->id]] = true;
     expand_state(b, f, moves);
   }
-  return plain(b, f, moves);
+  return without_promises(b, f, moves);
 }
 
 /* ---- the automaton ---- */
@@ -220,7 +220,7 @@ static void collect(struct build *b, const struct core *f, const struct core **s
   if (b->index[f->id] != UINT32_MAX)
     return;
   for (uint32_t i = 0; i < f->n; i++)
-    collect(b, f->of[i], state);
+    collect(b, f->operand[i], state);
   b->index[f->id] = b->a->n;
   state[b->a->n++] = f;
 }
@@ -241,7 +241,7 @@ static void find_reach(struct alternating *a) {
 
 /* Puts the mark of state i on the moves that fulfil its promise: for an until, those that leave
  * the state; for [] <> f, those that satisfy f. */
-static void fulfil(struct alternating *a, uint32_t i) {
+static void assign_fulfilled(struct alternating *a, uint32_t i) {
   for (uint32_t k = 0; k < a->moves[i].n; k++) {
     struct alternating_move *move = &a->moves[i].at[k];
     const bool does =
@@ -261,9 +261,10 @@ static bool number_marks(struct alternating *a) {
       used[w] |= a->reach[i][w] | a->initial[w];
   for (uint32_t i = 0; i < a->n; i++) {
     a->mark[i] = ALTERNATING_UNMARKED;
-    if (bits_test(used, i) && (a->state[i]->op == CORE_UNTIL || is_repeated(a->state[i])))
+    if (bits_test(used, i) &&
+        (a->state[i]->op == CORE_UNTIL || is_always_eventually(a->state[i])))
       a->mark[i] = a->n_marks++;
-    fulfil(a, i);
+    assign_fulfilled(a, i);
   }
   return a->n_marks <= ALTERNATING_MARKS;
 }

@@ -28,7 +28,7 @@ static bool same_ends(const struct buchi_edge *x, const struct buchi_edge *y) {
 }
 
 /* Merges sorted edges with the same ends and marks. Returns the new number of edges. */
-static uint32_t unite(struct arena *arena, struct buchi_edge *edge, uint32_t n) {
+static uint32_t merge_parallel(struct arena *arena, struct buchi_edge *edge, uint32_t n) {
   uint32_t kept = 0;
   for (uint32_t i = 0; i < n; i++) {
     struct buchi_edge *last = kept > 0 ? &edge[kept - 1] : NULL;
@@ -67,7 +67,7 @@ struct buchi *buchi_make(const struct buchi *like, uint32_t n_states, uint32_t i
   b->initial = initial;
   if (!is_sorted(edges))
     qsort(edges->at, edges->n, sizeof *edges->at, by_ends);
-  b->n_edges = unite(b->arena, edges->at, edges->n);
+  b->n_edges = merge_parallel(b->arena, edges->at, edges->n);
   b->n_edges = prefer_marks(b->arena, edges->at, b->n_edges);
   b->edge = edges->at;
   for (uint32_t i = 0; i < b->n_edges; i++)

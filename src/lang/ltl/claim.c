@@ -83,7 +83,7 @@ static void add_general(const struct buchi *b, struct claim *claim) {
   struct claim *general = ARENA_NEW(b->arena, struct claim);
   (void)fill(b, general);
   if (general->n_marks > 1)
-    claim->general = general;
+    claim->generalised = general;
 }
 
 bool ltl_claim_make(struct arena *arena, const struct ltl_node *formula, struct claim *claim,
@@ -94,7 +94,7 @@ bool ltl_claim_make(struct arena *arena, const struct ltl_node *formula, struct 
   if (b == NULL)
     return false;
   claim->kind = CLAIM_FORMULA;
-  claim->stutters = stutter_is_obvious(formula);
+  claim->stutter_invariant = stutter_is_obvious(formula);
   const bool weak = fill(b, claim);
   const struct translate_options more = {
       .negated = true, .steps = TRANSLATE_ALL, .acceptance = TRANSLATE_GENERALISED};
@@ -103,7 +103,7 @@ bool ltl_claim_make(struct arena *arena, const struct ltl_node *formula, struct 
   return true;
 }
 
-void ltl_claim_take(const struct buchi *b, struct claim *claim) {
+void ltl_claim_from_buchi(const struct buchi *b, struct claim *claim) {
   const struct translate_options one = {.steps = TRANSLATE_ALL, .acceptance = TRANSLATE_EDGES},
                                  more = {.steps = TRANSLATE_ALL,
                                          .acceptance = TRANSLATE_GENERALISED};

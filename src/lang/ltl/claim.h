@@ -17,6 +17,6 @@ bool ltl_claim_make(struct arena *, const struct ltl_node *, struct claim *claim
                     const char **why);
 
 /* Makes the claim of an existing automaton, which is reduced first. */
-void ltl_claim_take(const struct buchi *, struct claim *claim);
+void ltl_claim_from_buchi(const struct buchi *, struct claim *claim);
 
 #endif

@@ -43,12 +43,13 @@ static uint64_t marks_of(const struct buchi *b, const struct components *c,
   const uint32_t component = c->of[e->from];
   if (!c->accepting[component] || (!components_inside(c, e) && !b->state_marks))
     return 0;
-  return c->without_bad[component] ? buchi_all_marks(b) : e->marks;
+  return c->all_cycles_accept[component] ? buchi_all_marks(b) : e->marks;
 }
 
 /* The marks that are needed in an accepting component, or in all of them if `component` is
  * UINT32_MAX. A mark is not needed if it is on every edge, or if another one implies it. */
-static uint64_t needed(const struct buchi *b, const struct components *c, uint32_t component) {
+static uint64_t needed_marks(const struct buchi *b, const struct components *c,
+                             uint32_t component) {
   uint64_t left = buchi_all_marks(b);
   for (uint32_t m = 0; m < b->n_marks; m++) {
     uint64_t implies_m = left & ~(UINT64_C(1) << m); /* marks that occur only together with m */
@@ -78,9 +79,9 @@ static uint64_t gather(uint64_t marks, uint64_t kept) {
 }
 
 /* True if some cycle is not accepting. */
-static bool has_bad_cycle(const struct components *c) {
+static bool has_rejecting_cycle(const struct components *c) {
   for (uint32_t i = 0; i < c->n; i++)
-    if (c->cyclic[i] && !(c->accepting[i] && c->without_bad[i]))
+    if (c->cyclic[i] && !(c->accepting[i] && c->all_cycles_accept[i]))
       return true;
   return false;
 }
@@ -93,8 +94,8 @@ struct buchi *clean(const struct buchi *b) {
     edges.at[i].marks = marks_of(b, c, &b->edge[i]);
   b = buchi_make(b, b->n_states, b->initial, &edges);
   c = components_of(b);
-  uint64_t kept = needed(b, c, UINT32_MAX);
-  if (kept == 0 && has_bad_cycle(c) && b->n_marks > 0)
+  uint64_t kept = needed_marks(b, c, UINT32_MAX);
+  if (kept == 0 && has_rejecting_cycle(c) && b->n_marks > 0)
     kept = 1;
   edges = buchi_copy_edges(b);
   for (uint32_t i = 0; i < edges.n; i++)
@@ -108,9 +109,9 @@ struct buchi *clean_marks(const struct buchi *b) {
   b = clean(b);
   const struct components *c = components_of(b);
   uint64_t *kept = ARENA_ARRAY(b->arena, c->n, uint64_t);
-  uint32_t most = has_bad_cycle(c) && b->n_marks > 0;
+  uint32_t most = has_rejecting_cycle(c) && b->n_marks > 0;
   for (uint32_t i = 0; i < c->n; i++) {
-    kept[i] = c->accepting[i] ? needed(b, c, i) : 0;
+    kept[i] = c->accepting[i] ? needed_marks(b, c, i) : 0;
     const uint32_t n = (uint32_t)__builtin_popcountll(kept[i]);
     most = n > most ? n : most;
   }
@@ -122,8 +123,8 @@ struct buchi *clean_marks(const struct buchi *b) {
     if (!components_inside(c, &edges.at[i]) || !c->accepting[component])
       continue;
     const uint32_t n = (uint32_t)__builtin_popcountll(kept[component]);
-    edges.at[i].marks = gather(edges.at[i].marks, kept[component]) |
-                        (buchi_all_marks(&like) & ~bits_lowest(n));
+    edges.at[i].marks =
+        gather(edges.at[i].marks, kept[component]) | (buchi_all_marks(&like) & ~bits_lowest(n));
   }
   return buchi_make(&like, b->n_states, b->initial, &edges);
 }

@@ -13,7 +13,7 @@ static uint32_t find(const struct buchi *b, uint64_t avoided, uint32_t *of) {
 
 /* A component has a rejecting cycle if a cycle remains after the edges with some mark are
  * removed. */
-static void find_bad(const struct buchi *b, struct components *c) {
+static void find_rejecting_cycles(const struct buchi *b, struct components *c) {
   for (uint32_t m = 0; m < b->n_marks; m++) {
     const uint64_t mark = UINT64_C(1) << m;
     uint32_t *of = ARENA_ARRAY(b->arena, b->n_states, uint32_t);
@@ -21,7 +21,7 @@ static void find_bad(const struct buchi *b, struct components *c) {
     for (uint32_t i = 0; i < b->n_edges; i++) {
       const struct buchi_edge *e = &b->edge[i];
       if ((e->marks & mark) == 0 && of[e->from] == of[e->to])
-        c->without_bad[c->of[e->from]] = false;
+        c->all_cycles_accept[c->of[e->from]] = false;
     }
   }
 }
@@ -32,7 +32,7 @@ struct components *components_of(const struct buchi *b) {
   c->n = find(b, 0, c->of);
   c->cyclic = ARENA_ARRAY(b->arena, c->n, bool);
   c->accepting = ARENA_ARRAY(b->arena, c->n, bool);
-  c->without_bad = ARENA_ARRAY(b->arena, c->n, bool);
+  c->all_cycles_accept = ARENA_ARRAY(b->arena, c->n, bool);
   uint64_t *marks = ARENA_ARRAY(b->arena, c->n, uint64_t);
   for (uint32_t i = 0; i < b->n_edges; i++)
     if (components_inside(c, &b->edge[i])) {
@@ -41,8 +41,8 @@ struct components *components_of(const struct buchi *b) {
     }
   for (uint32_t i = 0; i < c->n; i++) {
     c->accepting[i] = c->cyclic[i] && marks[i] == buchi_all_marks(b);
-    c->without_bad[i] = true;
+    c->all_cycles_accept[i] = true;
   }
-  find_bad(b, c);
+  find_rejecting_cycles(b, c);
   return c;
 }

@@ -38,7 +38,7 @@ uint32_t core_count(const struct core_set *set) {
 static uint64_t hash_of(const struct core *f) {
   uint64_t h = (uint64_t)f->op << 40 | (uint64_t)f->negated << 39 | f->atom;
   for (uint32_t i = 0; i < f->n; i++) {
-    h ^= f->of[i]->id;
+    h ^= f->operand[i]->id;
     bits_next_random(&h);
     h ^= h >> 29;
     h *= UINT64_C(0x94D049BB133111EB);
@@ -48,10 +48,10 @@ static uint64_t hash_of(const struct core *f) {
 
 static bool same(const struct core *a, const struct core *b) {
   return a->op == b->op && a->atom == b->atom && a->negated == b->negated && a->n == b->n &&
-         (a->n == 0 || memcmp(a->of, b->of, a->n * sizeof(struct core *)) == 0);
+         (a->n == 0 || memcmp(a->operand, b->operand, a->n * sizeof(struct core *)) == 0);
 }
 
-static uint32_t place_of(const struct core_set *set, const struct core *f) {
+static uint32_t find_slot(const struct core_set *set, const struct core *f) {
   uint32_t i = (uint32_t)hash_of(f) & (set->capacity - 1);
   while (set->slot[i] != NULL && !same(set->slot[i], f))
     i = (i + 1) & (set->capacity - 1);
@@ -65,7 +65,7 @@ static void grow(struct core_set *set) {
   set->slot = ARENA_ARRAY(set->arena, set->capacity, const struct core *);
   for (uint32_t i = 0; i < n; i++)
     if (old[i] != NULL)
-      set->slot[place_of(set, old[i])] = old[i];
+      set->slot[find_slot(set, old[i])] = old[i];
 }
 
 /* And, or and next inherit the traits common to all operands; until and release may gain
@@ -73,7 +73,7 @@ static void grow(struct core_set *set) {
 static uint32_t traits_of(const struct core *f) {
   uint32_t traits = UINT32_MAX;
   for (uint32_t i = 0; i < f->n; i++)
-    traits &= f->of[i]->traits;
+    traits &= f->operand[i]->traits;
   switch (f->op) {
   case CORE_FALSE:
   case CORE_TRUE:
@@ -83,11 +83,11 @@ static uint32_t traits_of(const struct core *f) {
   case CORE_NEXT:
     return traits & ~(uint32_t)(CORE_PROPOSITIONAL | CORE_NEXT_FREE);
   case CORE_UNTIL:
-    traits |= f->of[1]->traits & CORE_EVENTUAL;
+    traits |= f->operand[1]->traits & CORE_EVENTUAL;
     traits |= core_is_eventually(f) ? CORE_EVENTUAL : 0u;
     return traits & ~(uint32_t)CORE_PROPOSITIONAL;
   case CORE_RELEASE:
-    traits |= f->of[1]->traits & CORE_UNIVERSAL;
+    traits |= f->operand[1]->traits & CORE_UNIVERSAL;
     traits |= core_is_always(f) ? CORE_UNIVERSAL : 0u;
     return traits & ~(uint32_t)CORE_PROPOSITIONAL;
   default:
@@ -96,7 +96,7 @@ static uint32_t traits_of(const struct core *f) {
 }
 
 static const struct core *intern(struct core_set *set, const struct core *wanted) {
-  uint32_t at = place_of(set, wanted);
+  uint32_t at = find_slot(set, wanted);
   if (set->slot[at] != NULL)
     return set->slot[at];
   struct core *f = ARENA_NEW(set->arena, struct core);
@@ -105,11 +105,11 @@ static const struct core *intern(struct core_set *set, const struct core *wanted
   const struct core **of = ARENA_ARRAY(set->arena, f->n + 1u, const struct core *);
   uint64_t size = 1;
   for (uint32_t i = 0; i < f->n; i++) {
-    of[i] = wanted->of[i];
+    of[i] = wanted->operand[i];
     size += of[i]->size;
   }
   f->size = size < UINT32_MAX ? (uint32_t)size : UINT32_MAX;
-  f->of = of;
+  f->operand = of;
   f->traits = traits_of(f);
   set->slot[at] = f;
   if (set->n * 2 > set->capacity)
@@ -128,7 +128,7 @@ static const struct core *literal(struct core_set *set, uint32_t atom, bool nega
 const struct core *core_next(struct core_set *set, const struct core *a) {
   if (a->op == CORE_TRUE || a->op == CORE_FALSE)
     return a;
-  return intern(set, &(struct core){.op = CORE_NEXT, .n = 1, .of = &a});
+  return intern(set, &(struct core){.op = CORE_NEXT, .n = 1, .operand = &a});
 }
 
 const struct core *core_pair(struct core_set *set, enum core_op op, const struct core *a,
@@ -137,7 +137,8 @@ const struct core *core_pair(struct core_set *set, enum core_op op, const struct
   const enum core_op weak = op == CORE_UNTIL ? CORE_FALSE : CORE_TRUE;
   if (b->op == CORE_TRUE || b->op == CORE_FALSE || a->op == weak)
     return b;
-  return intern(set, &(struct core){.op = op, .n = 2, .of = (const struct core *[]){a, b}});
+  return intern(set,
+                &(struct core){.op = op, .n = 2, .operand = (const struct core *[]){a, b}});
 }
 
 static int by_id(const void *a, const void *b) {
@@ -156,17 +157,17 @@ static bool flatten(struct core_set *set, enum core_op op, const struct core *f,
     return false;
   if (f->op == op)
     for (uint32_t i = 0; i < f->n; i++)
-      *ARENA_PUSH(set->arena, list) = f->of[i];
+      *ARENA_PUSH(set->arena, list) = f->operand[i];
   else if (f->op != one)
     *ARENA_PUSH(set->arena, list) = f;
   return true;
 }
 
 const struct core *core_many(struct core_set *set, enum core_op op, uint32_t n,
-                             const struct core *const *of) {
+                             const struct core *const *operand) {
   struct list list = {0};
   for (uint32_t i = 0; i < n; i++)
-    if (!flatten(set, op, of[i], &list))
+    if (!flatten(set, op, operand[i], &list))
       return core_constant(set, op == CORE_OR);
   if (list.n > 1)
     qsort(list.at, list.n, sizeof *list.at, by_id);
@@ -178,7 +179,7 @@ const struct core *core_many(struct core_set *set, enum core_op op, uint32_t n,
     return core_constant(set, op == CORE_AND);
   if (kept == 1)
     return list.at[0];
-  return intern(set, &(struct core){.op = op, .n = kept, .of = list.at});
+  return intern(set, &(struct core){.op = op, .n = kept, .operand = list.at});
 }
 
 /* ---- conversion from syntax trees ---- */
@@ -190,13 +191,13 @@ static const struct core *pair_of(struct core_set *set, enum core_op op, const s
 
 /* A formula and its negation. Both are built together, so that each node is visited once
  * although an equivalence needs both polarities of its operands. */
-struct both {
+struct polarities {
   const struct core *is[2]; /* plain, negated */
 };
 
 /* `n` is the polarity: 1 for the negation. */
 static const struct core *convert_boolean(struct core_set *set, enum ltl_op op, int n,
-                                          struct both a, struct both b) {
+                                          struct polarities a, struct polarities b) {
   switch (op) {
   case LTL_NOT:
     return a.is[!n];
@@ -233,11 +234,11 @@ static const struct core *convert_temporal(struct core_set *set, enum ltl_op op,
   }
 }
 
-static struct both convert(struct core_set *set, const struct ltl_node *f) {
+static struct polarities convert(struct core_set *set, const struct ltl_node *f) {
   const struct core *none = core_constant(set, false);
-  struct both a = {{none, none}};
-  struct both b = a;
-  struct both r = a;
+  struct polarities a = {{none, none}};
+  struct polarities b = a;
+  struct polarities r = a;
   if (f->a != NULL)
     a = convert(set, f->a);
   if (f->b != NULL)
@@ -271,15 +272,15 @@ static const struct core *negate(struct core_set *set, const struct core *f) {
   case CORE_LITERAL:
     return literal(set, f->atom, !f->negated);
   case CORE_NEXT:
-    return core_next(set, core_negation(set, f->of[0]));
+    return core_next(set, core_negation(set, f->operand[0]));
   case CORE_UNTIL:
   case CORE_RELEASE:
-    of[0] = core_negation(set, f->of[0]);
-    of[1] = core_negation(set, f->of[1]);
+    of[0] = core_negation(set, f->operand[0]);
+    of[1] = core_negation(set, f->operand[1]);
     return core_pair(set, f->op == CORE_UNTIL ? CORE_RELEASE : CORE_UNTIL, of[0], of[1]);
   default:
     for (uint32_t i = 0; i < f->n; i++)
-      *ARENA_PUSH(set->arena, &list) = core_negation(set, f->of[i]);
+      *ARENA_PUSH(set->arena, &list) = core_negation(set, f->operand[i]);
     return core_many(set, f->op == CORE_AND ? CORE_OR : CORE_AND, list.n, list.at);
   }
 }

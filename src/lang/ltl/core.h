@@ -39,7 +39,7 @@ struct core {
   bool negated;
   uint32_t size; /* nodes if written as a tree; saturates at UINT32_MAX */
   uint32_t n;
-  const struct core *const *of;
+  const struct core *const *operand;
 };
 
 struct core_set;
@@ -56,7 +56,7 @@ const struct core *core_next(struct core_set *, const struct core *);
 const struct core *core_pair(struct core_set *, enum core_op, const struct core *a,
                              const struct core *b);
 const struct core *core_many(struct core_set *, enum core_op, uint32_t n,
-                             const struct core *const *of);
+                             const struct core *const *operand);
 
 const struct core *core_negation(struct core_set *, const struct core *);
 
@@ -64,10 +64,10 @@ const struct core *core_negation(struct core_set *, const struct core *);
 const struct core *core_of(struct core_set *, const struct ltl_node *, bool negated);
 
 static inline bool core_is_eventually(const struct core *f) {
-  return f->op == CORE_UNTIL && f->of[0]->op == CORE_TRUE;
+  return f->op == CORE_UNTIL && f->operand[0]->op == CORE_TRUE;
 }
 static inline bool core_is_always(const struct core *f) {
-  return f->op == CORE_RELEASE && f->of[0]->op == CORE_FALSE;
+  return f->op == CORE_RELEASE && f->operand[0]->op == CORE_FALSE;
 }
 
 #endif

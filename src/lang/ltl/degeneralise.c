@@ -36,7 +36,7 @@ static uint32_t copy_of(struct build *d, uint32_t state, uint32_t level) {
  * cycles there accept. */
 static uint32_t entry_level(const struct build *d, uint32_t state) {
   const uint32_t component = d->c->of[state];
-  const bool complete = d->c->accepting[component] && d->c->without_bad[component];
+  const bool complete = d->c->accepting[component] && d->c->all_cycles_accept[component];
   return d->on_states && complete ? d->b->n_marks : 0;
 }
 

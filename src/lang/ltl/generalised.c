@@ -66,7 +66,7 @@ static uint32_t state_of(struct build *b, const uint64_t *set) {
 /* ---- moves of a set ---- */
 
 /* True if state q is a [] <> f. */
-static bool is_repeated(const struct alternating *a, uint32_t q) {
+static bool is_always_eventually(const struct alternating *a, uint32_t q) {
   return a->mark[q] != ALTERNATING_UNMARKED && a->state[q]->op == CORE_RELEASE;
 }
 
@@ -83,7 +83,7 @@ static bool may_suspend(struct build *b, const uint64_t *set) {
   memset(b->reached, 0, a->words * sizeof *b->reached);
   for (uint32_t q = 0; q < a->n; q++)
     for (uint32_t w = 0; bits_test(set, q) && w < a->words; w++)
-      if (a->state[q]->op == CORE_RELEASE && !is_repeated(a, q))
+      if (a->state[q]->op == CORE_RELEASE && !is_always_eventually(a, q))
         b->reached[w] |= a->reach[q][w];
   for (uint32_t q = 0; q < a->n; q++)
     if (bits_test(set, q) && a->state[q]->op != CORE_RELEASE && !is_alternating(a->state[q]) &&
@@ -93,7 +93,7 @@ static bool may_suspend(struct build *b, const uint64_t *set) {
 }
 
 /* The only move of a suspended state: a self-loop on every letter. */
-static struct alternating_moves waiting(struct build *b, uint32_t q) {
+static struct alternating_moves idle_moves(struct build *b, uint32_t q) {
   struct alternating_moves moves = {0};
   uint64_t *set = ARENA_ARRAY(b->arena, b->a->words, uint64_t);
   bits_set(set, q);
@@ -101,16 +101,16 @@ static struct alternating_moves waiting(struct build *b, uint32_t q) {
   return moves;
 }
 
-static uint32_t count_repeated(const struct alternating *a, const uint64_t *set) {
+static uint32_t count_always_eventually(const struct alternating *a, const uint64_t *set) {
   uint32_t n = 0;
   for (uint32_t q = 0; q < a->n; q++)
-    n += bits_test(set, q) && is_repeated(a, q);
+    n += bits_test(set, q) && is_always_eventually(a, q);
   return n;
 }
 
 /* Sets *out to the product of the members' moves. With `suspended`, alternating members only
  * idle; with `postponed`, members [] <> f do. Returns false if there are too many moves. */
-static bool join_members(struct build *b, const uint64_t *set, bool suspended, bool later,
+static bool join_members(struct build *b, const uint64_t *set, bool suspended, bool postponed,
                          struct alternating_moves *out) {
   const struct alternating *a = b->a;
   *out = (struct alternating_moves){0};
@@ -121,8 +121,8 @@ static bool join_members(struct build *b, const uint64_t *set, bool suspended, b
       continue;
     struct alternating_moves product;
     struct alternating_moves own = a->moves[q];
-    if ((suspended && is_alternating(a->state[q])) || (later && is_repeated(a, q)))
-      own = waiting(b, q);
+    if ((suspended && is_alternating(a->state[q])) || (postponed && is_always_eventually(a, q)))
+      own = idle_moves(b, q);
     if (!alternating_product(a, out, &own, &product))
       return false;
     *out = product;
@@ -139,7 +139,7 @@ static bool one_at_a_time(struct build *b, const uint64_t *set, struct alternati
   *out = (struct alternating_moves){0};
   for (uint32_t q = 0; q < b->a->n; q++) {
     struct alternating_moves with;
-    if (!bits_test(set, q) || !is_repeated(b->a, q))
+    if (!bits_test(set, q) || !is_always_eventually(b->a, q))
       continue;
     if (!alternating_product(b->a, &all, &b->a->moves[q], &with))
       return false;
@@ -151,7 +151,7 @@ static bool one_at_a_time(struct build *b, const uint64_t *set, struct alternati
 
 static bool moves_of(struct build *b, const uint64_t *set, struct alternating_moves *out) {
   const bool suspended = may_suspend(b, set);
-  if (!suspended && count_repeated(b->a, set) > GENERALISED_TOGETHER)
+  if (!suspended && count_always_eventually(b->a, set) > GENERALISED_TOGETHER)
     return one_at_a_time(b, set, out);
   return join_members(b, set, suspended, false, out);
 }
@@ -181,7 +181,7 @@ static uint64_t marks_of(const struct alternating *a, const struct alternating_m
 
 /* Drops each move that another subsumes, by reading all its letters, having all its marks and
  * leaving no more obligations. Of equal moves, one is kept. */
-static void drop_needless(const struct alternating *a, struct alternating_moves *moves) {
+static void drop_subsumed(const struct alternating *a, struct alternating_moves *moves) {
   uint32_t kept = 0;
   for (uint32_t i = 0; i < moves->n; i++) {
     const struct alternating_move *x = &moves->at[i];
@@ -208,7 +208,7 @@ static bool expand(struct build *b, uint32_t state) {
     return false;
   for (uint32_t i = 0; i < moves.n; i++)
     moves.at[i].fulfilled = marks_of(b->a, &moves.at[i]); /* now the edge's marks */
-  drop_needless(b->a, &moves);
+  drop_subsumed(b->a, &moves);
   for (uint32_t i = 0; i < moves.n; i++) {
     const uint32_t to = state_of(b, moves.at[i].target);
     if (to == GENERALISED_STATES || b->edges.n == GENERALISED_EDGES)

@@ -43,13 +43,13 @@ struct reader {
   bool has_acceptance, has_atoms;
 };
 
-static bool expect_sign(struct reader *r, char sign, const char *what) {
-  return hoa_text_take_sign(&r->text, sign) || hoa_text_refuse(&r->text, what);
+static bool expect_punct(struct reader *r, char punct, const char *what) {
+  return hoa_text_take_punct(&r->text, punct) || hoa_text_error(&r->text, what);
 }
 
 static bool expect_number(struct reader *r, uint32_t below, uint32_t *value, const char *what) {
   if (r->text.token.kind != HOA_T_NUMBER || r->text.token.value >= below)
-    return hoa_text_refuse(&r->text, what);
+    return hoa_text_error(&r->text, what);
   *value = hoa_text_take(&r->text).value;
   return true;
 }
@@ -84,8 +84,8 @@ static bool read_start(struct reader *r) {
   uint32_t *state = ARENA_PUSH(r->arena, &r->start);
   if (!expect_number(r, HOA_STATES, state, "the number of an initial state is expected here"))
     return false;
-  if (hoa_text_at_sign(&r->text, '&'))
-    return hoa_text_refuse(
+  if (hoa_text_at_punct(&r->text, '&'))
+    return hoa_text_error(
         &r->text, "an alternating automaton cannot be read: write one without '&' between "
                   "states");
   return true;
@@ -94,27 +94,27 @@ static bool read_start(struct reader *r) {
 static bool read_atoms(struct reader *r) {
   struct hoa *hoa = r->hoa;
   if (r->has_atoms)
-    return hoa_text_refuse(&r->text, "AP: is given twice");
+    return hoa_text_error(&r->text, "AP: is given twice");
   r->has_atoms = true;
   if (!expect_number(r, LTL_ATOMS + 1, &hoa->n_atoms,
                      "the number of atomic propositions is expected here, at most 64"))
     return false;
   for (uint32_t i = 0; i < hoa->n_atoms; i++) {
     if (r->text.token.kind != HOA_T_STRING)
-      return hoa_text_refuse(&r->text, "an atomic proposition is expected here, in quotes");
-    const struct hoa_token place = hoa_text_take(&r->text);
-    hoa->place[i] = (struct span){r->text.source, place.begin, place.end};
-    hoa->atom[i] = text_of(r, place);
+      return hoa_text_error(&r->text, "an atomic proposition is expected here, in quotes");
+    const struct hoa_token token = hoa_text_take(&r->text);
+    hoa->position[i] = (struct span){r->text.source, token.begin, token.end};
+    hoa->atom[i] = text_of(r, token);
     for (uint32_t k = 0; k < i; k++)
       if (strcmp(hoa->atom[i], hoa->atom[k]) == 0)
-        return hoa_text_refuse_at(&r->text, place, "this atomic proposition appears twice");
+        return hoa_text_error_at(&r->text, token, "this atomic proposition appears twice");
   }
   return true;
 }
 
 static bool read_alias(struct reader *r) {
   if (r->text.token.kind != HOA_T_ALIAS)
-    return hoa_text_refuse(&r->text, "an alias is expected here, as @a");
+    return hoa_text_error(&r->text, "an alias is expected here, as @a");
   struct hoa_alias alias = {.name = hoa_text_take(&r->text)};
   if (!read_expression(r, &alias.label))
     return false;
@@ -126,7 +126,7 @@ static bool read_acceptance(struct reader *r) {
   struct hoa_acceptance_reader acceptance = {
       .arena = r->arena, .text = &r->text, .out = &r->acceptance};
   if (r->has_acceptance)
-    return hoa_text_refuse(&r->text, "Acceptance: is given twice");
+    return hoa_text_error(&r->text, "Acceptance: is given twice");
   r->has_acceptance = true;
   return hoa_acceptance_read(&acceptance);
 }
@@ -140,7 +140,7 @@ static void skip_values(struct reader *r) {
 
 static bool read_name(struct reader *r) {
   if (r->text.token.kind != HOA_T_STRING)
-    return hoa_text_refuse(&r->text, "a name is expected here, in quotes");
+    return hoa_text_error(&r->text, "a name is expected here, in quotes");
   r->hoa->name = text_of(r, hoa_text_take(&r->text));
   return true;
 }
@@ -148,7 +148,7 @@ static bool read_name(struct reader *r) {
 /* Only stutter-invariant is kept. The other properties are recomputed or not used. */
 static bool read_properties(struct reader *r) {
   while (r->text.token.kind == HOA_T_NAME) {
-    const bool stutter = hoa_text_spells(&r->text, "stutter-invariant");
+    const bool stutter = hoa_text_at(&r->text, "stutter-invariant");
     const struct hoa_token word = hoa_text_take(&r->text);
     r->hoa->stutter_invariant |= stutter;
     if (stutter)
@@ -169,30 +169,30 @@ static bool read_item(struct reader *r) {
       {"properties", read_properties}};
   r->text.token = hoa_token_at(r->text.source, header.end + 1);
   for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
-    if (hoa_token_spells(r->text.source, header, known[i].name))
+    if (hoa_token_is(r->text.source, header, known[i].name))
       return known[i].read(r);
   if (isupper((unsigned char)r->text.source->text[header.begin]))
-    return hoa_text_refuse_at(&r->text, header,
-                              "this part of the header is not known, and may change what the "
-                              "automaton means");
+    return hoa_text_error_at(&r->text, header,
+                             "this part of the header is not known, and may change what the "
+                             "automaton means");
   skip_values(r);
   return true;
 }
 
 static bool read_header(struct reader *r) {
-  if (r->text.token.kind != HOA_T_HEADER || !hoa_text_spells(&r->text, "HOA"))
-    return hoa_text_refuse(&r->text, "an automaton in this format begins with HOA: v1");
+  if (r->text.token.kind != HOA_T_HEADER || !hoa_text_at(&r->text, "HOA"))
+    return hoa_text_error(&r->text, "an automaton in this format begins with HOA: v1");
   r->text.token = hoa_token_at(r->text.source, r->text.token.end + 1);
-  if (!hoa_text_spells(&r->text, "v1"))
-    return hoa_text_refuse(&r->text, "only version v1 of the format can be read");
+  if (!hoa_text_at(&r->text, "v1"))
+    return hoa_text_error(&r->text, "only version v1 of the format can be read");
   hoa_text_take(&r->text);
   while (r->text.token.kind == HOA_T_HEADER)
     if (!read_item(r))
       return false;
-  if (!hoa_text_spells(&r->text, "--BODY--"))
-    return hoa_text_refuse(&r->text, "a part of the header or --BODY-- is expected here");
+  if (!hoa_text_at(&r->text, "--BODY--"))
+    return hoa_text_error(&r->text, "a part of the header or --BODY-- is expected here");
   if (!r->has_acceptance)
-    return hoa_text_refuse(&r->text, "the header lacks Acceptance:");
+    return hoa_text_error(&r->text, "the header lacks Acceptance:");
   hoa_text_take(&r->text);
   return true;
 }
@@ -201,9 +201,9 @@ static bool read_header(struct reader *r) {
 
 /* Reads an optional list such as {0 2} and adds the marks of these sets to *in. */
 static bool read_sets(struct reader *r, uint64_t *in) {
-  if (!hoa_text_take_sign(&r->text, '{'))
+  if (!hoa_text_take_punct(&r->text, '{'))
     return true;
-  while (!hoa_text_take_sign(&r->text, '}')) {
+  while (!hoa_text_take_punct(&r->text, '}')) {
     uint32_t set = 0;
     if (!expect_number(r, r->acceptance.n_sets, &set,
                        "the number of a set or '}' is expected here"))
@@ -213,10 +213,10 @@ static bool read_sets(struct reader *r, uint64_t *in) {
   return true;
 }
 
-static bool read_label(struct reader *r, struct hoa_label *out, bool *there) {
-  *there = hoa_text_take_sign(&r->text, '[');
-  return !*there ||
-         (read_expression(r, out) && expect_sign(r, ']', "'&', '|' or ']' is expected here"));
+static bool read_label(struct reader *r, struct hoa_label *out, bool *present) {
+  *present = hoa_text_take_punct(&r->text, '[');
+  return !*present ||
+         (read_expression(r, out) && expect_punct(r, ']', "'&', '|' or ']' is expected here"));
 }
 
 static bool read_state_number(struct reader *r, uint32_t *state, const char *what) {
@@ -228,17 +228,17 @@ static bool read_state_number(struct reader *r, uint32_t *state, const char *wha
   return true;
 }
 
-static bool define(struct reader *r, struct hoa_token place, uint32_t state) {
+static bool define_state(struct reader *r, struct hoa_token token, uint32_t state) {
   while (r->defined.n <= state)
     *ARENA_PUSH(r->arena, &r->defined) = false;
   if (r->defined.at[state])
-    return hoa_text_refuse_at(&r->text, place, "this state appears twice");
+    return hoa_text_error_at(&r->text, token, "this state appears twice");
   r->defined.at[state] = true;
   return true;
 }
 
 /* The letter that the i-th edge of a state reads, if labels are implicit. */
-static struct label implicit(struct reader *r, uint32_t i) {
+static struct label implicit_label(struct reader *r, uint32_t i) {
   const uint64_t all = (UINT64_C(1) << r->hoa->n_atoms) - 1;
   return label_of_cube(r->arena, (struct label_cube){i, all & ~(uint64_t)i});
 }
@@ -255,31 +255,31 @@ static bool read_edge(struct reader *r, struct state *s) {
   struct buchi_edge e = {.from = s->number, .marks = s->marks};
   struct hoa_label label = {0};
   bool has_label;
-  const struct hoa_token place = r->text.token;
+  const struct hoa_token token = r->text.token;
   if (!read_label(r, &label, &has_label) ||
       !read_state_number(r, &e.to, "the number of a state is expected here"))
     return false;
-  if (hoa_text_at_sign(&r->text, '&'))
-    return hoa_text_refuse(
+  if (hoa_text_at_punct(&r->text, '&'))
+    return hoa_text_error(
         &r->text, "an alternating automaton cannot be read: write one without '&' between "
                   "states");
   if (!read_sets(r, &e.marks))
     return false;
   if (has_label && s->has_label)
-    return hoa_text_refuse_at(&r->text, place, "the state and this edge both have a label");
-  e.label = has_label ? label.is : s->label.is;
+    return hoa_text_error_at(&r->text, token, "the state and this edge both have a label");
+  e.label = has_label ? label.positive : s->label.positive;
   if (has_label || s->has_label) {
     s->n_explicit++;
   } else {
     if (r->hoa->n_atoms > IMPLICIT_ATOMS || s->n_implicit >> r->hoa->n_atoms != 0)
-      return hoa_text_refuse_at(
-          &r->text, place,
+      return hoa_text_error_at(
+          &r->text, token,
           "this edge has no label, and the state has more edges than the alphabet has letters");
-    e.label = implicit(r, s->n_implicit++);
+    e.label = implicit_label(r, s->n_implicit++);
   }
   if (s->n_explicit > 0 && s->n_implicit > 0)
-    return hoa_text_refuse_at(&r->text, place,
-                              "some edges of this state have a label and some have none");
+    return hoa_text_error_at(&r->text, token,
+                             "some edges of this state have a label and some have none");
   e.marks = hoa_acceptance_marks(&r->acceptance, e.marks);
   *ARENA_PUSH(r->arena, &r->edges) = e;
   return true;
@@ -287,33 +287,33 @@ static bool read_edge(struct reader *r, struct state *s) {
 
 static bool read_state(struct reader *r) {
   struct state s = {0};
-  const struct hoa_token place = hoa_text_take(&r->text);
-  r->text.token = hoa_token_at(r->text.source, place.end + 1);
+  const struct hoa_token token = hoa_text_take(&r->text);
+  r->text.token = hoa_token_at(r->text.source, token.end + 1);
   if (!read_label(r, &s.label, &s.has_label) ||
       !read_state_number(r, &s.number,
                          "the number of a state is expected here, below States:") ||
-      !define(r, place, s.number))
+      !define_state(r, token, s.number))
     return false;
   if (r->text.token.kind == HOA_T_STRING)
     hoa_text_take(&r->text);
   if (!read_sets(r, &s.marks))
     return false;
-  while (r->text.token.kind == HOA_T_NUMBER || hoa_text_at_sign(&r->text, '['))
+  while (r->text.token.kind == HOA_T_NUMBER || hoa_text_at_punct(&r->text, '['))
     if (!read_edge(r, &s))
       return false;
   return s.n_implicit == 0 || s.n_implicit >> r->hoa->n_atoms != 0 ||
-         hoa_text_refuse_at(&r->text, place,
-                            "edges without labels must be as many as there are letters");
+         hoa_text_error_at(&r->text, token,
+                           "edges without labels must be as many as there are letters");
 }
 
 static bool read_body(struct reader *r) {
-  while (r->text.token.kind == HOA_T_HEADER && hoa_text_spells(&r->text, "State"))
+  while (r->text.token.kind == HOA_T_HEADER && hoa_text_at(&r->text, "State"))
     if (!read_state(r))
       return false;
-  if (hoa_text_spells(&r->text, "--ABORT--"))
-    return hoa_text_refuse(&r->text, "the tool that wrote this automaton aborted it");
-  if (!hoa_text_spells(&r->text, "--END--"))
-    return hoa_text_refuse(&r->text, "State:, an edge or --END-- is expected here");
+  if (hoa_text_at(&r->text, "--ABORT--"))
+    return hoa_text_error(&r->text, "the tool that wrote this automaton aborted it");
+  if (!hoa_text_at(&r->text, "--END--"))
+    return hoa_text_error(&r->text, "State:, an edge or --END-- is expected here");
   return true;
 }
 
@@ -343,8 +343,8 @@ static bool check_stutter(struct reader *r) {
   struct hoa *hoa = r->hoa;
   const enum stutter is = stutter_of(hoa->buchi);
   if (hoa->stutter_invariant && is == STUTTER_SENSITIVE)
-    return hoa_text_refuse_at(&r->text, r->stutter,
-                              "the automaton is not stutter-invariant: leave this word out");
+    return hoa_text_error_at(&r->text, r->stutter,
+                             "the automaton is not stutter-invariant: leave this word out");
   hoa->stutter_invariant |= is == STUTTER_INVARIANT;
   return true;
 }
@@ -354,13 +354,13 @@ static bool finish(struct reader *r) {
   for (uint32_t i = 0; i < r->start.n; i++)
     if (r->start.at[i] >= n_states) {
       if (r->n_states != UINT32_MAX)
-        return hoa_text_refuse(&r->text, "an initial state is not below States:");
+        return hoa_text_error(&r->text, "an initial state is not below States:");
       n_states = r->start.at[i] + 1;
     }
   const uint32_t initial = initial_state(r, &n_states);
   r->hoa->buchi = remove_fin(r->arena, n_states, initial, &r->edges, &r->acceptance.condition);
   if (r->hoa->buchi == NULL)
-    return hoa_text_refuse(
+    return hoa_text_error(
         &r->text, "the automaton is too large for its acceptance condition, which has many "
                   "alternatives: let another tool rewrite it to Büchi acceptance");
   return check_stutter(r);

@@ -16,7 +16,7 @@ struct hoa {
   bool stutter_invariant; /* as computed, or as declared if it cannot be decided */
   uint32_t n_atoms;
   const char *atom[LTL_ATOMS];
-  struct span place[LTL_ATOMS];
+  struct span position[LTL_ATOMS];
   struct hoa *next; /* the next automaton in the file, or NULL */
 };
 

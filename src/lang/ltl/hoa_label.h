@@ -7,7 +7,7 @@
 
 /* An expression and its negation, so that negating is just a swap. */
 struct hoa_label {
-  struct label is, not_;
+  struct label positive, negative;
 };
 
 struct hoa_alias {

@@ -36,14 +36,14 @@ static bool begins_name(char c) {
   return isalpha((unsigned char)c) || c == '_';
 }
 
-static bool is_of_name(char c) {
+static bool is_name_char(char c) {
   return isalnum((unsigned char)c) || c == '_' || c == '-';
 }
 
 static struct hoa_token name_at(const struct source *s, uint32_t from) {
   struct hoa_token t = {.kind = s->text[from] == '@' ? HOA_T_ALIAS : HOA_T_NAME, .begin = from};
   t.end = from + 1;
-  while (t.end < s->length && is_of_name(s->text[t.end]))
+  while (t.end < s->length && is_name_char(s->text[t.end]))
     t.end++;
   if (t.kind == HOA_T_NAME && t.end < s->length && s->text[t.end] == ':')
     t.kind = HOA_T_HEADER;
@@ -65,7 +65,7 @@ static struct hoa_token string_at(const struct source *s, uint32_t from) {
   while (t.end < s->length && s->text[t.end] != '"')
     t.end += s->text[t.end] == '\\' && t.end + 1 < s->length ? 2 : 1;
   if (t.end >= s->length)
-    return (struct hoa_token){.kind = HOA_T_WRONG, .begin = from, .end = from + 1};
+    return (struct hoa_token){.kind = HOA_T_INVALID, .begin = from, .end = from + 1};
   t.end++;
   return t;
 }
@@ -77,7 +77,7 @@ static struct hoa_token section_at(const struct source *s, uint32_t from) {
     if (s->length - from >= length && memcmp(s->text + from, section[i], length) == 0)
       return (struct hoa_token){.kind = HOA_T_SECTION, .begin = from, .end = from + length};
   }
-  return (struct hoa_token){.kind = HOA_T_WRONG, .begin = from, .end = from + 1};
+  return (struct hoa_token){.kind = HOA_T_INVALID, .begin = from, .end = from + 1};
 }
 
 struct hoa_token hoa_token_at(const struct source *s, uint32_t from) {
@@ -85,7 +85,7 @@ struct hoa_token hoa_token_at(const struct source *s, uint32_t from) {
   if (from >= s->length)
     return (struct hoa_token){.kind = HOA_T_END, .begin = s->length, .end = s->length};
   const char c = s->text[from];
-  if (begins_name(c) || (c == '@' && from + 1 < s->length && is_of_name(s->text[from + 1])))
+  if (begins_name(c) || (c == '@' && from + 1 < s->length && is_name_char(s->text[from + 1])))
     return name_at(s, from);
   if (isdigit((unsigned char)c))
     return number_at(s, from);
@@ -93,12 +93,12 @@ struct hoa_token hoa_token_at(const struct source *s, uint32_t from) {
     return string_at(s, from);
   if (c == '-')
     return section_at(s, from);
-  const bool sign = c != '\0' && strchr("!&|()[]{}", c) != NULL;
+  const bool punct = c != '\0' && strchr("!&|()[]{}", c) != NULL;
   return (struct hoa_token){
-      .kind = sign ? HOA_T_SIGN : HOA_T_WRONG, .begin = from, .end = from + 1};
+      .kind = punct ? HOA_T_PUNCT : HOA_T_INVALID, .begin = from, .end = from + 1};
 }
 
-bool hoa_token_spells(const struct source *s, struct hoa_token t, const char *text) {
+bool hoa_token_is(const struct source *s, struct hoa_token t, const char *text) {
   return strlen(text) == t.end - t.begin &&
          memcmp(s->text + t.begin, text, t.end - t.begin) == 0;
 }
@@ -109,26 +109,26 @@ struct hoa_token hoa_text_take(struct hoa_text *text) {
   return t;
 }
 
-bool hoa_text_at_sign(const struct hoa_text *text, char sign) {
-  return text->token.kind == HOA_T_SIGN && text->source->text[text->token.begin] == sign;
+bool hoa_text_at_punct(const struct hoa_text *text, char punct) {
+  return text->token.kind == HOA_T_PUNCT && text->source->text[text->token.begin] == punct;
 }
 
-bool hoa_text_take_sign(struct hoa_text *text, char sign) {
-  const bool is = hoa_text_at_sign(text, sign);
+bool hoa_text_take_punct(struct hoa_text *text, char punct) {
+  const bool is = hoa_text_at_punct(text, punct);
   if (is)
     hoa_text_take(text);
   return is;
 }
 
-bool hoa_text_spells(const struct hoa_text *text, const char *spelling) {
-  return hoa_token_spells(text->source, text->token, spelling);
+bool hoa_text_at(const struct hoa_text *text, const char *spelling) {
+  return hoa_token_is(text->source, text->token, spelling);
 }
 
-bool hoa_text_refuse_at(const struct hoa_text *text, struct hoa_token t, const char *what) {
+bool hoa_text_error_at(const struct hoa_text *text, struct hoa_token t, const char *what) {
   diag_error(text->diag, (struct span){text->source, t.begin, t.end}, "%s", what);
   return false;
 }
 
-bool hoa_text_refuse(const struct hoa_text *text, const char *what) {
-  return hoa_text_refuse_at(text, text->token, what);
+bool hoa_text_error(const struct hoa_text *text, const char *what) {
+  return hoa_text_error_at(text, text->token, what);
 }

@@ -12,8 +12,8 @@ enum hoa_token_kind {
   HOA_T_NUMBER,  /* value */
   HOA_T_STRING,  /* begin..end includes the quotes */
   HOA_T_SECTION, /* --BODY-- --END-- --ABORT-- */
-  HOA_T_SIGN,    /* one of ! & | ( ) [ ] { } */
-  HOA_T_WRONG    /* not a valid token */
+  HOA_T_PUNCT,   /* one of ! & | ( ) [ ] { } */
+  HOA_T_INVALID  /* not a valid token */
 };
 
 struct hoa_token {
@@ -26,7 +26,7 @@ struct hoa_token {
 struct hoa_token hoa_token_at(const struct source *, uint32_t from);
 
 /* True if the token's text equals `text`. */
-bool hoa_token_spells(const struct source *, struct hoa_token, const char *text);
+bool hoa_token_is(const struct source *, struct hoa_token, const char *text);
 
 /* A token stream, shared by the parsers of automata, labels and acceptance conditions. */
 struct hoa_text {
@@ -38,12 +38,12 @@ struct hoa_text {
 /* Consumes the lookahead token and returns it. */
 struct hoa_token hoa_text_take(struct hoa_text *);
 
-bool hoa_text_at_sign(const struct hoa_text *, char sign);
-bool hoa_text_take_sign(struct hoa_text *, char sign);
-bool hoa_text_spells(const struct hoa_text *, const char *spelling);
+bool hoa_text_at_punct(const struct hoa_text *, char punct);
+bool hoa_text_take_punct(struct hoa_text *, char punct);
+bool hoa_text_at(const struct hoa_text *, const char *spelling);
 
 /* Report an error at the given token or at the lookahead. They always return false. */
-bool hoa_text_refuse_at(const struct hoa_text *, struct hoa_token, const char *what);
-bool hoa_text_refuse(const struct hoa_text *, const char *what);
+bool hoa_text_error_at(const struct hoa_text *, struct hoa_token, const char *what);
+bool hoa_text_error(const struct hoa_text *, const char *what);
 
 #endif

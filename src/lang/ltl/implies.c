@@ -32,7 +32,7 @@ struct implies *implies_open(struct arena *arena) {
   return i;
 }
 
-static struct pair *place_of(const struct implies *i, uint32_t a, uint32_t b) {
+static struct pair *find_slot(const struct implies *i, uint32_t a, uint32_t b) {
   uint64_t key = (uint64_t)a << 32 | b;
   uint32_t at = (uint32_t)bits_next_random(&key) & (i->capacity - 1);
   while (i->slot[at].answer != 0 && (i->slot[at].a != a || i->slot[at].b != b))
@@ -40,7 +40,7 @@ static struct pair *place_of(const struct implies *i, uint32_t a, uint32_t b) {
   return &i->slot[at];
 }
 
-static void note(struct implies *i, uint32_t a, uint32_t b, bool answer) {
+static void cache_answer(struct implies *i, uint32_t a, uint32_t b, bool answer) {
   if (i->n * 2 >= i->capacity) {
     const struct pair *old = i->slot;
     const uint32_t n = i->capacity;
@@ -48,43 +48,43 @@ static void note(struct implies *i, uint32_t a, uint32_t b, bool answer) {
     i->slot = ARENA_ARRAY(i->arena, i->capacity, struct pair);
     for (uint32_t k = 0; k < n; k++)
       if (old[k].answer != 0)
-        *place_of(i, old[k].a, old[k].b) = old[k];
+        *find_slot(i, old[k].a, old[k].b) = old[k];
   }
-  *place_of(i, a, b) = (struct pair){a, b, answer ? YES : NO};
+  *find_slot(i, a, b) = (struct pair){a, b, answer ? YES : NO};
   i->n++;
 }
 
 static bool any_implies(struct implies *i, const struct core *a, const struct core *b) {
   for (uint32_t k = 0; k < a->n; k++)
-    if (implies(i, a->of[k], b))
+    if (implies(i, a->operand[k], b))
       return true;
   return false;
 }
 
 static bool all_imply(struct implies *i, const struct core *a, const struct core *b) {
   for (uint32_t k = 0; k < a->n; k++)
-    if (!implies(i, a->of[k], b))
+    if (!implies(i, a->operand[k], b))
       return false;
   return true;
 }
 
 static bool implies_any(struct implies *i, const struct core *a, const struct core *b) {
   for (uint32_t k = 0; k < b->n; k++)
-    if (implies(i, a, b->of[k]))
+    if (implies(i, a, b->operand[k]))
       return true;
   return false;
 }
 
 static bool implies_all(struct implies *i, const struct core *a, const struct core *b) {
   for (uint32_t k = 0; k < b->n; k++)
-    if (!implies(i, a, b->of[k]))
+    if (!implies(i, a, b->operand[k]))
       return false;
   return true;
 }
 
 static bool by_operands(struct implies *i, const struct core *a, const struct core *b) {
   for (uint32_t k = 0; k < a->n; k++)
-    if (!implies(i, a->of[k], b->of[k]))
+    if (!implies(i, a->operand[k], b->operand[k]))
       return false;
   return true;
 }
@@ -95,11 +95,12 @@ static bool from_left(struct implies *i, const struct core *a, const struct core
   case CORE_AND:
     return any_implies(i, a, b);
   case CORE_UNTIL:
-    return ((b->traits & CORE_EVENTUAL) != 0 && implies(i, a->of[1], b)) || all_imply(i, a, b);
+    return ((b->traits & CORE_EVENTUAL) != 0 && implies(i, a->operand[1], b)) ||
+           all_imply(i, a, b);
   case CORE_RELEASE:
-    return implies(i, a->of[1], b);
+    return implies(i, a->operand[1], b);
   case CORE_NEXT:
-    return (b->traits & CORE_EVENTUAL) != 0 && implies(i, a->of[0], b);
+    return (b->traits & CORE_EVENTUAL) != 0 && implies(i, a->operand[0], b);
   default:
     return false;
   }
@@ -111,12 +112,12 @@ static bool from_right(struct implies *i, const struct core *a, const struct cor
   case CORE_OR:
     return implies_any(i, a, b);
   case CORE_UNTIL:
-    return implies(i, a, b->of[1]);
+    return implies(i, a, b->operand[1]);
   case CORE_RELEASE:
-    return ((a->traits & CORE_UNIVERSAL) != 0 && implies(i, a, b->of[1])) ||
+    return ((a->traits & CORE_UNIVERSAL) != 0 && implies(i, a, b->operand[1])) ||
            implies_all(i, a, b);
   case CORE_NEXT:
-    return (a->traits & CORE_UNIVERSAL) != 0 && implies(i, a, b->of[0]);
+    return (a->traits & CORE_UNIVERSAL) != 0 && implies(i, a, b->operand[0]);
   default:
     return false;
   }
@@ -138,12 +139,12 @@ bool implies(struct implies *i, const struct core *a, const struct core *b) {
   if (a->op == CORE_TRUE || b->op == CORE_FALSE ||
       (a->op == CORE_LITERAL && b->op == CORE_LITERAL))
     return false;
-  const struct pair *known = place_of(i, a->id, b->id);
+  const struct pair *known = find_slot(i, a->id, b->id);
   if (known->answer != 0)
     return known->answer == YES;
   if (i->n >= IMPLIES_PAIRS)
     return false;
   const bool answer = decide(i, a, b);
-  note(i, a->id, b->id, answer);
+  cache_answer(i, a->id, b->id, answer);
   return answer;
 }

@@ -18,7 +18,7 @@ static bool is_terminal(const struct buchi *b, const struct components *c) {
   for (uint32_t s = 0; s < b->n_states; s++) {
     if (!c->accepting[c->of[s]])
       continue;
-    if (!c->without_bad[c->of[s]] || !reads_all(b, s))
+    if (!c->all_cycles_accept[c->of[s]] || !reads_all(b, s))
       return false;
     for (uint32_t i = b->first[s]; i < b->first[s + 1]; i++)
       if (!components_inside(c, &b->edge[i]))
@@ -31,7 +31,7 @@ struct kind kind_of(const struct buchi *b) {
   const struct components *c = components_of(b);
   struct kind kind = {.safety = true, .weak = true};
   for (uint32_t i = 0; i < c->n; i++) {
-    const bool good = c->accepting[i] && c->without_bad[i];
+    const bool good = c->accepting[i] && c->all_cycles_accept[i];
     kind.safety = kind.safety && (!c->cyclic[i] || good);
     kind.weak = kind.weak && (!c->accepting[i] || good);
   }

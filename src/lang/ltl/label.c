@@ -78,7 +78,7 @@ static int by_bits(const void *a, const void *b) {
   return (x->no > y->no) - (x->no < y->no);
 }
 
-static struct label tidy(struct arena *arena, struct label l) {
+static struct label minimise(struct arena *arena, struct label l) {
   struct label_cube *at = ARENA_ARRAY(arena, l.n + 1u, struct label_cube);
   uint32_t n = 0;
   for (uint32_t i = 0; i < l.n; i++) {
@@ -108,7 +108,7 @@ struct label label_or(struct arena *arena, struct label a, struct label b) {
     memcpy(at, a.at, a.n * sizeof *at);
   if (b.n > 0)
     memcpy(at + a.n, b.at, b.n * sizeof *at);
-  return tidy(arena, (struct label){at, a.n + b.n});
+  return minimise(arena, (struct label){at, a.n + b.n});
 }
 
 struct label label_and(struct arena *arena, struct label a, struct label b) {
@@ -118,12 +118,12 @@ struct label label_and(struct arena *arena, struct label a, struct label b) {
     for (uint32_t k = 0; k < b.n; k++)
       if (label_cubes_meet(a.at[i], b.at[k]))
         at[n++] = (struct label_cube){a.at[i].yes | b.at[k].yes, a.at[i].no | b.at[k].no};
-  return tidy(arena, (struct label){at, n});
+  return minimise(arena, (struct label){at, n});
 }
 
 /* Writes c minus d as disjoint cubes, one for each literal that only d has, and returns their
  * number. */
-static uint32_t sharp(struct label_cube c, struct label_cube d, struct label_cube *out) {
+static uint32_t cube_minus(struct label_cube c, struct label_cube d, struct label_cube *out) {
   uint32_t n = 0;
   if (!label_cubes_meet(c, d)) {
     out[n++] = c;
@@ -131,36 +131,36 @@ static uint32_t sharp(struct label_cube c, struct label_cube d, struct label_cub
   }
   for (uint64_t left = (d.yes | d.no) & ~(c.yes | c.no); left != 0; left &= left - 1) {
     const uint64_t bit = left & -left;
-    struct label_cube piece = c;
+    struct label_cube fragment = c;
     if ((d.yes & bit) != 0) {
-      piece.no |= bit;
+      fragment.no |= bit;
       c.yes |= bit;
     } else {
-      piece.yes |= bit;
+      fragment.yes |= bit;
       c.no |= bit;
     }
-    out[n++] = piece;
+    out[n++] = fragment;
   }
   return n;
 }
 
 struct label label_minus(struct arena *arena, struct label a, struct label b) {
-  struct label_cube room[2][LABEL_CUBES + 64] = {0};
+  struct label_cube buffer[2][LABEL_CUBES + 64] = {0};
   if (a.n > LABEL_CUBES)
     return a;
   uint32_t n = a.n;
   if (n > 0)
-    memcpy(room[0], a.at, n * sizeof *a.at);
+    memcpy(buffer[0], a.at, n * sizeof *a.at);
   for (uint32_t k = 0; k < b.n; k++) {
     uint32_t m = 0;
     for (uint32_t i = 0; i < n; i++) {
-      m += sharp(room[k & 1][i], b.at[k], room[~k & 1] + m);
+      m += cube_minus(buffer[k & 1][i], b.at[k], buffer[~k & 1] + m);
       if (m > LABEL_CUBES)
         return a;
     }
     n = m;
   }
-  return tidy(arena, (struct label){room[b.n & 1], n});
+  return minimise(arena, (struct label){buffer[b.n & 1], n});
 }
 
 int label_compare(struct label a, struct label b) {

@@ -9,7 +9,7 @@
 #include <ctype.h>
 #include <string.h>
 
-struct sign {
+struct spelling {
   const char *text;
   enum ltl_token_kind kind;
   enum ltl_op op;
@@ -17,21 +17,21 @@ struct sign {
 
 /* Longer spellings precede their prefixes. An operator of expressions is listed if its prefix
  * would otherwise be read as an LTL operator, as with "!=". */
-static const struct sign signs[] = {
+static const struct spelling punctuation[] = {
     {"<->", LTL_T_BINARY, LTL_EQUIVALENT}, {"->", LTL_T_BINARY, LTL_IMPLIES},
     {"&&", LTL_T_BINARY, LTL_AND},         {"||", LTL_T_BINARY, LTL_OR},
     {"/\\", LTL_T_BINARY, LTL_AND},        {"\\/", LTL_T_BINARY, LTL_OR},
     {"[]", LTL_T_UNARY, LTL_ALWAYS},       {"<>", LTL_T_UNARY, LTL_EVENTUALLY},
-    {"!=", LTL_T_SIGN, LTL_TRUE},          {"!", LTL_T_NOT, LTL_NOT},
+    {"!=", LTL_T_OTHER, LTL_TRUE},         {"!", LTL_T_NOT, LTL_NOT},
     {"(", LTL_T_OPEN, LTL_TRUE},           {")", LTL_T_CLOSE, LTL_TRUE},
-    {"[", LTL_T_BRACKET, LTL_TRUE},        {"{", LTL_T_BRACKET, LTL_TRUE},
-    {"]", LTL_T_BACK, LTL_TRUE},           {"}", LTL_T_BACK, LTL_TRUE},
+    {"[", LTL_T_LBRACKET, LTL_TRUE},       {"{", LTL_T_LBRACKET, LTL_TRUE},
+    {"]", LTL_T_RBRACKET, LTL_TRUE},       {"}", LTL_T_RBRACKET, LTL_TRUE},
     {".", LTL_T_JOIN, LTL_TRUE},           {":", LTL_T_JOIN, LTL_TRUE},
     {"@", LTL_T_JOIN, LTL_TRUE},
 };
 
 /* The Unicode symbols used in textbooks. They also end a name. */
-static const struct sign symbols[] = {
+static const struct spelling symbols[] = {
     {"□", LTL_T_UNARY, LTL_ALWAYS},      {"◻", LTL_T_UNARY, LTL_ALWAYS},
     {"☐", LTL_T_UNARY, LTL_ALWAYS},      {"◇", LTL_T_UNARY, LTL_EVENTUALLY},
     {"◊", LTL_T_UNARY, LTL_EVENTUALLY},  {"♢", LTL_T_UNARY, LTL_EVENTUALLY},
@@ -41,9 +41,9 @@ static const struct sign symbols[] = {
     {"→", LTL_T_BINARY, LTL_IMPLIES},    {"⇒", LTL_T_BINARY, LTL_IMPLIES},
     {"↔", LTL_T_BINARY, LTL_EQUIVALENT}, {"⇔", LTL_T_BINARY, LTL_EQUIVALENT}};
 
-static const char no_break[] = "\u00A0";
+static const char no_break_space[] = "\u00A0";
 
-static const struct sign words[] = {
+static const struct spelling words[] = {
     {"U", LTL_T_BINARY, LTL_UNTIL},
     {"until", LTL_T_BINARY, LTL_UNTIL},
     {"stronguntil", LTL_T_BINARY, LTL_UNTIL},
@@ -61,24 +61,24 @@ static const struct sign words[] = {
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-static bool is_of_word(char c) {
+static bool is_word_char(char c) {
   return isalnum((unsigned char)c) || c == '_' || c == '$' || ((unsigned char)c & 0x80) != 0;
 }
 
-static bool stands_at(const struct source *s, uint32_t from, const char *text) {
+static bool matches_at(const struct source *s, uint32_t from, const char *text) {
   return s->length - from >= strlen(text) && memcmp(s->text + from, text, strlen(text)) == 0;
 }
 
-static const struct sign *sign_at(const struct source *s, uint32_t from,
-                                  const struct sign *sign, size_t n) {
+static const struct spelling *spelling_at(const struct source *s, uint32_t from,
+                                          const struct spelling *sign, size_t n) {
   for (size_t i = 0; i < n; i++)
-    if (stands_at(s, from, sign[i].text))
+    if (matches_at(s, from, sign[i].text))
       return &sign[i];
   return NULL;
 }
 
-static const struct sign *symbol_at(const struct source *s, uint32_t from) {
-  return (s->text[from] & 0x80) == 0 ? NULL : sign_at(s, from, symbols, COUNT(symbols));
+static const struct spelling *symbol_at(const struct source *s, uint32_t from) {
+  return (s->text[from] & 0x80) == 0 ? NULL : spelling_at(s, from, symbols, COUNT(symbols));
 }
 
 /* Returns the offset after the comment that starts at `from`, or `from` if there is none. */
@@ -102,25 +102,26 @@ static uint32_t skip_blank(const struct source *s, uint32_t from) {
     uint32_t to = from;
     while (to < s->length && isspace((unsigned char)s->text[to]))
       to++;
-    to = stands_at(s, to, no_break) ? to + (uint32_t)strlen(no_break) : skip_comment(s, to);
+    to = matches_at(s, to, no_break_space) ? to + (uint32_t)strlen(no_break_space)
+                                           : skip_comment(s, to);
     if (to == from)
       return to;
     from = to;
   }
 }
 
-bool ltl_token_spells(const struct source *s, struct ltl_token t, const char *text) {
+bool ltl_token_is(const struct source *s, struct ltl_token t, const char *text) {
   return strlen(text) == t.end - t.begin &&
          memcmp(s->text + t.begin, text, t.end - t.begin) == 0;
 }
 
 static struct ltl_token word_at(const struct source *s, uint32_t from) {
   struct ltl_token t = {.kind = LTL_T_WORD, .begin = from, .end = from};
-  while (t.end < s->length && is_of_word(s->text[t.end]) && symbol_at(s, t.end) == NULL &&
-         !stands_at(s, t.end, no_break))
+  while (t.end < s->length && is_word_char(s->text[t.end]) && symbol_at(s, t.end) == NULL &&
+         !matches_at(s, t.end, no_break_space))
     t.end++;
   for (size_t i = 0; i < COUNT(words); i++)
-    if (ltl_token_spells(s, t, words[i].text)) {
+    if (ltl_token_is(s, t, words[i].text)) {
       t.kind = words[i].kind;
       t.op = words[i].op;
     }
@@ -140,13 +141,13 @@ struct ltl_token ltl_token_at(const struct source *s, uint32_t from) {
   from = skip_blank(s, from);
   if (from >= s->length)
     return (struct ltl_token){.kind = LTL_T_END, .begin = s->length, .end = s->length};
-  const struct sign *sign = symbol_at(s, from);
-  if (sign == NULL && is_of_word(s->text[from]))
+  const struct spelling *sign = symbol_at(s, from);
+  if (sign == NULL && is_word_char(s->text[from]))
     return word_at(s, from);
   if (s->text[from] == '"' || s->text[from] == '\'')
     return quoted_at(s, from);
-  sign = sign != NULL ? sign : sign_at(s, from, signs, COUNT(signs));
+  sign = sign != NULL ? sign : spelling_at(s, from, punctuation, COUNT(punctuation));
   if (sign != NULL)
     return (struct ltl_token){sign->kind, sign->op, from, from + (uint32_t)strlen(sign->text)};
-  return (struct ltl_token){.kind = LTL_T_SIGN, .begin = from, .end = from + 1};
+  return (struct ltl_token){.kind = LTL_T_OTHER, .begin = from, .end = from + 1};
 }

@@ -7,17 +7,17 @@
 
 enum ltl_token_kind {
   LTL_T_END,
-  LTL_T_BINARY,  /* op */
-  LTL_T_UNARY,   /* op: [] <> X */
-  LTL_T_NOT,     /* ! */
-  LTL_T_OPEN,    /* ( */
-  LTL_T_CLOSE,   /* ) */
-  LTL_T_BRACKET, /* [ { */
-  LTL_T_BACK,    /* ] } */
-  LTL_T_WORD,    /* names and numbers */
-  LTL_T_QUOTED,  /* 'a' "a" */
-  LTL_T_JOIN,    /* . : @, which join the parts of a name */
-  LTL_T_SIGN     /* any other operator or character */
+  LTL_T_BINARY,   /* op */
+  LTL_T_UNARY,    /* op: [] <> X */
+  LTL_T_NOT,      /* ! */
+  LTL_T_OPEN,     /* ( */
+  LTL_T_CLOSE,    /* ) */
+  LTL_T_LBRACKET, /* [ { */
+  LTL_T_RBRACKET, /* ] } */
+  LTL_T_WORD,     /* names and numbers */
+  LTL_T_QUOTED,   /* 'a' "a" */
+  LTL_T_JOIN,     /* . : @, which join the parts of a name */
+  LTL_T_OTHER     /* any other operator or character */
 };
 
 struct ltl_token {
@@ -30,6 +30,6 @@ struct ltl_token {
 struct ltl_token ltl_token_at(const struct source *, uint32_t from);
 
 /* True if the token's text equals `text`. */
-bool ltl_token_spells(const struct source *, struct ltl_token, const char *text);
+bool ltl_token_is(const struct source *, struct ltl_token, const char *text);
 
 #endif

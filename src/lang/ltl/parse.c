@@ -45,16 +45,17 @@ static struct ltl_token token_at(const struct parser *p, uint32_t from) {
   return (struct ltl_token){LTL_T_UNARY, op, t.begin, t.begin + 1};
 }
 
-static void take(struct parser *p) {
+static void consume(struct parser *p) {
   p->end = p->token.end;
   p->token = token_at(p, p->token.end);
 }
 
-static struct ltl_token after(const struct parser *p, struct ltl_token t) {
+static struct ltl_token token_after(const struct parser *p, struct ltl_token t) {
   return token_at(p, t.end);
 }
 
-static struct ltl_node *refuse(struct parser *p, struct ltl_token t, const char *what) {
+static struct ltl_node *report_expected(struct parser *p, struct ltl_token t,
+                                        const char *what) {
   if (t.kind == LTL_T_END)
     diag_error(p->diag, span_of(p, t.begin, t.end), "the formula ends where %s is expected",
                what);
@@ -78,8 +79,9 @@ struct ltl_node *ltl_node_make(struct arena *arena, enum ltl_op op, const struct
 
 /* Makes an operator node that spans from `begin` to the last consumed token. Returns NULL after
  * an error if the tree gets too high. */
-static struct ltl_node *join(struct parser *p, enum ltl_op op, const struct ltl_node *a,
-                             const struct ltl_node *b, uint32_t begin) {
+static struct ltl_node *make_operator(struct parser *p, enum ltl_op op,
+                                      const struct ltl_node *a, const struct ltl_node *b,
+                                      uint32_t begin) {
   struct ltl_node *node = ltl_node_make(p->arena, op, a, b, span_of(p, begin, p->end));
   if (node->height <= LTL_HEIGHT)
     return node;
@@ -99,7 +101,7 @@ static bool ends_expression(struct ltl_token t) {
 static bool skip_group(struct parser *p, bool may_be_formula, struct ltl_token *t) {
   const struct ltl_token open = *t;
   uint32_t depth = 0;
-  for (;; *t = after(p, *t)) {
+  for (;; *t = token_after(p, *t)) {
     const bool temporal =
         t->kind == LTL_T_UNARY || (t->kind == LTL_T_BINARY && t->op >= LTL_UNTIL);
     if (temporal && !may_be_formula) {
@@ -111,8 +113,8 @@ static bool skip_group(struct parser *p, bool may_be_formula, struct ltl_token *
       diag_error(p->diag, span_of(p, open.begin, open.end), "this bracket is not closed");
       return false;
     }
-    depth += t->kind == LTL_T_OPEN || t->kind == LTL_T_BRACKET;
-    depth -= t->kind == LTL_T_CLOSE || t->kind == LTL_T_BACK;
+    depth += t->kind == LTL_T_OPEN || t->kind == LTL_T_LBRACKET;
+    depth -= t->kind == LTL_T_CLOSE || t->kind == LTL_T_RBRACKET;
     if (depth == 0)
       return true;
   }
@@ -121,7 +123,7 @@ static bool skip_group(struct parser *p, bool may_be_formula, struct ltl_token *
 static bool is_operator_word(const struct parser *p, struct ltl_token t) {
   static const char *const word[] = {"and", "or", "not", "imply", "xor", "mod"};
   for (size_t i = 0; i < sizeof word / sizeof word[0]; i++)
-    if (ltl_token_spells(p->source, t, word[i]))
+    if (ltl_token_is(p->source, t, word[i]))
       return true;
   return false;
 }
@@ -137,13 +139,13 @@ static bool delimit(struct parser *p, struct ltl_token t, struct ltl_token *last
   bool operand = false; /* the previous token ended an operand */
   *simple = is_operand(p, t);
   *last = t;
-  for (; !ends_expression(t); t = after(p, t)) {
-    if (t.kind == LTL_T_UNARY || t.kind == LTL_T_BACK || (operand && is_operand(p, t)))
-      return refuse(p, t, "an operator") != NULL;
-    *simple = *simple && t.kind != LTL_T_SIGN && t.kind != LTL_T_NOT &&
+  for (; !ends_expression(t); t = token_after(p, t)) {
+    if (t.kind == LTL_T_UNARY || t.kind == LTL_T_RBRACKET || (operand && is_operand(p, t)))
+      return report_expected(p, t, "an operator") != NULL;
+    *simple = *simple && t.kind != LTL_T_OTHER && t.kind != LTL_T_NOT &&
               (t.kind != LTL_T_WORD || !is_operator_word(p, t));
-    operand = is_operand(p, t) || t.kind == LTL_T_OPEN || t.kind == LTL_T_BRACKET;
-    if ((t.kind == LTL_T_OPEN || t.kind == LTL_T_BRACKET) && !skip_group(p, false, &t))
+    operand = is_operand(p, t) || t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET;
+    if ((t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET) && !skip_group(p, false, &t))
       return false;
     *last = t;
   }
@@ -173,7 +175,7 @@ static struct ltl_node *make_atom(struct parser *p, struct span span) {
   if (number >= f->n_atoms) {
     f->n_atoms = number + 1;
     f->atom[number] = text;
-    f->place[number] = span;
+    f->position[number] = span;
   }
   struct ltl_node *node = ltl_node_make(p->arena, LTL_ATOM, NULL, NULL, span);
   node->atom = number;
@@ -185,9 +187,9 @@ static struct ltl_node *parse_expression(struct parser *p, struct ltl_token last
   static const char *const constant[] = {"true", "1", "skip", "false", "0"};
   const struct ltl_token first = p->token;
   p->token = last;
-  take(p);
+  consume(p);
   for (size_t i = 0; i < sizeof constant / sizeof constant[0]; i++)
-    if (first.begin == last.begin && ltl_token_spells(p->source, first, constant[i]))
+    if (first.begin == last.begin && ltl_token_is(p->source, first, constant[i]))
       return ltl_node_make(p->arena, i < 3 ? LTL_TRUE : LTL_FALSE, NULL, NULL,
                            span_of(p, first.begin, last.end));
   return make_atom(p, span_of(p, first.begin, last.end));
@@ -197,7 +199,7 @@ static struct ltl_node *parse_expression(struct parser *p, struct ltl_token last
 
 static struct ltl_node *parse_operand(struct parser *p);
 
-static int strength(enum ltl_op op) {
+static int precedence(enum ltl_op op) {
   switch (op) {
   case LTL_IMPLIES:
   case LTL_EQUIVALENT:
@@ -211,26 +213,27 @@ static int strength(enum ltl_op op) {
   }
 }
 
-static struct ltl_node *parse_binary(struct parser *p, int least) {
+static struct ltl_node *parse_binary(struct parser *p, int min_precedence) {
   const uint32_t begin = p->token.begin;
   struct ltl_node *left = parse_operand(p);
-  while (left != NULL && p->token.kind == LTL_T_BINARY && strength(p->token.op) >= least) {
+  while (left != NULL && p->token.kind == LTL_T_BINARY &&
+         precedence(p->token.op) >= min_precedence) {
     const enum ltl_op op = p->token.op;
-    take(p);
-    const struct ltl_node *right = parse_binary(p, strength(op) + 1);
-    left = right == NULL ? NULL : join(p, op, left, right, begin);
+    consume(p);
+    const struct ltl_node *right = parse_binary(p, precedence(op) + 1);
+    left = right == NULL ? NULL : make_operator(p, op, left, right, begin);
   }
   return left;
 }
 
 static struct ltl_node *parse_group(struct parser *p) {
-  take(p);
+  consume(p);
   struct ltl_node *node = parse_binary(p, 1);
   if (node == NULL)
     return NULL;
   if (p->token.kind != LTL_T_CLOSE)
-    return refuse(p, p->token, "an operator or ')'");
-  take(p);
+    return report_expected(p, p->token, "an operator or ')'");
+  consume(p);
   node->grouped = true;
   return node;
 }
@@ -241,18 +244,19 @@ static bool is_name(const struct parser *p, struct ltl_token t) {
 
 /* True if the balanced group at `t` is a conditional expression, (condition -> value : value).
  * A ':' between two names, or between an index and a name, is part of a remote reference. */
-static bool is_choice(const struct parser *p, struct ltl_token t) {
+static bool is_conditional(const struct parser *p, struct ltl_token t) {
   struct ltl_token last = t;
   bool arrow = false;
-  for (uint32_t depth = 0;; last = t, t = after(p, t)) {
-    depth += t.kind == LTL_T_OPEN || t.kind == LTL_T_BRACKET;
-    depth -= t.kind == LTL_T_CLOSE || t.kind == LTL_T_BACK;
+  for (uint32_t depth = 0;; last = t, t = token_after(p, t)) {
+    depth += t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET;
+    depth -= t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET;
     if (depth == 0)
       return false;
     if (depth > 1)
       continue;
     arrow |= t.kind == LTL_T_BINARY && t.op == LTL_IMPLIES;
-    const bool joins = (is_name(p, last) || last.kind == LTL_T_BACK) && is_name(p, after(p, t));
+    const bool joins =
+        (is_name(p, last) || last.kind == LTL_T_RBRACKET) && is_name(p, token_after(p, t));
     if (arrow && t.kind == LTL_T_JOIN && p->source->text[t.begin] == ':' && !joins)
       return true;
   }
@@ -260,19 +264,19 @@ static bool is_choice(const struct parser *p, struct ltl_token t) {
 
 /* Sets *formula to whether the group that `t` opens is a formula. Returns false after reporting
  * an error. */
-static bool is_formula_group(struct parser *p, struct ltl_token t, bool *formula) {
+static bool classify_group(struct parser *p, struct ltl_token t, bool *formula) {
   const struct ltl_token open = t;
   if (!skip_group(p, true, &t))
     return false;
-  *formula = ends_expression(after(p, t)) && !is_choice(p, open);
+  *formula = ends_expression(token_after(p, t)) && !is_conditional(p, open);
   return true;
 }
 
 static struct ltl_node *parse_unary(struct parser *p, enum ltl_op op) {
   const uint32_t begin = p->token.begin;
-  take(p);
+  consume(p);
   const struct ltl_node *a = parse_operand(p);
-  return a == NULL ? NULL : join(p, op, a, NULL, begin);
+  return a == NULL ? NULL : make_operator(p, op, a, NULL, begin);
 }
 
 /* The text after a run of "!" decides whether they negate a formula or start an expression. */
@@ -281,8 +285,8 @@ static struct ltl_node *parse_not(struct parser *p) {
   struct ltl_token last;
   bool formula = true;
   while (t.kind == LTL_T_NOT)
-    t = after(p, t);
-  if (t.kind == LTL_T_OPEN && !is_formula_group(p, t, &formula))
+    t = token_after(p, t);
+  if (t.kind == LTL_T_OPEN && !classify_group(p, t, &formula))
     return NULL;
   if (t.kind != LTL_T_OPEN && t.kind != LTL_T_UNARY && !ends_expression(t) &&
       !delimit(p, t, &last, &formula))
@@ -301,7 +305,7 @@ static struct ltl_node *parse_by_token(struct parser *p) {
   case LTL_T_NOT:
     return parse_not(p);
   case LTL_T_OPEN:
-    if (!is_formula_group(p, p->token, &formula))
+    if (!classify_group(p, p->token, &formula))
       return NULL;
     if (formula)
       return parse_group(p);
@@ -309,8 +313,8 @@ static struct ltl_node *parse_by_token(struct parser *p) {
   case LTL_T_END:
   case LTL_T_BINARY:
   case LTL_T_CLOSE:
-  case LTL_T_BACK:
-    return refuse(p, p->token, "an operand");
+  case LTL_T_RBRACKET:
+    return report_expected(p, p->token, "an operand");
   default:
     break;
   }
@@ -347,8 +351,8 @@ static void check_implication(struct parser *p, const struct ltl_node *root) {
  * notations. */
 static void hint_at_letters(struct parser *p) {
   struct ltl_token t = ltl_token_at(p->source, 0);
-  for (; t.kind != LTL_T_END; t = after(p, t))
-    if (ltl_token_spells(p->source, t, "F") || ltl_token_spells(p->source, t, "G")) {
+  for (; t.kind != LTL_T_END; t = token_after(p, t))
+    if (ltl_token_is(p->source, t, "F") || ltl_token_is(p->source, t, "G")) {
       diag_hint(p->diag, "here G, always, is written [], and F, eventually, <>");
       return;
     }
@@ -364,7 +368,7 @@ static void check_proposition(struct parser *p, uint32_t i) {
                         (strpbrk(text, "&|~") != NULL || strstr(text, "=>") != NULL);
   if (!is_glued && !has_sign)
     return;
-  diag_warning(p->diag, p->formula->place[i], "this is read as one proposition");
+  diag_warning(p->diag, p->formula->position[i], "this is read as one proposition");
   diag_hint(p->diag, is_glued ? "write a space after an operator, as in G F a"
                               : "the operators of formulas are && || ! -> and <->");
 }
@@ -381,7 +385,7 @@ struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
   p.token = token_at(&p, 0);
   struct ltl_node *root = parse_binary(&p, 1);
   if (root != NULL && p.token.kind != LTL_T_END)
-    root = refuse(&p, p.token, "an operator");
+    root = report_expected(&p, p.token, "an operator");
   if (root == NULL) {
     if (reader != NULL)
       hint_at_letters(&p);

@@ -17,7 +17,7 @@
 struct removal {
   struct arena *arena;
   const struct buchi_edges *edges; /* of the input */
-  uint32_t n_given;                /* states of the input */
+  uint32_t n_input_states;         /* states of the input */
   uint32_t n_states, n_marks;      /* of the result */
   struct buchi_edges out;
 };
@@ -33,8 +33,8 @@ static uint64_t marks_of(const struct removal *r, const struct acceptance_part *
 }
 
 /* The automaton without the edges that have a Fin mark of the part. */
-static const struct buchi *without(const struct removal *r,
-                                   const struct acceptance_part *part) {
+static const struct buchi *without_fin_edges(const struct removal *r,
+                                             const struct acceptance_part *part) {
   const struct buchi like = {.arena = r->arena, .n_marks = r->n_marks};
   struct buchi_edges edges = {0};
   for (uint32_t i = 0; i < r->edges->n; i++) {
@@ -44,14 +44,14 @@ static const struct buchi *without(const struct removal *r,
     e.marks = marks_of(r, part, e.marks);
     *ARENA_PUSH(r->arena, &edges) = e;
   }
-  return buchi_make(&like, r->n_given, 0, &edges);
+  return buchi_make(&like, r->n_input_states, 0, &edges);
 }
 
 static void add_copy(struct removal *r, const struct acceptance_part *part) {
-  const struct buchi *b = without(r, part);
+  const struct buchi *b = without_fin_edges(r, part);
   const struct components *c = components_of(b);
-  uint32_t *copy = ARENA_ARRAY(r->arena, r->n_given, uint32_t);
-  for (uint32_t s = 0; s < r->n_given; s++)
+  uint32_t *copy = ARENA_ARRAY(r->arena, r->n_input_states, uint32_t);
+  for (uint32_t s = 0; s < r->n_input_states; s++)
     copy[s] = c->accepting[c->of[s]] ? r->n_states++ : BUCHI_DROPPED;
   for (uint32_t i = 0; i < b->n_edges; i++) {
     struct buchi_edge e = b->edge[i];
@@ -83,7 +83,7 @@ struct buchi *remove_fin(struct arena *arena, uint32_t n_states, uint32_t initia
   const struct acceptance_parts parts = acceptance_parts(arena, a);
   struct removal r = {.arena = arena,
                       .edges = edges,
-                      .n_given = n_states,
+                      .n_input_states = n_states,
                       .n_states = n_states,
                       .n_marks = count_marks(&parts)};
   const uint32_t own = parts.n > 0 && parts.at[0].fin == 0;

@@ -24,8 +24,8 @@ struct rewrite {
   struct core_set *set;
   struct arena *arena;
   struct implies *implies;
-  const struct core **known; /* the simplified form, indexed by id */
-  uint32_t n_known;
+  const struct core **simplified; /* the simplified form, indexed by id */
+  uint32_t n_simplified;
   uint32_t steps;
 };
 
@@ -77,11 +77,11 @@ static const struct core *make_release(struct rewrite *r, const struct core *a,
 
 /* Splits the operands of f (or f itself, if it is not an `op`) into those with one of the
  * traits in `any` and the others. CORE_ALTERNATING requires both of its traits. */
-static void part(struct rewrite *r, const struct core *f, enum core_op op, uint32_t any,
-                 struct list *with, struct list *without) {
+static void partition(struct rewrite *r, const struct core *f, enum core_op op, uint32_t any,
+                      struct list *with, struct list *without) {
   const uint32_t n = f->op == op ? f->n : 1;
   for (uint32_t i = 0; i < n; i++) {
-    const struct core *x = f->op == op ? f->of[i] : f;
+    const struct core *x = f->op == op ? f->operand[i] : f;
     const bool fits = any == CORE_ALTERNATING ? has(x, any) : (x->traits & any) != 0;
     push(r, fits ? with : without, x);
   }
@@ -98,7 +98,7 @@ static const struct core *make_next(struct rewrite *r, const struct core *a) {
   struct list in = {0};
   if (a->op != CORE_AND && a->op != CORE_OR)
     return core_next(r->set, a);
-  part(r, a, a->op, CORE_ALTERNATING, &out, &in);
+  partition(r, a, a->op, CORE_ALTERNATING, &out, &in);
   if (out.n == 0)
     return core_next(r->set, a);
   push(r, &out, core_next(r->set, core_many(r->set, a->op, in.n, in.at)));
@@ -109,8 +109,8 @@ static const struct core *make_next(struct rewrite *r, const struct core *a) {
 
 /* Simplifies the a of a U b. It matters only while b is false, so conjuncts that !b implies and
  * disjuncts that imply b can be dropped. */
-static const struct core *waiting(struct rewrite *r, const struct core *a,
-                                  const struct core *b) {
+static const struct core *simplify_until_left(struct rewrite *r, const struct core *a,
+                                              const struct core *b) {
   if (implies(r->implies, a, b))
     return constant(r, false);
   if (implies(r->implies, negation(r, a), b))
@@ -119,7 +119,7 @@ static const struct core *waiting(struct rewrite *r, const struct core *a,
     return a;
   struct list kept = {0};
   for (uint32_t i = 0; i < a->n; i++) {
-    const struct core *x = a->of[i];
+    const struct core *x = a->operand[i];
     if (!implies(r->implies, a->op == CORE_AND ? negation(r, x) : x, b))
       push(r, &kept, x);
   }
@@ -134,13 +134,13 @@ static const struct core *eventually_or(struct rewrite *r, const struct core *b)
   struct list in = {0};
   bool changed = false;
   for (uint32_t i = 0; i < b->n; i++) {
-    const struct core *x = b->of[i];
+    const struct core *x = b->operand[i];
     const bool apart = (x->traits & CORE_ALTERNATING) != 0;
     changed = changed || apart || x->op == CORE_UNTIL;
     if (apart)
       push(r, &out, make_until(r, constant(r, true), x));
     else
-      push(r, &in, x->op == CORE_UNTIL ? x->of[1] : x);
+      push(r, &in, x->op == CORE_UNTIL ? x->operand[1] : x);
   }
   if (!changed)
     return NULL;
@@ -153,9 +153,9 @@ static const struct core *eventually_or(struct rewrite *r, const struct core *b)
 static const struct core *eventually_always(struct rewrite *r, const struct core *b) {
   struct list out = {0};
   struct list in = {0};
-  if (!core_is_always(b) || b->of[1]->op != CORE_OR)
+  if (!core_is_always(b) || b->operand[1]->op != CORE_OR)
     return NULL;
-  part(r, b->of[1], CORE_OR, CORE_UNIVERSAL, &out, &in);
+  partition(r, b->operand[1], CORE_OR, CORE_UNIVERSAL, &out, &in);
   if (out.n == 0)
     return NULL;
   for (uint32_t i = 0; i < out.n; i++)
@@ -168,43 +168,43 @@ static const struct core *eventually_always(struct rewrite *r, const struct core
 }
 
 /* The rules specific to <> b. Returns NULL if none applies. */
-static const struct core *eventually(struct rewrite *r, const struct core *b) {
+static const struct core *eventually_rules(struct rewrite *r, const struct core *b) {
   if (b->op == CORE_UNTIL)
-    return make_until(r, constant(r, true), b->of[1]);
+    return make_until(r, constant(r, true), b->operand[1]);
   if (b->op == CORE_NEXT)
-    return make_next(r, make_until(r, constant(r, true), b->of[0]));
+    return make_next(r, make_until(r, constant(r, true), b->operand[0]));
   if (b->op == CORE_OR)
     return eventually_or(r, b);
   return eventually_always(r, b);
 }
 
 /* The general rules for a U b. Returns NULL if none applies. */
-static const struct core *until_of(struct rewrite *r, const struct core *a,
-                                   const struct core *b) {
+static const struct core *until_rules(struct rewrite *r, const struct core *a,
+                                      const struct core *b) {
   struct list out = {0};
   struct list in = {0};
   if (b->op == CORE_AND) { /* a U (x && s), s alternating, is (a U x) && s */
-    part(r, b, CORE_AND, CORE_ALTERNATING, &out, &in);
+    partition(r, b, CORE_AND, CORE_ALTERNATING, &out, &in);
     if (out.n > 0) {
       push(r, &out, make_until(r, a, core_many(r->set, CORE_AND, in.n, in.at)));
       return make_and(r, &out);
     }
   }
   if (b->op == CORE_OR) { /* a U (x || e), e eventual, is (a U x) || e */
-    part(r, b, CORE_OR, CORE_EVENTUAL, &out, &in);
+    partition(r, b, CORE_OR, CORE_EVENTUAL, &out, &in);
     if (out.n > 0) {
       push(r, &out, make_until(r, a, core_many(r->set, CORE_OR, in.n, in.at)));
       return make_or(r, &out);
     }
   }
-  if (b->op == CORE_UNTIL && implies(r->implies, a, b->of[0]))
+  if (b->op == CORE_UNTIL && implies(r->implies, a, b->operand[0]))
     return b;
   if (a->op == CORE_NEXT && b->op == CORE_NEXT)
-    return make_next(r, make_until(r, a->of[0], b->of[0]));
-  if (a->op == CORE_UNTIL && a->of[1] == b)
+    return make_next(r, make_until(r, a->operand[0], b->operand[0]));
+  if (a->op == CORE_UNTIL && a->operand[1] == b)
     return a;
-  if (a->op == CORE_UNTIL && implies(r->implies, a->of[0], b))
-    return make_until(r, a->of[1], b);
+  if (a->op == CORE_UNTIL && implies(r->implies, a->operand[0], b))
+    return make_until(r, a->operand[1], b);
   return NULL;
 }
 
@@ -214,14 +214,14 @@ static const struct core *make_until(struct rewrite *r, const struct core *a,
     return core_pair(r->set, CORE_UNTIL, a, b);
   if (has(b, CORE_EVENTUAL))
     return b;
-  a = waiting(r, a, b);
+  a = simplify_until_left(r, a, b);
   const struct core *simpler = NULL;
   if (a->op == CORE_FALSE)
     return b;
   if (a->op == CORE_TRUE)
-    simpler = eventually(r, b);
+    simpler = eventually_rules(r, b);
   if (simpler == NULL)
-    simpler = until_of(r, a, b);
+    simpler = until_rules(r, a, b);
   return simpler != NULL ? simpler : core_pair(r->set, CORE_UNTIL, a, b);
 }
 
@@ -232,9 +232,9 @@ static const struct core *strong_release(struct rewrite *r, const struct core *x
                                          const struct core *y) {
   if (y->op == CORE_UNTIL)
     return strong_release(r, y, x);
-  if (!core_is_eventually(x) || y->op != CORE_RELEASE || x->of[1] != y->of[0])
+  if (!core_is_eventually(x) || y->op != CORE_RELEASE || x->operand[1] != y->operand[0])
     return NULL;
-  return make_until(r, y->of[1], and_of(r, x->of[1], y->of[1]));
+  return make_until(r, y->operand[1], and_of(r, x->operand[1], y->operand[1]));
 }
 
 /* Merges two conjuncts into one: X a && X b, (a U c) && (b U c), (c R a) && (c R b), and <> a
@@ -244,15 +244,15 @@ static const struct core *merge(struct rewrite *r, const struct core *x, const s
   if (x->op != y->op)
     return strong_release(r, x, y);
   if (x->op == CORE_NEXT)
-    return make_next(r, and_of(r, x->of[0], y->of[0]));
-  if (x->op == CORE_UNTIL && x->of[1] == y->of[1])
-    return make_until(r, and_of(r, x->of[0], y->of[0]), x->of[1]);
-  if (core_is_eventually(x) && core_is_eventually(y) && has(x->of[1], CORE_UNIVERSAL) &&
-      has(y->of[1], CORE_UNIVERSAL))
-    return make_until(r, x->of[0], and_of(r, x->of[1], y->of[1]));
-  if (x->op == CORE_RELEASE && x->of[0] == y->of[0] &&
+    return make_next(r, and_of(r, x->operand[0], y->operand[0]));
+  if (x->op == CORE_UNTIL && x->operand[1] == y->operand[1])
+    return make_until(r, and_of(r, x->operand[0], y->operand[0]), x->operand[1]);
+  if (core_is_eventually(x) && core_is_eventually(y) && has(x->operand[1], CORE_UNIVERSAL) &&
+      has(y->operand[1], CORE_UNIVERSAL))
+    return make_until(r, x->operand[0], and_of(r, x->operand[1], y->operand[1]));
+  if (x->op == CORE_RELEASE && x->operand[0] == y->operand[0] &&
       !(core_is_always(x) && ((x->traits | y->traits) & CORE_EVENTUAL) != 0))
-    return make_release(r, x->of[0], and_of(r, x->of[1], y->of[1]));
+    return make_release(r, x->operand[0], and_of(r, x->operand[1], y->operand[1]));
   return NULL;
 }
 
@@ -278,8 +278,8 @@ static const struct core *excluding(struct rewrite *r, const struct core *x,
     return x;
   struct list kept = {0};
   for (uint32_t i = 0; i < x->n; i++)
-    if (!implies(r->implies, y, negation(r, x->of[i])))
-      push(r, &kept, x->of[i]);
+    if (!implies(r->implies, y, negation(r, x->operand[i])))
+      push(r, &kept, x->operand[i]);
   return kept.n == x->n ? x : core_many(r->set, CORE_OR, kept.n, kept.at);
 }
 
@@ -308,7 +308,7 @@ static const struct core *make_and(struct rewrite *r, const struct list *of) {
   while (f->op == CORE_AND && f->n <= REWRITE_COMPARED && r->steps++ <= REWRITE_STEPS) {
     struct list list = {0};
     for (uint32_t i = 0; i < f->n; i++)
-      push(r, &list, f->of[i]);
+      push(r, &list, f->operand[i]);
     if (!merge_some(r, &list) && !compare_some(r, &list))
       break;
     f = core_many(r->set, CORE_AND, list.n, list.at);
@@ -323,7 +323,7 @@ static const struct core *simplify(struct rewrite *r, const struct core *f);
 static const struct core *rebuild(struct rewrite *r, const struct core *f) {
   struct list of = {ARENA_ARRAY(r->arena, f->n + 2u, const struct core *), f->n, f->n + 2u};
   for (uint32_t i = 0; i < f->n; i++)
-    of.at[i] = simplify(r, f->of[i]);
+    of.at[i] = simplify(r, f->operand[i]);
   switch (f->op) {
   case CORE_AND:
     return make_and(r, &of);
@@ -341,19 +341,19 @@ static const struct core *rebuild(struct rewrite *r, const struct core *f) {
 }
 
 static const struct core *simplify(struct rewrite *r, const struct core *f) {
-  if (f->id >= r->n_known)
+  if (f->id >= r->n_simplified)
     return rebuild(r, f);
-  if (r->known[f->id] == NULL)
-    r->known[f->id] = rebuild(r, f);
-  return r->known[f->id];
+  if (r->simplified[f->id] == NULL)
+    r->simplified[f->id] = rebuild(r, f);
+  return r->simplified[f->id];
 }
 
 const struct core *rewrite_simplify(struct core_set *set, const struct core *f) {
   struct rewrite r = {.set = set, .arena = core_arena(set)};
   r.implies = implies_open(r.arena);
   for (int round = 0; round < 4; round++) { /* one rule's result may enable another */
-    r.n_known = core_count(set);
-    r.known = ARENA_ARRAY(r.arena, r.n_known, const struct core *);
+    r.n_simplified = core_count(set);
+    r.simplified = ARENA_ARRAY(r.arena, r.n_simplified, const struct core *);
     const struct core *simpler = simplify(&r, f);
     if (simpler == f)
       break;

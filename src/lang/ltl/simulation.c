@@ -26,19 +26,20 @@
 struct relation {
   const struct buchi *b;
   uint32_t words;
-  uint64_t *above;                /* [state]: the bit set of states that simulate it */
-  const struct components *free_; /* if set, edges between these count as having all marks */
+  uint64_t *simulators; /* [state]: the bit set of states that simulate it */
+  const struct components
+      *components; /* if set, edges between these count as having all marks */
 };
 
 /* True if t simulates s. */
-static bool is_above(const struct relation *r, uint32_t s, uint32_t t) {
-  return bits_test(r->above + (size_t)s * r->words, t);
+static bool is_simulated_by(const struct relation *r, uint32_t s, uint32_t t) {
+  return bits_test(r->simulators + (size_t)s * r->words, t);
 }
 
 static bool matches(const struct relation *r, const struct buchi_edge *e,
                     const struct buchi_edge *f) {
-  const bool any_marks = r->free_ != NULL && !components_inside(r->free_, f);
-  return (any_marks || (e->marks & ~f->marks) == 0) && is_above(r, e->to, f->to);
+  const bool any_marks = r->components != NULL && !components_inside(r->components, f);
+  return (any_marks || (e->marks & ~f->marks) == 0) && is_simulated_by(r, e->to, f->to);
 }
 
 /* True if every letter of e is matched by some edge of t. */
@@ -88,8 +89,8 @@ static void refine(struct relation *r) {
         continue;
       arena_poll(r->b->arena);
       for (uint32_t t = 0; t < n; t++)
-        if (s != t && is_above(r, s, t) && !state_matched(r, s, t)) {
-          bits_clear(r->above, (size_t)s * r->words * 64 + t);
+        if (s != t && is_simulated_by(r, s, t) && !state_matched(r, s, t)) {
+          bits_clear(r->simulators, (size_t)s * r->words * 64 + t);
           any = changing[s] = true;
         }
     }
@@ -97,17 +98,18 @@ static void refine(struct relation *r) {
   }
 }
 
-static struct relation relate(const struct buchi *b, const struct components *free_) {
-  struct relation r = {.b = b, .words = BITS_WORDS(b->n_states), .free_ = free_};
-  r.above = ARENA_ARRAY(b->arena, (size_t)r.words * b->n_states, uint64_t);
-  memset(r.above, 0xff, (size_t)r.words * b->n_states * sizeof *r.above);
+static struct relation full_relation(const struct buchi *b,
+                                     const struct components *components) {
+  struct relation r = {.b = b, .words = BITS_WORDS(b->n_states), .components = components};
+  r.simulators = ARENA_ARRAY(b->arena, (size_t)r.words * b->n_states, uint64_t);
+  memset(r.simulators, 0xff, (size_t)r.words * b->n_states * sizeof *r.simulators);
   return r;
 }
 
 /* The lowest-numbered state that simulates s and is simulated by it. */
 static uint32_t first_equal(const struct relation *r, uint32_t s) {
   for (uint32_t t = 0; t < s; t++)
-    if (is_above(r, s, t) && is_above(r, t, s))
+    if (is_simulated_by(r, s, t) && is_simulated_by(r, t, s))
       return t;
   return s;
 }
@@ -115,12 +117,12 @@ static uint32_t first_equal(const struct relation *r, uint32_t s) {
 /* ---- forward and backward ---- */
 
 /* True if every word that is accepted through edge e is also accepted through edge f. */
-static bool is_as_good(const struct relation *r, const struct buchi_edge *f,
-                       const struct buchi_edge *e) {
-  const struct components *c = r->free_;
+static bool dominates(const struct relation *r, const struct buchi_edge *f,
+                      const struct buchi_edge *e) {
+  const struct components *c = r->components;
   return (c == NULL ? (e->marks & ~f->marks) == 0
                     : !components_inside(c, e) && !components_inside(c, f)) &&
-         is_above(r, e->to, f->to);
+         is_simulated_by(r, e->to, f->to);
 }
 
 /* Removes from each edge the letters of the same state's edges that dominate it. Edges are
@@ -133,7 +135,7 @@ static struct buchi *prune(const struct relation *r) {
       for (uint32_t k = b->first[s]; k < b->first[s + 1]; k++) {
         struct buchi_edge *e = &edges.at[i];
         const struct buchi_edge *f = &edges.at[k];
-        if (i != k && is_as_good(r, f, e) && label_meet(e->label, f->label))
+        if (i != k && dominates(r, f, e) && label_meet(e->label, f->label))
           e->label = label_minus(b->arena, e->label, f->label);
       }
   return buchi_make(b, b->n_states, b->initial, &edges);
@@ -162,11 +164,11 @@ static struct buchi *by_relation(struct relation *r) {
 struct buchi *simulation_forward(const struct buchi *b) {
   if (b->n_states > SIMULATION_STATES)
     return (struct buchi *)b;
-  struct relation r = relate(b, NULL);
+  struct relation r = full_relation(b, NULL);
   return by_relation(&r);
 }
 
-static struct buchi *turn(const struct buchi *b) {
+static struct buchi *reverse(const struct buchi *b) {
   struct buchi_edges edges = buchi_copy_edges(b);
   for (uint32_t i = 0; i < edges.n; i++) {
     edges.at[i].from = b->edge[i].to;
@@ -182,22 +184,23 @@ static uint64_t state_marks(const struct buchi *b, uint32_t s) {
 struct buchi *simulation_backward(const struct buchi *b) {
   if (b->n_states > SIMULATION_STATES)
     return (struct buchi *)b;
-  struct relation r = relate(turn(b), NULL);
+  struct relation r = full_relation(reverse(b), NULL);
   for (uint32_t s = 0; s < b->n_states; s++)
     for (uint32_t t = 0; t < b->n_states; t++)
       if ((s == b->initial && t != s) ||
           (b->state_marks && (state_marks(b, s) & ~state_marks(b, t)) != 0))
-        bits_clear(r.above, (size_t)s * r.words * 64 + t);
-  return turn(by_relation(&r));
+        bits_clear(r.simulators, (size_t)s * r.words * 64 + t);
+  return reverse(by_relation(&r));
 }
 
 /* ---- language inclusion ---- */
 
 /* The state in the lowest component that has the same language as s; possibly s itself. */
-static uint32_t stand_in(const struct relation *r, const struct components *c, uint32_t s) {
+static uint32_t representative(const struct relation *r, const struct components *c,
+                               uint32_t s) {
   uint32_t best = s;
   for (uint32_t t = 0; t < r->b->n_states; t++)
-    if (c->of[t] < c->of[best] && is_above(r, s, t) && is_above(r, t, s))
+    if (c->of[t] < c->of[best] && is_simulated_by(r, s, t) && is_simulated_by(r, t, s))
       best = t;
   return best;
 }
@@ -206,12 +209,12 @@ struct buchi *simulation_redirect(const struct buchi *b) {
   if (b->n_states > SIMULATION_STATES)
     return (struct buchi *)b;
   const struct components *c = components_of(b);
-  struct relation r = relate(b, c);
+  struct relation r = full_relation(b, c);
   refine(&r);
   uint32_t *to = ARENA_ARRAY(b->arena, b->n_states, uint32_t);
   bool changed = false;
   for (uint32_t s = 0; s < b->n_states; s++) {
-    to[s] = stand_in(&r, c, s);
+    to[s] = representative(&r, c, s);
     changed = changed || to[s] != s;
   }
   if (!changed)

@@ -63,7 +63,7 @@ struct ltl_formula {
   const struct ltl_node *root;
   uint32_t n_atoms;
   const char *atom[LTL_ATOMS]; /* the source text of each, on one line */
-  struct span place[LTL_ATOMS];
+  struct span position[LTL_ATOMS];
 };
 
 /* Allocates a node; absent operands are NULL. The caller enforces LTL_HEIGHT. */

@@ -10,8 +10,8 @@ static void add_names(struct names *names, const struct net_group *group, uint32
     names_add(names, group[i].name, i);
 }
 
-void ask_open(struct ask *a, const struct net *net, struct diag *diag) {
-  *a = (struct ask){.arena = net->arena, .net = net, .diag = diag};
+void net_scope_open(struct net_scope *a, const struct net *net, struct diag *diag) {
+  *a = (struct net_scope){.arena = net->arena, .net = net, .diag = diag};
   a->place.arena = a->dropped.arena = a->place_group.arena = net->arena;
   a->transition.arena = a->transition_group.arena = net->arena;
   add_names(&a->place_group, net->place_group, net->n_place_groups);
@@ -24,7 +24,7 @@ void ask_open(struct ask *a, const struct net *net, struct diag *diag) {
     names_add(&a->transition, net->transition[i].name, i);
 }
 
-bool ask_is_shared(const struct ask *a, bool is_place, const char *name) {
+bool net_scope_is_ambiguous(const struct net_scope *a, bool is_place, const char *name) {
   const struct net_group *group = is_place ? a->net->place_group : a->net->transition_group;
   const uint32_t n = is_place ? a->net->n_place_groups : a->net->n_transition_groups;
   const uint32_t first = names_find(is_place ? &a->place_group : &a->transition_group, name);
@@ -36,20 +36,21 @@ bool ask_is_shared(const struct ask *a, bool is_place, const char *name) {
   return false;
 }
 
-static struct net_term *make(struct ask *a, enum net_term_kind kind) {
+static struct net_term *make(struct net_scope *a, enum net_term_kind kind) {
   struct net_term *term = ARENA_NEW(a->arena, struct net_term);
   term->kind = kind;
   return term;
 }
 
-const struct net_term *ask_constant(struct ask *a, int64_t value) {
+const struct net_term *net_scope_constant(struct net_scope *a, int64_t value) {
   struct net_term *term = make(a, NET_CONST);
   term->value = value;
   return term;
 }
 
-const struct net_term *ask_binary(struct ask *a, enum net_term_kind kind,
-                                  const struct net_term *left, const struct net_term *right) {
+const struct net_term *net_scope_binary(struct net_scope *a, enum net_term_kind kind,
+                                        const struct net_term *left,
+                                        const struct net_term *right) {
   struct net_term *term = make(a, kind);
   term->a = left;
   term->b = right;
@@ -57,8 +58,8 @@ const struct net_term *ask_binary(struct ask *a, enum net_term_kind kind,
 }
 
 /* A term over n consecutive places or transitions. */
-static struct net_term *over(struct ask *a, enum net_term_kind kind, uint32_t first,
-                             uint32_t n) {
+static struct net_term *make_range_term(struct net_scope *a, enum net_term_kind kind,
+                                        uint32_t first, uint32_t n) {
   struct net_term *term = make(a, kind);
   uint32_t *item = ARENA_ARRAY(a->arena, n, uint32_t);
   for (uint32_t i = 0; i < n; i++)
@@ -68,27 +69,27 @@ static struct net_term *over(struct ask *a, enum net_term_kind kind, uint32_t fi
   return term;
 }
 
-const struct net_term *ask_tokens(struct ask *a, const char *name) {
+const struct net_term *net_scope_tokens(struct net_scope *a, const char *name) {
   uint32_t i = names_find(&a->place_group, name);
   if (i != NAMES_NONE) {
     const struct net_group *group = &a->net->place_group[i];
-    struct net_term *term = over(a, NET_TOKENS, group->first, group->n);
+    struct net_term *term = make_range_term(a, NET_TOKENS, group->first, group->n);
     term->value = (int64_t)group->constant;
     return term;
   }
   i = names_find(&a->place, name);
   if (i != NAMES_NONE)
-    return over(a, NET_TOKENS, i, 1);
+    return make_range_term(a, NET_TOKENS, i, 1);
   i = names_find(&a->dropped, name);
-  return i == NAMES_NONE ? NULL : ask_constant(a, a->net->dropped[i].tokens);
+  return i == NAMES_NONE ? NULL : net_scope_constant(a, a->net->dropped[i].tokens);
 }
 
-const struct net_term *ask_fireable(struct ask *a, const char *name) {
+const struct net_term *net_scope_fireable(struct net_scope *a, const char *name) {
   uint32_t i = names_find(&a->transition_group, name);
   if (i != NAMES_NONE) {
     const struct net_group *group = &a->net->transition_group[i];
-    return over(a, NET_FIREABLE, group->first, group->n);
+    return make_range_term(a, NET_FIREABLE, group->first, group->n);
   }
   i = names_find(&a->transition, name);
-  return i == NAMES_NONE ? NULL : over(a, NET_FIREABLE, i, 1);
+  return i == NAMES_NONE ? NULL : make_range_term(a, NET_FIREABLE, i, 1);
 }

@@ -20,21 +20,22 @@
 #include <string.h>
 
 /* The maximum nesting depth of parentheses and unary operators. */
-#define ASK_DEEP 200u
+#define MAX_DEPTH 200u
 
 struct parse {
-  struct ask *ask;
+  struct net_scope *scope;
   const char *at, *begin, *end;
-  uint32_t deep;
+  uint32_t depth;
 };
 
 static const struct net_term *read_or(struct parse *);
 
 static const struct net_term *fail(struct parse *p, const char *from, const char *message) {
-  if (diag_errors(p->ask->diag) == 0) {
+  if (diag_errors(p->scope->diag) == 0) {
     uint32_t begin = (uint32_t)(from - p->begin), end = (uint32_t)(p->at - p->begin);
-    diag_error(p->ask->diag, (struct span){p->ask->source, begin, end < begin ? begin : end},
-               "%s", message);
+    diag_error(p->scope->diag,
+               (struct span){p->scope->source, begin, end < begin ? begin : end}, "%s",
+               message);
   }
   return NULL;
 }
@@ -46,18 +47,18 @@ static void skip_blanks(struct parse *p) {
 
 /* Non-ASCII bytes belong to names, except the three that begin logic symbols, quotes and
  * special spaces in UTF-8. */
-static bool is_of_name(char c) {
+static bool is_name_char(char c) {
   const unsigned char byte = (unsigned char)c;
   return isalnum(byte) || c == '_' || c == '.' ||
          (byte >= 0x80 && byte != 0xC2 && byte != 0xE2 && byte != 0xEF);
 }
 
 /* Consumes a symbol or a whole word, if it comes next. */
-static bool take(struct parse *p, const char *text) {
+static bool consume(struct parse *p, const char *text) {
   size_t n = strlen(text);
   skip_blanks(p);
   if ((size_t)(p->end - p->at) < n || memcmp(p->at, text, n) != 0 ||
-      (is_of_name(text[0]) && p->at + n < p->end && is_of_name(p->at[n])))
+      (is_name_char(text[0]) && p->at + n < p->end && is_name_char(p->at[n])))
     return false;
   p->at += n;
   return true;
@@ -66,7 +67,7 @@ static bool take(struct parse *p, const char *text) {
 /* ---- names ---- */
 
 static bool is_known(struct parse *p, const char *name) {
-  const struct ask *a = p->ask;
+  const struct net_scope *a = p->scope;
   return names_find(&a->place, name) != NAMES_NONE ||
          names_find(&a->dropped, name) != NAMES_NONE ||
          names_find(&a->place_group, name) != NAMES_NONE ||
@@ -75,7 +76,7 @@ static bool is_known(struct parse *p, const char *name) {
 }
 
 static const char *name_to(struct parse *p, const char *from, const char *to) {
-  return arena_text(p->ask->arena, from, (size_t)(to - from));
+  return arena_text(p->scope->arena, from, (size_t)(to - from));
 }
 
 static const char *read_quoted(struct parse *p) {
@@ -91,7 +92,7 @@ static const char *read_quoted(struct parse *p) {
 /* Whether the text between "<" and ">" has the form of a colour. */
 static bool is_colour(const char *from, const char *to) {
   const char *at = from;
-  while (at < to && (is_of_name(*at) || *at == ',' || *at == '='))
+  while (at < to && (is_name_char(*at) || *at == ',' || *at == '='))
     at++;
   return at == to && from < to;
 }
@@ -101,7 +102,7 @@ static const char *read_name(struct parse *p) {
   if (p->at < p->end && (*p->at == '"' || *p->at == '\''))
     return read_quoted(p);
   const char *from = p->at, *to = from;
-  while (to < p->end && is_of_name(*to))
+  while (to < p->end && is_name_char(*to))
     to++;
   p->at = to;
   if (to == from)
@@ -120,40 +121,41 @@ static const char *read_name(struct parse *p) {
 }
 
 /* Reports an unknown name, with a suggestion if there is one. Returns NULL. */
-static const struct net_term *wrong_name(struct parse *p, const char *from, const char *kind,
-                                         const char *name, const struct net_group *group,
-                                         uint32_t n) {
-  const char **names = ARENA_ARRAY(p->ask->arena, n, const char *);
+static const struct net_term *unknown_name(struct parse *p, const char *from, const char *kind,
+                                           const char *name, const struct net_group *group,
+                                           uint32_t n) {
+  const char **names = ARENA_ARRAY(p->scope->arena, n, const char *);
   const char *colour = strchr(name, '<');
   const char *base = colour == NULL ? NULL : name_to(p, name, colour);
   if (base != NULL && is_known(p, base))
     return fail(p, from,
-                arena_printf(p->ask->arena, "%s '%s' never has the colours %s: see cairn info",
-                             kind, base, colour));
+                arena_printf(p->scope->arena,
+                             "%s '%s' never has the colours %s: see cairn info", kind, base,
+                             colour));
   for (uint32_t i = 0; i < n; i++)
     names[i] = group[i].name;
-  fail(p, from, arena_printf(p->ask->arena, "there is no %s '%s'", kind, name));
+  fail(p, from, arena_printf(p->scope->arena, "there is no %s '%s'", kind, name));
   const char *close = diag_closest(name, names, n);
   if (close != NULL)
-    diag_hint(p->ask->diag, "did you mean '%s'?", close);
+    diag_hint(p->scope->diag, "did you mean '%s'?", close);
   return NULL;
 }
 
 /* An id as the user must type it: in quotes if necessary. */
 static const char *as_typed(struct parse *p, const char *id) {
   const char *at = id;
-  while (is_of_name(*at))
+  while (is_name_char(*at))
     at++;
   return *at == '\0'
              ? id
-             : arena_printf(p->ask->arena, strchr(id, '"') == NULL ? "\"%s\"" : "'%s'", id);
+             : arena_printf(p->scope->arena, strchr(id, '"') == NULL ? "\"%s\"" : "'%s'", id);
 }
 
 /* The only declared node with this name or id, or NAMES_NONE. Several matches are an error. */
 static uint32_t only_node(struct parse *p, const char *from, const char *word, bool by_id,
                           bool is_place) {
   enum { SHOWN = 8 };
-  const struct net *net = p->ask->net;
+  const struct net *net = p->scope->net;
   const struct net_group *group = is_place ? net->place_group : net->transition_group;
   uint32_t found[SHOWN], n = 0;
   for (uint32_t i = 0; i < (is_place ? net->n_place_groups : net->n_transition_groups); i++)
@@ -163,12 +165,12 @@ static uint32_t only_node(struct parse *p, const char *from, const char *word, b
   if (n < 2)
     return n == 0 ? NAMES_NONE : found[0];
   fail(p, from,
-       arena_printf(p->ask->arena, "'%s' is ambiguous: it is the name or id of several %s",
+       arena_printf(p->scope->arena, "'%s' is ambiguous: it is the name or id of several %s",
                     word, is_place ? "places" : "transitions"));
   for (uint32_t i = 0; i < n; i++)
-    diag_hint(p->ask->diag, "write id(%s) for the one named '%s' in line %u",
+    diag_hint(p->scope->diag, "write id(%s) for the one named '%s' in line %u",
               as_typed(p, group[found[i]].id), group[found[i]].name,
-              group[found[i]].where.line);
+              group[found[i]].position.line);
   return NAMES_NONE;
 }
 
@@ -176,38 +178,38 @@ static uint32_t only_node(struct parse *p, const char *from, const char *word, b
  * error. */
 static const struct net_term *node_named(struct parse *p, const char *from, const char *name,
                                          bool by_id, bool is_place) {
-  const struct net *net = p->ask->net;
+  const struct net *net = p->scope->net;
   const struct net_group *group = is_place ? net->place_group : net->transition_group;
   const char *colour = strchr(name, '<'), *key = NULL;
   uint32_t i = only_node(p, from, name, by_id, is_place);
   if (i != NAMES_NONE)
     key = group[i].id;
-  else if (colour != NULL && diag_errors(p->ask->diag) == 0 &&
+  else if (colour != NULL && diag_errors(p->scope->diag) == 0 &&
            (i = only_node(p, from, name_to(p, name, colour), by_id, is_place)) != NAMES_NONE)
-    key = arena_printf(p->ask->arena, "%s%s",
+    key = arena_printf(p->scope->arena, "%s%s",
                        (is_place ? net->places_by_id : net->transitions_by_id) ? group[i].id
                                                                                : group[i].name,
                        colour);
   const struct net_term *term =
-      key == NULL ? NULL : (is_place ? ask_tokens : ask_fireable)(p->ask, key);
-  if (term != NULL || diag_errors(p->ask->diag) > 0)
+      key == NULL ? NULL : (is_place ? net_scope_tokens : net_scope_fireable)(p->scope, key);
+  if (term != NULL || diag_errors(p->scope->diag) > 0)
     return term;
   if (by_id && key == NULL)
     return fail(p, from,
-                arena_printf(p->ask->arena, "no %s has the id '%s'",
+                arena_printf(p->scope->arena, "no %s has the id '%s'",
                              is_place ? "place" : "transition", name));
-  return wrong_name(p, from, is_place ? "place" : "transition", name, group,
-                    is_place ? net->n_place_groups : net->n_transition_groups);
+  return unknown_name(p, from, is_place ? "place" : "transition", name, group,
+                      is_place ? net->n_place_groups : net->n_transition_groups);
 }
 
 /* Reads `name` or `id(name)`. NULL if neither comes next. */
 static const char *read_reference(struct parse *p, bool *by_id) {
   const char *from = p->at;
-  *by_id = take(p, "id") && take(p, "(");
+  *by_id = consume(p, "id") && consume(p, "(");
   if (!*by_id)
     p->at = from;
   const char *name = read_name(p);
-  return !*by_id || take(p, ")") ? name : NULL;
+  return !*by_id || consume(p, ")") ? name : NULL;
 }
 
 static const struct net_term *read_place(struct parse *p) {
@@ -224,8 +226,8 @@ static const struct net_term *read_place(struct parse *p) {
 static const struct net_term *read_fireable(struct parse *p) {
   const char *from = p->at;
   bool by_id = false;
-  const char *name = take(p, "(") ? read_reference(p, &by_id) : NULL;
-  if (name == NULL || !take(p, ")"))
+  const char *name = consume(p, "(") ? read_reference(p, &by_id) : NULL;
+  if (name == NULL || !consume(p, ")"))
     return fail(p, from, "'fireable' is followed by a transition in parentheses");
   return node_named(p, from, name, by_id, false);
 }
@@ -240,16 +242,16 @@ static const struct net_term *read_number(struct parse *p) {
     if (value > INT64_MAX / 20)
       return fail(p, from, "this number is too large");
   }
-  return ask_constant(p->ask, value);
+  return net_scope_constant(p->scope, value);
 }
 
 static const struct net_term *read_bounded(struct parse *p) {
   const char *from = p->at;
-  if (take(p, "(")) {
+  if (consume(p, "(")) {
     skip_blanks(p);
     const struct net_term *most = read_number(p);
-    if (most != NULL && take(p, ")")) {
-      struct net_term *term = ARENA_NEW(p->ask->arena, struct net_term);
+    if (most != NULL && consume(p, ")")) {
+      struct net_term *term = ARENA_NEW(p->scope->arena, struct net_term);
       *term = (struct net_term){.kind = NET_BOUNDED, .value = most->value};
       return term;
     }
@@ -261,28 +263,29 @@ static const struct net_term *read_unary(struct parse *p) {
   const struct net_term *term = NULL;
   skip_blanks(p);
   const char *from = p->at;
-  if (p->deep == ASK_DEEP)
+  if (p->depth == MAX_DEPTH)
     return fail(p, from, "this is nested too deep");
-  p->deep++;
-  if (take(p, "-"))
-    term = (term = read_unary(p)) == NULL ? NULL : ask_binary(p->ask, NET_NEG, term, NULL);
-  else if (take(p, "(")) {
+  p->depth++;
+  if (consume(p, "-"))
+    term =
+        (term = read_unary(p)) == NULL ? NULL : net_scope_binary(p->scope, NET_NEG, term, NULL);
+  else if (consume(p, "(")) {
     term = read_or(p);
-    if (term != NULL && !take(p, ")"))
+    if (term != NULL && !consume(p, ")"))
       term = fail(p, from, "this parenthesis is not closed");
-  } else if (take(p, "true"))
-    term = ask_constant(p->ask, 1);
-  else if (take(p, "false"))
-    term = ask_constant(p->ask, 0);
-  else if (take(p, "fireable"))
+  } else if (consume(p, "true"))
+    term = net_scope_constant(p->scope, 1);
+  else if (consume(p, "false"))
+    term = net_scope_constant(p->scope, 0);
+  else if (consume(p, "fireable"))
     term = read_fireable(p);
-  else if (take(p, "bounded"))
+  else if (consume(p, "bounded"))
     term = read_bounded(p);
   else if (p->at < p->end && isdigit((unsigned char)*p->at))
     term = read_number(p);
   else
     term = read_place(p);
-  p->deep--;
+  p->depth--;
   return term;
 }
 
@@ -294,13 +297,13 @@ static const struct net_term *read_chain(struct parse *p, read_operand *operand,
                                          const enum net_term_kind kind[2]) {
   const struct net_term *term = operand(p);
   for (uint32_t n = 0; term != NULL; n++) {
-    int which = take(p, operator[0]) ? 0 : take(p, operator[1]) ? 1 : -1;
+    int which = consume(p, operator[0]) ? 0 : consume(p, operator[1]) ? 1 : -1;
     if (which < 0)
       return term;
     const struct net_term *right = operand(p);
     if (n > 1000)
       return fail(p, p->at, "this expression is too long");
-    term = right == NULL ? NULL : ask_binary(p->ask, kind[which], term, right);
+    term = right == NULL ? NULL : net_scope_binary(p->scope, kind[which], term, right);
   }
   return NULL;
 }
@@ -325,28 +328,28 @@ static const struct net_term *read_compare(struct parse *p) {
                    {"!=", NET_NE, false}};
   const struct net_term *left = read_sum(p);
   for (size_t i = 0; left != NULL && i < sizeof operators / sizeof *operators; i++) {
-    if (!take(p, operators[i].text))
+    if (!consume(p, operators[i].text))
       continue;
     const struct net_term *right = read_sum(p);
     if (right == NULL)
       return NULL;
-    return operators[i].turned ? ask_binary(p->ask, operators[i].kind, right, left)
-                               : ask_binary(p->ask, operators[i].kind, left, right);
+    return operators[i].turned ? net_scope_binary(p->scope, operators[i].kind, right, left)
+                               : net_scope_binary(p->scope, operators[i].kind, left, right);
   }
   return left;
 }
 
 static const struct net_term *read_not(struct parse *p) {
   skip_blanks(p);
-  bool negated = take(p, "not") || (p->at < p->end && *p->at == '!' && take(p, "!"));
+  bool negated = consume(p, "not") || (p->at < p->end && *p->at == '!' && consume(p, "!"));
   if (!negated)
     return read_compare(p);
-  if (p->deep == ASK_DEEP)
+  if (p->depth == MAX_DEPTH)
     return fail(p, p->at, "this is nested too deep");
-  p->deep++;
+  p->depth++;
   const struct net_term *term = read_not(p);
-  p->deep--;
-  return term == NULL ? NULL : ask_binary(p->ask, NET_NOT, term, NULL);
+  p->depth--;
+  return term == NULL ? NULL : net_scope_binary(p->scope, NET_NOT, term, NULL);
 }
 
 static const struct net_term *read_and(struct parse *p) {
@@ -359,12 +362,12 @@ static const struct net_term *read_or(struct parse *p) {
   return read_chain(p, read_and, operator,(const enum net_term_kind[2]){NET_OR, NET_OR});
 }
 
-const struct net_term *ask_read(struct ask *ask, const struct source *source) {
-  struct parse p = {.ask = ask,
+const struct net_term *net_scope_parse(struct net_scope *scope, const struct source *source) {
+  struct parse p = {.scope = scope,
                     .at = source->text,
                     .begin = source->text,
                     .end = source->text + source->length};
-  ask->source = source;
+  scope->source = source;
   const struct net_term *term = read_or(&p);
   skip_blanks(&p);
   bool ends = p.at == p.end;

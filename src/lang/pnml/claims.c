@@ -1,8 +1,8 @@
 /* claims.c - reads the claims of a net, with conditions on markings as their atoms. */
 #include "lang/pnml/claims.h"
 
-struct reading {
-  struct ask *ask;
+struct atom_reader {
+  struct net_scope *scope;
   struct {
     struct net_atom *at;
     uint32_t n, capacity;
@@ -11,21 +11,21 @@ struct reading {
 
 static bool add_atom(void *context, struct diag *diag, const struct source *text,
                      struct span span) {
-  struct reading *r = context;
+  struct atom_reader *r = context;
   (void)span;
   (void)diag; /* the scope has the same one */
-  const struct net_term *term = ask_read(r->ask, text);
+  const struct net_term *term = net_scope_parse(r->scope, text);
   if (term != NULL)
-    *ARENA_PUSH(r->ask->arena, &r->atoms) = (struct net_atom){text->text, term};
+    *ARENA_PUSH(r->scope->arena, &r->atoms) = (struct net_atom){text->text, term};
   return term != NULL;
 }
 
-bool claims_read(struct ask *ask, const struct language_options *how, struct net *net,
+bool claims_read(struct net_scope *scope, const struct language_options *how, struct net *net,
                  struct net_options *options) {
-  struct reading r = {.ask = ask};
+  struct atom_reader r = {.scope = scope};
   const struct language_atoms atoms = {&r, add_atom};
   struct language_claims claims = {.hash = net->hash};
-  if (!language_read_claims(ask->arena, ask->diag, how, &atoms, &claims))
+  if (!language_read_claims(scope->arena, scope->diag, how, &atoms, &claims))
     return false;
   net->hash = claims.hash;
   options->atom = r.atoms.at;

@@ -8,7 +8,7 @@
 
 /* Adds the formulas and automata of the command line to the net's options, and their texts to
  * its hash. False after an error, which is in the diag. */
-bool claims_read(struct ask *, const struct language_options *, struct net *,
+bool claims_read(struct net_scope *, const struct language_options *, struct net *,
                  struct net_options *);
 
 #endif

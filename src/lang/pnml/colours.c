@@ -14,7 +14,7 @@ struct entry { /* an active colour in an index, and the next position in its cha
 struct index {
   uint64_t mask;
   uint32_t *head; /* [n_buckets]: positions in `at`, or COLOURS_NONE */
-  uint32_t room;
+  uint32_t n_buckets;
   struct entry *at;
   uint32_t n, capacity;
 };
@@ -22,7 +22,7 @@ struct index {
 struct colours_table {
   uint32_t n_cells;
   uint32_t *slot; /* [n_slots]: numbers of the place's colours, or COLOURS_NONE */
-  uint32_t n, room;
+  uint32_t n, n_slots;
   struct {
     struct index *at;
     uint32_t n, capacity;
@@ -53,9 +53,9 @@ static bool is_same(const uint32_t *a, const uint32_t *b, uint32_t n, uint64_t m
   return true;
 }
 
-static uint32_t *new_table(struct arena *arena, uint32_t room) {
-  uint32_t *table = ARENA_ARRAY(arena, room, uint32_t);
-  memset(table, 0xFF, room * sizeof *table);
+static uint32_t *new_table(struct arena *arena, uint32_t n_slots) {
+  uint32_t *table = ARENA_ARRAY(arena, n_slots, uint32_t);
+  memset(table, 0xFF, n_slots * sizeof *table);
   return table;
 }
 
@@ -66,38 +66,38 @@ uint32_t colours_index(struct colours *c, uint32_t place, uint64_t mask) {
       return i;
   struct index *index = ARENA_PUSH(c->arena, &t->index);
   index->mask = mask;
-  index->room = mask == 0 ? 1 : 16;
-  index->head = new_table(c->arena, index->room);
+  index->n_buckets = mask == 0 ? 1 : 16;
+  index->head = new_table(c->arena, index->n_buckets);
   return t->index.n - 1;
 }
 
 /* ---- all colours of a place ---- */
 
 static void grow_table(struct colours *c, struct colours_table *t) {
-  uint32_t room = t->room == 0 ? 4 : 2 * t->room;
-  uint32_t *slot = new_table(c->arena, room);
-  for (uint32_t i = 0; i < t->room; i++) {
+  uint32_t n_slots = t->n_slots == 0 ? 4 : 2 * t->n_slots;
+  uint32_t *slot = new_table(c->arena, n_slots);
+  for (uint32_t i = 0; i < t->n_slots; i++) {
     if (t->slot[i] == COLOURS_NONE)
       continue;
     uint32_t at = (uint32_t)hash_masked(c->all.at[t->slot[i]].cell, t->n_cells, ~UINT64_C(0)) &
-                  (room - 1);
+                  (n_slots - 1);
     while (slot[at] != COLOURS_NONE)
-      at = (at + 1) & (room - 1);
+      at = (at + 1) & (n_slots - 1);
     slot[at] = t->slot[i];
   }
   t->slot = slot;
-  t->room = room;
+  t->n_slots = n_slots;
 }
 
 uint32_t colours_number(struct colours *c, uint32_t place, const uint32_t *cell) {
   struct colours_table *t = &c->table[place];
-  if (2 * t->n >= t->room)
+  if (2 * t->n >= t->n_slots)
     grow_table(c, t);
-  uint32_t at = (uint32_t)hash_masked(cell, t->n_cells, ~UINT64_C(0)) & (t->room - 1);
+  uint32_t at = (uint32_t)hash_masked(cell, t->n_cells, ~UINT64_C(0)) & (t->n_slots - 1);
   while (t->slot[at] != COLOURS_NONE) {
     if (is_same(c->all.at[t->slot[at]].cell, cell, t->n_cells, ~UINT64_C(0)))
       return t->slot[at];
-    at = (at + 1) & (t->room - 1);
+    at = (at + 1) & (t->n_slots - 1);
   }
   uint32_t *copy = NULL;
   if (t->n_cells > 0) {
@@ -122,7 +122,7 @@ void colours_mark(struct colours *c, uint32_t number) {
 static void chain(const struct colours *c, const struct colours_table *t, struct index *index,
                   uint32_t position) {
   const uint32_t *cell = c->all.at[index->at[position].colour].cell;
-  uint32_t at = (uint32_t)hash_masked(cell, t->n_cells, index->mask) & (index->room - 1);
+  uint32_t at = (uint32_t)hash_masked(cell, t->n_cells, index->mask) & (index->n_buckets - 1);
   index->at[position].next = index->head[at];
   index->head[at] = position;
 }
@@ -132,9 +132,9 @@ void colours_activate(struct colours *c, uint32_t number) {
   for (uint32_t i = 0; i < t->index.n; i++) {
     struct index *index = &t->index.at[i];
     *ARENA_PUSH(c->arena, index) = (struct entry){.colour = number};
-    if (index->mask != 0 && index->n > index->room) {
-      index->room *= 2;
-      index->head = new_table(c->arena, index->room);
+    if (index->mask != 0 && index->n > index->n_buckets) {
+      index->n_buckets *= 2;
+      index->head = new_table(c->arena, index->n_buckets);
       for (uint32_t k = 0; k < index->n; k++)
         chain(c, t, index, k);
     } else {
@@ -158,7 +158,7 @@ uint32_t colours_first(const struct colours *c, uint32_t place, uint32_t index_n
                        const uint32_t *cell) {
   const struct colours_table *t = &c->table[place];
   const struct index *index = &t->index.at[index_number];
-  uint32_t at = (uint32_t)hash_masked(cell, t->n_cells, index->mask) & (index->room - 1);
+  uint32_t at = (uint32_t)hash_masked(cell, t->n_cells, index->mask) & (index->n_buckets - 1);
   return search(c, place, index_number, index->head[at], cell);
 }
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 /* Maximum operands of one "and" or "or", which become a tree of that depth. */
-#define CONDITIONS_WIDE 5000u
+#define MAX_OPERANDS 5000u
 
 static const struct {
   const char *name;
@@ -46,15 +46,15 @@ static bool is_range(const struct symmetric_sort *sort) {
 }
 
 /* Two values can be compared if they are of one sort, or are integers. */
-static bool fits(const struct symmetric_cell *a, const struct symmetric_cell *b) {
+static bool are_comparable(const struct symmetric_cell *a, const struct symmetric_cell *b) {
   const struct symmetric_sort *of_a = a->part != NULL ? a->part : a->sort;
   const struct symmetric_sort *of_b = b->part != NULL ? b->part : b->sort;
   return of_a == of_b || (is_range(of_a) && is_range(of_b));
 }
 
-static const struct symmetric_condition *compare(struct reader *r, const struct xml_node *node,
-                                                 enum symmetric_condition_kind kind,
-                                                 struct symmetric_transition *transition) {
+static const struct symmetric_condition *read_comparison(
+    struct reader *r, const struct xml_node *node, enum symmetric_condition_kind kind,
+    struct symmetric_transition *transition) {
   const struct xml_node *a = node->child, *b = a == NULL ? NULL : a->next;
   struct symmetric_sum left = {.n = 0}, right = {.n = 0};
   if (b == NULL || b->next != NULL || reader_operand(a) == NULL || reader_operand(b) == NULL) {
@@ -66,10 +66,10 @@ static const struct symmetric_condition *compare(struct reader *r, const struct 
     return NULL;
   bool fine = is_value(&left) && is_value(&right) && left.sort->n_cells == right.sort->n_cells;
   uint32_t n = fine ? left.sort->n_cells : 0;
-  bool in_order = kind != SYMMETRIC_EQ && kind != SYMMETRIC_NE;
+  bool is_ordering = kind != SYMMETRIC_EQ && kind != SYMMETRIC_NE;
   for (uint32_t i = 0; i < n; i++)
-    fine = fine && fits(&left.at[0].cell[i], &right.at[0].cell[i]);
-  if (!fine || (in_order && n != 1)) {
+    fine = fine && are_comparable(&left.at[0].cell[i], &right.at[0].cell[i]);
+  if (!fine || (is_ordering && n != 1)) {
     reader_fail(r, node, "'%s' cannot compare these: they are not values of the same sort",
                 node->name);
     return NULL;
@@ -84,9 +84,9 @@ static const struct symmetric_condition *compare(struct reader *r, const struct 
 
 /* Reads a Boolean operator. "and" and "or" take any number of operands, and associate to the
  * left. */
-static const struct symmetric_condition *join(struct reader *r, const struct xml_node *node,
-                                              enum symmetric_condition_kind kind,
-                                              struct symmetric_transition *transition) {
+static const struct symmetric_condition *read_connective(
+    struct reader *r, const struct xml_node *node, enum symmetric_condition_kind kind,
+    struct symmetric_transition *transition) {
   const struct symmetric_condition *all = NULL;
   uint32_t n = 0;
   for (const struct xml_node *at = node->child; at != NULL; at = at->next, n++) {
@@ -107,7 +107,7 @@ static const struct symmetric_condition *join(struct reader *r, const struct xml
   }
   bool fine = kind == SYMMETRIC_NOT     ? n == 1
               : kind == SYMMETRIC_IMPLY ? n == 2
-                                        : n > 0 && n <= CONDITIONS_WIDE;
+                                        : n > 0 && n <= MAX_OPERANDS;
   if (!fine)
     reader_fail(r, node, "'%s' has a wrong number of operands", node->name);
   return fine ? all : NULL;
@@ -123,8 +123,9 @@ const struct symmetric_condition *reader_condition(struct reader *r,
   }
   for (size_t i = 0; i < sizeof operators / sizeof *operators; i++)
     if (xml_is(node, operators[i].name))
-      return operators[i].kind >= SYMMETRIC_EQ ? compare(r, node, operators[i].kind, transition)
-                                               : join(r, node, operators[i].kind, transition);
+      return operators[i].kind >= SYMMETRIC_EQ
+                 ? read_comparison(r, node, operators[i].kind, transition)
+                 : read_connective(r, node, operators[i].kind, transition);
   reader_fail(
       r, node,
       "'%s' is not supported: a condition may use only comparisons, and, or, not and imply",

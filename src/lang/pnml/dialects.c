@@ -266,7 +266,7 @@ bool dialect_is_opaque(const char *tool) {
   return row == NULL || row->meaning != MEANS_TOOL;
 }
 
-static bool begins_with(const struct source *source, const char *root) {
+static bool head_contains(const struct source *source, const char *root) {
   const size_t head = source->length < HEAD_BYTES ? source->length : HEAD_BYTES;
   return memmem(source->text, head, root, strlen(root)) != NULL;
 }
@@ -275,10 +275,10 @@ static bool begins_with(const struct source *source, const char *root) {
 const char *dialect_other_format(const struct source *source) {
   const char *dot = strrchr(source->name, '.');
   const struct dialect *row = dot == NULL ? NULL : dialect_find(AS_FORMAT, dot);
-  if (row != NULL && (strcasecmp(dot, ".tapn") == 0 || !begins_with(source, "<pnml")))
+  if (row != NULL && (strcasecmp(dot, ".tapn") == 0 || !head_contains(source, "<pnml")))
     return row->what;
   for (row = NULL; (row = dialect_next(row, AS_FORMAT, MEANS_REFUSED)) != NULL;)
-    if (row->name[0] == '<' && source->text[0] == '<' && begins_with(source, row->name))
+    if (row->name[0] == '<' && source->text[0] == '<' && head_contains(source, row->name))
       return row->what;
   return NULL;
 }

@@ -5,7 +5,7 @@
 #include "base/source.h"
 
 /* Where a name occurs. A row of the table has a set of these flags. */
-enum dialect_where {
+enum dialect_context {
   IN_ROOT = 1, /* an element or attribute in <pnml> */
   IN_NET = 2,  /* in a net or page */
   IN_PLACE = 4,

@@ -13,7 +13,7 @@
 #include <string.h>
 
 /* The maximum number of unfolded places, and of transitions. */
-#define INSTANCES_MOST (1u << 26)
+#define INSTANCES_MAX (1u << 26)
 
 void instances_open(struct instances *b, const struct symmetric_net *net, struct diag *diag) {
   *b = (struct instances){.net = net, .diag = diag};
@@ -50,7 +50,7 @@ static void add_row(struct instances *b, struct colours *c, uint32_t place,
       if (!more)
         cell[i - 1] = 0;
     }
-    b->failed = c->all.n > INSTANCES_MOST;
+    b->failed = c->all.n > INSTANCES_MAX;
   }
 }
 
@@ -112,7 +112,7 @@ void instances_transition(struct instances *b, struct colours *c, uint32_t trans
                           const uint32_t *binding) {
   const struct symmetric_transition *t = &b->net->transition[transition];
   struct instances_instance instance = {.transition = transition};
-  if (b->failed || b->instance.n == INSTANCES_MOST) {
+  if (b->failed || b->instance.n == INSTANCES_MAX) {
     b->failed = true;
     return;
   }
@@ -131,8 +131,8 @@ void instances_transition(struct instances *b, struct colours *c, uint32_t trans
 /* ---- names ---- */
 
 /* Appends the name of a value, truncating at `size`. */
-static void name_value(char *text, size_t size, const struct symmetric_sort *sort,
-                       uint32_t value) {
+static void append_value(char *text, size_t size, const struct symmetric_sort *sort,
+                         uint32_t value) {
   size_t used = strlen(text);
   if (sort->value != NULL)
     snprintf(text + used, size - used, "%s", sort->value[value]);
@@ -140,7 +140,7 @@ static void name_value(char *text, size_t size, const struct symmetric_sort *sor
     snprintf(text + used, size - used, "%" PRId64, sort->first + value);
 }
 
-static void name_text(char *text, size_t size, const char *more) {
+static void append_text(char *text, size_t size, const char *more) {
   size_t used = strlen(text);
   snprintf(text + used, size - used, "%s", more);
 }
@@ -153,10 +153,10 @@ static const char *place_name(const struct instances *b, const char *name,
     return name;
   snprintf(text, sizeof text, "%s", name);
   for (uint32_t i = 0; i < sort->n_cells; i++) {
-    name_text(text, sizeof text, i == 0 ? "<" : ",");
-    name_value(text, sizeof text, sort->cell[i], cell[i]);
+    append_text(text, sizeof text, i == 0 ? "<" : ",");
+    append_value(text, sizeof text, sort->cell[i], cell[i]);
   }
-  name_text(text, sizeof text, ">");
+  append_text(text, sizeof text, ">");
   return arena_text(b->net->arena, text, strlen(text));
 }
 
@@ -171,16 +171,16 @@ static const char *transition_name(const struct instances *b, const char *name,
   for (uint32_t i = 0; i < t->use.n; i++) {
     const struct symmetric_use *use = &t->use.at[i];
     uint32_t n = use->variable->sort->n_cells;
-    name_text(text, sizeof text, i == 0 ? "<" : ",");
-    name_text(text, sizeof text, use->variable->name);
+    append_text(text, sizeof text, i == 0 ? "<" : ",");
+    append_text(text, sizeof text, use->variable->name);
     for (uint32_t k = 0; k < n; k++) {
-      name_text(text, sizeof text, k > 0 ? "," : n > 1 ? "=<" : "=");
-      name_value(text, sizeof text, use->variable->sort->cell[k],
-                 instance->binding[use->first + k]);
+      append_text(text, sizeof text, k > 0 ? "," : n > 1 ? "=<" : "=");
+      append_value(text, sizeof text, use->variable->sort->cell[k],
+                   instance->binding[use->first + k]);
     }
-    name_text(text, sizeof text, n > 1 ? ">" : "");
+    append_text(text, sizeof text, n > 1 ? ">" : "");
   }
-  name_text(text, sizeof text, ">");
+  append_text(text, sizeof text, ">");
   return arena_text(b->net->arena, text, strlen(text));
 }
 
@@ -275,7 +275,7 @@ static bool make_arcs(struct instances *b, struct net *net, bool out, const uint
   for (uint32_t i = 0; i < b->instance.n; i++)
     total += out ? b->instance.at[i].n_out : b->instance.at[i].n_in;
   if (total > UINT32_MAX)
-    arena_spent(b->net->arena);
+    arena_fail(b->net->arena);
   arcs->start = ARENA_ARRAY(b->net->arena, (size_t)b->instance.n + 1, uint32_t);
   arcs->at = ARENA_ARRAY(b->net->arena, total, struct net_arc);
   uint32_t n = 0;
@@ -308,14 +308,14 @@ static void make_transitions(struct instances *b, struct net *net) {
     net->transition[i] =
         (struct net_transition){.name = transition_name(b, by_name ? t->name : t->id, instance),
                                 .group = instance->transition,
-                                .rank = t->rank};
+                                .priority = t->priority};
   }
 }
 
-static struct ts_place place_of(struct span span) {
-  return (struct ts_place){.file = span.source->name,
-                           .line = source_line(span.source, span.begin),
-                           .column = source_column(span.source, span.begin)};
+static struct ts_position position_of(struct span span) {
+  return (struct ts_position){.file = span.source->name,
+                              .line = source_line(span.source, span.begin),
+                              .column = source_column(span.source, span.begin)};
 }
 
 static void make_groups(struct instances *b, struct net *net) {
@@ -327,12 +327,12 @@ static void make_groups(struct instances *b, struct net *net) {
   for (uint32_t i = 0; i < net->n_place_groups; i++) {
     const struct symmetric_place *place = &b->net->place[i];
     net->place_group[i] = (struct net_group){
-        .id = place->id, .name = place->name, .where = place_of(place->span)};
+        .id = place->id, .name = place->name, .position = position_of(place->span)};
   }
   for (uint32_t i = 0; i < net->n_transition_groups; i++) {
     const struct symmetric_transition *t = &b->net->transition[i];
     net->transition_group[i] =
-        (struct net_group){.id = t->id, .name = t->name, .where = place_of(t->span)};
+        (struct net_group){.id = t->id, .name = t->name, .position = position_of(t->span)};
   }
 }
 
@@ -354,7 +354,7 @@ struct net *instances_net(struct instances *b, struct colours *c) {
   if (b->failed) {
     diag_error(b->diag, (struct span){b->net->source, 0, 0},
                "the net is too large: unfolded, it has more than %u places or transitions",
-               INSTANCES_MOST);
+               INSTANCES_MAX);
     return NULL;
   }
   struct net *net = ARENA_NEW(arena, struct net);
@@ -376,6 +376,6 @@ struct net *instances_net(struct instances *b, struct colours *c) {
   net->final = b->net->final.at;
   net->unmodelled = b->net->unmodelled;
   if (net->unmodelled != NULL)
-    net->unmodelled_at = place_of(b->net->unmodelled_at);
+    net->unmodelled_at = position_of(b->net->unmodelled_at);
   return fine ? net : NULL;
 }

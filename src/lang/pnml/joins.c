@@ -47,7 +47,7 @@ void joins_open(struct joins_transition *t, struct arena *arena,
 
 /* ---- choosing steps ---- */
 
-struct joining {
+struct planner {
   struct joins *plan;
   const struct joins_transition *t;
   struct colours *colours;
@@ -55,7 +55,7 @@ struct joining {
   bool *joined, *checked;
 };
 
-static uint64_t variables_of(const struct joining *p, const struct joins_atom *atom) {
+static uint64_t variables_of(const struct planner *p, const struct joins_atom *atom) {
   uint32_t n = p->colours->net->place[atom->place].sort->n_cells;
   uint64_t variables = 0;
   for (uint32_t i = 0; i < n; i++)
@@ -65,7 +65,7 @@ static uint64_t variables_of(const struct joining *p, const struct joins_atom *a
 }
 
 /* The cells of an atom whose values are known. */
-static uint64_t known_cells(const struct joining *p, const struct joins_atom *atom) {
+static uint64_t known_cells(const struct planner *p, const struct joins_atom *atom) {
   uint32_t n = p->colours->net->place[atom->place].sort->n_cells;
   uint64_t known = 0;
   for (uint32_t i = 0; i < n; i++)
@@ -74,13 +74,13 @@ static uint64_t known_cells(const struct joining *p, const struct joins_atom *at
   return known;
 }
 
-static struct joins_step *add_step(struct joining *p, enum joins_kind kind) {
+static struct joins_step *add_step(struct planner *p, enum joins_kind kind) {
   struct joins_step *step = ARENA_PUSH(p->colours->arena, p->plan);
   step->kind = kind;
   return step;
 }
 
-static void add_checks(struct joining *p) {
+static void add_checks(struct planner *p) {
   for (uint32_t i = 0; i < p->t->conjunct.n; i++)
     if (!p->checked[i] && (p->t->conjunct.at[i]->uses & ~p->bound) == 0) {
       p->checked[i] = true;
@@ -88,16 +88,16 @@ static void add_checks(struct joining *p) {
     }
 }
 
-static bool is_known(const struct joining *p, const struct symmetric_cell *cell) {
+static bool is_known(const struct planner *p, const struct symmetric_cell *cell) {
   return cell->kind == SYMMETRIC_CONST || (p->bound >> cell->value & 1);
 }
 
-static bool can_assign(const struct joining *p, const struct symmetric_cell *target,
+static bool can_assign(const struct planner *p, const struct symmetric_cell *target,
                        const struct symmetric_cell *known) {
   return !is_known(p, target) && target->part == NULL && is_known(p, known);
 }
 
-static bool add_assignment(struct joining *p) {
+static bool add_assignment(struct planner *p) {
   for (uint32_t i = 0; i < p->t->conjunct.n; i++) {
     const struct symmetric_condition *c = p->t->conjunct.at[i];
     if (p->checked[i] || c->kind != SYMMETRIC_EQ || c->n_cells != 1)
@@ -118,7 +118,7 @@ static bool add_assignment(struct joining *p) {
 
 /* Joins the best remaining atom: a fully bound one, or else one with some known cell, and with
  * the fewest unbound variables. False if none is left. */
-static bool add_join(struct joining *p) {
+static bool add_join(struct planner *p) {
   uint32_t best = JOINS_NO_ATOM;
   int32_t best_score = INT32_MIN;
   for (uint32_t i = 0; i < p->t->atom.n; i++) {
@@ -145,7 +145,7 @@ static bool add_join(struct joining *p) {
 }
 
 /* Enumerates the unbound variable cell with the fewest values. False if all are bound. */
-static bool add_each(struct joining *p) {
+static bool add_each(struct planner *p) {
   const struct symmetric_transition *transition = p->t->transition;
   uint32_t best = COLOURS_NONE;
   for (uint32_t i = 0; i < transition->n_cells; i++)
@@ -162,7 +162,7 @@ static bool add_each(struct joining *p) {
 void joins_make(struct joins *plan, const struct joins_transition *t, struct colours *colours,
                 uint32_t start) {
   *plan = (struct joins){.start = start};
-  struct joining p = {.plan = plan, .t = t, .colours = colours};
+  struct planner p = {.plan = plan, .t = t, .colours = colours};
   p.joined = ARENA_ARRAY(colours->arena, t->atom.n, bool);
   p.checked = ARENA_ARRAY(colours->arena, t->conjunct.n, bool);
   if (start != JOINS_NO_ATOM) {

@@ -151,7 +151,7 @@ static uint32_t priority_of(struct labels *l, const struct xml_node *transition)
 }
 
 /* As in PIPE, timed transitions come last, and their priorities do not count. */
-uint32_t labels_rank(struct labels *l, const struct xml_node *transition) {
+uint32_t labels_priority(struct labels *l, const struct xml_node *transition) {
   const struct label timed = labels_find(transition, IN_TRANSITION, MEANS_TIMED);
   if (timed.text != NULL && strcasecmp(timed.text, "true") == 0)
     return 0;
@@ -164,9 +164,9 @@ uint32_t labels_rank(struct labels *l, const struct xml_node *transition) {
 /* ---- the audit ---- */
 
 /* Gives each distinct warning once. */
-static void warn(struct labels *l, const struct xml_node *node, const char *sentence) {
-  if (names_add(&l->said, sentence, 0))
-    diag_warning(l->reader->diag, xml_span(l->reader->source, node), "%s", sentence);
+static void warn(struct labels *l, const struct xml_node *node, const char *message) {
+  if (names_add(&l->warned, message, 0))
+    diag_warning(l->reader->diag, xml_span(l->reader->source, node), "%s", message);
 }
 
 static void warn_unknown(struct labels *l, const struct xml_node *node, const char *kind,
@@ -187,8 +187,8 @@ void labels_unmodelled(struct labels *l, const struct xml_node *node, const char
 }
 
 /* Reports a feature as not modelled, unless its value is empty or harmless. */
-static void judge_value(struct labels *l, const struct xml_node *node,
-                        const struct dialect *row, const char *value) {
+static void check_harmless(struct labels *l, const struct xml_node *node,
+                           const struct dialect *row, const char *value) {
   if (row->harmless == NULL || value == NULL ||
       (*value != '\0' &&
        strcasestr(row->harmless, arena_printf(l->reader->arena, "|%s|", value)) == NULL))
@@ -210,14 +210,14 @@ static const char *plain_value(const struct xml_node *node) {
              : NULL;
 }
 
-static void account_attributes(struct labels *l, const struct xml_node *node, unsigned where) {
+static void audit_attributes(struct labels *l, const struct xml_node *node, unsigned where) {
   for (uint32_t i = 0; i < node->n_attributes; i++) {
     const struct xml_attribute *a = &node->attribute[i];
     const struct dialect *row = dialect_find_attribute(where, a->name);
     if (row == NULL)
       warn_unknown(l, node, "attribute", a->name, node->name);
     else if (row->meaning == MEANS_UNMODELLED)
-      judge_value(l, node, row, a->value);
+      check_harmless(l, node, row, a->value);
     else if (row->meaning == MEANS_WEIGHT && is_interval(a->value) &&
              strcmp(a->value, "[0,inf)") != 0)
       labels_unmodelled(l, node, "a time interval");
@@ -226,13 +226,13 @@ static void account_attributes(struct labels *l, const struct xml_node *node, un
   }
 }
 
-static void account_tool(struct labels *l, const struct xml_node *node, const char *parent) {
+static void audit_tool(struct labels *l, const struct xml_node *node, const char *parent) {
   const char *tool = xml_attribute(node, "tool");
   if (tool == NULL || dialect_find(AS_TOOL, tool) == NULL)
     warn_unknown(l, node, "data of the tool", tool == NULL ? "" : tool, parent);
   if (dialect_is_opaque(tool))
     return;
-  account_attributes(l, node, IN_TOOL);
+  audit_attributes(l, node, IN_TOOL);
   for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
     const char *key = xml_attribute(at, "key");
     const struct dialect *row = dialect_find(IN_TOOL, key == NULL ? at->name : key);
@@ -244,25 +244,25 @@ static void account_tool(struct labels *l, const struct xml_node *node, const ch
 }
 
 /* The readers of sorts and terms report the elements that they do not know. */
-static void account_term(struct labels *l, const struct xml_node *node) {
-  account_attributes(l, node, IN_TERM);
+static void audit_term(struct labels *l, const struct xml_node *node) {
+  audit_attributes(l, node, IN_TERM);
   for (const struct xml_node *at = node->child; at != NULL; at = at->next)
-    account_term(l, at);
+    audit_term(l, at);
 }
 
-static void account(struct labels *l, const struct xml_node *node, unsigned where);
+static void audit(struct labels *l, const struct xml_node *node, unsigned where);
 
-static void account_child(struct labels *l, const struct xml_node *parent,
-                          const struct xml_node *node, unsigned where) {
+static void audit_child(struct labels *l, const struct xml_node *parent,
+                        const struct xml_node *node, unsigned where) {
   const struct dialect *row = dialect_find(where, node->name);
   if (row == NULL ? xml_attribute(node, "source") != NULL : row->meaning == MEANS_REFUSED)
     reader_fail(l->reader, node, "'%s' is not supported in a net", node->name);
   else if (row == NULL)
     warn_unknown(l, node, "element", node->name, parent->name);
   else if (row->meaning == MEANS_UNMODELLED)
-    judge_value(l, node, row, plain_value(node));
+    check_harmless(l, node, row, plain_value(node));
   else if (row->meaning == MEANS_TOOL)
-    account_tool(l, node, parent->name);
+    audit_tool(l, node, parent->name);
   else if (where == IN_ROOT && row->inside != 0 && node != xml_child(parent, "net"))
     warn(l, node, "only the first net is read");
   else if (where != IN_NET && where != IN_FINALS && row->meaning != MEANS_NOTHING &&
@@ -271,24 +271,24 @@ static void account_child(struct labels *l, const struct xml_node *parent,
          arena_printf(l->reader->arena, "only the first <%s> in <%s> is read", node->name,
                       parent->name));
   else if (row->inside == IN_TERM)
-    account_term(l, node);
+    audit_term(l, node);
   else if (row->inside != 0)
-    account(l, node, row->inside);
+    audit(l, node, row->inside);
   if (row != NULL && (row->meaning == MEANS_WEIGHT || row->meaning == MEANS_TOKENS))
     note_colours(l, value_of(node).text);
 }
 
-static void account(struct labels *l, const struct xml_node *node, unsigned where) {
-  account_attributes(l, node, where);
+static void audit(struct labels *l, const struct xml_node *node, unsigned where) {
+  audit_attributes(l, node, where);
   if (!(where & (IN_LABEL | IN_FINALS | IN_TEXT)) && node->text[0] != '\0')
     warn_unknown(l, node, "text", node->text, node->name);
   for (const struct xml_node *at = node->child; at != NULL; at = at->next)
-    account_child(l, node, at, where);
+    audit_child(l, node, at, where);
 }
 
-void labels_account(struct labels *l, const struct xml_node *root) {
-  struct arena *arena = l->said.arena = l->colour.arena = l->reader->arena;
-  account(l, root, IN_ROOT);
+void labels_audit(struct labels *l, const struct xml_node *root) {
+  struct arena *arena = l->warned.arena = l->colour.arena = l->reader->arena;
+  audit(l, root, IN_ROOT);
   l->sort = l->reader->dot;
   if (l->colour_name.n < 2)
     return;

@@ -9,7 +9,7 @@
 struct labels {
   struct reader *reader;
   struct symmetric_net *net;
-  struct names said;   /* warnings already given */
+  struct names warned; /* warnings already given */
   struct names colour; /* PIPE's token classes that are in use */
   struct {
     const char **at;
@@ -26,7 +26,7 @@ struct label {
 
 /* Looks up every element and attribute of the root and of its first net, and reports those that
  * are unknown or not modelled. Then chooses `sort`. */
-void labels_account(struct labels *, const struct xml_node *root);
+void labels_audit(struct labels *, const struct xml_node *root);
 /* Warns of a feature that is not modelled, and records the first one in the net. */
 void labels_unmodelled(struct labels *, const struct xml_node *, const char *what);
 
@@ -39,6 +39,6 @@ uint32_t labels_number(struct labels *, struct label, uint32_t fallback);
 void labels_tokens(struct labels *, struct label, uint32_t fallback,
                    const struct symmetric_sort *sort, struct symmetric_sum *);
 /* The priority of a transition, as in net/net.h. */
-uint32_t labels_rank(struct labels *, const struct xml_node *transition);
+uint32_t labels_priority(struct labels *, const struct xml_node *transition);
 
 #endif

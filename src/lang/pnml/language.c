@@ -20,12 +20,14 @@ static bool pnml_recognises(const struct source *source) {
 }
 
 /* Hashes the text and the invariants. Measures do not change the model. */
-static uint64_t hash_of(const struct source *source, const struct language_question *question,
-                        uint32_t n, uint64_t seed) {
+static uint64_t hash_of(const struct source *source,
+                        const struct language_expression *expression, uint32_t n,
+                        uint64_t seed) {
   uint64_t hash = XXH3_64bits_withSeed(source->text, source->length, seed);
   for (uint32_t i = 0; i < n; i++)
-    if (!question[i].is_measure)
-      hash = XXH3_64bits_withSeed(question[i].source->text, question[i].source->length, hash);
+    if (!expression[i].is_measure)
+      hash =
+          XXH3_64bits_withSeed(expression[i].source->text, expression[i].source->length, hash);
   return hash;
 }
 
@@ -33,26 +35,27 @@ static bool is_proper(const char *text) {
   return strcmp(text, LANGUAGE_PROPER) == 0;
 }
 
-static bool is_workflow(const struct language_options *how,
-                        const struct language_question *question, uint32_t n) {
+static bool is_workflow(const struct language_options *lang_options,
+                        const struct language_expression *expression, uint32_t n) {
   bool found = false;
   for (uint32_t i = 0; i < n; i++)
-    found = found || is_proper(question[i].source->text);
-  for (uint32_t i = 0; how != NULL && i < how->n_asked; i++)
-    found = found || is_proper(how->asked[i]);
+    found = found || is_proper(expression[i].source->text);
+  for (uint32_t i = 0; lang_options != NULL && i < lang_options->n_conditions; i++)
+    found = found || is_proper(lang_options->condition[i]);
   return found;
 }
 
-static void read_questions(struct ask *ask, struct net_options *options,
-                           const struct language_question *question, uint32_t n) {
-  const struct net *net = ask->net;
+static void read_expressions(struct net_scope *scope, struct net_options *options,
+                             const struct language_expression *expression, uint32_t n) {
+  const struct net *net = scope->net;
   struct net_property *property = ARENA_ARRAY(net->arena, n, struct net_property);
   struct net_measure *measure = ARENA_ARRAY(net->arena, n, struct net_measure);
-  for (uint32_t i = 0; i < n && diag_errors(ask->diag) == 0; i++) {
-    const struct source *text = question[i].source;
+  for (uint32_t i = 0; i < n && diag_errors(scope->diag) == 0; i++) {
+    const struct source *text = expression[i].source;
     static const struct net_term proper = {.kind = NET_PROPER};
-    const struct net_term *term = is_proper(text->text) ? &proper : ask_read(ask, text);
-    if (question[i].is_measure)
+    const struct net_term *term =
+        is_proper(text->text) ? &proper : net_scope_parse(scope, text);
+    if (expression[i].is_measure)
       measure[options->n_measures++] = (struct net_measure){text->text, term};
     else
       property[options->n_properties++] = (struct net_property){text->text, term};
@@ -62,25 +65,28 @@ static void read_questions(struct ask *ask, struct net_options *options,
 }
 
 static struct ts *pnml_open(struct arena *arena, struct diag *diag, const struct source *source,
-                            const struct language_options *how,
-                            const struct language_question *question, uint32_t n) {
-  struct symmetric_net *written = symmetric_read(arena, diag, source);
-  if (written == NULL || !workflow_complete(written, is_workflow(how, question, n), diag))
+                            const struct language_options *lang_options,
+                            const struct language_expression *expression, uint32_t n) {
+  struct symmetric_net *coloured = symmetric_read(arena, diag, source);
+  if (coloured == NULL ||
+      !workflow_complete(coloured, is_workflow(lang_options, expression, n), diag))
     return NULL;
-  struct net *net = unfold(written, diag);
+  struct net *net = unfold(coloured, diag);
   if (net == NULL)
     return NULL;
-  struct net_options options = {.counter_bits = how == NULL ? 0 : how->token_bits,
-                                .backward = how != NULL && how->backward};
+  struct net_options options = {.counter_bits =
+                                    lang_options == NULL ? 0 : lang_options->token_bits,
+                                .backward = lang_options != NULL && lang_options->backward};
   net_trim(net);
-  net->hash = hash_of(source, question, n, options.counter_bits + written->is_revised);
-  options.is_widened = how != NULL && how->widened > 0;
+  net->hash = hash_of(source, expression, n, options.counter_bits + coloured->is_revised);
+  options.is_widened = lang_options != NULL && lang_options->widened > 0;
   if (options.is_widened)
-    options.counter_bits = how->widened;
-  struct ask ask;
-  ask_open(&ask, net, diag);
-  read_questions(&ask, &options, question, n);
-  if (diag_errors(diag) > 0 || (how != NULL && !claims_read(&ask, how, net, &options)))
+    options.counter_bits = lang_options->widened;
+  struct net_scope scope;
+  net_scope_open(&scope, net, diag);
+  read_expressions(&scope, &options, expression, n);
+  if (diag_errors(diag) > 0 ||
+      (lang_options != NULL && !claims_read(&scope, lang_options, net, &options)))
     return NULL;
   const char *why = NULL;
   struct net_model *model = net_open(net, &options, &why);
@@ -94,7 +100,7 @@ const struct language language_pnml = {
     .extensions = ".pnml",
     .summary = "Petri nets: place/transition nets and symmetric nets",
     .traits = LANGUAGE_RUNS,
-    .heeds = LANGUAGE_TOKENS,
+    .supports = LANGUAGE_TOKENS,
     .recognises = pnml_recognises,
     .open = pnml_open,
 };

@@ -6,7 +6,7 @@
 
 struct names {
   struct arena *arena;
-  uint32_t n, room; /* capacity: a power of two, or 0 */
+  uint32_t n, capacity; /* capacity: a power of two, or 0 */
   struct names_entry *at;
 };
 

@@ -20,7 +20,7 @@
 #include <string.h>
 
 struct queries {
-  struct ask ask;
+  struct net_scope scope;
   struct diag *diag;
   const struct source *source;
 };
@@ -50,25 +50,25 @@ static const struct net_term *read_names(struct queries *q, const struct xml_nod
   for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
     if (!xml_is(at, child))
       return fail(q, at, "'%s' is not expected here", at->name);
-    if (ask_is_shared(&q->ask, join == NET_ADD, at->text))
+    if (net_scope_is_ambiguous(&q->scope, join == NET_ADD, at->text))
       return fail(q, at, "the name '%s' is ambiguous: write the id of the node", at->text);
-    const struct net_term *one =
-        join == NET_ADD ? ask_tokens(&q->ask, at->text) : ask_fireable(&q->ask, at->text);
+    const struct net_term *one = join == NET_ADD ? net_scope_tokens(&q->scope, at->text)
+                                                 : net_scope_fireable(&q->scope, at->text);
     if (one == NULL)
       return fail(q, at,
                   join == NET_ADD ? "the net has no place '%s'"
                                   : "the net has no transition '%s'",
                   at->text);
-    all = all == NULL ? one : ask_binary(&q->ask, join, all, one);
+    all = all == NULL ? one : net_scope_binary(&q->scope, join, all, one);
   }
-  return all != NULL ? all : ask_constant(&q->ask, 0);
+  return all != NULL ? all : net_scope_constant(&q->scope, 0);
 }
 
 static const struct net_term *read_constant(struct queries *q, const struct xml_node *node) {
   int64_t value = 0;
   if (!reader_number(node->text, &value))
     return fail(q, node, "'%.40s' is not an integer", node->text);
-  return ask_constant(&q->ask, value);
+  return net_scope_constant(&q->scope, value);
 }
 
 static const struct {
@@ -94,12 +94,12 @@ static const struct net_term *read_operator(struct queries *q, const struct xml_
     if (one == NULL)
       return NULL;
     if (operators[o].most == 1)
-      all = ask_binary(&q->ask, operators[o].kind, one, NULL);
+      all = net_scope_binary(&q->scope, operators[o].kind, one, NULL);
     else if (n == 0)
       all = one;
     else
-      all = operators[o].turned ? ask_binary(&q->ask, operators[o].kind, one, all)
-                                : ask_binary(&q->ask, operators[o].kind, all, one);
+      all = operators[o].turned ? net_scope_binary(&q->scope, operators[o].kind, one, all)
+                                : net_scope_binary(&q->scope, operators[o].kind, all, one);
   }
   return n >= operators[o].least && n <= operators[o].most
              ? all
@@ -107,7 +107,7 @@ static const struct net_term *read_operator(struct queries *q, const struct xml_
 }
 
 static const struct net_term *read_deadlock(struct queries *q) {
-  struct net_term *term = ARENA_NEW(q->ask.arena, struct net_term);
+  struct net_term *term = ARENA_NEW(q->scope.arena, struct net_term);
   term->kind = NET_DEAD;
   return term;
 }
@@ -123,7 +123,7 @@ static const struct net_term *read_state(struct queries *q, const struct xml_nod
   if (xml_is(node, "is-fireable"))
     return read_names(q, node, "transition", NET_OR);
   if (xml_is(node, "true") || xml_is(node, "false"))
-    return ask_constant(&q->ask, xml_is(node, "true"));
+    return net_scope_constant(&q->scope, xml_is(node, "true"));
   if (xml_is(node, "deadlock"))
     return read_deadlock(q);
   return fail(q, node, "'%s' is not supported in a state formula", node->name);
@@ -163,7 +163,7 @@ static bool is_path(const struct xml_node *node) {
 
 /* ---- LTL formulas ---- */
 
-struct path {
+struct ltl_reader_state {
   struct queries *q;
   const char *why; /* why the formula is unsupported, or NULL */
   struct {
@@ -180,16 +180,18 @@ static bool same_term(const struct net_term *a, const struct net_term *b) {
          same_term(a->a, b->a) && same_term(a->b, b->b);
 }
 
-static struct ltl_node *make(struct path *p, enum ltl_op op, const struct ltl_node *a,
-                             const struct ltl_node *b, const struct xml_node *node) {
+static struct ltl_node *make(struct ltl_reader_state *p, enum ltl_op op,
+                             const struct ltl_node *a, const struct ltl_node *b,
+                             const struct xml_node *node) {
   if ((a != NULL && a->height >= LTL_HEIGHT - 1) || (b != NULL && b->height >= LTL_HEIGHT - 1))
     p->why = "its operators are nested too deeply";
-  return ltl_node_make(p->q->ask.arena, p->why == NULL ? op : LTL_TRUE,
+  return ltl_node_make(p->q->scope.arena, p->why == NULL ? op : LTL_TRUE,
                        p->why == NULL ? a : NULL, p->why == NULL ? b : NULL,
                        xml_span(p->q->source, node));
 }
 
-static const struct ltl_node *read_atom(struct path *p, const struct xml_node *node) {
+static const struct ltl_node *read_atom(struct ltl_reader_state *p,
+                                        const struct xml_node *node) {
   const struct net_term *term = read_state(p->q, node);
   uint32_t i = 0;
   if (term == NULL)
@@ -200,22 +202,25 @@ static const struct ltl_node *read_atom(struct path *p, const struct xml_node *n
     p->why = "it has more than 64 different conditions";
     i = 0;
   } else if (i == p->atoms.n) {
-    *ARENA_PUSH(p->q->ask.arena, &p->atoms) = (struct net_atom){node->name, term};
+    *ARENA_PUSH(p->q->scope.arena, &p->atoms) = (struct net_atom){node->name, term};
   }
   struct ltl_node *atom = make(p, LTL_ATOM, NULL, NULL, node);
   atom->atom = i;
   return atom;
 }
 
-static const struct ltl_node *read_path(struct path *p, const struct xml_node *node);
+static const struct ltl_node *read_path(struct ltl_reader_state *p,
+                                        const struct xml_node *node);
 
 /* Reads the only operand of a unary operator, or of <before> or <reach>. */
-static const struct ltl_node *read_operand(struct path *p, const struct xml_node *node) {
+static const struct ltl_node *read_operand(struct ltl_reader_state *p,
+                                           const struct xml_node *node) {
   const struct xml_node *operand = only_child(p->q, node);
   return operand == NULL ? NULL : read_path(p, operand);
 }
 
-static const struct ltl_node *read_until(struct path *p, const struct xml_node *node) {
+static const struct ltl_node *read_until(struct ltl_reader_state *p,
+                                         const struct xml_node *node) {
   const struct xml_node *before = xml_child(node, "before"), *reach = xml_child(node, "reach");
   if (before == NULL || reach == NULL) {
     (void)fail(p->q, node, "'%s' needs before and reach", node->name);
@@ -225,7 +230,8 @@ static const struct ltl_node *read_until(struct path *p, const struct xml_node *
   return a == NULL || b == NULL ? NULL : make(p, LTL_UNTIL, a, b, node);
 }
 
-static const struct ltl_node *read_junction(struct path *p, const struct xml_node *node) {
+static const struct ltl_node *read_junction(struct ltl_reader_state *p,
+                                            const struct xml_node *node) {
   const enum ltl_op op = xml_is(node, "conjunction") ? LTL_AND : LTL_OR;
   const struct ltl_node *all = NULL;
   for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
@@ -237,7 +243,8 @@ static const struct ltl_node *read_junction(struct path *p, const struct xml_nod
   return all;
 }
 
-static const struct ltl_node *read_path(struct path *p, const struct xml_node *node) {
+static const struct ltl_node *read_path(struct ltl_reader_state *p,
+                                        const struct xml_node *node) {
   static const struct {
     const char *name;
     enum ltl_op op;
@@ -267,10 +274,10 @@ static void refuse(struct net_query *query, const char *why) {
 
 /* Reads A path or E path. For E, the claim accepts the runs that satisfy the path formula, and
  * the answer is inverted. */
-static bool read_runs(struct queries *q, const struct xml_node *node, bool negated,
-                      struct net_query *query) {
+static bool read_ltl(struct queries *q, const struct xml_node *node, bool negated,
+                     struct net_query *query) {
   const bool exists = xml_is(node, "exists-path");
-  struct path p = {.q = q};
+  struct ltl_reader_state p = {.q = q};
   if (has_quantifier(node)) {
     refuse(query, "CTL formulas are not supported");
     return true;
@@ -280,17 +287,17 @@ static bool read_runs(struct queries *q, const struct xml_node *node, bool negat
     return false;
   if (exists)
     root = make(&p, LTL_NOT, root, NULL, node);
-  struct claim *claim = ARENA_NEW(q->ask.arena, struct claim);
+  struct claim *claim = ARENA_NEW(q->scope.arena, struct claim);
   *claim = (struct claim){.name = query->id,
-                          .what = arena_printf(q->ask.arena, "formula %s", query->id),
-                          .is_asked = true,
+                          .description = arena_printf(q->scope.arena, "formula %s", query->id),
+                          .is_requested = true,
                           .n_atoms = p.atoms.n};
   const char *why = p.why;
-  if (why != NULL || !ltl_claim_make(q->ask.arena, root, claim, &why)) {
+  if (why != NULL || !ltl_claim_make(q->scope.arena, root, claim, &why)) {
     refuse(query, why);
     return true;
   }
-  query->kind = NET_RUNS;
+  query->kind = NET_LTL;
   query->claim = claim;
   query->atom = p.atoms.at;
   query->inverted = exists != negated;
@@ -323,12 +330,12 @@ static bool read_formula(struct queries *q, const struct xml_node *node,
   if (inner == NULL)
     return false;
   if (!xml_is(inner, all ? "globally" : "finally") || inner->child == NULL || has_path(inner))
-    return read_runs(q, node, negated, query);
+    return read_ltl(q, node, negated, query);
   query->kind = all != negated ? NET_ALWAYS : NET_POSSIBLE;
   const struct xml_node *state = only_child(q, inner);
   query->term = state == NULL ? NULL : read_state(q, state);
   if (query->term != NULL && negated)
-    query->term = ask_binary(&q->ask, NET_NOT, query->term, NULL);
+    query->term = net_scope_binary(&q->scope, NET_NOT, query->term, NULL);
   return query->term != NULL;
 }
 
@@ -337,7 +344,7 @@ static bool read_property(struct queries *q, const struct xml_node *node,
   const struct xml_node *id = xml_child(node, "id"), *formula = xml_child(node, "formula");
   if (id == NULL || formula == NULL || formula->child == NULL || formula->child->next != NULL)
     return fail(q, node, "'%s' needs an id and a formula", node->name) != NULL;
-  struct net_query *query = ARENA_PUSH(q->ask.arena, list);
+  struct net_query *query = ARENA_PUSH(q->scope.arena, list);
   query->id = id->text;
   return read_formula(q, formula->child, query);
 }
@@ -351,7 +358,7 @@ bool queries_read(struct queries_list *list, const struct net *net, struct diag 
   struct queries *q = ARENA_NEW(net->arena, struct queries);
   q->diag = diag;
   q->source = source;
-  ask_open(&q->ask, net, diag);
+  net_scope_open(&q->scope, net, diag);
   if (!xml_is(root, "property-set") ||
       (root->space != NULL && strncmp(root->space, space, strlen(space)) != 0))
     return fail(q, root, "this is not a formula file: the outermost element is '%s'",
@@ -373,13 +380,13 @@ bool queries_named(struct queries_list *list, const struct net *net, const char 
                {"QuasiLiveness", NET_QUASI_LIVE},
                {"StableMarking", NET_STABLE},
                {"Liveness", NET_LIVE}};
-  static const char *const figures[NET_FIGURES] = {
+  static const char *const stat_names[NET_STATS] = {
       "STATE_SPACE STATES", "STATE_SPACE TRANSITIONS", "STATE_SPACE MAX_TOKEN_IN_PLACE",
       "STATE_SPACE MAX_TOKEN_PER_MARKING"};
   if (strcmp(name, "StateSpace") == 0) {
-    for (enum net_figure i = 0; i < NET_FIGURES; i++)
+    for (enum net_stat i = 0; i < NET_STATS; i++)
       *ARENA_PUSH(net->arena, list) =
-          (struct net_query){.id = figures[i], .kind = NET_FIGURE, .figure = i};
+          (struct net_query){.id = stat_names[i], .kind = NET_STATISTIC, .statistic = i};
     return true;
   }
   for (size_t i = 0; i < sizeof known / sizeof *known; i++) {

@@ -22,7 +22,7 @@ struct node {
   uint32_t index; /* of the place or transition */
 };
 
-struct pages {
+struct net_reader {
   struct reader reader;
   struct names node_id;
   struct {
@@ -41,8 +41,8 @@ struct pages {
 
 /* ---- gathering ---- */
 
-static void gather_node(struct pages *p, const struct xml_node *element, enum node_kind kind,
-                        bool is_place) {
+static void gather_node(struct net_reader *p, const struct xml_node *element,
+                        enum node_kind kind, bool is_place) {
   const char *id = xml_attribute(element, "id");
   if (id == NULL || *id == '\0') {
     reader_fail(&p->reader, element, "this %s has no id", element->name);
@@ -58,14 +58,14 @@ static void gather_node(struct pages *p, const struct xml_node *element, enum no
       (struct node){.kind = kind, .is_place = is_place, .element = element, .index = index};
 }
 
-static void gather_declarations(struct pages *p, const struct xml_node *declaration) {
+static void gather_declarations(struct net_reader *p, const struct xml_node *declaration) {
   const struct xml_node *structure = xml_child(declaration, "structure");
   const struct xml_node *at = xml_child(structure, "declarations");
   if (at != NULL)
     reader_declare(&p->reader, at);
 }
 
-static void gather(struct pages *p, const struct xml_node *page) {
+static void gather(struct net_reader *p, const struct xml_node *page) {
   for (const struct xml_node *at = page->child; at != NULL; at = at->next) {
     const struct dialect *row = dialect_find(IN_NET, at->name);
     const enum dialect_meaning meaning = row == NULL ? MEANS_NOTHING : row->meaning;
@@ -83,7 +83,7 @@ static void gather(struct pages *p, const struct xml_node *page) {
 }
 
 /* Reads the declarations before anything uses them, outer pages first. */
-static void gather_all_declarations(struct pages *p, const struct xml_node *page) {
+static void gather_all_declarations(struct net_reader *p, const struct xml_node *page) {
   for (const struct xml_node *at = page->child; at != NULL; at = at->next)
     if (xml_is(at, "declaration"))
       gather_declarations(p, at);
@@ -95,7 +95,8 @@ static void gather_all_declarations(struct pages *p, const struct xml_node *page
 /* ---- references ---- */
 
 /* The place or transition with this id, following references. NULL after an error. */
-static const struct node *follow(struct pages *p, const struct xml_node *from, const char *id) {
+static const struct node *resolve(struct net_reader *p, const struct xml_node *from,
+                                  const char *id) {
   for (uint32_t steps = 0; steps <= p->node.n; steps++) {
     uint32_t i = id == NULL ? NAMES_NONE : names_find(&p->node_id, id);
     if (i == NAMES_NONE) {
@@ -114,12 +115,12 @@ static const struct node *follow(struct pages *p, const struct xml_node *from, c
 
 /* Checks that each reference leads to a node of its kind, and replaces it by its target, so
  * that chains are not followed repeatedly. */
-static void check_references(struct pages *p) {
+static void check_references(struct net_reader *p) {
   for (uint32_t i = 0; i < p->node.n && diag_errors(p->reader.diag) < DIAG_MAX; i++) {
     struct node *node = &p->node.at[i];
     if (node->kind != NODE_REFERENCE)
       continue;
-    const struct node *end = follow(p, node->element, xml_attribute(node->element, "id"));
+    const struct node *end = resolve(p, node->element, xml_attribute(node->element, "id"));
     if (end == NULL)
       continue;
     if (end->is_place != node->is_place)
@@ -133,7 +134,7 @@ static void check_references(struct pages *p) {
 /* ---- places and transitions ---- */
 
 /* Replaces control characters by spaces, so that a name prints on one line. */
-static const char *without_control(struct pages *p, const char *name) {
+static const char *without_control(struct net_reader *p, const char *name) {
   char *clean = arena_text(p->reader.arena, name, strlen(name));
   for (char *c = clean; *c != '\0'; c++)
     if ((unsigned char)*c < 32 || *c == 127)
@@ -141,14 +142,14 @@ static const char *without_control(struct pages *p, const char *name) {
   return clean;
 }
 
-static const char *name_of(struct pages *p, const struct xml_node *element) {
+static const char *name_of(struct net_reader *p, const struct xml_node *element) {
   const char *name = labels_find(element, IN_PLACE, MEANS_NAME).text;
   return without_control(p, name == NULL ? xml_attribute(element, "id") : name);
 }
 
 /* The first element in the <structure> of a label. NULL if the label is absent, or after an
  * error. */
-static const struct xml_node *structure(struct pages *p, const struct xml_node *element,
+static const struct xml_node *structure(struct net_reader *p, const struct xml_node *element,
                                         const char *label) {
   const struct xml_node *node = xml_child(element, label);
   if (node == NULL)
@@ -161,7 +162,7 @@ static const struct xml_node *structure(struct pages *p, const struct xml_node *
 }
 
 /* True if the node has one of Yasper's types, which are plain words and not sorts. */
-static bool read_node_type(struct pages *p, const struct xml_node *element) {
+static bool read_node_type(struct net_reader *p, const struct xml_node *element) {
   const struct label type = labels_find(element, IN_PLACE, MEANS_TYPE);
   const struct dialect *row = type.text == NULL ? NULL : dialect_find(AS_NODE_TYPE, type.text);
   if (row == NULL || xml_child(xml_child(element, "type"), "structure") != NULL)
@@ -180,7 +181,7 @@ static int64_t count_of(const struct symmetric_sum *sum) {
 }
 
 /* Reads the capacity of a place, and its tokens in the final marking. */
-static void read_limits(struct pages *p, const struct node *node) {
+static void read_limits(struct net_reader *p, const struct node *node) {
   struct symmetric_place *place = &p->net->place[node->index];
   const struct label capacity = labels_find(node->element, IN_PLACE, MEANS_CAPACITY);
   const uint32_t final =
@@ -197,7 +198,7 @@ static void read_limits(struct pages *p, const struct node *node) {
                 "this place starts with more tokens than its capacity of %u", place->capacity);
 }
 
-static void read_place(struct pages *p, const struct node *node) {
+static void read_place(struct net_reader *p, const struct node *node) {
   struct symmetric_place *place = &p->net->place[node->index];
   const struct xml_node *element = node->element;
   place->id = without_control(p, xml_attribute(element, "id"));
@@ -223,13 +224,13 @@ static void read_place(struct pages *p, const struct node *node) {
   read_limits(p, node);
 }
 
-static void read_transition(struct pages *p, const struct node *node) {
+static void read_transition(struct net_reader *p, const struct node *node) {
   struct symmetric_transition *transition = &p->net->transition[node->index];
   transition->id = without_control(p, xml_attribute(node->element, "id"));
   transition->name = name_of(p, node->element);
   transition->span = xml_span(p->reader.source, node->element);
-  transition->rank = labels_rank(&p->labels, node->element);
-  p->net->is_revised |= transition->rank != p->net->transition[0].rank;
+  transition->priority = labels_priority(&p->labels, node->element);
+  p->net->is_revised |= transition->priority != p->net->transition[0].priority;
   if (xml_child(node->element, "type") != NULL && !read_node_type(p, node->element))
     labels_unmodelled(&p->labels, node->element, "a transition of an unknown type");
   const struct xml_node *condition = structure(p, node->element, "condition");
@@ -240,7 +241,7 @@ static void read_transition(struct pages *p, const struct node *node) {
 /* ---- arcs ---- */
 
 /* The dialect entry for the arc's type. NULL after an error. */
-static const struct dialect *type_of(struct pages *p, const struct xml_node *element) {
+static const struct dialect *type_of(struct net_reader *p, const struct xml_node *element) {
   const char *word = labels_find(element, IN_ARC, MEANS_TYPE).text;
   const struct dialect *row = dialect_find(AS_ARC_TYPE, element->name);
   if (row == NULL)
@@ -254,7 +255,7 @@ static const struct dialect *type_of(struct pages *p, const struct xml_node *ele
 }
 
 /* False after an error. */
-static bool read_inscription(struct pages *p, const struct xml_node *element,
+static bool read_inscription(struct net_reader *p, const struct xml_node *element,
                              struct symmetric_transition *transition,
                              struct symmetric_arc *arc) {
   const struct symmetric_sort *sort = p->net->place[arc->place].sort;
@@ -269,7 +270,7 @@ static bool read_inscription(struct pages *p, const struct xml_node *element,
 }
 
 /* Reads a read, inhibitor or reset arc. Editors draw these in either direction. */
-static void read_special(struct pages *p, const struct xml_node *element,
+static void read_special(struct net_reader *p, const struct xml_node *element,
                          const struct dialect *type, struct symmetric_transition *transition,
                          uint32_t place) {
   struct symmetric_arc arc = {.place = place};
@@ -292,10 +293,10 @@ static void read_special(struct pages *p, const struct xml_node *element,
   p->net->is_revised = true;
 }
 
-static void read_arc(struct pages *p, const struct xml_node *element) {
-  const struct node *from = follow(p, element, xml_attribute(element, "source"));
+static void read_arc(struct net_reader *p, const struct xml_node *element) {
+  const struct node *from = resolve(p, element, xml_attribute(element, "source"));
   const struct node *to =
-      from == NULL ? NULL : follow(p, element, xml_attribute(element, "target"));
+      from == NULL ? NULL : resolve(p, element, xml_attribute(element, "target"));
   const struct dialect *type = to == NULL ? NULL : type_of(p, element);
   if (type == NULL)
     return;
@@ -322,12 +323,12 @@ static void read_arc(struct pages *p, const struct xml_node *element) {
 /* ---- final markings ---- */
 
 /* Editors write an empty marking where there is no final one. */
-static void add_final(struct pages *p, const struct net_arc *at, uint32_t n) {
+static void add_final(struct net_reader *p, const struct net_arc *at, uint32_t n) {
   if (n > 0)
     *ARENA_PUSH(p->reader.arena, &p->net->final) = (struct net_final){n, at};
 }
 
-static void read_final(struct pages *p, const struct xml_node *marking) {
+static void read_final(struct net_reader *p, const struct xml_node *marking) {
   struct names seen = {.arena = p->reader.arena};
   struct {
     struct net_arc *at;
@@ -335,7 +336,7 @@ static void read_final(struct pages *p, const struct xml_node *marking) {
   } list = {0};
   for (const struct xml_node *at = marking->child; at != NULL; at = at->next) {
     const struct node *node =
-        xml_is(at, "place") ? follow(p, at, xml_attribute(at, "idref")) : NULL;
+        xml_is(at, "place") ? resolve(p, at, xml_attribute(at, "idref")) : NULL;
     if (node == NULL)
       continue;
     const struct xml_node *text = xml_child(at, "text");
@@ -350,7 +351,7 @@ static void read_final(struct pages *p, const struct xml_node *marking) {
   add_final(p, list.at, list.n);
 }
 
-static void read_finals(struct pages *p) {
+static void read_finals(struct net_reader *p) {
   add_final(p, p->final, p->n_final);
   for (uint32_t i = 0; i < p->finals.n; i++)
     for (const struct xml_node *at = p->finals.at[i]->child; at != NULL; at = at->next)
@@ -369,7 +370,7 @@ static const char *type_refused(const char *type) {
   return last != NULL && dialect_find(AS_NET_TYPE, last + 1) != NULL ? NULL : type;
 }
 
-static const struct xml_node *find_net(struct pages *p, const struct xml_node *root) {
+static const struct xml_node *find_net(struct net_reader *p, const struct xml_node *root) {
   struct reader *r = &p->reader;
   if (!xml_is(root, "pnml") ||
       (root->space != NULL && dialect_find(AS_SPACE, root->space) == NULL)) {
@@ -393,7 +394,7 @@ static const struct xml_node *find_net(struct pages *p, const struct xml_node *r
   return net;
 }
 
-static void read_net(struct pages *p, const struct xml_node *net) {
+static void read_net(struct net_reader *p, const struct xml_node *net) {
   gather_all_declarations(p, net);
   gather(p, net);
   check_references(p);
@@ -423,7 +424,7 @@ struct symmetric_net *symmetric_read(struct arena *arena, struct diag *diag,
   struct symmetric_sort *dot = ARENA_NEW(arena, struct symmetric_sort);
   *dot = (struct symmetric_sort){
       .id = "dot", .name = "dot", .cell = ARENA_ARRAY(arena, 0, const struct symmetric_sort *)};
-  struct pages *p = ARENA_NEW(arena, struct pages);
+  struct net_reader *p = ARENA_NEW(arena, struct net_reader);
   p->reader = (struct reader){.arena = arena, .diag = diag, .source = source, .dot = dot};
   p->reader.sort_id.arena = p->reader.variable_id.arena = p->reader.constant_id.arena = arena;
   p->node_id.arena = arena;
@@ -432,7 +433,7 @@ struct symmetric_net *symmetric_read(struct arena *arena, struct diag *diag,
   const struct xml_node *net = find_net(p, root);
   p->labels = (struct labels){.reader = &p->reader, .net = p->net};
   if (net != NULL) {
-    labels_account(&p->labels, root);
+    labels_audit(&p->labels, root);
     read_net(p, net);
   }
   return diag_errors(diag) == 0 ? p->net : NULL;

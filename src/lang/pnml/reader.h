@@ -40,7 +40,7 @@ struct reader {
     uint32_t n, capacity;
   } constant;
   const struct symmetric_sort *dot;
-  uint32_t deep; /* nesting depth of the sorts that are being read */
+  uint32_t depth; /* nesting depth of the sorts that are being read */
 };
 
 /* Reports an error at an element. */

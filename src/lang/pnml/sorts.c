@@ -10,18 +10,18 @@
 #include <string.h>
 
 /* The maximum number of values of a basic sort. */
-#define SORTS_MOST 1000000u
+#define SORTS_MAX_VALUES 1000000u
 /* The maximum nesting depth of sorts. */
-#define SORTS_DEEP 100u
+#define SORTS_MAX_DEPTH  100u
 
 void reader_error(struct reader *r, const struct xml_node *node, const char *format, ...) {
-  char said[300];
+  char message[300];
   va_list list;
   va_start(list, format);
   /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it was begun one line above */
-  vsnprintf(said, sizeof said, format, list);
+  vsnprintf(message, sizeof message, format, list);
   va_end(list);
-  diag_error(r->diag, xml_span(r->source, node), "%s", said);
+  diag_error(r->diag, xml_span(r->source, node), "%s", message);
 }
 
 bool reader_number(const char *text, int64_t *value) {
@@ -36,7 +36,7 @@ const struct xml_node *reader_operand(const struct xml_node *node) {
   return xml_is(node, "subterm") ? node->child : node;
 }
 
-static const char *named(const struct xml_node *node) {
+static const char *name_or_id(const struct xml_node *node) {
   const char *name = xml_attribute(node, "name");
   if (name == NULL || *name == '\0')
     name = xml_attribute(node, "id");
@@ -79,7 +79,7 @@ static void name_values(struct reader *r, const struct xml_node *node, const cha
   uint32_t n = 0;
   for (const struct xml_node *at = node->child; at != NULL; at = at->next)
     if (xml_is(at, element)) {
-      value[n] = named(at);
+      value[n] = name_or_id(at);
       differ = names_add(&seen, value[n], n) && differ;
       n++;
     }
@@ -95,8 +95,8 @@ static const struct symmetric_sort *read_enumeration(struct reader *r,
                                                      const struct xml_node *node,
                                                      const char *element) {
   uint32_t n = count(node, element);
-  if (n == 0 || n > SORTS_MOST) {
-    reader_fail(r, node, "an enumeration has 1 to %u values, this one %u", SORTS_MOST, n);
+  if (n == 0 || n > SORTS_MAX_VALUES) {
+    reader_fail(r, node, "an enumeration has 1 to %u values, this one %u", SORTS_MAX_VALUES, n);
     return NULL;
   }
   struct symmetric_sort *sort = make_basic(r, n);
@@ -116,11 +116,11 @@ static const struct symmetric_sort *range_sort(struct reader *r, const struct xm
   const char *start = xml_attribute(node, "start"), *end = xml_attribute(node, "end");
   int64_t low = 0, high = 0;
   if (start == NULL || end == NULL || !reader_number(start, &low) ||
-      !reader_number(end, &high) || low > high || high - low >= SORTS_MOST) {
+      !reader_number(end, &high) || low > high || high - low >= SORTS_MAX_VALUES) {
     reader_fail(r, node,
                 "a range needs start and end, integers with at most %u values from one to the "
                 "other",
-                SORTS_MOST);
+                SORTS_MAX_VALUES);
     return NULL;
   }
   struct symmetric_sort *sort = make_basic(r, (uint32_t)(high - low) + 1);
@@ -168,13 +168,13 @@ static bool read_part(struct reader *r, const struct xml_node *element, uint32_t
     uint32_t value = 0;
     if (operand == NULL || !reader_value(r, operand, &sort, &value))
       return false;
-    int64_t moved = sort->first + value - of->first; /* its index in the partitioned sort */
+    int64_t index = sort->first + value - of->first; /* its index in the partitioned sort */
     bool fits = sort == of || (sort->value == NULL && of->value == NULL);
-    if (!fits || moved < 0 || moved >= of->n_values)
+    if (!fits || index < 0 || index >= of->n_values)
       return reader_fail(r, at, "this is not a value of the partitioned sort");
-    if (part[moved] != NAMES_NONE)
+    if (part[index] != NAMES_NONE)
       fine = reader_fail(r, at, "this value is in two parts");
-    part[moved] = number;
+    part[index] = number;
   }
   return fine;
 }
@@ -205,7 +205,7 @@ static const struct symmetric_sort *read_partition(struct reader *r,
       return NULL;
     }
   *sort = *parts;
-  sort->parted = of;
+  sort->partitioned = of;
   sort->part = part;
   const struct symmetric_sort **cell = ARENA_ARRAY(r->arena, 1, const struct symmetric_sort *);
   cell[0] = sort;
@@ -240,7 +240,8 @@ static const struct symmetric_sort *read_product(struct reader *r,
 }
 
 /* Resolves a <usersort>, reading its declaration on first use. NULL after an error. */
-static const struct symmetric_sort *used_sort(struct reader *r, const struct xml_node *node) {
+static const struct symmetric_sort *resolve_sort(struct reader *r,
+                                                 const struct xml_node *node) {
   const char *id = xml_attribute(node, "declaration");
   uint32_t i = id == NULL ? NAMES_NONE : names_find(&r->sort_id, id);
   if (i == NAMES_NONE) {
@@ -251,8 +252,8 @@ static const struct symmetric_sort *used_sort(struct reader *r, const struct xml
     return r->sort.at[i].sort;
   const struct xml_node *declared = r->sort.at[i].node;
   bool is_partition = xml_is(declared, "partition");
-  if (r->deep == SORTS_DEEP) {
-    reader_fail(r, node, "sorts are made of sorts more than %u deep", SORTS_DEEP);
+  if (r->depth == SORTS_MAX_DEPTH) {
+    reader_fail(r, node, "sorts are made of sorts more than %u deep", SORTS_MAX_DEPTH);
     return NULL;
   }
   if (r->sort.at[i].is_open || (!is_partition && declared->child == NULL)) {
@@ -261,15 +262,15 @@ static const struct symmetric_sort *used_sort(struct reader *r, const struct xml
     return NULL;
   }
   r->sort.at[i].is_open = true;
-  r->deep++;
+  r->depth++;
   const struct symmetric_sort *sort =
       is_partition ? read_partition(r, declared) : reader_sort(r, declared->child);
-  r->deep--;
+  r->depth--;
   if (sort != NULL && sort->id == NULL && sort != r->dot) {
     /* just created, so it may be changed */
     struct symmetric_sort *mine = (struct symmetric_sort *)sort;
     mine->id = id;
-    mine->name = named(declared);
+    mine->name = name_or_id(declared);
   }
   r->sort.at[i].sort = sort;
   return sort;
@@ -279,7 +280,7 @@ const struct symmetric_sort *reader_sort(struct reader *r, const struct xml_node
   if (xml_is(node, "dot"))
     return r->dot;
   if (xml_is(node, "usersort"))
-    return used_sort(r, node);
+    return resolve_sort(r, node);
   if (xml_is(node, "cyclicenumeration") || xml_is(node, "finiteenumeration"))
     return read_enumeration(r, node, "feconstant");
   if (xml_is(node, "finiteintrange"))
@@ -295,7 +296,7 @@ const struct symmetric_sort *reader_sort(struct reader *r, const struct xml_node
 
 /* ---- declarations ---- */
 
-static void note_sort(struct reader *r, const struct xml_node *node) {
+static void register_sort(struct reader *r, const struct xml_node *node) {
   const char *id = xml_attribute(node, "id");
   if (id == NULL)
     reader_fail(r, node, "this sort has no id");
@@ -314,13 +315,13 @@ static void read_variable(struct reader *r, const struct xml_node *node) {
     reader_fail(r, node, "the id '%s' is taken by another variable", id);
   else
     *ARENA_PUSH(r->arena, &r->variable) =
-        (struct symmetric_variable){.id = id, .name = named(node), .sort = sort};
+        (struct symmetric_variable){.id = id, .name = name_or_id(node), .sort = sort};
 }
 
 void reader_declare(struct reader *r, const struct xml_node *declarations) {
   for (const struct xml_node *at = declarations->child; at != NULL; at = at->next)
     if (xml_is(at, "namedsort") || xml_is(at, "partition"))
-      note_sort(r, at);
+      register_sort(r, at);
   for (const struct xml_node *at = declarations->child; at != NULL; at = at->next) {
     if (xml_is(at, "variabledecl"))
       read_variable(r, at);
@@ -340,6 +341,6 @@ void reader_declare(struct reader *r, const struct xml_node *declarations) {
       use->begin = r->sort.at[i].node->begin;
       use->n_attributes = 1;
       use->attribute[0] = id;
-      used_sort(r, use);
+      resolve_sort(r, use);
     }
 }

@@ -9,7 +9,7 @@
 
 struct link { /* all arcs between a transition and a place */
   uint32_t place, takes, puts, reads;
-  uint32_t below; /* the inhibitor's weight; UINT32_MAX: none */
+  uint32_t inhibitor; /* the inhibitor's weight; UINT32_MAX: none */
   bool resets;
 };
 
@@ -19,7 +19,7 @@ struct rows {
   uint32_t n, capacity;
 };
 
-struct adding {
+struct arc_builder {
   struct net *net;
   struct {
     struct link *at;
@@ -27,16 +27,16 @@ struct adding {
     uint32_t n, capacity;
   } link;            /* of the current transition */
   uint32_t *link_of; /* [place]: its index in `link`, valid if that entry names the place */
-  struct rows in, out, below, reset;
+  struct rows in, out, inhibitor, reset;
 };
 
-static struct link *link_with(struct adding *a, uint32_t place) {
+static struct link *link_with(struct arc_builder *a, uint32_t place) {
   const uint32_t i = a->link_of[place];
   if (i < a->link.n && a->link.at[i].place == place)
     return &a->link.at[i];
   a->link_of[place] = a->link.n;
   struct link *link = ARENA_PUSH(a->net->arena, &a->link);
-  *link = (struct link){.place = place, .below = UINT32_MAX};
+  *link = (struct link){.place = place, .inhibitor = UINT32_MAX};
   return link;
 }
 
@@ -45,63 +45,64 @@ static int by_place(const void *left, const void *right) {
   return a->place < b->place ? -1 : a->place > b->place;
 }
 
-static void gather(struct adding *a, uint32_t t, const struct symmetric_transition *written,
-                   const uint32_t *number) {
+static void gather(struct arc_builder *a, uint32_t t,
+                   const struct symmetric_transition *coloured, const uint32_t *number) {
   const struct net_arcs *in = &a->net->in, *out = &a->net->out;
   a->link.n = 0;
   for (uint32_t k = in->start[t]; k < in->start[t + 1]; k++)
     link_with(a, in->at[k].place)->takes = in->at[k].weight;
   for (uint32_t k = out->start[t]; k < out->start[t + 1]; k++)
     link_with(a, out->at[k].place)->puts = out->at[k].weight;
-  for (uint32_t k = 0; k < written->special.n; k++) {
-    const struct symmetric_special *arc = &written->special.at[k];
+  for (uint32_t k = 0; k < coloured->special.n; k++) {
+    const struct symmetric_special *arc = &coloured->special.at[k];
     struct link *link = link_with(a, number[arc->place]);
     link->resets |= arc->kind == SYMMETRIC_RESET;
     if (arc->kind == SYMMETRIC_READ && arc->weight > link->reads)
       link->reads = arc->weight;
-    if (arc->kind == SYMMETRIC_INHIBITOR && arc->weight < link->below)
-      link->below = arc->weight;
+    if (arc->kind == SYMMETRIC_INHIBITOR && arc->weight < link->inhibitor)
+      link->inhibitor = arc->weight;
   }
   if (a->link.n > 1)
     qsort(a->link.at, a->link.n, sizeof *a->link.at, by_place);
 }
 
-static void add_arc(struct adding *a, struct rows *rows, uint32_t place, uint32_t weight) {
+static void add_arc(struct arc_builder *a, struct rows *rows, uint32_t place, uint32_t weight) {
   *ARENA_PUSH(a->net->arena, rows) = (struct net_arc){place, weight};
 }
 
 /* Emits the arcs of a link. A capacity becomes an inhibitor arc, and a read arc raises the
  * input and output weights. */
-static void add_link(struct adding *a, struct link link) {
+static void add_link(struct arc_builder *a, struct link link) {
   const int64_t capacity = a->net->place[link.place].capacity;
   const int64_t adds = (int64_t)link.puts - (link.resets ? 0 : link.takes);
   const uint32_t extra = link.reads > link.takes ? link.reads - link.takes : 0;
   if (capacity > 0 && adds > capacity)
-    link.below = 0;
-  else if (capacity > 0 && adds > 0 && !link.resets && capacity - adds + 1 < link.below)
-    link.below = (uint32_t)(capacity - adds + 1);
+    link.inhibitor = 0;
+  else if (capacity > 0 && adds > 0 && !link.resets && capacity - adds + 1 < link.inhibitor)
+    link.inhibitor = (uint32_t)(capacity - adds + 1);
   link.takes += extra;
   link.puts += link.resets ? 0 : extra;
   if (link.takes > 0)
     add_arc(a, &a->in, link.place, link.takes);
   if (link.puts > 0)
     add_arc(a, &a->out, link.place, link.puts);
-  if (link.below != UINT32_MAX)
-    add_arc(a, &a->below, link.place, link.below);
+  if (link.inhibitor != UINT32_MAX)
+    add_arc(a, &a->inhibitor, link.place, link.inhibitor);
   if (link.resets)
     add_arc(a, &a->reset, link.place, 0);
 }
 
-void special_add(struct net *net, const struct symmetric_net *written, const uint32_t *number) {
-  struct adding a = {.net = net};
-  struct rows *const rows[] = {&a.below, &a.reset, &a.in, &a.out};
-  struct net_arcs *const arcs[] = {&net->below, &net->reset, &net->in, &net->out};
-  const uint32_t n = written->is_revised ? 4 : 2; /* otherwise no arc changes */
+void special_add(struct net *net, const struct symmetric_net *coloured,
+                 const uint32_t *number) {
+  struct arc_builder a = {.net = net};
+  struct rows *const rows[] = {&a.inhibitor, &a.reset, &a.in, &a.out};
+  struct net_arcs *const arcs[] = {&net->inhibitor, &net->reset, &net->in, &net->out};
+  const uint32_t n = coloured->is_revised ? 4 : 2; /* otherwise no arc changes */
   for (uint32_t i = 0; i < n; i++)
     rows[i]->start = ARENA_ARRAY(net->arena, net->n_transitions + (size_t)1, uint32_t);
   a.link_of = ARENA_ARRAY(net->arena, net->n_places, uint32_t);
-  for (uint32_t t = 0; t < net->n_transitions && written->is_revised; t++) {
-    gather(&a, t, &written->transition[net->transition[t].group], number);
+  for (uint32_t t = 0; t < net->n_transitions && coloured->is_revised; t++) {
+    gather(&a, t, &coloured->transition[net->transition[t].group], number);
     for (uint32_t k = 0; k < a.link.n; k++)
       add_link(&a, a.link.at[k]);
     for (uint32_t i = 0; i < n; i++)

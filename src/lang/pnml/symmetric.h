@@ -34,7 +34,7 @@ struct symmetric_sort {
   /* the basic sort of each cell; a basic sort lists itself */
   const struct symmetric_sort *const *cell;
   /* Of a partition: the basic sort that it divides, and the part of each value of that sort. */
-  const struct symmetric_sort *parted;
+  const struct symmetric_sort *partitioned;
   const uint32_t *part;
 };
 
@@ -128,7 +128,7 @@ struct symmetric_transition {
     struct symmetric_special *at;
     uint32_t n, capacity;
   } special;
-  uint32_t rank; /* as in net/net.h */
+  uint32_t priority; /* as in net/net.h */
   struct {
     struct symmetric_use *at;
     uint32_t n, capacity;

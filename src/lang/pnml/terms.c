@@ -12,20 +12,21 @@
 /* The maximum token count of a row. */
 #define TERMS_TOKENS (INT64_C(1) << 32)
 
-struct term {
+struct term_reader {
   struct reader *r;
   struct symmetric_transition *transition;
 };
 
-static bool read_term(const struct term *, const struct xml_node *, struct symmetric_sum *);
+static bool read_term(const struct term_reader *, const struct xml_node *,
+                      struct symmetric_sum *);
 
-static bool fail_kind(const struct term *t, const struct xml_node *node) {
+static bool fail_kind(const struct term_reader *t, const struct xml_node *node) {
   return reader_fail(t->r, node,
                      "'%s' is not supported here: only the terms of symmetric nets are",
                      node->name);
 }
 
-static struct symmetric_row *add_row(const struct term *t, struct symmetric_sum *sum,
+static struct symmetric_row *add_row(const struct term_reader *t, struct symmetric_sum *sum,
                                      int64_t count) {
   struct symmetric_row *row = ARENA_PUSH(t->r->arena, sum);
   row->count = count;
@@ -33,7 +34,7 @@ static struct symmetric_row *add_row(const struct term *t, struct symmetric_sum 
   return row;
 }
 
-static bool one_cell(const struct term *t, struct symmetric_sum *sum,
+static bool one_cell(const struct term_reader *t, struct symmetric_sum *sum,
                      struct symmetric_cell cell) {
   sum->sort = cell.sort;
   add_row(t, sum, 1)->cell[0] = cell;
@@ -42,7 +43,7 @@ static bool one_cell(const struct term *t, struct symmetric_sum *sum,
 
 /* ---- constants, variables and `all` ---- */
 
-static bool read_constant(const struct term *t, const struct xml_node *node,
+static bool read_constant(const struct term_reader *t, const struct xml_node *node,
                           struct symmetric_sum *sum) {
   const char *id = xml_attribute(node, "declaration");
   uint32_t sort = id == NULL ? NAMES_NONE : names_find(&t->r->sort_id, id);
@@ -55,7 +56,7 @@ static bool read_constant(const struct term *t, const struct xml_node *node,
 }
 
 /* Sets *first to the variable's first cell in the transition, allocating cells on first use. */
-static bool use_variable(const struct term *t, const struct xml_node *node,
+static bool use_variable(const struct term_reader *t, const struct xml_node *node,
                          const struct symmetric_variable *v, uint32_t *first) {
   struct symmetric_transition *transition = t->transition;
   for (uint32_t i = 0; i < transition->use.n; i++)
@@ -72,7 +73,7 @@ static bool use_variable(const struct term *t, const struct xml_node *node,
   return true;
 }
 
-static bool read_variable(const struct term *t, const struct xml_node *node,
+static bool read_variable(const struct term_reader *t, const struct xml_node *node,
                           struct symmetric_sum *sum) {
   const char *id = xml_attribute(node, "refvariable");
   uint32_t i = id == NULL ? NAMES_NONE : names_find(&t->r->variable_id, id), first = 0;
@@ -91,8 +92,8 @@ static bool read_variable(const struct term *t, const struct xml_node *node,
   return true;
 }
 
-static bool read_everything(const struct term *t, const struct xml_node *node,
-                            struct symmetric_sum *sum) {
+static bool read_all(const struct term_reader *t, const struct xml_node *node,
+                     struct symmetric_sum *sum) {
   const struct xml_node *of = node->child == NULL ? NULL : reader_operand(node->child);
   if (of == NULL)
     return reader_fail(t->r, node, "'all' needs a sort");
@@ -108,8 +109,8 @@ static bool read_everything(const struct term *t, const struct xml_node *node,
 /* ---- operators ---- */
 
 /* Reads the only operand of `node`, which must be a single value of a basic sort. */
-static bool read_one(const struct term *t, const struct xml_node *node,
-                     struct symmetric_cell *cell) {
+static bool read_single_value(const struct term_reader *t, const struct xml_node *node,
+                              struct symmetric_cell *cell) {
   struct symmetric_sum sum = {.n = 0};
   const struct xml_node *operand = node->child == NULL ? NULL : reader_operand(node->child);
   if (operand == NULL || node->child->next != NULL)
@@ -123,10 +124,10 @@ static bool read_one(const struct term *t, const struct xml_node *node,
   return true;
 }
 
-static bool read_neighbour(const struct term *t, const struct xml_node *node, bool next,
+static bool read_neighbour(const struct term_reader *t, const struct xml_node *node, bool next,
                            struct symmetric_sum *sum) {
   struct symmetric_cell cell;
-  if (!read_one(t, node, &cell))
+  if (!read_single_value(t, node, &cell))
     return false;
   if (cell.part != NULL)
     return reader_fail(t->r, node, "the parts of a partition have no '%s'", node->name);
@@ -138,17 +139,17 @@ static bool read_neighbour(const struct term *t, const struct xml_node *node, bo
   return one_cell(t, sum, cell);
 }
 
-static bool read_part(const struct term *t, const struct xml_node *node,
+static bool read_part(const struct term_reader *t, const struct xml_node *node,
                       struct symmetric_sum *sum) {
   const char *id = xml_attribute(node, "refpartition");
   uint32_t i = id == NULL ? NAMES_NONE : names_find(&t->r->sort_id, id);
   const struct symmetric_sort *sort = i == NAMES_NONE ? NULL : t->r->sort.at[i].sort;
   struct symmetric_cell cell;
-  if (sort == NULL || sort->parted == NULL)
+  if (sort == NULL || sort->partitioned == NULL)
     return reader_fail(t->r, node, "there is no partition '%s'", id == NULL ? "" : id);
-  if (!read_one(t, node, &cell))
+  if (!read_single_value(t, node, &cell))
     return false;
-  if (cell.sort != sort->parted || cell.part != NULL)
+  if (cell.sort != sort->partitioned || cell.part != NULL)
     return reader_fail(t->r, node,
                        "the value is not of the sort that the partition '%s' divides", id);
   if (cell.kind == SYMMETRIC_CONST)
@@ -163,7 +164,7 @@ static bool read_part(const struct term *t, const struct xml_node *node,
 
 /* Replaces `left` by the Cartesian product of both sums, concatenating the cells of their
  * rows. */
-static bool multiply(const struct term *t, const struct xml_node *node,
+static bool multiply(const struct term_reader *t, const struct xml_node *node,
                      struct symmetric_sum *left, const struct symmetric_sum *right) {
   struct symmetric_sort *sort = ARENA_NEW(t->r->arena, struct symmetric_sort);
   uint32_t a = left->sort->n_cells, b = right->sort->n_cells;
@@ -188,7 +189,7 @@ static bool multiply(const struct term *t, const struct xml_node *node,
   return true;
 }
 
-static bool read_tuple(const struct term *t, const struct xml_node *node,
+static bool read_tuple(const struct term_reader *t, const struct xml_node *node,
                        struct symmetric_sum *sum) {
   sum->sort = t->r->dot;
   add_row(t, sum, 1);
@@ -203,7 +204,7 @@ static bool read_tuple(const struct term *t, const struct xml_node *node,
 
 /* ---- numbers of tokens ---- */
 
-static bool is_same(const struct symmetric_sort *a, const struct symmetric_sort *b) {
+static bool is_same_sort(const struct symmetric_sort *a, const struct symmetric_sort *b) {
   if (a == b)
     return true;
   if (a->n_cells != b->n_cells)
@@ -212,7 +213,7 @@ static bool is_same(const struct symmetric_sort *a, const struct symmetric_sort 
     return a->value == NULL && b->value == NULL && a->first == b->first &&
            a->n_values == b->n_values;
   for (uint32_t i = 0; i < a->n_cells; i++)
-    if (!is_same(a->cell[i], b->cell[i]))
+    if (!is_same_sort(a->cell[i], b->cell[i]))
       return false;
   return true;
 }
@@ -221,7 +222,7 @@ static bool is_same(const struct symmetric_sort *a, const struct symmetric_sort 
  * fits. */
 static bool fit_cell(struct symmetric_cell *cell, const struct symmetric_sort *sort) {
   const struct symmetric_sort *own = cell->part != NULL ? cell->part : cell->sort;
-  if (is_same(own, sort))
+  if (is_same_sort(own, sort))
     return true;
   if (cell->kind != SYMMETRIC_CONST || own->value != NULL || sort->value != NULL)
     return false;
@@ -234,7 +235,7 @@ static bool fit_cell(struct symmetric_cell *cell, const struct symmetric_sort *s
 }
 
 /* Adds times * part to the sum. */
-static bool add_sum(const struct term *t, const struct xml_node *node,
+static bool add_sum(const struct term_reader *t, const struct xml_node *node,
                     struct symmetric_sum *sum, const struct symmetric_sum *part,
                     int64_t times) {
   if (sum->sort == NULL)
@@ -253,7 +254,7 @@ static bool add_sum(const struct term *t, const struct xml_node *node,
   return fits || reader_fail(t->r, node, "the term has the wrong sort");
 }
 
-static bool read_sum(const struct term *t, const struct xml_node *node, bool subtract,
+static bool read_sum(const struct term_reader *t, const struct xml_node *node, bool subtract,
                      struct symmetric_sum *sum) {
   for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
     struct symmetric_sum part = {.n = 0};
@@ -266,7 +267,7 @@ static bool read_sum(const struct term *t, const struct xml_node *node, bool sub
 }
 
 /* The standard has one term after the number; tools write several, and mean their sum. */
-static bool read_multiple(const struct term *t, const struct xml_node *node,
+static bool read_multiple(const struct term_reader *t, const struct xml_node *node,
                           struct symmetric_sum *sum) {
   int64_t times = 1;
   struct symmetric_sum all = {.n = 0};
@@ -289,14 +290,14 @@ static bool read_multiple(const struct term *t, const struct xml_node *node,
   return add_sum(t, node, sum, &all, times);
 }
 
-static bool read_none(const struct term *t, const struct xml_node *node,
-                      struct symmetric_sum *sum) {
+static bool read_empty(const struct term_reader *t, const struct xml_node *node,
+                       struct symmetric_sum *sum) {
   const struct xml_node *of = node->child == NULL ? NULL : reader_operand(node->child);
   sum->sort = of == NULL ? t->r->dot : reader_sort(t->r, of);
   return sum->sort != NULL;
 }
 
-static bool read_term(const struct term *t, const struct xml_node *node,
+static bool read_term(const struct term_reader *t, const struct xml_node *node,
                       struct symmetric_sum *sum) {
   if (xml_is(node, "variable"))
     return read_variable(t, node, sum);
@@ -311,11 +312,11 @@ static bool read_term(const struct term *t, const struct xml_node *node,
   if (xml_is(node, "successor") || xml_is(node, "predecessor"))
     return read_neighbour(t, node, xml_is(node, "successor"), sum);
   if (xml_is(node, "all"))
-    return read_everything(t, node, sum);
+    return read_all(t, node, sum);
   if (xml_is(node, "partitionelementof"))
     return read_part(t, node, sum);
   if (xml_is(node, "empty"))
-    return read_none(t, node, sum);
+    return read_empty(t, node, sum);
   if (!xml_is(node, "dotconstant"))
     return fail_kind(t, node);
   sum->sort = t->r->dot;
@@ -326,7 +327,7 @@ static bool read_term(const struct term *t, const struct xml_node *node,
 bool reader_sum(struct reader *r, const struct xml_node *node,
                 struct symmetric_transition *transition, const struct symmetric_sort *sort,
                 struct symmetric_sum *sum) {
-  struct term term = {r, transition};
+  struct term_reader term = {r, transition};
   struct symmetric_sum read = {.n = 0};
   sum->sort = sort;
   return read_term(&term, node, &read) && add_sum(&term, node, sum, &read, 1);

@@ -42,8 +42,8 @@ struct unfolding {
     uint32_t *at; /* [colour]: first waiter + 1 */
     uint32_t n, capacity;
   } first_waiter;
-  uint32_t *waits;  /* [transition]: colours not yet active */
-  uint32_t current; /* the colour that has just become active */
+  uint32_t *n_missing; /* [transition]: colours not yet active */
+  uint32_t current;    /* the colour that has just become active */
   uint32_t binding[SYMMETRIC_CELLS];
   uint32_t tries; /* partial bindings, counted for polling */
 };
@@ -51,7 +51,7 @@ struct unfolding {
 /* ---- values ---- */
 
 /* The value of a cell for comparisons: an integer's own value, or the index of a constant. */
-static int64_t compared(const struct symmetric_cell *cell, const uint32_t *binding) {
+static int64_t comparable_value(const struct symmetric_cell *cell, const uint32_t *binding) {
   const struct symmetric_sort *sort = cell->part != NULL ? cell->part : cell->sort;
   return sort->first + instances_value(cell, binding);
 }
@@ -60,10 +60,12 @@ static bool holds(const struct symmetric_condition *c, const uint32_t *binding) 
   if (c->kind >= SYMMETRIC_EQ) {
     bool equal = true;
     for (uint32_t i = 0; i < c->n_cells; i++)
-      equal = equal && compared(&c->left[i], binding) == compared(&c->right[i], binding);
+      equal = equal &&
+              comparable_value(&c->left[i], binding) == comparable_value(&c->right[i], binding);
     if (c->kind == SYMMETRIC_EQ || c->kind == SYMMETRIC_NE)
       return equal == (c->kind == SYMMETRIC_EQ);
-    int64_t left = compared(c->left, binding), right = compared(c->right, binding);
+    int64_t left = comparable_value(c->left, binding),
+            right = comparable_value(c->right, binding);
     return c->kind == SYMMETRIC_LT   ? left < right
            : c->kind == SYMMETRIC_LE ? left <= right
            : c->kind == SYMMETRIC_GT ? left > right
@@ -114,7 +116,7 @@ static bool assign(struct unfolding *u, const struct joins_step *step) {
   const struct symmetric_condition *c = step->condition;
   const struct symmetric_cell *target = step->is_left ? c->left : c->right;
   int64_t value =
-      compared(step->is_left ? c->right : c->left, u->binding) - target->sort->first;
+      comparable_value(step->is_left ? c->right : c->left, u->binding) - target->sort->first;
   uint32_t n = target->sort->n_values;
   if (value < 0 || value >= n)
     return false;
@@ -122,8 +124,8 @@ static bool assign(struct unfolding *u, const struct joins_step *step) {
   return true;
 }
 
-static void run(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
-                uint64_t bound);
+static void run_plan(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
+                     uint64_t bound);
 
 static void join(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
                  uint64_t bound) {
@@ -141,13 +143,13 @@ static void join(struct unfolding *u, uint32_t t, const struct joins *plan, uint
       continue;
     uint64_t more = bound;
     if (match(u, atom, u->colours.all.at[number].cell, &more))
-      run(u, t, plan, at + 1, more);
+      run_plan(u, t, plan, at + 1, more);
   }
 }
 
 /* Executes the plan from step `at` on, and adds an instance for each complete binding. */
-static void run(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
-                uint64_t bound) {
+static void run_plan(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
+                     uint64_t bound) {
   if (++u->tries % 1024 == 0)
     arena_poll(u->net->arena);
   for (; at < plan->n; at++) {
@@ -160,7 +162,7 @@ static void run(struct unfolding *u, uint32_t t, const struct joins *plan, uint3
       uint32_t n = u->net->transition[t].cell[step->variable]->n_values;
       for (uint32_t i = 0; i < n; i++) {
         u->binding[step->variable] = i;
-        run(u, t, plan, at + 1, bound | UINT64_C(1) << step->variable);
+        run_plan(u, t, plan, at + 1, bound | UINT64_C(1) << step->variable);
       }
       return;
     }
@@ -182,12 +184,12 @@ static void activate(struct unfolding *u, uint32_t number) {
     uint64_t bound = 0;
     if (match(u, &u->transition[w->transition].atom.at[w->plan->start],
               u->colours.all.at[number].cell, &bound))
-      run(u, w->transition, w->plan, 0, bound);
+      run_plan(u, w->transition, w->plan, 0, bound);
   }
   uint32_t k = number < u->first_waiter.n ? u->first_waiter.at[number] : 0;
   for (; k != 0; k = u->waiter.at[k - 1].next) {
     uint32_t t = u->waiter.at[k - 1].transition;
-    if (--u->waits[t] == 0)
+    if (--u->n_missing[t] == 0)
       instances_transition(&u->build, &u->colours, t, u->binding);
   }
 }
@@ -210,7 +212,7 @@ static void wait_for(struct unfolding *u, uint32_t t, const struct joins_atom *a
     *ARENA_PUSH(u->net->arena, &u->first_waiter) = 0;
   *ARENA_PUSH(u->net->arena, &u->waiter) = (struct waiter){t, u->first_waiter.at[number]};
   u->first_waiter.at[number] = u->waiter.n;
-  u->waits[t]++;
+  u->n_missing[t]++;
 }
 
 static void prepare(struct unfolding *u, uint32_t t) {
@@ -245,7 +247,7 @@ static void run_free(struct unfolding *u, uint32_t t) {
   }
   struct joins plan;
   joins_make(&plan, transition, &u->colours, JOINS_NO_ATOM);
-  run(u, t, &plan, 0, 0);
+  run_plan(u, t, &plan, 0, 0);
 }
 
 struct net *unfold(const struct symmetric_net *net, struct diag *diag) {
@@ -257,7 +259,7 @@ struct net *unfold(const struct symmetric_net *net, struct diag *diag) {
   colours_open(&u->colours, net);
   u->transition = ARENA_ARRAY(arena, net->n_transitions, struct joins_transition);
   u->watcher = ARENA_ARRAY(arena, net->n_places, struct watcher *);
-  u->waits = ARENA_ARRAY(arena, net->n_transitions, uint32_t);
+  u->n_missing = ARENA_ARRAY(arena, net->n_transitions, uint32_t);
   for (uint32_t t = 0; t < net->n_transitions; t++)
     prepare(u, t);
   instances_initial(&u->build, &u->colours);

@@ -46,7 +46,7 @@ static uint32_t find_end(const struct symmetric_net *net, bool source, struct di
 
 /* Extends `seen` to all nodes reachable from it, along the arcs or against them. Places are
  * numbered before transitions. */
-static void spread(const struct symmetric_net *net, bool forward, bool *seen) {
+static void mark_reachable(const struct symmetric_net *net, bool forward, bool *seen) {
   struct {
     struct edge *at;
     uint32_t n, capacity;
@@ -87,8 +87,8 @@ static void check_paths(const struct symmetric_net *net, struct diag *diag) {
   for (uint32_t i = 0; i < net->final.n; i++)
     for (uint32_t k = 0; k < net->final.at[i].n; k++)
       before[net->final.at[i].at[k].place] = true;
-  spread(net, true, after);
-  spread(net, false, before);
+  mark_reachable(net, true, after);
+  mark_reachable(net, false, before);
   uint32_t i = 0;
   while (i < nodes && after[i] && before[i])
     i++;

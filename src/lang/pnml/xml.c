@@ -16,8 +16,8 @@
 #include <ctype.h>
 #include <string.h>
 
-#define XML_DEEP  200u
-#define XML_NAMES 256u /* slots in the table of interned names; a power of two */
+#define XML_MAX_DEPTH 200u
+#define XML_NAMES     256u /* slots in the table of interned names; a power of two */
 
 struct level {
   struct xml_node *node;
@@ -34,10 +34,10 @@ struct reader {
   bool failed;
   uint32_t skipped; /* depth inside an element that is skipped; 0: not in one */
   uint32_t depth;
-  struct level level[XML_DEEP + 1];
+  struct level level[XML_MAX_DEPTH + 1];
   struct xml_node *root;
   char *text; /* collected since the last tag */
-  uint32_t n_text, text_room;
+  uint32_t n_text, text_capacity;
   struct {
     const xmlChar *key; /* from libxml2's dictionary, where equal names share a pointer */
     const char *name;
@@ -77,7 +77,7 @@ static const char *keep(struct reader *r, const xmlChar *text, size_t length) {
 }
 
 /* Interns a name, so that frequent names are stored once. */
-static const char *keep_name(struct reader *r, const xmlChar *key) {
+static const char *intern_name(struct reader *r, const xmlChar *key) {
   uint32_t at = (uint32_t)((uintptr_t)key >> 3) & (XML_NAMES - 1);
   for (uint32_t tries = 0; tries < 8; tries++, at = (at + 1) & (XML_NAMES - 1)) {
     if (r->name[at].key == key)
@@ -96,13 +96,13 @@ static void add_text(void *context, const xmlChar *text, int length) {
   if (r->failed || r->skipped > 0 || length <= 0)
     return;
   uint32_t n = (uint32_t)length;
-  if (n > r->text_room - r->n_text) {
-    uint32_t room = 2 * r->text_room + n;
-    char *more = arena_alloc(r->arena, room);
+  if (n > r->text_capacity - r->n_text) {
+    uint32_t capacity = 2 * r->text_capacity + n;
+    char *more = arena_alloc(r->arena, capacity);
     if (r->n_text > 0)
       memcpy(more, r->text, r->n_text);
     r->text = more;
-    r->text_room = room;
+    r->text_capacity = capacity;
   }
   memcpy(r->text + r->n_text, text, n);
   r->n_text += n;
@@ -158,7 +158,7 @@ static struct xml_node *make_node(struct reader *r, int n, const xmlChar **attri
   for (int i = 0; i < n; i++) {
     size_t length = (size_t)(attribute[5 * i + 4] - attribute[5 * i + 3]);
     copy_value(value, attribute[5 * i + 3], length);
-    node->attribute[i].name = keep_name(r, attribute[5 * i]);
+    node->attribute[i].name = intern_name(r, attribute[5 * i]);
     node->attribute[i].value = value;
     value += length + 1;
   }
@@ -177,13 +177,13 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
     r->skipped++;
     return;
   }
-  if (r->depth == XML_DEEP) {
+  if (r->depth == XML_MAX_DEPTH) {
     fail_at(r, tag_begin(r), "elements are nested more than 200 deep");
     return;
   }
   struct xml_node *node = make_node(r, n, attribute);
-  node->name = keep_name(r, name);
-  node->space = space == NULL ? NULL : keep_name(r, space);
+  node->name = intern_name(r, name);
+  node->space = space == NULL ? NULL : intern_name(r, space);
   node->text = "";
   node->begin = tag_begin(r);
   if (r->depth > 0) {
@@ -241,25 +241,26 @@ static void note_error(void *context, XML_REPORTED *error) {
   if (r->failed || error->level < XML_ERR_ERROR)
     return;
   static const char own[] = "internal error: ";
-  char said[200] = "the text is not well-formed XML";
+  char message[200] = "the text is not well-formed XML";
   if (error->message != NULL) {
     size_t skip = strncmp(error->message, own, strlen(own)) == 0 ? strlen(own) : 0;
-    snprintf(said, sizeof said, "the text is not well-formed XML: %s", error->message + skip);
+    snprintf(message, sizeof message, "the text is not well-formed XML: %s",
+             error->message + skip);
   }
-  size_t n = strlen(said);
-  while (n > 0 && (said[n - 1] == '\n' || said[n - 1] == ' '))
-    said[--n] = '\0';
+  size_t n = strlen(message);
+  while (n > 0 && (message[n - 1] == '\n' || message[n - 1] == ' '))
+    message[--n] = '\0';
   uint32_t at = 0, line = error->line > 0 ? (uint32_t)error->line : 1;
   if (r->parser->input != NULL && line == (uint32_t)r->parser->input->line)
     at = offset_now(r);
   else if (line <= r->source->n_lines)
     at = r->source->line[line - 1];
-  fail_at(r, at, said);
+  fail_at(r, at, message);
 }
 
 /* ---- running the parser ---- */
 
-static int give_text(void *context, char *buffer, int length) {
+static int read_input(void *context, char *buffer, int length) {
   struct reader *r = context;
   uint32_t left = r->source->length - r->read;
   uint32_t n = (uint32_t)length < left ? (uint32_t)length : left;
@@ -268,7 +269,7 @@ static int give_text(void *context, char *buffer, int length) {
   return (int)n;
 }
 
-static int give_end(void *context) {
+static int close_input(void *context) {
   (void)context;
   return 0;
 }
@@ -283,8 +284,8 @@ static void read_all(struct reader *r) {
                        .entityDecl = refuse_entity,
                        .getEntity = no_entity,
                        .serror = note_error};
-  r->parser =
-      r->library.xmlCreateIOParserCtxt(&sax, r, give_text, give_end, r, XML_CHAR_ENCODING_NONE);
+  r->parser = r->library.xmlCreateIOParserCtxt(&sax, r, read_input, close_input, r,
+                                               XML_CHAR_ENCODING_NONE);
   if (r->parser == NULL) {
     r->failed = true;
     diag_error(r->diag, (struct span){r->source, 0, 0}, "libxml2 could not begin: no memory");
@@ -308,14 +309,14 @@ struct xml_node *xml_read(struct arena *arena, struct diag *diag, const struct s
     return NULL;
   }
   jmp_buf at, *outer = arena_guard(arena, &at);
-  bool spent = setjmp(at) != 0;
-  if (!spent)
+  bool out_of_memory = setjmp(at) != 0;
+  if (!out_of_memory)
     read_all(r);
   if (r->parser != NULL) /* libxml2 creates a document if entities are declared */
     r->library.xmlFreeDoc(r->parser->myDoc);
   r->library.xmlFreeParserCtxt(r->parser);
   arena_guard(arena, outer);
-  if (spent)
-    arena_spent(arena);
+  if (out_of_memory)
+    arena_fail(arena);
   return r->failed ? NULL : r->root;
 }

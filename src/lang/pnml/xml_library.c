@@ -21,7 +21,7 @@ const char *xml_library_load(struct xml_library *library, struct arena *arena) {
     return dlerror();
   const uint64_t after = machine_own_memory();
   if (after > before && !budget_claim(arena_budget(arena), BUDGET_OTHER, after - before))
-    arena_spent(arena);
+    arena_fail(arena);
   static const char *const name[] = {
 #define XML_LIBRARY_NAME_OF(name) #name,
       XML_LIBRARY_FUNCTIONS(XML_LIBRARY_NAME_OF)};

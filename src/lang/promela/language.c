@@ -60,8 +60,8 @@ static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
   if (tree == NULL || diag_errors(diag) > errors)
     return NULL;
   struct ir_expr *value = lower_expr(l, tree);
-  lower_reveal(l, value);
-  lower_resolve(l);
+  lower_unhide(l, value);
+  lower_resolve_c(l);
   model->uses_last |= l->model->uses_last;
   model->last_use = l->model->last_use;
   return diag_errors(diag) > errors ? NULL : value;
@@ -90,8 +90,8 @@ const struct language language_promela = {
     .extensions = ".pml .prom .promela .pm .pr .prm .spin",
     .summary = "Promela, the language of Spin",
     .traits = LANGUAGE_CHECKED,
-    .heeds = LANGUAGE_DEFINES | LANGUAGE_CHANNELS | LANGUAGE_SPIN | LANGUAGE_STATEMENTS |
-             LANGUAGE_ENDS | LANGUAGE_COMPILED,
+    .supports = LANGUAGE_DEFINES | LANGUAGE_CHANNELS | LANGUAGE_SPIN | LANGUAGE_STATEMENTS |
+                LANGUAGE_ENDS | LANGUAGE_COMPILED,
     .parse = parse,
     .recognises = recognises,
     .read = read_expr,

@@ -12,8 +12,8 @@
 static const struct promela_grammar grammar = {promela_parse_primary, promela_parse_receive,
                                                promela_parse_block};
 
-static struct promela_parser *start(struct arena *arena, struct diag *diag,
-                                    struct promela_model *model) {
+static struct promela_parser *new_parser(struct arena *arena, struct diag *diag,
+                                         struct promela_model *model) {
   struct promela_parser *p = ARENA_NEW(arena, struct promela_parser);
   p->grammar = &grammar;
   p->arena = arena;
@@ -30,7 +30,7 @@ static void declare_all(struct promela_parser *p, const struct promela_model *mo
   for (uint32_t i = 0; i < model->globals.n; i++) {
     struct promela_variable *variable = model->globals.at[i];
     promela_bind(p, promela_intern_text(p, variable->name), variable,
-                 (struct promela_place){.span = variable->span});
+                 (struct promela_position){.span = variable->span});
   }
   for (uint32_t i = 0; i < model->mtypes.n; i++)
     for (uint32_t k = 0; k < model->mtypes.at[i]->symbols.n; k++) {
@@ -51,13 +51,13 @@ static void declare_all(struct promela_parser *p, const struct promela_model *mo
 struct promela_expr *promela_read_condition(struct promela_model *model, struct diag *diag,
                                             const struct source *source) {
   const uint32_t before = diag_errors(diag);
-  struct promela_parser *p = start(model->arena, diag, model);
+  struct promela_parser *p = new_parser(model->arena, diag, model);
   struct arena *tokens;
-  if (!promela_preprocess(model->arena, diag, source, (struct promela_defines){0}, &p->text,
+  if (!promela_preprocess(model->arena, diag, source, (struct promela_pp_options){0}, &p->text,
                           &tokens))
     return NULL;
   declare_all(p, model);
-  p->is_asked = true;
+  p->is_command_line = true;
   promela_stream_start(p);
   struct promela_expr *e = promela_parse_condition(p);
   if (e != NULL && promela_check_value(p, e, false) && !promela_at(p, PROMELA_T_END)) {
@@ -68,14 +68,14 @@ struct promela_expr *promela_read_condition(struct promela_model *model, struct 
   promela_finish_notes(p);
   if (diag_errors(diag) > before)
     return NULL;
-  promela_resolve_lates(p);
+  promela_resolve_fixups(p);
   promela_finish_notes(p);
   arena_close(tokens);
   return diag_errors(diag) > before ? NULL : e;
 }
 
 /* Parses, resolves and checks the tokens in p->text. Returns false after an error. */
-static bool read_tokens(struct promela_parser *p) {
+static bool parse_model(struct promela_parser *p) {
   const uint32_t before = diag_errors(p->diag);
   promela_stream_start(p);
   promela_parse_units(p);
@@ -84,7 +84,7 @@ static bool read_tokens(struct promela_parser *p) {
   promela_finish_notes(p);
   if (diag_errors(p->diag) > before)
     return false;
-  promela_resolve_lates(p);
+  promela_resolve_fixups(p);
   promela_check_model(p);
   promela_finish_notes(p);
   return diag_errors(p->diag) == before;
@@ -111,27 +111,27 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
                                    const struct language_options *options) {
   struct promela_model *model = ARENA_NEW(arena, struct promela_model);
   model->arena = arena;
-  model->tree = arena_inside(arena);
+  model->tree = arena_open_nested(arena);
   model->source = source;
   model->as_spin = options->as_spin;
   model->no_remarks = options->no_remarks;
-  struct promela_parser *p = start(arena, diag, model);
-  const struct source **sequel =
+  struct promela_parser *p = new_parser(arena, diag, model);
+  const struct source **appended =
       ARENA_ARRAY(arena, options->n_claim_files + 1, const struct source *);
   for (uint32_t i = 0; i < options->n_claim_files; i++) {
-    sequel[i] = read_claim(arena, diag, options->claim_file[i]);
-    if (sequel[i] == NULL)
+    appended[i] = read_claim(arena, diag, options->claim_file[i]);
+    if (appended[i] == NULL)
       return NULL;
   }
-  const struct promela_defines given = {.at = options->define,
-                                        .n = options->n_defines,
-                                        .folder = options->include,
-                                        .n_folders = options->n_includes,
-                                        .sequel = sequel,
-                                        .n_sequels = options->n_claim_files};
+  const struct promela_pp_options pp_options = {.define = options->define,
+                                                .n_defines = options->n_defines,
+                                                .folder = options->include,
+                                                .n_folders = options->n_includes,
+                                                .appended = appended,
+                                                .n_appended = options->n_claim_files};
   struct arena *tokens;
-  const bool fine =
-      promela_preprocess(arena, diag, source, given, &p->text, &tokens) && read_tokens(p);
+  const bool ok =
+      promela_preprocess(arena, diag, source, pp_options, &p->text, &tokens) && parse_model(p);
   arena_close(tokens);
-  return fine ? model : NULL;
+  return ok ? model : NULL;
 }

@@ -51,7 +51,7 @@ static struct job *start(const struct apart_calls *calls, void *context, pthread
 }
 
 /* Waits up to POLL_NS. True if the long call has returned. */
-static bool has_begun(struct job *job) {
+static bool poll_job(struct job *job) {
   struct timespec until;
   clock_gettime(CLOCK_REALTIME, &until);
   until.tv_sec += (until.tv_nsec + POLL_NS) / SECOND_NS;
@@ -70,7 +70,7 @@ bool apart_run(const struct apart_calls *calls, void *context) {
   }
   bool done = false;
   while (!done && !phase_must_end())
-    done = has_begun(job);
+    done = poll_job(job);
   if (done)
     calls->use(context);
   sem_post(&job->released);

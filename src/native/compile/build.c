@@ -36,13 +36,13 @@ struct build {
   struct load_code cc;
   const struct ts_code *backward;   /* predecessor functions to add, or NULL */
   struct ts_code with_tcc, with_cc; /* each compiler's code, with `backward` added */
-  struct reason note, trouble; /* texts for stats.remark: from opening, and from the thread */
+  struct reason note, late_note; /* texts for stats.remark: from opening, and from the thread */
   bool has_thread;
   pthread_t thread;
   pthread_mutex_t mutex;
   pthread_cond_t wake;
   bool cancel;
-  struct native_figures figures;
+  struct native_stats stats;
 };
 
 static struct unit unit_of(const struct build *build) {
@@ -52,7 +52,7 @@ static struct unit unit_of(const struct build *build) {
 /* ---- used in the foreground and in the background ---- */
 
 /* Waits up to `seconds`; true when the work should end. */
-static bool stop(void *context, double seconds) {
+static bool wait_or_cancel(void *context, double seconds) {
   struct build *build = context;
   struct timespec until;
   clock_gettime(CLOCK_MONOTONIC, &until);
@@ -76,7 +76,7 @@ static bool stop(void *context, double seconds) {
 static void publish_remark(struct build *build, const struct text *sentence) {
   pthread_mutex_lock(&build->mutex);
   if (sentence->length > 0 && !sentence->failed)
-    build->figures.remark = sentence->at;
+    build->stats.remark = sentence->at;
   pthread_mutex_unlock(&build->mutex);
 }
 
@@ -97,9 +97,9 @@ static void set_code(const struct build *build, const struct ts_code *code,
 
 static void publish_code(struct build *build, bool cached, double seconds) {
   pthread_mutex_lock(&build->mutex);
-  build->figures.cc = seconds;
-  build->figures.cc_from_cache = cached;
-  build->figures.swapped = true;
+  build->stats.cc = seconds;
+  build->stats.cc_from_cache = cached;
+  build->stats.swapped = true;
   pthread_mutex_unlock(&build->mutex);
   set_code(build, build->cc.symbol, &build->with_cc);
 }
@@ -120,13 +120,13 @@ static bool use_cached(struct build *build) {
   const struct unit unit = unit_of(build);
   double begin = clock_now();
   struct text object;
-  struct reason unheard;
+  struct reason ignored;
   text_init(&object, build->budget, BUDGET_CODE);
-  reason_init(&unheard, build->budget);
+  reason_init(&ignored, build->budget);
   bool done = cache_get(build->cache, build->key, &object) &&
-              load_object(&object, &unit, build->budget, &build->cc, &unheard);
+              load_object(&object, &unit, build->budget, &build->cc, &ignored);
   text_free(&object);
-  reason_free(&unheard);
+  reason_free(&ignored);
   if (done)
     publish_code(build, true, clock_now() - begin);
   return done;
@@ -138,12 +138,13 @@ static bool use_cc(struct build *build, struct reason *why) {
   struct cc_limits limits = cc_limits_for(build->source.length);
   struct text object;
   text_init(&object, build->budget, BUDGET_CODE);
-  bool done = cc_compile(build->compiler, &unit, &limits, stop, build, &object, why) &&
-              load_object(&object, &unit, build->budget, &build->cc, why);
+  bool done =
+      cc_compile(build->compiler, &unit, &limits, wait_or_cancel, build, &object, why) &&
+      load_object(&object, &unit, build->budget, &build->cc, why);
   if (done) {
     publish_code(build, false, clock_now() - begin);
     if (build->cache != NULL)
-      cache_put(build->cache, build->key, &object, CACHE_MOST);
+      cache_put(build->cache, build->key, &object, CACHE_MAX_BYTES);
   }
   text_free(&object);
   return done;
@@ -153,26 +154,26 @@ static bool use_cc(struct build *build, struct reason *why) {
 
 /* The search needs memory more than speed, so the compiler runs only if twice its memory limit
  * is free. */
-static bool has_room(const struct build *build) {
+static bool has_spare_memory(const struct build *build) {
   uint64_t limit = budget_limit(build->budget), used = budget_used_all(build->budget);
   return used < limit && limit - used >= 2 * cc_limits_for(build->source.length).memory_bytes;
 }
 
 /* The background thread. */
-static void *improve(void *context) {
+static void *compile_later(void *context) {
   struct build *build = context;
-  if (stop(build, build->options.patience))
+  if (wait_or_cancel(build, build->options.cc_delay))
     return NULL;
   struct reason why;
   reason_init(&why, build->budget);
-  bool room = has_room(build);
-  if (!room)
+  bool has_memory = has_spare_memory(build);
+  if (!has_memory)
     reason_limit(&why,
                  "the system compiler was not started, to leave its memory to the search");
-  if ((!room || !use_cc(build, &why)) && !stop(build, 0)) {
-    text_printf(&build->trouble.text, "%s; the search went on with code compiled in memory",
+  if ((!has_memory || !use_cc(build, &why)) && !wait_or_cancel(build, 0)) {
+    text_printf(&build->late_note.text, "%s; the search went on with code compiled in memory",
                 why.text.at);
-    publish_remark(build, &build->trouble.text);
+    publish_remark(build, &build->late_note.text);
   }
   reason_free(&why);
   return NULL;
@@ -183,7 +184,7 @@ static void start_thread(struct build *build) {
   if (!budget_claim(build->budget, BUDGET_CODE, BUILD_STACK))
     return;
   build->has_thread =
-      thread_start(&build->thread, BUILD_STACK, THREAD_NO_SIGNALS, improve, build);
+      thread_start(&build->thread, BUILD_STACK, THREAD_NO_SIGNALS, compile_later, build);
   if (!build->has_thread)
     budget_return(build->budget, BUDGET_CODE, BUILD_STACK);
 }
@@ -195,7 +196,7 @@ static bool open_tcc(struct build *build, struct reason *why) {
   double begin = clock_now();
   if (!instant_build(&unit, build->budget, &build->tcc, why))
     return false;
-  build->figures.tcc = clock_now() - begin;
+  build->stats.tcc = clock_now() - begin;
   set_code(build, build->tcc.symbol, &build->with_tcc);
   return true;
 }
@@ -221,7 +222,7 @@ static bool open_auto(struct build *build, struct reason *why) {
   return true;
 }
 
-static bool open_as_asked(struct build *build, struct reason *why) {
+static bool open_compiler(struct build *build, struct reason *why) {
   if (build->source.failed) {
     reason_limit(why, "the memory budget has no room for the code of the model");
     return false;
@@ -259,9 +260,9 @@ struct build *build_open(struct ts *ts, struct text *source,
   text_init(source, budget, BUDGET_CODE);
   build->cc = LOAD_NONE;
   reason_init(&build->note, budget);
-  reason_init(&build->trouble, budget);
+  reason_init(&build->late_note, budget);
   init_lock(build);
-  if (open_as_asked(build, why))
+  if (open_compiler(build, why))
     return build;
   build_close(build);
   return NULL;
@@ -289,17 +290,17 @@ void build_close(struct build *build) {
   cache_close(build->cache);
   cc_close(build->compiler);
   reason_free(&build->note);
-  reason_free(&build->trouble);
+  reason_free(&build->late_note);
   text_free(&build->source);
   pthread_cond_destroy(&build->wake);
   pthread_mutex_destroy(&build->mutex);
   budget_free(build->budget, BUDGET_CODE, build, sizeof *build);
 }
 
-void build_figures(const struct build *build, struct native_figures *figures) {
+void build_stats(const struct build *build, struct native_stats *stats) {
   /* Taking the lock changes nothing that a reader could see. */
   pthread_mutex_t *mutex = (pthread_mutex_t *)(uintptr_t)&build->mutex;
   pthread_mutex_lock(mutex);
-  *figures = build->figures;
+  *stats = build->stats;
   pthread_mutex_unlock(mutex);
 }

@@ -19,6 +19,6 @@ void build_cancel(struct build *);
 void build_close(struct build *);
 
 /* Fills in all statistics except `emit`. */
-void build_figures(const struct build *, struct native_figures *);
+void build_stats(const struct build *, struct native_stats *);
 
 #endif

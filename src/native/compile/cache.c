@@ -63,12 +63,12 @@ static void name_of(struct cache_key key, char name[CACHE_NAME]) {
 
 /* ---- the folder ---- */
 
-static bool only_ours(const struct stat *status) {
+static bool is_trusted(const struct stat *status) {
   return status->st_uid == geteuid() && (status->st_mode & (S_IWGRP | S_IWOTH)) == 0;
 }
 
 /* Appends the default directory to *path, and creates its parent if that is missing. */
-static bool usual_folder(struct text *path) {
+static bool default_folder(struct text *path) {
   const char *base = getenv("XDG_CACHE_HOME");
   const char *home = getenv("HOME");
   if (base != NULL && base[0] == '/') {
@@ -92,11 +92,11 @@ struct cache *cache_open(const char *folder, struct budget *budget, struct text 
   text_init(&path, budget, BUDGET_CODE);
   if (folder != NULL)
     text_puts(&path, folder);
-  if (folder != NULL ? !path.failed : usual_folder(&path)) {
+  if (folder != NULL ? !path.failed : default_folder(&path)) {
     mkdir(path.at, 0700);
     struct stat status;
     int fd = open(path.at, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-    if (fd >= 0 && fstat(fd, &status) == 0 && !only_ours(&status))
+    if (fd >= 0 && fstat(fd, &status) == 0 && !is_trusted(&status))
       text_printf(remark,
                   "the cache folder %.200s is not used: it belongs to somebody else, or others "
                   "may write to it",
@@ -147,7 +147,7 @@ bool cache_get(struct cache *cache, struct cache_key key, struct text *object) {
     return false;
   struct stat status;
   size_t begin = object->length;
-  bool good = fstat(fd, &status) == 0 && S_ISREG(status.st_mode) && only_ours(&status) &&
+  bool good = fstat(fd, &status) == 0 && S_ISREG(status.st_mode) && is_trusted(&status) &&
               file_read(fd, CACHE_OBJECT_BYTES, object) && verify(object, begin, key);
   if (good)
     futimens(fd, NULL);
@@ -197,7 +197,7 @@ static bool is_entry(const char *name) {
   return strspn(name, "0123456789abcdef") == 32 && strcmp(name + 32, CACHE_SUFFIX) == 0;
 }
 
-static void look_at(const struct cache *cache, const char *name, struct sweep *sweep) {
+static void scan_entry(const struct cache *cache, const char *name, struct sweep *sweep) {
   struct stat status;
   bool temporary = strncmp(name, CACHE_TEMPORARY, strlen(CACHE_TEMPORARY)) == 0;
   if ((!temporary && !is_entry(name)) ||
@@ -215,7 +215,7 @@ static void look_at(const struct cache *cache, const char *name, struct sweep *s
   }
 }
 
-static bool look_through(const struct cache *cache, struct sweep *sweep) {
+static bool scan_folder(const struct cache *cache, struct sweep *sweep) {
   *sweep = (struct sweep){0};
   int fd = openat(cache->folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   DIR *list = fd >= 0 ? fdopendir(fd) : NULL;
@@ -225,21 +225,21 @@ static bool look_through(const struct cache *cache, struct sweep *sweep) {
     return false;
   }
   for (struct dirent *entry; (entry = readdir(list)) != NULL;)
-    look_at(cache, entry->d_name, sweep);
+    scan_entry(cache, entry->d_name, sweep);
   closedir(list);
   return true;
 }
 
 /* Scans once per removed file, since the cache grows by only one file at a time. */
-static void remove_oldest(const struct cache *cache, uint64_t most) {
+static void remove_oldest(const struct cache *cache, uint64_t max_bytes) {
   struct sweep sweep;
-  while (look_through(cache, &sweep) && sweep.bytes > most && sweep.name[0] != '\0')
+  while (scan_folder(cache, &sweep) && sweep.bytes > max_bytes && sweep.name[0] != '\0')
     if (unlinkat(cache->folder, sweep.name, 0) != 0)
       return;
 }
 
 bool cache_put(struct cache *cache, struct cache_key key, const struct text *object,
-               uint64_t most) {
+               uint64_t max_bytes) {
   char name[CACHE_NAME], temporary[CACHE_NAME];
   name_of(key, name);
   int fd = create_temporary(cache->folder, temporary);
@@ -251,6 +251,6 @@ bool cache_put(struct cache *cache, struct cache_key key, const struct text *obj
     unlinkat(cache->folder, temporary, 0);
     return false;
   }
-  remove_oldest(cache, most);
+  remove_oldest(cache, max_bytes);
   return true;
 }

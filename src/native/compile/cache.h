@@ -29,8 +29,8 @@ bool cache_get(struct cache *, struct cache_key, struct text *object);
 
 /* Stores bytes under the key, atomically. Then removes the least recently used entries until
  * the directory holds at most `max_bytes`. False if nothing was stored. */
-bool cache_put(struct cache *, struct cache_key, const struct text *object, uint64_t most);
+bool cache_put(struct cache *, struct cache_key, const struct text *object, uint64_t max_bytes);
 
-#define CACHE_MOST ((uint64_t)256 << 20)
+#define CACHE_MAX_BYTES ((uint64_t)256 << 20)
 
 #endif

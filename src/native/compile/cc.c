@@ -189,7 +189,7 @@ struct cc_job {
   void *context;
   const char *folder;
   char source[4200], object[4200], messages[4200], temporary[4200];
-  const char *argument[CC_MAX_WORDS + CC_FLAGS + UNIT_MOST_ARGUMENTS + 14];
+  const char *argument[CC_MAX_WORDS + CC_FLAGS + UNIT_MAX_ARGUMENTS + 14];
   char *environment[CC_MAX_ENVIRONMENT + 3];
 };
 
@@ -211,7 +211,7 @@ static void prepare(struct cc_job *job, const char *folder, const struct unit *u
   for (uint32_t i = 0; i < CC_FLAGS; i++)
     job->argument[n++] = cc_flags[i];
   job->argument[n++] = strlen(unit->text) <= CC_SHORT_TEXT ? "-O2" : "-O1";
-  if (!unit->is_users)
+  if (!unit->is_user_code)
     job->argument[n++] = "-nostdlib";
   else /* a user's variable takes precedence over a library function of the same name */
     job->argument[n++] = "-Wl,-Bsymbolic";
@@ -259,13 +259,13 @@ static bool read_object(const struct cc_job *job, struct text *object) {
 
 /* Appends the first line of the compiler's output to *why, or for user code the first line with
  * an error. Control characters become '?'. */
-static void quote_messages(int fd, bool is_users, struct text *why) {
+static void quote_messages(int fd, bool is_user_code, struct text *why) {
   char printed[2000], *line = printed;
   ssize_t got = pread(fd, printed, sizeof printed - 1, 0);
   if (got <= 0)
     return;
   printed[got] = '\0';
-  const char *error = is_users ? strstr(printed, "error: ") : NULL;
+  const char *error = is_user_code ? strstr(printed, "error: ") : NULL;
   for (char *end; error != NULL && (end = strchr(line, '\n')) != NULL && end < error;)
     line = end + 1;
   line[strcspn(line, "\n")] = '\0';
@@ -275,22 +275,22 @@ static void quote_messages(int fd, bool is_users, struct text *why) {
   text_printf(why, ": %.300s", line);
 }
 
-static bool run(const struct cc_job *job, bool is_users, struct reason *why) {
+static bool run(const struct cc_job *job, bool is_user_code, struct reason *why) {
   int messages = open(job->messages, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (messages < 0) {
     reason_limit(why, "no temporary file can be made for the system compiler");
     return false;
   }
-  struct run_order order = {.argument = (char *const *)(const void *)job->argument,
-                            .environment = job->environment,
-                            .output = messages,
-                            .cpu_seconds = job->limits->cpu_seconds,
-                            .memory_bytes = job->limits->memory_bytes + CC_IMAGE_BYTES,
-                            .file_bytes = CC_OBJECT_BYTES,
-                            .seconds = job->limits->seconds,
-                            .stop = job->stop,
-                            .context = job->context};
-  enum run_result result = run_program(&order);
+  struct run_request request = {.argument = (char *const *)(const void *)job->argument,
+                                .environment = job->environment,
+                                .output = messages,
+                                .cpu_seconds = job->limits->cpu_seconds,
+                                .memory_bytes = job->limits->memory_bytes + CC_IMAGE_BYTES,
+                                .file_bytes = CC_OBJECT_BYTES,
+                                .seconds = job->limits->seconds,
+                                .stop = job->stop,
+                                .context = job->context};
+  enum run_result result = run_program(&request);
   static const char *const sentence[] = {[RUN_FAILED] = "the system compiler failed",
                                          [RUN_NOT_STARTED] =
                                              "the system compiler could not be started",
@@ -300,14 +300,14 @@ static bool run(const struct cc_job *job, bool is_users, struct reason *why) {
     text_puts(&why->text, sentence[result]);
   why->is_limit |= result == RUN_TOO_LONG || result == RUN_STOPPED;
   if (result == RUN_FAILED)
-    quote_messages(messages, is_users, &why->text);
+    quote_messages(messages, is_user_code, &why->text);
   close(messages);
   return result == RUN_DONE;
 }
 
 /* A compiler that runs out of disk space just fails, so this is checked beforehand. gcc's files
  * were measured at four times the size of the text. */
-static bool has_disk(const char *folder, size_t text_bytes) {
+static bool has_disk_space(const char *folder, size_t text_bytes) {
   struct statvfs disk;
   if (statvfs(folder, &disk) != 0)
     return true;
@@ -318,11 +318,11 @@ static bool compile_in(struct cc_job *job, const char *folder, const struct unit
                        struct text *object, struct reason *why) {
   const char *text = unit->text;
   prepare(job, folder, unit);
-  if (!has_disk(folder, strlen(text)) || !write_source(job, text)) {
+  if (!has_disk_space(folder, strlen(text)) || !write_source(job, text)) {
     reason_limit(why, "no room on the disk for the system compiler's files");
     return false;
   }
-  if (!run(job, unit->is_users, why))
+  if (!run(job, unit->is_user_code, why))
     return false;
   if (read_object(job, object))
     return true;

@@ -44,7 +44,7 @@ bool file_write(int fd, const void *bytes, size_t n) {
   return done;
 }
 
-bool file_read(int fd, size_t most, struct text *out) {
+bool file_read(int fd, size_t max_bytes, struct text *out) {
   char block[16384];
   size_t total = 0;
   for (;;) {
@@ -54,7 +54,7 @@ bool file_read(int fd, size_t most, struct text *out) {
     if (got <= 0)
       return got == 0 && !out->failed;
     total += (size_t)got;
-    if (total > most)
+    if (total > max_bytes)
       return false;
     text_add(out, block, (size_t)got);
   }

@@ -10,7 +10,7 @@ bool file_write(int fd, const void *bytes, size_t n);
 
 /* Appends the file to the text. False if it cannot be read, is longer than `max_bytes`, or
  * memory runs out. */
-bool file_read(int fd, size_t most, struct text *out);
+bool file_read(int fd, size_t max_bytes, struct text *out);
 
 /* Creates a private temporary directory under $TMPDIR or /tmp, and appends its path to *path.
  * False if that fails. */

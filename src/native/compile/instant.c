@@ -43,7 +43,7 @@ struct job {
   struct unit unit;
   TCCState *tcc;
   bool is_compiled;
-  char said[2000]; /* the compiler's diagnostics */
+  char messages[2000]; /* the compiler's diagnostics */
   struct budget *budget;
   struct instant_code *out;
   struct reason *why;
@@ -55,12 +55,12 @@ struct job {
  * ignored. */
 static void note_message(void *context, const char *message) {
   struct job *job = context;
-  const size_t n = strlen(job->said);
-  if (!job->unit.is_users)
-    snprintf(job->said + n, sizeof job->said - n, "%s%s",
+  const size_t n = strlen(job->messages);
+  if (!job->unit.is_user_code)
+    snprintf(job->messages + n, sizeof job->messages - n, "%s%s",
              n > 0 ? "; " : "internal error: generated code: ", message);
   else if (n == 0 && strstr(message, "warning: ") == NULL)
-    snprintf(job->said, sizeof job->said, "%.300s", message);
+    snprintf(job->messages, sizeof job->messages, "%.300s", message);
 }
 
 /* libtcc needs memory that is both writable and executable. */
@@ -76,7 +76,7 @@ static bool executable_memory_allowed(void) {
 
 /* Tests whether this much memory can be mapped, because libtcc reports a lack of address space
  * like an error in the text. It maps up to one and a half times as much as it touches. */
-static bool can_have(size_t bytes) {
+static bool can_map(size_t bytes) {
   void *at = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   return at != MAP_FAILED && munmap(at, bytes) == 0;
 }
@@ -84,7 +84,7 @@ static bool can_have(size_t bytes) {
 static bool compile(TCCState *tcc, struct job *job) {
   const struct unit *unit = &job->unit;
   tcc_set_error_func(tcc, job, note_message);
-  tcc_set_options(tcc, unit->is_users ? "-w" : "-nostdlib -nostdinc " INSTANT_WARNINGS);
+  tcc_set_options(tcc, unit->is_user_code ? "-w" : "-nostdlib -nostdinc " INSTANT_WARNINGS);
   tcc_set_output_type(tcc, TCC_OUTPUT_MEMORY);
   for (uint32_t i = 0; i < 2 && unit->folder[i] != NULL; i++)
     tcc_add_include_path(tcc, unit->folder[i]);
@@ -96,13 +96,13 @@ static bool compile(TCCState *tcc, struct job *job) {
   if (tcc_compile_string(tcc, "char cairn_first_variable = 1;") != 0)
     return false;
 #endif
-  return tcc_compile_string(tcc, unit->text) == 0 && job->said[0] == '\0';
+  return tcc_compile_string(tcc, unit->text) == 0 && job->messages[0] == '\0';
 }
 
 #ifdef TCC_RELOCATE_AUTO
 /* Relocates the code into memory from the budget, and write-protects generated code. */
-static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
-                  struct instant_code *out, struct reason *why) {
+static bool relocate(TCCState *tcc, const struct unit *unit, struct budget *budget,
+                     struct instant_code *out, struct reason *why) {
   int bytes = tcc_relocate(tcc, NULL);
   if (bytes <= 0)
     return false;
@@ -114,13 +114,13 @@ static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
   }
   if (tcc_relocate(tcc, out->memory) != 0)
     return false;
-  return unit->is_users || mprotect(out->memory, out->bytes, PROT_READ | PROT_EXEC) == 0;
+  return unit->is_user_code || mprotect(out->memory, out->bytes, PROT_READ | PROT_EXEC) == 0;
 }
 #else
 /* From version 0.9.28 on, libtcc allocates the code itself, and it lives as long as the state.
  * The variables lie between cairn_first_variable and the linker's symbol _end. */
-static bool place(TCCState *tcc, const struct unit *unit, struct budget *budget,
-                  struct instant_code *out, struct reason *why) {
+static bool relocate(TCCState *tcc, const struct unit *unit, struct budget *budget,
+                     struct instant_code *out, struct reason *why) {
   const size_t claimed = 2 * strlen(unit->text);
   if (!budget_claim(budget, BUDGET_CODE, claimed)) {
     reason_limit(why, "the memory budget has no room for the compiled model");
@@ -147,17 +147,18 @@ static void compile_job(void *context) {
 
 static void link_job(void *context) {
   struct job *job = context;
-  *job->done = job->is_compiled && place(job->tcc, &job->unit, job->budget, job->out, job->why);
+  *job->done =
+      job->is_compiled && relocate(job->tcc, &job->unit, job->budget, job->out, job->why);
   if (*job->done) {
     job->out->symbol = tcc_get_symbol(job->tcc, job->unit.symbol);
     *job->done = job->out->symbol != NULL;
-    if (!*job->done && job->unit.is_users)
+    if (!*job->done && job->unit.is_user_code)
       text_printf(&job->why->text, "it does not define %s", job->unit.symbol);
   }
   if (job->out->state != NULL)
     job->tcc = NULL;
-  if (job->said[0] != '\0' && job->why->text.length == 0)
-    text_puts(&job->why->text, job->said);
+  if (job->messages[0] != '\0' && job->why->text.length == 0)
+    text_puts(&job->why->text, job->messages);
 }
 
 static void end_job(void *context) {
@@ -173,7 +174,7 @@ static void end_copy(void *job) {
 }
 
 /* Runs a copy of the job, which may outlive this call. */
-static void run_apart(const struct job *job, size_t bytes) {
+static void run_in_thread(const struct job *job, size_t bytes) {
   static const struct apart_calls calls = {compile_job, link_job, end_copy};
   struct job *copy = malloc(sizeof *copy + bytes);
   if (copy == NULL) {
@@ -191,16 +192,16 @@ static bool build(const struct unit *unit, struct budget *budget, struct instant
   const size_t bytes = strlen(unit->text) + 1;
   bool done = false;
   struct job job = {.unit = *unit, .budget = budget, .out = out, .why = why, .done = &done};
-  if (!unit->is_users && bytes > INSTANT_LONG_TEXT &&
+  if (!unit->is_user_code && bytes > INSTANT_LONG_TEXT &&
       budget_claim(budget, BUDGET_CODE, APART_STACK)) {
-    run_apart(&job, bytes);
+    run_in_thread(&job, bytes);
     budget_return(budget, BUDGET_CODE, APART_STACK);
   } else {
     compile_job(&job);
     link_job(&job);
     end_job(&job);
   }
-  if (done && !unit_fits(unit, out->symbol)) {
+  if (done && !unit_accepts_version(unit, out->symbol)) {
     text_printf(&why->text, "its %s is of another version", unit->symbol);
     done = false;
   }
@@ -221,15 +222,15 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
     reason_limit(why, "the memory budget has no room to compile the model");
     return false;
   }
-  bool room = can_have(2 * (needed + INSTANT_BASE_BYTES));
-  bool done = room && build(unit, budget, out, why);
-  if (!room)
+  bool has_memory = can_map(2 * (needed + INSTANT_BASE_BYTES));
+  bool done = has_memory && build(unit, budget, out, why);
+  if (!has_memory)
     reason_limit(why, "the system gives no more memory to compile the model");
   budget_return(budget, BUDGET_CODE, needed);
   if (!done) {
     instant_free(out, budget);
     if (why->text.length == 0)
-      text_puts(&why->text, unit->is_users
+      text_puts(&why->text, unit->is_user_code
                                 ? "it cannot be compiled"
                                 : "internal error: the generated code could not be compiled");
   }

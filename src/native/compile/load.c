@@ -74,9 +74,9 @@ bool load_object(const struct text *object, const struct unit *unit, struct budg
                 message != NULL ? message : "no private file can be made");
   } else {
     out->symbol = dlsym(out->handle, unit->symbol);
-    if (out->symbol != NULL && unit_fits(unit, out->symbol))
+    if (out->symbol != NULL && unit_accepts_version(unit, out->symbol))
       return true;
-    if (unit->is_users)
+    if (unit->is_user_code)
       text_printf(&why->text,
                   out->symbol == NULL ? "it does not define %s"
                                       : "its %s is of another version",

@@ -25,7 +25,7 @@
 #define RUN_RESOURCE int
 #endif
 
-static void limit(RUN_RESOURCE what, uint64_t value) {
+static void set_limit(RUN_RESOURCE what, uint64_t value) {
   struct rlimit now;
   rlim_t wanted = (rlim_t)value;
   if (getrlimit(what, &now) != 0)
@@ -38,27 +38,27 @@ static void limit(RUN_RESOURCE what, uint64_t value) {
 }
 
 /* Runs in the child, which shares the parent's memory. Does not return. */
-static void become(const struct run_order *order, int nothing) {
+static void exec_child(const struct run_request *request, int null_fd) {
   setpgid(0, 0);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   setpriority(PRIO_PROCESS, 0, 19);
-  limit(RLIMIT_CPU, order->cpu_seconds);
-  limit(RLIMIT_AS, order->memory_bytes);
-  limit(RLIMIT_FSIZE, order->file_bytes);
-  limit(RLIMIT_CORE, 0);
-  if (dup2(nothing, 0) < 0 || dup2(order->output, 1) < 0 || dup2(order->output, 2) < 0)
+  set_limit(RLIMIT_CPU, request->cpu_seconds);
+  set_limit(RLIMIT_AS, request->memory_bytes);
+  set_limit(RLIMIT_FSIZE, request->file_bytes);
+  set_limit(RLIMIT_CORE, 0);
+  if (dup2(null_fd, 0) < 0 || dup2(request->output, 1) < 0 || dup2(request->output, 2) < 0)
     _exit(127);
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, NULL);
-  execve(order->argument[0], order->argument, order->environment);
+  execve(request->argument[0], request->argument, request->environment);
   _exit(127);
 }
 
 /* Signals are blocked meanwhile, so that none of our handlers runs in the child. */
-static pid_t start(const struct run_order *order) {
-  int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
-  if (nothing < 0)
+static pid_t start(const struct run_request *request) {
+  int null_fd = open("/dev/null", O_RDONLY | O_CLOEXEC);
+  if (null_fd < 0)
     return -1;
   sigset_t all, before;
   sigfillset(&all);
@@ -67,14 +67,14 @@ static pid_t start(const struct run_order *order) {
    * makes only a bounded number of system calls. */
   pid_t child = vfork(); // NOLINT(clang-analyzer-security.insecureAPI.vfork)
   if (child == 0)
-    become(order, nothing); // NOLINT(clang-analyzer-unix.Vfork)
+    exec_child(request, null_fd); // NOLINT(clang-analyzer-unix.Vfork)
   pthread_sigmask(SIG_SETMASK, &before, NULL);
-  close(nothing);
+  close(null_fd);
   return child;
 }
 
-static enum run_result wait_for(const struct run_order *order, pid_t child) {
-  double end = clock_now() + order->seconds;
+static enum run_result wait_for(const struct run_request *request, pid_t child) {
+  double end = clock_now() + request->seconds;
   for (;;) {
     siginfo_t info = {0};
     int got = waitid(P_PID, (id_t)child, &info, WEXITED | WNOHANG | WNOWAIT);
@@ -84,16 +84,16 @@ static enum run_result wait_for(const struct run_order *order, pid_t child) {
       return info.si_code == CLD_EXITED && info.si_status == 0 ? RUN_DONE : RUN_FAILED;
     if (clock_now() >= end)
       return RUN_TOO_LONG;
-    if (order->stop(order->context, RUN_SLICE))
+    if (request->stop(request->context, RUN_SLICE))
       return RUN_STOPPED;
   }
 }
 
-enum run_result run_program(const struct run_order *order) {
-  pid_t child = start(order);
+enum run_result run_program(const struct run_request *request) {
+  pid_t child = start(request);
   if (child < 0)
     return RUN_NOT_STARTED;
-  enum run_result result = wait_for(order, child);
+  enum run_result result = wait_for(request, child);
   kill(-child, SIGKILL);
   while (waitpid(child, NULL, 0) < 0 && errno == EINTR)
     ;

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct run_order {
+struct run_request {
   char *const *argument;    /* NULL-terminated; argument[0] is the program's path */
   char *const *environment; /* NULL-terminated */
   int output;               /* descriptor for its stdout and stderr */
@@ -21,6 +21,6 @@ enum run_result { RUN_DONE, RUN_FAILED, RUN_NOT_STARTED, RUN_TOO_LONG, RUN_STOPP
 
 /* Runs the program at the lowest priority in its own process group, and waits for it. None of
  * its processes is left when this returns. */
-enum run_result run_program(const struct run_order *);
+enum run_result run_program(const struct run_request *);
 
 #endif

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define UNIT_MOST_ARGUMENTS 256u
+#define UNIT_MAX_ARGUMENTS 256u
 
 /* The compiled unit exports one structure, whose first word is a version. */
 struct unit {
@@ -17,13 +17,13 @@ struct unit {
   /* User code gets the system's headers and C library, may have writable variables, and its
    * diagnostics are shown to the user. Generated code needs no library and keeps no state, and
    * an error in it is an internal error. */
-  bool is_users;
+  bool is_user_code;
   const char *folder[2];       /* user code: include directories, up to the first NULL */
   const char *const *argument; /* user code: more arguments for cc, such as libraries */
   uint32_t n_arguments;        /* at most UNIT_MAX_ARGUMENTS */
 };
 
-static inline bool unit_fits(const struct unit *unit, const void *symbol) {
+static inline bool unit_accepts_version(const struct unit *unit, const void *symbol) {
   const uint32_t abi = *(const uint32_t *)symbol & ~unit->flags;
   return abi <= unit->abi && abi >= (unit->oldest == 0 ? unit->abi : unit->oldest);
 }

@@ -70,7 +70,7 @@ static bool by_libtcc(struct users_code *code, const struct unit *unit, struct b
   guard_open();
   const enum guard_crash crash = guard_call(call_libtcc, &b);
   guard_close();
-  if (crash == GUARD_FINE)
+  if (crash == GUARD_OK)
     return b.done;
   if (crash == GUARD_STOPPED) {
     phase_cut();

@@ -114,7 +114,7 @@ static void emit_violated(struct emit *e) {
   if (e->has_frames) {
     emit_line(e, "struct run nothing, *const run = &nothing;");
     emit_line(e, "memset(run, 0, sizeof *run);");
-    emit_know_pieces(e, "run->");
+    emit_init_fragments(e, "run->");
   }
   if (e->failed_start > 0)
     emit_line(e, "if (from == 0) return *fault = %uu, 0;", e->failed_start - 1);
@@ -149,7 +149,7 @@ static void emit_atoms(struct emit *e) {
   if (e->has_frames) {
     emit_line(e, "struct run nothing, *const run = &nothing;");
     emit_line(e, "memset(run, 0, sizeof *run);");
-    emit_know_pieces(e, "run->");
+    emit_init_fragments(e, "run->");
   }
   emit_line(e, "switch (which) {");
   for (uint32_t i = 0; i < e->model->atoms.n; i++) {
@@ -190,7 +190,7 @@ static void emit_change(struct emit *e) {
   emit_line(e, "const uint8_t *const s = row;");
   emit_line(e, "struct run nothing, *const run = &nothing;");
   emit_line(e, "memset(run, 0, sizeof *run);");
-  emit_know_pieces(e, "run->");
+  emit_init_fragments(e, "run->");
   emit_line(e, "switch (which) {");
   for (uint32_t i = 0; i < e->model->changes.n; i++) {
     struct emit_context in = emit_context("s", "row");
@@ -219,7 +219,7 @@ static void emit_measure(struct emit *e) {
   if (e->has_frames) {
     emit_line(e, "struct run nothing, *const run = &nothing;");
     emit_line(e, "memset(run, 0, sizeof *run);");
-    emit_know_pieces(e, "run->");
+    emit_init_fragments(e, "run->");
   }
   emit_line(e, "switch (which) {");
   for (uint32_t i = 0; i < e->model->n_measures; i++) {
@@ -250,13 +250,13 @@ static void print_all(struct emit *e, struct text *out) {
   text_printf(out, "\n#define LENGTH %u\n#define STRIDE %u\n", shape->max_bytes,
               ts_stride(shape));
   print_copy_words(out, ts_stride(shape));
-  emit_embedded(out, emit_common_text, e->helpers);
+  emit_runtime_text(out, emit_common_text, e->helpers);
   text_puts(out, "\n");
   if (e->has_frames)
     emit_machine_head(e, out);
-  emit_embedded(out, e->has_frames ? emit_machine_text : emit_plain_text, e->helpers);
+  emit_runtime_text(out, e->has_frames ? emit_machine_text : emit_plain_text, e->helpers);
   if (e->has_frames)
-    emit_embedded(out, emit_rendezvous_text, e->helpers);
+    emit_runtime_text(out, emit_rendezvous_text, e->helpers);
   text_puts(out, "\n");
   print_offsets(out, e->model);
   text_add(out, e->tables.at, e->tables.length);
@@ -269,15 +269,16 @@ static void print_all(struct emit *e, struct text *out) {
               e->has_frames && e->report_truncation ? "initial_cuts" : "0",
               e->model->n_measures > 0 ? "measure" : "0",
               e->model->atoms.n > 0 ? "letter" : "0", e->model->changes.n > 0 ? "change" : "0",
-              e->counts_back ? ", .n_compiled = n_compiled" : "",
-              e->counts_back && e->model->wants_lists ? ", .list_compiled = list_compiled"
-                                                      : "");
+              e->counts_predecessors ? ", .n_compiled = n_compiled" : "",
+              e->counts_predecessors && e->model->wants_lists
+                  ? ", .list_compiled = list_compiled"
+                  : "");
 }
 
 static void emit_body(struct emit *e, struct undo *undo) {
   const struct ir_model *m = e->model;
   if (m->synchronous) {
-    emit_common_step(e);
+    emit_sync_step(e);
   } else if (m->has_instances) {
     emit_instances(e);
   } else {
@@ -296,19 +297,19 @@ static void emit_body(struct emit *e, struct undo *undo) {
     emit_measure(e);
   if (m->has_instances)
     emit_needed(e);
-  if (e->counts_back && m->has_instances)
-    emit_before_seats(e, undo);
-  else if (e->counts_back)
-    emit_before(e, undo);
+  if (e->counts_predecessors && m->has_instances)
+    emit_instance_predecessors(e, undo);
+  else if (e->counts_predecessors)
+    emit_predecessors(e, undo);
 }
 
 static void open_lists(struct emit *e) {
-  uint32_t most = 0;
+  uint32_t max_locations = 0;
   for (uint32_t p = 0; p < e->model->n_processes; p++)
-    if (e->model->process[p]->n_locations > most)
-      most = e->model->process[p]->n_locations;
-  e->head = ARENA_ARRAY(e->arena, most, uint32_t);
-  e->tail = ARENA_ARRAY(e->arena, most, uint32_t);
+    if (e->model->process[p]->n_locations > max_locations)
+      max_locations = e->model->process[p]->n_locations;
+  e->head = ARENA_ARRAY(e->arena, max_locations, uint32_t);
+  e->tail = ARENA_ARRAY(e->arena, max_locations, uint32_t);
   if (!e->has_frames)
     e->next = ARENA_ARRAY(e->arena, e->actions->n, uint32_t);
   e->written = ARENA_ARRAY(e->arena, e->shape->n_variables, uint32_t);
@@ -323,9 +324,9 @@ static bool emit_guarded(struct emit *e, struct undo *undo) {
     return false;
   }
   open_lists(e);
-  if (m->has_instances && m->n_slots < m->most_slots)
-    e->shape->no_place = 1 + emit_fault(e, m, EMIT_FAULT, (struct span){NULL, 0, 0},
-                                        "more processes live than there are places for");
+  if (m->has_instances && m->n_slots < m->max_slots)
+    e->shape->no_slot_fault = 1 + emit_fault(e, m, EMIT_FAULT, (struct span){NULL, 0, 0},
+                                             "more processes live than there are places for");
   emit_body(e, undo);
   if (e->late_faults.n > 0)
     text_printf(&e->tables, "#define LATE_FAULTS %uu\n", e->faults.n);
@@ -348,11 +349,11 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
                    .fold_all = options->fold_all,
                    .has_frames = m->has_instances,
                    .has_committed = ir_has_committed(m),
-                   .counts_back = options->undo != NULL && !m->synchronous,
+                   .counts_predecessors = options->undo != NULL && !m->synchronous,
                    .fault_base = "",
                    .failed_start = options->failed_start,
                    .special = emit_special};
-  struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.place};
+  struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.scratch};
   for (size_t i = 0; i < sizeof own / sizeof *own; i++) {
     text_init(own[i], out->budget, out->purpose);
     text_add(own[i], "\n", 1); /* allocates the buffer, so that `at` is not NULL */

@@ -52,7 +52,7 @@ enum emit_helper {
   EMIT_VALUES = 1 << 12,     /* messages in traces */
   EMIT_PROBES = 1 << 13,     /* tests of whether another process can move */
   EMIT_FIRST = 1 << 14,      /* the first live instance of a template */
-  EMIT_SEATS = 1 << 15,      /* `run` statements */
+  EMIT_CREATES = 1 << 15,    /* `run` statements */
   EMIT_CHANNELS = 1 << 16,   /* channels whose number is computed at run time */
   EMIT_CHANNEL_AT = 1 << 17, /* the table of their offsets */
   EMIT_CHANNEL_OF = 1 << 18, /* the table of their components */
@@ -90,12 +90,12 @@ struct emit {
   struct ts_shape *shape;
   struct arena *arena;
   /* counts_predecessors: also print the code of backward/. */
-  bool report_truncation, fold_all, counts_back;
+  bool report_truncation, fold_all, counts_predecessors;
   bool has_committed;    /* some location of the model is committed */
   uint32_t failed_start; /* see struct native_options */
   bool by_offset;        /* refer to variables by numeric offset instead of by name */
 
-  struct text body, tables, expr, place;
+  struct text body, tables, expr, scratch;
   struct text *out; /* where lines are printed; usually &body */
   uint32_t depth;   /* of indentation */
   uint32_t temps;   /* temporaries used in the current event */
@@ -119,8 +119,8 @@ struct emit {
   /* by channel: its kind; channels of a kind have the same layout */
   uint32_t *kind_number, n_kinds;
   const struct ir_channel **kind; /* by kind: a representative channel */
-  uint32_t n_global_channels, most_fields, most_zeroes;
-  bool has_own_channels;
+  uint32_t n_global_channels, max_fields, max_zeroes;
+  bool has_local_channels;
   struct {
     struct ts_print *at;
     uint32_t n, capacity;
@@ -134,8 +134,8 @@ struct emit {
     uint32_t n, capacity;
   } faults, late_faults;  /* late faults come last in the shape */
   const char *fault_base; /* C text that precedes the fault number in a check */
-  struct emit_places {
-    struct ts_place *at;
+  struct emit_positions {
+    struct ts_position *at;
     uint32_t n, capacity;
   } truncations;
   uint32_t n_tables;
@@ -148,7 +148,7 @@ extern const char emit_abi_text[], emit_common_text[], emit_plain_text[], emit_m
 /* ---- runtime_text.c ---- */
 
 /* Appends an .inc text, omitting sections that `used` (enum emit_helper) does not need. */
-void emit_embedded(struct text *, const char *text, unsigned used);
+void emit_runtime_text(struct text *, const char *text, unsigned used);
 
 /* ---- text.c ---- */
 
@@ -229,8 +229,8 @@ void emit_move(struct emit *, const struct emit_context *, const struct ir_proce
 /* Prints the send or receive of an edge on a buffered channel (DVE). */
 void emit_channel(struct emit *, const struct emit_context *, const struct ir_edge *);
 /* Prints the assignment of the sent values to the receiver's targets (DVE rendezvous). */
-void emit_pass(struct emit *, const struct emit_context *, const struct ir_edge *sender,
-               const struct ir_edge *receiver);
+void emit_transfer(struct emit *, const struct emit_context *, const struct ir_edge *sender,
+                   const struct ir_edge *receiver);
 
 /* A value for emit_store() to assign. `text` is a C expression without side effects. */
 struct emit_value {
@@ -249,10 +249,10 @@ void emit_assign(struct emit *, const struct emit_context *, const struct ir_eff
 
 /* If the model has embedded C, prints the initialisation of run->pieces from `ts`. `run` is the
  * prefix for the member, such as "run->". */
-void emit_know_pieces(struct emit *, const char *run);
+void emit_init_fragments(struct emit *, const char *run);
 /* Prints a call of a fragment on a row. The result goes to the variable named `value`. */
-void emit_piece(struct emit *, const struct emit_context *, const struct ir_piece *,
-                const char *row, const char *value);
+void emit_fragment_call(struct emit *, const struct emit_context *, const struct ir_fragment *,
+                        const char *row, const char *value);
 void emit_c_code(struct emit *, const struct emit_context *, const struct ir_effect *);
 
 /* ---- effect.c ---- */
@@ -273,56 +273,57 @@ void emit_foreign_frame(struct emit *, const struct emit_context *, const struct
                         bool is_target, char name[24]);
 
 /* channels.c */
-struct emit_place {                 /* how generated code refers to a channel */
+struct emit_chan_ref {              /* how generated code refers to a channel */
   const struct ir_channel *channel; /* the channel, or another of the same kind */
   char at[24];                      /* its offset; this and the next two are C text */
   char component[24];
   char number[24];
-  uint32_t value;  /* the channel's number if that is constant, else 0 */
-  size_t searched; /* the output position just after emit_search_channel() */
+  uint32_t value;    /* the channel's number if that is constant, else 0 */
+  size_t lookup_end; /* the output position just after emit_search_channel() */
 };
 /* Groups the channels into kinds, and counts global channels and fields. */
 void emit_find_kinds(struct emit *);
 /* If the expression always denotes one global channel, returns it and fills in the reference.
  * Otherwise returns NULL. */
 const struct ir_channel *emit_constant_channel(const struct emit *, const struct ir_expr *,
-                                               struct emit_place *);
+                                               struct emit_chan_ref *);
 /* Prints the run-time lookup of a channel number, and fills in the reference except for
  * `channel`. True if there are several kinds; `kind` then names the variable that selects
  * one. */
 bool emit_search_channel(struct emit *, const struct emit_context *, const struct ir_expr *,
-                         struct emit_place *, char kind[24]);
+                         struct emit_chan_ref *, char kind[24]);
 /* Call after the code that uses the lookup. Declares the variables that this code mentions. */
-void emit_end_search(struct emit *, const struct emit_place *, const char *kind);
+void emit_end_search(struct emit *, const struct emit_chan_ref *, const char *kind);
 /* Appends to `expr` the condition under which an operation on a buffered channel is executable.
  * `at` receives the C text for the index of the matching message. */
-void emit_can(struct emit *, const struct emit_context *, const struct ir_operation *,
-              const struct emit_place *, char at[24]);
+void emit_executable(struct emit *, const struct emit_context *, const struct ir_operation *,
+                     const struct emit_chan_ref *, char at[24]);
 /* Appends to `expr` the condition that the offered rendezvous message matches a receive. False
  * if every message matches, so that nothing was appended. */
 bool emit_matches(struct emit *, const struct emit_context *, const struct ir_operation *);
 void emit_find_channel(struct emit *); /* prints the tables and the function for lookups */
 /* The offset of field f's array within a channel. The next two functions write to `out` the C
  * text for field f of message `index`, and for the message count. */
-uint32_t emit_place_column(const struct ir_channel *, uint32_t f);
-const char *emit_place_cell(char *out, size_t size, const struct emit_place *, const char *base,
-                            uint32_t f, const char *index);
-const char *emit_place_count(char *out, size_t size, const struct emit_place *,
-                             const char *base);
+uint32_t emit_chan_column(const struct ir_channel *, uint32_t f);
+const char *emit_chan_cell(char *out, size_t size, const struct emit_chan_ref *,
+                           const char *base, uint32_t f, const char *index);
+const char *emit_chan_count(char *out, size_t size, const struct emit_chan_ref *,
+                            const char *base);
 /* True if an argument of a receive is compared instead of assigned. */
 bool emit_is_match(const struct ir_expr *);
 /* The number of an operation's values for which the channel has a field. */
 uint32_t emit_used_values(const struct ir_operation *, const struct ir_channel *);
 
-/* channel_ops.c: prints a send or receive on a buffered channel. `at` is from emit_can(). */
-void emit_do(struct emit *, const struct emit_context *, const struct ir_operation *,
-             const struct emit_place *, const char *at);
+/* channel_ops.c: prints a send or receive on a buffered channel. `at` is from
+ * emit_executable(). */
+void emit_buffered_op(struct emit *, const struct emit_context *, const struct ir_operation *,
+                      const struct emit_chan_ref *, const char *at);
 /* The parts of a rendezvous: storing the sent values in run->value, listing the sender's dead
  * variables in run->zero, and assigning the values in the receiver. */
-void emit_give(struct emit *, const struct emit_context *, const struct ir_operation *,
-               const struct emit_place *);
-void emit_give_zeroes(struct emit *, const struct ir_edge *);
-void emit_take(struct emit *, const struct emit_context *, const struct ir_operation *);
+void emit_rv_send(struct emit *, const struct emit_context *, const struct ir_operation *,
+                  const struct emit_chan_ref *);
+void emit_rv_resets(struct emit *, const struct ir_edge *);
+void emit_rv_receive(struct emit *, const struct emit_context *, const struct ir_operation *);
 
 /* instances.c: prints the functions of a model with instances. emit_needed() is called after
  * all other code, and prints the helpers that it uses. */
@@ -346,7 +347,7 @@ void emit_steps(struct emit *, const struct ir_process *);
 
 /* start.c: these print the functions that create processes, and the initial state. */
 void emit_starts(struct emit *);
-void emit_first(struct emit *);
+void emit_initial_state(struct emit *);
 
 /* frames.c: these print the tables of process slots and, after all other code, the functions
  * that read them. */
@@ -364,23 +365,23 @@ uint32_t emit_held_rows(const struct emit *);
 void emit_machine_head(struct emit *, struct text *);
 
 /* next_state.c: these print successors() and ends() and, later, the helpers that they use. */
-void emit_door(struct emit *);
-void emit_door_needed(struct emit *);
+void emit_next_state(struct emit *);
+void emit_next_state_helpers(struct emit *);
 
 /* mentions.c: true if the model has an expression of this kind. */
 bool emit_in_model(const struct ir_model *, enum ir_expr_kind);
 
 /* backward/predecessors.c: prints the function that counts a state's predecessors, for as many
  * actions as possible, and records which actions it covers. */
-void emit_before(struct emit *, struct undo *);
+void emit_predecessors(struct emit *, struct undo *);
 /* backward/instances.c: does so for a model with instances. */
-void emit_before_seats(struct emit *, struct undo *);
+void emit_instance_predecessors(struct emit *, struct undo *);
 
 /* ---- event.c, sync.c ---- */
 
 void emit_process(struct emit *, const struct ir_process *);
 void emit_successors(struct emit *);
-void emit_common_step(struct emit *);
+void emit_sync_step(struct emit *);
 /* The components that an action may change, in the format of ts_edge.changed. */
 uint64_t emit_changed(const struct emit *, uint32_t action);
 

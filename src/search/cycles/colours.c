@@ -5,12 +5,12 @@
 
 #include "base/array.h"
 
-static uint64_t path_name(const struct paint *c, const struct rows *rows, uint32_t i) {
+static uint64_t path_key(const struct colouring *c, const struct rows *rows, uint32_t i) {
   return c->in_store ? rows->ref[i] : rows->raw[i];
 }
 
 /* Opens the second store, which holds the red states. */
-static bool open_beside(struct paint *c, const struct store_kind *kind) {
+static bool open_red_store(struct colouring *c, const struct store_kind *kind) {
   struct search *s = c->worker->search;
   const struct store_config config = {.parameter = s->options->store.parameter,
                                       .size = s->options->store.size,
@@ -24,7 +24,7 @@ static bool open_beside(struct paint *c, const struct store_kind *kind) {
   return fine;
 }
 
-static void close_beside(struct paint *c) {
+static void close_red_store(struct colouring *c) {
   path_free(&c->cyan);
   rows_close(&c->probe, c->worker->search->budget);
   if (c->red != NULL) {
@@ -34,37 +34,38 @@ static void close_beside(struct paint *c) {
   c->red = NULL;
 }
 
-bool paint_open(struct paint *c, struct worker *w) {
+bool colouring_open(struct colouring *c, struct worker *w) {
   struct search *s = w->search;
-  *c = (struct paint){.worker = w,
-                      .in_store = (s->store_kind->has & STORE_KEEPS_BITS) != 0,
-                      .cyan.budget = s->budget};
-  return c->in_store || open_beside(c, s->store_kind);
+  *c = (struct colouring){.worker = w,
+                          .in_store = (s->store_kind->has & STORE_KEEPS_BITS) != 0,
+                          .cyan.budget = s->budget};
+  return c->in_store || open_red_store(c, s->store_kind);
 }
 
-void paint_close(struct paint *c) {
+void colouring_close(struct colouring *c) {
   struct search *s = c->worker->search;
-  array_free(s->budget, BUDGET_OPEN, c->path, c->room * sizeof *c->path);
-  array_free(s->budget, BUDGET_OPEN, c->flags, c->flags_room);
+  array_free(s->budget, BUDGET_OPEN, c->path, c->capacity * sizeof *c->path);
+  array_free(s->budget, BUDGET_OPEN, c->flags, c->flags_capacity);
   if (!c->in_store)
-    close_beside(c);
+    close_red_store(c);
 }
 
 /* Colours in the store's bits are saved with the store. */
-bool paint_pass(struct paint *c, struct sink *sink) {
+bool colouring_serialize(struct colouring *c, struct sink *sink) {
   struct search *s = c->worker->search;
   void *path = c->path, *flags = c->flags;
   uint64_t n = c->n;
   const bool fine =
-      array_pass(sink, s->budget, BUDGET_OPEN, &path, &c->room, &c->n, sizeof *c->path) &&
-      array_pass(sink, s->budget, BUDGET_OPEN, &flags, &c->flags_room, &n, 1);
+      array_serialize(sink, s->budget, BUDGET_OPEN, &path, &c->capacity, &c->n,
+                      sizeof *c->path) &&
+      array_serialize(sink, s->budget, BUDGET_OPEN, &flags, &c->flags_capacity, &n, 1);
   c->path = path;
   c->flags = flags;
   if (!fine || c->in_store)
     return fine;
-  if (!path_pass(&c->cyan, sink))
+  if (!path_serialize(&c->cyan, sink))
     return false;
-  if (sink_is_read(sink))
+  if (sink_is_reading(sink))
     return c->red_kind->load(c->red, sink);
   c->red_kind->save(c->red, sink);
   return true;
@@ -73,7 +74,7 @@ bool paint_pass(struct paint *c, struct sink *sink) {
 /* ---- migration ---- */
 
 /* Fills `cyan` with the hashes of the path, while the old store can still return its states. */
-static bool hash_path(struct paint *c) {
+static bool hash_path(struct colouring *c) {
   struct search *s = c->worker->search;
   uint8_t *row = rows_at(&c->probe, 0);
   for (uint64_t i = 0; i < c->n; i++) {
@@ -84,45 +85,46 @@ static bool hash_path(struct paint *c) {
   return true;
 }
 
-bool paint_move(struct paint *c, const struct store_kind *to) {
+bool colouring_begin_migration(struct colouring *c, const struct store_kind *to) {
   const unsigned has = c->worker->search->store_kind->has;
-  c->moved = 0;
+  c->n_migrated = 0;
   if (!c->in_store)
     return false;
   if (to->has & STORE_KEEPS_BITS)
     return (has & STORE_IDS) != 0;
-  if (!(has & STORE_GETS) || !open_beside(c, to) || !hash_path(c)) {
-    close_beside(c);
+  if (!(has & STORE_GETS) || !open_red_store(c, to) || !hash_path(c)) {
+    close_red_store(c);
     return false;
   }
   c->in_store = false;
   for (uint64_t i = 0; i < c->n; i++) {
     c->path[i] = c->cyan.at[i];
-    c->flags[i] &= (uint8_t)~PAINT_CLEAR;
+    c->flags[i] &= (uint8_t)~COLOURING_ALL_RED;
   }
   return true;
 }
 
 /* States migrate in order of insertion, which is also their order on the path. */
-bool paint_moved(struct paint *c, const struct engine_moved *state) {
+bool colouring_state_migrated(struct colouring *c, const struct engine_migrated *state) {
   if (c->in_store) {
-    if (c->moved < c->n && c->path[c->moved] == state->old_ref)
-      c->path[c->moved++] = state->ref;
+    if (c->n_migrated < c->n && c->path[c->n_migrated] == state->old_ref)
+      c->path[c->n_migrated++] = state->ref;
     return true;
   }
-  return state->bits != COLOUR_RED || paint_redden(c, state->ref, state->row, state->length);
+  return state->bits != COLOUR_RED ||
+         colouring_set_red(c, state->ref, state->row, state->length);
 }
 
-static bool make_room(struct paint *c) {
+static bool grow_path(struct colouring *c) {
   struct budget *budget = c->worker->search->budget;
-  if (c->n == c->room) {
-    uint64_t *more = array_grow(budget, BUDGET_OPEN, c->path, &c->room, sizeof *c->path);
+  if (c->n == c->capacity) {
+    uint64_t *more = array_grow(budget, BUDGET_OPEN, c->path, &c->capacity, sizeof *c->path);
     if (more == NULL)
       return false;
     c->path = more;
   }
-  if (c->n == c->flags_room) {
-    uint8_t *more = array_grow(budget, BUDGET_OPEN, c->flags, &c->flags_room, 1);
+  if (c->n == c->flags_capacity) {
+    uint8_t *more = array_grow(budget, BUDGET_OPEN, c->flags, &c->flags_capacity, 1);
     if (more == NULL)
       return false;
     c->flags = more;
@@ -130,28 +132,28 @@ static bool make_room(struct paint *c) {
   return true;
 }
 
-bool paint_enter(struct paint *c, const struct rows *rows, uint32_t i, unsigned flags) {
-  while ((c->n == c->room || c->n == c->flags_room) && !make_room(c))
-    if (!worker_relieve(c->worker))
+bool colouring_push(struct colouring *c, const struct rows *rows, uint32_t i, unsigned flags) {
+  while ((c->n == c->capacity || c->n == c->flags_capacity) && !grow_path(c))
+    if (!worker_reclaim(c->worker))
       return false;
-  c->path[c->n] = path_name(c, rows, i);
-  c->flags[c->n++] = (uint8_t)(c->in_store ? flags : flags & ~(unsigned)PAINT_CLEAR);
+  c->path[c->n] = path_key(c, rows, i);
+  c->flags[c->n++] = (uint8_t)(c->in_store ? flags : flags & ~(unsigned)COLOURING_ALL_RED);
   return c->in_store || path_push(&c->cyan, rows->raw[i]);
 }
 
-unsigned paint_leave(struct paint *c, uint64_t *name) {
+unsigned colouring_pop(struct colouring *c, uint64_t *ref) {
   const struct store_kind *kind = c->worker->search->store_kind;
   const unsigned flags = c->flags[--c->n];
-  *name = c->path[c->n];
+  *ref = c->path[c->n];
   if (c->in_store)
-    kind->set_bits(c->worker->store, *name,
-                   (flags & PAINT_CLEAR) != 0 ? COLOUR_RED : COLOUR_BLUE);
+    kind->set_bits(c->worker->store, *ref,
+                   (flags & COLOURING_ALL_RED) != 0 ? COLOUR_RED : COLOUR_BLUE);
   else
     path_pop(&c->cyan);
   return flags;
 }
 
-enum colour paint_of(struct paint *c, const struct rows *rows, uint32_t i) {
+enum colour colouring_get(struct colouring *c, const struct rows *rows, uint32_t i) {
   const struct store_kind *kind = c->worker->search->store_kind;
   if (c->in_store)
     return (enum colour)kind->bits(c->worker->store, rows->ref[i]);
@@ -162,18 +164,18 @@ enum colour paint_of(struct paint *c, const struct rows *rows, uint32_t i) {
   return c->probe.answer[0] == STORE_OLD ? COLOUR_RED : COLOUR_BLUE;
 }
 
-uint64_t paint_place(const struct paint *c, const struct rows *rows, uint32_t i) {
-  const uint64_t name = path_name(c, rows, i);
+uint64_t colouring_position(const struct colouring *c, const struct rows *rows, uint32_t i) {
+  const uint64_t key = path_key(c, rows, i);
   uint64_t at = c->n - 1;
-  while (at > 0 && c->path[at] != name)
+  while (at > 0 && c->path[at] != key)
     at--;
   return at;
 }
 
-bool paint_redden(struct paint *c, uint64_t name, const uint8_t *row, uint32_t length) {
+bool colouring_set_red(struct colouring *c, uint64_t ref, const uint8_t *row, uint32_t length) {
   struct search *s = c->worker->search;
   if (c->in_store) {
-    s->store_kind->set_bits(c->worker->store, name, COLOUR_RED);
+    s->store_kind->set_bits(c->worker->store, ref, COLOUR_RED);
     return true;
   }
   rows_set(&c->probe, row, length, hash_raw(s->hash, row, length));

@@ -34,7 +34,7 @@ struct fair {
   /* The region as a graph, for strong fairness: */
   uint64_t n;
   struct arc *arc;
-  uint64_t n_arcs, arcs_room;
+  uint64_t n_arcs, arcs_capacity;
   uint64_t *first, *enabled; /* [state]: its first arc; its enabled processes */
   uint8_t *outside;
   bool failed; /* memory ran out, so there is no answer */
@@ -141,9 +141,9 @@ static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *ro
   f->enabled[from] |= movers;
   if (to == REGION_NONE)
     return true;
-  if (f->n_arcs == f->arcs_room) {
+  if (f->n_arcs == f->arcs_capacity) {
     struct arc *more = array_grow(f->worker->search->budget, BUDGET_OTHER, f->arc,
-                                  &f->arcs_room, sizeof *more);
+                                  &f->arcs_capacity, sizeof *more);
     if (more == NULL)
       return false;
     f->arc = more;
@@ -173,14 +173,14 @@ static bool make_graph(struct fair *f, struct region *r) {
   return true;
 }
 
-void fair_forget(struct fair *f, struct region *r) {
+void fair_release(struct fair *f, struct region *r) {
   struct budget *budget = f->worker->search->budget;
   budget_free(budget, BUDGET_OTHER, f->first, (f->n + 1) * sizeof *f->first);
   budget_free(budget, BUDGET_OTHER, f->enabled, (f->n + 1) * sizeof *f->enabled);
   budget_free(budget, BUDGET_OTHER, f->outside, f->n + 1);
-  array_free(budget, BUDGET_OTHER, f->arc, f->arcs_room * sizeof *f->arc);
+  array_free(budget, BUDGET_OTHER, f->arc, f->arcs_capacity * sizeof *f->arc);
   f->arc = NULL;
-  f->arcs_room = 0;
+  f->arcs_capacity = 0;
   f->first = f->enabled = NULL;
   f->outside = NULL;
   r->goals = NULL;
@@ -233,7 +233,7 @@ static uint64_t fair_state(const struct fair *f, const struct cut *p,
 
 /* Removes the states that are on no fair cycle of their sub-component, and merges the others
  * into part 1. False if none remain. */
-static bool leave_out(const struct fair *f, struct cut *p, const struct summary *of) {
+static bool remove_unfair(const struct fair *f, struct cut *p, const struct summary *of) {
   bool any = false;
   for (uint64_t i = 0; i < f->n; i++) {
     const struct summary *s = &of[p->part[i]];
@@ -256,15 +256,15 @@ static bool find_part(struct fair *f, struct cut *p, struct fair_cycle *cycle) {
     const uint64_t start = fair_state(f, p, of);
     if (start != REGION_NONE)
       *cycle = (struct fair_cycle){start, all_marks(f) | of[p->part[start]].enabled};
-    const bool goes_on = start == REGION_NONE && leave_out(f, p, of);
+    const bool continues = start == REGION_NONE && remove_unfair(f, p, of);
     budget_free(p->budget, BUDGET_OTHER, of, bytes);
-    f->failed = goes_on && !cut_part(p, 1);
-    if (!goes_on || f->failed)
+    f->failed = continues && !cut_into_sccs(p, 1);
+    if (!continues || f->failed)
       return start != REGION_NONE;
   }
 }
 
-static bool judge_strong(struct fair *f, struct fair_cycle *cycle) {
+static bool find_strong_cycle(struct fair *f, struct fair_cycle *cycle) {
   struct budget *budget = f->worker->search->budget;
   struct cut p = {
       .budget = budget, .n = f->n, .parts = 1, .context = f, .first = first_of, .to = to_of};
@@ -283,11 +283,11 @@ static bool judge_strong(struct fair *f, struct fair_cycle *cycle) {
 
 /* ---- interface ---- */
 
-bool fair_judge(struct fair *f, struct region *r, struct fair_cycle *cycle) {
+bool fair_find_cycle(struct fair *f, struct region *r, struct fair_cycle *cycle) {
   *cycle = (struct fair_cycle){0, fair_goals(f)};
   f->cached = REGION_NONE;
   f->failed = f->kind == SEARCH_STRONG && !make_graph(f, r);
-  const bool found = !f->failed && (f->kind == SEARCH_WEAK || judge_strong(f, cycle));
+  const bool found = !f->failed && (f->kind == SEARCH_WEAK || find_strong_cycle(f, cycle));
   r->stopped |= f->failed;
   if (!found)
     return false;

@@ -40,8 +40,8 @@ struct fair_cycle {
 /* True if the region, which must be strongly connected and meet all goals, has a fair accepting
  * cycle. It then sets the region's `goals` and `outside` for region_cycle(). If memory runs
  * out, it stops the region and returns false. */
-bool fair_judge(struct fair *, struct region *, struct fair_cycle *);
+bool fair_find_cycle(struct fair *, struct region *, struct fair_cycle *);
 /* Frees what fair_find_cycle() allocated, and resets those members of the region. */
-void fair_forget(struct fair *, struct region *);
+void fair_release(struct fair *, struct region *);
 
 #endif

@@ -37,8 +37,8 @@ struct ndfs {
   struct worker *worker;
   const struct ts *ts;
   struct frontier_listener listener;
-  const struct claim_part *part; /* [claim state]: its component; or NULL */
-  struct paint paint;
+  const struct claim_scc *part; /* [claim state]: its component; or NULL */
+  struct colouring colouring;
   struct stack red;
   struct rows rows, taken; /* successors in the second search; one row taken off its stack */
 };
@@ -49,8 +49,8 @@ static bool is_accepting(const struct ndfs *d, const struct open *top, struct ts
 
 /* The claim component of a state. Without that information, all states are in one mixed
  * component. */
-static struct claim_part part_of(const struct ndfs *d, const uint8_t *state) {
-  return d->part == NULL ? (struct claim_part){0, CLAIM_PART_SOME}
+static struct claim_scc part_of(const struct ndfs *d, const uint8_t *state) {
+  return d->part == NULL ? (struct claim_scc){0, CLAIM_SCC_SOME}
                          : d->part[ts_product_state(state)];
 }
 
@@ -76,7 +76,8 @@ static bool note_cycle(struct ndfs *d, const struct ts_event *after, bool nested
   if (nested)
     at += stack_path(&d->red, event + at);
   event[at] = rows->batch.edge[i].event;
-  const bool fine = worker_note_cycle(w, event, n, n - 1 - paint_place(&d->paint, rows, i));
+  const bool fine =
+      worker_note_cycle(w, event, n, n - 1 - colouring_position(&d->colouring, rows, i));
   budget_free(budget, BUDGET_OTHER, event, n * sizeof *event);
   return fine;
 }
@@ -85,8 +86,8 @@ static bool note_cycle(struct ndfs *d, const struct ts_event *after, bool nested
 
 static bool enter_red(struct ndfs *d, const struct ts_edge *edge, const uint8_t *row,
                       uint64_t ref) {
-  d->worker->figures.nested++;
-  return paint_redden(&d->paint, ref, row, edge->length) &&
+  d->worker->stats.nested++;
+  return colouring_set_red(&d->colouring, ref, row, edge->length) &&
          stack_push(&d->red, edge, row, STORE_NONE);
 }
 
@@ -94,7 +95,7 @@ static bool enter_red(struct ndfs *d, const struct ts_edge *edge, const uint8_t 
 static void keep_inside(const struct ndfs *d, struct rows *rows, uint32_t part) {
   uint32_t kept = 0;
   for (uint32_t i = 0; i < rows->batch.n; i++)
-    if (rows->batch.edge[i].kind != TS_MODEL_ERROR && part_of(d, rows_at(rows, i)).part == part)
+    if (rows->batch.edge[i].kind != TS_MODEL_ERROR && part_of(d, rows_at(rows, i)).id == part)
       rows_move(rows, kept++, i);
   rows->batch.n = kept;
 }
@@ -112,7 +113,7 @@ static bool expand_red(struct ndfs *d, struct ts_event cursor, const struct ts_e
       ts_code(d->ts)->successors(d->ts, row, length, &cursor, NULL, &rows->batch);
   if (left == 2)
     return true;
-  keep_inside(d, rows, part_of(d, row).part);
+  keep_inside(d, rows, part_of(d, row).id);
   worker_find(w, rows, row, length);
   w->clock.work += rows->batch.n + 1;
   if (left == 1 && !stack_put_cursor(&d->red, cursor))
@@ -120,7 +121,7 @@ static bool expand_red(struct ndfs *d, struct ts_event cursor, const struct ts_e
   for (uint32_t i = 0; i < rows->batch.n; i++) {
     if (rows->answer[i] != STORE_OLD) /* a limit kept it out of the store */
       continue;
-    const enum colour colour = paint_of(&d->paint, rows, i);
+    const enum colour colour = colouring_get(&d->colouring, rows, i);
     if (colour == COLOUR_CYAN) {
       *found = true;
       return note_cycle(d, after, true, rows, i);
@@ -137,7 +138,8 @@ static bool take_waiting(struct ndfs *d, bool *entered) {
   struct rows *rows = &d->taken;
   stack_take(&d->red, rows);
   w->search->store_kind->find(w->store, rows, 0, 1);
-  *entered = rows->answer[0] == STORE_OLD && paint_of(&d->paint, rows, 0) == COLOUR_BLUE;
+  *entered =
+      rows->answer[0] == STORE_OLD && colouring_get(&d->colouring, rows, 0) == COLOUR_BLUE;
   return !*entered || enter_red(d, &rows->batch.edge[0], rows_at(rows, 0), rows->ref[0]);
 }
 
@@ -172,7 +174,7 @@ static bool search_red(struct ndfs *d, const struct ts_event *after, const struc
     if (w->clock.work >= w->clock.next)
       worker_check_limits(w);
   }
-  stack_empty(&d->red);
+  stack_clear(&d->red);
   return fine;
 }
 
@@ -181,30 +183,30 @@ static bool search_red(struct ndfs *d, const struct ts_event *after, const struc
 static bool entered(void *context, const struct open *top, const struct rows *rows, uint32_t i,
                     bool *keep) {
   struct ndfs *d = context;
-  const struct claim_part to = part_of(d, rows_at(rows, i));
-  unsigned flags = to.marks == CLAIM_PART_SOME ? PAINT_CLEAR : 0;
-  if (to.marks == CLAIM_PART_SOME && top->row != NULL && part_of(d, top->row).part == to.part) {
+  const struct claim_scc to = part_of(d, rows_at(rows, i));
+  unsigned flags = to.marks == CLAIM_SCC_SOME ? COLOURING_ALL_RED : 0;
+  if (to.marks == CLAIM_SCC_SOME && top->row != NULL && part_of(d, top->row).id == to.id) {
     *keep = is_accepting(d, top, rows->batch.edge[i].event);
-    flags |= PAINT_INSIDE | (*keep ? PAINT_MARKED : 0);
+    flags |= COLOURING_SAME_SCC | (*keep ? COLOURING_ACCEPTING : 0);
   }
-  return paint_enter(&d->paint, rows, i, flags);
+  return colouring_push(&d->colouring, rows, i, flags);
 }
 
 /* Handles an event from the top state to row i, an already stored state of the same claim
  * component. `nests`: that component needs second searches. */
-static bool meet(struct ndfs *d, const struct open *top, const struct rows *rows, uint32_t i,
-                 bool nests) {
+static bool visit_stored(struct ndfs *d, const struct open *top, const struct rows *rows,
+                         uint32_t i, bool nests) {
   const struct ts_edge *edge = &rows->batch.edge[i];
   const bool accepts = is_accepting(d, top, edge->event);
-  if (!accepts && !(nests && paint_is_clear(&d->paint)))
+  if (!accepts && !(nests && colouring_is_all_red(&d->colouring)))
     return true;
-  const enum colour colour = paint_of(&d->paint, rows, i);
+  const enum colour colour = colouring_get(&d->colouring, rows, i);
   if (accepts && colour == COLOUR_CYAN)
     return note_cycle(d, NULL, false, rows, i);
   if (accepts && colour == COLOUR_BLUE && nests)
     return search_red(d, &edge->event, edge, rows_at(rows, i), rows->ref[i]);
   if (nests && colour != COLOUR_RED)
-    paint_cloud(&d->paint);
+    colouring_clear_all_red(&d->colouring);
   return true;
 }
 
@@ -213,88 +215,88 @@ static bool found(void *context, const struct open *top, const struct open_range
   const struct rows *rows = range->rows;
   if (top->row == NULL)
     return true;
-  const struct claim_part here = part_of(d, top->row);
-  bool fine = here.marks != CLAIM_PART_NONE;
+  const struct claim_scc here = part_of(d, top->row);
+  bool fine = here.marks != CLAIM_SCC_NONE;
   for (uint32_t i = range->from; i < range->to && fine; i++) {
     if (i == range->first || rows->answer[i] != STORE_OLD ||
-        part_of(d, rows_at(rows, i)).part != here.part)
+        part_of(d, rows_at(rows, i)).id != here.id)
       continue;
     if (search_is_decided(d->worker->search))
       break;
-    fine = meet(d, top, rows, i, here.marks == CLAIM_PART_SOME);
+    fine = visit_stored(d, top, rows, i, here.marks == CLAIM_SCC_SOME);
   }
-  return fine || here.marks == CLAIM_PART_NONE;
+  return fine || here.marks == CLAIM_SCC_NONE;
 }
 
 static bool left(void *context, const struct open *top) {
   struct ndfs *d = context;
-  uint64_t name;
-  const unsigned flags = paint_leave(&d->paint, &name);
-  if ((flags & (PAINT_INSIDE | PAINT_CLEAR)) != PAINT_INSIDE)
+  uint64_t ref;
+  const unsigned flags = colouring_pop(&d->colouring, &ref);
+  if ((flags & (COLOURING_SAME_SCC | COLOURING_ALL_RED)) != COLOURING_SAME_SCC)
     return true;
-  if ((flags & PAINT_MARKED) == 0) {
-    paint_cloud(&d->paint);
+  if ((flags & COLOURING_ACCEPTING) == 0) {
+    colouring_clear_all_red(&d->colouring);
     return true;
   }
   return search_is_decided(d->worker->search) ||
-         search_red(d, NULL, &(struct ts_edge){.length = top->length}, top->row, name);
+         search_red(d, NULL, &(struct ts_edge){.length = top->length}, top->row, ref);
 }
 
 /* ---- the engine ---- */
 
 static void close_ndfs(struct worker *w) {
-  struct ndfs *d = w->engine_own;
+  struct ndfs *d = w->engine_data;
   struct budget *budget = w->search->budget;
   if (d == NULL)
     return;
-  paint_close(&d->paint);
+  colouring_close(&d->colouring);
   stack_close(&d->red);
   rows_close(&d->rows, budget);
   rows_close(&d->taken, budget);
   budget_free(budget, BUDGET_OTHER, d, sizeof *d);
-  w->engine_own = NULL;
+  w->engine_data = NULL;
   w->listener = NULL;
 }
 
 static bool open_ndfs(struct worker *w) {
   struct search *s = w->search;
   struct ndfs *d = budget_alloc(s->budget, BUDGET_OTHER, sizeof *d);
-  w->engine_own = d;
+  w->engine_data = d;
   if (d == NULL)
     return false;
-  *d = (struct ndfs){.worker = w, .ts = s->ts, .part = s->shape->claim_part};
+  *d = (struct ndfs){.worker = w, .ts = s->ts, .part = s->shape->claim_scc};
   d->listener = (struct frontier_listener){d, entered, found, left};
   w->listener = &d->listener;
   const struct stack_config config = {.shape = s->shape, .budget = s->budget};
-  return paint_open(&d->paint, w) && stack_open(&d->red, &config) &&
-         rows_open(&d->rows, s->shape, s->budget, rows_events(s->shape)) &&
+  return colouring_open(&d->colouring, w) && stack_open(&d->red, &config) &&
+         rows_open(&d->rows, s->shape, s->budget, rows_max_events(s->shape)) &&
          rows_open(&d->taken, s->shape, s->budget, 1);
 }
 
 /* No second search is running between two expansions, so only the colours are saved. */
-static bool pass_ndfs(struct worker *w, struct sink *sink) {
-  struct ndfs *d = w->engine_own;
-  return paint_pass(&d->paint, sink);
+static bool serialize_ndfs(struct worker *w, struct sink *sink) {
+  struct ndfs *d = w->engine_data;
+  return colouring_serialize(&d->colouring, sink);
 }
 
-static bool move_ndfs(struct worker *w, const struct store_kind *to) {
-  struct ndfs *d = w->engine_own;
-  return paint_move(&d->paint, to);
+static bool begin_migration(struct worker *w, const struct store_kind *to) {
+  struct ndfs *d = w->engine_data;
+  return colouring_begin_migration(&d->colouring, to);
 }
 
-static bool moved_ndfs(struct worker *w, const struct engine_moved *state) {
-  struct ndfs *d = w->engine_own;
-  return paint_moved(&d->paint, state);
+static bool state_migrated(struct worker *w, const struct engine_migrated *state) {
+  struct ndfs *d = w->engine_data;
+  return colouring_state_migrated(&d->colouring, state);
 }
 
 const struct engine engine_ndfs = {.name = "ndfs",
                                    .summary = "nested depth-first search",
                                    .needs = ENGINE_ORDER | ENGINE_CYCLES | ENGINE_PATH |
                                             ENGINE_ONE_MARK,
-                                   .bits = PAINT_BITS,
+                                   .bits = COLOURING_BITS,
                                    .open = open_ndfs,
                                    .close = close_ndfs,
                                    .run = engine_explore_run,
-                                   .pass = pass_ndfs,
-                                   .move = move_ndfs,
-                                   .moved = moved_ndfs};
+                                   .pass = serialize_ndfs,
+                                   .begin_migration = begin_migration,
+                                   .state_migrated = state_migrated};

@@ -29,11 +29,11 @@
 #include <assert.h>
 #include <string.h>
 
-#define MARKED UINT32_C(0x80000000)
-#define MOST   (UINT64_C(1) << 31) /* states */
+#define MARKED     UINT32_C(0x80000000)
+#define MAX_STATES (UINT64_C(1) << 31) /* states */
 
 /* The number of expanded states at the first check for cycles. */
-#define FIRST_LOOK 4u
+#define FIRST_CHECK 4u
 
 /* Marks an accepting event in edge.note, above the bits that reductions use. */
 #define NOTE_MARKED 0x8000u
@@ -41,12 +41,12 @@
 struct owcty {
   struct worker *worker;
   uint32_t *arc; /* target | MARKED, sorted by source */
-  uint64_t n_arcs, arcs_room;
-  uint64_t *first, n, firsts_room; /* [state]: its first arc; n entries are set */
-  uint64_t states, known;          /* states stored; the first `known` have all their arcs */
-  uint64_t next;                   /* number of expanded states at the next check */
-  uint64_t *inside, *seen;         /* bit sets: the current set, and the one being built */
-  uint32_t *queue, *before;        /* in_degree: arcs from within the set */
+  uint64_t n_arcs, arcs_capacity;
+  uint64_t *first, n, firsts_capacity; /* [state]: its first arc; n entries are set */
+  uint64_t states, known;      /* states stored; the first `known` have all their arcs */
+  uint64_t next;               /* number of expanded states at the next check */
+  uint64_t *inside, *seen;     /* bit sets: the current set, and the one being built */
+  uint32_t *queue, *in_degree; /* in_degree: arcs from within the set */
   uint64_t *part; /* [state]: its component; later its index in the region, plus 1 */
   uint64_t *member, id;
   struct region region;
@@ -62,7 +62,7 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
     if (ts_code(ts)->marks(ts, open->row, open->length, batch->edge[i].event) & 1)
       batch->edge[i].note |= NOTE_MARKED;
   if (!more && open->number != STORE_NONE && !open_is_noted(open)) {
-    const uint64_t visited = d->worker->figures.visited + 1;
+    const uint64_t visited = d->worker->stats.visited + 1;
     while (d->next < visited) /* the search was resumed */
       d->next *= 2;
     d->worker->attention |= visited == d->next;
@@ -71,12 +71,12 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
 }
 
 /* Starts the arc lists of the states up to `number`; all earlier lists must be complete. */
-static bool begin(struct owcty *d, uint64_t number) {
+static bool begin_arcs(struct owcty *d, uint64_t number) {
   struct budget *budget = d->worker->search->budget;
   for (; d->n <= number; d->n++) {
-    if (d->n == d->firsts_room) {
+    if (d->n == d->firsts_capacity) {
       uint64_t *more =
-          array_grow(budget, BUDGET_OTHER, d->first, &d->firsts_room, sizeof *more);
+          array_grow(budget, BUDGET_OTHER, d->first, &d->firsts_capacity, sizeof *more);
       if (more == NULL)
         return false;
       d->first = more;
@@ -88,8 +88,8 @@ static bool begin(struct owcty *d, uint64_t number) {
 
 static bool add_arc(struct owcty *d, const struct rows *rows, uint32_t i) {
   struct budget *budget = d->worker->search->budget;
-  if (d->n_arcs == d->arcs_room) {
-    uint32_t *more = array_grow(budget, BUDGET_OTHER, d->arc, &d->arcs_room, sizeof *more);
+  if (d->n_arcs == d->arcs_capacity) {
+    uint32_t *more = array_grow(budget, BUDGET_OTHER, d->arc, &d->arcs_capacity, sizeof *more);
     if (more == NULL)
       return false;
     d->arc = more;
@@ -103,8 +103,8 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
                          bool put) {
   struct owcty *d = context;
   for (uint32_t i = from; i < to && put; i++)
-    if (rows->ref[i] >= MOST ||
-        (rows->pred[i] != STORE_NONE && (!begin(d, rows->pred[i]) || !add_arc(d, rows, i))))
+    if (rows->ref[i] >= MAX_STATES || (rows->pred[i] != STORE_NONE &&
+                                       (!begin_arcs(d, rows->pred[i]) || !add_arc(d, rows, i))))
       return i;
   return to;
 }
@@ -120,7 +120,7 @@ static size_t set_bytes(const struct owcty *d) {
 static uint64_t reach(struct owcty *d) {
   uint64_t n = 0;
   memset(d->seen, 0, set_bytes(d));
-  memset(d->before, 0, d->states * sizeof *d->before);
+  memset(d->in_degree, 0, d->states * sizeof *d->in_degree);
   for (uint64_t i = 0; i < d->known; i++)
     for (uint64_t a = d->first[i]; bits_test(d->inside, i) && a < d->first[i + 1]; a++) {
       const uint32_t to = d->arc[a] & ~MARKED;
@@ -134,7 +134,7 @@ static uint64_t reach(struct owcty *d) {
       const uint32_t to = d->arc[a] & ~MARKED;
       if (!bits_test(d->inside, to))
         continue;
-      d->before[to]++;
+      d->in_degree[to]++;
       if (!bits_test(d->seen, to)) {
         bits_set(d->seen, to);
         d->queue[n++] = to;
@@ -149,14 +149,14 @@ static uint64_t reach(struct owcty *d) {
 static uint64_t trim(struct owcty *d, uint64_t n) {
   uint64_t gone = 0;
   for (uint64_t k = 0; k < n; k++)
-    if (d->before[d->queue[k]] == 0) {
+    if (d->in_degree[d->queue[k]] == 0) {
       bits_clear(d->inside, d->queue[k]);
       d->queue[gone++] = d->queue[k];
     }
   for (uint64_t k = 0; k < gone; k++)
     for (uint64_t a = d->first[d->queue[k]]; a < d->first[d->queue[k] + 1]; a++) {
       const uint32_t to = d->arc[a] & ~MARKED;
-      if (bits_test(d->inside, to) && --d->before[to] == 0) {
+      if (bits_test(d->inside, to) && --d->in_degree[to] == 0) {
         bits_clear(d->inside, to);
         d->queue[gone++] = to;
       }
@@ -169,9 +169,9 @@ static void free_work(struct owcty *d) {
   struct budget *budget = d->worker->search->budget;
   budget_free(budget, BUDGET_OTHER, d->seen, set_bytes(d));
   budget_free(budget, BUDGET_OTHER, d->queue, (d->states + 1) * sizeof *d->queue);
-  budget_free(budget, BUDGET_OTHER, d->before, (d->states + 1) * sizeof *d->before);
+  budget_free(budget, BUDGET_OTHER, d->in_degree, (d->states + 1) * sizeof *d->in_degree);
   d->seen = NULL;
-  d->queue = d->before = NULL;
+  d->queue = d->in_degree = NULL;
 }
 
 static void free_sets(struct owcty *d) {
@@ -186,8 +186,8 @@ static bool make_sets(struct owcty *d) {
   d->inside = budget_alloc(budget, BUDGET_OTHER, set_bytes(d));
   d->seen = budget_alloc(budget, BUDGET_OTHER, set_bytes(d));
   d->queue = budget_alloc(budget, BUDGET_OTHER, (d->states + 1) * sizeof *d->queue);
-  d->before = budget_alloc(budget, BUDGET_OTHER, (d->states + 1) * sizeof *d->before);
-  if (d->inside == NULL || d->seen == NULL || d->queue == NULL || d->before == NULL)
+  d->in_degree = budget_alloc(budget, BUDGET_OTHER, (d->states + 1) * sizeof *d->in_degree);
+  if (d->inside == NULL || d->seen == NULL || d->queue == NULL || d->in_degree == NULL)
     return false;
   memset(d->inside, 0, set_bytes(d));
   for (uint64_t i = 0; i < d->known; i++)
@@ -230,7 +230,7 @@ static bool find_component(struct owcty *d, uint64_t *start) {
                     .to = to_of};
   for (uint64_t i = 0; i < d->states; i++)
     d->part[i] = bits_test(d->inside, i);
-  if (!cut_part(&cut, 1))
+  if (!cut_into_sccs(&cut, 1))
     return false;
   d->id = 0;
   for (uint64_t i = 0; i < d->known && d->id == 0; i++)
@@ -242,7 +242,7 @@ static bool find_component(struct owcty *d, uint64_t *start) {
   return d->id != 0;
 }
 
-static uint64_t region_name(void *context, uint64_t i) {
+static uint64_t region_ref(void *context, uint64_t i) {
   const struct owcty *d = context;
   return d->member[i];
 }
@@ -268,21 +268,21 @@ static void make_region(struct owcty *d) {
 
 static bool note_cycle(struct owcty *d, uint64_t start) {
   struct search *s = d->worker->search;
-  struct region_way way = {0};
-  if (s->way.of != WAY_PARENTS)
+  struct region_path cycle = {0};
+  if (s->path_source.kind != PATH_FROM_PARENTS)
     return worker_note_cycle(d->worker, NULL, 0, 0);
-  bool fine = region_cycle(&d->region, 0, 1, &way);
-  const uint64_t stem = s->way.path(s, start, NULL);
-  const size_t bytes = (stem + way.n) * sizeof(struct ts_event);
+  bool fine = region_cycle(&d->region, 0, 1, &cycle);
+  const uint64_t stem = s->path_source.path(s, start, NULL);
+  const size_t bytes = (stem + cycle.n) * sizeof(struct ts_event);
   struct ts_event *event = fine ? budget_alloc(s->budget, BUDGET_OTHER, bytes) : NULL;
-  fine = event != NULL && s->way.path(s, start, event) != WAY_BROKEN;
+  fine = event != NULL && s->path_source.path(s, start, event) != PATH_BROKEN;
   if (fine) {
-    memcpy(event + stem, way.at, way.n * sizeof *event);
-    fine = worker_note_cycle(d->worker, event, stem + way.n, way.n);
+    memcpy(event + stem, cycle.at, cycle.n * sizeof *event);
+    fine = worker_note_cycle(d->worker, event, stem + cycle.n, cycle.n);
   }
   if (event != NULL)
     budget_free(s->budget, BUDGET_OTHER, event, bytes);
-  region_way_free(&d->region, &way);
+  region_path_free(&d->region, &cycle);
   return fine;
 }
 
@@ -305,14 +305,14 @@ static bool find_cycle(struct owcty *d) {
 /* ---- the engine ---- */
 
 static void run_owcty(struct worker *w) {
-  struct owcty *d = w->engine_own;
+  struct owcty *d = w->engine_data;
   engine_explore_run(w);
   if (w->search->stop || search_is_decided(w->search))
     return;
-  d->states = d->known = w->figures.stored;
-  while (!begin(d, d->states) || !make_sets(d)) {
+  d->states = d->known = w->stats.stored;
+  while (!begin_arcs(d, d->states) || !make_sets(d)) {
     free_sets(d);
-    if (search_move(w->search, NULL, 0, 0))
+    if (search_migrate(w->search, NULL, 0, 0))
       continue;
     search_limit(w->search, SEARCH_MEMORY);
     return;
@@ -320,23 +320,23 @@ static void run_owcty(struct worker *w) {
   const uint64_t left = narrow(d);
   free_work(d);
   while (left > 0 && !w->search->stop && !find_cycle(d))
-    if (!w->search->stop && !search_move(w->search, NULL, 0, 0))
+    if (!w->search->stop && !search_migrate(w->search, NULL, 0, 0))
       search_limit(w->search, SEARCH_MEMORY);
 }
 
 /* The early check at each doubling. Without the memory for it, it is skipped until the end. */
-static void attend_owcty(struct worker *w) {
-  struct owcty *d = w->engine_own;
+static void check_early(struct worker *w) {
+  struct owcty *d = w->engine_data;
   struct search *s = w->search;
-  if (w->figures.visited != d->next)
+  if (w->stats.visited != d->next)
     return;
   d->next *= 2;
   engine_explore_flush(w);
   if (s->stop || search_is_decided(s) || s->options->keep_going)
     return;
-  d->states = w->figures.stored;
-  d->known = w->figures.visited;
-  if (begin(d, d->known) && make_sets(d) && narrow(d) > 0 && !s->stop) {
+  d->states = w->stats.stored;
+  d->known = w->stats.visited;
+  if (begin_arcs(d, d->known) && make_sets(d) && narrow(d) > 0 && !s->stop) {
     free_work(d);
     (void)find_cycle(d);
   }
@@ -344,48 +344,49 @@ static void attend_owcty(struct worker *w) {
 }
 
 static void close_owcty(struct worker *w) {
-  struct owcty *d = w->engine_own;
+  struct owcty *d = w->engine_data;
   struct budget *budget = w->search->budget;
   if (d == NULL)
     return;
   watches_remove(&w->watches, d);
-  array_free(budget, BUDGET_OTHER, d->arc, d->arcs_room * sizeof *d->arc);
-  array_free(budget, BUDGET_OTHER, d->first, d->firsts_room * sizeof *d->first);
+  array_free(budget, BUDGET_OTHER, d->arc, d->arcs_capacity * sizeof *d->arc);
+  array_free(budget, BUDGET_OTHER, d->first, d->firsts_capacity * sizeof *d->first);
   free_sets(d);
   region_close(&d->region);
   budget_free(budget, BUDGET_OTHER, d, sizeof *d);
-  w->engine_own = NULL;
+  w->engine_data = NULL;
 }
 
 static bool open_owcty(struct worker *w) {
   struct owcty *d = budget_alloc(w->search->budget, BUDGET_OTHER, sizeof *d);
-  w->engine_own = d;
+  w->engine_data = d;
   if (d == NULL)
     return false;
   *d = (struct owcty){.worker = w,
-                      .next = FIRST_LOOK,
-                      .region = {.context = d, .name = region_name, .index = region_index}};
-  watches_add(&w->watches, (struct watch){.hears = WATCH_FIRED | WATCH_ANSWERED,
+                      .next = FIRST_CHECK,
+                      .region = {.context = d, .ref = region_ref, .index = region_index}};
+  watches_add(&w->watches, (struct watch){.events = WATCH_FIRED | WATCH_ANSWERED,
                                           .context = d,
                                           .fired = fired,
                                           .answered = answered});
   return region_open(&d->region, w);
 }
 
-static bool pass_owcty(struct worker *w, struct sink *sink) {
-  struct owcty *d = w->engine_own;
+static bool serialize_owcty(struct worker *w, struct sink *sink) {
+  struct owcty *d = w->engine_data;
   void *arc = d->arc, *first = d->first;
   struct budget *budget = w->search->budget;
-  const bool fine =
-      array_pass(sink, budget, BUDGET_OTHER, &arc, &d->arcs_room, &d->n_arcs, sizeof *d->arc) &&
-      array_pass(sink, budget, BUDGET_OTHER, &first, &d->firsts_room, &d->n, sizeof *d->first);
+  const bool fine = array_serialize(sink, budget, BUDGET_OTHER, &arc, &d->arcs_capacity,
+                                    &d->n_arcs, sizeof *d->arc) &&
+                    array_serialize(sink, budget, BUDGET_OTHER, &first, &d->firsts_capacity,
+                                    &d->n, sizeof *d->first);
   d->arc = arc;
   d->first = first;
   return fine;
 }
 
 /* Arcs name states by number, so the new store must number them as the old one did. */
-static bool moved_owcty(struct worker *w, const struct engine_moved *state) {
+static bool state_migrated(struct worker *w, const struct engine_migrated *state) {
   (void)w;
   assert(state->ref == state->old_ref);
   return state->ref == state->old_ref;
@@ -399,6 +400,6 @@ const struct engine engine_owcty = {
     .open = open_owcty,
     .close = close_owcty,
     .run = run_owcty,
-    .attend = attend_owcty,
-    .pass = pass_owcty,
-    .moved = moved_owcty};
+    .attend = check_early,
+    .pass = serialize_owcty,
+    .state_migrated = state_migrated};

@@ -9,7 +9,7 @@ bool region_open(struct region *r, struct worker *w) {
   struct search *s = w->search;
   r->worker = w;
   r->row = budget_alloc(s->budget, BUDGET_OTHER, ts_stride(s->shape));
-  return rows_open(&r->rows, s->shape, s->budget, rows_events(s->shape)) && r->row != NULL;
+  return rows_open(&r->rows, s->shape, s->budget, rows_max_events(s->shape)) && r->row != NULL;
 }
 
 void region_close(struct region *r) {
@@ -27,7 +27,7 @@ bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *cont
   struct worker *w = r->worker;
   struct search *s = w->search;
   const struct ts_code *code = ts_code(s->ts);
-  const uint32_t length = s->store_kind->get(w->store, r->name(r->context, i), r->row);
+  const uint32_t length = s->store_kind->get(w->store, r->ref(r->context, i), r->row);
   struct ts_event cursor = {0, 0};
   for (int32_t left = 1; left == 1;) {
     r->rows.batch.n = 0;
@@ -54,23 +54,24 @@ bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *cont
 
 /* ---- paths ---- */
 
-bool region_add(struct region *r, struct region_way *way, struct ts_event event) {
-  if (way->n == way->room) {
-    struct ts_event *more =
-        array_grow(r->worker->search->budget, BUDGET_OTHER, way->at, &way->room, sizeof *more);
+bool region_add(struct region *r, struct region_path *path, struct ts_event event) {
+  if (path->n == path->capacity) {
+    struct ts_event *more = array_grow(r->worker->search->budget, BUDGET_OTHER, path->at,
+                                       &path->capacity, sizeof *more);
     if (more == NULL) {
       r->stopped = true;
       return false;
     }
-    way->at = more;
+    path->at = more;
   }
-  way->at[way->n++] = event;
+  path->at[path->n++] = event;
   return true;
 }
 
-void region_way_free(struct region *r, struct region_way *way) {
-  array_free(r->worker->search->budget, BUDGET_OTHER, way->at, way->room * sizeof *way->at);
-  *way = (struct region_way){0};
+void region_path_free(struct region *r, struct region_path *path) {
+  array_free(r->worker->search->budget, BUDGET_OTHER, path->at,
+             path->capacity * sizeof *path->at);
+  *path = (struct region_path){0};
 }
 
 /* How a state was first reached. */
@@ -119,26 +120,26 @@ static bool reach(void *context, uint64_t from, uint64_t to, const uint8_t *row,
 }
 
 /* Appends the path that the search found from `from`, including its final event. */
-static bool write_way(struct walk *w, uint64_t from, struct region_way *way) {
+static bool write_path(struct walk *w, uint64_t from, struct region_path *path) {
   struct region *r = w->region;
-  const uint64_t begin = way->n;
-  if (!region_add(r, way, w->event))
+  const uint64_t begin = path->n;
+  if (!region_add(r, path, w->event))
     return false;
   for (uint64_t i = w->last; i != from; i = w->step[i].from)
-    if (!region_add(r, way, w->step[i].event))
+    if (!region_add(r, path, w->step[i].event))
       return false;
-  for (uint64_t a = begin, b = way->n; a + 1 < b; a++, b--) {
-    const struct ts_event event = way->at[a];
-    way->at[a] = way->at[b - 1];
-    way->at[b - 1] = event;
+  for (uint64_t a = begin, b = path->n; a + 1 < b; a++, b--) {
+    const struct ts_event event = path->at[a];
+    path->at[a] = path->at[b - 1];
+    path->at[b - 1] = event;
   }
   return true;
 }
 
 /* Appends a shortest nonempty path to the state `to`, or through an event that meets a wanted
  * goal. *at is the state where it ends. */
-static bool leg(struct region *r, uint64_t from, uint64_t to, uint64_t wanted,
-                struct region_way *way, uint64_t *at) {
+static bool add_leg(struct region *r, uint64_t from, uint64_t to, uint64_t wanted,
+                    struct region_path *path, uint64_t *at) {
   struct budget *budget = r->worker->search->budget;
   struct walk w = {.region = r, .to = to, .wanted = wanted};
   w.step = budget_alloc(budget, BUDGET_OTHER, r->n * sizeof *w.step);
@@ -152,7 +153,7 @@ static bool leg(struct region *r, uint64_t from, uint64_t to, uint64_t wanted,
     w.step[from].from = from;
   for (uint64_t i = 0; fine && i < w.n && !w.found && !r->stopped; i++)
     (void)region_expand(r, w.queue[i], reach, &w);
-  fine = fine && w.found && write_way(&w, from, way);
+  fine = fine && w.found && write_path(&w, from, path);
   *at = w.at;
   budget_free(budget, BUDGET_OTHER, w.step, r->n * sizeof *w.step);
   budget_free(budget, BUDGET_OTHER, w.queue, (r->n + 1) * sizeof *w.queue);
@@ -160,9 +161,9 @@ static bool leg(struct region *r, uint64_t from, uint64_t to, uint64_t wanted,
   return fine;
 }
 
-bool region_walk(struct region *r, uint64_t from, uint64_t to, struct region_way *way) {
+bool region_walk(struct region *r, uint64_t from, uint64_t to, struct region_path *path) {
   uint64_t at;
-  return from == to || leg(r, from, to, 0, way, &at);
+  return from == to || add_leg(r, from, to, 0, path, &at);
 }
 
 /* Finds one event among a state's successors, and collects its goals and target. */
@@ -185,11 +186,11 @@ static bool follow(void *context, uint64_t from, uint64_t to, const uint8_t *row
 }
 
 /* The goals met by the path's events from index `begin` on, starting in state `at`. */
-static uint64_t goals_along(struct region *r, uint64_t at, const struct region_way *way,
+static uint64_t goals_along(struct region *r, uint64_t at, const struct region_path *path,
                             uint64_t begin) {
   struct following f = {.region = r};
-  for (uint64_t i = begin; i < way->n && !r->stopped; i++) {
-    f.event = way->at[i];
+  for (uint64_t i = begin; i < path->n && !r->stopped; i++) {
+    f.event = path->at[i];
     f.found = false;
     (void)region_expand(r, at, follow, &f);
     if (!f.found)
@@ -199,19 +200,19 @@ static uint64_t goals_along(struct region *r, uint64_t at, const struct region_w
   return f.goals;
 }
 
-bool region_cycle(struct region *r, uint64_t start, uint64_t goals, struct region_way *way) {
-  uint64_t at = start, begin = way->n;
+bool region_cycle(struct region *r, uint64_t start, uint64_t goals, struct region_path *path) {
+  uint64_t at = start, begin = path->n;
   const uint64_t first = begin;
   while (goals != 0) {
     const uint64_t from = at;
-    if (!leg(r, from, REGION_NONE, goals, way, &at))
+    if (!add_leg(r, from, REGION_NONE, goals, path, &at))
       return false;
-    goals &= ~goals_along(r, from, way, begin);
-    begin = way->n;
+    goals &= ~goals_along(r, from, path, begin);
+    begin = path->n;
     if (r->stopped)
       return false;
   }
-  if (at == start && way->n > first)
+  if (at == start && path->n > first)
     return true;
-  return leg(r, at, start, 0, way, &at);
+  return add_leg(r, at, start, 0, path, &at);
 }

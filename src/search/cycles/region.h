@@ -16,7 +16,7 @@ struct region {
   struct worker *worker;
   uint64_t n;
   void *context;
-  uint64_t (*name)(void *context, uint64_t i);    /* the ref of state i */
+  uint64_t (*ref)(void *context, uint64_t i);     /* the ref of state i */
   uint64_t (*index)(void *context, uint64_t ref); /* the inverse; REGION_NONE if outside */
   /* The goals of an event fired in state i, which is in `row`. If NULL, they are its marks. */
   uint64_t (*goals)(void *goal_context, uint64_t i, const uint8_t *row, uint32_t length,
@@ -43,18 +43,18 @@ void region_close(struct region *);
 bool region_expand(struct region *, uint64_t i, region_visit *, void *context);
 
 /* A growing sequence of events. */
-struct region_way {
+struct region_path {
   struct ts_event *at;
-  uint64_t n, room;
+  uint64_t n, capacity;
 };
 /* Appends an event. If memory runs out, it stops the region and returns false. */
-bool region_add(struct region *, struct region_way *, struct ts_event);
-void region_way_free(struct region *, struct region_way *);
+bool region_add(struct region *, struct region_path *, struct ts_event);
+void region_path_free(struct region *, struct region_path *);
 
 /* Appends a cycle through `start` that meets all `goals`, by going each time to the nearest
  * missing one. The region must be strongly connected and have them. False if it is stopped. */
-bool region_cycle(struct region *, uint64_t start, uint64_t goals, struct region_way *);
+bool region_cycle(struct region *, uint64_t start, uint64_t goals, struct region_path *);
 /* Appends a shortest path from `from` to `to`. False if the region is stopped. */
-bool region_walk(struct region *, uint64_t from, uint64_t to, struct region_way *);
+bool region_walk(struct region *, uint64_t from, uint64_t to, struct region_path *);
 
 #endif

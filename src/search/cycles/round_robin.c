@@ -67,7 +67,7 @@ static int32_t fire(struct probe *p, struct state from, struct ts_event *cursor,
 }
 
 /* False if the claim rejects the state. */
-static bool goes_on(struct probe *p, struct state state) {
+static bool has_successor(struct probe *p, struct state state) {
   struct ts_edge edge;
   struct ts_event cursor = {0, 0};
   struct ts_batch one = {
@@ -93,7 +93,7 @@ static struct choice choose(struct probe *p, uint64_t *enabled) {
       const bool wins =
           c.distance != best.distance ? c.distance < best.distance : c.rank < best.rank;
       *enabled |= movers;
-      if (wins && edge->kind == TS_FINE && goes_on(p, to)) {
+      if (wins && edge->kind == TS_FINE && has_successor(p, to)) {
         best = c;
         ts_copy(p->ts->shape, p->next.row, to.row, to.length);
         p->next.length = to.length;
@@ -104,14 +104,14 @@ static struct choice choose(struct probe *p, uint64_t *enabled) {
 }
 
 /* False if the run ends here. */
-static bool step(struct probe *p, struct region_way *way) {
+static bool step(struct probe *p, struct region_path *path) {
   struct worker *w = p->region->worker;
   const struct state from = p->now;
   uint64_t enabled = 0;
   const struct choice c = choose(p, &enabled);
   if (w->clock.work >= w->clock.next)
     worker_check_limits(w);
-  if (c.distance == NO_CHOICE || w->search->stop || !region_add(p->region, way, c.event))
+  if (c.distance == NO_CHOICE || w->search->stop || !region_add(p->region, path, c.event))
     return false;
   p->lap.length++;
   p->lap.goals |= c.movers | ts_code(p->ts)->marks(p->ts, from.row, from.length, c.event);
@@ -138,9 +138,9 @@ static void set_anchor(struct probe *p) {
   p->lap = (struct lap){0};
 }
 
-static uint64_t follow(struct probe *p, uint64_t events, struct region_way *way) {
+static uint64_t follow(struct probe *p, uint64_t events, struct region_path *path) {
   set_anchor(p);
-  for (uint64_t most = 2; p->fired < events && step(p, way);) {
+  for (uint64_t most = 2; p->fired < events && step(p, path);) {
     const bool is_back = p->now.length == p->anchor.length &&
                          memcmp(p->now.row, p->anchor.row, p->now.length) == 0;
     if (is_back && is_fair(p))
@@ -156,7 +156,7 @@ static uint64_t follow(struct probe *p, uint64_t events, struct region_way *way)
 }
 
 uint64_t round_robin_probe(struct fair *fair, struct region *r, uint64_t seed, uint64_t *events,
-                           struct region_way *way) {
+                           struct region_path *path) {
   struct search *s = r->worker->search;
   const size_t stride = ts_stride(s->shape);
   uint8_t *rows = budget_alloc(s->budget, BUDGET_OTHER, 4 * stride);
@@ -173,8 +173,8 @@ uint64_t round_robin_probe(struct fair *fair, struct region *r, uint64_t seed, u
                     .next.row = rows + stride,
                     .anchor.row = rows + 2 * stride,
                     .spare = rows + 3 * stride};
-  p.now.length = s->store_kind->get(r->worker->store, r->name(r->context, 0), rows);
-  const uint64_t length = follow(&p, *events, way);
+  p.now.length = s->store_kind->get(r->worker->store, r->ref(r->context, 0), rows);
+  const uint64_t length = follow(&p, *events, path);
   *events -= p.fired < *events ? p.fired : *events;
   budget_free(s->budget, BUDGET_OTHER, rows, 4 * stride);
   return length;

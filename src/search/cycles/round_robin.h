@@ -14,6 +14,6 @@
  * cycle's length, and the initially empty path holds the lasso. Otherwise 0, also if memory ran
  * out. */
 uint64_t round_robin_probe(struct fair *, struct region *, uint64_t seed, uint64_t *events,
-                           struct region_way *);
+                           struct region_path *);
 
 #endif

@@ -49,19 +49,19 @@ struct root {
   uint8_t stage;   /* enum root_stage */
 };
 
-struct names {
-  uint64_t *at, n, room;
+struct number_list {
+  uint64_t *at, n, capacity;
 };
 
 struct scc {
   struct worker *worker;
   const struct ts *ts;
   struct frontier_listener listener;
-  uint64_t marks, goals; /* all of them; without fairness they are the same */
-  struct names live;     /* refs of the live states */
-  struct names path;     /* numbers of the states on the stack */
+  uint64_t marks, goals;   /* all of them; without fairness they are the same */
+  struct number_list live; /* refs of the live states */
+  struct number_list path; /* numbers of the states on the stack */
   struct root *root;
-  uint64_t n_roots, roots_room;
+  uint64_t n_roots, roots_capacity;
   struct fair *fair; /* NULL without fairness */
   bool is_early;     /* fairness is checked before a component is complete */
   struct region region;
@@ -70,17 +70,18 @@ struct scc {
 
 static bool grow(struct scc *d) {
   struct budget *budget = d->worker->search->budget;
-  struct names *list[] = {&d->path, &d->live};
+  struct number_list *list[] = {&d->path, &d->live};
   for (uint32_t i = 0; i < 2; i++)
-    if (list[i]->n == list[i]->room) {
+    if (list[i]->n == list[i]->capacity) {
       uint64_t *more =
-          array_grow(budget, BUDGET_OPEN, list[i]->at, &list[i]->room, sizeof *more);
+          array_grow(budget, BUDGET_OPEN, list[i]->at, &list[i]->capacity, sizeof *more);
       if (more == NULL)
         return false;
       list[i]->at = more;
     }
-  if (d->n_roots == d->roots_room) {
-    struct root *more = array_grow(budget, BUDGET_OPEN, d->root, &d->roots_room, sizeof *more);
+  if (d->n_roots == d->roots_capacity) {
+    struct root *more =
+        array_grow(budget, BUDGET_OPEN, d->root, &d->roots_capacity, sizeof *more);
     if (more == NULL)
       return false;
     d->root = more;
@@ -108,7 +109,7 @@ static uint64_t number_of(const struct scc *d, uint64_t ref) {
 
 /* ---- reporting a cycle ---- */
 
-static uint64_t region_name(void *context, uint64_t i) {
+static uint64_t region_ref(void *context, uint64_t i) {
   const struct scc *d = context;
   return d->live.at[d->base - 1 + i];
 }
@@ -133,22 +134,22 @@ static void set_region(struct scc *d, uint64_t base, uint64_t end) {
 
 /* Appends a path from the region's first state to `start`, of *stem events, and then a cycle
  * through all goals. Only the cycle has to avoid the states that are `outside`. */
-static bool find_lasso(struct scc *d, uint64_t start, uint64_t goals, struct region_way *way,
+static bool find_lasso(struct scc *d, uint64_t start, uint64_t goals, struct region_path *path,
                        uint64_t *stem) {
   struct region *r = &d->region;
   const uint8_t *part = r->outside;
   r->outside = NULL;
-  bool fine = region_walk(r, 0, start, way);
-  *stem = way->n;
+  bool fine = region_walk(r, 0, start, path);
+  *stem = path->n;
   r->outside = part;
-  return fine && region_cycle(r, start, goals, way);
+  return fine && region_cycle(r, start, goals, path);
 }
 
 /* Reports the stack up to the region's first state, followed by a path that ends in a cycle. */
-static bool note_lasso(struct scc *d, const struct region_way *way, uint64_t n_cycle) {
+static bool note_lasso(struct scc *d, const struct region_path *path, uint64_t n_cycle) {
   struct worker *w = d->worker;
   struct budget *budget = w->search->budget;
-  const size_t bytes = (w->order->path(w->frontier, NULL) + way->n) * sizeof(struct ts_event);
+  const size_t bytes = (w->order->path(w->frontier, NULL) + path->n) * sizeof(struct ts_event);
   struct ts_event *event = budget_alloc(budget, BUDGET_OTHER, bytes);
   uint64_t stem = 0;
   if (event == NULL)
@@ -156,23 +157,23 @@ static bool note_lasso(struct scc *d, const struct region_way *way, uint64_t n_c
   w->order->path(w->frontier, event);
   while (d->path.at[stem++] != d->base) {
   }
-  memcpy(event + stem, way->at, way->n * sizeof *event);
-  const bool fine = worker_note_cycle(w, event, stem + way->n, n_cycle);
+  memcpy(event + stem, path->at, path->n * sizeof *event);
+  const bool fine = worker_note_cycle(w, event, stem + path->n, n_cycle);
   budget_free(budget, BUDGET_OTHER, event, bytes);
   return fine;
 }
 
 static bool note_cycle(struct scc *d, uint64_t start, uint64_t goals) {
   struct worker *w = d->worker;
-  struct region_way way = {0};
+  struct region_path path = {0};
   uint64_t before = 0;
   if (search_is_decided(w->search))
     return true;
   if (!worker_wants_cycle(w))
     return worker_note_cycle(w, NULL, 0, 0);
   const bool fine =
-      find_lasso(d, start, goals, &way, &before) && note_lasso(d, &way, way.n - before);
-  region_way_free(&d->region, &way);
+      find_lasso(d, start, goals, &path, &before) && note_lasso(d, &path, path.n - before);
+  region_path_free(&d->region, &path);
   return fine || w->search->stop;
 }
 
@@ -191,17 +192,17 @@ static uint64_t survey(struct scc *d, const struct root *first, uint64_t goals) 
 
 /* Reports an accepting cycle of a component that has all goals, if it has a fair one. False if
  * memory ran out. */
-static bool judge(struct scc *d, const struct root *root) {
+static bool check_component(struct scc *d, const struct root *root) {
   struct fair_cycle cycle;
   set_region(d, root->number, end_of(d, root));
   if (d->fair == NULL)
     return note_cycle(d, 0, d->marks);
   if (search_is_decided(d->worker->search))
     return true;
-  const bool fine = fair_judge(d->fair, &d->region, &cycle)
+  const bool fine = fair_find_cycle(d->fair, &d->region, &cycle)
                         ? note_cycle(d, cycle.start, cycle.goals)
                         : !d->region.stopped;
-  fair_forget(d->fair, &d->region);
+  fair_release(d->fair, &d->region);
   return fine || d->worker->search->stop;
 }
 
@@ -215,21 +216,21 @@ static bool is_over(const struct scc *d) {
 
 /* Follows run number k from a root, with at most `most` events; returns how many it fired. */
 static uint64_t probe_root(struct scc *d, const struct root *root, uint64_t k, uint64_t most) {
-  const uint64_t seed = k == 1 ? 0 : d->worker->figures.stored + k;
-  struct region_way way = {0};
+  const uint64_t seed = k == 1 ? 0 : d->worker->stats.stored + k;
+  struct region_path path = {0};
   uint64_t unused = most;
   set_region(d, root->number, end_of(d, root));
-  const uint64_t n_cycle = round_robin_probe(d->fair, &d->region, seed, &unused, &way);
+  const uint64_t n_cycle = round_robin_probe(d->fair, &d->region, seed, &unused, &path);
   if (n_cycle > 0)
-    (void)note_lasso(d, &way, n_cycle);
-  region_way_free(&d->region, &way);
+    (void)note_lasso(d, &path, n_cycle);
+  region_path_free(&d->region, &path);
   return most - unused;
 }
 
 /* Takes the roots with all marks in turn. Run k may be twice as long for each factor 2 of k, so
  * all lengths get equal shares. */
 static void probe(struct scc *d) {
-  uint64_t left = d->worker->figures.events / PROBE_SHARE, k = 0;
+  uint64_t left = d->worker->stats.events / PROBE_SHARE, k = 0;
   do {
     for (uint64_t i = 0; i < d->n_roots && left > 0 && !is_over(d); i++)
       if (has_cycle_with(&d->root[i], d->marks)) {
@@ -244,11 +245,11 @@ static void probe(struct scc *d) {
 /* The verdict does not depend on these early checks, so they are skipped if memory is short. A
  * probe must not exceed a depth bound, or disturb memory that the model keeps outside its
  * states. */
-static void look_early(struct scc *d) {
+static void check_early(struct scc *d) {
   for (uint64_t i = 0; is_strong(d) && i < d->n_roots && !is_over(d); i++)
     if (has_cycle_with(&d->root[i], d->goals))
-      (void)judge(d, &d->root[i]);
-  if (d->worker->search->options->limit.depth == 0 && d->ts->remembers == NULL &&
+      (void)check_component(d, &d->root[i]);
+  if (d->worker->search->options->limit.depth == 0 && d->ts->stateful == NULL &&
       d->ts->memory == NULL)
     probe(d);
 }
@@ -260,11 +261,11 @@ static bool entered(void *context, const struct open *top, const struct rows *ro
   struct scc *d = context;
   (void)keep;
   while (!grow(d)) /* a migration changes the store and the refs of the rows */
-    if (d->live.n + 1 >= DEAD || !worker_relieve(d->worker))
+    if (d->live.n + 1 >= DEAD || !worker_reclaim(d->worker))
       return false;
-  const uint64_t stored = d->worker->figures.stored;
+  const uint64_t stored = d->worker->stats.stored;
   if (d->is_early && (stored & (stored - 1)) == 0)
-    look_early(d);
+    check_early(d);
   const uint64_t enter = goals_of(d, top, rows->batch.edge[i].event);
   d->live.at[d->live.n++] = rows->ref[i];
   d->path.at[d->path.n++] = d->live.n;
@@ -291,7 +292,7 @@ static bool join(struct scc *d, const struct open *top, const struct rows *rows,
   d->n_roots = (uint64_t)(root - d->root) + 1;
   if (had || !has_cycle_with(root, d->goals))
     return true;
-  return (d->fair != NULL && (!d->is_early || is_strong(d))) || judge(d, root);
+  return (d->fair != NULL && (!d->is_early || is_strong(d))) || check_component(d, root);
 }
 
 static bool found(void *context, const struct open *top, const struct open_range *range) {
@@ -312,7 +313,7 @@ static bool left(void *context, const struct open *top) {
   if (d->path.at[d->path.n - 1] == root->number) {
     if (d->fair != NULL && has_cycle_with(root, d->marks)) {
       root->goals = survey(d, root, root->goals);
-      fine = !has_cycle_with(root, d->goals) || judge(d, root);
+      fine = !has_cycle_with(root, d->goals) || check_component(d, root);
     }
     d->n_roots--;
     while (d->live.n >= root->number)
@@ -325,31 +326,31 @@ static bool left(void *context, const struct open *top) {
 /* ---- the engine ---- */
 
 static void close_scc(struct worker *w) {
-  struct scc *d = w->engine_own;
+  struct scc *d = w->engine_data;
   struct budget *budget = w->search->budget;
   if (d == NULL)
     return;
-  array_free(budget, BUDGET_OPEN, d->path.at, d->path.room * sizeof *d->path.at);
-  array_free(budget, BUDGET_OPEN, d->live.at, d->live.room * sizeof *d->live.at);
-  array_free(budget, BUDGET_OPEN, d->root, d->roots_room * sizeof *d->root);
+  array_free(budget, BUDGET_OPEN, d->path.at, d->path.capacity * sizeof *d->path.at);
+  array_free(budget, BUDGET_OPEN, d->live.at, d->live.capacity * sizeof *d->live.at);
+  array_free(budget, BUDGET_OPEN, d->root, d->roots_capacity * sizeof *d->root);
   fair_close(d->fair);
   region_close(&d->region);
   budget_free(budget, BUDGET_OTHER, d, sizeof *d);
-  w->engine_own = NULL;
+  w->engine_data = NULL;
   w->listener = NULL;
 }
 
 static bool open_scc(struct worker *w) {
   struct search *s = w->search;
   struct scc *d = budget_alloc(s->budget, BUDGET_OTHER, sizeof *d);
-  w->engine_own = d;
+  w->engine_data = d;
   if (d == NULL)
     return false;
   *d = (struct scc){.worker = w, .ts = s->ts, .marks = bits_lowest(s->shape->n_marks)};
   d->goals = d->marks;
   d->listener = (struct frontier_listener){d, entered, found, left};
   d->region.context = d;
-  d->region.name = region_name;
+  d->region.ref = region_ref;
   d->region.index = region_index;
   w->listener = &d->listener;
   if (!region_open(&d->region, w))
@@ -365,16 +366,16 @@ static bool open_scc(struct worker *w) {
   return true;
 }
 
-static bool pass_scc(struct worker *w, struct sink *sink) {
-  struct scc *d = w->engine_own;
+static bool serialize_scc(struct worker *w, struct sink *sink) {
+  struct scc *d = w->engine_data;
   struct budget *budget = w->search->budget;
   void *path = d->path.at, *live = d->live.at, *root = d->root;
-  const bool fine = array_pass(sink, budget, BUDGET_OPEN, &path, &d->path.room, &d->path.n,
-                               sizeof *d->path.at) &&
-                    array_pass(sink, budget, BUDGET_OPEN, &live, &d->live.room, &d->live.n,
-                               sizeof *d->live.at) &&
-                    array_pass(sink, budget, BUDGET_OPEN, &root, &d->roots_room, &d->n_roots,
-                               sizeof *d->root);
+  const bool fine = array_serialize(sink, budget, BUDGET_OPEN, &path, &d->path.capacity,
+                                    &d->path.n, sizeof *d->path.at) &&
+                    array_serialize(sink, budget, BUDGET_OPEN, &live, &d->live.capacity,
+                                    &d->live.n, sizeof *d->live.at) &&
+                    array_serialize(sink, budget, BUDGET_OPEN, &root, &d->roots_capacity,
+                                    &d->n_roots, sizeof *d->root);
   d->path.at = path;
   d->live.at = live;
   d->root = root;
@@ -382,8 +383,8 @@ static bool pass_scc(struct worker *w, struct sink *sink) {
 }
 
 /* A state's number migrates in its bits, but the refs of live states change. */
-static bool moved_scc(struct worker *w, const struct engine_moved *state) {
-  struct scc *d = w->engine_own;
+static bool state_migrated(struct worker *w, const struct engine_migrated *state) {
+  struct scc *d = w->engine_data;
   if (state->bits != 0 && state->bits != DEAD)
     d->live.at[state->bits - 1] = state->ref;
   return true;
@@ -398,5 +399,5 @@ const struct engine engine_scc = {
     .open = open_scc,
     .close = close_scc,
     .run = engine_explore_run,
-    .pass = pass_scc,
-    .moved = moved_scc};
+    .pass = serialize_scc,
+    .state_migrated = state_migrated};

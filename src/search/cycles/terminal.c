@@ -15,7 +15,7 @@
 
 struct numbers {
   uint32_t *at;
-  uint64_t n, room;
+  uint64_t n, capacity;
 };
 
 struct frame {      /* a state on the path */
@@ -26,24 +26,24 @@ struct frame {      /* a state on the path */
 
 struct analysis {
   struct worker *worker;
-  const struct search_terminal *asked;
+  const struct search_terminal *checks;
   struct region region;
   uint32_t *rank; /* [state]: 0 if unseen, its position in `live` plus 1, or DONE */
   struct numbers live, targets;
   struct frame *frame;
-  uint64_t depth, frames_room;
+  uint64_t depth, frames_capacity;
   uint32_t flaw, flawed; /* the flaw to report so far, and the first state of its component */
 };
 
-static uint64_t itself(void *context, uint64_t number) {
+static uint64_t identity(void *context, uint64_t number) {
   (void)context;
   return number;
 }
 
 static bool push(struct analysis *a, struct numbers *list, uint64_t number) {
-  if (list->n == list->room) {
-    uint32_t *more =
-        array_grow(a->worker->search->budget, BUDGET_OPEN, list->at, &list->room, sizeof *more);
+  if (list->n == list->capacity) {
+    uint32_t *more = array_grow(a->worker->search->budget, BUDGET_OPEN, list->at,
+                                &list->capacity, sizeof *more);
     if (more == NULL)
       return false;
     list->at = more;
@@ -53,7 +53,7 @@ static bool push(struct analysis *a, struct numbers *list, uint64_t number) {
 }
 
 /* Handles an event from the top of the path to a state that was already seen. */
-static void meet(struct analysis *a, uint32_t rank) {
+static void visit_seen(struct analysis *a, uint32_t rank) {
   struct frame *top = &a->frame[a->depth - 1];
   top->leaves |= rank == DONE;
   top->low = rank < top->low ? rank : top->low;
@@ -65,14 +65,14 @@ static bool note_target(void *context, uint64_t from, uint64_t to, const uint8_t
   (void)from, (void)row, (void)length, (void)edge;
   if (a->rank[to] == 0)
     return push(a, &a->targets, to);
-  meet(a, a->rank[to]);
+  visit_seen(a, a->rank[to]);
   return true;
 }
 
 static bool enter(struct analysis *a, uint32_t state) {
-  if (a->depth == a->frames_room) {
+  if (a->depth == a->frames_capacity) {
     struct frame *more = array_grow(a->worker->search->budget, BUDGET_OPEN, a->frame,
-                                    &a->frames_room, sizeof *more);
+                                    &a->frames_capacity, sizeof *more);
     if (more == NULL)
       return false;
     a->frame = more;
@@ -93,13 +93,14 @@ static const uint8_t *state_of(struct analysis *a, uint64_t state) {
 }
 
 /* Checks the terminal component that consists of the live states from this position on. */
-static void judge(struct analysis *a, uint64_t from) {
+static void check_component(struct analysis *a, uint64_t from) {
   uint32_t first = DONE;
   for (uint64_t i = from; i < a->live.n && !a->worker->search->stop; i++) {
     first = a->live.at[i] < first ? a->live.at[i] : first;
-    a->asked->add(a->asked->context, state_of(a, a->live.at[i]));
+    a->checks->add(a->checks->context, state_of(a, a->live.at[i]));
   }
-  const uint32_t flaw = a->worker->search->stop ? TS_NONE : a->asked->judge(a->asked->context);
+  const uint32_t flaw =
+      a->worker->search->stop ? TS_NONE : a->checks->judge(a->checks->context);
   if (flaw != TS_NONE && first < a->flawed) {
     a->flaw = flaw;
     a->flawed = first;
@@ -110,11 +111,11 @@ static void leave(struct analysis *a) {
   const struct frame top = a->frame[--a->depth];
   const bool is_root = top.low == top.rank;
   if (is_root && !top.leaves)
-    judge(a, top.rank - 1);
+    check_component(a, top.rank - 1);
   while (is_root && a->live.n >= top.rank)
     a->rank[a->live.at[--a->live.n]] = DONE;
   if (a->depth > 0) {
-    meet(a, is_root ? DONE : top.low);
+    visit_seen(a, is_root ? DONE : top.low);
     a->frame[a->depth - 1].leaves |= top.leaves;
   }
 }
@@ -131,17 +132,17 @@ static bool find_components(struct analysis *a, uint32_t start) {
     if (a->rank[to] == 0)
       fine = enter(a, to);
     else
-      meet(a, a->rank[to]);
+      visit_seen(a, a->rank[to]);
   }
   return fine;
 }
 
-static void judge_all(struct analysis *a) {
+static void check_all_states(struct analysis *a) {
   const struct search *s = a->worker->search;
   uint64_t i = 0;
-  while (i < a->region.n && !s->stop && a->asked->survey(a->asked->context, state_of(a, i)))
+  while (i < a->region.n && !s->stop && a->checks->survey(a->checks->context, state_of(a, i)))
     i++;
-  a->flaw = s->stop ? TS_NONE : a->asked->judge_all(a->asked->context);
+  a->flaw = s->stop ? TS_NONE : a->checks->judge_all(a->checks->context);
   a->flawed = 0;
 }
 
@@ -154,12 +155,12 @@ static bool analyse(struct analysis *a) {
   for (uint32_t i = 0; fine && i < a->region.n; i++)
     fine = a->rank[i] != 0 || find_components(a, i);
   if (fine && a->flaw == TS_NONE)
-    judge_all(a);
+    check_all_states(a);
   region_close(&a->region);
   budget_free(budget, BUDGET_OTHER, a->rank, bytes);
-  array_free(budget, BUDGET_OPEN, a->live.at, a->live.room * sizeof *a->live.at);
-  array_free(budget, BUDGET_OPEN, a->targets.at, a->targets.room * sizeof *a->targets.at);
-  array_free(budget, BUDGET_OPEN, a->frame, a->frames_room * sizeof *a->frame);
+  array_free(budget, BUDGET_OPEN, a->live.at, a->live.capacity * sizeof *a->live.at);
+  array_free(budget, BUDGET_OPEN, a->targets.at, a->targets.capacity * sizeof *a->targets.at);
+  array_free(budget, BUDGET_OPEN, a->frame, a->frames_capacity * sizeof *a->frame);
   return fine || a->worker->search->stop;
 }
 
@@ -170,21 +171,21 @@ static void run_terminal(struct worker *w) {
   if (s->result->limit != SEARCH_NO_LIMIT || s->result->error.kind != SEARCH_NO_ERROR)
     return;
   struct analysis a = {.worker = w,
-                       .asked = s->options->terminal,
-                       .region = {.n = w->figures.stored, .name = itself, .index = itself},
+                       .checks = s->options->terminal,
+                       .region = {.n = w->stats.stored, .ref = identity, .index = identity},
                        .flaw = TS_NONE,
                        .flawed = DONE};
   if (!analyse(&a))
     search_limit(s, SEARCH_MEMORY);
   if (a.flaw == TS_NONE)
     return;
-  w->figures.errors++;
+  w->stats.errors++;
   s->result->error = (struct search_error){
       .kind = search_flaw_error(a.flaw), .index = a.flaw, .trail.initial = TS_NONE};
   s->found = (struct search_found){.number = a.flawed, .event = {TS_NONE, TS_NONE}};
 }
 
-static bool keeps_number(struct worker *w, const struct engine_moved *state) {
+static bool keeps_number(struct worker *w, const struct engine_migrated *state) {
   (void)w;
   return state->ref == state->old_ref;
 }
@@ -194,4 +195,4 @@ const struct engine engine_terminal = {
     .summary = "breadth-first search, then the terminal strongly connected components",
     .needs = ENGINE_ORDER | ENGINE_GETS | ENGINE_NUMBERS | ENGINE_AFTER,
     .run = run_terminal,
-    .moved = keeps_number};
+    .state_migrated = keeps_number};

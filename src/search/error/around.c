@@ -7,8 +7,8 @@
 #include "base/array.h"
 
 enum {
-  LEAVES = 120, /* bytes per known state that are left free for nearest.c */
-  ARCS = 8000000
+  RESERVE_PER_STATE = 120, /* bytes per known state that are left free for nearest.c */
+  MAX_ARCS = 8000000
 };
 
 bool around_open(struct around *a, struct worker *w) {
@@ -18,17 +18,17 @@ bool around_open(struct around *a, struct worker *w) {
   a->store = a->kind->open(&config);
   a->work = a->store == NULL ? NULL : a->kind->begin(a->store);
   a->row = budget_alloc(s->budget, BUDGET_OTHER, ts_stride(s->shape));
-  a->first = array_grow(s->budget, BUDGET_OTHER, NULL, &a->firsts_room, sizeof *a->first);
-  return rows_open(&a->rows, s->shape, s->budget, rows_events(s->shape)) && a->work != NULL &&
-         a->row != NULL && a->first != NULL;
+  a->first = array_grow(s->budget, BUDGET_OTHER, NULL, &a->firsts_capacity, sizeof *a->first);
+  return rows_open(&a->rows, s->shape, s->budget, rows_max_events(s->shape)) &&
+         a->work != NULL && a->row != NULL && a->first != NULL;
 }
 
 void around_close(struct around *a) {
   struct search *s = a->worker->search;
   rows_close(&a->rows, s->budget);
   budget_free(s->budget, BUDGET_OTHER, a->row, ts_stride(s->shape));
-  array_free(s->budget, BUDGET_OTHER, a->first, a->firsts_room * sizeof *a->first);
-  array_free(s->budget, BUDGET_OTHER, a->arc, a->arcs_room * sizeof *a->arc);
+  array_free(s->budget, BUDGET_OTHER, a->first, a->firsts_capacity * sizeof *a->first);
+  array_free(s->budget, BUDGET_OTHER, a->arc, a->arcs_capacity * sizeof *a->arc);
   if (a->work != NULL)
     a->kind->end(a->work);
   if (a->store != NULL)
@@ -69,9 +69,9 @@ static bool add_rows(struct around *a, uint32_t length) {
     a->n += rows->answer[i] == STORE_NEW;
   for (uint32_t i = 0; i < put; i++) {
     const struct ts_event event = rows->batch.edge[i].event;
-    if (a->n_arcs == a->arcs_room) {
+    if (a->n_arcs == a->arcs_capacity) {
       struct around_arc *more =
-          array_grow(s->budget, BUDGET_OTHER, a->arc, &a->arcs_room, sizeof *more);
+          array_grow(s->budget, BUDGET_OTHER, a->arc, &a->arcs_capacity, sizeof *more);
       if (more == NULL)
         return false;
       a->arc = more;
@@ -103,16 +103,17 @@ static bool fire(struct around *a) {
 
 /* True if another state may be expanded: the size limits hold, enough memory is left for
  * searching the graph, and the user has not interrupted. */
-static bool has_room(struct around *a) {
+static bool can_expand(struct around *a) {
   struct budget *budget = a->worker->search->budget;
   const uint64_t limit = budget_limit(budget), used = budget_used_all(budget);
-  if (a->n_arcs >= ARCS || a->n >= AROUND_MARKED / 2)
+  if (a->n_arcs >= MAX_ARCS || a->n >= AROUND_MARKED / 2)
     return false;
-  if (worker_is_overdue(a->worker) || used > limit || limit - used < LEAVES * a->n)
+  if (worker_is_overdue(a->worker) || used > limit || limit - used < RESERVE_PER_STATE * a->n)
     return false;
-  if (a->fired + 1 < a->firsts_room)
+  if (a->fired + 1 < a->firsts_capacity)
     return true;
-  uint64_t *more = array_grow(budget, BUDGET_OTHER, a->first, &a->firsts_room, sizeof *more);
+  uint64_t *more =
+      array_grow(budget, BUDGET_OTHER, a->first, &a->firsts_capacity, sizeof *more);
   if (more != NULL)
     a->first = more;
   return more != NULL;
@@ -120,7 +121,7 @@ static bool has_room(struct around *a) {
 
 void around_explore(struct around *a, uint64_t fired, uint64_t known, uint32_t levels) {
   while (!a->stopped && a->fired < fired && a->n < known && !around_is_done(a, levels)) {
-    const bool fine = has_room(a) && fire(a);
+    const bool fine = can_expand(a) && fire(a);
     if (!fine) {
       a->stopped = true;
       a->n_arcs = a->first[a->fired];

@@ -27,7 +27,7 @@ struct around {
   uint64_t fired;  /* states expanded, whose arcs are known */
   uint64_t *first; /* [state]: its first arc; entry `fired` ends the last list */
   struct around_arc *arc;
-  uint64_t n_arcs, firsts_room, arcs_room;
+  uint64_t n_arcs, firsts_capacity, arcs_capacity;
   uint64_t level_end; /* the first state of the next level */
   uint32_t level;     /* distance of the next state to expand from the added ones */
   bool stopped; /* out of memory, a call of the model took too long, or the user interrupted */

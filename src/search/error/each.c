@@ -9,9 +9,9 @@
 
 bool worker_count_error(struct worker *w) {
   const uint64_t most = w->search->options->max_errors;
-  if (most != 0 && w->figures.errors >= most)
+  if (most != 0 && w->stats.errors >= most)
     return false;
-  if (++w->figures.errors == most)
+  if (++w->stats.errors == most)
     search_limit(w->search, SEARCH_MAX_ERRORS);
   return true;
 }
@@ -20,26 +20,26 @@ bool worker_count_error(struct worker *w) {
  * caller must free, or NULL. */
 static struct ts_event *make_trail(struct search *s, const struct search_found *found,
                                    struct search_trail *trail, size_t *bytes) {
-  if (s->way.of == WAY_NONE)
+  if (s->path_source.kind == PATH_NONE)
     return NULL;
   const bool has_event = found->number == STORE_NONE || found->event.action != TS_NONE;
-  const uint64_t n = s->way.path(s, found->number, NULL);
+  const uint64_t n = s->path_source.path(s, found->number, NULL);
   *bytes = (n + 1) * sizeof(struct ts_event);
   struct ts_event *event = n >= TS_NONE ? NULL : budget_alloc(s->budget, BUDGET_OTHER, *bytes);
   if (event == NULL)
     return NULL;
   ts_memory_request(s->ts, TS_MEMORY_MARK);
-  const bool is_whole = s->way.path(s, found->number, event) != WAY_BROKEN;
+  const bool is_complete = s->path_source.path(s, found->number, event) != PATH_BROKEN;
   ts_memory_request(s->ts, TS_MEMORY_REWIND);
   event[n] = found->event;
-  if (is_whole)
+  if (is_complete)
     *trail =
         (struct search_trail){event[0].choice, (uint32_t)(n + has_event - 1), 0, event + 1};
   return event;
 }
 
-static void tell(struct search *s, struct search_error error, const struct search_found *found,
-                 long number) {
+static void write_trail(struct search *s, struct search_error error,
+                        const struct search_found *found, long number) {
   size_t bytes = 0;
   struct ts_event *event = make_trail(s, found, &error.trail, &bytes);
   s->options->trails.write(s->options->trails.context, number, &error);
@@ -47,13 +47,13 @@ static void tell(struct search *s, struct search_error error, const struct searc
     budget_free(s->budget, BUDGET_OTHER, event, bytes);
 }
 
-void search_tell_error(struct search *s, const struct search_error *error,
+void search_emit_error(struct search *s, const struct search_error *error,
                        const struct search_found *found) {
   if (s->options->trails.of_errors)
-    tell(s, *error, found, s->result->next_trail++);
+    write_trail(s, *error, found, s->result->next_trail++);
 }
 
-void search_tell_lasso(struct search *s, const struct search_error *error) {
+void search_emit_lasso(struct search *s, const struct search_error *error) {
   if (s->options->trails.of_errors)
     s->options->trails.write(s->options->trails.context, s->result->next_trail++, error);
 }
@@ -68,12 +68,12 @@ void search_serve_requests(struct search *s, const struct open *open) {
   s->result->next_trail = *s->requests->next;
   if (s->requests->n == 0)
     return;
-  const struct ts_trail_requests asked = *s->requests;
+  const struct ts_trail_requests requests = *s->requests;
   const struct search_error none = {.index = TS_NONE, .trail.initial = TS_NONE};
   const struct search_found here = {.number = open->number, .event = {TS_NONE, TS_NONE}};
-  for (uint32_t i = 0; i < asked.n; i++)
-    if (i < TS_MOST_REQUESTS)
-      tell(s, none, &here, asked.number[i]);
+  for (uint32_t i = 0; i < requests.n; i++)
+    if (i < TS_MAX_REQUESTS)
+      write_trail(s, none, &here, requests.number[i]);
     else
       s->options->trails.write(s->options->trails.context, 0, &none);
 }

@@ -18,18 +18,18 @@ struct finding {
 };
 
 /* Counts an error, and makes it the search's result if it is the first or has a smaller key. */
-static void note(struct worker *w, const struct finding *found) {
+static void record_error(struct worker *w, const struct finding *found) {
   struct search *s = w->search;
   struct search_error *error = &s->result->error;
   const struct search_error noted = {.kind = found->kind,
                                      .index = found->index,
                                      .in_last_event = found->in_last_event,
                                      .trail.initial = TS_NONE};
-  if (w->is_cut)
+  if (w->was_aborted)
     return;
   if (!worker_count_error(w))
     return;
-  search_tell_error(s, &noted, &found->at);
+  search_emit_error(s, &noted, &found->at);
   if (error->kind != SEARCH_NO_ERROR) {
     if (!(w->order->traits & FRONTIER_SHORTEST))
       return;
@@ -39,7 +39,7 @@ static void note(struct worker *w, const struct finding *found) {
   }
   *error = noted;
   s->found = found->at;
-  if (!s->way.lasts)
+  if (!s->path_source.is_durable)
     search_replace_trail(s);
 }
 
@@ -60,23 +60,23 @@ void worker_note_faults(struct worker *w, const struct open *open, uint32_t from
   for (uint32_t i = from; i < batch->n; i++) {
     const struct ts_edge *edge = &batch->edge[i];
     bool lost = edge->kind == TS_MODEL_ERROR;
-    bool no_place = lost && edge->fault + 1 == w->search->shape->no_place;
+    bool needs_more_slots = lost && edge->fault + 1 == w->search->shape->no_slot_fault;
     bool known = open_before(edge->event, open->noted);
-    if (no_place)
-      search_limit(w->search, SEARCH_PLACES);
+    if (needs_more_slots)
+      search_limit(w->search, SEARCH_PROCESS_SLOTS);
     else if (lost && is_limit(w->search->shape, edge->fault))
       stop_at_limit(w->search, edge->fault);
     else if (edge->kind != TS_FINE && !known)
-      note(w, &(struct finding){.kind = search_fault_error(w->search->shape, edge),
-                                .index = edge->fault,
-                                .in_last_event = true,
-                                .at = {.number = open->number,
-                                       .event = edge->event,
-                                       .length = open->depth + 1,
-                                       .order = 2 * (w->rows_settled + kept) + !lost}});
+      record_error(w, &(struct finding){.kind = search_fault_error(w->search->shape, edge),
+                                        .index = edge->fault,
+                                        .in_last_event = true,
+                                        .at = {.number = open->number,
+                                               .event = edge->event,
+                                               .length = open->depth + 1,
+                                               .order = 2 * (w->rows_settled + kept) + !lost}});
     if (lost) {
       w->lost += !known;
-      w->figures.events += !known;
+      w->stats.events += !known;
       continue;
     }
     if (kept < i) {
@@ -102,12 +102,12 @@ void worker_check_state(struct worker *w, const struct rows *rows, uint32_t i, u
       return;
     enum search_error_kind kind =
         fault != TS_NONE ? SEARCH_MODEL_ERROR : search_property_error(&shape->property[p]);
-    note(w, &(struct finding){.kind = kind,
-                              .index = fault != TS_NONE ? fault : p,
-                              .at = {.number = rows->pred[i],
-                                     .event = edge->event,
-                                     .length = depth,
-                                     .order = 2 * (w->rows_settled + i) + 1}});
+    record_error(w, &(struct finding){.kind = kind,
+                                      .index = fault != TS_NONE ? fault : p,
+                                      .at = {.number = rows->pred[i],
+                                             .event = edge->event,
+                                             .length = depth,
+                                             .order = 2 * (w->rows_settled + i) + 1}});
     if (search_is_decided(s))
       return;
     from = p + 1;
@@ -116,14 +116,15 @@ void worker_check_state(struct worker *w, const struct rows *rows, uint32_t i, u
 
 void worker_note_deadlock(struct worker *w, const struct open *open) {
   struct search *s = w->search;
-  if (ts_ends(s->ts, open->row, open->length))
+  if (ts_is_valid_end(s->ts, open->row, open->length))
     return;
-  w->figures.deadlocks++;
+  w->stats.deadlocks++;
   if (s->options->deadlock_is_error)
-    note(w, &(struct finding){.kind = s->shape->has_ends ? SEARCH_INVALID_END : SEARCH_DEADLOCK,
-                              .index = TS_NONE,
-                              .at = {.number = open->number,
-                                     .event = {TS_NONE, TS_NONE},
-                                     .length = open->depth,
-                                     .order = 2 * w->rows_settled}});
+    record_error(w, &(struct finding){.kind = s->shape->has_end_states ? SEARCH_INVALID_END
+                                                                       : SEARCH_DEADLOCK,
+                                      .index = TS_NONE,
+                                      .at = {.number = open->number,
+                                             .event = {TS_NONE, TS_NONE},
+                                             .length = open->depth,
+                                             .order = 2 * w->rows_settled}});
 }

@@ -14,7 +14,7 @@
 
 struct walk {
   const struct ts *ts;
-  uint32_t begins; /* the number of events before the cycle */
+  uint32_t n_stem; /* the number of events before the cycle */
   uint32_t n;
   uint64_t marks;          /* of the cycle's events so far */
   uint8_t *start, *before; /* the cycle's first state; the state before the next event */
@@ -28,15 +28,15 @@ static bool step(void *context, uint32_t n, const struct ts_edge *edge, const ui
   struct walk *k = context;
   if (edge != NULL && edge->kind == TS_MODEL_ERROR)
     return false;
-  if (n > k->begins && edge != NULL)
+  if (n > k->n_stem && edge != NULL)
     k->marks |= ts_code(k->ts)->marks(k->ts, k->before, k->before_length, edge->event);
   memcpy(k->before, state, k->stride);
   k->before_length = length;
-  if (n == k->begins) {
+  if (n == k->n_stem) {
     memcpy(k->start, state, k->stride);
     k->start_length = length;
   }
-  k->closes = n == k->n && n > k->begins && length == k->start_length &&
+  k->closes = n == k->n && n > k->n_stem && length == k->start_length &&
               memcmp(k->start, state, length) == 0;
   return true;
 }
@@ -50,7 +50,7 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
   if (n_marks == 0 || trail->n_cycle > trail->n_events)
     return false;
   struct walk k = {.ts = ts,
-                   .begins = trail->n_events - trail->n_cycle,
+                   .n_stem = trail->n_events - trail->n_cycle,
                    .n = trail->n_events,
                    .start = walk_row(rows, 0),
                    .before = walk_row(rows, 1),
@@ -84,7 +84,7 @@ bool worker_note_cycle(struct worker *w, const struct ts_event *event, uint64_t 
                                   (struct ts_event *)(uintptr_t)(event + 1)};
   if (n >= TS_NONE)
     return false;
-  if (w->is_cut)
+  if (w->was_aborted)
     return true;
   if (!exact && !worker_trail_cycles(w, &trail))
     return true;
@@ -93,7 +93,7 @@ bool worker_note_cycle(struct worker *w, const struct ts_event *event, uint64_t 
   const bool progress =
       s->shape->product_of != NULL && s->shape->product_of->kind == CLAIM_PROGRESS;
   const enum search_error_kind kind = progress ? SEARCH_NONPROGRESS : SEARCH_ACCEPTANCE;
-  search_tell_lasso(s, &(struct search_error){.kind = kind, .index = TS_NONE, .trail = trail});
+  search_emit_lasso(s, &(struct search_error){.kind = kind, .index = TS_NONE, .trail = trail});
   if (error->kind != SEARCH_NO_ERROR)
     return true;
   *error = (struct search_error){.kind = kind, .index = TS_NONE, .trail.initial = TS_NONE};

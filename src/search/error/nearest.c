@@ -19,14 +19,14 @@
 #include <string.h>
 
 enum {
-  LOOKS = 16,         /* arc visits per arc of the graph, */
-  FEW_LOOKS = 1000000 /* plus this many */
+  EFFORT_PER_ARC = 16,  /* arc visits per arc of the graph, */
+  BASE_EFFORT = 1000000 /* plus this many */
 };
 
 /* A state in the shortest-path tree: its parent, its distance from state 0, and the arc to
  * it. */
 struct node {
-  uint32_t before, depth, arc;
+  uint32_t parent, depth, arc;
 };
 
 /* How a cycle search reached a vertex. A vertex is a state number, plus around->n in the second
@@ -45,15 +45,15 @@ struct nearest {
   bool *accepts;     /* [component]: it has an accepting event inside */
   struct step *step; /* [vertex] */
   uint32_t *queue;   /* of vertices */
-  uint32_t *on_way;  /* [state]: the stamp of the last search with the state on its path */
+  uint32_t *on_path; /* [state]: the stamp of the last search with the state on its path */
   uint32_t stamp;
-  uint64_t looks; /* arc visits that remain */
+  uint64_t effort; /* arc visits that remain */
   struct nearest_lasso *lasso;
   bool found;
 };
 
 /* Allocates a zeroed array with one item per state. */
-static void *clear(const struct nearest *d, size_t item) {
+static void *alloc_per_state(const struct nearest *d, size_t item) {
   void *at = budget_alloc(d->budget, BUDGET_OTHER, (d->around->n + 1) * item);
   if (at != NULL)
     memset(at, 0, (d->around->n + 1) * item);
@@ -66,7 +66,7 @@ static void release(const struct nearest *d, void *at, size_t item) {
 
 /* ---- shortest paths from state 0 ---- */
 
-static void find_ways(struct nearest *d) {
+static void find_paths(struct nearest *d) {
   const struct around *a = d->around;
   for (uint64_t i = 0; i < a->n; i++)
     d->node[i] = (struct node){AROUND_NONE, AROUND_NONE, 0};
@@ -85,23 +85,23 @@ static void find_ways(struct nearest *d) {
 }
 
 /* Writes the shortest path to a state as the first events of the lasso. */
-static void write_way(struct nearest *d, uint32_t to) {
-  for (uint32_t at = to; d->node[at].before != AROUND_NONE; at = d->node[at].before)
+static void write_path(struct nearest *d, uint32_t to) {
+  for (uint32_t at = to; d->node[at].parent != AROUND_NONE; at = d->node[at].parent)
     d->lasso->event[d->node[at].depth - 1] = d->around->arc[d->node[at].arc].event;
 }
 
-static bool open_ways(struct nearest *d, const struct around *a, struct nearest_lasso *lasso) {
+static bool open_paths(struct nearest *d, const struct around *a, struct nearest_lasso *lasso) {
   *d = (struct nearest){.around = a, .budget = a->worker->search->budget, .lasso = lasso};
   if (a->n == 0)
     return false;
-  d->node = clear(d, sizeof *d->node);
-  d->order = clear(d, sizeof *d->order);
+  d->node = alloc_per_state(d, sizeof *d->node);
+  d->order = alloc_per_state(d, sizeof *d->order);
   if (d->node != NULL && d->order != NULL)
-    find_ways(d);
+    find_paths(d);
   return d->node != NULL && d->order != NULL;
 }
 
-static void close_ways(struct nearest *d) {
+static void close_paths(struct nearest *d) {
   release(d, d->node, sizeof *d->node);
   release(d, d->order, sizeof *d->order);
 }
@@ -110,7 +110,7 @@ bool nearest_stem(const struct around *a, const uint32_t *state, uint32_t n,
                   struct nearest_lasso *stem, uint32_t *which) {
   struct nearest d;
   bool found = false;
-  if (open_ways(&d, a, stem))
+  if (open_paths(&d, a, stem))
     for (uint32_t i = 0; i < n; i++)
       if (state[i] != AROUND_NONE && d.node[state[i]].depth < stem->most) {
         stem->n = stem->most = d.node[state[i]].depth;
@@ -118,8 +118,8 @@ bool nearest_stem(const struct around *a, const uint32_t *state, uint32_t n,
         found = true;
       }
   if (found)
-    write_way(&d, state[*which]);
-  close_ways(&d);
+    write_path(&d, state[*which]);
+  close_paths(&d);
   return found;
 }
 
@@ -127,18 +127,18 @@ bool nearest_stem(const struct around *a, const uint32_t *state, uint32_t n,
 
 /* Searches from v, within u's component, for the nearest state on the shortest path to u, and
  * sets *length to its distance. AROUND_NONE if none is near enough for a shorter lasso. */
-static uint32_t come_back(struct nearest *d, uint32_t u, uint32_t v, uint32_t *length) {
+static uint32_t find_return(struct nearest *d, uint32_t u, uint32_t v, uint32_t *length) {
   const struct around *a = d->around;
   uint32_t n = 0, end = 1;
   *length = 0;
-  for (uint32_t at = u; at != AROUND_NONE; at = d->node[at].before)
-    d->on_way[at] = d->stamp;
-  if (d->on_way[v] == d->stamp)
+  for (uint32_t at = u; at != AROUND_NONE; at = d->node[at].parent)
+    d->on_path[at] = d->stamp;
+  if (d->on_path[v] == d->stamp)
     return v;
   d->step[v].stamp = d->stamp;
   d->queue[n++] = v;
   *length = 1;
-  for (uint32_t k = 0; k < n && d->looks > 0; k++) {
+  for (uint32_t k = 0; k < n && d->effort > 0; k++) {
     if (k == end) {
       ++*length;
       end = n;
@@ -148,11 +148,11 @@ static uint32_t come_back(struct nearest *d, uint32_t u, uint32_t v, uint32_t *l
     const uint32_t at = d->queue[k];
     for (uint64_t i = around_first(a, at); i < around_first(a, at + UINT64_C(1)); i++) {
       const uint32_t to = around_to(a, i);
-      d->looks -= d->looks > 0;
+      d->effort -= d->effort > 0;
       if (d->part[to] != d->part[u] || d->step[to].stamp == d->stamp)
         continue;
       d->step[to] = (struct step){d->stamp, at, (uint32_t)i};
-      if (d->on_way[to] == d->stamp)
+      if (d->on_path[to] == d->stamp)
         return to;
       d->queue[n++] = to;
     }
@@ -168,14 +168,14 @@ static void write_back(struct nearest *d, uint32_t from, uint32_t to, uint32_t e
 
 /* Records a new best lasso: the path to u, the arc, and `back` events to the cycle's start. */
 static void write_lasso(struct nearest *d, uint32_t u, uint64_t arc, uint32_t back,
-                        uint32_t begins) {
+                        uint32_t start) {
   struct nearest_lasso *lasso = d->lasso;
   const uint32_t depth = d->node[u].depth;
   lasso->n = lasso->most = depth + 1 + back;
-  lasso->n_cycle = lasso->n - d->node[begins].depth;
-  write_way(d, u);
+  lasso->n_cycle = lasso->n - d->node[start].depth;
+  write_path(d, u);
   lasso->event[depth] = d->around->arc[arc].event;
-  write_back(d, around_to(d->around, arc), begins, lasso->n);
+  write_back(d, around_to(d->around, arc), start, lasso->n);
   d->found = true;
 }
 
@@ -185,9 +185,9 @@ static bool is_accepting(const struct nearest *d, uint64_t u, uint64_t arc) {
          d->part[around_to(d->around, arc)] == d->part[u];
 }
 
-static void look_back(struct nearest *d) {
+static void try_accepting_arcs(struct nearest *d) {
   const struct around *a = d->around;
-  for (uint64_t k = 0; k < d->reached && d->looks > 0; k++) {
+  for (uint64_t k = 0; k < d->reached && d->effort > 0; k++) {
     const uint32_t u = d->order[k];
     for (uint64_t i = around_first(a, u); i < around_first(a, u + UINT64_C(1)); i++) {
       const uint32_t v = around_to(a, i);
@@ -195,9 +195,9 @@ static void look_back(struct nearest *d) {
       if (d->node[u].depth + 1 >= d->lasso->most || !is_accepting(d, u, i))
         continue;
       d->stamp++;
-      const uint32_t begins = come_back(d, u, v, &back);
-      if (begins != AROUND_NONE && d->node[u].depth + 1 + back < d->lasso->most)
-        write_lasso(d, u, i, back, begins);
+      const uint32_t start = find_return(d, u, v, &back);
+      if (start != AROUND_NONE && d->node[u].depth + 1 + back < d->lasso->most)
+        write_lasso(d, u, i, back, start);
     }
   }
 }
@@ -206,45 +206,45 @@ static void look_back(struct nearest *d) {
 
 /* Records a new best lasso of n events, whose final `arc` leads from the vertex `last` back to
  * the cycle's start. */
-static void write_cycle(struct nearest *d, uint32_t begins, uint32_t last, uint64_t arc,
+static void write_cycle(struct nearest *d, uint32_t start, uint32_t last, uint64_t arc,
                         uint32_t n) {
   struct nearest_lasso *lasso = d->lasso;
   lasso->n = lasso->most = n;
-  lasso->n_cycle = n - d->node[begins].depth;
-  write_way(d, begins);
+  lasso->n_cycle = n - d->node[start].depth;
+  write_path(d, start);
   lasso->event[n - 1] = d->around->arc[arc].event;
-  write_back(d, begins, last, n - 1);
+  write_back(d, start, last, n - 1);
   d->found = true;
 }
 
 /* Finds the shortest accepting cycle through a state, and records it if the lasso is
  * shorter. */
-static void go_round(struct nearest *d, uint32_t begins) {
+static void try_cycle_through(struct nearest *d, uint32_t start) {
   const struct around *a = d->around;
   const uint32_t layer = (uint32_t)a->n;
-  uint32_t n = 0, end = 1, length = d->node[begins].depth + 1;
-  d->step[begins].stamp = ++d->stamp;
-  d->queue[n++] = begins;
-  for (uint32_t k = 0; k < n && d->looks > 0; k++) {
+  uint32_t n = 0, end = 1, length = d->node[start].depth + 1;
+  d->step[start].stamp = ++d->stamp;
+  d->queue[n++] = start;
+  for (uint32_t k = 0; k < n && d->effort > 0; k++) {
     if (k == end) {
       length++;
       end = n;
     }
     if (length >= d->lasso->most)
       return;
-    const uint32_t place = d->queue[k], at = place % layer;
+    const uint32_t vertex = d->queue[k], at = vertex % layer;
     for (uint64_t i = around_first(a, at); i < around_first(a, at + UINT64_C(1)); i++) {
       const uint32_t to = around_to(a, i);
-      const bool marked = place >= layer || (a->arc[i].to & AROUND_MARKED) != 0;
+      const bool marked = vertex >= layer || (a->arc[i].to & AROUND_MARKED) != 0;
       const uint32_t next = to + (marked ? layer : 0);
-      d->looks -= d->looks > 0;
-      if (d->part[to] != d->part[begins] || d->step[next].stamp == d->stamp)
+      d->effort -= d->effort > 0;
+      if (d->part[to] != d->part[start] || d->step[next].stamp == d->stamp)
         continue;
-      if (marked && to == begins) {
-        write_cycle(d, begins, place, i, length);
+      if (marked && to == start) {
+        write_cycle(d, start, vertex, i, length);
         return;
       }
-      d->step[next] = (struct step){d->stamp, place, (uint32_t)i};
+      d->step[next] = (struct step){d->stamp, vertex, (uint32_t)i};
       d->queue[n++] = next;
     }
   }
@@ -270,7 +270,7 @@ static bool cut(struct nearest *d) {
                     .to = to_of};
   for (uint64_t i = 0; i < cut.n; i++)
     d->part[i] = 1;
-  if (!cut_part(&cut, 1))
+  if (!cut_into_sccs(&cut, 1))
     return false;
   for (uint64_t i = 0; i < cut.n; i++)
     d->part[i] -= 2;
@@ -287,29 +287,29 @@ static void find_accepting(struct nearest *d) {
 
 bool nearest_lasso(const struct around *a, struct nearest_lasso *lasso) {
   struct nearest d;
-  bool fine = open_ways(&d, a, lasso);
+  bool fine = open_paths(&d, a, lasso);
   if (fine) {
-    d.part = clear(&d, sizeof *d.part);
-    d.accepts = clear(&d, sizeof *d.accepts);
-    d.step = clear(&d, 2 * sizeof *d.step);
-    d.queue = clear(&d, 2 * sizeof *d.queue);
-    d.on_way = clear(&d, sizeof *d.on_way);
+    d.part = alloc_per_state(&d, sizeof *d.part);
+    d.accepts = alloc_per_state(&d, sizeof *d.accepts);
+    d.step = alloc_per_state(&d, 2 * sizeof *d.step);
+    d.queue = alloc_per_state(&d, 2 * sizeof *d.queue);
+    d.on_path = alloc_per_state(&d, sizeof *d.on_path);
     fine = d.part != NULL && d.accepts != NULL && d.step != NULL && d.queue != NULL &&
-           d.on_way != NULL && cut(&d);
+           d.on_path != NULL && cut(&d);
   }
   if (fine) {
-    d.looks = FEW_LOOKS + LOOKS * a->n_arcs;
+    d.effort = BASE_EFFORT + EFFORT_PER_ARC * a->n_arcs;
     find_accepting(&d);
-    look_back(&d);
-    for (uint64_t k = 0; k < d.reached && d.looks > 0; k++)
+    try_accepting_arcs(&d);
+    for (uint64_t k = 0; k < d.reached && d.effort > 0; k++)
       if (d.accepts[d.part[d.order[k]]])
-        go_round(&d, d.order[k]);
+        try_cycle_through(&d, d.order[k]);
   }
   release(&d, d.part, sizeof *d.part);
   release(&d, d.accepts, sizeof *d.accepts);
   release(&d, d.step, 2 * sizeof *d.step);
   release(&d, d.queue, 2 * sizeof *d.queue);
-  release(&d, d.on_way, sizeof *d.on_way);
-  close_ways(&d);
+  release(&d, d.on_path, sizeof *d.on_path);
+  close_paths(&d);
   return fine && d.found;
 }

@@ -26,10 +26,10 @@ void parents_init(struct parents *p, struct budget *budget) {
 void parents_free(struct parents *p) {
   struct budget *budget = p->budget;
   if (p->bit)
-    budget_unmap(budget, BUDGET_PARENTS, p->bit, p->room / 8);
+    budget_unmap(budget, BUDGET_PARENTS, p->bit, p->capacity / 8);
   if (p->nth)
-    budget_unmap(budget, BUDGET_PARENTS, p->nth, p->nth_room);
-  array_free(budget, BUDGET_PARENTS, p->far, p->far_room * sizeof *p->far);
+    budget_unmap(budget, BUDGET_PARENTS, p->nth, p->nth_capacity);
+  array_free(budget, BUDGET_PARENTS, p->far, p->far_capacity * sizeof *p->far);
   parents_init(p, budget);
 }
 
@@ -48,29 +48,29 @@ static void *resize(struct budget *budget, void *old, uint64_t bytes, uint64_t n
 }
 
 bool parents_extend(struct parents *p, uint64_t end) {
-  if (end >= p->room) {
-    uint64_t size = next_size(p->room / 8, end / 8 + 1);
-    uint64_t *bit = resize(p->budget, p->bit, p->room / 8, size);
+  if (end >= p->capacity) {
+    uint64_t size = next_size(p->capacity / 8, end / 8 + 1);
+    uint64_t *bit = resize(p->budget, p->bit, p->capacity / 8, size);
     if (!bit)
       return false;
     p->bit = bit;
-    p->room = size * 8;
+    p->capacity = size * 8;
   }
-  if (p->n == p->nth_room) {
-    uint64_t size = next_size(p->nth_room, PARENTS_PAGE);
-    uint8_t *nth = resize(p->budget, p->nth, p->nth_room, size);
+  if (p->n == p->nth_capacity) {
+    uint64_t size = next_size(p->nth_capacity, PARENTS_PAGE);
+    uint8_t *nth = resize(p->budget, p->nth, p->nth_capacity, size);
     if (!nth)
       return false;
     p->nth = nth;
-    p->nth_room = size;
+    p->nth_capacity = size;
   }
   return true;
 }
 
 bool parents_add_far(struct parents *p, uint32_t nth) {
-  if (p->n_far == p->far_room) {
+  if (p->n_far == p->far_capacity) {
     struct parents_far *far =
-        array_grow(p->budget, BUDGET_PARENTS, p->far, &p->far_room, sizeof *far);
+        array_grow(p->budget, BUDGET_PARENTS, p->far, &p->far_capacity, sizeof *far);
     if (!far)
       return false;
     p->far = far;
@@ -130,27 +130,27 @@ struct parents_step parents_next(const struct parents *p, struct parents_walk *w
 }
 
 /* Allocates the arrays with the capacities from a checkpoint. */
-static bool make(struct parents *p, uint64_t bits, uint64_t nth, uint64_t far) {
+static bool allocate(struct parents *p, uint64_t bits, uint64_t nth, uint64_t far) {
   const uint64_t most = UINT64_C(1) << 48;
   if (bits > most || nth > most || far > most || bits % 64 != 0)
     return false;
   if (bits > 0) {
     p->bit = resize(p->budget, NULL, 0, bits / 8);
-    p->room = p->bit != NULL ? bits : 0;
+    p->capacity = p->bit != NULL ? bits : 0;
   }
   if (nth > 0) {
     p->nth = resize(p->budget, NULL, 0, nth);
-    p->nth_room = p->nth != NULL ? nth : 0;
+    p->nth_capacity = p->nth != NULL ? nth : 0;
   }
   if (far > 0) {
     p->far = array_resize(p->budget, BUDGET_PARENTS, NULL, 0, far * sizeof *p->far);
-    p->far_room = p->far != NULL ? far : 0;
+    p->far_capacity = p->far != NULL ? far : 0;
   }
-  return p->room == bits && p->nth_room == nth && p->far_room == far;
+  return p->capacity == bits && p->nth_capacity == nth && p->far_capacity == far;
 }
 
-bool parents_pass(struct parents *p, struct sink *sink) {
-  uint64_t bits = p->room, nth = p->nth_room, far = p->far_room;
+bool parents_serialize(struct parents *p, struct sink *sink) {
+  uint64_t bits = p->capacity, nth = p->nth_capacity, far = p->far_capacity;
   uint64_t *const number[] = {&p->n,     &p->initial, &p->last, &p->end,
                               &p->n_far, &bits,       &nth,     &far};
   sink_section(sink, "parents");
@@ -158,10 +158,10 @@ bool parents_pass(struct parents *p, struct sink *sink) {
     sink_pass(sink, number[i], sizeof *number[i]);
   if (p->end > bits || p->n > nth || p->n_far > far)
     sink_refuse(sink, "has more parents than there is room for");
-  if (sink_is_read(sink) && (!sink_is_fine(sink) || !make(p, bits, nth, far)))
+  if (sink_is_reading(sink) && (!sink_is_ok(sink) || !allocate(p, bits, nth, far)))
     return false;
   sink_pass(sink, p->bit, (p->end + 63) / 64 * 8);
   sink_pass(sink, p->nth, p->n);
   sink_pass(sink, p->far, p->n_far * sizeof *p->far);
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }

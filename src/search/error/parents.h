@@ -21,15 +21,15 @@ struct parents_far { /* a successor index that does not fit in a byte */
 };
 
 struct parents {
-  uint64_t n;         /* states */
-  uint64_t initial;   /* number of initial states, which come first */
-  uint64_t last;      /* parent of the last state */
-  uint64_t end, room; /* bits in use and allocated */
+  uint64_t n;             /* states */
+  uint64_t initial;       /* number of initial states, which come first */
+  uint64_t last;          /* parent of the last state */
+  uint64_t end, capacity; /* bits in use and allocated */
   uint64_t *bit;
   uint8_t *nth; /* [id]: its successor index; 255 if that is in `far` */
-  uint64_t nth_room;
+  uint64_t nth_capacity;
   struct parents_far *far; /* by ascending id */
-  uint64_t n_far, far_room;
+  uint64_t n_far, far_capacity;
   struct budget *budget;
 };
 
@@ -44,7 +44,7 @@ void parents_free(struct parents *);
 
 /* Saves the links, or loads them into an empty struct. False if memory ran out or the file was
  * refused. */
-bool parents_pass(struct parents *, struct sink *);
+bool parents_serialize(struct parents *, struct sink *);
 
 /* Slow paths of parents_add. */
 bool parents_extend(struct parents *, uint64_t end);
@@ -55,7 +55,7 @@ bool parents_add_far(struct parents *, uint32_t nth);
 static inline bool parents_add(struct parents *p, uint64_t parent, uint32_t nth) {
   assert(parent >= p->last);
   uint64_t at = p->end + (parent - p->last);
-  if ((at >= p->room || p->n == p->nth_room) && !parents_extend(p, at))
+  if ((at >= p->capacity || p->n == p->nth_capacity) && !parents_extend(p, at))
     return false;
   if (nth >= 255 && !parents_add_far(p, nth))
     return false;

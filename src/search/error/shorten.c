@@ -22,15 +22,15 @@
 #include <string.h>
 
 enum {
-  FIRED = 1000000, /* states to expand */
-  FEW = 25000,     /* a search that stored fewer states counts as having this many */
-  MORE = 3,        /* new states allowed per stored or expanded one */
-  FIRST = 500,     /* states expanded before the first search for a lasso, */
-  GROWS = 8,       /* and the factor from one search to the next */
-  ROUNDS = 4,      /* of shortening a path; another round follows only if */
-  GAIN = 8,        /* the last one removed more than 1/MIN_GAIN of the events */
-  PART = 16,       /* a round expands 1/ROUND_SHARE of the stored states, or MIN_STATES */
-  ENDS = 4096      /* error states that are compared */
+  MAX_FIRED = 1000000, /* states to expand */
+  MIN_STATES = 25000,  /* a search that stored fewer states counts as having this many */
+  NEW_FACTOR = 3,      /* new states allowed per stored or expanded one */
+  FIRST_SEARCH = 500,  /* states expanded before the first search for a lasso, */
+  GROWTH = 8,          /* and the factor from one search to the next */
+  MAX_ROUNDS = 4,      /* of shortening a path; another round follows only if */
+  MIN_GAIN = 8,        /* the last one removed more than 1/MIN_GAIN of the events */
+  ROUND_SHARE = 16,    /* a round expands 1/ROUND_SHARE of the stored states, or MIN_STATES */
+  MAX_ENDS = 4096      /* error states that are compared */
 };
 
 struct shorten {
@@ -44,7 +44,7 @@ struct shorten {
   uint32_t *state;
 };
 
-static uint32_t begins(const struct shorten *d) {
+static uint32_t stem_length(const struct shorten *d) {
   return d->trail->n_events - d->trail->n_cycle;
 }
 
@@ -70,8 +70,8 @@ static bool find_state(void *context, uint32_t n, const struct ts_edge *edge,
                        const uint8_t *state, uint32_t length) {
   struct shorten *d = context;
   (void)edge;
-  if (n >= begins(d))
-    d->state[n - begins(d)] = around_find(&d->around, state, length);
+  if (n >= stem_length(d))
+    d->state[n - stem_length(d)] = around_find(&d->around, state, length);
   return true;
 }
 
@@ -81,7 +81,7 @@ static bool replay(struct shorten *d, walk_step *step) {
 
 /* ---- searching the graph ---- */
 
-static bool look_for_lasso(struct shorten *d) {
+static bool improve_lasso(struct shorten *d) {
   struct search_trail *trail = d->trail;
   struct nearest_lasso lasso = {.event = d->event, .most = trail->n_events};
   if (!nearest_lasso(&d->around, &lasso))
@@ -92,10 +92,10 @@ static bool look_for_lasso(struct shorten *d) {
   return true;
 }
 
-static bool look_for_stem(struct shorten *d) {
+static bool improve_stem(struct shorten *d) {
   struct search_trail *trail = d->trail;
-  struct nearest_lasso lasso = {.event = d->event, .most = begins(d)};
-  const struct ts_event *cycle = trail->event + begins(d);
+  struct nearest_lasso lasso = {.event = d->event, .most = stem_length(d)};
+  const struct ts_event *cycle = trail->event + stem_length(d);
   const uint32_t n = trail->n_cycle;
   uint32_t which;
   if (!replay(d, find_state) || !nearest_stem(&d->around, d->state, n, &lasso, &which))
@@ -109,23 +109,23 @@ static bool look_for_stem(struct shorten *d) {
 
 /* The distance beyond which states cannot shorten the lasso. */
 static uint32_t levels(const struct shorten *d) {
-  return d->plain ? d->trail->n_events : begins(d);
+  return d->plain ? d->trail->n_events : stem_length(d);
 }
 
 /* Explores the product from the states that `add` supplies: the initial one, or all of the
  * lasso. Returns true if the lasso became shorter. Sets *all if every useful state was
  * explored. */
-static bool look_around(struct shorten *d, walk_step *add, bool *all) {
+static bool explore_and_improve(struct shorten *d, walk_step *add, bool *all) {
   struct around *a = &d->around;
-  const uint64_t stored = d->search->worker->figures.stored;
-  const uint64_t known = stored + MORE * (stored > FEW ? stored : FEW);
+  const uint64_t stored = d->search->worker->stats.stored;
+  const uint64_t known = stored + NEW_FACTOR * (stored > MIN_STATES ? stored : MIN_STATES);
   bool shorter = false;
   *all = false;
   if (around_open(a, d->search->worker) && replay(d, add) && a->n > 0)
-    for (uint64_t most = FIRST; a->fired < FIRED && a->n < known && !a->stopped && !*all;
-         most *= GROWS) {
-      around_explore(a, most < FIRED ? most : FIRED, known, levels(d));
-      shorter |= d->plain ? look_for_lasso(d) : look_for_stem(d);
+    for (uint64_t most = FIRST_SEARCH;
+         a->fired < MAX_FIRED && a->n < known && !a->stopped && !*all; most *= GROWTH) {
+      around_explore(a, most < MAX_FIRED ? most : MAX_FIRED, known, levels(d));
+      shorter |= d->plain ? improve_lasso(d) : improve_stem(d);
       *all = around_is_done(a, levels(d));
     }
   around_close(a);
@@ -136,8 +136,8 @@ static void shorten_lasso(struct shorten *d) {
   const size_t states = (d->trail->n_cycle + UINT64_C(1)) * sizeof *d->state;
   bool all;
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
-  if (d->state != NULL && !look_around(d, add_initial, &all) && !all)
-    (void)look_around(d, add_state, &all);
+  if (d->state != NULL && !explore_and_improve(d, add_initial, &all) && !all)
+    (void)explore_and_improve(d, add_state, &all);
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
 }
 
@@ -171,18 +171,19 @@ static bool add_path_state(void *context, uint32_t n, const struct ts_edge *edge
          add_state(context, n, edge, state, length);
 }
 
-static void look_for_path(struct shorten *d) {
+static void improve_path(struct shorten *d) {
   struct around *a = &d->around;
   struct search_trail *trail = d->trail;
   const uint32_t failing = d->search->result->error.in_last_event;
-  const uint64_t part = d->search->worker->figures.stored / PART;
+  const uint64_t part = d->search->worker->stats.stored / ROUND_SHARE;
   struct nearest_lasso path = {.event = d->event, .most = trail->n_events - failing};
   struct ts_event last = {0, 0};
   uint32_t n = 0, which;
   if (around_open(a, d->search->worker) && replay(d, add_path_state) && !a->stopped) {
-    const uint64_t fired = a->n + (part > FEW ? part : FEW);
-    around_explore(a, fired < FIRED ? fired : FIRED, MORE * fired, trail->n_events);
-    for (uint64_t i = 0; i < a->n && n < ENDS && !worker_is_overdue(a->worker); i++)
+    const uint64_t fired = a->n + (part > MIN_STATES ? part : MIN_STATES);
+    around_explore(a, fired < MAX_FIRED ? fired : MAX_FIRED, NEW_FACTOR * fired,
+                   trail->n_events);
+    for (uint64_t i = 0; i < a->n && n < MAX_ENDS && !worker_is_overdue(a->worker); i++)
       if (has_error(d, i, &last))
         d->state[n++] = (uint32_t)i;
   }
@@ -196,20 +197,20 @@ static void look_for_path(struct shorten *d) {
 }
 
 static void shorten_path(struct shorten *d) {
-  const size_t states = ENDS * sizeof *d->state;
+  const size_t states = MAX_ENDS * sizeof *d->state;
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
-  for (uint32_t i = 0; d->state != NULL && i < ROUNDS && d->trail->n_events > 1; i++) {
+  for (uint32_t i = 0; d->state != NULL && i < MAX_ROUNDS && d->trail->n_events > 1; i++) {
     const uint32_t before = d->trail->n_events;
-    look_for_path(d);
+    improve_path(d);
     search_slice_trail(d->search);
-    if (before - d->trail->n_events <= before / GAIN)
+    if (before - d->trail->n_events <= before / MIN_GAIN)
       break;
   }
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
 }
 
 /* A long-running call of the model's code is aborted, since shortening is optional. */
-static bool asks_to_stop(void *context) {
+static bool always_stop(void *context) {
   (void)context;
   return true;
 }
@@ -218,14 +219,14 @@ void search_shorten_trail(struct search *s) {
   struct search_trail *trail = &s->result->error.trail;
   /* With unmatched variables or changed C memory, successors depend on the path taken, so a new
    * exploration might not meet the same states. */
-  if (s->options->as_found || trail->n_events == 0 || s->ts->remembers != NULL ||
+  if (s->options->as_found || trail->n_events == 0 || s->ts->stateful != NULL ||
       ts_memory_has_changed(s->ts))
     return;
   struct shorten d = {.search = s,
                       .trail = trail,
                       .plain = s->shape->n_marks == 1 && s->options->fairness == SEARCH_UNFAIR};
   const size_t events = trail->n_events * sizeof *d.event;
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){asks_to_stop, NULL});
+  const struct guard_stop outer = guard_stop_by((struct guard_stop){always_stop, NULL});
   d.event = budget_alloc(s->budget, BUDGET_OTHER, events);
   if (d.event != NULL)
     (trail->n_cycle > 0 ? shorten_lasso : shorten_path)(&d);

@@ -10,8 +10,8 @@
 #include <string.h>
 
 enum {
-  FIRES = 200000,
-  BYTES = 16 << 20 /* for the states of the trail */
+  MAX_FIRED = 200000,
+  MAX_BYTES = 16 << 20 /* for the states of the trail */
 };
 
 struct slice {
@@ -63,7 +63,7 @@ static uint32_t end_without(struct slice *d, uint32_t omitted) {
 static void remove_events(struct slice *d) {
   struct search_trail *trail = d->trail;
   for (uint32_t i = trail->n_events - 1; i-- > d->first;) {
-    if (d->fired >= FIRES || worker_is_overdue(d->worker))
+    if (d->fired >= MAX_FIRED || worker_is_overdue(d->worker))
       return;
     const uint32_t end = end_without(d, i);
     if (end == 0)
@@ -76,7 +76,8 @@ static void remove_events(struct slice *d) {
 void search_slice_trail(struct search *s) {
   struct slice d = {
       .worker = s->worker, .trail = &s->result->error.trail, .stride = s->worker->walk.stride};
-  const size_t n = d.trail->n_events < BYTES / d.stride ? d.trail->n_events : BYTES / d.stride;
+  const size_t n =
+      d.trail->n_events < MAX_BYTES / d.stride ? d.trail->n_events : MAX_BYTES / d.stride;
   if (n < 2)
     return;
   d.first = d.trail->n_events - (uint32_t)n;

@@ -32,12 +32,12 @@ bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint3
   if (row != parent)
     memcpy(parent, row, walk->stride);
   const uint64_t *skip = NULL;
-  uint32_t note = w->reducer.chooses ? nth % (CHOOSE_NOTES + 1) : CHOOSE_BESIDE;
-  if (note == CHOOSE_BESIDE)
+  uint32_t note = w->reducer.uses_por ? nth % (POR_NOTE_MAX + 1) : POR_NOTE_SKIPPED;
+  if (note == POR_NOTE_SKIPPED)
     skip = worker_skip(w, &open);
   else if (note != 0)
     skip = worker_choose_again(w, parent, *length, note);
-  nth /= w->reducer.chooses ? CHOOSE_NOTES + 1 : 1;
+  nth /= w->reducer.uses_por ? POR_NOTE_MAX + 1 : 1;
   for (bool more = true; more;) {
     walk->n = 0;
     more = ts_code(ts)->successors(ts, parent, *length, &cursor, skip, walk) != 0;
@@ -55,7 +55,7 @@ bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint3
 }
 
 /* Allocates a trail of n events, plus the one that names the initial state. */
-static bool make_room(struct search *s, uint64_t n) {
+static bool allocate_trail(struct search *s, uint64_t n) {
   struct search_error *error = &s->result->error;
   if (n >= TS_NONE)
     return false;
@@ -80,10 +80,10 @@ static bool make_trail(struct search *s) {
   if (kind == SEARCH_ACCEPTANCE || kind == SEARCH_NONPROGRESS)
     return true; /* only the engine knew the lasso, and it kept none */
   bool has_event = found->number == STORE_NONE || found->event.action != TS_NONE;
-  uint64_t n = s->way.path(s, found->number, NULL);
-  if (!make_room(s, n + has_event - 1))
+  uint64_t n = s->path_source.path(s, found->number, NULL);
+  if (!allocate_trail(s, n + has_event - 1))
     return true;
-  if (s->way.path(s, found->number, trail->event) == WAY_BROKEN)
+  if (s->path_source.path(s, found->number, trail->event) == PATH_BROKEN)
     return false;
   if (has_event)
     trail->event[n] = found->event;
@@ -119,7 +119,7 @@ bool worker_is_error_state(struct worker *w, const uint8_t *row, uint32_t length
   if (error->kind == SEARCH_DEADLOCK || error->kind == SEARCH_INVALID_END) {
     struct ts_event cursor = {0, 0};
     w->walk.n = 0;
-    if (ts_ends(ts, row, length))
+    if (ts_is_valid_end(ts, row, length))
       return false;
     return code->successors(ts, row, length, &cursor, NULL, &w->walk) == 0 && w->walk.n == 0;
   }
@@ -159,7 +159,8 @@ void search_confirm_trail(struct search *s) {
   if (result->error.kind == SEARCH_NO_ERROR)
     return;
   ts_memory_request(s->ts, TS_MEMORY_RESET);
-  if (result->error.trail.initial == TS_NONE && s->way.of != WAY_NONE && s->way.lasts)
+  if (result->error.trail.initial == TS_NONE && s->path_source.kind != PATH_NONE &&
+      s->path_source.is_durable)
     found = make_trail(s);
   if (found && result->error.trail.initial == TS_NONE)
     return;

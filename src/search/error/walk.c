@@ -10,7 +10,7 @@ bool walk_open(struct ts_batch *walk, size_t *bytes, const struct ts_shape *shap
                struct budget *budget) {
   size_t stride = ts_stride(shape);
   size_t edges = WALK_ROWS * sizeof *walk->edge;
-  *bytes = WALK_ROOM * stride + edges;
+  *bytes = WALK_ALL_ROWS * stride + edges;
   uint8_t *at = budget_map(budget, BUDGET_OTHER, *bytes, false);
   *walk = (struct ts_batch){.edge = (struct ts_edge *)(void *)at,
                             .rows = at == NULL ? NULL : at + edges,

@@ -5,7 +5,7 @@
 #include "search/search.h"
 
 /* The batch has WALK_ROWS rows, followed by two for the current state and its successor. */
-enum { WALK_ROWS = 16, WALK_PARENT = WALK_ROWS, WALK_CHILD, WALK_ROOM };
+enum { WALK_ROWS = 16, WALK_PARENT = WALK_ROWS, WALK_CHILD, WALK_ALL_ROWS };
 
 static inline uint8_t *walk_row(const struct ts_batch *walk, uint32_t i) {
   return walk->rows + i * walk->stride;

@@ -14,13 +14,13 @@
 
 struct search;
 
-enum way_of { WAY_NONE, WAY_STACK, WAY_TREE, WAY_PARENTS };
+enum path_source_kind { PATH_NONE, PATH_FROM_STACK, PATH_FROM_TREE, PATH_FROM_PARENTS };
 
-#define WAY_BROKEN UINT64_MAX
+#define PATH_BROKEN UINT64_MAX
 
-struct way {
-  enum way_of of;
-  bool lasts; /* still valid after the search; otherwise a trail must be made at once */
+struct path_source {
+  enum path_source_kind kind;
+  bool is_durable; /* still valid after the search; otherwise a trail must be made at once */
   /* Returns the number of events that lead to the state with this number (STORE_NONE for the
    * root), and writes them unless `event` is NULL. The first one names the initial state.
    * Returns PATH_BROKEN, an internal error, if they cannot be reconstructed. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-enum { FRESH_BYTES = SEARCH_MOST_ROWS * sizeof(uint32_t) };
+enum { FRESH_BYTES = SEARCH_MAX_ROWS * sizeof(uint32_t) };
 
 static uint64_t stack_path(struct search *s, uint64_t number, struct ts_event *event) {
   (void)number; /* the stack leads only to the current state */
@@ -12,7 +12,7 @@ static uint64_t stack_path(struct search *s, uint64_t number, struct ts_event *e
 
 /* Follows the parent links back to an initial state, then fires the events forwards. The store
  * is not used, so it need not be able to return states. */
-uint64_t way_of_parents(struct search *s, uint64_t number, struct ts_event *event) {
+uint64_t path_from_parents(struct search *s, uint64_t number, struct ts_event *event) {
   struct parents_cursor cursor = {0};
   uint64_t n = 0;
   for (uint64_t id = number; id != STORE_NONE; n++)
@@ -30,7 +30,7 @@ uint64_t way_of_parents(struct search *s, uint64_t number, struct ts_event *even
   for (uint64_t i = 1; i < n; i++)
     if (!worker_follow(s->worker, row, &length, event[i - 1].action, event[i].choice,
                        &event[i]))
-      return WAY_BROKEN;
+      return PATH_BROKEN;
   return n;
 }
 
@@ -40,9 +40,10 @@ static bool keep_parent(struct search *s, const struct rows *rows, uint32_t i) {
   uint32_t nth = edge->source;
   if (rows->pred[i] == STORE_NONE)
     return parents_add_initial(&s->parents, nth);
-  return parents_add(
-      &s->parents, rows->pred[i],
-      s->worker->reducer.chooses ? (CHOOSE_NOTES + 1) * nth + (edge->note & CHOOSE_NOTE) : nth);
+  return parents_add(&s->parents, rows->pred[i],
+                     s->worker->reducer.uses_por
+                         ? (POR_NOTE_MAX + 1) * nth + (edge->note & POR_NOTE_MASK)
+                         : nth);
 }
 
 /* The watch that records parent links. Rows are answered in firing order, so each one's index
@@ -50,10 +51,10 @@ static bool keep_parent(struct search *s, const struct rows *rows, uint32_t i) {
 static uint32_t keep_parents(void *context, struct rows *rows, uint32_t from, uint32_t to,
                              bool put) {
   struct search *s = context;
-  struct way *way = &s->way;
-  uint64_t pred = way->pred;
-  uint32_t *fresh = way->fresh, n = 0, nth = way->nth;
-  assert(to - from <= SEARCH_MOST_ROWS && put);
+  struct path_source *source = &s->path_source;
+  uint64_t pred = source->pred;
+  uint32_t *fresh = source->fresh, n = 0, nth = source->nth;
+  assert(to - from <= SEARCH_MAX_ROWS && put);
   for (uint32_t i = from; i < to && put; i++) {
     uint32_t same = rows->pred[i] == pred; /* branches would be unpredictable */
     nth = (nth + 1) & (0 - same);
@@ -66,40 +67,42 @@ static uint32_t keep_parents(void *context, struct rows *rows, uint32_t from, ui
     if (!keep_parent(s, rows, fresh[k])) {
       uint32_t end = fresh[k]; /* the caller may retry from this row */
       if (end > from) {
-        way->pred = rows->pred[end - 1];
-        way->nth = rows->batch.edge[end - 1].source;
+        source->pred = rows->pred[end - 1];
+        source->nth = rows->batch.edge[end - 1].source;
       }
       return end;
     }
-  way->pred = pred;
-  way->nth = nth;
+  source->pred = pred;
+  source->nth = nth;
   return to;
 }
 
-bool way_keep_parents(struct search *s) {
-  s->way = (struct way){
-      .of = WAY_PARENTS, .lasts = true, .path = way_of_parents, .pred = OPEN_UNKNOWN};
-  s->way.fresh = budget_alloc(s->budget, BUDGET_OPEN, FRESH_BYTES);
+bool path_source_keep_parents(struct search *s) {
+  s->path_source = (struct path_source){.kind = PATH_FROM_PARENTS,
+                                        .is_durable = true,
+                                        .path = path_from_parents,
+                                        .pred = OPEN_UNKNOWN};
+  s->path_source.fresh = budget_alloc(s->budget, BUDGET_OPEN, FRESH_BYTES);
   watches_add(&s->worker->watches,
-              (struct watch){.hears = WATCH_ANSWERED, .context = s, .answered = keep_parents});
-  return s->way.fresh != NULL;
+              (struct watch){.events = WATCH_ANSWERED, .context = s, .answered = keep_parents});
+  return s->path_source.fresh != NULL;
 }
 
-void way_close(struct search *s) {
-  if (s->way.of == WAY_PARENTS) {
-    budget_free(s->budget, BUDGET_OPEN, s->way.fresh, FRESH_BYTES);
+void path_source_close(struct search *s) {
+  if (s->path_source.kind == PATH_FROM_PARENTS) {
+    budget_free(s->budget, BUDGET_OPEN, s->path_source.fresh, FRESH_BYTES);
     watches_remove(&s->worker->watches, s);
   }
-  s->way = (struct way){.of = WAY_NONE, .lasts = true};
+  s->path_source = (struct path_source){.kind = PATH_NONE, .is_durable = true};
 }
 
-bool way_open(struct search *s) {
-  if (s->way.of != WAY_NONE)
+bool path_source_open(struct search *s) {
+  if (s->path_source.kind != PATH_NONE)
     return true;
-  s->way.lasts = true;
+  s->path_source.is_durable = true;
   if (s->worker->order->traits & FRONTIER_PATH)
-    s->way = (struct way){.of = WAY_STACK, .path = stack_path};
+    s->path_source = (struct path_source){.kind = PATH_FROM_STACK, .path = stack_path};
   else if (s->options->parents)
-    return way_keep_parents(s);
+    return path_source_keep_parents(s);
   return true;
 }

@@ -25,10 +25,10 @@ struct forget {
 /* The bytes that a ref needs. Dense refs are bounded by the budget, since each state takes at
  * least MIN_STATE_BYTES. */
 static uint32_t ref_bytes(const struct forget_config *config) {
-  enum { LEAST_STATE = 8 };
+  enum { MIN_STATE_BYTES = 8 };
   if (!(config->store_kind->has & (STORE_IDS | STORE_IN_TREE)))
     return 8;
-  return budget_limit(config->budget) / LEAST_STATE < UINT32_MAX ? 4 : 5;
+  return budget_limit(config->budget) / MIN_STATE_BYTES < UINT32_MAX ? 4 : 5;
 }
 
 bool cache_begin(struct cache *c, const struct forget_config *config) {
@@ -45,32 +45,33 @@ void cache_end(struct cache *c) {
 
 static uint32_t count_of(const struct cache *c, uint64_t ref) {
   const struct forget_config *config = &c->config;
-  return config->strategy->counted == 0 ? 0
-                                        : (uint32_t)config->store_kind->bits(config->work, ref);
+  return config->strategy->counter_bits == 0
+             ? 0
+             : (uint32_t)config->store_kind->bits(config->work, ref);
 }
 
 /* A node's share: the states that revisiting it would generate again, itself included if it is
  * stored. A share below the strategy's bound is added to the parent's. */
 static uint32_t share_of(const struct cache *c, const struct tdtree_node *at, bool kept) {
-  uint32_t share = at->load + (uint32_t)kept;
+  uint32_t share = at->child_shares + (uint32_t)kept;
   if (share < c->config.strategy->share && at->pred != TDTREE_NONE)
-    tdtree_count(&tdtree_at(c->config.tree, at->pred)->load, share);
+    tdtree_count(&tdtree_at(c->config.tree, at->pred)->child_shares, share);
   return share;
 }
 
 /* With a rebuilding store, a state that leaves the tree needs space for its vector. If there is
  * none even after one eviction, the state itself is evicted at once. */
-static bool add_whole(struct cache *c, uint32_t node, uint32_t rank) {
+static bool add_full_state(struct cache *c, uint32_t node, uint32_t rank) {
   struct tdtree *tree = c->config.tree;
   uint64_t ref = rebuilt_keep(tree, node);
-  if (ref == STORE_NONE && cache_drop(c, 1) > 0)
+  if (ref == STORE_NONE && cache_evict(c, 1) > 0)
     ref = rebuilt_keep(tree, node);
   if (ref == STORE_NONE)
     return cache_forget(c, tdtree_ref(tree, node));
   return candidates_add(c->candidates, rank, ref) || cache_forget(c, ref);
 }
 
-bool cache_take_over(struct cache *c, uint32_t node) {
+bool cache_add_candidate(struct cache *c, uint32_t node) {
   const struct forget_config *config = &c->config;
   const struct tdtree_node *at = tdtree_at(config->tree, node);
   if (at->flags & TDTREE_PERSISTENT)
@@ -87,7 +88,7 @@ bool cache_take_over(struct cache *c, uint32_t node) {
                                  .count = count_of(c, ref),
                                  .share = share};
   const uint32_t rank = strategy_rank(config->strategy, &facts);
-  return config->tree->rebuilds ? add_whole(c, node, rank)
+  return config->tree->rebuilds ? add_full_state(c, node, rank)
                                 : candidates_add(c->candidates, rank, ref);
 }
 
@@ -101,18 +102,18 @@ bool cache_forget(struct cache *c, uint64_t ref) {
   uint64_t hash = hash_finish(hash_raw(config->hash, c->row, length));
   if (!config->store_kind->remove(config->work, ref, hash))
     return false;
-  config->figures->stored--;
-  config->figures->forgetting.states++;
+  config->stats->stored--;
+  config->stats->forgetting.states++;
   return true;
 }
 
-uint64_t cache_drop(struct cache *c, uint64_t n) {
+uint64_t cache_evict(struct cache *c, uint64_t n) {
   const struct strategy *strategy = c->config.strategy;
   uint64_t dropped = 0, ref;
   uint32_t rank;
   while (dropped < n && candidates_take(c->candidates, strategy->pick, &rank, &ref)) {
     uint32_t now =
-        strategy->counted > 0 ? strategy_recount(strategy, rank, count_of(c, ref)) : rank;
+        strategy->counter_bits > 0 ? strategy_recount(strategy, rank, count_of(c, ref)) : rank;
     if (now > rank && candidates_add(c->candidates, now, ref))
       continue;
     dropped += cache_forget(c, ref);
@@ -121,36 +122,36 @@ uint64_t cache_drop(struct cache *c, uint64_t n) {
 }
 
 static bool leaves(void *context, uint32_t node) {
-  return cache_take_over(context, node);
+  return cache_add_candidate(context, node);
 }
 
 static void matched(void *context, uint64_t ref) {
   cache_count(context, ref);
 }
 
-static void close_it(struct forget *f) {
+static void close_method(struct forget *f) {
   struct budget *budget = f->cache.config.budget;
   cache_end(&f->cache);
   budget_free(budget, BUDGET_STORE, f, sizeof *f);
 }
 
-static struct forget *open_it(const struct forget_config *config) {
+static struct forget *open_method(const struct forget_config *config) {
   struct forget *f = budget_alloc(config->budget, BUDGET_STORE, sizeof *f);
   if (f == NULL)
     return NULL;
   if (!cache_begin(&f->cache, config)) {
-    close_it(f);
+    close_method(f);
     return NULL;
   }
   config->tree->hooks =
       (struct tdtree_hooks){.context = &f->cache,
-                            .matched = config->strategy->counted > 0 ? matched : NULL,
+                            .matched = config->strategy->counter_bits > 0 ? matched : NULL,
                             .leaves = leaves};
   return f;
 }
 
-static uint64_t drop(struct forget *f, uint64_t n) {
-  return cache_drop(&f->cache, n);
+static uint64_t evict(struct forget *f, uint64_t n) {
+  return cache_evict(&f->cache, n);
 }
 
 static bool adopt(struct forget *f, uint64_t ref, uint64_t depth, uint32_t entry,
@@ -161,24 +162,24 @@ static bool adopt(struct forget *f, uint64_t ref, uint64_t depth, uint32_t entry
   return candidates_add(f->cache.candidates, rank, ref);
 }
 
-static bool pass(struct forget *f, struct sink *sink) {
-  return candidates_pass(f->cache.candidates, sink);
+static bool serialize(struct forget *f, struct sink *sink) {
+  return candidates_serialize(f->cache.candidates, sink);
 }
 
 static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {
   (void)shape;
-  return options->forget.strategy->counted;
+  return options->forget.strategy->counter_bits;
 }
 
 const struct forget_kind forget_cache = {
     .name = "cache",
     .summary = "state caching: when memory is needed, evict expanded states with no unexpanded "
                "descendants",
-    .traits = FORGET_ADOPTS | FORGET_DROPS,
+    .traits = FORGET_ADOPTS | FORGET_EVICTS,
     .bits = bits,
-    .open = open_it,
-    .close = close_it,
+    .open = open_method,
+    .close = close_method,
     .adopt = adopt,
-    .drop = drop,
-    .pass = pass,
+    .drop = evict,
+    .pass = serialize,
 };

@@ -19,11 +19,11 @@ void cache_end(struct cache *);
 
 /* For tdtree_hooks.leaves: makes a node's state a candidate for eviction, unless it is
  * persistent or already deleted. False if memory ran out. */
-bool cache_take_over(struct cache *, uint32_t node);
+bool cache_add_candidate(struct cache *, uint32_t node);
 /* For tdtree_hooks.matched, if the strategy counts: an event led to this stored state. */
 void cache_count(struct cache *, uint64_t ref);
 /* Evicts up to n candidates, lowest rank first, and returns how many. */
-uint64_t cache_drop(struct cache *, uint64_t n);
+uint64_t cache_evict(struct cache *, uint64_t n);
 /* Removes a state from the store. False if it stays because memory ran out. */
 bool cache_forget(struct cache *, uint64_t ref);
 

@@ -15,7 +15,7 @@
 
 struct queue {
   uint8_t **block; /* a ring of `capacity` pointers, in use from `first` on */
-  uint64_t first, room;
+  uint64_t first, capacity;
   uint64_t from, n; /* position of the first ref in the first block; number of refs */
 };
 
@@ -56,8 +56,9 @@ void candidates_close(struct candidates *c) {
     struct queue *q = &c->queue[r];
     uint64_t blocks = q->n == 0 ? 0 : (q->from + q->n + BLOCK - 1) / BLOCK;
     for (uint64_t i = 0; i < blocks; i++)
-      budget_free(c->budget, BUDGET_STORE, q->block[(q->first + i) % q->room], block_bytes(c));
-    budget_free(c->budget, BUDGET_STORE, q->block, q->room * sizeof *q->block);
+      budget_free(c->budget, BUDGET_STORE, q->block[(q->first + i) % q->capacity],
+                  block_bytes(c));
+    budget_free(c->budget, BUDGET_STORE, q->block, q->capacity * sizeof *q->block);
   }
   budget_free(c->budget, BUDGET_STORE, c->spare, block_bytes(c));
   budget_free(c->budget, BUDGET_STORE, c, sizeof *c);
@@ -66,16 +67,16 @@ void candidates_close(struct candidates *c) {
 /* Appends a block to a queue whose last one is full. */
 static bool extend(struct candidates *c, struct queue *q) {
   uint64_t blocks = (q->from + q->n) / BLOCK;
-  if (blocks == q->room) {
-    uint64_t room = q->room == 0 ? 4 : 2 * q->room;
-    uint8_t **ring = budget_alloc(c->budget, BUDGET_STORE, room * sizeof *ring);
+  if (blocks == q->capacity) {
+    uint64_t capacity = q->capacity == 0 ? 4 : 2 * q->capacity;
+    uint8_t **ring = budget_alloc(c->budget, BUDGET_STORE, capacity * sizeof *ring);
     if (ring == NULL)
       return false;
     for (uint64_t i = 0; i < blocks; i++)
-      ring[i] = q->block[(q->first + i) % q->room];
-    budget_free(c->budget, BUDGET_STORE, q->block, q->room * sizeof *ring);
+      ring[i] = q->block[(q->first + i) % q->capacity];
+    budget_free(c->budget, BUDGET_STORE, q->block, q->capacity * sizeof *ring);
     q->block = ring;
-    q->room = room;
+    q->capacity = capacity;
     q->first = 0;
   }
   uint8_t *block = c->spare;
@@ -83,20 +84,20 @@ static bool extend(struct candidates *c, struct queue *q) {
   if (block == NULL)
     block = budget_alloc(c->budget, BUDGET_STORE, block_bytes(c));
   if (block != NULL)
-    q->block[(q->first + blocks) % q->room] = block;
+    q->block[(q->first + blocks) % q->capacity] = block;
   return block != NULL;
 }
 
-static uint8_t *place(const struct candidates *c, const struct queue *q, uint64_t i) {
+static uint8_t *ref_at(const struct candidates *c, const struct queue *q, uint64_t i) {
   uint64_t at = q->from + i;
-  return q->block[(q->first + at / BLOCK) % q->room] + at % BLOCK * c->bytes;
+  return q->block[(q->first + at / BLOCK) % q->capacity] + at % BLOCK * c->bytes;
 }
 
 bool candidates_add(struct candidates *c, uint32_t rank, uint64_t ref) {
   struct queue *q = &c->queue[rank];
   if ((q->from + q->n) % BLOCK == 0 && !extend(c, q))
     return false;
-  memcpy(place(c, q, q->n), &ref, c->bytes);
+  memcpy(ref_at(c, q, q->n), &ref, c->bytes);
   q->n++;
   c->n++;
   c->any[rank / 64] |= UINT64_C(1) << (rank % 64);
@@ -107,7 +108,7 @@ static void take_first(struct candidates *c, struct queue *q) {
   q->n--;
   if (++q->from == BLOCK) {
     free_block(c, q->block[q->first]);
-    q->first = (q->first + 1) % q->room;
+    q->first = (q->first + 1) % q->capacity;
     q->from = 0;
   }
 }
@@ -115,7 +116,7 @@ static void take_first(struct candidates *c, struct queue *q) {
 static void take_last(struct candidates *c, struct queue *q) {
   q->n--;
   if ((q->from + q->n) % BLOCK == 0)
-    free_block(c, q->block[(q->first + (q->from + q->n) / BLOCK) % q->room]);
+    free_block(c, q->block[(q->first + (q->from + q->n) / BLOCK) % q->capacity]);
 }
 
 bool candidates_take(struct candidates *c, enum candidates_pick pick, uint32_t *rank,
@@ -130,11 +131,11 @@ bool candidates_take(struct candidates *c, enum candidates_pick pick, uint32_t *
   uint64_t i = pick == CANDIDATES_OLDEST     ? 0
                : pick == CANDIDATES_YOUNGEST ? q->n - 1
                                              : bits_next_random(&c->random) % q->n;
-  uint8_t *at = place(c, q, i);
+  uint8_t *at = ref_at(c, q, i);
   *ref = 0;
   memcpy(ref, at, c->bytes);
   if (pick == CANDIDATES_RANDOM)
-    memmove(at, place(c, q, q->n - 1), c->bytes);
+    memmove(at, ref_at(c, q, q->n - 1), c->bytes);
   if (pick == CANDIDATES_OLDEST)
     take_first(c, q);
   else
@@ -153,31 +154,31 @@ uint64_t candidates_count(const struct candidates *c) {
   return c->n;
 }
 
-static bool take_rank(struct candidates *c, uint32_t rank, struct sink *sink) {
+static bool load_rank(struct candidates *c, uint32_t rank, struct sink *sink) {
   uint64_t ref = 0;
-  for (uint64_t left = sink_take_number(sink); left > 0 && sink_is_fine(sink); left--) {
+  for (uint64_t left = sink_take_number(sink); left > 0 && sink_is_ok(sink); left--) {
     sink_take(sink, &ref, c->bytes);
     if (!candidates_add(c, rank, ref))
       return false;
   }
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }
 
 /* Saves each rank's refs in order. Block boundaries need not be the same after loading. */
-bool candidates_pass(struct candidates *c, struct sink *sink) {
+bool candidates_serialize(struct candidates *c, struct sink *sink) {
   sink_section(sink, "candidates");
-  sink_same(sink, c->bytes, "has names of another size");
+  sink_expect(sink, c->bytes, "has names of another size");
   sink_pass(sink, &c->random, sizeof c->random);
   for (uint32_t rank = 0; rank < CANDIDATES_RANKS; rank++) {
     const struct queue *q = &c->queue[rank];
-    if (sink_is_read(sink)) {
-      if (!take_rank(c, rank, sink))
+    if (sink_is_reading(sink)) {
+      if (!load_rank(c, rank, sink))
         return false;
       continue;
     }
     sink_put_number(sink, q->n);
     for (uint64_t i = 0; i < q->n; i++)
-      sink_put(sink, place(c, q, i), c->bytes);
+      sink_put(sink, ref_at(c, q, i), c->bytes);
   }
   return true;
 }

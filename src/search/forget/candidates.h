@@ -28,6 +28,6 @@ uint64_t candidates_count(const struct candidates *);
 
 /* Saves the candidates, or loads them into a set that was just opened. False if memory ran out
  * or the file was refused. */
-bool candidates_pass(struct candidates *, struct sink *);
+bool candidates_serialize(struct candidates *, struct sink *);
 
 #endif

@@ -13,13 +13,18 @@
 #include "base/budget.h"
 #include "base/sink.h"
 
-enum { COUNTERS_LEAST = 8, COUNTERS_MOST = 36, COUNTERS_USUAL = 24, COUNTERS_FULL = 255 };
+enum {
+  COUNTERS_MIN_BITS = 8,
+  COUNTERS_MAX_BITS = 36,
+  COUNTERS_DEFAULT_BITS = 24,
+  COUNTERS_SATURATED = 255
+};
 
 /* Statistics of the first search, which did the counting. */
 struct counters_cost {
   uint64_t visited, events;
   double seconds;
-  bool is_whole; /* it explored the whole state space */
+  bool is_complete; /* it explored the whole state space */
 };
 
 struct counters {
@@ -43,28 +48,28 @@ static inline uint8_t *counters_of(const struct counters *c, uint64_t hash) {
 }
 
 /* Counts an incoming event. */
-static inline void counters_count(const struct counters *c, uint64_t hash) {
+static inline void counters_increment(const struct counters *c, uint64_t hash) {
   uint8_t *at = counters_of(c, hash);
-  *at = (uint8_t)(*at + (*at < COUNTERS_FULL));
+  *at = (uint8_t)(*at + (*at < COUNTERS_SATURATED));
 }
 
 /* Subtracts an incoming event. If the counter was zero, saturates it and returns false. */
-static inline bool counters_use(const struct counters *c, uint64_t hash) {
+static inline bool counters_decrement(const struct counters *c, uint64_t hash) {
   uint8_t *at = counters_of(c, hash);
   if (*at == 0) {
-    *at = COUNTERS_FULL;
+    *at = COUNTERS_SATURATED;
     return false;
   }
-  *at = (uint8_t)(*at - (*at < COUNTERS_FULL));
+  *at = (uint8_t)(*at - (*at < COUNTERS_SATURATED));
   return true;
 }
 
-static inline bool counters_are_used_up(const struct counters *c, uint64_t hash) {
+static inline bool counters_is_zero(const struct counters *c, uint64_t hash) {
   return *counters_of(c, hash) == 0;
 }
 
 /* Saves the counters, or loads them into ones that were just opened. Loading restores the saved
  * size, even if the budget has changed. False if memory ran out or the file was refused. */
-bool counters_pass(struct counters *, struct sink *);
+bool counters_serialize(struct counters *, struct sink *);
 
 #endif

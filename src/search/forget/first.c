@@ -13,7 +13,7 @@
 #define FIRST_STORE "compact"
 
 /* The second search gets at least this much time, because 0 would mean no limit. */
-static const double LEAST_SECONDS = 0.001;
+static const double MIN_SECONDS = 0.001;
 
 bool first_is_needed(const struct search_options *options) {
   const struct forget_kind *kind = options->forget.kind;
@@ -26,7 +26,7 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   const struct counters *counters = context;
   for (uint32_t i = from; i < to; i++)
     if (put || rows->answer[i] == STORE_OLD)
-      counters_count(counters, rows->hash[i]);
+      counters_increment(counters, rows->hash[i]);
   return to;
 }
 
@@ -47,14 +47,15 @@ struct search_options first_options(const struct search_options *options) {
   return first;
 }
 
-bool first_is_whole(const struct search_options *options, const struct search_result *result) {
+bool first_is_complete(const struct search_options *options,
+                       const struct search_result *result) {
   return result->limit == SEARCH_NO_LIMIT &&
          (result->error.kind == SEARCH_NO_ERROR || options->keep_going);
 }
 
 bool first_begin(struct first *first, const struct search_options *options,
                  struct budget *budget) {
-  first->watch = (struct watch){.hears = WATCH_ANSWERED | WATCH_LOOKED,
+  first->watch = (struct watch){.events = WATCH_ANSWERED | WATCH_LOOKED_UP,
                                 .context = &first->counters,
                                 .answered = answered};
   first->second = *options;
@@ -70,23 +71,23 @@ bool first_begin(struct first *first, const struct search_options *options,
 /* True if the time limit or the user ended the first search. The second then writes no
  * checkpoints, because a run resumed with such counters would differ from an uninterrupted
  * one. */
-static bool is_cut(const struct search_result *result) {
+static bool was_interrupted(const struct search_result *result) {
   return result->limit == SEARCH_TIME || result->limit == SEARCH_INTERRUPTED;
 }
 
 void first_done(struct first *first, const struct search_result *result) {
-  const struct search_figures *figures = &result->figures;
+  const struct search_stats *stats = &result->stats;
   double *seconds = &first->second.limit.seconds;
   first->counters.cost =
-      (struct counters_cost){.visited = figures->visited,
-                             .events = figures->events,
-                             .seconds = figures->seconds,
-                             .is_whole = first_is_whole(&first->options, result)};
-  if (is_cut(result))
+      (struct counters_cost){.visited = stats->visited,
+                             .events = stats->events,
+                             .seconds = stats->seconds,
+                             .is_complete = first_is_complete(&first->options, result)};
+  if (was_interrupted(result))
     first->second.checkpoint = (struct search_checkpoint_options){0};
   if (*seconds > 0)
-    *seconds = *seconds > figures->seconds + LEAST_SECONDS ? *seconds - figures->seconds
-                                                           : LEAST_SECONDS;
+    *seconds =
+        *seconds > stats->seconds + MIN_SECONDS ? *seconds - stats->seconds : MIN_SECONDS;
 }
 
 void first_end(struct first *first) {

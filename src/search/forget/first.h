@@ -28,6 +28,6 @@ void first_end(struct first *);
  * time limit, or all of it if checkpoints are written. */
 struct search_options first_options(const struct search_options *);
 /* True if neither a limit nor an error ended such a search. */
-bool first_is_whole(const struct search_options *, const struct search_result *);
+bool first_is_complete(const struct search_options *, const struct search_result *);
 
 #endif

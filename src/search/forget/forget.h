@@ -42,7 +42,7 @@ struct forget_config {
   /* for FORGET_ONCE; *frontier is set once the order is open */
   const struct frontier_kind *order;
   struct frontier *const *frontier;
-  struct search_figures *figures; /* the worker's; deleting a state decrements `stored` */
+  struct search_stats *stats;     /* the worker's; deleting a state decrements `stored` */
   int32_t (*tick)(void *context); /* for the method's own batches */
   void *context;
 };
@@ -50,12 +50,12 @@ struct forget_config {
 struct forget;
 struct frontier;
 
-enum forget_resumed { FORGET_DONE, FORGET_MORE, FORGET_SPENT };
+enum forget_resumed { FORGET_DONE, FORGET_MORE, FORGET_NO_MEMORY };
 
 enum forget_traits {
   FORGET_CLASSES = 1,  /* explores one class of equal progress at a time */
   FORGET_ADOPTS = 2,   /* the tree may be built in mid-search */
-  FORGET_DROPS = 4,    /* evicts states when space is needed */
+  FORGET_EVICTS = 4,   /* evicts states when space is needed */
   FORGET_ONCE = 8,     /* deletes states after their last incoming event */
   FORGET_COUNTS = 16,  /* a first search counts the incoming events (first.h) */
   FORGET_BACKWARD = 32 /* the model counts them by computing predecessors */
@@ -68,7 +68,7 @@ struct forget_kind {
   unsigned traits;
   /* With FORGET_ONCE: the name and description of an optional number after "name:", which
    * ranges from `least` to `most`. NULL if there is none. */
-  const char *argument, *argument_means;
+  const char *argument, *argument_help;
   uint32_t least, most;
   /* The bits per state that the store must keep for the method. */
   uint32_t (*bits)(const struct ts_shape *, const struct search_options *);
@@ -111,7 +111,7 @@ struct forget_kind {
   /* With FORGET_COUNTS: rows with these hashes will be answered soon. */
   void (*prefetch)(const struct forget *, const uint64_t *hash, uint32_t n);
   /* With FORGET_CLASSES, FORGET_COUNTS or FORGET_BACKWARD: updates the method's statistics. */
-  void (*report)(const struct forget *, struct search_figures *);
+  void (*report)(const struct forget *, struct search_stats *);
 };
 
 /* All methods, NULL-terminated. */

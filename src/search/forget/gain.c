@@ -21,8 +21,8 @@
 
 #include "base/bits.h"
 
-enum { GOES = 2, COMES = 1 };
-enum { AROUND = 128 };
+enum { PER_DELETED = 2, PER_NEW = 1 };
+enum { NEIGHBOUR_ROWS = 128 };
 
 static bool open_rows(struct rows *rows, const struct forget_config *config, uint32_t n) {
   if (!rows_open(rows, config->shape, config->budget, n))
@@ -35,15 +35,15 @@ static bool open_rows(struct rows *rows, const struct forget_config *config, uin
 bool gain_begin(struct gain *g, const struct once *once, uint64_t full) {
   const struct forget_config *config = &once->config;
   *g = (struct gain){.once = once, .full = full};
-  return open_rows(&g->after, config, rows_events(config->shape)) &&
-         open_rows(&g->around, config, AROUND);
+  return open_rows(&g->successors, config, rows_max_events(config->shape)) &&
+         open_rows(&g->neighbours, config, NEIGHBOUR_ROWS);
 }
 
 void gain_end(struct gain *g) {
-  if (g->after.bytes > 0)
-    rows_close(&g->after, g->once->config.budget);
-  if (g->around.bytes > 0)
-    rows_close(&g->around, g->once->config.budget);
+  if (g->successors.bytes > 0)
+    rows_close(&g->successors, g->once->config.budget);
+  if (g->neighbours.bytes > 0)
+    rows_close(&g->neighbours, g->once->config.budget);
 }
 
 static uint64_t counter_of(const struct gain *g, uint64_t bits) {
@@ -87,7 +87,7 @@ static void find(const struct gain *g, struct rows *rows, int32_t left) {
  * already includes it. */
 static void credit(struct gain *g, const uint8_t *row, uint32_t length, int32_t more) {
   const struct ts *ts = g->once->config.ts;
-  struct rows *rows = &g->around;
+  struct rows *rows = &g->neighbours;
   struct ts_event cursor = {0, 0};
   if (ts_code(ts)->predecessors == NULL)
     return;
@@ -103,35 +103,35 @@ static void credit(struct gain *g, const uint8_t *row, uint32_t length, int32_t 
 }
 
 /* The part of a state's gain that comes from its successors. */
-static int32_t look_ahead(struct gain *g, const uint8_t *row, uint32_t length) {
+static int32_t successor_gain(struct gain *g, const uint8_t *row, uint32_t length) {
   const struct ts *ts = g->once->config.ts;
-  struct rows *rows = &g->around;
+  struct rows *rows = &g->neighbours;
   struct ts_event cursor = {0, 0};
   int32_t gain = 0;
   rows->batch.n = 0;
   find(g, rows, ts_code(ts)->successors(ts, row, length, &cursor, NULL, &rows->batch));
   for (uint32_t i = 0; i < rows->batch.n; i++)
     if (rows->answer[i] != STORE_OLD)
-      gain -= COMES;
+      gain -= PER_NEW;
     else if (waits_for_one(g, once_bits(g->once, rows->ref[i])))
-      gain += GOES;
+      gain += PER_DELETED;
   return gain;
 }
 
 /* Updates the gains after a stored state was discovered or closed, or its counter fell. */
-static void changed(struct gain *g, uint64_t ref, const uint8_t *row, uint32_t length) {
+static void update_gains(struct gain *g, uint64_t ref, const uint8_t *row, uint32_t length) {
   const uint64_t bits = once_bits(g->once, ref), counter = counter_of(g, bits);
   if (waits_for_one(g, bits))
-    credit(g, row, length, GOES);
+    credit(g, row, length, PER_DELETED);
   if (bits & SHORTAGE_CLOSED)
     return;
   if (counter == 0)
-    add(g, bits, GOES);
+    add(g, bits, PER_DELETED);
   if (!is_new(g, bits))
     return;
   if (counter > 0 && counter < g->full)
-    credit(g, row, length, COMES);
-  add(g, bits, look_ahead(g, row, length));
+    credit(g, row, length, PER_NEW);
+  add(g, bits, successor_gain(g, row, length));
 }
 
 static bool is_repeated(const struct rows *rows, uint32_t i) {
@@ -146,20 +146,20 @@ static bool is_repeated(const struct rows *rows, uint32_t i) {
 void gain_closed(struct gain *g, uint64_t ref) {
   const struct forget_config *config = &g->once->config;
   const struct ts *ts = config->ts;
-  struct rows *rows = &g->after;
+  struct rows *rows = &g->successors;
   struct ts_event cursor = {0, 0};
   uint8_t *row = g->once->row;
   const uint32_t length = config->store_kind->get(config->work, ref, row);
   const uint64_t bits = once_bits(g->once, ref);
   once_set_bits(g->once, ref, bits | SHORTAGE_CLOSED);
   g->node = node_of(g, bits);
-  changed(g, ref, row, length);
+  update_gains(g, ref, row, length);
   for (int32_t left = 1; left == 1;) {
     rows->batch.n = 0;
     left = ts_code(ts)->successors(ts, row, length, &cursor, NULL, &rows->batch);
     find(g, rows, left);
     for (uint32_t i = 0; i < rows->batch.n; i++)
       if (rows->answer[i] == STORE_OLD && rows->ref[i] != ref && !is_repeated(rows, i))
-        changed(g, rows->ref[i], rows_at(rows, i), rows->batch.edge[i].length);
+        update_gains(g, rows->ref[i], rows_at(rows, i), rows->batch.edge[i].length);
   }
 }

@@ -7,10 +7,10 @@
 
 struct gain {
   const struct once *once;
-  uint64_t full;      /* mask of a state's counter; the bits above it hold its node */
-  uint32_t node;      /* of the state that was just closed */
-  struct rows after;  /* its successors */
-  struct rows around; /* the predecessors or successors of one of those */
+  uint64_t full;          /* mask of a state's counter; the bits above it hold its node */
+  uint32_t node;          /* of the state that was just closed */
+  struct rows successors; /* its successors */
+  struct rows neighbours; /* the predecessors or successors of one of those */
 };
 
 /* `once` must be initialised and must not move. False if the budget is exhausted. gain_end()

@@ -31,14 +31,14 @@ struct forget {
 
 enum { CLOSED = 1, BITS = 1 };
 
-static void close_it(struct forget *f) {
+static void close_method(struct forget *f) {
   struct budget *budget = f->once.config.budget;
   counters_close(&f->own);
   once_end(&f->once);
   budget_free(budget, BUDGET_STORE, f, sizeof *f);
 }
 
-static struct forget *open_it(const struct forget_config *config) {
+static struct forget *open_method(const struct forget_config *config) {
   struct forget *f = budget_alloc(config->budget, BUDGET_STORE, sizeof *f);
   if (f == NULL)
     return NULL;
@@ -48,15 +48,15 @@ static struct forget *open_it(const struct forget_config *config) {
     fine = counters_open(&f->own, config->parameter, config->budget) && fine;
   if (fine)
     return f;
-  close_it(f);
+  close_method(f);
   return NULL;
 }
 
-static void come(struct forget *f, const struct rows *rows, uint32_t i) {
+static void arrive(struct forget *f, const struct rows *rows, uint32_t i) {
   uint64_t hash = rows->hash[i];
-  bool counted = counters_use(f->counters, hash);
+  bool counted = counters_decrement(f->counters, hash);
   f->uncounted += !counted; /* even if stored: the saturated counter hides later ones */
-  if (rows->answer[i] == STORE_OLD && counted && counters_are_used_up(f->counters, hash) &&
+  if (rows->answer[i] == STORE_OLD && counted && counters_is_zero(f->counters, hash) &&
       (once_bits(&f->once, rows->ref[i]) & CLOSED))
     once_forget(&f->once, rows->ref[i], hash);
 }
@@ -64,20 +64,20 @@ static void come(struct forget *f, const struct rows *rows, uint32_t i) {
 static void answered(struct forget *f, const struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     if (rows->ref[i] != STORE_NONE)
-      come(f, rows, i);
+      arrive(f, rows, i);
 }
 
-static void met(struct forget *f, struct rows *rows, uint32_t from, uint32_t to) {
+static void matched(struct forget *f, struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_OLD) {
-      come(f, rows, i);
+      arrive(f, rows, i);
       rows->ref[i] = STORE_NONE;
     }
 }
 
 static void closed(struct forget *f, uint64_t ref, const uint8_t *row, uint32_t length) {
   uint64_t hash = once_hash(&f->once, ref, row, length);
-  if (counters_are_used_up(f->counters, hash))
+  if (counters_is_zero(f->counters, hash))
     once_forget(&f->once, ref, hash);
   else
     once_set_bits(&f->once, ref, CLOSED);
@@ -94,17 +94,17 @@ static uint32_t bits(const struct ts_shape *shape, const struct search_options *
   return BITS;
 }
 
-static bool pass(struct forget *f, struct sink *sink) {
+static bool serialize(struct forget *f, struct sink *sink) {
   sink_pass(sink, &f->uncounted, sizeof f->uncounted);
-  return counters_pass(f->counters, sink);
+  return counters_serialize(f->counters, sink);
 }
 
-static void report(const struct forget *f, struct search_figures *figures) {
+static void report(const struct forget *f, struct search_stats *stats) {
   const struct counters_cost *cost = &f->counters->cost;
-  figures->forgetting.uncounted = f->uncounted;
-  struct search_first *first = &figures->first;
+  stats->forgetting.uncounted = f->uncounted;
+  struct search_first *first = &stats->first;
   first->is_used = true;
-  first->is_whole = cost->is_whole;
+  first->is_complete = cost->is_complete;
   first->visited = cost->visited;
   first->events = cost->events;
   first->seconds = cost->seconds;
@@ -116,16 +116,16 @@ const struct forget_kind forget_in_degree = {
     .summary = "delete a state after its last incoming transition; a first search counts them",
     .traits = FORGET_ONCE | FORGET_COUNTS,
     .argument = "BITS",
-    .argument_means = "use 2^BITS one-byte counters",
-    .least = COUNTERS_LEAST,
-    .most = COUNTERS_MOST,
+    .argument_help = "use 2^BITS one-byte counters",
+    .least = COUNTERS_MIN_BITS,
+    .most = COUNTERS_MAX_BITS,
     .bits = bits,
-    .open = open_it,
-    .close = close_it,
+    .open = open_method,
+    .close = close_method,
     .answered = answered,
-    .met = met,
+    .met = matched,
     .closed = closed,
     .prefetch = prefetch,
-    .pass = pass,
+    .pass = serialize,
     .report = report,
 };

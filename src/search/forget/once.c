@@ -24,7 +24,7 @@ bool once_forget(const struct once *o, uint64_t ref, uint64_t hash) {
   const struct forget_config *config = &o->config;
   if (!config->store_kind->remove(config->work, ref, hash))
     return false;
-  config->figures->stored--;
-  config->figures->forgetting.states++;
+  config->stats->stored--;
+  config->stats->forgetting.states++;
   return true;
 }

@@ -28,7 +28,7 @@
 
 /* After PATIENCE states in a row that one action discovered had too many predecessors, they are
  * counted for only one in SAMPLE_PERIOD. Actions share table entries modulo ACTIONS. */
-enum { PATIENCE = 64, SELDOM = 64, ACTIONS = 1024 };
+enum { PATIENCE = 64, SAMPLE_PERIOD = 64, ACTIONS = 1024 };
 
 struct forget {
   struct once once;
@@ -38,21 +38,21 @@ struct forget {
   uint64_t full;     /* the value of a saturated counter */
   uint32_t shift;    /* of the node, above the counter */
   bool counted;      /* the order needs the gains of open states */
-  uint64_t n_full;   /* states with saturated counters */
-  uint8_t in_vain[ACTIONS]; /* overflows in a row; above PATIENCE, the states skipped since */
-  struct gain gain;         /* if counted */
+  uint64_t n_saturated;       /* states with saturated counters */
+  uint8_t overflows[ACTIONS]; /* overflows in a row; above PATIENCE, the states skipped since */
+  struct gain gain;           /* if counted */
 };
 
 enum { CLOSED = SHORTAGE_CLOSED, ONE = 1 << SHORTAGE_SHIFT, NODE_BITS = 32 };
-enum { USUAL_COUNTER = 7, LARGEST_COUNTER = 16 }; /* bits */
+enum { DEFAULT_COUNTER_BITS = 7, MAX_COUNTER_BITS = 16 }; /* bits */
 
 /* Wide enough that no true count saturates the counter. Being initial counts as an event. */
 static uint32_t counter_bits(const struct ts_shape *shape) {
-  uint64_t most = (uint64_t)shape->most_predecessors + shape->n_initial;
-  if (shape->most_predecessors == 0)
-    return USUAL_COUNTER;
+  uint64_t most = (uint64_t)shape->max_predecessors + shape->n_initial;
+  if (shape->max_predecessors == 0)
+    return DEFAULT_COUNTER_BITS;
   uint32_t bits = 64 - (uint32_t)__builtin_clzll(most + 1);
-  return bits < LARGEST_COUNTER ? bits : LARGEST_COUNTER;
+  return bits < MAX_COUNTER_BITS ? bits : MAX_COUNTER_BITS;
 }
 
 static bool is_counted(const struct frontier_kind *order) {
@@ -63,7 +63,7 @@ static size_t initial_bytes(const struct forget *f) {
   return f->once.config.shape->n_initial * sizeof *f->initial;
 }
 
-static void close_it(struct forget *f) {
+static void close_method(struct forget *f) {
   struct budget *budget = f->once.config.budget;
   if (f->initial != NULL)
     budget_free(budget, BUDGET_STORE, f->initial, initial_bytes(f));
@@ -89,7 +89,7 @@ static bool note_initial(struct forget *f) {
   return f->initial != NULL;
 }
 
-static struct forget *open_it(const struct forget_config *config) {
+static struct forget *open_method(const struct forget_config *config) {
   struct forget *f = budget_alloc(config->budget, BUDGET_STORE, sizeof *f);
   if (f == NULL)
     return NULL;
@@ -102,7 +102,7 @@ static struct forget *open_it(const struct forget_config *config) {
       (!f->counted || gain_begin(&f->gain, &f->once, f->full)) &&
       shortage_begin(&f->shortage, &f->once, f->full))
     return f;
-  close_it(f);
+  close_method(f);
   return NULL;
 }
 
@@ -112,20 +112,21 @@ static uint64_t counter_of(const struct forget *f, uint64_t bits) {
 
 /* The number of events into the new state in row i, or TS_NONE if unknown. Overflowing counts
  * take longest to compute, and mostly depend on the discovering action. */
-static uint64_t ask(struct forget *f, const struct rows *rows, uint32_t i) {
+static uint64_t count_predecessors(struct forget *f, const struct rows *rows, uint32_t i) {
   const struct ts_code *code = ts_code(f->ts);
   const struct ts_edge *edge = &rows->batch.edge[i];
-  uint8_t *in_vain = &f->in_vain[edge->event.action % ACTIONS];
-  if (code->n_predecessors == NULL || (*in_vain >= PATIENCE && ++*in_vain < PATIENCE + SELDOM))
+  uint8_t *overflows = &f->overflows[edge->event.action % ACTIONS];
+  if (code->n_predecessors == NULL ||
+      (*overflows >= PATIENCE && ++*overflows < PATIENCE + SAMPLE_PERIOD))
     return TS_NONE;
   const uint64_t n = code->n_predecessors(f->ts, rows_at(rows, i), edge->length);
-  *in_vain = n <= f->full ? 0 : *in_vain < PATIENCE ? (uint8_t)(*in_vain + 1) : PATIENCE;
+  *overflows = n <= f->full ? 0 : *overflows < PATIENCE ? (uint8_t)(*overflows + 1) : PATIENCE;
   return n;
 }
 
 /* The initial counter of the new state in row i, with its discovering event subtracted. */
-static uint64_t count(struct forget *f, const struct rows *rows, uint32_t i) {
-  uint64_t n = ask(f, rows, i);
+static uint64_t initial_counter(struct forget *f, const struct rows *rows, uint32_t i) {
+  uint64_t n = count_predecessors(f, rows, i);
   if (f->initial == NULL)
     n += rows->pred[i] == STORE_NONE;
   for (uint32_t k = 0; f->initial != NULL && k < f->once.config.shape->n_initial; k++)
@@ -134,23 +135,23 @@ static uint64_t count(struct forget *f, const struct rows *rows, uint32_t i) {
 }
 
 static void begin_counting(struct forget *f, const struct rows *rows, uint32_t i) {
-  const uint64_t counter = count(f, rows, i);
+  const uint64_t counter = initial_counter(f, rows, i);
   uint64_t bits = ONE * counter | shortage_bits(&f->shortage, rows->number[i]);
-  f->n_full += counter == f->full;
+  f->n_saturated += counter == f->full;
   if (f->counted && rows->number[i] != STORE_NONE)
     bits |= rows->number[i] << f->shift;
   once_set_bits(&f->once, rows->ref[i], bits);
 }
 
 /* Subtracts an event that arrived at a stored state, and deletes the state if it is done. */
-static void take_off(struct forget *f, uint64_t ref, uint64_t hash) {
+static void decrement(struct forget *f, uint64_t ref, uint64_t hash) {
   uint64_t bits = once_bits(&f->once, ref), counter = counter_of(f, bits);
   if (counter == f->full)
     return;
   if (counter == 0) {
-    f->n_full++;
+    f->n_saturated++;
     once_set_bits(&f->once, ref, bits | f->full * ONE);
-  } else if (counter == 1 && (bits & CLOSED) && !shortage_is_on(&f->shortage)) {
+  } else if (counter == 1 && (bits & CLOSED) && !shortage_is_caching(&f->shortage)) {
     once_forget(&f->once, ref, hash);
   } else {
     once_set_bits(&f->once, ref, bits - ONE);
@@ -162,16 +163,16 @@ static void answered(struct forget *f, const struct rows *rows, uint32_t from, u
     if (rows->answer[i] != STORE_OLD)
       begin_counting(f, rows, i);
     else if (rows->ref[i] != STORE_NONE)
-      take_off(f, rows->ref[i], rows->hash[i]);
+      decrement(f, rows->ref[i], rows->hash[i]);
   }
 }
 
 /* A state that an earlier row of this batch inserted has no counter yet, so its events are left
  * for answered(). */
-static void met(struct forget *f, struct rows *rows, uint32_t from, uint32_t to) {
+static void matched(struct forget *f, struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_OLD && (from == 0 || once_bits(&f->once, rows->ref[i]) != 0)) {
-      take_off(f, rows->ref[i], rows->hash[i]);
+      decrement(f, rows->ref[i], rows->hash[i]);
       rows->ref[i] = STORE_NONE;
     }
 }
@@ -180,17 +181,17 @@ static void closed(struct forget *f, uint64_t ref, const uint8_t *row, uint32_t 
   if (f->counted)
     gain_closed(&f->gain, ref);
   uint64_t bits = once_bits(&f->once, ref);
-  if (counter_of(f, bits) == 0 && !shortage_is_on(&f->shortage))
+  if (counter_of(f, bits) == 0 && !shortage_is_caching(&f->shortage))
     once_forget(&f->once, ref, once_hash(&f->once, ref, row, length));
   else
     once_set_bits(&f->once, ref, bits | CLOSED);
 }
 
-static void begun(struct forget *f, uint32_t node) {
+static void note_fired(struct forget *f, uint32_t node) {
   shortage_note_fired(&f->shortage, node);
 }
 
-static bool planted(struct forget *f, struct tdtree *tree) {
+static bool attach_tree(struct forget *f, struct tdtree *tree) {
   f->once.config.tree = tree;
   if (!shortage_begin(&f->shortage, &f->once, f->full))
     return false;
@@ -198,8 +199,8 @@ static bool planted(struct forget *f, struct tdtree *tree) {
   return true;
 }
 
-static uint64_t drop(struct forget *f, uint64_t n) {
-  return shortage_drop(&f->shortage, n);
+static uint64_t evict(struct forget *f, uint64_t n) {
+  return shortage_evict(&f->shortage, n);
 }
 
 static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {
@@ -207,31 +208,31 @@ static uint32_t bits(const struct ts_shape *shape, const struct search_options *
          (is_counted(options->order.kind) ? NODE_BITS : 0u);
 }
 
-static bool pass(struct forget *f, struct sink *sink) {
-  sink_pass(sink, &f->n_full, sizeof f->n_full);
-  sink_pass(sink, f->in_vain, sizeof f->in_vain);
-  return shortage_pass(&f->shortage, sink);
+static bool serialize(struct forget *f, struct sink *sink) {
+  sink_pass(sink, &f->n_saturated, sizeof f->n_saturated);
+  sink_pass(sink, f->overflows, sizeof f->overflows);
+  return shortage_serialize(&f->shortage, sink);
 }
 
-static void report(const struct forget *f, struct search_figures *figures) {
-  figures->forgetting.kept_known = true;
-  figures->forgetting.full = f->n_full;
+static void report(const struct forget *f, struct search_stats *stats) {
+  stats->forgetting.kept_known = true;
+  stats->forgetting.saturated = f->n_saturated;
 }
 
 const struct forget_kind forget_pseudo_root = {
     .name = "pseudo-root",
     .summary = "delete a state once all its predecessors are expanded; the model must support "
                "computing them",
-    .traits = FORGET_ONCE | FORGET_BACKWARD | FORGET_DROPS,
+    .traits = FORGET_ONCE | FORGET_BACKWARD | FORGET_EVICTS,
     .bits = bits,
-    .open = open_it,
-    .close = close_it,
+    .open = open_method,
+    .close = close_method,
     .answered = answered,
-    .met = met,
-    .begun = begun,
-    .planted = planted,
+    .met = matched,
+    .begun = note_fired,
+    .planted = attach_tree,
     .closed = closed,
-    .drop = drop,
-    .pass = pass,
+    .drop = evict,
+    .pass = serialize,
     .report = report,
 };

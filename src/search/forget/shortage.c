@@ -30,15 +30,15 @@
 #include "ts/hash.h"
 
 /* The search for an open state to drop gives up after this many failures in a row. */
-enum { LOOKS = 256 };
+enum { MAX_TRIES = 256 };
 
 static bool is_used(const struct shortage *s) {
   return s->once->config.tree != NULL;
 }
 
-bool shortage_begin(struct shortage *s, const struct once *once, uint64_t most) {
+bool shortage_begin(struct shortage *s, const struct once *once, uint64_t counter_mask) {
   const struct forget_config *config = &once->config;
-  *s = (struct shortage){.once = once, .most = most};
+  *s = (struct shortage){.once = once, .counter_mask = counter_mask};
   s->by_levels = (config->order->traits & FRONTIER_SHORTEST) != 0;
   if (!is_used(s))
     return true;
@@ -53,12 +53,12 @@ void shortage_end(struct shortage *s) {
   budget_free(budget, BUDGET_STORE, s->bits, STORE_DRAIN * sizeof *s->bits);
   if (s->rows.bytes > 0)
     rows_close(&s->rows, budget);
-  if (s->is_on)
+  if (s->is_caching)
     cache_end(&s->cache);
 }
 
 static uint64_t counter_of(const struct shortage *s, uint64_t bits) {
-  return bits >> SHORTAGE_SHIFT & s->most;
+  return bits >> SHORTAGE_SHIFT & s->counter_mask;
 }
 
 static bool forget(const struct shortage *s, uint64_t ref) {
@@ -101,7 +101,7 @@ static bool will_be_fired(const struct shortage *s, uint64_t bits) {
 }
 
 /* True if another state that will be fired has an event to this one. */
-static bool is_certain(struct shortage *s, uint64_t ref) {
+static bool is_certain_to_return(struct shortage *s, uint64_t ref) {
   const struct forget_config *config = &s->once->config;
   struct rows *rows = &s->rows;
   struct ts_event cursor = {0, 0};
@@ -120,13 +120,13 @@ static bool is_certain(struct shortage *s, uint64_t ref) {
   return false;
 }
 
-static bool may_go(struct shortage *s, const struct tdtree_node *at) {
+static bool may_drop(struct shortage *s, const struct tdtree_node *at) {
   uint64_t ref = at->ref;
   if (ref == STORE_NONE || (s->by_levels && at->depth <= s->level))
     return false;
   uint64_t bits = once_bits(s->once, ref);
   return (bits & (SHORTAGE_CLOSED | SHORTAGE_FIRED)) == 0 && counter_of(s, bits) > 0 &&
-         is_certain(s, ref);
+         is_certain_to_return(s, ref);
 }
 
 static uint64_t drop_open(struct shortage *s, uint64_t n) {
@@ -135,18 +135,18 @@ static uint64_t drop_open(struct shortage *s, uint64_t n) {
   uint64_t dropped = 0;
   if (ts_code(config->ts)->predecessors == NULL || config->reduces)
     return 0;
-  for (uint32_t looks = 0; looks < LOOKS && dropped < n; looks++) {
+  for (uint32_t tries = 0; tries < MAX_TRIES && dropped < n; tries++) {
     uint32_t node = tdtree_next_open(tree, &s->cursor);
     if (node == TDTREE_NONE)
       return dropped;
     struct tdtree_node *at = tdtree_at(tree, node);
-    if (!may_go(s, at) || !forget(s, at->ref))
+    if (!may_drop(s, at) || !forget(s, at->ref))
       continue;
     tdtree_unpin(tree, node);
     at->flags |= TDTREE_DROPPED;
-    config->figures->forgetting.dropped++;
+    config->stats->forgetting.dropped++;
     dropped++;
-    looks = 0;
+    tries = 0;
   }
   return dropped;
 }
@@ -157,29 +157,29 @@ static uint64_t drop_open(struct shortage *s, uint64_t n) {
  * already a candidate, or deleted. */
 static bool leaves(void *context, uint32_t node) {
   struct shortage *s = context;
-  return cache_take_over(&s->cache, node);
+  return cache_add_candidate(&s->cache, node);
 }
 
-static bool turn_on(struct shortage *s) {
+static bool start_caching(struct shortage *s) {
   const struct forget_config *config = &s->once->config;
   if (!cache_begin(&s->cache, config)) {
     cache_end(&s->cache);
     return false;
   }
-  s->is_on = true;
+  s->is_caching = true;
   config->tree->hooks = (struct tdtree_hooks){.context = s, .leaves = leaves};
-  config->figures->forgetting.caches = true;
+  config->stats->forgetting.caches = true;
   return true;
 }
 
 /* Falls back to state caching. Closed states become candidates, as many as a quarter of the
  * free memory can list; the tree needs the rest. */
-static bool gather(struct shortage *s) {
+static bool gather_candidates(struct shortage *s) {
   const struct forget_config *config = &s->once->config;
   const struct strategy_facts facts = {0}; /* their attributes were not kept */
   const uint32_t rank = strategy_rank(config->strategy, &facts);
   uint64_t cursor = 0;
-  if (!turn_on(s))
+  if (!start_caching(s))
     return false;
   const uint64_t used = budget_used_all(config->budget);
   const uint64_t most = used + (budget_limit(config->budget) - used) / 4;
@@ -193,27 +193,27 @@ static bool gather(struct shortage *s) {
   return true;
 }
 
-uint64_t shortage_drop(struct shortage *s, uint64_t n) {
+uint64_t shortage_evict(struct shortage *s, uint64_t n) {
   uint64_t dropped = 0;
   if (!is_used(s))
     return 0;
-  if (!s->is_on) {
+  if (!s->is_caching) {
     dropped = drop_open(s, n);
-    if (dropped > 0 || !gather(s))
+    if (dropped > 0 || !gather_candidates(s))
       return dropped;
   }
-  dropped = cache_drop(&s->cache, n);
+  dropped = cache_evict(&s->cache, n);
   return dropped > 0 ? dropped : drop_open(s, n);
 }
 
-bool shortage_pass(struct shortage *s, struct sink *sink) {
-  bool on = s->is_on;
+bool shortage_serialize(struct shortage *s, struct sink *sink) {
+  bool on = s->is_caching;
   sink_pass(sink, &on, sizeof on);
   sink_pass(sink, &s->level, sizeof s->level);
   sink_pass(sink, &s->cursor, sizeof s->cursor);
-  if (!on || !sink_is_fine(sink))
-    return sink_is_fine(sink);
-  if (!is_used(s) || (!s->is_on && !turn_on(s)))
+  if (!on || !sink_is_ok(sink))
+    return sink_is_ok(sink);
+  if (!is_used(s) || (!s->is_caching && !start_caching(s)))
     return false;
-  return candidates_pass(s->cache.candidates, sink);
+  return candidates_serialize(s->cache.candidates, sink);
 }

@@ -16,24 +16,24 @@ enum shortage_bits {
 
 struct shortage {
   const struct once *once;
-  uint64_t most; /* mask of a state's counter */
+  uint64_t counter_mask; /* mask of a state's counter */
   struct rows rows;
   uint64_t *bits;
   uint32_t cursor; /* for tdtree_next_open() */
   bool by_levels;  /* the order is breadth-first, so depths must be preserved */
   uint64_t level;  /* depth of the state that was fired last */
-  bool is_on;      /* it has fallen back to state caching */
+  bool is_caching; /* it has fallen back to state caching */
   struct cache cache;
 };
 
 /* `once` must be initialised and must not move. False if the budget is exhausted;
  * shortage_end() works even then. Without a tree, the module does nothing. */
-bool shortage_begin(struct shortage *, const struct once *once, uint64_t most);
+bool shortage_begin(struct shortage *, const struct once *once, uint64_t counter_mask);
 void shortage_end(struct shortage *);
 
 /* True after the fallback to state caching. From then on, only this module deletes states. */
-static inline bool shortage_is_on(const struct shortage *s) {
-  return s->is_on;
+static inline bool shortage_is_caching(const struct shortage *s) {
+  return s->is_caching;
 }
 
 /* The initial bits of a state that was just stored. `node` may be STORE_NONE. */
@@ -44,9 +44,9 @@ void shortage_note_open(struct shortage *);
 void shortage_note_fired(struct shortage *, uint32_t node);
 
 /* Evicts up to n states and returns how many. */
-uint64_t shortage_drop(struct shortage *, uint64_t n);
+uint64_t shortage_evict(struct shortage *, uint64_t n);
 
 /* Saves or loads the module's data. False if memory ran out or the file was refused. */
-bool shortage_pass(struct shortage *, struct sink *);
+bool shortage_serialize(struct shortage *, struct sink *);
 
 #endif

@@ -23,7 +23,7 @@ enum { RANK_BITS = 12, COUNTER_BITS = 4, STEP_BITS = 8 };
 
 static const struct {
   const char *name;
-  enum strategy_what what;
+  enum strategy_criterion what;
   bool reversed;
   uint32_t bits;
 } names[] = {
@@ -37,7 +37,7 @@ static const struct {
     {"share", STRATEGY_SHARE, false, 1},
 };
 
-uint32_t strategy_step(uint64_t number) {
+uint32_t strategy_quantize(uint64_t number) {
   if (number < 16)
     return (uint32_t)number;
   uint32_t log = 63u - (uint32_t)__builtin_clzll(number);
@@ -74,18 +74,18 @@ static bool parse_share(struct strategy *s, const char *text, const char *end) {
 
 /* Sets the tie-break within a rank. False if one was already given. */
 static bool set_pick(struct strategy *s, enum candidates_pick pick) {
-  if (s->picks)
+  if (s->has_pick)
     return false;
-  s->picks = true;
+  s->has_pick = true;
   s->pick = pick;
   return true;
 }
 
 /* True if the criterion is already in use. in-degree and frequency share a counter, so they
  * exclude each other. */
-static bool is_asked(const struct strategy *s, enum strategy_what what) {
-  uint32_t counted = 1u << STRATEGY_IN_DEGREE | 1u << STRATEGY_FREQUENCY, own = 1u << what;
-  return s->asks & (own & counted ? counted : own);
+static bool is_used(const struct strategy *s, enum strategy_criterion criterion) {
+  uint32_t counted = 1u << STRATEGY_IN_DEGREE | 1u << STRATEGY_FREQUENCY, own = 1u << criterion;
+  return s->criteria & (own & counted ? counted : own);
 }
 
 static bool parse_part(struct strategy *s, const char *text, const char *end) {
@@ -102,18 +102,18 @@ static bool parse_part(struct strategy *s, const char *text, const char *end) {
     if (strlen(names[i].name) != length || memcmp(names[i].name, text, length) != 0)
       continue;
     bool strata = names[i].what == STRATEGY_STRATIFIED, share = names[i].what == STRATEGY_SHARE;
-    if (is_asked(s, names[i].what))
+    if (is_used(s, names[i].what))
       return false;
     if (strata  ? !parse_strata(s, text + length, end)
         : share ? !parse_share(s, text + length, end)
                 : text + length != end)
       return false;
-    s->part[s->n++] = (struct strategy_part){.what = names[i].what,
+    s->part[s->n++] = (struct strategy_part){.criterion = names[i].what,
                                              .reversed = reversed != names[i].reversed,
                                              .bits = names[i].bits};
     if (names[i].what == STRATEGY_IN_DEGREE || names[i].what == STRATEGY_FREQUENCY)
-      s->counted = COUNTER_BITS;
-    s->asks |= 1u << names[i].what;
+      s->counter_bits = COUNTER_BITS;
+    s->criteria |= 1u << names[i].what;
     s->from_closing |= names[i].what == STRATEGY_FREQUENCY;
     return true;
   }
@@ -158,20 +158,20 @@ static uint32_t fit(const struct strategy_part *part, uint32_t value, uint32_t w
   return (part->reversed ? most - value : value) << part->shift;
 }
 
-static uint32_t small(uint32_t number) {
+static uint32_t clamp_count(uint32_t number) {
   return number > 15 ? 15 : number;
 }
 
 static uint32_t part_rank(const struct strategy *s, const struct strategy_part *part,
                           const struct strategy_facts *facts) {
-  switch (part->what) {
+  switch (part->criterion) {
   case STRATEGY_IN_DEGREE:
   case STRATEGY_FREQUENCY:
-    return fit(part, small(facts->count), COUNTER_BITS);
+    return fit(part, clamp_count(facts->count), COUNTER_BITS);
   case STRATEGY_OUT_DEGREE:
-    return fit(part, small(facts->out_degree), COUNTER_BITS);
+    return fit(part, clamp_count(facts->out_degree), COUNTER_BITS);
   case STRATEGY_NEAR:
-    return fit(part, strategy_step(facts->depth), STEP_BITS);
+    return fit(part, strategy_quantize(facts->depth), STEP_BITS);
   case STRATEGY_ENTRY:
     return fit(part, facts->entry, STEP_BITS);
   case STRATEGY_STRATIFIED:
@@ -192,17 +192,17 @@ uint32_t strategy_rank(const struct strategy *s, const struct strategy_facts *fa
 void strategy_count(const struct strategy *s, const struct store_kind *kind,
                     struct store_work *work, uint64_t ref) {
   uint64_t count = kind->bits(work, ref);
-  if (count + 1 < UINT64_C(1) << s->counted)
+  if (count + 1 < UINT64_C(1) << s->counter_bits)
     kind->set_bits(work, ref, count + 1);
 }
 
 uint32_t strategy_recount(const struct strategy *s, uint32_t rank, uint32_t count) {
   for (uint32_t i = 0; i < s->n; i++) {
     const struct strategy_part *part = &s->part[i];
-    if (part->what != STRATEGY_IN_DEGREE && part->what != STRATEGY_FREQUENCY)
+    if (part->criterion != STRATEGY_IN_DEGREE && part->criterion != STRATEGY_FREQUENCY)
       continue;
     rank &= ~(((1u << part->bits) - 1) << part->shift);
-    rank |= fit(part, small(count), COUNTER_BITS);
+    rank |= fit(part, clamp_count(count), COUNTER_BITS);
   }
   return rank;
 }

@@ -25,7 +25,7 @@
 
 #include <stddef.h>
 
-enum strategy_what {
+enum strategy_criterion {
   STRATEGY_IN_DEGREE,
   STRATEGY_FREQUENCY,
   STRATEGY_OUT_DEGREE,
@@ -36,7 +36,7 @@ enum strategy_what {
 };
 
 struct strategy_part {
-  enum strategy_what what;
+  enum strategy_criterion criterion;
   bool reversed;
   uint32_t shift, bits; /* its field in the rank */
 };
@@ -44,14 +44,14 @@ struct strategy_part {
 struct strategy {
   uint32_t n;
   struct strategy_part part[4];
-  uint32_t share;   /* the N of share/N; 0 if shares are not used */
-  uint32_t asks;    /* bit set of the criteria in use */
-  uint32_t period;  /* of the strata */
-  uint64_t offsets; /* bit o: keep states whose depth modulo period is o */
+  uint32_t share;    /* the N of share/N; 0 if shares are not used */
+  uint32_t criteria; /* bit set of the criteria in use */
+  uint32_t period;   /* of the strata */
+  uint64_t offsets;  /* bit o: keep states whose depth modulo period is o */
   enum candidates_pick pick;
-  bool picks;        /* `pick` was given explicitly */
-  uint32_t counted;  /* bits of the counter kept with each state, or 0 */
-  bool from_closing; /* the counter restarts when a state becomes a candidate */
+  bool has_pick;         /* `pick` was given explicitly */
+  uint32_t counter_bits; /* bits of the counter kept with each state, or 0 */
+  bool from_closing;     /* the counter restarts when a state becomes a candidate */
 };
 
 /* The attributes of a state that leaves the tree. */
@@ -79,6 +79,6 @@ void strategy_count(const struct strategy *, const struct store_kind *, struct s
 uint32_t strategy_recount(const struct strategy *, uint32_t rank, uint32_t count);
 
 /* Maps a number to 8 bits, on a roughly logarithmic scale. */
-uint32_t strategy_step(uint64_t number);
+uint32_t strategy_quantize(uint64_t number);
 
 #endif

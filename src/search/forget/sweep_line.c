@@ -26,25 +26,25 @@
 
 struct forget {
   struct cache cache;
-  struct heap later;       /* open nodes of higher classes */
-  struct node_list roots;  /* persistent states of the next round */
-  struct node_list closed; /* closed nodes of this class that are still in the tree */
-  struct segments place;   /* [node]: its index in `closed` */
-  uint64_t now;            /* progress of the current class */
-  uint64_t members;        /* states of the class in memory */
+  struct heap later;        /* open nodes of higher classes */
+  struct node_list roots;   /* persistent states of the next round */
+  struct node_list closed;  /* closed nodes of this class that are still in the tree */
+  struct segments position; /* [node]: its index in `closed` */
+  uint64_t now;             /* progress of the current class */
+  uint64_t members;         /* states of the class in memory */
   uint64_t persistent, widest, rounds;
   bool began;
 };
 
-static uint32_t *place_of(struct forget *f, uint32_t node) {
-  return (uint32_t *)(void *)segments_at(&f->place, node);
+static uint32_t *position_of(struct forget *f, uint32_t node) {
+  return (uint32_t *)(void *)segments_at(&f->position, node);
 }
 
 static bool closed(void *context, uint32_t node) {
   struct forget *f = context;
-  if (segments_make(&f->place, node) == NULL || !node_list_add(&f->closed, node))
+  if (segments_reserve(&f->position, node) == NULL || !node_list_add(&f->closed, node))
     return false;
-  *place_of(f, node) = (uint32_t)(f->closed.n - 1);
+  *position_of(f, node) = (uint32_t)(f->closed.n - 1);
   tdtree_at(f->cache.config.tree, node)->flags |= TDTREE_LISTED;
   return true;
 }
@@ -53,16 +53,16 @@ static void unlist(struct forget *f, uint32_t node) {
   struct tdtree_node *at = tdtree_at(f->cache.config.tree, node);
   if (!(at->flags & TDTREE_LISTED))
     return;
-  uint32_t last = f->closed.at[--f->closed.n], place = *place_of(f, node);
-  f->closed.at[place] = last;
-  *place_of(f, last) = place;
+  uint32_t last = f->closed.at[--f->closed.n], position = *position_of(f, node);
+  f->closed.at[position] = last;
+  *position_of(f, last) = position;
   at->flags &= (uint8_t)~TDTREE_LISTED;
 }
 
 static bool leaves(void *context, uint32_t node) {
   struct forget *f = context;
   unlist(f, node);
-  return cache_take_over(&f->cache, node);
+  return cache_add_candidate(&f->cache, node);
 }
 
 static void matched(void *context, uint64_t ref) {
@@ -70,31 +70,31 @@ static void matched(void *context, uint64_t ref) {
   cache_count(&f->cache, ref);
 }
 
-static void close_it(struct forget *f) {
+static void close_method(struct forget *f) {
   struct budget *budget = f->cache.config.budget;
   heap_free(&f->later);
   node_list_free(&f->roots);
   node_list_free(&f->closed);
-  if (f->place.budget != NULL)
-    segments_free(&f->place);
+  if (f->position.budget != NULL)
+    segments_free(&f->position);
   cache_end(&f->cache);
   budget_free(budget, BUDGET_STORE, f, sizeof *f);
 }
 
-static struct forget *open_it(const struct forget_config *config) {
+static struct forget *open_method(const struct forget_config *config) {
   struct budget *budget = config->budget;
   struct forget *f = budget_alloc(budget, BUDGET_STORE, sizeof *f);
   if (f == NULL)
     return NULL;
   f->later.budget = f->roots.budget = f->closed.budget = budget;
-  segments_init(&f->place, budget, BUDGET_OPEN, sizeof(uint32_t), 1024);
+  segments_init(&f->position, budget, BUDGET_OPEN, sizeof(uint32_t), 1024);
   if (!cache_begin(&f->cache, config)) {
-    close_it(f);
+    close_method(f);
     return NULL;
   }
   config->tree->hooks =
       (struct tdtree_hooks){.context = f,
-                            .matched = config->strategy->counted > 0 ? matched : NULL,
+                            .matched = config->strategy->counter_bits > 0 ? matched : NULL,
                             .closed = closed,
                             .leaves = leaves};
   return f;
@@ -131,7 +131,7 @@ static void end_class(struct forget *f) {
       cache_forget(&f->cache, ref);
   }
   f->closed.n = 0;
-  cache_drop(&f->cache, UINT64_MAX);
+  cache_evict(&f->cache, UINT64_MAX);
   f->members = 0;
 }
 
@@ -155,7 +155,7 @@ static enum forget_resumed resume(struct forget *f, bool (*add)(void *, uint32_t
   f->rounds += !f->began;
   f->began = true;
   if (f->later.n == 0 && !begin_round(f))
-    return FORGET_SPENT;
+    return FORGET_NO_MEMORY;
   if (f->later.n == 0)
     return FORGET_DONE;
   f->now = heap_first(&f->later).key;
@@ -163,60 +163,60 @@ static enum forget_resumed resume(struct forget *f, bool (*add)(void *, uint32_t
     uint32_t node = heap_first(&f->later).node;
     heap_take(&f->later);
     if (!add(context, node))
-      return FORGET_SPENT;
+      return FORGET_NO_MEMORY;
   }
   f->widest = f->members > f->widest ? f->members : f->widest;
   return FORGET_MORE;
 }
 
 /* All candidates are in the current class, since those of earlier ones were deleted. */
-static uint64_t drop(struct forget *f, uint64_t n) {
-  uint64_t dropped = cache_drop(&f->cache, n);
+static uint64_t evict(struct forget *f, uint64_t n) {
+  uint64_t dropped = cache_evict(&f->cache, n);
   f->members -= dropped < f->members ? dropped : f->members;
   return dropped;
 }
 
 /* `position` is not saved; loading rebuilds it. */
-static bool pass(struct forget *f, struct sink *sink) {
+static bool serialize(struct forget *f, struct sink *sink) {
   sink_section(sink, "sweep-line");
   uint64_t *const number[] = {&f->now, &f->members, &f->persistent, &f->widest, &f->rounds};
   for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   sink_pass(sink, &f->began, sizeof f->began);
-  if (!candidates_pass(f->cache.candidates, sink) || !heap_pass(&f->later, sink) ||
-      !node_list_pass(&f->roots, sink) || !node_list_pass(&f->closed, sink))
+  if (!candidates_serialize(f->cache.candidates, sink) || !heap_serialize(&f->later, sink) ||
+      !node_list_serialize(&f->roots, sink) || !node_list_serialize(&f->closed, sink))
     return false;
-  for (uint64_t i = 0; i < f->closed.n && sink_is_read(sink); i++) {
-    if (segments_make(&f->place, f->closed.at[i]) == NULL)
+  for (uint64_t i = 0; i < f->closed.n && sink_is_reading(sink); i++) {
+    if (segments_reserve(&f->position, f->closed.at[i]) == NULL)
       return false;
-    *place_of(f, f->closed.at[i]) = (uint32_t)i;
+    *position_of(f, f->closed.at[i]) = (uint32_t)i;
   }
   return true;
 }
 
 static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {
   (void)shape;
-  return options->forget.strategy->counted;
+  return options->forget.strategy->counter_bits;
 }
 
-static void report(const struct forget *f, struct search_figures *figures) {
-  figures->sweep.is_used = true;
-  figures->sweep.persistent = f->persistent;
-  figures->sweep.widest_class = f->widest;
-  figures->sweep.rounds = f->rounds;
+static void report(const struct forget *f, struct search_stats *stats) {
+  stats->sweep.is_used = true;
+  stats->sweep.persistent = f->persistent;
+  stats->sweep.widest_class = f->widest;
+  stats->sweep.rounds = f->rounds;
 }
 
 const struct forget_kind forget_sweep_line = {
     .name = "sweep-line",
     .summary =
         "sweep-line method: delete states with less progress than every unexpanded state",
-    .traits = FORGET_CLASSES | FORGET_DROPS,
+    .traits = FORGET_CLASSES | FORGET_EVICTS,
     .bits = bits,
-    .open = open_it,
-    .close = close_it,
+    .open = open_method,
+    .close = close_method,
     .added = added,
-    .drop = drop,
-    .pass = pass,
+    .drop = evict,
+    .pass = serialize,
     .resume = resume,
     .report = report,
 };

@@ -18,7 +18,7 @@ static struct frontier *alt_open(const struct frontier_config *config) {
 const struct frontier_kind frontier_alt = {
     .name = "alt",
     .summary = "alternate between B levels breadth-first and D levels depth-first",
-    .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_PUTS_BACK,
+    .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_REFIRES,
     .argument = "B,D",
     .n_parameters = 2,
     .open = alt_open,

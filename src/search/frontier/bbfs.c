@@ -17,7 +17,7 @@ static struct frontier *bbfs_open(const struct frontier_config *config) {
 const struct frontier_kind frontier_bbfs = {
     .name = "bbfs",
     .summary = "bounded-width breadth-first search: W states of a level at a time",
-    .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_PUTS_BACK,
+    .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_REFIRES,
     .argument = "W",
     .n_parameters = 1,
     .open = bbfs_open,

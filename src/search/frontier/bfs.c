@@ -25,7 +25,7 @@
 struct frontier {
   struct frontier_config config;
   struct rows rows;
-  uint32_t enough;          /* rows that fill a batch */
+  uint32_t batch_size;      /* rows that fill a batch */
   struct queue queue, next; /* next: the queue being built during a migration */
   bool failed;              /* memory ran out while the queue was rewritten */
   uint8_t *row, *spare;     /* the state being expanded; scratch for rewriting */
@@ -36,7 +36,7 @@ struct frontier {
   uint64_t level_end;       /* the value of `expanded` that ends the level */
   uint64_t levels;
   uint64_t *first;              /* [level]: its first state */
-  uint64_t room;                /* of `first` */
+  uint64_t capacity;            /* of `first` */
   uint64_t back_edges, longest; /* longest: the most levels that one goes back */
   uint64_t record_below;        /* an edge to a state below this beats `longest` */
   bool any_back_edge;
@@ -52,14 +52,14 @@ static void bfs_close(struct frontier *f) {
   pack_close(f->pack);
   budget_free(budget, BUDGET_OPEN, f->row, ts_stride(f->config.shape));
   budget_free(budget, BUDGET_OPEN, f->spare, ts_stride(f->config.shape));
-  array_free(budget, BUDGET_OPEN, f->first, f->room * sizeof *f->first);
+  array_free(budget, BUDGET_OPEN, f->first, f->capacity * sizeof *f->first);
   origins_free(&f->origins);
   node_list_free(&f->done);
   budget_free(budget, BUDGET_OPEN, f, sizeof *f);
 }
 
 /* True if the refs of open states are known, from their numbers or their nodes. */
-static bool names_parents(const struct frontier *f) {
+static bool knows_parent_refs(const struct frontier *f) {
   return f->queue.keeps == QUEUE_NOTHING || f->queue.keeps == QUEUE_NODES;
 }
 
@@ -69,9 +69,9 @@ static bool sheds(const struct frontier *f) {
 }
 
 /* Rebuilding states is cheaper in large batches. */
-static uint32_t rows_of_a_batch(const struct frontier_config *config) {
+static uint32_t batch_size_for(const struct frontier_config *config) {
   enum { MOST = 1024 };
-  return config->store_kind->has & STORE_REBUILDS ? MOST : rows_enough(config->shape);
+  return config->store_kind->has & STORE_REBUILDS ? MOST : rows_batch_size(config->shape);
 }
 
 static struct frontier *bfs_open(const struct frontier_config *config) {
@@ -80,22 +80,22 @@ static struct frontier *bfs_open(const struct frontier_config *config) {
   if (f == NULL)
     return NULL;
   f->config = *config;
-  f->enough = rows_of_a_batch(config);
-  f->root_done = config->begun;
+  f->batch_size = batch_size_for(config);
+  f->root_done = config->skips_root;
   f->done.budget = f->next.budget = budget;
   f->row = budget_alloc(budget, BUDGET_OPEN, ts_stride(config->shape));
   f->spare = budget_alloc(budget, BUDGET_OPEN, ts_stride(config->shape));
   f->pack = pack_open(config->shape, budget);
-  bool fine = queue_open(&f->queue, config) && f->row != NULL && f->spare != NULL &&
-              f->pack != NULL &&
-              frontier_rows_open(&f->rows, config, f->enough + rows_events(config->shape));
-  if (fine && config->tells_by && f->queue.keeps != QUEUE_NODES)
+  bool fine =
+      queue_open(&f->queue, config) && f->row != NULL && f->spare != NULL && f->pack != NULL &&
+      frontier_rows_open(&f->rows, config, f->batch_size + rows_max_events(config->shape));
+  if (fine && config->needs_origins && f->queue.keeps != QUEUE_NODES)
     fine = origins_open(&f->origins, config->shape, budget);
   if (!fine) {
     bfs_close(f);
     return NULL;
   }
-  f->rows.has_parents = config->names && names_parents(f);
+  f->rows.has_parents = config->uses_parents && knows_parent_refs(f);
   if (sheds(f))
     config->store_kind->shed(config->store, 0);
   return f;
@@ -103,7 +103,7 @@ static struct frontier *bfs_open(const struct frontier_config *config) {
 
 static bool bfs_ready(struct frontier *f, bool flush, struct open_range *range) {
   uint32_t n = f->rows.batch.n;
-  if (n == 0 || !(n >= f->enough || f->expanded == f->level_end || f->partial || flush))
+  if (n == 0 || !(n >= f->batch_size || f->expanded == f->level_end || f->partial || flush))
     return false;
   *range = (struct open_range){&f->rows, 0, n, .depth = f->levels};
   return true;
@@ -139,9 +139,9 @@ static bool enter_level(struct frontier *f) {
     f->level_end = f->queue.tail;
     return true;
   }
-  if (f->levels + 1 >= f->room) { /* one extra, for the end of the last level */
+  if (f->levels + 1 >= f->capacity) { /* one extra, for the end of the last level */
     uint64_t *first =
-        array_grow(f->config.budget, BUDGET_OPEN, f->first, &f->room, sizeof *first);
+        array_grow(f->config.budget, BUDGET_OPEN, f->first, &f->capacity, sizeof *first);
     if (first == NULL)
       return false;
     f->first = first;
@@ -155,7 +155,7 @@ static bool enter_level(struct frontier *f) {
 /* Starts the next level if the current one is expanded and all rows are settled. */
 static bool advance(struct frontier *f) {
   if (f->rows.batch.n > 0 || f->partial || f->expanded != f->level_end ||
-      f->queue.tail == f->expanded || f->config.is_led)
+      f->queue.tail == f->expanded || f->config.external_levels)
     return true;
   return enter_level(f);
 }
@@ -180,15 +180,15 @@ static void count_back_edges(struct frontier *f, const struct open_range *range)
 /* ---- the queue ---- */
 
 static bool bfs_add(struct frontier *f, uint32_t node) {
-  struct search_figures *figures = f->config.figures;
+  struct search_stats *stats = f->config.stats;
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
   if (!queue_add(&f->queue, node, NULL, 0))
     return false;
   uint64_t open = f->queue.tail - f->expanded + f->done.n;
-  if (depth > figures->depth)
-    figures->depth = depth;
-  if (open > figures->peak.open)
-    figures->peak.open = open;
+  if (depth > stats->depth)
+    stats->depth = depth;
+  if (open > stats->peak.open)
+    stats->peak.open = open;
   return true;
 }
 
@@ -215,7 +215,7 @@ static bool enqueue(struct frontier *f, const struct open_range *range) {
 
 /* Closes the expanded nodes, once all their rows are answered. */
 static bool close_done(struct frontier *f) {
-  bool fine = f->done.n == 0 || tdtree_shut(f->config.tree, f->done.at, f->done.n);
+  bool fine = f->done.n == 0 || tdtree_close_nodes(f->config.tree, f->done.at, f->done.n);
   f->done.n = 0;
   return fine;
 }
@@ -232,8 +232,8 @@ static bool bfs_settled(struct frontier *f, const struct open_range *range) {
   if (sheds(f))
     f->config.store_kind->shed(f->config.store, f->queue.head);
   uint64_t waiting = f->queue.tail - f->expanded; /* without a tree, only these are open */
-  if (waiting > f->config.figures->peak.open)
-    f->config.figures->peak.open = waiting;
+  if (waiting > f->config.stats->peak.open)
+    f->config.stats->peak.open = waiting;
   return close_done(f) && fine && advance(f);
 }
 
@@ -287,12 +287,12 @@ static uint64_t bfs_first_open(const struct frontier *f) {
 /* ---- migration ---- */
 
 static bool becomes_packed(const struct frontier *f, const struct store_kind *to) {
-  return f->queue.keeps == QUEUE_NAMES && (to->has & STORE_HANDLES) == 0;
+  return f->queue.keeps == QUEUE_REFS && (to->has & STORE_HANDLES) == 0;
 }
 
-static uint64_t bfs_move_needs(const struct frontier *f, const struct store_kind *to) {
+static uint64_t bfs_migration_bytes(const struct frontier *f, const struct store_kind *to) {
   uint64_t waiting = f->queue.tail - f->queue.head;
-  uint64_t bytes = waiting * pack_bytes(f->pack), freed = waiting * f->queue.room;
+  uint64_t bytes = waiting * pack_bytes(f->pack), freed = waiting * f->queue.item_bytes;
   uint64_t slack = bytes < QUEUE_SLACK ? bytes + QUEUE_SLACK / 32 : QUEUE_SLACK;
   return becomes_packed(f, to) ? (bytes > freed ? bytes - freed : 0) + slack : 0;
 }
@@ -307,22 +307,22 @@ static void pack_all(struct frontier *f) {
   }
 }
 
-static bool bfs_move(struct frontier *f, const struct store_kind *to) {
+static bool bfs_begin_migration(struct frontier *f, const struct store_kind *to) {
   const struct frontier_config *c = &f->config;
   if (f->queue.keeps == QUEUE_STATES)
     return true; /* packed states do not depend on the store */
-  if (f->queue.keeps == QUEUE_NAMES && !becomes_packed(f, to))
+  if (f->queue.keeps == QUEUE_REFS && !becomes_packed(f, to))
     return false;
   if (!queue_open_for(&f->next, to, c->shape, c->budget))
     return false;
   f->next.head = f->next.tail = f->queue.head;
-  if (f->queue.keeps == QUEUE_NAMES)
+  if (f->queue.keeps == QUEUE_REFS)
     pack_all(f);
   return true;
 }
 
-static bool bfs_moved(struct frontier *f, uint64_t old_ref, uint64_t ref, const uint8_t *row,
-                      uint32_t length) {
+static bool bfs_state_migrated(struct frontier *f, uint64_t old_ref, uint64_t ref,
+                               const uint8_t *row, uint32_t length) {
   if (f->failed)
     return false;
   if (f->queue.keeps != QUEUE_NOTHING || old_ref < f->queue.head || old_ref >= f->queue.tail)
@@ -330,14 +330,14 @@ static bool bfs_moved(struct frontier *f, uint64_t old_ref, uint64_t ref, const 
   return queue_add(&f->next, ref, row, length);
 }
 
-static bool bfs_use(struct frontier *f, const struct store_kind *kind,
-                    struct store_work *store) {
+static bool bfs_end_migration(struct frontier *f, const struct store_kind *kind,
+                              struct store_work *store) {
   f->config.store_kind = kind;
   f->config.store = store;
   if (f->queue.keeps != QUEUE_STATES) {
     queue_close(&f->queue);
     f->queue = f->next;
-    queue_serve(&f->queue, store);
+    queue_set_store(&f->queue, store);
     f->next = (struct queue){.budget = f->config.budget};
   }
   f->rows.has_parents = false;
@@ -346,78 +346,79 @@ static bool bfs_use(struct frontier *f, const struct store_kind *kind,
 
 /* ---- checkpoints and statistics ---- */
 
-static bool bfs_rests(const struct frontier *f) {
+static bool bfs_can_save(const struct frontier *f) {
   return f->root_done && f->rows.batch.n == 0 && !f->partial && f->done.n == 0;
 }
 
-static bool pass_levels(struct frontier *f, struct sink *sink) {
-  uint64_t room = f->room;
-  sink_pass(sink, &room, sizeof room);
-  if (sink_is_read(sink) && f->levels >= room && f->levels > 0)
+static bool serialize_levels(struct frontier *f, struct sink *sink) {
+  uint64_t capacity = f->capacity;
+  sink_pass(sink, &capacity, sizeof capacity);
+  if (sink_is_reading(sink) && f->levels >= capacity && f->levels > 0)
     sink_refuse(sink, "has more levels than there is room for");
-  if (sink_is_read(sink) && room > 0) {
-    if (!sink_is_fine(sink) || room > SAVE_MOST)
+  if (sink_is_reading(sink) && capacity > 0) {
+    if (!sink_is_ok(sink) || capacity > SAVE_MAX_COUNT)
       return false;
-    f->first = array_resize(f->config.budget, BUDGET_OPEN, NULL, 0, room * sizeof *f->first);
+    f->first =
+        array_resize(f->config.budget, BUDGET_OPEN, NULL, 0, capacity * sizeof *f->first);
     if (f->first == NULL)
       return false;
-    f->room = room;
+    f->capacity = capacity;
   }
   sink_pass(sink, f->first, f->levels * sizeof *f->first);
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }
 
-static bool bfs_pass(struct frontier *f, struct sink *sink) {
+static bool bfs_serialize(struct frontier *f, struct sink *sink) {
   uint64_t *const number[] = {&f->expanded,   &f->level_end, &f->levels,
                               &f->back_edges, &f->longest,   &f->record_below};
   for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   sink_pass(sink, &f->any_back_edge, sizeof f->any_back_edge);
   f->root_done = true;
-  if (!queue_pass(&f->queue, f->config.shape, sink) || !pass_levels(f, sink))
+  if (!queue_serialize(&f->queue, f->config.shape, sink) || !serialize_levels(f, sink))
     return false;
-  f->rows.has_parents = f->config.names && names_parents(f);
-  return f->origins.at == NULL || origins_pass(&f->origins, f->expanded, sink);
+  f->rows.has_parents = f->config.uses_parents && knows_parent_refs(f);
+  return f->origins.at == NULL || origins_serialize(&f->origins, f->expanded, sink);
 }
 
 /* The states discovered, including those that were deleted since. */
-static uint64_t found_so_far(const struct search_figures *figures) {
-  return figures->stored + figures->forgetting.states;
+static uint64_t found_so_far(const struct search_stats *stats) {
+  return stats->stored + stats->forgetting.states;
 }
 
-static void bfs_report(const struct frontier *f, struct search_figures *figures) {
-  figures->open = f->queue.tail - f->expanded + f->done.n;
-  figures->level.known = f->queue.keeps != QUEUE_NODES;
-  figures->level.back_edges_known = f->queue.keeps == QUEUE_NOTHING;
-  if (!figures->level.known)
+static void bfs_report(const struct frontier *f, struct search_stats *stats) {
+  stats->open = f->queue.tail - f->expanded + f->done.n;
+  stats->level.known = f->queue.keeps != QUEUE_NODES;
+  stats->level.back_edges_known = f->queue.keeps == QUEUE_NOTHING;
+  if (!stats->level.known)
     return;
-  uint64_t found = found_so_far(figures);
-  figures->level.n = f->levels + (found > f->level_end);
-  figures->depth = figures->level.n == 0 ? 0 : figures->level.n - 1;
+  uint64_t found = found_so_far(stats);
+  stats->level.n = f->levels + (found > f->level_end);
+  stats->depth = stats->level.n == 0 ? 0 : stats->level.n - 1;
   uint64_t widest = 0;
-  for (uint64_t i = 0; i < figures->level.n; i++) {
+  for (uint64_t i = 0; i < stats->level.n; i++) {
     uint64_t begin = i < f->levels ? f->first[i] : f->level_end;
     uint64_t end = i + 1 < f->levels    ? f->first[i + 1]
                    : i + 1 == f->levels ? f->level_end
                                         : found;
     widest = end - begin > widest ? end - begin : widest;
   }
-  figures->level.widest = widest;
-  figures->level.back_edges = f->back_edges;
-  figures->level.longest_back_edge = f->longest;
+  stats->level.widest = widest;
+  stats->level.back_edges = f->back_edges;
+  stats->level.longest_back_edge = f->longest;
 }
 
 static uint64_t *bfs_widths(struct frontier *f, size_t *bytes) {
-  uint64_t *width = f->first, found = found_so_far(f->config.figures);
+  uint64_t *width = f->first, found = found_so_far(f->config.stats);
   if (width == NULL || f->queue.keeps == QUEUE_NODES)
     return NULL;
-  *bytes = f->room * sizeof *width;
+  *bytes = f->capacity * sizeof *width;
   width[f->levels] = f->level_end;
   for (uint64_t i = 0; i < f->levels; i++)
     width[i] = width[i + 1] - width[i];
   width[f->levels] = found - f->level_end;
   f->first = NULL;
-  f->room = 0;
+  f->capacity = 0;
   return width;
 }
 
@@ -425,7 +426,7 @@ const struct frontier_kind frontier_bfs = {
     .name = "bfs",
     .summary = "breadth-first search: fastest, and finds shortest counterexamples",
     .strategy = "share/8+random",
-    .traits = FRONTIER_SHORTEST | FRONTIER_GATHERS | FRONTIER_NUMBERED | FRONTIER_MOVES |
+    .traits = FRONTIER_SHORTEST | FRONTIER_GATHERS | FRONTIER_NUMBERED | FRONTIER_MIGRATES |
               FRONTIER_LEVELS,
     .open = bfs_open,
     .close = bfs_close,
@@ -436,12 +437,12 @@ const struct frontier_kind frontier_bfs = {
     .add = bfs_add,
     .idle = bfs_idle,
     .first_open = bfs_first_open,
-    .move_needs = bfs_move_needs,
-    .move = bfs_move,
-    .moved = bfs_moved,
-    .use = bfs_use,
-    .rests = bfs_rests,
-    .pass = bfs_pass,
+    .move_needs = bfs_migration_bytes,
+    .move = bfs_begin_migration,
+    .moved = bfs_state_migrated,
+    .use = bfs_end_migration,
+    .rests = bfs_can_save,
+    .pass = bfs_serialize,
     .report = bfs_report,
     .turn = enter_level,
     .widths = bfs_widths,

@@ -18,6 +18,6 @@ const struct frontier_kind frontier_counted = {
         "best-first search: expand the state that frees the most states and adds the fewest",
     .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_COUNTED,
     .open = counted_open,
-    .counted = priority_counted,
+    .counted = priority_add_gain,
     PRIORITY_FUNCTIONS,
 };

@@ -44,13 +44,13 @@ enum { TAKEN = 16 }; /* waiting rows that are looked up at once */
  *   BACKTRACK  pop finished frames; then LOOKUP if rows wait, EXPANDING if the top state has
  *              events left, or ENTERED for a state that was added from outside
  *   FAILED     memory ran out, which the next settled() reports */
-enum phase { LOOK, FRESH, OUT, BACK, FAILED };
+enum phase { LOOKUP, ENTERED, EXPANDING, BACKTRACK, FAILED };
 
 struct frontier {
   struct frontier_config config;
   struct stack stack;
-  struct rows two[2], taken; /* taken: rows taken off the stack */
-  uint32_t turn;             /* index in `batches` for the next expansion */
+  struct rows batches[2], taken; /* taken: rows taken off the stack */
+  uint32_t turn;                 /* index in `batches` for the next expansion */
   enum phase phase;
   struct open_range range; /* for LOOKUP */
   uint32_t likely;         /* its row that was fired ahead, or UINT32_MAX */
@@ -58,22 +58,22 @@ struct frontier {
   uint32_t node;           /* of the top frame; TDTREE_NONE for the root or without a tree */
   uint64_t base;           /* depth of the lowest frame; UINT64_MAX for the root */
   struct node_list added;  /* open nodes added from outside */
-  uint64_t begun;          /* how many of them have been started */
+  uint64_t n_started;      /* how many of them have been started */
 };
 
 static void dfs_close(struct frontier *f) {
   struct budget *budget = f->config.budget;
   stack_close(&f->stack);
-  rows_close(&f->two[0], budget);
-  rows_close(&f->two[1], budget);
+  rows_close(&f->batches[0], budget);
+  rows_close(&f->batches[1], budget);
   rows_close(&f->taken, budget);
   node_list_free(&f->added);
   budget_free(budget, BUDGET_OPEN, f, sizeof *f);
 }
 
 /* Sets whether rows carry the refs of their parents. */
-static void say_parents(struct frontier *f, bool has_parents) {
-  f->two[0].has_parents = f->two[1].has_parents = f->taken.has_parents = has_parents;
+static void set_has_parents(struct frontier *f, bool has_parents) {
+  f->batches[0].has_parents = f->batches[1].has_parents = f->taken.has_parents = has_parents;
 }
 
 static uint64_t number_of_top(const struct frontier *f) {
@@ -91,26 +91,26 @@ static uint64_t frames_of_states(const struct frontier *f) {
 }
 
 /* Pushes a frame for the state in f->top and makes it the next to expand. */
-static bool enter(struct frontier *f, const struct ts_edge *edge, uint64_t name) {
-  struct search_figures *figures = f->config.figures;
-  if (!stack_push(&f->stack, edge, f->top.row, name))
+static bool enter(struct frontier *f, const struct ts_edge *edge, uint64_t ref) {
+  struct search_stats *stats = f->config.stats;
+  if (!stack_push(&f->stack, edge, f->top.row, ref))
     return false;
-  f->phase = FRESH;
+  f->phase = ENTERED;
   f->top.number = number_of_top(f);
-  f->top.name = name;
+  f->top.ref = ref;
   f->top.depth = depth_of_top(f);
   f->top.cursor = (struct ts_event){0, 0};
   f->top.by = edge->event;
-  f->top.of_few = open_is_of_few(edge);
+  f->top.by_reduced = open_edge_is_reduced(edge);
   if (f->top.number == STORE_NONE)
     return true;
-  uint64_t frames = frames_of_states(f), open = frames + f->added.n - f->begun;
-  if (f->top.depth > figures->depth)
-    figures->depth = f->top.depth;
-  if (open > figures->peak.open)
-    figures->peak.open = open;
-  if (f->node != TDTREE_NONE && frames > figures->peak.stack)
-    figures->peak.stack = frames;
+  uint64_t frames = frames_of_states(f), open = frames + f->added.n - f->n_started;
+  if (f->top.depth > stats->depth)
+    stats->depth = f->top.depth;
+  if (open > stats->peak.open)
+    stats->peak.open = open;
+  if (f->node != TDTREE_NONE && frames > stats->peak.stack)
+    stats->peak.stack = frames;
   return true;
 }
 
@@ -121,22 +121,22 @@ static struct frontier *dfs_open(const struct frontier_config *config) {
     return NULL;
   struct stack_config stack = {.shape = config->shape,
                                .budget = budget,
-                               .keeps_names = config->names,
-                               .relieve = config->relieve,
+                               .keeps_refs = config->uses_parents,
+                               .reclaim = config->reclaim,
                                .context = config->context};
-  uint32_t capacity = rows_events(config->shape);
+  uint32_t capacity = rows_max_events(config->shape);
   f->config = *config;
   f->node = TDTREE_NONE;
   f->base = UINT64_MAX;
-  f->phase = BACK;
+  f->phase = BACKTRACK;
   f->added.budget = budget;
   bool fine = stack_open(&f->stack, &stack) &&
-              frontier_rows_open(&f->two[0], config, capacity) &&
-              frontier_rows_open(&f->two[1], config, capacity) &&
+              frontier_rows_open(&f->batches[0], config, capacity) &&
+              frontier_rows_open(&f->batches[1], config, capacity) &&
               frontier_rows_open(&f->taken, config, capacity < TAKEN ? capacity : TAKEN);
-  say_parents(f, config->names);
+  set_has_parents(f, config->uses_parents);
   f->top.row = f->stack.row;
-  if (fine && !config->begun)
+  if (fine && !config->skips_root)
     fine = enter(f, &(struct ts_edge){.event = {TS_NONE, 0}}, STORE_NONE);
   if (fine)
     return f;
@@ -145,30 +145,30 @@ static struct frontier *dfs_open(const struct frontier_config *config) {
 }
 
 /* Schedules rows [from, n) for look-up. */
-static void set_look(struct frontier *f, struct rows *rows, uint32_t from) {
-  f->range = (struct open_range){rows, from, rows->batch.n, .ask = OPEN_FIRST,
+static void schedule_lookup(struct frontier *f, struct rows *rows, uint32_t from) {
+  f->range = (struct open_range){rows, from, rows->batch.n, .request = OPEN_FIRST,
                                  .depth = depth_of_top(f) + 1};
   f->likely = UINT32_MAX;
-  f->phase = from < rows->batch.n ? LOOK : BACK;
+  f->phase = from < rows->batch.n ? LOOKUP : BACKTRACK;
 }
 
 /* The top state, for the listener. Its row is NULL for the root, or if the vector was not
  * kept. */
 static struct open top_of(const struct frontier *f) {
-  struct open top = {.number = number_of_top(f), .name = stack_name(&f->stack)};
+  struct open top = {.number = number_of_top(f), .ref = stack_ref(&f->stack)};
   if (top.number != STORE_NONE && stack_has_state(&f->stack))
     top.row = stack_state(&f->stack, &top.length);
   return top;
 }
 
-static bool tell_left(const struct frontier *f) {
+static bool notify_left(const struct frontier *f) {
   const struct frontier_listener *listener = f->config.listener;
   const struct open top = top_of(f);
   return top.number == STORE_NONE || listener->left(listener->context, &top);
 }
 
 /* Shows the listener a range that was looked up. */
-static bool tell_found(const struct frontier *f, const struct open_range *range) {
+static bool notify_found(const struct frontier *f, const struct open_range *range) {
   const struct frontier_listener *listener = f->config.listener;
   const struct open top = top_of(f);
   return range->from == range->to || listener->found(listener->context, &top, range);
@@ -177,66 +177,67 @@ static bool tell_found(const struct frontier *f, const struct open_range *range)
 /* Pops the finished top frame and closes its node, if it has one. */
 static bool leave(struct frontier *f) {
   uint32_t node = f->node;
-  if (f->config.listener != NULL && !tell_left(f))
+  if (f->config.listener != NULL && !notify_left(f))
     return false;
   stack_pop(&f->stack);
   if (node == TDTREE_NONE)
     return true;
   f->node = f->stack.frames == 0 ? TDTREE_NONE : tdtree_at(f->config.tree, node)->pred;
-  return tdtree_shut(f->config.tree, &node, 1);
+  return tdtree_close_nodes(f->config.tree, &node, 1);
 }
 
 /* Takes waiting rows off the top of the stack and schedules them for look-up. */
 static void take_waiting(struct frontier *f) {
   struct rows *rows = &f->taken;
-  uint64_t number = number_of_top(f), name = stack_name(&f->stack);
+  uint64_t number = number_of_top(f), ref = stack_ref(&f->stack);
   stack_take(&f->stack, rows);
   for (uint32_t i = 0; i < rows->batch.n; i++) {
     rows->pred[i] = number;
-    rows->parent[i] = name;
+    rows->parent[i] = ref;
   }
-  set_look(f, rows, 0);
+  schedule_lookup(f, rows, 0);
 }
 
 /* Pushes the next state that was added from outside onto the empty stack. */
 static bool begin_added(struct frontier *f) {
   struct open *top = &f->top;
-  uint32_t node = f->added.at[f->begun++];
-  if (f->begun == f->added.n)
-    f->added.n = f->begun = 0;
+  uint32_t node = f->added.at[f->n_started++];
+  if (f->n_started == f->added.n)
+    f->added.n = f->n_started = 0;
   frontier_open_node(f->config.tree, node, f->taken.batch.rows, top);
   top->hashed = top->ahead = false;
   f->node = node;
   f->base = top->depth;
   const struct ts_edge edge = {
-      .event = top->by, .length = top->length, .note = top->of_few ? OPEN_OF_FEW : 0};
+      .event = top->by, .length = top->length, .note = top->by_reduced ? OPEN_REDUCED : 0};
   return enter(f, &edge, STORE_NONE);
 }
 
 /* Pops finished frames until there is work to do. */
-static __attribute__((noinline)) void go_back(struct frontier *f) {
+static __attribute__((noinline)) void backtrack(struct frontier *f) {
   enum stack_top top = STACK_FRAME;
-  while (f->phase == BACK && (top = stack_top(&f->stack)) == STACK_FRAME)
+  while (f->phase == BACKTRACK && (top = stack_top(&f->stack)) == STACK_FRAME)
     if (!leave(f))
       f->phase = FAILED;
-  if (f->phase == BACK && top == STACK_WAITING)
+  if (f->phase == BACKTRACK && top == STACK_WAITING)
     take_waiting(f);
-  else if (f->phase == BACK && top == STACK_EMPTY && f->begun < f->added.n && !begin_added(f))
+  else if (f->phase == BACKTRACK && top == STACK_EMPTY && f->n_started < f->added.n &&
+           !begin_added(f))
     f->phase = FAILED;
   if (f->phase == FAILED)
-    f->range = (struct open_range){&f->taken, 0, 0, .ask = OPEN_PUT};
+    f->range = (struct open_range){&f->taken, 0, 0, .request = OPEN_PUT};
 }
 
 static bool dfs_ready(struct frontier *f, bool flush, struct open_range *range) {
   (void)flush;
-  if (f->phase == BACK)
-    go_back(f);
-  if (f->phase != LOOK && f->phase != FAILED)
+  if (f->phase == BACKTRACK)
+    backtrack(f);
+  if (f->phase != LOOKUP && f->phase != FAILED)
     return false;
   range->rows = f->range.rows;
   range->from = f->range.from;
   range->to = f->range.to;
-  range->ask = f->range.ask;
+  range->request = f->range.request;
   range->guessed = false;
   range->first = range->to;
   range->depth = f->range.depth;
@@ -256,11 +257,11 @@ static void set_top(struct frontier *f, const struct rows *rows, uint32_t i) {
   top->depth = depth_of_top(f) + 1;
   top->cursor = (struct ts_event){0, 0};
   top->by = edge->event;
-  top->of_few = open_is_of_few(edge);
+  top->by_reduced = open_edge_is_reduced(edge);
 }
 
 /* Notifies the listener of row i and then enters it. */
-static bool enter_told(struct frontier *f, const struct rows *rows, uint32_t i) {
+static bool notify_and_enter(struct frontier *f, const struct rows *rows, uint32_t i) {
   const struct frontier_listener *listener = f->config.listener;
   const struct open top = top_of(f);
   bool keep = false;
@@ -278,8 +279,8 @@ static bool dfs_settled(struct frontier *f, const struct open_range *range) {
   uint32_t first = range->first;
   if (f->phase == FAILED)
     return false;
-  f->phase = BACK;
-  if (f->config.listener != NULL && !tell_found(f, range))
+  f->phase = BACKTRACK;
+  if (f->config.listener != NULL && !notify_found(f, range))
     return false;
   for (uint32_t i = range->to; i-- > first + 1;)
     if (rows->answer[i] != STORE_OLD && !stack_wait(&f->stack, rows, i))
@@ -290,22 +291,22 @@ static bool dfs_settled(struct frontier *f, const struct open_range *range) {
     set_top(f, rows, first);
   f->top.ahead = first == f->likely;
   f->node = tdtree_node_if(f->config.tree, rows->number[first]);
-  return f->config.listener != NULL ? enter_told(f, rows, first)
+  return f->config.listener != NULL ? notify_and_enter(f, rows, first)
                                     : enter(f, &rows->batch.edge[first], rows->ref[first]);
 }
 
 static bool dfs_next(struct frontier *f, struct open *open) {
-  if (f->phase != FRESH) {
+  if (f->phase != ENTERED) {
     if (stack_top(&f->stack) != STACK_PARTIAL)
       return false;
     stack_resume(&f->stack, &f->top);
     f->top.number = number_of_top(f);
-    f->top.name = f->config.names ? stack_name(&f->stack) : STORE_NONE;
+    f->top.ref = f->config.uses_parents ? stack_ref(&f->stack) : STORE_NONE;
     f->top.depth = depth_of_top(f);
     f->top.ahead = false;
   }
-  f->phase = OUT;
-  f->top.into = &f->two[f->turn];
+  f->phase = EXPANDING;
+  f->top.into = &f->batches[f->turn];
   f->top.into->batch.n = 0;
   f->turn ^= 1;
   open_copy(open, &f->top);
@@ -316,7 +317,7 @@ static bool dfs_push(struct frontier *f, const struct open *open, uint32_t from,
   stack_take_cursor(&f->stack);
   if (!done && !stack_put_cursor(&f->stack, open->cursor))
     return false;
-  set_look(f, open->into, from);
+  schedule_lookup(f, open->into, from);
   return true;
 }
 
@@ -329,12 +330,13 @@ static void dfs_likely(struct frontier *f, const struct open_range *range, uint3
   f->likely = i;
   set_top(f, range->rows, i);
   open_copy(open, &f->top);
-  open->into = &f->two[f->turn];
+  open->into = &f->batches[f->turn];
   open->into->batch.n = 0;
 }
 
-static uint32_t dfs_soon(const struct frontier *f, uint64_t hash[FRONTIER_SOON]) {
-  return stack_soon(&f->stack, hash, FRONTIER_SOON);
+static uint32_t dfs_upcoming_hashes(const struct frontier *f,
+                                    uint64_t hash[FRONTIER_PREFETCH_MAX]) {
+  return stack_upcoming_hashes(&f->stack, hash, FRONTIER_PREFETCH_MAX);
 }
 
 static uint64_t dfs_path(const struct frontier *f, struct ts_event *event) {
@@ -343,20 +345,20 @@ static uint64_t dfs_path(const struct frontier *f, struct ts_event *event) {
 
 /* The stack does not depend on the store, so a migration only invalidates the parents' refs. */
 
-static uint64_t dfs_move_needs(const struct frontier *f, const struct store_kind *to) {
+static uint64_t dfs_migration_bytes(const struct frontier *f, const struct store_kind *to) {
   (void)f;
   (void)to;
   return 0;
 }
 
-static bool dfs_move(struct frontier *f, const struct store_kind *to) {
+static bool dfs_begin_migration(struct frontier *f, const struct store_kind *to) {
   (void)f;
   (void)to;
   return true;
 }
 
-static bool dfs_moved(struct frontier *f, uint64_t old_ref, uint64_t ref, const uint8_t *row,
-                      uint32_t length) {
+static bool dfs_state_migrated(struct frontier *f, uint64_t old_ref, uint64_t ref,
+                               const uint8_t *row, uint32_t length) {
   (void)f;
   (void)old_ref;
   (void)ref;
@@ -365,54 +367,55 @@ static bool dfs_moved(struct frontier *f, uint64_t old_ref, uint64_t ref, const 
   return true;
 }
 
-static bool dfs_use(struct frontier *f, const struct store_kind *kind,
-                    struct store_work *store) {
+static bool dfs_end_migration(struct frontier *f, const struct store_kind *kind,
+                              struct store_work *store) {
   (void)kind;
   (void)store;
-  say_parents(f, false);
+  set_has_parents(f, false);
   return true;
 }
 
 /* The rows of the state fired last. */
 static struct rows *last_rows(struct frontier *f) {
-  return &f->two[f->turn ^ 1];
+  return &f->batches[f->turn ^ 1];
 }
 
 /* Rows that await their look-up are saved too, since a descending search always has some. */
-static bool dfs_rests(const struct frontier *f) {
-  return f->phase == BACK || (f->phase == LOOK && f->range.rows == &f->two[f->turn ^ 1]);
+static bool dfs_can_save(const struct frontier *f) {
+  return f->phase == BACKTRACK ||
+         (f->phase == LOOKUP && f->range.rows == &f->batches[f->turn ^ 1]);
 }
 
 /* has_parents is saved because a migration clears it. */
-static bool dfs_pass(struct frontier *f, struct sink *sink) {
+static bool dfs_serialize(struct frontier *f, struct sink *sink) {
   bool has_parents = f->taken.has_parents;
   sink_pass(sink, &f->node, sizeof f->node);
   sink_pass(sink, &f->base, sizeof f->base);
-  sink_pass(sink, &f->begun, sizeof f->begun);
+  sink_pass(sink, &f->n_started, sizeof f->n_started);
   sink_pass(sink, &f->turn, sizeof f->turn);
   sink_pass(sink, &has_parents, sizeof has_parents);
-  uint64_t looks = f->phase == LOOK, from = f->range.from;
-  sink_pass_count(sink, &looks, 1);
+  uint64_t has_lookup = f->phase == LOOKUP, from = f->range.from;
+  sink_pass_count(sink, &has_lookup, 1);
   f->turn &= 1;
-  f->phase = BACK;
-  say_parents(f, has_parents);
-  if (looks != 0) {
+  f->phase = BACKTRACK;
+  set_has_parents(f, has_parents);
+  if (has_lookup != 0) {
     sink_pass_count(sink, &from, last_rows(f)->batch.capacity);
-    rows_pass(last_rows(f), sink);
-    set_look(f, last_rows(f), (uint32_t)from);
+    rows_serialize(last_rows(f), sink);
+    schedule_lookup(f, last_rows(f), (uint32_t)from);
   }
-  return node_list_pass(&f->added, sink) && stack_pass(&f->stack, sink);
+  return node_list_serialize(&f->added, sink) && stack_serialize(&f->stack, sink);
 }
 
-static void dfs_report(const struct frontier *f, struct search_figures *figures) {
-  figures->open = frames_of_states(f) + f->added.n - f->begun;
-  figures->level.known = false;
+static void dfs_report(const struct frontier *f, struct search_stats *stats) {
+  stats->open = frames_of_states(f) + f->added.n - f->n_started;
+  stats->level.known = false;
 }
 
 const struct frontier_kind frontier_dfs = {
     .name = "dfs",
     .summary = "depth-first search: follows each path to its end before backtracking",
-    .traits = FRONTIER_STACK | FRONTIER_PATH | FRONTIER_AHEAD | FRONTIER_MOVES,
+    .traits = FRONTIER_STACK | FRONTIER_PATH | FRONTIER_AHEAD | FRONTIER_MIGRATES,
     .open = dfs_open,
     .close = dfs_close,
     .ready = dfs_ready,
@@ -421,13 +424,13 @@ const struct frontier_kind frontier_dfs = {
     .push = dfs_push,
     .add = dfs_add,
     .likely = dfs_likely,
-    .soon = dfs_soon,
+    .soon = dfs_upcoming_hashes,
     .path = dfs_path,
-    .move_needs = dfs_move_needs,
-    .move = dfs_move,
-    .moved = dfs_moved,
-    .use = dfs_use,
-    .rests = dfs_rests,
-    .pass = dfs_pass,
+    .move_needs = dfs_migration_bytes,
+    .move = dfs_begin_migration,
+    .moved = dfs_state_migrated,
+    .use = dfs_end_migration,
+    .rests = dfs_can_save,
+    .pass = dfs_serialize,
     .report = dfs_report,
 };

@@ -48,17 +48,17 @@ struct frontier_config {
   int32_t (*tick)(void *context);
   /* Called when memory runs out. Returns true if the states migrated to a smaller store, so
    * that the allocation is worth retrying. It calls the order's move(), moved() and use(). */
-  bool (*relieve)(void *context);
+  bool (*reclaim)(void *context);
   void *context;
-  struct search_figures *figures; /* the worker's; the order maintains depth and peak.open */
+  struct search_stats *stats; /* the worker's; the order maintains depth and peak.open */
   /* State numbers are nodes of this tree, in which the order must close them. NULL: states are
    * numbered in order of discovery. */
   struct tdtree *tree;
-  bool begun;                    /* the open states will come through add() */
+  bool skips_root;               /* the open states will come through add() */
   const struct measure *measure; /* for FRONTIER_MEASURED */
-  bool tells_by;                 /* next() must fill in the discovering action */
-  bool names;                    /* the store benefits from rows.parent */
-  bool is_led;                   /* only turn() starts a new level */
+  bool needs_origins;            /* next() must fill in the discovering action */
+  bool uses_parents;             /* the store benefits from rows.parent */
+  bool external_levels;          /* only turn() starts a new level */
   bool forgets;                  /* states may be deleted and their refs reused */
   uint64_t parameter[2];
   uint64_t seed;
@@ -72,18 +72,18 @@ enum frontier_traits {
   /* The open states form a path, whose length is the depth, and the events of each state are
    * followed one by one in firing order. */
   FRONTIER_STACK = 8,
-  FRONTIER_PATH = 16,       /* knows the path to the current state without a tree */
-  FRONTIER_AHEAD = 32,      /* can expand the likely next state speculatively */
-  FRONTIER_GATHERS = 64,    /* batches look-ups, so rows are prefetched when fired */
-  FRONTIER_NUMBERED = 128,  /* without a tree, the open states are a range of numbers */
-  FRONTIER_MOVES = 256,     /* allows migration to another store */
-  FRONTIER_LEVELS = 512,    /* counts levels */
-  FRONTIER_COUNTED = 1024,  /* sorts by the pseudo-root gain (forget/gain.c) */
-  FRONTIER_PUTS_BACK = 2048 /* drops rows that do not fit and fires them again later */
+  FRONTIER_PATH = 16,      /* knows the path to the current state without a tree */
+  FRONTIER_AHEAD = 32,     /* can expand the likely next state speculatively */
+  FRONTIER_GATHERS = 64,   /* batches look-ups, so rows are prefetched when fired */
+  FRONTIER_NUMBERED = 128, /* without a tree, the open states are a range of numbers */
+  FRONTIER_MIGRATES = 256, /* allows migration to another store */
+  FRONTIER_LEVELS = 512,   /* counts levels */
+  FRONTIER_COUNTED = 1024, /* sorts by the pseudo-root gain (forget/gain.c) */
+  FRONTIER_REFIRES = 2048  /* drops rows that do not fit and fires them again later */
 };
 
 /* The most hashes that soon() returns. */
-#define FRONTIER_SOON 16u
+#define FRONTIER_PREFETCH_MAX 16u
 
 struct frontier;
 
@@ -126,7 +126,7 @@ struct frontier_kind {
   void (*likely)(struct frontier *, const struct open_range *, uint32_t i, struct open *);
   /* With FRONTIER_AHEAD, when no row of the range seems new: writes the hashes of the rows that
    * will be looked up next, for prefetching, and returns their count. */
-  uint32_t (*soon)(const struct frontier *, uint64_t hash[FRONTIER_SOON]);
+  uint32_t (*soon)(const struct frontier *, uint64_t hash[FRONTIER_PREFETCH_MAX]);
 
   /* With FRONTIER_NUMBERED: true if no row is pending and no state is partly expanded. The
    * states from *first on are then open, and all others closed. */
@@ -167,7 +167,7 @@ struct frontier_kind {
 
   /* Updates the statistics that only the order knows: `open` and `level`. Without
    * FRONTIER_LEVELS, level.known is false. */
-  void (*report)(const struct frontier *, struct search_figures *);
+  void (*report)(const struct frontier *, struct search_stats *);
   /* With FRONTIER_LEVELS and external_levels: makes the open states, if any, the next level.
    * False if memory ran out. Such an order also accepts foreign rows in settled(). */
   bool (*turn)(struct frontier *);
@@ -191,7 +191,7 @@ static inline bool frontier_rows_open(struct rows *rows, const struct frontier_c
                                       uint32_t capacity) {
   if (!rows_open(rows, config->shape, config->budget, capacity))
     return false;
-  rows->has_parents = config->names;
+  rows->has_parents = config->uses_parents;
   rows->batch.truncated = config->truncated;
   rows->batch.reached = config->reached;
   rows->batch.endless = config->endless;
@@ -201,27 +201,27 @@ static inline bool frontier_rows_open(struct rows *rows, const struct frontier_c
 }
 
 /* For orders: fills in a node's number, depth and discovering event. */
-static inline void frontier_name_node(const struct tdtree *tree, uint32_t node,
-                                      struct open *open) {
+static inline void frontier_describe_node(const struct tdtree *tree, uint32_t node,
+                                          struct open *open) {
   const struct tdtree_node *at = tdtree_at(tree, node);
   open->number = node;
   open->depth = at->depth;
   open->by = at->event;
-  open->of_few = (at->flags & TDTREE_OF_FEW) != 0;
+  open->by_reduced = (at->flags & TDTREE_REDUCED) != 0;
 }
 
 /* Like frontier_describe_node(), and also copies the state into `row`, of the shape's
  * stride. */
 static inline void frontier_open_node(const struct tdtree *tree, uint32_t node, uint8_t *row,
                                       struct open *open) {
-  frontier_name_node(tree, node, open);
+  frontier_describe_node(tree, node, open);
   open->row = row;
   open->length = tdtree_state(tree, node, row);
 }
 
 /* For orders: fills in the virtual root, to be fired from `cursor` on. */
 static inline void frontier_open_root(struct open *open, struct ts_event cursor) {
-  open->number = open->name = STORE_NONE;
+  open->number = open->ref = STORE_NONE;
   open->depth = UINT64_MAX;
   open->cursor = cursor;
 }

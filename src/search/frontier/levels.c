@@ -35,13 +35,13 @@ struct level {
 struct frontier {
   struct frontier_config config;
   struct rows rows;
-  uint32_t enough;
+  uint32_t batch_size;
   uint32_t looked_up; /* rows answered so far */
-  bool passing;       /* the next level is full; stored rows up to skip_end are skipped */
-  uint32_t pass_end;
+  bool skipping;      /* the next level is full; stored rows up to skip_end are skipped */
+  uint32_t skip_end;
   struct node_list items;
   struct level *level;
-  uint64_t n_levels, room;
+  uint64_t n_levels, capacity;
   uint64_t next_begin; /* start of the level being filled, and end of the top one */
   uint64_t fired;      /* the next item to fire */
   bool partial;        /* that item was fired only up to part_end */
@@ -60,7 +60,7 @@ void levels_close(struct frontier *f) {
   struct budget *budget = f->config.budget;
   rows_close(&f->rows, budget);
   node_list_free(&f->items);
-  array_free(budget, BUDGET_OPEN, f->level, f->room * sizeof *f->level);
+  array_free(budget, BUDGET_OPEN, f->level, f->capacity * sizeof *f->level);
   budget_free(budget, BUDGET_OPEN, f->row, ts_stride(f->config.shape));
   budget_free(budget, BUDGET_OPEN, f, sizeof *f);
 }
@@ -71,13 +71,13 @@ struct frontier *levels_open(const struct frontier_config *config, levels_width 
     return NULL;
   f->config = *config;
   f->width = width;
-  f->root_done = config->begun;
+  f->root_done = config->skips_root;
   f->items.budget = config->budget;
   f->hot = TDTREE_NONE;
-  f->enough = rows_enough(config->shape);
+  f->batch_size = rows_batch_size(config->shape);
   f->row = budget_alloc(config->budget, BUDGET_OPEN, ts_stride(config->shape));
   if (f->row != NULL &&
-      frontier_rows_open(&f->rows, config, f->enough + rows_events(config->shape)))
+      frontier_rows_open(&f->rows, config, f->batch_size + rows_max_events(config->shape)))
     return f;
   levels_close(f);
   return NULL;
@@ -88,7 +88,7 @@ static inline struct level *top(const struct frontier *f) {
 }
 
 /* How many more states fit in the level being filled. */
-static uint64_t room_above(const struct frontier *f) {
+static uint64_t next_level_space(const struct frontier *f) {
   if (f->n_levels == 0 || f->width == NULL)
     return UINT64_MAX;
   uint32_t node = f->items.at[top(f)->head];
@@ -99,31 +99,31 @@ static uint64_t room_above(const struct frontier *f) {
 static bool can_fire(const struct frontier *f) {
   if (f->partial || (!f->root_done && f->rows.batch.n > 0))
     return false;
-  return f->n_levels > 0 && f->fired < f->next_begin && room_above(f) > f->rows.batch.n;
+  return f->n_levels > 0 && f->fired < f->next_begin && next_level_space(f) > f->rows.batch.n;
 }
 
 bool levels_ready(struct frontier *f, bool flush, struct open_range *range) {
-  enum { ONCE = 16 };
+  enum { CHUNK = 16 };
   uint32_t n = f->rows.batch.n;
-  if (f->passing) {
-    f->pass_end = n - f->looked_up < ONCE ? n : f->looked_up + ONCE;
-    *range = (struct open_range){&f->rows, f->looked_up, f->pass_end, .ask = OPEN_PASS};
+  if (f->skipping) {
+    f->skip_end = n - f->looked_up < CHUNK ? n : f->looked_up + CHUNK;
+    *range = (struct open_range){&f->rows, f->looked_up, f->skip_end, .request = OPEN_SKIP_OLD};
     return true;
   }
-  if (n == 0 || (n < f->enough && !flush && can_fire(f)))
+  if (n == 0 || (n < f->batch_size && !flush && can_fire(f)))
     return false;
-  uint64_t room = room_above(f), left = n - f->looked_up;
-  uint32_t to = room < left ? f->looked_up + (uint32_t)room : n;
-  *range = (struct open_range){&f->rows, f->looked_up, to, .ask = OPEN_PUT};
+  uint64_t space = next_level_space(f), left = n - f->looked_up;
+  uint32_t to = space < left ? f->looked_up + (uint32_t)space : n;
+  *range = (struct open_range){&f->rows, f->looked_up, to, .request = OPEN_PUT};
   return true;
 }
 
 /* Reserves space for one more level, so that enter_level() cannot fail. */
-static bool make_room(struct frontier *f) {
-  if (f->n_levels < f->room)
+static bool reserve_level(struct frontier *f) {
+  if (f->n_levels < f->capacity)
     return true;
   struct level *level =
-      array_grow(f->config.budget, BUDGET_OPEN, f->level, &f->room, sizeof *level);
+      array_grow(f->config.budget, BUDGET_OPEN, f->level, &f->capacity, sizeof *level);
   if (level == NULL)
     return false;
   f->level = level;
@@ -144,8 +144,8 @@ static void enter_level(struct frontier *f) {
   f->level[f->n_levels++] = (struct level){.begin = begin, .head = begin};
   f->next_begin = items->n;
   f->fired = begin;
-  if (f->n_levels > f->config.figures->peak.stack)
-    f->config.figures->peak.stack = f->n_levels;
+  if (f->n_levels > f->config.stats->peak.stack)
+    f->config.stats->peak.stack = f->n_levels;
 }
 
 /* Pops the top level, which is finished and has no open successors. */
@@ -156,24 +156,24 @@ static void leave_level(struct frontier *f) {
 }
 
 static bool append(struct frontier *f, uint32_t node) {
-  struct search_figures *figures = f->config.figures;
+  struct search_stats *stats = f->config.stats;
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
-  if (!make_room(f) || !node_list_add(&f->items, node))
+  if (!reserve_level(f) || !node_list_add(&f->items, node))
     return false;
-  if (++f->open > figures->peak.open)
-    figures->peak.open = f->open;
-  if (depth > figures->depth)
-    figures->depth = depth;
+  if (++f->open > stats->peak.open)
+    stats->peak.open = f->open;
+  if (depth > stats->depth)
+    stats->depth = depth;
   return true;
 }
 
 /* Closes the top level's states before `end`, which becomes its head. */
-static bool shut_until(struct frontier *f, uint64_t end) {
+static bool close_until(struct frontier *f, uint64_t end) {
   struct level *level = top(f);
   uint64_t n = end - level->head;
   if (n == 0)
     return true;
-  bool fine = tdtree_shut(f->config.tree, f->items.at + level->head, n);
+  bool fine = tdtree_close_nodes(f->config.tree, f->items.at + level->head, n);
   f->open -= n;
   level->head = end;
   level->cursor = level->noted = (struct ts_event){0, 0};
@@ -186,7 +186,7 @@ static bool put_back(struct frontier *f, uint32_t from) {
   struct ts_event cursor = f->rows.batch.edge[from].event;
   struct ts_event noted = f->partial ? f->part_end : EVERYTHING;
   uint64_t last = f->partial ? f->fired : f->fired - 1;
-  bool fine = shut_until(f, last);
+  bool fine = close_until(f, last);
   struct level *level = top(f);
   level->cursor = cursor;
   if (open_before(level->noted, noted))
@@ -198,14 +198,14 @@ static bool put_back(struct frontier *f, uint32_t from) {
 /* Ends a batch: the rows before `done` were handled, and the others did not fit. */
 static bool finish(struct frontier *f, uint32_t done) {
   uint32_t n = f->rows.batch.n;
-  bool fine = true, full = f->n_levels > 0 && room_above(f) == 0;
+  bool fine = true, full = f->n_levels > 0 && next_level_space(f) == 0;
   if (done < n)
     fine = put_back(f, done);
   else if (f->n_levels > 0)
-    fine = shut_until(f, f->fired);
+    fine = close_until(f, f->fired);
   if (f->partial && done == n)
     top(f)->cursor = f->part_end;
-  f->partial = f->passing = false;
+  f->partial = f->skipping = false;
   f->rows.batch.n = f->looked_up = 0;
   if (full)
     enter_level(f);
@@ -226,20 +226,20 @@ bool levels_settled(struct frontier *f, const struct open_range *range) {
   uint32_t n = rows->batch.n;
   bool fine = true;
   f->looked_up = range->to;
-  if (range->ask == OPEN_PASS)
-    return range->to == f->pass_end && range->to < n ? true : finish(f, range->to);
+  if (range->request == OPEN_SKIP_OLD)
+    return range->to == f->skip_end && range->to < n ? true : finish(f, range->to);
   for (uint32_t i = range->from; i < range->to && fine; i++)
     if (rows->answer[i] == STORE_NEW)
       fine = append(f, tdtree_node(rows->number[i]));
-  bool full = f->n_levels > 0 && room_above(f) == 0;
+  bool full = f->n_levels > 0 && next_level_space(f) == 0;
   if (!fine || (range->to < n && !full))
     return fine;
   f->hot = TDTREE_NONE;
   if (range->to > range->from && rows->answer[range->to - 1] == STORE_NEW && full &&
       f->items.n - f->next_begin == 1)
     keep_hot(f, range->to - 1);
-  f->passing = range->to < n;
-  return f->passing || finish(f, n);
+  f->skipping = range->to < n;
+  return f->skipping || finish(f, n);
 }
 
 /* Nodes are recycled, so those of a wide level are scattered. Prefetches an upcoming one. */
@@ -270,7 +270,7 @@ bool levels_next(struct frontier *f, struct open *open) {
     open->noted = top(f)->noted;
   }
   if (f->hot == node) {
-    frontier_name_node(f->config.tree, node, open);
+    frontier_describe_node(f->config.tree, node, open);
     open->row = f->row;
     open->length = f->hot_length;
     open->raw = f->hot_raw;
@@ -300,37 +300,37 @@ bool levels_push(struct frontier *f, const struct open *open, uint32_t from, boo
     return true;
   }
   f->fired++;
-  return n > 0 || shut_until(f, f->fired);
+  return n > 0 || close_until(f, f->fired);
 }
 
 bool levels_add(struct frontier *f, uint32_t node) {
   return append(f, node);
 }
 
-bool levels_rests(const struct frontier *f) {
-  return f->root_done && f->rows.batch.n == 0 && !f->partial && !f->passing;
+bool levels_can_save(const struct frontier *f) {
+  return f->root_done && f->rows.batch.n == 0 && !f->partial && !f->skipping;
 }
 
-bool levels_pass(struct frontier *f, struct sink *sink) {
+bool levels_serialize(struct frontier *f, struct sink *sink) {
   void *level = f->level;
   uint64_t *const number[] = {&f->n_levels, &f->next_begin, &f->fired, &f->open};
   for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   f->root_done = true;
   f->hot = TDTREE_NONE;
-  if (!node_list_pass(&f->items, sink))
+  if (!node_list_serialize(&f->items, sink))
     return false;
-  if (!sink_is_read(sink)) {
-    array_save(sink, f->level, f->room, f->n_levels, sizeof *f->level);
+  if (!sink_is_reading(sink)) {
+    array_save(sink, f->level, f->capacity, f->n_levels, sizeof *f->level);
     return true;
   }
-  bool fine = array_load(sink, f->config.budget, BUDGET_OPEN, &level, &f->room, f->n_levels,
+  bool fine = array_load(sink, f->config.budget, BUDGET_OPEN, &level, &f->capacity, f->n_levels,
                          sizeof *f->level);
   f->level = level;
   return fine;
 }
 
-void levels_report(const struct frontier *f, struct search_figures *figures) {
-  figures->open = f->open;
-  figures->level.known = figures->level.back_edges_known = false;
+void levels_report(const struct frontier *f, struct search_stats *stats) {
+  stats->open = f->open;
+  stats->level.known = stats->level.back_edges_known = false;
 }

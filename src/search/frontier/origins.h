@@ -11,9 +11,9 @@
 #include "search/frontier/frontier.h"
 
 struct origins {
-  void *at;      /* uint16_t, or uint32_t if wide; NULL if origins are not needed */
-  uint64_t room; /* a power of two */
-  uint64_t end;  /* number of the next state */
+  void *at;          /* uint16_t, or uint32_t if wide; NULL if origins are not needed */
+  uint64_t capacity; /* a power of two */
+  uint64_t end;      /* number of the next state */
   bool wide;
   struct budget *budget;
 };
@@ -28,14 +28,14 @@ bool origins_add(struct origins *, const struct open_range *, uint64_t head);
 
 /* Saves the ring, or loads it into one that was just opened. False if memory ran out or the
  * file was refused. */
-bool origins_pass(struct origins *, uint64_t head, struct sink *);
+bool origins_serialize(struct origins *, uint64_t head, struct sink *);
 
 /* action masks; all ones mark an initial state */
 enum { ORIGINS_NARROW = 0x7FFF, ORIGINS_WIDE = 0x7FFFFFFF };
 
 /* The entry of the open state with this number. */
 static inline uint32_t origins_at(const struct origins *o, uint64_t number) {
-  uint64_t i = number & (o->room - 1);
+  uint64_t i = number & (o->capacity - 1);
   return o->wide ? ((const uint32_t *)o->at)[i] : ((const uint16_t *)o->at)[i];
 }
 
@@ -43,7 +43,7 @@ static inline uint32_t origins_at(const struct origins *o, uint64_t number) {
 static inline void origins_of(const struct origins *o, uint64_t number, struct open *open) {
   uint32_t none = o->wide ? ORIGINS_WIDE : ORIGINS_NARROW, kept = origins_at(o, number);
   open->by.action = (kept & none) == none ? TS_NONE : kept & none;
-  open->of_few = (kept & ~none) != 0;
+  open->by_reduced = (kept & ~none) != 0;
 }
 
 #endif

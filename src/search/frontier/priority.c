@@ -47,7 +47,7 @@ struct frontier *priority_open(const struct frontier_config *config, enum priori
   buckets_init(&f->buckets, config->budget);
   f->node = TDTREE_NONE;
   f->row = budget_alloc(config->budget, BUDGET_OPEN, ts_stride(config->shape));
-  if (f->row != NULL && frontier_rows_open(&f->rows, config, rows_events(config->shape)))
+  if (f->row != NULL && frontier_rows_open(&f->rows, config, rows_max_events(config->shape)))
     return f;
   priority_close(f);
   return NULL;
@@ -55,7 +55,7 @@ struct frontier *priority_open(const struct frontier_config *config, enum priori
 
 bool priority_ready(struct frontier *f, bool flush, struct open_range *range) {
   (void)flush;
-  *range = (struct open_range){&f->rows, 0, f->rows.batch.n, .ask = OPEN_PUT};
+  *range = (struct open_range){&f->rows, 0, f->rows.batch.n, .request = OPEN_PUT};
   return f->rows.batch.n > 0;
 }
 
@@ -67,7 +67,7 @@ static bool add(struct frontier *f, uint32_t node, const uint8_t *row, uint32_t 
   switch (f->keys) {
   case PRIORITY_MEASURED:
     return heap_add(&f->heap, measure_of(f->config.measure, row, length), node);
-  case PRIORITY_DRAWN:
+  case PRIORITY_RANDOM:
     return heap_add(&f->heap, bits_next_random(&f->random), node);
   case PRIORITY_COUNTED:
     return buckets_add(&f->buckets, node);
@@ -84,21 +84,21 @@ static uint32_t take(struct frontier *f) {
 }
 
 static bool enter(struct frontier *f, uint32_t node, const uint8_t *row, uint32_t length) {
-  struct search_figures *figures = f->config.figures;
+  struct search_stats *stats = f->config.stats;
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
   if (!add(f, node, row, length))
     return false;
-  if (n_open(f) > figures->peak.open)
-    figures->peak.open = n_open(f);
-  if (depth > figures->depth)
-    figures->depth = depth;
+  if (n_open(f) > stats->peak.open)
+    stats->peak.open = n_open(f);
+  if (depth > stats->depth)
+    stats->depth = depth;
   return true;
 }
 
-static bool shut(struct frontier *f) {
+static bool close_current(struct frontier *f) {
   uint32_t node = f->node;
   f->node = TDTREE_NONE;
-  return node == TDTREE_NONE || tdtree_shut(f->config.tree, &node, 1);
+  return node == TDTREE_NONE || tdtree_close_nodes(f->config.tree, &node, 1);
 }
 
 bool priority_settled(struct frontier *f, const struct open_range *range) {
@@ -112,7 +112,7 @@ bool priority_settled(struct frontier *f, const struct open_range *range) {
   if (range->to < rows->batch.n)
     return fine;
   rows->batch.n = 0;
-  return (!f->done || shut(f)) && fine;
+  return (!f->done || close_current(f)) && fine;
 }
 
 bool priority_next(struct frontier *f, struct open *open) {
@@ -138,7 +138,7 @@ bool priority_push(struct frontier *f, const struct open *open, uint32_t from, b
   f->cursor = done ? (struct ts_event){0, 0} : open->cursor;
   if (open->number == STORE_NONE)
     f->root_done = done;
-  return n > 0 || !done || shut(f);
+  return n > 0 || !done || close_current(f);
 }
 
 bool priority_add(struct frontier *f, uint32_t node) {
@@ -146,22 +146,22 @@ bool priority_add(struct frontier *f, uint32_t node) {
   return enter(f, node, f->row, length);
 }
 
-void priority_counted(struct frontier *f, uint32_t node, int32_t more) {
+void priority_add_gain(struct frontier *f, uint32_t node, int32_t more) {
   buckets_move(&f->buckets, node, -more);
 }
 
-bool priority_rests(const struct frontier *f) {
+bool priority_can_save(const struct frontier *f) {
   return f->root_done && f->rows.batch.n == 0 && f->node == TDTREE_NONE;
 }
 
-bool priority_pass(struct frontier *f, struct sink *sink) {
+bool priority_serialize(struct frontier *f, struct sink *sink) {
   sink_pass(sink, &f->random, sizeof f->random);
   f->root_done = true;
-  return f->keys == PRIORITY_COUNTED ? buckets_pass(&f->buckets, sink)
-                                     : heap_pass(&f->heap, sink);
+  return f->keys == PRIORITY_COUNTED ? buckets_serialize(&f->buckets, sink)
+                                     : heap_serialize(&f->heap, sink);
 }
 
-void priority_report(const struct frontier *f, struct search_figures *figures) {
-  figures->open = n_open(f);
-  figures->level.known = false;
+void priority_report(const struct frontier *f, struct search_stats *stats) {
+  stats->open = n_open(f);
+  stats->level.known = false;
 }

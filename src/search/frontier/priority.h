@@ -6,7 +6,7 @@
 #include "search/frontier/frontier.h"
 
 /* The source of a state's key: the user's measure, a random number, or the pseudo-root gain. */
-enum priority_key { PRIORITY_MEASURED, PRIORITY_DRAWN, PRIORITY_COUNTED };
+enum priority_key { PRIORITY_MEASURED, PRIORITY_RANDOM, PRIORITY_COUNTED };
 
 /* As in struct frontier_kind. */
 struct frontier *priority_open(const struct frontier_config *, enum priority_key);
@@ -16,15 +16,15 @@ bool priority_settled(struct frontier *, const struct open_range *);
 bool priority_next(struct frontier *, struct open *);
 bool priority_push(struct frontier *, const struct open *, uint32_t from, bool done);
 bool priority_add(struct frontier *, uint32_t node);
-void priority_counted(struct frontier *, uint32_t node, int32_t more);
-bool priority_rests(const struct frontier *);
-bool priority_pass(struct frontier *, struct sink *);
-void priority_report(const struct frontier *, struct search_figures *);
+void priority_add_gain(struct frontier *, uint32_t node, int32_t more);
+bool priority_can_save(const struct frontier *);
+bool priority_serialize(struct frontier *, struct sink *);
+void priority_report(const struct frontier *, struct search_stats *);
 
 /* Initialises all functions of a frontier_kind except open and counted. */
 #define PRIORITY_FUNCTIONS                                                                     \
   .close = priority_close, .ready = priority_ready, .settled = priority_settled,               \
-  .next = priority_next, .push = priority_push, .add = priority_add, .rests = priority_rests,  \
-  .pass = priority_pass, .report = priority_report
+  .next = priority_next, .push = priority_push, .add = priority_add,                           \
+  .rests = priority_can_save, .pass = priority_serialize, .report = priority_report
 
 #endif

@@ -10,8 +10,8 @@
 #include <assert.h>
 #include <string.h>
 
-#define QUEUE_LEAST ((size_t)16 << 10)
-#define QUEUE_MOST  ((size_t)1 << 20)
+#define QUEUE_MIN_BLOCK ((size_t)16 << 10)
+#define QUEUE_MAX_BLOCK ((size_t)1 << 20)
 
 struct queue_block {
   struct queue_block *next;
@@ -20,39 +20,40 @@ struct queue_block {
 };
 
 /* Chooses what an item holds. False if the budget is exhausted. */
-static bool keep(struct queue *q, enum queue_keeps keeps, const struct ts_shape *shape) {
+static bool set_item_kind(struct queue *q, enum queue_keeps keeps,
+                          const struct ts_shape *shape) {
   q->keeps = keeps;
-  q->room = keeps == QUEUE_NODES ? sizeof(uint32_t) : sizeof(uint64_t);
+  q->item_bytes = keeps == QUEUE_NODES ? sizeof(uint32_t) : sizeof(uint64_t);
   if (keeps != QUEUE_STATES)
     return true;
   q->pack = pack_open_sparse(shape, q->budget);
   if (!q->pack)
     return false;
-  q->room = pack_bytes(q->pack) + 8;
+  q->item_bytes = pack_bytes(q->pack) + 8;
   return true;
 }
 
 bool queue_open(struct queue *q, const struct frontier_config *config) {
   const struct store_kind *kind = config->store_kind;
-  bool gives = (kind->has & STORE_GETS) != 0, ids = (kind->has & STORE_IDS) != 0;
+  bool gets = (kind->has & STORE_GETS) != 0, ids = (kind->has & STORE_IDS) != 0;
   *q = (struct queue){
       .kind = kind, .store = config->store, .tree = config->tree, .budget = config->budget};
-  return keep(q,
-              tdtree_is_kept(config->tree)           ? QUEUE_NODES
-              : gives && ids && !config->forgets     ? QUEUE_NOTHING
-              : gives && (kind->has & STORE_HANDLES) ? QUEUE_NAMES
-                                                     : QUEUE_STATES,
-              config->shape);
+  return set_item_kind(q,
+                       tdtree_is_kept(config->tree)          ? QUEUE_NODES
+                       : gets && ids && !config->forgets     ? QUEUE_NOTHING
+                       : gets && (kind->has & STORE_HANDLES) ? QUEUE_REFS
+                                                             : QUEUE_STATES,
+                       config->shape);
 }
 
 bool queue_open_for(struct queue *q, const struct store_kind *kind,
                     const struct ts_shape *shape, struct budget *budget) {
   *q = (struct queue){.kind = kind, .budget = budget};
-  bool names = (kind->has & STORE_GETS) && (kind->has & STORE_HANDLES);
-  return keep(q, names ? QUEUE_NAMES : QUEUE_STATES, shape);
+  bool has_refs = (kind->has & STORE_GETS) && (kind->has & STORE_HANDLES);
+  return set_item_kind(q, has_refs ? QUEUE_REFS : QUEUE_STATES, shape);
 }
 
-void queue_serve(struct queue *q, struct store_work *store) {
+void queue_set_store(struct queue *q, struct store_work *store) {
   q->store = store;
 }
 
@@ -73,16 +74,16 @@ void queue_close(struct queue *q) {
 
 static struct queue_block *new_block(struct queue *q) {
   struct queue_block *block = q->spare;
-  size_t bytes = q->last ? 2 * q->last->bytes : QUEUE_LEAST;
-  bytes = bytes > QUEUE_MOST ? QUEUE_MOST : bytes;
-  if (bytes < sizeof *block + q->room)
-    bytes = sizeof *block + q->room;
+  size_t bytes = q->last ? 2 * q->last->bytes : QUEUE_MIN_BLOCK;
+  bytes = bytes > QUEUE_MAX_BLOCK ? QUEUE_MAX_BLOCK : bytes;
+  if (bytes < sizeof *block + q->item_bytes)
+    bytes = sizeof *block + q->item_bytes;
   q->spare = NULL;
   if (!block) {
     bytes = (bytes + 4095) / 4096 * 4096;
     block = budget_map(q->budget, BUDGET_OPEN, bytes, false);
     size_t half = bytes / 8192 * 4096; /* smaller blocks use up the rest of the budget */
-    for (; !block && half >= QUEUE_LEAST && half >= sizeof *block + q->room;
+    for (; !block && half >= QUEUE_MIN_BLOCK && half >= sizeof *block + q->item_bytes;
          half = half / 8192 * 4096) {
       bytes = half;
       block = budget_map(q->budget, BUDGET_OPEN, bytes, false);
@@ -112,16 +113,16 @@ static bool extend(struct queue *q) {
 }
 
 bool queue_add(struct queue *q, uint64_t ref, const uint8_t *row, uint32_t length) {
-  if ((size_t)(q->end - q->write) < q->room && !extend(q))
+  if ((size_t)(q->end - q->write) < q->item_bytes && !extend(q))
     return false;
   if (q->keeps == QUEUE_STATES) {
     q->write += pack_row(q->pack, row, length, q->write);
   } else {
-    if (q->keeps == QUEUE_NAMES) /* constant sizes let the compiler inline memcpy */
+    if (q->keeps == QUEUE_REFS) /* constant sizes let the compiler inline memcpy */
       memcpy(q->write, &ref, sizeof ref);
     else
       memcpy(q->write, &ref, sizeof(uint32_t));
-    q->write += q->room;
+    q->write += q->item_bytes;
   }
   q->tail++;
   return true;
@@ -157,20 +158,20 @@ void queue_read(struct queue *q, uint8_t *row, struct open *open) {
     q->read += pack_size(q->pack, q->read);
     return;
   }
-  if (q->keeps == QUEUE_NAMES) {
-    memcpy(&open->name, q->read, sizeof open->name);
-    open->length = q->kind->get(q->store, open->name, row);
+  if (q->keeps == QUEUE_REFS) {
+    memcpy(&open->ref, q->read, sizeof open->ref);
+    open->length = q->kind->get(q->store, open->ref, row);
   } else {
     uint32_t node;
     memcpy(&node, q->read, sizeof node);
     prefetch_node(q);
     frontier_open_node(q->tree, node, row, open);
   }
-  q->read += q->room;
+  q->read += q->item_bytes;
 }
 
-static uint32_t item_bytes(const struct queue *q, const uint8_t *at) {
-  return q->keeps == QUEUE_STATES ? pack_size(q->pack, at) : q->room;
+static uint32_t item_size(const struct queue *q, const uint8_t *at) {
+  return q->keeps == QUEUE_STATES ? pack_size(q->pack, at) : q->item_bytes;
 }
 
 static void save_items(const struct queue *q, struct sink *sink) {
@@ -181,7 +182,7 @@ static void save_items(const struct queue *q, struct sink *sink) {
       block = block->next;
       at = (const uint8_t *)(block + 1);
     }
-    uint32_t bytes = item_bytes(q, at);
+    uint32_t bytes = item_size(q, at);
     sink_put(sink, &bytes, sizeof bytes);
     sink_put(sink, at, bytes);
     at += bytes;
@@ -189,38 +190,38 @@ static void save_items(const struct queue *q, struct sink *sink) {
 }
 
 static bool load_items(struct queue *q, struct sink *sink) {
-  for (uint64_t left = q->tail - q->head; left > 0 && sink_is_fine(sink); left--) {
+  for (uint64_t left = q->tail - q->head; left > 0 && sink_is_ok(sink); left--) {
     uint32_t bytes = 0;
     sink_take(sink, &bytes, sizeof bytes);
-    if (bytes > q->room)
+    if (bytes > q->item_bytes)
       sink_refuse(sink, "has a state longer than any");
-    if (!sink_is_fine(sink) || ((size_t)(q->end - q->write) < q->room && !extend(q)))
+    if (!sink_is_ok(sink) || ((size_t)(q->end - q->write) < q->item_bytes && !extend(q)))
       return false;
     sink_take(sink, q->write, bytes);
     q->write += bytes;
   }
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }
 
-bool queue_pass(struct queue *q, const struct ts_shape *shape, struct sink *sink) {
+bool queue_serialize(struct queue *q, const struct ts_shape *shape, struct sink *sink) {
   uint32_t keeps = q->keeps;
   sink_section(sink, "queue");
   sink_pass(sink, &keeps, sizeof keeps);
   sink_pass(sink, &q->head, sizeof q->head);
   sink_pass(sink, &q->tail, sizeof q->tail);
-  if (!sink_is_read(sink)) {
+  if (!sink_is_reading(sink)) {
     if (keeps != QUEUE_NOTHING)
       save_items(q, sink);
     return true;
   }
   if (keeps > QUEUE_NODES || (keeps == QUEUE_NODES) != (q->keeps == QUEUE_NODES))
     sink_refuse(sink, "has a queue of another kind");
-  if (!sink_is_fine(sink))
+  if (!sink_is_ok(sink))
     return false;
   if (keeps != q->keeps) { /* the search migrated before it was saved */
     pack_close(q->pack);
     q->pack = NULL;
-    if (!keep(q, (enum queue_keeps)keeps, shape))
+    if (!set_item_kind(q, (enum queue_keeps)keeps, shape))
       return false;
   }
   return keeps == QUEUE_NOTHING || load_items(q, sink);

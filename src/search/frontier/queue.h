@@ -12,7 +12,7 @@
 
 #include "ts/pack.h"
 
-enum queue_keeps { QUEUE_NOTHING, QUEUE_NAMES, QUEUE_STATES, QUEUE_NODES };
+enum queue_keeps { QUEUE_NOTHING, QUEUE_REFS, QUEUE_STATES, QUEUE_NODES };
 
 struct queue_block;
 
@@ -24,7 +24,7 @@ struct queue {
   const struct tdtree *tree;
   struct pack *pack;
   struct budget *budget;
-  uint32_t room; /* bytes of the largest item */
+  uint32_t item_bytes; /* bytes of the largest item */
   struct queue_block *first, *last, *spare;
   uint8_t *read;        /* in the first block */
   uint8_t *write, *end; /* in the last */
@@ -36,7 +36,7 @@ bool queue_open(struct queue *, const struct frontier_config *);
  * store later. */
 bool queue_open_for(struct queue *, const struct store_kind *, const struct ts_shape *,
                     struct budget *);
-void queue_serve(struct queue *, struct store_work *);
+void queue_set_store(struct queue *, struct store_work *);
 void queue_close(struct queue *);
 
 /* Appends a state. `ref` is its ref or, with QUEUE_NODES, its node. False if the budget is
@@ -53,7 +53,7 @@ void queue_read(struct queue *, uint8_t *row, struct open *);
  * *open. Its number is its node, or else its sequence number. */
 static inline void queue_take(struct queue *q, uint8_t *row, struct open *open) {
   uint64_t number = q->head++;
-  open->number = open->name = number;
+  open->number = open->ref = number;
   open->row = row;
   if (q->keeps == QUEUE_NOTHING)
     open->length = q->kind->get(q->store, number, row);
@@ -63,7 +63,7 @@ static inline void queue_take(struct queue *q, uint8_t *row, struct open *open) 
 
 /* Saves the queue, or loads it into one that was just opened for this shape. False if memory
  * ran out or the file was refused. */
-bool queue_pass(struct queue *, const struct ts_shape *, struct sink *);
+bool queue_serialize(struct queue *, const struct ts_shape *, struct sink *);
 
 static inline bool queue_is_empty(const struct queue *q) {
   return q->head == q->tail;

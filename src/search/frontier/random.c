@@ -2,7 +2,7 @@
 #include "search/frontier/priority.h"
 
 static struct frontier *random_open(const struct frontier_config *config) {
-  return priority_open(config, PRIORITY_DRAWN);
+  return priority_open(config, PRIORITY_RANDOM);
 }
 
 const struct frontier_kind frontier_random = {

@@ -22,7 +22,7 @@
 
 #include <string.h>
 
-enum { MOST_EDGES = 1 << 15, MOST_CELLS = 8 << 20, SEEN = 1 << 17, ASIDE = 1 << 20 };
+enum { MAX_EDGES = 1 << 15, MAX_CELLS = 8 << 20, SEEN = 1 << 17, ASIDE = 1 << 20 };
 
 struct range {
   int64_t least, most;
@@ -36,12 +36,12 @@ struct pilot {
   uint8_t *row;
   uint8_t *aside;   /* states to dive from later, one per stride */
   uint32_t *length; /* of each */
-  uint32_t n_aside, room_aside;
+  uint32_t n_aside, aside_capacity;
   struct range *range; /* [slot]: the values seen */
   int8_t *rises;       /* [edge][slot]: the sign of the change */
   uint8_t *decided;
   uint8_t *taken; /* [slot]: it was already chosen */
-  uint32_t n_slots, n, room;
+  uint32_t n_slots, n, capacity;
   size_t bytes;
   uint64_t random;
   struct budget *budget;
@@ -50,17 +50,17 @@ struct pilot {
 static bool pilot_open(struct pilot *p, const struct ts *ts, struct budget *budget) {
   const struct ts_shape *shape = ts->shape;
   uint32_t stride = ts_stride(shape), slots = shape->n_slots + (shape->n_slots == 0);
-  uint32_t room = slots > MOST_CELLS / MOST_EDGES ? MOST_CELLS / slots : MOST_EDGES;
+  uint32_t capacity = slots > MAX_CELLS / MAX_EDGES ? MAX_CELLS / slots : MAX_EDGES;
   size_t table = SEEN * sizeof(uint64_t);
   uint32_t aside = ASIDE / stride + 16;
   *p = (struct pilot){.ts = ts,
-                      .room_aside = aside,
+                      .aside_capacity = aside,
                       .n_slots = shape->n_slots,
-                      .room = room < 256 ? 256 : room,
+                      .capacity = capacity < 256 ? 256 : capacity,
                       .random = UINT64_C(0x9E3779B97F4A7C15),
                       .budget = budget};
   p->bytes = table + slots * sizeof *p->range + aside * (sizeof(uint32_t) + stride) + stride +
-             (size_t)p->room * slots + p->room + slots;
+             (size_t)p->capacity * slots + p->capacity + slots;
   p->hash = hash_open(shape, 0, budget);
   p->seen = budget_map(budget, BUDGET_OTHER, p->bytes, false);
   if (p->hash == NULL || p->seen == NULL)
@@ -72,8 +72,8 @@ static bool pilot_open(struct pilot *p, const struct ts *ts, struct budget *budg
   p->aside = (uint8_t *)(p->length + aside);
   p->row = p->aside + (size_t)aside * stride;
   p->rises = (int8_t *)p->row + stride;
-  p->decided = p->row + stride + (size_t)p->room * slots;
-  p->taken = p->decided + p->room;
+  p->decided = p->row + stride + (size_t)p->capacity * slots;
+  p->taken = p->decided + p->capacity;
   return list_open(&p->list, shape, 64, budget);
 }
 
@@ -96,7 +96,7 @@ static uint32_t draw(struct pilot *p, uint32_t n) {
 }
 
 /* Records how an edge changes each slot. */
-static void note(struct pilot *p, const uint8_t *from, const uint8_t *to) {
+static void record_edge(struct pilot *p, const uint8_t *from, const uint8_t *to) {
   int8_t *rises = p->rises + (size_t)p->n * p->n_slots;
   for (uint32_t i = 0; i < p->n_slots; i++) {
     const struct ts_slot *slot = &p->ts->shape->slot[i];
@@ -123,7 +123,7 @@ static bool is_first(struct pilot *p, const uint8_t *row, uint32_t length) {
 /* Keeps a state for a later dive. If the pool is full, it replaces a random one. */
 static void put_aside(struct pilot *p, const uint8_t *row, uint32_t length) {
   uint32_t stride = ts_stride(p->ts->shape);
-  uint32_t at = p->n_aside < p->room_aside ? p->n_aside++ : draw(p, p->n_aside);
+  uint32_t at = p->n_aside < p->aside_capacity ? p->n_aside++ : draw(p, p->n_aside);
   memcpy(p->aside + (size_t)at * stride, row, stride);
   p->length[at] = length;
 }
@@ -141,16 +141,16 @@ static uint32_t take(struct pilot *p, uint32_t at) {
  * ran out. */
 static bool dive(struct pilot *p, uint32_t length) {
   const struct ts_code *code = ts_code(p->ts);
-  while (p->n < p->room) {
+  while (p->n < p->capacity) {
     if (!list_fill(&p->list, p->ts, code, p->row, length, NULL))
       return false;
     const struct ts_batch *batch = &p->list.batch;
     uint32_t from = p->n_aside, fresh = 0;
-    for (uint32_t i = 0; i < batch->n && p->n < p->room; i++) {
+    for (uint32_t i = 0; i < batch->n && p->n < p->capacity; i++) {
       if (batch->edge[i].kind == TS_MODEL_ERROR)
         continue;
       const uint8_t *row = list_row(&p->list, i);
-      note(p, p->row, row);
+      record_edge(p, p->row, row);
       if (is_first(p, row, batch->edge[i].length)) {
         put_aside(p, row, batch->edge[i].length);
         fresh++;
@@ -167,13 +167,13 @@ static bool dive(struct pilot *p, uint32_t length) {
 static bool run_pilot(struct pilot *p) {
   const struct ts_code *code = ts_code(p->ts);
   uint32_t initial = p->ts->shape->n_initial;
-  for (uint32_t which = 0; which < initial && which < p->room_aside; which++) {
+  for (uint32_t which = 0; which < initial && which < p->aside_capacity; which++) {
     memset(p->row, 0, ts_stride(p->ts->shape));
     uint32_t length = code->initial(p->ts, which, p->row);
     if (is_first(p, p->row, length))
       put_aside(p, p->row, length);
   }
-  while (p->n_aside > 0 && p->n < p->room)
+  while (p->n_aside > 0 && p->n < p->capacity)
     if (!dive(p, take(p, draw(p, p->n_aside))))
       return false;
   return true;
@@ -184,14 +184,14 @@ struct effect {
   uint32_t forward, back;
 };
 
-static struct effect effect_of(const struct pilot *p, uint32_t slot, bool falls) {
+static struct effect effect_of(const struct pilot *p, uint32_t slot, bool descending) {
   struct effect effect = {0, 0};
   for (uint32_t i = 0; i < p->n; i++) {
     int rise = p->decided[i] ? 0 : p->rises[(size_t)i * p->n_slots + slot];
     effect.forward += rise > 0;
     effect.back += rise < 0;
   }
-  return falls ? (struct effect){effect.back, effect.forward} : effect;
+  return descending ? (struct effect){effect.back, effect.forward} : effect;
 }
 
 /* Prefers fewer regress edges per progress edge, and then more progress edges. */
@@ -203,7 +203,7 @@ static bool is_better(struct effect a, struct effect b) {
 
 /* Finds the best slot and direction with at most `most` regress edges. False if there is
  * none. */
-static bool choose(const struct pilot *p, uint32_t most, uint32_t *slot, bool *falls) {
+static bool choose(const struct pilot *p, uint32_t most, uint32_t *slot, bool *descending) {
   struct effect best = {0, 0};
   bool any = false;
   for (uint32_t i = 0; i < p->n_slots; i++) {
@@ -216,7 +216,7 @@ static bool choose(const struct pilot *p, uint32_t most, uint32_t *slot, bool *f
       any = true;
       best = effect;
       *slot = i;
-      *falls = turn == 1;
+      *descending = turn == 1;
     }
   }
   return any;
@@ -230,7 +230,7 @@ static void decide(struct pilot *p, uint32_t slot) {
 /* Adds a slot with its observed range, widened by half on each side. With their full ranges,
  * few slots would fit in 64 bits. */
 static bool add_slot(const struct pilot *p, struct measure *measure, uint32_t slot,
-                     bool falls) {
+                     bool descending) {
   const struct range *range = &p->range[slot];
   int64_t more = (int64_t)(((uint64_t)range->most - (uint64_t)range->least) / 2);
   int64_t least, most;
@@ -238,18 +238,18 @@ static bool add_slot(const struct pilot *p, struct measure *measure, uint32_t sl
     least = INT64_MIN;
   if (__builtin_add_overflow(range->most, more, &most))
     most = INT64_MAX;
-  return measure_add_range(measure, slot, falls, least, most);
+  return measure_add_range(measure, slot, descending, least, most);
 }
 
 bool derive_progress(struct measure *measure, uint32_t level, struct budget *budget) {
   static const uint32_t percent[] = {0, 1, 2, 5, 10, 20};
   struct pilot p;
-  bool fine = pilot_open(&p, measure->ts, budget) && run_pilot(&p), falls;
+  bool fine = pilot_open(&p, measure->ts, budget) && run_pilot(&p), descending;
   uint32_t left = fine ? (uint32_t)((uint64_t)p.n * percent[level] / 100) : 0, slot;
-  while (fine && choose(&p, left, &slot, &falls)) {
+  while (fine && choose(&p, left, &slot, &descending)) {
     p.taken[slot] = 1;
-    struct effect effect = effect_of(&p, slot, falls);
-    if (!add_slot(&p, measure, slot, falls))
+    struct effect effect = effect_of(&p, slot, descending);
+    if (!add_slot(&p, measure, slot, descending))
       continue;
     left -= effect.back;
     decide(&p, slot);

@@ -16,21 +16,21 @@ static bool add(struct measure *m, struct measure_part part, int64_t most) {
 
 bool measure_add_expression(struct measure *m, uint32_t which) {
   const struct ts_measure *from = &m->ts->shape->measure[which];
-  return add(m, (struct measure_part){.expression = which, .least = from->least}, from->most);
+  return add(m, (struct measure_part){.expression = which, .least = from->min}, from->max);
 }
 
-bool measure_add_slot(struct measure *m, uint32_t slot, bool falls) {
+bool measure_add_slot(struct measure *m, uint32_t slot, bool descending) {
   const struct ts_slot *s = &m->ts->shape->slot[slot];
   int64_t span = s->bits == 0 ? 0 : (int64_t)(UINT64_MAX >> (64 - s->bits));
   int64_t least = s->is_signed ? -(span / 2) - (span > 0) : 0;
-  return measure_add_range(m, slot, falls, least, least + span);
+  return measure_add_range(m, slot, descending, least, least + span);
 }
 
-bool measure_add_range(struct measure *m, uint32_t slot, bool falls, int64_t least,
+bool measure_add_range(struct measure *m, uint32_t slot, bool descending, int64_t least,
                        int64_t most) {
   return add(m,
              (struct measure_part){
-                 .expression = TS_NONE, .slot = slot, .least = least, .falls = falls},
+                 .expression = TS_NONE, .slot = slot, .least = least, .descending = descending},
              most);
 }
 
@@ -47,7 +47,8 @@ uint64_t measure_of(const struct measure *m, const uint8_t *state, uint32_t leng
     uint64_t most = UINT64_MAX >> (64 - part->bits);
     uint64_t above = value < part->least ? 0 : (uint64_t)value - (uint64_t)part->least;
     above = above > most ? most : above;
-    key = (part->bits == 64 ? 0 : key << part->bits) | (part->falls ? most - above : above);
+    key =
+        (part->bits == 64 ? 0 : key << part->bits) | (part->descending ? most - above : above);
   }
   return key;
 }

@@ -15,7 +15,7 @@ struct measure_part {
   uint32_t slot;       /* used if there is no expression */
   int64_t least;       /* the lowest value */
   uint8_t bits;        /* the width of value - least */
-  bool falls;          /* larger values come first */
+  bool descending;     /* larger values come first */
 };
 
 struct measure {
@@ -27,9 +27,9 @@ struct measure {
 /* Appends the shape's expression `which`, or a slot. False if the parts would exceed 64
  * bits. */
 bool measure_add_expression(struct measure *, uint32_t which);
-bool measure_add_slot(struct measure *, uint32_t slot, bool falls);
+bool measure_add_slot(struct measure *, uint32_t slot, bool descending);
 /* Appends a slot whose values are clamped to [least, most], which takes fewer bits. */
-bool measure_add_range(struct measure *, uint32_t slot, bool falls, int64_t least,
+bool measure_add_range(struct measure *, uint32_t slot, bool descending, int64_t least,
                        int64_t most);
 
 /* The key of a state. */

@@ -12,15 +12,15 @@
 enum {
   COPY_PASSES = 64,
   COPY_SAMPLE = 16 * COPY_PASSES, /* refs from which the ranges are chosen */
-  COPY_LOOK = 1 << 10             /* calls of list() between two polls of the clock */
+  COPY_POLL = 1 << 10             /* calls of list() between two polls of the clock */
 };
 
 bool search_must_copy(const struct search *s, const struct store_kind *kind) {
   return (s->store_kind->has & STORE_LISTS) && (kind->has & STORE_EXACT);
 }
 
-void search_hash_cargo(struct search *s, uint32_t n) {
-  struct rows *rows = &s->moving.rows;
+void search_hash_migrating(struct search *s, uint32_t n) {
+  struct rows *rows = &s->migration.rows;
   for (uint32_t i = 0; i < n; i++)
     rows->hash[i] =
         hash_finish(hash_raw(s->hash, rows_at(rows, i), rows->batch.edge[i].length));
@@ -50,18 +50,18 @@ struct target {
 };
 
 static bool put_rows(struct search *s, const struct target *to, uint32_t n) {
-  search_hash_cargo(s, n);
-  return to->kind->put(to->work, &s->moving.rows, 0, n) == n;
+  search_hash_migrating(s, n);
+  return to->kind->put(to->work, &s->migration.rows, 0, n) == n;
 }
 
-static bool tell_rows(struct search *s, uint32_t n) {
+static bool notify_engine(struct search *s, uint32_t n) {
   struct worker *w = s->worker;
-  const struct rows *rows = &s->moving.rows;
+  const struct rows *rows = &s->migration.rows;
   for (uint32_t i = 0; i < n; i++) {
-    const uint64_t ref = s->moving.old_ref[i];
-    const struct engine_moved state = {ref, 0, s->store_kind->bits(w->store, ref),
-                                       rows_at(rows, i), rows->batch.edge[i].length};
-    if (!w->engine->moved(w, &state))
+    const uint64_t ref = s->migration.old_ref[i];
+    const struct engine_migrated state = {ref, 0, s->store_kind->bits(w->store, ref),
+                                          rows_at(rows, i), rows->batch.edge[i].length};
+    if (!w->engine->state_migrated(w, &state))
       return false;
   }
   return true;
@@ -69,9 +69,9 @@ static bool tell_rows(struct search *s, uint32_t n) {
 
 /* Passes the states whose refs are in [first, last] to the target. False if memory ran out or
  * the search was stopped. */
-static bool pass_range(struct search *s, const struct target *to, uint64_t first,
+static bool copy_range(struct search *s, const struct target *to, uint64_t first,
                        uint64_t last) {
-  struct rows *rows = &s->moving.rows;
+  struct rows *rows = &s->migration.rows;
   uint64_t ref[STORE_DRAIN], cursor = 0;
   rows->batch.n = 0;
   for (uint32_t n = 1, lists = 1; n > 0 && !s->stop; lists++) {
@@ -80,27 +80,28 @@ static bool pass_range(struct search *s, const struct target *to, uint64_t first
       if (ref[i] - first > last - first)
         continue;
       const uint32_t at = rows->batch.n++;
-      s->moving.old_ref[at] = ref[i];
+      s->migration.old_ref[at] = ref[i];
       rows->batch.edge[at].length =
           s->store_kind->get(s->worker->store, ref[i], rows_at(rows, at));
     }
     if (rows->batch.n >= STORE_DRAIN || n == 0) {
-      if (!(to->kind == NULL ? tell_rows(s, rows->batch.n) : put_rows(s, to, rows->batch.n)))
+      if (!(to->kind == NULL ? notify_engine(s, rows->batch.n)
+                             : put_rows(s, to, rows->batch.n)))
         return false;
       rows->batch.n = 0;
     }
-    if (lists % COPY_LOOK == 0)
+    if (lists % COPY_POLL == 0)
       worker_check_limits(s->worker);
   }
   return !s->stop;
 }
 
-static bool pass_all(struct search *s, const struct target *to) {
+static bool copy_all(struct search *s, const struct target *to) {
   uint64_t last[COPY_PASSES];
   choose_ranges(s, last);
   for (uint32_t i = 0; i < COPY_PASSES; i++) {
     const bool is_empty = i > 0 && last[i] == last[i - 1];
-    if (!is_empty && !pass_range(s, to, i == 0 ? 0 : last[i - 1] + 1, last[i]))
+    if (!is_empty && !copy_range(s, to, i == 0 ? 0 : last[i - 1] + 1, last[i]))
       return false;
   }
   return true;
@@ -108,12 +109,12 @@ static bool pass_all(struct search *s, const struct target *to) {
 
 bool search_copy_states(struct search *s, const struct store_kind *kind,
                         struct store_work *to) {
-  return pass_all(s, &(struct target){kind, to});
+  return copy_all(s, &(struct target){kind, to});
 }
 
 bool search_finish_copy(struct search *s) {
   uint64_t ref[STORE_DRAIN], cursor = 0;
-  if (s->worker->engine->moved != NULL && !pass_all(s, &(struct target){NULL, NULL}))
+  if (s->worker->engine->state_migrated != NULL && !copy_all(s, &(struct target){NULL, NULL}))
     return false;
   for (uint32_t n; (n = s->store_kind->list(s->worker->store, &cursor, ref)) > 0;)
     s->store_kind->release(s->worker->store, cursor, n);

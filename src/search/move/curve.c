@@ -21,18 +21,18 @@
 #include <math.h>
 
 enum {
-  CURVE_LEAST = 64, /* the fewest states at the first measurement */
-  CURVE_LOOKS = 4,  /* the fewest measurements for an estimate */
-  CURVE_BACK = 2    /* doublings over which an exponent is measured */
+  CURVE_MIN_STATES = 64, /* the fewest states at the first measurement */
+  CURVE_MIN_POINTS = 4,  /* the fewest measurements for an estimate */
+  CURVE_BACK = 2         /* doublings over which an exponent is measured */
 };
 
 /* Growth with at least this exponent counts as linear. */
 static const double CURVE_LINEAR = 0.9;
-static const double CURVE_FORESEEN = 1.05, CURVE_INDEX = 1.12, CURVE_OTHER = 1.25;
+static const double CURVE_PREDICTED = 1.05, CURVE_INDEX = 1.12, CURVE_OTHER = 1.25;
 
 void curve_begin(struct curve *c, const struct store_kind *kind, uint64_t states) {
   *c = (struct curve){.states = states, .has_index = (kind->has & STORE_GETS) != 0};
-  while (states >> (c->octave + 1) >= CURVE_LEAST)
+  while (states >> (c->octave + 1) >= CURVE_MIN_STATES)
     c->octave++;
 }
 
@@ -40,7 +40,7 @@ uint64_t curve_next(const struct curve *c) {
   return c->octave == CURVE_OCTAVES ? STORE_NONE : c->states >> c->octave;
 }
 
-void curve_look(struct curve *c, const struct store_kind *kind, const struct store *store) {
+void curve_measure(struct curve *c, const struct store_kind *kind, const struct store *store) {
   struct store_usage usage;
   kind->usage(store, &usage);
   c->index[c->octave] = (double)usage.index_bytes;
@@ -49,38 +49,38 @@ void curve_look(struct curve *c, const struct store_kind *kind, const struct sto
     c->index_at_end = (double)index_bytes_for(usage.index, c->states);
   c->last = c->octave;
   c->octave = c->octave == 0 ? CURVE_OCTAVES : c->octave - 1;
-  c->looks++;
+  c->points++;
 }
 
 uint64_t curve_seen(const struct curve *c) {
-  return c->looks < CURVE_LOOKS ? 0 : c->states >> c->last;
+  return c->points < CURVE_MIN_POINTS ? 0 : c->states >> c->last;
 }
 
 /* The exponent of growth over the last doublings, or 0 if there was none. Here and below,
  * late[k] is the size k doublings before the latest measurement. */
-static double power_of(const double *late, uint32_t doublings) {
+static double exponent_of(const double *late, uint32_t doublings) {
   return late[doublings] > 0 && late[0] > late[doublings]
              ? log2(late[0] / late[doublings]) / doublings
              : 0;
 }
 
 /* Extrapolates by a power law. An exponent of at least `linear` counts as 1. */
-static double extend_power(const double *late, double least, uint32_t octaves) {
-  const double power = power_of(late, CURVE_BACK);
-  return late[0] * exp2((power >= least ? 1 : power) * octaves);
+static double extend_power(const double *late, double linear, uint32_t octaves) {
+  const double power = exponent_of(late, CURVE_BACK);
+  return late[0] * exp2((power >= linear ? 1 : power) * octaves);
 }
 
 /* Extrapolates the increments per doubling by their recent ratio, which is limited to 2. */
 static double extend_steps(const double *late, uint32_t octaves) {
   const double step[CURVE_BACK + 1] = {late[0] - late[1], late[1] - late[2], late[2] - late[3]};
-  const double times = exp2(fmin(power_of(step, CURVE_BACK), 1));
+  const double times = exp2(fmin(exponent_of(step, CURVE_BACK), 1));
   double bytes = late[0], more = fmax(step[0], 0);
   for (uint32_t i = 0; i < octaves; i++)
     bytes += more *= times;
   return bytes;
 }
 
-struct curve_end curve_extend(const struct curve *c) {
+struct curve_estimate curve_extrapolate(const struct curve *c) {
   const double *index = c->index + c->last, *rest = c->rest + c->last;
   double all[CURVE_BACK + 1], bytes, factor;
   for (uint32_t i = 0; i <= CURVE_BACK; i++)
@@ -90,9 +90,9 @@ struct curve_end curve_extend(const struct curve *c) {
     factor = 1;
   } else if (c->index_at_end > 0) {
     bytes = c->index_at_end + extend_steps(rest, c->last);
-    factor = CURVE_FORESEEN;
+    factor = CURVE_PREDICTED;
   } else if (c->has_index) {
-    const double power = (1 + fmin(power_of(index, CURVE_BACK), 1)) / 2;
+    const double power = (1 + fmin(exponent_of(index, CURVE_BACK), 1)) / 2;
     bytes = index[0] * exp2(power * c->last) + extend_power(rest, CURVE_LINEAR, c->last);
     factor = CURVE_INDEX;
   } else {
@@ -100,5 +100,5 @@ struct curve_end curve_extend(const struct curve *c) {
     factor = CURVE_OTHER;
   }
   factor = pow(factor, c->last);
-  return (struct curve_end){bytes, bytes / factor, bytes * factor};
+  return (struct curve_estimate){bytes, bytes / factor, bytes * factor};
 }

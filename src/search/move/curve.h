@@ -14,7 +14,7 @@
 struct curve {
   uint64_t states;     /* the target */
   uint32_t octave;     /* of the next measurement; CURVE_OCTAVES: none is due */
-  uint32_t looks;      /* measurements so far, at octaves from `last` upwards */
+  uint32_t points;     /* measurements so far, at octaves from `last` upwards */
   uint32_t last;       /* octave of the latest measurement */
   double index_at_end; /* bytes of the index at the target; 0: not predictable */
   bool has_index;      /* the store has an index with an entry per state */
@@ -22,19 +22,19 @@ struct curve {
 };
 
 /* The estimated bytes at the target. The true value is probably between `low` and `high`. */
-struct curve_end {
-  double likely, least, most;
+struct curve_estimate {
+  double likely, low, high;
 };
 
 void curve_begin(struct curve *, const struct store_kind *, uint64_t states);
 /* The number of states at which to measure next; STORE_NONE: never. */
 uint64_t curve_next(const struct curve *);
 /* Measures the store, which has reached curve_next() states. */
-void curve_look(struct curve *, const struct store_kind *, const struct store *);
+void curve_measure(struct curve *, const struct store_kind *, const struct store *);
 /* The number of states at the latest measurement; 0 if there are too few for an estimate. */
 uint64_t curve_seen(const struct curve *);
 /* Requires that curve_seen() is not 0. If the target was reached, the result is what was
  * measured. */
-struct curve_end curve_extend(const struct curve *);
+struct curve_estimate curve_extrapolate(const struct curve *);
 
 #endif

@@ -10,8 +10,8 @@
 #include "search/rules.h"
 
 enum {
-  ESTIMATE_MOST = 1 << 18, /* the most states that are put into a trial store */
-  ESTIMATE_MOVE = 1 << 14, /* with fewer stored states there is no estimate */
+  ESTIMATE_MAX_STATES = 1 << 18, /* the most states that are put into a trial store */
+  ESTIMATE_MIN_STATES = 1 << 14, /* with fewer stored states there is no estimate */
   ESTIMATE_ROWS = 64,
   ESTIMATE_TRY = 2 /* a trial store may take this fraction of the free memory */
 };
@@ -62,64 +62,64 @@ static bool try_store(struct estimate *e, const struct store_kind *kind, struct 
   struct store *store;
   struct store_work *work;
   uint32_t from = 0;
-  bool fine = true;
+  bool ok = true;
   if (!search_open_store(e->search->worker, kind, &config, &store, &work))
     return false;
   curve_begin(curve, kind, e->states);
-  while (fine && from < e->n) {
+  while (ok && from < e->n) {
     const uint32_t to = (uint32_t)curve_next(curve);
-    fine = put_states(e, kind, work, from, to);
-    if (fine)
-      curve_look(curve, kind, store);
+    ok = put_states(e, kind, work, from, to);
+    if (ok)
+      curve_measure(curve, kind, store);
     from = to;
   }
   kind->end(work);
   kind->close(store);
-  return fine && curve_seen(curve) > 0;
+  return ok && curve_seen(curve) > 0;
 }
 
 void search_add_estimate(struct search_result *result, const struct store_kind *kind,
                          const struct curve *curve) {
   const double states = (double)curve->states;
-  const struct curve_end end = curve_extend(curve);
+  const struct curve_estimate end = curve_extrapolate(curve);
   uint32_t at = result->n_estimates++;
   for (; at > 0 && result->estimate[at - 1].bytes > end.likely / states; at--)
     result->estimate[at] = result->estimate[at - 1];
-  result->estimate[at] = (struct search_estimate){kind, end.likely / states, end.least / states,
-                                                  end.most / states, curve_seen(curve)};
+  result->estimate[at] = (struct search_estimate){kind, end.likely / states, end.low / states,
+                                                  end.high / states, curve_seen(curve)};
 }
 
 /* Whether a kind can return its states in discovery order, and cheaply. */
-static bool lists(const struct store_kind *kind) {
+static bool can_enumerate(const struct store_kind *kind) {
   const unsigned needs = STORE_IDS | STORE_GETS;
   return (kind->has & needs) == needs && !(kind->has & STORE_REBUILDS);
 }
 
 /* Estimates each store from at most `max` states. */
-static void estimate(struct search *s, uint64_t most) {
-  struct estimate e = {.search = s, .states = s->worker->figures.stored};
+static void estimate(struct search *s, uint64_t max) {
+  struct estimate e = {.search = s, .states = s->worker->stats.stored};
   struct curve curve;
   uint64_t n = e.states;
-  while (n > most || n > ESTIMATE_MOST)
+  while (n > max || n > ESTIMATE_MAX_STATES)
     n /= 2;
   e.n = (uint32_t)n;
-  if (!lists(s->store_kind) || s->options->forget.kind != NULL ||
+  if (!can_enumerate(s->store_kind) || s->options->forget.kind != NULL ||
       !rows_open(&e.rows, s->shape, s->budget, ESTIMATE_ROWS))
     return;
   s->result->n_estimates = 0;
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
     if (!store_kinds[i]->sized && !(store_kinds[i]->has & STORE_REBUILDS) &&
-        s->result->n_estimates < SEARCH_MOST_ESTIMATES && try_store(&e, store_kinds[i], &curve))
+        s->result->n_estimates < SEARCH_MAX_ESTIMATES && try_store(&e, store_kinds[i], &curve))
       search_add_estimate(s->result, store_kinds[i], &curve);
   rows_close(&e.rows, s->budget);
   budget_trim();
 }
 
-bool search_estimate_move(struct search *s) {
-  uint64_t stored = s->worker->figures.stored;
-  if (s->moving.estimated || !s->options->store.moves || stored < ESTIMATE_MOVE)
+bool search_estimate_stores(struct search *s) {
+  uint64_t stored = s->worker->stats.stored;
+  if (s->migration.estimated || !s->options->store.migrates || stored < ESTIMATE_MIN_STATES)
     return false;
-  s->moving.estimated = true;
+  s->migration.estimated = true;
   estimate(s, budget_left_nominal(s->budget) / ESTIMATE_TRY / (ts_stride(s->shape) + 16));
   return s->result->n_estimates > 0;
 }
@@ -132,7 +132,7 @@ uint32_t search_note_growth(void *worker, struct rows *rows, uint32_t from, uint
   (void)rows;
   (void)from;
   if (put && w->found >= curve_next(curve))
-    curve_look(curve, s->store_kind, s->store);
+    curve_measure(curve, s->store_kind, s->store);
   return to;
 }
 
@@ -143,7 +143,7 @@ double search_estimated(const struct search_result *r, const struct store_kind *
   return 0;
 }
 
-bool search_suits(const struct search *s, const struct store_kind *kind) {
+bool search_allows_store(const struct search *s, const struct store_kind *kind) {
   struct search_options options = *s->options;
   if (!(s->worker->engine->needs & ENGINE_CYCLES) && !s->is_partition)
     return true;
@@ -163,7 +163,7 @@ const struct store_kind *search_better_store(const struct search *s,
       next == NULL ? ESTIMATE_CLEARLY * now : ESTIMATE_USUAL * search_estimated(r, next);
   for (uint32_t i = 0; i < r->n_estimates; i++)
     if ((r->estimate[i].kind->has & STORE_EXACT) && r->estimate[i].bytes < most &&
-        search_suits(s, r->estimate[i].kind))
+        search_allows_store(s, r->estimate[i].kind))
       return r->estimate[i].kind == s->store_kind ? next : r->estimate[i].kind;
   return next;
 }

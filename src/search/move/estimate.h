@@ -21,11 +21,11 @@ struct curve;
 /* Fills result->estimate for a migration, smallest first; it runs at most once per search.
  * Returns whether it made estimates, which requires STORE_IDS, STORE_GETS and enough states. It
  * omits stores whose trial runs out of memory, and those that reconstruct states. */
-bool search_estimate_move(struct search *);
+bool search_estimate_stores(struct search *);
 
 /* Whether the search could have started with this store. Cycle searches and parallel searches
  * rule some out. */
-bool search_suits(const struct search *, const struct store_kind *);
+bool search_allows_store(const struct search *, const struct store_kind *);
 
 /* The exact store to migrate to, or NULL. `next` is the usual one, or NULL, and is chosen if it
  * is estimated to save enough. Otherwise the smallest suitable store is chosen if it takes

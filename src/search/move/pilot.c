@@ -12,21 +12,21 @@
 #include "base/guard.h"
 
 enum {
-  PILOT_MOST = 1 << 20, /* the most states that a pilot visits */
-  PILOT_LEAST = 512     /* with fewer states there is no estimate */
+  PILOT_MAX_STATES = 1 << 20, /* the most states that a pilot visits */
+  PILOT_MIN_STATES = 512      /* with fewer states there is no estimate */
 };
 
 static const double PILOT_SECONDS = 3; /* of all pilots together */
 
-static bool goes_on(void *context, const struct search_figures *figures) {
+static bool should_continue(void *context, const struct search_stats *figures) {
   (void)context;
   (void)figures;
   return !clock_stop_requested();
 }
 
-static void try_kind(const struct ts *ts, const struct search_options *options,
-                     const struct store_kind *kind, struct curve *curve, double seconds,
-                     struct budget *budget) {
+static void run_pilot(const struct ts *ts, const struct search_options *options,
+                      const struct store_kind *kind, struct curve *curve, double seconds,
+                      struct budget *budget) {
   struct search_result found;
   struct search_options pilot = {.order = options->order,
                                  .reduce = options->reduce,
@@ -34,12 +34,12 @@ static void try_kind(const struct ts *ts, const struct search_options *options,
                                  .limit.seconds = seconds,
                                  .keep_going = true,
                                  .seed = options->seed,
-                                 .progress = goes_on,
+                                 .progress = should_continue,
                                  .growth = curve};
   if (kind == options->store.kind)
     pilot.store.rebuild = options->store.rebuild;
   pilot.store.kind = kind;
-  while (pilot.limit.states > PILOT_MOST)
+  while (pilot.limit.states > PILOT_MAX_STATES)
     pilot.limit.states /= 2;
   budget_trim(); /* release what the previous search freed */
   search_run_once(ts, &pilot, budget, &found);
@@ -54,28 +54,28 @@ static double pilot_seconds(const struct search_options *options, double began) 
 
 /* If the search, which is now closed, ran out of memory: fills result->estimate with what each
  * growing store would take for the states that it found. */
-static void send_pilots(const struct ts *ts, const struct search_options *options, double began,
-                        struct search_result *result) {
-  const struct search_figures *f = &result->figures;
-  const bool is_short = result->limit == SEARCH_MEMORY ||
-                        (result->limit == SEARCH_TREE && options->forget.cache_size == 0);
+static void run_pilots(const struct ts *ts, const struct search_options *options, double began,
+                       struct search_result *result) {
+  const struct search_stats *f = &result->stats;
+  const bool out_of_memory = result->limit == SEARCH_MEMORY ||
+                             (result->limit == SEARCH_TREE && options->forget.cache_size == 0);
   const uint64_t states = f->forgetting.is_used ? f->forgetting.reached : f->stored;
   const double end = clock_now() + pilot_seconds(options, began);
   uint32_t left = 0;
-  if (!is_short || states < PILOT_LEAST)
+  if (!out_of_memory || states < PILOT_MIN_STATES)
     return;
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
     left += !store_kinds[i]->sized;
   result->n_estimates = 0;
-  for (uint32_t i = 0; store_kinds[i] != NULL && !guard_is_to_stop(); i++) {
+  for (uint32_t i = 0; store_kinds[i] != NULL && !guard_must_stop(); i++) {
     const double seconds = end - clock_now();
     struct curve curve;
     if (seconds <= 0) /* 0 would mean no limit */
       break;
-    if (store_kinds[i]->sized || result->n_estimates == SEARCH_MOST_ESTIMATES)
+    if (store_kinds[i]->sized || result->n_estimates == SEARCH_MAX_ESTIMATES)
       continue;
     curve_begin(&curve, store_kinds[i], states);
-    try_kind(ts, options, store_kinds[i], &curve, seconds / left--, result->budget);
+    run_pilot(ts, options, store_kinds[i], &curve, seconds / left--, result->budget);
     if (curve_seen(&curve) > 0)
       search_add_estimate(result, store_kinds[i], &curve);
   }
@@ -85,5 +85,5 @@ void search_run(const struct ts *ts, const struct search_options *options,
                 struct budget *budget, struct search_result *result) {
   const double began = clock_now();
   search_run_once(ts, options, budget, result);
-  send_pilots(ts, options, began, result);
+  run_pilots(ts, options, began, result);
 }

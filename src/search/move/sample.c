@@ -15,13 +15,13 @@
 #include <string.h>
 
 enum {
-  SAMPLE_LEAST = 512,     /* states, however long they are */
+  SAMPLE_MIN = 512,       /* states, however long they are */
   SAMPLE_BYTES = 4 << 20, /* limit on the size of a larger sample */
   SAMPLE_BATCH = 16,
-  SAMPLE_SLOTS = 4, /* slots of the hash set per state */
-  SAMPLE_WALK = 2,  /* rows for the walk: a state and its successor */
-  SAMPLE_EVERY = 4, /* one in this many states of the walk is taken */
-  SAMPLE_DULL = 16  /* the walk restarts after more duplicates in a row */
+  SAMPLE_SLOTS = 4,       /* slots of the hash set per state */
+  SAMPLE_WALK = 2,        /* rows for the walk: a state and its successor */
+  SAMPLE_EVERY = 4,       /* one in this many states of the walk is taken */
+  SAMPLE_MAX_REPEATS = 16 /* the walk restarts after more duplicates in a row */
 };
 
 struct sample {
@@ -30,7 +30,7 @@ struct sample {
   struct ts_batch fired;
   uint64_t *seen; /* open-addressing set of hashes; 0: free */
   uint64_t mask;  /* its slots minus 1 */
-  uint32_t most;  /* the number of rows at which the current phase ends */
+  uint32_t limit; /* the number of rows at which the current phase ends */
   uint64_t random;
 };
 
@@ -42,14 +42,14 @@ static size_t bytes_for(const struct search *s, uint32_t rows) {
 
 /* Allocates a sample of `max` states, a power of two, or a smaller one. False if memory ran
  * out. */
-static bool open_rows(struct search *s, struct ts_batch *rows, uint32_t most, size_t *bytes) {
+static bool open_rows(struct search *s, struct ts_batch *rows, uint32_t max, size_t *bytes) {
   uint8_t *at = NULL;
-  while (most > SAMPLE_LEAST && bytes_for(s, most) > SAMPLE_BYTES)
-    most /= 2;
-  for (; at == NULL && most >= SAMPLE_LEAST; most = most > SAMPLE_LEAST ? SAMPLE_LEAST : 0) {
-    *bytes = bytes_for(s, most);
+  while (max > SAMPLE_MIN && bytes_for(s, max) > SAMPLE_BYTES)
+    max /= 2;
+  for (; at == NULL && max >= SAMPLE_MIN; max = max > SAMPLE_MIN ? SAMPLE_MIN : 0) {
+    *bytes = bytes_for(s, max);
     at = budget_map(s->budget, BUDGET_OTHER, *bytes, false);
-    rows->capacity = most;
+    rows->capacity = max;
   }
   rows->edge = (struct ts_edge *)(void *)at;
   rows->stride = ts_stride(s->shape);
@@ -65,12 +65,12 @@ void search_close_sample(struct search *s, struct ts_batch *rows, size_t bytes) 
 }
 
 /* Adds a state to the sample. False if a state with the same hash is in it, or it is full. */
-static bool take(struct sample *s, const uint8_t *row, const struct ts_edge *edge) {
+static bool add_state(struct sample *s, const uint8_t *row, const struct ts_edge *edge) {
   uint64_t hash = hash_finish(hash_raw(s->search->hash, row, edge->length)) | 1;
   uint64_t at = hash >> 32;
   while (s->seen[at & s->mask] != 0 && s->seen[at & s->mask] != hash)
     at++;
-  if (s->seen[at & s->mask] == hash || s->rows->n == s->most)
+  if (s->seen[at & s->mask] == hash || s->rows->n == s->limit)
     return false;
   s->seen[at & s->mask] = hash;
   memcpy(s->rows->rows + s->rows->n * s->rows->stride, row, s->rows->stride);
@@ -80,26 +80,27 @@ static bool take(struct sample *s, const uint8_t *row, const struct ts_edge *edg
 
 /* A limit leaves the sample incomplete. */
 static bool has_room(const struct sample *s) {
-  return s->rows->n < s->most && !worker_is_overdue(s->search->worker);
+  return s->rows->n < s->limit && !worker_is_overdue(s->search->worker);
 }
 
 static void expand(struct sample *s, uint32_t i) {
   struct ts_event cursor = {0, 0};
   const uint8_t *row = s->rows->rows + i * s->rows->stride;
   bool more = true;
-  while (more && s->rows->n < s->most) {
+  while (more && s->rows->n < s->limit) {
     s->fired.n = 0;
     more = ts_code(s->search->ts)
                ->successors(s->search->ts, row, s->rows->edge[i].length, &cursor, NULL,
                             &s->fired) == 1;
     for (uint32_t k = 0; k < s->fired.n; k++)
       if (s->fired.edge[k].kind != TS_MODEL_ERROR)
-        take(s, s->fired.rows + k * s->fired.stride, &s->fired.edge[k]);
+        add_state(s, s->fired.rows + k * s->fired.stride, &s->fired.edge[k]);
   }
 }
 
 /* Writes a uniformly random successor to `row`. False if there is none. */
-static bool step(struct sample *s, const uint8_t *state, struct ts_edge *edge, uint8_t *row) {
+static bool random_step(struct sample *s, const uint8_t *state, struct ts_edge *edge,
+                        uint8_t *row) {
   struct ts_event cursor = {0, 0};
   uint64_t count = 0;
   uint32_t length = edge->length;
@@ -130,18 +131,18 @@ static void walk(struct sample *s) {
   uint8_t *here = s->fired.rows + SAMPLE_BATCH * s->fired.stride;
   uint8_t *next = here + s->fired.stride;
   struct ts_edge edge;
-  uint32_t most = 2 * SAMPLE_EVERY * (s->most - s->rows->n), dull = 0;
+  uint32_t most = 2 * SAMPLE_EVERY * (s->limit - s->rows->n), repeats = 0;
   jump(s, here, &edge);
   for (uint32_t i = 1; i <= most && has_room(s); i++) {
-    bool ended = !step(s, here, &edge, next);
+    bool ended = !random_step(s, here, &edge, next);
     uint8_t *last = here;
     here = ended ? here : next;
     next = ended ? next : last;
     if (!ended && i % SAMPLE_EVERY == 0)
-      dull = take(s, here, &edge) ? 0 : dull + 1;
-    if (ended || dull > SAMPLE_DULL) {
+      repeats = add_state(s, here, &edge) ? 0 : repeats + 1;
+    if (ended || repeats > SAMPLE_MAX_REPEATS) {
       jump(s, here, &edge);
-      dull = 0;
+      repeats = 0;
     }
   }
 }
@@ -156,23 +157,23 @@ static void fill_rows(struct search *s, struct ts_batch *rows) {
                                    .tick = worker_is_overdue,
                                    .context = s->worker};
   sample.seen = (uint64_t *)(void *)(after + (SAMPLE_BATCH + SAMPLE_WALK) * rows->stride);
-  sample.most = rows->capacity > SAMPLE_LEAST ? rows->capacity / 2 : rows->capacity;
-  for (uint32_t which = 0; which < s->shape->n_initial && rows->n < sample.most; which++) {
+  sample.limit = rows->capacity > SAMPLE_MIN ? rows->capacity / 2 : rows->capacity;
+  for (uint32_t which = 0; which < s->shape->n_initial && rows->n < sample.limit; which++) {
     memset(after, 0, rows->stride);
     struct ts_edge edge = {.length = ts_code(s->ts)->initial(s->ts, which, after)};
-    take(&sample, after, &edge);
+    add_state(&sample, after, &edge);
   }
   for (uint32_t i = 0; i < rows->n && has_room(&sample); i++)
     expand(&sample, i);
-  if (rows->n == sample.most && sample.most < rows->capacity) {
-    sample.most = rows->capacity;
+  if (rows->n == sample.limit && sample.limit < rows->capacity) {
+    sample.limit = rows->capacity;
     walk(&sample);
   }
 }
 
-bool search_open_sample(struct search *s, uint32_t most, struct ts_batch *rows, size_t *bytes) {
+bool search_open_sample(struct search *s, uint32_t max, struct ts_batch *rows, size_t *bytes) {
   *rows = (struct ts_batch){.n = 0};
-  if (!open_rows(s, rows, most, bytes))
+  if (!open_rows(s, rows, max, bytes))
     return false;
   fill_rows(s, rows);
   return true;
@@ -180,19 +181,19 @@ bool search_open_sample(struct search *s, uint32_t most, struct ts_batch *rows, 
 
 bool search_open_halves(struct search *s) {
   const struct search_store_options *store = &s->options->store;
-  if (s->halves != NULL || (!store->moves && !(store->kind->has & STORE_PAIRS)))
+  if (s->halves != NULL || (!store->migrates && !(store->kind->has & STORE_PAIRS)))
     return true;
   s->halves = budget_alloc(s->budget, BUDGET_OTHER, store_halves_bytes(s->shape));
   return s->halves != NULL;
 }
 
 bool search_open_store(struct worker *w, const struct store_kind *kind,
-                       const struct store_config *asked, struct store **opened,
+                       const struct store_config *requested, struct store **opened,
                        struct store_work **work) {
   struct search *s = w->search;
-  struct store_config config = *asked;
+  struct store_config config = *requested;
   struct ts_batch sample = {.n = 0};
-  s->store_config = *asked;
+  s->store_config = *requested;
   size_t bytes;
   config.shape = s->shape;
   config.budget = s->budget;

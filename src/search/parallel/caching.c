@@ -15,8 +15,9 @@
 
 static bool queue_unref(void *partition, struct ts_event event) {
   struct partition *p = partition;
-  if (p->n_unrefs == p->unref_room) {
-    uint64_t *more = array_grow(p->budget, BUDGET_OPEN, p->unref, &p->unref_room, sizeof *more);
+  if (p->n_unrefs == p->unref_capacity) {
+    uint64_t *more =
+        array_grow(p->budget, BUDGET_OPEN, p->unref, &p->unref_capacity, sizeof *more);
     if (more == NULL)
       return false;
     p->unref = more;
@@ -29,7 +30,7 @@ void caching_open(struct partition *p) {
   struct tdtree *nodes = tree_nodes(&p->search);
   nodes->remote_leaves = queue_unref;
   nodes->partition = p;
-  p->at.room = p->at.most = UINT64_MAX;
+  p->at.capacity = p->at.max_capacity = UINT64_MAX;
 }
 
 /* The partition's share of the cache size. Nothing is evicted while all arriving rows fit.
@@ -43,12 +44,12 @@ static uint64_t share_of_size(const struct partition *p) {
   return tree_nodes(&p->search)->n + spare / n + (p->me < spare % n);
 }
 
-void caching_make_room(struct partition *p) {
-  if (p->search.tree->most_stored < p->at.room) /* the tree has found that memory is short */
-    p->at.most = p->search.tree->most_stored;
+void caching_set_capacity(struct partition *p) {
+  if (p->search.tree->max_stored < p->at.capacity) /* the tree has found that memory is short */
+    p->at.max_capacity = p->search.tree->max_stored;
   const uint64_t share = share_of_size(p);
-  p->at.room = share < p->at.most ? share : p->at.most;
-  tree_set_room(&p->search, p->at.room);
+  p->at.capacity = share < p->at.max_capacity ? share : p->at.max_capacity;
+  tree_set_capacity(&p->search, p->at.capacity);
 }
 
 void caching_link(struct partition *p, uint32_t n, uint64_t depth) {
@@ -69,7 +70,7 @@ void caching_link(struct partition *p, uint32_t n, uint64_t depth) {
   }
 }
 
-void caching_hear(struct partition *p, enum wire_note kind, uint64_t node) {
+void caching_receive(struct partition *p, enum wire_note kind, uint64_t node) {
   struct tdtree *nodes = tree_nodes(&p->search);
   if (kind == WIRE_KEEPS)
     tdtree_hold(nodes, tdtree_node(node));

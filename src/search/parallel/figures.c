@@ -7,24 +7,24 @@
 
 /* What each partition contributes. */
 struct report {
-  struct search_figures figures;
+  struct search_stats stats;
   uint64_t found, lost;
   uint32_t store, next; /* index + 1 of each kind; 0: the initial store, and none */
 };
 
-size_t figures_report_bytes(void) {
+size_t stats_report_bytes(void) {
   return sizeof(struct report);
 }
 
 static void fill(struct partition *p, struct report *report) {
   const struct search_result *r = &p->result;
   search_report(&p->search);
-  report->figures = r->figures;
-  report->figures.memory.store.index = NULL;
+  report->stats = r->stats;
+  report->stats.memory.store.index = NULL;
   report->found = p->worker.found;
   report->lost = p->worker.lost;
-  report->store = r->n_moves == 0 ? 0 : 1 + store_position(p->search.store_kind);
-  const struct store_kind *next = r->limit == SEARCH_MEMORY ? p->search.moving.next : NULL;
+  report->store = r->n_migrations == 0 ? 0 : 1 + store_position(p->search.store_kind);
+  const struct store_kind *next = r->limit == SEARCH_MEMORY ? p->search.migration.next : NULL;
   report->next = next == NULL ? 0 : 1 + store_position(next);
 }
 
@@ -34,8 +34,8 @@ static void add_usage(struct store_usage *sum, const struct store_usage *u, uint
   sum->reserved += u->reserved;
   sum->index_bytes += u->index_bytes;
   sum->vector_bytes += u->vector_bytes;
-  sum->wrong_matches += u->wrong_matches;
-  sum->wrong_chance += u->wrong_chance / n;
+  sum->omissions += u->omissions;
+  sum->omission_chance += u->omission_chance / n;
   sum->kept_bits = sum->kept_bits == 0 || (u->kept_bits != 0 && u->kept_bits < sum->kept_bits)
                        ? u->kept_bits
                        : sum->kept_bits;
@@ -43,16 +43,16 @@ static void add_usage(struct store_usage *sum, const struct store_usage *u, uint
   sum->table_bits += u->table_bits;
 }
 
-static void add_choice(struct search_choice *sum, const struct search_choice *c) {
+static void add_por_stats(struct search_por_stats *sum, const struct search_por_stats *c) {
   sum->is_used |= c->is_used;
-  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
     sum->reduced[g] += c->reduced[g];
   sum->refused += c->refused;
   sum->untried += c->untried;
-  sum->left_out += c->left_out;
+  sum->skipped += c->skipped;
 }
 
-static void add(struct search_figures *sum, const struct search_figures *f, uint32_t n) {
+static void add(struct search_stats *sum, const struct search_stats *f, uint32_t n) {
   sum->stored += f->stored;
   sum->open += f->open;
   sum->visited += f->visited;
@@ -60,7 +60,7 @@ static void add(struct search_figures *sum, const struct search_figures *f, uint
   sum->events += f->events;
   sum->deadlocks += f->deadlocks;
   sum->errors += f->errors;
-  sum->expected_wrong_matches += f->expected_wrong_matches;
+  sum->expected_omissions += f->expected_omissions;
   sum->forgetting.reached += f->forgetting.reached;
   sum->forgetting.states += f->forgetting.states;
   sum->forgetting.revisited += f->forgetting.revisited;
@@ -68,7 +68,7 @@ static void add(struct search_figures *sum, const struct search_figures *f, uint
   sum->level.back_edges += f->level.back_edges;
   sum->level.longest_back_edge =
       larger(sum->level.longest_back_edge, f->level.longest_back_edge);
-  add_choice(&sum->choice, &f->choice);
+  add_por_stats(&sum->por, &f->por);
   add_usage(&sum->memory.store, &f->memory.store, n);
 }
 
@@ -79,7 +79,7 @@ static uint64_t width_of(const struct team *t, uint64_t level) {
   return end - (level == 0 ? 0 : t->level_end[level - 1]);
 }
 
-static void count_levels(const struct team *t, struct search_figures *f) {
+static void count_levels(const struct team *t, struct search_stats *f) {
   uint64_t n = t->n_ends + 1;
   while (n > 0 && width_of(t, n - 1) == 0)
     n--;
@@ -97,10 +97,10 @@ static void note_store(struct team *t, const struct report *report) {
       ((t->whole.store_kind->has & STORE_EXACT) || (!(kind->has & STORE_EXACT) && kind->sized)))
     t->whole.store_kind = kind;
   if (report->next != 0)
-    t->whole.moving.next = store_kinds[report->next - 1];
+    t->whole.migration.next = store_kinds[report->next - 1];
 }
 
-void figures_gather(struct team *t) {
+void stats_gather(struct team *t) {
   const struct transport *transport = &t->transport;
   struct report *report = t->reports;
   struct worker *w = &t->worker;
@@ -108,33 +108,33 @@ void figures_gather(struct team *t) {
   for (uint32_t i = 0; i < transport->n_local; i++)
     fill(t->partition[i], &report[transport->first + i]);
   transport_merge(transport, report, transport->n * sizeof *report);
-  struct search_figures sum = {
+  struct search_stats sum = {
       .errors = t->cycles,
       .peak = {t->at.peak_stored, t->at.peak_open, 0, t->at.peak_nodes},
       .forgetting.is_used = t->keeps_nodes,
       .level.back_edges_known = true,
-      .memory = {.open = w->figures.memory.open, .parents = w->figures.memory.parents}};
-  w->found = w->lost = t->at.figures.largest = 0;
+      .memory = {.open = w->stats.memory.open, .parents = w->stats.memory.parents}};
+  w->found = w->lost = t->at.stats.largest = 0;
   for (uint32_t i = 0; i < transport->n; i++) {
-    add(&sum, &report[i].figures, transport->n);
+    add(&sum, &report[i].stats, transport->n);
     w->found += report[i].found;
     w->lost += report[i].lost;
-    t->at.figures.largest = larger(t->at.figures.largest, report[i].figures.stored);
+    t->at.stats.largest = larger(t->at.stats.largest, report[i].stats.stored);
     note_store(t, &report[i]);
   }
   if (!(t->whole.store_kind->has & STORE_EXACT)) /* equal hashes always meet in one partition */
-    sum.expected_wrong_matches += (double)sum.stored * (double)sum.stored * 0x1p-65;
+    sum.expected_omissions += (double)sum.stored * (double)sum.stored * 0x1p-65;
   count_levels(t, &sum);
-  w->figures = sum;
-  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
-    w->reducer.worth.grade[g].stopped = t->sum.stopped >> g & 1;
+  w->stats = sum;
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
+    w->reducer.cost_model.strategy[g].stopped = t->sum.stopped >> g & 1;
 }
 
-void figures_merge_summaries(struct team *t) {
+void stats_merge_summaries(struct team *t) {
   const struct search_options *options = t->whole.options;
   const struct transport *transport = &t->transport;
   const size_t bytes = team_summary_bytes(t);
-  bool goes_on = true;
+  bool continues = true;
   for (uint32_t i = 0; i < transport->n; i++)
     if (transport_is_local(transport, i))
       team_partition(t, i)->has_news = false;
@@ -142,8 +142,8 @@ void figures_merge_summaries(struct team *t) {
       memset(t->summaries + i * bytes, 0, bytes);
   transport_merge(transport, t->summaries, transport->n * bytes);
   for (uint32_t i = 0; i < transport->n; i++)
-    goes_on &= options->summary->merge(options->visitor, t->summaries + i * bytes);
-  if (!transport_all(transport, goes_on)) {
+    continues &= options->summary->merge(options->visitor, t->summaries + i * bytes);
+  if (!transport_all(transport, continues)) {
     search_limit(&t->whole, SEARCH_ANSWERED);
     t->stop = true;
   }
@@ -176,25 +176,25 @@ static void merge_statements(struct team *t) {
 
 /* Converts the ends of the levels to widths, and transfers the array to the result. */
 static void hand_over_widths(struct team *t) {
-  if (!t->worker.figures.level.known || t->level_end == NULL)
+  if (!t->worker.stats.level.known || t->level_end == NULL)
     return;
   for (uint64_t i = t->n_ends + 1; i-- > 0;)
     t->level_end[i] = width_of(t, i);
-  t->worker.figures.level.width = t->level_end;
-  t->whole.result->level_bytes = t->ends_room * sizeof *t->level_end;
+  t->worker.stats.level.width = t->level_end;
+  t->whole.result->level_bytes = t->ends_capacity * sizeof *t->level_end;
   t->level_end = NULL;
-  t->n_ends = t->ends_room = 0;
+  t->n_ends = t->ends_capacity = 0;
 }
 
-void figures_finish(struct team *t) {
+void stats_finish(struct team *t) {
   struct search_result *result = t->whole.result;
   const struct search_result *first = &t->partition[0]->result;
-  figures_gather(t);
+  stats_gather(t);
   merge_truncations(t);
   merge_statements(t);
   hand_over_widths(t);
   result->n_estimates = first->n_estimates;
   memcpy(result->estimate, first->estimate, sizeof result->estimate);
   for (uint32_t i = 0; i < t->transport.n_local; i++)
-    result->cut_in_move |= t->partition[i]->result.cut_in_move;
+    result->migration_failed |= t->partition[i]->result.migration_failed;
 }

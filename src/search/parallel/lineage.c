@@ -13,7 +13,7 @@
 #include "store/room/save.h"
 #include "store/store.h"
 
-enum { BLOCK = 256, ESCAPE = 15, MOST_BYTES = 1 + 3 * 10, PIECE = 256 };
+enum { BLOCK = 256, ESCAPE = 15, MAX_ENTRY_BYTES = 1 + 3 * 10, CHUNK = 256 };
 
 static uint8_t *put_number(uint8_t *at, uint64_t number) {
   for (; number >= 0x80; number >>= 7)
@@ -34,18 +34,18 @@ static uint64_t take_number(const uint8_t **at) {
 
 /* Grows by only an eighth, because a larger step would fail near the end of the budget. */
 static bool reserve(struct lineage *l, uint32_t states) {
-  const uint64_t needed = l->used + (uint64_t)states * MOST_BYTES;
-  if (needed > l->room) {
-    const uint64_t room = array_size(needed + l->room / 8);
-    uint8_t *code = array_resize(l->budget, BUDGET_PARENTS, l->code, l->room, room);
+  const uint64_t needed = l->used + (uint64_t)states * MAX_ENTRY_BYTES;
+  if (needed > l->capacity) {
+    const uint64_t capacity = array_size(needed + l->capacity / 8);
+    uint8_t *code = array_resize(l->budget, BUDGET_PARENTS, l->code, l->capacity, capacity);
     if (code == NULL)
       return false;
     l->code = code;
-    l->room = room;
+    l->capacity = capacity;
   }
-  while ((l->n + states) / BLOCK >= l->block_room) {
+  while ((l->n + states) / BLOCK >= l->block_capacity) {
     uint64_t *block =
-        array_grow(l->budget, BUDGET_PARENTS, l->block, &l->block_room, sizeof *block);
+        array_grow(l->budget, BUDGET_PARENTS, l->block, &l->block_capacity, sizeof *block);
     if (block == NULL)
       return false;
     l->block = block;
@@ -85,12 +85,12 @@ static void add_listed(struct lineage *l, const struct rows *rows, const uint32_
 }
 
 bool lineage_add(struct lineage *l, const struct rows *rows, uint32_t from, uint32_t to) {
-  uint32_t fresh[PIECE] = {0};
+  uint32_t fresh[CHUNK] = {0};
   if (!reserve(l, to - from))
     return false;
   while (from < to) {
     uint32_t n = 0;
-    for (const uint32_t end = to - from < PIECE ? to : from + PIECE; from < end; from++) {
+    for (const uint32_t end = to - from < CHUNK ? to : from + CHUNK; from < end; from++) {
       fresh[n] = from; /* branch-free, because the answer is unpredictable */
       n += rows->answer[from];
     }
@@ -124,21 +124,22 @@ static const struct record_field step_fields[] = {
 };
 #undef FIELD
 
-bool lineage_pass(struct lineage *l, struct sink *sink) {
+bool lineage_serialize(struct lineage *l, struct sink *sink) {
   void *code = l->code, *block = l->block;
   sink_section(sink, "lineage");
   sink_pass_number(sink, &l->n);
-  record_pass(RECORD(step_fields, 16), &l->last, sink);
-  const bool fine = array_pass(sink, l->budget, BUDGET_PARENTS, &code, &l->room, &l->used, 1) &&
-                    array_pass(sink, l->budget, BUDGET_PARENTS, &block, &l->block_room,
-                               &l->n_blocks, sizeof *l->block);
+  record_serialize(RECORD(step_fields, 16), &l->last, sink);
+  const bool fine =
+      array_serialize(sink, l->budget, BUDGET_PARENTS, &code, &l->capacity, &l->used, 1) &&
+      array_serialize(sink, l->budget, BUDGET_PARENTS, &block, &l->block_capacity, &l->n_blocks,
+                      sizeof *l->block);
   l->code = code;
   l->block = block;
   return fine;
 }
 
 void lineage_free(struct lineage *l) {
-  array_free(l->budget, BUDGET_PARENTS, l->code, l->room);
-  array_free(l->budget, BUDGET_PARENTS, l->block, l->block_room * sizeof *l->block);
+  array_free(l->budget, BUDGET_PARENTS, l->code, l->capacity);
+  array_free(l->budget, BUDGET_PARENTS, l->block, l->block_capacity * sizeof *l->block);
   *l = (struct lineage){.budget = l->budget};
 }

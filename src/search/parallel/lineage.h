@@ -17,9 +17,9 @@ struct lineage {
   uint64_t n;               /* states */
   struct lineage_step last; /* the last entry */
   uint8_t *code;
-  uint64_t used, room;
+  uint64_t used, capacity;
   uint64_t *block; /* where in `code` each block of states begins */
-  uint64_t n_blocks, block_room;
+  uint64_t n_blocks, block_capacity;
   struct budget *budget;
 };
 
@@ -28,7 +28,7 @@ struct lineage {
 bool lineage_add(struct lineage *, const struct rows *, uint32_t from, uint32_t to);
 struct lineage_step lineage_get(const struct lineage *, uint64_t number);
 /* Saves the log, or loads it into an empty one. False if memory ran out or the sink refused. */
-bool lineage_pass(struct lineage *, struct sink *);
+bool lineage_serialize(struct lineage *, struct sink *);
 void lineage_free(struct lineage *);
 
 #endif

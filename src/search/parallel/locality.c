@@ -18,7 +18,7 @@ enum {
   SAMPLE = 4096, /* states */
   EACH = 16,     /* sampled states needed per partition; else the whole state is hashed */
   MIXING = 5,    /* the bytes change at least once in this many events */
-  MOST_TRIES = 256
+  MAX_TRIES = 256
 };
 
 /* The tolerated imbalance. A half has far more values in a large search than in the sample, so
@@ -60,15 +60,16 @@ static void count_changes(struct choice *c) {
  * of it. */
 static bool spreads(const struct choice *c, uint32_t from, uint32_t to, double above) {
   const uint32_t n = c->team->transport.n;
-  uint32_t most = 0;
+  uint32_t max_load = 0;
   memset(c->load, 0, n * sizeof *c->load);
   for (uint32_t i = from; i < to; i++) {
     const uint32_t load =
         ++c->load[wire_owner(c->team, c->sample.rows + i * c->sample.stride, 0)];
-    most = load > most ? load : most;
+    max_load = load > max_load ? load : max_load;
   }
   const double mean = (double)(to - from) / n;
-  return most <= mean + fmax(mean * above, 3 * sqrt(mean)); /* or three standard deviations */
+  return max_load <=
+         mean + fmax(mean * above, 3 * sqrt(mean)); /* or three standard deviations */
 }
 
 static bool is_even(const struct choice *c) {
@@ -106,7 +107,7 @@ static bool take_larger_half(struct choice *c) {
 static bool take_bytes(struct choice *c) {
   uint64_t changes = 0;
   count_changes(c);
-  for (uint32_t tries = 0; tries < MOST_TRIES; tries++) {
+  for (uint32_t tries = 0; tries < MAX_TRIES; tries++) {
     size_t best = SIZE_MAX;
     for (size_t b = 0; b < c->sample.stride; b++)
       if (c->changes[b] > 0 && (best == SIZE_MAX || c->changes[b] < c->changes[best]))

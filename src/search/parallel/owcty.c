@@ -66,7 +66,7 @@ static struct lineage_step find_cycle(struct team *t, uint32_t partition) {
 
 /* Collective: returns the length of the cycle. Unless `end` is NULL, writes its events so that
  * they end there. */
-static uint64_t go_round(struct team *t, struct lineage_step start, struct ts_event *end) {
+static uint64_t trace_cycle(struct team *t, struct lineage_step start, struct ts_event *end) {
   struct lineage_step at = start;
   uint64_t n = 0;
   do {
@@ -89,12 +89,12 @@ static bool note_cycle(struct team *t, uint32_t partition) {
   const struct lineage_step start = find_cycle(t, partition);
   bool fine = start.parent != STORE_NONE;
   if (fine && t->whole.options->parents && t->sum.error == 0) {
-    n = go_round(t, start, NULL);
+    n = trace_cycle(t, start, NULL);
     fine = trace_stem(t, start.partition, start.parent, n, &path);
   }
   if (fine && n > 0) {
     path.n += n;
-    go_round(t, start, path.event + path.n);
+    trace_cycle(t, start, path.event + path.n);
   }
   if (fine) {
     const bool is_shown = n > 0 && t->transport.first == 0 && trace_follow(t, &path);
@@ -105,7 +105,7 @@ static bool note_cycle(struct team *t, uint32_t partition) {
   return fine;
 }
 
-bool owcty_look(struct team *t) {
+bool owcty_check(struct team *t) {
   team_each(t, sweep_open, t->sum.stored / 64);
   bool fine = t->sum.count == 0;
   t->is_sweeping = true;

@@ -14,56 +14,53 @@
 #include "store/room/save.h"
 
 enum {
-  ROUND_MOST = 4 << 20,  /* bytes that one partition sends in a round, at most */
-  ROUND_ALL = 16 << 20,  /* bytes that all partitions of a process send together */
-  ROUND_LEAST = 1 << 20, /* but each may send at least this, */
-  ROUND_PART = 64,       /* or this fraction of its memory, if that is less */
-  BOX_BYTES = 16 << 10,  /* the smallest box, if memory allows */
+  ROUND_MAX = 4 << 20,  /* bytes that one partition sends in a round, at most */
+  ROUND_ALL = 16 << 20, /* bytes that all partitions of a process send together */
+  ROUND_MIN = 1 << 20,  /* but each may send at least this, */
+  ROUND_PART = 64,      /* or this fraction of its memory, if that is less */
+  BOX_BYTES = 16 << 10, /* the smallest box, if memory allows */
   HALVES_FROM =
       4, /* from this many partitions on, one half of a state decides its owner in `tree` */
-  RESERVE_PART = 128, /* of the budget stays with the whole, for levels and the trail */
-  LOOK_GROWS = 8,     /* growth of the state count between two cycle checks */
-  COLLECT_PART = 64,  /* a collection phase lasts while unrefs are this part of the tree */
-  CACHE_PART = 16     /* of the cache that the tree leaves free is expanded per round */
+  RESERVE_PART = 128,     /* of the budget stays with the whole, for levels and the trail */
+  CYCLE_CHECK_GROWTH = 8, /* growth of the state count between two cycle checks */
+  COLLECT_PART = 64,      /* a collection phase lasts while unrefs are this part of the tree */
+  CACHE_PART = 16         /* of the cache that the tree leaves free is expanded per round */
 };
 
 /* ---- saving ---- */
 
 #define FIELD(...) RECORD_FIELD(struct team_progress, __VA_ARGS__)
 static const struct record_field progress_fields[] = {
-    FIELD("room", room, 0),
-    FIELD("window", window, 8),
-    FIELD("levels", levels, 16),
-    FIELD("look", look, 24),
-    FIELD("peak_stored", peak_stored, 32),
-    FIELD("peak_open", peak_open, 40),
+    FIELD("room", box_bytes, 0),           FIELD("window", window, 8),
+    FIELD("levels", levels, 16),           FIELD("look", next_cycle_check, 24),
+    FIELD("peak_stored", peak_stored, 32), FIELD("peak_open", peak_open, 40),
     FIELD("peak_nodes", peak_nodes, 48),
 };
 #undef FIELD
 
-static bool pass_whole(struct team *t, struct sink *sink) {
+static bool serialize_whole(struct team *t, struct sink *sink) {
   struct search *s = &t->whole;
   double seconds = s->before + (clock_now() - s->began);
   void *ends = t->level_end;
   sink_section(sink, "team");
-  sink_same(sink, t->transport.n, "was written for another number of partitions");
-  sink_same(sink, t->is_packed, "was written for another transport");
-  record_pass(RECORD(progress_fields, 56), &t->at, sink);
-  search_parallel_pass(&t->at.figures, sink);
+  sink_expect(sink, t->transport.n, "was written for another number of partitions");
+  sink_expect(sink, t->is_packed, "was written for another transport");
+  record_serialize(RECORD(progress_fields, 56), &t->at, sink);
+  search_parallel_serialize(&t->at.stats, sink);
   sink_pass(sink, &seconds, sizeof seconds);
-  s->before = sink_is_read(sink) ? seconds : s->before;
-  search_pass_moves(s->result, sink);
+  s->before = sink_is_reading(sink) ? seconds : s->before;
+  search_serialize_migrations(s->result, sink);
   if (t->mask != NULL)
     sink_pass(sink, t->mask, ts_stride(s->shape));
-  const bool fine = array_pass(sink, s->budget, BUDGET_OPEN, &ends, &t->ends_room, &t->n_ends,
-                               sizeof *t->level_end);
+  const bool fine = array_serialize(sink, s->budget, BUDGET_OPEN, &ends, &t->ends_capacity,
+                                    &t->n_ends, sizeof *t->level_end);
   t->level_end = ends;
   return fine;
 }
 
 static void save(struct search *whole, struct sink *sink) {
   struct team *t = (struct team *)(void *)whole;
-  pass_whole(t, sink);
+  serialize_whole(t, sink);
   for (uint32_t i = 0; i < t->transport.n_local; i++)
     partition_save(t->partition[i], sink);
 }
@@ -74,30 +71,30 @@ static void save(struct search *whole, struct sink *sink) {
 static uint64_t memory_left(const struct budget *budget) {
   const uint64_t nominal = budget_left_nominal(budget);
   const uint64_t real = budget_left(budget) + budget_used(budget, BUDGET_CODE);
-  return nominal > 0 ? least(nominal, real) : budget_left(budget);
+  return nominal > 0 ? smaller(nominal, real) : budget_left(budget);
 }
 
 /* Chooses the sizes of the boxes and of the ring of waiters. All ranks take those of rank 0. */
 static void choose_sizes(struct team *t) {
   const struct search_options *options = t->whole.options;
   const uint64_t n = t->transport.n;
-  const uint64_t most = memory_left(t->whole.budget) / t->transport.n_local / ROUND_PART;
+  const uint64_t max = memory_left(t->whole.budget) / t->transport.n_local / ROUND_PART;
   const uint64_t smallest = WIRE_HEAD + 2 * wire_row_bytes(t);
   const uint64_t round =
-      larger(least(ROUND_MOST, ROUND_ALL / t->transport.n_local), ROUND_LEAST);
-  uint64_t room = least(larger(round / n, BOX_BYTES), most / n);
-  room = options->parallel.box_bytes > 0 ? options->parallel.box_bytes : room;
-  t->at.room = larger(room, smallest);
-  t->at.look = LOOK_GROWS;
+      larger(smaller(ROUND_MAX, ROUND_ALL / t->transport.n_local), ROUND_MIN);
+  uint64_t capacity = smaller(larger(round / n, BOX_BYTES), max / n);
+  capacity = options->parallel.box_bytes > 0 ? options->parallel.box_bytes : capacity;
+  t->at.box_bytes = larger(capacity, smallest);
+  t->at.next_cycle_check = CYCLE_CHECK_GROWTH;
   if (options->reduce.kind != NULL || t->keeps_nodes)
-    t->at.window = UINT64_C(1) << bits_for(2 + n * t->at.room / waiting_bytes(t));
+    t->at.window = UINT64_C(1) << bits_for(2 + n * t->at.box_bytes / waiting_bytes(t));
   if (t->transport.first != 0)
     t->at = (struct team_progress){0};
   transport_merge(&t->transport, &t->at, sizeof t->at);
 }
 
 static size_t table_bytes(const struct team *t) {
-  return t->transport.n * (sizeof *t->status + figures_report_bytes() + team_summary_bytes(t)) +
+  return t->transport.n * (sizeof *t->status + stats_report_bytes() + team_summary_bytes(t)) +
          t->transport.n_local * sizeof(struct partition *) + ts_stride(t->whole.shape);
 }
 
@@ -111,7 +108,7 @@ static bool open_tables(struct team *t) {
   t->summaries = t->whole.options->summary == NULL ? NULL : at;
   at += n * team_summary_bytes(t);
   t->reports = at;
-  t->partition = (struct partition **)(void *)(at + n * figures_report_bytes());
+  t->partition = (struct partition **)(void *)(at + n * stats_report_bytes());
   const bool has_mask =
       t->keeps_nodes || ((t->whole.store_kind->has & STORE_PAIRS) && n >= HALVES_FROM);
   t->mask = has_mask ? (uint64_t *)(void *)(t->partition + t->transport.n_local) : NULL;
@@ -145,8 +142,8 @@ static bool is_abandoned(struct team *t, uint32_t opened) {
 
 static bool open_partitions(struct team *t) {
   struct sink *resume = t->whole.options->checkpoint.resume;
-  if (!(resume != NULL ? pass_whole(t, resume) : choose_halves(t)) ||
-      !transport_make_boxes(&t->transport, t->at.room))
+  if (!(resume != NULL ? serialize_whole(t, resume) : choose_halves(t)) ||
+      !transport_make_boxes(&t->transport, t->at.box_bytes))
     return false;
   const uint64_t left = memory_left(t->whole.budget);
   t->share = (left - left / RESERVE_PART) / t->transport.n_local;
@@ -189,53 +186,53 @@ static void close_team(struct team *t) {
   transport_close(&t->transport);
   if (t->status != NULL)
     budget_unmap(budget, BUDGET_OTHER, t->status, table_bytes(t));
-  array_free(budget, BUDGET_OPEN, t->level_end, t->ends_room * sizeof *t->level_end);
+  array_free(budget, BUDGET_OPEN, t->level_end, t->ends_capacity * sizeof *t->level_end);
 }
 
 /* ---- searching ---- */
 
 /* Reserves one entry more than needed, for the states beyond the last level. */
-static bool make_room_for_level(struct team *t) {
-  if (t->n_ends + 2 <= t->ends_room)
+static bool reserve_level(struct team *t) {
+  if (t->n_ends + 2 <= t->ends_capacity)
     return true;
   uint64_t *more =
-      array_grow(t->whole.budget, BUDGET_OPEN, t->level_end, &t->ends_room, sizeof *more);
+      array_grow(t->whole.budget, BUDGET_OPEN, t->level_end, &t->ends_capacity, sizeof *more);
   t->level_end = more == NULL ? t->level_end : more;
   return team_agree(t, more != NULL);
 }
 
-static struct orders orders_of(const struct team *t, bool turns) {
+static struct orders orders_of(const struct team *t, bool begins_level) {
   const struct search_options *options = t->whole.options;
   const struct status *sum = &t->sum;
-  const uint64_t most = options->limit.visits, size = options->forget.cache_size;
-  struct orders orders = {.turns = turns, .visits = UINT64_MAX, .only = TS_NONE};
+  const uint64_t max = options->limit.visits, size = options->forget.cache_size;
+  struct orders orders = {.begins_level = begins_level, .visits = UINT64_MAX, .only = TS_NONE};
   orders.collects = (sum->flags & STATUS_TIGHT) || (size > 0 && sum->nodes > size / 2);
   orders.expands = !orders.collects || sum->unrefs <= sum->nodes / COLLECT_PART;
   if (size > 0)
-    orders.visits = t->transport.n + (size - least(size, sum->nodes)) / CACHE_PART;
-  if (most > 0)
-    orders.visits = least(orders.visits, most - least(most, sum->visited));
+    orders.visits = t->transport.n + (size - smaller(size, sum->nodes)) / CACHE_PART;
+  if (max > 0)
+    orders.visits = smaller(orders.visits, max - smaller(max, sum->visited));
   return orders;
 }
 
 /* Runs one round. If it may reach the state limit, the partitions store one after the other, so
  * that each knows how many states are left. */
-static void make_round(struct team *t, bool turns) {
-  const uint64_t most = t->whole.options->limit.states;
+static void make_round(struct team *t, bool begins_level) {
+  const uint64_t max = t->whole.options->limit.states;
   const struct status *sum = &t->sum;
-  const uint64_t work =
-      sum->rows + sum->unrefs + (turns ? sum->rows + sum->found - sum->level_end : sum->left);
-  const bool takes_turns = most > 0 && sum->stored + sum->rows > most;
-  t->orders = orders_of(t, turns);
-  t->at.levels += turns;
+  const uint64_t work = sum->rows + sum->unrefs +
+                        (begins_level ? sum->rows + sum->found - sum->level_end : sum->left);
+  const bool takes_turns = max > 0 && sum->stored + sum->rows > max;
+  t->orders = orders_of(t, begins_level);
+  t->at.levels += begins_level;
   transport_exchange(&t->transport);
   for (uint32_t i = 0; takes_turns && i < t->transport.n; i++) {
     t->orders.only = i;
     team_each(t, round_store, 0);
   }
   team_round(t, takes_turns ? round_expand : round_search,
-             least(work, t->transport.n * t->at.room / 32 * t->transport.n));
-  if (turns)
+             smaller(work, t->transport.n * t->at.box_bytes / 32 * t->transport.n));
+  if (begins_level)
     t->level_end[t->n_ends++] = sum->level_end;
   team_save_if_due(t);
 }
@@ -248,18 +245,19 @@ static void search(struct team *t) {
   team_each(t, NULL, 0);
   while (!t->stop && !team_is_decided(t)) {
     const bool is_sent = sum->left == 0 && sum->busy == 0, is_quiet = is_sent && sum->rows == 0;
-    const bool looks = t->finds_cycles && !options->keep_going && sum->level_end >= t->at.look;
+    const bool checks_cycles =
+        t->finds_cycles && !options->keep_going && sum->level_end >= t->at.next_cycle_check;
     if (is_quiet && sum->found == sum->level_end)
       return;
-    if (is_quiet && looks) {
-      owcty_look(t);
-      t->at.look = LOOK_GROWS * sum->level_end;
+    if (is_quiet && checks_cycles) {
+      owcty_check(t);
+      t->at.next_cycle_check = CYCLE_CHECK_GROWTH * sum->level_end;
     } else if (options->limit.visits > 0 && sum->visited >= options->limit.visits &&
                sum->left > 0 && sum->rows == 0) {
       search_limit(&t->whole, SEARCH_MAX_VISITS);
       t->stop = true;
-    } else if (!is_sent || looks || make_room_for_level(t)) {
-      make_round(t, is_sent && !looks);
+    } else if (!is_sent || checks_cycles || reserve_level(t)) {
+      make_round(t, is_sent && !checks_cycles);
     }
   }
 }
@@ -271,11 +269,11 @@ static void finish(struct team *t) {
     team_each(t, round_finish_level, t->sum.left);
   if (t->sum.error != 0)
     trace_error(t);
-  if (t->finds_cycles && !t->stop && !team_is_decided(t) && !owcty_look(t))
+  if (t->finds_cycles && !t->stop && !team_is_decided(t) && !owcty_check(t))
     search_limit(&t->whole, SEARCH_MEMORY);
   if (options->summary != NULL && t->whole.result->limit != SEARCH_ANSWERED)
-    figures_merge_summaries(t);
-  figures_finish(t);
+    stats_merge_summaries(t);
+  stats_finish(t);
 }
 
 void parallel_run(const struct ts *ts, const struct search_options *options,
@@ -295,7 +293,7 @@ void parallel_run(const struct ts *ts, const struct search_options *options,
   search_conclude(&t.whole);
   search_close_parts(&t.whole);
   result->work = t.sum.work;
-  result->parallel = t.at.figures;
+  result->parallel = t.at.stats;
   result->parallel.partitions = asked->partitions;
   result->parallel.ranks = asked->ranks == NULL ? 0 : asked->ranks->n;
   result->parallel.threads = threads;

@@ -30,9 +30,9 @@ static bool summarise(void *partition, const struct search_visited *visited) {
   return true;
 }
 
-static bool is_wanted(void *context, const struct search_figures *figures) {
+static bool may_continue(void *context, const struct search_stats *stats) {
   (void)context;
-  (void)figures;
+  (void)stats;
   return !clock_stop_requested();
 }
 
@@ -53,12 +53,12 @@ static struct search_options options_of(struct partition *p) {
   const uint32_t n = p->team->transport.n;
   assert(whole->visit == NULL || whole->summary != NULL);
   options.store.size = (whole->store.size + n - 1) / n;
-  options.store.move_after = (whole->store.move_after + n - 1) / n;
+  options.store.migrate_after = (whole->store.migrate_after + n - 1) / n;
   options.forget.cache_size = 0;
   options.limit.states = options.limit.visits = 0;
   options.parents = false;
   options.pause = (struct search_pause_options){0};
-  options.progress = is_wanted;
+  options.progress = may_continue;
   options.stop_compiler = NULL;
   options.visit = whole->summary == NULL ? NULL : summarise;
   options.visitor = p;
@@ -74,8 +74,8 @@ static const struct record_field progress_fields[] = {
     FIELD("head", head, 32),
     FIELD("tail", tail, 40),
     FIELD("shipped", shipped, 48),
-    FIELD("room", room, 72),
-    FIELD("most", most, 80),
+    FIELD("room", capacity, 72),
+    FIELD("most", max_capacity, 80),
     FIELD("rest.action", rest.action, 88),
     FIELD("rest.choice", rest.choice, 92),
     FIELD("nth", nth, 96),
@@ -87,51 +87,53 @@ static const struct record_field progress_fields[] = {
 
 /* Saves or loads the rows in transit. During a cycle check the breadth-first search has none,
  * and OWCTY's are not saved. */
-static void pass_boxes(struct partition *p, struct sink *sink) {
+static void serialize_boxes(struct partition *p, struct sink *sink) {
   const struct transport *transport = &p->team->transport;
   struct partition_progress at = p->at;
   const bool is_empty = p->team->is_sweeping;
   struct rows fired = p->fired;
   if (is_empty)
     at.rows = at.sent = fired.batch.n = 0;
-  record_pass(RECORD(progress_fields, 112), &at, sink);
-  rows_pass(&fired, sink);
+  record_serialize(RECORD(progress_fields, 112), &at, sink);
+  rows_serialize(&fired, sink);
   for (uint32_t i = 0; i < transport->n; i++) {
     struct box *box = transport_outbox(transport, p->me, i);
     uint64_t used = is_empty ? 0 : box->used;
-    sink_pass_count(sink, &used, transport->room);
+    sink_pass_count(sink, &used, transport->capacity);
     sink_pass(sink, box->data, used);
     box->used = is_empty ? box->used : used;
   }
-  if (sink_is_read(sink)) {
+  if (sink_is_reading(sink)) {
     p->at = at;
     p->fired = fired;
   }
 }
 
-static bool pass_words(struct partition *p, struct sink *sink, enum budget_purpose purpose,
-                       uint64_t **words, uint64_t *room, uint64_t *n) {
+static bool serialize_words(struct partition *p, struct sink *sink, enum budget_purpose purpose,
+                            uint64_t **words, uint64_t *capacity, uint64_t *n) {
   void *array = *words;
-  const bool fine = array_pass(sink, p->budget, purpose, &array, room, n, sizeof **words);
+  const bool fine =
+      array_serialize(sink, p->budget, purpose, &array, capacity, n, sizeof **words);
   *words = array;
   return fine;
 }
 
-static bool pass_own(struct partition *p, struct sink *sink) {
+static bool serialize_own(struct partition *p, struct sink *sink) {
   sink_section(sink, "partition");
-  sink_same(sink, p->me, "belongs to another rank");
-  pass_boxes(p, sink);
-  waiting_pass(p, sink);
+  sink_expect(sink, p->me, "belongs to another rank");
+  serialize_boxes(p, sink);
+  waiting_serialize(p, sink);
   if (p->team->summaries != NULL)
     sink_pass(sink, summary_of(p), team_summary_bytes(p->team));
-  return lineage_pass(&p->lineage, sink) &&
-         pass_words(p, sink, BUDGET_OPEN, &p->unref, &p->unref_room, &p->n_unrefs) &&
-         pass_words(p, sink, BUDGET_OTHER, &p->targets, &p->target_room, &p->n_targets);
+  return lineage_serialize(&p->lineage, sink) &&
+         serialize_words(p, sink, BUDGET_OPEN, &p->unref, &p->unref_capacity, &p->n_unrefs) &&
+         serialize_words(p, sink, BUDGET_OTHER, &p->targets, &p->target_capacity,
+                         &p->n_targets);
 }
 
 void partition_save(struct partition *p, struct sink *sink) {
   search_save(&p->search, sink);
-  pass_own(p, sink);
+  serialize_own(p, sink);
 }
 
 /* Padded with a cache line, because the next block may belong to another thread. */
@@ -153,8 +155,10 @@ static bool open_rows(struct partition *p) {
   p->pack = p->team->is_packed ? pack_open_sparse(shape, p->budget) : NULL;
   assert(p->pack == NULL || pack_bytes(p->pack) + 24 <= wire_row_bytes(p->team));
   return p->out != NULL && (p->pack != NULL || !p->team->is_packed) &&
-         frontier_rows_open(&p->fired, &config, rows_enough(shape) + rows_events(shape)) &&
-         rows_open(&p->arrived, shape, p->budget, rows_enough(shape) + 1) && waiting_open(p);
+         frontier_rows_open(&p->fired, &config,
+                            rows_batch_size(shape) + rows_max_events(shape)) &&
+         rows_open(&p->arrived, shape, p->budget, rows_batch_size(shape) + 1) &&
+         waiting_open(p);
 }
 
 static bool open_search(struct partition *p) {
@@ -173,19 +177,19 @@ static bool open_search(struct partition *p) {
   }
   if (!search_open_parts(&p->search) || !open_rows(p))
     return false;
-  way_close(&p->search);
+  path_source_close(&p->search);
   if (whole->parents)
     watches_add(
         &w->watches,
-        (struct watch){.hears = WATCH_ANSWERED, .context = p, .answered = keep_parents});
+        (struct watch){.events = WATCH_ANSWERED, .context = p, .answered = keep_parents});
   if (p->me != 0)
-    worth_follow(&w->reducer.worth);
+    cost_model_follow(&w->reducer.cost_model);
   if (t->keeps_nodes)
     caching_open(p);
   if (whole->summary != NULL)
     whole->summary->begin(whole->visitor, summary_of(p));
   p->at.is_partial = true; /* the root is still to be fired */
-  return whole->checkpoint.resume == NULL || pass_own(p, whole->checkpoint.resume);
+  return whole->checkpoint.resume == NULL || serialize_own(p, whole->checkpoint.resume);
 }
 
 bool partition_open(struct team *t, uint32_t i) {
@@ -218,8 +222,8 @@ void partition_close(struct partition *p) {
   waiting_close(p);
   lineage_free(&p->lineage);
   budget_free(budget, BUDGET_OPEN, p->out, cursor_bytes(p));
-  array_free(budget, BUDGET_OPEN, p->unref, p->unref_room * sizeof *p->unref);
-  array_free(budget, BUDGET_OTHER, p->targets, p->target_room * sizeof *p->targets);
+  array_free(budget, BUDGET_OPEN, p->unref, p->unref_capacity * sizeof *p->unref);
+  array_free(budget, BUDGET_OTHER, p->targets, p->target_capacity * sizeof *p->targets);
   budget_unmap(budget, BUDGET_OTHER, p, sizeof *p);
   budget_close(budget);
 }

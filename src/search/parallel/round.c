@@ -13,8 +13,8 @@
 
 /* ---- storing ---- */
 
-static void hear(struct partition *p, enum wire_note kind, uint64_t value) {
-  (kind < WIRE_KEEPS ? waiting_hear : caching_hear)(p, kind, value);
+static void receive_note(struct partition *p, enum wire_note kind, uint64_t value) {
+  (kind < WIRE_KEEPS ? waiting_receive : caching_receive)(p, kind, value);
 }
 
 static void make_initial(struct rows *rows) {
@@ -27,7 +27,7 @@ static void make_initial(struct rows *rows) {
 /* Beyond a limit, rows are only looked up, to learn whether any state is left out. */
 static void look_up(struct partition *p, uint64_t depth) {
   struct rows *rows = &p->arrived;
-  struct search_figures *figures = &p->worker.figures;
+  struct search_stats *stats = &p->worker.stats;
   p->search.store_kind->find(p->worker.store, rows, 0, rows->batch.n);
   for (uint32_t i = 0; i < rows->batch.n; i++) {
     if (rows->answer[i] == STORE_NEW) {
@@ -35,18 +35,18 @@ static void look_up(struct partition *p, uint64_t depth) {
       rows->batch.edge[i].note = 0;
       continue;
     }
-    figures->matched++;
-    figures->events += depth > 0;
+    stats->matched++;
+    stats->events += depth > 0;
   }
 }
 
 /* Marks the arrived states that an accepting event leads to. False if memory ran out. */
 static bool note_targets(struct partition *p) {
   const struct rows *rows = &p->arrived;
-  p->n_targets = p->worker.figures.stored / 64 + 1;
-  while (p->n_targets > p->target_room) {
+  p->n_targets = p->worker.stats.stored / 64 + 1;
+  while (p->n_targets > p->target_capacity) {
     uint64_t *more =
-        array_grow(p->budget, BUDGET_OTHER, p->targets, &p->target_room, sizeof *more);
+        array_grow(p->budget, BUDGET_OTHER, p->targets, &p->target_capacity, sizeof *more);
     if (more == NULL)
       return false;
     p->targets = more;
@@ -60,15 +60,15 @@ static bool note_targets(struct partition *p) {
 static void put(struct partition *p, uint64_t depth) {
   struct worker *w = &p->worker;
   struct open_range range = {&p->arrived, 0, p->arrived.batch.n, OPEN_PUT, .depth = depth};
-  step_ask(w, &range);
-  if (p->result.cut_in_move)
+  step_submit(w, &range);
+  if (p->result.migration_failed)
     return;
   if (p->team->keeps_nodes)
     caching_link(p, range.to, depth);
-  w->asked = &range;
+  w->settling = &range;
   if (!w->order->settled(w->frontier, &range))
     search_limit(&p->search, SEARCH_MEMORY);
-  w->asked = NULL;
+  w->settling = NULL;
 }
 
 /* Stores or looks up the rows in `arrived`. */
@@ -76,19 +76,19 @@ static void take(struct partition *p) {
   const struct team *t = p->team;
   struct worker *w = &p->worker;
   struct search *s = &p->search;
-  const uint64_t depth = t->at.levels - t->orders.turns;
+  const uint64_t depth = t->at.levels - t->orders.begins_level;
   if (depth == 0)
     make_initial(&p->arrived);
   (p->refuses == SEARCH_NO_LIMIT ? put : look_up)(p, depth);
   if (s->stop)
     return;
-  if (w->reducer.asks_to_fire)
+  if (w->reducer.proviso_uses_store)
     waiting_answer(p);
   if (t->finds_cycles && !note_targets(p))
     search_limit(s, SEARCH_MEMORY);
-  tree_look(w);
-  if (w->figures.stored >= s->moving.look && !s->stop)
-    search_move_if_due(s);
+  tree_poll(w);
+  if (w->stats.stored >= s->migration.check_at && !s->stop)
+    search_migrate_if_due(s);
 }
 
 /* Under a state limit, each partition may use the whole remainder: either all rows fit, or the
@@ -97,9 +97,9 @@ static void set_limits(struct partition *p) {
   const struct team *t = p->team;
   const struct search_limit_options *limit = &t->whole.options->limit;
   const uint64_t left = limit->states > t->sum.stored ? limit->states - t->sum.stored : 0;
-  p->options.limit.states = limit->states == 0 ? 0 : p->worker.figures.stored + left;
+  p->options.limit.states = limit->states == 0 ? 0 : p->worker.stats.stored + left;
   p->refuses = limit->states > 0 && left == 0 ? SEARCH_MAX_STATES : SEARCH_NO_LIMIT;
-  if (limit->depth > 0 && t->at.levels - t->orders.turns > limit->depth)
+  if (limit->depth > 0 && t->at.levels - t->orders.begins_level > limit->depth)
     p->refuses = SEARCH_MAX_DEPTH;
 }
 
@@ -109,9 +109,9 @@ void round_store(struct partition *p) {
     return;
   set_limits(p);
   if (t->keeps_nodes)
-    caching_make_room(p);
+    caching_set_capacity(p);
   wire_begin(p);
-  wire_receive(p, hear, take);
+  wire_receive(p, receive_note, take);
   if (t->orders.collects)
     caching_send_unrefs(p);
   wire_end_notes(p);
@@ -133,9 +133,9 @@ static inline void tag(struct partition *p, const struct open *open, uint32_t fr
                        uint64_t node, unsigned flags, uint32_t *nth) {
   struct rows *rows = &p->fired;
   const uint32_t n = rows->batch.n;
-  const bool chooses = p->worker.reducer.chooses && open->number != STORE_NONE;
-  const uint32_t each = chooses ? CHOOSE_NOTES + 1 : 1;
-  const uint32_t note = chooses && n > from ? rows->batch.edge[from].note & CHOOSE_NOTE : 0;
+  const bool chooses = p->worker.reducer.uses_por && open->number != STORE_NONE;
+  const uint32_t each = chooses ? POR_NOTE_MAX + 1 : 1;
+  const uint32_t note = chooses && n > from ? rows->batch.edge[from].note & POR_NOTE_MASK : 0;
   uint64_t next = wire_tag(open->number, *nth * each + note, flags);
   for (uint32_t i = from; i < n; i++, next += wire_tag(0, each, 0))
     rows->number[i] = next;
@@ -152,9 +152,9 @@ static void fire_next(struct partition *p) {
   struct worker *w = &p->worker;
   struct open open;
   w->order->next(w->frontier, &open);
-  const bool is_root = open.number == STORE_NONE, begins = open_begins(&open);
+  const bool is_root = open.number == STORE_NONE, begins = open_is_unfired(&open);
   const uint64_t own = open.number, node = p->team->keeps_nodes ? own : STORE_NONE;
-  const uint64_t left_out = w->figures.choice.left_out;
+  const uint64_t skipped = w->stats.por.skipped;
   const uint32_t from = p->fired.batch.n;
   unsigned flags = 0;
   open.into = &p->fired;
@@ -163,7 +163,7 @@ static void fire_next(struct partition *p) {
   if (begins)
     p->at.nth = 0;
   if (!more && !is_root && p->team->at.window > 0)
-    flags = waiting_add(p, &open, from, node, w->figures.choice.left_out - left_out);
+    flags = waiting_add(p, &open, from, node, w->stats.por.skipped - skipped);
   tag(p, &open, from, node, flags, &p->at.nth);
   if (node != STORE_NONE)
     tdtree_count(&tdtree_at(tree_nodes(&p->search), tdtree_node(node))->degree,
@@ -175,7 +175,7 @@ static void fire_next(struct partition *p) {
   p->at.taken += !more && !is_root;
 }
 
-static bool goes_on(const struct partition *p) {
+static bool may_continue(const struct partition *p) {
   return !p->search.stop && !search_is_decided(&p->search);
 }
 
@@ -189,27 +189,29 @@ static bool is_late(const struct worker *w) {
 static uint64_t round_end(const struct partition *p) {
   const struct team *t = p->team;
   const uint64_t n = t->transport.n, visits = t->orders.expands ? t->orders.visits : 0;
-  const uint64_t share = visits / n + ((p->me + t->at.figures.rounds) % n < visits % n);
+  const uint64_t share = visits / n + ((p->me + t->at.stats.rounds) % n < visits % n);
   return share < p->at.level_end - p->at.taken ? p->at.taken + share : p->at.level_end;
 }
 
 /* Fills `fired`. False if there was nothing to fire. */
 static bool fire_batch(struct partition *p, uint64_t end) {
-  const uint32_t enough = rows_enough(p->search.shape);
+  const uint32_t batch_size = rows_batch_size(p->search.shape);
   const uint64_t window = p->team->at.window, work = p->worker.clock.work;
   struct open open;
   uint64_t node;
   unsigned flags;
-  for (uint32_t from = 0; from < enough && goes_on(p) && waiting_fire(p, &open, &node, &flags);
+  for (uint32_t from = 0;
+       from < batch_size && may_continue(p) && waiting_fire(p, &open, &node, &flags);
        from = p->fired.batch.n)
     tag(p, &open, from, node, flags, &p->at.rest_nth);
   if (window > 0) /* one ticket stays free for a state that is fired again */
-    end = least(end, p->at.taken + window - 1 - (p->at.tail - p->at.head));
-  end = least(end, p->at.taken + enough); /* bounds the loop if states have no successors */
-  while (p->fired.batch.n < enough &&
+    end = smaller(end, p->at.taken + window - 1 - (p->at.tail - p->at.head));
+  end =
+      smaller(end, p->at.taken + batch_size); /* bounds the loop if states have no successors */
+  while (p->fired.batch.n < batch_size &&
          ((p->at.taken < end && !is_late(&p->worker)) ||
           (p->at.is_partial && p->team->orders.expands)) &&
-         goes_on(p))
+         may_continue(p))
     fire_next(p);
   return p->worker.clock.work != work;
 }
@@ -222,18 +224,18 @@ static void begin_level(struct partition *p) {
 
 /* Partition 0 judges the strategies of partial order reduction, and the others follow it. */
 static void follow_judge(struct partition *p) {
-  struct worth *worth = &p->worker.reducer.worth;
-  for (uint32_t g = 0; g < SEARCH_GRADES && worth->follows; g++)
-    if ((p->team->sum.stopped >> g & 1) && !worth->grade[g].stopped) {
-      worth->grade[g].stopped = true;
-      worth_look(worth);
+  struct cost_model *model = &p->worker.reducer.cost_model;
+  for (uint32_t g = 0; g < POR_STRATEGIES && model->follows; g++)
+    if ((p->team->sum.stopped >> g & 1) && !model->strategy[g].stopped) {
+      model->strategy[g].stopped = true;
+      cost_model_update(model);
     }
 }
 
 void round_expand(struct partition *p) {
   struct worker *w = &p->worker;
   const uint64_t taken = p->at.taken;
-  if (p->team->orders.turns && !p->search.stop)
+  if (p->team->orders.begins_level && !p->search.stop)
     begin_level(p);
   follow_judge(p);
   for (const uint64_t end = round_end(p); wire_send(p);) {
@@ -256,9 +258,9 @@ void round_search(struct partition *p) {
 
 void round_finish_level(struct partition *p) {
   struct worker *w = &p->worker;
-  const uint64_t errors = w->figures.errors;
+  const uint64_t errors = w->stats.errors;
   struct open open;
-  for (; p->at.taken < p->at.level_end && !p->search.stop && w->figures.errors == errors;
+  for (; p->at.taken < p->at.level_end && !p->search.stop && w->stats.errors == errors;
        p->at.taken++) {
     w->order->next(w->frontier, &open);
     const uint64_t own = open.number;

@@ -71,7 +71,7 @@ static struct sweep *allocate(struct partition *p) {
 void sweep_open(struct partition *p) {
   const struct status *sum = &p->team->sum;
   struct sweep *s = allocate(p);
-  if (s == NULL && sum->found == sum->level_end && search_move(&p->search, NULL, 0, 0))
+  if (s == NULL && sum->found == sum->level_end && search_migrate(&p->search, NULL, 0, 0))
     s = allocate(p);
   p->sweep = s;
   p->status->count = s == NULL;
@@ -177,7 +177,7 @@ static void fire_next(struct partition *p) {
   struct rows *rows = &p->fired;
   struct open *open = &s->open;
   const struct ts *ts = p->search.ts;
-  const uint32_t from = rows->batch.n, each = w->reducer.chooses ? CHOOSE_NOTES + 1 : 1;
+  const uint32_t from = rows->batch.n, each = w->reducer.uses_por ? POR_NOTE_MAX + 1 : 1;
   if (!s->is_partial) {
     open->number = s->queue[s->head++];
     open->length = p->search.store_kind->get(w->store, open->number, (uint8_t *)(s + 1));
@@ -199,13 +199,13 @@ static void fire_next(struct partition *p) {
 void sweep_round(struct partition *p) {
   const struct sweep *s = p->sweep;
   struct worker *w = &p->worker;
-  const uint32_t enough = rows_enough(p->search.shape);
+  const uint32_t batch_size = rows_batch_size(p->search.shape);
   wire_begin(p);
   wire_receive(p, NULL, take);
   wire_end_notes(p);
   while (wire_send(p) && (s->is_partial || s->head < s->tail) && !p->search.stop &&
          w->clock.ending == SEARCH_NO_LIMIT) {
-    for (uint32_t i = 0; i < enough && p->fired.batch.n < enough &&
+    for (uint32_t i = 0; i < batch_size && p->fired.batch.n < batch_size &&
                          (s->is_partial || s->head < s->tail) && !p->search.stop;
          i++)
       fire_next(p);

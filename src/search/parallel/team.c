@@ -12,16 +12,16 @@
 
 #include <string.h>
 
-static const double FIGURES_SECONDS = 0.1;
+static const double STATS_SECONDS = 0.1;
 
 /* Fills in the status of a partition after a job. */
 static void describe(struct partition *p) {
   const struct worker *w = &p->worker;
   struct status *s = p->status;
   s->found = w->found;
-  s->stored = w->figures.stored;
-  s->visited = w->figures.visited;
-  s->events = w->figures.events;
+  s->stored = w->stats.stored;
+  s->visited = w->stats.visited;
+  s->events = w->stats.events;
   s->work = w->clock.work;
   s->level_end = p->at.level_end;
   s->left = p->at.level_end - p->at.taken;
@@ -33,10 +33,10 @@ static void describe(struct partition *p) {
   s->ending = (uint8_t)w->clock.ending;
   s->flags = (p->search.stop ? STATUS_STOP : 0) | (p->at.is_partial ? STATUS_PARTIAL : 0) |
              (p->has_news ? STATUS_NEWS : 0);
-  s->n_moves = (uint8_t)p->result.n_moves;
-  s->store = s->n_moves == 0 ? 0 : (uint8_t)store_position(p->search.store_kind);
-  for (uint32_t g = 0; g < SEARCH_GRADES; g++)
-    s->stopped |= (uint8_t)(w->reducer.worth.grade[g].stopped << g);
+  s->n_migrations = (uint8_t)p->result.n_migrations;
+  s->store = s->n_migrations == 0 ? 0 : (uint8_t)store_position(p->search.store_kind);
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
+    s->stopped |= (uint8_t)(w->reducer.cost_model.strategy[g].stopped << g);
   if (p->team->keeps_nodes) {
     s->nodes = tree_nodes(&p->search)->n;
     s->unrefs = p->n_unrefs + p->at.unrefs;
@@ -53,8 +53,8 @@ static void run_task(void *context, uint32_t i) {
   const struct task *task = context;
   struct partition *p = task->team->partition[i];
   const struct guard_stop outer =
-      guard_stop_by((struct guard_stop){worker_asks_to_stop, &p->worker});
-  memset(p->status, 0, offsetof(struct status, apart));
+      guard_stop_by((struct guard_stop){worker_must_stop, &p->worker});
+  memset(p->status, 0, offsetof(struct status, padding));
   if (task->job != NULL)
     task->job(p);
   describe(p);
@@ -83,22 +83,22 @@ static void add(struct status *sum, const struct status *s) {
   sum->ending = sum->ending != SEARCH_NO_LIMIT ? sum->ending : s->ending;
   sum->flags |= s->flags;
   sum->stopped |= s->stopped;
-  if (s->n_moves > sum->n_moves) {
-    sum->n_moves = s->n_moves;
+  if (s->n_migrations > sum->n_migrations) {
+    sum->n_migrations = s->n_migrations;
     sum->store = s->store;
   }
 }
 
 /* Updates the running statistics of the whole. It counts as migrated as soon as any partition
  * has. */
-static void note_figures(struct team *t, uint64_t critical) {
+static void update_stats(struct team *t, uint64_t critical) {
   const struct status *sum = &t->sum;
-  struct search_figures *f = &t->worker.figures;
+  struct search_stats *f = &t->worker.stats;
   struct search_result *result = t->whole.result;
-  t->at.figures.crossed += sum->crossed;
-  t->at.figures.bytes += sum->bytes;
-  t->at.figures.work += sum->load;
-  t->at.figures.critical += critical;
+  t->at.stats.crossed += sum->crossed;
+  t->at.stats.bytes += sum->bytes;
+  t->at.stats.work += sum->load;
+  t->at.stats.critical += critical;
   /* The number of open states peaks between the two halves of a round. */
   t->at.peak_open = larger(t->at.peak_open, sum->found - sum->visited + sum->expanded);
   f->stored = sum->stored;
@@ -109,9 +109,9 @@ static void note_figures(struct team *t, uint64_t critical) {
   t->at.peak_stored = larger(t->at.peak_stored, sum->stored);
   t->at.peak_nodes = larger(t->at.peak_nodes, sum->nodes);
   t->worker.clock.work = sum->work / larger(t->transport.n, 1);
-  while (result->n_moves < sum->n_moves)
-    result->move[result->n_moves++] = (struct search_move){store_kinds[sum->store], sum->stored,
-                                                           clock_now() - t->whole.began};
+  while (result->n_migrations < sum->n_migrations)
+    result->migration[result->n_migrations++] = (struct search_migration){
+        store_kinds[sum->store], sum->stored, clock_now() - t->whole.began};
 }
 
 /* Collective: gathers and sums the statuses, and applies the limits that they report. */
@@ -135,7 +135,7 @@ static void tally(struct team *t) {
       search_limit(&t->whole, (enum search_limit)t->status[i].limit);
   }
   t->stop = t->whole.stop = (t->sum.flags & STATUS_STOP) != 0;
-  note_figures(t, critical);
+  update_stats(t, critical);
 }
 
 void team_each(struct team *t, team_job *job, uint64_t work) {
@@ -151,18 +151,18 @@ static void await_memory(struct team *t) {
 }
 
 /* Polls the limits, runs pauses, and flags statistics and checkpoints that are due. */
-static void attend(struct team *t) {
+static void housekeeping(struct team *t) {
   struct worker *w = &t->worker;
   struct status *own = &t->status[t->transport.first];
-  const bool is_time = w->clock.work >= w->clock.next || t->at.figures.rounds % 64 == 0;
+  const bool is_time = w->clock.work >= w->clock.next || t->at.stats.rounds % 64 == 0;
   if (is_time) {
     worker_check_limits(w);
     await_memory(t);
   }
   if (is_time || w->clock.work >= w->clock.due)
     worker_pause(w);
-  if (t->whole.options->progress != NULL && w->clock.checked >= t->next_figures)
-    own->flags |= STATUS_FIGURES;
+  if (t->whole.options->progress != NULL && w->clock.checked >= t->next_stats)
+    own->flags |= STATUS_STATS;
   own->flags |= worker_checkpoint_is_due(w) ? STATUS_SAVE : 0;
   own->ending = own->ending != SEARCH_NO_LIMIT ? own->ending : (uint8_t)w->clock.ending;
 }
@@ -181,14 +181,14 @@ void team_save_if_due(struct team *t) {
 
 void team_round(struct team *t, team_job *job, uint64_t work) {
   pool_run(t->transport.pool, run_task, &(struct task){t, job}, work);
-  t->at.figures.rounds++;
-  attend(t);
+  t->at.stats.rounds++;
+  housekeeping(t);
   tally(t);
   if (t->sum.flags & STATUS_NEWS)
-    figures_merge_summaries(t);
-  if (t->sum.flags & STATUS_FIGURES) {
-    figures_gather(t);
-    t->next_figures = clock_now() + FIGURES_SECONDS;
+    stats_merge_summaries(t);
+  if (t->sum.flags & STATUS_STATS) {
+    stats_gather(t);
+    t->next_stats = clock_now() + STATS_SECONDS;
   }
 }
 

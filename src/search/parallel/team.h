@@ -42,8 +42,8 @@ struct status {
   uint8_t limit, ending;  /* enum search_limit; `ending` applies after a checkpoint */
   uint8_t flags;          /* enum status_flag */
   uint8_t stopped;        /* strategies that the cost model stopped, 1 << strategy */
-  uint8_t n_moves, store; /* migrations, and the index of its store's kind */
-  uint8_t apart[46];      /* padding against false sharing */
+  uint8_t n_migrations, store; /* migrations, and the index of its store's kind */
+  uint8_t padding[46];         /* padding against false sharing */
 };
 
 enum status_flag {
@@ -52,26 +52,26 @@ enum status_flag {
   STATUS_NEWS = 4,    /* the visitor's summary has news */
   STATUS_TIGHT = 8,   /* a partition that caches has used half of its memory */
   STATUS_SAVE = 16,   /* a checkpoint is due */
-  STATUS_FIGURES = 32 /* full statistics are due */
+  STATUS_STATS = 32   /* full statistics are due */
 };
 
 /* The coordinator's instructions for one round. */
 struct orders {
-  bool turns;      /* after storing what has arrived, the next level begins */
-  bool expands;    /* otherwise nothing is fired */
-  bool collects;   /* unref messages are sent */
-  uint64_t visits; /* the most expansions by all partitions together */
-  uint32_t only;   /* under a state limit, the one partition that stores; else TS_NONE */
+  bool begins_level; /* after storing what has arrived, the next level begins */
+  bool expands;      /* otherwise nothing is fired */
+  bool collects;     /* unref messages are sent */
+  uint64_t visits;   /* the most expansions by all partitions together */
+  uint32_t only;     /* under a state limit, the one partition that stores; else TS_NONE */
 };
 
 /* The part of a team that a checkpoint holds, by the table in parallel.c. */
 struct team_progress {
-  uint64_t room;   /* bytes of a box */
-  uint64_t window; /* size of the ring of waiters, a power of two; 0: no state waits */
-  uint64_t levels; /* that have begun; rows in boxes are of this depth */
-  uint64_t look;   /* the next cycle check is due at this many states */
+  uint64_t box_bytes; /* bytes of a box */
+  uint64_t window;    /* size of the ring of waiters, a power of two; 0: no state waits */
+  uint64_t levels;    /* that have begun; rows in boxes are of this depth */
+  uint64_t next_cycle_check; /* the next cycle check is due at this many states */
   uint64_t peak_stored, peak_open, peak_nodes;
-  struct search_parallel figures;
+  struct search_parallel stats;
 };
 
 struct partition;
@@ -89,12 +89,12 @@ struct team {
   bool finds_cycles, keeps_nodes, is_packed;
   uint64_t share;      /* of the budget, for each partition */
   uint64_t *level_end; /* by level: the sum of status.level_end */
-  uint64_t n_ends, ends_room;
+  uint64_t n_ends, ends_capacity;
   uint64_t *mask;     /* of the bits of a row that decide its owner; NULL: all do */
   uint8_t *summaries; /* the visitor's block of each partition */
   void *reports;      /* for figures.c */
   uint64_t cycles;    /* accepting cycles found */
-  double next_figures;
+  double next_stats;
 };
 
 /* A box that is being filled. */
@@ -115,12 +115,12 @@ struct inbox {
  * a ring. */
 struct waiter {
   uint64_t number;
-  uint64_t name;              /* in the store, or its node */
-  uint64_t sent;              /* reducer_bit() of the successors that were sent so far */
-  uint32_t length;            /* of its copy, which follows if it was reduced */
-  uint8_t spared;             /* events that were counted as skipped, at most 255 */
-  uint8_t how : 4, tries : 4; /* enum por_outcome; reduced sets sent so far */
-  uint8_t n_moves;            /* `ref` is valid until the next migration */
+  uint64_t ref;                   /* in the store, or its node */
+  uint64_t sent;                  /* reducer_bit() of the successors that were sent so far */
+  uint32_t length;                /* of its copy, which follows if it was reduced */
+  uint8_t skipped;                /* events that were counted as skipped, at most 255 */
+  uint8_t outcome : 4, tries : 4; /* enum por_outcome; reduced sets sent so far */
+  uint8_t n_migrations;           /* `ref` is valid until the next migration */
   uint8_t flags;
 };
 
@@ -133,7 +133,8 @@ struct partition_progress {
    * for the tickets below shipped[0] now, below shipped[1] at the end of the last round, and
    * below shipped[2] a round earlier. */
   uint64_t head, tail, shipped[3];
-  uint64_t room, most;    /* of the cache: its share of size=, and what memory allows */
+  uint64_t capacity,
+      max_capacity;       /* of the cache: its share of size=, and what memory allows */
   struct ts_event rest;   /* the next event of waiter `head`, while it is fired again */
   uint32_t nth, rest_nth; /* successors so far of the current state, and of that waiter */
   uint32_t sent;          /* rows of `fired` that were already sent */
@@ -163,15 +164,15 @@ struct partition {
   struct lineage lineage;
   uint8_t *waiting; /* the ring of waiters */
   uint64_t *unref;  /* queued unref messages: partition << 32 | node */
-  uint64_t n_unrefs, unref_room;
-  uint64_t *targets;               /* bits: states that an accepting event leads to */
-  uint64_t n_targets, target_room; /* words */
+  uint64_t n_unrefs, unref_capacity;
+  uint64_t *targets;                   /* bits: states that an accepting event leads to */
+  uint64_t n_targets, target_capacity; /* words */
   struct sweep *sweep;
   enum search_limit refuses; /* if set, a new state is not stored but hits this limit */
   bool has_news;
 };
 
-static inline uint64_t least(uint64_t a, uint64_t b) {
+static inline uint64_t smaller(uint64_t a, uint64_t b) {
   return a < b ? a : b;
 }
 
@@ -272,18 +273,18 @@ void wire_receive(struct partition *,
 
 bool waiting_open(struct partition *);
 void waiting_close(struct partition *);
-void waiting_pass(struct partition *, struct sink *);
+void waiting_serialize(struct partition *, struct sink *);
 /* Bytes for each state of the window. */
 size_t waiting_bytes(const struct team *);
 /* Called after a state was fired into rows [from, n). The state waits if it has a node, or if
  * it was reduced and a proviso is needed; in the latter case its rows get its ticket. Returns
  * the wire flags for the rows. */
 unsigned waiting_add(struct partition *, const struct open *, uint32_t from, uint64_t node,
-                     uint64_t spared);
+                     uint64_t skipped);
 /* Answers the rows of `arrived` that have WIRE_ASKS. */
 void waiting_answer(struct partition *);
 /* Handles WIRE_OPEN or WIRE_LEADS for a ticket. */
-void waiting_hear(struct partition *, enum wire_note, uint64_t ticket);
+void waiting_receive(struct partition *, enum wire_note, uint64_t ticket);
 /* Releases the waiters whose answers have all arrived, up to the first whose reduced set was
  * refused, and fires that one again. Returns false if there is none. Otherwise *open is that
  * state, *flags are the wire flags for its rows, and at.rest_nth counts its earlier rows. */
@@ -294,11 +295,11 @@ void waiting_end_round(struct partition *);
 
 void caching_open(struct partition *);
 /* Called before storing. Sets the partition's share of the cache. */
-void caching_make_room(struct partition *);
+void caching_set_capacity(struct partition *);
 /* Rows [0, n) of `arrived` were put: links the new nodes to their predecessors. */
 void caching_link(struct partition *, uint32_t n, uint64_t depth);
 /* Handles WIRE_KEEPS or WIRE_UNREF for a node. */
-void caching_hear(struct partition *, enum wire_note, uint64_t node);
+void caching_receive(struct partition *, enum wire_note, uint64_t node);
 void caching_send_unrefs(struct partition *);
 
 /* locality.c */
@@ -310,7 +311,7 @@ bool locality_choose(struct team *);
 
 /* Collective, when a level is complete and no row is in transit: looks for an accepting cycle
  * among the expanded states, and records it in the whole. False if memory ran out. */
-bool owcty_look(struct team *);
+bool owcty_check(struct team *);
 
 /* trace.c */
 
@@ -318,7 +319,7 @@ bool owcty_look(struct team *);
  * the successor's index, as their choice. */
 struct route {
   struct ts_event *event;
-  uint64_t n, room;
+  uint64_t n, capacity;
 };
 
 /* Collective: fills a route with the path to a state, leaving space for `more` events. False if
@@ -335,13 +336,13 @@ void trace_error(struct team *);
 
 /* figures.c */
 
-size_t figures_report_bytes(void);
+size_t stats_report_bytes(void);
 /* Collective: updates the statistics of the whole. */
-void figures_gather(struct team *);
+void stats_gather(struct team *);
 /* Collective, at the end: as stats_gather(), with the levels, statement coverage and
  * truncations. */
-void figures_finish(struct team *);
+void stats_finish(struct team *);
 /* Collective: hands all summaries to the visitor. */
-void figures_merge_summaries(struct team *);
+void stats_merge_summaries(struct team *);
 
 #endif

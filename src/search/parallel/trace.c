@@ -23,9 +23,10 @@ bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t mo
   *path = (struct route){0};
   for (struct lineage_step at = end; at.parent != STORE_NONE; path->n++)
     at = step_to(t, at.partition, at.parent);
-  path->room = path->n + more;
-  if (path->room < TS_NONE)
-    path->event = budget_alloc(t->whole.budget, BUDGET_OTHER, path->room * sizeof *path->event);
+  path->capacity = path->n + more;
+  if (path->capacity < TS_NONE)
+    path->event =
+        budget_alloc(t->whole.budget, BUDGET_OTHER, path->capacity * sizeof *path->event);
   if (!transport_all(&t->transport, path->event != NULL))
     return false;
   struct lineage_step at = end;
@@ -49,7 +50,7 @@ bool trace_follow(struct team *t, struct route *path) {
 }
 
 void trace_close(struct team *t, struct route *path) {
-  budget_free(t->whole.budget, BUDGET_OTHER, path->event, path->room * sizeof *path->event);
+  budget_free(t->whole.budget, BUDGET_OTHER, path->event, path->capacity * sizeof *path->event);
   path->event = NULL;
 }
 
@@ -59,7 +60,7 @@ static void hand_over(struct team *t, struct route *path) {
   result->error.trail = (struct search_trail){.initial = path->event[0].choice,
                                               .n_events = (uint32_t)path->n - 1,
                                               .event = path->event};
-  result->trail_bytes = path->room * sizeof *path->event;
+  result->trail_bytes = path->capacity * sizeof *path->event;
   memmove(path->event, path->event + 1, (path->n - 1) * sizeof *path->event);
   path->event = NULL;
 }

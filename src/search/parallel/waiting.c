@@ -17,8 +17,8 @@
 
 /* Flags of a waiter: it holds a node; it awaits answers; it got WIRE_OPEN; it got WIRE_LEADS;
  * it is being fired in full. */
-enum { HOLDS = 1, ASKS = 2, GOES_ON = 4, LEADS = 8, IS_IN_FULL = 16 };
-enum { MOST_TRIES = 4 }; /* reduced sets of one state: each takes two more rounds */
+enum { HOLDS = 1, ASKS = 2, HAS_OPEN = 4, LEADS = 8, IS_IN_FULL = 16 };
+enum { MAX_TRIES = 4 }; /* reduced sets of one state: each takes two more rounds */
 
 size_t waiting_bytes(const struct team *t) {
   return sizeof(struct waiter) +
@@ -42,10 +42,10 @@ static struct waiter *waiter_at(const struct partition *p, uint64_t ticket) {
   return (struct waiter *)(void *)(p->waiting + slot * waiting_bytes(p->team));
 }
 
-void waiting_pass(struct partition *p, struct sink *sink) {
+void waiting_serialize(struct partition *p, struct sink *sink) {
   if (p->at.tail - p->at.head > p->team->at.window)
     sink_refuse(sink, "has more waiting states than there is room for");
-  for (uint64_t i = p->at.head; i < p->at.tail && sink_is_fine(sink); i++)
+  for (uint64_t i = p->at.head; i < p->at.tail && sink_is_ok(sink); i++)
     sink_pass(sink, waiter_at(p, i), waiting_bytes(p->team));
 }
 
@@ -57,9 +57,9 @@ static unsigned enter(struct partition *p, const struct open *open, uint32_t fro
   struct waiter *at = waiter_at(p, ticket);
   waiter.number = open->number;
   waiter.length = open->length;
-  waiter.n_moves = (uint8_t)p->result.n_moves;
+  waiter.n_migrations = (uint8_t)p->result.n_migrations;
   if (waiter.flags & HOLDS)
-    tdtree_hold(tree_nodes(&p->search), tdtree_node(waiter.name));
+    tdtree_hold(tree_nodes(&p->search), tdtree_node(waiter.ref));
   for (uint32_t i = from; i < rows->batch.n && (waiter.flags & ASKS); i++) {
     waiter.sent |= reducer_bit(rows->raw[i]);
     rows->ref[i] = ticket;
@@ -71,19 +71,20 @@ static unsigned enter(struct partition *p, const struct open *open, uint32_t fro
 }
 
 static uint8_t cut_to_byte(uint64_t n) {
-  return (uint8_t)least(n, UINT8_MAX);
+  return (uint8_t)smaller(n, UINT8_MAX);
 }
 
 unsigned waiting_add(struct partition *p, const struct open *open, uint32_t from, uint64_t node,
-                     uint64_t spared) {
+                     uint64_t skipped) {
   const struct reducer *r = &p->worker.reducer;
-  const bool asks = r->asks_to_fire && r->how >= CHOOSE_LEFT, holds = node != STORE_NONE;
+  const bool asks = r->proviso_uses_store && r->outcome >= POR_REDUCED,
+             holds = node != STORE_NONE;
   if (!asks && !holds)
     return 0;
   return enter(p, open, from,
-               (struct waiter){.name = holds ? node : open->name,
-                               .spared = cut_to_byte(spared),
-                               .how = r->how & 15,
+               (struct waiter){.ref = holds ? node : open->ref,
+                               .skipped = cut_to_byte(skipped),
+                               .outcome = r->outcome & 15,
                                .tries = 1,
                                .flags = (asks ? ASKS : 0) | (holds ? HOLDS : 0)});
 }
@@ -94,25 +95,25 @@ void waiting_answer(struct partition *p) {
     const struct ts_edge *edge = &rows->batch.edge[i];
     if (!(edge->note & WIRE_ASKS))
       continue;
-    const enum onward_mark mark =
-        rows->answer[i] == STORE_NEW ? ONWARD_OPEN : worker_mark_of(&p->worker, rows->ref[i]);
-    if (mark != ONWARD_UNKNOWN)
-      wire_note(p, edge->event.action, mark == ONWARD_OPEN ? WIRE_OPEN : WIRE_LEADS,
+    const enum queue_proviso_mark mark =
+        rows->answer[i] == STORE_NEW ? PROVISO_OPEN : worker_mark_of(&p->worker, rows->ref[i]);
+    if (mark != PROVISO_UNMARKED)
+      wire_note(p, edge->event.action, mark == PROVISO_OPEN ? WIRE_OPEN : WIRE_LEADS,
                 edge->source);
   }
 }
 
-void waiting_hear(struct partition *p, enum wire_note kind, uint64_t ticket) {
-  waiter_at(p, ticket)->flags |= kind == WIRE_OPEN ? GOES_ON : LEADS;
+void waiting_receive(struct partition *p, enum wire_note kind, uint64_t ticket) {
+  waiter_at(p, ticket)->flags |= kind == WIRE_OPEN ? HAS_OPEN : LEADS;
 }
 
 /* The waiter's reference, which must be looked up again after a migration. `arrived` must be
  * empty. */
-static uint64_t name_of(struct partition *p, const struct waiter *waiter) {
+static uint64_t ref_of(struct partition *p, const struct waiter *waiter) {
   const struct search *s = &p->search;
   const uint8_t *row = (const uint8_t *)(waiter + 1);
-  if (waiter->n_moves == p->result.n_moves || !s->store_has_marks)
-    return waiter->name;
+  if (waiter->n_migrations == p->result.n_migrations || !s->store_has_marks)
+    return waiter->ref;
   rows_set(&p->arrived, row, waiter->length, hash_raw(s->hash, row, waiter->length));
   s->store_kind->find(p->worker.store, &p->arrived, 0, 1);
   p->arrived.batch.n = 0;
@@ -121,30 +122,31 @@ static uint64_t name_of(struct partition *p, const struct waiter *waiter) {
 
 static void leave(struct partition *p, const struct waiter *waiter) {
   if ((waiter->flags & HOLDS) &&
-      !tdtree_release(tree_nodes(&p->search), tdtree_node(waiter->name)))
+      !tdtree_release(tree_nodes(&p->search), tdtree_node(waiter->ref)))
     search_limit(&p->search, SEARCH_MEMORY);
   p->at.head++;
 }
 
 /* Fires another reduced set, or all events, and counts that instead of the refused set. True if
  * not all rows fit. */
-static bool fire_anew(struct partition *p, const struct open *open, struct waiter *waiter) {
+static bool fire_another_set(struct partition *p, const struct open *open,
+                             struct waiter *waiter) {
   struct worker *w = &p->worker;
-  struct search_choice *choice = &w->figures.choice;
-  const uint64_t left_out = choice->left_out -= waiter->spared;
-  choice->reduced[waiter->how - CHOOSE_LEFT]--;
+  struct search_por_stats *choice = &w->stats.por;
+  const uint64_t skipped = choice->skipped -= waiter->skipped;
+  choice->reduced[waiter->outcome - POR_REDUCED]--;
   p->at.rest = (struct ts_event){0, 0};
   p->at.rest_nth = 0;
-  w->reducer.refused = waiter->tries < MOST_TRIES ? waiter->sent : UINT64_MAX;
+  w->reducer.refused = waiter->tries < MAX_TRIES ? waiter->sent : UINT64_MAX;
   const uint32_t from = p->fired.batch.n;
-  const bool more = worker_fire_enough(w, open, &p->at.rest);
+  const bool more = worker_fire_reduced(w, open, &p->at.rest);
   worker_check_choice(w, open, from);
   w->reducer.refused = 0;
-  waiter->spared = cut_to_byte(choice->left_out - left_out);
-  waiter->how = w->reducer.how & 15;
+  waiter->skipped = cut_to_byte(choice->skipped - skipped);
+  waiter->outcome = w->reducer.outcome & 15;
   waiter->tries++;
-  if (w->reducer.how >= CHOOSE_LEFT) {
-    choice->reduced[w->reducer.how - CHOOSE_LEFT]++;
+  if (w->reducer.outcome >= POR_REDUCED) {
+    choice->reduced[w->reducer.outcome - POR_REDUCED]++;
   } else {
     choice->refused++;
     waiter->flags |= IS_IN_FULL;
@@ -159,7 +161,7 @@ static unsigned fire_again(struct partition *p, const struct open *open,
   struct worker *w = &p->worker;
   const uint32_t from = p->fired.batch.n;
   const bool more = waiter->flags & IS_IN_FULL ? worker_fire(w, open, &p->at.rest, NULL)
-                                               : fire_anew(p, open, waiter);
+                                               : fire_another_set(p, open, waiter);
   if (worker_faults(&p->fired.batch, from) != TS_FINE)
     worker_note_faults(w, open, from);
   worker_hash(w, open, from);
@@ -167,7 +169,7 @@ static unsigned fire_again(struct partition *p, const struct open *open,
   if (more)
     return 0;
   struct waiter next = *waiter;
-  next.name = open->name;
+  next.ref = open->ref;
   next.flags &= waiter->flags & IS_IN_FULL ? HOLDS : HOLDS | ASKS;
   const unsigned flags = next.flags == 0 ? 0 : enter(p, open, from, next);
   leave(p, waiter);
@@ -177,19 +179,19 @@ static unsigned fire_again(struct partition *p, const struct open *open,
 bool waiting_fire(struct partition *p, struct open *open, uint64_t *node, unsigned *flags) {
   while (p->at.head < p->at.shipped[2]) {
     struct waiter *waiter = waiter_at(p, p->at.head);
-    if ((waiter->flags & (ASKS | GOES_ON | LEADS)) == ASKS) {
+    if ((waiter->flags & (ASKS | HAS_OPEN | LEADS)) == ASKS) {
       open_clear(open, &p->fired);
       open->number = waiter->number;
-      open->name = name_of(p, waiter);
+      open->ref = ref_of(p, waiter);
       open->row = (const uint8_t *)(waiter + 1);
       open->length = waiter->length;
       open->depth = p->team->at.levels - 1;
-      *node = waiter->flags & HOLDS ? waiter->name : STORE_NONE;
+      *node = waiter->flags & HOLDS ? waiter->ref : STORE_NONE;
       *flags = fire_again(p, open, waiter);
       return true;
     }
     if (waiter->flags & LEADS)
-      worker_mark_leading(&p->worker, waiter->number, name_of(p, waiter));
+      worker_mark_leading(&p->worker, waiter->number, ref_of(p, waiter));
     leave(p, waiter);
   }
   return false;

@@ -74,7 +74,7 @@ uint32_t wire_owner(const struct team *t, const uint8_t *row, uint64_t raw) {
 
 void wire_begin(struct partition *p) {
   const struct transport *transport = &p->team->transport;
-  const size_t last = transport->room - wire_row_bytes(p->team);
+  const size_t last = transport->capacity - wire_row_bytes(p->team);
   p->at.rows = p->at.unrefs = 0;
   for (uint32_t i = 0; i < transport->n; i++) {
     uint8_t *data = transport_outbox(transport, p->me, i)->data;
@@ -143,7 +143,7 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
 static struct form form_of(const struct partition *p) {
   const struct team *t = p->team;
   return (struct form){t->is_packed, t->whole.shape->fixed_length, t->keeps_nodes,
-                       p->worker.reducer.asks_to_fire};
+                       p->worker.reducer.proviso_uses_store};
 }
 
 bool wire_send(struct partition *p) {
@@ -174,13 +174,13 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
   struct rows *rows = &p->arrived;
   const size_t stride = rows->batch.stride;
   const uint32_t full = rows->batch.capacity - 1, soon = rows->batch.n + PREFETCHED;
-  const uint32_t most = soon < full ? soon : full, fixed = p->search.shape->max_bytes;
+  const uint32_t max = soon < full ? soon : full, fixed = p->search.shape->max_bytes;
   const uint8_t *at = in->at, *const end = in->end;
   const uint64_t newest = in->newest;
   const uint32_t packed_bytes =
       form.is_packed && pack_header(p->pack) == 0 ? pack_bytes(p->pack) : 0;
   uint32_t i = rows->batch.n;
-  for (uint8_t *row = rows_at(rows, i); i < most && at < end; i++, row += stride) {
+  for (uint8_t *row = rows_at(rows, i); i < max && at < end; i++, row += stride) {
     const uint64_t raw = load(at), tag = load(at + 8);
     uint32_t length = fixed;
     prefetch_read(at + AHEAD);

@@ -19,7 +19,7 @@ bool search_wants_marks(const struct search *s, const struct store_kind *kind) {
 }
 
 /* An insertion sort, since the rows are few and nearly sorted. */
-void worker_put_in_order(struct worker *w, struct ts_batch *batch, uint32_t from) {
+void worker_sort_events(struct worker *w, struct ts_batch *batch, uint32_t from) {
   const uint32_t *rank = w->search->options->reduce.action_rank;
   uint8_t *spare = w->walk.rows; /* free, as no trail is being walked */
   for (uint32_t i = from + 1; i < batch->n; i++) {
@@ -38,22 +38,22 @@ void worker_put_in_order(struct worker *w, struct ts_batch *batch, uint32_t from
   }
 }
 
-static void tell_fired(struct worker *w, const struct reduction_kind *kind,
-                       struct reduction *reduction, const struct open *open, uint32_t from,
-                       bool done) {
-  if (kind->traits & REDUCTION_HEARS)
+static void notify_fired(struct worker *w, const struct reduction_kind *kind,
+                         struct reduction *reduction, const struct open *open, uint32_t from,
+                         bool done) {
+  if (kind->traits & REDUCTION_OBSERVES)
     kind->fired(reduction, open, from, done);
-  if ((kind->traits & REDUCTION_LOSES) && kind->may_lose(reduction))
+  if ((kind->traits & REDUCTION_MAY_LOSE) && kind->may_lose(reduction))
     search_limit(w->search, SEARCH_CYCLE);
-  if ((kind->traits & REDUCTION_FAILS) && kind->failed(reduction))
+  if ((kind->traits & REDUCTION_ALLOCATES) && kind->failed(reduction))
     search_limit(w->search, SEARCH_MEMORY);
 }
 
 void worker_reduction_fired(struct worker *w, const struct open *open, uint32_t from,
                             bool done) {
-  tell_fired(w, w->reducer.kind, w->reducer.reduction, open, from, done);
-  if (w->reducer.beside != NULL)
-    tell_fired(w, w->reducer.beside_kind, w->reducer.beside, open, from, done);
+  notify_fired(w, w->reducer.kind, w->reducer.reduction, open, from, done);
+  if (w->reducer.secondary != NULL)
+    notify_fired(w, w->reducer.secondary_kind, w->reducer.secondary, open, from, done);
 }
 
 bool worker_any_enabled(const struct worker *w, const struct open *open) {
@@ -76,7 +76,7 @@ void worker_report_choice(struct worker *w, const struct open *open, uint32_t fr
                     .state = open->row,
                     .length = open->length,
                     .chosen = batch->edge + from,
-                    .n_chosen = w->reducer.how >= CHOOSE_LEFT ? batch->n - from : 0,
+                    .n_chosen = w->reducer.outcome >= POR_REDUCED ? batch->n - from : 0,
                     .tick = worker_tick,
                     .context = w});
 }

@@ -19,27 +19,27 @@
 
 #include "base/bits.h"
 
-static bool is_left(const struct rows *rows, uint32_t i, const uint64_t *leave) {
-  return leave != NULL && bits_test(leave, rows->batch.edge[i].event.action);
+static bool has_skipped_action(const struct rows *rows, uint32_t i, const uint64_t *skip) {
+  return skip != NULL && bits_test(skip, rows->batch.edge[i].event.action);
 }
 
 /* The rows from `from` on that a choice skips: those whose action is in `actions`, or, if that
  * is NULL, row from + i for each bit i of `rows`. */
-struct left {
+struct skip_set {
   const uint64_t *actions;
   uint64_t rows;
 };
 
-static inline bool goes(const struct rows *rows, uint32_t from, uint32_t i,
-                        const struct left *left) {
-  return left->actions != NULL ? is_left(rows, i, left->actions)
-                               : left->rows >> (i - from) % REDUCTION_EVENTS & 1;
+static inline bool is_skipped(const struct rows *rows, uint32_t from, uint32_t i,
+                              const struct skip_set *skipped) {
+  return skipped->actions != NULL ? has_skipped_action(rows, i, skipped->actions)
+                                  : skipped->rows >> (i - from) % REDUCTION_MAX_EVENTS & 1;
 }
 
-static void take_out(struct rows *rows, uint32_t from, const struct left *left) {
+static void remove_skipped(struct rows *rows, uint32_t from, const struct skip_set *skipped) {
   uint32_t kept = from;
   for (uint32_t i = from; i < rows->batch.n; i++)
-    if (!goes(rows, from, i, left))
+    if (!is_skipped(rows, from, i, skipped))
       rows_move(rows, kept++, i);
   rows->batch.n = kept;
 }
@@ -47,18 +47,18 @@ static void take_out(struct rows *rows, uint32_t from, const struct left *left) 
 /* ---- the proviso ---- */
 
 /* Looks up the rows from `from` on, if the proviso needs the store's answers. */
-static void ask_store(struct worker *w, const struct open *open, uint32_t from) {
+static void look_up_rows(struct worker *w, const struct open *open, uint32_t from) {
   struct rows *rows = open->into;
   for (uint32_t i = from; i < rows->batch.n && rows->has_parents; i++)
-    rows->parent[i] = tree_name(w->search, open);
-  if (w->reducer.asks_to_fire && !w->search->is_partition)
+    rows->parent[i] = tree_ref(w->search, open);
+  if (w->reducer.proviso_uses_store && !w->search->is_partition)
     w->search->store_kind->find(w->store, rows, from, rows->batch.n);
 }
 
 /* The store's number of the first open state; all later ones are open too. STORE_NONE if states
  * are not numbered that way. */
 static uint64_t first_open(const struct worker *w) {
-  return w->reducer.asks_to_fire && (w->order->traits & FRONTIER_NUMBERED)
+  return w->reducer.proviso_uses_store && (w->order->traits & FRONTIER_NUMBERED)
              ? w->order->first_open(w->frontier)
              : STORE_NONE;
 }
@@ -70,71 +70,71 @@ static bool uses_store_marks(const struct worker *w) {
 }
 
 /* After an attempt to reduce a state, records what the proviso needs to know about it later. */
-static void note_fired(struct worker *w, const struct open *open, bool in_full) {
-  if (w->reducer.asks_to_fire) {
-    const bool leads = in_full || w->reducer.leads_onward;
+static void record_expansion(struct worker *w, const struct open *open, bool is_full) {
+  if (w->reducer.proviso_uses_store) {
+    const bool leads = is_full || w->reducer.meets_proviso;
     if (uses_store_marks(w))
-      w->search->store_kind->set_bits(w->store, open->name,
-                                      leads ? ONWARD_LEADS : ONWARD_UNKNOWN);
+      w->search->store_kind->set_bits(w->store, open->ref,
+                                      leads ? PROVISO_MARKED : PROVISO_UNMARKED);
     else if (leads && first_open(w) != STORE_NONE)
-      onward_add(&w->reducer.onward, open->number, w->search->budget);
-  } else if (w->reducer.may_ignore && !in_full &&
-             !streaks_add(&w->reducer.streaks, open->depth, open->raw)) {
+      queue_proviso_add(&w->reducer.queue_proviso, open->number, w->search->budget);
+  } else if (w->reducer.needs_proviso && !is_full &&
+             !stack_proviso_add(&w->reducer.stack_proviso, open->depth, open->raw)) {
     search_limit(w->search, SEARCH_MEMORY);
   }
 }
 
 /* The mark of a stored state; `first` is first_open(). */
-static enum onward_mark mark_of(const struct worker *w, uint64_t ref, uint64_t first) {
+static enum queue_proviso_mark mark_of(const struct worker *w, uint64_t ref, uint64_t first) {
   if (first != STORE_NONE)
-    return onward_mark(&w->reducer.onward, ref, first);
+    return queue_proviso_mark(&w->reducer.queue_proviso, ref, first);
   if (!uses_store_marks(w))
-    return ONWARD_UNKNOWN;
-  return (enum onward_mark)w->search->store_kind->bits(w->store, ref);
+    return PROVISO_UNMARKED;
+  return (enum queue_proviso_mark)w->search->store_kind->bits(w->store, ref);
 }
 
-enum onward_mark worker_mark_of(const struct worker *w, uint64_t ref) {
+enum queue_proviso_mark worker_mark_of(const struct worker *w, uint64_t ref) {
   return mark_of(w, ref, first_open(w));
 }
 
-void worker_mark_leading(struct worker *w, uint64_t number, uint64_t name) {
+void worker_mark_leading(struct worker *w, uint64_t number, uint64_t ref) {
   if (uses_store_marks(w))
-    w->search->store_kind->set_bits(w->store, name, ONWARD_LEADS);
+    w->search->store_kind->set_bits(w->store, ref, PROVISO_MARKED);
   else if (first_open(w) != STORE_NONE)
-    onward_add(&w->reducer.onward, number, w->search->budget);
+    queue_proviso_add(&w->reducer.queue_proviso, number, w->search->budget);
 }
 
 /* True if a row that is not skipped meets the proviso. The rows must be hashed and looked up.
  * Under the queue proviso, also records in the reducer whether such a row is marked. */
-static bool leads_on(struct worker *w, const struct open *open, uint32_t from,
-                     const struct left *left) {
+static bool meets_proviso(struct worker *w, const struct open *open, uint32_t from,
+                          const struct skip_set *skipped) {
   const struct rows *rows = open->into;
   uint64_t first = first_open(w);
-  bool on = false;
-  w->reducer.leads_onward = false;
-  if (!w->reducer.may_ignore)
+  bool has_open = false;
+  w->reducer.meets_proviso = false;
+  if (!w->reducer.needs_proviso)
     return true;
   for (uint32_t i = from; i < rows->batch.n; i++) {
-    if (goes(rows, from, i, left))
+    if (is_skipped(rows, from, i, skipped))
       continue;
     if (w->search->is_partition) {
-      on |= (w->reducer.refused & reducer_bit(rows->raw[i])) == 0;
+      has_open |= (w->reducer.refused & reducer_bit(rows->raw[i])) == 0;
       continue;
     }
-    if (!w->reducer.asks_to_fire) {
+    if (!w->reducer.proviso_uses_store) {
       if (rows->raw[i] != open->raw &&
-          !streaks_have(&w->reducer.streaks, open->depth, rows->raw[i]))
+          !stack_proviso_has(&w->reducer.stack_proviso, open->depth, rows->raw[i]))
         return true;
       continue;
     }
-    if (rows->answer[i] != STORE_NEW && first == STORE_NONE && rows->ref[i] == open->name)
+    if (rows->answer[i] != STORE_NEW && first == STORE_NONE && rows->ref[i] == open->ref)
       continue; /* a self-loop; this state's mark is not set yet */
-    const enum onward_mark mark =
-        rows->answer[i] == STORE_NEW ? ONWARD_OPEN : mark_of(w, rows->ref[i], first);
-    on |= mark == ONWARD_OPEN;
-    w->reducer.leads_onward |= mark == ONWARD_LEADS;
+    const enum queue_proviso_mark mark =
+        rows->answer[i] == STORE_NEW ? PROVISO_OPEN : mark_of(w, rows->ref[i], first);
+    has_open |= mark == PROVISO_OPEN;
+    w->reducer.meets_proviso |= mark == PROVISO_MARKED;
   }
-  return on || w->reducer.leads_onward;
+  return has_open || w->reducer.meets_proviso;
 }
 
 /* ---- samples for the cost model ---- */
@@ -145,29 +145,30 @@ static bool is_own(const struct worker *w, const struct rows *rows, uint32_t i) 
 }
 
 /* Gives the first skipped row to the cost model as a sample. The rows must be hashed. */
-static void note_left(struct worker *w, const struct open *open, enum search_grade grade,
-                      uint32_t from, const struct left *left) {
+static void sample_skipped(struct worker *w, const struct open *open,
+                           enum por_strategy strategy, uint32_t from,
+                           const struct skip_set *skipped) {
   struct rows *rows = open->into;
   uint32_t i = from;
-  while (i < rows->batch.n && !goes(rows, from, i, left))
+  while (i < rows->batch.n && !is_skipped(rows, from, i, skipped))
     i++;
   if (i == rows->batch.n) { /* the local steps were all the events, so nothing was saved */
-    worth_note_nothing(&w->reducer.worth, grade);
+    cost_model_note_nothing(&w->reducer.cost_model, strategy);
     return;
   }
   if (!is_own(w, rows, i)) {
-    worth_note_next(&w->reducer.worth, grade);
+    cost_model_note_next(&w->reducer.cost_model, strategy);
     return;
   }
   if (rows->has_parents)
-    rows->parent[i] = tree_name(w->search, open);
+    rows->parent[i] = tree_ref(w->search, open);
   w->search->store_kind->find(w->store, rows, i, i + 1);
-  worth_note(&w->reducer.worth, grade, rows->raw[i], rows->answer[i] != STORE_NEW);
+  cost_model_note(&w->reducer.cost_model, strategy, rows->raw[i], rows->answer[i] != STORE_NEW);
 }
 
 /* Samples a successor that a set of local steps skipped. Those events were never fired, so this
  * fires them and then discards the rows. */
-static void note_unfired(struct worker *w, const struct open *open, const uint64_t *leave) {
+static void sample_unfired(struct worker *w, const struct open *open, const uint64_t *skip) {
   struct ts_batch *batch = &open->into->batch;
   struct ts_event cursor = {0, 0};
   uint32_t from = batch->n;
@@ -176,7 +177,7 @@ static void note_unfired(struct worker *w, const struct open *open, const uint64
   worker_fire(w, open, &cursor, NULL);
   if (worker_faults(batch, from) == TS_FINE) {
     worker_hash(w, open, from);
-    note_left(w, open, SEARCH_GRADE_ALONE, from, &(struct left){leave, 0});
+    sample_skipped(w, open, POR_LOCAL, from, &(struct skip_set){skip, 0});
   }
   batch->n = from;
 }
@@ -184,24 +185,23 @@ static void note_unfired(struct worker *w, const struct open *open, const uint64
 /* Takes a short unreduced walk from the state, with events picked by its hash, and gives the
  * end to the cost model as a sample. The walk uses the free rows of the batch; the first of
  * them holds its current state. */
-static void note_walk(struct worker *w, const struct open *open) {
-  enum { LEAST = 4, MORE = 8 };
+static void sample_walk(struct worker *w, const struct open *open) {
+  enum { MIN_STEPS = 4, EXTRA_STEPS = 8 };
   struct rows *rows = open->into;
   struct ts_batch *batch = &rows->batch;
   uint32_t at = batch->n, steps = 0;
   struct open here;
   open_copy(&here, open);
-  uint64_t picks = here.hashed ? here.raw : hash_raw(w->search->hash, here.row, here.length);
-  uint32_t most = LEAST + (uint32_t)(picks >> 20) % MORE;
-  for (; steps < most && at + 1 < batch->capacity; steps++) {
+  uint64_t seed = here.hashed ? here.raw : hash_raw(w->search->hash, here.row, here.length);
+  uint32_t n_steps = MIN_STEPS + (uint32_t)(seed >> 20) % EXTRA_STEPS;
+  for (; steps < n_steps && at + 1 < batch->capacity; steps++) {
     struct ts_event cursor = {0, 0};
     uint32_t from = batch->n = at + 1;
     if (worker_fire(w, &here, &cursor, NULL) || batch->n == from ||
         worker_faults(batch, from) != TS_FINE)
       break;
     worker_hash(w, &here, from);
-    rows_move(rows, at,
-              from + (uint32_t)((bits_next_random(&picks) >> 32) % (batch->n - from)));
+    rows_move(rows, at, from + (uint32_t)((bits_next_random(&seed) >> 32) % (batch->n - from)));
     here.row = rows_at(rows, at);
     here.length = batch->edge[at].length;
     here.raw = rows->raw[at];
@@ -209,37 +209,37 @@ static void note_walk(struct worker *w, const struct open *open) {
   }
   if (steps > 0 && is_own(w, rows, at)) {
     w->search->store_kind->find(w->store, rows, at, at + 1);
-    worth_note_walk(&w->reducer.worth, rows->raw[at], rows->answer[at] != STORE_NEW);
+    cost_model_note_walk(&w->reducer.cost_model, rows->raw[at], rows->answer[at] != STORE_NEW);
   }
   batch->n = at;
 }
 
 /* The overhead of an attempt to reduce, in units of one step examined. */
-enum { LOOKS_GUESS = 40, LOOKS_CHOICE = 60, LOOKS_EVENT = 30 };
+enum { COST_LOCAL = 40, COST_CHOICE = 60, COST_PER_EVENT = 30 };
 
 /* ---- firing ---- */
 
 /* True if a strategy is to be tried in this state. In a product, either all strategies are
  * tried or none, because the chosen set must not depend on the claim (docs/methods/por.md). */
-static bool tries(const struct worker *w, enum search_grade grade) {
-  if (w->reducer.chooses_same)
-    return (w->search->options->reduce.without >> grade & 1) == 0;
-  return w->reducer.worth.tries >> grade & 1;
+static bool should_try(const struct worker *w, enum por_strategy strategy) {
+  if (w->reducer.has_fixed_sets)
+    return (w->search->options->reduce.disabled >> strategy & 1) == 0;
+  return w->reducer.cost_model.tries >> strategy & 1;
 }
 
 /* The result of an attempt: no reduced set, only sets that fail the proviso, or an accepted
  * set. */
-enum tried { TRIED_NOTHING, TRIED_BACK, TRIED_FINE };
+enum try_result { TRY_NO_SET, TRY_REJECTED, TRY_ACCEPTED };
 
 /* Fires only the local steps of one process after another, until a set is accepted. Otherwise
  * it leaves no rows. *which counts the processes tried that had an event. */
-static enum tried fire_guess(struct worker *w, const struct open *open, uint32_t from,
-                             uint32_t *which) {
+static enum try_result try_local_steps(struct worker *w, const struct open *open, uint32_t from,
+                                       uint32_t *which) {
   struct ts_batch *batch = &open->into->batch;
-  static const struct left nothing = {NULL, 0};
-  enum tried tried = TRIED_NOTHING;
+  static const struct skip_set nothing = {NULL, 0};
+  enum try_result result = TRY_NO_SET;
   const uint64_t *skip;
-  while (*which < CHOOSE_EACH &&
+  while (*which < POR_SETS_EACH &&
          (skip = w->reducer.kind->guess(w->reducer.reduction)) != NULL) {
     struct ts_event cursor = {0, 0};
     bool more = worker_fire(w, open, &cursor, skip);
@@ -248,215 +248,224 @@ static enum tried fire_guess(struct worker *w, const struct open *open, uint32_t
     ++*which;
     if (!more && worker_faults(batch, from) == TS_FINE) {
       worker_hash(w, open, from);
-      ask_store(w, open, from);
-      if (leads_on(w, open, from, &nothing)) {
-        if (worth_won(&w->reducer.worth, SEARCH_GRADE_ALONE,
-                      worth_rest(&w->reducer.worth, batch->n - from)))
-          note_unfired(w, open, skip);
-        return TRIED_FINE;
+      look_up_rows(w, open, from);
+      if (meets_proviso(w, open, from, &nothing)) {
+        if (cost_model_won(
+                &w->reducer.cost_model, POR_LOCAL,
+                cost_model_estimate_skipped(&w->reducer.cost_model, batch->n - from)))
+          sample_unfired(w, open, skip);
+        return TRY_ACCEPTED;
       }
-      tried = TRIED_BACK;
+      result = TRY_REJECTED;
     }
     batch->n = from;
   }
-  return tried;
+  return result;
 }
 
 /* A state whose events were all fired, into the rows from `from` on. */
-struct fired {
+struct expansion {
   uint32_t from;
   /* what was done already, so that it is not repeated for each strategy */
-  bool hashed, seen, asked;
+  bool is_hashed, is_reported, is_looked_up;
 };
 
-static void hash_fired(const struct worker *w, const struct open *open, struct fired *f) {
-  if (!f->hashed)
+static void ensure_hashed(const struct worker *w, const struct open *open,
+                          struct expansion *f) {
+  if (!f->is_hashed)
     worker_hash(w, open, f->from);
-  f->hashed = true;
+  f->is_hashed = true;
 }
 
-static void ask_fired(struct worker *w, const struct open *open, struct fired *f) {
-  if (!f->asked)
-    ask_store(w, open, f->from);
-  f->asked = true;
+static void ensure_looked_up(struct worker *w, const struct open *open, struct expansion *f) {
+  if (!f->is_looked_up)
+    look_up_rows(w, open, f->from);
+  f->is_looked_up = true;
 }
 
 /* Caches a strategy's first choice, as a mask over the events. `skip` may be NULL. */
-static void keep_first(const struct worker *w, const struct rows *rows, uint32_t from,
-                       enum search_grade grade, const uint64_t *leave, uint64_t work) {
-  struct reduction_choice choice = {leave != NULL, 0, work};
-  if (rows->batch.n - from > REDUCTION_EVENTS)
+static void cache_first_choice(const struct worker *w, const struct rows *rows, uint32_t from,
+                               enum por_strategy strategy, const uint64_t *skip,
+                               uint64_t work) {
+  struct reduction_choice choice = {skip != NULL, 0, work};
+  if (rows->batch.n - from > REDUCTION_MAX_EVENTS)
     return;
-  for (uint32_t i = from; leave != NULL && i < rows->batch.n; i++)
-    choice.leave |= (uint64_t)is_left(rows, i, leave) << (i - from);
-  w->reducer.kind->keep(w->reducer.reduction, grade, &choice);
+  for (uint32_t i = from; skip != NULL && i < rows->batch.n; i++)
+    choice.skipped |= (uint64_t)has_skipped_action(rows, i, skip) << (i - from);
+  w->reducer.kind->keep(w->reducer.reduction, strategy, &choice);
 }
 
 /* Removes the rows that an accepted set skips, and credits them to the strategy. */
-static void leave_out(struct worker *w, const struct open *open, struct fired *f,
-                      enum search_grade grade, const struct left *left) {
+static void apply_choice(struct worker *w, const struct open *open, struct expansion *f,
+                         enum por_strategy strategy, const struct skip_set *skipped) {
   struct rows *rows = open->into;
-  uint32_t out = 0, saved = 0; /* rows that edge-lean or sleep sets skip anyway are no saving */
+  uint32_t n_skipped = 0,
+           saved = 0; /* rows that edge-lean or sleep sets skip anyway are no saving */
   for (uint32_t i = f->from; i < rows->batch.n; i++) {
-    bool out_too = goes(rows, f->from, i, left);
-    out += out_too;
-    saved += out_too && !is_left(rows, i, w->reducer.spared);
+    bool is_dropped = is_skipped(rows, f->from, i, skipped);
+    n_skipped += is_dropped;
+    saved += is_dropped && !has_skipped_action(rows, i, w->reducer.skipped);
   }
-  if (worth_won(&w->reducer.worth, grade, saved)) {
-    hash_fired(w, open, f);
-    note_left(w, open, grade, f->from, left);
+  if (cost_model_won(&w->reducer.cost_model, strategy, saved)) {
+    ensure_hashed(w, open, f);
+    sample_skipped(w, open, strategy, f->from, skipped);
   }
-  take_out(rows, f->from, left);
-  w->figures.choice.left_out += out;
+  remove_skipped(rows, f->from, skipped);
+  w->stats.por.skipped += n_skipped;
 }
 
 /* Applies the first of a strategy's sets that meets the proviso, and stores its number in
  * *which. */
-static enum tried take_choice(struct worker *w, const struct open *open, struct fired *f,
-                              enum search_grade grade, uint32_t *which) {
+static enum try_result try_strategy(struct worker *w, const struct open *open,
+                                    struct expansion *f, enum por_strategy strategy,
+                                    uint32_t *which) {
   struct ts_batch *batch = &open->into->batch;
-  enum tried tried = TRIED_NOTHING;
-  struct left left = {NULL, 0};
+  enum try_result result = TRY_NO_SET;
+  struct skip_set skipped = {NULL, 0};
   uint64_t work = 0;
-  hash_fired(w, open, f);
-  if (!f->seen)
+  ensure_hashed(w, open, f);
+  if (!f->is_reported)
     w->reducer.kind->sees(w->reducer.reduction, batch->edge + f->from, batch->n - f->from);
-  f->seen = true;
-  for (uint32_t i = 0; i < CHOOSE_EACH; i++) {
-    left.actions = w->reducer.kind->choose(w->reducer.reduction, grade, i, &work);
+  f->is_reported = true;
+  for (uint32_t i = 0; i < POR_SETS_EACH; i++) {
+    skipped.actions = w->reducer.kind->choose(w->reducer.reduction, strategy, i, &work);
     if (i == 0)
-      keep_first(w, open->into, f->from, grade, left.actions, work);
-    if (left.actions == NULL)
+      cache_first_choice(w, open->into, f->from, strategy, skipped.actions, work);
+    if (skipped.actions == NULL)
       break;
-    ask_fired(w, open, f);
-    tried = TRIED_BACK;
-    if (!leads_on(w, open, f->from, &left))
+    ensure_looked_up(w, open, f);
+    result = TRY_REJECTED;
+    if (!meets_proviso(w, open, f->from, &skipped))
       continue;
-    leave_out(w, open, f, grade, &left);
+    apply_choice(w, open, f, strategy, &skipped);
     *which = i;
-    tried = TRIED_FINE;
+    result = TRY_ACCEPTED;
     break;
   }
-  worth_tried(&w->reducer.worth, grade,
-              work + LOOKS_CHOICE + LOOKS_EVENT * (batch->n - f->from));
-  return tried;
+  cost_model_tried(&w->reducer.cost_model, strategy,
+                   work + COST_CHOICE + COST_PER_EVENT * (batch->n - f->from));
+  return result;
 }
 
 /* Like try_strategy(), but starts from the cached first choice. If no proviso is needed, the
  * skipped rows are not even hashed. The original cost is charged, so the cache does not affect
  * the cost model. */
-static enum tried take_known(struct worker *w, const struct open *open, struct fired *f,
-                             enum search_grade grade, const struct reduction_choice *choice,
-                             uint32_t *which) {
+static enum try_result try_cached(struct worker *w, const struct open *open,
+                                  struct expansion *f, enum por_strategy strategy,
+                                  const struct reduction_choice *choice, uint32_t *which) {
   struct ts_batch *batch = &open->into->batch;
-  const struct left left = {NULL, choice->leave};
+  const struct skip_set skipped = {NULL, choice->skipped};
   const uint64_t work = choice->work;
-  bool is_some = choice->is_some;
-  if (is_some && w->reducer.may_ignore) {
-    hash_fired(w, open, f);
-    ask_fired(w, open, f);
+  bool is_reduced = choice->is_reduced;
+  if (is_reduced && w->reducer.needs_proviso) {
+    ensure_hashed(w, open, f);
+    ensure_looked_up(w, open, f);
   }
-  if (is_some && !leads_on(w, open, f->from, &left)) /* then proceed as after a cache miss */
-    return take_choice(w, open, f, grade, which);
-  if (is_some)
-    leave_out(w, open, f, grade, &left);
-  worth_tried(&w->reducer.worth, grade,
-              work + LOOKS_CHOICE + LOOKS_EVENT * (batch->n - f->from));
-  return is_some ? TRIED_FINE : TRIED_NOTHING;
+  if (is_reduced &&
+      !meets_proviso(w, open, f->from, &skipped)) /* then proceed as after a cache miss */
+    return try_strategy(w, open, f, strategy, which);
+  if (is_reduced)
+    apply_choice(w, open, f, strategy, &skipped);
+  cost_model_tried(&w->reducer.cost_model, strategy,
+                   work + COST_CHOICE + COST_PER_EVENT * (batch->n - f->from));
+  return is_reduced ? TRY_ACCEPTED : TRY_NO_SET;
 }
 
 /* Fires all events, then tries process sets and stubborn sets until one is accepted. A state
  * with a fault or with more than one batch of events is not reduced. *note identifies the
  * accepted set. */
-static enum tried fire_choice(struct worker *w, const struct open *open, uint32_t from,
-                              struct ts_event *cursor, bool *more, uint32_t *note) {
+static enum try_result fire_and_reduce(struct worker *w, const struct open *open, uint32_t from,
+                                       struct ts_event *cursor, bool *more, uint32_t *note) {
   struct ts_batch *batch = &open->into->batch;
-  enum tried tried = TRIED_NOTHING;
-  struct fired fired = {.from = from};
+  enum try_result result = TRY_NO_SET;
+  struct expansion expansion = {.from = from};
   *cursor = (struct ts_event){0, 0};
   *more = worker_fire(w, open, cursor, NULL);
   if (worker_faults(batch, from) != TS_FINE)
-    return TRIED_NOTHING;
+    return TRY_NO_SET;
   const bool has_choice = !*more && batch->n - from > 1;
-  if (has_choice && !tries(w, SEARCH_GRADE_ALONE)) /* otherwise look() was called already */
+  if (has_choice && !should_try(w, POR_LOCAL)) /* otherwise look() was called already */
     w->reducer.kind->look(w->reducer.reduction, open->row, open->length);
-  for (uint32_t g = SEARCH_GRADE_CLUSTER; g < SEARCH_GRADES && has_choice; g++) {
-    enum search_grade grade = (enum search_grade)g;
+  for (uint32_t g = POR_CLUSTER; g < POR_STRATEGIES && has_choice; g++) {
+    enum por_strategy strategy = (enum por_strategy)g;
     uint32_t which = 0;
-    if (!tries(w, grade))
+    if (!should_try(w, strategy))
       continue;
-    const struct reduction_choice *known = w->reducer.kind->recall(
-        w->reducer.reduction, grade, batch->edge + from, batch->n - from);
-    enum tried one = known == NULL ? take_choice(w, open, &fired, grade, &which)
-                                   : take_known(w, open, &fired, grade, known, &which);
-    tried = one > tried ? one : tried;
-    *note = 1 + g * CHOOSE_EACH + which;
-    if (one == TRIED_FINE)
+    const struct reduction_choice *cached = w->reducer.kind->recall(
+        w->reducer.reduction, strategy, batch->edge + from, batch->n - from);
+    enum try_result one = cached == NULL
+                              ? try_strategy(w, open, &expansion, strategy, &which)
+                              : try_cached(w, open, &expansion, strategy, cached, &which);
+    result = one > result ? one : result;
+    *note = 1 + g * POR_SETS_EACH + which;
+    if (one == TRY_ACCEPTED)
       break;
   }
-  hash_fired(w, open, &fired);
-  return tried;
+  ensure_hashed(w, open, &expansion);
+  return result;
 }
 
 /* Tags the rows with the reduced set that they came from, so that a trail can repeat the
  * choice. */
-static void note_rows(struct ts_batch *batch, uint32_t from, uint32_t note) {
+static void tag_rows(struct ts_batch *batch, uint32_t from, uint32_t note) {
   for (uint32_t i = from; i < batch->n; i++)
-    batch->edge[i].note = (uint16_t)(note | OPEN_OF_FEW);
+    batch->edge[i].note = (uint16_t)(note | OPEN_REDUCED);
 }
 
 /* Removes the rows that edge-lean search or sleep sets skip on top of partial order reduction.
  * Only a reduction with REDUCTION_PATH may remove rows from a reduced set; the others rely on
  * all of it being fired. */
-static void take_out_beside(const struct worker *w, const struct open *open, uint32_t from,
-                            bool chosen) {
+static void remove_commuting(const struct worker *w, const struct open *open, uint32_t from,
+                             bool chosen) {
   struct rows *rows = open->into;
-  if (w->reducer.spared == NULL ||
-      (chosen && !(w->reducer.beside_kind->traits & REDUCTION_PATH)))
+  if (w->reducer.skipped == NULL ||
+      (chosen && !(w->reducer.secondary_kind->traits & REDUCTION_PATH)))
     return;
   bool faults = worker_faults(&rows->batch, from) != TS_FINE;
-  take_out(rows, from, &(struct left){w->reducer.spared, 0});
+  remove_skipped(rows, from, &(struct skip_set){w->reducer.skipped, 0});
   if (!chosen)
-    worker_note_beside(w, &rows->batch, from);
+    worker_note_skipped(w, &rows->batch, from);
   if (faults && worker_faults(&rows->batch, from) == TS_FINE)
     worker_hash(w, open, from);
 }
 
-bool worker_fire_enough(struct worker *w, const struct open *open, struct ts_event *cursor) {
+bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_event *cursor) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t from = batch->n, note = 0;
-  bool more = false, back = false;
-  enum tried tried = TRIED_NOTHING;
-  w->reducer.spared = worker_skip(w, open);
+  bool more = false, rejected = false;
+  enum try_result result = TRY_NO_SET;
+  w->reducer.skipped = worker_skip(w, open);
   if (first_open(w) != STORE_NONE && w->reducer.refused == 0)
-    onward_come_to(&w->reducer.onward, open->number, w->search->budget);
-  if (worth_walks(&w->reducer.worth) && !open->into->has_parents)
-    note_walk(w, open);
-  if (tries(w, SEARCH_GRADE_ALONE)) {
+    queue_proviso_advance(&w->reducer.queue_proviso, open->number, w->search->budget);
+  if (cost_model_wants_walk(&w->reducer.cost_model) && !open->into->has_parents)
+    sample_walk(w, open);
+  if (should_try(w, POR_LOCAL)) {
     uint64_t work = w->reducer.kind->look(w->reducer.reduction, open->row, open->length);
-    tried = fire_guess(w, open, from, &note);
-    worth_tried(&w->reducer.worth, SEARCH_GRADE_ALONE, work + LOOKS_GUESS);
-    back = tried == TRIED_BACK;
+    result = try_local_steps(w, open, from, &note);
+    cost_model_tried(&w->reducer.cost_model, POR_LOCAL, work + COST_LOCAL);
+    rejected = result == TRY_REJECTED;
   }
-  w->reducer.how = CHOOSE_LEFT + SEARCH_GRADE_ALONE;
-  if (tried != TRIED_FINE) {
-    tried = fire_choice(w, open, from, cursor, &more, &note);
-    back |= tried == TRIED_BACK;
-    w->reducer.how = back ? CHOOSE_REST : CHOOSE_ALL;
-    if (tried == TRIED_FINE)
-      w->reducer.how = CHOOSE_LEFT + (note - 1) / CHOOSE_EACH;
+  w->reducer.outcome = POR_REDUCED + POR_LOCAL;
+  if (result != TRY_ACCEPTED) {
+    result = fire_and_reduce(w, open, from, cursor, &more, &note);
+    rejected |= result == TRY_REJECTED;
+    w->reducer.outcome = rejected ? POR_REFUSED : POR_FULL;
+    if (result == TRY_ACCEPTED)
+      w->reducer.outcome = POR_REDUCED + (note - 1) / POR_SETS_EACH;
   }
-  note_fired(w, open, tried != TRIED_FINE);
-  if (tried == TRIED_FINE)
-    note_rows(batch, from, note);
-  take_out_beside(w, open, from, tried == TRIED_FINE);
+  record_expansion(w, open, result != TRY_ACCEPTED);
+  if (result == TRY_ACCEPTED)
+    tag_rows(batch, from, note);
+  remove_commuting(w, open, from, result == TRY_ACCEPTED);
   return more;
 }
 
-void worker_see_reached(struct worker *w, const struct rows *rows, uint32_t from, uint32_t to) {
+void worker_note_reached(struct worker *w, const struct rows *rows, uint32_t from,
+                         uint32_t to) {
   for (uint32_t i = from; i < to; i++)
-    if (rows->answer[i] == STORE_NEW && worth_may_know(&w->reducer.worth, rows->raw[i]))
-      worth_reached(&w->reducer.worth, rows->raw[i]);
+    if (rows->answer[i] == STORE_NEW &&
+        cost_model_may_be_noted(&w->reducer.cost_model, rows->raw[i]))
+      cost_model_reached(&w->reducer.cost_model, rows->raw[i]);
 }
 
 const uint64_t *worker_choose_again(struct worker *w, const uint8_t *row, uint32_t length,
@@ -474,6 +483,6 @@ const uint64_t *worker_choose_again(struct worker *w, const uint8_t *row, uint32
   walk->n = 0;
   uint64_t work = 0;
   /* cppcheck-suppress returnDanglingLifetime; what comes back is the reduction's own */
-  return kind->choose(w->reducer.reduction, (enum search_grade)((note - 1) / CHOOSE_EACH),
-                      (note - 1) % CHOOSE_EACH, &work);
+  return kind->choose(w->reducer.reduction, (enum por_strategy)((note - 1) / POR_SETS_EACH),
+                      (note - 1) % POR_SETS_EACH, &work);
 }

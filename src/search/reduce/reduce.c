@@ -13,22 +13,23 @@ const struct reduction_kind *const reduction_kinds[] = {
 #undef REDUCTION
     NULL};
 
-static const struct seam_function functions[] = {
-    SEAM(reduction_kind, open, 0),
-    SEAM(reduction_kind, close, 0),
-    SEAM(reduction_kind, skip, 0),
-    SEAM(reduction_kind, pass, 0),
-    SEAM(reduction_kind, fired, REDUCTION_HEARS),
-    SEAM(reduction_kind, may_lose, REDUCTION_LOSES),
-    SEAM(reduction_kind, failed, REDUCTION_FAILS),
-    SEAM(reduction_kind, look, REDUCTION_CHOOSES),
-    SEAM(reduction_kind, guess, REDUCTION_CHOOSES),
-    SEAM(reduction_kind, sees, REDUCTION_CHOOSES),
-    SEAM(reduction_kind, choose, REDUCTION_CHOOSES),
-    SEAM(reduction_kind, recall, REDUCTION_CHOOSES),
-    SEAM(reduction_kind, keep, REDUCTION_CHOOSES),
+static const struct interface_function functions[] = {
+    INTERFACE(reduction_kind, open, 0),
+    INTERFACE(reduction_kind, close, 0),
+    INTERFACE(reduction_kind, skip, 0),
+    INTERFACE(reduction_kind, pass, 0),
+    INTERFACE(reduction_kind, fired, REDUCTION_OBSERVES),
+    INTERFACE(reduction_kind, may_lose, REDUCTION_MAY_LOSE),
+    INTERFACE(reduction_kind, failed, REDUCTION_ALLOCATES),
+    INTERFACE(reduction_kind, look, REDUCTION_CHOOSES),
+    INTERFACE(reduction_kind, guess, REDUCTION_CHOOSES),
+    INTERFACE(reduction_kind, sees, REDUCTION_CHOOSES),
+    INTERFACE(reduction_kind, choose, REDUCTION_CHOOSES),
+    INTERFACE(reduction_kind, recall, REDUCTION_CHOOSES),
+    INTERFACE(reduction_kind, keep, REDUCTION_CHOOSES),
 };
 
 const char *reduction_broken(const struct reduction_kind *kind) {
-  return seam_broken(kind, kind->traits, functions, sizeof functions / sizeof *functions);
+  return interface_mismatch(kind, kind->traits, functions,
+                            sizeof functions / sizeof *functions);
 }

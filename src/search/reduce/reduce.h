@@ -25,26 +25,26 @@ struct reduction_config {
 };
 
 enum reduction_traits {
-  REDUCTION_PATH = 1,    /* the open states must form a path: needs FRONTIER_STACK */
-  REDUCTION_ORDERED = 2, /* a state's events must be fired in action order */
-  REDUCTION_HEARS = 4,   /* it has fired() */
-  REDUCTION_LOSES = 8,   /* it may miss states, and detects when it might */
-  REDUCTION_FAILS = 16,  /* it allocates during the search, and so can fail */
+  REDUCTION_PATH = 1,       /* the open states must form a path: needs FRONTIER_STACK */
+  REDUCTION_ORDERED = 2,    /* a state's events must be fired in action order */
+  REDUCTION_OBSERVES = 4,   /* it has fired() */
+  REDUCTION_MAY_LOSE = 8,   /* it may miss states, and detects when it might */
+  REDUCTION_ALLOCATES = 16, /* it allocates during the search, and so can fail */
   /* Partial order reduction: it chooses events by the state alone. It visits fewer states, but
    * preserves deadlocks and errors. */
   REDUCTION_CHOOSES = 32,
-  REDUCTION_BESIDE = 64 /* With a parameter below exact_from, it may be combined with partial
+  REDUCTION_WITH_POR = 64 /* With a parameter below exact_from, it may be combined with partial
                            order reduction: it does not rely on events that were postponed. */
 };
 
 /* The most events that a reduction_choice can describe. */
-enum { REDUCTION_EVENTS = 64 };
+enum { REDUCTION_MAX_EVENTS = 64 };
 
 /* A reduced set, in terms of a state's list of events. */
 struct reduction_choice {
-  bool is_some;   /* false: no event may be skipped */
-  uint64_t leave; /* bit i: event number i may be skipped */
-  uint64_t work;  /* the cost of finding the set, in steps examined */
+  bool is_reduced;  /* false: no event may be skipped */
+  uint64_t skipped; /* bit i: event number i may be skipped */
+  uint64_t work;    /* the cost of finding the set, in steps examined */
 };
 
 struct reduction;
@@ -52,7 +52,8 @@ struct reduction;
 struct reduction_kind {
   const char *name, *summary;
   unsigned traits;
-  uint32_t least, most; /* the range of the required N in `name:N`; both 0 if there is none */
+  uint32_t min_parameter,
+      max_parameter; /* the range of the required N in `name:N`; both 0 if there is none */
   /* from this parameter on, no state is ever missed; 0: no such parameter */
   uint32_t exact_from;
 
@@ -87,15 +88,15 @@ struct reduction_kind {
   /* Returns the actions to skip under a strategy's candidate set number `which`, best first, or
    * NULL if there is no such set. The candidates for local steps are those of guess() that have
    * an event. Adds the steps examined to *work. The result is valid until the next call. */
-  const uint64_t *(*choose)(struct reduction *, enum search_grade, uint32_t which,
+  const uint64_t *(*choose)(struct reduction *, enum por_strategy, uint32_t which,
                             uint64_t *work);
   /* Given all events of the state, returns a strategy's cached first choice, or NULL. Local
    * steps are not cached this way. After a miss, the caller may pass the first result of
    * choose() to keep(), before it asks for anything else, if there are at most
    * REDUCTION_MAX_EVENTS events. */
-  const struct reduction_choice *(*recall)(struct reduction *, enum search_grade,
+  const struct reduction_choice *(*recall)(struct reduction *, enum por_strategy,
                                            const struct ts_edge *, uint32_t n);
-  void (*keep)(struct reduction *, enum search_grade, const struct reduction_choice *);
+  void (*keep)(struct reduction *, enum por_strategy, const struct reduction_choice *);
 
   /* Saves its data, or loads it into a newly opened reduction; as in frontier.h. */
   bool (*pass)(struct reduction *, struct sink *);
@@ -105,7 +106,7 @@ struct reduction_kind {
 
 /* True if the reduction can miss states with this parameter. */
 static inline bool reduction_may_lose(const struct reduction_kind *kind, uint32_t parameter) {
-  return (kind->traits & REDUCTION_LOSES) &&
+  return (kind->traits & REDUCTION_MAY_LOSE) &&
          (kind->exact_from == 0 || parameter < kind->exact_from);
 }
 

@@ -6,60 +6,62 @@
 /* Whether the ignoring problem matters. It does not if only deadlocks can be found. In a
  * product with a claim, a model state must get the same reduced set for every state of the
  * claim, so these provisos are not used (docs/methods/por.md). */
-static bool may_ignore(const struct reduction_kind *kind, const struct ts_shape *shape) {
+static bool needs_proviso(const struct reduction_kind *kind, const struct ts_shape *shape) {
   return !((kind->traits & REDUCTION_CHOOSES) && shape->product_of != NULL) &&
          (shape->n_faults > 0 || shape->n_properties > 0 || ts_notes(shape)->n_statements > 0);
 }
 
 bool reducer_uses_marks(const struct ts_shape *shape, const struct search_options *options) {
   const struct reduction_kind *kind = options->reduce.kind;
-  return kind != NULL && (kind->traits & REDUCTION_CHOOSES) && may_ignore(kind, shape) &&
+  return kind != NULL && (kind->traits & REDUCTION_CHOOSES) && needs_proviso(kind, shape) &&
          (options->order.kind->traits & FRONTIER_NUMBERED) && options->forget.kind == NULL;
 }
 
 bool reducer_open(struct reducer *r, const struct ts_shape *shape,
                   const struct search_options *options, struct budget *budget) {
   const struct reduction_kind *kind = options->reduce.kind;
-  r->chooses = (kind->traits & REDUCTION_CHOOSES) != 0;
-  r->chooses_same = r->chooses && shape->product_of != NULL;
-  r->may_ignore = may_ignore(kind, shape);
+  r->uses_por = (kind->traits & REDUCTION_CHOOSES) != 0;
+  r->has_fixed_sets = r->uses_por && shape->product_of != NULL;
+  r->needs_proviso = needs_proviso(kind, shape);
   const struct reduction_config config = {.shape = shape,
                                           .budget = budget,
                                           .rank = options->reduce.action_rank,
                                           .parameter = options->reduce.parameter};
-  const struct reduction_kind *beside =
-      shape->product_of == NULL ? options->reduce.beside : NULL;
-  const unsigned traits = kind->traits | (beside == NULL ? 0 : beside->traits);
-  r->puts_in_order = config.rank != NULL && (traits & REDUCTION_ORDERED) != 0;
-  r->tells_fired = (traits & (REDUCTION_HEARS | REDUCTION_LOSES | REDUCTION_FAILS)) != 0;
-  worth_open(&r->worth, &options->reduce);
+  const struct reduction_kind *secondary =
+      shape->product_of == NULL ? options->reduce.secondary : NULL;
+  const unsigned traits = kind->traits | (secondary == NULL ? 0 : secondary->traits);
+  r->sorts_events = config.rank != NULL && (traits & REDUCTION_ORDERED) != 0;
+  r->reports_fired =
+      (traits & (REDUCTION_OBSERVES | REDUCTION_MAY_LOSE | REDUCTION_ALLOCATES)) != 0;
+  cost_model_open(&r->cost_model, &options->reduce);
   const bool is_path =
       (options->order.kind->traits & FRONTIER_STACK) && options->forget.kind == NULL;
-  r->asks_to_fire = r->chooses && r->may_ignore && !is_path;
-  r->streaks.rest.budget = budget;
+  r->proviso_uses_store = r->uses_por && r->needs_proviso && !is_path;
+  r->stack_proviso.rest.budget = budget;
   r->kind = kind;
   r->reduction = kind->open(&config);
-  r->beside_kind = beside;
-  r->beside = beside == NULL ? NULL : beside->open(&config);
-  return r->reduction != NULL && (r->beside != NULL || beside == NULL);
+  r->secondary_kind = secondary;
+  r->secondary = secondary == NULL ? NULL : secondary->open(&config);
+  return r->reduction != NULL && (r->secondary != NULL || secondary == NULL);
 }
 
 void reducer_close(struct reducer *r, struct budget *budget) {
   if (r->reduction != NULL)
     r->kind->close(r->reduction);
-  if (r->beside != NULL)
-    r->beside_kind->close(r->beside);
-  r->reduction = r->beside = NULL;
-  streaks_free(&r->streaks);
-  onward_free(&r->onward, budget);
+  if (r->secondary != NULL)
+    r->secondary_kind->close(r->secondary);
+  r->reduction = r->secondary = NULL;
+  stack_proviso_free(&r->stack_proviso);
+  queue_proviso_free(&r->queue_proviso, budget);
 }
 
-bool reducer_pass(struct reducer *r, struct budget *budget, struct sink *sink) {
+bool reducer_serialize(struct reducer *r, struct budget *budget, struct sink *sink) {
   if (r->reduction != NULL && !r->kind->pass(r->reduction, sink))
     return false;
-  if (r->chooses && !(onward_pass(&r->onward, budget, sink) && streaks_pass(&r->streaks, sink)))
+  if (r->uses_por && !(queue_proviso_serialize(&r->queue_proviso, budget, sink) &&
+                       stack_proviso_serialize(&r->stack_proviso, sink)))
     return false;
-  if (r->beside != NULL && !r->beside_kind->pass(r->beside, sink))
+  if (r->secondary != NULL && !r->secondary_kind->pass(r->secondary, sink))
     return false;
   return true;
 }

@@ -8,32 +8,32 @@
 #include "search/reduce/reduce.h"
 
 /* The outcome of partial order reduction in one state. */
-enum choose_how {
-  CHOOSE_NOT,  /* the cost model did not try it */
-  CHOOSE_ALL,  /* no event could be skipped */
-  CHOOSE_REST, /* the proviso refused every reduced set, so all events were fired */
-  CHOOSE_LEFT  /* plus the strategy: some events were skipped */
+enum por_outcome {
+  POR_UNTRIED, /* the cost model did not try it */
+  POR_FULL,    /* no event could be skipped */
+  POR_REFUSED, /* the proviso refused every reduced set, so all events were fired */
+  POR_REDUCED  /* plus the strategy: some events were skipped */
 };
 
 struct reducer {
-  const struct reduction_kind *kind, *beside_kind;
+  const struct reduction_kind *kind, *secondary_kind;
   struct reduction *reduction; /* or NULL */
-  struct reduction *beside;    /* applied to what partial order reduction leaves; or NULL */
-  bool puts_in_order;          /* events must be sorted by the rank of their actions */
-  bool tells_fired;            /* a reduction needs to see the fired rows */
-  bool chooses;                /* partial order reduction is on; the rest is its state */
-  bool may_ignore;             /* postponed events may matter, so a proviso is needed */
-  bool chooses_same;           /* a state always gets the same reduced set, or all its events */
-  bool asks_to_fire;           /* the proviso looks successors up in the store */
-  bool leads_onward;           /* the last reduced set satisfies the queue proviso */
+  struct reduction *secondary; /* applied to what partial order reduction leaves; or NULL */
+  bool sorts_events;           /* events must be sorted by the rank of their actions */
+  bool reports_fired;          /* a reduction needs to see the fired rows */
+  bool uses_por;               /* partial order reduction is on; the rest is its state */
+  bool needs_proviso;          /* postponed events may matter, so a proviso is needed */
+  bool has_fixed_sets;         /* a state always gets the same reduced set, or all its events */
+  bool proviso_uses_store;     /* the proviso looks successors up in the store */
+  bool meets_proviso;          /* the last reduced set satisfies the queue proviso */
   /* In a partition: successors of this state that are known not to satisfy the proviso, as a
    * set of reducer_bit(). 0: the state is fired for the first time. */
   uint64_t refused;
-  struct onward onward;
-  struct streaks streaks;
-  const uint64_t *spared; /* worker_skip() of the state that is being expanded */
-  uint32_t how;           /* enum por_outcome of the last expanded state */
-  struct worth worth;
+  struct queue_proviso queue_proviso;
+  struct stack_proviso stack_proviso;
+  const uint64_t *skipped; /* worker_skip() of the state that is being expanded */
+  uint32_t outcome;        /* enum por_outcome of the last expanded state */
+  struct cost_model cost_model;
 };
 
 /* The bit that stands for a state in a one-word Bloom filter. */
@@ -48,6 +48,6 @@ bool reducer_open(struct reducer *, const struct ts_shape *, const struct search
                   struct budget *);
 void reducer_close(struct reducer *, struct budget *);
 /* Saves or loads all but the cost model. False if memory ran out or the sink refused. */
-bool reducer_pass(struct reducer *, struct budget *, struct sink *);
+bool reducer_serialize(struct reducer *, struct budget *, struct sink *);
 
 #endif

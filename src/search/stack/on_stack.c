@@ -16,11 +16,11 @@
 
 enum {
   FIRST_SLOTS = 1024,
-  LAST = 16 /* the most hashes that are not in the table yet */
+  MAX_UNINDEXED = 16 /* the most hashes that are not in the table yet */
 };
 
 void path_free(struct path *p) {
-  array_free(p->budget, BUDGET_OPEN, p->at, p->room * sizeof *p->at);
+  array_free(p->budget, BUDGET_OPEN, p->at, p->capacity * sizeof *p->at);
   budget_free(p->budget, BUDGET_OPEN, p->slot, p->slots * sizeof *p->slot);
   *p = (struct path){.budget = p->budget};
 }
@@ -61,7 +61,7 @@ static bool grow_slots(struct path *p) {
   budget_free(p->budget, BUDGET_OPEN, p->slot, p->slots * sizeof *slot);
   p->slot = slot;
   p->slots = slots;
-  for (uint64_t i = 0; i < p->n_put; i++)
+  for (uint64_t i = 0; i < p->n_indexed; i++)
     put(p, i);
   return true;
 }
@@ -69,7 +69,7 @@ static bool grow_slots(struct path *p) {
 static bool grow_stack(struct path *p) {
   uint64_t *at = NULL;
   if (p->n <= INT32_MAX) /* positions must fit in 32 bits after growing by half */
-    at = array_grow(p->budget, BUDGET_OPEN, p->at, &p->room, sizeof *at);
+    at = array_grow(p->budget, BUDGET_OPEN, p->at, &p->capacity, sizeof *at);
   if (at == NULL)
     return false;
   p->at = at;
@@ -77,12 +77,12 @@ static bool grow_stack(struct path *p) {
 }
 
 bool path_push(struct path *p, uint64_t raw) {
-  if (p->n == p->room && !grow_stack(p))
+  if (p->n == p->capacity && !grow_stack(p))
     return false;
-  if (p->n - p->n_put == LAST) {
-    if (2 * (p->n_put + 1) > p->slots && !grow_slots(p))
+  if (p->n - p->n_indexed == MAX_UNINDEXED) {
+    if (2 * (p->n_indexed + 1) > p->slots && !grow_slots(p))
       return false;
-    put(p, p->n_put++);
+    put(p, p->n_indexed++);
   }
   p->at[p->n++] = raw;
   if (p->slots > 0)
@@ -90,7 +90,7 @@ bool path_push(struct path *p, uint64_t raw) {
   return true;
 }
 
-static void take_out(struct path *p, uint64_t number) {
+static void remove_entry(struct path *p, uint64_t number) {
   uint64_t entry = entry_of(p, number);
   uint64_t mask = p->slots - 1, hole = home(p, tag_in(entry));
   while (p->slot[hole] != entry)
@@ -105,17 +105,17 @@ static void take_out(struct path *p, uint64_t number) {
 
 void path_pop(struct path *p) {
   p->n--;
-  if (p->n >= p->n_put)
+  if (p->n >= p->n_indexed)
     return;
-  p->n_put = p->n;
-  take_out(p, p->n);
+  p->n_indexed = p->n;
+  remove_entry(p, p->n);
 }
 
 bool path_has_from(const struct path *p, uint64_t raw, uint64_t from) {
-  for (uint64_t i = p->n; i > p->n_put && i > from; i--)
+  for (uint64_t i = p->n; i > p->n_indexed && i > from; i--)
     if (p->at[i - 1] == raw)
       return true;
-  if (p->n_put <= from)
+  if (p->n_indexed <= from)
     return false;
   uint32_t tag = tag_of(raw);
   for (uint64_t i = home(p, tag); p->slot[i] != 0; i = (i + 1) & (p->slots - 1)) {
@@ -126,15 +126,15 @@ bool path_has_from(const struct path *p, uint64_t raw, uint64_t from) {
   return false;
 }
 
-bool path_pass(struct path *p, struct sink *sink) {
+bool path_serialize(struct path *p, struct sink *sink) {
   uint64_t n = p->n;
   sink_pass(sink, &n, sizeof n);
-  for (uint64_t i = 0; i < n && sink_is_fine(sink); i++) {
-    bool reads = sink_is_read(sink);
+  for (uint64_t i = 0; i < n && sink_is_ok(sink); i++) {
+    bool reads = sink_is_reading(sink);
     uint64_t raw = reads ? 0 : p->at[i];
     sink_pass(sink, &raw, sizeof raw);
     if (reads && !path_push(p, raw))
       return false;
   }
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }

@@ -12,10 +12,10 @@
 
 struct path {
   uint64_t *at; /* raw hashes, from the bottom of the stack up */
-  uint64_t n, room;
-  uint64_t n_put; /* how many of them, from the bottom, are in the table */
-  uint64_t *slot; /* the table: a 32-bit tag and the position + 1; 0 if free */
-  uint64_t slots; /* a power of two, or 0 */
+  uint64_t n, capacity;
+  uint64_t n_indexed; /* how many of them, from the bottom, are in the table */
+  uint64_t *slot;     /* the table: a 32-bit tag and the position + 1; 0 if free */
+  uint64_t slots;     /* a power of two, or 0 */
   struct budget *budget;
 };
 
@@ -27,7 +27,7 @@ bool path_push(struct path *, uint64_t raw);
 void path_pop(struct path *);
 /* Saves the path, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-bool path_pass(struct path *, struct sink *);
+bool path_serialize(struct path *, struct sink *);
 /* True if this hash is on the stack at position `from` or above; the bottom is 0. */
 bool path_has_from(const struct path *, uint64_t raw, uint64_t from);
 

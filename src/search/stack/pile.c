@@ -14,21 +14,21 @@ void pile_free(struct pile *pile) {
     struct pile_segment *s = &pile->segment[i];
     budget_unmap(pile->budget, BUDGET_OPEN, s->base, (size_t)(s->end - s->base));
   }
-  budget_free(pile->budget, BUDGET_OPEN, pile->segment, pile->room * sizeof *pile->segment);
+  budget_free(pile->budget, BUDGET_OPEN, pile->segment, pile->capacity * sizeof *pile->segment);
   pile_init(pile, pile->budget);
 }
 
 static bool grow_table(struct pile *pile) {
-  if (pile->n < pile->room)
+  if (pile->n < pile->capacity)
     return true;
-  uint32_t room = pile->room == 0 ? 32 : 2 * pile->room;
+  uint32_t capacity = pile->capacity == 0 ? 32 : 2 * pile->capacity;
   struct pile_segment *segment =
-      budget_realloc(pile->budget, BUDGET_OPEN, pile->segment, pile->room * sizeof *segment,
-                     room * sizeof *segment);
+      budget_realloc(pile->budget, BUDGET_OPEN, pile->segment, pile->capacity * sizeof *segment,
+                     capacity * sizeof *segment);
   if (segment == NULL)
     return false;
   pile->segment = segment;
-  pile->room = room;
+  pile->capacity = capacity;
   return true;
 }
 
@@ -93,28 +93,28 @@ struct pile_record pile_under_base(const struct pile *pile, uint32_t *segment) {
 }
 
 /* Only the filled part of each segment is saved; those above the current one are empty. */
-bool pile_pass(struct pile *pile, struct sink *sink) {
+bool pile_serialize(struct pile *pile, struct sink *sink) {
   uint64_t n = pile->n == 0 ? 0 : pile->current + UINT64_C(1);
   sink_pass(sink, &n, sizeof n);
-  for (uint32_t i = 0; i < n && sink_is_fine(sink); i++) {
-    uint64_t room = 0, filled = 0;
-    if (!sink_is_read(sink)) {
+  for (uint32_t i = 0; i < n && sink_is_ok(sink); i++) {
+    uint64_t capacity = 0, filled = 0;
+    if (!sink_is_reading(sink)) {
       const struct pile_segment *s = &pile->segment[i];
-      room = (uint64_t)(s->end - s->base);
+      capacity = (uint64_t)(s->end - s->base);
       filled = (uint64_t)((i == pile->current ? pile->top : s->top) - s->base);
     }
-    sink_pass(sink, &room, sizeof room);
+    sink_pass(sink, &capacity, sizeof capacity);
     sink_pass(sink, &filled, sizeof filled);
-    if (filled > room || room > UINT32_MAX)
+    if (filled > capacity || capacity > UINT32_MAX)
       sink_refuse(sink, "has a stack larger than its room");
-    if (sink_is_read(sink) && (!sink_is_fine(sink) || !make_segment(pile, i, room)))
+    if (sink_is_reading(sink) && (!sink_is_ok(sink) || !make_segment(pile, i, capacity)))
       return false;
     struct pile_segment *s = &pile->segment[i];
     sink_pass(sink, s->base, filled);
-    if (!sink_is_read(sink))
+    if (!sink_is_reading(sink))
       continue;
     s->top = s->base + filled;
     enter(pile, i);
   }
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }

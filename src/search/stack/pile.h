@@ -22,7 +22,7 @@ struct pile {
   uint8_t *top, *base, *end; /* of the current segment */
   uint32_t current, n;
   struct pile_segment *segment;
-  uint32_t room; /* of the array `segment` */
+  uint32_t capacity; /* of the array `segment` */
   struct budget *budget;
 };
 
@@ -46,7 +46,7 @@ bool pile_extend(struct pile *, size_t bytes);
 
 /* Returns where to write a record of up to `bytes` bytes, PILE_TAIL included, or NULL if the
  * budget is exhausted. */
-static inline uint8_t *pile_room(struct pile *pile, size_t bytes) {
+static inline uint8_t *pile_reserve(struct pile *pile, size_t bytes) {
   if ((size_t)(pile->end - pile->top) < bytes && !pile_extend(pile, bytes))
     return NULL;
   return pile->top;
@@ -97,7 +97,7 @@ static inline void pile_pop(struct pile *pile, struct pile_record top) {
 
 /* Saves the pile, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-bool pile_pass(struct pile *, struct sink *);
+bool pile_serialize(struct pile *, struct sink *);
 
 /* Slow path of pile_under(): the top record of the previous segment. */
 struct pile_record pile_under_base(const struct pile *, uint32_t *segment);

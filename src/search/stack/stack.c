@@ -20,8 +20,8 @@ enum {
 };
 
 enum {
-  CHANGED = 65, /* the most bytes that write_changed() writes */
-  NEAR = 8      /* frames that are skipped in search of waiting rows to prefetch */
+  CHANGED_BYTES = 65, /* the most bytes that write_changed() writes */
+  PREFETCH_FRAMES = 8 /* frames that are skipped in search of waiting rows to prefetch */
 };
 
 static inline bool is_frame(struct pile_record record) {
@@ -61,9 +61,9 @@ static inline const uint8_t *read_changed(const uint8_t *at, uint64_t *changed) 
 
 /* Decodes an event and returns the address after it. */
 static inline const uint8_t *read_event(const struct stack *s, const uint8_t *at, uint32_t kind,
-                                        struct ts_event *event, bool *of_few) {
+                                        struct ts_event *event, bool *reduced) {
   memcpy(&event->action, at, sizeof event->action);
-  *of_few = (event->action & s->of_few) != 0;
+  *reduced = (event->action & s->reduced_bit) != 0;
   event->action &= s->no_action;
   if (event->action == s->no_action)
     event->action = TS_NONE;
@@ -97,9 +97,10 @@ bool stack_open(struct stack *s, const struct stack_config *config) {
   s->words = ts_stride(config->shape) / 8;
   s->action_bytes = config->shape->n_actions < 0x7FFF ? 2 : 4;
   s->no_action = s->action_bytes == 2 ? 0x7FFF : TS_NONE >> 1;
-  s->of_few = s->no_action + 1;
-  s->room = (config->keeps_names ? CHANGED : 0) + sizeof(uint64_t) + 3 * sizeof(uint32_t) +
-            (size_t)DELTA_MOST * s->words + DELTA_SLACK + PILE_TAIL;
+  s->reduced_bit = s->no_action + 1;
+  s->record_bytes = (config->keeps_refs ? CHANGED_BYTES : 0) + sizeof(uint64_t) +
+                    3 * sizeof(uint32_t) + (size_t)DELTA_WORD_MAX * s->words + DELTA_SLACK +
+                    PILE_TAIL;
   s->row = budget_alloc(config->budget, BUDGET_OPEN, ts_stride(config->shape));
   s->anchor = budget_alloc(config->budget, BUDGET_OPEN, ts_stride(config->shape));
   return s->row != NULL && s->anchor != NULL;
@@ -116,51 +117,51 @@ void stack_close(struct stack *s) {
 
 /* ---- pushing ---- */
 
-uint8_t *stack_make_room(struct stack *s) {
+uint8_t *stack_reclaim(struct stack *s) {
   uint8_t *at = NULL;
-  while (at == NULL && s->config.relieve != NULL && s->config.relieve(s->config.context))
-    at = pile_room(&s->pile, s->room);
+  while (at == NULL && s->config.reclaim != NULL && s->config.reclaim(s->config.context))
+    at = pile_reserve(&s->pile, s->record_bytes);
   return at;
 }
 
 /* Makes the state just pushed the anchor, and appends its delta to its frame. stack_push()
  * reserved the space. */
-static void drop_anchor(struct stack *s) {
+static void set_anchor(struct stack *s) {
   struct pile_record frame = pile_ending(s->pile.top);
   uint8_t *old = s->anchor;
   assert((frame.kind & KINDS) == FRAME);
   uint32_t kind = frame.kind | ANCHOR;
   uint8_t *at = frame.at + frame.bytes;
-  if (s->config.keeps_names) {
-    memcpy(at, &s->anchor_name, sizeof s->anchor_name);
-    at += sizeof s->anchor_name;
+  if (s->config.keeps_refs) {
+    memcpy(at, &s->anchor_ref, sizeof s->anchor_ref);
+    at += sizeof s->anchor_ref;
   }
   const uint8_t *end = write_state(s, s->row, s->length, at, &kind);
   s->pile.top = frame.at;
   pile_push(&s->pile, kind, (uint32_t)(end - frame.at));
   s->anchor = s->row;
   s->anchor_length = s->length;
-  s->anchor_name = s->name;
+  s->anchor_ref = s->ref;
   s->row = old;
   s->anchored = true;
 }
 
 void stack_keep(struct stack *s) {
   if (!s->anchored)
-    drop_anchor(s);
+    set_anchor(s);
 }
 
 bool stack_wait(struct stack *s, const struct rows *rows, uint32_t i) {
   if (!s->anchored)
-    drop_anchor(s);
-  uint8_t *from = stack_room(s), *at = from;
+    set_anchor(s);
+  uint8_t *from = stack_reserve(s), *at = from;
   const struct ts_edge *edge = &rows->batch.edge[i];
   uint32_t kind = WAITING;
   if (at == NULL)
     return false;
   memcpy(at, &rows->raw[i], sizeof rows->raw[i]);
   at = stack_write_event(s, edge, at + sizeof rows->raw[i], &kind);
-  if (s->config.keeps_names)
+  if (s->config.keeps_refs)
     at = write_changed(edge->changed, at);
   at = write_state(s, rows_at(rows, i), edge->length, at, &kind);
   pile_push(&s->pile, kind, (uint32_t)(at - from));
@@ -169,8 +170,8 @@ bool stack_wait(struct stack *s, const struct rows *rows, uint32_t i) {
 
 bool stack_put_cursor(struct stack *s, struct ts_event cursor) {
   if (!s->anchored)
-    drop_anchor(s);
-  uint8_t *at = stack_room(s);
+    set_anchor(s);
+  uint8_t *at = stack_reserve(s);
   if (at == NULL)
     return false;
   memcpy(at, &cursor, sizeof cursor);
@@ -180,16 +181,16 @@ bool stack_put_cursor(struct stack *s, struct ts_event cursor) {
 
 /* ---- popping and reading ---- */
 
-void stack_lift_anchor(struct stack *s, struct pile_record top) {
+void stack_restore_anchor(struct stack *s, struct pile_record top) {
   const uint8_t *at = top.at + s->action_bytes + (top.kind & CHOICE ? sizeof(uint32_t) : 0);
-  if (s->config.keeps_names) {
-    memcpy(&s->anchor_name, at, sizeof s->anchor_name);
-    at += sizeof s->anchor_name;
+  if (s->config.keeps_refs) {
+    memcpy(&s->anchor_ref, at, sizeof s->anchor_ref);
+    at += sizeof s->anchor_ref;
   }
   s->anchor_length ^= read_state(s, at, top.at + top.bytes, top.kind, s->anchor);
 }
 
-void stack_empty(struct stack *s) {
+void stack_clear(struct stack *s) {
   for (struct pile_record top = pile_top(&s->pile); top.at != NULL; top = pile_top(&s->pile))
     pile_pop(&s->pile, top);
   s->frames = 0;
@@ -204,11 +205,11 @@ void stack_take(struct stack *s, struct rows *rows) {
   for (; (top.kind & KINDS) == WAITING && n < rows->batch.capacity; top = pile_top(&s->pile)) {
     struct ts_edge *edge = &rows->batch.edge[n];
     uint8_t *row = rows_at(rows, n);
-    bool of_few;
+    bool reduced;
     const uint8_t *at =
-        read_event(s, top.at + sizeof *rows->raw, top.kind, &edge->event, &of_few);
-    edge->note = of_few ? OPEN_OF_FEW : 0;
-    if (s->config.keeps_names)
+        read_event(s, top.at + sizeof *rows->raw, top.kind, &edge->event, &reduced);
+    edge->note = reduced ? OPEN_REDUCED : 0;
+    if (s->config.keeps_refs)
       at = read_changed(at, &edge->changed);
     memcpy(row, s->anchor, (size_t)8 * s->words);
     edge->length = s->anchor_length ^ read_state(s, at, top.at + top.bytes, top.kind, row);
@@ -226,16 +227,16 @@ void stack_resume(const struct stack *s, struct open *open) {
   struct pile_record frame = pile_under(&s->pile, top, &segment);
   assert((top.kind & KINDS) == PARTIAL && frame.at != NULL && is_frame(frame));
   memcpy(&open->cursor, top.at, sizeof open->cursor);
-  read_event(s, frame.at, frame.kind, &open->by, &open->of_few);
+  read_event(s, frame.at, frame.kind, &open->by, &open->by_reduced);
   open->row = s->anchor;
   open->length = s->anchor_length;
   open->hashed = false;
 }
 
-uint32_t stack_soon(const struct stack *s, uint64_t *hash, uint32_t most) {
+uint32_t stack_upcoming_hashes(const struct stack *s, uint64_t *hash, uint32_t most) {
   uint32_t segment = s->pile.current, n = 0, frames = 0;
   struct pile_record at = pile_top(&s->pile);
-  while (at.at != NULL && is_frame(at) && frames++ < NEAR)
+  while (at.at != NULL && is_frame(at) && frames++ < PREFETCH_FRAMES)
     at = pile_under(&s->pile, at, &segment);
   for (; at.at != NULL && (at.kind & KINDS) == WAITING && n < most;
        at = pile_under(&s->pile, at, &segment))
@@ -247,18 +248,18 @@ uint64_t stack_path(const struct stack *s, struct ts_event *event) {
   uint64_t n = s->frames - 1, left = event == NULL ? 0 : n;
   uint32_t segment = s->pile.current;
   struct pile_record at = pile_top(&s->pile);
-  bool of_few;
+  bool reduced;
   for (; left > 0 && at.at != NULL; at = pile_under(&s->pile, at, &segment))
     if (is_frame(at))
-      read_event(s, at.at, at.kind, &event[--left], &of_few);
+      read_event(s, at.at, at.kind, &event[--left], &reduced);
   return n;
 }
 
-bool stack_pass(struct stack *s, struct sink *sink) {
+bool stack_serialize(struct stack *s, struct sink *sink) {
   size_t stride = ts_stride(s->config.shape);
   sink_section(sink, "stack");
-  sink_same(sink, s->config.keeps_names, "has a stack with other names");
-  if (sink_is_read(sink))
+  sink_expect(sink, s->config.keeps_refs, "has a stack with other names");
+  if (sink_is_reading(sink))
     while (s->frames > 0)
       stack_pop(s);
   sink_pass(sink, &s->frames, sizeof s->frames);
@@ -266,8 +267,8 @@ bool stack_pass(struct stack *s, struct sink *sink) {
   sink_pass(sink, s->anchor, stride);
   sink_pass(sink, &s->length, sizeof s->length);
   sink_pass(sink, &s->anchor_length, sizeof s->anchor_length);
-  sink_pass(sink, &s->name, sizeof s->name);
-  sink_pass(sink, &s->anchor_name, sizeof s->anchor_name);
+  sink_pass(sink, &s->ref, sizeof s->ref);
+  sink_pass(sink, &s->anchor_ref, sizeof s->anchor_ref);
   sink_pass(sink, &s->anchored, sizeof s->anchored);
-  return pile_pass(&s->pile, sink);
+  return pile_serialize(&s->pile, sink);
 }

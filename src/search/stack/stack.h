@@ -25,25 +25,25 @@
 struct stack_config {
   const struct ts_shape *shape;
   struct budget *budget;
-  bool keeps_names; /* also keep the refs of anchors, and edge.changed of waiting rows */
+  bool keeps_refs; /* also keep the refs of anchors, and edge.changed of waiting rows */
   /* Called when memory runs out; returns true if some was freed. May be NULL. */
-  bool (*relieve)(void *context);
+  bool (*reclaim)(void *context);
   void *context;
 };
 
 struct stack {
   struct stack_config config;
-  size_t room;                      /* bytes of the largest record */
+  size_t record_bytes;              /* bytes of the largest record */
   uint32_t words;                   /* of a row */
   uint32_t action_bytes, no_action; /* size of a stored action; the stored form of TS_NONE */
-  uint32_t of_few; /* the bit above the action: the parent's expansion was reduced */
+  uint32_t reduced_bit; /* the bit above the action: the parent's expansion was reduced */
   struct pile pile;
   uint64_t frames; /* on the pile, the root's included */
   /* The state pushed last, and the anchor. The root's state is all zeros and has length 0. */
   uint8_t *row, *anchor;
   uint32_t length, anchor_length;
-  uint64_t name, anchor_name; /* their refs, with keeps_refs */
-  bool anchored;              /* the top frame's state is the anchor */
+  uint64_t ref, anchor_ref; /* their refs, with keeps_refs */
+  bool anchored;            /* the top frame's state is the anchor */
 };
 
 /* Bits 0 and 1 of a record's kind; bit 0 is set for both kinds of frame. Bit 2 says that the
@@ -65,18 +65,18 @@ bool stack_open(struct stack *, const struct stack_config *);
 void stack_close(struct stack *);
 
 /* Slow path of stack_reserve(): asks the search to free memory, and retries. */
-uint8_t *stack_make_room(struct stack *) __attribute__((cold));
+uint8_t *stack_reclaim(struct stack *) __attribute__((cold));
 /* Returns where to write the next record, or NULL if memory ran out. */
-static inline uint8_t *stack_room(struct stack *s) {
-  uint8_t *at = pile_room(&s->pile, s->room);
-  return __builtin_expect(at != NULL, 1) ? at : stack_make_room(s);
+static inline uint8_t *stack_reserve(struct stack *s) {
+  uint8_t *at = pile_reserve(&s->pile, s->record_bytes);
+  return __builtin_expect(at != NULL, 1) ? at : stack_reclaim(s);
 }
 
 /* Writes an edge's event into a record and returns the end of the output. */
 static inline uint8_t *stack_write_event(const struct stack *s, const struct ts_edge *edge,
                                          uint8_t *at, uint32_t *kind) {
   uint32_t action =
-      (edge->event.action & s->no_action) | (open_is_of_few(edge) ? s->of_few : 0);
+      (edge->event.action & s->no_action) | (open_edge_is_reduced(edge) ? s->reduced_bit : 0);
   memcpy(at, &action, sizeof action);
   at += s->action_bytes;
   if (edge->event.choice != 0) {
@@ -90,8 +90,8 @@ static inline uint8_t *stack_write_event(const struct stack *s, const struct ts_
 /* Pushes a frame for the state that this edge reaches. `ref` matters only with keeps_refs. Like
  * the other functions that add records, it returns false if memory ran out. */
 static inline bool stack_push(struct stack *s, const struct ts_edge *edge, const uint8_t *row,
-                              uint64_t name) {
-  uint8_t *at = stack_room(s);
+                              uint64_t ref) {
+  uint8_t *at = stack_reserve(s);
   uint32_t kind = STACK_RECORD_FRAME;
   if (at == NULL)
     return false;
@@ -99,7 +99,7 @@ static inline bool stack_push(struct stack *s, const struct ts_edge *edge, const
   pile_push(&s->pile, kind, (uint32_t)(end - at));
   memcpy(s->row, row, (size_t)8 * s->words);
   s->length = edge->length;
-  s->name = name;
+  s->ref = ref;
   s->anchored = false;
   s->frames++;
   return true;
@@ -134,36 +134,36 @@ static inline enum stack_top stack_top(const struct stack *s) {
   return record.at == NULL ? STACK_EMPTY : (enum stack_top)top[record.kind & STACK_KINDS];
 }
 /* Slow path of stack_pop(): the top frame is an anchor, so the previous anchor is restored. */
-void stack_lift_anchor(struct stack *, struct pile_record top);
+void stack_restore_anchor(struct stack *, struct pile_record top);
 /* Pops the top frame. The state of the frame below is available again if it is the anchor. */
 static inline void stack_pop(struct stack *s) {
   struct pile_record top = pile_ending(s->pile.top);
   if ((top.kind & STACK_KINDS) == STACK_RECORD_ANCHOR)
-    stack_lift_anchor(s, top);
+    stack_restore_anchor(s, top);
   pile_pop(&s->pile, top);
   s->frames--;
   s->anchored = true;
-  s->name = s->anchor_name;
+  s->ref = s->anchor_ref;
 }
 /* Removes all records. */
-void stack_empty(struct stack *);
+void stack_clear(struct stack *);
 /* Moves waiting rows from the top into `rows`, as many as fit. All have the same parent. */
 void stack_take(struct stack *, struct rows *rows);
 
 /* Fills *open with the partly expanded state whose cursor is on top. */
 void stack_resume(const struct stack *, struct open *);
 /* The ref of the top frame's state, with keeps_refs. */
-static inline uint64_t stack_name(const struct stack *s) {
-  return s->frames == 1 ? UINT64_MAX : s->name;
+static inline uint64_t stack_ref(const struct stack *s) {
+  return s->frames == 1 ? UINT64_MAX : s->ref;
 }
 
 /* Saves the stack, or loads it into one that was just opened and holds at most the root's
  * frame. False if memory ran out or the file was refused. */
-bool stack_pass(struct stack *, struct sink *);
+bool stack_serialize(struct stack *, struct sink *);
 
 /* Writes up to `most` hashes of the next waiting rows, unless many frames cover them, and
  * returns their count. */
-uint32_t stack_soon(const struct stack *, uint64_t *hash, uint32_t most);
+uint32_t stack_upcoming_hashes(const struct stack *, uint64_t *hash, uint32_t most);
 /* Returns the number of events that lead to the top frame's state, and writes them unless
  * `event` is NULL. The first one names the initial state. */
 uint64_t stack_path(const struct stack *, struct ts_event *event);

@@ -13,73 +13,74 @@ void buckets_init(struct buckets *b, struct budget *budget) {
 }
 
 void buckets_free(struct buckets *b) {
-  array_free(b->budget, BUDGET_OPEN, b->at, b->room * sizeof *b->at);
+  array_free(b->budget, BUDGET_OPEN, b->at, b->capacity * sizeof *b->at);
   b->at = NULL;
-  b->room = 0;
+  b->capacity = 0;
 }
 
 /* Grows the array of links until it covers this node. */
-static bool reach(struct buckets *b, uint32_t node) {
-  while (node >= b->room) {
-    uint64_t had = b->room;
-    struct bucket_link *at = array_grow(b->budget, BUDGET_OPEN, b->at, &b->room, sizeof *at);
+static bool ensure_capacity(struct buckets *b, uint32_t node) {
+  while (node >= b->capacity) {
+    uint64_t had = b->capacity;
+    struct bucket_link *at =
+        array_grow(b->budget, BUDGET_OPEN, b->at, &b->capacity, sizeof *at);
     if (at == NULL)
       return false;
     b->at = at;
-    memset(at + had, 0, (b->room - had) * sizeof *at);
+    memset(at + had, 0, (b->capacity - had) * sizeof *at);
   }
   return true;
 }
 
-static int32_t within(int32_t n, int32_t least, int32_t most) {
+static int32_t clamp(int32_t n, int32_t least, int32_t most) {
   return n < least ? least : n > most ? most : n;
 }
 
 static uint32_t list_of(const struct bucket_link *at) {
-  return (uint32_t)within(at->number + BUCKETS / 2, 0, BUCKETS - 1);
+  return (uint32_t)clamp(at->key + BUCKETS / 2, 0, BUCKETS - 1);
 }
 
 static void link_last(struct buckets *b, uint32_t node) {
   struct bucket_link *at = &b->at[node];
   const uint32_t list = list_of(at);
   at->next = TDTREE_NONE;
-  at->before = b->last[list];
-  if (at->before != TDTREE_NONE)
-    b->at[at->before].next = node;
+  at->prev = b->last[list];
+  if (at->prev != TDTREE_NONE)
+    b->at[at->prev].next = node;
   else
     b->first[list] = node;
   b->last[list] = node;
   b->any |= UINT64_C(1) << list;
 }
 
-static void unlink_it(struct buckets *b, uint32_t node) {
+static void unlink_node(struct buckets *b, uint32_t node) {
   const struct bucket_link *at = &b->at[node];
   const uint32_t list = list_of(at);
-  if (at->before == TDTREE_NONE)
+  if (at->prev == TDTREE_NONE)
     b->first[list] = at->next;
   else
-    b->at[at->before].next = at->next;
+    b->at[at->prev].next = at->next;
   if (at->next != TDTREE_NONE)
-    b->at[at->next].before = at->before;
+    b->at[at->next].prev = at->prev;
   else
-    b->last[list] = at->before;
+    b->last[list] = at->prev;
   if (b->first[list] == TDTREE_NONE)
     b->any &= ~(UINT64_C(1) << list);
 }
 
 void buckets_move(struct buckets *b, uint32_t node, int32_t by) {
-  if (node >= b->room || !b->at[node].waits)
+  if (node >= b->capacity || !b->at[node].is_queued)
     return; /* adding it failed for lack of memory */
-  unlink_it(b, node);
-  b->at[node].number = (int16_t)within(b->at[node].number + by, INT16_MIN, INT16_MAX);
+  unlink_node(b, node);
+  b->at[node].key = (int16_t)clamp(b->at[node].key + by, INT16_MIN, INT16_MAX);
   link_last(b, node);
 }
 
 bool buckets_add(struct buckets *b, uint32_t node) {
-  if (!reach(b, node))
+  if (!ensure_capacity(b, node))
     return false;
-  b->at[node].waits = true;
-  b->at[node].number = 0;
+  b->at[node].is_queued = true;
+  b->at[node].key = 0;
   link_last(b, node);
   b->n++;
   return true;
@@ -87,20 +88,21 @@ bool buckets_add(struct buckets *b, uint32_t node) {
 
 uint32_t buckets_take(struct buckets *b) {
   uint32_t node = b->first[__builtin_ctzll(b->any)];
-  unlink_it(b, node);
-  b->at[node].waits = false;
+  unlink_node(b, node);
+  b->at[node].is_queued = false;
   b->n--;
   return node;
 }
 
-bool buckets_pass(struct buckets *b, struct sink *sink) {
+bool buckets_serialize(struct buckets *b, struct sink *sink) {
   void *at = b->at;
-  uint64_t n = b->room;
+  uint64_t n = b->capacity;
   sink_pass(sink, b->first, sizeof b->first);
   sink_pass(sink, b->last, sizeof b->last);
   sink_pass(sink, &b->any, sizeof b->any);
   sink_pass(sink, &b->n, sizeof b->n);
-  bool fine = array_pass(sink, b->budget, BUDGET_OPEN, &at, &b->room, &n, sizeof *b->at);
+  bool fine =
+      array_serialize(sink, b->budget, BUDGET_OPEN, &at, &b->capacity, &n, sizeof *b->at);
   b->at = at;
   return fine;
 }

@@ -15,14 +15,14 @@
 enum { BUCKETS = 64 }; /* for keys around 0; others share the first and the last bucket */
 
 struct bucket_link {
-  uint32_t next, before; /* in its list, or TDTREE_NONE */
-  int16_t number;
-  bool waits; /* it is in a list */
+  uint32_t next, prev; /* in its list, or TDTREE_NONE */
+  int16_t key;
+  bool is_queued; /* it is in a list */
 };
 
 struct buckets {
   struct bucket_link *at; /* by node */
-  uint64_t room;
+  uint64_t capacity;
   uint32_t first[BUCKETS], last[BUCKETS];
   uint64_t any; /* bit i: list i is not empty */
   uint64_t n;
@@ -43,6 +43,6 @@ uint32_t buckets_take(struct buckets *);
 
 /* Saves the queue, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-bool buckets_pass(struct buckets *, struct sink *);
+bool buckets_serialize(struct buckets *, struct sink *);
 
 #endif

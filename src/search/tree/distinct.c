@@ -23,14 +23,14 @@ static double sigma(double x) {
 
 uint64_t distinct_count(const uint8_t *registers) {
   const double m = DISTINCT_REGISTERS;
-  uint32_t with[64] = {0}; /* [value]: the number of registers that hold it */
+  uint32_t histogram[64] = {0}; /* [value]: the number of registers that hold it */
   for (uint32_t i = 0; i < DISTINCT_REGISTERS; i++)
-    with[registers[i] % 64]++;
-  if (with[0] == DISTINCT_REGISTERS)
+    histogram[registers[i] % 64]++;
+  if (histogram[0] == DISTINCT_REGISTERS)
     return 0;
   double z = 0;
   for (uint32_t rank = 63; rank > 0; rank--)
-    z = (z + with[rank]) / 2;
-  z += m * sigma(with[0] / m);
+    z = (z + histogram[rank]) / 2;
+  z += m * sigma(histogram[0] / m);
   return (uint64_t)(m * m / (2 * log(2) * z) + 0.5);
 }

@@ -13,7 +13,7 @@
 #include "search/tree/node_list.h"
 
 /* True if there is memory for n nodes and for the lists that hold them. */
-static bool has_room(const struct worker *w, uint64_t n) {
+static bool has_memory(const struct worker *w, uint64_t n) {
   enum { LISTED = 4 * sizeof(uint32_t) }; /* two lists, in growing arrays */
   const uint64_t bytes = n * (sizeof(struct tdtree_node) + LISTED);
   struct budget *budget = w->search->budget;
@@ -25,12 +25,12 @@ static bool add_root(struct tree *tree, const struct open *open, struct node_lis
     return false; /* the number does not fit in a node */
   const struct ts_event event = {open->by.action, (uint32_t)open->number};
   uint32_t node =
-      tdtree_add(&tree->nodes, TDTREE_NONE, event, open->name, open->row, open->length);
+      tdtree_add(&tree->nodes, TDTREE_NONE, event, open->ref, open->row, open->length);
   if (node == TDTREE_NONE)
     return false;
   struct tdtree_node *at = tdtree_at(&tree->nodes, node);
   at->depth = (uint32_t)open->depth;
-  at->flags = (uint8_t)(TDTREE_GRAFTED | (open->of_few ? TDTREE_OF_FEW : 0));
+  at->flags = (uint8_t)(TDTREE_GRAFTED | (open->by_reduced ? TDTREE_REDUCED : 0));
   return node_list_add(list, node);
 }
 
@@ -46,7 +46,7 @@ static bool add_roots(struct tree *tree, uint64_t n, struct node_list *list) {
 }
 
 /* Builds the tree and reopens the order on its nodes. False if memory ran out. */
-static bool make(struct tree *tree, uint64_t n, struct node_list *list) {
+static bool build(struct tree *tree, uint64_t n, struct node_list *list) {
   struct worker *w = tree->worker;
   struct search *s = w->search;
   if (!tdtree_open(&tree->nodes, s->shape, s->store_kind, w->store, s->budget))
@@ -55,7 +55,7 @@ static bool make(struct tree *tree, uint64_t n, struct node_list *list) {
   if (!add_roots(tree, n, list))
     return false;
   watches_remove(&w->watches, tree);
-  way_close(s);
+  path_source_close(s);
   tree->grafted = true;
   if (!tree_listen(tree) || !tree->forget_kind->planted(tree->forget, &tree->nodes))
     return false;
@@ -68,7 +68,7 @@ static bool make(struct tree *tree, uint64_t n, struct node_list *list) {
   return true;
 }
 
-void graft_make(struct tree *tree) {
+void graft_build(struct tree *tree) {
   struct worker *w = tree->worker;
   struct search *s = w->search;
   struct node_list list = {.budget = s->budget};
@@ -79,12 +79,12 @@ void graft_make(struct tree *tree) {
     w->attention = true;
     return;
   }
-  if (!has_room(w, w->found - first)) {
+  if (!has_memory(w, w->found - first)) {
     tree->grafts = false; /* the search will end when memory runs out */
     return;
   }
   search_keep_trail(s);
-  if (make(tree, w->found - first, &list))
+  if (build(tree, w->found - first, &list))
     tree_shrink(tree);
   else
     search_limit(s, SEARCH_MEMORY);

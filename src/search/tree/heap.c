@@ -5,9 +5,9 @@
 #include "store/room/save.h"
 
 void heap_free(struct heap *heap) {
-  array_free(heap->budget, BUDGET_OPEN, heap->at, heap->room * sizeof *heap->at);
+  array_free(heap->budget, BUDGET_OPEN, heap->at, heap->capacity * sizeof *heap->at);
   heap->at = NULL;
-  heap->n = heap->room = 0;
+  heap->n = heap->capacity = 0;
 }
 
 static bool precedes(struct heap_item a, struct heap_item b) {
@@ -15,9 +15,9 @@ static bool precedes(struct heap_item a, struct heap_item b) {
 }
 
 bool heap_add(struct heap *heap, uint64_t key, uint32_t node) {
-  if (heap->n == heap->room) {
+  if (heap->n == heap->capacity) {
     struct heap_item *at =
-        array_grow(heap->budget, BUDGET_OPEN, heap->at, &heap->room, sizeof *at);
+        array_grow(heap->budget, BUDGET_OPEN, heap->at, &heap->capacity, sizeof *at);
     if (at == NULL)
       return false;
     heap->at = at;
@@ -42,16 +42,16 @@ void heap_take(struct heap *heap) {
   heap->at[i] = item;
 }
 
-bool heap_pass(struct heap *heap, struct sink *sink) {
+bool heap_serialize(struct heap *heap, struct sink *sink) {
   void *at = heap->at;
   sink_pass(sink, &heap->n, sizeof heap->n);
   sink_pass(sink, &heap->age, sizeof heap->age);
-  if (!sink_is_read(sink)) {
-    array_save(sink, heap->at, heap->room, heap->n, sizeof *heap->at);
+  if (!sink_is_reading(sink)) {
+    array_save(sink, heap->at, heap->capacity, heap->n, sizeof *heap->at);
     return true;
   }
-  bool fine =
-      array_load(sink, heap->budget, BUDGET_OPEN, &at, &heap->room, heap->n, sizeof *heap->at);
+  bool fine = array_load(sink, heap->budget, BUDGET_OPEN, &at, &heap->capacity, heap->n,
+                         sizeof *heap->at);
   heap->at = at;
   return fine;
 }

@@ -13,7 +13,7 @@ struct heap_item {
 
 struct heap {
   struct heap_item *at;
-  uint64_t n, room;
+  uint64_t n, capacity;
   uint32_t age;
   struct budget *budget;
 };
@@ -33,6 +33,6 @@ void heap_take(struct heap *);
 
 /* Saves the heap, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-bool heap_pass(struct heap *, struct sink *);
+bool heap_serialize(struct heap *, struct sink *);
 
 #endif

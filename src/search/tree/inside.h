@@ -9,10 +9,10 @@
 /* keep.c: creates an empty tree and registers its watches. False if the budget is exhausted. */
 bool tree_begin(struct tree *);
 /* True if the replacement strategy uses this criterion. */
-static inline bool tree_asks(const struct tree *tree, enum strategy_what what) {
+static inline bool tree_uses_criterion(const struct tree *tree, enum strategy_criterion what) {
   const struct search_options *options = tree->worker->search->options;
   return tree->forget != NULL && options->forget.strategy != NULL &&
-         (options->forget.strategy->asks >> what & 1);
+         (options->forget.strategy->criteria >> what & 1);
 }
 
 /* keep.c: opens the forgetting method, once the tree has nodes or if it needs none. False if
@@ -28,9 +28,9 @@ bool chain_fired(struct tree *, uint32_t node);
 
 /* late.c: whether building the tree can be deferred; deferring it; and building it if that is
  * due. While the order has pending rows, late_build() only asks to be called again. */
-bool late_may_wait(const struct worker *);
+bool late_is_possible(const struct worker *);
 bool late_begin(struct tree *);
-void late_make(struct tree *);
+void late_build(struct tree *);
 
 /* due.c: whether a deferred tree is due, because more than `most` bytes are in use or by the
  * options; whether a FORGET_ONCE search can graft a tree later; and whether that is due. */
@@ -47,6 +47,6 @@ bool tree_listen(struct tree *);
 
 /* graft.c: builds the tree of a FORGET_ONCE search if that is due. While the order has pending
  * rows, it only asks to be called again. */
-void graft_make(struct tree *);
+void graft_build(struct tree *);
 
 #endif

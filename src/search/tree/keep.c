@@ -15,8 +15,8 @@ enum { RESERVE = 8 };
 
 /* ---- the watch ---- */
 
-static void tell_matched(const struct tdtree *nodes, const struct rows *rows, uint32_t from,
-                         uint32_t to) {
+static void notify_matched(const struct tdtree *nodes, const struct rows *rows, uint32_t from,
+                           uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_OLD)
       nodes->hooks.matched(nodes->hooks.context, rows->ref[i]);
@@ -36,8 +36,8 @@ static bool add_node(struct tree *tree, struct rows *rows, uint32_t i, uint32_t 
   if (node == TDTREE_NONE)
     return false;
   rows->number[i] = node;
-  if (open_is_of_few(edge))
-    tdtree_at(&tree->nodes, node)->flags |= TDTREE_OF_FEW;
+  if (open_edge_is_reduced(edge))
+    tdtree_at(&tree->nodes, node)->flags |= TDTREE_REDUCED;
   if (entry > 0)
     tdtree_at(&tree->nodes, node)->entry = (uint8_t)entry;
   if (tree->distinct != NULL)
@@ -62,11 +62,11 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
                          bool put) {
   struct tree *tree = context;
   if (tree->nodes.hooks.matched != NULL)
-    tell_matched(&tree->nodes, rows, from, to);
+    notify_matched(&tree->nodes, rows, from, to);
   if (!put)
     return to;
-  uint64_t visited = tree->worker->figures.visited;
-  uint32_t entry = tree_asks(tree, STRATEGY_ENTRY) ? strategy_step(visited) : 0;
+  uint64_t visited = tree->worker->stats.visited;
+  uint32_t entry = tree_uses_criterion(tree, STRATEGY_ENTRY) ? strategy_quantize(visited) : 0;
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_NEW && !add_node(tree, rows, i, entry))
       return without_nodes(rows, i, to);
@@ -97,8 +97,8 @@ static uint64_t path_by_parents(struct search *s, uint32_t node, struct ts_event
     left--;
     node = at->pred;
   }
-  uint64_t before = way_of_parents(s, tdtree_at(nodes, node)->event.choice, event);
-  return before == left ? n : WAY_BROKEN;
+  uint64_t before = path_from_parents(s, tdtree_at(nodes, node)->event.choice, event);
+  return before == left ? n : PATH_BROKEN;
 }
 
 static uint64_t path(struct search *s, uint64_t number, struct ts_event *event) {
@@ -128,7 +128,7 @@ bool tree_begin_forgetting(struct tree *tree) {
                                  .seed = options->seed,
                                  .order = tree->worker->order,
                                  .frontier = &tree->worker->frontier,
-                                 .figures = &tree->worker->figures,
+                                 .stats = &tree->worker->stats,
                                  .tick = tree->tick,
                                  .context = tree->worker};
   tree->forget = tree->forget_kind->open(&config);
@@ -165,17 +165,18 @@ bool tree_listen(struct tree *tree) {
   struct worker *w = tree->worker;
   struct search *s = w->search;
   claim_reserve(tree);
-  tree->nodes.in_turn = (w->order->traits & FRONTIER_SHORTEST) != 0;
+  tree->nodes.is_fifo = (w->order->traits & FRONTIER_SHORTEST) != 0;
   tree->nodes.watches = &w->watches;
   tree->chains = s->options->forget.chain;
-  bool counts = (tree->chains || tree_asks(tree, STRATEGY_OUT_DEGREE)) && !s->is_partition;
-  unsigned looked = tree->nodes.hooks.matched != NULL ? WATCH_LOOKED : 0;
+  bool counts =
+      (tree->chains || tree_uses_criterion(tree, STRATEGY_OUT_DEGREE)) && !s->is_partition;
+  unsigned looked = tree->nodes.hooks.matched != NULL ? WATCH_LOOKED_UP : 0;
   watches_add(&w->watches,
-              (struct watch){.hears = WATCH_ANSWERED | looked | (counts ? WATCH_FIRED : 0u),
+              (struct watch){.events = WATCH_ANSWERED | looked | (counts ? WATCH_FIRED : 0u),
                              .context = tree,
                              .fired = fired,
                              .answered = answered});
-  s->way = (struct way){.of = WAY_TREE, .path = path};
+  s->path_source = (struct path_source){.kind = PATH_FROM_TREE, .path = path};
   /* its watch needs the nodes, so it is last */
   return !tree_forgets_once(w) || once_listen(tree);
 }
@@ -207,16 +208,16 @@ static void return_reserve(struct tree *tree) {
 }
 
 /* Stops the growth of the store and releases the reserve for the tree and the order. */
-static void save_memory(struct tree *tree) {
+static void freeze_store_size(struct tree *tree) {
   struct worker *w = tree->worker;
   return_reserve(tree);
-  if (w->figures.stored < tree->most_stored)
-    tree->most_stored = w->figures.stored;
+  if (w->stats.stored < tree->max_stored)
+    tree->max_stored = w->stats.stored;
 }
 
 static uint64_t drop(struct tree *tree, uint64_t n) {
   const struct forget_kind *kind = tree->forget_kind;
-  return kind->traits & FORGET_DROPS ? kind->drop(tree->forget, n) : 0;
+  return kind->traits & FORGET_EVICTS ? kind->drop(tree->forget, n) : 0;
 }
 
 /* With a rebuilding store, a node cannot reuse the space of an evicted state. So the tree gains
@@ -225,31 +226,31 @@ static bool evict_all(struct tree *tree) {
   return drop(tree, UINT64_MAX) > 0 && rebuilt_release(&tree->nodes);
 }
 
-void tree_set_room(struct search *s, uint64_t states) {
-  s->tree->most_stored = states;
+void tree_set_capacity(struct search *s, uint64_t states) {
+  s->tree->max_stored = states;
   tree_shrink(s->tree);
 }
 
 void tree_shrink(struct tree *tree) {
-  uint64_t stored = tree->worker->figures.stored, most = tree->most_stored;
+  uint64_t stored = tree->worker->stats.stored, most = tree->max_stored;
   if (stored > most && drop(tree, stored - most) < stored - most)
     search_limit(tree->worker->search, SEARCH_TREE);
 }
 
-uint64_t tree_room_left(struct tree *tree) {
-  if (tree->nodes.rebuilds && rebuilt_is_short(&tree->nodes))
+uint64_t tree_ensure_capacity(struct tree *tree) {
+  if (tree->nodes.rebuilds && rebuilt_memory_is_low(&tree->nodes))
     evict_all(tree); /* early, because orders cannot ask for memory */
-  uint64_t stored = tree->worker->figures.stored;
+  uint64_t stored = tree->worker->stats.stored;
   if (tree->grafts && !tree->has_nodes)
     return UINT64_MAX; /* the tree will be built before the limit is reached */
-  if (stored < tree->most_stored)
-    return tree->most_stored - stored;
+  if (stored < tree->max_stored)
+    return tree->max_stored - stored;
   return tree->forget == NULL || drop(tree, 1) > 0 ? 1 : 0;
 }
 
-bool tree_make_room(struct search *s) {
+bool tree_free_memory(struct search *s) {
   struct tree *tree = s->tree;
-  uint64_t stored = s->worker->figures.stored, part = stored / 32 + 1;
+  uint64_t stored = s->worker->stats.stored, part = stored / 32 + 1;
   if (tree == NULL || tree->forget == NULL)
     return false;
   if (tree->nodes.rebuilds)
@@ -258,16 +259,16 @@ bool tree_make_room(struct search *s) {
     return_reserve(tree); /* listing the candidates takes memory */
   if (drop(tree, part) == 0)
     return false;
-  save_memory(tree);
+  freeze_store_size(tree);
   return true;
 }
 
-void tree_look(struct worker *w) {
+void tree_poll(struct worker *w) {
   struct tree *tree = w->search->tree;
   uint64_t most = budget_limit(w->search->budget);
   if (tree != NULL && tree->reserve > 0 &&
       budget_used_all(w->search->budget) > most - most / 12)
-    save_memory(tree);
+    freeze_store_size(tree);
 }
 
 /* ---- resuming, statistics and checkpoints ---- */
@@ -282,66 +283,67 @@ bool tree_resume(struct worker *w) {
   if (tree == NULL || tree->forget == NULL || !(tree->forget_kind->traits & FORGET_CLASSES))
     return false;
   enum forget_resumed resumed = tree->forget_kind->resume(tree->forget, add_to_order, w);
-  if (resumed == FORGET_SPENT)
+  if (resumed == FORGET_NO_MEMORY)
     search_limit(w->search, SEARCH_MEMORY);
   return resumed == FORGET_MORE;
 }
 
-static uint64_t least(uint64_t a, uint64_t b) {
+static uint64_t smaller(uint64_t a, uint64_t b) {
   return a < b ? a : b;
 }
 
 /* Estimates the distinct states among those that the store called new; there are at least as
  * many as the peak stored. The rest count as revisits, but no more than were evicted or
  * expanded. */
-static void estimate_met(const struct tree *tree, struct search_figures *figures) {
-  struct search_forgetting *f = &figures->forgetting;
-  uint64_t found = tree->worker->found, met = found;
+static void estimate_distinct(const struct tree *tree, struct search_stats *stats) {
+  struct search_forgetting *f = &stats->forgetting;
+  uint64_t found = tree->worker->found, distinct = found;
   f->once = tree_forgets_once(tree->worker) && f->uncounted == 0 && !f->caches;
-  met -= f->dropped;
+  distinct -= f->dropped;
   if (f->states > f->dropped && !f->once)
-    met = least(distinct_count(tree->distinct), met);
-  f->reached = met > figures->peak.stored ? met : figures->peak.stored;
+    distinct = smaller(distinct_count(tree->distinct), distinct);
+  f->reached = distinct > stats->peak.stored ? distinct : stats->peak.stored;
   found -= f->dropped;
-  f->revisited = least(least(found - least(f->reached, found), f->states), figures->visited);
+  f->revisited =
+      smaller(smaller(found - smaller(f->reached, found), f->states), stats->visited);
 }
 
-bool tree_is_revisited(struct worker *w) {
+bool tree_too_many_visits(struct worker *w) {
   const struct tree *tree = w->search->tree;
-  uint64_t most = w->search->options->limit.visits_per_state, visited = w->figures.visited;
+  uint64_t most = w->search->options->limit.visits_per_state, visited = w->stats.visited;
   if (most == 0 || tree == NULL || tree->forget == NULL || visited < SEARCH_FEW_VISITS)
     return false;
-  estimate_met(tree, &w->figures);
-  return visited / most >= w->figures.forgetting.reached;
+  estimate_distinct(tree, &w->stats);
+  return visited / most >= w->stats.forgetting.reached;
 }
 
-void tree_report(const struct search *s, struct search_figures *figures) {
+void tree_report(const struct search *s, struct search_stats *stats) {
   const struct tree *tree = s->tree;
   if (tree == NULL)
     return;
-  figures->peak.tree = tree->nodes.peak;
+  stats->peak.tree = tree->nodes.peak;
   if (tree->forget == NULL)
     return;
   if (tree->forget_kind->traits & (FORGET_CLASSES | FORGET_COUNTS | FORGET_BACKWARD))
-    tree->forget_kind->report(tree->forget, figures);
-  estimate_met(tree, figures);
+    tree->forget_kind->report(tree->forget, stats);
+  estimate_distinct(tree, stats);
 }
 
-bool tree_pass(struct search *s, struct sink *sink) {
+bool tree_serialize(struct search *s, struct sink *sink) {
   struct tree *tree = s->tree;
   if (tree == NULL || (!tree->has_nodes && !tree_forgets_once(tree->worker)))
-    return sink_is_fine(sink);
+    return sink_is_ok(sink);
   bool has_reserve = tree->reserve > 0;
-  sink_pass(sink, &tree->most_stored, sizeof tree->most_stored);
+  sink_pass(sink, &tree->max_stored, sizeof tree->max_stored);
   sink_pass(sink, &has_reserve, sizeof has_reserve);
-  if (sink_is_read(sink) && !has_reserve && tree->reserve > 0) {
+  if (sink_is_reading(sink) && !has_reserve && tree->reserve > 0) {
     budget_return(s->budget, BUDGET_OTHER, tree->reserve);
     tree->reserve = 0;
   }
-  if (tree->has_nodes && !tdtree_pass(&tree->nodes, sink))
+  if (tree->has_nodes && !tdtree_serialize(&tree->nodes, sink))
     return false;
   sink_pass(sink, &tree->grafted, sizeof tree->grafted);
-  if (tree->grafted && !parents_pass(&s->parents, sink))
+  if (tree->grafted && !parents_serialize(&s->parents, sink))
     return false;
   if (tree->forget == NULL)
     return true;

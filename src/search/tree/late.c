@@ -19,7 +19,7 @@
 #include <string.h>
 
 /* What the two passes share. */
-struct making {
+struct conversion {
   struct tree *tree;
   struct search *search;
   uint64_t n, head;       /* the number of states; the first open one */
@@ -31,17 +31,17 @@ struct making {
   uint8_t *row, *parent;
 };
 
-bool late_may_wait(const struct worker *w) {
+bool late_is_possible(const struct worker *w) {
   const struct search *s = w->search;
   const struct search_options *options = s->options;
   const uint32_t known = 1u << STRATEGY_NEAR | 1u << STRATEGY_STRATIFIED |
                          1u << STRATEGY_ENTRY | 1u << STRATEGY_IN_DEGREE | 1u << STRATEGY_SHARE;
   return options->forget.kind != NULL && (options->forget.kind->traits & FORGET_ADOPTS) &&
          (w->order->traits & FRONTIER_NUMBERED) && (s->store_kind->has & STORE_IDS) &&
-         (options->forget.strategy->asks & ~known) == 0 &&
-         (options->watch == NULL || !(options->watch->hears & WATCH_CLOSED)) &&
-         (options->forget.cache_size == 0 || options->store.move_after > 0 ||
-          options->forget.cache_size / 2 > SEARCH_MOST_ROWS);
+         (options->forget.strategy->criteria & ~known) == 0 &&
+         (options->watch == NULL || !(options->watch->events & WATCH_CLOSED)) &&
+         (options->forget.cache_size == 0 || options->store.migrate_after > 0 ||
+          options->forget.cache_size / 2 > SEARCH_MAX_ROWS);
 }
 
 /* The watch before the tree exists: counts in-degrees as the tree would, and requests the
@@ -51,7 +51,7 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   struct tree *tree = context;
   struct worker *w = tree->worker;
   const struct strategy *strategy = w->search->options->forget.strategy;
-  for (uint32_t i = from; i < to && strategy->counted > 0; i++)
+  for (uint32_t i = from; i < to && strategy->counter_bits > 0; i++)
     if (rows->answer[i] == STORE_OLD)
       strategy_count(strategy, w->search->store_kind, w->store, rows->ref[i]);
   w->attention = w->attention || (put && due_at(w, budget_limit(w->search->budget) / 2));
@@ -60,28 +60,28 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
 
 bool late_begin(struct tree *tree) {
   watches_add(&tree->worker->watches,
-              (struct watch){.hears = WATCH_ANSWERED, .context = tree, .answered = answered});
-  return way_keep_parents(tree->worker->search);
+              (struct watch){.events = WATCH_ANSWERED, .context = tree, .answered = answered});
+  return path_source_keep_parents(tree->worker->search);
 }
 
-static bool marked(const struct making *m, uint64_t id) {
+static bool marked(const struct conversion *m, uint64_t id) {
   return m->mark[id / 64] >> (id % 64) & 1;
 }
 
-static uint8_t sum(uint32_t a, uint32_t b) {
+static uint8_t saturating_sum(uint32_t a, uint32_t b) {
   return (uint8_t)(a + b > 255 ? 255 : a + b);
 }
 
 /* Completes the share of a state outside the tree and passes it to its parent, as cache.c
  * does. */
-static void tell_share(struct making *m, uint64_t id, uint64_t parent) {
-  m->share[id] = sum(m->share[id], 1);
+static void propagate_share(struct conversion *m, uint64_t id, uint64_t parent) {
+  m->share[id] = saturating_sum(m->share[id], 1);
   if (m->share[id] < m->search->options->forget.strategy->share && parent != UINT64_MAX)
-    m->share[parent] = sum(m->share[parent], m->share[id]);
+    m->share[parent] = saturating_sum(m->share[parent], m->share[id]);
 }
 
 /* The backward pass. */
-static void mark_parents(struct making *m) {
+static void mark_parents(struct conversion *m) {
   struct parents_cursor cursor = {0};
   for (uint64_t id = m->n; id-- > 0;) {
     bool in_tree = id >= m->head || marked(m, id);
@@ -89,7 +89,7 @@ static void mark_parents(struct making *m) {
       continue;
     uint64_t parent = parents_get(&m->search->parents, &cursor, id).parent;
     if (!in_tree)
-      tell_share(m, id, parent);
+      propagate_share(m, id, parent);
     else if (parent != UINT64_MAX && !marked(m, parent)) {
       m->mark[parent / 64] |= UINT64_C(1) << (parent % 64);
       m->n_closed += parent < m->head;
@@ -98,13 +98,13 @@ static void mark_parents(struct making *m) {
 }
 
 /* The node of a marked state. Successive calls must not ask for lower numbers. */
-static uint32_t node_of(struct making *m, uint64_t parent) {
+static uint32_t node_of(struct conversion *m, uint64_t parent) {
   for (; m->at < parent; m->at++)
     m->rank += marked(m, m->at);
   return m->nodes.at[m->rank];
 }
 
-static bool add_node(struct making *m, uint64_t id, const struct parents_step *step,
+static bool add_node(struct conversion *m, uint64_t id, const struct parents_step *step,
                      uint32_t entry) {
   struct worker *w = m->tree->worker;
   struct tdtree *nodes = &m->tree->nodes;
@@ -121,15 +121,15 @@ static bool add_node(struct making *m, uint64_t id, const struct parents_step *s
   if (node == TDTREE_NONE)
     return false;
   tdtree_at(nodes, node)->entry = (uint8_t)entry;
-  if (step->parent != UINT64_MAX && way_is_of_few(w, step->nth))
-    tdtree_at(nodes, node)->flags |= TDTREE_OF_FEW;
+  if (step->parent != UINT64_MAX && parent_link_is_reduced(w, step->nth))
+    tdtree_at(nodes, node)->flags |= TDTREE_REDUCED;
   if (m->share != NULL)
-    tdtree_count(&tdtree_at(nodes, node)->load, m->share[id]);
+    tdtree_count(&tdtree_at(nodes, node)->child_shares, m->share[id]);
   return node_list_add(&m->nodes, node);
 }
 
 /* The forward pass: makes each state a node or a candidate. */
-static bool sort_states(struct making *m) {
+static bool classify_states(struct conversion *m) {
   struct search *s = m->search;
   struct tree *tree = m->tree;
   struct parents_walk walk = {0};
@@ -142,7 +142,7 @@ static bool sort_states(struct making *m) {
     }
     uint32_t length = s->store_kind->get(tree->worker->store, id, m->row);
     distinct_note(tree->distinct, hash_finish(hash_raw(s->hash, m->row, length)));
-    uint32_t entry = strategy_step(step.parent == UINT64_MAX ? 0 : step.parent + 1);
+    uint32_t entry = strategy_quantize(step.parent == UINT64_MAX ? 0 : step.parent + 1);
     uint32_t share = m->share == NULL ? 0 : m->share[id];
     bool fine = id >= m->head || marked(m, id)
                     ? add_node(m, id, &step, entry)
@@ -154,9 +154,9 @@ static bool sort_states(struct making *m) {
 }
 
 /* Closes the marked nodes and reopens the order on the open ones. */
-static bool take_over(struct making *m) {
+static bool reopen_order(struct conversion *m) {
   struct worker *w = m->tree->worker;
-  if (!tdtree_shut(&m->tree->nodes, m->nodes.at, m->n_closed))
+  if (!tdtree_close_nodes(&m->tree->nodes, m->nodes.at, m->n_closed))
     return false;
   worker_close_order(w);
   parents_free(&m->search->parents);
@@ -168,7 +168,7 @@ static bool take_over(struct making *m) {
   return true;
 }
 
-static bool make(struct making *m) {
+static bool convert(struct conversion *m) {
   struct search *s = m->search;
   uint32_t stride = ts_stride(s->shape);
   bool shares = s->options->forget.strategy->share > 0;
@@ -181,7 +181,7 @@ static bool make(struct making *m) {
               (m->share != NULL || !shares) && tree_begin(m->tree);
   if (fine)
     mark_parents(m);
-  fine = fine && sort_states(m) && take_over(m);
+  fine = fine && classify_states(m) && reopen_order(m);
   budget_free(s->budget, BUDGET_OTHER, m->mark, bytes);
   budget_free(s->budget, BUDGET_OTHER, m->row, stride);
   budget_free(s->budget, BUDGET_OTHER, m->parent, stride);
@@ -190,11 +190,11 @@ static bool make(struct making *m) {
   return fine;
 }
 
-void late_make(struct tree *tree) {
+void late_build(struct tree *tree) {
   struct worker *w = tree->worker;
   struct search *s = w->search;
-  struct making m = {
-      .tree = tree, .search = s, .n = w->figures.stored, .nodes = {.budget = s->budget}};
+  struct conversion m = {
+      .tree = tree, .search = s, .n = w->stats.stored, .nodes = {.budget = s->budget}};
   if (!due_at(w, budget_limit(s->budget) / 2))
     return;
   if (!w->order->idle(w->frontier, &m.head)) {
@@ -203,8 +203,8 @@ void late_make(struct tree *tree) {
   }
   search_keep_trail(s);
   watches_remove(&w->watches, tree);
-  way_close(s);
-  if (make(&m))
+  path_source_close(s);
+  if (convert(&m))
     tree_shrink(tree);
   else
     search_limit(s, SEARCH_MEMORY);

@@ -7,19 +7,20 @@
 
 struct node_list {
   uint32_t *at;
-  uint64_t n, room;
+  uint64_t n, capacity;
   struct budget *budget;
 };
 
 static inline void node_list_free(struct node_list *nodes) {
-  array_free(nodes->budget, BUDGET_OPEN, nodes->at, nodes->room * sizeof *nodes->at);
+  array_free(nodes->budget, BUDGET_OPEN, nodes->at, nodes->capacity * sizeof *nodes->at);
   nodes->at = NULL;
 }
 
 /* False if the budget is exhausted. */
 static inline bool node_list_add(struct node_list *nodes, uint32_t node) {
-  if (nodes->n == nodes->room) {
-    uint32_t *at = array_grow(nodes->budget, BUDGET_OPEN, nodes->at, &nodes->room, sizeof *at);
+  if (nodes->n == nodes->capacity) {
+    uint32_t *at =
+        array_grow(nodes->budget, BUDGET_OPEN, nodes->at, &nodes->capacity, sizeof *at);
     if (at == NULL)
       return false;
     nodes->at = at;
@@ -30,14 +31,14 @@ static inline bool node_list_add(struct node_list *nodes, uint32_t node) {
 
 /* Saves the list, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-static inline bool node_list_pass(struct node_list *nodes, struct sink *sink) {
+static inline bool node_list_serialize(struct node_list *nodes, struct sink *sink) {
   void *at = nodes->at;
   sink_pass(sink, &nodes->n, sizeof nodes->n);
-  if (!sink_is_read(sink)) {
-    array_save(sink, nodes->at, nodes->room, nodes->n, sizeof *nodes->at);
+  if (!sink_is_reading(sink)) {
+    array_save(sink, nodes->at, nodes->capacity, nodes->n, sizeof *nodes->at);
     return true;
   }
-  bool fine = array_load(sink, nodes->budget, BUDGET_OPEN, &at, &nodes->room, nodes->n,
+  bool fine = array_load(sink, nodes->budget, BUDGET_OPEN, &at, &nodes->capacity, nodes->n,
                          sizeof *nodes->at);
   nodes->at = at;
   return fine;

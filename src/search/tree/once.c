@@ -51,14 +51,14 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
   if (open->number == STORE_NONE)
     return true;
   if (tree->unfired != NULL && !more)
-    unfired_take_off(tree, open, from);
+    unfired_subtract(tree, open, from);
   if (tree_nodes(tree->worker->search) != NULL) {
     note_begun(tree, open);
     return more || !has_copies(tree) || closed(context, open->number);
   }
   if (more)
     return true;
-  uint64_t ref = open->name == STORE_NONE ? look_up(tree, open) : open->name;
+  uint64_t ref = open->ref == STORE_NONE ? look_up(tree, open) : open->ref;
   if (ref != STORE_NONE)
     tree->forget_kind->closed(tree->forget, ref, open->row, open->length);
   return true;
@@ -67,7 +67,7 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
 static void met(void *context, struct rows *rows, uint32_t from, uint32_t to) {
   const struct tree *tree = context;
   tree->forget_kind->met(tree->forget, rows, from, to);
-  rows->met.told = to;
+  rows->on_match.notified = to;
 }
 
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
@@ -97,9 +97,9 @@ bool once_listen(struct tree *tree) {
   tree->grafts = !nodes && due_may_graft(w);
   if (!unfired_open(tree))
     return false;
-  w->met = (struct rows_met){met, tree, 0};
-  unsigned hears = WATCH_FIRED | WATCH_ANSWERED | WATCH_LOOKED | (nodes ? WATCH_CLOSED : 0u);
-  watches_add(&w->watches, (struct watch){.hears = hears,
+  w->on_match = (struct rows_match_hook){met, tree, 0};
+  unsigned hears = WATCH_FIRED | WATCH_ANSWERED | WATCH_LOOKED_UP | (nodes ? WATCH_CLOSED : 0u);
+  watches_add(&w->watches, (struct watch){.events = hears,
                                           .context = tree,
                                           .fired = fired,
                                           .answered = answered,

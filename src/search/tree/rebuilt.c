@@ -24,10 +24,10 @@
 #include <stdlib.h>
 
 enum {
-  APART = 32,    /* default number of nodes per anchor */
-  CACHED = 4096, /* default number of states in the cache, */
-  SHARE = 64,    /* limited to 1/CACHE_SHARE of the budget */
-  RESERVE = 8    /* full states leave 1/RESERVE of the free memory to the tree */
+  ANCHOR_SPACING = 32, /* default number of nodes per anchor */
+  CACHED = 4096,       /* default number of states in the cache, */
+  CACHE_SHARE = 64,    /* limited to 1/CACHE_SHARE of the budget */
+  RESERVE = 8          /* full states leave 1/RESERVE of the free memory to the tree */
 };
 
 struct cached {
@@ -47,26 +47,26 @@ struct store {
   uint64_t fired;   /* events fired to rebuild states */
   uint64_t reserve; /* bytes that the full states leave free */
   uint64_t left;    /* bytes that were free when they last grew */
-  uint32_t apart;   /* 0: there are no anchors */
+  uint32_t spacing; /* 0: there are no anchors */
   uint32_t stride;
-  uint64_t places; /* of the cache; an extra one is scratch for firing */
+  uint64_t n_entries; /* of the cache; an extra one is scratch for firing */
   uint8_t *cache, *packed;
   struct index index;
   struct vacant removed;
-  struct vectors whole;
+  struct vectors full;
   struct segments anchors; /* packed */
   struct extra extra;      /* by ref */
 };
 
 /* ---- opening ---- */
 
-static struct cached *place_at(const struct store *s, uint64_t place) {
-  return (struct cached *)(void *)(s->cache + place * (sizeof(struct cached) + s->stride));
+static struct cached *entry_at(const struct store *s, uint64_t i) {
+  return (struct cached *)(void *)(s->cache + i * (sizeof(struct cached) + s->stride));
 }
 
 /* The size of the cache and of the buffer `packed` after it. */
 static uint64_t cache_bytes(const struct store *s) {
-  return (s->places + 1) * (sizeof(struct cached) + s->stride) + pack_room(s->pack) + 16;
+  return (s->n_entries + 1) * (sizeof(struct cached) + s->stride) + pack_spacing(s->pack) + 16;
 }
 
 static void rebuilt_close(struct store *s) {
@@ -75,7 +75,7 @@ static void rebuilt_close(struct store *s) {
   if (s->index.bucket != NULL)
     index_close(&s->index);
   vacant_close(&s->removed);
-  vectors_free(&s->whole);
+  vectors_free(&s->full);
   segments_free(&s->anchors);
   extra_free(&s->extra);
   pack_close(s->pack);
@@ -98,21 +98,24 @@ static struct store *rebuilt_open(const struct store_config *config) {
   s->hash = config->hash;
   s->hash_mask = store_hash_mask(config);
   s->stride = pack_stride(pack);
-  s->apart = asked->anchors == STORE_NO_ANCHORS ? 0 : asked->anchors ? asked->anchors : APART;
-  const uint64_t fit = budget_limit(budget) / SHARE / (sizeof(struct cached) + s->stride) + 1;
-  s->places = asked->cached == STORE_NO_CACHE ? 1 : asked->cached;
-  if (s->places == 0)
-    s->places = fit < CACHED ? fit : CACHED;
-  vectors_init(&s->whole, pack, budget);
+  s->spacing = asked->anchors == STORE_NO_ANCHORS ? 0
+               : asked->anchors                   ? asked->anchors
+                                                  : ANCHOR_SPACING;
+  const uint64_t fit =
+      budget_limit(budget) / CACHE_SHARE / (sizeof(struct cached) + s->stride) + 1;
+  s->n_entries = asked->cached == STORE_NO_CACHE ? 1 : asked->cached;
+  if (s->n_entries == 0)
+    s->n_entries = fit < CACHED ? fit : CACHED;
+  vectors_init(&s->full, pack, budget);
   segments_init(&s->anchors, budget, BUDGET_STORE, pack_bytes(pack) + 1, 1024);
   extra_init(&s->extra, budget, config->bits);
   s->cache = array_resize(budget, BUDGET_STORE, NULL, 0, cache_bytes(s));
-  if (s->cache == NULL || !vacant_open(&s->removed, &s->whole, budget, true) ||
+  if (s->cache == NULL || !vacant_open(&s->removed, &s->full, budget, true) ||
       !index_open(&s->index, budget, BUDGET_STORE, s->hash_mask != 0)) {
     rebuilt_close(s);
     return NULL;
   }
-  s->packed = (uint8_t *)place_at(s, s->places + 1);
+  s->packed = (uint8_t *)entry_at(s, s->n_entries + 1);
   s->index.tight = true;
   return s;
 }
@@ -134,17 +137,17 @@ void rebuilt_attach(struct tdtree *tree) {
 /* Each run of `spacing` numbers has its anchor at a pseudo-random offset. Otherwise a path
  * whose numbers grow in equal steps could miss all anchors. */
 static bool is_anchor(const struct store *s, uint32_t node) {
-  return s->apart > 0 &&
-         node % s->apart == (uint64_t)(node / s->apart * 0x9E3779B9u) * s->apart >> 32;
+  return s->spacing > 0 &&
+         node % s->spacing == (uint64_t)(node / s->spacing * 0x9E3779B9u) * s->spacing >> 32;
 }
 
-static struct cached *place_of(const struct store *s, uint32_t node) {
-  return place_at(s, node % (uint32_t)s->places);
+static struct cached *entry_of(const struct store *s, uint32_t node) {
+  return entry_at(s, node % (uint32_t)s->n_entries);
 }
 
 static struct cached *remember(struct store *s, uint32_t node, const uint8_t *row,
                                uint32_t length) {
-  struct cached *to = place_of(s, node);
+  struct cached *to = entry_of(s, node);
   to->node = node;
   to->length = length;
   memcpy(to->row, row, s->stride);
@@ -152,13 +155,13 @@ static struct cached *remember(struct store *s, uint32_t node, const uint8_t *ro
 }
 
 /* A node's state if it is cached, an anchor or initial; otherwise NULL. */
-static const struct cached *known(struct store *s, uint32_t node) {
-  struct cached *to = place_of(s, node);
+static const struct cached *known_state(struct store *s, uint32_t node) {
+  struct cached *to = entry_of(s, node);
   if (to->node == node)
     return to;
   const struct tdtree_node *at = tdtree_at(s->tree, node);
   if (is_anchor(s, node)) {
-    to->length = pack_unrow(s->pack, segments_at(&s->anchors, node / s->apart), to->row);
+    to->length = pack_unrow(s->pack, segments_at(&s->anchors, node / s->spacing), to->row);
   } else if (at->pred == TDTREE_NONE) {
     memset(to->row, 0, s->stride);
     to->length = ts_code(s->ts)->initial(s->ts, at->event.choice, to->row);
@@ -170,7 +173,7 @@ static const struct cached *known(struct store *s, uint32_t node) {
 }
 
 /* Sets a node's predecessor link to `to`, and returns the old link. */
-static uint32_t turn(const struct store *s, uint32_t node, uint32_t to) {
+static uint32_t swap_link(const struct store *s, uint32_t node, uint32_t to) {
   struct tdtree_node *at = tdtree_at(s->tree, node);
   const uint32_t pred = at->pred;
   at->pred = to;
@@ -181,16 +184,16 @@ static uint32_t turn(const struct store *s, uint32_t node, uint32_t to) {
  * restored on the way down, so a path of any length takes no memory. If an event cannot be
  * fired again, the model's code is wrong, and aborting is better than a wrong answer. */
 static const struct cached *rebuild(struct store *s, uint32_t node) {
-  uint8_t *row = place_at(s, s->places)->row;
+  uint8_t *row = entry_at(s, s->n_entries)->row;
   uint32_t below = TDTREE_NONE;
   const struct cached *state;
-  while ((state = known(s, node)) == NULL) {
-    const uint32_t pred = turn(s, node, below);
+  while ((state = known_state(s, node)) == NULL) {
+    const uint32_t pred = swap_link(s, node, below);
     below = node;
     node = pred;
   }
   while (below != TDTREE_NONE) {
-    const uint32_t next = turn(s, below, node);
+    const uint32_t next = swap_link(s, below, node);
     struct ts_edge edge;
     node = below;
     below = next;
@@ -206,8 +209,8 @@ static const struct cached *rebuild(struct store *s, uint32_t node) {
 static const struct cached *state_of(struct store *s, uint64_t ref) {
   if (ref % 2 == 0)
     return rebuild(s, tdtree_node(ref / 2));
-  struct cached *to = place_at(s, s->places);
-  to->length = pack_unrow(s->pack, vectors_at(&s->whole, ref / 2), to->row);
+  struct cached *to = entry_at(s, s->n_entries);
+  to->length = pack_unrow(s->pack, vectors_at(&s->full, ref / 2), to->row);
   return to;
 }
 
@@ -254,13 +257,13 @@ static bool insert(struct store *s, struct rows *rows, uint32_t i) {
   const uint8_t *row = rows_at(rows, i);
   const uint32_t node = tdtree_next(s->tree);
   const uint64_t ref = 2 * (uint64_t)node;
-  if (node == TDTREE_NONE || !extra_make(&s->extra, ref))
+  if (node == TDTREE_NONE || !extra_reserve(&s->extra, ref))
     return false;
   if (is_anchor(s, node)) {
-    if (segments_make(&s->anchors, node / s->apart) == NULL)
+    if (segments_reserve(&s->anchors, node / s->spacing) == NULL)
       return false;
     const uint32_t bytes = pack_row(s->pack, row, edge->length, s->packed);
-    memcpy(segments_at(&s->anchors, node / s->apart), s->packed, bytes);
+    memcpy(segments_at(&s->anchors, node / s->spacing), s->packed, bytes);
   }
   if (!index_insert(&s->index, store_hash(s->hash_mask, rows->hash[i]), ref))
     return false;
@@ -286,19 +289,19 @@ static uint32_t rebuilt_put(struct store_work *work, struct rows *rows, uint32_t
 
 /* Allocates a slot for a packed state of this size, reusing a vacant one if possible. False if
  * there is no space. */
-static bool take_place(struct store *s, uint32_t bytes, uint64_t *id) {
+static bool take_slot(struct store *s, uint32_t bytes, uint64_t *id) {
   if (vacant_take(&s->removed, bytes, id))
     return true;
-  const uint32_t room = vacant_room(&s->removed, bytes);
-  const bool grows = s->whole.left < (s->whole.fixed ? 1 : room);
-  *id = s->whole.n;
+  const uint32_t size = vacant_entry_bytes(&s->removed, bytes);
+  const bool grows = s->full.left < (s->full.fixed ? 1 : size);
+  *id = s->full.n;
   if (*id == 0)
     s->reserve = budget_left(s->budget) / RESERVE;
   if (!s->removed.reuses || (grows && budget_left(s->budget) < s->reserve) ||
-      !extra_make(&s->extra, 2 * *id + 1) || !vacant_make_room(&s->removed, *id) ||
-      vectors_reserve(&s->whole, room) == NULL)
+      !extra_reserve(&s->extra, 2 * *id + 1) || !vacant_reserve(&s->removed, *id) ||
+      vectors_reserve(&s->full, size) == NULL)
     return false;
-  vectors_commit(&s->whole, room);
+  vectors_commit(&s->full, size);
   if (grows)
     s->left = budget_left(s->budget);
   return true;
@@ -309,9 +312,9 @@ uint64_t rebuilt_keep(struct tdtree *tree, uint32_t node) {
   const struct cached *state = rebuild(s, node);
   const uint32_t bytes = pack_row(s->pack, state->row, state->length, s->packed);
   uint64_t id;
-  if (!take_place(s, bytes, &id))
+  if (!take_slot(s, bytes, &id))
     return STORE_NONE;
-  memcpy((uint8_t *)(uintptr_t)vectors_at(&s->whole, id), s->packed, bytes);
+  memcpy((uint8_t *)(uintptr_t)vectors_at(&s->full, id), s->packed, bytes);
   const uint64_t hash = hash_finish(hash_raw(s->hash, state->row, state->length));
   const uint64_t before = 2 * (uint64_t)node, ref = 2 * id + 1;
   if (!index_rename(&s->index, store_hash(s->hash_mask, hash), before, ref)) {
@@ -328,20 +331,20 @@ static bool rebuilt_remove(struct store_work *work, uint64_t ref, uint64_t hash)
          (ref % 2 == 0 || vacant_add(&s->removed, ref / 2));
 }
 
-bool rebuilt_is_short(const struct tdtree *tree) {
+bool rebuilt_memory_is_low(const struct tdtree *tree) {
   const struct store *s = tree->work->store;
   const uint64_t most = s->left < s->reserve ? s->left : s->reserve;
-  return s->whole.n > 0 && budget_left(s->budget) < most / 4;
+  return s->full.n > 0 && budget_left(s->budget) < most / 4;
 }
 
 bool rebuilt_release(struct tdtree *tree) {
   struct store *s = tree->work->store;
-  if (s->removed.n < s->whole.n)
+  if (s->removed.n < s->full.n)
     return true; /* the index has lost an entry */
   vacant_close(&s->removed);
-  vectors_free(&s->whole);
-  vectors_init(&s->whole, s->pack, s->budget);
-  s->removed.reuses = vacant_open(&s->removed, &s->whole, s->budget, true);
+  vectors_free(&s->full);
+  vectors_init(&s->full, s->pack, s->budget);
+  s->removed.reuses = vacant_open(&s->removed, &s->full, s->budget, true);
   return s->removed.reuses;
 }
 
@@ -358,7 +361,7 @@ static void rebuilt_set_bits(struct store_work *work, uint64_t ref, uint64_t bit
 static void rebuilt_usage(const struct store *s, struct store_usage *usage) {
   *usage = (struct store_usage){.states = s->index.entries, .index = &s->index};
   usage->index_bytes = index_reserved(&s->index);
-  usage->vector_bytes = vectors_reserved(&s->whole) + s->anchors.reserved;
+  usage->vector_bytes = vectors_reserved(&s->full) + s->anchors.reserved;
   usage->reserved = usage->index_bytes + usage->vector_bytes + extra_reserved(&s->extra) +
                     vacant_bytes(&s->removed) + array_size(cache_bytes(s)) + sizeof *s;
   usage->bytes = usage->reserved;
@@ -369,27 +372,27 @@ static void rebuilt_usage(const struct store *s, struct store_usage *usage) {
 static const char *rebuilt_check(struct store_work *work) {
   const struct store *s = work->store;
   const uint64_t pinned = s->tree == NULL ? 0 : s->tree->pinned;
-  if (s->index.lost == 0 && s->index.entries != pinned + s->whole.n - s->removed.n)
+  if (s->index.lost == 0 && s->index.entries != pinned + s->full.n - s->removed.n)
     return "comback: the index is not that of the tree and the whole states";
   return index_check(&s->index);
 }
 
 /* The numbers of anchors and of refs that may be in use with this many nodes. */
 static uint64_t n_anchors(const struct store *s, uint64_t nodes) {
-  return s->apart == 0 || nodes == 0 ? 0 : (nodes - 1) / s->apart + 1;
+  return s->spacing == 0 || nodes == 0 ? 0 : (nodes - 1) / s->spacing + 1;
 }
 
 static uint64_t n_refs(const struct store *s, uint64_t nodes) {
-  return 2 * (nodes > s->whole.n ? nodes : s->whole.n);
+  return 2 * (nodes > s->full.n ? nodes : s->full.n);
 }
 
 static void rebuilt_save(const struct store *s, struct sink *sink) {
-  const uint64_t nodes = s->tree->made;
+  const uint64_t nodes = s->tree->n_allocated;
   sink_put_number(sink, nodes);
   sink_put_number(sink, s->fired);
   sink_put_number(sink, s->reserve);
   segments_save(&s->anchors, sink, n_anchors(s, nodes));
-  vectors_save(&s->whole, sink);
+  vectors_save(&s->full, sink);
   vacant_save(&s->removed, sink);
   index_save(&s->index, sink);
   extra_save(&s->extra, sink, n_refs(s, nodes));
@@ -400,7 +403,7 @@ static bool rebuilt_load(struct store *s, struct sink *sink) {
   s->fired = sink_take_number(sink);
   s->left = s->reserve = sink_take_number(sink);
   return segments_load(&s->anchors, sink, n_anchors(s, nodes)) &&
-         vectors_load(&s->whole, sink) && vacant_load(&s->removed, sink) &&
+         vectors_load(&s->full, sink) && vacant_load(&s->removed, sink) &&
          index_load(&s->index, sink) && extra_load(&s->extra, sink, n_refs(s, nodes));
 }
 

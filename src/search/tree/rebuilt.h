@@ -20,7 +20,7 @@ uint64_t rebuilt_keep(struct tdtree *, uint32_t node);
 
 /* True if the tree and the order have used most of the memory that the full states left
  * free. */
-bool rebuilt_is_short(const struct tdtree *);
+bool rebuilt_memory_is_low(const struct tdtree *);
 
 /* Returns the memory of the full states to the budget, once all of them are removed. False if
  * the budget is exhausted. */

@@ -27,14 +27,14 @@
 #include "store/room/save.h"
 
 enum {
-  ENOUGH = 16 /* free nodes that make a group reusable, so at most a quarter is idle */
+  MIN_FREE = 16 /* free nodes that make a group reusable, so at most a quarter is idle */
 };
 
 bool tdtree_open(struct tdtree *tree, const struct ts_shape *shape,
                  const struct store_kind *kind, struct store_work *work,
                  struct budget *budget) {
   *tree = (struct tdtree){.first = TDTREE_NONE,
-                          .enough = ENOUGH,
+                          .min_free = MIN_FREE,
                           .rebuilds = (kind->has & STORE_IN_TREE) != 0,
                           .store_kind = kind,
                           .work = work,
@@ -55,18 +55,19 @@ bool tdtree_open(struct tdtree *tree, const struct ts_shape *shape,
 void tdtree_close(struct tdtree *tree) {
   if (tree->nodes.budget != NULL)
     segments_free(&tree->nodes);
-  array_free(tree->budget, BUDGET_OPEN, tree->place, tree->place_room * sizeof *tree->place);
+  array_free(tree->budget, BUDGET_OPEN, tree->group_base,
+             tree->group_capacity * sizeof *tree->group_base);
   if (tree->pack != NULL)
     pack_close(tree->pack);
   *tree = (struct tdtree){0};
 }
 
 static struct tdtree_group *group_at(const struct tdtree *tree, uint32_t first) {
-  return (struct tdtree_group *)(void *)tree->place[first / TDTREE_GROUP];
+  return (struct tdtree_group *)(void *)tree->group_base[first / TDTREE_GROUP];
 }
 
 static void list_group(struct tdtree *tree, struct tdtree_group *group, uint32_t first) {
-  bool append = tree->in_turn && tree->first != TDTREE_NONE;
+  bool append = tree->is_fifo && tree->first != TDTREE_NONE;
   group->listed = true;
   group->next = append ? TDTREE_NONE : tree->first;
   if (append)
@@ -79,10 +80,10 @@ static void list_group(struct tdtree *tree, struct tdtree_group *group, uint32_t
 
 /* Called when no new group can be made: from now on, one free node makes a group reusable. */
 static void list_all(struct tdtree *tree) {
-  if (tree->enough == 1)
+  if (tree->min_free == 1)
     return;
-  tree->enough = 1;
-  for (uint32_t first = 0; first < tree->made; first += TDTREE_GROUP) {
+  tree->min_free = 1;
+  for (uint32_t first = 0; first < tree->n_allocated; first += TDTREE_GROUP) {
     struct tdtree_group *group = group_at(tree, first);
     if (group->n_free > 0 && !group->listed)
       list_group(tree, group, first);
@@ -90,26 +91,27 @@ static void list_all(struct tdtree *tree) {
 }
 
 /* Ensures that group_base can hold one more group. */
-static bool make_place(struct tdtree *tree) {
-  if (tree->made / TDTREE_GROUP < tree->place_room)
+static bool reserve_group(struct tdtree *tree) {
+  if (tree->n_allocated / TDTREE_GROUP < tree->group_capacity)
     return true;
-  uint8_t **place =
-      array_grow(tree->budget, BUDGET_OPEN, tree->place, &tree->place_room, sizeof *place);
-  if (place == NULL)
+  uint8_t **bases = array_grow(tree->budget, BUDGET_OPEN, tree->group_base,
+                               &tree->group_capacity, sizeof *bases);
+  if (bases == NULL)
     return false;
-  tree->place = place;
+  tree->group_base = bases;
   return true;
 }
 
 static bool make_group(struct tdtree *tree) {
-  if (tree->made > TDTREE_NONE - 2 * TDTREE_GROUP || !make_place(tree) ||
-      segments_make(&tree->nodes, tree->made) == NULL)
+  if (tree->n_allocated > TDTREE_NONE - 2 * TDTREE_GROUP || !reserve_group(tree) ||
+      segments_reserve(&tree->nodes, tree->n_allocated) == NULL)
     return false;
-  tree->place[tree->made / TDTREE_GROUP] = segments_at(&tree->nodes, tree->made);
-  struct tdtree_group *group = group_at(tree, tree->made);
+  tree->group_base[tree->n_allocated / TDTREE_GROUP] =
+      segments_at(&tree->nodes, tree->n_allocated);
+  struct tdtree_group *group = group_at(tree, tree->n_allocated);
   *group = (struct tdtree_group){.free = ~UINT64_C(1), .n_free = TDTREE_GROUP - 1};
-  list_group(tree, group, tree->made);
-  tree->made += TDTREE_GROUP;
+  list_group(tree, group, tree->n_allocated);
+  tree->n_allocated += TDTREE_GROUP;
   return true;
 }
 
@@ -122,8 +124,8 @@ static bool next_group(struct tdtree *tree) {
     list_all(tree);
   if (tree->first == TDTREE_NONE)
     return false;
-  tree->hand = tree->first;
-  tree->group = group_at(tree, tree->hand);
+  tree->current = tree->first;
+  tree->group = group_at(tree, tree->current);
   tree->first = tree->group->next;
   return true;
 }
@@ -131,7 +133,7 @@ static bool next_group(struct tdtree *tree) {
 uint32_t tdtree_next(struct tdtree *tree) {
   if ((tree->group == NULL || tree->group->n_free == 0) && !next_group(tree))
     return TDTREE_NONE;
-  return tree->hand + (uint32_t)__builtin_ctzll(tree->group->free);
+  return tree->current + (uint32_t)__builtin_ctzll(tree->group->free);
 }
 
 static uint32_t take_node(struct tdtree *tree) {
@@ -177,12 +179,12 @@ uint32_t tdtree_state(const struct tdtree *tree, uint32_t node, uint8_t *row) {
   return ref == STORE_NONE ? 0 : tree->store_kind->get(tree->work, ref, row);
 }
 
-static void give_back(struct tdtree *tree, uint32_t node) {
-  uint32_t place = node % TDTREE_GROUP;
-  struct tdtree_group *group = group_at(tree, node - place);
-  group->free |= UINT64_C(1) << place;
-  if (++group->n_free >= tree->enough && !group->listed)
-    list_group(tree, group, node - place);
+static void free_node(struct tdtree *tree, uint32_t node) {
+  uint32_t offset = node % TDTREE_GROUP;
+  struct tdtree_group *group = group_at(tree, node - offset);
+  group->free |= UINT64_C(1) << offset;
+  if (++group->n_free >= tree->min_free && !group->listed)
+    list_group(tree, group, node - offset);
 }
 
 /* Drops a reference to a node. If it was the last one, prefetches the parent and returns
@@ -211,7 +213,7 @@ static bool leave(struct tdtree *tree, uint32_t *node, uint32_t n) {
         fine = tree->remote_leaves(tree->partition, at->event) && fine;
       tree->pinned -= tdtree_ref(tree, node[i]) != STORE_NONE;
       tree->n--;
-      give_back(tree, node[i]);
+      free_node(tree, node[i]);
       if (pred != TDTREE_NONE && unref(tree, pred))
         node[n++] = pred;
     }
@@ -219,9 +221,9 @@ static bool leave(struct tdtree *tree, uint32_t *node, uint32_t n) {
   return fine;
 }
 
-bool tdtree_shut(struct tdtree *tree, const uint32_t *node, uint64_t n) {
-  enum { ONCE = 128 };
-  uint32_t leaving[ONCE], leave_now = 0;
+bool tdtree_close_nodes(struct tdtree *tree, const uint32_t *node, uint64_t n) {
+  enum { CHUNK = 128 };
+  uint32_t leaving[CHUNK], leave_now = 0;
   bool fine = true;
   for (uint64_t i = 0; i < n; i++) {
     struct tdtree_node *at = tdtree_at(tree, node[i]);
@@ -233,7 +235,7 @@ bool tdtree_shut(struct tdtree *tree, const uint32_t *node, uint64_t n) {
       fine = watches_closed(tree->watches, node[i]) && fine;
     if (unref(tree, node[i]))
       leaving[leave_now++] = node[i];
-    if (leave_now == ONCE) {
+    if (leave_now == CHUNK) {
       fine = leave(tree, leaving, leave_now) && fine;
       leave_now = 0;
     }
@@ -267,39 +269,40 @@ uint64_t tdtree_path(const struct tdtree *tree, uint32_t node, struct ts_event *
 }
 
 /* Groups are saved verbatim, with their nodes; their addresses are recomputed on loading. */
-bool tdtree_pass(struct tdtree *tree, struct sink *sink) {
-  uint32_t made = tree->made, has_group = tree->group != NULL;
+bool tdtree_serialize(struct tdtree *tree, struct sink *sink) {
+  uint32_t made = tree->n_allocated, has_group = tree->group != NULL;
   sink_section(sink, "tree");
   sink_pass(sink, &made, sizeof made);
   sink_pass(sink, &has_group, sizeof has_group);
-  uint32_t *const number[] = {&tree->first, &tree->last, &tree->hand, &tree->enough};
+  uint32_t *const number[] = {&tree->first, &tree->last, &tree->current, &tree->min_free};
   for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   uint64_t *const count[] = {&tree->n, &tree->peak, &tree->pinned};
   for (uint32_t i = 0; i < sizeof count / sizeof *count; i++)
     sink_pass(sink, count[i], sizeof *count[i]);
-  if (!sink_is_read(sink)) {
+  if (!sink_is_reading(sink)) {
     segments_save(&tree->nodes, sink, made);
     return true;
   }
   if (!segments_load(&tree->nodes, sink, made))
     return false;
-  for (; tree->made < made; tree->made += TDTREE_GROUP) {
-    if (!make_place(tree))
+  for (; tree->n_allocated < made; tree->n_allocated += TDTREE_GROUP) {
+    if (!reserve_group(tree))
       return false;
-    tree->place[tree->made / TDTREE_GROUP] = segments_at(&tree->nodes, tree->made);
+    tree->group_base[tree->n_allocated / TDTREE_GROUP] =
+        segments_at(&tree->nodes, tree->n_allocated);
   }
-  tree->group = has_group ? group_at(tree, tree->hand) : NULL;
-  return sink_is_fine(sink);
+  tree->group = has_group ? group_at(tree, tree->current) : NULL;
+  return sink_is_ok(sink);
 }
 
 /* Counts the nodes in use from the group headers. TDTREE_NONE if a header is inconsistent. */
 static uint64_t count_nodes(const struct tdtree *tree) {
   uint64_t n = 0;
-  for (uint32_t first = 0; first < tree->made; first += TDTREE_GROUP) {
+  for (uint32_t first = 0; first < tree->n_allocated; first += TDTREE_GROUP) {
     const struct tdtree_group *group = group_at(tree, first);
     if ((group->free & 1) || group->n_free != (uint32_t)__builtin_popcountll(group->free) ||
-        (group->n_free >= tree->enough && !group->listed))
+        (group->n_free >= tree->min_free && !group->listed))
       return TDTREE_NONE;
     n += TDTREE_GROUP - 1 - group->n_free;
   }
@@ -307,13 +310,13 @@ static uint64_t count_nodes(const struct tdtree *tree) {
 }
 
 static bool is_free(const struct tdtree *tree, uint32_t node) {
-  uint32_t place = node % TDTREE_GROUP;
-  return place == 0 || (group_at(tree, node - place)->free >> place & 1);
+  uint32_t offset = node % TDTREE_GROUP;
+  return offset == 0 || (group_at(tree, node - offset)->free >> offset & 1);
 }
 
 uint32_t tdtree_next_open(const struct tdtree *tree, uint32_t *cursor) {
-  for (uint32_t looked = 0; looked < tree->made; looked++) {
-    uint32_t node = *cursor < tree->made ? *cursor : 0;
+  for (uint32_t looked = 0; looked < tree->n_allocated; looked++) {
+    uint32_t node = *cursor < tree->n_allocated ? *cursor : 0;
     *cursor = node + 1;
     if (!is_free(tree, node) && !(tdtree_at(tree, node)->flags & TDTREE_CLOSED))
       return node;
@@ -324,12 +327,12 @@ uint32_t tdtree_next_open(const struct tdtree *tree, uint32_t *cursor) {
 const char *tdtree_check(const struct tdtree *tree) {
   if (count_nodes(tree) != tree->n)
     return "tree: the number of nodes is wrong";
-  size_t bytes = (size_t)tree->made * sizeof(uint32_t) + 1;
+  size_t bytes = (size_t)tree->n_allocated * sizeof(uint32_t) + 1;
   uint32_t *refs = budget_alloc(tree->budget, BUDGET_OTHER, bytes);
   const char *broken = NULL;
   if (refs == NULL)
     return NULL;
-  for (uint32_t i = 0; i < tree->made; i++) {
+  for (uint32_t i = 0; i < tree->n_allocated; i++) {
     if (is_free(tree, i))
       continue;
     const struct tdtree_node *at = tdtree_at(tree, i);
@@ -339,7 +342,7 @@ const char *tdtree_check(const struct tdtree *tree) {
     else if (at->pred != TDTREE_NONE)
       refs[at->pred]++;
   }
-  for (uint32_t i = 0; i < tree->made && broken == NULL; i++)
+  for (uint32_t i = 0; i < tree->n_allocated && broken == NULL; i++)
     if (!is_free(tree, i) &&
         (tree->partition != NULL ? refs[i] > tdtree_at(tree, i)->refs
                                  : refs[i] != tdtree_at(tree, i)->refs || refs[i] == 0))

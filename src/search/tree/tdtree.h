@@ -31,7 +31,7 @@ enum tdtree_flags {
   TDTREE_LISTED = 8,     /* for use by the forgetting method */
   TDTREE_DROPPED = 16,   /* open, but its state was deleted and will be reached again */
   TDTREE_GRAFTED = 32,   /* a root from graft.c: event.choice is its number in parents.h */
-  TDTREE_OF_FEW = 64,    /* the parent's expansion was reduced */
+  TDTREE_REDUCED = 64,   /* the parent's expansion was reduced */
   TDTREE_UNPINNED = 128  /* stands for ref == STORE_NONE in nodes without `ref` */
 };
 
@@ -43,7 +43,7 @@ struct tdtree_node {
   uint8_t flags;         /* enum tdtree_flags */
   uint8_t entry;         /* when it was opened, as strategy_quantize() of the visits */
   uint8_t degree;        /* successors, 255 at most */
-  uint8_t load;          /* the shares of children that have left (forget/cache.c) */
+  uint8_t child_shares;  /* the shares of children that have left (forget/cache.c) */
   /* The state's ref, or STORE_NONE if the node no longer pins its state. With a rebuilding
    * store, nodes end before this member; use tdtree_ref(). */
   uint64_t ref;
@@ -76,17 +76,17 @@ enum { TDTREE_GROUP = 64 }; /* nodes */
 
 struct tdtree {
   struct segments nodes; /* each a struct tdtree_node, followed with `pack` by the state */
-  uint8_t **place;       /* [group]: its address in `nodes` */
-  uint64_t place_room;
-  uint32_t made;        /* node numbers in all groups, headers included */
+  uint8_t **group_base;  /* [group]: its address in `nodes` */
+  uint64_t group_capacity;
+  uint32_t n_allocated; /* node numbers in all groups, headers included */
   uint32_t first, last; /* the list of groups with free nodes; TDTREE_NONE if empty */
-  uint32_t hand;        /* the first node of `group`, from which nodes are allocated */
+  uint32_t current;     /* the first node of `group`, from which nodes are allocated */
   struct tdtree_group *group;
-  uint32_t enough;  /* a group is listed again when this many nodes are free */
-  bool in_turn;     /* groups are reused in the order in which they were listed */
-  bool rebuilds;    /* the store has STORE_IN_TREE */
-  uint64_t n, peak; /* nodes in the tree */
-  uint64_t pinned;  /* nodes that pin their state in the store */
+  uint32_t min_free; /* a group is listed again when this many nodes are free */
+  bool is_fifo;      /* groups are reused in the order in which they were listed */
+  bool rebuilds;     /* the store has STORE_IN_TREE */
+  uint64_t n, peak;  /* nodes in the tree */
+  uint64_t pinned;   /* nodes that pin their state in the store */
   const struct store_kind *store_kind;
   struct store_work *work;
   struct pack *pack; /* NULL if the store can return states */
@@ -106,7 +106,7 @@ bool tdtree_open(struct tdtree *, const struct ts_shape *, const struct store_ki
 void tdtree_close(struct tdtree *);
 
 static inline struct tdtree_node *tdtree_at(const struct tdtree *tree, uint32_t node) {
-  return (struct tdtree_node *)(void *)(tree->place[node / TDTREE_GROUP] +
+  return (struct tdtree_node *)(void *)(tree->group_base[node / TDTREE_GROUP] +
                                         (size_t)(node % TDTREE_GROUP) * tree->nodes.item);
 }
 
@@ -152,7 +152,7 @@ uint32_t tdtree_next_open(const struct tdtree *, uint32_t *cursor);
 
 /* Closes open nodes. Each leaves the tree unless it has children, and so do ancestors that lose
  * their last reference. False if a hook failed. */
-bool tdtree_shut(struct tdtree *, const uint32_t *node, uint64_t n);
+bool tdtree_close_nodes(struct tdtree *, const uint32_t *node, uint64_t n);
 
 /* Adds a reference to a node, for a child that is not, or not yet, in this tree.
  * tdtree_release() drops it, so the node may leave; it returns false if a hook failed. */
@@ -171,7 +171,7 @@ uint64_t tdtree_path(const struct tdtree *, uint32_t node, struct ts_event *even
 
 /* Saves the tree, or loads it into one that was just opened; the hooks stay. False if memory
  * ran out or the file was refused. */
-bool tdtree_pass(struct tdtree *, struct sink *);
+bool tdtree_serialize(struct tdtree *, struct sink *);
 
 /* A sentence naming the first broken invariant, or NULL. */
 const char *tdtree_check(const struct tdtree *);

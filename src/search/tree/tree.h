@@ -29,7 +29,7 @@ struct tree {
   struct rows one;       /* one row, for look-ups in once.c */
   uint8_t *distinct;     /* the sketch of distinct.h, if states are deleted */
   uint64_t reserve;      /* bytes held back for the tree and the open states */
-  uint64_t most_stored;  /* states at a time; UINT64_MAX for no limit */
+  uint64_t max_stored;   /* states at a time; UINT64_MAX for no limit */
 
   struct unfired *unfired;       /* see unfired.h; or NULL */
   int32_t (*tick)(void *worker); /* for forgetting methods that fire events */
@@ -49,12 +49,12 @@ static inline struct tdtree *tree_nodes(const struct search *s) {
 }
 
 /* True if the tree exists now; false while it is deferred. */
-static inline bool tree_is_made(const struct search *s) {
+static inline bool tree_is_built(const struct search *s) {
   return tree_nodes(s) != NULL;
 }
 
 /* True if the tree holds, or will hold, refs of states. The search cannot migrate then. */
-static inline bool tree_names_states(const struct search *s) {
+static inline bool tree_holds_refs(const struct search *s) {
   return s->tree != NULL;
 }
 
@@ -68,10 +68,10 @@ static inline uint64_t tree_depth(const struct search *s, uint64_t pred, uint64_
 }
 
 /* The ref of an open state: from its node if there is a tree, otherwise from the order. */
-static inline uint64_t tree_name(const struct search *s, const struct open *open) {
+static inline uint64_t tree_ref(const struct search *s, const struct open *open) {
   const struct tdtree *nodes = tree_nodes(s);
   if (nodes == NULL || open->number == STORE_NONE)
-    return open->name;
+    return open->ref;
   return tdtree_ref(nodes, tdtree_node(open->number));
 }
 
@@ -90,29 +90,29 @@ static inline bool tree_forgets_once(const struct worker *w) {
 }
 /* How many more states may be stored before one must be evicted. If the cache is full, evicts
  * one and returns 1, or returns 0 if none can be evicted. */
-uint64_t tree_room_left(struct tree *);
-static inline uint64_t tree_room(struct search *s) {
-  return s->tree == NULL ? UINT64_MAX : tree_room_left(s->tree);
+uint64_t tree_ensure_capacity(struct tree *);
+static inline uint64_t tree_capacity_left(struct search *s) {
+  return s->tree == NULL ? UINT64_MAX : tree_ensure_capacity(s->tree);
 }
 /* Limits the number of stored states, and evicts any excess now. */
-void tree_set_room(struct search *, uint64_t states);
+void tree_set_capacity(struct search *, uint64_t states);
 /* Called when memory runs out: evicts some states and lowers the limit to those that remain.
  * False if none can be evicted. */
-bool tree_make_room(struct search *);
+bool tree_free_memory(struct search *);
 /* Called periodically: stops the growth of the store if little memory is left. */
-void tree_look(struct worker *);
+void tree_poll(struct worker *);
 /* Builds a deferred tree if that is due. Called between two expansions, on request. */
-void tree_attend(struct worker *);
+void tree_build_if_due(struct worker *);
 /* Called when no state is open: gives the order the sweep-line's next class. False if there is
  * none. */
 bool tree_resume(struct worker *);
 /* True if the average number of visits per state has reached its limit. */
-bool tree_is_revisited(struct worker *);
+bool tree_too_many_visits(struct worker *);
 /* Saves the tree and the forgetting method, or loads them after tree_open(). False if memory
  * ran out or the file was refused. */
-bool tree_pass(struct search *, struct sink *);
+bool tree_serialize(struct search *, struct sink *);
 /* Updates the statistics of the tree and the forgetting method. */
-void tree_report(const struct search *, struct search_figures *);
+void tree_report(const struct search *, struct search_stats *);
 /* A sentence naming the first broken invariant, or NULL. */
 const char *tree_check(const struct search *);
 

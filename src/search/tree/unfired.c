@@ -23,7 +23,7 @@ enum { GATHERED = 256 }; /* the most gathered rows that are searched for a targe
 
 struct unfired {
   struct rows rows;
-  uint32_t owed[GATHERED]; /* [gathered row]: skipped events to its state */
+  uint32_t deferred[GATHERED]; /* [gathered row]: skipped events to its state */
   uint32_t words;
   uint64_t fired[]; /* bit set of the actions that were not skipped */
 };
@@ -35,7 +35,7 @@ static size_t size_of(uint32_t words) {
 /* True if skipped events stay skipped. An order that fires a state again discards the
  * reduction's choice, and may then fire them. */
 static bool is_final(const struct worker *w, const struct reduction_kind *kind) {
-  return !(kind->traits & REDUCTION_CHOOSES) || !(w->order->traits & FRONTIER_PUTS_BACK);
+  return !(kind->traits & REDUCTION_CHOOSES) || !(w->order->traits & FRONTIER_REFIRES);
 }
 
 bool unfired_open(struct tree *tree) {
@@ -49,7 +49,7 @@ bool unfired_open(struct tree *tree) {
   if (u == NULL)
     return false;
   u->words = words;
-  return rows_open(&u->rows, s->shape, s->budget, rows_events(s->shape));
+  return rows_open(&u->rows, s->shape, s->budget, rows_max_events(s->shape));
 }
 
 void unfired_close(struct tree *tree) {
@@ -67,7 +67,7 @@ void unfired_close(struct tree *tree) {
 static bool note_fired(struct unfired *u, const struct worker *w, const struct open *open,
                        uint32_t from) {
   const struct ts_batch *batch = &open->into->batch;
-  if (w->reducer.chooses && from < batch->n && open_is_of_few(&batch->edge[from])) {
+  if (w->reducer.uses_por && from < batch->n && open_edge_is_reduced(&batch->edge[from])) {
     memset(u->fired, 0, u->words * sizeof *u->fired);
     for (uint32_t i = from; i < batch->n; i++)
       bits_set(u->fired, batch->edge[i].event.action);
@@ -84,23 +84,24 @@ static bool note_fired(struct unfired *u, const struct worker *w, const struct o
 
 /* The target in row i is not stored. If it is among the first n gathered rows, which will all
  * be inserted, the subtraction is deferred until then. */
-static void owe(struct unfired *u, uint32_t i, const struct rows *gathered, uint32_t n) {
+static void defer_subtraction(struct unfired *u, uint32_t i, const struct rows *gathered,
+                              uint32_t n) {
   const uint32_t length = u->rows.batch.edge[i].length;
   for (uint32_t k = 0; k < n && k < GATHERED; k++)
     if (gathered->hash[k] == u->rows.hash[i] && gathered->batch.edge[k].length == length &&
         memcmp(rows_at(gathered, k), rows_at(&u->rows, i), length) == 0) {
-      u->owed[k]++;
+      u->deferred[k]++;
       return;
     }
 }
 
-void unfired_take_off(struct tree *tree, const struct open *open, uint32_t from) {
+void unfired_subtract(struct tree *tree, const struct open *open, uint32_t from) {
   const struct worker *w = tree->worker;
   const struct ts *ts = w->search->ts;
   struct unfired *u = tree->unfired;
   struct rows *rows = &u->rows;
   struct ts_event cursor = {0, 0};
-  if (open_is_noted(open) || w->figures.forgetting.caches || !note_fired(u, w, open, from))
+  if (open_is_noted(open) || w->stats.forgetting.caches || !note_fired(u, w, open, from))
     return;
   rows->batch.tick = open->into->batch.tick;
   rows->batch.context = open->into->batch.context;
@@ -115,14 +116,14 @@ void unfired_take_off(struct tree *tree, const struct open *open, uint32_t from)
       if (rows->answer[i] == STORE_OLD)
         tree->forget_kind->answered(tree->forget, rows, i, i + 1);
       else
-        owe(u, i, open->into, from);
+        defer_subtraction(u, i, open->into, from);
   }
 }
 
 void unfired_settle(struct tree *tree, const struct rows *rows, uint32_t from, uint32_t to) {
   struct unfired *u = tree->unfired;
   for (uint32_t i = from; i < to && i < GATHERED; i++)
-    for (; u->owed[i] > 0; u->owed[i]--) {
+    for (; u->deferred[i] > 0; u->deferred[i]--) {
       u->rows.answer[0] = STORE_OLD;
       u->rows.ref[0] = rows->ref[i];
       u->rows.hash[0] = rows->hash[i];

@@ -12,7 +12,7 @@ void unfired_close(struct tree *);
 
 /* Subtracts the skipped events of a state that is not closed yet. Its last fired rows start at
  * `from`. */
-void unfired_take_off(struct tree *, const struct open *, uint32_t from);
+void unfired_subtract(struct tree *, const struct open *, uint32_t from);
 /* Subtracts the events that were deferred until rows [from, to) were inserted and had
  * counters. */
 void unfired_settle(struct tree *, const struct rows *, uint32_t from, uint32_t to);

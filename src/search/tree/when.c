@@ -9,9 +9,9 @@
 
 /* True if a FORGET_ONCE method needs a tree from the start: it falls back to eviction when
  * memory runs low, and the tree cannot be grafted then. */
-static bool may_run_short(const struct worker *w) {
+static bool needs_tree_for_fallback(const struct worker *w) {
   const struct search_options *options = w->search->options;
-  return tree_forgets_once(w) && (options->forget.kind->traits & FORGET_DROPS) &&
+  return tree_forgets_once(w) && (options->forget.kind->traits & FORGET_EVICTS) &&
          !due_may_graft(w) &&
          (options->forget.cache_size > 0 || w->search->resumes_tree ||
           !(w->order->traits & FRONTIER_NUMBERED));
@@ -20,8 +20,8 @@ static bool may_run_short(const struct worker *w) {
 /* True if nodes are needed even with a FORGET_ONCE method, or with no forgetting at all. */
 static bool needs_nodes(const struct worker *w) {
   const struct search_options *options = w->search->options;
-  return (w->order->traits & FRONTIER_TREE) || may_run_short(w) ||
-         (options->watch != NULL && (options->watch->hears & WATCH_CLOSED));
+  return (w->order->traits & FRONTIER_TREE) || needs_tree_for_fallback(w) ||
+         (options->watch != NULL && (options->watch->events & WATCH_CLOSED));
 }
 
 static bool is_needed(const struct worker *w) {
@@ -43,19 +43,19 @@ bool tree_open(struct worker *w, int32_t (*tick)(void *worker)) {
   tree->worker = w;
   tree->tick = tick;
   tree->forget_kind = options->forget.kind;
-  tree->most_stored = options->forget.cache_size > 0 ? options->forget.cache_size : UINT64_MAX;
+  tree->max_stored = options->forget.cache_size > 0 ? options->forget.cache_size : UINT64_MAX;
   if (tree_forgets_once(w) && !needs_nodes(w))
     return tree_begin_forgetting(tree) && once_listen(tree);
-  const bool waits = late_may_wait(w) && !s->resumes_tree && !s->is_partition;
+  const bool waits = late_is_possible(w) && !s->resumes_tree && !s->is_partition;
   return waits ? late_begin(tree) : tree_begin(tree);
 }
 
-void tree_attend(struct worker *w) {
+void tree_build_if_due(struct worker *w) {
   struct tree *tree = w->search->tree;
   if (tree == NULL || tree->has_nodes)
     return;
   if (tree_forgets_once(w))
-    graft_make(tree);
+    graft_build(tree);
   else
-    late_make(tree);
+    late_build(tree);
 }

@@ -25,7 +25,7 @@ bool back_open(struct back *b, const struct ts_shape *shape, const struct ts *ts
     return false;
   vectors_init(&b->whole, b->pack, budget);
   vectors_init(&b->window, b->pack, budget);
-  b->window.data.purpose = b->window.places.purpose = BUDGET_OPEN;
+  b->window.data.purpose = b->window.offsets.purpose = BUDGET_OPEN;
   return true;
 }
 
@@ -39,9 +39,9 @@ void back_close(struct back *b) {
   pack_close(b->pack);
 }
 
-uint64_t back_distance(const struct back *b, uint64_t state, uint64_t most) {
+uint64_t back_distance(const struct back *b, uint64_t state, uint64_t max) {
   uint64_t distance = 0;
-  for (; distance < most && !backedges_is_whole(&b->edges, state); distance++)
+  for (; distance < max && !backedges_is_whole(&b->edges, state); distance++)
     state = backedges_get(&b->edges, state).parent;
   return distance;
 }
@@ -50,31 +50,32 @@ uint64_t back_distance(const struct back *b, uint64_t state, uint64_t most) {
 
 /* Whether the next state, with this parent, becomes an anchor. */
 static bool is_anchor(const struct back *b, uint64_t parent) {
-  enum { LOOK = 4, FAR = 4 }; /* walking back is slow, so test only some states */
-  uint64_t apart = b->apart;
-  if (apart == 0 || b->edges.n % LOOK != 0)
+  enum { PERIOD = 4, FAR = 4 }; /* walking back is slow, so test only some states */
+  uint64_t gap = b->anchor_gap;
+  if (gap == 0 || b->edges.n % PERIOD != 0)
     return false;
-  if (b->edges.whole >= b->edges.n / apart)
-    apart *= FAR;
-  return back_distance(b, parent, apart - 1) >= apart - 1;
+  if (b->edges.whole >= b->edges.n / gap)
+    gap *= FAR;
+  return back_distance(b, parent, gap - 1) >= gap - 1;
 }
 
 /* ---- adding ---- */
 
-bool back_make(struct back *b, struct back_way way, uint32_t bytes, struct back_next *next) {
+bool back_reserve(struct back *b, struct back_origin origin, uint32_t bytes,
+                  struct back_next *next) {
   *next = (struct back_next){.edge.parent = BACKEDGES_NONE, .whole = true};
-  if (b->ts != NULL && way.parent != BACKEDGES_NONE) {
-    assert(way.parent < b->edges.n);
-    next->edge.parent = way.parent;
-    next->whole = is_anchor(b, way.parent);
-    if (!events_number(&b->events, way.event, &next->edge.event))
+  if (b->ts != NULL && origin.parent != BACKEDGES_NONE) {
+    assert(origin.parent < b->edges.n);
+    next->edge.parent = origin.parent;
+    next->whole = is_anchor(b, origin.parent);
+    if (!events_number(&b->events, origin.event, &next->edge.event))
       return false;
   }
   if (next->whole && vectors_reserve(&b->whole, bytes) == NULL)
     return false;
   if (b->window_first != UINT64_MAX && vectors_reserve(&b->window, bytes) == NULL)
     return false;
-  return backedges_make(&b->edges, next->edge);
+  return backedges_reserve(&b->edges, next->edge);
 }
 
 static void append(struct vectors *v, const uint8_t *packed, uint32_t bytes) {
@@ -123,7 +124,7 @@ const char *back_check(const struct back *b) {
 }
 
 void back_save(const struct back *b, struct sink *sink) {
-  sink_put_number(sink, b->apart);
+  sink_put_number(sink, b->anchor_gap);
   sink_put_number(sink, b->fired);
   sink_put_number(sink, b->window_from);
   sink_put_number(sink, b->window_first);
@@ -134,7 +135,7 @@ void back_save(const struct back *b, struct sink *sink) {
 }
 
 bool back_load(struct back *b, struct sink *sink) {
-  b->apart = sink_take_number(sink);
+  b->anchor_gap = sink_take_number(sink);
   b->fired = sink_take_number(sink);
   b->window_from = sink_take_number(sink);
   b->window_first = sink_take_number(sink);

@@ -30,7 +30,7 @@ struct back {
   uint64_t window_first; /* first id still in the window; UINT64_MAX: there is no window */
   uint64_t work_bytes;   /* taken by all workers for reconstruction */
   uint64_t fired;        /* events fired or undone for it */
-  uint64_t apart;        /* events from one anchor to the next; 0: no anchors */
+  uint64_t anchor_gap;   /* events from one anchor to the next; 0: no anchors */
   /* What choices.h needs to distinguish the outcomes of an action. If `hash` is NULL, backedges
    * record the exact choice instead. */
   const struct hash *hash;
@@ -43,7 +43,7 @@ bool back_open(struct back *, const struct ts_shape *, const struct ts *, struct
 void back_close(struct back *);
 
 /* How a state was reached. If `parent` is BACKEDGES_NONE, it gets no backedge. */
-struct back_way {
+struct back_origin {
   uint64_t parent;
   struct ts_event event;
 };
@@ -55,7 +55,7 @@ struct back_next {
   struct backedge edge;
   bool whole;
 };
-bool back_make(struct back *, struct back_way, uint32_t bytes, struct back_next *);
+bool back_reserve(struct back *, struct back_origin, uint32_t bytes, struct back_next *);
 void back_add(struct back *, const struct back_next *, const uint8_t *packed, uint32_t bytes);
 
 /* Advances the window, or opens it on the first call. It keeps the states from id `first` on,
@@ -64,7 +64,7 @@ void back_shed(struct back *, uint64_t first);
 
 /* The number of backedges from a state to the nearest one kept in full, up to `max`. The window
  * does not count. */
-uint64_t back_distance(const struct back *, uint64_t state, uint64_t most);
+uint64_t back_distance(const struct back *, uint64_t state, uint64_t max);
 
 /* The packed form of a known state; NULL if it is not known. */
 static inline const uint8_t *back_known(const struct back *b, uint64_t state) {

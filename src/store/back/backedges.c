@@ -35,9 +35,9 @@ static void free_block(struct backedges *b, const struct backedges_block *block)
 }
 
 void backedges_free(struct backedges *b) {
-  for (uint64_t i = 0; i < b->room; i++)
+  for (uint64_t i = 0; i < b->capacity; i++)
     free_block(b, &b->block[i]);
-  array_free(b->budget, BUDGET_STORE, b->block, b->room * sizeof *b->block);
+  array_free(b->budget, BUDGET_STORE, b->block, b->capacity * sizeof *b->block);
   backedges_init(b, b->budget);
 }
 
@@ -96,7 +96,8 @@ static bool widen(struct backedges *b, struct backedges_block *block, uint32_t n
  * predict its needs better than its first entry does. The block's own widths would not do,
  * because inherited widths would never shrink. ORing the values gives the highest bit of their
  * maximum. */
-static void needed(const struct backedges_block *block, uint32_t *distance, uint32_t *event) {
+static void needed_widths(const struct backedges_block *block, uint32_t *distance,
+                          uint32_t *event) {
   uint64_t codes = 0, events = 0;
   for (uint32_t i = 0; i < BACKEDGES_BLOCK; i++) {
     uint32_t number;
@@ -108,11 +109,11 @@ static void needed(const struct backedges_block *block, uint32_t *distance, uint
 }
 
 /* Extends the array of blocks to include the next one, number i. */
-static bool make_room(struct backedges *b, uint64_t i) {
-  if (i < b->room)
+static bool reserve_block(struct backedges *b, uint64_t i) {
+  if (i < b->capacity)
     return true;
   struct backedges_block *more =
-      array_grow(b->budget, BUDGET_STORE, b->block, &b->room, sizeof *more);
+      array_grow(b->budget, BUDGET_STORE, b->block, &b->capacity, sizeof *more);
   if (more != NULL)
     b->block = more;
   return more != NULL;
@@ -120,13 +121,13 @@ static bool make_room(struct backedges *b, uint64_t i) {
 
 static bool begin_block(struct backedges *b, uint32_t distance, uint32_t event) {
   uint64_t i = b->n / BACKEDGES_BLOCK;
-  if (!make_room(b, i))
+  if (!reserve_block(b, i))
     return false;
   if (b->block[i].at != NULL)
     return true; /* left from an insertion that ran out of memory later */
   if (i > 0) {
     uint32_t last_distance, last_event;
-    needed(&b->block[i - 1], &last_distance, &last_event);
+    needed_widths(&b->block[i - 1], &last_distance, &last_event);
     distance = last_distance > distance ? last_distance : distance;
     event = last_event > event ? last_event : event;
   }
@@ -140,7 +141,7 @@ static bool fit(struct backedges *b, uint64_t state, uint32_t n, struct backedge
   struct backedges_block *block = &b->block[state / BACKEDGES_BLOCK];
   uint32_t distance = bits_for(code_of(state, edge.parent) + 1);
   uint32_t event = bits_for((uint64_t)edge.event + 1);
-  assert(distance <= BACKEDGES_MOST);
+  assert(distance <= BACKEDGES_MAX_BITS);
   if (distance <= block->distance_bits && event <= block->event_bits)
     return true;
   distance = distance > block->distance_bits ? distance : block->distance_bits;
@@ -148,7 +149,7 @@ static bool fit(struct backedges *b, uint64_t state, uint32_t n, struct backedge
   return widen(b, block, n, distance, event);
 }
 
-bool backedges_make(struct backedges *b, struct backedge edge) {
+bool backedges_reserve(struct backedges *b, struct backedge edge) {
   uint32_t used = (uint32_t)(b->n % BACKEDGES_BLOCK);
   if (used == 0 && !begin_block(b, bits_for(code_of(b->n, edge.parent) + 1),
                                 bits_for((uint64_t)edge.event + 1)))
@@ -176,7 +177,7 @@ bool backedges_set(struct backedges *b, uint64_t state, struct backedge edge) {
 }
 
 uint64_t backedges_reserved(const struct backedges *b) {
-  uint64_t blocks = b->room * sizeof *b->block;
+  uint64_t blocks = b->capacity * sizeof *b->block;
   return b->bytes + (blocks == 0 ? 0 : array_size(blocks));
 }
 
@@ -208,16 +209,16 @@ void backedges_save(const struct backedges *b, struct sink *sink) {
 }
 
 bool backedges_load(struct backedges *b, struct sink *sink) {
-  uint64_t n = sink_take_count(sink, SAVE_MOST), whole = sink_take_number(sink);
-  for (b->n = 0; b->n < n && sink_is_fine(sink); b->n += BACKEDGES_BLOCK) {
+  uint64_t n = sink_take_count(sink, SAVE_MAX_COUNT), whole = sink_take_number(sink);
+  for (b->n = 0; b->n < n && sink_is_ok(sink); b->n += BACKEDGES_BLOCK) {
     struct backedges_block read;
     sink_take(sink, &read, sizeof read);
-    if (read.distance_bits > BACKEDGES_MOST || read.event_bits > 32)
+    if (read.distance_bits > BACKEDGES_MAX_BITS || read.event_bits > 32)
       sink_refuse(sink, "has a backedge wider than any");
-    if (!sink_is_fine(sink))
+    if (!sink_is_ok(sink))
       return false;
     uint64_t i = b->n / BACKEDGES_BLOCK;
-    if (!make_room(b, i))
+    if (!reserve_block(b, i))
       return false;
     struct backedges_block *block = &b->block[i];
     if (!widen(b, block, 0, read.distance_bits, read.event_bits))
@@ -228,5 +229,5 @@ bool backedges_load(struct backedges *b, struct sink *sink) {
   }
   b->n = n;
   b->whole = whole;
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }

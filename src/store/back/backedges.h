@@ -23,7 +23,7 @@
 enum {
   BACKEDGES_BLOCK = 256, /* states */
   BACKEDGES_WORDS = BACKEDGES_BLOCK / 64,
-  BACKEDGES_MOST = 48 /* the most bits of a distance; an event has at most 32 */
+  BACKEDGES_MAX_BITS = 48 /* the most bits of a distance; an event has at most 32 */
 };
 
 struct backedges_block {
@@ -36,10 +36,10 @@ struct backedges_block {
 struct backedges {
   struct budget *budget;
   struct backedges_block *block;
-  uint64_t room;  /* of the array `block` */
-  uint64_t n;     /* states */
-  uint64_t whole; /* states kept in full */
-  uint64_t bytes; /* of the blocks' entries */
+  uint64_t capacity; /* of the array `block` */
+  uint64_t n;        /* states */
+  uint64_t whole;    /* states kept in full */
+  uint64_t bytes;    /* of the blocks' entries */
 };
 
 struct backedge {
@@ -52,7 +52,7 @@ void backedges_init(struct backedges *, struct budget *);
 void backedges_free(struct backedges *);
 
 /* Reserves memory for the next state to have this backedge. False if memory ran out. */
-bool backedges_make(struct backedges *, struct backedge);
+bool backedges_reserve(struct backedges *, struct backedge);
 /* Adds the next state, after backedges_reserve(). */
 void backedges_add(struct backedges *, struct backedge, bool whole);
 /* Replaces the backedge of a state. False, and nothing changes, if memory ran out. */

@@ -12,7 +12,7 @@ void events_init(struct events *e, struct budget *budget) {
 }
 
 void events_free(struct events *e) {
-  array_free(e->budget, BUDGET_STORE, e->event, e->room * sizeof *e->event);
+  array_free(e->budget, BUDGET_STORE, e->event, e->capacity * sizeof *e->event);
   array_free(e->budget, BUDGET_STORE, e->slot, e->slots * sizeof *e->slot);
   events_init(e, e->budget);
 }
@@ -33,8 +33,8 @@ static uint32_t *find(const struct events *e, struct ts_event event) {
 
 /* Doubles the hash table. */
 static bool grow(struct events *e) {
-  enum { LEAST = 64 };
-  uint64_t slots = e->slots == 0 ? LEAST : 2 * e->slots;
+  enum { MIN_SLOTS = 64 };
+  uint64_t slots = e->slots == 0 ? MIN_SLOTS : 2 * e->slots;
   uint32_t *slot = array_resize(e->budget, BUDGET_STORE, NULL, 0, slots * sizeof *slot);
   if (slot == NULL)
     return false;
@@ -51,9 +51,9 @@ bool events_number(struct events *e, struct ts_event event, uint32_t *number) {
     return false;
   uint32_t *slot = find(e, event);
   if (*slot == 0) {
-    if (e->n == e->room) {
+    if (e->n == e->capacity) {
       struct ts_event *more =
-          array_grow(e->budget, BUDGET_STORE, e->event, &e->room, sizeof *more);
+          array_grow(e->budget, BUDGET_STORE, e->event, &e->capacity, sizeof *more);
       if (more == NULL)
         return false;
       e->event = more;
@@ -67,7 +67,7 @@ bool events_number(struct events *e, struct ts_event event, uint32_t *number) {
 }
 
 uint64_t events_reserved(const struct events *e) {
-  uint64_t event = e->room * sizeof *e->event, slot = e->slots * sizeof *e->slot;
+  uint64_t event = e->capacity * sizeof *e->event, slot = e->slots * sizeof *e->slot;
   return (event == 0 ? 0 : array_size(event)) + (slot == 0 ? 0 : array_size(slot));
 }
 
@@ -79,7 +79,7 @@ void events_save(const struct events *e, struct sink *sink) {
 bool events_load(struct events *e, struct sink *sink) {
   uint32_t number;
   uint64_t n = sink_take_count(sink, UINT32_MAX - 1);
-  for (uint64_t i = 0; i < n && sink_is_fine(sink); i++) {
+  for (uint64_t i = 0; i < n && sink_is_ok(sink); i++) {
     struct ts_event event = {0, 0};
     sink_take(sink, &event, sizeof event);
     if (!events_number(e, event, &number))
@@ -87,5 +87,5 @@ bool events_load(struct events *e, struct sink *sink) {
     if (number != i)
       sink_refuse(sink, "has an event twice");
   }
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }

@@ -14,7 +14,7 @@
 struct events {
   struct budget *budget;
   struct ts_event *event; /* by number */
-  uint64_t n, room;
+  uint64_t n, capacity;
   uint32_t *slot; /* hash table of number + 1, 0: free; at most half full */
   uint64_t slots;
 };

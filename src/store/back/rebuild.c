@@ -20,97 +20,97 @@
 #include <stdlib.h>
 
 enum {
-  FEWEST = 64, /* the initial capacity, of nodes and of requests */
-  MOST_NODES = 1 << 16,
-  MOST_WANTS = 1 << 14
+  MIN_CAPACITY = 64, /* the initial capacity, of nodes and of requests */
+  MAX_NODES = 1 << 16,
+  MAX_REQUESTS = 1 << 14
 };
 
 /* ---- opening ---- */
 
-static uint64_t bytes_of_nodes(uint64_t room) {
-  return room * (sizeof(struct rebuild_node) + sizeof(uint64_t) + 2 * sizeof(uint32_t));
+static uint64_t bytes_of_nodes(uint64_t capacity) {
+  return capacity * (sizeof(struct rebuild_node) + sizeof(uint64_t) + 2 * sizeof(uint32_t));
 }
 
-static uint64_t bytes_of_wants(uint64_t room) {
-  return room * (sizeof(struct rebuild_want) + sizeof(uint32_t));
+static uint64_t bytes_of_requests(uint64_t capacity) {
+  return capacity * (sizeof(struct rebuild_request) + sizeof(uint32_t));
 }
 
 /* Allocates memory and adds it to the store's statistics. */
-static uint8_t *take(struct rebuild *r, uint64_t bytes) {
+static uint8_t *allocate(struct rebuild *r, uint64_t bytes) {
   uint8_t *at = array_resize(r->back->budget, BUDGET_STORE, NULL, 0, bytes);
   r->back->work_bytes += at == NULL ? 0 : array_size(bytes);
   return at;
 }
 
-static void give_back(struct rebuild *r, void *at, uint64_t bytes) {
+static void deallocate(struct rebuild *r, void *at, uint64_t bytes) {
   array_free(r->back->budget, BUDGET_STORE, at, bytes);
   r->back->work_bytes -= at == NULL ? 0 : array_size(bytes);
 }
 
 /* Replaces the node arrays, which must be empty, with ones of this capacity. */
-static bool make_nodes(struct rebuild *r, uint64_t room) {
-  uint8_t *at = take(r, bytes_of_nodes(room));
+static bool resize_nodes(struct rebuild *r, uint64_t capacity) {
+  uint8_t *at = allocate(r, bytes_of_nodes(capacity));
   if (at == NULL)
     return false;
-  give_back(r, r->node, bytes_of_nodes(r->room));
+  deallocate(r, r->node, bytes_of_nodes(r->capacity));
   r->node = (struct rebuild_node *)(void *)at;
-  r->path = (uint64_t *)(void *)(r->node + room);
-  r->slot = (uint32_t *)(void *)(r->path + room);
-  r->room = room;
+  r->path = (uint64_t *)(void *)(r->node + capacity);
+  r->slot = (uint32_t *)(void *)(r->path + capacity);
+  r->capacity = capacity;
   return true;
 }
 
-static bool make_wants(struct rebuild *r, uint64_t room) {
-  uint8_t *at = take(r, bytes_of_wants(room));
+static bool resize_requests(struct rebuild *r, uint64_t capacity) {
+  uint8_t *at = allocate(r, bytes_of_requests(capacity));
   if (at == NULL)
     return false;
-  give_back(r, r->want, bytes_of_wants(r->want_room));
-  r->want = (struct rebuild_want *)(void *)at;
-  r->first = (uint32_t *)(void *)(r->want + room);
-  r->want_room = room;
+  deallocate(r, r->request, bytes_of_requests(r->request_capacity));
+  r->request = (struct rebuild_request *)(void *)at;
+  r->first = (uint32_t *)(void *)(r->request + capacity);
+  r->request_capacity = capacity;
   return true;
 }
 
 static uint64_t bytes_of_cache(const struct rebuild_cache *c) {
-  return c->places * (sizeof *c->state + c->room);
+  return c->slots * (sizeof *c->state + c->slot_bytes);
 }
 
-static bool open_cache(struct rebuild *r, uint64_t places) {
+static bool open_cache(struct rebuild *r, uint64_t slots) {
   struct rebuild_cache *c = &r->cache;
-  c->room = (pack_bytes(r->back->pack) + 7) / 8 * 8 + 8;
-  c->places = places;
-  if (places == 0)
+  c->slot_bytes = (pack_bytes(r->back->pack) + 7) / 8 * 8 + 8;
+  c->slots = slots;
+  if (slots == 0)
     return true;
-  c->state = (uint64_t *)(void *)take(r, bytes_of_cache(c));
+  c->state = (uint64_t *)(void *)allocate(r, bytes_of_cache(c));
   if (c->state == NULL)
     return false;
-  c->packed = (uint8_t *)(c->state + places);
+  c->packed = (uint8_t *)(c->state + slots);
   return true;
 }
 
 bool rebuild_open(struct rebuild *r, struct back *back, uint64_t cached) {
   uint32_t stride = pack_stride(back->pack);
   *r = (struct rebuild){.back = back};
-  r->rows = take(r, (uint64_t)REBUILD_ROWS * stride);
+  r->rows = allocate(r, (uint64_t)REBUILD_ROWS * stride);
   for (uint32_t i = 0; i < REBUILD_ROWS && r->rows != NULL; i++)
     r->row[i] = r->rows + (size_t)i * stride;
-  return r->rows != NULL && make_nodes(r, FEWEST) && make_wants(r, FEWEST) &&
+  return r->rows != NULL && resize_nodes(r, MIN_CAPACITY) && resize_requests(r, MIN_CAPACITY) &&
          open_cache(r, cached);
 }
 
 void rebuild_close(struct rebuild *r) {
-  give_back(r, r->rows, (uint64_t)REBUILD_ROWS * pack_stride(r->back->pack));
-  give_back(r, r->node, bytes_of_nodes(r->room));
-  give_back(r, r->want, bytes_of_wants(r->want_room));
-  give_back(r, r->cache.state, bytes_of_cache(&r->cache));
+  deallocate(r, r->rows, (uint64_t)REBUILD_ROWS * pack_stride(r->back->pack));
+  deallocate(r, r->node, bytes_of_nodes(r->capacity));
+  deallocate(r, r->request, bytes_of_requests(r->request_capacity));
+  deallocate(r, r->cache.state, bytes_of_cache(&r->cache));
 }
 
 void rebuild_keep(struct rebuild *r, uint64_t state, const uint8_t *packed, uint32_t bytes) {
   struct rebuild_cache *c = &r->cache;
-  if (c->places == 0)
+  if (c->slots == 0)
     return;
-  c->state[state % c->places] = state + 1;
-  memcpy(c->packed + state % c->places * c->room, packed, bytes);
+  c->state[state % c->slots] = state + 1;
+  memcpy(c->packed + state % c->slots * c->slot_bytes, packed, bytes);
 }
 
 /* ---- one state ---- */
@@ -160,7 +160,7 @@ uint32_t rebuild_state(struct rebuild *r, uint64_t state, uint8_t *row) {
     at = backedges_get(&b->edges, at).parent;
   uint32_t length = pack_unrow(b->pack, packed, here);
   while (left > 0) {
-    uint64_t piece = left < r->room ? left : r->room;
+    uint64_t piece = left < r->capacity ? left : r->capacity;
     at = ancestor(b, state, left - piece);
     for (uint64_t i = piece; i-- > 0;) {
       r->path[i] = at;
@@ -180,12 +180,12 @@ uint32_t rebuild_state(struct rebuild *r, uint64_t state, uint8_t *row) {
   return length;
 }
 
-bool rebuild_undoes(const struct rebuild *r) {
+bool rebuild_can_undo(const struct rebuild *r) {
   return r->back->ts != NULL && r->back->hash == NULL && ts_code(r->back->ts)->undo != NULL;
 }
 
-enum rebuild_answer rebuild_is(struct rebuild *r, uint64_t state, const uint8_t *row,
-                               uint32_t length) {
+enum rebuild_answer rebuild_compare(struct rebuild *r, uint64_t state, const uint8_t *row,
+                                    uint32_t length) {
   struct back *b = r->back;
   const struct ts_code *code = ts_code(b->ts);
   uint8_t *here = r->row[0], *next = r->row[1];
@@ -197,7 +197,7 @@ enum rebuild_answer rebuild_is(struct rebuild *r, uint64_t state, const uint8_t 
     if (length == 0)
       return REBUILD_OTHER;
     if (length == TS_NONE)
-      return REBUILD_OPEN;
+      return REBUILD_UNDECIDED;
     uint8_t *last = here;
     here = next;
     next = last;
@@ -213,7 +213,7 @@ enum rebuild_answer rebuild_is(struct rebuild *r, uint64_t state, const uint8_t 
 static uint32_t *slot_of(const struct rebuild *r, uint64_t state) {
   uint64_t at = state * UINT64_C(0x9E3779B97F4A7C15) >> 32;
   for (;; at++) {
-    uint32_t *slot = &r->slot[at & (2 * r->room - 1)];
+    uint32_t *slot = &r->slot[at & (2 * r->capacity - 1)];
     if (*slot == 0 || r->node[*slot - 1].state == state)
       return slot;
   }
@@ -227,7 +227,7 @@ static void drop_nodes(struct rebuild *r, uint64_t from) {
 }
 
 /* Adds the nodes on the path to a state. False, and none is added, if they do not fit. */
-static bool add_way(struct rebuild *r, uint64_t state) {
+static bool add_path(struct rebuild *r, uint64_t state) {
   const struct back *b = r->back;
   uint64_t start = r->n;
   uint32_t child = REBUILD_NONE;
@@ -237,7 +237,7 @@ static bool add_way(struct rebuild *r, uint64_t state) {
       r->node[child].parent = *slot != 0 ? *slot - 1 : (uint32_t)r->n;
     if (*slot != 0)
       return true;
-    if (r->n == r->room) {
+    if (r->n == r->capacity) {
       drop_nodes(r, start);
       return false;
     }
@@ -248,7 +248,7 @@ static bool add_way(struct rebuild *r, uint64_t state) {
                                            .heavy = REBUILD_NONE,
                                            .light = REBUILD_NONE,
                                            .next = REBUILD_NONE,
-                                           .want = REBUILD_NONE};
+                                           .request = REBUILD_NONE};
     if (find_known(r, state) != NULL)
       return true;
     struct backedge edge = backedges_get(&b->edges, state);
@@ -259,15 +259,15 @@ static bool add_way(struct rebuild *r, uint64_t state) {
 
 bool rebuild_add(struct rebuild *r, uint64_t state, uint32_t row) {
   uint64_t start = r->n;
-  if (r->n_wants == r->want_room || !add_way(r, state)) {
-    r->is_short = true;
+  if (r->n_requests == r->request_capacity || !add_path(r, state)) {
+    r->was_full = true;
     return false;
   }
   if (r->n > start)
-    r->first[r->n_ways++] = (uint32_t)start;
+    r->first[r->n_paths++] = (uint32_t)start;
   struct rebuild_node *node = &r->node[*slot_of(r, state) - 1];
-  r->want[r->n_wants] = (struct rebuild_want){row, node->want};
-  node->want = (uint32_t)r->n_wants++;
+  r->request[r->n_requests] = (struct rebuild_request){row, node->request};
+  node->request = (uint32_t)r->n_requests++;
   return true;
 }
 
@@ -276,13 +276,13 @@ bool rebuild_add(struct rebuild *r, uint64_t state, uint32_t row) {
 /* Links a node to its parent. All its children must be linked already. */
 static void link_node(struct rebuild *r, uint32_t i) {
   struct rebuild_node *node = &r->node[i];
-  node->wanted += node->want != REBUILD_NONE;
+  node->requested += node->request != REBUILD_NONE;
   if (node->parent == REBUILD_NONE)
     return;
   struct rebuild_node *parent = &r->node[node->parent];
   uint32_t lighter = i;
-  parent->wanted += node->wanted;
-  if (parent->heavy == REBUILD_NONE || node->wanted > r->node[parent->heavy].wanted) {
+  parent->requested += node->requested;
+  if (parent->heavy == REBUILD_NONE || node->requested > r->node[parent->heavy].requested) {
     lighter = parent->heavy;
     parent->heavy = i;
   }
@@ -296,26 +296,26 @@ static void link_node(struct rebuild *r, uint32_t i) {
  * first, each in the order of its nodes, therefore links children before their parents. */
 static void link_all(struct rebuild *r) {
   uint64_t end = r->n;
-  for (uint64_t way = r->n_ways; way-- > 0;) {
-    for (uint64_t i = r->first[way]; i < end; i++)
+  for (uint64_t path = r->n_paths; path-- > 0;) {
+    for (uint64_t i = r->first[path]; i < end; i++)
       link_node(r, (uint32_t)i);
-    end = r->first[way];
+    end = r->first[path];
   }
 }
 
 struct walk {
   struct rebuild *r;
-  void (*found)(void *context, uint64_t state, uint32_t want, const uint8_t *row,
+  void (*found)(void *context, uint64_t state, uint32_t request, const uint8_t *row,
                 uint32_t length);
   void *context;
 };
 
 /* Reports the state of node i, which is in row[depth], if it was requested. */
-static void reach(const struct walk *w, uint32_t i, uint32_t depth) {
+static void report(const struct walk *w, uint32_t i, uint32_t depth) {
   const struct rebuild *r = w->r;
   const struct rebuild_node *node = &r->node[i];
-  if (node->want != REBUILD_NONE)
-    w->found(w->context, node->state, node->want, r->row[depth], r->length[depth]);
+  if (node->request != REBUILD_NONE)
+    w->found(w->context, node->state, node->request, r->row[depth], r->length[depth]);
 }
 
 /* Fires a child of the state in row[depth] into row[to]. It uses the event recorded in the
@@ -339,7 +339,7 @@ static void replace(struct rebuild *r, uint32_t depth) {
 static void walk_down(const struct walk *w, uint32_t top) {
   struct rebuild *r = w->r;
   uint32_t up[REBUILD_ROWS], depth = 0, here = top;
-  reach(w, here, 0);
+  report(w, here, 0);
   for (;;) {
     struct rebuild_node *node = &r->node[here];
     uint32_t child = node->light;
@@ -361,25 +361,26 @@ static void walk_down(const struct walk *w, uint32_t top) {
       replace(r, depth);
     }
     here = child;
-    reach(w, here, depth);
+    report(w, here, depth);
   }
 }
 
 /* Doubles the arrays, if memory allows and they stay within a byte per stored state. */
 static void grow(struct rebuild *r) {
   enum { FEW = 1 << 17, SHARE = 4 }; /* with few states, fixed costs are already high */
-  uint64_t states = r->back->edges.n, nodes = 2 * r->room, wants = 2 * r->want_room;
+  uint64_t states = r->back->edges.n, nodes = 2 * r->capacity,
+           requests = 2 * r->request_capacity;
   uint64_t most = states < FEW ? states / SHARE : states;
-  r->is_short = false;
-  if (nodes <= MOST_NODES && bytes_of_nodes(nodes) <= most)
-    make_nodes(r, nodes);
-  if (wants <= MOST_WANTS && bytes_of_wants(wants) <= most)
-    make_wants(r, wants);
+  r->was_full = false;
+  if (nodes <= MAX_NODES && bytes_of_nodes(nodes) <= most)
+    resize_nodes(r, nodes);
+  if (requests <= MAX_REQUESTS && bytes_of_requests(requests) <= most)
+    resize_requests(r, requests);
 }
 
 void rebuild_all(struct rebuild *r,
-                 void (*found)(void *context, uint64_t state, uint32_t want, const uint8_t *row,
-                               uint32_t length),
+                 void (*found)(void *context, uint64_t state, uint32_t request,
+                               const uint8_t *row, uint32_t length),
                  void *context) {
   const struct walk w = {r, found, context};
   link_all(r);
@@ -389,7 +390,7 @@ void rebuild_all(struct rebuild *r,
       walk_down(&w, i);
     }
   drop_nodes(r, 0);
-  r->n_wants = r->n_ways = 0;
-  if (r->is_short)
+  r->n_requests = r->n_paths = 0;
+  if (r->was_full)
     grow(r);
 }

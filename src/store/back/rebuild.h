@@ -17,13 +17,13 @@ struct rebuild_node {
   uint32_t parent;       /* a node; REBUILD_NONE: the state is known */
   uint32_t heavy, light; /* the child with the most requested nodes; a list of the others */
   uint32_t next;         /* in that list */
-  uint32_t wanted;       /* requested nodes in this subtree */
-  uint32_t want;         /* the list of requests for this state */
+  uint32_t requested;    /* requested nodes in this subtree */
+  uint32_t request;      /* the list of requests for this state */
   uint32_t event;        /* the event that leads here from the parent */
 };
 
 /* A request to compare a state with a row of the caller's batch. */
-struct rebuild_want {
+struct rebuild_request {
   uint32_t row, next;
 };
 
@@ -31,27 +31,27 @@ enum { REBUILD_ROWS = 34 }; /* those in use during a walk, and one to fire into 
 
 /* A cache of recently used states (section 6.5 of the paper), direct-mapped by id. */
 struct rebuild_cache {
-  uint64_t places;
-  uint32_t room;   /* bytes per slot */
-  uint64_t *state; /* id + 1; 0: free */
+  uint64_t slots;
+  uint32_t slot_bytes; /* bytes per slot */
+  uint64_t *state;     /* id + 1; 0: free */
   uint8_t *packed;
 };
 
 struct rebuild {
   struct back *back;
   struct rebuild_node *node;
-  uint64_t n, room; /* nodes */
-  uint32_t *slot;   /* hash table from state to node + 1, of 2 * capacity slots */
-  struct rebuild_want *want;
-  uint64_t n_wants, want_room;
+  uint64_t n, capacity; /* nodes */
+  uint32_t *slot;       /* hash table from state to node + 1, of 2 * capacity slots */
+  struct rebuild_request *request;
+  uint64_t n_requests, request_capacity;
   uint32_t *first; /* [request_capacity]: the first node of each path that was added */
-  uint64_t n_ways;
+  uint64_t n_paths;
   uint64_t *path; /* [capacity]: the states on the path of rebuild_state() */
   uint8_t *rows;  /* REBUILD_ROWS of them */
   uint8_t *row[REBUILD_ROWS];
   uint32_t length[REBUILD_ROWS];
   struct rebuild_cache cache;
-  bool is_short; /* a request did not fit, so the arrays should grow */
+  bool was_full; /* a request did not fit, so the arrays should grow */
 };
 
 /* `cached` is the size of the cache, in states. False if the budget is exhausted; it can still
@@ -66,10 +66,10 @@ uint32_t rebuild_state(struct rebuild *, uint64_t state, uint8_t *row);
  * of the state's path, starting from the row (variant 3 of the paper). The answer is
  * REBUILD_OTHER as soon as an event cannot have led there, and REBUILD_UNDECIDED if one cannot
  * be undone. It requires rebuild_can_undo(). */
-enum rebuild_answer { REBUILD_OTHER, REBUILD_SAME, REBUILD_OPEN };
-enum rebuild_answer rebuild_is(struct rebuild *, uint64_t state, const uint8_t *row,
-                               uint32_t length);
-bool rebuild_undoes(const struct rebuild *);
+enum rebuild_answer { REBUILD_OTHER, REBUILD_SAME, REBUILD_UNDECIDED };
+enum rebuild_answer rebuild_compare(struct rebuild *, uint64_t state, const uint8_t *row,
+                                    uint32_t length);
+bool rebuild_can_undo(const struct rebuild *);
 
 /* Requests a state that is not known, for this row. False if the arrays are full and
  * rebuild_all() must be called first. If it fails with no requests pending, the path is too
@@ -78,16 +78,16 @@ bool rebuild_add(struct rebuild *, uint64_t state, uint32_t row);
 /* Reconstructs all requested states and clears the requests. `found` is called with each state
  * and the head of its list in r->request. */
 void rebuild_all(struct rebuild *,
-                 void (*found)(void *context, uint64_t state, uint32_t want, const uint8_t *row,
-                               uint32_t length),
+                 void (*found)(void *context, uint64_t state, uint32_t request,
+                               const uint8_t *row, uint32_t length),
                  void *context);
 
 /* The packed form of a cached state, or NULL. */
 static inline const uint8_t *rebuild_cached(const struct rebuild *r, uint64_t state) {
   const struct rebuild_cache *c = &r->cache;
-  if (c->places == 0 || c->state[state % c->places] != state + 1)
+  if (c->slots == 0 || c->state[state % c->slots] != state + 1)
     return NULL;
-  return c->packed + state % c->places * c->room;
+  return c->packed + state % c->slots * c->slot_bytes;
 }
 /* Puts a packed state into the cache. */
 void rebuild_keep(struct rebuild *, uint64_t state, const uint8_t *packed, uint32_t bytes);

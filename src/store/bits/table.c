@@ -3,16 +3,17 @@
 
 enum {
   LINE_BYTES = BITS_LINE / 8,
-  CHOSEN_BITS = 8, /* limit on an automatic k; more gains little */
-  ENOUGH = 64 << 20,
+  MAX_AUTO_K = 8, /* limit on an automatic k; more gains little */
+  BASE_BYTES = 64 << 20,
   STEP_LINES = (1 << 19) / 64
 };
 
 /* The size of the table. By default it is half of the free budget, since the open states need
  * memory too. */
 static uint64_t choose_bytes(const struct store_config *config) {
-  if (config->states > 0 && config->room > 0) { /* a migration: up to 3/4 of the memory */
-    uint64_t enough = config->states * LINE_BYTES + ENOUGH, most = config->room / 4 * 3;
+  if (config->states > 0 && config->available > 0) { /* a migration: up to 3/4 of the memory */
+    uint64_t enough = config->states * LINE_BYTES + BASE_BYTES,
+             most = config->available / 4 * 3;
     return (most < enough ? most : enough) / LINE_BYTES * LINE_BYTES + LINE_BYTES;
   }
   uint64_t limit = budget_limit(config->budget), used = budget_used_all(config->budget);
@@ -27,7 +28,7 @@ static uint32_t choose_bits(const struct store_config *config, uint64_t table_bi
   if (config->states == 0)
     return STORE_DEFAULT_BITS;
   uint32_t best = store_best_bits(table_bits, 2 * config->states);
-  return best < CHOSEN_BITS ? best : CHOSEN_BITS;
+  return best < MAX_AUTO_K ? best : MAX_AUTO_K;
 }
 
 static bool open_table(struct bits_table *t, const struct store_config *config, bool grows) {
@@ -37,10 +38,10 @@ static bool open_table(struct bits_table *t, const struct store_config *config, 
   t->kept = config->kept_bits > 0 ? UINT64_MAX << (64 - config->kept_bits) : UINT64_MAX;
   if (config->kept_bits > 0 && config->kept_bits < known)
     known = config->kept_bits;
-  t->twin = 1 / ((double)(UINT64_C(1) << (known - 1)) * 2);
+  t->collision = 1 / ((double)(UINT64_C(1) << (known - 1)) * 2);
   t->lines = choose_bytes(config) / LINE_BYTES;
-  t->made = grows && config->states > 0 && t->lines > STEP_LINES ? STEP_LINES : t->lines;
-  t->bytes = t->made * LINE_BYTES;
+  t->allocated = grows && config->states > 0 && t->lines > STEP_LINES ? STEP_LINES : t->lines;
+  t->bytes = t->allocated * LINE_BYTES;
   t->bits = t->lines * BITS_LINE;
   t->k = choose_bits(config, t->bits);
   t->word = budget_map(t->budget, BUDGET_STORE, t->bytes, t->bytes >= BUDGET_HUGE);
@@ -80,26 +81,26 @@ void bits_end(struct store_work *work) {
 }
 
 /* Resizes the allocated part to this many lines. False if memory ran out. */
-static bool make_lines(struct bits_table *t, uint64_t made) {
-  uint64_t bytes = made * LINE_BYTES;
+static bool resize_lines(struct bits_table *t, uint64_t allocated) {
+  uint64_t bytes = allocated * LINE_BYTES;
   uint64_t *word =
       budget_remap(t->budget, BUDGET_STORE, t->word, t->bytes, bytes, bytes >= BUDGET_HUGE);
   if (!word)
     return false;
   t->word = word;
   t->bytes = bytes;
-  t->made = made;
+  t->allocated = allocated;
   return true;
 }
 
-bool bits_make(struct bits_table *t, uint64_t lines) {
-  const uint64_t made = (lines + STEP_LINES - 1) / STEP_LINES * STEP_LINES;
-  return make_lines(t, made > t->lines ? t->lines : made);
+bool bits_reserve(struct bits_table *t, uint64_t lines) {
+  const uint64_t allocated = (lines + STEP_LINES - 1) / STEP_LINES * STEP_LINES;
+  return resize_lines(t, allocated > t->lines ? t->lines : allocated);
 }
 
 void bits_usage(const struct bits_table *t, double chance, struct store_usage *usage) {
-  *usage = (struct store_usage){.states = t->states, .wrong_matches = t->wrong};
-  usage->wrong_chance = bits_chance(t, chance);
+  *usage = (struct store_usage){.states = t->states, .omissions = t->omissions};
+  usage->omission_chance = bits_chance(t, chance);
   usage->set_bits = t->k;
   usage->table_bits = t->bits;
   usage->index_bytes = (t->bytes + 4095) & ~(uint64_t)4095;
@@ -109,7 +110,7 @@ void bits_usage(const struct bits_table *t, double chance, struct store_usage *u
 const char *bits_check(struct store_work *work) {
   const struct bits_table *t = table_of(work->store);
   uint64_t ones = 0;
-  for (uint64_t i = 0; i < t->made; i++)
+  for (uint64_t i = 0; i < t->allocated; i++)
     ones += bits_ones(t->word + i * BITS_LINE_WORDS);
   if (ones != t->ones)
     return "bits: the table and the number of bits set differ";
@@ -121,12 +122,12 @@ const char *bits_check(struct store_work *work) {
 void bits_save(const struct bits_table *t, struct sink *sink) {
   sink_section(sink, "bits");
   sink_put_number(sink, t->lines);
-  sink_put_number(sink, t->made);
+  sink_put_number(sink, t->allocated);
   sink_put_number(sink, t->k);
   sink_put_number(sink, t->states);
   sink_put_number(sink, t->ones);
-  sink_put(sink, &t->wrong, sizeof t->wrong);
-  sink_put(sink, &t->twin, sizeof t->twin);
+  sink_put(sink, &t->omissions, sizeof t->omissions);
+  sink_put(sink, &t->collision, sizeof t->collision);
   sink_put_number(sink, t->kept);
   sink_put(sink, t->word, t->bytes);
 }
@@ -134,19 +135,19 @@ void bits_save(const struct bits_table *t, struct sink *sink) {
 bool bits_load(struct bits_table *t, struct sink *sink) {
   sink_section(sink, "bits");
   uint64_t lines = sink_take_count(sink, UINT64_C(1) << 48);
-  uint64_t made = sink_take_count(sink, lines);
-  if (made == 0)
+  uint64_t allocated = sink_take_count(sink, lines);
+  if (allocated == 0)
     sink_refuse(sink, "has a table of no bits");
-  if (!sink_is_fine(sink) || !make_lines(t, made))
+  if (!sink_is_ok(sink) || !resize_lines(t, allocated))
     return false;
   t->lines = lines;
   t->bits = lines * BITS_LINE;
-  t->k = (uint32_t)sink_take_count(sink, BITS_MOST);
+  t->k = (uint32_t)sink_take_count(sink, BITS_MAX_K);
   t->states = sink_take_number(sink);
   t->ones = sink_take_number(sink);
-  sink_take(sink, &t->wrong, sizeof t->wrong);
-  sink_take(sink, &t->twin, sizeof t->twin);
+  sink_take(sink, &t->omissions, sizeof t->omissions);
+  sink_take(sink, &t->collision, sizeof t->collision);
   t->kept = sink_take_number(sink);
   sink_take(sink, t->word, t->bytes);
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }

@@ -11,7 +11,7 @@
 
 #include "ts/hash.h"
 
-#define BITS_MOST  64u /* bits set per state */
+#define BITS_MAX_K 64u /* bits set per state */
 #define BITS_BATCH 32u /* rows whose cache lines are prefetched at once */
 
 enum { BITS_LINE = 512, BITS_LINE_WORDS = BITS_LINE / 64 };
@@ -23,14 +23,14 @@ struct bits_table {
   size_t store_bytes; /* size of the enclosing store */
   uint64_t *word;
   uint64_t bits, lines; /* size of the whole table, in bits and in cache lines */
-  uint64_t made;        /* lines allocated so far; the rest are allocated on demand */
+  uint64_t allocated;   /* lines allocated so far; the rest are allocated on demand */
   size_t bytes;         /* of the allocated lines */
   uint32_t k;           /* bits set for each state */
   /* States stored, and bits set. */
   uint64_t states, ones;
   /* The expected number of omitted states. */
-  double wrong;
-  double twin;        /* probability that two given states have the same hash */
+  double omissions;
+  double collision;   /* probability that two given states have the same hash */
   uint64_t hash_mask; /* for tests; 0: all bits */
   uint64_t kept;      /* mask of the bits of a hash that are known */
 };
@@ -45,7 +45,7 @@ void bits_end(struct store_work *);
 const char *bits_check(struct store_work *);
 
 /* Extends the allocated part to at least `lines` lines. False if memory ran out. */
-bool bits_make(struct bits_table *, uint64_t lines);
+bool bits_reserve(struct bits_table *, uint64_t lines);
 
 /* `chance` is the probability that all bits of a new state are already set. */
 void bits_usage(const struct bits_table *, double chance, struct store_usage *);
@@ -86,15 +86,15 @@ static inline uint64_t bits_mixed(uint64_t hash, uint64_t turn) {
 /* The probability that a new state looks visited: because its bits are set, which has
  * probability `bits`, or because a stored state has the same hash. */
 static inline double bits_chance(const struct bits_table *t, double bits) {
-  double twins = (double)t->states * t->twin;
-  return 1 - (1 - bits) * (1 - (twins < 1 ? twins : 1));
+  double collisions = (double)t->states * t->collision;
+  return 1 - (1 - bits) * (1 - (collisions < 1 ? collisions : 1));
 }
 
 /* Counts a state about to be stored, and its share of omissions; `bits` as above. */
 static inline void bits_count(struct bits_table *t, double bits) {
   double p = bits_chance(t, bits);
   if (p < 1)
-    t->wrong += p / (1 - p);
+    t->omissions += p / (1 - p);
   t->states++;
 }
 

@@ -35,8 +35,8 @@
 #include <assert.h>
 
 uint64_t cleary_reserved(const struct cleary *set) {
-  return slots_bytes(set->layout.homes) - set->given_back +
-         set->stray_capacity * sizeof(struct cleary_entry);
+  return slots_bytes(set->layout.homes) - set->freed_bytes +
+         set->overflow_capacity * sizeof(struct cleary_entry);
 }
 
 bool cleary_open(struct cleary *set, struct budget *budget, enum budget_purpose purpose,
@@ -54,8 +54,9 @@ bool cleary_open(struct cleary *set, struct budget *budget, enum budget_purpose 
 
 void cleary_close(struct cleary *set) {
   budget_unmap(set->budget, set->purpose, set->memory,
-               slots_bytes(set->layout.homes) - set->given_back);
-  budget_free(set->budget, set->purpose, set->stray, set->stray_capacity * sizeof *set->stray);
+               slots_bytes(set->layout.homes) - set->freed_bytes);
+  budget_free(set->budget, set->purpose, set->overflow,
+              set->overflow_capacity * sizeof *set->overflow);
   *set = (struct cleary){0};
 }
 
@@ -63,17 +64,17 @@ static inline bool same_key(struct cleary_key x, struct cleary_key y) {
   return x.order == y.order && x.a == y.a && x.b == y.b;
 }
 
-struct cleary_place {
+struct cleary_position {
   uint8_t *bucket; /* NULL: the entry is in the overflow list */
   uint64_t slot;   /* its index in the bucket or the list */
   uint64_t p;
 };
 
-static bool find_stray(const struct cleary *set, struct cleary_key key,
-                       struct cleary_place *place) {
-  for (uint64_t i = 0; i < set->n_strays; i++) {
-    if (same_key(set->stray[i].key, key)) {
-      *place = (struct cleary_place){NULL, i, 0};
+static bool find_overflow(const struct cleary *set, struct cleary_key key,
+                          struct cleary_position *position) {
+  for (uint64_t i = 0; i < set->n_overflow; i++) {
+    if (same_key(set->overflow[i].key, key)) {
+      *position = (struct cleary_position){NULL, i, 0};
       return true;
     }
   }
@@ -81,25 +82,25 @@ static bool find_stray(const struct cleary *set, struct cleary_key key,
 }
 
 static inline bool find(const struct cleary *set, struct cleary_key key,
-                        struct cleary_place *place) {
+                        struct cleary_position *position) {
   const struct cleary_layout *l = &set->layout;
   uint64_t home = slots_home(set, key.order), value = slots_encode(l, key);
   if (!slots_fit(l, key))
-    return find_stray(set, key, place);
+    return find_overflow(set, key, position);
   for (uint32_t reach = 0; reach < SLOTS_REACH; reach++) {
     uint8_t *bucket = slots_bucket(set, home + reach);
     for (uint32_t hits = slots_match(bucket, (uint16_t)value, l->slots); hits;
          hits &= hits - 1) {
       uint32_t i = (uint32_t)__builtin_ctz(hits);
       if (slots_read(l, bucket, i) == value) {
-        *place = (struct cleary_place){bucket, i, home + reach};
+        *position = (struct cleary_position){bucket, i, home + reach};
         return true;
       }
     }
     if (!slots_full(l, bucket))
       return false;
   }
-  return find_stray(set, key, place);
+  return find_overflow(set, key, position);
 }
 
 void cleary_prefetch(const struct cleary *set, uint32_t order) {
@@ -107,63 +108,63 @@ void cleary_prefetch(const struct cleary *set, uint32_t order) {
 }
 
 bool cleary_has(const struct cleary *set, struct cleary_key key) {
-  struct cleary_place place;
-  return find(set, key, &place);
+  struct cleary_position position;
+  return find(set, key, &position);
 }
 
 enum cleary_answer cleary_put(struct cleary *set, struct cleary_key key) {
-  struct cleary_place found;
+  struct cleary_position found;
   if (find(set, key, &found))
     return CLEARY_OLD;
   if (set->lost > 0)
-    return CLEARY_SPENT;
+    return CLEARY_NO_MEMORY;
   if (!slots_fit(&set->layout, key) && !cleary_widen(set, key))
-    return CLEARY_SPENT;
+    return CLEARY_NO_MEMORY;
   while (set->entries >= set->grow_at) {
-    if (!cleary_make_room(set))
-      return CLEARY_SPENT;
+    if (!cleary_raise_capacity(set))
+      return CLEARY_NO_MEMORY;
   }
   struct cleary_entry entry = {key, 0};
-  if (!cleary_settle(set, &entry)) {
-    if (!cleary_reserve_strays(set, set->n_strays + 1))
-      return CLEARY_SPENT;
-    cleary_add_stray(set, &entry);
+  if (!cleary_insert_entry(set, &entry)) {
+    if (!cleary_reserve_overflow(set, set->n_overflow + 1))
+      return CLEARY_NO_MEMORY;
+    cleary_add_overflow(set, &entry);
   }
   set->entries++;
   return CLEARY_NEW;
 }
 
 bool cleary_remove(struct cleary *set, struct cleary_key key) {
-  struct cleary_place place;
-  if (!find(set, key, &place))
+  struct cleary_position position;
+  if (!find(set, key, &position))
     return false;
   set->entries--;
-  if (!place.bucket) {
-    set->stray[place.slot] = set->stray[--set->n_strays];
+  if (!position.bucket) {
+    set->overflow[position.slot] = set->overflow[--set->n_overflow];
     return true;
   }
-  cleary_close_hole(set, place.p, (uint32_t)place.slot);
-  cleary_settle_strays(set);
+  cleary_free_slot(set, position.p, (uint32_t)position.slot);
+  cleary_retry_overflow(set);
   return true;
 }
 
 uint64_t cleary_extra(const struct cleary *set, struct cleary_key key) {
-  struct cleary_place place;
-  if (!find(set, key, &place))
+  struct cleary_position position;
+  if (!find(set, key, &position))
     return 0;
-  if (!place.bucket)
-    return set->stray[place.slot].extra;
-  return slots_read_extra(set, &set->layout, place.bucket, (uint32_t)place.slot);
+  if (!position.bucket)
+    return set->overflow[position.slot].extra;
+  return slots_read_extra(set, &set->layout, position.bucket, (uint32_t)position.slot);
 }
 
 void cleary_set_extra(struct cleary *set, struct cleary_key key, uint64_t extra) {
-  struct cleary_place place;
-  if (!find(set, key, &place))
+  struct cleary_position position;
+  if (!find(set, key, &position))
     return;
-  if (place.bucket)
-    slots_write_extra(set, place.bucket, (uint32_t)place.slot, extra);
+  if (position.bucket)
+    slots_write_extra(set, position.bucket, (uint32_t)position.slot, extra);
   else
-    set->stray[place.slot].extra = extra;
+    set->overflow[position.slot].extra = extra;
 }
 
 bool cleary_each(const struct cleary *set,
@@ -176,8 +177,8 @@ bool cleary_each(const struct cleary *set,
         return false;
     }
   }
-  for (uint64_t i = 0; i < set->n_strays; i++) {
-    if (!visit(context, &set->stray[i]))
+  for (uint64_t i = 0; i < set->n_overflow; i++) {
+    if (!visit(context, &set->overflow[i]))
       return false;
   }
   return true;
@@ -211,15 +212,16 @@ static const char *check_bucket(const struct cleary *set, uint64_t p) {
 }
 
 const char *cleary_check(const struct cleary *set) {
-  uint64_t found = set->n_strays;
+  uint64_t found = set->n_overflow;
   for (uint64_t p = 0; p < slots_buckets(&set->layout); p++) {
     const char *broken = check_bucket(set, p);
     if (broken)
       return broken;
     found += slots_used(&set->layout, slots_bucket(set, p));
   }
-  for (uint64_t i = 0; i < set->n_strays; i++) {
-    if (full_before(set, slots_home(set, set->stray[i].key.order) + SLOTS_REACH) < SLOTS_REACH)
+  for (uint64_t i = 0; i < set->n_overflow; i++) {
+    if (full_before(set, slots_home(set, set->overflow[i].key.order) + SLOTS_REACH) <
+        SLOTS_REACH)
       return "cleary: a stray has a place within reach";
   }
   return found == set->entries ? NULL : "cleary: the number of entries is wrong";

@@ -12,7 +12,7 @@
 
 #include "base/sink.h"
 
-enum cleary_answer { CLEARY_OLD, CLEARY_NEW, CLEARY_SPENT };
+enum cleary_answer { CLEARY_OLD, CLEARY_NEW, CLEARY_NO_MEMORY };
 
 /* Starts with one page. Orders have `total_bits` bits, at most 32. False if the budget is
  * exhausted. */

@@ -12,11 +12,11 @@
 #include "store/cleary/settle.h"
 #include "store/cleary/slots.h"
 
-#define GROW_LARGE (10 * BUDGET_HUGE) /* from this size on, use whole huge pages */
-#define GROW_RING  256u               /* counters for the window; a power of two */
+#define GROW_LARGE      (10 * BUDGET_HUGE) /* from this size on, use whole huge pages */
+#define GROW_RING       256u               /* counters for the window; a power of two */
 /* The largest growth factor at which the new homes of 16 old buckets, plus the reach, fit the
  * ring. No caller asks for more than 8. */
-#define GROW_MOST  12u
+#define GROW_MAX_FACTOR 12u
 
 #define GROW_INLINE static inline __attribute__((always_inline))
 
@@ -26,7 +26,7 @@ struct sweep {
   struct cleary_layout old;
   uint64_t front;          /* entries of the buckets below this are moved last */
   uint64_t low;            /* the window of buckets being filled begins here */
-  uint64_t strays;         /* counted by a dry run, which moves nothing */
+  uint64_t overflow;       /* counted by a dry run, which moves nothing */
   uint8_t fill[GROW_RING]; /* used slots of bucket b, at b modulo GROW_RING */
 };
 
@@ -65,9 +65,9 @@ GROW_INLINE void sweep_entry(struct sweep *s, const struct cleary *set,
     return;
   }
   if (dry)
-    s->strays++;
+    s->overflow++;
   else
-    cleary_add_stray(s->set, entry);
+    cleary_add_overflow(s->set, entry);
 }
 
 /* Moves the entries of bucket p of the old layout `l`. */
@@ -104,11 +104,11 @@ static void sweep_front(struct sweep *s) {
     for (uint32_t i = 0; i < l->slots && (value = slots_read(l, bucket, i)) != 0; i++) {
       struct cleary_entry entry = {slots_decode(l, value, base),
                                    slots_read_extra(set, l, bucket, i)};
-      cleary_add_stray(set, &entry);
+      cleary_add_overflow(set, &entry);
     }
   }
   memset(slots_bucket(set, 0), 0, s->low * SLOTS_BUCKET);
-  cleary_settle_strays(set);
+  cleary_retry_overflow(set);
 }
 
 void cleary_spread(struct cleary *set, const struct cleary_layout *old) {
@@ -119,32 +119,33 @@ void cleary_spread(struct cleary *set, const struct cleary_layout *old) {
 }
 
 /* Shrinks the overflow list again after a sweep. */
-static void trim_strays(struct cleary *set) {
-  uint64_t capacity = set->n_strays + set->n_strays / 2;
+static void trim_overflow(struct cleary *set) {
+  uint64_t capacity = set->n_overflow + set->n_overflow / 2;
   if (capacity == 0) {
-    budget_free(set->budget, set->purpose, set->stray,
-                set->stray_capacity * sizeof *set->stray);
-    set->stray = NULL;
-    set->stray_capacity = 0;
+    budget_free(set->budget, set->purpose, set->overflow,
+                set->overflow_capacity * sizeof *set->overflow);
+    set->overflow = NULL;
+    set->overflow_capacity = 0;
     return;
   }
-  struct cleary_entry *stray =
-      budget_realloc(set->budget, set->purpose, set->stray, set->stray_capacity * sizeof *stray,
-                     capacity * sizeof *stray);
-  if (stray) {
-    set->stray = stray;
-    set->stray_capacity = capacity;
+  struct cleary_entry *list =
+      budget_realloc(set->budget, set->purpose, set->overflow,
+                     set->overflow_capacity * sizeof *list, capacity * sizeof *list);
+  if (list) {
+    set->overflow = list;
+    set->overflow_capacity = capacity;
   }
 }
 
 /* Reserves the overflow entries that a sweep to this layout produces. */
-static bool prepare_strays(struct cleary *set, const struct cleary_layout *layout) {
+static bool prepare_overflow(struct cleary *set, const struct cleary_layout *layout) {
   struct cleary next = *set;
   struct sweep s;
   next.layout = *layout;
   start_sweep(&s, &next, &set->layout);
   sweep_down(&s, true);
-  return cleary_reserve_strays(set, set->n_strays + s.strays + s.front * set->layout.slots);
+  return cleary_reserve_overflow(set,
+                                 set->n_overflow + s.overflow + s.front * set->layout.slots);
 }
 
 static uint64_t round_size(uint64_t bytes) {
@@ -158,25 +159,25 @@ static bool grow_to(struct cleary *set, uint64_t bytes, uint32_t a_bits, uint32_
   struct cleary_layout old = set->layout;
   struct cleary_layout layout = slots_layout(set, slots_homes(bytes), a_bits, b_bits);
   if (set->lost > 0 || layout.homes < old.homes + old.homes / 16 ||
-      layout.homes > old.homes * GROW_MOST || layout.homes >> 31 != 0 ||
+      layout.homes > old.homes * GROW_MAX_FACTOR || layout.homes >> 31 != 0 ||
       layout.order_bits + a_bits + b_bits > 64 || set->entries >= slots_load(&layout, 95) ||
-      !prepare_strays(set, &layout))
+      !prepare_overflow(set, &layout))
     return false;
   void *memory = budget_remap(set->budget, set->purpose, set->memory, slots_bytes(old.homes),
                               bytes, bytes >= BUDGET_HUGE);
   if (!memory) {
-    trim_strays(set);
+    trim_overflow(set);
     return false;
   }
   set->memory = memory;
   set->layout = layout;
   set->grow_at = slots_load(&layout, 90);
   cleary_spread(set, &old);
-  trim_strays(set);
+  trim_overflow(set);
   return set->lost == 0;
 }
 
-bool cleary_make_room(struct cleary *set) {
+bool cleary_raise_capacity(struct cleary *set) {
   const struct cleary_layout *l = &set->layout;
   uint64_t bytes = slots_bytes(l->homes), full = slots_load(l, 95);
   if (grow_to(set, round_size(bytes / 5 * 6), l->a_bits, l->b_bits) ||
@@ -190,7 +191,7 @@ bool cleary_make_room(struct cleary *set) {
 }
 
 /* Re-encodes all entries with new widths of a and b, in slots of unchanged width. */
-static void relay(struct cleary *set, uint32_t a_bits, uint32_t b_bits) {
+static void reencode(struct cleary *set, uint32_t a_bits, uint32_t b_bits) {
   struct cleary_layout old = set->layout;
   set->layout.a_bits = a_bits;
   set->layout.b_bits = b_bits;
@@ -208,7 +209,7 @@ bool cleary_widen(struct cleary *set, struct cleary_key key) {
   a_bits = a_bits < l->a_bits ? l->a_bits : a_bits;
   b_bits = b_bits < l->b_bits ? l->b_bits : b_bits;
   if (l->order_bits + a_bits + b_bits <= l->width) {
-    relay(set, a_bits, b_bits);
+    reencode(set, a_bits, b_bits);
     return true;
   }
   /* Add buckets to make up for the fewer slots in each, and then a fourteenth more. */

@@ -30,11 +30,11 @@ struct cleary {
   uint64_t entries; /* including the overflow list */
   /* The number of entries at which the table grows. */
   uint64_t grow_at;
-  uint64_t lost;       /* entries dropped for lack of memory while growing */
-  uint64_t taken;      /* buckets at the end that cleary_release() has discarded */
-  uint64_t given_back; /* bytes of those that have been freed */
-  uint64_t n_strays, stray_capacity;
-  struct cleary_entry *stray; /* entries that found no slot within reach */
+  uint64_t lost;        /* entries dropped for lack of memory while growing */
+  uint64_t released;    /* buckets at the end that cleary_release() has discarded */
+  uint64_t freed_bytes; /* bytes of those that have been freed */
+  uint64_t n_overflow, overflow_capacity;
+  struct cleary_entry *overflow; /* entries that found no slot within reach */
   struct budget *budget;
   enum budget_purpose purpose;
 };

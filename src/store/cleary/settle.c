@@ -15,27 +15,28 @@ static void clear_slot(struct cleary *set, uint64_t p, uint32_t i) {
   slots_write_extra(set, slots_bucket(set, p), i, 0);
 }
 
-bool cleary_reserve_strays(struct cleary *set, uint64_t strays) {
-  if (strays <= set->stray_capacity)
+bool cleary_reserve_overflow(struct cleary *set, uint64_t n) {
+  if (n <= set->overflow_capacity)
     return true;
-  uint64_t capacity = strays + strays / 2;
-  struct cleary_entry *stray =
-      budget_realloc(set->budget, set->purpose, set->stray, set->stray_capacity * sizeof *stray,
-                     capacity * sizeof *stray);
-  if (!stray)
+  uint64_t capacity = n + n / 2;
+  struct cleary_entry *list =
+      budget_realloc(set->budget, set->purpose, set->overflow,
+                     set->overflow_capacity * sizeof *list, capacity * sizeof *list);
+  if (!list)
     return false;
-  set->stray = stray;
-  set->stray_capacity = capacity;
+  set->overflow = list;
+  set->overflow_capacity = capacity;
   return true;
 }
 
-void cleary_add_stray(struct cleary *set, const struct cleary_entry *entry) {
-  if (set->n_strays == set->stray_capacity && !cleary_reserve_strays(set, set->n_strays + 1)) {
+void cleary_add_overflow(struct cleary *set, const struct cleary_entry *entry) {
+  if (set->n_overflow == set->overflow_capacity &&
+      !cleary_reserve_overflow(set, set->n_overflow + 1)) {
     set->lost++;
     set->entries--;
     return;
   }
-  set->stray[set->n_strays++] = *entry;
+  set->overflow[set->n_overflow++] = *entry;
 }
 
 /* Puts an entry into the first bucket within reach that is not full; false if there is none. */
@@ -65,8 +66,8 @@ static bool find_mover(const struct cleary *set, uint64_t q, uint64_t low, uint6
 }
 
 /* Finds an entry after bucket p, in its run of full buckets, that may move back to p. */
-static bool mover_back(const struct cleary *set, uint64_t p, struct cleary_entry *mover,
-                       uint64_t *from, uint32_t *slot) {
+static bool find_backward_move(const struct cleary *set, uint64_t p, struct cleary_entry *mover,
+                               uint64_t *from, uint32_t *slot) {
   uint64_t end = slots_buckets(&set->layout);
   for (uint64_t q = p + 1; q < end && q - p < SLOTS_REACH; q++) {
     *from = q;
@@ -78,12 +79,12 @@ static bool mover_back(const struct cleary *set, uint64_t p, struct cleary_entry
   return false;
 }
 
-void cleary_close_hole(struct cleary *set, uint64_t p, uint32_t hole) {
+void cleary_free_slot(struct cleary *set, uint64_t p, uint32_t hole) {
   struct cleary_entry mover;
   uint64_t from;
   uint32_t slot;
   while (slots_full(&set->layout, slots_bucket(set, p)) &&
-         mover_back(set, p, &mover, &from, &slot)) {
+         find_backward_move(set, p, &mover, &from, &slot)) {
     slots_put(set, p, hole, &mover);
     p = from;
     hole = slot;
@@ -95,8 +96,8 @@ void cleary_close_hole(struct cleary *set, uint64_t p, uint32_t hole) {
 }
 
 /* Finds the earliest entry before bucket p that may move forward to p. */
-static bool mover_on(const struct cleary *set, uint64_t p, struct cleary_entry *mover,
-                     uint64_t *from, uint32_t *slot) {
+static bool find_forward_move(const struct cleary *set, uint64_t p, struct cleary_entry *mover,
+                              uint64_t *from, uint32_t *slot) {
   for (uint64_t q = p - SLOTS_SPARE; q < p; q++) {
     *from = q;
     if (find_mover(set, q, p - SLOTS_SPARE, p, mover, slot))
@@ -108,7 +109,7 @@ static bool mover_on(const struct cleary *set, uint64_t p, struct cleary_entry *
 /* Shifts entries towards the end of a run of full buckets until a slot within reach is free, as
  * in hopscotch hashing, and puts the entry there. False if that is impossible or the run is too
  * long. */
-static bool make_place(struct cleary *set, const struct cleary_entry *entry) {
+static bool displace(struct cleary *set, const struct cleary_entry *entry) {
   uint64_t home = slots_home(set, entry->key.order), p = home + SLOTS_REACH;
   uint64_t end = home + SETTLE_SEARCH, from;
   uint32_t slot, hole;
@@ -122,9 +123,9 @@ static bool make_place(struct cleary *set, const struct cleary_entry *entry) {
   hole = slots_used(&set->layout, slots_bucket(set, p));
   bool moved = false;
   while (p - home >= SLOTS_REACH) {
-    if (!mover_on(set, p, &mover, &from, &slot)) {
+    if (!find_forward_move(set, p, &mover, &from, &slot)) {
       if (moved)
-        cleary_close_hole(set, p, hole);
+        cleary_free_slot(set, p, hole);
       return false;
     }
     slots_put(set, p, hole, &mover);
@@ -136,16 +137,16 @@ static bool make_place(struct cleary *set, const struct cleary_entry *entry) {
   return true;
 }
 
-bool cleary_settle(struct cleary *set, const struct cleary_entry *entry) {
-  return place_entry(set, entry) || make_place(set, entry);
+bool cleary_insert_entry(struct cleary *set, const struct cleary_entry *entry) {
+  return place_entry(set, entry) || displace(set, entry);
 }
 
-void cleary_settle_strays(struct cleary *set) {
+void cleary_retry_overflow(struct cleary *set) {
   uint64_t kept = 0;
-  for (uint64_t i = 0; i < set->n_strays; i++) {
-    struct cleary_entry stray = set->stray[i];
-    if (!cleary_settle(set, &stray))
-      set->stray[kept++] = stray;
+  for (uint64_t i = 0; i < set->n_overflow; i++) {
+    struct cleary_entry entry = set->overflow[i];
+    if (!cleary_insert_entry(set, &entry))
+      set->overflow[kept++] = entry;
   }
-  set->n_strays = kept;
+  set->n_overflow = kept;
 }

@@ -6,20 +6,20 @@
 
 /* Puts a new entry into a bucket. False if no slot was found. Other entries may move in either
  * case. */
-bool cleary_settle(struct cleary *, const struct cleary_entry *);
+bool cleary_insert_entry(struct cleary *, const struct cleary_entry *);
 
 /* Frees a slot of bucket p, and moves later entries back to restore the invariants. */
-void cleary_close_hole(struct cleary *, uint64_t p, uint32_t hole);
+void cleary_free_slot(struct cleary *, uint64_t p, uint32_t hole);
 
 /* Gives the overflow list a capacity of at least n. False if memory ran out. */
-bool cleary_reserve_strays(struct cleary *, uint64_t strays);
+bool cleary_reserve_overflow(struct cleary *, uint64_t n);
 
 /* Appends an entry to the overflow list. If memory runs out, which can only happen while
  * growing, the entry is lost. All later insertions then fail, so the lost state is never
  * reported as new. */
-void cleary_add_stray(struct cleary *, const struct cleary_entry *);
+void cleary_add_overflow(struct cleary *, const struct cleary_entry *);
 
 /* Moves overflow entries into the table where that has become possible. */
-void cleary_settle_strays(struct cleary *);
+void cleary_retry_overflow(struct cleary *);
 
 #endif

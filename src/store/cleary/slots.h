@@ -18,16 +18,16 @@
 #define SLOTS_BUCKET 64u /* bytes */
 #define SLOTS_REACH  15u /* buckets an entry may be in */
 #define SLOTS_SPARE  (SLOTS_REACH - 1)
-#define SLOTS_BEHIND 1u /* unused buckets at the end, for whole-word accesses */
+#define SLOTS_SLACK  1u /* unused buckets at the end, for whole-word accesses */
 #define SLOTS_PAGE   4096u
 #define SLOTS_TAG    16u
 
 static inline uint64_t slots_bytes(uint64_t homes) {
-  return (homes + SLOTS_SPARE + SLOTS_BEHIND) * SLOTS_BUCKET;
+  return (homes + SLOTS_SPARE + SLOTS_SLACK) * SLOTS_BUCKET;
 }
 
 static inline uint64_t slots_homes(uint64_t bytes) {
-  return bytes / SLOTS_BUCKET - SLOTS_SPARE - SLOTS_BEHIND;
+  return bytes / SLOTS_BUCKET - SLOTS_SPARE - SLOTS_SLACK;
 }
 
 static inline uint64_t slots_buckets(const struct cleary_layout *l) {
@@ -120,13 +120,13 @@ static inline uint64_t slots_home(const struct cleary *set, uint32_t order) {
 }
 
 /* The smallest order whose home is this one or a later one. */
-static inline uint64_t slots_least_order(uint32_t total_bits, uint64_t homes, uint64_t home) {
+static inline uint64_t slots_min_order(uint32_t total_bits, uint64_t homes, uint64_t home) {
   return ((home << total_bits) + homes - 1) / homes;
 }
 
 /* The smallest order that an entry in bucket p can have. */
 static inline uint64_t slots_base(uint32_t total_bits, uint64_t homes, uint64_t p) {
-  return p <= SLOTS_SPARE ? 0 : slots_least_order(total_bits, homes, p - SLOTS_SPARE);
+  return p <= SLOTS_SPARE ? 0 : slots_min_order(total_bits, homes, p - SLOTS_SPARE);
 }
 
 static inline bool slots_fit(const struct cleary_layout *l, struct cleary_key key) {

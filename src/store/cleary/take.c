@@ -11,15 +11,15 @@
 
 /* Frees the released buckets at the end, once they amount to TAKE_BYTES. */
 static void shrink(struct cleary *set) {
-  uint64_t all = slots_bytes(set->layout.homes), has = all - set->given_back;
-  uint64_t needs = all - set->taken * SLOTS_BUCKET;
+  uint64_t all = slots_bytes(set->layout.homes), has = all - set->freed_bytes;
+  uint64_t needs = all - set->released * SLOTS_BUCKET;
   if (has - needs < TAKE_BYTES)
     return;
   needs = (needs + SLOTS_PAGE - 1) / SLOTS_PAGE * SLOTS_PAGE;
   if (needs >= has)
     return;
   set->memory = budget_remap(set->budget, set->purpose, set->memory, has, needs, false);
-  set->given_back = all - needs;
+  set->freed_bytes = all - needs;
 }
 
 uint32_t cleary_list(const struct cleary *set, uint64_t *cursor, struct cleary_entry *entry) {
@@ -31,14 +31,14 @@ uint32_t cleary_list(const struct cleary *set, uint64_t *cursor, struct cleary_e
     for (; n < used; n++)
       entry[n] = slots_entry(set, p, n);
   }
-  for (; n < CLEARY_LISTED && *cursor >= buckets && *cursor - buckets < set->n_strays; n++)
-    entry[n] = set->stray[(*cursor)++ - buckets];
+  for (; n < CLEARY_LISTED && *cursor >= buckets && *cursor - buckets < set->n_overflow; n++)
+    entry[n] = set->overflow[(*cursor)++ - buckets];
   return n;
 }
 
 void cleary_release(struct cleary *set, uint64_t cursor, uint32_t n) {
   uint64_t buckets = slots_buckets(&set->layout);
-  set->taken = cursor < buckets ? cursor : buckets;
+  set->released = cursor < buckets ? cursor : buckets;
   set->entries -= n;
   shrink(set);
 }

@@ -28,7 +28,7 @@ struct sweep {
   unsigned __int128 width;
   uint64_t front;          /* entries of the buckets below this wait in the buffer */
   uint64_t low, end;       /* the window of buckets being filled */
-  uint64_t strays;         /* counted by a dry run, which moves nothing */
+  uint64_t overflow;       /* counted by a dry run, which moves nothing */
   uint8_t fill[GROW_RING]; /* used slots of bucket b, at b modulo GROW_RING */
 };
 
@@ -65,11 +65,12 @@ static inline void move_window(struct sweep *s, uint64_t low, uint64_t end, bool
 static inline uint64_t end_of(const struct sweep *s, uint64_t p) {
   if (p + 1 >= s->homes)
     return s->index->homes + PLACE_SPARE;
-  return index_home(s->index, place_least_top(s->width, p + 1) + 2) + INDEX_REACH;
+  return index_home(s->index, place_min_top(s->width, p + 1) + 2) + INDEX_REACH;
 }
 
 /* Places an entry whose new home is full. */
-static void sweep_on(struct sweep *s, uint64_t home, uint64_t top, uint64_t id_part, bool dry) {
+static void sweep_collision(struct sweep *s, uint64_t home, uint64_t top, uint64_t id_part,
+                            bool dry) {
   struct index *index = s->index;
   for (uint32_t reach = 1; reach < INDEX_REACH; reach++) {
     uint8_t *fill = &s->fill[(home + reach) % GROW_RING];
@@ -81,9 +82,9 @@ static void sweep_on(struct sweep *s, uint64_t home, uint64_t top, uint64_t id_p
     return;
   }
   if (dry)
-    s->strays++;
+    s->overflow++;
   else
-    place_add_stray(index, top, id_part - 1);
+    place_add_overflow(index, top, id_part - 1);
 }
 
 /* Moves the entries of old bucket p. The loop works on local copies of the layout, because the
@@ -99,7 +100,7 @@ static inline void sweep_bucket(struct sweep *s, uint64_t p, bool dry) {
     uint64_t top = place_top(slot[i], old_bits, base), home = index_home(&to, top);
     uint8_t *fill = &s->fill[home % GROW_RING], used = *fill;
     if (__builtin_expect(used == INDEX_SLOTS, 0)) {
-      sweep_on(s, home, top, slot[i] & id_mask, dry);
+      sweep_collision(s, home, top, slot[i] & id_mask, dry);
       continue;
     }
     *fill = used + 1;
@@ -115,19 +116,19 @@ static void sweep_down(struct sweep *s, bool dry) {
 
 /* Moves the entries of the first buckets, which must all be read before any is written. */
 static void sweep_front(struct sweep *s) {
-  struct index_stray waiting[GROW_FRONT * INDEX_SLOTS];
+  struct index_overflow waiting[GROW_FRONT * INDEX_SLOTS];
   uint32_t n = 0;
   uint64_t id_mask = (UINT64_C(1) << s->id_bits) - 1;
   for (uint64_t p = 0; p < s->front; p++) {
     uint64_t *bucket = s->index->bucket[p];
     for (uint32_t i = 0; i < INDEX_SLOTS && bucket[i] != 0; i++)
-      waiting[n++] = (struct index_stray){
+      waiting[n++] = (struct index_overflow){
           place_top(bucket[i], s->id_bits, place_base(s->width, p)), (bucket[i] & id_mask) - 1};
     memset(bucket, 0, sizeof *s->index->bucket);
   }
   for (uint32_t i = 0; i < n; i++) {
     if (!place_put(s->index, waiting[i].top, waiting[i].id))
-      place_add_stray(s->index, waiting[i].top, waiting[i].id);
+      place_add_overflow(s->index, waiting[i].top, waiting[i].id);
   }
 }
 
@@ -139,27 +140,27 @@ static void spread(struct index *index, const struct index *old) {
   sweep_down(&s, false);
   move_window(&s, s.front, s.front, false);
   sweep_front(&s);
-  place_settle_strays(index);
+  place_retry_overflow(index);
 }
 
 /* Reserves the overflow entries that a sweep to this many homes may produce. */
-static bool prepare_strays(struct index *index, uint64_t homes) {
-  uint64_t strays = index->n_strays + homes / 4096 + 64;
+static bool prepare_overflow(struct index *index, uint64_t homes) {
+  uint64_t n = index->n_overflow + homes / 4096 + 64;
   /* A small step leaves the table so full that the sweep, which meets high homes first, pushes
    * many entries far from home. */
   bool crowded = homes - index->homes < index->homes / 5;
-  if (index->careful || index->n_strays > 0 || crowded) {
+  if (index->skewed || index->n_overflow > 0 || crowded) {
     struct index next = *index;
     struct sweep s;
     place_set_homes(&next, homes);
     start_sweep(&s, &next, index);
     sweep_down(&s, true);
-    strays += s.strays + s.front * INDEX_SLOTS;
+    n += s.overflow + s.front * INDEX_SLOTS;
   }
-  return place_reserve_strays(index, strays);
+  return place_reserve_overflow(index, n);
 }
 
-uint64_t grow_whole(uint64_t bytes) {
+uint64_t grow_round_size(uint64_t bytes) {
   return bytes >= GROW_LARGE ? bytes / BUDGET_HUGE * BUDGET_HUGE
                              : (bytes + GROW_PAGE - 1) / GROW_PAGE * GROW_PAGE;
 }
@@ -167,11 +168,11 @@ uint64_t grow_whole(uint64_t bytes) {
 bool grow_to(struct index *index, uint64_t bytes) {
   if (index->lost > 0)
     return false;
-  bytes = grow_whole(bytes);
+  bytes = grow_round_size(bytes);
   uint64_t homes = bytes / sizeof *index->bucket - PLACE_SPARE;
   /* Refuse steps for which the buffer or the ring would be too small. */
   if (homes < index->homes + index->homes / 16 || homes > 3 * index->homes ||
-      !prepare_strays(index, homes))
+      !prepare_overflow(index, homes))
     return false;
   void *memory = budget_remap(index->budget, index->purpose, index->bucket,
                               place_bytes(index->homes), bytes, bytes >= BUDGET_HUGE);

@@ -9,6 +9,6 @@
 bool grow_to(struct index *, uint64_t bytes);
 
 /* Rounds a table size to whole pages: up to ordinary ones, or down to huge ones. */
-uint64_t grow_whole(uint64_t bytes);
+uint64_t grow_round_size(uint64_t bytes);
 
 #endif

@@ -27,18 +27,18 @@
 #include "store/index/index.h"
 #include "store/index/grow.h"
 
-#define INDEX_PAGE   4096u
+#define INDEX_PAGE        4096u
 /* A table whose size is between these two grows by doubling. */
-#define INDEX_LITTLE (512u << 10)
-#define INDEX_MUCH   (4u << 20)
+#define INDEX_DOUBLE_FROM (512u << 10)
+#define INDEX_DOUBLE_TO   (4u << 20)
 
 uint64_t index_reserved(const struct index *index) {
-  return place_bytes(index->homes) + index->stray_capacity * sizeof(struct index_stray);
+  return place_bytes(index->homes) + index->overflow_capacity * sizeof(struct index_overflow);
 }
 
 bool index_open(struct index *index, struct budget *budget, enum budget_purpose purpose,
-                bool careful) {
-  *index = (struct index){.budget = budget, .purpose = purpose, .careful = careful};
+                bool skewed) {
+  *index = (struct index){.budget = budget, .purpose = purpose, .skewed = skewed};
 #if defined(__x86_64__)
   index->wide = __builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi") &&
                 __builtin_cpu_supports("bmi2");
@@ -52,32 +52,32 @@ bool index_open(struct index *index, struct budget *budget, enum budget_purpose 
 
 void index_close(struct index *index) {
   budget_unmap(index->budget, index->purpose, index->bucket, place_bytes(index->homes));
-  budget_free(index->budget, index->purpose, index->stray,
-              index->stray_capacity * sizeof *index->stray);
+  budget_free(index->budget, index->purpose, index->overflow,
+              index->overflow_capacity * sizeof *index->overflow);
   *index = (struct index){0};
 }
 
 /* The preferred size after the next growth step. */
-static uint64_t larger(const struct index *index, uint64_t bytes) {
-  bool twice = bytes >= INDEX_LITTLE && bytes < INDEX_MUCH;
+static uint64_t next_size(const struct index *index, uint64_t bytes) {
+  bool twice = bytes >= INDEX_DOUBLE_FROM && bytes < INDEX_DOUBLE_TO;
   return index->tight ? bytes / 6 * 7 : twice ? 2 * bytes : bytes / 4 * 5;
 }
 
 uint64_t index_bytes_for(const struct index *index, uint64_t entries) {
   struct index then = *index;
   while (then.grow_at < entries)
-    place_set_homes(&then,
-                    grow_whole(larger(index, place_bytes(then.homes))) / sizeof *index->bucket -
-                        PLACE_SPARE);
+    place_set_homes(&then, grow_round_size(next_size(index, place_bytes(then.homes))) /
+                                   sizeof *index->bucket -
+                               PLACE_SPARE);
   return place_bytes(then.homes);
 }
 
 /* Raises the capacity. The table grows by a quarter; it doubles at sizes where memory is still
  * cheap but sweeps are not, and a tight index grows by a sixth. If memory is short it grows by
  * 1/15, and failing that it fills up to 15/16. False if nothing helps. */
-static bool make_room(struct index *index, uint64_t id) {
+static bool raise_capacity(struct index *index, uint64_t id) {
   uint64_t bytes = place_bytes(index->homes), full = index->homes * INDEX_SLOTS / 16 * 15;
-  if (grow_to(index, larger(index, bytes)) || grow_to(index, bytes / 15 * 16))
+  if (grow_to(index, next_size(index, bytes)) || grow_to(index, bytes / 15 * 16))
     return true;
   if (index->lost > 0 || index->entries >= full || (id + 1) >> index->id_bits)
     return false;
@@ -89,13 +89,13 @@ static bool make_room(struct index *index, uint64_t id) {
 bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
   uint64_t top = index_top(hash);
   while (index->entries >= index->grow_at || (id + 1) >> index->id_bits) {
-    if (!make_room(index, id))
+    if (!raise_capacity(index, id))
       return false;
   }
-  if (!place_put(index, top, id) && !place_make(index, top, id)) {
-    if (!place_reserve_strays(index, index->n_strays + 1))
+  if (!place_put(index, top, id) && !place_displace(index, top, id)) {
+    if (!place_reserve_overflow(index, index->n_overflow + 1))
       return false;
-    place_add_stray(index, top, id);
+    place_add_overflow(index, top, id);
   }
   index->entries++;
   return true;
@@ -115,19 +115,19 @@ bool index_rename(struct index *index, uint64_t hash, uint64_t id, uint64_t to) 
         return true;
       }
       index->entries--;
-      place_close_hole(index, p, &index->bucket[p][i]);
-      place_settle_strays(index);
+      place_free_slot(index, p, &index->bucket[p][i]);
+      place_retry_overflow(index);
       return true;
     }
     if (!place_is_full(index->bucket[p]))
       return false;
   }
-  for (uint64_t i = 0; i < index->n_strays; i++) {
-    if (index->stray[i].top != top || index->stray[i].id != id)
+  for (uint64_t i = 0; i < index->n_overflow; i++) {
+    if (index->overflow[i].top != top || index->overflow[i].id != id)
       continue;
-    index->stray[i].id = to;
+    index->overflow[i].id = to;
     if (to == INDEX_NONE) {
-      index->stray[i] = index->stray[--index->n_strays];
+      index->overflow[i] = index->overflow[--index->n_overflow];
       index->entries--;
     }
     return true;
@@ -143,8 +143,8 @@ bool index_each(const struct index *index, bool (*visit)(void *context, uint64_t
         return false;
     }
   }
-  for (uint64_t i = 0; i < index->n_strays; i++) {
-    if (!visit(context, index->stray[i].id))
+  for (uint64_t i = 0; i < index->n_overflow; i++) {
+    if (!visit(context, index->overflow[i].id))
       return false;
   }
   return true;
@@ -176,15 +176,15 @@ static const char *check_bucket(const struct index *index, uint64_t p) {
 }
 
 const char *index_check(const struct index *index) {
-  uint64_t found = index->n_strays;
+  uint64_t found = index->n_overflow;
   for (uint64_t p = 0; p < index->homes + PLACE_SPARE; p++) {
     const char *broken = check_bucket(index, p);
     if (broken)
       return broken;
     found += place_used(index->bucket[p]);
   }
-  for (uint64_t i = 0; i < index->n_strays; i++) {
-    uint64_t home = index_home(index, index->stray[i].top);
+  for (uint64_t i = 0; i < index->n_overflow; i++) {
+    uint64_t home = index_home(index, index->overflow[i].top);
     if (full_before(index, home + INDEX_REACH) < INDEX_REACH)
       return "index: a stray has a place within reach";
   }

@@ -25,7 +25,7 @@
 
 /* Starts with one page. `skewed` says that hashes may be far from uniform, which makes growing
  * slower and can fill the overflow list. False if the budget is exhausted. */
-bool index_open(struct index *, struct budget *, enum budget_purpose, bool careful);
+bool index_open(struct index *, struct budget *, enum budget_purpose, bool skewed);
 void index_close(struct index *);
 
 /* Bytes taken from the budget. */
@@ -59,12 +59,12 @@ const char *index_check(const struct index *);
 bool index_each(const struct index *, bool (*visit)(void *context, uint64_t id), void *context);
 
 /* Prefetches the bucket `reach` after the home. */
-static inline void index_prefetch_on(const struct index *index, uint64_t hash, uint32_t reach) {
+static inline void index_prefetch_at(const struct index *index, uint64_t hash, uint32_t reach) {
   prefetch_read(index->bucket[index_home(index, index_top(hash)) + reach]);
 }
 
 static inline void index_prefetch(const struct index *index, uint64_t hash) {
-  index_prefetch_on(index, hash, 0);
+  index_prefetch_at(index, hash, 0);
 }
 
 #if defined(__x86_64__)
@@ -131,9 +131,9 @@ INDEX_INLINE uint64_t index_find(const struct index *index, uint64_t hash,
       return INDEX_NONE;
     }
   }
-  for (uint64_t i = 0; i < index->n_strays; i++) {
-    if (index->stray[i].top == top && same(context, index->stray[i].id))
-      return index->stray[i].id;
+  for (uint64_t i = 0; i < index->n_overflow; i++) {
+    if (index->overflow[i].top == top && same(context, index->overflow[i].id))
+      return index->overflow[i].id;
   }
   return INDEX_NONE;
 }

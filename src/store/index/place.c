@@ -24,28 +24,28 @@ void place_set_homes(struct index *index, uint64_t homes) {
   index->grow_at = homes * INDEX_SLOTS / 25 * 21;
 }
 
-bool place_reserve_strays(struct index *index, uint64_t strays) {
-  if (strays <= index->stray_capacity)
+bool place_reserve_overflow(struct index *index, uint64_t n) {
+  if (n <= index->overflow_capacity)
     return true;
-  uint64_t capacity = strays + strays / 2;
-  struct index_stray *stray =
-      budget_realloc(index->budget, index->purpose, index->stray,
-                     index->stray_capacity * sizeof *stray, capacity * sizeof *stray);
-  if (!stray)
+  uint64_t capacity = n + n / 2;
+  struct index_overflow *entry =
+      budget_realloc(index->budget, index->purpose, index->overflow,
+                     index->overflow_capacity * sizeof *entry, capacity * sizeof *entry);
+  if (!entry)
     return false;
-  index->stray = stray;
-  index->stray_capacity = capacity;
+  index->overflow = entry;
+  index->overflow_capacity = capacity;
   return true;
 }
 
-void place_add_stray(struct index *index, uint64_t top, uint64_t id) {
-  if (index->n_strays == index->stray_capacity &&
-      !place_reserve_strays(index, index->n_strays + 1)) {
+void place_add_overflow(struct index *index, uint64_t top, uint64_t id) {
+  if (index->n_overflow == index->overflow_capacity &&
+      !place_reserve_overflow(index, index->n_overflow + 1)) {
     index->lost++;
     index->entries--;
     return;
   }
-  index->stray[index->n_strays++] = (struct index_stray){top, id};
+  index->overflow[index->n_overflow++] = (struct index_overflow){top, id};
 }
 
 bool place_put(struct index *index, uint64_t top, uint64_t id) {
@@ -62,7 +62,7 @@ bool place_put(struct index *index, uint64_t top, uint64_t id) {
 
 /* Finds a slot after bucket p, in its run of full buckets, whose entry may move back to p. Sets
  * *from to its bucket. NULL if there is none. */
-static uint64_t *mover_back(const struct index *index, uint64_t p, uint64_t *from) {
+static uint64_t *find_backward_move(const struct index *index, uint64_t p, uint64_t *from) {
   uint64_t end = index->homes + PLACE_SPARE;
   for (uint64_t q = p + 1; q < end && q - p < INDEX_REACH; q++) {
     for (uint32_t i = 0; i < INDEX_SLOTS && index->bucket[q][i] != 0; i++) {
@@ -77,9 +77,9 @@ static uint64_t *mover_back(const struct index *index, uint64_t p, uint64_t *fro
   return NULL;
 }
 
-void place_close_hole(struct index *index, uint64_t p, uint64_t *hole) {
+void place_free_slot(struct index *index, uint64_t p, uint64_t *hole) {
   while (place_is_full(index->bucket[p])) {
-    uint64_t *mover = mover_back(index, p, &p);
+    uint64_t *mover = find_backward_move(index, p, &p);
     if (!mover)
       break;
     *hole = *mover;
@@ -92,7 +92,7 @@ void place_close_hole(struct index *index, uint64_t p, uint64_t *hole) {
 
 /* Finds the earliest slot before bucket p whose entry may move forward to p. Sets *from to its
  * bucket. NULL if there is none. */
-static uint64_t *mover_on(const struct index *index, uint64_t p, uint64_t *from) {
+static uint64_t *find_forward_move(const struct index *index, uint64_t p, uint64_t *from) {
   for (uint64_t q = p - PLACE_SPARE; q < p; q++) {
     for (uint32_t i = 0; i < INDEX_SLOTS; i++) {
       if (place_home(index, q, i) + PLACE_SPARE >= p) {
@@ -104,7 +104,7 @@ static uint64_t *mover_on(const struct index *index, uint64_t p, uint64_t *from)
   return NULL;
 }
 
-bool place_make(struct index *index, uint64_t top, uint64_t id) {
+bool place_displace(struct index *index, uint64_t top, uint64_t id) {
   uint64_t home = index_home(index, top), p = home + INDEX_REACH, end = home + PLACE_SEARCH;
   if (end > index->homes + PLACE_SPARE)
     end = index->homes + PLACE_SPARE;
@@ -114,10 +114,10 @@ bool place_make(struct index *index, uint64_t top, uint64_t id) {
     return false;
   uint64_t *hole = &index->bucket[p][place_used(index->bucket[p])];
   while (p - home >= INDEX_REACH) {
-    uint64_t *mover = mover_on(index, p, &p);
+    uint64_t *mover = find_forward_move(index, p, &p);
     if (!mover) {
       if (*hole != 0)
-        place_close_hole(index, p, hole);
+        place_free_slot(index, p, hole);
       return false;
     }
     *hole = *mover;
@@ -127,12 +127,12 @@ bool place_make(struct index *index, uint64_t top, uint64_t id) {
   return true;
 }
 
-void place_settle_strays(struct index *index) {
+void place_retry_overflow(struct index *index) {
   uint64_t kept = 0;
-  for (uint64_t i = 0; i < index->n_strays; i++) {
-    struct index_stray stray = index->stray[i];
-    if (!place_put(index, stray.top, stray.id) && !place_make(index, stray.top, stray.id))
-      index->stray[kept++] = stray;
+  for (uint64_t i = 0; i < index->n_overflow; i++) {
+    struct index_overflow entry = index->overflow[i];
+    if (!place_put(index, entry.top, entry.id) && !place_displace(index, entry.top, entry.id))
+      index->overflow[kept++] = entry;
   }
-  index->n_strays = kept;
+  index->n_overflow = kept;
 }

@@ -16,8 +16,8 @@
 #define PLACE_TOP     48u               /* bits of H */
 #define PLACE_ID_BASE 12u               /* id_bits minus floor(log2 homes) */
 
-struct index_stray { /* an entry that found no slot within reach */
-  uint64_t top;      /* the kept bits of its hash */
+struct index_overflow { /* an entry that found no slot within reach */
+  uint64_t top;         /* the kept bits of its hash */
   uint64_t id;
 };
 
@@ -26,13 +26,13 @@ struct index {
   uint64_t homes;
   uint32_t id_bits; /* low bits of a slot: id + 1; above them the tag */
   bool wide;        /* the processor has the instructions for INDEX_WIDE */
-  bool careful;     /* the hashes may be far from uniform */
+  bool skewed;      /* the hashes may be far from uniform */
   bool tight;       /* grow by only a sixth at a time: less memory, more work */
   uint64_t entries; /* including the overflow list */
   uint64_t grow_at; /* the number of entries at which the table grows */
   uint64_t lost;    /* entries dropped for lack of memory while growing */
-  uint64_t n_strays, stray_capacity;
-  struct index_stray *stray;
+  uint64_t n_overflow, overflow_capacity;
+  struct index_overflow *overflow;
   unsigned __int128 width; /* values of H per home, times 2^64 */
   struct budget *budget;
   enum budget_purpose purpose;
@@ -42,25 +42,25 @@ struct index {
 void place_set_homes(struct index *, uint64_t homes);
 
 /* Gives the overflow list a capacity of at least n. False if memory ran out. */
-bool place_reserve_strays(struct index *, uint64_t strays);
+bool place_reserve_overflow(struct index *, uint64_t n);
 
 /* Appends an entry to the overflow list. If memory runs out, which can only happen while
  * growing, the entry is lost. All later insertions then fail, so the lost state is never
  * reported as new. */
-void place_add_stray(struct index *, uint64_t top, uint64_t id);
+void place_add_overflow(struct index *, uint64_t top, uint64_t id);
 
 /* Moves overflow entries into the table where that has become possible. */
-void place_settle_strays(struct index *);
+void place_retry_overflow(struct index *);
 
 /* Puts an entry into the first bucket within reach that is not full; false if there is none. */
 bool place_put(struct index *, uint64_t top, uint64_t id);
 
 /* Shifts entries towards the end of a run of full buckets until a slot within reach is free,
  * and puts the entry there. False if that is impossible or the run is too long. */
-bool place_make(struct index *, uint64_t top, uint64_t id);
+bool place_displace(struct index *, uint64_t top, uint64_t id);
 
 /* Frees a slot of bucket p, and moves later entries back to restore invariants 1 and 2. */
-void place_close_hole(struct index *, uint64_t p, uint64_t *hole);
+void place_free_slot(struct index *, uint64_t p, uint64_t *hole);
 
 /* H: the highest 48 bits of a hash. The index ignores the rest. */
 static inline uint64_t index_top(uint64_t hash) {
@@ -83,13 +83,13 @@ static inline uint64_t place_bytes(uint64_t homes) {
 }
 
 /* A lower bound, at most 2 too low, on the H values with this home. */
-static inline uint64_t place_least_top(unsigned __int128 width, uint64_t home) {
+static inline uint64_t place_min_top(unsigned __int128 width, uint64_t home) {
   return (uint64_t)(width * home >> 64);
 }
 
 /* A lower bound on the H of any entry in bucket p. */
 static inline uint64_t place_base(unsigned __int128 width, uint64_t p) {
-  return p <= PLACE_SPARE ? 0 : place_least_top(width, p - PLACE_SPARE);
+  return p <= PLACE_SPARE ? 0 : place_min_top(width, p - PLACE_SPARE);
 }
 
 /* Recovers an entry's H from its slot and the place_base() of its bucket. */

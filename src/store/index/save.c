@@ -9,14 +9,14 @@ void index_save(const struct index *index, struct sink *sink) {
   sink_put_number(sink, index->entries);
   sink_put_number(sink, index->grow_at);
   sink_put_number(sink, index->lost);
-  sink_put_number(sink, index->n_strays);
-  sink_put_number(sink, index->stray_capacity);
-  sink_put(sink, index->stray, index->n_strays * sizeof *index->stray);
+  sink_put_number(sink, index->n_overflow);
+  sink_put_number(sink, index->overflow_capacity);
+  sink_put(sink, index->overflow, index->n_overflow * sizeof *index->overflow);
   sink_put(sink, index->bucket, place_bytes(index->homes));
 }
 
 /* Resizes the table to this many homes, without moving entries. */
-static bool take_table(struct index *index, uint64_t homes) {
+static bool resize_table(struct index *index, uint64_t homes) {
   uint64_t bytes = place_bytes(homes);
   uint64_t(*bucket)[INDEX_SLOTS] =
       budget_remap(index->budget, index->purpose, index->bucket, place_bytes(index->homes),
@@ -28,36 +28,38 @@ static bool take_table(struct index *index, uint64_t homes) {
   return true;
 }
 
-static bool take_strays(struct index *index, struct sink *sink) {
-  uint64_t n = sink_take_count(sink, SAVE_MOST), room = sink_take_count(sink, SAVE_MOST);
-  if (room < n)
+static bool load_overflow(struct index *index, struct sink *sink) {
+  uint64_t n = sink_take_count(sink, SAVE_MAX_COUNT),
+           capacity = sink_take_count(sink, SAVE_MAX_COUNT);
+  if (capacity < n)
     sink_refuse(sink, "has more entries in an index than there is room for");
-  if (!sink_is_fine(sink))
+  if (!sink_is_ok(sink))
     return false;
-  if (room > 0) {
-    index->stray = budget_alloc(index->budget, index->purpose, room * sizeof *index->stray);
-    if (!index->stray)
+  if (capacity > 0) {
+    index->overflow =
+        budget_alloc(index->budget, index->purpose, capacity * sizeof *index->overflow);
+    if (!index->overflow)
       return false;
-    index->stray_capacity = room;
+    index->overflow_capacity = capacity;
   }
-  index->n_strays = n;
-  sink_take(sink, index->stray, n * sizeof *index->stray);
-  return sink_is_fine(sink);
+  index->n_overflow = n;
+  sink_take(sink, index->overflow, n * sizeof *index->overflow);
+  return sink_is_ok(sink);
 }
 
 bool index_load(struct index *index, struct sink *sink) {
   sink_section(sink, "index");
-  uint64_t homes = sink_take_count(sink, SAVE_MOST);
+  uint64_t homes = sink_take_count(sink, SAVE_MAX_COUNT);
   if (homes < index->homes)
     sink_refuse(sink, "has an index without a table");
-  if (!sink_is_fine(sink) || !take_table(index, homes))
+  if (!sink_is_ok(sink) || !resize_table(index, homes))
     return false;
-  sink_same(sink, index->id_bits, "has an index of another form");
+  sink_expect(sink, index->id_bits, "has an index of another form");
   index->entries = sink_take_number(sink);
   index->grow_at = sink_take_number(sink);
   index->lost = sink_take_number(sink);
-  if (!take_strays(index, sink))
+  if (!load_overflow(index, sink))
     return false;
   sink_take(sink, index->bucket, place_bytes(homes));
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }

@@ -29,7 +29,7 @@ struct arrange {
   uint32_t n, rows, step;
   struct ranked *ranked;          /* [n] */
   uint16_t *id;                   /* [n * rows]: each row's value of each unit, numbered */
-  double *near;                   /* [n * n]: summed dependence between two clusters */
+  double *linkage;                /* [n * n]: summed dependence between two clusters */
   uint32_t *size, *next, *last;   /* per cluster: its size, and its linked list of units */
   double gain[ARRANGE_ROWS + 1];  /* c log2 c - (c - 1) log2 (c - 1) */
   uint32_t key[ARRANGE_SLOTS];    /* a hash table of values: value + 1; 0: free */
@@ -100,13 +100,13 @@ static int by_unit(const void *a, const void *b) {
 }
 
 /* Selects up to `max` units with the highest entropy, and sorts them by offset. */
-static void choose_units(struct arrange *a, uint32_t most, struct ranked *ranked) {
+static void choose_units(struct arrange *a, uint32_t max, struct ranked *ranked) {
   uint32_t n = 0;
   for (uint32_t u = 0; u < a->vary->n_units; u++)
     if (a->vary->unit[u].varies)
       ranked[n++] = rank_unit(a, u, NULL);
   qsort(ranked, n, sizeof *ranked, by_entropy);
-  a->n = n < most ? n : most;
+  a->n = n < max ? n : max;
   qsort(ranked, a->n, sizeof *ranked, by_unit);
   a->ranked = ranked;
 }
@@ -118,7 +118,7 @@ static bool nearest(const struct arrange *a, uint32_t *x, uint32_t *y) {
     for (uint32_t j = 0; j < i && a->size[i] > 0; j++) {
       if (a->size[j] == 0)
         continue;
-      double mean = a->near[i * a->n + j] / ((double)a->size[i] * a->size[j]);
+      double mean = a->linkage[i * a->n + j] / ((double)a->size[i] * a->size[j]);
       if (mean > best) {
         best = mean;
         *x = j;
@@ -134,8 +134,8 @@ static void join(struct arrange *a, uint32_t x, uint32_t y) {
   a->size[x] += a->size[y];
   a->size[y] = 0;
   for (uint32_t k = 0; k < a->n; k++) {
-    a->near[x * a->n + k] += a->near[y * a->n + k];
-    a->near[k * a->n + x] = a->near[x * a->n + k];
+    a->linkage[x * a->n + k] += a->linkage[y * a->n + k];
+    a->linkage[k * a->n + x] = a->linkage[x * a->n + k];
   }
 }
 
@@ -146,7 +146,7 @@ static void cluster(struct arrange *a, uint32_t *order) {
     a->next[i] = UINT32_MAX;
     a->last[i] = i;
     for (uint32_t j = 0; j < i; j++)
-      a->near[i * a->n + j] = a->near[j * a->n + i] = dependence(a, i, j);
+      a->linkage[i * a->n + j] = a->linkage[j * a->n + i] = dependence(a, i, j);
   }
   for (uint32_t x = 0, y = 0; nearest(a, &x, &y);)
     join(a, x, y);
@@ -155,11 +155,11 @@ static void cluster(struct arrange *a, uint32_t *order) {
     order[n++] = a->ranked[i].unit;
 }
 
-uint32_t arrange_units(const struct vary *v, uint32_t *order, uint32_t most) {
+uint32_t arrange_units(const struct vary *v, uint32_t *order, uint32_t max) {
   uint32_t rows = v->n_rows < ARRANGE_ROWS ? v->n_rows : ARRANGE_ROWS, n = 0;
-  size_t size = sizeof(struct arrange) + most * (size_t)most * sizeof(double) +
-                v->n_units * sizeof(struct ranked) + 3 * most * sizeof(uint32_t) +
-                most * (size_t)rows * sizeof(uint16_t);
+  size_t size = sizeof(struct arrange) + max * (size_t)max * sizeof(double) +
+                v->n_units * sizeof(struct ranked) + 3 * max * sizeof(uint32_t) +
+                max * (size_t)rows * sizeof(uint16_t);
   struct arrange *a = budget_alloc(v->budget, BUDGET_OTHER, size);
   if (a == NULL)
     return 0;
@@ -168,13 +168,13 @@ uint32_t arrange_units(const struct vary *v, uint32_t *order, uint32_t most) {
   a->step = rows == 0 ? 0 : v->n_rows / rows;
   for (uint32_t c = 1; c <= ARRANGE_ROWS; c++)
     a->gain[c] = c * log2(c) - (c > 1 ? (c - 1) * log2(c - 1) : 0);
-  a->near = (double *)(a + 1);
-  struct ranked *ranked = (struct ranked *)(a->near + most * (size_t)most);
+  a->linkage = (double *)(a + 1);
+  struct ranked *ranked = (struct ranked *)(a->linkage + max * (size_t)max);
   a->size = (uint32_t *)(ranked + v->n_units);
-  a->next = a->size + most;
-  a->last = a->next + most;
-  a->id = (uint16_t *)(a->last + most);
-  choose_units(a, most, ranked);
+  a->next = a->size + max;
+  a->last = a->next + max;
+  a->id = (uint16_t *)(a->last + max);
+  choose_units(a, max, ranked);
   cluster(a, order);
   n = a->n;
   budget_free(v->budget, BUDGET_OTHER, a, size);

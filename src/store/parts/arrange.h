@@ -7,6 +7,6 @@
 
 /* Writes up to `max` varying units, those with the highest entropy, to `order`. Returns their
  * number, which is 0 if the budget is exhausted. */
-uint32_t arrange_units(const struct vary *, uint32_t *order, uint32_t most);
+uint32_t arrange_units(const struct vary *, uint32_t *order, uint32_t max);
 
 #endif

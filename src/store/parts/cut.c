@@ -66,7 +66,7 @@ static void sort_pieces(struct cut *c, uint32_t n) {
   for (uint32_t leaf = 0; leaf < c->leaves; leaf++)
     c->first[leaf + 1] += c->first[leaf];
   for (uint32_t i = 0; i < n; i++)
-    c->of[c->first[c->piece[i].leaf]++] = c->piece[i];
+    c->by_leaf[c->first[c->piece[i].leaf]++] = c->piece[i];
   for (uint32_t leaf = c->leaves; leaf > 0; leaf--)
     c->first[leaf] = c->first[leaf - 1];
   c->first[0] = 0;
@@ -112,8 +112,8 @@ bool cut_open(struct cut *c, const struct ts_shape *shape, struct budget *budget
   if (mask != NULL)
     c->piece = budget_alloc(budget, BUDGET_STORE, c->size);
   if (mask != NULL && c->piece != NULL) {
-    c->of = c->piece + pieces;
-    c->start = (uint32_t *)(c->of + pieces);
+    c->by_leaf = c->piece + pieces;
+    c->start = (uint32_t *)(c->by_leaf + pieces);
     c->first = c->start + words + 2;
     find_pieces(c, shape, plan, mask);
   }
@@ -127,11 +127,11 @@ void cut_close(struct cut *c) {
   *c = (struct cut){0};
 }
 
-typedef uint64_t bits_of(uint64_t word, uint64_t mask);
+typedef uint64_t deposit_fn(uint64_t word, uint64_t mask);
 
 /* Applies the XOR difference of word w of row i to the leaves. */
 CUT_INLINE void flip(const struct cut *c, uint64_t *before, uint32_t w, uint64_t difference,
-                     uint32_t i, uint64_t *key, uint64_t *differs, bits_of *bits) {
+                     uint32_t i, uint64_t *key, uint64_t *differs, deposit_fn *bits) {
   const struct cut_piece *piece = c->piece + c->start[w], *end = c->piece + c->start[w + 1];
   for (; piece < end; piece++) {
     uint64_t flips = bits(difference, piece->mask) << piece->shift;
@@ -151,7 +151,7 @@ static inline uint64_t load(const uint8_t *at) {
 /* Handles words [from, words) without vector instructions. */
 CUT_INLINE void cut_words(const struct cut *c, uint64_t *before, const uint8_t *row,
                           const uint8_t *last, uint32_t from, uint32_t i, uint64_t *key,
-                          uint64_t *differs, bits_of *bits) {
+                          uint64_t *differs, deposit_fn *bits) {
   for (uint32_t w = from; w < c->words; w++) {
     uint64_t difference = load(row + 8 * w) ^ load(last + 8 * w);
     if (difference != 0)
@@ -189,9 +189,9 @@ CUT_NATIVE static inline void cut_native(const struct cut *c, uint64_t *before,
 #define cut_native cut_portable
 #endif
 
-CUT_INLINE void cut_all(const struct cut *c, struct cut_before *b, const struct ts_batch *batch,
-                        uint32_t from, uint32_t n, uint64_t *key, uint64_t *differs,
-                        cut_of *one) {
+CUT_INLINE void cut_all(const struct cut *c, struct cut_previous *b,
+                        const struct ts_batch *batch, uint32_t from, uint32_t n, uint64_t *key,
+                        uint64_t *differs, cut_of *one) {
   const uint8_t *last = b->row;
   uint64_t *before = b->leaf;
   for (uint32_t i = 0; i < n; i++) {
@@ -209,14 +209,14 @@ CUT_INLINE void cut_all(const struct cut *c, struct cut_before *b, const struct 
     memcpy(b->row, last, c->stride);
 }
 
-static void all_portable(const struct cut *c, struct cut_before *b,
+static void all_portable(const struct cut *c, struct cut_previous *b,
                          const struct ts_batch *batch, uint32_t from, uint32_t n, uint64_t *key,
                          uint64_t *differs) {
   cut_all(c, b, batch, from, n, key, differs, cut_portable);
 }
 
 #ifdef CUT_NATIVE
-CUT_NATIVE static void all_native(const struct cut *c, struct cut_before *b,
+CUT_NATIVE static void all_native(const struct cut *c, struct cut_previous *b,
                                   const struct ts_batch *batch, uint32_t from, uint32_t n,
                                   uint64_t *key, uint64_t *differs) {
   cut_all(c, b, batch, from, n, key, differs, cut_native);
@@ -264,12 +264,13 @@ CUT_NATIVE static uint64_t compare_keys(const uint64_t *key, uint64_t before, ui
 }
 
 /* Extracts all leaves of n rows; n must be at least 1. */
-CUT_NATIVE static void gather(const struct cut *c, struct cut_before *b,
+CUT_NATIVE static void gather(const struct cut *c, struct cut_previous *b,
                               const struct ts_batch *batch, uint32_t from, uint32_t n,
                               uint64_t *key, uint64_t *differs) {
   const uint8_t *row = batch->rows + from * batch->stride;
   for (uint32_t k = 0; k < c->leaves; k++, key += CUT_ROWS) {
-    const struct cut_piece *piece = c->of + c->first[k], *end = c->of + c->first[k + 1];
+    const struct cut_piece *piece = c->by_leaf + c->first[k],
+                           *end = c->by_leaf + c->first[k + 1];
     if (piece == end)
       memset(key, 0, n * sizeof *key);
     else
@@ -286,7 +287,7 @@ CUT_NATIVE static void gather(const struct cut *c, struct cut_before *b,
 }
 #endif
 
-void cut_rows(const struct cut *c, struct cut_before *b, const struct ts_batch *batch,
+void cut_rows(const struct cut *c, struct cut_previous *b, const struct ts_batch *batch,
               uint32_t from, uint32_t n, uint64_t *key, uint64_t *differs) {
 #ifdef CUT_NATIVE
   if (c->whole && n >= CUT_MANY) {
@@ -320,7 +321,8 @@ CUT_NATIVE static inline uint64_t spread_native(uint64_t bits, uint64_t mask) {
 }
 #endif
 
-CUT_INLINE void join(const struct cut *c, const uint64_t *leaf, uint8_t *row, bits_of *spread) {
+CUT_INLINE void join(const struct cut *c, const uint64_t *leaf, uint8_t *row,
+                     deposit_fn *spread) {
   const struct cut_piece *piece = c->piece;
   for (uint32_t w = 0; w < c->words; w++) {
     uint64_t word = 0;

@@ -39,15 +39,15 @@ struct cut {
   bool native; /* use pext and pdep */
   bool whole;  /* there are so few pieces that rows are packed whole */
   size_t size;
-  struct cut_piece *piece; /* all pieces by word; the length counts as a final word */
-  uint32_t *start;         /* [words + 2]: each word's first index in `piece` */
-  struct cut_piece *of;    /* the pieces by leaf, without that of the length */
-  uint32_t *first;         /* [leaves + 1]: each leaf's first index in `by_leaf` */
-  uint64_t length_mask;    /* the bits of the first leaf that hold the length */
+  struct cut_piece *piece;   /* all pieces by word; the length counts as a final word */
+  uint32_t *start;           /* [words + 2]: each word's first index in `piece` */
+  struct cut_piece *by_leaf; /* the pieces by leaf, without that of the length */
+  uint32_t *first;           /* [leaves + 1]: each leaf's first index in `by_leaf` */
+  uint64_t length_mask;      /* the bits of the first leaf that hold the length */
 };
 
 /* The previous row and its leaves, which a caller keeps between calls. Initially all zeros. */
-struct cut_before {
+struct cut_previous {
   uint64_t *leaf; /* [leaves] */
   uint8_t *row;   /* [stride] */
   uint32_t length;
@@ -88,7 +88,8 @@ CUT_NATIVE static inline uint64_t cut_bits_native(uint64_t word, uint64_t mask) 
 /* Extracts one leaf from a row. `native` is a constant that must be false if c->native is. */
 CUT_INLINE uint64_t cut_leaf(const struct cut *c, uint32_t leaf, const uint8_t *row,
                              uint32_t length, bool native) {
-  const struct cut_piece *piece = c->of + c->first[leaf], *end = c->of + c->first[leaf + 1];
+  const struct cut_piece *piece = c->by_leaf + c->first[leaf],
+                         *end = c->by_leaf + c->first[leaf + 1];
   uint64_t bits = leaf == 0 && !c->fixed ? length : 0;
   for (; piece < end; piece++) {
     uint64_t word;
@@ -103,7 +104,7 @@ CUT_INLINE uint64_t cut_leaf(const struct cut *c, uint32_t leaf, const uint8_t *
  * of row from + i differs from that of the previous row, which for i = 0 is the last row of the
  * previous call. The leaf itself is written to key[k * CUT_ROWS + i] at least if it differs, if
  * i is 0, or if there is only one leaf. */
-void cut_rows(const struct cut *, struct cut_before *, const struct ts_batch *, uint32_t from,
+void cut_rows(const struct cut *, struct cut_previous *, const struct ts_batch *, uint32_t from,
               uint32_t n, uint64_t *key, uint64_t *differs);
 
 /* The inverse: writes a row, up to the stride, from its leaves. Signs are not extended. */

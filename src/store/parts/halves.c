@@ -43,30 +43,30 @@ enum {
   HALVES_TRIES = 6000 /* limit on moves tried, for shapes with thousands of units */
 };
 
-static const double HALVES_BITS = 23;      /* log2 of the assumed number of states */
-static const double HALVES_ENTRY = 28;     /* bytes per distinct half */
-static const double HALVES_NOTHING = 0.05; /* bytes per state */
+static const double HALVES_BITS = 23;       /* log2 of the assumed number of states */
+static const double HALVES_ENTRY = 28;      /* bytes per distinct half */
+static const double HALVES_MIN_GAIN = 0.05; /* bytes per state */
 static const double HALVES_STEP = 1e-3;
 static const double HALVES_LATE = 0.8;
 
 struct halves {
   struct vary vary;
-  double *cost;            /* [n_rows + 1]: by the number of distinct halves */
-  uint64_t *front, *back;  /* [n_rows]: the hash sum of each half */
-  uint8_t *side, *other;   /* [n_units]: best and trial split; 1: front half */
-  uint32_t *order, *stays; /* [n_units]: units; each unit's index there, or UINT32_MAX */
+  double *cost;           /* [n_rows + 1]: by the number of distinct halves */
+  uint64_t *front, *back; /* [n_rows]: the hash sum of each half */
+  uint8_t *side, *trial;  /* [n_units]: best and trial split; 1: front half */
+  uint32_t *order, *rank; /* [n_units]: units; each unit's index there, or UINT32_MAX */
   uint32_t tries;
 };
 
 /* The bytes per state that a half costs if it has this many values among `pool` states. */
-static double cost_of(double different, double pool) {
-  double share = log(different) / log(pool);
+static double cost_of(double distinct, double pool) {
+  double share = log(distinct) / log(pool);
   share = share > 1 ? 1 : share;
   return HALVES_ENTRY * exp2(HALVES_BITS * (share - 1)) + share * HALVES_BITS / 8;
 }
 
 /* Solves d = D (1 - exp(-n / D)) for D, between `least` and `most`. */
-static double number_of(uint32_t d, uint32_t n, double least, double most) {
+static double estimate_distinct(uint32_t d, uint32_t n, double least, double most) {
   double seen = d == n ? d - 0.5 : d, number = least;
   while (number < most && number * (1 - exp(-(double)n / number)) < seen)
     number *= 1.01;
@@ -76,7 +76,7 @@ static double number_of(uint32_t d, uint32_t n, double least, double most) {
 static void fill_costs(struct halves *h) {
   double pool = h->vary.sample->n, number = 1;
   for (uint32_t d = 1; d <= h->vary.n_rows; d++) {
-    number = number_of(d, h->vary.n_rows, number, pool);
+    number = estimate_distinct(d, h->vary.n_rows, number, pool);
     h->cost[d] = cost_of(number, pool);
   }
 }
@@ -87,7 +87,7 @@ static double cost_now(const struct halves *h) {
          h->cost[vary_count(&h->vary, h->back, rows)];
 }
 
-static void take_sums(struct halves *h, const uint8_t *side) {
+static void compute_sums(struct halves *h, const uint8_t *side) {
   memset(h->front, 0, h->vary.n_rows * sizeof *h->front);
   memset(h->back, 0, h->vary.n_rows * sizeof *h->back);
   for (uint32_t u = 0; u < h->vary.n_units; u++)
@@ -103,7 +103,7 @@ static void change_side(struct halves *h, uint32_t unit, uint8_t *side) {
 
 /* Moves units until no move lowers the cost or a limit is reached. Returns the cost. */
 static double refine(struct halves *h, uint8_t *side) {
-  take_sums(h, side);
+  compute_sums(h, side);
   double cost = cost_now(h);
   bool moved = true;
   for (uint32_t pass = 0; pass < HALVES_PASSES && moved; pass++) {
@@ -126,18 +126,18 @@ static double refine(struct halves *h, uint8_t *side) {
 }
 
 /* Estimates the values of the more varied half from the second half of the sample. */
-static double number_late(struct halves *h, const uint8_t *side) {
+static double late_distinct(struct halves *h, const uint8_t *side) {
   uint32_t rows = h->vary.n_rows / 2;
-  take_sums(h, side);
+  compute_sums(h, side);
   uint32_t front = vary_count(&h->vary, h->front + rows, rows);
   uint32_t back = vary_count(&h->vary, h->back + rows, rows);
-  return number_of(front > back ? front : back, rows, 1, 1e9);
+  return estimate_distinct(front > back ? front : back, rows, 1, 1e9);
 }
 
 /* Whether a unit is in the order and belongs to this component (UINT32_MAX: any). */
 static bool fits(const struct halves *h, uint32_t unit, uint32_t component) {
   const struct vary *v = &h->vary;
-  return unit < v->n_units && h->stays[unit] != UINT32_MAX &&
+  return unit < v->n_units && h->rank[unit] != UINT32_MAX &&
          (component == UINT32_MAX || v->unit[unit].component == component);
 }
 
@@ -162,10 +162,10 @@ static void cut_order(struct halves *h, uint32_t n, uint8_t *side) {
   double best = 1e300;
   uint32_t front = 1;
   memset(side, 0, v->n_units);
-  memset(h->stays, 0xFF, v->n_units * sizeof *h->stays);
+  memset(h->rank, 0xFF, v->n_units * sizeof *h->rank);
   for (uint32_t i = 0; i < n; i++)
-    h->stays[h->order[i]] = i;
-  take_sums(h, side);
+    h->rank[h->order[i]] = i;
+  compute_sums(h, side);
   for (uint32_t i = 0; i + 1 < n; i++) {
     change_side(h, h->order[i], side);
     double cost = cost_now(h);
@@ -175,7 +175,7 @@ static void cut_order(struct halves *h, uint32_t n, uint8_t *side) {
     }
   }
   for (uint32_t u = 0; u < v->n_units; u++) {
-    side[u] = h->stays[neighbour(h, u)] < front;
+    side[u] = h->rank[neighbour(h, u)] < front;
   }
 }
 
@@ -194,9 +194,9 @@ static bool open_halves(struct halves *h, const struct ts_shape *shape,
   h->front = (void *)(h->cost + rows + 1);
   h->back = h->front + rows;
   h->order = (uint32_t *)(h->back + rows);
-  h->stays = h->order + units;
-  h->side = (uint8_t *)(h->stays + units);
-  h->other = h->side + units;
+  h->rank = h->order + units;
+  h->side = (uint8_t *)(h->rank + units);
+  h->trial = h->side + units;
   fill_costs(h);
   return true;
 }
@@ -224,25 +224,25 @@ static bool has_both(const struct halves *h, const uint8_t *side) {
 static bool choose(struct halves *h, const uint64_t *front) {
   struct vary *v = &h->vary;
   bool chosen = false;
-  sides_of(h, front, h->other);
-  double late = HALVES_LATE * number_late(h, h->other);
-  take_sums(h, h->other);
-  double least = cost_now(h) - HALVES_NOTHING;
+  sides_of(h, front, h->trial);
+  double late = HALVES_LATE * late_distinct(h, h->trial);
+  compute_sums(h, h->trial);
+  double least = cost_now(h) - HALVES_MIN_GAIN;
   for (uint32_t start = 0; start < 2; start++) {
     if (start == 1) {
       uint32_t most = v->n_units < HALVES_UNITS ? v->n_units : HALVES_UNITS;
       uint32_t n = arrange_units(v, h->order, most);
       if (n < 2)
         break;
-      cut_order(h, n, h->other);
+      cut_order(h, n, h->trial);
     }
     h->tries = HALVES_TRIES;
-    double cost = refine(h, h->other);
-    if (cost >= least || !has_both(h, h->other) || number_late(h, h->other) > late)
+    double cost = refine(h, h->trial);
+    if (cost >= least || !has_both(h, h->trial) || late_distinct(h, h->trial) > late)
       continue;
     least = cost;
     chosen = true;
-    memcpy(h->side, h->other, v->n_units);
+    memcpy(h->side, h->trial, v->n_units);
   }
   return chosen;
 }
@@ -251,7 +251,7 @@ bool halves_choose(const struct ts_shape *shape, const struct ts_batch *sample,
                    struct budget *budget, uint64_t *front) {
   struct halves h = {.cost = NULL};
   size_t size;
-  if (sample->n < HALVES_LEAST || !open_halves(&h, shape, sample, budget, &size))
+  if (sample->n < HALVES_MIN_SAMPLE || !open_halves(&h, shape, sample, budget, &size))
     return false;
   bool chosen = choose(&h, front);
   if (chosen) {

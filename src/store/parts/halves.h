@@ -7,7 +7,7 @@
 #include "base/budget.h"
 
 /* Smaller samples are not representative enough. */
-#define HALVES_LEAST 4096u
+#define HALVES_MIN_SAMPLE 4096u
 
 /* `front` is a mask over a row's words of the bits in the front half. Replaces it and returns
  * true if the sample suggests a better split. False if it does not, the sample is too small, or

@@ -17,8 +17,8 @@
 
 #include <string.h>
 
-#define NODES_LEAST 16u
-#define NODES_MOST  (UINT64_C(0xFFFFFFFF) - 1)
+#define NODES_MIN   16u
+#define NODES_MAX   (UINT64_C(0xFFFFFFFF) - 1)
 #define NODES_AHEAD 16u
 
 void nodes_init(struct nodes *t, uint64_t hash_mask) {
@@ -59,8 +59,8 @@ static void fill(struct nodes *t) {
 }
 
 static bool grow_keys(struct nodes *t, struct budget *budget, enum budget_purpose purpose) {
-  uint64_t more = t->capacity < 8 * NODES_LEAST ? t->capacity : t->capacity / 8;
-  uint64_t bytes = array_size((t->capacity + (more ? more : NODES_LEAST)) * sizeof *t->key);
+  uint64_t more = t->capacity < 8 * NODES_MIN ? t->capacity : t->capacity / 8;
+  uint64_t bytes = array_size((t->capacity + (more ? more : NODES_MIN)) * sizeof *t->key);
   uint64_t *key = array_resize(budget, purpose, t->key, t->capacity * sizeof *t->key, bytes);
   if (!key)
     return false;
@@ -70,7 +70,7 @@ static bool grow_keys(struct nodes *t, struct budget *budget, enum budget_purpos
 }
 
 static bool grow_slots(struct nodes *t, struct budget *budget, enum budget_purpose purpose) {
-  uint64_t slots = t->slots == 0 ? 2 * NODES_LEAST : t->slots + t->slots / 5 * 2;
+  uint64_t slots = t->slots == 0 ? 2 * NODES_MIN : t->slots + t->slots / 5 * 2;
   uint64_t bytes = array_size(slots * sizeof *t->slot);
   uint32_t *slot = array_resize(budget, purpose, t->slot, t->slots * sizeof *t->slot, bytes);
   if (!slot)
@@ -95,7 +95,7 @@ uint32_t nodes_add(struct nodes *t, struct budget *budget, enum budget_purpose p
     t->n_free--;
     bits_clear(t->dead, id);
   } else {
-    if (t->n >= NODES_MOST || t->n + 1 >= t->slots ||
+    if (t->n >= NODES_MAX || t->n + 1 >= t->slots ||
         (t->n == t->capacity && !grow_keys(t, budget, purpose)))
       return NODES_NONE;
     id = t->n++;

@@ -20,7 +20,7 @@
 #define PARTS_BATCH  CUT_ROWS
 #define PARTS_COLUMN (PARTS_BATCH + 9) /* the previous row, a batch, and 8 for overrun */
 
-struct parts_place {
+struct parts_position {
   struct nodes nodes;
   uint32_t left, right; /* inner: the children's positions; leaf: first bit, and width */
 };
@@ -35,10 +35,10 @@ struct parts {
   struct budget *budget;
   struct pack *pack;
   struct cut cut;
-  uint32_t bits;           /* of a packed state, including its length */
-  uint32_t leaves, places; /* leaves are numbered first, and children before parents */
+  uint32_t bits;              /* of a packed state, including its length */
+  uint32_t leaves, positions; /* leaves are numbered first, and children before parents */
   uint32_t tops;
-  struct parts_place *place;
+  struct parts_position *position;
   uint32_t *top;           /* [tops]: the position of each top */
   struct parts_span *span; /* [tops] */
   void *block;
@@ -51,7 +51,7 @@ struct parts {
  * and `leaf` describe a single state. */
 struct parts_work {
   struct parts *parts;
-  struct cut_before before;
+  struct cut_previous before;
   uint64_t *key;
   uint32_t *id;
   uint64_t *differs; /* [positions]: bit i: row i differs there from the previous row */
@@ -112,6 +112,6 @@ const char *parts_check(const struct parts *);
 /* Checks that the state in work->leaf survives unpacking and cutting. `row` is a buffer of
  * parts_check_bytes(). */
 const char *parts_check_row(const struct parts_work *, uint8_t *row);
-size_t parts_check_room(const struct parts *);
+size_t parts_check_bytes(const struct parts *);
 
 #endif

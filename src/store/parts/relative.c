@@ -8,8 +8,8 @@
 /* The range of bytes of a row that holds the bits of a top. */
 static struct relative_range bytes_of(const struct parts *p, uint32_t top) {
   const struct cut *c = &p->cut;
-  const struct cut_piece *first = &c->of[c->first[p->span[top].leaf]];
-  const struct cut_piece *end = &c->of[c->first[p->span[top].leaf_end]];
+  const struct cut_piece *first = &c->by_leaf[c->first[p->span[top].leaf]];
+  const struct cut_piece *end = &c->by_leaf[c->first[p->span[top].leaf_end]];
   if (first == end)
     return (struct relative_range){0, 0};
   const struct cut_piece *last = end - 1;
@@ -19,10 +19,10 @@ static struct relative_range bytes_of(const struct parts *p, uint32_t top) {
 }
 
 /* Fills t->affected. Components from the 64th on share the last bit of the mask. */
-static void find_touched(struct relative_tables *t, const struct ts_shape *shape) {
+static void find_affected(struct relative_tables *t, const struct ts_shape *shape) {
   for (uint32_t i = 0; i < shape->n_components; i++) {
     const struct ts_component *c = &shape->component[i];
-    struct relative_range *bit = &t->touched[i < RELATIVE_BITS - 1 ? i : RELATIVE_BITS - 1];
+    struct relative_range *bit = &t->affected[i < RELATIVE_BITS - 1 ? i : RELATIVE_BITS - 1];
     for (uint32_t k = 0; k < t->parts.tops; k++) {
       struct relative_range bytes = bytes_of(&t->parts, k);
       if (bytes.from >= c->offset + c->bytes || c->offset >= bytes.to)
@@ -32,12 +32,12 @@ static void find_touched(struct relative_tables *t, const struct ts_shape *shape
     }
   }
   if (!shape->fixed_length) { /* the first top holds the length */
-    t->touched[0].from = 0;
-    t->touched[0].to += t->touched[0].to == 0;
+    t->affected[0].from = 0;
+    t->affected[0].to += t->affected[0].to == 0;
     t->always = 1;
   }
   for (uint32_t i = 0; i < RELATIVE_BITS; i++)
-    t->n_touched += t->touched[i].to - t->touched[i].from;
+    t->n_affected += t->affected[i].to - t->affected[i].from;
 }
 
 bool relative_open(struct relative_tables *t, const struct store_config *config) {
@@ -47,7 +47,7 @@ bool relative_open(struct relative_tables *t, const struct store_config *config)
     parts_close(&t->parts);
     return false;
   }
-  find_touched(t, config->shape);
+  find_affected(t, config->shape);
   return true;
 }
 
@@ -57,8 +57,8 @@ void relative_close(struct relative_tables *t) {
 }
 
 bool relative_begin(struct relative *w, struct relative_tables *t) {
-  size_t tops = t->parts.tops, words = tuples_most_words(&t->tuples);
-  size_t changed = t->n_touched < tops ? tops : t->n_touched;
+  size_t tops = t->parts.tops, words = tuples_max_words(&t->tuples);
+  size_t changed = t->n_affected < tops ? tops : t->n_affected;
   struct budget *budget = t->parts.budget;
   *w = (struct relative){.tables = t, .base_id = STORE_NONE};
   w->size = 4 * words * sizeof(uint64_t) + (changed + tops) * sizeof(uint32_t) + tops;
@@ -71,8 +71,8 @@ bool relative_begin(struct relative *w, struct relative_tables *t) {
   }
   w->from = w->block;
   w->tuple = w->from + words;
-  w->seen = w->tuple + words;
-  w->differs = w->seen + words;
+  w->stored = w->tuple + words;
+  w->differs = w->stored + words;
   w->changed = (uint32_t *)(w->differs + words);
   w->number = w->changed + changed;
   w->width = (uint8_t *)(w->number + tops);
@@ -95,7 +95,7 @@ bool relative_widen(struct relative *w) {
   if (!tuples_begin(&s->tuples, w->width))
     return false;
   w->base_id = s->tuples.n; /* an unused id, to force a reload */
-  relative_to(s, w, base);
+  relative_set_base(s, w, base);
   memcpy(w->tuple, w->from, s->tuples.words * sizeof *w->tuple);
   for (uint32_t i = 0; i < w->n_changed; i++) {
     uint32_t k = w->changed[i];
@@ -107,13 +107,13 @@ bool relative_widen(struct relative *w) {
 
 static const char *check_states(const struct relative *w) {
   const struct relative_tables *s = w->tables;
-  size_t size = parts_check_room(&s->parts);
-  uint8_t *room = budget_alloc(s->parts.budget, BUDGET_OTHER, size);
+  size_t size = parts_check_bytes(&s->parts);
+  uint8_t *buffer = budget_alloc(s->parts.budget, BUDGET_OTHER, size);
   const char *broken = NULL;
-  for (uint64_t id = 0; room && !broken && id < s->tuples.n; id++)
-    broken = relative_assemble(w, id) ? parts_check_row(&w->parts, room)
+  for (uint64_t id = 0; buffer && !broken && id < s->tuples.n; id++)
+    broken = relative_assemble(w, id) ? parts_check_row(&w->parts, buffer)
                                       : "relative: a state has a part that does not exist";
-  budget_free(s->parts.budget, BUDGET_OTHER, room, size);
+  budget_free(s->parts.budget, BUDGET_OTHER, buffer, size);
   return broken;
 }
 

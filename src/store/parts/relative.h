@@ -26,8 +26,8 @@ struct relative_tables {
   struct parts parts;
   struct tuples tuples;
   uint64_t always; /* components that count as changed in every row */
-  struct relative_range touched[RELATIVE_BITS]; /* tops by bit of an edge's mask */
-  size_t n_touched;                             /* the total length of these ranges */
+  struct relative_range affected[RELATIVE_BITS]; /* tops by bit of an edge's mask */
+  size_t n_affected;                             /* the total length of these ranges */
 };
 
 /* Per-worker data for the current row. `bits` is its edge's mask, and `changed` lists the tops
@@ -41,7 +41,7 @@ struct relative {
   uint32_t n_changed;
   uint32_t *changed, *number;
   uint64_t base_id; /* the state whose tuple is in `from`; STORE_NONE: it is all zeros */
-  uint64_t *from, *tuple, *seen, *differs;
+  uint64_t *from, *tuple, *stored, *differs;
   uint8_t *width;
   void *block;
   size_t size; /* of the block */
@@ -64,8 +64,8 @@ bool relative_widen(struct relative *);
 const char *relative_check(const struct relative *);
 
 /* Loads the tuple of this state into w->from, or zeros for STORE_NONE. */
-static inline void relative_to(const struct relative_tables *s, struct relative *w,
-                               uint64_t id) {
+static inline void relative_set_base(const struct relative_tables *s, struct relative *w,
+                                     uint64_t id) {
   if (id == w->base_id)
     return;
   const struct tuples *tuples = &s->tuples;
@@ -77,20 +77,20 @@ static inline void relative_to(const struct relative_tables *s, struct relative 
 }
 
 /* Makes row i the current row: loads its parent's tuple and notes what may have changed. */
-static inline struct single relative_take(const struct relative_tables *s, struct relative *w,
-                                          const struct rows *rows, uint32_t i) {
+static inline struct single relative_select(const struct relative_tables *s, struct relative *w,
+                                            const struct rows *rows, uint32_t i) {
   const struct ts_edge *edge = &rows->batch.edge[i];
   uint64_t parent = rows->has_parents ? rows->parent[i] : STORE_NONE;
   w->all = parent >= s->tuples.n;
   w->bits = w->all ? 0 : edge->changed | s->always;
-  relative_to(s, w, w->all ? STORE_NONE : parent);
+  relative_set_base(s, w, w->all ? STORE_NONE : parent);
   return (struct single){rows_at(rows, i), edge->length};
 }
 
 /* The tops that the lowest of these bits covers, or all tops. */
 static inline struct relative_range relative_tops(const struct relative_tables *s, bool all,
                                                   uint64_t bits) {
-  return all ? (struct relative_range){0, s->parts.tops} : s->touched[__builtin_ctzll(bits)];
+  return all ? (struct relative_range){0, s->parts.tops} : s->affected[__builtin_ctzll(bits)];
 }
 
 /* Lists the tops at which the current row may differ from its parent. */
@@ -106,19 +106,19 @@ static inline void relative_list(const struct relative_tables *s, struct relativ
 }
 
 /* relative_matches() for tuples that fit in registers. */
-CUT_INLINE bool relative_is_pair(const struct relative_tables *s, const struct relative *w,
-                                 const struct single *row, uint64_t id, bool wide) {
+CUT_INLINE bool relative_matches_pair(const struct relative_tables *s, const struct relative *w,
+                                      const struct single *row, uint64_t id, bool wide) {
   const struct tuples_field *field = s->tuples.field;
   const struct tuples_ones *ones = s->tuples.ones;
-  tuples_pair seen = tuples_load_pair(&s->tuples, id, w->seen);
-  tuples_pair differs = seen ^ tuples_as_pair(w->from);
+  tuples_pair stored = tuples_load_pair(&s->tuples, id, w->stored);
+  tuples_pair differs = stored ^ tuples_as_pair(w->from);
   uint32_t *down = w->parts.down;
   uint64_t bits = w->bits;
   for (bool all = w->all; all || bits; bits &= bits - 1, all = false) {
     struct relative_range range = relative_tops(s, all, bits);
     for (uint32_t k = range.from; k < range.to; k++) {
       differs &= ~tuples_as_pair(ones[k].word);
-      if (!single_is(&s->parts, down, row, k, tuples_pair_get(seen, field[k]), wide))
+      if (!single_matches(&s->parts, down, row, k, tuples_pair_get(stored, field[k]), wide))
         return false;
     }
   }
@@ -126,21 +126,21 @@ CUT_INLINE bool relative_is_pair(const struct relative_tables *s, const struct r
 }
 
 /* relative_matches() for tuples of any length. */
-CUT_INLINE bool relative_is_long(const struct relative_tables *s, const struct relative *w,
-                                 const struct single *row, uint64_t id, bool wide) {
+CUT_INLINE bool relative_matches_long(const struct relative_tables *s, const struct relative *w,
+                                      const struct single *row, uint64_t id, bool wide) {
   const struct tuples *t = &s->tuples;
   const struct tuples_field *field = t->field;
-  uint64_t *seen = w->seen, *differs = w->differs, *base = w->from, all_words = 0;
+  uint64_t *stored = w->stored, *differs = w->differs, *base = w->from, all_words = 0;
   uint32_t *down = w->parts.down, words = t->words;
   uint64_t bits = w->bits;
-  tuples_load(t, id, seen);
+  tuples_load(t, id, stored);
   for (uint32_t i = 0; i < words; i++)
-    differs[i] = seen[i] ^ base[i];
+    differs[i] = stored[i] ^ base[i];
   for (bool all = w->all; all || bits; bits &= bits - 1, all = false) {
     struct relative_range range = relative_tops(s, all, bits);
     for (uint32_t k = range.from; k < range.to; k++) {
       tuples_clear(differs, field[k]);
-      if (!single_is(&s->parts, down, row, k, tuples_get(seen, field[k]), wide))
+      if (!single_matches(&s->parts, down, row, k, tuples_get(stored, field[k]), wide))
         return false;
     }
   }
@@ -150,10 +150,10 @@ CUT_INLINE bool relative_is_long(const struct relative_tables *s, const struct r
 }
 
 /* Whether the current row equals the stored state `id`. */
-CUT_INLINE bool relative_is(const struct relative_tables *s, const struct relative *w,
-                            const struct single *row, uint64_t id, bool wide) {
-  return s->tuples.words <= TUPLES_PAIR ? relative_is_pair(s, w, row, id, wide)
-                                        : relative_is_long(s, w, row, id, wide);
+CUT_INLINE bool relative_matches(const struct relative_tables *s, const struct relative *w,
+                                 const struct single *row, uint64_t id, bool wide) {
+  return s->tuples.words <= TUPLES_PAIR ? relative_matches_pair(s, w, row, id, wide)
+                                        : relative_matches_long(s, w, row, id, wide);
 }
 
 enum relative_result { RELATIVE_FITS, RELATIVE_WIDE, RELATIVE_NONE };

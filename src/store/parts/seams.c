@@ -157,8 +157,8 @@ enum {
 };
 
 /* Counts the distinct values among the n values number[i] ^ (other[i] & flip). */
-static uint32_t count_different(const uint64_t *number, uint64_t flip, const uint64_t *other,
-                                uint32_t n, uint64_t *set) {
+static uint32_t count_distinct(const uint64_t *number, uint64_t flip, const uint64_t *other,
+                               uint32_t n, uint64_t *set) {
   uint32_t count = 0;
   memset(set, 0, SAMPLE_SET * sizeof *set);
   for (uint32_t i = 0; i < n; i++) {
@@ -198,8 +198,8 @@ static uint32_t middle_by_sample(const struct ts_shape *shape, const uint32_t *b
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     uint32_t at = before[shape->slot[i].offset];
     if (at > last && at > m->header && at < m->bits) {
-      uint64_t a = count_different(front, 0, all, n, set);
-      uint64_t b = count_different(front, UINT64_MAX, all, n, set);
+      uint64_t a = count_distinct(front, 0, all, n, set);
+      uint64_t b = count_distinct(front, UINT64_MAX, all, n, set);
       uint64_t cost = a > b ? a << 32 | b : b << 32 | a;
       if (cost < best) {
         best = cost;

@@ -20,30 +20,30 @@ struct single {
  * Throughout this file, `down` is the worker's scratch array parts_work.down, and `native` is a
  * constant that must be false if p->cut.native is.
  */
-CUT_INLINE bool single_is(const struct parts *p, uint32_t *down, const struct single *row,
-                          uint32_t top, uint32_t number, bool native) {
+CUT_INLINE bool single_matches(const struct parts *p, uint32_t *down, const struct single *row,
+                               uint32_t top, uint32_t number, bool native) {
   const struct parts_span *span = &p->span[top];
-  uint32_t place = p->top[top];
+  uint32_t position = p->top[top];
   uint64_t differs = 0;
-  if (place < p->leaves)
-    return p->place[place].nodes.key[number] ==
-           cut_leaf(&p->cut, place, row->row, row->length, native);
-  down[place] = number;
-  for (; place >= span->inner; place--) {
-    const struct parts_place *at = &p->place[place];
-    uint64_t pair = at->nodes.key[down[place]];
+  if (position < p->leaves)
+    return p->position[position].nodes.key[number] ==
+           cut_leaf(&p->cut, position, row->row, row->length, native);
+  down[position] = number;
+  for (; position >= span->inner; position--) {
+    const struct parts_position *at = &p->position[position];
+    uint64_t pair = at->nodes.key[down[position]];
     down[at->left] = (uint32_t)pair;
     down[at->right] = (uint32_t)(pair >> 32);
   }
   for (uint32_t k = span->leaf; k < span->leaf_end; k++)
     differs |=
-        p->place[k].nodes.key[down[k]] ^ cut_leaf(&p->cut, k, row->row, row->length, native);
+        p->position[k].nodes.key[down[k]] ^ cut_leaf(&p->cut, k, row->row, row->length, native);
   return differs == 0;
 }
 
 /* The number of a key at a position, which is inserted if `add`; otherwise as below. */
-CUT_INLINE uint32_t single_key(struct parts *p, uint32_t place, uint64_t key, bool add) {
-  struct nodes *nodes = &p->place[place].nodes;
+CUT_INLINE uint32_t single_key(struct parts *p, uint32_t position, uint64_t key, bool add) {
+  struct nodes *nodes = &p->position[position].nodes;
   uint64_t hash = nodes_hash(nodes, key);
   uint32_t number = nodes_find(nodes, key, hash);
   if (number == NODES_NONE && add)
@@ -64,7 +64,7 @@ CUT_INLINE uint32_t single_number(struct parts *p, uint32_t *down, const struct 
       return NODES_NONE;
   }
   for (uint32_t k = span->inner; k <= p->top[top] && k >= p->leaves; k++) {
-    uint64_t pair = down[p->place[k].left] | (uint64_t)down[p->place[k].right] << 32;
+    uint64_t pair = down[p->position[k].left] | (uint64_t)down[p->position[k].right] << 32;
     number = down[k] = single_key(p, k, pair, add);
     if (number == NODES_NONE)
       return NODES_NONE;

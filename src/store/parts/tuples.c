@@ -3,7 +3,7 @@
 
 #include "base/array.h"
 
-enum { BEHIND = 16 }; /* bytes that may be read after the data */
+enum { SLACK = 16 }; /* bytes that may be read after the data */
 
 bool tuples_open(struct tuples *t, struct budget *budget, uint32_t fields) {
   *t = (struct tuples){.budget = budget, .fields = fields};
@@ -16,15 +16,15 @@ bool tuples_open(struct tuples *t, struct budget *budget, uint32_t fields) {
 
 void tuples_close(struct tuples *t) {
   array_free(t->budget, BUDGET_STORE, t->data, t->capacity);
-  budget_free(t->budget, BUDGET_STORE, t->epoch, t->room * sizeof *t->epoch);
-  budget_free(t->budget, BUDGET_STORE, t->width, (size_t)t->room * t->fields);
+  budget_free(t->budget, BUDGET_STORE, t->epoch, t->epoch_capacity * sizeof *t->epoch);
+  budget_free(t->budget, BUDGET_STORE, t->width, (size_t)t->epoch_capacity * t->fields);
   budget_free(t->budget, BUDGET_STORE, t->ones,
               t->fields * (sizeof *t->ones + sizeof *t->field));
   *t = (struct tuples){0};
 }
 
 static uint64_t tables(const struct tuples *t) {
-  return t->room * (sizeof *t->epoch + t->fields) +
+  return t->epoch_capacity * (sizeof *t->epoch + t->fields) +
          t->fields * (sizeof *t->ones + sizeof *t->field);
 }
 
@@ -38,24 +38,26 @@ uint64_t tuples_used(const struct tuples *t) {
 
 /* Reserves memory for one more epoch; false if memory ran out. */
 static bool reserve_epoch(struct tuples *t) {
-  if (t->epochs < t->room)
+  if (t->epochs < t->epoch_capacity)
     return true;
-  uint32_t room = t->room + t->room / 2 + 8;
-  struct tuples_epoch *epoch = budget_realloc(t->budget, BUDGET_STORE, t->epoch,
-                                              t->room * sizeof *epoch, room * sizeof *epoch);
+  uint32_t capacity = t->epoch_capacity + t->epoch_capacity / 2 + 8;
+  struct tuples_epoch *epoch =
+      budget_realloc(t->budget, BUDGET_STORE, t->epoch, t->epoch_capacity * sizeof *epoch,
+                     capacity * sizeof *epoch);
   if (!epoch)
     return false;
   t->epoch = epoch;
-  uint8_t *width = budget_realloc(t->budget, BUDGET_STORE, t->width,
-                                  (size_t)t->room * t->fields, (size_t)room * t->fields);
+  uint8_t *width =
+      budget_realloc(t->budget, BUDGET_STORE, t->width, (size_t)t->epoch_capacity * t->fields,
+                     (size_t)capacity * t->fields);
   if (!width) {
     /* Shrinking does not fail. */
-    t->epoch = budget_realloc(t->budget, BUDGET_STORE, epoch, room * sizeof *epoch,
-                              t->room * sizeof *epoch);
+    t->epoch = budget_realloc(t->budget, BUDGET_STORE, epoch, capacity * sizeof *epoch,
+                              t->epoch_capacity * sizeof *epoch);
     return false;
   }
   t->width = width;
-  t->room = room;
+  t->epoch_capacity = capacity;
   return true;
 }
 
@@ -87,7 +89,7 @@ bool tuples_begin(struct tuples *t, const uint8_t *width) {
 }
 
 bool tuples_reserve(struct tuples *t) {
-  uint64_t needed = t->end + t->last.bytes + BEHIND;
+  uint64_t needed = t->end + t->last.bytes + SLACK;
   if (needed <= t->capacity)
     return true;
   uint64_t next = t->capacity + (t->capacity < 65536 ? t->capacity : t->capacity / 8);
@@ -126,13 +128,13 @@ static inline uint32_t field_at(const uint8_t *tuple, uint32_t from, uint32_t bi
   return (uint32_t)(word >> (from % 8) & ((UINT64_C(1) << bits) - 1));
 }
 
-void tuples_numbers(const struct tuples *t, uint64_t id, const uint32_t *place,
+void tuples_numbers(const struct tuples *t, uint64_t id, const uint32_t *position,
                     uint32_t *number) {
   const struct tuples_field *field = t->field;
   if (tuples_is_last(t, id)) {
-    const uint8_t *tuple = tuples_place(t, id);
+    const uint8_t *tuple = tuples_at(t, id);
     for (uint32_t k = 0; k < t->fields; k++)
-      number[place[k]] = field_at(tuple, field[k].at, field[k].width);
+      number[position[k]] = field_at(tuple, field[k].at, field[k].width);
     return;
   }
   uint32_t which = epoch_of(t, id), at = 0;
@@ -140,7 +142,7 @@ void tuples_numbers(const struct tuples *t, uint64_t id, const uint32_t *place,
   const uint8_t *width = t->width + (size_t)which * t->fields;
   const uint8_t *tuple = t->data + e->offset + (id - e->first) * e->bytes;
   for (uint32_t k = 0; k < t->fields; at += width[k++])
-    number[place[k]] = field_at(tuple, at, width[k]);
+    number[position[k]] = field_at(tuple, at, width[k]);
 }
 
 void tuples_load_old(const struct tuples *t, uint64_t id, uint64_t *out) {

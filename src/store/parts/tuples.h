@@ -40,7 +40,7 @@ struct tuples {
   uint64_t end, capacity;
   struct tuples_epoch *epoch;
   uint8_t *width; /* bits of each field, by epoch; at most 32 */
-  uint32_t epochs, room;
+  uint32_t epochs, epoch_capacity;
   struct tuples_epoch last;   /* a copy of the last epoch */
   struct tuples_field *field; /* of the last epoch */
   struct tuples_ones *ones;   /* their masks, for tuples of at most TUPLES_PAIR words */
@@ -56,7 +56,7 @@ uint64_t tuples_reserved(const struct tuples *);
 uint64_t tuples_used(const struct tuples *);
 
 /* The words to allocate for a working tuple, enough for any epoch. */
-static inline size_t tuples_most_words(const struct tuples *t) {
+static inline size_t tuples_max_words(const struct tuples *t) {
   return (size_t)t->fields / 2 + 3;
 }
 
@@ -71,7 +71,7 @@ void tuples_find_ones(struct tuples *);
 void tuples_add(struct tuples *, const uint64_t *tuple);
 
 /* Unpacks a tuple: field k goes to number[position[k]]. */
-void tuples_numbers(const struct tuples *, uint64_t id, const uint32_t *place,
+void tuples_numbers(const struct tuples *, uint64_t id, const uint32_t *position,
                     uint32_t *number);
 /* Loads a tuple of an earlier epoch in the layout of the last one. */
 void tuples_load_old(const struct tuples *, uint64_t id, uint64_t *tuple);
@@ -88,7 +88,7 @@ static inline bool tuples_is_last(const struct tuples *t, uint64_t id) {
 }
 
 /* The address of a tuple of the last epoch. */
-static inline const uint8_t *tuples_place(const struct tuples *t, uint64_t id) {
+static inline const uint8_t *tuples_at(const struct tuples *t, uint64_t id) {
   return t->data + t->last.offset + (id - t->last.first) * t->last.bytes;
 }
 
@@ -96,7 +96,7 @@ static inline const uint8_t *tuples_place(const struct tuples *t, uint64_t id) {
 static inline void tuples_prefetch(const struct tuples *t, uint64_t id) {
   if (!tuples_is_last(t, id))
     return;
-  const uint8_t *at = tuples_place(t, id);
+  const uint8_t *at = tuples_at(t, id);
   prefetch_read(at);
   prefetch_read(at + t->last.bytes - 1);
 }
@@ -108,7 +108,7 @@ static inline void tuples_load(const struct tuples *t, uint64_t id, uint64_t *tu
     tuples_load_old(t, id, tuple);
     return;
   }
-  const uint8_t *at = tuples_place(t, id);
+  const uint8_t *at = tuples_at(t, id);
   for (uint32_t i = 0; i < t->words; i++)
     memcpy(&tuple[i], at + 8 * i, sizeof *tuple);
   tuple[t->words - 1] &= t->mask;
@@ -124,13 +124,13 @@ static inline tuples_pair tuples_as_pair(const uint64_t *tuple) {
 }
 
 static inline tuples_pair tuples_load_pair(const struct tuples *t, uint64_t id,
-                                           uint64_t *room) {
+                                           uint64_t *scratch) {
   uint64_t low, high;
   if (!tuples_is_last(t, id)) {
-    tuples_load_old(t, id, room);
-    return tuples_as_pair(room);
+    tuples_load_old(t, id, scratch);
+    return tuples_as_pair(scratch);
   }
-  const uint8_t *at = tuples_place(t, id);
+  const uint8_t *at = tuples_at(t, id);
   memcpy(&low, at, sizeof low);
   if (t->words < TUPLES_PAIR)
     return low & t->mask;
@@ -172,11 +172,11 @@ static inline void tuples_clear(uint64_t *tuple, struct tuples_field field) {
 
 /* Whether the stored tuple `id` equals this working tuple. */
 static inline bool tuples_same(const struct tuples *t, uint64_t id, const uint64_t *tuple,
-                               uint64_t *room) {
+                               uint64_t *scratch) {
   uint64_t differs = 0;
-  tuples_load(t, id, room);
+  tuples_load(t, id, scratch);
   for (uint32_t i = 0; i < t->words; i++)
-    differs |= room[i] ^ tuple[i];
+    differs |= scratch[i] ^ tuple[i];
   return differs == 0;
 }
 

@@ -21,14 +21,14 @@ enum { COLUMN_FILLED = 0, COLUMN_NONE = 1, COLUMN_MIXED = 2 };
 
 /* Forgets the numbers of the previous row. */
 static void forget_row(struct parts_work *w) {
-  memset(w->column, COLUMN_NONE, w->parts->places);
-  memset(w->older, UINT8_MAX, w->parts->places * sizeof *w->older); /* NODES_NONE */
+  memset(w->column, COLUMN_NONE, w->parts->positions);
+  memset(w->older, UINT8_MAX, w->parts->positions * sizeof *w->older); /* NODES_NONE */
 }
 
 bool parts_begin(struct parts_work *w, struct parts *p) {
-  size_t places = p->places, leaves = p->leaves, stride = p->cut.stride;
+  size_t positions = p->positions, leaves = p->leaves, stride = p->cut.stride;
   *w = (struct parts_work){.parts = p};
-  w->size = places * (sizeof *w->differs + (PARTS_COLUMN + 2) * sizeof *w->id + 1) +
+  w->size = positions * (sizeof *w->differs + (PARTS_COLUMN + 2) * sizeof *w->id + 1) +
             leaves * (PARTS_BATCH + 2) * sizeof *w->key + stride;
   w->block = budget_alloc(p->budget, BUDGET_STORE, w->size);
   if (!w->block)
@@ -36,13 +36,13 @@ bool parts_begin(struct parts_work *w, struct parts *p) {
   p->work_bytes += w->size;
   w->key = w->block;
   w->differs = w->key + leaves * PARTS_BATCH;
-  w->before.leaf = w->differs + places;
+  w->before.leaf = w->differs + positions;
   w->leaf = w->before.leaf + leaves;
   w->before.row = (uint8_t *)(w->leaf + leaves);
   w->id = (uint32_t *)(void *)(w->before.row + stride);
-  w->down = w->id + places * PARTS_COLUMN;
-  w->older = w->down + places;
-  w->column = (uint8_t *)(w->older + places);
+  w->down = w->id + positions * PARTS_COLUMN;
+  w->older = w->down + positions;
+  w->column = (uint8_t *)(w->older + positions);
   forget_row(w);
   return true;
 }
@@ -64,11 +64,11 @@ struct keys {
 };
 
 static inline struct keys keys_of(const struct parts_work *w, uint32_t k) {
-  const struct parts_place *place = &w->parts->place[k];
+  const struct parts_position *position = &w->parts->position[k];
   if (k < w->parts->leaves)
     return (struct keys){.leaf = w->key + k * PARTS_BATCH};
-  return (struct keys){.left = w->id + place->left * PARTS_COLUMN + 1,
-                       .right = w->id + place->right * PARTS_COLUMN + 1};
+  return (struct keys){.left = w->id + position->left * PARTS_COLUMN + 1,
+                       .right = w->id + position->right * PARTS_COLUMN + 1};
 }
 
 /* Here and below, `inner` says that the position is not a leaf. It should be a constant. */
@@ -109,7 +109,7 @@ static inline void put_number(uint32_t *id, uint32_t from, uint32_t to, uint32_t
 WORK_INLINE uint32_t number_rows(struct parts_work *w, uint32_t k, uint32_t n, bool add,
                                  bool inner) {
   struct parts *p = w->parts;
-  struct nodes *own = &p->place[k].nodes, nodes = *own;
+  struct nodes *table = &p->position[k].nodes, nodes = *table;
   struct keys keys = keys_of(w, k);
   uint32_t *id = w->id + k * PARTS_COLUMN, row = 0, older = w->older[k];
   uint32_t last = w->column[k] == COLUMN_NONE ? NODES_NONE : id[0];
@@ -123,10 +123,10 @@ WORK_INLINE uint32_t number_rows(struct parts_work *w, uint32_t k, uint32_t n, b
       uint64_t hash = nodes_hash(&nodes, key);
       found = nodes_find(&nodes, key, hash);
       if (found == NODES_NONE && add) {
-        found = nodes_add(own, p->budget, BUDGET_STORE, key, hash);
+        found = nodes_add(table, p->budget, BUDGET_STORE, key, hash);
         if (found == NODES_NONE)
           return i;
-        nodes = *own;
+        nodes = *table;
       }
     }
     older = last;
@@ -151,7 +151,7 @@ static uint32_t number_inner(struct parts_work *w, uint32_t k, uint32_t n, bool 
 }
 
 static uint32_t number_part(struct parts_work *w, uint32_t k, uint32_t n, bool add) {
-  const struct nodes *nodes = &w->parts->place[k].nodes;
+  const struct nodes *nodes = &w->parts->position[k].nodes;
   if (nodes_reserved(nodes) > PARTS_LARGE)
     prefetch_rows(nodes, keys_of(w, k), w->differs[k], k >= w->parts->leaves);
   return (k < w->parts->leaves ? number_leaf : number_inner)(w, k, n, add);
@@ -168,10 +168,10 @@ uint32_t parts_number(struct parts_work *w, uint32_t n, bool add) {
   const struct parts *p = w->parts;
   uint64_t *differs = w->differs;
   uint32_t cut = n;
-  for (uint32_t k = 0; k < p->places && n > 0; k++) {
-    const struct parts_place *place = &p->place[k];
+  for (uint32_t k = 0; k < p->positions && n > 0; k++) {
+    const struct parts_position *position = &p->position[k];
     if (k >= p->leaves)
-      differs[k] = differs[place->left] | differs[place->right];
+      differs[k] = differs[position->left] | differs[position->right];
     if ((differs[k] | w->column[k]) == 0)
       continue;
     differs[k] |= w->column[k] & COLUMN_NONE;
@@ -191,16 +191,16 @@ uint32_t parts_number(struct parts_work *w, uint32_t n, bool add) {
 static bool descend(const struct parts_work *w) {
   const struct parts *p = w->parts;
   uint32_t *down = w->down, leaves = p->leaves;
-  for (uint32_t k = p->places; k-- > leaves;) {
-    const struct parts_place *place = &p->place[k];
-    if (!nodes_has(&place->nodes, down[k]))
+  for (uint32_t k = p->positions; k-- > leaves;) {
+    const struct parts_position *position = &p->position[k];
+    if (!nodes_has(&position->nodes, down[k]))
       return false;
-    uint64_t pair = place->nodes.key[down[k]];
-    down[place->left] = (uint32_t)pair;
-    down[place->right] = (uint32_t)(pair >> 32);
+    uint64_t pair = position->nodes.key[down[k]];
+    down[position->left] = (uint32_t)pair;
+    down[position->right] = (uint32_t)(pair >> 32);
   }
   for (uint32_t k = 0; k < leaves; k++) {
-    const struct nodes *nodes = &p->place[k].nodes;
+    const struct nodes *nodes = &p->position[k].nodes;
     if (!nodes_has(nodes, down[k]))
       return false;
     w->leaf[k] = nodes->key[down[k]];
@@ -233,35 +233,35 @@ void parts_mark(struct parts_marks *marks) {
   const struct parts_work *w = marks->work;
   if (!descend(w))
     return;
-  for (uint32_t k = 0; k < w->parts->places; k++)
+  for (uint32_t k = 0; k < w->parts->positions; k++)
     marks->live[k][w->down[k] / 64] |= UINT64_C(1) << (w->down[k] % 64);
 }
 
 bool parts_sweep(struct parts_work *w, void (*each)(void *context, struct parts_marks *),
                  void *context) {
   struct parts *p = w->parts;
-  size_t size = p->places * sizeof(uint64_t *);
-  for (uint32_t k = 0; k < p->places; k++)
-    size += p->place[k].nodes.n / 64 * 8 + 8;
+  size_t size = p->positions * sizeof(uint64_t *);
+  for (uint32_t k = 0; k < p->positions; k++)
+    size += p->position[k].nodes.n / 64 * 8 + 8;
   uint64_t **live = budget_alloc(p->budget, BUDGET_STORE, size);
   if (!live)
     return false;
-  uint64_t *at = (uint64_t *)(live + p->places);
-  for (uint32_t k = 0; k < p->places; k++) {
+  uint64_t *at = (uint64_t *)(live + p->positions);
+  for (uint32_t k = 0; k < p->positions; k++) {
     live[k] = at;
-    at += p->place[k].nodes.n / 64 + 1;
+    at += p->position[k].nodes.n / 64 + 1;
   }
   struct parts_marks marks = {w, live};
   each(context, &marks);
   bool done = true;
-  for (uint32_t k = 0; k < p->places; k++)
-    done = nodes_sweep(&p->place[k].nodes, p->budget, BUDGET_STORE, live[k]) && done;
+  for (uint32_t k = 0; k < p->positions; k++)
+    done = nodes_sweep(&p->position[k].nodes, p->budget, BUDGET_STORE, live[k]) && done;
   forget_row(w);
   budget_free(p->budget, BUDGET_STORE, live, size);
   return done;
 }
 
-size_t parts_check_room(const struct parts *p) {
+size_t parts_check_bytes(const struct parts *p) {
   return p->cut.stride;
 }
 

@@ -26,8 +26,8 @@ static inline void extra_free(struct extra *e) {
 }
 
 /* Allocates the bits of a state, which start as zero. False if memory ran out. */
-static inline bool extra_make(struct extra *e, uint64_t id) {
-  return e->bits == 0 || segments_make(&e->segments, id) != NULL;
+static inline bool extra_reserve(struct extra *e, uint64_t id) {
+  return e->bits == 0 || segments_reserve(&e->segments, id) != NULL;
 }
 
 /* One and two bytes, the sizes of counters, are special cases here and in extra_set(). A
@@ -68,12 +68,12 @@ static inline uint64_t extra_used(const struct extra *e, uint64_t n) {
 
 /* Saves the bits of the first n states; see save.h. */
 static inline void extra_save(const struct extra *e, struct sink *sink, uint64_t n) {
-  sink_same(sink, e->bits, "has other bits for each state");
+  sink_expect(sink, e->bits, "has other bits for each state");
   segments_save(&e->segments, sink, e->bits > 0 ? n : 0);
 }
 
 static inline bool extra_load(struct extra *e, struct sink *sink, uint64_t n) {
-  sink_same(sink, e->bits, "has other bits for each state");
+  sink_expect(sink, e->bits, "has other bits for each state");
   return segments_load(&e->segments, sink, e->bits > 0 ? n : 0);
 }
 

@@ -44,7 +44,7 @@ static inline uint32_t packer_patch(struct packer *p, const struct rows *rows, u
   if (parent >= p->vectors->n)
     return pack_row(p->vectors->pack, rows_at(rows, i), edge->length, packed);
   if (p->from != parent)
-    patch_from(p->patch, vectors_at(p->vectors, parent));
+    patch_set_parent(p->patch, vectors_at(p->vectors, parent));
   p->from = parent;
   return patch_row(p->patch, rows_at(rows, i), edge, packed);
 }
@@ -64,7 +64,7 @@ static inline void packer_rows(struct packer *p, const struct rows *rows, uint32
     pack_rows(p->vectors->pack, &rows->batch, from, to, packed, bytes);
     return;
   }
-  for (; from < to; from++, packed += pack_room(p->vectors->pack))
+  for (; from < to; from++, packed += pack_spacing(p->vectors->pack))
     *bytes++ = packer_patch(p, rows, from, packed);
 }
 

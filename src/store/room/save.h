@@ -15,7 +15,7 @@
 #include "base/sink.h"
 
 /* The limit on counts in a file, so that sizes computed from them cannot overflow. */
-#define SAVE_MOST (UINT64_C(1) << 48)
+#define SAVE_MAX_COUNT (UINT64_C(1) << 48)
 
 /* Saves the capacity and the first n items of an array (base/array.h). Loading resizes *array
  * to the saved capacity. */
@@ -36,7 +36,7 @@ bool vacant_load(struct vacant *, struct sink *);
 
 /* Saves the number of items and the items, or loads them into an empty array. False if memory
  * ran out or the sink failed. */
-bool array_pass(struct sink *, struct budget *, enum budget_purpose, void **array,
-                uint64_t *capacity, uint64_t *n, uint32_t item);
+bool array_serialize(struct sink *, struct budget *, enum budget_purpose, void **array,
+                     uint64_t *capacity, uint64_t *n, uint32_t item);
 
 #endif

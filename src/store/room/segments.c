@@ -12,22 +12,22 @@
 #define SEGMENTS_MAP  (64 * SEGMENTS_PAGE) /* segments of this size or more are mapped */
 
 void segments_init(struct segments *s, struct budget *budget, enum budget_purpose purpose,
-                   uint32_t item, uint64_t least) {
+                   uint32_t item, uint64_t min_bytes) {
   *s = (struct segments){.budget = budget, .purpose = purpose, .item = item};
-  s->shift = SEGMENTS_PARTS + bits_for((least + item - 1) / item);
+  s->shift = SEGMENTS_PARTS + bits_for((min_bytes + item - 1) / item);
   s->first = UINT64_C(1) << s->shift;
   s->bias = (1u << SEGMENTS_PARTS) + ((s->shift - SEGMENTS_PARTS) << SEGMENTS_PARTS);
 }
 
 static uint64_t bytes_of(const struct segments *s, uint32_t segment) {
   uint32_t log = s->shift + (segment >> SEGMENTS_PARTS) - SEGMENTS_PARTS;
-  uint64_t bytes = ((uint64_t)s->item << log) + SEGMENTS_BEHIND;
+  uint64_t bytes = ((uint64_t)s->item << log) + SEGMENTS_SLACK;
   if (bytes < SEGMENTS_MAP)
     return bytes;
   return (bytes + SEGMENTS_PAGE - 1) / SEGMENTS_PAGE * SEGMENTS_PAGE;
 }
 
-static void free_some(struct segments *s, uint32_t n) {
+static void free_first(struct segments *s, uint32_t n) {
   for (uint32_t i = 0; i < n; i++) {
     uint64_t bytes = s->base[i] ? bytes_of(s, i) : 0;
     if (bytes >= SEGMENTS_MAP)
@@ -40,15 +40,15 @@ static void free_some(struct segments *s, uint32_t n) {
 }
 
 void segments_free(struct segments *s) {
-  free_some(s, SEGMENTS_MAX);
+  free_first(s, SEGMENTS_MAX);
 }
 
 void segments_release(struct segments *s, uint64_t i) {
-  free_some(s, segments_place(s, i).segment);
+  free_first(s, segments_position(s, i).segment);
 }
 
-uint8_t *segments_make(struct segments *s, uint64_t i) {
-  struct segments_place place = segments_place(s, i);
+uint8_t *segments_reserve(struct segments *s, uint64_t i) {
+  struct segments_position place = segments_position(s, i);
   if (place.segment >= SEGMENTS_MAX)
     return NULL;
   if (!s->base[place.segment]) {

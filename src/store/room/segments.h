@@ -12,9 +12,9 @@
 
 #include "base/budget.h"
 
-#define SEGMENTS_PARTS  4u /* log2 of the segments per doubling */
-#define SEGMENTS_BEHIND 8u
-#define SEGMENTS_MAX    (48u << SEGMENTS_PARTS)
+#define SEGMENTS_PARTS 4u /* log2 of the segments per doubling */
+#define SEGMENTS_SLACK 8u
+#define SEGMENTS_MAX   (48u << SEGMENTS_PARTS)
 
 struct segments {
   struct budget *budget;
@@ -28,44 +28,44 @@ struct segments {
   uint8_t *base[SEGMENTS_MAX]; /* NULL: not allocated */
 };
 
-struct segments_place {
+struct segments_position {
   uint32_t segment;
   uint64_t offset, items; /* the item's index in the segment, and the segment's length */
 };
 
 /* Allocates nothing. Each segment will have at least `min_bytes` bytes. */
 void segments_init(struct segments *, struct budget *, enum budget_purpose, uint32_t item,
-                   uint64_t least);
+                   uint64_t min_bytes);
 void segments_free(struct segments *);
 
 /* Frees the segments before the one that holds item i. */
 void segments_release(struct segments *, uint64_t i);
 
 /* The address of item i, whose segment is allocated if necessary. NULL if memory ran out. */
-uint8_t *segments_make(struct segments *, uint64_t i);
+uint8_t *segments_reserve(struct segments *, uint64_t i);
 
-static inline struct segments_place segments_place(const struct segments *s, uint64_t i) {
+static inline struct segments_position segments_position(const struct segments *s, uint64_t i) {
   uint64_t n = i + s->first;
   uint32_t cut = (63u ^ (uint32_t)__builtin_clzll(n)) - SEGMENTS_PARTS;
   uint64_t part = n >> cut; /* the leading one and the next four bits */
-  return (struct segments_place){(uint32_t)part + (cut << SEGMENTS_PARTS) - s->bias,
-                                 n - (part << cut), UINT64_C(1) << cut};
+  return (struct segments_position){(uint32_t)part + (cut << SEGMENTS_PARTS) - s->bias,
+                                    n - (part << cut), UINT64_C(1) << cut};
 }
 
 /* The address of item i, whose segment must exist. */
 static inline uint8_t *segments_at(const struct segments *s, uint64_t i) {
-  struct segments_place place = segments_place(s, i);
+  struct segments_position place = segments_position(s, i);
   return s->base[place.segment] + place.offset * s->item;
 }
 
 /* The first item of the segment after that of item i. */
 static inline uint64_t segments_next(const struct segments *s, uint64_t i) {
-  struct segments_place place = segments_place(s, i);
+  struct segments_position place = segments_position(s, i);
   return i - place.offset + place.items;
 }
 
 static inline bool segments_has(const struct segments *s, uint64_t i) {
-  return s->base[segments_place(s, i).segment] != NULL;
+  return s->base[segments_position(s, i).segment] != NULL;
 }
 
 #endif

@@ -54,14 +54,14 @@ static uint64_t *word_at(const struct vacant *v, uint32_t level, uint64_t i) {
   return (uint64_t *)(void *)segments_at(v->level[level], i);
 }
 
-static uint8_t *place(const struct vacant *v, uint64_t id) {
+static uint8_t *entry_at(const struct vacant *v, uint64_t id) {
   return (uint8_t *)(uintptr_t)vectors_at(v->vectors, id);
 }
 
-bool vacant_make_room(struct vacant *v, uint64_t id) {
+bool vacant_reserve(struct vacant *v, uint64_t id) {
   for (uint32_t i = 0; i < v->levels; i++) {
     id /= 64;
-    if (!segments_has(v->level[i], id) && segments_make(v->level[i], id) == NULL)
+    if (!segments_has(v->level[i], id) && segments_reserve(v->level[i], id) == NULL)
       return false;
   }
   return true;
@@ -88,11 +88,11 @@ static void unmark(struct vacant *v, uint64_t id) {
 }
 
 bool vacant_add(struct vacant *v, uint64_t id) {
-  if (!vacant_make_room(v, id))
+  if (!vacant_reserve(v, id))
     return false;
   if (v->head != NULL) {
-    uint64_t *head = &v->head[(pack_size(v->vectors->pack, place(v, id)) + UNIT - 1) / UNIT];
-    memcpy(place(v, id), head, sizeof *head);
+    uint64_t *head = &v->head[(pack_size(v->vectors->pack, entry_at(v, id)) + UNIT - 1) / UNIT];
+    memcpy(entry_at(v, id), head, sizeof *head);
     *head = id + 1;
   }
   mark(v, id);
@@ -101,7 +101,7 @@ bool vacant_add(struct vacant *v, uint64_t id) {
 }
 
 /* The lowest vacant id. There must be one. */
-static uint64_t first(const struct vacant *v) {
+static uint64_t first_vacant(const struct vacant *v) {
   uint64_t i = 0;
   const uint32_t last = v->levels - 1;
   while (i < v->top && (!segments_has(v->level[last], i) || *word_at(v, last, i) == 0))
@@ -115,21 +115,21 @@ bool vacant_take(struct vacant *v, uint32_t bytes, uint64_t *id) {
   if (!v->reuses || v->n == 0)
     return false;
   if (v->head == NULL) {
-    *id = first(v);
+    *id = first_vacant(v);
   } else {
     uint64_t *head = &v->head[(bytes + UNIT - 1) / UNIT];
     if (*head == 0)
       return false;
     *id = *head - 1;
-    memcpy(head, place(v, *id), sizeof *head);
+    memcpy(head, entry_at(v, *id), sizeof *head);
   }
   unmark(v, *id);
   v->n--;
   return true;
 }
 
-static bool is_packed_well(const struct vectors *vectors, uint64_t id, uint8_t *row,
-                           uint8_t *packed) {
+static bool survives_repacking(const struct vectors *vectors, uint64_t id, uint8_t *row,
+                               uint8_t *packed) {
   const uint8_t *at = vectors_at(vectors, id);
   uint32_t length = pack_unrow(vectors->pack, at, row);
   uint32_t bytes = pack_row(vectors->pack, row, length, packed);
@@ -138,13 +138,13 @@ static bool is_packed_well(const struct vectors *vectors, uint64_t id, uint8_t *
 
 const char *vacant_check(const struct vacant *v) {
   const struct vectors *vectors = v->vectors;
-  size_t stride = pack_stride(vectors->pack), room = stride + pack_bytes(vectors->pack) + 16;
-  uint8_t *row = budget_alloc(v->budget, BUDGET_OTHER, room);
+  size_t stride = pack_stride(vectors->pack), size = stride + pack_bytes(vectors->pack) + 16;
+  uint8_t *row = budget_alloc(v->budget, BUDGET_OTHER, size);
   const char *broken = NULL;
   for (uint64_t id = 0; row != NULL && broken == NULL && id < vectors->n; id++) {
-    if (!vacant_has(v, id) && !is_packed_well(vectors, id, row, row + stride))
+    if (!vacant_has(v, id) && !survives_repacking(vectors, id, row, row + stride))
       broken = "full: a stored state is not what packing makes";
   }
-  budget_free(v->budget, BUDGET_OTHER, row, room);
+  budget_free(v->budget, BUDGET_OTHER, row, size);
   return broken;
 }

@@ -22,12 +22,12 @@ struct vectors {
   bool fixed;       /* every state takes `bytes` bytes */
   uint8_t distance; /* size of a distance: 2 or 4 */
   uint64_t n;
-  uint64_t end;           /* first unused item of `data` */
-  uint8_t *at;            /* its address */
-  uint64_t left;          /* items from there to the end of the segment */
-  uint8_t *place;         /* the item of `offsets` for the block being filled */
-  struct segments data;   /* items are states if `fixed`, otherwise bytes */
-  struct segments places; /* per block: an 8-byte offset into `data`, then the distances */
+  uint64_t end;            /* first unused item of `data` */
+  uint8_t *at;             /* its address */
+  uint64_t left;           /* items from there to the end of the segment */
+  uint8_t *block_offsets;  /* the item of `offsets` for the block being filled */
+  struct segments data;    /* items are states if `fixed`, otherwise bytes */
+  struct segments offsets; /* per block: an 8-byte offset into `data`, then the distances */
 };
 
 void vectors_init(struct vectors *, const struct pack *, struct budget *);
@@ -73,12 +73,12 @@ uint64_t vectors_reserved(const struct vectors *);
 static inline const uint8_t *vectors_at(const struct vectors *v, uint64_t i) {
   if (v->fixed)
     return segments_at(&v->data, i);
-  const uint8_t *place = segments_at(&v->places, i / VECTORS_BLOCK);
-  const uint8_t *distance = place + 8 + i % VECTORS_BLOCK * v->distance;
+  const uint8_t *block = segments_at(&v->offsets, i / VECTORS_BLOCK);
+  const uint8_t *distance = block + 8 + i % VECTORS_BLOCK * v->distance;
   uint64_t start;
   uint32_t wide;
   uint16_t narrow;
-  memcpy(&start, place, sizeof start);
+  memcpy(&start, block, sizeof start);
   if (v->distance == sizeof wide) {
     memcpy(&wide, distance, sizeof wide);
     return segments_at(&v->data, start + wide);

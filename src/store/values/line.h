@@ -10,7 +10,7 @@ enum {
   LINE = 64,
   LINE_COUNT = LINE - 1, /* offset of the byte that counts a line's entries */
   LINE_REACH = 16,       /* lines that an entry may be in: its home and the next 15 */
-  LINE_AWAY_BITS = 4
+  LINE_DISTANCE_BITS = 4
 };
 
 /* The layout of a table of `homes` home lines for values of `width` bits. */
@@ -26,7 +26,7 @@ static inline struct line_layout line_layout(uint64_t homes, uint32_t width) {
   uint32_t log = 63u - (uint32_t)__builtin_clzll(homes);
   uint32_t remainder = width > log + 8 ? width - log : 8;
   struct line_layout l = {.homes = homes, .width = width, .shift = 64 - remainder};
-  l.rest_bits = remainder - 8 + LINE_AWAY_BITS;
+  l.rest_bits = remainder - 8 + LINE_DISTANCE_BITS;
   l.slots = 8 * LINE_COUNT / (8 + l.rest_bits);
   return l;
 }
@@ -41,7 +41,7 @@ static inline struct line_value line_value(const struct line_layout *l, uint64_t
 }
 
 /* The inverse of line_value(): the only value with this home and remainder. */
-static inline uint64_t line_back(const struct line_layout *l, struct line_value v) {
+static inline uint64_t line_decode(const struct line_layout *l, struct line_value v) {
   uint64_t step = l->homes << (64 - l->width);
   unsigned __int128 product = (unsigned __int128)v.home << 64 | v.remainder << l->shift;
   return (uint64_t)((product + step - 1) / step) << (64 - l->width);
@@ -60,24 +60,24 @@ static inline uint64_t line_rest(const struct line_layout *l, const uint8_t *lin
 }
 
 static inline void line_set(const struct line_layout *l, uint8_t *line, uint32_t slot,
-                            uint64_t remainder, uint64_t away) {
+                            uint64_t remainder, uint64_t distance) {
   uint32_t bit = 8 * l->slots + slot * l->rest_bits;
   uint64_t word;
   memcpy(&word, line + bit / 8, 8);
   word &= ~(line_rest_mask(l) << bit % 8);
-  word |= (remainder >> 8 << LINE_AWAY_BITS | away) << bit % 8;
+  word |= (remainder >> 8 << LINE_DISTANCE_BITS | distance) << bit % 8;
   memcpy(line + bit / 8, &word, 8);
   line[slot] = (uint8_t)remainder;
 }
 
 static inline uint64_t line_remainder(const struct line_layout *l, const uint8_t *line,
                                       uint32_t slot) {
-  return line_rest(l, line, slot) >> LINE_AWAY_BITS << 8 | line[slot];
+  return line_rest(l, line, slot) >> LINE_DISTANCE_BITS << 8 | line[slot];
 }
 
 /* How many lines after its home the entry in this slot is. */
-static inline uint32_t line_away(const struct line_layout *l, const uint8_t *line,
-                                 uint32_t slot) {
+static inline uint32_t line_distance(const struct line_layout *l, const uint8_t *line,
+                                     uint32_t slot) {
   return line_rest(l, line, slot) & (LINE_REACH - 1);
 }
 

@@ -23,8 +23,8 @@
 #include "store/values/values.h"
 
 enum {
-  SAVED = 18 * LINE_REACH, /* the first lines, which are copied aside during growth */
-  GIVE = 1 << 14           /* bytes freed at once; small, because the next store needs them */
+  FRONT_LINES = 18 * LINE_REACH, /* the first lines, which are copied aside during growth */
+  RELEASE_BYTES = 1 << 14 /* bytes freed at once; small, because the next store needs them */
 };
 
 static size_t table_bytes(uint64_t homes) {
@@ -38,7 +38,7 @@ static void use_layout(struct values *s, const struct line_layout *layout) {
 }
 
 bool values_open(struct values *s, struct budget *budget, uint32_t width) {
-  struct line_layout layout = line_layout(VALUES_LEAST_HOMES, width);
+  struct line_layout layout = line_layout(VALUES_MIN_HOMES, width);
   *s = (struct values){.budget = budget, .bytes = table_bytes(layout.homes)};
   use_layout(s, &layout);
   s->lines = budget_map(budget, BUDGET_STORE, s->bytes, false);
@@ -65,9 +65,9 @@ void values_close(struct values *s) {
 static uint32_t nearest(const struct line_layout *l, const uint8_t *line) {
   uint32_t best = 0, least = LINE_REACH;
   for (uint32_t i = 0; i < l->slots; i++) {
-    uint32_t away = line_away(l, line, i);
-    if (away < least) {
-      least = away;
+    uint32_t distance = line_distance(l, line, i);
+    if (distance < least) {
+      least = distance;
       best = i;
     }
   }
@@ -76,7 +76,7 @@ static uint32_t nearest(const struct line_layout *l, const uint8_t *line) {
 
 /* Robin Hood insertion. An entry that is pushed out of reach goes to the overflow list; if that
  * is full, it is lost and the set is marked broken. */
-static void place(struct values *s, uint64_t t) {
+static void insert(struct values *s, uint64_t t) {
   const struct line_layout *l = &s->layout;
   struct line_value v = line_value(l, t);
   for (uint64_t at = v.home; at - v.home < LINE_REACH; at++) {
@@ -87,21 +87,21 @@ static void place(struct values *s, uint64_t t) {
     }
     if (at == v.home)
       continue;
-    uint32_t slot = nearest(l, line), away = line_away(l, line, slot);
-    if (away < at - v.home) {
-      struct line_value other = {at - away, line_remainder(l, line, slot)};
+    uint32_t slot = nearest(l, line), distance = line_distance(l, line, slot);
+    if (distance < at - v.home) {
+      struct line_value other = {at - distance, line_remainder(l, line, slot)};
       line_set(l, line, slot, v.remainder, at - v.home);
       v = other;
     }
   }
-  if (s->n_strays < VALUES_STRAYS)
-    s->stray[s->n_strays++] = line_back(l, v);
+  if (s->n_overflow < VALUES_OVERFLOW)
+    s->overflow[s->n_overflow++] = line_decode(l, v);
   else
     s->broken = true;
 }
 
 void values_add(struct values *s, uint64_t t) {
-  place(s, t);
+  insert(s, t);
   s->entries++;
 }
 
@@ -110,25 +110,25 @@ void values_add(struct values *s, uint64_t t) {
 static void move_line(struct values *s, const struct line_layout *from, const uint8_t *line,
                       uint64_t at) {
   for (uint32_t i = 0; i < line[LINE_COUNT]; i++) {
-    struct line_value v = {at - line_away(from, line, i), line_remainder(from, line, i)};
-    uint64_t t = line_back(from, v) & s->kept;
+    struct line_value v = {at - line_distance(from, line, i), line_remainder(from, line, i)};
+    uint64_t t = line_decode(from, v) & s->kept;
     if (from->width > s->layout.width && values_has(s, t))
       s->entries--;
     else
-      place(s, t);
+      insert(s, t);
   }
 }
 
-static void move_strays(struct values *s) {
-  uint32_t n = s->n_strays;
-  uint64_t stray[VALUES_STRAYS];
-  memcpy(stray, s->stray, n * sizeof *stray);
-  s->n_strays = 0;
+static void move_overflow(struct values *s) {
+  uint32_t n = s->n_overflow;
+  uint64_t copy[VALUES_OVERFLOW];
+  memcpy(copy, s->overflow, n * sizeof *copy);
+  s->n_overflow = 0;
   for (uint32_t i = 0; i < n; i++)
-    if (values_has(s, stray[i] & s->kept))
+    if (values_has(s, copy[i] & s->kept))
       s->entries--;
     else
-      place(s, stray[i] & s->kept);
+      insert(s, copy[i] & s->kept);
 }
 
 /* Entries beyond the first FRONT_LINES lines never move to a lower line, which is still unread.
@@ -138,8 +138,9 @@ static void move_strays(struct values *s) {
 bool values_grow(struct values *s, uint32_t part) {
   struct line_layout old = s->layout,
                      new = line_layout(old.homes + old.homes / part, old.width);
-  uint64_t total = old.homes + LINE_REACH - 1, saved = total < SAVED ? total : SAVED;
-  uint8_t first[SAVED * LINE + 8], line[LINE + 8];
+  uint64_t total = old.homes + LINE_REACH - 1,
+           saved = total < FRONT_LINES ? total : FRONT_LINES;
+  uint8_t first[FRONT_LINES * LINE + 8], line[LINE + 8];
   if (new.homes > UINT64_MAX >> (65 - old.width))
     return false; /* more homes than values */
   if (!map_lines(s, new.homes))
@@ -155,17 +156,17 @@ bool values_grow(struct values *s, uint32_t part) {
   }
   for (uint64_t at = 0; at < saved; at++)
     move_line(s, &old, first + at * LINE, at);
-  move_strays(s);
+  move_overflow(s);
   return true;
 }
 
 /* A converted line holds more entries than before, so the entries of the first n lines fit
  * among these n, and none is put into a line that still has the old layout. */
-bool values_narrow(struct values *s, uint32_t least) {
+bool values_narrow(struct values *s, uint32_t min_width) {
   struct line_layout old = s->layout, new = old;
   uint8_t line[LINE + 8];
   while (new.slots < old.slots + (old.slots + 5) / 6) {
-    if (new.width <= least)
+    if (new.width <= min_width)
       return false;
     new = line_layout(old.homes, new.width - 1);
   }
@@ -175,13 +176,13 @@ bool values_narrow(struct values *s, uint32_t least) {
     memset(s->lines + at * LINE, 0, LINE);
     move_line(s, &old, line, at);
   }
-  move_strays(s);
+  move_overflow(s);
   return true;
 }
 
-bool values_press(struct values *s) {
+bool values_overfill(struct values *s) {
   uint64_t most = s->layout.homes * s->layout.slots / 20 * 19;
-  if (s->entries >= most || s->n_strays == VALUES_STRAYS)
+  if (s->entries >= most || s->n_overflow == VALUES_OVERFLOW)
     return false;
   s->grow_at = s->entries + s->entries / 64 + 1;
   return true;
@@ -189,20 +190,20 @@ bool values_press(struct values *s) {
 
 /* Goes from the last line to the first, so that the values roughly descend and the table can be
  * freed from its end. */
-uint32_t values_list(const struct values *s, uint64_t *cursor, uint64_t *t, uint32_t most) {
+uint32_t values_list(const struct values *s, uint64_t *cursor, uint64_t *t, uint32_t max) {
   const struct line_layout *l = &s->layout;
   uint64_t lines = l->homes + LINE_REACH - 1;
   uint32_t n = 0;
-  while (*cursor < lines && n + l->slots <= most) {
+  while (*cursor < lines && n + l->slots <= max) {
     uint64_t at = lines - ++*cursor;
     const uint8_t *line = s->lines + at * LINE;
     for (uint32_t i = 0; i < line[LINE_COUNT]; i++) {
-      struct line_value v = {at - line_away(l, line, i), line_remainder(l, line, i)};
-      t[n++] = line_back(l, v);
+      struct line_value v = {at - line_distance(l, line, i), line_remainder(l, line, i)};
+      t[n++] = line_decode(l, v);
     }
   }
-  while (n < most && *cursor >= lines && *cursor - lines < s->n_strays)
-    t[n++] = s->stray[(*cursor)++ - lines];
+  while (n < max && *cursor >= lines && *cursor - lines < s->n_overflow)
+    t[n++] = s->overflow[(*cursor)++ - lines];
   return n;
 }
 
@@ -212,7 +213,7 @@ void values_release(struct values *s, uint64_t cursor) {
   uint64_t left = cursor < lines ? lines - cursor : 0;
   size_t needs = (left * LINE + 8 + 4095) & ~(size_t)4095;
   s->draining = true;
-  if (needs + GIVE > s->bytes)
+  if (needs + RELEASE_BYTES > s->bytes)
     return;
   s->lines = budget_remap(s->budget, BUDGET_STORE, s->lines, s->bytes, needs, false);
   s->bytes = needs;
@@ -225,7 +226,7 @@ static uint64_t find_slot(const struct values *s, uint64_t t) {
   for (uint64_t at = v.home; at < v.home + LINE_REACH; at++) {
     const uint8_t *line = s->lines + at * LINE;
     for (uint32_t i = 0; i < line[LINE_COUNT]; i++)
-      if (line_remainder(l, line, i) == v.remainder && line_away(l, line, i) == at - v.home)
+      if (line_remainder(l, line, i) == v.remainder && line_distance(l, line, i) == at - v.home)
         return at * LINE + i;
     if (line[LINE_COUNT] < l->slots)
       break;
@@ -237,16 +238,16 @@ const char *values_check(const struct values *s) {
   const struct line_layout *l = &s->layout;
   if (s->draining)
     return NULL;
-  uint64_t n = s->n_strays;
+  uint64_t n = s->n_overflow;
   for (uint64_t at = 0; at < l->homes + LINE_REACH - 1; at++) {
     const uint8_t *line = s->lines + at * LINE;
     if (line[LINE_COUNT] > l->slots)
       return "values: a line has more entries than slots";
     for (uint32_t i = 0; i < line[LINE_COUNT]; i++) {
-      struct line_value v = {at - line_away(l, line, i), line_remainder(l, line, i)};
+      struct line_value v = {at - line_distance(l, line, i), line_remainder(l, line, i)};
       if (v.home >= l->homes)
         return "values: an entry has no home";
-      uint64_t t = line_back(l, v);
+      uint64_t t = line_decode(l, v);
       if ((t & ~s->kept) != 0 || line_value(l, t).home != v.home ||
           line_value(l, t).remainder != v.remainder)
         return "values: a remainder belongs to no value";
@@ -267,18 +268,18 @@ void values_save(const struct values *s, struct sink *sink) {
   sink_put_number(sink, s->entries);
   sink_put_number(sink, s->grow_at);
   sink_put_number(sink, s->broken);
-  sink_put_number(sink, s->n_strays);
-  sink_put(sink, s->stray, s->n_strays * sizeof *s->stray);
+  sink_put_number(sink, s->n_overflow);
+  sink_put(sink, s->overflow, s->n_overflow * sizeof *s->overflow);
   sink_put(sink, s->lines, table_bytes(s->layout.homes));
 }
 
 bool values_load(struct values *s, struct sink *sink, bool fixed) {
   sink_section(sink, "values");
   uint64_t homes = sink_take_count(sink, UINT64_C(1) << 48);
-  uint32_t width = (uint32_t)sink_take_count(sink, VALUES_MOST_WIDTH);
-  if (homes < VALUES_LEAST_HOMES || width < 16 || (fixed && width != s->layout.width))
+  uint32_t width = (uint32_t)sink_take_count(sink, VALUES_MAX_WIDTH);
+  if (homes < VALUES_MIN_HOMES || width < 16 || (fixed && width != s->layout.width))
     sink_refuse(sink, "has a table of another form");
-  if (!sink_is_fine(sink))
+  if (!sink_is_ok(sink))
     return false;
   struct line_layout layout = line_layout(homes, width);
   if (!map_lines(s, homes))
@@ -287,8 +288,8 @@ bool values_load(struct values *s, struct sink *sink, bool fixed) {
   s->entries = sink_take_number(sink);
   s->grow_at = sink_take_number(sink);
   s->broken = sink_take_count(sink, 1) != 0;
-  s->n_strays = (uint32_t)sink_take_count(sink, VALUES_STRAYS);
-  sink_take(sink, s->stray, s->n_strays * sizeof *s->stray);
+  s->n_overflow = (uint32_t)sink_take_count(sink, VALUES_OVERFLOW);
+  sink_take(sink, s->overflow, s->n_overflow * sizeof *s->overflow);
   sink_take(sink, s->lines, s->bytes);
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }

@@ -13,10 +13,10 @@
 #include "base/sink.h"
 
 enum {
-  VALUES_MOST_WIDTH = 64,
-  VALUES_LEAST_HOMES = 112, /* two pages; at least 64, so that a slot's rest fits a word */
-  VALUES_FINE = 16,         /* the smallest growth step is 1/16 */
-  VALUES_STRAYS = 64
+  VALUES_MAX_WIDTH = 64,
+  VALUES_MIN_HOMES = 112,  /* two pages; at least 64, so that a slot's rest fits a word */
+  VALUES_MAX_DIVISOR = 16, /* the smallest growth step is 1/16 */
+  VALUES_OVERFLOW = 64
 };
 
 struct values {
@@ -29,8 +29,8 @@ struct values {
   uint64_t kept;    /* mask of the bits that are kept */
   bool draining;    /* values_release() has been called */
   bool broken;      /* an entry was lost, so nothing more may be added */
-  uint32_t n_strays;
-  uint64_t stray[VALUES_STRAYS]; /* values that found no slot within reach */
+  uint32_t n_overflow;
+  uint64_t overflow[VALUES_OVERFLOW]; /* values that found no slot within reach */
 };
 
 /* False if the budget is exhausted; there is then nothing to close. */
@@ -41,21 +41,21 @@ void values_close(struct values *);
 void values_add(struct values *, uint64_t t);
 /* Whether the capacity must be raised before a value is added. */
 static inline bool values_is_full(const struct values *v) {
-  return v->entries >= v->grow_at || v->n_strays == VALUES_STRAYS;
+  return v->entries >= v->grow_at || v->n_overflow == VALUES_OVERFLOW;
 }
 /* Grows the table by 1/part, with part at most VALUES_MAX_DIVISOR. False, and nothing changes,
  * if memory ran out or there would be too many homes for the width. */
 bool values_grow(struct values *, uint32_t part);
 /* Drops low bits until a line has a sixth more slots, in the same memory. Values may merge.
  * False, and nothing changes, if fewer than `min_width` bits would be left. */
-bool values_narrow(struct values *, uint32_t least);
+bool values_narrow(struct values *, uint32_t min_width);
 /* Allows some more entries in the same memory, at the cost of speed. False at a load of 95
  * percent, or if the overflow list is full. */
-bool values_press(struct values *);
+bool values_overfill(struct values *);
 
 /* Iterates over the values; *cursor starts at 0. Writes at most `max` values, which must be at
  * least the slots of a line. Returns the count, or 0 at the end. */
-uint32_t values_list(const struct values *, uint64_t *cursor, uint64_t *t, uint32_t most);
+uint32_t values_list(const struct values *, uint64_t *cursor, uint64_t *t, uint32_t max);
 /* Discards the values listed up to this cursor, and gradually frees their memory. Afterwards
  * the set can only be listed from there on, released further and closed. */
 void values_release(struct values *, uint64_t cursor);
@@ -72,16 +72,16 @@ static inline bool values_has(const struct values *set, uint64_t t) {
   const struct line_layout *l = &set->layout;
   struct line_value v = line_value(l, t);
   const uint8_t *line = set->lines + v.home * LINE;
-  uint64_t rest = v.remainder >> 8 << LINE_AWAY_BITS;
-  for (uint32_t away = 0; away < LINE_REACH; away++, line += LINE) {
+  uint64_t rest = v.remainder >> 8 << LINE_DISTANCE_BITS;
+  for (uint32_t distance = 0; distance < LINE_REACH; distance++, line += LINE) {
     for (uint64_t hits = line_hits(l, line, v.remainder & 0xFF); hits; hits &= hits - 1)
-      if (line_rest(l, line, (uint32_t)__builtin_ctzll(hits)) == (rest | away))
+      if (line_rest(l, line, (uint32_t)__builtin_ctzll(hits)) == (rest | distance))
         return true;
     if (__builtin_expect(line[LINE_COUNT] < l->slots, 1))
       return false;
   }
-  for (uint32_t i = 0; i < set->n_strays; i++)
-    if (set->stray[i] == t)
+  for (uint32_t i = 0; i < set->n_overflow; i++)
+    if (set->overflow[i] == t)
       return true;
   return false;
 }

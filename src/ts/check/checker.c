@@ -31,7 +31,7 @@ const char *check_slot_name(const struct check *check, uint32_t slot, char name[
 
 bool check_fill(struct check *check, struct list *list, const uint8_t *state, uint32_t length,
                 const uint64_t *skip) {
-  if (list_fill(list, check->inner, check->now, state, length, skip))
+  if (list_fill(list, check->inner, check->inner_code, state, length, skip))
     return true;
   if (list->batch.n < list->batch.capacity)
     check_complain(check, NULL, "a batch of %u events is said to be full, but has room for %u",
@@ -49,7 +49,7 @@ void check_append_state(const struct ts_shape *shape, const uint8_t *state, char
     n += (size_t)snprintf(text + n, size - n, "; in the state");
   for (uint32_t i = 0; i < shape->n_slots && n + VALUE < size; i++) {
     char name[NAME];
-    if (!ts_is_there(shape, i, state))
+    if (!ts_slot_exists(shape, i, state))
       continue;
     ts_slot_name(shape, i, name, sizeof name);
     n += (size_t)snprintf(text + n, size - n, " %s=%lld", name,

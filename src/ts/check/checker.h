@@ -20,15 +20,15 @@ struct check {
   pthread_mutex_t mutex;
   uint64_t random;
   uint32_t next_slot;
-  uint64_t untested;       /* how often memory ran out */
-  struct list here, there; /* successors of the state, and of an altered copy */
+  uint64_t untested;           /* how often memory ran out */
+  struct list original, other; /* successors of the state, and of an altered copy */
   uint8_t *altered, *row;
   uint8_t *seen; /* CHECK_SEEN states */
   uint32_t seen_length[CHECK_SEEN], n_seen;
-  uint8_t *covered;          /* by byte of a state: 1 if it belongs to a slot */
-  uint8_t *given;            /* by slot: 1 if it decides which variables exist; never altered */
-  uint64_t *skip;            /* bitmap of actions */
-  const struct ts_code *now; /* the inner code, fixed while one state is checked */
+  uint8_t *covered;       /* by byte of a state: 1 if it belongs to a slot */
+  uint8_t *is_structural; /* by slot: 1 if it decides which variables exist; never altered */
+  uint64_t *skip;         /* bitmap of actions */
+  const struct ts_code *inner_code; /* the inner code, fixed while one state is checked */
   char complaint[CHECK_LENGTH];
 };
 
@@ -52,7 +52,7 @@ bool check_reads(struct check *, const uint8_t *state, uint32_t length);
  * predecessors. Otherwise like check_reads(). */
 bool check_backward(struct check *, const uint8_t *state, uint32_t length);
 /* Offers a state to the sample, in which every state seen so far is equally likely to be. */
-void check_remember(struct check *, const uint8_t *state, uint32_t length);
+void check_sample(struct check *, const uint8_t *state, uint32_t length);
 
 static inline int check_compare(struct ts_event a, struct ts_event b) {
   if (a.action != b.action)

@@ -55,7 +55,7 @@ static bool fill(struct diamond *d, struct list *list, const uint8_t *state, uin
 
 /* True if action `first` leads from row i of d->here to row j of d->then, or if memory ran
  * out. */
-static bool closes(struct diamond *d, uint32_t i, uint32_t first, uint32_t j) {
+static bool closes_diamond(struct diamond *d, uint32_t i, uint32_t first, uint32_t j) {
   const struct ts_edge *goal = &d->then.batch.edge[j];
   if (!fill(d, &d->other, list_row(&d->here, i), d->here.batch.edge[i].length))
     return true;
@@ -83,7 +83,7 @@ static void check_pair(struct diamond *d, const uint8_t *state, uint32_t first, 
     if (edge->kind != second->kind || (edge->kind != TS_FINE && edge->fault != second->fault))
       continue;
     same = true;
-    if (edge->kind == TS_MODEL_ERROR || closes(d, i, first, j))
+    if (edge->kind == TS_MODEL_ERROR || closes_diamond(d, i, first, j))
       return;
   }
   complain(d, state, first, second->event.action,

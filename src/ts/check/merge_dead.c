@@ -72,17 +72,17 @@ static void complain(struct facts *f, const char *what, uint32_t action, const u
 
 /* ---- local steps ---- */
 
-static bool is_of(const struct ts_quiet *q, const struct ts_edge *edge) {
+static bool is_local(const struct ts_local *q, const struct ts_edge *edge) {
   return edge->event.action - q->first < q->n;
 }
 
 /* True if both lists have the same events of these local steps. */
-static bool same_events(const struct ts_quiet *q, const struct list *a, const struct list *b) {
+static bool same_events(const struct ts_local *q, const struct list *a, const struct list *b) {
   uint32_t i = 0, k = 0;
   for (;;) {
-    while (i < a->batch.n && !is_of(q, &a->batch.edge[i]))
+    while (i < a->batch.n && !is_local(q, &a->batch.edge[i]))
       i++;
-    while (k < b->batch.n && !is_of(q, &b->batch.edge[k]))
+    while (k < b->batch.n && !is_local(q, &b->batch.edge[k]))
       k++;
     if (i == a->batch.n || k == b->batch.n)
       return i == a->batch.n && k == b->batch.n;
@@ -95,7 +95,7 @@ static bool same_events(const struct ts_quiet *q, const struct list *a, const st
 
 /* Row j of f->then is reached by action `first` and then a local step. True if the opposite
  * order reaches it too, or if memory ran out. */
-static bool closes(struct facts *f, uint32_t first, uint32_t j) {
+static bool closes_diamond(struct facts *f, uint32_t first, uint32_t j) {
   const struct ts_edge *goal = &f->then.batch.edge[j];
   for (uint32_t i = 0; i < f->here.batch.n; i++) {
     const struct ts_edge *edge = &f->here.batch.edge[i];
@@ -123,8 +123,8 @@ static size_t endless_bytes(const struct ts_shape *shape) {
 }
 
 /* Fires only the local steps, to see whether one never ends or raises a model error. */
-static void check_ends(struct facts *f, const struct ts_quiet *q, const uint8_t *state,
-                       uint32_t length) {
+static void check_terminates(struct facts *f, const struct ts_local *q, const uint8_t *state,
+                             uint32_t length) {
   const struct ts *inner = f->forward.inner;
   memset(f->skip, 0xFF, skip_bytes(inner->shape));
   for (uint32_t a = q->first; a < q->first + q->n; a++)
@@ -163,13 +163,13 @@ static uint64_t enabled_in(struct facts *f, const struct list *list, const uint8
 }
 
 /* Checks that the local steps neither enable nor disable another process. */
-static void check_fair(struct facts *f, const struct ts_quiet *q, const uint8_t *state,
+static void check_fair(struct facts *f, const struct ts_local *q, const uint8_t *state,
                        uint32_t length) {
   const uint64_t before = enabled_in(f, &f->here, state, length);
   for (uint32_t i = 0; i < f->here.batch.n; i++) {
     const struct ts_edge *edge = &f->here.batch.edge[i];
     const uint8_t *next = list_row(&f->here, i);
-    if (!is_of(q, edge) || edge->kind == TS_MODEL_ERROR ||
+    if (!is_local(q, edge) || edge->kind == TS_MODEL_ERROR ||
         !fill(f, &f->then, next, edge->length))
       continue;
     if ((before ^ enabled_in(f, &f->then, next, edge->length)) & ~mover_bit(f, q->first))
@@ -178,15 +178,15 @@ static void check_fair(struct facts *f, const struct ts_quiet *q, const uint8_t 
   }
 }
 
-static void check_quiet(struct facts *f, const struct ts_quiet *q, const uint8_t *state,
+static void check_local(struct facts *f, const struct ts_local *q, const uint8_t *state,
                         uint32_t length) {
   f->tested++;
-  check_ends(f, q, state, length);
+  check_terminates(f, q, state, length);
   if (f->facts->fair)
     check_fair(f, q, state, length);
   for (uint32_t i = 0; i < f->here.batch.n && f->complaint[0] == '\0'; i++) {
     const struct ts_edge *edge = &f->here.batch.edge[i];
-    if (is_of(q, edge) || edge->kind == TS_MODEL_ERROR ||
+    if (is_local(q, edge) || edge->kind == TS_MODEL_ERROR ||
         !fill(f, &f->then, list_row(&f->here, i), edge->length))
       continue;
     if (!same_events(q, &f->here, &f->then)) {
@@ -195,8 +195,8 @@ static void check_quiet(struct facts *f, const struct ts_quiet *q, const uint8_t
       return;
     }
     for (uint32_t j = 0; j < f->then.batch.n; j++)
-      if (is_of(q, &f->then.batch.edge[j]) && f->then.batch.edge[j].kind != TS_MODEL_ERROR &&
-          !closes(f, edge->event.action, j)) {
+      if (is_local(q, &f->then.batch.edge[j]) && f->then.batch.edge[j].kind != TS_MODEL_ERROR &&
+          !closes_diamond(f, edge->event.action, j)) {
         complain(f, "a step that is said to concern nobody else does not commute with",
                  edge->event.action, state);
         return;
@@ -208,11 +208,11 @@ static void check_quiet(struct facts *f, const struct ts_quiet *q, const uint8_t
 
 /* Sets each slot of `row` that is dead in `state` to zero, or to a random value that fits it.
  * True if there is such a slot. */
-static bool overwrite(struct facts *f, uint8_t *row, const uint8_t *state, bool random) {
+static bool overwrite_dead(struct facts *f, uint8_t *row, const uint8_t *state, bool random) {
   const struct ts_shape *shape = f->forward.inner->shape;
   bool any = false;
-  for (uint32_t i = 0; i < f->facts->n_unread; i++) {
-    const struct ts_unread *u = &f->facts->unread[i];
+  for (uint32_t i = 0; i < f->facts->n_dead; i++) {
+    const struct ts_dead *u = &f->facts->dead[i];
     for (uint32_t k = 0; is_at(f, &u->at, state) && k < u->n; k++)
       for (uint32_t s = u->slots[k].first; s < u->slots[k].first + u->slots[k].n; s++) {
         const struct ts_slot *slot = &shape->slot[s];
@@ -232,7 +232,7 @@ static const uint8_t *cleared(struct facts *f, uint8_t *to, const struct list *l
                               uint32_t i) {
   memset(to, 0, list->batch.stride);
   memcpy(to, list_row(list, i), list->batch.edge[i].length);
-  overwrite(f, to, list_row(list, i), false);
+  overwrite_dead(f, to, list_row(list, i), false);
   return to;
 }
 
@@ -247,11 +247,11 @@ static bool same_row(struct facts *f, uint32_t i) {
                  f->here.batch.stride) == 0);
 }
 
-static void check_unread(struct facts *f, const uint8_t *state, uint32_t length) {
+static void check_dead(struct facts *f, const uint8_t *state, uint32_t length) {
   const size_t stride = f->here.batch.stride;
   memset(f->altered, 0, stride);
   memcpy(f->altered, state, length);
-  if (!overwrite(f, f->altered, state, true) || !fill(f, &f->then, f->altered, length))
+  if (!overwrite_dead(f, f->altered, state, true) || !fill(f, &f->then, f->altered, length))
     return;
   f->tested++;
   uint32_t n = f->here.batch.n < f->then.batch.n ? f->here.batch.n : f->then.batch.n, i = 0;
@@ -269,11 +269,11 @@ static void check_unread(struct facts *f, const uint8_t *state, uint32_t length)
 static void check_state(struct facts *f, const uint8_t *state, uint32_t length) {
   if (!fill(f, &f->here, state, length))
     return;
-  for (uint32_t i = 0; i < f->facts->n_quiet && f->complaint[0] == '\0'; i++)
-    if (is_at(f, &f->facts->quiet[i].at, state))
-      check_quiet(f, &f->facts->quiet[i], state, length);
-  if (f->facts->n_unread > 0 && f->complaint[0] == '\0')
-    check_unread(f, state, length);
+  for (uint32_t i = 0; i < f->facts->n_local && f->complaint[0] == '\0'; i++)
+    if (is_at(f, &f->facts->local[i].at, state))
+      check_local(f, &f->facts->local[i], state, length);
+  if (f->facts->n_dead > 0 && f->complaint[0] == '\0')
+    check_dead(f, state, length);
 }
 
 static int32_t facts_successors(const struct ts *ts, const uint8_t *state, uint32_t length,

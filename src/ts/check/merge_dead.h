@@ -23,22 +23,22 @@ struct ts_at {
 
 /* While `at` holds, no other process can observe when the actions [first, first + n) are
  * executed, so they may be merged with the previous step. */
-struct ts_quiet {
+struct ts_local {
   struct ts_at at;
   uint32_t first, n;
 };
 
 /* While `at` holds, these slots are dead: their values have no effect. */
-struct ts_unread {
+struct ts_dead {
   struct ts_at at;
   const struct ts_range *slots;
   uint32_t n;
 };
 
 struct ts_facts {
-  const struct ts_quiet *quiet;
-  const struct ts_unread *unread;
-  uint32_t n_quiet, n_unread;
+  const struct ts_local *local;
+  const struct ts_dead *dead;
+  uint32_t n_local, n_dead;
   bool fair; /* local steps do not change which other processes are enabled */
 };
 

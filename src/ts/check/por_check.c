@@ -66,11 +66,11 @@ static void describe(const struct ts_shape *shape, uint32_t action, char text[AC
   const struct ts_action *a = &shape->action[action];
   if (a->n_movers == 0)
     snprintf(text, ACTION_LENGTH, "action %u", action);
-  else if (a->mover->place.file == NULL)
+  else if (a->mover->position.file == NULL)
     snprintf(text, ACTION_LENGTH, "'%.80s'", a->mover->text);
   else
-    snprintf(text, ACTION_LENGTH, "'%.80s' (%.180s:%u)", a->mover->text, a->mover->place.file,
-             a->mover->place.line);
+    snprintf(text, ACTION_LENGTH, "'%.80s' (%.180s:%u)", a->mover->text,
+             a->mover->position.file, a->mover->position.line);
 }
 
 /* `other` is an action that ends the sentence, or TS_NONE. `state` may be NULL. */

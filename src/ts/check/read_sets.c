@@ -28,20 +28,20 @@ static uint32_t pick(struct check *check, uint32_t n) {
 /* Compares the effect of event i in the original state with that of event j in
  * check->altered. */
 static bool check_effect(struct check *check, const uint8_t *state, uint32_t i, uint32_t j) {
-  const struct ts_edge *edge = &check->here.batch.edge[i];
-  const struct ts_edge *their = &check->there.batch.edge[j];
+  const struct ts_edge *edge = &check->original.batch.edge[i];
+  const struct ts_edge *their = &check->other.batch.edge[j];
   char name[160];
   if (edge->kind != their->kind || (edge->kind != TS_FINE && edge->fault != their->fault))
     return check_complain(check, &edge->event,
                           "its fault depends on what is not in the read set");
   if (edge->kind == TS_MODEL_ERROR)
     return true;
-  const uint8_t *row = list_row(&check->here, i), *other = list_row(&check->there, j);
+  const uint8_t *row = list_row(&check->original, i), *other = list_row(&check->other, j);
   for (uint32_t s = 0; s < check->shape->n_slots; s++) {
     const struct ts_slot *slot = &check->shape->slot[s];
     if (check_same(other, row, slot) ||
         (check_same(row, state, slot) && check_same(other, check->altered, slot)) ||
-        (!ts_is_there(check->shape, s, row) && !ts_is_there(check->shape, s, other)))
+        (!ts_slot_exists(check->shape, s, row) && !ts_slot_exists(check->shape, s, other)))
       continue;
     return check_complain(check, &edge->event,
                           "what it does to %s depends on what is not in the read set",
@@ -63,7 +63,7 @@ static bool complain_enabled(struct check *check, struct ts_event event, uint32_
  * is TS_NONE, those by all actions that do not read `slot`. */
 static bool compare_lists(struct check *check, const uint8_t *state, uint32_t action,
                           uint32_t slot) {
-  const struct ts_batch *here = &check->here.batch, *there = &check->there.batch;
+  const struct ts_batch *here = &check->original.batch, *there = &check->other.batch;
   uint32_t i = 0, j = 0;
   while (i < here->n || j < there->n) {
     int order = i == here->n    ? 1
@@ -74,7 +74,7 @@ static bool compare_lists(struct check *check, const uint8_t *state, uint32_t ac
       return check_complain(check, NULL, "an event names action %u, which there is not",
                             event.action);
     bool matters = action == TS_NONE
-                       ? !sets_have(check->shape, &check->shape->reads, event.action, slot)
+                       ? !sets_contain(check->shape, &check->shape->reads, event.action, slot)
                        : event.action == action;
     if (matters && order != 0)
       return complain_enabled(check, event, slot);
@@ -98,21 +98,22 @@ static bool check_one_slot(struct check *check, const uint8_t *state, uint32_t l
     const uint8_t *other = check->seen + which * check->stride;
     if (check->seen_length[which] < slot->offset + slot->bytes ||
         length < slot->offset + slot->bytes || check_same(other, state, slot) ||
-        check->given[s] || !ts_is_there(shape, s, state) || !ts_is_there(shape, s, other))
+        check->is_structural[s] || !ts_slot_exists(shape, s, state) ||
+        !ts_slot_exists(shape, s, other))
       continue;
     memcpy(check->altered, state, check->stride);
     memcpy(check->altered + slot->offset, other + slot->offset, slot->bytes);
-    return check_fill(check, &check->there, check->altered, length, NULL) &&
+    return check_fill(check, &check->other, check->altered, length, NULL) &&
            compare_lists(check, state, TS_NONE, s);
   }
   return true;
 }
 
 /* True if the same variables exist in `state` and in sampled state number `which`. */
-static bool same_given(const struct check *check, const uint8_t *state, uint32_t which) {
+static bool same_structure(const struct check *check, const uint8_t *state, uint32_t which) {
   const uint8_t *other = check->seen + which * check->stride;
   for (uint32_t i = 0; i < check->shape->n_slots; i++)
-    if (check->given[i] && !check_same(state, other, &check->shape->slot[i]))
+    if (check->is_structural[i] && !check_same(state, other, &check->shape->slot[i]))
       return false;
   return true;
 }
@@ -122,7 +123,7 @@ static bool check_mix(struct check *check, const uint8_t *state, uint32_t length
                       uint32_t action) {
   const struct ts_shape *shape = check->shape;
   uint32_t which = pick(check, CHECK_SEEN);
-  if (check->seen_length[which] != length || !same_given(check, state, which))
+  if (check->seen_length[which] != length || !same_structure(check, state, which))
     return true;
   memcpy(check->altered, check->seen + which * check->stride, check->stride);
   struct sets_walk walk;
@@ -133,14 +134,14 @@ static bool check_mix(struct check *check, const uint8_t *state, uint32_t length
              shape->slot[i].bytes);
   memset(check->skip, 0xFF, BITS_WORDS(shape->n_actions) * sizeof *check->skip);
   bits_clear(check->skip, action);
-  return check_fill(check, &check->there, check->altered, length, check->skip) &&
+  return check_fill(check, &check->other, check->altered, length, check->skip) &&
          compare_lists(check, state, action, TS_NONE);
 }
 
 /* The mixed states alternate between enabled and arbitrary actions, because the read set of a
  * disabled action may be too small as well. */
 bool check_reads(struct check *check, const uint8_t *state, uint32_t length) {
-  const struct ts_batch *here = &check->here.batch;
+  const struct ts_batch *here = &check->original.batch;
   for (uint32_t i = 0; i < CHECK_SLOTS; i++)
     if (!check_one_slot(check, state, length))
       return false;
@@ -153,7 +154,7 @@ bool check_reads(struct check *check, const uint8_t *state, uint32_t length) {
   return true;
 }
 
-void check_remember(struct check *check, const uint8_t *state, uint32_t length) {
+void check_sample(struct check *check, const uint8_t *state, uint32_t length) {
   uint32_t which = check->n_seen < CHECK_SEEN ? check->n_seen : pick(check, check->n_seen + 1);
   if (check->n_seen < UINT32_MAX - 1)
     check->n_seen++;

@@ -49,7 +49,7 @@ static bool check_state(struct check *check, const struct ts_event *event, const
     if (row[i] != 0 && (i >= length || !check->covered[i]))
       return check_complain(check, event, "byte %u belongs to nothing and is not zero", i);
   for (uint32_t i = 0; i < shape->n_slots; i++) {
-    if (!ts_is_there(shape, i, row))
+    if (!ts_slot_exists(shape, i, row))
       continue;
     int64_t value = ts_value(&shape->slot[i], row);
     if (!fits(&shape->slot[i], value))
@@ -82,9 +82,9 @@ static bool check_writes(struct check *check, const uint8_t *state, const struct
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     const struct ts_slot *slot = &shape->slot[i];
     if (check_same(state, row, slot) ||
-        (!ts_is_there(shape, i, state) && !ts_is_there(shape, i, row)))
+        (!ts_slot_exists(shape, i, state) && !ts_slot_exists(shape, i, row)))
       continue;
-    if (!sets_have(shape, &shape->writes, edge->event.action, i))
+    if (!sets_contain(shape, &shape->writes, edge->event.action, i))
       return check_complain(check, &edge->event, "%s changes, but is not in the write set",
                             check_slot_name(check, i, name));
     uint32_t component = shape->variable[slot->variable].component;
@@ -101,7 +101,7 @@ static bool check_writes(struct check *check, const uint8_t *state, const struct
 
 static bool check_successor(struct check *check, const uint8_t *state, uint32_t i) {
   const struct ts_shape *shape = check->shape;
-  const struct ts_edge *edge = &check->here.batch.edge[i];
+  const struct ts_edge *edge = &check->original.batch.edge[i];
   if (edge->event.action >= shape->n_actions)
     return check_complain(check, NULL, "an event names action %u, which there is not",
                           edge->event.action);
@@ -113,7 +113,7 @@ static bool check_successor(struct check *check, const uint8_t *state, uint32_t 
     return check_complain(check, &edge->event, "fault %u, which there is not", edge->fault);
   if (edge->kind == TS_MODEL_ERROR)
     return true;
-  const uint8_t *row = list_row(&check->here, i);
+  const uint8_t *row = list_row(&check->original, i);
   return check_state(check, &edge->event, row, edge->length) &&
          check_writes(check, state, edge, row);
 }
@@ -123,16 +123,17 @@ static bool check_successor(struct check *check, const uint8_t *state, uint32_t 
 /* Fires event i alone through the cursor, and checks the row and the cursor afterwards. */
 static bool check_single(struct check *check, const uint8_t *state, uint32_t length,
                          uint32_t i) {
-  const struct ts_batch *all = &check->here.batch;
+  const struct ts_batch *all = &check->original.batch;
   const struct ts_edge *edge = &all->edge[i];
   struct ts_edge fired = {0};
   struct ts_batch one = {
       .edge = &fired, .rows = check->row, .stride = check->stride, .capacity = 1};
   struct ts_event cursor = edge->event;
-  int32_t more = check->now->successors(check->inner, state, length, &cursor, NULL, &one);
+  int32_t more =
+      check->inner_code->successors(check->inner, state, length, &cursor, NULL, &one);
   if (one.n != 1 || !same_edge(&fired, edge) ||
       (edge->kind != TS_MODEL_ERROR &&
-       memcmp(check->row, list_row(&check->here, i), check->stride) != 0))
+       memcmp(check->row, list_row(&check->original, i), check->stride) != 0))
     return check_complain(check, &edge->event,
                           "fired alone, it is not the same as among the others");
   bool last = i + 1 == all->n;
@@ -147,7 +148,7 @@ static bool check_single(struct check *check, const uint8_t *state, uint32_t len
  * `begin` on that are not skipped; `more` says that the call stopped at a full batch. */
 static bool check_call(struct check *check, struct ts_event begin, const uint64_t *skip,
                        const struct ts_batch *out, uint32_t from, bool more) {
-  const struct ts_batch *all = &check->here.batch;
+  const struct ts_batch *all = &check->original.batch;
   for (uint32_t i = 0; i < all->n; i++) {
     const struct ts_edge *edge = &all->edge[i];
     if (check_compare(edge->event, begin) < 0 ||
@@ -159,7 +160,7 @@ static bool check_call(struct check *check, struct ts_event begin, const uint64_
     const uint8_t *row = out->rows + from * out->stride;
     if (!same_edge(edge, &out->edge[from]) ||
         (edge->kind != TS_MODEL_ERROR &&
-         memcmp(row, list_row(&check->here, i), check->stride) != 0))
+         memcmp(row, list_row(&check->original, i), check->stride) != 0))
       return check_complain(check, &edge->event, "two calls give different successors");
     from++;
   }
@@ -173,9 +174,9 @@ static bool check_call(struct check *check, struct ts_event begin, const uint64_
 static bool check_skip(struct check *check, const uint8_t *state, uint32_t length) {
   for (uint32_t i = 0; i < BITS_WORDS(check->shape->n_actions); i++)
     check->skip[i] = bits_next_random(&check->random);
-  if (!check_fill(check, &check->there, state, length, check->skip))
+  if (!check_fill(check, &check->other, state, length, check->skip))
     return false;
-  return check_call(check, (struct ts_event){0, 0}, check->skip, &check->there.batch, 0, false);
+  return check_call(check, (struct ts_event){0, 0}, check->skip, &check->other.batch, 0, false);
 }
 
 /* ---- the decorated functions ---- */
@@ -188,10 +189,10 @@ static struct check *check_of(const struct ts *ts) {
 /* The tests that run once for each expansion, on the successors in check->original. */
 static bool check_expansion(struct check *check, const uint8_t *state, uint32_t length) {
   const struct ts_shape *shape = check->shape;
-  uint32_t n = check->here.batch.n;
-  if (shape->most_events != TS_NONE && n > shape->most_events)
+  uint32_t n = check->original.batch.n;
+  if (shape->max_events != TS_NONE && n > shape->max_events)
     return check_complain(check, NULL, "%u events in one state, but %u are said to be the most",
-                          n, shape->most_events);
+                          n, shape->max_events);
   for (uint32_t i = 0; i < n; i++)
     if (!check_successor(check, state, i))
       return false;
@@ -204,7 +205,7 @@ static bool check_expansion(struct check *check, const uint8_t *state, uint32_t 
     return true;
   if (!check_skip(check, state, length) || !check_reads(check, state, length))
     return false;
-  check_remember(check, state, length);
+  check_sample(check, state, length);
   return true;
 }
 
@@ -214,12 +215,12 @@ static int32_t check_successors(const struct ts *ts, const uint8_t *state, uint3
   struct check *check = check_of(ts);
   struct ts_event begin = *cursor;
   uint32_t from = out->n;
-  const struct ts_code *now = ts_code(check->inner);
-  int32_t more = now->successors(check->inner, state, length, cursor, skip, out);
+  const struct ts_code *code = ts_code(check->inner);
+  int32_t more = code->successors(check->inner, state, length, cursor, skip, out);
   pthread_mutex_lock(&check->mutex);
-  check->now = now;
+  check->inner_code = code;
   if (check->complaint[0] == '\0' && check_state(check, NULL, state, length) &&
-      check_fill(check, &check->here, state, length, NULL) &&
+      check_fill(check, &check->original, state, length, NULL) &&
       check_call(check, begin, skip, out, from, more != 0) && begin.action == 0 &&
       begin.choice == 0)
     check_expansion(check, state, length);
@@ -239,10 +240,10 @@ static uint32_t check_initial(const struct ts *ts, uint32_t which, uint8_t *row)
 static uint32_t check_violated(const struct ts *ts, const uint8_t *state, uint32_t length,
                                uint32_t from, uint32_t *fault) {
   struct check *check = check_of(ts);
-  const struct ts_code *now = ts_code(check->inner);
-  uint32_t first = now->violated(check->inner, state, length, from, fault);
+  const struct ts_code *code = ts_code(check->inner);
+  uint32_t first = code->violated(check->inner, state, length, from, fault);
   uint32_t second_fault = TS_NONE;
-  uint32_t second = now->violated(check->inner, state, length, from, &second_fault);
+  uint32_t second = code->violated(check->inner, state, length, from, &second_fault);
   pthread_mutex_lock(&check->mutex);
   if (first != second || *fault != second_fault)
     check_complain(check, NULL, "two calls find different properties violated");
@@ -319,19 +320,19 @@ static size_t skip_bytes(const struct ts_shape *shape) {
   return BITS_WORDS(shape->n_actions) * sizeof(uint64_t);
 }
 
-static bool take_memory(struct check *check) {
+static bool allocate_buffers(struct check *check) {
   const struct ts_shape *shape = check->shape;
   struct budget *budget = check->budget;
   check->altered = budget_alloc(budget, BUDGET_OTHER, check->stride);
   check->row = budget_alloc(budget, BUDGET_OTHER, check->stride);
   check->covered = budget_alloc(budget, BUDGET_OTHER, check->stride);
-  check->given = budget_alloc(budget, BUDGET_OTHER, shape->n_slots + (size_t)1);
+  check->is_structural = budget_alloc(budget, BUDGET_OTHER, shape->n_slots + (size_t)1);
   check->seen = budget_alloc(budget, BUDGET_OTHER, CHECK_SEEN * check->stride);
   check->skip = budget_alloc(budget, BUDGET_OTHER, skip_bytes(shape));
   return check->altered != NULL && check->row != NULL && check->covered != NULL &&
-         check->given != NULL && check->seen != NULL && check->skip != NULL &&
-         list_open(&check->here, shape, CHECK_LIST, budget) &&
-         list_open(&check->there, shape, CHECK_LIST, budget);
+         check->is_structural != NULL && check->seen != NULL && check->skip != NULL &&
+         list_open(&check->original, shape, CHECK_LIST, budget) &&
+         list_open(&check->other, shape, CHECK_LIST, budget);
 }
 
 struct ts *ts_check_open(const struct ts *inner, struct budget *budget) {
@@ -365,19 +366,19 @@ struct ts *ts_check_open(const struct ts *inner, struct budget *budget) {
   }
   check->ts.shape = shape;
   check->ts.self = check;
-  check->ts.remembers = inner->remembers;
+  check->ts.stateful = inner->stateful;
   check->ts.memory = inner->memory;
   check->ts.is_serial = true;
   atomic_init(&check->ts.code, &check->code);
-  if (!take_memory(check)) {
+  if (!allocate_buffers(check)) {
     ts_check_close(&check->ts);
     return NULL;
   }
   for (uint32_t i = 0; i < shape->n_slots; i++)
     memset(check->covered + shape->slot[i].offset, 1, shape->slot[i].bytes);
   for (uint32_t i = 0; i < shape->n_variables; i++)
-    if (shape->variable[i].given_most != 0)
-      check->given[shape->variable[i].given] = 1;
+    if (shape->variable[i].exists_max != 0)
+      check->is_structural[shape->variable[i].exists_slot] = 1;
   return &check->ts;
 }
 
@@ -395,12 +396,12 @@ void ts_check_close(struct ts *ts) {
     return;
   struct check *check = check_of(ts);
   struct budget *budget = check->budget;
-  list_free(&check->here);
-  list_free(&check->there);
+  list_free(&check->original);
+  list_free(&check->other);
   budget_free(budget, BUDGET_OTHER, check->altered, check->stride);
   budget_free(budget, BUDGET_OTHER, check->row, check->stride);
   budget_free(budget, BUDGET_OTHER, check->covered, check->stride);
-  budget_free(budget, BUDGET_OTHER, check->given, check->shape->n_slots + (size_t)1);
+  budget_free(budget, BUDGET_OTHER, check->is_structural, check->shape->n_slots + (size_t)1);
   budget_free(budget, BUDGET_OTHER, check->seen, CHECK_SEEN * check->stride);
   budget_free(budget, BUDGET_OTHER, check->skip, skip_bytes(check->shape));
   pthread_mutex_destroy(&check->mutex);

@@ -29,10 +29,10 @@ const char *ts_explain_property(const struct ts *ts, uint32_t property, const ui
 }
 
 const char *ts_explain_fault(const struct ts *ts, const uint8_t *before,
-                             const struct ts_event_part *part, struct arena *arena) {
+                             const struct ts_event_prefix *prefix, struct arena *arena) {
   const struct ts_explain *e = explain_of(ts);
-  if (e == NULL || e->fault == NULL || part->n == 0 ||
-      part->action[part->n - 1] >= e->shape->n_actions)
+  if (e == NULL || e->fault == NULL || prefix->n == 0 ||
+      prefix->action[prefix->n - 1] >= e->shape->n_actions)
     return NULL;
-  return e->fault(e, system_state(ts, before), part, arena);
+  return e->fault(e, system_state(ts, before), prefix, arena);
 }

@@ -13,20 +13,20 @@
 #include "base/arena.h"
 
 /* A statement that is not executable in the state. */
-struct ts_need {
+struct ts_blocked {
   const char *statement; /* on one line; "" if it is not worth showing */
-  const char *why;       /* "fork[right] == 0, is 1"; "" if unknown */
-  struct ts_place place;
+  const char *reason;    /* "fork[right] == 0, is 1"; "" if unknown */
+  struct ts_position position;
 };
 
 /* A blocked process, or a whole net. */
 struct ts_waiter {
-  const char *process;      /* its name */
-  const char *at;           /* its label or control location, or NULL */
-  struct ts_place place;    /* of its next statement */
-  bool is_at_end;           /* it is at a valid end state */
-  uint32_t n_needs, n_more; /* statements listed, and statements omitted */
-  const struct ts_need *need;
+  const char *process;         /* its name */
+  const char *at;              /* its label or control location, or NULL */
+  struct ts_position position; /* of its next statement */
+  bool is_at_end;              /* it is at a valid end state */
+  uint32_t n_blocked, n_more;  /* statements listed, and statements omitted */
+  const struct ts_blocked *blocked;
 };
 
 struct ts_waiters {
@@ -35,10 +35,10 @@ struct ts_waiters {
 };
 
 /* The statements that an event executed up to a fault, as actions. */
-struct ts_event_part {
+struct ts_event_prefix {
   const uint32_t *action;
   uint32_t n;
-  struct ts_place place; /* of the fault */
+  struct ts_position position; /* of the fault */
 };
 
 /* The functions that a front end provides in ts_notes.explain. Any of them may be NULL. */
@@ -51,7 +51,7 @@ struct ts_explain {
   const char *(*property)(const struct ts_explain *, uint32_t property, const uint8_t *state,
                           struct arena *);
   const char *(*fault)(const struct ts_explain *, const uint8_t *before,
-                       const struct ts_event_part *, struct arena *);
+                       const struct ts_event_prefix *, struct arena *);
   /* Describes a net's error, given its index; see enum ts_flaw. */
   void (*flaw)(const struct ts_explain *, uint32_t index, char *text, size_t size);
 };
@@ -65,6 +65,6 @@ const char *ts_explain_property(const struct ts *, uint32_t property, const uint
 /* The values with which the last of the statements failed. `before` is the state before the
  * event. */
 const char *ts_explain_fault(const struct ts *, const uint8_t *before,
-                             const struct ts_event_part *, struct arena *);
+                             const struct ts_event_prefix *, struct arena *);
 
 #endif

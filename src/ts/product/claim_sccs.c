@@ -5,44 +5,44 @@
 #include "base/bits.h"
 #include "base/cut.h"
 
-static uint64_t first_of(const void *context, uint64_t state) {
+static uint64_t first_edge(const void *context, uint64_t state) {
   const struct claim *claim = context;
   return claim->first[state];
 }
 
-static uint64_t to_of(const void *context, uint64_t edge) {
+static uint64_t edge_target(const void *context, uint64_t edge) {
   const struct claim *claim = context;
   return claim->edge[edge].to;
 }
 
 /* The marks on the edges within one SCC. */
-struct inside {
+struct scc_marks {
   uint64_t any, all; /* their union and their intersection */
 };
 
-static uint32_t judge(struct inside in, uint64_t marks, bool has_edge) {
+static uint32_t classify(struct scc_marks in, uint64_t marks, bool has_edge) {
   if (!has_edge || (in.any & marks) != marks)
-    return CLAIM_PART_NONE;
-  return (in.all & marks) == marks ? CLAIM_PART_ALL : CLAIM_PART_SOME;
+    return CLAIM_SCC_NONE;
+  return (in.all & marks) == marks ? CLAIM_SCC_ALL : CLAIM_SCC_SOME;
 }
 
-const struct claim_part *claim_parts(struct arena *arena, struct budget *budget,
-                                     const struct claim *claim) {
+const struct claim_scc *claim_sccs(struct arena *arena, struct budget *budget,
+                                   const struct claim *claim) {
   const uint32_t n = claim->n_states;
-  struct claim_part *part = ARENA_ARRAY(arena, n, struct claim_part);
+  struct claim_scc *scc = ARENA_ARRAY(arena, n, struct claim_scc);
   uint64_t *number = ARENA_ARRAY(arena, n, uint64_t);
   struct cut cut = {.budget = budget,
                     .n = n,
                     .part = number,
                     .parts = 1,
                     .context = claim,
-                    .first = first_of,
-                    .to = to_of};
+                    .first = first_edge,
+                    .to = edge_target};
   for (uint32_t s = 0; s < n; s++)
     number[s] = 1;
-  if (!cut_part(&cut, 1))
+  if (!cut_into_sccs(&cut, 1))
     return NULL;
-  struct inside *in = ARENA_ARRAY(arena, cut.parts + 1, struct inside);
+  struct scc_marks *in = ARENA_ARRAY(arena, cut.parts + 1, struct scc_marks);
   bool *has_edge = ARENA_ARRAY(arena, cut.parts + 1, bool);
   for (uint32_t i = 0; i < claim->first[n]; i++) {
     const struct claim_edge *e = &claim->edge[i];
@@ -54,8 +54,8 @@ const struct claim_part *claim_parts(struct arena *arena, struct budget *budget,
     has_edge[at] = true;
   }
   for (uint32_t s = 0; s < n; s++)
-    part[s] = (struct claim_part){
+    scc[s] = (struct claim_scc){
         (uint32_t)number[s],
-        judge(in[number[s]], bits_lowest(claim->n_marks), has_edge[number[s]])};
-  return part;
+        classify(in[number[s]], bits_lowest(claim->n_marks), has_edge[number[s]])};
+  return scc;
 }

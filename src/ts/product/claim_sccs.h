@@ -13,18 +13,18 @@
 
 #include "base/arena.h"
 
-enum claim_part_marks {
-  CLAIM_PART_NONE, /* the edges of the SCC, taken together, lack a mark */
-  CLAIM_PART_ALL,  /* each of its edges has all marks */
-  CLAIM_PART_SOME
+enum claim_scc_marks {
+  CLAIM_SCC_NONE, /* the edges of the SCC, taken together, lack a mark */
+  CLAIM_SCC_ALL,  /* each of its edges has all marks */
+  CLAIM_SCC_SOME
 };
 
-struct claim_part {
-  uint32_t part;  /* the same for all states of an SCC */
+struct claim_scc {
+  uint32_t id;    /* the same for all states of an SCC */
   uint32_t marks; /* enum claim_scc_marks */
 };
 
 /* Returns an array by state of the claim, in the arena. NULL if the budget is exhausted. */
-const struct claim_part *claim_parts(struct arena *, struct budget *, const struct claim *);
+const struct claim_scc *claim_sccs(struct arena *, struct budget *, const struct claim *);
 
 #endif

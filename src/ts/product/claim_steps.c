@@ -14,25 +14,25 @@
 #include <string.h>
 
 enum {
-  MOST_STEPS = 100000, /* edges within one step of the claim */
-  MOST_DEPTH = 1000    /* nested nondeterministic choices */
+  MAX_STEPS = 100000, /* edges within one step of the claim */
+  MAX_DEPTH = 1000    /* nested nondeterministic choices */
 };
 
 struct walk {
   const struct ts *system;
   const struct ts_code *code;
   const struct claim *claim;
-  const struct product_own *own;
+  const struct product_vars *vars;
   uint8_t *work;
   uint32_t length, steps;
-  struct product_ways *ways;
+  struct product_paths *paths;
 };
 
 /* ---- variables ---- */
 
 /* By slot: true if a change of the claim may write it. */
-static const bool *written(struct arena *arena, const struct ts_shape *s,
-                           const struct claim *c) {
+static const bool *written_slots(struct arena *arena, const struct ts_shape *s,
+                                 const struct claim *c) {
   bool *may = ARENA_ARRAY(arena, s->n_slots + (size_t)1, bool);
   for (uint32_t i = 0; i < c->first[c->n_states]; i++) {
     const uint32_t change = c->edge[i].change;
@@ -48,38 +48,38 @@ static uint64_t component_bit(const struct ts_shape *s, uint32_t slot) {
   return UINT64_C(1) << (component < 63 ? component : 63);
 }
 
-const struct product_own *product_own(struct arena *arena, const struct ts_shape *s,
-                                      const struct claim *c) {
-  if (c->n_stops == 0)
+const struct product_vars *product_vars(struct arena *arena, const struct ts_shape *s,
+                                        const struct claim *c) {
+  if (c->first_transient == 0)
     return NULL;
-  struct product_own *own = ARENA_NEW(arena, struct product_own);
-  const bool *may = written(arena, s, c);
+  struct product_vars *vars = ARENA_NEW(arena, struct product_vars);
+  const bool *may = written_slots(arena, s, c);
   struct ts_range *part = ARENA_ARRAY(arena, s->n_slots + (size_t)1, struct ts_range);
   struct ts_range *slot = ARENA_ARRAY(arena, s->n_slots + (size_t)1, struct ts_range);
   for (uint32_t i = 0; i < s->n_slots; i++) {
     if (!may[i])
       continue;
-    part[own->n_parts] = (struct ts_range){s->slot[i].offset, s->slot[i].bytes};
-    slot[own->n_parts++] = (struct ts_range){i, 1};
-    own->bytes += s->slot[i].bytes;
-    own->changed |= component_bit(s, i);
+    part[vars->n_parts] = (struct ts_range){s->slot[i].offset, s->slot[i].bytes};
+    slot[vars->n_parts++] = (struct ts_range){i, 1};
+    vars->bytes += s->slot[i].bytes;
+    vars->changed |= component_bit(s, i);
   }
-  own->part = part;
-  own->slot = slot;
-  return own;
+  vars->part = part;
+  vars->slot = slot;
+  return vars;
 }
 
-static void keep(const struct product_own *own, const uint8_t *state, uint8_t *value) {
-  for (uint32_t i = 0; i < own->n_parts; i++) {
-    memcpy(value, state + own->part[i].first, own->part[i].n);
-    value += own->part[i].n;
+static void save_vars(const struct product_vars *vars, const uint8_t *state, uint8_t *value) {
+  for (uint32_t i = 0; i < vars->n_parts; i++) {
+    memcpy(value, state + vars->part[i].first, vars->part[i].n);
+    value += vars->part[i].n;
   }
 }
 
-void product_own_put(const struct product_own *own, const uint8_t *value, uint8_t *state) {
-  for (uint32_t i = 0; i < own->n_parts; i++) {
-    memcpy(state + own->part[i].first, value, own->part[i].n);
-    value += own->part[i].n;
+void product_vars_put(const struct product_vars *vars, const uint8_t *value, uint8_t *state) {
+  for (uint32_t i = 0; i < vars->n_parts; i++) {
+    memcpy(state + vars->part[i].first, value, vars->part[i].n);
+    value += vars->part[i].n;
   }
 }
 
@@ -87,19 +87,20 @@ void product_own_put(const struct product_own *own, const uint8_t *value, uint8_
 
 /* Records a fault, unless there is one already. Always returns false. */
 static bool fail(const struct walk *w, uint32_t fault) {
-  if (w->ways->fault == TS_NONE)
-    w->ways->fault = fault;
+  if (w->paths->fault == TS_NONE)
+    w->paths->fault = fault;
   return false;
 }
 
 /* Records a fault of the claim, counted from the end: 1 if the step never ends, 2 if it has too
  * many paths. */
-static bool fail_itself(const struct walk *w, uint32_t last) {
+static bool fail_limit(const struct walk *w, uint32_t last) {
   return fail(w, w->system->shape->n_faults + w->claim->n_faults - last);
 }
 
 /* Executes an edge and extends the path *so_far with it. False after a fault. */
-static bool step(const struct walk *w, const struct claim_edge *e, struct claim_edge *so_far) {
+static bool take_edge(const struct walk *w, const struct claim_edge *e,
+                      struct claim_edge *so_far) {
   if (e->change != 0) {
     const uint32_t fault = w->code->change(w->system, w->work, w->length, e->change - 1);
     if (fault != TS_NONE)
@@ -115,14 +116,14 @@ static bool step(const struct walk *w, const struct claim_edge *e, struct claim_
 
 /* If the path has reached a state that is not transient, records it, or a fault if there are
  * too many. False if it must be extended further. */
-static bool stops(const struct walk *w, const struct claim_edge *so_far) {
-  struct product_ways *ways = w->ways;
-  if (so_far->to >= w->claim->n_stops)
+static bool finish_path(const struct walk *w, const struct claim_edge *so_far) {
+  struct product_paths *paths = w->paths;
+  if (so_far->to >= w->claim->first_transient)
     return false;
-  if (ways->n == PRODUCT_WAYS)
-    return !fail_itself(w, 2);
-  keep(w->own, w->work, ways->value[ways->n]);
-  ways->at[ways->n++] = *so_far;
+  if (paths->n == PRODUCT_PATHS)
+    return !fail_limit(w, 2);
+  save_vars(w->vars, w->work, paths->value[paths->n]);
+  paths->at[paths->n++] = *so_far;
   return true;
 }
 
@@ -135,52 +136,52 @@ static bool letter_of(struct walk *w, uint64_t *letter) {
                                               c->n_atoms, &fault);
   if (fault != TS_NONE)
     return fail(w, fault);
-  return w->steps++ < MOST_STEPS || fail_itself(w, 1);
+  return w->steps++ < MAX_STEPS || fail_limit(w, 1);
 }
 
 /* Records all complete paths that begin with `so_far`. */
-static void go_on(struct walk *w, struct claim_edge so_far, uint32_t depth) {
+static void extend_path(struct walk *w, struct claim_edge so_far, uint32_t depth) {
   const struct claim *c = w->claim;
-  uint8_t value[PRODUCT_OWN];
+  uint8_t value[PRODUCT_VAR_BYTES];
   for (uint64_t letter = 0; letter_of(w, &letter);) {
     const struct claim_edge *pending = NULL;
     const struct claim_edge before = so_far;
-    keep(w->own, w->work, value);
+    save_vars(w->vars, w->work, value);
     for (uint32_t i = c->first[before.to]; i < c->first[before.to + 1]; i++) {
-      if (!product_reads(&c->edge[i], letter))
+      if (!product_edge_enabled(&c->edge[i], letter))
         continue;
       if (pending != NULL) {
         struct claim_edge next = before;
-        if (depth == MOST_DEPTH && !fail_itself(w, 1))
+        if (depth == MAX_DEPTH && !fail_limit(w, 1))
           return;
-        if (!step(w, pending, &next))
+        if (!take_edge(w, pending, &next))
           return;
-        if (!stops(w, &next))
-          go_on(w, next, depth + 1);
-        if (w->ways->fault != TS_NONE)
+        if (!finish_path(w, &next))
+          extend_path(w, next, depth + 1);
+        if (w->paths->fault != TS_NONE)
           return;
-        product_own_put(w->own, value, w->work);
+        product_vars_put(w->vars, value, w->work);
       }
       pending = &c->edge[i];
     }
-    if (pending == NULL || !step(w, pending, &so_far) || stops(w, &so_far))
+    if (pending == NULL || !take_edge(w, pending, &so_far) || finish_path(w, &so_far))
       return;
   }
 }
 
-void product_ways(const struct ts *system, const struct claim *claim,
-                  const struct product_own *own, uint32_t state, uint8_t *work, uint32_t length,
-                  struct product_ways *ways) {
+void product_paths(const struct ts *system, const struct claim *claim,
+                   const struct product_vars *vars, uint32_t state, uint8_t *work,
+                   uint32_t length, struct product_paths *paths) {
   struct walk w = {.system = system,
                    .code = ts_code(system),
                    .claim = claim,
-                   .own = own,
+                   .vars = vars,
                    .work = work,
                    .length = length,
-                   .ways = ways};
-  ways->n = 0;
-  ways->fault = TS_NONE;
-  go_on(&w, (struct claim_edge){.from = state, .to = state}, 0);
-  if (ways->fault != TS_NONE)
-    ways->n = 0;
+                   .paths = paths};
+  paths->n = 0;
+  paths->fault = TS_NONE;
+  extend_path(&w, (struct claim_edge){.from = state, .to = state}, 0);
+  if (paths->fault != TS_NONE)
+    paths->n = 0;
 }

@@ -11,11 +11,11 @@
 #include "base/arena.h"
 
 /* The maximum number of paths from one state, and the maximum bytes of variables. */
-#define PRODUCT_WAYS 128u
-#define PRODUCT_OWN  256u
+#define PRODUCT_PATHS     128u
+#define PRODUCT_VAR_BYTES 256u
 
 /* Where the variables of a claim lie in the system's state vector. */
-struct product_own {
+struct product_vars {
   uint32_t n_parts, bytes;
   const struct ts_range *part; /* as ranges of bytes */
   const struct ts_range *slot; /* as ranges of slots, ascending */
@@ -25,30 +25,31 @@ struct product_own {
 /* Finds the variables that the claim's changes write, and allocates the result in the arena.
  * NULL if the claim has no variables. The caller must check that `bytes` is at most
  * PRODUCT_VAR_BYTES before it uses the functions below. */
-const struct product_own *product_own(struct arena *, const struct ts_shape *system,
-                                      const struct claim *);
+const struct product_vars *product_vars(struct arena *, const struct ts_shape *system,
+                                        const struct claim *);
 
 /* The paths of one step. Each is summarised as an edge with its target, marks and fault, whose
  * `change` is 1 if variables may have changed. value[i] holds the variables after path i, for
  * product_vars_put(). */
-struct product_ways {
+struct product_paths {
   uint32_t n, fault; /* `fault` is an index in the product, or TS_NONE; with a fault, n is 0 */
-  struct claim_edge at[PRODUCT_WAYS];
-  uint8_t value[PRODUCT_WAYS][PRODUCT_OWN];
+  struct claim_edge at[PRODUCT_PATHS];
+  uint8_t value[PRODUCT_PATHS][PRODUCT_VAR_BYTES];
 };
 
 /* Finds all paths from a state of the claim to the next state that is not transient. `work` is
  * a copy of the system's state, and is overwritten. */
-void product_ways(const struct ts *system, const struct claim *, const struct product_own *,
-                  uint32_t state, uint8_t *work, uint32_t length, struct product_ways *);
+void product_paths(const struct ts *system, const struct claim *, const struct product_vars *,
+                   uint32_t state, uint8_t *work, uint32_t length, struct product_paths *);
 
 /* Writes the variables that one path produced into a state of the system. */
-void product_own_put(const struct product_own *, const uint8_t *value, uint8_t *state);
+void product_vars_put(const struct product_vars *, const uint8_t *value, uint8_t *state);
 
 /* True if the letter enables the edge. */
-static inline bool product_reads(const struct claim_edge *e, uint64_t letter) {
+static inline bool product_edge_enabled(const struct claim_edge *e, uint64_t letter) {
   for (uint32_t i = 0; i < e->n_cubes; i++)
-    if ((letter & e->cube[i].yes) == e->cube[i].yes && (letter & e->cube[i].no) == 0)
+    if ((letter & e->cube[i].positive) == e->cube[i].positive &&
+        (letter & e->cube[i].negative) == 0)
       return true;
   return false;
 }

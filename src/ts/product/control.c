@@ -18,44 +18,46 @@ static const struct ts_step *closing_steps(struct arena *arena, const struct ts_
   struct ts_step *step = ARENA_ARRAY(arena, c->n_steps, struct ts_step);
   for (uint32_t i = 0; i < c->n_steps; i++)
     step[i] = c->step[i];
-  product_close(arena, c, step);
+  product_cut_cycles(arena, c, step);
   return step;
 }
 
 /* Extends the steps by action with an empty list for the stutter step, which belongs to no
  * process. */
-static struct ts_rows more_actions(struct arena *arena, const struct ts_rows *of, uint32_t n) {
+static struct ts_rows add_stutter_action(struct arena *arena, const struct ts_rows *steps,
+                                         uint32_t n) {
   uint32_t *start = ARENA_ARRAY(arena, n + (size_t)2, uint32_t);
   for (uint32_t a = 0; a <= n; a++)
-    start[a] = of->start[a];
+    start[a] = steps->start[a];
   start[n + 1] = start[n];
-  return (struct ts_rows){start, of->item};
+  return (struct ts_rows){start, steps->item};
 }
 
 /* Adds the accesses of the claim's atoms to the visible ones. */
-static void watch_atoms(struct arena *arena, struct ts_control *p, const struct claim *claim) {
-  const uint32_t from = p->first_asked[claim->first_atom];
-  const uint32_t n = p->first_asked[claim->first_atom + claim->n_atoms] - from;
-  struct ts_touch *watched = ARENA_ARRAY(arena, p->n_watched + (size_t)n, struct ts_touch);
-  for (uint32_t i = 0; i < p->n_watched; i++)
-    watched[i] = p->watched[i];
+static void make_atoms_visible(struct arena *arena, struct ts_control *p,
+                               const struct claim *claim) {
+  const uint32_t from = p->first_atom_access[claim->first_atom];
+  const uint32_t n = p->first_atom_access[claim->first_atom + claim->n_atoms] - from;
+  struct ts_access *visible = ARENA_ARRAY(arena, p->n_visible + (size_t)n, struct ts_access);
+  for (uint32_t i = 0; i < p->n_visible; i++)
+    visible[i] = p->visible[i];
   for (uint32_t i = 0; i < n; i++)
-    watched[p->n_watched + i] = p->asked[from + i];
-  p->watched = watched;
-  p->n_watched += n;
-  p->first_asked = NULL;
+    visible[p->n_visible + i] = p->atom_access[from + i];
+  p->visible = visible;
+  p->n_visible += n;
+  p->first_atom_access = NULL;
 }
 
 const struct ts_control *product_control(struct arena *arena, const struct ts_shape *system,
                                          const struct claim *claim) {
   const struct ts_control *c = system->control;
-  if (c == NULL || c->first_asked == NULL || !claim->stutters)
+  if (c == NULL || c->first_atom_access == NULL || !claim->stutter_invariant)
     return NULL;
   struct ts_control *p = ARENA_NEW(arena, struct ts_control);
   *p = *c;
   p->first_slot = 1;
   p->step = closing_steps(arena, c);
-  p->of = more_actions(arena, &c->of, system->n_actions);
-  watch_atoms(arena, p, claim);
+  p->action_steps = add_stutter_action(arena, &c->action_steps, system->n_actions);
+  make_atoms_visible(arena, p, claim);
   return p;
 }

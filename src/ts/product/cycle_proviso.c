@@ -18,7 +18,7 @@
 
 #include "ts/control.h"
 
-struct closing {
+struct cycle_search {
   const struct ts_control *control;
   uint32_t *visit; /* by location: NEW, OPEN or DONE */
   uint32_t *stack, *next;
@@ -33,27 +33,27 @@ static const struct {
   unsigned does, needs;
 } pairs[] = {{TS_RECEIVE, TS_SEND | TS_WRITE},
              {TS_SEND, TS_RECEIVE | TS_WRITE},
-             {TS_CALL, TS_ANSWER | TS_WRITE},
-             {TS_ANSWER, TS_CALL | TS_WRITE}};
+             {TS_RV_SEND, TS_RV_RECEIVE | TS_WRITE},
+             {TS_RV_RECEIVE, TS_RV_SEND | TS_WRITE}};
 
 enum { PAIRS = sizeof pairs / sizeof *pairs };
 
 /* The item that a step is certain to access with this kind, or TS_NONE if none is known. */
-static uint32_t item_of(const struct ts_control *c, uint32_t step, unsigned way) {
-  for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++)
-    if (c->touch[i].certain & way)
-      return c->touch[i].item;
+static uint32_t certain_item(const struct ts_control *c, uint32_t step, unsigned kind) {
+  for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++)
+    if (c->access[i].certain & kind)
+      return c->access[i].item;
   return TS_NONE;
 }
 
 static bool is_cut(const struct ts_control *c, uint32_t step, uint32_t item, uint32_t pair) {
-  return item != TS_NONE && item_of(c, step, pairs[pair].does) == item;
+  return item != TS_NONE && certain_item(c, step, pairs[pair].does) == item;
 }
 
 /* True if the process has a control cycle in which no step is certain to make the access
  * pairs[pair].does to the item. With TS_NONE as the item, any cycle counts. This is a
  * depth-first search, in which next[l] is the next step to try from location l. */
-static bool has_cycle(struct closing *d, uint32_t process, uint32_t item, uint32_t pair) {
+static bool has_cycle(struct cycle_search *d, uint32_t process, uint32_t item, uint32_t pair) {
   const struct ts_control *c = d->control;
   const struct ts_process *p = &c->process[process];
   for (uint32_t l = p->first; l < p->first + p->n_locations; l++)
@@ -87,11 +87,11 @@ static bool has_cycle(struct closing *d, uint32_t process, uint32_t item, uint32
 }
 
 /* True if every process that may access the item with one of these kinds is covered. */
-static bool others_are_covered(const struct closing *d, uint32_t item, unsigned ways) {
+static bool others_are_covered(const struct cycle_search *d, uint32_t item, unsigned kinds) {
   const struct ts_control *c = d->control;
   for (uint32_t s = 0; s < c->n_steps; s++)
-    for (uint32_t i = c->first_touch[s]; i < c->first_touch[s + 1]; i++)
-      if (c->touch[i].item == item && (c->touch[i].ways & ways) &&
+    for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++)
+      if (c->access[i].item == item && (c->access[i].kinds & kinds) &&
           !d->covered[c->step[s].process])
         return false;
   return true;
@@ -99,14 +99,14 @@ static bool others_are_covered(const struct closing *d, uint32_t item, unsigned 
 
 /* True if the process needs no marks: it has no control cycle, or each one needs a move of a
  * covered process. */
-static bool is_covered(struct closing *d, uint32_t process) {
+static bool is_covered(struct cycle_search *d, uint32_t process) {
   const struct ts_control *c = d->control;
   const struct ts_process *p = &c->process[process];
   if (!has_cycle(d, process, TS_NONE, 0))
     return true;
   for (uint32_t s = c->first_step[p->first]; s < c->first_step[p->first + p->n_locations]; s++)
     for (uint32_t k = 0; k < PAIRS; k++) {
-      uint32_t item = item_of(c, s, pairs[k].does);
+      uint32_t item = certain_item(c, s, pairs[k].does);
       if (item != TS_NONE && others_are_covered(d, item, pairs[k].needs) &&
           !has_cycle(d, process, item, k))
         return true;
@@ -115,24 +115,25 @@ static bool is_covered(struct closing *d, uint32_t process) {
 }
 
 /* Marks the steps of a process that may lead backward. */
-static void close_process(struct ts_step *step, const struct ts_control *c, uint32_t process) {
+static void mark_backward_steps(struct ts_step *step, const struct ts_control *c,
+                                uint32_t process) {
   for (uint32_t i = 0; i < c->n_steps; i++)
     if (step[i].process == process &&
         (step[i].to <= step[i].from || step[i].sequence_goes_back))
-      step[i].flags |= TS_STEP_CLOSES;
+      step[i].flags |= TS_STEP_CLOSES_CYCLE;
 }
 
 /* Covers as many processes as possible through those that are already covered. Whenever that
  * makes no progress, it marks the backward steps of one more process. */
-void product_close(struct arena *arena, const struct ts_control *c, struct ts_step *step) {
-  struct closing d = {.control = c,
-                      .visit = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
-                      .stack = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
-                      .next = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
-                      .covered = ARENA_ARRAY(arena, c->n_processes + (size_t)1, bool)};
+void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct ts_step *step) {
+  struct cycle_search d = {.control = c,
+                           .visit = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
+                           .stack = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
+                           .next = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
+                           .covered = ARENA_ARRAY(arena, c->n_processes + (size_t)1, bool)};
   for (uint32_t i = 0; i < c->n_steps; i++)
     if (c->starts.start[i] < c->starts.start[i + 1])
-      step[i].flags |= TS_STEP_CLOSES;
+      step[i].flags |= TS_STEP_CLOSES_CYCLE;
   for (uint32_t left = c->n_processes; left > 0;) {
     uint32_t before = left, last = TS_NONE;
     for (uint32_t p = 0; p < c->n_processes; p++) {
@@ -144,7 +145,7 @@ void product_close(struct arena *arena, const struct ts_control *c, struct ts_st
     }
     if (left < before || last == TS_NONE)
       continue;
-    close_process(step, c, last);
+    mark_backward_steps(step, c, last);
     d.covered[last] = true;
     left--;
   }

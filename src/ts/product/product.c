@@ -19,22 +19,23 @@ struct product {
   const struct ts *system;
   const struct claim *automaton;
   struct arena *arena;
-  const struct product_own *own; /* the claim's variables, or NULL */
-  uint32_t most_edges;
-  uint32_t ended; /* the action number of the stutter step */
+  const struct product_vars *vars; /* the claim's variables, or NULL */
+  uint32_t max_edges;
+  uint32_t stutter; /* the action number of the stutter step */
 };
 
 /* One call of successors(). */
-struct step {
+struct expansion {
   const struct product *p;
   const struct ts_code *code; /* of the system */
   const uint8_t *state;       /* of the product */
   uint32_t length;            /* of the system's state */
   struct ts_batch *out;
   uint32_t state_of_claim;
-  const struct claim_edge *way; /* the edges of the claim's state, or the paths of its step */
-  const struct product_ways *ways; /* for a claim with variables; otherwise NULL */
-  const uint16_t *edge;            /* indices in `claim_edge` of the enabled ones, ascending */
+  const struct claim_edge
+      *claim_edge; /* the edges of the claim's state, or the paths of its step */
+  const struct product_paths *paths; /* for a claim with variables; otherwise NULL */
+  const uint16_t *enabled; /* indices in `claim_edge` of the enabled ones, ascending */
   uint32_t n_edges;
 };
 
@@ -75,69 +76,69 @@ static const struct claim_edge *edge_of(const struct product *p, uint32_t state,
 /* ---- the automaton's edges ---- */
 
 /* Writes the indices of the state's edges that the letter enables, and returns their number. */
-static uint32_t readable_edges(const struct product *p, uint32_t state, uint64_t letter,
-                               uint16_t *edge) {
+static uint32_t enabled_edges(const struct product *p, uint32_t state, uint64_t letter,
+                              uint16_t *edge) {
   const uint32_t n = p->automaton->first[state + 1] - p->automaton->first[state];
   uint32_t found = 0;
   for (uint32_t k = 0; k < n; k++)
-    if (product_reads(edge_of(p, state, k), letter))
+    if (product_edge_enabled(edge_of(p, state, k), letter))
       edge[found++] = (uint16_t)k;
   return found;
 }
 
 /* Computes the paths of a claim with variables, on a copy of the system's state. */
-static void walk(const struct product *p, const uint8_t *state, uint32_t length,
-                 struct product_ways *ways) {
+static void find_paths(const struct product *p, const uint8_t *state, uint32_t length,
+                       struct product_paths *paths) {
   uint8_t work[TS_MAX_BYTES];
   memcpy(work, ts_product_system(state), ts_stride(p->system->shape));
-  product_ways(p->system, p->automaton, p->own, ts_product_state(state), work,
-               length - PRODUCT_BYTES, ways);
+  product_paths(p->system, p->automaton, p->vars, ts_product_state(state), work,
+                length - PRODUCT_BYTES, paths);
 }
 
 static uint64_t product_marks(const struct ts *ts, const uint8_t *state, uint32_t length,
                               struct ts_event event) {
   const struct product *p = product_of(ts);
   /* Most events are the first choice of their action, and divisions are slow. */
-  const uint32_t k = event.choice < p->most_edges ? event.choice : event.choice % p->most_edges;
-  struct product_ways ways;
-  if (p->own == NULL)
+  const uint32_t k = event.choice < p->max_edges ? event.choice : event.choice % p->max_edges;
+  struct product_paths paths;
+  if (p->vars == NULL)
     return edge_of(p, ts_product_state(state), k)->marks;
-  walk(p, state, length, &ways);
-  return k < ways.n ? ways.at[k].marks : 0;
+  find_paths(p, state, length, &paths);
+  return k < paths.n ? paths.at[k].marks : 0;
 }
 
 /* ---- successors ---- */
 
 /* Row i of the free part of the batch. */
-static uint8_t *row_at(const struct step *s, uint32_t i) {
+static uint8_t *row_at(const struct expansion *s, uint32_t i) {
   return s->out->rows + (s->out->n + (size_t)i) * s->out->stride;
 }
 
 /* Turns free row i, which holds a successor of the system, into one of the product by edge
  * k. */
-static inline void finish_row(const struct step *s, uint32_t i, uint32_t k) {
+static inline void finish_row(const struct expansion *s, uint32_t i, uint32_t k) {
   const struct product *p = s->p;
-  const struct claim_edge *way = &s->way[k];
+  const struct claim_edge *taken = &s->claim_edge[k];
   struct ts_edge *edge = &s->out->edge[s->out->n + i];
   uint8_t *row = row_at(s, i);
-  put_claim(row, way->to);
-  edge->event.choice = edge->event.choice * p->most_edges + k;
+  put_claim(row, taken->to);
+  edge->event.choice = edge->event.choice * p->max_edges + k;
   edge->length += PRODUCT_BYTES;
   /* the claim moves first, so its assertion takes precedence */
-  if (way->fault > 0 && edge->kind != TS_MODEL_ERROR) {
+  if (taken->fault > 0 && edge->kind != TS_MODEL_ERROR) {
     edge->kind = TS_ASSERTION;
-    edge->fault = p->system->shape->n_faults + way->fault - 1;
+    edge->fault = p->system->shape->n_faults + taken->fault - 1;
   }
-  if (s->ways != NULL && way->change != 0) {
-    product_own_put(p->own, s->ways->value[k], row + PRODUCT_BYTES);
-    edge->changed |= p->own->changed;
+  if (s->paths != NULL && taken->change != 0) {
+    product_vars_put(p->vars, s->paths->value[k], row + PRODUCT_BYTES);
+    edge->changed |= p->vars->changed;
   }
-  edge->changed =
-      edge->changed << 1 | (edge->changed & UINT64_C(1) << 63) | (way->to != s->state_of_claim);
+  edge->changed = edge->changed << 1 | (edge->changed & UINT64_C(1) << 63) |
+                  (taken->to != s->state_of_claim);
 }
 
 /* Makes product row `to` from system row `from` and edge k, where from <= to. */
-static void put_row(const struct step *s, uint32_t from, uint32_t to, uint32_t k) {
+static void put_row(const struct expansion *s, uint32_t from, uint32_t to, uint32_t k) {
   if (to != from) {
     memcpy(row_at(s, to) + PRODUCT_BYTES, row_at(s, from) + PRODUCT_BYTES,
            ts_stride(s->p->system->shape));
@@ -148,70 +149,70 @@ static void put_row(const struct step *s, uint32_t from, uint32_t to, uint32_t k
 
 /* Lets the system write at most `max` successors to the free part of the batch, without adding
  * them to it. Returns the result of the system's successors(). */
-static int32_t ask(const struct step *s, struct ts_event *cursor, const uint64_t *skip,
-                   uint32_t most, uint32_t *found) {
+static int32_t system_successors(const struct expansion *s, struct ts_event *cursor,
+                                 const uint64_t *skip, uint32_t max, uint32_t *found) {
   struct ts_batch *out = s->out;
   struct ts_batch inner = *out;
   inner.edge = out->edge + out->n;
   inner.rows = row_at(s, 0) + PRODUCT_BYTES;
   inner.n = 0;
-  inner.capacity = most;
-  const int32_t answer = s->code->successors(s->p->system, ts_product_system(s->state),
+  inner.capacity = max;
+  const int32_t status = s->code->successors(s->p->system, ts_product_system(s->state),
                                              s->length, cursor, skip, &inner);
   *found = inner.n;
-  return answer;
+  return status;
 }
 
 /* Pairs each of the system's `found` rows with each enabled edge, and adds them to the
  * batch. */
-static void multiply(const struct step *s, uint32_t found) {
+static void replicate(const struct expansion *s, uint32_t found) {
   struct ts_batch *out = s->out;
   if (s->n_edges == 1)
     for (uint32_t i = 0; i < found; i++)
-      finish_row(s, i, s->edge[0]);
+      finish_row(s, i, s->enabled[0]);
   else
     for (uint32_t i = found; i-- > 0;)
       for (uint32_t j = s->n_edges; j-- > 0;)
-        put_row(s, i, i * s->n_edges + j, s->edge[j]);
+        put_row(s, i, i * s->n_edges + j, s->enabled[j]);
   out->n += found * s->n_edges;
 }
 
 /* Pairs one row of the system with the enabled edges from index `from` on, until the batch is
  * full. Returns the index of the first edge that did not fit, or n_edges. */
-static uint32_t multiply_part(const struct step *s, uint32_t from) {
+static uint32_t replicate_partly(const struct expansion *s, uint32_t from) {
   struct ts_batch *out = s->out;
   const uint32_t left = out->capacity - out->n;
   const uint32_t to = s->n_edges - from < left ? s->n_edges : from + left;
   for (uint32_t j = to; j-- > from;)
-    put_row(s, 0, j - from, s->edge[j]);
+    put_row(s, 0, j - from, s->enabled[j]);
   out->n += to - from;
   return to;
 }
 
 /* Writes the system's row for the stutter step, which is the unchanged state. */
-static void put_ended(const struct step *s) {
+static void put_stutter(const struct expansion *s) {
   struct ts_batch *out = s->out;
   memcpy(row_at(s, 0) + PRODUCT_BYTES, ts_product_system(s->state),
          ts_stride(s->p->system->shape));
-  out->edge[out->n] = (struct ts_edge){.event = {s->p->ended, 0}, .length = s->length};
+  out->edge[out->n] = (struct ts_edge){.event = {s->p->stutter, 0}, .length = s->length};
 }
 
 /* The index of the first enabled edge whose number is at least k, or n_edges. */
-static uint32_t place_from(const struct step *s, uint32_t k) {
+static uint32_t enabled_from(const struct expansion *s, uint32_t k) {
   uint32_t j = 0;
-  while (j < s->n_edges && s->edge[j] < k)
+  while (j < s->n_edges && s->enabled[j] < k)
     j++;
   return j;
 }
 
 /* Sets *ended if the system has no event, not even a skipped one. The batch must have a free
  * row. Returns 2 if a stop was requested, and otherwise 0. */
-static int32_t has_ended(const struct step *s, bool *ended) {
+static int32_t has_ended(const struct expansion *s, bool *ended) {
   struct ts_event cursor = {0, 0};
   uint32_t found;
-  const int32_t answer = ask(s, &cursor, NULL, 1, &found);
-  *ended = answer == 0 && found == 0;
-  return answer == 2 ? 2 : 0;
+  const int32_t status = system_successors(s, &cursor, NULL, 1, &found);
+  *ended = status == 0 && found == 0;
+  return status == 2 ? 2 : 0;
 }
 
 static bool is_skipped(const uint64_t *skip, uint32_t action) {
@@ -219,8 +220,9 @@ static bool is_skipped(const uint64_t *skip, uint32_t action) {
 }
 
 /* Appends the stutter steps, if the system has no event. Returns what successors() does. */
-static int32_t end_steps(const struct step *s, struct ts_event *cursor, const uint64_t *skip) {
-  const uint32_t action = s->p->ended;
+static int32_t stutter_steps(const struct expansion *s, struct ts_event *cursor,
+                             const uint64_t *skip) {
+  const uint32_t action = s->p->stutter;
   bool ended;
   if (is_skipped(skip, action))
     return 0;
@@ -231,40 +233,40 @@ static int32_t end_steps(const struct step *s, struct ts_event *cursor, const ui
   }
   if (has_ended(s, &ended) == 2)
     return 2;
-  const uint32_t from = place_from(s, cursor->action == action ? cursor->choice : 0);
+  const uint32_t from = enabled_from(s, cursor->action == action ? cursor->choice : 0);
   if (!ended || from == s->n_edges)
     return 0;
-  put_ended(s);
-  const uint32_t to = multiply_part(s, from);
+  put_stutter(s);
+  const uint32_t to = replicate_partly(s, from);
   if (to == s->n_edges)
     return 0;
-  *cursor = (struct ts_event){action, s->edge[to]};
+  *cursor = (struct ts_event){action, s->enabled[to]};
   return 1;
 }
 
 /* Appends the events in which the system moves, starting at the cursor, and sets *any if there
  * is one. Returns what successors() does. */
-static int32_t system_steps(const struct step *s, struct ts_event *cursor, const uint64_t *skip,
-                            bool *any) {
+static int32_t system_steps(const struct expansion *s, struct ts_event *cursor,
+                            const uint64_t *skip, bool *any) {
   struct ts_batch *out = s->out;
-  const uint32_t most = s->p->most_edges;
-  struct ts_event inner = {cursor->action, cursor->choice / most};
-  uint32_t from = place_from(s, cursor->choice % most);
-  for (int32_t answer = 1; answer == 1;) {
+  const uint32_t max = s->p->max_edges;
+  struct ts_event inner = {cursor->action, cursor->choice / max};
+  uint32_t from = enabled_from(s, cursor->choice % max);
+  for (int32_t status = 1; status == 1;) {
     const uint32_t left = out->capacity - out->n;
     uint32_t found;
     if (left == 0) {
-      *cursor = (struct ts_event){inner.action, inner.choice * most};
+      *cursor = (struct ts_event){inner.action, inner.choice * max};
       return 1;
     }
-    const bool part = from > 0 || left < s->n_edges;
+    const bool partial = from > 0 || left < s->n_edges;
     const struct ts_event wanted = inner;
-    answer = ask(s, &inner, skip, part ? 1 : left / s->n_edges, &found);
-    if (answer == 2)
+    status = system_successors(s, &inner, skip, partial ? 1 : left / s->n_edges, &found);
+    if (status == 2)
       return 2;
     *any = *any || found > 0;
-    if (!part) {
-      multiply(s, found);
+    if (!partial) {
+      replicate(s, found);
       continue;
     }
     const struct ts_event event = out->edge[out->n].event;
@@ -272,10 +274,10 @@ static int32_t system_steps(const struct step *s, struct ts_event *cursor, const
       continue;
     if (event.action != wanted.action || event.choice != wanted.choice)
       from = 0; /* the event at the cursor was skipped or does not exist */
-    const uint32_t to = multiply_part(s, from);
+    const uint32_t to = replicate_partly(s, from);
     from = 0;
     if (to < s->n_edges) {
-      *cursor = (struct ts_event){event.action, event.choice * most + s->edge[to]};
+      *cursor = (struct ts_event){event.action, event.choice * max + s->enabled[to]};
       return 1;
     }
   }
@@ -286,44 +288,46 @@ static int32_t system_steps(const struct step *s, struct ts_event *cursor, const
  * number of the stutter step, which comes last. */
 static int32_t put_fault(const struct product *p, struct ts_event *cursor, const uint64_t *skip,
                          uint32_t fault, struct ts_batch *out) {
-  if (is_skipped(skip, p->ended))
+  if (is_skipped(skip, p->stutter))
     return 0;
   if (out->n == out->capacity) {
-    *cursor = (struct ts_event){p->ended, 0};
+    *cursor = (struct ts_event){p->stutter, 0};
     return 1;
   }
   out->edge[out->n++] =
-      (struct ts_edge){.event = {p->ended, 0}, .kind = TS_MODEL_ERROR, .fault = fault};
+      (struct ts_edge){.event = {p->stutter, 0}, .kind = TS_MODEL_ERROR, .fault = fault};
   return 0;
 }
 
 /* Appends all successors, given the enabled edges of the claim. */
-static int32_t steps_of(const struct step *s, struct ts_event *cursor, const uint64_t *skip) {
+static int32_t all_steps(const struct expansion *s, struct ts_event *cursor,
+                         const uint64_t *skip) {
   bool any = false;
   if (s->n_edges == 0)
     return 0;
-  if (cursor->action < s->p->ended) {
-    const int32_t answer = system_steps(s, cursor, skip, &any);
-    if (answer != 0)
-      return answer;
+  if (cursor->action < s->p->stutter) {
+    const int32_t status = system_steps(s, cursor, skip, &any);
+    if (status != 0)
+      return status;
   }
-  return any || s->p->automaton->ends ? 0 : end_steps(s, cursor, skip);
+  return any || s->p->automaton->ignores_finite_runs ? 0 : stutter_steps(s, cursor, skip);
 }
 
 /* The successors for a claim with variables, whose paths take the role of its edges. */
-static int32_t walked_successors(struct step s, struct ts_event *cursor, const uint64_t *skip) {
-  struct product_ways ways;
-  uint16_t edge[PRODUCT_WAYS];
-  walk(s.p, s.state, s.length + PRODUCT_BYTES, &ways);
-  if (ways.fault != TS_NONE)
-    return put_fault(s.p, cursor, skip, ways.fault, s.out);
-  for (uint32_t i = 0; i < ways.n; i++)
+static int32_t path_successors(struct expansion s, struct ts_event *cursor,
+                               const uint64_t *skip) {
+  struct product_paths paths;
+  uint16_t edge[PRODUCT_PATHS];
+  find_paths(s.p, s.state, s.length + PRODUCT_BYTES, &paths);
+  if (paths.fault != TS_NONE)
+    return put_fault(s.p, cursor, skip, paths.fault, s.out);
+  for (uint32_t i = 0; i < paths.n; i++)
     edge[i] = (uint16_t)i;
-  s.way = ways.at;
-  s.ways = &ways;
-  s.edge = edge;
-  s.n_edges = ways.n;
-  return steps_of(&s, cursor, skip);
+  s.claim_edge = paths.at;
+  s.paths = &paths;
+  s.enabled = edge;
+  s.n_edges = paths.n;
+  return all_steps(&s, cursor, skip);
 }
 
 static int32_t product_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
@@ -331,26 +335,26 @@ static int32_t product_successors(const struct ts *ts, const uint8_t *state, uin
                                   struct ts_batch *out) {
   const struct product *p = product_of(ts);
   uint16_t edge[PRODUCT_EDGES];
-  struct step s = {.p = p,
-                   .code = ts_code(p->system),
-                   .state = state,
-                   .length = length - PRODUCT_BYTES,
-                   .out = out,
-                   .state_of_claim = ts_product_state(state),
-                   .edge = edge};
+  struct expansion s = {.p = p,
+                        .code = ts_code(p->system),
+                        .state = state,
+                        .length = length - PRODUCT_BYTES,
+                        .out = out,
+                        .state_of_claim = ts_product_state(state),
+                        .enabled = edge};
   const struct claim *claim = p->automaton;
   uint32_t fault = TS_NONE;
-  if (p->own != NULL)
-    return walked_successors(s, cursor, skip);
+  if (p->vars != NULL)
+    return path_successors(s, cursor, skip);
   const uint64_t letter = claim->n_atoms == 0
                               ? 0
                               : s.code->letter(p->system, ts_product_system(state), s.length,
                                                claim->first_atom, claim->n_atoms, &fault);
   if (fault != TS_NONE)
     return put_fault(p, cursor, skip, fault, out);
-  s.way = &claim->edge[claim->first[s.state_of_claim]];
-  s.n_edges = readable_edges(p, s.state_of_claim, letter, edge);
-  return steps_of(&s, cursor, skip);
+  s.claim_edge = &claim->edge[claim->first[s.state_of_claim]];
+  s.n_edges = enabled_edges(p, s.state_of_claim, letter, edge);
+  return all_steps(&s, cursor, skip);
 }
 
 /* ---- the other functions of the interface ---- */
@@ -386,12 +390,12 @@ static uint32_t product_violated(const struct ts *ts, const uint8_t *state, uint
 static uint32_t product_steps(const struct ts *ts, const uint8_t *state, uint32_t length,
                               struct ts_event event, uint32_t *action, uint32_t capacity) {
   const struct product *p = product_of(ts);
-  if (event.action == p->ended) {
+  if (event.action == p->stutter) {
     if (capacity > 0)
-      action[0] = p->ended;
+      action[0] = p->stutter;
     return 1;
   }
-  event.choice /= p->most_edges;
+  event.choice /= p->max_edges;
   return ts_code(p->system)->steps(p->system, ts_product_system(state), length - PRODUCT_BYTES,
                                    event, action, capacity);
 }
@@ -417,16 +421,16 @@ static int32_t product_measure(const struct ts *ts, const uint8_t *state, uint32
                                      length - PRODUCT_BYTES, which);
 }
 
-static struct product *make(struct arena *arena, const struct ts *system,
-                            const struct claim *automaton, struct budget *budget) {
+static struct product *make_product(struct arena *arena, const struct ts *system,
+                                    const struct claim *automaton, struct budget *budget) {
   struct product *p = ARENA_NEW(arena, struct product);
   const struct ts_code *code = ts_code(system);
   p->system = system;
   p->automaton = automaton;
   p->arena = arena;
-  p->own = product_own(arena, system->shape, automaton);
-  p->most_edges = product_most_edges(automaton);
-  p->ended = system->shape->n_actions;
+  p->vars = product_vars(arena, system->shape, automaton);
+  p->max_edges = product_max_edges(automaton);
+  p->stutter = system->shape->n_actions;
   p->code =
       (struct ts_code){.abi = TS_ABI,
                        .initial = product_initial,
@@ -437,10 +441,10 @@ static struct product *make(struct arena *arena, const struct ts *system,
                        .initial_cuts = code->initial_cuts == NULL ? NULL : product_initial_cuts,
                        .measure = code->measure == NULL ? NULL : product_measure,
                        .marks = product_marks};
-  p->ts.shape = product_shape(arena, system->shape, automaton, p->own,
-                              claim_parts(arena, budget, automaton));
+  p->ts.shape = product_shape(arena, system->shape, automaton, p->vars,
+                              claim_sccs(arena, budget, automaton));
   p->ts.self = p;
-  p->ts.remembers = system->remembers;
+  p->ts.stateful = system->stateful;
   p->ts.memory = system->memory;
   p->ts.is_serial = system->is_serial;
   atomic_init(&p->ts.code, &p->code);
@@ -450,7 +454,7 @@ static struct product *make(struct arena *arena, const struct ts *system,
 struct ts *ts_product_open(const struct ts *system, const struct claim *automaton,
                            struct budget *budget, const char **why) {
   *why = "a state of the automaton has more than 1024 edges";
-  if (product_most_edges(automaton) > PRODUCT_EDGES)
+  if (product_max_edges(automaton) > PRODUCT_EDGES)
     return NULL;
   *why = "the memory budget was reached";
   struct arena *arena = arena_open(budget, BUDGET_MODEL);
@@ -462,9 +466,9 @@ struct ts *ts_product_open(const struct ts *system, const struct claim *automato
     return NULL;
   }
   arena_guard(arena, &at);
-  struct product *p = make(arena, system, automaton, budget);
+  struct product *p = make_product(arena, system, automaton, budget);
   arena_guard(arena, NULL);
-  if (p->own == NULL || p->own->bytes <= PRODUCT_OWN)
+  if (p->vars == NULL || p->vars->bytes <= PRODUCT_VAR_BYTES)
     return &p->ts;
   *why = "the claim has more than 256 bytes of variables";
   arena_close(arena);

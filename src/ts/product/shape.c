@@ -20,14 +20,14 @@ static void *copy(struct arena *arena, const void *from, size_t n, size_t size) 
   return to;
 }
 
-uint32_t product_most_edges(const struct claim *a) {
-  uint32_t most = 1;
-  if (a->n_stops > 0)
-    return PRODUCT_WAYS;
+uint32_t product_max_edges(const struct claim *a) {
+  uint32_t max = 1;
+  if (a->first_transient > 0)
+    return PRODUCT_PATHS;
   for (uint32_t s = 0; s < a->n_states; s++)
-    if (a->first[s + 1] - a->first[s] > most)
-      most = a->first[s + 1] - a->first[s];
-  return most;
+    if (a->first[s + 1] - a->first[s] > max)
+      max = a->first[s + 1] - a->first[s];
+  return max;
 }
 
 /* Mixes the automaton into the model's hash, so that products with different claims differ. */
@@ -43,8 +43,8 @@ static uint64_t hash_of(uint64_t hash, const struct claim *a) {
             (uint64_t)e->change << 24;
     hash = bits_next_random(&hash);
     for (uint32_t k = 0; k < e->n_cubes; k++) {
-      hash ^= e->cube[k].yes;
-      hash = bits_next_random(&hash) ^ e->cube[k].no;
+      hash ^= e->cube[k].positive;
+      hash = bits_next_random(&hash) ^ e->cube[k].negative;
       hash = bits_next_random(&hash);
     }
   }
@@ -68,7 +68,7 @@ static void make_slots(struct arena *arena, struct ts_shape *p, const struct ts_
   for (uint32_t i = 1; i <= s->n_variables; i++) {
     variable[i].component++;
     variable[i].first_slot++;
-    variable[i].given++;
+    variable[i].exists_slot++;
   }
   for (uint32_t i = 1; i <= s->n_components; i++) {
     component[i].first_slot++;
@@ -87,7 +87,7 @@ static void make_slots(struct arena *arena, struct ts_shape *p, const struct ts_
 
 /* The system's actions, followed by the stutter step. */
 static void make_actions(struct arena *arena, struct ts_shape *p, const struct ts_shape *s) {
-  static const struct ts_mover ended = {.name = "claim", .text = "(the system has ended)"};
+  static const struct ts_mover stutter = {.name = "claim", .text = "(the system has ended)"};
   struct ts_action *action = ARENA_ARRAY(arena, s->n_actions + 1u, struct ts_action);
   for (uint32_t i = 0; i < s->n_actions; i++) {
     struct ts_mover *mover = ARENA_ARRAY(arena, s->action[i].n_movers + 1u, struct ts_mover);
@@ -97,7 +97,7 @@ static void make_actions(struct arena *arena, struct ts_shape *p, const struct t
     }
     action[i] = (struct ts_action){s->action[i].n_movers, mover};
   }
-  action[s->n_actions] = (struct ts_action){1, &ended};
+  action[s->n_actions] = (struct ts_action){1, &stutter};
   p->action = action;
   p->n_actions++;
 }
@@ -105,15 +105,15 @@ static void make_actions(struct arena *arena, struct ts_shape *p, const struct t
 /* Group 0 has all slots. The system's groups follow, and then one for the claim's variables, if
  * any. */
 static void make_groups(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
-                        const struct product_own *own) {
+                        const struct product_vars *vars) {
   const uint32_t n = s->n_groups == 0 ? 0 : s->group_start[s->n_groups];
-  const uint32_t n_own = own == NULL ? 0 : own->n_parts;
+  const uint32_t n_own = vars == NULL ? 0 : vars->n_parts;
   uint32_t *start = ARENA_ARRAY(arena, s->n_groups + 3u, uint32_t);
   struct ts_range *group = ARENA_ARRAY(arena, n + n_own + (size_t)1, struct ts_range);
   for (uint32_t i = 0; i < n; i++)
     group[i + 1] = s->group[i];
   for (uint32_t i = 0; i < n_own; i++)
-    group[n + 1 + i] = (struct ts_range){own->slot[i].first + 1, 1};
+    group[n + 1 + i] = (struct ts_range){vars->slot[i].first + 1, 1};
   group[0] = (struct ts_range){0, p->n_slots};
   for (uint32_t i = 1; i <= n; i++)
     group[i].first++;
@@ -136,7 +136,7 @@ static void make_reads(struct arena *arena, struct ts_shape *p) {
 }
 
 static void make_writes(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
-                        const struct product_own *own) {
+                        const struct product_vars *vars) {
   const uint32_t n = s->writes.start[s->n_actions];
   uint32_t *start = ARENA_ARRAY(arena, p->n_actions + 1u, uint32_t);
   uint32_t *item = ARENA_ARRAY(arena, (size_t)n + 2 * (size_t)p->n_actions, uint32_t);
@@ -145,7 +145,7 @@ static void make_writes(struct arena *arena, struct ts_shape *p, const struct ts
     item[used++] = 0;
     for (uint32_t k = s->writes.start[i]; i < s->n_actions && k < s->writes.start[i + 1]; k++)
       item[used++] = s->writes.item[k] + (s->writes.item[k] < s->n_slots ? 1 : 2);
-    if (own != NULL && own->n_parts > 0)
+    if (vars != NULL && vars->n_parts > 0)
       item[used++] = p->n_slots + p->n_groups - 1;
     start[i + 1] = used;
   }
@@ -163,7 +163,7 @@ static void make_notes(struct arena *arena, struct ts_shape *p, const struct ts_
     *c = s->notes->channel[i];
     c->first++;
     c->count++;
-    c->given++;
+    c->exists_slot++;
     if (c->cells == NULL)
       continue;
     uint32_t *cells = ARENA_ARRAY(arena, c->n_fields + 1u, uint32_t);
@@ -184,7 +184,7 @@ static void make_errors(struct arena *arena, struct ts_shape *p, const struct ts
       property[i] = s->property[i];
     property[p->n_properties++] = (struct ts_property){
         .kind = a->kind == CLAIM_NEVER ? TS_PROPERTY_CLAIM : TS_PROPERTY_FORMULA,
-        .text = a->what};
+        .text = a->description};
     p->property = property;
   }
   if (a->n_faults > 0) {
@@ -197,28 +197,28 @@ static void make_errors(struct arena *arena, struct ts_shape *p, const struct ts
 }
 
 struct ts_shape *product_shape(struct arena *arena, const struct ts_shape *system,
-                               const struct claim *a, const struct product_own *own,
-                               const struct claim_part *part) {
+                               const struct claim *a, const struct product_vars *vars,
+                               const struct claim_scc *scc) {
   struct ts_shape *p = ARENA_NEW(arena, struct ts_shape);
-  const uint64_t most =
-      (uint64_t)(system->most_events == 0 ? 1 : system->most_events) * product_most_edges(a);
+  const uint64_t max =
+      (uint64_t)(system->max_events == 0 ? 1 : system->max_events) * product_max_edges(a);
   *p = *system;
   p->model_hash = hash_of(system->model_hash, a);
   p->n_marks = a->n_marks;
-  p->claim_part = part;
+  p->claim_scc = scc;
   p->product_of = a;
   p->n_claims = p->n_atoms = p->n_changes = 0;
   p->max_bytes += PRODUCT_BYTES;
   p->deadlock_is_error = false;
   p->facts = NULL;
   p->words = (struct ts_rows){NULL, NULL};
-  p->control = own == NULL ? product_control(arena, system, a) : NULL;
-  p->most_events = system->most_events == TS_NONE || most >= TS_NONE ? TS_NONE : (uint32_t)most;
+  p->control = vars == NULL ? product_control(arena, system, a) : NULL;
+  p->max_events = system->max_events == TS_NONE || max >= TS_NONE ? TS_NONE : (uint32_t)max;
   make_slots(arena, p, system, a);
   make_actions(arena, p, system);
-  make_groups(arena, p, system, own);
+  make_groups(arena, p, system, vars);
   make_reads(arena, p);
-  make_writes(arena, p, system, own);
+  make_writes(arena, p, system, vars);
   make_notes(arena, p, system);
   make_errors(arena, p, system, a);
   return p;

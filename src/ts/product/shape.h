@@ -14,7 +14,7 @@
 
 /* The maximum number of edges from one state of the automaton, at least 1. For a claim with
  * variables it is PRODUCT_PATHS. */
-uint32_t product_most_edges(const struct claim *);
+uint32_t product_max_edges(const struct claim *);
 
 /* control.c: the product's facts for partial order reduction. NULL if the system has none, or
  * the claim is not stutter-invariant. */
@@ -25,11 +25,11 @@ const struct ts_control *product_control(struct arena *, const struct ts_shape *
  * argument is a writable copy of the control's steps. */
 struct ts_control;
 struct ts_step;
-void product_close(struct arena *, const struct ts_control *, struct ts_step *);
+void product_cut_cycles(struct arena *, const struct ts_control *, struct ts_step *);
 
 /* The result is in the arena. It refers to the arguments, which must outlive it. */
 struct ts_shape *product_shape(struct arena *, const struct ts_shape *system,
-                               const struct claim *, const struct product_own *,
-                               const struct claim_part *);
+                               const struct claim *, const struct product_vars *,
+                               const struct claim_scc *);
 
 #endif

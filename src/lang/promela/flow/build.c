@@ -19,7 +19,7 @@ static struct flow_node *new_node(struct flow *f, enum flow_kind kind,
   struct flow_node *node = ARENA_NEW(f->arena, struct flow_node);
   node->kind = kind;
   node->stmt = stmt;
-  node->location = FLOW_NOWHERE;
+  node->location = FLOW_UNREACHABLE;
   return node;
 }
 
@@ -34,7 +34,7 @@ static void push_part(struct flow *f, struct flow_sequences *parts, struct flow_
 
 /* ---- labels ---- */
 
-static unsigned marks_of(const struct promela_label *l) {
+static unsigned label_flags(const struct promela_label *l) {
   return (l->is_end ? IR_VALID_END : 0u) | (l->is_accept ? IR_ACCEPTING : 0u) |
          (l->is_progress ? IR_PROGRESS : 0u);
 }
@@ -46,7 +46,7 @@ static void set_labels(struct flow *f, const struct promela_label_list *list,
     l->label = list->at[i];
     list->at[i]->flow = f->labels.n;
     l->node = node;
-    node->marks |= marks_of(list->at[i]);
+    node->flags |= label_flags(list->at[i]);
     node->name = node->name == NULL ? list->at[i]->name : node->name;
   }
 }
@@ -55,9 +55,9 @@ static void move_labels(struct flow *f, struct flow_node *from, struct flow_node
   for (uint32_t i = 0; i < f->labels.n; i++)
     if (f->labels.at[i].node == from)
       f->labels.at[i].node = to;
-  to->marks = from->marks;
+  to->flags = from->flags;
   to->name = from->name;
-  from->marks = 0;
+  from->flags = 0;
   from->name = NULL;
 }
 
@@ -73,7 +73,7 @@ static bool is_remote(const struct flow *f, const struct flow_node *node) {
 /* Appends a node. A goto is normally no location, so if it has an end, accept or progress
  * label, or one that a remote reference names, a skip is inserted to carry the labels. */
 static void append(struct flow *f, struct flow_sequence *s, struct flow_node *node) {
-  if (node->kind == FLOW_GOTO && (node->marks != 0 || is_remote(f, node))) {
+  if (node->kind == FLOW_GOTO && (node->flags != 0 || is_remote(f, node))) {
     struct flow_node *skip = new_node(f, FLOW_STEP, synthetic_skip(f->arena, node->stmt));
     number(f, skip);
     move_labels(f, node, skip);
@@ -92,9 +92,9 @@ static struct flow_node *build_group(struct flow *f, const struct promela_stmt *
   enum flow_kind kind = stmt->kind == PROMELA_D_STEP ? FLOW_DSTEP : FLOW_GROUP;
   struct flow_node *node = new_node(f, kind, stmt);
   push_part(f, &node->parts, build_sequence(f, stmt->body));
-  node->marks = node->parts.at[0]->first->marks;
+  node->flags = node->parts.at[0]->first->flags;
   if (stmt->kind != PROMELA_BLOCK) {
-    flow_walk_atomic(node->parts.at[0], kind == FLOW_DSTEP ? node : NULL);
+    flow_mark_atomic(node->parts.at[0], kind == FLOW_DSTEP ? node : NULL);
     flow_end_atomic(node->parts.at[0]);
   }
   return node;
@@ -167,7 +167,7 @@ static void add_unless(struct flow *f, struct flow_sequence *s, struct flow_node
   number(f, join);
   for (uint32_t i = 0; i < 2; i++)
     append(f, node->parts.at[i], join);
-  flow_attach(f, node->parts.at[0], node->parts.at[1]);
+  flow_attach_escape(f, node->parts.at[0], node->parts.at[1]);
   append(f, s, node);
   append(f, s, join);
 }
@@ -252,19 +252,19 @@ static void add_statement(struct flow *f, struct flow_sequence *s,
     add(f, s, node);
 }
 
-static struct flow_sequence *close(struct flow_sequence *s) {
+static struct flow_sequence *finish_sequence(struct flow_sequence *s) {
   s->extent = s->last;
   return s;
 }
 
 /* Builds the option that leaves a loop: the guard `otherwise`, unless NULL, and a break. */
-static struct flow_sequence *leave(struct flow *f, const struct promela_stmt *stmt,
-                                   const struct promela_stmt *otherwise) {
+static struct flow_sequence *build_exit(struct flow *f, const struct promela_stmt *stmt,
+                                        const struct promela_stmt *otherwise) {
   struct flow_sequence *s = ARENA_NEW(f->arena, struct flow_sequence);
   if (otherwise != NULL)
     add_statement(f, s, otherwise);
   add_statement(f, s, synthetic_break(f->arena, stmt));
-  return close(s);
+  return finish_sequence(s);
 }
 
 /* Puts the labels of a for on its initial assignment. Spin puts them after it, as add() does
@@ -290,19 +290,19 @@ static struct flow_node *build_for(struct flow *f, struct flow_sequence *s,
   struct synthetic_for parts = synthetic_for(f->arena, f->proctype, stmt);
   add_statement(f, s, parts.start);
   set_loop_labels(f, stmt, s->last);
-  struct flow_sequence *turn = ARENA_NEW(f->arena, struct flow_sequence);
-  add_statement(f, turn, parts.condition);
-  if (parts.take != NULL) {
-    add_statement(f, turn, parts.take);
-    add_statement(f, turn, parts.give_back);
+  struct flow_sequence *iteration = ARENA_NEW(f->arena, struct flow_sequence);
+  add_statement(f, iteration, parts.condition);
+  if (parts.receive != NULL) {
+    add_statement(f, iteration, parts.receive);
+    add_statement(f, iteration, parts.resend);
   }
   for (uint32_t i = 0; stmt->body != NULL && i < stmt->body->n; i++)
-    add_statement(f, turn, stmt->body->at[i]);
-  add_statement(f, turn, parts.increment);
+    add_statement(f, iteration, stmt->body->at[i]);
+  add_statement(f, iteration, parts.increment);
   struct flow_node *node = new_node(f, FLOW_CHOICE, stmt);
   node->is_loop = true;
-  push_part(f, &node->parts, leave(f, stmt, parts.otherwise));
-  push_part(f, &node->parts, close(turn));
+  push_part(f, &node->parts, build_exit(f, stmt, parts.otherwise));
+  push_part(f, &node->parts, finish_sequence(iteration));
   if (stmt->kind == PROMELA_SELECT && flow_is_plain_select(stmt)) {
     struct flow_sequence *first = node->parts.at[0];
     node->parts.at[0] = node->parts.at[1];
@@ -320,7 +320,7 @@ static struct flow_node *build_select(struct flow *f, struct flow_sequence *s,
   for (int32_t i = 0; i < (int32_t)n; i++) {
     struct flow_sequence *option = ARENA_NEW(f->arena, struct flow_sequence);
     add_statement(f, option, synthetic_choice(f->arena, stmt, stmt->a->value + i));
-    push_part(f, &node->parts, close(option));
+    push_part(f, &node->parts, finish_sequence(option));
   }
   return node;
 }
@@ -401,7 +401,7 @@ static struct flow_sequence *build_sequence(struct flow *f,
     add_statement(f, s, given->at[i]);
   if (s->first == NULL)
     add_statement(f, s, synthetic_skip(f->arena, given->n > 0 ? given->at[0] : NULL));
-  return close(s);
+  return finish_sequence(s);
 }
 
 void flow_build(struct flow *f) {
@@ -410,7 +410,7 @@ void flow_build(struct flow *f) {
   struct promela_stmt *brace = synthetic_skip(f->arena, NULL);
   brace->span = f->proctype->end;
   struct flow_node *end = new_node(f, FLOW_END, brace);
-  end->marks = IR_VALID_END;
+  end->flags = IR_VALID_END;
   number(f, end);
   append(f, &f->body, end);
   f->body.extent = end;

@@ -25,7 +25,7 @@ static void mark_options(struct flow_node *choice, bool is_inner) {
   for (uint32_t i = 0; i < choice->parts.n; i++) {
     struct flow_node *option = flow_start(choice->parts.at[i]);
     if (is_inner)
-      option->marks |= choice->marks;
+      option->flags |= choice->flags;
     if (is_choice(option))
       mark_options(option, true);
   }
@@ -38,7 +38,7 @@ static void mark_targets(struct flow_node *choice) {
     if (is_choice(option))
       mark_targets(option);
     else if (option->to != NULL)
-      option->to->marks |= option->marks;
+      option->to->flags |= option->flags;
   }
 }
 
@@ -86,7 +86,7 @@ static bool has_option(const struct flow_node *choice, const struct flow_node *s
   return false;
 }
 
-bool flow_chooses(const struct flow_node *dstep, const struct flow_node *step) {
+bool flow_is_inner_option(const struct flow_node *dstep, const struct flow_node *step) {
   const struct flow_node *first = flow_start(dstep->parts.at[0]);
   return is_choice(first) && has_option(first, step);
 }
@@ -123,7 +123,7 @@ static void add_escapes(struct flow *f, struct flow_node *node) {
   for (uint32_t i = 0; i < own.n; i++) {
     const struct flow_node *origin = own.at[i].origin;
     for (uint32_t j = 0; origin->kind != FLOW_JOIN && j < origin->escapes.n; j++)
-      add_escape(f, &list, flow_arrive(f, origin->escapes.at[j]->first, origin->status));
+      add_escape(f, &list, flow_skip_jumps(f, origin->escapes.at[j]->first, origin->status));
   }
   node->edges = list;
 }
@@ -131,7 +131,7 @@ static void add_escapes(struct flow *f, struct flow_node *node) {
 /* ---- locations ---- */
 
 static void push_reached(struct flow *f, struct flow_node *node) {
-  if (node == NULL || node->location != FLOW_NOWHERE)
+  if (node == NULL || node->location != FLOW_UNREACHABLE)
     return;
   node->location = f->n_locations;
   f->location[f->n_locations++] = node;
@@ -156,7 +156,7 @@ static void number_locations(struct flow *f) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < f->nodes.n; i++) {
     struct flow_node *node = f->nodes.at[i];
-    if (node->location == FLOW_NOWHERE)
+    if (node->location == FLOW_UNREACHABLE)
       continue;
     node->location = n;
     f->location[n++] = node;
@@ -174,8 +174,8 @@ static void add_all_edges(struct flow *f) {
     find_edges(f, f->nodes.at[i]);
   for (uint32_t i = 0; i < f->nodes.n; i++) {
     const struct flow_node *node = f->nodes.at[i];
-    if (node->kind == FLOW_JOIN && (node->marks & IR_VALID_END) != 0 && node->to != NULL)
-      node->to->marks |= IR_VALID_END;
+    if (node->kind == FLOW_JOIN && (node->flags & IR_VALID_END) != 0 && node->to != NULL)
+      node->to->flags |= IR_VALID_END;
   }
   for (uint32_t i = 0; i < f->nodes.n; i++)
     add_escapes(f, f->nodes.at[i]);

@@ -66,7 +66,7 @@ struct flow_node {
   enum flow_kind kind;
   uint32_t number;                 /* from 1, in parsing order */
   unsigned status;                 /* enum flow_status */
-  unsigned marks;                  /* enum ir_location_flag, from labels */
+  unsigned flags;                  /* enum ir_location_flag, from labels */
   const struct promela_stmt *stmt; /* the statement that it was built from */
   const char *name;                /* its label, or NULL */
   struct flow_node *next;
@@ -82,7 +82,7 @@ struct flow_node {
   uint32_t location; /* FLOW_UNREACHABLE if it is no reachable location */
 };
 
-#define FLOW_NOWHERE 0xFFFFFFFFu
+#define FLOW_UNREACHABLE 0xFFFFFFFFu
 
 struct flow_label {
   const struct promela_label *label;
@@ -134,14 +134,14 @@ bool flow_begins_with(const struct flow_node *, const struct flow_node *);
 /* Follows gotos, joins and loop exits from the node to the location where a process stops. If
  * `status`, that of the arriving step, has FLOW_ATOMIC, the path does not leave the atomic
  * sequence. Reports a cycle of jumps as an error. */
-struct flow_node *flow_arrive(struct flow *, struct flow_node *, unsigned status);
+struct flow_node *flow_skip_jumps(struct flow *, struct flow_node *, unsigned status);
 
 /* The steps that a DSTEP can begin with, in order. If there is exactly one, the d_step's edge
  * executes it and *inside is NULL. Otherwise the edge leads to the inner location *inside,
  * which chooses among them. */
 const struct flow_edges *flow_guards(const struct flow_node *, struct flow_node **inside);
 /* Whether `step`, one of a DSTEP's guards, is an option of a selection inside the d_step. */
-bool flow_chooses(const struct flow_node *, const struct flow_node *step);
+bool flow_is_inner_option(const struct flow_node *, const struct flow_node *step);
 
 /* ---- internal to flow/ ---- */
 
@@ -155,10 +155,10 @@ struct flow_node *flow_start(const struct flow_sequence *);
 bool flow_is_constant(const struct flow_node *, int32_t value);
 
 /* Makes the escape apply to all nodes of the sequence, nested ones included. */
-void flow_attach(struct flow *, struct flow_sequence *to, struct flow_sequence *escape);
+void flow_attach_escape(struct flow *, struct flow_sequence *to, struct flow_sequence *escape);
 /* Marks all nodes of the sequence as FLOW_ATOMIC and, if `dstep` is not NULL, as inside it. A
  * d_step nested in another becomes a plain GROUP. */
-void flow_walk_atomic(struct flow_sequence *, struct flow_node *dstep);
+void flow_mark_atomic(struct flow_sequence *, struct flow_node *dstep);
 /* Makes the last step of an atomic sequence release control. */
 void flow_end_atomic(struct flow_sequence *);
 

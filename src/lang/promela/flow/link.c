@@ -61,17 +61,17 @@ static struct flow_node *hop(const struct flow *f, const struct flow_node *node)
 }
 
 /* Detects a cycle along a path by Brent's method: the mark moves after 1, 2, 4, … hops. */
-struct way {
+struct cycle_finder {
   const struct flow_node *mark;
-  uint32_t hops, most;
+  uint32_t hops, limit;
 };
 
-static bool comes_back(struct way *w, const struct flow_node *at) {
+static bool closes_cycle(struct cycle_finder *w, const struct flow_node *at) {
   if (w->mark == at)
     return true;
-  if (w->hops++ == w->most) {
+  if (w->hops++ == w->limit) {
     w->mark = at;
-    w->most = 2 * w->most + 1;
+    w->limit = 2 * w->limit + 1;
     w->hops = 0;
   }
   return false;
@@ -82,15 +82,15 @@ static void report_cycle(const struct flow *f, const struct flow_node *node) {
   diag_hint(f->diag, "put a skip after the label");
 }
 
-struct flow_node *flow_arrive(struct flow *f, struct flow_node *node, unsigned status) {
+struct flow_node *flow_skip_jumps(struct flow *f, struct flow_node *node, unsigned status) {
   struct flow_node *at = node;
-  struct way way = {NULL, 0, 0};
-  while (!comes_back(&way, at)) {
+  struct cycle_finder finder = {NULL, 0, 0};
+  while (!closes_cycle(&finder, at)) {
     struct flow_node *next = hop(f, at);
     if (next == NULL)
       return at;
     if (at->kind == FLOW_UNLESS)
-      next = flow_arrive(f, next, status);
+      next = flow_skip_jumps(f, next, status);
     if ((status & FLOW_ATOMIC) != 0 && (next->status & FLOW_ATOMIC) == 0)
       return at;
     at = next;
@@ -101,13 +101,13 @@ struct flow_node *flow_arrive(struct flow *f, struct flow_node *node, unsigned s
 
 /* Like flow_skip_jumps(), but inside a d_step, where only real statements are steps. Once the
  * path leaves the d_step, it continues with the status of the d_step as a whole. */
-static struct flow_node *arrive_inside(struct flow *f, struct flow_node *node,
-                                       const struct flow_node *dstep) {
+static struct flow_node *skip_jumps_in_dstep(struct flow *f, struct flow_node *node,
+                                             const struct flow_node *dstep) {
   struct flow_node *at = node;
-  struct way way = {NULL, 0, 0};
-  while (!comes_back(&way, at)) {
+  struct cycle_finder finder = {NULL, 0, 0};
+  while (!closes_cycle(&finder, at)) {
     if (at->dstep != dstep)
-      return flow_arrive(f, at, dstep->status);
+      return flow_skip_jumps(f, at, dstep->status);
     struct flow_node *next = hop(f, at);
     if (next == NULL)
       return at;
@@ -120,7 +120,7 @@ static struct flow_node *arrive_inside(struct flow *f, struct flow_node *node,
 /* ---- gotos between atomic sequences ---- */
 
 /* A goto out of an atomic sequence releases control; a goto into another one keeps it. */
-static void patch(const struct flow *f, struct flow_sequence *s) {
+static void adjust_atomic_gotos(const struct flow *f, struct flow_sequence *s) {
   const unsigned inside = FLOW_ATOMIC | FLOW_LAST;
   for (struct flow_node *node = s->first; node != NULL; node = node->next) {
     if (node->kind == FLOW_GOTO) {
@@ -131,7 +131,7 @@ static void patch(const struct flow *f, struct flow_sequence *s) {
         node->status = (node->status & ~(unsigned)FLOW_LAST) | FLOW_ATOMIC;
     } else if (node->kind == FLOW_CHOICE || node->kind == FLOW_UNLESS) {
       for (uint32_t i = 0; i < node->parts.n; i++)
-        patch(f, node->parts.at[i]);
+        adjust_atomic_gotos(f, node->parts.at[i]);
     }
     if (node == s->extent)
       break;
@@ -150,15 +150,15 @@ static void link_escapes(struct flow *f, struct flow_node *node) {
 static void link_step(struct flow *f, struct flow_node *node) {
   struct flow_node *next = node->kind == FLOW_GOTO ? target_of(f, node) : node->next;
   if (next != NULL && node->kind != FLOW_END)
-    node->to = node->dstep != NULL ? arrive_inside(f, next, node->dstep)
-                                   : flow_arrive(f, next, node->status);
+    node->to = node->dstep != NULL ? skip_jumps_in_dstep(f, next, node->dstep)
+                                   : flow_skip_jumps(f, next, node->status);
   if (node->kind != FLOW_JOIN)
     link_escapes(f, node);
 }
 
 static void link_group(struct flow *f, struct flow_node *node) {
   struct flow_sequence *s = node->parts.at[0];
-  patch(f, s);
+  adjust_atomic_gotos(f, s);
   s->last->next = node->next;
   if (node->kind == FLOW_DSTEP)
     link_step(f, node);
@@ -196,7 +196,7 @@ static void link_sequence(struct flow *f, struct flow_sequence *s) {
 
 /* Connects the end of each block to the node after it. This must precede all linking, because a
  * jump may lead past the end of a block that is linked later. */
-static void tie_ends(struct flow *f) {
+static void connect_block_ends(struct flow *f) {
   for (uint32_t i = f->nodes.n; i-- > 0;) {
     struct flow_node *node = f->nodes.at[i];
     if ((node->kind == FLOW_GROUP || node->kind == FLOW_DSTEP) &&
@@ -207,8 +207,8 @@ static void tie_ends(struct flow *f) {
 
 bool flow_link(struct flow *f) {
   uint32_t errors = diag_errors(f->diag);
-  tie_ends(f);
+  connect_block_ends(f);
   link_sequence(f, &f->body);
-  f->start = flow_arrive(f, f->body.first, f->body.first->status);
+  f->start = flow_skip_jumps(f, f->body.first, f->body.first->status);
   return diag_errors(f->diag) == errors;
 }

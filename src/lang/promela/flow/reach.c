@@ -12,14 +12,15 @@ static void attach_node(struct flow *f, struct flow_node *node, struct flow_sequ
   arena_poll(f->arena);
   /* An outer escape also applies inside the inner ones. */
   for (uint32_t i = node->escapes.n; i-- > 0;)
-    flow_attach(f, node->escapes.at[i], escape);
+    flow_attach_escape(f, node->escapes.at[i], escape);
   *ARENA_PUSH(f->arena, &node->escapes) = escape;
   uint32_t n = node->kind == FLOW_UNLESS ? 1 : node->kind == FLOW_DSTEP ? 0 : node->parts.n;
   for (uint32_t i = 0; i < n; i++)
-    flow_attach(f, node->parts.at[i], escape);
+    flow_attach_escape(f, node->parts.at[i], escape);
 }
 
-void flow_attach(struct flow *f, struct flow_sequence *to, struct flow_sequence *escape) {
+void flow_attach_escape(struct flow *f, struct flow_sequence *to,
+                        struct flow_sequence *escape) {
   for (struct flow_node *node = to->first; node != NULL; node = node->next) {
     attach_node(f, node, escape);
     if (node == to->extent)
@@ -29,7 +30,7 @@ void flow_attach(struct flow *f, struct flow_sequence *to, struct flow_sequence 
 
 /* ---- atomic ---- */
 
-void flow_walk_atomic(struct flow_sequence *s, struct flow_node *dstep) {
+void flow_mark_atomic(struct flow_sequence *s, struct flow_node *dstep) {
   for (struct flow_node *node = s->first;; node = node->next) {
     node->status |= FLOW_ATOMIC;
     if (dstep != NULL)
@@ -37,7 +38,7 @@ void flow_walk_atomic(struct flow_sequence *s, struct flow_node *dstep) {
     if (node->kind == FLOW_DSTEP && dstep != NULL)
       node->kind = FLOW_GROUP;
     for (uint32_t i = 0; node->kind != FLOW_DSTEP && i < node->parts.n; i++)
-      flow_walk_atomic(node->parts.at[i], dstep);
+      flow_mark_atomic(node->parts.at[i], dstep);
     if (node == s->last)
       break;
   }

@@ -15,7 +15,7 @@
 bool flow_is_plain_select(const struct promela_stmt *stmt) {
   const struct promela_expr *target = stmt->target;
   const bool is_name = target->kind == PROMELA_VARIABLE && target->a == NULL;
-  return stmt->is_plain && !(is_name && strchr(target->variable->name, '_') != NULL);
+  return stmt->has_literal_bounds && !(is_name && strchr(target->variable->name, '_') != NULL);
 }
 
 uint32_t flow_select_values(struct flow *f, const struct promela_stmt *stmt) {

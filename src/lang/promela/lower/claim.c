@@ -18,9 +18,9 @@
 
 #include <string.h>
 
-enum { MOST_STEPS = 64, MOST_EDGES = 1000 }; /* per atomic sequence; per state */
+enum { MAX_STEPS = 64, MAX_EDGES = 1000 }; /* per atomic sequence; per state */
 
-struct claiming {
+struct claim_builder {
   struct promela_lower *l;
   const struct lower_frame *frame;
   uint32_t first;             /* index of the claim's first atom */
@@ -39,30 +39,30 @@ struct claiming {
 };
 
 /* The conditions, fault and change accumulated along a path through an atomic sequence. */
-struct reached {
+struct claim_path {
   struct claim_cube cube;
   uint32_t fault, change, steps;
 };
 
-static void refuse(struct claiming *c, const char *why) {
+static void refuse(struct claim_builder *c, const char *why) {
   if (c->why == NULL)
     c->why = why;
 }
 
 /* Conjoins b to *a. Returns false if the result is unsatisfiable. */
-static bool meet(struct claim_cube *a, struct claim_cube b) {
-  a->yes |= b.yes;
-  a->no |= b.no;
-  return (a->yes & a->no) == 0;
+static bool conjoin(struct claim_cube *a, struct claim_cube b) {
+  a->positive |= b.positive;
+  a->negative |= b.negative;
+  return (a->positive & a->negative) == 0;
 }
 
-static struct claim_cube opposite(struct claim_cube cube) {
-  return (struct claim_cube){cube.no, cube.yes};
+static struct claim_cube negated(struct claim_cube cube) {
+  return (struct claim_cube){cube.negative, cube.positive};
 }
 
 /* ---- edges ---- */
 
-static void push_edge(struct claiming *c, const struct reached *r, uint32_t to,
+static void push_edge(struct claim_builder *c, const struct claim_path *r, uint32_t to,
                       uint64_t marks) {
   struct claim_cube *cube = ARENA_NEW(c->l->arena, struct claim_cube);
   *cube = r->cube;
@@ -73,32 +73,33 @@ static void push_edge(struct claiming *c, const struct reached *r, uint32_t to,
                                                             .n_cubes = 1,
                                                             .fault = r->fault,
                                                             .change = r->change};
-  if (c->edges.n > MOST_EDGES * (c->from + 1))
+  if (c->edges.n > MAX_EDGES * (c->from + 1))
     refuse(c, "a step of it may go too many ways");
 }
 
 /* Adds the edge, marked as accepting if its source accepts. If that depends on a process being
  * at an accept label, adds one edge for each case. */
-static void push_edges(struct claiming *c, const struct reached *r, uint32_t to) {
+static void push_edges(struct claim_builder *c, const struct claim_path *r, uint32_t to) {
   const bool stops = c->from < c->frame->flow.n_locations;
-  const bool accepts = stops && (c->frame->flow.location[c->from]->marks & IR_ACCEPTING) != 0;
-  struct reached here = *r;
-  if (!stops || accepts || c->accepted.yes == 0) {
+  const bool accepts = stops && (c->frame->flow.location[c->from]->flags & IR_ACCEPTING) != 0;
+  struct claim_path here = *r;
+  if (!stops || accepts || c->accepted.positive == 0) {
     push_edge(c, r, to, accepts);
     return;
   }
-  if (meet(&here.cube, c->accepted))
+  if (conjoin(&here.cube, c->accepted))
     push_edge(c, &here, to, 1);
   here = *r;
-  if (meet(&here.cube, opposite(c->accepted)))
+  if (conjoin(&here.cube, negated(c->accepted)))
     push_edge(c, &here, to, 0);
 }
 
-static void expand(struct claiming *c, const struct flow_node *node, const struct reached *r);
+static void expand(struct claim_builder *c, const struct flow_node *node,
+                   const struct claim_path *r);
 
 /* Continues after the step of `origin`: ends the edge, or follows the atomic sequence. */
-static void arrive(struct claiming *c, const struct flow_node *origin,
-                   const struct reached *r) {
+static void after_step(struct claim_builder *c, const struct flow_node *origin,
+                       const struct claim_path *r) {
   const struct flow_node *dstep = origin->dstep, *to = origin->to;
   if (to == NULL)
     return;
@@ -108,39 +109,40 @@ static void arrive(struct claiming *c, const struct flow_node *origin,
     push_edges(c, r, to->location);
   } else if (c->is_stepwise) {
     push_edges(c, r, c->frame->flow.n_locations + to->location);
-  } else if (r->steps == MOST_STEPS) {
+  } else if (r->steps == MAX_STEPS) {
     refuse(c, "an atomic sequence of it may not end");
   } else {
-    struct reached next = *r;
+    struct claim_path next = *r;
     next.steps++;
     expand(c, to, &next);
   }
 }
 
-static uint32_t fault_of(struct claiming *c, const struct promela_stmt *stmt) {
+static uint32_t fault_of(struct claim_builder *c, const struct promela_stmt *stmt) {
   struct ts_fault *fault = ARENA_PUSH(c->l->arena, &c->faults);
   *fault = (struct ts_fault){.message = arena_printf(c->l->arena, "'%s' fails in %s",
                                                      stmt->code, c->frame->proctype->name),
-                             .place = ir_place(stmt->span)};
+                             .position = ir_position(stmt->span)};
   return c->faults.n;
 }
 
 /* An assertion never blocks: it yields a path on which it holds, and one with a fault. */
-static void assertion(struct claiming *c, const struct flow_node *origin,
-                      const struct reached *r) {
+static void take_assertion(struct claim_builder *c, const struct flow_node *origin,
+                           const struct claim_path *r) {
   struct claim_cube holds;
-  bool many = false;
-  const bool may = lower_atom(c->l, origin->stmt->a, c->first, &holds, &many);
-  struct reached fine = *r, fails = *r;
-  if (many)
+  bool too_many = false;
+  const bool satisfiable = lower_atom(c->l, origin->stmt->a, c->first, &holds, &too_many);
+  struct claim_path passes = *r, fails = *r;
+  if (too_many)
     refuse(c, "more than 64 different conditions");
-  if (may && meet(&fine.cube, holds))
-    arrive(c, origin, &fine);
-  if (may && ((holds.yes | holds.no) == 0 || !meet(&fails.cube, opposite(holds))))
+  if (satisfiable && conjoin(&passes.cube, holds))
+    after_step(c, origin, &passes);
+  if (satisfiable &&
+      ((holds.positive | holds.negative) == 0 || !conjoin(&fails.cube, negated(holds))))
     return;
   if (fails.fault == 0)
     fails.fault = fault_of(c, origin->stmt);
-  arrive(c, origin, &fails);
+  after_step(c, origin, &fails);
 }
 
 static bool is_else(const struct flow_node *origin) {
@@ -148,28 +150,29 @@ static bool is_else(const struct flow_node *origin) {
 }
 
 /* Sets *cube to the step's guard. Returns false if the step is never executable. */
-static bool guard_of(struct claiming *c, const struct flow_node *origin,
+static bool guard_of(struct claim_builder *c, const struct flow_node *origin,
                      struct claim_cube *cube) {
-  bool many = false;
+  bool too_many = false;
   *cube = (struct claim_cube){0, 0};
   if (origin->kind != FLOW_STEP || origin->stmt->kind != PROMELA_EXPR)
     return true;
-  const bool may = lower_atom(c->l, origin->stmt->a, c->first, cube, &many);
-  if (many)
+  const bool satisfiable = lower_atom(c->l, origin->stmt->a, c->first, cube, &too_many);
+  if (too_many)
     refuse(c, "more than 64 different conditions");
-  return may;
+  return satisfiable;
 }
 
 /* Conjoins to *cube the condition that the step or d_step is blocked. Returns false if the
  * result is unsatisfiable. */
-static bool cannot(struct claiming *c, const struct flow_node *origin,
-                   struct claim_cube *cube) {
+static bool conjoin_blocked(struct claim_builder *c, const struct flow_node *origin,
+                            struct claim_cube *cube) {
   struct claim_cube one;
   if (origin->kind != FLOW_DSTEP)
-    return !guard_of(c, origin, &one) || ((one.yes | one.no) != 0 && meet(cube, opposite(one)));
+    return !guard_of(c, origin, &one) ||
+           ((one.positive | one.negative) != 0 && conjoin(cube, negated(one)));
   const struct flow_edges *inside = &flow_start(origin->parts.at[0])->edges;
   for (uint32_t i = 0; i < inside->n; i++)
-    if (is_else(inside->at[i].origin) || !cannot(c, inside->at[i].origin, cube))
+    if (is_else(inside->at[i].origin) || !conjoin_blocked(c, inside->at[i].origin, cube))
       return false;
   return true;
 }
@@ -177,25 +180,25 @@ static bool cannot(struct claiming *c, const struct flow_node *origin,
 /* Sets *cube to the condition that all edges before index `before` are blocked. With
  * `only_escapes`, only those of other escape sequences count, as they have priority. Returns
  * false if it is unsatisfiable. */
-static bool none_before(struct claiming *c, const struct flow_edges *list, uint32_t before,
-                        bool only_escapes, struct claim_cube *cube) {
+static bool earlier_blocked(struct claim_builder *c, const struct flow_edges *list,
+                            uint32_t before, bool only_escapes, struct claim_cube *cube) {
   *cube = (struct claim_cube){0, 0};
   for (uint32_t i = 0; i < list->n && i < before; i++) {
     const uint32_t escape = list->at[i].escape;
     const bool counts = !only_escapes || (escape != 0 && escape != list->at[before].escape);
-    if (counts && !is_else(list->at[i].origin) && !cannot(c, list->at[i].origin, cube))
+    if (counts && !is_else(list->at[i].origin) && !conjoin_blocked(c, list->at[i].origin, cube))
       return false;
   }
   return true;
 }
 
-static bool changes(const struct promela_stmt *stmt) {
+static bool is_assignment(const struct promela_stmt *stmt) {
   return stmt->kind == PROMELA_ASSIGN || stmt->kind == PROMELA_INCREMENT ||
          stmt->kind == PROMELA_DECREMENT || stmt->kind == PROMELA_DECLARE;
 }
 
 /* Whether the target is a variable of the claim, or a global that no process uses. */
-static bool is_own(const struct claiming *c, const struct promela_stmt *stmt) {
+static bool may_assign(const struct claim_builder *c, const struct promela_stmt *stmt) {
   const struct promela_expr *e = stmt->target;
   while (e != NULL && e->kind == PROMELA_FIELD)
     e = e->b;
@@ -205,11 +208,11 @@ static bool is_own(const struct claiming *c, const struct promela_stmt *stmt) {
          (e->variable->owner != NULL || !c->l->used[e->variable->index]);
 }
 
-static void change(struct claiming *c, const struct flow_node *origin,
-                   const struct reached *r) {
+static void take_assignment(struct claim_builder *c, const struct flow_node *origin,
+                            const struct claim_path *r) {
   struct ir_edge edge = {0};
-  struct reached next = *r;
-  if (is_own(c, origin->stmt))
+  struct claim_path next = *r;
+  if (may_assign(c, origin->stmt))
     lower_step(c->l, origin, &edge);
   else
     refuse(c, "it changes a variable of the system");
@@ -220,27 +223,28 @@ static void change(struct claiming *c, const struct flow_node *origin,
     return;
   *ARENA_PUSH(c->l->arena, &c->l->ir.changes) = (struct ir_change){edge.n_effects, edge.effect};
   next.change = c->l->ir.changes.n;
-  arrive(c, origin, &next);
+  after_step(c, origin, &next);
 }
 
-static void take(struct claiming *c, const struct flow_node *origin, const struct reached *r) {
+static void take_step(struct claim_builder *c, const struct flow_node *origin,
+                      const struct claim_path *r) {
   if (origin->kind != FLOW_STEP) {
-    arrive(c, origin, r);
+    after_step(c, origin, r);
     return;
   }
   switch (origin->stmt->kind) {
   case PROMELA_ASSERT:
-    assertion(c, origin, r);
+    take_assertion(c, origin, r);
     break;
   case PROMELA_EXPR:
   case PROMELA_ELSE:
   case PROMELA_PRINTF:
   case PROMELA_PRINTM:
-    arrive(c, origin, r);
+    after_step(c, origin, r);
     break;
   default:
-    if (changes(origin->stmt))
-      change(c, origin, r);
+    if (is_assignment(origin->stmt))
+      take_assignment(c, origin, r);
     else
       refuse(c, "it changes the system");
   }
@@ -248,11 +252,12 @@ static void take(struct claiming *c, const struct flow_node *origin, const struc
 
 /* Follows every edge from a location. Inside a d_step, only the first executable one is
  * taken. */
-static void expand(struct claiming *c, const struct flow_node *node, const struct reached *r) {
+static void expand(struct claim_builder *c, const struct flow_node *node,
+                   const struct claim_path *r) {
   const struct flow_edges *list = &node->edges;
   for (uint32_t i = 0; i < list->n && c->why == NULL; i++) {
     const struct flow_node *origin = list->at[i].origin;
-    struct reached here = *r;
+    struct claim_path here = *r;
     struct claim_cube guard, others = {0, 0};
     if (origin->kind == FLOW_DSTEP) {
       expand(c, flow_start(origin->parts.at[0]), r);
@@ -260,17 +265,17 @@ static void expand(struct claiming *c, const struct flow_node *node, const struc
     }
     if (origin->kind == FLOW_END || !guard_of(c, origin, &guard))
       continue;
-    if (is_else(origin) ? !none_before(c, list, list->n, false, &others)
-                        : !none_before(c, list, i, node->dstep == NULL, &others))
+    if (is_else(origin) ? !earlier_blocked(c, list, list->n, false, &others)
+                        : !earlier_blocked(c, list, i, node->dstep == NULL, &others))
       continue;
-    if (meet(&here.cube, guard) && meet(&here.cube, others))
-      take(c, origin, &here);
+    if (conjoin(&here.cube, guard) && conjoin(&here.cube, others))
+      take_step(c, origin, &here);
   }
 }
 
 /* ---- a never claim ---- */
 
-static void make_edges(struct claiming *c, struct claim *claim) {
+static void make_edges(struct claim_builder *c, struct claim *claim) {
   const struct flow *f = &c->frame->flow;
   const uint32_t stops = f->n_locations, n = c->is_stepwise ? 2 * stops : stops;
   uint32_t *first = ARENA_ARRAY(c->l->arena, n + (size_t)1, uint32_t);
@@ -279,13 +284,13 @@ static void make_edges(struct claiming *c, struct claim *claim) {
     struct flow_node *node = f->location[s % stops];
     first[s] = c->edges.n;
     c->from = s;
-    is_error[s] = s < stops && (node->kind == FLOW_END || (node->marks & IR_VALID_END) != 0);
-    claim->has_cycles |= (node->marks & IR_ACCEPTING) != 0;
-    expand(c, node, &(struct reached){0});
+    is_error[s] = s < stops && (node->kind == FLOW_END || (node->flags & IR_VALID_END) != 0);
+    claim->has_cycles |= (node->flags & IR_ACCEPTING) != 0;
+    expand(c, node, &(struct claim_path){0});
   }
   first[n] = c->edges.n;
   claim->n_states = n;
-  claim->n_stops = c->is_stepwise ? stops : 0;
+  claim->first_transient = c->is_stepwise ? stops : 0;
   claim->initial = f->start->location;
   claim->n_marks = 1;
   claim->edge = c->edges.at;
@@ -295,22 +300,22 @@ static void make_edges(struct claiming *c, struct claim *claim) {
 
 /* Appends the two limit faults that ts/product/claim_steps.c expects at the end, for a claim
  * with variables. */
-static void add_limits(struct claiming *c) {
-  const struct ts_place place = ir_place(c->frame->proctype->span);
+static void add_limits(struct claim_builder *c) {
+  const struct ts_position position = ir_position(c->frame->proctype->span);
   *ARENA_PUSH(c->l->arena, &c->faults) =
       (struct ts_fault){.message = "a step of the claim may go in more than 128 ways",
-                        .place = place,
+                        .position = position,
                         .is_limit = true};
   *ARENA_PUSH(c->l->arena, &c->faults) =
       (struct ts_fault){.message = "a step of the claim does not come to an end within 100000 "
                                    "statements and 1000 choices",
-                        .place = place,
+                        .position = position,
                         .is_limit = true};
 }
 
 static bool changes_anything(const struct flow *f) {
   for (uint32_t i = 0; i < f->nodes.n; i++)
-    if (f->nodes.at[i]->kind == FLOW_STEP && changes(f->nodes.at[i]->stmt))
+    if (f->nodes.at[i]->kind == FLOW_STEP && is_assignment(f->nodes.at[i]->stmt))
       return true;
   return false;
 }
@@ -318,14 +323,14 @@ static bool changes_anything(const struct flow *f) {
 /* Builds the automaton of a never claim. Returns why it cannot be run, or NULL. */
 static const char *make_never(struct promela_lower *l, struct lower_frame *frame,
                               struct claim *claim) {
-  struct claiming c = {.l = l, .frame = frame, .first = l->ir.atoms.n};
-  bool many = false;
-  *claim =
-      (struct claim){.kind = CLAIM_NEVER,
-                     .name = frame->proctype->name,
-                     .what = arena_printf(l->arena, "never claim %s", frame->proctype->name),
-                     .place = ir_place(frame->proctype->span),
-                     .first_atom = c.first};
+  struct claim_builder c = {.l = l, .frame = frame, .first = l->ir.atoms.n};
+  bool too_many = false;
+  *claim = (struct claim){.kind = CLAIM_NEVER,
+                          .name = frame->proctype->name,
+                          .description =
+                              arena_printf(l->arena, "never claim %s", frame->proctype->name),
+                          .position = ir_position(frame->proctype->span),
+                          .first_atom = c.first};
   if (!flow_make(&frame->flow))
     return "";
   c.is_stepwise = changes_anything(&frame->flow);
@@ -333,7 +338,7 @@ static const char *make_never(struct promela_lower *l, struct lower_frame *frame
   if (why != NULL)
     return why;
   if (lower_has_accept_labels(l)) {
-    lower_atom_of(l, "accept", lower_accepted(l), c.first, &c.accepted, &many);
+    lower_atom_of(l, "accept", lower_accepted(l), c.first, &c.accepted, &too_many);
     claim->has_cycles = true;
   }
   make_edges(&c, claim);
@@ -356,11 +361,11 @@ static bool is_chosen(const struct language_options *o, const char *name) {
 }
 
 /* Like is_chosen(), for a name or its alias, and records a claim that is not selected. */
-static bool is_taken(struct promela_lower *l, const struct language_options *o,
-                     const char *name, const char *alias) {
+static bool select_claim(struct promela_lower *l, const struct language_options *o,
+                         const char *name, const char *alias) {
   const bool taken = is_chosen(o, name) || (alias != NULL && is_chosen(o, alias));
   if (!taken)
-    *ARENA_PUSH(l->arena, &l->ir.unasked) = name;
+    *ARENA_PUSH(l->arena, &l->ir.unselected) = name;
   return taken;
 }
 
@@ -368,7 +373,8 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
   if (why == NULL)
     *ARENA_PUSH(l->arena, &l->ir.claims) = *claim;
   else
-    l->ir.unchecked[l->ir.n_unchecked++] = arena_printf(l->arena, "%s (%s)", claim->what, why);
+    l->ir.unchecked[l->ir.n_unchecked++] =
+        arena_printf(l->arena, "%s (%s)", claim->description, why);
 }
 
 /* Makes each state that accepts every continuation an error state, so that the violation is
@@ -395,13 +401,13 @@ static void add_as_spin(struct promela_lower *l, const struct language_options *
                     lower_formula(l, formula, false, &claim, &why);
   claim.name = name;
   claim.alias = NULL;
-  claim.general = NULL;
+  claim.generalised = NULL;
   if (fits && claim.is_error == NULL)
     fail_early(l->arena, &claim);
   if (fits)
     why = lower_has_accept_labels(l) ? lower_join_accept_labels(l, &claim) : NULL;
   if (why != NULL)
-    claim.what = arena_printf(l->arena, "ltl %s", name);
+    claim.description = arena_printf(l->arena, "ltl %s", name);
   add(l, &claim, why);
 }
 
@@ -412,13 +418,13 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   lower_name_formulas(l);
   l->in_claim = true;
   for (uint32_t i = 0; i < model->formulas.n; i++) {
-    if (is_taken(l, o, model->formulas.at[i]->name, model->formulas.at[i]->alias))
+    if (select_claim(l, o, model->formulas.at[i]->name, model->formulas.at[i]->alias))
       add(l, &claim, lower_formula(l, model->formulas.at[i], false, &claim, &why) ? NULL : why);
     add_as_spin(l, o, model->formulas.at[i]);
   }
   for (uint32_t i = 0; i < model->proctypes.n; i++)
     if (model->proctypes.at[i]->kind == PROMELA_NEVER &&
-        is_taken(l, o, model->proctypes.at[i]->name, NULL)) {
+        select_claim(l, o, model->proctypes.at[i]->name, NULL)) {
       why = make_never(l, &l->frame[i], &claim);
       add(l, &claim, why);
     }

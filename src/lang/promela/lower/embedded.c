@@ -15,7 +15,7 @@
 #include <ctype.h>
 #include <string.h>
 
-enum { MOST_INCLUDED = 40 }; /* depth of nested includes */
+enum { MAX_INCLUDE_DEPTH = 40 }; /* depth of nested includes */
 
 /* ---- identifiers ---- */
 
@@ -24,7 +24,7 @@ static bool is_letter(char c) {
 }
 
 /* Skips a comment, string or character literal. Returns `at` if none begins there. */
-static const char *skip_other(const char *at) {
+static const char *skip_literal(const char *at) {
   if (at[0] == '/' && at[1] == '/')
     return at + strcspn(at, "\n");
   if (at[0] == '/' && at[1] == '*') {
@@ -44,7 +44,7 @@ bool embedded_next_word(struct embedded_word *w) {
   w->before = '\0';
   w->after_ampersand = false;
   while (*at != '\0') {
-    const char *end = skip_other(at);
+    const char *end = skip_literal(at);
     if (end != at) {
       at = end;
     } else if (!is_letter(*at)) {
@@ -92,31 +92,31 @@ const char *embedded_frame_name(const struct lower_frame *f) {
 
 /* A callback for each variable that C text mentions: a global (process NULL) or a local of the
  * process. If member is NULL, the text may access all of them. */
-struct names {
-  void (*name)(void *context, const struct ir_process *, const struct embedded_word *member);
+struct visitor {
+  void (*visit)(void *context, const struct ir_process *, const struct embedded_word *member);
   void *context;
 };
-static void name_member(const struct names *n, const struct embedded_word *w, const char *link,
-                        const struct ir_process *process) {
+static void visit_member(const struct visitor *n, const struct embedded_word *w,
+                         const char *link, const struct ir_process *process) {
   struct embedded_word member;
   const bool is_one = member_after(w, link, &member);
   member.after_ampersand = w->after_ampersand;
-  n->name(n->context, process, is_one ? &member : NULL);
+  n->visit(n->context, process, is_one ? &member : NULL);
 }
 
-static void scan(const struct promela_lower *l, const char *text, const struct names *n) {
+static void scan(const struct promela_lower *l, const char *text, const struct visitor *n) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w)) {
     if (w.before == '.')
       continue;
     if (is_word(&w, "now"))
-      name_member(n, &w, ".", NULL);
+      visit_member(n, &w, ".", NULL);
     else if (w.before == '#' && is_word(&w, "include") && *w.next == '"')
       for (uint32_t i = 0; i <= l->model->proctypes.n; i++)
-        n->name(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL);
+        n->visit(n->context, i == 0 ? NULL : l->frame[i - 1].process, NULL);
     for (uint32_t i = 0; w.at[0] == 'P' && i < l->model->proctypes.n; i++)
       if (l->frame[i].process != NULL && is_frame(&w, &l->frame[i]))
-        name_member(n, &w, "->", l->frame[i].process);
+        visit_member(n, &w, "->", l->frame[i].process);
   }
 }
 
@@ -177,7 +177,7 @@ static void read_included(struct promela_lower *l, const char *text, const char 
   struct embedded_word w = {.at = text};
   const char *why, *slash = strrchr(beside, '/');
   const int folder = slash == NULL ? 0 : (int)(slash - beside + 1);
-  while (depth < MOST_INCLUDED && embedded_next_word(&w)) {
+  while (depth < MAX_INCLUDE_DEPTH && embedded_next_word(&w)) {
     if (w.before != '#' || !is_word(&w, "include") || *w.next != '"')
       continue;
     const char *name = w.next + 1;
@@ -235,7 +235,7 @@ static bool may_run(struct promela_lower *l, struct span span) {
 static void note_features(struct promela_lower *l, const char *text) {
   static const char *const storage[] = {"static", "malloc", "calloc", "realloc", "include"};
   struct embedded_word w = {.at = text};
-  l->ir.embedded->has_memory |= l->model->c_parts.n > 0;
+  l->ir.embedded->has_memory |= l->model->c_globals.n > 0;
   while (embedded_next_word(&w)) {
     l->has_c_macros |= w.before == '#' && is_word(&w, "define");
     for (size_t i = 0; i < sizeof storage / sizeof *storage; i++)
@@ -244,7 +244,7 @@ static void note_features(struct promela_lower *l, const char *text) {
 }
 
 void lower_note_c(struct promela_lower *l, const char *text, struct span span) {
-  const struct names names = {note_global, l};
+  const struct visitor names = {note_global, l};
   if (text == NULL || !may_run(l, span))
     return;
   l->has_failed |= refuse_calls(l, text, span);
@@ -257,7 +257,7 @@ void lower_note_c(struct promela_lower *l, const char *text, struct span span) {
 
 /* Linked files are no part of the model's hash, since a trail does not name them. */
 static void read_linked(struct promela_lower *l, const char *path) {
-  struct arena *scratch = arena_inside(l->arena);
+  struct arena *scratch = arena_open_nested(l->arena);
   const char *why = NULL;
   const struct source *file = source_read(scratch, path, &why);
   if (file == NULL)
@@ -284,33 +284,33 @@ void lower_note_links(struct promela_lower *l, const struct language_options *o)
   }
 }
 
-void lower_note_parts(struct promela_lower *l) {
-  for (uint32_t i = 0; i < l->model->c_parts.n; i++)
+void lower_note_c_globals(struct promela_lower *l) {
+  for (uint32_t i = 0; i < l->model->c_globals.n; i++)
     for (uint32_t k = 0; k < 3; k++)
-      lower_note_c(l, l->model->c_parts.at[i].text[k], l->model->c_parts.at[i].span);
+      lower_note_c(l, l->model->c_globals.at[i].text[k], l->model->c_globals.at[i].span);
 }
 
 /* ---- fragments ---- */
 
-const struct ir_piece *lower_piece(struct promela_lower *l, const char *text,
-                                   const char *precondition, struct span span,
-                                   bool is_expression) {
+const struct ir_fragment *lower_fragment(struct promela_lower *l, const char *text,
+                                         const char *precondition, struct span span,
+                                         bool is_expression) {
   struct ir_embedded *c = l->ir.embedded;
-  struct ir_piece *piece = ARENA_NEW(l->arena, struct ir_piece);
-  *piece = (struct ir_piece){.number = c->pieces.n,
-                             .span = span,
-                             .text = text,
-                             .precondition = precondition,
-                             .is_expression = is_expression,
-                             .process = l->process};
-  *ARENA_PUSH(l->arena, &c->pieces) = piece;
-  return piece;
+  struct ir_fragment *fragment = ARENA_NEW(l->arena, struct ir_fragment);
+  *fragment = (struct ir_fragment){.number = c->fragments.n,
+                                   .span = span,
+                                   .text = text,
+                                   .precondition = precondition,
+                                   .is_expression = is_expression,
+                                   .process = l->process};
+  *ARENA_PUSH(l->arena, &c->fragments) = fragment;
+  return fragment;
 }
 
-struct naming {
+struct view_marker {
   struct promela_lower *l;
-  const struct ir_piece *piece; /* NULL: text outside of processes */
-  bool *named;                  /* by view */
+  const struct ir_fragment *fragment; /* NULL: text outside of processes */
+  bool *named;                        /* by view */
 };
 
 /* Whether this mention of a view may yield its address. Arrays decay to pointers, a c_state
@@ -320,18 +320,19 @@ static bool may_escape(const struct promela_lower *l, const struct ir_view *v,
   if (member == NULL || member->after_ampersand || v->is_opaque || l->has_c_macros)
     return true;
   const bool is_field = strchr(v->path, '.') != strrchr(v->path, '.');
-  return v->is_row && (is_field || *member->next != '[');
+  return v->is_array && (is_field || *member->next != '[');
 }
 
-static void name_views(void *context, const struct ir_process *process,
+static void mark_views(void *context, const struct ir_process *process,
                        const struct embedded_word *member) {
-  const struct naming *n = context;
+  const struct view_marker *n = context;
   const struct ir_embedded *c = n->l->ir.embedded;
-  if (n->piece != NULL && process != NULL && process != n->piece->process)
-    diag_error(n->l->diag, n->piece->span, "P%s is only known in steps of the process type %s",
-               process->name, process->name);
-  if (process == NULL && member != NULL && is_word(member, "_nr_pr") && n->piece != NULL)
-    n->l->ir.embedded->claim_count = lower_claim_count(n->l, n->piece->span);
+  if (n->fragment != NULL && process != NULL && process != n->fragment->process)
+    diag_error(n->l->diag, n->fragment->span,
+               "P%s is only known in steps of the process type %s", process->name,
+               process->name);
+  if (process == NULL && member != NULL && is_word(member, "_nr_pr") && n->fragment != NULL)
+    n->l->ir.embedded->claim_count = lower_claim_count(n->l, n->fragment->span);
   for (uint32_t i = 0; i < c->views.n; i++) {
     struct ir_view *v = c->views.at[i];
     if (v->variable->owner != process || (member != NULL && !is_word(member, v->root)))
@@ -341,23 +342,23 @@ static void name_views(void *context, const struct ir_process *process,
   }
 }
 
-static void resolve_piece(struct promela_lower *l, struct ir_piece *piece) {
+static void resolve_fragment(struct promela_lower *l, struct ir_fragment *fragment) {
   const struct ir_embedded *c = l->ir.embedded;
   bool *named = ARENA_ARRAY(l->arena, c->views.n, bool);
-  struct naming naming = {l, piece, named};
-  const struct names names = {name_views, &naming};
+  struct view_marker marker = {l, fragment, named};
+  const struct visitor names = {mark_views, &marker};
   struct ir_view **view = ARENA_ARRAY(l->arena, c->views.n, struct ir_view *);
-  piece->n_views = 0;
-  scan(l, piece->text, &names);
-  if (piece->precondition != NULL)
-    scan(l, piece->precondition, &names);
+  fragment->n_views = 0;
+  scan(l, fragment->text, &names);
+  if (fragment->precondition != NULL)
+    scan(l, fragment->precondition, &names);
   for (uint32_t i = 0; i < c->views.n; i++) {
     const struct ir_process *owner = c->views.at[i]->variable->owner;
-    if (c->views.at[i]->escapes ||
-        ((named[i] || c->views.at[i]->is_always) && (owner == NULL || owner == piece->process)))
-      view[piece->n_views++] = c->views.at[i];
+    if (c->views.at[i]->escapes || ((named[i] || c->views.at[i]->always_copied) &&
+                                    (owner == NULL || owner == fragment->process)))
+      view[fragment->n_views++] = c->views.at[i];
   }
-  piece->view = view;
+  fragment->view = view;
 }
 
 static uint32_t count_escapes(const struct ir_embedded *c) {
@@ -368,27 +369,27 @@ static uint32_t count_escapes(const struct ir_embedded *c) {
 }
 
 /* An address taken in a later fragment affects the earlier ones, so they are resolved again. */
-void lower_resolve(struct promela_lower *l) {
+void lower_resolve_c(struct promela_lower *l) {
   struct ir_embedded *c = l->ir.embedded;
   if (c == NULL)
     return;
   const uint32_t before = count_escapes(c);
-  for (; l->n_resolved < c->pieces.n; l->n_resolved++)
-    resolve_piece(l, c->pieces.at[l->n_resolved]);
+  for (; l->n_resolved < c->fragments.n; l->n_resolved++)
+    resolve_fragment(l, c->fragments.at[l->n_resolved]);
   if (count_escapes(c) > before && diag_errors(l->diag) == 0)
-    for (uint32_t i = 0; i < c->pieces.n; i++)
-      resolve_piece(l, c->pieces.at[i]);
+    for (uint32_t i = 0; i < c->fragments.n; i++)
+      resolve_fragment(l, c->fragments.at[i]);
 }
 
-void embedded_name_always(struct promela_lower *l) {
+void embedded_mark_global_uses(struct promela_lower *l) {
   struct ir_embedded *c = l->ir.embedded;
   bool *named = ARENA_ARRAY(l->arena, c->views.n, bool);
-  struct naming naming = {l, NULL, named};
-  const struct names names = {name_views, &naming};
-  for (uint32_t i = 0; i < l->model->c_parts.n; i++)
+  struct view_marker marker = {l, NULL, named};
+  const struct visitor names = {mark_views, &marker};
+  for (uint32_t i = 0; i < l->model->c_globals.n; i++)
     for (uint32_t k = 0; k < 3; k++)
-      if (l->model->c_parts.at[i].text[k] != NULL)
-        scan(l, l->model->c_parts.at[i].text[k], &names);
+      if (l->model->c_globals.at[i].text[k] != NULL)
+        scan(l, l->model->c_globals.at[i].text[k], &names);
   for (uint32_t i = 0; i < c->views.n; i++)
-    c->views.at[i]->is_always |= named[i];
+    c->views.at[i]->always_copied |= named[i];
 }

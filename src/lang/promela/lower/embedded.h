@@ -19,6 +19,6 @@ bool embedded_next_word(struct embedded_word *); /* false at the end of the text
 const char *embedded_frame_name(const struct lower_frame *);
 
 /* Sets `always_copied` for the views that C text outside processes mentions. */
-void embedded_name_always(struct promela_lower *);
+void embedded_mark_global_uses(struct promela_lower *);
 
 #endif

@@ -22,7 +22,7 @@ static void add_claims(struct promela_lower *l, const struct lower_frame *frame,
   if (!is_whole) {
     add_claim(l, frame, stmt, e, lower_expr(l, e));
   } else if (e->kind == PROMELA_VARIABLE) {
-    lower_elements(l, lower_find(l, e->variable), e->span, &all);
+    lower_elements(l, lower_storage_of(l, e->variable), e->span, &all);
     for (uint32_t i = 0; i < all.n; i++)
       add_claim(l, frame, stmt, e, all.at[i]);
   } else {

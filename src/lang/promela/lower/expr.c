@@ -5,10 +5,11 @@
 
 /* ---- variables ---- */
 
-struct lower_home *lower_find(struct promela_lower *l, const struct promela_variable *v) {
+struct lower_storage *lower_storage_of(struct promela_lower *l,
+                                       const struct promela_variable *v) {
   if (v->owner == NULL)
     return &l->global[v->index];
-  return &l->frame[v->owner->index].home[v->index];
+  return &l->frame[v->owner->index].storage[v->index];
 }
 
 /* One array index on the path to a field. A path lists them from the outermost on. */
@@ -18,7 +19,7 @@ struct level {
 };
 
 struct path {
-  const struct lower_home *home;
+  const struct lower_storage *storage;
   struct {
     struct level *at;
     uint32_t n, capacity;
@@ -40,25 +41,26 @@ static void add_index(struct promela_lower *l, struct path *path,
 static struct path find_path(struct promela_lower *l, const struct promela_expr *e) {
   if (e->kind == PROMELA_FIELD) {
     struct path path = find_path(l, e->b);
-    path.home = &path.home->field[e->variable->index];
+    path.storage = &path.storage->field[e->variable->index];
     add_index(l, &path, e);
     return path;
   }
-  struct path path = {lower_find(l, e->variable), {NULL, 0, 0}};
+  struct path path = {lower_storage_of(l, e->variable), {NULL, 0, 0}};
   add_index(l, &path, e);
   return path;
 }
 
-static bool is_inside(const struct level *level) {
+static bool is_in_bounds(const struct level *level) {
   return level->index->kind == IR_CONST && level->index->value >= 0 &&
          (uint32_t)level->index->value < level->length;
 }
 
 /* The index of level i. The element access checks a single index itself; with several levels,
  * each needs its own bounds check before they are combined. */
-static struct ir_expr *checked(struct promela_lower *l, const struct path *path, uint32_t i) {
+static struct ir_expr *checked_index(struct promela_lower *l, const struct path *path,
+                                     uint32_t i) {
   const struct level *level = &path->levels.at[i];
-  if (path->levels.n == 1 || is_inside(level))
+  if (path->levels.n == 1 || is_in_bounds(level))
     return level->index;
   struct ir_expr *e = lower_new(l, IR_CHECKED, level->index->span);
   e->a = level->index;
@@ -67,11 +69,11 @@ static struct ir_expr *checked(struct promela_lower *l, const struct path *path,
 }
 
 static struct ir_expr *path_index(struct promela_lower *l, const struct path *path) {
-  struct ir_expr *index = checked(l, path, 0);
+  struct ir_expr *index = checked_index(l, path, 0);
   for (uint32_t i = 1; i < path->levels.n; i++) {
     struct ir_expr *length = lower_constant(l, (int32_t)path->levels.at[i].length, index->span);
-    index =
-        lower_binary(l, IR_ADD, lower_binary(l, IR_MUL, index, length), checked(l, path, i));
+    index = lower_binary(l, IR_ADD, lower_binary(l, IR_MUL, index, length),
+                         checked_index(l, path, i));
   }
   return index;
 }
@@ -80,7 +82,7 @@ static struct ir_expr *path_expr(struct promela_lower *l, const struct path *pat
                                  struct span span) {
   const bool is_element = path->levels.n > 0; /* some level is an array */
   struct ir_expr *e = lower_new(l, is_element ? IR_ELEMENT : IR_VARIABLE, span);
-  e->variable = path->home->variable;
+  e->variable = path->storage->variable;
   if (is_element)
     e->a = path_index(l, path);
   return e;
@@ -100,15 +102,15 @@ static struct ir_expr *known_value(struct promela_lower *l, struct ir_expr *e) {
 /* Appends an expression for each scalar below the path. */
 static void flatten(struct promela_lower *l, struct path *path, struct span span,
                     struct lower_exprs *list) {
-  if (path->home->variable != NULL) {
+  if (path->storage->variable != NULL) {
     *ARENA_PUSH(l->arena, list) = path_expr(l, path, span);
     return;
   }
-  const struct lower_home *home = path->home;
-  const struct promela_variables *fields = &home->declared->type.structure->fields;
+  const struct lower_storage *storage = path->storage;
+  const struct promela_variables *fields = &storage->declared->type.structure->fields;
   for (uint32_t i = 0; i < fields->n; i++) {
     const struct promela_variable *field = fields->at[i];
-    path->home = &home->field[i];
+    path->storage = &storage->field[i];
     for (uint32_t j = 0; j < field->length; j++) {
       uint32_t kept = path->levels.n;
       if (field->is_array)
@@ -117,29 +119,29 @@ static void flatten(struct promela_lower *l, struct path *path, struct span span
       path->levels.n = kept;
     }
   }
-  path->home = home;
+  path->storage = storage;
 }
 
 /* The parser admits a whole structure anywhere in a message or an argument, operands included.
  * After the error, its first field stands in for it. */
 struct ir_expr *lower_target(struct promela_lower *l, const struct promela_expr *e) {
   struct path path = find_path(l, e);
-  if (path.home->variable != NULL)
+  if (path.storage->variable != NULL)
     return path_expr(l, &path, e->span);
   diag_error(l->diag, e->span, "a whole struct cannot be used here");
   diag_hint(l->diag, "name one of its fields");
   l->has_failed = true;
-  while (path.home->variable == NULL)
-    path.home = &path.home->field[0];
+  while (path.storage->variable == NULL)
+    path.storage = &path.storage->field[0];
   return path_expr(l, &path, e->span);
 }
 
-void lower_elements(struct promela_lower *l, const struct lower_home *home, struct span span,
-                    struct lower_exprs *list) {
-  for (uint32_t i = 0; i < home->declared->length; i++) {
-    struct path path = {home, {NULL, 0, 0}};
-    if (home->declared->is_array)
-      add_level(l, &path, lower_constant(l, (int32_t)i, span), home->declared->length);
+void lower_elements(struct promela_lower *l, const struct lower_storage *storage,
+                    struct span span, struct lower_exprs *list) {
+  for (uint32_t i = 0; i < storage->declared->length; i++) {
+    struct path path = {storage, {NULL, 0, 0}};
+    if (storage->declared->is_array)
+      add_level(l, &path, lower_constant(l, (int32_t)i, span), storage->declared->length);
     flatten(l, &path, span, list);
   }
 }
@@ -266,9 +268,9 @@ struct ir_operation *lower_receive(struct promela_lower *l, struct span span,
 
 /* The length or free capacity of a channel, on which all channel tests are built. Records the
  * use for xr and xs. */
-static struct ir_expr *of_channel(struct promela_lower *l, enum ir_expr_kind about,
-                                  const struct promela_expr *e) {
-  struct ir_expr *result = with_operand(l, about, e);
+static struct ir_expr *channel_query(struct promela_lower *l, enum ir_expr_kind query,
+                                     const struct promela_expr *e) {
+  struct ir_expr *result = with_operand(l, query, e);
   unsigned use = IR_RECEIVES | IR_SENDS;
   if (e->kind == PROMELA_NEMPTY)
     use = IR_RECEIVES;
@@ -278,15 +280,15 @@ static struct ir_expr *of_channel(struct promela_lower *l, enum ir_expr_kind abo
   return result;
 }
 
-static struct ir_expr *about_channel(struct promela_lower *l, enum ir_expr_kind about,
-                                     enum ir_expr_kind test, const struct promela_expr *e) {
-  return lower_binary(l, test, of_channel(l, about, e), lower_constant(l, 0, e->span));
+static struct ir_expr *channel_test(struct promela_lower *l, enum ir_expr_kind query,
+                                    enum ir_expr_kind test, const struct promela_expr *e) {
+  return lower_binary(l, test, channel_query(l, query, e), lower_constant(l, 0, e->span));
 }
 
 /* A rendezvous channel has no free capacity but is never full, hence the test for messages. */
 static struct ir_expr *is_full(struct promela_lower *l, const struct promela_expr *e) {
-  struct ir_expr *messages = about_channel(l, IR_LENGTH, IR_GT, e);
-  return lower_binary(l, IR_AND, messages, about_channel(l, IR_ROOM, IR_EQ, e));
+  struct ir_expr *messages = channel_test(l, IR_LENGTH, IR_GT, e);
+  return lower_binary(l, IR_AND, messages, channel_test(l, IR_FREE_SPACE, IR_EQ, e));
 }
 
 static struct ir_expr *poll(struct promela_lower *l, const struct promela_expr *e) {
@@ -305,12 +307,13 @@ static struct ir_expr *at_location(struct promela_lower *l, const struct promela
   result->process = l->frame[e->proctype->index].process;
   result->a = e->a == NULL ? NULL : lower_expr(l, e->a);
   result->location = location;
-  lower_warn_of_never(l, e, result->a);
+  lower_warn_of_bad_pid(l, e, result->a);
   return result;
 }
 
 /* a || b, where NULL stands for false. */
-static struct ir_expr *either(struct promela_lower *l, struct ir_expr *a, struct ir_expr *b) {
+static struct ir_expr *or_nullable(struct promela_lower *l, struct ir_expr *a,
+                                   struct ir_expr *b) {
   if (a == NULL || b == NULL)
     return a == NULL ? b : a;
   return lower_binary(l, IR_OR, a, b);
@@ -324,11 +327,11 @@ static struct ir_expr *at_label(struct promela_lower *l, const struct promela_ex
   struct flow_node *node = flow_labelled(flow, label);
   if (node == NULL)
     return NULL;
-  const struct flow_node *there = flow_arrive(flow, node, 0);
+  const struct flow_node *there = flow_skip_jumps(flow, node, 0);
   struct ir_expr *any = NULL;
   for (uint32_t i = 0; i < flow->n_locations; i++)
     if (flow->location[i] == there || flow_begins_with(flow->location[i], node))
-      any = either(l, any, at_location(l, e, i));
+      any = or_nullable(l, any, at_location(l, e, i));
   return any;
 }
 
@@ -337,7 +340,7 @@ static struct ir_expr *remote_label(struct promela_lower *l, const struct promel
   for (uint32_t i = 0; i < e->proctype->labels.n; i++) {
     const struct promela_label *label = e->proctype->labels.at[i];
     if (strcmp(label->name, e->label->name) == 0)
-      any = either(l, any, at_label(l, e, label));
+      any = or_nullable(l, any, at_label(l, e, label));
   }
   return any == NULL ? lower_constant(l, 0, e->span) : any;
 }
@@ -350,22 +353,23 @@ static struct ir_expr *refuse(struct promela_lower *l, const struct promela_expr
 }
 
 /* Whether the variable has been created. An initial value may name one that has not. */
-static bool has_home(const struct promela_lower *l, const struct promela_expr *e) {
+static bool has_storage(const struct promela_lower *l, const struct promela_expr *e) {
   while (e->kind == PROMELA_FIELD)
     e = e->b;
   const struct promela_variable *v = e->variable;
-  const struct lower_home *home = v->owner == NULL ? l->global : l->frame[v->owner->index].home;
-  return home != NULL && home[v->index].declared != NULL;
+  const struct lower_storage *storage =
+      v->owner == NULL ? l->global : l->frame[v->owner->index].storage;
+  return storage != NULL && storage[v->index].declared != NULL;
 }
 
 static struct ir_expr *remote_variable(struct promela_lower *l, const struct promela_expr *e) {
   const bool is_number = e->b->kind == PROMELA_PID_VALUE;
-  if (!is_number && !has_home(l, e->b))
+  if (!is_number && !has_storage(l, e->b))
     return refuse(l, e);
   struct ir_expr *result = lower_new(l, is_number ? IR_NUMBER : IR_FOREIGN, e->span);
   result->process = l->frame[e->proctype->index].process;
   result->a = e->a == NULL ? NULL : lower_expr(l, e->a);
-  lower_warn_of_never(l, e, result->a);
+  lower_warn_of_bad_pid(l, e, result->a);
   result->b = is_number ? NULL : lower_target(l, e->b);
   return l->in_claim ? lower_zero_unless_alive(l, e, result) : result;
 }
@@ -391,7 +395,7 @@ static struct ir_expr *c_expr(struct promela_lower *l, const struct promela_expr
   lower_note_c(l, e->text, e->span);
   lower_note_c(l, e->precondition, e->span);
   struct ir_expr *x = lower_new(l, IR_C_EXPR, e->span);
-  x->piece = lower_piece(l, e->text, e->precondition, e->span, true);
+  x->fragment = lower_fragment(l, e->text, e->precondition, e->span, true);
   return x;
 }
 
@@ -400,11 +404,11 @@ static struct ir_expr *c_expr(struct promela_lower *l, const struct promela_expr
 static struct ir_expr *lower_other(struct promela_lower *l, const struct promela_expr *e) {
   switch (e->kind) {
   case PROMELA_LEN:
-    return of_channel(l, IR_LENGTH, e);
+    return channel_query(l, IR_LENGTH, e);
   case PROMELA_EMPTY:
-    return about_channel(l, IR_LENGTH, IR_EQ, e);
+    return channel_test(l, IR_LENGTH, IR_EQ, e);
   case PROMELA_NEMPTY:
-    return about_channel(l, IR_LENGTH, IR_GT, e);
+    return channel_test(l, IR_LENGTH, IR_GT, e);
   case PROMELA_FULL:
     return is_full(l, e);
   case PROMELA_NFULL:
@@ -414,7 +418,7 @@ static struct ir_expr *lower_other(struct promela_lower *l, const struct promela
   case PROMELA_ENABLED:
     return with_operand(l, IR_ENABLED, e);
   case PROMELA_PC_VALUE:
-    return with_operand(l, IR_PLACE, e);
+    return with_operand(l, IR_PC_VALUE, e);
   case PROMELA_GET_PRIORITY:
     return with_operand(l, IR_PRIORITY, e);
   case PROMELA_REMOTE_LABEL:
@@ -431,7 +435,7 @@ static struct ir_expr *lower_other(struct promela_lower *l, const struct promela
 }
 
 /* Lowers a unary operator. The span includes the operator, for reports. */
-static struct ir_expr *lower_sign(struct promela_lower *l, const struct promela_expr *e) {
+static struct ir_expr *unary(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *x = lower_unary(l, operator_of(e->kind), lower_expr(l, e->a));
   x->span = e->span;
   return x;
@@ -459,7 +463,7 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
   case PROMELA_NEG:
   case PROMELA_CPL:
   case PROMELA_NOT:
-    return lower_sign(l, e);
+    return unary(l, e);
   case PROMELA_COND:
     return lower_conditional(l, e, lower_expr);
   default:

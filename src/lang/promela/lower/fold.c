@@ -58,8 +58,8 @@ static bool is_harmless(const struct ir_expr *e) {
 
 /* Whether the right operand determines the value and the left can be dropped. Models contain
  * tests like a[4] == 0 && N == 5, where `a` has N elements. */
-static bool decides_behind(enum ir_expr_kind kind, const struct ir_expr *a,
-                           const struct ir_expr *b, int32_t *value) {
+static bool right_decides(enum ir_expr_kind kind, const struct ir_expr *a,
+                          const struct ir_expr *b, int32_t *value) {
   return decides(kind, b, value) && is_harmless(a);
 }
 
@@ -69,7 +69,7 @@ struct ir_expr *lower_binary(struct promela_lower *l, enum ir_expr_kind kind, st
   if (a->span.source == b->span.source && b->span.end > span.end)
     span.end = b->span.end;
   int32_t value;
-  if (decides(kind, a, &value) || decides_behind(kind, a, b, &value))
+  if (decides(kind, a, &value) || right_decides(kind, a, b, &value))
     return lower_constant(l, value, span);
   if (a->kind == IR_CONST && b->kind == IR_CONST && ir_fold(kind, a->value, b->value, &value))
     return lower_constant(l, value, span);

@@ -23,7 +23,7 @@ static bool same(const struct ir_expr *a, const struct ir_expr *b) {
 }
 
 bool lower_atom_of(struct promela_lower *l, const char *text, struct ir_expr *e, uint32_t first,
-                   struct claim_cube *cube, bool *many) {
+                   struct claim_cube *cube, bool *too_many) {
   bool negated = false;
   for (; e->kind == IR_NOT; e = e->a)
     negated = !negated;
@@ -34,12 +34,12 @@ bool lower_atom_of(struct promela_lower *l, const char *text, struct ir_expr *e,
   while (i < l->ir.atoms.n && !same(l->ir.atoms.at[i].condition, e))
     i++;
   if (i - first >= 64) {
-    *many = true;
+    *too_many = true;
     return false;
   }
   if (i == l->ir.atoms.n)
     ir_add_atom(&l->ir, text != NULL ? text : ir_expr_text(l->arena, e), e->span, e);
-  *(negated ? &cube->no : &cube->yes) = UINT64_C(1) << (i - first);
+  *(negated ? &cube->negative : &cube->positive) = UINT64_C(1) << (i - first);
   return true;
 }
 
@@ -93,26 +93,26 @@ static const char *atom_text(struct promela_lower *l, const struct promela_expr 
 }
 
 bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t first,
-                struct claim_cube *cube, bool *many) {
+                struct claim_cube *cube, bool *too_many) {
   struct ir_expr *condition = condition_of(l, e);
-  return lower_atom_of(l, atom_text(l, e, condition), condition, first, cube, many);
+  return lower_atom_of(l, atom_text(l, e, condition), condition, first, cube, too_many);
 }
 
 /* ---- formulas ---- */
 
-struct reading {
+struct formula_builder {
   struct promela_lower *l;
   uint32_t first;
-  bool many, keeps_constants;
+  bool too_many, keeps_constants;
 };
 
 /* Whether there is a temporal operator inside. */
-static bool has_logic(const struct promela_expr *e) {
+static bool is_temporal(const struct promela_expr *e) {
   if (e == NULL)
     return false;
   if (e->kind == PROMELA_NOT || e->kind == PROMELA_AND || e->kind == PROMELA_OR ||
       e->kind == PROMELA_IMPLIES || e->kind == PROMELA_EQUIVALENT)
-    return has_logic(e->a) || has_logic(e->b);
+    return is_temporal(e->a) || is_temporal(e->b);
   return e->kind >= PROMELA_ALWAYS;
 }
 
@@ -145,7 +145,7 @@ static enum ltl_op operator_of(enum promela_expr_kind kind) {
 
 /* Turns a condition into a leaf. If it has the same span as the enclosing formula (`around`),
  * both come from one macro, and the atom has no source text of its own. */
-static const struct ltl_node *atom_of(struct reading *r, const struct promela_expr *e,
+static const struct ltl_node *atom_of(struct formula_builder *r, const struct promela_expr *e,
                                       struct span around) {
   struct arena *arena = r->l->arena;
   struct claim_cube cube;
@@ -157,17 +157,17 @@ static const struct ltl_node *atom_of(struct reading *r, const struct promela_ex
     condition->a = lower_constant(r->l, (int32_t)r->l->ir.atoms.n, e->span);
     condition->b = condition->a;
   }
-  bool may = lower_atom_of(r->l, text, condition, r->first, &cube, &r->many);
-  if (!may || (cube.yes | cube.no) == 0)
-    return ltl_node_make(arena, may ? LTL_TRUE : LTL_FALSE, NULL, NULL, e->span);
+  bool satisfiable = lower_atom_of(r->l, text, condition, r->first, &cube, &r->too_many);
+  if (!satisfiable || (cube.positive | cube.negative) == 0)
+    return ltl_node_make(arena, satisfiable ? LTL_TRUE : LTL_FALSE, NULL, NULL, e->span);
   struct ltl_node *node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
-  node->atom = (uint32_t)__builtin_ctzll(cube.yes | cube.no);
-  return cube.no == 0 ? node : ltl_node_make(arena, LTL_NOT, node, NULL, e->span);
+  node->atom = (uint32_t)__builtin_ctzll(cube.positive | cube.negative);
+  return cube.negative == 0 ? node : ltl_node_make(arena, LTL_NOT, node, NULL, e->span);
 }
 
-static const struct ltl_node *node_of(struct reading *r, const struct promela_expr *e,
+static const struct ltl_node *node_of(struct formula_builder *r, const struct promela_expr *e,
                                       struct span around) {
-  if (!has_logic(e))
+  if (!is_temporal(e))
     return atom_of(r, e, around);
   const struct ltl_node *a = node_of(r, e->a, e->span);
   const struct ltl_node *b = e->b == NULL ? NULL : node_of(r, e->b, e->span);
@@ -176,16 +176,17 @@ static const struct ltl_node *node_of(struct reading *r, const struct promela_ex
 
 bool lower_formula(struct promela_lower *l, const struct promela_formula *formula,
                    bool keeps_constants, struct claim *claim, const char **why) {
-  struct reading reading = {.l = l, .first = l->ir.atoms.n, .keeps_constants = keeps_constants};
-  const struct ltl_node *root = node_of(&reading, formula->formula, (struct span){0});
+  struct formula_builder builder = {
+      .l = l, .first = l->ir.atoms.n, .keeps_constants = keeps_constants};
+  const struct ltl_node *root = node_of(&builder, formula->formula, (struct span){0});
   *claim = (struct claim){.name = formula->name,
                           .alias = formula->alias,
-                          .what = arena_printf(l->arena, "ltl %s", formula->name),
-                          .place = ir_place(formula->span),
-                          .first_atom = reading.first,
-                          .n_atoms = l->ir.atoms.n - reading.first};
+                          .description = arena_printf(l->arena, "ltl %s", formula->name),
+                          .position = ir_position(formula->span),
+                          .first_atom = builder.first,
+                          .n_atoms = l->ir.atoms.n - builder.first};
   *why = "more than 64 different conditions";
-  if (reading.many)
+  if (builder.too_many)
     return false;
   *why = "too many nested operators";
   return root->height <= LTL_HEIGHT && ltl_claim_make(l->arena, root, claim, why);

@@ -8,25 +8,25 @@
 #include "lang/promela/parse/remark.h"
 
 /* Decides for all scalars of a variable. Sets *any_kept if one stays in the state. */
-static void settle(struct promela_lower *l, const struct lower_home *home, bool claimed,
-                   bool *any) {
-  struct ir_variable *v = home->variable;
+static void decide_hidden(struct promela_lower *l, const struct lower_storage *storage,
+                          bool used_by_claim, bool *any_kept) {
+  struct ir_variable *v = storage->variable;
   if (v != NULL) {
-    v->is_hidden = !v->is_const && !claimed && !ir_is_carried(&l->ir, v);
-    *any |= !v->is_hidden && !v->is_const;
+    v->is_hidden = !v->is_const && !used_by_claim && !ir_is_carried(&l->ir, v);
+    *any_kept |= !v->is_hidden && !v->is_const;
     return;
   }
-  for (uint32_t i = 0; i < home->declared->type.structure->fields.n; i++)
-    settle(l, &home->field[i], claimed, any);
+  for (uint32_t i = 0; i < storage->declared->type.structure->fields.n; i++)
+    decide_hidden(l, &storage->field[i], used_by_claim, any_kept);
 }
 
 void lower_hidden(struct promela_lower *l) {
   for (uint32_t i = 0; i < l->model->globals.n; i++) {
     const struct promela_variable *v = l->model->globals.at[i];
-    bool any = false;
+    bool any_kept = false;
     if (v->visibility == PROMELA_HIDDEN)
-      settle(l, &l->global[i], l->claimed[i], &any);
-    if (any)
+      decide_hidden(l, &l->global[i], l->used_by_claim[i], &any_kept);
+    if (any_kept)
       promela_remark(l->model, l->diag, v->span,
                      arena_printf(l->arena,
                                   "'%s' is kept in the state: a step may read what an earlier "
@@ -36,7 +36,7 @@ void lower_hidden(struct promela_lower *l) {
   }
 }
 
-void lower_reveal(struct promela_lower *l, const struct ir_expr *e) {
+void lower_unhide(struct promela_lower *l, const struct ir_expr *e) {
   for (uint32_t i = 0; i < l->ir.n_globals; i++)
     if (l->ir.global[i]->is_hidden && ir_is_read(e, l->ir.global[i]))
       l->ir.global[i]->is_hidden = false;

@@ -23,27 +23,28 @@ void lower_progress_claim(struct promela_lower *l) {
   struct ir_expr *np = lower_new(l, IR_NONPROGRESS, (struct span){l->model->source, 0, 0});
   const uint32_t atom = ir_add_atom(&l->ir, "np_", (struct span){0}, np);
   *ARENA_PUSH(l->arena, &l->ir.claims) = (struct claim){.kind = CLAIM_PROGRESS,
-                                                        .stutters = true,
+                                                        .stutter_invariant = true,
                                                         .name = "progress",
-                                                        .what = "labels progress",
+                                                        .description = "labels progress",
                                                         .n_states = 2,
                                                         .n_marks = 1,
                                                         .edge = edge,
                                                         .first = first,
                                                         .first_atom = atom,
                                                         .n_atoms = 1,
-                                                        .ends = true,
+                                                        .ignores_finite_runs = true,
                                                         .has_cycles = true};
 }
 
 /* A copy of the edge, restricted to the literal `atom`. It accepts if that is positive. */
-static struct claim_edge narrowed(struct arena *arena, struct claim_edge edge,
-                                  struct claim_cube atom) {
+static struct claim_edge restricted(struct arena *arena, struct claim_edge edge,
+                                    struct claim_cube atom) {
   struct claim_cube *cube = ARENA_ARRAY(arena, edge.n_cubes, struct claim_cube);
   for (uint32_t i = 0; i < edge.n_cubes; i++)
-    cube[i] = (struct claim_cube){edge.cube[i].yes | atom.yes, edge.cube[i].no | atom.no};
+    cube[i] = (struct claim_cube){edge.cube[i].positive | atom.positive,
+                                  edge.cube[i].negative | atom.negative};
   edge.cube = cube;
-  edge.marks = atom.yes != 0;
+  edge.marks = atom.positive != 0;
   return edge;
 }
 
@@ -52,8 +53,8 @@ static struct claim_edge narrowed(struct arena *arena, struct claim_edge edge,
  * formula is. */
 const char *lower_join_accept_labels(struct promela_lower *l, struct claim *claim) {
   struct claim_cube at;
-  bool many = false;
-  if (!lower_atom_of(l, "accept", lower_accepted(l), claim->first_atom, &at, &many))
+  bool too_many = false;
+  if (!lower_atom_of(l, "accept", lower_accepted(l), claim->first_atom, &at, &too_many))
     return "more than 64 different conditions";
   struct claim_edge *edge =
       ARENA_ARRAY(l->arena, 2 * (size_t)claim->first[claim->n_states], struct claim_edge);
@@ -61,15 +62,15 @@ const char *lower_join_accept_labels(struct promela_lower *l, struct claim *clai
   for (uint32_t s = 0; s < claim->n_states; first[++s] = n)
     for (uint32_t i = claim->first[s]; i < claim->first[s + 1]; i++) {
       const struct claim_edge *e = &claim->edge[i];
-      edge[n++] = e->marks != 0 ? *e : narrowed(l->arena, *e, at);
+      edge[n++] = e->marks != 0 ? *e : restricted(l->arena, *e, at);
       if (e->marks == 0)
-        edge[n++] = narrowed(l->arena, *e, (struct claim_cube){.no = at.yes});
+        edge[n++] = restricted(l->arena, *e, (struct claim_cube){.negative = at.positive});
     }
   claim->edge = edge;
   claim->first = first;
   claim->n_atoms = l->ir.atoms.n - claim->first_atom;
   claim->has_cycles = true;
   claim->kind = CLAIM_AUTOMATON;
-  claim->what = arena_printf(l->arena, "%s with accept labels", claim->what);
+  claim->description = arena_printf(l->arena, "%s with accept labels", claim->description);
   return NULL;
 }

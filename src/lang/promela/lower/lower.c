@@ -143,7 +143,7 @@ static bool has_claim(const struct promela_model *model, const struct language_o
   return asked || (declared && o->n_claims == 0);
 }
 
-static void lower_facts(struct promela_lower *l, const struct language_options *o) {
+static void init_model(struct promela_lower *l, const struct language_options *o) {
   struct ir_model *ir = &l->ir;
   ir->arena = l->arena;
   ir->name = l->model->source->name;
@@ -170,12 +170,12 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->diag = diag;
   l->model = model;
   l->assigned = ARENA_ARRAY(l->arena, model->globals.n, bool);
-  l->claimed = ARENA_ARRAY(l->arena, model->globals.n, bool);
+  l->used_by_claim = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->used = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->allows_c = options->allow_c;
   l->unrevised = options->unrevised;
   l->has_claim = has_claim(model, options);
-  lower_facts(l, options);
+  init_model(l, options);
   lower_symbols(l);
   make_frames(l);
   lower_scan(l, options);
@@ -197,7 +197,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   if (diag_errors(diag) > errors)
     return NULL;
   lower_hidden(l);
-  lower_resolve(l);
+  lower_resolve_c(l);
   if (diag_errors(diag) > errors)
     return NULL;
   return &l->ir;

@@ -17,17 +17,17 @@
 /* The IR variables that store a Promela variable or field. A scalar, or an array of scalars,
  * has one. A struct has one per scalar field, in which the elements of all enclosing arrays are
  * flattened into one array. */
-struct lower_home {
+struct lower_storage {
   struct ir_variable *variable; /* NULL: a struct */
-  struct lower_home *field;
+  struct lower_storage *field;
   const struct promela_variable *declared;
 };
 
 /* The lowering state of one proctype, never claim or trace. */
 struct lower_frame {
   struct promela_proctype *proctype;
-  struct ir_process *process; /* NULL: a claim or a trace */
-  struct lower_home *home;    /* by index of the variable */
+  struct ir_process *process;    /* NULL: a claim or a trace */
+  struct lower_storage *storage; /* by index of the variable */
   struct flow flow;
 };
 
@@ -41,12 +41,12 @@ struct promela_lower {
   struct promela_model *model;
   struct arena *arena;
   struct diag *diag;
-  struct lower_home *global; /* by index */
-  struct lower_frame *frame; /* by index of the proctype */
-  bool *assigned;            /* by index of a global: it is assigned somewhere */
-  bool *claimed;             /* by index of a global: a claim, trace or formula mentions it */
-  bool *used;                /* by index of a global: a process reads or writes it */
-  bool in_claim;             /* a claim or formula is being scanned or lowered */
+  struct lower_storage *global; /* by index */
+  struct lower_frame *frame;    /* by index of the proctype */
+  bool *assigned;               /* by index of a global: it is assigned somewhere */
+  bool *used_by_claim; /* by index of a global: a claim, trace or formula mentions it */
+  bool *used;          /* by index of a global: a process reads or writes it */
+  bool in_claim;       /* a claim or formula is being scanned or lowered */
   const struct ir_process *process; /* the process being lowered, or NULL */
   const struct promela_call *call;  /* the inline that the current step is in, or NULL */
   struct lower_channels channels;
@@ -56,11 +56,11 @@ struct promela_lower {
   struct {
     const struct promela_variable **at;
     uint32_t n, capacity;
-  } cut; /* declarations already warned of for a truncated initial value */
+  } truncated; /* declarations already warned of for a truncated initial value */
   struct {
     const struct promela_expr **at;
     uint32_t n, capacity;
-  } never;             /* remote references already warned of for an impossible pid */
+  } bad_pids;          /* remote references already warned of for an impossible pid */
   bool allows_c;       /* embedded C may run */
   bool has_c_macros;   /* embedded C defines macros */
   uint32_t n_resolved; /* C fragments whose variables are resolved */
@@ -111,7 +111,7 @@ const char *lower_claim_variables(struct promela_lower *, struct lower_frame *);
 /* Decides which hidden variables must stay in the state, and reports a remark for each. */
 void lower_hidden(struct promela_lower *);
 /* Keeps in the state all hidden variables that a state condition reads. */
-void lower_reveal(struct promela_lower *, const struct ir_expr *);
+void lower_unhide(struct promela_lower *, const struct ir_expr *);
 
 /* ---- fold.c ---- */
 
@@ -137,9 +137,9 @@ struct ir_expr *lower_target(struct promela_lower *, const struct promela_expr *
 void lower_arguments(struct promela_lower *, const struct promela_exprs *,
                      struct lower_exprs *);
 /* Appends one expression for each scalar element of a variable. */
-void lower_elements(struct promela_lower *, const struct lower_home *, struct span,
+void lower_elements(struct promela_lower *, const struct lower_storage *, struct span,
                     struct lower_exprs *);
-struct lower_home *lower_find(struct promela_lower *, const struct promela_variable *);
+struct lower_storage *lower_storage_of(struct promela_lower *, const struct promela_variable *);
 struct ir_operation *lower_operation(struct promela_lower *, struct span,
                                      const struct promela_expr *channel,
                                      const struct lower_exprs *values);
@@ -151,8 +151,8 @@ struct ir_operation *lower_receive(struct promela_lower *, struct span,
 
 /* Warns, once, if `number` is a constant pid that can never belong to the proctype of the
  * remote reference `e`. `number` may be NULL. */
-void lower_warn_of_never(struct promela_lower *, const struct promela_expr *e,
-                         const struct ir_expr *number);
+void lower_warn_of_bad_pid(struct promela_lower *, const struct promela_expr *e,
+                           const struct ir_expr *number);
 
 /* Makes the remote variable `e`, lowered to `value`, read 0 while its process is not alive. */
 struct ir_expr *lower_zero_unless_alive(struct promela_lower *, const struct promela_expr *e,
@@ -176,14 +176,14 @@ void lower_exclusive(struct promela_lower *, const struct lower_frame *);
 
 struct ir_operation *lower_send(struct promela_lower *, const struct promela_stmt *);
 /* An expression for whether the edge is executable; NULL if it always is. */
-struct ir_expr *lower_possible(struct promela_lower *, const struct ir_edge *own);
+struct ir_expr *lower_executable(struct promela_lower *, const struct ir_edge *edge);
 /* An expression that is 1 if channel `a` is a rendezvous channel. */
 struct ir_expr *lower_is_rendezvous(struct promela_lower *, struct ir_expr *a);
 
 /* ---- step.c ---- */
 
 /* The span of the outermost inline call around the statement; empty if there is none. */
-struct span lower_called(const struct promela_stmt *);
+struct span lower_call_site(const struct promela_stmt *);
 /* Fills in the guard, channel operation, effects and position of the node's edge. */
 void lower_step(struct promela_lower *, const struct flow_node *, struct ir_edge *);
 
@@ -192,7 +192,7 @@ void lower_step(struct promela_lower *, const struct flow_node *, struct ir_edge
 /* Passes --link and -I on to the compiler of the embedded C, if the model has any. */
 void lower_note_links(struct promela_lower *, const struct language_options *);
 /* Calls lower_note_c() on all C text outside processes. */
-void lower_note_parts(struct promela_lower *);
+void lower_note_c_globals(struct promela_lower *);
 /* Records which globals the C text may assign and which features it uses. Reports an error if
  * it may not run. `text` may be NULL. */
 void lower_note_c(struct promela_lower *, const char *text, struct span);
@@ -200,10 +200,11 @@ void lower_note_c(struct promela_lower *, const char *text, struct span);
  * c_track. Requires the model's variables. */
 void lower_embedded(struct promela_lower *);
 /* Creates the fragment of a c_code or c_expr in the current process. */
-const struct ir_piece *lower_piece(struct promela_lower *, const char *text,
-                                   const char *precondition, struct span, bool is_expression);
+const struct ir_fragment *lower_fragment(struct promela_lower *, const char *text,
+                                         const char *precondition, struct span,
+                                         bool is_expression);
 /* Determines which variables the new fragments access. */
-void lower_resolve(struct promela_lower *);
+void lower_resolve_c(struct promela_lower *);
 
 /* ---- print.c ---- */
 
@@ -235,9 +236,9 @@ bool lower_formula(struct promela_lower *, const struct promela_formula *, bool 
  * never true, or, setting *too_many, if the claim already has 64 atoms. */
 struct claim_cube;
 bool lower_atom(struct promela_lower *, const struct promela_expr *, uint32_t first,
-                struct claim_cube *, bool *many);
+                struct claim_cube *, bool *too_many);
 bool lower_atom_of(struct promela_lower *, const char *text, struct ir_expr *, uint32_t first,
-                   struct claim_cube *, bool *many);
+                   struct claim_cube *, bool *too_many);
 
 /* ---- labels.c ---- */
 

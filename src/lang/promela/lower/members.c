@@ -10,15 +10,15 @@
 #include <ctype.h>
 #include <string.h>
 
-static const struct ir_type byte_of_c = {.name = "byte", .bits = 8, .is_signed = false};
+static const struct ir_type c_byte = {.name = "byte", .bits = 8, .is_signed = false};
 
 /* ---- text of declarations ---- */
 
 static void put(struct promela_lower *l, const char *text, struct span span) {
-  *ARENA_PUSH(l->arena, &l->ir.embedded->parts) = (struct ir_part){text, span};
+  *ARENA_PUSH(l->arena, &l->ir.embedded->globals) = (struct ir_c_global){text, span};
 }
 
-static void put_own(struct promela_lower *l, const char *text) {
+static void put_generated(struct promela_lower *l, const char *text) {
   put(l, text, (struct span){0});
 }
 
@@ -48,25 +48,25 @@ static void declare_member(struct promela_lower *l, const struct promela_variabl
     type = "unsigned";
   if (!v->is_array && strcmp(type, "unsigned") == 0)
     snprintf(bits, sizeof bits, " : %u", t->base == PROMELA_BIT ? 1 : (unsigned)t->bits);
-  put_own(l, arena_printf(l->arena, "  %s %s%s%s;\n", type, v->name, length, bits));
+  put_generated(l, arena_printf(l->arena, "  %s %s%s%s;\n", type, v->name, length, bits));
 }
 
 /* ---- views ---- */
 
 /* A member in C: its full access path, and the name of its top-level variable. */
-struct place {
+struct member_path {
   const char *path, *root;
-  uint32_t before; /* its flattened index in the enclosing arrays of structs */
+  uint32_t outer_index; /* its flattened index in the enclosing arrays of structs */
 };
 
-static void add_view(struct promela_lower *l, struct ir_variable *x, struct place at,
-                     uint32_t n, bool is_row) {
+static void add_view(struct promela_lower *l, struct ir_variable *x, struct member_path at,
+                     uint32_t n, bool is_array) {
   struct ir_view *view = ARENA_NEW(l->arena, struct ir_view);
   *view = (struct ir_view){.variable = x,
                            .number = l->ir.embedded->views.n,
-                           .first = at.before * n,
+                           .first = at.outer_index * n,
                            .n = n,
-                           .is_row = is_row,
+                           .is_array = is_array,
                            .path = at.path,
                            .root = at.root};
   *ARENA_PUSH(l->arena, &l->ir.embedded->views) = view;
@@ -74,22 +74,23 @@ static void add_view(struct promela_lower *l, struct ir_variable *x, struct plac
 
 /* A channel variable that is never assigned is not in the state, so its members are set once,
  * at startup. */
-static void add_constants(struct promela_lower *l, const struct ir_variable *x, struct place at,
-                          uint32_t n, bool is_row) {
+static void add_constants(struct promela_lower *l, const struct ir_variable *x,
+                          struct member_path at, uint32_t n, bool is_array) {
   for (uint32_t i = 0; i < n; i++) {
-    const char *index = is_row ? arena_printf(l->arena, "[%u]", i) : "";
+    const char *index = is_array ? arena_printf(l->arena, "[%u]", i) : "";
     *ARENA_PUSH(l->arena, &l->ir.embedded->starts) = arena_printf(
-        l->arena, "%s%s = %d;\n", at.path, index, (int)x->initial[at.before * n + i]);
+        l->arena, "%s%s = %d;\n", at.path, index, (int)x->initial[at.outer_index * n + i]);
   }
 }
 
-static void add_views(struct promela_lower *l, const struct lower_home *home, struct place at) {
-  const struct promela_variable *v = home->declared;
-  if (home->variable != NULL) {
-    if (home->variable->is_const)
-      add_constants(l, home->variable, at, v->length, v->is_array);
+static void add_views(struct promela_lower *l, const struct lower_storage *storage,
+                      struct member_path at) {
+  const struct promela_variable *v = storage->declared;
+  if (storage->variable != NULL) {
+    if (storage->variable->is_const)
+      add_constants(l, storage->variable, at, v->length, v->is_array);
     else
-      add_view(l, home->variable, at, v->length, v->is_array);
+      add_view(l, storage->variable, at, v->length, v->is_array);
     return;
   }
   const struct promela_variables *fields = &v->type.structure->fields;
@@ -98,7 +99,8 @@ static void add_views(struct promela_lower *l, const struct lower_home *home, st
       const char *path =
           v->is_array ? arena_printf(l->arena, "%s[%u].%s", at.path, i, fields->at[k]->name)
                       : arena_printf(l->arena, "%s.%s", at.path, fields->at[k]->name);
-      add_views(l, &home->field[k], (struct place){path, at.root, at.before * v->length + i});
+      add_views(l, &storage->field[k],
+                (struct member_path){path, at.root, at.outer_index * v->length + i});
     }
 }
 
@@ -109,7 +111,7 @@ static struct ir_variable *new_bytes(struct promela_lower *l, const char *name,
   struct ir_variable *x = ARENA_NEW(l->arena, struct ir_variable);
   *x = (struct ir_variable){.name = name,
                             .span = span,
-                            .type = &byte_of_c,
+                            .type = &c_byte,
                             .is_array = true,
                             .element = arena_printf(l->arena, "%s[]", name)};
   uint32_t *extent = ARENA_ARRAY(l->arena, 1, uint32_t);
@@ -155,31 +157,32 @@ static const struct lower_frame *frame_of(const struct promela_lower *l, const c
   return NULL;
 }
 
-static void keep_state(struct promela_lower *l, const struct promela_c_part *part,
-                       struct ir_process *process) {
+static void add_c_state_member(struct promela_lower *l, const struct promela_c_global *part,
+                               struct ir_process *process) {
   const char *name = declared_name(l->arena, part->text[0]);
   struct ir_variable *x = new_bytes(l, name, part->span);
   ir_add_variable(&l->ir, x, process);
-  *ARENA_PUSH(l->arena, &l->ir.embedded->kept) = (struct ir_kept){.variable = x,
-                                                                  .span = part->span,
-                                                                  .declaration = part->text[0],
-                                                                  .initial = part->text[2]};
+  *ARENA_PUSH(l->arena, &l->ir.embedded->c_states) =
+      (struct ir_c_state){.variable = x,
+                          .span = part->span,
+                          .declaration = part->text[0],
+                          .initial = part->text[2]};
   const char *base =
       process == NULL ? "now" : arena_printf(l->arena, "cairn_p%u", process->index);
   const char *path = arena_printf(l->arena, "%s.%s", base, name);
-  add_view(l, x, (struct place){path, name, 0}, 1, false);
+  add_view(l, x, (struct member_path){path, name, 0}, 1, false);
   const struct ir_embedded *c = l->ir.embedded;
   c->views.at[c->views.n - 1]->is_opaque = true;
 }
 
-static void add_state(struct promela_lower *l, const struct promela_c_part *part) {
+static void add_state(struct promela_lower *l, const struct promela_c_global *part) {
   const char *rest;
   if (is_scope(part->text[1], "Global", &rest)) {
-    keep_state(l, part, NULL);
+    add_c_state_member(l, part, NULL);
   } else if (is_scope(part->text[1], "Local", &rest)) {
     const struct lower_frame *f = frame_of(l, rest);
     if (f != NULL)
-      keep_state(l, part, f->process);
+      add_c_state_member(l, part, f->process);
     else
       diag_error(l->diag, part->span, "c_state: there is no process type '%s'", rest);
   } else if (!is_scope(part->text[1], "Hidden", &rest)) {
@@ -190,7 +193,7 @@ static void add_state(struct promela_lower *l, const struct promela_c_part *part
   }
 }
 
-static void add_track(struct promela_lower *l, const struct promela_c_part *part) {
+static void add_track(struct promela_lower *l, const struct promela_c_global *part) {
   const char *rest;
   const bool unmatched = part->text[2] != NULL && is_scope(part->text[2], "UnMatched", &rest);
   if (part->text[2] != NULL && !unmatched && !is_scope(part->text[2], "Matched", &rest)) {
@@ -200,18 +203,19 @@ static void add_track(struct promela_lower *l, const struct promela_c_part *part
   }
   struct ir_variable *x = new_bytes(l, part->text[0], part->span);
   ir_add_variable(&l->ir, x, NULL);
-  *ARENA_PUSH(l->arena, &l->ir.embedded->kept) = (struct ir_kept){.variable = x,
-                                                                  .span = part->span,
-                                                                  .address = part->text[0],
-                                                                  .bytes = part->text[1],
-                                                                  .is_unmatched = unmatched};
+  *ARENA_PUSH(l->arena, &l->ir.embedded->c_states) =
+      (struct ir_c_state){.variable = x,
+                          .span = part->span,
+                          .address = part->text[0],
+                          .bytes = part->text[1],
+                          .is_unmatched = unmatched};
 }
 
 /* ---- the declarations as a whole ---- */
 
-static void put_parts(struct promela_lower *l, enum promela_c_kind kind) {
-  for (uint32_t i = 0; i < l->model->c_parts.n; i++) {
-    const struct promela_c_part *part = &l->model->c_parts.at[i];
+static void put_c_globals(struct promela_lower *l, enum promela_c_kind kind) {
+  for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
+    const struct promela_c_global *part = &l->model->c_globals.at[i];
     if (part->kind == kind)
       put(l, without_backslashes(l->arena, part->text[0]), part->span);
   }
@@ -220,29 +224,30 @@ static void put_parts(struct promela_lower *l, enum promela_c_kind kind) {
 /* Declares the c_state members of a process, or the global ones if it is NULL. */
 static void declare_state(struct promela_lower *l, const struct ir_process *process) {
   const struct ir_embedded *c = l->ir.embedded;
-  for (uint32_t i = 0; i < c->kept.n; i++)
-    if (c->kept.at[i].declaration != NULL && c->kept.at[i].variable->owner == process) {
-      put(l, arena_printf(l->arena, "  %s;\n", c->kept.at[i].declaration), c->kept.at[i].span);
+  for (uint32_t i = 0; i < c->c_states.n; i++)
+    if (c->c_states.at[i].declaration != NULL && c->c_states.at[i].variable->owner == process) {
+      put(l, arena_printf(l->arena, "  %s;\n", c->c_states.at[i].declaration),
+          c->c_states.at[i].span);
     }
 }
 
 static void declare_structs(struct promela_lower *l) {
   for (uint32_t i = 0; i < l->model->structs.n; i++) {
     const struct promela_struct *s = l->model->structs.at[i];
-    put_own(l, arena_printf(l->arena, "struct %s {\n", s->name));
+    put_generated(l, arena_printf(l->arena, "struct %s {\n", s->name));
     for (uint32_t k = 0; k < s->fields.n; k++)
       declare_member(l, s->fields.at[k]);
-    put_own(l, "};\n");
+    put_generated(l, "};\n");
   }
 }
 
 static void declare_global_state(struct promela_lower *l) {
-  put_own(l, "typedef struct State {\n  uchar _nr_pr;\n");
+  put_generated(l, "typedef struct State {\n  uchar _nr_pr;\n");
   for (uint32_t i = 0; i < l->model->globals.n; i++)
     if (l->model->globals.at[i]->visibility != PROMELA_HIDDEN)
       declare_member(l, l->model->globals.at[i]);
   declare_state(l, NULL);
-  put_own(l, "} State;\nstatic State now;\n");
+  put_generated(l, "} State;\nstatic State now;\n");
 }
 
 /* Whether the variable is the first of its name. C sees only that one, since variables of inner
@@ -257,25 +262,26 @@ static bool is_first(const struct promela_variables *list, uint32_t index) {
 static void declare_frame(struct promela_lower *l, const struct lower_frame *f) {
   const struct promela_variables *list = &f->proctype->variables;
   const uint32_t number = f->process->index;
-  put_own(l, "static struct {\n  uchar _pid;\n");
+  put_generated(l, "static struct {\n  uchar _pid;\n");
   for (uint32_t i = 0; i < list->n; i++)
     if (is_first(list, i))
       declare_member(l, list->at[i]);
   declare_state(l, f->process);
-  put_own(l, arena_printf(l->arena, "} CAIRN_FRAMES_%u;\n#define P%s (&cairn_p%u)\n", number,
-                          embedded_frame_name(f), number));
+  put_generated(l, arena_printf(l->arena, "} CAIRN_FRAMES_%u;\n#define P%s (&cairn_p%u)\n",
+                                number, embedded_frame_name(f), number));
   for (uint32_t i = 0; i < list->n; i++) {
     const char *name = list->at[i]->name;
     if (is_first(list, i))
-      add_views(l, &f->home[i],
-                (struct place){arena_printf(l->arena, "cairn_p%u.%s", number, name), name, 0});
+      add_views(
+          l, &f->storage[i],
+          (struct member_path){arena_printf(l->arena, "cairn_p%u.%s", number, name), name, 0});
   }
 }
 
 static void put_hidden(struct promela_lower *l) {
   const char *rest;
-  for (uint32_t i = 0; i < l->model->c_parts.n; i++) {
-    const struct promela_c_part *part = &l->model->c_parts.at[i];
+  for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
+    const struct promela_c_global *part = &l->model->c_globals.at[i];
     if (part->kind != PROMELA_C_STATE || !is_scope(part->text[1], "Hidden", &rest))
       continue;
     put(l, arena_printf(l->arena, "%s;\n", part->text[0]), part->span);
@@ -288,26 +294,26 @@ static void put_hidden(struct promela_lower *l) {
 void lower_embedded(struct promela_lower *l) {
   if (l->ir.embedded == NULL)
     l->ir.embedded = ARENA_NEW(l->arena, struct ir_embedded);
-  for (uint32_t i = 0; i < l->model->c_parts.n; i++) {
-    const struct promela_c_part *part = &l->model->c_parts.at[i];
+  for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
+    const struct promela_c_global *part = &l->model->c_globals.at[i];
     if (part->kind == PROMELA_C_STATE)
       add_state(l, part);
     else if (part->kind == PROMELA_C_TRACK)
       add_track(l, part);
   }
-  put_parts(l, PROMELA_C_DECL);
+  put_c_globals(l, PROMELA_C_DECL);
   declare_structs(l);
   for (uint32_t i = 0; i < l->model->globals.n; i++) {
     const char *name = l->model->globals.at[i]->name;
     if (l->model->globals.at[i]->visibility != PROMELA_HIDDEN)
       add_views(l, &l->global[i],
-                (struct place){arena_printf(l->arena, "now.%s", name), name, 0});
+                (struct member_path){arena_printf(l->arena, "now.%s", name), name, 0});
   }
   declare_global_state(l);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
     if (l->frame[i].process != NULL)
       declare_frame(l, &l->frame[i]);
   put_hidden(l);
-  put_parts(l, PROMELA_C_GLOBAL_CODE);
-  embedded_name_always(l);
+  put_c_globals(l, PROMELA_C_GLOBAL_CODE);
+  embedded_mark_global_uses(l);
 }

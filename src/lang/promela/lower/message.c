@@ -11,8 +11,8 @@ struct ir_operation *lower_send(struct promela_lower *l, const struct promela_st
   return o;
 }
 
-static struct ir_expr *ask(struct promela_lower *l, enum ir_expr_kind kind,
-                           struct ir_expr *channel) {
+static struct ir_expr *channel_query(struct promela_lower *l, enum ir_expr_kind kind,
+                                     struct ir_expr *channel) {
   struct ir_expr *e = lower_new(l, kind, channel->span);
   /* copied: the operation still uses the original */
   e->a = ARENA_NEW(l->arena, struct ir_expr);
@@ -29,20 +29,20 @@ struct ir_expr *lower_is_rendezvous(struct promela_lower *l, struct ir_expr *a) 
     return lower_constant(l, is, a->span);
   }
   struct ir_expr *zero = lower_constant(l, 0, a->span);
-  return lower_binary(l, IR_AND, lower_binary(l, IR_EQ, ask(l, IR_LENGTH, a), zero),
-                      lower_binary(l, IR_EQ, ask(l, IR_ROOM, a), zero));
+  return lower_binary(l, IR_AND, lower_binary(l, IR_EQ, channel_query(l, IR_LENGTH, a), zero),
+                      lower_binary(l, IR_EQ, channel_query(l, IR_FREE_SPACE, a), zero));
 }
 
-struct ir_expr *lower_possible(struct promela_lower *l, const struct ir_edge *own) {
-  if (own->operation == NULL || (own->operation->is_send && l->ir.lossy))
-    return own->guard;
+struct ir_expr *lower_executable(struct promela_lower *l, const struct ir_edge *edge) {
+  if (edge->operation == NULL || (edge->operation->is_send && l->ir.lossy))
+    return edge->guard;
   struct ir_expr *can;
-  if (own->operation->is_send) {
-    can = lower_binary(l, IR_GT, ask(l, IR_ROOM, own->operation->channel),
-                       lower_constant(l, 0, own->span));
+  if (edge->operation->is_send) {
+    can = lower_binary(l, IR_GT, channel_query(l, IR_FREE_SPACE, edge->operation->channel),
+                       lower_constant(l, 0, edge->span));
   } else {
-    can = lower_new(l, IR_POLL, own->span);
-    can->operation = own->operation;
+    can = lower_new(l, IR_POLL, edge->span);
+    can->operation = edge->operation;
   }
-  return own->guard == NULL ? can : lower_binary(l, IR_AND, own->guard, can);
+  return edge->guard == NULL ? can : lower_binary(l, IR_AND, edge->guard, can);
 }

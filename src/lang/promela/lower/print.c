@@ -76,7 +76,7 @@ static char escape(const char **at) {
 }
 
 /* A copy of the text with its escape sequences decoded. A NUL becomes a space. */
-static const char *resolve(struct promela_lower *l, const char *text) {
+static const char *unescape(struct promela_lower *l, const char *text) {
   char *out = ARENA_ARRAY(l->arena, strlen(text) + 1, char);
   size_t n = 0;
   for (const char *at = text; *at != '\0';) {
@@ -93,7 +93,7 @@ void lower_print(struct promela_lower *l, const struct promela_stmt *stmt,
   const struct promela_exprs one = {ARENA_ARRAY(l->arena, 1, struct promela_expr *), 1, 1};
   one.at[0] = stmt->a;
   const struct promela_exprs *list = stmt->kind == PROMELA_PRINTM ? &one : &stmt->arguments;
-  effect->text = stmt->kind == PROMELA_PRINTM ? "%e" : resolve(l, stmt->text);
+  effect->text = stmt->kind == PROMELA_PRINTM ? "%e" : unescape(l, stmt->text);
   struct ir_expr **argument = ARENA_ARRAY(l->arena, list->n, struct ir_expr *);
   const char *at = effect->text;
   for (uint32_t i = 0; i < list->n; i++) {

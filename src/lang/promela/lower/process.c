@@ -12,7 +12,7 @@ struct edges {
   uint32_t n, capacity;
 };
 
-struct making {
+struct process_builder {
   struct promela_lower *l;
   const struct lower_frame *frame;
   struct edges edges;
@@ -65,7 +65,7 @@ static void lower_locations(struct promela_lower *l, struct lower_frame *frame) 
     const struct flow_node *node = f->location[i];
     location[i].name = location_name(l, node, &table);
     location[i].span = node->stmt->span;
-    location[i].flags = node->marks | (node->dstep != NULL ? IR_IN_DSTEP : 0u);
+    location[i].flags = node->flags | (node->dstep != NULL ? IR_IN_DSTEP : 0u);
   }
   frame->process->location = location;
   frame->process->n_locations = f->n_locations;
@@ -76,29 +76,30 @@ static void lower_locations(struct promela_lower *l, struct lower_frame *frame) 
 
 /* Whether the process keeps control after the step: if its target is inside a d_step, or else
  * if the enclosing atomic sequence continues. */
-static bool keeps(const struct flow_node *origin) {
+static bool keeps_control(const struct flow_node *origin) {
   const struct flow_node *dstep = origin->dstep;
   if (origin->to != NULL && origin->to->dstep != NULL)
     return true;
   return ((dstep != NULL ? dstep : origin)->status & FLOW_ATOMIC) != 0;
 }
 
-static struct ir_edge *push_step(struct making *m, uint32_t from,
+static struct ir_edge *push_step(struct process_builder *m, uint32_t from,
                                  const struct flow_node *origin) {
   struct ir_edge edge = {.from = from, .to = from};
   m->used[origin->number] = true;
   lower_step(m->l, origin, &edge);
   if (origin->to != NULL)
     edge.to = origin->to->location;
-  if (keeps(origin))
-    edge.flags |= IR_KEEPS;
+  if (keeps_control(origin))
+    edge.flags |= IR_KEEPS_CONTROL;
   struct ir_edge *pushed = ARENA_PUSH(m->l->arena, &m->edges);
   *pushed = edge;
   return pushed;
 }
 
 /* Inside a d_step, options are tried in order, so else needs no guard. */
-static void push_inside(struct making *m, uint32_t from, const struct flow_node *origin) {
+static void push_inside(struct process_builder *m, uint32_t from,
+                        const struct flow_node *origin) {
   struct ir_edge *edge = push_step(m, from, origin);
   if (edge->guard != NULL && edge->guard->kind == IR_ELSE)
     edge->guard = NULL;
@@ -106,8 +107,8 @@ static void push_inside(struct making *m, uint32_t from, const struct flow_node 
 
 /* A guard cannot test whether a rendezvous is possible. Each initial receive of a d_step that
  * may be a rendezvous therefore gets its own edge. */
-static void push_handshakes(struct making *m, uint32_t from, const struct flow_edges *guards,
-                            uint32_t escape) {
+static void push_handshakes(struct process_builder *m, uint32_t from,
+                            const struct flow_edges *guards, uint32_t escape) {
   for (uint32_t i = 0; i < guards->n; i++) {
     struct ir_edge edge = {.from = from};
     lower_step(m->l, guards->at[i].origin, &edge);
@@ -137,17 +138,17 @@ static void note_dstep(struct promela_lower *l, const struct promela_stmt *first
 /* Adds the edge of a d_step that has a single first step. If that is the else of an inner
  * selection, it is the only option and always executable, whatever the options outside the
  * d_step. */
-static struct ir_edge *push_only_guard(struct making *m, uint32_t from,
+static struct ir_edge *push_only_guard(struct process_builder *m, uint32_t from,
                                        const struct flow_node *dstep,
                                        const struct flow_node *step) {
   note_dstep(m->l, step->stmt);
   struct ir_edge *edge = push_step(m, from, step);
-  if (edge->guard != NULL && edge->guard->kind == IR_ELSE && flow_chooses(dstep, step))
+  if (edge->guard != NULL && edge->guard->kind == IR_ELSE && flow_is_inner_option(dstep, step))
     edge->guard = NULL;
   return edge;
 }
 
-static void push_dstep(struct making *m, uint32_t from, const struct flow_node *origin,
+static void push_dstep(struct process_builder *m, uint32_t from, const struct flow_node *origin,
                        uint32_t escape) {
   struct flow_node *inside;
   const struct flow_edges *guards = flow_guards(origin, &inside);
@@ -160,7 +161,7 @@ static void push_dstep(struct making *m, uint32_t from, const struct flow_node *
     struct ir_edge one = {.from = from};
     lower_step(m->l, guards->at[i].origin, &one);
     bool is_else = one.guard != NULL && one.guard->kind == IR_ELSE;
-    struct ir_expr *can = is_else ? NULL : lower_possible(m->l, &one);
+    struct ir_expr *can = is_else ? NULL : lower_executable(m->l, &one);
     any = can == NULL             ? NULL
           : any->kind == IR_CONST ? can
                                   : lower_binary(m->l, IR_OR, any, can);
@@ -168,11 +169,11 @@ static void push_dstep(struct making *m, uint32_t from, const struct flow_node *
   struct ir_edge *edge = ARENA_PUSH(m->l->arena, &m->edges);
   edge->span = origin->stmt->span;
   edge->call = origin->stmt->call;
-  edge->called = lower_called(origin->stmt);
+  edge->call_site = lower_call_site(origin->stmt);
   edge->from = from;
   edge->to = inside->location;
   edge->guard = any;
-  edge->flags = IR_KEEPS;
+  edge->flags = IR_KEEPS_CONTROL;
   edge->escape = escape;
   push_handshakes(m, from, guards, escape);
 }
@@ -181,7 +182,7 @@ static bool is_else(const struct flow_edge *e) {
   return e->origin->kind == FLOW_STEP && e->origin->stmt->kind == PROMELA_ELSE;
 }
 
-static void refuse_second_else(struct making *m, const struct flow_node *node) {
+static void refuse_second_else(struct process_builder *m, const struct flow_node *node) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < node->edges.n; i++) {
     const struct flow_edge *e = &node->edges.at[i];
@@ -196,7 +197,7 @@ static void refuse_second_else(struct making *m, const struct flow_node *node) {
   }
 }
 
-static void push_edges(struct making *m, uint32_t from, const struct flow_node *node) {
+static void push_edges(struct process_builder *m, uint32_t from, const struct flow_node *node) {
   if (node->dstep == NULL)
     refuse_second_else(m, node);
   for (uint32_t i = 0; i < node->edges.n; i++) {
@@ -213,7 +214,7 @@ static void push_edges(struct making *m, uint32_t from, const struct flow_node *
 /* ---- unreachable statements ---- */
 
 /* Whether the node is worth reporting if it is unreachable. */
-static bool is_telling(const struct flow_node *node) {
+static bool is_reportable(const struct flow_node *node) {
   if (node->kind == FLOW_END)
     return true;
   if (node->kind != FLOW_STEP || node->stmt->span.source == NULL)
@@ -236,28 +237,28 @@ static bool is_telling(const struct flow_node *node) {
   }
 }
 
-static void lower_dead(struct making *m) {
+static void lower_unreachable(struct process_builder *m) {
   const struct flow *f = &m->frame->flow;
   struct {
-    struct ir_dead *at;
+    struct ir_unreachable *at;
     uint32_t n, capacity;
   } list = {NULL, 0, 0};
   for (uint32_t i = 0; i < f->nodes.n; i++) {
     const struct flow_node *node = f->nodes.at[i];
-    if (m->used[node->number] || !is_telling(node))
+    if (m->used[node->number] || !is_reportable(node))
       continue;
-    struct ir_dead *dead = ARENA_PUSH(m->l->arena, &list);
+    struct ir_unreachable *dead = ARENA_PUSH(m->l->arena, &list);
     dead->span = node->stmt->span;
     dead->call = node->stmt->call;
-    dead->called = lower_called(node->stmt);
+    dead->call_site = lower_call_site(node->stmt);
     dead->is_end = node->kind == FLOW_END;
   }
-  m->frame->process->dead = list.at;
-  m->frame->process->n_dead = list.n;
+  m->frame->process->unreachable = list.at;
+  m->frame->process->n_unreachable = list.n;
 }
 
 void lower_process(struct promela_lower *l, struct lower_frame *frame) {
-  struct making m = {
+  struct process_builder m = {
       l, frame, {NULL, 0, 0}, ARENA_ARRAY(l->arena, frame->flow.nodes.n + (size_t)1, bool)};
   const struct promela_proctype *p = frame->proctype;
   l->process = frame->process;
@@ -266,7 +267,7 @@ void lower_process(struct promela_lower *l, struct lower_frame *frame) {
     push_edges(&m, i, frame->flow.location[i]);
   frame->process->edge = m.edges.at;
   frame->process->n_edges = m.edges.n;
-  lower_dead(&m);
+  lower_unreachable(&m);
   if (p->provided != NULL)
     frame->process->provided = lower_expr(l, p->provided);
   l->process = NULL;

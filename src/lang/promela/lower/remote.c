@@ -7,8 +7,8 @@
 #include "lang/promela/parse/remark.h"
 
 /* The proctype of the process with this pid in the initial state, or NULL. */
-static const struct promela_proctype *first_with(const struct promela_lower *l,
-                                                 int32_t number) {
+static const struct promela_proctype *initial_proctype(const struct promela_lower *l,
+                                                       int32_t number) {
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
     const struct promela_proctype *p = l->model->proctypes.at[i];
     if (l->frame[i].process == NULL)
@@ -20,24 +20,24 @@ static const struct promela_proctype *first_with(const struct promela_lower *l,
   return NULL;
 }
 
-static bool is_noted(const struct promela_lower *l, const struct promela_expr *e) {
-  for (uint32_t i = 0; i < l->never.n; i++)
-    if (l->never.at[i] == e)
+static bool was_warned(const struct promela_lower *l, const struct promela_expr *e) {
+  for (uint32_t i = 0; i < l->bad_pids.n; i++)
+    if (l->bad_pids.at[i] == e)
       return true;
   return false;
 }
 
 /* Pids are reused after processes end, so a proctype that is run may get any pid except 0: the
  * process that runs it already exists. */
-void lower_warn_of_never(struct promela_lower *l, const struct promela_expr *e,
-                         const struct ir_expr *number) {
-  if (number == NULL || number->kind != IR_CONST || is_noted(l, e))
+void lower_warn_of_bad_pid(struct promela_lower *l, const struct promela_expr *e,
+                           const struct ir_expr *number) {
+  if (number == NULL || number->kind != IR_CONST || was_warned(l, e))
     return;
   const int32_t k = number->value;
-  const struct promela_proctype *first = first_with(l, k);
+  const struct promela_proctype *first = initial_proctype(l, k);
   if (first == e->proctype || (e->proctype->is_run && k > 0 && k < (int32_t)IR_MAX_LIVE))
     return;
-  *ARENA_PUSH(l->arena, &l->never) = e;
+  *ARENA_PUSH(l->arena, &l->bad_pids) = e;
   diag_warning(l->diag, e->span, "process %d is never one of '%s': this is always %s", k,
                e->proctype->name, e->kind == PROMELA_REMOTE_LABEL ? "false" : "0");
   if (first != NULL)
@@ -53,7 +53,8 @@ static bool is_always_alive(const struct promela_lower *l, const struct promela_
   for (uint32_t i = 0; i < process->n_edges; i++)
     if (process->edge[i].flags & IR_ENDS)
       return false;
-  return number == NULL || (number->kind == IR_CONST && first_with(l, number->value) == p);
+  return number == NULL ||
+         (number->kind == IR_CONST && initial_proctype(l, number->value) == p);
 }
 
 struct ir_expr *lower_zero_unless_alive(struct promela_lower *l, const struct promela_expr *e,

@@ -12,8 +12,8 @@
 static void scan_expr(struct promela_lower *l, const struct promela_expr *e);
 
 /* Records all labels of that name in the proctype as remotely referenced. */
-static void ask_label(struct promela_lower *l, const struct promela_proctype *p,
-                      const char *name, uint32_t length) {
+static void mark_remote_label(struct promela_lower *l, const struct promela_proctype *p,
+                              const char *name, uint32_t length) {
   struct flow *f = &l->frame[p->index].flow;
   for (uint32_t i = 0; i < p->labels.n; i++)
     if (strlen(p->labels.at[i]->name) == length &&
@@ -23,13 +23,13 @@ static void ask_label(struct promela_lower *l, const struct promela_proctype *p,
 
 /* Command-line conditions are parsed only after the automata are built. Every name after an @
  * is therefore treated as a possible label of any process. */
-static void scan_asked(struct promela_lower *l, const char *text) {
+static void scan_command_line(struct promela_lower *l, const char *text) {
   for (const char *at = strchr(text, '@'); at != NULL; at = strchr(at, '@')) {
     at += 1 + strspn(at + 1, " \t");
     const size_t length = strspn(at, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_"
                                      "0123456789");
     for (uint32_t i = 0; i < l->model->proctypes.n; i++)
-      ask_label(l, l->model->proctypes.at[i], at, (uint32_t)length);
+      mark_remote_label(l, l->model->proctypes.at[i], at, (uint32_t)length);
   }
 }
 
@@ -42,9 +42,9 @@ static void scan_expr(struct promela_lower *l, const struct promela_expr *e) {
   if (e == NULL)
     return;
   if (e->kind == PROMELA_REMOTE_LABEL && e->label != NULL)
-    ask_label(l, e->proctype, e->label->name, (uint32_t)strlen(e->label->name));
+    mark_remote_label(l, e->proctype, e->label->name, (uint32_t)strlen(e->label->name));
   if (e->kind == PROMELA_VARIABLE && e->variable != NULL && e->variable->owner == NULL)
-    (l->in_claim ? l->claimed : l->used)[e->variable->index] = true;
+    (l->in_claim ? l->used_by_claim : l->used)[e->variable->index] = true;
   if (e->kind == PROMELA_C_EXPR) {
     lower_note_c(l, e->text, e->span);
     lower_note_c(l, e->precondition, e->span);
@@ -90,11 +90,11 @@ static void scan_sequence(struct promela_lower *l, const struct promela_sequence
 }
 
 void lower_scan(struct promela_lower *l, const struct language_options *options) {
-  lower_note_parts(l);
-  for (uint32_t i = 0; i < options->n_asked; i++)
-    scan_asked(l, options->asked[i]);
+  lower_note_c_globals(l);
+  for (uint32_t i = 0; i < options->n_conditions; i++)
+    scan_command_line(l, options->condition[i]);
   for (uint32_t i = 0; i < options->n_formulas; i++)
-    scan_asked(l, options->formula[i]);
+    scan_command_line(l, options->formula[i]);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
     const struct promela_proctype *p = l->model->proctypes.at[i];
     l->in_claim = l->frame[i].process == NULL;

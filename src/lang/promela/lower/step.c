@@ -99,8 +99,8 @@ static void assignment(struct promela_lower *l, struct lower_effects *list,
     assign(l, list, stmt->span, lower_target(l, target), lower_expr(l, stmt->a));
 }
 
-static void step_by_one(struct promela_lower *l, struct lower_effects *list,
-                        const struct promela_stmt *stmt) {
+static void increment(struct promela_lower *l, struct lower_effects *list,
+                      const struct promela_stmt *stmt) {
   enum ir_expr_kind kind = stmt->kind == PROMELA_DECREMENT ? IR_SUB : IR_ADD;
   struct ir_expr *one = lower_constant(l, 1, stmt->span);
   assign(l, list, stmt->span, lower_target(l, stmt->target),
@@ -132,7 +132,7 @@ static void declaration(struct promela_lower *l, struct lower_effects *list,
                         const struct promela_stmt *stmt) {
   const struct promela_variable *v = stmt->variables.at[0];
   struct lower_exprs targets = {NULL, 0, 0};
-  lower_elements(l, lower_find(l, v), v->span, &targets);
+  lower_elements(l, lower_storage_of(l, v), v->span, &targets);
   if (v->type.base == PROMELA_STRUCT) {
     declare_struct(l, list, &targets, v->span);
     return;
@@ -164,7 +164,7 @@ static void condition(struct promela_lower *l, struct lower_effects *list,
 }
 
 /* `c?<…>` on a rendezvous channel is a model error. A poll as the guard raises it. */
-static void refuse_peek(struct promela_lower *l, struct ir_edge *edge) {
+static void guard_peek(struct promela_lower *l, struct ir_edge *edge) {
   const struct ir_operation *o = edge->operation;
   const struct ir_expr *is = o->keep ? lower_is_rendezvous(l, o->channel) : NULL;
   if (is == NULL || (is->kind == IR_CONST && is->value == 0))
@@ -178,7 +178,7 @@ static void receive(struct promela_lower *l, const struct promela_stmt *stmt,
   edge->operation =
       lower_receive(l, stmt->span, stmt->a, &stmt->arguments, stmt->random, stmt->peek);
   lower_use(l, edge->operation->channel, IR_RECEIVES);
-  refuse_peek(l, edge);
+  guard_peek(l, edge);
 }
 
 static void lower_statement(struct promela_lower *l, const struct promela_stmt *stmt,
@@ -192,7 +192,7 @@ static void lower_statement(struct promela_lower *l, const struct promela_stmt *
     break;
   case PROMELA_INCREMENT:
   case PROMELA_DECREMENT:
-    step_by_one(l, list, stmt);
+    increment(l, list, stmt);
     break;
   case PROMELA_ASSERT: {
     struct ir_effect *effect = new_effect(l, list, IR_ASSERT, stmt->span);
@@ -217,8 +217,8 @@ static void lower_statement(struct promela_lower *l, const struct promela_stmt *
     declaration(l, list, stmt);
     break;
   case PROMELA_C_CODE:
-    new_effect(l, list, IR_C_CODE, stmt->span)->piece =
-        lower_piece(l, stmt->text, stmt->precondition, stmt->span, false);
+    new_effect(l, list, IR_C_CODE, stmt->span)->fragment =
+        lower_fragment(l, stmt->text, stmt->precondition, stmt->span, false);
     break;
   case PROMELA_SET_PRIORITY:
     set_priority(l, list, stmt, lower_expr(l, stmt->a), lower_expr(l, stmt->b));
@@ -228,7 +228,7 @@ static void lower_statement(struct promela_lower *l, const struct promela_stmt *
   }
 }
 
-struct span lower_called(const struct promela_stmt *stmt) {
+struct span lower_call_site(const struct promela_stmt *stmt) {
   const struct promela_call *call = stmt->call;
   while (call != NULL && call->outer != NULL)
     call = call->outer;
@@ -240,11 +240,11 @@ struct span lower_called(const struct promela_stmt *stmt) {
 void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir_edge *edge) {
   struct lower_effects list = {NULL, 0, 0};
   edge->span = node->stmt->span;
-  if (node->stmt->shown != NULL) /* copied: the tree is freed before the model */
-    edge->shown = arena_text(l->arena, node->stmt->shown, strlen(node->stmt->shown));
+  if (node->stmt->display != NULL) /* copied: the tree is freed before the model */
+    edge->shown = arena_text(l->arena, node->stmt->display, strlen(node->stmt->display));
   edge->has_arguments = node->stmt->has_arguments;
   edge->call = node->stmt->call;
-  edge->called = lower_called(node->stmt);
+  edge->call_site = lower_call_site(node->stmt);
   if (node->kind == FLOW_END)
     edge->flags |= IR_ENDS;
   l->call = node->stmt->call;

@@ -66,16 +66,16 @@ static struct promela_stmt *assignment(struct arena *arena, const struct promela
   return s;
 }
 
-static const char *text_of(struct arena *arena, const char *shown, struct span span) {
-  return shown != NULL ? shown : source_squeeze(arena, span, SYNTHETIC_WIDTH);
+static const char *text_of(struct arena *arena, const char *display, struct span span) {
+  return display != NULL ? display : source_squeeze(arena, span, SYNTHETIC_WIDTH);
 }
 
 struct promela_stmt *synthetic_choice(struct arena *arena, const struct promela_stmt *select,
                                       int32_t value) {
   struct promela_stmt *s =
       assignment(arena, select, select->target, constant(arena, select->span, value));
-  s->shown =
-      arena_printf(arena, "%s: %s = %d", text_of(arena, select->shown, select->span),
+  s->display =
+      arena_printf(arena, "%s: %s = %d", text_of(arena, select->display, select->span),
                    text_of(arena, select->head->target, select->target->span), (int)value);
   return s;
 }
@@ -126,13 +126,13 @@ static void show_messages(struct arena *arena, const struct promela_stmt *stmt,
                           struct synthetic_for *parts) {
   const char *target = text_of(arena, stmt->head->target, stmt->target->span);
   const char *channel = text_of(arena, stmt->head->a, stmt->a->span),
-             *head = text_of(arena, stmt->shown, stmt->span);
-  parts->start->shown = arena_printf(arena, "%s: begins", head);
-  parts->condition->shown = arena_printf(arena, "%s: another message", head);
-  parts->take->shown = arena_printf(arena, "%s?%s", channel, target);
-  parts->give_back->shown = arena_printf(arena, "%s!%s", channel, target);
-  parts->increment->shown = arena_printf(arena, "%s: the message is done", head);
-  parts->otherwise->shown = arena_printf(arena, "%s: no other message", head);
+             *head = text_of(arena, stmt->display, stmt->span);
+  parts->start->display = arena_printf(arena, "%s: begins", head);
+  parts->condition->display = arena_printf(arena, "%s: another message", head);
+  parts->receive->display = arena_printf(arena, "%s?%s", channel, target);
+  parts->resend->display = arena_printf(arena, "%s!%s", channel, target);
+  parts->increment->display = arena_printf(arena, "%s: the message is done", head);
+  parts->otherwise->display = arena_printf(arena, "%s: no other message", head);
 }
 
 /* Display texts for the other loops: the statements of the equivalent do loop. */
@@ -143,12 +143,12 @@ static void show_parts(struct arena *arena, const struct promela_stmt *stmt,
   const char *first = is_in ? "0" : text_of(arena, stmt->head->a, stmt->a->span);
   const char *last = is_in ? arena_printf(arena, "%d", (int)stmt->a->variable->length - 1)
                            : text_of(arena, stmt->head->b, stmt->b->span);
-  parts->start->shown = arena_printf(arena, "%s = %s", target, first);
-  parts->condition->shown =
+  parts->start->display = arena_printf(arena, "%s = %s", target, first);
+  parts->condition->display =
       arena_printf(arena, "%s %s %s", target, is_select ? "<" : "<=", last);
-  parts->increment->shown = arena_printf(arena, "%s++", target);
+  parts->increment->display = arena_printf(arena, "%s++", target);
   if (parts->otherwise != NULL)
-    parts->otherwise->shown = arena_printf(arena, "%s > %s", target, last);
+    parts->otherwise->display = arena_printf(arena, "%s > %s", target, last);
 }
 
 struct synthetic_for synthetic_for(struct arena *arena, struct promela_proctype *p,
@@ -162,8 +162,8 @@ struct synthetic_for synthetic_for(struct arena *arena, struct promela_proctype 
     test = PROMELA_LT;
     b = new_expr(arena, PROMELA_LEN, stmt->a->span);
     b->a = stmt->a;
-    parts.take = message(arena, PROMELA_RECEIVE, stmt);
-    parts.give_back = message(arena, PROMELA_SEND, stmt);
+    parts.receive = message(arena, PROMELA_RECEIVE, stmt);
+    parts.resend = message(arena, PROMELA_SEND, stmt);
     a = constant(arena, stmt->span, 0);
   } else if (stmt->kind == PROMELA_FOR_IN) {
     a = constant(arena, stmt->span, 0);
@@ -176,7 +176,7 @@ struct synthetic_for synthetic_for(struct arena *arena, struct promela_proctype 
   parts.increment->target = target;
   if (stmt->kind != PROMELA_SELECT)
     parts.otherwise = new_stmt(arena, PROMELA_ELSE, stmt);
-  if (parts.take != NULL)
+  if (parts.receive != NULL)
     show_messages(arena, stmt, &parts);
   else
     show_parts(arena, stmt, &parts);

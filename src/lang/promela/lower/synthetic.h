@@ -21,7 +21,7 @@ struct promela_stmt *synthetic_declaration(struct arena *, const struct promela_
  * proctype's variables; `receive` and `resend` are NULL otherwise. `otherwise`, the else that
  * leaves the loop, is NULL for a SELECT. */
 struct synthetic_for {
-  struct promela_stmt *start, *condition, *take, *give_back, *increment, *otherwise;
+  struct promela_stmt *start, *condition, *receive, *resend, *increment, *otherwise;
 };
 struct synthetic_for synthetic_for(struct arena *, struct promela_proctype *,
                                    const struct promela_stmt *);

@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-struct tracing {
+struct trace_builder {
   struct promela_lower *l;
   struct {
     struct ir_trace_edge *at;
@@ -27,7 +27,7 @@ static bool is_compared(const struct ir_expr *e) {
 }
 
 /* Appends the values that a receive compares, and NULL for each other field. */
-static void add_received(struct tracing *t, const struct promela_stmt *stmt,
+static void add_received(struct trace_builder *t, const struct promela_stmt *stmt,
                          struct lower_exprs *values) {
   const struct ir_operation *o =
       lower_receive(t->l, stmt->span, stmt->a, &stmt->arguments, false, false);
@@ -38,7 +38,7 @@ static void add_received(struct tracing *t, const struct promela_stmt *stmt,
 }
 
 /* Appends the constants of a send, and NULL for each other field. */
-static void add_sent(struct tracing *t, const struct promela_stmt *stmt,
+static void add_sent(struct trace_builder *t, const struct promela_stmt *stmt,
                      struct lower_exprs *values) {
   for (uint32_t i = 0; i < stmt->arguments.n; i++) {
     struct promela_expr *one[1] = {stmt->arguments.at[i]};
@@ -57,7 +57,7 @@ static bool is_message(const struct flow_node *node) {
          (node->stmt->kind == PROMELA_SEND || node->stmt->kind == PROMELA_RECEIVE);
 }
 
-static uint32_t channel_of(struct tracing *t, const struct promela_stmt *stmt) {
+static uint32_t channel_of(struct trace_builder *t, const struct promela_stmt *stmt) {
   const struct ir_expr *channel = lower_expr(t->l, stmt->a);
   const bool known = channel->kind == IR_CONST && channel->value >= 1 &&
                      (uint32_t)channel->value < t->n_channels;
@@ -67,14 +67,14 @@ static uint32_t channel_of(struct tracing *t, const struct promela_stmt *stmt) {
 }
 
 /* Watches every channel operation in the trace, even an unreachable one. */
-static void watch(struct tracing *t, const struct flow *f) {
+static void watch(struct trace_builder *t, const struct flow *f) {
   for (uint32_t i = 0; i < f->nodes.n; i++)
     if (is_message(f->nodes.at[i]))
       t->watched[channel_of(t, f->nodes.at[i]->stmt)] |=
           f->nodes.at[i]->stmt->kind == PROMELA_SEND ? IR_TRACE_SENDS : IR_TRACE_RECEIVES;
 }
 
-static void add_message(struct tracing *t, const struct promela_stmt *stmt,
+static void add_message(struct trace_builder *t, const struct promela_stmt *stmt,
                         struct ir_trace_edge *edge) {
   struct lower_exprs values = {NULL, 0, 0};
   edge->channel = channel_of(t, stmt);
@@ -87,7 +87,7 @@ static void add_message(struct tracing *t, const struct promela_stmt *stmt,
   edge->value = values.at;
 }
 
-static void add_edge(struct tracing *t, uint32_t from, const struct flow_node *origin) {
+static void add_edge(struct trace_builder *t, uint32_t from, const struct flow_node *origin) {
   if (origin->kind == FLOW_END || origin->to == NULL)
     return;
   struct ir_trace_edge edge = {.from = from, .to = origin->to->location};
@@ -101,9 +101,9 @@ static void add_edge(struct tracing *t, uint32_t from, const struct flow_node *o
 }
 
 /* Adds the global that holds the trace's location. Its type also fits `end`. */
-static struct ir_variable *place_of(struct promela_lower *l, const struct flow *f,
-                                    const char *name, uint32_t over) {
-  const uint32_t n = (over < f->n_locations ? f->n_locations : over + 1);
+static struct ir_variable *add_location_variable(struct promela_lower *l, const struct flow *f,
+                                                 const char *name, uint32_t end) {
+  const uint32_t n = (end < f->n_locations ? f->n_locations : end + 1);
   struct ir_type *type = ARENA_NEW(l->arena, struct ir_type);
   struct ir_variable *v = ARENA_NEW(l->arena, struct ir_variable);
   int32_t *initial = ARENA_NEW(l->arena, int32_t);
@@ -121,40 +121,40 @@ static struct ir_variable *place_of(struct promela_lower *l, const struct flow *
 }
 
 /* Builds the trace automaton. Returns why it cannot be run, or NULL. */
-static const char *make(struct promela_lower *l, struct lower_frame *frame) {
+static const char *make_trace(struct promela_lower *l, struct lower_frame *frame) {
   const bool negated = frame->proctype->kind == PROMELA_NOTRACE;
   const struct flow *f = &frame->flow;
-  struct tracing t = {.l = l, .n_channels = 1};
+  struct trace_builder t = {.l = l, .n_channels = 1};
   if (!flow_make(&frame->flow))
     return "";
   for (uint32_t i = 0; i < l->channels.n; i++)
     t.n_channels += l->channels.at[i]->owner == NULL;
   t.watched = ARENA_ARRAY(l->arena, t.n_channels, uint8_t);
   watch(&t, f);
-  uint32_t over = f->n_locations;
+  uint32_t end = f->n_locations;
   for (uint32_t i = 0; i < f->n_locations && t.why == NULL; i++) {
     if (f->location[i]->kind == FLOW_END)
-      over = i;
+      end = i;
     for (uint32_t k = 0; k < f->location[i]->edges.n; k++)
       add_edge(&t, i, f->location[i]->edges.at[k].origin);
   }
   if (t.why != NULL)
     return t.why;
   struct ir_trace *trace = ARENA_NEW(l->arena, struct ir_trace);
-  *trace =
-      (struct ir_trace){.span = frame->proctype->span,
-                        .message = negated ? "the run is one that notrace forbids"
-                                           : "the trace has no event that fits this message",
-                        .at = place_of(l, f, negated ? "notrace" : "trace", over),
-                        .negated = negated,
-                        .over = over,
-                        .n_edges = t.edges.n,
-                        .edge = t.edges.at,
-                        .n_channels = t.n_channels,
-                        .watched = t.watched};
+  *trace = (struct ir_trace){
+      .span = frame->proctype->span,
+      .message = negated ? "the run is one that notrace forbids"
+                         : "the trace has no event that fits this message",
+      .location = add_location_variable(l, f, negated ? "notrace" : "trace", end),
+      .negated = negated,
+      .end = end,
+      .n_edges = t.edges.n,
+      .edge = t.edges.at,
+      .n_channels = t.n_channels,
+      .watched = t.watched};
   unsigned labels = 0;
   for (uint32_t i = 0; i < f->n_locations; i++)
-    labels |= f->location[i]->marks & (IR_ACCEPTING | IR_PROGRESS);
+    labels |= f->location[i]->flags & (IR_ACCEPTING | IR_PROGRESS);
   if (labels != 0)
     diag_warning(l->diag, trace->span, "accept and progress labels in a trace have no effect");
   trace->has_accept_label = (labels & IR_ACCEPTING) != 0;
@@ -170,7 +170,7 @@ void lower_trace(struct promela_lower *l, const struct language_options *o) {
     const enum promela_process_kind kind = l->model->proctypes.at[i]->kind;
     if (kind != PROMELA_TRACE && kind != PROMELA_NOTRACE)
       continue;
-    const char *why = make(l, &l->frame[i]);
+    const char *why = make_trace(l, &l->frame[i]);
     if (why != NULL)
       l->ir.unchecked[l->ir.n_unchecked++] =
           arena_printf(l->arena, "%s (%s)", kind == PROMELA_TRACE ? "trace" : "notrace", why);

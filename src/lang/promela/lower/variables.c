@@ -74,10 +74,11 @@ static void add_scalars(struct promela_lower *l, const struct promela_type *type
 /* ---- channels ---- */
 
 static struct ir_channel *new_channel(struct promela_lower *l, const struct promela_variable *v,
-                                      const struct ir_variable *home, uint32_t element) {
+                                      const struct ir_variable *storage, uint32_t element) {
   const struct promela_channel *given = v->channel;
   struct ir_channel *c = ARENA_NEW(l->arena, struct ir_channel);
-  c->name = home->is_array ? arena_printf(l->arena, "%s[%u]", home->name, element) : home->name;
+  c->name = storage->is_array ? arena_printf(l->arena, "%s[%u]", storage->name, element)
+                              : storage->name;
   c->span = v->span;
   c->capacity = given->capacity;
   c->typed = true;
@@ -86,7 +87,7 @@ static struct ir_channel *new_channel(struct promela_lower *l, const struct prom
   for (uint32_t i = 0; i < given->fields.n; i++)
     add_scalars(l, &given->fields.at[i], field, &c->n_fields);
   c->field = field;
-  c->owner = home->owner;
+  c->owner = storage->owner;
   c->index = l->channels.n;
   l->has_rendezvous |= c->capacity == 0;
   *ARENA_PUSH(l->arena, &l->channels) = c;
@@ -95,33 +96,33 @@ static struct ir_channel *new_channel(struct promela_lower *l, const struct prom
 
 /* Creates one channel per element. For a constant variable, their numbers go into `initial`. */
 static void make_channels(struct promela_lower *l, const struct promela_variable *v,
-                          struct ir_variable *home, int32_t *initial) {
-  for (uint32_t i = 0; i < home->length; i++) {
-    struct ir_channel *c = new_channel(l, v, home, i);
-    initial[i] = home->is_const ? (int32_t)l->channels.n : 0;
-    c->handle = home->is_const ? NULL : home;
+                          struct ir_variable *storage, int32_t *initial) {
+  for (uint32_t i = 0; i < storage->length; i++) {
+    struct ir_channel *c = new_channel(l, v, storage, i);
+    initial[i] = storage->is_const ? (int32_t)l->channels.n : 0;
+    c->handle = storage->is_const ? NULL : storage;
     c->handle_element = i;
   }
 }
 
 /* ---- initial values ---- */
 
-static bool is_known(const struct ir_expr *e) {
+static bool is_constant(const struct ir_expr *e) {
   return e->kind == IR_CONST;
 }
 
 /* Warns of a truncated initial value once per declaration: a field's is applied in every
  * variable of its struct. */
-static void warn_of_cut(struct promela_lower *l, const struct promela_variable *v,
-                        struct span span, const struct ir_type *type, int32_t value) {
-  if (ir_cut(value, type->bits, type->is_signed) == value)
+static void warn_of_truncation(struct promela_lower *l, const struct promela_variable *v,
+                               struct span span, const struct ir_type *type, int32_t value) {
+  if (ir_truncate(value, type->bits, type->is_signed) == value)
     return;
-  for (uint32_t i = 0; i < l->cut.n; i++)
-    if (l->cut.at[i] == v)
+  for (uint32_t i = 0; i < l->truncated.n; i++)
+    if (l->truncated.at[i] == v)
       return;
-  *ARENA_PUSH(l->arena, &l->cut) = v;
+  *ARENA_PUSH(l->arena, &l->truncated) = v;
   diag_warning(l->diag, span, "%d does not fit in %s: it is truncated to %d", value, type->name,
-               ir_cut(value, type->bits, type->is_signed));
+               ir_truncate(value, type->bits, type->is_signed));
 }
 
 /* Fills `length` elements with the given values, truncated to the type. The last one
@@ -129,7 +130,7 @@ static void warn_of_cut(struct promela_lower *l, const struct promela_variable *
 static void set_known(const struct ir_type *type, int32_t *at, uint32_t length,
                       const int32_t *given, uint32_t n_given) {
   for (uint32_t i = 0; i < length; i++)
-    at[i] = ir_cut(given[i < n_given ? i : n_given - 1], type->bits, type->is_signed);
+    at[i] = ir_truncate(given[i < n_given ? i : n_given - 1], type->bits, type->is_signed);
 }
 
 /* Writes the initial values of v's elements to `at`. Returns false if they are known only at
@@ -138,15 +139,15 @@ static bool known_values(struct promela_lower *l, const struct promela_variable 
                          const struct ir_type *type, int32_t *at) {
   if (v->initial != NULL) {
     const struct ir_expr *e = lower_expr(l, v->initial);
-    if (!is_known(e))
+    if (!is_constant(e))
       return false;
-    warn_of_cut(l, v, v->initial->span, type, e->value);
+    warn_of_truncation(l, v, v->initial->span, type, e->value);
     set_known(type, at, v->length, &e->value, 1);
   } else if (v->list.n > 0) {
     int32_t *given = ARENA_ARRAY(l->arena, v->list.n, int32_t);
     for (uint32_t i = 0; i < v->list.n; i++) {
       given[i] = lower_expr(l, v->list.at[i])->value;
-      warn_of_cut(l, v, v->list.at[i]->span, type, given[i]);
+      warn_of_truncation(l, v, v->list.at[i]->span, type, given[i]);
     }
     set_known(type, at, v->length, given, v->list.n);
   }
@@ -183,14 +184,17 @@ struct nest {
   const char *name, *element; /* r.in.a and r[].in.a[], with "[]" for each index */
   const uint32_t *extent;     /* the length of each "[]" */
   uint32_t n_extents;
-  uint32_t times; /* the product of the enclosing arrays' lengths */
-  bool starts;    /* initialised at the start, not by a step */
-  bool is_given;  /* values and channels come from the argument of `run` */
+  uint32_t copies;   /* the product of the enclosing arrays' lengths */
+  bool at_start;     /* initialised at the start, not by a step */
+  bool is_parameter; /* values and channels come from the argument of `run` */
 };
 
-static struct nest nest_outside(const char *name, bool starts, bool is_given) {
-  return (struct nest){
-      .name = name, .element = name, .times = 1, .starts = starts, .is_given = is_given};
+static struct nest nest_outside(const char *name, bool starts, bool is_parameter) {
+  return (struct nest){.name = name,
+                       .element = name,
+                       .copies = 1,
+                       .at_start = starts,
+                       .is_parameter = is_parameter};
 }
 
 static struct nest nest_array(struct promela_lower *l, const struct promela_variable *v,
@@ -208,44 +212,45 @@ static struct nest nest_field(struct promela_lower *l, const struct promela_vari
                               struct nest nest, const char *field) {
   nest.name = arena_printf(l->arena, "%s.%s", nest.name, field);
   nest.element = arena_printf(l->arena, "%s.%s", nest.element, field);
-  nest.times *= v->length;
+  nest.copies *= v->length;
   return nest;
 }
 
 /* Creates the IR variables of v, with their channels and constant initial values. */
-static void make_home(struct promela_lower *l, struct owner *o, struct lower_home *home,
-                      const struct promela_variable *v, struct nest nest) {
-  home->declared = v;
+static void make_storage(struct promela_lower *l, struct owner *o,
+                         struct lower_storage *storage, const struct promela_variable *v,
+                         struct nest nest) {
+  storage->declared = v;
   if (v->is_array)
     nest = nest_array(l, v, nest);
   if (v->type.base == PROMELA_STRUCT) {
     const struct promela_variables *fields = &v->type.structure->fields;
-    home->field = ARENA_ARRAY(l->arena, fields->n, struct lower_home);
+    storage->field = ARENA_ARRAY(l->arena, fields->n, struct lower_storage);
     for (uint32_t i = 0; i < fields->n; i++)
-      make_home(l, o, &home->field[i], fields->at[i],
-                nest_field(l, v, nest, fields->at[i]->name));
+      make_storage(l, o, &storage->field[i], fields->at[i],
+                   nest_field(l, v, nest, fields->at[i]->name));
     return;
   }
-  const uint32_t times = nest.times;
+  const uint32_t copies = nest.copies;
   struct ir_variable *x = new_variable(l, o, v, nest.name);
-  home->variable = x;
-  x->length = times * v->length;
+  storage->variable = x;
+  x->length = copies * v->length;
   x->is_array = nest.n_extents > 0;
   x->element = x->is_array ? nest.element : NULL;
   x->extent = nest.extent;
   int32_t *initial = ARENA_ARRAY(l->arena, x->length, int32_t);
   x->initial = initial;
-  if (nest.is_given)
+  if (nest.is_parameter)
     return;
   if (v->channel != NULL)
     make_channels(l, v, x, initial);
-  for (uint32_t i = 0; nest.starts && v->channel == NULL && i < times; i++)
+  for (uint32_t i = 0; nest.at_start && v->channel == NULL && i < copies; i++)
     (void)known_values(l, v, x->type, initial + (size_t)i * v->length);
 }
 
 /* ---- globals ---- */
 
-static void refuse_initial(struct promela_lower *l, const struct promela_variable *v) {
+static void check_initial(struct promela_lower *l, const struct promela_variable *v) {
   int32_t *values = ARENA_ARRAY(l->arena, v->length, int32_t);
   bool scalar = v->channel == NULL && v->type.base != PROMELA_STRUCT;
   if (scalar && !known_values(l, v, type_of(l, &v->type), values))
@@ -256,14 +261,14 @@ static void refuse_initial(struct promela_lower *l, const struct promela_variabl
 void lower_globals(struct promela_lower *l) {
   const struct promela_variables *list = &l->model->globals;
   struct owner o = {NULL, false, false, {NULL, 0, 0}};
-  l->global = ARENA_ARRAY(l->arena, list->n, struct lower_home);
+  l->global = ARENA_ARRAY(l->arena, list->n, struct lower_storage);
   for (uint32_t i = 0; i < list->n; i++) {
     const struct promela_variable *v = list->at[i];
     o.is_hidden = v->visibility == PROMELA_HIDDEN;
     o.is_const = (v->type.base == PROMELA_CHAN || o.is_hidden) && !l->assigned[i];
     l->initialising = true;
-    refuse_initial(l, v);
-    make_home(l, &o, &l->global[i], v, nest_outside(v->name, true, false));
+    check_initial(l, v);
+    make_storage(l, &o, &l->global[i], v, nest_outside(v->name, true, false));
     l->initialising = false;
   }
   l->ir.global = o.variables.at;
@@ -313,14 +318,14 @@ static const char **local_names(struct promela_lower *l, const struct promela_va
 
 /* Adds start effects for an initial value that is known only at run time. */
 static void start_effects(struct promela_lower *l, const struct promela_variable *v,
-                          const struct lower_home *home, struct lower_effects *effects) {
-  if (v->initial == NULL || home->variable == NULL || v->channel != NULL)
+                          const struct lower_storage *storage, struct lower_effects *effects) {
+  if (v->initial == NULL || storage->variable == NULL || v->channel != NULL)
     return;
   struct ir_expr *value = lower_expr(l, v->initial);
-  if (is_known(value))
+  if (is_constant(value))
     return;
   struct lower_exprs targets = {NULL, 0, 0};
-  lower_elements(l, home, v->span, &targets);
+  lower_elements(l, storage, v->span, &targets);
   for (uint32_t i = 0; i < targets.n; i++) {
     struct ir_effect *e = ARENA_PUSH(l->arena, effects);
     e->span = v->initial->span;
@@ -334,18 +339,18 @@ void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
   const struct promela_variables *list = &p->variables;
   struct owner o = {frame->process, false, false, {NULL, 0, 0}};
   struct lower_effects starts = {NULL, 0, 0};
-  bool *in_force = ARENA_ARRAY(l->arena, list->n, bool);
+  bool *at_start = ARENA_ARRAY(l->arena, list->n, bool);
   const char **names = local_names(l, list);
-  mark_starting(p, in_force);
-  frame->home = ARENA_ARRAY(l->arena, list->n, struct lower_home);
+  mark_starting(p, at_start);
+  frame->storage = ARENA_ARRAY(l->arena, list->n, struct lower_storage);
   l->in_creation = true;
   for (uint32_t i = 0; i < list->n; i++) {
-    make_home(l, &o, &frame->home[i], list->at[i],
-              nest_outside(names[i], in_force[i], list->at[i]->is_parameter));
+    make_storage(l, &o, &frame->storage[i], list->at[i],
+                 nest_outside(names[i], at_start[i], list->at[i]->is_parameter));
     if (i + 1 == p->n_parameters)
       frame->process->n_parameters = o.variables.n;
-    if (in_force[i])
-      start_effects(l, list->at[i], &frame->home[i], &starts);
+    if (at_start[i])
+      start_effects(l, list->at[i], &frame->storage[i], &starts);
   }
   l->in_creation = false;
   frame->process->variable = o.variables.at;
@@ -356,8 +361,9 @@ void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
 
 /* ---- claims ---- */
 
-static const char *claim_refuses(struct promela_lower *l, const struct promela_variable *v) {
-  if (v->initial != NULL && !is_known(lower_expr(l, v->initial)))
+static const char *check_claim_initial(struct promela_lower *l,
+                                       const struct promela_variable *v) {
+  if (v->initial != NULL && !is_constant(lower_expr(l, v->initial)))
     return "an initial value in it is not known beforehand";
   return NULL;
 }
@@ -365,22 +371,22 @@ static const char *claim_refuses(struct promela_lower *l, const struct promela_v
 const char *lower_claim_variables(struct promela_lower *l, struct lower_frame *frame) {
   const struct promela_proctype *p = frame->proctype;
   struct owner o = {NULL, false, false, {NULL, 0, 0}};
-  bool *in_force = ARENA_ARRAY(l->arena, p->variables.n, bool);
+  bool *at_start = ARENA_ARRAY(l->arena, p->variables.n, bool);
   const char **names = local_names(l, &p->variables);
   const char *why = NULL;
-  mark_starting(p, in_force);
-  frame->home = ARENA_ARRAY(l->arena, p->variables.n, struct lower_home);
+  mark_starting(p, at_start);
+  frame->storage = ARENA_ARRAY(l->arena, p->variables.n, struct lower_storage);
   l->initialising = true;
   for (uint32_t i = 0; i < p->variables.n && why == NULL; i++) {
     const char *name = arena_printf(l->arena, "%s.%s", p->name, names[i]);
     const struct promela_variable *v = p->variables.at[i];
     why = v->type.base == PROMELA_CHAN ? "it has a channel of its own"
-          : in_force[i]                ? claim_refuses(l, v)
+          : at_start[i]                ? check_claim_initial(l, v)
                                        : NULL;
     if (why != NULL)
       break;
-    make_home(l, &o, &frame->home[i], p->variables.at[i],
-              nest_outside(name, in_force[i], false));
+    make_storage(l, &o, &frame->storage[i], p->variables.at[i],
+                 nest_outside(name, at_start[i], false));
   }
   l->initialising = false;
   const uint32_t n = l->ir.n_globals;

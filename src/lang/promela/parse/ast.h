@@ -256,9 +256,9 @@ struct promela_expr {
   struct span span;
   const struct promela_call *call;
   struct promela_type type;
-  uint32_t height; /* of the tree; 1 for a leaf */
-  bool random;     /* POLL: ??. AND, OR: contains empty, nempty, full or nfull */
-  bool grouped;    /* written in parentheses */
+  uint32_t height;    /* of the tree; 1 for a leaf */
+  bool random;        /* POLL: ??. AND, OR: contains empty, nempty, full or nfull */
+  bool parenthesised; /* written in parentheses */
   int32_t value;
   const struct promela_symbol *symbol;
   struct promela_variable *variable;
@@ -351,7 +351,7 @@ struct promela_label_list {
 };
 
 /* The display texts of the parts of a for or select head; see promela_stmt.display. */
-struct promela_head {
+struct promela_loop_head {
   const char *target, *a, *b;
 };
 
@@ -363,12 +363,12 @@ struct promela_stmt {
   /* one line, with macros and inline arguments expanded; only the head of a compound statement
    * ("if", "for (i : 1 .. N)") */
   const char *code;
-  const char *shown;                /* text for trails if it differs from the span's, or NULL */
-  const struct promela_head *head;  /* FOR, FOR_IN, SELECT */
-  struct promela_label_list labels; /* its labels, in order */
+  const char *display; /* text for trails if it differs from the span's, or NULL */
+  const struct promela_loop_head *head; /* FOR, FOR_IN, SELECT */
+  struct promela_label_list labels;     /* its labels, in order */
 
   bool sorted, random, peek; /* SEND, RECEIVE */
-  bool is_plain;             /* SELECT: both bounds are literals, outside inlines */
+  bool has_literal_bounds;   /* SELECT: both bounds are literals, outside inlines */
   bool has_arguments; /* `display` is the span's text with inline arguments substituted */
   bool at_start;      /* DECLARE: precedes all statements of the proctype */
   const struct promela_call *inlined; /* BLOCK: the body of this call */
@@ -440,7 +440,7 @@ struct promela_formula {
 /* c_decl, c_code, c_state, c_track outside of processes, in the order of the text. */
 enum promela_c_kind { PROMELA_C_DECL, PROMELA_C_GLOBAL_CODE, PROMELA_C_STATE, PROMELA_C_TRACK };
 
-struct promela_c_part {
+struct promela_c_global {
   enum promela_c_kind kind;
   struct span span;
   const char *text[3]; /* the text in braces; STATE, TRACK: two or three strings */
@@ -480,9 +480,9 @@ struct promela_model {
     uint32_t n, capacity;
   } formulas;
   struct {
-    struct promela_c_part *at;
+    struct promela_c_global *at;
     uint32_t n, capacity;
-  } c_parts;
+  } c_globals;
   /* Features that need special support in the search. */
   bool uses_enabled, uses_pc_value, uses_last, uses_np, uses_priority, uses_c_code,
       uses_provided, uses_unless;

@@ -18,13 +18,13 @@ static bool check_list(struct promela_parser *p, const struct promela_exprs *lis
 
 bool promela_check_value(struct promela_parser *p, const struct promela_expr *e, bool may_run) {
   if (e->kind == PROMELA_SCRATCH) {
-    promela_error(p, promela_place_of(e), "'_' has no value: it can only be written");
+    promela_error(p, promela_position_of(e), "'_' has no value: it can only be written");
     return false;
   }
   if (e->kind == PROMELA_POLL)
     return promela_check_value(p, e->a, false);
   if (e->kind == PROMELA_RUN && !may_run) {
-    if (promela_error(p, promela_place_of(e), "'run' must be the whole of its expression"))
+    if (promela_error(p, promela_position_of(e), "'run' must be the whole of its expression"))
       promela_hint(p, "it starts a process; write x = run P(); and use x");
     return false;
   }
@@ -38,7 +38,7 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
 /* ---- statements ---- */
 
 /* Whether `e` is a literal or a negated literal. */
-static bool is_number(const struct promela_expr *e, int64_t *value) {
+static bool is_literal(const struct promela_expr *e, int64_t *value) {
   const bool is_negative = e->kind == PROMELA_NEG;
   const struct promela_expr *number = is_negative ? e->a : e;
   *value = is_negative ? -(int64_t)number->value : number->value;
@@ -47,7 +47,7 @@ static bool is_number(const struct promela_expr *e, int64_t *value) {
 
 /* Warns if an assigned literal does not fit its target. Promela truncates it, so it is no
  * error. */
-static void warn_of_cut(struct promela_parser *p, const struct promela_stmt *stmt) {
+static void warn_of_truncation(struct promela_parser *p, const struct promela_stmt *stmt) {
   static const char *const names[] = {[PROMELA_BIT] = "bit",
                                       [PROMELA_BYTE] = "byte",
                                       [PROMELA_SHORT] = "short",
@@ -55,14 +55,14 @@ static void warn_of_cut(struct promela_parser *p, const struct promela_stmt *stm
   const struct promela_type *type = &stmt->target->type;
   int64_t value;
   if (type->base >= sizeof names / sizeof *names || names[type->base] == NULL ||
-      type->bits >= 32 || type->is_bool || stmt->call != NULL || !is_number(stmt->a, &value))
+      type->bits >= 32 || type->is_bool || stmt->call != NULL || !is_literal(stmt->a, &value))
     return;
   const int64_t size = INT64_C(1) << type->bits, low = type->is_signed ? -size / 2 : 0;
   if (value >= low && value < low + size)
     return;
-  const int64_t cut = ((value - low) % size + size) % size + low;
+  const int64_t truncated = ((value - low) % size + size) % size + low;
   diag_warning(p->diag, stmt->a->span, "%lld does not fit in %s: it is truncated to %lld",
-               (long long)value, names[type->base], (long long)cut);
+               (long long)value, names[type->base], (long long)truncated);
   diag_hint(p->diag, "values from %lld to %lld fit", (long long)low,
             (long long)(low + size - 1));
 }
@@ -73,23 +73,23 @@ static bool check_assigned(struct promela_parser *p, const struct promela_stmt *
     return true;
   const struct promela_mtype *set = target->type.mtype;
   if (target->type.base == PROMELA_CHAN && stmt->a == NULL) {
-    promela_error(p, promela_place_of(target), "a channel cannot be used in arithmetic");
+    promela_error(p, promela_position_of(target), "a channel cannot be used in arithmetic");
     return false;
   }
   if (stmt->a == NULL)
     return true;
   if (target->type.base == PROMELA_CHAN && stmt->a->kind == PROMELA_CONST &&
       target->kind == PROMELA_VARIABLE) {
-    promela_error(p, promela_place_of(stmt->a), "a number cannot be assigned to a channel");
+    promela_error(p, promela_position_of(stmt->a), "a number cannot be assigned to a channel");
     return false;
   }
   if (target->type.base == PROMELA_MTYPE && set != NULL && set->name != NULL &&
       stmt->a->symbol != NULL && stmt->a->symbol->mtype != set) {
-    promela_error(p, promela_place_of(stmt->a), "'%s' does not belong to 'mtype:%s'",
+    promela_error(p, promela_position_of(stmt->a), "'%s' does not belong to 'mtype:%s'",
                   stmt->a->symbol->name, set->name);
     return false;
   }
-  warn_of_cut(p, stmt);
+  warn_of_truncation(p, stmt);
   return true;
 }
 
@@ -103,19 +103,19 @@ static bool check_message(struct promela_parser *p, const struct promela_stmt *s
   if (stmt->a->type.base != PROMELA_CHAN && stmt->a->type.base != PROMELA_BYTE &&
       stmt->a->type.base != PROMELA_PID && stmt->a->type.base != PROMELA_SHORT &&
       stmt->a->type.base != PROMELA_INT) {
-    promela_error(p, promela_place_of(stmt->a), "'%s' is not a channel",
+    promela_error(p, promela_position_of(stmt->a), "'%s' is not a channel",
                   stmt->a->variable->name);
     return false;
   }
   uint64_t n = 0;
   for (uint32_t i = 0; i < stmt->arguments.n; i++)
-    n += promela_scalars(&stmt->arguments.at[i]->type);
+    n += promela_count_scalars(&stmt->arguments.at[i]->type);
   if (channel == NULL || n == channel->n_scalars || (in_trace && n < channel->n_scalars))
     return true;
   const bool sends = stmt->kind == PROMELA_SEND;
   const struct span span = stmt->span;
   if (sends && n > channel->n_scalars) {
-    if (promela_error(p, (struct promela_place){.span = span, .call = stmt->call},
+    if (promela_error(p, (struct promela_position){.span = span, .call = stmt->call},
                       "a message of channel '%s' has %u field%s, but %llu are sent",
                       stmt->a->variable->name, channel->n_scalars,
                       channel->n_scalars == 1 ? "" : "s", (unsigned long long)n))
@@ -136,9 +136,9 @@ static bool is_event(enum promela_stmt_kind kind) {
 bool promela_check_stmt(struct promela_parser *p, const struct promela_stmt *stmt) {
   const enum promela_process_kind process = p->proctype->kind;
   const bool in_trace = process == PROMELA_TRACE || process == PROMELA_NOTRACE;
-  const struct promela_place place = {.span = stmt->span, .call = stmt->call};
+  const struct promela_position position = {.span = stmt->span, .call = stmt->call};
   if (in_trace && !is_event(stmt->kind)) {
-    if (promela_error(p, place,
+    if (promela_error(p, position,
                       "this is not an event: only sends and receives can be in a trace"))
       promela_hint(p, "a trace describes the order of messages on global channels");
     return false;
@@ -169,8 +169,8 @@ void promela_check_model(struct promela_parser *p) {
     const struct promela_proctype *proctype = p->model->proctypes.at[i];
     n_active += proctype->n_active;
     if (n_active > 255) {
-      promela_complain(p, (struct promela_place){.span = proctype->span},
-                       "there are more than 255 processes at the start");
+      promela_soft_error(p, (struct promela_position){.span = proctype->span},
+                         "there are more than 255 processes at the start");
       return;
     }
   }
@@ -180,6 +180,6 @@ void promela_check_model(struct promela_parser *p) {
   struct span span = {source, source->length, source->length};
   if (p->model->proctypes.n > 0)
     span = p->model->proctypes.at[0]->span;
-  if (promela_complain(p, (struct promela_place){.span = span}, "no process ever runs"))
+  if (promela_soft_error(p, (struct promela_position){.span = span}, "no process ever runs"))
     promela_hint(p, "write 'active' before a proctype, or an init that runs one");
 }

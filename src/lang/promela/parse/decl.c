@@ -16,7 +16,7 @@ struct declaration {
 
 /* { expr {, expr} } */
 static bool parse_list(struct promela_parser *p, struct promela_variable *variable) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   promela_advance(p);
   if (!variable->is_array) {
     promela_error(p, begin, "'%s' is not an array: it has one value", variable->name);
@@ -27,7 +27,7 @@ static bool parse_list(struct promela_parser *p, struct promela_variable *variab
   for (uint32_t i = 0; i < variable->list.n; i++) {
     int32_t value;
     if (!promela_fold(variable->list.at[i], &value)) {
-      promela_error(p, promela_place_of(variable->list.at[i]),
+      promela_error(p, promela_position_of(variable->list.at[i]),
                     "the values in this list must be constants");
       return false;
     }
@@ -35,7 +35,7 @@ static bool parse_list(struct promela_parser *p, struct promela_variable *variab
   if (variable->list.n > variable->length)
     diag_warning(p->diag, begin.span, "'%s' has %u elements, but %u values are given",
                  variable->name, variable->length, variable->list.n);
-  return promela_expect(p, PROMELA_T_CLOSE_BLOCK, "after the list of values");
+  return promela_expect(p, PROMELA_T_RBRACE, "after the list of values");
 }
 
 static bool check_mtype(struct promela_parser *p, const struct promela_variable *variable,
@@ -44,34 +44,34 @@ static bool check_mtype(struct promela_parser *p, const struct promela_variable 
   if (variable->type.base != PROMELA_MTYPE || value->symbol == NULL || set == NULL ||
       set->name == NULL || value->symbol->mtype == set)
     return true;
-  return promela_complain(p, promela_place_of(value), "'%s' does not belong to 'mtype:%s'",
-                          value->symbol->name, set->name),
+  return promela_soft_error(p, promela_position_of(value), "'%s' does not belong to 'mtype:%s'",
+                            value->symbol->name, set->name),
          false;
 }
 
 /* = (channel | { list } | expr) */
 static bool parse_initial(struct promela_parser *p, const struct declaration *d,
                           struct promela_variable *variable) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   promela_advance(p);
   if (d->where == PROMELA_DECL_PARAMETER) {
     promela_error(p, begin, "a parameter has no initial value: it gets one from 'run'");
     return false;
   }
-  if (promela_at(p, PROMELA_T_OPEN_INDEX)) {
-    const struct promela_place place = p->token.place;
+  if (promela_at(p, PROMELA_T_LBRACKET)) {
+    const struct promela_position position = p->token.position;
     if (variable->type.base != PROMELA_CHAN) {
-      promela_error(p, place, "'%s' is not a channel", variable->name);
+      promela_error(p, position, "'%s' is not a channel", variable->name);
       return false;
     }
     variable->channel = promela_parse_channel(p);
     if (variable->channel != NULL && d->where == PROMELA_DECL_LOCAL && p->has_statements) {
-      promela_error(p, place, "a channel must be declared before the first statement");
+      promela_error(p, position, "a channel must be declared before the first statement");
       return false;
     }
     return variable->channel != NULL;
   }
-  if (promela_at(p, PROMELA_T_OPEN_BLOCK))
+  if (promela_at(p, PROMELA_T_LBRACE))
     return parse_list(p, variable);
   variable->initial = promela_parse_expr(p);
   if (variable->initial == NULL)
@@ -80,7 +80,7 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
     return false;
   int32_t value;
   if (d->where == PROMELA_DECL_FIELD && !promela_fold(variable->initial, &value)) {
-    promela_error(p, promela_place_of(variable->initial),
+    promela_error(p, promela_position_of(variable->initial),
                   "the initial value of a field must be a constant");
     return false;
   }
@@ -92,12 +92,12 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
 /* [ constant ] after the name */
 static bool parse_length(struct promela_parser *p, const struct declaration *d,
                          struct promela_variable *variable) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   int32_t length;
   bool is_name;
   promela_advance(p);
   if (!promela_parse_const(p, "the length of an array", &length, &is_name) ||
-      !promela_expect(p, PROMELA_T_CLOSE_INDEX, "after the length of the array"))
+      !promela_expect(p, PROMELA_T_RBRACKET, "after the length of the array"))
     return false;
   if (is_name && length <= 0)
     length = 8;
@@ -119,7 +119,7 @@ static bool parse_length(struct promela_parser *p, const struct declaration *d,
 
 /* : number after the name of an unsigned */
 static bool parse_width(struct promela_parser *p, struct promela_variable *variable) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   int32_t width = 0;
   if (promela_take(p, PROMELA_T_COLON)) {
     bool is_name;
@@ -135,7 +135,7 @@ static bool parse_width(struct promela_parser *p, struct promela_variable *varia
   if (variable->type.base != PROMELA_UNSIGNED)
     return true;
   if (width < 1 || width > 32) {
-    promela_error(p, (struct promela_place){.span = variable->span, .call = variable->call},
+    promela_error(p, (struct promela_position){.span = variable->span, .call = variable->call},
                   "'unsigned' needs a number of bits from 1 to 32: unsigned %s : 5",
                   variable->name);
     return false;
@@ -144,8 +144,8 @@ static bool parse_width(struct promela_parser *p, struct promela_variable *varia
   return true;
 }
 
-static void keep_variable(struct promela_parser *p, const struct declaration *d,
-                          struct promela_variable *variable) {
+static void add_variable(struct promela_parser *p, const struct declaration *d,
+                         struct promela_variable *variable) {
   struct promela_variables *list = d->where == PROMELA_DECL_FIELD    ? &d->structure->fields
                                    : d->where == PROMELA_DECL_GLOBAL ? &p->model->globals
                                                                      : &p->proctype->variables;
@@ -156,14 +156,14 @@ static void keep_variable(struct promela_parser *p, const struct declaration *d,
 }
 
 /* Binds the variable's name, or for a field checks that it is unique. */
-static bool name_variable(struct promela_parser *p, const struct declaration *d,
-                          struct promela_name *name, struct promela_variable *variable) {
-  const struct promela_place place = {.span = variable->span, .call = variable->call};
+static bool declare_name(struct promela_parser *p, const struct declaration *d,
+                         struct promela_name *name, struct promela_variable *variable) {
+  const struct promela_position position = {.span = variable->span, .call = variable->call};
   if (d->where != PROMELA_DECL_FIELD)
-    return promela_bind(p, name, variable, place);
+    return promela_bind(p, name, variable, position);
   if (promela_field_named(d->structure, variable->name) == NULL)
     return true;
-  promela_complain(p, place, "field '%s' is declared twice", variable->name);
+  promela_soft_error(p, position, "field '%s' is declared twice", variable->name);
   return false;
 }
 
@@ -182,10 +182,10 @@ static const struct promela_variable *array_in(const struct promela_struct *stru
 
 static bool check_parameter(struct promela_parser *p, const struct promela_variable *v) {
   const struct promela_variable *array = array_in(v->type.structure);
-  const struct promela_place place = {.span = v->span, .call = v->call};
+  const struct promela_position position = {.span = v->span, .call = v->call};
   if (array == NULL)
     return true;
-  if (promela_error(p, place, "parameter '%s' cannot be a struct with an array in it: '%s'",
+  if (promela_error(p, position, "parameter '%s' cannot be a struct with an array in it: '%s'",
                     v->name, array->name)) {
     diag_add(p->diag, DIAG_NOTE, array->span, "the array");
     promela_hint(p, "Spin refuses it as well; give the number of a global array's element");
@@ -195,11 +195,11 @@ static bool check_parameter(struct promela_parser *p, const struct promela_varia
 
 /* [: number | [ constant ]] [= value] after the name */
 static bool parse_rest(struct promela_parser *p, const struct declaration *d,
-                       struct promela_name *name, struct promela_place place) {
+                       struct promela_name *name, struct promela_position position) {
   struct promela_variable *variable = ARENA_NEW(p->arena, struct promela_variable);
   variable->name = name->text;
-  variable->span = place.span;
-  variable->call = place.call;
+  variable->span = position.span;
+  variable->call = position.call;
   variable->type = d->type;
   variable->visibility = d->visibility;
   variable->length = 1;
@@ -209,36 +209,36 @@ static bool parse_rest(struct promela_parser *p, const struct declaration *d,
   if (name->text[0] == '_' &&
       (name->text[1] == '\0' || strcmp(name->text, "_pid") == 0 ||
        strcmp(name->text, "_nr_pr") == 0 || strcmp(name->text, "_last") == 0)) {
-    promela_error(p, place, "'%s' is declared by the language", name->text);
+    promela_error(p, position, "'%s' is declared by the language", name->text);
     return false;
   }
-  if (promela_at(p, PROMELA_T_OPEN_INDEX) ? !parse_length(p, d, variable)
-                                          : !parse_width(p, variable))
+  if (promela_at(p, PROMELA_T_LBRACKET) ? !parse_length(p, d, variable)
+                                        : !parse_width(p, variable))
     return false;
   if (promela_at(p, PROMELA_T_ASSIGN) && !parse_initial(p, d, variable))
     return false;
   if (d->visibility == PROMELA_HIDDEN &&
       (d->where == PROMELA_DECL_LOCAL || d->type.base == PROMELA_CHAN)) {
-    promela_error(p, place, "only global variables other than channels can be hidden");
+    promela_error(p, position, "only global variables other than channels can be hidden");
     return false;
   }
   if (d->where == PROMELA_DECL_PARAMETER && !check_parameter(p, variable))
     return false;
-  if (name_variable(p, d, name, variable))
-    keep_variable(p, d, variable);
+  if (declare_name(p, d, name, variable))
+    add_variable(p, d, variable);
   return true;
 }
 
 /* declarator: NAME [: number | [ constant ]] [= value] */
 static bool parse_declarator(struct promela_parser *p, const struct declaration *d) {
-  struct promela_place place;
-  struct promela_name *name = promela_new_name(p, "the name of a variable", &place);
+  struct promela_position position;
+  struct promela_name *name = promela_new_name(p, "the name of a variable", &position);
   if (name == NULL)
     return false;
-  const bool good = parse_rest(p, d, name, place);
-  if (!good && d->where != PROMELA_DECL_FIELD && name->binding == NULL)
-    promela_forgive(p, name);
-  return good;
+  const bool ok = parse_rest(p, d, name, position);
+  if (!ok && d->where != PROMELA_DECL_FIELD && name->binding == NULL)
+    promela_bind_placeholder(p, name);
+  return ok;
 }
 
 /* visibility: hidden | show | local */
@@ -252,7 +252,7 @@ static enum promela_visibility parse_visibility(struct promela_parser *p) {
 
 /* mtype [: NAME] [=] { names }, starting at the brace */
 static bool parse_symbol_set(struct promela_parser *p, const struct declaration *d,
-                             struct promela_place begin) {
+                             struct promela_position begin) {
   if (d->type.base != PROMELA_MTYPE) {
     promela_unexpected(p, "the name of a variable");
     return false;
@@ -273,7 +273,7 @@ bool promela_parse_declaration(struct promela_parser *p, enum promela_decl_where
                                struct promela_variables *into) {
   struct declaration d = {.where = where, .structure = structure, .into = into};
   d.visibility = parse_visibility(p);
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   const bool is_struct = promela_at_typedef_name(p);
   if (is_struct) {
     d.type.base = PROMELA_STRUCT;
@@ -294,8 +294,8 @@ bool promela_parse_declaration(struct promela_parser *p, enum promela_decl_where
     const bool assigned = promela_at(p, PROMELA_T_ASSIGN);
     if (assigned)
       promela_advance(p);
-    if (assigned || promela_at(p, PROMELA_T_OPEN_BLOCK)) {
-      if (!promela_at(p, PROMELA_T_OPEN_BLOCK))
+    if (assigned || promela_at(p, PROMELA_T_LBRACE)) {
+      if (!promela_at(p, PROMELA_T_LBRACE))
         return promela_unexpected(p, "'{' and symbolic names");
       return parse_symbol_set(p, &d, begin);
     }
@@ -310,28 +310,28 @@ bool promela_parse_declaration(struct promela_parser *p, enum promela_decl_where
 
 /* typedef: typedef NAME { declaration {; declaration} [;] } */
 void promela_parse_typedef(struct promela_parser *p) {
-  struct promela_place place;
+  struct promela_position position;
   promela_advance(p);
-  struct promela_name *name = promela_new_name(p, "the name of a typedef", &place);
+  struct promela_name *name = promela_new_name(p, "the name of a typedef", &position);
   if (name == NULL)
     return;
   struct promela_struct *structure = ARENA_NEW(p->arena, struct promela_struct);
   structure->name = name->text;
-  structure->span = place.span;
+  structure->span = position.span;
   if (name->binding != NULL) {
-    promela_error(p, place, "'%s' is already the name of a variable", name->text);
+    promela_error(p, position, "'%s' is already the name of a variable", name->text);
     return;
   }
   name->structure = structure;
   *ARENA_PUSH(p->arena, &p->model->structs) = structure;
   p->in_sequence = true;
-  bool good = promela_expect(p, PROMELA_T_OPEN_BLOCK, "before the fields of the typedef");
-  while (good) {
-    good = promela_parse_declaration(p, PROMELA_DECL_FIELD, structure, NULL);
-    if (!good || !promela_take(p, PROMELA_T_SEMICOLON) || promela_at(p, PROMELA_T_CLOSE_BLOCK))
+  bool ok = promela_expect(p, PROMELA_T_LBRACE, "before the fields of the typedef");
+  while (ok) {
+    ok = promela_parse_declaration(p, PROMELA_DECL_FIELD, structure, NULL);
+    if (!ok || !promela_take(p, PROMELA_T_SEMICOLON) || promela_at(p, PROMELA_T_RBRACE))
       break;
   }
   p->in_sequence = false;
-  if (good)
-    promela_expect(p, PROMELA_T_CLOSE_BLOCK, "after the fields of the typedef");
+  if (ok)
+    promela_expect(p, PROMELA_T_RBRACE, "after the fields of the typedef");
 }

@@ -8,7 +8,7 @@
 
 /* ---- elements of bit arrays ---- */
 
-static bool is_bit_or_less(const struct promela_expr *e) {
+static bool fits_in_bit(const struct promela_expr *e) {
   int32_t value;
   return promela_fold(e, &value) ? value == 0 || value == 1 : e->type.base == PROMELA_BIT;
 }
@@ -16,7 +16,7 @@ static bool is_bit_or_less(const struct promela_expr *e) {
 static void note_bit_array(struct promela_parser *p, const struct promela_stmt *stmt) {
   const struct promela_expr *target = stmt->target;
   if (target == NULL || target->variable == NULL || !target->variable->is_array ||
-      target->type.base != PROMELA_BIT || (stmt->a != NULL && is_bit_or_less(stmt->a)))
+      target->type.base != PROMELA_BIT || (stmt->a != NULL && fits_in_bit(stmt->a)))
     return;
   promela_remark(p->model, p->diag, stmt->span,
                  "an element of an array of bits is one bit: the value is cut; Spin keeps it "
@@ -44,7 +44,8 @@ static bool depends_on(const struct promela_stmt *stmt, const struct promela_var
 }
 
 /* Whether the variable occurs in the index of one of the receive's targets. */
-static bool is_in_target(const struct promela_stmt *stmt, const struct promela_variable *v) {
+static bool is_in_target_index(const struct promela_stmt *stmt,
+                               const struct promela_variable *v) {
   for (uint32_t i = 0; i < stmt->arguments.n; i++)
     if (stmt->arguments.at[i]->kind == PROMELA_VARIABLE &&
         mentions(stmt->arguments.at[i]->a, v))
@@ -60,7 +61,7 @@ static void note_receive(struct promela_parser *p, const struct promela_stmt *st
                      "this receive changes a variable that selects its channel or message; "
                      "Spin does not undo it correctly, and its search loses states",
                      NULL);
-    else if (target->kind == PROMELA_VARIABLE && is_in_target(stmt, target->variable))
+    else if (target->kind == PROMELA_VARIABLE && is_in_target_index(stmt, target->variable))
       promela_remark(p->model, p->diag, stmt->span,
                      "this receive changes the index of what it assigns; Spin restores the "
                      "wrong element, and its search loses states or adds some",

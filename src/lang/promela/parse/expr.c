@@ -11,13 +11,13 @@
 
 #include <string.h>
 
-struct sign {
+struct binary_op {
   enum promela_token_kind token;
   enum promela_expr_kind kind;
-  int strength;
+  int precedence;
 };
 
-static const struct sign operators[] = {
+static const struct binary_op operators[] = {
     {PROMELA_T_OR, PROMELA_OR, 2},      {PROMELA_T_AND, PROMELA_AND, 3},
     {PROMELA_T_BOR, PROMELA_BOR, 5},    {PROMELA_T_BXOR, PROMELA_BXOR, 6},
     {PROMELA_T_BAND, PROMELA_BAND, 7},  {PROMELA_T_EQ, PROMELA_EQ, 8},
@@ -30,15 +30,15 @@ static const struct sign operators[] = {
 };
 
 /* The lowest precedence in the operand of [], <> or X: that of `|`, just above U, W and V. */
-#define STATE_STRENGTH 5
+#define STATE_PRECEDENCE 5
 
-struct word_sign {
+struct word_op {
   const char *text;
   enum promela_expr_kind kind;
-  int strength;
+  int precedence;
 };
 
-static const struct word_sign word_operators[] = {
+static const struct word_op word_operators[] = {
     {"implies", PROMELA_IMPLIES, 1},
     {"equivalent", PROMELA_EQUIVALENT, 1},
     {"U", PROMELA_UNTIL, 4},
@@ -53,7 +53,7 @@ static const struct word_sign word_operators[] = {
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 struct promela_expr *promela_new_expr(struct promela_parser *p, enum promela_expr_kind kind,
-                                      struct promela_place begin) {
+                                      struct promela_position begin) {
   struct promela_expr *e = ARENA_NEW(p->tree, struct promela_expr);
   e->kind = kind;
   e->span = promela_span_from(p, begin);
@@ -73,30 +73,30 @@ static bool at_pair(struct promela_parser *p, enum promela_token_kind first,
 }
 
 /* Recognises a binary operator without consuming it. Returns its length in tokens, or 0. */
-static uint32_t binary_operator(struct promela_parser *p, struct sign *op) {
-  *op = (struct sign){0};
+static uint32_t binary_operator(struct promela_parser *p, struct binary_op *op) {
+  *op = (struct binary_op){0};
   if (p->in_formula) {
     if (promela_at(p, PROMELA_T_ARROW)) {
-      *op = (struct sign){PROMELA_T_ARROW, PROMELA_IMPLIES, 1};
+      *op = (struct binary_op){PROMELA_T_ARROW, PROMELA_IMPLIES, 1};
       return 1;
     }
     if (at_pair(p, PROMELA_T_LT, PROMELA_T_ARROW)) {
-      *op = (struct sign){PROMELA_T_ARROW, PROMELA_EQUIVALENT, 1};
+      *op = (struct binary_op){PROMELA_T_ARROW, PROMELA_EQUIVALENT, 1};
       return 2;
     }
-    if (promela_at(p, PROMELA_T_SLASH) && promela_spells(promela_peek(p), "\\")) {
-      *op = (struct sign){PROMELA_T_AND, PROMELA_AND, 3};
+    if (promela_at(p, PROMELA_T_SLASH) && promela_token_is(promela_peek(p), "\\")) {
+      *op = (struct binary_op){PROMELA_T_AND, PROMELA_AND, 3};
       return 2;
     }
-    if (promela_spells(&p->token, "\\") && promela_peek(p)->kind == PROMELA_T_SLASH) {
-      *op = (struct sign){PROMELA_T_OR, PROMELA_OR, 2};
+    if (promela_token_is(&p->token, "\\") && promela_peek(p)->kind == PROMELA_T_SLASH) {
+      *op = (struct binary_op){PROMELA_T_OR, PROMELA_OR, 2};
       return 2;
     }
     if (promela_at(p, PROMELA_T_NAME))
       for (size_t i = 0; i < COUNT(word_operators); i++)
-        if (promela_spells(&p->token, word_operators[i].text)) {
+        if (promela_token_is(&p->token, word_operators[i].text)) {
           op->kind = word_operators[i].kind;
-          op->strength = word_operators[i].strength;
+          op->precedence = word_operators[i].precedence;
           return 1;
         }
   }
@@ -108,19 +108,19 @@ static uint32_t binary_operator(struct promela_parser *p, struct sign *op) {
   return 0;
 }
 
-static bool is_probe(const struct promela_expr *e) {
+static bool is_channel_test(const struct promela_expr *e) {
   return e->kind >= PROMELA_EMPTY && e->kind <= PROMELA_NFULL;
 }
 
-static bool has_probe(const struct promela_expr *e) {
-  return is_probe(e) || ((e->kind == PROMELA_AND || e->kind == PROMELA_OR) && e->random);
+static bool has_channel_test(const struct promela_expr *e) {
+  return is_channel_test(e) || ((e->kind == PROMELA_AND || e->kind == PROMELA_OR) && e->random);
 }
 
 /* Rejects an operand that contains empty, nempty, full or nfull. */
 static bool check_operand(struct promela_parser *p, const struct promela_expr *e) {
-  if (!has_probe(e))
+  if (!has_channel_test(e))
     return true;
-  if (promela_error(p, promela_place_of(e),
+  if (promela_error(p, promela_position_of(e),
                     "empty, full, nempty and nfull may only be combined by && and ||"))
     promela_hint(p, "instead of !full(q) write nfull(q), instead of !empty(q) write nempty(q)");
   return false;
@@ -133,20 +133,20 @@ static bool set_height(struct promela_parser *p, struct promela_expr *e) {
   e->height = height + 1;
   if (e->height <= 2 * PROMELA_MAX_DEPTH)
     return true;
-  promela_error(p, promela_place_of(e), "this expression has too many operators");
+  promela_error(p, promela_position_of(e), "this expression has too many operators");
   return promela_stop(p);
 }
 
-static struct promela_expr *join(struct promela_parser *p, const struct sign *op,
-                                 struct promela_expr *a, struct promela_expr *b) {
-  const bool may_probe = op->kind == PROMELA_AND || op->kind == PROMELA_OR;
-  if (!may_probe && (!check_operand(p, a) || !check_operand(p, b)))
+static struct promela_expr *new_binary(struct promela_parser *p, const struct binary_op *op,
+                                       struct promela_expr *a, struct promela_expr *b) {
+  const bool is_logical = op->kind == PROMELA_AND || op->kind == PROMELA_OR;
+  if (!is_logical && (!check_operand(p, a) || !check_operand(p, b)))
     return NULL;
-  struct promela_expr *e = promela_new_expr(p, op->kind, promela_place_of(a));
+  struct promela_expr *e = promela_new_expr(p, op->kind, promela_position_of(a));
   e->a = a;
   e->b = b;
   /* `random` is unused for AND and OR, so it records whether they contain a channel test. */
-  e->random = may_probe && (has_probe(a) || has_probe(b));
+  e->random = is_logical && (has_channel_test(a) || has_channel_test(b));
   if (op->kind == PROMELA_AND || op->kind == PROMELA_OR ||
       (op->kind >= PROMELA_LT && op->kind <= PROMELA_NE) || op->kind >= PROMELA_ALWAYS)
     e->type = (struct promela_type){.base = PROMELA_BIT, .is_bool = true, .bits = 1};
@@ -155,23 +155,23 @@ static struct promela_expr *join(struct promela_parser *p, const struct sign *op
 
 static struct promela_expr *parse_unary(struct promela_parser *);
 
-static struct promela_expr *parse_binary(struct promela_parser *p, int strength) {
+static struct promela_expr *parse_binary(struct promela_parser *p, int precedence) {
   struct promela_expr *left = parse_unary(p);
   while (left != NULL) {
-    struct sign op;
+    struct binary_op op;
     const uint32_t n = binary_operator(p, &op);
-    if (n == 0 || op.strength < strength)
+    if (n == 0 || op.precedence < precedence)
       return left;
     for (uint32_t i = 0; i < n; i++)
       promela_advance(p);
-    struct promela_expr *right = parse_binary(p, op.strength + 1);
-    left = right == NULL ? NULL : join(p, &op, left, right);
+    struct promela_expr *right = parse_binary(p, op.precedence + 1);
+    left = right == NULL ? NULL : new_binary(p, &op, left, right);
   }
   return NULL;
 }
 
 struct promela_expr *promela_parse_condition(struct promela_parser *p) {
-  if (!promela_deeper(p))
+  if (!promela_nest(p))
     return NULL;
   struct promela_expr *e = parse_binary(p, 1);
   p->depth--;
@@ -204,36 +204,36 @@ static uint32_t unary_operator(struct promela_parser *p, enum promela_expr_kind 
   if (!p->in_formula)
     return 0;
   *kind = PROMELA_ALWAYS;
-  if (at_pair(p, PROMELA_T_OPEN_INDEX, PROMELA_T_CLOSE_INDEX))
+  if (at_pair(p, PROMELA_T_LBRACKET, PROMELA_T_RBRACKET))
     return 2;
   *kind = PROMELA_EVENTUALLY;
   if (at_pair(p, PROMELA_T_LT, PROMELA_T_GT))
     return 2;
   if (!promela_at(p, PROMELA_T_NAME))
     return 0;
-  if (promela_spells(&p->token, "eventually"))
+  if (promela_token_is(&p->token, "eventually"))
     return 1;
   *kind = PROMELA_ALWAYS;
-  if (promela_spells(&p->token, "always"))
+  if (promela_token_is(&p->token, "always"))
     return 1;
   *kind = PROMELA_NEXT;
-  return promela_spells(&p->token, "X") || promela_spells(&p->token, "next");
+  return promela_token_is(&p->token, "X") || promela_token_is(&p->token, "next");
 }
 
 /* unary: (- | ~ | !) unary | ([] | <> | X) expr, with operators above U | primary */
 static struct promela_expr *parse_unary(struct promela_parser *p) {
   enum promela_expr_kind kind;
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   const uint32_t n = unary_operator(p, &kind);
   if (n == 0)
     return p->grammar->primary(p);
   const bool twice = promela_at(p, PROMELA_T_SORTED_SEND);
-  if (!promela_deeper(p))
+  if (!promela_nest(p))
     return NULL;
   for (uint32_t i = 0; i < n; i++)
     promela_advance(p);
   struct promela_expr *a =
-      kind >= PROMELA_ALWAYS ? parse_binary(p, STATE_STRENGTH) : parse_unary(p);
+      kind >= PROMELA_ALWAYS ? parse_binary(p, STATE_PRECEDENCE) : parse_unary(p);
   p->depth--;
   if (a == NULL || !check_operand(p, a))
     return NULL;
@@ -327,6 +327,6 @@ bool promela_parse_const(struct promela_parser *p, const char *what, int32_t *va
     if (e->variable->initial == NULL || promela_fold(e->variable->initial, value))
       return true;
   }
-  promela_error(p, promela_place_of(e), "%s must be a constant", what);
+  promela_error(p, promela_position_of(e), "%s must be a constant", what);
   return false;
 }

@@ -17,7 +17,7 @@ static struct promela_proctype *new_proctype(struct promela_parser *p,
   struct promela_proctype *proctype = ARENA_NEW(p->arena, struct promela_proctype);
   proctype->kind = kind;
   proctype->name = name;
-  proctype->span = p->token.place.span;
+  proctype->span = p->token.position.span;
   proctype->index = p->model->proctypes.n;
   *ARENA_PUSH(p->arena, &p->model->proctypes) = proctype;
   return proctype;
@@ -41,16 +41,16 @@ static void leave_proctype(struct promela_parser *p) {
 static void parse_body(struct promela_parser *p) {
   struct promela_proctype *proctype = p->proctype;
   p->in_sequence = true;
-  const struct promela_place begin = p->token.place;
-  if (promela_expect(p, PROMELA_T_OPEN_BLOCK, "before the body of the process")) {
+  const struct promela_position begin = p->token.position;
+  if (promela_expect(p, PROMELA_T_LBRACE, "before the body of the process")) {
     promela_open_scope(p);
     struct promela_sequence *sequence = promela_parse_sequence(p);
     promela_close_scope(p);
     p->in_sequence = false;
     if (sequence != NULL) {
       proctype->body = *sequence;
-      proctype->end = p->token.place.span;
-      if (!promela_take(p, PROMELA_T_CLOSE_BLOCK) && !p->stopped) {
+      proctype->end = p->token.position.span;
+      if (!promela_take(p, PROMELA_T_RBRACE) && !p->stopped) {
         promela_unexpected(p, "'}' and the end of the process");
         diag_add(p->diag, DIAG_NOTE, begin.span, "to close this '{'");
         promela_stop(p);
@@ -62,18 +62,18 @@ static void parse_body(struct promela_parser *p) {
 
 /* parameters: [declaration {; declaration}] */
 static bool parse_parameters(struct promela_parser *p) {
-  if (promela_take(p, PROMELA_T_CLOSE))
+  if (promela_take(p, PROMELA_T_RPAREN))
     return true;
   do {
     if (!promela_parse_declaration(p, PROMELA_DECL_PARAMETER, NULL, NULL))
       return false;
     if (promela_at_declaration(p)) {
-      promela_error(p, p->token.place, "parameters of different types are separated by ';'");
+      promela_error(p, p->token.position, "parameters of different types are separated by ';'");
       return false;
     }
   } while (promela_take(p, PROMELA_T_SEMICOLON));
   p->proctype->n_parameters = p->proctype->variables.n;
-  return promela_expect(p, PROMELA_T_CLOSE, "after the parameters");
+  return promela_expect(p, PROMELA_T_RPAREN, "after the parameters");
 }
 
 /* [priority number] */
@@ -89,12 +89,12 @@ static bool parse_provided(struct promela_parser *p) {
   if (!promela_take(p, PROMELA_T_PROVIDED))
     return true;
   p->model->uses_provided = true;
-  if (!promela_expect(p, PROMELA_T_OPEN, "after 'provided'"))
+  if (!promela_expect(p, PROMELA_T_LPAREN, "after 'provided'"))
     return false;
   struct promela_expr *e = promela_parse_condition(p);
   p->proctype->provided = e;
   return e != NULL && promela_check_value(p, e, false) &&
-         promela_expect(p, PROMELA_T_CLOSE, "after the condition of 'provided'");
+         promela_expect(p, PROMELA_T_RPAREN, "after the condition of 'provided'");
 }
 
 /* active [ [ constant ] ]; sets *n to the number of instances */
@@ -102,13 +102,13 @@ static bool parse_active(struct promela_parser *p, uint32_t *n) {
   int32_t value = 1;
   bool is_name;
   promela_advance(p);
-  const struct promela_place place = p->token.place;
-  if (promela_take(p, PROMELA_T_OPEN_INDEX)) {
+  const struct promela_position position = p->token.position;
+  if (promela_take(p, PROMELA_T_LBRACKET)) {
     if (!promela_parse_const(p, "the number of processes", &value, &is_name) ||
-        !promela_expect(p, PROMELA_T_CLOSE_INDEX, "after the number of processes"))
+        !promela_expect(p, PROMELA_T_RBRACKET, "after the number of processes"))
       return false;
     if (value < 0 || value > 255) {
-      promela_error(p, place, "there are 0 to 255 processes, not %d", value);
+      promela_error(p, position, "there are 0 to 255 processes, not %d", value);
       return false;
     }
   }
@@ -128,46 +128,46 @@ static void parse_proctype(struct promela_parser *p) {
     return;
   }
   promela_advance(p);
-  struct promela_place place;
-  struct promela_name *name = promela_new_name(p, "the name of a proctype", &place);
+  struct promela_position position;
+  struct promela_name *name = promela_new_name(p, "the name of a proctype", &position);
   if (name == NULL)
     return;
   struct promela_proctype *proctype = new_proctype(p, PROMELA_PROCTYPE, name->text);
-  proctype->span = place.span;
+  proctype->span = position.span;
   proctype->n_active = n_active;
   proctype->deterministic = deterministic;
   name->proctype = proctype;
   enter_proctype(p, proctype);
-  if (promela_expect(p, PROMELA_T_OPEN, "after the name of a proctype") &&
+  if (promela_expect(p, PROMELA_T_LPAREN, "after the name of a proctype") &&
       parse_parameters(p) && parse_priority(p) && parse_provided(p))
     parse_body(p);
   leave_proctype(p);
 }
 
 /* The first unit of that kind so far, or NULL. */
-static const struct promela_proctype *other_of(const struct promela_parser *p,
-                                               enum promela_process_kind kind) {
+static const struct promela_proctype *find_unit(const struct promela_parser *p,
+                                                enum promela_process_kind kind) {
   for (uint32_t i = 0; i < p->model->proctypes.n; i++)
     if (p->model->proctypes.at[i]->kind == kind)
       return p->model->proctypes.at[i];
   return NULL;
 }
 
-static bool is_first(struct promela_parser *p, enum promela_process_kind kind,
-                     const char *what) {
-  const struct promela_proctype *other = other_of(p, kind);
+static bool check_unique(struct promela_parser *p, enum promela_process_kind kind,
+                         const char *what) {
+  const struct promela_proctype *other = find_unit(p, kind);
   if (other == NULL)
     return true;
-  if (promela_complain(p, p->token.place, "a model has one %s", what))
+  if (promela_soft_error(p, p->token.position, "a model has one %s", what))
     diag_add(p->diag, DIAG_NOTE, other->span, "the first one");
   return false;
 }
 
 /* init: init [priority number] body */
 static void parse_init(struct promela_parser *p) {
-  const struct promela_proctype *other = other_of(p, PROMELA_INIT);
+  const struct promela_proctype *other = find_unit(p, PROMELA_INIT);
   if (other != NULL) {
-    diag_warning(p->diag, p->token.place.span, "the model has another init: both run");
+    diag_warning(p->diag, p->token.position.span, "the model has another init: both run");
     diag_add(p->diag, DIAG_NOTE, other->span, "the first one");
   }
   struct promela_proctype *proctype = new_proctype(p, PROMELA_INIT, ":init:");
@@ -199,7 +199,7 @@ static void parse_never(struct promela_parser *p) {
   if (promela_at(p, PROMELA_T_NAME)) {
     const char *name = arena_text(p->arena, p->token.text, p->token.length);
     if (claim_exists(p, name))
-      promela_complain(p, p->token.place, "there is another claim '%s'", name);
+      promela_soft_error(p, p->token.position, "there is another claim '%s'", name);
     proctype->name = name;
     promela_advance(p);
   }
@@ -210,8 +210,8 @@ static void parse_never(struct promela_parser *p) {
 /* trace: (trace | notrace) body */
 static void parse_trace(struct promela_parser *p) {
   const bool is_trace = promela_at(p, PROMELA_T_TRACE);
-  if (is_first(p, PROMELA_TRACE, "trace or notrace"))
-    is_first(p, PROMELA_NOTRACE, "trace or notrace");
+  if (check_unique(p, PROMELA_TRACE, "trace or notrace"))
+    check_unique(p, PROMELA_NOTRACE, "trace or notrace");
   struct promela_proctype *proctype = is_trace ? new_proctype(p, PROMELA_TRACE, ":trace:")
                                                : new_proctype(p, PROMELA_NOTRACE, ":notrace:");
   enter_proctype(p, proctype);
@@ -224,17 +224,17 @@ static void parse_trace(struct promela_parser *p) {
 
 /* inline: inline NAME ( [NAME {, NAME}] ) { … } */
 static void parse_inline(struct promela_parser *p) {
-  struct promela_place place;
+  struct promela_position position;
   promela_advance(p);
-  struct promela_name *name = promela_new_name(p, "the name of an inline", &place);
+  struct promela_name *name = promela_new_name(p, "the name of an inline", &position);
   if (name == NULL)
     return;
   struct promela_inline *in = ARENA_NEW(p->arena, struct promela_inline);
   in->name = name->text;
-  in->definition = place.span;
-  if (!promela_expect(p, PROMELA_T_OPEN, "after the name of an inline"))
+  in->definition = position.span;
+  if (!promela_expect(p, PROMELA_T_LPAREN, "after the name of an inline"))
     return;
-  while (!promela_at(p, PROMELA_T_CLOSE)) {
+  while (!promela_at(p, PROMELA_T_RPAREN)) {
     const bool is_constant = promela_at(p, PROMELA_T_NAME) &&
                              promela_intern(p, p->token.text, p->token.length)->symbol != NULL;
     if (!promela_at(p, PROMELA_T_NAME) || is_constant) {
@@ -243,19 +243,19 @@ static void parse_inline(struct promela_parser *p) {
     }
     *ARENA_PUSH(p->arena, &in->parameters) = p->token;
     promela_advance(p);
-    if (!promela_take(p, PROMELA_T_COMMA) && !promela_at(p, PROMELA_T_CLOSE)) {
+    if (!promela_take(p, PROMELA_T_COMMA) && !promela_at(p, PROMELA_T_RPAREN)) {
       promela_unexpected(p, "',' or ')' after the parameter");
       return;
     }
   }
   if (promela_skip_block(p, &in->begin, &in->end))
-    name->in = in;
+    name->inline_def = in;
 }
 
 /* ---- formulas ---- */
 
 /* ltl: ltl [NAME] { condition }. Only saves the tokens, for promela_parse_formulas(). */
-static void keep_formula(struct promela_parser *p) {
+static void defer_formula(struct promela_parser *p) {
   const struct promela_token *begin = p->frames.at[0].at;
   const struct promela_token *from;
   const struct promela_token *end;
@@ -268,10 +268,10 @@ static void keep_formula(struct promela_parser *p) {
 
 /* Warns of `[] p -> q`, which is parsed as `([] p) -> q` but usually means `[] (p -> q)`. */
 static void check_implication(struct promela_parser *p, const struct promela_expr *e) {
-  if (e->kind != PROMELA_IMPLIES || e->a->kind != PROMELA_ALWAYS || e->a->grouped)
+  if (e->kind != PROMELA_IMPLIES || e->a->kind != PROMELA_ALWAYS || e->a->parenthesised)
     return;
-  const bool in_signs = e->a->span.source->text[e->a->span.begin] == '[';
-  const char *always = in_signs ? "[]" : "always", *implies = in_signs ? "->" : "implies";
+  const bool is_symbolic = e->a->span.source->text[e->a->span.begin] == '[';
+  const char *always = is_symbolic ? "[]" : "always", *implies = is_symbolic ? "->" : "implies";
   diag_add(p->diag, DIAG_WARNING, e->span,
            "'%s' binds more tightly than '%s', so it applies only to the left side of '%s'",
            always, implies, implies);
@@ -282,25 +282,26 @@ static void check_implication(struct promela_parser *p, const struct promela_exp
 static void parse_formula(struct promela_parser *p) {
   struct promela_formula *formula = ARENA_NEW(p->arena, struct promela_formula);
   formula->name = arena_printf(p->arena, "ltl_%u", p->model->formulas.n);
-  formula->span = p->token.place.span;
+  formula->span = p->token.position.span;
   if (promela_at(p, PROMELA_T_NAME)) {
     formula->name = arena_text(p->arena, p->token.text, p->token.length);
     formula->is_named = true;
     for (uint32_t i = 0; i < p->model->formulas.n; i++)
       if (p->model->formulas.at[i]->is_named &&
           strcmp(p->model->formulas.at[i]->name, formula->name) == 0)
-        promela_complain(p, p->token.place, "there is another formula '%s'", formula->name);
+        promela_soft_error(p, p->token.position, "there is another formula '%s'",
+                           formula->name);
     promela_advance(p);
   }
-  if (!promela_expect(p, PROMELA_T_OPEN_BLOCK, "before the formula"))
+  if (!promela_expect(p, PROMELA_T_LBRACE, "before the formula"))
     return;
   p->log.n = 0;
   formula->formula = promela_parse_condition(p);
   if (formula->formula == NULL)
     return;
-  formula->code = promela_logged(p, 0);
+  formula->code = promela_logged_text(p, 0);
   promela_take(p, PROMELA_T_SEMICOLON);
-  if (!promela_expect(p, PROMELA_T_CLOSE_BLOCK, "after the formula"))
+  if (!promela_expect(p, PROMELA_T_RBRACE, "after the formula"))
     return;
   if (!promela_check_value(p, formula->formula, false))
     return;
@@ -324,17 +325,17 @@ void promela_parse_formulas(struct promela_parser *p) {
 /* ---- embedded C ---- */
 
 static void parse_c_block(struct promela_parser *p) {
-  struct promela_c_part part = {.span = p->token.place.span};
+  struct promela_c_global part = {.span = p->token.position.span};
   part.kind = promela_at(p, PROMELA_T_C_DECL) ? PROMELA_C_DECL : PROMELA_C_GLOBAL_CODE;
   const char *precondition = NULL;
   part.text[0] = promela_raw_block(p, &precondition);
   p->model->uses_c_code = true;
-  *ARENA_PUSH(p->arena, &p->model->c_parts) = part;
+  *ARENA_PUSH(p->arena, &p->model->c_globals) = part;
 }
 
 /* (c_state | c_track) string string [string] */
 static void parse_c_strings(struct promela_parser *p) {
-  struct promela_c_part part = {.span = p->token.place.span};
+  struct promela_c_global part = {.span = p->token.position.span};
   part.kind = promela_at(p, PROMELA_T_C_STATE) ? PROMELA_C_STATE : PROMELA_C_TRACK;
   p->model->uses_c_code = true;
   promela_advance(p);
@@ -345,7 +346,7 @@ static void parse_c_strings(struct promela_parser *p) {
   }
   if (n < 2)
     promela_unexpected(p, "two or three strings in double quotes");
-  *ARENA_PUSH(p->arena, &p->model->c_parts) = part;
+  *ARENA_PUSH(p->arena, &p->model->c_globals) = part;
 }
 
 /* ---- all units ---- */
@@ -368,7 +369,7 @@ static void parse_unit(struct promela_parser *p) {
     parse_trace(p);
     break;
   case PROMELA_T_LTL:
-    keep_formula(p);
+    defer_formula(p);
     break;
   case PROMELA_T_INLINE:
     parse_inline(p);

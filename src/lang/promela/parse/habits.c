@@ -13,7 +13,7 @@
   "there are no functions: inline is a text with parameters, and run starts a process"
 #define TYPES "the types are bit, bool, byte, short, int, unsigned, mtype, chan, pid"
 
-const char *promela_habit(const char *word) {
+const char *promela_foreign_hint(const char *word) {
   static const struct {
     const char *word, *hint;
   } habits[] = {
@@ -66,7 +66,7 @@ const char *promela_habit(const char *word) {
 }
 
 /* Recognises the names of temporal operators in other notations. */
-void promela_hint_of_formula(struct promela_parser *p, const char *word) {
+void promela_hint_temporal(struct promela_parser *p, const char *word) {
   static const char *const words[] = {"G",      "F",          "AG",       "AF",
                                       "always", "eventually", "globally", "finally"};
   for (uint32_t i = 0; i < sizeof words / sizeof words[0]; i++)
@@ -76,7 +76,7 @@ void promela_hint_of_formula(struct promela_parser *p, const char *word) {
 
 /* Hints for an unexpected '='. */
 static void hint_for_assign(struct promela_parser *p, const char *wanted) {
-  const enum promela_token_kind before = p->taken;
+  const enum promela_token_kind before = p->consumed;
   if (before == PROMELA_T_PLUS || before == PROMELA_T_MINUS || before == PROMELA_T_STAR)
     promela_hint(p, "there is no '%s='; write x = x %s …", promela_token_name(before),
                  promela_token_name(before));
@@ -94,24 +94,24 @@ static bool hint_for_c(struct promela_parser *p, const char *wanted) {
   const bool after = strstr(wanted, "after this statement") != NULL;
   const enum promela_token_kind kind = p->token.kind;
   const char *hint = NULL;
-  if (kind == PROMELA_T_OPEN && (at_top || after))
+  if (kind == PROMELA_T_LPAREN && (at_top || after))
     hint = FUNCTION;
-  else if (kind == PROMELA_T_OPEN_INDEX && (at_top || after))
+  else if (kind == PROMELA_T_LBRACKET && (at_top || after))
     hint = "an array has one dimension: for more, typedef row { byte at[3] }; row a[2]; "
            "a[0].at[1]";
-  else if (kind == PROMELA_T_OPEN_BLOCK && after)
+  else if (kind == PROMELA_T_LBRACE && after)
     hint = "in front of a block there is ';' or '->' as well: :: condition -> { … }";
   else if (kind == PROMELA_T_STAR && strstr(wanted, "the name of a variable") != NULL)
     hint = "there are no pointers: an index into an array takes the place of one";
   else if (kind == PROMELA_T_INCREMENT || kind == PROMELA_T_DECREMENT)
     hint = "these are statements, written after the variable: x++ and x--";
-  else if (p->taken == PROMELA_T_TYPE_UNSIGNED && promela_is_word(kind))
+  else if (p->consumed == PROMELA_T_TYPE_UNSIGNED && promela_is_keyword(kind))
     hint = "unsigned is a type with a number of bits: unsigned x : 5";
   else if (strcmp(wanted, "a variable") == 0 && kind >= PROMELA_T_TYPE_BIT)
     hint = "declare it before: byte i; for (i : first .. last) { … }";
   else if (kind == PROMELA_T_COMMA && strstr(wanted, "close the parenthesis") != NULL)
     hint = "only one value can be here";
-  else if (kind == PROMELA_T_GT && p->taken == PROMELA_T_LT)
+  else if (kind == PROMELA_T_GT && p->consumed == PROMELA_T_LT)
     hint = "unequal is written !=";
   else if (kind == PROMELA_T_NUMBER && strcmp(wanted, "a variable") == 0)
     hint = "a loop over numbers is written for (i : first .. last) { … }";
@@ -131,7 +131,7 @@ void promela_hint_for(struct promela_parser *p, const char *wanted) {
     promela_hint(p, CHOICE);
   else if (strstr(wanted, "first option of 'do'") != NULL)
     promela_hint(p, LOOP);
-  else if (promela_at(p, PROMELA_T_ARROW) && p->taken == PROMELA_T_OPTION)
+  else if (promela_at(p, PROMELA_T_ARROW) && p->consumed == PROMELA_T_OPTION)
     promela_hint(p, "'::' is followed by the first statement of an option, not by '->'");
   else if (promela_at(p, PROMELA_T_FULL) || promela_at(p, PROMELA_T_EMPTY) ||
            promela_at(p, PROMELA_T_NFULL) || promela_at(p, PROMELA_T_NEMPTY))
@@ -142,10 +142,10 @@ void promela_hint_for(struct promela_parser *p, const char *wanted) {
     promela_hint(p, "a choice between two values needs parentheses: (condition -> a : b)");
   else if (promela_at(p, PROMELA_T_RECEIVE) && strstr(wanted, "after this statement") != NULL)
     promela_hint(p, "a choice between two values is written (condition -> a : b)");
-  else if (promela_at(p, PROMELA_T_NAME) && promela_habit(spelled) != NULL)
-    promela_hint(p, "%s", promela_habit(spelled));
+  else if (promela_at(p, PROMELA_T_NAME) && promela_foreign_hint(spelled) != NULL)
+    promela_hint(p, "%s", promela_foreign_hint(spelled));
   else if (hint_for_c(p, wanted))
     return;
-  else if (promela_is_word(p->token.kind) && strstr(wanted, "name") != NULL)
+  else if (promela_is_keyword(p->token.kind) && strstr(wanted, "name") != NULL)
     promela_hint(p, "'%s' is a reserved word", promela_token_name(p->token.kind));
 }

@@ -8,24 +8,24 @@
 #include <stdlib.h>
 
 /* Whether the current token is a number that is directly followed by `end`. */
-static bool at_plain_number(struct promela_parser *p, enum promela_token_kind end) {
+static bool at_literal(struct promela_parser *p, enum promela_token_kind end) {
   return promela_at(p, PROMELA_T_NUMBER) && promela_peek(p)->kind == end;
 }
 
 /* : expr .. expr */
 static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
-                        struct promela_head *head) {
+                        struct promela_loop_head *head) {
   promela_advance(p);
   uint32_t begin = p->log.n;
-  const bool is_plain = at_plain_number(p, PROMELA_T_DOTS) && p->token.place.call == NULL;
+  const bool is_literal = at_literal(p, PROMELA_T_DOTS) && p->token.position.call == NULL;
   stmt->a = promela_parse_expr(p);
-  head->a = promela_shown_part(p, begin);
+  head->a = promela_display_part(p, begin);
   if (stmt->a == NULL || !promela_expect(p, PROMELA_T_DOTS, "between the ends of the range"))
     return false;
-  stmt->is_plain = is_plain && at_plain_number(p, PROMELA_T_CLOSE);
+  stmt->has_literal_bounds = is_literal && at_literal(p, PROMELA_T_RPAREN);
   begin = p->log.n;
   stmt->b = promela_parse_expr(p);
-  head->b = promela_shown_part(p, begin);
+  head->b = promela_display_part(p, begin);
   return stmt->b != NULL && promela_check_value(p, stmt->a, false) &&
          promela_check_value(p, stmt->b, false);
 }
@@ -33,12 +33,13 @@ static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
 /* Checks that `for (target in …)` runs over an array, or over a channel whose messages have the
  * target's type. */
 static bool check_collection(struct promela_parser *p, const struct promela_stmt *stmt) {
-  const struct promela_expr *of = stmt->a;
+  const struct promela_expr *collection = stmt->a;
   const struct promela_type *type = &stmt->target->type;
-  if (of->type.base == PROMELA_CHAN && (!of->variable->is_array || of->a != NULL)) {
-    const struct promela_channel *channel = of->variable->channel;
+  if (collection->type.base == PROMELA_CHAN &&
+      (!collection->variable->is_array || collection->a != NULL)) {
+    const struct promela_channel *channel = collection->variable->channel;
     if (type->base != PROMELA_STRUCT) {
-      if (promela_error(p, promela_place_of(stmt->target),
+      if (promela_error(p, promela_position_of(stmt->target),
                         "the messages of a channel need a struct here, of their type"))
         promela_hint(p,
                      "declare a typedef for the messages, the channel of it, and '%s' as one",
@@ -47,16 +48,16 @@ static bool check_collection(struct promela_parser *p, const struct promela_stmt
     }
     if (channel != NULL &&
         (channel->fields.n != 1 || channel->fields.at[0].structure != type->structure)) {
-      promela_error(p, promela_place_of(of),
+      promela_error(p, promela_position_of(collection),
                     "the messages of channel '%s' have another type than '%s'",
-                    of->variable->name, stmt->target->variable->name);
+                    collection->variable->name, stmt->target->variable->name);
       return false;
     }
     return true;
   }
-  if (!of->variable->is_array || of->a != NULL) {
-    promela_error(p, promela_place_of(of), "'%s' is neither an array nor a channel",
-                  of->variable->name);
+  if (!collection->variable->is_array || collection->a != NULL) {
+    promela_error(p, promela_position_of(collection), "'%s' is neither an array nor a channel",
+                  collection->variable->name);
     return false;
   }
   return true;
@@ -69,7 +70,7 @@ static bool check_index(struct promela_parser *p, const struct promela_stmt *stm
     return true;
   if (stmt->kind == PROMELA_SELECT && target->kind != PROMELA_SCRATCH)
     return true;
-  promela_error(p, promela_place_of(target), "'%s' needs a scalar variable here",
+  promela_error(p, promela_position_of(target), "'%s' needs a scalar variable here",
                 stmt->kind == PROMELA_SELECT ? "select" : "for");
   return false;
 }
@@ -77,7 +78,7 @@ static bool check_index(struct promela_parser *p, const struct promela_stmt *stm
 /* Skips the rest of a faulty head, so that it causes only one message. */
 static void skip_head(struct promela_parser *p) {
   while (p->parentheses > 0 && !promela_at(p, PROMELA_T_END) &&
-         !promela_at(p, PROMELA_T_OPEN_BLOCK) && !promela_at(p, PROMELA_T_CLOSE_BLOCK) &&
+         !promela_at(p, PROMELA_T_LBRACE) && !promela_at(p, PROMELA_T_RBRACE) &&
          !promela_starts_unit(p->token.kind))
     promela_advance(p);
 }
@@ -91,26 +92,26 @@ static uint32_t find_logged(const struct promela_parser *p, uint32_t from,
 }
 
 /* Rejects a C-style head, `(i = first; i < last; …)`, with a hint that shows it in Promela. */
-static void refuse_loop_of_c(struct promela_parser *p, const struct promela_stmt *stmt) {
+static void reject_c_loop(struct promela_parser *p, const struct promela_stmt *stmt) {
   const uint32_t begin = p->log.n + 1;
-  if (!promela_error(p, p->token.place,
+  if (!promela_error(p, p->token.position,
                      "expected ':' and a range, first .. last, but found '='"))
     return;
   skip_head(p);
   const struct promela_token *log = p->log.at;
   const uint32_t first = find_logged(p, begin, PROMELA_T_SEMICOLON);
   const uint32_t second = find_logged(p, first + 1, PROMELA_T_SEMICOLON);
-  const bool is_below = first + 2 < p->log.n && log[first + 2].kind == PROMELA_T_LT;
-  const bool is_most = first + 2 < p->log.n && log[first + 2].kind == PROMELA_T_LE;
-  if (first == begin || second <= first + 3 || second >= p->log.n || !(is_below || is_most) ||
+  const bool is_lt = first + 2 < p->log.n && log[first + 2].kind == PROMELA_T_LT;
+  const bool is_le = first + 2 < p->log.n && log[first + 2].kind == PROMELA_T_LE;
+  if (first == begin || second <= first + 3 || second >= p->log.n || !(is_lt || is_le) ||
       stmt->target->variable == NULL) {
     promela_hint(p, "a loop over numbers is written for (i : first .. last) { … }");
     return;
   }
   const char *last = promela_join(p->arena, log + first + 3, second - first - 3, false);
-  if (is_below && second == first + 4 && log[first + 3].kind == PROMELA_T_NUMBER)
+  if (is_lt && second == first + 4 && log[first + 3].kind == PROMELA_T_NUMBER)
     last = arena_printf(p->arena, "%d", (int)strtol(last, NULL, 10) - 1);
-  else if (is_below)
+  else if (is_lt)
     last = arena_printf(p->arena, "%s - 1", last);
   promela_hint(p, "a loop over numbers is written for (%s : %s .. %s) { … }",
                stmt->target->variable->name,
@@ -120,36 +121,36 @@ static void refuse_loop_of_c(struct promela_parser *p, const struct promela_stmt
 /* ( lvalue : expr .. expr ) | ( lvalue in lvalue ) */
 static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
   promela_advance(p);
-  if (!promela_expect(p, PROMELA_T_OPEN, "after this word"))
+  if (!promela_expect(p, PROMELA_T_LPAREN, "after this word"))
     return false;
-  struct promela_head *head = ARENA_NEW(p->tree, struct promela_head);
+  struct promela_loop_head *head = ARENA_NEW(p->tree, struct promela_loop_head);
   uint32_t begin = p->log.n;
   stmt->head = head;
-  stmt->target = promela_parse_place(p, stmt->kind == PROMELA_FOR);
-  head->target = promela_shown_part(p, begin);
+  stmt->target = promela_parse_lvalue(p, stmt->kind == PROMELA_FOR);
+  head->target = promela_display_part(p, begin);
   if (stmt->target == NULL)
     return false;
   if (stmt->kind == PROMELA_FOR && promela_at(p, PROMELA_T_NAME) &&
-      promela_spells(&p->token, "in")) {
+      promela_token_is(&p->token, "in")) {
     stmt->kind = PROMELA_FOR_IN;
     promela_advance(p);
     begin = p->log.n;
-    stmt->a = promela_parse_place(p, true);
-    head->a = promela_shown_part(p, begin);
+    stmt->a = promela_parse_lvalue(p, true);
+    head->a = promela_display_part(p, begin);
     if (stmt->a == NULL)
       return false;
     if (stmt->a->variable == NULL)
-      return promela_error(p, promela_place_of(stmt->a), "expected an array or a channel"),
+      return promela_error(p, promela_position_of(stmt->a), "expected an array or a channel"),
              false;
   } else if (stmt->kind == PROMELA_FOR && promela_at(p, PROMELA_T_ASSIGN)) {
-    refuse_loop_of_c(p, stmt);
+    reject_c_loop(p, stmt);
     return false;
   } else if (!promela_at(p, PROMELA_T_COLON)) {
     return promela_unexpected(p, "':' and a range, first .. last");
   } else if (!parse_range(p, stmt, head)) {
     return false;
   }
-  return promela_expect(p, PROMELA_T_CLOSE, "after the range") && check_index(p, stmt) &&
+  return promela_expect(p, PROMELA_T_RPAREN, "after the range") && check_index(p, stmt) &&
          (stmt->kind != PROMELA_FOR_IN || check_collection(p, stmt));
 }
 
@@ -178,7 +179,8 @@ bool promela_parse_select(struct promela_parser *p, struct promela_stmt *stmt) {
     return false;
   promela_end_stmt(p, stmt);
   if (promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high) && low > high) {
-    promela_error(p, promela_place_of(stmt->a), "there is no value from %d to %d", low, high);
+    promela_error(p, promela_position_of(stmt->a), "there is no value from %d to %d", low,
+                  high);
     return false;
   }
   return true;

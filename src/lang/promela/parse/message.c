@@ -10,13 +10,13 @@
 
 /* target: a variable to assign, or a value to match */
 static struct promela_expr *parse_target(struct promela_parser *p) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   if (promela_take(p, PROMELA_T_EVAL)) {
-    if (!promela_expect(p, PROMELA_T_OPEN, "after 'eval'"))
+    if (!promela_expect(p, PROMELA_T_LPAREN, "after 'eval'"))
       return NULL;
     struct promela_expr *a = promela_parse_expr(p);
     if (a == NULL || !promela_check_value(p, a, false) ||
-        !promela_expect(p, PROMELA_T_CLOSE, "after the argument of 'eval'"))
+        !promela_expect(p, PROMELA_T_RPAREN, "after the argument of 'eval'"))
       return NULL;
     struct promela_expr *e = promela_new_expr(p, PROMELA_EVAL, begin);
     e->a = a;
@@ -46,37 +46,37 @@ static struct promela_expr *parse_target(struct promela_parser *p) {
 
 /* targets; the parentheses have no meaning */
 static bool parse_targets(struct promela_parser *p, struct promela_exprs *list) {
-  if (!promela_deeper(p))
+  if (!promela_nest(p))
     return false;
-  bool good;
-  if (promela_take(p, PROMELA_T_OPEN)) {
-    good =
-        parse_targets(p, list) && promela_expect(p, PROMELA_T_CLOSE, "after what is received");
+  bool ok;
+  if (promela_take(p, PROMELA_T_LPAREN)) {
+    ok =
+        parse_targets(p, list) && promela_expect(p, PROMELA_T_RPAREN, "after what is received");
   } else {
     do {
       struct promela_expr *target = parse_target(p);
       if (target == NULL)
         return false;
       *ARENA_PUSH(p->tree, list) = target;
-      if (promela_take(p, PROMELA_T_OPEN)) {
-        good = parse_targets(p, list) &&
-               promela_expect(p, PROMELA_T_CLOSE, "after what is received");
+      if (promela_take(p, PROMELA_T_LPAREN)) {
+        ok = parse_targets(p, list) &&
+             promela_expect(p, PROMELA_T_RPAREN, "after what is received");
         p->depth--;
-        return good;
+        return ok;
       }
     } while (promela_take(p, PROMELA_T_COMMA));
-    good = true;
+    ok = true;
   }
   p->depth--;
-  return good;
+  return ok;
 }
 
-static bool check_twice(struct promela_parser *p, const struct promela_exprs *list) {
+static bool check_duplicates(struct promela_parser *p, const struct promela_exprs *list) {
   for (uint32_t i = 0; i < list->n; i++)
     for (uint32_t k = 0; k < i && list->at[i]->kind == PROMELA_VARIABLE; k++)
       if (list->at[k]->kind == PROMELA_VARIABLE &&
           list->at[k]->variable == list->at[i]->variable && list->at[i]->a == NULL) {
-        promela_error(p, promela_place_of(list->at[i]),
+        promela_error(p, promela_position_of(list->at[i]),
                       "'%s' cannot receive two fields of one message",
                       list->at[i]->variable->name);
         return false;
@@ -87,13 +87,13 @@ static bool check_twice(struct promela_parser *p, const struct promela_exprs *li
 bool promela_parse_receive(struct promela_parser *p, struct promela_exprs *list) {
   const bool outer = p->allow_struct;
   p->allow_struct = true;
-  const bool good = parse_targets(p, list);
+  const bool ok = parse_targets(p, list);
   p->allow_struct = outer;
   if (list->n > 1000) {
-    promela_error(p, promela_place_of(list->at[0]), "a message has at most 1000 fields");
+    promela_error(p, promela_position_of(list->at[0]), "a message has at most 1000 fields");
     return false;
   }
-  return good;
+  return ok;
 }
 
 static bool parse_receive(struct promela_parser *p, struct promela_stmt *stmt) {
@@ -101,7 +101,7 @@ static bool parse_receive(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->random = promela_at(p, PROMELA_T_RANDOM_RECEIVE);
   promela_advance(p);
   stmt->peek = promela_take(p, PROMELA_T_LT);
-  if (!promela_parse_receive(p, &stmt->arguments) || !check_twice(p, &stmt->arguments))
+  if (!promela_parse_receive(p, &stmt->arguments) || !check_duplicates(p, &stmt->arguments))
     return false;
   return !stmt->peek || promela_expect(p, PROMELA_T_GT, "after what is looked at");
 }
@@ -112,9 +112,9 @@ static bool parse_arguments(struct promela_parser *p, struct promela_exprs *list
   if (first == NULL)
     return false;
   *ARENA_PUSH(p->tree, list) = first;
-  if (promela_take(p, PROMELA_T_OPEN))
+  if (promela_take(p, PROMELA_T_LPAREN))
     return promela_parse_exprs(p, list) &&
-           promela_expect(p, PROMELA_T_CLOSE, "after what is sent");
+           promela_expect(p, PROMELA_T_RPAREN, "after what is sent");
   return !promela_take(p, PROMELA_T_COMMA) || promela_parse_exprs(p, list);
 }
 
@@ -124,19 +124,19 @@ static bool parse_send(struct promela_parser *p, struct promela_stmt *stmt) {
   promela_advance(p);
   const bool outer = p->allow_struct;
   p->allow_struct = true;
-  const bool good = parse_arguments(p, &stmt->arguments);
+  const bool ok = parse_arguments(p, &stmt->arguments);
   p->allow_struct = outer;
-  return good;
+  return ok;
 }
 
 bool promela_parse_message(struct promela_parser *p, struct promela_stmt *stmt) {
   const struct promela_expr *channel = stmt->a;
   if (channel->kind != PROMELA_VARIABLE && channel->kind != PROMELA_FIELD) {
-    promela_error(p, promela_place_of(channel), "this is not a channel");
+    promela_error(p, promela_position_of(channel), "this is not a channel");
     return false;
   }
   if (p->proctype != NULL && p->proctype->kind == PROMELA_NEVER) {
-    promela_error(p, promela_place_of(channel), "a never claim cannot send or receive");
+    promela_error(p, promela_position_of(channel), "a never claim cannot send or receive");
     return false;
   }
   return promela_at(p, PROMELA_T_SEND) || promela_at(p, PROMELA_T_SORTED_SEND)

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-#define NAMES_FIRST 4096u /* buckets; a power of two */
+#define INITIAL_BUCKETS 4096u /* buckets; a power of two */
 
 static struct promela_name **bucket_of(const struct promela_parser *p, const char *text,
                                        uint32_t length) {
@@ -22,7 +22,7 @@ static struct promela_name **bucket_of(const struct promela_parser *p, const cha
 
 static void grow_names(struct promela_parser *p) {
   struct promela_name **old = p->names;
-  const uint32_t n = p->n_buckets, more = n == 0 ? NAMES_FIRST : 2 * n;
+  const uint32_t n = p->n_buckets, more = n == 0 ? INITIAL_BUCKETS : 2 * n;
   p->names = ARENA_ARRAY(p->arena, more, struct promela_name *);
   p->n_buckets = more;
   for (uint32_t i = 0; i < n; i++)
@@ -64,7 +64,7 @@ void promela_open_scope(struct promela_parser *p) {
 void promela_close_scope(struct promela_parser *p) {
   struct promela_scope *scope = &p->scopes.at[--p->scopes.n];
   for (struct promela_binding *b = scope->first; b != NULL; b = b->sibling)
-    b->name->binding = b->hidden;
+    b->name->binding = b->shadowed;
 }
 
 static struct promela_binding *add_binding(struct promela_parser *p, struct promela_name *name,
@@ -72,7 +72,7 @@ static struct promela_binding *add_binding(struct promela_parser *p, struct prom
   struct promela_binding *binding = ARENA_NEW(p->arena, struct promela_binding);
   *binding = (struct promela_binding){.variable = variable,
                                       .name = name,
-                                      .hidden = name->binding,
+                                      .shadowed = name->binding,
                                       .sibling = p->scopes.at[scope].first,
                                       .depth = scope};
   p->scopes.at[scope].first = binding;
@@ -81,13 +81,13 @@ static struct promela_binding *add_binding(struct promela_parser *p, struct prom
 }
 
 bool promela_bind(struct promela_parser *p, struct promela_name *name,
-                  struct promela_variable *variable, struct promela_place place) {
+                  struct promela_variable *variable, struct promela_position position) {
   const uint32_t depth = p->scopes.n - 1;
   const struct promela_binding *old = name->binding;
   /* As in C, the body may not redeclare a parameter. */
   const bool is_same = old != NULL && (old->depth == depth || (depth == 2 && old->depth == 1));
-  if (is_same && !old->is_bad) {
-    if (promela_complain(p, place, "'%s' is declared twice", name->text))
+  if (is_same && !old->is_placeholder) {
+    if (promela_soft_error(p, position, "'%s' is declared twice", name->text))
       diag_add(p->diag, DIAG_NOTE, old->variable->span, "the first declaration");
     return false;
   }
@@ -99,16 +99,16 @@ bool promela_bind(struct promela_parser *p, struct promela_name *name,
 
 /* Describes the name's meaning if it is something other than a variable; else NULL. */
 static const char *other_meaning(const struct promela_name *name) {
-  return name->symbol != NULL      ? "a constant of an mtype"
-         : name->structure != NULL ? "a typedef"
-         : name->proctype != NULL  ? "a proctype"
-         : name->in != NULL        ? "an inline"
-                                   : NULL;
+  return name->symbol != NULL       ? "a constant of an mtype"
+         : name->structure != NULL  ? "a typedef"
+         : name->proctype != NULL   ? "a proctype"
+         : name->inline_def != NULL ? "an inline"
+                                    : NULL;
 }
 
 struct promela_name *promela_new_name(struct promela_parser *p, const char *what,
-                                      struct promela_place *place) {
-  *place = p->token.place;
+                                      struct promela_position *position) {
+  *position = p->token.position;
   if (!promela_at(p, PROMELA_T_NAME)) {
     promela_unexpected(p, what);
     /* Skip an `if` or `do` that was used as a name, or recovery would look for its end. */
@@ -119,7 +119,7 @@ struct promela_name *promela_new_name(struct promela_parser *p, const char *what
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
   const char *meaning = other_meaning(name);
   if (meaning != NULL) {
-    promela_error(p, *place, "'%s' is already the name of %s", name->text, meaning);
+    promela_error(p, *position, "'%s' is already the name of %s", name->text, meaning);
     return NULL;
   }
   promela_advance(p);
@@ -134,18 +134,18 @@ static const char *closest(struct promela_parser *p, const struct promela_name *
   } names = {0};
   for (uint32_t i = 0; i < p->n_buckets && names.n < 10000; i++)
     for (const struct promela_name *name = p->names[i]; name != NULL; name = name->next)
-      if ((name->binding != NULL && !name->binding->is_bad) || name->symbol != NULL ||
-          name->in != NULL)
+      if ((name->binding != NULL && !name->binding->is_placeholder) || name->symbol != NULL ||
+          name->inline_def != NULL)
         *ARENA_PUSH(p->arena, &names) = name->text;
   return diag_closest(wrong->text, names.at, names.n);
 }
 
-void promela_forgive(struct promela_parser *p, struct promela_name *name) {
+void promela_bind_placeholder(struct promela_parser *p, struct promela_name *name) {
   struct promela_variable *variable = ARENA_NEW(p->arena, struct promela_variable);
   variable->name = name->text;
   variable->length = 1;
   variable->type = (struct promela_type){.base = PROMELA_INT, .bits = 32, .is_signed = true};
-  add_binding(p, name, variable, p->scopes.n - 1)->is_bad = true;
+  add_binding(p, name, variable, p->scopes.n - 1)->is_placeholder = true;
 }
 
 /* Another proctype, already parsed, that has a local of this name; or NULL. */
@@ -160,20 +160,19 @@ static const struct promela_proctype *owner_of(const struct promela_parser *p,
   return NULL;
 }
 
-static bool spells(const struct promela_token *token, const char *name) {
+static bool token_is(const struct promela_token *token, const char *name) {
   return token->length == strlen(name) && memcmp(token->text, name, token->length) == 0;
 }
 
 /* Tokens that may occur between a type and a later name of a simple declaration. */
 static bool is_in_declaration(enum promela_token_kind kind) {
   return kind == PROMELA_T_NAME || kind == PROMELA_T_NUMBER || kind == PROMELA_T_COMMA ||
-         kind == PROMELA_T_ASSIGN || kind == PROMELA_T_OPEN_INDEX ||
-         kind == PROMELA_T_CLOSE_INDEX;
+         kind == PROMELA_T_ASSIGN || kind == PROMELA_T_LBRACKET || kind == PROMELA_T_RBRACKET;
 }
 
 /* The name of a proctype later in the text that seems to declare a local of this name, or NULL.
  * This is a heuristic scan of the unparsed tokens, used only for a hint. */
-static const char *owner_below(const struct promela_parser *p, const char *name) {
+static const char *later_owner(const struct promela_parser *p, const char *name) {
   const struct promela_token *at = p->frames.at[0].at, *end = p->frames.at[0].end;
   const struct promela_token *owner = NULL;
   enum promela_token_kind last = PROMELA_T_END;
@@ -183,16 +182,16 @@ static const char *owner_below(const struct promela_parser *p, const char *name)
     return NULL; /* the hint would not be printed */
   for (; at < end; at++) {
     const enum promela_token_kind kind =
-        at->kind == PROMELA_T_NAME ? promela_word(at->text, at->length) : at->kind;
+        at->kind == PROMELA_T_NAME ? promela_keyword(at->text, at->length) : at->kind;
     const bool type = last >= PROMELA_T_TYPE_BIT;
     if (last == PROMELA_T_PROCTYPE || last == PROMELA_T_D_PROCTYPE)
       owner = at;
     declares = type || (declares && is_in_declaration(kind));
-    if (owner != NULL && declares && (type || last == PROMELA_T_COMMA) && spells(at, name))
+    if (owner != NULL && declares && (type || last == PROMELA_T_COMMA) && token_is(at, name))
       return arena_text(p->arena, owner->text, owner->length);
-    depth += kind == PROMELA_T_OPEN_BLOCK;
-    depth -= kind == PROMELA_T_CLOSE_BLOCK && depth > 0;
-    if (kind == PROMELA_T_CLOSE_BLOCK && depth == 0)
+    depth += kind == PROMELA_T_LBRACE;
+    depth -= kind == PROMELA_T_RBRACE && depth > 0;
+    if (kind == PROMELA_T_RBRACE && depth == 0)
       owner = NULL;
     last = kind;
   }
@@ -200,9 +199,9 @@ static const char *owner_below(const struct promela_parser *p, const char *name)
 }
 
 static void hint_for_unknown(struct promela_parser *p, const struct promela_name *name) {
-  const char *known = promela_habit(name->text), *other = closest(p, name);
+  const char *known = promela_foreign_hint(name->text), *other = closest(p, name);
   const struct promela_proctype *read = owner_of(p, name->text);
-  const char *owner = read != NULL ? read->name : owner_below(p, name->text);
+  const char *owner = read != NULL ? read->name : later_owner(p, name->text);
   if (known != NULL)
     promela_hint(p, "%s", known);
   else if (owner != NULL)
@@ -212,28 +211,28 @@ static void hint_for_unknown(struct promela_parser *p, const struct promela_name
                  name->text, owner);
   else if (other != NULL)
     promela_hint(p, "did you mean '%s'?", other);
-  else if (p->in_formula || p->is_asked)
-    promela_hint_of_formula(p, name->text);
-  else if (promela_at(p, PROMELA_T_OPEN) || promela_peek(p)->kind == PROMELA_T_OPEN)
-    promela_hint(p, "%s", promela_habit("function"));
+  else if (p->in_formula || p->is_command_line)
+    promela_hint_temporal(p, name->text);
+  else if (promela_at(p, PROMELA_T_LPAREN) || promela_peek(p)->kind == PROMELA_T_LPAREN)
+    promela_hint(p, "%s", promela_foreign_hint("function"));
 }
 
 struct promela_variable *promela_find_variable(struct promela_parser *p,
                                                struct promela_name *name,
-                                               struct promela_place place) {
+                                               struct promela_position position) {
   if (name->binding != NULL) {
-    if (name->binding->is_bad)
+    if (name->binding->is_placeholder)
       p->panic = true;
     return name->binding->variable;
   }
   const char *meaning = other_meaning(name);
-  const bool told =
+  const bool reported =
       meaning != NULL
-          ? promela_error(p, place, "'%s' is %s, not a variable", name->text, meaning)
-          : promela_error(p, place, "undeclared name '%s'", name->text);
-  if (told && meaning == NULL) {
+          ? promela_error(p, position, "'%s' is %s, not a variable", name->text, meaning)
+          : promela_error(p, position, "undeclared name '%s'", name->text);
+  if (reported && meaning == NULL) {
     hint_for_unknown(p, name);
-    promela_forgive(p, name);
+    promela_bind_placeholder(p, name);
   }
   return NULL;
 }
@@ -246,13 +245,13 @@ struct promela_variable *promela_field_named(const struct promela_struct *struct
   return NULL;
 }
 
-uint32_t promela_scalars(const struct promela_type *type) {
+uint32_t promela_count_scalars(const struct promela_type *type) {
   if (type->base != PROMELA_STRUCT)
     return 1;
   uint64_t n = 0;
   for (uint32_t i = 0; i < type->structure->fields.n; i++) {
     const struct promela_variable *field = type->structure->fields.at[i];
-    n += (uint64_t)field->length * promela_scalars(&field->type);
+    n += (uint64_t)field->length * promela_count_scalars(&field->type);
   }
   return n > UINT32_MAX / 2 ? UINT32_MAX / 2 : (uint32_t)n;
 }

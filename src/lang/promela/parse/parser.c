@@ -13,41 +13,41 @@ bool promela_take(struct promela_parser *p, enum promela_token_kind kind) {
 }
 
 /* The position just after the last consumed token. */
-static struct promela_place behind_last(const struct promela_parser *p) {
-  struct promela_place place = {
+static struct promela_position after_last(const struct promela_parser *p) {
+  struct promela_position position = {
       .span = {p->last_span.source, p->last_span.end, p->last_span.end}};
   if (p->last_span.source == NULL)
-    place = p->token.place;
-  return place;
+    position = p->token.position;
+  return position;
 }
 
-static bool report_missing(struct promela_parser *p, struct promela_place place,
+static bool report_missing(struct promela_parser *p, struct promela_position position,
                            const char *wanted) {
   if (p->panic)
     return false;
   const struct promela_token token = p->token;
   if (token.kind == PROMELA_T_END) {
-    promela_error(p, behind_last(p), "expected %s, but the text ends here", wanted);
+    promela_error(p, after_last(p), "expected %s, but the text ends here", wanted);
     return promela_stop(p);
   }
   if (token.kind == PROMELA_T_OTHER && token.length > 0 && token.text[0] == '"') {
-    promela_error(p, token.place, "this string is not closed on its line");
+    promela_error(p, token.position, "this string is not closed on its line");
     return promela_stop(p);
   }
   if (token.kind == PROMELA_T_OTHER && (unsigned char)token.text[0] < ' ')
-    return promela_error(p, place, "this byte means nothing here"), false;
-  const bool good =
+    return promela_error(p, position, "this byte means nothing here"), false;
+  const bool reported =
       token.implied
-          ? promela_error(p, behind_last(p), "expected %s, but the line ends here", wanted)
-          : promela_error(p, place, "expected %s, but found '%.*s'", wanted,
+          ? promela_error(p, after_last(p), "expected %s, but the line ends here", wanted)
+          : promela_error(p, position, "expected %s, but found '%.*s'", wanted,
                           (int)(token.length < 40 ? token.length : 40), token.text);
-  if (good)
+  if (reported)
     promela_hint_for(p, wanted);
   return false;
 }
 
 bool promela_unexpected(struct promela_parser *p, const char *wanted) {
-  return report_missing(p, p->token.place, wanted);
+  return report_missing(p, p->token.position, wanted);
 }
 
 bool promela_expect(struct promela_parser *p, enum promela_token_kind kind, const char *where) {
@@ -55,19 +55,20 @@ bool promela_expect(struct promela_parser *p, enum promela_token_kind kind, cons
     return true;
   if (p->panic)
     return false;
-  const bool is_below = p->token.newline && p->last_span.source == p->token.place.span.source;
-  return report_missing(p, is_below ? behind_last(p) : p->token.place,
+  const bool on_later_line =
+      p->token.newline && p->last_span.source == p->token.position.span.source;
+  return report_missing(p, on_later_line ? after_last(p) : p->token.position,
                         arena_printf(p->arena, "'%s' %s", promela_token_name(kind), where));
 }
 
-struct span promela_span_from(const struct promela_parser *p, struct promela_place begin) {
+struct span promela_span_from(const struct promela_parser *p, struct promela_position begin) {
   struct span span = begin.span;
   if (p->last_span.source == span.source && p->last_span.end > span.end)
     span.end = p->last_span.end;
   return span;
 }
 
-const char *promela_logged(const struct promela_parser *p, uint32_t begin) {
+const char *promela_logged_text(const struct promela_parser *p, uint32_t begin) {
   if (begin >= p->log.n)
     return "";
   return promela_join(p->arena, p->log.at + begin, p->log.n - begin, false);
@@ -102,18 +103,19 @@ bool promela_starts_unit(enum promela_token_kind kind) {
  * itself the error, as in `run init()`. */
 void promela_recover(struct promela_parser *p) {
   uint32_t blocks = 0;
-  if (promela_starts_unit(p->token.kind) && p->note.span.source == p->token.place.span.source &&
-      p->note.span.begin == p->token.place.span.begin)
+  if (promela_starts_unit(p->token.kind) &&
+      p->note.span.source == p->token.position.span.source &&
+      p->note.span.begin == p->token.position.span.begin)
     promela_advance(p);
   while (!promela_at(p, PROMELA_T_END) && !promela_starts_unit(p->token.kind)) {
     const enum promela_token_kind kind = p->token.kind;
     if (blocks == 0 &&
-        (ends_sequence(kind) || kind == PROMELA_T_CLOSE_BLOCK || kind == PROMELA_T_SEMICOLON ||
+        (ends_sequence(kind) || kind == PROMELA_T_RBRACE || kind == PROMELA_T_SEMICOLON ||
          (kind == PROMELA_T_ARROW && p->parentheses == 0)))
       break;
-    blocks += kind == PROMELA_T_OPEN_BLOCK || kind == PROMELA_T_IF || kind == PROMELA_T_DO;
+    blocks += kind == PROMELA_T_LBRACE || kind == PROMELA_T_IF || kind == PROMELA_T_DO;
     blocks -= blocks > 0 &&
-              (kind == PROMELA_T_CLOSE_BLOCK || kind == PROMELA_T_FI || kind == PROMELA_T_OD);
+              (kind == PROMELA_T_RBRACE || kind == PROMELA_T_FI || kind == PROMELA_T_OD);
     promela_advance(p);
   }
   p->panic = p->stopped;
@@ -126,8 +128,8 @@ void promela_recover_unit(struct promela_parser *p) {
     const enum promela_token_kind kind = p->token.kind;
     if (kind == PROMELA_T_SEMICOLON && blocks == 0)
       break;
-    blocks += kind == PROMELA_T_OPEN_BLOCK;
-    blocks -= blocks > 0 && kind == PROMELA_T_CLOSE_BLOCK;
+    blocks += kind == PROMELA_T_LBRACE;
+    blocks -= blocks > 0 && kind == PROMELA_T_RBRACE;
     promela_advance(p);
   }
   p->panic = p->stopped;
@@ -139,11 +141,11 @@ void promela_recover_unit(struct promela_parser *p) {
 struct promela_stmt *promela_new_stmt(struct promela_parser *p, enum promela_stmt_kind kind) {
   struct promela_stmt *stmt = ARENA_NEW(p->tree, struct promela_stmt);
   stmt->kind = kind;
-  const struct promela_place *place =
-      p->token.stands_for != NULL ? p->token.stands_for : &p->token.place;
-  stmt->span =
-      place == &p->token.place && p->token.use.source != NULL ? p->token.use : place->span;
-  stmt->call = place->call;
+  const struct promela_position *position =
+      p->token.replaces != NULL ? p->token.replaces : &p->token.position;
+  stmt->span = position == &p->token.position && p->token.use.source != NULL ? p->token.use
+                                                                             : position->span;
+  stmt->call = position->call;
   stmt->code = "";
   return stmt;
 }
@@ -152,6 +154,6 @@ void promela_end_stmt(struct promela_parser *p, struct promela_stmt *stmt) {
   if (p->last_in_text.source == stmt->span.source && p->last_in_text.end > stmt->span.end)
     stmt->span.end = p->last_in_text.end;
   stmt->code = promela_join(p->tree, p->log.at, p->log.n, false);
-  stmt->shown = promela_shown(p, stmt);
-  stmt->has_arguments = stmt->shown != NULL;
+  stmt->display = promela_display(p, stmt);
+  stmt->has_arguments = stmt->display != NULL;
 }

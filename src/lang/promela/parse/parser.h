@@ -30,10 +30,10 @@ struct promela_inline {
 struct promela_binding {
   struct promela_variable *variable;
   struct promela_name *name;
-  struct promela_binding *hidden;  /* the outer binding that this one shadows */
-  struct promela_binding *sibling; /* the next binding of the same block */
+  struct promela_binding *shadowed; /* the outer binding that this one shadows */
+  struct promela_binding *sibling;  /* the next binding of the same block */
   uint32_t depth;
-  bool is_bad; /* placeholder for a name already reported; suppresses further errors */
+  bool is_placeholder; /* placeholder for a name already reported; suppresses further errors */
 };
 
 /* An interned name with all of its current meanings. */
@@ -44,7 +44,7 @@ struct promela_name {
   struct promela_symbol *symbol;
   struct promela_struct *structure;
   struct promela_proctype *proctype;
-  struct promela_inline *in;
+  struct promela_inline *inline_def;
   struct promela_binding *binding;
   struct promela_label_list labels; /* of all proctypes */
 };
@@ -52,11 +52,11 @@ struct promela_name {
 /* A source of tokens: the model, the body of an inline, or an argument of an inline. */
 struct promela_frame {
   const struct promela_token *at, *end;
-  struct promela_inline *in; /* NULL unless this is the body of an inline */
+  struct promela_inline *inline_def; /* NULL unless this is the body of an inline */
   struct promela_tokens *arguments;
   struct promela_expr *target; /* in `x = f(…)`: what `return` assigns to */
   const struct promela_call *call;
-  const struct promela_place *stands_for; /* for an argument: the parameter it replaces */
+  const struct promela_position *replaces; /* for an argument: the parameter it replaces */
   /* the first token inherits the parameter's spacing */
   bool is_first, first_newline, first_space;
 };
@@ -65,16 +65,16 @@ struct promela_frame {
 struct promela_jump {
   struct promela_stmt *stmt, *d_step;
   struct promela_name *name;
-  struct promela_place place;
+  struct promela_position position;
   const uint32_t *block; /* the enclosing blocks, innermost first */
   uint32_t n_blocks;
 };
 
 /* A run or remote reference to be resolved at the end of the text. */
-struct promela_late {
+struct promela_fixup {
   struct promela_expr *expr; /* RUN, REMOTE_LABEL or REMOTE_VAR */
   struct promela_name *name; /* of the proctype, the label or the variable */
-  struct promela_place place;
+  struct promela_position position;
 };
 
 struct promela_scope {
@@ -112,11 +112,11 @@ struct promela_parser {
   struct span last_span;      /* of the last consumed token */
   struct span
       last_in_text; /* like last_span, but widened to a macro call, or an inline's parameter */
-  enum promela_token_kind taken;
-  struct promela_tokens log;   /* tokens consumed since the statement began */
-  struct promela_tokens shown; /* scratch space of shown.c */
+  enum promela_token_kind consumed;
+  struct promela_tokens log;     /* tokens consumed since the statement began */
+  struct promela_tokens display; /* scratch space of shown.c */
   bool panic, stopped;
-  struct promela_place note; /* position of the last error, for its notes */
+  struct promela_position note; /* position of the last error, for its notes */
   bool has_note;
   uint32_t depth; /* nesting of sequences and expressions */
 
@@ -133,16 +133,16 @@ struct promela_parser {
   struct promela_stmt *loop, *d_step; /* innermost loop, outermost d_step */
   bool has_statements;                /* a statement has been parsed in this proctype */
   bool in_formula;
-  bool is_asked;     /* the text is a command-line condition */
-  bool allow_struct; /* a whole struct is allowed: in messages and arguments */
+  bool is_command_line; /* the text is a command-line condition */
+  bool allow_struct;    /* a whole struct is allowed: in messages and arguments */
   struct {
     struct promela_jump *at;
     uint32_t n, capacity;
   } jumps;
   struct {
-    struct promela_late *at;
+    struct promela_fixup *at;
     uint32_t n, capacity;
-  } lates;
+  } fixups;
   struct {
     struct promela_tokens *at;
     uint32_t n, capacity;
@@ -159,7 +159,7 @@ const struct promela_token *promela_peek(struct promela_parser *);
  * parenthesis. Returns false after an error: recursion, or too deep a nesting. */
 bool promela_enter_inline(struct promela_parser *, struct promela_inline *,
                           struct promela_tokens *arguments, struct promela_expr *target,
-                          struct promela_place call);
+                          struct promela_position call);
 /* Consumes `keyword [precondition] { … }` of embedded C, starting at the keyword, and returns
  * the text in the braces. Returns NULL after an error. */
 const char *promela_raw_block(struct promela_parser *, const char **precondition);
@@ -186,11 +186,11 @@ bool promela_unexpected(struct promela_parser *, const char *wanted);
 
 /* Reports an error and enters panic mode, unless already in it. Returns whether it reported;
  * only then may a hint follow. */
-bool promela_error(struct promela_parser *, struct promela_place, const char *format, ...)
+bool promela_error(struct promela_parser *, struct promela_position, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Like promela_error(), but does not enter panic mode. */
-bool promela_complain(struct promela_parser *, struct promela_place, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
+bool promela_soft_error(struct promela_parser *, struct promela_position, const char *format,
+                        ...) __attribute__((format(printf, 3, 4)));
 void promela_hint(struct promela_parser *, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* Adds the macro and inline backtrace of the last error, which follows its hints. */
@@ -201,28 +201,28 @@ bool promela_stop(struct promela_parser *);
 /* Hints for users of other languages (habits.c): the Promela equivalent of a foreign keyword,
  * or NULL; a hint on the name of a temporal operator; and a hint after the error "expected
  * `wanted`". */
-const char *promela_habit(const char *word);
-void promela_hint_of_formula(struct promela_parser *, const char *word);
+const char *promela_foreign_hint(const char *word);
+void promela_hint_temporal(struct promela_parser *, const char *word);
 void promela_hint_for(struct promela_parser *, const char *wanted);
 
 /* Increments `depth`, which the caller decrements later. Returns false after reporting that the
  * nesting is too deep. */
-bool promela_deeper(struct promela_parser *);
+bool promela_nest(struct promela_parser *);
 
 /* The span from `begin` to the last consumed token. */
-struct span promela_span_from(const struct promela_parser *, struct promela_place begin);
+struct span promela_span_from(const struct promela_parser *, struct promela_position begin);
 /* The text of the logged tokens from index `begin` on. */
-const char *promela_logged(const struct promela_parser *, uint32_t begin);
+const char *promela_logged_text(const struct promela_parser *, uint32_t begin);
 /* Records the texts of a call's arguments, for display. */
 void promela_note_arguments(struct promela_parser *, struct promela_call *,
                             const struct promela_tokens *parameters,
                             const struct promela_tokens *arguments);
 /* The text of a statement, or of the logged tokens from `begin` on, with inline arguments
  * substituted. NULL if it contains none, so that the source text can be shown. */
-const char *promela_shown(struct promela_parser *, const struct promela_stmt *);
-const char *promela_shown_part(struct promela_parser *, uint32_t begin);
-static inline struct promela_place promela_place_of(const struct promela_expr *e) {
-  return (struct promela_place){.span = e->span, .call = e->call};
+const char *promela_display(struct promela_parser *, const struct promela_stmt *);
+const char *promela_display_part(struct promela_parser *, uint32_t begin);
+static inline struct promela_position promela_position_of(const struct promela_expr *e) {
+  return (struct promela_position){.span = e->span, .call = e->call};
 }
 
 /* Whether the keyword can only begin a top-level unit, and so ends whatever precedes it. */
@@ -241,20 +241,20 @@ void promela_open_scope(struct promela_parser *);
 void promela_close_scope(struct promela_parser *);
 /* Declares the variable in the innermost scope. Returns false after reporting a duplicate. */
 bool promela_bind(struct promela_parser *, struct promela_name *, struct promela_variable *,
-                  struct promela_place);
+                  struct promela_position);
 /* Consumes a name that is being declared, which must not be a constant, type, proctype or
  * inline. Returns NULL after an error; `what` describes the expected name. */
 struct promela_name *promela_new_name(struct promela_parser *, const char *what,
-                                      struct promela_place *);
+                                      struct promela_position *);
 /* The variable of that name, or NULL after an error. An undeclared name is reported once; later
  * uses get its placeholder and enter panic mode silently. */
 struct promela_variable *promela_find_variable(struct promela_parser *, struct promela_name *,
-                                               struct promela_place);
+                                               struct promela_position);
 /* Binds the name to a placeholder, which suppresses further errors about it. */
-void promela_forgive(struct promela_parser *, struct promela_name *);
+void promela_bind_placeholder(struct promela_parser *, struct promela_name *);
 struct promela_variable *promela_field_named(const struct promela_struct *, const char *name);
 /* The number of scalars in a type: 1, or the total of a struct's fields. */
-uint32_t promela_scalars(const struct promela_type *);
+uint32_t promela_count_scalars(const struct promela_type *);
 
 /* ---- expr.c, primary.c ---- */
 
@@ -269,14 +269,14 @@ bool promela_parse_const(struct promela_parser *, const char *what, int32_t *val
                          bool *is_name);
 struct promela_expr *promela_parse_primary(struct promela_parser *);
 /* A variable, array element or field. `whole` also allows a whole array or struct. */
-struct promela_expr *promela_parse_place(struct promela_parser *, bool whole);
+struct promela_expr *promela_parse_lvalue(struct promela_parser *, bool whole);
 /* The arguments of a receive or poll. */
 bool promela_parse_receive(struct promela_parser *, struct promela_exprs *);
 struct promela_expr *promela_new_expr(struct promela_parser *, enum promela_expr_kind,
-                                      struct promela_place begin);
+                                      struct promela_position begin);
 /* The number from 1 to 255 after the keyword `priority`. Returns NULL after an error. */
 struct promela_expr *promela_parse_priority(struct promela_parser *);
-struct promela_expr *promela_number(struct promela_parser *, int32_t, struct promela_place);
+struct promela_expr *promela_number(struct promela_parser *, int32_t, struct promela_position);
 /* Evaluates a constant expression. Returns false if it cannot be evaluated. */
 bool promela_fold(const struct promela_expr *, int32_t *value);
 
@@ -322,7 +322,7 @@ struct promela_stmt *promela_new_stmt(struct promela_parser *, enum promela_stmt
  * rules out reductions. */
 static inline void promela_note_use(const struct promela_parser *p, struct span *first) {
   if (first->source == NULL)
-    *first = p->token.place.span;
+    *first = p->token.position.span;
 }
 /* Completes a statement's span and texts. */
 void promela_end_stmt(struct promela_parser *, struct promela_stmt *);
@@ -341,9 +341,9 @@ void promela_parse_formulas(struct promela_parser *);
 /* ---- resolve.c, check.c ---- */
 
 struct promela_label *promela_declare_label(struct promela_parser *, struct promela_name *,
-                                            struct promela_place, struct promela_stmt *);
+                                            struct promela_position, struct promela_stmt *);
 void promela_resolve_jumps(struct promela_parser *);
-void promela_resolve_lates(struct promela_parser *);
+void promela_resolve_fixups(struct promela_parser *);
 /* Checks the operands of a simple statement. Returns false after an error. */
 bool promela_check_stmt(struct promela_parser *, const struct promela_stmt *);
 /* Checks an expression whose value is read: it may not contain `_`, and may be a `run` only as

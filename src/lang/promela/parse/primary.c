@@ -10,8 +10,8 @@ static const struct promela_type one_bit = {.base = PROMELA_BIT, .is_bool = true
 static const struct promela_type one_byte = {.base = PROMELA_BYTE, .bits = 8};
 
 struct promela_expr *promela_number(struct promela_parser *p, int32_t value,
-                                    struct promela_place place) {
-  struct promela_expr *e = promela_new_expr(p, PROMELA_CONST, place);
+                                    struct promela_position position) {
+  struct promela_expr *e = promela_new_expr(p, PROMELA_CONST, position);
   e->value = value;
   return e;
 }
@@ -24,15 +24,15 @@ static struct promela_expr *parse_number(struct promela_parser *p) {
   errno = 0;
   const long long value = strtoll(text, &end, 10);
   if (*end != '\0') {
-    if (promela_error(p, token.place, "this is not a number"))
+    if (promela_error(p, token.position, "this is not a number"))
       promela_hint(p,
                    "numbers are written with decimal digits; a name does not begin with one");
     return NULL;
   }
   promela_advance(p);
   if (errno != 0 || value > UINT32_MAX)
-    diag_warning(p->diag, token.place.span, "this number does not fit in 32 bits");
-  return promela_number(p, (int32_t)(uint32_t)(uint64_t)value, token.place);
+    diag_warning(p->diag, token.position.span, "this number does not fit in 32 bits");
+  return promela_number(p, (int32_t)(uint32_t)(uint64_t)value, token.position);
 }
 
 /* character: 'c' | '\n' and the like */
@@ -40,7 +40,7 @@ static struct promela_expr *parse_character(struct promela_parser *p) {
   const struct promela_token token = p->token;
   const bool is_escape = token.length > 1 && token.text[1] == '\\';
   if (token.length != 3u + is_escape) {
-    promela_error(p, token.place, "expected one character between quotes");
+    promela_error(p, token.position, "expected one character between quotes");
     return NULL;
   }
   char c = token.text[1 + is_escape];
@@ -51,19 +51,19 @@ static struct promela_expr *parse_character(struct promela_parser *p) {
       break;
     }
   promela_advance(p);
-  return promela_number(p, (unsigned char)c, token.place);
+  return promela_number(p, (unsigned char)c, token.position);
 }
 
 /* keyword ( expr ), or keyword ( lvalue ) if the argument is a channel */
 static struct promela_expr *parse_function(struct promela_parser *p,
                                            enum promela_expr_kind kind, bool of_channel) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   const char *word = promela_token_name(p->token.kind);
   promela_advance(p);
-  if (!promela_expect(p, PROMELA_T_OPEN, arena_printf(p->arena, "after '%s'", word)))
+  if (!promela_expect(p, PROMELA_T_LPAREN, arena_printf(p->arena, "after '%s'", word)))
     return NULL;
-  struct promela_expr *a = of_channel ? promela_parse_place(p, false) : promela_parse_expr(p);
-  if (a == NULL || !promela_expect(p, PROMELA_T_CLOSE,
+  struct promela_expr *a = of_channel ? promela_parse_lvalue(p, false) : promela_parse_expr(p);
+  if (a == NULL || !promela_expect(p, PROMELA_T_RPAREN,
                                    arena_printf(p->arena, "after the argument of '%s'", word)))
     return NULL;
   struct promela_expr *e = promela_new_expr(p, kind, begin);
@@ -84,16 +84,16 @@ struct promela_expr *promela_parse_priority(struct promela_parser *p) {
   struct promela_expr *e = parse_number(p);
   if (e == NULL || (e->value >= 1 && e->value <= 255))
     return e;
-  promela_error(p, promela_place_of(e), "a priority is a number from 1 to 255, not %d",
+  promela_error(p, promela_position_of(e), "a priority is a number from 1 to 255, not %d",
                 e->value);
   return NULL;
 }
 
 /* run: run NAME ( [expr {, expr}] ) [priority number] */
 static struct promela_expr *parse_run(struct promela_parser *p) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   promela_advance(p);
-  const struct promela_place place = p->token.place;
+  const struct promela_position position = p->token.position;
   if (!promela_at(p, PROMELA_T_NAME)) {
     promela_unexpected(p, "the name of a proctype after 'run'");
     return NULL;
@@ -104,14 +104,14 @@ static struct promela_expr *parse_run(struct promela_parser *p) {
     promela_error(p, begin, "'run' can only be used inside of a process");
     return NULL;
   }
-  if (!promela_expect(p, PROMELA_T_OPEN, "before the arguments of 'run'"))
+  if (!promela_expect(p, PROMELA_T_LPAREN, "before the arguments of 'run'"))
     return NULL;
   struct promela_exprs arguments = {0};
   const bool outer = p->allow_struct;
   p->allow_struct = true;
-  const bool good = promela_at(p, PROMELA_T_CLOSE) || promela_parse_exprs(p, &arguments);
+  const bool ok = promela_at(p, PROMELA_T_RPAREN) || promela_parse_exprs(p, &arguments);
   p->allow_struct = outer;
-  if (!good || !promela_expect(p, PROMELA_T_CLOSE, "after the arguments of 'run'"))
+  if (!ok || !promela_expect(p, PROMELA_T_RPAREN, "after the arguments of 'run'"))
     return NULL;
   struct promela_expr *priority = NULL;
   if (promela_take(p, PROMELA_T_PRIORITY)) {
@@ -126,45 +126,45 @@ static struct promela_expr *parse_run(struct promela_parser *p) {
   for (uint32_t i = 0; i < arguments.n; i++)
     if (arguments.at[i]->height >= e->height)
       e->height = arguments.at[i]->height + 1;
-  *ARENA_PUSH(p->arena, &p->lates) = (struct promela_late){e, name, place};
+  *ARENA_PUSH(p->arena, &p->fixups) = (struct promela_fixup){e, name, position};
   return e;
 }
 
 static bool in_claim(const struct promela_parser *p) {
-  return p->in_formula || p->is_asked ||
+  return p->in_formula || p->is_command_line ||
          (p->proctype != NULL && p->proctype->kind == PROMELA_NEVER);
 }
 
 /* remote: NAME [ [ expr ] ] @ label | NAME [ [ expr ] ] : variable [ [ expr ] ] */
 static struct promela_expr *parse_remote(struct promela_parser *p, struct promela_name *name) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   promela_advance(p);
   struct promela_expr *pid = NULL;
-  if (promela_take(p, PROMELA_T_OPEN_INDEX)) {
+  if (promela_take(p, PROMELA_T_LBRACKET)) {
     pid = promela_parse_expr(p);
-    if (pid == NULL || !promela_expect(p, PROMELA_T_CLOSE_INDEX, "after the process number"))
+    if (pid == NULL || !promela_expect(p, PROMELA_T_RBRACKET, "after the process number"))
       return NULL;
   }
   const bool is_label = promela_at(p, PROMELA_T_AT);
   if (!is_label && !promela_at(p, PROMELA_T_COLON)) {
-    const bool is_call = promela_at(p, PROMELA_T_OPEN) && !p->panic;
+    const bool is_call = promela_at(p, PROMELA_T_LPAREN) && !p->panic;
     promela_unexpected(p, "'@' and a label or ':' and a variable of the process");
     if (is_call)
       promela_hint(p, "a process is started by run");
     return NULL;
   }
   promela_advance(p);
-  const struct promela_place place = p->token.place;
+  const struct promela_position position = p->token.position;
   if (!promela_at(p, PROMELA_T_NAME)) {
     promela_unexpected(p, is_label ? "the name of a label" : "the name of a variable");
     return NULL;
   }
   struct promela_name *field = promela_intern(p, p->token.text, p->token.length);
   promela_advance(p);
-  struct promela_expr *inner = promela_new_expr(p, PROMELA_VARIABLE, place);
-  if (!is_label && promela_take(p, PROMELA_T_OPEN_INDEX)) {
+  struct promela_expr *inner = promela_new_expr(p, PROMELA_VARIABLE, position);
+  if (!is_label && promela_take(p, PROMELA_T_LBRACKET)) {
     inner->a = promela_parse_expr(p);
-    if (inner->a == NULL || !promela_expect(p, PROMELA_T_CLOSE_INDEX, "after the index"))
+    if (inner->a == NULL || !promela_expect(p, PROMELA_T_RBRACKET, "after the index"))
       return NULL;
     inner->height = inner->a->height + 1;
   }
@@ -176,7 +176,7 @@ static struct promela_expr *parse_remote(struct promela_parser *p, struct promel
   e->height = 1 + (pid != NULL && pid->height > inner->height ? pid->height : inner->height);
   if (is_label)
     e->type = one_bit;
-  *ARENA_PUSH(p->arena, &p->lates) = (struct promela_late){e, field, place};
+  *ARENA_PUSH(p->arena, &p->fixups) = (struct promela_fixup){e, field, position};
   return e;
 }
 
@@ -191,11 +191,12 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
                {"_priority", PROMELA_PRIORITY},
                {"_", PROMELA_SCRATCH}};
   for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-    if (!promela_spells(&p->token, names[i].text))
+    if (!promela_token_is(&p->token, names[i].text))
       continue;
-    const struct promela_place begin = p->token.place;
-    const bool is_own = names[i].kind == PROMELA_PID_VALUE || names[i].kind == PROMELA_PRIORITY;
-    if (is_own && p->is_asked) {
+    const struct promela_position begin = p->token.position;
+    const bool is_per_process =
+        names[i].kind == PROMELA_PID_VALUE || names[i].kind == PROMELA_PRIORITY;
+    if (is_per_process && p->is_command_line) {
       promela_error(
           p, begin,
           "'%s' refers to the current process, and there is none here: write a number",
@@ -203,14 +204,14 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
       return NULL;
     }
     /* In a claim, _pid is 0 and _priority is 1. */
-    const bool is_known = is_own && in_claim(p);
+    const bool is_constant = is_per_process && in_claim(p);
     if (names[i].kind == PROMELA_LAST || names[i].kind == PROMELA_PRIORITY)
       promela_note_use(p, names[i].kind == PROMELA_LAST ? &p->model->last_use
                                                         : &p->model->priority_use);
     promela_advance(p);
     struct promela_expr *e =
-        promela_new_expr(p, is_known ? PROMELA_CONST : names[i].kind, begin);
-    e->value = is_known && names[i].kind == PROMELA_PRIORITY ? 1 : 0;
+        promela_new_expr(p, is_constant ? PROMELA_CONST : names[i].kind, begin);
+    e->value = is_constant && names[i].kind == PROMELA_PRIORITY ? 1 : 0;
     e->type = one_byte;
     p->model->uses_last |= names[i].kind == PROMELA_LAST;
     p->model->uses_priority |= names[i].kind == PROMELA_PRIORITY;
@@ -224,22 +225,22 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
 /* Parses the optional [ expr ] after a variable. An array needs it unless `whole` is set. */
 static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool whole) {
   struct promela_variable *variable = e->variable;
-  if (promela_at(p, PROMELA_T_OPEN_INDEX)) {
+  if (promela_at(p, PROMELA_T_LBRACKET)) {
     promela_advance(p);
     const bool outer = p->allow_struct;
     p->allow_struct = false;
     e->a = promela_parse_expr(p);
     p->allow_struct = outer;
-    if (e->a == NULL || !promela_expect(p, PROMELA_T_CLOSE_INDEX, "after the index"))
+    if (e->a == NULL || !promela_expect(p, PROMELA_T_RBRACKET, "after the index"))
       return false;
     int32_t value;
     if (!variable->is_array && !(promela_fold(e->a, &value) && value == 0))
-      return promela_error(p, promela_place_of(e), "'%s' is not an array", variable->name),
+      return promela_error(p, promela_position_of(e), "'%s' is not an array", variable->name),
              false;
     if (e->a->height >= e->height)
       e->height = e->a->height + 1;
   } else if (variable->is_array && (!whole || promela_at(p, PROMELA_T_DOT))) {
-    if (promela_error(p, promela_place_of(e), "the array '%s' needs an index here",
+    if (promela_error(p, promela_position_of(e), "the array '%s' needs an index here",
                       variable->name))
       promela_hint(p, "write '%s[0]' for its first element", variable->name);
     return false;
@@ -251,7 +252,7 @@ static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool w
 /* lvalue: NAME [ [ expr ] ] {. NAME [ [ expr ] ]} */
 static struct promela_expr *parse_variable(struct promela_parser *p, struct promela_name *name,
                                            bool whole) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   struct promela_variable *variable = promela_find_variable(p, name, begin);
   if (variable == NULL || p->panic)
     return NULL;
@@ -262,26 +263,26 @@ static struct promela_expr *parse_variable(struct promela_parser *p, struct prom
     return NULL;
   e->span = promela_span_from(p, begin);
   while (promela_take(p, PROMELA_T_DOT)) {
-    const struct promela_place place = p->token.place;
+    const struct promela_position position = p->token.position;
     if (p->token.kind != PROMELA_T_NAME) {
       promela_unexpected(p, "the name of a field after '.'");
       return NULL;
     }
     const char *field = arena_text(p->arena, p->token.text, p->token.length);
     if (e->type.base != PROMELA_STRUCT) {
-      if (promela_error(p, place, "'%s' is not a struct: it has no field '%s'",
+      if (promela_error(p, position, "'%s' is not a struct: it has no field '%s'",
                         e->variable->name, field) &&
           e->type.base == PROMELA_CHAN)
         promela_hint(p, "a message is sent by c!value, and received by c?variable");
       return NULL;
     }
     struct promela_expr *outer = e;
-    e = promela_new_expr(p, PROMELA_FIELD, place);
+    e = promela_new_expr(p, PROMELA_FIELD, position);
     e->b = outer;
     e->height = outer->height + 1;
     e->variable = promela_field_named(outer->type.structure, field);
     if (e->variable == NULL) {
-      promela_error(p, place, "typedef '%s' has no field '%s'", outer->type.structure->name,
+      promela_error(p, position, "typedef '%s' has no field '%s'", outer->type.structure->name,
                     field);
       return NULL;
     }
@@ -293,7 +294,7 @@ static struct promela_expr *parse_variable(struct promela_parser *p, struct prom
   return e;
 }
 
-struct promela_expr *promela_parse_place(struct promela_parser *p, bool whole) {
+struct promela_expr *promela_parse_lvalue(struct promela_parser *p, bool whole) {
   if (p->token.kind != PROMELA_T_NAME) {
     promela_unexpected(p, "a variable");
     return NULL;
@@ -303,7 +304,7 @@ struct promela_expr *promela_parse_place(struct promela_parser *p, bool whole) {
     return e;
   e = parse_variable(p, promela_intern(p, p->token.text, p->token.length), whole);
   if (e != NULL && e->type.base == PROMELA_STRUCT && !whole && !p->allow_struct) {
-    promela_error(p, promela_place_of(e), "a whole struct cannot be used here");
+    promela_error(p, promela_position_of(e), "a whole struct cannot be used here");
     return NULL;
   }
   return e;
@@ -311,7 +312,7 @@ struct promela_expr *promela_parse_place(struct promela_parser *p, bool whole) {
 
 /* poll: ?[ arguments ] | ??[ arguments ], after the channel */
 static struct promela_expr *parse_poll(struct promela_parser *p, struct promela_expr *channel) {
-  struct promela_expr *e = promela_new_expr(p, PROMELA_POLL, promela_place_of(channel));
+  struct promela_expr *e = promela_new_expr(p, PROMELA_POLL, promela_position_of(channel));
   e->a = channel;
   e->random = promela_at(p, PROMELA_T_RANDOM_RECEIVE);
   e->type = one_bit;
@@ -319,9 +320,9 @@ static struct promela_expr *parse_poll(struct promela_parser *p, struct promela_
   promela_advance(p);
   promela_advance(p);
   if (!p->grammar->receive(p, &e->arguments) ||
-      !promela_expect(p, PROMELA_T_CLOSE_INDEX, "after what is polled for"))
+      !promela_expect(p, PROMELA_T_RBRACKET, "after what is polled for"))
     return NULL;
-  e->span = promela_span_from(p, promela_place_of(channel));
+  e->span = promela_span_from(p, promela_position_of(channel));
   for (uint32_t i = 0; i < e->arguments.n; i++)
     if (e->arguments.at[i]->height >= e->height)
       e->height = e->arguments.at[i]->height + 1;
@@ -331,11 +332,11 @@ static struct promela_expr *parse_poll(struct promela_parser *p, struct promela_
 /* An expression that begins with a name: an mtype constant, remote reference, variable or
  * poll. */
 static struct promela_expr *parse_name(struct promela_parser *p) {
-  const struct promela_place place = p->token.place;
+  const struct promela_position position = p->token.position;
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
   if (name->symbol != NULL) {
     promela_advance(p);
-    struct promela_expr *e = promela_number(p, name->symbol->value, place);
+    struct promela_expr *e = promela_number(p, name->symbol->value, position);
     e->symbol = name->symbol;
     e->type =
         (struct promela_type){.base = PROMELA_MTYPE, .bits = 8, .mtype = name->symbol->mtype};
@@ -344,25 +345,25 @@ static struct promela_expr *parse_name(struct promela_parser *p) {
   if (name->proctype != NULL)
     return parse_remote(p, name);
   if (name->binding == NULL && promela_peek(p)->kind == PROMELA_T_AT) {
-    promela_error(p, place, "there is no proctype '%s' so far", name->text);
+    promela_error(p, position, "there is no proctype '%s' so far", name->text);
     return NULL;
   }
-  struct promela_expr *e = promela_parse_place(p, false);
+  struct promela_expr *e = promela_parse_lvalue(p, false);
   if (e == NULL)
     return NULL;
   const bool is_receive =
       promela_at(p, PROMELA_T_RECEIVE) || promela_at(p, PROMELA_T_RANDOM_RECEIVE);
-  return is_receive && promela_peek(p)->kind == PROMELA_T_OPEN_INDEX ? parse_poll(p, e) : e;
+  return is_receive && promela_peek(p)->kind == PROMELA_T_LBRACKET ? parse_poll(p, e) : e;
 }
 
 /* Parses `: expr )`, the rest of the conditional expression `(a -> b : expr)`. */
-static struct promela_expr *parse_other_value(struct promela_parser *p,
-                                              struct promela_place begin,
+static struct promela_expr *parse_conditional(struct promela_parser *p,
+                                              struct promela_position begin,
                                               struct promela_expr *a, struct promela_expr *b) {
   if (b == NULL || !promela_expect(p, PROMELA_T_COLON, "between the values of '->'"))
     return NULL;
   struct promela_expr *c = promela_parse_expr(p);
-  if (c == NULL || !promela_expect(p, PROMELA_T_CLOSE, "after the values of '->'"))
+  if (c == NULL || !promela_expect(p, PROMELA_T_RPAREN, "after the values of '->'"))
     return NULL;
   struct promela_expr *e = promela_new_expr(p, PROMELA_COND, begin);
   e->a = a;
@@ -384,25 +385,25 @@ static bool is_implication(const struct promela_expr *e) {
 /* ( condition ) | ( expr -> expr : expr ). In a formula, the part before ':' is first parsed as
  * an implication and then taken apart. */
 static struct promela_expr *parse_parentheses(struct promela_parser *p) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   promela_advance(p);
   struct promela_expr *a = promela_parse_condition(p);
   if (a == NULL)
     return NULL;
   if (!p->in_formula && promela_take(p, PROMELA_T_ARROW))
-    return parse_other_value(p, begin, a, promela_parse_expr(p));
+    return parse_conditional(p, begin, a, promela_parse_expr(p));
   if (is_implication(a) && !is_implication(a->a) && !is_implication(a->b) &&
       promela_at(p, PROMELA_T_COLON))
-    return parse_other_value(p, begin, a->a, a->b);
-  if (!promela_expect(p, PROMELA_T_CLOSE, "to close the parenthesis"))
+    return parse_conditional(p, begin, a->a, a->b);
+  if (!promela_expect(p, PROMELA_T_RPAREN, "to close the parenthesis"))
     return NULL;
   a->span = promela_span_from(p, begin);
-  a->grouped = true;
+  a->parenthesised = true;
   return a;
 }
 
 static struct promela_expr *parse_c_expr(struct promela_parser *p) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   const char *precondition = NULL;
   const char *text = promela_raw_block(p, &precondition);
   if (text == NULL)
@@ -414,9 +415,9 @@ static struct promela_expr *parse_c_expr(struct promela_parser *p) {
   return e;
 }
 
-static struct promela_expr *parse_word(struct promela_parser *p, enum promela_expr_kind kind,
-                                       int32_t value) {
-  const struct promela_place begin = p->token.place;
+static struct promela_expr *parse_keyword(struct promela_parser *p, enum promela_expr_kind kind,
+                                          int32_t value) {
+  const struct promela_position begin = p->token.position;
   promela_advance(p);
   struct promela_expr *e = promela_new_expr(p, kind, begin);
   e->value = value;
@@ -432,12 +433,12 @@ struct promela_expr *promela_parse_primary(struct promela_parser *p) {
     return parse_character(p);
   case PROMELA_T_TRUE:
   case PROMELA_T_SKIP:
-    return parse_word(p, PROMELA_CONST, 1);
+    return parse_keyword(p, PROMELA_CONST, 1);
   case PROMELA_T_FALSE:
-    return parse_word(p, PROMELA_CONST, 0);
+    return parse_keyword(p, PROMELA_CONST, 0);
   case PROMELA_T_NAME:
     return parse_name(p);
-  case PROMELA_T_OPEN:
+  case PROMELA_T_LPAREN:
     return parse_parentheses(p);
   case PROMELA_T_RUN:
     return parse_run(p);
@@ -464,14 +465,15 @@ struct promela_expr *promela_parse_primary(struct promela_parser *p) {
     promela_note_use(p, &p->model->priority_use);
     return parse_function(p, PROMELA_GET_PRIORITY, false);
   case PROMELA_T_TIMEOUT:
-    return parse_word(p, PROMELA_TIMEOUT, 0);
+    return parse_keyword(p, PROMELA_TIMEOUT, 0);
   case PROMELA_T_NP:
     p->model->uses_np = true;
     if (!in_claim(p)) {
-      promela_error(p, p->token.place, "'np_' can only be used in a never claim or a formula");
+      promela_error(p, p->token.position,
+                    "'np_' can only be used in a never claim or a formula");
       return NULL;
     }
-    return parse_word(p, PROMELA_NP, 0);
+    return parse_keyword(p, PROMELA_NP, 0);
   case PROMELA_T_C_EXPR:
     return parse_c_expr(p);
   default:

@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-static bool is_known(const struct promela_model *model, struct span span, const char *text) {
+static bool was_reported(const struct promela_model *model, struct span span,
+                         const char *text) {
   for (uint32_t i = 0; i < model->remarks.n; i++) {
     const struct promela_remark *r = &model->remarks.at[i];
     if (r->span.source == span.source && r->span.begin == span.begin &&
@@ -15,7 +16,7 @@ static bool is_known(const struct promela_model *model, struct span span, const 
 
 void promela_remark(struct promela_model *model, struct diag *diag, struct span span,
                     const char *text, const char *hint) {
-  if (model->no_remarks || is_known(model, span, text))
+  if (model->no_remarks || was_reported(model, span, text))
     return;
   diag_add(diag, DIAG_REMARK, span, "%s", text);
   if (hint != NULL)

@@ -16,7 +16,7 @@ void promela_finish_notes(struct promela_parser *p) {
 }
 
 __attribute__((format(printf, 3, 0))) static bool report(struct promela_parser *p,
-                                                         struct promela_place place,
+                                                         struct promela_position position,
                                                          const char *format,
                                                          va_list arguments) {
   char text[400];
@@ -24,27 +24,27 @@ __attribute__((format(printf, 3, 0))) static bool report(struct promela_parser *
     return false;
   vsnprintf(text, sizeof text, format, arguments);
   promela_finish_notes(p);
-  diag_error(p->diag, place.span, "%s", text);
-  p->note = place;
+  diag_error(p->diag, position.span, "%s", text);
+  p->note = position;
   p->has_note = true;
   return true;
 }
 
-bool promela_error(struct promela_parser *p, struct promela_place place, const char *format,
-                   ...) {
+bool promela_error(struct promela_parser *p, struct promela_position position,
+                   const char *format, ...) {
   va_list arguments;
   va_start(arguments, format);
-  const bool reported = report(p, place, format, arguments);
+  const bool reported = report(p, position, format, arguments);
   va_end(arguments);
   p->panic |= reported;
   return reported;
 }
 
-bool promela_complain(struct promela_parser *p, struct promela_place place, const char *format,
-                      ...) {
+bool promela_soft_error(struct promela_parser *p, struct promela_position position,
+                        const char *format, ...) {
   va_list arguments;
   va_start(arguments, format);
-  const bool reported = report(p, place, format, arguments);
+  const bool reported = report(p, position, format, arguments);
   va_end(arguments);
   return reported;
 }
@@ -65,9 +65,9 @@ bool promela_stop(struct promela_parser *p) {
   return false;
 }
 
-bool promela_deeper(struct promela_parser *p) {
+bool promela_nest(struct promela_parser *p) {
   if (++p->depth <= PROMELA_MAX_DEPTH)
     return true;
-  promela_error(p, p->token.place, "this is nested more than %u deep", PROMELA_MAX_DEPTH);
+  promela_error(p, p->token.position, "this is nested more than %u deep", PROMELA_MAX_DEPTH);
   return promela_stop(p);
 }

@@ -35,16 +35,16 @@ static struct promela_label *label_in_block(const struct promela_name *name,
 /* Returns false after reporting a duplicate in the same block. A label of the same name in
  * another block only causes a warning. */
 static bool check_label(struct promela_parser *p, const struct promela_name *name,
-                        struct promela_place place, uint32_t block) {
-  const struct promela_label *old = label_in_block(name, p->proctype, place.call, block);
+                        struct promela_position position, uint32_t block) {
+  const struct promela_label *old = label_in_block(name, p->proctype, position.call, block);
   if (old != NULL) {
-    if (promela_complain(p, place, "label '%s' is declared twice", name->text))
+    if (promela_soft_error(p, position, "label '%s' is declared twice", name->text))
       diag_add(p->diag, DIAG_NOTE, old->span, "the first one");
     return false;
   }
-  old = last_label(name, p->proctype, place.call);
+  old = last_label(name, p->proctype, position.call);
   if (old != NULL) {
-    diag_warning(p->diag, place.span, "another block of this process has a label '%s', too",
+    diag_warning(p->diag, position.span, "another block of this process has a label '%s', too",
                  name->text);
     diag_add(p->diag, DIAG_NOTE, old->span, "the other one");
   }
@@ -52,15 +52,15 @@ static bool check_label(struct promela_parser *p, const struct promela_name *nam
 }
 
 struct promela_label *promela_declare_label(struct promela_parser *p, struct promela_name *name,
-                                            struct promela_place place,
+                                            struct promela_position position,
                                             struct promela_stmt *stmt) {
   const uint32_t block = p->scopes.at[p->scopes.n - 1].block;
-  if (!check_label(p, name, place, block))
+  if (!check_label(p, name, position, block))
     return NULL;
   struct promela_label *label = ARENA_NEW(p->arena, struct promela_label);
   *label = (struct promela_label){.name = name->text,
-                                  .span = place.span,
-                                  .call = place.call,
+                                  .span = position.span,
+                                  .call = position.call,
                                   .owner = p->proctype,
                                   .stmt = stmt,
                                   .d_step = p->d_step,
@@ -88,7 +88,7 @@ static struct promela_label *label_for(const struct promela_jump *jump,
 
 static struct promela_label *find_label(const struct promela_jump *jump,
                                         const struct promela_proctype *owner) {
-  const struct promela_call *call = jump->place.call;
+  const struct promela_call *call = jump->position.call;
   struct promela_label *label = label_for(jump, owner, call);
   while (label == NULL && call != NULL) {
     call = call->outer;
@@ -101,8 +101,8 @@ static struct promela_label *find_label(const struct promela_jump *jump,
 }
 
 static void report_unknown(struct promela_parser *p, const struct promela_jump *jump) {
-  if (!promela_complain(p, jump->place, "there is no label '%s' in this process",
-                        jump->name->text))
+  if (!promela_soft_error(p, jump->position, "there is no label '%s' in this process",
+                          jump->name->text))
     return;
   if (jump->name->labels.n > 0) {
     promela_hint(p, "proctype '%s' has one, but a goto stays in its process",
@@ -120,7 +120,7 @@ static void report_unknown(struct promela_parser *p, const struct promela_jump *
 
 /* Whether the statement has an end, accept or progress label. Such a label makes even a goto a
  * control location. */
-static bool is_place(const struct promela_stmt *stmt) {
+static bool has_special_label(const struct promela_stmt *stmt) {
   for (uint32_t i = 0; i < stmt->labels.n; i++) {
     const struct promela_label *l = stmt->labels.at[i];
     if (l->is_end || l->is_accept || l->is_progress)
@@ -136,10 +136,11 @@ static void check_cycle(struct promela_parser *p, const struct promela_jump *jum
     if (at->kind != PROMELA_GOTO || at->label == NULL)
       return;
     at = at->label->stmt;
-    if (is_place(at))
+    if (has_special_label(at))
       return;
     if (at == jump->stmt) {
-      promela_complain(p, jump->place, "this goto leads back to itself: nothing is ever done");
+      promela_soft_error(p, jump->position,
+                         "this goto leads back to itself: nothing is ever done");
       return;
     }
   }
@@ -158,9 +159,9 @@ void promela_resolve_jumps(struct promela_parser *p) {
     const struct promela_stmt *d_step = label->d_step;
     if (d_step == jump->d_step)
       continue;
-    if (promela_complain(p, jump->place,
-                         d_step != NULL ? "a goto cannot jump into a d_step"
-                                        : "a goto cannot jump out of a d_step"))
+    if (promela_soft_error(p, jump->position,
+                           d_step != NULL ? "a goto cannot jump into a d_step"
+                                          : "a goto cannot jump out of a d_step"))
       promela_hint(p,
                    "a d_step is one step: it is entered at its beginning and left at its end");
   }
@@ -174,18 +175,19 @@ void promela_resolve_jumps(struct promela_parser *p) {
 static uint32_t argument_scalars(const struct promela_exprs *list) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < list->n; i++)
-    n += promela_scalars(&list->at[i]->type);
+    n += promela_count_scalars(&list->at[i]->type);
   return n;
 }
 
-static void resolve_run(struct promela_parser *p, const struct promela_late *late) {
-  struct promela_proctype *proctype = late->name->proctype;
+static void resolve_run(struct promela_parser *p, const struct promela_fixup *fixup) {
+  struct promela_proctype *proctype = fixup->name->proctype;
   if (proctype == NULL || proctype->kind != PROMELA_PROCTYPE) {
-    if (promela_complain(p, late->place, "there is no proctype '%s'", late->name->text)) {
+    if (promela_soft_error(p, fixup->position, "there is no proctype '%s'",
+                           fixup->name->text)) {
       const char **names = ARENA_ARRAY(p->arena, p->model->proctypes.n + 1, const char *);
       for (uint32_t i = 0; i < p->model->proctypes.n; i++)
         names[i] = p->model->proctypes.at[i]->name;
-      const char *other = diag_closest(late->name->text, names, p->model->proctypes.n);
+      const char *other = diag_closest(fixup->name->text, names, p->model->proctypes.n);
       if (other != NULL)
         promela_hint(p, "did you mean '%s'?", other);
     }
@@ -193,61 +195,62 @@ static void resolve_run(struct promela_parser *p, const struct promela_late *lat
   }
   uint32_t wanted = 0;
   for (uint32_t i = 0; i < proctype->n_parameters; i++)
-    wanted += promela_scalars(&proctype->variables.at[i]->type);
-  late->expr->proctype = proctype;
+    wanted += promela_count_scalars(&proctype->variables.at[i]->type);
+  fixup->expr->proctype = proctype;
   proctype->is_run = true;
-  const uint32_t n = argument_scalars(&late->expr->arguments);
+  const uint32_t n = argument_scalars(&fixup->expr->arguments);
   if (n != wanted &&
-      promela_complain(p, late->place, "proctype '%s' takes %u argument%s, not %u",
-                       proctype->name, wanted, wanted == 1 ? "" : "s", n))
+      promela_soft_error(p, fixup->position, "proctype '%s' takes %u argument%s, not %u",
+                         proctype->name, wanted, wanted == 1 ? "" : "s", n))
     diag_add(p->diag, DIAG_NOTE, proctype->span, "declared here");
 }
 
-static void resolve_remote(struct promela_parser *p, const struct promela_late *late) {
-  struct promela_expr *e = late->expr;
+static void resolve_remote(struct promela_parser *p, const struct promela_fixup *fixup) {
+  struct promela_expr *e = fixup->expr;
   const struct promela_proctype *proctype = e->proctype;
   if (e->kind == PROMELA_REMOTE_LABEL) {
     for (uint32_t i = 0; i < proctype->labels.n; i++)
-      if (strcmp(proctype->labels.at[i]->name, late->name->text) == 0) {
+      if (strcmp(proctype->labels.at[i]->name, fixup->name->text) == 0) {
         e->label = proctype->labels.at[i];
         e->label->is_used = true;
       }
     if (e->label == NULL)
-      promela_complain(p, late->place, "proctype '%s' has no label '%s'", proctype->name,
-                       late->name->text);
+      promela_soft_error(p, fixup->position, "proctype '%s' has no label '%s'", proctype->name,
+                         fixup->name->text);
     return;
   }
-  if (strcmp(late->name->text, "_p") == 0 && e->a != NULL && e->b->a == NULL) {
+  if (strcmp(fixup->name->text, "_p") == 0 && e->a != NULL && e->b->a == NULL) {
     e->kind = PROMELA_PC_VALUE;
     p->model->uses_pc_value = true;
     return;
   }
-  if (strcmp(late->name->text, "_pid") == 0 && e->b->a == NULL) {
+  if (strcmp(fixup->name->text, "_pid") == 0 && e->b->a == NULL) {
     e->b->kind = PROMELA_PID_VALUE;
     e->type = (struct promela_type){.base = PROMELA_BYTE, .bits = 8};
     return;
   }
   for (uint32_t i = 0; i < proctype->variables.n && e->b->variable == NULL; i++)
-    if (strcmp(proctype->variables.at[i]->name, late->name->text) == 0)
+    if (strcmp(proctype->variables.at[i]->name, fixup->name->text) == 0)
       e->b->variable = proctype->variables.at[i];
   const struct promela_variable *variable = e->b->variable;
   if (variable == NULL) {
-    promela_complain(p, late->place, "proctype '%s' has no variable '%s'", proctype->name,
-                     late->name->text);
+    promela_soft_error(p, fixup->position, "proctype '%s' has no variable '%s'", proctype->name,
+                       fixup->name->text);
     return;
   }
   e->type = e->b->type = variable->type;
   if (variable->is_array && e->b->a == NULL)
-    promela_complain(p, late->place, "the array '%s' needs an index here", variable->name);
+    promela_soft_error(p, fixup->position, "the array '%s' needs an index here",
+                       variable->name);
   else if (!variable->is_array && e->b->a != NULL)
-    promela_complain(p, late->place, "'%s' is not an array", variable->name);
+    promela_soft_error(p, fixup->position, "'%s' is not an array", variable->name);
 }
 
-void promela_resolve_lates(struct promela_parser *p) {
-  for (uint32_t i = 0; i < p->lates.n; i++) {
-    if (p->lates.at[i].expr->kind == PROMELA_RUN)
-      resolve_run(p, &p->lates.at[i]);
+void promela_resolve_fixups(struct promela_parser *p) {
+  for (uint32_t i = 0; i < p->fixups.n; i++) {
+    if (p->fixups.at[i].expr->kind == PROMELA_RUN)
+      resolve_run(p, &p->fixups.at[i]);
     else
-      resolve_remote(p, &p->lates.at[i]);
+      resolve_remote(p, &p->fixups.at[i]);
   }
 }

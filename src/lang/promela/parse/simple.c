@@ -12,7 +12,7 @@
 static bool parse_goto(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_GOTO;
   promela_advance(p);
-  const struct promela_place place = p->token.place;
+  const struct promela_position position = p->token.position;
   if (!promela_at(p, PROMELA_T_NAME))
     return promela_unexpected(p, "a label after 'goto'");
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
@@ -22,7 +22,7 @@ static bool parse_goto(struct promela_parser *p, struct promela_stmt *stmt) {
   for (uint32_t i = 0; i < n; i++)
     block[i] = p->scopes.at[n - 1 - i].block;
   *ARENA_PUSH(p->arena, &p->jumps) =
-      (struct promela_jump){stmt, p->d_step, name, place, block, n};
+      (struct promela_jump){stmt, p->d_step, name, position, block, n};
   return true;
 }
 
@@ -30,7 +30,7 @@ static bool parse_break(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_BREAK;
   stmt->loop = p->loop;
   if (p->loop == NULL) {
-    promela_error(p, p->token.place,
+    promela_error(p, p->token.position,
                   p->d_step != NULL ? "'break' cannot leave a d_step"
                                     : "'break' is not inside of a 'do' or 'for'");
     return false;
@@ -43,13 +43,13 @@ static bool parse_break(struct promela_parser *p, struct promela_stmt *stmt) {
 static const char *logged_inside(const struct promela_parser *p, uint32_t begin) {
   uint32_t open = 0, i = begin;
   for (; i < p->log.n; i++) {
-    open += p->log.at[i].kind == PROMELA_T_OPEN;
-    open -= open > 0 && p->log.at[i].kind == PROMELA_T_CLOSE;
+    open += p->log.at[i].kind == PROMELA_T_LPAREN;
+    open -= open > 0 && p->log.at[i].kind == PROMELA_T_RPAREN;
     if (open == 0)
       break;
   }
   if (i == begin || i + 1 != p->log.n)
-    return promela_logged(p, begin);
+    return promela_logged_text(p, begin);
   return promela_join(p->arena, p->log.at + begin + 1, p->log.n - begin - 2, false);
 }
 
@@ -86,27 +86,27 @@ static void check_format(struct promela_parser *p, const struct promela_stmt *st
 static bool parse_printf(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_PRINTF;
   promela_advance(p);
-  if (!promela_expect(p, PROMELA_T_OPEN, "after 'printf'"))
+  if (!promela_expect(p, PROMELA_T_LPAREN, "after 'printf'"))
     return false;
   if (!promela_at(p, PROMELA_T_STRING))
     return promela_unexpected(p, "a string in double quotes");
   stmt->text = arena_text(p->arena, p->token.text + 1, p->token.length - 2);
-  const struct span span = p->token.place.span;
+  const struct span span = p->token.position.span;
   promela_advance(p);
   if (promela_take(p, PROMELA_T_COMMA) && !promela_parse_exprs(p, &stmt->arguments))
     return false;
   check_format(p, stmt, span);
-  return promela_expect(p, PROMELA_T_CLOSE, "after the arguments of 'printf'");
+  return promela_expect(p, PROMELA_T_RPAREN, "after the arguments of 'printf'");
 }
 
 /* printm ( expr ) */
 static bool parse_printm(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_PRINTM;
   promela_advance(p);
-  if (!promela_expect(p, PROMELA_T_OPEN, "after 'printm'"))
+  if (!promela_expect(p, PROMELA_T_LPAREN, "after 'printm'"))
     return false;
   stmt->a = promela_parse_expr(p);
-  return stmt->a != NULL && promela_expect(p, PROMELA_T_CLOSE, "after what is printed");
+  return stmt->a != NULL && promela_expect(p, PROMELA_T_RPAREN, "after what is printed");
 }
 
 /* set_priority ( expr , expr ) */
@@ -115,13 +115,13 @@ static bool parse_set_priority(struct promela_parser *p, struct promela_stmt *st
   p->model->uses_priority = true;
   promela_note_use(p, &p->model->priority_use);
   promela_advance(p);
-  if (!promela_expect(p, PROMELA_T_OPEN, "after 'set_priority'"))
+  if (!promela_expect(p, PROMELA_T_LPAREN, "after 'set_priority'"))
     return false;
   stmt->a = promela_parse_expr(p);
   if (stmt->a == NULL || !promela_expect(p, PROMELA_T_COMMA, "between process and priority"))
     return false;
   stmt->b = promela_parse_expr(p);
-  return stmt->b != NULL && promela_expect(p, PROMELA_T_CLOSE, "after the priority");
+  return stmt->b != NULL && promela_expect(p, PROMELA_T_RPAREN, "after the priority");
 }
 
 static bool parse_c_code(struct promela_parser *p, struct promela_stmt *stmt) {
@@ -134,18 +134,19 @@ static bool parse_c_code(struct promela_parser *p, struct promela_stmt *stmt) {
 
 /* return condition: assigns to the target of the innermost inline call */
 static bool parse_return(struct promela_parser *p, struct promela_stmt *stmt) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   struct promela_expr *target = NULL;
   bool inside = false;
   for (uint32_t i = p->frames.n; i > 0 && !inside; i--) {
-    inside = p->frames.at[i - 1].in != NULL;
+    inside = p->frames.at[i - 1].inline_def != NULL;
     target = p->frames.at[i - 1].target;
   }
   if (!inside || target == NULL) {
-    const bool said = promela_error(p, begin,
-                                    inside ? "this inline is not called for a value: x = f(…)"
-                                           : "'return' can only be used in an inline");
-    if (said && !inside)
+    const bool reported =
+        promela_error(p, begin,
+                      inside ? "this inline is not called for a value: x = f(…)"
+                             : "'return' can only be used in an inline");
+    if (reported && !inside)
       promela_hint(p, "a process ends at its last brace: goto a label in front of that");
     return false;
   }
@@ -166,8 +167,8 @@ static bool fits_argument(enum promela_token_kind kind, uint32_t parentheses) {
   case PROMELA_T_ASSIGN:
   case PROMELA_T_INCREMENT:
   case PROMELA_T_DECREMENT:
-  case PROMELA_T_OPEN_BLOCK:
-  case PROMELA_T_CLOSE_BLOCK:
+  case PROMELA_T_LBRACE:
+  case PROMELA_T_RBRACE:
   case PROMELA_T_STRING:
   case PROMELA_T_IF:
   case PROMELA_T_FI:
@@ -187,9 +188,9 @@ static bool fits_argument(enum promela_token_kind kind, uint32_t parentheses) {
 
 /* Reads ( argument {, argument} ) into token lists and stops at the closing parenthesis. *n
  * counts all arguments, but only `capacity` are stored. */
-static bool read_arguments(struct promela_parser *p, struct promela_tokens *list, uint32_t room,
-                           uint32_t *n) {
-  const struct promela_place begin = p->token.place;
+static bool read_arguments(struct promela_parser *p, struct promela_tokens *list,
+                           uint32_t capacity, uint32_t *n) {
+  const struct promela_position begin = p->token.position;
   uint32_t parentheses = 1;
   struct promela_tokens surplus = {0};
   *n = 0;
@@ -203,10 +204,10 @@ static bool read_arguments(struct promela_parser *p, struct promela_tokens *list
       promela_unexpected(p, "an expression as the argument of an inline");
       return false;
     }
-    parentheses += promela_at(p, PROMELA_T_OPEN);
-    parentheses -= promela_at(p, PROMELA_T_CLOSE);
+    parentheses += promela_at(p, PROMELA_T_LPAREN);
+    parentheses -= promela_at(p, PROMELA_T_RPAREN);
     const bool ends = parentheses == 0;
-    struct promela_tokens *argument = *n < room ? &list[*n] : &surplus;
+    struct promela_tokens *argument = *n < capacity ? &list[*n] : &surplus;
     if (ends || (parentheses == 1 && promela_at(p, PROMELA_T_COMMA))) {
       if (argument->n == 0 && !(ends && *n == 0 && surplus.n == 0))
         return promela_unexpected(p, "an argument");
@@ -224,10 +225,10 @@ static bool read_arguments(struct promela_parser *p, struct promela_tokens *list
 
 struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela_inline *in,
                                         struct promela_expr *target) {
-  struct promela_place place = p->token.place;
+  struct promela_position position = p->token.position;
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_BLOCK);
   promela_advance(p);
-  if (!promela_at(p, PROMELA_T_OPEN)) {
+  if (!promela_at(p, PROMELA_T_LPAREN)) {
     promela_unexpected(p, arena_printf(p->arena, "'(' after the inline '%s'", in->name));
     return NULL;
   }
@@ -237,21 +238,21 @@ struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela
   if (!read_arguments(p, arguments, in->parameters.n, &n))
     return NULL;
   if (n != in->parameters.n) {
-    if (promela_error(p, place, "inline '%s' takes %u argument%s, not %u", in->name,
+    if (promela_error(p, position, "inline '%s' takes %u argument%s, not %u", in->name,
                       in->parameters.n, in->parameters.n == 1 ? "" : "s", n))
       diag_add(p->diag, DIAG_NOTE, in->definition, "defined here");
     return NULL;
   }
-  if (p->token.place.span.source == place.span.source &&
-      p->token.place.span.end > place.span.end)
-    place.span.end = p->token.place.span.end;
-  stmt->span = place.span;
-  if (!promela_enter_inline(p, in, arguments, target, place))
+  if (p->token.position.span.source == position.span.source &&
+      p->token.position.span.end > position.span.end)
+    position.span.end = p->token.position.span.end;
+  stmt->span = position.span;
+  if (!promela_enter_inline(p, in, arguments, target, position))
     return NULL;
   promela_advance(p);
-  stmt->code = promela_logged(p, 0);
-  stmt->inlined = p->token.place.call;
-  if (!promela_deeper(p))
+  stmt->code = promela_logged_text(p, 0);
+  stmt->inlined = p->token.position.call;
+  if (!promela_nest(p))
     return NULL;
   stmt->body = p->grammar->block(p, "at the beginning of the inline's body");
   p->depth--;
@@ -260,7 +261,7 @@ struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela
 
 /* ---- assignments and conditions ---- */
 
-static bool is_place(const struct promela_expr *e) {
+static bool is_lvalue(const struct promela_expr *e) {
   return e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD ||
          (e->kind >= PROMELA_PID_VALUE && e->kind <= PROMELA_SCRATCH);
 }
@@ -268,7 +269,7 @@ static bool is_place(const struct promela_expr *e) {
 static bool check_target(struct promela_parser *p, const struct promela_expr *target) {
   if (target->kind >= PROMELA_PID_VALUE && target->kind <= PROMELA_LAST) {
     static const char *const names[] = {"_pid", "_nr_pr", "_last"};
-    promela_error(p, promela_place_of(target), "'%s' can only be read",
+    promela_error(p, promela_position_of(target), "'%s' can only be read",
                   names[target->kind - PROMELA_PID_VALUE]);
     return false;
   }
@@ -285,8 +286,8 @@ static bool parse_assignment(struct promela_parser *p, struct promela_stmt *stmt
   promela_advance(p);
   if (promela_at(p, PROMELA_T_NAME)) {
     struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
-    if (name->in != NULL) {
-      struct promela_stmt *block = promela_parse_call(p, name->in, target);
+    if (name->inline_def != NULL) {
+      struct promela_stmt *block = promela_parse_call(p, name->inline_def, target);
       if (block != NULL)
         *stmt = *block;
       return block != NULL;
@@ -296,26 +297,26 @@ static bool parse_assignment(struct promela_parser *p, struct promela_stmt *stmt
   return stmt->a != NULL;
 }
 
-static bool parse_with_place(struct promela_parser *p, struct promela_stmt *stmt,
-                             struct promela_expr *place) {
+static bool parse_after_lvalue(struct promela_parser *p, struct promela_stmt *stmt,
+                               struct promela_expr *lvalue) {
   switch (p->token.kind) {
   case PROMELA_T_ASSIGN:
-    return parse_assignment(p, stmt, place);
+    return parse_assignment(p, stmt, lvalue);
   case PROMELA_T_INCREMENT:
   case PROMELA_T_DECREMENT:
     stmt->kind = promela_at(p, PROMELA_T_INCREMENT) ? PROMELA_INCREMENT : PROMELA_DECREMENT;
-    stmt->target = place;
-    if (!check_target(p, place))
+    stmt->target = lvalue;
+    if (!check_target(p, lvalue))
       return false;
     promela_advance(p);
     return true;
   default:
-    stmt->a = place;
+    stmt->a = lvalue;
     return promela_parse_message(p, stmt);
   }
 }
 
-static bool at_place_operator(const struct promela_parser *p) {
+static bool at_lvalue_operator(const struct promela_parser *p) {
   switch (p->token.kind) {
   case PROMELA_T_ASSIGN:
   case PROMELA_T_INCREMENT:
@@ -335,10 +336,10 @@ static bool parse_expression(struct promela_parser *p, struct promela_stmt *stmt
   struct promela_expr *e = promela_parse_condition(p);
   if (e == NULL)
     return false;
-  if (at_place_operator(p)) {
-    if (is_place(e))
-      return parse_with_place(p, stmt, e);
-    if (!promela_error(p, p->token.place, "'%s' cannot be applied to this expression",
+  if (at_lvalue_operator(p)) {
+    if (is_lvalue(e))
+      return parse_after_lvalue(p, stmt, e);
+    if (!promela_error(p, p->token.position, "'%s' cannot be applied to this expression",
                        promela_token_name(p->token.kind)))
       return false;
     if (promela_at(p, PROMELA_T_ASSIGN))
@@ -376,7 +377,7 @@ static bool parse_kind(struct promela_parser *p, struct promela_stmt *stmt) {
     return parse_return(p, stmt);
   case PROMELA_T_ARROW:
   case PROMELA_T_SEMICOLON:
-  case PROMELA_T_CLOSE_BLOCK:
+  case PROMELA_T_RBRACE:
   case PROMELA_T_OPTION:
   case PROMELA_T_FI:
   case PROMELA_T_OD:

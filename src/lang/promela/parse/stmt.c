@@ -11,7 +11,7 @@
 #include <string.h>
 
 static bool at_end_of_sequence(const struct promela_parser *p) {
-  return promela_at(p, PROMELA_T_CLOSE_BLOCK) || promela_at(p, PROMELA_T_FI) ||
+  return promela_at(p, PROMELA_T_RBRACE) || promela_at(p, PROMELA_T_FI) ||
          promela_at(p, PROMELA_T_OD) || promela_at(p, PROMELA_T_OPTION) ||
          promela_at(p, PROMELA_T_END) || promela_starts_unit(p->token.kind);
 }
@@ -21,13 +21,13 @@ static bool at_separator(const struct promela_parser *p) {
 }
 
 struct promela_sequence *promela_parse_block(struct promela_parser *p, const char *what) {
-  const struct promela_place begin = p->token.place;
-  if (!promela_expect(p, PROMELA_T_OPEN_BLOCK, what))
+  const struct promela_position begin = p->token.position;
+  if (!promela_expect(p, PROMELA_T_LBRACE, what))
     return NULL;
   promela_open_scope(p);
   struct promela_sequence *sequence = promela_parse_sequence(p);
   promela_close_scope(p);
-  if (sequence == NULL || promela_take(p, PROMELA_T_CLOSE_BLOCK))
+  if (sequence == NULL || promela_take(p, PROMELA_T_RBRACE))
     return sequence;
   if (p->stopped)
     return NULL;
@@ -59,8 +59,8 @@ static bool check_else(struct promela_parser *p, const struct promela_stmt *stmt
       continue;
     const struct promela_stmt *other = option->at[0];
     if (first != NULL) {
-      promela_complain(p, (struct promela_place){.span = other->span, .call = other->call},
-                       "there is a second 'else' in this selection");
+      promela_soft_error(p, (struct promela_position){.span = other->span, .call = other->call},
+                         "there is a second 'else' in this selection");
       return false;
     }
     first = other;
@@ -100,11 +100,11 @@ static bool parse_selection(struct promela_parser *p, struct promela_stmt *stmt)
   promela_advance(p);
   if (is_loop)
     p->loop = stmt;
-  const bool good = parse_options(p, stmt, is_loop ? PROMELA_T_OD : PROMELA_T_FI);
+  const bool ok = parse_options(p, stmt, is_loop ? PROMELA_T_OD : PROMELA_T_FI);
   p->loop = outer;
-  if (good)
+  if (ok)
     check_else(p, stmt);
-  return good;
+  return ok;
 }
 
 /* ---- blocks ---- */
@@ -143,12 +143,12 @@ static bool parse_braces(struct promela_parser *p, struct promela_stmt *stmt) {
 /* A call of an inline, without a target for its result. */
 static struct promela_stmt *parse_call_stmt(struct promela_parser *p) {
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
-  return promela_parse_call(p, name->in, NULL);
+  return promela_parse_call(p, name->inline_def, NULL);
 }
 
 static bool at_call(struct promela_parser *p) {
   return promela_at(p, PROMELA_T_NAME) &&
-         promela_intern(p, p->token.text, p->token.length)->in != NULL;
+         promela_intern(p, p->token.text, p->token.length)->inline_def != NULL;
 }
 
 /* ---- one statement ---- */
@@ -166,7 +166,7 @@ static bool parse_kind(struct promela_parser *p, struct promela_stmt *stmt) {
     return parse_atomic(p, stmt);
   case PROMELA_T_D_STEP:
     return parse_d_step(p, stmt);
-  case PROMELA_T_OPEN_BLOCK:
+  case PROMELA_T_LBRACE:
     return parse_braces(p, stmt);
   default:
     return promela_parse_simple(p, stmt);
@@ -181,7 +181,7 @@ static bool at_label(struct promela_parser *p) {
 struct pending_labels {
   struct {
     struct promela_name *name;
-    struct promela_place place;
+    struct promela_position position;
   } * at;
   uint32_t n, capacity;
 };
@@ -189,17 +189,18 @@ struct pending_labels {
 /* labels: {NAME :} */
 static bool parse_labels(struct promela_parser *p, struct pending_labels *labels) {
   while (at_label(p)) {
-    struct promela_place place;
-    struct promela_name *name = promela_new_name(p, "a label", &place);
+    struct promela_position position;
+    struct promela_name *name = promela_new_name(p, "a label", &position);
     if (name == NULL)
       return false;
     promela_advance(p);
     ARENA_PUSH(p->arena, labels);
     labels->at[labels->n - 1].name = name;
-    labels->at[labels->n - 1].place = place;
+    labels->at[labels->n - 1].position = position;
     if (promela_at_declaration(p) || promela_at(p, PROMELA_T_XR) ||
         promela_at(p, PROMELA_T_XS)) {
-      promela_complain(p, place, "a label goes before a statement, not before a declaration");
+      promela_soft_error(p, position,
+                         "a label goes before a statement, not before a declaration");
       struct promela_variables known = {0}; /* parse it anyway, to avoid "undeclared" errors */
       if (promela_at_declaration(p))
         (void)promela_parse_declaration(p, PROMELA_DECL_LOCAL, NULL, &known);
@@ -212,56 +213,56 @@ static bool parse_labels(struct promela_parser *p, struct pending_labels *labels
 
 /* A label without a statement gets a skip. */
 static void make_skip(struct promela_parser *p, struct promela_stmt *stmt,
-                      struct promela_place place) {
+                      struct promela_position position) {
   stmt->kind = PROMELA_EXPR;
-  stmt->a = promela_number(p, 1, place);
-  stmt->span = place.span;
-  stmt->call = place.call;
+  stmt->a = promela_number(p, 1, position);
+  stmt->span = position.span;
+  stmt->call = position.call;
   stmt->code = "skip";
 }
 
 static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   struct pending_labels labels = {0};
-  if (!promela_deeper(p) || !parse_labels(p, &labels))
+  if (!promela_nest(p) || !parse_labels(p, &labels))
     return NULL;
   p->log.n = 0;
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_EXPR);
-  bool good = true;
+  bool ok = true;
   if (labels.n > 0 && (at_separator(p) || at_end_of_sequence(p))) {
-    make_skip(p, stmt, labels.at[0].place);
+    make_skip(p, stmt, labels.at[0].position);
   } else if (at_call(p)) {
     stmt = parse_call_stmt(p);
-    good = stmt != NULL;
+    ok = stmt != NULL;
   } else {
-    good = parse_kind(p, stmt);
+    ok = parse_kind(p, stmt);
   }
   p->depth--;
   p->has_statements = true;
-  for (uint32_t i = 0; good && i < labels.n; i++) {
+  for (uint32_t i = 0; ok && i < labels.n; i++) {
     struct promela_label *label =
-        promela_declare_label(p, labels.at[i].name, labels.at[i].place, stmt);
+        promela_declare_label(p, labels.at[i].name, labels.at[i].position, stmt);
     if (label != NULL)
       *ARENA_PUSH(p->arena, &stmt->labels) = label;
   }
-  return good ? stmt : NULL;
+  return ok ? stmt : NULL;
 }
 
 /* unless stmt, after the main statement */
 static struct promela_stmt *parse_escape(struct promela_parser *p, struct promela_stmt *main) {
-  const struct promela_place place = p->token.place;
+  const struct promela_position position = p->token.position;
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_UNLESS);
   p->model->uses_unless = true;
   promela_advance(p);
   if (at_label(p)) {
-    promela_error(p, p->token.place, "a label cannot follow 'unless'");
+    promela_error(p, p->token.position, "a label cannot follow 'unless'");
     return NULL;
   }
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   struct promela_stmt *escape = parse_stmt(p);
   if (escape == NULL)
     return NULL;
   stmt->code = "unless";
-  stmt->span = place.span;
+  stmt->span = position.span;
   struct promela_sequence *body = ARENA_NEW(p->tree, struct promela_sequence);
   struct promela_sequence *other = ARENA_NEW(p->tree, struct promela_sequence);
   body->span = main->span;
@@ -278,11 +279,11 @@ static struct promela_stmt *parse_exclusive(struct promela_parser *p) {
   stmt->text = promela_token_name(p->token.kind);
   promela_advance(p);
   do {
-    struct promela_expr *channel = promela_parse_place(p, true);
+    struct promela_expr *channel = promela_parse_lvalue(p, true);
     if (channel == NULL)
       return NULL;
     if (channel->type.base != PROMELA_CHAN) {
-      promela_error(p, promela_place_of(channel), "'%s' needs a channel", stmt->text);
+      promela_error(p, promela_position_of(channel), "'%s' needs a channel", stmt->text);
       return NULL;
     }
     *ARENA_PUSH(p->tree, &stmt->arguments) = channel;
@@ -329,9 +330,9 @@ static void check_guard(struct promela_parser *p, const struct promela_stmt *stm
 }
 
 struct promela_sequence *promela_parse_sequence(struct promela_parser *p) {
-  bool is_guard = p->taken == PROMELA_T_OPTION;
+  bool is_guard = p->consumed == PROMELA_T_OPTION;
   struct promela_sequence *sequence = ARENA_NEW(p->tree, struct promela_sequence);
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   const uint32_t depth = p->depth;
   do {
     struct promela_stmt *stmt = parse_step(p);

@@ -58,7 +58,7 @@ bool promela_parse_subtype(struct promela_parser *p, struct promela_type *type) 
   const char *name = NULL;
   if (promela_take(p, PROMELA_T_COLON)) {
     if (type->base != PROMELA_MTYPE) {
-      promela_error(p, p->token.place, "only 'mtype' has named sets");
+      promela_error(p, p->token.position, "only 'mtype' has named sets");
       return false;
     }
     if (!promela_at(p, PROMELA_T_NAME))
@@ -76,19 +76,19 @@ bool promela_parse_subtype(struct promela_parser *p, struct promela_type *type) 
 /* NAME {[,] NAME} }. The names are numbered from the last one, so only after all are read. */
 bool promela_parse_symbols(struct promela_parser *p, struct promela_mtype *set) {
   const uint32_t first = set->symbols.n;
-  while (!promela_at(p, PROMELA_T_CLOSE_BLOCK)) {
-    struct promela_place place;
+  while (!promela_at(p, PROMELA_T_RBRACE)) {
+    struct promela_position position;
     if (set->symbols.n > first && promela_take(p, PROMELA_T_COMMA))
       continue;
-    struct promela_name *name = promela_new_name(p, "a symbolic name", &place);
+    struct promela_name *name = promela_new_name(p, "a symbolic name", &position);
     if (name == NULL)
       return false;
     struct promela_symbol *symbol = ARENA_NEW(p->arena, struct promela_symbol);
-    *symbol = (struct promela_symbol){.name = name->text, .span = place.span, .mtype = set};
+    *symbol = (struct promela_symbol){.name = name->text, .span = position.span, .mtype = set};
     name->symbol = symbol;
     *ARENA_PUSH(p->arena, &set->symbols) = symbol;
     if (set->symbols.n > 255) {
-      promela_error(p, place, "an mtype has at most 255 symbolic names");
+      promela_error(p, position, "an mtype has at most 255 symbolic names");
       return false;
     }
   }
@@ -111,7 +111,7 @@ static bool parse_message_type(struct promela_parser *p, struct promela_channel 
         .base = PROMELA_STRUCT,
         .structure = promela_intern(p, p->token.text, p->token.length)->structure};
   } else if (promela_at(p, PROMELA_T_TYPE_UNSIGNED)) {
-    if (promela_error(p, p->token.place, "'unsigned' cannot be the type of a message"))
+    if (promela_error(p, p->token.position, "'unsigned' cannot be the type of a message"))
       promela_hint(p, "use byte, short or int");
     return false;
   } else if (promela_at_type(p)) {
@@ -123,20 +123,20 @@ static bool parse_message_type(struct promela_parser *p, struct promela_channel 
   if (!promela_parse_subtype(p, &type))
     return false;
   *ARENA_PUSH(p->arena, &channel->fields) = type;
-  const uint64_t n = (uint64_t)channel->n_scalars + promela_scalars(&type);
+  const uint64_t n = (uint64_t)channel->n_scalars + promela_count_scalars(&type);
   channel->n_scalars = n > UINT32_MAX ? UINT32_MAX : (uint32_t)n;
   return true;
 }
 
 /* channel: [ constant ] of { field {, field} } */
 struct promela_channel *promela_parse_channel(struct promela_parser *p) {
-  const struct promela_place begin = p->token.place;
+  const struct promela_position begin = p->token.position;
   struct promela_channel *channel = ARENA_NEW(p->arena, struct promela_channel);
   int32_t capacity;
   bool is_name;
   promela_advance(p);
   if (!promela_parse_const(p, "the capacity of a channel", &capacity, &is_name) ||
-      !promela_expect(p, PROMELA_T_CLOSE_INDEX, "after the capacity of the channel"))
+      !promela_expect(p, PROMELA_T_RBRACKET, "after the capacity of the channel"))
     return NULL;
   if (capacity < 0 || capacity > 65535) {
     promela_error(p, begin, "a channel holds 0 to 65535 messages, not %d", capacity);
@@ -144,13 +144,13 @@ struct promela_channel *promela_parse_channel(struct promela_parser *p) {
   }
   channel->capacity = (uint32_t)capacity;
   if (!promela_expect(p, PROMELA_T_OF, "after the capacity of the channel") ||
-      !promela_expect(p, PROMELA_T_OPEN_BLOCK, "before the types of the messages"))
+      !promela_expect(p, PROMELA_T_LBRACE, "before the types of the messages"))
     return NULL;
   do {
     if (!parse_message_type(p, channel))
       return NULL;
   } while (promela_take(p, PROMELA_T_COMMA));
-  if (!promela_expect(p, PROMELA_T_CLOSE_BLOCK, "after the types of the messages"))
+  if (!promela_expect(p, PROMELA_T_RBRACE, "after the types of the messages"))
     return NULL;
   channel->span = promela_span_from(p, begin);
   return channel;

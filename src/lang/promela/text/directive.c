@@ -35,7 +35,8 @@ static void read_line(struct promela_preprocessor *pp, struct promela_tokens *li
 
 bool promela_pp_enter(struct promela_preprocessor *pp, const struct source *source) {
   struct promela_file *file = ARENA_PUSH(pp->arena, &pp->files);
-  file->lexer = (struct promela_lexer){.source = source, .diag = pp->diag, .arena = pp->texts};
+  file->lexer =
+      (struct promela_lexer){.source = source, .diag = pp->diag, .arena = pp->token_arena};
   file->n_conditions = pp->conditions.n;
   /* A source that was read verbatim (is_exact) still has its byte order mark. */
   if (source->length >= 3 && memcmp(source->text, "\xEF\xBB\xBF", 3) == 0)
@@ -54,7 +55,7 @@ static uint32_t read_parameters(struct promela_preprocessor *pp, struct promela_
                                 const struct promela_token *at, uint32_t n) {
   uint32_t i = 2;
   macro->is_function = true;
-  if (i < n && at[i].kind == PROMELA_T_CLOSE)
+  if (i < n && at[i].kind == PROMELA_T_RPAREN)
     return i + 1;
   while (i < n) {
     struct promela_token name = at[i];
@@ -65,7 +66,7 @@ static uint32_t read_parameters(struct promela_preprocessor *pp, struct promela_
       macro->is_variadic = true;
       i++;
     } else if (name.kind != PROMELA_T_NAME) {
-      promela_pp_fail(pp, name.place.span, "expected the name of a parameter of macro '%s'",
+      promela_pp_fail(pp, name.position.span, "expected the name of a parameter of macro '%s'",
                       macro->name);
       return n;
     } else if (is_ellipsis(at, i + 1, n)) { /* GNU C: `rest...` */
@@ -74,7 +75,7 @@ static uint32_t read_parameters(struct promela_preprocessor *pp, struct promela_
     }
     *ARENA_PUSH(pp->arena, &macro->parameters) = name;
     i++;
-    if (i < n && at[i].kind == PROMELA_T_CLOSE)
+    if (i < n && at[i].kind == PROMELA_T_RPAREN)
       return i + 1;
     if (i >= n || at[i].kind != PROMELA_T_COMMA || macro->is_variadic)
       break;
@@ -98,10 +99,10 @@ static bool check_body(struct promela_preprocessor *pp, const struct promela_mac
   for (uint32_t i = 0; i < body->n; i++) {
     const struct promela_token *token = &body->at[i];
     if (token->kind == PROMELA_T_PASTE && (i == 0 || i + 1 == body->n))
-      return promela_pp_fail(pp, token->place.span, "'##' joins two tokens: one is missing");
+      return promela_pp_fail(pp, token->position.span, "'##' joins two tokens: one is missing");
     if (token->kind == PROMELA_T_HASH && macro->is_function &&
         (i + 1 == body->n || !is_parameter(macro, &body->at[i + 1])))
-      return promela_pp_fail(pp, token->place.span, "'#' must be before a parameter of '%s'",
+      return promela_pp_fail(pp, token->position.span, "'#' must be before a parameter of '%s'",
                              macro->name);
   }
   return true;
@@ -119,17 +120,17 @@ static bool same_tokens(const struct promela_tokens *a, const struct promela_tok
  * options with the same name, the last one counts. */
 static void warn_of_override(struct promela_preprocessor *pp,
                              const struct promela_macro *macro) {
-  for (uint32_t i = pp->outside == NULL ? 0 : pp->given.n; i-- > 0;) {
-    const struct promela_macro *given = pp->outside[i];
+  for (uint32_t i = pp->command_line == NULL ? 0 : pp->options.n_defines; i-- > 0;) {
+    const struct promela_macro *given = pp->command_line[i];
     if (given == NULL || strcmp(given->name, macro->name) != 0)
       continue;
     if (given->is_overridden || (given->is_function == macro->is_function &&
                                  same_tokens(&given->parameters, &macro->parameters) &&
                                  same_tokens(&given->body, &macro->body)))
       return;
-    pp->outside[i]->is_overridden = true;
+    pp->command_line[i]->is_overridden = true;
     diag_warning(pp->diag, macro->definition, "'%s' is redefined: this overrides -D %.100s",
-                 macro->name, pp->given.at[i]);
+                 macro->name, pp->options.define[i]);
     diag_hint(pp->diag, "for a default, put the definition between #ifndef %s and #endif",
               macro->name);
     return;
@@ -138,16 +139,16 @@ static void warn_of_override(struct promela_preprocessor *pp,
 
 void promela_pp_read_define(struct promela_preprocessor *pp, const struct promela_token *at,
                             uint32_t n, struct span where) {
-  if (n == 0 || at[0].kind != PROMELA_T_NAME || promela_spells(&at[0], "defined")) {
-    promela_pp_fail(pp, n > 0 ? at[0].place.span : where, "expected the name of a macro");
+  if (n == 0 || at[0].kind != PROMELA_T_NAME || promela_token_is(&at[0], "defined")) {
+    promela_pp_fail(pp, n > 0 ? at[0].position.span : where, "expected the name of a macro");
     return;
   }
   struct promela_macro *macro = ARENA_NEW(pp->arena, struct promela_macro);
   macro->name = arena_text(pp->arena, at[0].text, at[0].length);
   macro->length = at[0].length;
-  macro->definition = at[0].place.span;
+  macro->definition = at[0].position.span;
   uint32_t i = 1;
-  if (n > 1 && at[1].kind == PROMELA_T_OPEN && !at[1].space)
+  if (n > 1 && at[1].kind == PROMELA_T_LPAREN && !at[1].space)
     i = read_parameters(pp, macro, at, n);
   for (; i < n; i++)
     *ARENA_PUSH(pp->arena, &macro->body) = at[i];
@@ -161,8 +162,8 @@ void promela_pp_read_define(struct promela_preprocessor *pp, const struct promel
 /* ---- #include ---- */
 
 /* Resolves `name` relative to the directory of the file `from`. */
-static const char *path_beside(struct arena *arena, const char *from, const char *name,
-                               uint32_t length) {
+static const char *relative_path(struct arena *arena, const char *from, const char *name,
+                                 uint32_t length) {
   const char *slash = strrchr(from, '/');
   if (slash == NULL || name[0] == '/')
     return arena_text(arena, name, length);
@@ -171,7 +172,7 @@ static const char *path_beside(struct arena *arena, const char *from, const char
 
 /* A file that the outer arena has already loaded counts even if it is no longer on disk. */
 static bool exists(const struct promela_preprocessor *pp, const char *path) {
-  struct arena *outer = arena_outer(pp->kept);
+  struct arena *outer = arena_outer(pp->model_arena);
   return (outer != NULL && source_of_name(outer, path) != NULL) || access(path, F_OK) == 0;
 }
 
@@ -179,10 +180,10 @@ static bool exists(const struct promela_preprocessor *pp, const char *path) {
  * the first path, for the error message. */
 static const char *find_file(struct promela_preprocessor *pp, const char *name,
                              uint32_t length) {
-  const char *beside = path_beside(pp->arena, top_file(pp)->lexer.source->name, name, length);
-  for (uint32_t i = 0; i < pp->given.n_folders && *name != '/' && !exists(pp, beside); i++) {
+  const char *beside = relative_path(pp->arena, top_file(pp)->lexer.source->name, name, length);
+  for (uint32_t i = 0; i < pp->options.n_folders && *name != '/' && !exists(pp, beside); i++) {
     const char *path =
-        arena_printf(pp->arena, "%s/%.*s", pp->given.folder[i], (int)length, name);
+        arena_printf(pp->arena, "%s/%.*s", pp->options.folder[i], (int)length, name);
     if (exists(pp, path))
       return path;
   }
@@ -197,7 +198,7 @@ static bool is_open(const struct promela_preprocessor *pp, const char *path) {
 }
 
 static void include_file(struct promela_preprocessor *pp, const struct promela_token *name) {
-  const struct span span = name->place.span;
+  const struct span span = name->position.span;
   const char *path = find_file(pp, name->text + 1, name->length - 2);
   for (uint32_t i = 0; i < pp->once.n; i++)
     if (source_same_file(pp->once.at[i], path))
@@ -215,7 +216,8 @@ static void include_file(struct promela_preprocessor *pp, const struct promela_t
     return;
   }
   const char *why = NULL;
-  const struct source *source = source_read_as(pp->kept, path, span.source->is_exact, &why);
+  const struct source *source =
+      source_read_as(pp->model_arena, path, span.source->is_exact, &why);
   if (source == NULL)
     promela_pp_fail(pp, span, "cannot read '%.200s': %s", path, why);
   else
@@ -231,7 +233,7 @@ static void read_include(struct promela_preprocessor *pp, const struct promela_t
     list = &expanded;
   }
   if (list->n == 0 || list->at[0].kind != PROMELA_T_STRING) {
-    promela_pp_fail(pp, line->n > 0 ? line->at[0].place.span : where,
+    promela_pp_fail(pp, line->n > 0 ? line->at[0].position.span : where,
                     "expected a file's name in double quotes after #include");
     if (line->n > 0 && line->at[0].kind == PROMELA_T_LT)
       diag_hint(pp->diag,
@@ -261,32 +263,33 @@ static bool name_is_defined(struct promela_preprocessor *pp, const struct promel
 }
 
 /* The innermost #if that this file opened, or NULL after reporting an error. */
-static struct promela_condition *own_condition(struct promela_preprocessor *pp,
-                                               const struct promela_token *word) {
+static struct promela_condition *current_condition(struct promela_preprocessor *pp,
+                                                   const struct promela_token *word) {
   if (pp->conditions.n > top_file(pp)->n_conditions)
     return &pp->conditions.at[pp->conditions.n - 1];
-  promela_pp_fail(pp, word->place.span, "there is no #if that this #%.*s belongs to",
+  promela_pp_fail(pp, word->position.span, "there is no #if that this #%.*s belongs to",
                   (int)word->length, word->text);
   return NULL;
 }
 
 /* Handles #elif, #elifdef, #elifndef and #else. */
-static void next_group(struct promela_preprocessor *pp, const struct promela_token *word,
-                       const struct promela_tokens *line, bool is_else) {
-  struct promela_condition *condition = own_condition(pp, word);
+static void next_branch(struct promela_preprocessor *pp, const struct promela_token *word,
+                        const struct promela_tokens *line, bool is_else) {
+  struct promela_condition *condition = current_condition(pp, word);
   if (condition == NULL)
     return;
   if (condition->in_else) {
-    promela_pp_fail(pp, word->place.span, "#%.*s after #else", (int)word->length, word->text);
+    promela_pp_fail(pp, word->position.span, "#%.*s after #else", (int)word->length,
+                    word->text);
     return;
   }
   condition->in_else = is_else;
   const bool open = condition->is_outer_active && !condition->was_active;
   bool holds = open;
-  if (open && promela_spells(word, "elif"))
-    holds = promela_pp_condition(pp, line->at, line->n, word->place.span);
+  if (open && promela_token_is(word, "elif"))
+    holds = promela_pp_condition(pp, line->at, line->n, word->position.span);
   else if (open && !is_else)
-    holds = name_is_defined(pp, line, word->place.span) == promela_spells(word, "elifdef");
+    holds = name_is_defined(pp, line, word->position.span) == promela_token_is(word, "elifdef");
   condition = &pp->conditions.at[pp->conditions.n - 1];
   condition->is_active = holds;
   condition->was_active |= holds;
@@ -296,21 +299,21 @@ static void next_group(struct promela_preprocessor *pp, const struct promela_tok
  * other directive. */
 static bool do_conditional(struct promela_preprocessor *pp, const struct promela_token *word,
                            const struct promela_tokens *line) {
-  const struct span where = word->place.span;
-  if (promela_spells(word, "if"))
+  const struct span where = word->position.span;
+  if (promela_token_is(word, "if"))
     open_condition(pp, where,
                    is_active(pp) && promela_pp_condition(pp, line->at, line->n, where));
-  else if (promela_spells(word, "ifdef"))
+  else if (promela_token_is(word, "ifdef"))
     open_condition(pp, where, is_active(pp) && name_is_defined(pp, line, where));
-  else if (promela_spells(word, "ifndef"))
+  else if (promela_token_is(word, "ifndef"))
     open_condition(pp, where, is_active(pp) && !name_is_defined(pp, line, where));
-  else if (promela_spells(word, "elif") || promela_spells(word, "elifdef") ||
-           promela_spells(word, "elifndef"))
-    next_group(pp, word, line, false);
-  else if (promela_spells(word, "else"))
-    next_group(pp, word, line, true);
-  else if (promela_spells(word, "endif")) {
-    if (own_condition(pp, word) != NULL)
+  else if (promela_token_is(word, "elif") || promela_token_is(word, "elifdef") ||
+           promela_token_is(word, "elifndef"))
+    next_branch(pp, word, line, false);
+  else if (promela_token_is(word, "else"))
+    next_branch(pp, word, line, true);
+  else if (promela_token_is(word, "endif")) {
+    if (current_condition(pp, word) != NULL)
       pp->conditions.n--;
   } else {
     return false;
@@ -320,27 +323,27 @@ static bool do_conditional(struct promela_preprocessor *pp, const struct promela
 
 static void do_other(struct promela_preprocessor *pp, const struct promela_token *word,
                      const struct promela_tokens *line) {
-  const struct span where = word->place.span;
-  if (promela_spells(word, "define")) {
+  const struct span where = word->position.span;
+  if (promela_token_is(word, "define")) {
     promela_pp_read_define(pp, line->at, line->n, where);
-  } else if (promela_spells(word, "undef")) {
+  } else if (promela_token_is(word, "undef")) {
     if (line->n == 0 || line->at[0].kind != PROMELA_T_NAME)
       promela_pp_fail(pp, where, "expected the name of a macro");
     else
       promela_pp_undefine(pp, &line->at[0]);
-  } else if (promela_spells(word, "include")) {
+  } else if (promela_token_is(word, "include")) {
     read_include(pp, line, where);
-  } else if (promela_spells(word, "error")) {
+  } else if (promela_token_is(word, "error")) {
     promela_pp_fail(pp, where, "#error %.200s",
                     promela_join(pp->arena, line->at, line->n, false));
-  } else if (promela_spells(word, "warning")) {
+  } else if (promela_token_is(word, "warning")) {
     diag_warning(pp->diag, where, "#warning %.200s",
                  promela_join(pp->arena, line->at, line->n, false));
-  } else if (promela_spells(word, "pragma") && line->n > 0 &&
-             promela_spells(&line->at[0], "once")) {
+  } else if (promela_token_is(word, "pragma") && line->n > 0 &&
+             promela_token_is(&line->at[0], "once")) {
     *ARENA_PUSH(pp->arena, &pp->once) = where.source->name;
-  } else if (word->kind != PROMELA_T_NUMBER && !promela_spells(word, "line") &&
-             !promela_spells(word, "pragma") && !promela_spells(word, "ident")) {
+  } else if (word->kind != PROMELA_T_NUMBER && !promela_token_is(word, "line") &&
+             !promela_token_is(word, "pragma") && !promela_token_is(word, "ident")) {
     promela_pp_fail(pp, where, "there is no directive #%.*s",
                     (int)(word->length < 40 ? word->length : 40), word->text);
   }
@@ -368,11 +371,11 @@ static bool leave_file(struct promela_preprocessor *pp) {
                     "this #if is never closed by #endif");
     return false;
   }
-  if (pp->files.n == 1 && pp->given.n_sequels == 0)
+  if (pp->files.n == 1 && pp->options.n_appended == 0)
     return false;
   if (--pp->files.n == 0) {
-    pp->given.n_sequels--;
-    promela_pp_enter(pp, *pp->given.sequel++);
+    pp->options.n_appended--;
+    promela_pp_enter(pp, *pp->options.appended++);
   }
   return true;
 }

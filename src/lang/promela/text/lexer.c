@@ -9,13 +9,13 @@
 
 #include <string.h>
 
-struct sign {
+struct punctuator {
   const char *text;
   enum promela_token_kind kind;
 };
 
 /* A punctuator must precede its prefixes. */
-static const struct sign signs[] = {
+static const struct punctuator punctuators[] = {
     {"::", PROMELA_T_OPTION},      {"->", PROMELA_T_ARROW},
     {"..", PROMELA_T_DOTS},        {"##", PROMELA_T_PASTE},
     {"++", PROMELA_T_INCREMENT},   {"--", PROMELA_T_DECREMENT},
@@ -24,9 +24,9 @@ static const struct sign signs[] = {
     {"<=", PROMELA_T_LE},          {">=", PROMELA_T_GE},
     {"<<", PROMELA_T_SHL},         {">>", PROMELA_T_SHR},
     {"&&", PROMELA_T_AND},         {"||", PROMELA_T_OR},
-    {"(", PROMELA_T_OPEN},         {")", PROMELA_T_CLOSE},
-    {"[", PROMELA_T_OPEN_INDEX},   {"]", PROMELA_T_CLOSE_INDEX},
-    {"{", PROMELA_T_OPEN_BLOCK},   {"}", PROMELA_T_CLOSE_BLOCK},
+    {"(", PROMELA_T_LPAREN},       {")", PROMELA_T_RPAREN},
+    {"[", PROMELA_T_LBRACKET},     {"]", PROMELA_T_RBRACKET},
+    {"{", PROMELA_T_LBRACE},       {"}", PROMELA_T_RBRACE},
     {",", PROMELA_T_COMMA},        {";", PROMELA_T_SEMICOLON},
     {":", PROMELA_T_COLON},        {".", PROMELA_T_DOT},
     {"@", PROMELA_T_AT},           {"#", PROMELA_T_HASH},
@@ -74,11 +74,11 @@ static uint32_t skip_splices(const struct promela_lexer *x, uint32_t at) {
 }
 
 /* The byte at the cursor, which must not be on a splice; NUL at the end. */
-static char here(const struct promela_lexer *x) {
+static char current_char(const struct promela_lexer *x) {
   return x->at < x->source->length ? x->source->text[x->at] : '\0';
 }
 
-static char after(const struct promela_lexer *x) {
+static char next_char(const struct promela_lexer *x) {
   const uint32_t at = skip_splices(x, x->at + 1);
   return at < x->source->length ? x->source->text[at] : '\0';
 }
@@ -87,7 +87,7 @@ static bool at_end(const struct promela_lexer *x) {
   return x->at >= x->source->length;
 }
 
-static void step(struct promela_lexer *x) {
+static void next_byte(struct promela_lexer *x) {
   x->at = skip_splices(x, x->at + 1);
 }
 
@@ -100,32 +100,32 @@ static void report(struct promela_lexer *x, uint32_t begin, uint32_t end, const 
 
 static void skip_comment(struct promela_lexer *x) {
   const uint32_t begin = x->at;
-  if (after(x) == '/') {
-    while (!at_end(x) && !is_line_end(here(x)))
-      step(x);
+  if (next_char(x) == '/') {
+    while (!at_end(x) && !is_line_end(current_char(x)))
+      next_byte(x);
     return;
   }
-  step(x);
-  step(x);
-  while (!at_end(x) && !(here(x) == '*' && after(x) == '/'))
-    step(x);
+  next_byte(x);
+  next_byte(x);
+  while (!at_end(x) && !(current_char(x) == '*' && next_char(x) == '/'))
+    next_byte(x);
   if (at_end(x))
     report(x, begin, begin + 2, "this comment is never closed");
-  step(x);
-  step(x);
+  next_byte(x);
+  next_byte(x);
 }
 
 /* Skips white space and comments, and sets the token's `space` and `newline`. */
 static void skip_blanks(struct promela_lexer *x, struct promela_token *token) {
   for (;;) {
-    const char c = here(x);
+    const char c = current_char(x);
     if (at_end(x))
       return;
     if (is_line_end(c))
       token->newline = true;
     if (c == ' ' || (c >= '\t' && c <= '\r'))
-      step(x);
-    else if (c == '/' && (after(x) == '/' || after(x) == '*'))
+      next_byte(x);
+    else if (c == '/' && (next_char(x) == '/' || next_char(x) == '*'))
       skip_comment(x);
     else
       return;
@@ -134,7 +134,8 @@ static void skip_blanks(struct promela_lexer *x, struct promela_token *token) {
 }
 
 /* Sets the token's text and span from `begin` to the cursor. The text omits splices. */
-static void spell(const struct promela_lexer *x, uint32_t begin, struct promela_token *token) {
+static void set_spelling(const struct promela_lexer *x, uint32_t begin,
+                         struct promela_token *token) {
   uint32_t end = x->at < x->source->length ? x->at : x->source->length;
   const char *text = x->source->text;
   if (end > begin && memchr(text + begin, '\\', end - begin) != NULL) {
@@ -152,16 +153,16 @@ static void spell(const struct promela_lexer *x, uint32_t begin, struct promela_
     token->text = text + begin;
     token->length = end - begin;
   }
-  token->place.span = (struct span){x->source, begin, end};
+  token->position.span = (struct span){x->source, begin, end};
 }
 
 static void lex_name(struct promela_lexer *x, struct promela_token *token, uint32_t begin) {
-  while (is_name_part(here(x)))
-    step(x);
-  spell(x, begin, token);
+  while (is_name_part(current_char(x)))
+    next_byte(x);
+  set_spelling(x, begin, token);
   token->kind = PROMELA_T_NAME;
   if (token->length > PROMELA_MAX_NAME && !x->skipping && !x->failed) {
-    diag_error(x->diag, token->place.span, "this name has %u bytes; at most %u are taken",
+    diag_error(x->diag, token->position.span, "this name has %u bytes; at most %u are taken",
                token->length, PROMELA_MAX_NAME);
     x->failed = true;
   }
@@ -170,38 +171,40 @@ static void lex_name(struct promela_lexer *x, struct promela_token *token, uint3
 /* A string or character literal. If it is not closed on its line, the quote alone becomes a
  * token: embedded C and text excluded by #if may contain lone quotes. */
 static void lex_quoted(struct promela_lexer *x, struct promela_token *token, uint32_t begin) {
-  const char quote = here(x);
+  const char quote = current_char(x);
   token->kind = quote == '"' ? PROMELA_T_STRING : PROMELA_T_CHAR;
-  step(x);
-  while (!at_end(x) && !is_line_end(here(x)) && here(x) != quote) {
-    if (here(x) == '\\' && !is_line_end(after(x)) && after(x) != '\0')
-      step(x);
-    step(x);
+  next_byte(x);
+  while (!at_end(x) && !is_line_end(current_char(x)) && current_char(x) != quote) {
+    if (current_char(x) == '\\' && !is_line_end(next_char(x)) && next_char(x) != '\0')
+      next_byte(x);
+    next_byte(x);
   }
-  if (here(x) == quote) {
-    step(x);
+  if (current_char(x) == quote) {
+    next_byte(x);
   } else {
     x->at = skip_splices(x, begin + 1);
     token->kind = PROMELA_T_OTHER;
   }
-  spell(x, begin, token);
+  set_spelling(x, begin, token);
 }
 
-static bool lex_sign(struct promela_lexer *x, struct promela_token *token, uint32_t begin) {
-  const char c = here(x);
-  for (size_t i = 0; i < COUNT(signs); i++) {
-    if (signs[i].text[0] != c || (signs[i].text[1] != '\0' && signs[i].text[1] != after(x)))
+static bool lex_punctuator(struct promela_lexer *x, struct promela_token *token,
+                           uint32_t begin) {
+  const char c = current_char(x);
+  for (size_t i = 0; i < COUNT(punctuators); i++) {
+    if (punctuators[i].text[0] != c ||
+        (punctuators[i].text[1] != '\0' && punctuators[i].text[1] != next_char(x)))
       continue;
-    token->kind = signs[i].kind;
-    step(x);
-    if (signs[i].text[1] != '\0')
-      step(x);
+    token->kind = punctuators[i].kind;
+    next_byte(x);
+    if (punctuators[i].text[1] != '\0')
+      next_byte(x);
     /* Spin reads --> as an arrow, and existing models rely on it. */
-    if (token->kind == PROMELA_T_DECREMENT && here(x) == '>') {
+    if (token->kind == PROMELA_T_DECREMENT && current_char(x) == '>') {
       token->kind = PROMELA_T_ARROW;
-      step(x);
+      next_byte(x);
     }
-    spell(x, begin, token);
+    set_spelling(x, begin, token);
     return true;
   }
   return false;
@@ -211,11 +214,12 @@ static bool lex_sign(struct promela_lexer *x, struct promela_token *token, uint3
  * not yield a token per byte. */
 static void lex_other(struct promela_lexer *x, struct promela_token *token, uint32_t begin) {
   token->kind = PROMELA_T_OTHER;
-  step(x);
-  while (!at_end(x) && ((unsigned char)here(x) < ' ' || (unsigned char)here(x) > '~') &&
-         !(here(x) >= '\t' && here(x) <= '\r'))
-    step(x);
-  spell(x, begin, token);
+  next_byte(x);
+  while (!at_end(x) &&
+         ((unsigned char)current_char(x) < ' ' || (unsigned char)current_char(x) > '~') &&
+         !(current_char(x) >= '\t' && current_char(x) <= '\r'))
+    next_byte(x);
+  set_spelling(x, begin, token);
 }
 
 struct promela_token promela_lex(struct promela_lexer *x) {
@@ -224,27 +228,27 @@ struct promela_token promela_lex(struct promela_lexer *x) {
   skip_blanks(x, &token);
   const uint32_t begin = x->at < x->source->length ? x->at : x->source->length;
   token.text = x->source->text + begin;
-  for (uint32_t i = x->last_end; i < begin && !token.below; i++)
-    token.below = is_line_end(x->source->text[i]);
-  token.place.span = (struct span){x->source, begin, begin};
+  for (uint32_t i = x->last_end; i < begin && !token.on_later_line; i++)
+    token.on_later_line = is_line_end(x->source->text[i]);
+  token.position.span = (struct span){x->source, begin, begin};
   if (at_end(x)) {
     token.newline = true;
     return token;
   }
-  const char c = here(x);
+  const char c = current_char(x);
   if (is_name_start(c)) {
     lex_name(x, &token, begin);
   } else if (is_digit(c)) {
-    while (is_name_part(here(x)))
-      step(x);
-    spell(x, begin, &token);
+    while (is_name_part(current_char(x)))
+      next_byte(x);
+    set_spelling(x, begin, &token);
     token.kind = PROMELA_T_NUMBER;
   } else if (c == '"' || c == '\'') {
     lex_quoted(x, &token, begin);
-  } else if (!lex_sign(x, &token, begin)) {
+  } else if (!lex_punctuator(x, &token, begin)) {
     lex_other(x, &token, begin);
   }
-  x->last_end = token.place.span.end;
+  x->last_end = token.position.span.end;
   return token;
 }
 
@@ -253,8 +257,8 @@ const char *promela_token_name(enum promela_token_kind kind) {
                                       "a character", "a string", "this byte"};
   if (kind < COUNT(names))
     return names[kind];
-  for (size_t i = 0; i < COUNT(signs); i++)
-    if (signs[i].kind == kind)
-      return signs[i].text;
-  return promela_word_name(kind);
+  for (size_t i = 0; i < COUNT(punctuators); i++)
+    if (punctuators[i].kind == kind)
+      return punctuators[i].text;
+  return promela_keyword_name(kind);
 }

@@ -23,7 +23,7 @@ static void pop(struct promela_preprocessor *pp) {
   struct promela_context *top = &pp->contexts.at[--pp->contexts.n];
   if (top->macro != NULL)
     top->macro->is_busy = false;
-  promela_pp_release(pp, top->own, top->capacity);
+  promela_pp_release(pp, top->owned, top->capacity);
 }
 
 /* Pops exhausted contexts and returns the one to read from, or NULL to read from the file. */
@@ -53,25 +53,25 @@ static void put_back(struct promela_preprocessor *pp, struct promela_token token
 }
 
 /* Consumes the next token if it is an opening parenthesis. */
-static bool take_open(struct promela_preprocessor *pp) {
+static bool take_lparen(struct promela_preprocessor *pp) {
   struct promela_context *top = current(pp);
   if (top != NULL && top->i == top->n)
     return false;
   struct promela_token token = take(pp);
-  if (token.kind == PROMELA_T_OPEN)
+  if (token.kind == PROMELA_T_LPAREN)
     return true;
   put_back(pp, token);
   return false;
 }
 
 /* Counts n copied tokens. Reports an error and returns false beyond PROMELA_MAX_WORK. */
-static bool count(struct promela_preprocessor *pp, uint32_t n,
-                  const struct promela_token *use) {
+static bool count_work(struct promela_preprocessor *pp, uint32_t n,
+                       const struct promela_token *use) {
   pp->work += n;
   if (pp->work <= PROMELA_MAX_WORK)
     return true;
   return promela_pp_fail(
-      pp, use->place.span,
+      pp, use->position.span,
       "macros expand to more than %u tokens; this is where it became too much",
       PROMELA_MAX_WORK);
 }
@@ -82,39 +82,40 @@ static struct promela_macro *macro_of(struct promela_preprocessor *pp,
 }
 
 /* Extends the span of a macro call to its closing parenthesis. */
-static void reach(struct promela_token *use, const struct promela_token *close) {
-  if (close->kind == PROMELA_T_CLOSE && close->place.span.source == use->place.span.source &&
-      close->place.span.end > use->place.span.end)
-    use->place.span.end = close->place.span.end;
+static void extend_span(struct promela_token *use, const struct promela_token *close) {
+  if (close->kind == PROMELA_T_RPAREN &&
+      close->position.span.source == use->position.span.source &&
+      close->position.span.end > use->position.span.end)
+    use->position.span.end = close->position.span.end;
 }
 
 /* Reads one argument, up to a comma or the closing parenthesis. The variable arguments
  * (`is_varargs`) include their commas. Returns the kind of the terminating token, or
  * PROMELA_T_END after an error. */
 static enum promela_token_kind read_argument(struct promela_preprocessor *pp,
-                                             struct promela_token *use, bool is_rest,
+                                             struct promela_token *use, bool is_varargs,
                                              struct promela_tokens *out) {
   uint32_t depth = 0;
   for (;;) {
     struct promela_token token = take(pp);
     if (token.kind == PROMELA_T_END)
-      promela_pp_fail(pp, use->place.span,
+      promela_pp_fail(pp, use->position.span,
                       "the arguments of macro '%.*s' are never closed by ')'",
                       (int)(use->length < 40 ? use->length : 40), use->text);
-    if (pp->failed || !count(pp, 1, use))
+    if (pp->failed || !count_work(pp, 1, use))
       return PROMELA_T_END;
-    pp->has_crossed |= token.below;
+    pp->args_span_lines |= token.on_later_line;
     if (depth == 0 &&
-        (token.kind == PROMELA_T_CLOSE || (token.kind == PROMELA_T_COMMA && !is_rest))) {
-      reach(use, &token);
+        (token.kind == PROMELA_T_RPAREN || (token.kind == PROMELA_T_COMMA && !is_varargs))) {
+      extend_span(use, &token);
       return token.kind;
     }
-    depth += token.kind == PROMELA_T_OPEN;
-    depth -= token.kind == PROMELA_T_CLOSE;
+    depth += token.kind == PROMELA_T_LPAREN;
+    depth -= token.kind == PROMELA_T_RPAREN;
     const struct promela_macro *macro = macro_of(pp, &token);
-    token.is_final |= macro != NULL && macro->is_busy;
+    token.no_expand |= macro != NULL && macro->is_busy;
     token.space |= token.newline;
-    token.newline = token.below = false;
+    token.newline = token.on_later_line = false;
     *promela_pp_add(pp, out) = token;
   }
 }
@@ -123,26 +124,26 @@ static enum promela_token_kind read_argument(struct promela_preprocessor *pp,
 static bool read_arguments(struct promela_preprocessor *pp, const struct promela_macro *macro,
                            struct promela_token *use, struct promela_arguments *into) {
   const uint32_t wanted = macro->parameters.n;
-  const uint32_t room = wanted + 1;
-  into->raw = ARENA_ARRAY(pp->arena, room, struct promela_tokens);
-  into->expanded = ARENA_ARRAY(pp->arena, room, struct promela_tokens);
-  into->is_expanded = ARENA_ARRAY(pp->arena, room, bool);
+  const uint32_t capacity = wanted + 1;
+  into->raw = ARENA_ARRAY(pp->arena, capacity, struct promela_tokens);
+  into->expanded = ARENA_ARRAY(pp->arena, capacity, struct promela_tokens);
+  into->is_expanded = ARENA_ARRAY(pp->arena, capacity, bool);
   struct promela_tokens surplus = {0};
   uint32_t n = 0;
   enum promela_token_kind end;
   do {
-    const bool is_rest = macro->is_variadic && n + 1 == wanted;
-    end = read_argument(pp, use, is_rest, n < room ? &into->raw[n] : &surplus);
+    const bool is_varargs = macro->is_variadic && n + 1 == wanted;
+    end = read_argument(pp, use, is_varargs, n < capacity ? &into->raw[n] : &surplus);
     n++;
   } while (end == PROMELA_T_COMMA);
   if (pp->failed)
     return false;
   const bool is_empty = n == 1 && into->raw[0].n == 0;
-  const bool is_short_rest = macro->is_variadic && n + 1 == wanted;
-  into->omits_rest = is_short_rest || is_empty;
-  if (n == wanted || (wanted == 0 && is_empty) || is_short_rest)
+  const bool lacks_varargs = macro->is_variadic && n + 1 == wanted;
+  into->omits_varargs = lacks_varargs || is_empty;
+  if (n == wanted || (wanted == 0 && is_empty) || lacks_varargs)
     return true;
-  promela_pp_fail(pp, use->place.span, "macro '%s' takes %u argument%s, not %u", macro->name,
+  promela_pp_fail(pp, use->position.span, "macro '%s' takes %u argument%s, not %u", macro->name,
                   wanted, wanted == 1 ? "" : "s", is_empty ? 0 : n);
   return false;
 }
@@ -160,11 +161,11 @@ static void release_arguments(struct promela_preprocessor *pp,
  * function-like macro is not followed by a parenthesis. */
 static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *macro,
                        struct promela_token *use) {
-  if (macro->is_function && !take_open(pp))
+  if (macro->is_function && !take_lparen(pp))
     return false;
-  if (pp->depth > PROMELA_MAX_MACROS || pp->contexts.n > 50 * PROMELA_MAX_MACROS) {
-    promela_pp_fail(pp, use->place.span, "macros are nested more than %u deep",
-                    PROMELA_MAX_MACROS);
+  if (pp->depth > PROMELA_MAX_NESTING || pp->contexts.n > 50 * PROMELA_MAX_NESTING) {
+    promela_pp_fail(pp, use->position.span, "macros are nested more than %u deep",
+                    PROMELA_MAX_NESTING);
     return false;
   }
   struct promela_arguments arguments = {0};
@@ -173,14 +174,14 @@ static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *ma
     return false;
   promela_pp_substitute(pp, macro, &arguments, use, &out);
   release_arguments(pp, macro, &arguments);
-  if (pp->failed || !count(pp, out.n + 1, use))
+  if (pp->failed || !count_work(pp, out.n + 1, use))
     return false;
   if (out.n > 0) {
     out.at[0].space = use->space;
     out.at[0].newline = use->newline;
   }
   push(pp, out.at, out.n, macro, false);
-  pp->contexts.at[pp->contexts.n - 1].own = out.at;
+  pp->contexts.at[pp->contexts.n - 1].owned = out.at;
   pp->contexts.at[pp->contexts.n - 1].capacity = out.capacity;
   return true;
 }
@@ -200,16 +201,16 @@ static const char *string_literal(struct arena *arena, const char *text) {
 
 /* Expands __LINE__, __FILE__ or __COUNTER__ in place. Returns false for any other name. */
 static bool expand_special(struct promela_preprocessor *pp, struct promela_token *token) {
-  const struct span span = token->place.span;
+  const struct span span = token->position.span;
   const char *text;
-  if (promela_spells(token, "__LINE__")) {
-    text = arena_printf(pp->texts, "%u", source_line(span.source, span.begin));
+  if (promela_token_is(token, "__LINE__")) {
+    text = arena_printf(pp->token_arena, "%u", source_line(span.source, span.begin));
     token->kind = PROMELA_T_NUMBER;
-  } else if (promela_spells(token, "__FILE__")) {
-    text = string_literal(pp->texts, span.source->name);
+  } else if (promela_token_is(token, "__FILE__")) {
+    text = string_literal(pp->token_arena, span.source->name);
     token->kind = PROMELA_T_STRING;
-  } else if (promela_spells(token, "__COUNTER__") && macro_of(pp, token) == NULL) {
-    text = arena_printf(pp->texts, "%u", pp->counter++);
+  } else if (promela_token_is(token, "__COUNTER__") && macro_of(pp, token) == NULL) {
+    text = arena_printf(pp->token_arena, "%u", pp->counter++);
     token->kind = PROMELA_T_NUMBER;
   } else {
     return false;
@@ -224,23 +225,23 @@ struct promela_token promela_pp_next(struct promela_preprocessor *pp) {
   for (;;) {
     const bool from_file = current(pp) == NULL;
     struct promela_token token = take(pp);
-    token.newline |= token.below;
-    if (from_file && pp->has_crossed) {
+    token.newline |= token.on_later_line;
+    if (from_file && pp->args_span_lines) {
       token.newline = true;
-      pp->has_crossed = false;
+      pp->args_span_lines = false;
     }
     /* A line end before a macro that expands to nothing passes to the next token. */
     token.newline |= newline;
     token.space |= space;
     if (pp->failed)
       return (struct promela_token){.kind = PROMELA_T_END};
-    if (token.kind != PROMELA_T_NAME || token.is_final || expand_special(pp, &token))
+    if (token.kind != PROMELA_T_NAME || token.no_expand || expand_special(pp, &token))
       return token;
     struct promela_macro *macro = macro_of(pp, &token);
     if (macro == NULL)
       return token;
     if (macro->is_busy) {
-      token.is_final = true;
+      token.no_expand = true;
       return token;
     }
     if (!expand_use(pp, macro, &token))

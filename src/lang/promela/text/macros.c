@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define MACROS_FIRST 1024u /* buckets; a power of two */
+#define INITIAL_BUCKETS 1024u /* buckets; a power of two */
 
 bool promela_pp_fail(struct promela_preprocessor *pp, struct span span, const char *format,
                      ...) {
@@ -41,14 +41,14 @@ struct promela_macro *promela_pp_find(const struct promela_preprocessor *pp, con
 }
 
 bool promela_pp_is_defined(struct promela_preprocessor *pp, const struct promela_token *name) {
-  *ARENA_PUSH(pp->arena, &pp->asked) = arena_text(pp->arena, name->text, name->length);
+  *ARENA_PUSH(pp->arena, &pp->tested) = arena_text(pp->arena, name->text, name->length);
   return promela_pp_find(pp, name->text, name->length) != NULL;
 }
 
 /* Doubles the table. Each chain keeps its order. */
 static void grow(struct promela_preprocessor *pp) {
   struct promela_macro **old = pp->bucket;
-  const uint32_t n = pp->n_buckets, more = n == 0 ? MACROS_FIRST : 2 * n;
+  const uint32_t n = pp->n_buckets, more = n == 0 ? INITIAL_BUCKETS : 2 * n;
   pp->bucket = ARENA_ARRAY(pp->arena, more, struct promela_macro *);
   pp->n_buckets = more;
   for (uint32_t i = 0; i < n; i++)

@@ -23,10 +23,10 @@ static uint32_t parameter_of(const struct promela_macro *macro,
 /* The # operator: turns an argument into a string literal. */
 static struct promela_token stringify(struct promela_preprocessor *pp,
                                       const struct promela_tokens *argument) {
-  size_t room = 3;
+  size_t capacity = 3;
   for (uint32_t i = 0; i < argument->n; i++)
-    room += 2u * argument->at[i].length + 1u;
-  char *text = arena_alloc(pp->texts, room);
+    capacity += 2u * argument->at[i].length + 1u;
+  char *text = arena_alloc(pp->token_arena, capacity);
   uint32_t n = 0;
   text[n++] = '"';
   for (uint32_t i = 0; i < argument->n; i++) {
@@ -63,12 +63,12 @@ static bool is_c_token(const char *text) {
 static void paste(struct promela_preprocessor *pp, struct promela_token *left,
                   const struct promela_token *right, struct span where) {
   const uint32_t length = left->length + right->length;
-  char *text = arena_alloc(pp->texts, (size_t)length + 1);
+  char *text = arena_alloc(pp->token_arena, (size_t)length + 1);
   memcpy(text, left->text, left->length);
   memcpy(text + left->length, right->text, right->length);
-  const struct source *source = source_make(pp->texts, "<pasted>", text, length);
+  const struct source *source = source_make(pp->token_arena, "<pasted>", text, length);
   struct promela_lexer lexer = {
-      .source = source, .diag = pp->diag, .arena = pp->texts, .skipping = true};
+      .source = source, .diag = pp->diag, .arena = pp->token_arena, .skipping = true};
   struct promela_token token = promela_lex(&lexer);
   if (token.length != length)
     token.kind = PROMELA_T_OTHER;
@@ -81,7 +81,7 @@ static void paste(struct promela_preprocessor *pp, struct promela_token *left,
   left->kind = token.kind;
   left->text = text;
   left->length = length;
-  left->is_final = false;
+  left->no_expand = false;
 }
 
 struct builder {
@@ -120,13 +120,13 @@ static void add(struct builder *b, const struct promela_token *token, bool is_ar
   struct promela_token *copy = promela_pp_add(b->pp, b->out);
   *copy = *token;
   if (is_argument) {
-    if (copy->place.span.source == b->use->place.span.source)
-      copy->use = b->use->place.span;
+    if (copy->position.span.source == b->use->position.span.source)
+      copy->use = b->use->position.span;
     return;
   }
-  copy->place.spelled = token->place.span;
-  copy->place.span = b->use->place.span;
-  copy->newline = copy->below = false;
+  copy->position.spelled = token->position.span;
+  copy->position.span = b->use->position.span;
+  copy->newline = copy->on_later_line = false;
 }
 
 /* Appends the tokens that replace `token` of the body. An empty operand of ## leaves the other
@@ -136,13 +136,13 @@ static void append(struct builder *b, const struct promela_token *token,
   const bool is_argument = parameter_of(b->macro, token) != UINT32_MAX;
   uint32_t k = 0;
   if (b->is_pasting && b->has_left && n > 0)
-    paste(b->pp, &b->out->at[b->out->n - 1], &list[k++], b->use->place.span);
+    paste(b->pp, &b->out->at[b->out->n - 1], &list[k++], b->use->position.span);
   b->space |= token->space && !b->is_pasting && token != b->macro->body.at;
   b->has_left = n > 0 || (b->is_pasting && b->has_left);
   b->is_pasting = false;
   b->pp->work += n;
   if (b->pp->work > PROMELA_MAX_WORK) {
-    promela_pp_fail(b->pp, b->use->place.span, "macros expand to more than %u tokens",
+    promela_pp_fail(b->pp, b->use->position.span, "macros expand to more than %u tokens",
                     PROMELA_MAX_WORK);
     return;
   }
@@ -162,18 +162,18 @@ static void elide_comma(struct builder *b, const struct promela_token *token) {
       b->out->at[b->out->n - 1].kind != PROMELA_T_COMMA)
     return;
   b->has_left = false;
-  if (b->arguments->omits_rest)
+  if (b->arguments->omits_varargs)
     b->out->n--;
 }
 
 /* The index of the closing parenthesis if `__VA_OPT__(…)` starts at token i, else 0. */
-static uint32_t optional_end(const struct promela_macro *macro, uint32_t i) {
-  if (!macro->is_variadic || !promela_spells(&macro->body.at[i], "__VA_OPT__"))
+static uint32_t va_opt_end(const struct promela_macro *macro, uint32_t i) {
+  if (!macro->is_variadic || !promela_token_is(&macro->body.at[i], "__VA_OPT__"))
     return 0;
   int depth = 0;
   for (uint32_t k = i + 1; k < macro->body.n; k++) {
-    depth += macro->body.at[k].kind == PROMELA_T_OPEN;
-    depth -= macro->body.at[k].kind == PROMELA_T_CLOSE;
+    depth += macro->body.at[k].kind == PROMELA_T_LPAREN;
+    depth -= macro->body.at[k].kind == PROMELA_T_RPAREN;
     if (depth <= 0)
       return k > i + 1 ? k : 0;
   }
@@ -181,7 +181,7 @@ static uint32_t optional_end(const struct promela_macro *macro, uint32_t i) {
 }
 
 /* Whether the variable arguments expand to at least one token. */
-static bool has_rest(struct builder *b) {
+static bool has_varargs(struct builder *b) {
   uint32_t n;
   operand(b, &b->macro->parameters.at[b->macro->parameters.n - 1], false, &n);
   return n > 0;
@@ -192,17 +192,17 @@ static void substitute(struct builder *b, uint32_t begin, uint32_t end) {
   const struct promela_token *body = b->macro->body.at;
   for (uint32_t i = begin; i < end && !b->pp->failed; i++) {
     const struct promela_token *token = &body[i];
-    const uint32_t close = begin == 0 ? optional_end(b->macro, i) : 0;
+    const uint32_t close = begin == 0 ? va_opt_end(b->macro, i) : 0;
     if (token->kind == PROMELA_T_PASTE) {
       b->is_pasting = true;
     } else if (token->kind == PROMELA_T_HASH && b->macro->is_function) {
       struct promela_token text =
           stringify(b->pp, &b->arguments->raw[parameter_of(b->macro, &body[++i])]);
-      text.place = token->place;
+      text.position = token->position;
       append(b, token, &text, 1);
     } else if (close != 0) {
       b->space |= token->space && !b->is_pasting;
-      if (close > i + 2 && has_rest(b))
+      if (close > i + 2 && has_varargs(b))
         substitute(b, i + 2, close);
       else
         append(b, token, token, 0);

@@ -9,11 +9,11 @@
 
 #include <string.h>
 
-#define POOL_FIRST 8u /* tokens in the smallest list */
+#define POOL_MIN 8u /* tokens in the smallest list */
 
-static uint32_t size_of(uint32_t capacity) {
+static uint32_t size_class(uint32_t capacity) {
   uint32_t i = 0;
-  while (POOL_FIRST << i < capacity)
+  while (POOL_MIN << i < capacity)
     i++;
   return i;
 }
@@ -22,13 +22,13 @@ void promela_pp_release(struct promela_preprocessor *pp, struct promela_token *a
                         uint32_t capacity) {
   if (capacity == 0)
     return;
-  struct promela_token **chain = &pp->pool[size_of(capacity)];
+  struct promela_token **chain = &pp->pool[size_class(capacity)];
   memcpy((void *)at, chain, sizeof *chain);
   *chain = at;
 }
 
-static struct promela_token *room_for(struct promela_preprocessor *pp, uint32_t capacity) {
-  struct promela_token **chain = &pp->pool[size_of(capacity)], *at = *chain;
+static struct promela_token *allocate(struct promela_preprocessor *pp, uint32_t capacity) {
+  struct promela_token **chain = &pp->pool[size_class(capacity)], *at = *chain;
   if (at == NULL)
     return ARENA_ARRAY(pp->arena, capacity, struct promela_token);
   memcpy(chain, (void *)at, sizeof *chain);
@@ -38,8 +38,8 @@ static struct promela_token *room_for(struct promela_preprocessor *pp, uint32_t 
 struct promela_token *promela_pp_add(struct promela_preprocessor *pp,
                                      struct promela_tokens *list) {
   if (list->n == list->capacity) {
-    uint32_t capacity = list->capacity == 0 ? POOL_FIRST : 2 * list->capacity;
-    struct promela_token *at = room_for(pp, capacity);
+    uint32_t capacity = list->capacity == 0 ? POOL_MIN : 2 * list->capacity;
+    struct promela_token *at = allocate(pp, capacity);
     if (list->n > 0)
       memcpy(at, list->at, list->n * sizeof *at);
     promela_pp_release(pp, list->at, list->capacity);

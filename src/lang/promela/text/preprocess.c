@@ -5,16 +5,17 @@
 #include <string.h>
 
 /* Defines the macro of -D NAME or -D NAME=VALUE. Returns NULL after an error. */
-static struct promela_macro *define_from_outside(struct promela_preprocessor *pp,
-                                                 const char *define) {
-  char *text = strchr(define, '=') == NULL ? arena_printf(pp->kept, "%s 1", define)
-                                           : arena_text(pp->kept, define, strlen(define));
+static struct promela_macro *define_from_option(struct promela_preprocessor *pp,
+                                                const char *define) {
+  char *text = strchr(define, '=') == NULL
+                   ? arena_printf(pp->model_arena, "%s 1", define)
+                   : arena_text(pp->model_arena, define, strlen(define));
   char *equals = strchr(text, '=');
   if (equals != NULL)
     *equals = ' ';
   const struct source *source =
-      source_make(pp->kept, "<command line>", text, (uint32_t)strlen(text));
-  struct promela_lexer lexer = {.source = source, .diag = pp->diag, .arena = pp->texts};
+      source_make(pp->model_arena, "<command line>", text, (uint32_t)strlen(text));
+  struct promela_lexer lexer = {.source = source, .diag = pp->diag, .arena = pp->token_arena};
   struct promela_tokens line = {0};
   for (;;) {
     struct promela_token token = promela_lex(&lexer);
@@ -40,8 +41,8 @@ static const char *closest(struct promela_preprocessor *pp, const struct promela
     const char **at;
     uint32_t n, capacity;
   } names = {0};
-  for (uint32_t i = 0; i < pp->asked.n; i++)
-    *ARENA_PUSH(pp->arena, &names) = pp->asked.at[i];
+  for (uint32_t i = 0; i < pp->tested.n; i++)
+    *ARENA_PUSH(pp->arena, &names) = pp->tested.at[i];
   for (uint32_t i = 0; i < pp->n_buckets; i++)
     for (const struct promela_macro *at = pp->bucket[i]; at != NULL; at = at->next)
       if (at->is_used)
@@ -54,7 +55,7 @@ static const char *closest(struct promela_preprocessor *pp, const struct promela
 }
 
 /* The option that replaces a compile-time macro of Spin's pan.c, or NULL. */
-static const char *instead_of(const char *name) {
+static const char *option_for_pan_macro(const char *name) {
   static const char *const option[][2] = {
       {"COLLAPSE", "--store collapse"}, {"MA", "--store automaton"},
       {"HC", "--store compact"},        {"HC4", "--store compact"},
@@ -76,34 +77,37 @@ static void warn_of_unused(struct promela_preprocessor *pp, const struct promela
   const char *other = closest(pp, macro, out);
   diag_warning(pp->diag, (struct span){0}, "-D %s has no effect: the model never uses the name",
                macro->name);
-  if (instead_of(macro->name) != NULL)
+  if (option_for_pan_macro(macro->name) != NULL)
     diag_hint(pp->diag, "for pan's -D%s, cairn check has %s", macro->name,
-              instead_of(macro->name));
+              option_for_pan_macro(macro->name));
   else if (other != NULL)
-    diag_hint(pp->diag, "did you mean '%s'?", arena_text(pp->kept, other, strlen(other)));
+    diag_hint(pp->diag, "did you mean '%s'?",
+              arena_text(pp->model_arena, other, strlen(other)));
 }
 
 static bool preprocess(struct promela_preprocessor *pp, const struct source *source,
-                       struct promela_defines defines, struct promela_tokens *out) {
-  pp->given = defines;
+                       struct promela_pp_options options, struct promela_tokens *out) {
+  pp->options = options;
   pp->raw = promela_pp_raw;
   pp->expand = promela_pp_expand;
-  struct promela_macro **given = ARENA_ARRAY(pp->arena, defines.n + 1, struct promela_macro *);
-  for (uint32_t i = 0; i < defines.n; i++)
-    given[i] = define_from_outside(pp, defines.at[i]);
-  pp->outside = given;
+  struct promela_macro **given =
+      ARENA_ARRAY(pp->arena, options.n_defines + 1, struct promela_macro *);
+  for (uint32_t i = 0; i < options.n_defines; i++)
+    given[i] = define_from_option(pp, options.define[i]);
+  pp->command_line = given;
   promela_pp_enter(pp, source);
   while (!pp->failed) {
     struct promela_token token = promela_pp_next(pp);
     if (pp->failed)
       break;
     if (out->n >= PROMELA_MAX_TOKENS)
-      return promela_pp_fail(pp, token.place.span, "the model has more than %u tokens",
+      return promela_pp_fail(pp, token.position.span, "the model has more than %u tokens",
                              PROMELA_MAX_TOKENS);
-    *ARENA_PUSH(pp->texts, out) = token; /* at the end of its arena, the array grows in place */
+    *ARENA_PUSH(pp->token_arena, out) =
+        token; /* at the end of its arena, the array grows in place */
     if (token.kind != PROMELA_T_END)
       continue;
-    for (uint32_t i = 0; i < defines.n; i++)
+    for (uint32_t i = 0; i < options.n_defines; i++)
       warn_of_unused(pp, given[i], out);
     return true;
   }
@@ -111,16 +115,16 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
 }
 
 bool promela_preprocess(struct arena *arena, struct diag *diag, const struct source *source,
-                        struct promela_defines defines, struct promela_tokens *out,
+                        struct promela_pp_options options, struct promela_tokens *out,
                         struct arena **tokens) {
-  *tokens = arena_inside(arena);
-  struct arena *own = arena_inside(arena);
-  struct promela_preprocessor *pp = ARENA_NEW(own, struct promela_preprocessor);
-  pp->arena = own;
-  pp->texts = *tokens;
-  pp->kept = arena;
+  *tokens = arena_open_nested(arena);
+  struct arena *scratch = arena_open_nested(arena);
+  struct promela_preprocessor *pp = ARENA_NEW(scratch, struct promela_preprocessor);
+  pp->arena = scratch;
+  pp->token_arena = *tokens;
+  pp->model_arena = arena;
   pp->diag = diag;
-  const bool fine = preprocess(pp, source, defines, out);
-  arena_close(own);
-  return fine;
+  const bool ok = preprocess(pp, source, options, out);
+  arena_close(scratch);
+  return ok;
 }

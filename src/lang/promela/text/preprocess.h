@@ -7,7 +7,7 @@
 
 #include "lang/promela/text/token.h"
 
-#define PROMELA_SIZES 24u /* size classes of token lists */
+#define PROMELA_SIZE_CLASSES 24u /* size classes of token lists */
 
 struct promela_macro {
   const char *name;
@@ -25,7 +25,7 @@ struct promela_context {
   const struct promela_token *at;
   uint32_t n, i;
   struct promela_macro *macro; /* busy while this context is on the stack, or NULL */
-  struct promela_token *own;   /* released to the pool when the context is popped */
+  struct promela_token *owned; /* released to the pool when the context is popped */
   uint32_t capacity;           /* of `owned`; 0: the list is borrowed */
   bool is_barrier;             /* reading stops at its end: an argument expanded in isolation */
 };
@@ -43,23 +43,24 @@ struct promela_file {
 };
 
 struct promela_preprocessor {
-  struct arena *arena; /* scratch memory, freed when preprocessing ends */
-  struct arena *texts; /* output tokens and their spellings, needed until parsing ends */
-  struct arena *kept;  /* source files, to which diagnostics and the model refer */
+  struct arena *arena;       /* scratch memory, freed when preprocessing ends */
+  struct arena *token_arena; /* output tokens and their spellings, needed until parsing ends */
+  struct arena *model_arena; /* source files, to which diagnostics and the model refer */
   struct diag *diag;
   /* promela_pp_raw() and promela_pp_expand(), called indirectly to avoid a dependency cycle. */
   struct promela_token (*raw)(struct promela_preprocessor *);
   void (*expand)(struct promela_preprocessor *, const struct promela_token *, uint32_t n,
                  struct promela_tokens *out);
-  struct promela_defines given; /* `appended` shrinks as its files are entered */
+  struct promela_pp_options options; /* `appended` shrinks as its files are entered */
   bool failed;
-  bool has_crossed; /* a macro's arguments ended on a later line than its name */
+  bool args_span_lines; /* a macro's arguments ended on a later line than its name */
   uint32_t work, depth, n_opened;
   uint32_t counter; /* next value of __COUNTER__ */
   struct promela_macro **bucket;
   uint32_t n_buckets, n_defined;
-  struct promela_macro **outside; /* the options.n macros of -D; NULL until all are defined */
-  struct promela_token *pool[PROMELA_SIZES]; /* free lists by size class (pool.c) */
+  struct promela_macro *
+      *command_line; /* the options.n macros of -D; NULL until all are defined */
+  struct promela_token *pool[PROMELA_SIZE_CLASSES]; /* free lists by size class (pool.c) */
   struct {
     struct promela_context *at;
     uint32_t n, capacity;
@@ -75,7 +76,7 @@ struct promela_preprocessor {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } asked; /* names tested by #ifdef or `defined` */
+  } tested; /* names tested by #ifdef or `defined` */
   struct {
     const char **at;
     uint32_t n, capacity;
@@ -115,7 +116,7 @@ void promela_pp_expand(struct promela_preprocessor *, const struct promela_token
 /* ---- paste.c ---- */
 
 struct promela_arguments {
-  bool omits_rest; /* the call leaves out the variable arguments */
+  bool omits_varargs; /* the call leaves out the variable arguments */
   struct promela_tokens *raw, *expanded;
   bool *is_expanded;
 };

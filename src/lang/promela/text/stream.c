@@ -26,16 +26,16 @@ void promela_read_tokens(struct promela_parser *p, const struct promela_token *b
 
 static void leave_frame(struct promela_parser *p) {
   struct promela_frame *top = &p->frames.at[--p->frames.n];
-  if (top->in != NULL)
-    top->in->is_busy = false;
+  if (top->inline_def != NULL)
+    top->inline_def->is_busy = false;
 }
 
 /* The argument that replaces a name in an inline's body, or NULL. */
 static struct promela_tokens *argument_of(const struct promela_frame *frame,
                                           const struct promela_token *token) {
-  if (frame->in == NULL || token->kind != PROMELA_T_NAME)
+  if (frame->inline_def == NULL || token->kind != PROMELA_T_NAME)
     return NULL;
-  const struct promela_tokens *names = &frame->in->parameters;
+  const struct promela_tokens *names = &frame->inline_def->parameters;
   for (uint32_t i = 0; i < names->n; i++)
     if (names->at[i].length == token->length &&
         memcmp(names->at[i].text, token->text, token->length) == 0)
@@ -61,9 +61,9 @@ static struct promela_token read_token(struct promela_parser *p) {
     }
     struct promela_token token = *top->at++;
     if (top->call != NULL)
-      token.place.call = top->call;
-    if (top->stands_for != NULL)
-      token.stands_for = top->stands_for;
+      token.position.call = top->call;
+    if (top->replaces != NULL)
+      token.replaces = top->replaces;
     if (top->is_first) {
       token.newline = top->first_newline;
       token.space = top->first_space;
@@ -72,7 +72,7 @@ static struct promela_token read_token(struct promela_parser *p) {
     /* Inlines that each call the next one twice grow exponentially, so a limit on the depth is
      * not enough. */
     if (++p->n_read > PROMELA_MAX_TOKENS) {
-      promela_error(p, token.place, "inlines expand to more than %u tokens",
+      promela_error(p, token.position, "inlines expand to more than %u tokens",
                     PROMELA_MAX_TOKENS);
       promela_stop(p);
       break;
@@ -80,26 +80,26 @@ static struct promela_token read_token(struct promela_parser *p) {
     if (token.kind == PROMELA_T_STAR && top->at < top->end && !top->at->space &&
         top->at->kind == PROMELA_T_SLASH) {
       /* Left over from an attempt to nest comments. */
-      diag_warning(p->diag, token.place.span, "this '*/' closes no comment; it is ignored");
+      diag_warning(p->diag, token.position.span, "this '*/' closes no comment; it is ignored");
       top->at++;
       continue;
     }
     struct promela_tokens *argument = argument_of(top, &token);
     if (argument == NULL) {
       if (token.kind == PROMELA_T_NAME)
-        token.kind = promela_word(token.text, token.length);
+        token.kind = promela_keyword(token.text, token.length);
       return token;
     }
     /* The argument gets its own frame, without parameters: its names are the caller's, even if
      * spelled like a parameter. Its first token inherits the white space before the
      * parameter. */
-    struct promela_place *place = ARENA_NEW(p->arena, struct promela_place);
-    *place = token.place;
+    struct promela_position *position = ARENA_NEW(p->arena, struct promela_position);
+    *position = token.position;
     if (token.use.source != NULL)
-      place->span = token.use;
+      position->span = token.use;
     struct promela_frame *frame = ARENA_PUSH(p->arena, &p->frames);
     *frame = (struct promela_frame){.at = argument->at,
-                                    .stands_for = place,
+                                    .replaces = position,
                                     .end = argument->at + argument->n,
                                     .first_newline = token.newline,
                                     .first_space = token.space,
@@ -110,9 +110,9 @@ static struct promela_token read_token(struct promela_parser *p) {
 
 static bool may_end_statement(enum promela_token_kind kind) {
   switch (kind) {
-  case PROMELA_T_CLOSE_BLOCK:
-  case PROMELA_T_CLOSE:
-  case PROMELA_T_CLOSE_INDEX:
+  case PROMELA_T_RBRACE:
+  case PROMELA_T_RPAREN:
+  case PROMELA_T_RBRACKET:
   case PROMELA_T_OD:
   case PROMELA_T_FI:
   case PROMELA_T_ELSE:
@@ -136,7 +136,7 @@ static bool may_end_statement(enum promela_token_kind kind) {
 
 /* Tokens that continue the previous line, so that no semicolon is implied before them. `-` and
  * `!` are excluded, because either can begin an expression. */
-static bool goes_on(enum promela_token_kind kind) {
+static bool continues_line(enum promela_token_kind kind) {
   switch (kind) {
   case PROMELA_T_SEMICOLON:
   case PROMELA_T_ARROW:
@@ -161,9 +161,9 @@ static bool goes_on(enum promela_token_kind kind) {
   case PROMELA_T_ASSIGN:
   case PROMELA_T_COMMA:
   case PROMELA_T_DOT:
-  case PROMELA_T_OPEN_INDEX:
-  case PROMELA_T_CLOSE_INDEX:
-  case PROMELA_T_CLOSE:
+  case PROMELA_T_LBRACKET:
+  case PROMELA_T_RBRACKET:
+  case PROMELA_T_RPAREN:
   case PROMELA_T_RECEIVE:
   case PROMELA_T_RANDOM_RECEIVE:
   case PROMELA_T_SORTED_SEND:
@@ -180,11 +180,11 @@ static struct promela_token separator(const struct promela_token *before) {
   token.text = ";";
   token.length = 1;
   token.implied = true;
-  token.place.span.end = token.place.span.begin;
+  token.position.span.end = token.position.span.begin;
   return token;
 }
 
-static bool needs_none_after_brace(enum promela_token_kind kind) {
+static bool may_follow_brace(enum promela_token_kind kind) {
   switch (kind) {
   case PROMELA_T_PROCTYPE:
   case PROMELA_T_INIT:
@@ -192,7 +192,7 @@ static bool needs_none_after_brace(enum promela_token_kind kind) {
   case PROMELA_T_OPTION:
   case PROMELA_T_FI:
   case PROMELA_T_OD:
-  case PROMELA_T_CLOSE_BLOCK:
+  case PROMELA_T_RBRACE:
   case PROMELA_T_UNLESS:
   case PROMELA_T_SEMICOLON:
   case PROMELA_T_ARROW:
@@ -212,10 +212,10 @@ static bool is_separator(enum promela_token_kind kind) {
 static bool lacks_separator(const struct promela_parser *p, const struct promela_token *token) {
   if (p->last == PROMELA_T_ELSE)
     return !is_separator(token->kind) && token->kind != PROMELA_T_FI;
-  if (p->last == PROMELA_T_CLOSE_BLOCK)
-    return !needs_none_after_brace(token->kind);
+  if (p->last == PROMELA_T_RBRACE)
+    return !may_follow_brace(token->kind);
   return token->newline && p->in_sequence && p->parentheses == 0 &&
-         may_end_statement(p->last_token) && !goes_on(token->kind);
+         may_end_statement(p->last_token) && !continues_line(token->kind);
 }
 
 static void hold(struct promela_parser *p, struct promela_token token) {
@@ -241,15 +241,15 @@ static struct promela_token next_token(struct promela_parser *p) {
     if (!p->has_held)
       hold(p, read_token(p));
     const enum promela_token_kind kind = p->held.kind;
-    if (!is_separator(kind) && kind != PROMELA_T_CLOSE_BLOCK)
+    if (!is_separator(kind) && kind != PROMELA_T_RBRACE)
       break;
     token = p->held;
     p->has_held = false;
   }
   p->last = p->last_token = token.kind;
-  if (token.kind == PROMELA_T_OPEN)
+  if (token.kind == PROMELA_T_LPAREN)
     p->parentheses++;
-  else if (token.kind == PROMELA_T_CLOSE && p->parentheses > 0)
+  else if (token.kind == PROMELA_T_RPAREN && p->parentheses > 0)
     p->parentheses--;
   return token;
 }
@@ -264,11 +264,11 @@ const struct promela_token *promela_peek(struct promela_parser *p) {
 
 void promela_advance(struct promela_parser *p) {
   if (p->token.text != NULL) {
-    p->last_span = p->token.place.span;
-    p->last_in_text = p->token.stands_for != NULL   ? p->token.stands_for->span
+    p->last_span = p->token.position.span;
+    p->last_in_text = p->token.replaces != NULL     ? p->token.replaces->span
                       : p->token.use.source != NULL ? p->token.use
-                                                    : p->token.place.span;
-    p->taken = p->token.kind;
+                                                    : p->token.position.span;
+    p->consumed = p->token.kind;
     *ARENA_PUSH(p->arena, &p->log) = p->token;
   }
   if (p->has_ahead) {
@@ -281,25 +281,27 @@ void promela_advance(struct promela_parser *p) {
 
 bool promela_enter_inline(struct promela_parser *p, struct promela_inline *in,
                           struct promela_tokens *arguments, struct promela_expr *target,
-                          struct promela_place place) {
+                          struct promela_position position) {
   if (in->is_busy) {
-    if (promela_error(p, place, "inline '%s' calls itself", in->name))
+    if (promela_error(p, position, "inline '%s' calls itself", in->name))
       promela_hint(
           p, "the body of an inline is put in place of the call, which would have no end");
     return promela_stop(p);
   }
-  if (p->frames.n > 2 * PROMELA_MAX_MACROS) { /* twice: arguments are frames, too */
-    promela_error(p, place, "calls of inlines are nested too deep");
+  if (p->frames.n > 2 * PROMELA_MAX_NESTING) { /* twice: arguments are frames, too */
+    promela_error(p, position, "calls of inlines are nested too deep");
     return promela_stop(p);
   }
   struct promela_call *call = ARENA_NEW(p->arena, struct promela_call);
-  *call = (struct promela_call){
-      .name = in->name, .span = place.span, .definition = in->definition, .outer = place.call};
+  *call = (struct promela_call){.name = in->name,
+                                .span = position.span,
+                                .definition = in->definition,
+                                .outer = position.call};
   promela_note_arguments(p, call, &in->parameters, arguments);
   struct promela_frame *frame = ARENA_PUSH(p->arena, &p->frames);
   *frame = (struct promela_frame){.at = in->begin,
                                   .end = in->end,
-                                  .in = in,
+                                  .inline_def = in,
                                   .arguments = arguments,
                                   .call = call,
                                   .target = target};
@@ -313,11 +315,11 @@ bool promela_enter_inline(struct promela_parser *p, struct promela_inline *in,
  * error. */
 static bool collect(struct promela_parser *p, enum promela_token_kind open,
                     enum promela_token_kind close, struct promela_tokens *out) {
-  const struct promela_place place = p->token.place;
+  const struct promela_position position = p->token.position;
   for (uint32_t depth = 1;;) {
     struct promela_token token = read_token(p);
     if (token.kind == PROMELA_T_END) {
-      promela_error(p, place, "the embedded C that begins here is never closed");
+      promela_error(p, position, "the embedded C that begins here is never closed");
       return promela_stop(p);
     }
     depth += token.kind == open;
@@ -333,19 +335,19 @@ const char *promela_raw_block(struct promela_parser *p, const char **preconditio
   struct promela_tokens before = {0};
   struct promela_tokens block = {0};
   struct promela_token token = read_token(p);
-  if (token.kind == PROMELA_T_OPEN_INDEX) {
-    if (!collect(p, PROMELA_T_OPEN_INDEX, PROMELA_T_CLOSE_INDEX, &before))
+  if (token.kind == PROMELA_T_LBRACKET) {
+    if (!collect(p, PROMELA_T_LBRACKET, PROMELA_T_RBRACKET, &before))
       return NULL;
     *precondition = promela_join(p->arena, before.at, before.n, false);
     token = read_token(p);
   }
-  if (token.kind != PROMELA_T_OPEN_BLOCK) {
-    promela_error(p, token.place, "expected '{' and embedded C after '%s'",
+  if (token.kind != PROMELA_T_LBRACE) {
+    promela_error(p, token.position, "expected '{' and embedded C after '%s'",
                   promela_token_name(word));
     promela_stop(p);
     return NULL;
   }
-  if (!collect(p, PROMELA_T_OPEN_BLOCK, PROMELA_T_CLOSE_BLOCK, &block))
+  if (!collect(p, PROMELA_T_LBRACE, PROMELA_T_RBRACE, &block))
     return NULL;
   p->last = p->last_token = word;
   const char *text = promela_join(p->arena, block.at, block.n, true);
@@ -356,28 +358,28 @@ const char *promela_raw_block(struct promela_parser *p, const char **preconditio
 bool promela_skip_block(struct promela_parser *p, const struct promela_token **begin,
                         const struct promela_token **end) {
   struct promela_frame *frame = &p->frames.at[0];
-  const struct promela_place place = p->token.place;
-  if (p->frames.n != 1 || frame->at == frame->end || frame->at->kind != PROMELA_T_OPEN_BLOCK ||
+  const struct promela_position position = p->token.position;
+  if (p->frames.n != 1 || frame->at == frame->end || frame->at->kind != PROMELA_T_LBRACE ||
       p->has_held || p->has_ahead) {
     if (frame->at < frame->end)
-      promela_error(p, frame->at->place, "expected '{'");
+      promela_error(p, frame->at->position, "expected '{'");
     else
-      promela_error(p, place, "expected '{' after this");
+      promela_error(p, position, "expected '{' after this");
     return false;
   }
   *begin = frame->at;
   uint32_t depth = 0;
   do {
     if (frame->at == frame->end) {
-      promela_error(p, place, "the braces after this are never closed by '}'");
+      promela_error(p, position, "the braces after this are never closed by '}'");
       return promela_stop(p);
     }
-    depth += frame->at->kind == PROMELA_T_OPEN_BLOCK;
-    depth -= frame->at->kind == PROMELA_T_CLOSE_BLOCK;
+    depth += frame->at->kind == PROMELA_T_LBRACE;
+    depth -= frame->at->kind == PROMELA_T_RBRACE;
     frame->at++;
   } while (depth > 0);
   *end = frame->at;
-  p->last = p->last_token = PROMELA_T_CLOSE_BLOCK;
+  p->last = p->last_token = PROMELA_T_RBRACE;
   promela_advance(p);
   return true;
 }

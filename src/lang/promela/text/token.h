@@ -11,12 +11,12 @@
 #include "lang/promela/parse/ast.h"
 
 /* Limits. Exceeding one is an error. */
-#define PROMELA_MAX_NAME   1000u      /* bytes of a name */
-#define PROMELA_MAX_TOKENS (2u << 20) /* after preprocessing, and after inlining */
-#define PROMELA_MAX_WORK   (4u << 20) /* tokens copied during macro expansion */
-#define PROMELA_MAX_MACROS 200u       /* depth of macro or inline calls */
-#define PROMELA_MAX_FILES  50u        /* depth of #include */
-#define PROMELA_MAX_OPENED 2000u      /* total number of includes */
+#define PROMELA_MAX_NAME    1000u      /* bytes of a name */
+#define PROMELA_MAX_TOKENS  (2u << 20) /* after preprocessing, and after inlining */
+#define PROMELA_MAX_WORK    (4u << 20) /* tokens copied during macro expansion */
+#define PROMELA_MAX_NESTING 200u       /* depth of macro or inline calls */
+#define PROMELA_MAX_FILES   50u        /* depth of #include */
+#define PROMELA_MAX_OPENED  2000u      /* total number of includes */
 
 enum promela_token_kind {
   PROMELA_T_END,
@@ -26,12 +26,12 @@ enum promela_token_kind {
   PROMELA_T_STRING,
   PROMELA_T_OTHER, /* bytes that form no Promela token */
   /* punctuators, spelled in lexer.c */
-  PROMELA_T_OPEN,
-  PROMELA_T_CLOSE,
-  PROMELA_T_OPEN_INDEX,
-  PROMELA_T_CLOSE_INDEX,
-  PROMELA_T_OPEN_BLOCK,
-  PROMELA_T_CLOSE_BLOCK,
+  PROMELA_T_LPAREN,
+  PROMELA_T_RPAREN,
+  PROMELA_T_LBRACKET,
+  PROMELA_T_RBRACKET,
+  PROMELA_T_LBRACE,
+  PROMELA_T_RBRACE,
   PROMELA_T_COMMA,
   PROMELA_T_SEMICOLON,
   PROMELA_T_ARROW, /* -> */
@@ -139,7 +139,7 @@ enum promela_token_kind {
 /* The source position of a token. `span` is the text shown to the user (see ast.h). `spelled`
  * lies in the macro definition that the token came from; its source is NULL if there is
  * none. */
-struct promela_place {
+struct promela_position {
   struct span span, spelled;
   const struct promela_call *call;
 };
@@ -148,14 +148,14 @@ struct promela_token {
   enum promela_token_kind kind;
   uint32_t length;
   const char *text; /* the spelling, without a NUL */
-  struct promela_place place;
+  struct promela_position position;
   /* in a macro argument: the whole macro call, if in the same file; else empty */
   struct span use;
   /* In an argument of an inline: the position of the parameter that it replaces. */
-  const struct promela_place *stands_for;
+  const struct promela_position *replaces;
   bool space, newline; /* preceded by white space; by a line end */
-  bool below;          /* like `newline`, but counts line ends in comments and splices too */
-  bool is_final;       /* a macro name that must not be expanded again */
+  bool on_later_line;  /* like `newline`, but counts line ends in comments and splices too */
+  bool no_expand;      /* a macro name that must not be expanded again */
   bool implied;        /* an inserted semicolon */
 };
 
@@ -184,32 +184,33 @@ const char *promela_token_name(enum promela_token_kind);
 /* ---- words.c ---- */
 
 /* The kind of the keyword with this spelling, or PROMELA_T_NAME. */
-enum promela_token_kind promela_word(const char *text, uint32_t length);
-const char *promela_word_name(enum promela_token_kind);
+enum promela_token_kind promela_keyword(const char *text, uint32_t length);
+const char *promela_keyword_name(enum promela_token_kind);
 
-static inline bool promela_is_word(enum promela_token_kind kind) {
+static inline bool promela_is_keyword(enum promela_token_kind kind) {
   return kind >= PROMELA_T_ACTIVE && kind < PROMELA_TOKENS;
 }
 
-bool promela_spells(const struct promela_token *, const char *text);
+bool promela_token_is(const struct promela_token *, const char *text);
 
 /* Joins tokens into text. Line ends are kept only if `lines` is set. */
 const char *promela_join(struct arena *, const struct promela_token *, uint32_t n, bool lines);
 
 /* ---- preprocess.c ---- */
 
-struct promela_defines { /* what the command line adds to the text */
-  const char *const *at; /* "NAME" or "NAME=VALUE" */
-  uint32_t n;
-  const char *const *folder;          /* directories of -I */
-  const struct source *const *sequel; /* files read after the model */
-  uint32_t n_folders, n_sequels;
+struct promela_pp_options {  /* what the command line adds to the text */
+  const char *const *define; /* "NAME" or "NAME=VALUE" */
+  uint32_t n_defines;
+  const char *const *folder;            /* directories of -I */
+  const struct source *const *appended; /* files read after the model */
+  uint32_t n_folders, n_appended;
 };
 
 /* Runs the preprocessor; returns false after an error. The last token is PROMELA_T_END. The
  * tokens live in *tokens, a new child of the given arena, which the caller may close after
  * parsing. */
 bool promela_preprocess(struct arena *, struct diag *, const struct source *,
-                        struct promela_defines, struct promela_tokens *, struct arena **tokens);
+                        struct promela_pp_options, struct promela_tokens *,
+                        struct arena **tokens);
 
 #endif

@@ -7,12 +7,12 @@
 #include <ctype.h>
 #include <string.h>
 
-struct word {
+struct keyword {
   const char *text;
   enum promela_token_kind kind;
 };
 
-static const struct word words[] = {
+static const struct keyword keywords[] = {
     {"D_proctype", PROMELA_T_D_PROCTYPE},
     {"active", PROMELA_T_ACTIVE},
     {"assert", PROMELA_T_ASSERT},
@@ -81,16 +81,16 @@ static const struct word words[] = {
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-enum promela_token_kind promela_word(const char *text, uint32_t length) {
+enum promela_token_kind promela_keyword(const char *text, uint32_t length) {
   size_t low = 0;
-  size_t high = COUNT(words);
+  size_t high = COUNT(keywords);
   while (low < high) {
     const size_t middle = low + (high - low) / 2;
-    int order = strncmp(text, words[middle].text, length);
-    if (order == 0 && words[middle].text[length] != '\0')
+    int order = strncmp(text, keywords[middle].text, length);
+    if (order == 0 && keywords[middle].text[length] != '\0')
       order = -1;
     if (order == 0)
-      return words[middle].kind;
+      return keywords[middle].kind;
     if (order < 0)
       high = middle;
     else
@@ -99,14 +99,14 @@ enum promela_token_kind promela_word(const char *text, uint32_t length) {
   return PROMELA_T_NAME;
 }
 
-const char *promela_word_name(enum promela_token_kind kind) {
-  for (size_t i = 0; i < COUNT(words); i++)
-    if (words[i].kind == kind)
-      return words[i].text;
+const char *promela_keyword_name(enum promela_token_kind kind) {
+  for (size_t i = 0; i < COUNT(keywords); i++)
+    if (keywords[i].kind == kind)
+      return keywords[i].text;
   return "?";
 }
 
-bool promela_spells(const struct promela_token *token, const char *text) {
+bool promela_token_is(const struct promela_token *token, const char *text) {
   return strlen(text) == token->length && memcmp(token->text, text, token->length) == 0;
 }
 

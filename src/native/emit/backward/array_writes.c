@@ -12,13 +12,13 @@
 
 #include <stdio.h>
 
-enum { MOST_PARTS = 16, MOST_DEPTH = 64 };
+enum { MAX_PARTS = 16, MAX_DEPTH = 64 };
 
 struct sum {
   struct {
     const struct ir_expr *expr;
     uint32_t factor;
-  } part[MOST_PARTS];
+  } part[MAX_PARTS];
   uint32_t n, constant;
   bool is_too_long;
 };
@@ -29,8 +29,8 @@ static bool is_of(const struct ir_expr *e, const void *variable) {
   return (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT) && e->variable == variable;
 }
 
-bool before_mentions(const struct ir_expr *e, const struct ir_variable *v) {
-  return ir_any_part(e, is_of, v);
+bool pred_mentions(const struct ir_expr *e, const struct ir_variable *v) {
+  return ir_any_subexpr(e, is_of, v);
 }
 
 static bool is_at(const struct ir_expr *e, const void *unused) {
@@ -38,15 +38,15 @@ static bool is_at(const struct ir_expr *e, const void *unused) {
   return e->kind == IR_AT;
 }
 
-bool before_asks_where(const struct ir_expr *e) {
-  return ir_any_part(e, is_at, NULL);
+bool pred_reads_location(const struct ir_expr *e) {
+  return ir_any_subexpr(e, is_at, NULL);
 }
 
 /* True if the expressions are structurally equal, and so have the same value in every state. */
 static bool is_same(const struct ir_expr *a, const struct ir_expr *b, uint32_t depth) {
   if (a == NULL || b == NULL)
     return a == b;
-  if (a->kind != b->kind || a->kind > IR_COND || depth == MOST_DEPTH)
+  if (a->kind != b->kind || a->kind > IR_COND || depth == MAX_DEPTH)
     return false;
   switch (a->kind) {
   case IR_CONST:
@@ -75,7 +75,7 @@ static void add_part(struct sum *sum, const struct ir_expr *e, uint32_t factor) 
       sum->part[i].factor += factor;
       return;
     }
-  if (sum->n == MOST_PARTS) {
+  if (sum->n == MAX_PARTS) {
     sum->is_too_long = true;
     return;
   }
@@ -84,7 +84,7 @@ static void add_part(struct sum *sum, const struct ir_expr *e, uint32_t factor) 
 }
 
 static void add_to(struct sum *sum, const struct ir_expr *e, uint32_t factor, uint32_t depth) {
-  if (depth == MOST_DEPTH) {
+  if (depth == MAX_DEPTH) {
     sum->is_too_long = true;
     return;
   }
@@ -115,37 +115,37 @@ static void add_to(struct sum *sum, const struct ir_expr *e, uint32_t factor, ui
 }
 
 /* Compares a sum with 0. */
-static enum before_relation to_zero(const struct sum *sum) {
+static enum pred_relation to_zero(const struct sum *sum) {
   if (sum->is_too_long)
-    return BEFORE_UNKNOWN;
+    return PRED_MAY_ALIAS;
   for (uint32_t i = 0; i < sum->n; i++)
     if (sum->part[i].factor != 0)
-      return BEFORE_UNKNOWN;
-  return sum->constant == 0 ? BEFORE_SAME : BEFORE_DIFFERENT;
+      return PRED_MAY_ALIAS;
+  return sum->constant == 0 ? PRED_SAME : PRED_DIFFERENT;
 }
 
 /* Compares the changed slot with the element at `index` or, if that is NULL, with number
  * `element`. */
-static enum before_relation relate(const struct before_slot *c, const struct ir_variable *v,
-                                   const struct ir_expr *index, uint32_t element) {
+static enum pred_relation relate(const struct pred_slot *c, const struct ir_variable *v,
+                                 const struct ir_expr *index, uint32_t element) {
   struct sum sum = {.constant = index == NULL ? element : 0};
   if (c->array != NULL && c->expr == NULL)
-    return BEFORE_UNKNOWN;
+    return PRED_MAY_ALIAS;
   if (index != NULL)
     add_to(&sum, index, 1, 0);
   if (c->array != NULL)
     add_to(&sum, c->expr, UINT32_MAX, 0);
   else
     sum.constant -= c->slot - v->first_slot;
-  const enum before_relation relation = to_zero(&sum);
-  if (relation != BEFORE_UNKNOWN || (c->array == NULL) == (index == NULL))
+  const enum pred_relation relation = to_zero(&sum);
+  if (relation != PRED_MAY_ALIAS || (c->array == NULL) == (index == NULL))
     return relation;
   const struct ir_range r = ir_range(index != NULL ? index : c->expr);
   const int64_t one = index != NULL ? (int64_t)c->slot - v->first_slot : element;
-  return one < r.low || one > r.high ? BEFORE_DIFFERENT : BEFORE_UNKNOWN;
+  return one < r.low || one > r.high ? PRED_DIFFERENT : PRED_MAY_ALIAS;
 }
 
-enum before_relation before_relate(const struct before_slot *c, const struct ir_expr *e) {
+enum pred_relation pred_relate(const struct pred_slot *c, const struct ir_expr *e) {
   return relate(c, e->variable, e->kind == IR_ELEMENT ? e->a : NULL, 0);
 }
 
@@ -153,19 +153,19 @@ enum before_relation before_relate(const struct before_slot *c, const struct ir_
 
 /* Returns whether the current case assumes two C expressions equal, and emits the test of that
  * assumption. */
-static bool decide(struct before *b, const char *one, const char *other) {
-  if (b->decided == BEFORE_DECISIONS) {
-    b->fails = true;
+static bool decide(struct pred_gen *b, const char *one, const char *other) {
+  if (b->decided == PRED_MAX_DECISIONS) {
+    b->unsupported = true;
     return false;
   }
   if (b->decided == b->n_decisions)
     b->decision[b->n_decisions++] = false;
   const bool is_same_one = b->decision[b->decided++];
-  before_reject(b, "%s %s %s", one, is_same_one ? "!=" : "==", other);
+  pred_reject(b, "%s %s %s", one, is_same_one ? "!=" : "==", other);
   return is_same_one;
 }
 
-bool before_next_case(struct before *b) {
+bool pred_next_case(struct pred_gen *b) {
   uint32_t n = b->decided;
   while (n > 0 && b->decision[n - 1])
     n--;
@@ -183,23 +183,23 @@ static void print_number(char text[16], bool is_constant, uint32_t number) {
     snprintf(text, 16, "i%u", number);
 }
 
-struct before_slot *before_same(struct before *b, const struct ir_variable *v,
-                                const struct ir_expr *index, uint32_t element) {
+struct pred_slot *pred_find_alias(struct pred_gen *b, const struct ir_variable *v,
+                                  const struct ir_expr *index, uint32_t element) {
   char mine[16], other[16];
   uint32_t n_unknown = 0;
   print_number(mine, index == NULL, element);
-  for (uint32_t i = 0; i < b->changed.n && !b->fails; i++) {
-    struct before_slot *c = &b->changed.at[i];
+  for (uint32_t i = 0; i < b->changed.n && !b->unsupported; i++) {
+    struct pred_slot *c = &b->changed.at[i];
     if (c->slot < v->first_slot || c->slot >= v->first_slot + v->length)
       continue;
     n_unknown += c->array != NULL;
     print_number(other, c->array == NULL,
                  c->array == NULL ? c->slot - v->first_slot : c->index);
-    const enum before_relation relation = relate(c, v, index, element);
-    if (relation == BEFORE_SAME || (relation == BEFORE_UNKNOWN && decide(b, mine, other)))
+    const enum pred_relation relation = relate(c, v, index, element);
+    if (relation == PRED_SAME || (relation == PRED_MAY_ALIAS && decide(b, mine, other)))
       return c;
   }
-  b->fails |= n_unknown >= BEFORE_UNKNOWN_ELEMENTS;
+  b->unsupported |= n_unknown >= PRED_MAX_INDEXED;
   return NULL;
 }
 
@@ -221,16 +221,16 @@ static bool may_read(const struct ir_expr *e, const void *context) {
 /* True if an expression of the step may read the element. */
 static bool step_reads(const struct small_step *s, const struct element *one) {
   if (s->kind == SMALL_STORE)
-    return s->expr->kind == IR_ELEMENT && ir_any_part(s->expr->a, may_read, one);
+    return s->expr->kind == IR_ELEMENT && ir_any_subexpr(s->expr->a, may_read, one);
   for (uint32_t i = 0; s->kind == SMALL_OPERATE && i < s->operation->n_values; i++)
-    if (ir_any_part(s->operation->value[i], may_read, one))
+    if (ir_any_subexpr(s->operation->value[i], may_read, one))
       return true;
-  return ir_any_part(s->expr, may_read, one);
+  return ir_any_subexpr(s->expr, may_read, one);
 }
 
-bool before_was_read(const struct before *b, const struct ir_variable *v, uint32_t element) {
+bool pred_was_read(const struct pred_gen *b, const struct ir_variable *v, uint32_t element) {
   const struct element one = {v, element};
-  for (uint32_t k = b->step + 1; b->loops > 0 && k <= b->looped; k++)
+  for (uint32_t k = b->step + 1; b->loops > 0 && k <= b->first_loop_step; k++)
     if (step_reads(&b->steps->at[k - 1], &one))
       return true;
   return false;

@@ -8,7 +8,7 @@
 
 #include <stdio.h>
 
-void before_head(struct before *b) {
+void pred_head(struct pred_gen *b) {
   struct emit *e = b->e;
   if (b->lists)
     emit_line(e, "\nstatic uint32_t list_compiled(const uint8_t *s, uint32_t action, const "
@@ -21,14 +21,14 @@ void before_head(struct before *b) {
   emit_line(e, "uint64_t n = 0;");
 }
 
-void before_tail(struct before *b) {
+void pred_tail(struct pred_gen *b) {
   emit_line(b->e, "return n < TS_NONE ? (uint32_t)n : TS_NONE;");
   b->e->depth = 0;
   emit_line(b->e, "}");
 }
 
-struct before_text before_call(const struct before *b, uint32_t number) {
-  struct before_text text;
+struct pred_text pred_call(const struct pred_gen *b, uint32_t number) {
+  struct pred_text text;
   snprintf(text.at, sizeof text.at,
            b->lists ? "n = n ? n : rows_%u(s, to);" : "n += before_%u(s);", number);
   return text;
@@ -42,7 +42,7 @@ static bool is_committed(const struct ir_process *p, uint32_t location) {
 
 /* Emits code that counts the processes at committed locations. False if the model has no such
  * location. */
-static bool count_committed(struct before *b) {
+static bool count_committed(struct pred_gen *b) {
   const struct ir_model *m = b->u->model;
   bool any = false;
   for (uint32_t p = 0; p < m->n_processes; p++) {
@@ -53,8 +53,7 @@ static bool count_committed(struct before *b) {
       if (!any)
         emit_line(b->e, "uint32_t committed = 0;");
       any = true;
-      emit_line(b->e, "committed += %s == %u;", before_cell_of(b, process->location_slot).at,
-                l);
+      emit_line(b->e, "committed += %s == %u;", pred_cell_of(b, process->location_slot).at, l);
     }
   }
   return any;
@@ -62,7 +61,7 @@ static bool count_committed(struct before *b) {
 
 /* Emits a call to the action's function, guarded by tests that the other processes allow it as
  * the last step. */
-static void call(struct before *b, uint32_t action, bool committed) {
+static void call(struct pred_gen *b, uint32_t action, bool committed) {
   const struct ir_action *a = &b->u->actions->at[action];
   uint32_t n = 0;
   char other[96] = "", alone[48] = "";
@@ -70,19 +69,19 @@ static void call(struct before *b, uint32_t action, bool committed) {
     n += is_committed(a->move[i].process, a->move[i].edge->to);
   if (a->n_moves == 2)
     snprintf(other, sizeof other, "if (%.48s == %u) ",
-             before_cell_of(b, a->move[1].process->location_slot).at, a->move[1].edge->to);
+             pred_cell_of(b, a->move[1].process->location_slot).at, a->move[1].edge->to);
   if (committed && !is_committed(a->move->process, a->move->edge->from)) {
     if (a->n_moves == 2 && is_committed(a->move[1].process, a->move[1].edge->from))
       return;
     snprintf(alone, sizeof alone, "if (committed == %u) ", n);
   }
-  emit_line(b->e, "%s%s%s", other, alone, before_call(b, action).at);
+  emit_line(b->e, "%s%s%s", other, alone, pred_call(b, action).at);
 }
 
-static void print_process(struct before *b, const struct ir_process *p, bool committed) {
+static void print_process(struct pred_gen *b, const struct ir_process *p, bool committed) {
   const struct undo *u = b->u;
   const uint32_t *start = &u->start[u->first[p->index]];
-  emit_line(b->e, "switch (%s) {", before_cell_of(b, p->location_slot).at);
+  emit_line(b->e, "switch (%s) {", pred_cell_of(b, p->location_slot).at);
   for (uint32_t l = 0; l < p->n_locations; l++) {
     bool any = false;
     for (uint32_t i = start[l]; i < start[l + 1]; i++) {
@@ -101,9 +100,9 @@ static void print_process(struct before *b, const struct ir_process *p, bool com
   emit_line(b->e, "}");
 }
 
-static void print_lists(struct before *b) {
+static void print_lists(struct pred_gen *b) {
   b->lists = true;
-  before_head(b);
+  pred_head(b);
   const bool committed = count_committed(b);
   emit_line(b->e, "switch (action) {");
   for (uint32_t i = 0; i < b->u->actions->n; i++)
@@ -113,20 +112,20 @@ static void print_lists(struct before *b) {
       emit_line(b->e, "break;");
     }
   emit_line(b->e, "}");
-  before_tail(b);
+  pred_tail(b);
 }
 
-void emit_before(struct emit *e, struct undo *u) {
+void emit_predecessors(struct emit *e, struct undo *u) {
   const struct ir_model *m = u->model;
-  struct before b = before_open_model(e, u);
+  struct pred_gen b = pred_open_model(e, u);
   for (uint32_t i = 0; i < u->actions->n; i++)
-    u->compiled[i] = before_print(&b, &u->actions->at[i], &u->steps[i], i, i);
-  before_head(&b);
+    u->compiled[i] = pred_print(&b, &u->actions->at[i], &u->steps[i], i, i);
+  pred_head(&b);
   const bool committed = count_committed(&b);
   for (uint32_t p = 0; p < m->n_processes; p++)
     if (!m->process[p]->is_property)
       print_process(&b, m->process[p], committed);
-  before_tail(&b);
+  pred_tail(&b);
   if (u->lists)
     print_lists(&b);
 }

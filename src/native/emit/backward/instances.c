@@ -15,89 +15,90 @@
 #include <stdio.h>
 
 /* Limits for all actions together: bytes of code, and steps. */
-enum { ALL_ROOM = 1 << 20, ALL_STEPS = 1 << 16 };
+enum { MAX_TOTAL_CODE = 1 << 20, MAX_TOTAL_STEPS = 1 << 16 };
 
 struct printing {
-  struct before *b;
+  struct pred_gen *b;
   struct undo *u;
-  struct undo_ways *ways;   /* by action */
+  struct undo_paths *paths; /* by action */
   uint32_t *number;         /* by action: the number of its first function */
-  const uint32_t *together; /* by action: the representative of its group */
-  bool *is_out;             /* by representative: the group is interpreted */
+  const uint32_t *group;    /* by action: the representative of its group */
+  bool *is_interpreted;     /* by representative: the group is interpreted */
 };
 
 /* ---- selecting actions ---- */
 
 /* Leaves a whole group to the interpreter if any of its actions is not compiled. */
-static void settle(struct printing *p) {
+static void exclude_groups(struct printing *p) {
   const uint32_t n = p->u->actions->n;
   for (uint32_t i = 0; i < n; i++)
-    p->is_out[p->together[i]] |= !p->u->compiled[i];
+    p->is_interpreted[p->group[i]] |= !p->u->compiled[i];
   for (uint32_t i = 0; i < n; i++)
-    p->u->compiled[i] = !p->is_out[p->together[i]];
+    p->u->compiled[i] = !p->is_interpreted[p->group[i]];
 }
 
-static void find_ways(struct printing *p) {
+static void find_paths(struct printing *p) {
   uint32_t steps = 0;
   for (uint32_t i = 0; i < p->u->actions->n; i++) {
-    if (steps < ALL_STEPS)
-      p->ways[i] = undo_ways(p->u, i);
-    for (uint32_t k = 0; k < p->ways[i].way.n; k++)
-      steps += p->ways[i].way.at[k].steps.n;
-    p->u->compiled[i] = p->ways[i].are_all;
+    if (steps < MAX_TOTAL_STEPS)
+      p->paths[i] = undo_paths(p->u, i);
+    for (uint32_t k = 0; k < p->paths[i].path.n; k++)
+      steps += p->paths[i].path.at[k].steps.n;
+    p->u->compiled[i] = p->paths[i].is_complete;
   }
-  settle(p);
+  exclude_groups(p);
 }
 
-static void print_ways(struct printing *p) {
+static void print_paths(struct printing *p) {
   const size_t begin = p->b->e->out->length;
   uint32_t number = 0;
   for (uint32_t i = 0; i < p->u->actions->n; i++) {
-    const struct undo_ways *ways = &p->ways[i];
+    const struct undo_paths *paths = &p->paths[i];
     p->number[i] = number;
-    for (uint32_t k = 0; k < ways->way.n && p->u->compiled[i]; k++) {
-      const struct undo_way *way = &ways->way.at[k];
-      p->u->compiled[i] = p->b->e->out->length - begin < (size_t)ALL_ROOM << p->u->lists &&
-                          before_print(p->b, &way->action, &way->steps, way->first, number++);
+    for (uint32_t k = 0; k < paths->path.n && p->u->compiled[i]; k++) {
+      const struct undo_path *path = &paths->path.at[k];
+      p->u->compiled[i] = p->b->e->out->length - begin < (size_t)MAX_TOTAL_CODE
+                                                             << p->u->lists &&
+                          pred_print(p->b, &path->action, &path->steps, path->first, number++);
     }
   }
-  settle(p);
+  exclude_groups(p);
 }
 
 /* ---- dispatch ---- */
 
 /* C code that tests whether the process exists, ending in `&& `; empty if it always does. */
-static struct before_text lives(const struct printing *p, uint32_t process) {
+static struct pred_text live_test(const struct printing *p, uint32_t process) {
   const struct ir_model *m = p->u->model;
-  const struct apart_seat *seat = &p->u->seats->apart->seat[process];
-  const uint32_t tag = m->slot[seat->number].tag_slot;
-  struct before_text text = {""};
+  const struct flat_instance *instance = &p->u->instances->flat->instance[process];
+  const uint32_t tag = m->slot[instance->number].tag_slot;
+  struct pred_text text = {""};
   int n = 0;
   if (m->live_varies)
-    n = snprintf(text.at, sizeof text.at, "s[%u] > %u && ", m->live_offset, seat->number);
+    n = snprintf(text.at, sizeof text.at, "s[%u] > %u && ", m->live_offset, instance->number);
   if (tag != TS_NONE)
     snprintf(text.at + n, sizeof text.at - (size_t)n, "%.40s == %u && ",
-             before_cell_of(p->b, tag).at, seat->seat->process->index + 1);
+             pred_cell_of(p->b, tag).at, instance->instance->process->index + 1);
   return text;
 }
 
 static void call(const struct printing *p, const struct ir_process *last,
-                 const struct undo_way *way, uint32_t number) {
+                 const struct undo_path *path, uint32_t number) {
   struct text *out = p->b->e->out;
   text_puts(out, "    if (");
-  for (uint32_t i = 0; i < way->action.n_moves; i++) {
-    const struct ir_move *move = &way->action.move[i];
+  for (uint32_t i = 0; i < path->action.n_moves; i++) {
+    const struct ir_move *move = &path->action.move[i];
     if (move->edge->flags & IR_ENDS)
       text_printf(out, "s[%u] == %u && ", p->u->model->live_offset, move->number);
     else if (move->process != last)
-      text_printf(out, "%s%s == %u && ", lives(p, move->process->index).at,
-                  before_cell_of(p->b, move->process->location_slot).at, move->edge->to);
+      text_printf(out, "%s%s == %u && ", live_test(p, move->process->index).at,
+                  pred_cell_of(p->b, move->process->location_slot).at, move->edge->to);
   }
-  text_printf(out, "1) %s\n", before_call(p->b, number).at);
+  text_printf(out, "1) %s\n", pred_call(p->b, number).at);
 }
 
 static bool has_functions(const struct printing *p, uint32_t action) {
-  return p->u->compiled[action] && p->ways[action].way.n > 0;
+  return p->u->compiled[action] && p->paths[action].path.n > 0;
 }
 
 static void print_location(const struct printing *p, const struct ir_process *process,
@@ -112,8 +113,8 @@ static void print_location(const struct printing *p, const struct ir_process *pr
     if (!any)
       emit_line(p->b->e, "case %u:", location);
     any = true;
-    for (uint32_t k = 0; k < p->ways[action].way.n; k++)
-      call(p, process, &p->ways[action].way.at[k], p->number[action] + k);
+    for (uint32_t k = 0; k < p->paths[action].path.n; k++)
+      call(p, process, &p->paths[action].path.at[k], p->number[action] + k);
   }
   if (any)
     emit_line(p->b->e, "  break;");
@@ -124,8 +125,8 @@ static void print_ends(const struct printing *p, const struct ir_process *proces
   const struct undo *u = p->u;
   const uint32_t *start = &u->start[u->first[process->index] + process->n_locations];
   for (uint32_t i = start[0]; i < start[1]; i++)
-    for (uint32_t k = 0; has_functions(p, u->order[i]) && k < p->ways[u->order[i]].way.n; k++)
-      call(p, process, &p->ways[u->order[i]].way.at[k], p->number[u->order[i]] + k);
+    for (uint32_t k = 0; has_functions(p, u->order[i]) && k < p->paths[u->order[i]].path.n; k++)
+      call(p, process, &p->paths[u->order[i]].path.at[k], p->number[u->order[i]] + k);
 }
 
 static void print_process(const struct printing *p, const struct ir_process *process) {
@@ -137,8 +138,8 @@ static void print_process(const struct printing *p, const struct ir_process *pro
     any |= has_functions(p, u->order[i]);
   if (!any)
     return;
-  emit_line(p->b->e, "if (%s1) {", lives(p, process->index).at);
-  emit_line(p->b->e, "switch (%s) {", before_cell_of(p->b, process->location_slot).at);
+  emit_line(p->b->e, "if (%s1) {", live_test(p, process->index).at);
+  emit_line(p->b->e, "switch (%s) {", pred_cell_of(p->b, process->location_slot).at);
   for (uint32_t l = 0; l < process->n_locations; l++)
     print_location(p, process, l);
   emit_line(p->b->e, "default:\n    break;\n  }");
@@ -148,45 +149,45 @@ static void print_process(const struct printing *p, const struct ir_process *pro
 
 static void print_lists(const struct printing *p) {
   p->b->lists = true;
-  before_head(p->b);
+  pred_head(p->b);
   emit_line(p->b->e, "switch (action) {");
   for (uint32_t i = 0; i < p->u->actions->n; i++) {
     if (!has_functions(p, i))
       continue;
     emit_line(p->b->e, "case %u:", i);
-    for (uint32_t k = 0; k < p->ways[i].way.n; k++)
-      call(p, p->u->actions->at[i].move->process, &p->ways[i].way.at[k], p->number[i] + k);
+    for (uint32_t k = 0; k < p->paths[i].path.n; k++)
+      call(p, p->u->actions->at[i].move->process, &p->paths[i].path.at[k], p->number[i] + k);
     emit_line(p->b->e, "  break;");
   }
   emit_line(p->b->e, "}");
-  before_tail(p->b);
+  pred_tail(p->b);
 }
 
-void emit_before_seats(struct emit *e, struct undo *u) {
-  struct before b = before_open_model(e, u);
-  const struct ir_model *const whole = e->model;
+void emit_instance_predecessors(struct emit *e, struct undo *u) {
+  struct pred_gen b = pred_open_model(e, u);
+  const struct ir_model *const original = e->model;
   const uint32_t n = u->actions->n;
-  uint32_t *together = ARENA_ARRAY(e->arena, n + (size_t)1, uint32_t);
+  uint32_t *group = ARENA_ARRAY(e->arena, n + (size_t)1, uint32_t);
   struct printing p = {.b = &b,
                        .u = u,
-                       .ways = ARENA_ARRAY(e->arena, n + (size_t)1, struct undo_ways),
+                       .paths = ARENA_ARRAY(e->arena, n + (size_t)1, struct undo_paths),
                        .number = ARENA_ARRAY(e->arena, n + (size_t)1, uint32_t),
-                       .together = together,
-                       .is_out = ARENA_ARRAY(e->arena, n + (size_t)1, bool)};
+                       .group = group,
+                       .is_interpreted = ARENA_ARRAY(e->arena, n + (size_t)1, bool)};
   e->model = u->model;
   e->has_frames = false;
   e->by_offset = true;
-  undo_ways_together(u, together);
-  find_ways(&p);
-  print_ways(&p);
-  before_head(&b);
+  undo_group_actions(u, group);
+  find_paths(&p);
+  print_paths(&p);
+  pred_head(&b);
   for (uint32_t i = 0; i < u->model->n_processes; i++)
     if (!u->model->process[i]->is_property)
       print_process(&p, u->model->process[i]);
-  before_tail(&b);
+  pred_tail(&b);
   if (u->lists)
     print_lists(&p);
-  e->model = whole;
+  e->model = original;
   e->has_frames = true;
   e->by_offset = false;
 }

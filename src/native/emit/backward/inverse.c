@@ -10,25 +10,25 @@
 
 #include <stdio.h>
 
-enum { RESULTS = 256, MOST = 256 };
+enum { RESULTS = 256, MAX_VALUES = 256 };
 
 /* True if the reference is certainly the unknown `at`, as opposed to having it in its index. */
-static bool is_hole(const struct before *b, const struct ir_expr *e,
-                    const struct before_slot *at) {
+static bool is_the_unknown(const struct pred_gen *b, const struct ir_expr *e,
+                           const struct pred_slot *at) {
   bool certain = false;
-  return (e->kind == IR_VARIABLE || before_hole_in(b, e->a, &certain) == NULL) &&
-         before_hole_in(b, e, &certain) == at && certain;
+  return (e->kind == IR_VARIABLE || pred_unknown_in(b, e->a, &certain) == NULL) &&
+         pred_unknown_in(b, e, &certain) == at && certain;
 }
 
 /* True if `at` is the only variable that the expression reads. */
-static bool is_of(const struct before *b, const struct ir_expr *e,
-                  const struct before_slot *at) {
+static bool reads_only(const struct pred_gen *b, const struct ir_expr *e,
+                       const struct pred_slot *at) {
   if (e == NULL || e->kind == IR_CONST)
     return true;
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
-    return e->variable->is_const ? is_of(b, e->a, at) : is_hole(b, e, at);
-  return e->kind >= IR_NOT && e->kind <= IR_COND && is_of(b, e->a, at) && is_of(b, e->b, at) &&
-         is_of(b, ir_third(e), at);
+    return e->variable->is_const ? reads_only(b, e->a, at) : is_the_unknown(b, e, at);
+  return e->kind >= IR_NOT && e->kind <= IR_COND && reads_only(b, e->a, at) &&
+         reads_only(b, e->b, at) && reads_only(b, ir_third(e), at);
 }
 
 static struct ir_value leaf(const void *context, const struct ir_expr *e) {
@@ -39,19 +39,19 @@ static struct ir_value leaf(const void *context, const struct ir_expr *e) {
 /* The values that give result i are list[start[i]] to list[start[i + 1] - 1]. */
 struct inverse {
   uint32_t start[RESULTS + 1];
-  int32_t list[MOST];
+  int32_t list[MAX_VALUES];
 };
 
 static struct inverse invert(const struct values *values, const struct ir_expr *e,
                              const struct ir_type *first, const struct ir_type *second) {
   struct inverse found = {{0}, {0}};
-  int32_t from[MOST];
-  uint8_t result[MOST];
+  int32_t from[MAX_VALUES];
+  uint8_t result[MAX_VALUES];
   uint32_t n = 0;
   for (int64_t v = INT64_MIN; values_next(values, &v);) {
     from[n] = (int32_t)v;
     const struct ir_value value = value_of(e, leaf, &from[n]);
-    result[n] = (uint8_t)values_cut_one(values_cut_one(value.at, first), second);
+    result[n] = (uint8_t)values_truncate_one(values_truncate_one(value.value, first), second);
     found.start[result[n]] += value.known;
     n += value.known;
   }
@@ -63,7 +63,7 @@ static struct inverse invert(const struct values *values, const struct ir_expr *
   return found;
 }
 
-static void print(struct before *b, const struct inverse *inverse, uint32_t table) {
+static void print(struct pred_gen *b, const struct inverse *inverse, uint32_t table) {
   struct text *out = &b->e->tables;
   const uint32_t n = inverse->start[RESULTS];
   text_printf(out, "static const uint16_t comes_%u[%u] = {", table, RESULTS + 1);
@@ -76,15 +76,15 @@ static void print(struct before *b, const struct inverse *inverse, uint32_t tabl
   b->entries += RESULTS + n;
 }
 
-bool before_invert(struct before *b, const struct ir_expr *e, const struct ir_type *first,
-                   const struct before_temporary *t) {
+bool pred_invert(struct pred_gen *b, const struct ir_expr *e, const struct ir_type *first,
+                 const struct pred_temporary *t) {
   bool certain = false;
-  struct before_slot *at = before_hole_in(b, e, &certain);
-  if (at == NULL || !certain || t->type == NULL || t->type->bits > 8 || !is_of(b, e, at) ||
+  struct pred_slot *at = pred_unknown_in(b, e, &certain);
+  if (at == NULL || !certain || t->type == NULL || t->type->bits > 8 || !reads_only(b, e, at) ||
       small_steps_may_fail(e)) /* `(1 / x) && 0` has no value if x is 0 */
     return false;
-  const struct values values = before_values(b, at, true);
-  if (values_count(&values) > MOST || b->entries > BEFORE_TABLES / 2)
+  const struct values values = pred_values(b, at, true);
+  if (values_count(&values) > MAX_VALUES || b->entries > PRED_MAX_ENTRIES / 2)
     return false; /* leave table space for the pairs */
   const struct inverse inverse = invert(&values, e, first, t->type);
   const uint32_t name = b->names++, table = b->sets++;
@@ -93,9 +93,9 @@ bool before_invert(struct before *b, const struct ir_expr *e, const struct ir_ty
       b->e,
       "for (uint32_t k%u = comes_%u[(uint8_t)%s]; k%u < comes_%u[(uint8_t)%s + 1]; k%u++) {",
       name, table, t->text, name, table, t->text, name);
-  before_open(b);
-  struct before_text value;
+  pred_open_loop(b);
+  struct pred_text value;
   snprintf(value.at, sizeof value.at, "list_%u[k%u]", table, name);
-  before_set(b, at, value.at);
+  pred_set(b, at, value.at);
   return true;
 }

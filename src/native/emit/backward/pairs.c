@@ -16,13 +16,13 @@ enum { UNKNOWN, TRIVIAL, PRINTED };
 
 /* The values of slot number `other` that are compatible with `value` in slot number `number`,
  * as a mask over the domain of `other`. */
-static uint64_t with(struct before *b, uint32_t number, int32_t value, uint32_t other) {
+static uint64_t compatible(struct pred_gen *b, uint32_t number, int32_t value, uint32_t other) {
   const struct pairs *p = b->u->pairs;
-  const struct before_space *s = before_space(b, p->slot[other]);
+  const struct pred_domain *s = pred_domain(b, p->slot[other]);
   const uint32_t index = pairs_index(p, number, value);
   uint64_t bits = 0;
-  if (s->state != BEFORE_NUMBERED)
-    b->fails = true;
+  if (s->state != PRED_NUMBERED)
+    b->unsupported = true;
   if (index >= PAIRS_VALUES)
     return 0;
   const uint64_t row = pairs_with(p, number, index, other);
@@ -36,47 +36,47 @@ static uint64_t with(struct before *b, uint32_t number, int32_t value, uint32_t 
 }
 
 /* The mask of all values that the slot can have. */
-static uint64_t possible(struct before *b, uint32_t number) {
-  const struct before_space *s = before_space(b, b->u->pairs->slot[number]);
-  b->fails |= s->state != BEFORE_NUMBERED;
+static uint64_t possible(struct pred_gen *b, uint32_t number) {
+  const struct pred_domain *s = pred_domain(b, b->u->pairs->slot[number]);
+  b->unsupported |= s->state != PRED_NUMBERED;
   if (b->possible[number] == 0)
     for (uint32_t i = 0; i < s->n; i++)
-      b->possible[number] |= with(b, number, s->value[i], number);
+      b->possible[number] |= compatible(b, number, s->value[i], number);
   return b->possible[number];
 }
 
-static void print_table(struct before *b, uint32_t of, uint32_t by) {
-  const struct before_space *s = before_space(b, b->u->pairs->slot[by]);
+static void print_table(struct pred_gen *b, uint32_t of, uint32_t by) {
+  const struct pred_domain *s = pred_domain(b, b->u->pairs->slot[by]);
   struct text *out = &b->e->tables;
-  const uint32_t size = before_size(s);
+  const uint32_t size = pred_domain_size(s);
   b->entries += size;
-  b->fails |= b->entries > BEFORE_TABLES;
+  b->unsupported |= b->entries > PRED_MAX_ENTRIES;
   text_printf(out, "static const uint64_t with_%u_%u[%u] = {", of, by, size);
   for (uint32_t i = 0; i < s->n; i++)
-    text_printf(out, "0x%llxull,", (unsigned long long)with(b, by, s->value[i], of));
+    text_printf(out, "0x%llxull,", (unsigned long long)compatible(b, by, s->value[i], of));
   text_puts(out, "};\n");
 }
 
 /* True if slot number `by` constrains `of`. Emits their table on first use. */
-static bool says(struct before *b, uint32_t of, uint32_t by) {
+static bool constrains(struct pred_gen *b, uint32_t of, uint32_t by) {
   uint32_t *known = &b->table[of * b->u->pairs->n + by];
   if (*known != UNKNOWN)
     return *known != TRIVIAL;
-  const struct before_space *s = before_space(b, b->u->pairs->slot[by]);
+  const struct pred_domain *s = pred_domain(b, b->u->pairs->slot[by]);
   const uint64_t all = possible(b, of), left = possible(b, by);
   *known = TRIVIAL;
   for (uint32_t i = 0; i < s->n && *known == TRIVIAL; i++)
-    if ((left >> i & 1) && (all & ~with(b, by, s->value[i], of)) != 0)
+    if ((left >> i & 1) && (all & ~compatible(b, by, s->value[i], of)) != 0)
       *known = PRINTED;
   if (*known == PRINTED)
     print_table(b, of, by);
   return *known == PRINTED;
 }
 
-static struct before_text look_up(struct before *b, uint32_t of, uint32_t by) {
+static struct pred_text look_up(struct pred_gen *b, uint32_t of, uint32_t by) {
   const uint32_t slot = b->u->pairs->slot[by];
-  const struct before_text number = before_number(b, slot, before_cell_of(b, slot).at);
-  struct before_text text;
+  const struct pred_text number = pred_number(b, slot, pred_cell_of(b, slot).at);
+  struct pred_text text;
   snprintf(text.at, sizeof text.at, "with_%u_%u[%.72s]", of, by, number.at);
   return text;
 }
@@ -85,10 +85,10 @@ static struct before_text look_up(struct before *b, uint32_t of, uint32_t by) {
 
 /* True if slot number t is known and is not the slot `mine`. *entry receives its entry if it
  * was changed, otherwise NULL. */
-static bool is_known(const struct before *b, uint32_t t, uint32_t mine,
-                     const struct before_slot **entry) {
+static bool is_known(const struct pred_gen *b, uint32_t t, uint32_t mine,
+                     const struct pred_slot **entry) {
   const uint32_t slot = b->u->pairs->slot[t];
-  *entry = before_find(b, slot);
+  *entry = pred_find(b, slot);
   return slot != mine && (*entry == NULL || (*entry)->checked);
 }
 
@@ -96,20 +96,20 @@ static bool is_known(const struct before *b, uint32_t t, uint32_t mine,
 
 /* The values that slot number t may have in the state `s`. If t is unchanged and k is the
  * location of a moving process, its target location narrows them. */
-static uint64_t now(struct before *b, uint32_t k, uint32_t t, bool is_changed) {
+static uint64_t values_after(struct pred_gen *b, uint32_t k, uint32_t t, bool is_changed) {
   const uint32_t slot = b->u->pairs->slot[k];
   for (uint32_t i = 0; i < b->action->n_moves && !is_changed; i++) {
     const struct ir_move *move = &b->action->move[i];
     if (move->process->location_slot == slot)
-      return with(b, k, (int32_t)move->edge->to, t);
+      return compatible(b, k, (int32_t)move->edge->to, t);
   }
   return possible(b, t);
 }
 
 /* True if the slot was changed, or may be an element that was changed at a run-time index. */
-static bool may_be_changed(const struct before *b, uint32_t slot) {
+static bool may_be_changed(const struct pred_gen *b, uint32_t slot) {
   for (uint32_t i = 0; i < b->changed.n; i++) {
-    const struct before_slot *c = &b->changed.at[i];
+    const struct pred_slot *c = &b->changed.at[i];
     if (slot >= c->slot && slot < c->slot + (c->array == NULL ? 1 : c->array->length))
       return true;
   }
@@ -117,56 +117,56 @@ static bool may_be_changed(const struct before *b, uint32_t slot) {
 }
 
 /* True if the pair analysis allows this value for the slot. */
-static bool is_possible(const struct before *b, uint32_t number, int32_t value) {
+static bool is_possible(const struct pred_gen *b, uint32_t number, int32_t value) {
   const uint32_t index = pairs_index(b->u->pairs, number, value);
   return index < PAIRS_VALUES &&
          (pairs_with(b->u->pairs, number, index, number) >> index & 1) != 0;
 }
 
-static void check_constant(struct before *b, const struct before_slot *at, uint32_t k) {
+static void check_constant(struct pred_gen *b, const struct pred_slot *at, uint32_t k) {
   const struct pairs *p = b->u->pairs;
   if (!is_possible(b, k, at->value)) {
-    b->over = true;
-    before_reject(b, "1");
+    b->unreachable = true;
+    pred_reject(b, "1");
     return;
   }
-  for (uint32_t t = 0; t < p->n && !b->over; t++) {
-    const struct before_slot *entry;
+  for (uint32_t t = 0; t < p->n && !b->unreachable; t++) {
+    const struct pred_slot *entry;
     if (!is_known(b, t, at->slot, &entry))
       continue;
-    const uint64_t mask = with(b, k, at->value, t);
+    const uint64_t mask = compatible(b, k, at->value, t);
     const uint32_t slot = p->slot[t];
-    if ((now(b, k, t, may_be_changed(b, slot)) & ~mask) == 0)
+    if ((values_after(b, k, t, may_be_changed(b, slot)) & ~mask) == 0)
       continue;
     if (entry != NULL && entry->is_constant) {
-      if ((mask & with(b, t, entry->value, t)) != 0)
+      if ((mask & compatible(b, t, entry->value, t)) != 0)
         continue;
-      b->over = true;
-      before_reject(b, "1");
+      b->unreachable = true;
+      pred_reject(b, "1");
       return;
     }
-    const struct before_text number = before_number(b, slot, before_cell_of(b, slot).at);
-    before_reject(b, "%s!(0x%llxull >> %s & 1)", before_unless(b, slot, at).at,
-                  (unsigned long long)mask, number.at);
+    const struct pred_text number = pred_number(b, slot, pred_cell_of(b, slot).at);
+    pred_reject(b, "%s!(0x%llxull >> %s & 1)", pred_unless(b, slot, at).at,
+                (unsigned long long)mask, number.at);
   }
 }
 
 /* Emits an expression for the values in the mask `left` that are compatible with all known
  * slots. */
-static void print_allowed(struct before *b, const struct before_slot *at, uint32_t slot,
+static void print_allowed(struct pred_gen *b, const struct pred_slot *at, uint32_t slot,
                           uint64_t left) {
   const struct pairs *p = b->u->pairs;
   const uint32_t k = p == NULL ? TS_NONE : p->number[slot];
   struct text *out = &b->e->expr;
   for (uint32_t t = 0; k != TS_NONE && t < p->n; t++) {
-    const struct before_slot *entry;
-    if (!is_known(b, t, slot, &entry) || !says(b, k, t))
+    const struct pred_slot *entry;
+    if (!is_known(b, t, slot, &entry) || !constrains(b, k, t))
       continue;
-    const struct before_text condition = before_unless(b, p->slot[t], at);
+    const struct pred_text condition = pred_unless(b, p->slot[t], at);
     if (condition.at[0] != 0)
       text_printf(out, "(%s1 ? %s : ~0ull) & ", condition.at, look_up(b, k, t).at);
     else if (entry != NULL && entry->is_constant)
-      left &= with(b, t, entry->value, k);
+      left &= compatible(b, t, entry->value, k);
     else
       text_printf(out, "%s & ", look_up(b, k, t).at);
   }
@@ -174,14 +174,14 @@ static void print_allowed(struct before *b, const struct before_slot *at, uint32
               (unsigned long long)(k == TS_NONE ? left : left & possible(b, k)));
 }
 
-static void check_worked_out(struct before *b, const struct before_slot *at, uint32_t slot) {
+static void check_computed(struct pred_gen *b, const struct pred_slot *at, uint32_t slot) {
   const size_t from = b->e->expr.length;
   print_allowed(b, at, slot, UINT64_MAX);
-  text_printf(&b->e->expr, ") >> %s", before_number(b, slot, before_cell(b, at).at).at);
+  text_printf(&b->e->expr, ") >> %s", pred_number(b, slot, pred_cell(b, at).at).at);
   emit_statement(b->e, "if (!((", from, " & 1)) continue;");
 }
 
-static void check_slot(struct before *b, const struct before_slot *at, uint32_t slot) {
+static void check_slot(struct pred_gen *b, const struct pred_slot *at, uint32_t slot) {
   const struct pairs *p = b->u->pairs;
   const bool is_paired = p != NULL && p->number[slot] != TS_NONE;
   const struct ts_variable *v = &b->e->shape->variable[b->e->shape->slot[slot].variable];
@@ -189,20 +189,20 @@ static void check_slot(struct before *b, const struct before_slot *at, uint32_t 
       bounds_ever(b->u->bounds, slot)->low > bounds_ever(b->u->bounds, slot)->high;
   const struct values *values = bounds_at(b->u->bounds, slot, b->from);
   if (at->is_constant) {
-    b->over |= !v->is_location && !is_counted && !values_have(values, at->value);
-    if (b->over)
-      before_reject(b, "1");
+    b->unreachable |= !v->is_location && !is_counted && !values_contain(values, at->value);
+    if (b->unreachable)
+      pred_reject(b, "1");
     else if (is_paired)
       check_constant(b, at, p->number[slot]);
     return;
   }
   if (!is_counted && !at->is_bounded)
-    before_need(b, values, before_cell(b, at).at, "");
+    pred_require(b, values, pred_cell(b, at).at, "");
   if (is_paired)
-    check_worked_out(b, at, slot);
+    check_computed(b, at, slot);
 }
 
-void before_check(struct before *b, struct before_slot *at) {
+void pred_check(struct pred_gen *b, struct pred_slot *at) {
   if (at->array == NULL) {
     check_slot(b, at, at->slot);
   } else {
@@ -211,7 +211,7 @@ void before_check(struct before *b, struct before_slot *at) {
       emit_line(b->e, "case %u:", i);
       b->e->depth++;
       check_slot(b, at, at->slot + i);
-      b->over = false;
+      b->unreachable = false;
       emit_line(b->e, "break;");
       b->e->depth--;
     }
@@ -222,18 +222,18 @@ void before_check(struct before *b, struct before_slot *at) {
 
 /* ---- candidates for an unknown ---- */
 
-static void cut_slot(struct before *b, const struct before_slot *at, uint32_t slot,
-                     uint32_t set) {
+static void print_candidates(struct pred_gen *b, const struct pred_slot *at, uint32_t slot,
+                             uint32_t set) {
   const size_t from = b->e->expr.length;
   text_printf(&b->e->expr, "m%u = ", set);
   print_allowed(b, at, slot,
-                before_bits(before_space(b, slot), bounds_at(b->u->bounds, slot, b->from)));
+                pred_bits(pred_domain(b, slot), bounds_at(b->u->bounds, slot, b->from)));
   emit_statement(b->e, at->array == NULL ? "uint64_t " : "", from, ";");
 }
 
-void before_cut(struct before *b, const struct before_slot *at, uint32_t set) {
+void pred_candidates(struct pred_gen *b, const struct pred_slot *at, uint32_t set) {
   if (at->array == NULL) {
-    cut_slot(b, at, at->slot, set);
+    print_candidates(b, at, at->slot, set);
     return;
   }
   emit_line(b->e, "uint64_t m%u = 0;", set);
@@ -241,22 +241,23 @@ void before_cut(struct before *b, const struct before_slot *at, uint32_t set) {
   for (uint32_t i = 0; i < at->array->length; i++) {
     emit_line(b->e, "case %u:", i);
     b->e->depth++;
-    cut_slot(b, at, at->slot + i, set);
+    print_candidates(b, at, at->slot + i, set);
     emit_line(b->e, "break;");
     b->e->depth--;
   }
   emit_line(b->e, "}");
 }
 
-bool before_is_apart(struct before *b, const struct before_slot *x,
-                     const struct before_slot *y) {
+bool pred_independent(struct pred_gen *b, const struct pred_slot *x,
+                      const struct pred_slot *y) {
   const struct pairs *p = b->u->pairs;
   const uint32_t n_x = x->array == NULL ? 1 : x->array->length;
   const uint32_t n_y = y->array == NULL ? 1 : y->array->length;
   for (uint32_t i = 0; p != NULL && i < n_x; i++)
     for (uint32_t k = 0; k < n_y; k++) {
       const uint32_t first = p->number[x->slot + i], second = p->number[y->slot + k];
-      if (first != second && first != TS_NONE && second != TS_NONE && says(b, first, second))
+      if (first != second && first != TS_NONE && second != TS_NONE &&
+          constrains(b, first, second))
         return false;
     }
   return true;

@@ -21,8 +21,9 @@
 
 /* Records that `cell` holds the value that the step stored. With `copy`, saves it in a new C
  * variable. */
-static void see(struct before *b, const struct small_step *step, const char *cell, bool copy) {
-  struct before_temporary *t = &b->temporary[step->temporary];
+static void record_stored(struct pred_gen *b, const struct small_step *step, const char *cell,
+                          bool copy) {
+  struct pred_temporary *t = &b->temporary[step->temporary];
   t->seen = true;
   t->type = step->expr->variable->type;
   if (copy) {
@@ -36,20 +37,21 @@ static void see(struct before *b, const struct small_step *step, const char *cel
 
 /* Undoes a store to an already changed slot, which reveals the stored value and becomes unknown
  * again. */
-static void store_again(struct before *b, const struct small_step *step,
-                        struct before_slot *at) {
-  if (at->is_hole)
+static void store_again(struct pred_gen *b, const struct small_step *step,
+                        struct pred_slot *at) {
+  if (at->is_unknown)
     return;
-  b->fails |= at->loops != b->loops; /* the next iteration would read what this one writes */
-  see(b, step, before_cell(b, at).at, true);
-  at->is_hole = true;
+  b->unsupported |=
+      at->loops != b->loops; /* the next iteration would read what this one writes */
+  record_stored(b, step, pred_cell(b, at).at, true);
+  at->is_unknown = true;
   at->is_constant = at->is_bounded = at->checked = false;
 }
 
-static void store_slot(struct before *b, const struct small_step *step, uint32_t slot) {
+static void store_slot(struct pred_gen *b, const struct small_step *step, uint32_t slot) {
   const struct ir_variable *v = step->expr->variable;
-  struct before_slot *at = before_same(b, v, NULL, slot - v->first_slot);
-  if (b->fails || b->over)
+  struct pred_slot *at = pred_find_alias(b, v, NULL, slot - v->first_slot);
+  if (b->unsupported || b->unreachable)
     return;
   if (at != NULL) {
     at->slot = slot;
@@ -59,15 +61,15 @@ static void store_slot(struct before *b, const struct small_step *step, uint32_t
   }
   /* If the array is already in the row, the next iteration would read what this one leaves
    * there. */
-  b->fails |= before_is_written(b, slot) && before_was_read(b, v, slot - v->first_slot);
-  const struct before from_state = {.e = b->e, .in = {.work = "s"}};
-  see(b, step, before_cell_of(&from_state, slot).at, false);
-  before_bring(b, v);
-  before_change(b, slot);
+  b->unsupported |= pred_is_written(b, slot) && pred_was_read(b, v, slot - v->first_slot);
+  const struct pred_gen from_state = {.e = b->e, .in = {.work = "s"}};
+  record_stored(b, step, pred_cell_of(&from_state, slot).at, false);
+  pred_copy_to_row(b, v);
+  pred_change(b, slot);
 }
 
 /* Declares a C variable i%u that holds the index, and returns its number. */
-static uint32_t print_index(struct before *b, const struct ir_expr *target) {
+static uint32_t print_index(struct pred_gen *b, const struct ir_expr *target) {
   const uint32_t name = b->names++;
   char head[40];
   const size_t from = b->e->expr.length;
@@ -77,19 +79,19 @@ static uint32_t print_index(struct before *b, const struct ir_expr *target) {
   return name;
 }
 
-static void store_element(struct before *b, const struct small_step *step) {
+static void store_element(struct pred_gen *b, const struct small_step *step) {
   const struct ir_expr *target = step->expr;
   const struct ir_variable *v = target->variable;
-  if (before_mentions(target->a, v) || v->length > BEFORE_ELEMENTS) {
-    b->fails = true;
+  if (pred_mentions(target->a, v) || v->length > PRED_MAX_ELEMENTS) {
+    b->unsupported = true;
     return;
   }
-  before_each(b, target->a);
-  if (b->over || b->fails)
+  pred_enumerate(b, target->a);
+  if (b->unreachable || b->unsupported)
     return;
   const uint32_t name = print_index(b, target);
-  struct before_slot *at = before_same(b, v, target->a, name);
-  if (b->fails || b->over)
+  struct pred_slot *at = pred_find_alias(b, v, target->a, name);
+  if (b->unsupported || b->unreachable)
     return;
   if (at != NULL) {
     at->expr = target->a;
@@ -98,22 +100,22 @@ static void store_element(struct before *b, const struct small_step *step) {
   }
   /* The next iteration may select another element, and find in the row what this one leaves
    * there. */
-  b->fails |= before_is_written(b, v->first_slot) &&
-              b->loops > b->brought[b->e->shape->slot[v->first_slot].variable];
-  const struct before from_state = {.e = b->e, .in = {.work = "s"}};
-  at = before_change(b, v->first_slot);
+  b->unsupported |= pred_is_written(b, v->first_slot) &&
+                    b->loops > b->copied_at[b->e->shape->slot[v->first_slot].variable];
+  const struct pred_gen from_state = {.e = b->e, .in = {.work = "s"}};
+  at = pred_change(b, v->first_slot);
   at->array = v;
   at->index = name;
   at->expr = target->a;
-  see(b, step, before_cell(&from_state, at).at, true);
-  before_bring(b, v);
+  record_stored(b, step, pred_cell(&from_state, at).at, true);
+  pred_copy_to_row(b, v);
 }
 
-static void undo_store(struct before *b, const struct small_step *step) {
+static void undo_store(struct pred_gen *b, const struct small_step *step) {
   const struct ir_expr *target = step->expr;
   const struct ir_variable *v = target->variable;
   for (uint32_t i = 0; i < b->changed.n; i++)
-    if (before_mentions(b->changed.at[i].expr, v))
+    if (pred_mentions(b->changed.at[i].expr, v))
       b->changed.at[i].expr = NULL;
   const struct ir_range r =
       target->kind == IR_ELEMENT ? ir_range(target->a) : (struct ir_range){0, 0};
@@ -122,16 +124,16 @@ static void undo_store(struct before *b, const struct small_step *step) {
   else if (r.low >= 0 && r.low < (int64_t)v->length)
     store_slot(b, step, v->first_slot + (uint32_t)r.low);
   else
-    b->over = true;
+    b->unreachable = true;
 }
 
-static void undo_work_out(struct before *b, const struct small_step *step) {
-  const struct before_temporary *t = &b->temporary[step->temporary];
+static void undo_evaluate(struct pred_gen *b, const struct small_step *step) {
+  const struct pred_temporary *t = &b->temporary[step->temporary];
   if (!t->seen) {
     if (!small_steps_may_fail(step->expr))
       return;
-    before_each(b, step->expr);
-    if (b->over || b->fails)
+    pred_enumerate(b, step->expr);
+    if (b->unreachable || b->unsupported)
       return;
     char name[32];
     emit_spill_operand(b->e, &b->in, step->expr, name, sizeof name);
@@ -140,30 +142,31 @@ static void undo_work_out(struct before *b, const struct small_step *step) {
   }
   const uint32_t bits = ir_type_bits(t->type), own = ir_type_bits(step->type);
   bool certain;
-  while (!b->over && !b->fails && before_hole_in(b, step->expr, &certain) != NULL) {
-    const uint32_t solved = before_solve(b, step->expr, t->text, own < bits ? own : bits);
-    if (solved == bits || (solved == 0 && before_invert(b, step->expr, step->type, t)))
+  while (!b->unreachable && !b->unsupported &&
+         pred_unknown_in(b, step->expr, &certain) != NULL) {
+    const uint32_t solved = pred_solve(b, step->expr, t->text, own < bits ? own : bits);
+    if (solved == bits || (solved == 0 && pred_invert(b, step->expr, step->type, t)))
       return;
     if (solved == 0)
-      before_each_of_one(b, step->expr);
+      pred_enumerate_one(b, step->expr);
   }
-  if (!b->over && !b->fails)
-    before_compare(b, step->expr, step->type, t->type, t->text);
+  if (!b->unreachable && !b->unsupported)
+    pred_compare(b, step->expr, step->type, t->type, t->text);
 }
 
-static void undo_move(struct before *b, const struct small_step *step) {
+static void undo_move(struct pred_gen *b, const struct small_step *step) {
   if (step->edge->from == step->edge->to)
     return;
   for (uint32_t i = 0; i < b->changed.n; i++)
-    if (before_asks_where(b->changed.at[i].expr))
+    if (pred_reads_location(b->changed.at[i].expr))
       b->changed.at[i].expr = NULL;
-  before_constant(b, step->process->location_slot, step->edge->from);
+  pred_constant(b, step->process->location_slot, step->edge->from);
 }
 
-static void undo_step(struct before *b, const struct small_step *step) {
+static void undo_step(struct pred_gen *b, const struct small_step *step) {
   switch (step->kind) {
-  case SMALL_WORK_OUT:
-    undo_work_out(b, step);
+  case SMALL_EVALUATE:
+    undo_evaluate(b, step);
     return;
   case SMALL_STORE:
     undo_store(b, step);
@@ -172,21 +175,21 @@ static void undo_step(struct before *b, const struct small_step *step) {
     undo_move(b, step);
     return;
   case SMALL_END:
-    before_end(b, step);
+    pred_terminate(b, step);
     return;
   case SMALL_PUT:
   case SMALL_TAKE:
   case SMALL_OPERATE:
-    before_operate(b, step);
+    pred_channel_op(b, step);
     return;
-  case SMALL_ASK:
-    before_ask(b, step->expr);
+  case SMALL_GUARD:
+    pred_guard(b, step->expr);
     return;
-  case SMALL_SAME:
-    before_equal(b, step);
+  case SMALL_MATCH:
+    pred_match(b, step);
     return;
   default:
-    b->fails = true;
+    b->unsupported = true;
     return;
   }
 }
@@ -195,31 +198,31 @@ static void undo_step(struct before *b, const struct small_step *step) {
 
 /* Checks the unchanged slots that only the moving processes write against their bounds at the
  * source locations. */
-static void check_own(struct before *b) {
+static void check_own(struct pred_gen *b) {
   uint8_t *to = arena_alloc(b->e->arena, ts_stride(b->e->shape));
   for (uint32_t i = 0; i < b->action->n_moves; i++)
     ts_write(to + b->action->move[i].process->location_offset,
              b->action->move[i].process->location_bytes, b->action->move[i].edge->to);
-  for (uint32_t i = 0; i < b->action->n_moves && !b->over; i++) {
+  for (uint32_t i = 0; i < b->action->n_moves && !b->unreachable; i++) {
     uint32_t n;
     const uint32_t *slot = bounds_own(b->u->bounds, b->action->move[i].process, &n);
-    for (uint32_t k = 0; k < n && !b->over; k++) {
+    for (uint32_t k = 0; k < n && !b->unreachable; k++) {
       const struct values *then = bounds_at(b->u->bounds, slot[k], b->from);
       const struct values *now = bounds_at(b->u->bounds, slot[k], to);
-      const struct values both = values_both(then, now);
-      if (before_find(b, slot[k]) != NULL || values_count(&both) == values_count(now))
+      const struct values both = values_intersect(then, now);
+      if (pred_find(b, slot[k]) != NULL || values_count(&both) == values_count(now))
         continue;
-      before_need(b, then, before_cell_of(b, slot[k]).at, before_unless(b, slot[k], NULL).at);
+      pred_require(b, then, pred_cell_of(b, slot[k]).at, pred_unless(b, slot[k], NULL).at);
     }
   }
 }
 
-static void begin_action(struct before *b, const struct ir_action *action,
+static void begin_action(struct pred_gen *b, const struct ir_action *action,
                          const struct small_steps *steps) {
   b->action = action;
   b->steps = steps;
   b->names = b->n_decisions = 0;
-  b->fails = false;
+  b->unsupported = false;
   b->e->temps = 0;
   for (uint32_t i = 0; i < b->action->n_moves; i++)
     ts_write(b->from + b->action->move[i].process->location_offset,
@@ -228,30 +231,30 @@ static void begin_action(struct before *b, const struct ir_action *action,
 
 /* True if the small steps describe the whole action, and the action and the state are small
  * enough. */
-static bool is_taken(const struct before *b) {
-  return !b->steps->more && b->steps->n_temporaries <= UNDO_MOST_TEMPORARIES &&
+static bool is_supported(const struct pred_gen *b) {
+  return !b->steps->is_incomplete && b->steps->n_temporaries <= UNDO_MAX_TEMPORARIES &&
          b->e->shape->max_bytes <= 4096;
 }
 
 /* Emits the whole action for one combination of aliasing decisions. */
-static void print_case(struct before *b) {
+static void print_case(struct pred_gen *b) {
   struct emit *e = b->e;
-  b->changed.n = b->part.n = b->lost.n = 0;
+  b->changed.n = b->conjunct.n = b->lost.n = 0;
   b->loops = b->decided = 0;
-  b->over = false;
+  b->unreachable = false;
   emit_begin_event(e);
   for (uint32_t i = 0; i < b->steps->n_temporaries; i++)
-    b->temporary[i] = (struct before_temporary){.seen = false};
+    b->temporary[i] = (struct pred_temporary){.seen = false};
   emit_line(e, "do {");
   e->depth++;
   if (b->lists)
     emit_line(e, "memcpy(row, s, STRIDE);");
-  for (b->step = b->steps->n; b->step > 0 && !b->over && !b->fails; b->step--)
+  for (b->step = b->steps->n; b->step > 0 && !b->unreachable && !b->unsupported; b->step--)
     undo_step(b, &b->steps->at[b->step - 1]);
-  if (!b->over && !b->fails)
+  if (!b->unreachable && !b->unsupported)
     check_own(b);
-  if (!b->over && !b->fails)
-    before_begin(b);
+  if (!b->unreachable && !b->unsupported)
+    pred_event_start(b);
   for (; b->loops > 0; b->loops--) {
     e->depth--;
     emit_line(e, "}");
@@ -262,12 +265,12 @@ static void print_case(struct before *b) {
 
 /* Emits the counting or listing function. If the action cannot be compiled, removes the
  * function and returns false. */
-static bool print_function(struct before *b, const struct ir_action *action,
+static bool print_function(struct pred_gen *b, const struct ir_action *action,
                            const struct small_steps *steps, uint32_t number) {
   struct emit *e = b->e;
   const size_t begin = e->out->length, expr = e->expr.length;
   begin_action(b, action, steps);
-  if (!is_taken(b))
+  if (!is_supported(b))
     return false;
   if (b->lists)
     emit_line(e, "\nstatic uint32_t rows_%u(const uint8_t *s, const struct ts_lister *to) {",
@@ -280,12 +283,12 @@ static bool print_function(struct before *b, const struct ir_action *action,
   const size_t declarations = e->out->length;
   do {
     print_case(b);
-  } while (!b->fails && before_next_case(b));
+  } while (!b->unsupported && pred_next_case(b));
   emit_declare(e, declarations, "turns", "  uint32_t turns = 0;\n");
   emit_line(e, "return n;");
   e->depth = 0;
   emit_line(e, "}");
-  if (!b->fails && e->out->length - begin < BEFORE_ROOM)
+  if (!b->unsupported && e->out->length - begin < PRED_MAX_CODE)
     return true;
   emit_drop(e, expr);
   if (!e->out->failed) {
@@ -295,8 +298,8 @@ static bool print_function(struct before *b, const struct ir_action *action,
   return false;
 }
 
-bool before_print(struct before *b, const struct ir_action *action,
-                  const struct small_steps *steps, uint32_t first, uint32_t number) {
+bool pred_print(struct pred_gen *b, const struct ir_action *action,
+                const struct small_steps *steps, uint32_t first, uint32_t number) {
   b->first = first;
   b->lists = b->u->lists;
   const bool is_listed = !b->lists || print_function(b, action, steps, number);
@@ -304,16 +307,16 @@ bool before_print(struct before *b, const struct ir_action *action,
   return is_listed && print_function(b, action, steps, number);
 }
 
-struct before before_open_model(struct emit *e, struct undo *u) {
-  struct before b = {.e = e, .u = u, .in = emit_context("s", "row")};
+struct pred_gen pred_open_model(struct emit *e, struct undo *u) {
+  struct pred_gen b = {.e = e, .u = u, .in = emit_context("s", "row")};
   const uint32_t n_pairs = u->pairs == NULL ? 0 : u->pairs->n;
   u->lists = e->model->wants_lists;
   b.from = arena_alloc(e->arena, ts_stride(e->shape));
-  b.space = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, struct before_space);
-  b.brought = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, uint32_t);
+  b.domain = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, struct pred_domain);
+  b.copied_at = ARENA_ARRAY(e->arena, e->shape->n_variables + (size_t)1, uint32_t);
   b.possible = ARENA_ARRAY(e->arena, n_pairs + (size_t)1, uint64_t);
   b.table = ARENA_ARRAY(e->arena, (size_t)n_pairs * n_pairs + 1, uint32_t);
-  b.temporary = ARENA_ARRAY(e->arena, UNDO_MOST_TEMPORARIES, struct before_temporary);
+  b.temporary = ARENA_ARRAY(e->arena, UNDO_MAX_TEMPORARIES, struct pred_temporary);
   e->helpers |= EMIT_BEFORE;
   emit_escape(&b.in, 0, "(void)", "; continue;");
   return b;

@@ -10,7 +10,7 @@
 
 #include <stdio.h>
 
-void emit_know_pieces(struct emit *e, const char *run) {
+void emit_init_fragments(struct emit *e, const char *run) {
   if (e->model->embedded == NULL)
     return;
   e->helpers |= EMIT_PIECES;
@@ -18,35 +18,36 @@ void emit_know_pieces(struct emit *e, const char *run) {
 }
 
 /* Registers the faults of a fragment, and returns the one for error code 1. */
-static uint32_t faults_of(struct emit *e, const struct ir_piece *piece) {
+static uint32_t faults_of(struct emit *e, const struct ir_fragment *fragment) {
   char message[200];
-  const char *key = (const char *)piece; /* key + code is a distinct key per error code */
+  const char *key = (const char *)fragment; /* key + code is a distinct key per error code */
   uint32_t first = 0;
-  for (uint32_t way = 1; way < TS_PIECE_ENDS; way++) {
+  for (uint32_t code = 1; code < TS_PIECE_ENDS; code++) {
     const char *sentence = "the model's C code did not return before the search was stopped";
-    if (way < TS_PIECE_REFUSED)
-      sentence = guard_sentence[way];
+    if (code < TS_PIECE_REFUSED)
+      sentence = guard_message[code];
     snprintf(message, sizeof message, "%s", sentence);
-    if (way == TS_PIECE_REFUSED)
+    if (code == TS_PIECE_REFUSED)
       snprintf(message, sizeof message, "the precondition of %s is false: %.150s",
-               piece->is_expression ? "c_expr" : "c_code",
-               piece->precondition == NULL ? "" : piece->precondition);
-    const uint32_t fault = emit_fault(e, key + way, EMIT_FAULT, piece->span, message);
-    first = way == 1 ? fault : first;
+               fragment->is_expression ? "c_expr" : "c_code",
+               fragment->precondition == NULL ? "" : fragment->precondition);
+    const uint32_t fault = emit_fault(e, key + code, EMIT_FAULT, fragment->span, message);
+    first = code == 1 ? fault : first;
   }
   return first;
 }
 
-void emit_piece(struct emit *e, const struct emit_context *in, const struct ir_piece *piece,
-                const char *row, const char *value) {
+void emit_fragment_call(struct emit *e, const struct emit_context *in,
+                        const struct ir_fragment *fragment, const char *row,
+                        const char *value) {
   const uint32_t how = e->temps++;
-  const bool own = piece->process != NULL;
-  emit_line(e, "const uint32_t h%u = piece(run, %u, %s, %s, %s, &%s);", how, piece->number, row,
-            own ? EMIT_OWN_FRAME : "0", own ? "self" : "0", value);
+  const bool own = fragment->process != NULL;
+  emit_line(e, "const uint32_t h%u = piece(run, %u, %s, %s, %s, &%s);", how, fragment->number,
+            row, own ? EMIT_OWN_FRAME : "0", own ? "self" : "0", value);
   e->escaped = true;
   e->helpers |= in->escape.needs | EMIT_PIECES;
   emit_line(e, "if (h%u) {", how);
-  emit_line(e, "  %s%s%uu + h%u%s", in->escape.head, e->fault_base, faults_of(e, piece) - 1,
+  emit_line(e, "  %s%s%uu + h%u%s", in->escape.head, e->fault_base, faults_of(e, fragment) - 1,
             how, in->escape.tail);
   emit_line(e, "}");
 }
@@ -55,23 +56,24 @@ void emit_piece(struct emit *e, const struct emit_context *in, const struct ir_p
  * row. */
 void emit_c_code(struct emit *e, const struct emit_context *in,
                  const struct ir_effect *effect) {
-  const struct ir_piece *piece = effect->piece;
+  const struct ir_fragment *fragment = effect->fragment;
   const struct ir_embedded *c = e->model->embedded;
   char value[24];
   snprintf(value, sizeof value, "t%u", e->temps++);
   emit_line(e, "int32_t %s;", value);
-  emit_piece(e, in, piece, in->work, value);
+  emit_fragment_call(e, in, fragment, in->work, value);
   bool reaches_others = false;
-  for (uint32_t i = 0; i < piece->n_views; i++)
-    reaches_others |= piece->view[i]->escapes && piece->view[i]->variable->owner != NULL;
+  for (uint32_t i = 0; i < fragment->n_views; i++)
+    reaches_others |= fragment->view[i]->escapes && fragment->view[i]->variable->owner != NULL;
   if (reaches_others) /* all live processes */
     emit_line(e, "changed |= (BIT(FIRST_SLOT + LIVE(%s) - 1) << 1) - BIT(FIRST_SLOT);",
               in->work);
-  for (uint32_t i = 0; i < piece->n_views; i++)
-    if (piece->view[i]->variable->length > 0 && (piece->view[i]->variable->owner == NULL ||
-                                                 piece->view[i]->variable->owner->n_seats > 0))
-      emit_mark_written(e, piece->view[i]->variable->first_slot);
-  for (uint32_t i = 0; i < c->kept.n; i++)
-    if (c->kept.at[i].address != NULL && c->kept.at[i].variable->length > 0)
-      emit_mark_written(e, c->kept.at[i].variable->first_slot);
+  for (uint32_t i = 0; i < fragment->n_views; i++)
+    if (fragment->view[i]->variable->length > 0 &&
+        (fragment->view[i]->variable->owner == NULL ||
+         fragment->view[i]->variable->owner->n_instances > 0))
+      emit_mark_written(e, fragment->view[i]->variable->first_slot);
+  for (uint32_t i = 0; i < c->c_states.n; i++)
+    if (c->c_states.at[i].address != NULL && c->c_states.at[i].variable->length > 0)
+      emit_mark_written(e, c->c_states.at[i].variable->first_slot);
 }

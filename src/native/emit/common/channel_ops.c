@@ -60,7 +60,7 @@ static void trace_message(struct emit *e, bool sent, const char *number, const c
 
 /* Moves n messages by one position: from index m to m + 1 if `up`, otherwise from m + 1 to
  * m. */
-static void shift(struct emit *e, const struct emit_place *p, const char *m, const char *n,
+static void shift(struct emit *e, const struct emit_chan_ref *p, const char *m, const char *n,
                   bool up) {
   const struct ir_channel *c = p->channel;
   for (uint32_t f = 0; f < c->n_fields; f++) {
@@ -68,21 +68,21 @@ static void shift(struct emit *e, const struct emit_place *p, const char *m, con
     emit_line(e,
               "memmove(row + %s + %u + %u * (uint32_t)(%s%s), row + %s + %u + %u * "
               "(uint32_t)(%s%s), (uint32_t)(%s) * %u);",
-              p->at, emit_place_column(c, f), bytes, m, up ? " + 1" : "", p->at,
-              emit_place_column(c, f), bytes, m, up ? "" : " + 1", n, bytes);
+              p->at, emit_chan_column(c, f), bytes, m, up ? " + 1" : "", p->at,
+              emit_chan_column(c, f), bytes, m, up ? "" : " + 1", n, bytes);
   }
 }
 
 /* For a sorted send, sets the variable `m` to the index of the first greater message. As in
  * Spin's verifier, the values are compared before truncation. */
-static void sorted_place(struct emit *e, const struct emit_place *p, const char **value,
+static void sorted_index(struct emit *e, const struct emit_chan_ref *p, const char **value,
                          const char *m, const char *number) {
   const struct ir_channel *c = p->channel;
   char text[160];
   emit_line(e, "int32_t %s = 0;", m);
   emit_line(e, "for (; %s < %s; %s++) {", m, number, m);
   for (uint32_t f = 0; f < c->n_fields; f++) {
-    emit_place_cell(text, sizeof text, p, "row", f, m);
+    emit_chan_cell(text, sizeof text, p, "row", f, m);
     emit_line(e, "  if (%s > %s) break;", text, value[f]);
     emit_line(e, "  if (%s < %s) continue;", text, value[f]);
   }
@@ -90,7 +90,7 @@ static void sorted_place(struct emit *e, const struct emit_place *p, const char 
 }
 
 static void send(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
-                 const struct emit_place *p) {
+                 const struct emit_chan_ref *p) {
   const struct ir_channel *c = p->channel;
   const char **whole = ARENA_ARRAY(e->arena, c->n_fields + (size_t)1, const char *);
   const char **value = sent_values(e, in, o, c, o->sorted ? whole : NULL);
@@ -99,22 +99,22 @@ static void send(struct emit *e, const struct emit_context *in, const struct ir_
   snprintf(number, sizeof number, "cL%u", label);
   snprintf(m, sizeof m, "%sL%u", o->sorted ? "m" : "c", label);
   trace_message(e, true, p->number, value, c->n_fields);
-  emit_line(e, "int32_t %s = %s;", number, emit_place_count(text, sizeof text, p, "row"));
+  emit_line(e, "int32_t %s = %s;", number, emit_chan_count(text, sizeof text, p, "row"));
   if (e->model->lossy) {
     emit_line(e, "if (%s < %u) {", number, c->capacity);
     e->depth++;
   }
   if (o->sorted) {
-    sorted_place(e, p, whole, m, number);
+    sorted_index(e, p, whole, m, number);
     char n[56];
     snprintf(n, sizeof n, "%s - %s", number, m);
     shift(e, p, m, n, true);
   }
   for (uint32_t f = 0; f < c->n_fields; f++)
     emit_line(e, "%s = %s;",
-              emit_place_cell(text, sizeof text, p, "row", f, c->capacity == 1 ? "0" : m),
+              emit_chan_cell(text, sizeof text, p, "row", f, c->capacity == 1 ? "0" : m),
               value[f]);
-  emit_line(e, "%s = %s + 1;", emit_place_count(text, sizeof text, p, "row"), number);
+  emit_line(e, "%s = %s + 1;", emit_chan_count(text, sizeof text, p, "row"), number);
   if (emit_is_observed(e, o, p->number, false))
     emit_observe_message(e, in, true, p->number, value, c->n_fields);
   if (e->model->lossy) {
@@ -123,11 +123,11 @@ static void send(struct emit *e, const struct emit_context *in, const struct ir_
   }
 }
 
-static void take_out(struct emit *e, const struct emit_place *p, const char *at) {
+static void remove_message(struct emit *e, const struct emit_chan_ref *p, const char *at) {
   const struct ir_channel *c = p->channel;
   char text[160], number[24], n[64];
   snprintf(number, sizeof number, "cL%u", e->labels++);
-  emit_line(e, "int32_t %s = %s - 1;", number, emit_place_count(text, sizeof text, p, "row"));
+  emit_line(e, "int32_t %s = %s - 1;", number, emit_chan_count(text, sizeof text, p, "row"));
   if (c->capacity > 1) {
     if (strcmp(at, "0") == 0)
       snprintf(n, sizeof n, "%s", number);
@@ -137,8 +137,8 @@ static void take_out(struct emit *e, const struct emit_place *p, const char *at)
   }
   for (uint32_t f = 0; f < c->n_fields; f++)
     emit_line(e, "%s = 0;",
-              emit_place_cell(text, sizeof text, p, "row", f, c->capacity == 1 ? "0" : number));
-  emit_line(e, "%s = %s;", emit_place_count(text, sizeof text, p, "row"), number);
+              emit_chan_cell(text, sizeof text, p, "row", f, c->capacity == 1 ? "0" : number));
+  emit_line(e, "%s = %s;", emit_chan_count(text, sizeof text, p, "row"), number);
 }
 
 /* Assigns the received values, which are in temporaries, to the receive's variables. */
@@ -152,8 +152,8 @@ static void assign(struct emit *e, const struct emit_context *in, const struct i
   }
 }
 
-static void take(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
-                 const struct emit_place *p, const char *at) {
+static void receive(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
+                    const struct emit_chan_ref *p, const char *at) {
   const struct ir_channel *c = p->channel;
   uint32_t n = emit_used_values(o, c);
   const char **value = ARENA_ARRAY(e->arena, c->n_fields + (size_t)1, const char *);
@@ -161,18 +161,19 @@ static void take(struct emit *e, const struct emit_context *in, const struct ir_
     char text[160];
     value[i] = arena_printf(e->arena, "t%u", e->temps++);
     emit_line(e, "int32_t %s = %s;", value[i],
-              emit_place_cell(text, sizeof text, p, "row", i, at));
+              emit_chan_cell(text, sizeof text, p, "row", i, at));
   }
   trace_message(e, false, p->number, value, c->n_fields);
   if (emit_is_observed(e, o, p->number, false))
     emit_observe_message(e, in, false, p->number, value, c->n_fields);
   if (!o->keep)
-    take_out(e, p, at);
+    remove_message(e, p, at);
   assign(e, in, o, value, c, n);
 }
 
-void emit_do(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
-             const struct emit_place *p, const char *at) {
+void emit_buffered_op(struct emit *e, const struct emit_context *in,
+                      const struct ir_operation *o, const struct emit_chan_ref *p,
+                      const char *at) {
   if (o->n_values != p->channel->n_fields) {
     check_fields(e, in, o, "1");
     return;
@@ -180,13 +181,13 @@ void emit_do(struct emit *e, const struct emit_context *in, const struct ir_oper
   if (o->is_send)
     send(e, in, o, p);
   else
-    take(e, in, o, p, at);
+    receive(e, in, o, p, at);
 }
 
 /* ---- handshakes ---- */
 
-void emit_give(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
-               const struct emit_place *p) {
+void emit_rv_send(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
+                  const struct emit_chan_ref *p) {
   const struct ir_channel *c = p->channel;
   if (o->n_values != c->n_fields)
     check_fields(e, in, o, "1");
@@ -199,13 +200,13 @@ void emit_give(struct emit *e, const struct emit_context *in, const struct ir_op
 
 /* The only effects of a rendezvous send are resets of dead variables, where an array is reset
  * as a whole (ir/opt/clear.c). They are applied when another process receives the message. */
-void emit_give_zeroes(struct emit *e, const struct ir_edge *edge) {
+void emit_rv_resets(struct emit *e, const struct ir_edge *edge) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < edge->n_effects; i++) {
     const struct ir_variable *v = edge->effect[i].target->variable;
     if (n > 0 && edge->effect[i - 1].target->variable == v)
       continue;
-    struct text *t = &e->place;
+    struct text *t = &e->scratch;
     if (t->at)
       t->length = 0;
     emit_variable_name(t, v);
@@ -219,13 +220,13 @@ void emit_give_zeroes(struct emit *e, const struct ir_edge *edge) {
     return;
   emit_line(e, "run->n_zeroes = %u;", n);
   e->helpers |= EMIT_ZEROES;
-  e->most_zeroes = n > e->most_zeroes ? n : e->most_zeroes;
+  e->max_zeroes = n > e->max_zeroes ? n : e->max_zeroes;
 }
 
 /* The range of field i of a message offered on channel c, or on any rendezvous channel if c is
  * NULL. *always says whether all those channels have the field. */
-static struct ir_range given_range(const struct emit *e, const struct ir_channel *c, uint32_t i,
-                                   bool *always) {
+static struct ir_range offered_range(const struct emit *e, const struct ir_channel *c,
+                                     uint32_t i, bool *always) {
   struct ir_range all = {INT32_MAX, INT32_MIN};
   *always = true;
   for (uint32_t k = 0; k < e->n_kinds; k++) {
@@ -242,9 +243,10 @@ static struct ir_range given_range(const struct emit *e, const struct ir_channel
   return all;
 }
 
-void emit_take(struct emit *e, const struct emit_context *in, const struct ir_operation *o) {
-  struct emit_place place;
-  const struct ir_channel *c = emit_constant_channel(e, o->channel, &place);
+void emit_rv_receive(struct emit *e, const struct emit_context *in,
+                     const struct ir_operation *o) {
+  struct emit_chan_ref ref;
+  const struct ir_channel *c = emit_constant_channel(e, o->channel, &ref);
   bool same = true;
   for (uint32_t k = 0; k < e->n_kinds; k++)
     same &= e->kind[k]->capacity > 0 || e->kind[k]->n_fields == o->n_values;
@@ -254,15 +256,15 @@ void emit_take(struct emit *e, const struct emit_context *in, const struct ir_op
     check_fields(e, in, o, other);
   e->helpers |= EMIT_VALUES;
   emit_line(e, "if (run->trace && !run->muted) tell_values(run, TS_TRACE_RECEIVE);");
-  if (emit_is_observed(e, o, c != NULL ? place.number : "", true)) {
+  if (emit_is_observed(e, o, c != NULL ? ref.number : "", true)) {
     emit_observe(e, in, true, "run->channel", "run->value");
     emit_observe(e, in, false, "run->channel", "run->value");
   }
-  for (uint32_t i = 0; i < o->n_values && i < e->most_fields; i++) {
+  for (uint32_t i = 0; i < o->n_values && i < e->max_fields; i++) {
     const struct ir_expr *x = o->value[i];
     bool always;
     char value[32];
-    struct ir_range range = given_range(e, c, i, &always);
+    struct ir_range range = offered_range(e, c, i, &always);
     if (emit_is_match(x) || x->kind == IR_DROP)
       continue;
     if (!always) {

@@ -12,7 +12,7 @@
 
 /* ---- kinds of channels ---- */
 
-static bool alike(const struct ir_channel *a, const struct ir_channel *b) {
+static bool same_layout(const struct ir_channel *a, const struct ir_channel *b) {
   if (a->capacity != b->capacity || a->n_fields != b->n_fields)
     return false;
   for (uint32_t f = 0; f < a->n_fields; f++) {
@@ -30,15 +30,15 @@ void emit_find_kinds(struct emit *e) {
   for (uint32_t i = 0; i < m->n_channels; i++) {
     const struct ir_channel *c = m->channel[i];
     uint32_t k = 0;
-    while (k < e->n_kinds && !alike(e->kind[k], c))
+    while (k < e->n_kinds && !same_layout(e->kind[k], c))
       k++;
     if (k == e->n_kinds)
       e->kind[e->n_kinds++] = c;
     e->kind_number[i] = k;
     e->n_global_channels += !c->owner;
-    e->has_own_channels |= c->owner && c->owner->n_seats;
-    if (c->n_fields > e->most_fields)
-      e->most_fields = c->n_fields;
+    e->has_local_channels |= c->owner && c->owner->n_instances;
+    if (c->n_fields > e->max_fields)
+      e->max_fields = c->n_fields;
   }
 }
 
@@ -57,44 +57,44 @@ static const struct ir_channel *by_number(const struct emit *e, int32_t number) 
 }
 
 const struct ir_channel *emit_constant_channel(const struct emit *e, const struct ir_expr *x,
-                                               struct emit_place *place) {
+                                               struct emit_chan_ref *ref) {
   struct ir_range r = ir_range(x);
   if (r.low != r.high)
     return NULL;
   const struct ir_channel *c = by_number(e, r.low);
   if (c) {
-    place->channel = c;
-    snprintf(place->at, sizeof place->at, "%u", c->data_offset);
-    snprintf(place->component, sizeof place->component, "%u", component_of(e, c));
-    snprintf(place->number, sizeof place->number, "%d", (int)r.low);
-    place->value = (uint32_t)r.low;
+    ref->channel = c;
+    snprintf(ref->at, sizeof ref->at, "%u", c->data_offset);
+    snprintf(ref->component, sizeof ref->component, "%u", component_of(e, c));
+    snprintf(ref->number, sizeof ref->number, "%d", (int)r.low);
+    ref->value = (uint32_t)r.low;
   }
   return c;
 }
 
 bool emit_search_channel(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
-                         struct emit_place *place, char kind[24]) {
+                         struct emit_chan_ref *ref, char kind[24]) {
   size_t from = e->expr.length;
   uint32_t label = e->labels++;
   uint32_t fault = emit_fault(e, x, EMIT_FAULT, x->span, "no such channel");
   emit_operand(e, in, x);
   emit_spill(e, from);
-  snprintf(place->number, sizeof place->number, "%s", e->expr.failed ? "0" : e->expr.at + from);
+  snprintf(ref->number, sizeof ref->number, "%s", e->expr.failed ? "0" : e->expr.at + from);
   emit_drop(e, from);
-  snprintf(place->at, sizeof place->at, "atL%u", label);
-  snprintf(place->component, sizeof place->component, "ofL%u", label);
+  snprintf(ref->at, sizeof ref->at, "atL%u", label);
+  snprintf(ref->component, sizeof ref->component, "ofL%u", label);
   snprintf(kind, 24, "kindL%u", label);
-  place->value = 0;
+  ref->value = 0;
   e->helpers |= EMIT_CHANNELS;
-  if (e->has_own_channels) {
+  if (e->has_local_channels) {
     emit_line(e, "uint32_t atL%u = 0, ofL%u = 0;", label, label);
     emit_line(e, "uint32_t kindL%u = find_channel(%s, %s, &atL%u, &ofL%u);", label, in->now,
-              place->number, label, label);
+              ref->number, label, label);
     emit_check(e, in, fault, "kindL%u == TS_NONE", label);
   } else {
-    emit_check(e, in, fault, "(uint32_t)(%s - 1) >= %uu", place->number, e->n_global_channels);
+    emit_check(e, in, fault, "(uint32_t)(%s - 1) >= %uu", ref->number, e->n_global_channels);
   }
-  place->searched = e->out->length;
+  ref->lookup_end = e->out->length;
   return e->n_kinds > 1;
 }
 
@@ -106,17 +106,17 @@ static const struct {
                      {"uint32_t", "channel_of", EMIT_CHANNEL_OF},
                      {"uint8_t", "channel_kind", EMIT_CHANNEL_KIND}};
 
-void emit_end_search(struct emit *e, const struct emit_place *place, const char *kind) {
-  const char *const word[] = {place->at, place->component, kind};
+void emit_end_search(struct emit *e, const struct emit_chan_ref *ref, const char *kind) {
+  const char *const word[] = {ref->at, ref->component, kind};
   char line[120];
-  if (e->has_own_channels) {
+  if (e->has_local_channels) {
     e->helpers |= EMIT_CHANNEL_AT | EMIT_CHANNEL_OF | EMIT_CHANNEL_KIND;
     return;
   }
   for (int t = 0; t < 3; t++) {
     snprintf(line, sizeof line, "const uint32_t %s = %s[%s];", word[t], channel_table[t].name,
-             place->number);
-    if (emit_declare(e, place->searched, word[t], line))
+             ref->number);
+    if (emit_declare(e, ref->lookup_end, word[t], line))
       e->helpers |= channel_table[t].helper;
   }
 }
@@ -140,7 +140,7 @@ static void print_tables(struct emit *e) {
   }
 }
 
-static void print_own_channels(struct emit *e, const struct ir_process *p) {
+static void print_local_channels(struct emit *e, const struct ir_process *p) {
   const struct ir_model *m = e->model;
   emit_line(e, "case %u:", p->index + 1);
   emit_line(e, "  if (number < %u)", p->n_own_channels);
@@ -162,7 +162,7 @@ static void print_own_channels(struct emit *e, const struct ir_process *p) {
 void emit_find_channel(struct emit *e) {
   const struct ir_model *m = e->model;
   print_tables(e);
-  if (!e->has_own_channels)
+  if (!e->has_local_channels)
     return;
   e->out = &e->tables;
   emit_line(e, "\nstatic uint32_t find_channel(const uint8_t *s, int32_t number, uint32_t *at, "
@@ -180,8 +180,8 @@ void emit_find_channel(struct emit *e) {
   emit_line(e, "  *of = FIRST_SLOT + k;");
   emit_line(e, "  switch (template_of(s, (int32_t)k)) {");
   for (uint32_t p = 0; p < m->n_processes; p++)
-    if (m->process[p]->n_own_channels && m->process[p]->n_seats)
-      print_own_channels(e, m->process[p]);
+    if (m->process[p]->n_own_channels && m->process[p]->n_instances)
+      print_local_channels(e, m->process[p]);
   emit_line(e, "  default:\n      break;");
   emit_line(e, "  }");
   emit_line(e, "}");
@@ -193,7 +193,7 @@ void emit_find_channel(struct emit *e) {
 
 /* ---- cells ---- */
 
-uint32_t emit_place_column(const struct ir_channel *c, uint32_t f) {
+uint32_t emit_chan_column(const struct ir_channel *c, uint32_t f) {
   return ir_channel_cell(c, 0, f).offset - c->data_offset;
 }
 
@@ -201,29 +201,29 @@ static bool is_signed_field(const struct ir_channel *c, uint32_t f) {
   return !c->field[f] || c->field[f]->is_signed;
 }
 
-const char *emit_place_cell(char *out, size_t size, const struct emit_place *p,
-                            const char *base, uint32_t f, const char *index) {
+const char *emit_chan_cell(char *out, size_t size, const struct emit_chan_ref *p,
+                           const char *base, uint32_t f, const char *index) {
   const struct ir_channel *c = p->channel;
   uint32_t bytes = ir_type_bytes(c->field[f]);
   bool s = is_signed_field(c, f);
-  char place[80];
+  char offset[80];
   if (strcmp(index, "0") == 0)
-    snprintf(place, sizeof place, "%s + %u", p->at, emit_place_column(c, f));
+    snprintf(offset, sizeof offset, "%s + %u", p->at, emit_chan_column(c, f));
   else if (bytes == 1)
-    snprintf(place, sizeof place, "%s + %u + (uint32_t)(%s)", p->at, emit_place_column(c, f),
+    snprintf(offset, sizeof offset, "%s + %u + (uint32_t)(%s)", p->at, emit_chan_column(c, f),
              index);
   else
-    snprintf(place, sizeof place, "%s + %u + %u * (uint32_t)(%s)", p->at,
-             emit_place_column(c, f), bytes, index);
+    snprintf(offset, sizeof offset, "%s + %u + %u * (uint32_t)(%s)", p->at,
+             emit_chan_column(c, f), bytes, index);
   if (bytes == 1 && !s)
-    snprintf(out, size, "%s[%s]", base, place);
+    snprintf(out, size, "%s[%s]", base, offset);
   else
-    snprintf(out, size, "%c%u(%s, %s)", s || bytes == 4 ? 'I' : 'U', bytes * 8, base, place);
+    snprintf(out, size, "%c%u(%s, %s)", s || bytes == 4 ? 'I' : 'U', bytes * 8, base, offset);
   return out;
 }
 
-const char *emit_place_count(char *out, size_t size, const struct emit_place *p,
-                             const char *base) {
+const char *emit_chan_count(char *out, size_t size, const struct emit_chan_ref *p,
+                            const char *base) {
   const struct ir_channel *c = p->channel;
   uint32_t at = c->count_offset - c->data_offset;
   if (c->count_bytes == 1)
@@ -264,25 +264,26 @@ static const char **match_values(struct emit *e, const struct emit_context *in,
 }
 
 static void put_matches(const struct emit_context *in, struct text *out,
-                        const struct emit_place *p, const char **value, uint32_t n,
+                        const struct emit_chan_ref *p, const char **value, uint32_t n,
                         const char *index) {
   char text[160];
   for (uint32_t i = 0; i < n; i++)
     if (value[i])
-      text_printf(out, " && %s == %s", emit_place_cell(text, sizeof text, p, in->now, i, index),
+      text_printf(out, " && %s == %s", emit_chan_cell(text, sizeof text, p, in->now, i, index),
                   value[i]);
 }
 
 /* A random receive (??) searches the queue; any other tests only the first message. */
 static void can_receive(struct emit *e, const struct emit_context *in,
-                        const struct ir_operation *o, const struct emit_place *p, char at[24]) {
+                        const struct ir_operation *o, const struct emit_chan_ref *p,
+                        char at[24]) {
   uint32_t n = emit_used_values(o, p->channel);
   const char **value = match_values(e, in, o, n);
   bool any = false;
   char number[96];
   for (uint32_t i = 0; i < n; i++)
     any |= value[i] != NULL;
-  emit_place_count(number, sizeof number, p, in->now);
+  emit_chan_count(number, sizeof number, p, in->now);
   if (!o->random || !any || p->channel->capacity == 1) {
     snprintf(at, 24, "0");
     text_printf(&e->expr, "(%s > 0", number);
@@ -302,8 +303,8 @@ static void can_receive(struct emit *e, const struct emit_context *in,
   text_printf(&e->expr, "(%s < %s)", at, number);
 }
 
-void emit_can(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
-              const struct emit_place *p, char at[24]) {
+void emit_executable(struct emit *e, const struct emit_context *in,
+                     const struct ir_operation *o, const struct emit_chan_ref *p, char at[24]) {
   char text[96];
   snprintf(at, 24, "0");
   if (!o->is_send)
@@ -311,14 +312,14 @@ void emit_can(struct emit *e, const struct emit_context *in, const struct ir_ope
   else if (e->model->lossy)
     text_puts(&e->expr, "1");
   else
-    text_printf(&e->expr, "(%s < %u)", emit_place_count(text, sizeof text, p, in->now),
+    text_printf(&e->expr, "(%s < %u)", emit_chan_count(text, sizeof text, p, in->now),
                 p->channel->capacity);
 }
 
 bool emit_matches(struct emit *e, const struct emit_context *in, const struct ir_operation *o) {
   const char **value = match_values(e, in, o, o->n_values);
   bool any = false;
-  for (uint32_t i = 0; i < o->n_values && i < e->most_fields; i++)
+  for (uint32_t i = 0; i < o->n_values && i < e->max_fields; i++)
     if (value[i]) {
       text_printf(&e->expr, "%s(%uu >= run->fields || run->value[%u] == %s)", any ? " && " : "",
                   i, i, value[i]);

@@ -56,7 +56,8 @@ static void print(struct emit *e, const struct emit_context *in,
                   const struct ir_effect *effect) {
   const uint32_t number = e->prints.n, label = e->labels++;
   const char **value = ARENA_ARRAY(e->arena, effect->n_arguments + (size_t)1, const char *);
-  *ARENA_PUSH(e->arena, &e->prints) = (struct ts_print){effect->text, ir_place(effect->span)};
+  *ARENA_PUSH(e->arena, &e->prints) =
+      (struct ts_print){effect->text, ir_position(effect->span)};
   emit_line(e, "uint32_t unknownL%u = 0;", label);
   for (uint32_t i = 0; i < effect->n_arguments; i++)
     if (ir_may_fail(effect->argument[i]))
@@ -120,7 +121,7 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
   e->faults.at[fault].is_limit = limit != NULL;
   uint32_t label = e->labels++;
   char number[24], arguments[24];
-  if (p->n_seats == 0) { /* this `run` is unreachable (ir/layout/process_slots.c) */
+  if (p->n_instances == 0) { /* this `run` is unreachable (ir/layout/process_slots.c) */
     emit_check(e, in, fault, "1");
     return;
   }
@@ -137,9 +138,9 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
   snprintf(number, sizeof number, "k%u", label);
   snprintf(arguments, sizeof arguments, "f%u", label);
   emit_line(e, "uint32_t %s = LIVE(row);", number);
-  if (e->shape->no_place > 0)
-    emit_check(e, in, e->shape->no_place - 1, "%s >= SLOTS", number);
-  e->helpers |= EMIT_SEATS;
+  if (e->shape->no_slot_fault > 0)
+    emit_check(e, in, e->shape->no_slot_fault - 1, "%s >= SLOTS", number);
+  e->helpers |= EMIT_CREATES;
   emit_check(e, in, fault, "!can_seat(%s, %uu)", number, p->index + 1);
   if (p->n_own_channels) { /* channel numbers must fit in one byte */
     fault = emit_fault(e, &effect->process, EMIT_FAULT, effect->span, "too many channels");

@@ -13,7 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define HEIGHT_MOST 24 /* nesting depth of operators in one C expression */
+#define MAX_HEIGHT 24 /* nesting depth of operators in one C expression */
 
 static uint32_t lower(struct emit *, const struct emit_context *, const struct ir_expr *,
                       bool bare);
@@ -46,8 +46,8 @@ static const char *spilled(const struct emit *e, size_t from) {
   return e->expr.at && from < e->expr.length ? e->expr.at + from : "0";
 }
 
-static void failing(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
-                    const char *message, const char *condition) {
+static void check_fault(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
+                        const char *message, const char *condition) {
   emit_check(e, in, emit_fault(e, x, EMIT_FAULT, x->span, message), "%s", condition);
 }
 
@@ -67,7 +67,7 @@ static uint32_t lower_index(struct emit *e, const struct emit_context *in,
   lower(e, in, x->a, false);
   if (r.low >= n || r.high < 0) {
     emit_drop(e, from);
-    failing(e, in, x, message, "1");
+    check_fault(e, in, x, message, "1");
     put(e, "0");
     return 0;
   }
@@ -79,7 +79,7 @@ static uint32_t lower_index(struct emit *e, const struct emit_context *in,
   else
     snprintf(condition, sizeof condition, "(uint32_t)%s >= %lldu", spilled(e, from),
              (long long)n);
-  failing(e, in, x, message, condition);
+  check_fault(e, in, x, message, condition);
   return 0;
 }
 
@@ -180,7 +180,7 @@ static bool is_single(struct ir_range r) {
   return r.low == r.high;
 }
 
-static uint32_t higher(uint32_t a, uint32_t b) {
+static uint32_t max_of(uint32_t a, uint32_t b) {
   return a > b ? a : b;
 }
 
@@ -207,7 +207,7 @@ static uint32_t lower_unary(struct emit *e, const struct emit_context *in,
   }
 }
 
-static const char *sign_of(enum ir_expr_kind kind) {
+static const char *operator_of(enum ir_expr_kind kind) {
   static const char *const sign[] = {
       [IR_MUL] = "*",  [IR_DIV] = "/",  [IR_MOD] = "%", [IR_ADD] = "+",   [IR_SUB] = "-",
       [IR_SHL] = "<<", [IR_SHR] = ">>", [IR_LT] = "<",  [IR_LE] = "<=",   [IR_GT] = ">",
@@ -230,7 +230,7 @@ static uint32_t lower_checked(struct emit *e, const struct emit_context *in,
   const char *message = shift ? "shift by less than 0 or more than 31" : "division by zero";
   if (always) {
     emit_drop(e, from);
-    failing(e, in, x, message, "1");
+    check_fault(e, in, x, message, "1");
     put(e, "1");
     return 0;
   }
@@ -238,7 +238,7 @@ static uint32_t lower_checked(struct emit *e, const struct emit_context *in,
   emit_spill(e, from);
   snprintf(condition, sizeof condition, shift ? "(uint32_t)%s > 31u" : "%s == 0",
            spilled(e, from));
-  failing(e, in, x, message, condition);
+  check_fault(e, in, x, message, condition);
   return 0;
 }
 
@@ -256,8 +256,8 @@ static uint32_t lower_division(struct emit *e, const struct emit_context *in,
     put(e, x->kind == IR_DIV ? "divide(" : "modulo(");
   }
   uint32_t height = lower(e, in, x->a, false);
-  text_printf(&e->expr, trap ? ", " : " %s ", sign_of(x->kind));
-  height = higher(height, lower_checked(e, in, x));
+  text_printf(&e->expr, trap ? ", " : " %s ", operator_of(x->kind));
+  height = max_of(height, lower_checked(e, in, x));
   put(e, trap ? ")" : "");
   return 1 + height;
 }
@@ -267,8 +267,8 @@ static uint32_t lower_shift(struct emit *e, const struct emit_context *in,
   bool left = x->kind == IR_SHL;
   put(e, left ? "(int32_t)((uint32_t)" : "");
   uint32_t height = lower(e, in, x->a, false);
-  text_printf(&e->expr, " %s ", sign_of(x->kind));
-  height = higher(height, lower_checked(e, in, x));
+  text_printf(&e->expr, " %s ", operator_of(x->kind));
+  height = max_of(height, lower_checked(e, in, x));
   put(e, left ? ")" : "");
   return 1 + height;
 }
@@ -278,8 +278,8 @@ static uint32_t lower_arithmetic(struct emit *e, const struct emit_context *in,
   bool wraps = ir_wraps(x);
   put(e, wraps ? "(int32_t)((uint32_t)" : "");
   uint32_t height = lower(e, in, x->a, false);
-  text_printf(&e->expr, wraps ? " %s (uint32_t)" : " %s ", sign_of(x->kind));
-  height = higher(height, lower(e, in, x->b, false));
+  text_printf(&e->expr, wraps ? " %s (uint32_t)" : " %s ", operator_of(x->kind));
+  height = max_of(height, lower(e, in, x->b, false));
   put(e, wraps ? ")" : "");
   return 1 + height;
 }
@@ -294,7 +294,7 @@ struct branches {
   size_t for_b, for_c; /* where the statements of b and c start in `out` */
 };
 
-static const char *piece(struct emit *e, const struct text *t, size_t from, size_t to) {
+static const char *substring(struct emit *e, const struct text *t, size_t from, size_t to) {
   return arena_text(e->arena, t->at + from, to - from);
 }
 
@@ -302,11 +302,11 @@ static uint32_t branch(struct emit *e, const struct branches *at) {
   if (e->out->failed || e->expr.failed)
     return 0;
   uint32_t t = e->temps++;
-  const char *a = piece(e, &e->expr, at->a, at->a_end);
-  const char *b = piece(e, &e->expr, at->b, at->b_end);
-  const char *c = piece(e, &e->expr, at->c, at->c_end);
-  const char *for_b = piece(e, e->out, at->for_b, at->for_c);
-  const char *for_c = piece(e, e->out, at->for_c, e->out->length);
+  const char *a = substring(e, &e->expr, at->a, at->a_end);
+  const char *b = substring(e, &e->expr, at->b, at->b_end);
+  const char *c = substring(e, &e->expr, at->c, at->c_end);
+  const char *for_b = substring(e, e->out, at->for_b, at->for_c);
+  const char *for_c = substring(e, e->out, at->for_c, e->out->length);
   emit_drop(e, at->a);
   e->out->length = at->for_b;
   emit_line(e, "int32_t t%u;", t);
@@ -331,10 +331,10 @@ static uint32_t lower_lazy(struct emit *e, const struct emit_context *in,
   uint32_t height = lower_truth(e, in, x->a, false);
   at.a_end = e->expr.length;
   at.for_b = at.for_c = e->out->length;
-  text_printf(&e->expr, " %s ", sign_of(x->kind));
+  text_printf(&e->expr, " %s ", operator_of(x->kind));
   size_t right = e->expr.length;
   e->depth++;
-  height = 1 + higher(height, lower_truth(e, in, x->b, false));
+  height = 1 + max_of(height, lower_truth(e, in, x->b, false));
   e->depth--;
   if (e->out->length == at.for_b)
     return height;
@@ -365,12 +365,12 @@ static uint32_t lower_condition(struct emit *e, const struct emit_context *in,
   put(e, " ? ");
   at.b = e->expr.length;
   e->depth++;
-  height = higher(height, lower(e, in, x->b, false));
+  height = max_of(height, lower(e, in, x->b, false));
   at.b_end = e->expr.length;
   at.for_c = e->out->length;
   put(e, " : ");
   at.c = e->expr.length;
-  height = higher(height, lower(e, in, x->c, false));
+  height = max_of(height, lower(e, in, x->c, false));
   e->depth--;
   at.c_end = e->expr.length;
   return e->out->length == at.for_b ? 1 + height : branch(e, &at);
@@ -438,7 +438,7 @@ static uint32_t lower(struct emit *e, const struct emit_context *in, const struc
     put_number(e, r.low);
     return 0;
   }
-  if (height > HEIGHT_MOST) {
+  if (height > MAX_HEIGHT) {
     emit_spill(e, start);
     return 0;
   }

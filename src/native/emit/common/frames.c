@@ -8,8 +8,8 @@
 #include <stdio.h>
 
 #define FRAME_STACK_BYTES ((uint64_t)1 << 20) /* for states that are not stored */
-#define FRAME_STACK_LEAST 64u
-#define FRAME_STACK_MOST  4096u
+#define FRAME_STACK_MIN   64u
+#define FRAME_STACK_MAX   4096u
 
 /* ---- the head ---- */
 
@@ -40,17 +40,17 @@ static void print_clear(const struct ir_model *m, struct text *out) {
 
 uint32_t emit_held_rows(const struct emit *e) {
   uint64_t rows = FRAME_STACK_BYTES / ts_stride(e->shape);
-  rows = rows < FRAME_STACK_LEAST ? FRAME_STACK_LEAST : rows;
-  return rows > FRAME_STACK_MOST ? FRAME_STACK_MOST : (uint32_t)rows;
+  rows = rows < FRAME_STACK_MIN ? FRAME_STACK_MIN : rows;
+  return rows > FRAME_STACK_MAX ? FRAME_STACK_MAX : (uint32_t)rows;
 }
 
 void emit_machine_head(struct emit *e, struct text *out) {
   const struct ir_model *m = e->model;
   text_printf(out, "#define HELD %u\n#define FIELDS %u\n#define STATEMENTS %u\n",
-              emit_held_rows(e), e->most_fields ? e->most_fields : 1,
+              emit_held_rows(e), e->max_fields ? e->max_fields : 1,
               ts_notes(e->shape)->n_statements);
-  if (e->most_zeroes > 0)
-    text_printf(out, "#define ZEROES %u\n", e->most_zeroes);
+  if (e->max_zeroes > 0)
+    text_printf(out, "#define ZEROES %u\n", e->max_zeroes);
   if (m->live_varies)
     text_printf(out, "#define LIVE(row) ((uint32_t)(row)[%u])\n", m->live_offset);
   else
@@ -84,7 +84,7 @@ static uint32_t slot_end(const struct ir_slot *s) {
 
 /* The index of the slot's only template plus one, or 0 if the tag decides. */
 static uint32_t slot_template(const struct ir_slot *s) {
-  return s->n_seats == 1 ? s->seat[0].process->index + 1 : 0;
+  return s->n_instances == 1 ? s->instance[0].process->index + 1 : 0;
 }
 
 /* Prints the table of how much the vector shrinks when the process in a slot ends. This
@@ -120,7 +120,7 @@ static void print_first_of(struct emit *e) {
 }
 
 /* Prints can_seat(), which tests whether a slot can hold an instance of a template. */
-static void print_can_seat(struct emit *e) {
+static void print_slot_test(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic int32_t can_seat(uint32_t number, uint32_t template) {");
   emit_line(e, "  if (number >= SLOTS) return 0;");
@@ -128,13 +128,13 @@ static void print_can_seat(struct emit *e) {
   if (m->has_tags) {
     emit_line(e, "  switch (number) {");
     for (uint32_t i = 0; i < m->n_slots; i++) {
-      if (m->slot[i].n_seats < 2)
+      if (m->slot[i].n_instances < 2)
         continue;
       emit_line(e, "  case %u:", i);
       text_puts(e->out, "    return ");
-      for (uint32_t k = 0; k < m->slot[i].n_seats; k++)
+      for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
         text_printf(e->out, "%stemplate == %u", k ? " || " : "",
-                    m->slot[i].seat[k].process->index + 1);
+                    m->slot[i].instance[k].process->index + 1);
       text_puts(e->out, ";\n");
     }
     emit_line(e, "  }");
@@ -147,7 +147,7 @@ void emit_locations(struct emit *e, const char *base) {
   emit_line(e, "switch (template_of(%s, (int32_t)i)) {", base);
   for (uint32_t p = 0; p < m->n_processes; p++) {
     const struct ir_process *process = m->process[p];
-    if (!process->n_seats)
+    if (!process->n_instances)
       continue;
     size_t from = e->expr.length;
     emit_cell(&e->expr, base, process->location_bytes, false);
@@ -160,7 +160,7 @@ void emit_locations(struct emit *e, const char *base) {
 }
 
 /* Prints place_of(), which returns a process's location plus one, or 0 if it does not exist. */
-static void print_place_of(struct emit *e) {
+static void print_location_of(struct emit *e) {
   emit_line(e, "\nstatic int32_t place_of(const uint8_t *s, int32_t i) {");
   emit_line(e, "  int32_t l = -1;");
   e->depth = 1;
@@ -231,11 +231,11 @@ void emit_frames(struct emit *e) {
 void emit_frame_functions(struct emit *e) {
   e->out = &e->tables;
   print_template_of(e);
-  print_place_of(e);
+  print_location_of(e);
   if (e->helpers & EMIT_FIRST)
     print_first_of(e);
-  if (e->helpers & EMIT_SEATS)
-    print_can_seat(e);
+  if (e->helpers & EMIT_CREATES)
+    print_slot_test(e);
   if (emit_in_model(e->model, IR_NONPROGRESS))
     print_nonprogress(e);
   if (emit_in_model(e->model, IR_ACCEPTED))

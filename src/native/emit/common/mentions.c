@@ -12,7 +12,7 @@ static bool is_or_polls(const struct ir_expr *x, const void *kind) {
 }
 
 static bool in_expr(const struct ir_expr *x, enum ir_expr_kind kind) {
-  return ir_any_part(x, is_or_polls, &kind);
+  return ir_any_subexpr(x, is_or_polls, &kind);
 }
 
 static bool in_operation(const struct ir_operation *o, enum ir_expr_kind kind) {

@@ -40,8 +40,8 @@ static void process_number(struct emit *e, const struct emit_context *in,
 }
 
 /* Like process_number(), but raises a model error unless that is a live instance. */
-static void living_number(struct emit *e, const struct emit_context *in,
-                          const struct ir_expr *x, char number[24]) {
+static void live_number(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
+                        char number[24]) {
   char message[120];
   process_number(e, in, x, number, 24);
   snprintf(message, sizeof message, "no live process of type '%.60s' has this number",
@@ -54,7 +54,7 @@ static void living_number(struct emit *e, const struct emit_context *in,
 void emit_foreign_frame(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         bool is_target, char name[24]) {
   char number[24];
-  living_number(e, in, x, number);
+  live_number(e, in, x, number);
   snprintf(name, 24, "f%u", e->temps++);
   emit_line(e, "uint32_t %s = slot_at[%s];", name, number);
   if (is_target)
@@ -66,7 +66,7 @@ static uint32_t foreign(struct emit *e, const struct emit_context *in,
   char frame[24];
   struct emit_context other = *in;
   if (x->kind == IR_NUMBER) {
-    living_number(e, in, x, frame);
+    live_number(e, in, x, frame);
     text_puts(&e->expr, frame);
     return 0;
   }
@@ -108,26 +108,27 @@ static void priority(struct emit *e, const struct emit_context *in, const struct
 
 /* Prints the check that fails if the claimant is another live process and has claimed the
  * channel whose number is in the variable `number`. */
-static void check_rival(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
-                        const struct ir_rival *rival, const char *number) {
-  const struct ir_exclusive_claim *claim = rival->claim;
+static void check_claimant(struct emit *e, const struct emit_context *in,
+                           const struct ir_expr *x, const struct ir_claimant *claimant,
+                           const char *number) {
+  const struct ir_exclusive_claim *claim = claimant->claim;
   char claimed[24], frame[24], message[260];
   bool receives = claim->use == IR_RECEIVES;
   snprintf(message, sizeof message,
            "%s %.40s of %.40s (process %u): no other process may %s the channel or look into "
            "it, and %.40s does",
-           receives ? "xr" : "xs", claim->name, claim->process->name, rival->number,
+           receives ? "xr" : "xs", claim->name, claim->process->name, claimant->number,
            receives ? "receive from" : "send to", x->exclusion->process->name);
-  uint32_t fault = emit_fault(e, rival, EMIT_FAULT, x->span, message);
+  uint32_t fault = emit_fault(e, claimant, EMIT_FAULT, x->span, message);
   e->faults.at[fault].is_exclusive = true;
-  emit_line(e, "if (self != %u && template_of(%s, %u) == %uu) {", rival->number, in->now,
-            rival->number, claim->process->index + 1);
+  emit_line(e, "if (self != %u && template_of(%s, %u) == %uu) {", claimant->number, in->now,
+            claimant->number, claim->process->index + 1);
   e->depth++;
-  snprintf(claimed, sizeof claimed, "%d", (int)rival->channel.at);
-  if (!rival->channel.known) {
+  snprintf(claimed, sizeof claimed, "%d", (int)claimant->channel.value);
+  if (!claimant->channel.known) {
     struct emit_context other = *in;
     snprintf(frame, sizeof frame, "f%u", e->temps++);
-    emit_line(e, "const uint32_t %s = slot_at[%u];", frame, rival->number);
+    emit_line(e, "const uint32_t %s = slot_at[%u];", frame, claimant->number);
     other.frame = frame;
     emit_spill_operand(e, &other, claim->channel, claimed, sizeof claimed);
   }
@@ -142,29 +143,29 @@ void emit_exclusive(struct emit *e, const struct emit_context *in, const struct 
     return;
   emit_spill_operand(e, in, x->a, number, sizeof number);
   for (uint32_t i = 0; i < x->exclusion->n; i++)
-    check_rival(e, in, x, &x->exclusion->rival[i], number);
+    check_claimant(e, in, x, &x->exclusion->claimant[i], number);
 }
 
 /* The number of messages in a channel, or for IR_FREE_SPACE how many more it can hold. */
 static void length(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   emit_exclusive(e, in, x->a);
-  struct emit_place place;
-  const struct ir_channel *c = emit_constant_channel(e, x->a, &place);
-  bool room = x->kind == IR_ROOM;
+  struct emit_chan_ref ref;
+  const struct ir_channel *c = emit_constant_channel(e, x->a, &ref);
+  bool free_space = x->kind == IR_FREE_SPACE;
   char kind[24], result[24];
   if (c) {
     if (!c->capacity) {
       text_puts(&e->expr, "0");
       return;
     }
-    text_printf(&e->expr, room ? "(%u - " : "(", c->capacity);
+    text_printf(&e->expr, free_space ? "(%u - " : "(", c->capacity);
     emit_cell(&e->expr, in->now, c->count_bytes, false);
     text_printf(&e->expr, "%u", c->count_offset);
     text_puts(&e->expr, emit_cell_end(c->count_bytes, false));
     text_puts(&e->expr, ")");
     return;
   }
-  bool several = emit_search_channel(e, in, x->a, &place, kind);
+  bool several = emit_search_channel(e, in, x->a, &ref, kind);
   snprintf(result, sizeof result, "t%u", e->temps++);
   emit_line(e, "int32_t %s = 0;", result);
   for (uint32_t k = 0; k < e->n_kinds; k++) {
@@ -173,17 +174,17 @@ static void length(struct emit *e, const struct emit_context *in, const struct i
       continue;
     size_t from = e->expr.length;
     emit_cell(&e->expr, in->now, c->count_bytes, false);
-    text_printf(&e->expr, "%s + %u", place.at, c->count_offset - c->data_offset);
+    text_printf(&e->expr, "%s + %u", ref.at, c->count_offset - c->data_offset);
     text_puts(&e->expr, emit_cell_end(c->count_bytes, false));
     char head[80];
     int n = several ? snprintf(head, sizeof head, "if (%s == %u) ", kind, k) : 0;
-    if (room)
+    if (free_space)
       snprintf(head + n, sizeof head - (size_t)n, "%s = %u - ", result, c->capacity);
     else
       snprintf(head + n, sizeof head - (size_t)n, "%s = ", result);
     emit_statement(e, head, from, ";");
   }
-  emit_end_search(e, &place, kind);
+  emit_end_search(e, &ref, kind);
   text_puts(&e->expr, result);
 }
 
@@ -199,25 +200,25 @@ static void poll_rendezvous(struct emit *e, const struct emit_context *in,
 
 static void poll(struct emit *e, const struct emit_context *in,
                  const struct ir_operation *operation) {
-  struct emit_place place;
+  struct emit_chan_ref ref;
   char at[24], kind[24], result[24];
   emit_exclusive(e, in, operation->channel);
-  place.channel = emit_constant_channel(e, operation->channel, &place);
-  if (place.channel) {
-    if (place.channel->capacity) {
-      emit_can(e, in, operation, &place, at);
+  ref.channel = emit_constant_channel(e, operation->channel, &ref);
+  if (ref.channel) {
+    if (ref.channel->capacity) {
+      emit_executable(e, in, operation, &ref, at);
     } else {
       poll_rendezvous(e, in, operation);
       text_puts(&e->expr, "0");
     }
     return;
   }
-  bool several = emit_search_channel(e, in, operation->channel, &place, kind);
+  bool several = emit_search_channel(e, in, operation->channel, &ref, kind);
   snprintf(result, sizeof result, "t%u", e->temps++);
   emit_line(e, "int32_t %s = 0;", result);
   for (uint32_t k = 0; k < e->n_kinds; k++) {
-    place.channel = e->kind[k];
-    if (!place.channel->capacity && !operation->keep)
+    ref.channel = e->kind[k];
+    if (!ref.channel->capacity && !operation->keep)
       continue;
     char head[80];
     if (several)
@@ -225,9 +226,9 @@ static void poll(struct emit *e, const struct emit_context *in,
     else
       emit_line(e, "{");
     e->depth++;
-    if (place.channel->capacity) {
+    if (ref.channel->capacity) {
       size_t from = e->expr.length;
-      emit_can(e, in, operation, &place, at);
+      emit_executable(e, in, operation, &ref, at);
       snprintf(head, sizeof head, "%s = ", result);
       emit_statement(e, head, from, ";");
     } else {
@@ -236,7 +237,7 @@ static void poll(struct emit *e, const struct emit_context *in,
     e->depth--;
     emit_line(e, "}");
   }
-  emit_end_search(e, &place, kind);
+  emit_end_search(e, &ref, kind);
   text_puts(&e->expr, result);
 }
 
@@ -252,14 +253,14 @@ static void enabled(struct emit *e, const struct emit_context *in, const struct 
   text_printf(&e->expr, "t%u", result);
 }
 
-static void place_number(struct emit *e, const struct emit_context *in,
-                         const struct ir_expr *x) {
+static void pc_value(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   char number[24];
   emit_spill_operand(e, in, x->a, number, sizeof number);
   text_printf(&e->expr, "place_of(%s, %s)", in->now, number);
 }
 
-static void of_all(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
+static void state_predicate(struct emit *e, const struct emit_context *in,
+                            const struct ir_expr *x) {
   if (x->kind == IR_STUCK)
     text_printf(&e->expr, "is_stuck(ts, %s, length)", in->now);
   else
@@ -271,7 +272,7 @@ static uint32_t c_expr(struct emit *e, const struct emit_context *in, const stru
   char value[24];
   snprintf(value, sizeof value, "t%u", e->temps++);
   emit_line(e, "int32_t %s = 0;", value);
-  emit_piece(e, in, x->piece, in->now, value);
+  emit_fragment_call(e, in, x->fragment, in->now, value);
   text_puts(&e->expr, value);
   return 0;
 }
@@ -301,8 +302,8 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
   case IR_LOCATED:
     located(e, in, x);
     return 3;
-  case IR_PLACE:
-    place_number(e, in, x);
+  case IR_PC_VALUE:
+    pc_value(e, in, x);
     return 2;
   case IR_ENABLED:
     enabled(e, in, x);
@@ -310,13 +311,13 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
   case IR_STUCK:
   case IR_NONPROGRESS:
   case IR_ACCEPTED:
-    of_all(e, in, x);
+    state_predicate(e, in, x);
     return 2;
   case IR_PRIORITY:
     priority(e, in, x);
     return 3;
   case IR_LENGTH:
-  case IR_ROOM:
+  case IR_FREE_SPACE:
     length(e, in, x);
     return 2;
   case IR_POLL:

@@ -49,7 +49,7 @@ static bool is_used(const char *line, const char *end, unsigned used) {
   return !any;
 }
 
-void emit_embedded(struct text *out, const char *text, unsigned used) {
+void emit_runtime_text(struct text *out, const char *text, unsigned used) {
   bool prints = true;
   for (const char *end; *text != '\0'; text = end) {
     end = strchr(text, '\n');

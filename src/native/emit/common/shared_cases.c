@@ -17,8 +17,8 @@
 #include <string.h>
 #include <xxhash.h>
 
-#define FOLD_EDGES 1000u /* templates with fewer edges are not folded */
-#define FOLD_LOOK  64u   /* how many earlier columns are searched for an equal one */
+#define FOLD_EDGES  1000u /* templates with fewer edges are not folded */
+#define FOLD_WINDOW 64u   /* how many earlier columns are searched for an equal one */
 
 /* Bytes in a pattern that stand for a number, or precede the relative number of a label. */
 enum { MARK_SIGNED = 1, MARK_UNSIGNED, MARK_LABEL };
@@ -30,7 +30,7 @@ struct pattern {
   uint32_t first, last; /* its linked list in `sites` */
 };
 
-struct place { /* a location with its pattern's numbers, which start at index `numbers` */
+struct site { /* a location with its pattern's numbers, which start at index `numbers` */
   uint32_t location, numbers, next;
 };
 
@@ -51,16 +51,16 @@ struct emit_fold {
     uint32_t n, capacity;
   } patterns;
   struct {
-    struct place *at;
+    struct site *at;
     uint32_t n, capacity;
-  } places;
+  } sites;
   uint32_t *table, size; /* hash table of pattern indices + 1; the size is a power of two */
 };
 
 struct emit_fold *emit_fold_open(struct emit *e, const struct ir_process *p, const char *name) {
   if (p->n_edges < FOLD_EDGES && !e->fold_all)
     return NULL;
-  struct arena *arena = arena_inside(e->arena);
+  struct arena *arena = arena_open_nested(e->arena);
   struct emit_fold *f = ARENA_NEW(arena, struct emit_fold);
   *f = (struct emit_fold){.arena = arena, .process = p, .name = name};
   for (f->size = 64; f->size < 2 * p->n_locations;)
@@ -81,12 +81,12 @@ static bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
 
-static bool is_small(char c) {
+static bool is_lowercase(char c) {
   return c >= 'a' && c <= 'z';
 }
 
 static bool is_part_of_word(char c) {
-  return is_digit(c) || is_small(c) || (c >= 'A' && c <= 'Z') || c == '_';
+  return is_digit(c) || is_lowercase(c) || (c >= 'A' && c <= 'Z') || c == '_';
 }
 
 static void put(struct emit_fold *f, const char *text, size_t length) {
@@ -123,7 +123,7 @@ static void put_number(struct emit_fold *f, const char *text, size_t length) {
 /* Copies a word. If it is a label, its number is made relative to `label`. */
 static void put_word(struct emit_fold *f, const char *text, size_t length, uint32_t label) {
   size_t stem = 0;
-  while (stem < length && is_small(text[stem]))
+  while (stem < length && is_lowercase(text[stem]))
     stem++;
   size_t end = stem + 1;
   while (end < length && is_digit(text[end]))
@@ -152,7 +152,7 @@ static const char *skip_blank(const char *at, const char *end) {
   }
 }
 
-static void take_apart(struct emit_fold *f, const char *at, const char *end, uint32_t label) {
+static void split_code(struct emit_fold *f, const char *at, const char *end, uint32_t label) {
   at = skip_blank(at, end);
   while (at < end) {
     const char *next = at + 1;
@@ -184,8 +184,8 @@ void emit_fold_case(struct emit *e, struct emit_fold *f, uint32_t location, size
                     uint32_t label) {
   if (e->out->failed)
     return;
-  const uint32_t text = f->texts.n, numbers = f->numbers.n, place = f->places.n;
-  take_apart(f, e->out->at + from, e->out->at + e->out->length, label);
+  const uint32_t text = f->texts.n, numbers = f->numbers.n, site = f->sites.n;
+  split_code(f, e->out->at + from, e->out->at + e->out->length, label);
   e->out->length = from;
   e->out->at[from] = '\0';
   struct pattern made = {.text = text,
@@ -193,9 +193,9 @@ void emit_fold_case(struct emit *e, struct emit_fold *f, uint32_t location, size
                          .hash = XXH3_64bits(f->texts.at + text, f->texts.n - text),
                          .n_numbers = f->numbers.n - numbers,
                          .first_label = label,
-                         .first = place,
-                         .last = place};
-  *ARENA_PUSH(f->arena, &f->places) = (struct place){location, numbers, TS_NONE};
+                         .first = site,
+                         .last = site};
+  *ARENA_PUSH(f->arena, &f->sites) = (struct site){location, numbers, TS_NONE};
   uint32_t *found = find(f, &made);
   if (*found == 0) {
     *ARENA_PUSH(f->arena, &f->patterns) = made;
@@ -204,8 +204,8 @@ void emit_fold_case(struct emit *e, struct emit_fold *f, uint32_t location, size
   }
   struct pattern *p = &f->patterns.at[*found - 1];
   f->texts.n = text;
-  f->places.at[p->last].next = place;
-  p->last = place;
+  f->sites.at[p->last].next = site;
+  p->last = site;
 }
 
 /* ---- printing ---- */
@@ -220,27 +220,27 @@ struct columns {
 /* True if numbers a and b are equal at each site of the pattern. */
 static bool are_equal(const struct emit_fold *f, const struct pattern *p, uint32_t a,
                       uint32_t b) {
-  for (uint32_t i = p->first; i != TS_NONE; i = f->places.at[i].next) {
-    const uint32_t *number = f->numbers.at + f->places.at[i].numbers;
+  for (uint32_t i = p->first; i != TS_NONE; i = f->sites.at[i].next) {
+    const uint32_t *number = f->numbers.at + f->sites.at[i].numbers;
     if (number[a] != number[b])
       return false;
   }
   return true;
 }
 
-static bool is_same(const struct emit_fold *f, const struct pattern *p, uint32_t a) {
-  const uint32_t value = f->numbers.at[f->places.at[p->first].numbers + a];
-  for (uint32_t i = p->first; i != TS_NONE; i = f->places.at[i].next)
-    if (f->numbers.at[f->places.at[i].numbers + a] != value)
+static bool is_constant(const struct emit_fold *f, const struct pattern *p, uint32_t a) {
+  const uint32_t value = f->numbers.at[f->sites.at[p->first].numbers + a];
+  for (uint32_t i = p->first; i != TS_NONE; i = f->sites.at[i].next)
+    if (f->numbers.at[f->sites.at[i].numbers + a] != value)
       return false;
   return true;
 }
 
 static uint32_t column_of(const struct emit_fold *f, const struct pattern *p, struct columns *c,
                           uint32_t a) {
-  if (is_same(f, p, a))
+  if (is_constant(f, p, a))
     return 0;
-  for (uint32_t k = c->n; k > 0 && k + FOLD_LOOK > c->n; k--)
+  for (uint32_t k = c->n; k > 0 && k + FOLD_WINDOW > c->n; k--)
     if (are_equal(f, p, a, c->number[k]))
       return k;
   c->number[++c->n] = a;
@@ -258,7 +258,7 @@ static void print_number(struct text *out, const struct columns *c, uint32_t i, 
 static void print_pattern(struct text *out, const struct emit_fold *f, const struct pattern *p,
                           const struct columns *c) {
   const char *at = f->texts.at + p->text, *end = at + p->length;
-  const uint32_t *value = f->numbers.at + f->places.at[p->first].numbers;
+  const uint32_t *value = f->numbers.at + f->sites.at[p->first].numbers;
   for (uint32_t i = 0; at < end; at++) {
     if (*at == MARK_SIGNED || *at == MARK_UNSIGNED) {
       print_number(out, c, i, value[i], *at == MARK_UNSIGNED);
@@ -279,12 +279,12 @@ static void print_pattern(struct text *out, const struct emit_fold *f, const str
  * in row[]. Returns the next free index. */
 static uint32_t print_rows(struct text *out, const struct emit_fold *f, uint32_t pattern,
                            const struct columns *c, uint32_t *row, uint32_t n) {
-  for (uint32_t i = f->patterns.at[pattern].first; i != TS_NONE; i = f->places.at[i].next) {
-    const struct place *place = &f->places.at[i];
-    row[place->location] = n;
+  for (uint32_t i = f->patterns.at[pattern].first; i != TS_NONE; i = f->sites.at[i].next) {
+    const struct site *site = &f->sites.at[i];
+    row[site->location] = n;
     text_printf(out, "%u,", pattern + 1);
     for (uint32_t k = 1; k <= c->n; k++)
-      text_printf(out, "%uu,", f->numbers.at[place->numbers + c->number[k]]);
+      text_printf(out, "%uu,", f->numbers.at[site->numbers + c->number[k]]);
     text_puts(out, "\n");
     n += 1 + c->n;
   }
@@ -293,11 +293,12 @@ static uint32_t print_rows(struct text *out, const struct emit_fold *f, uint32_t
 
 void emit_fold_close(struct emit *e, struct emit_fold *f) {
   const uint32_t n_locations = f->process->n_locations;
-  uint32_t *row = ARENA_ARRAY(f->arena, n_locations, uint32_t), n_rows = 1, most = 0;
+  uint32_t *row = ARENA_ARRAY(f->arena, n_locations, uint32_t), n_rows = 1, max_numbers = 0;
   for (uint32_t i = 0; i < f->patterns.n; i++)
-    most = f->patterns.at[i].n_numbers > most ? f->patterns.at[i].n_numbers : most;
-  struct columns c = {.of = ARENA_ARRAY(f->arena, most, uint32_t),
-                      .number = ARENA_ARRAY(f->arena, most + (size_t)1, uint32_t)};
+    max_numbers =
+        f->patterns.at[i].n_numbers > max_numbers ? f->patterns.at[i].n_numbers : max_numbers;
+  struct columns c = {.of = ARENA_ARRAY(f->arena, max_numbers, uint32_t),
+                      .number = ARENA_ARRAY(f->arena, max_numbers + (size_t)1, uint32_t)};
   text_printf(&e->tables, "static const uint32_t rows_%s_%u[] = {0,\n", f->name,
               f->process->index);
   for (uint32_t i = 0; i < f->patterns.n; i++) {

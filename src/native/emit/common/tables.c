@@ -49,15 +49,16 @@ uint32_t emit_fault(struct emit *e, const void *key, enum emit_use use, struct s
                     const char *message) {
   uint32_t number = number_of(e, key, use, e->faults.n);
   if (number == e->faults.n)
-    *ARENA_PUSH(e->arena, &e->faults) = (struct ts_fault){
-        .message = arena_text(e->arena, message, strlen(message)), .place = ir_place(span)};
+    *ARENA_PUSH(e->arena, &e->faults) =
+        (struct ts_fault){.message = arena_text(e->arena, message, strlen(message)),
+                          .position = ir_position(span)};
   return number;
 }
 
 uint32_t emit_truncation(struct emit *e, const void *key, struct span span) {
   uint32_t number = number_of(e, key, EMIT_TRUNCATION, e->truncations.n);
   if (number == e->truncations.n)
-    *ARENA_PUSH(e->arena, &e->truncations) = ir_place(span);
+    *ARENA_PUSH(e->arena, &e->truncations) = ir_position(span);
   return number;
 }
 

@@ -10,8 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NAME_MOST    32
-#define COMMENT_MOST 120
+#define MAX_NAME_LENGTH    32
+#define MAX_COMMENT_LENGTH 120
 
 static void indent(struct emit *e) {
   static const char spaces[] = "                                ";
@@ -32,13 +32,13 @@ void emit_line(struct emit *e, const char *format, ...) {
 
 /* Moves the bytes from `middle` to the end of the text to position `at`. */
 static void rotate(struct text *t, size_t at, size_t middle) {
-  char piece[256];
+  char buffer[256];
   size_t n = t->length - middle;
-  if (t->failed || n > sizeof piece)
+  if (t->failed || n > sizeof buffer)
     return;
-  memcpy(piece, t->at + middle, n);
+  memcpy(buffer, t->at + middle, n);
   memmove(t->at + at + n, t->at + at, middle - at);
-  memcpy(t->at + at, piece, n);
+  memcpy(t->at + at, buffer, n);
 }
 
 void emit_insert(struct emit *e, size_t at, const char *format, ...) {
@@ -93,15 +93,15 @@ void emit_statement(struct emit *e, const char *head, size_t from, const char *t
 
 static bool is_plain(const char *name) {
   size_t n = 0;
-  for (; name[n] && n <= NAME_MOST; n++) {
+  for (; name[n] && n <= MAX_NAME_LENGTH; n++) {
     if (!is_part_of_name(name[n]))
       return false;
   }
-  return n && n <= NAME_MOST;
+  return n && n <= MAX_NAME_LENGTH;
 }
 
 static void safe_name(struct text *t, const char *name) {
-  for (uint32_t i = 0; name[i] && i < NAME_MOST; i++) {
+  for (uint32_t i = 0; name[i] && i < MAX_NAME_LENGTH; i++) {
     char c = name[i];
     bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
     text_add(t, plain ? &c : "_", 1);
@@ -137,7 +137,7 @@ void emit_count_name(struct text *t, const struct ir_channel *c) {
 
 /* Appends model text to a comment, blanking any character that could end or break it. */
 static void add_quoted(struct text *t, const char *quoted) {
-  for (uint32_t i = 0; quoted[i] && i < COMMENT_MOST; i++) {
+  for (uint32_t i = 0; quoted[i] && i < MAX_COMMENT_LENGTH; i++) {
     char c = quoted[i];
     if (c == '/' && i && quoted[i - 1] == '*')
       c = ' ';

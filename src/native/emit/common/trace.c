@@ -91,13 +91,13 @@ static void print_move(struct emit *e, const struct emit_context *in) {
   const uint32_t fault = emit_fault(e, t, EMIT_FAULT, t->span, t->message);
   const uint32_t several =
       emit_fault(e, t, EMIT_CONFLICT, t->span, "two events of the trace fit one message");
-  const struct ir_expr target = {.kind = IR_VARIABLE, .span = t->span, .variable = t->at};
-  const struct emit_value value = {"(int32_t)to", {0, (int32_t)t->over}, t->span};
+  const struct ir_expr target = {.kind = IR_VARIABLE, .span = t->span, .variable = t->location};
+  const struct emit_value value = {"(int32_t)to", {0, (int32_t)t->end}, t->span};
   e->faults.at[fault].is_trace = e->faults.at[fault].is_assertion = true;
   if (t->negated) {
-    emit_line(e, "if (found == 0) to = %u;", t->over);
-    emit_line(e, "else if (to == %u && *broken == TS_NONE) *broken = %u;", t->over, fault);
-    emit_line(e, "if (found > 1 && to != %u) return %u;", t->over, several);
+    emit_line(e, "if (found == 0) to = %u;", t->end);
+    emit_line(e, "else if (to == %u && *broken == TS_NONE) *broken = %u;", t->end, fault);
+    emit_line(e, "if (found > 1 && to != %u) return %u;", t->end, several);
   } else {
     emit_line(e, "if (found == 0 && *broken == TS_NONE) *broken = %u;", fault);
     emit_line(e, "if (found == 0) return TS_NONE;");
@@ -121,7 +121,7 @@ void emit_trace(struct emit *e) {
   struct emit_context in = emit_context("s", "row");
   emit_escape(&in, 0, "return ", ";");
   print_scope(e);
-  struct ir_expr at = {.kind = IR_VARIABLE, .span = t->span, .variable = t->at};
+  struct ir_expr at = {.kind = IR_VARIABLE, .span = t->span, .variable = t->location};
   e->temps = 0;
   emit_begin_event(e);
   size_t from = e->expr.length;

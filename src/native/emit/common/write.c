@@ -25,8 +25,8 @@ static bool within(struct ir_range inner, struct ir_range outer) {
 
 /* ---- truncation ---- */
 
-static void note_cut(struct emit *e, struct pending *value, const struct ir_type *type,
-                     const void *key, struct span span) {
+static void record_truncation(struct emit *e, struct pending *value, const struct ir_type *type,
+                              const void *key, struct span span) {
   struct ir_range r = ir_type_range(type);
   uint32_t number = emit_truncation(e, key, span);
   emit_spill(e, value->from);
@@ -37,7 +37,7 @@ static void note_cut(struct emit *e, struct pending *value, const struct ir_type
 }
 
 /* Replaces the value in `expr` by its truncation to the type. */
-static void cut_value(struct emit *e, struct pending *value, const struct ir_type *type) {
+static void truncate_value(struct emit *e, struct pending *value, const struct ir_type *type) {
   char head[48], tail[32] = ")";
   uint32_t bits = type->bits;
   if (bits == 8 || bits == 16)
@@ -64,8 +64,8 @@ static void fit(struct emit *e, struct pending *value, const struct ir_type *typ
   if (!type || within(value->range, r))
     return;
   if (e->report_truncation)
-    note_cut(e, value, type, key, span);
-  cut_value(e, value, type);
+    record_truncation(e, value, type, key, span);
+  truncate_value(e, value, type);
   value->range = r;
 }
 
@@ -76,7 +76,7 @@ static void store_cell(struct emit *e, const struct emit_context *in,
                        const struct ir_variable *v, size_t index, size_t from) {
   const char *frame = in->target_frame;
   uint32_t bytes = ir_type_bytes(v->type);
-  struct text *t = &e->place;
+  struct text *t = &e->scratch;
   if (t->at)
     t->length = 0;
   emit_cell(t, in->work, bytes, v->type->is_signed);
@@ -98,13 +98,13 @@ static void check_conflict(struct emit *e, const struct emit_context *in,
   const struct ir_variable *v = target->variable;
   if (v->owner || e->expr.failed)
     return;
-  char place[160];
-  snprintf(place, sizeof place, "mark[%u + %u * (%s)]", v->offset, ir_type_bytes(v->type),
+  char mark[160];
+  snprintf(mark, sizeof mark, "mark[%u + %u * (%s)]", v->offset, ir_type_bytes(v->type),
            index < e->expr.length ? e->expr.at + index : "0");
   uint32_t fault = emit_fault(e, target, EMIT_CONFLICT, target->span,
                               "two processes of one common step assign the same variable");
-  emit_check(e, in, fault, "%s != 0 && %s != %u", place, place, in->mover);
-  emit_line(e, "%s = %u;", place, in->mover);
+  emit_check(e, in, fault, "%s != 0 && %s != %u", mark, mark, in->mover);
+  emit_line(e, "%s = %u;", mark, in->mover);
 }
 
 /* Prints the assignment of the pending value to `target`, and removes it from `expr`. */
@@ -218,8 +218,8 @@ static void store_values(struct emit *e, const struct emit_context *in,
   }
 }
 
-void emit_pass(struct emit *e, const struct emit_context *in, const struct ir_edge *sender,
-               const struct ir_edge *receiver) {
+void emit_transfer(struct emit *e, const struct emit_context *in, const struct ir_edge *sender,
+                   const struct ir_edge *receiver) {
   size_t from = e->expr.length;
   struct pending *value = sent_values(e, in, sender);
   uint32_t n = sender->n_values < receiver->n_values ? sender->n_values : receiver->n_values;
@@ -252,16 +252,16 @@ static void store_count(struct emit *e, const struct emit_context *in,
 }
 
 static void store_field(struct emit *e, const struct emit_context *in,
-                        const struct ir_channel *c, uint32_t field, const char *place,
+                        const struct ir_channel *c, uint32_t field, const char *index,
                         size_t from) {
   char head[96];
   uint32_t bytes = ir_type_bytes(c->field[field]);
   bool is_signed = is_signed_field(c, field);
   if (bytes == 1 && !is_signed)
-    snprintf(head, sizeof head, "%s[c%u_%u + %s] = ", in->work, c->index, field, place);
+    snprintf(head, sizeof head, "%s[c%u_%u + %s] = ", in->work, c->index, field, index);
   else
     snprintf(head, sizeof head, "%c%u(%s, c%u_%u + %u * %s) = ", is_signed ? 'I' : 'U',
-             bytes * 8, in->work, c->index, field, bytes, place);
+             bytes * 8, in->work, c->index, field, bytes, index);
   emit_statement(e, head, from, ";");
   emit_mark_written(e, ir_channel_cell(c, 0, field).slot);
 }
@@ -271,11 +271,12 @@ static void send_message(struct emit *e, const struct emit_context *in,
   const struct ir_channel *c = edge->channel;
   size_t from = e->expr.length;
   struct pending *value = sent_values(e, in, edge);
-  size_t place = e->expr.length;
+  size_t count_from = e->expr.length;
   put_count(e, in, c);
-  emit_spill(e, place);
-  const char *at =
-      e->expr.failed ? "0" : arena_text(e->arena, e->expr.at + place, e->expr.length - place);
+  emit_spill(e, count_from);
+  const char *at = e->expr.failed ? "0"
+                                  : arena_text(e->arena, e->expr.at + count_from,
+                                               e->expr.length - count_from);
   for (uint32_t i = 0; i < edge->n_values; i++) {
     size_t copy = e->expr.length;
     if (!e->expr.failed)
@@ -293,15 +294,15 @@ static void send_message(struct emit *e, const struct emit_context *in,
 static void shift_column(struct emit *e, const struct emit_context *in,
                          const struct ir_channel *c, uint32_t field) {
   uint32_t bytes = ir_type_bytes(c->field[field]);
-  char column[32], place[16];
+  char column[32], last[16];
   snprintf(column, sizeof column, "c%u_%u", c->index, field);
   if (c->capacity > 1)
     emit_line(e, "memmove(%s + %s, %s + %s + %u, %u);", in->work, column, in->work, column,
               bytes, bytes * (c->capacity - 1));
-  snprintf(place, sizeof place, "%u", c->capacity - 1);
+  snprintf(last, sizeof last, "%u", c->capacity - 1);
   size_t from = e->expr.length;
   text_puts(&e->expr, "0");
-  store_field(e, in, c, field, place, from);
+  store_field(e, in, c, field, last, from);
   emit_mark_written(e, ir_channel_cell(c, 0, field).slot);
 }
 

@@ -6,7 +6,7 @@
 
 bool emit_is_held(const struct ir_process *p, const struct ir_edge *e) {
   return !(e->flags & IR_ENDS) &&
-         ((e->flags & IR_KEEPS) || (p->location[e->to].flags & IR_IN_DSTEP));
+         ((e->flags & IR_KEEPS_CONTROL) || (p->location[e->to].flags & IR_IN_DSTEP));
 }
 
 struct cycles {

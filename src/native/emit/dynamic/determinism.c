@@ -14,11 +14,11 @@ static uint32_t fault_of(struct emit *e, const struct emit_step *s) {
 }
 
 void emit_sole_step(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
-  if (s->excludes)
+  if (s->is_deterministic)
     emit_check(e, in, fault_of(e, s), "options++");
 }
 
 void emit_sole_offer(struct emit *e, const struct emit_step *s) {
-  if (s->excludes)
+  if (s->is_deterministic)
     emit_line(e, "if (run->partner && options++) n = stop(run, n, %uu);", fault_of(e, s));
 }

@@ -21,15 +21,15 @@ void emit_instances(struct emit *e) {
   emit_starts(e);
   emit_trace(e);
   for (uint32_t p = 0; p < m->n_processes; p++)
-    if (m->process[p]->n_seats)
+    if (m->process[p]->n_instances)
       emit_steps(e, m->process[p]);
-  emit_door(e);
-  emit_first(e);
+  emit_next_state(e);
+  emit_initial_state(e);
 }
 
 /* True if the conditions of a receive may read the sender's location. */
 static bool is_watched(const struct ir_model *m) {
-  return emit_in_model(m, IR_LOCATED) || emit_in_model(m, IR_PLACE) ||
+  return emit_in_model(m, IR_LOCATED) || emit_in_model(m, IR_PC_VALUE) ||
          emit_in_model(m, IR_ENABLED) || emit_in_model(m, IR_NONPROGRESS) ||
          emit_in_model(m, IR_ACCEPTED) || m->uses_priority;
 }
@@ -37,7 +37,7 @@ static bool is_watched(const struct ir_model *m) {
 void emit_needed(struct emit *e) {
   if ((e->helpers & EMIT_HANDSHAKES) && is_watched(e->model))
     e->helpers |= EMIT_WATCHED;
-  emit_door_needed(e);
+  emit_next_state_helpers(e);
   emit_frame_functions(e);
   if (e->helpers & EMIT_CHANNELS)
     emit_find_channel(e);

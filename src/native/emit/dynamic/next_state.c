@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 /* Returns `parameter` if the model has embedded C, else "". Only embedded C needs the ts. */
-static const char *knows(const struct emit *e, const char *parameter) {
+static const char *if_embedded(const struct emit *e, const char *parameter) {
   return e->model->embedded != NULL ? parameter : "";
 }
 
@@ -56,7 +56,7 @@ static void print_ends(struct emit *e) {
     emit_line(e, "struct ts_batch none;");
     emit_line(e, "uint32_t any = 0;");
     emit_line(e, "memset(&none, 0, sizeof none);");
-    emit_line(e, "look(%ss, length, &cursor, 0, &none, &any);", knows(e, "ts, "));
+    emit_line(e, "look(%ss, length, &cursor, 0, &none, &any);", if_embedded(e, "ts, "));
     emit_line(e, "if (any) return 1;");
   }
   for (uint32_t c = 0; m->end_needs_empty && c < m->n_channels; c++)
@@ -66,7 +66,7 @@ static void print_ends(struct emit *e) {
   emit_line(e, "  if (!proper_end[proper_end_first[template_of(s, i)] + place_of(s, i) - 1])");
   emit_line(e, "    return 0;");
   for (uint32_t c = 0; m->end_needs_empty && c < m->n_channels; c++)
-    if (m->channel[c]->capacity && m->channel[c]->owner && m->channel[c]->owner->n_seats)
+    if (m->channel[c]->capacity && m->channel[c]->owner && m->channel[c]->owner->n_instances)
       print_empty(e, m->channel[c]);
   emit_line(e, "}");
   emit_line(e, "return 1;");
@@ -82,17 +82,17 @@ static void print_call(struct emit *e, uint32_t slot, const char *function, cons
                        const char *state,
                        bool (*has)(const struct emit *, const struct ir_process *)) {
   const struct ir_slot *s = &e->model->slot[slot];
-  bool switched = s->n_seats > 1;
+  bool switched = s->n_instances > 1;
   if (switched)
     emit_line(e, "switch (%s[%u]) {", state, s->offset);
-  for (uint32_t k = 0; k < s->n_seats; k++) {
-    const struct ir_process *p = s->seat[k].process;
+  for (uint32_t k = 0; k < s->n_instances; k++) {
+    const struct ir_process *p = s->instance[k].process;
     if (has && !has(e, p))
       continue;
     if (switched)
       emit_line(e, "case %u:", p->index + 1);
     emit_line(e, "%sn = %s_%u(%s, %s, n, %u, %u, %u);", switched ? "  " : "", function,
-              p->index, run, state, s->offset, s->seat[k].first_action, slot);
+              p->index, run, state, s->offset, s->instance[k].first_action, slot);
     if (switched)
       emit_line(e, "  break;");
   }
@@ -101,16 +101,16 @@ static void print_call(struct emit *e, uint32_t slot, const char *function, cons
 }
 
 /* True if the template may receive from a rendezvous channel. */
-static bool takes(const struct emit *e, const struct ir_process *p) {
+static bool may_receive(const struct emit *e, const struct ir_process *p) {
   bool rendezvous = false;
   for (uint32_t k = 0; k < e->n_kinds; k++)
     rendezvous |= !e->kind[k]->capacity;
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_operation *o = p->edge[i].operation;
-    struct emit_place place;
+    struct emit_chan_ref ref;
     if (!o || o->is_send || o->keep)
       continue;
-    const struct ir_channel *c = emit_constant_channel(e, o->channel, &place);
+    const struct ir_channel *c = emit_constant_channel(e, o->channel, &ref);
     if (c ? !c->capacity : rendezvous)
       return true;
   }
@@ -136,7 +136,7 @@ static void print_dispatch(struct emit *e, const char *name, const char *functio
   emit_line(e, "  default:\n    break;\n  }\n  return n;\n}");
 }
 
-#define DOOR_FEW 4u /* with at most this many slots, a resumed call tries all again */
+#define FEW_SLOTS 4u /* with at most this many slots, a resumed call tries all again */
 
 /* Prints the variable `first`, the number of processes to try, unless it is not needed. A call
  * that resumes at a cursor starts with the process of that action; otherwise a state with
@@ -144,7 +144,7 @@ static void print_dispatch(struct emit *e, const char *name, const char *functio
  * model uses `timeout`, since each call must then find out whether anything is executable. */
 static bool print_first(struct emit *e, bool timeout) {
   const struct ir_model *m = e->model;
-  bool resumes = !timeout && m->n_slots > DOOR_FEW;
+  bool resumes = !timeout && m->n_slots > FEW_SLOTS;
   if (!resumes && !m->live_varies)
     return false;
   if (!resumes) {
@@ -154,7 +154,7 @@ static bool print_first(struct emit *e, bool timeout) {
   text_puts(&e->tables, "static const uint32_t slot_action[] = {");
   for (uint32_t i = 0; i < m->n_slots; i++)
     text_printf(&e->tables, "%s%u", i > 0 ? ", " : "",
-                m->slot[i].n_seats > 0 ? m->slot[i].seat[0].first_action : 0);
+                m->slot[i].n_instances > 0 ? m->slot[i].instance[0].first_action : 0);
   text_puts(&e->tables, "};\n");
   emit_line(e, "uint32_t first = LIVE(state);");
   emit_line(e, "if (run.first) {");
@@ -191,7 +191,7 @@ static void print_successors(struct emit *e) {
             "\nstatic int32_t look(%sconst uint8_t *state, uint32_t length, struct ts_event "
             "*cursor,\n                    const uint64_t *skip, struct ts_batch *out, "
             "uint32_t *any) {",
-            knows(e, "const struct ts *ts, "));
+            if_embedded(e, "const struct ts *ts, "));
   e->depth = 1;
   emit_line(e, "struct run run;");
   emit_line(e, "uint8_t unasked[STATEMENTS + 1];");
@@ -220,7 +220,7 @@ static void print_successors(struct emit *e) {
   emit_line(e, "run.any = run.timeout = run.inside = run.muted = run.probe = run.top = 0;");
   emit_line(e,
             e->helpers & EMIT_ZEROES ? "run.channel = run.n_zeroes = 0;" : "run.channel = 0;");
-  emit_know_pieces(e, "run.");
+  emit_init_fragments(e, "run.");
   emit_line(e, "if (skip || cursor->action || cursor->choice || out->trace)");
   emit_line(e, "  run.limit = 0;");
   emit_line(e, "if (skip && !cursor->action && !cursor->choice && !out->trace)");
@@ -250,7 +250,8 @@ static void print_entry(struct emit *e) {
   emit_line(e, "  uint32_t any;");
   if (e->failed_start > 0)
     emit_line(e, "  if (state) return 0;");
-  emit_line(e, "  return look(%sstate, length, cursor, skip, out, &any);\n}", knows(e, "ts, "));
+  emit_line(e, "  return look(%sstate, length, cursor, skip, out, &any);\n}",
+            if_embedded(e, "ts, "));
 }
 
 /* Prints is_stuck(). Claims and properties evaluate `timeout` before any process is tried. */
@@ -263,7 +264,7 @@ static void print_is_stuck(struct emit *e) {
   emit_line(e, "  struct ts_batch none;");
   emit_line(e, "  uint32_t any = 0;");
   emit_line(e, "  memset(&none, 0, sizeof none);");
-  emit_line(e, "  look(%ss, length, &cursor, 0, &none, &any);", knows(e, "ts, "));
+  emit_line(e, "  look(%ss, length, &cursor, 0, &none, &any);", if_embedded(e, "ts, "));
   emit_line(e, "  return any != 1;\n}");
 }
 
@@ -330,7 +331,7 @@ static void print_note_endless(struct emit *e) {
   emit_locations(e, "s");
   emit_line(e, "switch (template_of(s, (int32_t)i)) {");
   for (uint32_t p = 0; p < m->n_processes; p++) {
-    if (!m->process[p]->n_seats)
+    if (!m->process[p]->n_instances)
       continue;
     print_begins(e, m->process[p]);
     emit_line(e, "case %u:\n    first = begins_%u[l];\n    break;", p + 1, p);
@@ -341,18 +342,18 @@ static void print_note_endless(struct emit *e) {
   emit_line(e, "}");
 }
 
-void emit_door(struct emit *e) {
+void emit_next_state(struct emit *e) {
   print_successors(e);
   print_entry(e);
   print_is_stuck(e);
   print_ends(e);
 }
 
-void emit_door_needed(struct emit *e) {
+void emit_next_state_helpers(struct emit *e) {
   if (e->helpers & (EMIT_RUNS | EMIT_PROBES))
     print_dispatch(e, "move", "process", NULL);
   if (e->helpers & EMIT_HANDSHAKES)
-    print_dispatch(e, "receive", "take", takes);
+    print_dispatch(e, "receive", "take", may_receive);
   if (e->helpers & EMIT_PROBES)
     print_can_move(e);
   if (e->helpers & EMIT_RUNS)

@@ -31,11 +31,11 @@ struct steps { /* the template whose functions are being printed */
 };
 
 /* True if the edge may be the receive of a handshake. */
-static bool may_take(const struct emit *e, const struct ir_edge *edge) {
-  struct emit_place place;
+static bool may_receive(const struct emit *e, const struct ir_edge *edge) {
+  struct emit_chan_ref ref;
   if (!edge->operation || edge->operation->is_send || edge->operation->keep)
     return false;
-  const struct ir_channel *c = emit_constant_channel(e, edge->operation->channel, &place);
+  const struct ir_channel *c = emit_constant_channel(e, edge->operation->channel, &ref);
   if (c)
     return c->capacity == 0;
   for (uint32_t k = 0; k < e->n_kinds; k++)
@@ -45,11 +45,11 @@ static bool may_take(const struct emit *e, const struct ir_edge *edge) {
 }
 
 /* False for a receive from a known rendezvous channel, which only a sender can trigger. */
-static bool may_begin(const struct emit *e, const struct ir_edge *edge) {
-  struct emit_place place;
+static bool may_initiate(const struct emit *e, const struct ir_edge *edge) {
+  struct emit_chan_ref ref;
   if (!edge->operation || edge->operation->is_send)
     return true;
-  const struct ir_channel *c = emit_constant_channel(e, edge->operation->channel, &place);
+  const struct ir_channel *c = emit_constant_channel(e, edge->operation->channel, &ref);
   return !c || c->capacity;
 }
 
@@ -58,17 +58,17 @@ static bool may_begin(const struct emit *e, const struct ir_edge *edge) {
 /* If the template fits only one process slot, defines the parameters as constants. */
 static void fixed_frame(struct emit *e, const struct ir_process *p) {
   const struct ir_model *m = e->model;
-  for (uint32_t i = 0; p->n_seats == 1 && i < m->n_slots; i++)
-    for (uint32_t k = 0; k < m->slot[i].n_seats; k++)
-      if (m->slot[i].seat[k].process == p)
+  for (uint32_t i = 0; p->n_instances == 1 && i < m->n_slots; i++)
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
+      if (m->slot[i].instance[k].process == p)
         emit_line(e, "enum { at = %u, act = %u, self = %u };", m->slot[i].offset,
-                  m->slot[i].seat[k].first_action, i);
+                  m->slot[i].instance[k].first_action, i);
 }
 
 static void function_head(struct emit *e, const struct ir_process *p, const char *name,
                           const char *row) {
   emit_line(e, "\nstatic uint32_t %s_%u(struct run *const run, %s, ", name, p->index, row);
-  if (p->n_seats == 1)
+  if (p->n_instances == 1)
     emit_line(e, "    uint32_t at_, uint32_t act_, uint32_t self_) {");
   else
     emit_line(e, "    const uint32_t at, const uint32_t act, const uint32_t self) {");
@@ -153,10 +153,10 @@ static void report_provided(struct emit *e, const struct ir_process *p) {
 
 /* Prints the tests that block the whole process: its `provided` clause is false, or a process
  * of higher priority can move. */
-static void permission(struct emit *e, struct steps *f, enum emit_mode mode) {
+static void process_guard(struct emit *e, struct steps *f, enum emit_mode mode) {
   emit_begin_event(e);
   f->checks_provided = f->process->provided != NULL && provided(e, f->process);
-  if (f->checks_provided && mode == EMIT_ALONE)
+  if (f->checks_provided && mode == EMIT_ACTIVE)
     report_provided(e, f->process);
   if (e->model->uses_priority)
     emit_line(e, "if (!run->probe && !is_highest(run, s, self)) return n;");
@@ -167,35 +167,35 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
                           enum emit_mode mode) {
   const struct ir_process *p = f->process;
   const struct ir_edge **sorted = f->sorted;
-  bool asks = false, escapes = false, any = false;
+  bool has_else = false, has_escapes = false, any = false;
   for (uint32_t k = i; k < end; k++) {
-    asks |= sorted[k]->guard && sorted[k]->guard->kind == IR_ELSE;
-    escapes |= sorted[k]->escape != 0;
-    any |= mode == EMIT_TAKING ? may_take(e, sorted[k]) : may_begin(e, sorted[k]);
+    has_else |= sorted[k]->guard && sorted[k]->guard->kind == IR_ELSE;
+    has_escapes |= sorted[k]->escape != 0;
+    any |= mode == EMIT_PASSIVE ? may_receive(e, sorted[k]) : may_initiate(e, sorted[k]);
   }
   if (!any)
     return;
   struct case_head head = open_case(e, f->fold, sorted[i]->from);
-  asks &= mode == EMIT_ALONE;
-  if (asks)
+  has_else &= mode == EMIT_ACTIVE;
+  if (has_else)
     emit_line(e, "uint32_t tried = 0;");
-  if (escapes)
+  if (has_escapes)
     emit_line(e, "uint32_t group = 0;");
-  const bool excludes = p->is_deterministic && end - i > 1;
-  if (excludes)
+  const bool is_deterministic = p->is_deterministic && end - i > 1;
+  if (is_deterministic)
     emit_line(e, "uint32_t options = 0;");
   for (uint32_t k = i; k < end; k++) {
-    if (mode == EMIT_TAKING ? !may_take(e, sorted[k]) : !may_begin(e, sorted[k]))
+    if (mode == EMIT_PASSIVE ? !may_receive(e, sorted[k]) : !may_initiate(e, sorted[k]))
       continue;
     struct emit_step s = {.process = p,
                           .edge = sorted[k],
                           .number = k,
                           .mode = mode,
-                          .asks = asks,
-                          .escapes = escapes,
-                          .excludes = excludes,
+                          .has_else = has_else,
+                          .has_escapes = has_escapes,
+                          .is_deterministic = is_deterministic,
                           .checks_provided = f->checks_provided,
-                          .cycle = f->cycle[sorted[k] - p->edge] || mode == EMIT_TAKING};
+                          .cycle = f->cycle[sorted[k] - p->edge] || mode == EMIT_PASSIVE};
     emit_edge_block(e, &s);
   }
   emit_line(e, "break;");
@@ -205,9 +205,9 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
 static void steps_function(struct emit *e, struct steps *f, enum emit_mode mode) {
   const struct ir_process *p = f->process;
   const struct ir_edge **sorted = f->sorted;
-  const char *name = mode == EMIT_TAKING ? "take" : "process";
+  const char *name = mode == EMIT_PASSIVE ? "take" : "process";
   function_head(e, p, name, "const uint8_t *const s, uint32_t n");
-  permission(e, f, mode);
+  process_guard(e, f, mode);
   f->fold = emit_fold_open(e, p, name);
   location_switch(e, f->fold, p, "s");
   for (uint32_t i = 0, j; i < p->n_edges; i = j) {
@@ -237,8 +237,8 @@ static void inner_row(struct emit *e, const struct emit_context *in,
   e->helpers |= EMIT_INNER;
   emit_line(e, "if (run->trace && !run->muted) tell_inner(run, act + %uu);", s->number);
   emit_line(e, "changed |= %s;", emit_mask_text(e, edge, mask));
-  if (s->place)
-    emit_line(e, "changed |= BIT(%s);", s->place->component);
+  if (s->ref)
+    emit_line(e, "changed |= BIT(%s);", s->ref->component);
   emit_begin_event(e);
   emit_change_row(e, in, s);
   if (s->cycle && (to & IR_IN_DSTEP)) {
@@ -250,30 +250,30 @@ static void inner_row(struct emit *e, const struct emit_context *in,
   if (to & IR_IN_DSTEP)
     emit_line(e, "continue;");
   else
-    emit_line(e, "how = %u;\n      goto left;", (edge->flags & IR_KEEPS) != 0);
+    emit_line(e, "how = %u;\n      goto left;", (edge->flags & IR_KEEPS_CONTROL) != 0);
 }
 
 static void inner_operation(struct emit *e, const struct emit_context *in,
                             const struct emit_step *s) {
   const struct ir_operation *o = s->edge->operation;
-  struct emit_place place;
+  struct emit_chan_ref ref;
   struct emit_step one = *s;
   char kind[24], found[24];
   emit_exclusive(e, in, o->channel);
-  bool constant = emit_constant_channel(e, o->channel, &place) != NULL, several = false;
+  bool constant = emit_constant_channel(e, o->channel, &ref) != NULL, several = false;
   if (!constant)
-    several = emit_search_channel(e, in, o->channel, &place, kind);
+    several = emit_search_channel(e, in, o->channel, &ref, kind);
   for (uint32_t k = 0; k < (constant ? 1 : e->n_kinds); k++) {
     if (!constant)
-      place.channel = e->kind[k];
+      ref.channel = e->kind[k];
     emit_line(e, several ? "if (%s == %u) {" : "{", kind, k);
     e->depth++;
-    if (place.channel->capacity) {
+    if (ref.channel->capacity) {
       size_t from = e->expr.length;
-      emit_can(e, in, o, &place, found);
+      emit_executable(e, in, o, &ref, found);
       emit_statement(e, "if (", from, ") {");
       e->depth++;
-      one.place = &place;
+      one.ref = &ref;
       one.found = found;
       inner_row(e, in, &one);
       e->depth--;
@@ -287,7 +287,7 @@ static void inner_operation(struct emit *e, const struct emit_context *in,
     emit_line(e, "}");
   }
   if (!constant)
-    emit_end_search(e, &place, kind);
+    emit_end_search(e, &ref, kind);
 }
 
 static void inner_edge(struct emit *e, struct emit_step *s) {
@@ -329,7 +329,7 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end
     struct emit_step s = {.process = p,
                           .edge = sorted[k],
                           .number = k,
-                          .mode = EMIT_ALONE,
+                          .mode = EMIT_ACTIVE,
                           .cycle = f->cycle[sorted[k] - p->edge]};
     inner_edge(e, &s);
   }
@@ -378,14 +378,14 @@ static void dstep_function(struct emit *e, struct steps *f) {
 void emit_steps(struct emit *e, const struct ir_process *p) {
   const struct ir_edge **sorted = ir_edges_in_order(e->arena, p);
   struct steps steps = {.process = p, .sorted = sorted, .cycle = emit_cycles(e, p, sorted)};
-  bool takes = false;
+  bool receives = false;
   for (uint32_t i = 0; i < p->n_edges; i++)
-    takes |= may_take(e, &p->edge[i]);
+    receives |= may_receive(e, &p->edge[i]);
   if (has_dstep(p))
     dstep_function(e, &steps);
-  if (takes) {
+  if (receives) {
     e->helpers |= EMIT_RUNS | EMIT_HANDSHAKES;
-    steps_function(e, &steps, EMIT_TAKING);
+    steps_function(e, &steps, EMIT_PASSIVE);
   }
-  steps_function(e, &steps, EMIT_ALONE);
+  steps_function(e, &steps, EMIT_ACTIVE);
 }

@@ -119,10 +119,10 @@ static void print_start(struct emit *e, struct ir_process *p) {
 
 void emit_starts(struct emit *e) {
   const struct ir_model *m = e->model;
-  if (e->has_own_channels)
+  if (e->has_local_channels)
     own_channels(e);
   for (uint32_t p = 0; p < m->n_processes; p++)
-    if (m->process[p]->n_seats)
+    if (m->process[p]->n_instances)
       print_start(e, m->process[p]);
 }
 
@@ -168,7 +168,7 @@ static void print_initial(struct emit *e) {
             "\nstatic uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {");
   emit_line(e, "  struct run nothing;");
   emit_line(e, "  memset(&nothing, 0, sizeof nothing);");
-  emit_know_pieces(e, "nothing.");
+  emit_init_fragments(e, "nothing.");
   emit_line(e, "  const uint32_t length = make_first(&nothing, row);");
   emit_line(e, "  if (which != %uu) return length;", NATIVE_INITIAL_FAULT);
   emit_line(e, "  return nothing.stopped ? TS_NONE : nothing.late_fault;\n}");
@@ -178,14 +178,14 @@ static void print_initial(struct emit *e) {
   emit_line(e, "  struct run only;");
   emit_line(e, "  uint64_t row[STRIDE / 8];");
   emit_line(e, "  memset(&only, 0, sizeof only);");
-  emit_know_pieces(e, "only.");
+  emit_init_fragments(e, "only.");
   emit_line(e, "  memset(row, 0, sizeof row);");
   emit_line(e, "  only.truncated = truncated;");
   emit_line(e, "  make_first(&only, (uint8_t *)row);\n}");
 }
 
 /* The first model error in the initial values of a process is left in run->late_fault. */
-void emit_first(struct emit *e) {
+void emit_initial_state(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic uint32_t make_first(struct run *const run, uint8_t *row) {");
   e->depth = 1;

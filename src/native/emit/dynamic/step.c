@@ -40,12 +40,12 @@ static void target_mask(const struct ir_expr *t, bool *globals, bool *own) {
 }
 
 /* Like target_mask(), for embedded C. Tracked memory counts as global. */
-static void piece_mask(const struct emit *e, const struct ir_piece *piece, bool *globals,
-                       bool *own) {
-  for (uint32_t i = 0; i < piece->n_views; i++)
-    *(piece->view[i]->variable->owner ? own : globals) = true;
-  for (uint32_t i = 0; i < e->model->embedded->kept.n; i++)
-    *globals |= e->model->embedded->kept.at[i].address != NULL;
+static void c_code_mask(const struct emit *e, const struct ir_fragment *fragment, bool *globals,
+                        bool *own) {
+  for (uint32_t i = 0; i < fragment->n_views; i++)
+    *(fragment->view[i]->variable->owner ? own : globals) = true;
+  for (uint32_t i = 0; i < e->model->embedded->c_states.n; i++)
+    *globals |= e->model->embedded->c_states.at[i].address != NULL;
 }
 
 const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, char out[48]) {
@@ -56,7 +56,7 @@ const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, cha
   for (uint32_t i = 0; i < edge->n_effects; i++) {
     target_mask(edge->effect[i].target, &globals, &own);
     if (edge->effect[i].kind == IR_C_CODE)
-      piece_mask(e, edge->effect[i].piece, &globals, &own);
+      c_code_mask(e, edge->effect[i].fragment, &globals, &own);
   }
   if (edge->operation && !edge->operation->is_send)
     for (uint32_t i = 0; i < edge->operation->n_values; i++)
@@ -108,16 +108,16 @@ void emit_change_row(struct emit *e, const struct emit_context *in, const struct
   after.now = "row";
   emit_line(e, "run->reached[%u] = 1;",
             e->statement[s->process->index] + (uint32_t)(edge - s->process->edge));
-  if (s->mode == EMIT_TAKING)
+  if (s->mode == EMIT_PASSIVE)
     emit_line(e, "move_sender(run, row);");
   if (edge->flags & IR_ENDS) {
     clear_frame(e, s->process);
   } else {
     emit_move(e, &after, s->process, edge);
-    if (edge->operation && s->mode == EMIT_TAKING)
-      emit_take(e, &after, edge->operation);
+    if (edge->operation && s->mode == EMIT_PASSIVE)
+      emit_rv_receive(e, &after, edge->operation);
     else if (edge->operation)
-      emit_do(e, &after, edge->operation, s->place, s->found);
+      emit_buffered_op(e, &after, edge->operation, s->ref, s->found);
     emit_effects(e, &after, edge);
   }
   /* A d_step is a single move, so _last is not updated inside it. */
@@ -127,7 +127,7 @@ void emit_change_row(struct emit *e, const struct emit_context *in, const struct
 }
 
 /* True if the step may raise a fault that has a successor, such as a failed assertion. */
-static bool may_break(const struct emit *e, const struct ir_edge *edge) {
+static bool may_fault(const struct emit *e, const struct ir_edge *edge) {
   return has_effect(edge, IR_ASSERT) || has_effect(edge, IR_PRINT) ||
          (e->model->trace != NULL && edge->operation != NULL);
 }
@@ -135,11 +135,11 @@ static bool may_break(const struct emit *e, const struct ir_edge *edge) {
 static void open_row(struct emit *e, const struct emit_step *s) {
   char mask[48];
   emit_begin_event(e);
-  bool breaks = may_break(e, s->edge) || emit_is_held(s->process, s->edge);
+  bool breaks = may_fault(e, s->edge) || emit_is_held(s->process, s->edge);
   emit_line(e, "uint32_t length = LENGTH_NOW%s;", breaks ? ", broken = TS_NONE" : "");
   emit_line(e, "uint64_t changed = %s;", emit_mask_text(e, s->edge, mask));
-  if (s->place && s->mode == EMIT_ALONE)
-    emit_line(e, "changed |= BIT(%s);", s->place->component);
+  if (s->ref && s->mode == EMIT_ACTIVE)
+    emit_line(e, "changed |= BIT(%s);", s->ref->component);
 }
 
 /* Prints a step that leads to a stored state. */
@@ -155,7 +155,7 @@ static void plain_step(struct emit *e, const struct emit_context *in,
   emit_change_row(e, &row, s);
   emit_line(e, "CLEAR(row);");
   emit_line(e, "TELL(act + %uu, changed, length);", s->number);
-  if (may_break(e, s->edge)) {
+  if (may_fault(e, s->edge)) {
     e->helpers |= EMIT_BROKE;
     emit_line(e, "if (broken != TS_NONE) broke(run, n, broken);");
   }
@@ -248,9 +248,9 @@ static void long_step(struct emit *e, const struct emit_context *in,
 }
 
 static void one_step(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
-  if (s->asks)
+  if (s->has_else)
     emit_line(e, "tried = 1;");
-  if (s->escapes)
+  if (s->has_escapes)
     emit_line(e, "group = %u;", s->edge->escape);
   emit_sole_step(e, in, s);
   if (emit_is_held(s->process, s->edge))
@@ -264,22 +264,22 @@ static void one_step(struct emit *e, const struct emit_context *in, const struct
 /* True if the edge may receive from the rendezvous channel with this number. */
 static bool listens(const struct emit *e, const struct ir_edge *edge, uint32_t channel) {
   const struct ir_operation *o = edge->operation;
-  struct emit_place place;
+  struct emit_chan_ref ref;
   return o && !o->is_send && !o->keep &&
-         (!emit_constant_channel(e, o->channel, &place) || place.value == channel);
+         (!emit_constant_channel(e, o->channel, &ref) || ref.value == channel);
 }
 
 /* Appends to `expr` a term that sets bit i if process i is at a location that may receive. */
 static void find_listener(struct emit *e, uint32_t i, uint32_t channel) {
   const struct ir_slot *slot = &e->model->slot[i];
-  const struct ir_process *p = slot->seat[0].process;
+  const struct ir_process *p = slot->instance[0].process;
   uint32_t n = 0, at = slot->offset + p->location_offset;
-  for (uint32_t k = 0; k < slot->n_seats; k++)
-    for (uint32_t j = 0; j < slot->seat[k].process->n_edges; j++)
-      n += listens(e, &slot->seat[k].process->edge[j], channel);
+  for (uint32_t k = 0; k < slot->n_instances; k++)
+    for (uint32_t j = 0; j < slot->instance[k].process->n_edges; j++)
+      n += listens(e, &slot->instance[k].process->edge[j], channel);
   if (n == 0)
     return;
-  if (slot->n_seats > 1 || p->location_bytes > 1 || n > 8) {
+  if (slot->n_instances > 1 || p->location_bytes > 1 || n > 8) {
     text_printf(&e->expr, " | 1ull << %u", i);
     return;
   }
@@ -303,12 +303,12 @@ static void find_listener(struct emit *e, uint32_t i, uint32_t channel) {
 
 /* Appends to `expr` the mask of the processes that may receive the offer, which is far cheaper
  * than trying them all. False if the channel is not constant or there are over 64 slots. */
-static bool find_listeners(struct emit *e, const struct emit_place *place) {
-  if (place->value == 0 || e->model->n_slots > 64)
+static bool find_listeners(struct emit *e, const struct emit_chan_ref *ref) {
+  if (ref->value == 0 || e->model->n_slots > 64)
     return false;
   text_puts(&e->expr, "0ull");
   for (uint32_t i = 0; i < e->model->n_slots; i++)
-    find_listener(e, i, place->value);
+    find_listener(e, i, ref->value);
   return true;
 }
 
@@ -320,10 +320,10 @@ static void offer(struct emit *e, const struct emit_context *in, const struct em
   emit_line(e, "{");
   e->depth++;
   emit_begin_event(e);
-  emit_give(e, in, s->edge->operation, s->place);
+  emit_rv_send(e, in, s->edge->operation, s->ref);
   size_t from = e->expr.length;
-  bool asked = find_listeners(e, s->place);
-  if (asked) {
+  bool has_mask = find_listeners(e, s->ref);
+  if (has_mask) {
     emit_statement(e, "const uint64_t who = ", from, ";");
     emit_line(e, "if (who || run->probe) {");
     e->depth++;
@@ -333,23 +333,23 @@ static void offer(struct emit *e, const struct emit_context *in, const struct em
   emit_line(e, "run->sender_at = at + %u;", p->location_offset);
   emit_line(e, "run->sender_bytes = %u;", p->location_bytes);
   emit_line(e, "run->sender_to = %u;", s->edge->to);
-  emit_give_zeroes(e, s->edge);
+  emit_rv_resets(e, s->edge);
   e->helpers |= EMIT_VALUES;
   emit_line(e, "if (run->trace && !run->muted) tell_values(run, TS_TRACE_SEND);");
   emit_line(e, "n = handshake(run, s, n, self, %s, %s);", emit_mask_text(e, s->edge, mask),
-            asked ? "who" : "~0ull");
+            has_mask ? "who" : "~0ull");
   emit_line(e, "if (run->partner) run->reached[%u] = 1;",
             e->statement[p->index] + (uint32_t)(s->edge - p->edge));
   emit_sole_offer(e, s);
-  if (s->asks)
+  if (s->has_else)
     emit_line(e, "tried |= run->partner;");
-  if (s->escapes)
+  if (s->has_escapes)
     emit_line(e, "group = run->partner ? %u : 0;", s->edge->escape);
   emit_line(e, "if (outer) n = end(run, n, before);");
-  if (asked) {
+  if (has_mask) {
     e->depth--;
     emit_line(e, "} else {");
-    emit_line(e, s->escapes ? "  run->channel = 0, group = 0;" : "  run->channel = 0;");
+    emit_line(e, s->has_escapes ? "  run->channel = 0, group = 0;" : "  run->channel = 0;");
     emit_line(e, "}");
   }
   e->depth--;
@@ -364,7 +364,7 @@ static void channel_step(struct emit *e, const struct emit_context *in,
   struct emit_context own = *in;
   char found[24];
   escape_condition(&own, &s);
-  if (!s.place->channel->capacity) {
+  if (!s.ref->channel->capacity) {
     if (o->is_send)
       offer(e, &own, &s);
     return;
@@ -373,7 +373,7 @@ static void channel_step(struct emit *e, const struct emit_context *in,
   e->depth++;
   emit_begin_event(e); /* forget the writes printed for another kind of channel */
   size_t from = e->expr.length;
-  emit_can(e, &own, o, s.place, found);
+  emit_executable(e, &own, o, s.ref, found);
   s.found = found;
   emit_statement(e, "if (", from, ") {");
   e->depth++;
@@ -400,36 +400,36 @@ static void kind_step(struct emit *e, const struct emit_context *in, struct emit
 
 static void operation_step(struct emit *e, const struct emit_context *in,
                            const struct emit_step *s) {
-  struct emit_place place;
+  struct emit_chan_ref ref;
   struct emit_step one = *s;
   char kind[24];
-  one.place = &place;
+  one.ref = &ref;
   emit_exclusive(e, in, s->edge->operation->channel);
-  if (emit_constant_channel(e, s->edge->operation->channel, &place)) {
+  if (emit_constant_channel(e, s->edge->operation->channel, &ref)) {
     channel_step(e, in, &one);
     return;
   }
-  bool several = emit_search_channel(e, in, s->edge->operation->channel, &place, kind);
+  bool several = emit_search_channel(e, in, s->edge->operation->channel, &ref, kind);
   for (uint32_t k = 0; k < e->n_kinds; k++) {
-    place.channel = e->kind[k];
-    if (!place.channel->capacity && !s->edge->operation->is_send)
+    ref.channel = e->kind[k];
+    if (!ref.channel->capacity && !s->edge->operation->is_send)
       continue;
     emit_line(e, several ? "if (%s == %u) {" : "{", kind, k);
     e->depth++;
     kind_step(e, in, &one, k);
     close_brace(e);
   }
-  emit_end_search(e, &place, kind);
+  emit_end_search(e, &ref, kind);
 }
 
 /* Prints the receive of the message that is being offered. */
-static void taking_step(struct emit *e, const struct emit_context *in,
-                        const struct emit_step *s) {
+static void passive_step(struct emit *e, const struct emit_context *in,
+                         const struct emit_step *s) {
   const struct ir_operation *o = s->edge->operation;
-  struct emit_place place;
+  struct emit_chan_ref ref;
   size_t from = e->expr.length;
-  if (emit_constant_channel(e, o->channel, &place)) {
-    text_printf(&e->expr, "run->channel == %s", place.number);
+  if (emit_constant_channel(e, o->channel, &ref)) {
+    text_printf(&e->expr, "run->channel == %s", ref.number);
   } else {
     text_puts(&e->expr, "run->channel == ");
     emit_operand(e, in, o->channel);
@@ -476,22 +476,22 @@ void emit_edge_block(struct emit *e, struct emit_step *s) {
   e->temps = 0;
   s->label = e->labels++;
   emit_begin_event(e);
-  emit_edge_comment(e, s->mode == EMIT_TAKING ? "takes " : "", s->process, edge);
-  if (s->escapes)
+  emit_edge_comment(e, s->mode == EMIT_PASSIVE ? "takes " : "", s->process, edge);
+  if (s->has_escapes)
     emit_line(e, "if (group && group != %u) break;", edge->escape);
   emit_line(e, "{");
   e->depth++;
   e->escaped = false;
   struct emit_context in = emit_context("s", "row");
   escape_condition(&in, s);
-  bool asks = open_guard(e, &in, edge, from);
-  if (s->mode == EMIT_TAKING)
-    taking_step(e, &in, s);
+  bool has_guard = open_guard(e, &in, edge, from);
+  if (s->mode == EMIT_PASSIVE)
+    passive_step(e, &in, s);
   else if (edge->operation)
     operation_step(e, &in, s);
   else
     one_step(e, &in, s);
-  if (asks)
+  if (has_guard)
     close_brace(e);
   close_brace(e);
   emit_label(e, s->label);

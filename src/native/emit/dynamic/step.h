@@ -5,8 +5,8 @@
 #include "native/emit/emit.h"
 
 enum emit_mode {
-  EMIT_ALONE,
-  EMIT_TAKING
+  EMIT_ACTIVE,
+  EMIT_PASSIVE
 }; /* A step that the process initiates, or the receiving side of a handshake. */
 
 struct emit_step { /* the edge being printed */
@@ -14,14 +14,14 @@ struct emit_step { /* the edge being printed */
   const struct ir_edge *edge;
   uint32_t number; /* counted from the first action of the template */
   enum emit_mode mode;
-  bool asks, escapes; /* whether the location has an `else`; an `unless` escape */
+  bool has_else, has_escapes; /* whether the location has an `else`; an `unless` escape */
   /* The edge may close a cycle of unstored states. */
   bool cycle;
-  bool excludes;        /* D_proctype: no other edge here may be executable too */
-  bool checks_provided; /* `denied` is the model error of the `provided` clause, or TS_NONE */
+  bool is_deterministic; /* D_proctype: no other edge here may be executable too */
+  bool checks_provided;  /* `denied` is the model error of the `provided` clause, or TS_NONE */
   uint32_t label;
-  const struct emit_place *place; /* the channel of its operation, or NULL */
-  const char *found;              /* C text for the index of the matching message */
+  const struct emit_chan_ref *ref; /* the channel of its operation, or NULL */
+  const char *found;               /* C text for the index of the matching message */
 };
 
 /* atomic_loops.c: emit_is_held() is true if the edge leads to an unstored state. emit_cycles()

@@ -30,11 +30,11 @@ uint64_t emit_changed(const struct emit *e, uint32_t action) {
   return mask;
 }
 
-enum { WANTED_ROOM = 160 };
+enum { WANTED_SIZE = 160 };
 
 /* Writes the test that follows a guard. It is spelled out because libtcc does not inline. */
 static void wanted_text(char *out, uint32_t action) {
-  snprintf(out, WANTED_ROOM,
+  snprintf(out, WANTED_SIZE,
            "(n < run->limit || (n < run->sieve && !(run->skip[%u] >> %u & 1)) ||"
            " (n >= run->sieve && wanted(run, n, %uu)))",
            action >> 6, action & 63, action);
@@ -76,7 +76,7 @@ static void add_channel_guard(struct emit *e, const struct ir_edge *edge, bool f
 static bool open_event(struct emit *e, struct emit_context *in, const struct ir_edge *guarded,
                        bool buffered, uint32_t action) {
   size_t from = e->expr.length, statements = e->out->length;
-  char tail[WANTED_ROOM + 16], wanted[WANTED_ROOM], head[] = "if (";
+  char tail[WANTED_SIZE + 16], wanted[WANTED_SIZE], head[] = "if (";
   const char *gap = "";
   e->escaped = false;
   escape_guard(in, action);
@@ -141,15 +141,15 @@ static void single_event(struct emit *e, uint32_t action) {
 /* ---- handshakes ---- */
 
 /* Prints one handshake. `may_fault` is the result of sender_guard(). */
-static void pair_event(struct emit *e, uint32_t action, bool held) {
+static void pair_event(struct emit *e, uint32_t action, bool may_fault) {
   const struct ir_move *m = e->actions->at[action].move;
-  char wanted[WANTED_ROOM];
+  char wanted[WANTED_SIZE];
   struct emit_context in = emit_context("s", "row");
   emit_begin_event(e);
   emit_edge_comment(e, "with ", m[1].process, m[1].edge);
-  if (!held && emit_decide(e, &in, m[1].edge->guard) == EMIT_NEVER)
+  if (!may_fault && emit_decide(e, &in, m[1].edge->guard) == EMIT_NEVER)
     return;
-  if (held) {
+  if (may_fault) {
     emit_line(e, "if (held != TS_NONE) {");
     wanted_text(wanted, action);
     emit_line(e, "  if %s", wanted);
@@ -158,15 +158,15 @@ static void pair_event(struct emit *e, uint32_t action, bool held) {
     e->depth++;
   }
   bool block = open_event(e, &in, m[1].edge, false, action);
-  emit_pass(e, &in, m[0].edge, m[1].edge);
+  emit_transfer(e, &in, m[0].edge, m[1].edge);
   emit_move(e, &in, m[1].process, m[1].edge);
   emit_effects(e, &in, m[1].edge);
   emit_move(e, &in, m[0].process, m[0].edge);
   emit_effects(e, &in, m[0].edge);
   bool labelled = e->escaped;
-  e->escaped = labelled && !held;
+  e->escaped = labelled && !may_fault;
   close_event(e, action, block);
-  if (held) {
+  if (may_fault) {
     e->depth--;
     emit_line(e, "}");
     if (labelled)
@@ -184,7 +184,7 @@ static void location_head(struct emit *e, const char *format, const struct ir_pr
 
 /* Prints actions [i, end), which share the sending edge and the receiving process, as a switch
  * on the receiver's location. */
-static void receiving_process(struct emit *e, uint32_t i, uint32_t end, bool held) {
+static void receiving_process(struct emit *e, uint32_t i, uint32_t end, bool may_fault) {
   const struct ir_action *at = e->actions->at;
   const struct ir_process *p = at[i].move[1].process;
   for (uint32_t k = i; k < end; k++)
@@ -206,7 +206,7 @@ static void receiving_process(struct emit *e, uint32_t i, uint32_t end, bool hel
     emit_line(e, "case %u:", from);
     e->depth++;
     for (uint32_t j = k; j != TS_NONE; j = e->next[j])
-      pair_event(e, j, held);
+      pair_event(e, j, may_fault);
     emit_line(e, "break;");
     e->depth--;
   }
@@ -253,13 +253,13 @@ static void handshakes(struct emit *e, uint32_t i, uint32_t end) {
   emit_edge_comment(e, "", at[i].move[0].process, at[i].move[0].edge);
   if (emit_decide(e, &in, at[i].move[0].edge->guard) == EMIT_NEVER)
     return;
-  bool held = sender_guard(e, at[i].move[0].edge, i);
+  bool may_fault = sender_guard(e, at[i].move[0].edge, i);
   e->depth++;
   while (i < end) {
     uint32_t j = i + 1;
     while (j < end && at[j].move[1].process == at[i].move[1].process)
       j++;
-    receiving_process(e, i, j, held);
+    receiving_process(e, i, j, may_fault);
     i = j;
   }
   e->depth--;

@@ -98,16 +98,16 @@ static void take_edge(struct emit *e, const struct ir_process *p, uint32_t mover
 }
 
 /* The maximum number of edges at one location, which bounds the list of enabled edges. */
-static uint32_t most_edges(const struct emit *e, uint32_t p) {
-  uint32_t most = 1, here = 0;
+static uint32_t max_edges(const struct emit *e, uint32_t p) {
+  uint32_t max = 1, here = 0;
   for (uint32_t i = e->actions->first[p]; i < e->actions->first[p + 1]; i++) {
     const struct ir_edge *edge = e->actions->at[i].move->edge;
     bool same =
         i > e->actions->first[p] && e->actions->at[i - 1].move->edge->from == edge->from;
     here = same ? here + 1 : 1;
-    most = here > most ? here : most;
+    max = here > max ? here : max;
   }
-  return most;
+  return max;
 }
 
 /* Prints combinations(), which fills the lists and counts the events, and pick(), which decodes
@@ -116,7 +116,7 @@ static void combinations(struct emit *e, uint32_t n_processes) {
   uint32_t total = 0, ordinal = 0;
   for (uint32_t p = 0; p < e->model->n_processes; p++)
     if (takes_part(e, p))
-      total += most_edges(e, p);
+      total += max_edges(e, p);
   emit_line(e, "\nstruct lists {\n  uint32_t count[%u], *list[%u], item[%u];\n};", n_processes,
             n_processes, total);
   emit_line(e,
@@ -131,7 +131,7 @@ static void combinations(struct emit *e, uint32_t n_processes) {
     emit_line(e, "l->list[%u] = l->item + %u;", ordinal, total);
     emit_line(e, "l->count[%u] = enabled_%u(s, l->list[%u], fault);", ordinal, p, ordinal);
     emit_line(e, "if (*fault != TS_NONE)\n    return 1;");
-    total += most_edges(e, p);
+    total += max_edges(e, p);
     ordinal++;
   }
   uint32_t fault = emit_fault(e, e->model, EMIT_FAULT, (struct span){NULL, 0, 0},
@@ -180,7 +180,7 @@ static void changed_table(struct emit *e) {
   emit_line(e, "  0ull\n};");
 }
 
-static void common_successors(struct emit *e, uint32_t n_processes) {
+static void sync_successors(struct emit *e, uint32_t n_processes) {
   uint32_t action = e->actions->n - 1;
   emit_line(e, "\nstatic int32_t successors(const struct ts *ts, const uint8_t *s, uint32_t "
                "length,\n                          struct ts_event *cursor, const uint64_t "
@@ -227,7 +227,7 @@ static void steps(struct emit *e, uint32_t n_processes) {
   emit_line(e, "  return %u;\n}", n_processes);
 }
 
-void emit_common_step(struct emit *e) {
+void emit_sync_step(struct emit *e) {
   uint32_t n_processes = 0, n_marks = 1;
   e->helpers |= EMIT_FAILED | EMIT_TELL;
   for (uint32_t p = 0; p < e->model->n_processes; p++) {
@@ -241,6 +241,6 @@ void emit_common_step(struct emit *e) {
   changed_table(e);
   combinations(e, n_processes);
   combine(e, n_marks);
-  common_successors(e, n_processes);
+  sync_successors(e, n_processes);
   steps(e, n_processes);
 }

@@ -35,23 +35,23 @@ static struct reduction *lean_open(const struct reduction_config *config) {
 /* Skips nothing if partial order reduction reduced the parent, which may have postponed the
  * very actions that would be skipped. */
 static const uint64_t *lean_skip(struct reduction *r, const struct open *open) {
-  return open->by.action == TS_NONE || open->of_few
+  return open->by.action == TS_NONE || open->by_reduced
              ? NULL
              : independence_before(r->independence, open->by.action);
 }
 
 /* Nothing to save: the action that discovered a state is kept with the open state. */
-static bool lean_pass(struct reduction *r, struct sink *sink) {
+static bool lean_serialize(struct reduction *r, struct sink *sink) {
   (void)r;
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }
 
 const struct reduction_kind reduction_edge_lean = {
     .name = "edge-lean",
     .summary = "explore independent transitions in one order only",
-    .traits = REDUCTION_BESIDE,
+    .traits = REDUCTION_WITH_POR,
     .open = lean_open,
     .close = lean_close,
     .skip = lean_skip,
-    .pass = lean_pass,
+    .pass = lean_serialize,
 };

@@ -26,15 +26,15 @@ struct reduction {
   struct independence *independence;
   struct budget *budget;
   uint32_t words;
-  bool removes, cycle, spent;
+  bool removes, found_cycle, out_of_memory;
   struct path path;
-  uint64_t *set; /* SETS bitmaps of actions for each state on the path */
-  uint64_t room; /* of `set`, in states */
+  uint64_t *set;     /* SETS bitmaps of actions for each state on the path */
+  uint64_t capacity; /* of `set`, in states */
 };
 
 /* The sets of a state: the actions that are asleep in it, those that its successors may
  * inherit, and those that they must not inherit because they lead to the stack. */
-enum { ASLEEP, PASSED, REMOVED, SETS };
+enum { ASLEEP, INHERITABLE, REMOVED, SETS };
 
 static uint64_t *set_of(struct reduction *r, uint64_t depth, uint32_t which) {
   return r->set + (depth * SETS + which) * r->words;
@@ -48,7 +48,7 @@ static uint32_t sets_bytes(const struct reduction *r) {
 static void sleep_close(struct reduction *r) {
   independence_close(r->independence);
   path_free(&r->path);
-  array_free(r->budget, BUDGET_OPEN, r->set, r->room * sets_bytes(r));
+  array_free(r->budget, BUDGET_OPEN, r->set, r->capacity * sets_bytes(r));
   budget_free(r->budget, BUDGET_OTHER, r, sizeof *r);
 }
 
@@ -74,21 +74,22 @@ static void inherit(struct reduction *r, uint64_t depth, uint32_t action) {
   memset(asleep, 0, SETS * r->words * sizeof *asleep);
   if (depth == 0)
     return;
-  const uint64_t *of = independence_of(r->independence, action);
+  const uint64_t *independent = independence_of(r->independence, action);
   const uint64_t *smaller = independence_before(r->independence, action);
-  if (of == NULL)
+  if (independent == NULL)
     return;
-  const uint64_t *slept = set_of(r, depth - 1, ASLEEP), *passed = set_of(r, depth - 1, PASSED);
+  const uint64_t *slept = set_of(r, depth - 1, ASLEEP),
+                 *inheritable = set_of(r, depth - 1, INHERITABLE);
   const uint64_t *removed = set_of(r, depth - 1, REMOVED);
   for (uint32_t w = 0; w < r->words; w++)
-    asleep[w] = passed[w] & ~removed[w] & ((slept[w] & of[w]) | smaller[w]);
+    asleep[w] = inheritable[w] & ~removed[w] & ((slept[w] & independent[w]) | smaller[w]);
   if (!r->removes)
-    memcpy(set_of(r, depth, PASSED), asleep, r->words * sizeof *asleep);
+    memcpy(set_of(r, depth, INHERITABLE), asleep, r->words * sizeof *asleep);
 }
 
 static bool push(struct reduction *r, const struct open *open) {
-  if (r->path.n == r->room) {
-    uint64_t *set = array_grow(r->budget, BUDGET_OPEN, r->set, &r->room, sets_bytes(r));
+  if (r->path.n == r->capacity) {
+    uint64_t *set = array_grow(r->budget, BUDGET_OPEN, r->set, &r->capacity, sets_bytes(r));
     if (set == NULL)
       return false;
     r->set = set;
@@ -100,15 +101,15 @@ static bool push(struct reduction *r, const struct open *open) {
 }
 
 static const uint64_t *sleep_skip(struct reduction *r, const struct open *open) {
-  bool begins = open_begins(open);
+  bool begins = open_is_unfired(open);
   uint64_t keep = open->depth + !begins;
   while (r->path.n > keep)
     path_pop(&r->path);
-  if (r->spent)
+  if (r->out_of_memory)
     return NULL;
   assert(r->path.n == keep && (!begins || open->hashed));
   if (begins && !push(r, open)) {
-    r->spent = true;
+    r->out_of_memory = true;
     return NULL;
   }
   return r->removes ? NULL : set_of(r, open->depth, ASLEEP);
@@ -120,61 +121,62 @@ static void sleep_fired(struct reduction *r, const struct open *open, uint32_t f
                         bool done) {
   struct rows *rows = open->into;
   uint32_t kept = from;
-  if (r->spent || rows->batch.n == from)
+  if (r->out_of_memory || rows->batch.n == from)
     return;
-  uint64_t *asleep = set_of(r, open->depth, ASLEEP), *passed = set_of(r, open->depth, PASSED);
+  uint64_t *asleep = set_of(r, open->depth, ASLEEP),
+           *inheritable = set_of(r, open->depth, INHERITABLE);
   uint64_t *removed = set_of(r, open->depth, REMOVED);
   for (uint32_t i = from; i < rows->batch.n; i++) {
     uint32_t a = rows->batch.edge[i].event.action;
-    bool back = (r->removes || !r->cycle) && path_has(&r->path, rows->raw[i]);
-    r->cycle |= back;
-    if (back && r->removes)
+    bool on_stack = (r->removes || !r->found_cycle) && path_has(&r->path, rows->raw[i]);
+    r->found_cycle |= on_stack;
+    if (on_stack && r->removes)
       bits_set(removed, a);
     if (done || a != open->cursor.action)
-      bits_set(passed, a);
+      bits_set(inheritable, a);
     if (!r->removes || !bits_test(asleep, a))
       rows_move(rows, kept++, i);
   }
   rows->batch.n = kept;
 }
 
-static bool sleep_pass(struct reduction *r, struct sink *sink) {
+static bool sleep_serialize(struct reduction *r, struct sink *sink) {
   void *set = r->set;
   sink_section(sink, "sleep");
-  sink_pass(sink, &r->cycle, sizeof r->cycle);
-  if (!path_pass(&r->path, sink))
+  sink_pass(sink, &r->found_cycle, sizeof r->found_cycle);
+  if (!path_serialize(&r->path, sink))
     return false;
-  if (!sink_is_read(sink)) {
-    array_save(sink, r->set, r->room, r->path.n, sets_bytes(r));
+  if (!sink_is_reading(sink)) {
+    array_save(sink, r->set, r->capacity, r->path.n, sets_bytes(r));
     return true;
   }
-  bool fine =
-      array_load(sink, r->budget, BUDGET_OPEN, &set, &r->room, r->path.n, sets_bytes(r));
+  bool ok =
+      array_load(sink, r->budget, BUDGET_OPEN, &set, &r->capacity, r->path.n, sets_bytes(r));
   r->set = set;
-  return fine;
+  return ok;
 }
 
 static bool sleep_may_lose(const struct reduction *r) {
-  return r->cycle && !r->removes;
+  return r->found_cycle && !r->removes;
 }
 
 static bool sleep_failed(const struct reduction *r) {
-  return r->spent;
+  return r->out_of_memory;
 }
 
 const struct reduction_kind reduction_sleep = {
     .name = "sleep",
     .summary = "sleep sets: 1 is exact where tnf is; 2 is always exact, but computes the "
                "target of every transition",
-    .traits = REDUCTION_PATH | REDUCTION_ORDERED | REDUCTION_HEARS | REDUCTION_LOSES |
-              REDUCTION_FAILS | REDUCTION_BESIDE,
-    .least = 1,
-    .most = 2,
+    .traits = REDUCTION_PATH | REDUCTION_ORDERED | REDUCTION_OBSERVES | REDUCTION_MAY_LOSE |
+              REDUCTION_ALLOCATES | REDUCTION_WITH_POR,
+    .min_parameter = 1,
+    .max_parameter = 2,
     .exact_from = 2,
     .open = sleep_open,
     .close = sleep_close,
     .skip = sleep_skip,
-    .pass = sleep_pass,
+    .pass = sleep_serialize,
     .fired = sleep_fired,
     .may_lose = sleep_may_lose,
     .failed = sleep_failed,

@@ -27,25 +27,25 @@
 #define ABSENT (UINT32_MAX - 1u) /* not in the list */
 
 struct link {
-  uint32_t before, after;
+  uint32_t prev, next;
 };
 
 /* Undoes a push: the action that moved to the end of the summary, and its former successor
  * there. */
-struct step {
-  uint32_t action, after;
+struct undo_record {
+  uint32_t action, next;
 };
 
 struct reduction {
   struct independence *independence;
   struct budget *budget;
   uint32_t n_actions, last;
-  bool by_rank, cycle, spent;
+  bool by_rank, found_cycle, out_of_memory;
   struct link *link;
-  uint64_t *skip, *all; /* bitmaps of actions, for find_skipped() */
+  uint64_t *skip, *commuting; /* bitmaps of actions, for find_skipped() */
   struct path path;
-  struct step *step; /* one for each state on the path */
-  uint64_t room;
+  struct undo_record *undo; /* one for each state on the path */
+  uint64_t capacity;
 };
 
 static size_t row_bytes(const struct reduction *r) {
@@ -55,9 +55,9 @@ static size_t row_bytes(const struct reduction *r) {
 static void tnf_close(struct reduction *r) {
   independence_close(r->independence);
   path_free(&r->path);
-  array_free(r->budget, BUDGET_OPEN, r->step, r->room * sizeof *r->step);
+  array_free(r->budget, BUDGET_OPEN, r->undo, r->capacity * sizeof *r->undo);
   budget_free(r->budget, BUDGET_OTHER, r->skip, row_bytes(r));
-  budget_free(r->budget, BUDGET_OTHER, r->all, row_bytes(r));
+  budget_free(r->budget, BUDGET_OTHER, r->commuting, row_bytes(r));
   budget_free(r->budget, BUDGET_OTHER, r->link, (r->n_actions + (size_t)1) * sizeof *r->link);
   budget_free(r->budget, BUDGET_OTHER, r, sizeof *r);
 }
@@ -73,66 +73,67 @@ static struct reduction *tnf_open(const struct reduction_config *config) {
   r->last = END;
   r->independence = independence_open(config->shape, config->rank, budget);
   r->skip = budget_alloc(budget, BUDGET_OTHER, row_bytes(r));
-  r->all = budget_alloc(budget, BUDGET_OTHER, row_bytes(r));
+  r->commuting = budget_alloc(budget, BUDGET_OTHER, row_bytes(r));
   r->link = budget_alloc(budget, BUDGET_OTHER, (r->n_actions + (size_t)1) * sizeof *r->link);
-  if (r->independence == NULL || r->skip == NULL || r->all == NULL || r->link == NULL) {
+  if (r->independence == NULL || r->skip == NULL || r->commuting == NULL || r->link == NULL) {
     tnf_close(r);
     return NULL;
   }
   for (uint32_t a = 0; a < r->n_actions; a++)
-    r->link[a].after = ABSENT;
+    r->link[a].next = ABSENT;
   return r;
 }
 
 static void unlink_action(struct reduction *r, uint32_t a) {
   struct link *link = &r->link[a];
-  if (link->before != END)
-    r->link[link->before].after = link->after;
-  if (link->after != END)
-    r->link[link->after].before = link->before;
+  if (link->prev != END)
+    r->link[link->prev].next = link->next;
+  if (link->next != END)
+    r->link[link->next].prev = link->prev;
   else
-    r->last = link->before;
-  link->after = ABSENT;
+    r->last = link->prev;
+  link->next = ABSENT;
 }
 
 /* Inserts action `a` before the action `after`, which may be END. */
 static void link_action(struct reduction *r, uint32_t a, uint32_t after) {
   struct link *link = &r->link[a];
-  link->after = after;
-  link->before = after == END ? r->last : r->link[after].before;
-  if (link->before != END)
-    r->link[link->before].after = a;
+  link->next = after;
+  link->prev = after == END ? r->last : r->link[after].prev;
+  if (link->prev != END)
+    r->link[link->prev].next = a;
   if (after == END)
     r->last = a;
   else
-    r->link[after].before = a;
+    r->link[after].prev = a;
 }
 
 static void pop(struct reduction *r) {
-  struct step step = r->step[r->path.n - 1];
+  struct undo_record undo = r->undo[r->path.n - 1];
   path_pop(&r->path);
-  if (step.action == TS_NONE)
+  if (undo.action == TS_NONE)
     return;
-  unlink_action(r, step.action);
-  if (step.after != ABSENT)
-    link_action(r, step.action, step.after);
+  unlink_action(r, undo.action);
+  if (undo.next != ABSENT)
+    link_action(r, undo.action, undo.next);
 }
 
 static bool push(struct reduction *r, uint32_t action, uint64_t raw) {
-  if (r->path.n == r->room) {
-    struct step *step = array_grow(r->budget, BUDGET_OPEN, r->step, &r->room, sizeof *step);
-    if (step == NULL)
+  if (r->path.n == r->capacity) {
+    struct undo_record *undo =
+        array_grow(r->budget, BUDGET_OPEN, r->undo, &r->capacity, sizeof *undo);
+    if (undo == NULL)
       return false;
-    r->step = step;
+    r->undo = undo;
   }
   if (!path_push(&r->path, raw))
     return false;
-  struct step *step = &r->step[r->path.n - 1];
-  *step = (struct step){action, ABSENT};
+  struct undo_record *undo = &r->undo[r->path.n - 1];
+  *undo = (struct undo_record){action, ABSENT};
   if (action == TS_NONE)
     return true;
-  step->after = r->link[action].after;
-  if (step->after != ABSENT)
+  undo->next = r->link[action].next;
+  if (undo->next != ABSENT)
     unlink_action(r, action);
   link_action(r, action, END);
   return true;
@@ -140,88 +141,89 @@ static bool push(struct reduction *r, uint32_t action, uint64_t raw) {
 
 /* Applies lemma 4 to all actions at once. It walks the summary backwards until no action is
  * independent of all those passed. Returns the actions to skip, or NULL for none. */
-static const uint64_t *left_out(struct reduction *r) {
+static const uint64_t *find_skipped(struct reduction *r) {
   uint32_t words = BITS_WORDS(r->n_actions);
   uint64_t found = 0;
   memset(r->skip, 0, words * sizeof *r->skip);
-  memset(r->all, 0xFF, words * sizeof *r->all);
-  for (uint32_t b = r->last; b != END; b = r->link[b].before) {
-    const uint64_t *of = independence_of(r->independence, b);
+  memset(r->commuting, 0xFF, words * sizeof *r->commuting);
+  for (uint32_t b = r->last; b != END; b = r->link[b].prev) {
+    const uint64_t *independent = independence_of(r->independence, b);
     const uint64_t *smaller = independence_before(r->independence, b);
-    uint64_t left = 0;
-    if (of == NULL)
+    uint64_t remaining = 0;
+    if (independent == NULL)
       break;
     for (uint32_t w = 0; w < words; w++) {
-      r->all[w] &= of[w];
-      r->skip[w] |= r->all[w] & smaller[w];
-      left |= r->all[w];
+      r->commuting[w] &= independent[w];
+      r->skip[w] |= r->commuting[w] & smaller[w];
+      remaining |= r->commuting[w];
       found |= r->skip[w];
     }
-    if (left == 0)
+    if (remaining == 0)
       break;
   }
   return found == 0 ? NULL : r->skip;
 }
 
 static const uint64_t *tnf_skip(struct reduction *r, const struct open *open) {
-  bool begins = open_begins(open);
+  bool begins = open_is_unfired(open);
   uint64_t keep = open->depth + !begins;
   while (r->path.n > keep)
     pop(r);
-  if (r->spent)
+  if (r->out_of_memory)
     return NULL;
   assert(r->path.n == keep && (!begins || open->hashed));
   if (begins && !push(r, open->by.action, open->raw)) {
-    r->spent = true;
+    r->out_of_memory = true;
     return NULL;
   }
-  return left_out(r);
+  return find_skipped(r);
 }
 
 static void tnf_fired(struct reduction *r, const struct open *open, uint32_t from, bool done) {
   const struct rows *rows = open->into;
   if (r->by_rank && !done)
-    r->cycle = true; /* events in several batches cannot be sorted, so states may be missed */
-  for (uint32_t i = from; i < rows->batch.n && !r->cycle; i++)
-    r->cycle = path_has(&r->path, rows->raw[i]);
+    r->found_cycle =
+        true; /* events in several batches cannot be sorted, so states may be missed */
+  for (uint32_t i = from; i < rows->batch.n && !r->found_cycle; i++)
+    r->found_cycle = path_has(&r->path, rows->raw[i]);
 }
 
-static bool tnf_pass(struct reduction *r, struct sink *sink) {
-  void *step = r->step;
+static bool tnf_serialize(struct reduction *r, struct sink *sink) {
+  void *undo = r->undo;
   sink_section(sink, "tnf");
   sink_pass(sink, &r->last, sizeof r->last);
-  sink_pass(sink, &r->cycle, sizeof r->cycle);
+  sink_pass(sink, &r->found_cycle, sizeof r->found_cycle);
   sink_pass(sink, r->link, r->n_actions * sizeof *r->link);
-  if (!path_pass(&r->path, sink))
+  if (!path_serialize(&r->path, sink))
     return false;
-  if (!sink_is_read(sink)) {
-    array_save(sink, r->step, r->room, r->path.n, sizeof *r->step);
+  if (!sink_is_reading(sink)) {
+    array_save(sink, r->undo, r->capacity, r->path.n, sizeof *r->undo);
     return true;
   }
-  bool fine =
-      array_load(sink, r->budget, BUDGET_OPEN, &step, &r->room, r->path.n, sizeof *r->step);
-  r->step = step;
-  return fine;
+  bool ok =
+      array_load(sink, r->budget, BUDGET_OPEN, &undo, &r->capacity, r->path.n, sizeof *r->undo);
+  r->undo = undo;
+  return ok;
 }
 
 static bool tnf_may_lose(const struct reduction *r) {
-  return r->cycle;
+  return r->found_cycle;
 }
 
 static bool tnf_failed(const struct reduction *r) {
-  return r->spent;
+  return r->out_of_memory;
 }
 
 const struct reduction_kind reduction_tnf = {
     .name = "tnf",
     .summary = "explore only paths in trace normal form; exact if no transition leads back to "
                "the stack",
-    .traits = REDUCTION_PATH | REDUCTION_ORDERED | REDUCTION_HEARS | REDUCTION_LOSES |
-              REDUCTION_FAILS,
+    .traits = REDUCTION_PATH | REDUCTION_ORDERED | REDUCTION_OBSERVES | REDUCTION_MAY_LOSE |
+              REDUCTION_ALLOCATES,
     .open = tnf_open,
     .close = tnf_close,
     .skip = tnf_skip,
-    .pass = tnf_pass,
+    .pass = tnf_serialize,
     .fired = tnf_fired,
     .may_lose = tnf_may_lose,
     .failed = tnf_failed,

@@ -13,50 +13,50 @@
 #include "base/bits.h"
 
 enum {
-  ELEMENTS_MOST = 64, /* rows for the elements of one step or guard */
-  ROWS_MOST = 4096    /* no rows for elements are added beyond this total */
+  MAX_ELEMENTS = 64, /* rows for the elements of one step or guard */
+  MAX_ROWS = 4096    /* no rows for elements are added beyond this total */
 };
 
 /* For each item, the steps that access it, and the numbers of those accesses. Timeout steps are
  * not listed. */
-struct touchers {
-  uint32_t *first, *step, *touch;
+struct accessors {
+  uint32_t *first, *step, *access;
 };
 
 /* The array elements that a row stands for: one index for each key. */
 struct elements {
-  const struct related_keys *keys;
-  uint32_t index[RELATED_KEYS];
+  const struct index_keys *keys;
+  uint32_t index[MAX_INDEX_KEYS];
 };
 
 /* ---- keys ---- */
 
-static bool is_key(const struct related_key *key, uint32_t slot, int32_t offset) {
+static bool is_key(const struct index_key *key, uint32_t slot, int32_t offset) {
   return key->slot == slot && key->offset == offset;
 }
 
-static void add_key(struct related_keys *keys, uint32_t slot, int32_t offset, uint32_t length) {
+static void add_key(struct index_keys *keys, uint32_t slot, int32_t offset, uint32_t length) {
   for (uint32_t i = 0; i < keys->n; i++)
     if (is_key(&keys->key[i], slot, offset)) {
       keys->key[i].length = length > keys->key[i].length ? length : keys->key[i].length;
       return;
     }
-  if (keys->n < RELATED_KEYS)
-    keys->key[keys->n++] = (struct related_key){slot, offset, length};
+  if (keys->n < MAX_INDEX_KEYS)
+    keys->key[keys->n++] = (struct index_key){slot, offset, length};
 }
 
-static uint32_t n_elements(const struct related_keys *keys) {
+static uint32_t n_elements(const struct index_keys *keys) {
   uint64_t n = 1;
   for (uint32_t i = 0; i < keys->n; i++)
     n *= keys->key[i].length;
-  return n > ELEMENTS_MOST ? 0 : (uint32_t)n;
+  return n > MAX_ELEMENTS ? 0 : (uint32_t)n;
 }
 
 /* Assigns rows for the elements after the *n rows so far. Drops the keys if they need too
  * many. */
-static void place_rows(struct related_keys *keys, uint32_t *n) {
+static void assign_rows(struct index_keys *keys, uint32_t *n) {
   uint32_t more = keys->n == 0 ? 0 : n_elements(keys);
-  if (*n + more > ROWS_MOST)
+  if (*n + more > MAX_ROWS)
     more = 0;
   keys->n = more == 0 ? 0 : keys->n;
   keys->first = *n;
@@ -65,7 +65,7 @@ static void place_rows(struct related_keys *keys, uint32_t *n) {
 
 /* Adds the index of an element term as a key, if it is a slot, or a slot plus or minus a
  * constant. */
-static void add_index(struct related_keys *keys, const struct ts_term *first,
+static void add_index(struct index_keys *keys, const struct ts_term *first,
                       const struct ts_term *element) {
   const struct ts_term *t = element - 1;
   if (t >= first && t->kind == TS_TERM_SLOT) {
@@ -73,29 +73,29 @@ static void add_index(struct related_keys *keys, const struct ts_term *first,
   } else if (t - 2 >= first && (t->kind == TS_TERM_ADD || t->kind == TS_TERM_SUB) &&
              t[-1].kind == TS_TERM_CONST && t[-2].kind == TS_TERM_SLOT) {
     int32_t by = t[-1].value;
-    if (by > -ROWS_MOST && by < ROWS_MOST)
+    if (by > -MAX_ROWS && by < MAX_ROWS)
       add_key(keys, (uint32_t)t[-2].value, t->kind == TS_TERM_ADD ? by : -by, element->length);
   }
 }
 
-static void find_keys(struct related *r) {
+static void find_keys(struct relations *r) {
   const struct ts_control *c = r->control;
-  for (uint32_t k = 0; k < c->n_steps && c->first_pick != NULL; k++) {
-    for (uint32_t i = c->first_pick[k]; i < c->first_pick[k + 1]; i++)
-      add_key(&r->step_keys[k], c->pick[i].slot, c->pick[i].offset, c->pick[i].length);
-    place_rows(&r->step_keys[k], &r->n_meets);
+  for (uint32_t k = 0; k < c->n_steps && c->first_indexed != NULL; k++) {
+    for (uint32_t i = c->first_indexed[k]; i < c->first_indexed[k + 1]; i++)
+      add_key(&r->step_keys[k], c->indexed[i].slot, c->indexed[i].offset, c->indexed[i].length);
+    assign_rows(&r->step_keys[k], &r->n_conflict_rows);
   }
-  for (uint32_t g = 0; g < related_guards(c); g++) {
+  for (uint32_t g = 0; g < relations_n_guards(c); g++) {
     const struct ts_term *first = c->term + c->guard[g].first_term;
     for (uint32_t i = 1; i < c->guard[g].n_terms; i++)
       if (first[i].kind == TS_TERM_ELEMENT)
         add_index(&r->guard_keys[g], first, &first[i]);
-    place_rows(&r->guard_keys[g], &r->n_guards);
+    assign_rows(&r->guard_keys[g], &r->n_guard_rows);
   }
 }
 
 /* Decodes the elements of row keys->first + number. */
-static struct elements elements_of(const struct related_keys *keys, uint32_t number) {
+static struct elements elements_of(const struct index_keys *keys, uint32_t number) {
   struct elements e = {.keys = keys};
   for (uint32_t i = keys->n; i-- > 0;) {
     e.index[i] = number % keys->key[i].length;
@@ -108,67 +108,70 @@ static struct elements elements_of(const struct related_keys *keys, uint32_t num
 
 /* Prepares the analysis of a guard. The indices are fixed to the elements `e`, unless that is
  * NULL. */
-static void open_guard(struct related *r, struct alter *a, uint32_t guard,
+static void open_guard(struct relations *r, struct guard_effects *a, uint32_t guard,
                        const struct elements *e) {
-  *a = (struct alter){.shape = r->shape, .guard = &r->control->guard[guard], .work = &r->work};
+  *a = (struct guard_effects){
+      .shape = r->shape, .guard = &r->control->guard[guard], .work = &r->work};
   for (uint32_t i = 0; e != NULL && i < e->keys->n; i++) {
     a->known_slot[a->n_known] = e->keys->key[i].slot;
     a->known_value[a->n_known++] = (int32_t)e->index[i] - e->keys->key[i].offset;
   }
-  alter_open(a);
+  guard_effects_open(a);
 }
 
 /* True if the guard may read the item. */
-static bool looks_at(const struct alter *a, uint32_t item) {
+static bool may_read(const struct guard_effects *a, uint32_t item) {
   for (uint32_t i = 0; i < a->n; i++)
     if (a->slot[i] == item)
       return true;
-  return !a->fine;
+  return !a->is_analysed;
 }
 
-static bool has_touch(const struct ts_control *c, const struct ts_guard *guard, uint32_t item) {
-  for (uint32_t i = 0; i < guard->n_touches; i++)
-    if (c->guard_touch[guard->first_touch + i].item == item)
+static bool has_access(const struct ts_control *c, const struct ts_guard *guard,
+                       uint32_t item) {
+  for (uint32_t i = 0; i < guard->n_accesses; i++)
+    if (c->guard_access[guard->first_access + i].item == item)
       return true;
   return false;
 }
 
 /* True if step `by` may falsify a guard of `step` that reads the item. */
-static bool may_disable(struct related *r, uint32_t by, uint32_t step, uint32_t item,
+static bool may_disable(struct relations *r, uint32_t by, uint32_t step, uint32_t item,
                         const struct elements *e) {
   const struct ts_control *c = r->control;
-  for (uint32_t g = related_first_guard(c, step); g < related_first_guard(c, step + 1); g++) {
-    struct alter a;
-    r->work += c->guard[g].n_touches;
-    if (!has_touch(c, &c->guard[g], item))
+  for (uint32_t g = relations_first_guard(c, step); g < relations_first_guard(c, step + 1);
+       g++) {
+    struct guard_effects a;
+    r->work += c->guard[g].n_accesses;
+    if (!has_access(c, &c->guard[g], item))
       continue;
     open_guard(r, &a, g, e);
-    if (looks_at(&a, item) && alter_may(&a, by, false))
+    if (may_read(&a, item) && guard_effects_may_become(&a, by, false))
       return true;
   }
   return false;
 }
 
 /* Charges a pass over the steps that touch an item. False: the budget is spent. */
-static bool charge(struct related *r, const struct touchers *t, uint32_t item) {
+static bool charge(struct relations *r, const struct accessors *t, uint32_t item) {
   r->work += 1 + t->first[item + 1] - t->first[item];
-  return r->work <= RELATED_WORK;
+  return r->work <= RELATIONS_MAX_WORK;
 }
 
 /* Adds to `row` the steps that may make the guard true. */
-static void make_guard(struct related *r, const struct touchers *t, uint64_t *row,
-                       uint32_t guard, const struct elements *e) {
+static void find_guard_enablers(struct relations *r, const struct accessors *t, uint64_t *row,
+                                uint32_t guard, const struct elements *e) {
   const struct ts_control *c = r->control;
   const struct ts_guard *it = &c->guard[guard];
-  struct alter a;
+  struct guard_effects a;
   open_guard(r, &a, guard, e);
-  for (uint32_t i = 0; i < it->n_touches; i++) {
-    const struct ts_touch *touch = &c->guard_touch[it->first_touch + i];
-    if (!looks_at(&a, touch->item) || !charge(r, t, touch->item))
+  for (uint32_t i = 0; i < it->n_accesses; i++) {
+    const struct ts_access *access = &c->guard_access[it->first_access + i];
+    if (!may_read(&a, access->item) || !charge(r, t, access->item))
       continue;
-    for (uint32_t k = t->first[touch->item]; k < t->first[touch->item + 1]; k++)
-      if ((c->touch[t->touch[k]].ways & touch->ways) && !bits_test(row, t->step[k]) &&
-          alter_may(&a, t->step[k], true))
+    for (uint32_t k = t->first[access->item]; k < t->first[access->item + 1]; k++)
+      if ((c->access[t->access[k]].kinds & access->kinds) && !bits_test(row, t->step[k]) &&
+          guard_effects_may_become(&a, t->step[k], true))
         bits_set(row, t->step[k]);
   }
 }
@@ -177,47 +180,48 @@ static void make_guard(struct related *r, const struct touchers *t, uint64_t *ro
 
 /* The kinds of an access, with the step's indices fixed to the elements `e`, unless that is
  * NULL. */
-static unsigned ways_of(const struct ts_control *c, uint32_t step, const struct ts_touch *touch,
-                        const struct elements *e) {
-  unsigned ways = touch->ways & ~(unsigned)touch->picked;
-  if (e == NULL || touch->picked == 0)
-    return touch->ways;
-  for (uint32_t i = c->first_pick[step]; i < c->first_pick[step + 1]; i++) {
-    const struct ts_pick *p = &c->pick[i];
+static unsigned access_kinds(const struct ts_control *c, uint32_t step,
+                             const struct ts_access *access, const struct elements *e) {
+  unsigned kinds = access->kinds & ~(unsigned)access->indexed_only;
+  if (e == NULL || access->indexed_only == 0)
+    return access->kinds;
+  for (uint32_t i = c->first_indexed[step]; i < c->first_indexed[step + 1]; i++) {
+    const struct ts_indexed_access *p = &c->indexed[i];
     uint32_t k = 0;
-    if (touch->item < p->first || touch->item - p->first >= p->length)
+    if (access->item < p->first || access->item - p->first >= p->length)
       continue;
     while (k < e->keys->n && !is_key(&e->keys->key[k], p->slot, p->offset))
       k++;
-    if (k == e->keys->n || touch->item - p->first == e->index[k])
-      ways |= p->ways & touch->picked;
+    if (k == e->keys->n || access->item - p->first == e->index[k])
+      kinds |= p->kinds & access->indexed_only;
   }
-  return ways;
+  return kinds;
 }
 
-static bool only_tests(const struct ts_touch *touch, unsigned ways) {
-  return ways == TS_READ && (touch->tested & TS_READ);
+static bool only_tests(const struct ts_access *access, unsigned kinds) {
+  return kinds == TS_READ && (access->guard_only & TS_READ);
 }
 
-static bool only_writes(unsigned ways) {
-  return (ways & TS_WRITE) && (ways & ~(unsigned)(TS_READ | TS_WRITE)) == 0;
+static bool only_writes(unsigned kinds) {
+  return (kinds & TS_WRITE) && (kinds & ~(unsigned)(TS_READ | TS_WRITE)) == 0;
 }
 
 /* Given conflicting kinds of access to an item, true unless the guards show that the two steps
  * accord. */
-static bool mind(struct related *r, uint32_t step, const struct ts_touch *touch, unsigned ways,
-                 uint32_t other, const struct ts_touch *others, const struct elements *e) {
-  if (touch->item >= r->control->n_slot_items)
+static bool do_conflict(struct relations *r, uint32_t step, const struct ts_access *access,
+                        unsigned kinds, uint32_t other, const struct ts_access *other_access,
+                        const struct elements *e) {
+  if (access->item >= r->control->n_slot_items)
     return true;
-  if (only_tests(touch, ways) && only_writes(others->ways))
-    return may_disable(r, other, step, touch->item, e);
-  if (only_tests(others, others->ways) && only_writes(ways))
-    return may_disable(r, step, other, touch->item, NULL);
+  if (only_tests(access, kinds) && only_writes(other_access->kinds))
+    return may_disable(r, other, step, access->item, e);
+  if (only_tests(other_access, other_access->kinds) && only_writes(kinds))
+    return may_disable(r, step, other, access->item, NULL);
   return true;
 }
 
 /* True if no other process touches the item. Its list is ordered by process. */
-static bool is_private(const struct ts_control *c, const struct touchers *t, uint32_t item,
+static bool is_private(const struct ts_control *c, const struct accessors *t, uint32_t item,
                        uint32_t process) {
   const uint32_t first = t->first[item], end = t->first[item + 1];
   return first == end || (c->step[t->step[first]].process == process &&
@@ -226,124 +230,124 @@ static bool is_private(const struct ts_control *c, const struct touchers *t, uin
 
 /* Adds to `row` the conflicting steps of other processes, and the other steps of the same
  * location. */
-static void make_meets(struct related *r, const struct touchers *t, uint64_t *row,
-                       uint32_t step, const struct elements *e) {
-  static const unsigned conflicts[] = TS_TOUCH_CONFLICTS;
+static void find_conflicts(struct relations *r, const struct accessors *t, uint64_t *row,
+                           uint32_t step, const struct elements *e) {
+  static const unsigned conflicts[] = TS_ACCESS_CONFLICTS;
   const struct ts_control *c = r->control;
   const struct ts_step *it = &c->step[step];
-  for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++) {
-    const struct ts_touch *touch = &c->touch[i];
-    if (is_private(c, t, touch->item, it->process) || !charge(r, t, touch->item))
+  for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++) {
+    const struct ts_access *access = &c->access[i];
+    if (is_private(c, t, access->item, it->process) || !charge(r, t, access->item))
       continue;
-    if (e != NULL && touch->picked != 0)
-      r->work += c->first_pick[step + 1] - c->first_pick[step];
-    unsigned ways = ways_of(c, step, touch, e);
-    unsigned against = ts_touch_against(ways, conflicts) & ~(unsigned)touch->apart;
-    for (uint32_t k = t->first[touch->item]; k < t->first[touch->item + 1]; k++) {
+    if (e != NULL && access->indexed_only != 0)
+      r->work += c->first_indexed[step + 1] - c->first_indexed[step];
+    unsigned kinds = access_kinds(c, step, access, e);
+    unsigned conflicting = ts_access_lookup(kinds, conflicts) & ~(unsigned)access->exclusive;
+    for (uint32_t k = t->first[access->item]; k < t->first[access->item + 1]; k++) {
       uint32_t other = t->step[k];
-      const struct ts_touch *others = &c->touch[t->touch[k]];
-      if ((others->ways & against) && c->step[other].process != it->process &&
-          !bits_test(row, other) && mind(r, step, touch, ways, other, others, e))
+      const struct ts_access *other_access = &c->access[t->access[k]];
+      if ((other_access->kinds & conflicting) && c->step[other].process != it->process &&
+          !bits_test(row, other) && do_conflict(r, step, access, kinds, other, other_access, e))
         bits_set(row, other);
     }
   }
   for (uint32_t i = c->first_step[it->from]; i < c->first_step[it->from + 1]; i++)
-    if (i != step && !(c->step[i].flags & TS_STEP_WAITS))
+    if (i != step && !(c->step[i].flags & TS_STEP_TIMEOUT))
       bits_set(row, i);
 }
 
-static void add_touchers(struct related *r, const struct touchers *t, uint64_t *row,
-                         uint32_t item, unsigned ways) {
-  if (ways == 0 || !charge(r, t, item))
+static void add_accessors(struct relations *r, const struct accessors *t, uint64_t *row,
+                          uint32_t item, unsigned kinds) {
+  if (kinds == 0 || !charge(r, t, item))
     return;
   for (uint32_t i = t->first[item]; i < t->first[item + 1]; i++)
-    if (r->control->touch[t->touch[i]].ways & ways)
+    if (r->control->access[t->access[i]].kinds & kinds)
       bits_set(row, t->step[i]);
 }
 
 /* Adds the steps that may enable a step, by all accesses of its guard. `mismatch` is for a
  * receive whose channel is not empty, which no send can enable. */
-static void make_waits(struct related *r, const struct touchers *t, uint64_t *waits,
-                       uint64_t *filled, uint32_t step) {
-  static const unsigned enables[] = TS_TOUCH_ENABLES;
+static void find_enablers(struct relations *r, const struct accessors *t, uint64_t *enablers,
+                          uint64_t *mismatch, uint32_t step) {
+  static const unsigned enables[] = TS_ACCESS_ENABLES;
   const struct ts_control *c = r->control;
-  for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++) {
-    const struct ts_touch *touch = &c->touch[i];
-    unsigned guard = ts_touch_against(touch->guard, enables);
-    bool takes = touch->guard == TS_RECEIVE && r->channel[step] != TS_NONE;
-    add_touchers(r, t, waits, touch->item, guard);
-    add_touchers(r, t, filled, touch->item, takes ? TS_WRITE | TS_RECEIVE : guard);
+  for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++) {
+    const struct ts_access *access = &c->access[i];
+    unsigned guard = ts_access_lookup(access->guard, enables);
+    bool is_receive = access->guard == TS_RECEIVE && r->channel[step] != TS_NONE;
+    add_accessors(r, t, enablers, access->item, guard);
+    add_accessors(r, t, mismatch, access->item, is_receive ? TS_WRITE | TS_RECEIVE : guard);
   }
 }
 
 /* ---- the matrices ---- */
 
-static uint64_t *row_of(const struct related *r, const struct related_rows *rows, uint32_t i) {
+static uint64_t *row_of(const struct relations *r, const struct step_matrix *rows, uint32_t i) {
   return rows->at + (size_t)i * r->words;
 }
 
-static void make_rows(struct related *r, const struct touchers *t) {
+static void make_rows(struct relations *r, const struct accessors *t) {
   const struct ts_control *c = r->control;
-  for (uint32_t k = 0; k < c->n_steps && r->work <= RELATED_WORK; k++) {
-    const struct related_keys *keys = &r->step_keys[k];
-    make_waits(r, t, row_of(r, &r->waits, k), row_of(r, &r->filled, k), k);
-    make_meets(r, t, row_of(r, &r->meets, k), k, NULL);
-    for (uint32_t i = 0; i < related_elements(keys); i++) {
+  for (uint32_t k = 0; k < c->n_steps && r->work <= RELATIONS_MAX_WORK; k++) {
+    const struct index_keys *keys = &r->step_keys[k];
+    find_enablers(r, t, row_of(r, &r->enablers, k), row_of(r, &r->mismatch_enablers, k), k);
+    find_conflicts(r, t, row_of(r, &r->conflicts, k), k, NULL);
+    for (uint32_t i = 0; i < index_keys_rows(keys); i++) {
       struct elements e = elements_of(keys, i);
-      make_meets(r, t, row_of(r, &r->meets, keys->first + i), k, &e);
+      find_conflicts(r, t, row_of(r, &r->conflicts, keys->first + i), k, &e);
     }
   }
-  for (uint32_t g = 0; g < related_guards(c) && r->work <= RELATED_WORK; g++) {
-    const struct related_keys *keys = &r->guard_keys[g];
-    make_guard(r, t, row_of(r, &r->guard, g), g, NULL);
-    for (uint32_t i = 0; i < related_elements(keys); i++) {
+  for (uint32_t g = 0; g < relations_n_guards(c) && r->work <= RELATIONS_MAX_WORK; g++) {
+    const struct index_keys *keys = &r->guard_keys[g];
+    find_guard_enablers(r, t, row_of(r, &r->guard_enablers, g), g, NULL);
+    for (uint32_t i = 0; i < index_keys_rows(keys); i++) {
       struct elements e = elements_of(keys, i);
-      make_guard(r, t, row_of(r, &r->guard, keys->first + i), g, &e);
+      find_guard_enablers(r, t, row_of(r, &r->guard_enablers, keys->first + i), g, &e);
     }
   }
 }
 
 /* A counting sort by item. first[i + 1] is the write cursor of item i, and so ends up at the
  * end of its list. */
-static void list_touchers(const struct related *r, struct touchers *t) {
+static void list_accessors(const struct relations *r, struct accessors *t) {
   const struct ts_control *c = r->control;
   for (uint32_t k = 0; k < c->n_steps; k++)
-    for (uint32_t i = c->first_touch[k]; i < c->first_touch[k + 1]; i++)
-      t->first[c->touch[i].item + 2] += !(c->step[k].flags & TS_STEP_WAITS);
+    for (uint32_t i = c->first_access[k]; i < c->first_access[k + 1]; i++)
+      t->first[c->access[i].item + 2] += !(c->step[k].flags & TS_STEP_TIMEOUT);
   for (uint32_t i = 1; i <= c->n_items; i++)
     t->first[i + 1] += t->first[i];
   for (uint32_t k = 0; k < c->n_steps; k++)
-    for (uint32_t i = c->first_touch[k]; i < c->first_touch[k + 1]; i++) {
-      if (c->step[k].flags & TS_STEP_WAITS)
+    for (uint32_t i = c->first_access[k]; i < c->first_access[k + 1]; i++) {
+      if (c->step[k].flags & TS_STEP_TIMEOUT)
         continue;
-      uint32_t at = t->first[c->touch[i].item + 1]++;
+      uint32_t at = t->first[c->access[i].item + 1]++;
       t->step[at] = k;
-      t->touch[at] = i;
+      t->access[at] = i;
     }
 }
 
-bool accord_make(struct related *r) {
+bool accord_make(struct relations *r) {
   const struct ts_control *c = r->control;
   if (r->words == 0)
     return true;
   find_keys(r);
-  if (!related_open_rows(r, &r->meets, r->n_meets) ||
-      !related_open_rows(r, &r->guard, r->n_guards))
+  if (!relations_open_rows(r, &r->conflicts, r->n_conflict_rows) ||
+      !relations_open_rows(r, &r->guard_enablers, r->n_guard_rows))
     return false;
-  size_t list = (c->first_touch[c->n_steps] + (size_t)1) * sizeof(uint32_t);
+  size_t list = (c->first_access[c->n_steps] + (size_t)1) * sizeof(uint32_t);
   size_t items = (c->n_items + (size_t)2) * sizeof(uint32_t);
-  struct touchers t = {.first = budget_alloc(r->budget, BUDGET_OTHER, items),
-                       .step = budget_alloc(r->budget, BUDGET_OTHER, list),
-                       .touch = budget_alloc(r->budget, BUDGET_OTHER, list)};
-  bool fine = t.first != NULL && t.step != NULL && t.touch != NULL;
-  if (fine) {
-    list_touchers(r, &t);
+  struct accessors t = {.first = budget_alloc(r->budget, BUDGET_OTHER, items),
+                        .step = budget_alloc(r->budget, BUDGET_OTHER, list),
+                        .access = budget_alloc(r->budget, BUDGET_OTHER, list)};
+  bool ok = t.first != NULL && t.step != NULL && t.access != NULL;
+  if (ok) {
+    list_accessors(r, &t);
     make_rows(r, &t);
   }
   budget_free(r->budget, BUDGET_OTHER, t.first, items);
   budget_free(r->budget, BUDGET_OTHER, t.step, list);
-  budget_free(r->budget, BUDGET_OTHER, t.touch, list);
-  if (r->work > RELATED_WORK)
-    related_drop_rows(r);
-  return fine;
+  budget_free(r->budget, BUDGET_OTHER, t.access, list);
+  if (r->work > RELATIONS_MAX_WORK)
+    relations_drop_rows(r);
+  return ok;
 }

@@ -5,31 +5,31 @@
 #include <string.h>
 
 enum {
-  PARTS = 64,       /* a model with more control words is not cached */
-  KEYS = 1 << 15,   /* capacity for the words of all controls */
-  WHERES = 1 << 12, /* for controls */
-  EVENTS = 1 << 13, /* for lists of events */
-  NODES = 1 << 16,  /* for nodes of decision trees */
+  MAX_WORDS = 64,     /* a model with more control words is not cached */
+  KEYS = 1 << 15,     /* capacity for the words of all controls */
+  CONTROLS = 1 << 12, /* for controls */
+  EVENTS = 1 << 13,   /* for lists of events */
+  NODES = 1 << 16,    /* for nodes of decision trees */
   CHOICES = 1 << 14,
-  NUMBERS = 1 << 17,
-  OFTEN = 1 << 13, /* lookups after which the hit rate is checked */
-  SHARE = 16       /* the cache takes at most 1/16 of the budget */
+  POOL_SIZE = 1 << 17,
+  RATE_PERIOD = 1 << 13, /* lookups after which the hit rate is checked */
+  SHARE = 16             /* the cache takes at most 1/16 of the budget */
 };
 
 /* ---- opening ---- */
 
 /* The size of the whole cache. */
-#define ROOM                                                                                   \
-  (KEYS * sizeof(uint64_t) + WHERES * (sizeof(struct recall_where) + sizeof(uint32_t)) +       \
-   EVENTS * (sizeof(struct recall_events) + sizeof(uint32_t)) +                                \
-   NODES * sizeof(struct recall_node) + CHOICES * sizeof(struct reduction_choice) +            \
-   NUMBERS * sizeof(uint32_t))
+#define CACHE_BYTES                                                                            \
+  (KEYS * sizeof(uint64_t) + CONTROLS * (sizeof(struct cached_control) + sizeof(uint32_t)) +   \
+   EVENTS * (sizeof(struct cached_events) + sizeof(uint32_t)) +                                \
+   NODES * sizeof(struct decision_node) + CHOICES * sizeof(struct reduction_choice) +          \
+   POOL_SIZE * sizeof(uint32_t))
 
-static void *room(struct recall *r, size_t n, size_t size) {
+static void *alloc_array(struct choice_cache *r, size_t n, size_t size) {
   return budget_alloc(r->budget, BUDGET_OTHER, n * size);
 }
 
-static void give_back(struct recall *r, void *at, size_t n, size_t size) {
+static void free_array(struct choice_cache *r, void *at, size_t n, size_t size) {
   budget_free(r->budget, BUDGET_OTHER, at, n * size);
 }
 
@@ -38,26 +38,26 @@ static bool is_slot_of(const struct ts_process *it, uint32_t slot) {
 }
 
 /* Adds a slot's bytes to the control words. False if there are too many words. */
-static bool add_slot(struct recall *r, const struct ts_slot *slot) {
+static bool add_slot(struct choice_cache *r, const struct ts_slot *slot) {
   for (uint32_t i = slot->offset; i < slot->offset + slot->bytes; i++) {
     uint32_t k = 0;
     uint8_t bits[8] = {0};
     uint64_t mask;
     bits[i % 8] = 0xFF;
     memcpy(&mask, bits, sizeof mask);
-    while (k < r->n_parts && r->part[k].word != i / 8)
+    while (k < r->n_words && r->word[k].word != i / 8)
       k++;
-    if (k == PARTS)
+    if (k == MAX_WORDS)
       return false;
-    if (k == r->n_parts)
-      r->part[r->n_parts++] = (struct recall_part){i / 8, 0};
-    r->part[k].mask |= mask;
+    if (k == r->n_words)
+      r->word[r->n_words++] = (struct control_word){i / 8, 0};
+    r->word[k].mask |= mask;
   }
   return true;
 }
 
 /* False if there are too many control words, or none. */
-static bool find_parts(struct recall *r) {
+static bool find_control_words(struct choice_cache *r) {
   const struct ts_control *c = r->shape->control;
   for (uint32_t p = 0; p < c->n_processes; p++) {
     const uint32_t slot[] = {c->process[p].location_slot, c->process[p].live_slot,
@@ -68,65 +68,66 @@ static bool find_parts(struct recall *r) {
         return false;
     }
   }
-  return r->n_parts > 0;
+  return r->n_words > 0;
 }
 
-bool recall_open(struct recall *r, const struct ts_shape *shape, struct seen *seen,
-                 struct budget *budget) {
-  *r = (struct recall){.shape = shape, .seen = seen, .budget = budget};
-  r->part = room(r, PARTS, sizeof *r->part);
-  if (r->part == NULL)
+bool choice_cache_open(struct choice_cache *r, const struct ts_shape *shape,
+                       struct guard_cache *guards, struct budget *budget) {
+  *r = (struct choice_cache){.shape = shape, .guards = guards, .budget = budget};
+  r->word = alloc_array(r, MAX_WORDS, sizeof *r->word);
+  if (r->word == NULL)
     return false;
-  if (!find_parts(r) || ROOM > budget_limit(budget) / SHARE) {
-    for (uint32_t i = 0; i <= RECALL_KINDS; i++)
+  if (!find_control_words(r) || CACHE_BYTES > budget_limit(budget) / SHARE) {
+    for (uint32_t i = 0; i <= CACHED_STRATEGIES; i++)
       r->rate[i].off = true;
     return true;
   }
-  r->most_wheres = KEYS / r->n_parts < WHERES ? KEYS / r->n_parts : WHERES;
-  r->key = room(r, KEYS, sizeof *r->key);
-  r->wheres = room(r, WHERES, sizeof *r->wheres);
-  r->events = room(r, EVENTS, sizeof *r->events);
-  r->node = room(r, NODES, sizeof *r->node);
-  r->choice = room(r, CHOICES, sizeof *r->choice);
-  r->number = room(r, NUMBERS, sizeof *r->number);
-  r->by_where = room(r, WHERES, sizeof *r->by_where);
-  r->by_events = room(r, EVENTS, sizeof *r->by_events);
-  return r->key != NULL && r->wheres != NULL && r->events != NULL && r->node != NULL &&
-         r->choice != NULL && r->number != NULL && r->by_where != NULL && r->by_events != NULL;
+  r->max_controls = KEYS / r->n_words < CONTROLS ? KEYS / r->n_words : CONTROLS;
+  r->key = alloc_array(r, KEYS, sizeof *r->key);
+  r->controls = alloc_array(r, CONTROLS, sizeof *r->controls);
+  r->events = alloc_array(r, EVENTS, sizeof *r->events);
+  r->node = alloc_array(r, NODES, sizeof *r->node);
+  r->choice = alloc_array(r, CHOICES, sizeof *r->choice);
+  r->pool = alloc_array(r, POOL_SIZE, sizeof *r->pool);
+  r->control_table = alloc_array(r, CONTROLS, sizeof *r->control_table);
+  r->events_table = alloc_array(r, EVENTS, sizeof *r->events_table);
+  return r->key != NULL && r->controls != NULL && r->events != NULL && r->node != NULL &&
+         r->choice != NULL && r->pool != NULL && r->control_table != NULL &&
+         r->events_table != NULL;
 }
 
-void recall_close(struct recall *r) {
+void choice_cache_close(struct choice_cache *r) {
   if (r->budget == NULL)
     return;
-  give_back(r, r->part, PARTS, sizeof *r->part);
-  give_back(r, r->key, KEYS, sizeof *r->key);
-  give_back(r, r->wheres, WHERES, sizeof *r->wheres);
-  give_back(r, r->events, EVENTS, sizeof *r->events);
-  give_back(r, r->node, NODES, sizeof *r->node);
-  give_back(r, r->choice, CHOICES, sizeof *r->choice);
-  give_back(r, r->number, NUMBERS, sizeof *r->number);
-  give_back(r, r->by_where, WHERES, sizeof *r->by_where);
-  give_back(r, r->by_events, EVENTS, sizeof *r->by_events);
+  free_array(r, r->word, MAX_WORDS, sizeof *r->word);
+  free_array(r, r->key, KEYS, sizeof *r->key);
+  free_array(r, r->controls, CONTROLS, sizeof *r->controls);
+  free_array(r, r->events, EVENTS, sizeof *r->events);
+  free_array(r, r->node, NODES, sizeof *r->node);
+  free_array(r, r->choice, CHOICES, sizeof *r->choice);
+  free_array(r, r->pool, POOL_SIZE, sizeof *r->pool);
+  free_array(r, r->control_table, CONTROLS, sizeof *r->control_table);
+  free_array(r, r->events_table, EVENTS, sizeof *r->events_table);
 }
 
 /* Empties the cache when some table is full. */
-static void begin_anew(struct recall *r) {
-  r->n_wheres = r->n_events = r->n_nodes = r->n_choices = r->n_numbers = 0;
-  r->where = r->at = 0;
-  memset(r->by_where, 0, WHERES * sizeof *r->by_where);
-  memset(r->by_events, 0, EVENTS * sizeof *r->by_events);
+static void clear_cache(struct choice_cache *r) {
+  r->n_controls = r->n_events = r->n_nodes = r->n_choices = r->n_pooled = 0;
+  r->this_control = r->this_events = 0;
+  memset(r->control_table, 0, CONTROLS * sizeof *r->control_table);
+  memset(r->events_table, 0, EVENTS * sizeof *r->events_table);
 }
 
 /* ---- hit rates ---- */
 
 /* Counts a lookup. Switches that part off for good if fewer than half of a period's lookups
  * hit. */
-static void count(struct recall_rate *rate, bool known) {
-  rate->known += known;
-  if (++rate->asked < OFTEN)
+static void count(struct hit_rate *rate, bool is_hit) {
+  rate->hits += is_hit;
+  if (++rate->lookups < RATE_PERIOD)
     return;
-  rate->off = 2 * rate->known < rate->asked;
-  rate->asked = rate->known = 0;
+  rate->off = 2 * rate->hits < rate->lookups;
+  rate->lookups = rate->hits = 0;
 }
 
 /* ---- controls ---- */
@@ -139,63 +140,63 @@ static inline uint64_t mixed(uint64_t sum, uint64_t with) {
 }
 
 /* Words beyond the end of the state read as 0. */
-static inline uint64_t part_of(const struct recall_part *part, const uint8_t *row,
-                               uint32_t length) {
+static inline uint64_t read_word(const struct control_word *control, const uint8_t *row,
+                                 uint32_t length) {
   uint64_t word;
-  if (8 * part->word >= length)
+  if (8 * control->word >= length)
     return 0;
-  memcpy(&word, row + 8 * (size_t)part->word, sizeof word);
-  return word & part->mask;
+  memcpy(&word, row + 8 * (size_t)control->word, sizeof word);
+  return word & control->mask;
 }
 
-void recall_look(struct recall *r, uint32_t length) {
-  uint64_t now[PARTS], sum = 0;
-  const uint32_t n = r->n_parts;
-  r->where = r->at = 0;
-  r->has_events = r->seen->lists = false;
+void choice_cache_begin(struct choice_cache *r, uint32_t length) {
+  uint64_t now[MAX_WORDS], sum = 0;
+  const uint32_t n = r->n_words;
+  r->this_control = r->this_events = 0;
+  r->has_events = r->guards->is_logging = false;
   if (r->rate[0].off)
     return;
   for (uint32_t i = 0; i < n; i++) {
-    now[i] = part_of(&r->part[i], r->seen->row, length);
+    now[i] = read_word(&r->word[i], r->guards->row, length);
     sum = mixed(sum, now[i]);
   }
-  uint32_t *first = &r->by_where[sum % WHERES], at = *first;
+  uint32_t *first = &r->control_table[sum % CONTROLS], at = *first;
   while (at != 0 && memcmp(r->key + (size_t)(at - 1) * n, now, n * sizeof *now) != 0)
-    at = r->wheres[at - 1].next;
+    at = r->controls[at - 1].next;
   count(&r->rate[0], at != 0);
-  if (at == 0 && r->n_wheres == r->most_wheres)
-    begin_anew(r);
+  if (at == 0 && r->n_controls == r->max_controls)
+    clear_cache(r);
   if (at == 0) {
-    at = ++r->n_wheres;
+    at = ++r->n_controls;
     memcpy(r->key + (size_t)(at - 1) * n, now, n * sizeof *now);
-    r->wheres[at - 1] = (struct recall_where){*first, 0, TS_NONE};
+    r->controls[at - 1] = (struct cached_control){*first, 0, TS_NONE};
     *first = at;
   }
-  r->where = at;
+  r->this_control = at;
 }
 
-const uint32_t *recall_guesses(const struct recall *r, uint32_t *n) {
-  if (r->where == 0 || r->wheres[r->where - 1].n_guesses == TS_NONE)
+const uint32_t *choice_cache_local(const struct choice_cache *r, uint32_t *n) {
+  if (r->this_control == 0 || r->controls[r->this_control - 1].n_local == TS_NONE)
     return NULL;
-  *n = r->wheres[r->where - 1].n_guesses;
-  return r->number + r->wheres[r->where - 1].guess;
+  *n = r->controls[r->this_control - 1].n_local;
+  return r->pool + r->controls[r->this_control - 1].first_local;
 }
 
-void recall_keep_guesses(struct recall *r, const uint32_t *guess, uint32_t n) {
-  if (r->where == 0 || n > NUMBERS - r->n_numbers)
+void choice_cache_add_local(struct choice_cache *r, const uint32_t *local, uint32_t n) {
+  if (r->this_control == 0 || n > POOL_SIZE - r->n_pooled)
     return;
-  memcpy(r->number + r->n_numbers, guess, n * sizeof *guess);
-  r->wheres[r->where - 1].guess = r->n_numbers;
-  r->wheres[r->where - 1].n_guesses = n;
-  r->n_numbers += n;
+  memcpy(r->pool + r->n_pooled, local, n * sizeof *local);
+  r->controls[r->this_control - 1].first_local = r->n_pooled;
+  r->controls[r->this_control - 1].n_local = n;
+  r->n_pooled += n;
 }
 
 /* ---- lists of events ---- */
 
-static bool is_same(const struct recall *r, const struct recall_events *it,
+static bool is_same(const struct choice_cache *r, const struct cached_events *it,
                     const struct ts_edge *edge, uint32_t n) {
-  const uint32_t *action = r->number + it->action;
-  if (it->where != r->where || it->n != n)
+  const uint32_t *action = r->pool + it->action;
+  if (it->control != r->this_control || it->n != n)
     return false;
   for (uint32_t i = 0; i < n; i++)
     if (action[i] != edge[i].event.action)
@@ -204,95 +205,96 @@ static bool is_same(const struct recall *r, const struct recall_events *it,
 }
 
 /* Finds or adds the list and sets r->this_events, which is 0 if the cache had to be cleared. */
-static void find_events(struct recall *r, const struct ts_edge *edge, uint32_t n) {
-  uint64_t sum = r->where;
+static void find_events(struct choice_cache *r, const struct ts_edge *edge, uint32_t n) {
+  uint64_t sum = r->this_control;
   for (uint32_t i = 0; i < n; i++)
     sum = (sum ^ edge[i].event.action) * MIX;
   sum ^= sum >> 32;
   r->has_events = true;
-  uint32_t *first = &r->by_events[sum % EVENTS], at = *first;
+  uint32_t *first = &r->events_table[sum % EVENTS], at = *first;
   while (at != 0 && !is_same(r, &r->events[at - 1], edge, n))
     at = r->events[at - 1].next;
-  r->at = at;
+  r->this_events = at;
   if (at != 0)
     return;
-  if (r->n_events == EVENTS || n > NUMBERS - r->n_numbers) {
-    begin_anew(r);
+  if (r->n_events == EVENTS || n > POOL_SIZE - r->n_pooled) {
+    clear_cache(r);
     return;
   }
-  struct recall_events *it = &r->events[r->n_events];
-  *it = (struct recall_events){*first, r->where, n, r->n_numbers, {0}};
+  struct cached_events *it = &r->events[r->n_events];
+  *it = (struct cached_events){*first, r->this_control, n, r->n_pooled, {0}};
   for (uint32_t i = 0; i < n; i++)
-    r->number[r->n_numbers++] = edge[i].event.action;
-  r->at = *first = ++r->n_events;
+    r->pool[r->n_pooled++] = edge[i].event.action;
+  r->this_events = *first = ++r->n_events;
 }
 
 /* ---- decision trees ---- */
 
 /* The child of node `at` for this answer, or 0. */
-static uint32_t next_of(const struct recall *r, uint32_t at, uint32_t answer) {
+static uint32_t child_of(const struct choice_cache *r, uint32_t at, uint32_t answer) {
   uint32_t next = r->node[at - 1].first;
   while (next != 0 && r->node[next - 1].answer != answer)
     next = r->node[next - 1].next;
   return next;
 }
 
-const struct reduction_choice *recall_find(struct recall *r, enum search_grade grade,
-                                           const struct ts_edge *edge, uint32_t n) {
-  uint32_t kind = (uint32_t)grade - SEARCH_GRADE_CLUSTER;
-  struct recall_rate *rate = &r->rate[1 + kind];
-  r->seen->lists = false;
-  if (rate->off || n > REDUCTION_EVENTS)
+const struct reduction_choice *choice_cache_find(struct choice_cache *r,
+                                                 enum por_strategy strategy,
+                                                 const struct ts_edge *edge, uint32_t n) {
+  uint32_t kind = (uint32_t)strategy - POR_CLUSTER;
+  struct hit_rate *rate = &r->rate[1 + kind];
+  r->guards->is_logging = false;
+  if (rate->off || n > REDUCTION_MAX_EVENTS)
     return NULL;
-  if (!r->has_events && r->where != 0)
+  if (!r->has_events && r->this_control != 0)
     find_events(r, edge, n);
-  if (r->at == 0)
+  if (r->this_events == 0)
     return NULL;
-  uint32_t at = r->events[r->at - 1].root[kind];
-  while (at != 0 && r->node[at - 1].question != SEEN_NO_QUESTION)
-    at = next_of(r, at, seen_answer(r->seen, r->node[at - 1].question));
+  uint32_t at = r->events[r->this_events - 1].root[kind];
+  while (at != 0 && r->node[at - 1].query != GUARD_QUERY_NONE)
+    at = child_of(r, at, guard_cache_answer(r->guards, r->node[at - 1].query));
   count(rate, at != 0);
   if (at != 0)
     return &r->choice[r->node[at - 1].first];
-  seen_list(r->seen);
+  guard_cache_start_log(r->guards);
   return NULL;
 }
 
-static uint32_t add_node(struct recall *r, uint32_t *before, uint32_t question,
+static uint32_t add_node(struct choice_cache *r, uint32_t *list, uint32_t query,
                          uint32_t answer) {
-  r->node[r->n_nodes] = (struct recall_node){question, answer, *before, 0};
-  return *before = ++r->n_nodes;
+  r->node[r->n_nodes] = (struct decision_node){query, answer, *list, 0};
+  return *list = ++r->n_nodes;
 }
 
 /* Finds or adds the child of node `at` for this answer, or the root if `at` is 0. */
-static uint32_t follow(struct recall *r, uint32_t *root, uint32_t at, uint32_t answer,
-                       uint32_t question) {
-  uint32_t next = at == 0 ? *root : next_of(r, at, answer);
-  assert(next == 0 || r->node[next - 1].question == question);
+static uint32_t follow(struct choice_cache *r, uint32_t *root, uint32_t at, uint32_t answer,
+                       uint32_t query) {
+  uint32_t next = at == 0 ? *root : child_of(r, at, answer);
+  assert(next == 0 || r->node[next - 1].query == query);
   if (next != 0)
     return next;
-  return add_node(r, at == 0 ? root : &r->node[at - 1].first, question, answer);
+  return add_node(r, at == 0 ? root : &r->node[at - 1].first, query, answer);
 }
 
-void recall_keep(struct recall *r, enum search_grade grade,
-                 const struct reduction_choice *choice) {
-  struct seen *seen = r->seen;
-  if (!seen->lists || r->at == 0)
+void choice_cache_add(struct choice_cache *r, enum por_strategy strategy,
+                      const struct reduction_choice *choice) {
+  struct guard_cache *guards = r->guards;
+  if (!guards->is_logging || r->this_events == 0)
     return;
-  seen->lists = false;
-  if (seen->is_cut)
+  guards->is_logging = false;
+  if (guards->overflowed)
     return;
-  if (r->n_nodes + seen->n_listed + 1 > NODES || r->n_choices == CHOICES) {
-    begin_anew(r);
+  if (r->n_nodes + guards->n_logged + 1 > NODES || r->n_choices == CHOICES) {
+    clear_cache(r);
     return;
   }
-  uint32_t *root = &r->events[r->at - 1].root[grade - SEARCH_GRADE_CLUSTER];
+  uint32_t *root = &r->events[r->this_events - 1].root[strategy - POR_CLUSTER];
   uint32_t at = 0, answer = 0;
-  for (uint32_t i = 0; i < seen->n_listed; i++) {
-    at = follow(r, root, at, answer, seen->listed[i]);
-    answer = seen_answer(seen, seen->listed[i]);
+  for (uint32_t i = 0; i < guards->n_logged; i++) {
+    at = follow(r, root, at, answer, guards->log[i]);
+    answer = guard_cache_answer(guards, guards->log[i]);
   }
-  at = follow(r, root, at, answer, SEEN_NO_QUESTION);
+  at = follow(r, root, at, answer, GUARD_QUERY_NONE);
   r->node[at - 1].first = r->n_choices;
   r->choice[r->n_choices++] = *choice;
 }

@@ -47,23 +47,23 @@ static void fill(uint32_t *set, uint32_t n, uint32_t number) {
 /* Replaces the sets by two, the empty and the full one, and gives each step the full one. */
 static bool conflict_with_all(struct conflict *c) {
   const size_t bytes = c->words * sizeof *c->set;
-  budget_free(c->budget, BUDGET_OTHER, c->set, c->most_sets * bytes);
+  budget_free(c->budget, BUDGET_OTHER, c->set, c->capacity * bytes);
   c->set = budget_alloc(c->budget, BUDGET_OTHER, 2 * bytes);
-  c->n_sets = c->most_sets = c->set == NULL ? 0 : 2;
+  c->n_sets = c->capacity = c->set == NULL ? 0 : 2;
   if (c->set == NULL)
     return false;
   memset(c->set + c->words, 0xFF, bytes);
-  fill(c->enabled, c->related->n_meets, 1);
+  fill(c->enabled, c->relations->n_conflict_rows, 1);
   fill(c->disabled, c->control->n_steps, 1);
-  fill(c->filled, c->control->n_steps, 1);
-  fill(c->waits, c->related->n_guards, 1);
+  fill(c->mismatch, c->control->n_steps, 1);
+  fill(c->guard, c->relations->n_guard_rows, 1);
   c->is_abandoned = false;
   return true;
 }
 
 /* Turns sets of the collapsed control into sets of the real one. */
-static bool expand(struct conflict *c, const struct related *related) {
-  const struct ts_control *real = related->control;
+static bool expand(struct conflict *c, const struct relations *relations) {
+  const struct ts_control *real = relations->control;
   uint32_t *bit =
       budget_alloc(c->budget, BUDGET_OTHER, (real->n_locations + (size_t)1) * sizeof *bit);
   if (bit == NULL)
@@ -72,27 +72,28 @@ static bool expand(struct conflict *c, const struct related *related) {
     fill(bit + real->process[p].first, real->process[p].n_locations, c->bit[p]);
   budget_free(c->budget, BUDGET_OTHER, c->bit, (real->n_processes + (size_t)1) * sizeof *bit);
   c->bit = bit;
-  c->related = related;
+  c->relations = relations;
   c->control = real;
   return true;
 }
 
-static struct conflict *open_collapsed(const struct related *related,
+static struct conflict *open_collapsed(const struct relations *relations,
                                        const struct ts_control *control,
                                        struct budget *budget) {
-  struct related by_items = *related;
+  struct relations by_items = *relations;
   by_items.control = control;
   by_items.words = 0;
   struct conflict *c = conflict_open(&by_items, budget);
   if (c == NULL ||
-      ((!c->is_abandoned || conflict_with_all(c)) && fold_locations(c) && expand(c, related)))
+      ((!c->is_abandoned || conflict_with_all(c)) && fold_locations(c) && expand(c, relations)))
     return c;
   conflict_close(c);
   return NULL;
 }
 
-static struct conflict *open_by_process(const struct related *related, struct budget *budget) {
-  const struct ts_control *control = related->control;
+static struct conflict *open_by_process(const struct relations *relations,
+                                        struct budget *budget) {
+  const struct ts_control *control = relations->control;
   const size_t processes = control->n_processes + (size_t)1,
                steps = control->n_steps + (size_t)1;
   struct conflict *c = NULL;
@@ -102,7 +103,7 @@ static struct conflict *open_by_process(const struct related *related, struct bu
       .first_step = budget_alloc(budget, BUDGET_OTHER, processes * sizeof *k.first_step)};
   if (k.process != NULL && k.step != NULL && k.first_step != NULL) {
     collapse(&k, control);
-    c = open_collapsed(related, &k.control, budget);
+    c = open_collapsed(relations, &k.control, budget);
   }
   budget_free(budget, BUDGET_OTHER, k.process, processes * sizeof *k.process);
   budget_free(budget, BUDGET_OTHER, k.step, steps * sizeof *k.step);
@@ -110,11 +111,11 @@ static struct conflict *open_by_process(const struct related *related, struct bu
   return c;
 }
 
-struct conflict *coarse_sets_open(const struct related *related, struct budget *budget) {
-  struct conflict *c = conflict_open(related, budget);
+struct conflict *coarse_sets_open(const struct relations *relations, struct budget *budget) {
+  struct conflict *c = conflict_open(relations, budget);
   if (c == NULL || (!c->is_abandoned && fold_locations(c)))
     return c;
   const bool is_abandoned = c->is_abandoned;
   conflict_close(c);
-  return is_abandoned ? open_by_process(related, budget) : NULL;
+  return is_abandoned ? open_by_process(relations, budget) : NULL;
 }

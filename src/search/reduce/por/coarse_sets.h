@@ -5,6 +5,6 @@
 #include "search/reduce/por/conflict.h"
 
 /* Complete sets, with their locations folded. NULL if memory is exhausted. */
-struct conflict *coarse_sets_open(const struct related *, struct budget *);
+struct conflict *coarse_sets_open(const struct relations *, struct budget *);
 
 #endif

@@ -14,91 +14,95 @@
 
 #include <string.h>
 
-#define WORK_MOST UINT64_C(100000000) /* words and locations examined */
-#define PART_MOST 16u                 /* the tables by item may each take 1/16 of the budget */
+#define MAX_WORK    UINT64_C(100000000) /* words and locations examined */
+#define TABLE_SHARE 16u /* the tables by item may each take 1/16 of the budget */
 
-enum { NOBODY = 0, MANY = UINT32_MAX };
+enum { UNUSED = 0, MANY = UINT32_MAX };
 
-struct making {
+struct conflict_builder {
   struct conflict *conflict;
-  const struct related *related;
+  const struct relations *relations;
   const struct ts_control *control;
   struct budget *budget;
   uint32_t *user;   /* by item: the only process that accesses it + 1, UNUSED or MANY */
   uint32_t *shared; /* by item: its number among the shared items, or TS_NONE */
   uint32_t n_shared;
-  uint64_t *where; /* by shared item and kind: the locations that can reach such an access */
-  uint64_t *meets; /* the same for any access that conflicts with that kind */
+  uint64_t
+      *by_access; /* by shared item and kind: the locations that can reach such an access */
+  uint64_t *by_conflict; /* the same for any access that conflicts with that kind */
   uint32_t *first_pred, *pred;
   uint64_t *seen, *row;
-  uint32_t *place, places; /* hash table of set numbers + 1; its size is a power of two */
-  uint32_t *open;
+  uint32_t *table, table_size; /* hash table of set numbers + 1; its size is a power of two */
+  uint32_t *stack;
   uint64_t work;
 };
 
 /* ---- memory ---- */
 
-static size_t where_bytes(const struct making *m) {
-  return (size_t)m->n_shared * TS_TOUCH_WAYS * m->conflict->words * sizeof *m->where + 8;
+static size_t item_sets_bytes(const struct conflict_builder *m) {
+  return (size_t)m->n_shared * TS_ACCESS_KINDS * m->conflict->words * sizeof *m->by_access + 8;
 }
 
 static uint32_t n_preds(const struct ts_control *c) {
   return c->n_steps + c->starts.start[c->n_steps];
 }
 
-static void close_making(struct making *m) {
+static void close_builder(struct conflict_builder *m) {
   const struct ts_control *c = m->control;
   size_t set = m->conflict->words * sizeof *m->seen;
   budget_free(m->budget, BUDGET_OTHER, m->user, (c->n_items + 1u) * sizeof *m->user);
   budget_free(m->budget, BUDGET_OTHER, m->shared, (c->n_items + 1u) * sizeof *m->shared);
-  budget_free(m->budget, BUDGET_OTHER, m->where, m->where == NULL ? 0 : where_bytes(m));
-  budget_free(m->budget, BUDGET_OTHER, m->meets, m->meets == NULL ? 0 : where_bytes(m));
+  budget_free(m->budget, BUDGET_OTHER, m->by_access,
+              m->by_access == NULL ? 0 : item_sets_bytes(m));
+  budget_free(m->budget, BUDGET_OTHER, m->by_conflict,
+              m->by_conflict == NULL ? 0 : item_sets_bytes(m));
   budget_free(m->budget, BUDGET_OTHER, m->first_pred, (c->n_locations + 2u) * 4);
   budget_free(m->budget, BUDGET_OTHER, m->pred, (n_preds(c) + 1u) * 4);
-  budget_free(m->budget, BUDGET_OTHER, m->open, (c->n_locations + 1u) * 4);
-  budget_free(m->budget, BUDGET_OTHER, m->place, m->places * sizeof *m->place);
+  budget_free(m->budget, BUDGET_OTHER, m->stack, (c->n_locations + 1u) * 4);
+  budget_free(m->budget, BUDGET_OTHER, m->table, m->table_size * sizeof *m->table);
   budget_free(m->budget, BUDGET_OTHER, m->seen, set);
   budget_free(m->budget, BUDGET_OTHER, m->row, set);
 }
 
 /* An estimate of the number of sets, for sizing the hash table and the work. */
-static uint64_t n_rows(const struct making *m) {
-  return 2 * (uint64_t)m->control->n_steps + m->related->n_meets + m->related->n_guards;
+static uint64_t n_rows(const struct conflict_builder *m) {
+  return 2 * (uint64_t)m->control->n_steps + m->relations->n_conflict_rows +
+         m->relations->n_guard_rows;
 }
 
-static bool open_making(struct making *m) {
+static bool open_builder(struct conflict_builder *m) {
   const struct ts_control *c = m->control;
   size_t set = m->conflict->words * sizeof *m->seen;
   m->user = budget_alloc(m->budget, BUDGET_OTHER, (c->n_items + 1u) * sizeof *m->user);
   m->shared = budget_alloc(m->budget, BUDGET_OTHER, (c->n_items + 1u) * sizeof *m->shared);
   m->first_pred = budget_alloc(m->budget, BUDGET_OTHER, (c->n_locations + 2u) * 4);
   m->pred = budget_alloc(m->budget, BUDGET_OTHER, (n_preds(c) + 1u) * 4);
-  m->open = budget_alloc(m->budget, BUDGET_OTHER, (c->n_locations + 1u) * 4);
+  m->stack = budget_alloc(m->budget, BUDGET_OTHER, (c->n_locations + 1u) * 4);
   m->seen = budget_alloc(m->budget, BUDGET_OTHER, set);
   m->row = budget_alloc(m->budget, BUDGET_OTHER, set);
   uint64_t sets = n_rows(m);
-  for (m->places = 16; m->places < 2 * sets; m->places *= 2)
+  for (m->table_size = 16; m->table_size < 2 * sets; m->table_size *= 2)
     continue;
-  m->place = budget_alloc(m->budget, BUDGET_OTHER, m->places * sizeof *m->place);
+  m->table = budget_alloc(m->budget, BUDGET_OTHER, m->table_size * sizeof *m->table);
   return m->user != NULL && m->shared != NULL && m->first_pred != NULL && m->pred != NULL &&
-         m->open != NULL && m->seen != NULL && m->row != NULL && m->place != NULL;
+         m->stack != NULL && m->seen != NULL && m->row != NULL && m->table != NULL;
 }
 
 /* ---- shared items and predecessors ---- */
 
-static void note_user(struct making *m, uint32_t step, uint32_t item) {
+static void note_user(struct conflict_builder *m, uint32_t step, uint32_t item) {
   uint32_t *user = &m->user[item], process = m->control->step[step].process + 1;
-  *user = *user == NOBODY || *user == process ? process : MANY;
+  *user = *user == UNUSED || *user == process ? process : MANY;
 }
 
-static void number_shared(struct making *m) {
+static void number_shared(struct conflict_builder *m) {
   const struct ts_control *c = m->control;
   for (uint32_t s = 0; s < c->n_steps; s++) {
-    for (uint32_t i = c->first_touch[s]; i < c->first_touch[s + 1]; i++)
-      note_user(m, s, c->touch[i].item);
-    for (uint32_t g = related_first_guard(c, s); g < related_first_guard(c, s + 1); g++)
-      for (uint32_t i = 0; i < c->guard[g].n_touches; i++)
-        note_user(m, s, c->guard_touch[c->guard[g].first_touch + i].item);
+    for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++)
+      note_user(m, s, c->access[i].item);
+    for (uint32_t g = relations_first_guard(c, s); g < relations_first_guard(c, s + 1); g++)
+      for (uint32_t i = 0; i < c->guard[g].n_accesses; i++)
+        note_user(m, s, c->guard_access[c->guard[g].first_access + i].item);
   }
   for (uint32_t i = 0; i < c->n_items; i++)
     m->shared[i] = m->user[i] == MANY ? m->n_shared++ : TS_NONE;
@@ -106,7 +110,7 @@ static void number_shared(struct making *m) {
 
 /* Adds the source of step s to the predecessors of location `to`, or with `count` only counts
  * it. */
-static void add_pred(struct making *m, uint32_t s, uint32_t to, bool count) {
+static void add_pred(struct conflict_builder *m, uint32_t s, uint32_t to, bool count) {
   if (count)
     m->first_pred[to + 2]++;
   else
@@ -115,10 +119,10 @@ static void add_pred(struct making *m, uint32_t s, uint32_t to, bool count) {
 
 /* One pass of a counting sort. A location's predecessors are the sources of the steps that lead
  * there or start a process there. first_pred[l + 1] is the write cursor of location l. */
-static void add_preds(struct making *m, bool count) {
+static void add_preds(struct conflict_builder *m, bool count) {
   const struct ts_control *c = m->control;
   for (uint32_t s = 0; s < c->n_steps; s++) {
-    if (c->step[s].flags & TS_STEP_WAITS)
+    if (c->step[s].flags & TS_STEP_TIMEOUT)
       continue;
     add_pred(m, s, c->step[s].to, count);
     for (uint32_t i = c->starts.start[s]; i < c->starts.start[s + 1]; i++)
@@ -126,7 +130,7 @@ static void add_preds(struct making *m, bool count) {
   }
 }
 
-static void make_preds(struct making *m) {
+static void make_preds(struct conflict_builder *m) {
   add_preds(m, true);
   for (uint32_t l = 1; l <= m->control->n_locations; l++)
     m->first_pred[l + 1] += m->first_pred[l];
@@ -136,88 +140,89 @@ static void make_preds(struct making *m) {
 /* ---- backward reachability ---- */
 
 /* Pushes a location onto the stack of *n entries, unless it was seen. */
-static void begin_back(struct making *m, uint32_t location, uint32_t *n) {
+static void push_location(struct conflict_builder *m, uint32_t location, uint32_t *n) {
   if (bits_test(m->seen, location))
     return;
   bits_set(m->seen, location);
-  m->open[(*n)++] = location;
+  m->stack[(*n)++] = location;
 }
 
 /* Adds to `seen` all locations that can reach one of the n on the stack. */
-static void go_back(struct making *m, uint32_t n) {
+static void reach_backward(struct conflict_builder *m, uint32_t n) {
   while (n > 0) {
-    uint32_t at = m->open[--n];
+    uint32_t at = m->stack[--n];
     m->work += 1 + m->first_pred[at + 1] - m->first_pred[at];
     for (uint32_t i = m->first_pred[at]; i < m->first_pred[at + 1]; i++)
-      begin_back(m, m->pred[i], &n);
+      push_location(m, m->pred[i], &n);
   }
 }
 
 /* Sets `seen` to the locations that can reach this one. */
-static void go_back_from(struct making *m, uint32_t location) {
+static void reach_location(struct conflict_builder *m, uint32_t location) {
   uint32_t n = 0;
   memset(m->seen, 0, m->conflict->words * sizeof *m->seen);
-  begin_back(m, location, &n);
-  go_back(m, n);
+  push_location(m, location, &n);
+  reach_backward(m, n);
 }
 
 /* Sets `seen` to the locations that can reach a step of the row, ignoring the steps of
  * `process`. */
-static void go_back_from_steps(struct making *m, const uint64_t *row, uint32_t process) {
+static void reach_steps(struct conflict_builder *m, const uint64_t *row, uint32_t process) {
   uint32_t n = 0;
   memset(m->seen, 0, m->conflict->words * sizeof *m->seen);
-  for (uint32_t w = 0; w < m->related->words; w++)
+  for (uint32_t w = 0; w < m->relations->words; w++)
     for (uint64_t rest = row[w]; rest != 0; rest &= rest - 1, m->work++) {
       const struct ts_step *step = &m->control->step[64 * w + (uint32_t)__builtin_ctzll(rest)];
       if (step->process != process)
-        begin_back(m, step->from, &n);
+        push_location(m, step->from, &n);
     }
-  go_back(m, n);
+  reach_backward(m, n);
 }
 
-static uint64_t *set_of(const struct making *m, uint64_t *sets, uint32_t shared, uint32_t way) {
-  return sets + ((uint64_t)shared * TS_TOUCH_WAYS + way) * m->conflict->words;
+static uint64_t *set_of(const struct conflict_builder *m, uint64_t *sets, uint32_t shared,
+                        uint32_t kind) {
+  return sets + ((uint64_t)shared * TS_ACCESS_KINDS + kind) * m->conflict->words;
 }
 
 /* Adds an access at this location to its item's sets. A set that contains a location already
  * contains all that reach it. *is_searched: `seen` holds the result for this location. */
-static void add_touch(struct making *m, uint32_t location, const struct ts_touch *touch,
-                      bool *gone) {
-  const uint32_t shared = m->shared[touch->item];
-  for (uint32_t way = 0; way < TS_TOUCH_WAYS && shared != TS_NONE; way++) {
-    uint64_t *set = set_of(m, m->where, shared, way);
-    if (!(touch->ways >> way & 1) || bits_test(set, location))
+static void add_access(struct conflict_builder *m, uint32_t location,
+                       const struct ts_access *access, bool *is_searched) {
+  const uint32_t shared = m->shared[access->item];
+  for (uint32_t kind = 0; kind < TS_ACCESS_KINDS && shared != TS_NONE; kind++) {
+    uint64_t *set = set_of(m, m->by_access, shared, kind);
+    if (!(access->kinds >> kind & 1) || bits_test(set, location))
       continue;
-    if (!*gone)
-      go_back_from(m, location);
-    *gone = true;
+    if (!*is_searched)
+      reach_location(m, location);
+    *is_searched = true;
     m->work += m->conflict->words;
     bits_unite(m->conflict->words, set, m->seen);
   }
 }
 
 /* Begins with the last locations, which most others reach, so that few searches are needed. */
-static void find_where(struct making *m) {
+static void find_access_sets(struct conflict_builder *m) {
   const struct ts_control *c = m->control;
-  for (uint32_t l = c->n_locations; l-- > 0 && m->work <= WORK_MOST;) {
-    bool gone = false;
+  for (uint32_t l = c->n_locations; l-- > 0 && m->work <= MAX_WORK;) {
+    bool is_searched = false;
     for (uint32_t s = c->first_step[l]; s < c->first_step[l + 1]; s++) {
-      if (c->step[s].flags & TS_STEP_WAITS)
+      if (c->step[s].flags & TS_STEP_TIMEOUT)
         continue;
-      for (uint32_t i = c->first_touch[s]; i < c->first_touch[s + 1]; i++)
-        add_touch(m, l, &c->touch[i], &gone);
+      for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++)
+        add_access(m, l, &c->access[i], &is_searched);
     }
   }
 }
 
-static void find_meets(struct making *m) {
-  static const unsigned conflicts[] = TS_TOUCH_CONFLICTS;
+static void find_conflict_sets(struct conflict_builder *m) {
+  static const unsigned conflicts[] = TS_ACCESS_CONFLICTS;
   for (uint32_t i = 0; i < m->n_shared; i++)
-    for (uint32_t way = 0; way < TS_TOUCH_WAYS; way++)
-      for (uint32_t other = 0; other < TS_TOUCH_WAYS; other++)
-        if (conflicts[way] >> other & 1)
-          bits_unite(m->conflict->words, set_of(m, m->meets, i, way),
-                     set_of(m, m->where, i, other));
+    for (uint32_t kind = 0; kind < TS_ACCESS_KINDS; kind++)
+      for (uint32_t other = 0; other < TS_ACCESS_KINDS; other++)
+        if (conflicts[kind] >> other & 1)
+          bits_unite(m->conflict->words, set_of(m, m->by_conflict, i, kind),
+                     set_of(m, m->by_access, i, other));
 }
 
 /* ---- sets ---- */
@@ -230,76 +235,78 @@ static uint32_t hash_of(const uint64_t *row, uint32_t words) {
 }
 
 /* Reserves space for one more set. False if memory ran out. */
-static bool make_room(struct conflict *c) {
+static bool reserve_set(struct conflict *c) {
   size_t bytes = c->words * sizeof *c->set;
-  if (c->n_sets < c->most_sets)
+  if (c->n_sets < c->capacity)
     return true;
-  uint64_t most = 2 * c->most_sets + 16;
+  uint64_t capacity = 2 * c->capacity + 16;
   uint64_t *set =
-      budget_realloc(c->budget, BUDGET_OTHER, c->set, c->most_sets * bytes, most * bytes);
+      budget_realloc(c->budget, BUDGET_OTHER, c->set, c->capacity * bytes, capacity * bytes);
   if (set == NULL)
     return false;
   c->set = set;
-  c->most_sets = most;
+  c->capacity = capacity;
   return true;
 }
 
 /* Finds or adds the set in `row` and stores its number. False if memory or the work budget ran
  * out. A new set is charged for fold_locations(), too. */
-static bool keep_row(struct making *m, uint32_t *number) {
+static bool intern_row(struct conflict_builder *m, uint32_t *number) {
   struct conflict *c = m->conflict;
   size_t bytes = c->words * sizeof *c->set;
-  if (m->work > WORK_MOST)
+  if (m->work > MAX_WORK)
     return false;
-  uint32_t i = hash_of(m->row, c->words) & (m->places - 1);
-  for (; m->place[i] != 0; i = (i + 1) & (m->places - 1))
-    if (memcmp(conflict_set(c, m->place[i] - 1), m->row, bytes) == 0) {
-      *number = m->place[i] - 1;
+  uint32_t i = hash_of(m->row, c->words) & (m->table_size - 1);
+  for (; m->table[i] != 0; i = (i + 1) & (m->table_size - 1))
+    if (memcmp(conflict_set(c, m->table[i] - 1), m->row, bytes) == 0) {
+      *number = m->table[i] - 1;
       return true;
     }
-  if (!make_room(c))
+  if (!reserve_set(c))
     return false;
   memcpy(c->set + c->n_sets * c->words, m->row, bytes);
   *number = (uint32_t)c->n_sets++;
-  m->place[i] = *number + 1;
+  m->table[i] = *number + 1;
   m->work += m->control->n_locations;
   return true;
 }
 
 /* Adds to `row` an item's sets for these kinds of access. `sets` is `by_access` or
  * `by_conflict`. */
-static void add_where(struct making *m, uint32_t item, unsigned ways, uint64_t *sets) {
-  for (uint32_t way = 0; way < TS_TOUCH_WAYS && m->shared[item] != TS_NONE; way++)
-    if (ways >> way & 1) {
-      bits_unite(m->conflict->words, m->row, set_of(m, sets, m->shared[item], way));
+static void add_item_sets(struct conflict_builder *m, uint32_t item, unsigned kinds,
+                          uint64_t *sets) {
+  for (uint32_t kind = 0; kind < TS_ACCESS_KINDS && m->shared[item] != TS_NONE; kind++)
+    if (kinds >> kind & 1) {
+      bits_unite(m->conflict->words, m->row, set_of(m, sets, m->shared[item], kind));
       m->work += m->conflict->words;
     }
 }
 
 /* True if the step may change something that a property of states reads. */
-static bool is_watched(const struct ts_control *c, uint32_t step) {
-  static const unsigned conflicts[] = TS_TOUCH_CONFLICTS;
-  for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++)
-    for (uint32_t k = 0; k < c->n_watched; k++)
-      if (c->watched[k].item == c->touch[i].item &&
-          (ts_touch_against(c->touch[i].ways, conflicts) & c->watched[k].ways))
+static bool is_visible(const struct ts_control *c, uint32_t step) {
+  static const unsigned conflicts[] = TS_ACCESS_CONFLICTS;
+  for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++)
+    for (uint32_t k = 0; k < c->n_visible; k++)
+      if (c->visible[k].item == c->access[i].item &&
+          (ts_access_lookup(c->access[i].kinds, conflicts) & c->visible[k].kinds))
         return true;
   return false;
 }
 
-enum state { ENABLED, DISABLED, FILLED };
+enum step_state { ENABLED, DISABLED, MISMATCH };
 
 /* The kinds of access to the item that may enable a step in this state. */
-static unsigned enabling(const struct ts_control *c, const struct ts_touch *t,
-                         enum state state) {
-  static const unsigned enables[] = TS_TOUCH_ENABLES;
-  if (state == FILLED && t->guard == TS_RECEIVE && c->filled && c->filled[t->item] != TS_NONE)
+static unsigned enabling(const struct ts_control *c, const struct ts_access *t,
+                         enum step_state state) {
+  static const unsigned enables[] = TS_ACCESS_ENABLES;
+  if (state == MISMATCH && t->guard == TS_RECEIVE && c->count_slot &&
+      c->count_slot[t->item] != TS_NONE)
     return TS_WRITE | TS_RECEIVE;
-  return ts_touch_against(t->guard, enables);
+  return ts_access_lookup(t->guard, enables);
 }
 
 /* Clears bits [from, to). */
-static void take_out(uint64_t *set, uint32_t from, uint32_t to) {
+static void clear_range(uint64_t *set, uint32_t from, uint32_t to) {
   for (uint32_t w = from >> 6; w <= to >> 6; w++) {
     uint64_t keep = 0;
     if (w == from >> 6)
@@ -311,105 +318,107 @@ static void take_out(uint64_t *set, uint32_t from, uint32_t to) {
 }
 
 /* Removes the locations of the step's own process from `row`. */
-static void take_own_out(struct making *m, uint32_t step) {
+static void clear_own_process(struct conflict_builder *m, uint32_t step) {
   const struct ts_process *p = &m->control->process[m->control->step[step].process];
-  take_out(m->row, p->first, p->first + p->n_locations);
+  clear_range(m->row, p->first, p->first + p->n_locations);
 }
 
 /* Adds a step's set to `row`, computed from the items that it accesses. */
-static void add_items(struct making *m, uint32_t step, enum state state) {
-  static const unsigned conflicts[] = TS_TOUCH_CONFLICTS;
+static void add_items(struct conflict_builder *m, uint32_t step, enum step_state state) {
+  static const unsigned conflicts[] = TS_ACCESS_CONFLICTS;
   const struct ts_control *c = m->control;
-  for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++) {
-    const struct ts_touch *t = &c->touch[i];
-    if (state == ENABLED && t->apart != 0)
-      add_where(m, t->item, ts_touch_against(t->ways, conflicts) & ~(unsigned)t->apart,
-                m->where);
+  for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++) {
+    const struct ts_access *t = &c->access[i];
+    if (state == ENABLED && t->exclusive != 0)
+      add_item_sets(m, t->item, ts_access_lookup(t->kinds, conflicts) & ~(unsigned)t->exclusive,
+                    m->by_access);
     else if (state == ENABLED)
-      add_where(m, t->item, t->ways, m->meets);
+      add_item_sets(m, t->item, t->kinds, m->by_conflict);
     else
-      add_where(m, t->item, enabling(c, t, state), m->where);
+      add_item_sets(m, t->item, enabling(c, t, state), m->by_access);
   }
 }
 
 /* Adds to `row` the locations that can reach a step in one row of a matrix. */
-static void add_steps(struct making *m, uint32_t step, const struct related_rows *rows,
+static void add_steps(struct conflict_builder *m, uint32_t step, const struct step_matrix *rows,
                       uint32_t row) {
-  go_back_from_steps(m, related_row(m->related, rows, row), m->control->step[step].process);
+  reach_steps(m, relations_row(m->relations, rows, row), m->control->step[step].process);
   bits_unite(m->conflict->words, m->row, m->seen);
 }
 
 /* Computes a step's set from matrix row `number`, and stores the set's number in *set. The
  * step's own process is left out, since it is in the process set anyway. Fails as intern_row()
  * does. */
-static bool make_row(struct making *m, uint32_t step, enum state state, uint32_t number,
-                     uint32_t *set) {
+static bool make_row(struct conflict_builder *m, uint32_t step, enum step_state state,
+                     uint32_t number, uint32_t *set) {
   const struct ts_control *c = m->control;
-  const struct related *r = m->related;
-  bool all = state == ENABLED && (c->step[step].flags & (TS_STEP_WAITS | TS_STEP_GLOBAL));
+  const struct relations *r = m->relations;
+  bool all = state == ENABLED && (c->step[step].flags & (TS_STEP_TIMEOUT | TS_STEP_GLOBAL));
   memset(m->row, all ? 0xFF : 0, m->conflict->words * sizeof *m->row);
-  if (!(c->step[step].flags & TS_STEP_WAITS)) {
+  if (!(c->step[step].flags & TS_STEP_TIMEOUT)) {
     if (r->words == 0)
       add_items(m, step, state);
     else
       add_steps(m, step,
-                state == ENABLED    ? &r->meets
-                : state == DISABLED ? &r->waits
-                                    : &r->filled,
+                state == ENABLED    ? &r->conflicts
+                : state == DISABLED ? &r->enablers
+                                    : &r->mismatch_enablers,
                 number);
-    take_own_out(m, step);
-    if (state == ENABLED && (is_watched(c, step) || (c->step[step].flags & TS_STEP_CLOSES)))
+    clear_own_process(m, step);
+    if (state == ENABLED &&
+        (is_visible(c, step) || (c->step[step].flags & TS_STEP_CLOSES_CYCLE)))
       bits_set(m->row, c->n_locations);
   }
-  return keep_row(m, set);
+  return intern_row(m, set);
 }
 
 /* Like make_row(), for one of the step's guards. */
-static bool make_guard_row(struct making *m, uint32_t step, uint32_t guard, uint32_t number) {
+static bool make_guard_row(struct conflict_builder *m, uint32_t step, uint32_t guard,
+                           uint32_t number) {
   const struct ts_control *c = m->control;
   const struct ts_guard *it = &c->guard[guard];
   memset(m->row, 0, m->conflict->words * sizeof *m->row);
-  for (uint32_t i = 0; i < it->n_touches && m->related->words == 0; i++) {
-    const struct ts_touch *t = &c->guard_touch[it->first_touch + i];
-    add_where(m, t->item, t->ways, m->where);
+  for (uint32_t i = 0; i < it->n_accesses && m->relations->words == 0; i++) {
+    const struct ts_access *t = &c->guard_access[it->first_access + i];
+    add_item_sets(m, t->item, t->kinds, m->by_access);
   }
-  if (m->related->words > 0)
-    add_steps(m, step, &m->related->guard, number);
-  take_own_out(m, step);
-  return keep_row(m, &m->conflict->waits[number]);
+  if (m->relations->words > 0)
+    add_steps(m, step, &m->relations->guard_enablers, number);
+  clear_own_process(m, step);
+  return intern_row(m, &m->conflict->guard[number]);
 }
 
 /* Row i of step or guard `number`: first its general row, then those for its elements. */
-static uint32_t row_number(const struct related_keys *keys, uint32_t number, uint32_t i) {
+static uint32_t row_number(const struct index_keys *keys, uint32_t number, uint32_t i) {
   return i == 0 ? number : keys->first + i - 1;
 }
 
-static bool make_guard_sets(struct making *m) {
+static bool make_guard_sets(struct conflict_builder *m) {
   const struct ts_control *c = m->control;
   for (uint32_t s = 0; s < c->n_steps; s++)
-    for (uint32_t g = related_first_guard(c, s); g < related_first_guard(c, s + 1); g++) {
-      const struct related_keys *keys = &m->related->guard_keys[g];
-      for (uint32_t i = 0; i <= related_elements(keys); i++)
+    for (uint32_t g = relations_first_guard(c, s); g < relations_first_guard(c, s + 1); g++) {
+      const struct index_keys *keys = &m->relations->guard_keys[g];
+      for (uint32_t i = 0; i <= index_keys_rows(keys); i++)
         if (!make_guard_row(m, s, g, row_number(keys, g, i)))
           return false;
     }
   return true;
 }
 
-static bool make_sets(struct making *m) {
+static bool make_sets(struct conflict_builder *m) {
   struct conflict *c = m->conflict;
   uint32_t number;
   memset(m->row, 0, c->words * sizeof *m->row);
-  if (!keep_row(m, &number))
+  if (!intern_row(m, &number))
     return false;
   for (uint32_t s = 0; s < m->control->n_steps; s++) {
-    const struct related_keys *keys = &m->related->step_keys[s];
-    for (uint32_t i = 0; i <= related_elements(keys); i++)
+    const struct index_keys *keys = &m->relations->step_keys[s];
+    for (uint32_t i = 0; i <= index_keys_rows(keys); i++)
       if (!make_row(m, s, ENABLED, row_number(keys, s, i), &c->enabled[row_number(keys, s, i)]))
         return false;
-    bool channel = m->related->channel[s] != TS_NONE;
+    bool channel = m->relations->channel[s] != TS_NONE;
     if (!make_row(m, s, DISABLED, s, &c->disabled[s]) ||
-        (channel && !make_row(m, s, FILLED, s, &c->filled[s])))
+        (channel && !make_row(m, s, MISMATCH, s, &c->mismatch[s])))
       return false;
   }
   return make_guard_sets(m);
@@ -418,65 +427,67 @@ static bool make_sets(struct making *m) {
 /* ---- opening and closing ---- */
 
 /* Computes the sets by item. False if memory or the work budget ran out. */
-static bool make_items(struct making *m) {
+static bool make_items(struct conflict_builder *m) {
   number_shared(m);
-  m->work +=
-      where_bytes(m) > budget_limit(m->budget) / PART_MOST ? WORK_MOST + 1 : 4 * where_bytes(m);
-  if (m->work > WORK_MOST)
+  m->work += item_sets_bytes(m) > budget_limit(m->budget) / TABLE_SHARE
+                 ? MAX_WORK + 1
+                 : 4 * item_sets_bytes(m);
+  if (m->work > MAX_WORK)
     return false;
-  m->where = budget_alloc(m->budget, BUDGET_OTHER, where_bytes(m));
-  m->meets = budget_alloc(m->budget, BUDGET_OTHER, where_bytes(m));
-  if (m->where == NULL || m->meets == NULL)
+  m->by_access = budget_alloc(m->budget, BUDGET_OTHER, item_sets_bytes(m));
+  m->by_conflict = budget_alloc(m->budget, BUDGET_OTHER, item_sets_bytes(m));
+  if (m->by_access == NULL || m->by_conflict == NULL)
     return false;
-  find_where(m);
-  find_meets(m);
+  find_access_sets(m);
+  find_conflict_sets(m);
   return true;
 }
 
 /* False only if memory ran out; too much work sets is_abandoned. */
-static bool make_all(struct making *m) {
+static bool make_all(struct conflict_builder *m) {
   /* the cost of intern_row() */
   m->work = (n_rows(m) - m->control->n_steps) * 4 * m->conflict->words;
-  bool made = m->work <= WORK_MOST && open_making(m);
+  bool made = m->work <= MAX_WORK && open_builder(m);
   if (made)
     make_preds(m);
-  made = made && (m->related->words > 0 || make_items(m)) && make_sets(m);
-  m->conflict->is_abandoned = !made && m->work > WORK_MOST;
+  made = made && (m->relations->words > 0 || make_items(m)) && make_sets(m);
+  m->conflict->is_abandoned = !made && m->work > MAX_WORK;
   return made || m->conflict->is_abandoned;
 }
 
-static size_t guard_bytes(const struct related *related) {
-  return (related->n_guards + (size_t)1) * sizeof(uint32_t);
+static size_t guard_bytes(const struct relations *relations) {
+  return (relations->n_guard_rows + (size_t)1) * sizeof(uint32_t);
 }
 
-static size_t enabled_bytes(const struct related *related) {
-  return (related->n_meets + (size_t)1) * sizeof(uint32_t);
+static size_t enabled_bytes(const struct relations *relations) {
+  return (relations->n_conflict_rows + (size_t)1) * sizeof(uint32_t);
 }
 
 static size_t bit_bytes(const struct ts_control *control) {
   return (control->n_locations + (size_t)1) * sizeof(uint32_t);
 }
 
-struct conflict *conflict_open(const struct related *related, struct budget *budget) {
-  const struct ts_control *control = related->control;
+struct conflict *conflict_open(const struct relations *relations, struct budget *budget) {
+  const struct ts_control *control = relations->control;
   struct conflict *c = budget_alloc(budget, BUDGET_OTHER, sizeof *c);
   if (c == NULL)
     return NULL;
-  c->related = related;
+  c->relations = relations;
   c->control = control;
   c->budget = budget;
   c->words = BITS_WORDS(control->n_locations + 1);
   size_t bytes = (control->n_steps + (size_t)1) * sizeof *c->enabled;
-  c->enabled = budget_alloc(budget, BUDGET_OTHER, enabled_bytes(related));
+  c->enabled = budget_alloc(budget, BUDGET_OTHER, enabled_bytes(relations));
   c->disabled = budget_alloc(budget, BUDGET_OTHER, bytes);
-  c->filled = budget_alloc(budget, BUDGET_OTHER, bytes);
-  c->waits = budget_alloc(budget, BUDGET_OTHER, guard_bytes(related));
+  c->mismatch = budget_alloc(budget, BUDGET_OTHER, bytes);
+  c->guard = budget_alloc(budget, BUDGET_OTHER, guard_bytes(relations));
   c->bit = budget_alloc(budget, BUDGET_OTHER, bit_bytes(control));
-  struct making m = {.conflict = c, .related = related, .control = control, .budget = budget};
-  bool fine = c->enabled != NULL && c->disabled != NULL && c->filled != NULL &&
-              c->waits != NULL && c->bit != NULL && make_all(&m);
-  close_making(&m);
-  if (fine)
+  struct conflict_builder m = {
+      .conflict = c, .relations = relations, .control = control, .budget = budget};
+  bool ok = c->enabled != NULL && c->disabled != NULL && c->mismatch != NULL &&
+            c->guard != NULL && c->bit != NULL && make_all(&m);
+  close_builder(&m);
+  if (ok)
     return c;
   conflict_close(c);
   return NULL;
@@ -486,11 +497,11 @@ void conflict_close(struct conflict *c) {
   if (c == NULL)
     return;
   size_t bytes = (c->control->n_steps + (size_t)1) * sizeof *c->enabled;
-  budget_free(c->budget, BUDGET_OTHER, c->enabled, enabled_bytes(c->related));
+  budget_free(c->budget, BUDGET_OTHER, c->enabled, enabled_bytes(c->relations));
   budget_free(c->budget, BUDGET_OTHER, c->disabled, bytes);
-  budget_free(c->budget, BUDGET_OTHER, c->filled, bytes);
-  budget_free(c->budget, BUDGET_OTHER, c->waits, guard_bytes(c->related));
+  budget_free(c->budget, BUDGET_OTHER, c->mismatch, bytes);
+  budget_free(c->budget, BUDGET_OTHER, c->guard, guard_bytes(c->relations));
   budget_free(c->budget, BUDGET_OTHER, c->bit, bit_bytes(c->control));
-  budget_free(c->budget, BUDGET_OTHER, c->set, c->most_sets * c->words * sizeof *c->set);
+  budget_free(c->budget, BUDGET_OTHER, c->set, c->capacity * c->words * sizeof *c->set);
   budget_free(c->budget, BUDGET_OTHER, c, sizeof *c);
 }

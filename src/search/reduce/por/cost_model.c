@@ -12,125 +12,127 @@
 #include <string.h>
 
 enum {
-  LATE = 8192,          /* counts are halved when they reach this */
+  RECENT = 8192,        /* counts are halved when they reach this */
   FIRST_JUDGE = 16384,  /* states; later judgements follow at four times as many, */
   NEXT_JUDGE = 1 << 22, /* or after this many more */
   /* one more note is required per this many states before the first judgement */
-  FEW_NOTES = 2048,
-  DEAR = 1 << 24,    /* examined steps that force an early judgement */
-  EVENT = 110,       /* examined steps that take as long as an event */
-  OFTEN = 32,        /* success in fewer than one of this many tries is rare */
-  STATES = 10,       /* states saved for each skipped state that stays unreached */
-  STATES_FEW = 4,    /* the same for stubborn sets */
-  LEAST_LOST = 3,    /* unreached ends of walks that may_pay() assumes at least */
-  SELDOM = 10,       /* factor on the states saved if success is rare */
-  CHEAP = EVENT / 2, /* examined steps per state that are tolerated if success is rare */
-  TIMES_LESS = 16    /* the sampling interval grows by at most this factor */
+  STATES_PER_NOTE = 2048,
+  EXPENSIVE = 1 << 24, /* examined steps that force an early judgement */
+  EVENT = 110,         /* examined steps that take as long as an event */
+  OFTEN = 32,          /* success in fewer than one of this many tries is rare */
+  STATES = 10,         /* states saved for each skipped state that stays unreached */
+  STATES_STUBBORN = 4, /* the same for stubborn sets */
+  MIN_LOST = 3,        /* unreached ends of walks that may_pay() assumes at least */
+  RARE_FACTOR = 10,    /* factor on the states saved if success is rare */
+  CHEAP = EVENT / 2,   /* examined steps per state that are tolerated if success is rare */
+  MAX_THINNING = 16    /* the sampling interval grows by at most this factor */
 };
 
 /* The weight that a note keeps at each judgement. The notes of one period are too few: repeated
  * tests would eventually stop every strategy by chance, and most of the states that it had cut
  * off would then be reached after all. */
-static const double FADING = 0.75;
+static const double DECAY = 0.75;
 
-void worth_open(struct worth *w, const struct search_reduce_options *options) {
-  memset(w, 0, sizeof *w);
-  w->judge = options->judge_at == 0 ? FIRST_JUDGE : options->judge_at;
-  w->always = options->always;
-  w->age = w->always ? 0 : w->judge / 4;
-  w->few = w->judge / 32;
-  w->few_notes = 1 + w->judge / FEW_NOTES;
-  w->sample = 1 + w->judge / 256;
-  w->last_sample = TIMES_LESS * w->sample;
-  for (uint32_t i = 0; i < SEARCH_GRADES; i++)
-    w->grade[i].stopped = options->without >> i & 1;
-  worth_look(w);
+void cost_model_open(struct cost_model *m, const struct search_reduce_options *options) {
+  memset(m, 0, sizeof *m);
+  m->judge_at = options->judge_at == 0 ? FIRST_JUDGE : options->judge_at;
+  m->always = options->always;
+  m->notes_until = m->always ? 0 : m->judge_at / 4;
+  m->min_tries = m->judge_at / 32;
+  m->min_notes = 1 + m->judge_at / STATES_PER_NOTE;
+  m->sample = 1 + m->judge_at / 256;
+  m->max_sample = MAX_THINNING * m->sample;
+  for (uint32_t i = 0; i < POR_STRATEGIES; i++)
+    m->strategy[i].stopped = options->disabled >> i & 1;
+  cost_model_update(m);
 }
 
-void worth_tried(struct worth *w, enum search_grade grade, uint64_t work) {
-  struct worth_grade *g = &w->grade[grade];
+void cost_model_tried(struct cost_model *m, enum por_strategy strategy, uint64_t work) {
+  struct strategy_cost *g = &m->strategy[strategy];
   g->work += work;
-  if (g->work > DEAR && !w->always && !w->follows)
-    w->judge = w->next_look = w->turn; /* at once */
-  if (++g->tried >= LATE) {
+  if (g->work > EXPENSIVE && !m->always && !m->follows)
+    m->judge_at = m->next_update = m->turn; /* at once */
+  if (++g->tried >= RECENT) {
     g->tried /= 2;
     g->won /= 2;
   }
 }
 
-uint64_t worth_rest(const struct worth *w, uint64_t fired) {
-  uint64_t events = w->full_states == 0 ? 2 : w->full_events / w->full_states;
+uint64_t cost_model_estimate_skipped(const struct cost_model *m, uint64_t fired) {
+  uint64_t events = m->full_states == 0 ? 2 : m->full_events / m->full_states;
   return events > fired ? events - fired : 1;
 }
 
-bool worth_won(struct worth *w, enum search_grade grade, uint64_t left) {
-  struct worth_grade *g = &w->grade[grade];
-  uint64_t every = 1 + w->judge / (32 * WORTH_NOTES);
+bool cost_model_won(struct cost_model *m, enum por_strategy strategy, uint64_t skipped) {
+  struct strategy_cost *g = &m->strategy[strategy];
+  uint64_t every = 1 + m->judge_at / (32 * COST_MODEL_NOTES);
   g->won++;
-  g->left += left;
+  g->skipped += skipped;
   uint64_t wins = g->wins++;
-  return w->turn < w->age && g->noted < WORTH_NOTES / SEARCH_GRADES && wins % every == 0;
+  return m->turn < m->notes_until && g->noted < COST_MODEL_NOTES / POR_STRATEGIES &&
+         wins % every == 0;
 }
 
-static void keep_note(struct worth *w, uint32_t by, uint64_t raw) {
-  w->note[w->n_notes] = raw;
-  w->by[w->n_notes] = (uint8_t)by;
-  w->seen[w->n_notes++] = false;
-  bits_set(w->filter, (uint32_t)(raw >> 40) % WORTH_FILTER);
+static void keep_note(struct cost_model *m, uint32_t by, uint64_t raw) {
+  m->note[m->n_notes] = raw;
+  m->by[m->n_notes] = (uint8_t)by;
+  m->reached[m->n_notes++] = false;
+  bits_set(m->filter, (uint32_t)(raw >> 40) % COST_MODEL_FILTER);
 }
 
-void worth_note(struct worth *w, enum search_grade grade, uint64_t raw, bool is_stored) {
-  w->grade[grade].noted++;
-  w->grade[grade].absent += !is_stored;
+void cost_model_note(struct cost_model *m, enum por_strategy strategy, uint64_t raw,
+                     bool is_stored) {
+  m->strategy[strategy].noted++;
+  m->strategy[strategy].unreached += !is_stored;
   if (!is_stored)
-    keep_note(w, grade, raw);
+    keep_note(m, strategy, raw);
 }
 
-void worth_note_walk(struct worth *w, uint64_t raw, bool is_stored) {
-  w->walks++;
-  w->lost += !is_stored;
+void cost_model_note_walk(struct cost_model *m, uint64_t raw, bool is_stored) {
+  m->walks++;
+  m->lost += !is_stored;
   if (!is_stored)
-    keep_note(w, SEARCH_GRADES, raw);
+    keep_note(m, POR_STRATEGIES, raw);
 }
 
-void worth_note_nothing(struct worth *w, enum search_grade grade) {
-  w->grade[grade].noted++;
-  w->grade[grade].nothing++;
+void cost_model_note_nothing(struct cost_model *m, enum por_strategy strategy) {
+  m->strategy[strategy].noted++;
+  m->strategy[strategy].nothing++;
 }
 
-void worth_reached(struct worth *w, uint64_t raw) {
-  for (uint32_t i = 0; i < w->n_notes; i++)
-    if (w->note[i] == raw && !w->seen[i]) {
-      w->seen[i] = true;
-      if (w->by[i] == SEARCH_GRADES)
-        w->lost--;
+void cost_model_reached(struct cost_model *m, uint64_t raw) {
+  for (uint32_t i = 0; i < m->n_notes; i++)
+    if (m->note[i] == raw && !m->reached[i]) {
+      m->reached[i] = true;
+      if (m->by[i] == POR_STRATEGIES)
+        m->lost--;
       else
-        w->grade[w->by[i]].absent--;
+        m->strategy[m->by[i]].unreached--;
     }
 }
 
-static double events_of_a_state(const struct worth *w) {
-  return w->full_states == 0 ? 2 : (double)w->full_events / (double)w->full_states;
+static double events_per_state(const struct cost_model *m) {
+  return m->full_states == 0 ? 2 : (double)m->full_events / (double)m->full_states;
 }
 
 /* Whether a strategy has saved more than it cost. Rare successes can matter: a few reduced sets
  * may cut off a third of all states. A rarely successful strategy is therefore judged only if
  * it is expensive. Events that the local strategy skips are never fired; the other strategies
  * save only their lookup. */
-static bool pays(const struct worth *w, enum search_grade grade) {
-  const struct worth_grade *g = &w->grade[grade];
-  bool seldom = g->won * OFTEN < g->tried;
-  if (seldom ? g->work < (w->turn - w->judged) * CHEAP : g->noted < w->few_notes)
+static bool pays(const struct cost_model *m, enum por_strategy strategy) {
+  const struct strategy_cost *g = &m->strategy[strategy];
+  bool is_rare = g->won * OFTEN < g->tried;
+  if (is_rare ? g->work < (m->turn - m->judged) * CHEAP : g->noted < m->min_notes)
     return true;
-  double events = events_of_a_state(w);
-  double away = g->noted < w->few_notes ? 1
-                                        : ((double)g->absent + g->absent_before) /
-                                              ((double)g->noted + g->noted_before);
-  double event = grade == SEARCH_GRADE_ALONE ? 1 : 0.25;
-  double states = grade == SEARCH_GRADE_STUBBORN ? STATES_FEW : STATES;
-  states *= seldom ? SELDOM : 1;
+  double events = events_per_state(m);
+  double unreached = g->noted < m->min_notes ? 1
+                                             : ((double)g->unreached + g->unreached_before) /
+                                                   ((double)g->noted + g->noted_before);
+  double event = strategy == POR_LOCAL ? 1 : 0.25;
+  double states = strategy == POR_STUBBORN ? STATES_STUBBORN : STATES;
+  states *= is_rare ? RARE_FACTOR : 1;
   double some = g->noted == 0 ? 1 : 1 - (double)g->nothing / (double)g->noted;
-  double saved = (double)g->left * some * (event + away * states * (1 + events));
+  double saved = (double)g->skipped * some * (event + unreached * states * (1 + events));
   return saved * EVENT >= (double)g->work;
 }
 
@@ -139,101 +141,102 @@ static bool pays(const struct worth *w, enum search_grade grade) {
  * miss counts several times. They are also few: an outcome that is absent from n samples may
  * have a probability of up to 3 / n (the "rule of three", at 95 %). The unvisited states are
  * credited to the strategies in proportion to their skipped events, `skipped` in all. */
-static bool may_pay(const struct worth *w, enum search_grade grade, uint64_t left) {
-  const struct worth_grade *g = &w->grade[grade];
-  if (w->walks < WORTH_WALKS / 4 || g->noted < w->few_notes || g->won * OFTEN < g->tried ||
-      2 * g->absent > g->noted)
+static bool may_pay(const struct cost_model *m, enum por_strategy strategy, uint64_t skipped) {
+  const struct strategy_cost *g = &m->strategy[strategy];
+  if (m->walks < COST_MODEL_WALKS / 4 || g->noted < m->min_notes || g->won * OFTEN < g->tried ||
+      2 * g->unreached > g->noted)
     return true;
-  double events = events_of_a_state(w);
-  double part = left == 0 ? 0 : (double)g->left / (double)left;
-  double lost = w->lost + 1 < LEAST_LOST ? LEAST_LOST : w->lost + 1.0;
-  double states = (double)(w->turn - w->judged) * lost / (w->walks - w->lost + 1.0);
-  double saved = (double)g->left * 0.25 + part * STATES * states * (1 + events);
+  double events = events_per_state(m);
+  double part = skipped == 0 ? 0 : (double)g->skipped / (double)skipped;
+  double lost = m->lost + 1 < MIN_LOST ? MIN_LOST : m->lost + 1.0;
+  double states = (double)(m->turn - m->judged) * lost / (m->walks - m->lost + 1.0);
+  double saved = (double)g->skipped * 0.25 + part * STATES * states * (1 + events);
   return saved * EVENT >= (double)g->work;
 }
 
 /* Whether a strategy pays even if the misses of the walks are taken at face value. If most
  * skipped states stay unreached, they may cut off far more than pays() assumes. */
-static bool cuts_off_much(const struct worth *w, enum search_grade grade, uint64_t left) {
-  const struct worth_grade *g = &w->grade[grade];
-  if (w->walks < WORTH_WALKS / 4 || g->noted < w->few_notes || 4 * g->absent < 3 * g->noted ||
-      left == 0)
+static bool cuts_off_much(const struct cost_model *m, enum por_strategy strategy,
+                          uint64_t skipped) {
+  const struct strategy_cost *g = &m->strategy[strategy];
+  if (m->walks < COST_MODEL_WALKS / 4 || g->noted < m->min_notes ||
+      4 * g->unreached < 3 * g->noted || skipped == 0)
     return false;
-  double states = (double)(w->turn - w->judged) * w->lost / (w->walks - w->lost + 1.0);
-  return (double)g->left / (double)left * states * (1 + events_of_a_state(w)) * EVENT >=
+  double states = (double)(m->turn - m->judged) * m->lost / (m->walks - m->lost + 1.0);
+  return (double)g->skipped / (double)skipped * states * (1 + events_per_state(m)) * EVENT >=
          (double)g->work;
 }
 
 /* Stops the strategies that do not pay, and begins the next period. */
-static void judge(struct worth *w) {
-  uint64_t left = 0;
-  for (uint32_t i = 0; i < SEARCH_GRADES; i++)
-    left += w->grade[i].left;
-  for (uint32_t i = 0; i < SEARCH_GRADES; i++) {
-    struct worth_grade *g = &w->grade[i];
-    const enum search_grade grade = (enum search_grade)i;
-    g->stopped |=
-        !(pays(w, grade) && may_pay(w, grade, left)) && !cuts_off_much(w, grade, left);
-    g->noted_before = FADING * (g->noted_before + (double)g->noted);
-    g->absent_before = FADING * (g->absent_before + (double)g->absent);
-    g->wins = g->left = g->work = g->noted = g->absent = g->nothing = 0;
+static void judge(struct cost_model *m) {
+  uint64_t skipped = 0;
+  for (uint32_t i = 0; i < POR_STRATEGIES; i++)
+    skipped += m->strategy[i].skipped;
+  for (uint32_t i = 0; i < POR_STRATEGIES; i++) {
+    struct strategy_cost *g = &m->strategy[i];
+    const enum por_strategy strategy = (enum por_strategy)i;
+    g->stopped |= !(pays(m, strategy) && may_pay(m, strategy, skipped)) &&
+                  !cuts_off_much(m, strategy, skipped);
+    g->noted_before = DECAY * (g->noted_before + (double)g->noted);
+    g->unreached_before = DECAY * (g->unreached_before + (double)g->unreached);
+    g->wins = g->skipped = g->work = g->noted = g->unreached = g->nothing = 0;
   }
-  w->n_notes = w->walks = w->lost = 0;
-  w->judged = w->turn;
-  memset(w->filter, 0, sizeof w->filter);
-  uint64_t more = 3 * w->turn < NEXT_JUDGE ? 3 * w->turn : NEXT_JUDGE;
-  w->age = w->turn + more / 3;
-  w->judge = w->turn + more;
-  w->sample = 2 * w->sample < w->last_sample ? 2 * w->sample : w->last_sample;
+  m->n_notes = m->walks = m->lost = 0;
+  m->judged = m->turn;
+  memset(m->filter, 0, sizeof m->filter);
+  uint64_t more = 3 * m->turn < NEXT_JUDGE ? 3 * m->turn : NEXT_JUDGE;
+  m->notes_until = m->turn + more / 3;
+  m->judge_at = m->turn + more;
+  m->sample = 2 * m->sample < m->max_sample ? 2 * m->sample : m->max_sample;
 }
 
-void worth_look(struct worth *w) {
-  if (w->full_states >= LATE) {
-    w->full_states /= 2;
-    w->full_events /= 2;
+void cost_model_update(struct cost_model *m) {
+  if (m->full_states >= RECENT) {
+    m->full_states /= 2;
+    m->full_events /= 2;
   }
-  const bool judges = !w->always && !w->follows;
-  if (w->turn >= w->judge && judges)
-    judge(w);
-  const bool samples = w->turn >= w->next_sample;
+  const bool judges = !m->always && !m->follows;
+  if (m->turn >= m->judge_at && judges)
+    judge(m);
+  const bool samples = m->turn >= m->next_sample;
   if (samples)
-    w->next_sample = w->turn + w->sample;
-  w->tries = 0;
-  for (uint32_t i = 0; i < SEARCH_GRADES; i++)
-    if (samples ? !w->grade[i].stopped : worth_is_active(w, (enum search_grade)i))
-      w->tries |= 1u << i;
-  w->next_look = samples ? w->turn + 1 : w->next_sample;
-  if (w->judge < w->next_look && judges)
-    w->next_look = w->judge;
+    m->next_sample = m->turn + m->sample;
+  m->tries = 0;
+  for (uint32_t i = 0; i < POR_STRATEGIES; i++)
+    if (samples ? !m->strategy[i].stopped : cost_model_is_active(m, (enum por_strategy)i))
+      m->tries |= 1u << i;
+  m->next_update = samples ? m->turn + 1 : m->next_sample;
+  if (m->judge_at < m->next_update && judges)
+    m->next_update = m->judge_at;
 }
 
-#define FIELD(...) RECORD_FIELD(struct worth_grade, __VA_ARGS__)
-static const struct record_field grade_fields[] = {
+#define FIELD(...) RECORD_FIELD(struct strategy_cost, __VA_ARGS__)
+static const struct record_field strategy_fields[] = {
     FIELD("tried", tried, 0),
     FIELD("won", won, 8),
     FIELD("wins", wins, 16),
-    FIELD("left", left, 24),
+    FIELD("left", skipped, 24),
     FIELD("work", work, 32),
     FIELD("nothing", nothing, 40),
     FIELD("noted", noted, 48),
-    FIELD("absent", absent, 56),
+    FIELD("absent", unreached, 56),
     FIELD("noted_before", noted_before, 64),
-    FIELD("absent_before", absent_before, 72),
+    FIELD("absent_before", unreached_before, 72),
     FIELD("stopped", stopped, 80),
 };
 #undef FIELD
 
-#define FIELD(...) RECORD_FIELD(struct worth, __VA_ARGS__)
+#define FIELD(...) RECORD_FIELD(struct cost_model, __VA_ARGS__)
 static const struct record_field fields[] = {
     FIELD("turn", turn, 0),
-    FIELD("judge", judge, 8),
-    FIELD("age", age, 16),
+    FIELD("judge", judge_at, 8),
+    FIELD("age", notes_until, 16),
     FIELD("sample", sample, 24),
-    FIELD("last_sample", last_sample, 32),
+    FIELD("last_sample", max_sample, 32),
     FIELD("next_sample", next_sample, 40),
-    FIELD("next_look", next_look, 48),
-    FIELD("few", few, 56),
-    FIELD("few_notes", few_notes, 64),
+    FIELD("next_look", next_update, 48),
+    FIELD("few", min_tries, 56),
+    FIELD("few_notes", min_notes, 64),
     FIELD("tries", tries, 72),
     FIELD("always", always, 76),
     FIELD("follows", follows, 77),
@@ -245,15 +248,15 @@ static const struct record_field fields[] = {
     FIELD("n_notes", n_notes, 112),
     FIELD("note", note, 120),
     FIELD("by", by, 1144),
-    FIELD("seen", seen, 1272),
+    FIELD("seen", reached, 1272),
     FIELD("filter", filter, 1400),
 };
 #undef FIELD
 
-_Static_assert(SEARCH_GRADES == 3, "checkpoints hold three strategies, and 3 in `by`");
+_Static_assert(POR_STRATEGIES == 3, "checkpoints hold three strategies, and 3 in `by`");
 
-void worth_pass(struct worth *w, struct sink *sink) {
-  for (uint32_t i = 0; i < SEARCH_GRADES; i++)
-    record_pass(RECORD(grade_fields, 88), &w->grade[i], sink);
-  record_pass(RECORD(fields, 1912), w, sink);
+void cost_model_serialize(struct cost_model *m, struct sink *sink) {
+  for (uint32_t i = 0; i < POR_STRATEGIES; i++)
+    record_serialize(RECORD(strategy_fields, 88), &m->strategy[i], sink);
+  record_serialize(RECORD(fields, 1912), m, sink);
 }

@@ -22,32 +22,34 @@
 #include "base/sink.h"
 
 enum {
-  WORTH_NOTES = 64, /* noted targets of skipped events */
-  WORTH_WALKS = 64, /* noted ends of walks */
-  WORTH_FILTER = 1 << 12
+  COST_MODEL_NOTES = 64, /* noted targets of skipped events */
+  COST_MODEL_WALKS = 64, /* noted ends of walks */
+  COST_MODEL_FILTER = 1 << 12
 };
 
-struct worth_grade {
+struct strategy_cost {
   uint64_t tried, won; /* recent states in which it was tried, and in which it skipped events */
   uint64_t wins;       /* successes since the last judgement, as are the counts below */
-  uint64_t left, work; /* events skipped; steps examined in all tries */
-  uint64_t nothing;    /* notes for which no event had been skipped after all */
-  uint64_t noted, absent; /* targets of skipped events: noted, and not reached so far */
-  double noted_before, absent_before; /* the same from earlier periods, with decaying weight */
+  uint64_t skipped, work;    /* events skipped; steps examined in all tries */
+  uint64_t nothing;          /* notes for which no event had been skipped after all */
+  uint64_t noted, unreached; /* targets of skipped events: noted, and not reached so far */
+  double noted_before,
+      unreached_before; /* the same from earlier periods, with decaying weight */
   bool stopped;
 };
 
-struct worth {
-  struct worth_grade grade[SEARCH_GRADES];
-  uint64_t turn;  /* states expanded so far */
-  uint64_t judge; /* the turn at which the strategies are next judged */
-  uint64_t age; /* no notes from this turn on, so that the noted states can still be reached */
+struct cost_model {
+  struct strategy_cost strategy[POR_STRATEGIES];
+  uint64_t turn;        /* states expanded so far */
+  uint64_t judge_at;    /* the turn at which the strategies are next judged */
+  uint64_t notes_until; /* no notes from this turn on, so that the noted states can still be
+                           reached */
   uint64_t sample;      /* an idle strategy is tried in one state of this many */
-  uint64_t last_sample; /* the upper bound of `sample` */
+  uint64_t max_sample;  /* the upper bound of `sample` */
   uint64_t next_sample; /* the turn of the next sampled state */
-  uint64_t next_look;   /* the turn at which `tries` is recomputed */
-  uint64_t few;         /* fewer tries than this are not significant */
-  uint64_t few_notes;   /* nor are fewer notes than this */
+  uint64_t next_update; /* the turn at which `tries` is recomputed */
+  uint64_t min_tries;   /* fewer tries than this are not significant */
+  uint64_t min_notes;   /* nor are fewer notes than this */
   unsigned tries;       /* the strategies to try in the current state, 1 << strategy */
   bool always;          /* no strategy is ever idle or stopped */
   bool follows;         /* it neither notes nor judges; the caller sets `stopped` */
@@ -55,72 +57,73 @@ struct worth {
   uint64_t judged;                   /* the turn of the last judgement */
   uint32_t walks, lost;              /* walks since then, and their ends not reached so far */
   uint32_t n_notes;
-  uint64_t note[WORTH_NOTES + WORTH_WALKS]; /* raw hashes */
+  uint64_t note[COST_MODEL_NOTES + COST_MODEL_WALKS]; /* raw hashes */
   /* the strategy that skipped it, or POR_STRATEGIES for the end of a walk */
-  uint8_t by[WORTH_NOTES + WORTH_WALKS];
-  bool seen[WORTH_NOTES + WORTH_WALKS]; /* the search has reached it since */
-  uint64_t filter[WORTH_FILTER / 64];   /* Bloom filter of the notes */
+  uint8_t by[COST_MODEL_NOTES + COST_MODEL_WALKS];
+  bool reached[COST_MODEL_NOTES + COST_MODEL_WALKS]; /* the search has reached it since */
+  uint64_t filter[COST_MODEL_FILTER / 64];           /* Bloom filter of the notes */
 };
 
 /* Initialises the model from `judge_at`, `disabled` and `always` in the options. */
-void worth_open(struct worth *, const struct search_reduce_options *);
+void cost_model_open(struct cost_model *, const struct search_reduce_options *);
 /* Saves the model, or loads it after cost_model_open(). A new member needs a row in its
  * tables. */
-void worth_pass(struct worth *, struct sink *);
+void cost_model_serialize(struct cost_model *, struct sink *);
 
 /* Whether a strategy has recently succeeded often enough to be tried in every state. The
  * thresholds differ: local steps cut off little, a rare cluster may cut off much, and a
  * stubborn set is expensive. */
-static inline bool worth_is_active(const struct worth *w, enum search_grade grade) {
-  static const uint64_t often[SEARCH_GRADES] = {
-      [SEARCH_GRADE_ALONE] = 128, [SEARCH_GRADE_CLUSTER] = 1024, [SEARCH_GRADE_STUBBORN] = 8};
-  const struct worth_grade *g = &w->grade[grade];
-  uint64_t win = often[grade];
-  return !g->stopped && (w->always || g->tried < w->few || g->won * win >= g->tried);
+static inline bool cost_model_is_active(const struct cost_model *m,
+                                        enum por_strategy strategy) {
+  static const uint64_t often[POR_STRATEGIES] = {
+      [POR_LOCAL] = 128, [POR_CLUSTER] = 1024, [POR_STUBBORN] = 8};
+  const struct strategy_cost *g = &m->strategy[strategy];
+  uint64_t win = often[strategy];
+  return !g->stopped && (m->always || g->tried < m->min_tries || g->won * win >= g->tried);
 }
 
 /* Estimates how many events were skipped in a state where `fired` were fired. */
-uint64_t worth_rest(const struct worth *, uint64_t fired);
+uint64_t cost_model_estimate_skipped(const struct cost_model *, uint64_t fired);
 
 /* Records a try that examined `work` steps. */
-void worth_tried(struct worth *, enum search_grade, uint64_t work);
+void cost_model_tried(struct cost_model *, enum por_strategy, uint64_t work);
 /* Records that the try skipped events. True if the caller should note the target of one. */
-bool worth_won(struct worth *, enum search_grade, uint64_t left);
+bool cost_model_won(struct cost_model *, enum por_strategy, uint64_t skipped);
 /* Notes the target of a skipped event by its raw hash. */
-void worth_note(struct worth *, enum search_grade, uint64_t raw, bool is_stored);
+void cost_model_note(struct cost_model *, enum por_strategy, uint64_t raw, bool is_stored);
 /* Whether an unreduced walk of a few events should start from the current state. */
-static inline bool worth_walks(const struct worth *w) {
-  return w->turn < w->age && w->walks < WORTH_WALKS &&
-         (w->turn - w->judged) * WORTH_WALKS >= w->walks * (w->age - w->judged);
+static inline bool cost_model_wants_walk(const struct cost_model *m) {
+  return m->turn < m->notes_until && m->walks < COST_MODEL_WALKS &&
+         (m->turn - m->judged) * COST_MODEL_WALKS >= m->walks * (m->notes_until - m->judged);
 }
 /* Notes the end of a walk by its raw hash. */
-void worth_note_walk(struct worth *, uint64_t raw, bool is_stored);
+void cost_model_note_walk(struct cost_model *, uint64_t raw, bool is_stored);
 /* The requested note cannot be taken, so the next success is noted instead. */
-static inline void worth_note_next(struct worth *w, enum search_grade grade) {
-  w->grade[grade].wins--;
+static inline void cost_model_note_next(struct cost_model *m, enum por_strategy strategy) {
+  m->strategy[strategy].wins--;
 }
 /* Leaves the judging to another partition's model. */
-static inline void worth_follow(struct worth *w) {
-  w->follows = true;
-  w->age = 0;
+static inline void cost_model_follow(struct cost_model *m) {
+  m->follows = true;
+  m->notes_until = 0;
 }
 /* Records that the requested note found no skipped event. */
-void worth_note_nothing(struct worth *, enum search_grade);
+void cost_model_note_nothing(struct cost_model *, enum por_strategy);
 /* Judges the strategies if that is due, and recomputes `tries`. */
-void worth_look(struct worth *);
+void cost_model_update(struct cost_model *);
 /* Counts an expansion. This is the only overhead in a state where no strategy is tried. */
-static inline void worth_turn(struct worth *w, bool in_full, uint64_t events) {
-  w->full_states += in_full;
-  w->full_events += in_full ? events : 0;
-  if (++w->turn >= w->next_look)
-    worth_look(w);
+static inline void cost_model_count(struct cost_model *m, bool in_full, uint64_t events) {
+  m->full_states += in_full;
+  m->full_events += in_full ? events : 0;
+  if (++m->turn >= m->next_update)
+    cost_model_update(m);
 }
 /* Records that the search has reached the state with this raw hash. */
-void worth_reached(struct worth *, uint64_t raw);
+void cost_model_reached(struct cost_model *, uint64_t raw);
 
 /* False if this hash is certainly not among the notes. */
-static inline bool worth_may_know(const struct worth *w, uint64_t raw) {
-  return bits_test(w->filter, (uint32_t)(raw >> 40) % WORTH_FILTER);
+static inline bool cost_model_may_be_noted(const struct cost_model *m, uint64_t raw) {
+  return bits_test(m->filter, (uint32_t)(raw >> 40) % COST_MODEL_FILTER);
 }
 
 #endif

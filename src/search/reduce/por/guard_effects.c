@@ -7,50 +7,50 @@
 #include "search/reduce/por/guard_effects.h"
 
 enum { OPEN_WORK = 8 }; /* the cost of setting up a guard */
-enum { RANGE_MOST = 64, TRIES_MOST = 1024, VALUES = 3 * ALTER_CONSTS + 3 };
+enum { MAX_RANGE = 64, MAX_TRIES = 1024, VALUES = 3 * EFFECTS_MAX_CONSTS + 3 };
 
 /* ---- the slots and constants of a guard ---- */
 
-enum sort { SORT_SLOT, SORT_KNOWN, SORT_CONDITION };
+enum operand_kind { OPERAND_SLOT, OPERAND_KNOWN, OPERAND_OTHER };
 
 struct operand {
-  enum sort sort;
+  enum operand_kind kind;
   int32_t value; /* if known */
 };
 
-static bool is_touched(const struct alter *a, uint32_t slot) {
+static bool is_accessed(const struct guard_effects *a, uint32_t slot) {
   const struct ts_control *c = a->shape->control;
   if (slot >= c->n_slot_items)
     return false;
-  for (uint32_t i = 0; i < a->guard->n_touches; i++)
-    if (c->guard_touch[a->guard->first_touch + i].item == slot)
+  for (uint32_t i = 0; i < a->guard->n_accesses; i++)
+    if (c->guard_access[a->guard->first_access + i].item == slot)
       return true;
   return false;
 }
 
 /* Adds a slot. False if there are too many, or it is not among the guard's accesses, so that
  * its writers are unknown. */
-static bool add_slot(struct alter *a, uint32_t slot) {
+static bool add_slot(struct guard_effects *a, uint32_t slot) {
   for (uint32_t i = 0; i < a->n; i++)
     if (a->slot[i] == slot)
       return true;
-  if (a->n == ALTER_SLOTS || !is_touched(a, slot))
+  if (a->n == EFFECTS_MAX_SLOTS || !is_accessed(a, slot))
     return false;
   a->slot[a->n++] = slot;
   return true;
 }
 
-static bool add_const(struct alter *a, int32_t value) {
+static bool add_const(struct guard_effects *a, int32_t value) {
   for (uint32_t i = 0; i < a->n_consts; i++)
     if (a->constant[i] == value)
       return true;
-  if (a->n_consts == ALTER_CONSTS)
+  if (a->n_consts == EFFECTS_MAX_CONSTS)
     return false;
   a->constant[a->n_consts++] = value;
   return true;
 }
 
-static const int32_t *known_value(const struct alter *a, uint32_t slot) {
+static const int32_t *known_value(const struct guard_effects *a, uint32_t slot) {
   for (uint32_t i = 0; i < a->n_known; i++)
     if (a->known_slot[i] == slot)
       return &a->known_value[i];
@@ -59,17 +59,17 @@ static const int32_t *known_value(const struct alter *a, uint32_t slot) {
 
 /* Makes the operand for a slot, and records the slot and its known value. False if it
  * cannot. */
-static bool take_slot(struct alter *a, uint32_t slot, struct operand *operand) {
+static bool scan_slot(struct guard_effects *a, uint32_t slot, struct operand *operand) {
   const int32_t *value = known_value(a, slot);
-  *operand = (struct operand){value == NULL ? SORT_SLOT : SORT_KNOWN, value ? *value : 0};
+  *operand = (struct operand){value == NULL ? OPERAND_SLOT : OPERAND_KNOWN, value ? *value : 0};
   return add_slot(a, slot) && (value == NULL || add_const(a, *value));
 }
 
 /* Applies a binary operator; the result replaces `left`. */
-static bool take_two(struct alter *a, enum ts_term_kind kind, struct operand *left,
-                     const struct operand *right) {
+static bool scan_binary(struct guard_effects *a, enum ts_term_kind kind, struct operand *left,
+                        const struct operand *right) {
   bool compares = kind >= TS_TERM_LT && kind <= TS_TERM_NE, joins = kind >= TS_TERM_AND;
-  if (left->sort == SORT_KNOWN && right->sort == SORT_KNOWN && !joins && !compares) {
+  if (left->kind == OPERAND_KNOWN && right->kind == OPERAND_KNOWN && !joins && !compares) {
     int64_t x = left->value, y = right->value;
     left->value = (int32_t)(uint32_t)(kind == TS_TERM_ADD   ? x + y
                                       : kind == TS_TERM_SUB ? x - y
@@ -77,54 +77,54 @@ static bool take_two(struct alter *a, enum ts_term_kind kind, struct operand *le
     return true;
   }
   a->is_simple &=
-      joins || (compares && (left->sort == SORT_KNOWN || right->sort == SORT_KNOWN));
-  left->sort = SORT_CONDITION;
+      joins || (compares && (left->kind == OPERAND_KNOWN || right->kind == OPERAND_KNOWN));
+  left->kind = OPERAND_OTHER;
   return true;
 }
 
 /* Applies a term to the stack of *n operands. False if the guard cannot be analysed. */
-static bool take_term(struct alter *a, const struct ts_term *term, struct operand *stack,
-                      uint32_t *n) {
+static bool scan_term(struct guard_effects *a, const struct ts_term *term,
+                      struct operand *stack, uint32_t *n) {
   struct operand *top = &stack[*n > 0 ? *n - 1 : 0];
   switch ((enum ts_term_kind)term->kind) {
   case TS_TERM_CONST:
-    stack[(*n)++] = (struct operand){SORT_KNOWN, term->value};
+    stack[(*n)++] = (struct operand){OPERAND_KNOWN, term->value};
     return add_const(a, term->value);
   case TS_TERM_SLOT:
-    return take_slot(a, (uint32_t)term->value, &stack[(*n)++]);
+    return scan_slot(a, (uint32_t)term->value, &stack[(*n)++]);
   case TS_TERM_ELEMENT:
-    return top->sort == SORT_KNOWN && (uint32_t)top->value < term->length &&
-           take_slot(a, (uint32_t)term->value + (uint32_t)top->value, top);
+    return top->kind == OPERAND_KNOWN && (uint32_t)top->value < term->length &&
+           scan_slot(a, (uint32_t)term->value + (uint32_t)top->value, top);
   case TS_TERM_NOT:
-    top->sort = SORT_CONDITION;
+    top->kind = OPERAND_OTHER;
     return true;
   case TS_TERM_NEG:
     a->is_simple = false;
-    top->sort = SORT_CONDITION;
+    top->kind = OPERAND_OTHER;
     return true;
   default:
     --*n;
-    return take_two(a, (enum ts_term_kind)term->kind, &stack[*n - 1], &stack[*n]);
+    return scan_binary(a, (enum ts_term_kind)term->kind, &stack[*n - 1], &stack[*n]);
   }
 }
 
-void alter_open(struct alter *a) {
+void guard_effects_open(struct guard_effects *a) {
   const struct ts_term *term = a->shape->control->term + a->guard->first_term;
-  struct operand stack[TS_TERM_DEPTH] = {{SORT_KNOWN, 0}};
+  struct operand stack[TS_TERM_DEPTH] = {{OPERAND_KNOWN, 0}};
   uint32_t n = 0;
   *a->work += OPEN_WORK + 2 * (uint64_t)a->guard->n_terms;
   a->n = a->n_consts = 0;
   a->is_simple = true;
-  a->fine = add_const(a, 0);
-  for (uint32_t i = 0; i < a->guard->n_terms && a->fine; i++)
-    a->fine = take_term(a, &term[i], stack, &n);
+  a->is_analysed = add_const(a, 0);
+  for (uint32_t i = 0; i < a->guard->n_terms && a->is_analysed; i++)
+    a->is_analysed = scan_term(a, &term[i], stack, &n);
 }
 
 /* ---- evaluation ---- */
 
 /* The guard's truth value, given the values of its slots; -1 if an index selects some other
  * slot. An index out of range makes it true (ts/control.h). */
-static int value_of(const struct alter *a, const int32_t *value) {
+static int value_of(const struct guard_effects *a, const int32_t *value) {
   const struct ts_term *term = a->shape->control->term + a->guard->first_term;
   int32_t stack[TS_TERM_DEPTH] = {0};
   uint32_t n = 0;
@@ -152,32 +152,32 @@ static int value_of(const struct alter *a, const int32_t *value) {
 /* ---- steps ---- */
 
 /* What a step may write to a slot: nothing, a value from a short range, or anything. */
-enum deed { DEED_NOTHING, DEED_RANGE, DEED_ANY };
+enum write_kind { WRITES_NOTHING, WRITES_RANGE, WRITES_ANY };
 
 /* For WRITES_RANGE, *access has the range. */
-static enum deed deed_of(const struct alter *a, uint32_t step, uint32_t slot,
-                         const struct ts_touch **touch) {
+static enum write_kind write_kind_of(const struct guard_effects *a, uint32_t step,
+                                     uint32_t slot, const struct ts_access **access) {
   const struct ts_control *c = a->shape->control;
-  *touch = c->touch;
-  for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++) {
+  *access = c->access;
+  for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++) {
     ++*a->work;
-    *touch = &c->touch[i];
-    if ((*touch)->item != slot)
+    *access = &c->access[i];
+    if ((*access)->item != slot)
       continue;
-    if (((*touch)->ways & ~(unsigned)TS_TOUCH_READS) == 0)
-      return DEED_NOTHING;
-    bool writes = ((*touch)->ways & ~(unsigned)TS_TOUCH_READS) == TS_WRITE;
-    return writes && (*touch)->bounded && (int64_t)(*touch)->high - (*touch)->low < RANGE_MOST
-               ? DEED_RANGE
-               : DEED_ANY;
+    if (((*access)->kinds & ~(unsigned)TS_ACCESS_READS) == 0)
+      return WRITES_NOTHING;
+    bool writes = ((*access)->kinds & ~(unsigned)TS_ACCESS_READS) == TS_WRITE;
+    return writes && (*access)->bounded && (int64_t)(*access)->high - (*access)->low < MAX_RANGE
+               ? WRITES_RANGE
+               : WRITES_ANY;
   }
-  return DEED_NOTHING;
+  return WRITES_NOTHING;
 }
 
 /* True if the step is half of a rendezvous, whose partner may change further slots. */
-static bool is_part(const struct ts_control *c, uint32_t step) {
-  for (uint32_t i = c->first_touch[step]; i < c->first_touch[step + 1]; i++)
-    if (c->touch[i].ways & (TS_CALL | TS_ANSWER))
+static bool is_rendezvous(const struct ts_control *c, uint32_t step) {
+  for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++)
+    if (c->access[i].kinds & (TS_RV_SEND | TS_RV_RECEIVE))
       return true;
   return false;
 }
@@ -185,7 +185,7 @@ static bool is_part(const struct ts_control *c, uint32_t step) {
 /* The values to try for a slot before and after the step. Leaving it unchanged is always tried
  * too. */
 struct trial {
-  int32_t before[VALUES], after[RANGE_MOST > VALUES ? RANGE_MOST : VALUES];
+  int32_t before[VALUES], after[MAX_RANGE > VALUES ? MAX_RANGE : VALUES];
   uint32_t n_before, n_after;
 };
 
@@ -196,28 +196,28 @@ static void add_value(int32_t *value, uint32_t *n, int32_t one) {
   value[(*n)++] = one;
 }
 
-static void add_values(const struct alter *a, int32_t *value, uint32_t *n) {
+static void add_values(const struct guard_effects *a, int32_t *value, uint32_t *n) {
   for (uint32_t i = 0; i < a->n_consts; i++)
     for (int32_t by = -1; by <= 1; by++)
       add_value(value, n, (int32_t)((uint32_t)a->constant[i] + (uint32_t)by));
 }
 
-static void make_trial(const struct alter *a, uint32_t slot, enum deed deed,
-                       const struct ts_touch *touch, struct trial *t) {
+static void make_trial(const struct guard_effects *a, uint32_t slot, enum write_kind written,
+                       const struct ts_access *access, struct trial *t) {
   const int32_t *known = known_value(a, slot);
   t->n_before = t->n_after = 0;
   if (known != NULL)
     t->before[t->n_before++] = *known;
   else
     add_values(a, t->before, &t->n_before);
-  if (deed == DEED_ANY)
+  if (written == WRITES_ANY)
     add_values(a, t->after, &t->n_after);
-  for (int64_t v = touch->low; deed == DEED_RANGE && v <= touch->high; v++)
+  for (int64_t v = access->low; written == WRITES_RANGE && v <= access->high; v++)
     t->after[t->n_after++] = (int32_t)v;
 }
 
 /* True if some combination of values for the slots from `k` on may change the guard to `to`. */
-static bool try_from(const struct alter *a, const struct trial *trial, uint32_t k,
+static bool try_from(const struct guard_effects *a, const struct trial *trial, uint32_t k,
                      int32_t *before, int32_t *after, bool to) {
   if (k == a->n) {
     int was = value_of(a, before), is = value_of(a, after);
@@ -237,8 +237,8 @@ static bool try_from(const struct alter *a, const struct trial *trial, uint32_t 
 }
 
 /* For a guard with one slot: true if some written value gives it the value `to`. */
-static bool becomes(const struct alter *a, const struct ts_touch *touch, bool to) {
-  for (int64_t v = touch->low; v <= touch->high; v++) {
+static bool becomes(const struct guard_effects *a, const struct ts_access *access, bool to) {
+  for (int64_t v = access->low; v <= access->high; v++) {
     int32_t value = (int32_t)v;
     if (value_of(a, &value) == to)
       return true;
@@ -246,25 +246,25 @@ static bool becomes(const struct alter *a, const struct ts_touch *touch, bool to
   return false;
 }
 
-bool alter_may(const struct alter *a, uint32_t step, bool to) {
+bool guard_effects_may_become(const struct guard_effects *a, uint32_t step, bool to) {
   const struct ts_control *c = a->shape->control;
-  struct trial trial[ALTER_SLOTS];
-  int32_t before[ALTER_SLOTS], after[ALTER_SLOTS];
-  const struct ts_touch *touch = c->touch;
+  struct trial trial[EFFECTS_MAX_SLOTS];
+  int32_t before[EFFECTS_MAX_SLOTS], after[EFFECTS_MAX_SLOTS];
+  const struct ts_access *access = c->access;
   uint64_t tries = 1;
-  if (!a->fine || a->n == 0)
+  if (!a->is_analysed || a->n == 0)
     return true;
   if (a->n == 1) {
-    enum deed deed = deed_of(a, step, a->slot[0], &touch);
-    return deed == DEED_ANY || (deed == DEED_RANGE && becomes(a, touch, to));
+    enum write_kind written = write_kind_of(a, step, a->slot[0], &access);
+    return written == WRITES_ANY || (written == WRITES_RANGE && becomes(a, access, to));
   }
-  *a->work += c->first_touch[step + 1] - c->first_touch[step];
-  if (!a->is_simple || is_part(c, step))
+  *a->work += c->first_access[step + 1] - c->first_access[step];
+  if (!a->is_simple || is_rendezvous(c, step))
     return true;
   for (uint32_t i = 0; i < a->n; i++) {
-    enum deed deed = deed_of(a, step, a->slot[i], &touch);
-    make_trial(a, a->slot[i], deed, touch, &trial[i]);
+    enum write_kind written = write_kind_of(a, step, a->slot[i], &access);
+    make_trial(a, a->slot[i], written, access, &trial[i]);
     tries *= (uint64_t)trial[i].n_before * (1 + trial[i].n_after);
   }
-  return tries > TRIES_MOST || try_from(a, trial, 0, before, after, to);
+  return tries > MAX_TRIES || try_from(a, trial, 0, before, after, to);
 }

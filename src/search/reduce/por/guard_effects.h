@@ -9,27 +9,27 @@
 
 #include "ts/control.h"
 
-enum { ALTER_SLOTS = 4, ALTER_CONSTS = 6, ALTER_KNOWN = 2 };
+enum { EFFECTS_MAX_SLOTS = 4, EFFECTS_MAX_CONSTS = 6, EFFECTS_MAX_KNOWN = 2 };
 
 /* The analysis of one guard. Slots that serve as array indices may be given fixed values. */
-struct alter {
+struct guard_effects {
   const struct ts_shape *shape;
   const struct ts_guard *guard;
   uint64_t *work; /* counts the terms and accesses examined */
-  uint32_t n_known, known_slot[ALTER_KNOWN];
-  int32_t known_value[ALTER_KNOWN];
+  uint32_t n_known, known_slot[EFFECTS_MAX_KNOWN];
+  int32_t known_value[EFFECTS_MAX_KNOWN];
   /* Set by guard_effects_open(): */
-  bool fine;      /* its slots are known and few; otherwise any step may change it */
-  bool is_simple; /* it compares slots only with constants */
-  uint32_t n, slot[ALTER_SLOTS];
+  bool is_analysed; /* its slots are known and few; otherwise any step may change it */
+  bool is_simple;   /* it compares slots only with constants */
+  uint32_t n, slot[EFFECTS_MAX_SLOTS];
   uint32_t n_consts;
-  int32_t constant[ALTER_CONSTS];
+  int32_t constant[EFFECTS_MAX_CONSTS];
 };
 
 /* Collects the guard's slots and constants. The caller sets the members up to `known_value`. */
-void alter_open(struct alter *);
+void guard_effects_open(struct guard_effects *);
 
 /* True if the step may change the guard's value from !to to `to`. */
-bool alter_may(const struct alter *, uint32_t step, bool to);
+bool guard_effects_may_become(const struct guard_effects *, uint32_t step, bool to);
 
 #endif

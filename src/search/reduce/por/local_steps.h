@@ -7,12 +7,12 @@
 
 /* Fills `others` with one bitmap of `words` words per process: the actions in which that
  * process takes no part. */
-void alone_actions(const struct ts_shape *, uint64_t *rest, uint32_t words);
+void local_steps_other_actions(const struct ts_shape *, uint64_t *others, uint32_t words);
 
 /* Sets is_local[l] if no other process can ever interfere with a step of location l. */
-void alone_locations(const struct conflict *, bool *alone);
+void local_steps_find(const struct conflict *, bool *is_local);
 
 /* True if no process ever changes location, starts or ends, as in a Petri net. */
-bool alone_still(const struct ts_control *);
+bool local_steps_is_static(const struct ts_control *);
 
 #endif

@@ -46,28 +46,28 @@ static void number_columns(struct conflict *c, const uint64_t *hash, uint32_t *f
         first[n++] = l;
     }
   }
-  c->watch = n;
+  c->visible_bit = n;
 }
 
 /* Rewrites the sets in place with the new bits, and shrinks their array. `row` is scratch
  * space. */
 static bool fold_sets(struct conflict *c, const uint32_t *first, uint64_t *row) {
-  uint32_t old = c->words, words = BITS_WORDS(c->watch + 1);
+  uint32_t old = c->words, words = BITS_WORDS(c->visible_bit + 1);
   for (uint32_t i = 0; i < c->n_sets; i++) {
     memset(row, 0, words * sizeof *row);
-    for (uint32_t k = 0; k < c->watch; k++)
+    for (uint32_t k = 0; k < c->visible_bit; k++)
       if (test(c, i, first[k]))
         bits_set(row, k);
     if (test(c, i, c->control->n_locations))
-      bits_set(row, c->watch);
+      bits_set(row, c->visible_bit);
     memcpy(c->set + (size_t)i * words, row, words * sizeof *row);
   }
   uint64_t *set =
-      budget_realloc(c->budget, BUDGET_OTHER, c->set, c->most_sets * old * sizeof *set,
+      budget_realloc(c->budget, BUDGET_OTHER, c->set, c->capacity * old * sizeof *set,
                      c->n_sets * words * sizeof *set);
   c->words = words;
   c->set = set == NULL ? c->set : set;
-  c->most_sets = c->n_sets;
+  c->capacity = c->n_sets;
   return set != NULL;
 }
 
@@ -77,14 +77,14 @@ bool fold_locations(struct conflict *c) {
   uint32_t *first = budget_alloc(c->budget, BUDGET_OTHER, n * sizeof *first);
   uint64_t *row = budget_alloc(c->budget, BUDGET_OTHER, c->words * sizeof *row);
   size_t row_bytes = c->words * sizeof *row;
-  bool fine = hash != NULL && first != NULL && row != NULL;
-  if (fine) {
+  bool ok = hash != NULL && first != NULL && row != NULL;
+  if (ok) {
     hash_columns(c, hash);
     number_columns(c, hash, first);
-    fine = fold_sets(c, first, row);
+    ok = fold_sets(c, first, row);
   }
   budget_free(c->budget, BUDGET_OTHER, hash, n * sizeof *hash);
   budget_free(c->budget, BUDGET_OTHER, first, n * sizeof *first);
   budget_free(c->budget, BUDGET_OTHER, row, row_bytes);
-  return fine;
+  return ok;
 }

@@ -14,86 +14,86 @@
 
 #include "base/bits.h"
 
-enum { PRESENT_SEATS = 64 }; /* the last one is reserved for visibility */
+enum { PROCESS_BITS = 64 }; /* the last one is reserved for visibility */
 
 /* How to read a process's location quickly. */
-struct present_finder {
+struct location_reader {
   bool is_plain;          /* single bytes suffice, and the other members apply */
   uint32_t offset, first; /* the location is `first` plus the byte at `offset` */
   uint32_t live, number;  /* live if the byte at `live` exceeds `number`; TS_NONE: always */
 };
 
-struct present_step { /* one step of an action */
+struct view_step { /* one step of an action */
   uint32_t step, process, from;
-  uint32_t seat; /* of `from`; unless the view is wide, this is the process bit */
-  uint64_t bit;  /* the step's bit among those of its location; 0 beyond the first 64 */
+  uint32_t location_bit; /* of `from`; unless the view is wide, this is the process bit */
+  uint64_t bit;          /* the step's bit among those of its location; 0 beyond the first 64 */
 };
 
-struct present_process {
+struct view_process {
   uint64_t steps; /* a bit for each enabled step of its location */
   uint32_t count; /* its enabled events */
 };
 
-struct present {
+struct process_view {
   const struct ts_shape *shape;
   const struct ts_control *control;
   const struct conflict *conflict;
   struct budget *budget;
-  bool *alone; /* by location: all its steps are local (local_steps.h) */
-  struct present_finder *finder;
-  struct present_step *step; /* parallel to the lists of steps by action in ts_control */
+  bool *is_local; /* by location: all its steps are local (local_steps.h) */
+  struct location_reader *reader;
+  struct view_step *step; /* parallel to the lists of steps by action in ts_control */
   size_t n_steps;
-  bool is_still; /* no process ever moves, as with the transitions of a net */
-  bool is_wide;  /* the sets of locations are longer than a word */
+  bool is_static; /* no process ever moves, as with the transitions of a net */
+  bool is_wide;   /* the sets of locations are longer than a word */
   /* The current state: */
   uint32_t stamp;     /* identifies it */
-  uint32_t n_there;   /* live processes; unless wide or static, set by process_view_live() */
+  uint32_t n_live;    /* live processes; unless wide or static, set by process_view_live() */
   uint32_t *location; /* by process; TS_NONE: it is not live */
-  struct present_process *process; /* by process */
-  uint32_t *guess;                 /* the processes at local locations, youngest first */
-  uint32_t n_guesses;
-  uint32_t *enabled; /* by step: the stamp of the last state in which it was enabled */
-  uint64_t *at;      /* the occupied locations, in the bits of conflict.h */
-  uint32_t *seat;    /* if wide: by occupied location bit, the process bit */
-  uint64_t bar;      /* the pseudo-process that visible steps depend on */
-  uint64_t all;      /* the live processes */
-  uint64_t active;   /* the processes that have an enabled event */
-  uint32_t who[PRESENT_SEATS]; /* by process bit */
-  uint32_t *there;             /* the result of process_view_live() */
+  struct view_process *process; /* by process */
+  uint32_t *local;              /* the processes at local locations, youngest first */
+  uint32_t n_local;
+  uint32_t *enabled;     /* by step: the stamp of the last state in which it was enabled */
+  uint64_t *occupied;    /* the occupied locations, in the bits of conflict.h */
+  uint32_t *process_bit; /* if wide: by occupied location bit, the process bit */
+  uint64_t visible;      /* the pseudo-process that visible steps depend on */
+  uint64_t all;          /* the live processes */
+  uint64_t active;       /* the processes that have an enabled event */
+  uint32_t process_of[PROCESS_BITS]; /* by process bit */
+  uint32_t *live;                    /* the result of process_view_live() */
 };
 
 /* False if the budget is exhausted; the view must be closed even then. */
-bool present_open(struct present *, const struct conflict *, struct budget *);
-void present_close(struct present *); /* accepts a zeroed view */
+bool process_view_open(struct process_view *, const struct conflict *, struct budget *);
+void process_view_close(struct process_view *); /* accepts a zeroed view */
 
 /* Begins a new state, which invalidates all stamps. */
-static inline void present_begin(struct present *p) {
+static inline void process_view_begin(struct process_view *p) {
   p->stamp++;
 }
 /* Reads the processes and their locations from the state. No event is known to be enabled
  * yet. */
-void present_look(struct present *, const uint8_t *row);
+void process_view_read(struct process_view *, const uint8_t *row);
 /* Records that these events are enabled in the state. */
-void present_sees(struct present *, const struct ts_edge *, uint32_t n);
+void process_view_add_events(struct process_view *, const struct ts_edge *, uint32_t n);
 /* Lists the live processes, youngest first unless the view is static, and sets n_live. */
-const uint32_t *present_list(struct present *);
+const uint32_t *process_view_live(struct process_view *);
 
 /* True if every live process has a process bit, so that process sets can be computed. Never
  * true of a static view. */
-static inline bool present_has_seats(const struct present *p) {
-  return !p->is_still && (!p->is_wide || p->n_there < PRESENT_SEATS);
+static inline bool process_view_has_bits(const struct process_view *p) {
+  return !p->is_static && (!p->is_wide || p->n_live < PROCESS_BITS);
 }
 
 /* The set of processes that are at a location of `set`, with `visible` if that has the visible
  * bit. */
-static inline uint64_t present_at(const struct present *p, const uint64_t *set) {
+static inline uint64_t process_view_at(const struct process_view *p, const uint64_t *set) {
   if (!p->is_wide)
-    return set[0] & (p->at[0] | p->bar);
-  uint64_t who = bits_test(set, p->conflict->watch) ? p->bar : 0;
+    return set[0] & (p->occupied[0] | p->visible);
+  uint64_t processes = bits_test(set, p->conflict->visible_bit) ? p->visible : 0;
   for (uint32_t w = 0; w < p->conflict->words; w++)
-    for (uint64_t rest = set[w] & p->at[w]; rest != 0; rest &= rest - 1)
-      who |= UINT64_C(1) << p->seat[64 * w + (uint32_t)__builtin_ctzll(rest)];
-  return who;
+    for (uint64_t rest = set[w] & p->occupied[w]; rest != 0; rest &= rest - 1)
+      processes |= UINT64_C(1) << p->process_bit[64 * w + (uint32_t)__builtin_ctzll(rest)];
+  return processes;
 }
 
 #endif

@@ -10,57 +10,57 @@
 #include <string.h>
 
 enum {
-  STEPS_MOST = 4096
+  MAX_STEPS = 4096
 }; /* with more steps there are no rows, since their size is quadratic */
 
 /* ---- memory ---- */
 
-bool related_open_rows(struct related *r, struct related_rows *rows, uint32_t n) {
+bool relations_open_rows(struct relations *r, struct step_matrix *rows, uint32_t n) {
   rows->n = n + 1;
   rows->at =
       budget_alloc(r->budget, BUDGET_OTHER, (size_t)rows->n * r->words * sizeof *rows->at);
   return rows->at != NULL;
 }
 
-static void close_rows(struct related *r, struct related_rows *rows) {
+static void close_rows(struct relations *r, struct step_matrix *rows) {
   if (rows->at == NULL)
     return;
   budget_free(r->budget, BUDGET_OTHER, rows->at, (size_t)rows->n * r->words * sizeof *rows->at);
   rows->at = NULL;
 }
 
-static void close_all_rows(struct related *r) {
-  struct related_rows *rows[] = {&r->meets, &r->waits, &r->filled,
-                                 &r->guard, &r->into,  &r->ahead};
+static void close_all_rows(struct relations *r) {
+  struct step_matrix *rows[] = {&r->conflicts,      &r->enablers, &r->mismatch_enablers,
+                                &r->guard_enablers, &r->incoming, &r->reachable};
   for (uint32_t i = 0; i < sizeof rows / sizeof *rows; i++)
     close_rows(r, rows[i]);
 }
 
-static uint64_t *row_of(const struct related *r, const struct related_rows *rows, uint32_t i) {
+static uint64_t *row_of(const struct relations *r, const struct step_matrix *rows, uint32_t i) {
   return rows->at + (size_t)i * r->words;
 }
 
 static uint32_t n_actions(const struct ts_shape *shape) {
-  return shape->control->of.start[shape->n_actions];
+  return shape->control->action_steps.start[shape->n_actions];
 }
 
-static size_t first_bytes(const struct related *r) {
+static size_t first_bytes(const struct relations *r) {
   return (r->control->n_steps + (size_t)2) * sizeof *r->first_action;
 }
 
-static size_t channel_bytes(const struct related *r) {
+static size_t channel_bytes(const struct relations *r) {
   return (r->control->n_steps + (size_t)1) * sizeof *r->channel;
 }
 
-static size_t action_bytes(const struct related *r) {
+static size_t action_bytes(const struct relations *r) {
   return (n_actions(r->shape) + (size_t)1) * sizeof *r->action;
 }
 
 static size_t keys_bytes(uint32_t n) {
-  return (n + (size_t)1) * sizeof(struct related_keys);
+  return (n + (size_t)1) * sizeof(struct index_keys);
 }
 
-void related_close(struct related *r) {
+void relations_close(struct relations *r) {
   if (r == NULL)
     return;
   close_all_rows(r);
@@ -68,53 +68,54 @@ void related_close(struct related *r) {
   budget_free(r->budget, BUDGET_OTHER, r->action, action_bytes(r));
   budget_free(r->budget, BUDGET_OTHER, r->channel, channel_bytes(r));
   budget_free(r->budget, BUDGET_OTHER, r->step_keys, keys_bytes(r->control->n_steps));
-  budget_free(r->budget, BUDGET_OTHER, r->guard_keys, keys_bytes(related_guards(r->control)));
+  budget_free(r->budget, BUDGET_OTHER, r->guard_keys,
+              keys_bytes(relations_n_guards(r->control)));
   budget_free(r->budget, BUDGET_OTHER, r, sizeof *r);
 }
 
-void related_drop_rows(struct related *r) {
+void relations_drop_rows(struct relations *r) {
   close_all_rows(r);
   r->words = 0;
-  r->n_meets = r->control->n_steps;
-  r->n_guards = related_guards(r->control);
-  memset(r->step_keys, 0, keys_bytes(r->n_meets));
-  memset(r->guard_keys, 0, keys_bytes(r->n_guards));
+  r->n_conflict_rows = r->control->n_steps;
+  r->n_guard_rows = relations_n_guards(r->control);
+  memset(r->step_keys, 0, keys_bytes(r->n_conflict_rows));
+  memset(r->guard_keys, 0, keys_bytes(r->n_guard_rows));
 }
 
-static bool open_all(struct related *r) {
+static bool open_all(struct relations *r) {
   const struct ts_control *c = r->control;
   r->first_action = budget_alloc(r->budget, BUDGET_OTHER, first_bytes(r));
   r->action = budget_alloc(r->budget, BUDGET_OTHER, action_bytes(r));
   r->channel = budget_alloc(r->budget, BUDGET_OTHER, channel_bytes(r));
   r->step_keys = budget_alloc(r->budget, BUDGET_OTHER, keys_bytes(c->n_steps));
-  r->guard_keys = budget_alloc(r->budget, BUDGET_OTHER, keys_bytes(related_guards(c)));
+  r->guard_keys = budget_alloc(r->budget, BUDGET_OTHER, keys_bytes(relations_n_guards(c)));
   if (r->first_action == NULL || r->action == NULL || r->channel == NULL ||
       r->step_keys == NULL || r->guard_keys == NULL)
     return false;
-  r->n_meets = c->n_steps;
-  r->n_guards = related_guards(c);
-  return related_open_rows(r, &r->waits, c->n_steps) &&
-         related_open_rows(r, &r->filled, c->n_steps) &&
-         related_open_rows(r, &r->into, c->n_locations) &&
-         related_open_rows(r, &r->ahead, c->n_locations);
+  r->n_conflict_rows = c->n_steps;
+  r->n_guard_rows = relations_n_guards(c);
+  return relations_open_rows(r, &r->enablers, c->n_steps) &&
+         relations_open_rows(r, &r->mismatch_enablers, c->n_steps) &&
+         relations_open_rows(r, &r->incoming, c->n_locations) &&
+         relations_open_rows(r, &r->reachable, c->n_locations);
 }
 
 /* ---- tables ---- */
 
-static bool waits(const struct ts_control *c, uint32_t step) {
-  return c->step[step].flags & TS_STEP_WAITS;
+static bool is_timeout(const struct ts_control *c, uint32_t step) {
+  return c->step[step].flags & TS_STEP_TIMEOUT;
 }
 
 /* Records that a step leads to its target, and to the initial location of each process that it
  * may start. */
-static void add_into(struct related *r, uint32_t step) {
+static void add_incoming(struct relations *r, uint32_t step) {
   const struct ts_control *c = r->control;
-  bits_set(row_of(r, &r->into, c->step[step].to), step);
+  bits_set(row_of(r, &r->incoming, c->step[step].to), step);
   for (uint32_t i = c->starts.start[step]; i < c->starts.start[step + 1]; i++)
-    bits_set(row_of(r, &r->into, c->process[c->starts.item[i]].initial), step);
+    bits_set(row_of(r, &r->incoming, c->process[c->starts.item[i]].initial), step);
 }
 
-static bool contains(const struct related *r, const uint64_t *all, const uint64_t *some) {
+static bool contains(const struct relations *r, const uint64_t *all, const uint64_t *some) {
   for (uint32_t w = 0; w < r->words; w++)
     if (some[w] & ~all[w])
       return false;
@@ -123,17 +124,17 @@ static bool contains(const struct related *r, const uint64_t *all, const uint64_
 
 /* Computes the steps reachable from each location, including those of started processes, by
  * iterating to a fixed point or until the work budget is spent. */
-static void make_ahead(struct related *r) {
+static void make_reachable(struct relations *r) {
   const struct ts_control *c = r->control;
   const uint32_t n_targets = c->n_steps + c->starts.start[c->n_steps];
   bool again = true;
-  while (again && r->work <= RELATED_WORK) {
+  while (again && r->work <= RELATIONS_MAX_WORK) {
     again = false;
     r->work += (uint64_t)n_targets * (1 + r->words / 4);
     for (uint32_t l = c->n_locations; l-- > 0;) {
-      uint64_t *row = row_of(r, &r->ahead, l);
+      uint64_t *row = row_of(r, &r->reachable, l);
       for (uint32_t i = c->first_step[l]; i < c->first_step[l + 1]; i++) {
-        if (waits(c, i))
+        if (is_timeout(c, i))
           continue;
         uint32_t n = c->starts.start[i + 1] - c->starts.start[i];
         again |= !bits_test(row, i);
@@ -141,9 +142,9 @@ static void make_ahead(struct related *r) {
         for (uint32_t k = 0; k <= n; k++) {
           uint32_t to = k == n ? c->step[i].to
                                : c->process[c->starts.item[c->starts.start[i] + k]].initial;
-          if (contains(r, row, row_of(r, &r->ahead, to)))
+          if (contains(r, row, row_of(r, &r->reachable, to)))
             continue;
-          bits_unite(r->words, row, row_of(r, &r->ahead, to));
+          bits_unite(r->words, row, row_of(r, &r->reachable, to));
           again = true;
         }
       }
@@ -153,8 +154,8 @@ static void make_ahead(struct related *r) {
 
 /* Inverts the steps of each action into the actions of each step, by a counting sort.
  * first_action[i + 1] is the write cursor of step i, and so ends up at the end of its list. */
-static void make_actions(struct related *r) {
-  const struct ts_rows *of = &r->control->of;
+static void make_actions(struct relations *r) {
+  const struct ts_rows *of = &r->control->action_steps;
   for (uint32_t a = 0; a < r->shape->n_actions; a++)
     for (uint32_t i = of->start[a]; i < of->start[a + 1]; i++)
       r->first_action[of->item[i] + 2]++;
@@ -166,38 +167,39 @@ static void make_actions(struct related *r) {
 }
 
 /* Fills in relations.channel. */
-static void find_channels(struct related *r) {
+static void find_channels(struct relations *r) {
   const struct ts_control *c = r->control;
   for (uint32_t k = 0; k < c->n_steps; k++) {
     r->channel[k] = TS_NONE;
-    for (uint32_t i = c->first_touch[k]; i < c->first_touch[k + 1] && c->filled != NULL; i++)
-      if (c->touch[i].guard == TS_RECEIVE && c->filled[c->touch[i].item] != TS_NONE)
-        r->channel[k] = c->filled[c->touch[i].item];
+    for (uint32_t i = c->first_access[k]; i < c->first_access[k + 1] && c->count_slot != NULL;
+         i++)
+      if (c->access[i].guard == TS_RECEIVE && c->count_slot[c->access[i].item] != TS_NONE)
+        r->channel[k] = c->count_slot[c->access[i].item];
   }
 }
 
-static void make_tables(struct related *r) {
+static void make_tables(struct relations *r) {
   for (uint32_t i = 0; i < r->control->n_steps; i++)
-    if (!waits(r->control, i))
-      add_into(r, i);
-  make_ahead(r);
+    if (!is_timeout(r->control, i))
+      add_incoming(r, i);
+  make_reachable(r);
   make_actions(r);
 }
 
-struct related *related_open(const struct ts_shape *shape, struct budget *budget) {
-  struct related *r = budget_alloc(budget, BUDGET_OTHER, sizeof *r);
+struct relations *relations_open(const struct ts_shape *shape, struct budget *budget) {
+  struct relations *r = budget_alloc(budget, BUDGET_OTHER, sizeof *r);
   if (r == NULL)
     return NULL;
   r->shape = shape;
   r->control = shape->control;
   r->budget = budget;
-  r->words = r->control->n_steps > STEPS_MOST ? 0 : BITS_WORDS(r->control->n_steps + 1);
+  r->words = r->control->n_steps > MAX_STEPS ? 0 : BITS_WORDS(r->control->n_steps + 1);
   if (open_all(r)) {
     find_channels(r);
     if (r->words > 0)
       make_tables(r);
     return r;
   }
-  related_close(r);
+  relations_close(r);
   return NULL;
 }

@@ -14,17 +14,17 @@ struct stubborn;
 
 /* What the search for sets needs to know about a state. */
 struct stubborn_state {
-  struct seen *seen;        /* evaluates its guards */
-  const uint32_t *location; /* by process; TS_NONE: it is not live */
-  const uint32_t *there;    /* the live processes */
-  uint32_t n_there;
+  struct guard_cache *guards; /* evaluates its guards */
+  const uint32_t *location;   /* by process; TS_NONE: it is not live */
+  const uint32_t *live;       /* the live processes */
+  uint32_t n_live;
   const uint32_t *enabled; /* by step: `stamp` if it is enabled */
   uint32_t stamp;
-  bool is_still; /* no process ever moves, starts or ends */
+  bool is_static; /* no process ever moves, starts or ends */
 };
 
 /* NULL if the budget is exhausted. If the relations have no rows, no set is ever found. */
-struct stubborn *stubborn_open(const struct related *, const struct conflict *,
+struct stubborn *stubborn_open(const struct relations *, const struct conflict *,
                                struct budget *);
 void stubborn_close(struct stubborn *); /* accepts NULL */
 
@@ -33,6 +33,6 @@ void stubborn_close(struct stubborn *); /* accepts NULL */
 uint32_t stubborn_find(struct stubborn *, const struct stubborn_state *, uint64_t *work);
 /* Clears in `skip` the actions of the enabled steps in set number `which` of the last
  * search. */
-void stubborn_keep(const struct stubborn *, uint32_t which, uint64_t *leave);
+void stubborn_keep(const struct stubborn *, uint32_t which, uint64_t *skip);
 
 #endif

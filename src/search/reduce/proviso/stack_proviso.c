@@ -5,39 +5,39 @@
 
 enum { FIRST = 16 }; /* states of each segment that are searched linearly */
 
-static uint64_t n_first_of(const struct streak *streak) {
-  return streak->n < FIRST ? streak->n : FIRST;
+static uint64_t n_first_of(const struct reduced_segment *segment) {
+  return segment->n < FIRST ? segment->n : FIRST;
 }
 
-void streaks_free(struct streaks *s) {
+void stack_proviso_free(struct stack_proviso *s) {
   struct budget *budget = s->rest.budget;
   if (budget == NULL)
     return;
-  array_free(budget, BUDGET_OPEN, s->at, s->room * sizeof *s->at);
-  array_free(budget, BUDGET_OPEN, s->first, s->first_room * sizeof *s->first);
+  array_free(budget, BUDGET_OPEN, s->segment, s->capacity * sizeof *s->segment);
+  array_free(budget, BUDGET_OPEN, s->first, s->first_capacity * sizeof *s->first);
   path_free(&s->rest);
-  *s = (struct streaks){0};
+  *s = (struct stack_proviso){0};
 }
 
-void streaks_pop(struct streaks *s) {
-  struct streak *last = &s->at[s->n - 1];
+void stack_proviso_pop(struct stack_proviso *s) {
+  struct reduced_segment *last = &s->segment[s->n - 1];
   if (last->n > FIRST)
     path_pop(&s->rest);
   else
     s->n_first--;
   s->n -= --last->n == 0;
-  s->end = s->n == 0 ? 0 : s->at[s->n - 1].depth + s->at[s->n - 1].n;
+  s->end = s->n == 0 ? 0 : s->segment[s->n - 1].depth + s->segment[s->n - 1].n;
 }
 
 /* True if a state at this depth directly follows the top segment. */
-static bool goes_on(const struct streaks *s, uint64_t depth) {
+static bool extends_top(const struct stack_proviso *s, uint64_t depth) {
   return s->n > 0 && s->end == depth;
 }
 
-bool streaks_have(const struct streaks *s, uint64_t depth, uint64_t raw) {
-  if (!goes_on(s, depth))
+bool stack_proviso_has(const struct stack_proviso *s, uint64_t depth, uint64_t raw) {
+  if (!extends_top(s, depth))
     return false;
-  const struct streak *last = &s->at[s->n - 1];
+  const struct reduced_segment *last = &s->segment[s->n - 1];
   for (uint64_t i = s->n_first - n_first_of(last); i < s->n_first; i++)
     if (s->first[i] == raw)
       return true;
@@ -45,16 +45,18 @@ bool streaks_have(const struct streaks *s, uint64_t depth, uint64_t raw) {
 }
 
 /* Reserves one more segment and one more entry in `first`. False if the budget is exhausted. */
-static bool make_room(struct streaks *s) {
+static bool reserve(struct stack_proviso *s) {
   struct budget *budget = s->rest.budget;
-  if (s->n == s->room) {
-    struct streak *at = array_grow(budget, BUDGET_OPEN, s->at, &s->room, sizeof *at);
+  if (s->n == s->capacity) {
+    struct reduced_segment *at =
+        array_grow(budget, BUDGET_OPEN, s->segment, &s->capacity, sizeof *at);
     if (at == NULL)
       return false;
-    s->at = at;
+    s->segment = at;
   }
-  if (s->n_first == s->first_room) {
-    uint64_t *first = array_grow(budget, BUDGET_OPEN, s->first, &s->first_room, sizeof *first);
+  if (s->n_first == s->first_capacity) {
+    uint64_t *first =
+        array_grow(budget, BUDGET_OPEN, s->first, &s->first_capacity, sizeof *first);
     if (first == NULL)
       return false;
     s->first = first;
@@ -62,12 +64,12 @@ static bool make_room(struct streaks *s) {
   return true;
 }
 
-bool streaks_add(struct streaks *s, uint64_t depth, uint64_t raw) {
-  if (!make_room(s))
+bool stack_proviso_add(struct stack_proviso *s, uint64_t depth, uint64_t raw) {
+  if (!reserve(s))
     return false;
-  if (!goes_on(s, depth))
-    s->at[s->n++] = (struct streak){depth, 0};
-  struct streak *last = &s->at[s->n - 1];
+  if (!extends_top(s, depth))
+    s->segment[s->n++] = (struct reduced_segment){depth, 0};
+  struct reduced_segment *last = &s->segment[s->n - 1];
   if (last->n < FIRST)
     s->first[s->n_first++] = raw;
   else if (!path_push(&s->rest, raw))
@@ -77,20 +79,20 @@ bool streaks_add(struct streaks *s, uint64_t depth, uint64_t raw) {
   return true;
 }
 
-bool streaks_pass(struct streaks *s, struct sink *sink) {
-  const bool reads = sink_is_read(sink);
+bool stack_proviso_serialize(struct stack_proviso *s, struct sink *sink) {
+  const bool reads = sink_is_reading(sink);
   uint64_t n = s->n, first = 0, rest = 0;
   sink_section(sink, "streaks");
   sink_pass(sink, &n, sizeof n);
-  for (uint64_t i = 0; i < n && sink_is_fine(sink); i++) {
-    struct streak streak = reads ? (struct streak){0, 0} : s->at[i];
-    sink_pass(sink, &streak, sizeof streak);
-    for (uint64_t k = 0; k < streak.n && sink_is_fine(sink); k++) {
+  for (uint64_t i = 0; i < n && sink_is_ok(sink); i++) {
+    struct reduced_segment segment = reads ? (struct reduced_segment){0, 0} : s->segment[i];
+    sink_pass(sink, &segment, sizeof segment);
+    for (uint64_t k = 0; k < segment.n && sink_is_ok(sink); k++) {
       uint64_t raw = reads ? 0 : k < FIRST ? s->first[first++] : s->rest.at[rest++];
       sink_pass(sink, &raw, sizeof raw);
-      if (reads && !streaks_add(s, streak.depth + k, raw))
+      if (reads && !stack_proviso_add(s, segment.depth + k, raw))
         return false;
     }
   }
-  return sink_is_fine(sink);
+  return sink_is_ok(sink);
 }

@@ -13,40 +13,40 @@
 
 #include "search/stack/on_stack.h"
 
-struct streak {
+struct reduced_segment {
   uint64_t depth; /* of its first state */
   uint64_t n;     /* its states; at least one */
 };
 
 /* The segments of one stack, bottom first. To initialise it, zero it and set rest.budget. */
-struct streaks {
-  struct streak *at;
-  uint64_t n, room;
+struct stack_proviso {
+  struct reduced_segment *segment;
+  uint64_t n, capacity;
   uint64_t *first; /* hashes of the first few states of each segment */
-  uint64_t n_first, first_room;
+  uint64_t n_first, first_capacity;
   struct path rest; /* hashes of the other states */
   uint64_t end;     /* the depth after the last recorded state; 0 if there is none */
 };
 
-void streaks_free(struct streaks *);
+void stack_proviso_free(struct stack_proviso *);
 
 /* Removes the topmost recorded state. */
-void streaks_pop(struct streaks *);
+void stack_proviso_pop(struct stack_proviso *);
 
 /* Call this before firing a state at this depth. Drops the states at that depth or deeper,
  * which have left the stack. */
-static inline void streaks_come_to(struct streaks *s, uint64_t depth) {
+static inline void stack_proviso_unwind(struct stack_proviso *s, uint64_t depth) {
   while (s->end > depth)
-    streaks_pop(s);
+    stack_proviso_pop(s);
 }
 
 /* True if the hash is in a segment that ends just below `depth`, that of the current state. */
-bool streaks_have(const struct streaks *, uint64_t depth, uint64_t raw);
+bool stack_proviso_has(const struct stack_proviso *, uint64_t depth, uint64_t raw);
 /* Records that the current state was reduced. False if the budget is exhausted. */
-bool streaks_add(struct streaks *, uint64_t depth, uint64_t raw);
+bool stack_proviso_add(struct stack_proviso *, uint64_t depth, uint64_t raw);
 
 /* Saves the segments, or loads them into an empty stack. False if memory ran out or the sink
  * failed. */
-bool streaks_pass(struct streaks *, struct sink *);
+bool stack_proviso_serialize(struct stack_proviso *, struct sink *);
 
 #endif
