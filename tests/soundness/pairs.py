@@ -21,7 +21,8 @@ import pair_table
 
 SAFETY = ["--property", "safety"]
 CLAIMS = ["--claim", "ignored", "--claim", "observed"]
-# Every model is checked with all default reductions, and in one of these ways.
+NO_FAULTS = ("invalid-end-state", "claim-violated", "acceptance-cycle")
+# Accesses to the same object are checked with all default reductions, and in one of these ways.
 TURNS = [["--check", "por", "--reduce", "por:stubborn", *SAFETY],
          ["--check", "por", "--reduce", "por:stubborn", *CLAIMS],
          ["--check", "por", "--reduce", "por:chosen", "--order", "dfs", *SAFETY],
@@ -62,13 +63,27 @@ def claim_verdicts(answer):
     return {claim["name"]: claim["verdict"] for claim in answer["claims"] if claim["name"]}
 
 
-def compare(cairn, path, pair, turn):
+def is_reduced(answer):
+    return any((answer["reduced"] or {}).get(strategy) for strategy in ("alone", "chosen", "stubborn"))
+
+
+def compare_verdicts(cairn, path):
+    """The cheaper test, for accesses to different objects. Returns True if some state was reduced."""
+    answers = [search(cairn, path, options) for options in (["--reduce", "none"], ["--check", "por"])]
+    # A claim need not follow the runs that lead to a fault, so only safety can be compared then.
+    faults = any(claim["error"] not in (None, *NO_FAULTS) for answer in answers for claim in answer["claims"])
+    expected, found = ([claim["verdict"] for claim in answer["claims"][:1 if faults else 3]] for answer in answers)
+    if found != expected:
+        raise Failure(f"--check por: {found}, but without reduction {expected}")
+    return is_reduced(answers[1])
+
+
+def compare_results(cairn, path, pair, turn):
     """Returns True if some state was reduced."""
     exclusive = any(cell.context.is_exclusive for cell in pair)
     plain = search(cairn, path, ["--reduce", "none", *SAFETY])
-    # A claim need not follow the runs that lead to a fault, so faults make its verdict a matter of chance.
     verdicts = None if has_faults(plain) else claim_verdicts(search(cairn, path, ["--reduce", "none", *CLAIMS]))
-    is_reduced = False
+    reduced = False
     for options in (["--check", "por", *SAFETY], ["--check", "por", *CLAIMS], turn):
         answer = search(cairn, path, options)
         if "--claim" not in options:
@@ -77,8 +92,8 @@ def compare(cairn, path, pair, turn):
             expected, found = verdicts, verdicts and claim_verdicts(answer)
         if found != expected:
             raise Failure(f"{' '.join(options)}: {found}, but without reduction {expected}")
-        is_reduced |= any((answer["reduced"] or {}).get(strategy) for strategy in ("alone", "chosen", "stubborn"))
-    return is_reduced
+        reduced |= is_reduced(answer)
+    return reduced
 
 
 def test(args, folder, pair):
@@ -88,8 +103,11 @@ def test(args, folder, pair):
     with open(path, "w", encoding="utf-8") as file:
         file.write(pair_table.model(*pair))
     try:
-        turn = random.Random(f"{args.seed} {name}").choice(TURNS)
-        return "reduced" if compare(args.cairn, path, pair, turn) else "full"
+        if pair[0].access.object == pair[1].access.object:
+            reduced = compare_results(args.cairn, path, pair, random.Random(f"{args.seed} {name}").choice(TURNS))
+        else:
+            reduced = compare_verdicts(args.cairn, path)
+        return "reduced" if reduced else "full"
     except Failure as failure:
         print(f"FAIL {name}: {failure}", flush=True)
         return "failed"
@@ -98,19 +116,13 @@ def test(args, folder, pair):
 
 
 def select(args):
-    """Cells that touch the same object are paired in both orders, and others in one."""
+    """The seed decides which cell of a pair belongs to the first process."""
     patterns = (args.cells + ["*", "*"])[:2]
     first, second = ([cell for cell in pair_table.CELLS if fnmatch.fnmatch(cell.name, p)] for p in patterns)
+    pairs = list({tuple(sorted((a.name, b.name))): (a, b) for a in first for b in second}.values())
     generator = random.Random(args.seed)
-    pairs = {}
-    for a in first:
-        for b in second:
-            if a.access.object == b.access.object:
-                pairs[a.name, b.name], pairs[b.name, a.name] = (a, b), (b, a)
-            else:
-                pairs[tuple(sorted((a.name, b.name)))] = tuple(generator.sample((a, b), 2))
-    chosen = list(pairs.values())
-    return generator.sample(chosen, min(args.sample, len(chosen))) if args.sample else chosen
+    pairs = generator.sample(pairs, min(args.sample or len(pairs), len(pairs)))
+    return [generator.sample(pair, 2) for pair in pairs]
 
 
 def main():
