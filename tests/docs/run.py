@@ -8,8 +8,9 @@ folder with models/ and bench/ in it and must not be refused; after "$" what fol
 output, which must be the same but for times and bytes. A line with names in capitals, as MODEL, is a
 synopsis. Everywhere, an option after "cairn COMMAND" is one of that command, `make` has the targets that are
 named, and files that are named are there. README.md and the tutorial show the model that they name; the one
-in dve.md is read. json.md has the keys of the JSON object. Relative links lead to existing files and
-headings, and docs/README.md links to every page.
+in dve.md is read. json.md has the keys of the JSON object. options.md is what tools/options.py prints, and has
+every option of the table. Relative links lead to existing headings and to files that are installed with the manual,
+and docs/README.md links to every page.
 """
 
 import argparse
@@ -29,6 +30,13 @@ SYNOPSIS = re.compile(r"\b(?:MODEL|FILE|FORMULA|SUITE|EXPR|STRATEGY|LEVEL|NAME)\
 REFUSED = 2
 
 
+def installed(root):
+    """The files and folders that meson.build installs side by side as the manual."""
+    calls = re.findall(r"install_(?:data|subdir)\(([^()]*?)install_dir: get_option\('datadir'\) / 'doc/cairn'",
+                       (root / "meson.build").read_text())
+    return {root / name for call in calls for name in re.findall(r"'([^']+)'", call)}
+
+
 class Checked:
     def __init__(self, cairn, root, folder, verbose):
         self.root, self.folder, self.verbose = root, folder, verbose
@@ -42,6 +50,7 @@ class Checked:
         self.options = {command: self.options_of(command) for command in
                         re.findall(r"^  cairn ([a-z]+) ", self.shell("cairn --help").stdout, re.MULTILINE)}
         self.targets = set(re.findall(r"^([a-z-]+):", (root / "Makefile").read_text(), re.MULTILINE))
+        self.installed = installed(root)
 
     def shell(self, line):
         return subprocess.run(["bash", "-c", line], cwd=self.folder, env=self.environment, text=True,
@@ -188,6 +197,8 @@ def check_links(checked, page, text):
         linked.add(file)
         if not file.exists():
             checked.fail(f"{page}:{number}", target, "the link leads to no file")
+        elif checked.installed.isdisjoint([file, *file.parents]):
+            checked.fail(f"{page}:{number}", target, "the linked file is not installed: give its path in code font")
         elif fragment and file.suffix == ".md" and fragment not in anchors(file.read_text()):
             checked.fail(f"{page}:{number}", target, "the linked page has no such heading")
     if page == "docs/README.md":
@@ -230,6 +241,22 @@ def check_keys(checked, page, text):
         checked.fail(page, key, "is not in the object" if key in documented else "is in the object, and not on the page")
 
 
+def check_options(checked, page, text):
+    """docs/reference/options.md is up to date, and has one entry for each option of the table."""
+    if page != "docs/reference/options.md":
+        return
+    checked.run += 1
+    printed = subprocess.run([sys.executable, checked.root / "tools/options.py", checked.folder / "build/cairn"],
+                             stdout=subprocess.PIPE, text=True, timeout=120).stdout
+    if text != printed:
+        checked.fail(page, "tools/options.py build/cairn", "prints another page: replace the file with its output")
+    table = re.findall(r'(?m)^OPTION\(\w+,\s+"([a-z-]+)"', (checked.root / "src/options/options.def").read_text())
+    entries = re.findall(r"(?m)^- `(?:-\w, )?--([a-z-]+)", text)
+    for name in sorted({*table, *entries}):
+        if table.count(name) != entries.count(name):
+            checked.fail(page, f"--{name}", f"{entries.count(name)} entries for {table.count(name)} in options.def")
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", type=Path, default=Path("build/cairn"))
@@ -247,6 +274,7 @@ def main():
             check_links(checked, page, text)
             check_models(checked, page, text)
             check_keys(checked, page, text)
+            check_options(checked, page, text)
             for number, lines in blocks(text):
                 check_block(checked, page, number, lines)
     print("\n".join(checked.wrong) + ("\n" if checked.wrong else "") +
