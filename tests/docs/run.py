@@ -49,6 +49,7 @@ class Checked:
                                 XDG_CACHE_HOME=str(folder / "cache"), NO_COLOR="1")
         self.options = {command: self.options_of(command) for command in
                         re.findall(r"^  cairn ([a-z]+) ", self.shell("cairn --help").stdout, re.MULTILINE)}
+        self.any_option = self.options_of("").union(*self.options.values())
         self.targets = set(re.findall(r"^([a-z-]+):", (root / "Makefile").read_text(), re.MULTILINE))
         self.installed = installed(root)
 
@@ -160,7 +161,7 @@ def check_words(checked, page, text):
             if span.startswith("cairn "):
                 known(checked, where, span)
             option = re.match(r"(--[a-z][a-z-]*)(?![\w-])", span)
-            if option and not any(option.group(1) in options for options in checked.options.values()):
+            if option and option.group(1) not in checked.any_option:
                 checked.fail(where, span, f"there is no option {option.group(1)}")
             check_target(checked, where, span)
             path = re.match(r"((?:src|tests|tools|docs|bench|models|scripts|include)/[\w./-]+\.[a-z0-9]+)(?:\s|$)", span)
