@@ -156,7 +156,7 @@ def main():
         if shutil.which(tool) is None:
             sys.exit(f"{tool} is not installed: the page is left as it is")
     versions = {"spin": run(".", "spin", "-V").split()[2], "rumur": re.search(r"[\d.]+\d", run(".", "rumur", "--version")).group()}
-    models = "\n".join(f"- [{title}](../../bench/explain/{name}.pml). {summary}" for name, title, summary in MODELS)
+    models = "\n".join(f"- {title} (`bench/explain/{name}.pml`). {summary}" for name, title, summary in MODELS)
     page = HEAD.format(models=models, **versions)
     with tempfile.TemporaryDirectory() as folder:
         for name, title, _ in MODELS:

@@ -109,7 +109,7 @@ def main():
             print("FAIL %s: %s" % (name, line))
     if not args.models:
         with open(TABLE, encoding="utf-8") as f:
-            told = set(re.findall(r"promela/differences/([\w-]+)\.pml\)", f.read()))
+            told = set(re.findall(r"(?m)^\| `([\w-]+)\.pml` \|", f.read()))
         for name in sorted(told ^ {n.removesuffix(".pml") for n in names}):
             failed += 1
             print("FAIL %s is not both in differences/ and in docs/reference/promela.md" % name)
