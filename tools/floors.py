@@ -48,6 +48,7 @@ MAY_INCLUDE = {
 ORDER = {
     "ir": ["model", "layout", "deps", "opt", "explain", "values", "backward"],
     "native/emit": ["common", "static", "dynamic", "backward", "."],
+    "report": ["format", "trail", "graph", "result"],
     "search/reduce": ["commute", "por", "proviso", "."],
     "ts": [".", "product", "describe", "check"],
 }

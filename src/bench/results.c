@@ -1,8 +1,8 @@
 /* results.c - the results file: one line of JSON for each finished run. */
 #include "bench/results.h"
 
-#include "report/json.h"
-#include "report/json_read.h"
+#include "report/format/json.h"
+#include "report/format/json_read.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -4,8 +4,8 @@
 
 #include "bench/plan.h"
 #include "bench/results.h"
-#include "report/chart.h"
-#include "report/table.h"
+#include "report/format/chart.h"
+#include "report/format/table.h"
 
 struct show;
 

@@ -8,7 +8,7 @@
 #include "bench/model_suite.h"
 #include "bench/run_rows.h"
 #include "bench/show.h"
-#include "report/outfile.h"
+#include "report/format/outfile.h"
 
 #include <errno.h>
 #include <stdlib.h>

@@ -12,7 +12,7 @@
 
 #include "base/clock.h"
 #include "base/source.h"
-#include "report/outfile.h"
+#include "report/format/outfile.h"
 
 #include <unistd.h>
 

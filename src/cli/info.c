@@ -9,9 +9,9 @@
 #include "cli/written.h"
 #include "driver/load/loader.h"
 
-#include "report/json.h"
-#include "report/steps.h"
-#include "report/value.h"
+#include "report/format/json.h"
+#include "report/trail/steps.h"
+#include "report/trail/value.h"
 
 #include <string.h>
 

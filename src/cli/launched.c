@@ -10,7 +10,7 @@
 
 #include "base/clock.h"
 #include "base/machine.h"
-#include "report/number.h"
+#include "report/format/number.h"
 
 #include <signal.h>
 #include <stdlib.h>

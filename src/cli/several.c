@@ -14,10 +14,10 @@
 #include "base/clock.h"
 #include "base/source.h"
 #include "base/utf8.h"
-#include "report/junit.h"
-#include "report/number.h"
-#include "report/outfile.h"
-#include "report/style.h"
+#include "report/format/number.h"
+#include "report/format/outfile.h"
+#include "report/format/style.h"
+#include "report/result/junit.h"
 
 #include <errno.h>
 #include <stdlib.h>

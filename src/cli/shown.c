@@ -4,11 +4,11 @@
 
 #include "cli/written.h"
 
-#include "report/page.h"
-#include "report/sequence.h"
-#include "report/sequence_pen.h"
-#include "report/steps.h"
-#include "report/why.h"
+#include "report/result/page.h"
+#include "report/trail/sequence.h"
+#include "report/trail/sequence_pen.h"
+#include "report/trail/steps.h"
+#include "report/trail/why.h"
 
 #include <stdlib.h>
 

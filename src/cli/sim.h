@@ -5,8 +5,8 @@
 #include "cli/expand.h"
 #include "driver/load/loader.h"
 
-#include "report/steps.h"
-#include "report/why.h"
+#include "report/trail/steps.h"
+#include "report/trail/why.h"
 #include "ts/memory.h"
 
 /* Why the run ended. SIM_CLAIM_STUCK: the product with the claim has no successor. */

@@ -3,9 +3,9 @@
 
 #include "cli/written.h"
 
-#include "report/run_json.h"
-#include "report/sequence.h"
-#include "report/sequence_pen.h"
+#include "report/trail/run_json.h"
+#include "report/trail/sequence.h"
+#include "report/trail/sequence_pen.h"
 
 static struct search_trail trail_of(const struct sim *s) {
   return (struct search_trail){

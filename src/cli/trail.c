@@ -12,8 +12,8 @@
 #include "driver/output/rerun.h"
 
 #include "base/clock.h"
-#include "report/cycle.h"
-#include "report/trailfile.h"
+#include "report/trail/cycle.h"
+#include "report/trail/trailfile.h"
 #include "ts/memory.h"
 #include "ts/product/product.h"
 

@@ -7,7 +7,7 @@
 
 #include "ir/backward/predecessors.h"
 
-#include "report/json.h"
+#include "report/format/json.h"
 
 struct undone {
   /* --backward was given; all actions are reversed exactly, without a table */

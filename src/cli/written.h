@@ -4,7 +4,7 @@
 
 #include "driver/load/loader.h"
 
-#include "report/outfile.h"
+#include "report/format/outfile.h"
 
 /* Opens the file, calls `write` and commits the file; "-" is standard output. Never overwrites
  * an input of this run, nor a file of another kind without --force (target.h). False after an

@@ -12,7 +12,7 @@
 #include "driver/visitor.h"
 
 #include "report/outcome.h"
-#include "report/plan.h"
+#include "report/result/plan.h"
 
 struct attempt {
   /* Set by the caller, as are the names in the outcome. */

@@ -13,7 +13,7 @@
 #include "base/source.h"
 #include "base/staged.h"
 #include "base/terminal.h"
-#include "report/outfile.h"
+#include "report/format/outfile.h"
 #include "search/reduce/reduce.h"
 
 #include <errno.h>

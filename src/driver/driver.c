@@ -13,7 +13,7 @@
 
 #include "base/clock.h"
 #include "base/guard.h"
-#include "report/why.h"
+#include "report/trail/why.h"
 
 #include <stdlib.h>
 

@@ -10,7 +10,7 @@
 #include "options/options.h"
 
 #include "report/outcome.h"
-#include "report/progress.h"
+#include "report/result/progress.h"
 
 struct ranks;
 

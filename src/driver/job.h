@@ -11,7 +11,7 @@
 #include "driver/checkpoint.h"
 #include "driver/stages.h"
 
-#include "report/progress.h"
+#include "report/result/progress.h"
 
 /* The work spent on a task so far. Saved in checkpoints (job_file.c). */
 struct job_effort {

@@ -1,7 +1,7 @@
 /* judge.c - decides what the result of a search proves about its task. See judge.h. */
 #include "driver/judge.h"
 
-#include "report/cycle.h"
+#include "report/trail/cycle.h"
 #include "search/cycles/fairness.h"
 
 #include <stdlib.h>

@@ -9,7 +9,7 @@
 #include "driver/output/target.h"
 #include "options/errors.h"
 
-#include "report/number.h"
+#include "report/format/number.h"
 
 #include <errno.h>
 #include <limits.h>

@@ -4,7 +4,7 @@
 
 #include "driver/plan.h"
 
-#include "report/plan.h"
+#include "report/result/plan.h"
 
 /* The reductions that are sound for a task and that the other methods allow. */
 struct stages_reductions {

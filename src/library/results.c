@@ -5,7 +5,7 @@
  */
 #include "library/library.h"
 
-#include "report/json_read.h"
+#include "report/format/json_read.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -5,8 +5,8 @@
  */
 #include "library/library.h"
 
-#include "report/steps.h"
-#include "report/value.h"
+#include "report/trail/steps.h"
+#include "report/trail/value.h"
 #include "ts/describe/wording.h"
 
 #include <string.h>

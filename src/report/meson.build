@@ -1,7 +1,12 @@
-page_text = custom_target('page_text', input: ['../native/embed.py', 'page.html'], output: 'page_text.c',
-  command: [python, '@INPUT0@', 'page_text', '@INPUT1@', '@OUTPUT@', 'report/page.h'])
-report_lib = static_library('report',
-  files('aut.c', 'checked.c', 'cycle.c', 'diagnostics.c', 'dot.c', 'figures.c', 'json.c', 'number.c', 'outfile.c', 'page.c', 'progress.c', 'run_json.c', 'sequence.c', 'sequence_text.c', 'sequence_svg.c',
-    'figures_json.c', 'inside.c', 'steps.c', 'trailfile.c', 'trailhead.c', 'unreached.c', 'value.c', 'verdict.c', 'why.c', 'chart.c',
-    'advice.c', 'json_read.c', 'junit.c', 'plan.c', 'propositions.c', 'table.c'),
-  page_text, include_directories: include, c_args: traced, dependencies: external)
+page_text = custom_target('page_text', input: ['../native/embed.py', 'result/page.html'], output: 'page_text.c',
+  command: [python, '@INPUT0@', 'page_text', '@INPUT1@', '@OUTPUT@', 'report/result/page.h'])
+report_lib = static_library('report', files(
+  'format/chart.c', 'format/diagnostics.c', 'format/json.c', 'format/json_read.c', 'format/number.c',
+  'format/outfile.c', 'format/table.c',
+  'trail/cycle.c', 'trail/inside.c', 'trail/propositions.c', 'trail/run_json.c', 'trail/sequence.c',
+  'trail/sequence_svg.c', 'trail/sequence_text.c', 'trail/steps.c', 'trail/trailfile.c', 'trail/trailhead.c',
+  'trail/value.c', 'trail/why.c',
+  'graph/aut.c', 'graph/dot.c',
+  'result/advice.c', 'result/checked.c', 'result/figures.c', 'result/figures_json.c', 'result/junit.c',
+  'result/page.c', 'result/plan.c', 'result/progress.c', 'result/unreached.c', 'result/verdict.c',
+), page_text, include_directories: include, c_args: traced, dependencies: external)

@@ -1,6 +1,6 @@
 /* fuzz_trail.c - any bytes as a trail file: read, or one error; and what was read
  * is written and read again without a difference. */
-#include "report/trailfile.h"
+#include "report/trail/trailfile.h"
 
 #include <stdlib.h>
 #include <string.h>

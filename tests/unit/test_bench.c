@@ -1,8 +1,8 @@
 /* test_bench.c - the parts of `cairn bench`: JSON read back, tables, formulas, results. */
 #include "bench/formula.h"
 #include "bench/results.h"
-#include "report/json_read.h"
-#include "report/table.h"
+#include "report/format/json_read.h"
+#include "report/format/table.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

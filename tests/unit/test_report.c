@@ -1,9 +1,9 @@
 /* test_report.c - numbers, JSON, files that appear whole, trail files, verdicts. */
-#include "report/json.h"
-#include "report/number.h"
+#include "report/format/json.h"
+#include "report/format/number.h"
+#include "report/format/outfile.h"
 #include "report/outcome.h"
-#include "report/outfile.h"
-#include "report/trailfile.h"
+#include "report/trail/trailfile.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

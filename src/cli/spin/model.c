@@ -5,7 +5,7 @@
 #include "driver/load/loader.h"
 #include "options/errors.h"
 
-#include "report/outfile.h"
+#include "report/format/outfile.h"
 
 #include <errno.h>
 #include <stdlib.h>

@@ -12,7 +12,7 @@
 #include "driver/load/loader.h"
 #include "options/errors.h"
 
-#include "report/outfile.h"
+#include "report/format/outfile.h"
 
 #include <ctype.h>
 #include <errno.h>

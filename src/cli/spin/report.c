@@ -3,7 +3,7 @@
 
 #include "options/errors.h"
 
-#include "report/unreached.h"
+#include "report/result/unreached.h"
 
 #include <string.h>
 

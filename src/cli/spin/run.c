@@ -12,7 +12,7 @@
 #include "options/errors.h"
 
 #include "base/bits.h"
-#include "report/steps.h"
+#include "report/trail/steps.h"
 #include "ts/memory.h"
 
 #include <string.h>

@@ -3,8 +3,8 @@
 
 #include "options/errors.h"
 
-#include "report/steps.h"
-#include "report/value.h"
+#include "report/trail/steps.h"
+#include "report/trail/value.h"
 
 #include <stdlib.h>
 #include <string.h>

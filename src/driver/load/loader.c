@@ -14,9 +14,9 @@
 #include "base/phase.h"
 #include "base/terminal.h"
 #include "lang/pnml/dialects.h"
-#include "report/diagnostics.h"
-#include "report/number.h"
-#include "report/style.h"
+#include "report/format/diagnostics.h"
+#include "report/format/number.h"
+#include "report/format/style.h"
 
 #include <stdlib.h>
 #include <string.h>

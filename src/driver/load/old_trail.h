@@ -4,7 +4,7 @@
 
 #include "driver/load/loader.h"
 
-#include "report/trailfile.h"
+#include "report/trail/trailfile.h"
 
 /* True if the trail has format 1 or 2 and belongs to the parsed Promela model. */
 bool old_trail_matches(const struct trailfile *, const struct loaded *);

@@ -4,8 +4,8 @@
 #include "driver/output/target.h"
 
 #include "base/source.h"
-#include "report/junit.h"
-#include "report/outfile.h"
+#include "report/format/outfile.h"
+#include "report/result/junit.h"
 
 #include <errno.h>
 #include <string.h>

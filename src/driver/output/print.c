@@ -2,8 +2,8 @@
 #include "driver/output/print.h"
 
 #include "base/source.h"
-#include "report/steps.h"
-#include "report/why.h"
+#include "report/trail/steps.h"
+#include "report/trail/why.h"
 #include "ts/memory.h"
 
 /* Longer counterexamples are cut in the middle; `cairn trail` shows all of them. */

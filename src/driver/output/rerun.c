@@ -8,7 +8,7 @@
 #include "options/shell_quote.h"
 
 #include "base/staged.h"
-#include "report/trailfile.h"
+#include "report/trail/trailfile.h"
 
 #include <ctype.h>
 #include <limits.h>

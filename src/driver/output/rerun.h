@@ -4,7 +4,7 @@
 
 #include "driver/checkpoint.h"
 
-#include "report/trailfile.h"
+#include "report/trail/trailfile.h"
 
 /* Prepared before the search, because there may be no memory afterwards. */
 struct rerun {

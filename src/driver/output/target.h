@@ -5,7 +5,7 @@
 #include "options/options.h"
 
 #include "base/arena.h"
-#include "report/outfile.h"
+#include "report/format/outfile.h"
 
 struct target {
   enum option option; /* the option that names it; OPTIONS: none */

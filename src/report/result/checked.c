@@ -1,0 +1,220 @@
+/* checked.c - reports which properties were checked and which were not.
+ *
+ * A verdict means little without its scope. So the report lists the checked properties, and
+ * then the model's other properties with the options that check them. A search that ended at an
+ * error has checked nothing completely, so its list is headed "looked for".
+ */
+#include "report/format/json.h"
+#include "report/format/number.h"
+#include "report/outcome.h"
+
+#include "ts/claim.h"
+
+#include <string.h>
+
+#define CHECKED_MAX_CLAIMS 6u /* claims listed by name */
+
+/* A comma-separated list. `head` is printed before the first item. */
+struct list {
+  FILE *out;
+  const char *head;
+  uint32_t n;
+};
+
+static void begin_item(struct list *list) {
+  fprintf(list->out, "%s", list->n++ == 0 ? list->head : ", ");
+}
+
+static void end_list(struct list *list) {
+  if (list->n > 0)
+    fputc('\n', list->out);
+}
+
+static void add_item(struct list *list, const char *text) {
+  begin_item(list);
+  fputs(text, list->out);
+}
+
+static void add_count(struct list *list, uint32_t n, const char *what) {
+  if (n == 0)
+    return;
+  begin_item(list);
+  fprintf(list->out, "%s %s%s", number_grouped(n).at, what, number_plural(n));
+}
+
+/* Whether a search was made for the claim. */
+static bool was_searched(const struct outcome *run, const struct claim *claim) {
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].name != NULL && strcmp(run->claim[i].name, claim->name) == 0)
+      return true;
+  return false;
+}
+
+/* True if a separate safety search was requested in addition to the claims. */
+static bool has_safety_search(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].name == NULL && !run->claim[i].is_implied)
+      return true;
+  return false;
+}
+
+/* True if some search was not confined to the states that a claim follows. */
+static bool is_covered(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].covers)
+      return true;
+  return run->n_claims == 0;
+}
+
+static uint32_t count_invariants(const struct ts_shape *shape) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < shape->n_properties; i++)
+    n += shape->property[i].kind == TS_PROPERTY_INVARIANT;
+  return n;
+}
+
+static bool has_trace(const struct ts_shape *shape) {
+  for (uint32_t i = 0; i < shape->n_faults; i++)
+    if (shape->fault[i].is_trace)
+      return true;
+  return false;
+}
+
+/* Whether the search ended at the error that is shown. */
+static bool ended_early(const struct outcome *run) {
+  return run->verdict == OUTCOME_VIOLATED && !run->counted_all;
+}
+
+static void print_checked(const struct outcome *run, FILE *out) {
+  struct list list = {out, ended_early(run) ? "looked for  " : "checked     ", 0};
+  const bool safety = is_covered(run) || ended_early(run);
+  if (safety) {
+    add_count(&list, ts_notes(run->system)->n_asserts, "assertion");
+    add_count(&list, count_invariants(run->system), "invariant");
+  }
+  if (run->ends_are_errors)
+    add_item(&list, run->system->has_end_states ? "invalid end states" : "deadlocks");
+  else if (has_safety_search(run))
+    add_item(&list, "properties of states");
+  if (run->components != NULL)
+    add_item(&list, run->components);
+  if (safety && has_trace(run->system))
+    add_item(&list, "the trace");
+  for (uint32_t i = 0, named = 0; i < run->n_claims; i++)
+    if (run->claim[i].name != NULL && named++ < CHECKED_MAX_CLAIMS)
+      add_item(&list, run->claim[i].description);
+  if (safety)
+    add_item(&list, "model errors");
+  if (ended_early(run))
+    fputs("; the search ended at this error", out);
+  end_list(&list);
+}
+
+static void add_claim(struct list *list, const char *what, const char *name, uint32_t *named) {
+  if ((*named)++ >= CHECKED_MAX_CLAIMS)
+    return;
+  begin_item(list);
+  fprintf(list->out, "%s (--claim %s)", what, name);
+}
+
+/* Adds the model's claims that were not checked. */
+static void add_claims(const struct outcome *run, struct list *list) {
+  uint32_t named = 0;
+  for (uint32_t i = 0; i < run->system->n_claims; i++) {
+    const struct claim *claim = &run->system->claim[i];
+    if (!claim_is_label(claim) && !was_searched(run, claim))
+      add_claim(list, claim->description, claim->name, &named);
+  }
+  for (uint32_t i = 0; i < ts_notes(run->system)->n_unselected; i++)
+    add_claim(list, ts_notes(run->system)->unselected[i], ts_notes(run->system)->unselected[i],
+              &named);
+  if (named > CHECKED_MAX_CLAIMS) {
+    begin_item(list);
+    fprintf(list->out, "%u more claims", named - CHECKED_MAX_CLAIMS);
+  }
+}
+
+/* True if deadlocks are errors in this model, but only claims were searched for. Those searches
+ * ignore end states. */
+static bool skips_end_states(const struct outcome *run) {
+  return run->system->deadlock_is_error && !run->ends_are_errors && run->n_claims > 0 &&
+         !has_safety_search(run);
+}
+
+/* True if the command line gave a formula. */
+static bool has_formula(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->system->n_claims; i++)
+    if (run->system->claim[i].is_requested)
+      return true;
+  return false;
+}
+
+static void add_labels(const struct outcome *run, struct list *list) {
+  bool accepts = false, progresses = false;
+  for (uint32_t i = 0; i < run->system->n_claims; i++) {
+    const struct claim *claim = &run->system->claim[i];
+    accepts |= claim->kind == CLAIM_ACCEPTANCE && was_searched(run, claim);
+    progresses |= claim->kind == CLAIM_PROGRESS && was_searched(run, claim);
+  }
+  if (ts_notes(run->system)->has_accepting && !accepts)
+    add_item(list, "labels 'accept' (--property acceptance)");
+  if (ts_notes(run->system)->has_progress && !progresses)
+    add_item(list, "labels 'progress' (--property progress)");
+}
+
+static void print_unchecked(const struct outcome *run, FILE *out) {
+  const uint64_t deadlocks = run->result->stats.deadlocks;
+  struct list list = {out, "not checked ", 0};
+  if (!is_covered(run) && !ended_early(run)) {
+    add_count(&list, ts_notes(run->system)->n_asserts, "assertion");
+    add_count(&list, count_invariants(run->system), "invariant");
+    if (has_trace(run->system))
+      add_item(&list, "the trace");
+    fputs(list.n++ > 0 ? " and " : list.head, out);
+    fputs("model errors in states that no claim reaches (--property safety)", out);
+  }
+  if (!run->ends_are_errors && deadlocks > 0 && !skips_end_states(run)) {
+    begin_item(&list);
+    fprintf(out, "%s %s%s (%s)", number_grouped(deadlocks).at,
+            run->system->has_end_states ? "invalid end state" : "deadlock",
+            number_plural(deadlocks),
+            run->system->has_end_states ? "without --no-deadlock" : "--property deadlock");
+  }
+  if (skips_end_states(run))
+    add_item(&list, has_formula(run) ? "invalid end states (--property safety)"
+                                     : "invalid end states (without --claim)");
+  add_claims(run, &list);
+  add_labels(run, &list);
+  for (uint32_t i = 0; i < run->system->n_unchecked; i++)
+    add_item(&list, run->system->unchecked[i]);
+  end_list(&list);
+  if (run->system->n_unchecked > 0 && !run->ignores_unchecked &&
+      run->verdict != OUTCOME_VIOLATED)
+    fputs(
+        "advice      --property safety asks for no more than was checked; --claim none leaves "
+        "out formulas and claims\n",
+        out);
+}
+
+void outcome_print_checked(const struct outcome *run, FILE *out) {
+  if (run->result == NULL || run->system == NULL || run->n_answers > 0)
+    return;
+  print_checked(run, out);
+  print_unchecked(run, out);
+}
+
+void outcome_write_not_covered(const struct outcome *run, struct json *json) {
+  json_array(json, "not_covered", true);
+  if (!is_covered(run)) {
+    if (ts_notes(run->system)->n_asserts > 0)
+      json_string(json, NULL, "assertions");
+    if (count_invariants(run->system) > 0)
+      json_string(json, NULL, "invariants");
+    if (has_trace(run->system))
+      json_string(json, NULL, "trace");
+    json_string(json, NULL, "model errors");
+  }
+  if (run->n_claims > 0 && !has_safety_search(run))
+    json_string(json, NULL, "deadlocks");
+  json_close_array(json);
+}

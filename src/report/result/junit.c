@@ -1,0 +1,124 @@
+/* junit.c - an outcome as a JUnit report. See junit.h. */
+#include "report/result/junit.h"
+
+#include "report/format/outfile.h"
+
+#include "base/utf8.h"
+
+#include <stdlib.h>
+
+struct test {
+  const char *name, *message, *trail_file;
+  enum outcome_verdict verdict;
+  double seconds;
+};
+
+/* Writes escaped text. Characters that XML 1.0 forbids become the replacement character. */
+static void write_text(const char *text, FILE *out) {
+  for (const unsigned char *at = (const unsigned char *)text; *at != '\0';) {
+    const uint32_t length = utf8_length(at);
+    const bool is_forbidden = length == 3 && at[0] == 0xEF && at[1] == 0xBF && at[2] >= 0xBE;
+    if (strchr("&<>\"\t\n\r", *at) != NULL)
+      fprintf(out, "&#%u;", *at);
+    else if (length == 0 || *at < ' ' || is_forbidden)
+      fputs("&#xFFFD;", out);
+    else
+      fwrite(at, 1, length, out);
+    at += length == 0 ? 1 : length;
+  }
+}
+
+static void write_attribute(const char *name, const char *value, FILE *out) {
+  fprintf(out, " %s=\"", name);
+  write_text(value, out);
+  fputc('"', out);
+}
+
+static void write_test(const struct outcome *run, const struct test *t, FILE *out) {
+  const char *element = t->verdict == OUTCOME_VIOLATED ? "failure" : "error";
+  fputs("    <testcase", out);
+  write_attribute("classname", run->model, out);
+  write_attribute("name", t->name, out);
+  fprintf(out, " time=\"%.3f\">\n", t->seconds);
+  if (t->verdict == OUTCOME_VERIFIED) {
+    element = "system-out";
+    fputs("      <system-out>", out);
+  } else {
+    fprintf(out, "      <%s type=\"%s\"", element, outcome_verdict_name(t->verdict));
+    write_attribute("message", t->message, out);
+    fputc('>', out);
+  }
+  write_text(t->message, out);
+  if (t->trail_file != NULL) {
+    fputs("; see ", out);
+    write_text(t->trail_file, out);
+  }
+  fprintf(out, "</%s>\n    </testcase>\n", element);
+}
+
+/* True if an extra test must carry the overall verdict, because no other test shows it. */
+static bool needs_overall(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].verdict == run->verdict)
+      return false;
+  for (uint32_t i = 0; i < run->n_answers; i++)
+    if (run->verdict == OUTCOME_VERIFIED || run->answer[i].answer == NULL)
+      return false;
+  return true;
+}
+
+/* Test i: a claim, a query, or, after those, the overall test. */
+static struct test test_of(const struct outcome *run, uint32_t i, const char *sentence) {
+  if (i < run->n_claims) {
+    const struct outcome_claim *c = &run->claim[i];
+    return (struct test){c->description, c->sentence, c->trail_file, c->verdict, c->seconds};
+  }
+  if (i < run->n_answers) {
+    const struct outcome_answer *a = &run->answer[i];
+    return (struct test){a->id, a->answer != NULL ? a->answer : a->reason, NULL,
+                         a->answer != NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE, 0};
+  }
+  return (struct test){run->result == NULL ? "model" : "properties of states", sentence,
+                       run->trail_file, run->verdict, run->totals.search_seconds};
+}
+
+void junit_write_suite(const struct outcome *run, FILE *out) {
+  const uint32_t n = run->n_claims + run->n_answers + needs_overall(run);
+  uint32_t failures = 0, errors = 0;
+  char *sentence = NULL;
+  size_t size = 0;
+  FILE *text = open_memstream(&sentence, &size);
+  if (text != NULL) {
+    outcome_print_sentence(run, text);
+    fclose(text);
+  }
+  for (uint32_t i = 0; i < n; i++) {
+    const enum outcome_verdict verdict = test_of(run, i, "").verdict;
+    failures += verdict == OUTCOME_VIOLATED;
+    errors += verdict != OUTCOME_VIOLATED && verdict != OUTCOME_VERIFIED;
+  }
+  fputs("  <testsuite", out);
+  write_attribute("name", run->model, out);
+  fprintf(out, " tests=\"%u\" failures=\"%u\" errors=\"%u\" skipped=\"0\" time=\"%.3f\">\n", n,
+          failures, errors, run->totals.seconds);
+  for (uint32_t i = 0; i < n; i++) {
+    const struct test test = test_of(run, i, sentence == NULL ? "" : sentence);
+    write_test(run, &test, out);
+  }
+  fputs("  </testsuite>\n", out);
+  free(sentence);
+}
+
+void junit_begin(FILE *out) {
+  fprintf(out, "%s>\n", outfile_junit.prefix[0]);
+}
+
+void junit_end(FILE *out) {
+  fputs("</testsuites>\n", out);
+}
+
+void junit_write(const struct outcome *run, FILE *out) {
+  junit_begin(out);
+  junit_write_suite(run, out);
+  junit_end(out);
+}

@@ -1,0 +1,103 @@
+/* plan.c - what the automatic plan chose, as a line of text and as JSON. */
+#include "report/result/plan.h"
+
+#include "report/format/number.h"
+
+#include <string.h>
+
+/* By bit of enum plan_reduction, as --reduce names them. */
+static const char *const reduction_name[] = {"por", "merge", "dead"};
+enum { N_REDUCTIONS = sizeof reduction_name / sizeof *reduction_name };
+
+const char *plan_stage_name(enum plan_stage stage, unsigned reductions) {
+  return stage == PLAN_PROBE ? "probe" : reductions != 0 ? "reduced" : "plain";
+}
+
+/* Prints a comma-separated list, with `last` as the final separator. */
+static void print_reductions(unsigned reductions, const char *last, FILE *out) {
+  for (uint32_t i = 0; i < N_REDUCTIONS; i++) {
+    const unsigned later = reductions >> (i + 1);
+    if (reductions >> i & 1)
+      fprintf(out, "%s%s", reduction_name[i],
+              later == 0                   ? ""
+              : (later & (later - 1)) == 0 ? last
+                                           : ", ");
+  }
+}
+
+static void print_obstacle(const struct plan_obstacle *o, FILE *out) {
+  fputs("; no ", out);
+  print_reductions(o->reductions, " or ", out);
+  fprintf(out, " because of %s", o->cause);
+  if (o->claim != NULL)
+    fprintf(out, " %s", o->claim);
+  if (o->place.file != NULL)
+    fprintf(out, " (%s:%u)", o->place.file, o->place.line);
+}
+
+void plan_report_print(const struct plan_report *p, FILE *out) {
+  const char *order = strcmp(p->order, "bfs") == 0   ? "breadth-first"
+                      : strcmp(p->order, "dfs") == 0 ? "depth-first"
+                                                     : p->order;
+  fprintf(out, "plan        %s %s %s", p->reductions != 0 ? "reduced" : "plain", order,
+          p->stage == PLAN_PROBE ? "probe" : "search");
+  if (p->reductions != 0) {
+    fputs(" (", out);
+    print_reductions(p->reductions, ", ", out);
+    fputc(')', out);
+  }
+  if (p->first_states > 0 && p->reductions != 0)
+    fprintf(out, " after %s plain state%s", number_grouped(p->first_states).at,
+            number_plural(p->first_states));
+  if (p->probes > 0 && p->stage != PLAN_PROBE)
+    fprintf(out, ", with %s probe%s", number_grouped(p->probes).at, number_plural(p->probes));
+  for (uint32_t i = 0; i < p->n_obstacles; i++)
+    print_obstacle(&p->obstacle[i], out);
+  if (p->has_trail && !p->is_shortest && (p->stage == PLAN_PROBE || p->reductions != 0))
+    fputs("; the counterexample may not be the shortest", out);
+  fputc('\n', out);
+}
+
+static void write_reductions(struct json *json, unsigned reductions) {
+  json_array(json, "reductions", true);
+  for (uint32_t i = 0; i < N_REDUCTIONS; i++)
+    if (reductions >> i & 1)
+      json_string(json, NULL, reduction_name[i]);
+  json_close_array(json);
+}
+
+static void write_obstacle(struct json *json, const struct plan_obstacle *o) {
+  char cause[400];
+  snprintf(cause, sizeof cause, "%s%s%s", o->cause, o->claim == NULL ? "" : " ",
+           o->claim == NULL ? "" : o->claim);
+  json_object(json, NULL, true);
+  write_reductions(json, o->reductions);
+  json_string(json, "cause", cause);
+  json_string(json, "file", o->place.file);
+  if (o->place.file == NULL)
+    json_null(json, "line");
+  else
+    json_unsigned(json, "line", o->place.line);
+  json_close_object(json);
+}
+
+void plan_report_write(const struct plan_report *p, struct json *json) {
+  if (p == NULL) {
+    json_null(json, "plan");
+    return;
+  }
+  json_object(json, "plan", true);
+  json_string(json, "stage", plan_stage_name(p->stage, p->reductions));
+  json_string(json, "order", p->order);
+  write_reductions(json, p->reductions);
+  json_unsigned(json, "probes", p->probes);
+  if (p->has_trail)
+    json_bool(json, "shortest", p->is_shortest);
+  else
+    json_null(json, "shortest");
+  json_array(json, "disabled", true);
+  for (uint32_t i = 0; i < p->n_obstacles; i++)
+    write_obstacle(json, &p->obstacle[i]);
+  json_close_array(json);
+  json_close_object(json);
+}

@@ -1,0 +1,42 @@
+/* plan.h - what the automatic plan chose, as a line of text and as JSON. */
+#ifndef CAIRN_REPORT_PLAN_H
+#define CAIRN_REPORT_PLAN_H
+
+#include "report/format/json.h"
+
+#include "ts/ts.h"
+
+enum plan_stage {
+  PLAN_FIRST, /* the short plain search */
+  PLAN_MAIN,
+  PLAN_PROBE
+};
+
+enum plan_reduction { PLAN_POR = 1, PLAN_MERGE = 2, PLAN_DEAD = 4 };
+
+/* A feature that switches reductions off. */
+struct plan_obstacle {
+  unsigned reductions; /* enum plan_reduction */
+  const char *cause;   /* follows "because of" */
+  const char *claim;   /* follows the cause; or NULL */
+  struct ts_position place;
+};
+
+struct plan_report {
+  enum plan_stage stage;
+  unsigned reductions; /* enum plan_reduction */
+  const char *order;
+  uint64_t first_states; /* states of the preceding plain search; 0 if there was none */
+  uint64_t probes;
+  bool has_trail, is_shortest;
+  const struct plan_obstacle *obstacle;
+  uint32_t n_obstacles;
+};
+
+/* "plain", "reduced" or "probe". */
+const char *plan_stage_name(enum plan_stage, unsigned reductions);
+void plan_report_print(const struct plan_report *, FILE *);
+/* Writes the key "plan". The report may be NULL. */
+void plan_report_write(const struct plan_report *, struct json *);
+
+#endif

@@ -1,0 +1,21 @@
+/* unreached.h - the statements that no run ever reached. */
+#ifndef CAIRN_REPORT_UNREACHED_H
+#define CAIRN_REPORT_UNREACHED_H
+
+#include "report/format/json.h"
+#include "report/outcome.h"
+
+enum unreached_kind {
+  UNREACHED,               /* control never arrived at it */
+  UNREACHED_NEVER_POSSIBLE /* control arrived, but it was never executable */
+};
+
+/* Calls `visit` with each statement of this kind, ordered by proctype and source position. The
+ * result must have `reached`. False if memory ran out. */
+bool unreached_each(const struct outcome *, enum unreached_kind,
+                    void (*visit)(void *context, const struct ts_statement *), void *context);
+
+/* Writes the keys "unreached" and "never_possible": arrays of objects, or null if unknown. */
+void unreached_write(struct json *, const struct outcome *);
+
+#endif

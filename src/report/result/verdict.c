@@ -1,0 +1,417 @@
+/* verdict.c - decides the verdict of an outcome and words it in one line.
+ *
+ * "Verified" needs a complete, exact search that checked every property of the model, unless
+ * the user explicitly asked for fewer.
+ */
+#include "report/format/number.h"
+#include "report/format/style.h"
+#include "report/outcome.h"
+#include "report/trail/cycle.h"
+
+#include "base/utf8.h"
+#include "ts/claim.h"
+#include "ts/describe/explain.h"
+
+#include <string.h>
+
+static bool unchecked_matters(const struct outcome *run) {
+  return run->shape != NULL && run->shape->n_unchecked > 0 && !run->ignores_unchecked;
+}
+
+/* With queries, the verdict depends on whether all were answered, not on errors found. */
+static void judge_answers(struct outcome *run) {
+  run->verdict = OUTCOME_VERIFIED;
+  for (uint32_t i = 0; i < run->n_answers; i++)
+    if (run->answer[i].answer == NULL)
+      run->verdict = OUTCOME_INCONCLUSIVE;
+  if (run->reason != NULL)
+    run->verdict = OUTCOME_INCONCLUSIVE;
+  else if (run->verdict == OUTCOME_INCONCLUSIVE)
+    run->reason = "not all formulas were answered";
+}
+
+void outcome_print_answers(const struct outcome *run, FILE *out) {
+  for (uint32_t i = 0; i < run->n_answers; i++) {
+    const struct outcome_answer *a = &run->answer[i];
+    const char *head = a->is_statistic ? "" : "FORMULA ";
+    if (a->answer != NULL)
+      fprintf(out, "%s%s %s TECHNIQUES EXPLICIT\n", head, a->id, a->answer);
+    else
+      fprintf(out, "%s%s CANNOT_COMPUTE\n", head, a->id);
+  }
+}
+
+void outcome_judge(struct outcome *run) {
+  if (run->result == NULL) {
+    if (run->verdict != OUTCOME_INCONCLUSIVE)
+      run->verdict = OUTCOME_REJECTED;
+    return;
+  }
+  if (run->n_answers > 0) {
+    judge_answers(run);
+    return;
+  }
+  switch (run->result->verdict) {
+  case SEARCH_VIOLATED:
+    run->verdict = OUTCOME_VIOLATED;
+    break;
+  case SEARCH_VERIFIED:
+    run->verdict = run->result->guarantee == SEARCH_EXACT && !unchecked_matters(run)
+                       ? OUTCOME_VERIFIED
+                       : OUTCOME_INCONCLUSIVE;
+    break;
+  case SEARCH_INCONCLUSIVE:
+    run->verdict = OUTCOME_INCONCLUSIVE;
+    break;
+  }
+  if (run->result->internal_error != NULL && run->reason == NULL)
+    run->reason = run->result->internal_error;
+  if (run->reason != NULL)
+    run->verdict = OUTCOME_INCONCLUSIVE;
+}
+
+int outcome_verdict_status(enum outcome_verdict verdict) {
+  static const int status[] = {[OUTCOME_VERIFIED] = 0,
+                               [OUTCOME_VIOLATED] = 1,
+                               [OUTCOME_REJECTED] = 2,
+                               [OUTCOME_INCONCLUSIVE] = 3};
+  return status[verdict];
+}
+
+int outcome_status(const struct outcome *run) {
+  return outcome_verdict_status(run->verdict);
+}
+
+/* Appends " (file:line)" if the position is known. */
+static void add_position(char *text, size_t size, const struct ts_position *position) {
+  size_t used = strlen(text);
+  if (position->file != NULL && used < size)
+    snprintf(text + used, size - used, " (%s:%u)", position->file, position->line);
+}
+
+/* True if the error is a fault of the last event, not a property of the last state. */
+static bool is_fault(const struct search_error *error) {
+  return error->kind == SEARCH_MODEL_ERROR || error->kind == SEARCH_EXCLUSIVE ||
+         ((error->kind == SEARCH_ASSERTION || error->kind == SEARCH_CLAIM) &&
+          error->in_last_event);
+}
+
+/* Describes the violation of a claim. False if the error is not the claim's. */
+static bool claim_text(const struct search_error *error, const struct claim *claim, char *text,
+                       size_t size) {
+  if (error->kind == SEARCH_CLAIM && error->in_last_event)
+    return false;
+  if (error->kind == SEARCH_CLAIM)
+    snprintf(text, size,
+             claim->kind == CLAIM_FORMULA     ? "%s does not hold"
+             : claim->kind == CLAIM_AUTOMATON ? "%s accepts a run"
+                                              : "%s has come to its end",
+             claim->description);
+  else if (error->kind == SEARCH_NONPROGRESS)
+    snprintf(text, size, "a cycle without progress");
+  else if (error->kind == SEARCH_ACCEPTANCE && claim->kind == CLAIM_ACCEPTANCE)
+    snprintf(text, size, "a cycle through %s", claim->description);
+  else if (error->kind == SEARCH_ACCEPTANCE && claim->kind == CLAIM_FORMULA)
+    snprintf(text, size, "%s does not hold", claim->description);
+  else if (error->kind == SEARCH_ACCEPTANCE)
+    snprintf(text, size, "%s accepts a run", claim->description);
+  else
+    return false;
+  return true;
+}
+
+bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
+  if (run->result == NULL || run->result->error.kind == SEARCH_NO_ERROR)
+    return false;
+  const struct search_error *error = &run->result->error;
+  const struct ts_shape *shape = run->shape;
+  const struct claim *claim = shape->product_of;
+  if (claim != NULL && claim_text(error, claim, text, size))
+    return true;
+  if (error->kind == SEARCH_DEADLOCK) {
+    snprintf(text, size, "deadlock");
+  } else if (error->kind == SEARCH_INVALID_END) {
+    snprintf(text, size, "invalid end state");
+  } else if (error->kind >= SEARCH_UNBOUNDED) {
+    ts_notes(shape)->explain->flaw(ts_notes(shape)->explain, error->index, text, size);
+  } else if (is_fault(error) && error->index < shape->n_faults) {
+    const struct ts_fault *fault = &shape->fault[error->index];
+    snprintf(text, size, "%s: %s",
+             fault->is_exclusive                 ? "exclusive use"
+             : error->kind == SEARCH_MODEL_ERROR ? "model error"
+             : fault->is_trace                   ? "trace"
+                                                 : "assertion",
+             fault->message);
+    add_position(text, size, &fault->position);
+  } else if (!is_fault(error) && error->index < shape->n_properties) {
+    const struct ts_property *property = &shape->property[error->index];
+    snprintf(text, size, "%s '%s' fails",
+             property->kind == TS_PROPERTY_INVARIANT ? "invariant" : "assertion",
+             property->text);
+    if (property->kind == TS_PROPERTY_ASSERTION)
+      add_position(text, size, &property->position);
+  } else {
+    snprintf(text, size, "%s", search_error_name(error->kind));
+  }
+  return true;
+}
+
+enum search_guarantee outcome_guarantee(const struct outcome *run) {
+  return run->n_answers > 0 && run->verdict == OUTCOME_VERIFIED ? SEARCH_EXACT
+                                                                : run->result->guarantee;
+}
+
+enum search_fairness outcome_fairness(const struct outcome *run) {
+  const struct claim *claim = run->shape == NULL ? NULL : run->shape->product_of;
+  return run->search != NULL && claim != NULL && claim->has_cycles ? run->search->fairness
+                                                                   : SEARCH_UNFAIR;
+}
+
+enum search_fairness outcome_any_fairness(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].fairness != SEARCH_UNFAIR)
+      return run->claim[i].fairness;
+  return outcome_fairness(run);
+}
+
+bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
+  *n = run->result == NULL ? 0 : run->result->stats.deadlocks;
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].name == NULL) {
+      *n = run->claim[i].deadlocks;
+      return true;
+    }
+  return run->result != NULL && run->n_claims == 0 && run->shape->product_of == NULL;
+}
+
+uint64_t outcome_reached(const struct search_stats *f) {
+  return f->forgetting.states > 0 ? f->forgetting.reached : f->stored;
+}
+
+/* True if the number of states reached is an estimate. */
+static bool is_estimated(const struct search_stats *f) {
+  return f->forgetting.states > 0 && !f->forgetting.once;
+}
+
+static const char *about(const struct search_stats *f) {
+  return is_estimated(f) ? "about " : "";
+}
+
+double outcome_coverage(uint64_t stored, double wrong_matches) {
+  return stored == 0 ? 0 : (double)stored / ((double)stored + wrong_matches);
+}
+
+double outcome_union_coverage(const struct outcome *run) {
+  double missed = 1;
+  for (uint32_t i = 0; i < run->n_runs; i++)
+    if (run->run[i].complete)
+      missed *= 1 - outcome_coverage(run->run[i].stored, run->run[i].wrong_matches);
+  return 1 - missed;
+}
+
+static bool is_lossy(const struct search_stats *f) {
+  return f->memory.store.kept_bits > 0 || f->memory.store.set_bits > 0;
+}
+
+static void print_missed(const struct outcome *run, FILE *out) {
+  const struct search_stats *f = &run->result->stats;
+  fprintf(out, ", but states may have been missed: about %s lost to hash collisions",
+          number_rough(f->expected_omissions).at);
+  if (run->n_runs > 1)
+    fprintf(out, " in the run shown, one of %u", run->n_runs);
+  if (f->memory.store.omission_chance > OUTCOME_ROUGH)
+    fputs(", a rough estimate because the store is too small", out);
+}
+
+static void print_unchecked(const struct outcome *run, FILE *out) {
+  fputs("not checked in this version: ", out);
+  for (uint32_t i = 0; i < run->shape->n_unchecked; i++)
+    fprintf(out, "%s%s", i > 0 ? ", " : "", run->shape->unchecked[i]);
+}
+
+/* Says why a migration to another store did not save the search. */
+static void print_failed_migration(const struct search_result *r, FILE *out) {
+  if (r->migration_failed)
+    fprintf(out, "; states were on their way to the store %s, and not all arrived",
+            r->store->name);
+  else if (r->next_kind != NULL)
+    fprintf(out, "; there was no room to move the states to the store %s", r->next_kind->name);
+}
+
+/* A depth-limited search covers all states within the limit only if it is breadth-first and
+ * unreduced. Otherwise it may reach a state by a path that is not the shortest. */
+static void print_inconclusive(const struct outcome *run, FILE *out) {
+  const struct search_result *r = run->result;
+  if (run->reason != NULL) { /* there may have been no search */
+    fputs(run->reason, out);
+    return;
+  }
+  const struct search_stats *f = &r->stats;
+  const struct number n = number_grouped(outcome_reached(f));
+  const char *plural = number_plural(outcome_reached(f));
+  if (r->limit == SEARCH_MAX_DEPTH)
+    fprintf(out, "%s; no error in the %s%s state%s %s", search_limit_text(r->limit), about(f),
+            n.at, plural,
+            f->level.known && !f->por.is_used ? "within it"
+                                              : "reached within it, where there may be others");
+  else if (r->limit == SEARCH_CYCLE)
+    fprintf(out, "%s; no error in the %s state%s reached", search_limit_text(r->limit), n.at,
+            plural);
+  else if (r->limit == SEARCH_REVISITS)
+    fprintf(out, "%s, %.1f times on average, after about %s state%s; no error so far",
+            search_limit_text(r->limit), (double)f->visited / (double)outcome_reached(f), n.at,
+            plural);
+  else if (r->limit != SEARCH_NO_LIMIT)
+    fprintf(out, "%s after %s%s state%s; no error so far", search_limit_text(r->limit),
+            about(f), n.at, plural);
+  if (unchecked_matters(run)) {
+    fputs(r->limit != SEARCH_NO_LIMIT ? "; " : "", out);
+    print_unchecked(run, out);
+  }
+  if (r->limit == SEARCH_NO_LIMIT)
+    fprintf(out, "%s error in %s%s state%s", unchecked_matters(run) ? "; no other" : "no",
+            about(f), n.at, plural);
+  if (is_lossy(f) && (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_MAX_DEPTH))
+    print_missed(run, out);
+  print_failed_migration(r, out);
+}
+
+/* The search may be exact even though the number of states is an estimate. */
+static void print_verified(const struct outcome *run, FILE *out) {
+  const struct search_stats *f = &run->result->stats;
+  const struct number n = number_grouped(outcome_reached(f));
+  const char *guarantee = search_guarantee_name(run->result->guarantee);
+  if (is_estimated(f))
+    fprintf(out, "no error in any state (%s), about %s state%s", guarantee, n.at,
+            number_plural(outcome_reached(f)));
+  else
+    fprintf(out, "no error in %s state%s (%s)", n.at, number_plural(outcome_reached(f)),
+            guarantee);
+}
+
+static void print_violated(const struct outcome *run, FILE *out) {
+  const struct search_result *r = run->result;
+  char text[600];
+  if (outcome_error_text(run, text, sizeof text))
+    fputs(text, out);
+  if (r->error.trail.initial != TS_NONE && r->error.trail.n_events == 0)
+    fputs(" in the initial state", out);
+  else if (r->error.trail.initial != TS_NONE)
+    fprintf(out, " after %s step%s", number_grouped(r->error.trail.n_events).at,
+            number_plural(r->error.trail.n_events));
+  if (r->error.trail.n_cycle > 0)
+    fprintf(out,
+            r->error.kind == SEARCH_UNBOUNDED ? ", of which the last %s can repeat forever"
+                                              : ", a cycle of %s",
+            number_grouped(r->error.trail.n_cycle).at);
+  if (r->limit == SEARCH_MAX_ERRORS)
+    fprintf(out, "; stopped at error %s", number_grouped(r->stats.errors).at);
+  else if (run->counted_all && r->stats.errors > 1)
+    fprintf(out,
+            r->stats.forgetting.revisited > 0 ? "; errors were reached %s times"
+                                              : "; %s errors in all",
+            number_grouped(r->stats.errors).at);
+}
+
+char *outcome_reason(const struct outcome *run) {
+  char *text = NULL;
+  size_t size = 0;
+  FILE *out = run->verdict == OUTCOME_INCONCLUSIVE || run->verdict == OUTCOME_REJECTED
+                  ? open_memstream(&text, &size)
+                  : NULL;
+  if (out == NULL)
+    return NULL;
+  if (run->result == NULL || run->reason != NULL)
+    fputs(run->reason == NULL ? "" : run->reason, out);
+  else
+    print_inconclusive(run, out);
+  fclose(out);
+  return text;
+}
+
+/* A finite counterexample does not depend on fairness. */
+static void print_fairness(const struct outcome *run, FILE *out) {
+  const char *name = cycle_fairness_name(outcome_any_fairness(run));
+  if (name == NULL || run->result == NULL)
+    return;
+  const enum search_error_kind kind = run->result->error.kind;
+  if (kind == SEARCH_NO_ERROR || kind == SEARCH_ACCEPTANCE || kind == SEARCH_NONPROGRESS)
+    fprintf(out, ", under %s fairness", name);
+}
+
+void outcome_print_sentence(const struct outcome *run, FILE *out) {
+  switch (run->verdict) {
+  case OUTCOME_VERIFIED:
+    print_verified(run, out);
+    break;
+  case OUTCOME_VIOLATED:
+    print_violated(run, out);
+    break;
+  case OUTCOME_INCONCLUSIVE:
+    print_inconclusive(run, out);
+    break;
+  case OUTCOME_REJECTED:
+    fputs(run->reason, out);
+    return;
+  }
+  print_fairness(run, out);
+}
+
+const char *outcome_verdict_name(enum outcome_verdict verdict) {
+  static const char *const name[] = {"verified", "violated", "inconclusive", "rejected"};
+  return name[verdict];
+}
+
+static void print_word(enum outcome_verdict verdict, FILE *out, bool color) {
+  static const char *const code[] = {STYLE_GOOD, STYLE_BAD, STYLE_WARN, STYLE_BAD};
+  fprintf(out, "%s%s%s: ", style_on(color, code[verdict]), outcome_verdict_name(verdict),
+          style_off(color));
+}
+
+void outcome_print_verdict(const struct outcome *run, FILE *out, bool color) {
+  print_word(run->verdict, out, color);
+  outcome_print_sentence(run, out);
+  fputc('\n', out);
+}
+
+static int widest_property(const struct outcome *run) {
+  int width = 0;
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    width = utf8_width(run->claim[i].description) > width
+                ? utf8_width(run->claim[i].description)
+                : width;
+  return width;
+}
+
+static const char *word_of(const struct outcome_claim *c) {
+  return c->is_undecided ? "undecided" : outcome_verdict_name(c->verdict);
+}
+
+void outcome_print_properties(const struct outcome *run, FILE *out, bool color) {
+  const int width = widest_property(run);
+  size_t word = 0;
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    word = strlen(word_of(&run->claim[i])) > word ? strlen(word_of(&run->claim[i])) : word;
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const struct outcome_claim *c = &run->claim[i];
+    fprintf(out, "%s%*s  ", c->description, width - utf8_width(c->description), "");
+    if (c->is_undecided)
+      fputs("undecided: ", out);
+    else
+      print_word(c->verdict, out, color);
+    fprintf(out, "%*s%s%s", (int)(word - strlen(word_of(c))), "",
+            c->is_undecided ? "its search ended at this error: " : "", c->sentence);
+    if (c->trail_file != NULL)
+      fprintf(out, "; see %s", c->trail_file);
+    fputc('\n', out);
+  }
+}
+
+void outcome_print_totals(const struct outcome *run, FILE *out) {
+  const struct outcome_totals *t = &run->totals;
+  fprintf(out, "%-*s  %s state%s and %s event%s in %s search%s, %s\n", widest_property(run),
+          "total", number_grouped(t->states).at, number_plural(t->states),
+          number_grouped(t->events).at, number_plural(t->events),
+          number_grouped(t->searches).at, t->searches == 1 ? "" : "es",
+          number_seconds(t->seconds).at);
+}

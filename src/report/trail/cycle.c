@@ -1,0 +1,177 @@
+/* cycle.c - what stays the same in the cycle of a lasso. See cycle.h. */
+#include "report/trail/cycle.h"
+
+#include "report/format/style.h"
+#include "ts/movers.h"
+
+#include "base/bits.h"
+
+#include <string.h>
+
+/* ---- analysis ---- */
+
+struct process {
+  bool moves;
+  uint32_t enabled; /* the number of states in which it is enabled */
+  uint32_t counted; /* the last step counted in `enabled`, so that no state counts twice */
+};
+
+struct analysis {
+  const struct ts *ts;
+  struct cycle *cycle;
+  struct movers *movers;
+  struct process *process; /* by component */
+  uint32_t cycle_start, step;
+  uint8_t *state; /* before the step */
+  uint32_t length;
+};
+
+static void note_move(void *context, uint32_t component) {
+  const struct analysis *f = context;
+  f->process[component].moves = true;
+}
+
+static void note_enabled(void *context, uint32_t component) {
+  const struct analysis *f = context;
+  struct process *p = &f->process[component];
+  p->enabled += p->counted != f->step;
+  p->counted = f->step;
+}
+
+/* The callback for search_replay(). It ignores the steps before the cycle. */
+static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
+                        const uint8_t *state, uint32_t length) {
+  struct analysis *f = context;
+  f->step = n;
+  if (n < f->cycle_start)
+    return true;
+  const struct propositions values = propositions_read(f->ts, state, length);
+  if (n == f->cycle_start) {
+    f->cycle->values = values;
+  } else {
+    f->cycle->constant &= ~propositions_changed(f->cycle->values, values);
+    movers_of_event(f->movers, f->state, f->length, edge->event, note_move, f);
+    movers_of_state(f->movers, f->state, f->length, note_enabled, f);
+  }
+  ts_copy(f->ts->shape, f->state, state, length);
+  f->length = length;
+  return true;
+}
+
+/* The name of the instance that occupies a process slot in `state`; NULL if the slot is
+ * empty. */
+static const char *instance_name(const struct ts_shape *shape, uint32_t component,
+                                 const uint8_t *state) {
+  const char *name = shape->component[component].name;
+  for (uint32_t i = 0; i < shape->n_variables; i++) {
+    const struct ts_variable *v = &shape->variable[i];
+    if (!v->is_location || v->component != component)
+      continue;
+    if (ts_slot_exists(shape, v->first_slot, state))
+      return v->name;
+    name = NULL;
+  }
+  return name;
+}
+
+static enum search_fairness excluded_by(const struct cycle *cycle,
+                                        const struct cycle_idler *idler) {
+  return idler->enabled == cycle->length ? SEARCH_WEAK
+         : idler->enabled > 0            ? SEARCH_STRONG
+                                         : SEARCH_UNFAIR;
+}
+
+static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
+  const struct ts_shape *shape = f->ts->shape;
+  struct cycle *cycle = f->cycle;
+  for (uint32_t c = 0; c < shape->n_components; c++) {
+    if (!movers_is_process(shape, c))
+      continue;
+    const struct cycle_idler idler = {instance_name(shape, c, f->state), f->process[c].enabled};
+    cycle->n_moving += f->process[c].moves;
+    if (f->process[c].moves || idler.name == NULL)
+      continue;
+    idle[cycle->n_idle++] = idler;
+    if (idler.enabled > 0 && cycle->excluded_by != SEARCH_WEAK)
+      cycle->excluded_by = excluded_by(cycle, &idler);
+  }
+}
+
+bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
+                   struct arena *arena, struct cycle *cycle) {
+  const uint32_t n = ts->shape->n_components;
+  *cycle = (struct cycle){0};
+  if (trail->n_cycle == 0)
+    return false;
+  struct cycle_idler *idle = ARENA_ARRAY(arena, n, struct cycle_idler);
+  struct analysis f = {.ts = ts,
+                       .cycle = cycle,
+                       .process = ARENA_ARRAY(arena, n, struct process),
+                       .cycle_start = trail->n_events - trail->n_cycle,
+                       .state = arena_alloc(arena, ts_stride(ts->shape) + 8u)};
+  cycle->constant = bits_lowest(propositions_count(ts));
+  f.movers = movers_open(ts, budget);
+  const bool ok = f.movers != NULL && search_replay(ts, trail, budget, replay_step, &f);
+  movers_close(f.movers);
+  if (!ok)
+    return false;
+  cycle->length = trail->n_cycle;
+  cycle->idle = idle;
+  list_idlers(&f, idle);
+  return true;
+}
+
+/* ---- output ---- */
+
+const char *cycle_fairness_name(enum search_fairness fairness) {
+  return fairness == SEARCH_WEAK ? "weak" : fairness == SEARCH_STRONG ? "strong" : NULL;
+}
+
+static void print_idler(const struct cycle *cycle, const struct cycle_idler *idler,
+                        const struct steps *steps) {
+  fprintf(steps->out, "%*s%s%s%s never moves", steps->number_width + 4, "",
+          style_on(steps->color, STYLE_NAME), idler->name, style_off(steps->color));
+  if (idler->enabled == 0)
+    fputs(", and cannot: it is blocked in every state\n", steps->out);
+  else if (idler->enabled == cycle->length)
+    fputs(", although it could in every state\n", steps->out);
+  else
+    fprintf(steps->out, ", although it could in %u of the %u states\n", idler->enabled,
+            cycle->length);
+}
+
+void cycle_print(const struct cycle *cycle, const struct steps *steps) {
+  const int indent = steps->number_width + 2;
+  if (cycle->length == 0 || (cycle->constant == 0 && cycle->n_moving + cycle->n_idle == 0))
+    return;
+  fprintf(steps->out, "\n%*sin the cycle:\n", indent, "");
+  steps_propositions(steps, "throughout: ", cycle->values, cycle->constant);
+  for (uint32_t i = 0; i < cycle->n_idle; i++)
+    print_idler(cycle, &cycle->idle[i], steps);
+  if (cycle->n_idle == 0 && cycle->n_moving > 0)
+    fprintf(steps->out, "%*severy process moves\n", indent + 2, "");
+  if (cycle->excluded_by != SEARCH_UNFAIR)
+    fprintf(steps->out, "%*s%sthis run is %s%s: --fairness %s excludes it\n", indent, "",
+            style_on(steps->color, STYLE_WARN),
+            cycle->excluded_by == SEARCH_WEAK ? "unfair" : "weakly fair, but strongly unfair",
+            style_off(steps->color), cycle_fairness_name(cycle->excluded_by));
+}
+
+void cycle_write_json(const struct cycle *cycle, struct json *json) {
+  if (cycle == NULL || cycle->length == 0) {
+    json_null(json, "cycle");
+    return;
+  }
+  json_object(json, "cycle", false);
+  json_unsigned(json, "length", cycle->length);
+  json_array(json, "idle", false);
+  for (uint32_t i = 0; i < cycle->n_idle; i++) {
+    json_object(json, NULL, true);
+    json_string(json, "process", cycle->idle[i].name);
+    json_unsigned(json, "enabled", cycle->idle[i].enabled);
+    json_close_object(json);
+  }
+  json_close_array(json);
+  json_string(json, "excluded_by", cycle_fairness_name(cycle->excluded_by));
+  json_close_object(json);
+}

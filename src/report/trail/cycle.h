@@ -1,0 +1,41 @@
+/* cycle.h - what stays the same in the cycle of a lasso: idle processes and propositions. */
+#ifndef CAIRN_REPORT_CYCLE_H
+#define CAIRN_REPORT_CYCLE_H
+
+#include "report/trail/steps.h"
+
+#include "base/arena.h"
+#include "search/search.h"
+
+/* A process that exists in the cycle and never moves in it. */
+struct cycle_idler {
+  const char *name;
+  uint32_t enabled; /* the number of the cycle's states in which it is enabled */
+};
+
+struct cycle {
+  uint32_t length;   /* 0: there is no cycle */
+  uint32_t n_moving; /* processes that move in the cycle */
+  uint32_t n_idle;
+  const struct cycle_idler *idle;
+  enum search_fairness
+      excluded_by;            /* the weakest fairness that excludes it, or SEARCH_UNFAIR */
+  struct propositions values; /* in the cycle's first state */
+  uint64_t constant;          /* a bit for each proposition that never changes */
+};
+
+/* Replays a lasso and analyses its cycle. The result lives in the arena, which jumps to its
+ * guard if memory runs out. False if the trail has no cycle, or the budget is exhausted. */
+bool cycle_analyse(const struct ts *, const struct search_trail *, struct budget *,
+                   struct arena *, struct cycle *);
+
+/* Prints the analysis, which follows the last step of the counterexample. */
+void cycle_print(const struct cycle *, const struct steps *);
+
+/* Writes the object "cycle", or null. The cycle may be NULL. */
+void cycle_write_json(const struct cycle *, struct json *);
+
+/* "weak" or "strong"; NULL for SEARCH_UNFAIR. */
+const char *cycle_fairness_name(enum search_fairness);
+
+#endif

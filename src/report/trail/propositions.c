@@ -1,0 +1,34 @@
+/* propositions.c - the values of a claim's atomic propositions. See propositions.h. */
+#include "report/trail/propositions.h"
+
+#include "ts/product/product.h"
+
+uint32_t propositions_count(const struct ts *ts) {
+  return ts->shape->product_of == NULL ? 0 : ts->shape->product_of->n_atoms;
+}
+
+const char *propositions_text(const struct ts *ts, uint32_t i) {
+  return ts_product_model(ts)->shape->atom[ts->shape->product_of->first_atom + i].text;
+}
+
+struct propositions propositions_read(const struct ts *ts, const uint8_t *state,
+                                      uint32_t length) {
+  struct propositions values = {0, 0};
+  for (uint32_t i = 0; i < propositions_count(ts); i++) {
+    uint32_t fault = TS_NONE;
+    values.holds |= (uint64_t)ts_product_atom(ts, state, length, i, &fault) << i;
+    values.undefined |= (uint64_t)(fault != TS_NONE) << i;
+  }
+  return values;
+}
+
+void propositions_write(struct json *json, const char *key, const struct ts *ts,
+                        struct propositions values) {
+  json_array(json, key, true);
+  for (uint32_t i = 0; i < propositions_count(ts); i++)
+    if ((values.undefined >> i & 1) != 0)
+      json_null(json, NULL);
+    else
+      json_bool(json, NULL, (values.holds >> i & 1) != 0);
+  json_close_array(json);
+}

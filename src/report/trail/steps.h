@@ -1,0 +1,87 @@
+/* steps.h - states and steps of a run as text.
+ *
+ * A step shows the process that moved, the source position and the statement, and below them
+ * the variables that changed. The mover's own change of location is not listed, since the
+ * statement shows it. The state of a claim is left out, but its propositions are shown.
+ */
+#ifndef CAIRN_REPORT_STEPS_H
+#define CAIRN_REPORT_STEPS_H
+
+#include "report/trail/inside.h"
+#include "report/trail/propositions.h"
+
+#include "ts/ts.h"
+
+#include "base/budget.h"
+
+#include <stdio.h>
+
+struct steps {
+  const struct ts *ts;
+  FILE *out;
+  bool full; /* whole states instead of changes */
+  bool color;
+  int columns; /* the line width, from steps_columns() */
+  int process_width, position_width, number_width;
+  /* For steps_replay(): steps in [skip_from, skip_to) are left out. */
+  uint32_t skip_from, skip_to;
+  uint32_t n_events, n_cycle; /* of the trail; n_cycle is 0 if it has no cycle */
+  bool grows;                 /* the cycle leads to a larger marking */
+  struct inside *inside;      /* finds the steps inside an event, or NULL */
+  uint8_t *previous;
+  uint32_t previous_length;
+  struct propositions values; /* in the previous state */
+};
+
+/* Computes the column widths and allocates buffers. False if the budget is exhausted. */
+bool steps_open(struct steps *, const struct ts *, FILE *out, struct budget *);
+void steps_close(struct steps *, struct budget *);
+
+/* Prints a state. Zero variables and empty channels are omitted unless `full` is set. */
+void steps_state(const struct steps *, const uint8_t *state, bool full);
+
+/* Prints `label` and the values of the propositions in `which`, if there are any. */
+void steps_propositions(const struct steps *, const char *label, struct propositions,
+                        uint64_t which);
+
+/* Prints the step from `before` to `after`, which is NULL if the event has no successor. */
+void steps_step(const struct steps *, uint64_t number, const struct ts_edge *edge,
+                const uint8_t *before, uint32_t before_length, const uint8_t *after);
+
+/* Prints only the output of the event's print statements. */
+void steps_output(const struct steps *, struct ts_event, const uint8_t *before,
+                  uint32_t length);
+
+/* The line width: the terminal's, or else 96. */
+int steps_columns(FILE *);
+
+/* At most this many steps inside an event are listed. */
+#define STEPS_INNER 256u
+
+/* The name of the moving process; "" if there is none. */
+const char *steps_mover(const struct ts_shape *, const struct ts_mover *);
+
+/* The text of the mover's statement, or "the process ends". */
+const char *steps_statement(const struct ts_shape *, const struct ts_mover *);
+
+/* Stores the actions of the steps inside an event, at most STEPS_INNER, and returns their
+ * number. An event without inner steps gives its own action. `inside` may be NULL. */
+uint32_t steps_inner(const struct ts *, struct inside *, const uint8_t *before, uint32_t length,
+                     struct ts_event, uint32_t *action);
+
+struct steps_label_options {
+  struct inside *inside; /* finds the steps inside an event, or NULL */
+  uint32_t length;       /* of the source state */
+  bool statements;       /* omit locations, which the graph's nodes already show */
+};
+
+/* The statements of an event on one line: "P_0: NCS -> choose {…}; Q: …". Cut to
+ * fit; control bytes become "?". */
+void steps_label(const struct ts *, const struct steps_label_options *, const uint8_t *before,
+                 struct ts_event, char *text, size_t size);
+
+/* A step function for search_replay(); the context is the struct steps. */
+bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
+                  uint32_t length);
+
+#endif

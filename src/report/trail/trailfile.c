@@ -1,0 +1,406 @@
+/* trailfile.c - writing and reading counterexamples.
+ *
+ * The reader accepts exactly what the writer writes. A file that was truncated, concatenated or
+ * edited by accident is refused at the position of the damage, instead of showing some other
+ * run. Files are untrusted, so every number is bounded before it is used.
+ */
+#include "report/trail/trailfile.h"
+
+#include "report/trail/cycle.h"
+
+#include <string.h>
+
+/* ---- writing ---- */
+
+static void write_escaped(FILE *out, const char *text) {
+  for (const unsigned char *c = (const unsigned char *)text; *c != '\0'; c++)
+    if (*c < 32 || *c == 127 || *c == '\\')
+      fprintf(out, "\\x%02x", *c);
+    else
+      fputc(*c, out);
+}
+
+static void write_texts(FILE *out, const char *word, const char *const *text, uint32_t n) {
+  for (uint32_t i = 0; i < n; i++) {
+    fputs(word, out);
+    write_escaped(out, text[i]);
+    fputc('\n', out);
+  }
+}
+
+static bool has_fairness(const struct trailfile *trail) {
+  return trail->fairness != SEARCH_UNFAIR && trail->error.trail.n_cycle > 0;
+}
+
+static bool needs_format_4(const struct trailfile *trail) {
+  return has_fairness(trail) || trail->acceptance || trail->progress;
+}
+
+void trailfile_write_head(FILE *out, const struct trailfile *trail) {
+  const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
+  fprintf(out, "cairn trail %d\nmodel %016llx ", is_new || needs_format_4(trail) ? 4 : 3,
+          (unsigned long long)trail->model_hash);
+  write_escaped(out, trail->model);
+  fputc('\n', out);
+  write_texts(out, "option ", trail->option, trail->n_options);
+}
+
+void trailfile_write(FILE *out, const struct trailfile *trail) {
+  const struct search_error *error = &trail->error;
+  trailfile_write_head(out, trail);
+  write_texts(out, "invariant ", trail->invariant, trail->n_invariants);
+  if (trail->places > 0)
+    fprintf(out, "places %u\n", trail->places);
+  if (trail->merging == TS_MERGE_LEGACY && needs_format_4(trail))
+    fputs("legacy\n", out);
+  if (trail->merges)
+    fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n" : "merge\n", out);
+  if (trail->acceptance)
+    fputs("labels acceptance\n", out);
+  if (trail->progress)
+    fputs("labels progress\n", out);
+  if (trail->claim != NULL)
+    write_texts(out, "claim ", &trail->claim, 1);
+  if (trail->is_generalised)
+    fputs("general\n", out);
+  if (has_fairness(trail))
+    fprintf(out, "fairness %s\n", cycle_fairness_name(trail->fairness));
+  fprintf(out, "initial %u\nevents %u\n", error->trail.initial, error->trail.n_events);
+  for (uint32_t i = 0; i < error->trail.n_events; i++)
+    fprintf(out, "%u %u\n", error->trail.event[i].action, error->trail.event[i].choice);
+  if (error->trail.n_cycle > 0)
+    fprintf(out, "cycle %u\n", error->trail.n_cycle);
+  fprintf(out, "error %s ", search_error_name(error->kind));
+  if (error->index == TS_NONE)
+    fputc('-', out);
+  else
+    fprintf(out, "%u", error->index);
+  fprintf(out, " %s\nend\n", error->in_last_event ? "in" : "after");
+}
+
+/* ---- reading ---- */
+
+struct reader {
+  struct arena *arena;
+  struct diag *diag;
+  const struct source *source;
+  uint32_t at;      /* next byte */
+  uint32_t end;     /* of the current line, without its newline */
+  bool has_options; /* format 2 and later */
+  bool has_claims;  /* format 3 and later */
+};
+
+static bool damaged(struct reader *r, const char *expected) {
+  uint32_t begin = r->at < r->end ? r->at : r->end;
+  struct span span = {r->source, begin, r->end};
+  diag_error(r->diag, span, "this file is not a trail, or is damaged: expected %s", expected);
+  return false;
+}
+
+/* Finds the end of the next line. A line without a newline means that the file is truncated:
+ * reports that and returns false. */
+static bool next_line(struct reader *r, const char *expected) {
+  const char *text = r->source->text;
+  const char *newline = memchr(text + r->at, '\n', r->source->length - r->at);
+  r->end = newline == NULL ? r->source->length : (uint32_t)(newline - text);
+  return newline != NULL || damaged(r, expected);
+}
+
+static bool finish_line(struct reader *r) {
+  if (r->at != r->end)
+    return damaged(r, "the end of the line");
+  r->at = r->end + 1;
+  return true;
+}
+
+static bool at_word(const struct reader *r, const char *word) {
+  size_t length = strlen(word);
+  return r->end - r->at >= length && memcmp(r->source->text + r->at, word, length) == 0;
+}
+
+static bool take_word(struct reader *r, const char *word) {
+  if (!at_word(r, word))
+    return false;
+  r->at += (uint32_t)strlen(word);
+  return true;
+}
+
+/* A decimal number without leading zeros. */
+static bool take_number(struct reader *r, uint32_t *value) {
+  const char *text = r->source->text;
+  uint32_t from = r->at;
+  uint64_t number = 0;
+  while (r->at < r->end && text[r->at] >= '0' && text[r->at] <= '9' && r->at - from < 10)
+    number = number * 10 + (uint64_t)(text[r->at++] - '0');
+  bool ok = r->at > from && number <= UINT32_MAX && (text[from] != '0' || r->at == from + 1);
+  if (!ok) {
+    r->at = from;
+    return damaged(r, "a number");
+  }
+  *value = (uint32_t)number;
+  return true;
+}
+
+static int hex_digit(char c) {
+  if (c >= '0' && c <= '9')
+    return c - '0';
+  if (c >= 'a' && c <= 'f')
+    return c - 'a' + 10;
+  return -1;
+}
+
+static bool take_hash(struct reader *r, uint64_t *hash) {
+  if (r->end - r->at < 16)
+    return damaged(r, "16 hexadecimal digits");
+  for (uint32_t i = 0; i < 16; i++) {
+    int digit = hex_digit(r->source->text[r->at]);
+    if (digit < 0)
+      return damaged(r, "16 hexadecimal digits");
+    *hash = *hash << 4 | (uint64_t)digit;
+    r->at++;
+  }
+  return true;
+}
+
+/* Reads the rest of the line, which must not be empty, and decodes its escapes. */
+static bool take_text(struct reader *r, const char **value) {
+  const char *text = r->source->text;
+  if (r->at == r->end)
+    return damaged(r, "a text");
+  char *to = arena_alloc(r->arena, r->end - r->at + 1);
+  *value = to;
+  while (r->at < r->end) {
+    unsigned char c = (unsigned char)text[r->at];
+    if (c < 32 || c == 127)
+      return damaged(r, "a printable character");
+    if (c != '\\') {
+      *to++ = text[r->at++];
+      continue;
+    }
+    bool whole = r->end - r->at >= 4 && text[r->at + 1] == 'x';
+    int high = whole ? hex_digit(text[r->at + 2]) : -1;
+    int low = whole ? hex_digit(text[r->at + 3]) : -1;
+    if (high < 0 || low < 0 || high + low == 0)
+      return damaged(r, "\\x and two hexadecimal digits");
+    *to++ = (char)(high << 4 | low);
+    r->at += 4;
+  }
+  return true;
+}
+
+/* Reports an error and returns true if the first line is from a Spin trail: three numbers
+ * separated by colons. */
+static bool reject_spin_trail(const struct reader *r) {
+  const char *at = r->source->text;
+  for (uint32_t i = 0; i < 3; i++) {
+    const size_t n = strspn(at, "-0123456789");
+    if (n == 0 || (i < 2 ? at[n] != ':' : at[n] != '\n' && at[n] != '\r'))
+      return false;
+    at += n + 1;
+  }
+  diag_error(r->diag, (struct span){r->source, 0, r->end},
+             "this trail was written by Spin, whose step numbers Cairn cannot follow");
+  diag_hint(r->diag, "verify the model again with Cairn, and replay the trail that it writes");
+  return true;
+}
+
+static bool read_head(struct reader *r, struct trailfile *trail) {
+  if (!next_line(r, "'cairn trail 3'") || reject_spin_trail(r))
+    return false;
+  if (!take_word(r, "cairn trail "))
+    return damaged(r, "'cairn trail 3'");
+  uint32_t at = r->at;
+  trail->merging = take_word(r, "4") ? TS_MERGE_DEFAULT : TS_MERGE_LEGACY;
+  r->has_claims = trail->merging == TS_MERGE_DEFAULT || take_word(r, "3");
+  r->has_options = r->has_claims || take_word(r, "2");
+  if ((!r->has_options && !take_word(r, "1")) || r->at != r->end) {
+    struct span span = {r->source, at, r->end};
+    diag_error(r->diag, span, "this version reads trails of formats 1 to 4 only");
+    return false;
+  }
+  trail->format = (uint32_t)(r->source->text[at] - '0');
+  if (!finish_line(r) || !next_line(r, "'model'"))
+    return false;
+  if (!take_word(r, "model "))
+    return damaged(r, "'model'");
+  if (!take_hash(r, &trail->model_hash))
+    return false;
+  if (!take_word(r, " "))
+    return damaged(r, "a space and the model's name");
+  return take_text(r, &trail->model) && finish_line(r);
+}
+
+/* Reads consecutive lines that begin with `word`, starting at the current one. The line after
+ * them becomes current. */
+static bool read_texts(struct reader *r, const char *word, const char *const **text,
+                       uint32_t *n) {
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } list = {0};
+  while (take_word(r, word)) {
+    const char **slot = ARENA_PUSH(r->arena, &list);
+    if (!take_text(r, slot) || !finish_line(r) || !next_line(r, "'initial'"))
+      return false;
+  }
+  *text = list.at;
+  *n = list.n;
+  return true;
+}
+
+static bool read_options(struct reader *r, struct trailfile *trail) {
+  if (!next_line(r, "'initial'"))
+    return false;
+  if (r->has_options && !read_texts(r, "option ", &trail->option, &trail->n_options))
+    return false;
+  return read_texts(r, "invariant ", &trail->invariant, &trail->n_invariants);
+}
+
+/* Present only if the model had to be laid out again. */
+static bool read_places(struct reader *r, uint32_t *places) {
+  if (!take_word(r, "places "))
+    return true;
+  uint32_t at = r->at;
+  if (!take_number(r, places))
+    return false;
+  if (*places == 0 || *places > TRAILFILE_MAX_PLACES) {
+    r->at = at;
+    return damaged(r, "a number of processes from 1 to 255");
+  }
+  return finish_line(r) && next_line(r, "'initial'");
+}
+
+/* Present only if a search begun by an earlier release needs format 4. */
+static bool read_legacy(struct reader *r, struct trailfile *trail) {
+  if (trail->format < 4 || !take_word(r, "legacy"))
+    return true;
+  trail->merging = TS_MERGE_LEGACY;
+  return finish_line(r) && next_line(r, "'initial'");
+}
+
+/* Present only if statements were merged. */
+static bool read_merge(struct reader *r, struct trailfile *trail) {
+  trail->merges = take_word(r, "merge");
+  if (trail->merges && trail->merging == TS_MERGE_DEFAULT && take_word(r, " fair"))
+    trail->merging = TS_MERGE_FAIR;
+  return !trail->merges || (finish_line(r) && next_line(r, "'initial'"));
+}
+
+static bool read_labels(struct reader *r, const char *line, bool *is_there) {
+  *is_there = take_word(r, line);
+  return !*is_there || (finish_line(r) && next_line(r, "'initial'"));
+}
+
+/* Present only if a claim ran with the model. */
+static bool read_claim(struct reader *r, struct trailfile *trail) {
+  if (!r->has_claims || !take_word(r, "claim "))
+    return true;
+  if (!take_text(r, &trail->claim) || !finish_line(r) || !next_line(r, "'initial'"))
+    return false;
+  trail->is_generalised = take_word(r, "general");
+  return !trail->is_generalised || (finish_line(r) && next_line(r, "'initial'"));
+}
+
+static bool read_fairness(struct reader *r, struct trailfile *trail) {
+  if (trail->format < 4 || trail->claim == NULL || !take_word(r, "fairness "))
+    return true;
+  if (take_word(r, "weak"))
+    trail->fairness = SEARCH_WEAK;
+  else if (take_word(r, "strong"))
+    trail->fairness = SEARCH_STRONG;
+  else
+    return damaged(r, "'weak' or 'strong'");
+  return finish_line(r) && next_line(r, "'initial'");
+}
+
+/* Present only for a lasso. The line after it becomes current. */
+static bool read_cycle(struct reader *r, struct search_trail *trail) {
+  if (!r->has_claims || !take_word(r, "cycle "))
+    return true;
+  uint32_t at = r->at;
+  if (!take_number(r, &trail->n_cycle))
+    return false;
+  if (trail->n_cycle == 0 || trail->n_cycle > trail->n_events) {
+    r->at = at;
+    return damaged(r, "a number of events from 1 to all of them");
+  }
+  return finish_line(r) && next_line(r, "'error'");
+}
+
+static bool read_events(struct reader *r, struct search_trail *trail) {
+  if (!take_word(r, "initial "))
+    return damaged(r, "'invariant' or 'initial'");
+  if (!take_number(r, &trail->initial) || !finish_line(r) || !next_line(r, "'events'"))
+    return false;
+  if (!take_word(r, "events "))
+    return damaged(r, "'events'");
+  uint32_t number_at = r->at;
+  if (!take_number(r, &trail->n_events) || !finish_line(r))
+    return false;
+  /* An event takes at least four bytes of text: "0 0" and the newline. */
+  if (trail->n_events > (r->source->length - r->at) / 4) {
+    r->at = number_at;
+    return damaged(r, "no more events than the file has lines");
+  }
+  trail->event = ARENA_ARRAY(r->arena, trail->n_events, struct ts_event);
+  for (uint32_t i = 0; i < trail->n_events; i++) {
+    if (!next_line(r, "an event") || !take_number(r, &trail->event[i].action))
+      return false;
+    if (!take_word(r, " "))
+      return damaged(r, "a space");
+    if (!take_number(r, &trail->event[i].choice) || !finish_line(r))
+      return false;
+  }
+  return true;
+}
+
+static bool take_kind(struct reader *r, enum search_error_kind *kind) {
+  for (uint32_t k = SEARCH_NO_ERROR; k <= SEARCH_NOT_REVERSIBLE; k++)
+    if (take_word(r, search_error_name((enum search_error_kind)k))) {
+      *kind = (enum search_error_kind)k;
+      return true;
+    }
+  return damaged(r, "the kind of the error");
+}
+
+static bool read_error(struct reader *r, struct search_error *error) {
+  if (!next_line(r, "'error'") || !read_cycle(r, &error->trail))
+    return false;
+  if (!take_word(r, "error "))
+    return damaged(r, "'error'");
+  if (!take_kind(r, &error->kind))
+    return false;
+  if (!take_word(r, " "))
+    return damaged(r, "a space");
+  error->index = TS_NONE;
+  if (!take_word(r, "-") && !take_number(r, &error->index))
+    return false;
+  if (take_word(r, " in"))
+    error->in_last_event = true;
+  else if (!take_word(r, " after"))
+    return damaged(r, "'in' or 'after'");
+  if (error->in_last_event && error->trail.n_events == 0)
+    return damaged(r, "'after', since there are no events");
+  return finish_line(r);
+}
+
+bool trailfile_read(struct arena *arena, struct diag *diag, const struct source *source,
+                    struct trailfile *trail) {
+  struct reader r = {.arena = arena, .diag = diag, .source = source};
+  *trail = (struct trailfile){0};
+  if (!read_head(&r, trail) || !read_options(&r, trail) || !read_places(&r, &trail->places) ||
+      !read_legacy(&r, trail) || !read_merge(&r, trail) ||
+      !read_labels(&r, "labels acceptance", &trail->acceptance) ||
+      !read_labels(&r, "labels progress", &trail->progress) || !read_claim(&r, trail) ||
+      !read_fairness(&r, trail) || !read_events(&r, &trail->error.trail) ||
+      !read_error(&r, &trail->error))
+    return false;
+  if (!next_line(&r, "'end'"))
+    return false;
+  if (!take_word(&r, "end"))
+    return damaged(&r, "'end'");
+  if (!finish_line(&r))
+    return false;
+  r.end = source->length;
+  return r.at == source->length || damaged(&r, "nothing after 'end'");
+}

@@ -1,0 +1,35 @@
+/* why.h - explains how a counterexample ends.
+ *
+ * For a deadlock, it gives each process's position and what it waits for. For a failed
+ * assertion, invariant or event, it gives the values involved. For a lasso, it lists the
+ * processes that never move in the cycle. All of this is computed once, from the trail, after
+ * the search.
+ */
+#ifndef CAIRN_REPORT_WHY_H
+#define CAIRN_REPORT_WHY_H
+
+#include "report/trail/cycle.h"
+#include "report/trail/steps.h"
+
+#include "search/search.h"
+#include "ts/describe/explain.h"
+
+struct why {
+  bool is_stuck;             /* the error is a deadlock or an invalid end state */
+  struct ts_waiters waiters; /* if so, what each process waits for */
+  const char *values;        /* the values that caused a failure, or NULL */
+  struct cycle cycle;
+};
+
+/* Replays the error's trail. The result lives in the arena, which jumps to its guard if memory
+ * runs out. False if there is no explanation. */
+bool why_find(const struct ts *, const struct search_error *, struct budget *, struct arena *,
+              struct why *);
+
+/* Prints the explanation, which follows the last step of the counterexample. */
+void why_print(const struct why *, const struct steps *);
+
+/* Writes the array "stuck", or null. The explanation may be NULL. */
+void why_write_json(const struct why *, struct json *);
+
+#endif
