@@ -66,6 +66,8 @@ struct job_request {
   uint32_t partitions; /* for job_begin(); job_search() chooses them */
 };
 
+/* job.c */
+
 void job_open(struct job *);
 void job_close(struct job *);
 
@@ -79,26 +81,41 @@ uint32_t job_count_open(const struct job *);
 /* True if the task's later stages have reductions that its first one lacks. */
 bool job_reduces(const struct job *, uint32_t task);
 
-/* Runs one search, restarting it as needed, and returns its work. job_is_refused() then says
- * whether the request was refused. */
-uint64_t job_search(struct job *, const struct job_request *);
 static inline bool job_is_refused(const struct job *job) {
   return job->blank.reason != NULL;
 }
 /* Prints the error and makes the outcome "rejected". Returns false. */
 bool job_refuse(struct job *, const char *why);
+/* Records that a search could not begin, and returns NULL. Status 3 leaves the task undecided;
+ * any other refuses the job. A failure during a pause is ignored, because the task's main
+ * search is still to come. */
+struct attempt *job_fail(struct job *, uint32_t task, int status, const char *why);
 
-/* Opens an attempt without searching; NULL on failure. Also used to restore a checkpoint. */
-struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);
-/* Takes ownership of a finished attempt. A decisive one completes its task; any other is kept
- * only if it got furthest. */
-void job_keep(struct job *, struct attempt *, bool is_decisive);
-
+/* Closes and frees an attempt, which may be NULL. */
+void job_drop(struct job *, struct attempt *);
 /* Closes the inner attempt, if any. One is left open when an arena runs out of memory in a
  * pause. */
 void job_drop_inner(struct job *);
 
+/* job_begin.c */
+
+/* The variant of the model that this stage of the task searches. */
+struct variant_key job_variant_key(const struct job *, uint32_t task, enum plan_stage);
+/* Opens an attempt without searching; NULL on failure. Also used to restore a checkpoint. */
+struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);
+
+/* job_keep.c */
+
+/* Takes ownership of a finished attempt. A decisive one completes its task; any other is kept
+ * only if it got furthest. */
+void job_keep(struct job *, struct attempt *, bool is_decisive);
 /* Prints the new violations, unless all tasks are done. */
 void job_announce(struct job *);
+
+/* job_search.c */
+
+/* Runs one search, restarting it as needed (restart.h), and returns its work. job_is_refused()
+ * then says whether the request was refused. */
+uint64_t job_search(struct job *, const struct job_request *);
 
 #endif

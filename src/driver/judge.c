@@ -22,16 +22,13 @@ static bool merging_may_have_lost(const struct loaded *l, const struct search_op
           (search->fairness != SEARCH_UNFAIR && model->merges_unfairly));
 }
 
-bool judge_merging(const struct loaded *l, const struct search_options *search,
-                   const struct search_result *r) {
+const char *judge_merging(const struct loaded *l, const struct search_options *search,
+                          const struct search_result *r) {
   if (!merging_may_have_lost(l, search, r))
-    return false;
-  if (!l->o->value[OPTION_QUIET].given)
-    fprintf(l->o->messages, "note: searching again without statement merging: %s\n",
-            r->has_failed_event
-                ? "a failing step may have hidden the state before it"
-                : "the version that wrote the checkpoint merged too much in this model");
-  return true;
+    return NULL;
+  return r->has_failed_event
+             ? "a failing step may have hidden the state before it"
+             : "the version that wrote the checkpoint merged too much in this model";
 }
 
 const char *judge_limit(const struct loaded *l, const struct outcome *outcome) {

@@ -95,15 +95,11 @@ static bool is_unbounded(const struct attempt *a, double deadline) {
   return true;
 }
 
-bool widen_counters(const struct attempt *a, double deadline, uint32_t *chosen) {
-  struct pilot *pilot = &a->plan->methods.pilot;
-  const uint32_t bits = a->variant->key.places == 0 ? 16 : 2 * a->variant->key.places;
-  if (may_overflow(a) == NULL || !has_overflowed(a) || bits > 32 || is_unbounded(a, deadline))
-    return false;
-  *chosen = bits > *chosen ? bits : *chosen;
-  if (pilot->stage != PILOT_NONE) { /* its observations refer to the old layout */
-    pilot_close(pilot);
-    pilot->stage = PILOT_DUE;
-  }
-  return true;
+uint32_t widen_next_bits(const struct attempt *a) {
+  return a->variant->key.places == 0 ? 16 : 2 * a->variant->key.places;
+}
+
+bool widen_is_needed(const struct attempt *a, double deadline) {
+  return may_overflow(a) != NULL && has_overflowed(a) && widen_next_bits(a) <= 32 &&
+         !is_unbounded(a, deadline);
 }

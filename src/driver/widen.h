@@ -11,7 +11,9 @@
 /* Calls attempt_search(). If that ends at an overflow or runs out of memory, and a firing
  * sequence proves a place unbounded, that proof becomes the result's error. */
 bool widen_search(struct attempt *, bool is_tentative, double deadline);
-/* True if the search must restart with wider counters; *chosen is then their width in bits. */
-bool widen_counters(const struct attempt *, double deadline, uint32_t *chosen);
+/* True if the search must restart with wider counters. */
+bool widen_is_needed(const struct attempt *, double deadline);
+/* The width of those counters, in bits. */
+uint32_t widen_next_bits(const struct attempt *);
 
 #endif

@@ -1,0 +1,101 @@
+/* job_begin.c - opens an attempt: chooses the variant of the model and the methods for a stage
+ * of a task. See job.h. */
+#include "driver/job.h"
+
+#include "base/clock.h"
+
+/* Tasks with the same reductions of the model share a variant, even if only some need the
+ * facts for partial order reduction. */
+struct variant_key job_variant_key(const struct job *job, uint32_t task,
+                                   enum plan_stage stage) {
+  struct variant_key key = job->variants.first.key;
+  const unsigned of_model = job->task[task].reductions.of_model;
+  key.places = job->process_slots;
+  if (stage != PLAN_FIRST && job_reduces(job, task)) {
+    key.reductions |= of_model;
+    for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+      key.control |=
+          job->task[i].reductions.of_model == of_model && job->task[i].reductions.kind != NULL;
+  }
+  if (job->is_unmerged)
+    key.reductions &= ~(uint32_t)IR_MERGE;
+  return key;
+}
+
+/* Only the outer search reports its progress. */
+static bool show_progress(void *context, const struct search_stats *figures) {
+  struct job *job = context;
+  if (job->inner == NULL) {
+    job->shown = *figures;
+    progress_show(&job->progress, figures);
+  }
+  if (job->host.progress != NULL && !job->host_stops)
+    job->host_stops = !job->host.progress(job->host.context, &job->shown);
+  return !job->host_stops && !clock_stop_requested();
+}
+
+static void stop_compiler(void *job) {
+  for (struct variant *v = &((struct job *)job)->variants.first; v != NULL; v = v->next)
+    if (v->loaded->native != NULL)
+      native_retire(v->loaded->native);
+}
+
+static void choose_methods(struct job *job, const struct job_request *request,
+                           struct attempt *a) {
+  struct plan *plan = job->plan;
+  const struct job_task *task = &job->task[request->task];
+  struct search_options *search = &a->search;
+  plan_begin(plan, a->task, request->partitions);
+  *search = plan->search;
+  search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
+  search->seed = plan->o->value[OPTION_SEED].number;
+  search->progress = show_progress;
+  search->stop_compiler = stop_compiler;
+  search->context = job;
+  search->pause = request->pause;
+  /* One thread may still fit an exact store, so only the sequential retry may become lossy. */
+  if (request->partitions > 0 && plan->threads.is_automatic &&
+      !checkpoint_is_pending(job->checkpoint))
+    search->store.allow_lossy = false;
+  if (a->stage != PLAN_FIRST && job_reduces(job, request->task)) {
+    const struct loaded *l = a->variant->loaded;
+    search->reduce.automatic = true;
+    search->reduce.kind = l->ts->shape->control == NULL ? NULL : task->reductions.kind;
+    if (task->reductions.drops_fairness && (a->stage == PLAN_PROBE || task->effort.has_cycle))
+      search->reduce.kind = NULL;
+    a->drops_fairness = task->reductions.drops_fairness && search->reduce.kind != NULL;
+    search->fairness = a->drops_fairness ? SEARCH_UNFAIR : search->fairness;
+    search->as_found = a->drops_fairness;
+    search->shortens = search->reduce.kind != NULL;
+    a->outcome.reduce = "auto";
+  }
+  if (a->stage == PLAN_PROBE)
+    stages_make_probe(search, task->effort.probes, task->partitions > 0);
+}
+
+struct attempt *job_begin(struct job *job, const struct job_request *request,
+                          const struct variant_key *key) {
+  struct variant *variant =
+      variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
+  if (variant == NULL)
+    return job_fail(job, request->task, job->variants.status, job->variants.why);
+  struct attempt *a = budget_alloc(variant->loaded->budget, BUDGET_OTHER, sizeof *a);
+  const char *refusal = NULL;
+  if (a == NULL) {
+    variants_release(&job->variants, variant);
+    return job_fail(job, request->task, 3, LOADED_NO_MEMORY);
+  }
+  *a = (struct attempt){.plan = job->plan,
+                        .task = &job->plan->task[request->task],
+                        .stage = request->stage,
+                        .variant = variant,
+                        .outcome = job->blank,
+                        .numbered = {.rerun = job->rerun, .is_wanted = job->writes_trail}};
+  choose_methods(job, request, a);
+  if (attempt_open(a, &refusal))
+    return a;
+  job_fail(job, request->task, refusal == NULL ? 3 : 2,
+           refusal == NULL ? LOADED_NO_MEMORY : refusal);
+  job_drop(job, a);
+  return NULL;
+}

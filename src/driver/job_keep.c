@@ -1,0 +1,95 @@
+/* job_keep.c - keeps the attempt that answers a task, and publishes its counterexample. See
+ * job.h. */
+#include "driver/job.h"
+
+#include "driver/judge.h"
+#include "driver/output/outputs.h"
+#include "driver/replay.h"
+
+/* A completed attempt that found the same error in the system (not in a claim), or NULL. */
+static const struct attempt *same_violation(const struct job *job, const struct attempt *a) {
+  const struct search_error *error = &a->result.error;
+  for (uint32_t i = 0; i < job->plan->n_tasks && judge_is_of_system(a->outcome.system, error);
+       i++) {
+    const struct attempt *b = job->task[i].is_done ? job->task[i].attempt : NULL;
+    if (b != NULL && attempt_has_trail(b) && b->result.error.kind == error->kind &&
+        b->result.error.index == error->index &&
+        b->result.error.in_last_event == error->in_last_event)
+      return b;
+  }
+  return NULL;
+}
+
+/* Replays the counterexample and writes its trail. False if memory ran out. */
+static bool publish(struct job *job, struct attempt *a) {
+  const struct plan *plan = job->plan;
+  const bool writes = job->writes_trail || plan->o->value[OPTION_TRAIL].given;
+  const struct attempt *same = same_violation(job, a);
+  if (same != NULL)
+    a->outcome.trail_file = same->outcome.trail_file;
+  if (same != NULL || (job->violation != NULL && !writes))
+    return true;
+  if (!replay_unreduced(a, &job->variants))
+    return false;
+  a->rerun = *job->rerun;
+  const struct claim *claim = a->outcome.shape->product_of;
+  if (job->violation != NULL && !rerun_name(&a->rerun, claim == NULL ? NULL : claim->name,
+                                            (uint32_t)(a->task - plan->task) + 1))
+    return true;
+  if (writes && attempt_has_trail(a))
+    outputs_write_trail(plan, attempt_shown(a), &a->rerun, &a->outcome);
+  return true;
+}
+
+void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
+  struct job_task *task = &job->task[a->task - job->plan->task];
+  struct attempt **running = job->inner == a ? &job->inner : &job->outer;
+  *running = a;
+  is_decisive &= !task->is_done;
+  if (is_decisive)
+    attempt_judge(a);
+  if (is_decisive && attempt_has_trail(a) && !publish(job, a)) {
+    is_decisive = running == &job->outer; /* else the main search will find it again */
+    if (is_decisive)
+      fputs("warning: too little memory is left to show the counterexample\n",
+            job->plan->o->messages);
+  }
+  *running = NULL;
+  const bool is_further =
+      a->stage != PLAN_PROBE && a->result.error.kind == SEARCH_NO_ERROR &&
+      (task->attempt == NULL || a->result.work > task->attempt->result.work);
+  if (!is_decisive && (task->is_done || !is_further)) {
+    job_drop(job, a);
+    return;
+  }
+  job_drop(job, task->attempt);
+  task->attempt = a;
+  task->is_done = is_decisive;
+  task->rank = job->n_done;
+  job->n_done += is_decisive;
+  if (is_decisive && job->violation == NULL && a->outcome.verdict == OUTCOME_VIOLATED)
+    job->violation = a;
+  if (job->violation != NULL && job->violation != a)
+    search_result_trim(&a->result);
+}
+
+void job_announce(struct job *job) {
+  FILE *out = job->plan->o->messages;
+  const uint32_t left = job_count_open(job);
+  for (uint32_t i = 0; i < job->plan->n_tasks && left > 0; i++) {
+    struct job_task *task = &job->task[i];
+    if (!task->is_done || task->is_announced ||
+        task->attempt->outcome.verdict != OUTCOME_VIOLATED)
+      continue;
+    task->is_announced = true;
+    progress_end(&job->progress);
+    fputs("note: ", out);
+    outcome_print_verdict(&task->attempt->outcome, out, false);
+    fputs("note: ", out);
+    if (task->attempt->outcome.trail_file != NULL)
+      fprintf(out, "written to %s; ", task->attempt->outcome.trail_file);
+    fprintf(out, "the search goes on for %u more %s\n", left,
+            left == 1 ? "property" : "properties");
+    fflush(out);
+  }
+}

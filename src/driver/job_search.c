@@ -1,0 +1,172 @@
+/* job_search.c - runs one search for a task, and repeats it while there is a reason to
+ * (restart.h). See job.h. */
+#include "driver/job.h"
+
+#include "driver/restart.h"
+#include "driver/widen.h"
+
+#include "base/clock.h"
+
+/* ---- before a search ---- */
+
+/* The automatic plan keeps first searches, probes and turns sequential. So is any search in a
+ * pause under --mpi, because the other ranks are inside the outer search. */
+static uint32_t partitions_of(const struct job *job, const struct job_request *request) {
+  if (job->outer == NULL && checkpoint_is_pending(job->checkpoint))
+    return job->checkpoint->partitions;
+  if (job->outer != NULL && job->plan->ranks != NULL)
+    return 0;
+  const bool is_main = request->stage == PLAN_MAIN && job->outer == NULL;
+  return is_main || !job->plan->is_automatic ? job->task[request->task].partitions : 0;
+}
+
+/* Lets the other ranks compile their variant while this rank compiles its own. */
+static void prepare_ranks(struct job *job, const struct job_request *request,
+                          const struct variant_key *key) {
+  struct cluster_command command = {.verb = CLUSTER_PREPARE,
+                                    .task = request->task,
+                                    .stage = request->stage,
+                                    .key = *key,
+                                    .is_unreduced = job->is_unreduced,
+                                    .has_cycle = job->task[request->task].effort.has_cycle != 0,
+                                    .resumes = checkpoint_is_pending(job->checkpoint),
+                                    .retires_first = job->variants.first.is_retired};
+  command.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
+  if (job->plan->ranks != NULL && request->partitions > 0)
+    cluster_broadcast(job->plan->ranks, &command);
+}
+
+/* Stops the system's C compiler on the first variant if no remaining main search uses it. */
+static void retire_first(struct job *job) {
+  const struct variant_key first = job->variants.first.key;
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
+    const struct variant_key key = job_variant_key(job, i, PLAN_MAIN);
+    if (job_is_open(job, i) && key.reductions == first.reductions &&
+        key.control == first.control && key.places == first.places &&
+        job->plan->methods.pilot.observed == NULL)
+      return;
+  }
+  if (loaded_is_compiled(job->plan->loaded))
+    variants_retire(&job->variants, &job->variants.first);
+}
+
+/* Sets the time limit, and for an outer search the checkpoints. False after a refusal. */
+static bool set_limits(struct job *job, const struct job_request *request, struct attempt *a) {
+  struct search_options *search = &a->search;
+  const double end = request->seconds > 0 ? clock_now() + request->seconds : job->deadline;
+  if (job->deadline > 0)
+    search->limit.seconds = search_seconds_until(end);
+  if (job->outer != NULL) {
+    search->checkpoint = (struct search_checkpoint_options){0};
+    return true;
+  }
+  const bool was_pending = checkpoint_is_pending(job->checkpoint);
+  job->progress.limit = &search->limit;
+  job->checkpoint->extra[0] = a->net.model == NULL ? NULL : &a->net.max.in_marking;
+  job->checkpoint->extra[1] = a->net.model == NULL ? NULL : &a->net.max.in_place;
+  const char *why =
+      checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape, search);
+  if (was_pending && search->checkpoint.resume == NULL)
+    job->task[request->task].effort.pause = 0;
+  return why == NULL || job_refuse(job, why);
+}
+
+/* ---- after a search ---- */
+
+static void add_totals(struct outcome_totals *totals, const struct search_result *result) {
+  totals->searches++;
+  totals->states += outcome_reached(&result->stats);
+  totals->events += result->stats.events;
+  totals->search_seconds += result->stats.seconds;
+}
+
+/* True if the attempt completes its task. A search that was stopped leaves the task open, so
+ * that the one that got furthest is reported. */
+static bool is_decisive(const struct job_request *request, const struct attempt *a) {
+  const struct search_result *r = &a->result;
+  if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED ||
+      r->limit == SEARCH_MAX_ERRORS)
+    return true;
+  if (r->limit == SEARCH_STEP_LIMIT && request->stage == PLAN_FIRST)
+    return true;
+  if (r->limit == SEARCH_MAX_STATES && r->stats.stored > a->search.limit.states)
+    return true; /* resumed with a smaller limit */
+  if (r->error.kind != SEARCH_NO_ERROR)
+    return !a->search.keep_going || !request->is_tentative ||
+           (r->limit == SEARCH_TIME && request->stage == PLAN_FIRST) ||
+           r->limit == SEARCH_INTERRUPTED;
+  return !request->is_tentative && r->limit != SEARCH_ABANDONED && r->limit != SEARCH_TIME &&
+         r->limit != SEARCH_INTERRUPTED;
+}
+
+/* Returns the attempt to report: the parallel one, if the sequential retry ran out of memory
+ * even sooner. */
+static struct attempt *furthest(struct job *job, struct attempt *a) {
+  struct job_task *task = &job->task[a->task - job->plan->task];
+  struct attempt *before = task->attempt;
+  if (before == NULL || task->is_done || before->search.parallel.partitions == 0 ||
+      before->result.limit != SEARCH_MEMORY || a->result.limit != SEARCH_MEMORY ||
+      a->result.error.kind != SEARCH_NO_ERROR || job->inner != NULL ||
+      a->result.stats.stored >= before->result.stats.stored)
+    return a;
+  task->attempt = NULL;
+  job->outer = before;
+  job_drop(job, a);
+  return before;
+}
+
+/* Records a limit that ends the whole job. The depth limit masks the limit that ended the
+ * search, so the clock is polled too. */
+static void record_ending(struct job *job, const struct job_request *request,
+                          enum search_limit limit) {
+  if (limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0))
+    job->ended_by = limit;
+  else if (limit == SEARCH_MAX_DEPTH && job_stop_reason(job) != SEARCH_NO_LIMIT)
+    job->ended_by = job_stop_reason(job);
+}
+
+/* Hands the last attempt of a search to the job, and returns its work. */
+static uint64_t conclude(struct job *job, const struct job_request *request,
+                         struct attempt *a) {
+  const uint64_t work = a->result.work;
+  if (a == job->outer)
+    record_ending(job, request, a->result.limit);
+  const bool decides = is_decisive(request, a);
+  job_keep(job, decides ? furthest(job, a) : a, decides);
+  return work;
+}
+
+uint64_t job_search(struct job *job, const struct job_request *original) {
+  struct job_request chosen = *original;
+  const struct job_request *request = &chosen;
+  const bool is_outer = job->outer == NULL;
+  struct attempt **running = is_outer ? &job->outer : &job->inner;
+  for (;;) {
+    const struct variant_key key = job_variant_key(job, request->task, request->stage);
+    chosen.partitions = partitions_of(job, request);
+    prepare_ranks(job, request, &key);
+    struct attempt *a = job_begin(job, request, &key);
+    if (a == NULL)
+      return 0;
+    if (request->stage == PLAN_MAIN && is_outer)
+      retire_first(job);
+    bool fine = set_limits(job, request, a);
+    *running = a;
+    const bool is_valid = fine && widen_search(a, request->is_tentative, job->deadline);
+    fine &= a->failure.status == 0;
+    if (fine && a->result.limit == SEARCH_UNREADABLE)
+      fine = job_refuse(job, sink_why(job->checkpoint->sink));
+    add_totals(&job->totals, &a->result);
+    if (!fine) {
+      *running = NULL;
+      if (a->failure.status != 0)
+        job_fail(job, request->task, (int)a->failure.status, a->failure.why);
+      job_drop(job, a);
+      return 0;
+    }
+    const enum restart reason = restart_reason(job, request, a, is_valid);
+    if (reason == RESTART_NONE)
+      return conclude(job, request, a);
+    restart_prepare(job, reason, a);
+  }
+}

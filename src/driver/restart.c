@@ -1,0 +1,89 @@
+/* restart.c - decides whether a search is repeated, and prepares the next attempt. See
+ * restart.h. */
+#include "driver/restart.h"
+
+#include "driver/judge.h"
+#include "driver/widen.h"
+
+/* With --keep-going, the first error hides any cycle that was found after it. */
+static bool may_have_unfair_cycle(const struct attempt *a) {
+  const enum search_error_kind error = a->result.error.kind;
+  return a->drops_fairness && (error == SEARCH_ACCEPTANCE || error == SEARCH_NONPROGRESS ||
+                               (error != SEARCH_NO_ERROR && a->search.keep_going));
+}
+
+/* Partitions need more memory than one store, so one thread may get further. A resumed search
+ * is not repeated, because that would overwrite its checkpoint. */
+static bool may_fit_one_thread(const struct job *job, const struct job_request *request,
+                               const struct attempt *a) {
+  return request->partitions > 0 && !request->is_tentative && job->plan->threads.is_automatic &&
+         a->search.checkpoint.resume == NULL && a->result.limit == SEARCH_MEMORY &&
+         a->result.error.kind == SEARCH_NO_ERROR && job_is_open(job, request->task);
+}
+
+enum restart restart_reason(const struct job *job, const struct job_request *request,
+                            const struct attempt *a, bool is_valid) {
+  if (may_have_unfair_cycle(a))
+    return RESTART_FAIRNESS;
+  if (!is_valid)
+    return a->result.limit == SEARCH_PROCESS_SLOTS ? RESTART_PROCESS_SLOTS : RESTART_PILOT;
+  if (judge_merging(a->variant->loaded, &a->search, &a->result) != NULL)
+    return RESTART_UNMERGED;
+  if (widen_is_needed(a, job->deadline))
+    return RESTART_WIDER_COUNTERS;
+  return may_fit_one_thread(job, request, a) ? RESTART_ONE_THREAD : RESTART_NONE;
+}
+
+static void raise_slots(struct job *job, uint32_t slots) {
+  if (slots > job->process_slots)
+    job->process_slots = slots;
+}
+
+/* The pilot's observations refer to the old layout of the state. */
+static void repeat_pilot(struct pilot *pilot) {
+  if (pilot->stage == PILOT_NONE)
+    return;
+  pilot_close(pilot);
+  pilot->stage = PILOT_DUE;
+}
+
+void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
+  const struct options *o = job->plan->o;
+  const struct loaded *l = a->variant->loaded;
+  struct job_task *task = &job->task[a->task - job->plan->task];
+  switch (reason) {
+  case RESTART_NONE:
+  case RESTART_PILOT: /* pilot_search() has advanced its stage */
+    break;
+  case RESTART_FAIRNESS:
+    task->effort.has_cycle = true;
+    break;
+  case RESTART_PROCESS_SLOTS:
+    raise_slots(job, native_more_slots(l->model));
+    break;
+  case RESTART_UNMERGED:
+    job->is_unmerged = true;
+    if (!o->value[OPTION_QUIET].given)
+      fprintf(o->messages, "note: searching again without statement merging: %s\n",
+              judge_merging(l, &a->search, &a->result));
+    break;
+  case RESTART_WIDER_COUNTERS:
+    raise_slots(job, widen_next_bits(a));
+    repeat_pilot(&job->plan->methods.pilot);
+    break;
+  case RESTART_ONE_THREAD:
+    task->partitions = 0;
+    progress_end(&job->progress);
+    if (!o->value[OPTION_QUIET].given)
+      fprintf(o->messages, "note: searching again on one thread: memory ran out with %u\n",
+              a->search.parallel.partitions);
+    job_keep(job, a, false); /* it is reported if one thread gets less far */
+    budget_trim();
+    return;
+  }
+  if (loaded_is_compiled(l) &&
+      (a->variant->assumed != NULL || a->result.limit == SEARCH_PROCESS_SLOTS))
+    variants_retire(&job->variants, a->variant);
+  *(job->inner == a ? &job->inner : &job->outer) = NULL;
+  job_drop(job, a);
+}

@@ -1,0 +1,31 @@
+/* restart.h - the reasons to repeat a search, and what changes for the next attempt.
+ *
+ * Each reason changes a setting so that it cannot recur indefinitely. The settings outlive the
+ * attempt, and checkpoints save those that a resumed job needs; the reason itself is not saved.
+ */
+#ifndef CAIRN_DRIVER_RESTART_H
+#define CAIRN_DRIVER_RESTART_H
+
+#include "driver/job.h"
+
+/* If several apply, the first is taken. */
+enum restart {
+  RESTART_NONE,
+  RESTART_FAIRNESS,       /* a search that ignored fairness may have found an unfair cycle */
+  RESTART_PROCESS_SLOTS,  /* more processes are alive than the state has slots for */
+  RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
+  RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */
+  RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */
+  RESTART_ONE_THREAD      /* automatic threads ran out of memory */
+};
+
+/* Why the finished attempt must be repeated. `is_valid` is the result of attempt_search().
+ * Changes no setting. */
+enum restart restart_reason(const struct job *, const struct job_request *,
+                            const struct attempt *, bool is_valid);
+
+/* Changes the job's settings for the next attempt, and takes ownership of this one, the job's
+ * running attempt. */
+void restart_prepare(struct job *, enum restart, struct attempt *);
+
+#endif
