@@ -115,22 +115,17 @@ static struct attempt *furthest(struct job *job, struct attempt *a) {
   return before;
 }
 
-/* Records a limit that ends the whole job. The depth limit masks the limit that ended the
- * search, so the clock is polled too. */
-static void record_ending(struct job *job, const struct job_request *request,
-                          enum search_limit limit) {
-  if (limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0))
-    job->ended_by = limit;
-  else if (limit == SEARCH_MAX_DEPTH && job_stop_reason(job) != SEARCH_NO_LIMIT)
-    job->ended_by = job_stop_reason(job);
+/* A search that only used up its share of the time does not end the job. */
+static bool ends_job(const struct job_request *request, enum search_limit limit) {
+  return limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0);
 }
 
 /* Hands the last attempt of a search to the job, and returns its work. */
 static uint64_t conclude(struct job *job, const struct job_request *request,
                          struct attempt *a) {
   const uint64_t work = a->result.work;
-  if (a == job->outer)
-    record_ending(job, request, a->result.limit);
+  if (a == job->outer && ends_job(request, a->result.ended_by))
+    job->ended_by = a->result.ended_by;
   const bool decides = is_decisive(request, a);
   job_keep(job, decides ? furthest(job, a) : a, decides);
   return work;

@@ -43,7 +43,7 @@ static void answer_all(struct summary *s, struct job *job) {
       continue;
     }
     if (a->result.limit == SEARCH_ABANDONED)
-      a->result.limit = limit_of(job, task);
+      a->result.limit = a->result.ended_by = limit_of(job, task);
     if (!task->is_done)
       attempt_judge(a);
     *answer = judge_task(plan->loaded, a->task, &a->outcome);

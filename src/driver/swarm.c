@@ -198,6 +198,7 @@ void swarm_search(const struct swarm_wave *wave, struct swarm_run *run) {
           (struct swarm_run){.result = {.verdict = SEARCH_INCONCLUSIVE,
                                         .guarantee = SEARCH_PARTIAL,
                                         .limit = SEARCH_MEMORY,
+                                        .ended_by = SEARCH_MEMORY,
                                         .error = {.index = TS_NONE, .trail.initial = TS_NONE},
                                         .store = wave->options->store.kind,
                                         .budget = wave->budget}};

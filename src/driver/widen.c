@@ -70,7 +70,7 @@ bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
   if (is_known)
     a->search.limit.states = 0;
   if (is_known && r->limit == SEARCH_MAX_STATES)
-    r->limit = SEARCH_NO_LIMIT;
+    r->limit = r->ended_by = SEARCH_NO_LIMIT;
   const bool is_open =
       r->error.kind == SEARCH_NO_ERROR && (is_known || r->limit == SEARCH_MEMORY);
   const bool needs_proof = net != NULL && counts && r->limit != SEARCH_ANSWERED &&

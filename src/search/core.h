@@ -266,8 +266,8 @@ static inline void worker_note_skipped(const struct worker *w, struct ts_batch *
 
 /* stop.c */
 
-/* Records a limit, unless an earlier one was hit, and stops the search. The search continues
- * after the depth limit, and after SEARCH_CYCLE if the reduction is forced. */
+/* Records a limit in the result (`limit` and `ended_by`), and stops the search. The search
+ * continues after the depth limit, and after SEARCH_CYCLE if the reduction is forced. */
 void search_limit(struct search *, enum search_limit);
 
 /* limits.c */

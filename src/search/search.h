@@ -409,7 +409,10 @@ double search_estimated(const struct search_result *, const struct store_kind *)
 struct search_result {
   enum search_verdict verdict;
   enum search_guarantee guarantee;
-  enum search_limit limit; /* the first that was hit */
+  enum search_limit limit; /* the first that was hit, which reports name */
+  /* The limit that stopped the search, if any. It differs from `limit` if the search continued
+   * after that one, as it does after the depth limit. */
+  enum search_limit ended_by;
   struct search_error
       error; /* the first found; with bfs, a shortest (not with the sweep-line) */
   struct search_stats stats;

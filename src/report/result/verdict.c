@@ -238,8 +238,9 @@ static void print_failed_migration(const struct search_result *r, FILE *out) {
     fprintf(out, "; there was no room to move the states to the store %s", r->next_kind->name);
 }
 
-/* A depth-limited search covers all states within the limit only if it is breadth-first and
- * unreduced. Otherwise it may reach a state by a path that is not the shortest. */
+/* A depth-limited search covers all states within the limit only if no other limit ended it,
+ * and it is breadth-first and unreduced. Other searches may reach a state by a path that is not
+ * the shortest. */
 static void print_inconclusive(const struct outcome *run, FILE *out) {
   const struct search_result *r = run->result;
   if (run->reason != NULL) { /* there may have been no search */
@@ -252,8 +253,9 @@ static void print_inconclusive(const struct outcome *run, FILE *out) {
   if (r->limit == SEARCH_MAX_DEPTH)
     fprintf(out, "%s; no error in the %s%s state%s %s", search_limit_text(r->limit), about(f),
             n.at, plural,
-            f->level.known && !f->por.is_used ? "within it"
-                                              : "reached within it, where there may be others");
+            f->level.known && !f->por.is_used && r->ended_by == SEARCH_NO_LIMIT
+                ? "within it"
+                : "reached within it, where there may be others");
   else if (r->limit == SEARCH_CYCLE)
     fprintf(out, "%s; no error in the %s state%s reached", search_limit_text(r->limit), n.at,
             plural);

@@ -29,6 +29,7 @@ static void describe(struct partition *p) {
   s->rows = p->at.rows;
   s->error = p->result.error.kind == SEARCH_NO_ERROR ? 0 : 1 + p->search.found.length;
   s->limit = (uint8_t)p->result.limit;
+  s->ended_by = (uint8_t)p->result.ended_by;
   s->limit_fault = p->result.limit_fault;
   s->ending = (uint8_t)w->clock.ending;
   s->flags = (p->search.stop ? STATUS_STOP : 0) | (p->at.is_partial ? STATUS_PARTIAL : 0) |
@@ -120,6 +121,8 @@ static void tally(struct team *t) {
   struct status *own = &t->status[transport->first];
   uint64_t critical = 0;
   own->limit = own->limit != SEARCH_NO_LIMIT ? own->limit : (uint8_t)t->whole.result->limit;
+  if (own->ended_by == SEARCH_NO_LIMIT)
+    own->ended_by = (uint8_t)t->whole.result->ended_by;
   own->flags |= t->whole.stop ? STATUS_STOP : 0;
   for (uint32_t i = 0; i < transport->n && transport->ranks != NULL; i++)
     if (i != transport->first)
@@ -133,6 +136,8 @@ static void tally(struct team *t) {
       t->whole.result->limit_fault = t->status[i].limit_fault;
     if (t->status[i].limit != SEARCH_NO_LIMIT)
       search_limit(&t->whole, (enum search_limit)t->status[i].limit);
+    if (t->status[i].ended_by != SEARCH_NO_LIMIT)
+      search_limit(&t->whole, (enum search_limit)t->status[i].ended_by);
   }
   t->stop = t->whole.stop = (t->sum.flags & STATUS_STOP) != 0;
   update_stats(t, critical);

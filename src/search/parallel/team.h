@@ -40,10 +40,11 @@ struct status {
   uint64_t error;         /* 1 + the length of its counterexample; 0: it has none */
   uint32_t limit_fault;   /* see struct search_result */
   uint8_t limit, ending;  /* enum search_limit; `ending` applies after a checkpoint */
+  uint8_t ended_by;       /* as in struct search_result */
   uint8_t flags;          /* enum status_flag */
   uint8_t stopped;        /* strategies that the cost model stopped, 1 << strategy */
   uint8_t n_migrations, store; /* migrations, and the index of its store's kind */
-  uint8_t padding[46];         /* padding against false sharing */
+  uint8_t padding[45];         /* padding against false sharing */
 };
 
 enum status_flag {
