@@ -117,6 +117,21 @@ struct worker_ahead {
   struct ts_event cursor;
 };
 
+/* For a worker whose store does not hold all successors of its states (parallel/partition.c).
+ * All zero in a sequential search. */
+struct worker_overrides {
+  /* Whether the state with this raw hash belongs in the worker's store. */
+  bool (*owns)(const struct worker *, const uint8_t *row, uint64_t raw);
+  /* At the depth limit: whether the hashed rows from `from` on are known to hold a new state.
+   */
+  bool (*has_new_state)(struct worker *, const struct open *, uint32_t from);
+  /* Adjusts the configuration before the search order is opened. */
+  void (*configure_order)(struct frontier_config *);
+  /* The queue proviso is checked later, and a state whose reduced set fails it is fired again
+   * with reducer.refused. */
+  bool defers_proviso;
+};
+
 struct worker {
   struct search *search;
   struct store_work *store;
@@ -134,9 +149,7 @@ struct worker {
   bool attention;   /* something is due before the next expansion */
   bool was_aborted; /* a call of the model's own code was aborted, so later results are invalid
                      */
-  /* In a partition: whether it owns the state with this raw hash. NULL if all states are
-   * local. */
-  bool (*owns)(const struct worker *, const uint8_t *row, uint64_t raw);
+  struct worker_overrides overrides;
   const struct open_range *settling; /* the range that the order is settling, or NULL */
   const struct engine *engine;
   void *engine_data;                        /* the engine's private data */

@@ -35,9 +35,8 @@ bool worker_open_order(struct worker *w, bool skips_root) {
       .reclaim = reclaim,
       .context = w,
       .stats = &w->stats,
-      .uses_parents = wants_parent_refs(s) && !s->is_partition,
-      .needs_origins = options->reduce.kind != NULL && !s->is_partition,
-      .external_levels = s->is_partition,
+      .uses_parents = wants_parent_refs(s),
+      .needs_origins = options->reduce.kind != NULL,
       .tree = tree_nodes(s),
       .forgets = tree_forgets_once(w),
       .skips_root = skips_root,
@@ -45,6 +44,8 @@ bool worker_open_order(struct worker *w, bool skips_root) {
       .parameter = {options->order.parameter[0], options->order.parameter[1]},
       .seed = options->seed,
       .listener = w->listener};
+  if (w->overrides.configure_order != NULL)
+    w->overrides.configure_order(&config);
   w->frontier = w->order->open(&config);
   return w->frontier != NULL;
 }

@@ -150,15 +150,10 @@ static bool is_pending(const struct rows *rows, uint32_t n, uint32_t row) {
   return false;
 }
 
-/* Whether rows [from, n) hold a new state or a fault. */
-static bool has_new_or_fault(struct worker *w, const struct open *open, uint32_t from) {
+/* Looks the hashed rows [from, n) up. True if one is a new state. */
+static bool has_new_state(struct worker *w, const struct open *open, uint32_t from) {
   struct rows *rows = open->into;
   uint32_t n = rows->batch.n;
-  if (worker_faults(&rows->batch, from) != TS_FINE)
-    return true;
-  worker_hash(w, open, from);
-  if (w->search->is_partition) /* their owners look them up */
-    return false;
   uint64_t ref = rows->has_parents ? tree_ref(w->search, open) : STORE_NONE;
   for (uint32_t i = from; i < n; i++)
     rows->parent[i] = ref;
@@ -167,6 +162,16 @@ static bool has_new_or_fault(struct worker *w, const struct open *open, uint32_t
     if (rows->answer[i] == STORE_NEW && !is_pending(rows, from, i))
       return true;
   return false;
+}
+
+/* Whether rows [from, n) hold a new state or a fault. */
+static bool has_new_or_fault(struct worker *w, const struct open *open, uint32_t from) {
+  if (worker_faults(&open->into->batch, from) != TS_FINE)
+    return true;
+  worker_hash(w, open, from);
+  if (w->overrides.has_new_state != NULL)
+    return w->overrides.has_new_state(w, open, from);
+  return has_new_state(w, open, from);
 }
 
 /* Fires a state at the depth limit. Events that lead to known states count as usual, and the

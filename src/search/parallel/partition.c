@@ -41,6 +41,21 @@ static bool owns(const struct worker *w, const uint8_t *row, uint64_t raw) {
   return wire_owner(p->team, row, raw) == p->me;
 }
 
+/* Only its owner can tell whether a successor is new; it then records the depth limit
+ * (round.c). */
+static bool has_new_state(struct worker *w, const struct open *open, uint32_t from) {
+  (void)w;
+  (void)open;
+  (void)from;
+  return false;
+}
+
+/* A state's parent may be in another partition, and all partitions begin a level together. */
+static void configure_order(struct frontier_config *config) {
+  config->uses_parents = config->needs_origins = false;
+  config->external_levels = true;
+}
+
 static uint32_t keep_parents(void *partition, struct rows *rows, uint32_t from, uint32_t to,
                              bool put) {
   struct partition *p = partition;
@@ -168,7 +183,10 @@ static bool open_search(struct partition *p) {
   p->search.is_partition = true;
   p->search.began = t->whole.began;
   w->clock.overdue_at = t->worker.clock.overdue_at;
-  w->owns = owns;
+  w->overrides = (struct worker_overrides){.owns = owns,
+                                           .has_new_state = has_new_state,
+                                           .configure_order = configure_order,
+                                           .defers_proviso = true};
   w->engine = t->finds_cycles ? &engine_partition : w->engine;
   if (t->whole.halves != NULL) {
     if (!search_open_halves(&p->search))

@@ -51,7 +51,7 @@ static void look_up_rows(struct worker *w, const struct open *open, uint32_t fro
   struct rows *rows = open->into;
   for (uint32_t i = from; i < rows->batch.n && rows->has_parents; i++)
     rows->parent[i] = tree_ref(w->search, open);
-  if (w->reducer.proviso_uses_store && !w->search->is_partition)
+  if (w->reducer.proviso_uses_store && !w->overrides.defers_proviso)
     w->search->store_kind->find(w->store, rows, from, rows->batch.n);
 }
 
@@ -104,6 +104,16 @@ void worker_mark_leading(struct worker *w, uint64_t number, uint64_t ref) {
     queue_proviso_add(&w->reducer.queue_proviso, number, w->search->budget);
 }
 
+/* For a deferred proviso: true if a row that is not skipped has not been refused yet. */
+static bool may_meet_proviso(const struct worker *w, const struct rows *rows, uint32_t from,
+                             const struct skip_set *skipped) {
+  for (uint32_t i = from; i < rows->batch.n; i++)
+    if (!is_skipped(rows, from, i, skipped) &&
+        (w->reducer.refused & reducer_bit(rows->raw[i])) == 0)
+      return true;
+  return false;
+}
+
 /* True if a row that is not skipped meets the proviso. The rows must be hashed and looked up.
  * Under the queue proviso, also records in the reducer whether such a row is marked. */
 static bool meets_proviso(struct worker *w, const struct open *open, uint32_t from,
@@ -114,13 +124,11 @@ static bool meets_proviso(struct worker *w, const struct open *open, uint32_t fr
   w->reducer.meets_proviso = false;
   if (!w->reducer.needs_proviso)
     return true;
+  if (w->overrides.defers_proviso)
+    return may_meet_proviso(w, rows, from, skipped);
   for (uint32_t i = from; i < rows->batch.n; i++) {
     if (is_skipped(rows, from, i, skipped))
       continue;
-    if (w->search->is_partition) {
-      has_open |= (w->reducer.refused & reducer_bit(rows->raw[i])) == 0;
-      continue;
-    }
     if (!w->reducer.proviso_uses_store) {
       if (rows->raw[i] != open->raw &&
           !stack_proviso_has(&w->reducer.stack_proviso, open->depth, rows->raw[i]))
@@ -141,7 +149,7 @@ static bool meets_proviso(struct worker *w, const struct open *open, uint32_t fr
 
 /* A partition can observe only whether its own states are reached. */
 static bool is_own(const struct worker *w, const struct rows *rows, uint32_t i) {
-  return w->owns == NULL || w->owns(w, rows_at(rows, i), rows->raw[i]);
+  return w->overrides.owns == NULL || w->overrides.owns(w, rows_at(rows, i), rows->raw[i]);
 }
 
 /* Gives the first skipped row to the cost model as a sample. The rows must be hashed. */
