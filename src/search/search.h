@@ -3,13 +3,15 @@
  * All searches are instances of one loop, the general state exploring algorithm (Evangelista
  * and Kristensen, "Search-order independent state space caching", figure 1). It works through
  * three interfaces: a transition system yields successors, a store remembers states, and a
- * frontier picks the next open state. The caller fills in struct search_options and calls
- * search_run(). The result holds the verdict, its guarantee, the counterexample and the
- * statistics. A search that a limit cut short is never reported as verified.
+ * frontier picks the next open state. The caller fills in struct search_options (options.h) and
+ * calls search_run(). The result holds the verdict, its guarantee, the counterexample and the
+ * statistics (statistics.h). A search that a limit cut short is never reported as verified.
  */
 #ifndef CAIRN_SEARCH_SEARCH_H
 #define CAIRN_SEARCH_SEARCH_H
 
+#include "search/options.h"
+#include "search/statistics.h"
 #include "store/store.h"
 #include "ts/ts.h"
 
@@ -57,303 +59,6 @@ enum search_error_kind {
   SEARCH_NOT_REVERSIBLE
 };
 
-struct counters;
-struct curve;
-struct forget_kind;
-struct frontier_kind;
-struct measure;
-struct por_check;
-struct reduction_kind;
-struct search_stats;
-struct strategy;
-struct watch;
-
-/* The options of a search, grouped by interface. Zero is the default throughout. */
-
-struct search_order_options {
-  const struct frontier_kind *kind;
-  uint64_t parameter[2];
-  const struct measure *measure; /* for orders that rank states */
-  /* Depth-first, without parents: the order in which the successors of a state are taken. */
-  enum search_siblings { SEARCH_AS_FIRED, SEARCH_REVERSED, SEARCH_SHUFFLED } siblings;
-};
-
-struct search_store_options {
-  const struct store_kind *kind;
-  uint32_t parameter; /* as in struct store_config; 0: the store chooses */
-  uint64_t size;
-  struct store_rebuild rebuild;
-  uint32_t hash_bits; /* for tests; as in struct store_config */
-  bool migrates;      /* to a more compact exact store when memory is short */
-  bool allow_lossy;   /* and then to stores that may miss states */
-  /* for tests: migrate, or build the tree of open states, after this many states; 0: when
-   * memory is short */
-  uint64_t migrate_after;
-};
-
-struct search_forget_options {
-  const struct forget_kind *kind;  /* NULL: nothing is forgotten */
-  const struct strategy *strategy; /* decides which states are evicted first */
-  uint64_t cache_size;             /* states kept at most; 0: what memory allows */
-  const struct measure *progress;  /* for the sweep-line */
-  bool chain;                      /* states with one successor need not be kept */
-  uint32_t parameter;              /* of the kind; 0: it chooses */
-  /* In a parallel search, a state that was first reached from another partition either keeps
-   * its predecessor there in the tree until an unref message is sent, or is itself kept
-   * permanently. */
-  enum search_remote { SEARCH_UNREF, SEARCH_PIN } remote;
-  struct counters *counters; /* search_run() sets it */
-};
-
-/* Reductions that exploit commuting events. */
-struct search_reduce_options {
-  const struct reduction_kind *kind; /* NULL: all events are fired */
-  /* applied on top of partial order reduction, to skip events by how a state was discovered; or
-   * NULL */
-  const struct reduction_kind *secondary;
-  bool automatic;     /* the user did not ask for the kind, so it may be dropped */
-  uint32_t parameter; /* of `secondary` if set, else of `kind`; likewise `forced` */
-  bool forced;        /* continue where states may be lost; the result is then partial */
-  bool always;        /* try partial order reduction in every state, whatever it costs */
-  const uint32_t *action_rank; /* rank of each action; NULL: its number */
-  unsigned disabled;           /* disabled strategies, 1 << enum por_strategy */
-  /* for tests: the cost model first judges after this many states; 0: the default */
-  uint64_t judge_at;
-  struct por_check *check; /* receives each expansion (ts/check/por_check.h); or NULL */
-};
-
-#define SEARCH_FEW_VISITS 10000u
-
-struct search_limit_options { /* 0: no limit */
-  uint64_t states, visits;
-  /* limits the average when states are forgotten, once there were SEARCH_FEW_VISITS visits */
-  uint64_t visits_per_state;
-  uint64_t depth; /* events from an initial state */
-  double seconds;
-};
-
-/* The value of `seconds` for a search that begins now and ends at this clock_now(). Never 0. */
-double search_seconds_until(double deadline);
-
-struct search;
-struct sink;
-
-/* A checkpoint saves a search between two expansions, so that another process can resume it. */
-struct search_checkpoint_options {
-  double seconds;  /* between checkpoints; 0: never */
-  double elapsed;  /* of that interval, before the search began */
-  uint64_t visits; /* for tests: save once, after this many; 0: never */
-  /* Called when a checkpoint is due. It opens a sink and calls search_save(). False stops the
-   * search (SEARCH_INTERRUPTED). */
-  bool (*write)(void *context, struct search *);
-  void *context;
-  /* A checkpoint of the same model and options, positioned at the data of search_save(), which
-   * end the file. The search resumes from it. If the sink refuses it or memory runs out, the
-   * search ends at once with SEARCH_UNREADABLE or SEARCH_MEMORY. NULL starts a new search. */
-  struct sink *resume;
-};
-
-/* Between two expansions the caller may do something else, such as another search. Work is the
- * number of events and expansions, so pauses scheduled by work are reproducible. */
-struct search_pause_options {
-  /* Called after the first step, whenever the work has reached *due, which the callback then
-   * raises, and a few hundred times per second in between. False ends the search
-   * (SEARCH_ABANDONED). Its time counts towards the time limit, but not in the statistics.
-   * NULL: no pauses. */
-  bool (*call)(void *context, const struct search_stats *, uint64_t work, uint64_t *due);
-  void *context;
-};
-
-/* Which infinite runs count as counterexamples. In a weakly fair run, a process that is
- * eventually always enabled moves infinitely often. In a strongly fair run, so does one that is
- * enabled infinitely often. */
-enum search_fairness { SEARCH_UNFAIR, SEARCH_WEAK, SEARCH_STRONG };
-
-struct engine;
-
-struct search_visited { /* a state that was just stored */
-  const uint8_t *state;
-  uint32_t length;
-  struct ts_event by; /* the event that led to it */
-  uint64_t from; /* the number of its parent; STORE_NONE if there is none or it is unknown */
-};
-
-/* For a visitor of a parallel search: each partition collects what it sees in a block of its
- * own, which holds no pointers, so that it can be sent and saved. */
-struct search_summary {
-  size_t bytes;
-  /* Prepares a zeroed block. */
-  void (*begin)(const void *visitor, void *block);
-  /* Called by several threads at once. True: the block has news that may end the search. */
-  bool (*visit)(const void *visitor, void *block, const uint8_t *state, uint32_t length);
-  /* Adds a block to what the visitor knows: after news, and at the end. The same block may come
-   * again. False: the visitor has seen enough (SEARCH_ANSWERED). */
-  bool (*merge)(void *visitor, const void *block);
-};
-
-/* The callbacks of engine_terminal, which run once all states are stored. The judging ones
- * return the index of a flaw (enum ts_flaw), or TS_NONE. */
-struct search_terminal {
-  void *context;
-  /* `add` gets each state of a terminal strongly connected component, and `judge` follows. */
-  void (*add)(void *context, const uint8_t *state);
-  uint32_t (*judge)(void *context);
-  /* If no component has a flaw, `survey` gets all states until it returns false, and
-   * `judge_all` follows. */
-  bool (*survey)(void *context, const uint8_t *state);
-  uint32_t (*judge_all)(void *context);
-};
-
-#define SEARCH_MAX_PARTITIONS 65536u
-
-struct ranks;
-
-/* The result depends on the number of partitions, but not on that of threads. */
-struct search_parallel_options {
-  uint32_t partitions; /* 0: the search is sequential */
-  uint32_t threads;    /* that run them; 0 or 1: the caller's alone */
-  size_t stack_bytes;  /* of each further thread, also of a swarm; 0: a small default */
-  struct ranks *ranks; /* or NULL. Each rank makes the same search, with one partition */
-  uint32_t box_bytes;  /* for tests: of the buffer between two partitions; 0: chosen */
-};
-
-struct search_error;
-
-/* Numbered trails that a sequential search emits as it runs: one for each error, and one for
- * each state in which the model's code asks for it (ts/memory.h). They have not been
- * replayed. */
-struct search_trail_options {
-  /* The trail's `initial` is TS_NONE if it could not be made. NULL: no trails. */
-  void (*write)(void *context, long number, const struct search_error *);
-  void *context;
-  bool of_errors; /* numbers then begin at 1, and otherwise at 0 */
-};
-
-struct search_options {
-  const struct engine *engine; /* NULL: engine_explore, for safety properties */
-  enum search_fairness fairness;
-  struct search_order_options order;
-  struct search_store_options store;
-  struct search_forget_options forget;
-  struct search_reduce_options reduce;
-  struct search_limit_options limit;
-  struct search_parallel_options parallel;
-  bool deadlock_is_error;
-  bool keep_going;     /* count all errors, report the first */
-  uint64_t max_errors; /* with keep_going: stop after that many; 0: no limit */
-  struct search_trail_options trails;
-  bool parents;         /* bfs: keep what counterexamples need (1.3 bytes per state) */
-  bool as_found;        /* for benchmarks: do not shorten a lasso */
-  bool shortens;        /* also shorten a counterexample without a cycle */
-  uint64_t seed;        /* of the hash function, and of SEARCH_SHUFFLED */
-  struct curve *growth; /* records the store's growth, for an estimate; or NULL */
-  struct search_checkpoint_options checkpoint;
-  struct search_pause_options pause;
-  const struct watch *watch; /* an observer (watch.h), or NULL */
-  /* Called about ten times per second with the statistics so far; may be NULL. False stops the
-   * search (SEARCH_INTERRUPTED). */
-  bool (*progress)(void *context, const struct search_stats *);
-  /* Stops the C compiler when the search needs its memory; may be NULL. */
-  void (*stop_compiler)(void *context);
-  void *context;
-  /* Called with each newly stored state; may be NULL. False ends the search
-   * (SEARCH_ANSWERED). */
-  bool (*visit)(void *visitor, const struct search_visited *);
-  void *visitor;
-  const struct search_summary *summary; /* replaces `visit` in a parallel search */
-  const struct search_terminal *terminal;
-};
-
-/* The statistics, grouped by subject. */
-
-struct search_peaks {
-  uint64_t stored, open; /* states */
-  uint64_t stack;        /* greatest depth of the stack; 0 if the order has none */
-  uint64_t tree;         /* most states in the tree of open states, where one is kept */
-};
-
-struct search_forgetting {
-  bool is_used;       /* states may be forgotten; otherwise all members are 0 */
-  uint64_t reached;   /* distinct states; an estimate if any were forgotten */
-  uint64_t states;    /* that left memory */
-  uint64_t revisited; /* expansions of forgotten states, estimated */
-  bool once;          /* no state was revisited, so `reached` is exact */
-  uint64_t uncounted; /* events that the first search is known to have missed */
-  uint64_t dropped;   /* forgotten while still open */
-  bool caches;        /* memory was short, so states that may be reached again were evicted */
-  /* the search is complete; the states still stored await predecessors that were never
-   * reached */
-  bool kept_known;
-  uint64_t
-      saturated; /* of those, the ones whose predecessors are too many to count, or unknown */
-};
-
-struct search_first { /* of the preliminary search that counts in-degrees */
-  bool is_used;
-  bool is_complete; /* it reached every state */
-  bool is_pilot;    /* it inferred invariants instead of counting */
-  bool has_held;    /* no later state violated them */
-  uint64_t visited, events;
-  uint64_t bytes; /* of the counters or the observed values */
-  double seconds;
-};
-
-struct search_sweep { /* of the sweep-line */
-  bool is_used;
-  uint64_t persistent, widest_class, rounds;
-};
-
-/* The strategies by which partial order reduction finds a reduced set, the cheapest first. */
-enum por_strategy {
-  POR_LOCAL,    /* steps that are always independent of other processes */
-  POR_CLUSTER,  /* all steps of some processes */
-  POR_STUBBORN, /* some steps of some processes */
-  POR_STRATEGIES
-};
-
-struct search_por_stats { /* partial order reduction; the counts are of states */
-  bool is_used;
-  uint64_t reduced[POR_STRATEGIES]; /* in which some events were skipped */
-  uint64_t refused;                 /* fully expanded because the proviso refused every set */
-  uint64_t untried;                 /* in which the cost model tried no strategy */
-  uint64_t skipped;                 /* skipped events, counted only if they were computed */
-  bool stopped[POR_STRATEGIES];     /* the strategy cost more than it saved */
-};
-
-struct search_levels { /* breadth-first only */
-  bool known;
-  bool back_edges_known; /* the two back-edge counts need numbered states */
-  uint64_t n, widest, back_edges, longest_back_edge;
-  const uint64_t *width; /* n numbers, owned by the search_result; NULL in progress */
-};
-
-struct search_memory {
-  struct store_usage store;
-  uint64_t open, parents; /* bytes, peak */
-  uint64_t resident;      /* peak of the process, bytes */
-};
-
-struct search_stats {
-  uint64_t stored;    /* states in memory at the end */
-  uint64_t open;      /* states seen and not fully expanded, at the end */
-  uint64_t visited;   /* expansions */
-  uint64_t matched;   /* events that led to a stored state */
-  uint64_t events;    /* followed: fired, and their successor looked up */
-  uint64_t deadlocks; /* states without events that are not valid end states */
-  uint64_t errors;    /* erroneous events and states, each occurrence */
-  uint64_t depth;     /* longest path from an initial state that was followed, in events */
-  uint64_t nested;    /* expansions by the nested search for cycles */
-  double seconds;
-  double expected_omissions;
-  struct search_peaks peak;
-  struct search_forgetting forgetting;
-  struct search_sweep sweep;
-  struct search_first first;
-  struct search_por_stats por;
-  struct search_levels level;
-  struct search_memory memory;
-};
-
 /* A counterexample: an initial state and a sequence of events. In a lasso, the last events form
  * a cycle. */
 struct search_trail {
@@ -391,16 +96,6 @@ struct search_estimate {
 };
 
 #define SEARCH_MAX_ESTIMATES 8u
-
-struct search_parallel { /* all 0: the search was sequential */
-  uint32_t partitions, threads, ranks;
-  uint64_t rounds;
-  uint64_t crossed;  /* events sent to another partition */
-  uint64_t bytes;    /* sent to other partitions */
-  uint64_t largest;  /* states in the largest partition */
-  uint64_t work;     /* expansions, and rows sent and received, by all partitions */
-  uint64_t critical; /* the same, counting only the busiest partition of each round */
-};
 
 struct search_result;
 /* The estimated bytes per state in a store, or 0 if there is no estimate. */
@@ -444,10 +139,6 @@ struct search_result {
 /* Writes everything needed to resume the search. Call it from search_checkpoint_options.write.
  * Failures are recorded in the sink. */
 void search_save(struct search *, struct sink *);
-
-/* Save or load all members but the pointers. */
-void search_stats_serialize(struct search_stats *, struct sink *);
-void search_parallel_serialize(struct search_parallel *, struct sink *);
 
 /* Saves the result of a complete search, or loads it into one that has only its budget. The
  * estimates are left out. False if memory ran out or the sink refused.
