@@ -95,7 +95,7 @@ static void print_checked(const struct outcome *run, FILE *out) {
   if (run->ends_are_errors)
     add_item(&list, run->system->has_end_states ? "invalid end states" : "deadlocks");
   else if (has_safety_search(run))
-    add_item(&list, "properties of states");
+    add_item(&list, OUTCOME_SAFETY_TITLE);
   if (run->components != NULL)
     add_item(&list, run->components);
   if (safety && has_trace(run->system))

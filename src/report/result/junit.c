@@ -78,7 +78,7 @@ static struct test test_of(const struct outcome *run, uint32_t i, const char *se
     return (struct test){a->id, a->answer != NULL ? a->answer : a->reason, NULL,
                          a->answer != NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE, 0};
   }
-  return (struct test){run->result == NULL ? "model" : "properties of states", sentence,
+  return (struct test){run->result == NULL ? "model" : OUTCOME_SAFETY_ID, sentence,
                        run->trail_file, run->verdict, run->totals.search_seconds};
 }
 

@@ -376,12 +376,16 @@ void outcome_print_verdict(const struct outcome *run, FILE *out, bool color) {
   fputc('\n', out);
 }
 
+static const char *title_of(const struct outcome_claim *c) {
+  return c->name == NULL ? OUTCOME_SAFETY_TITLE : c->description;
+}
+
 static int widest_property(const struct outcome *run) {
   int width = 0;
-  for (uint32_t i = 0; i < run->n_claims; i++)
-    width = utf8_width(run->claim[i].description) > width
-                ? utf8_width(run->claim[i].description)
-                : width;
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const int own = utf8_width(title_of(&run->claim[i]));
+    width = own > width ? own : width;
+  }
   return width;
 }
 
@@ -396,7 +400,7 @@ void outcome_print_properties(const struct outcome *run, FILE *out, bool color) 
     word = strlen(word_of(&run->claim[i])) > word ? strlen(word_of(&run->claim[i])) : word;
   for (uint32_t i = 0; i < run->n_claims; i++) {
     const struct outcome_claim *c = &run->claim[i];
-    fprintf(out, "%s%*s  ", c->description, width - utf8_width(c->description), "");
+    fprintf(out, "%s%*s  ", title_of(c), width - utf8_width(title_of(c)), "");
     if (c->is_undecided)
       fputs("undecided: ", out);
     else
