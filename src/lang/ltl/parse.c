@@ -333,17 +333,14 @@ static struct ltl_node *parse_operand(struct parser *p) {
   return node;
 }
 
-/* Warns about [] p -> q, which is usually meant as [] (p -> q). */
-static void check_implication(struct parser *p, const struct ltl_node *root) {
-  if (root->op != LTL_IMPLIES || root->a->op != LTL_ALWAYS || root->a->grouped)
-    return;
-  const bool signs = p->source->text[root->a->span.begin] != 'a';
-  const char *always = signs ? "[]" : "always";
-  const char *implies = signs ? "->" : "implies";
-  diag_warning(p->diag, root->span,
+void ltl_warn_implication(struct diag *diag, struct span implication, struct span left) {
+  const bool is_word = left.source->text[left.begin] == 'a';
+  const char *always = is_word ? "always" : "[]";
+  const char *implies = is_word ? "implies" : "->";
+  diag_warning(diag, implication,
                "'%s' binds more tightly than '%s', so it applies only to the left side of '%s'",
                always, implies, implies);
-  diag_hint(p->diag, "if the implication is meant to hold always, write %s (p %s q)", always,
+  diag_hint(diag, "if the implication is meant to hold always, write %s (p %s q)", always,
             implies);
 }
 
@@ -391,7 +388,8 @@ struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
       hint_at_letters(&p);
     return NULL;
   }
-  check_implication(&p, root);
+  if (root->op == LTL_IMPLIES && root->a->op == LTL_ALWAYS && !root->a->grouped)
+    ltl_warn_implication(diag, root->span, root->a->span);
   for (uint32_t i = 0; i < p.formula->n_atoms && reader == NULL; i++)
     check_proposition(&p, i);
   p.formula->root = root;

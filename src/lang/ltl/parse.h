@@ -29,4 +29,8 @@ struct ltl_reader {
 struct ltl_formula *ltl_parse(struct arena *, struct diag *, const struct source *,
                               const struct ltl_reader *);
 
+/* Warns that `[] p -> q` is parsed as `([] p) -> q`, since `[] (p -> q)` is usually meant. A
+ * parser calls it if a whole formula has that form; `left` is the span of `[] p`. */
+void ltl_warn_implication(struct diag *, struct span implication, struct span left);
+
 #endif

@@ -8,6 +8,8 @@
  */
 #include "lang/promela/parse/parser.h"
 
+#include "lang/ltl/parse.h"
+
 #include <string.h>
 
 /* ---- processes ---- */
@@ -266,19 +268,6 @@ static void defer_formula(struct promela_parser *p) {
         .at = (struct promela_token *)begin, .n = (uint32_t)(end - begin)};
 }
 
-/* Warns of `[] p -> q`, which is parsed as `([] p) -> q` but usually means `[] (p -> q)`. */
-static void check_implication(struct promela_parser *p, const struct promela_expr *e) {
-  if (e->kind != PROMELA_IMPLIES || e->a->kind != PROMELA_ALWAYS || e->a->parenthesised)
-    return;
-  const bool is_symbolic = e->a->span.source->text[e->a->span.begin] == '[';
-  const char *always = is_symbolic ? "[]" : "always", *implies = is_symbolic ? "->" : "implies";
-  diag_add(p->diag, DIAG_WARNING, e->span,
-           "'%s' binds more tightly than '%s', so it applies only to the left side of '%s'",
-           always, implies, implies);
-  diag_hint(p->diag, "if the implication is meant to hold always, write %s (p %s q)", always,
-            implies);
-}
-
 static void parse_formula(struct promela_parser *p) {
   struct promela_formula *formula = ARENA_NEW(p->arena, struct promela_formula);
   formula->name = arena_printf(p->arena, "ltl_%u", p->model->formulas.n);
@@ -305,7 +294,9 @@ static void parse_formula(struct promela_parser *p) {
     return;
   if (!promela_check_value(p, formula->formula, false))
     return;
-  check_implication(p, formula->formula);
+  const struct promela_expr *e = formula->formula;
+  if (e->kind == PROMELA_IMPLIES && e->a->kind == PROMELA_ALWAYS && !e->a->parenthesised)
+    ltl_warn_implication(p->diag, e->span, e->a->span);
   *ARENA_PUSH(p->arena, &p->model->formulas) = formula;
 }
 
