@@ -59,6 +59,30 @@ static void expect_shape(const char *text, const char *expected) {
   close_reading(&r);
 }
 
+static void expect_shape_as(enum ltl_mode mode, const char *text, const char *expected,
+                            bool is_regrouped) {
+  struct reading r;
+  open_reading(&r, text, strlen(text));
+  const struct ltl_formula *f = ltl_parse_as(mode, r.arena, r.diag, r.source, NULL);
+  assert_non_null(f);
+  assert_string_equal(shape(r.arena, f, f->root), expected);
+  assert_int_equal(f->root->is_regrouped, is_regrouped);
+  close_reading(&r);
+}
+
+static void test_modes(void **state) {
+  (void)state;
+  expect_shape_as(LTL_AS_SPIN, "p || q && r", "{{p} || {q}} && {r}", true);
+  expect_shape_as(LTL_AS_SPIN, "p && q || r", "{{p} && {q}} || {r}", false);
+  expect_shape_as(LTL_AS_SPIN, "p -> q U r && s", "{{p} -> {{q} U {r}}} && {s}", true);
+  expect_shape_as(LTL_AS_SPIN, "[] (p || q && r)", "[]{p || q && r}", false);
+  expect_shape_as(LTL_AS_SPIN, "[] (p -> q && r)", "[]{{{p} -> {q}} && {r}}", false);
+  expect_shape_as(LTL_AS_SPIN, "!{x == 1} U (!p)", "{!{x == 1}} U {!p}", false);
+  expect_shape_as(LTL_AS_SPIN, "(a && b) == c", "(a && b) == c", false);
+  expect_shape_as(LTL_BRACES, "{a && b} || (q && r)", "{a && b} || {{q} && {r}}", false);
+  expect_shape_as(LTL_USUAL, "<> {a}", "<>{{a}}", false);
+}
+
 static void test_precedence(void **state) {
   (void)state;
   expect_shape("[] a U b", "{[]{a}} U {b}");
@@ -586,23 +610,15 @@ static void test_never(void **state) {
 
 int main(void) {
   const struct CMUnitTest tests[] = {
-      cmocka_unit_test(test_precedence),
-      cmocka_unit_test(test_expressions),
-      cmocka_unit_test(test_same_text_is_same_atom),
-      cmocka_unit_test(test_reader),
-      cmocka_unit_test(test_messages),
-      cmocka_unit_test(test_limits),
-      cmocka_unit_test(test_warning),
-      cmocka_unit_test(test_rewriting),
-      cmocka_unit_test(test_kinds),
-      cmocka_unit_test(test_stutter),
-      cmocka_unit_test(test_too_large),
-      cmocka_unit_test(test_many_promises),
-      cmocka_unit_test(test_hoa_labels),
-      cmocka_unit_test(test_hoa_implicit),
-      cmocka_unit_test(test_hoa_starts),
-      cmocka_unit_test(test_hoa_messages),
-      cmocka_unit_test(test_hoa_conditions),
+      cmocka_unit_test(test_precedence),    cmocka_unit_test(test_modes),
+      cmocka_unit_test(test_expressions),   cmocka_unit_test(test_same_text_is_same_atom),
+      cmocka_unit_test(test_reader),        cmocka_unit_test(test_messages),
+      cmocka_unit_test(test_limits),        cmocka_unit_test(test_warning),
+      cmocka_unit_test(test_rewriting),     cmocka_unit_test(test_kinds),
+      cmocka_unit_test(test_stutter),       cmocka_unit_test(test_too_large),
+      cmocka_unit_test(test_many_promises), cmocka_unit_test(test_hoa_labels),
+      cmocka_unit_test(test_hoa_implicit),  cmocka_unit_test(test_hoa_starts),
+      cmocka_unit_test(test_hoa_messages),  cmocka_unit_test(test_hoa_conditions),
       cmocka_unit_test(test_never),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);

@@ -14,12 +14,14 @@
 /* The formula of -f describes the erroneous runs, so it is negated. It is written to a file,
  * which a replay reads again. */
 static bool write_formula(struct spin *s) {
-  const char *formula = spin_formula(s);
+  const struct ltl_node *formula = spin_parse_formula(s);
   struct outfile out;
   if (formula == NULL)
     return false;
   if (outfile_open(&out, SPIN_FORMULA_FILE)) {
-    fprintf(out.file, "ltl " SPIN_FORMULA_NAME " { !(%s\n) }\n", formula);
+    fputs("ltl " SPIN_FORMULA_NAME " { !(", out.file);
+    spin_write_formula(formula, out.file);
+    fputs("\n) }\n", out.file);
     if (outfile_commit(&out))
       return true;
   }

@@ -4,6 +4,8 @@
 #include "cli/command.h"
 #include "options/errors.h"
 
+#include "base/source.h"
+
 static const char help[] =
     "cairn spin ARGS...: take the command line of Spin\n"
     "  spin [FLAGS] -a MODEL            write a pan.c that runs Cairn\n"
@@ -26,7 +28,8 @@ static int print_claim(struct spin *s) {
   spin_add(s, &words, "cairn");
   spin_add(s, &words, "automaton");
   spin_add(s, &words, "--format=never");
-  s->model = spin_formula(s);
+  const struct source *formula = spin_read_formula(s);
+  s->model = formula == NULL ? NULL : formula->text;
   const struct options *o = s->model == NULL ? NULL : spin_options(s, words, NULL);
   return o != NULL && command_automaton(o) == 0 ? 0 : SPIN_FAILED;
 }

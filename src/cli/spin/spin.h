@@ -141,8 +141,15 @@ const struct claim *spin_default_claim(const struct spin *, const struct loaded 
 
 /* formula.c */
 
-/* The formula of -f or -F in Cairn's syntax; NULL after a message. */
-const char *spin_formula(struct spin *);
+struct ltl_node;
+struct source;
+
+/* The text of the formula of -f or -F; NULL after a message. */
+const struct source *spin_read_formula(struct spin *);
+/* Parses it for use with a model, and prints any warnings; NULL after a message. */
+const struct ltl_node *spin_parse_formula(struct spin *);
+/* Writes a parsed formula in the syntax of an ltl block. */
+void spin_write_formula(const struct ltl_node *root, FILE *);
 
 /* pan_c.c */
 

@@ -15,10 +15,7 @@ static bool is_name(const char *text) {
 
 static void print_literal(FILE *out, const char *text, bool negated, bool alone, bool macros) {
   const char *not_ = negated ? "!" : "";
-  const size_t n = strlen(text);
-  if (macros && text[0] == '{' && text[n - 1] == '}')
-    fprintf(out, "%s(%.*s)", not_, (int)n - 2, text + 1);
-  else if ((is_name(text) && !macros) || (alone && !negated))
+  if ((is_name(text) && !macros) || (alone && !negated))
     fprintf(out, "%s%s", not_, text);
   else
     fprintf(out, "%s(%s)", not_, text);

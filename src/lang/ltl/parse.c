@@ -11,6 +11,7 @@
  */
 #include "lang/ltl/parse.h"
 #include "lang/ltl/lexer.h"
+#include "lang/ltl/mistakes.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -24,7 +25,15 @@ struct parser {
   struct ltl_token token; /* the lookahead */
   uint32_t end;           /* where the last consumed token ends */
   uint32_t depth;
+  enum ltl_mode mode;
+  bool has_regrouped; /* some node is_regrouped */
+  uint64_t enclosed;  /* the atoms that brackets made of a whole group, one bit each */
 };
+
+/* True if the reader alone judges what an expression contains. */
+static bool trusts_reader(const struct parser *p) {
+  return p->mode == LTL_AS_SPIN && p->reader != NULL;
+}
 
 static struct span span_of(const struct parser *p, uint32_t begin, uint32_t end) {
   return (struct span){p->source, begin, end};
@@ -96,15 +105,17 @@ static bool ends_expression(struct ltl_token t) {
   return t.kind == LTL_T_END || t.kind == LTL_T_BINARY || t.kind == LTL_T_CLOSE;
 }
 
+static bool is_temporal(struct ltl_token t) {
+  return t.kind == LTL_T_UNARY || (t.kind == LTL_T_BINARY && t.op >= LTL_UNTIL);
+}
+
 /* Advances *t from an opening bracket to the matching closing one. Temporal operators inside
  * are an error unless `may_be_formula`. Returns false after reporting an error. */
 static bool skip_group(struct parser *p, bool may_be_formula, struct ltl_token *t) {
   const struct ltl_token open = *t;
   uint32_t depth = 0;
   for (;; *t = token_after(p, *t)) {
-    const bool temporal =
-        t->kind == LTL_T_UNARY || (t->kind == LTL_T_BINARY && t->op >= LTL_UNTIL);
-    if (temporal && !may_be_formula) {
+    if (is_temporal(*t) && !may_be_formula) {
       diag_error(p->diag, span_of(p, t->begin, t->end),
                  "a temporal operator cannot be used inside an expression");
       return false;
@@ -145,7 +156,8 @@ static bool delimit(struct parser *p, struct ltl_token t, struct ltl_token *last
     *simple = *simple && t.kind != LTL_T_OTHER && t.kind != LTL_T_NOT &&
               (t.kind != LTL_T_WORD || !is_operator_word(p, t));
     operand = is_operand(p, t) || t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET;
-    if ((t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET) && !skip_group(p, false, &t))
+    if ((t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET) &&
+        !skip_group(p, trusts_reader(p), &t))
       return false;
     *last = t;
   }
@@ -195,6 +207,50 @@ static struct ltl_node *parse_expression(struct parser *p, struct ltl_token last
   return make_atom(p, span_of(p, first.begin, last.end));
 }
 
+/* True if the token cannot occur in the expression that Spin takes for one atom. */
+static bool makes_formula(const struct parser *p, struct ltl_token t) {
+  if (t.kind == LTL_T_BINARY)
+    return !ltl_token_is(p->source, t, "&&") && !ltl_token_is(p->source, t, "||");
+  if (t.kind == LTL_T_NOT)
+    return !ltl_token_is(p->source, t, "!");
+  return t.kind == LTL_T_UNARY || ltl_token_is(p->source, t, "c_expr");
+}
+
+/* True if `t` opens a group that is a whole operand, and one atom in this mode. *close is then
+ * its closing bracket. */
+static bool is_enclosed_atom(const struct parser *p, struct ltl_token t,
+                             struct ltl_token *close) {
+  const bool is_brace = ltl_token_is(p->source, t, "{");
+  bool has_logic = false;
+  if (is_brace ? p->mode == LTL_USUAL : t.kind != LTL_T_OPEN || p->mode != LTL_AS_SPIN)
+    return false;
+  for (uint32_t depth = 1; depth > 0;) {
+    t = token_after(p, t);
+    if (t.kind == LTL_T_END ||
+        (is_brace ? is_temporal(t) && !trusts_reader(p) : makes_formula(p, t)))
+      return false;
+    has_logic |= t.kind == LTL_T_NOT || t.kind == LTL_T_BINARY;
+    depth += t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET;
+    depth -= t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET;
+  }
+  *close = t;
+  return ltl_token_is(p->source, t, is_brace ? "}" : ")") && (is_brace || has_logic) &&
+         ends_expression(token_after(p, t));
+}
+
+static struct ltl_node *parse_enclosed_atom(struct parser *p, struct ltl_token close) {
+  const struct ltl_token open = p->token;
+  p->token = close;
+  consume(p);
+  struct ltl_node *node = make_atom(p, span_of(p, open.end, close.begin));
+  if (node == NULL)
+    return NULL;
+  p->enclosed |= UINT64_C(1) << node->atom;
+  node->span = span_of(p, open.begin, close.end);
+  node->is_braced = open.kind == LTL_T_LBRACKET;
+  return node;
+}
+
 /* ---- operators ---- */
 
 static struct ltl_node *parse_operand(struct parser *p);
@@ -226,9 +282,29 @@ static struct ltl_node *parse_binary(struct parser *p, int min_precedence) {
   return left;
 }
 
+/* A whole formula, or one in parentheses. Spin takes its Boolean operators from left to right.
+ */
+static struct ltl_node *parse_formula(struct parser *p) {
+  if (p->mode != LTL_AS_SPIN)
+    return parse_binary(p, precedence(LTL_IMPLIES));
+  const uint32_t begin = p->token.begin;
+  struct ltl_node *left = parse_binary(p, precedence(LTL_UNTIL));
+  bool is_regrouped = false;
+  for (enum ltl_op last = LTL_AND; left != NULL && p->token.kind == LTL_T_BINARY;) {
+    is_regrouped |= precedence(p->token.op) > precedence(last);
+    last = p->token.op;
+    consume(p);
+    const struct ltl_node *right = parse_binary(p, precedence(LTL_UNTIL));
+    left = right == NULL ? NULL : make_operator(p, last, left, right, begin);
+  }
+  if (left != NULL && is_regrouped)
+    left->is_regrouped = p->has_regrouped = true;
+  return left;
+}
+
 static struct ltl_node *parse_group(struct parser *p) {
   consume(p);
-  struct ltl_node *node = parse_binary(p, 1);
+  struct ltl_node *node = parse_formula(p);
   if (node == NULL)
     return NULL;
   if (p->token.kind != LTL_T_CLOSE)
@@ -286,6 +362,8 @@ static struct ltl_node *parse_not(struct parser *p) {
   bool formula = true;
   while (t.kind == LTL_T_NOT)
     t = token_after(p, t);
+  if (is_enclosed_atom(p, t, &last))
+    return parse_unary(p, LTL_NOT);
   if (t.kind == LTL_T_OPEN && !classify_group(p, t, &formula))
     return NULL;
   if (t.kind != LTL_T_OPEN && t.kind != LTL_T_UNARY && !ends_expression(t) &&
@@ -299,6 +377,8 @@ static struct ltl_node *parse_not(struct parser *p) {
 static struct ltl_node *parse_by_token(struct parser *p) {
   struct ltl_token last;
   bool formula = false;
+  if (is_enclosed_atom(p, p->token, &last))
+    return parse_enclosed_atom(p, last);
   switch (p->token.kind) {
   case LTL_T_UNARY:
     return parse_unary(p, p->token.op);
@@ -333,46 +413,28 @@ static struct ltl_node *parse_operand(struct parser *p) {
   return node;
 }
 
-void ltl_warn_implication(struct diag *diag, struct span implication, struct span left) {
-  const bool is_word = left.source->text[left.begin] == 'a';
-  const char *always = is_word ? "always" : "[]";
-  const char *implies = is_word ? "implies" : "->";
-  diag_warning(diag, implication,
-               "'%s' binds more tightly than '%s', so it applies only to the left side of '%s'",
-               always, implies, implies);
-  diag_hint(diag, "if the implication is meant to hold always, write %s (p %s q)", always,
-            implies);
-}
-
-/* After a syntax error, adds a hint if the text uses G or F, the operators of other
- * notations. */
-static void hint_at_letters(struct parser *p) {
-  struct ltl_token t = ltl_token_at(p->source, 0);
-  for (; t.kind != LTL_T_END; t = token_after(p, t))
-    if (ltl_token_is(p->source, t, "F") || ltl_token_is(p->source, t, "G")) {
-      diag_hint(p->diag, "here G, always, is written [], and F, eventually, <>");
-      return;
-    }
-}
-
-/* Warns if atom i looks like a formula in another notation, such as GFa or a & b. Without a
- * model, nothing else would reject it. */
-static void check_proposition(struct parser *p, uint32_t i) {
-  const char *text = p->formula->atom[i], *after_letters = text + strspn(text, "GFX");
-  const bool is_glued = after_letters > text && islower((unsigned char)*after_letters) &&
-                        !isalpha((unsigned char)after_letters[1]);
-  const bool has_sign = strpbrk(text, "({\"") == NULL &&
-                        (strpbrk(text, "&|~") != NULL || strstr(text, "=>") != NULL);
-  if (!is_glued && !has_sign)
-    return;
-  diag_warning(p->diag, p->formula->position[i], "this is read as one proposition");
-  diag_hint(p->diag, is_glued ? "write a space after an operator, as in G F a"
-                              : "the operators of formulas are && || ! -> and <->");
+static void warn(const struct parser *p, const struct ltl_node *root) {
+  if (p->has_regrouped)
+    diag_warning(p->diag, (struct span){0},
+                 "as in Spin, -f and -F group && || -> and <-> from left to right: add "
+                 "parentheses if you mean their usual precedence");
+  if (root->op == LTL_IMPLIES && root->a->op == LTL_ALWAYS && !root->a->grouped &&
+      !trusts_reader(p))
+    ltl_warn_implication(p->diag, root->span, root->a->span);
+  for (uint32_t i = 0; i < p->formula->n_atoms && p->reader == NULL; i++)
+    if ((p->enclosed >> i & 1) == 0)
+      ltl_warn_other_notation(p->diag, p->formula->atom[i], p->formula->position[i]);
 }
 
 struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
                               const struct source *source, const struct ltl_reader *reader) {
-  struct parser p = {.arena = arena, .diag = diag, .source = source, .reader = reader};
+  return ltl_parse_as(LTL_USUAL, arena, diag, source, reader);
+}
+
+struct ltl_formula *ltl_parse_as(enum ltl_mode mode, struct arena *arena, struct diag *diag,
+                                 const struct source *source, const struct ltl_reader *reader) {
+  struct parser p = {
+      .arena = arena, .diag = diag, .source = source, .reader = reader, .mode = mode};
   if (source->length > LTL_BYTES) {
     diag_error(diag, (struct span){source, 0, 0}, "this formula is longer than %u bytes",
                LTL_BYTES);
@@ -380,18 +442,15 @@ struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
   }
   p.formula = ARENA_NEW(arena, struct ltl_formula);
   p.token = token_at(&p, 0);
-  struct ltl_node *root = parse_binary(&p, 1);
+  struct ltl_node *root = parse_formula(&p);
   if (root != NULL && p.token.kind != LTL_T_END)
     root = report_expected(&p, p.token, "an operator");
   if (root == NULL) {
     if (reader != NULL)
-      hint_at_letters(&p);
+      ltl_hint_at_letters(diag, source);
     return NULL;
   }
-  if (root->op == LTL_IMPLIES && root->a->op == LTL_ALWAYS && !root->a->grouped)
-    ltl_warn_implication(diag, root->span, root->a->span);
-  for (uint32_t i = 0; i < p.formula->n_atoms && reader == NULL; i++)
-    check_proposition(&p, i);
+  warn(&p, root);
   p.formula->root = root;
   return p.formula;
 }

@@ -24,13 +24,23 @@ struct ltl_reader {
   void *context;
 };
 
+/* Each mode includes the rules of the one before. */
+enum ltl_mode {
+  LTL_USUAL,
+  /* An operand in braces is one atom, whose text is what they enclose. */
+  LTL_BRACES,
+  /* As Spin reads the formula of -f and -F. && || -> and <-> have equal precedence, with a
+     warning where that matters. An operand in parentheses is one atom if it contains && || or !
+     and is a Promela expression. A reader gets the expressions unchecked. */
+  LTL_AS_SPIN
+};
+
 /* Parses the whole source as one formula. Without a reader, any expression is accepted and
  * atoms are equal if their texts are. Returns NULL after reporting one error. */
 struct ltl_formula *ltl_parse(struct arena *, struct diag *, const struct source *,
                               const struct ltl_reader *);
-
-/* Warns that `[] p -> q` is parsed as `([] p) -> q`, since `[] (p -> q)` is usually meant. A
- * parser calls it if a whole formula has that form; `left` is the span of `[] p`. */
-void ltl_warn_implication(struct diag *, struct span implication, struct span left);
+/* ltl_parse() is this with LTL_USUAL. */
+struct ltl_formula *ltl_parse_as(enum ltl_mode, struct arena *, struct diag *,
+                                 const struct source *, const struct ltl_reader *);
 
 #endif

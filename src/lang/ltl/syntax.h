@@ -47,6 +47,10 @@ struct ltl_node {
   uint32_t atom;   /* only for LTL_ATOM */
   uint32_t height; /* nodes on the longest path to a leaf */
   bool grouped;    /* written in parentheses */
+  /* LTL_AS_SPIN: the last of a sequence of Boolean operators that the usual precedence would
+   * not group from left to right */
+  bool is_regrouped;
+  bool is_braced; /* an atom in braces, which its span includes */
   const struct ltl_node *a, *b;
   struct span span;
 };

@@ -8,7 +8,7 @@
  */
 #include "lang/promela/parse/parser.h"
 
-#include "lang/ltl/parse.h"
+#include "lang/ltl/mistakes.h"
 
 #include <string.h>
 

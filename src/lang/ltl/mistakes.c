@@ -1,0 +1,40 @@
+/* mistakes.c - warnings and hints about common mistakes in formulas. See mistakes.h. */
+#include "lang/ltl/mistakes.h"
+
+#include "lang/ltl/lexer.h"
+
+#include <ctype.h>
+#include <string.h>
+
+void ltl_warn_implication(struct diag *diag, struct span implication, struct span left) {
+  const bool is_word = left.source->text[left.begin] == 'a';
+  const char *always = is_word ? "always" : "[]";
+  const char *implies = is_word ? "implies" : "->";
+  diag_warning(diag, implication,
+               "'%s' binds more tightly than '%s', so it applies only to the left side of '%s'",
+               always, implies, implies);
+  diag_hint(diag, "if the implication is meant to hold always, write %s (p %s q)", always,
+            implies);
+}
+
+void ltl_hint_at_letters(struct diag *diag, const struct source *source) {
+  struct ltl_token t = ltl_token_at(source, 0);
+  for (; t.kind != LTL_T_END; t = ltl_token_at(source, t.end))
+    if (ltl_token_is(source, t, "F") || ltl_token_is(source, t, "G")) {
+      diag_hint(diag, "here G, always, is written [], and F, eventually, <>");
+      return;
+    }
+}
+
+void ltl_warn_other_notation(struct diag *diag, const char *text, struct span span) {
+  const char *after_letters = text + strspn(text, "GFX");
+  const bool is_glued = after_letters > text && islower((unsigned char)*after_letters) &&
+                        !isalpha((unsigned char)after_letters[1]);
+  const bool has_sign = strpbrk(text, "({\"") == NULL &&
+                        (strpbrk(text, "&|~") != NULL || strstr(text, "=>") != NULL);
+  if (!is_glued && !has_sign)
+    return;
+  diag_warning(diag, span, "this is read as one proposition");
+  diag_hint(diag, is_glued ? "write a space after an operator, as in G F a"
+                           : "the operators of formulas are && || ! -> and <->");
+}

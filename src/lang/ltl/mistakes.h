@@ -1,0 +1,19 @@
+/* mistakes.h - warnings and hints about common mistakes in formulas. */
+#ifndef CAIRN_LANG_LTL_MISTAKES_H
+#define CAIRN_LANG_LTL_MISTAKES_H
+
+#include "base/diag.h"
+
+/* Warns that `[] p -> q` is parsed as `([] p) -> q`, since `[] (p -> q)` is usually meant. A
+ * parser calls it if a whole formula has that form; `left` is the span of `[] p`. */
+void ltl_warn_implication(struct diag *, struct span implication, struct span left);
+
+/* Warns if the text of an atom looks like a formula in another notation, such as GFa or a & b.
+ * Without a model, nothing else would reject it. */
+void ltl_warn_other_notation(struct diag *, const char *text, struct span);
+
+/* After a syntax error, adds a hint if the text uses G or F, the operators of other notations.
+ */
+void ltl_hint_at_letters(struct diag *, const struct source *);
+
+#endif
