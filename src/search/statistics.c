@@ -2,7 +2,7 @@
  *
  * A new counter gets a row with RECORD_ADDED. It is 0 for the work before an older checkpoint.
  */
-#include "search/search.h"
+#include "search/statistics.h"
 
 #include "base/record.h"
 
