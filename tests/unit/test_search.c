@@ -314,11 +314,30 @@ static void test_max_depth(void **state) {
     assert_int_equal(result.stats.stored, 101);
     assert_int_equal(result.stats.depth, 100);
     assert_int_equal(result.limit, SEARCH_MAX_DEPTH);
+    assert_int_equal(result.ended_by, SEARCH_NO_LIMIT);
     assert_int_equal(result.verdict, SEARCH_INCONCLUSIVE);
     search_result_free(&result);
     options.limit.depth = 500;
     search_run(&g.ts, &options, budget, &result);
     assert_int_equal(result.verdict, SEARCH_VERIFIED);
+    search_result_free(&result);
+  }
+  budget_close(budget);
+}
+
+static void test_ending_limit(void **state) {
+  (void)state;
+  struct budget *budget = budget_open(0);
+  struct graph g;
+  struct search_result result;
+  graph_make(&g, KIND_RANDOM, FORM_SHORT, 3, 5000, 8);
+  struct search_options options = options_for("dfs", &store_plain);
+  options.limit.states = 40;
+  for (uint64_t depth = 0; depth <= 5; depth += 5) {
+    options.limit.depth = depth;
+    search_run(&g.ts, &options, budget, &result);
+    assert_int_equal(result.limit, depth == 0 ? SEARCH_MAX_STATES : SEARCH_MAX_DEPTH);
+    assert_int_equal(result.ended_by, SEARCH_MAX_STATES);
     search_result_free(&result);
   }
   budget_close(budget);
@@ -681,6 +700,7 @@ int main(int n, char **word) {
       cmocka_unit_test(test_watch),
       cmocka_unit_test(test_max_states),
       cmocka_unit_test(test_max_depth),
+      cmocka_unit_test(test_ending_limit),
       cmocka_unit_test(test_time_and_interrupt),
       cmocka_unit_test(test_no_memory),
       cmocka_unit_test(test_truncations),
