@@ -235,6 +235,17 @@ struct ts_notes {
   const char *const *symbol; /* the name of each value, or NULL */
 };
 
+/* A property in the model that Cairn does not check. */
+struct ts_unchecked {
+  enum ts_unchecked_kind {
+    TS_UNCHECKED_CLAIM,      /* a formula, a never claim or a property process */
+    TS_UNCHECKED_ACCEPTANCE, /* the accepting states of the system's processes */
+    TS_UNCHECKED_TRACE,      /* a trace or notrace assertion */
+    TS_UNCHECKED_DETERMINISM /* of a process that is declared deterministic */
+  } kind;
+  const char *text; /* names it, for messages */
+};
+
 /* The constant description of a model. Each array `x` has n_xs elements. */
 struct ts_shape {
   const char *name;       /* the model's file name */
@@ -243,7 +254,7 @@ struct ts_shape {
   bool fixed_length;      /* all vectors have max_bytes bytes */
   bool deadlock_is_error; /* unless the user says otherwise */
   bool has_end_states;    /* valid end states exist, so a deadlock is an invalid end state */
-  const char *const *unchecked; /* properties in the model that Cairn does not check */
+  const struct ts_unchecked *unchecked;
   uint32_t n_unchecked;
   uint32_t n_initial;
   /* The state vector is laid out for `process_slots` processes; 0 means the model's default. An

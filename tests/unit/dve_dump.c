@@ -122,5 +122,5 @@ void dump_model(FILE *out, const struct ir_model *model) {
     fputc('\n', out);
   }
   for (uint32_t i = 0; i < model->n_unchecked; i++)
-    fprintf(out, "unchecked %s\n", model->unchecked[i]);
+    fprintf(out, "unchecked %s\n", model->unchecked[i].text);
 }

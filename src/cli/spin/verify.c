@@ -37,22 +37,17 @@ static const struct claim *named_claim(const struct ir_model *model, const char 
   return NULL;
 }
 
-static bool begins_with(const char *text, const char *start) {
-  return strncmp(text, start, strlen(start)) == 0;
-}
-
 /* Warns of properties that pan would check and Cairn cannot. Returns how many of them are
  * claims. */
 static uint32_t warn_unchecked(struct verification *v, const struct ir_model *model,
                                bool needs_claims) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < model->n_unchecked; i++) {
-    const char *what = model->unchecked[i];
-    const bool is_claim = begins_with(what, "ltl ") || begins_with(what, "never claim ");
+    const bool is_claim = model->unchecked[i].kind == TS_UNCHECKED_CLAIM;
     n += is_claim;
     if (is_claim && !needs_claims)
       continue;
-    printf("warning: Cairn cannot check %s\n", what);
+    printf("warning: Cairn cannot check %s\n", model->unchecked[i].text);
     v->search.has_unchecked = true;
   }
   return n;

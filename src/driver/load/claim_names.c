@@ -26,7 +26,7 @@ static bool has_claim(const struct ts_shape *shape, const char *name) {
     if (claim_has_name(&shape->claim[i], name))
       return true;
   for (uint32_t i = 0; i < shape->n_unchecked; i++)
-    if (strstr(shape->unchecked[i], name) != NULL)
+    if (strstr(shape->unchecked[i].text, name) != NULL)
       return true;
   return false;
 }

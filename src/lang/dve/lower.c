@@ -45,18 +45,18 @@ static const char *lower_property(struct dve_lower *l, struct ir_process *p,
  * sections. Those that cannot be checked are listed in model->unchecked. */
 static void lower_claims(struct dve_lower *l, const struct dve_file *file, bool acceptance) {
   struct ir_model *model = l->model;
-  model->unchecked = ARENA_ARRAY(l->arena, model->n_processes + 1u, const char *);
+  model->unchecked = ARENA_ARRAY(l->arena, model->n_processes + 1u, struct ts_unchecked);
   for (uint32_t i = 0; i < model->n_processes; i++) {
     const char *text = NULL;
     if (model->process[i]->is_property)
       text = lower_property(l, model->process[i], file->processes.at[i]);
     if (text != NULL)
-      model->unchecked[model->n_unchecked++] = text;
+      model->unchecked[model->n_unchecked++] = (struct ts_unchecked){TS_UNCHECKED_CLAIM, text};
   }
   const char *why = acceptance ? dve_lower_acceptance(l, file) : NULL;
   if (why != NULL)
-    model->unchecked[model->n_unchecked++] =
-        arena_printf(l->arena, "what processes accept (%s)", why);
+    model->unchecked[model->n_unchecked++] = (struct ts_unchecked){
+        TS_UNCHECKED_ACCEPTANCE, arena_printf(l->arena, "what processes accept (%s)", why)};
 }
 
 /* In a synchronous system all processes move at once, and channel operations are ignored. */

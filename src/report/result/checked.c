@@ -186,7 +186,7 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
   add_claims(run, &list);
   add_labels(run, &list);
   for (uint32_t i = 0; i < run->system->n_unchecked; i++)
-    add_item(&list, run->system->unchecked[i]);
+    add_item(&list, run->system->unchecked[i].text);
   end_list(&list);
   if (run->system->n_unchecked > 0 && !run->ignores_unchecked &&
       run->verdict != OUTCOME_VIOLATED)

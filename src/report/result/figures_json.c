@@ -102,7 +102,7 @@ static void write_head(struct json *json, const struct outcome *run) {
     json_unsigned(json, "errors", r->stats.errors);
   json_array(json, "unchecked", true);
   for (uint32_t i = 0; run->shape != NULL && i < run->shape->n_unchecked; i++)
-    json_string(json, NULL, run->shape->unchecked[i]);
+    json_string(json, NULL, run->shape->unchecked[i].text);
   json_close_array(json);
 }
 

@@ -226,7 +226,7 @@ static void print_missed(const struct outcome *run, FILE *out) {
 static void print_unchecked(const struct outcome *run, FILE *out) {
   fputs("not checked in this version: ", out);
   for (uint32_t i = 0; i < run->shape->n_unchecked; i++)
-    fprintf(out, "%s%s", i > 0 ? ", " : "", run->shape->unchecked[i]);
+    fprintf(out, "%s%s", i > 0 ? ", " : "", run->shape->unchecked[i].text);
 }
 
 /* Says why a migration to another store did not save the search. */

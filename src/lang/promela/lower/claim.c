@@ -373,8 +373,8 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
   if (why == NULL)
     *ARENA_PUSH(l->arena, &l->ir.claims) = *claim;
   else
-    l->ir.unchecked[l->ir.n_unchecked++] =
-        arena_printf(l->arena, "%s (%s)", claim->description, why);
+    l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
+        TS_UNCHECKED_CLAIM, arena_printf(l->arena, "%s (%s)", claim->description, why)};
 }
 
 /* Makes each state that accepts every continuation an error state, so that the violation is

@@ -113,20 +113,18 @@ static bool check_channels(struct promela_lower *l) {
 
 /* ---- unchecked properties ---- */
 
-static void push_unchecked(struct promela_lower *l, const char *text) {
-  l->ir.unchecked[l->ir.n_unchecked++] = text;
-}
-
 /* Allocates the list of unchecked properties, and enters each D_proctype whose determinism is
  * not checked. */
 static void lower_unchecked(struct promela_lower *l) {
   const struct promela_model *model = l->model;
   l->ir.unchecked =
-      ARENA_ARRAY(l->arena, 2 * model->formulas.n + model->proctypes.n, const char *);
+      ARENA_ARRAY(l->arena, 2 * model->formulas.n + model->proctypes.n, struct ts_unchecked);
   for (uint32_t i = 0; i < model->proctypes.n; i++) {
     const struct promela_proctype *p = model->proctypes.at[i];
     if (is_system(p) && p->deterministic && !l->frame[i].process->is_deterministic)
-      push_unchecked(l, arena_printf(l->arena, "that D_proctype %s is deterministic", p->name));
+      l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
+          TS_UNCHECKED_DETERMINISM,
+          arena_printf(l->arena, "that D_proctype %s is deterministic", p->name)};
   }
 }
 

@@ -172,7 +172,8 @@ void lower_trace(struct promela_lower *l, const struct language_options *o) {
       continue;
     const char *why = make_trace(l, &l->frame[i]);
     if (why != NULL)
-      l->ir.unchecked[l->ir.n_unchecked++] =
-          arena_printf(l->arena, "%s (%s)", kind == PROMELA_TRACE ? "trace" : "notrace", why);
+      l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
+          TS_UNCHECKED_TRACE,
+          arena_printf(l->arena, "%s (%s)", kind == PROMELA_TRACE ? "trace" : "notrace", why)};
   }
 }
