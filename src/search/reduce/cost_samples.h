@@ -1,8 +1,8 @@
 /* cost_samples.h - picks the states by which the cost model (por/cost_model.h) estimates what
  * partial order reduction saves.
  *
- * A skipped successor is a saving only if the search does not reach it by another path. The
- * functions are inline, so that they are compiled with the per-state code of choose.c.
+ * A skipped successor is a saving only if the search does not reach it by another path. Only
+ * choose.c includes this, so that its per-state code is one translation unit.
  */
 #ifndef CAIRN_SEARCH_REDUCE_COST_SAMPLES_H
 #define CAIRN_SEARCH_REDUCE_COST_SAMPLES_H
@@ -12,14 +12,14 @@
 #include "search/tree/tree.h"
 
 /* A partition can observe only whether its own states are reached. */
-static inline bool is_own(const struct worker *w, const struct rows *rows, uint32_t i) {
+static bool is_own(const struct worker *w, const struct rows *rows, uint32_t i) {
   return w->overrides.owns == NULL || w->overrides.owns(w, rows_at(rows, i), rows->raw[i]);
 }
 
 /* Gives the first skipped row to the cost model as a sample. The rows must be hashed. */
-static inline void sample_skipped(struct worker *w, const struct open *open,
-                                  enum por_strategy strategy, uint32_t from,
-                                  const struct skip_set *skipped) {
+static void sample_skipped(struct worker *w, const struct open *open,
+                           enum por_strategy strategy, uint32_t from,
+                           const struct skip_set *skipped) {
   struct rows *rows = open->into;
   uint32_t i = from;
   while (i < rows->batch.n && !is_skipped(rows, from, i, skipped))
@@ -40,8 +40,7 @@ static inline void sample_skipped(struct worker *w, const struct open *open,
 
 /* Samples a successor that a set of local steps skipped. Those events were never fired, so this
  * fires them and then discards the rows. */
-static inline void sample_unfired(struct worker *w, const struct open *open,
-                                  const uint64_t *skip) {
+static void sample_unfired(struct worker *w, const struct open *open, const uint64_t *skip) {
   struct ts_batch *batch = &open->into->batch;
   struct ts_event cursor = {0, 0};
   uint32_t from = batch->n;
@@ -58,7 +57,7 @@ static inline void sample_unfired(struct worker *w, const struct open *open,
 /* Takes a short unreduced walk from the state, with events picked by its hash, and gives the
  * end to the cost model as a sample. The walk uses the free rows of the batch; the first of
  * them holds its current state. */
-static inline void sample_walk(struct worker *w, const struct open *open) {
+static void sample_walk(struct worker *w, const struct open *open) {
   enum { MIN_STEPS = 4, EXTRA_STEPS = 8 };
   struct rows *rows = open->into;
   struct ts_batch *batch = &rows->batch;

@@ -13,7 +13,7 @@
  * deadlocks needs no proviso. docs/methods/por.md has the proofs, which also cover searches
  * that delete states.
  *
- * The functions are inline because choose.c calls them for every state.
+ * Only choose.c includes this, so that its per-state code is one translation unit.
  */
 #ifndef CAIRN_SEARCH_REDUCE_PROVISO_CHECK_H
 #define CAIRN_SEARCH_REDUCE_PROVISO_CHECK_H
@@ -22,7 +22,7 @@
 #include "search/tree/tree.h"
 
 /* Looks up the rows from `from` on, if the proviso needs the store's answers. */
-static inline void look_up_rows(struct worker *w, const struct open *open, uint32_t from) {
+static void look_up_rows(struct worker *w, const struct open *open, uint32_t from) {
   struct rows *rows = open->into;
   for (uint32_t i = from; i < rows->batch.n && rows->has_parents; i++)
     rows->parent[i] = tree_ref(w->search, open);
@@ -32,7 +32,7 @@ static inline void look_up_rows(struct worker *w, const struct open *open, uint3
 
 /* The store's number of the first open state; all later ones are open too. STORE_NONE if states
  * are not numbered that way. */
-static inline uint64_t first_open(const struct worker *w) {
+static uint64_t first_open(const struct worker *w) {
   return w->reducer.proviso_uses_store && (w->order->traits & FRONTIER_NUMBERED)
              ? w->order->first_open(w->frontier)
              : STORE_NONE;
@@ -40,12 +40,12 @@ static inline uint64_t first_open(const struct worker *w) {
 
 /* With a tree of open states, an open state lacks the store reference that is needed to mark
  * it. */
-static inline bool uses_store_marks(const struct worker *w) {
+static bool uses_store_marks(const struct worker *w) {
   return w->search->store_has_marks && w->search->tree == NULL;
 }
 
 /* After an attempt to reduce a state, records what the proviso needs to know about it later. */
-static inline void record_expansion(struct worker *w, const struct open *open, bool is_full) {
+static void record_expansion(struct worker *w, const struct open *open, bool is_full) {
   if (w->reducer.proviso_uses_store) {
     const bool leads = is_full || w->reducer.meets_proviso;
     if (uses_store_marks(w))
@@ -60,8 +60,7 @@ static inline void record_expansion(struct worker *w, const struct open *open, b
 }
 
 /* The mark of a stored state; `first` is first_open(). */
-static inline enum queue_proviso_mark mark_of(const struct worker *w, uint64_t ref,
-                                              uint64_t first) {
+static enum queue_proviso_mark mark_of(const struct worker *w, uint64_t ref, uint64_t first) {
   if (first != STORE_NONE)
     return queue_proviso_mark(&w->reducer.queue_proviso, ref, first);
   if (!uses_store_marks(w))
@@ -70,8 +69,8 @@ static inline enum queue_proviso_mark mark_of(const struct worker *w, uint64_t r
 }
 
 /* For a deferred proviso: true if a row that is not skipped has not been refused yet. */
-static inline bool may_meet_proviso(const struct worker *w, const struct rows *rows,
-                                    uint32_t from, const struct skip_set *skipped) {
+static bool may_meet_proviso(const struct worker *w, const struct rows *rows, uint32_t from,
+                             const struct skip_set *skipped) {
   for (uint32_t i = from; i < rows->batch.n; i++)
     if (!is_skipped(rows, from, i, skipped) &&
         (w->reducer.refused & reducer_bit(rows->raw[i])) == 0)
@@ -81,8 +80,8 @@ static inline bool may_meet_proviso(const struct worker *w, const struct rows *r
 
 /* True if a row that is not skipped meets the proviso. The rows must be hashed and looked up.
  * Under the queue proviso, also records in the reducer whether such a row is marked. */
-static inline bool meets_proviso(struct worker *w, const struct open *open, uint32_t from,
-                                 const struct skip_set *skipped) {
+static bool meets_proviso(struct worker *w, const struct open *open, uint32_t from,
+                          const struct skip_set *skipped) {
   const struct rows *rows = open->into;
   uint64_t first = first_open(w);
   bool has_open = false;

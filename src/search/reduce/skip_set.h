@@ -1,4 +1,4 @@
-/* skip_set.h - the rows of a batch that a reduced set leaves out. */
+/* skip_set.h - the rows of a batch that a reduced set leaves out. Part of choose.c. */
 #ifndef CAIRN_SEARCH_REDUCE_SKIP_SET_H
 #define CAIRN_SEARCH_REDUCE_SKIP_SET_H
 
@@ -24,8 +24,7 @@ static inline bool is_skipped(const struct rows *rows, uint32_t from, uint32_t i
                                   : skipped->rows >> (i - from) % REDUCTION_MAX_EVENTS & 1;
 }
 
-static inline void remove_skipped(struct rows *rows, uint32_t from,
-                                  const struct skip_set *skipped) {
+static void remove_skipped(struct rows *rows, uint32_t from, const struct skip_set *skipped) {
   uint32_t kept = from;
   for (uint32_t i = from; i < rows->batch.n; i++)
     if (!is_skipped(rows, from, i, skipped))
