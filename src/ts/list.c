@@ -54,17 +54,45 @@ bool list_grow(struct list *list) {
   return true;
 }
 
+void list_poll_begin(struct list_poll *poll, const struct ts_batch *batch) {
+  *poll = (struct list_poll){batch->tick, batch->context, poll->work, false};
+}
+
+static int32_t poll_now(void *context) {
+  struct list_poll *poll = context;
+  poll->is_stopped = poll->is_stopped || (poll->tick != NULL && poll->tick(poll->context) != 0);
+  return poll->is_stopped;
+}
+
+bool list_poll_stops(struct list_poll *poll, uint64_t work) {
+  enum { WORK_PER_TICK = 1024 };
+  const bool is_due = poll->work % WORK_PER_TICK + work >= WORK_PER_TICK;
+  poll->work += work;
+  return is_due ? poll_now(poll) != 0 : poll->is_stopped;
+}
+
 bool list_fill(struct list *list, const struct ts *ts, const struct ts_code *code,
                const uint8_t *state, uint32_t length, const uint64_t *skip) {
-  struct ts_batch *batch = &list->batch;
+  enum { MAX_ROWS_PER_CALL = 65536 };
   struct ts_event cursor = {0, 0};
-  batch->n = 0;
+  list->batch.n = 0;
   for (;;) {
-    memset(batch->rows + batch->n * batch->stride, LIST_NOISE,
-           (batch->capacity - batch->n) * batch->stride);
-    if (code->successors(ts, state, length, &cursor, skip, batch) == 0)
+    struct ts_batch part = list->batch;
+    if (part.capacity - part.n > MAX_ROWS_PER_CALL)
+      part.capacity = part.n + MAX_ROWS_PER_CALL;
+    part.tick = list->poll == NULL ? NULL : poll_now;
+    part.context = list->poll;
+    memset(part.rows + part.n * part.stride, LIST_NOISE,
+           (part.capacity - part.n) * part.stride);
+    const int32_t more = code->successors(ts, state, length, &cursor, skip, &part);
+    if (list->poll != NULL && list_poll_stops(list->poll, 1 + part.n - list->batch.n)) {
+      list->batch.n = 0;
+      return false;
+    }
+    list->batch.n = part.n;
+    if (more == 0)
       return true;
-    if (batch->n < batch->capacity || !list_grow(list))
+    if (part.n < part.capacity || (part.n == list->batch.capacity && !list_grow(list)))
       return false;
   }
 }

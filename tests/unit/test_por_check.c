@@ -50,11 +50,6 @@ static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t len
   return from == 0 && (graph->violating >> state[0] & 1) ? 0 : 1;
 }
 
-static int32_t never_stop(void *context) {
-  (void)context;
-  return 0;
-}
-
 static const struct ts_code code = {.successors = successors, .violated = violated};
 static const struct ts_mover movers[] = {{.text = "t"}, {.text = "b"}};
 static const struct ts_action actions[] = {{1, movers}, {1, movers + 1}};
@@ -84,10 +79,11 @@ struct scenario {
 
 static void expand(struct por_check *check, const struct scenario *s, uint8_t state) {
   static const struct ts_edge chosen[2] = {{.event = {T, 0}}, {.event = {T, 1}}};
+  static const struct ts_batch without_tick;
   const uint32_t offset = s->in_product ? 8 : 0;
   uint8_t row[16] = {0};
   row[offset] = state;
-  struct por_check_expansion e = {row, offset + 1, chosen, 0, never_stop, NULL};
+  struct por_check_expansion e = {row, offset + 1, chosen, 0, &without_tick};
   if (s->full >> state & 1)
     por_check_add(check, e);
   for (const struct arc *arc = s->graph.arc; arc->from != END; arc++)

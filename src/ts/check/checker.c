@@ -33,6 +33,8 @@ bool check_fill(struct check *check, struct list *list, const uint8_t *state, ui
                 const uint64_t *skip) {
   if (list_fill(list, check->inner, check->inner_code, state, length, skip))
     return true;
+  if (check->poll.is_stopped)
+    return false;
   if (list->batch.n < list->batch.capacity)
     check_complain(check, NULL, "a batch of %u events is said to be full, but has room for %u",
                    list->batch.n, list->batch.capacity);

@@ -20,7 +20,8 @@ struct check {
   pthread_mutex_t mutex;
   uint64_t random;
   uint32_t next_slot;
-  uint64_t untested;           /* how often memory ran out */
+  uint64_t untested; /* how often memory ran out */
+  struct list_poll poll;
   struct list original, other; /* successors of the state, and of an altered copy */
   uint8_t *altered, *row;
   uint8_t *seen; /* CHECK_SEEN states */

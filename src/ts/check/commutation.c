@@ -33,11 +33,10 @@ struct commutation {
   struct path *path;           /* sorted by hash */
   uint64_t n_paths, path_capacity;
   struct commutation_fault *fault;
-  uint64_t work;
 };
 
 struct commutation *commutation_open(const struct ts *ts, const struct claim *claim,
-                                     struct budget *budget) {
+                                     struct list_poll *poll, struct budget *budget) {
   struct commutation *c = budget_alloc(budget, BUDGET_OTHER, sizeof *c);
   if (c == NULL)
     return NULL;
@@ -51,6 +50,7 @@ struct commutation *commutation_open(const struct ts *ts, const struct claim *cl
     return NULL;
   }
   c->others = c->set + c->words;
+  c->chosen.poll = c->outside.poll = c->second.poll = poll;
   return c;
 }
 
@@ -72,15 +72,9 @@ void commutation_select(struct commutation *c, const uint64_t *set) {
   }
 }
 
-static bool fill(struct commutation *c, struct list *list, const uint8_t *state,
+static bool fill(const struct commutation *c, struct list *list, const uint8_t *state,
                  uint32_t length, const uint64_t *skip) {
-  const bool filled = list_fill(list, c->ts, ts_code(c->ts), state, length, skip);
-  c->work += 1 + list->batch.n;
-  return filled;
-}
-
-uint64_t commutation_work(const struct commutation *c) {
-  return c->work;
+  return list_fill(list, c->ts, ts_code(c->ts), state, length, skip);
 }
 
 const struct list *commutation_chosen(struct commutation *c, const uint8_t *state,

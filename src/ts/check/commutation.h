@@ -16,22 +16,20 @@ struct commutation_fault {
 
 /* Invariants are visible, and so are the atoms of the claim, which may be NULL. NULL if the
  * budget is exhausted. */
-struct commutation *commutation_open(const struct ts *, const struct claim *, struct budget *);
+struct commutation *commutation_open(const struct ts *, const struct claim *,
+                                     struct list_poll *, struct budget *);
 void commutation_close(struct commutation *); /* accepts NULL */
 
 /* Selects the set, a bitmap of actions, for the functions below. */
 void commutation_select(struct commutation *, const uint64_t *set);
 
 /* The successors of a state by the set. Lists are valid until the next call, and NULL if the
- * budget is exhausted. */
+ * budget is exhausted or the poll stops. */
 const struct list *commutation_chosen(struct commutation *, const uint8_t *state,
                                       uint32_t length);
 
 /* Tests the set in a state, and returns the successors by the other actions. */
 const struct list *commutation_test(struct commutation *, const uint8_t *state, uint32_t length,
                                     struct commutation_fault *);
-
-/* The number of expansions and events so far. */
-uint64_t commutation_work(const struct commutation *);
 
 #endif

@@ -24,6 +24,7 @@ struct diamond {
   struct budget *budget;
   struct independence *independence;
   /* Successors of the state, of one of those, and of another one for the opposite order. */
+  struct list_poll poll;
   struct list here, then, other;
   uint64_t pairs, untested; /* `untested` counts states */
   bool short_of_memory;     /* while the current state was tested */
@@ -114,8 +115,10 @@ static int32_t diamond_successors(const struct ts *ts, const uint8_t *state, uin
   struct diamond *d = diamond_of(ts);
   if (cursor->action == 0 && cursor->choice == 0 && d->complaint[0] == '\0') {
     d->short_of_memory = false;
+    list_poll_begin(&d->poll, out);
+    d->here.poll = d->then.poll = d->other.poll = &d->poll;
     check_state(d, state, length);
-    d->untested += d->short_of_memory;
+    d->untested += d->short_of_memory && !d->poll.is_stopped;
   }
   return ts_code(d->forward.inner)
       ->successors(d->forward.inner, state, length, cursor, skip, out);

@@ -28,6 +28,7 @@ struct facts {
   const struct ts_facts *facts;
   struct budget *budget;
   /* Successors of the state, of one of those, and of another one for the opposite order. */
+  struct list_poll poll;
   struct list here, then, other;
   uint8_t *altered, *left, *right;
   uint64_t *skip;   /* a bit per action */
@@ -283,8 +284,10 @@ static int32_t facts_successors(const struct ts *ts, const uint8_t *state, uint3
   const struct ts *inner = f->forward.inner;
   if (cursor->action == 0 && cursor->choice == 0 && f->complaint[0] == '\0') {
     f->short_of_memory = false;
+    list_poll_begin(&f->poll, out);
+    f->here.poll = f->then.poll = f->other.poll = &f->poll;
     check_state(f, state, length);
-    f->untested += f->short_of_memory;
+    f->untested += f->short_of_memory && !f->poll.is_stopped;
   }
   return ts_code(inner)->successors(inner, state, length, cursor, skip, out);
 }

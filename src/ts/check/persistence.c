@@ -16,9 +16,8 @@
 enum {
   INITIAL_CREDIT = 4000000,
   CREDIT_PER_TEST = 500,
-  MEMORY_SHARE = 16,   /* the queue and `visits` may each take this fraction of the budget */
-  VISIT_BYTES = 48,    /* per state in `visits`, at most */
-  WORK_PER_TICK = 4096 /* between two calls of the task's tick */
+  MEMORY_SHARE = 16, /* the queue and `visits` may each take this fraction of the budget */
+  VISIT_BYTES = 48   /* per state in `visits`, at most */
 };
 
 /* In `visits`. Other values are the number of the test that last queued the state. */
@@ -36,7 +35,7 @@ struct persistence {
   uint8_t *queue;
   uint64_t head, tail, capacity; /* in entries */
   struct entry *current;
-  uint64_t credit, next_tick;
+  uint64_t credit;
   uint32_t test; /* the number of this test */
   struct persistence_result result;
 };
@@ -120,23 +119,18 @@ struct persistence_result persistence_test(struct persistence *p,
   p->test = p->test % (TESTED - 1) + 1;
   p->head = p->tail = 0;
   p->credit += CREDIT_PER_TEST;
-  result->lacked_memory = !push(p, task->id, task->state, task->length);
-  const uint64_t began = commutation_work(task->commutation);
+  result->has_failed = !push(p, task->id, task->state, task->length);
+  const uint64_t began = task->poll->work;
   uint64_t work = 0;
   while (p->head < p->tail && work < p->credit && result->fault.what == NULL &&
-         !result->lacked_memory) {
+         !result->has_failed) {
     const uint64_t next = work < p->credit / 2 ? p->head++ : --p->tail;
     memcpy(p->current, p->queue + next * p->entry_bytes, p->entry_bytes);
-    result->lacked_memory = !expand(p, task);
+    result->has_failed = !expand(p, task);
     result->states++;
-    work = commutation_work(task->commutation) - began;
-    if (began + work >= p->next_tick) {
-      p->next_tick = began + work + WORK_PER_TICK;
-      if (task->tick(task->context) != 0)
-        break;
-    }
+    work = task->poll->work - began;
   }
   p->credit -= work < p->credit ? work : p->credit;
-  result->is_bounded |= p->head < p->tail;
+  result->is_bounded |= p->head < p->tail || result->has_failed;
   return *result;
 }

@@ -15,8 +15,7 @@ struct persistence_task {
   uint64_t id;                     /* the same for equal sets, and for no others */
   const uint8_t *state;
   uint32_t length;
-  int32_t (*tick)(void *context); /* as in a batch: not 0 asks to stop */
-  void *context;
+  const struct list_poll *poll; /* that of the commutation, which counts its work */
 };
 
 struct persistence_result {
@@ -24,7 +23,7 @@ struct persistence_result {
   const uint8_t *state; /* where the fault shows; valid until the next test */
   uint64_t states;      /* that were explored */
   bool is_bounded;      /* some were left unexplored */
-  bool lacked_memory;
+  bool has_failed;      /* the budget is exhausted, or the poll stopped */
 };
 
 /* NULL if the budget is exhausted. */

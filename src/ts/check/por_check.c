@@ -21,6 +21,7 @@ struct por_check {
   const struct claim *claim; /* of the product; NULL: the system itself is searched */
   struct budget *budget;
   pthread_mutex_t mutex;
+  struct list_poll poll;
   struct commutation *commutation;
   struct persistence *persistence;
   struct reduced_graph *graph;
@@ -40,7 +41,7 @@ struct por_check *por_check_open(const struct ts *ts, struct budget *budget) {
   pthread_mutex_init(&c->mutex, NULL);
   c->set_bytes = BITS_WORDS(ts->shape->n_actions + 1) * sizeof *c->set;
   c->set = budget_alloc(budget, BUDGET_OTHER, c->set_bytes);
-  c->commutation = commutation_open(c->system, c->claim, budget);
+  c->commutation = commutation_open(c->system, c->claim, &c->poll, budget);
   c->persistence = persistence_open(c->system->shape, budget);
   c->graph = reduced_graph_open(budget);
   if (c->set != NULL && c->commutation != NULL && c->persistence != NULL && c->graph != NULL)
@@ -92,13 +93,12 @@ static void complain(struct por_check *c, uint32_t chosen, const char *what, uin
 
 static void test_persistence(struct por_check *c, const struct por_check_expansion *e,
                              uint64_t id) {
-  const struct persistence_task task = {c->commutation, id,      e->state,
-                                        e->length,      e->tick, e->context};
+  const struct persistence_task task = {c->commutation, id, e->state, e->length, &c->poll};
   const struct persistence_result result = persistence_test(c->persistence, &task);
   c->report.sets++;
   c->report.bounded += result.is_bounded;
   c->report.outside += result.states;
-  c->report.lacked_memory |= result.lacked_memory;
+  c->report.lacked_memory |= result.has_failed && !c->poll.is_stopped;
   if (result.fault.what != NULL)
     complain(c, result.fault.chosen, result.fault.what, result.fault.other, result.state);
 }
@@ -116,10 +116,11 @@ static void test_set(struct por_check *c, const struct por_check_expansion *e) {
     complain(c, action, "depends on the state of the claim", TS_NONE, e->state);
     return;
   }
+  list_poll_begin(&c->poll, e->batch);
   commutation_select(c->commutation, c->set);
   const struct list *next = commutation_chosen(c->commutation, e->state, e->length);
   if (next == NULL || !reduced_graph_add(c->graph, e->state, e->length, id, next))
-    c->report.lacked_memory = true;
+    c->report.lacked_memory = !c->poll.is_stopped;
   else if (c->claim == NULL && next->batch.n != e->n_chosen)
     complain(c, action, "has only some outcomes of its steps", TS_NONE, e->state);
   else

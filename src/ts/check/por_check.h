@@ -33,10 +33,9 @@ void por_check_close(struct por_check *); /* accepts NULL */
 struct por_check_expansion {
   const uint8_t *state; /* a whole row */
   uint32_t length;
-  const struct ts_edge *chosen;   /* the events of the reduced set, */
-  uint32_t n_chosen;              /* or 0 of them if the state was fully expanded */
-  int32_t (*tick)(void *context); /* called during long tests; not 0 asks to stop */
-  void *context;
+  const struct ts_edge *chosen; /* the events of the reduced set, */
+  uint32_t n_chosen;            /* or 0 of them if the state was fully expanded */
+  const struct ts_batch *batch; /* of the search, whose tick can end a long test */
 };
 
 /* Records an expansion and tests its reduced set. Thread-safe. */

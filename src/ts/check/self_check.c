@@ -129,6 +129,8 @@ static bool check_single(struct check *check, const uint8_t *state, uint32_t len
   struct ts_batch one = {
       .edge = &fired, .rows = check->row, .stride = check->stride, .capacity = 1};
   struct ts_event cursor = edge->event;
+  if (list_poll_stops(&check->poll, 1 + i)) /* the earlier events may be computed again */
+    return false;
   int32_t more =
       check->inner_code->successors(check->inner, state, length, &cursor, NULL, &one);
   if (one.n != 1 || !same_edge(&fired, edge) ||
@@ -219,7 +221,9 @@ static int32_t check_successors(const struct ts *ts, const uint8_t *state, uint3
   int32_t more = code->successors(check->inner, state, length, cursor, skip, out);
   pthread_mutex_lock(&check->mutex);
   check->inner_code = code;
-  if (check->complaint[0] == '\0' && check_state(check, NULL, state, length) &&
+  list_poll_begin(&check->poll, out);
+  check->original.poll = check->other.poll = &check->poll;
+  if (more != 2 && check->complaint[0] == '\0' && check_state(check, NULL, state, length) &&
       check_fill(check, &check->original, state, length, NULL) &&
       check_call(check, begin, skip, out, from, more != 0) && begin.action == 0 &&
       begin.choice == 0)

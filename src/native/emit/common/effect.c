@@ -143,7 +143,8 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
   e->helpers |= EMIT_CREATES;
   emit_check(e, in, fault, "!can_seat(%s, %uu)", number, p->index + 1);
   if (p->n_own_channels) { /* channel numbers must fit in one byte */
-    fault = emit_fault(e, &effect->process, EMIT_FAULT, effect->span, "too many channels");
+    fault = emit_fault(e, &effect->process, EMIT_FAULT, effect->span,
+                       "too many channels: at most 255 can exist");
     emit_check(e, in, fault, "own_channels(row, %s) + %uu > %uu", number, p->n_own_channels,
                IR_MAX_CHANNELS + 1);
   }
