@@ -18,6 +18,12 @@ if get_option('b_sanitize').contains('undefined')
   add_project_arguments('-fno-sanitize-recover=all', language: 'c')
 endif
 
+# Code that runs per state or event is `hot`. The front ends, reports and driver are `cold`: -O1 compiles in half the
+# time there. The quick build of `make check` is not optimised at all, apart from -O1 for hot code.
+quick = get_option('quick')
+hot = quick ? ['optimization=1'] : []
+cold = get_option('optimization') in ['2', '3'] ? ['optimization=1'] : []
+
 # libtcc of Debian has no pkg-config file.
 tcc = cc.find_library('tcc', has_headers: 'libtcc.h')
 xxhash = dependency('libxxhash')
@@ -88,10 +94,14 @@ foreach shell : [['bash', 'cairn', 'bash-completion/completions'], ['zsh', '_cai
     install_dir: get_option('datadir') / shell[2])
 endforeach
 
+# `make try` builds the first, `make` the second. Ninja's default target also has the test programs.
+alias_target('program', [cairn] + modules)
+alias_target('product', [cairn] + modules + pages + (has_library ? [library, archive] : []))
+
 subdir('tests')
 subdir('bench')
 
 # Last, so that nobody overlooks it.
 if not cmocka.found()
-  warning('cmocka was not found: NO UNIT TEST IS BUILT. Run scripts/setup, then meson setup --reconfigure on this folder.')
+  warning('cmocka was not found, so no unit test is built. `make check` installs it.')
 endif

@@ -2,7 +2,7 @@
 """From a model's text to its first state: time and memory, for many models.
 
     bench/prepare.py [--cairn PROGRAM] [--jobs N] [--timeout SECONDS] [--worst N]
-                     [--tsv FILE] [--markdown FILE] [--own] [--largest] [PATH...]
+                     [--tsv FILE] [--markdown FILE] [--own] [--largest] [--untimed] [PATH...]
 
 PATH is a model or a folder; without any, the DVE and Promela models of the folder CAIRN_SHARED
 (default ../shared beside the sources) and the models that this script writes itself: many
@@ -13,7 +13,8 @@ that of the processor (user and system), so that a busy machine matters less; me
 resident size of the process, as it says itself, less that of the same program on the smallest model,
 so that the program itself does not count. Models that are refused are left out.
 
-The target: at most a second and 50 MiB. Exit status 1 if a model is beyond it.
+The target: at most a second and 50 MiB. Exit status 1 if a model is beyond it. With --untimed, as the
+tests run it, only memory counts, and that each run ends with an answer.
 """
 import argparse
 import concurrent.futures
@@ -211,8 +212,8 @@ def measure(args, model, scratch, base):
     return {"model": short, "status": status, "seconds": round(seconds, 3), "mib": mib, "limit": figures.get("limit") or ""}
 
 
-def is_beyond(row):
-    return row["seconds"] > SECONDS or row["mib"] > MIB
+def is_beyond(row, seconds):
+    return row["seconds"] > seconds or row["mib"] > MIB
 
 
 def markdown(rows, worst):
@@ -231,6 +232,7 @@ def main():
     parser.add_argument("--markdown")
     parser.add_argument("--own", action="store_true")
     parser.add_argument("--largest", action="store_true")
+    parser.add_argument("--untimed", action="store_true")
     parser.add_argument("paths", nargs="*")
     args = parser.parse_args()
     args.cairn = os.path.abspath(args.cairn)
@@ -244,7 +246,8 @@ def main():
         models = list(all_models(args.paths, args.own, scratch))
         models = largest(models) if args.largest else models
         rows = list(pool.map(lambda m: measure(args, m, scratch, base), models))
-    rows = sorted(filter(None, rows), key=lambda r: -max(r["seconds"] / SECONDS, r["mib"] / MIB))
+    seconds = float("inf") if args.untimed else SECONDS
+    rows = sorted(filter(None, rows), key=lambda r: -max(r["seconds"] / seconds, r["mib"] / MIB))
     if args.tsv:
         with open(args.tsv, "w", encoding="utf-8", newline="") as f:
             out = csv.DictWriter(f, list(rows[0]), delimiter="\t", lineterminator="\n")
@@ -254,10 +257,11 @@ def main():
     if args.markdown:
         with open(args.markdown, "w", encoding="utf-8") as f:
             f.write(text)
-    beyond = [r for r in rows if is_beyond(r)]
+    beyond = [r for r in rows if is_beyond(r, seconds)]
     print("the program itself: %.1f MiB" % base)
-    print(text + "%d models, %d of them beyond %g s or %g MiB" % (len(rows), len(beyond), SECONDS, MIB))
-    return 1 if beyond else 0
+    print(text + "%d models, %d of them beyond %s%g MiB" % (
+        len(rows), len(beyond), "" if args.untimed else "%g s or " % SECONDS, MIB))
+    return 1 if beyond or not rows else 0
 
 
 if __name__ == "__main__":

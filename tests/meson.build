@@ -1,12 +1,14 @@
-# Suites: unit (one program per module), models, counts and cli (the whole
-# program), structure (what the house looks like), lint (formatting, cppcheck, flake8, mypy).
-# A second suite limits where CI runs a test: `long` nowhere, `release` not under the sanitizers (docs/internals/testing.md).
+# Suites: unit (one program per module), models, counts and cli (the whole program), structure (layers and sizes of the
+# source), lint (formatting, cppcheck, flake8, mypy).
+# A second suite limits where a test runs: `full` not in `make check`, `release` not under the sanitizers, `long` only
+# in `make check-all`. `counts` runs only on the release build. See docs/internals/testing.md.
 # The higher `priority`, the earlier a test begins: the longest come first, so that none is left over at the end.
-# Under the sanitizers a test takes three to ten times as long, so those that draw at random, or go through
-# models by their number, take a part of `few` there: without sanitizers they take all, and the part still comes
-# to every piece of code. The least number that is left is 15 programs, nets or models, 500 formulas, or 12,500
-# systems. The suite `counts` is left out there: it is about numbers of large models (see `make sanitize`).
+# Random tests divide their sample size by `few`: they take all of it on the release build, a quarter under the
+# sanitizers, which are three to ten times slower, and an eighth in `make check`.
 few = get_option('b_sanitize') == 'none' ? 1 : 4
+if quick
+  few = 8
+endif
 # Meson has the C library fill what is allocated: of libtcc a MiB for each model, most of which it never uses, a quarter of the
 # time of a small search. Those that search thousands of small models leave that to unit, models, cli and the sanitizers.
 unfilled = ['MALLOC_PERTURB_=0']

@@ -4,13 +4,12 @@
     check.py BUILD_FOLDER [options of `meson test` …]
     check.py --selftest
 
-Builds first; a build that fails counts as one failure. A folder that was configured while
-cmocka or libxml2 was missing is configured again, for without them tests are left out. A
+Builds first, unless --no-rebuild is given; a build that fails counts as one failure. A
 test that reports how many cases it ran (cmocka's lines, or lines "N passed, N failed[, N
 skipped]", of which the last counts) counts as that many, any other as one. One that
 reports a failure, or that no case passed, has failed even with exit status 0; a test skips
-itself with status 77. How long the build and the tests took is
-printed, and which tests took longest. The last line printed is
+itself with status 77. The tests' lines that begin with SKIP are printed, then how long the
+build and the tests took, and which tests took longest. The last line printed is
 
     N passed, N failed[, N skipped]
 
@@ -28,6 +27,7 @@ from collections import Counter
 from pathlib import Path
 
 SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?(?:[,;].*)?\s*$", re.MULTILINE)
+SKIP = re.compile(r"^SKIP(?:PED)?:? (.*)$", re.MULTILINE)
 SHOWN = 15  # tests that are named for taking longest
 CMOCKA = re.compile(r"^\[\s+(PASSED|FAILED|SKIPPED)\s+\]\s+(?:\w+:\s+)?(\d+) test\(s\)", re.MULTILINE)
 
@@ -56,16 +56,10 @@ def cases(test):
     return count
 
 
-def find_libraries(build):
-    """Configures again a folder in which a library was not found that is there by now."""
-    known = subprocess.run(["meson", "introspect", "--dependencies", str(build)], capture_output=True, text=True)
-    if known.returncode != 0:
-        return
-    found = {one["name"] for one in json.loads(known.stdout)}
-    for library in ("cmocka", "libxml-2.0"):
-        if library not in found and subprocess.run(["pkg-config", "--exists", library]).returncode == 0:
-            subprocess.run(["meson", "setup", "--reconfigure", str(build)])
-            return
+def skips(test):
+    """What an entry of Meson's log says that it has skipped, and why."""
+    said = SKIP.findall(test.get("stdout") or "") or (["no reason given"] if test["result"] == "SKIP" else [])
+    return [f"{test['name']}: {line}" for line in said]
 
 
 def where_time_went(building, testing, tests):
@@ -99,6 +93,8 @@ def selftest():
         assert of("OK", nothing)["failed"] == 1, nothing
     assert of("OK", "4 passed, 2 failed, 7 not answered\n") == {"passed": 4, "failed": 2, "skipped": 0}
     assert of("EXPECTEDFAIL", "0 passed, 1 failed\n") == {"passed": 1}
+    assert skips({"name": "a", "result": "OK", "stdout": "SKIP b: no c\n1 passed, 0 failed, 1 skipped\n"}) == ["a: b: no c"]
+    assert skips({"name": "a", "result": "SKIP"}) == ["a: no reason given"] and skips({"name": "a", "result": "OK"}) == []
     took = [{"name": "a", "duration": 1.2}, {"name": "b", "duration": 7}]
     assert where_time_went(60.4, 8.6, took) == "build 60 s, tests 9 s; longest: b 7 s, a 1 s"
     with contextlib.redirect_stdout(io.StringIO()):
@@ -111,9 +107,8 @@ def main():
     if sys.argv[1:] == ["--selftest"]:
         return selftest()
     build = Path(sys.argv[1])
-    find_libraries(build)
     began = time.monotonic()
-    if subprocess.run(["ninja", "-C", str(build)]).returncode != 0:
+    if "--no-rebuild" not in sys.argv and subprocess.run(["ninja", "-C", str(build)]).returncode != 0:
         return finish(Counter(failed=1), ["the build"])
     log = build / "meson-logs" / "testlog.json"
     log.unlink(missing_ok=True)
@@ -127,6 +122,8 @@ def main():
         count += one
         if one["failed"]:
             failures.append(test["name"])
+        for line in skips(test)[:SHOWN]:
+            print(f"skipped: {line}")
     print(where_time_went(built - began, ended - built, tests))
     if run.returncode != 0 and not count["failed"]:
         count["failed"] += 1

@@ -5,15 +5,21 @@ A longer one does more than one thing, or hides something that deserves a file o
 A function begins at a line without indentation that ends in "{" and closes a parenthesis, or
 continues such a line; it ends at the next "}" without indentation.
 
-    lengths.py [SOURCE_ROOT]     exit 1 and one line per file or function
+A section banner is the one line "/* ---- title ---- */": the formatter breaks longer ones.
+
+    lengths.py [SOURCE_ROOT]     exit 1 and one line per file, function or banner
     lengths.py --selftest
 """
 
+import re
 import sys
 import tempfile
 from pathlib import Path
 
 FILE, FUNCTION = 500, 60
+BANNER = re.compile(r"\s*/\* ---- [^-\s](?:(?!---).)*(?<=\S) ---- \*/")
+# A comment line that begins or ends with a rule.
+RULE = re.compile(r"^\s*(?:/\*|//|\*)\s*(?:-{3,}|={3,}|\*{4,})(?:\s|\*?/|$)|(?:-{3,}|={3,})\s*\*/")
 
 
 def functions(lines):
@@ -36,6 +42,8 @@ def differences(root):
             found.append(f"{name} has {len(lines)} lines, more than {FILE}")
         found += [f"{name}:{at}: a function of {n} lines, more than {FUNCTION}"
                   for at, n in functions(lines) if n > FUNCTION]
+        found += [f"{name}:{at}: write a section banner on one line, as /* ---- title ---- */"
+                  for at, line in enumerate(lines, 1) if RULE.search(line) and not BANNER.fullmatch(line)]
     return found
 
 
@@ -51,6 +59,12 @@ def selftest():
         assert differences(root) == ["src/a.c:2: a function of 61 lines, more than 60"]
         (root / "src/a.c").write_text("\n" * 501)
         assert differences(root) == ["src/a.c has 501 lines, more than 500"]
+        (root / "src/a.c").write_text('/* ---- a well-formed --option ---- */\n/* --mpi */\nchar *s = "----";\n')
+        assert differences(root) == []
+        for banner in ["/* ---- a ------ */", "/* ---- a ---- b ---- */", "/* ---- a\n */", "/* a\n * ---- */",
+                       "/* --- a --- */", "/* ==== a ==== */", "// ---- a ----", "/* ---------- */", "/********/"]:
+            (root / "src/a.c").write_text(banner)
+            assert len(differences(root)) == 1, banner
     print("lengths.py: selftest passed")
 
 

@@ -5,7 +5,7 @@ cli_lib = static_library('cli', files(
   'sim_run.c', 'sim_shown.c', 'trail.c', 'undone.c', 'written.c',
   'spin/flags.c', 'spin/formula.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/spin.c', 'spin/state.c',
   'spin/verify.c', 'spin/words.c',
-), include_directories: include, c_args: [version_flag] + traced, dependencies: external)
+), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)
 
 # Not in bin, where it would shadow Spin: users put this directory on their PATH.
 install_symlink('spin', pointing_to: '../../../bin/cairn', install_dir: 'lib/cairn/bin')

@@ -6,4 +6,4 @@ driver_lib = static_library('driver', files(
   'load/applicable.c', 'load/claim_names.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c', 'load/variants.c',
   'methods/comback.c', 'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',
   'output/outputs.c', 'output/print.c', 'output/rerun.c', 'output/target.c',
-), include_directories: include, c_args: [version_flag] + traced, dependencies: external)
+), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)

@@ -1,4 +1,4 @@
-ir_lib = static_library('ir', files(
+ir_sources = [
   'backward/boxes.c', 'backward/channel_ops.c', 'backward/classify.c', 'backward/compiled.c',
   'backward/conditions.c', 'backward/confirm.c', 'backward/count.c', 'backward/event_start.c',
   'backward/instances.c', 'backward/lifecycle.c', 'backward/paths.c', 'backward/predecessors.c',
@@ -17,4 +17,18 @@ ir_lib = static_library('ir', files(
   'values/assume.c', 'values/bounds.c', 'values/bounds_query.c', 'values/flatten.c',
   'values/instance_steps.c', 'values/pairs.c', 'values/pairs_query.c', 'values/pairs_select.c',
   'values/partial_state.c', 'values/result_cache.c', 'values/small_steps.c', 'values/value_set.c',
-), include_directories: include, c_args: traced, dependencies: external)
+]
+# backward/ and values/ run during the search, the other folders only before it.
+ir_hot_sources = []
+ir_cold_sources = []
+foreach source : ir_sources
+  if source.startswith('backward/') or source.startswith('values/')
+    ir_hot_sources += source
+  else
+    ir_cold_sources += source
+  endif
+endforeach
+ir_hot = static_library('ir_hot', ir_hot_sources, include_directories: include, c_args: traced, dependencies: external,
+  override_options: hot, build_by_default: false)
+ir_lib = static_library('ir', ir_cold_sources, objects: ir_hot.extract_all_objects(recursive: false),
+  include_directories: include, c_args: traced, dependencies: external, override_options: cold)

@@ -8,4 +8,4 @@ subdir('pnml')
 # Only this layer gets libxml2's include path, which may hold an iconv.h that is not the C library's.
 lang_lib = static_library('lang', lang_sources, include_directories: include, c_args: traced,
   dependencies: external + [xml.partial_dependency(compile_args: true, includes: true)],
-  link_with: [foreign_lib, net_lib, ir_lib])
+  link_with: [foreign_lib, net_lib, ir_lib], override_options: cold)

@@ -1,6 +1,6 @@
 library_lib = static_library('library', files(
   'errors.c', 'library.c', 'results.c', 'steps.c',
-), include_directories: include, c_args: version_flag, dependencies: external)
+), include_directories: include, c_args: version_flag, dependencies: external, override_options: cold)
 if not has_library
   subdir_done()
 endif

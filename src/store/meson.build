@@ -9,4 +9,4 @@ store_sources += files('automaton_nodes.c', 'rows.c', 'store.c')
 foreach room : ['back', 'bits', 'cleary', 'index', 'parts', 'room', 'values']
   subdir(room)
 endforeach
-store_lib = static_library('store', store_sources, include_directories: include, dependencies: external)
+store_lib = static_library('store', store_sources, include_directories: include, dependencies: external, override_options: hot)

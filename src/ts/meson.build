@@ -7,4 +7,4 @@ ts_lib = static_library('ts', files(
   'describe/explain.c', 'describe/wording.c',
   'product/claim_sccs.c', 'product/claim_steps.c', 'product/control.c', 'product/cycle_proviso.c',
   'product/product.c', 'product/shape.c',
-), include_directories: include, dependencies: external)
+), include_directories: include, dependencies: external, override_options: hot)

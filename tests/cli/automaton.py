@@ -4,7 +4,6 @@
     automaton.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """
 
-import shutil
 import subprocess
 import sys
 
@@ -66,7 +65,7 @@ def check_never_claim_is_promela(t):
     claim = t.run("automaton", "--format", "never", "--negate", RESPONSE).stdout
     t.file("m.pml", "bool p; int x;\nactive proctype P() { do :: p = 1; x = 0 :: x = 1; p = 0 od }\n" + claim)
     assert ", a cycle of " in t.run("check", "m.pml", status=1).stdout
-    if shutil.which("spin"):
+    if t.has("spin"):
         done = subprocess.run(["spin", "-a", "m.pml"], cwd=t.folder, capture_output=True, text=True)
         assert done.returncode == 0 and "rror" not in done.stdout + done.stderr, done.stdout
 

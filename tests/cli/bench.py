@@ -8,7 +8,6 @@ import json
 import os
 import pty
 import random
-import shutil
 import signal
 import subprocess
 import sys
@@ -219,8 +218,7 @@ def check_bench_charts(t):
     t.environment["PATH"] = path
     assert "gnuplot is not installed" in done.stderr and "verified" in done.stdout
     assert not (t.folder / "c.svg").exists()
-    if shutil.which("gnuplot") is None:
-        print("SKIP: gnuplot is not installed")
+    if not t.has("gnuplot"):
         return
     t.run("bench", "s.tsv", "--chart", "c.svg", "--baseline", "full")
     root = xml.etree.ElementTree.parse(t.folder / "c.svg").getroot()

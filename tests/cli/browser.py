@@ -24,6 +24,12 @@ def find():
     return next((found for name in ["chromium", "chromium-browser", "google-chrome"] if (found := shutil.which(name))), None)
 
 
+def need(t):
+    """Skips the test `t` unless there is a browser."""
+    if find() is None:
+        t.skip("chromium is not installed")
+
+
 class Browser:
     """One page. Everything that it asks a network or a disk for is in `asked`."""
 
@@ -31,7 +37,8 @@ class Browser:
         self.folder, self.number, self.rest, self.asked = tempfile.TemporaryDirectory(ignore_cleanup_errors=True), 0, b"", []
         theirs_in, self.to = os.pipe()
         self.come, theirs_out = os.pipe()
-        words = [find(), "--headless", "--no-sandbox", "--disable-gpu", "--hide-scrollbars", "--remote-debugging-pipe",
+        sandbox = ["--no-sandbox"] if os.geteuid() == 0 else []  # Chromium's sandbox refuses to run as root
+        words = [find(), "--headless", *sandbox, "--disable-gpu", "--hide-scrollbars", "--remote-debugging-pipe",
                  f"--user-data-dir={self.folder.name}", "about:blank"]
         self.process = subprocess.Popen(["sh", "-c", f'exec "$@" 3<&{theirs_in} 4>&{theirs_out}', "sh", *words],
                                         pass_fds=(theirs_in, theirs_out), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)

@@ -7,7 +7,6 @@
 import json
 import random
 import re
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -305,7 +304,7 @@ def check_graph(t):
     t.file("m.dve", LOCKS)
     dot = t.run("graph", "m.dve").stdout
     assert dot.count(" -> s") == 5 and dot.count("color=red") == 1
-    if shutil.which("dot"):
+    if t.has("dot"):
         subprocess.run(["dot", "-Tsvg"], input=dot, text=True, check=True, capture_output=True)
     aut = t.run("graph", "--format", "aut", "m.dve").stdout.splitlines()
     assert aut[0] == "des (0, 4, 4)" and len(aut) == 5

@@ -233,8 +233,10 @@ def instructions(t, name):
 
 def check_what_a_step_of_c_costs(t):
     """A model whose steps are short pieces of C beside the same in Promela: instructions, which no other process disturbs."""
-    if t.is_sanitized() or "cc" not in COMPILERS or not shutil.which("valgrind"):
-        return
+    if t.is_sanitized():
+        t.skip("valgrind cannot run a program with sanitizers")
+    t.need("cc")
+    t.need("valgrind")
     text = "active [3] proctype P() { byte k; do :: d_step { k < 25 -> %s } :: d_step { k == 25; %s } od }"
     t.file("plain.pml", text % ("k++", "k = 0"))
     t.file("c.pml", text % ("c_code { PP->k++; }", "c_code { PP->k = 0; }"))

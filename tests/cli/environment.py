@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """Compiling models with wrappers in $CC, and from files with unusual names."""
 
-import shutil
 import sys
 from pathlib import Path
 
@@ -20,11 +19,9 @@ def check_wrappers_in_cc(t):
     t.file("wrap", '#!/bin/sh\necho "$@" > called\nexec "$@"\n')
     (t.folder / "wrap").chmod(0o755)
     commands = ["./wrap cc -O0", "nice -n 5 env A=1 ./wrap cc -D UNUSED -O0"]
-    if shutil.which("ccache"):
+    if t.has("ccache"):
         t.environment["CCACHE_DIR"] = str(t.folder / "ccache")
         commands.append("./wrap ccache cc -O0")
-    else:
-        print("SKIP ccache is not installed")
     for command in commands:
         t.environment["CC"] = command
         for ending, text in broken_models(t).items():

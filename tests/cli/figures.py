@@ -76,8 +76,7 @@ def check_figures_of_one_rank(t):
     t.file("m.dve", GRID)
     done = t.run("check", "--mpi", "m.dve", status=None)
     if "cairn-mpi.so" in done.stderr:
-        print("skipped: this build has no MPI")
-        return
+        t.skip("this build has no MPI")
     p = t.check("--mpi", "m.dve")["parallel"]
     assert (p["ranks"], p["partitions"], p["threads"], p["crossed_events"]) == (1, 1, 1, 0), p
     assert p["largest_partition"] == STATES and "\nranks       1\n" in done.stdout, (p, done.stdout)

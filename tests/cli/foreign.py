@@ -60,8 +60,7 @@ def check_definitions(t):
 
 
 def check_shared_object(t):
-    if shutil.which("cc") is None:
-        return
+    t.need("cc")
     t.file("m.c", model())
     subprocess.run(["cc", "-shared", "-fPIC", "-I", os.path.join(os.path.abspath(t.source), "include"), "-o", "m.so", "m.c"], cwd=t.folder,
                    check=True)
@@ -256,8 +255,7 @@ def check_values_of_a_failed_condition(t):
 
 def check_models_of_the_first_header(t):
     """A shared object whose structure ends where it did in number 1 is read, one of a later number is not."""
-    if shutil.which("cc") is None:
-        return
+    t.need("cc")
     text = (Path(t.source) / "include/cairn/model.h").read_text().replace("CAIRN_MODEL_ABI 2u", "CAIRN_MODEL_ABI 1u")
     (t.folder / "cairn").mkdir()
     cut = text.index("  /* ---- since number 2 ---- */")

@@ -76,6 +76,7 @@ def walk(w):
     w.expect("nothing else is built", not list((w.clone / "build" / "tests").rglob("*.o")))
     status, shown = w.run("make", "try")
     w.expect("make try", status == 0 and "verified: no error in 20 states (exact)" in shown and "violated: assertion" in shown, shown)
+    w.expect("make try builds no test program", not list((w.clone / "build" / "tests").rglob("*.o")))
     use_checkout(w)
     use_without_clone(w, "prefix", w.folder / "first")
     (w.folder / "work").mkdir()

@@ -1,7 +1,7 @@
 """What the tests of the command line share: a folder and the program in it, small models, and the loop.
 
 Each function of a test program whose name begins with "check_" is one test and gets a folder of its own.
-The last line is "N passed, N failed".
+The last line is "N passed, N failed, N skipped".
 """
 
 import argparse
@@ -11,6 +11,7 @@ import os
 import pty
 import re
 import select
+import shutil
 import signal
 import struct
 import subprocess
@@ -94,12 +95,16 @@ def json_complaints(command, text):
     return schema.complaints(answer, "several" if "models" in answer else command)
 
 
+class Skipped(Exception):
+    """Ends a test that cannot run here. The argument says why."""
+
+
 class Test:
     """One test's folder, and the program in it."""
 
     def __init__(self, cairn, source, folder):
         self.cairn, self.source, self.folder = cairn, source, folder
-        self.started = []
+        self.started, self.skipped_parts = [], []
         self.environment = dict(os.environ, XDG_CACHE_HOME=str(folder / "cache"), TERM="xterm", CAIRN_CPUS="1")
         self.environment.update(confined(folder / "cache"))
         self.environment.pop("NO_COLOR", None)
@@ -147,6 +152,25 @@ class Test:
 
     def is_sanitized(self):
         return is_sanitized(self.cairn)
+
+    def skip(self, reason):
+        raise Skipped(reason)
+
+    def skip_if_sanitized(self):
+        if self.is_sanitized():
+            self.skip("a sanitizer's own memory exceeds the budget")
+
+    def need(self, program):
+        """Skips the test unless the program is installed."""
+        if shutil.which(program) is None:
+            self.skip(f"{program} is not installed")
+
+    def has(self, program):
+        """Whether a part of the test can use the program. If not, that part is reported as skipped."""
+        if shutil.which(program) is None:
+            self.skipped_parts.append(f"in part: {program} is not installed")
+            return False
+        return True
 
     def check(self, *words, status=0):
         """check --json -: the object."""
@@ -208,7 +232,7 @@ def main(tests):
     options = options.parse_args()
     if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:  # begun in the background by a shell: the program would ignore it, too
         signal.signal(signal.SIGINT, signal.default_int_handler)
-    passed = failed = 0
+    passed = failed = skipped = 0
     for name, test in list(tests.items()):
         if not name.startswith("check_") or (options.names and name[6:] not in options.names):
             continue
@@ -217,10 +241,17 @@ def main(tests):
             try:
                 test(t)
                 passed += 1
+            except Skipped as reason:
+                t.skipped_parts.append(reason)
             except Exception as problem:  # any of them is a failed test
                 failed += 1
                 print(f"FAILED {name[6:]}: {type(problem).__name__}: {problem}", flush=True)
             finally:
                 t.end()
-    print(f"{passed} passed, {failed} failed")
+            for reason in t.skipped_parts:
+                skipped += 1
+                print(f"SKIP {name[6:]}: {reason}", flush=True)
+    print(f"{passed} passed, {failed} failed, {skipped} skipped")
+    if skipped and not passed and not failed:
+        return 77
     return failed > 0 or passed == 0

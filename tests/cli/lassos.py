@@ -181,9 +181,7 @@ def check_a_proposition_without_a_value(t):
 
 
 def check_the_page_shades_the_steps_that_repeat(t):
-    if browser.find() is None:
-        print("SKIP the page is not opened: there is no chromium")
-        return
+    browser.need(t)
     error = t.check(semaphore(t), "--claim", "nostarve", "--fairness", "weak", status=1)["error"]
     t.run("trail", "--html", "p.html", "m.pml", "m.trail")
     with browser.Browser(t.folder / "p.html") as b:

@@ -8,7 +8,6 @@ import contextlib
 import json
 import os
 import re
-import shutil
 import signal
 import subprocess
 import sys
@@ -96,24 +95,18 @@ def check_time_limit_while_a_checkpoint_is_read(t):
     assert process.returncode == 3 and "time limit" in out and "--resume pipe" in err, (out, err)
 
 
-def share_of_the_first_search(answer, limit):
-    """Of the time that loading the model left."""
-    return answer["first_pass"]["seconds"] / (limit - answer["seconds"]["parse"] - answer["seconds"]["compile"])
-
-
 def check_a_first_search_leaves_time_for_the_second(t):
     t.file("m.dve", ENDLESS)
     for way in ["in-degree", "pseudo-root:pilot"]:
         got = t.check("--forget", way, "--time", "2", "m.dve", status=3)
-        # The first search gets half of the time, however many states that is.
+        # The second search has run. bench/timing.py measures how the time is shared.
         assert not got["first_pass"]["complete"] and got["states"]["visited"] > 0, (way, got)
-        assert share_of_the_first_search(got, 2) < 0.95, (way, got)
 
 
-def check_a_first_search_has_all_the_time_before_a_checkpoint(t):
+def check_a_first_search_ends_in_a_checkpoint(t):
     t.file("m.dve", ENDLESS)
     got = t.check("--forget", "in-degree", "--checkpoint", "saved", "--time", "1", "m.dve", status=3)
-    assert share_of_the_first_search(got, 1) >= 0.95, got
+    assert not got["first_pass"]["complete"] and "time limit" in got["limit"] and "saved" in t.files(), got
 
 
 def check_memory_limit(t):
@@ -132,8 +125,7 @@ def check_memory_limit(t):
 
 def check_pseudo_root_caches_breadth_first_when_memory_is_short(t):
     """z is never 1, which no analysis sees: so each state waits for one that is not reached."""
-    if t.is_sanitized():
-        return  # the program itself takes more than this budget there
+    t.skip_if_sanitized()
     t.file("m.dve", """int x, y, z; process P { state s; init s; trans
         s -> s { guard y == 0 && x < 20000; effect x = x + 1; }, s -> s { guard y < 100; effect y = y + 1; },
         s -> s { guard z == 1; effect z = 0; }, s -> s { guard x * y == 20011; effect z = 1; }; } system async;""")
@@ -143,8 +135,7 @@ def check_pseudo_root_caches_breadth_first_when_memory_is_short(t):
 
 def check_comback_gives_the_memory_of_its_cache_to_the_tree(t):
     """A grid fills the cache. The binary tree after it then fits only if its states are nodes and the cache makes way."""
-    if t.is_sanitized():
-        return  # the program itself takes more than this budget there
+    t.skip_if_sanitized()
     t.file("m.dve", """int x, y; byte n, bit[19], ballast[100]; process P { state s; init s; trans
         s -> s { guard x < 999; effect x = x + 1; }, s -> s { guard y < 499; effect y = y + 1; },
         s -> s { guard x + y == 1498 && n < 18; effect ballast[n] = ballast[n] + 200, n = n + 1; },
@@ -157,8 +148,7 @@ def check_comback_gives_the_memory_of_its_cache_to_the_tree(t):
 
 def check_a_want_of_memory_comes_with_advice(t):
     """Whatever the store in use: what each exact store would take for the states found, and what else there is to try."""
-    if t.is_sanitized():
-        return  # the program itself takes more than this budget there
+    t.skip_if_sanitized()
     t.file("m.dve", ENDLESS)
     for words, others in [(["--store", "full"], "--forget cache, more --memory, --store auto --allow-lossy, "),
                           (["--store", "tree", "--reduce", "edge-lean"], "--forget cache, more --memory, --store auto --allow-lossy, "),
@@ -206,8 +196,7 @@ def check_sizes_may_have_decimals(t):
 
 def check_the_budget_counts_the_program_itself(t):
     """The aim is the budget, from the least on that is accepted: what comes on top is a twentieth."""
-    if t.is_sanitized():
-        return  # the sanitizer's own memory is no part of the promise
+    t.skip_if_sanitized()
     t.file("m.dve", MIXED)
     t.file("e.dve", ENDLESS)
     assert "raised to" in t.run("info", "--memory", t.room(0.7), "m.dve").stderr
@@ -286,8 +275,8 @@ def check_full_disk_for_the_compiler(t):
     t.file("m.dve", ROUND)
     (t.folder / "no").write_text("")
     t.environment["TMPDIR"] = str(t.folder / "no")
-    if shutil.which("cc"):
-        t.error("check", "--compiler", "cc", "m.dve", status=3, says="temporary folder")
+    t.need("cc")
+    t.error("check", "--compiler", "cc", "m.dve", status=3, says="temporary folder")
 
 
 def check_killed_leaves_no_file(t):

@@ -14,4 +14,4 @@ else
   warning('the tests of Petri nets are left out: there is no libxml2')
 endif
 test('spin-scripts', python, args: [files('../promela/scripts.py'), '--cairn', cairn], suite: 'cli', timeout: 300)
-test('spin-random', python, args: [files('../promela/random_scripts.py'), '--cairn', cairn], suite: 'cli', timeout: 300)
+test('spin-random', python, args: [files('../promela/random_scripts.py'), '--cairn', cairn] + (quick ? ['--count', '4'] : []), suite: 'cli', timeout: 300)

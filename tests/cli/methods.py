@@ -106,8 +106,7 @@ def check_forgetting(t):
 
 def check_forgetting_for_memory(t):
     """More states than the budget has room for: the search forgets what it may, and says when nothing is left."""
-    if t.is_sanitized():
-        return  # the sanitizer's own memory takes part of the budget
+    t.skip_if_sanitized()
     t.file("m.dve", ENDLESS.replace("250", "50"))
     for size, order in itertools.product(["32M", "40M"], ["bfs", "bbfs:1000000"]):
         answer = t.check("--order", order, "--forget", "cache:random", "--store", "full", "--memory", size,

@@ -40,15 +40,13 @@ def check_reduction_is_as_strong_after_resuming(t):
 
 
 def check_tree_is_kept_while_it_fits(t):
-    if t.is_sanitized():
-        return  # the program itself takes more than these budgets there
+    t.skip_if_sanitized()
     answer = t.check(t.file("m.dve", GRID), "--memory", t.room(13))
     assert stores(answer) == ["tree"] and answer["states"]["stored"] == GRID_STATES, answer
 
 
 def check_automaton_follows_when_tree_runs_short(t):
-    if t.is_sanitized():
-        return
+    t.skip_if_sanitized()
     t.file("m.dve", GRID)
     t.check("m.dve", "--memory", t.room(4), "--store", "tree", status=3)
     for order in ["bfs", "dfs"]:
@@ -58,16 +56,14 @@ def check_automaton_follows_when_tree_runs_short(t):
 
 
 def check_errors_are_found_after_two_migrations(t):
-    if t.is_sanitized():
-        return
+    t.skip_if_sanitized()
     t.file("m.dve", GRID)
     answer = t.check("m.dve", "--memory", t.room(4), "--plan", "none", "--property", "deadlock", status=1)
     assert stores(answer) == ["tree", "automaton"] and len(answer["counterexample"]["steps"]) == 75, answer
 
 
 def check_nested_search_migrates_twice(t):
-    if t.is_sanitized():
-        return
+    t.skip_if_sanitized()
     t.file("m.dve", GRID)
     search = ["m.dve", "--ltl", "<>[](P0.n > 3)", "--cycles", "ndfs"]
     answer, roomy = t.check(*search, "--memory", t.room(5)), t.check(*search, "--store", "full")
@@ -76,8 +72,7 @@ def check_nested_search_migrates_twice(t):
 
 
 def check_a_copy_that_does_not_fit_loses_nothing(t):
-    if t.is_sanitized():
-        return
+    t.skip_if_sanitized()
     t.file("m.dve", MIXED)
     answer, in_tree = (t.check("m.dve", "--memory", t.room(15), "--store", store, status=3)
                        for store in ["auto", "tree"])
@@ -86,8 +81,7 @@ def check_a_copy_that_does_not_fit_loses_nothing(t):
 
 
 def check_equal_runs_migrate_at_the_same_states(t):
-    if t.is_sanitized():
-        return
+    t.skip_if_sanitized()
     t.file("m.dve", GRID)
     search = ["m.dve", "--memory", t.room(6)]
     first = migrations(t.check(*search))

@@ -6,7 +6,6 @@
 
 import json
 import os
-import resource
 import subprocess
 import sys
 
@@ -92,8 +91,7 @@ def check_library_is_loaded_for_nets_only(t):
 def check_library_is_counted(t):
     t.file("m.pml", "active proctype p() { skip }\n")
     t.file("m.pnml", COUNTER)
-    if t.is_sanitized():
-        return
+    t.skip_if_sanitized()
     t.run("check", "m.pml", "--memory", t.room(1.3))
     t.error("check", "m.pnml", "--memory", t.room(1.3), status=3, says="memory budget was reached")
 
@@ -459,21 +457,13 @@ def check_hostile_xml(t):
     assert "internal error" not in t.error("check", "m.pnml", says="not well-formed XML").stderr
 
 
-def check_large_files_take_linear_time(t):
-    """Processor time, the least of three: three times that of linear reading passes, half of that of quadratic reading fails."""
-    def seconds(n):
-        body = "".join(place(f"p{i}", 1) for i in range(n)) + "".join(
-            transition(f"t{i}") + arc(f"p{i}", f"t{i}") + arc(f"t{i}", f"p{(i + 1) % n}") for i in range(n))
-        t.file("m.pnml", net("<!--" + " " * 100 * n + "-->" + body))
-        taken = []
-        for _ in range(3):
-            began = resource.getrusage(resource.RUSAGE_CHILDREN)
-            t.run("info", "m.pnml", "--json", "m.json")
-            ended = resource.getrusage(resource.RUSAGE_CHILDREN)
-            taken.append(ended.ru_utime + ended.ru_stime - began.ru_utime - began.ru_stime)
-        return min(taken)
-    few, many = seconds(3000), seconds(24000)
-    assert many < 24 * few, f"8 times the text takes {many / few:.0f} times as long"
+def check_large_files_are_read(t):
+    """bench/timing.py measures whether that takes linear time."""
+    n = 24000
+    body = "".join(place(f"p{i}", 1) for i in range(n)) + "".join(
+        transition(f"t{i}") + arc(f"p{i}", f"t{i}") + arc(f"t{i}", f"p{(i + 1) % n}") for i in range(n))
+    t.file("m.pnml", net("<!--" + " " * 100 * n + "-->" + body))
+    assert len(json.loads(t.run("info", "m.pnml", "--json", "-").stdout)["variables"]) == n
 
 
 def check_bounds_of_places(t):

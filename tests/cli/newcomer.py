@@ -80,11 +80,10 @@ def check_help(t):
     t.error("help", "nosuch", says="unknown command 'nosuch'")
     assert "-D, --define" in t.run("help", "check").stdout
     assert t.run("--man").stdout.startswith(".TH CAIRN")
-    shown = subprocess.run(["script", "-qc", f"'{t.cairn}' --man", "/dev/null"], capture_output=True, text=True,
-                           cwd=t.folder, stdin=subprocess.DEVNULL).stdout.replace("\r", "") if shutil.which("script") else None
-    if shown is None:
-        print("SKIP the manual on a terminal: there is no script(1)")
+    if not t.has("script"):
         return
+    shown = subprocess.run(["script", "-qc", f"'{t.cairn}' --man", "/dev/null"], capture_output=True, text=True,
+                           cwd=t.folder, stdin=subprocess.DEVNULL).stdout.replace("\r", "")
     assert "\n.SH" not in shown and "\\f" not in shown and "\\-" not in shown and "SYNOPSIS" in shown, shown[:300]
     assert max(map(len, shown.splitlines())) <= 100 and "--invariant EXPR" in shown
 
@@ -104,15 +103,11 @@ def check_a_name_that_is_never_used(t):
 
 def script_of(t, shell, name):
     t.file(name, t.run("--completion", shell).stdout)
-    if shutil.which(shell) is None:
-        print(f"SKIP the completion of {shell}: it is not installed")
-        return False
-    return True
+    t.need(shell)
 
 
 def check_completion_in_bash(t):
-    if not script_of(t, "bash", "c.bash"):
-        return
+    script_of(t, "bash", "c.bash")
     for words, wanted in [("cairn ch", {"check"}), ("cairn check --store t", {"tree"}), ("cairn check --order d", {"dfs"}),
                           ("cairn trail --ht", {"--html"}), ("cairn check --forget sw", {"sweep-line"})]:
         n = len(words.split()) - 1
@@ -122,8 +117,7 @@ def check_completion_in_bash(t):
 
 
 def check_completion_in_fish(t):
-    if not script_of(t, "fish", "c.fish"):
-        return
+    script_of(t, "fish", "c.fish")
     environment = dict(os.environ, HOME=str(t.folder))
     for words, wanted in [("cairn ch", "check"), ("cairn check --store t", "tree"), ("cairn check --order d", "dfs"),
                           ("cairn trail --ht", "--html"), ("cairn check --reduce p", "por")]:
@@ -133,8 +127,7 @@ def check_completion_in_fish(t):
 
 
 def check_completion_in_zsh(t):
-    if not script_of(t, "zsh", "_cairn"):
-        return
+    script_of(t, "zsh", "_cairn")
     done = subprocess.run(["zsh", "-f", "-c", "fpath=($PWD $fpath); autoload -Uz compinit; compinit -u -D; "
                            "_describe() { print -l ${(P)2}; }; _arguments() { print -l -- $@; }; "
                            "autoload +X _cairn; _cairn 2>/dev/null; CURRENT=2; words=(cairn ch); _cairn; "
@@ -151,8 +144,7 @@ def check_installed_files(t):
     """What Meson installs is what `make uninstall` takes away, and the program runs from where it is."""
     build = Path(t.cairn).parent
     if not (build / "meson-private").is_dir() or shutil.which("meson") is None:
-        print("SKIP the installation: this is no build folder of Meson")
-        return
+        t.skip("this is no build folder of Meson")
     subprocess.run(["meson", "install", "-C", str(build), "--no-rebuild", "--quiet", "--destdir", str(t.folder / "root")], check=True,
                    capture_output=True)
     there = sorted(str(path.relative_to(t.folder / "root")) for path in (t.folder / "root").rglob("*") if path.is_file())
@@ -174,45 +166,50 @@ def check_installed_files(t):
     assert done.returncode == 1 and done.stdout.startswith("violated"), done
     orders = subprocess.run(["make", "-n", "install", f"DESTDIR={t.folder}/other", "PREFIX=/opt/cairn"], cwd=t.source,
                             capture_output=True, text=True, check=True).stdout
-    assert '-Dprefix="/opt/cairn"' in orders and "ninja -C build cairn cairn.1" in orders, orders
+    assert '-Dprefix="/opt/cairn"' in orders and "ninja -C build product" in orders, orders
 
 
 def check_install_builds_what_there_is(t):
     """`make install` names targets that the build folder has, and no others than those of what is installed."""
     build = Path(t.cairn).parent
     if not (build / "build.ninja").exists() or shutil.which("ninja") is None:
-        print("SKIP the targets of make install: this is no build folder of Meson")
-        return
+        t.skip("this is no build folder of Meson")
     if is_sanitized(t.cairn):
-        print("SKIP the targets of make install: builds with sanitizers have no library, and are not installed")
-        return
+        t.skip("builds with sanitizers have no library, and are not installed")
     shown = subprocess.run(["make", "-n", "install", f"PREFIX={t.folder}"], cwd=t.source, capture_output=True, text=True, check=True).stdout
-    targets = re.search(r"^ninja -C build (.*)$", shown, re.MULTILINE).group(1).split()
-    if (build / "cairn-mpi.so").exists():
-        targets += re.findall(r"then ninja -C build (\S+);", shown)
-    done = subprocess.run(["ninja", "-C", str(build), "-n", *targets], capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
+    target = re.search(r"^ninja -C build (.*)$", shown, re.MULTILINE).group(1)
+    targets = re.search(rf"^build {target}: phony (.*)$", (build / "build.ninja").read_text(), re.MULTILINE).group(1).split()
     installed = json.loads((build / "meson-info" / "intro-installed.json").read_text())
     made = {os.path.relpath(path, build) for path in installed if path.startswith(str(build)) and not path.endswith(".pc")}
     assert made == set(targets), (made, targets)
 
 
-def check_setup_configures_again(t):
-    """What scripts/setup brings is found by folders that were configured before."""
-    (t.folder / "scripts").mkdir()
-    shutil.copy(Path(t.source) / "scripts" / "setup", t.folder / "scripts")
-    (t.folder / "build").mkdir()
-    (t.folder / "build" / "build.ninja").touch()
+def check_make_notices_new_libraries(t):
+    """A folder is configured again, once, after an optional library has been installed or removed."""
     (t.folder / "bin").mkdir()
-    for name, text in [("pkg-config", 'test -e "$HOME/brought" || ! echo "$*" | grep -q libxml'), ("apt-get", 'test "$1" != install || touch "$HOME/brought"'),
-                       ("sudo", 'exec "$@"'), ("meson", 'echo "$@" >> "$HOME/said"')] + [
-                           (name, "exit 0") for name in ("ninja", "cc")]:
+    for name, text in [("pkg-config", 'test -e "$2" && echo 1.0'), ("mpicc", "test -e mpi"), ("ninja", "exit 0"),
+                       ("meson", 'mkdir -p build; touch build/build.ninja; echo "$1 $2" >> said')]:
         (t.folder / "bin" / name).write_text(f"#!/bin/sh\n{text}\n")
         (t.folder / "bin" / name).chmod(0o755)
-    environment = dict(os.environ, PATH=f"{t.folder}/bin:{os.environ['PATH']}", HOME=str(t.folder), CI="true")
-    for _ in range(2):
-        subprocess.run(["scripts/setup", "build"], cwd=t.folder, env=environment, check=True, capture_output=True)
-    assert (t.folder / "said").read_text() == "setup --reconfigure build\n", "once: the second time nothing was brought"
+    for name in ("Makefile", "make", "scripts"):
+        (t.folder / name).symlink_to(Path(t.source).resolve() / name)
+
+    def calls_of_meson():
+        t.file("said", "")
+        subprocess.run(["make"], cwd=t.folder, env={"PATH": f"{t.folder}/bin:{os.environ['PATH']}"}, check=True, capture_output=True)
+        return (t.folder / "said").read_text().splitlines()
+
+    assert calls_of_meson() == ["setup build"] and calls_of_meson() == []
+    for change in (Path.touch, Path.unlink):
+        for library in ("mpi", "libxml-2.0", "cmocka"):
+            change(t.folder / library)
+            assert calls_of_meson() == ["configure --clearcache", "setup --reconfigure"] and calls_of_meson() == [], library
+
+
+def check_make_help_shows_six_targets(t):
+    shown = subprocess.run(["make", "help"], cwd=t.source, capture_output=True, text=True, check=True).stdout
+    assert re.findall(r"^make (\S*)", shown, re.MULTILINE) == ["", "try", "check", "install", "uninstall", "clean"], shown
+    assert set(re.findall(r"make/(\w+\.mk)", shown)) == set(os.listdir(Path(t.source) / "make")), shown
 
 
 if __name__ == "__main__":

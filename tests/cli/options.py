@@ -5,7 +5,6 @@
 """
 
 import re
-import shutil
 import subprocess
 import sys
 
@@ -69,7 +68,7 @@ def check_manual_and_completion_know_every_option(t):
         for option in options_of(t, command):
             assert f"--{option}" in manual, option
             assert f"--{option} " in completion, option
-    if shutil.which("groff"):
+    if t.has("groff"):
         done = subprocess.run(["groff", "-man", "-ww", "-z"], input=t.run("--man").stdout, text=True,
                               capture_output=True)
         assert not done.stderr, done.stderr

@@ -170,9 +170,7 @@ def check_other_ranks_keep_the_time_limit(t):
 
 
 def check_memory(t):
-    if t.is_sanitized():
-        print("skipped: a sanitizer's own memory exceeds these budgets")
-        return
+    t.skip_if_sanitized()
     words = [t.file("m.dve", MIXED), "--store", "full", "--json", "-", "--memory"]
     for first, second in [("1G", t.room(35)), (t.room(35), "1G")]:
         assert "memory" in answer_of(start(t, [1, *words, first], [1, *words, second]), 3)["limit"]

@@ -125,7 +125,7 @@ def check_cycles_are_searched_after_other_errors(t):
 def check_words_after_the_model_are_ignored(t):
     done = t.run("spin", "-run", t.file("m.pml", FAILS), "-c0")
     assert "errors: 1" in done.stdout and "'-c0' after the model is ignored" in done.stderr
-    if shutil.which("cc"):
+    if t.has("cc"):
         t.run("spin", "-a", "m.pml", "-p")
         assert "errors: 1" in pan(t)
 
@@ -163,20 +163,20 @@ def check_full_bit_table_is_told(t):
 
 
 def check_macros_of_cc_reach_embedded_c(t):
-    if shutil.which("cc"):
-        t.run("spin", "-a", t.file("m.pml", "c_decl {\n\\#if defined(SAFETY) && _K == 2\n\\#define V 1\n\\#else\n"
-                                            "\\#define V 0\n\\#endif\n}\ninit { assert(c_expr { V == 0 }) }\n"))
-        assert "errors: 1" in pan(t, "-DSAFETY", "-D_K=2")
+    t.need("cc")
+    t.run("spin", "-a", t.file("m.pml", "c_decl {\n\\#if defined(SAFETY) && _K == 2\n\\#define V 1\n\\#else\n"
+                                        "\\#define V 0\n\\#endif\n}\ninit { assert(c_expr { V == 0 }) }\n"))
+    assert "errors: 1" in pan(t, "-DSAFETY", "-D_K=2")
 
 
 def check_pan_keeps_odd_names_and_texts(t):
-    if shutil.which("cc"):
-        (t.folder / "i").mkdir()
-        t.file("i/n.h", "#define N 1\n")
-        name = t.file('a "b??-é.pml', '#include "n.h"\ninit { printf("??/ */ é\\n"); assert(N == 2) }\n')
-        t.run("spin", "-E-Ii", "-a", name)
-        shutil.rmtree(t.folder / "i")
-        assert "errors: 1" in pan(t, "-std=c99") and name + ".trail" in t.files()
+    t.need("cc")
+    (t.folder / "i").mkdir()
+    t.file("i/n.h", "#define N 1\n")
+    name = t.file('a "b??-é.pml', '#include "n.h"\ninit { printf("??/ */ é\\n"); assert(N == 2) }\n')
+    t.run("spin", "-E-Ii", "-a", name)
+    shutil.rmtree(t.folder / "i")
+    assert "errors: 1" in pan(t, "-std=c99") and name + ".trail" in t.files()
 
 
 def check_claims_from_files(t):

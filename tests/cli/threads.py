@@ -294,8 +294,7 @@ def check_c_models_have_the_stack_of_a_main_thread(t):
 
 def check_stacks_reserve_what_they_are_charged(t):
     """Sixteen stacks of 8 MiB would not fit into this budget."""
-    if t.is_sanitized():
-        return
+    t.skip_if_sanitized()
     t.file("m.dve", ENDLESS)
     process = t.start("check", "m.dve", "--store", "bitstate:3,1M", "--runs", "1000", "--threads", "16",
                       "--compiler", "tcc", "--memory", t.room(100))

@@ -6,7 +6,6 @@
 
 import json
 import re
-import shutil
 import subprocess
 import sys
 import xml.etree.ElementTree
@@ -317,10 +316,8 @@ NOTE = """({
 
 
 def in_browser(t, page, word):
-    """What a browser shows after keys and clicks; None without one, which is said."""
-    if browser.find() is None:
-        print("SKIP the page is not opened: there is no chromium")
-        return None
+    """What a browser shows after keys and clicks."""
+    browser.need(t)
     seen = {}
     with browser.Browser(t.folder / page) as b:
         for name, keys in [("begin", []), ("two", ["ArrowDown", "j"]), ("one", ["ArrowUp"]), ("down again", ["j"]), ("k", ["k"]),
@@ -349,8 +346,6 @@ def check_the_page_is_stepped_through(t):
     page = (t.folder / "p.html").read_text()
     assert "http:" not in page and "https:" not in page and page.count("</script>") == 2 and "got 2 \\u003cb>" in page
     seen = in_browser(t, "p.html", "got 2")
-    if seen is None:
-        return
     run = t.check(names[0], status=1)["counterexample"]
     n = len(run["steps"])
     assert seen["begin"]["steps"] == n + 1 and not seen["end"]["wide"]
@@ -392,9 +387,7 @@ def check_pages_of_all_languages(t):
         trail = Path(words[0]).stem + ".trail"
         t.run("trail", "--html", "p.html", "--force", words[0], trail)
         n = len(json_of(t, words[0], trail)["counterexample"]["steps"])
-        if browser.find() is None:
-            print("SKIP the pages are not opened: there is no chromium")
-            return
+        browser.need(t)
         with browser.Browser(t.folder / "p.html") as b:
             b.key("End")
             seen = b.value(NOTE)

@@ -128,16 +128,18 @@ def main():
     parser.add_argument("--no-pnml", action="store_true", help="for a build without libxml2")
     parser.add_argument("pattern", nargs="?", default="*", help="RELEASE/KIND/NAME, with wildcards")
     options = parser.parse_args()
-    passed = failed = 0
+    passed = failed = skipped = 0
     for golden, kind, name, case in all_cases():
         label = f"{golden.name}/{kind}/{name}"
         if not fnmatch.fnmatch(label, options.pattern):
             continue
         if (kind == "client" and not options.library) or (options.no_pnml and ".pnml" in f"{name} {case}"):
             print(f"SKIPPED {label}: needs {'--library' if kind == 'client' else 'libxml2'}")
+            skipped += 1
             continue
         if kind == "set" and not (shutil.which("mpirun") and Path(options.cairn).with_name("cairn-mpi.so").exists()):
             print(f"SKIPPED {label}: needs mpirun and cairn-mpi.so")
+            skipped += 1
             continue
         try:
             with workspace(options.cairn) as w:
@@ -146,7 +148,7 @@ def main():
         except (AssertionError, ValueError) as problem:
             failed += 1
             print(f"FAILED {label}: {str(problem).strip()}")
-    print(f"{passed} passed, {failed} failed")
+    print(f"{passed} passed, {failed} failed, {skipped} skipped")
     return failed > 0 or passed == 0
 
 

@@ -41,7 +41,8 @@ class Checked:
                                 XDG_CACHE_HOME=str(folder / "cache"), NO_COLOR="1")
         self.options = {command: self.options_of(command) for command in
                         re.findall(r"^  cairn ([a-z]+) ", self.shell("cairn --help").stdout, re.MULTILINE)}
-        self.targets = set(re.findall(r"^([a-z-]+):", (root / "Makefile").read_text(), re.MULTILINE))
+        makefiles = "".join(path.read_text() for path in [root / "Makefile", *root.glob("make/*.mk")])
+        self.targets = set(re.findall(r"^([a-z-]+):", makefiles, re.MULTILINE))
 
     def shell(self, line):
         return subprocess.run(["bash", "-c", line], cwd=self.folder, env=self.environment, text=True,

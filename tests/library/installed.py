@@ -7,7 +7,6 @@
 import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -71,7 +70,7 @@ def check_examples(t):
     shown = run(t, environment, functions).stdout
     assert "invariant 'no 4 litres' fails after 6 steps" in shown and "verified: no error in 16 states" in shown, shown
     assert "pour into the small one: 3 4\n" in shown, shown
-    if shutil.which("c++"):
+    if t.has("c++"):
         t.file("header.cc", "#include <cairn/cairn.h>\n#include <cairn/model.h>\nint main() { return cairn_abi() != CAIRN_ABI; }\n")
         run(t, environment, "c++", "-Wall", "-Wextra", "-Werror", "header.cc", *flags(prefix, environment, "--cflags", "--libs"), "-o", "header")
         run(t, environment, "./header")
@@ -100,9 +99,7 @@ def check_static(t):
 
 
 def check_valgrind(t):
-    if shutil.which("valgrind") is None:
-        print("SKIP valgrind: it is not installed")
-        return
+    t.need("valgrind")
     prefix, environment = install(t)
     for name, words, status in (("verdict", [Path(t.source) / "models/mutex-wrong.dve", "compiler=tcc"], 1),
                                 ("verdict", [Path(t.source) / "models/frogs.c", "compiler=tcc"], 1), ("functions", [], 0)):

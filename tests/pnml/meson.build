@@ -3,7 +3,7 @@
 if xml.found()
   test('random nets', python, args: [files('random_nets.py'), '--cairn', cairn, '--count', (100 / few).to_string()], suite: 'models',
     timeout: 300)
-  test('special nets', python, args: [files('special_nets.py'), '--cairn', cairn, '--count', '60'], suite: 'models', timeout: 300)
+  test('special nets', python, args: [files('special_nets.py'), '--cairn', cairn, '--count', quick ? '10' : '60'], suite: 'models', timeout: 300)
   test('net questions', python, args: [files('questions.py'), '--cairn', cairn, '--most', '500'], suite: 'counts', timeout: 300)
   test('net counts', python, args: [files('counts.py'), '--cairn', cairn, '--most', '30000'],
     suite: 'counts', timeout: 300)

@@ -43,12 +43,12 @@ test('promela dead facts', python, args: [files('random_reduced.py'), '--cairn',
   env: unfilled, suite: 'models', timeout: 600)
 test('promela reducing', python, args: [files('reducing.py'), '--cairn', cairn, '--most', '3000'],
   env: unfilled, suite: 'counts', timeout: 600)
-test('promela claims beside spin', python, args: [files('random_claims.py'), '--cairn', cairn, '--count', '25'],
+test('promela claims beside spin', python, args: [files('random_claims.py'), '--cairn', cairn, '--count', quick ? '3' : '25'],
   env: unfilled, suite: 'models', timeout: 1200, priority: 20)
 test('promela fairness beside spin', python, args: [files('random_claims.py'), '--cairn', cairn, '--fair', '--first', '262650',
-  '--count', '100'], env: unfilled, suite: 'models', timeout: 1200)
-test('promela timeout', python, args: [files('stuck.py'), '--cairn', cairn], suite: 'models', timeout: 600)
-test('promela claims that ask for timeout', python, args: [files('random_claims.py'), '--cairn', cairn, '--timeout', '--count', '15'],
+  '--count', quick ? '8' : '100'], env: unfilled, suite: 'models', timeout: 1200)
+test('promela timeout', python, args: [files('stuck.py'), '--cairn', cairn] + (quick ? ['--count', '4'] : []), suite: 'models', timeout: 600)
+test('promela claims that ask for timeout', python, args: [files('random_claims.py'), '--cairn', cairn, '--timeout', '--count', quick ? '2' : '15'],
   suite: 'models', timeout: 1200)
 test('promela traces beside spin', python, args: [files('random_traces.py'), '--cairn', cairn, '--count', (60 / few).to_string()],
   env: unfilled, suite: 'models', timeout: 600)

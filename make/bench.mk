@@ -1,0 +1,59 @@
+# Benchmarks. See docs/benchmarks/README.md.
+#
+#   make bench          speed on twelve public models, or on generated ones
+#   make bench-stores   every store beside Spin's, on the model of Spin's chapter on them
+#   make bench-rate     whether a store gets slower as it fills, up to 50 million states
+#   make bench-caching  the smallest caches beside the paper's, 25 models (hours); goes on where it was interrupted
+#   make bench-sweep    the sweep-line beside the paper's, 11 models (an hour), likewise
+#   make bench-nets     what an event of a net costs, from 20 to 20,000 transitions
+#   make bench-cycles   what looking for cycles costs, and how long lassos are, beside Spin
+#   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
+#   make bench-plan     the automatic plan on one thread, compared with spin -run on 26 cases
+#   make bench-threads  one thread against two, and against Spin's multi-core modes
+#   make bench-prepare  time and memory from the text of a model to its first state
+#   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
+
+.PHONY: bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
+.PHONY: bench-prepare bench-timing
+
+bench: all
+	@bench/run.py --cairn build/cairn
+
+bench-caching: all
+	@bench/caching.py --cairn build/cairn --folder build/table2 --table build/table2.tsv --markdown build/table2.md
+
+bench-sweep: all
+	@bench/sweep.py --cairn build/cairn --folder build/table3 --markdown build/table3.md
+
+bench-nets: all
+	@bench/nets.py --cairn build/cairn
+
+bench-promela: all
+	@bench/promela.py --cairn build/cairn --repeat 3
+
+bench-plan: all
+	@bench/plan.py --cairn build/cairn
+
+bench-threads: all
+	@bench/threads.py --cairn build/cairn
+
+bench-cycles: all
+	@ninja -C build bench/cycles_bench
+	@bench/cycles.py --cairn build/cairn --bench build/bench/cycles_bench
+
+# What it measured before is not measured again: RESULTS is kept.
+RESULTS ?= build/chapter.jsonl
+bench-stores: all
+	@bench/public.py models/promela/spin-book/leader-n7.pml
+	@build/cairn bench bench/suites/chapter.tsv --results $(RESULTS) --table md \
+	  --chart build/chapter.svg
+
+bench-rate: all
+	@ninja -C build bench/store_bench
+	@bench/rate.py
+
+bench-prepare: all
+	@bench/prepare.py --cairn build/cairn --largest
+
+bench-timing: all
+	@bench/timing.py --cairn build/cairn

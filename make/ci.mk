@@ -1,0 +1,56 @@
+# What .ci/run calls after `make check`, and more of the same. See docs/internals/testing.md.
+#
+#   make check-full     the tests on the release build, with large samples and the reference models
+#   make style          clang-format, cppcheck, flake8 and mypy
+#   make lint           clang-tidy, with its analyzer, on the files affected by changes since the commit in .ci/tidy-base
+#   make lint-base      the same, then records HEAD there
+#   make sanitize       the tests under AddressSanitizer and UndefinedBehaviorSanitizer
+#   make race           the tests of threads under ThreadSanitizer
+#   make fuzz           every fuzz target for FUZZ_SECONDS over its corpus
+#   make check-all      what CI runs and what it leaves out: long tests, clang-tidy on every file, more fuzzing
+
+FUZZ_SECONDS ?= 30
+SANITIZED_TESTS = tools/check.py build-sanitize --no-suite structure --no-suite lint --no-suite counts --timeout-multiplier 5
+
+.PHONY: check-full style lint lint-base sanitize race fuzz check-all configure-sanitize
+
+# `make check` has run the suite `structure`, which does not depend on the build.
+check-full: setup
+	@$(MAKE) --no-print-directory configure
+	@tools/check.py build --no-suite long --no-suite lint --no-suite structure
+
+style: setup
+	@$(MAKE) --no-print-directory configure
+	@tools/check.py build --no-rebuild --suite lint
+
+lint: setup
+	@$(MAKE) --no-print-directory all
+	@tools/lint.py tidy
+
+lint-base: lint
+	@test -z "$$(git status --porcelain)" || { echo "Commit your changes first." >&2; exit 1; }
+	@git rev-parse HEAD >.ci/tidy-base
+
+# clang, so that both compilers see the code every time. Fuzzing takes the same build.
+configure-sanitize build-sanitize/build.ninja: setup
+	@CC=clang scripts/configure build-sanitize --werror -Dfuzz=true --buildtype=debugoptimized \
+	  -Db_sanitize=address,undefined -Db_lundef=false
+
+sanitize: configure-sanitize
+	@$(SANITIZED_TESTS) --no-suite long --no-suite release
+
+race: setup
+	@scripts/configure build-race -Doptimization=1 -Ddebug=true -Db_sanitize=thread
+	@ninja -C build-race cairn
+	@tests/cli/races.py --cairn build-race/cairn --source .
+
+fuzz: configure-sanitize
+	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)
+
+check-all: setup
+	@$(MAKE) --no-print-directory check configure configure-sanitize
+	@tools/check.py build
+	@tools/lint.py tidy-all
+	@$(SANITIZED_TESTS)
+	@$(MAKE) --no-print-directory race
+	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)

@@ -1,0 +1,109 @@
+# Long runs that CI only samples. See docs/benchmarks/validation.md.
+#
+#   make counts         counts of all reference models up to two million states, both compilers, every exact store
+#   make promela        Promela: counts of all reference models, their automata and random models beside Spin
+#   make spin           30 command sequences of Spin's users and 2,000 random models, with the real Spin and with cairn spin
+#   make nets           Petri nets: counts of all reference nets up to two million markings, formulas, random nets
+#   make soundness      every way to search: on a million tiny random systems, then on real models (hours)
+#   make por            --check por on all reference models, and the reductions on all pairs of constructs (an hour)
+#   make ltl            a hundred thousand formulas against their meaning, and the table of sizes beside Spin's
+#   make budget         is the memory budget kept: every store and order, on models far too large
+#   make models         the small models in every way to search (minutes)
+#   make checkpoint     searches with every method are killed and resumed, and must end with the same results (minutes)
+#   make ranks          --mpi: counts of 60 reference models on 2, 3 and 4 ranks; 20 runs lose a rank and resume
+#   make mutants        do the tests notice small wrong changes of the program? (hours)
+#   make estimates      what stores are estimated to take, beside what they do
+#   make truth          what lossy stores print against what they omit; 5,000 random combinations of options
+
+.PHONY: counts promela spin nets soundness por ltl budget models checkpoint ranks mutants estimates truth
+.PHONY: test-programs public-models
+
+test-programs: configure
+	@ninja -C build
+
+# The tests skip what needs the public models. A target that is asked for by name fails instead: at once, or after its
+# random part if it has one that needs none.
+PUBLIC_MODELS = bench/public.py models reference
+public-models:
+	@$(PUBLIC_MODELS)
+
+checkpoint: all
+	@tests/checkpoint/run.py --cairn build/cairn --kills 10 -v
+
+ranks: public-models all
+	@tests/cli/ranks_long.py --cairn build/cairn --source .
+
+counts: public-models all
+	@tests/counts/run.py --cairn build/cairn --most 2000000 --compilers tcc,cc
+	@for store in tree collapse automaton; do tests/counts/run.py --cairn build/cairn --most 2000000 --store $$store || exit 1; done
+	@tests/counts/orders.py --cairn build/cairn --most 50000 --lean 200000
+
+spin: all
+	@tests/promela/scripts.py --cairn build/cairn --all
+	@tests/promela/random_scripts.py --cairn build/cairn --count 2000
+
+promela: public-models test-programs
+	@tests/promela/counts.py --cairn build/cairn --compilers tcc,cc
+	@tests/promela/counts.py --cairn build/cairn --most 500000 --stores tree,collapse,automaton
+	@tests/promela/cases.py --cairn build/cairn
+	@tests/promela/differences.py --cairn build/cairn
+	@tests/promela/automata.py --dump build/tests/promela/promela_dump
+	@tests/promela/random_spin.py --cairn build/cairn --count 10000
+	@tests/promela/random_verdicts.py --cairn build/cairn --count 20000
+	@tests/promela/random_verdicts.py --cairn build/cairn --count 5000 --plan
+	@tests/promela/plan.py --cairn build/cairn
+
+nets: public-models all
+	@tests/pnml/counts.py --cairn build/cairn --most 2000000 --stores full,tree,comback,comback:numbers+cache=100+shorten
+	@tests/pnml/formulas.py --cairn build/cairn --most 2000000
+	@tests/pnml/random_nets.py --cairn build/cairn --count 2000
+	@tests/pnml/special_nets.py --cairn build/cairn --count 5000
+	@tests/pnml/questions.py --cairn build/cairn --most 500000
+
+soundness: test-programs
+	@build/tests/soundness/reductions -n 1000000
+	@build/tests/soundness/soundness -n 1000000
+	@build/tests/soundness/soundness -n 1000000 -w 4 -c por
+	@for way in comback/cache comback~/cache; do build/tests/soundness/soundness -n 50000 -w 4 -c $$way || exit 1; done
+	@build/tests/soundness/formulas -n 1000000 -s 1000000
+	@build/tests/soundness/pressure -n 100000
+	@build/tests/soundness/cycles -n 1000000
+	@build/tests/soundness/soundness -p 5 -w 2 -n 100000 -c /none
+	@build/tests/soundness/soundness -p 5 -w 2 -n 50000 -c cache
+	@build/tests/soundness/formulas -p 5 -n 100000
+	@build/tests/soundness/cycles -p 5 -n 100000
+	@tests/soundness/models.py --cairn build/cairn
+	@for way in por por:alone por:chosen por:stubborn; do python3 tests/soundness/por.py --cairn build/cairn --reduce $$way --most 200000 || exit 1; done
+	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --limits
+	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --pilot
+	@for kind in mixed sync promela; do tests/backward/random_models.py --kind $$kind --count 1000 || exit 1; done
+	@for kind in mixed promela; do tests/backward/random_models.py --lists --kind $$kind --count 1000 || exit 1; done
+	@tests/soundness/independence.py --cairn build/cairn --most 10000
+	@$(PUBLIC_MODELS)
+
+por: all
+	@tests/soundness/pairs.py --cairn build/cairn --jobs $$(nproc)
+	@$(PUBLIC_MODELS)
+	@tests/soundness/por_conditions.py --cairn build/cairn --shared --jobs $$(nproc)
+
+models: all
+	@tests/models/run.py --all build/cairn
+
+mutants:
+	@tools/mutants.py
+
+ltl: test-programs
+	@build/tests/ltl/words -n 100000
+	@tests/ltl/table.py --sizes build/tests/ltl/sizes
+
+budget: all
+	@tests/budget/run.py --cairn build/cairn
+	@tests/budget/cycles.py --cairn build/cairn
+
+estimates: all
+	@bench/estimates.py --cairn build/cairn --show
+
+truth: test-programs
+	@build/tests/truth/truth -t -r 20 -m 30 -n 30000 -s .
+	@tests/truth/options.py --cairn build/cairn -n 5000
+	@$(PUBLIC_MODELS)
