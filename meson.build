@@ -24,6 +24,11 @@ quick = get_option('quick')
 hot = quick ? ['optimization=1'] : []
 cold = get_option('optimization') in ['2', '3'] ? ['optimization=1'] : []
 
+if quick
+  # At -O0, GCC warns about its own temporaries near setjmp. The release build keeps the warning.
+  add_project_arguments(cc.get_supported_arguments('-Wno-clobbered'), language: 'c')
+endif
+
 # libtcc of Debian has no pkg-config file.
 tcc = cc.find_library('tcc', has_headers: 'libtcc.h')
 xxhash = dependency('libxxhash')

@@ -10,7 +10,7 @@ import shutil
 import subprocess
 import sys
 
-from harness import main
+from harness import large, main
 
 COMPILERS = ["tcc"] + (["cc"] if shutil.which("cc") else [])
 
@@ -97,6 +97,7 @@ def check_what_runs_beside_is_refused(t):
         t.error("check", "m.pml", "--allow-c", says="embedded C may not call " + call[:call.index("(")])
 
 
+@large
 def check_an_endless_loop_meets_the_limit(t):
     for text in "c_code { for (;;) ; }", "c_expr { endless() }", "d_step { x = 1; c_code { for (;;) ; } }":
         t.file("m.pml", "c_code { static int endless(void) { for (;;) ; return 1; } }\nbyte x;\nactive proctype P() { do :: x < 3 -> x++ :: else -> break od; %s }" % text)
@@ -231,6 +232,7 @@ def instructions(t, name):
     return int(re.search(r"Collected : (\d+)", run.stderr)[1])
 
 
+@large
 def check_what_a_step_of_c_costs(t):
     """A model whose steps are short pieces of C beside the same in Promela: instructions, which no other process disturbs."""
     if t.is_sanitized():

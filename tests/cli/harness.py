@@ -99,6 +99,12 @@ class Skipped(Exception):
     """Ends a test that cannot run here. The argument says why."""
 
 
+def large(test):
+    """Marks a test that takes seconds. --quick, which `make check` passes, leaves it out."""
+    test.is_large = True
+    return test
+
+
 class Test:
     """One test's folder, and the program in it."""
 
@@ -228,6 +234,7 @@ def main(tests):
     options = argparse.ArgumentParser()
     options.add_argument("--cairn", required=True)
     options.add_argument("--source", required=True)
+    options.add_argument("--quick", action="store_true", help="leave out the large tests")
     options.add_argument("names", nargs="*")
     options = options.parse_args()
     if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:  # begun in the background by a shell: the program would ignore it, too
@@ -235,6 +242,8 @@ def main(tests):
     passed = failed = skipped = 0
     for name, test in list(tests.items()):
         if not name.startswith("check_") or (options.names and name[6:] not in options.names):
+            continue
+        if options.quick and hasattr(test, "is_large"):
             continue
         with tempfile.TemporaryDirectory() as folder:
             t = Test(os.path.abspath(options.cairn), options.source, Path(folder))

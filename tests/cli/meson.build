@@ -1,14 +1,15 @@
 # The command line, end to end, by theme.
+cli_args = ['--cairn', cairn, '--source', meson.project_source_root()] + (quick ? ['--quick'] : [])
 foreach name : ['acceptance', 'automaton', 'bench', 'claims', 'commands', 'embedded', 'environment', 'figures', 'files', 'foreign', 'lassos', 'limits', 'methods', 'migration', 'newcomer', 'options', 'output', 'plan', 'preserved', 'properties', 'resume', 'several', 'spin', 'texts', 'threads', 'trails', 'verdicts', 'why', 'widths']
-  test('cli-' + name, python, args: [files(name + '.py'), '--cairn', cairn, '--source', meson.project_source_root()],
+  test('cli-' + name, python, args: [files(name + '.py'), cli_args],
     suite: 'cli', timeout: 300, priority: 10)
 endforeach
-test('cli-ranks', python, args: [files('ranks.py'), '--cairn', cairn, '--source', meson.project_source_root()],
+test('cli-ranks', python, args: [files('ranks.py'), cli_args],
   suite: 'cli', timeout: 300, priority: 10, depends: modules)
 # What goes together, from the program's own page about it.
-test('rules', python, args: [files('rules.py'), cairn, meson.project_source_root()], suite: 'cli')
+test('rules', python, args: [files('rules.py'), cairn, meson.project_source_root()], suite: ['cli', 'full'])
 if xml.found()
-  test('cli-nets', python, args: [files('nets.py'), '--cairn', cairn, '--source', meson.project_source_root()],
+  test('cli-nets', python, args: [files('nets.py'), cli_args],
     suite: 'cli', timeout: 300)
 else
   warning('the tests of Petri nets are left out: there is no libxml2')

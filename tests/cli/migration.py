@@ -6,7 +6,7 @@
 
 import sys
 
-from harness import MIXED, main
+from harness import MIXED, large, main
 
 # 16 ** 5 states: 20 MiB in full, 3 MiB in tree, and almost nothing in automaton.
 GRID = "".join(f"process P{i} {{ int n; state a; init a; trans a -> a {{ guard n < 15; effect n = n + 1; }}; }}\n"
@@ -62,6 +62,7 @@ def check_errors_are_found_after_two_migrations(t):
     assert stores(answer) == ["tree", "automaton"] and len(answer["counterexample"]["steps"]) == 75, answer
 
 
+@large
 def check_nested_search_migrates_twice(t):
     t.skip_if_sanitized()
     t.file("m.dve", GRID)
@@ -71,6 +72,7 @@ def check_nested_search_migrates_twice(t):
     assert answer["states"]["stored"] == roomy["states"]["stored"], (answer, roomy)
 
 
+@large
 def check_a_copy_that_does_not_fit_loses_nothing(t):
     t.skip_if_sanitized()
     t.file("m.dve", MIXED)
@@ -80,6 +82,7 @@ def check_a_copy_that_does_not_fit_loses_nothing(t):
     assert answer["states"]["stored"] > 0.9 * in_tree["states"]["stored"], (answer, in_tree)
 
 
+@large
 def check_equal_runs_migrate_at_the_same_states(t):
     t.skip_if_sanitized()
     t.file("m.dve", GRID)

@@ -9,7 +9,7 @@ import os
 import subprocess
 import sys
 
-from harness import contradictions, main
+from harness import contradictions, large, main
 
 SPACE = 'xmlns="http://www.pnml.org/version-2009/grammar/pnml"'
 KIND = "http://www.pnml.org/version-2009/grammar/symmetricnet"
@@ -457,6 +457,7 @@ def check_hostile_xml(t):
     assert "internal error" not in t.error("check", "m.pnml", says="not well-formed XML").stderr
 
 
+@large
 def check_large_files_are_read(t):
     """bench/timing.py measures whether that takes linear time."""
     n = 24000

@@ -89,11 +89,13 @@ def check_help(t):
 
 
 def check_a_name_that_is_never_used(t):
-    """-D: a warning, with a name that looks like it; none where the model asks about it, or gives it another value."""
+    """-D: a warning, with a name that looks like it; none where the model asks about it; another where it gives it a value."""
     t.file("n.pml", "#ifdef FORGET\n#endif\n#ifndef N\n#define N 3\n#endif\n#define M 3\n#undef K\nbyte x; active proctype P() { x = N }\n")
     said = t.run("check", "-D", "FORGT", "n.pml").stderr
     assert "warning: -D FORGT has no effect: the model never uses the name\nhint: did you mean 'FORGET'?" in said, said
-    assert t.run("check", "-D", "FORGET", "-D", "N=2", "-D", "M=4", "-D", "K", "n.pml").stderr == ""
+    assert t.run("check", "-D", "FORGET", "-D", "N=2", "-D", "K", "n.pml").stderr == ""
+    said = t.run("check", "-D", "M=4", "n.pml").stderr
+    assert said.count("warning:") == 1 and "'M' is redefined: this overrides -D M=4" in said, said
     said = t.run("sim", "-q", "-D", "NN=4", "n.pml").stderr
     assert "-D NN has no effect" in said, said
 
@@ -178,7 +180,7 @@ def check_install_builds_what_there_is(t):
         t.skip("builds with sanitizers have no library, and are not installed")
     shown = subprocess.run(["make", "-n", "install", f"PREFIX={t.folder}"], cwd=t.source, capture_output=True, text=True, check=True).stdout
     target = re.search(r"^ninja -C build (.*)$", shown, re.MULTILINE).group(1)
-    targets = re.search(rf"^build {target}: phony (.*)$", (build / "build.ninja").read_text(), re.MULTILINE).group(1).split()
+    targets = re.search(rf"^build {target}: phony[ |]+(.*)$", (build / "build.ninja").read_text(), re.MULTILINE).group(1).split()
     installed = json.loads((build / "meson-info" / "intro-installed.json").read_text())
     made = {os.path.relpath(path, build) for path in installed if path.startswith(str(build)) and not path.endswith(".pc")}
     assert made == set(targets), (made, targets)

@@ -13,7 +13,7 @@ import sys
 from pathlib import Path
 
 import mpirun
-from harness import ENDLESS, MIXED, main
+from harness import ENDLESS, MIXED, large, main
 from mpirun import answer_of, check, finish, signal_rank, start
 from readiness import wait_until
 from threads import C_MODEL, FAILS, GRID, HOLDS, PLANNED, WORKERS, counts, nets
@@ -169,6 +169,7 @@ def check_other_ranks_keep_the_time_limit(t):
     assert "time limit" in answer["limit"], answer
 
 
+@large
 def check_memory(t):
     t.skip_if_sanitized()
     words = [t.file("m.dve", MIXED), "--store", "full", "--json", "-", "--memory"]

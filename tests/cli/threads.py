@@ -10,7 +10,7 @@ import signal
 import sys
 from pathlib import Path
 
-from harness import ENDLESS, MIXED, main
+from harness import ENDLESS, MIXED, large, main
 from readiness import Progress, wait_until
 
 GRID = "".join(f"byte n{i};\nprocess P{i} {{ state a; init a; trans a -> a {{ effect n{i} = (n{i} + 1) % {m}; }}; }}\n"
@@ -232,6 +232,7 @@ def check_probes_find_cycles_on_the_fly(t):
     t.run("trail", "m.dve", "t")
 
 
+@large
 def check_one_thread_after_memory_ran_out(t):
     t.file("m.dve", "byte pad[2000];\n" + MIXED.replace("effect x =", "effect pad[x & 1023] = y, x ="))
     t.environment["CAIRN_CPUS"] = "2"
@@ -259,6 +260,7 @@ def check_models_in_c(t):
 # ---- stacks -------------------------------------------------------------------------------
 
 
+@large
 def check_stacks_hold_the_longest_atomic_sequences(t):
     """The states inside a sequence are kept on the stack, and each choice keeps one more."""
     for pad in [1, 240, 15000, 60000]:
@@ -273,6 +275,7 @@ def check_stacks_hold_the_longest_atomic_sequences(t):
             assert [run["stored"] for run in answer["estimate"]["runs"]] == [64] * 3, (pad, answer)
 
 
+@large
 def check_stacks_hold_large_functions(t):
     """libtcc gives each of these divisions its own stack slots: more than half a MiB."""
     effects = ", ".join("y = " + " + ".join(["x / y"] * 100) + " + 1" for _ in range(600))

@@ -12,7 +12,7 @@ import xml.etree.ElementTree
 from pathlib import Path
 
 import browser
-from harness import LOCKS, main
+from harness import LOCKS, large, main
 
 import schema  # harness has put it on the path
 
@@ -77,6 +77,7 @@ def check_json_of_other_languages(t):
     assert t.check("--no-parents", "f.dve", status=1)["counterexample"] is None
 
 
+@large
 def check_long_runs_are_cut_in_check_only(t):
     names = trail_of(t, "int n; active proctype p() { do :: n++; assert(n < 10500) od }\n", "m.pml", "--order", "dfs")
     run = t.check("--order", "dfs", names[0], status=1)["counterexample"]
@@ -374,6 +375,7 @@ def check_the_page_of_a_long_run_is_small(t):
         assert [seen[name]["in_view"] for name in ("two", "end", "clicked", "next")] == [True] * 4
 
 
+@large
 def check_pages_of_all_languages(t):
     """Each has its steps, and says at the last one what is wrong: also a cycle, a net, a model in C, a failed index."""
     t.file("f.dve", "byte a[2]; process P { byte i; state s; init s; trans s -> s { effect i = i + 1, a[i] = 1; }; }\nsystem async;\n")

@@ -4,7 +4,7 @@ words = executable('words', 'words.c', 'naive.c', include_directories: include,
 test('words', words, suite: 'ltl', timeout: 120, args: ['-n', (2000 / few).to_string()])
 conditions = executable('conditions', 'conditions.c', 'naive.c', include_directories: include,
   link_with: [lang_lib, base_lib], dependencies: external)
-test('conditions', conditions, suite: 'ltl', timeout: 120)
+test('conditions', conditions, suite: ['ltl', 'full'], timeout: 120)
 sizes = executable('sizes', 'sizes.c', include_directories: include, link_with: [lang_lib, base_lib],
   dependencies: external)
 test('sizes', sizes, suite: 'ltl', timeout: 60,

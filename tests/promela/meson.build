@@ -6,7 +6,7 @@ test('promela accept', python, args: [files('accept.py'), promela_read, meson.pr
   suite: 'models', timeout: 300)
 foreach inputs : ['examples', 'random', 'models']
   test('promela preprocessor ' + inputs, python, args: [files('preprocessor.py'), promela_read, inputs],
-    suite: 'models', timeout: 300)
+    suite: inputs == 'models' ? ['models', 'full'] : 'models', timeout: 300)
 endforeach
 
 # Real models and tiny ones with known counts, and random ones beside Spin (each skipped

@@ -28,13 +28,13 @@ pressure = executable('pressure', 'combination.c', 'pressure.c', '../toy.c', '..
   dependencies: external)
 test('pressure', pressure, suite: 'soundness', timeout: 120, args: ['-n', (400 / tiny).to_string()])
 test('independence', python, args: [files('independence.py'), '--turns', '--cairn', cairn, meson.project_source_root() / 'tests/models'],
-  suite: 'soundness', timeout: 240)
+  suite: ['soundness', 'full'], timeout: 240)
 test('por', python, args: [files('por.py'), '--turns', '--cairn', cairn, meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'],
-  env: unfilled, suite: 'soundness', timeout: 300)
+  env: unfilled, suite: ['soundness', 'full'], timeout: 300)
 test('merge', python, args: [files('por.py'), '--turns', '--cairn', cairn, '--reduce', 'merge',
-  meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: 'soundness', timeout: 300)
+  meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: ['soundness', 'full'], timeout: 300)
 test('dead variables', python, args: [files('por.py'), '--turns', '--cairn', cairn, '--reduce', 'dead',
-  meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: 'soundness', timeout: 300)
+  meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: ['soundness', 'full'], timeout: 300)
 test('pseudo-root of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', (2000 / tiny).to_string(), '-w', '2', '-c', 'pseudo-root'])
 test('comback with a cache', soundness, suite: 'soundness', timeout: 120, args: ['-n', quick ? '30' : '1000', '-w', '2', '-c', 'comback/cache'])
 test('comback with narrow hashes', soundness, suite: 'soundness', timeout: 120, args: ['-n', (1000 / tiny).to_string(), '-w', '2', '-c', 'comback~/cache'])
@@ -47,7 +47,7 @@ test('por and edge-lean of random systems, long', soundness, suite: ['soundness'
 test('way back beside por', soundness, suite: 'soundness', timeout: 120, args: ['-n', '1', '-f', '4753', '-c', 'bfs/full/none/por+edge-lean'])
 test('por and sleep sets of random systems', soundness, suite: 'soundness', timeout: 120, args: ['-n', (1000 / tiny).to_string(), '-c', 'por+sleep'])
 test('por and edge-lean', python, args: [files('por.py'), '--turns', '--cairn', cairn, '--reduce', 'por,edge-lean',
-  meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: ['soundness', 'release'], timeout: 300)
+  meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models'], env: unfilled, suite: ['soundness', 'release', 'full'], timeout: 300)
 test('random arrays', python, args: [files('random_arrays.py'), '--cairn', cairn, '--count', (60 / few).to_string()],
   env: unfilled, suite: 'soundness', timeout: 240, workdir: meson.current_build_dir())
 test('random indices', python, args: [files('random_indices.py'), '--cairn', cairn, '--count', (60 / few).to_string()],
@@ -78,6 +78,6 @@ foreach name : ['atomic-loop-hides-violation', 'channel-variable-cuts-no-cycle',
 endforeach
 test('por conditions', python, args: conditions + small_models, env: unfilled, suite: 'soundness', timeout: 300)
 test('por conditions with threads', python, args: conditions + ['--threads', '3'] + small_models,
-  env: unfilled, suite: 'soundness', timeout: 300)
+  env: unfilled, suite: ['soundness', 'full'], timeout: 300)
 test('por conditions of reference models', python, args: conditions + ['--shared', '--every', '60', '--states', '2000'],
   env: unfilled, suite: 'counts', timeout: 600)

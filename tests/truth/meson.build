@@ -7,4 +7,4 @@ foreach order : ['bfs', 'dfs']
 endforeach
 
 # `make truth` draws 5,000.
-test('options of check', python, args: [files('options.py'), '--cairn', cairn, '-n', (100 / few).to_string()], suite: 'truth', timeout: 300)
+test('options of check', python, args: [files('options.py'), '--cairn', cairn, '-n', (100 / few).to_string()], suite: ['truth', 'full'], timeout: 300)

@@ -46,10 +46,11 @@ unit_tests = [
   ['guard', [base_lib]],
   ['sink', [base_lib]],
 ]
+slow_units = ['cycle_moves', 'ltl', 'move', 'search', 'store']
 foreach t : cmocka.found() ? unit_tests : []
   test(t[0], executable('test_' + t[0], 'test_' + t[0] + '.c', t.get(2, []),
       include_directories: include, link_with: t[1], dependencies: [cmocka] + external),
-    suite: 'unit', timeout: 120, env: {'CAIRN_SOURCE': meson.project_source_root()})
+    suite: t[0] in slow_units ? ['unit', 'full'] : 'unit', timeout: 120, env: {'CAIRN_SOURCE': meson.project_source_root()})
 endforeach
 if not cmocka.found()
   test('unit tests need cmocka', find_program('false'), suite: 'unit')
@@ -63,5 +64,5 @@ test('compiled models', compiled, suite: 'unit', timeout: 240,
   args: [source_root / 'tests/models', source_root / 'tests/dve', '-c', source_root / 'models'])
 test('compiled models that share code', compiled, suite: 'unit', timeout: 240,
   args: ['-f', source_root / 'tests/models', source_root / 'tests/effects', source_root / 'models'])
-test('compiled models of BEEM', compiled, suite: 'unit', timeout: 240,
+test('compiled models of BEEM', compiled, suite: ['unit', 'full'], timeout: 240,
   args: ['-n', (150 / few).to_string(), '-s', source_root])
