@@ -30,7 +30,7 @@ try: setup-build
 	@echo '$$ build/cairn check models/lock.pml --quiet'
 	@build/cairn check models/lock.pml --quiet; test $$? -eq 1
 	@echo '$$ build/cairn trail models/lock.pml lock.trail'
-	@build/cairn trail models/lock.pml lock.trail; test $$? -le 1
+	@build/cairn trail models/lock.pml lock.trail
 	@echo '$$ build/cairn check models/lock.pml -D FIXED --quiet'
 	@build/cairn check models/lock.pml -D FIXED --quiet
 

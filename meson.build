@@ -18,8 +18,8 @@ if get_option('b_sanitize').contains('undefined')
   add_project_arguments('-fno-sanitize-recover=all', language: 'c')
 endif
 
-# Code that runs per state or event is `hot`. The front ends, reports and driver are `cold`: -O1 compiles in half the
-# time there. The quick build of `make check` is not optimised at all, apart from -O1 for hot code.
+# Code that runs per state or event is `hot`. The front ends, reports and driver are `cold`: they get -O1, which
+# compiles faster. In the quick build of `make check`, hot code gets -O1 and the rest -O0.
 quick = get_option('quick')
 hot = quick ? ['optimization=1'] : []
 cold = get_option('optimization') in ['2', '3'] ? ['optimization=1'] : []

@@ -27,7 +27,7 @@ from collections import Counter
 from pathlib import Path
 
 SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?(?:[,;].*)?\s*$", re.MULTILINE)
-SKIP = re.compile(r"^SKIP(?:PED)?:? (.*)$", re.MULTILINE)
+SKIP = re.compile(r"^(?:SKIP|SKIPPED|skipped):? (.*)$", re.MULTILINE)
 SHOWN = 15  # tests that are named for taking longest
 CMOCKA = re.compile(r"^\[\s+(PASSED|FAILED|SKIPPED)\s+\]\s+(?:\w+:\s+)?(\d+) test\(s\)", re.MULTILINE)
 
@@ -58,7 +58,7 @@ def cases(test):
 
 def skips(test):
     """What an entry of Meson's log says that it has skipped, and why."""
-    said = SKIP.findall(test.get("stdout") or "") or (["no reason given"] if test["result"] == "SKIP" else [])
+    said = SKIP.findall(test.get("stdout") or "") or (["see the log"] if test["result"] == "SKIP" else [])
     return [f"{test['name']}: {line}" for line in said]
 
 
@@ -94,7 +94,7 @@ def selftest():
     assert of("OK", "4 passed, 2 failed, 7 not answered\n") == {"passed": 4, "failed": 2, "skipped": 0}
     assert of("EXPECTEDFAIL", "0 passed, 1 failed\n") == {"passed": 1}
     assert skips({"name": "a", "result": "OK", "stdout": "SKIP b: no c\n1 passed, 0 failed, 1 skipped\n"}) == ["a: b: no c"]
-    assert skips({"name": "a", "result": "SKIP"}) == ["a: no reason given"] and skips({"name": "a", "result": "OK"}) == []
+    assert skips({"name": "a", "result": "SKIP"}) == ["a: see the log"] and skips({"name": "a", "result": "OK"}) == []
     took = [{"name": "a", "duration": 1.2}, {"name": "b", "duration": 7}]
     assert where_time_went(60.4, 8.6, took) == "build 60 s, tests 9 s; longest: b 7 s, a 1 s"
     with contextlib.redirect_stdout(io.StringIO()):
@@ -122,7 +122,7 @@ def main():
         count += one
         if one["failed"]:
             failures.append(test["name"])
-        for line in skips(test)[:SHOWN]:
+        for line in skips(test):
             print(f"skipped: {line}")
     print(where_time_went(built - began, ended - built, tests))
     if run.returncode != 0 and not count["failed"]:

@@ -2,7 +2,7 @@
 """A verdict covers what it says it covers: with reductions, beside formulas, and with endless atomic sequences."""
 import sys
 
-from harness import main
+from harness import large, main
 
 ENGINES = ("ndfs", "scc", "owcty")
 SERVER = """chan c = [0] of { bit }; bit done;
@@ -118,6 +118,7 @@ def check_a_lossy_search_knows_no_unreached_statements(t):
     assert t.check("m.pml", "--store", "bitstate,1M", status=3)["unreached"] is None
 
 
+@large
 def check_both_searches_of_a_formula_resume(t):
     t.file("m.pml", "short x; active proctype P() { do :: x < 9000 -> x++ :: else -> break od; assert(x == 0) }")
     words = ["m.pml", "--ltl", "<> (x == 2000)", "--cycles", "ndfs"]

@@ -1,7 +1,7 @@
 # Inputs that invite a false "verified" or a crash.
 test('faults', python, args: [files('run.py'), cairn], suite: 'cli', timeout: 600)
 test('cli-soundness', python,
-  args: [files('../cli/soundness.py'), '--cairn', cairn, '--source', meson.project_source_root()], suite: 'cli', timeout: 300)
+  args: [files('../cli/soundness.py'), cli_args], suite: 'cli', timeout: 300)
 random_verdicts = files('../promela/random_verdicts.py')
 test('promela verdicts', python, args: [random_verdicts, '--cairn', cairn, '--first', '115', '--count', few == 1 ? '210' : '15'],
   env: unfilled, suite: 'models', timeout: 600)

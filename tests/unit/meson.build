@@ -46,7 +46,7 @@ unit_tests = [
   ['guard', [base_lib]],
   ['sink', [base_lib]],
 ]
-slow_units = ['cycle_moves', 'ltl', 'move', 'search', 'store']
+slow_units = ['cycle_moves', 'farkas', 'ltl', 'move', 'search', 'store']
 foreach t : cmocka.found() ? unit_tests : []
   test(t[0], executable('test_' + t[0], 'test_' + t[0] + '.c', t.get(2, []),
       include_directories: include, link_with: t[1], dependencies: [cmocka] + external),
