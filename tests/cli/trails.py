@@ -6,14 +6,13 @@
 
 import json
 import re
-import shutil
 import subprocess
 import sys
 import xml.etree.ElementTree
 from pathlib import Path
 
 import browser
-from harness import LOCKS, main
+from harness import LOCKS, large, main
 
 import schema  # harness has put it on the path
 
@@ -78,6 +77,7 @@ def check_json_of_other_languages(t):
     assert t.check("--no-parents", "f.dve", status=1)["counterexample"] is None
 
 
+@large
 def check_long_runs_are_cut_in_check_only(t):
     names = trail_of(t, "int n; active proctype p() { do :: n++; assert(n < 10500) od }\n", "m.pml", "--order", "dfs")
     run = t.check("--order", "dfs", names[0], status=1)["counterexample"]
@@ -317,10 +317,8 @@ NOTE = """({
 
 
 def in_browser(t, page, word):
-    """What a browser shows after keys and clicks; None without one, which is said."""
-    if browser.find() is None:
-        print("SKIP the page is not opened: there is no chromium")
-        return None
+    """What a browser shows after keys and clicks."""
+    browser.need(t)
     seen = {}
     with browser.Browser(t.folder / page) as b:
         for name, keys in [("begin", []), ("two", ["ArrowDown", "j"]), ("one", ["ArrowUp"]), ("down again", ["j"]), ("k", ["k"]),
@@ -349,8 +347,6 @@ def check_the_page_is_stepped_through(t):
     page = (t.folder / "p.html").read_text()
     assert "http:" not in page and "https:" not in page and page.count("</script>") == 2 and "got 2 \\u003cb>" in page
     seen = in_browser(t, "p.html", "got 2")
-    if seen is None:
-        return
     run = t.check(names[0], status=1)["counterexample"]
     n = len(run["steps"])
     assert seen["begin"]["steps"] == n + 1 and not seen["end"]["wide"]
@@ -379,6 +375,7 @@ def check_the_page_of_a_long_run_is_small(t):
         assert [seen[name]["in_view"] for name in ("two", "end", "clicked", "next")] == [True] * 4
 
 
+@large
 def check_pages_of_all_languages(t):
     """Each has its steps, and says at the last one what is wrong: also a cycle, a net, a model in C, a failed index."""
     t.file("f.dve", "byte a[2]; process P { byte i; state s; init s; trans s -> s { effect i = i + 1, a[i] = 1; }; }\nsystem async;\n")
@@ -392,9 +389,7 @@ def check_pages_of_all_languages(t):
         trail = Path(words[0]).stem + ".trail"
         t.run("trail", "--html", "p.html", "--force", words[0], trail)
         n = len(json_of(t, words[0], trail)["counterexample"]["steps"])
-        if browser.find() is None:
-            print("SKIP the pages are not opened: there is no chromium")
-            return
+        browser.need(t)
         with browser.Browser(t.folder / "p.html") as b:
             b.key("End")
             seen = b.value(NOTE)

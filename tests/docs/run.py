@@ -50,7 +50,8 @@ class Checked:
         self.options = {command: self.options_of(command) for command in
                         re.findall(r"^  cairn ([a-z]+) ", self.shell("cairn --help").stdout, re.MULTILINE)}
         self.any_option = self.options_of("").union(*self.options.values())
-        self.targets = set(re.findall(r"^([a-z-]+):", (root / "Makefile").read_text(), re.MULTILINE))
+        makefiles = "".join(path.read_text() for path in [root / "Makefile", *root.glob("make/*.mk")])
+        self.targets = set(re.findall(r"^([a-z-]+):", makefiles, re.MULTILINE))
         self.installed = installed(root)
 
     def shell(self, line):
