@@ -1,0 +1,162 @@
+/* process.h - process templates of the IR, with their locations, edges and effects, and their
+ * instances. Read ir.h first. */
+#ifndef CAIRN_IR_PROCESS_H
+#define CAIRN_IR_PROCESS_H
+
+#include "ir/types.h"
+
+enum ir_location_flag {
+  IR_COMMITTED = 1, /* while some process is here, only processes at such locations move */
+  IR_ACCEPTING = 2,
+  IR_PROGRESS = 4,
+  IR_VALID_END = 8, /* a process may stay here forever */
+  IR_IN_DSTEP = 16, /* inside a d_step, so never in a stored state */
+};
+
+struct ir_location {
+  const char *name;
+  struct span span;
+  unsigned flags;
+};
+
+/* The effects of an edge run in order, after the process has changed its location.
+ *
+ * A rendezvous evaluates both guards, the sender's first, and then all sent values in the old
+ * state. It assigns them to the receiver's targets in order. Then the receiver moves and runs
+ * its effects, and finally the sender does. An operation on a buffered channel comes before the
+ * move, or after the effects if it is `late`. A synchronous system ignores channel operations.
+ */
+enum ir_effect_kind {
+  IR_ASSIGN,
+  IR_ASSERT, /* raises a fault if `value` is 0; the event continues */
+  IR_PRINT,  /* prints `text` with the arguments; without a text, only evaluates one */
+  /* starts `process` with the arguments and priority `value` (NULL: 1), and assigns its number
+   * to `target`, if any. A model error if IR_MAX_LIVE processes are live */
+  IR_RUN,
+  IR_C_CODE, /* runs `fragment`, which may read and write all that it names (embedded.h) */
+  /* gives process argument[0], if live, the priority `value`; a model error unless that is 1 to
+   * 255 */
+  IR_SET_PRIORITY
+};
+
+struct ir_effect {
+  enum ir_effect_kind kind;
+  struct span span;
+  struct ir_expr *target; /* VARIABLE, ELEMENT or FOREIGN */
+  struct ir_expr *value;
+  const char *text; /* PRINT: the format, with escapes resolved; see struct ts_print */
+  struct ir_process *process;
+  const struct ir_fragment *fragment;
+  uint32_t n_arguments;
+  struct ir_expr *const *argument;
+};
+
+#define IR_MAX_LIVE 255u
+
+/* The limit for a model with instances. A one-byte tag names the template; 0 is an empty
+ * slot. */
+#define IR_MAX_TEMPLATES 254u
+
+/* The limit on channels that exist at once, where channels are values. */
+#define IR_MAX_CHANNELS 255u
+
+enum ir_sync { IR_NO_SYNC, IR_SEND, IR_RECEIVE };
+
+enum ir_edge_flag {
+  IR_KEEPS_CONTROL = 1, /* the process keeps control afterwards */
+  IR_ENDS = 2,          /* removes the process; executable only if it is the youngest */
+};
+
+struct ir_edge {
+  struct span span;      /* the whole transition */
+  uint32_t from, to;     /* locations */
+  struct ir_expr *guard; /* NULL: true */
+  enum ir_sync sync;
+  struct ir_channel *channel;
+  uint32_t n_values; /* sent expressions, or targets of a receive: 0 or channel->n_fields */
+  struct ir_expr *const *value;
+  bool late;                            /* buffered: the operation follows the effects (DVE) */
+  const struct ir_operation *operation; /* on a channel value, or NULL; excludes `sync` */
+  unsigned flags;                       /* enum ir_edge_flag */
+  bool has_arguments;    /* `shown` is the span's text with an inline's arguments */
+  const char *shown;     /* the statement's text if the span covers more, or NULL */
+  struct span call_site; /* for a statement of an inline: the call */
+  const void *call;      /* identifies that call, for reports */
+  /* 0, or the number of an escape sequence (`unless`). A location's edges are tried in order.
+   * An executable edge with a number disables the later ones that have a different number */
+  uint32_t escape;
+  uint32_t n_effects;
+  const struct ir_effect *effect;
+};
+
+/* A statement to which no control path leads, for reports. */
+struct ir_unreachable {
+  struct span span, call_site; /* as in ir_edge */
+  const void *call;
+  bool is_end;
+};
+
+/* A process template. */
+struct ir_process {
+  const char *name;
+  struct span span;
+  uint32_t index; /* in model->process */
+  uint32_t n_variables, n_locations, n_edges;
+  struct ir_variable **variable;
+  const struct ir_location *location;
+  const struct ir_edge *edge;     /* in the order of the text */
+  const struct ir_edge *original; /* the edges before optimisation, or NULL if unchanged */
+  uint32_t n_unreachable;
+  const struct ir_unreachable *unreachable;
+  uint32_t initial;              /* location */
+  uint32_t n_parameters;         /* the parameters are the first variables */
+  uint32_t n_starts;             /* `start` holds the effects that run when an instance is */
+  const struct ir_effect *start; /* created, once its variables and channels are set up */
+  uint32_t n_cleared;            /* ir_clear_dead() added this many at the end of `start` */
+  struct ir_expr *provided;      /* no edge is executable while this is 0; or NULL */
+  int32_t priority;              /* of the initial instances; `run` gives 1 by default */
+  bool is_deterministic;         /* a second executable edge at a location is a model error */
+  bool is_property;              /* a property automaton, which is not part of the system */
+  bool accepts;                  /* has an acceptance condition other than IR_ACCEPTING */
+  /* filled by ir_layout(): */
+  uint32_t component, location_offset, location_slot, location_bytes;
+  /* With instances, offsets are relative to the frame, also those of local variables and
+   * channels. Slot and variable numbers are those of the template's first instance; those of
+   * another instance are shifted by a constant. */
+  uint32_t frame_bytes, frame_slot, frame_variable;
+  uint32_t priority_offset; /* one byte, if the model uses priorities */
+  uint32_t n_instances, n_own_channels;
+  bool can_end; /* an IR_ENDS edge is reachable in the control graph */
+};
+
+/* Edge i as it was before optimisation, for reports. */
+static inline const struct ir_edge *ir_original_edge(const struct ir_process *p, uint32_t i) {
+  return p->original != NULL ? &p->original[i] : &p->edge[i];
+}
+
+/* A value that may be known statically. */
+struct ir_value {
+  int32_t value;
+  bool known;
+};
+static const struct ir_value ir_unknown = {0, false};
+
+/* A possible process: one template in one process slot. */
+struct ir_instance {
+  struct ir_process *process;
+  const struct ir_value *argument;     /* initial values of the parameters; NULL: unknown */
+  uint32_t first_slot, first_variable; /* of this frame, in the shape */
+  uint32_t first_action;               /* filled by ir_actions() */
+};
+
+/* A process slot: the fixed part of the state vector that holds process number n. The frames of
+ * its instances overlap. If there are several, the first byte is a *tag* that names the current
+ * template: its index in model->process + 1, or 0 if the slot is empty. */
+struct ir_slot {
+  uint32_t n_instances;
+  struct ir_instance *instance;
+  uint32_t offset, bytes, component;
+  uint32_t tag_slot; /* TS_NONE if there is only one instance */
+};
+
+#endif
