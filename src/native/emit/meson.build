@@ -6,6 +6,7 @@ native_sources += files(
   'common/expr.c', 'common/frames.c', 'common/mentions.c', 'common/process_expr.c', 'common/runtime_text.c',
   'common/shared_cases.c', 'common/tables.c', 'common/text.c', 'common/trace.c', 'common/write.c',
   'dynamic/atomic_loops.c', 'dynamic/determinism.c', 'dynamic/instances.c', 'dynamic/next_state.c',
+  'dynamic/successor.c',
   'dynamic/process.c', 'dynamic/start.c', 'dynamic/step.c',
   'static/event.c', 'static/sync.c',
 )

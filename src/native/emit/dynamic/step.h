@@ -34,12 +34,16 @@ bool *emit_cycles(struct emit *, const struct ir_process *, const struct ir_edge
 void emit_sole_step(struct emit *, const struct emit_context *, const struct emit_step *);
 void emit_sole_offer(struct emit *, const struct emit_step *);
 
-/* step.c: writes to `out`, as C text, the mask of the components that an edge is statically
- * known to change. Returns `out`. */
+/* successor.c: writes to `out`, as C text, the mask of the components that an edge is
+ * statically known to change. Returns `out`. */
 const char *emit_mask_text(const struct emit *, const struct ir_edge *, char out[48]);
 /* Prints all changes that the edge makes to `row`. */
 void emit_change_row(struct emit *, const struct emit_context *, const struct emit_step *);
-/* Prints the step as a block: its condition, and the code that runs if it holds. */
+/* Prints the code that runs once the step is known to be executable. It builds the successor,
+ * and continues the atomic sequence or d_step, if any. */
+void emit_step_body(struct emit *, const struct emit_context *, const struct emit_step *);
+
+/* step.c: prints the step as a block: its condition, and the code that runs if it holds. */
 void emit_edge_block(struct emit *, struct emit_step *);
 
 #endif
