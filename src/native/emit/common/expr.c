@@ -8,6 +8,8 @@
  * that no compiler has to nest hundreds of parentheses. The kinds that only models with
  * instances have are printed by emit.special, which calls back for their operands.
  */
+#include "native/emit/common/operand_checks.h"
+#include "native/emit/common/state_refs.h"
 #include "native/emit/emit.h"
 
 #include <stdio.h>
@@ -31,73 +33,19 @@ static void put_number(struct emit *e, int32_t value) {
     text_printf(&e->expr, value < 0 ? "(%d)" : "%d", (int)value);
 }
 
-/* ---- checks ---- */
-
-void emit_spill_operand(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
-                        char *name, size_t size) {
-  size_t from = e->expr.length;
-  lower(e, in, x, false);
-  emit_spill(e, from);
-  snprintf(name, size, "%s", e->expr.failed ? "0" : e->expr.at + from);
-  emit_drop(e, from);
-}
-
-static const char *spilled(const struct emit *e, size_t from) {
-  return e->expr.at && from < e->expr.length ? e->expr.at + from : "0";
-}
-
-static void check_fault(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
-                        const char *message, const char *condition) {
-  emit_check(e, in, emit_fault(e, x, EMIT_FAULT, x->span, message), "%s", condition);
-}
-
 /* ---- references ---- */
 
 /* Appends an array index, with a bounds check unless its range is within the array. */
 static uint32_t lower_index(struct emit *e, const struct emit_context *in,
                             const struct ir_expr *x) {
-  struct ir_range r = ir_range(x->a);
-  int64_t n = x->variable->length;
   size_t from = e->expr.length;
-  if (r.low >= 0 && r.high < n)
-    return lower(e, in, x->a, false);
-  char message[160], condition[64];
-  snprintf(message, sizeof message, "index of '%.80s' out of range (0 to %lld)",
-           x->variable->name, (long long)n - 1);
-  lower(e, in, x->a, false);
-  if (r.low >= n || r.high < 0) {
-    emit_drop(e, from);
-    check_fault(e, in, x, message, "1");
-    put(e, "0");
-    return 0;
-  }
-  emit_spill(e, from);
-  if (r.low >= 0)
-    snprintf(condition, sizeof condition, "%s >= %lld", spilled(e, from), (long long)n);
-  else if (r.high < n)
-    snprintf(condition, sizeof condition, "%s < 0", spilled(e, from));
-  else
-    snprintf(condition, sizeof condition, "(uint32_t)%s >= %lldu", spilled(e, from),
-             (long long)n);
-  check_fault(e, in, x, message, condition);
-  return 0;
+  uint32_t height = lower(e, in, x->a, false);
+  return emit_check_index(e, in, x, from) ? 0 : height;
 }
 
 void emit_index(struct emit *e, const struct emit_context *in,
                 const struct ir_expr *reference) {
   lower_index(e, in, reference);
-}
-
-/* Appends a variable's offset. In models with instances, locals are relative to a frame. */
-static void frame_name(struct emit *e, const struct emit_context *in,
-                       const struct ir_variable *v) {
-  if (e->by_offset) {
-    text_printf(&e->expr, "%u", v->offset);
-    return;
-  }
-  if (v->owner && e->has_frames)
-    text_printf(&e->expr, "%s + ", in->frame);
-  emit_variable_name(&e->expr, v);
 }
 
 static uint32_t lower_variable(struct emit *e, const struct emit_context *in,
@@ -119,41 +67,13 @@ static uint32_t lower_variable(struct emit *e, const struct emit_context *in,
   struct emit_context own = *in; /* the index uses the frame of the evaluating process */
   own.frame = EMIT_OWN_FRAME;
   emit_cell(&e->expr, emit_base(e, in, v->first_slot), bytes, is_signed);
-  frame_name(e, in, v);
+  emit_variable_offset(e, in, v);
   if (x->kind == IR_ELEMENT) {
     text_printf(&e->expr, bytes > 1 ? " + %u * " : " + ", bytes);
     height = lower_index(e, &own, x);
   }
   put(e, emit_cell_end(bytes, is_signed));
   return 1 + height;
-}
-
-static void lower_location(struct emit *e, const struct emit_context *in,
-                           const struct ir_expr *x) {
-  const struct ir_process *p = x->process;
-  put(e, "(");
-  emit_cell(&e->expr, emit_base(e, in, p->location_slot), p->location_bytes, false);
-  if (e->by_offset)
-    text_printf(&e->expr, "%u", p->location_offset);
-  else
-    emit_location_name(&e->expr, p);
-  put(e, emit_cell_end(p->location_bytes, false));
-  text_printf(&e->expr, " == %u)", x->location);
-}
-
-static void lower_count(struct emit *e, const struct emit_context *in,
-                        const struct ir_expr *x) {
-  const struct ir_channel *c = x->channel;
-  if (!c->capacity) {
-    put(e, "0");
-    return;
-  }
-  emit_cell(&e->expr, emit_base(e, in, c->count_slot), c->count_bytes, false);
-  if (e->by_offset)
-    text_printf(&e->expr, "%u", c->count_offset);
-  else
-    emit_count_name(&e->expr, c);
-  put(e, emit_cell_end(c->count_bytes, false));
 }
 
 /* ---- operators ---- */
@@ -219,27 +139,9 @@ static const char *operator_of(enum ir_expr_kind kind) {
 /* Appends the right operand of a division or shift, with a check if it needs one. */
 static uint32_t lower_checked(struct emit *e, const struct emit_context *in,
                               const struct ir_expr *x) {
-  struct ir_range r = ir_range(x->b);
-  bool shift = x->kind == IR_SHL || x->kind == IR_SHR;
-  bool never = shift ? r.low >= 0 && r.high <= 31 : r.low > 0 || r.high < 0;
-  bool always = shift ? r.high < 0 || r.low > 31 : r.low == 0 && r.high == 0;
   size_t from = e->expr.length;
   uint32_t height = lower(e, in, x->b, false);
-  if (never)
-    return height;
-  const char *message = shift ? "shift by less than 0 or more than 31" : "division by zero";
-  if (always) {
-    emit_drop(e, from);
-    check_fault(e, in, x, message, "1");
-    put(e, "1");
-    return 0;
-  }
-  char condition[64];
-  emit_spill(e, from);
-  snprintf(condition, sizeof condition, shift ? "(uint32_t)%s > 31u" : "%s == 0",
-           spilled(e, from));
-  check_fault(e, in, x, message, condition);
-  return 0;
+  return emit_check_operand(e, in, x, from) ? 0 : height;
 }
 
 /* INT32_MIN / -1 traps on common machines. */
@@ -409,10 +311,10 @@ static uint32_t lower_leaf(struct emit *e, const struct emit_context *in,
     put_number(e, x->value);
     return 0;
   case IR_AT:
-    lower_location(e, in, x);
+    emit_location_test(e, in, x);
     return 1;
   case IR_COUNT:
-    lower_count(e, in, x);
+    emit_message_count(e, in, x);
     return 0;
   default:
     return lower_variable(e, in, x);
@@ -473,6 +375,15 @@ void emit_bare(struct emit *e, const struct emit_context *in, const struct ir_ex
 void emit_truth(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                 bool bare) {
   lower_truth(e, in, x, bare);
+}
+
+void emit_spill_operand(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
+                        char *name, size_t size) {
+  size_t from = e->expr.length;
+  lower(e, in, x, false);
+  emit_spill(e, from);
+  snprintf(name, size, "%s", e->expr.failed ? "0" : e->expr.at + from);
+  emit_drop(e, from);
 }
 
 /* Prints the guard and discards the text, since only printing shows whether it has checks. */
