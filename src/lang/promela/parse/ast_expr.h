@@ -1,0 +1,128 @@
+/* ast_expr.h - expressions in the Promela syntax tree. Read ast.h first. */
+#ifndef CAIRN_LANG_PROMELA_PARSE_AST_EXPR_H
+#define CAIRN_LANG_PROMELA_PARSE_AST_EXPR_H
+
+#include "lang/promela/parse/ast_decl.h"
+
+struct promela_label;
+
+/*  kind          operands             value (32 bits, signed)
+ *  CONST         value, symbol        a number, true, skip; of an mtype name: its number
+ *  VARIABLE      variable, a          the variable, or its element a. Without an index an
+ *                                     array stands for itself only in FOR_IN and EXCLUSIVE
+ *  FIELD         b, variable, a       field of the struct b (VARIABLE, FIELD), or its element a
+ *  PID_VALUE     -                    _pid, own process number
+ *  NR_PR         -                    _nr_pr
+ *  LAST          -                    _last, the process that made the last step
+ *  PRIORITY      -                    _priority, of this process
+ *  SCRATCH       -                    `_`: only as the target of a receive or an assignment;
+ *                                     the value is dropped
+ *  NEG CPL NOT   a                    -a  ~a  !a
+ *  MUL .. BOR    a, b                 as in C; DIV and MOD towards zero, SHR keeps the sign
+ *  AND OR        a, b                 0 or 1, lazy from the left
+ *  COND          a, b, c              (a -> b : c), lazy
+ *  LEN           a                    messages in channel a
+ *  EMPTY NEMPTY FULL NFULL
+ *                a                    0 or 1
+ *  POLL          a, arguments,        a?[args] a??[args]: could be received now; arguments as
+ *                random               of RECEIVE
+ *  RUN           proctype, arguments, number of the new process; 0, and not executable, if
+ *                priority             there are too many. priority is NULL if omitted
+ *  ENABLED       a                    the process a can move
+ *  PC_VALUE      a                    control location of the process a, as a number
+ *  GET_PRIORITY  a                    of the process a
+ *  TIMEOUT       -                    no statement anywhere is executable
+ *  NP            -                    np_: no process is at a progress label
+ *  REMOTE_LABEL  proctype, a, label   P[a]@L: process a (NULL: the only one of P) is at L, of
+ *                                     which there may be more; `label` is one of them
+ *  REMOTE_VAR    proctype, a, b       P[a]:x: b is a VARIABLE of P, or PID_VALUE (P[a]:_p is a
+ *                                     PC_VALUE)
+ *  C_EXPR        text, precondition   c_expr [precondition] { text }; precondition or NULL
+ *  EVAL          a                    only in a receive or poll: matches this value
+ *  ALWAYS EVENTUALLY NEXT
+ *                a                    [] <> X, only in formulas, like those below
+ *  UNTIL WEAK_UNTIL RELEASE
+ *                a, b                 U W V
+ *  IMPLIES EQUIVALENT
+ *                a, b                 -> <->
+ *
+ * `type` is the declared type for VARIABLE and FIELD, an MTYPE for a
+ * CONST with a symbol, and otherwise INT (BIT for truth values).
+ * Executability: the statement EXPR is enabled if its value is not 0. */
+enum promela_expr_kind {
+  PROMELA_CONST,
+  PROMELA_VARIABLE,
+  PROMELA_FIELD,
+  PROMELA_PID_VALUE,
+  PROMELA_NR_PR,
+  PROMELA_LAST,
+  PROMELA_PRIORITY,
+  PROMELA_SCRATCH,
+  PROMELA_NEG,
+  PROMELA_CPL,
+  PROMELA_NOT,
+  PROMELA_MUL,
+  PROMELA_DIV,
+  PROMELA_MOD,
+  PROMELA_ADD,
+  PROMELA_SUB,
+  PROMELA_SHL,
+  PROMELA_SHR,
+  PROMELA_LT,
+  PROMELA_LE,
+  PROMELA_GT,
+  PROMELA_GE,
+  PROMELA_EQ,
+  PROMELA_NE,
+  PROMELA_BAND,
+  PROMELA_BXOR,
+  PROMELA_BOR,
+  PROMELA_AND,
+  PROMELA_OR,
+  PROMELA_COND,
+  PROMELA_LEN,
+  PROMELA_EMPTY,
+  PROMELA_NEMPTY,
+  PROMELA_FULL,
+  PROMELA_NFULL,
+  PROMELA_POLL,
+  PROMELA_RUN,
+  PROMELA_ENABLED,
+  PROMELA_PC_VALUE,
+  PROMELA_GET_PRIORITY,
+  PROMELA_TIMEOUT,
+  PROMELA_NP,
+  PROMELA_REMOTE_LABEL,
+  PROMELA_REMOTE_VAR,
+  PROMELA_C_EXPR,
+  PROMELA_EVAL,
+  PROMELA_ALWAYS,
+  PROMELA_EVENTUALLY,
+  PROMELA_NEXT,
+  PROMELA_UNTIL,
+  PROMELA_WEAK_UNTIL,
+  PROMELA_RELEASE,
+  PROMELA_IMPLIES,
+  PROMELA_EQUIVALENT
+};
+
+struct promela_expr {
+  enum promela_expr_kind kind;
+  struct span span;
+  const struct promela_call *call;
+  struct promela_type type;
+  uint32_t height;    /* of the tree; 1 for a leaf */
+  bool random;        /* POLL: ??. AND, OR: contains empty, nempty, full or nfull */
+  bool parenthesised; /* written in parentheses */
+  int32_t value;
+  const struct promela_symbol *symbol;
+  struct promela_variable *variable;
+  struct promela_proctype *proctype;
+  struct promela_label *label;
+  struct promela_expr *a, *b, *c;
+  struct promela_exprs arguments;
+  struct promela_expr *priority;
+  const char *text, *precondition;
+};
+
+#endif
