@@ -256,7 +256,13 @@ struct promela_variable *promela_field_named(const struct promela_struct *, cons
 /* The number of scalars in a type: 1, or the total of a struct's fields. */
 uint32_t promela_count_scalars(const struct promela_type *);
 
-/* ---- expr.c, primary.c ---- */
+/* ---- expr.c, primary.c, lvalue.c ---- */
+
+/* Whether the text is part of a never claim, a formula or a command-line condition. */
+static inline bool promela_in_claim(const struct promela_parser *p) {
+  return p->in_formula || p->is_command_line ||
+         (p->proctype != NULL && p->proctype->kind == PROMELA_NEVER);
+}
 
 /* An expression in which empty, nempty, full and nfull are not allowed. */
 struct promela_expr *promela_parse_expr(struct promela_parser *);

@@ -1,10 +1,9 @@
-/* primary.c - primary expressions: literals, variables, built-in functions, run, polls, remote
+/* primary.c - primary expressions: literals, names, built-in functions, run, polls, remote
  * references and parentheses. */
 #include "lang/promela/parse/parser.h"
 
 #include <errno.h>
 #include <stdlib.h>
-#include <string.h>
 
 static const struct promela_type one_bit = {.base = PROMELA_BIT, .is_bool = true, .bits = 1};
 static const struct promela_type one_byte = {.base = PROMELA_BYTE, .bits = 8};
@@ -130,11 +129,6 @@ static struct promela_expr *parse_run(struct promela_parser *p) {
   return e;
 }
 
-static bool in_claim(const struct promela_parser *p) {
-  return p->in_formula || p->is_command_line ||
-         (p->proctype != NULL && p->proctype->kind == PROMELA_NEVER);
-}
-
 /* remote: NAME [ [ expr ] ] @ label | NAME [ [ expr ] ] : variable [ [ expr ] ] */
 static struct promela_expr *parse_remote(struct promela_parser *p, struct promela_name *name) {
   const struct promela_position begin = p->token.position;
@@ -177,136 +171,6 @@ static struct promela_expr *parse_remote(struct promela_parser *p, struct promel
   if (is_label)
     e->type = one_bit;
   *ARENA_PUSH(p->arena, &p->fixups) = (struct promela_fixup){e, field, position};
-  return e;
-}
-
-/* Parses a predefined variable. Returns NULL if the name is not one, or after an error. */
-static struct promela_expr *parse_predefined(struct promela_parser *p) {
-  static const struct {
-    const char *text;
-    enum promela_expr_kind kind;
-  } names[] = {{"_pid", PROMELA_PID_VALUE},
-               {"_nr_pr", PROMELA_NR_PR},
-               {"_last", PROMELA_LAST},
-               {"_priority", PROMELA_PRIORITY},
-               {"_", PROMELA_SCRATCH}};
-  for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-    if (!promela_token_is(&p->token, names[i].text))
-      continue;
-    const struct promela_position begin = p->token.position;
-    const bool is_per_process =
-        names[i].kind == PROMELA_PID_VALUE || names[i].kind == PROMELA_PRIORITY;
-    if (is_per_process && p->is_command_line) {
-      promela_error(
-          p, begin,
-          "'%s' refers to the current process, and there is none here: write a number",
-          names[i].text);
-      return NULL;
-    }
-    /* In a claim, _pid is 0 and _priority is 1. */
-    const bool is_constant = is_per_process && in_claim(p);
-    if (names[i].kind == PROMELA_LAST || names[i].kind == PROMELA_PRIORITY)
-      promela_note_use(p, names[i].kind == PROMELA_LAST ? &p->model->last_use
-                                                        : &p->model->priority_use);
-    promela_advance(p);
-    struct promela_expr *e =
-        promela_new_expr(p, is_constant ? PROMELA_CONST : names[i].kind, begin);
-    e->value = is_constant && names[i].kind == PROMELA_PRIORITY ? 1 : 0;
-    e->type = one_byte;
-    p->model->uses_last |= names[i].kind == PROMELA_LAST;
-    p->model->uses_priority |= names[i].kind == PROMELA_PRIORITY;
-    return e;
-  }
-  return NULL;
-}
-
-/* ---- variables ---- */
-
-/* Parses the optional [ expr ] after a variable. An array needs it unless `whole` is set. */
-static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool whole) {
-  struct promela_variable *variable = e->variable;
-  if (promela_at(p, PROMELA_T_LBRACKET)) {
-    promela_advance(p);
-    const bool outer = p->allow_struct;
-    p->allow_struct = false;
-    e->a = promela_parse_expr(p);
-    p->allow_struct = outer;
-    if (e->a == NULL || !promela_expect(p, PROMELA_T_RBRACKET, "after the index"))
-      return false;
-    int32_t value;
-    if (!variable->is_array && !(promela_fold(e->a, &value) && value == 0))
-      return promela_error(p, promela_position_of(e), "'%s' is not an array", variable->name),
-             false;
-    if (e->a->height >= e->height)
-      e->height = e->a->height + 1;
-  } else if (variable->is_array && (!whole || promela_at(p, PROMELA_T_DOT))) {
-    if (promela_error(p, promela_position_of(e), "the array '%s' needs an index here",
-                      variable->name))
-      promela_hint(p, "write '%s[0]' for its first element", variable->name);
-    return false;
-  }
-  e->type = variable->type;
-  return true;
-}
-
-/* lvalue: NAME [ [ expr ] ] {. NAME [ [ expr ] ]} */
-static struct promela_expr *parse_variable(struct promela_parser *p, struct promela_name *name,
-                                           bool whole) {
-  const struct promela_position begin = p->token.position;
-  struct promela_variable *variable = promela_find_variable(p, name, begin);
-  if (variable == NULL || p->panic)
-    return NULL;
-  promela_advance(p);
-  struct promela_expr *e = promela_new_expr(p, PROMELA_VARIABLE, begin);
-  e->variable = variable;
-  if (!parse_index(p, e, whole))
-    return NULL;
-  e->span = promela_span_from(p, begin);
-  while (promela_take(p, PROMELA_T_DOT)) {
-    const struct promela_position position = p->token.position;
-    if (p->token.kind != PROMELA_T_NAME) {
-      promela_unexpected(p, "the name of a field after '.'");
-      return NULL;
-    }
-    const char *field = arena_text(p->arena, p->token.text, p->token.length);
-    if (e->type.base != PROMELA_STRUCT) {
-      if (promela_error(p, position, "'%s' is not a struct: it has no field '%s'",
-                        e->variable->name, field) &&
-          e->type.base == PROMELA_CHAN)
-        promela_hint(p, "a message is sent by c!value, and received by c?variable");
-      return NULL;
-    }
-    struct promela_expr *outer = e;
-    e = promela_new_expr(p, PROMELA_FIELD, position);
-    e->b = outer;
-    e->height = outer->height + 1;
-    e->variable = promela_field_named(outer->type.structure, field);
-    if (e->variable == NULL) {
-      promela_error(p, position, "typedef '%s' has no field '%s'", outer->type.structure->name,
-                    field);
-      return NULL;
-    }
-    promela_advance(p);
-    if (!parse_index(p, e, whole))
-      return NULL;
-    e->span = promela_span_from(p, begin);
-  }
-  return e;
-}
-
-struct promela_expr *promela_parse_lvalue(struct promela_parser *p, bool whole) {
-  if (p->token.kind != PROMELA_T_NAME) {
-    promela_unexpected(p, "a variable");
-    return NULL;
-  }
-  struct promela_expr *e = parse_predefined(p);
-  if (e != NULL)
-    return e;
-  e = parse_variable(p, promela_intern(p, p->token.text, p->token.length), whole);
-  if (e != NULL && e->type.base == PROMELA_STRUCT && !whole && !p->allow_struct) {
-    promela_error(p, promela_position_of(e), "a whole struct cannot be used here");
-    return NULL;
-  }
   return e;
 }
 
@@ -468,7 +332,7 @@ struct promela_expr *promela_parse_primary(struct promela_parser *p) {
     return parse_keyword(p, PROMELA_TIMEOUT, 0);
   case PROMELA_T_NP:
     p->model->uses_np = true;
-    if (!in_claim(p)) {
+    if (!promela_in_claim(p)) {
       promela_error(p, p->token.position,
                     "'np_' can only be used in a never claim or a formula");
       return NULL;
