@@ -1,91 +1,28 @@
 /* expr.c - lowers expressions, and also receives, since a poll contains one. */
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/lower/path.h"
 
 #include <string.h>
 
 /* ---- variables ---- */
 
-struct lower_storage *lower_storage_of(struct promela_lower *l,
-                                       const struct promela_variable *v) {
-  if (v->owner == NULL)
-    return &l->global[v->index];
-  return &l->frame[v->owner->index].storage[v->index];
-}
-
-/* One array index on the path to a field. A path lists them from the outermost on. */
-struct level {
-  struct ir_expr *index;
-  uint32_t length;
-};
-
-struct path {
-  const struct lower_storage *storage;
-  struct {
-    struct level *at;
-    uint32_t n, capacity;
-  } levels;
-};
-
-static void add_level(struct promela_lower *l, struct path *path, struct ir_expr *index,
-                      uint32_t length) {
-  *ARENA_PUSH(l->arena, &path->levels) = (struct level){index, length};
-}
-
-static void add_index(struct promela_lower *l, struct path *path,
+static void add_index(struct promela_lower *l, struct lower_path *path,
                       const struct promela_expr *e) {
   if (e->variable->is_array)
-    add_level(l, path, e->a != NULL ? lower_expr(l, e->a) : lower_constant(l, 0, e->span),
-              e->variable->length);
+    lower_path_add(l, path, e->a != NULL ? lower_expr(l, e->a) : lower_constant(l, 0, e->span),
+                   e->variable->length);
 }
 
-static struct path find_path(struct promela_lower *l, const struct promela_expr *e) {
+static struct lower_path find_path(struct promela_lower *l, const struct promela_expr *e) {
   if (e->kind == PROMELA_FIELD) {
-    struct path path = find_path(l, e->b);
+    struct lower_path path = find_path(l, e->b);
     path.storage = &path.storage->field[e->variable->index];
     add_index(l, &path, e);
     return path;
   }
-  struct path path = {lower_storage_of(l, e->variable), {NULL, 0, 0}};
+  struct lower_path path = {lower_storage_of(l, e->variable), {NULL, 0, 0}};
   add_index(l, &path, e);
   return path;
-}
-
-static bool is_in_bounds(const struct level *level) {
-  return level->index->kind == IR_CONST && level->index->value >= 0 &&
-         (uint32_t)level->index->value < level->length;
-}
-
-/* The index of level i. The element access checks a single index itself; with several levels,
- * each needs its own bounds check before they are combined. */
-static struct ir_expr *checked_index(struct promela_lower *l, const struct path *path,
-                                     uint32_t i) {
-  const struct level *level = &path->levels.at[i];
-  if (path->levels.n == 1 || is_in_bounds(level))
-    return level->index;
-  struct ir_expr *e = lower_new(l, IR_CHECKED, level->index->span);
-  e->a = level->index;
-  e->value = (int32_t)level->length;
-  return e;
-}
-
-static struct ir_expr *path_index(struct promela_lower *l, const struct path *path) {
-  struct ir_expr *index = checked_index(l, path, 0);
-  for (uint32_t i = 1; i < path->levels.n; i++) {
-    struct ir_expr *length = lower_constant(l, (int32_t)path->levels.at[i].length, index->span);
-    index = lower_binary(l, IR_ADD, lower_binary(l, IR_MUL, index, length),
-                         checked_index(l, path, i));
-  }
-  return index;
-}
-
-static struct ir_expr *path_expr(struct promela_lower *l, const struct path *path,
-                                 struct span span) {
-  const bool is_element = path->levels.n > 0; /* some level is an array */
-  struct ir_expr *e = lower_new(l, is_element ? IR_ELEMENT : IR_VARIABLE, span);
-  e->variable = path->storage->variable;
-  if (is_element)
-    e->a = path_index(l, path);
-  return e;
 }
 
 /* Folds a variable to its value if it is constant, or while initial values are evaluated. */
@@ -99,51 +36,18 @@ static struct ir_expr *known_value(struct promela_lower *l, struct ir_expr *e) {
   return known ? lower_constant(l, v->initial[e->a->value], e->span) : e;
 }
 
-/* Appends an expression for each scalar below the path. */
-static void flatten(struct promela_lower *l, struct path *path, struct span span,
-                    struct lower_exprs *list) {
-  if (path->storage->variable != NULL) {
-    *ARENA_PUSH(l->arena, list) = path_expr(l, path, span);
-    return;
-  }
-  const struct lower_storage *storage = path->storage;
-  const struct promela_variables *fields = &storage->declared->type.structure->fields;
-  for (uint32_t i = 0; i < fields->n; i++) {
-    const struct promela_variable *field = fields->at[i];
-    path->storage = &storage->field[i];
-    for (uint32_t j = 0; j < field->length; j++) {
-      uint32_t kept = path->levels.n;
-      if (field->is_array)
-        add_level(l, path, lower_constant(l, (int32_t)j, span), field->length);
-      flatten(l, path, span, list);
-      path->levels.n = kept;
-    }
-  }
-  path->storage = storage;
-}
-
 /* The parser admits a whole structure anywhere in a message or an argument, operands included.
  * After the error, its first field stands in for it. */
 struct ir_expr *lower_target(struct promela_lower *l, const struct promela_expr *e) {
-  struct path path = find_path(l, e);
+  struct lower_path path = find_path(l, e);
   if (path.storage->variable != NULL)
-    return path_expr(l, &path, e->span);
+    return lower_path_expr(l, &path, e->span);
   diag_error(l->diag, e->span, "a whole struct cannot be used here");
   diag_hint(l->diag, "name one of its fields");
   l->has_failed = true;
   while (path.storage->variable == NULL)
     path.storage = &path.storage->field[0];
-  return path_expr(l, &path, e->span);
-}
-
-void lower_elements(struct promela_lower *l, const struct lower_storage *storage,
-                    struct span span, struct lower_exprs *list) {
-  for (uint32_t i = 0; i < storage->declared->length; i++) {
-    struct path path = {storage, {NULL, 0, 0}};
-    if (storage->declared->is_array)
-      add_level(l, &path, lower_constant(l, (int32_t)i, span), storage->declared->length);
-    flatten(l, &path, span, list);
-  }
+  return lower_path_expr(l, &path, e->span);
 }
 
 static bool is_struct(const struct promela_expr *e) {
@@ -155,8 +59,8 @@ void lower_arguments(struct promela_lower *l, const struct promela_exprs *given,
                      struct lower_exprs *list) {
   for (uint32_t i = 0; i < given->n; i++) {
     if (is_struct(given->at[i])) {
-      struct path path = find_path(l, given->at[i]);
-      flatten(l, &path, given->at[i]->span, list);
+      struct lower_path path = find_path(l, given->at[i]);
+      lower_path_flatten(l, &path, given->at[i]->span, list);
     } else {
       *ARENA_PUSH(l->arena, list) = lower_expr(l, given->at[i]);
     }
@@ -235,8 +139,8 @@ static void lower_pattern(struct promela_lower *l, const struct promela_expr *e,
   const bool is_eval = e->kind == PROMELA_EVAL;
   if (is_struct(is_eval ? e->a : e)) {
     const uint32_t first = values->n;
-    struct path path = find_path(l, is_eval ? e->a : e);
-    flatten(l, &path, e->span, values);
+    struct lower_path path = find_path(l, is_eval ? e->a : e);
+    lower_path_flatten(l, &path, e->span, values);
     for (uint32_t i = first; i < values->n && is_eval; i++)
       values->at[i] = matching(l, known_value(l, values->at[i]), e->span);
     return;

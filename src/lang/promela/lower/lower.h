@@ -124,6 +124,13 @@ struct ir_expr *lower_binary(struct promela_lower *, enum ir_expr_kind, struct i
 /* Records a use of a channel (a set of enum ir_use), for checking xr and xs. */
 void lower_use(struct promela_lower *, struct ir_expr *channel, unsigned use);
 
+/* ---- path.c ---- */
+
+/* Appends one expression for each scalar element of a variable. */
+void lower_elements(struct promela_lower *, const struct lower_storage *, struct span,
+                    struct lower_exprs *);
+struct lower_storage *lower_storage_of(struct promela_lower *, const struct promela_variable *);
+
 /* ---- expr.c ---- */
 
 struct ir_expr *lower_expr(struct promela_lower *, const struct promela_expr *);
@@ -136,10 +143,6 @@ struct ir_expr *lower_target(struct promela_lower *, const struct promela_expr *
 /* Appends the lowered arguments, with each struct flattened into its scalars. */
 void lower_arguments(struct promela_lower *, const struct promela_exprs *,
                      struct lower_exprs *);
-/* Appends one expression for each scalar element of a variable. */
-void lower_elements(struct promela_lower *, const struct lower_storage *, struct span,
-                    struct lower_exprs *);
-struct lower_storage *lower_storage_of(struct promela_lower *, const struct promela_variable *);
 struct ir_operation *lower_operation(struct promela_lower *, struct span,
                                      const struct promela_expr *channel,
                                      const struct lower_exprs *values);
