@@ -20,153 +20,10 @@
  * first, because the suffix sets that follow different values then tend to become equal. The
  * store has no ids or handles, so the search keeps the open states itself.
  */
-#include "store/automaton_nodes.h"
-#include "store/parts/parts.h"
-#include "store/store.h"
-
-#include <string.h>
+#include "store/automaton_lifecycle.h"
 
 #define PLAIN      128u /* letters below this take one digit; a multiple of 8 */
 #define DIGIT_BITS 6u   /* of each digit but the first */
-#define DIGITS     6u   /* the most digits of a letter */
-
-struct store {
-  struct budget *budget;
-  struct parts parts;
-  struct automaton_nodes nodes;
-  uint64_t states;
-  uint32_t root;
-  uint32_t length;  /* letters of a word */
-  uint32_t *order;  /* [length]: the component of each letter */
-  uint32_t *column; /* [length]: each letter's offset in parts_work.id */
-  void *block;
-  size_t size;         /* of the block */
-  uint64_t work_bytes; /* of all workers, except what the parts count */
-};
-
-/* Per-worker data: the word of the current row, and its path through the automaton. */
-struct automaton_worker {
-  struct store_work base;
-  struct parts_work parts;
-  uint32_t valid;    /* letters of `word` that the automaton follows; all: it is stored */
-  uint32_t known;    /* nodes that exist for the digits of the next letter */
-  uint32_t unshared; /* nodes before this index of `path` are used by no other word */
-  bool has_previous; /* `word` belongs to the row just before the current batch */
-  uint32_t *word;    /* [length] */
-  uint32_t *path;    /* [length * DIGITS + 1]: the node before each digit, then the end */
-  /* Per row: the first and last letter that differ from the previous row. */
-  uint32_t first[PARTS_BATCH], last[PARTS_BATCH];
-  uint32_t block[];
-};
-
-static inline struct automaton_worker *worker_of(struct store_work *work) {
-  return (struct automaton_worker *)(void *)work;
-}
-
-static size_t worker_bytes(const struct store *s) {
-  return sizeof(struct automaton_worker) +
-         ((1 + DIGITS) * (size_t)s->length + 1) * sizeof(uint32_t);
-}
-
-static void automaton_close(struct store *s) {
-  if (!s)
-    return;
-  automaton_nodes_close(&s->nodes);
-  budget_free(s->budget, BUDGET_STORE, s->block, s->size);
-  if (s->parts.block)
-    parts_close(&s->parts);
-  budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
-}
-
-/* Numbers the parts of the sample, so that the size of each component's table shows how much it
- * varies. */
-static bool number_sample(struct store *s, const struct ts_batch *sample) {
-  struct parts_work parts;
-  bool ok = parts_begin(&parts, &s->parts);
-  if (!ok)
-    return false;
-  for (uint32_t from = 0, n; ok && from < sample->n; from += n) {
-    n = sample->n - from < PARTS_BATCH ? sample->n - from : PARTS_BATCH;
-    parts_cut(&parts, sample, from, n);
-    ok = parts_number(&parts, n, true) == n;
-  }
-  parts_end(&parts);
-  return true; /* if memory ran out, part of the sample will do */
-}
-
-static uint64_t values_of(const struct store *s, uint32_t top) {
-  return s->parts.position[s->parts.top[top]].nodes.n;
-}
-
-/* Sorts the components by their number of values, descending and stably. */
-static void choose_order(struct store *s) {
-  for (uint32_t i = 0; i < s->length; i++) {
-    uint32_t at = i;
-    for (; at > 0 && values_of(s, s->order[at - 1]) < values_of(s, i); at--)
-      s->order[at] = s->order[at - 1];
-    s->order[at] = i;
-  }
-  for (uint32_t d = 0; d < s->length; d++)
-    s->column[d] = s->parts.top[s->order[d]] * PARTS_COLUMN + 1;
-}
-
-static bool allocate_block(struct store *s) {
-  size_t n = s->length;
-  s->size = 2 * n * sizeof(uint32_t);
-  s->block = budget_alloc(s->budget, BUDGET_STORE, s->size);
-  if (!s->block)
-    return false;
-  s->order = s->block;
-  s->column = s->order + n;
-  return true;
-}
-
-static struct store *automaton_open(const struct store_config *config) {
-  struct store *s = budget_alloc(config->budget, BUDGET_STORE, sizeof *s);
-  uint32_t bits = config->hash_bits;
-  if (!s)
-    return NULL;
-  s->budget = config->budget;
-  if (!parts_open(&s->parts, config, PARTS_COMPONENTS)) {
-    automaton_close(s);
-    return NULL;
-  }
-  s->length = s->parts.tops;
-  if (!allocate_block(s) ||
-      !automaton_nodes_open(&s->nodes, s->budget,
-                            bits > 0 && bits < 32 ? (1u << bits) - 1 : UINT32_MAX)) {
-    automaton_close(s);
-    return NULL;
-  }
-  if (config->sample && !number_sample(s, config->sample)) {
-    automaton_close(s);
-    return NULL;
-  }
-  choose_order(s);
-  return s;
-}
-
-static struct store_work *automaton_begin(struct store *s) {
-  struct automaton_worker *worker = budget_alloc(s->budget, BUDGET_STORE, worker_bytes(s));
-  if (worker && !parts_begin(&worker->parts, &s->parts)) {
-    budget_free(s->budget, BUDGET_STORE, worker, worker_bytes(s));
-    worker = NULL;
-  }
-  if (!worker)
-    return NULL;
-  worker->base.store = s;
-  worker->word = worker->block;
-  worker->path = worker->word + s->length;
-  s->work_bytes += worker_bytes(s);
-  return &worker->base;
-}
-
-static void automaton_end(struct store_work *work) {
-  struct store *s = work->store;
-  parts_end(&worker_of(work)->parts);
-  s->work_bytes -= worker_bytes(s);
-  budget_free(s->budget, BUDGET_STORE, work, worker_bytes(s));
-}
 
 /* Splits a letter into digits, most significant first, and returns their number. The code is
  * prefix-free and preserves the order of letters. */
@@ -193,14 +50,14 @@ static inline uint32_t letter_at(const struct automaton_worker *w, uint32_t d, u
 }
 
 static inline uint32_t *nodes_of(const struct automaton_worker *w, uint32_t letter) {
-  return w->path + (size_t)letter * DIGITS;
+  return w->path + (size_t)letter * AUTOMATON_DIGITS;
 }
 
 /* Follows a letter of several digits from node[0], and records the intermediate nodes after it.
  * Returns the target, or AUTOMATON_DEAD; then w->known of the nodes exist. */
 static uint32_t follow_digits(struct automaton_worker *w, uint32_t *node, uint32_t letter) {
   struct store *s = w->base.store;
-  uint32_t digit[DIGITS], n = split_letter(letter, digit), to = node[0];
+  uint32_t digit[AUTOMATON_DIGITS], n = split_letter(letter, digit), to = node[0];
   for (uint32_t k = 0; k < n; k++) {
     w->known = k;
     if (to == AUTOMATON_DEAD)
@@ -256,7 +113,7 @@ static bool walk(struct automaton_worker *w, uint32_t i) {
   w->known = 0;
   if (s->root == AUTOMATON_DEAD)
     return read_word(w, 0, i);
-  for (uint32_t *node = nodes_of(w, d); d < s->length; d++, node += DIGITS) {
+  for (uint32_t *node = nodes_of(w, d); d < s->length; d++, node += AUTOMATON_DIGITS) {
     uint32_t letter = w->word[d] = letter_at(w, d, i), to;
     if (letter < PLAIN)
       to = automaton_follow(automaton_node(&s->nodes, *node), letter);
@@ -267,9 +124,9 @@ static bool walk(struct automaton_worker *w, uint32_t i) {
         w->known = 1;
       return read_word(w, d, i);
     }
-    if (complete && d >= last && node[DIGITS] == to)
+    if (complete && d >= last && node[AUTOMATON_DIGITS] == to)
       return true;
-    node[DIGITS] = to;
+    node[AUTOMATON_DIGITS] = to;
   }
   w->valid = s->length;
   return true;
@@ -278,11 +135,11 @@ static bool walk(struct automaton_worker *w, uint32_t i) {
 /* Reserves all memory that adding the word may need. False if memory ran out. */
 static bool reserve(struct automaton_worker *w) {
   struct store *s = w->base.store;
-  uint64_t most = (uint64_t)s->length * DIGITS, nodes = 0, edges = 0;
+  uint64_t most = (uint64_t)s->length * AUTOMATON_DIGITS, nodes = 0, edges = 0;
   if (automaton_nodes_fit(&s->nodes, most))
     return true;
   for (uint32_t d = 0; d < s->length; d++) {
-    uint32_t digit[DIGITS], n = split_letter(w->word[d], digit);
+    uint32_t digit[AUTOMATON_DIGITS], n = split_letter(w->word[d], digit);
     uint32_t known = d < w->valid ? n : d == w->valid ? w->known : 0;
     nodes += n;
     edges += 2 * n;
@@ -298,11 +155,11 @@ static void find_unshared(struct automaton_worker *w) {
   struct store *s = w->base.store;
   w->unshared = 0;
   for (uint32_t d = 0; d <= w->valid && d < s->length; d++) {
-    uint32_t digit[DIGITS], cut = split_letter(w->word[d], digit);
+    uint32_t digit[AUTOMATON_DIGITS], cut = split_letter(w->word[d], digit);
     uint32_t n = d < w->valid ? cut : w->known;
     for (uint32_t k = 0; k < n; k++) {
       const struct automaton_node *node = automaton_node(&s->nodes, nodes_of(w, d)[k]);
-      w->unshared = d * DIGITS + k;
+      w->unshared = d * AUTOMATON_DIGITS + k;
       if (node->refs > 1)
         return;
       w->unshared++;
@@ -318,14 +175,14 @@ static void find_unshared(struct automaton_worker *w) {
 static bool add_letter(struct automaton_worker *w, uint32_t d, uint32_t known,
                        uint32_t *child) {
   struct store *s = w->base.store;
-  uint32_t digit[DIGITS], *node = nodes_of(w, d);
+  uint32_t digit[AUTOMATON_DIGITS], *node = nodes_of(w, d);
   for (uint32_t k = split_letter(w->word[d], digit); k-- > 0;) {
     uint32_t id = k < known ? node[k] : 0;
     struct automaton_change change;
     automaton_change(&change, k < known ? automaton_node(&s->nodes, id) : NULL, digit[k],
                      *child);
-    node[k] = automaton_make(&s->nodes, id, k < known && d * DIGITS + k < w->unshared, &change,
-                             *child);
+    node[k] = automaton_make(&s->nodes, id, k < known && d * AUTOMATON_DIGITS + k < w->unshared,
+                             &change, *child);
     if (k < known && node[k] == id)
       return true;
     *child = node[k];
@@ -344,7 +201,11 @@ static bool add_word(struct automaton_worker *w) {
   find_unshared(w);
   *nodes_of(w, s->length) = AUTOMATON_WORD;
   for (uint32_t d = s->length; !done && d-- > 0;)
-    done = add_letter(w, d, d < w->valid ? DIGITS : d > w->valid ? 0 : w->known, &child);
+    done = add_letter(w, d,
+                      d < w->valid   ? AUTOMATON_DIGITS
+                      : d > w->valid ? 0
+                                     : w->known,
+                      &child);
   if (!done) {
     automaton_drop(&s->nodes, s->root);
     s->root = child;
@@ -406,21 +267,12 @@ static void automaton_prefetch(const struct store_work *work, const uint64_t *ha
   (void)n;
 }
 
-static void automaton_usage(const struct store *s, struct store_usage *usage) {
-  uint64_t rest = sizeof *s + s->size + s->work_bytes;
-  *usage = (struct store_usage){.states = s->states};
-  usage->index_bytes = automaton_nodes_reserved(&s->nodes);
-  usage->vector_bytes = parts_reserved(&s->parts);
-  usage->reserved = usage->index_bytes + usage->vector_bytes + rest;
-  usage->bytes = automaton_nodes_used(&s->nodes) + parts_used(&s->parts) + rest;
-}
-
 /* Checks that w->path is the path of the valid prefix of the last word. */
 static const char *check_path(const struct automaton_worker *w) {
   const struct store *s = w->base.store;
   uint32_t to = s->root;
   for (uint32_t d = 0; w->has_previous && d < w->valid; d++) {
-    uint32_t digit[DIGITS], n = split_letter(w->word[d], digit);
+    uint32_t digit[AUTOMATON_DIGITS], n = split_letter(w->word[d], digit);
     for (uint32_t k = 0; k < n; k++) {
       if (nodes_of(w, d)[k] != to || to <= AUTOMATON_WORD)
         return "automaton: the last path is not that of the last word";
@@ -441,28 +293,6 @@ static const char *automaton_check(struct store_work *work) {
   if (!broken && words != s->states)
     broken = "automaton: it accepts another number of words than were stored";
   return broken ? broken : check_path(worker_of(work));
-}
-
-/* Saves the order of the components, or checks it when loading. It depends on the sample with
- * which the store was opened. */
-static void serialize_order(const struct store *s, struct sink *sink) {
-  for (uint32_t d = 0; d < s->length; d++)
-    sink_expect(sink, s->order[d], "has the components of states in another order");
-}
-
-static void automaton_save(const struct store *s, struct sink *sink) {
-  sink_put_number(sink, s->states);
-  sink_put_number(sink, s->root);
-  serialize_order(s, sink);
-  parts_save(&s->parts, sink);
-  automaton_nodes_save(&s->nodes, sink);
-}
-
-static bool automaton_load(struct store *s, struct sink *sink) {
-  s->states = sink_take_number(sink);
-  s->root = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  serialize_order(s, sink);
-  return parts_load(&s->parts, sink) && automaton_nodes_load(&s->nodes, sink);
 }
 
 const struct store_kind store_automaton = {
