@@ -1,8 +1,5 @@
-/* conflict.c - computes the sets of locations by backward reachability. See conflict.h.
- *
- * The search runs backwards over the steps of a process and over the steps that start it. It
- * does not follow timeout steps, which cannot fire while a step of the chosen set stays enabled
- * (docs/methods/por.md).
+/* conflict.c - computes the sets of locations, from the searches of backward_reach.h. See
+ * conflict.h.
  *
  * If relations.h has its rows, each set is one search from the steps in a row. Otherwise there
  * is a set for each shared item and kind of access, and a step's set is the union over its
@@ -10,58 +7,28 @@
  */
 #include "search/reduce/por/conflict.h"
 
+#include "search/reduce/por/backward_reach.h"
+
 #include "base/bits.h"
 
 #include <string.h>
-
-#define MAX_WORK    UINT64_C(100000000) /* words and locations examined */
-#define TABLE_SHARE 16u /* the tables by item may each take 1/16 of the budget */
-
-enum { UNUSED = 0, MANY = UINT32_MAX };
 
 struct conflict_builder {
   struct conflict *conflict;
   const struct relations *relations;
   const struct ts_control *control;
   struct budget *budget;
-  uint32_t *user;   /* by item: the only process that accesses it + 1, UNUSED or MANY */
-  uint32_t *shared; /* by item: its number among the shared items, or TS_NONE */
-  uint32_t n_shared;
-  uint64_t
-      *by_access; /* by shared item and kind: the locations that can reach such an access */
-  uint64_t *by_conflict; /* the same for any access that conflicts with that kind */
-  uint32_t *first_pred, *pred;
-  uint64_t *seen, *row;
+  struct backward_reach reach;
+  uint64_t *row;
   uint32_t *table, table_size; /* hash table of set numbers + 1; its size is a power of two */
-  uint32_t *stack;
-  uint64_t work;
 };
 
 /* ---- memory ---- */
 
-static size_t item_sets_bytes(const struct conflict_builder *m) {
-  return (size_t)m->n_shared * TS_ACCESS_KINDS * m->conflict->words * sizeof *m->by_access + 8;
-}
-
-static uint32_t n_preds(const struct ts_control *c) {
-  return c->n_steps + c->starts.start[c->n_steps];
-}
-
 static void close_builder(struct conflict_builder *m) {
-  const struct ts_control *c = m->control;
-  size_t set = m->conflict->words * sizeof *m->seen;
-  budget_free(m->budget, BUDGET_OTHER, m->user, (c->n_items + 1u) * sizeof *m->user);
-  budget_free(m->budget, BUDGET_OTHER, m->shared, (c->n_items + 1u) * sizeof *m->shared);
-  budget_free(m->budget, BUDGET_OTHER, m->by_access,
-              m->by_access == NULL ? 0 : item_sets_bytes(m));
-  budget_free(m->budget, BUDGET_OTHER, m->by_conflict,
-              m->by_conflict == NULL ? 0 : item_sets_bytes(m));
-  budget_free(m->budget, BUDGET_OTHER, m->first_pred, (c->n_locations + 2u) * 4);
-  budget_free(m->budget, BUDGET_OTHER, m->pred, (n_preds(c) + 1u) * 4);
-  budget_free(m->budget, BUDGET_OTHER, m->stack, (c->n_locations + 1u) * 4);
+  backward_reach_close(&m->reach);
   budget_free(m->budget, BUDGET_OTHER, m->table, m->table_size * sizeof *m->table);
-  budget_free(m->budget, BUDGET_OTHER, m->seen, set);
-  budget_free(m->budget, BUDGET_OTHER, m->row, set);
+  budget_free(m->budget, BUDGET_OTHER, m->row, m->conflict->words * sizeof *m->row);
 }
 
 /* An estimate of the number of sets, for sizing the hash table and the work. */
@@ -71,158 +38,12 @@ static uint64_t n_rows(const struct conflict_builder *m) {
 }
 
 static bool open_builder(struct conflict_builder *m) {
-  const struct ts_control *c = m->control;
-  size_t set = m->conflict->words * sizeof *m->seen;
-  m->user = budget_alloc(m->budget, BUDGET_OTHER, (c->n_items + 1u) * sizeof *m->user);
-  m->shared = budget_alloc(m->budget, BUDGET_OTHER, (c->n_items + 1u) * sizeof *m->shared);
-  m->first_pred = budget_alloc(m->budget, BUDGET_OTHER, (c->n_locations + 2u) * 4);
-  m->pred = budget_alloc(m->budget, BUDGET_OTHER, (n_preds(c) + 1u) * 4);
-  m->stack = budget_alloc(m->budget, BUDGET_OTHER, (c->n_locations + 1u) * 4);
-  m->seen = budget_alloc(m->budget, BUDGET_OTHER, set);
-  m->row = budget_alloc(m->budget, BUDGET_OTHER, set);
+  m->row = budget_alloc(m->budget, BUDGET_OTHER, m->conflict->words * sizeof *m->row);
   uint64_t sets = n_rows(m);
   for (m->table_size = 16; m->table_size < 2 * sets; m->table_size *= 2)
     continue;
   m->table = budget_alloc(m->budget, BUDGET_OTHER, m->table_size * sizeof *m->table);
-  return m->user != NULL && m->shared != NULL && m->first_pred != NULL && m->pred != NULL &&
-         m->stack != NULL && m->seen != NULL && m->row != NULL && m->table != NULL;
-}
-
-/* ---- shared items and predecessors ---- */
-
-static void note_user(struct conflict_builder *m, uint32_t step, uint32_t item) {
-  uint32_t *user = &m->user[item], process = m->control->step[step].process + 1;
-  *user = *user == UNUSED || *user == process ? process : MANY;
-}
-
-static void number_shared(struct conflict_builder *m) {
-  const struct ts_control *c = m->control;
-  for (uint32_t s = 0; s < c->n_steps; s++) {
-    for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++)
-      note_user(m, s, c->access[i].item);
-    for (uint32_t g = relations_first_guard(c, s); g < relations_first_guard(c, s + 1); g++)
-      for (uint32_t i = 0; i < c->guard[g].n_accesses; i++)
-        note_user(m, s, c->guard_access[c->guard[g].first_access + i].item);
-  }
-  for (uint32_t i = 0; i < c->n_items; i++)
-    m->shared[i] = m->user[i] == MANY ? m->n_shared++ : TS_NONE;
-}
-
-/* Adds the source of step s to the predecessors of location `to`, or with `count` only counts
- * it. */
-static void add_pred(struct conflict_builder *m, uint32_t s, uint32_t to, bool count) {
-  if (count)
-    m->first_pred[to + 2]++;
-  else
-    m->pred[m->first_pred[to + 1]++] = m->control->step[s].from;
-}
-
-/* One pass of a counting sort. A location's predecessors are the sources of the steps that lead
- * there or start a process there. first_pred[l + 1] is the write cursor of location l. */
-static void add_preds(struct conflict_builder *m, bool count) {
-  const struct ts_control *c = m->control;
-  for (uint32_t s = 0; s < c->n_steps; s++) {
-    if (c->step[s].flags & TS_STEP_TIMEOUT)
-      continue;
-    add_pred(m, s, c->step[s].to, count);
-    for (uint32_t i = c->starts.start[s]; i < c->starts.start[s + 1]; i++)
-      add_pred(m, s, c->process[c->starts.item[i]].initial, count);
-  }
-}
-
-static void make_preds(struct conflict_builder *m) {
-  add_preds(m, true);
-  for (uint32_t l = 1; l <= m->control->n_locations; l++)
-    m->first_pred[l + 1] += m->first_pred[l];
-  add_preds(m, false);
-}
-
-/* ---- backward reachability ---- */
-
-/* Pushes a location onto the stack of *n entries, unless it was seen. */
-static void push_location(struct conflict_builder *m, uint32_t location, uint32_t *n) {
-  if (bits_test(m->seen, location))
-    return;
-  bits_set(m->seen, location);
-  m->stack[(*n)++] = location;
-}
-
-/* Adds to `seen` all locations that can reach one of the n on the stack. */
-static void reach_backward(struct conflict_builder *m, uint32_t n) {
-  while (n > 0) {
-    uint32_t at = m->stack[--n];
-    m->work += 1 + m->first_pred[at + 1] - m->first_pred[at];
-    for (uint32_t i = m->first_pred[at]; i < m->first_pred[at + 1]; i++)
-      push_location(m, m->pred[i], &n);
-  }
-}
-
-/* Sets `seen` to the locations that can reach this one. */
-static void reach_location(struct conflict_builder *m, uint32_t location) {
-  uint32_t n = 0;
-  memset(m->seen, 0, m->conflict->words * sizeof *m->seen);
-  push_location(m, location, &n);
-  reach_backward(m, n);
-}
-
-/* Sets `seen` to the locations that can reach a step of the row, ignoring the steps of
- * `process`. */
-static void reach_steps(struct conflict_builder *m, const uint64_t *row, uint32_t process) {
-  uint32_t n = 0;
-  memset(m->seen, 0, m->conflict->words * sizeof *m->seen);
-  for (uint32_t w = 0; w < m->relations->words; w++)
-    for (uint64_t rest = row[w]; rest != 0; rest &= rest - 1, m->work++) {
-      const struct ts_step *step = &m->control->step[64 * w + (uint32_t)__builtin_ctzll(rest)];
-      if (step->process != process)
-        push_location(m, step->from, &n);
-    }
-  reach_backward(m, n);
-}
-
-static uint64_t *set_of(const struct conflict_builder *m, uint64_t *sets, uint32_t shared,
-                        uint32_t kind) {
-  return sets + ((uint64_t)shared * TS_ACCESS_KINDS + kind) * m->conflict->words;
-}
-
-/* Adds an access at this location to its item's sets. A set that contains a location already
- * contains all that reach it. *is_searched: `seen` holds the result for this location. */
-static void add_access(struct conflict_builder *m, uint32_t location,
-                       const struct ts_access *access, bool *is_searched) {
-  const uint32_t shared = m->shared[access->item];
-  for (uint32_t kind = 0; kind < TS_ACCESS_KINDS && shared != TS_NONE; kind++) {
-    uint64_t *set = set_of(m, m->by_access, shared, kind);
-    if (!(access->kinds >> kind & 1) || bits_test(set, location))
-      continue;
-    if (!*is_searched)
-      reach_location(m, location);
-    *is_searched = true;
-    m->work += m->conflict->words;
-    bits_unite(m->conflict->words, set, m->seen);
-  }
-}
-
-/* Begins with the last locations, which most others reach, so that few searches are needed. */
-static void find_access_sets(struct conflict_builder *m) {
-  const struct ts_control *c = m->control;
-  for (uint32_t l = c->n_locations; l-- > 0 && m->work <= MAX_WORK;) {
-    bool is_searched = false;
-    for (uint32_t s = c->first_step[l]; s < c->first_step[l + 1]; s++) {
-      if (c->step[s].flags & TS_STEP_TIMEOUT)
-        continue;
-      for (uint32_t i = c->first_access[s]; i < c->first_access[s + 1]; i++)
-        add_access(m, l, &c->access[i], &is_searched);
-    }
-  }
-}
-
-static void find_conflict_sets(struct conflict_builder *m) {
-  static const unsigned conflicts[] = TS_ACCESS_CONFLICTS;
-  for (uint32_t i = 0; i < m->n_shared; i++)
-    for (uint32_t kind = 0; kind < TS_ACCESS_KINDS; kind++)
-      for (uint32_t other = 0; other < TS_ACCESS_KINDS; other++)
-        if (conflicts[kind] >> other & 1)
-          bits_unite(m->conflict->words, set_of(m, m->by_conflict, i, kind),
-                     set_of(m, m->by_access, i, other));
+  return m->row != NULL && m->table != NULL && backward_reach_open(&m->reach);
 }
 
 /* ---- sets ---- */
@@ -254,7 +75,7 @@ static bool reserve_set(struct conflict *c) {
 static bool intern_row(struct conflict_builder *m, uint32_t *number) {
   struct conflict *c = m->conflict;
   size_t bytes = c->words * sizeof *c->set;
-  if (m->work > MAX_WORK)
+  if (m->reach.work > BACKWARD_REACH_MAX_WORK)
     return false;
   uint32_t i = hash_of(m->row, c->words) & (m->table_size - 1);
   for (; m->table[i] != 0; i = (i + 1) & (m->table_size - 1))
@@ -267,7 +88,7 @@ static bool intern_row(struct conflict_builder *m, uint32_t *number) {
   memcpy(c->set + c->n_sets * c->words, m->row, bytes);
   *number = (uint32_t)c->n_sets++;
   m->table[i] = *number + 1;
-  m->work += m->control->n_locations;
+  m->reach.work += m->control->n_locations;
   return true;
 }
 
@@ -275,10 +96,11 @@ static bool intern_row(struct conflict_builder *m, uint32_t *number) {
  * `by_conflict`. */
 static void add_item_sets(struct conflict_builder *m, uint32_t item, unsigned kinds,
                           uint64_t *sets) {
-  for (uint32_t kind = 0; kind < TS_ACCESS_KINDS && m->shared[item] != TS_NONE; kind++)
+  for (uint32_t kind = 0; kind < TS_ACCESS_KINDS && m->reach.shared[item] != TS_NONE; kind++)
     if (kinds >> kind & 1) {
-      bits_unite(m->conflict->words, m->row, set_of(m, sets, m->shared[item], kind));
-      m->work += m->conflict->words;
+      bits_unite(m->conflict->words, m->row,
+                 backward_reach_set(&m->reach, sets, m->reach.shared[item], kind));
+      m->reach.work += m->conflict->words;
     }
 }
 
@@ -331,19 +153,20 @@ static void add_items(struct conflict_builder *m, uint32_t step, enum step_state
     const struct ts_access *t = &c->access[i];
     if (state == ENABLED && t->exclusive != 0)
       add_item_sets(m, t->item, ts_access_lookup(t->kinds, conflicts) & ~(unsigned)t->exclusive,
-                    m->by_access);
+                    m->reach.by_access);
     else if (state == ENABLED)
-      add_item_sets(m, t->item, t->kinds, m->by_conflict);
+      add_item_sets(m, t->item, t->kinds, m->reach.by_conflict);
     else
-      add_item_sets(m, t->item, enabling(c, t, state), m->by_access);
+      add_item_sets(m, t->item, enabling(c, t, state), m->reach.by_access);
   }
 }
 
 /* Adds to `row` the locations that can reach a step in one row of a matrix. */
 static void add_steps(struct conflict_builder *m, uint32_t step, const struct step_matrix *rows,
                       uint32_t row) {
-  reach_steps(m, relations_row(m->relations, rows, row), m->control->step[step].process);
-  bits_unite(m->conflict->words, m->row, m->seen);
+  backward_reach_steps(&m->reach, relations_row(m->relations, rows, row),
+                       m->control->step[step].process);
+  bits_unite(m->conflict->words, m->row, m->reach.seen);
 }
 
 /* Computes a step's set from matrix row `number`, and stores the set's number in *set. The
@@ -380,7 +203,7 @@ static bool make_guard_row(struct conflict_builder *m, uint32_t step, uint32_t g
   memset(m->row, 0, m->conflict->words * sizeof *m->row);
   for (uint32_t i = 0; i < it->n_accesses && m->relations->words == 0; i++) {
     const struct ts_access *t = &c->guard_access[it->first_access + i];
-    add_item_sets(m, t->item, t->kinds, m->by_access);
+    add_item_sets(m, t->item, t->kinds, m->reach.by_access);
   }
   if (m->relations->words > 0)
     add_steps(m, step, &m->relations->guard_enablers, number);
@@ -426,32 +249,14 @@ static bool make_sets(struct conflict_builder *m) {
 
 /* ---- opening and closing ---- */
 
-/* Computes the sets by item. False if memory or the work budget ran out. */
-static bool make_items(struct conflict_builder *m) {
-  number_shared(m);
-  m->work += item_sets_bytes(m) > budget_limit(m->budget) / TABLE_SHARE
-                 ? MAX_WORK + 1
-                 : 4 * item_sets_bytes(m);
-  if (m->work > MAX_WORK)
-    return false;
-  m->by_access = budget_alloc(m->budget, BUDGET_OTHER, item_sets_bytes(m));
-  m->by_conflict = budget_alloc(m->budget, BUDGET_OTHER, item_sets_bytes(m));
-  if (m->by_access == NULL || m->by_conflict == NULL)
-    return false;
-  find_access_sets(m);
-  find_conflict_sets(m);
-  return true;
-}
-
 /* False only if memory ran out; too much work sets is_abandoned. */
 static bool make_all(struct conflict_builder *m) {
   /* the cost of intern_row() */
-  m->work = (n_rows(m) - m->control->n_steps) * 4 * m->conflict->words;
-  bool made = m->work <= MAX_WORK && open_builder(m);
-  if (made)
-    make_preds(m);
-  made = made && (m->relations->words > 0 || make_items(m)) && make_sets(m);
-  m->conflict->is_abandoned = !made && m->work > MAX_WORK;
+  m->reach.work = (n_rows(m) - m->control->n_steps) * 4 * m->conflict->words;
+  bool made = m->reach.work <= BACKWARD_REACH_MAX_WORK && open_builder(m);
+  made =
+      made && (m->relations->words > 0 || backward_reach_find_items(&m->reach)) && make_sets(m);
+  m->conflict->is_abandoned = !made && m->reach.work > BACKWARD_REACH_MAX_WORK;
   return made || m->conflict->is_abandoned;
 }
 
@@ -483,7 +288,12 @@ struct conflict *conflict_open(const struct relations *relations, struct budget 
   c->guard = budget_alloc(budget, BUDGET_OTHER, guard_bytes(relations));
   c->bit = budget_alloc(budget, BUDGET_OTHER, bit_bytes(control));
   struct conflict_builder m = {
-      .conflict = c, .relations = relations, .control = control, .budget = budget};
+      .conflict = c,
+      .relations = relations,
+      .control = control,
+      .budget = budget,
+      .reach = {
+          .relations = relations, .control = control, .budget = budget, .words = c->words}};
   bool ok = c->enabled != NULL && c->disabled != NULL && c->mismatch != NULL &&
             c->guard != NULL && c->bit != NULL && make_all(&m);
   close_builder(&m);
