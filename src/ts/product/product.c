@@ -9,20 +9,10 @@
 #include "ts/product/product.h"
 
 #include "ts/product/claim_steps.h"
+#include "ts/product/next_state.h"
 #include "ts/product/shape.h"
 
 #include <string.h>
-
-struct product {
-  struct ts ts;
-  struct ts_code code;
-  const struct ts *system;
-  const struct claim *automaton;
-  struct arena *arena;
-  const struct product_vars *vars; /* the claim's variables, or NULL */
-  uint32_t max_edges;
-  uint32_t stutter; /* the action number of the stutter step */
-};
 
 /* One call of successors(). */
 struct expansion {
@@ -38,10 +28,6 @@ struct expansion {
   const uint16_t *enabled; /* indices in `claim_edge` of the enabled ones, ascending */
   uint32_t n_edges;
 };
-
-static const struct product *product_of(const struct ts *ts) {
-  return ts->self;
-}
 
 uint32_t ts_product_state(const uint8_t *state) {
   uint32_t at;
@@ -95,8 +81,8 @@ static void find_paths(const struct product *p, const uint8_t *state, uint32_t l
                 length - PRODUCT_BYTES, paths);
 }
 
-static uint64_t product_marks(const struct ts *ts, const uint8_t *state, uint32_t length,
-                              struct ts_event event) {
+uint64_t product_marks(const struct ts *ts, const uint8_t *state, uint32_t length,
+                       struct ts_event event) {
   const struct product *p = product_of(ts);
   /* Most events are the first choice of their action, and divisions are slow. */
   const uint32_t k = event.choice < p->max_edges ? event.choice : event.choice % p->max_edges;
@@ -330,9 +316,9 @@ static int32_t path_successors(struct expansion s, struct ts_event *cursor,
   return all_steps(&s, cursor, skip);
 }
 
-static int32_t product_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
-                                  struct ts_event *cursor, const uint64_t *skip,
-                                  struct ts_batch *out) {
+int32_t product_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
+                           struct ts_event *cursor, const uint64_t *skip,
+                           struct ts_batch *out) {
   const struct product *p = product_of(ts);
   uint16_t edge[PRODUCT_EDGES];
   struct expansion s = {.p = p,
@@ -357,9 +343,9 @@ static int32_t product_successors(const struct ts *ts, const uint8_t *state, uin
   return all_steps(&s, cursor, skip);
 }
 
-/* ---- the other functions of the interface ---- */
+/* ---- initial states and properties ---- */
 
-static uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
+uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct product *p = product_of(ts);
   put_claim(row, p->automaton->initial);
   const uint32_t length = ts_code(p->system)->initial(p->system, which, row + PRODUCT_BYTES);
@@ -370,8 +356,8 @@ static uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *ro
 }
 
 /* Checks the system's properties, and then that the claim is not in an error state. */
-static uint32_t product_violated(const struct ts *ts, const uint8_t *state, uint32_t length,
-                                 uint32_t from, uint32_t *fault) {
+uint32_t product_violated(const struct ts *ts, const uint8_t *state, uint32_t length,
+                          uint32_t from, uint32_t *fault) {
   const struct product *p = product_of(ts);
   const uint32_t n = p->system->shape->n_properties;
   *fault = TS_NONE;
@@ -385,97 +371,4 @@ static uint32_t product_violated(const struct ts *ts, const uint8_t *state, uint
   return from == n && is_error != NULL && is_error[ts_product_state(state)]
              ? n
              : ts->shape->n_properties;
-}
-
-static uint32_t product_steps(const struct ts *ts, const uint8_t *state, uint32_t length,
-                              struct ts_event event, uint32_t *action, uint32_t capacity) {
-  const struct product *p = product_of(ts);
-  if (event.action == p->stutter) {
-    if (capacity > 0)
-      action[0] = p->stutter;
-    return 1;
-  }
-  event.choice /= p->max_edges;
-  return ts_code(p->system)->steps(p->system, ts_product_system(state), length - PRODUCT_BYTES,
-                                   event, action, capacity);
-}
-
-/* A product state has no events only if the automaton rejects the run, which is not a
- * deadlock. */
-static int32_t product_ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
-  (void)ts;
-  (void)state;
-  (void)length;
-  return 1;
-}
-
-static void product_initial_cuts(const struct ts *ts, uint64_t *truncated) {
-  const struct product *p = product_of(ts);
-  ts_code(p->system)->initial_cuts(p->system, truncated);
-}
-
-static int32_t product_measure(const struct ts *ts, const uint8_t *state, uint32_t length,
-                               uint32_t which) {
-  const struct product *p = product_of(ts);
-  return ts_code(p->system)->measure(p->system, ts_product_system(state),
-                                     length - PRODUCT_BYTES, which);
-}
-
-static struct product *make_product(struct arena *arena, const struct ts *system,
-                                    const struct claim *automaton, struct budget *budget) {
-  struct product *p = ARENA_NEW(arena, struct product);
-  const struct ts_code *code = ts_code(system);
-  p->system = system;
-  p->automaton = automaton;
-  p->arena = arena;
-  p->vars = product_vars(arena, system->shape, automaton);
-  p->max_edges = product_max_edges(automaton);
-  p->stutter = system->shape->n_actions;
-  p->code =
-      (struct ts_code){.abi = TS_ABI,
-                       .initial = product_initial,
-                       .successors = product_successors,
-                       .violated = product_violated,
-                       .steps = code->steps == NULL ? NULL : product_steps,
-                       .ends = product_ends,
-                       .initial_cuts = code->initial_cuts == NULL ? NULL : product_initial_cuts,
-                       .measure = code->measure == NULL ? NULL : product_measure,
-                       .marks = product_marks};
-  p->ts.shape = product_shape(arena, system->shape, automaton, p->vars,
-                              claim_sccs(arena, budget, automaton));
-  p->ts.self = p;
-  p->ts.stateful = system->stateful;
-  p->ts.memory = system->memory;
-  p->ts.is_serial = system->is_serial;
-  atomic_init(&p->ts.code, &p->code);
-  return p;
-}
-
-struct ts *ts_product_open(const struct ts *system, const struct claim *automaton,
-                           struct budget *budget, const char **why) {
-  *why = "a state of the automaton has more than 1024 edges";
-  if (product_max_edges(automaton) > PRODUCT_EDGES)
-    return NULL;
-  *why = "the memory budget was reached";
-  struct arena *arena = arena_open(budget, BUDGET_MODEL);
-  jmp_buf at;
-  if (arena == NULL)
-    return NULL;
-  if (setjmp(at) != 0) {
-    arena_close(arena);
-    return NULL;
-  }
-  arena_guard(arena, &at);
-  struct product *p = make_product(arena, system, automaton, budget);
-  arena_guard(arena, NULL);
-  if (p->vars == NULL || p->vars->bytes <= PRODUCT_VAR_BYTES)
-    return &p->ts;
-  *why = "the claim has more than 256 bytes of variables";
-  arena_close(arena);
-  return NULL;
-}
-
-void ts_product_close(struct ts *ts) {
-  if (ts != NULL)
-    arena_close(product_of(ts)->arena);
 }
