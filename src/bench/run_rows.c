@@ -6,20 +6,19 @@
  */
 #include "bench/run_rows.h"
 
+#include "bench/fingerprint.h"
+#include "bench/run_output.h"
 #include "driver/methods/methods.h"
 
 #include <errno.h>
 #include <ftw.h>
-#include <regex.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
-#include <xxhash.h>
 
-#define BENCH_PROGRAM    "/proc/self/exe"
-#define BENCH_MAX_OUTPUT ((size_t)64 << 20) /* bytes of a run's output that are read */
+#define BENCH_PROGRAM "/proc/self/exe"
 
 enum build_state { BUILD_PENDING, BUILD_DONE, BUILD_FAILED };
 
@@ -40,39 +39,6 @@ struct worker {
 
 /* ---- files ---- */
 
-/* The NUL-terminated contents, which the caller frees; NULL if the file cannot be read. */
-static char *read_whole(const char *path, size_t *length) {
-  FILE *file = fopen(path, "r");
-  struct stat info;
-  if (file == NULL)
-    return NULL;
-  char *text = NULL;
-  *length = 0;
-  if (fstat(fileno(file), &info) == 0 && S_ISREG(info.st_mode)) {
-    size_t size =
-        (size_t)info.st_size < BENCH_MAX_OUTPUT ? (size_t)info.st_size : BENCH_MAX_OUTPUT;
-    text = malloc(size + 1);
-    if (text != NULL) {
-      *length = fread(text, 1, size, file);
-      text[*length] = '\0';
-    }
-  }
-  fclose(file);
-  return text;
-}
-
-static bool hash_file(XXH3_state_t *state, const char *path) {
-  char block[1 << 16];
-  FILE *file = fopen(path, "r");
-  if (file == NULL)
-    return false;
-  for (size_t n; (n = fread(block, 1, sizeof block, file)) > 0;)
-    XXH3_64bits_update(state, block, n);
-  bool ok = !ferror(file);
-  fclose(file);
-  return ok;
-}
-
 static int remove_entry(const char *path, const struct stat *info, int kind,
                         struct FTW *where) {
   (void)info, (void)kind, (void)where;
@@ -81,41 +47,6 @@ static int remove_entry(const char *path, const struct stat *info, int kind,
 
 static void remove_folder(const char *path) {
   nftw(path, remove_entry, 16, FTW_DEPTH | FTW_PHYS);
-}
-
-/* ---- fingerprints ---- */
-
-static void hash_text(XXH3_state_t *state, const char *text) {
-  if (text != NULL)
-    XXH3_64bits_update(state, text, strlen(text) + 1);
-}
-
-/* A hash of everything that a run depends on; 0 if its model cannot be read. */
-static uint64_t fingerprint_of(struct worker *w, const struct plan_row *row) {
-  const struct suite *suite = w->job->plan->suite;
-  XXH3_state_t *state = XXH3_createState();
-  if (state == NULL)
-    return 0;
-  XXH3_64bits_reset(state);
-  XXH3_64bits_update(state, &suite->seconds, sizeof suite->seconds);
-  XXH3_64bits_update(state, &suite->memory, sizeof suite->memory);
-  bool ok = hash_file(state, row->model);
-  if (row->line->kind == SUITE_RUN)
-    XXH3_64bits_update(state, &w->program_hash, sizeof w->program_hash);
-  for (char **word = row->argv; word != NULL && *word != NULL; word++)
-    hash_text(state, *word);
-  for (char **word = row->environment; word != NULL && *word != NULL; word++)
-    hash_text(state, *word);
-  hash_text(state, row->build);
-  hash_text(state, row->command);
-  for (uint32_t i = 0; row->line->kind == SUITE_TOOL && i < suite->lines.n; i++) {
-    const struct suite_line *line = &suite->lines.at[i];
-    for (uint32_t j = 0; line->kind == SUITE_FIGURE && j < line->cells.n; j++)
-      hash_text(state, line->cells.at[j].text);
-  }
-  uint64_t hash = XXH3_64bits_digest(state);
-  XXH3_freeState(state);
-  return ok ? hash | 1 : 0;
 }
 
 /* ---- progress and messages ---- */
@@ -146,87 +77,6 @@ static void report_failure(struct worker *w, const char *what, const char *detai
   for (const char *c = detail; *c != '\0'; c++)
     fputc((unsigned char)*c < 32 || *c == 127 ? '?' : *c, stderr);
   fputc('\n', stderr);
-}
-
-/* Copies the last nonblank line of a file, cut to fit; "" if there is none. */
-static void last_line(const char *path, char *to, size_t size) {
-  size_t length;
-  char *text = read_whole(path, &length);
-  to[0] = '\0';
-  if (text == NULL)
-    return;
-  while (length > 0 && (text[length - 1] == '\n' || text[length - 1] == ' '))
-    text[--length] = '\0';
-  const char *line = strrchr(text, '\n');
-  snprintf(to, size, "%s", line == NULL ? text : line + 1);
-  free(text);
-}
-
-/* ---- measurements of other tools ---- */
-
-struct found { /* the scope of a `figure` line's formula: `value` and the row's labels */
-  const struct plan_row *row;
-  double value;
-};
-
-static struct formula_value lookup_match(const struct formula_scope *scope, const char *name,
-                                         size_t length) {
-  const struct found *found = scope->data;
-  if (length == 5 && memcmp(name, "value", 5) == 0)
-    return (struct formula_value){.kind = FORMULA_NUMBER, .number = found->value};
-  const char *label = plan_label(found->row, name, length);
-  if (label == NULL)
-    return (struct formula_value){0};
-  return formula_value_of(label, strlen(label));
-}
-
-/* Applies a `figure` line to a tool's output. False if it yields no number. */
-static bool extract_stat(const struct worker *w, const struct suite_line *line,
-                         const char *text, double *number) {
-  regex_t regex;
-  regmatch_t match[2];
-  if (regcomp(&regex, line->cells.at[1].text, REG_EXTENDED | REG_NEWLINE) != 0)
-    return false;
-  bool found = regexec(&regex, text, 2, match, 0) == 0 && match[1].rm_so >= 0;
-  regfree(&regex);
-  if (!found)
-    return false;
-  struct formula_value v =
-      formula_value_of(text + match[1].rm_so, (size_t)(match[1].rm_eo - match[1].rm_so));
-  struct found what = {w->row, v.number};
-  struct formula_scope scope = {.lookup = lookup_match, .data = &what, .repeats = 1};
-  if (v.kind == FORMULA_NUMBER && line->cells.n > 2)
-    v = formula_evaluate(line->cells.at[2].text, &scope);
-  *number = v.number;
-  return v.kind == FORMULA_NUMBER;
-}
-
-/* The measurements in a tool's output, as JSON that the caller frees. */
-static char *tool_stats(const struct worker *w, const char *path) {
-  size_t length, size = 0;
-  char *text = read_whole(path, &length), *json = NULL;
-  FILE *out = open_memstream(&json, &size);
-  if (out == NULL || text == NULL) {
-    free(text);
-    if (out != NULL)
-      fclose(out);
-    return json;
-  }
-  const struct suite *suite = w->job->plan->suite;
-  const char *comma = "";
-  fputc('{', out);
-  for (uint32_t i = 0; i < suite->lines.n; i++) {
-    double number;
-    if (suite->lines.at[i].kind != SUITE_FIGURE ||
-        !extract_stat(w, &suite->lines.at[i], text, &number))
-      continue;
-    fprintf(out, "%s\"%s\": %.15g", comma, suite->lines.at[i].cells.at[0].text, number);
-    comma = ", ";
-  }
-  fputc('}', out);
-  free(text);
-  fclose(out);
-  return json;
 }
 
 /* ---- one run ---- */
@@ -307,7 +157,7 @@ static bool build(struct worker *w, const struct plan_row *row, struct paths *p)
       return false;
     if (result.end != LAUNCH_EXITED || result.status != 0) {
       *state = BUILD_FAILED;
-      last_line(p->err, detail, sizeof detail);
+      run_output_last_line(p->err, detail, sizeof detail);
       describe(w, &result, what, sizeof what);
       report_failure(w, "its build line failed", detail[0] != '\0' ? detail : what);
     }
@@ -336,9 +186,10 @@ static enum bench_status record(struct worker *w, const struct plan_row *row, st
   char message[300], what[120];
   size_t length;
   bool good = is_good(row, result);
-  char *stats =
-      row->line->kind == SUITE_TOOL ? tool_stats(w, p->out) : read_whole(p->json, &length);
-  last_line(p->err, message, sizeof message);
+  char *stats = row->line->kind == SUITE_TOOL
+                    ? run_output_stats(w->job->plan->suite, row, p->out)
+                    : run_output_read(p->json, &length);
+  run_output_last_line(p->err, message, sizeof message);
   if (!good) {
     describe(w, result, what, sizeof what);
     report_failure(w, what, message);
@@ -437,15 +288,10 @@ static bool make_folder(struct worker *w) {
 /* Finds and hashes the running executable, which is the one to be measured. */
 static bool find_program(struct worker *w) {
   ssize_t n = readlink(BENCH_PROGRAM, w->program, sizeof w->program - 1);
-  XXH3_state_t *state = n > 0 ? XXH3_createState() : NULL;
-  if (state == NULL)
+  if (n <= 0)
     return false;
   w->program[n] = '\0';
-  XXH3_64bits_reset(state);
-  bool ok = hash_file(state, BENCH_PROGRAM);
-  w->program_hash = XXH3_64bits_digest(state);
-  XXH3_freeState(state);
-  return ok;
+  return fingerprint_file(BENCH_PROGRAM, &w->program_hash);
 }
 
 static void take_fingerprints(struct worker *w) {
@@ -454,7 +300,7 @@ static void take_fingerprints(struct worker *w) {
   w->fingerprint = ARENA_ARRAY(w->arena, plan->rows.n, uint64_t);
   for (uint32_t i = 0; i < plan->rows.n; i++) {
     w->row = &plan->rows.at[i];
-    w->fingerprint[i] = fingerprint_of(w, w->row);
+    w->fingerprint[i] = fingerprint_row(plan->suite, w->row, w->program_hash);
     if (w->fingerprint[i] == 0)
       report_failure(w, "its model cannot be read", w->row->model);
   }
