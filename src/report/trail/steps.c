@@ -124,35 +124,8 @@ void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
 
 /* ---- steps ---- */
 
-const char *steps_mover(const struct ts_shape *shape, const struct ts_mover *m) {
-  if (m->name != NULL)
-    return m->name;
-  return m->component == TS_NONE ? "" : shape->component[m->component].name;
-}
-
 static int name_width(const struct ts_shape *shape, const struct ts_mover *m) {
   return (int)strlen(steps_mover(shape, m));
-}
-
-/* True if control locations are source positions, as in Promela. They then have a name only
- * where the source has a label. */
-static bool has_statements(const struct ts_shape *shape) {
-  return ts_notes(shape)->n_statements > 0;
-}
-
-static bool is_label(const char *location) {
-  return location != NULL && strncmp(location, "line ", 5) != 0 &&
-         strcmp(location, "-end-") != 0;
-}
-
-/* "model.pml:12 (loop)": the label in front of the statement, if there is one. */
-static int position_text(const struct ts_shape *shape, const struct ts_mover *m, char *text,
-                         size_t size) {
-  if (m->position.file == NULL)
-    return snprintf(text, size, "%s", "");
-  if (has_statements(shape) && is_label(m->from))
-    return snprintf(text, size, "%s:%u (%s)", m->position.file, m->position.line, m->from);
-  return snprintf(text, size, "%s:%u", m->position.file, m->position.line);
 }
 
 bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budget *budget) {
@@ -164,7 +137,7 @@ bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budg
       const struct ts_mover *mover = &shape->action[a].mover[m];
       char position[STEPS_POSITION_SIZE];
       int name = name_width(shape, mover);
-      int where = position_text(shape, mover, position, sizeof position);
+      int where = steps_position_text(shape, mover, position, sizeof position);
       if (name > steps->process_width && name <= STEPS_MAX_NAME)
         steps->process_width = name;
       if (where > steps->position_width && where <= STEPS_MAX_POSITION)
@@ -192,24 +165,6 @@ void steps_close(struct steps *steps, struct budget *budget) {
   steps->inside = NULL;
 }
 
-const char *steps_statement(const struct ts_shape *shape, const struct ts_mover *m) {
-  const char *text = m->text == NULL ? "" : m->text;
-  return *text == '\0' && has_statements(shape) ? "the process ends" : text;
-}
-
-/* The mover's statement, preceded by "from -> to" in languages with named locations. */
-static void mover_text(const struct ts_shape *shape, const struct ts_mover *m, char *text,
-                       size_t size) {
-  const char *statement = steps_statement(shape, m);
-  if (has_statements(shape))
-    snprintf(text, size, "%s", statement);
-  else if (m->from != NULL && m->to != NULL)
-    snprintf(text, size, "%s -> %s%s%s", m->from, m->to, *statement == '\0' ? "" : "  ",
-             statement);
-  else
-    snprintf(text, size, "%s", statement);
-}
-
 /* Prints one mover's line. The process and position are omitted if they repeat those of `last`,
  * which is NULL on the first line of a step. */
 static void print_mover(const struct steps *steps, const char *number, const struct ts_mover *m,
@@ -217,34 +172,17 @@ static void print_mover(const struct steps *steps, const char *number, const str
   const struct ts_shape *shape = steps->ts->shape;
   char position[STEPS_POSITION_SIZE], before[STEPS_POSITION_SIZE] = "", text[600];
   const char *name = steps_mover(shape, m);
-  position_text(shape, m, position, sizeof position);
-  mover_text(shape, m, text, sizeof text);
+  steps_position_text(shape, m, position, sizeof position);
+  steps_mover_text(shape, m, text, sizeof text);
   if (last != NULL && strcmp(name, steps_mover(shape, last)) == 0) {
     name = "";
-    position_text(shape, last, before, sizeof before);
+    steps_position_text(shape, last, before, sizeof before);
     if (strcmp(position, before) == 0)
       position[0] = '\0';
   }
   fprintf(steps->out, "%*s  %-*s  %s%-*s%s  %s\n", steps->number_width, number,
           steps->process_width, name, style_on(steps->color, STYLE_DIM), steps->position_width,
           position, style_off(steps->color), text);
-}
-
-uint32_t steps_inner(const struct ts *ts, struct inside *inside, const uint8_t *before,
-                     uint32_t length, struct ts_event event, uint32_t *action) {
-  const struct ts_code *code = ts_code(ts);
-  if (inside != NULL && inside_read(inside, ts, before, length, event)) {
-    uint32_t most = inside->n_steps < STEPS_INNER ? inside->n_steps : STEPS_INNER;
-    for (uint32_t i = 0; i < most; i++)
-      action[i] = inside_action(inside, i);
-    return most;
-  }
-  if (code->steps == NULL) {
-    action[0] = event.action;
-    return 1;
-  }
-  uint32_t n = code->steps(ts, before, length, event, action, STEPS_INNER);
-  return n < STEPS_INNER ? n : STEPS_INNER;
 }
 
 /* True if the slot is the location of one of the movers. */
@@ -392,47 +330,6 @@ void steps_output(const struct steps *steps, struct ts_event event, const uint8_
     return;
   for (uint32_t i = 0; i < steps->inside->n_steps; i++)
     inside_each(steps->inside, steps->ts->shape, i, put_print, steps->out);
-}
-
-/* Appends the movers of one action, separated by bars. With `statements`, locations appear only
- * for a mover that has no statement. */
-static void label_action(const struct ts_shape *shape, const struct ts_action *action,
-                         bool statements, char *text, size_t size) {
-  for (uint32_t m = 0; m < action->n_movers; m++) {
-    const struct ts_mover *mover = &action->mover[m];
-    const size_t used = strlen(text);
-    char one[600];
-    if (used + 1 >= size)
-      return;
-    if (statements && *steps_statement(shape, mover) != '\0')
-      snprintf(one, sizeof one, "%s", steps_statement(shape, mover));
-    else
-      mover_text(shape, mover, one, sizeof one);
-    snprintf(text + used, size - used, "%s%s%s%s", used > 0 ? " | " : "",
-             steps_mover(shape, mover), *steps_mover(shape, mover) != '\0' ? ": " : "", one);
-  }
-}
-
-void steps_label(const struct ts *ts, const struct steps_label_options *how,
-                 const uint8_t *before, struct ts_event event, char *text, size_t size) {
-  enum { HEAD = 3, TAIL = 2 };
-  const struct ts_shape *shape = ts->shape;
-  uint32_t action[STEPS_INNER];
-  bool own = wording_event(shape, event, before, text, size);
-  uint32_t n = own ? 0 : steps_inner(ts, how->inside, before, how->length, event, action);
-  if (!own)
-    text[0] = '\0';
-  for (uint32_t i = 0; i < n; i++) {
-    if (i == HEAD && n > HEAD + TAIL + 1) {
-      const size_t used = strlen(text);
-      i = n - TAIL;
-      snprintf(text + used, size - used, " | ... %u more ...", n - HEAD - TAIL);
-    }
-    label_action(shape, &shape->action[action[i]], how->statements, text, size);
-  }
-  for (char *c = text; *c != '\0'; c++)
-    if ((unsigned char)*c < 32 || *c == 127)
-      *c = '?';
 }
 
 /* Marks the beginning or end of a lasso's cycle, if it is at step n. */

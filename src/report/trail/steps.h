@@ -9,6 +9,7 @@
 
 #include "report/trail/inside.h"
 #include "report/trail/propositions.h"
+#include "report/trail/steps_label.h"
 
 #include "ts/ts.h"
 
@@ -54,31 +55,6 @@ void steps_output(const struct steps *, struct ts_event, const uint8_t *before,
 
 /* The line width: the terminal's, or else 96. */
 int steps_columns(FILE *);
-
-/* At most this many steps inside an event are listed. */
-#define STEPS_INNER 256u
-
-/* The name of the moving process; "" if there is none. */
-const char *steps_mover(const struct ts_shape *, const struct ts_mover *);
-
-/* The text of the mover's statement, or "the process ends". */
-const char *steps_statement(const struct ts_shape *, const struct ts_mover *);
-
-/* Stores the actions of the steps inside an event, at most STEPS_INNER, and returns their
- * number. An event without inner steps gives its own action. `inside` may be NULL. */
-uint32_t steps_inner(const struct ts *, struct inside *, const uint8_t *before, uint32_t length,
-                     struct ts_event, uint32_t *action);
-
-struct steps_label_options {
-  struct inside *inside; /* finds the steps inside an event, or NULL */
-  uint32_t length;       /* of the source state */
-  bool statements;       /* omit locations, which the graph's nodes already show */
-};
-
-/* The statements of an event on one line: "P_0: NCS -> choose {…}; Q: …". Cut to
- * fit; control bytes become "?". */
-void steps_label(const struct ts *, const struct steps_label_options *, const uint8_t *before,
-                 struct ts_event, char *text, size_t size);
 
 /* A step function for search_replay(); the context is the struct steps. */
 bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,

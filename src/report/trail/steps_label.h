@@ -1,0 +1,43 @@
+/* steps_label.h - the processes, positions and statements of an event, as strings. */
+#ifndef CAIRN_REPORT_TRAIL_STEPS_LABEL_H
+#define CAIRN_REPORT_TRAIL_STEPS_LABEL_H
+
+#include "report/trail/inside.h"
+
+#include "ts/ts.h"
+
+/* At most this many steps inside an event are listed. */
+#define STEPS_INNER 256u
+
+/* The name of the moving process; "" if there is none. */
+const char *steps_mover(const struct ts_shape *, const struct ts_mover *);
+
+/* The text of the mover's statement, or "the process ends". */
+const char *steps_statement(const struct ts_shape *, const struct ts_mover *);
+
+/* The mover's statement, preceded by "from -> to" in languages with named locations. */
+void steps_mover_text(const struct ts_shape *, const struct ts_mover *, char *text,
+                      size_t size);
+
+/* "model.pml:12 (loop)", with the label in front of the statement if there is one. Returns what
+ * snprintf() does. */
+int steps_position_text(const struct ts_shape *, const struct ts_mover *, char *text,
+                        size_t size);
+
+/* Stores the actions of the steps inside an event, at most STEPS_INNER, and returns their
+ * number. An event without inner steps gives its own action. `inside` may be NULL. */
+uint32_t steps_inner(const struct ts *, struct inside *, const uint8_t *before, uint32_t length,
+                     struct ts_event, uint32_t *action);
+
+struct steps_label_options {
+  struct inside *inside; /* finds the steps inside an event, or NULL */
+  uint32_t length;       /* of the source state */
+  bool statements;       /* omit locations, which the graph's nodes already show */
+};
+
+/* The statements of an event on one line: "P_0: NCS -> choose {…}; Q: …". Cut to
+ * fit; control bytes become "?". */
+void steps_label(const struct ts *, const struct steps_label_options *, const uint8_t *before,
+                 struct ts_event, char *text, size_t size);
+
+#endif
