@@ -14,340 +14,14 @@
  */
 #include "ir/values/pairs.h"
 
+#include "ir/values/pairs_search.h"
+
 #include <string.h>
 
-enum { MAX_BRANCHES = 512, MAX_DEPTH = 24, GUARDS = UINT16_MAX };
 #define MAX_WORK (UINT64_C(60) << 20)
 
-struct temporary {
-  int32_t value;
-  bool known;
-};
-
-struct read_rows { /* the table rows that an action read when it last ran */
-  uint64_t *row;
-  uint32_t done; /* the round of that run; 0: never */
-};
-
-struct search {
-  struct pairs *p;
-  const struct ir_model *model;
-  const struct ir_action *action;
-  const struct small_steps *steps;
-  const struct ts_shape *shape;
-  struct partial_state state;
-  uint64_t *compatible; /* [depth]: the set of values compatible with all assumptions */
-  const uint64_t *uncommitted;
-  uint32_t depth;
-  uint32_t branches; /* the remaining budget for branching */
-  struct temporary *temporary;
-  uint32_t *written, n_written; /* numbers of tracked slots */
-  bool *is_written;
-  uint64_t work;
-  uint32_t round;          /* executions of actions so far */
-  uint32_t *grew;          /* [table row]: the last round in which it grew */
-  struct read_rows *reads; /* of the current action */
-};
-
-static uint64_t *current(const struct search *s) {
-  return &s->compatible[(uint64_t)s->depth * s->p->words];
-}
-
-static uint64_t possible_values(const struct search *s, uint32_t number) {
-  return pairs_get(s->p, current(s), number);
-}
-
-/* ---- adding pairs ---- */
-
-/* Makes the value with this bit compatible with all values in the set, and vice versa. */
-static void add_pairs(struct search *s, uint32_t bit, const uint64_t *set) {
-  const uint64_t words = s->p->words;
-  uint64_t *with = &s->p->with[bit * words];
-  s->work += words;
-  for (uint32_t w = 0; w < words; w++) {
-    uint64_t fresh = set[w] & ~with[w];
-    for (with[w] |= fresh; fresh != 0; fresh &= fresh - 1, s->work++) {
-      const uint32_t other = 64 * w + (uint32_t)__builtin_ctzll(fresh);
-      bits_set(&s->p->with[other * words], bit);
-      s->grew[bit] = s->grew[other] = s->round;
-    }
-  }
-}
-
-/* The values that a written slot may now have: all of them if it is unknown. */
-static uint64_t written_values(const struct search *s, uint32_t number) {
-  const uint32_t slot = s->p->slot[number];
-  if (partial_is_unknown(&s->state, slot))
-    return bits_lowest(s->p->n_values[number]);
-  const uint32_t index = pairs_index(s->p, number, partial_value(&s->state, slot));
-  return index == PAIRS_NO_VALUE ? 0 : UINT64_C(1) << index;
-}
-
-/* Adds the pairs of the state after the action. Overwrites the set of the current depth, which
- * is no longer needed. */
-static void end_of_action(struct search *s) {
-  uint64_t *after = current(s);
-  for (uint32_t i = 0; i < s->n_written; i++)
-    pairs_put(s->p, after, s->written[i], written_values(s, s->written[i]));
-  for (uint32_t i = 0; i < s->n_written; i++) {
-    const uint32_t number = s->written[i];
-    const uint64_t mine = possible_values(s, number);
-    for (uint64_t rest = mine; rest != 0; rest &= rest - 1) {
-      pairs_put(s->p, after, number, rest & -rest);
-      add_pairs(s, s->p->first[number] + (uint32_t)__builtin_ctzll(rest), after);
-    }
-    pairs_put(s->p, after, number, mine);
-  }
-}
-
-/* ---- executing an action ---- */
-
-/* Executes the action from step `at`, or from the start if `at` is GUARDS. */
-static void execute_from(struct search *s, uint32_t at);
-
-static bool can_branch(const struct search *s, uint32_t slot) {
-  const uint32_t number = slot == TS_NONE ? TS_NONE : s->p->number[slot];
-  return number != TS_NONE && !s->is_written[number] &&
-         bits_count(possible_values(s, number)) <= s->branches && s->depth + 1 < MAX_DEPTH &&
-         partial_is_unknown(&s->state, slot);
-}
-
-/* Assumes a value for a slot, one level deeper. Returns false if that leaves some slot without
- * a possible value. */
-static bool assume_value(struct search *s, uint32_t number, uint32_t index) {
-  const uint64_t *now = current(s), *with = pairs_row(s->p, number, index);
-  s->depth++;
-  uint64_t *next = current(s), empty = 0;
-  s->work += s->p->words;
-  bits_set(s->reads->row, s->p->first[number] + index);
-  for (uint32_t w = 0; w < s->p->words; w++) {
-    const uint64_t lower =
-        s->p->all[w] & ~s->p->last[w]; /* the sum carries into the last bit */
-    next[w] = now[w] & with[w];
-    empty |= s->p->last[w] & ~(((next[w] & lower) + lower) | next[w]);
-  }
-  return empty == 0;
-}
-
-/* Resumes the action at `at` with each possible value of an unknown slot. */
-static void branch(struct search *s, uint32_t slot, uint32_t at) {
-  const uint32_t number = s->p->number[slot], mark = s->state.n_changes,
-                 n_written = s->n_written;
-  const uint32_t branches = s->branches, n_values = bits_count(possible_values(s, number));
-  s->branches = n_values == 0 ? 0 : branches / n_values; /* split the budget */
-  for (uint64_t rest = possible_values(s, number); rest != 0; rest &= rest - 1) {
-    const uint32_t index = (uint32_t)__builtin_ctzll(rest);
-    if (assume_value(s, number, index)) {
-      partial_set(&s->state, slot, s->p->value[s->p->first[number] + index]);
-      execute_from(s, at);
-      partial_rollback(&s->state, mark);
-    }
-    s->depth--;
-    while (s->n_written > n_written)
-      s->is_written[s->written[--s->n_written]] = false;
-  }
-  s->branches = branches;
-}
-
-static void write(struct search *s, uint32_t slot, struct temporary value) {
-  const uint32_t number = s->p->number[slot];
-  if (number != TS_NONE && !s->is_written[number]) {
-    s->is_written[number] = true;
-    s->written[s->n_written++] = number;
-  }
-  if (value.known)
-    partial_set(&s->state, slot, value.value);
-  else if (!partial_is_unknown(&s->state, slot))
-    partial_set_unknown(&s->state, slot);
-}
-
-enum outcome { CONTINUES, BRANCHED, FAILS };
-
-static enum outcome evaluate(struct search *s, uint32_t at) {
-  const struct small_step *step = &s->steps->at[at];
-  const struct ir_value value = partial_evaluate(&s->state, step->expr);
-  if (!value.known) {
-    const uint32_t slot = partial_find_unknown(&s->state, step->expr);
-    if (can_branch(s, slot)) {
-      branch(s, slot, at);
-      return BRANCHED;
-    }
-  }
-  s->temporary[step->temporary] = (struct temporary){
-      value.known ? values_truncate_one(value.value, step->type) : 0, value.known};
-  return CONTINUES;
-}
-
-static enum outcome store(struct search *s, uint32_t at) {
-  const struct small_step *step = &s->steps->at[at];
-  const struct ir_variable *v = step->expr->variable;
-  struct temporary value = s->temporary[step->temporary];
-  value.value = values_truncate_one(value.value, v->type);
-  const uint32_t slot = partial_slot(&s->state, step->expr);
-  if (slot != TS_NONE) {
-    write(s, slot, value);
-    return CONTINUES;
-  }
-  if (partial_evaluate(&s->state, step->expr->a).known)
-    return FAILS;
-  const uint32_t in_index = partial_find_unknown(&s->state, step->expr->a);
-  if (can_branch(s, in_index)) {
-    branch(s, in_index, at);
-    return BRANCHED;
-  }
-  for (uint32_t i = 0; i < v->length; i++)
-    write(s, v->first_slot + i, (struct temporary){0, false});
-  return CONTINUES;
-}
-
-static enum outcome change_count(struct search *s, uint32_t at) {
-  const struct small_step *step = &s->steps->at[at];
-  const struct ir_channel *c = step->channel;
-  const bool is_put = step->kind == SMALL_PUT;
-  if (can_branch(s, c->count_slot)) {
-    branch(s, c->count_slot, at);
-    return BRANCHED;
-  }
-  struct temporary count = {0, !partial_is_unknown(&s->state, c->count_slot)};
-  if (count.known) {
-    const int32_t n = partial_value(&s->state, c->count_slot);
-    if (n == (is_put ? (int32_t)c->capacity : 0))
-      return FAILS;
-    count.value = is_put ? n + 1 : n - 1;
-  }
-  write(s, c->count_slot, count);
-  for (uint32_t i = 0; !is_put && i < step->n; i++)
-    s->temporary[step->temporary + i] = (struct temporary){0, false};
-  return CONTINUES;
-}
-
-/* ---- process creation and termination ---- */
-
-/* Requires that `from` processes are live, and changes their number to `to`. */
-static enum outcome change_live(struct search *s, uint32_t at, int32_t from, int32_t to) {
-  const uint32_t slot = s->model->live_slot;
-  if (!s->model->live_varies)
-    return FAILS;
-  if (can_branch(s, slot)) {
-    branch(s, slot, at);
-    return BRANCHED;
-  }
-  if (!partial_is_unknown(&s->state, slot) && partial_value(&s->state, slot) != from)
-    return FAILS;
-  write(s, slot, (struct temporary){to, true});
-  return CONTINUES;
-}
-
-static void write_variable(struct search *s, const struct ir_variable *v,
-                           const struct temporary *given, bool is_created) {
-  for (uint32_t i = 0; !v->is_const && i < v->length; i++) {
-    struct temporary value = {is_created && v->initial != NULL ? v->initial[i] : 0, true};
-    if (given != NULL) {
-      value = *given;
-      value.value = values_truncate_one(value.value, v->type);
-    }
-    write(s, v->first_slot + i, value);
-  }
-}
-
-static enum outcome end_process(struct search *s, uint32_t at) {
-  const struct ir_process *p = s->steps->at[at].process;
-  const int32_t number = (int32_t)s->steps->at[at].number;
-  const enum outcome outcome = change_live(s, at, number + 1, number);
-  if (outcome != CONTINUES)
-    return outcome;
-  write(s, p->location_slot, (struct temporary){0, true});
-  for (uint32_t i = 0; i < p->n_variables; i++)
-    write_variable(s, p->variable[i], NULL, false);
-  for (uint32_t i = 0; i < s->model->n_channels; i++)
-    if (s->model->channel[i]->owner == p && s->model->channel[i]->capacity > 0)
-      write(s, s->model->channel[i]->count_slot, (struct temporary){0, true});
-  return CONTINUES;
-}
-
-static void forget_process(struct search *s, const struct ir_process *p) {
-  const struct temporary any = {0, false};
-  write(s, p->location_slot, any);
-  for (uint32_t i = 0; i < p->n_variables; i++)
-    write_variable(s, p->variable[i], &any, false);
-}
-
-static enum outcome begin_process(struct search *s, uint32_t at) {
-  const struct small_step *step = &s->steps->at[at];
-  const struct ir_process *p = step->process;
-  const int32_t number = (int32_t)step->number;
-  if (step->is_opaque) { /* this instance or another one */
-    write(s, s->model->live_slot, (struct temporary){0, false});
-    forget_process(s, p);
-    return CONTINUES;
-  }
-  const enum outcome outcome = change_live(s, at, number, number + 1);
-  if (outcome != CONTINUES)
-    return outcome;
-  write(s, p->location_slot, (struct temporary){(int32_t)p->initial, true});
-  for (uint32_t i = 0; i < p->n_variables; i++) {
-    const struct temporary none = {0, true};
-    const struct temporary *given = i >= p->n_parameters ? NULL : &none;
-    if (i < p->n_parameters && i < step->n)
-      given = &s->temporary[step->temporary + i];
-    write_variable(s, p->variable[i], given, true);
-  }
-  return CONTINUES;
-}
-
-static enum outcome do_step(struct search *s, uint32_t at) {
-  const struct small_step *step = &s->steps->at[at];
-  switch (step->kind) {
-  case SMALL_EVALUATE:
-    return evaluate(s, at);
-  case SMALL_STORE:
-    return store(s, at);
-  case SMALL_MOVE:
-    write(s, step->process->location_slot, (struct temporary){(int32_t)step->edge->to, true});
-    return CONTINUES;
-  case SMALL_END:
-    return end_process(s, at);
-  case SMALL_CREATE:
-    return begin_process(s, at);
-  default:
-    return change_count(s, at);
-  }
-}
-
-/* Tests the conjuncts of a guard in order. One that cannot be decided is assumed to hold. */
-static enum outcome test_guard(struct search *s, const struct ir_expr *e) {
-  if (e == NULL)
-    return CONTINUES;
-  if (e->kind == IR_AND) {
-    const enum outcome first = test_guard(s, e->a);
-    return first == CONTINUES ? test_guard(s, e->b) : first;
-  }
-  const struct ir_value value = partial_evaluate(&s->state, e);
-  if (value.known)
-    return value.value != 0 ? CONTINUES : FAILS;
-  const uint32_t slot = partial_find_unknown(&s->state, e);
-  if (!can_branch(s, slot))
-    return CONTINUES;
-  branch(s, slot, GUARDS);
-  return BRANCHED;
-}
-
-static void execute_from(struct search *s, uint32_t at) {
-  enum outcome outcome = CONTINUES;
-  s->work += s->steps->size;
-  if (at == GUARDS) {
-    for (uint32_t i = 0; outcome == CONTINUES && i < s->action->n_moves; i++)
-      outcome = test_guard(s, s->action->move[i].edge->guard);
-    at = 0;
-  }
-  for (; outcome == CONTINUES && at < s->steps->n; at++)
-    outcome = do_step(s, at);
-  if (outcome == CONTINUES)
-    end_of_action(s);
-}
-
 /* The set of all values but committed locations. */
-static const uint64_t *uncommitted(const struct search *s) {
+static const uint64_t *uncommitted(const struct pairs_search *s) {
   uint64_t *set = ARENA_ARRAY(s->model->arena, s->p->words, uint64_t);
   memcpy(set, s->p->all, s->p->words * sizeof *set);
   for (uint32_t p = 0; p < s->model->n_processes; p++) {
@@ -361,43 +35,7 @@ static const uint64_t *uncommitted(const struct search *s) {
   return set;
 }
 
-/* A process that moves is live, so the number of processes exceeds its own number. */
-static void assume_live(struct search *s) {
-  const struct ir_model *m = s->model;
-  const uint32_t number = m->live_varies ? s->p->number[m->live_slot] : TS_NONE;
-  for (uint32_t i = 0; number != TS_NONE && i < s->action->n_moves; i++)
-    pairs_put(s->p, current(s), number,
-              possible_values(s, number) & ~bits_lowest(s->action->move[i].number + 1));
-}
-
-static void do_action(struct search *s) {
-  s->depth = 0;
-  s->branches = MAX_BRANCHES;
-  /* Unless the action starts at a committed location, no process can be at one. */
-  const struct ir_move *first = s->action->move;
-  const bool is_committed = first->process->location[first->edge->from].flags & IR_COMMITTED;
-  memcpy(current(s), is_committed ? s->p->all : s->uncommitted,
-         s->p->words * sizeof *s->p->all);
-  assume_live(s);
-  const uint32_t mark = s->state.n_changes;
-  bool possible = true;
-  for (uint32_t i = 0; possible && i < s->action->n_moves; i++) {
-    const struct ir_move *move = &s->action->move[i];
-    const uint32_t slot = move->process->location_slot;
-    partial_set(&s->state, slot, (int32_t)move->edge->from);
-    if (s->p->number[slot] != TS_NONE)
-      possible = assume_value(s, s->p->number[slot], move->edge->from);
-  }
-  if (possible)
-    execute_from(s, GUARDS);
-  while (s->n_written > 0)
-    s->is_written[s->written[--s->n_written]] = false;
-  partial_rollback(&s->state, mark);
-}
-
-/* ---- the fixed point ---- */
-
-static void init_variable(struct search *s, const struct ir_variable *v) {
+static void init_variable(struct pairs_search *s, const struct ir_variable *v) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++)
     partial_set(&s->state, v->first_slot + i, v->initial == NULL ? 0 : v->initial[i]);
 }
@@ -411,7 +49,7 @@ static bool is_active(const struct ir_model *m, const struct ir_process *p) {
 }
 
 /* Adds the pairs of the initial state, and then makes every slot unknown. */
-static void add_initial_pairs(struct search *s, const struct ir_model *m) {
+static void add_initial_pairs(struct pairs_search *s, const struct ir_model *m) {
   const struct pairs *p = s->p;
   uint8_t *now = ARENA_ARRAY(m->arena, p->n, uint8_t);
   for (uint32_t i = 0; i < m->n_globals; i++, s->state.n_changes = 0)
@@ -432,7 +70,7 @@ static void add_initial_pairs(struct search *s, const struct ir_model *m) {
 }
 
 /* True if repeating the action would add nothing: no row that it read has grown. */
-static bool is_settled(const struct search *s, const struct read_rows *reads) {
+static bool is_settled(const struct pairs_search *s, const struct read_rows *reads) {
   for (uint32_t w = 0; reads->done > 0 && w < s->p->words; w++)
     for (uint64_t rest = reads->row[w]; rest != 0; rest &= rest - 1)
       if (s->grew[64 * w + (uint32_t)__builtin_ctzll(rest)] >= reads->done)
@@ -441,7 +79,7 @@ static bool is_settled(const struct search *s, const struct read_rows *reads) {
 }
 
 /* Repeats the actions until no pair is added. Returns false if a limit is exceeded. */
-static bool find_all(struct search *s, const struct ir_actions *actions,
+static bool find_all(struct pairs_search *s, const struct ir_actions *actions,
                      const struct small_steps *steps) {
   const uint32_t words = s->p->words;
   struct read_rows *reads =
@@ -459,7 +97,7 @@ static bool find_all(struct search *s, const struct ir_actions *actions,
       s->reads = &reads[i];
       s->reads->done = ++s->round;
       memset(s->reads->row, 0, words * sizeof *s->reads->row);
-      do_action(s);
+      pairs_execute(s);
       if (s->work > MAX_WORK || s->state.overflowed)
         return false;
     }
@@ -473,7 +111,7 @@ const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions
   if (m->assumed != NULL)
     return pairs_assumed(m, shape, bounds, tracked);
   struct arena *arena = m->arena;
-  struct search s = {.model = m, .shape = shape};
+  struct pairs_search s = {.model = m, .shape = shape};
   s.p = pairs_open(m, shape, bounds, tracked);
   if (s.p == NULL)
     return NULL;
@@ -482,7 +120,7 @@ const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions
       .at = (uint8_t *)ARENA_ARRAY(arena, ts_stride(shape) / 8 + (size_t)1, uint64_t),
       .unknown = ARENA_ARRAY(arena, BITS_WORDS(shape->n_slots) + (size_t)1, uint64_t),
       .change = ARENA_ARRAY(arena, PARTIAL_CHANGES, struct partial_change)};
-  s.compatible = ARENA_ARRAY(arena, (uint64_t)MAX_DEPTH * s.p->words, uint64_t);
+  s.compatible = ARENA_ARRAY(arena, (uint64_t)PAIRS_MAX_DEPTH * s.p->words, uint64_t);
   s.uncommitted = uncommitted(&s);
   s.temporary =
       ARENA_ARRAY(arena, small_steps_max_temporaries(steps, actions->n), struct temporary);
