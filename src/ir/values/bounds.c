@@ -14,7 +14,6 @@
 #include "ir/values/result_cache.h"
 
 enum { MAX_GROWTH = 16 };
-#define MAX_SETS (UINT32_C(1) << 20)
 #define MAX_WORK (UINT32_C(4) << 20)
 
 struct read_set { /* what an action read when it last ran, in round `done` */
@@ -36,49 +35,6 @@ struct analysis { /* the working state; each execution of an action is a round *
   bool changed;
 };
 
-/* ---- the writers of slots ---- */
-
-/* The range of slots that a variable or element may denote, given the values of its index. */
-static struct ts_range slot_range(const struct ir_expr *e, const struct values *index) {
-  const struct ir_variable *v = e->variable;
-  if (e->kind == IR_VARIABLE)
-    return (struct ts_range){v->first_slot, 1};
-  const struct values in = values_within(index, 0, (int64_t)v->length - 1);
-  if (values_is_empty(&in))
-    return (struct ts_range){v->first_slot, 0};
-  return (struct ts_range){v->first_slot + (uint32_t)in.low, (uint32_t)(in.high - in.low) + 1};
-}
-
-static void note_writer(uint16_t *writer, struct ts_range slots, uint32_t process) {
-  for (uint32_t i = slots.first; i < slots.first + slots.n; i++)
-    writer[i] =
-        process < BOUNDS_UNWRITTEN && (writer[i] == BOUNDS_UNWRITTEN || writer[i] == process)
-            ? (uint16_t)process
-            : BOUNDS_SHARED;
-}
-
-static void note_writers(const struct ir_action *action, const struct small_steps *steps,
-                         uint16_t *writer) {
-  /* Stores before the first move belong to the receiver, or to the only process. */
-  const struct ir_process *mover = action->move[action->n_moves - 1].process;
-  for (uint32_t i = 0; i < steps->n; i++) {
-    const struct small_step *s = &steps->at[i];
-    if (s->kind == SMALL_MOVE)
-      mover = s->process;
-    if (s->kind != SMALL_STORE)
-      continue;
-    struct values index = values_empty();
-    if (s->expr->kind == IR_ELEMENT) {
-      const struct ir_range r = ir_range(s->expr->a);
-      index = values_between(r.low, r.high);
-    }
-    /* A hidden variable is reset by every event, whichever process moves. Passing
-     * BOUNDS_UNWRITTEN as the writer makes the slots shared. */
-    note_writer(writer, slot_range(s->expr, &index),
-                s->expr->variable->is_hidden || s->is_shared ? BOUNDS_UNWRITTEN : mover->index);
-  }
-}
-
 /* ---- values within an action ---- */
 
 static const struct ir_move *mover_of(const struct ir_action *action, uint32_t process) {
@@ -86,12 +42,6 @@ static const struct ir_move *mover_of(const struct ir_action *action, uint32_t p
     if (action->move[i].process->index == process)
       return &action->move[i];
   return NULL;
-}
-
-/* The set of a slot when its writer's location is unknown. It follows the per-location sets and
- * is their union. */
-static uint32_t any_location_set(const struct bounds *b, uint32_t slot) {
-  return b->first[slot + 1] - 1;
 }
 
 static void note_read(struct analysis *f, uint32_t set) {
@@ -108,7 +58,7 @@ static struct values current_values(struct analysis *f, uint32_t slot) {
   const struct ir_move *move =
       b->writer[slot] < BOUNDS_UNWRITTEN ? mover_of(f->action, b->writer[slot]) : NULL;
   const uint32_t set =
-      move != NULL ? b->first[slot] + move->edge->from : any_location_set(b, slot);
+      move != NULL ? b->first[slot] + move->edge->from : bounds_any_location(b, slot);
   note_read(f, set);
   return b->set[set];
 }
@@ -177,7 +127,7 @@ static uint32_t certain_slot(struct analysis *f, const struct ir_expr *e) {
   if (e->kind == IR_VARIABLE)
     return e->variable->first_slot;
   const struct values index = evaluate(f, e->a);
-  const struct ts_range r = slot_range(e, &index);
+  const struct ts_range r = bounds_slot_range(e, &index);
   return r.n == 1 ? r.first : TS_NONE;
 }
 
@@ -240,8 +190,8 @@ static void grow(struct analysis *f, uint32_t slot, uint32_t which,
     widen_fully(b, slot, &b->set[which]);
   else if (is_too_much)
     b->set[which] = values_widened(&b->set[which]);
-  if (values_unite(&b->set[any_location_set(b, slot)], &b->set[which]))
-    f->grew[any_location_set(b, slot)] = f->round;
+  if (values_unite(&b->set[bounds_any_location(b, slot)], &b->set[which]))
+    f->grew[bounds_any_location(b, slot)] = f->round;
 }
 
 static void store(struct analysis *f, const struct small_step *step) {
@@ -385,45 +335,6 @@ static void do_action(struct analysis *f, const struct small_steps *steps, bool 
 
 /* ---- the fixed point ---- */
 
-static void init_variable(struct bounds *b, const struct ir_variable *v) {
-  for (uint32_t i = 0; !v->is_const && i < v->length; i++) {
-    const uint32_t slot = v->first_slot + i, writer = b->writer[slot];
-    const uint32_t at = writer < BOUNDS_UNWRITTEN ? b->model->process[writer]->initial : 0;
-    b->set[b->first[slot] + at] =
-        values_one(v->initial == NULL || v->is_hidden ? 0 : v->initial[i]);
-    b->ever[slot] = b->set[any_location_set(b, slot)] = b->set[b->first[slot] + at];
-    if (writer < BOUNDS_UNWRITTEN)
-      *ARENA_PUSH(b->model->arena, &b->own[writer]) = slot;
-  }
-}
-
-static void init_sets(struct bounds *b) {
-  const struct ir_model *m = b->model;
-  for (uint32_t i = 0; i < m->n_globals; i++)
-    init_variable(b, m->global[i]);
-  for (uint32_t p = 0; p < m->n_processes; p++)
-    for (uint32_t i = 0; !m->process[p]->is_property && i < m->process[p]->n_variables; i++)
-      init_variable(b, m->process[p]->variable[i]);
-  if (m->live_varies)
-    b->set[b->first[m->live_slot]] = values_between(0, m->n_slots);
-}
-
-/* Numbers the sets and returns their count. If there would be too many, every slot is treated
- * as shared and gets one. */
-static uint32_t number_sets(const struct ir_model *m, uint16_t *writer, uint32_t *first,
-                            uint32_t n_slots) {
-  uint64_t n = 0;
-  for (uint32_t i = 0; i < n_slots; i++) {
-    n += writer[i] < BOUNDS_UNWRITTEN ? m->process[writer[i]]->n_locations + 1 : 1;
-    first[i + 1] = (uint32_t)n;
-  }
-  for (uint32_t i = 0; n > MAX_SETS && i < n_slots; i++) {
-    first[i + 1] = i + 1;
-    writer[i] = BOUNDS_SHARED;
-  }
-  return first[n_slots];
-}
-
 static bool **initial_locations(const struct ir_model *m) {
   bool **reached = ARENA_ARRAY(m->arena, m->n_processes + (size_t)1, bool *);
   for (uint32_t p = 0; p < m->n_processes; p++) {
@@ -433,39 +344,10 @@ static bool **initial_locations(const struct ir_model *m) {
   return reached;
 }
 
-static struct bounds *open_bounds(const struct ir_model *m, const struct ir_actions *actions,
-                                  const struct ts_shape *shape,
-                                  const struct small_steps *steps) {
-  struct arena *arena = m->arena;
-  struct bounds *b = ARENA_NEW(arena, struct bounds);
-  uint16_t *writer = ARENA_ARRAY(arena, shape->n_slots + (size_t)1, uint16_t);
-  uint32_t *first = ARENA_ARRAY(arena, shape->n_slots + (size_t)1, uint32_t);
-  for (uint32_t i = 0; i < shape->n_slots; i++)
-    writer[i] = BOUNDS_UNWRITTEN;
-  for (uint32_t i = 0; i < actions->n; i++)
-    note_writers(&actions->at[i], &steps[i], writer);
-  const uint32_t n = number_sets(m, writer, first, shape->n_slots);
-  b->model = m;
-  b->shape = shape;
-  b->writer = writer;
-  b->first = first;
-  b->n_sets = n;
-  b->set = ARENA_ARRAY(arena, n + (size_t)1, struct values);
-  b->n_growths = ARENA_ARRAY(arena, n + (size_t)1, uint16_t);
-  b->ever = ARENA_ARRAY(arena, shape->n_slots + (size_t)1, struct values);
-  b->own = arena_array(arena, m->n_processes + (size_t)1, sizeof *b->own);
-  for (uint32_t i = 0; i < n; i++)
-    b->set[i] = values_empty();
-  for (uint32_t i = 0; i < shape->n_slots; i++)
-    b->ever[i] = values_empty();
-  init_sets(b);
-  return b;
-}
-
 const struct bounds *bounds_find(const struct ir_model *m, const struct ir_actions *actions,
                                  const struct ts_shape *shape, const struct small_steps *steps,
                                  const struct values *assumed) {
-  struct bounds *b = open_bounds(m, actions, shape, steps);
+  struct bounds *b = bounds_open(m, actions, shape, steps);
   bool **reached = initial_locations(m);
   const uint32_t most = small_steps_max_temporaries(steps, actions->n);
   struct read_set *reads = arena_array(m->arena, actions->n + (size_t)1, sizeof *reads);
@@ -486,6 +368,6 @@ const struct bounds *bounds_find(const struct ir_model *m, const struct ir_actio
     }
   } while (f.changed);
   for (uint32_t i = 0; i < shape->n_slots; i++)
-    values_unite(&b->ever[i], &b->set[any_location_set(b, i)]);
+    values_unite(&b->ever[i], &b->set[bounds_any_location(b, i)]);
   return b;
 }

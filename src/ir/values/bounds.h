@@ -29,6 +29,29 @@ struct bounds {
   } * own; /* [process]: see bounds_own() */
 };
 
+/* The range of slots that a variable or element may denote, given the values of its index. */
+static inline struct ts_range bounds_slot_range(const struct ir_expr *e,
+                                                const struct values *index) {
+  const struct ir_variable *v = e->variable;
+  if (e->kind == IR_VARIABLE)
+    return (struct ts_range){v->first_slot, 1};
+  const struct values in = values_within(index, 0, (int64_t)v->length - 1);
+  if (values_is_empty(&in))
+    return (struct ts_range){v->first_slot, 0};
+  return (struct ts_range){v->first_slot + (uint32_t)in.low, (uint32_t)(in.high - in.low) + 1};
+}
+
+/* The set of a slot when its writer's location is unknown. It follows the per-location sets and
+ * is their union. */
+static inline uint32_t bounds_any_location(const struct bounds *b, uint32_t slot) {
+  return b->first[slot + 1] - 1;
+}
+
+/* Finds the writers of the slots, and allocates their sets with the values of the initial
+ * state. */
+struct bounds *bounds_open(const struct ir_model *, const struct ir_actions *,
+                           const struct ts_shape *, const struct small_steps *steps);
+
 /* Runs the analysis in the model's arena. `steps` has an entry for each action. `assumed`, if
  * not NULL, limits for each slot the values that it may have after any action. */
 const struct bounds *bounds_find(const struct ir_model *, const struct ir_actions *,
