@@ -4,6 +4,7 @@ ir_sources = [
   'backward/instances.c', 'backward/lifecycle.c', 'backward/paths.c', 'backward/predecessors.c',
   'backward/prepare.c', 'backward/sync.c',
   'deps/access.c', 'deps/channel_alias.c', 'deps/dynamic_access.c', 'deps/exclusive.c', 'deps/footprint.c',
+  'deps/channel_access.c',
   'deps/guards.c', 'deps/instance_sets.c', 'deps/sequence_access.c', 'deps/slot_set.c',
   'deps/static_access.c', 'deps/step_touches.c', 'deps/steps.c', 'deps/visibility.c',
   'explain/channel_wait.c', 'explain/evaluate.c', 'explain/explain.c', 'explain/failing.c',
@@ -17,6 +18,7 @@ ir_sources = [
   'values/assume.c', 'values/bounds.c', 'values/bounds_query.c', 'values/flatten.c',
   'values/instance_steps.c', 'values/pairs.c', 'values/pairs_query.c', 'values/pairs_select.c',
   'values/partial_state.c', 'values/result_cache.c', 'values/small_steps.c', 'values/value_set.c',
+  'values/bounds_layout.c', 'values/pairs_execute.c',
 ]
 # backward/ and values/ run during the search, the other folders only before it.
 ir_hot_sources = []
