@@ -1,9 +1,10 @@
-ir_lib = static_library('ir', files(
+ir_sources = [
   'backward/boxes.c', 'backward/channel_ops.c', 'backward/classify.c', 'backward/compiled.c',
   'backward/conditions.c', 'backward/confirm.c', 'backward/count.c', 'backward/event_start.c',
   'backward/instances.c', 'backward/lifecycle.c', 'backward/paths.c', 'backward/predecessors.c',
   'backward/prepare.c', 'backward/sync.c',
   'deps/access.c', 'deps/channel_alias.c', 'deps/dynamic_access.c', 'deps/exclusive.c', 'deps/footprint.c',
+  'deps/channel_access.c',
   'deps/guards.c', 'deps/instance_sets.c', 'deps/sequence_access.c', 'deps/slot_set.c',
   'deps/static_access.c', 'deps/step_touches.c', 'deps/steps.c', 'deps/visibility.c',
   'explain/channel_wait.c', 'explain/evaluate.c', 'explain/explain.c', 'explain/failing.c',
@@ -17,4 +18,19 @@ ir_lib = static_library('ir', files(
   'values/assume.c', 'values/bounds.c', 'values/bounds_query.c', 'values/flatten.c',
   'values/instance_steps.c', 'values/pairs.c', 'values/pairs_query.c', 'values/pairs_select.c',
   'values/partial_state.c', 'values/result_cache.c', 'values/small_steps.c', 'values/value_set.c',
-), include_directories: include, c_args: traced, dependencies: external)
+  'values/bounds_layout.c', 'values/pairs_execute.c',
+]
+# backward/ and values/ run during the search, the other folders only before it.
+ir_hot_sources = []
+ir_cold_sources = []
+foreach source : ir_sources
+  if source.startswith('backward/') or source.startswith('values/')
+    ir_hot_sources += source
+  else
+    ir_cold_sources += source
+  endif
+endforeach
+ir_hot = static_library('ir_hot', ir_hot_sources, include_directories: include, c_args: traced, dependencies: external,
+  override_options: hot, build_by_default: false)
+ir_lib = static_library('ir', ir_cold_sources, objects: ir_hot.extract_all_objects(recursive: false),
+  include_directories: include, c_args: traced, dependencies: external, override_options: cold)

@@ -6,7 +6,10 @@ foreach line : fs.read('kinds.def').split('\n')
   endif
 endforeach
 store_sources += files('automaton_nodes.c', 'rows.c', 'store.c')
+store_sources += files('automaton_lifecycle.c')
+store_sources += files('comback_lifecycle.c')
+store_sources += files('full_lifecycle.c')
 foreach room : ['back', 'bits', 'cleary', 'index', 'parts', 'room', 'values']
   subdir(room)
 endforeach
-store_lib = static_library('store', store_sources, include_directories: include, dependencies: external)
+store_lib = static_library('store', store_sources, include_directories: include, dependencies: external, override_options: hot)

@@ -13,7 +13,7 @@ import sys
 from pathlib import Path
 
 import mpirun
-from harness import ENDLESS, MIXED, main
+from harness import ENDLESS, MIXED, large, main
 from mpirun import answer_of, check, finish, signal_rank, start
 from readiness import wait_until
 from threads import C_MODEL, FAILS, GRID, HOLDS, PLANNED, WORKERS, counts, nets
@@ -169,10 +169,9 @@ def check_other_ranks_keep_the_time_limit(t):
     assert "time limit" in answer["limit"], answer
 
 
+@large
 def check_memory(t):
-    if t.is_sanitized():
-        print("skipped: a sanitizer's own memory exceeds these budgets")
-        return
+    t.skip_if_sanitized()
     words = [t.file("m.dve", MIXED), "--store", "full", "--json", "-", "--memory"]
     for first, second in [("1G", t.room(35)), (t.room(35), "1G")]:
         assert "memory" in answer_of(start(t, [1, *words, first], [1, *words, second]), 3)["limit"]
