@@ -64,6 +64,14 @@ static void print(struct translation *w) {
     format_dot(stdout, a);
 }
 
+/* A never claim is Promela, which accepts no braces around an expression. */
+static enum ltl_mode mode_of(const struct options *o) {
+  const struct option_value *format = &o->value[OPTION_FORMAT];
+  if (o->is_for_spin)
+    return LTL_AS_SPIN;
+  return format->given && format->number == OPTIONS_NEVER ? LTL_BRACES : LTL_USUAL;
+}
+
 static bool from_formula(struct translation *w) {
   struct loaded *l = &w->loaded;
   struct format_automaton *a = &w->automaton;
@@ -72,7 +80,7 @@ static bool from_formula(struct translation *w) {
   if (strlen(text) > SOURCE_MAX)
     return loaded_fail(l, 2, "the formula is too long");
   const struct source *source = source_make(l->arena, "formula", text, (uint32_t)strlen(text));
-  const struct ltl_formula *f = ltl_parse(l->arena, l->diag, source, NULL);
+  const struct ltl_formula *f = ltl_parse_as(mode_of(w->o), l->arena, l->diag, source, NULL);
   if (f == NULL)
     return fail_with_messages(w);
   loaded_print_diag(l, l->diag);
@@ -119,7 +127,8 @@ static bool names_automaton(struct translation *w) {
   struct stat info;
   if (language_is_automaton(word))
     return true;
-  if (strcmp(word, "-") == 0 || stat(word, &info) != 0 || !S_ISREG(info.st_mode))
+  if (w->o->is_for_spin || strcmp(word, "-") == 0 || stat(word, &info) != 0 ||
+      !S_ISREG(info.st_mode))
     return false;
   const struct source *source = source_read(w->loaded.arena, word, &why);
   if (source != NULL && language_find_word(source, "HOA", 0) != 0 &&

@@ -219,7 +219,7 @@ static void print_page(struct table *t, FILE *out) {
         "[reductions.md](../methods/reductions.md)\nand [cycles.md](../methods/cycles.md). "
         "Where a formula, a claim "
         "or labels ask for cycles, `--cycles` says how they are\nlooked for; `none` below is a "
-        "search for none, as for the properties of states.\n",
+        "search for none, as for safety.\n",
         out);
   for (uint32_t s = 0; s < DIMENSIONS; s++)
     if (method_value(dimensions[s].option, 0, &v))

@@ -239,7 +239,7 @@ static void print_text(const struct facts *f) {
          model->n_channels == 1 ? "" : "s", shape->n_actions, shape->n_actions == 1 ? "" : "s");
   undone_print(&f->undone);
   for (uint32_t i = 0; i < model->n_unchecked; i++)
-    printf("unchecked   %s\n", model->unchecked[i]);
+    printf("unchecked   %s\n", model->unchecked[i].text);
   print_processes(model);
   print_channels(model);
   print_components(shape);
@@ -399,7 +399,7 @@ static void write_object(void *context, FILE *file) {
   undone_json(&f->undone, &json);
   json_array(&json, "unchecked", true);
   for (uint32_t i = 0; i < model->n_unchecked; i++)
-    json_string(&json, NULL, model->unchecked[i]);
+    json_string(&json, NULL, model->unchecked[i].text);
   json_close_array(&json);
   json_processes(&json, model);
   json_channels(&json, model);

@@ -91,7 +91,7 @@ struct ir_model {
   struct ir_property *property;
   uint32_t n_measures;
   struct ir_measure *measure;
-  const char **unchecked;
+  struct ts_unchecked *unchecked;
   struct ir_atoms atoms; /* the atomic propositions of the claims */
   struct ir_changes changes;
   const struct ir_trace *trace; /* with instances only; NULL: none */

@@ -157,8 +157,9 @@ def check_all_questions_are_judged_before_the_first_search(t):
 def check_an_error_of_states_decides_no_claim(t):
     t.file("m.pml", COUNTS + "active proctype Q() { assert(x < 2) }\n")
     said = t.run("check", "m.pml", status=1).stdout
-    assert "ltl small             undecided: its search ended at this error: assertion: x < 2 (m.pml:7) after " in said, said
-    assert "properties of states  violated:  assertion: x < 2" in said, said
+    assert "ltl small  undecided: its search ended at this error: assertion: x < 2 (m.pml:7) after " in said, said
+    assert "safety     violated:  assertion: x < 2" in said and "properties of states" not in said, said
+    assert [c["what"] for c in t.check("m.pml", status=1)["claims"] if c["name"] is None] == ["properties of states"]
     verdicts = {c["name"]: (c["verdict"], c["error"]) for c in t.check("m.pml", status=1)["claims"]}
     assert verdicts[None] == ("violated", "assertion") and verdicts["small"] == ("inconclusive", "assertion"), verdicts
 
@@ -193,7 +194,7 @@ def check_what_was_looked_for_before_an_error_is_said(t):
     said = t.run("check", "--claim", "low", "m.pml", status=1).stdout
     assert "\nlooked for  ltl low, model errors; the search ended at this error\nnot checked invalid end states (without --claim), small " in said
     said = t.run("check", "m.pml", status=1).stdout
-    assert "\nlooked for  properties of states, ltl small, ltl low, " in said and "not checked" not in said, said
+    assert "\nlooked for  safety, ltl small, ltl low, " in said and "not checked" not in said, said
 
 
 def check_values_of_choices_in_formulas(t):
@@ -420,7 +421,7 @@ def check_every_claim_is_answered(t):
         (None, "verified"), ("small", "verified"), ("low", "violated"), ("again", "verified"), ("stays", "violated")]
     done = t.run("check", "m.pml", status=1)
     assert done.stdout.startswith("violated: ltl low does not hold after "), done.stdout
-    assert "\nltl small             verified: no error in " in done.stdout, done.stdout
+    assert "\nltl small  verified: no error in " in done.stdout, done.stdout
     answer = t.check("--claim", "small", "m.pml")
     assert [c["name"] for c in answer["claims"]] == ["small"] and answer["verdict"] == "verified"
     answer = t.check("--claim", "small", "--claim", "stays", "m.pml", status=1)

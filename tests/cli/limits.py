@@ -32,7 +32,7 @@ ltl often { [] <> b }
 """)
     done = t.run("check", "--time", "0.3", "m.pml", status=3)
     assert done.stdout.startswith("inconclusive: the time limit was reached"), done.stdout
-    assert "ltl often             inconclusive: the time limit was reached" in done.stdout, done.stdout
+    assert "ltl often  inconclusive: the time limit was reached" in done.stdout, done.stdout
 
 
 # One event of very many steps, by runs of steps and within a d_step.

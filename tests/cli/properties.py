@@ -83,8 +83,8 @@ def check_the_run_ends_with_a_table_and_totals(t):
     assert answer["totals"]["seconds"] >= answer["seconds"]["search"] > max(c["seconds"] for c in answer["claims"])
     lines = t.run("check", "m.pml", status=1).stdout.splitlines()
     *rows, total = lines[-8:-2]
-    assert [row[22:31] for row in rows] == ["verified:"] * 2 + ["violated:"] * 3 and rows[2].endswith("see m.trail")
-    found = re.fullmatch(r"total {17}(\d+) states and \d+ events in 5 searches, (.*)", total)
+    assert [row[12:21] for row in rows] == ["verified:"] * 2 + ["violated:"] * 3 and rows[2].endswith("see m.trail")
+    found = re.fullmatch(r"total {7}(\d+) states and \d+ events in 5 searches, (.*)", total)
     assert int(found[1]) == answer["totals"]["states"] and f"time        {found[2]}" in lines
     assert lines[-1] == lines[0]
 
