@@ -108,6 +108,7 @@ def check_time_limit_in_a_first_search_with_a_checkpoint(t):
     t.file("m.dve", ENDLESS)
     got = t.check("--forget", "in-degree", "--checkpoint", "saved", "--time", "1", "m.dve", status=3)
     assert not got["first_pass"]["complete"] and got["first_pass"]["visited"] > 0 and "time limit" in got["limit"], got
+    assert "saved" not in t.files()  # a search cannot be resumed from incomplete counters
 
 
 @large
