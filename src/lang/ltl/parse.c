@@ -151,7 +151,9 @@ static bool delimit(struct parser *p, struct ltl_token t, struct ltl_token *last
   *simple = is_operand(p, t);
   *last = t;
   for (; !ends_expression(t); t = token_after(p, t)) {
-    if (t.kind == LTL_T_UNARY || t.kind == LTL_T_RBRACKET || (operand && is_operand(p, t)))
+    const bool lacks_operator = t.kind == LTL_T_UNARY || (operand && is_operand(p, t));
+    if (t.kind == LTL_T_RBRACKET ||
+        (lacks_operator && !trusts_reader(p))) /* it may be a macro */
       return report_expected(p, t, "an operator") != NULL;
     *simple = *simple && t.kind != LTL_T_OTHER && t.kind != LTL_T_NOT &&
               (t.kind != LTL_T_WORD || !is_operator_word(p, t));

@@ -1,0 +1,4 @@
+#define AND &&
+#define GT >
+byte x;
+active proctype P() { x = 1 }
