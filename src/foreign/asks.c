@@ -1,5 +1,8 @@
 /* asks.c - compiles the command line's expressions over the states of a model written in C.
  *
+ * These are invariants, atoms of LTL formulas and the like, written as C expressions over the
+ * model's variables and labels, as in `--invariant 'head - tail <= 4'`.
+ *
  * All of them go into one C text, in which each name of the model is a macro that reads the
  * state.
  */

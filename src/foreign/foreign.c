@@ -1,4 +1,8 @@
-/* foreign.c - opens a model written in C, and adds the properties of the command line. */
+/* foreign.c - opens a model written in C, and adds the properties of the command line.
+ *
+ * Such a model supplies its own successor function (include/cairn/model.h). This folder adapts
+ * it to the next-state interface (ts/ts.h), through which searches see every model.
+ */
 #include "foreign/foreign.h"
 
 #include "base/clock.h"

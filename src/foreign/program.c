@@ -1,5 +1,8 @@
 /* program.c - compiles a user's C text, or loads a shared object, into this process.
  *
+ * The text is a model written in C against Cairn's API, or the command line's expressions over
+ * its states.
+ *
  * The text includes cairn/model.h. That header is embedded in Cairn, so that the two always
  * match, and is written to a private folder while the compiler runs.
  */

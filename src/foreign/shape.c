@@ -1,5 +1,9 @@
 /* shape.c - validates the description of a model written in C, and builds its ts_shape.
  *
+ * A ts_shape is the constant description of a model that searches and reports use. A slot is
+ * one number in the state vector, and a component is a group of slots, like the variables of
+ * one process.
+ *
  * Every byte of a state belongs to a slot. Undeclared bytes become variables of their own, so
  * that no store treats them as unused. Adjacent variables with the same component name form a
  * component. There are at most 63, so that each has its own bit in ts_edge.changed.

@@ -1,4 +1,8 @@
-/* step.c - implements ts_code for a model written in C.
+/* step.c - implements ts_code, the functions by which a search computes successors, for a model
+ * written in C.
+ *
+ * A row is one successor state in the caller's batch. An event is one of the model's actions,
+ * with the index of a successor of that action. A cursor says where to continue an expansion.
  *
  * The model's successor function calls back with each successor, which is copied to a row. The
  * function cannot be resumed, so a call with a cursor runs it again and skips the earlier

@@ -1,5 +1,9 @@
 /* formula.c - turns LTL formulas and HOA automata into claims, for any language.
  *
+ * A claim is an automaton that runs in step with the model, like Spin's never claim, and an
+ * atom is a condition on states that it tests. IR languages are those, like Promela and DVE,
+ * that are translated to Cairn's intermediate representation.
+ *
  * A language supplies a callback that turns one of its expressions into an atom (struct
  * language_atoms). All IR languages share the callback at the end of this file.
  */

@@ -1,4 +1,4 @@
-/* languages.c - the list of languages.
+/* languages.c - the list of the input languages in which models can be written.
  *
  * It is separate from lang.c, so that another program can link its own list.
  */

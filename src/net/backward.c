@@ -1,5 +1,8 @@
 /* backward.c - computes predecessors by firing the reversed net.
  *
+ * This serves searches that step backwards through a Petri net's markings. A row is one
+ * resulting marking in the output batch, and an event is the firing that links the two.
+ *
  * A transition leads from M' to M exactly if M has the tokens of its output arcs, and M' is M
  * minus those, plus the tokens of its input arcs; it is then enabled in M'. So the predecessors
  * of M are its successors in the net with all arcs reversed, and the same interpreter computes

@@ -1,5 +1,6 @@
-/* change.c - builds the incidence matrix by merging each transition's input and output arcs,
- * and transposes it with a counting sort. */
+/* change.c - builds the incidence matrix of a Petri net (tokens produced minus tokens consumed)
+ * by merging each transition's input and output arcs, and transposes it with a counting
+ * sort. */
 #include "net/change.h"
 
 /* Writes the non-zero entries of one transition to `to`. Returns their number. */

@@ -1,5 +1,8 @@
 /* conserve.c - a backtracking search for P-invariants and sub-invariants with weights 0 and 1.
  *
+ * These are sets of places of a Petri net whose total token count is constant (an exact set) or
+ * never grows. They bound their places, so that a marking can be stored in few bytes.
+ *
  * The set starts with one place. A transition that puts more tokens into the set than it takes
  * is unbalanced, and one of its input places must join. For an exact set, a transition that
  * takes more than it puts is unbalanced too, and one of its output places must join. Several

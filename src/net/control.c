@@ -1,4 +1,5 @@
-/* control.c - the accesses and guards of transitions, for partial order reduction.
+/* control.c - the accesses and guards of a Petri net's transitions, for partial order
+ * reduction.
  *
  * In the terms of ts/control.h, each transition is a process with a single location, and each
  * place is an item. Transitions that consume tokens of a place conflict with each other and

@@ -1,4 +1,7 @@
-/* explain.c - explains deadlocks, failed invariants, overflows and flaws of a net.
+/* explain.c - explains deadlocks, failed invariants, overflows and flaws of a Petri net.
+ *
+ * A flaw is an error that no single marking or firing causes: the net is unbounded, unsound,
+ * not live or not reversible.
  *
  * In a dead marking, most of a net's thousands of transitions lack nearly all their tokens.
  * Only those that the fewest places block are listed, since they are the likeliest to show the

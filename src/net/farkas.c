@@ -1,4 +1,5 @@
-/* farkas.c - finds token sums that never grow, with Farkas's algorithm.
+/* farkas.c - bounds the places of a Petri net by token sums that never grow, found with
+ * Farkas's algorithm.
  *
  * A sum with non-negative place weights never grows if no transition adds more to it than it
  * takes. A place of weight w then holds at most the sum's initial value divided by w. Such

@@ -1,4 +1,10 @@
-/* final.c - the markings in which a net may stop. See final.h. */
+/* final.c - compares a marking of a Petri net with the final markings, in which the net may
+ * stop.
+ *
+ * A final marking gives token counts for some places, and all others must be empty. It counts
+ * by place group: all the places that were unfolded from one declared, possibly coloured,
+ * place.
+ */
 #include "net/final.h"
 
 /* The token count of a final marking if the state covers it, or else 0. */

@@ -1,4 +1,10 @@
-/* fire.c - the interpreter: finds the enabled transitions and computes their successors.
+/* fire.c - the interpreter of Petri nets: finds the enabled transitions and computes their
+ * successors.
+ *
+ * An action is a transition, and an event is its firing. A slot is one number in the state
+ * vector: the token count of a place (a counter), or which place of a set holds the set's only
+ * token (a unit). Each action is watched by one slot, and is a candidate only if that slot has
+ * a suitable value.
  *
  * A net has thousands of uniform transitions, and code with a guard for each would be slow to
  * compile and to run, so tables are used instead (see fire.h). A state costs one read of each

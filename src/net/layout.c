@@ -1,4 +1,8 @@
-/* layout.c - assigns the places of a net to slots.
+/* layout.c - encodes the markings of a Petri net, by assigning its places to slots (numbers in
+ * the state vector).
+ *
+ * A slot is a unit or a counter. A unit is a set of places that together always hold exactly
+ * one token, and its value says which is marked. A counter holds the tokens of one place.
  *
  * Units are found first, starting from the initially marked places. Each remaining place gets a
  * counter that is as wide as its bound requires.

@@ -1,4 +1,8 @@
-/* marking.c - evaluates terms over a marking by recursion on the tree. */
+/* marking.c - evaluates terms over a marking of a Petri net, by recursion on the tree.
+ *
+ * A term is a Boolean or integer expression from an invariant or query, such as a comparison of
+ * token counts.
+ */
 #include "net/marking.h"
 
 #include "net/final.h"

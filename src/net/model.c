@@ -1,4 +1,8 @@
-/* model.c - implements the next-state interface for a net.
+/* model.c - implements the next-state interface (ts/ts.h), through which searches see a model,
+ * for a Petri net.
+ *
+ * The layout assigns places to slots, the numbers in the state vector. A slot is a counter of
+ * one place's tokens, or a unit, which says which place of a set holds the set's only token.
  *
  * Describes the layout and the transitions as a ts_shape (variables, actions, read and write
  * sets), and connects ts_code to the interpreter in fire.c.

@@ -1,4 +1,4 @@
-/* pump.c - firing sequences that prove a place unbounded.
+/* pump.c - finds firing sequences that prove a place of a Petri net unbounded.
  *
  * If a sequence leads from a marking to a larger one, it can be fired again from there, and so
  * on forever (Karp and Miller). This requires that the extra tokens do not interfere: the

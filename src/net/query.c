@@ -1,4 +1,8 @@
-/* query.c - answers queries about a net from the markings that a search visits.
+/* query.c - answers queries about a Petri net from the markings that a search visits.
+ *
+ * A query is a question about all reachable markings, as in the Model Checking Contest. Many
+ * share one search; each is decided by its first witness or counterexample, or else when the
+ * search is complete.
  *
  * Quasi-liveness keeps a list of the transitions that were not enabled yet, and stable marking
  * one of the places that have not changed yet. Either is decided when its list is empty.

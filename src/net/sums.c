@@ -1,5 +1,8 @@
 /* sums.c - rules out predecessors in which a weighted token sum is too large or too small.
  *
+ * This prunes the predecessors of a Petri net's marking, which backward.c computes by firing
+ * the net with its arcs reversed.
+ *
  * A weighted sum that no transition increases never exceeds its initial value (farkas.c finds
  * such sums). If a marking's sum is less than d below that value, its predecessor by a
  * transition that subtracts d is therefore unreachable. The same holds, mirrored, for sums that

@@ -1,4 +1,7 @@
-/* survey.c - token statistics, computed mostly by summing one-byte counters.
+/* survey.c - token statistics of a Petri net, computed mostly by summing one-byte counters.
+ *
+ * They are the most tokens that a search has seen in one marking and in one place. A counter is
+ * the part of the state vector that holds one place's tokens.
  *
  * Every new marking is recorded, so this must be fast. The first successor of a marking is
  * scanned in full, 128 places at a time with AVX2. For its siblings, only the event's changes

@@ -1,4 +1,9 @@
-/* tables.c - builds the tables of fire.h from a net and its layout.
+/* tables.c - builds the tables from which a Petri net is interpreted (fire.h), given the net
+ * and its layout.
+ *
+ * The layout assigns places to slots, the numbers in the state vector. An action is a
+ * transition, and its watch is the one slot whose value decides whether the interpreter tests
+ * it at all.
  *
  * A transition's arcs are combined into one access per slot. The access whose condition holds
  * least often becomes the watch, and the actions are sorted by it.

@@ -1,4 +1,16 @@
-/* terminal.c - soundness, liveness and reversibility. See terminal.h. */
+/* terminal.c - decides soundness, liveness and reversibility of a Petri net from the terminal
+ * strongly connected components (SCCs) of its reachability graph.
+ *
+ * Every run of a bounded net can be continued into a terminal SCC. So each of them must contain
+ * a final marking (soundness), a marking that enables each transition (liveness), and the
+ * initial marking (reversibility). Soundness also requires that each transition is enabled
+ * somewhere. The caller finds the SCCs and passes in their markings.
+ *
+ * A violation is a flaw (enum ts_flaw), returned as the error index TS_FLAWS * group + flaw. A
+ * group is a declared transition, with all those that were unfolded from it. `here` lists the
+ * groups not yet seen enabled in the current SCC, and `anywhere` those not yet seen enabled at
+ * all.
+ */
 #include "net/terminal.h"
 
 #include "net/final.h"

@@ -1,4 +1,5 @@
-/* trim.c - removes transitions that can never fire and places that never change.
+/* trim.c - removes a Petri net's transitions that can never fire and places that never change,
+ * before the search.
  *
  * A place may be marked if it is marked initially or is an output of a live transition. A
  * transition is live, meaning that it may fire, if all its input places may be marked. A

@@ -1,6 +1,10 @@
 /* acceptance.c - builds a claim from the accept sections of ordinary processes, as opposed to
  * the property process.
  *
+ * In DVE, DiVinE's language, any process may declare accepting locations (control states). A
+ * claim is an automaton that runs in step with the system, like Spin's never claim; marks are
+ * its acceptance sets.
+ *
  * A run is accepted if any process accepts it. Usually all have Büchi acceptance, and the claim
  * just looks for a cycle through an accepting location. Otherwise the automaton first guesses a
  * process and moves to a state for it. There it loops, and each step has the marks of that

@@ -1,4 +1,5 @@
-/* claim.c - converts the property process to a claim.
+/* claim.c - converts the property process of a DVE model to a claim, Cairn's form of a never
+ * claim.
  *
  * The property process moves in step with the system, by a transition whose guard holds in the
  * system's current state. So it is an automaton over its guards, and is normally simplified

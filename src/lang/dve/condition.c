@@ -1,5 +1,8 @@
 /* condition.c - converts accept sections to acceptance conditions over marks on locations.
  *
+ * An accept section gives the acceptance condition of a DVE process. A location is a control
+ * state of the process, and a mark stands for one acceptance set.
+ *
  * A run is accepted if the locations that it visits infinitely often
  *
  *   buchi     include one of the set

@@ -1,4 +1,4 @@
-/* handshake.c - warns if both partners of a rendezvous assign the same variable.
+/* handshake.c - warns if both partners of a rendezvous in a DVE model assign the same variable.
  *
  * DiVinE treats this as an error, because the result depends on whose effects run last. Here
  * the sender's do, so it is only a warning. Array elements with a computed index are not

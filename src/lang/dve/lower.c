@@ -1,4 +1,9 @@
-/* lower.c - runs the passes that lower a DVE syntax tree to the IR. */
+/* lower.c - runs the passes that lower a DVE syntax tree to the IR.
+ *
+ * DVE is DiVinE's language, and the IR is the intermediate representation that it shares with
+ * Promela. A first round declares all names, which permits forward references; a second lowers
+ * the bodies of processes.
+ */
 #include "lang/dve/lower.h"
 
 static struct ir_process *find_property(struct dve_lower *l, const struct dve_file *file) {

@@ -1,4 +1,5 @@
-/* lower_decl.c - lowers declarations of variables, constants and channels.
+/* lower_decl.c - lowers DVE declarations of variables, constants and channels to the
+ * intermediate representation (IR).
  *
  * Constant scalars are folded wherever they are used, and stay in the model only so that their
  * names can be looked up. A constant array can be read with a variable index, but is not part

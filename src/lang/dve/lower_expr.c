@@ -1,4 +1,5 @@
-/* lower_expr.c - lowers expressions: resolves names, folds constants and balances chains. */
+/* lower_expr.c - lowers DVE expressions to the intermediate representation (IR): resolves
+ * names, folds constants and balances chains of operators. */
 #include "lang/dve/lower.h"
 
 static struct ir_expr *new_expr(struct dve_lower *l, enum ir_expr_kind kind, struct span span) {

@@ -1,4 +1,5 @@
-/* lower_process.c - lowers processes: their locations, edges and assertions. */
+/* lower_process.c - lowers DVE processes to the intermediate representation (IR): their
+ * locations (DVE's states), edges (its transitions) and assertions. */
 #include "lang/dve/lower.h"
 
 static const char *copy_name(struct dve_lower *l, struct span name) {

@@ -1,4 +1,5 @@
-/* lower_sync.c - lowers channel operations.
+/* lower_sync.c - lowers DVE's channel operations (sync) to the intermediate representation
+ * (IR).
  *
  * An untyped channel carries as many values as its operations have, and a rendezvous on it does
  * not truncate them. A receive may discard all values, but a send must supply them all, or its

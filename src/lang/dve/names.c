@@ -1,5 +1,9 @@
-/* names.c - the symbol table: an array in order of declaration, indexed by an open-addressing
- * hash table. */
+/* names.c - the symbol table of the DVE front end: an array in order of declaration, indexed by
+ * an open-addressing hash table.
+ *
+ * It maps a scope (the model or a process) and a name to a declaration. Locations, which DVE
+ * calls states, have their own name space.
+ */
 #include "lang/dve/names.h"
 
 #include "base/diag.h"

@@ -1,4 +1,4 @@
-/* parse_decl.c - declarations of variables, constants and channels. */
+/* parse_decl.c - parses DVE declarations of variables, constants and channels. */
 #include "lang/dve/parser.h"
 
 bool dve_at_variables(const struct dve_parser *p) {

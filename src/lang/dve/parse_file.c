@@ -1,5 +1,5 @@
-/* parse_file.c - the parser's entry points: a whole model, or a separate expression such as an
- * invariant. */
+/* parse_file.c - the DVE parser's entry points: a whole model, or a separate expression such as
+ * an invariant. */
 #include "lang/dve/parser.h"
 
 static bool at_top(const struct dve_parser *p) {

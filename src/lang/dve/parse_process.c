@@ -1,4 +1,4 @@
-/* parse_process.c - parses a process and its sections.
+/* parse_process.c - parses a DVE process and its sections.
  *
  * DiVinE fixes the order of the sections. Here any order works, because names are resolved only
  * after the whole text is parsed. DiVinE 3's local channels are rejected.

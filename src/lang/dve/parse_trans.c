@@ -1,4 +1,4 @@
-/* parse_trans.c - parses the transitions of a process.
+/* parse_trans.c - parses the transitions of a DVE process.
  *
  * DiVinE 2 separates transitions by commas, ends the list with `;`, and lets all but the first
  * omit the source state. DiVinE 3 makes the commas and the `;` optional. Both forms are

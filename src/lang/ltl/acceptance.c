@@ -1,4 +1,9 @@
-/* acceptance.c - acceptance conditions, kept in disjunctive normal form as they are built.
+/* acceptance.c - acceptance conditions of omega-automata, kept in disjunctive normal form as
+ * they are built.
+ *
+ * A mark is an acceptance set of edges. Inf(m) holds if a run passes mark m infinitely often,
+ * and Fin(m) if it does not. An alternative is one disjunct, and a part is a combination of
+ * alternatives with the same Fin marks.
  *
  * Inf(a) or Inf(b) is Inf of the union of a and b. So alternatives that differ only in Inf can
  * be combined into one conjunction of such unions. Each union costs the automaton a mark, so

@@ -1,6 +1,11 @@
 /* alternating.c - builds the very weak alternating automaton (Gastin and Oddoux 2001, section
  * 3).
  *
+ * This is the first automaton in the translation of LTL to Büchi automata. Its states are
+ * subformulas. A move reads a letter that satisfies a cube (a conjunction of literals), and
+ * leads to a set of states that must all accept. A promise is an eventuality that must not be
+ * postponed forever.
+ *
  * The moves of a formula follow the expansion laws:
  *
  *   f U g  =  g || (f && X (f U g))

@@ -1,4 +1,9 @@
-/* buchi.c - constructs Büchi automata and normalises their edges. */
+/* buchi.c - constructs Büchi automata and normalises their edges.
+ *
+ * They are transition-based and generalised: an edge has a label, which is a union of cubes
+ * (conjunctions of literals), and acceptance marks. A run is accepted if it passes each mark
+ * infinitely often.
+ */
 #include "lang/ltl/buchi.h"
 
 #include <stdlib.h>

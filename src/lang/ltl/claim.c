@@ -1,5 +1,8 @@
 /* claim.c - converts formulas and Büchi automata to claims for the search.
  *
+ * A claim is an automaton that runs in step with the model, like Spin's never claim. Components
+ * are the strongly connected ones, and marks are acceptance sets.
+ *
  * The automaton's components decide how much work the search has (Bloem, Ravi and Somenzi
  * 1999). For a terminal automaton, reaching an accepting state suffices. For a weak one, any
  * cycle in an accepting component is accepting. This is encoded in the claim's error states and

@@ -1,5 +1,8 @@
 /* clean.c - removes useless states and marks from a Büchi automaton (Somenzi and Bloem 2000,
- * section 4; for marks, Babiak and others 2013). */
+ * section 4; for marks, Babiak and others 2013).
+ *
+ * A mark is an acceptance set of edges, and a component is a strongly connected one.
+ */
 #include "lang/ltl/clean.h"
 
 #include "lang/ltl/components.h"

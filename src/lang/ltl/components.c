@@ -1,4 +1,8 @@
-/* components.c - which strongly connected components of an automaton accept. */
+/* components.c - finds the strongly connected components of a Büchi automaton, and which of
+ * them accept.
+ *
+ * A run is accepted if it passes each mark (acceptance set of edges) infinitely often.
+ */
 #include "lang/ltl/components.h"
 
 #include "base/cut.h"

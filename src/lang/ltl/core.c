@@ -1,5 +1,9 @@
-/* core.c - formulas in negation normal form, interned in one hash table by operator and
- * operands. */
+/* core.c - LTL formulas in negation normal form, interned in one hash table by operator and
+ * operands.
+ *
+ * The translation to automata works on this form. Equal formulas have the same address. The
+ * operands of and and or are flattened, sorted and free of duplicates.
+ */
 #include "lang/ltl/core.h"
 
 #include "base/bits.h"

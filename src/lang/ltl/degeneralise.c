@@ -1,6 +1,9 @@
 /* degeneralise.c - converts several acceptance marks to one (Gastin and Oddoux 2001, section 5;
  * Babiak, Badie, Duret-Lutz, Křetínský, Strejček 2013, section 5).
  *
+ * The input is a generalised Büchi automaton. A mark is one of its acceptance sets, and a
+ * component is a strongly connected one.
+ *
  * Each state is copied once per level, and the level says which mark is awaited next. An edge
  * advances one level for each consecutive awaited mark that it has. Levels matter only inside
  * accepting components: a run may enter one at any level, so all copies of a state have the

@@ -1,4 +1,4 @@
-/* format.c - prints automata as plain text, for Graphviz, and as never claims. */
+/* format.c - prints Büchi automata as plain text, for Graphviz, and as never claims. */
 #include "lang/ltl/format.h"
 
 #include <ctype.h>

@@ -1,6 +1,10 @@
 /* generalised.c - builds the transition-based generalised Büchi automaton (Gastin and Oddoux
  * 2001, section 4).
  *
+ * This is the step of the LTL translation that follows the alternating automaton, whose states
+ * are subformulas and whose transitions are called moves. A promise is an until or [] <> f,
+ * which must not be postponed forever; each has an acceptance mark.
+ *
  * A state is a set of states of the alternating automaton, all of which must accept the rest of
  * the word. Its edges are the product of their moves. An edge has the mark of a promise f if f
  * is not in its target, or if the edge fulfils f and f is in the target only because another

@@ -1,4 +1,5 @@
-/* hoa_acceptance.c - parses acceptance conditions: any combination of Inf and Fin of sets.
+/* hoa_acceptance.c - parses the acceptance conditions of the Hanoi omega-automata (HOA) format:
+ * any combination of Inf and Fin of sets.
  *
  *   acceptance  NUMBER or
  *   or          and {"|" and}

@@ -1,4 +1,5 @@
-/* hoa_label.c - label expressions, as unions of cubes.
+/* hoa_label.c - parses the label expressions of the Hanoi omega-automata (HOA) format, as
+ * unions of cubes (conjunctions of literals).
  *
  *   label  and {"|" and}
  *   and    unary {"&" unary}

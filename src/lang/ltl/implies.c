@@ -1,6 +1,9 @@
 /* implies.c - syntactic implication (Somenzi and Bloem 2000, section 3; Babiak and others 2012,
  * section 3.1).
  *
+ * A sound but incomplete test of whether one LTL formula implies another, used to simplify
+ * formulas.
+ *
  * The rules recurse on both formulas, and the answer for each pair of subformulas is cached.
  * Once the cache is full, new pairs are answered "not proved".
  */

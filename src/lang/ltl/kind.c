@@ -1,4 +1,10 @@
-/* kind.c - kinds of Büchi automata (Bloem, Ravi, Somenzi 1999). */
+/* kind.c - classifies a Büchi automaton (Bloem, Ravi, Somenzi 1999) as safety, terminal, weak,
+ * deterministic or complete.
+ *
+ * A search can exploit these properties. In a weak automaton, either all cycles of a strongly
+ * connected component accept or none does. In a terminal one, every word is accepted once an
+ * accepting component is reached.
+ */
 #include "lang/ltl/kind.h"
 
 #include "lang/ltl/components.h"

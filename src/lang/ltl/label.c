@@ -1,4 +1,6 @@
-/* label.c - unions of cubes.
+/* label.c - the edge labels of Büchi automata, as unions of cubes.
+ *
+ * A cube is a conjunction of literals over up to 64 atoms (atomic propositions).
  *
  * The basic operation tests whether a union covers a cube, by splitting the cube on an atom
  * that the union depends on. Results are minimised as in two-level logic: each cube is widened

@@ -1,4 +1,4 @@
-/* lexer.c - the tokens of a formula.
+/* lexer.c - the tokens of an LTL formula.
  *
  * An embedded expression belongs to another language, and the parser only has to find its end.
  * So names, numbers, quoted strings and brackets are recognised, and its operators are just

@@ -1,4 +1,8 @@
-/* mistakes.c - warnings and hints about common mistakes in formulas. See mistakes.h. */
+/* mistakes.c - warnings and hints about common mistakes in LTL formulas.
+ *
+ * Examples are `[] p -> q` where `[] (p -> q)` is meant, and the operators G and F of other
+ * notations.
+ */
 #include "lang/ltl/mistakes.h"
 
 #include "lang/ltl/lexer.h"

@@ -1,6 +1,11 @@
 /* remove_fin.c - removes Fin from a condition, with one copy of the automaton for each part
  * (acceptance.h).
  *
+ * This converts an omega-automaton with any acceptance condition to a generalised Büchi
+ * automaton. Fin(m) requires that edges with mark m are passed only finitely often. A part is
+ * one disjunct of the condition: a set of Fin marks, and clauses over the marks to be passed
+ * infinitely often.
+ *
  * A run that a part accepts passes the part's Fin marks for a last time. So the part's copy
  * lacks the edges with those marks, and a run in it only has to pass a mark of each clause
  * infinitely often. Runs start in the original automaton and may jump nondeterministically to a

@@ -1,4 +1,4 @@
-/* rewrite.c - simplifies formulas by rewriting.
+/* rewrite.c - simplifies LTL formulas by rewriting, before their translation to automata.
  *
  * Bottom-up, each operator is rebuilt over its simplified operands, by the rules of Somenzi and
  * Bloem 2000 (section 3), Etessami and Holzmann 2000 (section 3) and Babiak and others 2012

@@ -1,6 +1,9 @@
 /* simulation.c - reduction by simulation (Somenzi and Bloem 2000, section 4; Etessami and
  * Holzmann 2000, section 4), for marks on edges.
  *
+ * It shrinks a Büchi automaton without changing its language. Marks are acceptance sets, and
+ * components are the strongly connected ones.
+ *
  * t simulates s if, for every letter of every edge of s, t has an edge with that letter and at
  * least the same marks, whose target simulates the first edge's target. Different letters of
  * one edge may be matched by different edges. The largest such relation is found by removing

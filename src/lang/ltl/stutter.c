@@ -1,4 +1,5 @@
-/* stutter.c - stutter invariance (Michaud and Duret-Lutz 2015, section 4).
+/* stutter.c - decides whether an LTL formula is stutter-invariant (Michaud and Duret-Lutz 2015,
+ * section 4), as partial order reduction requires.
  *
  * If an accepted and a rejected word differ only in repetitions of letters, more repetitions
  * turn both into the same word. So the automata of the formula and of its negation may each

@@ -1,4 +1,5 @@
-/* translate.c - the pipeline from a formula to an automaton.
+/* translate.c - the pipeline from an LTL formula to a Büchi automaton. A mark is one of its
+ * acceptance sets.
  *
  * The formula is simplified and translated to an alternating automaton, and that to a
  * generalised Büchi automaton, which is reduced. If a single mark is wanted, it is then

@@ -1,4 +1,8 @@
-/* ask.c - resolves the names of places and transitions, and constructs terms. */
+/* ask.c - resolves the names of places and transitions, and constructs terms.
+ *
+ * A term (net/marking.h) is an expression over a Petri net's marking. These helpers serve the
+ * readers of the user's expressions and queries.
+ */
 #include "lang/pnml/ask.h"
 
 #include <string.h>

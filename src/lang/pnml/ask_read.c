@@ -1,4 +1,5 @@
-/* ask_read.c - a recursive-descent parser for the command line's expressions over markings.
+/* ask_read.c - a recursive-descent parser for the command line's expressions over the markings
+ * of a Petri net.
  *
  *   or      = and { ("||" | "or") and }
  *   and     = not { ("&&" | "and") not }

@@ -1,4 +1,8 @@
-/* claims.c - reads the claims of a net, with conditions on markings as their atoms. */
+/* claims.c - reads the claims of a Petri net, with conditions on markings as their atoms.
+ *
+ * A claim is an automaton that runs in step with the net, like Spin's never claim. It comes
+ * from an LTL formula or an HOA file.
+ */
 #include "lang/pnml/claims.h"
 
 struct atom_reader {

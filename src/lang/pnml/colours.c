@@ -1,5 +1,10 @@
 /* colours.c - per place, a hash table of all its colours and the indices of the active ones.
  *
+ * Unfolding a coloured Petri net (unfold.c) records here the colours, or token values, that
+ * each place may hold. A colour is a tuple of basic values (cells), and is active once
+ * unfolding has taken it from its queue. An index finds the active colours that have given
+ * values in the cells of a mask.
+ *
  * An index is a chained hash table on the masked cells, with the newest colour first in each
  * chain. Tables double as they fill.
  */

@@ -1,4 +1,9 @@
-/* conditions.c - reads the guards of transitions: comparisons and Boolean operators. */
+/* conditions.c - reads the guards of a coloured Petri net's transitions from PNML: comparisons
+ * and Boolean operators.
+ *
+ * A colour is flattened to a tuple of basic values (cells), and a term to a row of cells
+ * (symmetric.h).
+ */
 #include "lang/pnml/reader.h"
 
 #include <string.h>

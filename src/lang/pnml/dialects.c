@@ -1,4 +1,5 @@
-/* dialects.c - the table of names that net editors use. See dialects.h.
+/* dialects.c - the table of the XML names that Petri net editors use in their files, and what
+ * each means.
  *
  * A name without a row is reported to the user, so a row with MEANS_NOTHING asserts that the
  * name has no influence on which transitions can fire. Rates and probabilities have none.

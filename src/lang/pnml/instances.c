@@ -1,5 +1,9 @@
 /* instances.c - evaluates inscriptions under a binding, and builds the unfolded net.
  *
+ * This is part of unfolding a coloured Petri net. An instance is a transition with one binding
+ * of its variables, and becomes one transition of the result. An inscription is a sum of rows:
+ * tuples of basic values (cells), each with a token count.
+ *
  * Each row of an inscription yields colours with token counts. The counts of one colour are
  * added, and a colour whose total is not positive is dropped.
  */

@@ -1,5 +1,9 @@
 /* joins.c - a greedy planner for the bindings of a transition.
  *
+ * Unfolding a coloured Petri net finds the values of a transition's variables as in a database
+ * join, from the possible colours of its input places and the conjuncts of its guard. A row is
+ * one tuple in an input arc's inscription, and a cell is one element of it.
+ *
  * Each conjunct is checked as soon as its variables are bound. The next step is an assignment
  * from an equation if there is one, or else a join with the row that has the fewest unknown
  * cells. Only variables that nothing else binds are enumerated.

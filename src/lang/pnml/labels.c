@@ -1,4 +1,8 @@
-/* labels.c - reads the values of labels, and audits a file. See labels.h.
+/* labels.c - reads the values of labels in a PNML file, and audits the file for ignored
+ * content.
+ *
+ * A label annotates a Petri net's node or arc, for example with a name, marking or weight.
+ * Editors spell labels differently; the dialect table (dialects.c) lists the spellings.
  *
  * The audit looks up every element and attribute in the dialect table, so that nothing that
  * might affect firing is ignored without a warning.

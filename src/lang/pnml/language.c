@@ -1,4 +1,9 @@
-/* language.c - the PNML front end: reads, unfolds and trims a net, and adds its properties. */
+/* language.c - the front end for Petri nets in PNML: reads, unfolds and trims a net, and adds
+ * its properties.
+ *
+ * Unfolding turns a coloured net into a place/transition net. Trimming removes dead transitions
+ * and constant places. src/net runs the result.
+ */
 #include "lang/lang.h"
 
 #include "lang/pnml/ask.h"

@@ -1,4 +1,7 @@
-/* names.c - a hash table of names with linear probing, at most half full. */
+/* names.c - a hash table of names with linear probing, at most half full.
+ *
+ * It maps the ids in a Petri net's PNML file to numbers.
+ */
 #include "lang/pnml/names.h"
 
 #include <string.h>

@@ -1,5 +1,8 @@
 /* queries.c - translates the XML formulas of the Model Checking Contest into queries.
  *
+ * A query (net/query.h) is a question about a Petri net that a search answers. A claim is an
+ * automaton that runs in step with the net, like Spin's never claim.
+ *
  *   property = id, formula
  *   formula  = E F state | A G state | A path | E path | negation formula | place-bound
  *   path     = G, F, X path, path U path, Boolean operators on paths, state

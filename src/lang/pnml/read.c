@@ -1,4 +1,8 @@
-/* read.c - builds a symmetric net from the XML tree: pages, places, transitions and arcs.
+/* read.c - builds a symmetric (coloured) Petri net from the XML tree of a PNML file: pages,
+ * places, transitions and arcs.
+ *
+ * A place/transition net is read as a symmetric net whose places all have the sort (token type)
+ * dot.
  *
  * An arc may be on another page than its ends, and an end may be a chain of references. So the
  * nodes and arcs of all pages are gathered first, and then references are resolved. Arcs are

@@ -1,4 +1,8 @@
-/* sorts.c - reads declarations: sorts, variables, enumeration constants and partitions.
+/* sorts.c - reads the PNML declarations of a coloured Petri net: sorts, variables, enumeration
+ * constants and partitions.
+ *
+ * A sort is a type of tokens. It is flattened to a tuple of cells, each an enumeration or an
+ * integer range.
  *
  * A sort may use one that is declared later, so declarations are first only registered, and
  * read on demand. A sort that depends on itself is an error.

@@ -1,4 +1,8 @@
-/* special.c - read, inhibitor and reset arcs and capacities. See special.h.
+/* special.c - adds read, inhibitor and reset arcs and capacities to an unfolded Petri net, in
+ * the form that net/net.h uses.
+ *
+ * A read arc becomes an input and an output arc. A capacity becomes an inhibitor arc to each
+ * transition that adds tokens.
  *
  * All arcs of a transition test the marking before it fires. A capacity limits the marking
  * after it, as in PIPE, so a transition may take a token from a full place and put it back.

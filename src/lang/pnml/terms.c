@@ -1,4 +1,8 @@
-/* terms.c - reads the terms of inscriptions and guards as sums of rows (see symmetric.h).
+/* terms.c - reads the PNML terms of a coloured Petri net's inscriptions and guards as sums of
+ * rows (see symmetric.h).
+ *
+ * A row is a tuple of cells with a token count, and a cell stands for a value of an enumeration
+ * or integer range.
  *
  * Terms are flattened while they are read: tuples are distributed over sums, token counts are
  * multiplied in, and differences become negative counts. unfold.c thus sees a single form.

@@ -1,4 +1,9 @@
-/* unfold.c - unfolds a symmetric net without enumerating all bindings.
+/* unfold.c - unfolds a symmetric (coloured) Petri net to a place/transition net, without
+ * enumerating all bindings.
+ *
+ * A colour is a token's value, and a binding gives values to a transition's variables. A colour
+ * is possible once something may put it into its place, and active once it is taken from the
+ * work queue.
  *
  * The colours that each place may hold are a fixed point, computed like the semi-naive
  * evaluation of Datalog. When a colour becomes active, it is matched with each input arc of its

@@ -1,4 +1,9 @@
-/* workflow.c - default initial and final markings for workflow nets. See workflow.h. */
+/* workflow.c - default initial and final markings for workflow nets.
+ *
+ * A workflow net is a Petri net with one source and one sink place, and every node on a path
+ * between them. Unless its file says otherwise, it starts with one token in the source and ends
+ * with one in the sink.
+ */
 #include "lang/pnml/workflow.h"
 
 struct edge {

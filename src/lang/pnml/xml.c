@@ -1,4 +1,5 @@
-/* xml.c - builds the tree of elements from libxml2's SAX callbacks.
+/* xml.c - builds the tree of XML elements for the readers of PNML and of queries, from
+ * libxml2's SAX callbacks.
  *
  * The parser reads the text from memory and calls back at each start and end tag, so neither a
  * copy of the text nor a libxml2 document is made. The text is untrusted. An entity declaration

@@ -1,4 +1,8 @@
-/* xml_library.c - loads libxml2 with dlopen(). */
+/* xml_library.c - loads libxml2 with dlopen().
+ *
+ * It is loaded only when a Petri net's XML is first read, because linking it would cost time
+ * and memory at every start.
+ */
 #include "lang/pnml/xml_library.h"
 
 #include "base/machine.h"

@@ -1,4 +1,5 @@
-/* xml_tree.c - accessors for the tree of elements, which do not need libxml2. */
+/* xml_tree.c - accessors for the tree of XML elements of a PNML or query file, which do not
+ * need libxml2. */
 #include "lang/pnml/xml.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* promela.c - runs the passes that turn text into a checked syntax tree.
+/* promela.c - runs the passes that turn Promela text into a checked syntax tree.
  *
  * The first pass that reports an error is the last to run, which avoids follow-on errors.
  */

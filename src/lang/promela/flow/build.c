@@ -1,4 +1,8 @@
-/* build.c - builds the nodes of the automaton from statements.
+/* build.c - builds the nodes of a Promela proctype's control-flow automaton from its
+ * statements.
+ *
+ * A node stands for a statement, or for a point such as the end of an if; flow.h lists the
+ * kinds. An escape is the right-hand side of an unless.
  *
  * The nodes inside a compound statement are numbered before the statement's own, as a bottom-up
  * parser would number them. The order matters where escape sequences have escapes themselves.

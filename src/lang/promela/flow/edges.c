@@ -1,5 +1,8 @@
 /* edges.c - collects the edges of each location, and numbers the reachable locations.
  *
+ * This is the last pass in building a Promela proctype's control-flow automaton. A location is
+ * a control state, a choice is an if or do, and an escape is the right-hand side of an unless.
+ *
  * A choice has the edges of its options in source order, including those of nested choices and
  * blocks. The edges of the escapes that apply to them come first, starting with the outermost
  * escape.

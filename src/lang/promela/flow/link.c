@@ -1,4 +1,5 @@
-/* link.c - finds the target location of each step.
+/* link.c - finds the target location (control state) of each step in a Promela proctype's
+ * control-flow automaton.
  *
  * A step leads past gotos, breaks and the ends of selections and loops to the next real
  * statement. Inside an atomic sequence it does not lead past the sequence's end, where a

@@ -1,4 +1,8 @@
-/* reach.c - propagates escapes and atomicity from a compound statement to its inner nodes. */
+/* reach.c - propagates escapes and atomicity from a compound statement to its inner nodes.
+ *
+ * The nodes are those of a Promela proctype's control-flow automaton. An escape is the
+ * right-hand side of an unless, and can interrupt the statements on its left.
+ */
 #include "lang/promela/flow/flow.h"
 
 #include <stddef.h>

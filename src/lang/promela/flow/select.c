@@ -1,4 +1,4 @@
-/* select.c - decides whether a select is one step or a loop.
+/* select.c - decides whether a Promela select statement is one step or a loop.
  *
  * By the language reference, a select over few values is one step. That is done here if both
  * bounds are constants. Spin goes by the text instead: the bounds must be literals, the

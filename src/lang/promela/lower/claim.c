@@ -1,4 +1,7 @@
-/* claim.c - turns never claims into automata, and selects among a model's claims.
+/* claim.c - turns Promela's never claims into automata, and selects among a model's claims.
+ *
+ * Here a claim is any property automaton that runs in step with the system, also one made from
+ * an ltl formula. An atom is a condition on the system's state.
  *
  * A never claim already is an automaton: its control locations are the states, and its steps
  * are edges that test the system's state. The semantics are Spin's. The claim moves first, and

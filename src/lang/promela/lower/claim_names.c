@@ -1,4 +1,7 @@
-/* claim_names.c - names for unnamed formulas.
+/* claim_names.c - names for the unnamed ltl formulas of a Promela model.
+ *
+ * Revision 0 is the version of Cairn's Promela rules under which older trails and checkpoints
+ * are read (docs/reference/compatibility.md).
  *
  * Spin numbers only the unnamed formulas: ltl_0, ltl_1 and so on. The name by position among
  * all formulas, which revision 0 uses, is an alias unless another claim has it.

@@ -1,4 +1,4 @@
-/* embedded.c - finds out which variables and features embedded C uses.
+/* embedded.c - finds out which variables and features the embedded C of a Promela model uses.
  *
  * As in Spin, C text sees the globals as members of `now`, and the locals of the executing
  * process as members of *Pname. The text is not parsed; only the identifiers after `now.` and

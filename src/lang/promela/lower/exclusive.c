@@ -1,4 +1,4 @@
-/* exclusive.c - xr and xs: the channels that a process claims for exclusive use.
+/* exclusive.c - Promela's xr and xs: the channels that a process claims for exclusive use.
  *
  * A claim holds for the whole life of its process, wherever it is written. lower_use() records
  * the uses of channels while expressions are lowered. As in Spin, nempty counts as a receive

@@ -1,4 +1,5 @@
-/* expr.c - lowers expressions, and also receives, since a poll contains one. */
+/* expr.c - lowers Promela expressions to the intermediate representation (IR), and also
+ * receives, since a poll contains one. */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/lower/path.h"
 

@@ -1,4 +1,5 @@
-/* fold.c - constructors of IR expressions, with constant folding. */
+/* fold.c - constructors of expressions in the intermediate representation (IR), with constant
+ * folding, for the lowering of Promela. */
 #include "lang/promela/lower/lower.h"
 
 struct ir_expr *lower_new(struct promela_lower *l, enum ir_expr_kind kind, struct span span) {

@@ -1,5 +1,8 @@
 /* formula.c - turns ltl blocks into LTL syntax trees, and conditions into atoms of claims.
  *
+ * This is part of lowering Promela. A claim is a property automaton, like a never claim, and an
+ * atom is a condition on the system's state that its edges test.
+ *
  * A maximal subformula without temporal operators becomes one atom, so that it is evaluated
  * with short-circuiting as everywhere in Promela: [] (i < N && a[i] > 0) never indexes out of
  * bounds. Only outer negations are stripped, so that p and !p share an atom.

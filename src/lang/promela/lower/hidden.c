@@ -1,4 +1,4 @@
-/* hidden.c - decides which hidden variables can be left out of the state.
+/* hidden.c - decides which of Promela's `hidden` variables can be left out of the state.
  *
  * One that is never assigned is already a constant (variables.c). One whose value is carried
  * from one stored state to the next must stay in the state, or a process would not read what

@@ -1,4 +1,9 @@
-/* labels.c - the claims implied by the accept and progress labels of processes. */
+/* labels.c - the claims implied by the accept and progress labels of Promela processes.
+ *
+ * A claim is a property automaton, like a never claim. The progress claim accepts non-progress
+ * cycles. A formula's claim can also be extended to accept where a process is at an accept
+ * label.
+ */
 #include "lang/promela/lower/lower.h"
 
 bool lower_has_accept_labels(const struct promela_lower *l) {

@@ -1,4 +1,11 @@
-/* lower.c - runs the lowering passes in order, and checks the model's limits. */
+/* lower.c - runs the passes that lower a checked Promela syntax tree to the intermediate
+ * representation (IR), and checks the model's limits.
+ *
+ * Each proctype becomes an ir_process, also called a template; its running processes are
+ * instances. A frame holds the lowering state of one proctype, never claim or trace.
+ * lower_revised() and `unrevised` choose between revisions 1 and 0 of Cairn's Promela rules;
+ * older trails and checkpoints are read under revision 0 (docs/reference/compatibility.md).
+ */
 #include "lang/promela/lower/lower.h"
 
 #include "ir/embedded.h"
@@ -7,6 +14,7 @@
 
 #include <string.h>
 
+/* The cast is valid because `ir` is the first member of struct promela_lower. */
 struct promela_lower *lower_of(struct ir_model *model) {
   return (struct promela_lower *)model;
 }
@@ -86,6 +94,7 @@ static void check_active(struct promela_lower *l) {
   }
 }
 
+/* Checks the number of proctypes, including init. */
 static void check_templates(struct promela_lower *l) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
@@ -114,7 +123,8 @@ static bool check_channels(struct promela_lower *l) {
 /* ---- unchecked properties ---- */
 
 /* Allocates the list of unchecked properties, and enters each D_proctype whose determinism is
- * not checked. */
+ * not checked. A formula can need two entries: for its claim, and for the variant NAME+spin
+ * (claim.c). */
 static void lower_unchecked(struct promela_lower *l) {
   const struct promela_model *model = l->model;
   l->ir.unchecked =
@@ -160,6 +170,10 @@ static void init_model(struct promela_lower *l, const struct language_options *o
     ir->embedded = ARENA_NEW(l->arena, struct ir_embedded);
 }
 
+/* First builds the table of mtype names, scans for assignments and remote references, and
+ * passes --link and -I on to the compiler of embedded C. Then lists the initial processes, and
+ * lowers the automata, variables and processes, the trace and the claims. Last, it decides
+ * which hidden variables stay in the state, and which variables embedded C accesses. */
 struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
                              const struct language_options *options) {
   uint32_t errors = diag_errors(diag);

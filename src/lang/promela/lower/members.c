@@ -1,4 +1,5 @@
-/* members.c - generates the C declarations through which embedded C sees the state.
+/* members.c - generates the C declarations through which a Promela model's embedded C sees the
+ * state.
  *
  * `now` is a struct State, and *Pname is a struct of a proctype's locals. The members have
  * Spin's types: a bit is a one-bit field, but a byte in an array. A view (ir/embedded.h) ties

@@ -1,4 +1,5 @@
-/* message.c - lowers sends, and builds executability tests for channel operations. */
+/* message.c - lowers Promela's sends to the intermediate representation (IR), and builds
+ * executability tests for channel operations. */
 #include "lang/promela/lower/lower.h"
 
 struct ir_operation *lower_send(struct promela_lower *l, const struct promela_stmt *stmt) {

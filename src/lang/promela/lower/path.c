@@ -1,5 +1,5 @@
-/* path.c - maps access paths such as a[i].b[j] to elements of the IR's flat arrays, and
- * flattens structs into their scalars. */
+/* path.c - maps Promela access paths such as a[i].b[j] to elements of the flat arrays of the
+ * intermediate representation (IR), and flattens structs into their scalars. */
 #include "lang/promela/lower/path.h"
 
 struct lower_storage *lower_storage_of(struct promela_lower *l,

@@ -1,4 +1,5 @@
-/* print.c - lowers printf and printm, and builds the table of mtype names.
+/* print.c - lowers Promela's printf and printm to the intermediate representation (IR), and
+ * builds the table of mtype names.
  *
  * One table holds the names of all mtype sets, one set after the other. A value that is printed
  * by name is offset into its set's part of the table.

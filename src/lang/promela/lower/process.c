@@ -1,4 +1,5 @@
-/* process.c - the locations and edges of a process.
+/* process.c - lowers a Promela proctype's control-flow automaton to the locations (control
+ * states) and edges (steps) of a process in the intermediate representation.
  *
  * A d_step is entered by one edge, and states at its inner locations are never stored. If it
  * can begin with several steps, the edge's guard is that one of them is executable, and the

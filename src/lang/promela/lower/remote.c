@@ -1,4 +1,5 @@
-/* remote.c - expressions that depend on which processes are alive: P[1]@label, P[1]:x, _nr_pr.
+/* remote.c - lowers Promela expressions that depend on which processes are alive: P[1]@label,
+ * P[1]:x, _nr_pr.
  *
  * A remote reference to a process that does not exist is false, or 0. A formula with a wrong
  * pid may then hold vacuously, so a pid that can never belong to the proctype causes a warning.

@@ -1,5 +1,8 @@
 /* scan.c - finds the globals that are assigned or used, and the labels of remote references.
  *
+ * This pass over a Promela syntax tree runs before its variables and processes are lowered to
+ * the intermediate representation.
+ *
  * A channel variable that is never assigned is a constant, so operations on it name their
  * channel directly. A label that a remote reference names must be a control location, even if
  * it is on a goto.

@@ -1,4 +1,9 @@
-/* step.c - lowers a simple statement to the guard, channel operation and effects of an edge. */
+/* step.c - lowers a simple Promela statement to the guard, channel operation and effects of an
+ * edge.
+ *
+ * An edge is a step between two control states of a process in the intermediate representation
+ * (IR). Its guard says when it is executable, and its effects are assignments and the like.
+ */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
 

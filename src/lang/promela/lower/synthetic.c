@@ -1,4 +1,8 @@
-/* synthetic.c - the simple statements that for, select and declarations expand to. */
+/* synthetic.c - the simple statements that Promela's for, select and declarations expand to.
+ *
+ * They are syntax tree nodes that the source text does not contain, such as the start, test and
+ * increment of a loop.
+ */
 #include "lang/promela/lower/synthetic.h"
 
 /* The maximum width of an expression in a display text. */

@@ -1,4 +1,4 @@
-/* trace.c - lowers trace and notrace.
+/* trace.c - lowers Promela's trace and notrace assertions to the intermediate representation.
  *
  * A trace is an automaton over the messages of the channels that it names. Its location is kept
  * in a global, and sends and receives advance it (native/emit/common/trace.c). As in Spin, a

@@ -1,4 +1,5 @@
-/* variables.c - creates the IR's variables and channels.
+/* variables.c - creates the variables and channels of the intermediate representation (IR) from
+ * Promela's declarations.
  *
  * A struct becomes one variable per scalar field. A channel is created for each element of a
  * channel variable with an initialiser, and the element holds its number. A global channel

@@ -1,4 +1,4 @@
-/* check.c - semantic checks of statements and of the whole model.
+/* check.c - semantic checks of Promela statements and of the whole model.
  *
  * Promela has few type rules, and all numeric types mix. What is wrong in every execution is
  * reported here; what depends on the execution is left to the search.

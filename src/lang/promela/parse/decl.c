@@ -1,4 +1,4 @@
-/* decl.c - declarations of variables, and typedefs. */
+/* decl.c - parses Promela's declarations of variables, and typedefs. */
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>

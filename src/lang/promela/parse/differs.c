@@ -1,5 +1,8 @@
 /* differs.c - finds statements that Spin executes contrary to its language reference.
  *
+ * Cairn follows the Promela reference, so its counts and verdicts may differ from Spin's there.
+ * The user gets a remark on each such statement.
+ *
  * Only differences visible in the text are reported here. Those that depend on the execution
  * become model errors with their own messages. docs/reference/promela.md lists them all.
  */

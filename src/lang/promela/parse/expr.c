@@ -1,4 +1,4 @@
-/* expr.c - parses operators by precedence climbing, and folds constants.
+/* expr.c - parses Promela's operators by precedence climbing, and folds constants.
  *
  *   condition  expr, but empty full nempty nfull are allowed under && and ||
  *   expr       unary {operator expr}; all operators associate to the left

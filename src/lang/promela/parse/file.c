@@ -1,4 +1,4 @@
-/* file.c - the top-level units of a model.
+/* file.c - parses the top-level units of a Promela model.
  *
  *   model  {unit}
  *   unit   proctype | init | never | trace | ltl | inline | typedef | declaration

@@ -1,4 +1,4 @@
-/* loop.c - the statements for and select.
+/* loop.c - parses the Promela statements for and select.
  *
  *   for     for ( lvalue : expr .. expr ) [;] { sequence } | for ( lvalue in lvalue ) …
  *   select  select ( lvalue : expr .. expr )

@@ -1,4 +1,4 @@
-/* lvalue.c - parses variables, array elements, fields and predefined variables. */
+/* lvalue.c - parses Promela's variables, array elements, fields and predefined variables. */
 #include "lang/promela/parse/parser.h"
 
 static const struct promela_type one_byte = {.base = PROMELA_BYTE, .bits = 8};

@@ -1,4 +1,4 @@
-/* message.c - the statements send and receive.
+/* message.c - parses the Promela statements send and receive.
  *
  *   send       lvalue (! | !!) arguments
  *   arguments  expr {, expr} | expr ( expr {, expr} )

@@ -1,4 +1,4 @@
-/* names.c - the symbol table and scopes.
+/* names.c - the Promela parser's symbol table and scopes.
  *
  * Names are interned. An entry holds the name's meanings as an mtype constant, typedef,
  * proctype and inline, and its innermost variable. Each pair of braces in a proctype is a

@@ -1,4 +1,8 @@
-/* parser.c - the parser's helpers: token matching, error recovery and statement nodes. */
+/* parser.c - the Promela parser's helpers: token matching, error recovery and statement nodes.
+ *
+ * After a syntax error the parser is in panic mode: functions return NULL or false up to the
+ * enclosing sequence, which skips to the next statement.
+ */
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
-/* primary.c - primary expressions: literals, names, built-in functions, run, polls, remote
- * references and parentheses. */
+/* primary.c - parses Promela's primary expressions: literals, names, built-in functions, run,
+ * polls, remote references and parentheses. */
 #include "lang/promela/parse/parser.h"
 
 #include <errno.h>

@@ -1,4 +1,9 @@
-/* remark.c - reports each remark on a difference from Spin once. */
+/* remark.c - reports each remark on a difference from Spin once.
+ *
+ * A remark tells the user that Spin departs from the Promela reference at a construct. Cairn
+ * follows the reference, so its results may differ there. An inline that is called twice still
+ * gets one remark per source position.
+ */
 #include "lang/promela/parse/remark.h"
 
 #include <string.h>

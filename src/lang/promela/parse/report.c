@@ -1,4 +1,4 @@
-/* report.c - the parser's diagnostics, with a backtrace of macros and inlines. */
+/* report.c - the Promela parser's diagnostics, with a backtrace of macros and inlines. */
 #include "lang/promela/parse/parser.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
-/* resolve.c - resolves forward references: gotos at the end of their proctype, and run,
- * P[i]@label and P[i]:x at the end of the model.
+/* resolve.c - resolves Promela's forward references: gotos at the end of their proctype, and
+ * run, P[i]@label and P[i]:x at the end of the model.
  *
  * A label belongs to its block and, inside an inline, to the call, so an inline with a label
  * may be called twice. A goto searches its own call first, starting with the enclosing blocks,

@@ -1,4 +1,5 @@
-/* shown.c - the display text of a statement inside an inline, with the actual arguments.
+/* shown.c - the display text of a Promela statement inside an inline, with the actual
+ * arguments.
  *
  * A statement is displayed as its source text with each parameter replaced, so macros stay as
  * written. An argument or a part of a loop's head has no reliable span and is joined from its

@@ -1,4 +1,4 @@
-/* simple.c - simple statements and calls of inlines.
+/* simple.c - parses Promela's simple statements and calls of inlines.
  *
  *   simple  lvalue = condition | lvalue = inline ( … ) | lvalue ++ | lvalue --
  *         | lvalue ! … | lvalue ? … (message.c) | condition | else | break | goto NAME

@@ -1,4 +1,4 @@
-/* stmt.c - sequences, labels and compound statements.
+/* stmt.c - parses Promela's sequences, labels and compound statements.
  *
  *   sequence  step {separator {separator} step} [separator]
  *   step      declaration | (xr | xs) lvalue {, lvalue} | stmt [unless stmt]

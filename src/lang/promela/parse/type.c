@@ -1,4 +1,4 @@
-/* type.c - types: the basic types, mtype sets and channel initialisers. */
+/* type.c - parses Promela's types: the basic types, mtype sets and channel initialisers. */
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>

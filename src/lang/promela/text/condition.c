@@ -1,4 +1,5 @@
-/* condition.c - evaluates the integer expression of an #if, as in C.
+/* condition.c - evaluates the integer expression of an #if in Promela's built-in preprocessor,
+ * as in C.
  *
  * `defined` is evaluated before macros are expanded, and the remaining names are 0. Values are
  * 64 bits wide, signed or unsigned. The parameter `evaluated` is false in an operand that

@@ -1,4 +1,4 @@
-/* directive.c - preprocessor directives and the include stack.
+/* directive.c - the directives and include stack of Promela's built-in C preprocessor.
  *
  * An included file is looked up relative to the including file, then in the -I directories. A
  * file may include one that is already open, since include guards can end the recursion. The

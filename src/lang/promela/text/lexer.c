@@ -1,4 +1,4 @@
-/* lexer.c - splits text into raw tokens, as a C preprocessor does.
+/* lexer.c - splits Promela text into raw tokens, as a C preprocessor does.
  *
  * A backslash at the end of a line (a splice) joins it to the next, even inside a token, whose
  * spelling is then copied. A number is a digit followed by digits and letters, but no dots:

@@ -1,4 +1,4 @@
-/* macro.c - macro expansion.
+/* macro.c - macro expansion in Promela's built-in C preprocessor.
  *
  * Expansions are read from a stack of token lists (contexts). A macro is busy while its list is
  * on the stack, and an occurrence of its name during that time is marked `no_expand`. This is

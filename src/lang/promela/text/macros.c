@@ -1,4 +1,5 @@
-/* macros.c - the macro table, a growing hash table with chaining, and error reporting. */
+/* macros.c - the macro table of Promela's built-in C preprocessor, a growing hash table with
+ * chaining, and error reporting. */
 #include "lang/promela/text/preprocess.h"
 
 #include <stdio.h>

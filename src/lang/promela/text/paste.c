@@ -1,4 +1,5 @@
-/* paste.c - argument substitution in a macro body, and the operators # and ##.
+/* paste.c - argument substitution in a macro body, and the operators # and ##, for Promela's
+ * built-in C preprocessor.
  *
  * Following C17, 6.10.3.1 to 6.10.3.3, a parameter next to # or ## is replaced by its argument
  * as written, and any other by the expanded argument.

@@ -1,4 +1,4 @@
-/* pool.c - recycles the preprocessor's token lists.
+/* pool.c - recycles the token lists of Promela's built-in C preprocessor.
  *
  * Nested macros copy the same tokens from list to list at every level, and only the last list
  * is kept. Without recycling, a few kilobytes of text that expand to a hundred thousand tokens

@@ -1,5 +1,5 @@
-/* preprocess.c - the preprocessor's driver: defines the -D macros, expands the text, and warns
- * of -D macros that were never used. */
+/* preprocess.c - the driver of Promela's built-in C preprocessor: defines the -D macros,
+ * expands the text, and warns of -D macros that were never used. */
 #include "lang/promela/text/preprocess.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* stream.c - the parser's token stream: expands inlines and inserts implied semicolons.
+/* stream.c - the Promela parser's token stream: expands inlines and inserts implied semicolons.
  *
  * After a call of an inline, reading continues in its body, with the arguments' tokens in place
  * of the parameters. Semicolons are implied by Spin's rules: after `}` and `else`, and inside a

@@ -1,4 +1,4 @@
-/* words.c - the keywords, and conversion of tokens back to text.
+/* words.c - Promela's keywords, and conversion of tokens back to text.
  *
  * The keyword table is sorted by byte value for binary search.
  */
