@@ -1,4 +1,8 @@
-/* engine.c - the list of engines. */
+/* engine.c - the list of engines.
+ *
+ * An engine is a search algorithm: plain reachability, or one of the searches for cycles. The
+ * table is generated from engines.def.
+ */
 #include "search/engine.h"
 
 #include <stddef.h>

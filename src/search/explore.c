@@ -1,5 +1,8 @@
 /* explore.c - the main loop of most searches: expands every state once, in any order.
  *
+ * A row is one successor state in a batch. A state is open while it has events (transitions)
+ * left to fire, and the store is the set of visited states.
+ *
  * This is the general state exploring algorithm of Evangelista and Kristensen ("Search-order
  * independent state space caching", figure 1). Its inner step is split in two, firing events
  * and looking up their targets, so that lookups can be batched. The search order decides which

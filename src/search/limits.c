@@ -1,5 +1,7 @@
 /* limits.c - the time limit, interruptions, progress reports and pauses.
  *
+ * A running search calls this file regularly to learn whether it must stop, pause or report.
+ *
  * The clock is polled every few thousand events, or more often if events are slow. The interval
  * adapts so that a few milliseconds pass between two polls.
  */

@@ -1,4 +1,10 @@
-/* order.c - configures and opens the search order (frontier/frontier.h). */
+/* order.c - configures and opens the search order (frontier/frontier.h).
+ *
+ * The order (breadth-first, depth-first and so on) holds the states that are still to be
+ * expanded. This file derives its configuration from the options, the store and the reduction.
+ * A row is one successor state in a batch, and the tree is that of the open states and their
+ * ancestors (tree/tdtree.h).
+ */
 #include "search/core.h"
 
 #include "search/tree/tree.h"

@@ -1,5 +1,9 @@
 /* rules.c - the table of option combinations that are refused. See rules.h.
  *
+ * Not every store, search order, reduction, cycle search and method of forgetting states works
+ * with every other. A rule pairs a condition with the message that the user gets. Conditions
+ * test traits, the capability flags that each method declares.
+ *
  * Start with the table, which follows the conditions. Its messages may hold placeholders in
  * braces, which rules_text.c fills in: {store} is the name of the chosen store, and {stores
  * that forget} is a list of all stores that satisfy a condition.

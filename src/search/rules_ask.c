@@ -1,4 +1,8 @@
-/* rules_ask.c - finds the rules of the table that a search breaks. */
+/* rules_ask.c - finds the rules of the table that a search breaks.
+ *
+ * The table in rules.c lists the combinations of options and methods that are refused, each as
+ * a condition and a message.
+ */
 #include "search/rules.h"
 
 rules_set rules_all_broken(const struct rules_case *c) {

@@ -3,6 +3,9 @@
  * A placeholder in braces stands for the name of a chosen method, or for a list of all methods
  * that satisfy a condition. The suggested alternatives therefore include a new method as soon
  * as it is registered. The placeholder {a|b} is b with --mpi, and a otherwise.
+ *
+ * The rules (rules.c) refuse combinations of options that do not work together. A method is a
+ * store, a search order, a reduction or the like.
  */
 #include "search/rules.h"
 

@@ -1,4 +1,9 @@
-/* run.c - one search, sequential or parallel, from its options to its result. */
+/* run.c - one search, sequential or parallel, from its options to its result.
+ *
+ * The search is handed to parallel/ if the states are divided among partitions (threads or MPI
+ * ranks). Otherwise its parts are opened, restored from a checkpoint if it resumes, and run by
+ * an engine, which is the search algorithm.
+ */
 #include "search/core.h"
 #include "search/forget/first.h"
 #include "search/parallel/parallel.h"

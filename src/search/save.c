@@ -5,6 +5,10 @@
  * decides how the parts are opened: the store that the states have migrated to, and whether the
  * tree of open states was built. The rest is loaded into parts that were opened as usual.
  *
+ * The order holds the states that are still to be expanded, and a row is one successor state in
+ * a batch. A sink is the checkpoint stream, in either direction. States migrate to a more
+ * compact store when memory is short.
+ *
  * A resumed search continues with the same counts, order and random numbers as an uninterrupted
  * one. Only what depends on the clock or on free memory may happen at other moments.
  */

@@ -2,6 +2,10 @@
  *
  * In between, run.c runs an engine; read explore.c first. The verdict is never stronger than
  * the guarantee of the weakest part.
+ *
+ * The parts include the store of visited states, the search order and the reductions, and an
+ * engine is the search algorithm. A guarantee says how complete the coverage is: exact,
+ * probable or partial.
  */
 #include "search/core.h"
 #include "search/forget/forget.h"

@@ -1,5 +1,8 @@
 /* statistics.c - the statistics of a search as the fields of a checkpoint (base/record.h).
  *
+ * The tables here list the counters, one per row, so that a resumed search continues with the
+ * same counts.
+ *
  * A new counter gets a row with RECORD_ADDED. It is 0 for the work before an older checkpoint.
  */
 #include "search/statistics.h"

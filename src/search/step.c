@@ -1,5 +1,10 @@
 /* step.c - fires a state, and submits rows to the store. See step.h.
  *
+ * These are the two steps from which the search algorithms are built. Firing a state computes
+ * its successors, each of which is a row in a batch. The store of visited states then answers
+ * for each row whether it is new or matched. Watches are observers of the search (watch.h), and
+ * a forgotten state is one that was deleted from the store.
+ *
  * Rows are counted when they are answered, so that at any moment
  *
  *   stored + forgotten + matched = events with a successor + initial states answered.

@@ -1,4 +1,10 @@
-/* colours.c - keeps the colours in the store's bits, or in a hash set and a second store. */
+/* colours.c - keeps the colours in the store's bits, or in a hash set and a second store.
+ *
+ * These are the colours of nested depth-first search (ndfs.c): a state is cyan while on the
+ * stack, blue after backtracking, and red once it is known to be on no accepting cycle. If the
+ * store of visited states has no spare bits per state, cyan states are recognised by their
+ * hashes and the second store holds the red ones.
+ */
 #include "search/cycles/colours.h"
 
 #include "store/room/save.h"

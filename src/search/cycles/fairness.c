@@ -1,5 +1,9 @@
 /* fairness.c - decides whether a strongly connected component has a fair cycle.
  *
+ * The search for accepting cycles (scc.c) uses this under --fairness. What a cycle must collect
+ * are its goals, a bit set: the acceptance marks, and a bit for each process, which is met
+ * where the process moves or is disabled.
+ *
  * ts/movers.h defines when a process moves and when it is enabled.
  *
  * Weak fairness: no process stays enabled forever without moving. A cycle through the whole

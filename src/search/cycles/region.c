@@ -1,4 +1,10 @@
-/* region.c - finds paths and cycles among stored states by firing them again. */
+/* region.c - finds paths and cycles among stored states by firing them again.
+ *
+ * The searches for cycles use this, for example to build a counterexample. A region is a
+ * numbered subset of the stored states, such as a strongly connected component; its edges are
+ * not stored. Goals are what a cycle must collect: the acceptance marks and, with fairness, a
+ * bit for each process.
+ */
 #include "search/cycles/region.h"
 
 #include "search/fire.h"

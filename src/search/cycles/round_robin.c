@@ -1,5 +1,9 @@
 /* round_robin.c - a probe for fair cycles. See round_robin.h.
  *
+ * Depth-first search keeps moving its first process, so it may take very long to find an
+ * accepting cycle in which all processes move. The probe instead follows single runs in which
+ * the processes take turns, and stores nothing. If it fails, that proves nothing.
+ *
  * A process always prefers the same of its events, so a run soon repeats. Brent's algorithm
  * notices that: it compares each state with an anchor, which moves on at doubling distances.
  */

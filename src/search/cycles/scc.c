@@ -5,6 +5,9 @@
  * automata" (LPAR 2013), section 3.1. The search is the depth-first loop of explore.c, and this
  * engine is its listener.
  *
+ * Acceptance is by marks on events (transitions), and a cycle is accepting if it carries all
+ * marks. With fairness, its goals are the marks and a bit for each process.
+ *
  * A state is live until its component is complete. Live states are stacked in order of entry,
  * and each has its position, from 1, in its store bits. A root is the first state of a partial
  * component, and carries the marks inside it. An event to a live state merges all components

@@ -1,9 +1,12 @@
 /* terminal.c - analyses the terminal strongly connected components, which no event leaves.
  *
- * They decide properties of nets such as liveness and reversibility. All states are first
+ * They decide properties of Petri nets such as liveness and reversibility. All states are first
  * visited breadth-first. Tarjan's algorithm then fires them again, so only the arcs on its
  * stack are kept. Of the components with a flaw, the one with the earliest state is reported,
  * and the parent links give a shortest trail to that state.
+ *
+ * A flaw is a violation that a terminal component shows, such as a transition that can never
+ * fire again (enum ts_flaw).
  */
 #include "search/engine.h"
 

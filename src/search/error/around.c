@@ -1,5 +1,8 @@
-/* around.c - explores a counterexample's neighbourhood breadth-first, as far as memory
- * allows. */
+/* around.c - explores a counterexample's neighbourhood breadth-first, as far as memory allows.
+ *
+ * Shortening (shorten.c) looks for a shorter counterexample in the explicit graph that is built
+ * here. The graph has its own exact store, so it does not depend on the store of the search.
+ */
 #include "search/error/around.h"
 
 #include "search/fire.h"

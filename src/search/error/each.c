@@ -2,6 +2,10 @@
  *
  * A trail is made at once, because the stack and the tree soon lose the path. Following parent
  * links fires events again, so the model's C memory is restored afterwards.
+ *
+ * This serves searches that continue after an error, like pan -c0 -e. The path to an error
+ * comes from the depth-first stack, from the tree of the open states and their ancestors, or
+ * from links to each state's parent.
  */
 #include "search/core.h"
 

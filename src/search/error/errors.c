@@ -1,5 +1,8 @@
 /* errors.c - detects safety errors in states and events, and decides which one is reported.
  *
+ * A row is one successor state in a batch. A row without a state stands for an event that
+ * failed with a model error.
+ *
  * Rows are gathered before they are stored, so errors are not found in the order in which they
  * should be reported. Each error therefore has a key: the length of its trail, and then its
  * position in the sequence of rows. A row without a state counts as just before the next row. A

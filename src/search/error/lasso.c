@@ -3,6 +3,9 @@
  * A lossy store may confuse two states and close a spurious cycle. Its lassos are therefore
  * replayed at once; a spurious one is dropped and the search continues. With an exact store, a
  * lasso that does not replay is an internal error.
+ *
+ * A lasso is a stem from the initial state followed by a cycle, as for an acceptance cycle in
+ * Spin. A lossy store is one like bitstate hashing or hash compaction.
  */
 #include "search/core.h"
 #include "search/error/walk.h"

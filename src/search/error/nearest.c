@@ -1,5 +1,9 @@
 /* nearest.c - finds the shortest lasso in the graph of around.h.
  *
+ * This shortens the counterexample of a liveness property. A lasso is a stem followed by an
+ * accepting cycle, and the graph is the part of the state space around the original
+ * counterexample. Events (transitions) are accepting, not states.
+ *
  * The first phase tries the accepting events, nearest first. For one from u to v, it searches
  * from v for the nearest state on the shortest path to u, where the cycle then begins. This
  * finds short lassos quickly, but not the shortest if another path to u is better.

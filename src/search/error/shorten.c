@@ -1,5 +1,9 @@
 /* shorten.c - shortens a counterexample, with bounded effort.
  *
+ * A lasso is a stem followed by an accepting cycle in the product of the model and the claim.
+ * Acceptance is by marks on events, and a cycle must carry all marks; several make a
+ * generalised Büchi condition.
+ *
  * Depth-first search finds long paths, and its first cycle is seldom the nearest. So the
  * product is explored again (around.h), breadth-first from the initial state. If that is cut
  * short without a gain, it is explored from all states of the lasso. With one mark, the

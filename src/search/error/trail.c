@@ -1,5 +1,9 @@
 /* trail.c - builds the trail of an error, and replays it before it is reported.
  *
+ * A trail is the sequence of events (transitions) from an initial state to the error. The tree
+ * of open states holds the states still to be expanded and their ancestors; a breadth-first
+ * search without one keeps a parent link for each state.
+ *
  * The depth-first stack and the tree of open states hold the path's events. Parent links only
  * say which successor each state was, so the path is recomputed from the initial state. In
  * every case the trail is replayed event by event, and must end in the recorded error.

@@ -1,4 +1,8 @@
-/* walk.c - replays a trail by firing its events one by one from the initial state. */
+/* walk.c - replays a trail by firing its events one by one from the initial state.
+ *
+ * A trail is the sequence of events (transitions) of a counterexample. Each state on the way is
+ * computed in a row, which is a buffer for one successor in a small scratch batch.
+ */
 #include "search/error/walk.h"
 #include "search/core.h"
 

@@ -1,4 +1,10 @@
-/* ways.c - chooses the source of counterexample paths (way.h), and records parent links. */
+/* ways.c - chooses the source of counterexample paths (way.h), and records parent links.
+ *
+ * The path to an error comes from the tree of open states (tree/) if there is one, else from
+ * the depth-first stack, else from a link that each state keeps to its parent. Links are
+ * recorded by a watch, an observer that sees the store's answer for each row (one successor
+ * state in a batch).
+ */
 #include "search/core.h"
 
 #include <string.h>

@@ -1,6 +1,10 @@
 /* cache.c - state caching: states that have left the tree of open states are evicted when space
  * is needed.
  *
+ * The tree holds the open states, which have events left to fire, and their ancestors. Any
+ * other stored state is a candidate for eviction. The replacement strategy (strategy.h) gives
+ * it a rank, and the lowest rank is evicted first.
+ *
  * Evangelista and Kristensen, "Search-order independent state caching", figure 3. By their
  * Lemma 1, the search visits all states and terminates if those of the tree are kept. Follow
  * any cycle from the first of its states to be opened. Unless one of them is found in the

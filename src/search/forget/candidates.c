@@ -1,5 +1,9 @@
 /* candidates.c - the candidates for eviction, as one double-ended queue per rank.
  *
+ * State caching deletes visited states when memory is short. The replacement strategy gives
+ * each state that may be deleted a rank, and the lowest rank goes first. A ref is the store's
+ * handle for a state.
+ *
  * Each queue is a ring of blocks of refs with random access. A ref can be taken from either
  * end, or from the middle, where the last one replaces it. A bitmap shows which ranks are not
  * empty.

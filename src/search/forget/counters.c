@@ -1,4 +1,9 @@
-/* counters.c - allocates, saves and loads the hashed counters. */
+/* counters.c - allocates, saves and loads the hashed counters.
+ *
+ * --forget in-degree counts the events into each state in a first search, so that the second
+ * can delete a state after its last one (in_degree.c). A state's hash selects an eight-bit
+ * counter, which several states may share.
+ */
 #include "search/forget/counters.h"
 
 enum { BUDGET_SHARE = 16 }; /* the default size takes at most 1/BUDGET_SHARE of the budget */

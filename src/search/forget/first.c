@@ -1,5 +1,8 @@
 /* first.c - the first search of --forget in-degree.
  *
+ * That method saves memory by searching twice. The first search counts the events into each
+ * state in hashed counters, and the second deletes a state after its last incoming event.
+ *
  * It uses hash compaction, and leaves nothing in memory but the counters. It may therefore miss
  * a few states and their events; in_degree.c explains why that is safe. It has the order and
  * the reduction of the second search, so that both fire the same events, and like that one it

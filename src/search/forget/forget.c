@@ -1,4 +1,8 @@
-/* forget.c - the list of forgetting methods, and the functions that each trait requires. */
+/* forget.c - the list of forgetting methods, and the functions that each trait requires.
+ *
+ * A forgetting method (--forget) deletes visited states from the store to save memory, as state
+ * caching and the sweep-line do. Its traits are flags that declare how it works.
+ */
 #include "search/forget/forget.h"
 
 #include "base/seam.h"

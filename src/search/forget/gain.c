@@ -1,5 +1,9 @@
 /* gain.c - scores open states by the memory that expanding them frees.
  *
+ * The search order best:pseudo-root expands the state with the highest gain first. It serves
+ * the pseudo-root method, which keeps a counter of the events still to arrive at each state,
+ * and deletes a closed (fully expanded) state at 0.
+ *
  * Expanding a state deletes each closed successor that waits only for this event, and the state
  * itself if its own counter is 0. It also stores each new successor. A search guided by
  * deletions alone runs ahead and opens more states than it frees (docs/methods/pseudo-root.md),

@@ -1,4 +1,8 @@
-/* once.c - removes states from the store for the FORGET_ONCE methods. */
+/* once.c - removes states from the store for the FORGET_ONCE methods.
+ *
+ * These methods (--forget pseudo-root and --forget in-degree) save memory by deleting a state
+ * when it is closed, that is fully expanded, and no further event can lead to it.
+ */
 #include "search/forget/once.h"
 
 bool once_begin(struct once *o, const struct forget_config *config) {

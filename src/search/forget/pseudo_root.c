@@ -1,5 +1,8 @@
 /* pseudo_root.c - deletes a state once all its predecessors have been expanded.
  *
+ * This is --forget pseudo-root, which saves memory because such a state cannot be reached
+ * again. An event is one transition, and a state is closed when all its events have been fired.
+ *
  * Parashkevov and Yantchev, "Space efficient reachability analysis through use of pseudo-root
  * states" (TACAS 1997), algorithm 2. When a state is stored, the model computes how many events
  * lead to it, and that is its counter. Each arriving event decrements the counter, and a closed

@@ -1,5 +1,9 @@
 /* shortage.c - what the pseudo-root method evicts when memory runs low.
  *
+ * That method (--forget pseudo-root) keeps a counter of the events still to arrive at each
+ * state, and normally deletes only closed (fully expanded) states at 0. Open states are still
+ * to be expanded, and the tree consists of them and their ancestors.
+ *
  * Parashkevov and Yantchev ("Space efficient reachability analysis through use of pseudo-root
  * states", section 3.3) first evict open states whose counter is not 0, as certain to be
  * reached again, and then closed ones, as in state caching.

@@ -1,5 +1,9 @@
 /* strategy.c - parses replacement strategies and ranks states by them.
  *
+ * State caching uses a strategy to choose which visited states to evict first. It is a list of
+ * criteria joined by "+", such as in-degree, depth or age (strategy.h lists them). The tree
+ * below is the search tree, in which a state's parent is the state that generated it.
+ *
  * Most criteria are from the literature: Holzmann, "Automated protocol validation in Argos"
  * (1987); Jard and Jeron, "Bounded-memory algorithms for verification on-the-fly" (1991);
  * Geldenhuys, "State caching reconsidered" (2004: strata and the time of entering the stack);

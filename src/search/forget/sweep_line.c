@@ -1,6 +1,10 @@
 /* sweep_line.c - the sweep-line method: deletes states with less progress than every open
  * state.
  *
+ * Progress is a number computed from the state, which most events should not decrease
+ * (search/measure/). A state is open until it is fully expanded, and then closed. The tree has
+ * a node for each open state and its ancestors (search/tree/tdtree.h).
+ *
  * Kristensen and Mailund, "A generalised sweep-line method for safety properties" (2002), with
  * state caching as in section 4.4 of Evangelista and Kristensen. States with equal progress
  * form a class. The lowest class is explored in the search's order, while states of higher

@@ -3,6 +3,9 @@
  * Evangelista and Kristensen, "Search-order independent state caching", section 5.1. The levels
  * after depths 0 to B - 1 hold any number of states, the next D levels one state each, and the
  * pattern repeats.
+ *
+ * A level is a group of states at one depth that wait to be expanded. This file only supplies
+ * the widths; levels.c does the search.
  */
 #include "search/frontier/levels.h"
 

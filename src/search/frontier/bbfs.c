@@ -2,6 +2,9 @@
  *
  * Evangelista and Kristensen, "Search-order independent state caching", section 5.1. The search
  * descends to the next level as soon as that holds W states, so bbfs:1 is depth-first.
+ *
+ * A level is a group of states at one depth that wait to be expanded. This file only supplies
+ * the width; levels.c does the search.
  */
 #include "search/frontier/levels.h"
 

@@ -1,5 +1,10 @@
 /* bfs.c - breadth-first search: a queue of open states, divided into levels.
  *
+ * A state is open until it has been expanded, and a level is the states at one depth; a
+ * back-level edge leads to no deeper level. A row is one successor state in a batch, and a ref
+ * is the store's handle for a state. The tree of open states exists mainly in searches that
+ * delete visited states (search/tree/tdtree.h).
+ *
  * States are numbered in order of insertion, so a level is a range of numbers. A store whose
  * refs are these numbers already is the queue; otherwise queue.h keeps the open states. Rows
  * are gathered across states to hide the latency of the store's index, but never across levels,

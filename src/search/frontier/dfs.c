@@ -1,5 +1,9 @@
 /* dfs.c - depth-first search in which the open states always form a path.
  *
+ * A state is open while it has events (transitions) left to fire. Firing it yields a batch of
+ * rows, one per successor. The engine is the main loop (search/explore.c), which fires the
+ * states that this order hands out and queries the store.
+ *
  * The stack (search/stack/stack.h) holds the path and the pending successors of its states.
  * Successors are first only looked up, and those already stored are dropped. Each of the others
  * waits until the search has backtracked from its earlier siblings, and is inserted then,

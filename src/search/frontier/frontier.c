@@ -1,4 +1,8 @@
-/* frontier.c - the list of orders, and the functions that each trait requires. */
+/* frontier.c - the list of orders, and the functions that each trait requires.
+ *
+ * A search order, or frontier, holds the states that are still to be expanded and picks the
+ * next one. Its traits are flags that declare what it can do.
+ */
 #include "search/frontier/frontier.h"
 
 #include "base/seam.h"

@@ -1,5 +1,8 @@
 /* levels.c - a stack of levels, for the orders between breadth-first and depth-first.
  *
+ * A level is a group of states at one depth that wait to be expanded. Each is held as its node
+ * in the tree of open states (search/tree/tdtree.h). A row is one successor state in a batch.
+ *
  * After Evangelista and Kristensen, "Search-order independent state space caching", section
  * 5.1. The states of the top level are expanded in sequence, and their new successors fill the
  * next level. That one becomes the top when it is full or the current level is finished. If a

@@ -1,4 +1,9 @@
-/* origins.c - the growing ring buffer of discovering actions. See origins.h. */
+/* origins.c - the growing ring buffer of discovering actions. See origins.h.
+ *
+ * For each state in the breadth-first queue, it holds the action (a step of a process, or a
+ * rendezvous) that first reached the state. Reductions such as edge-lean search decide by it
+ * what to skip. The ring is indexed by state number.
+ */
 #include "search/frontier/origins.h"
 
 enum { FIRST_CAPACITY = 1024 };

@@ -1,5 +1,9 @@
 /* priority.c - orders that expand the open state with the lowest key first.
  *
+ * This is the common code of the search orders best:EXPR, random and best:pseudo-root. A
+ * measured key is the value of the user's expression. A gain scores the memory that expanding a
+ * state frees under --forget pseudo-root (search/forget/gain.c).
+ *
  * A measured or random key is fixed when the state is discovered; these keys go into a heap,
  * where ties go to the older state. Pseudo-root gains change while a state waits, and go into a
  * bucket queue. Each state is fully expanded before the next, and its successors form one

@@ -1,5 +1,9 @@
 /* queue.c - a linked list of blocks; items are read from the first and written to the last.
  *
+ * This is the FIFO queue of breadth-first search. An item stands for a state to be expanded: it
+ * is the store's handle for the state (its ref), the packed state itself, or its node in the
+ * tree of open states.
+ *
  * Blocks start small and double in size, so a small search takes little memory and a large one
  * seldom allocates. An item never spans two blocks.
  */

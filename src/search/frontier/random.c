@@ -1,4 +1,8 @@
-/* random.c - expands open states in random order, by a key drawn when each is discovered. */
+/* random.c - expands open states in random order, by a key drawn when each is discovered.
+ *
+ * This is the search order `random`. An open state is one that is still to be expanded;
+ * priority.c keeps them in a heap by that key.
+ */
 #include "search/frontier/priority.h"
 
 static struct frontier *random_open(const struct frontier_config *config) {

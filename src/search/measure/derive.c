@@ -1,5 +1,9 @@
 /* derive.c - derives a progress measure for the sweep-line from the model.
  *
+ * The sweep-line method expands states in order of progress and deletes those that it has
+ * passed. An event that lowers the progress regresses, and its target may have to be kept for
+ * good, as a persistent state. A slot is one number in the state vector, such as a variable.
+ *
  * Evangelista and Kristensen ("Search-order independent state caching", section 5.2) use
  * components of the state as progress. Level 0 takes only monotonic ones; levels 1 to 5 add
  * more, as long as at most 1, 2, 5, 10 or 20 % of the events regress. The paper knows the whole

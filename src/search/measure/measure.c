@@ -1,4 +1,10 @@
-/* measure.c - builds measures and evaluates them on states. See measure.h. */
+/* measure.c - builds measures and evaluates them on states. See measure.h.
+ *
+ * A measure maps a state to a 64-bit key: the priority in best-first search, or the progress in
+ * the sweep-line method. It is a list of parts, each a user's expression or a slot (one number
+ * in the state vector). They are packed with the first one highest, so keys compare
+ * lexicographically.
+ */
 #include "search/measure/measure.h"
 
 static uint8_t bits_for(uint64_t most) {

@@ -1,5 +1,10 @@
 /* copy.c - copies the states of a store in roughly ascending order of their refs.
  *
+ * This is the migration from the store `tree` (tree compression) to another exact store when
+ * memory is short (move.c). A ref is the store's handle for a state, and to drain a store is to
+ * have it hand out all its states. The store `automaton` keeps them as a minimised automaton,
+ * like Spin's -DMA.
+ *
  * `tree` drains in hash order, and the automaton of a random subset of the states is many times
  * larger than that of all of them. States with neighbouring refs share a half, so the copy
  * makes one pass over the store for each range of refs, and the automaton stays near its final

@@ -1,5 +1,9 @@
 /* curve.c - extrapolates the measured growth of a store, by one of three methods.
  *
+ * The estimates say how much memory the visited states would take in another kind of store
+ * (estimate.h). A store is measured each time its number of states doubles; octave k is the
+ * measurement at the target number divided by 2^k.
+ *
  * If the store can predict the size of its index, that is used. Its other memory grows by
  * nearly the same amount per state, so the ratio between the increments of successive doublings
  * is extrapolated.

@@ -1,5 +1,8 @@
 /* estimate.c - estimates the size of each store during a search, and picks the next one.
  *
+ * When memory is short, the visited states migrate to a more compact store (move.c). Which
+ * exact store is smallest depends on the model, so it is measured.
+ *
  * The first stored states are put into an empty store of each kind, and its growth is
  * extrapolated to all states (curve.h). docs/benchmarks/stores.md compares the estimates with
  * real sizes, as measured by bench/estimates.py.

@@ -9,6 +9,10 @@
  * no memory of its own. The exception is the migration from `tree` to an exact store (copy.c).
  * The rows for a migration are allocated when the search begins.
  *
+ * `full` keeps whole state vectors, `tree` uses tree compression, and `automaton` is a
+ * minimised automaton like Spin's -DMA. A ref is a store's handle for a state, a row is a state
+ * in a batch, and the frontier holds the states that are still to be expanded.
+ *
  * A cycle search migrates only to stores with which it could have started. Its engine is
  * notified of each state (engine.h) and rewrites the refs that it holds.
  *

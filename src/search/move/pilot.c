@@ -1,5 +1,8 @@
 /* pilot.c - after a search has run out of memory, estimates what other stores would need.
  *
+ * A store is a representation of the set of visited states, and a pilot is a short trial search
+ * that measures how one grows.
+ *
  * A pilot repeats the search with another store, up to the same number of states. That number
  * is halved until it is at most about a million, and a pilot that runs out of time is
  * extrapolated from its last measurement. All pilots share a few seconds, which is little after

@@ -1,5 +1,8 @@
 /* sample.c - opens a store, with a sample of states if it adapts its layout to the model.
  *
+ * Some compressing stores of visited states choose their layout from typical states, so these
+ * are generated before the search begins. A kind is one implementation of the store interface.
+ *
  * The sample has as many states as the kind asks for, or fewer if they are long or memory is
  * short. It starts with the first states in breadth-first order; the second half of a large
  * sample comes from a random walk. The first states of a model with thousands of levels show

@@ -1,5 +1,9 @@
 /* trigger.c - decides when the states migrate.
  *
+ * A migration moves the visited states to a more compact store, so that a search that is short
+ * of memory can continue (move.c). The compiler below is the C compiler, which may be compiling
+ * the model while the search runs.
+ *
  * A migration is due shortly before memory runs out: when the next growth of the store's table
  * would leave too little, because the queue cannot ask for a migration when it finds no memory.
  * One from an exact to a lossy store is put off longest, since the search may yet fit.

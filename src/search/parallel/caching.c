@@ -1,5 +1,9 @@
 /* caching.c - state caching across partitions.
  *
+ * A parallel search divides the states among partitions, each with its own store. State caching
+ * evicts visited states to save memory, except those in the tree: the open states and their
+ * ancestors. A state stays in the tree while it has references.
+ *
  * Evangelista and Kristensen, "Search-order independent state caching", section 4.2. Each
  * partition has its own tree of open states and its own cache. A state that was first reached
  * from another partition is a root there, and one of two schemes ensures termination:

@@ -1,4 +1,8 @@
-/* figures.c - combines the statistics, summaries and coverage of all partitions. */
+/* figures.c - combines the statistics, summaries and coverage of all partitions.
+ *
+ * A parallel search divides the states among partitions, which run in threads or MPI ranks and
+ * count separately. The result reports them as one search.
+ */
 #include "search/parallel/team.h"
 
 #include "base/array.h"

@@ -1,5 +1,10 @@
 /* lineage.c - a delta-coded log of parent links. See lineage.h.
  *
+ * Each partition of a parallel search logs how its states were first reached, so that
+ * counterexamples can be traced back. A link names the parent, the partition that owns it, and
+ * `nth`, which of the parent's successors the state was. A row is a successor state that a
+ * partition receives.
+ *
  * Rows arrive in runs from one sender, in which the parents' numbers increase in small steps.
  * An entry is a byte with that step in its high nibble and nth in its low nibble. ESCAPE in a
  * nibble means that varints follow: for the parent, either twice the step, or twice the

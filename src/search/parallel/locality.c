@@ -1,5 +1,8 @@
 /* locality.c - partition functions that hash only some bytes of a state, chosen from a sample.
  *
+ * A parallel search divides the states among partitions, and the partition function says which
+ * one owns a state. A successor with another owner has to be sent there.
+ *
  * State caching works better if few events cross partitions. The bytes that events change least
  * often are selected one by one, until both halves of the sample, the first states and deep
  * ones, are spread evenly. Bytes that hardly ever change would keep one partition busy while

@@ -1,10 +1,14 @@
 /* owcty.c - finds accepting cycles in a parallel search.
  *
- * This is the algorithm of cycles/owcty.c, in passes of several rounds each (sweep.h). If the
- * set does not become empty, one more pass gives each of its states a predecessor. That is the
- * source of an accepting arc for the states where the pass begins, and otherwise the state from
- * which it was first reached. Links of the second kind alone form no cycle, so following the
- * links backwards ends in an accepting cycle.
+ * OWCTY (One Way Catch Them Young) shrinks a set of states by removing those that no accepting
+ * arc in the set reaches and those without a predecessor in it. The states are divided among
+ * partitions, which exchange successors in synchronous rounds.
+ *
+ * This file runs the algorithm of cycles/owcty.c in passes of several rounds each (sweep.h). If
+ * the set does not become empty, one more pass gives each of its states a predecessor. That is
+ * the source of an accepting arc for the states where the pass begins, and otherwise the state
+ * from which it was first reached. Links of the second kind alone form no cycle, so following
+ * the links backwards ends in an accepting cycle.
  */
 #include "search/parallel/sweep.h"
 

@@ -1,6 +1,11 @@
 /* parallel.c - opens a parallel search, directs its rounds and concludes it. Read search()
  * first.
  *
+ * The search is breadth-first, and a level is the states at one depth. The states are divided
+ * among partitions, each with its own store, which together form a team. In a round, every
+ * partition stores the rows (successor states) that were sent to it, expands states, and sends
+ * their successors to their owners.
+ *
  * Each level is complete before the next begins, so depths and shortest counterexamples are
  * those of a sequential search. The round that stores the last rows of a level already expands
  * the next.

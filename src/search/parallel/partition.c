@@ -1,5 +1,8 @@
 /* partition.c - opens, saves and closes one partition of a parallel search.
  *
+ * A parallel search divides the states among partitions, which run in threads or MPI ranks.
+ * They form a team, and a coordinator in each process directs them in synchronous rounds.
+ *
  * A partition is a search of its own. It has the options of the whole, adjusted where they
  * refer to all states. It reports no progress itself; the coordinator reads its status.
  */

@@ -1,5 +1,9 @@
 /* round.c - what a partition does in one round of the breadth-first search.
  *
+ * A parallel search divides the states among partitions, which work in synchronous rounds. A
+ * row is one successor state, and is sent to the partition that owns it in a box, a message
+ * buffer of limited size.
+ *
  * It stores the rows that have arrived, and then expands states of the current level until a
  * box is full. Both halves are made of the steps of a sequential search (step.h).
  */

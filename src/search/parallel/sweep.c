@@ -1,5 +1,9 @@
 /* sweep.c - a partition's share of the passes of OWCTY. See sweep.h.
  *
+ * OWCTY (One Way Catch Them Young, owcty.c) finds accepting cycles in a parallel search by
+ * repeatedly removing states that cannot be on one. A partition is the part of the search that
+ * owns and stores a subset of the states.
+ *
  * No arcs are kept: a pass fires states again and sends the successors to their owners. It
  * fires all events, also under partial order reduction. The graph between the stored states
  * then has every arc of the reduced one and only real arcs, so it gives the same verdict.

@@ -1,5 +1,10 @@
 /* team.c - runs a job in all partitions, and sums their statuses.
  *
+ * A parallel search divides the states among partitions, which run in threads or MPI ranks and
+ * together form a team. One job in all of them is a round, and a status is what a partition
+ * reports after it. The whole is an additional search without a store, which stands for the
+ * team.
+ *
  * Limits, progress, pauses and checkpoints belong to the whole, whose worker handles them with
  * the same code as a sequential search. A process puts what it finds into the status of its
  * first partition, so that it takes effect only when all ranks have seen it.

@@ -1,5 +1,8 @@
 /* trace.c - builds the counterexamples of a parallel search.
  *
+ * The states are divided among partitions, which run in threads or MPI ranks. Each logs the
+ * parents of its own states (lineage.h), and a parent may belong to any partition.
+ *
  * The parent links are followed backwards from partition to partition, which gives the index of
  * the successor taken in each step. Rank 0 then replays these from the initial state.
  */

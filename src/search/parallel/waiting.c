@@ -1,5 +1,10 @@
 /* waiting.c - expanded states that wait for the owners of their successors.
  *
+ * A parallel search divides the states among partitions, which exchange successor states (rows)
+ * in synchronous rounds. Only a successor's owner knows whether it is new, which partial order
+ * reduction and state caching both need to learn. A ticket identifies a waiting state in the
+ * answers, and a node is its entry in the tree of states that caching must keep.
+ *
  * Rows sent in one round are stored in the next, and the answers are read in the round after
  * that. Until then a state waits, for either of two reasons:
  *

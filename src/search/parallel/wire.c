@@ -1,5 +1,10 @@
 /* wire.c - encodes rows and notes in the boxes between partitions.
  *
+ * A parallel search divides the states among partitions, and a box is the message that one
+ * sends to another in a round. A row is a successor state on its way to its owner, and a note
+ * is a short control message. A row's tag says which state it came from and as which successor.
+ * It "asks" if the sender waits for an answer, which the ticket identifies (waiting.c).
+ *
  * A box holds the sender's newest state number, the number of notes, the notes, and then the
  * rows. A note is a word that combines a value and an enum wire_note. A row consists of its raw
  * hash, its tag, the sender's node if a tree is kept, its ticket if it asks, and the state. The

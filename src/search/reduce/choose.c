@@ -1,5 +1,10 @@
 /* choose.c - expands a state under partial order reduction.
  *
+ * A reduced set, or ample set, is a subset of the enabled events that suffices in this state.
+ * The strategies that find one are local steps, process sets and stubborn sets (por/por.c). The
+ * proviso ensures that no event is postponed forever around a cycle. A row is one successor
+ * state in a batch.
+ *
  * The strategies offer reduced sets, cheapest strategy first. The first set that meets the
  * proviso (proviso_check.h) is fired; if none does, all events are. The cost model decides
  * which strategies are tried, and learns from samples (cost_samples.h).

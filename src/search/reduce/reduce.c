@@ -1,4 +1,8 @@
-/* reduce.c - the list of reductions, and the functions that each trait requires. */
+/* reduce.c - the list of reductions, and the functions that each trait requires.
+ *
+ * A reduction (--reduce) decides which events of a state need not be fired, as partial order
+ * reduction and sleep sets do. Its traits are flags that declare how it works.
+ */
 #include "search/reduce/reduce.h"
 
 #include "base/seam.h"

@@ -1,4 +1,8 @@
-/* reducer.c - opens, saves and closes the reductions of a worker. */
+/* reducer.c - opens, saves and closes the reductions of a worker.
+ *
+ * A worker runs one search, or one partition of a parallel one. Its reducer holds the data of
+ * the reduction in use (--reduce), such as partial order reduction or sleep sets.
+ */
 #include "search/reduce/reducer.h"
 
 #include "search/frontier/frontier.h"

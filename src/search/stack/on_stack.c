@@ -1,5 +1,9 @@
 /* on_stack.c - a stack of hashes, indexed by a hash table with linear probing.
  *
+ * It tells whether a state is on the depth-first stack, which reductions need to know and the
+ * store of visited states does not. Only hashes are compared; a rare false positive merely
+ * makes a reduction more conservative.
+ *
  * Every state is inserted and later deleted, so deletion shifts entries back (Knuth, volume 3,
  * algorithm 6.4 R) and leaves no tombstones.
  *

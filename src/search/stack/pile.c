@@ -1,5 +1,8 @@
 /* pile.c - the segments of a pile, which start small and double up to a fixed size.
  *
+ * A pile is a stack of variable-size records, and holds the stack of depth-first search
+ * (stack.h). It grows by adding segments, so records never move.
+ *
  * A record never spans two segments, so the last few bytes of each are wasted. An empty segment
  * that is too small for a record is replaced by a larger one.
  */

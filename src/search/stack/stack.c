@@ -1,4 +1,11 @@
-/* stack.c - encodes the stack's records: frames, anchors, waiting rows and cursors. */
+/* stack.c - encodes the stack's records: frames, anchors, waiting rows and cursors.
+ *
+ * This is the stack of depth-first search, with states stored as differences (deltas). Each
+ * state of the path has a frame with the event that reached it. A waiting row is a successor
+ * that is still to be explored, kept as a delta from the anchor: the state of the highest frame
+ * that has had such successors. A cursor says where to continue in a state whose events did not
+ * fit into one batch.
+ */
 #include "search/stack/stack.h"
 
 #include "search/stack/delta.h"

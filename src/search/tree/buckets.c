@@ -1,4 +1,9 @@
-/* buckets.c - a bucket queue of open nodes. See buckets.h. */
+/* buckets.c - a bucket queue of open nodes. See buckets.h.
+ *
+ * The order best:pseudo-root uses it to pick the next state to expand. A node stands for a
+ * state in the tree of open states (tdtree.h), and its small key may change while it waits.
+ * Each key has a doubly linked list, so every operation takes constant time.
+ */
 #include "search/tree/buckets.h"
 
 #include "search/tree/tdtree.h"

@@ -1,5 +1,9 @@
 /* chain.c - chain reduction: states with one successor may be evicted while still in the tree.
  *
+ * This is an option of state caching, which evicts visited states to save memory. Normally the
+ * open states and their ancestors, which form the tree, must stay stored so that the search
+ * terminates. A node is a state's entry in that tree.
+ *
  * Evangelista and Kristensen, "Search-order independent state space caching", section 4.1,
  * after Behrmann, Larsen and Pelánek, "To store or not to store". A cycle is still detected if
  * the state that ends each chain is kept. So once the search has left a chain, its states may

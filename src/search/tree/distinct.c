@@ -1,5 +1,8 @@
 /* distinct.c - estimates the number of distinct states with a HyperLogLog sketch.
  *
+ * A search that deletes visited states to save memory cannot tell a revisited state from a new
+ * one, so it cannot count them exactly.
+ *
  * Flajolet, Fusy, Gandouet and Meunier, "HyperLogLog: the analysis of a near-optimal
  * cardinality estimation algorithm" (2007). Each register keeps the longest run of leading
  * zeros among its hashes, which grows with the number of distinct hashes. The estimator is that

@@ -1,4 +1,9 @@
-/* due.c - decides when late.c and graft.c build the tree in mid-search. */
+/* due.c - decides when late.c and graft.c build the tree in mid-search.
+ *
+ * The tree holds the open states and their ancestors, and a search needs it only once it evicts
+ * visited states. It is due when the memory in use or the number of stored states passes a
+ * threshold. late.c builds it for state caching, and graft.c for --forget pseudo-root.
+ */
 #include "search/tree/inside.h"
 
 bool due_at(const struct worker *w, uint64_t most) {

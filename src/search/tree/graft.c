@@ -1,6 +1,10 @@
 /* graft.c - builds the tree of a breadth-first pseudo-root search when 7/8 of the memory is
  * used.
  *
+ * The pseudo-root method (--forget pseudo-root) deletes a state once all its predecessors have
+ * been expanded. The tree holds the open states and their ancestors as nodes; keeping those
+ * stored ensures termination when other states are evicted.
+ *
  * Until then the search needs no tree (once.c), and parent links of 1.3 bytes per state give
  * the counterexamples (parents.h). When memory runs low, it starts to evict states that may be
  * reached again (forget/shortage.c), which does need one. The ancestors of the open states may

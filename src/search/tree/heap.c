@@ -1,4 +1,9 @@
-/* heap.c - a binary heap of open nodes. */
+/* heap.c - a binary heap of open nodes.
+ *
+ * A node stands for a state that is still to be expanded, in the tree of open states
+ * (tdtree.h). The lowest key comes first. The best-first and random orders and the sweep-line
+ * method use the heap.
+ */
 #include "search/tree/heap.h"
 
 #include "base/array.h"

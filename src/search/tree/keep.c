@@ -1,5 +1,10 @@
 /* keep.c - maintains the tree of open states during the search, and enforces the cache size.
  *
+ * State caching evicts visited states to save memory. The tree has a node for each open state
+ * (one with events left to fire) and for its ancestors, and keeping these stored ensures
+ * termination. A watch is an observer of the search, and a row is one successor state in a
+ * batch.
+ *
  * These are the lines that figure 3 of Evangelista and Kristensen ("Search-order independent
  * state space caching") adds to the search loop, written as a watch: new states become nodes,
  * and states are evicted when space is needed.

@@ -1,5 +1,9 @@
 /* late.c - builds the tree of a breadth-first caching search when half of the memory is used.
  *
+ * State caching evicts visited states, but must keep the open states and their ancestors, which
+ * are the nodes of the tree. A replacement strategy picks among the other states; a state's
+ * share measures the work of revisiting it (forget/strategy.h).
+ *
  * Until something must be evicted, a breadth-first search over a store that numbers its states
  * needs no tree: the open states are a range of numbers, and parent links take 1.3 bytes per
  * state (parents.h). So a plain search runs first, and is converted in two passes. A backward

@@ -1,5 +1,9 @@
 /* once.c - drives the FORGET_ONCE methods, which need no tree of open states.
  *
+ * These methods (--forget pseudo-root and --forget in-degree) save memory by deleting a state
+ * once it is expanded and no further event can lead to it. A row is one successor state in a
+ * batch, and the order holds the states that are still to be expanded.
+ *
  * The method is told when an event arrives at its target, and when a state no longer has to be
  * kept as open. Normally that is as soon as the state has been fired, because the order has a
  * copy and rows do not refer to their stored parents (see search/order.c). If the order works

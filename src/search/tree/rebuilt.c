@@ -1,5 +1,9 @@
 /* rebuilt.c - ComBack under state caching: the tree of open states is the backedge table.
  *
+ * ComBack stores for each state a hash and a backedge, which is its predecessor and the event
+ * from there. It rebuilds the state when a comparison needs it. The tree has a node for each
+ * open state and its ancestors, and a ref is the store's handle for a state.
+ *
  * Evangelista and Kristensen, "Search-order independent state caching", section 4.3. A node
  * already has a predecessor and an event, and its ancestors stay as long as it does. So a state
  * of the tree is only an index entry that names its node, and is rebuilt by firing the events

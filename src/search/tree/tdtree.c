@@ -1,5 +1,9 @@
 /* tdtree.c - the tree of the open states and their ancestors.
  *
+ * This is the termination detection tree of searches that delete visited states, such as state
+ * caching. A state is open while it has events left to fire, and its parent is the state that
+ * generated it. Any state outside the tree may be deleted.
+ *
  * Figure 3 of Evangelista and Kristensen keeps two attributes with every stored state, `pred`
  * and `refs`. Here they are in nodes, which only the states of the tree have. A state that
  * leaves frees its node, so memory follows the peak size of the tree and not that of the store.

@@ -1,6 +1,10 @@
 /* unfired.c - subtracts the events that a reduction skips from the pseudo-root counters of
  * their targets.
  *
+ * The pseudo-root method (--forget pseudo-root) keeps a counter of the events still to arrive
+ * at each state, and deletes an expanded state at 0. An event that is never fired would keep
+ * its target stored. A row is one successor state in a batch.
+ *
  * A counter starts as the number of all events into its state. Which of them will be skipped is
  * known only when their source is expanded, so their targets are computed and looked up then,
  * but neither stored nor checked. An event is subtracted if its target is stored, or is among

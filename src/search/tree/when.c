@@ -1,5 +1,8 @@
 /* when.c - decides whether a search has a tree of open states, and from when.
  *
+ * The tree holds the states that are still to be expanded and their ancestors (tdtree.h). State
+ * caching needs it to terminate, and some search orders work on its nodes.
+ *
  * The tree exists from the start if a method needs it, and is otherwise built in mid-search
  * (late.c, graft.c).
  */

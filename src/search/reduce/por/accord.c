@@ -1,5 +1,9 @@
 /* accord.c - which steps do not accord, and which may enable others. See accord.h.
  *
+ * Partial order reduction computes these relations before the search, as rows of bit matrices
+ * (relations.h); a row is a set of steps. A step is an edge of one process. An item is what it
+ * accesses: a slot (one number in the state vector) or an object such as a channel.
+ *
  * Two steps accord if neither disables the other and, where both are enabled, both orders lead
  * to the same state (Laarman, Pater, van de Pol and Hansen, definition 5). By default, steps
  * with conflicting accesses to an item do not accord. But if one only writes a slot and the

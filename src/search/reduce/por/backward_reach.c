@@ -1,4 +1,10 @@
-/* backward_reach.c - backward reachability over control locations. See backward_reach.h. */
+/* backward_reach.c - backward reachability over control locations. See backward_reach.h.
+ *
+ * Before the search, partial order reduction (conflict.c) needs the locations from which a
+ * process can still reach given steps or accesses to shared data. A step is an edge of a
+ * process's control graph. The search runs backwards over the steps of a process and those that
+ * start it, but not over timeout steps.
+ */
 #include "search/reduce/por/backward_reach.h"
 
 #include "base/bits.h"

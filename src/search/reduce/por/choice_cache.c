@@ -1,4 +1,10 @@
-/* choice_cache.c - the tables and decision trees of cached choices. See choice_cache.h. */
+/* choice_cache.c - the tables and decision trees of cached choices. See choice_cache.h.
+ *
+ * Partial order reduction reuses the reduced set that it chose in an earlier, equivalent state.
+ * A choice depends on the locations of the processes (the "control"), the enabled events, and
+ * the answers to its queries about guards and array indices. The first two are looked up in
+ * hash tables, and the answers in a decision tree. The cache never changes what is chosen.
+ */
 #include "search/reduce/por/choice_cache.h"
 
 #include <assert.h>

@@ -1,5 +1,9 @@
 /* coarse_sets.c - fallbacks for conflict sets that take too much work.
  *
+ * Partial order reduction computes these sets before the search. For each step (an edge of a
+ * process), they hold the control locations from which another process can interfere with it
+ * (conflict.h).
+ *
  * Sets of locations take time in the product of steps and locations. The first fallback
  * computes them for a model in which each process has one location that offers all its steps: a
  * process then conflicts wherever it is, which loses little if its control graph is a cycle. In

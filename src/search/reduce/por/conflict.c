@@ -1,6 +1,11 @@
 /* conflict.c - computes the sets of locations, from the searches of backward_reach.h. See
  * conflict.h.
  *
+ * Partial order reduction needs, for each step (an edge of a process), the control locations
+ * from which another process can reach a step that conflicts with it or enables it. A row is a
+ * set of steps in a bit matrix, and an item is something that steps access, such as a variable
+ * or a channel.
+ *
  * If relations.h has its rows, each set is one search from the steps in a row. Otherwise there
  * is a set for each shared item and kind of access, and a step's set is the union over its
  * accesses.

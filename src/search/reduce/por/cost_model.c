@@ -1,5 +1,9 @@
 /* cost_model.c - weighs the savings of each strategy against its cost. See cost_model.h.
  *
+ * The strategies are those of partial order reduction: local steps, process sets and stubborn
+ * sets (por.c). One that seldom skips anything is tried less often, and one that saves less
+ * than it costs is stopped. Costs are counted and never timed, so a search is reproducible.
+ *
  * The unit is an event. Firing, hashing and looking up one takes about as long as examining a
  * hundred steps of processes. A skipped state that stays unreached also saves all states that
  * are reachable only through it. Their number is unknown; the small constants below keep the

@@ -1,5 +1,11 @@
 /* dependencies.c - bounds and exact sets of the locations that a process depends on. See
- * dependencies.h. */
+ * dependencies.h.
+ *
+ * Partial order reduction may fire the steps of a set of processes alone if no other process
+ * can interfere with them. A process therefore depends on the control locations from which
+ * others can do so (conflict.h). A lower and an upper bound are cached by its location and
+ * enabled steps, and the exact set is computed only if the difference matters.
+ */
 #include "search/reduce/por/dependencies.h"
 
 #include "base/bits.h"

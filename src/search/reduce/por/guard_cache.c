@@ -1,4 +1,10 @@
-/* guard_cache.c - compiles guards to branching comparisons and runs them. See guard_cache.h. */
+/* guard_cache.c - compiles guards to branching comparisons and runs them. See guard_cache.h.
+ *
+ * A guard is a condition for a step of a process to be enabled. Partial order reduction tests
+ * many guards to choose a reduced set, so each is compiled before the search and evaluated at
+ * most once per state. A slot is one number in the state vector. The queries can be logged,
+ * which lets choice_cache.h reuse a choice.
+ */
 #include "search/reduce/por/guard_cache.h"
 
 /* ---- compiling ---- */

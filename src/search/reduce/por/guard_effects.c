@@ -1,5 +1,10 @@
 /* guard_effects.c - evaluates a guard before and after a step. See guard_effects.h.
  *
+ * Partial order reduction asks, before the search, whether a step (an edge of a process) may
+ * make another step's guard true or false. For example, setting `x` to 1 cannot make `x == 0`
+ * true. If there are too many combinations, the answer is yes. A slot is one number in the
+ * state vector.
+ *
  * If the guard reads one slot, only the values that the step may write are tried. If it reads
  * several and compares them only with constants, those constants and their neighbours represent
  * all values. A step may always leave a slot unchanged.

@@ -1,4 +1,9 @@
-/* local_steps.c - the static tables for local steps. See local_steps.h. */
+/* local_steps.c - the static tables for local steps. See local_steps.h.
+ *
+ * This is the cheapest strategy of partial order reduction, and corresponds to Spin's. Before
+ * the search, it finds the control locations at which no step (edge) of a process conflicts
+ * with another process. There the process may move on its own.
+ */
 #include "search/reduce/por/local_steps.h"
 
 #include "base/bits.h"

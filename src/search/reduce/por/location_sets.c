@@ -1,5 +1,9 @@
 /* location_sets.c - merges equal columns of the matrix of sets. See location_sets.h.
  *
+ * Partial order reduction keeps, for each step of a process, the set of control locations from
+ * which other processes can interfere with it (conflict.h). The matrix has a row per set and a
+ * column per location. Locations of a process that are in the same sets share one bit.
+ *
  * All locations on a control cycle reach the same steps. So most processes need few bits, and a
  * set usually fits into one word.
  */

@@ -1,5 +1,9 @@
 /* por.c - partial order reduction: offers persistent sets by three strategies.
  *
+ * A persistent set is a subset of the enabled transitions that suffices in a state, like Spin's
+ * ample set. A step is an edge of one process, and is visible if it may affect the property.
+ * The proviso keeps a step from being postponed forever.
+ *
  * Local steps (local_steps.h): if no step at a process's location conflicts with anything, its
  * steps suffice, and those of the other processes are not even evaluated. This is the static
  * reduction of Holzmann and Peled, "An improvement in formal verification" (1994).

@@ -1,4 +1,10 @@
-/* process_view.c - reads the processes' locations from a state. See process_view.h. */
+/* process_view.c - reads the processes' locations from a state. See process_view.h.
+ *
+ * The resulting view is the state as partial order reduction sees it: the live processes, their
+ * control locations and their enabled steps. A set of processes is one word. A process's bit is
+ * that of its location if the locations fit into a word; otherwise the view is "wide", and the
+ * live processes are numbered in each state.
+ */
 #include "search/reduce/por/process_view.h"
 
 #include "search/reduce/por/local_steps.h"

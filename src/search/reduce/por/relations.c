@@ -1,5 +1,10 @@
 /* relations.c - allocates the relations and computes those of control flow. See relations.h.
  *
+ * Partial order reduction computes these relations between steps (edges of processes) before
+ * the search. Each is a bit matrix, in which a row is a set of steps. Those of control flow
+ * give the steps that lead to a location and those reachable from it; accord.c fills in
+ * conflicts and enabling.
+ *
  * Timeout steps are left out, because they cannot fire while a step of the chosen set stays
  * enabled (docs/methods/por.md).
  */

@@ -1,5 +1,9 @@
 /* stubborn.c - stubborn sets of steps, by closure over guards.
  *
+ * This is the finest and most expensive strategy of partial order reduction (por.c). A step is
+ * an edge of one process. Two steps accord if neither disables the other and both orders lead
+ * to the same state.
+ *
  * Valmari, "Stubborn sets for reduced state space generation" (1989), in the form of Laarman,
  * Pater, van de Pol and Hansen, "Guard-based partial-order reduction" (STTT 18, 2016), section
  * 3. The closure starts from one enabled step. An enabled member adds all steps that do not

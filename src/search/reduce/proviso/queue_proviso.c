@@ -1,4 +1,10 @@
-/* queue_proviso.c - the growing bitmap of marked states. See queue_proviso.h. */
+/* queue_proviso.c - the growing bitmap of marked states. See queue_proviso.h.
+ *
+ * Partial order reduction must not postpone an event forever. Without a depth-first stack, it
+ * accepts a reduced set if one of its successors is still to be expanded or is marked. A state
+ * is marked if it was fully expanded or has a marked chosen successor. The bitmap is indexed by
+ * state number.
+ */
 #include "search/reduce/proviso/queue_proviso.h"
 
 #include "base/array.h"

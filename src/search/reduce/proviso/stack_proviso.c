@@ -1,4 +1,10 @@
-/* stack_proviso.c - the segments of reduced states on the stack. See stack_proviso.h. */
+/* stack_proviso.c - the segments of reduced states on the stack. See stack_proviso.h.
+ *
+ * Partial order reduction could postpone an event forever on a cycle without a fully expanded
+ * state. So depth-first search must know whether a successor is on the stack above the last
+ * fully expanded state. A segment is a run of consecutive stack states that were expanded with
+ * a reduced set; states are compared by hash.
+ */
 #include "search/reduce/proviso/stack_proviso.h"
 
 #include "base/array.h"
