@@ -1,4 +1,5 @@
-/* fingerprint.c - hashes the inputs of a run. */
+/* fingerprint.c - `cairn bench`: hashes the inputs of a run, to tell whether a stored result is
+ * still valid for its row (one model with one set of options). */
 #include "bench/fingerprint.h"
 
 #include <stdio.h>

@@ -1,5 +1,9 @@
 /* formula.c - a recursive descent parser for the grammar in formula.h, which evaluates as it
- * reads. */
+ * reads.
+ *
+ * Formulas are the small expressions over measurements in a suite file of `cairn bench`; they
+ * are not temporal logic. An unknown value makes the results that depend on it unknown.
+ */
 #include "bench/formula.h"
 
 #include <math.h>

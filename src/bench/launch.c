@@ -1,4 +1,4 @@
-/* launch.c - runs one child process under limits and measures it.
+/* launch.c - runs one child process of `cairn bench` under limits and measures it.
  *
  * The child leads its own process group, so the compilers and shells that it starts end with
  * it, and Ctrl-C at the terminal reaches only the parent. Signals are blocked and polled rather

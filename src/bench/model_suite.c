@@ -1,5 +1,7 @@
-/* model_suite.c - turns the command line into the text of a suite. That leaves a single code
- * path for parsing and running benchmarks, and lets --list show the resulting rows. */
+/* model_suite.c - `cairn bench` without a suite file: turns the models and methods on the
+ * command line into the text of a suite. That leaves a single code path for parsing and running
+ * benchmarks, and lets --list show the resulting rows (each a model with one set of
+ * options). */
 #include "bench/model_suite.h"
 #include "driver/methods/methods.h"
 #include "options/shell_quote.h"

@@ -1,4 +1,8 @@
-/* plan.c - the rows of a suite: every model with every run, with variables expanded.
+/* plan.c - the rows of a suite of `cairn bench`: every model with every run, with variables
+ * expanded.
+ *
+ * The suite file lists models, and runs: options of `cairn check`, or commands of another tool.
+ * A row is one such pair to measure.
  *
  * A run is repeated for every combination of values of the `each` variables that it or its
  * model mentions.

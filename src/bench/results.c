@@ -1,4 +1,8 @@
-/* results.c - the results file: one line of JSON for each finished run. */
+/* results.c - the results file of `cairn bench`: one line of JSON for each finished run.
+ *
+ * A line is written as soon as its run ends, so an interrupted benchmark can be continued. A
+ * run is skipped if some line has its key, repetition and fingerprint (a hash of its inputs).
+ */
 #include "bench/results.h"
 
 #include "report/format/json.h"

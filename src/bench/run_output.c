@@ -1,4 +1,5 @@
-/* run_output.c - reads a run's output, and extracts the measurements of other tools from it. */
+/* run_output.c - `cairn bench`: reads a run's output, and extracts the measurements of other
+ * tools from it, using the regular expressions of the suite file's `figure` lines. */
 #include "bench/run_output.h"
 
 #include "bench/formula.h"

@@ -1,4 +1,5 @@
-/* run_rows.c - executes the runs of a plan that have no result yet.
+/* run_rows.c - `cairn bench`: executes the runs of a plan that have no result yet. The plan is
+ * a list of rows, each a model with one set of options, and a run is one repetition of a row.
  *
  * Runs leave their files (builds, verifiers, trails) in one temporary directory. A child
  * inherits the parent's peak memory, so measurements are not kept here but reread for the

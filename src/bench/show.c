@@ -1,4 +1,6 @@
-/* show.c - tables and charts of a suite's results.
+/* show.c - `cairn bench`: tables and charts of a suite's results. A row is one model with one
+ * set of options, not a line of a table, and its labels are NAME=VALUE pairs from the suite
+ * file.
  *
  * Every value shown is a formula over the measurements of one row. A table groups rows into
  * cells by their labels, and each cell shows the best of its rows that satisfy a condition.

@@ -1,4 +1,9 @@
-/* suite.c - parsing a suite file, which says what to measure. */
+/* suite.c - parsing a suite file, which tells `cairn bench` what to measure.
+ *
+ * A line consists of tab-separated cells, and the first gives its kind; see
+ * docs/reference/bench.md. Each line is checked on its own here, and plan.c expands the
+ * variables.
+ */
 #include "bench/suite.h"
 
 #include "bench/formula.h"

@@ -1,4 +1,5 @@
-/* by_hand.c - `cairn sim --interactive`: the user chooses each event.
+/* by_hand.c - `cairn sim --interactive`: the user chooses each event (transition), as with spin
+ * -i.
  *
  * The states of the run are kept on a stack, so that steps can be undone.
  */

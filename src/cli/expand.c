@@ -1,4 +1,6 @@
-/* expand.c - all successors of one state at once. */
+/* expand.c - computes all successors of one state at once, for commands that examine states one
+ * at a time. They go into a batch, a buffer with one row per successor, which grows as
+ * needed. */
 #include "cli/expand.h"
 
 #define EXPAND_INITIAL_ROWS 64u

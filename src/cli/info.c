@@ -2,6 +2,10 @@
  *
  * Nothing is compiled: the layout, the actions and their read and write sets come from the IR.
  * The text and the JSON object show the same facts.
+ *
+ * The IR is the intermediate representation into which a model is translated. The layout is
+ * that of the state vector, and an action is an edge of a process, or two edges in a
+ * rendezvous.
  */
 #include "cli/command.h"
 #include "cli/set_names.h"

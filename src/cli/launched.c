@@ -1,4 +1,5 @@
-/* launched.c - starts and ends a rank. See launched.h.
+/* launched.c - `cairn check --mpi`: starts and ends a rank, one of the processes that mpirun
+ * has launched. Rank 0 runs the verification, and the others serve it. See launched.h.
  *
  * Only rank 0 exits with Cairn's status, and the others with 0. A launcher kills all ranks as
  * soon as one fails, which could cut off the report.

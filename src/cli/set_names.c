@@ -1,4 +1,8 @@
-/* set_names.c - the names in a read or write set, for people. */
+/* set_names.c - the names in the read or write set of an action, for people.
+ *
+ * An iterator yields the names of slots (single numbers in the state vector), of whole arrays
+ * ("a[]"), and of groups of slots that span more than one variable ("@3").
+ */
 #include "cli/set_names.h"
 
 #include <stdio.h>

@@ -1,4 +1,5 @@
-/* sim_shown.c - writes a finished run of `cairn sim` as a message sequence chart or as JSON. */
+/* sim_shown.c - writes a finished run of `cairn sim` (a simulation) as a message sequence chart
+ * or as JSON. */
 #include "cli/sim.h"
 
 #include "cli/written.h"

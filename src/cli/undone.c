@@ -1,5 +1,9 @@
 /* undone.c - `cairn info --backward`: how each action of a model is reversed to compute
- * predecessors. */
+ * predecessors.
+ *
+ * Searches need predecessors for --forget pseudo-root and --store comback:backward. An action
+ * is an edge of a process, or two edges in a rendezvous.
+ */
 #include "cli/undone.h"
 
 #include "native/native.h"

@@ -1,4 +1,9 @@
-/* attempt.c - prepares, runs and judges one search for one task. See attempt.h. */
+/* attempt.c - prepares, runs and judges an attempt: one search for one task (the safety
+ * properties, or one claim). See attempt.h.
+ *
+ * An attempt holds the variant (compiled version) of the model that it searches, the search
+ * options, the raw result, and the outcome that is derived from it for the report.
+ */
 #include "driver/attempt.h"
 
 #include "driver/judge.h"

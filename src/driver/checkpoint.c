@@ -1,6 +1,10 @@
 /* checkpoint.c - the options --checkpoint FILE[,SECONDS] and --resume FILE. See checkpoint.h.
  *
  * The options that affect a search are stored as text; see settings.h.
+ *
+ * A checkpoint saves a running search, so that a later command can continue it. Its header
+ * identifies the model, the state layout and those options, and is checked on resumption. The
+ * file is written and read through a sink, a byte stream that serves both directions.
  */
 #include "driver/checkpoint.h"
 

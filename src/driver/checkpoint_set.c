@@ -1,4 +1,10 @@
-/* checkpoint_set.c - the names and headers of the files of a set. See checkpoint_set.h. */
+/* checkpoint_set.c - the names and headers of the files of a checkpoint under --mpi. See
+ * checkpoint_set.h.
+ *
+ * Such a checkpoint is a set: one part file per rank (MPI process), and a manifest that names
+ * the parts. Part names alternate between two slots, so the previous set stays intact until the
+ * manifest is replaced.
+ */
 #include "driver/checkpoint_set.h"
 
 #include "base/bits.h"

@@ -1,5 +1,9 @@
-/* cluster.c - commands and agreement between ranks, built on their merge operation. See
- * cluster.h. */
+/* cluster.c - commands and agreement between the ranks (MPI processes) of `cairn check --mpi`,
+ * built on their collective merge operation. See cluster.h.
+ *
+ * Rank 0 broadcasts what to do next. The ranks agree on whether any of them has failed, and
+ * compare hashes to confirm that all have the same build, options, model and checkpoint.
+ */
 #include "driver/cluster.h"
 
 #include "options/settings.h"

@@ -1,4 +1,9 @@
-/* driver.c - one verification: load, plan, search, report. Read run() first. */
+/* driver.c - one verification: load, plan, search, report. Read run() first.
+ *
+ * Both `cairn check` and the library call this. The plan divides the request into tasks (one
+ * for safety, one for each claim), a job runs the searches for them, and the outcome holds the
+ * verdict and statistics that are reported.
+ */
 #include "driver/driver.h"
 
 #include "driver/flaws.h"

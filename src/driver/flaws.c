@@ -1,4 +1,10 @@
-/* flaws.c - detects and confirms global defects of a Petri net. See flaws.h. */
+/* flaws.c - detects and confirms flaws of a Petri net. See flaws.h.
+ *
+ * A flaw is an error that no single state or event causes, such as an unbounded place or a
+ * transition that is not live. For soundness, liveness and reversibility, the search examines
+ * the terminal strongly connected components of the state space. A flaw is confirmed again when
+ * its trail is replayed.
+ */
 #include "driver/flaws.h"
 
 #include "net/final.h"

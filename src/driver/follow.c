@@ -1,8 +1,9 @@
-/* follow.c - executes the commands of cluster.h. See follow.h.
+/* follow.c - under --mpi, the ranks (MPI processes) other than 0 execute the commands of rank 0
+ * (cluster.h). They take part in its searches but keep no results. See follow.h.
  *
- * The attempt runs as the job's inner one, so that it prints no progress. Rank 0 enforces the
- * time limit. The other ranks have a slightly later deadline, which bounds the work that they
- * do on their own.
+ * The attempt (one search) runs as the job's inner one, like a search in the pause of another,
+ * so that it prints no progress. Rank 0 enforces the time limit. The other ranks have a
+ * slightly later deadline, which bounds the work that they do on their own.
  */
 #include "driver/follow.h"
 

@@ -1,4 +1,7 @@
 /* job.c - opens and closes a job, and says which of its tasks still need a search. See job.h.
+ *
+ * A job is all the work of one verification. Each of its tasks checks the safety properties or
+ * one claim, and may take several searches, called attempts.
  */
 #include "driver/job.h"
 

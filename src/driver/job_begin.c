@@ -1,5 +1,10 @@
 /* job_begin.c - opens an attempt: chooses the variant of the model and the methods for a stage
- * of a task. See job.h. */
+ * of a task. See job.h.
+ *
+ * An attempt is one search, a task is the safety check or one claim, and a variant is the model
+ * compiled with particular reductions. The stages are a short plain search, the main search,
+ * and probes (bounded depth-first searches for deep errors).
+ */
 #include "driver/job.h"
 
 #include "base/clock.h"

@@ -5,6 +5,10 @@
  * have changed, and so is one that an earlier version may have verified wrongly. A search is
  * identified by its task, stage and number of partitions, from which the plan derives its
  * methods and engine.
+ *
+ * A job is one verification, and has a task for safety and one for each claim. The stage says
+ * whether a search is the task's short first one, its main one or a probe. Partitions are the
+ * shares of the states in a parallel search.
  */
 #include "driver/job_file.h"
 

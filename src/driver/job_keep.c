@@ -1,5 +1,10 @@
 /* job_keep.c - keeps the attempt that answers a task, and publishes its counterexample. See
- * job.h. */
+ * job.h.
+ *
+ * A task (the safety check, or one claim) may take several searches, called attempts. The
+ * decisive one is kept; until there is one, the one that got furthest. Publishing replays the
+ * counterexample and writes its trail file.
+ */
 #include "driver/job.h"
 
 #include "driver/judge.h"

@@ -1,5 +1,10 @@
 /* job_search.c - runs one search for a task, and repeats it while there is a reason to
- * (restart.h). See job.h. */
+ * (restart.h). See job.h.
+ *
+ * A task is the safety check or one claim, and each repetition is an attempt on a variant
+ * (compiled version) of the model. The outer search may pause so that an inner one can run
+ * (pauses.c). Partitions are the shares of the states in a parallel search; 0 means sequential.
+ */
 #include "driver/job.h"
 
 #include "driver/restart.h"

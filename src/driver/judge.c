@@ -1,4 +1,10 @@
-/* judge.c - decides what the result of a search proves about its task. See judge.h. */
+/* judge.c - decides what the result of a search proves about its task (the safety check, or one
+ * claim). See judge.h.
+ *
+ * A result cannot always be taken at face value: an atomic sequence may never end, a cycle may
+ * be unfair, statement merging may have hidden a state or a cycle, or a step may have exceeded
+ * a limit of Cairn.
+ */
 #include "driver/judge.h"
 
 #include "report/trail/cycle.h"

@@ -2,6 +2,8 @@
  *
  * Every search of a task starts at the same number, so a restarted search overwrites the files
  * of the earlier one.
+ *
+ * These trails are written while the search runs. A task is the safety check or one claim.
  */
 #include "driver/numbered.h"
 

@@ -1,4 +1,6 @@
-/* pauses.c - the main search of a task, and what runs during its pauses.
+/* pauses.c - the main search of a task (the safety check, or one claim), and what runs during
+ * its pauses. Interleaving the tasks keeps one long search from delaying an error that is easy
+ * to find.
  *
  * The main search pauses whenever its work has doubled. Then probes (bounded depth-first
  * searches) look for a deep error in each open task, and each other task gets a turn (a bounded

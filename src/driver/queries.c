@@ -1,4 +1,5 @@
-/* queries.c - `cairn check NET --queries FILE`: formulas of the Model Checking Contest.
+/* queries.c - `cairn check NET --queries FILE`: answers formulas of the Model Checking Contest
+ * about a Petri net.
  *
  * Answers replace the verdict. An answer with a single marking as its witness is valid however
  * the search ended; the others need all markings, from an exact search.

@@ -5,6 +5,9 @@
  * trail replayed in it. A cycle may not close at once there, because dead variables can have
  * other values in its first iteration. They were last written from live ones, so they repeat
  * from the second iteration on, and unrolling the cycle once is enough.
+ *
+ * An attempt is the search that found the counterexample, and a variant is one compiled version
+ * of the model.
  */
 #include "driver/replay.h"
 

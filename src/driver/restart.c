@@ -1,5 +1,12 @@
-/* restart.c - decides whether a search is repeated, and prepares the next attempt. See
- * restart.h. */
+/* restart.c - decides whether a finished search (an attempt) is repeated, and changes the job's
+ * settings for the next one. See restart.h.
+ *
+ * A search is repeated if it ignored fairness and may have found an unfair cycle, if the state
+ * vector was too small for the processes or for the tokens of a Petri net, if statement merging
+ * may have hidden an error, or if automatic threads ran out of memory. It is also repeated
+ * after a pilot, the preliminary search that guesses invariants for --forget pseudo-root:pilot,
+ * and when these guesses are refuted. A variant is one compiled version of the model.
+ */
 #include "driver/restart.h"
 
 #include "driver/judge.h"
@@ -12,8 +19,10 @@ static bool may_have_unfair_cycle(const struct attempt *a) {
                                (error != SEARCH_NO_ERROR && a->search.keep_going));
 }
 
-/* Partitions need more memory than one store, so one thread may get further. A resumed search
- * is not repeated, because that would overwrite its checkpoint. */
+/* A parallel search gives each partition of the states its own store, which needs more memory
+ * than a single store, so one thread may get further. A resumed search is not repeated, because
+ * that would overwrite its checkpoint. Nor is a tentative one, which may be abandoned
+ * anyway. */
 static bool may_fit_one_thread(const struct job *job, const struct job_request *request,
                                const struct attempt *a) {
   return request->partitions > 0 && !request->is_tentative && job->plan->threads.is_automatic &&
@@ -34,12 +43,15 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
   return may_fit_one_thread(job, request, a) ? RESTART_ONE_THREAD : RESTART_NONE;
 }
 
+/* `slots` is the number of processes that a state can hold or, for a net, the bits per token
+ * counter. */
 static void raise_slots(struct job *job, uint32_t slots) {
   if (slots > job->process_slots)
     job->process_slots = slots;
 }
 
-/* The pilot's observations refer to the old layout of the state. */
+/* The invariants that the pilot search observed refer to the old layout of the state, so it has
+ * to run again. */
 static void repeat_pilot(struct pilot *pilot) {
   if (pilot->stage == PILOT_NONE)
     return;
@@ -81,9 +93,12 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     budget_trim();
     return;
   }
+  /* No later search uses a variant that assumes a pilot's invariants or has too few process
+   * slots. */
   if (loaded_is_compiled(l) &&
       (a->variant->assumed != NULL || a->result.limit == SEARCH_PROCESS_SLOTS))
     variants_retire(&job->variants, a->variant);
+  /* The attempt is the job's running search (outer), or one in a pause of that (inner). */
   *(job->inner == a ? &job->inner : &job->outer) = NULL;
   job_drop(job, a);
 }

@@ -19,8 +19,8 @@ enum restart {
   RESTART_ONE_THREAD      /* automatic threads ran out of memory */
 };
 
-/* Why the finished attempt must be repeated. `is_valid` is the result of attempt_search().
- * Changes no setting. */
+/* Why the finished attempt must be repeated. `is_valid` is the result of widen_search(), which
+ * passes on that of attempt_search(). Changes no setting. */
 enum restart restart_reason(const struct job *, const struct job_request *,
                             const struct attempt *, bool is_valid);
 

@@ -1,8 +1,9 @@
-/* runner.c - the order in which the tasks of a job are searched.
+/* runner.c - the order in which the tasks of a job (one verification) are searched. There is a
+ * task for safety, and one for each claim.
  *
  * Every task first gets a short search, so that no large one delays a quick answer. Then each
- * task that is left has its main search. If searches cannot run in the pauses of one another,
- * a time limit is divided between them.
+ * task that is left has its main search. If searches cannot run in the pauses of one another, a
+ * time limit is divided between them.
  */
 #include "driver/runner.h"
 

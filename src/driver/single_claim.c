@@ -1,4 +1,6 @@
-/* single_claim.c - opens the product with one claim, and searches it. See single_claim.h. */
+/* single_claim.c - for `cairn sim` and `cairn graph`: opens the product of the model with the
+ * one claim or formula that the options name, and searches it for a run that the claim accepts.
+ * See single_claim.h. */
 #include "driver/single_claim.h"
 
 #include "driver/load/claim_names.h"

@@ -1,4 +1,5 @@
-/* stages.c - the automatic plan: when it applies, and the methods of each of its stages.
+/* stages.c - the automatic plan, in which Cairn chooses the search methods itself: when it
+ * applies, and the methods of each of its stages. A task is the safety check or one claim.
  *
  * A task begins with a plain search of a limited number of states, which gives small models
  * exact counts and shortest counterexamples. Then it starts again with every sound reduction,

@@ -1,4 +1,10 @@
-/* summary.c - one outcome for a whole job. See summary.h. */
+/* summary.c - one outcome for a whole job. See summary.h.
+ *
+ * A job (one verification) has a task for safety and one for each claim, and each task may take
+ * several searches, called attempts. The report shows the attempt that matters most, together
+ * with a result for each property, the totals of all searches, and what the automatic plan
+ * chose.
+ */
 #include "driver/summary.h"
 
 #include "driver/judge.h"

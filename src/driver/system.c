@@ -1,4 +1,9 @@
-/* system.c - the product and the decorators around a model. See system.h. */
+/* system.c - builds the transition system that one search runs on: the model or its product
+ * with a claim, inside any decorators. See system.h.
+ *
+ * A decorator wraps a transition system and tests it during the search (--self-check, --check).
+ * Its findings are printed afterwards, and may invalidate the verdict.
+ */
 #include "driver/system.h"
 
 #include "report/outcome.h"

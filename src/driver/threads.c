@@ -2,6 +2,10 @@
  *
  * --threads N is mandatory, so plan.c checks it against the rules like any other method.
  * Automatic threads are optional: a task that would break a rule with them stays sequential.
+ *
+ * A task is the safety check or one claim. A parallel search divides the states by hash among
+ * partitions, each with its own store. The rules (search/rules.h) say which methods can be
+ * combined.
  */
 #include "driver/threads.h"
 

@@ -1,8 +1,9 @@
-/* visitor.c - observes each marking of a net, to count its tokens and to answer queries.
+/* visitor.c - observes each marking of a Petri net during a search, to count its tokens (the
+ * survey) and to answer the formulas of --queries.
  *
- * A sequential search updates the survey and the queries directly. A partition, or a run of a
- * swarm, updates a private block that is merged later: the maximal token counts, followed by a
- * copy of the queries' findings.
+ * A sequential search updates the survey and the queries directly. A partition (one share of a
+ * parallel search), or a run of a swarm, updates a private block that is merged later: the
+ * maximal token counts, followed by a copy of the queries' findings.
  */
 #include "driver/visitor.h"
 

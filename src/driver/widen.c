@@ -1,4 +1,5 @@
-/* widen.c - handles places of a net that overflow their counters. See widen.h.
+/* widen.c - handles places of a Petri net that overflow their token counters: proves them
+ * unbounded, or has the search repeated with more bits per counter. See widen.h.
  *
  * A net with several unbounded places can fill the memory before any counter overflows. So a
  * short attempt to prove unboundedness comes first. If it succeeds and nothing else is

@@ -1,4 +1,5 @@
-/* errors.c - helpers for all files of the library: the last error, and the locale. */
+/* errors.c - helpers for all files of libcairn, the C library interface to Cairn: the last
+ * error, and the locale. */
 #include "library/library.h"
 
 #include <stdarg.h>

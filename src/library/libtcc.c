@@ -1,4 +1,5 @@
-/* libtcc.c - private copies of the three C library variables that libtcc uses.
+/* libtcc.c - private copies of the three C library variables that libtcc uses. libtcc is the
+ * Tiny C Compiler, which compiles the C generated for a model.
  *
  * libtcc's archive is compiled for executables, and refers to variables of other libraries in a
  * way that a shared library cannot. In the copy that goes into libcairn.so, those references

@@ -1,4 +1,5 @@
-/* results.c - the results of a library run, as text and as numbers.
+/* results.c - the results of a verification run through libcairn (include/cairn/cairn.h), as
+ * text and as numbers.
  *
  * Each text is built on demand, from the same outcome that the command line prints. Statistics
  * are looked up in the JSON report.

@@ -1,4 +1,5 @@
-/* steps.c - the counterexample of a library run, step by step.
+/* steps.c - the counterexample of a verification run through libcairn (include/cairn/cairn.h),
+ * step by step.
  *
  * The trail is replayed on the first request and all its states are kept, because a client that
  * displays it moves back and forth.

@@ -1,4 +1,5 @@
-/* errors.c - reporting errors when no model is loaded. */
+/* errors.c - prints the error messages of a command that has no model loaded. With a model,
+ * loaded_fail() does that. */
 #include "options/errors.h"
 
 #include <stdarg.h>

@@ -1,5 +1,9 @@
 /* method_names.c - the values of options that name methods, taken from the lists of
- * implementations. */
+ * implementations.
+ *
+ * Methods are the search orders, state stores, reductions and ways of forgetting states. Help,
+ * the manual, completion and messages all get their names from here.
+ */
 #include "options/method_names.h"
 
 #include "search/forget/forget.h"

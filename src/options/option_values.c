@@ -1,4 +1,5 @@
-/* option_values.c - parses and checks numbers, sizes, times, choices and methods. */
+/* option_values.c - parses and checks the values of command-line options: numbers, sizes,
+ * times, choices and methods (such as a search order or a store). */
 #include "options/option_values.h"
 
 #include <string.h>

@@ -1,4 +1,8 @@
-/* spin_words.c - Spin's command line outside cli/spin. See spin_words.h. */
+/* spin_words.c - Spin's command line outside cli/spin. See spin_words.h.
+ *
+ * Recognises that the program was called as "spin" or `cairn spin`, and gives a hint to a user
+ * who passes one of Spin's flags to `cairn check`.
+ */
 #include "options/spin_words.h"
 
 #include "base/source.h"

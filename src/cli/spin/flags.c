@@ -1,4 +1,5 @@
-/* flags.c - parses the flags of spin, of pan and of pan's compilation, from tables.
+/* flags.c - `cairn spin`, which emulates Spin's command line: parses the flags of spin, of pan
+ * and of pan's compilation, from tables.
  *
  * Arguments before -run are spin's own. After it come pan's and the compiler's, as in Spin. The
  * first matching row applies, and a flag without a row is refused.

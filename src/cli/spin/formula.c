@@ -1,4 +1,5 @@
-/* formula.c - reads the formula of -f and -F, and writes it as Promela for a model.
+/* formula.c - `cairn spin`: reads the LTL formula of Spin's -f and -F, and writes it as Promela
+ * for a model.
  *
  * Spin parses these formulas differently from ltl blocks (LTL_AS_SPIN in lang/ltl/parse.h).
  * With a model, the formula must pass through the model's preprocessor, so it becomes an ltl

@@ -1,5 +1,5 @@
-/* model.c - parses the model ahead of the search, to check its syntax and to find its claims
- * and files. */
+/* model.c - `cairn spin`, which emulates Spin's command line: parses the model ahead of the
+ * search, to check its syntax and to find its claims and files. */
 #include "cli/spin/spin.h"
 
 #include "driver/load/loader.h"

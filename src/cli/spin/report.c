@@ -1,4 +1,5 @@
-/* report.c - prints the outcome of a search in pan's format. The statistics are Cairn's own. */
+/* report.c - `cairn spin`: prints the outcome of a search in pan's format, on which users'
+ * scripts depend. The statistics are Cairn's own. */
 #include "cli/spin/spin.h"
 
 #include "options/errors.h"

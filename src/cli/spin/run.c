@@ -1,4 +1,5 @@
-/* run.c - replay and simulation in Spin's format.
+/* run.c - `cairn spin`: replay of a trail, and simulation, in Spin's format. An event is one
+ * transition of the state space, and may be a whole atomic sequence.
  *
  * Spin numbers statements where Cairn numbers events, so the statements of an atomic sequence
  * are listed one by one. Variables are known, and shown, only after the whole event.

@@ -1,4 +1,8 @@
-/* spin.c - the entry point of `cairn spin`, which dispatches on the flags. See spin.h. */
+/* spin.c - the entry point of `cairn spin`, which dispatches on the flags. See spin.h.
+ *
+ * `cairn spin` accepts Spin's command line, translates it into options of `cairn check`,
+ * `trail` and `sim`, and prints the results in Spin's formats.
+ */
 #include "cli/spin/spin.h"
 
 #include "cli/command.h"

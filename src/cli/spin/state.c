@@ -1,4 +1,5 @@
-/* state.c - processes, variables and channels of a state, as Spin writes them. */
+/* state.c - processes, variables and channels of a state, as Spin writes them, for the output
+ * of `cairn spin`. */
 #include "cli/spin/state.h"
 
 #include "options/errors.h"

@@ -1,4 +1,5 @@
-/* verify.c - pan and spin -run: turns the settings into a request to the driver.
+/* verify.c - `cairn spin` as pan and as spin -run: turns the settings parsed from Spin's flags
+ * into a request to the driver, which runs the verification.
  *
  * As in pan, one claim runs, and cycles are errors only with -a or -l. The accept labels of
  * processes count as the claim's own.

@@ -1,4 +1,5 @@
-/* words.c - builds Cairn command lines from Spin's settings. */
+/* words.c - `cairn spin`: builds Cairn command lines, word by word, from the settings that
+ * Spin's flags gave, and parses them into options like a user's. */
 #include "cli/spin/spin.h"
 
 #include "options/errors.h"

@@ -1,5 +1,10 @@
 /* applicable.c - detects options that have no effect on a language or a model. See
- * applicable.h. */
+ * applicable.h.
+ *
+ * As the loader learns more about the model, these functions warn about the options that are
+ * ruled out, and switch off the reductions among them. A returned message refuses the command;
+ * NULL accepts it.
+ */
 #include "driver/load/applicable.h"
 
 #include "ir/embedded.h"

@@ -1,4 +1,5 @@
-/* claim_names.c - matches --claim against the model's claims. See claim_names.h. */
+/* claim_names.c - matches the names given with --claim against the model's claims (such as
+ * never claims and ltl blocks), and words the error for an unknown name. See claim_names.h. */
 #include "driver/load/claim_names.h"
 
 #include "ir/ir.h"

@@ -1,4 +1,5 @@
-/* loader.c - turns a file name into a runnable model.
+/* loader.c - turns a file name into a runnable model, in steps that all commands share. The
+ * front end is the parser and translator of the model's language.
  *
  * If the front end runs out of memory or time, it jumps back to the current step, which fails
  * with status 3. Errors in the model fail with status 2.

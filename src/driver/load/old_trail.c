@@ -2,6 +2,8 @@
  *
  * These formats hash a Promela model without the files that it includes, and format 1 without
  * --spin. The computation is part of the formats, so it shares no code with the current hash.
+ *
+ * A trail file records this hash, so that it is replayed only in the model that it came from.
  */
 #include "driver/load/old_trail.h"
 

@@ -1,4 +1,11 @@
-/* variants.c - a reference-counted list of compiled versions of one model. See variants.h. */
+/* variants.c - a reference-counted list of variants: compiled versions of one model. See
+ * variants.h.
+ *
+ * Variants differ in their reductions, in the number of processes that the state has slots for
+ * (for a Petri net, the bits per token counter), and in the invariants that they assume from a
+ * pilot search (pilot.h). A variant never changes, so one search can run during a pause of
+ * another.
+ */
 #include "driver/load/variants.h"
 
 #include <string.h>

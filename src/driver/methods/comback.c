@@ -1,4 +1,9 @@
-/* comback.c - parses the settings that control how a store reconstructs states.
+/* comback.c - parses the settings of `--store comback:`, which control how that store
+ * reconstructs states.
+ *
+ * The ComBack store keeps only a hash and a backedge (the predecessor, and the event from
+ * there) for most states. It rebuilds a state by firing the events from one that is kept in
+ * full.
  *
  * In "comback:cache=1000+anchors=8+shorten", the words may come in any order, and some take a
  * number.

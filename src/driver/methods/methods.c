@@ -2,6 +2,9 @@
  *
  * Only the syntax of each option is checked here. Once all are read, the rules of
  * search/rules.h check their combination.
+ *
+ * A store holds the visited states, and a forgetting method (--forget) deletes some of them
+ * during the search to save memory.
  */
 #include "driver/methods/methods.h"
 

@@ -1,4 +1,11 @@
-/* pilot.c - runs the pilot search, then the search that tests its observations. See pilot.h. */
+/* pilot.c - `--forget pseudo-root:pilot`: runs the pilot search, then the search that tests its
+ * observations. See pilot.h.
+ *
+ * The pseudo-root method deletes a state once all events that lead to it have been fired, so it
+ * has to count predecessors. The pilot is a first search that stores only hashes and guesses
+ * invariants from the values it sees; assuming them excludes unreachable predecessors. If the
+ * real search finds a state that violates them, it restarts without them.
+ */
 #include "driver/methods/pilot.h"
 
 #include "search/forget/first.h"

@@ -1,4 +1,9 @@
-/* reductions.c - parses --reduce and --action-order, and makes the choices of --reduce auto. */
+/* reductions.c - parses --reduce and --action-order, and makes the choices of --reduce auto.
+ *
+ * Reductions, such as partial order reduction and statement merging, shrink the state space.
+ * --reduce auto enables each one that breaks no further rule on combining methods
+ * (search/rules.h).
+ */
 #include "driver/methods/reductions.h"
 
 #include "options/method_names.h"

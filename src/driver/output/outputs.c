@@ -1,4 +1,6 @@
-/* outputs.c - the files that a verification writes. See outputs.h. */
+/* outputs.c - the files that a verification writes: the JSON and JUnit reports, and the trail
+ * of a counterexample. Also checks before the search that the reports can be written and that
+ * no output overwrites another file. See outputs.h. */
 #include "driver/output/outputs.h"
 
 #include "driver/output/target.h"

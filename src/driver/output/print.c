@@ -1,4 +1,4 @@
-/* print.c - the text report of a verification. */
+/* print.c - the text report of a verification, as `cairn check` prints it. */
 #include "driver/output/print.h"
 
 #include "base/source.h"

@@ -1,4 +1,5 @@
-/* figures_json.c - an outcome as one JSON object.
+/* figures_json.c - an outcome (the verdict and statistics of a verification) as one JSON
+ * object, for --json.
  *
  * The keys of format 1 are fixed, and are null where they do not apply. docs/reference/json.md
  * describes them.

@@ -1,4 +1,9 @@
-/* junit.c - an outcome as a JUnit report. See junit.h. */
+/* junit.c - the outcome of a verification as a JUnit XML report: a test suite for the model,
+ * and a test for each property. See junit.h.
+ *
+ * A violation is a failure. An inconclusive property and a rejected model are errors, so that
+ * neither is taken for a success.
+ */
 #include "report/result/junit.h"
 
 #include "report/format/outfile.h"

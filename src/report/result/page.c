@@ -1,4 +1,6 @@
-/* page.c - a counterexample as an HTML page. */
+/* page.c - a counterexample as a self-contained HTML page, in which the user steps through the
+ * run. The run and the model's source are inserted as JSON into page.html, which is compiled
+ * into the program. */
 #include "report/result/page.h"
 
 #include "report/format/json.h"

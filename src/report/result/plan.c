@@ -1,4 +1,9 @@
-/* plan.c - what the automatic plan chose, as a line of text and as JSON. */
+/* plan.c - what the automatic plan chose, as a line of text and as JSON.
+ *
+ * The automatic plan picks the search methods itself: a short plain search first, then a main
+ * search with reductions, and probes (bounded depth-first searches) in its pauses. An obstacle
+ * is a feature that switches reductions off.
+ */
 #include "report/result/plan.h"
 
 #include "report/format/number.h"

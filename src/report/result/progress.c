@@ -1,4 +1,5 @@
-/* progress.c - the progress line of a long search. */
+/* progress.c - the progress line of a long search. It is shown only on a terminal, and erased
+ * at the end. */
 #include "report/result/progress.h"
 
 #include "report/format/number.h"

@@ -1,4 +1,5 @@
-/* verdict.c - decides the verdict of an outcome and words it in one line.
+/* verdict.c - decides the verdict of an outcome (the result of a verification) and words it in
+ * one line.
  *
  * "Verified" needs a complete, exact search that checked every property of the model, unless
  * the user explicitly asked for fewer.

@@ -1,4 +1,9 @@
-/* cycle.c - what stays the same in the cycle of a lasso. See cycle.h. */
+/* cycle.c - what stays the same in the cycle of a lasso, a counterexample that ends in a cycle.
+ * See cycle.h.
+ *
+ * The lasso is replayed to find the processes that never move in the cycle, the claim's
+ * propositions that never change, and the weakest fairness that would exclude the cycle.
+ */
 #include "report/trail/cycle.h"
 
 #include "report/format/style.h"

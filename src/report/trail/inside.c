@@ -1,5 +1,8 @@
 /* inside.c - the steps inside one event, with the messages and prints of each.
  *
+ * An event is one transition of the state space, and may be a whole atomic sequence. To show
+ * its statements in a run, it is fired again with tracing on.
+ *
  * A trace is a sequence of records: the kind, the number of data words, and those words. The
  * data of a step are the offset of the previous step and the action. Its messages and prints
  * follow it, up to the next step.

@@ -1,4 +1,6 @@
-/* propositions.c - the values of a claim's atomic propositions. See propositions.h. */
+/* propositions.c - the values of a claim's atomic propositions in the states of the product of
+ * model and claim, for showing them along a run. Bit i of a mask stands for proposition i. See
+ * propositions.h. */
 #include "report/trail/propositions.h"
 
 #include "ts/product/product.h"

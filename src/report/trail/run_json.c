@@ -1,4 +1,6 @@
-/* run_json.c - a run as JSON, for programs and for the HTML page. */
+/* run_json.c - a run (a counterexample or a simulation) as JSON, for programs and for the HTML
+ * page. The first and last states are written in full, and each step lists only what it
+ * changes. */
 #include "report/trail/run_json.h"
 
 #include "report/trail/inside.h"

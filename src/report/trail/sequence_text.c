@@ -1,4 +1,5 @@
-/* sequence_text.c - a message sequence chart as text. */
+/* sequence_text.c - draws a message sequence chart as text, with a column per process and a row
+ * per step. sequence.c computes the rows, and passes them to this "pen". */
 #include "report/trail/sequence.h"
 
 #include "report/trail/sequence_pen.h"

@@ -1,4 +1,8 @@
-/* steps.c - states and steps of a run as text. */
+/* steps.c - states and steps of a run (a counterexample or a simulation) as text.
+ *
+ * A step shows the mover (the process that moved), the source position and the statement, and
+ * below them the variables that changed.
+ */
 #include "report/trail/steps.h"
 
 #include "base/terminal.h"

@@ -1,4 +1,9 @@
-/* steps_label.c - the processes, positions and statements of an event, as strings. */
+/* steps_label.c - the processes, positions and statements of an event, as strings.
+ *
+ * An event is one transition of the state space, and may be a whole atomic sequence with
+ * several inner steps. A mover is a process that takes part in it. The strings label the steps
+ * of a run and the edges of a graph.
+ */
 #include "report/trail/steps_label.h"
 
 #include "ts/describe/wording.h"

@@ -1,4 +1,5 @@
-/* trailfile.c - writing and reading counterexamples.
+/* trailfile.c - writing and reading trail files: counterexamples as text, with one fact per
+ * line. trailfile.h gives the format.
  *
  * The reader accepts exactly what the writer writes. A file that was truncated, concatenated or
  * edited by accident is refused at the position of the damage, instead of showing some other

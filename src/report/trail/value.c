@@ -1,4 +1,8 @@
-/* value.c - the values in a state, written as in the model's language. */
+/* value.c - the values in a state, written as in the model's language.
+ *
+ * They are shown with the steps of a run. An array appears element by element, and a buffered
+ * channel as a whole.
+ */
 #include "report/trail/value.h"
 
 #include "ts/describe/wording.h"

@@ -1,4 +1,9 @@
-/* why.c - explains how a counterexample ends. */
+/* why.c - explains how a counterexample ends.
+ *
+ * For a deadlock, it gives each process's position and what it waits for. For a failed
+ * assertion, invariant or event (transition), it gives the values involved. For a lasso, it
+ * lists the processes that never move in the cycle.
+ */
 #include "report/trail/why.h"
 
 #include "report/format/json.h"
