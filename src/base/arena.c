@@ -1,5 +1,9 @@
 /* arena.c - a bump allocator over a list of chunks.
  *
+ * An arena holds many small blocks, such as those of a parsed model, that are freed together.
+ * Allocation never returns NULL: when the memory limit is reached, it jumps to the handler set
+ * by arena_guard().
+ *
  * Chunks double in size up to a bound, so that a small model costs little memory and a large
  * one few calls. A block that would waste much of a fresh chunk gets a chunk of its own after
  * the current one, which stays in use. If such a block is a growing array, its chunk is

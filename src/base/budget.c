@@ -1,5 +1,8 @@
 /* budget.c - memory accounting.
  *
+ * The budget is the one memory limit of the process. All large allocations are charged to it,
+ * and fail cleanly if they would exceed it.
+ *
  * The counters are plain atomics: one sum that is compared with the limit, and one per purpose
  * for the report. A request is charged before the memory is allocated and refunded if the
  * kernel refuses, so the limit is never exceeded, even briefly by two threads at once.

@@ -1,4 +1,7 @@
-/* clean.c - byte order marks, UTF-16, line ends and look-alike characters. See clean.h. */
+/* clean.c - normalises the encoding and line ends of an input text, however an editor saved it.
+ *
+ * It deals with byte order marks, UTF-16, line ends and look-alike characters. See clean.h.
+ */
 #include "base/clean.h"
 
 #include <iconv.h>

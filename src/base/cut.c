@@ -1,4 +1,5 @@
-/* cut.c - Tarjan's algorithm without recursion. */
+/* cut.c - cuts an in-memory graph into strongly connected components, by Tarjan's algorithm
+ * without recursion. */
 #include "base/cut.h"
 
 #include <string.h>

@@ -1,5 +1,8 @@
 /* diag.c - collects and prints diagnostics.
  *
+ * Diagnostics are the errors, warnings and notes about the user's text. They are printed as a
+ * compiler does: the position, the source line, and a caret below it.
+ *
  * Messages stay in the order in which they were added: passes go through the text from top to
  * bottom, and notes belong to the message before them.
  *

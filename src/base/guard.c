@@ -1,5 +1,8 @@
 /* guard.c - calls user code that may crash or never return.
  *
+ * A model may contain C code. A guard surrounds a call of such code, so that a crash ends the
+ * call and not the program, and a stop request can end a call that hangs.
+ *
  * Signal handlers can reach only static variables, so each thread keeps its innermost guard in
  * one. The handlers are process-wide and installed once. A crash outside any guard is forwarded
  * to the previous handler.

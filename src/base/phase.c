@@ -1,4 +1,9 @@
-/* phase.c - cutting the preparation of a model short. See phase.h. */
+/* phase.c - cutting the preparation of a model short. See phase.h.
+ *
+ * Between phase_begin() and phase_end(), long loops poll phase_must_end(). Once the grace
+ * period is over, a deadline or a signal makes it true. Outside a phase nothing is cut, so
+ * results can still be reported. Each thread has its own phase.
+ */
 #include "base/phase.h"
 
 #include "base/clock.h"

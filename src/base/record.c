@@ -1,5 +1,9 @@
 /* record.c - structs as named fields. See record.h.
  *
+ * Checkpoint files (sinks, sink.h) store structs in this form, so that a struct can gain
+ * members and older files still load. A table lists the stored members. Sizes below are in
+ * bytes.
+ *
  *   record  count:4 field[count]
  *   field   length:1 name[length] bytes:4 value[bytes]
  */

@@ -1,5 +1,8 @@
 /* sink.c - the file format of a sink: checksummed blocks, written atomically.
  *
+ * A sink is a binary file that is being written or read, such as a checkpoint. It is either
+ * complete or refused.
+ *
  *   file    header block* end
  *   header  magic[8] format:4 order:4 check:8
  *   block   bytes:4 serial:4 check:8 payload[bytes]

@@ -1,5 +1,8 @@
 /* automaton.c - a store that is the minimal automaton accepting exactly the visited states.
  *
+ * A component is the globals, a process or a channel. A row is one successor state in the batch
+ * being stored, and open states are those that still have to be expanded.
+ *
  * This follows Holzmann and Puri, "A minimized automaton representation of reachable states"
  * (STTT 1999), Spin's option MA. The letters are the numbers of a state's components, as with
  * COLLAPSE, so all words have the same length. Edges are ranges of symbols (automaton_nodes.h).

@@ -1,5 +1,10 @@
 /* automaton_lifecycle.c - opens the automaton store, which fixes the order of the components,
- * and measures, saves and loads it. See automaton.c. */
+ * and measures, saves and loads it. See automaton.c.
+ *
+ * This store keeps the visited states as a minimal automaton, like Spin's option MA. Its
+ * letters are the numbered values of a state's components: the globals, each process and each
+ * channel.
+ */
 #include "store/automaton_lifecycle.h"
 
 static size_t worker_bytes(const struct store *s) {

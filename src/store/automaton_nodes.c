@@ -1,5 +1,9 @@
 /* automaton_nodes.c - hash-consed nodes in one array, freed by reference counting.
  *
+ * These are the nodes of the store that keeps the visited states as a minimal automaton, like
+ * Spin's option MA (automaton.c). An edge leads to a child for a range of symbols, and no two
+ * nodes have the same edges.
+ *
  * A node's hash is the sum of its edges' hashes, so the hash of a slightly changed node takes
  * only a few steps, and the changed node can be looked up before anything is copied. Free nodes
  * are kept in lists by size class: one class per size up to 32 edges, then four per doubling.

@@ -1,6 +1,9 @@
 /* collapse.c - collapse compression: each component value is stored once, and a state is the
  * tuple of their numbers.
  *
+ * This is a store for the visited states. A row is one successor state in the batch being
+ * stored.
+ *
  * This follows Holzmann, "State compression in SPIN: recursive indexing and compression
  * training runs" (SPIN 1997), Spin's option COLLAPSE. Each component (the globals, a process, a
  * channel) has a table of the values seen so far (parts/parts.h); one of more than 64 bits has

@@ -1,5 +1,9 @@
 /* comback.c - the ComBack store: some hash bits and a backedge for each state.
  *
+ * A backedge is a state's predecessor and the event (the transition) that led from it. An
+ * anchor is a state that is also kept in full, to shorten reconstruction. A row is one
+ * successor state in the batch being stored, and open states still have to be expanded.
+ *
  * See Westergaard, Kristensen, Brodal and Arge, "The ComBack Method - Extending Hash Compaction
  * with Backtracking" (ATPN 2007). The state table (index/index.h) maps a hash to the ids of
  * candidate states, and the backedge table (back/backedges.h) records each state's predecessor

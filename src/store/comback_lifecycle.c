@@ -1,5 +1,9 @@
 /* comback_lifecycle.c - opens, measures, checks, saves and loads the ComBack store. See
- * comback.c. */
+ * comback.c.
+ *
+ * For most visited states, ComBack keeps only some hash bits and a backedge: the predecessor,
+ * and the event that led from it. It reconstructs a state by firing these events again.
+ */
 #include "store/comback_lifecycle.h"
 
 #define ANCHOR_GAP 8u   /* the initial default for the events between anchors */

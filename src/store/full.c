@@ -1,5 +1,9 @@
 /* full.c - the default store: every state is kept in packed form and found by a hash index.
  *
+ * A store is the set of visited states. The packed form omits the bits that no value needs. A
+ * row is one unpacked successor state in a batch, a tag is the hash bits that the index keeps,
+ * and opaque bits are per-state data that belong to the search.
+ *
  * It consists of the packed states by id (room/vectors.h), the index from hashes to ids
  * (index/index.h), and two arrays that exist only if the search needs them: the opaque bits and
  * the marks of removed states.

@@ -1,4 +1,9 @@
-/* full_lifecycle.c - opens, measures, checks, saves and loads the default store. See full.c. */
+/* full_lifecycle.c - opens, measures, checks, saves and loads the default store. See full.c.
+ *
+ * This store is the exact set of visited states: it keeps each one in packed form (without the
+ * bits that no value needs), and finds it by a hash index. Saving and loading serve
+ * checkpoints.
+ */
 #include "store/full_lifecycle.h"
 
 #define FULL_PACKED (32u << 10) /* the most bytes of the rows that are packed at once */

@@ -1,11 +1,17 @@
 /* rows.c - allocation and checkpointing of batches of successors.
  *
+ * A row is one unpacked successor state. Parallel arrays hold its edge, its hash before (`raw`)
+ * and after the final mixing, the store's answer (such as new or old), the store's references
+ * to it (`ref`) and its predecessor (`parent`), and the search's numbers for the same two
+ * states (`number`, `pred`).
+ *
  * The rows and all their arrays are in one block that is allocated once, so the main loop
  * allocates nothing per state.
  */
 #include "store/rows.h"
 
 uint32_t rows_batch_size(const struct ts_shape *shape) {
+  /* Enough rows to hide memory latency, and few enough bytes to stay in the fastest caches. */
   enum { MAX_ROWS = 112, MIN_ROWS = 32, BYTES = 48 << 10 };
   uint32_t stride = ts_stride(shape);
   uint32_t rows = stride == 0 ? MAX_ROWS : BYTES / stride;
@@ -28,6 +34,7 @@ static void *carve(uint8_t **at, size_t bytes) {
 
 bool rows_open(struct rows *rows, const struct ts_shape *shape, struct budget *budget,
                uint32_t capacity) {
+  /* WORDS of the ARRAYS carved below have 64-bit items. Each array may need padding. */
   enum { WORDS = 6, ARRAYS = 9 };
   size_t stride = ts_stride(shape), n = capacity;
   size_t per_row = stride + sizeof *rows->batch.edge + WORDS * sizeof(uint64_t) + 1;

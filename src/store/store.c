@@ -1,4 +1,9 @@
-/* store.c - the list of stores, and the functions that each trait requires. */
+/* store.c - the list of stores, and the functions that each trait requires.
+ *
+ * A store is an implementation of the set of visited states, such as bitstate hashing or
+ * collapse compression. A trait is an optional ability that it declares, such as removing
+ * states.
+ */
 #include "store/store.h"
 
 #include "base/seam.h"

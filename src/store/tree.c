@@ -1,6 +1,10 @@
 /* tree.c - tree compression: a state is a pair of numbers, each of which stands for a pair, and
  * so on down to the leaves.
  *
+ * This is a store for the visited states. A packed state omits the bits that no value needs. A
+ * component is the globals, a process or a channel, a slot is one number in the state vector,
+ * and a row is one successor state in a batch.
+ *
  * This follows Laarman, van de Pol, Weber, "Parallel recursive state compression for free"
  * (SPIN 2011), with a Cleary table at the root (cleary/cleary.h). A balanced tree is built over
  * each half of the packed state (parts/parts.h). Only the pair of numbers at their tops is

@@ -1,5 +1,7 @@
 /* mpi.c - ranks.h over MPI, as a module that ranks.c loads on demand.
  *
+ * A rank is one process of a distributed search. This file carries the messages between ranks.
+ *
  * Every operation is non-blocking, and wait_for() polls it: the blocking calls of most
  * libraries spin, and a rank may wait for hours while rank 0 searches alone. MPI's default
  * error handler ends all ranks, so no result is tested.

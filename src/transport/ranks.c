@@ -1,4 +1,7 @@
-/* ranks.c - finds and loads the MPI module, so that the program itself needs no MPI. */
+/* ranks.c - finds and loads the MPI module, so that the program itself needs no MPI.
+ *
+ * The module (mpi.c) connects the ranks, which are the processes of a distributed search.
+ */
 #include "transport/ranks.h"
 
 #include <dlfcn.h>

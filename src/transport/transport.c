@@ -1,5 +1,9 @@
 /* transport.c - the boxes between partitions. See transport.h.
  *
+ * A parallel search divides the states among partitions, which run on threads or in MPI
+ * processes (ranks). It proceeds in rounds: each partition reads the boxes (message buffers)
+ * that were filled for it in the round before, and fills one for every partition.
+ *
  * There are two sets of outboxes, which change places in each round. Within a process the
  * receiver reads the sender's box. A rank has a third set, into which it receives; it can work
  * on one box while the others are still under way.

@@ -1,4 +1,10 @@
-/* assuming.c - counts predecessors by listing and testing them. See assuming.h. */
+/* assuming.c - counts predecessors by listing and testing them. See assuming.h.
+ *
+ * State forgetting counts the events that lead into a state, to know when it can be dropped.
+ * This decorator (a transition system that wraps another) counts only the predecessors that fit
+ * a summary of observed states (observed.h). It serves models that are not compiled, and so
+ * cannot have that summary built in.
+ */
 #include "ts/assuming.h"
 
 #include "ts/forward.h"

@@ -1,5 +1,8 @@
 /* before.c - lists and counts the predecessors of a state.
  *
+ * State forgetting drops a visited state once all events that lead into it have been fired. A
+ * row is one state in a batch, here a predecessor.
+ *
  * State forgetting needs only the number of incoming events, which ts_code.n_predecessors()
  * gives without listing them. Counting states is harder, because two events may come from the
  * same state. The model may be able to do it with products of value sets (ts_code.n_sources()).

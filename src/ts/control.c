@@ -1,5 +1,9 @@
 /* control.c - looks up conflicts between accesses, and evaluates guards. See control.h.
  *
+ * Both are static facts for partial order reduction. An access says how a step of a process
+ * uses a variable or a channel, and two accesses conflict if their steps may not commute. A
+ * guard is a condition on the state, given as a sequence of terms.
+ *
  * Guards are evaluated on a stack of 32-bit numbers that wrap around. The front end that builds
  * a guard ensures that TS_TERM_DEPTH entries suffice.
  */

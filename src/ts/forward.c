@@ -1,4 +1,8 @@
-/* forward.c - forwards the calls of a decorator to the transition system that it wraps. */
+/* forward.c - forwards the calls of a decorator to the transition system that it wraps.
+ *
+ * A decorator is a transition system (ts.h) that adds behaviour to another one. It starts from
+ * these functions, and overrides only those that it changes.
+ */
 #include "ts/forward.h"
 
 static const struct ts *inner_of(const struct ts *ts) {

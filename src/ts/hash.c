@@ -1,5 +1,8 @@
 /* hash.c - hashes a state with one multiplication per word.
  *
+ * A state's raw hash combines mix() of all its 8-byte words by XOR, so that a successor's hash
+ * can be derived from its parent's. A row is one successor state in a batch.
+ *
  *   mix(word, i) = fold((word ^ add[i]) * multiply[i]) ^ fold(add[i] * multiply[i])
  *
  * fold() is the XOR of the two halves of the 128-bit product, and the keys add[i] and

@@ -1,6 +1,10 @@
 /* independence.c - computes the independence relation from read and write sets, one bitmap row
  * for each action.
  *
+ * Two actions (transitions of the model) are independent if neither writes what the other reads
+ * or writes. They then commute, which sleep sets and edge-lean search exploit. A slot is one
+ * number in the state vector.
+ *
  * The sets are inverted once, to list the readers and writers of each item (a slot, or a group
  * of slots). An action's row starts with all bits set. Then the actions are removed that read
  * or write what it writes, or write what it reads. Two items overlap if they share a slot, so

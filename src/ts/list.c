@@ -1,5 +1,8 @@
 /* list.c - a batch that grows to hold all successors of one state.
  *
+ * A batch is the buffer into which a model writes successor states, one per row, with the edges
+ * that lead to them.
+ *
  * Searches use batches of a fixed size. The self-check and the interactive tools examine a
  * state as a whole, and need all its successors at once.
  */

@@ -1,4 +1,9 @@
-/* movers.c - which processes take part in an event. See movers.h. */
+/* movers.c - which processes take part in an event. See movers.h.
+ *
+ * An event is one transition of the system. Its movers are the process that takes it, both
+ * sides of a rendezvous, or all that move in an atomic sequence. Fairness and the description
+ * of a lasso (a counterexample with a cycle) share this definition.
+ */
 #include "ts/movers.h"
 
 enum { TRACE_WORDS = 65536, MAX_STEPS = 256, ROWS = 8 };

@@ -1,4 +1,10 @@
-/* observed.c - records the values, and pairs of values, that slots had. See observed.h. */
+/* observed.c - records the values, and pairs of values, that slots had. See observed.h.
+ *
+ * A slot is one number in the state vector. The record summarises a set of states, such as
+ * those of a preliminary (pilot) search, in a size that depends only on the model. It "allows"
+ * every state that was added, and usually many more. It is used to rule out predecessors that
+ * are probably unreachable.
+ */
 #include "ts/observed.h"
 
 #include <string.h>

@@ -1,5 +1,9 @@
 /* pack.c - builds the packing tables, and packs rows. unpack.c does the reverse.
  *
+ * A row is a state as the model works on it, with whole bytes for each slot (each number in the
+ * state vector). Stores keep the packed form, which has only the bits of the declared types.
+ * The sparse form also omits the words that are zero, and has a bitmap of the others.
+ *
  * Slots are naturally aligned and at most four bytes long, so none crosses an 8-byte word. A
  * row is therefore packed word by word: the bits under the word's mask move to the low end and
  * are appended to a bit buffer. The instructions pext and pdep do this if the processor has

@@ -1,5 +1,9 @@
 /* patch.c - packs a successor by patching its packed parent. See patch.h.
  *
+ * Stores keep states packed, without the bits that no value needs (pack.h). A row is the
+ * unpacked form. An event changes only a few components (the globals, a process, a channel), so
+ * only their 8-byte words are packed again.
+ *
  * Most of a long row lies between the changed words, and is copied in runs of bytes. Words
  * beyond a state's end are zero and take no space, so a change of length needs no special case.
  */

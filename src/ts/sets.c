@@ -1,4 +1,9 @@
-/* sets.c - iteration and membership tests for read and write sets. See sets.h. */
+/* sets.c - iteration and membership tests for read and write sets. See sets.h.
+ *
+ * Each action of a model has a set of the slots (numbers in the state vector) that it may read,
+ * and one of those that it may write. The sets are in the shape, the model's constant
+ * description. An item of a set is a slot, or a group of ranges of slots.
+ */
 #include "ts/sets.h"
 
 void sets_begin(struct sets_walk *w, const struct ts_shape *shape, const struct ts_rows *rows,

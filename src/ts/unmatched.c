@@ -1,5 +1,9 @@
 /* unmatched.c - a decorator that hides the state bytes that are not compared. See unmatched.h.
  *
+ * This implements Promela's c_track "UnMatched": such bytes affect a state's successors, but
+ * states that differ only in them count as one. A decorator is a transition system that wraps
+ * another one, here the model.
+ *
  * These bytes are zero in every state that the decorator returns, so it works with any store
  * and search order. It keeps them in its own hash table, once for each recorded state, and
  * restores them before it calls the model.

@@ -1,4 +1,8 @@
-/* unpack.c - restores a row from a packed state. See pack.c. */
+/* unpack.c - restores a row from a packed state. See pack.c.
+ *
+ * Stores keep states packed, with only the bits of the declared types. A row is the form that
+ * the model works on, with whole aligned bytes for each slot (each number in the state vector).
+ */
 #include "ts/pack.h"
 #include "ts/pack_form.h"
 

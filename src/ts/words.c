@@ -1,4 +1,9 @@
-/* words.c - computes the range of words that each component covers. See words.h. */
+/* words.c - computes the range of words that each component covers. See words.h.
+ *
+ * A component is the part of the state vector that holds the globals, a process or a channel.
+ * Each successor comes with a mask of the components that may have changed, so incremental
+ * hashing and packing need to visit only their 8-byte words.
+ */
 #include "ts/words.h"
 
 bool words_of_parts(const struct ts_shape *shape, uint32_t words, struct words_range *part) {

@@ -1,5 +1,9 @@
 /* back.c - adds states with their backedges, and chooses the anchors.
  *
+ * The ComBack store (store/comback.c) keeps most visited states only as a backedge: the
+ * predecessor, and the event that led from it. It reconstructs them by firing these events
+ * again.
+ *
  * An anchor is a state that is kept in full although it has a backedge. A new state may become
  * one if it is at least `anchor_gap` events from the nearest state kept in full. Once one state
  * in `anchor_gap` is kept in full, four times that distance is required, because in a branching

@@ -1,5 +1,9 @@
 /* backedges.c - bit-packed backedges, in blocks.
  *
+ * In the ComBack store (store/comback.c), a state's backedge names its predecessor and the
+ * event that led from it, so that the state can be reconstructed. An entry holds the difference
+ * between the two state ids, and the event's number.
+ *
  * All entries of a block have the same width, so one is found by a multiplication. Blocks are
  * small, so an unusually distant parent or rare event widens only 256 entries and not all later
  * ones. A block that must become wider is copied at once, which happens at most once per bit.

@@ -1,5 +1,10 @@
 /* choices.c - finds the outcome of an action that a backedge stands for. See choices.h.
  *
+ * The ComBack store reconstructs a visited state from its backedge: the predecessor, and the
+ * action that led from it. With the option `actions`, a backedge does not say exactly which
+ * outcome (choice) of the action was taken. So the outcomes are fired again, each into a row (a
+ * buffer for one state), and recognised by their hashes.
+ *
  * Hashes are not stored by state. To test whether a row has the hash of a state, it is looked
  * up in the state table, accepting only that state's id.
  */
@@ -27,6 +32,8 @@ static uint64_t hash_of(const struct back *b, const uint8_t *row, uint32_t lengt
   return store_hash(b->hash_mask, hash_finish(hash_raw(b->hash, row, length)));
 }
 
+/* Outcomes count as matching if they agree in index_top(), the hash bits that the state table
+ * keeps. */
 uint32_t choices_before(struct back *b, const uint8_t *state, uint32_t length,
                         struct ts_event event, uint64_t hash, uint8_t *row) {
   struct ts_event next = {event.action, 1};
@@ -38,6 +45,7 @@ uint32_t choices_before(struct back *b, const uint8_t *state, uint32_t length,
   return n;
 }
 
+/* The test for index_find(): true if `id` is the state number that `context` points to. */
 static inline bool is_number(const void *context, uint64_t id) {
   const uint64_t *number = context;
   return id == *number;

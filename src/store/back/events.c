@@ -1,4 +1,9 @@
-/* events.c - an array of events with a linear-probing hash table over it. See events.h. */
+/* events.c - an array of events with a linear-probing hash table over it. See events.h.
+ *
+ * An event is an action of the model with one of its outcomes. The ComBack store records one
+ * for each state, and numbers them here in the order of first use, so that each takes only a
+ * few bits.
+ */
 #include "store/back/events.h"
 
 #include "store/room/save.h"

@@ -1,5 +1,10 @@
 /* rebuild.c - gathers and walks parts of the spanning tree. See rebuild.h.
  *
+ * The ComBack store keeps most visited states only as a backedge: the predecessor, and the
+ * event that led from it. These form the spanning tree. This file reconstructs states by firing
+ * the events on their paths from a known state, one that is in memory in full. A row is a
+ * buffer for one state.
+ *
  * A path is gathered backwards from its end, until it meets a known state or an existing node.
  * The walk visits a node's heavy child last and reuses the parent's row for it. Each light
  * child needs a further row, but has at most half as many requested nodes below it. So the

@@ -1,4 +1,8 @@
-/* table.c - sizes, allocates and saves a bit table. See table.h. */
+/* table.c - sizes, allocates and saves a bit table. See table.h.
+ *
+ * This is the table in which bitstate hashing (store/bitstate.c and store/bitline.c) sets a few
+ * bits for each visited state.
+ */
 #include "store/bits/table.h"
 
 enum {

@@ -1,5 +1,9 @@
 /* cleary.c - a compact hash table of 64-byte buckets that grows in place.
  *
+ * Tree compression (store/tree.c) uses it as its root table, with one entry per visited state.
+ * A key has three parts: the `order`, a number of up to 32 bits that must look random, and two
+ * integers a and b. Opaque bits are extra data that an entry carries for the search.
+ *
  * With quotienting (Knuth, volume 3, section 6.4, exercise 13; Cleary, Compact hash tables
  * using bidirectional linear probing, 1984), an entry's position determines part of its key,
  * which therefore need not be stored. As in index/index.c, there is any number of buckets, and

@@ -1,5 +1,9 @@
 /* grow.c - grows a Cleary set, or widens its slots, in place.
  *
+ * A Cleary set (cleary.c) is the root table of tree compression: a hash table whose slots hold
+ * only the key bits that their position does not imply. So entries are encoded anew when its
+ * size changes.
+ *
  * One sweep moves the entries from the last bucket down, into a window of new buckets whose
  * used slots are counted in a ring. index/grow.c explains why only buckets that have been read
  * are overwritten. An entry that cannot be placed at once goes to the overflow list. A sweep

@@ -1,5 +1,8 @@
 /* settle.c - inserts entries into the buckets of a Cleary set, and removes them.
  *
+ * A Cleary set (cleary.c) is the compact hash table at the root of tree compression. An entry's
+ * key determines its home bucket; that and the next SLOTS_REACH - 1 buckets are "within reach".
+ *
  * An entry goes to the first bucket within reach that is not full. If there is none, other
  * entries are displaced to free a slot, and if that fails it goes to the overflow list. The
  * invariants are at the top of cleary.c.

@@ -1,5 +1,8 @@
 /* take.c - drains a Cleary set, from its last bucket to its first.
  *
+ * A Cleary set (cleary.c) is the compact hash table at the root of tree compression, with one
+ * entry per visited state.
+ *
  * States migrate to another store when memory is short, so the set frees its memory as its
  * entries are taken out.
  */

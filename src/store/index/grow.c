@@ -1,5 +1,9 @@
 /* grow.c - grows an index in place, by one sweep from the last bucket down.
  *
+ * The index (index.c) is the hash table that maps a state's hash to its id in a store. An
+ * entry's home is the bucket that its hash selects, in ascending order of hashes. The entry is
+ * there or in one of the next 14 buckets.
+ *
  * When n homes become m > n, an entry in bucket p gets a new home of at least floor((p - 14) *
  * m / n). From p = 14 m / (m - n) on, this is at least p, so the entry moves to a bucket that
  * has already been read. Entries below that bound (a few hundred buckets at most) wait in a

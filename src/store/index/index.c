@@ -1,5 +1,8 @@
 /* index.c - a hash table of 64-byte buckets that grows in place by any factor.
  *
+ * Stores of visited states use this index to map a state's hash to its id. It holds no states:
+ * the store compares each candidate itself.
+ *
  * A slot holds a tag and an id. A lookup reads one cache line, seldom two, and a matching tag
  * is wrong only once in millions. The table must grow without a second copy of itself and
  * without leaving half of its slots empty. It cannot rehash either, because the store does not

@@ -1,5 +1,8 @@
 /* place.c - places entries in an index whose buckets are full.
  *
+ * The index (index.c) is the hash table that maps a state's hash to its id in a store. An entry
+ * must be "within reach": in the home bucket that its hash selects, or one of the next 14.
+ *
  * The load factor is 0.84 before growing by a quarter and 0.672 after, so 8-byte slots cost 9.5
  * to 11.9 bytes per entry. At that load, runs of full buckets are often longer than the reach.
  * An entry without a free slot within reach therefore displaces others towards the end of the

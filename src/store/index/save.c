@@ -1,4 +1,8 @@
-/* save.c - saves and loads an index verbatim. */
+/* save.c - saves and loads an index verbatim.
+ *
+ * The index (index.c) is the hash table that maps a state's hash to its id in a store. This
+ * file serves checkpoints; a sink is the checkpoint file.
+ */
 #include "store/room/save.h"
 #include "store/index/index.h"
 

@@ -1,5 +1,9 @@
 /* arrange.c - orders units by hierarchical clustering.
  *
+ * Tree compression uses the order to split states into two halves (halves.c). A unit is a slot
+ * (one number in the state vector), or several that overlap. The input is a sample of states,
+ * called rows.
+ *
  * The dependence of two units is their mutual information in the sample,
  *
  *      I(a, b) = H(a) + H(b) - H(a, b),

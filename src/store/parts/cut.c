@@ -1,5 +1,9 @@
 /* cut.c - computes the leaves of packed states without packing the whole state.
  *
+ * The compressing stores cut a packed state (one without the bits that no value needs) into
+ * leaves of up to 64 adjacent bits, and number their values. A row is one unpacked successor
+ * state in a batch; consecutive rows usually differ in few 8-byte words.
+ *
  * The pieces of each word are computed once: which of its bits go to which leaf, and where. For
  * a row, vector instructions find the words that differ from the previous row. Each piece of
  * such a difference is moved into position (by pext, or bit by bit, since few are set) and

@@ -1,5 +1,9 @@
 /* nodes.c - an open-addressing hash table of numbers, with the keys in a separate array.
  *
+ * The compressing stores (tree and collapse compression) have one such table for each position
+ * in the tree over a state. It numbers the 64-bit keys seen there: bits of the state at a leaf,
+ * and the pair of the children's numbers at an inner position.
+ *
  * It uses linear probing (Knuth, volume 3, section 6.4, algorithm L) with 4-byte slots, sixteen
  * per cache line. The bits of a slot that the number does not need are a tag, so a wrong key is
  * seldom compared. The key array grows by an eighth, by remapping. The slots grow by two fifths

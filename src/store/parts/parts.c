@@ -1,5 +1,9 @@
 /* parts.c - builds the trees over the leaves of a state, which all workers share.
  *
+ * The compressing stores, such as tree and collapse compression, cut a packed state (one
+ * without the bits that no value needs) into leaves of up to 64 bits. A part is what lies below
+ * one position of a tree, and a top is a root. The numbers at all tops identify the state.
+ *
  * seams.c decides where states are cut. This file builds a balanced tree over each half or
  * component, and gives each position a table. work.c fills the tables.
  *

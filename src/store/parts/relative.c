@@ -1,4 +1,10 @@
-/* relative.c - finds the tops that an event may change, and starts epochs. See relative.h. */
+/* relative.c - finds the tops that an event may change, and starts epochs. See relative.h.
+ *
+ * Collapse compression keeps a state as a tuple of numbers, one for each top: the root of the
+ * tables of a component (the globals, a process or a channel). A successor needs new numbers
+ * only at the tops that its event changed. An epoch is a run of tuples with the same field
+ * widths; a new one starts when a number outgrows its field.
+ */
 #include "store/parts/relative.h"
 
 #include "base/bits.h"

@@ -1,4 +1,9 @@
-/* save.c - saves and loads the tables of parts and the tuples verbatim. */
+/* save.c - saves and loads the tables of parts and the tuples verbatim.
+ *
+ * The compressing stores split states into parts and number each part's values in a table;
+ * collapse compression keeps a state as a tuple of such numbers. This file serves checkpoints;
+ * a sink is the checkpoint file.
+ */
 #include "store/room/save.h"
 #include "store/parts/parts.h"
 #include "store/parts/tuples.h"

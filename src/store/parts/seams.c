@@ -1,5 +1,10 @@
 /* seams.c - decides where packed states are cut into leaves, and into two halves.
  *
+ * The compressing stores number the values of each leaf, which is up to 64 bits of a packed
+ * state. Tree compression keeps a state as the pair of its halves' numbers. A seam is the bit
+ * offset of a cut. A component is the globals, a process or a channel, and a slot is one number
+ * in the state vector.
+ *
  * A part deserves its own table if few of its possible values occur. So leaves end at the
  * boundary of a component, or at least of a slot. The two halves of a pair should vary equally,
  * because the half with more distinct values dominates the cost of a state. How much a slot

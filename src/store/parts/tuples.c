@@ -1,4 +1,9 @@
-/* tuples.c - tuples of bit fields whose widths grow. See tuples.h. */
+/* tuples.c - tuples of bit fields whose widths grow. See tuples.h.
+ *
+ * Collapse compression keeps each visited state as a tuple of the numbers of its components'
+ * values. When a number outgrows its field, a new epoch starts: later tuples get the wider
+ * field, and earlier ones are never rewritten.
+ */
 #include "store/parts/tuples.h"
 
 #include "base/array.h"

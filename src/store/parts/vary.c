@@ -1,4 +1,10 @@
-/* vary.c - finds the units of a shape and counts their values in a sample. See vary.h. */
+/* vary.c - finds the units of a shape and counts their values in a sample. See vary.h.
+ *
+ * Tree compression uses the counts to split states into halves with few distinct values. The
+ * shape describes the model's state vector, and a unit is a slot (one number in that vector) or
+ * several that overlap. Each row (state) of the sample has a sum, the XOR of one hash for each
+ * unit of a set, so distinct sums count the set's values.
+ */
 #include "store/parts/vary.h"
 
 #include "base/bits.h"

@@ -1,5 +1,9 @@
 /* work.c - numbers the parts of a batch of rows, and turns numbers back into states.
  *
+ * The compressing stores cut a state into leaves and build trees over them (parts.h). A part is
+ * what lies below one tree position, whose table gives each value a number. A row is one
+ * successor state in a batch, and a column holds one position's numbers for all rows.
+ *
  * A batch is processed by tree position, children first, not by row. Where a row's part equals
  * that of the previous row, as most do among the successors of one state, so does its number,
  * and no lookup is needed. This is the incremental insertion of Laarman, van de Pol, Weber

@@ -1,4 +1,9 @@
-/* save.c - saves and loads arrays, segments, packed states and vacant entries. See save.h. */
+/* save.c - saves and loads arrays, segments, packed states and vacant entries. See save.h.
+ *
+ * These are the building blocks of the stores of visited states. Segments make up a growing
+ * array whose items never move, and vacant entries are those of removed states. This file
+ * serves checkpoints; a sink is the checkpoint file.
+ */
 #include "store/room/save.h"
 
 #include "base/array.h"

@@ -1,5 +1,8 @@
 /* segments.c - allocates and frees segments.
  *
+ * Segments are the separately allocated blocks of a growing array whose items never move.
+ * Stores keep visited states in such arrays. Segments get larger as the array does.
+ *
  * Small segments come from the heap, so that a small store takes few pages. Larger ones are
  * separate mappings, on huge pages from BUDGET_HUGE bytes on. Even those are rounded up only to
  * ordinary pages, so their size wastes nothing.

@@ -1,5 +1,9 @@
 /* vacant.c - finds vacant entries for reuse.
  *
+ * When a search removes a state from the store, its entry in the array of packed states
+ * (vectors.h) becomes vacant. With reuse, the store needs only as many entries as its peak
+ * number of states.
+ *
  * A bitmap marks the removed states. If all entries have the same size, the lowest vacant one
  * is reused; summary bitmaps find it in a few steps however scattered the removals are. If
  * sizes vary, entries are rounded up to 16 bytes, and each size has a free list that is linked

@@ -1,5 +1,9 @@
 /* vectors.c - appends packed states, and frees old ones.
  *
+ * This is the array in which a store keeps visited states by id, packed (without the bits that
+ * no value needs), in segments of memory that never move. States of varying size are found by
+ * the offset of their block of sixteen, plus their distance from it.
+ *
  * If sizes vary, a state that does not fit into the rest of a segment starts the next one. A
  * distance within a block is therefore less than twice the size of a block of the longest
  * states.

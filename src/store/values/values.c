@@ -1,5 +1,8 @@
 /* values.c - the quotienting hash table behind hash compaction.
  *
+ * Hash compaction (store/compact.c) keeps only a "value" for each visited state: the highest
+ * `width` bits of its hash. This table is the set of those values.
+ *
  * The position of a value determines its high bits, so only the others, the remainder, are
  * stored (Cleary, "Compact hash tables using bidirectional linear probing", 1984). Among a
  * million values, one of 40 bits takes 3 to 4 bytes.

@@ -1,4 +1,9 @@
-/* checker.c - helpers of the self-check that record complaints and list successors. */
+/* checker.c - helpers of the self-check that record complaints and list successors.
+ *
+ * The self-check (--self-check, self_check.c) tests a model's next-state function and its
+ * declared read and write sets during a search. A complaint is the message that describes the
+ * first failed test.
+ */
 #include "ts/check/checker.h"
 
 #include <stdarg.h>

@@ -1,5 +1,10 @@
 /* commutation.c - closes a diamond for each chosen event and each other event of a state.
  *
+ * This is part of --check por, which tests partial order reduction during a search. The chosen
+ * events are those of a reduced (ample) set; they must be invisible, and commute with all
+ * others. An event is an action with one of its outcomes, and a fault is a failed assertion or
+ * a model error.
+ *
  * Let b be an event outside the set. Each chosen event that is enabled after b must match one
  * that is enabled before it, and vice versa. Two events match if b leads from the successor of
  * the earlier one to that of the later one, and both orders raise the same faults. So b neither

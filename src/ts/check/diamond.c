@@ -1,5 +1,9 @@
 /* diamond.c - a decorator that tests the independence relation.
  *
+ * For --check independence, it wraps the model and tests in every expanded state that events of
+ * independent actions (ts/independence.h) reach the same state in either order. A fault is a
+ * failed assertion or a model error.
+ *
  * It tests the diamond property exactly as Bosnacki, Elkind, Genest and Peled define it in "On
  * commutativity based edge lean search", section 2. It also tests that the second event has the
  * same fault in both orders, without which a reduction could lose errors. It is simple rather

@@ -1,5 +1,9 @@
 /* merge_dead.c - a decorator that tests the facts about local steps and dead variables.
  *
+ * For --check merge and --check dead, it wraps a model that was built without statement merging
+ * or dead variable reduction, and tests their assumptions in every expanded state. A fault is a
+ * failed assertion or a model error.
+ *
  * A *local* step is one that statement merging may join to its predecessor. After any event of
  * another process, the same local steps must be enabled as before, and both orders must lead to
  * the same state. The step must terminate, and under fairness it must leave the same other

@@ -1,5 +1,9 @@
 /* persistence.c - a bounded search of the states outside a set.
  *
+ * This is part of --check por, which tests that each reduced (ample) set of partial order
+ * reduction is persistent. The states "outside" the set are those that the other actions reach.
+ * In each of them, the set must commute with all other events (commutation.h).
+ *
  * These can be most of the state space. So a state is tested only once for each set, and the
  * work, in expansions and events, is limited: all tests share INITIAL_CREDIT, and each adds
  * CREDIT_PER_TEST. A test spends the first half of the credit breadth-first, and the second

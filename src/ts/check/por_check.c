@@ -1,4 +1,11 @@
-/* por_check.c - hands each expansion to the two tests, and words their findings. */
+/* por_check.c - tests the conditions of partial order reduction during a search (--check por).
+ *
+ * The search reports each expanded state with its reduced (ample) set, if it has one. This file
+ * hands the expansion to two tests: that the set is persistent and invisible (persistence.h),
+ * and, after the search, that no event is postponed forever (the ignoring proviso,
+ * reduced_graph.h). It words the first failure as a message, the "complaint". In a product with
+ * a claim, such as a never claim, the system's part of each state is tested.
+ */
 #include "ts/check/por_check.h"
 
 #include "ts/check/checker.h"
@@ -25,7 +32,7 @@ struct por_check {
   struct commutation *commutation;
   struct persistence *persistence;
   struct reduced_graph *graph;
-  uint64_t *set; /* the actions of the reduced set in hand, as a bitmap */
+  uint64_t *set; /* bitmap of the actions of the reduced set being tested */
   size_t set_bytes;
   struct por_check_report report;
   char complaint[COMPLAINT_LENGTH];
@@ -97,6 +104,7 @@ static void test_persistence(struct por_check *c, const struct por_check_expansi
   const struct persistence_result result = persistence_test(c->persistence, &task);
   c->report.sets++;
   c->report.bounded += result.is_bounded;
+  /* Count the states, reached by steps outside the set, in which it was tested. */
   c->report.outside += result.states;
   c->report.lacked_memory |= result.has_failed && !c->poll.is_stopped;
   if (result.fault.what != NULL)
@@ -108,6 +116,7 @@ static void test_set(struct por_check *c, const struct por_check_expansion *e) {
   memset(c->set, 0, c->set_bytes);
   for (uint32_t i = 0; i < e->n_chosen; i++)
     bits_set(c->set, e->chosen[i].event.action);
+  /* The set's id is never 0, which means that a state has no set yet. */
   const uint64_t id = XXH3_64bits(c->set, c->set_bytes) | 1;
   const uint64_t earlier = reduced_graph_set(c->graph, e->state, e->length);
   if (earlier == id)

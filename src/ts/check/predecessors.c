@@ -1,5 +1,8 @@
 /* predecessors.c - tests a model's predecessor functions against its successors.
  *
+ * This is part of --self-check, for models that can also compute transitions backwards. An
+ * event is an action with one of its outcomes.
+ *
  * For each successor of a state, all predecessors are listed. The state must be among them,
  * with the event that was fired. Each predecessor must lead to the successor by its event. The
  * length of the list must equal the model's counts, where those can be computed.

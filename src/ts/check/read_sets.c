@@ -1,5 +1,9 @@
 /* read_sets.c - tests that actions read nothing outside their read sets.
  *
+ * This is part of --self-check. An action's read set lists the slots (numbers in the state
+ * vector) that it may read. Reductions rely on these sets, so one that is too small could give
+ * a wrong verdict.
+ *
  * Reads cannot be observed from outside. So the state is altered outside an action's read set,
  * using values that occurred in other states, and the action must behave the same in both.
  * There are two kinds of alteration: one slot is changed and all actions are compared, or all

@@ -1,5 +1,10 @@
 /* reduced_graph.c - both provisos are tested by one backward propagation.
  *
+ * For --check por, this file records the edges of all reduced (ample) sets of a search, and
+ * tests that partial order reduction postpones no event forever. The proviso for safety
+ * properties requires that a fully expanded state can be reached; the one for cycles, that
+ * every cycle has one.
+ *
  * A state without a reduced expansion is safe. For safety properties, so is one that was also
  * expanded fully or has one safe successor. For the cycle condition, all its successors must be
  * safe. Any state that is left over violates the proviso.

@@ -1,5 +1,9 @@
 /* self_check.c - a decorator that tests a model's static facts and its next-state function.
  *
+ * For --self-check, it wraps the model and tests it at every expansion. A slot is one number in
+ * the state vector, a row is one successor state in a batch, and a complaint is the message for
+ * the first failed test.
+ *
  * As in LTSmin's dependency checker, the declared read and write sets are compared with what
  * the model does when it runs. Writes are tested directly: every difference between a state and
  * its successor must have been declared. Reads cannot be observed from outside, so read_sets.c

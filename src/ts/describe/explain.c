@@ -1,4 +1,9 @@
-/* explain.c - calls the front end's explanation functions for any ts, including a product. */
+/* explain.c - calls the front end's explanation functions for any ts, including a product.
+ *
+ * Reports use them to say why processes are blocked, and with which values a condition failed.
+ * A ts is a transition system (ts/ts.h), and a product is that of the model with a claim, such
+ * as a never claim.
+ */
 #include "ts/describe/explain.h"
 
 #include "ts/product/product.h"

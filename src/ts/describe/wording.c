@@ -1,5 +1,9 @@
-/* wording.c - translates slots, events and states of a product for the model's print
- * functions. */
+/* wording.c - translates slots, events and states of a product for the model's print functions.
+ *
+ * A product runs the model in step with a claim, such as a never claim. It puts the claim's
+ * state in front of the model's, which renumbers the slots (the numbers in the state vector),
+ * and repeats each event for each edge of the claim. The model knows only its own.
+ */
 #include "ts/describe/wording.h"
 
 #include "ts/product/product.h"

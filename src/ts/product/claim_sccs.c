@@ -1,5 +1,10 @@
 /* claim_sccs.c - finds the SCCs of a claim with Tarjan's algorithm (base/cut.h), and classifies
- * them. */
+ * them.
+ *
+ * A claim is a Büchi automaton, such as a never claim, with acceptance marks on its edges. No
+ * cycle within a strongly connected component (SCC) is accepting if its edges lack some mark,
+ * and all are if each edge has every mark. Only the other SCCs need a nested search.
+ */
 #include "ts/product/claim_sccs.h"
 
 #include "base/bits.h"

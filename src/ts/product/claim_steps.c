@@ -1,5 +1,9 @@
 /* claim_steps.c - computes the steps of a claim that has its own variables.
  *
+ * A claim is a Büchi automaton, such as a never claim. Between two moves of the system it may
+ * follow a path of edges through "transient" states; that path is one step. A letter has one
+ * bit for each atom (a condition on the state), set if it holds.
+ *
  * The claim's conditions read its variables, and its edges change them, so its steps are not
  * known in advance. They are found by a depth-first walk through the transient states, on a
  * copy of the system's state, with a new letter in each. Where several edges are enabled, the

@@ -1,5 +1,9 @@
 /* control.c - the facts for partial order reduction in a product.
  *
+ * A product runs the system in step with a claim, such as a never claim. The claim's atoms are
+ * its conditions on the system's state, and a letter is their truth values. A step is an edge
+ * of one process, and a reduced set is what the reduction explores from a state (an ample set).
+ *
  * A stutter-invariant claim cannot distinguish runs that differ only in repeated letters, or in
  * the order of steps that change no atom. So the product uses the system's steps, and whatever
  * the claim's atoms read becomes visible, as it is for properties.

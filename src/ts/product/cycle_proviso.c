@@ -1,6 +1,10 @@
 /* cycle_proviso.c - marks steps so that every cycle of states has an event that begins with
  * one.
  *
+ * This is the static cycle proviso of partial order reduction with a claim, such as a never
+ * claim. A step is an edge of one process, an event is a transition of the system, and a
+ * reduced set is an ample set.
+ *
  * A reduced set never contains a marked step, so every cycle has a fully expanded state. In a
  * cycle of states, each process that moves either returns to its location, or ends and is
  * started again. So it suffices to mark the events that may end at a location numbered no

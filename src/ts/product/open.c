@@ -1,5 +1,9 @@
 /* open.c - opens a product, and forwards to the system the functions that do not involve the
- * automaton. See product.h. */
+ * automaton. See product.h.
+ *
+ * The product runs the system in step with a claim: a Büchi automaton, such as a never claim.
+ * It is itself a transition system, whose state is the automaton's followed by the system's.
+ */
 #include "ts/product/product.h"
 
 #include "ts/product/next_state.h"

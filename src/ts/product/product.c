@@ -1,5 +1,9 @@
 /* product.c - the next-state functions of the product of a system and a Büchi automaton.
  *
+ * The automaton is the claim, such as a never claim. In each step it reads the system's current
+ * state, and the system moves. A product state is the automaton's state followed by the
+ * system's, and a row is one successor state in the output batch.
+ *
  * The system writes each successor directly into a row of the product, after the first
  * PRODUCT_BYTES. Usually just one edge of the automaton is enabled, and nothing is copied.
  * Otherwise each row is replicated once for each enabled edge. Rows are copied from last to

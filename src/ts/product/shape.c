@@ -1,5 +1,10 @@
 /* shape.c - builds the shape of a product.
  *
+ * The product runs the system in step with a claim automaton, whose atoms are conditions on the
+ * system's state. A shape is the constant description of a transition system: its actions,
+ * their read and write sets, and the state vector's slots (single numbers) and components (the
+ * globals, processes, channels). Slot 0 and component 0 are the automaton's.
+ *
  * Everything that refers to a slot or component of the system is copied and renumbered by one.
  * Every action reads all slots, because the shape does not say which ones the atoms read. It
  * writes what it writes in the system, and also the automaton's state and variables.
