@@ -1,5 +1,9 @@
 /* native.c - turns the IR into a ts: layout, actions, analyses, C text and machine code.
  *
+ * The IR (ir/ir.h) is the intermediate representation of a Promela or DVE model, and a ts
+ * (ts/ts.h) is the transition system that searches explore. As Spin does with pan.c, Cairn
+ * generates C for each model; it compiles that code and loads it into the running program.
+ *
  * The passes over the model allocate in its arena and run first. Resources that must be
  * released explicitly are acquired only afterwards.
  */

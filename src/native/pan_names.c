@@ -1,4 +1,8 @@
-/* pan_names.c - putrail(), Nr_Trails and uerror(). See pan_names.h.
+/* pan_names.c - gives a model's embedded C some internals of pan, Spin's verifier: putrail(),
+ * Nr_Trails and uerror(). See pan_names.h.
+ *
+ * This file prints their definitions into the C text. putrail() records a request for a trail,
+ * and uerror() saves its message and aborts the call.
  *
  * They are not static, so that linked files can use them. Other internals of pan have names
  * such as `depth` that a model may define itself, so they are recognised only when the compiler

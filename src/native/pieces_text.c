@@ -1,5 +1,8 @@
 /* pieces_text.c - prints the translation unit for a model's embedded C.
  *
+ * A fragment is one c_code or c_expr of a Promela model. The row is the state vector on which
+ * it runs. pieces.c compiles the text.
+ *
  * It holds, in this order: the headers that Spin's verifiers include, the model's C
  * declarations, and for each fragment a function and a wrapper. The wrapper copies variables
  * from the row into C structures and back. Their offsets are not known yet and may change, so

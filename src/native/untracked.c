@@ -1,5 +1,9 @@
 /* untracked.c - snapshots of the memory of embedded C, to restore it and to detect changes.
  *
+ * This is the memory of a Promela model's C code that is not part of the state vector, so the
+ * search does not restore it when it moves to another state. A fragment is one c_code or
+ * c_expr.
+ *
  * The memory is restored in place, because the initial state may hold pointers into it. It is
  * cut into chunks, and chunks of zeros need no copy. Small memory is compared with the snapshot
  * after every call. Larger memory is compared after the first calls of each fragment, then at

@@ -1,6 +1,10 @@
 /* channel_ops.c - undoes sends and receives in a model with instances, where a channel may be
  * known only by its number.
  *
+ * This is part of computing the predecessors of a state in Promela, whose processes (instances)
+ * start and end; see instances.c. The row is the state vector that is being turned into a
+ * predecessor.
+ *
  * A sent message is removed. A received one is put back at the front or, for a random receive,
  * at any position. If several positions give the same row, only one is explored. Undoing a
  * rendezvous receive leaves an offer, which holds what is known about the message; undoing a

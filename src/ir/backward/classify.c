@@ -1,5 +1,10 @@
 /* classify.c - estimates statically what it costs to undo an action.
  *
+ * To undo an action (an edge of a process, or a rendezvous) is to compute the predecessors of a
+ * state through it. predecessors.c does so on a row, a working copy of the state. Each slot
+ * (number) in it that the action overwrote becomes an *unknown*, whose old value must be solved
+ * for or enumerated.
+ *
  * The steps are visited in reverse, as in predecessors.c, but on a list of unknowns instead of
  * a row. Each entry names an unknown slot, or an array with an unknown element. Where
  * predecessors.c would enumerate an unknown, the estimate is multiplied by its number of values

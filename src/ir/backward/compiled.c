@@ -1,6 +1,10 @@
 /* compiled.c - lists predecessors by calling compiled code
  * (native/emit/backward/predecessors.c).
  *
+ * A row is one predecessor state, in a batch that the caller supplies; the cursor says where to
+ * resume when the batch is full. The interpreter is predecessors.c. A model with instances is
+ * one whose processes start and end (Promela).
+ *
  * Its rows are reported through the same functions as the interpreter's, so batches, cursors
  * and limits behave alike. In a model with instances each row is fired forward, because only
  * that gives the numbers of its events.

@@ -1,6 +1,11 @@
 /* conditions.c - builds IR expressions for the conditions between the steps of an event
  * (paths.c): guards, that no earlier edge is executable (for `else` and within a d_step), and
- * that a process is blocked. */
+ * that a process is blocked.
+ *
+ * An event of a Promela model leads from one stored state to the next, and may be a whole
+ * atomic sequence. With its conditions made explicit, code can be generated that computes
+ * predecessors through it.
+ */
 #include "ir/backward/paths.h"
 
 /* ---- building expressions ---- */

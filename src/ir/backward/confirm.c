@@ -1,5 +1,10 @@
 /* confirm.c - helpers shared by the code that undoes actions: reporting predecessors,
- * enumerating unknowns, and confirming a candidate by firing it forward. */
+ * enumerating unknowns, and confirming a candidate by firing it forward.
+ *
+ * Undoing an action (an edge of a process, or a rendezvous) computes the predecessors of a
+ * state; see predecessors.c. An *unknown* is a number in the state vector that the action
+ * overwrote, and whose old value is not yet determined.
+ */
 #include "ir/backward/walk.h"
 
 #include "base/bits.h"

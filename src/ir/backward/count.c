@@ -1,5 +1,9 @@
 /* count.c - counts predecessor states without listing most of them.
  *
+ * Undoing an action (predecessors.c) works on a row, a copy of the state in which each
+ * overwritten value is an *unknown*. A box is a Cartesian product of value sets. A model has
+ * instances if its processes start and end (Promela).
+ *
  * Undoing an action may leave independent unknowns: no guard or index reads them, and each of
  * their values is compatible with all values of the others. A row with such unknowns is a box
  * (boxes.h) and is not enumerated. The other unknowns are enumerated in the same order as for

@@ -1,6 +1,11 @@
 /* event_start.c - finishes a predecessor once all steps are undone: checks the guards and the
  * reachability filters, fills the remaining unknowns, and confirms that the event leads to the
- * state. */
+ * state.
+ *
+ * predecessors.c runs the steps of an event (a transition) backward from a state, and arrives
+ * here at its start. The *unknowns* are the overwritten values that are not yet determined. The
+ * filters are the static analyses of possible values and pairs of values (ir/values).
+ */
 #include "ir/backward/walk.h"
 
 #include "base/bits.h"

@@ -1,6 +1,11 @@
 /* instances.c - predecessors in models that create processes, where an event may consist of
  * several steps.
  *
+ * An event leads from one stored state to the next, so it may be a whole atomic sequence,
+ * during which a process *keeps control*. An instance is one proctype with one process number.
+ * The row is the copy of the state vector on which steps are undone, and a slot is one number
+ * in it.
+ *
  * In the flattened model (flatten.h) each instance is a process with its own slots, and each of
  * its edges is an action. An event is a chain of actions: a process continues while it keeps
  * control, and a rendezvous passes control to the receiver. A chain is undone from its last

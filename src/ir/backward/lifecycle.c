@@ -1,5 +1,9 @@
 /* lifecycle.c - undoes the creation and the termination of a process.
  *
+ * This is part of computing the predecessors of a Promela state (instances.c). A process slot
+ * is the part of the state vector for one process number. An *unknown* is an old value that has
+ * yet to be solved for or enumerated.
+ *
  * A process that was just created is the youngest, at its initial location, with its arguments
  * and initial values; before that, its process slot was empty. A process that just terminated
  * was the youngest, and its variables become unknowns. Its channels may have held any number of

@@ -1,5 +1,10 @@
 /* paths.c - expands the events of a model with instances into paths of small steps.
  *
+ * This lets the computation of predecessors be compiled to C for Promela, whose processes
+ * (instances) start and end. An event leads from one stored state to the next, so it may be a
+ * whole atomic sequence. A small step is a part of a statement that can be undone alone
+ * (small_steps.h).
+ *
  * The steps that can make up an event are known statically: while a process keeps control it
  * takes another edge from its new location, and a rendezvous send is followed by a receive of
  * another process. For each final step this file lists the paths that end with it, working

@@ -1,5 +1,10 @@
 /* predecessors.c - the interpreter that computes the events leading into a state.
  *
+ * `--forget pseudo-root`, `--store comback:backward` and backward simulation need these
+ * predecessors. An action is an edge of a process or a rendezvous, and an event is an action
+ * with one outcome. The row is a working copy of the state vector, and a slot is one number in
+ * it.
+ *
  * An action is undone on one row, a small step (small_steps.h) at a time, last first. Undoing a
  * store makes its slot an *unknown*, and the stored value constrains the step that computed it.
  * If that step's expression is known, the two are compared. If it depends on an unknown through

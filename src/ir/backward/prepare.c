@@ -1,5 +1,10 @@
 /* prepare.c - analyses a model once and builds the tables (struct undo) that predecessors.c
- * uses. */
+ * uses.
+ *
+ * That file computes the predecessors of a state by undoing actions (edges of processes, or
+ * rendezvous). It needs each action split into small steps, and the values that each number in
+ * the state vector can have (ir/values).
+ */
 #include "ir/backward/walk.h"
 
 #include "ir/backward/predecessors.h"

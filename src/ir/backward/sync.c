@@ -1,5 +1,9 @@
 /* sync.c - undoes the joint step of a synchronous system.
  *
+ * In such a system (DVE's `system sync`), all processes move at once; undoing that step gives
+ * the predecessors of a state. The row is a working copy of the state vector, a slot is one
+ * number in it, and an *unknown* is a slot whose old value is not yet determined.
+ *
  * All edges read the old state, so they cannot be undone in sequence. Instead the row
  * represents the old state throughout. It starts with an unknown for each location, and for
  * each slot that an edge into a current location may write. Each process in turn tries each

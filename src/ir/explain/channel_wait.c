@@ -1,5 +1,9 @@
 /* channel_wait.c - explains what a blocked channel operation waits for: free capacity, a
- * matching message, or a rendezvous partner. */
+ * matching message, or a rendezvous partner.
+ *
+ * The text is for the report of a counterexample, which says why each process is blocked in the
+ * last state (explain.c).
+ */
 #include "ir/explain/channel_wait.h"
 
 #include <stdio.h>

@@ -1,4 +1,8 @@
-/* evaluate.c - evaluates expressions of the model in a state, with the semantics of types.h. */
+/* evaluate.c - evaluates expressions of the model in a state, with the semantics of types.h.
+ *
+ * The search uses compiled code. This interpreter serves only to explain the last state of a
+ * counterexample, and returns "unknown" for whatever it cannot evaluate.
+ */
 #include "ir/explain/evaluate.h"
 
 #include "ir/model/static_value.h"

@@ -1,6 +1,10 @@
 /* explain.c - implements ts/describe/explain.h for the IR: what each process waits for in a
  * state, and the values behind a violation.
  *
+ * Reports use this to explain the last state of a counterexample, such as a deadlock. The IR
+ * (ir.h) is the intermediate representation of Promela and DVE models, in which statements are
+ * edges between control locations.
+ *
  * Each edge that leaves a process's location is tested in order: its guard, the `provided`
  * clause, and then its termination or channel operation. The first test that fails is reported
  * as the reason why the statement is blocked.

@@ -1,5 +1,9 @@
 /* failing.c - finds the values with which a statement failed.
  *
+ * The report of a failed assertion or model error shows these values. The statement may be in
+ * the middle of an event, which is a whole transition between stored states, such as an atomic
+ * sequence.
+ *
  * The compiled code reports only which statement failed. The earlier statements of the event
  * are therefore replayed on a copy of the state: assignments, changes of location, messages,
  * and process creation (which records only that the process exists). After a statement that

@@ -1,5 +1,8 @@
 /* channels.c - describes the channels in the shape, for reports.
  *
+ * The shape (ts/ts.h) is the constant description of a model. An instance is a possible
+ * process, and its process slot is the part of the state vector for its process number.
+ *
  * The list is in the order of channel numbers: the global channels, and then those of each
  * instance by process slot. Only the channels of live processes exist in a state, so a channel
  * number is resolved by counting those.

@@ -1,5 +1,10 @@
 /* frames.c - lays out the state vector of a model with instances.
  *
+ * In such a model (Promela), processes start and end. A template is a proctype, a process slot
+ * is the part of the vector for one process number, and an instance is a template in a process
+ * slot. The tag is a byte that says which template a slot holds. The shape is the model's
+ * description for searches and reports.
+ *
  * The globals come first, with the count of live processes and `_last` if needed. Then come the
  * global buffered channels, and then the process slots. Each template has a *frame*, which is
  * the same in every slot: the tag (if any), priority, control location, variables from smallest

@@ -1,5 +1,8 @@
 /* globals.c - finds the globals whose values spawn_walk.c can track.
  *
+ * spawn_walk.c predicts which processes a Promela process will `run`, so that the state vector
+ * can be laid out for them.
+ *
  * That analysis follows one process, so it normally loses a global's value as soon as another
  * process moves. Two kinds of global are exceptions. A *private* one is written by a single
  * process, and so behaves like a local. A *settled* one is only ever assigned one constant, and

@@ -1,5 +1,8 @@
 /* instance_constants.c - the values that are constant for the lifetime of an instance.
  *
+ * An instance is a possible process: one template (proctype) with one process number. Its
+ * constants make the channels and array elements that it accesses statically known.
+ *
  * These are its process number and the local scalars that are never written after its creation,
  * typically channels and array indices passed as parameters. Their values follow from the
  * arguments of `run` (process_slots.c) and from the template's start effects.

@@ -1,5 +1,9 @@
 /* layout.c - lays out the state vector and creates the shape.
  *
+ * The shape (ts/ts.h) describes the vector to searches and reports. A slot is one number in the
+ * vector, and a component is a group of slots. A model with instances is one whose processes
+ * start and end (Promela); in the others (DVE), they are fixed.
+ *
  * Models with instances are laid out by frames.c, and all others here. The components are the
  * globals, each process (its control location and variables) and each buffered channel. A
  * component is aligned for its largest slot and holds its slots from largest to smallest, so it

@@ -1,6 +1,9 @@
 /* process_slots.c - bounds the number of live processes, and assigns templates to process
  * slots.
  *
+ * A template is a proctype, and an instance is a process of that type. A process slot is a
+ * fixed part of the state vector, large enough for any template that may occupy it.
+ *
  * Process n occupies process slot n. To keep the vector short, this pass over-approximates the
  * templates that may occupy each slot. It uses what one instance of each template may run
  * (spawn_walk.c), and how many instances there may be.

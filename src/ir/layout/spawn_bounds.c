@@ -1,5 +1,8 @@
 /* spawn_bounds.c - bounds on the processes that a template runs, from its control graph alone.
  *
+ * A template is a proctype, and an instance is a process of that type. The bounds help to
+ * decide for how many processes the state vector needs space (process_slots.c).
+ *
  * An instance takes an edge that is on no cycle at most once. If all `run`s of a template are
  * on such edges, the longest path bounds their number. Edges between strongly connected
  * components lead to smaller numbers, so one pass in ascending order finds the longest paths.

@@ -1,5 +1,8 @@
 /* spawn_walk.c - the processes that one instance runs, found by abstract interpretation.
  *
+ * An instance is a process of some template (proctype). process_slots.c uses the result to
+ * reserve space in the state vector for the processes that `run` may create.
+ *
  * The walk explores one process alone. It tracks the values of its locals and of some globals
  * (globals.c), as far as they follow from constants. All other values are unknown, and an
  * unknown condition takes both branches. Every real execution is therefore covered, and `do ::

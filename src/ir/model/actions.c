@@ -1,5 +1,10 @@
 /* actions.c - lists the actions of a model.
  *
+ * An action is what can fire in a state: one edge (statement) of a process, or two in a
+ * rendezvous. An event is an action with one of its outcomes. Committed locations are DVE's:
+ * while a process is at one, only such processes move. A model with instances is one whose
+ * processes start and end, as in Promela.
+ *
  * Every edge is an action, except on a rendezvous channel, where each pair of a sender and a
  * receiver in different processes is one. A pair with only one side at a committed location can
  * never fire and is omitted. Actions are numbered in the order in which the generated code

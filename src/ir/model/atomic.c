@@ -1,4 +1,10 @@
-/* atomic.c - loops and rendezvous within atomic sequences. See atomic.h. */
+/* atomic.c - finds loops and rendezvous within atomic sequences, from the control graph of each
+ * template (proctype). See atomic.h.
+ *
+ * A process *keeps control* while it is inside an atomic sequence or d_step; the states there
+ * are not stored. A sequence that runs forever has no successor state, so reductions must know
+ * where one may loop.
+ */
 #include "ir/model/atomic.h"
 
 #include "base/cut.h"

@@ -1,5 +1,8 @@
 /* hidden.c - decides whether a global carries a value from one stored state to the next.
  *
+ * An event is a transition from one stored state to the next, and so may be a whole atomic
+ * sequence.
+ *
  * A `hidden` variable may be left out of the state only if no event reads a value that it has
  * not written itself. The analysis starts at every location where an event may begin, and
  * follows edges for as long as the variable is *stale*, that is, holds the value of an earlier

@@ -1,5 +1,7 @@
 /* positions.c - sizes and positions in the state vector, and positions in the source text.
  *
+ * A slot is one number in the state vector, such as a variable or a control location.
+ *
  * Both layouts (layout.c and frames.c), the read and write sets and the generated code share
  * these functions, so that they agree.
  */

@@ -1,5 +1,8 @@
-/* properties.c - adds invariants, measures, atoms, acceptance claims and variables to a
- * model. */
+/* properties.c - adds invariants, measures, atoms, acceptance claims and variables to a model.
+ *
+ * An atom is an atomic proposition. A measure is a numeric expression that the user wants
+ * evaluated in each state. The model is in the intermediate representation (IR) of ir.h.
+ */
 #include "ir/ir.h"
 
 #include <xxhash.h>

@@ -1,4 +1,8 @@
-/* shape_notes.c - creates the notes of a shape on first use. */
+/* shape_notes.c - creates the notes of a shape on first use.
+ *
+ * The shape (ts/ts.h) is the constant description of a model that searches and reports use. Its
+ * notes hold the information for reports that only some languages provide.
+ */
 #include "ir/ir.h"
 
 #include "ts/ts.h"

@@ -1,5 +1,8 @@
 /* variable_uses.c - finds the users and readers of each variable.
  *
+ * A template is a proctype, and a variable is *private* to it if nothing else uses the
+ * variable. A measure is an expression that the user wants evaluated in each state.
+ *
  * A variable is private to no template if it occurs in a remote reference (P[n]:x), a property,
  * a claim or a measure, or if it is a channel's handle. A variable that is only assigned or
  * received into is never read.

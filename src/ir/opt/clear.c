@@ -1,5 +1,8 @@
 /* clear.c - adds the effects that set dead variables to zero.
  *
+ * A variable is dead where no path reads it before writing it. Zeroing it makes states that
+ * differ only in its value equal, so the search stores fewer.
+ *
  * Read dead.c first. An edge clears each variable that is dead after it and *dirty*, that is,
  * possibly nonzero. A forward data flow analysis finds the dirty variables, which avoids
  * useless assignments.

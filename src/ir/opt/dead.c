@@ -1,5 +1,8 @@
 /* dead.c - finds dead variables, which clear.c then sets to zero.
  *
+ * Below, a template is a proctype and an instance is a process of that type. A measure is an
+ * expression that the user wants evaluated in each state.
+ *
  * A variable is *dead* at a control location if no path from there reads it before writing it.
  * States that differ only in dead variables are bisimilar, and become one state if these are
  * zero (Holzmann, "The Spin Model Checker", 2003, chapter 9; Bozga, Fernandez and Ghirvu,

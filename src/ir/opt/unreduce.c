@@ -1,5 +1,8 @@
 /* unreduce.c - undoes statement merging and the clearing of dead variables.
  *
+ * Both passes (merge.c, clear.c) rewrite a model so that it has fewer states. A process slot is
+ * the space for one process in the state vector.
+ *
  * These passes replace edges and initial values, but keep the originals. Reports need them, and
  * so does a model that is compiled again with other reductions or more process slots.
  */

@@ -1,5 +1,9 @@
 /* assume.c - converts what a pilot search observed to value sets and a table of pairs.
  *
+ * The pilot is a first, hash-only search of `--forget pseudo-root:pilot`. It records which
+ * values each slot (one number of the state vector) takes, and which pairs of values occur
+ * together. These filter the candidates when the predecessors of a state are computed.
+ *
  * Unlike the static analyses, these are assumptions. With them, predecessors also exclude
  * reachable states that the observations do not allow, and states reached only through those.
  * The search must check that there are none (driver/methods/pilot.h).

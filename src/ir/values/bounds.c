@@ -1,5 +1,9 @@
 /* bounds.c - a data-flow analysis that finds the possible values of each slot.
  *
+ * A slot is one number in the state vector, and an action is an edge of a process or a
+ * rendezvous. The computation of predecessors (ir/backward) uses the sets to enumerate
+ * overwritten values and to reject unreachable states.
+ *
  * A slot with a single writer has a value set for each location of that process; any other slot
  * has one set. Actions are executed abstractly on these sets until none grows, and their guards
  * narrow the sets first. An action is repeated only if a set that it read has grown. Relations

@@ -1,5 +1,10 @@
 /* bounds_layout.c - finds the writers of the slots, and lays out the sets of the value
- * analysis. */
+ * analysis.
+ *
+ * That analysis (bounds.c) finds the possible values of each slot, that is, each number in the
+ * state vector. A slot that only one process writes gets a set for each location of that
+ * process; any other slot gets one set.
+ */
 #include "ir/values/bounds.h"
 
 #define MAX_SETS (UINT32_C(1) << 20)

@@ -1,5 +1,10 @@
 /* bounds_query.c - look-ups in the result of the value analysis, and the trivial bounds that
- * types give. */
+ * types give.
+ *
+ * That analysis (bounds.c) over-approximates the values of each slot, that is, each number in
+ * the state vector. The computation of predecessors uses the result to reject unreachable
+ * states.
+ */
 #include "ir/values/bounds.h"
 
 static void fill_from_types(struct values *set, struct ir_variable *const *variable,

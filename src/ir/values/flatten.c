@@ -1,5 +1,9 @@
 /* flatten.c - converts a model with instances to one with fixed processes.
  *
+ * This prepares a Promela model, whose processes start and end, for the computation of
+ * predecessors. An instance is a possible process: one template (proctype) with one process
+ * number. A slot is one number in the state vector.
+ *
  * Each instance becomes a process whose variables and channels have that instance's slots, and
  * its expressions are specialised to refer to them. Its _pid becomes a constant, and _nr_pr a
  * variable. The slot-based analyses for models without instances then apply to it. Index checks

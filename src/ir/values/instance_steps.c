@@ -1,5 +1,10 @@
 /* instance_steps.c - splits the edges of a flattened model into small steps.
  *
+ * Flattening (flatten.h) turns each instance of a Promela model, that is, each proctype with
+ * each possible process number, into a fixed process. A small step is a part of a statement,
+ * such as one evaluation or one store, that can be executed or undone alone. An event leads
+ * from one stored state to the next.
+ *
  * There are two splittings. For predecessors, each edge has its own steps, regardless of what
  * precedes or follows it in an event, and a channel operation is one step whose channel is
  * looked up in the state. For the value analyses, the actions resemble those of a model without

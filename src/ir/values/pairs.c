@@ -1,5 +1,8 @@
 /* pairs.c - a data-flow analysis that finds which values two slots can have at the same time.
  *
+ * A slot is one number in the state vector. The computation of predecessors (ir/backward)
+ * rejects a candidate state as unreachable if it has a pair of values that is not found here.
+ *
  * For any two tracked slots (variables, locations and channel lengths with few values), a table
  * lists the pairs of values that a reachable state may have. It starts with those of the
  * initial state. Each action is repeated until the table rows that it read stop growing. It

@@ -1,4 +1,10 @@
-/* pairs_execute.c - executes one action on a partial state, for the analysis of pairs.c. */
+/* pairs_execute.c - executes one action on a partial state, for the analysis of pairs.c.
+ *
+ * That analysis finds which values two slots (numbers in the state vector) can have at the same
+ * time. An action is an edge of a process or a rendezvous. In a partial state some slots are
+ * unknown; execution branches on the values of a tracked slot when it is needed, and records
+ * the pairs that result.
+ */
 #include "ir/values/pairs.h"
 #include "ir/values/pairs_search.h"
 

@@ -1,4 +1,9 @@
-/* pairs_query.c - checks a partial state against the table of compatible pairs. */
+/* pairs_query.c - checks a partial state against the table of compatible pairs.
+ *
+ * The table (pairs.c) lists the values that two slots, or numbers in the state vector, may have
+ * at the same time. A state with any other pair is unreachable, and need not be counted as a
+ * predecessor. In a partial state, some slots are still unknown.
+ */
 #include "ir/values/pairs.h"
 
 static uint8_t read_one(const struct pairs *p, const struct partial_state *state,

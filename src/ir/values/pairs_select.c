@@ -1,4 +1,9 @@
-/* pairs_select.c - selects the slots that the pair analysis tracks, and lays out its table. */
+/* pairs_select.c - selects the slots that the pair analysis tracks, and lays out its table.
+ *
+ * That analysis (pairs.c) finds which values two slots, or numbers in the state vector, can
+ * have at the same time. Only slots with few values are tracked. Each gets a `number` among the
+ * tracked slots, and each of its values an `index`.
+ */
 #include "ir/values/pairs.h"
 
 #include <string.h>

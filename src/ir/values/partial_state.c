@@ -1,4 +1,9 @@
-/* partial_state.c - reads, changes and evaluates expressions in a state with unknown slots. */
+/* partial_state.c - reads, changes and evaluates expressions in a state with unknown slots.
+ *
+ * A slot is one number in the state vector. The pair analysis (pairs.c) and the computation of
+ * predecessors (ir/backward) search over the values of the unknown slots. Every change is
+ * logged, so that they can backtrack.
+ */
 #include "ir/values/partial_state.h"
 
 #include "ir/values/value_set.h"

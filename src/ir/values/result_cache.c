@@ -1,4 +1,9 @@
-/* result_cache.c - a direct-mapped cache: a new result replaces the one with the same hash. */
+/* result_cache.c - caches the results of operators on value sets, for the analysis of the
+ * possible values of variables (bounds.c).
+ *
+ * That analysis repeats the same slow operations on sets that rarely change. The cache is
+ * direct-mapped: a new result replaces the one with the same hash.
+ */
 #include "ir/values/result_cache.h"
 
 #include <string.h>

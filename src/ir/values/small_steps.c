@@ -1,5 +1,10 @@
 /* small_steps.c - splits an action into small steps, in the order of evaluation that ir.h
- * defines. */
+ * defines.
+ *
+ * An action is an edge of a process or a rendezvous. A small step, such as evaluating an
+ * expression into a temporary or storing that value, can be executed or undone alone. The value
+ * analyses run these steps forward, and the computation of predecessors runs them backward.
+ */
 #include "ir/values/small_steps.h"
 
 struct small_step *step_builder_add(struct step_builder *m, enum small_step_kind kind) {

@@ -1,4 +1,9 @@
-/* value_set.c - sets of integers: exact for small values, an interval for the rest. */
+/* value_set.c - sets of integers: exact for small values, an interval for the rest.
+ *
+ * These sets are the abstract domain of the analysis that finds the possible values of
+ * variables (bounds.c). Each value from -32 to 287 has a bit; outside that range, a set
+ * contains every value from `low` to `high`.
+ */
 #include "ir/values/value_set.h"
 
 #include "base/bits.h"

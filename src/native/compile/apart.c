@@ -1,4 +1,8 @@
-/* apart.c - a call in a thread that can be abandoned. See apart.h.
+/* apart.c - runs an uninterruptible call in a thread, so that the caller can abandon it. See
+ * apart.h.
+ *
+ * instant.c compiles a model with libtcc in this way, so that a run can be stopped during a
+ * long compilation.
  *
  * The thread posts `begun` after the long call and waits for `released`, which the caller posts
  * as its last access to the job. So the thread is always the one to free it.

@@ -1,5 +1,9 @@
 /* build.c - compiles generated code at once with libtcc, and later with the system compiler.
  *
+ * The code is the C text generated for a model. libtcc compiles it in memory within
+ * milliseconds; the system compiler takes longer but gives faster code, which replaces the
+ * first during the search.
+ *
  * Under `auto`, cached code is used at once. Otherwise libtcc's code is used, and a thread
  * waits until the search has lasted long enough for the system compiler to pay off, runs it,
  * and publishes the result. Publishing is a release store that pairs with the acquire load in

@@ -1,5 +1,8 @@
 /* cache.c - keeps the output of the system compiler from run to run.
  *
+ * That output is a shared object, compiled from the C text generated for a model. Its key is a
+ * hash of the text, the flags and the compiler.
+ *
  * Cached code runs inside this process, so it is checked. The directory and each file must
  * belong to the effective user and be writable by no other user. Symbolic links are not
  * followed. Each file ends with a trailer that holds its key, its size and the hash of its

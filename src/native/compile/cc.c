@@ -1,5 +1,9 @@
 /* cc.c - finds and runs the system compiler.
  *
+ * It compiles the C text generated for a model, or a user's C code, to a shared object. Below,
+ * the budget is the run's memory limit, a row is a state vector, and a slot is one number in
+ * it.
+ *
  * The compiler runs at the lowest priority, with limits on time, memory and file size. Its
  * memory is claimed from the budget while it runs, and its files are in a private directory
  * that is removed afterwards. Errors are not expected in generated code, which libtcc accepts,

@@ -1,5 +1,8 @@
 /* file.c - reads and writes whole files, and treats a full disk as an ordinary failure.
  *
+ * The compilation of models uses this for the files of the system compiler and of the code
+ * cache.
+ *
  * A write beyond the file size limit raises SIGXFSZ, which would end the process. The signal
  * goes to the writing thread, so that thread blocks it and discards it afterwards.
  */

@@ -1,5 +1,8 @@
 /* instant.c - compiles C to machine code in memory with libtcc.
  *
+ * This takes milliseconds, so a search can start at once on the C text generated for its model.
+ * The budget is the account of the run's memory.
+ *
  * Generated code uses no standard library and no headers, so only Cairn itself has to be
  * installed. Any diagnostic about generated code, even a warning, is an internal error.
  *

@@ -1,5 +1,8 @@
 /* load.c - loads a shared object from bytes in memory.
  *
+ * The object is the system compiler's output for a model, which may come from the cache
+ * (cache.c) and has been checked there.
+ *
  * The bytes that are loaded must be those that were checked. A file on disk could change in
  * between, but a sealed anonymous file cannot. It is loaded by its name under /proc/self/fd.
  * The dynamic loader treats two objects with the same name as one, so the descriptor stays open

@@ -1,5 +1,7 @@
 /* users.c - compiles and loads C code that a user wrote.
  *
+ * This is the embedded C of a Promela model, or a model written in C (src/foreign).
+ *
  * User code may have variables of its own, so unlike generated code it cannot be replaced by a
  * better compilation during a search. It is therefore compiled only once, by the system
  * compiler if there is one. This takes a tenth of a second.

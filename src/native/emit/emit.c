@@ -1,5 +1,8 @@
 /* emit.c - assembles the C text of a model.
  *
+ * This text is Cairn's counterpart of Spin's pan.c, but holds only the model: struct ts_code is
+ * the table of functions, such as successors(), through which a search calls it.
+ *
  * The text consists of ts/abi.h, the run-time helpers that the model needs, named offsets,
  * constant tables, one function per process, the functions of struct ts_code, and the exported
  * constant `cairn_code`. It is straight-line code with all constants folded in. It uses no

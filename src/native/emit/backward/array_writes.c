@@ -1,5 +1,8 @@
 /* array_writes.c - alias analysis for actions that write several elements of one array.
  *
+ * It is part of the generator of C code that computes the predecessors of a state by undoing an
+ * action, that is, an edge of a process or a rendezvous (predecessors.c).
+ *
  * An index is known only at run time, but whether two indexes are equal usually follows from
  * their expressions: the two elements in `a[i] = a[i + 1]` differ for every i. Otherwise the
  * generator splits into two cases and emits the code for each, with a test that rejects the

@@ -1,5 +1,8 @@
 /* channel_ops.c - emits C code that undoes a channel operation or the termination of a process.
  *
+ * The code counts or lists the predecessors of a state (predecessors.c). A message field is
+ * *unknown* if its old value cannot be derived from that state.
+ *
  * The channel is buffered, FIFO and statically known. A sent message is the last one, and is
  * read in place. A received message is put back only for listing, since nothing else reads it.
  * A known field is checked against the values that the field can ever have; an unknown field

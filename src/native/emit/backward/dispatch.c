@@ -1,6 +1,9 @@
 /* dispatch.c - emits n_compiled() and list_compiled(), the entry points that call the functions
  * of the actions (predecessors.c).
  *
+ * This generated C code counts and lists the predecessors of a state. It has a function for
+ * each compiled action, that is, each edge of a process or rendezvous.
+ *
  * Counting selects actions by the target location of their first process. For listing, the
  * caller names the action.
  */

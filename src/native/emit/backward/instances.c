@@ -1,5 +1,10 @@
 /* instances.c - emits C code that counts and lists predecessors in models with instances.
  *
+ * In such a model (Promela), processes start and end; flattening makes a fixed process of each
+ * proctype with each possible process number. A process slot is the part of the state for one
+ * such number. An event leads from one stored state to the next, and may be a whole atomic
+ * sequence.
+ *
  * The model is flattened (ir/values/flatten.h) and its events are paths of steps
  * (ir/backward/paths.h), so each path is emitted like a DVE action (predecessors.c). Variables
  * are addressed by their offset in the state, because they belong to process slots. The caller

@@ -1,5 +1,8 @@
 /* inverse.c - inverts an expression of a single unknown with a lookup table.
  *
+ * This is part of the generator of C code that computes predecessors (predecessors.c). An
+ * *unknown* is the old value of a variable that an assignment has overwritten.
+ *
  * Timers are often updated by an expression that cannot be solved, such as `(t - 1) | ((t ==
  * 255) * 255)`. If the unknown has few values, the generator evaluates the expression for each,
  * and emits a table from each result to the values that give it.

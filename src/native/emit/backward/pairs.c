@@ -1,6 +1,9 @@
 /* pairs.c - emits C code that rejects pairs of values which never occur together
  * (ir/values/pairs.h).
  *
+ * The code that computes the predecessors of a state (predecessors.c) uses this to leave out
+ * unreachable ones. A slot is one number in the state vector.
+ *
  * Most pairs of slots do not constrain each other. In most that do, one value is a constant,
  * such as the source location, and the constraint becomes a 64-bit mask in the code. Each
  * remaining pair gets a table, emitted once, that maps the number of a value of one slot to the

@@ -1,5 +1,10 @@
 /* predecessors.c - emits C code that counts or lists the predecessors through one action.
  *
+ * An action is an edge of a process or a rendezvous. A slot is one number in the state vector,
+ * an *unknown* is the old value of a slot that the action overwrote, and a row is one
+ * predecessor state. The pair analysis (ir/values/pairs.h) says which values can occur
+ * together.
+ *
  * This specialises the interpreter (ir/backward/predecessors.c) for an action. It decides
  * statically which slots were overwritten, which of them can be solved for, and in which order
  * the others are enumerated. The result is one C function with a loop for each unknown that

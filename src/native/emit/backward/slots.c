@@ -1,5 +1,9 @@
 /* slots.c - tracks which slots of the predecessor an action has changed, and emits C code for
- * slots and for sets of values. */
+ * slots and for sets of values.
+ *
+ * This is part of the generator of C code that undoes an action, that is, an edge of a process
+ * or a rendezvous (predecessors.c). A slot is one number in the state vector.
+ */
 #include "native/emit/backward/predecessors.h"
 
 #include "base/bits.h"

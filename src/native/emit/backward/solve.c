@@ -1,5 +1,10 @@
 /* solve.c - emits C code for the unknowns of a predecessor: it solves for them where it can,
- * loops over those that something depends on, and counts the values of the rest. */
+ * loops over those that something depends on, and counts the values of the rest.
+ *
+ * The code undoes an action, that is, an edge of a process or a rendezvous (predecessors.c). An
+ * *unknown* is the old value of a variable that the action overwrote. After `x = x + 1` it can
+ * be solved for; after `x = 0` it may be any value that x can have.
+ */
 #include "native/emit/backward/predecessors.h"
 
 #include "base/bits.h"

@@ -1,5 +1,8 @@
 /* c_calls.c - prints calls of embedded C (ir/embedded.h), which is compiled separately.
  *
+ * The calls go into the C text generated for a Promela model. A fragment is one c_code or
+ * c_expr, and a fault is a numbered error that the generated code reports.
+ *
  * A call can fail by one of the crashes of base/guard.h, by a false precondition, or by being
  * interrupted. Each fragment has consecutive faults for these, indexed by the error code.
  */

@@ -1,5 +1,8 @@
 /* channel_ops.c - prints the effects of sends and receives on Promela channels.
  *
+ * The output is part of the C text generated for a model, in which `row` is the successor state
+ * under construction.
+ *
  * channels.c finds the channel and prints the condition; the code printed here writes `row`.
  * Received values are saved in temporaries before the message is removed, because the row is
  * changed in place.

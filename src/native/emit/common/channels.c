@@ -1,5 +1,8 @@
 /* channels.c - Promela channels: lookup by number, cell addresses and executability.
  *
+ * This file prints these parts of the C text generated for a model. A cell is the storage of
+ * one number in the state vector.
+ *
  * A constant channel number, which is the usual case, yields code with constant offsets. Any
  * other number is looked up at run time: in a table, or by a function if processes have local
  * channels. Channels with the same layout form a *kind*. The code is then printed once per

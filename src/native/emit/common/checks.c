@@ -1,5 +1,9 @@
 /* checks.c - prints temporaries, run-time checks and accesses to the state vector.
  *
+ * The output is part of the C text generated for a model. The checks detect model errors, such
+ * as a bad index. A cell is the storage of one number in a vector, which is either the old
+ * state or the successor that the current event (transition) is building.
+ *
  * What a failed check does depends on its context; see emit_escape(). The vector that a cell is
  * read from depends on whether the event has already written its variable.
  */

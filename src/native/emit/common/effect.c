@@ -1,5 +1,9 @@
 /* effect.c - prints the effects of an edge, in order.
  *
+ * The output is part of the C text generated for a model. An edge is a transition of a process,
+ * and its effects are what it executes once its guard holds. Models with instances are those
+ * whose processes start and end (Promela).
+ *
  * Assignments are in write.c. This file has the effects that only models with instances have:
  * assertions, after which the step continues; prints, which write only to the trace; `run`; and
  * setting a priority.

@@ -1,5 +1,9 @@
 /* expr.c - translates expressions of the model to C.
  *
+ * Below, a model with instances is one with Promela's dynamic processes; its special kinds of
+ * expression include _pid, remote references and channel polls. The code calls the nesting
+ * depth `height`.
+ *
  * Values are int32_t. Overflow must wrap, so arithmetic whose range may exceed 32 bits is
  * unsigned. An expression with only one possible value becomes a constant. Checks become
  * statements before the expression, in evaluation order. If the right operand of a
@@ -17,6 +21,7 @@
 
 #define MAX_HEIGHT 24 /* nesting depth of operators in one C expression */
 
+/* With `bare`, the text is printed without its outer parentheses. */
 static uint32_t lower(struct emit *, const struct emit_context *, const struct ir_expr *,
                       bool bare);
 static uint32_t lower_truth(struct emit *, const struct emit_context *, const struct ir_expr *,
@@ -250,7 +255,7 @@ static uint32_t lower_lazy(struct emit *e, const struct emit_context *in,
   size_t start = at.a;
   at.a = operand;
   height = branch(e, &at);
-  /* drop the "!" of imply: the branches do without */
+  /* Remove the "!" of an implication: the branches test the operand itself. */
   if (start != operand && !e->expr.failed) {
     memmove(e->expr.at + start, e->expr.at + operand, e->expr.length - operand + 1);
     e->expr.length -= operand - start;

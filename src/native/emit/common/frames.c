@@ -1,5 +1,9 @@
 /* frames.c - prints the tables and functions that locate processes in a state.
  *
+ * The output is part of the C text generated for a Promela model. A process slot is a fixed
+ * part of the state vector, a template is a proctype, and an instance is a process of that
+ * type. A *frame* is the data of one process.
+ *
  * Process n occupies process slot n, and tables give the start and end of each slot. If a slot
  * can hold instances of several templates, a tag in its first byte says which one it holds.
  */

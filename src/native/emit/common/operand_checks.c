@@ -1,4 +1,8 @@
-/* operand_checks.c - prints the run-time checks of array indices, divisors and shift counts. */
+/* operand_checks.c - prints the run-time checks of array indices, divisors and shift counts.
+ *
+ * They go into the C text generated for a model, and raise a model error if they fail. A check
+ * is omitted if the operand's range shows that it cannot fail.
+ */
 #include "native/emit/common/operand_checks.h"
 
 #include <stdio.h>

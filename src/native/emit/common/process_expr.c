@@ -1,4 +1,9 @@
-/* process_expr.c - prints the expressions that only models with instances have.
+/* process_expr.c - prints C for the expressions that only models with instances (Promela's
+ * dynamic processes) have: _pid, remote references, priorities, channel lengths and polls, and
+ * the like.
+ *
+ * A template is a proctype, and an instance is a process of that type. The row is the successor
+ * state under construction. e->kind lists one channel for each distinct channel layout.
  *
  * References to other processes use the tables and functions that frames.c prints once per
  * model. Within effects they read the new row instead of the old state, because the same step
@@ -61,6 +66,8 @@ void emit_foreign_frame(struct emit *e, const struct emit_context *in, const str
     emit_line(e, "changed |= BIT(FIRST_SLOT + (uint32_t)%s);", number);
 }
 
+/* Prints a remote reference (P[n]:x), or for IR_NUMBER the number of a live process. Returns
+ * the nesting depth of the text. */
 static uint32_t foreign(struct emit *e, const struct emit_context *in,
                         const struct ir_expr *x) {
   char frame[24];
@@ -188,8 +195,8 @@ static void length(struct emit *e, const struct emit_context *in, const struct i
   text_puts(&e->expr, result);
 }
 
-/* Polling a rendezvous channel is a model error. Merely testing whether an operation on it is
- * executable is not. */
+/* Polling a rendezvous channel (`keep`: the message would stay) is a model error. Merely
+ * testing whether an operation on it is executable is not. */
 static void poll_rendezvous(struct emit *e, const struct emit_context *in,
                             const struct ir_operation *o) {
   if (o->keep)
@@ -253,6 +260,8 @@ static void enabled(struct emit *e, const struct emit_context *in, const struct 
   text_printf(&e->expr, "t%u", result);
 }
 
+/* Prints pc_value(). The generated function place_of() returns the control location of a
+ * process plus one, or 0 if the process does not exist. */
 static void pc_value(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   char number[24];
   emit_spill_operand(e, in, x->a, number, sizeof number);
@@ -277,6 +286,7 @@ static uint32_t c_expr(struct emit *e, const struct emit_context *in, const stru
   return 0;
 }
 
+/* Returns the nesting depth of the text that it appended, which expr.c keeps within a limit. */
 uint32_t emit_special(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   switch (x->kind) {
   case IR_CHECKED:

@@ -1,5 +1,8 @@
 /* runtime_text.c - copies the run-time support into a model's C text.
  *
+ * That text is the code generated for the model (emit.c), and the support consists of the
+ * helper functions that it calls.
+ *
  * The support code is kept as C in the .inc files. A line with "//@" and some names begins a
  * section that is printed only if the model uses one of those names, and "//@" alone ends it.
  * The text therefore has no unused functions.

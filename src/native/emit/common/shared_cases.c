@@ -1,5 +1,8 @@
 /* shared_cases.c - lets locations share a case if their code differs only in numbers.
  *
+ * In the C text generated for a model, a process is a switch with one case per control
+ * location.
+ *
  * Heavy use of macros yields processes with thousands of locations whose steps differ only in
  * the numbers of actions, targets and faults. The code of each location is removed from the
  * output as soon as it is printed, and is split into a pattern and a list of numbers. Locations

@@ -1,5 +1,9 @@
 /* state_refs.c - prints references to variables, control locations and message counts, by name
- * or by numeric offset. */
+ * or by numeric offset.
+ *
+ * These are the reads of the state vector in the C text generated for a model. Each function
+ * appends to `expr`, the text of the expression being printed.
+ */
 #include "native/emit/common/state_refs.h"
 
 void emit_variable_offset(struct emit *e, const struct emit_context *in,

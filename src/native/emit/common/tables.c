@@ -1,5 +1,8 @@
 /* tables.c - numbers the faults, truncations and constant arrays that the code refers to.
  *
+ * The code is the C text generated for a model. A fault is a failed assertion or a model error,
+ * and a truncation is an assignment whose value may not fit its variable.
+ *
  * A fault or truncation gets one number per construct of the model, however often its code is
  * printed (a receiver's effects appear in each of its handshakes). A constant array becomes a
  * table on first use, because an unused table would raise a warning.

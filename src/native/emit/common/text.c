@@ -1,5 +1,8 @@
 /* text.c - lines, statements and names of the generated text.
  *
+ * That text is the C code that computes a model's successors (emit.c). It addresses variables
+ * by their offsets in the state vector.
+ *
  * Offsets get readable names: g_x for a global, p3_x for a local of process 3, p3 for its
  * location, and c1_0 for the first field of channel 1. A name that is long or is not a C
  * identifier is shortened and prefixed with the variable's number. This keeps names distinct,

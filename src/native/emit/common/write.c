@@ -1,5 +1,9 @@
 /* write.c - prints what an event writes: control locations, variables and DVE messages.
  *
+ * The output is part of the C text generated for a model. An event is one transition, and its
+ * row is the successor state that it builds. In a synchronous system (DVE's `system sync`), all
+ * processes move at once.
+ *
  * A row begins as a copy of the old state, and only the changes are written over it. Variables
  * that the event has not written yet are read from the old state, so those reads need not wait
  * for the copy. In a synchronous system, an edge must not see the effects of the others, so it

@@ -1,5 +1,8 @@
 /* atomic_loops.c - finds the edges that may close a cycle of unstored states.
  *
+ * States inside an atomic sequence are not stored, so the C code generated for a Promela model
+ * must itself detect a sequence that loops.
+ *
  * The generated code has to check for a repeated state only after such an edge.
  */
 #include "native/emit/dynamic/step.h"

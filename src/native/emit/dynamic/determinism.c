@@ -1,5 +1,8 @@
 /* determinism.c - prints the check that a D_proctype never has a choice.
  *
+ * In such a Promela process, a second executable edge (statement) at one location is a model
+ * error. The check is part of the C text generated for the model.
+ *
  * The generated variable `options` counts the executable edges of the current location,
  * including those whose events the caller skips.
  */

@@ -1,4 +1,9 @@
-/* instances.c - prints the functions of a model with instances, in the required order. */
+/* instances.c - prints the functions of a model with instances, in the required order.
+ *
+ * This is the entry point of the C generator for Promela, whose processes (instances) start and
+ * end at run time. The functions locate processes in a state, create them, execute the steps of
+ * each proctype and list successors.
+ */
 #include "native/emit/emit.h"
 
 static void number_statements(struct emit *e) {

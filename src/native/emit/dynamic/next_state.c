@@ -1,5 +1,8 @@
 /* next_state.c - prints successors() and ends() for a model with instances.
  *
+ * These functions of the generated C text list the events (transitions) of a state, and test
+ * for a valid end state. A model with instances is one whose processes start and end (Promela).
+ *
  * Events are ordered by process number, from the highest down. If the number of processes
  * varies, a switch jumps to the youngest one and falls through to the others. If nothing is
  * executable and the model uses `timeout`, all processes are tried again with `timeout` true.

@@ -1,5 +1,9 @@
 /* process.c - prints the step functions of a template.
  *
+ * The output is part of the C text generated for a Promela model. A template is a proctype, and
+ * an instance is a process of that type. Its frame is its data in the state vector, and lies in
+ * the process slot for its process number.
+ *
  * A template that can have instances gets up to three functions:
  *   process_P  the steps that the process initiates
  *   take_P     the receives that may accept an offered rendezvous message

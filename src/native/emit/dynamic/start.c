@@ -1,5 +1,8 @@
 /* start.c - prints process creation and the initial state for a model with instances.
  *
+ * The output is part of the C text generated for a Promela model. A template is a proctype, an
+ * instance is a process of that type, and its frame is its data in the state vector.
+ *
  * Each template has a function that initialises the frame of a new process. The initial state
  * is built by calling these functions for the initial processes.
  */

@@ -1,5 +1,9 @@
 /* step.c - prints one edge of a template: a step, a rendezvous offer, or its receive.
  *
+ * The output is part of the C text generated for a Promela model. A template is a proctype, and
+ * an edge is one of its statements. A rendezvous send *offers* its message, which a receive of
+ * another process may then accept.
+ *
  * This file prints the guard and the tests on channels. successor.c prints what an executable
  * step does.
  */

@@ -1,5 +1,9 @@
 /* successor.c - prints the code that builds the successor of an executable step.
  *
+ * The output is part of the C text generated for a Promela model. A step is one statement of a
+ * process; it *keeps control* if an atomic sequence continues after it. A row is a buffer for
+ * one state vector.
+ *
  * A *plain* step leads to a stored state. A step that keeps control or enters a d_step is
  * executed on a stack of rows, and machine.inc continues from there.
  */

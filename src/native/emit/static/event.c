@@ -1,5 +1,9 @@
 /* event.c - prints the successor code of a model with a fixed set of processes.
  *
+ * This is the C generator for DVE. An action is an edge of a process or a handshake
+ * (rendezvous), and an event is an action with its outcome. Successors are written to the
+ * caller's batch; if that fills up, the next call resumes at a cursor.
+ *
  * There is one function per process, one case per control location and one block per edge. A
  * guard is evaluated once, and is followed by the test `n < run->limit`. That holds while the
  * batch has space and the caller wants all events. If the caller skips actions, a bit is tested

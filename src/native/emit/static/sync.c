@@ -1,5 +1,8 @@
 /* sync.c - prints the step of a synchronous system, in which all processes move at once.
  *
+ * This is the C generator for DVE's `system sync`. An event is one such joint step, and its row
+ * is the successor state.
+ *
  * The generated code lists the enabled edges of each process. An event's choice selects one
  * combination: it is read as a mixed-radix number with one digit per process, where the last
  * process varies fastest. Each edge is executed on its own copy of the old state, and the
