@@ -120,9 +120,10 @@ static void record_fault(struct sim *s, const struct ts_edge *edge) {
   if (edge->kind == TS_FINE || edge->fault >= shape->n_faults)
     return;
   const struct ts_fault *fault = &shape->fault[edge->fault];
-  const char *kind = (edge->kind == TS_ASSERTION && !fault->goes_on) || fault->is_assertion
-                         ? "assertion"
-                         : "model error";
+  const char *kind =
+      (edge->kind == TS_ASSERTION && !fault->has_successor) || fault->is_assertion
+          ? "assertion"
+          : "model error";
   char text[SIM_TEXT];
   if (fault->position.file != NULL)
     snprintf(text, sizeof text, "%s: %s (%s:%u)", kind, fault->message, fault->position.file,

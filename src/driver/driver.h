@@ -6,7 +6,7 @@
 #ifndef CAIRN_DRIVER_DRIVER_H
 #define CAIRN_DRIVER_DRIVER_H
 
-#include "driver/manner.h"
+#include "driver/mode.h"
 #include "options/options.h"
 
 #include "report/outcome.h"

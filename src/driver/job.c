@@ -13,7 +13,7 @@ void job_open(struct job *job) {
   struct plan *plan = job->plan;
   struct loaded *l = plan->loaded;
   variants_open(&job->variants, l);
-  job->process_slots = job->variants.first.key.places;
+  job->layout_size = job->variants.first.key.layout_size;
   job->task = ARENA_ARRAY(l->arena, plan->n_tasks, struct job_task);
   plan->methods.pilot.wraps = !loaded_is_compiled(l);
   for (uint32_t i = 0; i < plan->n_tasks; i++)

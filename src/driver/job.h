@@ -46,7 +46,7 @@ struct job {
   struct variants variants;
   struct job_task *task;
   uint32_t n_done;
-  uint32_t process_slots;         /* for later searches; for a net, bits per counter */
+  uint32_t layout_size;           /* for later searches; for a net, bits per counter */
   bool is_unmerged, is_unreduced; /* merging is ruled out; the reduced model did not compile */
   struct outcome_totals totals;   /* of the searches that have ended */
   struct attempt *outer, *inner;  /* the running search, and one in its pause; or NULL */

@@ -15,7 +15,7 @@ struct variant_key job_variant_key(const struct job *job, uint32_t task,
                                    enum plan_stage stage) {
   struct variant_key key = job->variants.first.key;
   const unsigned of_model = job->task[task].reductions.of_model;
-  key.places = job->process_slots;
+  key.layout_size = job->layout_size;
   if (stage != PLAN_FIRST && job_reduces(job, task)) {
     key.reductions |= of_model;
     for (uint32_t i = 0; i < job->plan->n_tasks; i++)
@@ -28,11 +28,11 @@ struct variant_key job_variant_key(const struct job *job, uint32_t task,
 }
 
 /* Only the outer search reports its progress. */
-static bool show_progress(void *context, const struct search_stats *figures) {
+static bool show_progress(void *context, const struct search_stats *stats) {
   struct job *job = context;
   if (job->inner == NULL) {
-    job->shown = *figures;
-    progress_show(&job->progress, figures);
+    job->shown = *stats;
+    progress_show(&job->progress, stats);
   }
   if (job->host.progress != NULL && !job->host_stops)
     job->host_stops = !job->host.progress(job->host.context, &job->shown);

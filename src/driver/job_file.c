@@ -37,7 +37,7 @@ static const struct record_field effort_fields[] = {
 static const struct record_field key_fields[] = {
     FIELD("reductions", reductions, 0),
     FIELD("control", control, 4),
-    FIELD("places", places, 8),
+    FIELD("places", layout_size, 8),
 };
 #undef FIELD
 

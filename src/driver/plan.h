@@ -2,8 +2,8 @@
 #ifndef CAIRN_DRIVER_PLAN_H
 #define CAIRN_DRIVER_PLAN_H
 
-#include "driver/manner.h"
 #include "driver/methods/methods.h"
+#include "driver/mode.h"
 
 #include "net/query.h"
 #include "transport/ranks.h"

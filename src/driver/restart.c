@@ -45,9 +45,9 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
 
 /* `slots` is the number of processes that a state can hold or, for a net, the bits per token
  * counter. */
-static void raise_slots(struct job *job, uint32_t slots) {
-  if (slots > job->process_slots)
-    job->process_slots = slots;
+static void raise_layout_size(struct job *job, uint32_t slots) {
+  if (slots > job->layout_size)
+    job->layout_size = slots;
 }
 
 /* The invariants that the pilot search observed refer to the old layout of the state, so it has
@@ -71,7 +71,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     task->effort.has_cycle = true;
     break;
   case RESTART_PROCESS_SLOTS:
-    raise_slots(job, native_more_slots(l->model));
+    raise_layout_size(job, native_more_slots(l->model));
     break;
   case RESTART_UNMERGED:
     job->is_unmerged = true;
@@ -80,7 +80,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
               judge_merging(l, &a->search, &a->result));
     break;
   case RESTART_WIDER_COUNTERS:
-    raise_slots(job, widen_next_bits(a));
+    raise_layout_size(job, widen_next_bits(a));
     repeat_pilot(&job->plan->methods.pilot);
     break;
   case RESTART_ONE_THREAD:

@@ -97,7 +97,7 @@ static bool is_unbounded(const struct attempt *a, double deadline) {
 }
 
 uint32_t widen_next_bits(const struct attempt *a) {
-  return a->variant->key.places == 0 ? 16 : 2 * a->variant->key.places;
+  return a->variant->key.layout_size == 0 ? 16 : 2 * a->variant->key.layout_size;
 }
 
 bool widen_is_needed(const struct attempt *a, double deadline) {

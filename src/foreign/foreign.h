@@ -11,7 +11,7 @@
 
 #include "base/diag.h"
 #include "base/guard.h"
-#include "foreign/asks.h"
+#include "foreign/expressions.h"
 #include "foreign/program.h"
 #include "ts/claim.h"
 #include "ts/describe/explain.h"

@@ -1,6 +1,6 @@
 /* embedded.h - embedded C in a model (c_code, c_expr, c_decl, c_state, c_track).
  *
- * The user's C is compiled separately from the generated code (native/pieces.c), with the
+ * The user's C is compiled separately from the generated code (native/fragments.c), with the
  * system's headers and library. It sees model variables as members of C structs. Those that a
  * fragment names are copied from the state before it is called, and copied back afterwards,
  * truncated to their types. Its own memory is shared by all states, unless it is tracked.
@@ -88,7 +88,7 @@ struct ir_embedded {
   bool names_random;  /* it names a random number function of the C library */
   bool defines_random;                   /* it has its own definition of one */
   const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
-  void *loaded; /* the compiled text (native/pieces.c), or NULL until then */
+  void *loaded; /* the compiled text (native/fragments.c), or NULL until then */
 };
 
 /* True if the template has exactly one instance, which exists from the start (globals.c). */

@@ -6,7 +6,7 @@ ir_sources = [
   'deps/access.c', 'deps/channel_alias.c', 'deps/dynamic_access.c', 'deps/exclusive.c', 'deps/footprint.c',
   'deps/channel_access.c',
   'deps/guards.c', 'deps/instance_sets.c', 'deps/sequence_access.c', 'deps/slot_set.c',
-  'deps/static_access.c', 'deps/step_touches.c', 'deps/steps.c', 'deps/visibility.c',
+  'deps/static_access.c', 'deps/step_accesses.c', 'deps/steps.c', 'deps/visibility.c',
   'explain/channel_wait.c', 'explain/evaluate.c', 'explain/explain.c', 'explain/failing.c',
   'explain/reason.c',
   'layout/channels.c', 'layout/frames.c', 'layout/globals.c', 'layout/instance_constants.c',

@@ -2,7 +2,7 @@
  * language. */
 #include "lang/lang.h"
 
-#include "base/seam.h"
+#include "base/interface.h"
 
 #include <string.h>
 #include <strings.h>

@@ -7,9 +7,9 @@ endforeach
 embedded += custom_target('users_prologue_text', input: ['embed.py', 'compile/users.inc'], output: 'users_prologue_text.c',
   command: [python, '@INPUT0@', 'users_prologue', '@INPUT1@', '@OUTPUT@', 'native/compile/users.h'])
 # These call predecessor functions and embedded C during the search.
-native_hot = static_library('native_hot', files('native.c', 'pieces.c', 'untracked.c'), include_directories: include,
+native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'untracked.c'), include_directories: include,
   dependencies: external, override_options: hot, build_by_default: false)
-native_sources = [files('pan_names.c', 'pieces_text.c'), embedded]
+native_sources = [files('pan_names.c', 'fragments_text.c'), embedded]
 subdir('compile')
 subdir('emit')
 native_lib = static_library('native', native_sources, objects: native_hot.extract_all_objects(recursive: false),

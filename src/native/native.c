@@ -11,7 +11,7 @@
 
 #include "native/compile/build.h"
 #include "native/compile/reason.h"
-#include "native/pieces.h"
+#include "native/fragments.h"
 
 #include "base/clock.h"
 #include "ir/backward/predecessors.h"

@@ -13,14 +13,14 @@
  *   limits.c   polls the time limit and reports progress
  *   error/     records errors and builds counterexamples
  *   tree/      tracks the open states when states may be forgotten
- *   move/      migrates the states to another store
+ *   migration/      migrates the states to another store
  */
 #ifndef CAIRN_SEARCH_CORE_H
 #define CAIRN_SEARCH_CORE_H
 
 #include "search/engine.h"
 #include "search/error/parents.h"
-#include "search/error/way.h"
+#include "search/error/path_source.h"
 #include "search/frontier/frontier.h"
 #include "search/reduce/reducer.h"
 #include "search/search.h"
@@ -329,7 +329,7 @@ void search_emit_lasso(struct search *, const struct search_error *);
 void search_open_requests(struct search *);
 void search_serve_requests(struct search *, const struct open *);
 
-/* error/ways.c */
+/* error/paths.c */
 
 /* Chooses the source of paths, unless the tree is installed as one. False if the budget is
  * exhausted. */
@@ -404,7 +404,7 @@ bool worker_is_error_edge(const struct worker *, const struct ts_edge *);
 /* Builds the trail of the first error if necessary, and checks it by replaying it. */
 void search_confirm_trail(struct search *);
 
-/* move/move.c */
+/* migration/move.c */
 
 /* Allocates the buffers of a migration in advance. False if the budget is exhausted. */
 bool search_open_migration(struct search *);
@@ -424,7 +424,7 @@ void search_schedule_check(struct search *);
 /* Sets migration.next and migration.check_at. */
 void search_choose_next_store(struct search *);
 
-/* move/trigger.c */
+/* migration/trigger.c */
 
 /* Called when migration.check_at states are stored. Migrates if memory is nearly exhausted, and
  * schedules the next check. */
@@ -433,7 +433,7 @@ void search_migrate_if_due(struct search *);
  * finish, and then stops it. */
 void search_await_memory(struct search *, uint64_t bytes);
 
-/* move/copy.c */
+/* migration/copy.c */
 
 /* Whether a migration to this kind of store must use search_copy_states(). */
 bool search_must_copy(const struct search *, const struct store_kind *);
@@ -446,7 +446,7 @@ bool search_copy_states(struct search *, const struct store_kind *, struct store
  * then only return states. False if memory ran out or the search was stopped. */
 bool search_finish_copy(struct search *);
 
-/* move/sample.c */
+/* migration/sample.c */
 
 /* Allocates search.halves if a store may need it. False if memory ran out. */
 bool search_open_halves(struct search *);

@@ -57,7 +57,7 @@ struct engine {
   /* Saves the engine's data between two expansions, or loads it into a freshly opened engine
    * after the store and the order. False if memory ran out or the sink refused. NULL if there
    * is nothing to save. */
-  bool (*pass)(struct worker *, struct sink *);
+  bool (*serialize)(struct worker *, struct sink *);
   /* `begin_migration` is called while the old store is still usable. It returns false, and
    * changes nothing, if the engine cannot migrate or memory is short. `state_migrated` is then
    * called for each state, in the old store's order, and returns false if memory ran out. Both

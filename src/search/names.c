@@ -56,7 +56,7 @@ enum search_error_kind search_fault_error(const struct ts_shape *shape,
   const struct ts_fault none = {0};
   const struct ts_fault *fault =
       edge->fault < shape->n_faults ? &shape->fault[edge->fault] : &none;
-  if ((edge->kind == TS_MODEL_ERROR || fault->goes_on) && !fault->is_assertion)
+  if ((edge->kind == TS_MODEL_ERROR || fault->has_successor) && !fault->is_assertion)
     return fault->is_exclusive ? SEARCH_EXCLUSIVE : SEARCH_MODEL_ERROR;
   return fault->is_trace ? SEARCH_CLAIM : SEARCH_ASSERTION;
 }

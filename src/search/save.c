@@ -206,12 +206,12 @@ bool search_serialize(struct search *s, struct sink *sink) {
   if (s->path_source.kind == PATH_FROM_PARENTS && !parents_serialize(&s->parents, sink))
     return false;
   sink_section(sink, w->order->name);
-  if (!w->order->pass(w->frontier, sink))
+  if (!w->order->serialize(w->frontier, sink))
     return false;
   if (!reducer_serialize(&w->reducer, s->budget, sink))
     return false;
   sink_section(sink, w->engine->name);
-  if (w->engine->pass != NULL && !w->engine->pass(w, sink))
+  if (w->engine->serialize != NULL && !w->engine->serialize(w, sink))
     return false;
   sink_section(sink, "end");
   return sink_is_ok(sink);
@@ -290,7 +290,7 @@ void worker_checkpoint(struct worker *w) {
   const bool due = worker_checkpoint_is_due(w);
   /* keep checking after every expansion until it is written */
   w->attention |= counts_visits(w) || due;
-  if (!due || search_is_decided(w->search) || !w->order->rests(w->frontier))
+  if (!due || search_is_decided(w->search) || !w->order->can_save(w->frontier))
     return;
   worker_write_checkpoint(w);
   w->attention = false;

@@ -9,7 +9,7 @@
  */
 #include "search/core.h"
 #include "search/forget/forget.h"
-#include "search/move/estimate.h"
+#include "search/migration/estimate.h"
 #include "search/open.h"
 #include "search/tree/tree.h"
 

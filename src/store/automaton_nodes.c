@@ -11,7 +11,7 @@
 #include "store/automaton_nodes.h"
 
 #include "base/array.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 #include <string.h>
 

@@ -126,7 +126,7 @@ void automaton_drop(struct automaton_nodes *, uint32_t id);
 uint64_t automaton_nodes_reserved(const struct automaton_nodes *);
 uint64_t automaton_nodes_used(const struct automaton_nodes *);
 
-/* See room/save.h. */
+/* See arrays/save.h. */
 void automaton_nodes_save(const struct automaton_nodes *, struct sink *);
 bool automaton_nodes_load(struct automaton_nodes *, struct sink *);
 

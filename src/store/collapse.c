@@ -20,9 +20,9 @@
  * must have the parent's numbers. Only rows that do not match, nearly always new states, are
  * looked up by component, and again only the changed ones.
  */
-#include "store/index/glance.h"
+#include "store/arrays/extra.h"
+#include "store/index/batch_probe.h"
 #include "store/parts/relative.h"
-#include "store/room/extra.h"
 #include "store/store.h"
 
 #include <assert.h>

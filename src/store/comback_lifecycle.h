@@ -3,9 +3,9 @@
 #ifndef CAIRN_STORE_COMBACK_LIFECYCLE_H
 #define CAIRN_STORE_COMBACK_LIFECYCLE_H
 
+#include "store/arrays/extra.h"
 #include "store/back/rebuild.h"
 #include "store/index/index.h"
-#include "store/room/extra.h"
 #include "store/store.h"
 
 #define COMBACK_ROWS 1152u /* rows that are looked up together */

@@ -3,11 +3,11 @@
 #ifndef CAIRN_STORE_FULL_LIFECYCLE_H
 #define CAIRN_STORE_FULL_LIFECYCLE_H
 
-#include "store/index/glance.h"
-#include "store/room/extra.h"
-#include "store/room/packer.h"
-#include "store/room/vacant.h"
-#include "store/room/vectors.h"
+#include "store/arrays/extra.h"
+#include "store/arrays/packer.h"
+#include "store/arrays/vacant.h"
+#include "store/arrays/vectors.h"
+#include "store/index/batch_probe.h"
 #include "store/store.h"
 
 #include "ts/pack.h"

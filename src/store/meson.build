@@ -9,7 +9,7 @@ store_sources += files('automaton_nodes.c', 'rows.c', 'store.c')
 store_sources += files('automaton_lifecycle.c')
 store_sources += files('comback_lifecycle.c')
 store_sources += files('full_lifecycle.c')
-foreach room : ['back', 'bits', 'cleary', 'index', 'parts', 'room', 'values']
+foreach room : ['back', 'bits', 'cleary', 'index', 'parts', 'arrays', 'values']
   subdir(room)
 endforeach
 store_lib = static_library('store', store_sources, include_directories: include, dependencies: external, override_options: hot)

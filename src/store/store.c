@@ -6,7 +6,7 @@
  */
 #include "store/store.h"
 
-#include "base/seam.h"
+#include "base/interface.h"
 
 #define STORE(kind) extern const struct store_kind store_##kind;
 #include "store/kinds.def"

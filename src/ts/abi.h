@@ -90,13 +90,13 @@ struct ts_trace {
  * variables are at offset `frame`, in a state with `live` processes. It may change the row. It
  * returns 0 and stores the fragment's result in *value, or returns an error: a crash of
  * base/guard.h, numbered from 1, or one of the codes below. */
-struct ts_pieces {
-  uint32_t (*call)(const struct ts_pieces *, uint32_t piece, uint8_t *row, uint32_t frame,
+struct ts_fragments {
+  uint32_t (*call)(const struct ts_fragments *, uint32_t piece, uint8_t *row, uint32_t frame,
                    uint32_t self, uint32_t live, int32_t *value);
 };
 /* REFUSED: the precondition of the fragment is false. STOPPED: it was interrupted. ENDS is one
  * more than the last code. */
-enum { TS_PIECE_REFUSED = 6, TS_PIECE_STOPPED, TS_PIECE_ENDS };
+enum { TS_FRAGMENT_REFUSED = 6, TS_FRAGMENT_STOPPED, TS_FRAGMENT_ENDS };
 
 struct ts;
 

@@ -132,12 +132,12 @@ struct ts_measure {
 struct ts_fault {
   const char *message; /* one sentence, without the position */
   struct ts_position position;
-  bool is_assertion; /* even if the event never ends, and so has no successor */
-  bool is_limit;     /* a limit of Cairn, not a mistake in the model */
-  bool is_trace;     /* an assertion that is reported as a violated `trace` */
-  bool is_exclusive; /* a model error that is reported as a violated `xr` or `xs` */
-  bool goes_on;      /* a model error whose event has a successor, like a failed assertion */
-  bool is_late;      /* numbered after the other faults, whose numbers older trails rely on */
+  bool is_assertion;  /* even if the event never ends, and so has no successor */
+  bool is_limit;      /* a limit of Cairn, not a mistake in the model */
+  bool is_trace;      /* an assertion that is reported as a violated `trace` */
+  bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
+  bool has_successor; /* a model error whose event has a successor, like a failed assertion */
+  bool is_late;       /* numbered after the other faults, whose numbers older trails rely on */
 };
 
 /* A statement, for the report of unreached code. All instances of a process template share
@@ -306,7 +306,7 @@ static inline const struct ts_notes *ts_notes(const struct ts_shape *shape) {
 }
 
 struct ts {
-  const struct ts_pieces *fragments; /* embedded C, or NULL; must be first (see abi.h) */
+  const struct ts_fragments *fragments; /* embedded C, or NULL; must be first (see abi.h) */
   const struct ts_shape *shape;
   _Atomic(const struct ts_code *) code;
   const void *self; /* private data of a decorator or of a model written in C */

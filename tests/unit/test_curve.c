@@ -1,5 +1,5 @@
 /* test_curve.c - what a store is said to take for more states than it has. */
-#include "search/move/curve.h"
+#include "search/migration/curve.h"
 #include "store/index/index.h"
 
 #include "base/bits.h"

@@ -2,10 +2,10 @@
  * itself, whole and broken; running out of memory at every request; its size. */
 #include "base/budget.h"
 #include "base/sink.h"
+#include "store/arrays/vacant.h"
 #include "store/automaton_nodes.h"
 #include "store/index/index.h"
 #include "store/parts/nodes.h"
-#include "store/room/vacant.h"
 #include "store/store.h"
 #include "ts/hash.h"
 

@@ -21,14 +21,14 @@ void variants_open(struct variants *v, struct loaded *l) {
 static bool compile(struct variants *v, struct variant *variant) {
   struct loaded *l = &variant->copy;
   if (!loaded_is_compiled(v->first.loaded))
-    return loaded_widen(l, v->first.loaded, variant->key.places);
+    return loaded_widen(l, v->first.loaded, variant->key.layout_size);
   if (!loaded_copy(l, v->first.loaded, v->ignores_deadline))
     return false;
   l->reductions = variant->key.reductions;
   l->merges_unless_counted = false;
   l->wants_control = variant->key.control != 0;
-  if (variant->key.places != v->first.key.places)
-    l->process_slots = variant->key.places;
+  if (variant->key.layout_size != v->first.key.layout_size)
+    l->process_slots = variant->key.layout_size;
   l->model->assumed = variant->assumed;
   const bool fine = loaded_compile(l, l->o, options_warn_truncation(l->o));
   l->model->assumed = NULL;
@@ -79,7 +79,7 @@ struct variant *variants_take(struct variants *v, struct variant_key key,
          !has_key(variant, key, assumed))
     variant = variant->next;
   while (loaded_net(v->first.loaded) != NULL && variant != NULL &&
-         variant->key.places != key.places)
+         variant->key.layout_size != key.layout_size)
     variant = variant->next;
   if (variant == NULL)
     variant = add(v, key, assumed);

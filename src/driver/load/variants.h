@@ -10,9 +10,9 @@
 #include "driver/load/loader.h"
 
 struct variant_key {
-  uint32_t reductions; /* enum ir_reduction */
-  uint32_t control;    /* 1: with the facts for partial order reduction */
-  uint32_t places;     /* process slots; for a net, bits per counter (0: as loaded) */
+  uint32_t reductions;  /* enum ir_reduction */
+  uint32_t control;     /* 1: with the facts for partial order reduction */
+  uint32_t layout_size; /* process slots; for a net, bits per counter (0: as loaded) */
 };
 
 struct variant {

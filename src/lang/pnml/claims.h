@@ -3,7 +3,7 @@
 #define CAIRN_LANG_PNML_CLAIMS_H
 
 #include "lang/lang.h"
-#include "lang/pnml/ask.h"
+#include "lang/pnml/expressions.h"
 #include "net/model.h"
 
 /* Adds the formulas and automata of the command line to the net's options, and their texts to

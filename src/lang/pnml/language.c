@@ -6,8 +6,8 @@
  */
 #include "lang/lang.h"
 
-#include "lang/pnml/ask.h"
 #include "lang/pnml/claims.h"
+#include "lang/pnml/expressions.h"
 #include "lang/pnml/unfold.h"
 #include "lang/pnml/workflow.h"
 #include "net/model.h"

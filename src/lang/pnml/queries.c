@@ -17,7 +17,7 @@
 #include "lang/pnml/queries.h"
 
 #include "lang/ltl/claim.h"
-#include "lang/pnml/ask.h"
+#include "lang/pnml/expressions.h"
 #include "lang/pnml/reader.h"
 
 #include <string.h>

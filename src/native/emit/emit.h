@@ -42,7 +42,7 @@ enum emit_helper {
   EMIT_CUT = 1 << 2,
   EMIT_DIVIDE = 1 << 3,
   EMIT_MODULO = 1 << 4,
-  EMIT_TELL = 1 << 5,
+  EMIT_ADD_ROW = 1 << 5,
   EMIT_BROKE = 1 << 6,       /* faults that have a successor, such as assertions */
   EMIT_RUNS = 1 << 7,        /* sequences of steps through unstored states */
   EMIT_CYCLES = 1 << 8,      /* d_steps that may loop */

@@ -41,7 +41,7 @@ struct run {
   struct ts_trace *trace;
   struct ts_batch *out;
 //@ PIECES
-  const struct ts_pieces *pieces;
+  const struct ts_fragments *pieces;
 //@
   uint32_t ticks, stopped;
   uint32_t length;  /* of the state being expanded */
@@ -78,7 +78,7 @@ struct run {
 //@
 
 /* Records the event that led to row n, and increments n. */
-#define TELL(a, mask, bytes)                        \
+#define ADD_ROW(a, mask, bytes)                        \
   do {                                              \
     struct ts_edge *const edge = run->edges + n++;  \
     edge->event.action = (a);                       \
@@ -227,14 +227,14 @@ static NOINLINE void broke(struct run *run, uint32_t n, uint32_t fault) {
 
 //@ PIECES
 
-#define PIECES(ts) (*(const struct ts_pieces *const *)(const void *)(ts))
+#define PIECES(ts) (*(const struct ts_fragments *const *)(const void *)(ts))
 
-/* Calls a fragment of embedded C. Returns 0, or an error code of ts_pieces.call. */
+/* Calls a fragment of embedded C. Returns 0, or an error code of ts_fragments.call. */
 static NOINLINE uint32_t piece(struct run *run, uint32_t number, const uint8_t *row,
                                uint32_t frame, uint32_t self, int32_t *value) {
   const uint32_t how = run->pieces->call(run->pieces, number, (uint8_t *)row, frame, self,
                                          LIVE(row), value);
-  if (how == TS_PIECE_STOPPED)
+  if (how == TS_FRAGMENT_STOPPED)
     run->stopped = run->full = 1;
   return how;
 }
@@ -337,7 +337,7 @@ static uint32_t arrive(struct run *run, uint32_t n, const uint8_t *row, uint64_t
     return n;
   COPY(ROW(n), row);
   CLEAR(ROW(n));
-  TELL(run->action, changed, length);
+  ADD_ROW(run->action, changed, length);
   if (fault != TS_NONE)
     broke(run, n, fault);
   return n;

@@ -12,10 +12,10 @@ struct run {
   uint64_t *truncated;
   uint32_t sieve; /* while n is below this, every one that is not in `skip` */
 };
-//@ TELL
+//@ ADD_ROW
 
 /* Records the event that led to row n, and increments n. */
-#define TELL(a, mask)                               \
+#define ADD_ROW(a, mask)                               \
   do {                                              \
     struct ts_edge *const edge = run->edges + n++;  \
     edge->event.action = (a);                       \

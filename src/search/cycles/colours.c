@@ -7,7 +7,7 @@
  */
 #include "search/cycles/colours.h"
 
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 #include "base/array.h"
 

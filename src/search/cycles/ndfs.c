@@ -297,6 +297,6 @@ const struct engine engine_ndfs = {.name = "ndfs",
                                    .open = open_ndfs,
                                    .close = close_ndfs,
                                    .run = engine_explore_run,
-                                   .pass = serialize_ndfs,
+                                   .serialize = serialize_ndfs,
                                    .begin_migration = begin_migration,
                                    .state_migrated = state_migrated};

@@ -21,7 +21,7 @@
 
 #include "base/cut.h"
 #include "search/cycles/region.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 #include "base/array.h"
 #include "base/bits.h"
@@ -401,5 +401,5 @@ const struct engine engine_owcty = {
     .close = close_owcty,
     .run = run_owcty,
     .attend = check_early,
-    .pass = serialize_owcty,
+    .serialize = serialize_owcty,
     .state_migrated = state_migrated};

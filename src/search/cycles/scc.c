@@ -28,7 +28,7 @@
 #include "search/cycles/fairness.h"
 #include "search/cycles/region.h"
 #include "search/cycles/round_robin.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 #include "base/array.h"
 #include "base/bits.h"
@@ -402,5 +402,5 @@ const struct engine engine_scc = {
     .open = open_scc,
     .close = close_scc,
     .run = engine_explore_run,
-    .pass = serialize_scc,
+    .serialize = serialize_scc,
     .state_migrated = state_migrated};

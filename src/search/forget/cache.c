@@ -185,5 +185,5 @@ const struct forget_kind forget_cache = {
     .close = close_method,
     .adopt = adopt,
     .drop = evict,
-    .pass = serialize,
+    .serialize = serialize,
 };

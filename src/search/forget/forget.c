@@ -5,7 +5,7 @@
  */
 #include "search/forget/forget.h"
 
-#include "base/seam.h"
+#include "base/interface.h"
 
 #define FORGET(kind) extern const struct forget_kind forget_##kind;
 #include "search/forget/kinds.def"
@@ -21,7 +21,7 @@ static const struct interface_function functions[] = {
     INTERFACE(forget_kind, bits, 0),
     INTERFACE(forget_kind, open, 0),
     INTERFACE(forget_kind, close, 0),
-    INTERFACE(forget_kind, pass, 0),
+    INTERFACE(forget_kind, serialize, 0),
     INTERFACE(forget_kind, added, FORGET_CLASSES),
     INTERFACE(forget_kind, resume, FORGET_CLASSES),
     INTERFACE(forget_kind, report, FORGET_CLASSES | FORGET_COUNTS | FORGET_BACKWARD),
@@ -29,7 +29,7 @@ static const struct interface_function functions[] = {
     INTERFACE(forget_kind, answered, FORGET_ONCE),
     INTERFACE(forget_kind, met, FORGET_ONCE),
     INTERFACE(forget_kind, begun, FORGET_BACKWARD),
-    INTERFACE(forget_kind, planted, FORGET_BACKWARD),
+    INTERFACE(forget_kind, tree_built, FORGET_BACKWARD),
     INTERFACE(forget_kind, closed, FORGET_ONCE),
     INTERFACE(forget_kind, prefetch, FORGET_COUNTS),
     INTERFACE(forget_kind, adopt, FORGET_ADOPTS),

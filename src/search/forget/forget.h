@@ -92,7 +92,7 @@ struct forget_kind {
   enum forget_resumed (*resume)(struct forget *, bool (*add)(void *context, uint32_t node),
                                 void *context);
   /* Saves the method's data, or loads it into one that was just opened; as in frontier.h. */
-  bool (*pass)(struct forget *, struct sink *);
+  bool (*serialize)(struct forget *, struct sink *);
   /* With FORGET_ONCE: the events of rows [from, to) have arrived at their targets. Each event
    * is reported once, so a row that was looked up and not found is left for its insertion. */
   void (*answered)(struct forget *, const struct rows *, uint32_t from, uint32_t to);
@@ -102,7 +102,7 @@ struct forget_kind {
   void (*met)(struct forget *, struct rows *, uint32_t from, uint32_t to);
   /* With FORGET_BACKWARD: a tree was built from the open states, and is kept from now on. False
    * if the budget is exhausted. */
-  bool (*planted)(struct forget *, struct tdtree *);
+  bool (*tree_built)(struct forget *, struct tdtree *);
   /* With FORGET_BACKWARD and a tree: some events of this open node have been fired. */
   void (*begun)(struct forget *, uint32_t node);
   /* With FORGET_ONCE: all events of the state `ref` have been fired, so it no longer has to be

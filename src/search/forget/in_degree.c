@@ -126,6 +126,6 @@ const struct forget_kind forget_in_degree = {
     .met = matched,
     .closed = closed,
     .prefetch = prefetch,
-    .pass = serialize,
+    .serialize = serialize,
     .report = report,
 };

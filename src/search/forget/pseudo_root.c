@@ -233,9 +233,9 @@ const struct forget_kind forget_pseudo_root = {
     .answered = answered,
     .met = matched,
     .begun = note_fired,
-    .planted = attach_tree,
+    .tree_built = attach_tree,
     .closed = closed,
     .drop = evict,
-    .pass = serialize,
+    .serialize = serialize,
     .report = report,
 };

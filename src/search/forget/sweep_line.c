@@ -220,7 +220,7 @@ const struct forget_kind forget_sweep_line = {
     .close = close_method,
     .added = added,
     .drop = evict,
-    .pass = serialize,
+    .serialize = serialize,
     .resume = resume,
     .report = report,
 };

@@ -5,7 +5,7 @@
  */
 #include "search/frontier/frontier.h"
 
-#include "base/seam.h"
+#include "base/interface.h"
 
 #define ORDER(kind) extern const struct frontier_kind frontier_##kind;
 #include "search/frontier/kinds.def"
@@ -25,8 +25,8 @@ static const struct interface_function functions[] = {
     INTERFACE(frontier_kind, next, 0),
     INTERFACE(frontier_kind, push, 0),
     INTERFACE(frontier_kind, add, 0),
-    INTERFACE(frontier_kind, rests, 0),
-    INTERFACE(frontier_kind, pass, 0),
+    INTERFACE(frontier_kind, can_save, 0),
+    INTERFACE(frontier_kind, serialize, 0),
     INTERFACE(frontier_kind, report, 0),
     INTERFACE(frontier_kind, likely, FRONTIER_AHEAD),
     INTERFACE(frontier_kind, soon, FRONTIER_AHEAD),
@@ -34,12 +34,12 @@ static const struct interface_function functions[] = {
     INTERFACE(frontier_kind, first_open, FRONTIER_NUMBERED),
     INTERFACE(frontier_kind, path, FRONTIER_PATH),
     INTERFACE(frontier_kind, counted, FRONTIER_COUNTED),
-    INTERFACE(frontier_kind, move_needs, FRONTIER_MIGRATES),
-    INTERFACE(frontier_kind, move, FRONTIER_MIGRATES),
-    INTERFACE(frontier_kind, moved, FRONTIER_MIGRATES),
+    INTERFACE(frontier_kind, migration_bytes, FRONTIER_MIGRATES),
+    INTERFACE(frontier_kind, migrate, FRONTIER_MIGRATES),
+    INTERFACE(frontier_kind, migrated, FRONTIER_MIGRATES),
     INTERFACE(frontier_kind, use, FRONTIER_MIGRATES),
     INTERFACE(frontier_kind, widths, FRONTIER_LEVELS),
-    INTERFACE(frontier_kind, turn, FRONTIER_LEVELS),
+    INTERFACE(frontier_kind, next_level, FRONTIER_LEVELS),
 };
 
 const char *frontier_broken(const struct frontier_kind *kind) {

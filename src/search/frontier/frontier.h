@@ -47,7 +47,8 @@ struct frontier_config {
   uint8_t *reached, *endless;
   int32_t (*tick)(void *context);
   /* Called when memory runs out. Returns true if the states migrated to a smaller store, so
-   * that the allocation is worth retrying. It calls the order's move(), moved() and use(). */
+   * that the allocation is worth retrying. It calls the order's migrate(), migrated() and
+   * use(). */
   bool (*reclaim)(void *context);
   void *context;
   struct search_stats *stats; /* the worker's; the order maintains depth and peak.open */
@@ -58,7 +59,7 @@ struct frontier_config {
   const struct measure *measure; /* for FRONTIER_MEASURED */
   bool needs_origins;            /* next() must fill in the discovering action */
   bool uses_parents;             /* the store benefits from rows.parent */
-  bool external_levels;          /* only turn() starts a new level */
+  bool external_levels;          /* only next_level() starts a new level */
   bool forgets;                  /* states may be deleted and their refs reused */
   uint64_t parameter[2];
   uint64_t seed;
@@ -146,31 +147,31 @@ struct frontier_kind {
 
   /* These four go with FRONTIER_MIGRATES. The first returns the bytes that the order would need
    * for a migration to this kind of store. */
-  uint64_t (*move_needs)(const struct frontier *, const struct store_kind *to);
+  uint64_t (*migration_bytes)(const struct frontier *, const struct store_kind *to);
   /* Prepares for a migration while the old store can still be read. Returns false, with nothing
-   * changed, if the order cannot migrate; a lack of memory is reported later, by moved().
+   * changed, if the order cannot migrate; a lack of memory is reported later, by migrated().
    * Called between two expansions, or between the store's answers and settled(). */
-  bool (*move)(struct frontier *, const struct store_kind *to);
+  bool (*migrate)(struct frontier *, const struct store_kind *to);
   /* Called for each state that has migrated. False if memory ran out. */
-  bool (*moved)(struct frontier *, uint64_t old_ref, uint64_t ref, const uint8_t *row,
-                uint32_t length);
+  bool (*migrated)(struct frontier *, uint64_t old_ref, uint64_t ref, const uint8_t *row,
+                   uint32_t length);
   /* Switches to the new store after the migration, even a failed one that ends the search.
-   * False if move() ran out of memory and lost open states. */
+   * False if migrate() ran out of memory and lost open states. */
   bool (*use)(struct frontier *, const struct store_kind *, struct store_work *);
 
   /* True if the order can be saved now: no row is pending, and no state or root is partly
    * expanded. */
-  bool (*rests)(const struct frontier *);
+  bool (*can_save)(const struct frontier *);
   /* Saves the order, or loads it into one that was just opened. False if memory ran out or the
    * file was refused; the order can then only be closed. */
-  bool (*pass)(struct frontier *, struct sink *);
+  bool (*serialize)(struct frontier *, struct sink *);
 
   /* Updates the statistics that only the order knows: `open` and `level`. Without
    * FRONTIER_LEVELS, level.known is false. */
   void (*report)(const struct frontier *, struct search_stats *);
   /* With FRONTIER_LEVELS and external_levels: makes the open states, if any, the next level.
    * False if memory ran out. Such an order also accepts foreign rows in settled(). */
-  bool (*turn)(struct frontier *);
+  bool (*next_level)(struct frontier *);
   /* With FRONTIER_LEVELS: returns the widths of the levels, or NULL. The caller then owns the
    * array, *bytes bytes of BUDGET_OPEN. */
   uint64_t *(*widths)(struct frontier *, size_t *bytes);

@@ -21,7 +21,7 @@
 #include "search/frontier/levels.h"
 
 #include "search/tree/node_list.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 #include "ts/hash.h"
 

@@ -23,7 +23,7 @@ void levels_report(const struct frontier *, struct search_stats *);
 /* Initialises all functions of a frontier_kind except open. */
 #define LEVELS_FUNCTIONS                                                                       \
   .close = levels_close, .ready = levels_ready, .settled = levels_settled,                     \
-  .next = levels_next, .push = levels_push, .add = levels_add, .rests = levels_can_save,       \
-  .pass = levels_serialize, .report = levels_report
+  .next = levels_next, .push = levels_push, .add = levels_add, .can_save = levels_can_save,    \
+  .serialize = levels_serialize, .report = levels_report
 
 #endif

@@ -25,6 +25,6 @@ void priority_report(const struct frontier *, struct search_stats *);
 #define PRIORITY_FUNCTIONS                                                                     \
   .close = priority_close, .ready = priority_ready, .settled = priority_settled,               \
   .next = priority_next, .push = priority_push, .add = priority_add,                           \
-  .rests = priority_can_save, .pass = priority_serialize, .report = priority_report
+  .can_save = priority_can_save, .serialize = priority_serialize, .report = priority_report
 
 #endif

@@ -15,7 +15,7 @@
 
 #include "base/array.h"
 #include "base/record.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 #include "store/store.h"
 
 enum { BLOCK = 256, ESCAPE = 15, MAX_ENTRY_BYTES = 1 + 3 * 10, CHUNK = 256 };

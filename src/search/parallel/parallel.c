@@ -16,7 +16,7 @@
 #include "base/array.h"
 #include "base/clock.h"
 #include "base/record.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 enum {
   ROUND_MAX = 4 << 20,  /* bytes that one partition sends in a round, at most */

@@ -12,7 +12,7 @@
 #include "base/array.h"
 #include "base/clock.h"
 #include "base/record.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 /* Declares what OWCTY needs from the store, without the arcs that the sequential engine
  * keeps. */

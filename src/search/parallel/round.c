@@ -222,7 +222,7 @@ static bool fire_batch(struct partition *p, uint64_t end) {
 
 static void begin_level(struct partition *p) {
   p->at.level_end = p->worker.found;
-  if (!p->worker.order->turn(p->worker.frontier))
+  if (!p->worker.order->next_level(p->worker.frontier))
     search_limit(&p->search, SEARCH_MEMORY);
 }
 

@@ -14,7 +14,7 @@
  *   caching.c    state caching; locality.c chooses its partition function
  *   owcty.c      accepting cycles; sweep.c is a partition's work for it
  *   trace.c      counterexamples; lineage.c keeps the parents
- *   figures.c    sums the statistics
+ *   statistics.c    sums the statistics
  */
 #ifndef CAIRN_SEARCH_PARALLEL_TEAM_H
 #define CAIRN_SEARCH_PARALLEL_TEAM_H
@@ -93,7 +93,7 @@ struct team {
   uint64_t n_ends, ends_capacity;
   uint64_t *mask;     /* of the bits of a row that decide its owner; NULL: all do */
   uint8_t *summaries; /* the visitor's block of each partition */
-  void *reports;      /* for figures.c */
+  void *reports;      /* for statistics.c */
   uint64_t cycles;    /* accepting cycles found */
   double next_stats;
 };
@@ -335,7 +335,7 @@ void trace_close(struct team *, struct route *);
  * trail. */
 void trace_error(struct team *);
 
-/* figures.c */
+/* statistics.c */
 
 size_t stats_report_bytes(void);
 /* Collective: updates the statistics of the whole. */

@@ -37,7 +37,7 @@ static enum try_result try_local_steps(struct worker *w, const struct open *open
   enum try_result result = TRY_NO_SET;
   const uint64_t *skip;
   while (*which < POR_SETS_EACH &&
-         (skip = w->reducer.kind->guess(w->reducer.reduction)) != NULL) {
+         (skip = w->reducer.kind->next_local(w->reducer.reduction)) != NULL) {
     struct ts_event cursor = {0, 0};
     bool more = worker_fire(w, open, &cursor, skip);
     if (batch->n == from && !more)
@@ -89,7 +89,7 @@ static void cache_first_choice(const struct worker *w, const struct rows *rows, 
     return;
   for (uint32_t i = from; skip != NULL && i < rows->batch.n; i++)
     choice.skipped |= (uint64_t)has_skipped_action(rows, i, skip) << (i - from);
-  w->reducer.kind->keep(w->reducer.reduction, strategy, &choice);
+  w->reducer.kind->cache_choice(w->reducer.reduction, strategy, &choice);
 }
 
 /* Removes the rows that an accepted set skips, and credits them to the strategy. */
@@ -122,7 +122,8 @@ static enum try_result try_strategy(struct worker *w, const struct open *open,
   uint64_t work = 0;
   ensure_hashed(w, open, f);
   if (!f->is_reported)
-    w->reducer.kind->sees(w->reducer.reduction, batch->edge + f->from, batch->n - f->from);
+    w->reducer.kind->add_enabled(w->reducer.reduction, batch->edge + f->from,
+                                 batch->n - f->from);
   f->is_reported = true;
   for (uint32_t i = 0; i < POR_SETS_EACH; i++) {
     skipped.actions = w->reducer.kind->choose(w->reducer.reduction, strategy, i, &work);
@@ -181,14 +182,14 @@ static enum try_result fire_and_reduce(struct worker *w, const struct open *open
   if (worker_faults(batch, from) != TS_FINE)
     return TRY_NO_SET;
   const bool has_choice = !*more && batch->n - from > 1;
-  if (has_choice && !should_try(w, POR_LOCAL)) /* otherwise look() was called already */
-    w->reducer.kind->look(w->reducer.reduction, open->row, open->length);
+  if (has_choice && !should_try(w, POR_LOCAL)) /* otherwise enter_state() was called already */
+    w->reducer.kind->enter_state(w->reducer.reduction, open->row, open->length);
   for (uint32_t g = POR_CLUSTER; g < POR_STRATEGIES && has_choice; g++) {
     enum por_strategy strategy = (enum por_strategy)g;
     uint32_t which = 0;
     if (!should_try(w, strategy))
       continue;
-    const struct reduction_choice *cached = w->reducer.kind->recall(
+    const struct reduction_choice *cached = w->reducer.kind->cached_choice(
         w->reducer.reduction, strategy, batch->edge + from, batch->n - from);
     enum try_result one = cached == NULL
                               ? try_strategy(w, open, &expansion, strategy, &which)
@@ -237,7 +238,7 @@ bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_ev
   if (cost_model_wants_walk(&w->reducer.cost_model) && !open->into->has_parents)
     sample_walk(w, open);
   if (should_try(w, POR_LOCAL)) {
-    uint64_t work = w->reducer.kind->look(w->reducer.reduction, open->row, open->length);
+    uint64_t work = w->reducer.kind->enter_state(w->reducer.reduction, open->row, open->length);
     result = try_local_steps(w, open, from, &note);
     cost_model_tried(&w->reducer.cost_model, POR_LOCAL, work + COST_LOCAL);
     rejected = result == TRY_REJECTED;
@@ -282,11 +283,11 @@ const uint64_t *worker_choose_again(struct worker *w, const uint8_t *row, uint32
   const struct ts *ts = w->search->ts;
   struct ts_batch *walk = &w->walk;
   struct ts_event cursor = {0, 0};
-  kind->look(w->reducer.reduction, row, length);
+  kind->enter_state(w->reducer.reduction, row, length);
   for (bool more = true; more;) {
     walk->n = 0;
     more = ts_code(ts)->successors(ts, row, length, &cursor, NULL, walk) != 0;
-    kind->sees(w->reducer.reduction, walk->edge, walk->n);
+    kind->add_enabled(w->reducer.reduction, walk->edge, walk->n);
   }
   walk->n = 0;
   uint64_t work = 0;

@@ -77,29 +77,30 @@ struct reduction_kind {
    *
    * Begins the choice for a state. Returns the cost, in steps examined.
    */
-  uint64_t (*look)(struct reduction *, const uint8_t *row, uint32_t length);
+  uint64_t (*enter_state)(struct reduction *, const uint8_t *row, uint32_t length);
   /* Offers the next process that has only local steps, before any event is known. Returns the
    * actions to skip, or NULL if there is no further process. The remaining actions are a
    * persistent set if one of them is enabled. */
-  const uint64_t *(*guess)(struct reduction *);
+  const uint64_t *(*next_local)(struct reduction *);
   /* Reports n enabled events of the state. All must be reported before choose(), in one call or
    * several. */
-  void (*sees)(struct reduction *, const struct ts_edge *, uint32_t n);
+  void (*add_enabled)(struct reduction *, const struct ts_edge *, uint32_t n);
   /* Returns the actions to skip under a strategy's candidate set number `which`, best first, or
-   * NULL if there is no such set. The candidates for local steps are those of guess() that have
-   * an event. Adds the steps examined to *work. The result is valid until the next call. */
+   * NULL if there is no such set. The candidates for local steps are those of next_local() that
+   * have an event. Adds the steps examined to *work. The result is valid until the next call.
+   */
   const uint64_t *(*choose)(struct reduction *, enum por_strategy, uint32_t which,
                             uint64_t *work);
   /* Given all events of the state, returns a strategy's cached first choice, or NULL. Local
    * steps are not cached this way. After a miss, the caller may pass the first result of
-   * choose() to keep(), before it asks for anything else, if there are at most
+   * choose() to cache_choice(), before it asks for anything else, if there are at most
    * REDUCTION_MAX_EVENTS events. */
-  const struct reduction_choice *(*recall)(struct reduction *, enum por_strategy,
-                                           const struct ts_edge *, uint32_t n);
-  void (*keep)(struct reduction *, enum por_strategy, const struct reduction_choice *);
+  const struct reduction_choice *(*cached_choice)(struct reduction *, enum por_strategy,
+                                                  const struct ts_edge *, uint32_t n);
+  void (*cache_choice)(struct reduction *, enum por_strategy, const struct reduction_choice *);
 
   /* Saves its data, or loads it into a newly opened reduction; as in frontier.h. */
-  bool (*pass)(struct reduction *, struct sink *);
+  bool (*serialize)(struct reduction *, struct sink *);
   /* With REDUCTION_ALLOCATES: true if memory ran out. */
   bool (*failed)(const struct reduction *);
 };

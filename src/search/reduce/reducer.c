@@ -60,12 +60,12 @@ void reducer_close(struct reducer *r, struct budget *budget) {
 }
 
 bool reducer_serialize(struct reducer *r, struct budget *budget, struct sink *sink) {
-  if (r->reduction != NULL && !r->kind->pass(r->reduction, sink))
+  if (r->reduction != NULL && !r->kind->serialize(r->reduction, sink))
     return false;
   if (r->uses_por && !(queue_proviso_serialize(&r->queue_proviso, budget, sink) &&
                        stack_proviso_serialize(&r->stack_proviso, sink)))
     return false;
-  if (r->secondary != NULL && !r->secondary_kind->pass(r->secondary, sink))
+  if (r->secondary != NULL && !r->secondary_kind->serialize(r->secondary, sink))
     return false;
   return true;
 }

@@ -7,7 +7,7 @@
 #include "search/tree/buckets.h"
 
 #include "search/tree/tdtree.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 #include "base/array.h"
 

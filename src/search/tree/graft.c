@@ -61,7 +61,7 @@ static bool build(struct tree *tree, uint64_t n, struct node_list *list) {
   watches_remove(&w->watches, tree);
   path_source_close(s);
   tree->grafted = true;
-  if (!tree_listen(tree) || !tree->forget_kind->planted(tree->forget, &tree->nodes))
+  if (!tree_listen(tree) || !tree->forget_kind->tree_built(tree->forget, &tree->nodes))
     return false;
   worker_close_order(w);
   if (!worker_open_order(w, true))

@@ -7,7 +7,7 @@
 #include "search/tree/heap.h"
 
 #include "base/array.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 void heap_free(struct heap *heap) {
   array_free(heap->budget, BUDGET_OPEN, heap->at, heap->capacity * sizeof *heap->at);

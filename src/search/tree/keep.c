@@ -353,7 +353,7 @@ bool tree_serialize(struct search *s, struct sink *sink) {
   if (tree->forget == NULL)
     return true;
   sink_pass(sink, tree->distinct, DISTINCT_REGISTERS);
-  return tree->forget_kind->pass(tree->forget, sink);
+  return tree->forget_kind->serialize(tree->forget, sink);
 }
 
 const char *tree_check(const struct search *s) {

@@ -3,7 +3,7 @@
 #define CAIRN_SEARCH_TREE_NODE_LIST_H
 
 #include "base/array.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 struct node_list {
   uint32_t *at;

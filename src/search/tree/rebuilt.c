@@ -20,8 +20,8 @@
  */
 #include "search/tree/rebuilt.h"
 
+#include "store/arrays/extra.h"
 #include "store/index/index.h"
-#include "store/room/extra.h"
 
 #include "base/array.h"
 

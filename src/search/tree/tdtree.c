@@ -28,7 +28,7 @@
 
 #include "base/array.h"
 #include "base/prefetch.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 enum {
   MIN_FREE = 16 /* free nodes that make a group reusable, so at most a quarter is idle */

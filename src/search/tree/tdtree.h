@@ -13,7 +13,7 @@
 #define CAIRN_SEARCH_TREE_TDTREE_H
 
 #include "search/watch.h"
-#include "store/room/segments.h"
+#include "store/arrays/segments.h"
 #include "store/store.h"
 #include "ts/pack.h"
 

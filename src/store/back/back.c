@@ -15,7 +15,7 @@
  */
 #include "store/back/back.h"
 
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 #include <assert.h>
 

@@ -8,9 +8,9 @@
 #ifndef CAIRN_STORE_BACK_BACK_H
 #define CAIRN_STORE_BACK_BACK_H
 
+#include "store/arrays/vectors.h"
 #include "store/back/backedges.h"
 #include "store/back/events.h"
-#include "store/room/vectors.h"
 
 #include "ts/hash.h"
 #include "ts/pack.h"
@@ -87,7 +87,7 @@ static inline bool back_same(const struct back *b, const uint8_t *known, const u
 uint64_t back_reserved(const struct back *);
 const char *back_check(const struct back *);
 
-/* See room/save.h. */
+/* See arrays/save.h. */
 void back_save(const struct back *, struct sink *);
 bool back_load(struct back *, struct sink *);
 

@@ -11,7 +11,7 @@
  */
 #include "store/back/backedges.h"
 
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 #include "base/array.h"
 

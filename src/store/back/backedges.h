@@ -62,7 +62,7 @@ uint64_t backedges_reserved(const struct backedges *);
 /* A description of the first broken invariant, or NULL. */
 const char *backedges_check(const struct backedges *);
 
-/* See room/save.h. */
+/* See arrays/save.h. */
 void backedges_save(const struct backedges *, struct sink *);
 bool backedges_load(struct backedges *, struct sink *);
 

@@ -6,7 +6,7 @@
  */
 #include "store/back/events.h"
 
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 
 #include "base/array.h"
 

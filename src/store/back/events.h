@@ -29,7 +29,7 @@ bool events_number(struct events *, struct ts_event, uint32_t *number);
 /* Bytes taken from the budget. */
 uint64_t events_reserved(const struct events *);
 
-/* See room/save.h. */
+/* See arrays/save.h. */
 void events_save(const struct events *, struct sink *);
 bool events_load(struct events *, struct sink *);
 

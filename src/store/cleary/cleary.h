@@ -47,7 +47,7 @@ void cleary_release(struct cleary *, uint64_t cursor, uint32_t n);
 bool cleary_each(const struct cleary *,
                  bool (*visit)(void *context, const struct cleary_entry *), void *context);
 
-/* See room/save.h. */
+/* See arrays/save.h. */
 void cleary_save(const struct cleary *, struct sink *);
 bool cleary_load(struct cleary *, struct sink *);
 

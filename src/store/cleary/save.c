@@ -3,7 +3,7 @@
  * A Cleary set (cleary.c) is the compact hash table at the root of tree compression, with one
  * entry per visited state. This file serves checkpoints; a sink is the checkpoint file.
  */
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 #include "store/cleary/cleary.h"
 #include "store/cleary/slots.h"
 

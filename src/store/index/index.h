@@ -48,7 +48,7 @@ static inline bool index_remove(struct index *index, uint64_t hash, uint64_t id)
   return index_rename(index, hash, id, INDEX_NONE);
 }
 
-/* See room/save.h. */
+/* See arrays/save.h. */
 void index_save(const struct index *, struct sink *);
 bool index_load(struct index *, struct sink *);
 

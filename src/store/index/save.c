@@ -3,7 +3,7 @@
  * The index (index.c) is the hash table that maps a state's hash to its id in a store. This
  * file serves checkpoints; a sink is the checkpoint file.
  */
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 #include "store/index/index.h"
 
 void index_save(const struct index *index, struct sink *sink) {

@@ -103,7 +103,7 @@ bool parts_sweep(struct parts_work *, void (*each)(void *context, struct parts_m
                  void *context);
 void parts_mark(struct parts_marks *);
 
-/* See room/save.h. */
+/* See arrays/save.h. */
 void parts_save(const struct parts *, struct sink *);
 bool parts_load(struct parts *, struct sink *);
 

@@ -4,7 +4,7 @@
  * collapse compression keeps a state as a tuple of such numbers. This file serves checkpoints;
  * a sink is the checkpoint file.
  */
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 #include "store/parts/parts.h"
 #include "store/parts/tuples.h"
 

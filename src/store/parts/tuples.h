@@ -76,7 +76,7 @@ void tuples_numbers(const struct tuples *, uint64_t id, const uint32_t *position
 /* Loads a tuple of an earlier epoch in the layout of the last one. */
 void tuples_load_old(const struct tuples *, uint64_t id, uint64_t *tuple);
 
-/* See room/save.h. */
+/* See arrays/save.h. */
 void tuples_save(const struct tuples *, struct sink *);
 bool tuples_restore(struct tuples *, struct sink *);
 

@@ -25,12 +25,12 @@ static uint32_t faults_of(struct emit *e, const struct ir_fragment *fragment) {
   char message[200];
   const char *key = (const char *)fragment; /* key + code is a distinct key per error code */
   uint32_t first = 0;
-  for (uint32_t code = 1; code < TS_PIECE_ENDS; code++) {
+  for (uint32_t code = 1; code < TS_FRAGMENT_ENDS; code++) {
     const char *sentence = "the model's C code did not return before the search was stopped";
-    if (code < TS_PIECE_REFUSED)
+    if (code < TS_FRAGMENT_REFUSED)
       sentence = guard_message[code];
     snprintf(message, sizeof message, "%s", sentence);
-    if (code == TS_PIECE_REFUSED)
+    if (code == TS_FRAGMENT_REFUSED)
       snprintf(message, sizeof message, "the precondition of %s is false: %.150s",
                fragment->is_expression ? "c_expr" : "c_code",
                fragment->precondition == NULL ? "" : fragment->precondition);

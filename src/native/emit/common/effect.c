@@ -51,7 +51,7 @@ static const char *checked_argument(struct emit *e, const struct emit_context *i
     emit_line(e, "printL%u:;", label);
   e->escaped = escaped;
   for (uint32_t k = first_fault; k < e->faults.n; k++)
-    e->faults.at[k].goes_on = true;
+    e->faults.at[k].has_successor = true;
   return arena_printf(e->arena, "valueL%u", label);
 }
 
@@ -145,7 +145,7 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
   if (e->shape->no_slot_fault > 0)
     emit_check(e, in, e->shape->no_slot_fault - 1, "%s >= SLOTS", number);
   e->helpers |= EMIT_CREATES;
-  emit_check(e, in, fault, "!can_seat(%s, %uu)", number, p->index + 1);
+  emit_check(e, in, fault, "!slot_fits(%s, %uu)", number, p->index + 1);
   if (p->n_own_channels) { /* channel numbers must fit in one byte */
     fault = emit_fault(e, &effect->process, EMIT_FAULT, effect->span,
                        "too many channels: at most 255 can exist");

@@ -123,10 +123,10 @@ static void print_first_of(struct emit *e) {
   emit_line(e, "  return -1;\n}");
 }
 
-/* Prints can_seat(), which tests whether a slot can hold an instance of a template. */
+/* Prints slot_fits(), which tests whether a slot can hold an instance of a template. */
 static void print_slot_test(struct emit *e) {
   const struct ir_model *m = e->model;
-  emit_line(e, "\nstatic int32_t can_seat(uint32_t number, uint32_t template) {");
+  emit_line(e, "\nstatic int32_t slot_fits(uint32_t number, uint32_t template) {");
   emit_line(e, "  if (number >= SLOTS) return 0;");
   emit_line(e, "  if (slot_template[number]) return slot_template[number] == template;");
   if (m->has_tags) {
@@ -163,9 +163,10 @@ void emit_locations(struct emit *e, const char *base) {
   emit_line(e, "default:\n    break;\n  }");
 }
 
-/* Prints place_of(), which returns a process's location plus one, or 0 if it does not exist. */
+/* Prints location_of(), which returns a process's location plus one, or 0 if it does not exist.
+ */
 static void print_location_of(struct emit *e) {
-  emit_line(e, "\nstatic int32_t place_of(const uint8_t *s, int32_t i) {");
+  emit_line(e, "\nstatic int32_t location_of(const uint8_t *s, int32_t i) {");
   emit_line(e, "  int32_t l = -1;");
   e->depth = 1;
   emit_locations(e, "s");
@@ -208,7 +209,8 @@ static void print_labelled(struct emit *e, const char *name, const char *table, 
   emit_line(e, "\nstatic int32_t %s(const uint8_t *s) {", name);
   emit_line(e, "  int32_t i;");
   emit_line(e, "  for (i = 0; i < (int32_t)LIVE(s); i++)");
-  emit_line(e, "    if (%s[%s_first[template_of(s, i)] + place_of(s, i) - 1])", table, table);
+  emit_line(e, "    if (%s[%s_first[template_of(s, i)] + location_of(s, i) - 1])", table,
+            table);
   emit_line(e, "      return %d;", found);
   emit_line(e, "  return %d;\n}", !found);
 }

@@ -260,12 +260,12 @@ static void enabled(struct emit *e, const struct emit_context *in, const struct 
   text_printf(&e->expr, "t%u", result);
 }
 
-/* Prints pc_value(). The generated function place_of() returns the control location of a
+/* Prints pc_value(). The generated function location_of() returns the control location of a
  * process plus one, or 0 if the process does not exist. */
 static void pc_value(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   char number[24];
   emit_spill_operand(e, in, x->a, number, sizeof number);
-  text_printf(&e->expr, "place_of(%s, %s)", in->now, number);
+  text_printf(&e->expr, "location_of(%s, %s)", in->now, number);
 }
 
 static void state_predicate(struct emit *e, const struct emit_context *in,

@@ -20,7 +20,7 @@ static const struct {
     {"CUT", EMIT_CUT},
     {"DIVIDE", EMIT_DIVIDE},
     {"MODULO", EMIT_MODULO},
-    {"TELL", EMIT_TELL},
+    {"ADD_ROW", EMIT_ADD_ROW},
     {"BROKE", EMIT_BROKE},
     {"RUNS", EMIT_RUNS},
     {"CYCLES", EMIT_CYCLES},

@@ -66,7 +66,8 @@ static void print_ends(struct emit *e) {
     if (m->channel[c]->capacity && !m->channel[c]->owner)
       print_empty(e, m->channel[c]);
   emit_line(e, "for (i = 0; i < (int32_t)LIVE(s); i++) {");
-  emit_line(e, "  if (!proper_end[proper_end_first[template_of(s, i)] + place_of(s, i) - 1])");
+  emit_line(e,
+            "  if (!proper_end[proper_end_first[template_of(s, i)] + location_of(s, i) - 1])");
   emit_line(e, "    return 0;");
   for (uint32_t c = 0; m->end_needs_empty && c < m->n_channels; c++)
     if (m->channel[c]->capacity && m->channel[c]->owner && m->channel[c]->owner->n_instances)

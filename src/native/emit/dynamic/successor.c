@@ -139,7 +139,7 @@ static void plain_step(struct emit *e, const struct emit_context *in,
   escape_row(&row, s);
   emit_change_row(e, &row, s);
   emit_line(e, "CLEAR(row);");
-  emit_line(e, "TELL(act + %uu, changed, length);", s->number);
+  emit_line(e, "ADD_ROW(act + %uu, changed, length);", s->number);
   if (may_fault(e, s->edge)) {
     e->helpers |= EMIT_BROKE;
     emit_line(e, "if (broken != TS_NONE) broke(run, n, broken);");
@@ -194,7 +194,7 @@ static void dstep(struct emit *e, const struct emit_context *in, const struct em
   change_held(e, &row, s, true);
   emit_line(e, "if (quick && how == 0) {");
   emit_line(e, "  CLEAR(row);");
-  emit_line(e, "  TELL(act + %uu, run->changed, run->grown);", s->number);
+  emit_line(e, "  ADD_ROW(act + %uu, run->changed, run->grown);", s->number);
   emit_line(e, "  if (run->broken != TS_NONE) broke(run, n, run->broken);");
   emit_line(e, "} else if (quick && how == 2) {");
   emit_line(e, "  n = failed(run, n, act + %uu, run->fault);", s->number);

@@ -111,8 +111,8 @@ static bool open_event(struct emit *e, struct emit_context *in, const struct ir_
 }
 
 static void close_event(struct emit *e, uint32_t action, bool block) {
-  e->helpers |= EMIT_TELL;
-  emit_line(e, "TELL(%uu, 0x%llxull);", action, (unsigned long long)emit_changed(e, action));
+  e->helpers |= EMIT_ADD_ROW;
+  emit_line(e, "ADD_ROW(%uu, 0x%llxull);", action, (unsigned long long)emit_changed(e, action));
   e->depth--;
   emit_line(e, "}");
   if (block) {

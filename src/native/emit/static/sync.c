@@ -206,7 +206,7 @@ static void sync_successors(struct emit *e, uint32_t n_processes) {
             action);
   emit_line(e, "  if (broken == TS_NONE) {\n      pick(&lists, choice, action);");
   emit_line(e, "    broken = combine(run, s, action, ROW(n), &changed);\n    }");
-  emit_line(e, "  if (broken == TS_NONE)\n      TELL(%uu, changed);", action);
+  emit_line(e, "  if (broken == TS_NONE)\n      ADD_ROW(%uu, changed);", action);
   emit_line(e, "  else\n      n = failed(run, n, %uu, broken);", action);
   emit_line(e, "  out->edge[n - 1].event.choice = choice;\n  }");
   emit_line(e, "out->n = n;\n  return 0;\n}");
@@ -232,7 +232,7 @@ static void steps(struct emit *e, uint32_t n_processes) {
 
 void emit_sync_step(struct emit *e) {
   uint32_t n_processes = 0, n_marks = 1;
-  e->helpers |= EMIT_FAILED | EMIT_TELL;
+  e->helpers |= EMIT_FAILED | EMIT_ADD_ROW;
   for (uint32_t p = 0; p < e->model->n_processes; p++) {
     if (!takes_part(e, p))
       continue;

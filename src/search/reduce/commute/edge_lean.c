@@ -53,5 +53,5 @@ const struct reduction_kind reduction_edge_lean = {
     .open = lean_open,
     .close = lean_close,
     .skip = lean_skip,
-    .pass = lean_serialize,
+    .serialize = lean_serialize,
 };

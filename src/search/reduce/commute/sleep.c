@@ -14,7 +14,7 @@
 
 #include "base/array.h"
 #include "search/stack/on_stack.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 #include "ts/independence.h"
 
 #include "base/bits.h"
@@ -176,7 +176,7 @@ const struct reduction_kind reduction_sleep = {
     .open = sleep_open,
     .close = sleep_close,
     .skip = sleep_skip,
-    .pass = sleep_serialize,
+    .serialize = sleep_serialize,
     .fired = sleep_fired,
     .may_lose = sleep_may_lose,
     .failed = sleep_failed,

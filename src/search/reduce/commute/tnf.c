@@ -15,7 +15,7 @@
 
 #include "base/array.h"
 #include "search/stack/on_stack.h"
-#include "store/room/save.h"
+#include "store/arrays/save.h"
 #include "ts/independence.h"
 
 #include "base/bits.h"
@@ -223,7 +223,7 @@ const struct reduction_kind reduction_tnf = {
     .open = tnf_open,
     .close = tnf_close,
     .skip = tnf_skip,
-    .pass = tnf_serialize,
+    .serialize = tnf_serialize,
     .fired = tnf_fired,
     .may_lose = tnf_may_lose,
     .failed = tnf_failed,

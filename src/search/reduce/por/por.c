@@ -155,7 +155,7 @@ static void ensure_view(struct reduction *r) {
   r->has_view = true;
 }
 
-static uint64_t por_look(struct reduction *r, const uint8_t *row, uint32_t length) {
+static uint64_t por_enter_state(struct reduction *r, const uint8_t *row, uint32_t length) {
   if (r->control == NULL)
     return 0;
   r->has_sets = r->has_stubborn = r->has_view = false;
@@ -180,22 +180,23 @@ static const uint64_t *por_guess(struct reduction *r) {
   return r->others + (size_t)r->local[r->next++] * r->words;
 }
 
-static void por_sees(struct reduction *r, const struct ts_edge *edge, uint32_t n) {
+static void por_add_enabled(struct reduction *r, const struct ts_edge *edge, uint32_t n) {
   if (r->control == NULL)
     return;
   ensure_view(r);
   process_view_add_events(&r->view, edge, n);
 }
 
-static const struct reduction_choice *por_recall(struct reduction *r,
-                                                 enum por_strategy strategy,
-                                                 const struct ts_edge *edge, uint32_t n) {
+static const struct reduction_choice *por_cached_choice(struct reduction *r,
+                                                        enum por_strategy strategy,
+                                                        const struct ts_edge *edge,
+                                                        uint32_t n) {
   static const struct reduction_choice none = {false, 0, 0};
   return r->control == NULL ? &none : choice_cache_find(&r->cache, strategy, edge, n);
 }
 
-static void por_keep(struct reduction *r, enum por_strategy strategy,
-                     const struct reduction_choice *choice) {
+static void por_cache_choice(struct reduction *r, enum por_strategy strategy,
+                             const struct reduction_choice *choice) {
   if (r->control != NULL)
     choice_cache_add(&r->cache, strategy, choice);
 }
@@ -392,11 +393,11 @@ const struct reduction_kind reduction_por = {
     .open = por_open,
     .close = por_close,
     .skip = por_skip,
-    .look = por_look,
-    .guess = por_guess,
-    .sees = por_sees,
+    .enter_state = por_enter_state,
+    .next_local = por_guess,
+    .add_enabled = por_add_enabled,
     .choose = por_choose,
-    .recall = por_recall,
-    .keep = por_keep,
-    .pass = por_serialize,
+    .cached_choice = por_cached_choice,
+    .cache_choice = por_cache_choice,
+    .serialize = por_serialize,
 };

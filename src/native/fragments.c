@@ -1,0 +1,267 @@
+/* fragments.c - compiles and calls the fragments of embedded C (c_code and c_expr).
+ *
+ * Embedded C is a translation unit separate from the generated code. It can therefore include
+ * system headers, its names cannot clash with ours, and its variables keep their addresses when
+ * the model is compiled or laid out again. The price is an indirect call and some copying of
+ * variables.
+ *
+ * Each call is guarded (base/guard.h), so a crash in it becomes a model error.
+ */
+#include "native/fragments.h"
+
+#include "native/compile/reason.h"
+#include "native/compile/users.h"
+#include "native/untracked.h"
+
+#include "base/guard.h"
+#include "ir/embedded.h"
+
+#include <libgen.h>
+#include <string.h>
+
+struct pieces {
+  struct ts_fragments entry; /* must be first: call() casts it back */
+  struct budget *budget;
+  struct users_code code;
+  struct untracked *untracked; /* NULL if the code has no memory of its own */
+  const struct pieces_table *table;
+  char *aborted; /* message of the latest abort; NULL if uerror() is not used */
+};
+
+/* ---- calls ---- */
+
+/* arguments and result of a guarded call */
+struct call_args {
+  const struct pieces_table *table;
+  uint8_t *row;
+  uint32_t fragment, frame, self, live;
+  int32_t *value;
+  int holds;
+};
+
+static void call_fragment(void *context) {
+  struct call_args *c = context;
+  c->holds = c->table->call[c->fragment](c->row, c->frame, c->self, c->live, c->value);
+}
+
+/* Implements ts_fragments.call. */
+static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_t *row,
+                     uint32_t frame, uint32_t self, uint32_t live, int32_t *value) {
+  const struct pieces *p = (const struct pieces *)(const void *)entry;
+  struct call_args c = {.table = p->table,
+                        .row = row,
+                        .fragment = fragment,
+                        .frame = frame,
+                        .self = self,
+                        .live = live,
+                        .value = value};
+  const enum guard_crash crash = guard_call(call_fragment, &c);
+  if (p->untracked != NULL)
+    untracked_after_call(p->untracked, fragment);
+  if (crash == GUARD_ABORT && p->aborted != NULL)
+    pan_names_take_error(p->table->pan, p->aborted);
+  if (crash == GUARD_STOPPED)
+    return TS_FRAGMENT_STOPPED;
+  return crash != GUARD_OK ? (uint32_t)crash : c.holds ? 0 : TS_FRAGMENT_REFUSED;
+}
+
+/* ---- opening ---- */
+
+static void pieces_close(void *context) {
+  struct pieces *p = context;
+  guard_close();
+  untracked_close(p->untracked);
+  users_free(&p->code, p->budget);
+}
+
+static bool compile(const struct ir_model *model, const struct native_options *options,
+                    struct pieces *p, struct reason *why) {
+  const struct ir_embedded *c = model->embedded;
+  struct text text;
+  text_init(&text, p->budget, BUDGET_CODE);
+  pieces_text(model, &text);
+  bool done = false;
+  if (text.failed) {
+    reason_limit(why, "the memory budget has no room for the text");
+  } else if (c->arguments.n > UNIT_MAX_ARGUMENTS) {
+    text_printf(&why->text, "-I and --link may be given %u times in all", UNIT_MAX_ARGUMENTS);
+  } else if (c->needs_cc && options->compiler == NATIVE_TCC) {
+    text_puts(&why->text, "--link needs the system's compiler: leave out --compiler tcc");
+  } else {
+    const char *directory = dirname(arena_text(model->arena, model->name, strlen(model->name)));
+    const struct unit unit = {.text = text.at,
+                              .symbol = "cairn_pieces",
+                              .abi = PIECES_VERSION,
+                              .is_user_code = true,
+                              .folder = {directory},
+                              .argument = c->arguments.at,
+                              .n_arguments = c->arguments.n};
+    done = users_build(&p->code, &unit, c->needs_cc ? NATIVE_CC : options->compiler, p->budget,
+                       why);
+  }
+  text_free(&text);
+  return done;
+}
+
+static void fail(struct ir_model *model, const struct reason *why,
+                 struct native_failure *failure) {
+  uint32_t line;
+  const char *sentence =
+      pan_names_explain(model->arena, users_sentence(model->arena, why, &line));
+  failure->is_limit = why->is_limit;
+  failure->why =
+      line > 0 ? arena_printf(model->arena, "%s:%u: the embedded C cannot be compiled: %s",
+                              model->name, line, sentence)
+               : arena_printf(model->arena, "the embedded C cannot be compiled: %s", sentence);
+}
+
+#define PIECES_MAX_BYTES 65536u
+
+struct init_args {
+  struct ir_model *model;
+  const struct pieces_table *table;
+  const char *why;
+};
+
+/* Sizes the byte array of C state k, and fetches its initial value. */
+static void read_initial_bytes(struct init_args *b, uint32_t k) {
+  struct ir_model *model = b->model;
+  struct ir_variable *x = model->embedded->c_states.at[k].variable;
+  const uint32_t n = b->table->size[k];
+  uint8_t *bytes = ARENA_ARRAY(model->arena, n + (size_t)1, uint8_t);
+  int32_t *initial = ARENA_ARRAY(model->arena, n + (size_t)1, int32_t);
+  uint32_t *extent = ARENA_ARRAY(model->arena, 1, uint32_t);
+  b->table->initial(k, bytes);
+  for (uint32_t i = 0; i < n; i++)
+    initial[i] = bytes[i];
+  extent[0] = n;
+  x->length = n;
+  x->initial = initial;
+  x->extent = extent;
+}
+
+static void run_initialisers(void *context) {
+  struct init_args *b = context;
+  b->table->begin();
+  for (uint32_t k = 0; k < b->model->embedded->c_states.n; k++) {
+    if (b->table->size[k] > PIECES_MAX_BYTES) {
+      b->why = "is too large";
+      return;
+    }
+    read_initial_bytes(b, k);
+  }
+}
+
+/* An opaque view covers its whole variable, whose length is known only now. */
+static void size_opaque_views(struct ir_embedded *c) {
+  for (uint32_t i = 0; i < c->views.n; i++)
+    if (c->views.at[i]->is_opaque)
+      c->views.at[i]->n = c->views.at[i]->variable->length;
+}
+
+/* Runs the initialisers under a guard. On failure, returns false and fills *failure. */
+static bool initialise(struct ir_model *model, struct pieces *p,
+                       struct native_failure *failure) {
+  struct init_args b = {model, p->table, NULL};
+  const enum guard_crash crash = guard_call(run_initialisers, &b);
+  if (crash != GUARD_OK)
+    b.why = crash == GUARD_STOPPED ? "the search was stopped" : guard_message[crash];
+  if (b.why == NULL) {
+    size_opaque_views(model->embedded);
+    return true;
+  }
+  failure->is_limit = crash == GUARD_STOPPED;
+  failure->why =
+      crash == GUARD_OK
+          ? "what c_state or c_track keeps in the state is too large: 65536 bytes are allowed"
+          : arena_printf(model->arena, "the initial values of c_state and c_track: %s", b.why);
+  return false;
+}
+
+bool pieces_open(struct ir_model *model, const struct native_options *options,
+                 struct budget *budget, struct native_failure *failure) {
+  if (model->embedded->loaded != NULL)
+    return true;
+  struct pieces *p = ARENA_NEW(model->arena, struct pieces);
+  *p = (struct pieces){.entry = {call}, .budget = budget, .code.cc = LOAD_NONE};
+  struct reason why;
+  reason_init(&why, budget);
+  guard_open();
+  arena_at_close(model->arena, pieces_close, p);
+  const bool done = compile(model, options, p, &why);
+  if (!done)
+    fail(model, &why, failure);
+  reason_free(&why);
+  if (!done)
+    return false;
+  p->table = users_symbol(&p->code);
+  if (!initialise(model, p, failure))
+    return false;
+  if (model->embedded->has_memory) {
+    p->untracked = untracked_open(model, &p->code, p->budget);
+    p->table->regions(untracked_region, p->untracked);
+    untracked_snapshot(p->untracked);
+    if (model->embedded->uses & IR_PUTRAIL)
+      untracked_interface(p->untracked)->requests = &p->table->pan->requests;
+  }
+  if (model->embedded->uses & IR_UERROR) {
+    p->aborted = arena_alloc(model->arena, PAN_NAMES_TEXT);
+    pan_names_take_error(p->table->pan, p->aborted);
+  }
+  model->embedded->loaded = p;
+  return true;
+}
+
+void pieces_set_offsets(struct ir_model *model) {
+  const struct ir_embedded *c = model->embedded;
+  const struct pieces *p = c->loaded;
+  for (uint32_t i = 0; i < c->views.n; i++) {
+    const struct ir_view *v = c->views.at[i];
+    p->table->offset[i] = v->variable->offset + v->first * ir_type_bytes(v->variable->type);
+  }
+  for (uint32_t k = 0; k < c->c_states.n; k++)
+    p->table->offset[c->views.n + k] = c->c_states.at[k].variable->offset;
+  if (c->claim_count != NULL)
+    p->table->offset[c->views.n + c->c_states.n] = c->claim_count->offset;
+  for (uint32_t i = 0; i < model->n_slots; i++) {
+    const struct ir_slot *slot = &model->slot[i];
+    p->table->slot[i][0] = slot->offset;
+    p->table->slot[i][1] = slot->n_instances == 1 ? slot->instance[0].process->index + 1 : 0;
+  }
+}
+
+const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *n) {
+  const struct ir_embedded *c = model->embedded;
+  struct ts_range *range =
+      ARENA_ARRAY(model->arena, c->c_states.n + (size_t)1, struct ts_range);
+  *n = 0;
+  for (uint32_t k = 0; k < c->c_states.n; k++) {
+    const struct ir_variable *x = c->c_states.at[k].variable;
+    if (c->c_states.at[k].is_unmatched && x->length > 0)
+      range[(*n)++] = (struct ts_range){x->first_slot, x->length};
+  }
+  return *n > 0 ? range : NULL;
+}
+
+/* A counterexample is replayed before it is shown, so the latest call is its own. */
+void pieces_name_faults(const struct ir_model *model, struct ts_shape *shape) {
+  const struct pieces *p = model->embedded->loaded;
+  if (p->aborted == NULL)
+    return;
+  struct ts_fault *fault = ARENA_ARRAY(model->arena, shape->n_faults + 1, struct ts_fault);
+  for (uint32_t i = 0; i < shape->n_faults; i++) {
+    fault[i] = shape->fault[i];
+    if (strcmp(fault[i].message, guard_message[GUARD_ABORT]) == 0)
+      fault[i].message = p->aborted;
+  }
+  shape->fault = fault;
+}
+
+const struct ts_fragments *pieces_entry(const struct ir_model *model) {
+  return &((const struct pieces *)model->embedded->loaded)->entry;
+}
+
+struct ts_memory *pieces_memory(const struct ir_model *model) {
+  const struct pieces *p = model->embedded->loaded;
+  return p->untracked == NULL ? NULL : untracked_interface(p->untracked);
+}

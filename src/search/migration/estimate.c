@@ -1,0 +1,172 @@
+/* estimate.c - estimates the size of each store during a search, and picks the next one.
+ *
+ * When memory is short, the visited states migrate to a more compact store (move.c). Which
+ * exact store is smallest depends on the model, so it is measured.
+ *
+ * The first stored states are put into an empty store of each kind, and its growth is
+ * extrapolated to all states (curve.h). docs/benchmarks/stores.md compares the estimates with
+ * real sizes, as measured by bench/estimates.py.
+ */
+#include "search/migration/estimate.h"
+#include "search/engine.h"
+#include "search/migration/curve.h"
+#include "search/rules.h"
+
+enum {
+  ESTIMATE_MAX_STATES = 1 << 18, /* the most states that are put into a trial store */
+  ESTIMATE_MIN_STATES = 1 << 14, /* with fewer stored states there is no estimate */
+  ESTIMATE_ROWS = 64,
+  ESTIMATE_TRY = 2 /* a trial store may take this fraction of the free memory */
+};
+
+/* The usual next store is chosen if it takes at most ESTIMATE_PLENTY of the current one.
+ * Another store must take less than ESTIMATE_USUAL of the usual one, because the automaton is
+ * two to three times slower than the tree and needs the open states kept in full. If there is
+ * no usual one, it must take less than ESTIMATE_CLEARLY of the current store. */
+static const double ESTIMATE_CLEARLY = 0.85, ESTIMATE_USUAL = 0.6, ESTIMATE_PLENTY = 0.5;
+
+struct estimate {
+  struct search *search;
+  struct rows rows;
+  uint64_t states; /* the number of states to estimate for */
+  uint32_t n;      /* the number that are tried */
+};
+
+/* Reads states [from, to) from the current store into the rows. */
+static void get_rows(struct estimate *e, uint64_t from, uint64_t to) {
+  struct search *s = e->search;
+  struct rows *rows = &e->rows;
+  rows->batch.n = (uint32_t)(to - from);
+  for (uint32_t i = 0; i < rows->batch.n; i++) {
+    uint8_t *row = rows_at(rows, i);
+    uint32_t length = s->store_kind->get(s->worker->store, from + i, row);
+    rows->batch.edge[i] = (struct ts_edge){.length = length};
+    rows->hash[i] = hash_finish(hash_raw(s->hash, row, length));
+  }
+}
+
+/* Puts states [from, to) into the trial store. False if memory ran out. */
+static bool put_states(struct estimate *e, const struct store_kind *kind,
+                       struct store_work *work, uint32_t from, uint32_t to) {
+  while (from < to) {
+    uint32_t end = to - from < ESTIMATE_ROWS ? to : from + ESTIMATE_ROWS;
+    get_rows(e, from, end);
+    if (kind->put(work, &e->rows, 0, end - from) < end - from)
+      return false;
+    from = end;
+  }
+  return true;
+}
+
+/* Records the growth of a trial store in `curve`. False if memory ran out or there were too few
+ * measurements. */
+static bool try_store(struct estimate *e, const struct store_kind *kind, struct curve *curve) {
+  struct store_config config = {0};
+  struct store *store;
+  struct store_work *work;
+  uint32_t from = 0;
+  bool ok = true;
+  if (!search_open_store(e->search->worker, kind, &config, &store, &work))
+    return false;
+  curve_begin(curve, kind, e->states);
+  while (ok && from < e->n) {
+    const uint32_t to = (uint32_t)curve_next(curve);
+    ok = put_states(e, kind, work, from, to);
+    if (ok)
+      curve_measure(curve, kind, store);
+    from = to;
+  }
+  kind->end(work);
+  kind->close(store);
+  return ok && curve_seen(curve) > 0;
+}
+
+void search_add_estimate(struct search_result *result, const struct store_kind *kind,
+                         const struct curve *curve) {
+  const double states = (double)curve->states;
+  const struct curve_estimate end = curve_extrapolate(curve);
+  uint32_t at = result->n_estimates++;
+  for (; at > 0 && result->estimate[at - 1].bytes > end.likely / states; at--)
+    result->estimate[at] = result->estimate[at - 1];
+  result->estimate[at] = (struct search_estimate){kind, end.likely / states, end.low / states,
+                                                  end.high / states, curve_seen(curve)};
+}
+
+/* Whether a kind can return its states in discovery order, and cheaply. */
+static bool can_enumerate(const struct store_kind *kind) {
+  const unsigned needs = STORE_IDS | STORE_GETS;
+  return (kind->has & needs) == needs && !(kind->has & STORE_REBUILDS);
+}
+
+/* Estimates each store from at most `max` states. */
+static void estimate(struct search *s, uint64_t max) {
+  struct estimate e = {.search = s, .states = s->worker->stats.stored};
+  struct curve curve;
+  uint64_t n = e.states;
+  while (n > max || n > ESTIMATE_MAX_STATES)
+    n /= 2;
+  e.n = (uint32_t)n;
+  if (!can_enumerate(s->store_kind) || s->options->forget.kind != NULL ||
+      !rows_open(&e.rows, s->shape, s->budget, ESTIMATE_ROWS))
+    return;
+  s->result->n_estimates = 0;
+  for (uint32_t i = 0; store_kinds[i] != NULL; i++)
+    if (!store_kinds[i]->sized && !(store_kinds[i]->has & STORE_REBUILDS) &&
+        s->result->n_estimates < SEARCH_MAX_ESTIMATES && try_store(&e, store_kinds[i], &curve))
+      search_add_estimate(s->result, store_kinds[i], &curve);
+  rows_close(&e.rows, s->budget);
+  budget_trim();
+}
+
+bool search_estimate_stores(struct search *s) {
+  uint64_t stored = s->worker->stats.stored;
+  if (s->migration.estimated || !s->options->store.migrates || stored < ESTIMATE_MIN_STATES)
+    return false;
+  s->migration.estimated = true;
+  estimate(s, budget_left_nominal(s->budget) / ESTIMATE_TRY / (ts_stride(s->shape) + 16));
+  return s->result->n_estimates > 0;
+}
+
+uint32_t search_note_growth(void *worker, struct rows *rows, uint32_t from, uint32_t to,
+                            bool put) {
+  const struct worker *w = worker;
+  const struct search *s = w->search;
+  struct curve *curve = s->options->growth;
+  (void)rows;
+  (void)from;
+  if (put && w->found >= curve_next(curve))
+    curve_measure(curve, s->store_kind, s->store);
+  return to;
+}
+
+double search_estimated(const struct search_result *r, const struct store_kind *kind) {
+  for (uint32_t i = 0; i < r->n_estimates; i++)
+    if (r->estimate[i].kind == kind)
+      return r->estimate[i].bytes;
+  return 0;
+}
+
+bool search_allows_store(const struct search *s, const struct store_kind *kind) {
+  struct search_options options = *s->options;
+  if (!(s->worker->engine->needs & ENGINE_CYCLES) && !s->is_partition)
+    return true;
+  options.store = (struct search_store_options){.kind = kind};
+  return search_refusal(&options) == NULL;
+}
+
+const struct store_kind *search_better_store(const struct search *s,
+                                             const struct store_kind *next) {
+  const struct search_result *r = s->result;
+  const double now = search_estimated(r, s->store_kind);
+  if (next != NULL && search_estimated(r, next) <= ESTIMATE_PLENTY * now)
+    return next;
+  if (next != NULL && now > 0 && search_estimated(r, next) > now)
+    next = NULL;
+  double most =
+      next == NULL ? ESTIMATE_CLEARLY * now : ESTIMATE_USUAL * search_estimated(r, next);
+  for (uint32_t i = 0; i < r->n_estimates; i++)
+    if ((r->estimate[i].kind->has & STORE_EXACT) && r->estimate[i].bytes < most &&
+        search_allows_store(s, r->estimate[i].kind))
+      return r->estimate[i].kind == s->store_kind ? next : r->estimate[i].kind;
+  return next;
+}

@@ -1,0 +1,334 @@
+/* move.c - migrates the states to a smaller store when memory is short, so the search can
+ * continue.
+ *
+ * The fastest store comes first: `full`, then `tree`, which is also exact and usually takes a
+ * sixth of the memory. After that come the lossy stores if the user allows them, or else
+ * `automaton`. If `tree` is estimated to save little, a smaller exact store replaces it
+ * (estimate.h). The old store first frees what only lookups need (the index of `full`, which is
+ * larger than all of `tree`), then frees its states as it hands them out, so a migration needs
+ * no memory of its own. The exception is the migration from `tree` to an exact store (copy.c).
+ * The rows for a migration are allocated when the search begins.
+ *
+ * `full` keeps whole state vectors, `tree` uses tree compression, and `automaton` is a
+ * minimised automaton like Spin's -DMA. A ref is a store's handle for a state, a row is a state
+ * in a batch, and the frontier holds the states that are still to be expanded.
+ *
+ * A cycle search migrates only to stores with which it could have started. Its engine is
+ * notified of each state (engine.h) and rewrites the refs that it holds.
+ *
+ * State numbers, the ranks in discovery order by which parents are kept and levels counted, do
+ * not change. Refs do. The frontier rewrites those of the open states (frontier.h), and the
+ * rows of the current batch are looked up again here.
+ *
+ * A migration starts when memory is nearly exhausted (trigger.c), or when an allocation for the
+ * store, the stack or the parent links fails. If memory or a time limit cuts it short, states
+ * are lost; the search then ends and reports that.
+ */
+#include "search/migration/estimate.h"
+#include "search/tree/tree.h"
+
+#include "base/clock.h"
+
+#include <string.h>
+
+enum {
+  MIGRATION_ROWS = 2 * STORE_DRAIN,
+  MIGRATION_SHARE = 256,   /* the states between two memory polls take at most this fraction, */
+  MIGRATION_STEP = 4096,   /* and number at most this many */
+  MIGRATION_POLL = 1 << 14 /* migrated states between two polls of the clock */
+};
+
+/* A possible migration. In the table, earlier routes are preferred. */
+struct route {
+  const char *from, *to;
+  bool exact;
+};
+
+static const struct route routes[] = {{"full", "tree", true},
+                                      {"full", "collapse", true},
+                                      {"tree", "compact", false},
+                                      {"tree", "automaton", true},
+                                      {"compact", "bitline", false}};
+
+/* Whether the search can migrate to this kind. Forced migrations (--move-after) never copy. */
+static bool can_follow(const struct search *s, const struct store_kind *kind) {
+  return search_allows_store(s, kind) &&
+         (!search_must_copy(s, kind) || s->options->store.migrate_after == 0);
+}
+
+static const struct store_kind *usual_next(const struct search *s) {
+  for (uint32_t i = 0; i < sizeof routes / sizeof *routes; i++)
+    if (strcmp(routes[i].from, s->store_kind->name) == 0 &&
+        (routes[i].exact || s->options->store.allow_lossy) &&
+        can_follow(s, store_by_name(routes[i].to)))
+      return store_by_name(routes[i].to);
+  return NULL;
+}
+
+void search_schedule_check(struct search *s) {
+  if (s->migration.rows.hash == NULL)
+    return;
+  const uint64_t stored = s->worker->stats.stored;
+  const uint64_t fit = budget_limit(s->budget) / MIGRATION_SHARE / (ts_stride(s->shape) + 16);
+  const uint64_t step = fit < MIGRATION_STEP ? fit + 1 : MIGRATION_STEP;
+  const uint64_t next = stored - stored % step + step;
+  s->migration.check_at = next < s->migration.at ? next : s->migration.at;
+}
+
+void search_choose_next_store(struct search *s) {
+  s->migration.next = usual_next(s);
+  if (!s->options->store.allow_lossy && s->result->n_migrations == 0)
+    s->migration.next = search_better_store(s, s->migration.next);
+  if (!(s->store_kind->has & STORE_DRAINS) || s->result->n_migrations == SEARCH_MAX_MIGRATIONS)
+    s->migration.next = NULL;
+  s->migration.at = s->migration.next == NULL || s->options->store.migrate_after == 0
+                        ? UINT64_MAX
+                        : s->worker->stats.stored + s->options->store.migrate_after;
+  search_schedule_check(s);
+}
+
+bool search_open_migration(struct search *s) {
+  struct search_migration_state *migration = &s->migration;
+  s->migration.at = s->migration.check_at = UINT64_MAX;
+  if (!s->options->store.migrates || !(s->worker->order->traits & FRONTIER_MIGRATES) ||
+      tree_holds_refs(s))
+    return true;
+  size_t stride = ts_stride(s->shape);
+  migration->bytes = MIGRATION_ROWS * (stride + sizeof(struct ts_edge) + 4 * sizeof(uint64_t)) +
+                     MIGRATION_ROWS;
+  uint64_t *at = budget_map(s->budget, BUDGET_OTHER, migration->bytes, false);
+  if (at == NULL)
+    return false;
+  struct ts_edge *edge = (struct ts_edge *)(void *)(at + 4 * MIGRATION_ROWS);
+  uint8_t *row = (uint8_t *)(edge + MIGRATION_ROWS);
+  migration->rows = (struct rows){.batch = {.rows = row, .edge = edge, .stride = stride},
+                                  .hash = at,
+                                  .ref = at + MIGRATION_ROWS,
+                                  .answer = row + MIGRATION_ROWS * stride};
+  migration->old_ref = at + 2 * MIGRATION_ROWS;
+  migration->bits = at + 3 * MIGRATION_ROWS;
+  memset(edge, 0, MIGRATION_ROWS * sizeof *edge);
+  search_choose_next_store(s);
+  return true;
+}
+
+void search_close_migration(struct search *s) {
+  if (s->migration.rows.hash != NULL)
+    budget_unmap(s->budget, BUDGET_OTHER, s->migration.rows.hash, s->migration.bytes);
+}
+
+/* Notifies the engine that the state of row i has a new ref. False if memory ran out. */
+static bool notify_engine(struct search *s, uint32_t i) {
+  const struct search_migration_state *migration = &s->migration;
+  const struct engine_migrated state = {migration->old_ref[i], migration->rows.ref[i],
+                                        migration->bits[i], rows_at(&migration->rows, i),
+                                        migration->rows.batch.edge[i].length};
+  const struct engine *engine = s->worker->engine;
+  return engine->state_migrated == NULL || engine->state_migrated(s->worker, &state);
+}
+
+/* Puts the drained rows into the store `to`, and notifies the frontier and the engine of their
+ * new refs. False if memory ran out. */
+static bool put_drained(struct search *s, const struct store_kind *kind,
+                        struct store_work *to) {
+  struct search_migration_state *migration = &s->migration;
+  struct rows *rows = &migration->rows;
+  uint32_t n = rows->batch.n;
+  memcpy(migration->old_ref, rows->ref, n * sizeof *rows->ref);
+  if (kind->put(to, rows, 0, n) < n)
+    return false;
+  for (uint32_t i = 0; i < n; i++) {
+    if (s->store_bits > 0 && (kind->has & STORE_KEEPS_BITS) && migration->bits[i] != 0)
+      kind->set_bits(to, rows->ref[i], migration->bits[i]);
+    if (!s->worker->order->migrated(s->worker->frontier, migration->old_ref[i], rows->ref[i],
+                                    rows_at(rows, i), rows->batch.edge[i].length) ||
+        !notify_engine(s, i))
+      return false;
+  }
+  return true;
+}
+
+/* Turns the queue proviso's own table into marks that the new store keeps as opaque bits. */
+static void convert_marks(struct search *s, uint32_t n) {
+  const struct worker *w = s->worker;
+  const uint64_t first_open = w->order->first_open(w->frontier);
+  for (uint32_t i = 0; i < n; i++)
+    s->migration.bits[i] =
+        queue_proviso_mark(&w->reducer.queue_proviso, s->migration.rows.ref[i], first_open);
+}
+
+/* Drains all states into the store `to`. False if a limit cut that short. */
+static bool transfer_states(struct search *s, const struct store_kind *kind,
+                            struct store_work *to) {
+  struct search_migration_state *migration = &s->migration;
+  bool keeps_states = (s->store_kind->has & STORE_GETS) != 0;
+  uint32_t n, since_poll = 0;
+  migration->rows.batch.capacity = MIGRATION_ROWS;
+  while ((n = store_drain(s->store_kind, s->worker->store, &migration->cursor, &migration->rows,
+                          migration->bits)) > 0) {
+    migration->rows.batch.n = n;
+    if (keeps_states)
+      search_hash_migrating(s, n);
+    if (s->store_has_marks && (s->store_kind->has & STORE_IDS))
+      convert_marks(s, n);
+    if (!put_drained(s, kind, to)) {
+      search_limit(s, SEARCH_MEMORY);
+      return false;
+    }
+    since_poll += n;
+    if (since_poll >= MIGRATION_POLL) {
+      since_poll = 0;
+      worker_check_limits(s->worker);
+      if (s->stop)
+        return false;
+    }
+  }
+  return true;
+}
+
+/* Frees what the old store needs only for lookups, and opens the new store. */
+static bool open_target(struct search *s, const struct store_kind *kind, struct store **target,
+                        struct store_work **work) {
+  struct store_usage usage;
+  s->store_kind->usage(s->store, &usage);
+  uint64_t available = usage.reserved + budget_left_nominal(s->budget);
+  struct store_config config = {
+      .kept_bits = usage.kept_bits, .states = s->worker->stats.stored, .available = available};
+  if (search_wants_marks(s, kind) &&
+      s->worker->order->first_open(s->worker->frontier) != STORE_NONE) {
+    s->store_has_marks = true;
+    s->store_bits = PROVISO_MARK_BITS;
+  }
+  s->migration.cursor = 0;
+  s->store_kind->release(s->worker->store, 0, 0);
+  return search_open_store(s->worker, kind, &config, target, work);
+}
+
+void search_refresh_refs(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
+  for (uint32_t i = from; i < to; i++) {
+    const uint8_t answer = rows->answer[i];
+    s->store_kind->find(s->worker->store, rows, i, i + 1);
+    rows->answer[i] = answer;
+  }
+}
+
+/* Closes the old store and installs the new one, carrying over the expected omissions. */
+static void replace(struct search *s, const struct store_kind *kind, struct store *to,
+                    struct store_work *work) {
+  struct store_usage before, after;
+  s->store_kind->usage(s->store, &before);
+  kind->usage(to, &after);
+  s->migration.earlier_omissions += before.omissions - after.omissions;
+  s->store_kind->end(s->worker->store);
+  s->store_kind->close(s->store);
+  queue_proviso_free(&s->worker->reducer.queue_proviso, s->budget);
+  budget_trim();
+  if (!(kind->has & STORE_KEEPS_BITS)) {
+    s->store_bits = 0;
+    s->store_has_marks = false;
+  }
+  s->store_kind = kind;
+  s->store = to;
+  s->worker->store = work;
+  s->result->migration[s->result->n_migrations++] =
+      (struct search_migration){kind, s->worker->stats.stored, clock_now() - s->began};
+}
+
+/* Whether the memory that the frontier needs for this kind is available, and small enough to
+ * leave a gain. */
+static bool is_worthwhile(struct search *s, const struct store_kind *kind) {
+  struct store_usage usage;
+  uint64_t needs = s->worker->order->migration_bytes(s->worker->frontier, kind);
+  s->store_kind->usage(s->store, &usage);
+  return needs == 0 || (needs < budget_left(s->budget) &&
+                        (s->options->store.migrate_after > 0 || needs < usage.reserved / 2));
+}
+
+/* True if the frontier and the engine allow migration. A depth-first frontier has nothing to
+ * undo. The engine's refusal is final, because each attempt may cost a pass over the whole
+ * path. */
+static bool prepare_migration(struct search *s, const struct store_kind *kind) {
+  struct worker *w = s->worker;
+  if (!is_worthwhile(s, kind) || !w->order->migrate(w->frontier, kind))
+    return false;
+  if (w->engine->begin_migration == NULL || w->engine->begin_migration(w, kind))
+    return true;
+  s->migration.refused = kind;
+  return false;
+}
+
+/* Drains the store into a new one. False if states were lost. */
+static bool drain(struct search *s, const struct store_kind *kind) {
+  struct store *store;
+  struct store_work *work;
+  bool opened = open_target(s, kind, &store, &work),
+       ok = opened && transfer_states(s, kind, work);
+  if (opened)
+    replace(s, kind, store, work);
+  else
+    search_limit(s, SEARCH_MEMORY);
+  s->result->migration_failed = opened && !ok;
+  s->worker->order->use(s->worker->frontier, s->store_kind, s->worker->store);
+  return ok;
+}
+
+/* Whether the frontier, prepared for this kind, fits into the memory of the store's index and
+ * `spare` bytes. */
+static bool frontier_fits(const struct search *s, const struct store_kind *kind,
+                          uint64_t spare) {
+  struct store_usage usage;
+  s->store_kind->usage(s->store, &usage);
+  return s->worker->order->migration_bytes(s->worker->frontier, kind) <
+         usage.index_bytes + spare;
+}
+
+/* Builds the new store beside the old one, which stays in use if that fails. Freeing the old
+ * index then provides the memory for the frontier. */
+static bool copy(struct search *s, const struct store_kind *kind) {
+  struct worker *w = s->worker;
+  const struct store_config old_config = s->store_config, config = {0};
+  struct store *store;
+  struct store_work *work;
+  const bool opened = search_open_store(w, kind, &config, &store, &work);
+  if (!opened || !search_copy_states(s, kind, work) ||
+      !frontier_fits(s, kind, budget_left(s->budget)) ||
+      (w->engine->begin_migration != NULL && !w->engine->begin_migration(w, kind))) {
+    if (opened) {
+      kind->end(work);
+      kind->close(store);
+      budget_trim();
+    }
+    s->store_config = old_config;
+    s->migration.refused = kind;
+    return false;
+  }
+  const bool prepared = search_finish_copy(s) && w->order->migrate(w->frontier, kind);
+  replace(s, kind, store, work);
+  s->result->migration_failed = !w->order->use(w->frontier, kind, work) || !prepared;
+  if (s->result->migration_failed)
+    search_limit(s, SEARCH_MEMORY);
+  return !s->result->migration_failed;
+}
+
+bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
+  const struct store_kind *kind = s->migration.next;
+  if (kind == NULL || kind == s->migration.refused || s->migration.is_running || s->stop)
+    return false;
+  const bool copies = search_must_copy(s, kind);
+  if (!(copies ? frontier_fits(s, kind, budget_left_nominal(s->budget))
+               : prepare_migration(s, kind)))
+    return false;
+  s->migration.is_running = true;
+  const bool ok = copies ? copy(s, kind) : drain(s, kind);
+  if (ok && rows != NULL)
+    search_refresh_refs(s, rows, from, to);
+  s->migration.is_running = false;
+  search_choose_next_store(s);
+  return ok;
+}
+
+bool worker_reclaim(struct worker *w) {
+  const struct open_range *asked = w->settling;
+  return asked == NULL ? search_migrate(w->search, NULL, 0, 0)
+                       : search_migrate(w->search, asked->rows, asked->from, asked->to);
+}

@@ -1,0 +1,92 @@
+/* pilot.c - after a search has run out of memory, estimates what other stores would need.
+ *
+ * A store is a representation of the set of visited states, and a pilot is a short trial search
+ * that measures how one grows.
+ *
+ * A pilot repeats the search with another store, up to the same number of states. That number
+ * is halved until it is at most about a million, and a pilot that runs out of time is
+ * extrapolated from its last measurement. All pilots share a few seconds, which is little after
+ * a search that filled the memory.
+ */
+#include "search/migration/curve.h"
+#include "search/migration/estimate.h"
+
+#include "base/clock.h"
+#include "base/guard.h"
+
+enum {
+  PILOT_MAX_STATES = 1 << 20, /* the most states that a pilot visits */
+  PILOT_MIN_STATES = 512      /* with fewer states there is no estimate */
+};
+
+static const double PILOT_SECONDS = 3; /* of all pilots together */
+
+static bool should_continue(void *context, const struct search_stats *figures) {
+  (void)context;
+  (void)figures;
+  return !clock_stop_requested();
+}
+
+static void run_pilot(const struct ts *ts, const struct search_options *options,
+                      const struct store_kind *kind, struct curve *curve, double seconds,
+                      struct budget *budget) {
+  struct search_result found;
+  struct search_options pilot = {.order = options->order,
+                                 .reduce = options->reduce,
+                                 .limit.states = curve->states,
+                                 .limit.seconds = seconds,
+                                 .keep_going = true,
+                                 .seed = options->seed,
+                                 .progress = should_continue,
+                                 .growth = curve};
+  if (kind == options->store.kind)
+    pilot.store.rebuild = options->store.rebuild;
+  pilot.store.kind = kind;
+  while (pilot.limit.states > PILOT_MAX_STATES)
+    pilot.limit.states /= 2;
+  budget_trim(); /* release what the previous search freed */
+  search_run_once(ts, &pilot, budget, &found);
+  search_result_free(&found);
+}
+
+/* The estimates must also fit into what is left of the search's time limit. */
+static double pilot_seconds(const struct search_options *options, double began) {
+  const double left = began + options->limit.seconds - clock_now();
+  return options->limit.seconds > 0 && left < PILOT_SECONDS ? left : PILOT_SECONDS;
+}
+
+/* If the search, which is now closed, ran out of memory: fills result->estimate with what each
+ * growing store would take for the states that it found. */
+static void run_pilots(const struct ts *ts, const struct search_options *options, double began,
+                       struct search_result *result) {
+  const struct search_stats *f = &result->stats;
+  const bool out_of_memory = result->limit == SEARCH_MEMORY ||
+                             (result->limit == SEARCH_TREE && options->forget.cache_size == 0);
+  const uint64_t states = f->forgetting.is_used ? f->forgetting.reached : f->stored;
+  const double end = clock_now() + pilot_seconds(options, began);
+  uint32_t left = 0;
+  if (!out_of_memory || states < PILOT_MIN_STATES)
+    return;
+  for (uint32_t i = 0; store_kinds[i] != NULL; i++)
+    left += !store_kinds[i]->sized;
+  result->n_estimates = 0;
+  for (uint32_t i = 0; store_kinds[i] != NULL && !guard_must_stop(); i++) {
+    const double seconds = end - clock_now();
+    struct curve curve;
+    if (seconds <= 0) /* 0 would mean no limit */
+      break;
+    if (store_kinds[i]->sized || result->n_estimates == SEARCH_MAX_ESTIMATES)
+      continue;
+    curve_begin(&curve, store_kinds[i], states);
+    run_pilot(ts, options, store_kinds[i], &curve, seconds / left--, result->budget);
+    if (curve_seen(&curve) > 0)
+      search_add_estimate(result, store_kinds[i], &curve);
+  }
+}
+
+void search_run(const struct ts *ts, const struct search_options *options,
+                struct budget *budget, struct search_result *result) {
+  const double began = clock_now();
+  search_run_once(ts, options, budget, result);
+  run_pilots(ts, options, began, result);
+}

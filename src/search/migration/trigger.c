@@ -1,0 +1,122 @@
+/* trigger.c - decides when the states migrate.
+ *
+ * A migration moves the visited states to a more compact store, so that a search that is short
+ * of memory can continue (move.c). The compiler below is the C compiler, which may be compiling
+ * the model while the search runs.
+ *
+ * A migration is due shortly before memory runs out: when the next growth of the store's table
+ * would leave too little, because the queue cannot ask for a migration when it finds no memory.
+ * One from an exact to a lossy store is put off longest, since the search may yet fit.
+ *
+ * Equal runs migrate at the same state. Memory is examined at fixed numbers of stored states
+ * and judged by budget_left_nominal(). If the system's compiler holds memory that the search is
+ * about to need, the search waits a moment and then has it stopped.
+ */
+#include "search/migration/estimate.h"
+
+#include <time.h>
+
+enum {
+  TRIGGER_NEAR = 16,     /* the margin is this fraction of the budget, */
+  TRIGGER_LAST = 64,     /* or this one before the first lossy store */
+  TRIGGER_MIN_STORE = 8, /* a store below this fraction of the budget does not migrate */
+  TRIGGER_COPY = 4,      /* this fraction of the index is added to the margin for a copy */
+  TRIGGER_TREND = 32,    /* the trend is sampled when the store has grown by this fraction */
+  TRIGGER_REST = 6,      /* the store is assumed to hold this fraction more states */
+  TRIGGER_WAITS = 200    /* waits before the compiler is stopped */
+};
+
+/* A running compiler claims more BUDGET_CODE than this; the code of a model takes far less. */
+static const uint64_t TRIGGER_COMPILER = UINT64_C(128) << 20;
+static const struct timespec TRIGGER_WAIT = {.tv_nsec = 5000000};
+
+void search_await_memory(struct search *s, uint64_t bytes) {
+  for (uint32_t waits = 0; budget_left(s->budget) <= bytes &&
+                           budget_used(s->budget, BUDGET_CODE) > TRIGGER_COMPILER && !s->stop &&
+                           s->worker->clock.ending == SEARCH_NO_LIMIT &&
+                           s->options->stop_compiler != NULL && !s->migration.stopped_compiler;
+       waits++) {
+    nanosleep(&TRIGGER_WAIT, NULL);
+    worker_check_limits(s->worker);
+    s->migration.stopped_compiler = waits == TRIGGER_WAITS;
+    if (s->migration.stopped_compiler)
+      s->options->stop_compiler(s->options->context);
+  }
+}
+
+/* The memory that must be left for the next growth of the store and for the migration. */
+static uint64_t memory_needed(const struct search *s, const struct store_usage *usage) {
+  const struct store_kind *next = s->migration.next;
+  const uint64_t growth = next->has & STORE_EXACT ? usage->index_bytes / 4 : 0;
+  if (search_must_copy(s, next))
+    return growth + usage->index_bytes / TRIGGER_COPY;
+  return growth + s->worker->order->migration_bytes(s->worker->frontier, next);
+}
+
+/* Whether memory is short enough, and the store large enough, for a migration. */
+static bool is_memory_short(struct search *s) {
+  const uint64_t limit = budget_limit(s->budget);
+  const bool turns_lossy = (s->store_kind->has & ~s->migration.next->has & STORE_EXACT) != 0;
+  const uint64_t margin = limit / (turns_lossy ? TRIGGER_LAST : TRIGGER_NEAR);
+  struct store_usage usage;
+  s->store_kind->usage(s->store, &usage);
+  const uint64_t needed = memory_needed(s, &usage);
+  search_await_memory(s, needed + margin);
+  /* The real free memory decides only if the program is much larger than its allowance. */
+  const uint64_t nominal = budget_left_nominal(s->budget), real = budget_left(s->budget);
+  /* A copy also replaces the refs in the queue, which may be longer than packed states. */
+  const uint64_t at_stake =
+      usage.reserved +
+      (search_must_copy(s, s->migration.next) ? budget_used(s->budget, BUDGET_OPEN) : 0);
+  return at_stake > limit / TRIGGER_MIN_STORE &&
+         ((nominal <= limit / 2 && nominal <= needed + margin) ||
+          (real <= limit / 2 && real <= needed + margin / 2));
+}
+
+static struct search_trend trend_now(const struct search *s) {
+  const struct search_stats *f = &s->worker->stats;
+  return (struct search_trend){f->stored, f->stored > f->visited ? f->stored - f->visited : 0};
+}
+
+static void note_trend(struct search *s) {
+  struct search_trend *trend = s->migration.trend;
+  const struct search_trend now = trend_now(s);
+  if (now.stored - trend[1].stored > now.stored / TRIGGER_TREND) {
+    trend[0] = trend[1];
+    trend[1] = now;
+  }
+}
+
+/* Whether the breadth-first queue shrinks fast enough for the search to end in this store. */
+static bool ends_soon(const struct search *s) {
+  const struct search_trend then = s->migration.trend[0], now = trend_now(s);
+  if (!(s->worker->order->traits & FRONTIER_LEVELS) || now.open >= then.open)
+    return false;
+  const double per_open = (double)(now.stored - then.stored) / (double)(then.open - now.open);
+  return (double)now.open * per_open < (double)now.stored / TRIGGER_REST;
+}
+
+/* Does nothing until half of the memory is used. Then it estimates the stores' sizes, once, and
+ * migrates when memory is short. */
+static void poll_memory(struct search *s) {
+  note_trend(s);
+  const uint64_t half = budget_limit(s->budget) / 2, nominal = budget_left_nominal(s->budget);
+  if (nominal > half && budget_left(s->budget) > half)
+    return;
+  if (nominal <= half && !s->migration.estimated && s->result->n_migrations == 0) {
+    search_await_memory(s, nominal - nominal / 4);
+    if (search_estimate_stores(s))
+      search_choose_next_store(s);
+  }
+  if (s->migration.next != NULL && is_memory_short(s) &&
+      !(search_must_copy(s, s->migration.next) && ends_soon(s)))
+    search_migrate(s, NULL, 0, 0);
+}
+
+void search_migrate_if_due(struct search *s) {
+  if (s->worker->stats.stored >= s->migration.at)
+    search_migrate(s, NULL, 0, 0);
+  else if (!search_is_decided(s))
+    poll_memory(s);
+  search_schedule_check(s);
+}

@@ -1,0 +1,204 @@
+/* statistics.c - combines the statistics, summaries and coverage of all partitions.
+ *
+ * A parallel search divides the states among partitions, which run in threads or MPI ranks and
+ * count separately. The result reports them as one search.
+ */
+#include "search/parallel/team.h"
+
+#include "base/array.h"
+
+#include <string.h>
+
+/* What each partition contributes. */
+struct report {
+  struct search_stats stats;
+  uint64_t found, lost;
+  uint32_t store, next; /* index + 1 of each kind; 0: the initial store, and none */
+};
+
+size_t stats_report_bytes(void) {
+  return sizeof(struct report);
+}
+
+static void fill(struct partition *p, struct report *report) {
+  const struct search_result *r = &p->result;
+  search_report(&p->search);
+  report->stats = r->stats;
+  report->stats.memory.store.index = NULL;
+  report->found = p->worker.found;
+  report->lost = p->worker.lost;
+  report->store = r->n_migrations == 0 ? 0 : 1 + store_position(p->search.store_kind);
+  const struct store_kind *next = r->limit == SEARCH_MEMORY ? p->search.migration.next : NULL;
+  report->next = next == NULL ? 0 : 1 + store_position(next);
+}
+
+static void add_usage(struct store_usage *sum, const struct store_usage *u, uint32_t n) {
+  sum->states += u->states;
+  sum->bytes += u->bytes;
+  sum->reserved += u->reserved;
+  sum->index_bytes += u->index_bytes;
+  sum->vector_bytes += u->vector_bytes;
+  sum->omissions += u->omissions;
+  sum->omission_chance += u->omission_chance / n;
+  sum->kept_bits = sum->kept_bits == 0 || (u->kept_bits != 0 && u->kept_bits < sum->kept_bits)
+                       ? u->kept_bits
+                       : sum->kept_bits;
+  sum->set_bits = (uint32_t)larger(sum->set_bits, u->set_bits);
+  sum->table_bits += u->table_bits;
+}
+
+static void add_por_stats(struct search_por_stats *sum, const struct search_por_stats *c) {
+  sum->is_used |= c->is_used;
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
+    sum->reduced[g] += c->reduced[g];
+  sum->refused += c->refused;
+  sum->untried += c->untried;
+  sum->skipped += c->skipped;
+}
+
+static void add(struct search_stats *sum, const struct search_stats *f, uint32_t n) {
+  sum->stored += f->stored;
+  sum->open += f->open;
+  sum->visited += f->visited;
+  sum->matched += f->matched;
+  sum->events += f->events;
+  sum->deadlocks += f->deadlocks;
+  sum->errors += f->errors;
+  sum->expected_omissions += f->expected_omissions;
+  sum->forgetting.reached += f->forgetting.reached;
+  sum->forgetting.states += f->forgetting.states;
+  sum->forgetting.revisited += f->forgetting.revisited;
+  sum->level.back_edges_known &= f->level.back_edges_known;
+  sum->level.back_edges += f->level.back_edges;
+  sum->level.longest_back_edge =
+      larger(sum->level.longest_back_edge, f->level.longest_back_edge);
+  add_por_stats(&sum->por, &f->por);
+  add_usage(&sum->memory.store, &f->memory.store, n);
+}
+
+/* The states found since the last level began count as one more level. Only that can be
+ * empty. */
+static uint64_t width_of(const struct team *t, uint64_t level) {
+  const uint64_t end = level < t->n_ends ? t->level_end[level] : t->worker.found;
+  return end - (level == 0 ? 0 : t->level_end[level - 1]);
+}
+
+static void count_levels(const struct team *t, struct search_stats *f) {
+  uint64_t n = t->n_ends + 1;
+  while (n > 0 && width_of(t, n - 1) == 0)
+    n--;
+  f->depth = n - (n > 0);
+  f->level.known = !t->keeps_nodes;
+  f->level.n = f->level.known ? n : 0;
+  for (uint64_t i = 0; i < f->level.n; i++)
+    f->level.widest = larger(f->level.widest, width_of(t, i));
+}
+
+/* The weakest store of any partition stands for the whole. */
+static void note_store(struct team *t, const struct report *report) {
+  const struct store_kind *kind = report->store == 0 ? NULL : store_kinds[report->store - 1];
+  if (kind != NULL &&
+      ((t->whole.store_kind->has & STORE_EXACT) || (!(kind->has & STORE_EXACT) && kind->sized)))
+    t->whole.store_kind = kind;
+  if (report->next != 0)
+    t->whole.migration.next = store_kinds[report->next - 1];
+}
+
+void stats_gather(struct team *t) {
+  const struct transport *transport = &t->transport;
+  struct report *report = t->reports;
+  struct worker *w = &t->worker;
+  memset(report, 0, transport->n * sizeof *report);
+  for (uint32_t i = 0; i < transport->n_local; i++)
+    fill(t->partition[i], &report[transport->first + i]);
+  transport_merge(transport, report, transport->n * sizeof *report);
+  struct search_stats sum = {
+      .errors = t->cycles,
+      .peak = {t->at.peak_stored, t->at.peak_open, 0, t->at.peak_nodes},
+      .forgetting.is_used = t->keeps_nodes,
+      .level.back_edges_known = true,
+      .memory = {.open = w->stats.memory.open, .parents = w->stats.memory.parents}};
+  w->found = w->lost = t->at.stats.largest = 0;
+  for (uint32_t i = 0; i < transport->n; i++) {
+    add(&sum, &report[i].stats, transport->n);
+    w->found += report[i].found;
+    w->lost += report[i].lost;
+    t->at.stats.largest = larger(t->at.stats.largest, report[i].stats.stored);
+    note_store(t, &report[i]);
+  }
+  if (!(t->whole.store_kind->has & STORE_EXACT)) /* equal hashes always meet in one partition */
+    sum.expected_omissions += (double)sum.stored * (double)sum.stored * 0x1p-65;
+  count_levels(t, &sum);
+  w->stats = sum;
+  for (uint32_t g = 0; g < POR_STRATEGIES; g++)
+    w->reducer.cost_model.strategy[g].stopped = t->sum.stopped >> g & 1;
+}
+
+void stats_merge_summaries(struct team *t) {
+  const struct search_options *options = t->whole.options;
+  const struct transport *transport = &t->transport;
+  const size_t bytes = team_summary_bytes(t);
+  bool continues = true;
+  for (uint32_t i = 0; i < transport->n; i++)
+    if (transport_is_local(transport, i))
+      team_partition(t, i)->has_news = false;
+    else
+      memset(t->summaries + i * bytes, 0, bytes);
+  transport_merge(transport, t->summaries, transport->n * bytes);
+  for (uint32_t i = 0; i < transport->n; i++)
+    continues &= options->summary->merge(options->visitor, t->summaries + i * bytes);
+  if (!transport_all(transport, continues)) {
+    search_limit(&t->whole, SEARCH_ANSWERED);
+    t->stop = true;
+  }
+}
+
+/* For each assignment that truncated a value, the lowest partition's value is reported. */
+static void merge_truncations(struct team *t) {
+  const struct transport *transport = &t->transport;
+  const struct search_result *result = t->whole.result;
+  const uint32_t n = t->whole.shape->n_truncations;
+  for (uint32_t i = 0; i < transport->n && n > 0; i++) {
+    const struct partition *p = team_partition(t, i);
+    for (uint32_t k = 0; k < n && p != NULL; k++)
+      if (result->truncated[k] == 0)
+        result->truncated[k] = p->result.truncated[k];
+    transport_merge(transport, result->truncated, result->truncated_bytes);
+  }
+}
+
+static void merge_statements(struct team *t) {
+  const struct search_result *result = t->whole.result;
+  for (uint32_t i = 0; i < t->transport.n_local; i++)
+    for (uint32_t k = 0; k < result->n_statements; k++) {
+      result->reached[k] |= t->partition[i]->result.reached[k];
+      result->endless[k] |= t->partition[i]->result.endless[k];
+    }
+  transport_merge(&t->transport, result->reached, result->n_statements);
+  transport_merge(&t->transport, result->endless, result->n_statements);
+}
+
+/* Converts the ends of the levels to widths, and transfers the array to the result. */
+static void hand_over_widths(struct team *t) {
+  if (!t->worker.stats.level.known || t->level_end == NULL)
+    return;
+  for (uint64_t i = t->n_ends + 1; i-- > 0;)
+    t->level_end[i] = width_of(t, i);
+  t->worker.stats.level.width = t->level_end;
+  t->whole.result->level_bytes = t->ends_capacity * sizeof *t->level_end;
+  t->level_end = NULL;
+  t->n_ends = t->ends_capacity = 0;
+}
+
+void stats_finish(struct team *t) {
+  struct search_result *result = t->whole.result;
+  const struct search_result *first = &t->partition[0]->result;
+  stats_gather(t);
+  merge_truncations(t);
+  merge_statements(t);
+  hand_over_widths(t);
+  result->n_estimates = first->n_estimates;
+  memcpy(result->estimate, first->estimate, sizeof result->estimate);
+  for (uint32_t i = 0; i < t->transport.n_local; i++)
+    result->migration_failed |= t->partition[i]->result.migration_failed;
+}
