@@ -126,6 +126,16 @@ def tidy_scope(root, compiled, included):
     return scope
 
 
+def only_old_lines(output, scope):
+    """clang-tidy also reports a finding in an exempt line if one of its notes is in a newer line."""
+    findings = re.findall(r"^(\S+):(\d+):\d+: error: .*\[(.*)\]$", output, re.MULTILINE)
+    return bool(scope and findings) and not any(
+        check.startswith("clang-diagnostic-error") or "src" in Path(name).parts[-4:] or
+        any(Path(name).name == part["name"] and low <= int(line) <= high
+            for part in scope for low, high in part["lines"])
+        for name, line, check in findings)
+
+
 def check_tidy(root, build, everything=False):
     root, build = root.resolve(), build.resolve()
     shared = hashlib.sha256((root / ".clang-tidy").read_bytes())
@@ -150,7 +160,7 @@ def check_tidy(root, build, everything=False):
                               "--extra-arg=-Wno-unknown-warning-option", "--header-filter=(src|tests|bench)/",
                               *only, str(file), *flags],
                              cwd=root, capture_output=True, text=True)
-        if run.returncode == 0:
+        if run.returncode == 0 or only_old_lines(run.stdout, scope[file]):
             mark.touch()
             return True
         print(run.stdout + ("" if run.stdout else run.stderr), end="", flush=True)
