@@ -22,6 +22,8 @@ void boxes_open(struct boxes *b, const struct ts_shape *shape) {
   b->full = false;
 }
 
+/* Each box takes two rows of b->word: its values, then a mask that is 0xFF in the known
+ * bytes. */
 static uint64_t *row_of(struct boxes *b, uint32_t i) {
   return &b->word[(size_t)2 * i * b->words];
 }
@@ -50,6 +52,8 @@ static void add_set(struct boxes *b, uint32_t slot, const struct values *values)
   b->box[b->n - 1].n_sets++;
 }
 
+/* Adds a fully known row. The caller guarantees that boxes of one `group` are disjoint, so they
+ * are never compared. */
 void boxes_add(struct boxes *b, const uint8_t *row, uint32_t group) {
   if (b->full || !begin(b, group))
     return;

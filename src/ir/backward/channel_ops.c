@@ -202,6 +202,9 @@ static void undo_receive(struct walk *w, uint32_t k, const struct ir_channel *c)
   }
 }
 
+/* Undoes step k of w->steps, a send or receive. For each way to do so, the functions above call
+ * w->undo_steps() for the earlier steps, and then restore the row. The message's fields are in
+ * the temporaries (intermediate values) from step->temporary on. */
 void undo_channel_op(struct walk *w, uint32_t k, uint32_t unused) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_operation *o = step->operation;

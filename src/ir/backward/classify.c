@@ -144,6 +144,8 @@ static struct visibility seen_in(const struct estimate *m, const struct ir_expr 
   return seen;
 }
 
+/* The target becomes an unknown, unless a later store has already made it one. `of_itself` is a
+ * dummy estimate that tests whether the index reads the same array. */
 static void undo_store(struct estimate *m, const struct small_step *s) {
   const struct ir_expr *target = s->expr;
   const struct ir_variable *v = target->variable;
@@ -221,6 +223,8 @@ static bool is_determined(const struct estimate *m, const struct small_step *s, 
          ir_type_bits(s->channel->field[i]) <= seen->bits;
 }
 
+/* A Promela send or receive. If its channel is not constant, 255 stands in for the capacity. A
+ * sorted send or random receive may have used any position in the channel. */
 static void operate(struct estimate *m, const struct small_step *s) {
   const struct ir_operation *o = s->operation;
   const uint64_t capacity = s->channel == NULL ? 255 : s->channel->capacity;
@@ -238,7 +242,8 @@ static void operate(struct estimate *m, const struct small_step *s) {
   }
 }
 
-/* Accounts for all contents that a channel may have had. */
+/* Accounts for all contents that a channel may have had: 1 + messages + ... +
+ * messages^capacity. */
 static void try_contents(struct estimate *m, const struct ir_channel *c) {
   uint64_t messages = 1, contents = 1;
   for (uint32_t i = 0; i < c->n_fields; i++)
@@ -349,6 +354,7 @@ static void fill(struct estimate *m, const struct ir_action *action) {
   m->limited |= m->n_candidates > UNDO_MAX_CANDIDATES || n * m->n_candidates > UNDO_MAX_FILLED;
 }
 
+/* An action without moves is the joint step of a synchronous system (sync.c). */
 struct undo_cost undo_cost(const struct undo *u, uint32_t action) {
   const struct small_steps *steps = &u->steps[action];
   struct unknown unknown[UNDO_MAX_TEMPORARIES];

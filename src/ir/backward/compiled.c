@@ -11,6 +11,7 @@
  */
 #include "ir/backward/walk.h"
 
+/* Called by the compiled code for each row. Returns nonzero to stop it. */
 static int32_t found(void *context, uint8_t *row, uint32_t action) {
   struct walk *w = context;
   uint8_t *const state = w->row.at;

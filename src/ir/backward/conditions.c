@@ -47,6 +47,8 @@ static struct ir_expr *negated(const struct path_builder *w, struct ir_expr *e) 
   return new_expr(w, (struct ir_expr){.kind = IR_NOT, .span = e->span, .a = e});
 }
 
+/* The action of an edge. u->order lists the actions by target location, and u->start says where
+ * each location's begin. Location n_locations stands for termination. */
 static uint32_t action_of(const struct path_builder *w, const struct ir_process *p,
                           const struct ir_edge *e) {
   const uint32_t to = e->flags & IR_ENDS ? p->n_locations : e->to;
@@ -89,7 +91,8 @@ static struct ir_expr *compared(const struct path_builder *w, enum ir_expr_kind 
   return new_expr(w, (struct ir_expr){.kind = kind, .span = a->span, .a = a, .b = b});
 }
 
-/* The condition that the process exists and is at the location. */
+/* The condition that the process exists and is at the location. It exists if enough processes
+ * are live and its tag, if it has one, is 1 + the index of its proctype. */
 static struct ir_expr *is_at(const struct path_builder *w, const struct ir_process *p,
                              uint32_t location) {
   const struct ir_model *m = w->u->model;
@@ -223,6 +226,8 @@ struct ir_expr *paths_all_blocked(const struct path_builder *w, const struct ir_
   return all;
 }
 
+/* What must hold for the edge to be taken: its guard and, for an `else` or within a d_step,
+ * that the earlier edges are blocked. False if that cannot be expressed. */
 bool paths_condition(const struct path_builder *w, const struct ir_move *move,
                      struct ir_expr **condition) {
   const struct ir_process *p = move->process;

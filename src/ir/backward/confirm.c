@@ -11,6 +11,8 @@
 
 #include <string.h>
 
+/* Reports w->row as a predecessor through w->event. The first w->skip were delivered in an
+ * earlier batch and are only counted, as are all if there is no batch. */
 void undo_found(struct walk *w) {
   if (w->only != NULL &&
       (w->only->action != w->event.action || w->only->choice != w->event.choice))
@@ -95,7 +97,8 @@ void undo_fire(struct walk *w) {
     undo_found(w);
 }
 
-/* Fires every event that starts with w->action, and reports those that lead to the state. */
+/* Fires every event that starts with w->action, and reports those that lead to the state.
+ * w->others is the set of actions to skip; successors() returns 1 while more events remain. */
 static void fire_chains(struct walk *w) {
   struct ts_edge edge[UNDO_MAX_FIRED];
   struct ts_batch batch = {.edge = edge, .rows = w->fired, .stride = ts_stride(w->u->shape)};
@@ -126,6 +129,8 @@ static uint64_t hash_of(const uint64_t *record, uint32_t n) {
   return hash;
 }
 
+/* Records the row in a hash set. False if it was there, or if the set is full. A record is the
+ * tag, the row and the bitmap of unknowns; a bucket holds 1 + a record's number, or 0. */
 bool undo_is_new(struct walk *w, uint32_t tag) {
   struct undo_seen *seen = w->seen;
   const uint32_t bytes = ts_stride(w->u->shape), words = BITS_WORDS(w->u->shape->n_slots);

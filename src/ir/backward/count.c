@@ -1,4 +1,5 @@
-/* count.c - counts predecessor states without listing most of them.
+/* count.c - chooses which unknowns of a predecessor must be enumerated, and turns the rest into
+ * a box, so that boxes.c can count predecessors without listing most of them.
  *
  * Undoing an action (predecessors.c) works on a row, a copy of the state in which each
  * overwritten value is an *unknown*. A box is a Cartesian product of value sets. A model has
@@ -43,6 +44,9 @@ static bool guard_reads(const struct walk *w, const struct ir_expr *e, uint32_t 
   return !partial_evaluate(&w->row, e).known && ir_any_subexpr(e, reads_slot, &of);
 }
 
+/* True if the slot is in the table of values that can occur together (ir/values/pairs.h).
+ * pairs_candidates() then gives its remaining values as a bit set; w->now caches the state's
+ * own values for that look-up. */
 static bool is_paired(const struct walk *w, uint32_t slot) {
   return w->u->pairs != NULL && w->u->pairs->number[slot] != TS_NONE;
 }
@@ -91,6 +95,8 @@ static bool is_dependent(const struct walk *w, uint32_t slot) {
   return false;
 }
 
+/* The next unknown to enumerate, or TS_NONE. When counting (w->boxes), independent ones are
+ * skipped. */
 uint32_t undo_next_unknown(const struct walk *w) {
   const struct partial_state *row = &w->row;
   for (uint32_t i = 0; i < row->n_changes; i++) {

@@ -10,6 +10,8 @@
 
 #include "base/bits.h"
 
+/* False if a conjunct is known to be false. An equation with one solvable unknown fills it
+ * in. */
 bool undo_holds(struct walk *w, const struct ir_expr *e) {
   if (e == NULL)
     return true;
@@ -39,6 +41,8 @@ static bool guards_hold(struct walk *w) {
   return true;
 }
 
+/* Reports a complete row. Firing it forward is unnecessary if the guards alone decide that the
+ * action succeeds (is_plain, and no step may fail). */
 static void fire(struct walk *w) {
   if (!undo_may_fire(w))
     return;
@@ -76,6 +80,8 @@ static bool mover_exists(const struct walk *w, uint32_t action) {
   return undo_is_live(w, w->u->actions->at[action].move->process->index);
 }
 
+/* Checks the bounds of each process that moves. If the event has several actions, w->path lists
+ * them, the last one first; its final entry is w->action. */
 static bool may_be_reached(const struct walk *w) {
   const struct ir_action *a = &w->u->actions->at[w->action];
   for (uint32_t i = 0; i < a->n_moves; i++)
@@ -108,11 +114,14 @@ static bool stores_in_bounds(const struct walk *w) {
   return targets_in_bounds(w, w->steps);
 }
 
+/* True if the changed slots can occur together with the known ones. w->now caches the state's
+ * own values for that look-up. */
 static bool passes_pairs(const struct walk *w) {
   return w->u->pairs == NULL || pairs_allow(w->u->pairs, &w->row, w->now);
 }
 
-/* Enumerates the remaining unknowns, and fires each complete row. */
+/* Enumerates the remaining unknowns, and fires each complete row. `left` holds the values that
+ * the pairs allow, so these need another check only if the guards fill further unknowns. */
 static void fill(struct walk *w) {
   const uint32_t slot = undo_next_unknown(w);
   if (slot == TS_NONE) {
@@ -171,6 +180,7 @@ static bool has_turn(const struct walk *w) {
   return true;
 }
 
+/* The bounds are checked twice, because the guards may fill unknowns. */
 void undo_event_start(struct walk *w) {
   const uint32_t mark = w->row.n_changes;
   if (has_turn(w) && zero_hidden(w) && may_be_reached(w) && guards_hold(w) &&

@@ -20,6 +20,8 @@
 
 /* ---- chains ---- */
 
+/* The location of a live process. n_locations stands for one that may just have terminated, and
+ * TS_NONE for any other that does not exist. */
 uint32_t undo_location(const struct walk *w, uint32_t process) {
   const struct ir_process *p = w->u->model->process[process];
   if (undo_is_live(w, process))
@@ -33,7 +35,8 @@ uint32_t undo_location(const struct walk *w, uint32_t process) {
 /* Extends the chain backward by one action, and undoes it. */
 static void undo_edge(struct walk *w, uint32_t action);
 
-/* Undoes each step that leads to the source of `move` and keeps control. */
+/* Undoes each step that leads to the source of `move` and keeps control. u->order lists the
+ * actions by target location, and u->start says where each location's begin. */
 static void undo_previous(struct walk *w, const struct ir_move *move) {
   const struct undo *u = w->u;
   const uint32_t *start = &u->start[u->first[move->process->index] + move->edge->from];
@@ -58,7 +61,9 @@ static void find_sender(struct walk *w) {
   }
 }
 
-/* Called when an edge is undone: tries everything that may have preceded it. */
+/* Called when an edge is undone: tries everything that may have preceded it. An offer is a
+ * rendezvous receive whose send is still to be undone. Rows inside a chain are recorded with a
+ * tag above the action numbers, which tag the rows that are fired. */
 static void extend_chain(struct walk *w) {
   const uint32_t action = w->path[w->n_path - 1], mark = w->row.n_changes;
   const struct ir_move *move = w->u->actions->at[action].move;
@@ -129,7 +134,8 @@ static const bool *never_blocks(const struct ir_model *m, const struct ir_proces
   return never;
 }
 
-/* By location: whether a state may be stored with its process there. */
+/* By location: whether a state may be stored with its process there. `never` is the result of
+ * never_blocks(). With `reached`, only reachable states count. */
 static const bool *may_rest(const struct ir_model *m, const struct ir_process *p,
                             const bool *never, bool reached) {
   bool *rests = ARENA_ARRAY(m->arena, p->n_locations + (size_t)1, bool);

@@ -134,6 +134,8 @@ static void resume_creator(struct walk *w) {
   w->creation = creation;
 }
 
+/* Undoes the initialisers of the new process, for the `run` in step k. w->then is the
+ * continuation that is called once they are undone. */
 static void undo_start(struct walk *w, uint32_t k, uint32_t instance) {
   const struct undo_creation creation = {w->creation,  w->then, w->steps,
                                          w->temporary, k,       instance};
@@ -155,6 +157,8 @@ static uint32_t youngest(const struct walk *w, const struct ir_process *template
   return TS_NONE;
 }
 
+/* Undoes step k, a `run`. Its temporaries hold the arguments, and then the new process's
+ * number. */
 void undo_run(struct walk *w, uint32_t k) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_model *m = w->u->model;
@@ -226,6 +230,9 @@ static void fill_channels(struct walk *w, uint32_t k, uint32_t i) {
   }
 }
 
+/* Undoes step k, a termination. The tag becomes 1 + the index of the process's proctype. A
+ * fixed handle is a variable that always holds the number of one of its channels, and so is
+ * known. */
 void undo_end(struct walk *w, uint32_t k) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_process *p = step->process;

@@ -223,6 +223,8 @@ static bool add_path(struct path_builder *w) {
 
 static bool extend_path(struct path_builder *w, uint32_t action);
 
+/* Extends the path by each send that may match the receive. False if the list is incomplete, as
+ * it is if some send's channel is not constant. */
 static bool find_senders(struct path_builder *w, uint32_t receive) {
   const struct undo *u = w->u;
   const struct flat_model *a = u->instances->flat;
@@ -238,6 +240,8 @@ static bool find_senders(struct path_builder *w, uint32_t receive) {
   return true;
 }
 
+/* Extends the path by each edge that leads to the source of `move` and keeps control. u->order
+ * lists the actions by target location, and u->start says where each location's begin. */
 static bool find_previous(struct path_builder *w, const struct ir_move *move) {
   const struct undo *u = w->u;
   const uint32_t *start = &u->start[u->first[move->process->index] + move->edge->from];
@@ -314,6 +318,7 @@ static bool may_meet(const struct undo *u, uint32_t send, uint32_t receive) {
          constant[send] == constant[receive];
 }
 
+/* Puts the actions that may be steps of one event into one group. */
 void undo_group_actions(const struct undo *u, uint32_t *group) {
   for (uint32_t i = 0; i < u->actions->n; i++)
     group[i] = i;

@@ -50,6 +50,7 @@ static void check_index(struct walk *w, uint32_t k, uint32_t element) {
     undo_steps(w, k);
 }
 
+/* Moves the slot's value into the step's temporary, and makes the slot unknown. */
 static void undo_store_to(struct walk *w, uint32_t k, uint32_t slot) {
   const struct small_step *step = &w->steps->at[k];
   struct temporary *t = &w->temporary[step->temporary];
@@ -272,6 +273,8 @@ struct buffers {
   uint64_t others[IR_MAX_ACTIONS / 64];
 };
 
+/* Hidden variables are zeroed after each event, so their last values are unknown. A chain is an
+ * event of several actions (instances.c). */
 static void begin_instances(struct walk *w, struct buffers *buffers) {
   const struct undo_instances *s = w->u->instances;
   for (uint32_t i = 0; i < s->n_hidden; i++)
@@ -341,7 +344,9 @@ static uint32_t count_with_instances(const struct undo *u, const struct ts *ts,
 }
 
 /* Lists predecessors from `cursor` on, and adds their number to *n. Returns 0 when done, 1 if
- * the batch is full, and 3 if the result is unknown. */
+ * the batch is full, and 3 if the result is unknown. u->order lists the actions by target
+ * location, and u->start says where each location's begin. The cursor holds an index into
+ * u->order and the number of predecessors to skip there. */
 static int32_t undo_all(const struct undo *u, const struct ts *ts, const uint8_t *state,
                         uint32_t length, struct ts_event *cursor, struct ts_batch *out,
                         uint32_t *n) {
@@ -390,6 +395,8 @@ int32_t undo_all_predecessors(const struct undo *u, const struct ts *ts, const u
   return undo_predecessors(u->unfiltered, ts, state, length, cursor, out);
 }
 
+/* Counts the predecessors through the actions that compiled code leaves out: u->rest, indexed
+ * by u->rest_start. TS_NONE if the count is unknown. */
 uint32_t undo_count_interpreted(const struct undo *u, const struct ts *ts, const uint8_t *state,
                                 uint32_t length) {
   struct buffers buffers;
@@ -459,6 +466,8 @@ static uint32_t undo_one(struct walk *w, const struct ts_event *event) {
   return w->n == 0 ? 0 : w->out->edge[0].length;
 }
 
+/* Writes the event's source state to `row` and returns its length: 0 if there is none, TS_NONE
+ * if there are several or a limit was exceeded. */
 uint32_t undo_event(const struct undo *u, const struct ts *ts, const uint8_t *state,
                     uint32_t length, struct ts_event event, uint8_t *row) {
   struct buffers buffers;

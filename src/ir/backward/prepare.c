@@ -69,7 +69,12 @@ static const uint32_t *sort_joint(const struct undo *u, uint32_t *start) {
 }
 
 /* Returns the uncompiled actions, sorted by the target location of their first process. *start
- * receives the index at which each location's actions begin. */
+ * receives the index at which each location's actions begin.
+ *
+ * This is a counting sort. Counts go to at[location + 2], so that after summing, at[location +
+ * 1] is the location's start. Placing the actions advances it to the start of the next
+ * location.
+ */
 static const uint32_t *sort_actions(const struct undo *u, const uint32_t **start) {
   const struct ir_model *m = u->model;
   const uint32_t n = u->first[m->n_processes];
@@ -91,6 +96,8 @@ static const uint32_t *sort_actions(const struct undo *u, const uint32_t **start
   return order;
 }
 
+/* Numbers the locations of all processes consecutively, and returns the first of each
+ * process. */
 static const uint32_t *number_locations(const struct ir_model *m) {
   uint32_t *first = ARENA_ARRAY(m->arena, m->n_processes + (size_t)1, uint32_t);
   for (uint32_t p = 0; p < m->n_processes; p++)

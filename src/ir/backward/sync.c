@@ -63,6 +63,7 @@ static struct ts_range targets(const struct ir_effect *effect) {
   return (struct ts_range){v->first_slot, v->length};
 }
 
+/* Adds delta to c->writers for each slot that the edge may write. */
 static void count_edge(struct joint_step *c, const struct ir_edge *edge, int32_t delta) {
   for (uint32_t i = 0; i < edge->n_effects; i++) {
     const struct ts_range r = targets(&edge->effect[i]);
@@ -112,6 +113,8 @@ static bool propagate(struct joint_step *c, const struct chosen *chosen) {
   return w->u->pairs == NULL || pairs_allow(w->u->pairs, &w->row, w->now);
 }
 
+/* Gives the slot each of the values in turn, and calls `resume` unless that is
+ * contradictory. */
 static void enumerate(struct joint_step *c, const struct chosen *chosen, uint32_t slot,
                       const struct values *values,
                       void (*resume)(struct joint_step *, const struct chosen *)) {
@@ -232,6 +235,8 @@ static struct values values_needed(const struct walk *w, const struct need *need
 
 static void choose(struct joint_step *c, const struct chosen *before);
 
+/* Continues with the next process if the chosen edge fits the state. If it needs an unknown,
+ * tries it again with each value of that. */
 static void take_edge(struct joint_step *c, const struct chosen *chosen) {
   const uint32_t first = c->n_stored;
   struct need need = {.slot = TS_NONE};

@@ -50,6 +50,7 @@ static const char *field_text(struct arena *arena, const struct evaluation *e,
   return arena_printf(arena, "%lld", (long long)value);
 }
 
+/* A channel is stored by field: field i of a message is in slot c->cells[i] + message. */
 static const char *message_text(struct arena *arena, const struct evaluation *e,
                                 const struct ts_channel *c, uint32_t message) {
   const char *text = "";

@@ -9,6 +9,8 @@
 
 /* ---- processes ---- */
 
+/* The live instance (proctype with this process number), or NULL. If several proctypes may have
+ * the number, a tag in the state holds 1 + the index of the current one. */
 const struct ir_instance *evaluate_instance(const struct ir_model *m,
                                             const struct ts_shape *shape, const uint8_t *state,
                                             uint32_t number) {
@@ -217,6 +219,8 @@ static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {
   return a.known && (a.value < 0 || a.value >= length);
 }
 
+/* The innermost subexpression that causes a model error, or NULL. Operands that short-circuit
+ * evaluation skips are not examined. */
 const struct ir_expr *evaluate_failing(const struct evaluation *e, const struct ir_expr *x) {
   if (x == NULL || x->kind == IR_POLL)
     return NULL;

@@ -175,6 +175,8 @@ static uint32_t count_distinct(struct spans *spans) {
   return n;
 }
 
+/* Notes what the model gives a search to check (assertions, accepting and progress locations)
+ * and which of its claims were not loaded. */
 static void count_checks(const struct ir_model *m, struct ts_notes *notes) {
   struct spans spans = {0};
   for (uint32_t i = 0; i < m->n_processes; i++) {

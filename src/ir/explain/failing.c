@@ -39,7 +39,8 @@ static bool assign(struct replay *r, const struct ir_expr *target, struct ir_val
   return true;
 }
 
-/* Removes a message from a channel that holds n, and shifts the later ones forward. */
+/* Removes a message from a channel that holds n, and shifts the later ones forward. Field f of
+ * message i is in slot c->cells[f] + i, and unused cells are zero. */
 static void take(struct replay *r, const struct ts_channel *c, uint32_t message, uint32_t n) {
   const struct ts_slot *slot = r->e.shape->slot;
   for (uint32_t f = 0; f < c->n_fields; f++)
@@ -221,6 +222,8 @@ static void move(struct replay *r, const struct ir_move *move) {
   put(r, p->location_slot + shift, (int32_t)move->edge->to);
 }
 
+/* Replays `part`, the actions of the event up to the fault, from the state `before`. Returns
+ * the explanation, or NULL if there is none. */
 const char *failing_values(const struct ts_explain *explain, const uint8_t *before,
                            const struct ts_event_prefix *part, struct arena *arena) {
   const struct explain_model *x = explain->model;

@@ -50,6 +50,8 @@ struct value_list {
   const char *name[REASON_MAX];
 };
 
+/* True for the terms that are listed with their values: variables, and queries of the state
+ * such as len() or _pid. */
 static bool is_named(const struct ir_expr *x) {
   switch (x->kind) {
   case IR_VARIABLE:
@@ -157,6 +159,8 @@ static const char *explain_conjunct(struct arena *arena, const struct evaluation
   return arena_printf(arena, "%s, with %s", reason_text(arena, x), values);
 }
 
+/* Explains the conjuncts that are false or unknown. An unknown one after a false one is left
+ * out. */
 const char *reason_condition(struct arena *arena, const struct evaluation *e,
                              const struct ir_expr *x) {
   if (x->kind != IR_AND)

@@ -35,7 +35,8 @@ static const struct ts_field *fields_of(struct listing *l, const struct ir_chann
   return field;
 }
 
-/* `shift` is the distance in slots from the template's first instance to this one. */
+/* Finds the slots of a buffered channel, and marks their variables with 1 + its index in the
+ * list. `shift` is the distance in slots from the template's first instance to this one. */
 static void find_slots(struct listing *l, const struct ir_channel *c, uint32_t shift,
                        struct ts_channel *out) {
   uint32_t *cells = ARENA_ARRAY(l->model->arena, c->n_fields, uint32_t);

@@ -110,7 +110,8 @@ static void close_component(struct frames *f, const char *name, uint32_t first, 
   f->component++;
 }
 
-/* The same order as in ir_channel_cell(). */
+/* Places one array per field, widest first, and the count after the fields that are at least as
+ * wide as it. ir_channel_cell() assumes this order. */
 static void place_channel(struct frames *f, const struct ir_channel *c) {
   for (uint32_t bytes = 4; bytes; bytes /= 2) {
     for (uint32_t k = 0; k < c->n_fields; k++) {
@@ -126,6 +127,7 @@ static void place_channel(struct frames *f, const struct ir_channel *c) {
   }
 }
 
+/* The size of the channel's widest slot. Also sets c->count_bytes. */
 static uint32_t channel_alignment(struct ir_channel *c) {
   uint32_t max = c->count_bytes = bytes_of(bits_for((uint64_t)c->capacity + 1));
   for (uint32_t k = 0; k < c->n_fields; k++)
@@ -278,6 +280,7 @@ static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, b
   p->frame_bytes = (uint32_t)(f->offset - base);
 }
 
+/* The tag is 0 for an empty process slot, and otherwise 1 + the index of the template. */
 static void place_tag(struct frames *f, struct ir_slot *slot, uint32_t number) {
   const struct ir_model *m = f->model;
   const char **names = ARENA_ARRAY(f->arena, m->n_processes + (size_t)1, const char *);
@@ -293,6 +296,9 @@ static void place_tag(struct frames *f, struct ir_slot *slot, uint32_t number) {
   v->n_values = m->n_processes + 1;
 }
 
+/* Places process slot `number`. Its frames all start at `base`, and the variables of each exist
+ * while slot exists_slot is between exists_min and exists_max (always, if that is 0). `seen`
+ * marks the templates that already have an instance. */
 static void place_slot(struct frames *f, uint32_t number, bool *seen) {
   struct ir_model *m = f->model;
   struct ir_slot *slot = &m->slot[number];
@@ -375,6 +381,8 @@ static bool place_slots(struct frames *f) {
   return true;
 }
 
+/* The slots of all variables and channels, with one instance per template, so that a huge model
+ * is refused before anything is placed. */
 static uint64_t array_slots(const struct ir_model *m) {
   uint64_t n = 0;
   for (uint32_t i = 0; i < m->n_globals; i++)

@@ -72,6 +72,8 @@ static void note_edge(const struct scan *s, const struct ir_process *p,
     note_write(s, p, e->operation->value[i], NULL);
 }
 
+/* True if the template has one initial process and is never run. A `run` counts as 2, which
+ * rules out a total of 1. */
 bool ir_is_single(const struct ir_model *m, const struct ir_process *p) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < m->n_active; i++)

@@ -91,7 +91,8 @@ static struct ir_value leaf(const void *context, const struct ir_expr *e) {
   return i < a->process->n_variables ? a->value[i] : ir_unknown;
 }
 
-/* The numbers of local channels depend on which processes are live. */
+/* Makes unknown the handles, the variables that hold the numbers of p's own channels. These
+ * numbers depend on which processes are live. */
 static void forget_handles(const struct ir_model *m, const struct ir_process *p,
                            struct ir_value *value) {
   for (uint32_t c = 0; c < m->n_channels; c++) {

@@ -230,7 +230,8 @@ static const struct ts_atom *atoms(struct layout *l) {
   return at;
 }
 
-/* The slots of all variables that a change assigns to. */
+/* For each change (an update of a claim's own variables), the slots of all variables that it
+ * assigns to. */
 static struct ts_rows changes(struct layout *l) {
   const struct ir_changes *c = &l->model->changes;
   uint32_t *start = ARENA_ARRAY(l->arena, c->n + (size_t)1, uint32_t), n = 0;

@@ -93,6 +93,7 @@ static uint32_t only_runner(const struct census *l) {
   return runner;
 }
 
+/* The k-th `run` of the only runner fills process slot n_active + k. */
 static void assign_in_order(const struct census *l, uint32_t runner) {
   struct ir_model *m = l->model;
   const struct spawns *f = l->spawns[runner];
@@ -121,6 +122,8 @@ static const struct ir_value *common_arguments(const struct census *l, uint32_t 
   return all;
 }
 
+/* Lets each template that is ever run occupy every process slot from `fixed` on. Slot 0 is
+ * excluded, since the process that executes a `run` has a lower number than the new one. */
 static void assign_anywhere(const struct census *l) {
   struct ir_model *m = l->model;
   uint32_t fixed = 0;

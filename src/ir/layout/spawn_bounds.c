@@ -41,6 +41,7 @@ static const struct ir_edge **in_order(const struct ir_model *m, const struct co
   return sorted;
 }
 
+/* The number of `run`s of `child` on the edge, or of any template if `child` is NULL. */
 static uint32_t runs_on(const struct ir_edge *e, const struct ir_process *child) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < e->n_effects; i++)
@@ -48,8 +49,8 @@ static uint32_t runs_on(const struct ir_edge *e, const struct ir_process *child)
   return n;
 }
 
-/* The largest number of `run`s of `child` on one path. `best` is scratch space, by
- * component. */
+/* The largest number of `run`s of `child` on one path, or IR_MAX_LIVE if one is on a cycle.
+ * `best` is scratch space, by component. */
 static uint32_t longest(const struct control_graph *c, const struct ir_edge *const *edge,
                         uint32_t n, const struct ir_process *child, uint32_t *best) {
   memset(best, 0, c->n_sccs * sizeof *best);

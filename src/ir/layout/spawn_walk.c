@@ -192,6 +192,8 @@ static void grow_table(struct walk *w) {
   }
 }
 
+/* Adds a node unless it is known. Gives up at the limit on nodes, or if `run`s can repeat
+ * without bound. */
 static void add_node(struct walk *w, const struct node *n) {
   if (2 * w->nodes.n >= w->table_size)
     grow_table(w);
@@ -260,6 +262,7 @@ static void note_run(struct walk *w, struct node *n, const struct ir_effect *e) 
 
 /* ---- edges ---- */
 
+/* Makes unknown each variable that a fragment of embedded C names. */
 static void forget_views(const struct walk *w, struct node *n,
                          const struct ir_fragment *fragment) {
   for (uint32_t i = 0; i < fragment->n_views; i++) {
@@ -363,6 +366,7 @@ static void first_node(struct walk *w, const struct spawn_globals *globals) {
   add_node(w, &n);
 }
 
+/* Expands each node, and expands it again if it has since become interleaved. */
 static void follow_nodes(struct walk *w) {
   struct ir_value *scratch = ARENA_ARRAY(w->arena, w->n_tracked, struct ir_value);
   for (bool again = true; again && !w->out->gave_up;) {

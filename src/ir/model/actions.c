@@ -79,6 +79,7 @@ static void add_edge(struct builder *b, const struct ir_process *p, const struct
     add_rendezvous(b, move);
 }
 
+/* A stable counting sort by source location. */
 const struct ir_edge **ir_edges_in_order(struct arena *arena, const struct ir_process *p) {
   const struct ir_edge **sorted = ARENA_ARRAY(arena, p->n_edges, const struct ir_edge *);
   uint32_t *next = ARENA_ARRAY(arena, p->n_locations + (size_t)1, uint32_t);
@@ -100,7 +101,9 @@ const uint32_t *ir_edges_first(struct arena *arena, const struct ir_process *p) 
   return first;
 }
 
-/* Counts the actions, and also stores them if b->action is set. False if there are too many. */
+/* Counts the actions, and also stores them if b->action is set. False if there are too many. A
+ * synchronous system, whose processes all move at once, gets a last action without moves for
+ * that common step. */
 static bool add_all(struct builder *b, const struct ir_edge ***sorted, uint32_t *first) {
   const struct ir_model *m = b->model;
   b->n_actions = b->n_moves = 0;
@@ -127,7 +130,8 @@ static struct ir_actions *too_many(const struct ir_model *m, const char **why) {
   return NULL;
 }
 
-/* One action per edge of each instance, highest process slot first. */
+/* One action per edge of each instance (a proctype with one process number), highest process
+ * number first. */
 static const struct ir_actions *instance_actions_of(const struct ir_model *m,
                                                     const char **why) {
   uint64_t n = 0;

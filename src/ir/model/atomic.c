@@ -32,6 +32,9 @@ static bool *propagate_backward(struct arena *arena, const struct ir_process *p,
   return marked;
 }
 
+/* A location loops if an edge that keeps control stays within its strongly connected component,
+ * which cut_graph() finds. Edges that give up control become self-loops there, so that they
+ * join no components. */
 const bool *atomic_may_loop(const struct ir_model *m, const struct ir_process *p) {
   const struct ir_edge **edge = ir_edges_in_order(m->arena, p);
   uint32_t *to = ARENA_ARRAY(m->arena, p->n_edges, uint32_t);
@@ -50,6 +53,8 @@ const bool *atomic_may_loop(const struct ir_model *m, const struct ir_process *p
   return propagate_backward(m->arena, p, loops);
 }
 
+/* Exact if the channel is a constant, which counts the global channels from 1. Otherwise true
+ * if the model has any rendezvous channel. */
 static bool may_be_rendezvous(const struct ir_model *m, const struct ir_edge *e) {
   if (e->operation == NULL)
     return false;

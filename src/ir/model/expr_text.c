@@ -134,6 +134,8 @@ static void put_special(struct writer *w, const struct ir_expr *e) {
     put_call(w, name[e->kind], e->a);
 }
 
+/* `outer` is the lowest precedence that needs no parentheses here; -1 allows all. The kinds up
+ * to IR_COUNT are leaves, those up to IR_COND operators, and the rest Promela's own. */
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   if (w->n >= TEXT_MAX)
     return;

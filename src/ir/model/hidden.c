@@ -71,6 +71,7 @@ static bool start_reads(const struct query *q, const struct ir_process *p) {
   return any;
 }
 
+/* Only constants, scalars and operators other than division, remainder and shifts are safe. */
 static bool node_may_fail(const struct ir_expr *e, const void *none) {
   (void)none;
   const bool plain = e->kind == IR_CONST || e->kind == IR_VARIABLE ||
@@ -84,6 +85,7 @@ static bool never_fails(const struct ir_expr *e) {
   return !ir_any_subexpr(e, node_may_fail, NULL);
 }
 
+/* An assignment to the queried element that cannot fail is an update, not a read. */
 static bool effect_reads(const struct query *q, const struct ir_effect *f) {
   if (f->kind == IR_ASSIGN && is_element(q, f->target) && never_fails(f->value))
     return false;
@@ -95,6 +97,7 @@ static bool effect_reads(const struct query *q, const struct ir_effect *f) {
 
 /* ---- steps ---- */
 
+/* The value stays stale, is overwritten, or is read while it is stale. */
 enum outcome { STALE, WRITTEN, READ };
 
 /* What an edge does with a stale value. */

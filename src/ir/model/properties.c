@@ -33,6 +33,9 @@ uint32_t ir_add_atom(struct ir_model *m, const char *text, struct span span,
   return m->atoms.n - 1;
 }
 
+/* Adds a claim with one state and two self-loops. The first is taken if the condition holds,
+ * and carries the acceptance mark; the second is taken otherwise. A cube is a pair of bitmaps:
+ * the atoms that must be true, and those that must be false. */
 void ir_add_acceptance(struct ir_model *m, const char *description, struct span span,
                        struct ir_expr *condition) {
   static const struct claim_cube cube[] = {{1, 0}, {0, 1}};

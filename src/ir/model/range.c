@@ -36,6 +36,7 @@ int32_t ir_truncate(int32_t value, uint32_t bits, bool is_signed) {
   return (int32_t)(negative ? kept | ~mask : kept);
 }
 
+/* The smallest interval that contains all four values. */
 static struct wide wide_of_four(int64_t a, int64_t b, int64_t c, int64_t d) {
   struct wide w = {a, a};
   const int64_t at[3] = {b, c, d};
@@ -121,10 +122,13 @@ static int compare(enum ir_expr_kind kind, struct ir_range a, struct ir_range b)
   }
 }
 
+/* Converts a result of compare() or truth_of() to an interval: [1, 1], [0, 0] or, for -1, [0,
+ * 1]. */
 static struct wide truth(int known) {
   return (struct wide){known == 1, known != 0};
 }
 
+/* 1: never zero, 0: always zero, -1: either. */
 static int truth_of(struct ir_range r) {
   return r.low > 0 || r.high < 0 ? 1 : r.low == 0 && r.high == 0 ? 0 : -1;
 }
@@ -187,6 +191,7 @@ static struct wide table_range(const struct ir_variable *v) {
   return w;
 }
 
+/* The range of an index after the check that it is at least 0 and below e->value. */
 static struct wide checked_index(const struct ir_expr *e, struct ir_range r) {
   if (r.low >= e->value || r.high < 0)
     return (struct wide){0, e->value - 1}; /* the check always fails */

@@ -26,6 +26,8 @@ static struct ir_value entry(const struct ir_variable *v, struct ir_value index)
   return value_known(v->initial ? v->initial[index.value] : 0);
 }
 
+/* `leaf` is the callback. The operators are the kinds from IR_NOT to IR_COND, and those up to
+ * IR_CPL are unary. One known operand, on either side, may decide a logical operator. */
 struct ir_value value_of(const struct ir_expr *e,
                          struct ir_value (*leaf)(const void *context, const struct ir_expr *),
                          const void *context) {

@@ -17,7 +17,9 @@ bool uses_in_vector(const struct ir_model *m, const struct ir_variable *v) {
           (!v->owner->is_property && (!m->has_instances || v->owner->n_instances > 0)));
 }
 
-/* Records one use. `foreign` means a remote reference, which always counts as a read. */
+/* Records one use. `foreign` means a remote reference, which always counts as a read. The
+ * variable's `user` is 1 + the index of the only template that uses it, USES_NONE or
+ * USES_MANY. */
 static void note_use(struct variable_uses *n, const struct ir_variable *v, bool foreign,
                      bool reads) {
   if (!uses_in_vector(n->model, v))

@@ -27,7 +27,9 @@ static bool clears(const struct dead *d, const struct ir_edge *e) {
   return (e->flags & IR_ENDS) == 0 && (d->process->location[e->to].flags & IR_IN_DSTEP) == 0;
 }
 
-/* Computes in d->set what the edge must clear, and in `after` what is dirty afterwards. */
+/* Computes in d->set what the edge must clear, and in `after` what is dirty afterwards. Sets
+ * have one bit for each of d->variable. A `late` channel operation (DVE) runs after the
+ * effects. */
 static void clear_at(const struct dead *d, const struct ir_edge *e, uint64_t *after) {
   const bool here = clears(d, e);
   const uint64_t *live = dead_at(d, d->live, e->to);
@@ -82,7 +84,8 @@ static void find_dirty(struct dead *d) {
 
 /* ---- edges ---- */
 
-/* The first variable of a set from number `i` on, or d->n. */
+/* The first variable of a set from number `i` on, or d->n. (i | 63) + 1 starts the next
+ * word. */
 static uint32_t next_variable(const struct dead *d, const uint64_t *set, uint32_t i) {
   for (; i < d->n; i = (i | 63) + 1)
     if (set[i / 64] >> i % 64 != 0)

@@ -49,6 +49,8 @@ static bool lives_once(const struct ir_model *m, const struct ir_process *p) {
   return !m->has_instances || (n == 1 && !is_run(m, p));
 }
 
+/* Makes v a candidate if only this template uses it (`user` is 1 + its index) or nothing reads
+ * it. d->bit gets 1 + its bit in the sets. */
 static void add_variable(struct dead *d, struct ir_variable *v) {
   if (!uses_in_vector(d->model, v) || v->is_hidden || v->length > DEAD_MAX_ELEMENTS ||
       (d->user[v->variable] != d->process->index + 1 && d->read[v->variable]))
@@ -71,6 +73,7 @@ static bool is_zero(const struct ir_expr *e) {
   return e != NULL && e->kind == IR_CONST && e->value == 0;
 }
 
+/* A variable is *dirty* if it may be nonzero (clear.c). A NULL `value` is unknown. */
 void dead_mark_dirty(const struct dead *d, uint64_t *set, const struct ir_expr *target,
                      const struct ir_expr *value) {
   if (bit_of(d, target) == 0)

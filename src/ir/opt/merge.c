@@ -58,6 +58,8 @@ static const struct ts_control *control_with_claims(const struct ir_model *m,
   return facts.control;
 }
 
+/* An item is what a step accesses: a number in the state vector, or an object such as a
+ * channel. */
 static void find_users(struct merge *m) {
   const struct ts_control *c = m->control;
   struct arena *arena = m->scratch;
@@ -88,7 +90,8 @@ static bool is_observable(const struct merge *m, const struct ts_access *t) {
   return ((conflicting | ts_access_lookup(t->guard, enables)) & m->kinds[t->item]) != 0;
 }
 
-/* True if a location, numbered as in ts_control, has steps and all of them are local. */
+/* True if a location, numbered as in ts_control, has steps and all of them are local. A step
+ * that may start a process, or has a flag other than TS_STEP_GLOBAL, is not. */
 static bool is_local_location(const struct merge *m, uint32_t location) {
   const struct ts_control *c = m->control;
   for (uint32_t s = c->first_step[location]; s < c->first_step[location + 1]; s++) {
@@ -193,7 +196,8 @@ static void find_components(struct graph *g, struct arena *outer) {
   g->work = 0;
 }
 
-/* Whether an edge that keeps control is on a cycle of such edges. */
+/* Whether an edge that keeps control is on a cycle of such edges. The search stays within one
+ * component. These are recomputed once searching has cost as much as finding them anew. */
 static bool is_on_cycle(struct graph *g, const struct ir_edge *e, struct arena *arena) {
   uint32_t n = 0;
   arena_poll(arena);

@@ -13,6 +13,8 @@
 #include "base/bits.h"
 #include "ts/observed.h"
 
+/* The value set of each slot. A slot with too many values to list (n == 0) gets the interval
+ * that was observed. */
 const struct values *bounds_assumed(const struct observed *observed,
                                     const struct ts_shape *shape, struct arena *arena) {
   struct values *all = ARENA_ARRAY(arena, shape->n_slots + (size_t)1, struct values);

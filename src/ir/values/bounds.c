@@ -17,6 +17,8 @@
 
 #include "ir/values/result_cache.h"
 
+/* A set is widened after MAX_GROWTH additions. Work counts actions and expression nodes
+ * visited. */
 enum { MAX_GROWTH = 16 };
 #define MAX_WORK (UINT32_C(4) << 20)
 
@@ -55,6 +57,9 @@ static void note_read(struct analysis *f, uint32_t set) {
   *ARENA_PUSH(f->b->model->arena, f->reads) = set;
 }
 
+/* The values of a slot at this point of the action. Its sets begin at b->first[slot], one for
+ * each location of its writer if it has only one (writer < BOUNDS_UNWRITTEN). If that process
+ * does not move in this action, the union over its locations applies. */
 static struct values current_values(struct analysis *f, uint32_t slot) {
   const struct bounds *b = f->b;
   if (f->stamp[slot] == f->round)
@@ -139,6 +144,8 @@ static uint32_t certain_slot(struct analysis *f, const struct ir_expr *e) {
  * hold. */
 static bool assume(struct analysis *f, const struct ir_expr *e);
 
+/* Narrows the slot that `a` denotes, if that is certain, to the values that can satisfy the
+ * comparison with `b`. False if none can. */
 static bool assume_related(struct analysis *f, enum ir_expr_kind kind, const struct ir_expr *a,
                            const struct ir_expr *b) {
   const uint32_t slot = certain_slot(f, a);
@@ -176,7 +183,9 @@ static void widen_fully(struct bounds *b, uint32_t slot, struct values *set) {
   *set = is_signed ? values_between(-half, half - 1) : values_between(0, 2 * half - 1);
 }
 
-/* Adds values to set `which` of a slot, and widens it if it has grown too often. */
+/* Adds values to set `which` of a slot, and widens it if it has grown too often. Except in
+ * channels, f->assumed (what a pilot search observed) limits the values, and replaces
+ * widening. */
 static void grow(struct analysis *f, uint32_t slot, uint32_t which,
                  const struct values *values) {
   struct bounds *b = f->b;
@@ -198,6 +207,8 @@ static void grow(struct analysis *f, uint32_t slot, uint32_t which,
     f->grew[bounds_any_location(b, slot)] = f->round;
 }
 
+/* A store with only one possible index replaces the element's values. Otherwise it adds to
+ * those of each element that it may select. */
 static void store(struct analysis *f, const struct small_step *step) {
   const struct ir_variable *v = step->expr->variable;
   const struct values index =
@@ -312,6 +323,7 @@ static bool is_settled(const struct analysis *f) {
   return settled;
 }
 
+/* Runs f->action once, if `reached` (by process and location) holds at its sources. */
 static void do_action(struct analysis *f, const struct small_steps *steps, bool **reached) {
   const struct ir_action *a = f->action;
   f->round++;

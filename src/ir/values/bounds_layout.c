@@ -11,6 +11,9 @@
 
 /* ---- the writers of slots ---- */
 
+/* Records that the process writes these slots. writer[] holds the index of a slot's only
+ * writer, or one of two values above all indices: BOUNDS_UNWRITTEN, and BOUNDS_SHARED for
+ * several. */
 static void note_writer(uint16_t *writer, struct ts_range slots, uint32_t process) {
   for (uint32_t i = slots.first; i < slots.first + slots.n; i++)
     writer[i] =
@@ -66,8 +69,9 @@ static void init_sets(struct bounds *b) {
     b->set[b->first[m->live_slot]] = values_between(0, m->n_slots);
 }
 
-/* Numbers the sets and returns their count. If there would be too many, every slot is treated
- * as shared and gets one. */
+/* Numbers the sets and returns their count. A slot with one writer has an extra set, the union
+ * over all locations. If there would be too many, every slot is treated as shared and gets
+ * one. */
 static uint32_t number_sets(const struct ir_model *m, uint16_t *writer, uint32_t *first,
                             uint32_t n_slots) {
   uint64_t n = 0;

@@ -36,6 +36,8 @@ const struct bounds *bounds_of_types(const struct ir_model *m, const struct ts_s
   return b;
 }
 
+/* A slot with a single writer (writer < BOUNDS_UNWRITTEN) has one set for each location of that
+ * process, from first[slot] on. Any other slot has one set. */
 const struct values *bounds_at(const struct bounds *b, uint32_t slot, const uint8_t *state) {
   const uint32_t writer = b->writer[slot];
   uint32_t at = 0;

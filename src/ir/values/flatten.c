@@ -37,6 +37,7 @@ static uint32_t index_of(const struct ir_process *p, const struct ir_variable *v
   return i;
 }
 
+/* The current instance's copy of a local variable. Any other variable is returned unchanged. */
 static struct ir_variable *own_variable(const struct flattener *m, struct ir_variable *v) {
   const struct ir_process *p = m->instance->process;
   const uint32_t i = v->owner == p ? index_of(p, v) : p->n_variables;
@@ -66,6 +67,7 @@ static struct ir_expr *live_count(const struct flattener *m, const struct ir_exp
   return own;
 }
 
+/* The current instance's copy of a channel of its template. A global channel stays as it is. */
 static struct ir_channel *own_channel(const struct flattener *m, const struct ir_channel *c) {
   uint32_t k = 0;
   for (uint32_t i = 0; i < c->index; i++)
@@ -348,6 +350,7 @@ static void find_channels(struct flat_model *a, const struct flattener *m,
   a->which = which;
 }
 
+/* The same actions in the same order, but with the processes and edges of the plain model. */
 static const struct ir_actions *own_actions(const struct flat_model *a,
                                             const struct ir_actions *actions) {
   struct arena *arena = a->original->arena;
@@ -367,6 +370,7 @@ static const struct ir_actions *own_actions(const struct flat_model *a,
   return own;
 }
 
+/* Lists the channels of the plain model: the global ones, then those of each instance. */
 static void list_channels(struct flat_model *a, struct ir_model *plain) {
   const struct ir_model *m = a->original;
   struct ir_channel **global =
@@ -390,6 +394,8 @@ static void list_channels(struct flat_model *a, struct ir_model *plain) {
   plain->n_channels = n;
 }
 
+/* The result's `plain` is the model with fixed processes. Those for process number i are
+ * first[i] to first[i + 1] - 1, one for each template that may have that number. */
 const struct flat_model *flatten_model(const struct ir_model *m,
                                        const struct ir_actions *actions, bool reachable_only) {
   struct arena *arena = m->arena;

@@ -108,6 +108,8 @@ static void add_creations(struct step_builder *m, const struct flat_model *a,
   }
 }
 
+/* The steps of a `run`. Its temporaries hold the arguments, and then the new process's
+ * number. */
 static void begin_process(struct step_builder *m, const struct flat_model *a,
                           const struct ir_effect *run, const struct creation *creation) {
   const uint32_t first = step_builder_temporaries(m, run->n_arguments + 1);
@@ -232,6 +234,8 @@ static bool may_be_on(const struct action_builder *all, uint32_t action, uint32_
                         channel < a->n_global_channels ? (int32_t)channel + 1 : 0);
 }
 
+/* The action for an operation on buffered channel c. A send gets a SMALL_PUT and a receive a
+ * SMALL_TAKE; a receive that keeps its message gets a SMALL_TAKE and then a SMALL_PUT. */
 static void add_buffered(struct action_builder *all, uint32_t action,
                          const struct ir_channel *c) {
   const struct ir_move *move = all->a->actions->at[action].move;
@@ -315,6 +319,8 @@ static const struct ir_process *only_run(const struct ir_edge *e) {
   return only;
 }
 
+/* An edge with exactly one `run` and no channel operation becomes one action for each instance
+ * that it may create. */
 static void add_edge(struct action_builder *all, uint32_t action) {
   const struct ir_move *move = all->a->actions->at[action].move;
   const struct ir_process *run = only_run(move->edge);

@@ -21,9 +21,10 @@
 
 #include <string.h>
 
+/* The analysis gives up beyond this much work: table words, new pairs and expression nodes. */
 #define MAX_WORK (UINT64_C(60) << 20)
 
-/* The set of all values but committed locations. */
+/* The set of all values but committed locations (DVE), at which a process must move first. */
 static const uint64_t *uncommitted(const struct pairs_search *s) {
   uint64_t *set = ARENA_ARRAY(s->model->arena, s->p->words, uint64_t);
   memcpy(set, s->p->all, s->p->words * sizeof *set);
@@ -51,7 +52,8 @@ static bool is_active(const struct ir_model *m, const struct ir_process *p) {
   return is;
 }
 
-/* Adds the pairs of the initial state, and then makes every slot unknown. */
+/* Adds the pairs of the initial state, and then makes every slot unknown. Nothing here is
+ * rolled back, so the log of changes is emptied as it fills. */
 static void add_initial_pairs(struct pairs_search *s, const struct ir_model *m) {
   const struct pairs *p = s->p;
   uint8_t *now = ARENA_ARRAY(m->arena, p->n, uint8_t);
@@ -72,7 +74,8 @@ static void add_initial_pairs(struct pairs_search *s, const struct ir_model *m) 
   memset(s->state.unknown, 0xFF, BITS_WORDS(s->shape->n_slots) * sizeof *s->state.unknown);
 }
 
-/* True if repeating the action would add nothing: no row that it read has grown. */
+/* True if repeating the action would add nothing: no row that it read has grown. The table has
+ * one row for each value of each tracked slot, and reads->row has a bit for each row. */
 static bool is_settled(const struct pairs_search *s, const struct read_rows *reads) {
   for (uint32_t w = 0; reads->done > 0 && w < s->p->words; w++)
     for (uint64_t rest = reads->row[w]; rest != 0; rest &= rest - 1)

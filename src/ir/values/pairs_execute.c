@@ -4,14 +4,22 @@
  * time. An action is an edge of a process or a rendezvous. In a partial state some slots are
  * unknown; execution branches on the values of a tracked slot when it is needed, and records
  * the pairs that result.
+ *
+ * Each tracked slot has a `number`, and each of its values an `index`. A set is a bitmap of
+ * p->words words, in which that value has bit p->first[number] + index. The bits of one slot
+ * form a field that lies within one word. The table p->with has a row for each bit: the set of
+ * values that can occur together with that value.
  */
 #include "ir/values/pairs.h"
 #include "ir/values/pairs_search.h"
 
 #include <string.h>
 
+/* The most branches of one execution, and the step number that stands for the guards. */
 enum { MAX_BRANCHES = 512, GUARDS = UINT16_MAX };
 
+/* The set of values that are compatible with all assumptions so far. Each assumption pushes a
+ * new set on the stack s->compatible. */
 static uint64_t *current(const struct pairs_search *s) {
   return &s->compatible[(uint64_t)s->depth * s->p->words];
 }
@@ -47,7 +55,8 @@ static uint64_t written_values(const struct pairs_search *s, uint32_t number) {
 }
 
 /* Adds the pairs of the state after the action. Overwrites the set of the current depth, which
- * is no longer needed. */
+ * is no longer needed. Each value of a written slot is paired while it is alone in its field
+ * (rest & -rest is the lowest bit), since a slot has only one value at a time. */
 static void end_of_action(struct pairs_search *s) {
   uint64_t *after = current(s);
   for (uint32_t i = 0; i < s->n_written; i++)
@@ -76,7 +85,12 @@ static bool can_branch(const struct pairs_search *s, uint32_t slot) {
 }
 
 /* Assumes a value for a slot, one level deeper. Returns false if that leaves some slot without
- * a possible value. */
+ * a possible value.
+ *
+ * All fields of a word are tested at once. p->last has the top bit of each field, and `lower`
+ * the other bits. Adding `lower` carries into the top bit exactly if one of those bits is set,
+ * so a top bit that is clear in both the sum and the set marks an empty field.
+ */
 static bool assume_value(struct pairs_search *s, uint32_t number, uint32_t index) {
   const uint64_t *now = current(s), *with = pairs_row(s->p, number, index);
   s->depth++;
@@ -124,6 +138,8 @@ static void write(struct pairs_search *s, uint32_t slot, struct temporary value)
     partial_set_unknown(&s->state, slot);
 }
 
+/* After BRANCHED, branch() has already executed the rest of the action. After FAILS, the action
+ * cannot complete under the current assumptions. */
 enum outcome { CONTINUES, BRANCHED, FAILS };
 
 static enum outcome evaluate(struct pairs_search *s, uint32_t at) {
@@ -141,6 +157,8 @@ static enum outcome evaluate(struct pairs_search *s, uint32_t at) {
   return CONTINUES;
 }
 
+/* A known index that is out of range fails. If the index stays unknown, all elements become
+ * unknown. */
 static enum outcome store(struct pairs_search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
   const struct ir_variable *v = step->expr->variable;
@@ -163,6 +181,8 @@ static enum outcome store(struct pairs_search *s, uint32_t at) {
   return CONTINUES;
 }
 
+/* A send or receive on a buffered channel. Only the number of messages is tracked, so received
+ * values are unknown. */
 static enum outcome change_count(struct pairs_search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
   const struct ir_channel *c = step->channel;

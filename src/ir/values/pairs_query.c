@@ -6,6 +6,9 @@
  */
 #include "ir/values/pairs.h"
 
+/* The index of a tracked slot's value among its possible values; `number` counts the tracked
+ * slots. PAIRS_UNKNOWN and PAIRS_NO_VALUE (impossible) are both above PAIRS_VALUES, which
+ * bounds the real indices. Below, now[number] holds this result for each tracked slot. */
 static uint8_t read_one(const struct pairs *p, const struct partial_state *state,
                         uint32_t number) {
   const uint32_t slot = p->slot[number];
@@ -61,6 +64,7 @@ bool pairs_allow(const struct pairs *p, const struct partial_state *state, uint8
   return allow;
 }
 
+/* A bit for each index of `slot` that is compatible with all known slots. */
 uint64_t pairs_candidates(const struct pairs *p, const struct partial_state *state,
                           uint8_t *now, uint32_t slot) {
   uint8_t before[PARTIAL_CHANGES];

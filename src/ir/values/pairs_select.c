@@ -8,14 +8,16 @@
 
 #include <string.h>
 
+/* The limit on the table's size: tracked slots times all their values. */
 #define MAX_ENTRIES (UINT64_C(1) << 19)
 
 static bool is_tracked(const struct ir_process *p, const bool *tracked) {
   return !p->is_property && (tracked == NULL || tracked[p->index]);
 }
 
-/* Fills in the values of variables. With `tracked`, a process may not exist, so its variables
- * may also be zero. */
+/* Fills in the values of variables. Channel contents, hidden variables (no bits) and slots that
+ * exist only in some states start empty; the locals of tracked processes are then added. With
+ * `tracked`, a process may not exist, so its variables may also be zero. */
 static void values_of_variables(const struct ir_model *m, const struct ts_shape *shape,
                                 const struct bounds *bounds, const bool *tracked,
                                 struct values *all) {
@@ -75,6 +77,9 @@ static uint32_t value_limit(const struct values *values, uint32_t n_slots) {
   return 0;
 }
 
+/* Gives each value of each tracked slot a bit in a set, and a row in the table `with`. The bits
+ * of a slot start at first[number], and skip to the next word rather than span two. `index`
+ * maps a value to its position among them, and `value` maps a bit back to the value. */
 static struct pairs *number_slots(struct arena *arena, const struct values *values,
                                   uint32_t n_slots) {
   const uint32_t limit = value_limit(values, n_slots);

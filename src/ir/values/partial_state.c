@@ -107,6 +107,9 @@ uint32_t partial_find_unknown(const struct partial_state *w, const struct ir_exp
   return slot != TS_NONE ? slot : partial_find_unknown(w, ir_third(e));
 }
 
+/* Solves "e = want" in the lowest `bits` bits, by inverting one operator at a time until an
+ * unknown slot remains. False if that is impossible, or if the variable has more bits than the
+ * equation determines. */
 bool partial_solve(const struct partial_state *w, const struct ir_expr *e, uint32_t want,
                    uint32_t bits, uint32_t *slot, int32_t *value) {
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT) {

@@ -103,6 +103,8 @@ static void move_and_effects(struct step_builder *m, const struct ir_move *move)
   }
 }
 
+/* Two moves are a rendezvous, the sender's first; the receiver's effects run before the
+ * sender's. A `late` operation (DVE) follows the effects of its edge. */
 struct small_steps small_steps_of(const struct ir_model *model,
                                   const struct ir_action *action) {
   struct step_builder m = {.arena = model->arena};

@@ -209,6 +209,8 @@ static struct values shifted(const struct values *s, int64_t by) {
   return to;
 }
 
+/* Truncation is modular. The set is cut into windows as wide as the type's range and aligned
+ * with it, and each window is shifted onto that range. */
 struct values values_truncate(const struct values *s, const struct ir_type *type) {
   const struct ir_range r = ir_type_range(type);
   if (values_is_empty(s) || (s->low >= r.low && s->high <= r.high))
@@ -331,6 +333,7 @@ static bool sums(enum ir_expr_kind kind, const struct values *a, const struct va
   return true;
 }
 
+/* Applies the operator to every pair of members, of which there are at most VALUES_PAIRS. */
 static struct values by_pairs(enum ir_expr_kind kind, const struct values *a,
                               const struct values *b) {
   struct values all = values_empty();
