@@ -51,6 +51,7 @@ static const char *default_results(struct arena *arena, const char *suite) {
   return arena_printf(arena, "%.*s.jsonl", (int)n, base);
 }
 
+/* True if some row has the label run=`name`; otherwise false, after a message. */
 static bool has_run(const struct bench *b, const char *name) {
   const char *closest = NULL,
              **names = ARENA_ARRAY(b->arena, b->plan->rows.n + 1, const char *);

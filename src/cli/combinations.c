@@ -105,6 +105,8 @@ static void for_all(struct table *t, void (*each)(struct table *, const uint32_t
   }
 }
 
+/* The rules that the choice breaks, bit i for rules[i]: none if it is allowed, and all if it is
+ * refused before the rules are checked. */
 static rules_set judge_choice(struct table *t, const uint32_t *choice) {
   const char *words = "";
   struct methods_judged judged;
@@ -122,6 +124,7 @@ static void try_choice(struct table *t, const uint32_t *choice) {
   t->n_allowed += broken == 0;
   for (uint32_t a = 0; a < DIMENSIONS; a++)
     for (uint32_t b = 0; b < DIMENSIONS; b++) {
+      /* At most one rule is broken. */
       if ((broken & (broken - 1)) == 0)
         t->reasons[a][choice[a]][b][choice[b]] |= broken;
       t->satisfied[a][choice[a]][b][choice[b]] |= ~broken;
@@ -140,6 +143,7 @@ static void count_unexplained(struct table *t, const uint32_t *choice) {
 
 /* ---- the page ---- */
 
+/* Prints a dimension's methods. `& ~0x20` capitalises the first letter of the title. */
 static void print_values(FILE *out, uint32_t dim) {
   struct method_value v;
   fprintf(out, "\n## %c%s: `--%s`\n\n| value | what it does |\n| --- | --- |\n",

@@ -38,6 +38,7 @@ static bool grow(struct expand *e) {
   return ok;
 }
 
+/* successors() returns nonzero when the batch is full, and continues from `cursor`. */
 bool expand_state(struct expand *e, const uint8_t *state, uint32_t length) {
   const struct ts_code *code = ts_code(e->ts);
   struct ts_event cursor = {0, 0};

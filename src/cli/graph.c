@@ -118,6 +118,8 @@ static void warn_if_large(const struct explore *e) {
             (unsigned long long)e->readable_depth, (unsigned long long)e->n_readable);
 }
 
+/* Stores initial state `which`, using the batch as scratch space, and sets *id to its
+ * number. */
 static bool put_initial(struct explore *e, uint32_t which, uint64_t *id) {
   struct ts_batch *batch = &e->expand.batch;
   memset(batch->rows, 0, batch->stride);
@@ -127,6 +129,7 @@ static bool put_initial(struct explore *e, uint32_t which, uint64_t *id) {
   return id_of(e, 0, id);
 }
 
+/* Loads state `id` into e->row, and its successors into e->expand. */
 static bool expand_id(struct explore *e, uint64_t id, uint32_t *length) {
   *length = e->kind->get(e->work, id, e->row);
   if (clock_stop_requested())
@@ -208,6 +211,8 @@ static bool extend_distances(struct explore *e, uint64_t from, uint32_t distance
   return true;
 }
 
+/* Computes the distances for --around. Predecessors are not available, so each increment of the
+ * distance takes a pass over all states. */
 static bool measure_distances(struct explore *e) {
   e->n_measured = e->n_found;
   e->distance = budget_alloc(e->loaded.budget, BUDGET_OTHER, e->n_found * sizeof *e->distance);
@@ -238,6 +243,8 @@ static bool count_edges(struct explore *e, uint64_t from) {
   return true;
 }
 
+/* Selects and counts the states and edges to be shown. Several initial states add one edge
+ * each, from the extra root that AUT needs. */
 static bool choose_states(struct explore *e) {
   const uint32_t n_initial = e->graph.ts->shape->n_initial;
   const uint64_t n = e->n_found;

@@ -52,6 +52,8 @@ static const struct ir_model *empty_model(const struct facts *f) {
   return model;
 }
 
+/* Computes the layout, the actions and their read and write sets. A model that is not compiled,
+ * such as a net, already has them in its shape. */
 static bool analyse(struct facts *f) {
   struct loaded *l = &f->loaded;
   const char *why = NULL;

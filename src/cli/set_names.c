@@ -24,6 +24,8 @@ static const struct ts_variable *variable_at(const struct ts_shape *shape, uint3
   return &shape->variable[shape->slot[slot].variable];
 }
 
+/* A group is a list of slot ranges. It is named "@N" unless it is one range within one
+ * variable. */
 bool set_names_group_is_named(const struct ts_shape *shape, uint32_t group) {
   const struct ts_range *r = &shape->group[shape->group_start[group]];
   return shape->group_start[group] + 1 != shape->group_start[group + 1] ||
@@ -43,6 +45,8 @@ static void take_name(struct set_names *n, char *name, size_t size) {
   n->rest = (struct ts_range){n->rest.first + taken, n->rest.n - taken};
 }
 
+/* An item below n_slots is a slot; any other is the group numbered item - n_slots. `rest` holds
+ * the slots of the current range that are yet to be named. */
 bool set_names_next(struct set_names *n, char *name, size_t size) {
   if (n->rest.n == 0 && n->range == n->range_end) {
     if (n->item == n->end)

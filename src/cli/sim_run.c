@@ -30,6 +30,7 @@ static bool reserve_state(struct sim *s) {
   return true;
 }
 
+/* Makes `row` the current state, which is always the last of the s->n states kept. */
 static bool push_state(struct sim *s, const uint8_t *row, uint32_t length) {
   if (!s->is_interactive)
     s->n = 0;
@@ -156,6 +157,8 @@ static void show_step(struct sim *s, const struct ts_edge *edge, const uint8_t *
   record_fault(s, edge);
 }
 
+/* Takes event i of the current state's successors. Sets *failed if it is a model error, which
+ * has no successor. False if memory ran out. */
 bool sim_take(struct sim *s, uint32_t i, bool *failed) {
   const struct ts_edge *edge = &s->expand.batch.edge[i];
   const uint8_t *row = expand_row(&s->expand, i);

@@ -247,6 +247,7 @@ static bool is_deadlock(struct show *s) {
   return ok && none && !ts_is_valid_end(s->ts, s->state, s->length);
 }
 
+/* True if property `index` is violated in the last state, as an error of this kind. */
 static bool property_fails(struct show *s, enum search_error_kind kind, uint32_t index) {
   const struct ts *ts = s->ts;
   uint32_t fault = TS_NONE;
@@ -256,6 +257,7 @@ static bool property_fails(struct show *s, enum search_error_kind kind, uint32_t
          fault == TS_NONE;
 }
 
+/* True if the first fault raised by evaluating the properties in the last state is `index`. */
 static bool evaluation_fails(struct show *s, uint32_t index) {
   const struct ts *ts = s->ts;
   uint32_t i = 0;
@@ -309,7 +311,8 @@ static bool fairness_holds(struct show *s) {
          (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);
 }
 
-/* Trails of 0.2.0 number the faults of a claim without the late faults of the model. */
+/* Trails of 0.2.0 number the faults of a claim as if the model had no faults marked `is_late`.
+ * Converts such an index to the current numbering. */
 static void renumber_claim_fault(struct show *s) {
   const struct ts_shape *shape = s->ts->shape;
   struct search_error *error = &s->file.error;

@@ -158,6 +158,8 @@ static void search_next(struct attempt *a, struct runs *runs, bool is_tentative)
   record_run(a, runs, &result, is_valid);
 }
 
+/* Runs a wave: the next `n` runs of a swarm, concurrently (swarm.c). A run that another one
+ * stopped has a state count but no result. */
 static void search_wave(struct attempt *a, struct runs *runs, struct swarm_run *run,
                         uint32_t n) {
   const struct swarm_wave wave = {a->system.ts, &a->search, a->variant->loaded->budget, runs->n,

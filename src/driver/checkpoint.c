@@ -28,6 +28,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+/* Versions of the file format. */
 enum format {
   OLDEST = 14,
   SEQUENTIAL = 15,  /* the last without partitions */
@@ -38,6 +39,8 @@ enum format {
 
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
 
+/* The last number of a FIELD, and that in RECORD(), are the offset and the struct size in older
+ * files, which hold raw structs. */
 #define FIELD(...) RECORD_FIELD(struct checkpoint_stage, __VA_ARGS__)
 static const struct record_field stage_fields[] = {
     FIELD("merging", merging, 0),
@@ -57,6 +60,8 @@ static uint64_t text_hash(const char *text) {
 
 /* ---- the file ---- */
 
+/* Writes the header. `headers` is the hash of the model's C headers, and `extra` points to the
+ * maximal token counts of a Petri net. */
 static void put_head(struct checkpoint *c, struct sink *sink) {
   size_t n = strnlen(c->options, MAX_TEXT);
   sink_section(sink, "checkpoint");
@@ -164,8 +169,9 @@ static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *s
   return all;
 }
 
-/* Writes the parts, then the manifest. No other rank gets past the next broadcast before rank 0
- * has removed the files of the unused slot. */
+/* Writes a checkpoint under --mpi: one part file per rank, then the manifest that names them.
+ * No other rank gets past the next broadcast before rank 0 has removed the parts that are now
+ * unused. */
 static bool write_set(struct checkpoint *c, struct search *search) {
   struct cluster_failure failure = {0};
   struct checkpoint_set set = checkpoint_set_next(&c->own, c->write);
@@ -201,7 +207,8 @@ static bool write_file(void *context, struct search *search) {
   return true;
 }
 
-/* A hard link leaves the file in place until this search has a checkpoint of its own. */
+/* If this search would overwrite the checkpoint of another, keeps that as FILE.N. A hard link
+ * leaves the file in place until this search has a checkpoint of its own. */
 const char *checkpoint_keep_old(const struct checkpoint *c, struct arena *arena) {
   struct stat info;
   if (c->write == NULL || stat(c->write, &info) != 0 || info.st_size == 0 ||

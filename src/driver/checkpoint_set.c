@@ -20,6 +20,8 @@
 
 enum kind { MANIFEST, PART };
 
+/* The last number of a FIELD, and that in RECORD(), are the offset and the struct size in older
+ * files, which hold raw structs. */
 #define FIELD(...) RECORD_FIELD(struct checkpoint_set, __VA_ARGS__)
 static const struct record_field set_fields[] = {
     FIELD("id", id, 0),
@@ -28,6 +30,8 @@ static const struct record_field set_fields[] = {
 };
 #undef FIELD
 
+/* The set that replaces `last`: the other slot, and a new random id. The id is made odd because
+ * 0 means that there is no set. */
 struct checkpoint_set checkpoint_set_next(const struct checkpoint_set *last,
                                           const char *manifest) {
   struct checkpoint_set set = *last;

@@ -26,8 +26,9 @@ void cluster_fail(struct cluster_failure *failure, uint32_t status, const char *
   snprintf(failure->why, sizeof failure->why, "%s", why);
 }
 
-/* Collective: the lowest rank in which `holds` is true, or UINT32_MAX. It is determined bit by
- * bit, from the most significant. */
+/* Collective: the lowest rank in which `holds` is true, or UINT32_MAX. merge() is a bitwise OR
+ * over all ranks, so the number is determined bit by bit, from the most significant: a bit is 0
+ * if any remaining candidate has 0 there, and the others drop out. */
 static uint32_t lowest(struct ranks *ranks, bool holds) {
   uint8_t any = holds;
   uint32_t found = 0;

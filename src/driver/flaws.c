@@ -46,6 +46,8 @@ static uint32_t judge_all(void *flaws) {
   return terminal_judge_all(&((struct flaws *)flaws)->terminal);
 }
 
+/* Makes the search check the terminal components, and returns the names of the properties
+ * checked. `words` is indexed by the mask of TERMINAL_ flags: sound 1, live 2, reversible 4. */
 const char *flaws_attach(struct flaws *f, const struct loaded *l,
                          struct search_options *search) {
   static const char *const words[] = {NULL,
@@ -69,6 +71,8 @@ const char *flaws_attach(struct flaws *f, const struct loaded *l,
 
 /* ---- in a trail ---- */
 
+/* The replay of a pump, a firing sequence that can repeat forever. `low` and `high` are the
+ * markings at its start and end, and `before` is the one before the current event. */
 struct replay {
   const struct net_model *net;
   uint32_t n_prefix; /* number of events before the repeated part */
@@ -90,8 +94,8 @@ static bool step(void *context, uint32_t n, const struct ts_edge *edge, const ui
   return r->repeats;
 }
 
-/* True if the last part of the trail can repeat forever, adding tokens to the reported
- * place. */
+/* True if the last part of the trail can repeat forever, adding tokens to the reported place.
+ * The index of a flaw is TS_FLAWS * node + flaw, where the node is a place or a transition. */
 static bool is_pump(const struct loaded *l, const struct search_error *error,
                     const uint8_t *last) {
   const size_t bytes = ts_stride(l->ts->shape) + 8u;

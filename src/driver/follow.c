@@ -9,10 +9,14 @@
 
 #include "base/clock.h"
 
+/* Fails with the reason in the job's blank outcome, the one that is reported without a
+ * search. */
 static void fail_as_blank(const struct job *job, struct cluster_failure *failure) {
   cluster_fail(failure, job->blank.verdict == OUTCOME_REJECTED ? 2 : 3, job->blank.reason);
 }
 
+/* Compares this rank's identity with that of rank 0 (`first`). `own` is NULL if loading
+ * failed. */
 static void compare(const struct job *job, const struct cluster_identity *own,
                     const struct cluster_identity *first) {
   struct cluster_failure failure = {0};

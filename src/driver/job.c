@@ -54,6 +54,9 @@ bool job_refuse(struct job *job, const char *why) {
   return false;
 }
 
+/* Records that a search could not begin, and returns NULL. Status 3 (a limit) leaves the task
+ * undecided; any other refuses the job. A failure in a pause of the running (outer) search is
+ * ignored, because the task's main search is still to come. */
 struct attempt *job_fail(struct job *job, uint32_t task, int status, const char *why) {
   if (job->outer != NULL)
     return NULL;

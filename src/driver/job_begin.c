@@ -27,7 +27,8 @@ struct variant_key job_variant_key(const struct job *job, uint32_t task,
   return key;
 }
 
-/* Only the outer search reports its progress. */
+/* The outer search is the running one, and an inner one runs during its pause. Only the outer
+ * one reports its progress. */
 static bool show_progress(void *context, const struct search_stats *stats) {
   struct job *job = context;
   if (job->inner == NULL) {
@@ -45,6 +46,8 @@ static void stop_compiler(void *job) {
       native_retire(v->loaded->native);
 }
 
+/* Sets the search options for the attempt's stage. A search that drops fairness to allow
+ * partial order reduction is repeated with fairness if it finds a cycle (restart.c). */
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
   struct plan *plan = job->plan;

@@ -17,6 +17,8 @@
 
 static const char other_model[] = "was written for another model";
 
+/* The last number of a FIELD, and that in RECORD(), are the offset and the struct size in older
+ * files, which hold raw structs. */
 #define FIELD(...) RECORD_FIELD(struct outcome_totals, __VA_ARGS__)
 static const struct record_field totals_fields[] = {
     FIELD("searches", searches, 0), FIELD("states", states, 8),
@@ -70,6 +72,8 @@ static void put_search(const struct job *job, const struct attempt *a, struct si
   sink_put_number(sink, a->search.parallel.partitions);
 }
 
+/* Writes the section: the effort, each complete search preceded by 1, then 0 and the running
+ * search (job->outer). A task's `rank` is its position in the order of completion. */
 void job_file_put(void *context, struct sink *sink) {
   struct job *job = context;
   const double before = job->totals.seconds;
@@ -106,6 +110,8 @@ static struct job_request take_search(const struct job *job, struct sink *sink) 
   return request;
 }
 
+/* Restores one complete search as the answer to its task. It is dropped instead if it found no
+ * error and the version that wrote it could miss one. */
 static bool take_result(struct job *job, struct sink *sink) {
   const struct job_request request = take_search(job, sink);
   struct variant_key key = {0};

@@ -46,6 +46,8 @@ static bool publish(struct job *job, struct attempt *a) {
   return true;
 }
 
+/* Takes ownership of a finished attempt. That is the job's running search (outer), or one that
+ * ran in a pause of it (inner). */
 void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   struct job_task *task = &job->task[a->task - job->plan->task];
   struct attempt **running = job->inner == a ? &job->inner : &job->outer;

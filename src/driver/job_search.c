@@ -86,7 +86,8 @@ static void add_totals(struct outcome_totals *totals, const struct search_result
 }
 
 /* True if the attempt completes its task. A search that was stopped leaves the task open, so
- * that the one that got furthest is reported. */
+ * that the one that got furthest is reported. So does a tentative search (a first search, turn
+ * or probe) that ends at most other limits. */
 static bool is_decisive(const struct job_request *request, const struct attempt *a) {
   const struct search_result *r = &a->result;
   if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED ||

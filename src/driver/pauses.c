@@ -22,6 +22,7 @@ enum {
   TURN_GROWTH = 4     /* minimum ratio between successive allowances of a task */
 };
 
+/* True if the options let a search be abandoned and begun again. */
 bool pauses_allow_restart(const struct job *job) {
   const struct option_value *v = job->plan->o->value;
   return v[OPTION_RUNS].number == 1 && job->plan->methods.pilot.stage == PILOT_NONE &&
@@ -38,6 +39,7 @@ bool pauses_allow_nesting(const struct job *job) {
          ts->stateful == NULL;
 }
 
+/* The state limit of a first search, the short plain search with which a task begins. */
 static uint64_t first_states(const struct job *job) {
   return job->plan->o->value[OPTION_PLAN_AFTER].number;
 }
@@ -50,6 +52,8 @@ static uint64_t work_to_exceed(uint64_t states, const struct search_stats *stats
 
 /* ---- bounded searches ---- */
 
+/* This and within_work() are pause callbacks: they set *due to the work (events and expansions)
+ * at which to be called next, and return false to abandon the search. */
 static bool within_states(void *job, const struct search_stats *stats, uint64_t work,
                           uint64_t *due) {
   if (work < *due)
@@ -100,6 +104,8 @@ static bool gets_turn(const struct pauses *p, uint32_t task) {
          job_stop_reason(p->job) == SEARCH_NO_LIMIT;
 }
 
+/* Runs a probe with what is left of the task's allowance. `effort->first` is the work of its
+ * first search, and `effort->probed` that of its earlier probes. */
 static void probe(const struct pauses *p, uint32_t task, uint64_t work) {
   struct job_effort *effort = &p->job->task[task].effort;
   const uint64_t all = (effort->first + work) / PROBE_DIVISOR;

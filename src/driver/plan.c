@@ -70,6 +70,8 @@ static const char *refuse_vacuous(const struct plan *p, uint32_t n_claims) {
 
 /* ---- the methods of a task ---- */
 
+/* The search algorithm for a claim's cycles, or for a net's terminal components; NULL if a
+ * plain reachability search suffices. */
 static const struct engine *engine_of(const struct plan *p, const struct claim *claim) {
   const char *name = p->o->value[OPTION_CYCLES].text;
   if (claim == NULL)
@@ -191,8 +193,9 @@ static const char *rule_message(struct plan *p, uint32_t rule) {
   return sentence;
 }
 
-/* Checks all tasks against the rules before any is searched. Returns the refusal, or NULL. A
- * rule about an option without effect counts only if every task breaks it. */
+/* Checks all tasks against the rules for combining methods before any is searched. Returns the
+ * refusal, or NULL. A rule about an option without effect (`is_idle`) counts only if every task
+ * breaks it. */
 static const char *refusal(struct plan *p) {
   rules_set any = 0, all = ~(rules_set)0;
   for (uint32_t i = 0; i < p->n_tasks; i++) {
@@ -248,7 +251,8 @@ static void note_unused_threads(const struct plan *p) {
           p->o->messages);
 }
 
-/* True if the model has an assertion or a step that may fail. */
+/* True if the model has an assertion or a step that may fail. Limits of Cairn do not count, nor
+ * does fault no_slot_fault - 1, which only asks for more process slots. */
 static bool may_be_unsafe(const struct loaded *l) {
   const struct ts_shape *shape = l->ts->shape;
   for (uint32_t i = 0; i < shape->n_faults && loaded_net(l) == NULL; i++)

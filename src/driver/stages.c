@@ -47,6 +47,7 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
 
 /* ---- reductions ---- */
 
+/* A cause of an obstacle; stages_reductions() recognises it by its address. */
 static const char fairness[] = "--fairness";
 
 static struct span first_c_text(const struct ir_embedded *c) {
@@ -98,6 +99,8 @@ static struct plan_obstacle find_obstacle(const struct plan *p, const struct cla
   return is_fair ? obstacle(PLAN_POR, fairness, nowhere) : (struct plan_obstacle){0};
 }
 
+/* The reductions of the task's later stages: those that --reduce auto would choose without
+ * fairness, minus those that the obstacle rules out. */
 struct stages_reductions stages_reductions(struct plan *p, const struct plan_task *task) {
   const struct loaded *l = p->loaded;
   struct stages_reductions found = {0};

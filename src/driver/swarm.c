@@ -1,9 +1,10 @@
 /* swarm.c - swarm verification: concurrent searches with different seeds and successor orders.
  *
- * The result does not depend on timing. Among the runs of a wave that find an error, the one
- * with the least work wins, and the lowest index breaks ties. So a run may be abandoned as soon
- * as its work exceeds that of a known error, and whatever it did beyond that point is
- * discarded.
+ * A wave is the runs that execute at the same time, and work is counted in events and
+ * expansions. The result does not depend on timing. Among the runs of a wave that find an
+ * error, the one with the least work wins, and the lowest index breaks ties. So a run may be
+ * abandoned as soon as its work exceeds that of a known error, and whatever it did beyond that
+ * point is discarded.
  */
 #include "driver/swarm.h"
 
@@ -25,7 +26,7 @@ static const uint64_t MIN_SHARE = UINT64_C(4) << 20; /* the smallest budget for 
 struct member {
   struct swarm *swarm;
   struct budget *share;
-  void *block; /* this run's block of the search summary, or NULL */
+  void *block; /* this run's private findings about a net (visitor.c), or NULL */
   uint32_t n_samples;
   struct {
     uint64_t work, stored;

@@ -59,6 +59,8 @@ static void report(struct attempt *a, const struct pump *pump) {
   a->outcome.shape = a->system.base->shape;
 }
 
+/* Runs the attempt's search, and returns whether its result is valid. A pump is the proof of
+ * unboundedness: a firing sequence that can repeat forever and adds tokens each time. */
 bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
   const struct net_model *net = may_overflow(a);
   struct search_result *r = &a->result;
@@ -96,6 +98,7 @@ static bool is_unbounded(const struct attempt *a, double deadline) {
   return true;
 }
 
+/* A layout size of 0 stands for the initial counters of 8 bits. */
 uint32_t widen_next_bits(const struct attempt *a) {
   return a->variant->key.layout_size == 0 ? 16 : 2 * a->variant->key.layout_size;
 }

@@ -157,6 +157,7 @@ static const struct flag pan_flags[] = {
     {"-D", TEXT, SPIN_C_MACRO, "--link=-D"},
     {0}};
 
+/* The name, without "-D", of the i-th macro that pan knows; NULL after the last. */
 const char *spin_macro(uint32_t i) {
   for (const struct flag *f = pan_flags; f->name != NULL; f++)
     if (f->form >= MACRO && i-- == 0)
@@ -230,6 +231,8 @@ static void warn_of_ignored(const char *word) {
   fputs("' after the model is ignored: put flags before the model\n", stderr);
 }
 
+/* A compiled pan passes the model as the last word (pan_c.c), and may name a trail before it.
+ * For spin, the model is the first word that is not a flag. */
 bool spin_read_flags(struct spin *s) {
   for (char **at = s->word; *at != NULL; at++) {
     const bool replays =

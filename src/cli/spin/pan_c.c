@@ -134,7 +134,8 @@ static void put_program(FILE *out, const struct spin *s, const struct loaded *l)
   fputs(tail, out);
 }
 
-/* Scripts read the names of the formulas from these lines. */
+/* Prints "ltl NAME: FORMULA" for each formula, with the text between the braces of its block.
+ * Scripts read the names of the formulas from these lines. */
 static void list_formulas(const struct loaded *l) {
   for (uint32_t i = 0; i < l->model->claims.n; i++) {
     const struct claim *claim = &l->model->claims.at[i];

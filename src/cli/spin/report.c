@@ -80,6 +80,7 @@ static void list_statement(void *context, const struct ts_statement *s) {
          s->is_end ? "-end-" : s->text);
 }
 
+/* Lists the unreached statements of each proctype, when the loop meets its first statement. */
 static void print_unreached(const struct outcome *outcome) {
   const struct ts_notes *notes = ts_notes(outcome->shape);
   const struct ts_statement *end = notes->statement + notes->n_statements;

@@ -64,7 +64,8 @@ static bool is_rendezvous(const struct run *r, uint32_t queue) {
   return i != TS_NONE && ts_notes(shape)->channel[i].capacity == 0;
 }
 
-/* In a rendezvous the receiver is the last mover. */
+/* Prints a send, receive or printf of the current action. A mover is a process that takes part
+ * in the action; in a rendezvous the receiver is the last one. */
 static void print_note(void *context, const struct inside_note *note) {
   struct run *r = context;
   const bool sends = note->kind == INSIDE_SEND;

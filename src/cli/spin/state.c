@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* Parses a name that begins with "proctype[pid]". False if it has no bracket. */
 bool spin_process_of(const char *name, struct spin_process *p) {
   const char *bracket = strchr(name, '[');
   if (bracket != NULL)
@@ -18,6 +19,7 @@ bool spin_process_of(const char *name, struct spin_process *p) {
   return bracket != NULL;
 }
 
+/* True if variable i is the control location of a process that exists in this state. */
 bool spin_is_alive(const struct ts_shape *shape, uint32_t i, const uint8_t *state) {
   const struct ts_variable *v = &shape->variable[i];
   return v->is_location && strchr(v->name, '[') != NULL &&
@@ -39,6 +41,7 @@ uint32_t spin_channel_number(const struct ts_shape *shape, const char *name,
   return 0;
 }
 
+/* Strips the prefix "proctype[pid]:" from a local name. A global name is returned as it is. */
 const char *spin_channel_name(const char *name) {
   const char *local = strstr(name, "]:");
   return local == NULL ? name : local + 2;

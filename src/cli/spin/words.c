@@ -50,6 +50,7 @@ uint64_t spin_number(const struct spin *s, enum spin_setting setting, uint64_t o
   return spin_has(s, setting) ? strtoull(s->set[setting], NULL, 10) : otherwise;
 }
 
+/* The size of the bitstate table: 2^N bits for -wN, with pan's default of 27. */
 uint64_t spin_table_bytes(const struct spin *s) {
   const uint64_t bits = spin_number(s, SPIN_TABLE_BITS, 27);
   return (uint64_t)1 << (bits < 3 ? 0 : bits > 53 ? 50 : bits - 3);

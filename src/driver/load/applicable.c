@@ -9,9 +9,9 @@
 
 #include "ir/embedded.h"
 
-/* Options, or some of their values (one bit each), that need a feature of the language. Without
- * the feature an option is refused. Those that scripts give for models of every language only
- * cause a warning. */
+/* Options, or some of their values (one bit each), that need a feature of the language: the
+ * LANGUAGE_ flag in `heeds`. Without the feature an option is refused. Those that scripts give
+ * for models of every language are `mild`, and only cause a warning. */
 static const struct {
   enum option option;
   uint64_t values; /* 0: all */

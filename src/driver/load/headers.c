@@ -52,6 +52,8 @@ static void scan(struct headers *h, const struct source *source) {
   }
 }
 
+/* Hashes the files of --link and the headers, transitively: `found` grows while it is
+ * scanned. */
 uint64_t headers_hash(const struct loaded *l) {
   struct headers h = {.arena = l->arena, .model = l->source};
   uint64_t hash = 0;

@@ -218,7 +218,8 @@ static bool read_source(struct loaded *l) {
                      known);
 }
 
-/* Opens a model whose language builds the transition system itself. */
+/* Opens a model whose language builds the transition system itself. For a net, `process_slots`
+ * holds the bits per token counter that a trail or checkpoint recorded. */
 static bool open_all(struct loaded *l, const char *const *invariant, uint32_t n) {
   uint32_t all = n + l->n_measures;
   struct language_expression *expression =

@@ -93,6 +93,8 @@ void variants_release(struct variants *v, struct variant *variant) {
     close_variant(v, variant);
 }
 
+/* Marks a variant to be closed when it has no users left, which may be at once. The first
+ * variant is never closed here. */
 void variants_retire(struct variants *v, struct variant *variant) {
   if (variant->loaded->native != NULL)
     native_retire(variant->loaded->native);

@@ -63,6 +63,8 @@ static const char *read_store(struct loaded *l, const struct options *o,
   return NULL;
 }
 
+/* Registers an expression to be compiled with the model and evaluated in states (a measure),
+ * and sets *which to its index. False if there are too many. */
 static bool add_expression(struct loaded *l, const char *text, size_t length, uint32_t *which) {
   if (l->n_measures == MEASURES)
     return false;
@@ -299,6 +301,8 @@ const struct frontier_kind *methods_order(const struct engine *engine) {
   return path ? frontier_by_name("dfs") : frontier_kinds[0];
 }
 
+/* Parses the methods into `search`, makes the choices of --reduce auto, and checks the
+ * combination against the rules. Returns the refusal, or NULL. */
 static const char *judge(struct methods *m, const struct options *o, struct loaded *l,
                          struct search_options *search, uint64_t memory) {
   *m = (struct methods){.order_expression = TS_NONE, .level = TS_NONE};

@@ -28,6 +28,7 @@ struct confirming {
   const struct search_options *original; /* the caller's; its visitor is called too */
 };
 
+/* The visitor of the real search. A state that adds to the observations refutes them. */
 static bool confirm(void *visitor, const struct search_visited *visited) {
   const struct confirming *c = visitor;
   if (!observed_add(c->pilot->observed, visited->state, visited->length))
@@ -71,6 +72,8 @@ static void run_assuming(struct pilot *p, const struct ts *ts,
   assuming_close(wrapped);
 }
 
+/* Runs the search that the stage calls for. False if the caller must recompile the model and
+ * call again, because the stage has changed or the process slots ran out. */
 bool pilot_search(struct pilot *p, const struct ts *ts, const struct search_options *options,
                   struct budget *budget, struct search_result *result) {
   const enum pilot_stage stage = p->stage;

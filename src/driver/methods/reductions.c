@@ -20,7 +20,8 @@
 #define NAME_MERGE "merge"
 #define NAME_DEAD  "dead"
 
-/* Partial order reduction saves states, and costs little where it has no effect. */
+/* The reduction of --reduce auto: partial order reduction, which has the trait
+ * REDUCTION_CHOOSES. It saves states, and costs little where it has no effect. */
 const struct reduction_kind *reductions_automatic(void) {
   uint32_t i = 0;
   while (reduction_kinds[i] != NULL && !(reduction_kinds[i]->traits & REDUCTION_CHOOSES))
@@ -39,7 +40,8 @@ static const struct reduction_kind *by_name(const char *name, size_t length) {
   return NULL;
 }
 
-/* Parses "always", or the name of the one strategy that is always tried. */
+/* Parses "always", or the name of the one strategy that is always tried. `disabled` then gets a
+ * bit for each other strategy. */
 static bool read_strategy(const char *text, const char *end, struct search_reduce_options *r) {
   const size_t length = (size_t)(end - text);
   for (uint32_t g = 0; g < POR_STRATEGIES; g++)
@@ -235,7 +237,7 @@ void reductions_choose(struct loaded *l, struct search_options *search,
   search->forget.chain = chains || (rules_all_broken(judged) & ~before) == 0;
 }
 
-/* The Fisher-Yates shuffle. */
+/* The Fisher-Yates shuffle. The multiplication and shift scale 32 random bits to below i. */
 static void shuffle(uint32_t *rank, uint32_t n, uint64_t seed) {
   for (uint32_t i = n; i > 1; i--) {
     uint32_t k = (uint32_t)(((bits_next_random(&seed) >> 32) * i) >> 32), kept = rank[i - 1];

@@ -49,7 +49,8 @@ static void add_warning(const struct loaded *l, struct diag *diag, struct ts_pos
   diag_warning(diag, (struct span){source, at, at + 1}, "%s", text);
 }
 
-/* Warns once per assignment that truncated a value, showing the first such value. */
+/* Warns once per assignment that truncated a value, showing the first such value, which is in
+ * the low 32 bits of its nonzero entry in `truncated`. */
 static void add_truncations(const struct loaded *l, const struct ts *ts,
                             const struct outcome *outcome, struct diag *diag) {
   const struct ts_shape *shape = outcome->shape;
@@ -81,6 +82,8 @@ static void add_endless(const struct loaded *l, const struct outcome *outcome,
                   "an atomic sequence may never end here, and lets no other process move");
 }
 
+/* Warns if embedded C changed memory that is not part of the state, in any compiled variant of
+ * the model. */
 static void add_untracked(const struct variants *variants, struct diag *diag) {
   const struct variant *changed = &variants->first;
   while (changed != NULL && !ts_memory_has_changed(changed->loaded->ts))

@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+/* True, with a message in `why`, if the file must not be written. The option OPTIONS stands for
+ * a file that no option named. */
 bool target_refused(const struct target *target, struct arena *arena, char *why) {
   char name[400];
   if (strcmp(target->path, "-") == 0)

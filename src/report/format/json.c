@@ -14,6 +14,7 @@ void json_end(struct json *json) {
   fputc('\n', json->file);
 }
 
+/* Bit d of `compact` is set if the contents at depth d go on one line. */
 static bool is_compact(const struct json *json) {
   return json->depth < 64 && (json->compact >> json->depth & 1) != 0;
 }

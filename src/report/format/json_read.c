@@ -1,4 +1,8 @@
-/* json_read.c - reading JSON by recursive descent (RFC 8259). */
+/* json_read.c - reading JSON by recursive descent (RFC 8259).
+ *
+ * No tree is built. A callback gets each leaf (string, number or literal) with its path, the
+ * keys that lead to it joined by dots.
+ */
 #include "report/format/json_read.h"
 
 #include <stdlib.h>
@@ -171,6 +175,8 @@ bool json_read(const char *text, size_t length, void (*leaf)(void *, const struc
   return ok && in.at == in.end;
 }
 
+/* The character that a backslash and `c` stand for. `marks` holds pairs of escape and
+ * character. */
 static char escaped(char c) {
   static const char marks[] = "n\nt\tr\rb\bf\f\"\"\\\\//";
   for (const char *m = marks; *m != '\0'; m += 2)

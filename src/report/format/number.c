@@ -53,6 +53,7 @@ struct number number_seconds(double value) {
   return text;
 }
 
+/* Rounds to three significant digits. */
 struct number number_rough(double value) {
   struct number text;
   snprintf(text.at, sizeof text.at, "%.3g", value);

@@ -12,6 +12,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+/* Each kind of output file has a description, and the prefixes by which such a file is
+ * recognised. */
 const struct outfile_kind
     outfile_trail = {"a trail", {"cairn trail "}},
     outfile_json = {"JSON written by Cairn", {"{\n  \"format\": 1,\n  \"cairn\": "}},
@@ -52,6 +54,8 @@ static bool open_stream(struct outfile *out, int descriptor) {
   return false;
 }
 
+/* A regular file is staged: written under a temporary name until outfile_commit(). Devices,
+ * pipes and names of open descriptors are written directly. */
 bool outfile_open(struct outfile *out, const char *path) {
   struct stat info;
   *out = (struct outfile){0};

@@ -18,7 +18,8 @@ struct test {
   double seconds;
 };
 
-/* Writes escaped text. Characters that XML 1.0 forbids become the replacement character. */
+/* Writes escaped text. Characters that XML 1.0 forbids (control characters, and U+FFFE and
+ * U+FFFF, whose UTF-8 is EF BF BE and EF BF BF) become the replacement character. */
 static void write_text(const char *text, FILE *out) {
   for (const unsigned char *at = (const unsigned char *)text; *at != '\0';) {
     const uint32_t length = utf8_length(at);

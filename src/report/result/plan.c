@@ -18,7 +18,8 @@ const char *plan_stage_name(enum plan_stage stage, unsigned reductions) {
   return stage == PLAN_PROBE ? "probe" : reductions != 0 ? "reduced" : "plain";
 }
 
-/* Prints a comma-separated list, with `last` as the final separator. */
+/* Prints the reductions in the mask, separated by commas, with `last` as the final separator:
+ * when only one later bit is set. */
 static void print_reductions(unsigned reductions, const char *last, FILE *out) {
   for (uint32_t i = 0; i < N_REDUCTIONS; i++) {
     const unsigned later = reductions >> (i + 1);

@@ -1,8 +1,8 @@
 /* statistics_json.c - an outcome (the verdict and statistics of a verification) as one JSON
  * object, for --json.
  *
- * The keys of format 1 are fixed, and are null where they do not apply. docs/reference/json.md
- * describes them.
+ * A key that does not apply is null or an empty array, except that "queries", "marking" and
+ * "reduce" are then omitted. docs/reference/json.md describes the keys.
  */
 #include "report/format/diagnostics.h"
 #include "report/format/json.h"
@@ -246,6 +246,7 @@ static void write_first_pass(struct json *json, const struct search_stats *f) {
   json_close_object(json);
 }
 
+/* `f` is NULL if there was no search. `v` is then all zeros, so that it can always be read. */
 static void write_counts(struct json *json, const struct outcome *run,
                          const struct search_stats *f) {
   static const struct search_stats none;

@@ -90,6 +90,8 @@ static bool is_location_reached(const struct scratch *w, uint32_t location) {
   return location != TS_NONE && w->location_reached[location] != 0;
 }
 
+/* Visits the statements whose location was never reached or, for the other kind, those that
+ * were reached but never executable. False if memory ran out. */
 bool unreached_each(const struct outcome *run, enum unreached_kind kind,
                     void (*visit)(void *context, const struct ts_statement *), void *context) {
   const struct ts_shape *shape = run->shape;
@@ -110,7 +112,7 @@ bool unreached_each(const struct outcome *run, enum unreached_kind kind,
       executed |= run->result->reached[w.item[k].number] != 0;
       arrived |= is_location_reached(&w, w.item[k].statement->from);
     }
-    /* it may only be waiting for younger processes */
+    /* The end of a process may only be waiting for younger processes to terminate. */
     bool is_end = w.item[i].statement->is_end;
     if (kind == UNREACHED ? !arrived : arrived && !executed && !is_end)
       visit(context, w.item[i].statement);

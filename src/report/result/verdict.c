@@ -202,6 +202,8 @@ double outcome_coverage(uint64_t stored, double wrong_matches) {
   return stored == 0 ? 0 : (double)stored / ((double)stored + wrong_matches);
 }
 
+/* The estimated fraction of states that at least one complete run stored, if the runs miss
+ * states independently. */
 double outcome_union_coverage(const struct outcome *run) {
   double missed = 1;
   for (uint32_t i = 0; i < run->n_runs; i++)

@@ -79,6 +79,8 @@ static const char *instance_name(const struct ts_shape *shape, uint32_t componen
   return name;
 }
 
+/* The weakest fairness that excludes a cycle in which this process never moves: weak if it is
+ * always enabled, strong if it sometimes is, and otherwise none. */
 static enum search_fairness excluded_by(const struct cycle *cycle,
                                         const struct cycle_idler *idler) {
   return idler->enabled == cycle->length ? SEARCH_WEAK

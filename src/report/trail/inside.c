@@ -66,7 +66,8 @@ static bool add_step(struct inside *in, uint32_t record) {
   return true;
 }
 
-/* Collects the steps from the last to the first, and then reverses them. */
+/* Collects the steps from the last to the first, and then reverses them. A step record has four
+ * words: kind, length, previous step (at + 2) and action (at + 3). */
 static bool collect_steps(struct inside *in) {
   for (uint32_t at = in->trace.last; at != TS_NONE; at = in->trace.at[at + 2])
     if (!add_step(in, at))
@@ -136,6 +137,8 @@ static void print_value(const struct ts_shape *shape, char conversion, uint32_t 
   }
 }
 
+/* The `n` words of a print are the index of its format, its arguments, and a mask of the failed
+ * ones, in which all from the 32nd on share the top bit. */
 static void print_format(const struct ts_shape *shape, const uint32_t *word, uint32_t n,
                          FILE *out) {
   const char *at =
@@ -162,6 +165,7 @@ static uint32_t channel_of(const struct inside *in, const struct ts_shape *shape
   return index != TS_NONE ? index : ts_find_channel(shape, number, *state = in->row);
 }
 
+/* The `n` words of a message are the number of its channel, then its fields. */
 static void print_message(const struct inside *in, const struct ts_shape *shape,
                           const uint32_t *word, uint32_t n, FILE *out) {
   const uint8_t *state;

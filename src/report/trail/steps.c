@@ -202,7 +202,8 @@ static bool is_mover_location(const struct ts_shape *shape, uint32_t slot,
   return false;
 }
 
-/* Lists the processes that the step started or removed. */
+/* Lists the processes that the step started or removed. A variable with `exists_max` 0 exists
+ * in every state. */
 static void list_process_changes(struct list *list, const uint8_t *before,
                                  const uint8_t *after) {
   const struct ts_shape *shape = list->steps->ts->shape;

@@ -22,6 +22,7 @@ static bool has_statements(const struct ts_shape *shape) {
   return ts_notes(shape)->n_statements > 0;
 }
 
+/* A location without a label in the source is named "line N", or "-end-". */
 static bool is_label(const char *location) {
   return location != NULL && strncmp(location, "line ", 5) != 0 &&
          strcmp(location, "-end-") != 0;

@@ -37,6 +37,8 @@ static bool needs_format_4(const struct trailfile *trail) {
   return has_fairness(trail) || trail->acceptance || trail->progress;
 }
 
+/* Writes format 3 unless the trail needs 4, so that earlier releases can read it where
+ * possible. */
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
   const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
   fprintf(out, "cairn trail %d\nmodel %016llx ", is_new || needs_format_4(trail) ? 4 : 3,
@@ -257,7 +259,8 @@ static bool read_options(struct reader *r, struct trailfile *trail) {
   return read_texts(r, "invariant ", &trail->invariant, &trail->n_invariants);
 }
 
-/* Present only if the model had to be laid out again. */
+/* "places" is the number of process slots in a state or, for a net, the bits per token counter.
+ * Present only if the model had to be laid out again. */
 static bool read_places(struct reader *r, uint32_t *places) {
   if (!take_word(r, "places "))
     return true;

@@ -65,6 +65,8 @@ static void channel_text(const struct ts_shape *shape, const struct ts_channel *
 
 /* ---- values ---- */
 
+/* Reads the value that starts at `slot`; false if there is none to show. `v->channel` is 1 plus
+ * the index of the channel whose messages the variable holds, or 0. */
 bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *state,
                 struct value *out) {
   const struct ts_slot *s = &shape->slot[slot];

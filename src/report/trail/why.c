@@ -41,6 +41,7 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
   return true;
 }
 
+/* The values involved in fault `index` of the last event, as text, or NULL. */
 static const char *fault_values(struct analysis *f, uint32_t index) {
   const struct ts_shape *shape = f->ts->shape;
   uint32_t *action = ARENA_ARRAY(f->arena, STEPS_INNER, uint32_t);
