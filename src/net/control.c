@@ -29,7 +29,9 @@ struct control_builder {
   uint32_t first_own; /* the first access of the current transition */
 };
 
-/* The access kinds of a transition that takes and puts so many tokens at a place. */
+/* The access kinds of a transition that takes and puts so many tokens at a place. They are
+ * those of channels: a consumer receives (TS_RECEIVE), and a transition that returns its tokens
+ * tests for presence (TS_NEMPTY). */
 static unsigned access_kinds(const struct control_builder *m, uint32_t place, uint32_t takes,
                              uint32_t puts) {
   const struct net_slot *slot = &m->layout->slot[m->layout->encoding[place].slot];
@@ -49,7 +51,9 @@ static void add_access(struct control_builder *m, uint32_t place, uint32_t takes
                          .guard = (uint16_t)(takes > 0 ? TS_READ : 0)};
 }
 
-/* Adds the guard that the place holds at least `weight` tokens. */
+/* Adds the guard that the place holds at least `weight` tokens, as three postfix terms. A place
+ * of a unit (a set of places with one token) is marked if the unit's slot has its value.
+ * guard_access says which accesses can make the guard true. */
 static void add_guard(struct control_builder *m, uint32_t place, uint32_t weight) {
   struct net_encoding spot = m->layout->encoding[place];
   bool is_unit = m->layout->slot[spot.slot].is_unit;
@@ -74,6 +78,8 @@ static void merge_access(struct control_builder *m, uint32_t place, unsigned kin
   m->access[i].guard |= (uint16_t)guard;
 }
 
+/* Adds the inhibitor and reset arcs. An inhibitor's guard is that of an input, with its
+ * comparison turned into "less than". */
 static void add_special_arcs(struct control_builder *m, uint32_t t) {
   const struct net_arcs *below = &m->net->inhibitor, *reset = &m->net->reset;
   for (uint32_t i = below->start[t]; i < below->start[t + 1]; i++) {

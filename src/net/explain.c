@@ -92,6 +92,8 @@ static const char *blocking_text(const struct explainer *m, uint32_t t, const ui
   return more == 0 ? text : arena_printf(arena, "%s; and %u more", text, more);
 }
 
+/* Explains a dead marking: the net appears as one process, whose blocked statements are the
+ * transitions that are nearest to being enabled. */
 static void waiters(const struct ts_explain *x, const uint8_t *state, struct arena *arena,
                     struct ts_waiters *out) {
   const struct explainer *m = x->model;
@@ -198,6 +200,8 @@ static const char *transition_name(const struct net *net, uint32_t group) {
   return net->transitions_by_id ? g->id : g->name;
 }
 
+/* An error index is TS_FLAWS times the place or declared transition concerned, plus the kind of
+ * flaw. */
 static void flaw(const struct ts_explain *x, uint32_t index, char *text, size_t size) {
   const struct net *net = ((const struct explainer *)x->model)->net;
   const uint32_t node = index / TS_FLAWS;

@@ -237,6 +237,7 @@ void farkas_bounds(const struct net *net, const struct changes *change, uint32_t
   arena_close(f.arena);
 }
 
+/* True if some transition decreases the ray's sum; by now none increases it. */
 static bool shrinks(const struct farkas *f, const struct ray *ray) {
   uint32_t t = f->net->n_places;
   while (t < f->width && ray->value[t] == 0)

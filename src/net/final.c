@@ -28,6 +28,7 @@ static uint64_t all_tokens(const struct net *net, const struct net_layout *layou
   return tokens;
 }
 
+/* A marking equals a final one if it covers it and has no further tokens. */
 bool final_is_reached(const struct net *net, const struct net_layout *layout,
                       const uint8_t *state) {
   for (uint32_t i = 0; i < net->n_finals; i++) {

@@ -51,7 +51,8 @@ static bool wide_guards_hold(const struct fire *f, const struct fire_action *a,
   return true;
 }
 
-/* Tests all guards except that of the watched slot. */
+/* Tests all guards except that of the watched slot. A one-byte guard is low <= value <= low +
+ * span, in one comparison, since a smaller value wraps around. */
 static inline bool guards_hold(const struct fire *f, const struct fire_action *a,
                                const uint8_t *state) {
   const struct fire_guard *guard = f->guard + a->guard;
@@ -82,6 +83,8 @@ static inline void copy(uint8_t *to, const uint8_t *from, uint32_t bytes) {
   }
 }
 
+/* Applies the effects on slots of 2 or 4 bytes, and the resets. `max` is a mask here: 0 for a
+ * reset, and otherwise all ones. */
 static void apply_wide_effects(const struct fire *f, const struct fire_action *a,
                                uint8_t *row) {
   const struct fire_wide *effect = f->wide_effect + a->wide_effect;
@@ -191,7 +194,8 @@ static uint32_t first_word(const struct fire *f, uint32_t from) {
   return low;
 }
 
-/* Fires the actions that these slots select. Returns the first that did not fit, or TS_NONE. */
+/* Fires the actions that these slots select: value v selects those from range[first + v] up to
+ * the next entry. Returns the first that did not fit, or TS_NONE. */
 static uint32_t fire_units(const struct firing *w, const struct fire_unit *unit, uint32_t n) {
   const uint32_t *range = w->f->range;
   for (uint32_t i = 0; i < n; i++) {
@@ -218,7 +222,10 @@ static uint32_t fire_small_units(const struct firing *w) {
   return TS_NONE;
 }
 
-/* Like fire_units(), for one-byte counters; tests eight at a time for being non-zero. */
+/* Like fire_units(), for one-byte counters; tests eight at a time for being non-zero. Adding
+ * 0x7F to a byte's low seven bits carries into its top bit unless they are 0, and f->mask keeps
+ * the top bits of the watching bytes. Byte k watches the actions from counter[k] up to
+ * counter[k + 1]. */
 static uint32_t fire_counters(const struct firing *w) {
   const struct fire *f = w->f;
   const uint64_t low = UINT64_C(0x7F7F7F7F7F7F7F7F);
@@ -259,7 +266,8 @@ uint32_t fire_count(const struct fire *f, const uint8_t *state, const uint64_t *
   return n;
 }
 
-/* Whether all guards of an action hold, including the watch. Ignores priorities. */
+/* Whether all guards of an action hold, including the watch, whose guard is stored just before
+ * the others. Ignores priorities. */
 static bool has_tokens(const struct fire *f, uint32_t action, const uint8_t *state) {
   struct fire_action a = f->action[action];
   if (a.watching == FIRE_BYTE) {

@@ -112,6 +112,8 @@ static uint32_t *find_bounds(struct layout_builder *l) {
   return bound;
 }
 
+/* A counter without a proven bound (UINT32_MAX) gets l->bits bits, or 32 if its initial tokens
+ * need more. */
 static void make_counter(struct layout_builder *l, uint32_t place, uint32_t bound) {
   uint32_t initial = l->net->place[place].initial;
   bool is_bounded = bound != UINT32_MAX;
@@ -133,6 +135,7 @@ static void make_counter(struct layout_builder *l, uint32_t place, uint32_t boun
 
 /* ---- order and offsets ---- */
 
+/* The order in the vector: slots of 4 bytes, of 2 bytes, one-byte units, one-byte counters. */
 static uint32_t slot_class(const struct net_slot *slot) {
   return slot->bytes == 4 ? 0 : slot->bytes == 2 ? 1 : slot->is_unit ? 2 : 3;
 }

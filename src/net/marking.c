@@ -24,6 +24,8 @@ static bool any_enabled(const struct fire *f, const struct net_term *term,
   return false;
 }
 
+/* True if no place holds more than `bound` tokens. That includes the constant places that
+ * trim.c removed (max_constant). A unit is a set of places with exactly one token. */
 static bool is_bounded(const struct fire *f, int64_t bound, const uint8_t *state) {
   for (uint32_t i = 0; i < f->net->n_place_groups; i++)
     if (f->net->place_group[i].max_constant > (uint64_t)bound)

@@ -168,7 +168,8 @@ static void add_whole_group(struct shape_builder *s) {
 }
 
 /* Builds the read sets, or the write sets. A transition reads the slots of all its arcs, and
- * writes those whose value it may change. */
+ * writes those whose value it may change. seen[slot] is i + 1 once action i has touched the
+ * slot, and by[slot] is then its net change. The item n_slots names the group of all slots. */
 static void add_sets(struct shape_builder *s, struct ts_rows *rows, bool writes) {
   const struct fire *f = s->fire;
   const struct net *net = s->net;
@@ -297,6 +298,7 @@ void net_add_claims(struct ts *ts, const struct net_atom *atom, uint32_t n_atoms
   shape->n_claims = claims + n_claims;
 }
 
+/* The truth values of the claims' atoms [first, first + n), as a bit set. */
 static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t length,
                        uint32_t first, uint32_t n, uint32_t *fault) {
   const struct net_model *model = net_model_of(ts);

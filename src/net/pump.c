@@ -46,6 +46,7 @@ uint32_t pump_growth(const struct net_model *m, const uint8_t *low, const uint8_
   return grown;
 }
 
+/* ends[0] and ends[1] are the markings before and after the sequence to be repeated. */
 static bool grows(const struct net_model *m, const uint8_t *const ends[2], uint32_t place) {
   return net_tokens(m->layout, place, ends[1]) > net_tokens(m->layout, place, ends[0]);
 }
@@ -143,8 +144,9 @@ static bool path_repeats(struct tree *t, const struct node *low, const struct no
   return true;
 }
 
-/* Compares the newest node with its ancestors. If it ends a pump, sets `place` and `n_repeated`
- * and returns true. */
+/* Compares the newest node with its ancestors, as long as one with fewer tokens remains. If it
+ * ends a pump (a repeatable sequence that adds tokens), sets `place` and `n_repeated` and
+ * returns true. */
 static bool ends_pump(struct tree *t, struct pump *pump) {
   const struct node *high = node_at(t, t->n - 1), *low = high;
   for (pump->n_repeated = 1; low->parent != TS_NONE && low->min_tokens < high->tokens;

@@ -15,6 +15,8 @@
 
 /* ---- groups that are not decided yet ---- */
 
+/* The lists that follow the findings: first the open queries, then, from query->list on, each
+ * query's undecided groups. A group is a declared place or transition with all its colours. */
 static uint32_t *lists_of(const struct net_queries *q, struct net_findings *f) {
   return (uint32_t *)(void *)&f->of[q->n];
 }
@@ -105,8 +107,9 @@ static void evaluate_query(const struct net_queries *q, const struct net_query *
   }
 }
 
-/* The answer that follows from the trimmed net alone, or NET_UNKNOWN. A place whose colours
- * were all dropped is stable, and a transition with no binding left is never enabled. */
+/* The answer that follows from the trimmed net (trim.c) alone, or NET_UNKNOWN. A place whose
+ * colours were all dropped is stable, and a transition with no binding left is never
+ * enabled. */
 static enum net_answer static_answer(const struct net *net, const struct net_query *query) {
   for (uint32_t i = 0; i < groups_of(net, query); i++)
     if ((query->kind == NET_STABLE ? net->place_group : net->transition_group)[i].n == 0)
@@ -122,6 +125,8 @@ void net_queries_use(struct net_queries *q, const struct net_model *model) {
   q->initial = net_initial(model);
 }
 
+/* Only the kinds before NET_LTL become open queries; the others are not answered from
+ * markings. */
 void net_queries_begin(struct net_queries *q, const struct net_model *model,
                        struct net_query *query, uint32_t n) {
   const struct net *net = model->net;
@@ -202,6 +207,7 @@ void net_queries_answer_ltl(struct net_queries *q, const char *id, bool accepted
       q->query[i].answer = accepted != q->query[i].inverted ? NET_FALSE : NET_TRUE;
 }
 
+/* After a complete search, a query that no marking has decided gets the answer in the table. */
 void net_queries_end(struct net_queries *q, const uint64_t stats[NET_STATS], bool is_live) {
   static const enum net_answer answer[] = {
       [NET_POSSIBLE] = NET_FALSE, [NET_ALWAYS] = NET_TRUE,      [NET_BOUND] = NET_NUMBER,

@@ -120,6 +120,8 @@ static bool is_relevant(const struct net_sums *sums, const struct sum *sum,
   return any;
 }
 
+/* Adds to the bitmap `skip` the backward actions that would take a sum past its initial
+ * value. */
 void net_sums_rule_out(const struct net_sums *sums, const uint8_t *state, uint64_t *skip) {
   for (uint32_t i = 0; i < sums->n; i++) {
     const struct sum *sum = &sums->sum[i];

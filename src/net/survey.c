@@ -108,7 +108,9 @@ static uint64_t count_wide(const struct net_survey *s, const uint8_t *state, uin
   return sum;
 }
 
-/* Returns the token count of a marking, and updates seen->in_place. */
+/* Returns the token count of a marking, and updates seen->in_place. A unit is a set of places
+ * with exactly one token, so each of the one-byte units, which precede the counters, counts
+ * 1. */
 static uint64_t survey_all(const struct net_survey *s, struct net_maxima *seen,
                            const uint8_t *state) {
   enum { FEW = 64 };
@@ -137,7 +139,9 @@ void net_survey_merge(struct net_survey *s, const struct net_maxima *max) {
   s->max.in_place = max->in_place > s->max.in_place ? max->in_place : s->max.in_place;
 }
 
-/* Places that gained no tokens were already recorded with the source marking. */
+/* Records the marking that `action` reached from the one that `from` identifies. s->tokens is
+ * the source's token count, and growth[action] the change. Places that gained no tokens were
+ * already recorded with the source marking. */
 void net_survey_event(struct net_survey *s, const uint8_t *state, uint32_t action,
                       uint64_t from) {
   const struct net_model *model = s->model;

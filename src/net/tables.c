@@ -75,7 +75,8 @@ static struct slot_access *access_of(struct tables *t, uint32_t slot) {
 }
 
 /* False if the transition can never be enabled: it needs two tokens from a unit, or more than a
- * place can hold. */
+ * place can hold. A unit is a set of places with one token, and its slot holds the marked
+ * place's value; any other slot is a counter of one place's tokens. */
 static bool add_input(struct tables *t, const struct net_arc *arc) {
   struct net_encoding spot = t->layout->encoding[arc->place];
   const struct net_slot *slot = &t->layout->slot[spot.slot];
@@ -147,6 +148,7 @@ static uint32_t marked_permille(const struct net_slot *slot) {
   return slot->max == 1 ? 400 : 500;
 }
 
+/* Sorts the inputs by how seldom they are satisfied; 2000 puts all other accesses last. */
 static int by_selectivity(const void *left, const void *right, void *context) {
   const struct tables *t = context;
   const struct slot_access *a = left, *b = right;
@@ -169,7 +171,8 @@ static int by_key(const void *left, const void *right) {
   return a->transition < b->transition ? -1 : a->transition > b->transition;
 }
 
-/* Sorts the transitions that can be enabled by watching slot, then by value. Those without an
+/* Sorts the transitions that can be enabled by watching slot, then by value: a key has the slot
+ * plus 1 in its high half, and the value, 1 for a counter, in its low half. Those without an
  * input place have key 0 and come first. */
 static void order_actions(struct tables *t) {
   struct fire *f = t->fire;
@@ -194,6 +197,7 @@ static void order_actions(struct tables *t) {
 
 /* ---- actions ---- */
 
+/* The watch's guard is stored first, and the action's own range of guards begins after it. */
 static void add_guard(struct tables *t, struct fire_action *a, const struct slot_access *access,
                       bool is_watch) {
   const struct net_slot *slot = &t->layout->slot[access->slot];
@@ -211,6 +215,8 @@ static void add_guard(struct tables *t, struct fire_action *a, const struct slot
   }
 }
 
+/* Adds the change of a slot and, for a growing counter without a proven bound, an overflow
+ * check. In a wide effect, `max` masks the old value, so 0 resets it. */
 static void add_effect(struct tables *t, struct fire_action *a,
                        const struct slot_access *access) {
   const struct net_slot *slot = &t->layout->slot[access->slot];
@@ -306,6 +312,9 @@ static void range_units(struct tables *t, uint32_t *at) {
   f->range = t->range.at;
 }
 
+/* Builds the ranges for the one-byte counters, which the interpreter scans in aligned 8-byte
+ * words. `mask` has the top bit of each byte that watches actions, and counter[k] is byte k's
+ * first action. */
 static void range_counters(struct tables *t, uint32_t *at) {
   struct fire *f = t->fire;
   const struct net_layout *layout = t->layout;

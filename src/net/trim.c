@@ -27,6 +27,8 @@ struct trim {
 
 /* ---- what may fire ---- */
 
+/* Links the input arcs of each place into a list: first[place], then next[arc], until
+ * TS_NONE. */
 static void index_inputs(struct trim *t) {
   const struct net *net = t->net;
   memset(t->first, 0xFF, net->n_places * sizeof *t->first);
@@ -118,6 +120,8 @@ static bool disable_blocked(struct trim *t, bool *disabled) {
 
 /* ---- compacting the net ---- */
 
+/* Drops the constant places, and adds their tokens to their group (the declared place that they
+ * were unfolded from). number[place] becomes the new index, or TS_NONE. */
 static void keep_places(struct trim *t, uint32_t *number) {
   struct net *net = t->net;
   uint32_t n = 0;

@@ -11,6 +11,7 @@
 
 #include "base/array.h"
 
+/* What identifies row i's state on the path: its ref (the store's handle), or else its hash. */
 static uint64_t path_key(const struct colouring *c, const struct rows *rows, uint32_t i) {
   return c->in_store ? rows->ref[i] : rows->raw[i];
 }
@@ -77,7 +78,7 @@ bool colouring_serialize(struct colouring *c, struct sink *sink) {
   return true;
 }
 
-/* ---- migration ---- */
+/* ---- migration: the states move to a more compact store when memory is short ---- */
 
 /* Fills `cyan` with the hashes of the path, while the old store can still return its states. */
 static bool hash_path(struct colouring *c) {

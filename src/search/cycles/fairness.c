@@ -85,6 +85,7 @@ uint64_t fair_movers(struct fair *f, const uint8_t *row, uint32_t length,
   return set.goals;
 }
 
+/* The processes that are disabled in the region's state i, as goal bits. */
 static uint64_t disabled_in(struct fair *f, uint64_t i, const uint8_t *row, uint32_t length) {
   if (f->cached != i) {
     struct process_set set = {f->bit, 0};
@@ -157,6 +158,8 @@ static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *ro
   return true;
 }
 
+/* Builds the region's arcs in memory. Its states are numbered from 0. False if the region is
+ * stopped or memory ran out. */
 static bool make_graph(struct fair *f, struct region *r) {
   struct budget *budget = f->worker->search->budget;
   f->n = r->n;
@@ -209,6 +212,8 @@ struct summary {
   bool has_arc;
 };
 
+/* Fills of[k] for each sub-component k. p->part[i] is that of state i, or 0 if it was
+ * removed. */
 static void summarise(const struct fair *f, const struct cut *p, struct summary *of) {
   memset(of, 0, (p->parts + 1) * sizeof *of);
   for (uint64_t i = 0; i < f->n; i++) {
@@ -268,6 +273,8 @@ static bool find_part(struct fair *f, struct cut *p, struct fair_cycle *cycle) {
   }
 }
 
+/* True if the graph has a strongly fair accepting cycle. All states but those of its
+ * sub-component are then marked `outside`. */
 static bool find_strong_cycle(struct fair *f, struct fair_cycle *cycle) {
   struct budget *budget = f->worker->search->budget;
   struct cut p = {

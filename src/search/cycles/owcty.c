@@ -29,8 +29,9 @@
 #include <assert.h>
 #include <string.h>
 
+/* The bit of an arc that makes it accepting; the bits below it hold the target's number. */
 #define MARKED     UINT32_C(0x80000000)
-#define MAX_STATES (UINT64_C(1) << 31) /* states */
+#define MAX_STATES (UINT64_C(1) << 31) /* so that a state's number stays below MARKED */
 
 /* The number of expanded states at the first check for cycles. */
 #define FIRST_CHECK 4u
@@ -54,6 +55,9 @@ struct owcty {
 
 /* ---- recording arcs ---- */
 
+/* The search has fired events of `open` into the batch, from row `from` on; `more` follow. Tags
+ * the accepting ones, and requests check_early() (`attention`) when a doubling is reached.
+ * open_is_noted() means that the state was fired before. */
 static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
   struct owcty *d = context;
   const struct ts *ts = d->worker->search->ts;
@@ -99,6 +103,9 @@ static bool add_arc(struct owcty *d, const struct rows *rows, uint32_t i) {
   return true;
 }
 
+/* The store has answered rows [from, to), and inserted the new ones if `put`. Records their
+ * arcs: pred[i] is the number of the source, and ref[i] that of the target. Returns the first
+ * row that failed, or `to`. */
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
                          bool put) {
   struct owcty *d = context;
@@ -266,6 +273,8 @@ static void make_region(struct owcty *d) {
   }
 }
 
+/* Reports the lasso through `start`, the region's state 0. The stem comes from the parent
+ * links; without them there is no trail. The goal set 1 is the one acceptance mark. */
 static bool note_cycle(struct owcty *d, uint64_t start) {
   struct search *s = d->worker->search;
   struct region_path cycle = {0};
@@ -304,6 +313,8 @@ static bool find_cycle(struct owcty *d) {
 
 /* ---- the engine ---- */
 
+/* Explores all states, then checks for cycles. If memory runs out, the states migrate to a more
+ * compact store and the step is repeated. */
 static void run_owcty(struct worker *w) {
   struct owcty *d = w->engine_data;
   engine_explore_run(w);

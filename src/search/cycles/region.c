@@ -29,6 +29,8 @@ void region_close(struct region *r) {
 
 /* ---- the events of a state ---- */
 
+/* Fires state i again and looks its successors up in the store. successors() returns 1 if the
+ * batch was full and more follow, and 2 if the search must stop. */
 bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *context) {
   struct worker *w = r->worker;
   struct search *s = w->search;

@@ -18,7 +18,9 @@ struct state {
   uint32_t length;
 };
 
-/* What the run has met since the anchor. */
+/* What the run has met since the anchor. The masks are sets of goals (fairness.h): a bit for
+ * each acceptance mark and, above those, for each process. `enabled` and `disabled` mean in
+ * some state. */
 struct lap {
   uint64_t length, goals, enabled, disabled;
 };
@@ -43,11 +45,15 @@ struct probe {
   struct lap lap;
 };
 
+/* The cyclic distance from bit p->turn up to the next bit of `movers`, the processes that move
+ * in an event. FAIR_GOALS, the width of the set, if it is empty. */
 static uint32_t distance_of(const struct probe *p, uint64_t movers) {
   const uint64_t rotated = movers >> p->turn | movers << ((FAIR_GOALS - p->turn) % FAIR_GOALS);
   return movers == 0 ? FAIR_GOALS : (uint32_t)__builtin_ctzll(rotated);
 }
 
+/* The tie-break among events at equal distance: their own order for seed 0, and otherwise a
+ * pseudo-random one that the seed fixes. */
 static uint64_t rank_of(const struct probe *p, struct ts_event event) {
   uint64_t key = (uint64_t)event.action << 32 | event.choice, seed = p->seed;
   if (seed == 0)
@@ -56,6 +62,8 @@ static uint64_t rank_of(const struct probe *p, struct ts_event event) {
   return bits_next_random(&key);
 }
 
+/* Refills the batch with successors. Returns 0 if these were the last, 1 if more follow, and 2,
+ * with an empty batch, if the search must stop. */
 static int32_t fire(struct probe *p, struct state from, struct ts_event *cursor,
                     struct ts_batch *batch) {
   batch->n = 0;
@@ -128,6 +136,8 @@ static bool step(struct probe *p, struct region_path *path) {
   return true;
 }
 
+/* True if the lap has all marks, and each process moved or is excused: under weak fairness by
+ * being disabled somewhere, under strong fairness by never being enabled. */
 static bool is_fair(const struct probe *p) {
   const bool weak = p->region->worker->search->options->fairness == SEARCH_WEAK;
   const uint64_t excused = weak ? p->lap.disabled : ~p->lap.enabled;
@@ -142,6 +152,8 @@ static void set_anchor(struct probe *p) {
   p->lap = (struct lap){0};
 }
 
+/* Returns the length of the fair accepting cycle that the run closes, or 0. Back at the anchor
+ * with the same turn, the run would only repeat itself. */
 static uint64_t follow(struct probe *p, uint64_t events, struct region_path *path) {
   set_anchor(p);
   for (uint64_t most = 2; p->fired < events && step(p, path);) {

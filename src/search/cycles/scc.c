@@ -35,6 +35,7 @@
 
 #include <string.h>
 
+/* The number in the store bits of a state whose component is complete. */
 #define DEAD UINT64_C(0xFFFFFFFF)
 
 enum {
@@ -42,7 +43,8 @@ enum {
   PROBE_EVENTS = 256 /* of the shortest run */
 };
 
-/* Stored in checkpoints; format 14 has only the first two. */
+/* A root's component has no cycle yet, has one, or has also been surveyed for fairness. Stored
+ * in checkpoints; format 14 has only the first two. */
 enum root_stage { ROOT_TRIVIAL, ROOT_CYCLIC, ROOT_SURVEYED };
 
 struct root {
@@ -110,7 +112,7 @@ static uint64_t number_of(const struct scc *d, uint64_t ref) {
   return d->worker->search->store_kind->bits(d->worker->store, ref);
 }
 
-/* ---- reporting a cycle ---- */
+/* ---- reporting a cycle, by searching a range of live states (the region) ---- */
 
 static uint64_t region_ref(void *context, uint64_t i) {
   const struct scc *d = context;
@@ -259,6 +261,8 @@ static void check_early(struct scc *d) {
 
 /* ---- listening to the search ---- */
 
+/* The search pushes row i, a new successor of `top`, which becomes a live state and a root. The
+ * early checks run when the number of stored states is a power of two. */
 static bool entered(void *context, const struct open *top, const struct rows *rows, uint32_t i,
                     bool *keep) {
   struct scc *d = context;
@@ -298,6 +302,8 @@ static bool join(struct scc *d, const struct open *top, const struct rows *rows,
   return (d->fair != NULL && (!d->is_early || is_strong(d))) || check_component(d, root);
 }
 
+/* The successors of `top` were looked up. Handles the events to states that were already
+ * stored; range->first is the new one that is entered next. */
 static bool found(void *context, const struct open *top, const struct open_range *range) {
   bool fine = true;
   for (uint32_t i = range->from; i < range->to && fine && top->row != NULL; i++)

@@ -14,6 +14,7 @@
 
 #include "base/array.h"
 
+/* The rank of a state whose component is complete; also stands for no state. */
 #define DONE UINT32_MAX
 
 struct numbers {
@@ -110,6 +111,8 @@ static void check_component(struct analysis *a, uint64_t from) {
   }
 }
 
+/* Backtracks from the top frame. If it is the root of a component, that is complete, and is
+ * terminal unless an event leaves it. A rank is Tarjan's index, and `low` the low-link. */
 static void leave(struct analysis *a) {
   const struct frame top = a->frame[--a->depth];
   const bool is_root = top.low == top.rank;
@@ -140,6 +143,8 @@ static bool find_components(struct analysis *a, uint32_t start) {
   return fine;
 }
 
+/* Looks for a flaw of the whole state space, such as a transition that no state enables. It is
+ * reported at state 0, the initial one. */
 static void check_all_states(struct analysis *a) {
   const struct search *s = a->worker->search;
   uint64_t i = 0;

@@ -87,7 +87,8 @@ static bool add_rows(struct around *a, uint32_t length) {
   return put == n;
 }
 
-/* Fires all events of the next state. */
+/* Fires all events of the next state to expand, whose number is a->fired. successors() returns
+ * 1 if the batch was full and more follow, and 2 if it was aborted. */
 static bool fire(struct around *a) {
   const struct search *s = a->worker->search;
   struct ts_batch *batch = &a->rows.batch;

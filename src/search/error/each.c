@@ -21,7 +21,8 @@ bool worker_count_error(struct worker *w) {
 }
 
 /* Leaves *trail unchanged if it cannot be made. Returns the array of *bytes bytes that the
- * caller must free, or NULL. */
+ * caller must free, or NULL. Its entry 0 only names the initial state, in `choice`, so the
+ * trail's events begin at entry 1. */
 static struct ts_event *make_trail(struct search *s, const struct search_found *found,
                                    struct search_trail *trail, size_t *bytes) {
   if (s->path_source.kind == PATH_NONE)
@@ -68,6 +69,8 @@ void search_open_requests(struct search *s) {
   *s->requests->next = s->result->next_trail;
 }
 
+/* Writes the trails to the state `open` that the model's code requested while it was fired.
+ * Requests beyond TS_MAX_REQUESTS are passed on with number 0 and no trail. */
 void search_serve_requests(struct search *s, const struct open *open) {
   s->result->next_trail = *s->requests->next;
   if (s->requests->n == 0)

@@ -13,6 +13,8 @@
 
 #include <string.h>
 
+/* An error and where it occurred. at.length and at.order are its key: `order` is 2 i + 1 for
+ * the search's row number i, and 2 i for an error just before that row. */
 struct finding {
   enum search_error_kind kind;
   uint32_t index;
@@ -57,6 +59,9 @@ static void stop_at_limit(struct search *s, uint32_t fault) {
   search_limit(s, SEARCH_STEP_LIMIT);
 }
 
+/* Records the errors of the events just fired from `open`, in rows from `from` on, and removes
+ * the rows without a state. Events before open->noted were fired before, and are not recorded
+ * again. The fault no_slot_fault - 1 means that the state vector needs more process slots. */
 void worker_note_faults(struct worker *w, const struct open *open, uint32_t from) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t kept = from;

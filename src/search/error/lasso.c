@@ -76,6 +76,9 @@ bool worker_trail_cycles(struct worker *w, const struct search_trail *trail) {
   return cycles_in(w->search->ts, trail, &w->walk);
 }
 
+/* Records the lasso event[0, n), whose last n_cycle events are the cycle. event[0] only names
+ * the initial state, in `choice`. n is 0 if no trail is wanted. False if the lasso is too
+ * long. */
 bool worker_note_cycle(struct worker *w, const struct ts_event *event, uint64_t n,
                        uint64_t n_cycle) {
   struct search *s = w->search;

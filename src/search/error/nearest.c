@@ -264,6 +264,8 @@ static uint64_t to_of(const void *around, uint64_t arc) {
   return around_to(around, arc);
 }
 
+/* Fills d->part. All states start in part 1, so the components get ids from 2 on, which are
+ * then shifted to start at 0. False if memory ran out. */
 static bool cut(struct nearest *d) {
   struct cut cut = {.budget = d->budget,
                     .n = d->around->n,

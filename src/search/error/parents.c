@@ -98,6 +98,8 @@ static uint32_t far_nth(const struct parents *p, uint64_t id) {
   return p->far[low].nth;
 }
 
+/* The link of state `id`. The cursor moves back to the word with the id-th one; c->ones counts
+ * the ones before that word. The one's position minus id is the number of zeros before it. */
 struct parents_step parents_get(const struct parents *p, struct parents_cursor *c,
                                 uint64_t id) {
   struct parents_step step = {UINT64_MAX, p->nth[id] < 255 ? p->nth[id] : far_nth(p, id)};
@@ -116,6 +118,7 @@ struct parents_step parents_get(const struct parents *p, struct parents_cursor *
   return step;
 }
 
+/* The link of the next state, by a forward scan for the first one from bit w->bit on. */
 struct parents_step parents_next(const struct parents *p, struct parents_walk *w) {
   uint64_t id = w->id++;
   struct parents_step step = {UINT64_MAX, p->nth[id] < 255 ? p->nth[id] : far_nth(p, id)};

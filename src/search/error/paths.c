@@ -41,7 +41,9 @@ uint64_t path_from_parents(struct search *s, uint64_t number, struct ts_event *e
   return n;
 }
 
-/* With partial order reduction, the link also records which reduced set the index refers to. */
+/* Adds the link of the new state in row i. With partial order reduction, the link also records
+ * which reduced set the index refers to: it is the index times (POR_NOTE_MAX + 1), plus the
+ * edge's note. */
 static bool keep_parent(struct search *s, const struct rows *rows, uint32_t i) {
   const struct ts_edge *edge = &rows->batch.edge[i];
   uint32_t nth = edge->source;
@@ -54,7 +56,9 @@ static bool keep_parent(struct search *s, const struct rows *rows, uint32_t i) {
 }
 
 /* The watch that records parent links. Rows are answered in firing order, so each one's index
- * among its parent's successors can be counted here. */
+ * among its parent's successors can be counted here: `nth` grows while the parent stays the
+ * same, and is masked to 0 otherwise. An answer is 1 for a new state and 0 for an old one, so
+ * `fresh` collects the new rows. Returns the first row that failed, or `to`. */
 static uint32_t keep_parents(void *context, struct rows *rows, uint32_t from, uint32_t to,
                              bool put) {
   struct search *s = context;

@@ -54,6 +54,8 @@ static uint32_t stem_length(const struct shorten *d) {
 
 /* ---- along the lasso ---- */
 
+/* A callback of replay(), which passes the state after n events. Adds the state to the graph,
+ * and returns false to end the replay there. */
 static bool add_initial(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
   struct shorten *d = context;
@@ -96,6 +98,8 @@ static bool improve_lasso(struct shorten *d) {
   return true;
 }
 
+/* Keeps the cycle, rotated to start at the state that is nearest to the initial one, and makes
+ * the shortest path there the stem. False if that is no shorter. */
 static bool improve_stem(struct shorten *d) {
   struct search_trail *trail = d->trail;
   struct nearest_lasso lasso = {.event = d->event, .most = stem_length(d)};
@@ -147,7 +151,8 @@ static void shorten_lasso(struct shorten *d) {
 
 /* ---- paths ---- */
 
-/* True if the error occurs in a known state; *last is then the event that fails, if any. */
+/* True if the error occurs in a known state; *last is then the event that fails, if any.
+ * successors() returns 1 if more follow, and 2 if it was aborted. */
 static bool has_error(struct shorten *d, uint64_t state, struct ts_event *last) {
   struct around *a = &d->around;
   struct ts_batch *batch = &a->rows.batch;
@@ -175,6 +180,8 @@ static bool add_path_state(void *context, uint32_t n, const struct ts_edge *edge
          add_state(context, n, edge, state, length);
 }
 
+/* Explores around the trail, and replaces it by the shortest path to a state with the same
+ * error. `failing` is 1 if the error is in an event, which is then appended. */
 static void improve_path(struct shorten *d) {
   struct around *a = &d->around;
   struct search_trail *trail = d->trail;

@@ -23,6 +23,8 @@ struct queue {
   uint64_t from, n; /* position of the first ref in the first block; number of refs */
 };
 
+/* `any` is the bitmap of the ranks that are not empty, `n` counts all refs, and `random` is the
+ * state of the generator. */
 struct candidates {
   struct budget *budget;
   uint32_t bytes; /* of a ref */

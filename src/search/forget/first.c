@@ -23,7 +23,8 @@ bool first_is_needed(const struct search_options *options) {
   return kind != NULL && (kind->traits & FORGET_COUNTS) && options->checkpoint.resume == NULL;
 }
 
-/* The watch: counts each event when it arrives at its target. */
+/* The watch, which observes the store's answers: counts each event when it arrives at its
+ * target. Unless `put`, the rows were only looked up, and those not found will come again. */
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
                          bool put) {
   const struct counters *counters = context;

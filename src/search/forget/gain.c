@@ -50,6 +50,9 @@ void gain_end(struct gain *g) {
     rows_close(&g->neighbours, g->once->config.budget);
 }
 
+/* A state's bits in the store are, from the lowest: the SHORTAGE_ flags, its counter, and its
+ * node in the tree of open states. g->full is the counter's mask, and also its saturated
+ * value. */
 static uint64_t counter_of(const struct gain *g, uint64_t bits) {
   return bits >> SHORTAGE_SHIFT & g->full;
 }
@@ -67,13 +70,14 @@ static bool is_new(const struct gain *g, uint64_t bits) {
   return tdtree_at(g->once->config.tree, node_of(g, bits))->pred == g->node;
 }
 
+/* Adds `more` to the gain of the open state with these bits. */
 static void add(const struct gain *g, uint64_t bits, int32_t more) {
   const struct forget_config *config = &g->once->config;
   config->order->counted(*config->frontier, node_of(g, bits), more);
 }
 
 /* Hashes and looks up the rows, dropping model errors. `left` is the result of the model's call
- * that produced them; if that was aborted, all rows are dropped. */
+ * that produced them; if that was aborted (2), all rows are dropped. */
 static void find(const struct gain *g, struct rows *rows, int32_t left) {
   const struct forget_config *config = &g->once->config;
   uint32_t n = 0;

@@ -29,6 +29,7 @@ struct forget {
   uint64_t uncounted; /* events that found their counter at zero */
 };
 
+/* Each state has one bit in the store, which is set when it is closed (fully expanded). */
 enum { CLOSED = 1, BITS = 1 };
 
 static void close_method(struct forget *f) {
@@ -52,6 +53,8 @@ static struct forget *open_method(const struct forget_config *config) {
   return NULL;
 }
 
+/* Subtracts the event of row i (a successor state in a batch) from its target's counter, and
+ * deletes the target if it is closed and that was the last event. */
 static void arrive(struct forget *f, const struct rows *rows, uint32_t i) {
   uint64_t hash = rows->hash[i];
   bool counted = counters_decrement(f->counters, hash);
@@ -67,6 +70,8 @@ static void answered(struct forget *f, const struct rows *rows, uint32_t from, u
       arrive(f, rows, i);
 }
 
+/* Handles the rows of stored states early, so that deletions make space for the new ones. A ref
+ * of STORE_NONE makes answered() skip them. */
 static void matched(struct forget *f, struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_OLD) {

@@ -46,6 +46,7 @@ struct forget {
   struct gain gain;           /* if counted */
 };
 
+/* ONE is a count of 1 at the counter's position in a state's bits. */
 enum { CLOSED = SHORTAGE_CLOSED, ONE = 1 << SHORTAGE_SHIFT, NODE_BITS = 32 };
 enum { DEFAULT_COUNTER_BITS = 7, MAX_COUNTER_BITS = 16 }; /* bits */
 
@@ -58,6 +59,7 @@ static uint32_t counter_bits(const struct ts_shape *shape) {
   return bits < MAX_COUNTER_BITS ? bits : MAX_COUNTER_BITS;
 }
 
+/* True if the order is best:pseudo-root, which sorts by gain (gain.c). */
 static bool is_counted(const struct frontier_kind *order) {
   return (order->traits & FRONTIER_COUNTED) != 0;
 }
@@ -170,8 +172,9 @@ static void answered(struct forget *f, const struct rows *rows, uint32_t from, u
   }
 }
 
-/* A state that an earlier row of this batch inserted has no counter yet, so its events are left
- * for answered(). */
+/* Handles the rows (successors in a batch) of stored states early, so that deletions make space
+ * for the new ones. A state that an earlier row of this batch inserted has no counter yet, so
+ * its events are left for answered(). */
 static void matched(struct forget *f, struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_OLD && (from == 0 || once_bits(&f->once, rows->ref[i]) != 0)) {

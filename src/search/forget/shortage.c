@@ -69,6 +69,7 @@ static bool forget(const struct shortage *s, uint64_t ref) {
   return once_forget(s->once, ref, once_hash(s->once, ref, NULL, 0));
 }
 
+/* The initial store bits of a new state: SHORTAGE_ODD if its node's depth is odd. */
 uint64_t shortage_bits(const struct shortage *s, uint64_t node) {
   if (!is_used(s) || node == STORE_NONE)
     return 0;
@@ -133,6 +134,8 @@ static bool may_drop(struct shortage *s, const struct tdtree_node *at) {
          is_certain_to_return(s, ref);
 }
 
+/* Drops up to n open states that are certain to be reached again, and returns how many. Their
+ * nodes stay, marked so that they are not expanded. */
 static uint64_t drop_open(struct shortage *s, uint64_t n) {
   const struct forget_config *config = &s->once->config;
   struct tdtree *tree = config->tree;

@@ -41,6 +41,8 @@ static const struct {
     {"share", STRATEGY_SHARE, false, 1},
 };
 
+/* Maps a number to 8 bits like a small float: exact below 16, and above that the exponent
+ * followed by the four bits after the leading one. */
 uint32_t strategy_quantize(uint64_t number) {
   if (number < 16)
     return (uint32_t)number;
@@ -49,6 +51,7 @@ uint32_t strategy_quantize(uint64_t number) {
   return step > 255 ? 255 : step;
 }
 
+/* Parses "/PERIOD/OFFSET…". s->offsets is a bit set, which is {0} if no offset is given. */
 static bool parse_strata(struct strategy *s, const char *text, const char *end) {
   char *next;
   if (*text != '/')
@@ -154,7 +157,8 @@ bool strategy_parse(struct strategy *s, const char *text, const char **why) {
   return true;
 }
 
-/* Puts a value of `wide` bits into its part's field, dropping low bits if that is narrower. */
+/* Puts a value of `wide` bits into its part's field, dropping low bits if that is narrower. A
+ * part is one criterion, and earlier ones have the higher bits of the rank. */
 static uint32_t fit(const struct strategy_part *part, uint32_t value, uint32_t wide) {
   uint32_t most = (1u << part->bits) - 1;
   value = wide > part->bits ? value >> (wide - part->bits) : value;

@@ -44,6 +44,7 @@ static uint32_t *position_of(struct forget *f, uint32_t node) {
   return (uint32_t *)(void *)segments_at(&f->position, node);
 }
 
+/* The tree's hook for a closed node: lists it for deletion when its class ends. */
 static bool closed(void *context, uint32_t node) {
   struct forget *f = context;
   if (segments_reserve(&f->position, node) == NULL || !node_list_add(&f->closed, node))
@@ -104,7 +105,9 @@ static struct forget *open_method(const struct forget_config *config) {
   return f;
 }
 
-/* The state being expanded is in the class `now`. Initial states wait for resume(). */
+/* Files a new node by its progress: it is expanded in the current class `now`, or else (*later)
+ * waits in the heap or, after a regress event, for the next round. Initial states, which have
+ * no `pred`, wait for resume(). */
 static bool added(struct forget *f, uint32_t node, uint32_t pred, const uint8_t *row,
                   uint32_t length, bool *later) {
   uint64_t key = measure_of(f->cache.config.progress, row, length);

@@ -63,7 +63,9 @@ static void bfs_close(struct frontier *f) {
   budget_free(budget, BUDGET_OPEN, f, sizeof *f);
 }
 
-/* True if the refs of open states are known, from their numbers or their nodes. */
+/* True if the refs of open states are known, from their numbers or their nodes. `keeps` says
+ * what an item of the queue is; with QUEUE_NOTHING, refs are state numbers and the queue is
+ * just the range [head, tail). */
 static bool knows_parent_refs(const struct frontier *f) {
   return f->queue.keeps == QUEUE_NOTHING || f->queue.keeps == QUEUE_NODES;
 }
@@ -106,6 +108,8 @@ static struct frontier *bfs_open(const struct frontier_config *config) {
   return f;
 }
 
+/* Offers the gathered rows for look-up when the batch is full, the level is expanded, a state
+ * needs the space for more successors, or the caller insists (`flush`). */
 static bool bfs_ready(struct frontier *f, bool flush, struct open_range *range) {
   uint32_t n = f->rows.batch.n;
   if (n == 0 || !(n >= f->batch_size || f->expanded == f->level_end || f->partial || flush))
@@ -197,7 +201,8 @@ static bool bfs_add(struct frontier *f, uint32_t node) {
   return true;
 }
 
-/* Adds the new states among the rows. */
+/* Adds the new states among the rows. The store's answer is 1 for a new state and 0 for an old
+ * one. */
 static bool enqueue(struct frontier *f, const struct open_range *range) {
   const struct rows *rows = range->rows;
   uint64_t fresh = 0;
@@ -225,6 +230,7 @@ static bool close_done(struct frontier *f) {
   return fine;
 }
 
+/* Takes the store's answers for a range from bfs_ready(). */
 static bool bfs_settled(struct frontier *f, const struct open_range *range) {
   if (f->origins.at != NULL && !origins_add(&f->origins, range, f->expanded))
     return false;
@@ -263,6 +269,8 @@ static bool bfs_next(struct frontier *f, struct open *open) {
   return true;
 }
 
+/* Called when `open` has been fired into the batch, completely if `done`. The number STORE_NONE
+ * is the virtual root, whose successors are the initial states. */
 static bool bfs_push(struct frontier *f, const struct open *open, uint32_t from, bool done) {
   (void)from;
   f->partial = !done;
@@ -289,7 +297,7 @@ static uint64_t bfs_first_open(const struct frontier *f) {
   return f->queue.keeps == QUEUE_NOTHING ? f->queue.head : STORE_NONE;
 }
 
-/* ---- migration ---- */
+/* ---- migration: the states move to a more compact store when memory is short ---- */
 
 static bool becomes_packed(const struct frontier *f, const struct store_kind *to) {
   return f->queue.keeps == QUEUE_REFS && (to->has & STORE_HANDLES) == 0;
@@ -413,6 +421,7 @@ static void bfs_report(const struct frontier *f, struct search_stats *stats) {
   stats->level.longest_back_edge = f->longest;
 }
 
+/* Turns `first` into the widths of the levels, in place, and hands the array to the caller. */
 static uint64_t *bfs_widths(struct frontier *f, size_t *bytes) {
   uint64_t *width = f->first, found = found_so_far(f->config.stats);
   if (width == NULL || f->queue.keeps == QUEUE_NODES)

@@ -80,10 +80,13 @@ static void set_has_parents(struct frontier *f, bool has_parents) {
   f->batches[0].has_parents = f->batches[1].has_parents = f->taken.has_parents = has_parents;
 }
 
+/* The top state's number: its node if there is a tree, and otherwise OPEN_UNKNOWN. The virtual
+ * root, whose successors are the initial states, has STORE_NONE. */
 static uint64_t number_of_top(const struct frontier *f) {
   return f->node != TDTREE_NONE ? f->node : f->stack.frames == 1 ? STORE_NONE : OPEN_UNKNOWN;
 }
 
+/* The root's depth is UINT64_MAX, so the sum wraps to 0 for an initial state. */
 static uint64_t depth_of_top(const struct frontier *f) {
   return f->base + f->stack.frames - 1;
 }
@@ -148,7 +151,8 @@ static struct frontier *dfs_open(const struct frontier_config *config) {
   return NULL;
 }
 
-/* Schedules rows [from, n) for look-up. */
+/* Schedules rows [from, n) for look-up. OPEN_FIRST asks the store to look up all of them, but
+ * to insert only the first new one. */
 static void schedule_lookup(struct frontier *f, struct rows *rows, uint32_t from) {
   f->range = (struct open_range){rows, from, rows->batch.n, .request = OPEN_FIRST,
                                  .depth = depth_of_top(f) + 1};
@@ -156,8 +160,8 @@ static void schedule_lookup(struct frontier *f, struct rows *rows, uint32_t from
   f->phase = from < rows->batch.n ? LOOKUP : BACKTRACK;
 }
 
-/* The top state, for the listener. Its row is NULL for the root, or if the vector was not
- * kept. */
+/* The top state, for the listener (a cycle search that observes the stack). Its row is NULL for
+ * the root, or if the vector was not kept. */
 static struct open top_of(const struct frontier *f) {
   struct open top = {.number = number_of_top(f), .ref = stack_ref(&f->stack)};
   if (top.number != STORE_NONE && stack_has_state(&f->stack))
@@ -329,6 +333,7 @@ static bool dfs_add(struct frontier *f, uint32_t node) {
   return node_list_add(&f->added, node);
 }
 
+/* Row i is probably the next state. Describes it in *open, so that it can be fired ahead. */
 static void dfs_likely(struct frontier *f, const struct open_range *range, uint32_t i,
                        struct open *open) {
   f->likely = i;

@@ -28,6 +28,8 @@
 #include "base/array.h"
 #include "base/prefetch.h"
 
+/* An event beyond all others. A level's `cursor` is the next event to fire, and those before
+ * `noted` have been fired once already, so their errors are not recorded again. */
 #define EVERYTHING ((struct ts_event){TS_NONE, TS_NONE})
 
 struct level {
@@ -99,12 +101,15 @@ static uint64_t next_level_space(const struct frontier *f) {
   return width - (f->items.n - f->next_begin);
 }
 
+/* True if another state may be fired into the batch before its rows are looked up. */
 static bool can_fire(const struct frontier *f) {
   if (f->partial || (!f->root_done && f->rows.batch.n > 0))
     return false;
   return f->n_levels > 0 && f->fired < f->next_begin && next_level_space(f) > f->rows.batch.n;
 }
 
+/* Offers rows for look-up: as many as fit in the next level are inserted (OPEN_PUT). The rest
+ * are only looked up, in chunks, as far as the first new state (OPEN_SKIP_OLD). */
 bool levels_ready(struct frontier *f, bool flush, struct open_range *range) {
   enum { CHUNK = 16 };
   uint32_t n = f->rows.batch.n;
@@ -224,6 +229,8 @@ static void keep_hot(struct frontier *f, uint32_t i) {
   memcpy(f->row, rows_at(rows, i), rows->batch.stride);
 }
 
+/* Takes the store's answers: appends the new states to the next level, and ends the batch
+ * unless overflowing rows remain to be skipped. */
 bool levels_settled(struct frontier *f, const struct open_range *range) {
   struct rows *rows = range->rows;
   uint32_t n = rows->batch.n;

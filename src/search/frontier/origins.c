@@ -25,7 +25,8 @@ void origins_free(struct origins *o) {
   o->at = NULL;
 }
 
-/* Encodes an edge as an entry. */
+/* Encodes an edge as an entry. `none` masks the action, and the bit above it says that the
+ * parent's expansion was reduced. Entries have 2 bytes, or 4 if `wide`. */
 static inline uint32_t encode(const struct ts_edge *edge, uint32_t none) {
   return (edge->event.action & none) | (open_edge_is_reduced(edge) ? none + 1 : 0);
 }

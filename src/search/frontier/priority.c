@@ -63,6 +63,7 @@ bool priority_ready(struct frontier *f, bool flush, struct open_range *range) {
   return f->rows.batch.n > 0;
 }
 
+/* PRIORITY_COUNTED means that the keys are pseudo-root gains. */
 static uint64_t n_open(const struct frontier *f) {
   return f->keys == PRIORITY_COUNTED ? f->buckets.n : f->heap.n;
 }
@@ -150,6 +151,7 @@ bool priority_add(struct frontier *f, uint32_t node) {
   return enter(f, node, f->row, length);
 }
 
+/* The lowest key comes first, so a key is the negated gain. */
 void priority_add_gain(struct frontier *f, uint32_t node, int32_t more) {
   buckets_move(&f->buckets, node, -more);
 }

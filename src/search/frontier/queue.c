@@ -37,6 +37,9 @@ static bool set_item_kind(struct queue *q, enum queue_keeps keeps,
   return true;
 }
 
+/* Chooses the smallest item that works. None is needed (QUEUE_NOTHING) if the store numbers its
+ * states consecutively (STORE_IDS), can return them (STORE_GETS) and deletes none: the queue is
+ * then a range of numbers. */
 bool queue_open(struct queue *q, const struct frontier_config *config) {
   const struct store_kind *kind = config->store_kind;
   bool gets = (kind->has & STORE_GETS) != 0, ids = (kind->has & STORE_IDS) != 0;
@@ -86,7 +89,8 @@ static struct queue_block *new_block(struct queue *q) {
   if (!block) {
     bytes = (bytes + 4095) / 4096 * 4096;
     block = budget_map(q->budget, BUDGET_OPEN, bytes, false);
-    size_t half = bytes / 8192 * 4096; /* smaller blocks use up the rest of the budget */
+    /* half, in whole pages; smaller blocks use up the rest of the budget */
+    size_t half = bytes / 8192 * 4096;
     for (; !block && half >= QUEUE_MIN_BLOCK && half >= sizeof *block + q->item_bytes;
          half = half / 8192 * 4096) {
       bytes = half;

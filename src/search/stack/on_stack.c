@@ -34,6 +34,8 @@ static uint32_t tag_of(uint64_t raw) {
   return (uint32_t)(hash_finish(raw) >> 32);
 }
 
+/* An entry has the tag in its high half, and the stack position plus 1 in its low half, so that
+ * 0 is a free slot. */
 static uint32_t tag_in(uint64_t entry) {
   return (uint32_t)(entry >> 32);
 }
@@ -94,6 +96,7 @@ bool path_push(struct path *p, uint64_t raw) {
   return true;
 }
 
+/* A later entry moves into the hole unless its home slot lies after the hole, cyclically. */
 static void remove_entry(struct path *p, uint64_t number) {
   uint64_t entry = entry_of(p, number);
   uint64_t mask = p->slots - 1, hole = home(p, tag_in(entry));

@@ -31,13 +31,16 @@ enum {
   PREFETCH_FRAMES = 8 /* frames that are skipped in search of waiting rows to prefetch */
 };
 
+/* FRAME and ANCHOR, the frame of a state that became the anchor, are the odd kinds. PARTIAL is
+ * a cursor. */
 static inline bool is_frame(struct pile_record record) {
   return record.kind & 1;
 }
 
 /* ---- the fields of a record ---- */
 
-/* Writes a state as its delta from the anchor, and returns the end of the output. */
+/* Writes a state as its delta from the anchor, after the XOR of their lengths if that is not 0.
+ * Returns the end of the output. */
 static inline uint8_t *write_state(const struct stack *s, const uint8_t *row, uint32_t length,
                                    uint8_t *at, uint32_t *kind) {
   length ^= s->anchor_length;
@@ -66,7 +69,8 @@ static inline const uint8_t *read_changed(const uint8_t *at, uint64_t *changed) 
   return end;
 }
 
-/* Decodes an event and returns the address after it. */
+/* Decodes an event and returns the address after it. The action takes 2 or 4 bytes, whose top
+ * bit says that the parent's expansion was reduced. The choice follows unless it is 0. */
 static inline const uint8_t *read_event(const struct stack *s, const uint8_t *at, uint32_t kind,
                                         struct ts_event *event, bool *reduced) {
   memcpy(&event->action, at, sizeof event->action);
@@ -158,6 +162,8 @@ void stack_keep(struct stack *s) {
     set_anchor(s);
 }
 
+/* Pushes row i as a waiting row: its raw hash, its event, with keeps_refs the mask of changed
+ * components, and its delta. */
 bool stack_wait(struct stack *s, const struct rows *rows, uint32_t i) {
   if (!s->anchored)
     set_anchor(s);

@@ -41,6 +41,7 @@ static int32_t clamp(int32_t n, int32_t least, int32_t most) {
   return n < least ? least : n > most ? most : n;
 }
 
+/* Key 0 has the middle list. Keys beyond the range share the first and the last one. */
 static uint32_t list_of(const struct bucket_link *at) {
   return (uint32_t)clamp(at->key + BUCKETS / 2, 0, BUCKETS - 1);
 }
@@ -91,6 +92,7 @@ bool buckets_add(struct buckets *b, uint32_t node) {
   return true;
 }
 
+/* Bit i of b->any is set if list i is not empty, so the lowest bit gives the lowest key. */
 uint32_t buckets_take(struct buckets *b) {
   uint32_t node = b->first[__builtin_ctzll(b->any)];
   unlink_node(b, node);

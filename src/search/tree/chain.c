@@ -27,6 +27,8 @@ static bool release(struct tdtree *nodes, uint32_t node) {
   return true;
 }
 
+/* Called when all successors of a node have been fired. With exactly one, it belongs to a
+ * chain; otherwise it ends the chain of its ancestors. False if memory ran out. */
 bool chain_fired(struct tree *tree, uint32_t node) {
   struct tdtree_node *at = tdtree_at(&tree->nodes, node);
   if (at->degree == 1)

@@ -4,10 +4,11 @@
  * one, so it cannot count them exactly.
  *
  * Flajolet, Fusy, Gandouet and Meunier, "HyperLogLog: the analysis of a near-optimal
- * cardinality estimation algorithm" (2007). Each register keeps the longest run of leading
- * zeros among its hashes, which grows with the number of distinct hashes. The estimator is that
- * of Ertl, "New cardinality estimation algorithms for HyperLogLog sketches" (2017), which stays
- * accurate while some registers are empty.
+ * cardinality estimation algorithm" (2007). The top 14 bits of a hash select a register
+ * (distinct_note() in distinct.h). It holds one more than the longest run of leading zeros in
+ * the remaining bits of its hashes, or 0 if it has had none. That grows with the number of
+ * distinct hashes. The estimator is that of Ertl, "New cardinality estimation algorithms for
+ * HyperLogLog sketches" (2017), which stays accurate while some registers are empty.
  */
 #include "search/tree/distinct.h"
 

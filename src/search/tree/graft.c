@@ -72,6 +72,8 @@ static bool build(struct tree *tree, uint64_t n, struct node_list *list) {
   return true;
 }
 
+/* Builds the tree if that is due. While the order has successors pending, it only asks to be
+ * called again (`attention`). The open states have the numbers [first, w->found). */
 void graft_build(struct tree *tree) {
   struct worker *w = tree->worker;
   struct search *s = w->search;

@@ -63,6 +63,9 @@ static uint32_t without_nodes(struct rows *rows, uint32_t from, uint32_t to) {
   return from;
 }
 
+/* The store has answered rows [from, to), and inserted the new ones if `put`; these get nodes.
+ * `entry` is their time of entry, for the replacement strategy. Returns the first row that
+ * failed, or `to`. */
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
                          bool put) {
   struct tree *tree = context;
@@ -78,7 +81,8 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   return to;
 }
 
-/* Counts a state's successors, for chain reduction and the out-degree criterion. */
+/* Counts a state's successors, for chain reduction and the out-degree criterion. Events before
+ * open->noted, or all if open_is_noted(), were fired and counted before. */
 static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
   struct tree *tree = context;
   const struct ts_batch *batch = &open->into->batch;
@@ -91,7 +95,8 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
   return more || !tree->chains || chain_fired(tree, node);
 }
 
-/* The path to a node of a grafted tree: the parent links supply the part before its root. */
+/* The path to a node of a grafted tree, which graft.c built in mid-search. The parent links
+ * supply the part before its root, whose event.choice is its state's number in them. */
 static uint64_t path_by_parents(struct search *s, uint32_t node, struct ts_event *event) {
   const struct tdtree *nodes = &s->tree->nodes;
   uint64_t n = (uint64_t)tdtree_at(nodes, node)->depth + 1, left = n;
@@ -242,6 +247,8 @@ void tree_shrink(struct tree *tree) {
     search_limit(tree->worker->search, SEARCH_TREE);
 }
 
+/* Returns how many more states may be stored. If the cache is full, it evicts one and returns
+ * 1, or returns 0 if none can be evicted. */
 uint64_t tree_ensure_capacity(struct tree *tree) {
   if (tree->nodes.rebuilds && rebuilt_memory_is_low(&tree->nodes))
     evict_all(tree); /* early, because orders cannot ask for memory */
@@ -253,6 +260,8 @@ uint64_t tree_ensure_capacity(struct tree *tree) {
   return tree->forget == NULL || drop(tree, 1) > 0 ? 1 : 0;
 }
 
+/* Called when memory runs out: evicts about 1/32 of the states, and limits the store to the
+ * rest. False if none can be evicted. */
 bool tree_free_memory(struct search *s) {
   struct tree *tree = s->tree;
   uint64_t stored = s->worker->stats.stored, part = stored / 32 + 1;
@@ -268,6 +277,7 @@ bool tree_free_memory(struct search *s) {
   return true;
 }
 
+/* Freezes the store's size once 11/12 of the budget, the reserve included, is in use. */
 void tree_poll(struct worker *w) {
   struct tree *tree = w->search->tree;
   uint64_t most = budget_limit(w->search->budget);

@@ -108,6 +108,8 @@ static uint32_t node_of(struct conversion *m, uint64_t parent) {
   return m->nodes.at[m->rank];
 }
 
+/* Makes a node for state `id`. Its parent link only says which successor it was, so the parent
+ * is fired again to recover the event. */
 static bool add_node(struct conversion *m, uint64_t id, const struct parents_step *step,
                      uint32_t entry) {
   struct worker *w = m->tree->worker;
@@ -194,6 +196,8 @@ static bool convert(struct conversion *m) {
   return fine;
 }
 
+/* Builds the tree if that is due. While the order has successors pending, it only asks to be
+ * called again (`attention`). */
 void late_build(struct tree *tree) {
   struct worker *w = tree->worker;
   struct search *s = w->search;

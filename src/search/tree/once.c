@@ -24,8 +24,10 @@ static uint64_t look_up(struct tree *tree, const struct open *open) {
   return one->answer[0] == STORE_OLD ? one->ref[0] : STORE_NONE;
 }
 
-/* A state whose successors do not fit in one batch is fired in parts. The cursor has already
- * advanced and cannot identify the first part, so every part is reported. */
+/* Tells the pseudo-root method (FORGET_BACKWARD) that events of a node were fired, unless all
+ * had been before (open_is_noted). A state whose successors do not fit in one batch is fired in
+ * parts. The cursor has already advanced and cannot identify the first part, so every part is
+ * reported. */
 static void note_begun(struct tree *tree, const struct open *open) {
   if ((tree->forget_kind->traits & FORGET_BACKWARD) && !open_is_noted(open))
     tree->forget_kind->begun(tree->forget, tdtree_node(open->number));
@@ -47,6 +49,8 @@ static bool has_copies(const struct tree *tree) {
   return (tree->worker->order->traits & FRONTIER_PATH) && tree->nodes.hooks.leaves == NULL;
 }
 
+/* Events of `open` were fired into the rows from `from` on; `more` follow. The number
+ * STORE_NONE is the virtual root, whose successors are the initial states. */
 static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
   struct tree *tree = context;
   const struct rows *rows = open->into;
@@ -68,12 +72,15 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
   return true;
 }
 
+/* Reports the rows of stored states early, so that deletions make space for the new ones. */
 static void met(void *context, struct rows *rows, uint32_t from, uint32_t to) {
   const struct tree *tree = context;
   tree->forget_kind->met(tree->forget, rows, from, to);
   rows->on_match.notified = to;
 }
 
+/* Reports the events that have arrived. Unless `put`, the rows were only looked up, and those
+ * not found will come again. */
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
                          bool put) {
   struct tree *tree = context;

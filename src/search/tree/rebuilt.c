@@ -138,8 +138,9 @@ void rebuilt_attach(struct tdtree *tree) {
 
 /* ---- rebuilding ---- */
 
-/* Each run of `spacing` numbers has its anchor at a pseudo-random offset. Otherwise a path
- * whose numbers grow in equal steps could miss all anchors. */
+/* Each run of `spacing` numbers has its anchor at a pseudo-random offset: a 32-bit
+ * multiplicative hash of the run's index, scaled to [0, spacing). Otherwise a path whose
+ * numbers grow in equal steps could miss all anchors. */
 static bool is_anchor(const struct store *s, uint32_t node) {
   return s->spacing > 0 &&
          node % s->spacing == (uint64_t)(node / s->spacing * 0x9E3779B9u) * s->spacing >> 32;
@@ -311,6 +312,8 @@ static bool take_slot(struct store *s, uint32_t bytes, uint64_t *id) {
   return true;
 }
 
+/* Stores the state of a node that leaves the tree in full, and changes its ref in the index
+ * from 2 * node to 2 * slot + 1. Returns the new ref, or STORE_NONE if there is no space. */
 uint64_t rebuilt_keep(struct tdtree *tree, uint32_t node) {
   struct store *s = tree->work->store;
   const struct cached *state = rebuild(s, node);

@@ -66,10 +66,13 @@ void tdtree_close(struct tdtree *tree) {
   *tree = (struct tdtree){0};
 }
 
+/* A group is TDTREE_GROUP (64) consecutive nodes, named by the first. That one is no node but
+ * the header, whose mask `free` has a bit for each of the others. */
 static struct tdtree_group *group_at(const struct tdtree *tree, uint32_t first) {
   return (struct tdtree_group *)(void *)tree->group_base[first / TDTREE_GROUP];
 }
 
+/* Puts a group on the list of those to allocate from: last if is_fifo, and otherwise first. */
 static void list_group(struct tdtree *tree, struct tdtree_group *group, uint32_t first) {
   bool append = tree->is_fifo && tree->first != TDTREE_NONE;
   group->listed = true;
@@ -251,6 +254,8 @@ bool tdtree_release(struct tdtree *tree, uint32_t node) {
   return !unref(tree, node) || leave(tree, &node, 1);
 }
 
+/* Detaches a node from its stored state, which may then be deleted, and returns the state's ref
+ * (its handle in the store). With a store that rebuilds states, nodes have no `ref` member. */
 uint64_t tdtree_unpin(struct tdtree *tree, uint32_t node) {
   struct tdtree_node *at = tdtree_at(tree, node);
   uint64_t ref = tdtree_ref(tree, node);

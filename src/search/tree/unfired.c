@@ -99,6 +99,10 @@ static void defer_subtraction(struct unfired *u, uint32_t i, const struct rows *
     }
 }
 
+/* Fires the skipped actions of `open`, by passing the fired ones as the set to skip, and
+ * subtracts their events. Not if the state was fired before (open_is_noted) or the method has
+ * fallen back to caching. successors() returns 1 if more follow, and 2 if the search must
+ * stop. */
 void unfired_subtract(struct tree *tree, const struct open *open, uint32_t from) {
   const struct worker *w = tree->worker;
   const struct ts *ts = w->search->ts;

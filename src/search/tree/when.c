@@ -10,8 +10,9 @@
 
 #include "search/tree/rebuilt.h"
 
-/* True if a FORGET_ONCE method needs a tree from the start: it falls back to eviction when
- * memory runs low, and the tree cannot be grafted then. */
+/* True if a FORGET_ONCE method, which deletes states after their last incoming event, needs a
+ * tree from the start: it falls back to eviction when memory runs low, and the tree cannot be
+ * grafted (built by graft.c) then. */
 static bool needs_tree_for_fallback(const struct worker *w) {
   const struct search_options *options = w->search->options;
   return tree_forgets_once(w) && (options->forget.kind->traits & FORGET_EVICTS) &&
