@@ -46,6 +46,10 @@ static struct ir_expr *at_accepting(struct dve_lower *l) {
 
 /* ---- general acceptance ---- */
 
+/* The automaton under construction. Its atoms are the conditions that its edges test, numbered
+ * from `first` in the model; state 0 is the one that guesses. `condition` belongs to the
+ * current process, and `any` is the disjunction over all so far. `why` is the reason for giving
+ * up, or NULL. */
 struct acceptances {
   struct dve_lower *l;
   uint32_t first, n_atoms;
@@ -105,6 +109,8 @@ static void add_process(struct acceptances *a, struct ir_process *p,
     add_location_class(a, p, state, k, here);
 }
 
+/* Builds the guessing automaton and converts it to a Büchi claim. Returns NULL, or why it is
+ * too large. */
 static const char *add_general_claim(struct dve_lower *l, const struct dve_file *file) {
   struct acceptances a = {.l = l, .first = l->model->atoms.n, .n_states = 1};
   struct claim claim = {.kind = CLAIM_ACCEPTANCE,

@@ -15,8 +15,10 @@
 
 #include "base/bits.h"
 
-/* A copy of the process for one part of the acceptance condition, in the direct translation. It
- * is degeneralised: it awaits its clauses in turn, with one level of states for each. */
+/* A copy of the process for one part (disjunct) of the acceptance condition, in the direct
+ * translation. The part's `fin` marks may occur only finitely often, and some mark of each of
+ * its clauses must recur. The copy is degeneralised: it awaits the clauses in turn, with one
+ * level of states for each. */
 struct copy {
   struct acceptance_part part;
   bool accepts;
@@ -47,7 +49,8 @@ struct property {
 
 /* ---- conditions ---- */
 
-/* Returns the condition's atom, counted from the claim's first, and adds it if it is new. */
+/* Returns the condition's atom (a state predicate that edges test), counted from the claim's
+ * first, and adds it if it is new. */
 static uint32_t atom_of(struct property *p, struct ir_expr *condition) {
   const struct ir_atoms *atoms = &p->l->model->atoms;
   for (uint32_t i = p->first; i < atoms->n; i++)
@@ -57,7 +60,8 @@ static uint32_t atom_of(struct property *p, struct ir_expr *condition) {
   return ir_add_atom(p->l->model, text, condition->span, condition) - p->first;
 }
 
-/* Sets *cube to the letters that satisfy the condition. Returns false if it is constantly
+/* Sets *cube to the condition as a conjunction of literals: two bit masks of the atoms that
+ * must be true and false. An empty cube is true. Returns false if the condition is constantly
  * false. */
 static bool cube_of(struct property *p, struct ir_expr *condition, struct claim_cube *cube) {
   *cube = (struct claim_cube){0, 0};
@@ -102,7 +106,8 @@ static void push_edge(struct property *p, struct claim_edge edge, struct claim_c
   *ARENA_PUSH(p->l->arena, &p->edges) = edge;
 }
 
-/* Adds an edge to the sink for a failing assertion. */
+/* Adds an edge to the sink of level 0 for a failing assertion. An edge's `fault` is 1 + the
+ * index of its fault. */
 static void push_failure(struct property *p, uint32_t state, struct span assertion,
                          struct claim_cube fails) {
   *ARENA_PUSH(p->l->arena, &p->faults) =
@@ -115,9 +120,9 @@ static void push_failure(struct property *p, uint32_t state, struct span asserti
       fails);
 }
 
-/* Sets *hold to the letters that satisfy all assertions of a location, or returns false if one
- * always fails. Only the first copy gets edges for failures, because any run that reaches one
- * does so there too. */
+/* Sets *hold to the conjunction of all assertions of a location, or returns false if one always
+ * fails. Only the first copy gets edges for failures, because any run that reaches one does so
+ * there too. */
 static bool add_assertions(struct property *p, bool is_first, uint32_t state, uint32_t location,
                            struct claim_cube *hold) {
   const struct dve_assertions *list = &p->declared->assertions;
@@ -141,7 +146,9 @@ static bool add_assertions(struct property *p, bool is_first, uint32_t state, ui
 }
 
 /* Adds the claim edges for e: one within its copy and, from the first copy, one into each of
- * the others. Fin marks exclude some of them. */
+ * the others. Fin marks exclude some of them. The edge that satisfies the last clause returns
+ * to the copy's first level and is the accepting one. `change` is 1 + the index of e's
+ * assignments in model->changes, or 0. */
 static void add_steps(struct property *p, const struct copy *own, uint32_t level,
                       const struct ir_edge *e, uint32_t change, struct claim_cube cube) {
   const uint64_t marks = p->condition.marks[e->from];

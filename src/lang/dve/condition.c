@@ -32,6 +32,8 @@ static uint32_t location_of(const struct conditions *s, uint32_t i) {
   return dve_location(s->l, s->process, s->a->states.at[i]);
 }
 
+/* The sets lie one after the other in `states`, and `sets` holds the end of each. Büchi
+ * acceptance has a single set and no entry there. */
 static uint32_t set_begin(const struct conditions *s, uint32_t k) {
   return k == 0 ? 0 : s->a->sets.at[k - 1];
 }
@@ -48,6 +50,8 @@ static uint64_t mark_set(struct conditions *s, uint32_t k) {
   return mark;
 }
 
+/* Adds a disjunct to *to: every mark in the mask `inf` recurs, and none in `fin` does. With
+ * both 0 it is true. */
 static void add_or(struct conditions *s, struct acceptance *to, uint64_t inf, uint64_t fin) {
   const struct acceptance one =
       acceptance_of(s->l->arena, (struct acceptance_alternative){inf, fin});

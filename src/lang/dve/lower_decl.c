@@ -31,6 +31,8 @@ static const char *kind_name(enum dve_symbol_kind kind) {
   return "state";
 }
 
+/* Adds a symbol, and warns if a local variable hides a global name. Returns false after
+ * reporting a duplicate. */
 bool dve_declare(struct dve_lower *l, const struct dve_symbol *s) {
   const struct dve_symbol *older = dve_names_add(l->names, s);
   if (older == NULL) {
@@ -97,6 +99,8 @@ static bool check_initial(struct dve_lower *l, const struct dve_variable *d,
   return false;
 }
 
+/* Evaluates the initialiser. While l->initialising is set, variables stand for their initial
+ * values. Clearing l->failed starts a new statement, which may report one error. */
 static void lower_initial(struct dve_lower *l, const struct dve_variable *d,
                           struct ir_variable *v) {
   l->failed = false;
@@ -190,6 +194,7 @@ void dve_lower_channels(struct dve_lower *l, const struct dve_channels *list) {
   }
 }
 
+/* Makes a channel that was declared without types carry n values. */
 void dve_widen_channel(struct dve_lower *l, struct ir_channel *c, uint32_t n) {
   const struct ir_type **field = ARENA_ARRAY(l->arena, n, const struct ir_type *);
   /* Buffered values are stored in the state and need a type, so they get the widest. */

@@ -9,9 +9,10 @@ static struct ir_expr *new_expr(struct dve_lower *l, enum ir_expr_kind kind, str
   return e;
 }
 
-/* The cache entry for a leaf. A constant or scalar inside a larger expression cannot fail, so
- * its source position is never needed and all its occurrences can share one node. Such leaves
- * are half of a large model. */
+/* The entry for a leaf in a direct-mapped cache, indexed by the top bits of a multiplicative
+ * hash. A constant or scalar inside a larger expression cannot fail, so its source position is
+ * never needed and all its occurrences can share one node. Such leaves are half of a large
+ * model. */
 static struct ir_expr **shared_leaf(struct dve_lower *l, const struct ir_variable *v,
                                     int32_t value) {
   const uint32_t hash = ((uint32_t)value * 31 + (uint32_t)((uintptr_t)v >> 4)) * 0x9E3779B1u;
@@ -68,6 +69,8 @@ static int32_t initial_value(const struct ir_variable *v, int32_t index) {
   return v->initial == NULL ? 0 : v->initial[index];
 }
 
+/* Lowers v[e->a], or v[0] without an index. A valid constant index is folded to the element's
+ * value if the array is constant, or inside an initialiser. */
 static struct ir_expr *lower_element(struct dve_lower *l, const struct dve_expr *e,
                                      struct ir_variable *v) {
   struct ir_expr *index = e->a == NULL ? constant(l, 0, e->span) : lower_operand(l, e->a);

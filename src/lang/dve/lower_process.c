@@ -55,6 +55,8 @@ static bool find_location(struct dve_lower *l, struct span name, uint32_t *locat
   return false;
 }
 
+/* Sets `flag` on the named locations; with 0 it only checks the names. Clearing l->failed, here
+ * and below, lets the next item report an error of its own. */
 static void flag_locations(struct dve_lower *l, const struct dve_names_list *names,
                            struct ir_location *location, unsigned flag) {
   for (uint32_t i = 0; i < names->n; i++) {
@@ -121,6 +123,8 @@ static void lower_effects(struct dve_lower *l, const struct dve_assignments *lis
   edge->effect = effect;
 }
 
+/* The guard is evaluated at the source location and the effects at the target. l->location
+ * matters only where the property process tests its own location. */
 static void lower_edge(struct dve_lower *l, const struct dve_transition *t,
                        struct ir_edge *edge) {
   edge->span = t->span;

@@ -13,6 +13,7 @@ static struct ir_channel *find_channel(struct dve_lower *l, struct span name) {
   return s != NULL && s->kind == DVE_SYMBOL_CHANNEL ? s->channel : NULL;
 }
 
+/* Gives each untyped channel the number of values of its first operation that has any. */
 void dve_lower_arity(struct dve_lower *l, const struct dve_file *file) {
   for (uint32_t i = 0; i < file->processes.n; i++) {
     const struct dve_transitions *list = &file->processes.at[i]->transitions;
@@ -64,6 +65,8 @@ static void report_channel(struct dve_lower *l, struct span name) {
     dve_suggest(l, DVE_SYMBOL_CHANNEL, NULL, name);
 }
 
+/* Lowers the channel operation of a transition. In a synchronous system it is only checked. On
+ * a buffered channel it is `late`: it is executed after the transition's effects. */
 void dve_lower_sync(struct dve_lower *l, const struct dve_transition *t, struct ir_edge *edge) {
   l->failed = false;
   struct ir_channel *c = find_channel(l, t->channel);

@@ -86,6 +86,8 @@ const struct dve_symbol *dve_names_find(const struct dve_names *names,
   return *slot == 0 ? NULL : &names->symbols.at[*slot - 1];
 }
 
+/* The most similar name in the scope or the model, or NULL. Symbol kinds are single bits, and
+ * `kinds` is a mask of them. */
 const char *dve_names_closest(const struct dve_names *names, const struct ir_process *scope,
                               unsigned kinds, struct span wrong) {
   uint32_t length = wrong.end - wrong.begin;

@@ -46,6 +46,8 @@ static struct dve_expr *check_height(struct dve_parser *p, struct dve_expr *e) {
   return NULL;
 }
 
+/* Counts one level of nesting, which the caller undoes. Returns false after an error if it is
+ * too deep. */
 static bool enter(struct dve_parser *p) {
   if (++p->depth <= DVE_MAX_DEPTH)
     return true;

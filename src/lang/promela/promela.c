@@ -9,6 +9,8 @@
 
 #include <string.h>
 
+/* Mutually recursive grammar rules, called through this table to avoid cycles between the
+ * parser's files. */
 static const struct promela_grammar grammar = {promela_parse_primary, promela_parse_receive,
                                                promela_parse_block};
 
@@ -48,6 +50,8 @@ static void declare_all(struct promela_parser *p, const struct promela_model *mo
   }
 }
 
+/* Parses a command-line condition, such as an invariant, over the names of an existing model.
+ * Returns NULL after an error. */
 struct promela_expr *promela_read_condition(struct promela_model *model, struct diag *diag,
                                             const struct source *source) {
   const uint32_t before = diag_errors(diag);

@@ -43,6 +43,8 @@ static unsigned label_flags(const struct promela_label *l) {
          (l->is_progress ? IR_PROGRESS : 0u);
 }
 
+/* Attaches labels to a node. A label's `flow` is 1 + its index in f->labels, and the first
+ * label names the node. */
 static void set_labels(struct flow *f, const struct promela_label_list *list,
                        struct flow_node *node) {
   for (uint32_t i = 0; i < list->n; i++) {
@@ -92,6 +94,8 @@ static void append(struct flow *f, struct flow_sequence *s, struct flow_node *no
 
 /* ---- atomic ---- */
 
+/* Builds an atomic sequence, d_step or plain block. It inherits the label flags of its first
+ * statement. */
 static struct flow_node *build_group(struct flow *f, const struct promela_stmt *stmt) {
   enum flow_kind kind = stmt->kind == PROMELA_D_STEP ? FLOW_DSTEP : FLOW_GROUP;
   struct flow_node *node = new_node(f, kind, stmt);
@@ -152,6 +156,8 @@ static struct flow_node *build_unless(struct flow *f, const struct promela_stmt 
   return node;
 }
 
+/* Appends an unless and the JOIN where its body and escape (parts 0 and 1) meet again. A
+ * labelled one is first wrapped in a GROUP that carries the labels. */
 static void add_unless(struct flow *f, struct flow_sequence *s, struct flow_node *node) {
   const struct promela_label_list *labels = unless_labels(node->stmt);
   if (labels->n > 0 && !node->is_wrapped) {
@@ -228,6 +234,8 @@ static struct flow_node *build_choice(struct flow *f, const struct promela_stmt 
   return node;
 }
 
+/* Appends an if or do. All options end in one JOIN, which follows an if but precedes a do, and
+ * so closes the loop. A do is followed by an EXIT, the target of its breaks. */
 static void add_choice(struct flow *f, struct flow_sequence *s, struct flow_node *node) {
   number(f, node);
   struct flow_node *join = new_node(f, FLOW_JOIN, node->stmt), *after = join;
@@ -256,6 +264,8 @@ static void add_statement(struct flow *f, struct flow_sequence *s,
     add(f, s, node);
 }
 
+/* Records the sequence's own last node as its `extent`; `last` moves on if a JOIN is
+ * appended. */
 static struct flow_sequence *finish_sequence(struct flow_sequence *s) {
   s->extent = s->last;
   return s;
@@ -315,6 +325,8 @@ static struct flow_node *build_for(struct flow *f, struct flow_sequence *s,
   return node;
 }
 
+/* A choice with one assignment for each value or, if the select is not one step (select.c), a
+ * counting loop. */
 static struct flow_node *build_select(struct flow *f, struct flow_sequence *s,
                                       const struct promela_stmt *stmt) {
   const uint32_t n = flow_select_values(f, stmt);
@@ -381,7 +393,9 @@ static struct flow_node *build_parts(struct flow *f, struct flow_sequence *s,
   }
 }
 
-/* Labels and numbers a node from build_parts(), and appends it to the sequence. */
+/* Labels and numbers a node from build_parts(), and appends it to the sequence. The loop made
+ * for a for or select is not labelled here, except under --spin: set_loop_labels() has done
+ * that. */
 static void add(struct flow *f, struct flow_sequence *s, struct flow_node *node) {
   const struct promela_stmt *stmt = node->stmt;
   bool written_loop = node->kind != FLOW_CHOICE || !node->is_loop || stmt->kind == PROMELA_DO ||

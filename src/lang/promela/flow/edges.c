@@ -47,6 +47,8 @@ static void mark_targets(struct flow_node *choice) {
 
 /* ---- edges ---- */
 
+/* An edge is represented by its origin: the node whose step it executes, and whose `to` is its
+ * target. */
 static void push_edge(struct flow *f, struct flow_edges *list, const struct flow_node *origin) {
   struct flow_edge *e = ARENA_PUSH(f->arena, list);
   e->origin = origin;
@@ -72,6 +74,8 @@ static void find_edges(struct flow *f, struct flow_node *node) {
     push_edge(f, &node->edges, node);
 }
 
+/* The steps that a d_step can begin with. With exactly one, *inside is NULL; otherwise it is
+ * the inner location that chooses among them. */
 const struct flow_edges *flow_guards(const struct flow_node *dstep, struct flow_node **inside) {
   struct flow_node *first = flow_start(dstep->parts.at[0]);
   *inside = first->edges.n == 1 ? NULL : first;
@@ -116,6 +120,8 @@ static void add_escape(struct flow *f, struct flow_edges *list, const struct flo
   }
 }
 
+/* Puts the first steps of all escapes that can interrupt the node before its own edges. Nothing
+ * interrupts a d_step once it has begun. */
 static void add_escapes(struct flow *f, struct flow_node *node) {
   struct flow_edges own = node->edges;
   if (node->dstep != NULL)
@@ -166,6 +172,8 @@ static void number_locations(struct flow *f) {
   }
 }
 
+/* Propagates label flags, collects edges and escapes, and finds the reachable locations
+ * breadth-first, with f->location as the queue. */
 static void add_all_edges(struct flow *f) {
   for (uint32_t i = 0; i < f->nodes.n; i++)
     if (is_choice(f->nodes.at[i]))

@@ -9,6 +9,7 @@
 
 #include <stddef.h>
 
+/* The node that carries the label, or NULL. label->flow is 1 + its index in f->labels. */
 struct flow_node *flow_labelled(const struct flow *f, const struct promela_label *label) {
   return label->flow == 0 ? NULL : f->labels.at[label->flow - 1].node;
 }
@@ -20,6 +21,7 @@ bool flow_begins_with(const struct flow_node *group, const struct flow_node *nod
   return at == node;
 }
 
+/* The target of a goto, or for a break the EXIT node after its loop. */
 static struct flow_node *target_of(const struct flow *f, const struct flow_node *node) {
   if (node->stmt->kind == PROMELA_GOTO)
     return flow_labelled(f, node->stmt->label);
@@ -83,6 +85,8 @@ static void report_cycle(const struct flow *f, const struct flow_node *node) {
   diag_hint(f->diag, "put a skip after the label");
 }
 
+/* Follows hops to the node where a process stops. `status` is that of the arriving step; with
+ * FLOW_ATOMIC, the path does not leave the atomic sequence. */
 struct flow_node *flow_skip_jumps(struct flow *f, struct flow_node *node, unsigned status) {
   struct flow_node *at = node;
   struct cycle_finder finder = {NULL, 0, 0};
@@ -120,7 +124,9 @@ static struct flow_node *skip_jumps_in_dstep(struct flow *f, struct flow_node *n
 
 /* ---- gotos between atomic sequences ---- */
 
-/* A goto out of an atomic sequence releases control; a goto into another one keeps it. */
+/* A goto out of an atomic sequence releases control; a goto into another one keeps it.
+ * FLOW_ATOMIC marks a step after which the process keeps control, and FLOW_LAST the last step
+ * of an atomic sequence. */
 static void adjust_atomic_gotos(const struct flow *f, struct flow_sequence *s) {
   const unsigned inside = FLOW_ATOMIC | FLOW_LAST;
   for (struct flow_node *node = s->first; node != NULL; node = node->next) {

@@ -9,6 +9,9 @@
 
 /* ---- escapes ---- */
 
+/* Adds the escape to a node and its inner nodes. It does not enter a d_step, which cannot be
+ * interrupted. Of an unless only the body (part 0) is visited; its escape is reached through
+ * the body's nodes. */
 static void attach_node(struct flow *f, struct flow_node *node, struct flow_sequence *escape) {
   for (uint32_t i = node->escapes.n; i-- > 0;)
     if (node->escapes.at[i] == escape)
@@ -23,6 +26,8 @@ static void attach_node(struct flow *f, struct flow_node *node, struct flow_sequ
     flow_attach_escape(f, node->parts.at[i], escape);
 }
 
+/* Applies the escape to the sequence's own nodes. They end at `extent`, before any JOIN that
+ * was appended to it. */
 void flow_attach_escape(struct flow *f, struct flow_sequence *to,
                         struct flow_sequence *escape) {
   for (struct flow_node *node = to->first; node != NULL; node = node->next) {
@@ -34,6 +39,8 @@ void flow_attach_escape(struct flow *f, struct flow_sequence *to,
 
 /* ---- atomic ---- */
 
+/* Marks every step as keeping control (FLOW_ATOMIC) and, unless `dstep` is NULL, as inside it.
+ * A d_step nested in another becomes a plain block. */
 void flow_mark_atomic(struct flow_sequence *s, struct flow_node *dstep) {
   for (struct flow_node *node = s->first;; node = node->next) {
     node->status |= FLOW_ATOMIC;
@@ -48,6 +55,7 @@ void flow_mark_atomic(struct flow_sequence *s, struct flow_node *dstep) {
   }
 }
 
+/* Makes the last step of an atomic sequence release control. */
 void flow_end_atomic(struct flow_sequence *s) {
   struct flow_node *last = s->last;
   if (last->kind == FLOW_GROUP) {

@@ -41,7 +41,9 @@ struct claim_builder {
   const char *why;  /* why the claim cannot be run, or NULL */
 };
 
-/* The conditions, fault and change accumulated along a path through an atomic sequence. */
+/* The conditions, fault and change accumulated along a path through an atomic sequence. The
+ * cube is two bit masks, of the atoms that must be true and false. `fault` and `change` are 1 +
+ * an index into c->faults and ir.changes, or 0 for none. */
 struct claim_path {
   struct claim_cube cube;
   uint32_t fault, change, steps;
@@ -278,6 +280,8 @@ static void expand(struct claim_builder *c, const struct flow_node *node,
 
 /* ---- a never claim ---- */
 
+/* State s is location s. In a stepwise claim, state n_locations + s is its transient twin.
+ * first[s] is the index of the first edge of state s. */
 static void make_edges(struct claim_builder *c, struct claim *claim) {
   const struct flow *f = &c->frame->flow;
   const uint32_t stops = f->n_locations, n = c->is_stepwise ? 2 * stops : stops;
@@ -323,7 +327,8 @@ static bool changes_anything(const struct flow *f) {
   return false;
 }
 
-/* Builds the automaton of a never claim. Returns why it cannot be run, or NULL. */
+/* Builds the automaton of a never claim. Returns why it cannot be run ("" if an error has been
+ * reported), or NULL. */
 static const char *make_never(struct promela_lower *l, struct lower_frame *frame,
                               struct claim *claim) {
   struct claim_builder c = {.l = l, .frame = frame, .first = l->ir.atoms.n};

@@ -21,6 +21,8 @@ static bool is_declared(const struct promela_model *m, const char *name) {
   return false;
 }
 
+/* The parser has named each unnamed formula by its position. The last loop drops the aliases
+ * ltl_0 to ltl_(next - 1), which the new numbering has used up. */
 void lower_name_formulas(struct promela_lower *l) {
   const struct promela_model *m = l->model;
   uint32_t next = 0;

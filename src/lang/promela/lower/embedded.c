@@ -39,6 +39,9 @@ static const char *skip_literal(const char *at) {
   return *at == quote ? at + 1 : at;
 }
 
+/* Advances to the next identifier or number outside comments and literals; false at the end.
+ * Sets `before` to the last non-blank character before it, `next` to the first one after it,
+ * and `after_ampersand` if a single & precedes it, ignoring opening parentheses. */
 bool embedded_next_word(struct embedded_word *w) {
   const char *at = w->at + w->length;
   w->before = '\0';
@@ -104,6 +107,8 @@ static void visit_member(const struct visitor *n, const struct embedded_word *w,
   n->visit(n->context, process, is_one ? &member : NULL);
 }
 
+/* Calls the visitor for each use of `now` or Pname in the text. A quoted #include counts as a
+ * use of all globals (i == 0) and of all locals of every proctype. */
 static void scan(const struct promela_lower *l, const char *text, const struct visitor *n) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w)) {
@@ -141,7 +146,8 @@ static bool is_definition(const struct embedded_word *w) {
   return *at == ')' && at[1 + strspn(at + 1, " \t\r\n")] == '{';
 }
 
-/* The functions that native/compile/users.inc can replace. */
+/* Records whether the text mentions or defines a random number function that
+ * native/compile/users.inc can replace. */
 static void note_random(struct ir_embedded *c, const char *text) {
   static const char *const names[] = {"rand",    "srand",   "random",  "srandom",
                                       "drand48", "lrand48", "mrand48", "srand48"};
@@ -154,8 +160,8 @@ static void note_random(struct ir_embedded *c, const char *text) {
       }
 }
 
-/* Records which of the pan functions that Cairn provides are used, and which the text defines
- * itself. */
+/* Records which of the pan functions that Cairn provides are used (the mask `uses`), and which
+ * the text defines itself (`own`). */
 static void note_pan(struct ir_embedded *c, const char *text) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w)) {
@@ -232,6 +238,8 @@ static bool may_run(struct promela_lower *l, struct span span) {
   return false;
 }
 
+/* Records whether the text defines macros, and whether it may keep data outside the state
+ * (has_memory). */
 static void note_features(struct promela_lower *l, const char *text) {
   static const char *const storage[] = {"static", "malloc", "calloc", "realloc", "include"};
   struct embedded_word w = {.at = text};
@@ -307,6 +315,8 @@ const struct ir_fragment *lower_fragment(struct promela_lower *l, const char *te
   return fragment;
 }
 
+/* The context of mark_views(). A view ties a member of `now` or *Pname to its IR variable
+ * (members.c), and escapes if C code may hold its address. */
 struct view_marker {
   struct promela_lower *l;
   const struct ir_fragment *fragment; /* NULL: text outside of processes */
@@ -342,6 +352,8 @@ static void mark_views(void *context, const struct ir_process *process,
   }
 }
 
+/* Lists the views that a fragment may access: all that escape, and those of the globals and its
+ * own process that it mentions or that text outside processes does (always_copied). */
 static void resolve_fragment(struct promela_lower *l, struct ir_fragment *fragment) {
   const struct ir_embedded *c = l->ir.embedded;
   bool *named = ARENA_ARRAY(l->arena, c->views.n, bool);

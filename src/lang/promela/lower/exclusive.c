@@ -7,6 +7,7 @@
  */
 #include "lang/promela/lower/lower.h"
 
+/* stmt->text is the keyword, "xr" or "xs". */
 static void add_claim(struct promela_lower *l, const struct lower_frame *frame,
                       const struct promela_stmt *stmt, const struct promela_expr *e,
                       struct ir_expr *channel) {
@@ -15,6 +16,7 @@ static void add_claim(struct promela_lower *l, const struct lower_frame *frame,
       source_squeeze(l->arena, e->span, 40)};
 }
 
+/* An array without an index (e->a) claims all of its elements. */
 static void add_claims(struct promela_lower *l, const struct lower_frame *frame,
                        const struct promela_stmt *stmt, const struct promela_expr *e) {
   struct lower_exprs all = {NULL, 0, 0};

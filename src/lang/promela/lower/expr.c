@@ -14,6 +14,8 @@ static void add_index(struct promela_lower *l, struct lower_path *path,
                    e->variable->length);
 }
 
+/* Resolves an access such as a[i].f[j] to the storage of its last name and the list of its
+ * indices. In a FIELD node, e->b is the enclosing struct and e->a the index. */
 static struct lower_path find_path(struct promela_lower *l, const struct promela_expr *e) {
   if (e->kind == PROMELA_FIELD) {
     struct lower_path path = find_path(l, e->b);
@@ -124,6 +126,8 @@ struct ir_operation *lower_operation(struct promela_lower *l, struct span span,
   return o;
 }
 
+/* Marks a receive argument as a value to compare rather than a target. A constant needs no
+ * mark. */
 static struct ir_expr *matching(struct promela_lower *l, struct ir_expr *value,
                                 struct span span) {
   if (value->kind == IR_CONST)
@@ -267,6 +271,8 @@ static bool has_storage(const struct promela_lower *l, const struct promela_expr
   return storage != NULL && storage[v->index].declared != NULL;
 }
 
+/* P[pid]:x, where e->a is the pid or NULL, and e->b is the variable. P[pid]:_pid becomes
+ * IR_NUMBER. */
 static struct ir_expr *remote_variable(struct promela_lower *l, const struct promela_expr *e) {
   const bool is_number = e->b->kind == PROMELA_PID_VALUE;
   if (!is_number && !has_storage(l, e->b))
@@ -279,7 +285,8 @@ static struct ir_expr *remote_variable(struct promela_lower *l, const struct pro
   return l->in_claim ? lower_zero_unless_alive(l, e, result) : result;
 }
 
-/* Invariants and initial values never count the claim. */
+/* _nr_pr: the live processes, plus one if a running claim is counted as in Spin (remote.c).
+ * Invariants and initial values never count the claim. */
 static struct ir_expr *process_count(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *live = lower_new(l, IR_LIVE, e->span);
   const bool may_count = !l->initialising && (l->in_claim || l->process != NULL);
@@ -378,6 +385,8 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
   }
 }
 
+/* Inside an inline (l->call), an expression that was written outside this call is one of its
+ * arguments, and is marked as such. */
 struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *lowered = lower_kind(l, e);
   while (e->kind == PROMELA_FIELD && e->call == l->call)

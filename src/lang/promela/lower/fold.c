@@ -80,6 +80,8 @@ struct ir_expr *lower_binary(struct promela_lower *l, enum ir_expr_kind kind, st
   return e;
 }
 
+/* Records that the current process uses a channel, for checking xr and xs (exclusive.c). `use`
+ * is a mask of IR_SENDS and IR_RECEIVES. */
 void lower_use(struct promela_lower *l, struct ir_expr *channel, unsigned use) {
   if (l->process == NULL || l->ir.exclusives.claim.n == 0)
     return;

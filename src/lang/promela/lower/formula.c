@@ -25,6 +25,10 @@ static bool same(const struct ir_expr *a, const struct ir_expr *b) {
   return same(a->a, b->a) && same(a->b, b->b) && same(a->c, b->c);
 }
 
+/* Turns e into a literal of the claim whose atoms start at index `first`, reusing an equal
+ * atom. Atom first + k is bit k of the cube's `positive` or `negative` mask; an empty cube is
+ * true. Returns false if e is constantly false or, setting *too_many, if it would be the 65th
+ * atom. */
 bool lower_atom_of(struct promela_lower *l, const char *text, struct ir_expr *e, uint32_t first,
                    struct claim_cube *cube, bool *too_many) {
   bool negated = false;
@@ -109,7 +113,8 @@ struct formula_builder {
   bool too_many, keeps_constants;
 };
 
-/* Whether there is a temporal operator inside. */
+/* Whether there is a temporal operator inside. These come last in the enum, from PROMELA_ALWAYS
+ * on. */
 static bool is_temporal(const struct promela_expr *e) {
   if (e == NULL)
     return false;
@@ -177,6 +182,9 @@ static const struct ltl_node *node_of(struct formula_builder *r, const struct pr
   return ltl_node_make(r->l->arena, operator_of(e->kind), a, b, e->span);
 }
 
+/* Builds the claim that accepts the formula's violations, or returns false with the reason in
+ * *why. With `keeps_constants`, a constant condition stays an atom, as in Spin, and does not
+ * simplify the automaton. */
 bool lower_formula(struct promela_lower *l, const struct promela_formula *formula,
                    bool keeps_constants, struct claim *claim, const char **why) {
   struct formula_builder builder = {

@@ -36,6 +36,7 @@ void lower_hidden(struct promela_lower *l) {
   }
 }
 
+/* Keeps in the state every hidden variable that e, a condition added after lowering, reads. */
 void lower_unhide(struct promela_lower *l, const struct ir_expr *e) {
   for (uint32_t i = 0; i < l->ir.n_globals; i++)
     if (l->ir.global[i]->is_hidden && ir_is_read(e, l->ir.global[i]))

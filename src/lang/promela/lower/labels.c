@@ -19,7 +19,11 @@ struct ir_expr *lower_accepted(struct promela_lower *l) {
   return lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
 }
 
-/* The same claim as Spin's: do :: true :: np_ -> break od; accept: do :: np_ od */
+/* The same claim as Spin's: do :: true :: np_ -> break od; accept: do :: np_ od
+ *
+ * cube[0] is true and cube[1] is np_. An edge is {from, to, marks, cubes, n_cubes, fault,
+ * change}, and accepts if marks is 1. first[s] is the first edge of state s.
+ */
 void lower_progress_claim(struct promela_lower *l) {
   static const struct claim_cube cube[] = {{0, 0}, {1, 0}};
   static const struct claim_edge edge[] = {
@@ -53,9 +57,13 @@ static struct claim_edge restricted(struct arena *arena, struct claim_edge edge,
   return edge;
 }
 
-/* Every state of a formula's automaton can still reach acceptance, so it follows a run for as
+/* Splits each non-accepting edge in two: an accepting one for when some process is at an accept
+ * label, and one for when none is. Returns why that is impossible, or NULL.
+ *
+ * Every state of a formula's automaton can still reach acceptance, so it follows a run for as
  * long as the formula may fail on it. The joined claim is therefore stutter-invariant if the
- * formula is. */
+ * formula is.
+ */
 const char *lower_join_accept_labels(struct promela_lower *l, struct claim *claim) {
   struct claim_cube at;
   bool too_many = false;

@@ -15,6 +15,7 @@ static const struct ir_type c_byte = {.name = "byte", .bits = 8, .is_signed = fa
 
 /* ---- text of declarations ---- */
 
+/* Appends a piece of C text to the declarations that precede the compiled fragments. */
 static void put(struct promela_lower *l, const char *text, struct span span) {
   *ARENA_PUSH(l->arena, &l->ir.embedded->globals) = (struct ir_c_global){text, span};
 }
@@ -107,6 +108,7 @@ static void add_views(struct promela_lower *l, const struct lower_storage *stora
 
 /* ---- c_state and c_track ---- */
 
+/* A byte array whose length is left open: only the C compiler knows the size. */
 static struct ir_variable *new_bytes(struct promela_lower *l, const char *name,
                                      struct span span) {
   struct ir_variable *x = ARENA_NEW(l->arena, struct ir_variable);
@@ -176,6 +178,8 @@ static void add_c_state_member(struct promela_lower *l, const struct promela_c_g
   c->views.at[c->views.n - 1]->is_opaque = true;
 }
 
+/* The strings of a c_state are its declaration (text[0]), scope (text[1]) and optional initial
+ * value (text[2]). A Hidden one is not in the state; put_hidden() declares it. */
 static void add_state(struct promela_lower *l, const struct promela_c_global *part) {
   const char *rest;
   if (is_scope(part->text[1], "Global", &rest)) {
@@ -194,6 +198,8 @@ static void add_state(struct promela_lower *l, const struct promela_c_global *pa
   }
 }
 
+/* The strings of a c_track are the address (text[0]), the size (text[1]) and, optionally,
+ * "Matched" or "UnMatched" (text[2]). */
 static void add_track(struct promela_lower *l, const struct promela_c_global *part) {
   const char *rest;
   const bool unmatched = part->text[2] != NULL && is_scope(part->text[2], "UnMatched", &rest);
@@ -260,6 +266,8 @@ static bool is_first(const struct promela_variables *list, uint32_t index) {
   return true;
 }
 
+/* Declares cairn_pN, the struct of the locals of proctype number N, with Pname as a pointer to
+ * it, and adds its views. */
 static void declare_frame(struct promela_lower *l, const struct lower_frame *f) {
   const struct promela_variables *list = &f->proctype->variables;
   const uint32_t number = f->process->index;

@@ -21,6 +21,8 @@ static struct ir_expr *channel_query(struct promela_lower *l, enum ir_expr_kind 
   return e;
 }
 
+/* An expression that is 1 if `a` is a rendezvous channel. Channels are numbered from 1. At run
+ * time, only a rendezvous channel has neither messages nor free space. */
 struct ir_expr *lower_is_rendezvous(struct promela_lower *l, struct ir_expr *a) {
   if (!l->has_rendezvous)
     return lower_constant(l, 0, a->span);
@@ -34,6 +36,8 @@ struct ir_expr *lower_is_rendezvous(struct promela_lower *l, struct ir_expr *a) 
                       lower_binary(l, IR_EQ, channel_query(l, IR_FREE_SPACE, a), zero));
 }
 
+/* An expression for whether the edge is executable, or NULL if it always is. A send that may
+ * lose its message (ir.lossy) never blocks. */
 struct ir_expr *lower_executable(struct promela_lower *l, const struct ir_edge *edge) {
   if (edge->operation == NULL || (edge->operation->is_send && l->ir.lossy))
     return edge->guard;

@@ -32,6 +32,8 @@ static struct ir_expr *checked_index(struct promela_lower *l, const struct lower
   return e;
 }
 
+/* The row-major index in the flat array. A path has one level, an index and a length, for each
+ * array on the way. */
 static struct ir_expr *path_index(struct promela_lower *l, const struct lower_path *path) {
   struct ir_expr *index = checked_index(l, path, 0);
   for (uint32_t i = 1; i < path->levels.n; i++) {
@@ -52,6 +54,8 @@ struct ir_expr *lower_path_expr(struct promela_lower *l, const struct lower_path
   return e;
 }
 
+/* Appends an expression for each scalar at or below the path. A struct has no `variable` of its
+ * own, only fields. */
 void lower_path_flatten(struct promela_lower *l, struct lower_path *path, struct span span,
                         struct lower_exprs *list) {
   if (path->storage->variable != NULL) {

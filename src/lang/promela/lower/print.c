@@ -18,6 +18,7 @@ static void name_values(struct promela_lower *l, const struct promela_mtype *set
   type->n_values = set->symbols.n + 1;
 }
 
+/* Builds the table. Entry 0 is empty, and value v >= 1 of set i is at symbol_base[i] + v. */
 void lower_symbols(struct promela_lower *l) {
   uint32_t n = 1, sets = l->model->mtypes.n;
   l->symbol_base = ARENA_ARRAY(l->arena, sets, uint32_t);
@@ -89,6 +90,8 @@ static const char *unescape(struct promela_lower *l, const char *text) {
   return out;
 }
 
+/* printm(x) is printf("%e", x). `at` follows the conversions in the format, to find the
+ * arguments that %e prints by name. */
 void lower_print(struct promela_lower *l, const struct promela_stmt *stmt,
                  struct ir_effect *effect) {
   const struct promela_exprs one = {ARENA_ARRAY(l->arena, 1, struct promela_expr *), 1, 1};

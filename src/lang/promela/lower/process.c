@@ -84,6 +84,7 @@ static bool keeps_control(const struct flow_node *origin) {
   return ((dstep != NULL ? dstep : origin)->status & FLOW_ATOMIC) != 0;
 }
 
+/* Adds an edge from location `from` that executes the step of the node `origin`. */
 static struct ir_edge *push_step(struct process_builder *m, uint32_t from,
                                  const struct flow_node *origin) {
   struct ir_edge edge = {.from = from, .to = from};
@@ -149,6 +150,9 @@ static struct ir_edge *push_only_guard(struct process_builder *m, uint32_t from,
   return edge;
 }
 
+/* Adds the edges that enter a d_step. `any` is the disjunction of its first steps' guards, or
+ * NULL if one is always executable. `escape` identifies the unless escape that the edges belong
+ * to, or is 0. */
 static void push_dstep(struct process_builder *m, uint32_t from, const struct flow_node *origin,
                        uint32_t escape) {
   struct flow_node *inside;

@@ -46,6 +46,8 @@ void lower_warn_of_bad_pid(struct promela_lower *l, const struct promela_expr *e
               first->name);
 }
 
+/* Whether the process exists from the start and has no edge that ends it. `number` is its pid,
+ * or NULL if the reference gives none. */
 static bool is_always_alive(const struct promela_lower *l, const struct promela_proctype *p,
                             const struct ir_expr *number) {
   const struct ir_process *process = l->frame[p->index].process;
@@ -91,6 +93,8 @@ static void add_claim_count(struct promela_lower *l, struct span span) {
   l->ir.claim_start = l->ir.changes.n;
 }
 
+/* The variable to add to _nr_pr, which is 1 in searches with a claim. NULL if claims are not
+ * counted. */
 struct ir_variable *lower_claim_count(struct promela_lower *l, struct span span) {
   if (!l->has_claim)
     return NULL;

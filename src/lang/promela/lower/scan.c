@@ -58,6 +58,8 @@ static void scan_expr(struct promela_lower *l, const struct promela_expr *e) {
   scan_exprs(l, &e->arguments);
 }
 
+/* Marks a global as assigned if e is that variable or a part of it. A FIELD's `b` is the
+ * enclosing struct. */
 static void scan_target(struct promela_lower *l, const struct promela_expr *e) {
   while (e != NULL && e->kind == PROMELA_FIELD)
     e = e->b;

@@ -77,7 +77,8 @@ static void assign_struct(struct promela_lower *l, struct lower_effects *list,
     assign(l, list, stmt->span, to.at[i], from.at[i]);
 }
 
-/* `_ = value` has no effect, unless evaluating the value is a model error. */
+/* `_ = value` has no effect, unless evaluating the value is a model error. A print without a
+ * format forces the evaluation. */
 static void discard(struct promela_lower *l, struct lower_effects *list,
                     const struct promela_stmt *stmt) {
   struct lower_exprs value = {NULL, 0, 0};
@@ -157,6 +158,8 @@ static void declaration(struct promela_lower *l, struct lower_effects *list,
 
 /* ---- statements ---- */
 
+/* An expression as a statement becomes the guard; a NULL guard is always true. A `run` is an
+ * effect instead. */
 static void condition(struct promela_lower *l, struct lower_effects *list,
                       const struct promela_stmt *stmt, struct ir_edge *edge) {
   if (stmt->a->kind == PROMELA_RUN) {

@@ -74,6 +74,7 @@ static const char *text_of(struct arena *arena, const char *display, struct span
   return display != NULL ? display : source_squeeze(arena, span, SYNTHETIC_WIDTH);
 }
 
+/* One option of a select that is a single step: target = value. */
 struct promela_stmt *synthetic_choice(struct arena *arena, const struct promela_stmt *select,
                                       int32_t value) {
   struct promela_stmt *s =
@@ -155,6 +156,9 @@ static void show_parts(struct arena *arena, const struct promela_stmt *stmt,
     parts->otherwise->display = arena_printf(arena, "%s > %s", target, last);
 }
 
+/* The statements of `target = a; do :: target <= b -> body; target++ :: else -> break od`. A
+ * select tests with < and may break at any time. A loop over an array runs over its indices;
+ * one over a channel counts to len(), and receives and resends one message each time. */
 struct synthetic_for synthetic_for(struct arena *arena, struct promela_proctype *p,
                                    const struct promela_stmt *stmt) {
   struct synthetic_for parts = {0};

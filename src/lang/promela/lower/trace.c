@@ -66,7 +66,8 @@ static uint32_t channel_of(struct trace_builder *t, const struct promela_stmt *s
   return known ? (uint32_t)channel->value : 0;
 }
 
-/* Watches every channel operation in the trace, even an unreachable one. */
+/* Watches every channel operation in the trace, even an unreachable one. watched[channel] is a
+ * mask of IR_TRACE_SENDS and IR_TRACE_RECEIVES. */
 static void watch(struct trace_builder *t, const struct flow *f) {
   for (uint32_t i = 0; i < f->nodes.n; i++)
     if (is_message(f->nodes.at[i]))
@@ -100,7 +101,8 @@ static void add_edge(struct trace_builder *t, uint32_t from, const struct flow_n
   *ARENA_PUSH(t->l->arena, &t->edges) = edge;
 }
 
-/* Adds the global that holds the trace's location. Its type also fits `end`. */
+/* Adds the global that holds the trace's location. Its type also fits `end`, the final
+ * location, which is n_locations if the end is unreachable. */
 static struct ir_variable *add_location_variable(struct promela_lower *l, const struct flow *f,
                                                  const char *name, uint32_t end) {
   const uint32_t n = (end < f->n_locations ? f->n_locations : end + 1);
@@ -120,7 +122,8 @@ static struct ir_variable *add_location_variable(struct promela_lower *l, const 
   return v;
 }
 
-/* Builds the trace automaton. Returns why it cannot be run, or NULL. */
+/* Builds the trace automaton. Returns why it cannot be run ("" if an error has been reported),
+ * or NULL. */
 static const char *make_trace(struct promela_lower *l, struct lower_frame *frame) {
   const bool negated = frame->proctype->kind == PROMELA_NOTRACE;
   const struct flow *f = &frame->flow;

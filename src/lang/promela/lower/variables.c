@@ -95,7 +95,9 @@ static struct ir_channel *new_channel(struct promela_lower *l, const struct prom
   return c;
 }
 
-/* Creates one channel per element. For a constant variable, their numbers go into `initial`. */
+/* Creates one channel per element; channel numbers start at 1. For a constant variable, the
+ * numbers go into `initial`. Otherwise the channel records the variable as its `handle`, which
+ * receives the number at run time. */
 static void make_channels(struct promela_lower *l, const struct promela_variable *v,
                           struct ir_variable *storage, int32_t *initial) {
   for (uint32_t i = 0; i < storage->length; i++) {
@@ -369,6 +371,8 @@ static const char *check_claim_initial(struct promela_lower *l,
   return NULL;
 }
 
+/* Creates the variables of a never claim as globals named claim.variable. Returns why that is
+ * impossible, or NULL. */
 const char *lower_claim_variables(struct promela_lower *l, struct lower_frame *frame) {
   const struct promela_proctype *p = frame->proctype;
   struct owner o = {NULL, false, false, {NULL, 0, 0}};

@@ -16,6 +16,8 @@ static bool check_list(struct promela_parser *p, const struct promela_exprs *lis
   return true;
 }
 
+/* Checks an expression whose value is read: it may not contain `_`, and may be a `run` only as
+ * a whole and if `may_run`. Returns false after an error. */
 bool promela_check_value(struct promela_parser *p, const struct promela_expr *e, bool may_run) {
   if (e->kind == PROMELA_SCRATCH) {
     promela_error(p, promela_position_of(e), "'_' has no value: it can only be written");
@@ -67,6 +69,7 @@ static void warn_of_truncation(struct promela_parser *p, const struct promela_st
             (long long)(low + size - 1));
 }
 
+/* Checks an assignment, ++ or --. stmt->a is the assigned value, and NULL for the last two. */
 static bool check_assigned(struct promela_parser *p, const struct promela_stmt *stmt) {
   const struct promela_expr *target = stmt->target;
   if (target == NULL || (target->kind != PROMELA_VARIABLE && target->kind != PROMELA_FIELD))

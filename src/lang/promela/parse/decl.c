@@ -89,7 +89,8 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
 
 /* ---- declarators ---- */
 
-/* [ constant ] after the name */
+/* [ constant ] after the name. A variable as the length (is_name) stands for its initial value,
+ * or for 8 if that is not positive. */
 static bool parse_length(struct promela_parser *p, const struct declaration *d,
                          struct promela_variable *variable) {
   const struct promela_position begin = p->token.position;
@@ -229,7 +230,8 @@ static bool parse_rest(struct promela_parser *p, const struct declaration *d,
   return true;
 }
 
-/* declarator: NAME [: number | [ constant ]] [= value] */
+/* declarator: NAME [: number | [ constant ]] [= value]. After an error the name is bound to a
+ * placeholder, so that its uses cause no further messages. */
 static bool parse_declarator(struct promela_parser *p, const struct declaration *d) {
   struct promela_position position;
   struct promela_name *name = promela_new_name(p, "the name of a variable", &position);

@@ -193,7 +193,9 @@ bool promela_parse_exprs(struct promela_parser *p, struct promela_exprs *list) {
   return true;
 }
 
-/* Recognises a unary operator without consuming it. Returns its length in tokens, or 0. */
+/* Recognises a unary operator without consuming it. Returns its length in tokens, or 0. The
+ * token of `!` is SEND, and that of `!!`, a double negation in a formula, is SORTED_SEND. Kinds
+ * from PROMELA_ALWAYS on occur only in formulas. */
 static uint32_t unary_operator(struct promela_parser *p, enum promela_expr_kind *kind) {
   *kind = PROMELA_NOT;
   if (promela_at(p, PROMELA_T_SEND) || (p->in_formula && promela_at(p, PROMELA_T_SORTED_SEND)))

@@ -256,7 +256,8 @@ static void parse_inline(struct promela_parser *p) {
 
 /* ---- formulas ---- */
 
-/* ltl: ltl [NAME] { condition }. Only saves the tokens, for promela_parse_formulas(). */
+/* ltl: ltl [NAME] { condition }. Only saves the tokens, for promela_parse_formulas().
+ * frames.at[0].at is the next unread token of the model's text. */
 static void defer_formula(struct promela_parser *p) {
   const struct promela_token *begin = p->frames.at[0].at;
   const struct promela_token *from;
@@ -388,6 +389,8 @@ static void parse_unit(struct promela_parser *p) {
   }
 }
 
+/* After an error (p->panic), skips at least one token and resumes at the next unit. p->log, the
+ * tokens consumed so far, starts afresh with each unit. */
 void promela_parse_units(struct promela_parser *p) {
   while (!promela_at(p, PROMELA_T_END) && !p->stopped) {
     const struct promela_token *before = p->frames.at[0].at;

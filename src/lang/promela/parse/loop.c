@@ -12,7 +12,8 @@ static bool at_literal(struct promela_parser *p, enum promela_token_kind end) {
   return promela_at(p, PROMELA_T_NUMBER) && promela_peek(p)->kind == end;
 }
 
-/* : expr .. expr */
+/* : expr .. expr. p->log lists the tokens consumed in this statement; `head` gets the display
+ * texts of the bounds from it. */
 static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
                         struct promela_loop_head *head) {
   promela_advance(p);
@@ -91,7 +92,9 @@ static uint32_t find_logged(const struct promela_parser *p, uint32_t from,
   return from;
 }
 
-/* Rejects a C-style head, `(i = first; i < last; …)`, with a hint that shows it in Promela. */
+/* Rejects a C-style head, `(i = first; i < last; …)`, with a hint that shows it in Promela. In
+ * the token log, `begin` follows the '=', and `first` and `second` are the semicolons. So the
+ * comparison is at first + 2, and the bound starts at first + 3. */
 static void reject_c_loop(struct promela_parser *p, const struct promela_stmt *stmt) {
   const uint32_t begin = p->log.n + 1;
   if (!promela_error(p, p->token.position,

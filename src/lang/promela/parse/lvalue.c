@@ -43,7 +43,8 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
   return NULL;
 }
 
-/* Parses the optional [ expr ] after a variable. An array needs it unless `whole` is set. */
+/* Parses the optional [ expr ] after a variable into e->a. An array needs it unless `whole` is
+ * set. A scalar may have the index 0. */
 static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool whole) {
   struct promela_variable *variable = e->variable;
   if (promela_at(p, PROMELA_T_LBRACKET)) {

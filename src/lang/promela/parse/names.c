@@ -12,6 +12,7 @@
 
 #define INITIAL_BUCKETS 4096u /* buckets; a power of two */
 
+/* The head of the name's chain, by its FNV-1a hash. */
 static struct promela_name **bucket_of(const struct promela_parser *p, const char *text,
                                        uint32_t length) {
   uint32_t hash = 2166136261u;
@@ -84,7 +85,8 @@ bool promela_bind(struct promela_parser *p, struct promela_name *name,
                   struct promela_variable *variable, struct promela_position position) {
   const uint32_t depth = p->scopes.n - 1;
   const struct promela_binding *old = name->binding;
-  /* As in C, the body may not redeclare a parameter. */
+  /* Depth 0 is global, 1 the parameters and 2 the body. As in C, the body may not redeclare a
+   * parameter. */
   const bool is_same = old != NULL && (old->depth == depth || (depth == 2 && old->depth == 1));
   if (is_same && !old->is_placeholder) {
     if (promela_soft_error(p, position, "'%s' is declared twice", name->text))
@@ -140,6 +142,8 @@ static const char *closest(struct promela_parser *p, const struct promela_name *
   return diag_closest(wrong->text, names.at, names.n);
 }
 
+/* Binds a name that has caused an error to a dummy variable. Later uses then fail without a
+ * message. */
 void promela_bind_placeholder(struct promela_parser *p, struct promela_name *name) {
   struct promela_variable *variable = ARENA_NEW(p->arena, struct promela_variable);
   variable->name = name->text;

@@ -142,6 +142,9 @@ void promela_recover_unit(struct promela_parser *p) {
 
 /* ---- statements ---- */
 
+/* A statement that starts at the current token. If that token is an argument of an inline or
+ * macro, the statement starts at the parameter that it `replaces`, or at the macro call
+ * (`use`). */
 struct promela_stmt *promela_new_stmt(struct promela_parser *p, enum promela_stmt_kind kind) {
   struct promela_stmt *stmt = ARENA_NEW(p->tree, struct promela_stmt);
   stmt->kind = kind;
@@ -154,6 +157,8 @@ struct promela_stmt *promela_new_stmt(struct promela_parser *p, enum promela_stm
   return stmt;
 }
 
+/* Extends the span to the last consumed token, and sets the statement's texts: `code` from its
+ * expanded tokens (p->log), and `display` if it contains arguments of an inline. */
 void promela_end_stmt(struct promela_parser *p, struct promela_stmt *stmt) {
   if (p->last_in_text.source == stmt->span.source && p->last_in_text.end > stmt->span.end)
     stmt->span.end = p->last_in_text.end;

@@ -34,7 +34,8 @@ static struct promela_expr *parse_number(struct promela_parser *p) {
   return promela_number(p, (int32_t)(uint32_t)(uint64_t)value, token.position);
 }
 
-/* character: 'c' | '\n' and the like */
+/* character: 'c' | '\n' and the like. `escapes` holds pairs of a letter and the character that
+ * it stands for. */
 static struct promela_expr *parse_character(struct promela_parser *p) {
   const struct promela_token token = p->token;
   const bool is_escape = token.length > 1 && token.text[1] == '\\';
@@ -88,7 +89,8 @@ struct promela_expr *promela_parse_priority(struct promela_parser *p) {
   return NULL;
 }
 
-/* run: run NAME ( [expr {, expr}] ) [priority number] */
+/* run: run NAME ( [expr {, expr}] ) [priority number]. The proctype may be declared later, so
+ * the name is left as a fixup for resolve.c. */
 static struct promela_expr *parse_run(struct promela_parser *p) {
   const struct promela_position begin = p->token.position;
   promela_advance(p);

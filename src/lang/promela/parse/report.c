@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+/* Adds the backtrace of the last error, whose position is p->note: the macro definition and up
+ * to five inline calls. It is deferred so that it follows the error's hints. */
 void promela_finish_notes(struct promela_parser *p) {
   if (!p->has_note)
     return;
@@ -30,6 +32,8 @@ __attribute__((format(printf, 3, 0))) static bool report(struct promela_parser *
   return true;
 }
 
+/* Reports an error and enters panic mode, which suppresses further errors until the parser
+ * recovers. Returns whether it reported; only then may a hint follow. */
 bool promela_error(struct promela_parser *p, struct promela_position position,
                    const char *format, ...) {
   va_list arguments;
@@ -40,6 +44,7 @@ bool promela_error(struct promela_parser *p, struct promela_position position,
   return reported;
 }
 
+/* Like promela_error(), but does not enter panic mode. */
 bool promela_soft_error(struct promela_parser *p, struct promela_position position,
                         const char *format, ...) {
   va_list arguments;
@@ -58,6 +63,8 @@ void promela_hint(struct promela_parser *p, const char *format, ...) {
   diag_hint(p->diag, "%s", text);
 }
 
+/* Abandons parsing: drops the lookahead and makes the final END token current. Returns
+ * false. */
 bool promela_stop(struct promela_parser *p) {
   p->panic = p->stopped = true;
   p->token = p->text.at[p->text.n - 1];

@@ -205,6 +205,8 @@ static void resolve_run(struct promela_parser *p, const struct promela_fixup *fi
     diag_add(p->diag, DIAG_NOTE, proctype->span, "declared here");
 }
 
+/* Resolves P[i]@label or P[i]:x, where e->a is i and e->b is x with its index in e->b->a.
+ * P[i]:_p is Spin's name for pc_value(i). */
 static void resolve_remote(struct promela_parser *p, const struct promela_fixup *fixup) {
   struct promela_expr *e = fixup->expr;
   const struct promela_proctype *proctype = e->proctype;

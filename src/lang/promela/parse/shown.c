@@ -41,7 +41,8 @@ static bool replaces_in(const struct promela_token *token, struct span use) {
   return token->replaces != NULL && is_same_span(token->replaces->span, use);
 }
 
-/* The number of tokens from index i on that one object-like macro produced, or 0. */
+/* The number of tokens from index i on that one object-like macro produced, or 0. Such tokens
+ * have the macro's name as their `span`, and a position in its definition as `spelled`. */
 static uint32_t macro_length(const struct promela_token *token, uint32_t i, uint32_t n) {
   const struct span use = token[i].position.span;
   uint32_t end = i;
@@ -74,6 +75,8 @@ static const char *display_tokens(struct promela_parser *p, const struct promela
   return one_line(p, promela_join(p->tree, p->display.at, p->display.n, false));
 }
 
+/* The display text of the tokens consumed from p->log[begin] on, or NULL if none is an argument
+ * of an inline. */
 const char *promela_display_part(struct promela_parser *p, uint32_t begin) {
   for (uint32_t i = begin; i < p->log.n; i++)
     if (p->log.at[i].replaces != NULL)

@@ -9,6 +9,8 @@
 
 #include <string.h>
 
+/* Records the goto with its enclosing blocks, innermost first. resolve.c finds the label at the
+ * end of the proctype. */
 static bool parse_goto(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_GOTO;
   promela_advance(p);
@@ -159,7 +161,9 @@ static bool parse_return(struct promela_parser *p, struct promela_stmt *stmt) {
 
 /* ---- calls of inlines ---- */
 
-/* Whether the token may occur in an argument of an inline, which must be an expression. */
+/* Whether the token may occur in an argument of an inline, which must be an expression.
+ * `parentheses` includes the call's own, so an arrow needs a further pair, as in (a -> b : c).
+ * The kinds from PROMELA_T_TYPE_BIT on are the type keywords. */
 static bool fits_argument(enum promela_token_kind kind, uint32_t parentheses) {
   switch (kind) {
   case PROMELA_T_SEMICOLON:
@@ -223,6 +227,8 @@ static bool read_arguments(struct promela_parser *p, struct promela_tokens *list
   }
 }
 
+/* Parses a call and then the inline's body, with the arguments substituted, as a block.
+ * `target` is what `return` assigns to, or NULL. Returns NULL after an error. */
 struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela_inline *in,
                                         struct promela_expr *target) {
   struct promela_position position = p->token.position;

@@ -117,6 +117,8 @@ static bool parse_atomic(struct promela_parser *p, struct promela_stmt *stmt) {
   return stmt->body != NULL;
 }
 
+/* p->d_step is the outermost d_step. Entering it hides the enclosing loop, so that a break
+ * cannot leave it. */
 static bool parse_d_step(struct promela_parser *p, struct promela_stmt *stmt) {
   struct promela_stmt *outer = p->d_step;
   struct promela_stmt *loop = p->loop;
@@ -173,6 +175,7 @@ static bool parse_kind(struct promela_parser *p, struct promela_stmt *stmt) {
   }
 }
 
+/* A proctype's name before ':' begins a remote reference, not a label. */
 static bool at_label(struct promela_parser *p) {
   return promela_at(p, PROMELA_T_NAME) && promela_peek(p)->kind == PROMELA_T_COLON &&
          promela_intern(p, p->token.text, p->token.length)->proctype == NULL;

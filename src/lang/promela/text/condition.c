@@ -68,7 +68,8 @@ static struct value number(struct reader *r) {
   return (struct value){(int64_t)value, value > INT64_MAX || strpbrk(end, "uU") != NULL};
 }
 
-/* 'c' and the simple escapes. */
+/* 'c' and the simple escapes. `escapes` holds pairs of a letter and the character that it
+ * stands for. */
 static struct value character(struct reader *r) {
   const struct promela_token *token = r->at++;
   if (token->length < 3 || token->text[1] != '\\')
@@ -80,6 +81,7 @@ static struct value character(struct reader *r) {
   return signed_value((unsigned char)token->text[2]);
 }
 
+/* The tokens have their Promela names: SEND is `!`, SORTED_SEND is `!!`, and RECEIVE is `?`. */
 static bool is_unary(enum promela_token_kind kind) {
   return kind == PROMELA_T_SEND || kind == PROMELA_T_MINUS || kind == PROMELA_T_PLUS ||
          kind == PROMELA_T_TILDE || kind == PROMELA_T_SORTED_SEND;

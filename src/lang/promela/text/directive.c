@@ -13,6 +13,7 @@ static struct promela_file *top_file(struct promela_preprocessor *pp) {
   return &pp->files.at[pp->files.n - 1];
 }
 
+/* Whether the current text is compiled, rather than skipped by an #if. */
 static bool is_active(const struct promela_preprocessor *pp) {
   return pp->conditions.n == 0 || pp->conditions.at[pp->conditions.n - 1].is_active;
 }
@@ -46,11 +47,13 @@ bool promela_pp_enter(struct promela_preprocessor *pp, const struct source *sour
 
 /* ---- #define ---- */
 
+/* The lexer reads `...` as two tokens, `..` and `.`. */
 static bool is_ellipsis(const struct promela_token *at, uint32_t i, uint32_t n) {
   return i + 1 < n && at[i].kind == PROMELA_T_DOTS && at[i + 1].kind == PROMELA_T_DOT;
 }
 
-/* Reads `name {, name} )`, which starts at token 2. Returns the index of the body. */
+/* Reads `name {, name} )`, which starts at token 2, after the macro's name and '('. Returns the
+ * index of the body. */
 static uint32_t read_parameters(struct promela_preprocessor *pp, struct promela_macro *macro,
                                 const struct promela_token *at, uint32_t n) {
   uint32_t i = 2;
@@ -380,6 +383,8 @@ static bool leave_file(struct promela_preprocessor *pp) {
   return true;
 }
 
+/* The next token before macro expansion. Executes the directives before it and drops skipped
+ * text. */
 struct promela_token promela_pp_raw(struct promela_preprocessor *pp) {
   bool newline = false;
   while (!pp->failed) {

@@ -222,6 +222,8 @@ static void lex_other(struct promela_lexer *x, struct promela_token *token, uint
   set_spelling(x, begin, token);
 }
 
+/* The next token, or PROMELA_T_END. Keywords are returned as names. `on_later_line` differs
+ * from `newline` in also counting line ends inside comments and splices. */
 struct promela_token promela_lex(struct promela_lexer *x) {
   struct promela_token token = {.newline = x->at == 0};
   x->at = skip_splices(x, x->at);

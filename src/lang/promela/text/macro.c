@@ -37,6 +37,8 @@ static struct promela_context *current(struct promela_preprocessor *pp) {
   return NULL;
 }
 
+/* The next unexpanded token, from the top context or else the file. The end of a barrier
+ * context reads as the end of the text. */
 static struct promela_token take(struct promela_preprocessor *pp) {
   struct promela_context *top = current(pp);
   if (top == NULL)
@@ -220,6 +222,8 @@ static bool expand_special(struct promela_preprocessor *pp, struct promela_token
   return true;
 }
 
+/* The next token with macros expanded. The first token after a call whose arguments span lines
+ * counts as starting a line, since line ends can imply semicolons. */
 struct promela_token promela_pp_next(struct promela_preprocessor *pp) {
   bool newline = false, space = false;
   for (;;) {

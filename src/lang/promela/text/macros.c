@@ -21,6 +21,7 @@ bool promela_pp_fail(struct promela_preprocessor *pp, struct span span, const ch
   return false;
 }
 
+/* The bucket of a name, by its FNV-1a hash. */
 static uint32_t bucket_of(const struct promela_preprocessor *pp, const char *name,
                           uint32_t length) {
   uint32_t hash = 2166136261u;
@@ -41,6 +42,8 @@ struct promela_macro *promela_pp_find(const struct promela_preprocessor *pp, con
   return macro;
 }
 
+/* The test of #ifdef and `defined`. Records the name, as a candidate for spelling hints on
+ * unused -D macros. */
 bool promela_pp_is_defined(struct promela_preprocessor *pp, const struct promela_token *name) {
   *ARENA_PUSH(pp->arena, &pp->tested) = arena_text(pp->arena, name->text, name->length);
   return promela_pp_find(pp, name->text, name->length) != NULL;

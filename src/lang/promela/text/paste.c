@@ -85,6 +85,8 @@ static void paste(struct promela_preprocessor *pp, struct promela_token *left,
   left->no_expand = false;
 }
 
+/* The state of one substitution. `use` is the macro's name at the call, and `out` the
+ * result. */
 struct builder {
   struct promela_preprocessor *pp;
   const struct promela_macro *macro;

@@ -13,6 +13,8 @@ void promela_stream_start(struct promela_parser *p) {
   promela_read_tokens(p, p->text.at, p->text.at + p->text.n - 1);
 }
 
+/* Restarts the stream on the given tokens. A frame is a source of tokens: these at the bottom
+ * of the stack, and above them the bodies and arguments of inlines. */
 void promela_read_tokens(struct promela_parser *p, const struct promela_token *begin,
                          const struct promela_token *end) {
   p->frames.n = 0;
@@ -218,6 +220,8 @@ static bool lacks_separator(const struct promela_parser *p, const struct promela
          may_end_statement(p->last_token) && !continues_line(token->kind);
 }
 
+/* Keeps a token that was read too early, to be returned after a separator. This is distinct
+ * from `ahead`, the parser's lookahead. */
 static void hold(struct promela_parser *p, struct promela_token token) {
   p->held = token;
   p->has_held = true;
@@ -262,6 +266,8 @@ const struct promela_token *promela_peek(struct promela_parser *p) {
   return &p->ahead;
 }
 
+/* Consumes the current token. It is appended to p->log, from which statements get their
+ * text. */
 void promela_advance(struct promela_parser *p) {
   if (p->token.text != NULL) {
     p->last_span = p->token.position.span;
@@ -330,6 +336,8 @@ static bool collect(struct promela_parser *p, enum promela_token_kind open,
   }
 }
 
+/* Consumes `keyword [precondition] { … }` of embedded C without implying semicolons, and
+ * returns the text in the braces, or NULL after an error. */
 const char *promela_raw_block(struct promela_parser *p, const char **precondition) {
   const enum promela_token_kind word = p->token.kind;
   struct promela_tokens before = {0};
@@ -355,6 +363,8 @@ const char *promela_raw_block(struct promela_parser *p, const char **preconditio
   return text;
 }
 
+/* Skips the block in braces after the current token without parsing it, and returns its token
+ * range, braces included. Works only outside inlines. */
 bool promela_skip_block(struct promela_parser *p, const struct promela_token **begin,
                         const struct promela_token **end) {
   struct promela_frame *frame = &p->frames.at[0];
