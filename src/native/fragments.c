@@ -19,6 +19,7 @@
 #include <libgen.h>
 #include <string.h>
 
+/* The loaded C code of a model. In names, a "piece" is a fragment. */
 struct pieces {
   struct ts_fragments entry; /* must be first: call() casts it back */
   struct budget *budget;
@@ -44,7 +45,9 @@ static void call_fragment(void *context) {
   c->holds = c->table->call[c->fragment](c->row, c->frame, c->self, c->live, c->value);
 }
 
-/* Implements ts_fragments.call. */
+/* Implements ts_fragments.call: runs a fragment for process `self`, whose variables are at
+ * offset `frame` of the state `row`, with `live` processes. Returns 0, the number of a crash,
+ * TS_FRAGMENT_STOPPED, or TS_FRAGMENT_REFUSED if the precondition is false. */
 static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_t *row,
                      uint32_t frame, uint32_t self, uint32_t live, int32_t *value) {
   const struct pieces *p = (const struct pieces *)(const void *)entry;
@@ -152,7 +155,8 @@ static void run_initialisers(void *context) {
   }
 }
 
-/* An opaque view covers its whole variable, whose length is known only now. */
+/* A view is a variable as C sees it. An opaque one holds the bytes of a c_state object and
+ * covers its whole variable, whose length is known only now. */
 static void size_opaque_views(struct ir_embedded *c) {
   for (uint32_t i = 0; i < c->views.n; i++)
     if (c->views.at[i]->is_opaque)
@@ -212,6 +216,8 @@ bool pieces_open(struct ir_model *model, const struct native_options *options,
   return true;
 }
 
+/* Tells the compiled code where things lie in the state. For each process number, slot[] gets
+ * the offset and 1 + the index of its only proctype, or 0 if it may have several. */
 void pieces_set_offsets(struct ir_model *model) {
   const struct ir_embedded *c = model->embedded;
   const struct pieces *p = c->loaded;
@@ -243,7 +249,8 @@ const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *
   return *n > 0 ? range : NULL;
 }
 
-/* A counterexample is replayed before it is shown, so the latest call is its own. */
+/* Points the faults for abort() at the buffer with the latest uerror() message. A
+ * counterexample is replayed before it is shown, so the latest call is its own. */
 void pieces_name_faults(const struct ir_model *model, struct ts_shape *shape) {
   const struct pieces *p = model->embedded->loaded;
   if (p->aborted == NULL)

@@ -33,7 +33,11 @@ static void put_line(struct text *t, struct span span) {
 
 /* ---- variables ---- */
 
-/* True if the C member has the same representation as the state, so memcpy() can copy it. */
+/* A view is a Promela variable, or a part of one, as C sees it; v->path is its C name. It is
+ * opaque if it holds the bytes of a c_state object.
+ *
+ * True if the C member has the same representation as the state, so memcpy() can copy it.
+ */
 static bool has_same_layout(const struct ir_view *v) {
   const struct ir_type *t = v->variable->type;
   return v->is_opaque ||
@@ -82,7 +86,8 @@ static void put_cells(struct text *t, const struct ir_view *v, bool in) {
   text_puts(t, "    }\n  }\n");
 }
 
-/* Copies the memory named by c_track, unless its address is still NULL. */
+/* Copies the memory named by c_track, unless its address is still NULL. In the offset table
+ * cairn_at, the entries for c_state and c_track follow those of the views. */
 static void put_tracked(struct text *t, const struct ir_embedded *c, bool in) {
   for (uint32_t k = 0; k < c->c_states.n; k++) {
     const struct ir_c_state *c_state = &c->c_states.at[k];
@@ -148,7 +153,8 @@ static void put_rebase(struct text *t, const struct ir_view *v) {
               p, p, v->path);
 }
 
-/* Prints the function that copies the shared variables of all live processes. */
+/* Prints the function that copies the shared variables of all live processes. cairn_slot gives
+ * each process's offset and 1 + the index of its type, or 0 if its first byte holds that. */
 static void put_share(struct text *t, const struct ir_model *m, bool in) {
   const struct ir_embedded *c = m->embedded;
   text_printf(t, "static void cairn_share_%s(uchar *cairn_row, unsigned cairn_live) {\n",
@@ -243,7 +249,8 @@ static const struct ir_view *view_of(const struct ir_embedded *c,
   return c->views.at[i];
 }
 
-/* Prints pieces_table.begin and pieces_table.initial. */
+/* Prints cairn_begin(), which runs the initialisers and records the size of each c_state and
+ * c_track, and cairn_initial(), which copies out the initial bytes of one. */
 static void put_begin(struct text *t, const struct ir_embedded *c) {
   text_puts(t, "static void cairn_begin(void) {\n");
   for (uint32_t i = 0; i < c->starts.n; i++)
@@ -276,7 +283,9 @@ static void put_begin(struct text *t, const struct ir_embedded *c) {
   text_puts(t, "  default: break;\n  }\n}\n");
 }
 
-/* See pieces_table.regions. */
+/* Prints cairn_regions(), which adjusts the memory that untracked.c restores. A last argument
+ * of 1 adds a region: the heap blocks allocated so far. 0 removes one: whatever is copied from
+ * the state or belongs to Cairn. */
 static void put_regions(struct text *t, const struct ir_model *m) {
   static const char *const own[] = {"now", "cairn_pid", "cairn_at", "cairn_slot", "cairn_pan"};
   text_puts(t, "typedef void cairn_region(void *, const void *, size_t, int);\n"

@@ -43,6 +43,8 @@ static struct native_failure keep_reason(struct arena *arena, struct reason *rea
 
 /* ---- predecessors ---- */
 
+/* The undo_ functions (ir/backward) compute predecessors, partly by interpreting the IR and
+ * partly with compiled code. ts->self holds their data. */
 static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
                             struct ts_event *cursor, struct ts_batch *out) {
   return undo_predecessors(ts->self, ts, state, length, cursor, out);

@@ -146,6 +146,8 @@ static void compare(struct untracked *u) {
   u->unchecked_calls = 0;
 }
 
+/* Compares the memory if the fragment has credit left. A change is attributed to the fragment
+ * only if no other call happened since the last comparison. */
 void untracked_after_call(struct untracked *u, uint32_t fragment) {
   if (u->memory.has_changed)
     return;
@@ -196,6 +198,8 @@ static bool mark(struct untracked *u) {
   return true;
 }
 
+/* RESET restores the initial contents, MARK saves the current ones, and REWIND returns to
+ * those. */
 static void request(struct ts_memory *memory, enum ts_memory_request what) {
   struct untracked *u = (struct untracked *)(void *)memory;
   compare(u);

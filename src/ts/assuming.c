@@ -28,6 +28,8 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
       ->successors(a->forward.inner, state, length, cursor, skip, out);
 }
 
+/* TS_NONE if the model cannot list the predecessors. Its predecessors() returns 1 while it has
+ * more, and 0 when the list is complete. */
 static uint32_t n_predecessors(const struct ts *ts, const uint8_t *state, uint32_t length) {
   struct assuming *a = forward_of(ts);
   struct ts_event cursor = {0, 0};

@@ -12,7 +12,9 @@
 
 #include <string.h>
 
-/* Makes one call of the model's predecessor function, and returns its result. */
+/* Makes one call of the model's predecessor function. Returns 0 if the list is complete, 1 if
+ * the batch is full, and 3 if the predecessors cannot be computed. PREDECESSORS_ALL asks for
+ * all that the variables' types allow, even those known to be unreachable. */
 static int32_t fill_once(struct list *list, const struct ts *ts, const uint8_t *state,
                          uint32_t length, enum predecessors_kind kind,
                          struct ts_event *cursor) {
@@ -56,7 +58,8 @@ static uint64_t hash_of(const uint8_t *row, uint64_t bytes) {
   return hash;
 }
 
-/* Stores the number of distinct rows in *n. False if the budget is exhausted. */
+/* Stores the number of distinct rows in *n. False if the budget is exhausted. A table entry is
+ * 1 + the index of a row, or 0 if it is free. */
 static bool count_distinct(const struct list *list, uint32_t *n) {
   const struct ts_batch *batch = &list->batch;
   uint64_t size = 8;

@@ -11,6 +11,7 @@
 
 #include <assert.h>
 
+/* The union of table[k] over all bits k that are set in `kinds`. */
 unsigned ts_access_lookup(unsigned kinds, const unsigned table[TS_ACCESS_KINDS]) {
   unsigned all = 0;
   for (uint32_t kind = 0; kind < TS_ACCESS_KINDS; kind++)
@@ -36,6 +37,8 @@ static int32_t apply_binary(enum ts_term_kind kind, int32_t a, int32_t b) {
   }
 }
 
+/* Applies a constant or an operator to a stack of n values, and returns its new height. The
+ * kinds from TS_TERM_ADD on are binary; the last case below is negation. */
 uint32_t ts_term_apply(const struct ts_term *term, int32_t stack[TS_TERM_DEPTH], uint32_t n) {
   if (term->kind >= TS_TERM_ADD) {
     assert(n >= 2);
@@ -56,6 +59,8 @@ uint32_t ts_term_apply(const struct ts_term *term, int32_t stack[TS_TERM_DEPTH],
   return n;
 }
 
+/* Evaluates the terms, which are in postfix order. An array index that is out of range makes
+ * the guard count as true. */
 bool ts_guard_holds(const struct ts_shape *shape, const struct ts_guard *guard,
                     const uint8_t *state) {
   const struct ts_term *term = shape->control->term + guard->first_term;

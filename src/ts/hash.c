@@ -92,6 +92,7 @@ static inline uint64_t mix_all(const struct hash *h, const uint8_t *row, uint32_
   return sum;
 }
 
+/* The hash before hash_finish() mixes its bits. Only this raw form can be updated. */
 uint64_t hash_raw(const struct hash *h, const uint8_t *row, uint32_t length) {
   if (h->fixed)
     return h->start ^ mix_all(h, row, h->words);

@@ -32,7 +32,7 @@ struct inverted { /* for each item, the actions whose set contains it */
 
 struct independence {
   const struct ts_shape *shape;
-  const uint32_t *rank; /* or NULL */
+  const uint32_t *rank; /* by action: its position in the caller's order; NULL: its number */
   struct budget *budget;
   uint32_t words; /* of one bitmap; a row has two */
   struct inverted readers, writers;

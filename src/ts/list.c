@@ -10,6 +10,7 @@
 
 #include <string.h>
 
+/* Fills the rows before the model writes them, so that bytes it fails to write are noticed. */
 #define LIST_NOISE 0xA5
 
 bool list_open(struct list *list, const struct ts_shape *shape, uint32_t capacity,
@@ -67,6 +68,8 @@ static int32_t poll_now(void *context) {
   return poll->is_stopped;
 }
 
+/* Counts work, and at intervals asks the search's tick() callback whether to stop. True if
+ * so. */
 bool list_poll_stops(struct list_poll *poll, uint64_t work) {
   enum { WORK_PER_TICK = 1024 };
   const bool is_due = poll->work % WORK_PER_TICK + work >= WORK_PER_TICK;
@@ -74,6 +77,8 @@ bool list_poll_stops(struct list_poll *poll, uint64_t work) {
   return is_due ? poll_now(poll) != 0 : poll->is_stopped;
 }
 
+/* Lists all successors, except by the actions in the bitmap `skip`. False if a stop was
+ * requested, memory ran out, or the model returned early with a batch that was not full. */
 bool list_fill(struct list *list, const struct ts *ts, const struct ts_code *code,
                const uint8_t *state, uint32_t length, const uint64_t *skip) {
   enum { MAX_ROWS_PER_CALL = 65536 };

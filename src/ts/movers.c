@@ -33,7 +33,8 @@ static void visit_action(const struct movers *m, uint32_t action, movers_visit *
       visit(context, a->mover[i].component);
 }
 
-/* Fires the event again and follows its steps from the last one back. */
+/* Fires the event again and follows its steps from the last one back. In the trace, word 2 of a
+ * step's record is the position of the previous step's record, and word 3 is its action. */
 static void visit_traced(struct movers *m, const uint8_t *state, uint32_t length,
                          struct ts_event event, movers_visit *visit, void *context) {
   uint8_t *row = m->rows + (size_t)ROWS * ts_stride(m->ts->shape);
@@ -61,6 +62,8 @@ void movers_of_event(struct movers *m, const uint8_t *state, uint32_t length,
   }
 }
 
+/* Visits the movers of all events of a state. successors() returns 1 if it has more to give,
+ * and 2 if it was stopped, which leaves its rows invalid. */
 void movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
                      movers_visit *visit, void *context) {
   struct ts_edge edge[ROWS];

@@ -15,7 +15,9 @@ struct slot_range {
   int32_t last; /* in the state that was added last */
 };
 
-/* The list of values of one of the first OBSERVED_SLOTS slots. */
+/* The list of values of one of the first OBSERVED_SLOTS slots; of later slots only the range is
+ * kept. `has_many` is set if a value could not be listed, and then only the range counts too.
+ * In bitmaps, bit i stands for value[i]. */
 struct listed {
   uint32_t n;
   bool has_many;

@@ -29,11 +29,14 @@
 #define PACK_UNROLLED 8u
 #define PACK_NOINLINE __attribute__((noinline))
 
+/* True for a signed slot with fewer bits than its bytes hold. Unpacking must extend its
+ * sign. */
 static bool is_narrow(const struct ts_slot *slot) {
   return slot->is_signed && slot->bits > 0 && slot->bits < 8 * slot->bytes;
 }
 
-/* Precomputes the six rounds of the portable pext for a mask. */
+/* Precomputes the six rounds of the portable pext for a mask. Each bit moves right by `gap`,
+ * the number of zeros below it in the mask. */
 static struct pack_moves moves_for(uint64_t mask) {
   struct pack_moves moves = {{0}};
   uint32_t gap = 0;
@@ -77,7 +80,9 @@ static uint32_t whole_bytes(uint32_t bits) {
 
 static uint32_t dense_size(const struct pack *p, uint32_t length);
 
-/* Derives the remaining tables and the maximum packed size from the masks. */
+/* Derives the remaining tables and the maximum packed size from the masks. In the dense form,
+ * word i starts at bit end[i], which is bit `fill` of a 64-bit output word. If it completes
+ * that output word, `spill` is the number of its bits that fit there; otherwise it is 0. */
 static void finish_words(struct pack *p, bool sparse) {
   p->bitmap_bytes = sparse ? (p->words + 7) / 8 : 0;
   p->max_packed = p->header + p->bitmap_bytes;
@@ -94,6 +99,8 @@ static void finish_words(struct pack *p, bool sparse) {
     p->max_packed = dense_size(p, p->max_bytes);
 }
 
+/* Allocates the tables in one block. The header of a packed state holds its unpacked length,
+ * and is omitted if all states have the same. */
 static struct pack *open_form(const struct ts_shape *shape, struct budget *budget,
                               bool sparse) {
   size_t words = ts_stride(shape) / 8, narrow = 0;
@@ -156,6 +163,8 @@ bool pack_is_native(const struct pack *p) {
   return p->native;
 }
 
+/* The distance between the packed states of a batch. It has 8 spare bytes, because packing
+ * stores whole words. */
 uint32_t pack_spacing(const struct pack *p) {
   return (p->max_packed + 8 + 7) & ~7u;
 }

@@ -57,6 +57,8 @@ void patch_close(struct patch *patch) {
     budget_free(patch->budget, BUDGET_STORE, patch, patch_bytes(patch->pack));
 }
 
+/* Finds the offset of each word in the packed parent. That is in the sparse form: a length
+ * header, a bitmap of the nonzero words, and then those words in whole bytes. */
 void patch_set_parent(struct patch *patch, const uint8_t *packed) {
   const struct pack *p = patch->pack;
   const uint8_t *bitmap = packed + p->header;
@@ -111,6 +113,8 @@ PACK_INLINE void put_range(const struct patch *patch, const uint8_t *row, struct
   to->done = r.to;
 }
 
+/* Packs a successor and returns its packed size. The words to pack again are those listed for
+ * its action, if the model has such lists, and otherwise those of the changed components. */
 PACK_INLINE uint32_t patch_one(const struct patch *patch, const uint8_t *row,
                                const struct ts_edge *edge, uint8_t *packed,
                                pack_extract_fn *word, pack_bitmap_fn *find_nonzero) {

@@ -15,6 +15,8 @@ void sets_begin(struct sets_walk *w, const struct ts_shape *shape, const struct 
   w->end = rows->item + rows->start[row + 1];
 }
 
+/* Yields the next range of slots. An item below n_slots is that slot, and item n_slots + g is
+ * group g, whose ranges are ascending and disjoint. */
 bool sets_next(struct sets_walk *w, struct ts_range *range) {
   while (w->range == w->range_end) {
     if (w->item == w->end)

@@ -62,6 +62,8 @@ void ts_slot_name(const struct ts_shape *shape, uint32_t slot, char *text, size_
     snprintf(text, size, "%s", v->name);
 }
 
+/* Processes that exist at different times may share slots. The value of another slot then tells
+ * whose variable a slot holds; exists_max is 0 if the variable always exists. */
 bool ts_slot_exists(const struct ts_shape *shape, uint32_t slot, const uint8_t *state) {
   const struct ts_variable *v = &shape->variable[shape->slot[slot].variable];
   if (v->exists_max == 0)
@@ -70,6 +72,7 @@ bool ts_slot_exists(const struct ts_shape *shape, uint32_t slot, const uint8_t *
   return value >= v->exists_min && value <= v->exists_max;
 }
 
+/* Channel numbers start at 1, and count only the channels that exist in the state. */
 uint32_t ts_find_channel(const struct ts_shape *shape, int64_t number, const uint8_t *state) {
   for (uint32_t i = 0; i < ts_notes(shape)->n_channels; i++) {
     const struct ts_channel *c = &ts_notes(shape)->channel[i];

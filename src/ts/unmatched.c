@@ -200,6 +200,7 @@ static void expand(struct unmatched *u, const uint8_t *state, uint32_t length) {
     fail(u);
 }
 
+/* Returns 2, the status for a requested stop, once memory has run out. */
 static int32_t unmatched_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                                     struct ts_event *cursor, const uint64_t *skip,
                                     struct ts_batch *out) {

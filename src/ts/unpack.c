@@ -17,7 +17,9 @@ static inline uint64_t bits_from(const uint8_t *packed, uint32_t from, uint32_t 
   return value;
 }
 
-/* The portable pdep: moves the low bits of a word to the positions in `mask`. */
+/* The portable form of the x86 instruction pdep: moves the low bits of a word to the positions
+ * in `mask`. It undoes the six rounds of packing, last first: moves->step[i] has the bits that
+ * round i shifted right by 2^i. */
 static uint64_t spread(uint64_t word, uint64_t mask, const struct pack_moves *moves) {
   uint32_t bits = (uint32_t)__builtin_popcountll(mask);
   word &= bits == 0 ? 0 : UINT64_MAX >> (64 - bits);
@@ -45,7 +47,8 @@ PACK_BMI2 static inline uint64_t deposit_native(const struct pack_word *w,
 #define deposit_native deposit_portable
 #endif
 
-/* Unpacks the dense form, which `packed` points to after its header. */
+/* Unpacks the dense form, which `packed` points to after its header. Word i of the row is
+ * stored in bits [end[i], end[i + 1]). */
 PACK_INLINE void scatter(const struct pack *p, const uint8_t *packed, uint32_t words,
                          uint8_t *restrict row, deposit_fn *word) {
   const struct pack_word *w = p->word;
@@ -57,6 +60,8 @@ PACK_INLINE void scatter(const struct pack *p, const uint8_t *packed, uint32_t w
   }
 }
 
+/* Unpacks the sparse form: a bitmap of the nonzero words, followed by those words in whole
+ * bytes. Each round of the outer loop handles 64 words, which are 512 bytes of the row. */
 PACK_INLINE void scatter_sparse(const struct pack *p, const uint8_t *packed, uint32_t words,
                                 uint8_t *restrict row, deposit_fn *word) {
   const uint8_t *at = packed + p->bitmap_bytes;
@@ -97,6 +102,7 @@ PACK_BMI2 static void scatter_native(const struct pack *p, const uint8_t *packed
 #define scatter_native scatter_portable
 #endif
 
+/* Restores the high bits of a signed slot, which packing dropped, as copies of its sign bit. */
 static void extend_sign(const struct pack_narrow *slot, uint8_t *row) {
   uint32_t value = 0, sign = 1u << (slot->bits - 1);
   memcpy(&value, row + slot->offset, slot->bytes);

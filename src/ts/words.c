@@ -6,6 +6,8 @@
  */
 #include "ts/words.h"
 
+/* Fills part[i] with the words of component i; the last part covers all remaining components.
+ * Returns true if the components lie in ascending order. */
 bool words_of_parts(const struct ts_shape *shape, uint32_t words, struct words_range *part) {
   uint32_t reached = 0;
   bool ordered = true;

@@ -130,6 +130,7 @@ static void find_compiler(struct cc *cc) {
   }
 }
 
+/* Describes the compiler, the machine and the flags, for the key of the code cache. */
 static void identify(struct cc *cc, const struct stat *status) {
   struct utsname machine;
   struct text *identity = &cc->identity;

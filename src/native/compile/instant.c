@@ -103,7 +103,8 @@ static bool compile(TCCState *tcc, struct job *job) {
 }
 
 #ifdef TCC_RELOCATE_AUTO
-/* Relocates the code into memory from the budget, and write-protects generated code. */
+/* Relocates the code into memory from the budget, and write-protects generated code. This is
+ * for libtcc up to 0.9.27, which defines TCC_RELOCATE_AUTO. */
 static bool relocate(TCCState *tcc, const struct unit *unit, struct budget *budget,
                      struct instant_code *out, struct reason *why) {
   int bytes = tcc_relocate(tcc, NULL);

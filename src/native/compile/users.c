@@ -30,6 +30,8 @@ void users_put_line(struct text *text, const char *path, uint32_t line) {
 
 /* ---- compiling ---- */
 
+/* Polled while the compiler runs: waits up to `seconds`, and is true if it should be
+ * stopped. */
 static bool stop(void *context, double seconds) {
   (void)context;
   double until = clock_now() + seconds;

@@ -110,6 +110,9 @@ static void emit_initial(struct emit *e) {
 
 /* ---- properties ---- */
 
+/* Prints violated(), which returns the first property from number `from` on that is false. If
+ * the initial values raise a model error, e->failed_start is 1 + that fault, and property 0
+ * reports it. */
 static void emit_violated(struct emit *e) {
   emit_line(e, "\nstatic uint32_t violated(const struct ts *ts, const uint8_t *s, uint32_t "
                "length, uint32_t from,\n                         uint32_t *fault) {");
@@ -144,7 +147,8 @@ static void emit_violated(struct emit *e) {
   emit_line(e, "}");
 }
 
-/* Prints holds(), which evaluates one atom. An atom that raises a model error is false. */
+/* Prints holds(), which evaluates one atom, that is, a condition of a claim. An atom that
+ * raises a model error is false. */
 static void emit_atoms(struct emit *e) {
   emit_line(e, "\nstatic int32_t holds(const struct ts *ts, const uint8_t *s, uint32_t length, "
                "uint32_t which,\n                     uint32_t *fault) {");
@@ -173,6 +177,7 @@ static void emit_atoms(struct emit *e) {
   emit_line(e, "}");
 }
 
+/* Prints letter(), which returns the values of n atoms as a bit mask. */
 static void emit_letter(struct emit *e) {
   emit_atoms(e);
   emit_line(e,
@@ -185,7 +190,8 @@ static void emit_letter(struct emit *e) {
             "  return found;\n}");
 }
 
-/* Prints ts_code.change. Changes work in place, so the old state `s` is the row itself. */
+/* Prints ts_code.change. A change is a claim's update of its own variables. Changes work in
+ * place, so the old state `s` is the row itself. */
 static void emit_change(struct emit *e) {
   emit_line(e, "\nstatic uint32_t change(const struct ts *ts, uint8_t *row, uint32_t length, "
                "uint32_t which) {");
@@ -213,7 +219,8 @@ static void emit_change(struct emit *e) {
   emit_line(e, "}");
 }
 
-/* Prints ts_code.measure. A measure that raises a model error is 0. */
+/* Prints ts_code.measure. A measure is an expression that the user wants evaluated in each
+ * state. One that raises a model error is 0. */
 static void emit_measure(struct emit *e) {
   emit_line(e,
             "\nstatic int32_t measure(const struct ts *ts, const uint8_t *s, uint32_t length, "
@@ -278,6 +285,8 @@ static void print_all(struct emit *e, struct text *out) {
                   : "");
 }
 
+/* Prints all functions. A model "with instances" or "with frames" is one whose processes start
+ * and end (Promela). `undo` is the data for computing predecessors, or NULL. */
 static void emit_body(struct emit *e, struct undo *undo) {
   const struct ir_model *m = e->model;
   if (m->synchronous) {
@@ -318,7 +327,8 @@ static void open_lists(struct emit *e) {
   e->written = ARENA_ARRAY(e->arena, e->shape->n_variables, uint32_t);
 }
 
-/* Prints the body. False if memory or time ran out; the caller must still free the texts. */
+/* Prints the body. False if memory or time ran out; the caller must still free the texts. Late
+ * faults are numbered after all others, whose numbers older trails rely on. */
 static bool emit_guarded(struct emit *e, struct undo *undo) {
   const struct ir_model *m = e->model;
   jmp_buf at, *outer = arena_guard(e->arena, &at);

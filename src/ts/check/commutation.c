@@ -172,7 +172,8 @@ static bool find_paths(struct commutation *c) {
   return true;
 }
 
-/* Sets the note of each chosen event that begins a path with this hash. False if none does. */
+/* Marks each chosen event that begins a path with this hash, by setting the `note` of its edge
+ * to 1. False if none does. */
 static bool match(struct commutation *c, uint64_t hash) {
   uint64_t low = 0, high = c->n_paths;
   while (low < high) {
@@ -187,7 +188,8 @@ static bool match(struct commutation *c, uint64_t hash) {
   return high > low;
 }
 
-/* `after` has the chosen events that follow b. */
+/* Tests that the chosen events before and after the outside event b match each other. `after`
+ * has those that follow b. */
 static void test_event(struct commutation *c, const struct ts_edge *b,
                        const struct list *after) {
   static const char fault[] = "is not persistent: that step does not commute with ";

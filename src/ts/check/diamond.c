@@ -27,8 +27,8 @@ struct diamond {
   struct forward forward;
   struct budget *budget;
   struct independence *independence;
-  /* Successors of the state, of one of those, and of another one for the opposite order. */
   struct list_poll poll;
+  /* Successors of the state, of one of those, and of another one for the opposite order. */
   struct list here, then, other;
   uint64_t pairs, untested; /* `untested` counts states */
   bool short_of_memory;     /* while the current state was tested */

@@ -31,12 +31,12 @@ struct facts {
   struct forward forward;
   const struct ts_facts *facts;
   struct budget *budget;
-  /* Successors of the state, of one of those, and of another one for the opposite order. */
   struct list_poll poll;
+  /* Successors of the state, of one of those, and of another one for the opposite order. */
   struct list here, then, other;
   uint8_t *altered, *left, *right;
   uint64_t *skip;   /* a bit per action */
-  uint8_t *endless; /* a byte per statement */
+  uint8_t *endless; /* a byte per statement: 1 if an event that never ends executed it */
   const struct ts_fault *failure;
   uint64_t random, tested, untested;
   bool short_of_memory; /* while the current state was tested */
@@ -58,6 +58,8 @@ static int64_t value(const struct facts *f, uint32_t slot, const uint8_t *state)
   return ts_value(&f->forward.inner->shape->slot[slot], state);
 }
 
+/* True if a process is at a location or, with at->gone, does not exist. It exists if more
+ * processes are live than its number, and its tag names its proctype. TS_NONE omits a test. */
 static bool is_at(const struct facts *f, const struct ts_at *at, const uint8_t *state) {
   bool lives = (at->live_slot == TS_NONE || value(f, at->live_slot, state) > at->number) &&
                (at->tag_slot == TS_NONE || value(f, at->tag_slot, state) == at->tag);
@@ -77,6 +79,7 @@ static void complain(struct facts *f, const char *what, uint32_t action, const u
 
 /* ---- local steps ---- */
 
+/* The local steps of `q` are the n actions from `first` on. A lower action wraps around. */
 static bool is_local(const struct ts_local *q, const struct ts_edge *edge) {
   return edge->event.action - q->first < q->n;
 }
@@ -150,7 +153,8 @@ static uint64_t mover_bit(const struct facts *f, uint32_t action) {
 }
 
 /* A bitmap of the processes that take part in any event of a state. `list` holds its
- * successors. */
+ * successors. In the trace of an event, word 2 of a step's record is the position of the
+ * previous step's record, and word 3 is its action. */
 static uint64_t enabled_in(struct facts *f, const struct list *list, const uint8_t *state,
                            uint32_t length) {
   uint32_t word[TRACE_WORDS];

@@ -27,7 +27,13 @@ static bool leads_to(struct check *check, uint32_t i, uint32_t to) {
                         "lead there");
 }
 
-/* Checks all predecessors of the state's successor number `to`. */
+/* Checks all predecessors of the state's successor number `to`. check->original holds the
+ * successors, and check->other receives the predecessors. predecessors() returns 0 when it is
+ * done, 1 if it has more, and 3 if it cannot compute them, which leaves nothing to test.
+ *
+ * n_sources() and n_predecessors() count without listing; the former multiplies the numbers of
+ * values that undetermined variables can have. They return 0 and TS_NONE if they cannot count.
+ */
 static bool check_list(struct check *check, const uint8_t *state, uint32_t length,
                        uint32_t to) {
   const struct ts_edge *edge = &check->original.batch.edge[to];

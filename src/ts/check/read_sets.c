@@ -113,7 +113,8 @@ static bool check_one_slot(struct check *check, const uint8_t *state, uint32_t l
   return true;
 }
 
-/* True if the same variables exist in `state` and in sampled state number `which`. */
+/* True if the same variables exist in `state` and in sampled state number `which`. A structural
+ * slot is one that decides which variables exist. */
 static bool same_structure(const struct check *check, const uint8_t *state, uint32_t which) {
   const uint8_t *other = check->seen + which * check->stride;
   for (uint32_t i = 0; i < check->shape->n_slots; i++)
@@ -158,6 +159,7 @@ bool check_reads(struct check *check, const uint8_t *state, uint32_t length) {
   return true;
 }
 
+/* Reservoir sampling: check->seen holds CHECK_SEEN states, drawn evenly from all so far. */
 void check_sample(struct check *check, const uint8_t *state, uint32_t length) {
   uint32_t which = check->n_seen < CHECK_SEEN ? check->n_seen : pick(check, check->n_seen + 1);
   if (check->n_seen < UINT32_MAX - 1)

@@ -125,6 +125,8 @@ static void push_safe(struct reduced_graph *g, uint32_t node, uint32_t *first) {
   *first = node;
 }
 
+/* Returns an action of a reduced set in a state that is not safe, or TS_NONE if all are safe.
+ * `every_cycle` selects the proviso for cycles. */
 uint32_t reduced_graph_find_ignoring(struct reduced_graph *g, bool every_cycle) {
   uint32_t first = 0;
   for (uint32_t i = g->n_nodes; i > 0; i--) {

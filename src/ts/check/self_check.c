@@ -64,7 +64,8 @@ static bool check_state(struct check *check, const struct ts_event *event, const
   return true;
 }
 
-/* True if the words listed for an action cover this slot. */
+/* True if the slot lies within the 8-byte words that the shape lists as changed by an
+ * action. */
 static bool is_listed(const struct ts_rows *words, uint32_t action,
                       const struct ts_slot *slot) {
   bool all = true;
@@ -215,6 +216,9 @@ static bool check_expansion(struct check *check, const uint8_t *state, uint32_t 
   return true;
 }
 
+/* Calls the model, and compares its answer with the complete list of successors, unless it was
+ * stopped (status 2). The other tests run only in the first call for a state, with cursor {0,
+ * 0}. */
 static int32_t check_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                                 struct ts_event *cursor, const uint64_t *skip,
                                 struct ts_batch *out) {

@@ -31,6 +31,8 @@ static uint32_t classify(struct scc_marks in, uint64_t marks, bool has_edge) {
   return (in.all & marks) == marks ? CLAIM_SCC_ALL : CLAIM_SCC_SOME;
 }
 
+/* Returns each state's SCC and its class, or NULL if the budget is exhausted. All states begin
+ * in part 1, which cut_into_sccs() splits, so that number[s] becomes the SCC of state s. */
 const struct claim_scc *claim_sccs(struct arena *arena, struct budget *budget,
                                    const struct claim *claim) {
   const uint32_t n = claim->n_states;

@@ -34,7 +34,8 @@ struct walk {
 
 /* ---- variables ---- */
 
-/* By slot: true if a change of the claim may write it. */
+/* By slot: true if a change of the claim may write it. A change is an edge's update of the
+ * variables; edge.change is 1 + its number, or 0 if the edge has none. */
 static const bool *written_slots(struct arena *arena, const struct ts_shape *s,
                                  const struct claim *c) {
   bool *may = ARENA_ARRAY(arena, s->n_slots + (size_t)1, bool);
@@ -47,6 +48,7 @@ static const bool *written_slots(struct arena *arena, const struct ts_shape *s,
   return may;
 }
 
+/* The bit of the slot's component in ts_edge.changed, where bit 63 covers all from 63 on. */
 static uint64_t component_bit(const struct ts_shape *s, uint32_t slot) {
   const uint32_t component = s->variable[s->slot[slot].variable].component;
   return UINT64_C(1) << (component < 63 ? component : 63);
@@ -143,7 +145,8 @@ static bool letter_of(struct walk *w, uint64_t *letter) {
   return w->steps++ < MAX_STEPS || fail_limit(w, 1);
 }
 
-/* Records all complete paths that begin with `so_far`. */
+/* Records all complete paths that begin with `so_far`. An enabled edge is `pending` until
+ * another one is found, and is then explored by recursion. The last one continues the loop. */
 static void extend_path(struct walk *w, struct claim_edge so_far, uint32_t depth) {
   const struct claim *c = w->claim;
   uint8_t value[PRODUCT_VAR_BYTES];

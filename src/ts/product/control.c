@@ -18,6 +18,7 @@
 
 #include "ts/control.h"
 
+/* A copy of the steps in which those that the proviso excludes have TS_STEP_CLOSES_CYCLE. */
 static const struct ts_step *closing_steps(struct arena *arena, const struct ts_control *c) {
   struct ts_step *step = ARENA_ARRAY(arena, c->n_steps, struct ts_step);
   for (uint32_t i = 0; i < c->n_steps; i++)

@@ -50,6 +50,8 @@ static uint32_t certain_item(const struct ts_control *c, uint32_t step, unsigned
   return TS_NONE;
 }
 
+/* True if the step is certain to make the access pairs[pair].does to the item. has_cycle()
+ * ignores such steps. */
 static bool is_cut(const struct ts_control *c, uint32_t step, uint32_t item, uint32_t pair) {
   return item != TS_NONE && certain_item(c, step, pairs[pair].does) == item;
 }

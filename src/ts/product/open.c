@@ -9,6 +9,8 @@
 #include "ts/product/next_state.h"
 #include "ts/product/shape.h"
 
+/* The inner steps of an event. Dividing the choice by max_edges removes the claim's edge from
+ * it. In the stutter step only the claim moves. */
 static uint32_t product_steps(const struct ts *ts, const uint8_t *state, uint32_t length,
                               struct ts_event event, uint32_t *action, uint32_t capacity) {
   const struct product *p = product_of(ts);

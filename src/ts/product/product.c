@@ -65,7 +65,8 @@ static const struct claim_edge *edge_of(const struct product *p, uint32_t state,
 
 /* ---- the automaton's edges ---- */
 
-/* Writes the indices of the state's edges that the letter enables, and returns their number. */
+/* Writes the indices of the state's edges that the letter enables, and returns their number. A
+ * letter has one bit for each of the claim's conditions (atoms), set if it holds. */
 static uint32_t enabled_edges(const struct product *p, uint32_t state, uint64_t letter,
                               uint16_t *edge) {
   const uint32_t n = p->automaton->first[state + 1] - p->automaton->first[state];
@@ -76,7 +77,8 @@ static uint32_t enabled_edges(const struct product *p, uint32_t state, uint64_t 
   return found;
 }
 
-/* Computes the paths of a claim with variables, on a copy of the system's state. */
+/* A claim with its own variables may follow a path of several edges in one step
+ * (claim_steps.c). Computes these paths, on a copy of the system's state. */
 static void find_paths(const struct product *p, const uint8_t *state, uint32_t length,
                        struct product_paths *paths) {
   uint8_t work[TS_MAX_BYTES];
@@ -85,6 +87,8 @@ static void find_paths(const struct product *p, const uint8_t *state, uint32_t l
                 length - PRODUCT_BYTES, paths);
 }
 
+/* The acceptance marks of an event. Its choice is c * max_edges + k, where c is the system's
+ * choice and k is the index of the claim's edge. */
 uint64_t product_marks(const struct ts *ts, const uint8_t *state, uint32_t length,
                        struct ts_event event) {
   const struct product *p = product_of(ts);
@@ -104,8 +108,10 @@ static uint8_t *row_at(const struct expansion *s, uint32_t i) {
   return s->out->rows + (s->out->n + (size_t)i) * s->out->stride;
 }
 
-/* Turns free row i, which holds a successor of the system, into one of the product by edge
- * k. */
+/* Turns free row i, which holds a successor of the system, into one of the product by edge k.
+ * taken->fault is 1 + an index among the claim's faults, which are numbered after the system's.
+ * The mask of changed components moves up by one bit, because the claim is component 0; bit 63
+ * covers all later components and so stays set. */
 static inline void finish_row(const struct expansion *s, uint32_t i, uint32_t k) {
   const struct product *p = s->p;
   const struct claim_edge *taken = &s->claim_edge[k];
@@ -138,7 +144,8 @@ static void put_row(const struct expansion *s, uint32_t from, uint32_t to, uint3
 }
 
 /* Lets the system write at most `max` successors to the free part of the batch, without adding
- * them to it. Returns the result of the system's successors(). */
+ * them to it. Returns the result of the system's successors(): 0 if there are no more, 1 if the
+ * batch is full, 2 if a stop was requested. */
 static int32_t system_successors(const struct expansion *s, struct ts_event *cursor,
                                  const uint64_t *skip, uint32_t max, uint32_t *found) {
   struct ts_batch *out = s->out;
@@ -179,7 +186,8 @@ static uint32_t replicate_partly(const struct expansion *s, uint32_t from) {
   return to;
 }
 
-/* Writes the system's row for the stutter step, which is the unchanged state. */
+/* Writes the system's row for the stutter step, which is the unchanged state. This extra action
+ * lets the claim continue when the system has no event. */
 static void put_stutter(const struct expansion *s) {
   struct ts_batch *out = s->out;
   memcpy(row_at(s, 0) + PRODUCT_BYTES, ts_product_system(s->state),
@@ -349,6 +357,8 @@ int32_t product_successors(const struct ts *ts, const uint8_t *state, uint32_t l
 
 /* ---- initial states and properties ---- */
 
+/* `claim_start` is 1 + the number of the update that the claim applies to the initial state, or
+ * 0 if there is none. */
 uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct product *p = product_of(ts);
   put_claim(row, p->automaton->initial);

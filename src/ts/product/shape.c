@@ -25,6 +25,8 @@ static void *copy(struct arena *arena, const void *from, size_t n, size_t size) 
   return to;
 }
 
+/* The most alternatives that the claim has in one step. A claim with transient states, which it
+ * passes within a step, chooses among paths instead of edges. */
 uint32_t product_max_edges(const struct claim *a) {
   uint32_t max = 1;
   if (a->first_transient > 0)
@@ -90,7 +92,8 @@ static void make_slots(struct arena *arena, struct ts_shape *p, const struct ts_
   p->n_components++;
 }
 
-/* The system's actions, followed by the stutter step. */
+/* The system's actions, followed by the stutter step, in which only the claim moves because the
+ * system has no event. */
 static void make_actions(struct arena *arena, struct ts_shape *p, const struct ts_shape *s) {
   static const struct ts_mover stutter = {.name = "claim", .text = "(the system has ended)"};
   struct ts_action *action = ARENA_ARRAY(arena, s->n_actions + 1u, struct ts_action);
@@ -107,8 +110,9 @@ static void make_actions(struct arena *arena, struct ts_shape *p, const struct t
   p->n_actions++;
 }
 
-/* Group 0 has all slots. The system's groups follow, and then one for the claim's variables, if
- * any. */
+/* A group is a list of slot ranges that read and write sets share; item n_slots + g of a set
+ * stands for group g. Group 0 has all slots. The system's groups follow, and then one for the
+ * claim's variables, if any. */
 static void make_groups(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
                         const struct product_vars *vars) {
   const uint32_t n = s->n_groups == 0 ? 0 : s->group_start[s->n_groups];
@@ -140,6 +144,9 @@ static void make_reads(struct arena *arena, struct ts_shape *p) {
   p->reads = (struct ts_rows){start, item};
 }
 
+/* Each action writes slot 0, its items in the system, and the group of the claim's variables. A
+ * slot's item grows by 1, and a group's by 2, since both a slot and a group were put in
+ * front. */
 static void make_writes(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
                         const struct product_vars *vars) {
   const uint32_t n = s->writes.start[s->n_actions];
@@ -157,6 +164,7 @@ static void make_writes(struct arena *arena, struct ts_shape *p, const struct ts
   p->writes = (struct ts_rows){start, item};
 }
 
+/* Copies the information for reports, with the slots of the channels renumbered. */
 static void make_notes(struct arena *arena, struct ts_shape *p, const struct ts_shape *s) {
   if (s->notes == NULL)
     return;

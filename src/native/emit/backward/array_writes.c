@@ -128,7 +128,8 @@ static enum pred_relation to_zero(const struct sum *sum) {
 }
 
 /* Compares the changed slot with the element at `index` or, if that is NULL, with number
- * `element`. */
+ * `element`. It forms the difference of the two indexes; the factor UINT32_MAX is -1. If just
+ * one of them is constant, the range of the other may still separate them. */
 static enum pred_relation relate(const struct pred_slot *c, const struct ir_variable *v,
                                  const struct ir_expr *index, uint32_t element) {
   struct sum sum = {.constant = index == NULL ? element : 0};
@@ -168,6 +169,7 @@ static bool decide(struct pred_gen *b, const char *one, const char *other) {
   return is_same_one;
 }
 
+/* Advances b->decision like a binary counter. False if all cases are done. */
 bool pred_next_case(struct pred_gen *b) {
   uint32_t n = b->decided;
   while (n > 0 && b->decision[n - 1])
@@ -186,6 +188,8 @@ static void print_number(char text[16], bool is_constant, uint32_t number) {
     snprintf(text, 16, "i%u", number);
 }
 
+/* The changed slot that is the same as an element of v, or NULL. If `index` is NULL, `element`
+ * is the element's number; otherwise the index is in the C variable i<element>. */
 struct pred_slot *pred_find_alias(struct pred_gen *b, const struct ir_variable *v,
                                   const struct ir_expr *index, uint32_t element) {
   char mine[16], other[16];
@@ -231,6 +235,8 @@ static bool step_reads(const struct small_step *s, const struct element *one) {
   return ir_any_subexpr(s->expr, may_read, one);
 }
 
+/* True if code inside the open loops may have read the element. Steps are undone from last to
+ * first, so that code belongs to the steps after the current one, up to first_loop_step. */
 bool pred_was_read(const struct pred_gen *b, const struct ir_variable *v, uint32_t element) {
   const struct element one = {v, element};
   for (uint32_t k = b->step + 1; b->loops > 0 && k <= b->first_loop_step; k++)

@@ -14,6 +14,8 @@
 
 /* ---- termination ---- */
 
+/* Restores a process that ended: the number of live processes, the tag that names its proctype,
+ * and its location. Its variables become unknown. */
 void pred_terminate(struct pred_gen *b, const struct small_step *step) {
   const struct ir_process *p = step->process;
   const struct flat_instance *instance = &b->u->instances->flat->instance[p->index];
@@ -50,6 +52,7 @@ static struct pred_text cell(const struct pred_gen *b, const struct ir_channel *
   return text;
 }
 
+/* Records the value of a temporary, through which the steps of an action pass a value. */
 static void set_temporary(struct pred_gen *b, uint32_t temporary, const char *value,
                           const struct ir_type *type) {
   struct pred_temporary *t = &b->temporary[temporary];
@@ -160,6 +163,8 @@ static void undo_receive(struct pred_gen *b, const struct small_step *step, uint
   }
 }
 
+/* Undoes a send (SMALL_PUT), a receive (SMALL_TAKE), or a Promela operation that may be either
+ * (SMALL_OPERATE). The generated variable q<name> is the channel's length after it. */
 void pred_channel_op(struct pred_gen *b, const struct small_step *step) {
   const struct ir_channel *c = step->channel;
   /* A second operation on the same channel would have to shift the messages. */
@@ -175,6 +180,7 @@ void pred_channel_op(struct pred_gen *b, const struct small_step *step) {
     undo_receive(b, step, name);
 }
 
+/* Undoes the match of a received value, which must equal the expression. */
 void pred_match(struct pred_gen *b, const struct small_step *step) {
   const struct pred_temporary *t = &b->temporary[step->temporary];
   char value[32];

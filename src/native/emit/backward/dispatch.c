@@ -30,6 +30,8 @@ void pred_tail(struct pred_gen *b) {
   emit_line(b->e, "}");
 }
 
+/* The statement that calls an action's function. before_N() returns a count, and rows_N()
+ * returns 0, or TS_NONE if the listing must stop. */
 struct pred_text pred_call(const struct pred_gen *b, uint32_t number) {
   struct pred_text text;
   snprintf(text.at, sizeof text.at,
@@ -63,7 +65,8 @@ static bool count_committed(struct pred_gen *b) {
 }
 
 /* Emits a call to the action's function, guarded by tests that the other processes allow it as
- * the last step. */
+ * the last step. The receiver of a rendezvous must be at its target. If the action starts at a
+ * location that is not committed, no other process may be at a committed one. */
 static void call(struct pred_gen *b, uint32_t action, bool committed) {
   const struct ir_action *a = &b->u->actions->at[action];
   uint32_t n = 0;
@@ -81,6 +84,8 @@ static void call(struct pred_gen *b, uint32_t action, bool committed) {
   emit_line(b->e, "%s%s%s", other, alone, pred_call(b, action).at);
 }
 
+/* u->order lists the actions by process and target location, and u->start delimits these
+ * groups. */
 static void print_process(struct pred_gen *b, const struct ir_process *p, bool committed) {
   const struct undo *u = b->u;
   const uint32_t *start = &u->start[u->first[p->index]];

@@ -54,6 +54,7 @@ static void find_paths(struct printing *p) {
   exclude_groups(p);
 }
 
+/* Emits the function of each path. The limit on code is doubled if lists are compiled too. */
 static void print_paths(struct printing *p) {
   const size_t begin = p->b->e->out->length;
   uint32_t number = 0;
@@ -87,6 +88,8 @@ static struct pred_text live_test(const struct printing *p, uint32_t process) {
   return text;
 }
 
+/* Emits the call for a path, under the test that its processes are where it leaves them, or
+ * have ended. The caller tests the location of `last`. */
 static void call(const struct printing *p, const struct ir_process *last,
                  const struct undo_path *path, uint32_t number) {
   struct text *out = p->b->e->out;
@@ -106,6 +109,8 @@ static bool has_functions(const struct printing *p, uint32_t action) {
   return p->u->compiled[action] && p->paths[action].path.n > 0;
 }
 
+/* u->order lists the actions by process and target location, and u->start delimits these
+ * groups. Each process has one more group, after its locations, for its termination. */
 static void print_location(const struct printing *p, const struct ir_process *process,
                            uint32_t location) {
   const struct undo *u = p->u;

@@ -45,6 +45,8 @@ struct inverse {
   int32_t list[MAX_VALUES];
 };
 
+/* Evaluates e for each value of the unknown, truncates the result to the types `first` and
+ * `second`, and sorts the values by result. */
 static struct inverse invert(const struct values *values, const struct ir_expr *e,
                              const struct ir_type *first, const struct ir_type *second) {
   struct inverse found = {{0}, {0}};
@@ -79,6 +81,8 @@ static void print(struct pred_gen *b, const struct inverse *inverse, uint32_t ta
   b->entries += RESULTS + n;
 }
 
+/* Opens a loop over the values of the unknown for which e, truncated to `first`, gives the
+ * stored byte `t`. False if this method does not apply. */
 bool pred_invert(struct pred_gen *b, const struct ir_expr *e, const struct ir_type *first,
                  const struct pred_temporary *t) {
   bool certain = false;

@@ -13,12 +13,18 @@
 
 #include <stdio.h>
 
+/* The status of a pair in b->table: not examined, without a constraint, or with a printed
+ * table. */
 enum { UNKNOWN, TRIVIAL, PRINTED };
 
 /* ---- masks and tables ---- */
 
-/* The values of slot number `other` that are compatible with `value` in slot number `number`,
- * as a mask over the domain of `other`. */
+/* The analysis covers only some slots and numbers those itself: pairs->slot[] and
+ * pairs->number[] convert. A domain numbers the values of a variable from 0, for use in masks.
+ *
+ * The values of slot number `other` that are compatible with `value` in slot number `number`,
+ * as a mask over the domain of `other`.
+ */
 static uint64_t compatible(struct pred_gen *b, uint32_t number, int32_t value, uint32_t other) {
   const struct pairs *p = b->u->pairs;
   const struct pred_domain *s = pred_domain(b, p->slot[other]);
@@ -184,6 +190,8 @@ static void check_computed(struct pred_gen *b, const struct pred_slot *at, uint3
   emit_statement(b->e, "if (!((", from, " & 1)) continue;");
 }
 
+/* Checks a known value against its bounds and against the other known slots. `is_counted` marks
+ * a slot for which the bounds analysis keeps no values, such as a message count. */
 static void check_slot(struct pred_gen *b, const struct pred_slot *at, uint32_t slot) {
   const struct pairs *p = b->u->pairs;
   const bool is_paired = p != NULL && p->number[slot] != TS_NONE;

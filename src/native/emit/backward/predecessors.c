@@ -24,8 +24,12 @@
 
 /* ---- steps ---- */
 
-/* Records that `cell` holds the value that the step stored. With `copy`, saves it in a new C
- * variable. */
+/* An action is a list of small steps, which are undone from last to first: one evaluates an
+ * expression into a temporary, and a later one stores that.
+ *
+ * Records that `cell` holds the value that the step stored. With `copy`, saves it in a new C
+ * variable.
+ */
 static void record_stored(struct pred_gen *b, const struct small_step *step, const char *cell,
                           bool copy) {
   struct pred_temporary *t = &b->temporary[step->temporary];
@@ -116,6 +120,8 @@ static void store_element(struct pred_gen *b, const struct small_step *step) {
   pred_copy_to_row(b, v);
 }
 
+/* Index expressions that read the stored variable are forgotten, since its value now
+ * changes. */
 static void undo_store(struct pred_gen *b, const struct small_step *step) {
   const struct ir_expr *target = step->expr;
   const struct ir_variable *v = target->variable;
@@ -132,6 +138,8 @@ static void undo_store(struct pred_gen *b, const struct small_step *step) {
     b->unreachable = true;
 }
 
+/* If the result is known (`seen`), solves for the expression's unknowns, or else loops over
+ * them and compares. Otherwise only the checks for model errors are needed. */
 static void undo_evaluate(struct pred_gen *b, const struct small_step *step) {
   const struct pred_temporary *t = &b->temporary[step->temporary];
   if (!t->seen) {
@@ -202,7 +210,7 @@ static void undo_step(struct pred_gen *b, const struct small_step *step) {
 /* ---- one action ---- */
 
 /* Checks the unchanged slots that only the moving processes write against their bounds at the
- * source locations. */
+ * source locations. Bounds are the values that static analysis allows for a slot. */
 static void check_own(struct pred_gen *b) {
   uint8_t *to = arena_alloc(b->e->arena, ts_stride(b->e->shape));
   for (uint32_t i = 0; i < b->action->n_moves; i++)
@@ -241,7 +249,8 @@ static bool is_supported(const struct pred_gen *b) {
          b->e->shape->max_bytes <= 4096;
 }
 
-/* Emits the whole action for one combination of aliasing decisions. */
+/* Emits the whole action for one combination of aliasing decisions, which say whether two array
+ * indexes are equal. `continue` in this code rejects a candidate. */
 static void print_case(struct pred_gen *b) {
   struct emit *e = b->e;
   b->changed.n = b->conjunct.n = b->lost.n = 0;

@@ -36,6 +36,7 @@ struct pred_text pred_cell(const struct pred_gen *b, const struct pred_slot *at)
   return cell(b, at->slot, more);
 }
 
+/* Emits a test that rejects the current candidate for a predecessor if the condition holds. */
 void pred_reject(struct pred_gen *b, const char *format, ...) {
   char condition[320];
   va_list list;
@@ -59,6 +60,8 @@ bool pred_is_written(const struct pred_gen *b, uint32_t slot) {
   return b->e->written[b->e->shape->slot[slot].variable] == b->e->event;
 }
 
+/* Makes the code use the variable in `row`, the predecessor, instead of in the given state `s`.
+ * A scalar needs no copy, since it is about to be overwritten. */
 void pred_copy_to_row(struct pred_gen *b, const struct ir_variable *v) {
   if (pred_is_written(b, v->first_slot))
     return;
@@ -85,6 +88,8 @@ void pred_constant(struct pred_gen *b, uint32_t slot, uint32_t value) {
       .slot = slot, .is_constant = true, .value = (int32_t)value, .loops = b->loops};
 }
 
+/* A prefix such as `i3 != 2 && `, which disables a test of the slot if it is an unchecked
+ * element, other than `mine`, that was changed at a run-time index. */
 struct pred_text pred_unless(const struct pred_gen *b, uint32_t slot,
                              const struct pred_slot *mine) {
   struct pred_text text = {""};
@@ -115,6 +120,8 @@ static struct values all_values(const struct pred_gen *b, uint32_t slot) {
   return *bounds_ever(b->u->bounds, slot);
 }
 
+/* A variable's domain numbers its values from 0, so that a set of them fits into a 64-bit mask.
+ * It is computed on first use, and is `dense` if the values are consecutive. */
 const struct pred_domain *pred_domain(struct pred_gen *b, uint32_t slot) {
   const uint32_t variable = b->e->shape->slot[slot].variable;
   struct pred_domain *s = &b->domain[variable];
@@ -147,6 +154,8 @@ uint64_t pred_bits(const struct pred_domain *s, const struct values *values) {
   return bits;
 }
 
+/* True if the slot has a numbered domain. Otherwise the action is unsupported unless all
+ * elements that the slot may be have the same bounds and are outside the pair analysis. */
 bool pred_is_numbered(struct pred_gen *b, const struct pred_slot *at) {
   if (pred_domain(b, at->slot)->state == PRED_NUMBERED)
     return true;
@@ -180,6 +189,8 @@ uint32_t pred_domain_size(const struct pred_domain *s) {
   return size;
 }
 
+/* C code for the number of a value in its domain. The masks keep it within the tables even if
+ * the value is outside the domain. */
 struct pred_text pred_number(struct pred_gen *b, uint32_t slot, const char *cell_text) {
   const uint32_t variable = b->e->shape->slot[slot].variable;
   struct pred_domain *s = &b->domain[variable];
@@ -214,6 +225,8 @@ struct pred_text pred_value(struct pred_gen *b, uint32_t slot, const char *numbe
   return text;
 }
 
+/* The values that static analysis allows for a changed slot at the action's source locations
+ * (b->from), or with `is_ever` at any time. */
 struct values pred_values(const struct pred_gen *b, const struct pred_slot *at, bool is_ever) {
   const uint32_t n = at->array == NULL ? 1 : at->array->length;
   struct values all = values_empty();
@@ -225,6 +238,7 @@ struct values pred_values(const struct pred_gen *b, const struct pred_slot *at, 
   return all;
 }
 
+/* True if no step before the one being undone stores to the slot's variable. */
 bool pred_is_first(const struct pred_gen *b, const struct pred_slot *at) {
   for (uint32_t k = 0; k < b->step; k++) {
     const struct small_step *s = &b->steps->at[k];
@@ -243,6 +257,8 @@ static uint64_t window(const struct values *values, int32_t low) {
   return bits;
 }
 
+/* Emits code that rejects values of `name` outside the set. It tests the range, and then any
+ * gaps, by a mask or a table. `unless` is prefixed to each test. */
 void pred_require(struct pred_gen *b, const struct values *values, const char *name,
                   const char *unless) {
   if (values_is_empty(values)) {

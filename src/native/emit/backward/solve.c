@@ -76,7 +76,8 @@ void pred_open_loop(struct pred_gen *b) {
   emit_line(b->e, "if (++turns > %u) return TS_NONE;", max_turns(b));
 }
 
-/* C code that counts the bits in a mask over the unknown's domain. */
+/* C code that counts the bits in a mask over the unknown's domain, which numbers the values of
+ * its variable from 0. Masks of up to six bits are looked up in a table. */
 static struct pred_text count_of(struct pred_gen *b, const struct pred_slot *at,
                                  const char *set) {
   struct pred_text text;
@@ -86,7 +87,8 @@ static struct pred_text count_of(struct pred_gen *b, const struct pred_slot *at,
 }
 
 /* Loops over the bits of a mask. With `last`, the mask holds only values compatible with the
- * known slots. */
+ * known slots. (m - 1) & ~m has the bits below the lowest one of m, so their count is the
+ * number of the current value. */
 static void loop_bits(struct pred_gen *b, struct pred_slot *at, bool last,
                       const struct values *values) {
   const uint32_t name = b->names++;
@@ -123,8 +125,9 @@ static void loop_values(struct pred_gen *b, struct pred_slot *at, const struct v
   pred_set(b, at, value);
 }
 
-/* The values that the unknown may have at the current step. The caller must reject all
- * others. */
+/* The values that the unknown may have at the current step. The caller must reject all others.
+ * If no earlier step stores to it (is_first), the bounds at the action's source locations
+ * apply; otherwise it may have any value that its variable ever has. */
 static struct values bound(const struct pred_gen *b, struct pred_slot *at) {
   const bool is_first = pred_is_first(b, at);
   at->is_bounded = is_first && at->array == NULL;
@@ -153,6 +156,8 @@ static uint64_t n_values(const struct pred_gen *b, const struct pred_slot *at) {
   return values_count(&values);
 }
 
+/* An unknown of the expression, or NULL. Under a binary operator (the kinds between IR_CPL and
+ * IR_COND), it prefers the one with fewer values. */
 static struct pred_slot *smallest_unknown(const struct pred_gen *b, const struct ir_expr *e) {
   if (e->kind <= IR_CPL || e->kind >= IR_COND)
     return unknown_in(b, e);
@@ -249,6 +254,8 @@ struct pred_text pred_cast(const char *value, const struct ir_type *type) {
   return text;
 }
 
+/* Emits code that solves `e == want` for an unknown of at most `bits` bits. Returns the width
+ * of that unknown, or 0 if it cannot be solved for. */
 uint32_t pred_solve(struct pred_gen *b, const struct ir_expr *e, const char *want,
                     uint32_t bits) {
   struct pred_slot *at = solvable(b, e, bits);
@@ -398,7 +405,9 @@ static struct pred_text factor(struct pred_gen *b, struct pred_slot *at, uint64_
   return text;
 }
 
-/* Emits code that adds the product of the sizes of the remaining unknowns to the count. */
+/* Emits code that adds the product of the sizes of the remaining unknowns to the count. b->lost
+ * lists the fields of received messages that left no trace in the state; they are factors too.
+ * If the product exceeds UINT16_MAX, the code gives up with TS_NONE. */
 static void multiply(struct pred_gen *b) {
   struct pred_text product;
   uint64_t max = 1;
@@ -434,6 +443,8 @@ static void report_rows(struct pred_gen *b) {
   emit_line(b->e, "if (to->found(to->context, row, %u)) return TS_NONE;", b->first);
 }
 
+/* Called when all steps of the action are undone. Emits its guards, loops over the unknowns
+ * that they or other unknowns depend on, and then lists or counts the predecessors. */
 void pred_event_start(struct pred_gen *b) {
   struct pred_slot *at;
   for (uint32_t i = 0; i < b->action->n_moves; i++)

@@ -40,6 +40,8 @@ static uint32_t faults_of(struct emit *e, const struct ir_fragment *fragment) {
   return first;
 }
 
+/* The generated piece() calls a fragment, and returns 0 or an error code, which counts from
+ * 1. */
 void emit_fragment_call(struct emit *e, const struct emit_context *in,
                         const struct ir_fragment *fragment, const char *row,
                         const char *value) {

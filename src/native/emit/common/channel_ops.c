@@ -92,6 +92,8 @@ static void sorted_index(struct emit *e, const struct emit_chan_ref *p, const ch
   emit_line(e, "}");
 }
 
+/* In a `lossy` model, a send to a full channel is executable and loses the message (spin
+ * -m). */
 static void send(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
                  const struct emit_chan_ref *p) {
   const struct ir_channel *c = p->channel;
@@ -155,6 +157,8 @@ static void assign(struct emit *e, const struct emit_context *in, const struct i
   }
 }
 
+/* `at` is C text for the index of the matching message. With o->keep, it stays in the
+ * channel. */
 static void receive(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
                     const struct emit_chan_ref *p, const char *at) {
   const struct ir_channel *c = p->channel;
@@ -189,6 +193,8 @@ void emit_buffered_op(struct emit *e, const struct emit_context *in,
 
 /* ---- handshakes ---- */
 
+/* Prints the sender's side of a handshake (rendezvous), which offers the message in run->value.
+ * emit_rv_receive() prints the side that reads it. */
 void emit_rv_send(struct emit *e, const struct emit_context *in, const struct ir_operation *o,
                   const struct emit_chan_ref *p) {
   const struct ir_channel *c = p->channel;

@@ -45,7 +45,8 @@ void emit_find_kinds(struct emit *e) {
   }
 }
 
-/* The component of a global channel, or 0 for a rendezvous channel, which has none. */
+/* The component of a global channel, which selects its bit in the mask of what an event
+ * changed. 0 for a rendezvous channel, which has none. */
 static uint32_t component_of(const struct emit *e, const struct ir_channel *c) {
   if (!c->capacity)
     return 0;
@@ -75,6 +76,8 @@ const struct ir_channel *emit_constant_channel(const struct emit *e, const struc
   return c;
 }
 
+/* Prints the run-time lookup of a channel number. *ref and `kind` get the names of the
+ * generated variables for the results. True if there are several kinds. */
 bool emit_search_channel(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                          struct emit_chan_ref *ref, char kind[24]) {
   size_t from = e->expr.length;
@@ -109,6 +112,8 @@ static const struct {
                      {"uint32_t", "channel_of", EMIT_CHANNEL_OF},
                      {"uint8_t", "channel_kind", EMIT_CHANNEL_KIND}};
 
+/* Call after the code that uses a lookup. Without local channels, the table reads are inserted
+ * only now, for the variables that this code mentions. */
 void emit_end_search(struct emit *e, const struct emit_chan_ref *ref, const char *kind) {
   const char *const word[] = {ref->at, ref->component, kind};
   char line[120];
@@ -196,6 +201,7 @@ void emit_find_channel(struct emit *e) {
 
 /* ---- cells ---- */
 
+/* The offset of field f within a channel, which stores one array (column) per field. */
 uint32_t emit_chan_column(const struct ir_channel *c, uint32_t f) {
   return ir_channel_cell(c, 0, f).offset - c->data_offset;
 }
@@ -319,6 +325,8 @@ void emit_executable(struct emit *e, const struct emit_context *in,
                 p->channel->capacity);
 }
 
+/* Appends the condition that the offered rendezvous message, in run->value, matches a receive.
+ * False if every message matches, so that nothing was appended. */
 bool emit_matches(struct emit *e, const struct emit_context *in, const struct ir_operation *o) {
   const char **value = match_values(e, in, o, o->n_values);
   bool any = false;

@@ -13,6 +13,8 @@
 
 /* ---- temporaries and checks ---- */
 
+/* Assigns the expression whose text starts at `from` in e->expr to a new temporary, whose name
+ * replaces that text. */
 void emit_spill(struct emit *e, size_t from) {
   char head[40], name[16];
   snprintf(name, sizeof name, "t%u", e->temps);
@@ -26,6 +28,8 @@ struct emit_context emit_context(const char *now, const char *work) {
       .work = work, .now = now, .frame = EMIT_OWN_FRAME, .target_frame = EMIT_OWN_FRAME};
 }
 
+/* Sets the code that a failed check runs: `head`, the fault's number, `tail`. `needs` is a mask
+ * of the run-time helpers (enum emit_helper) that this code calls. */
 void emit_escape(struct emit_context *in, unsigned needs, const char *head, const char *tail) {
   in->escape.needs = needs;
   snprintf(in->escape.head, sizeof in->escape.head, "%s", head);
@@ -65,6 +69,8 @@ void emit_mark_written(struct emit *e, uint32_t slot) {
   e->written[e->shape->slot[slot].variable] = e->event;
 }
 
+/* The vector to read a slot from: the successor if its variable was written, else the old
+ * state. */
 const char *emit_base(const struct emit *e, const struct emit_context *in, uint32_t slot) {
   return is_written(e, slot) ? in->work : "s";
 }

@@ -12,6 +12,7 @@
 
 #include <stdio.h>
 
+/* The generated variable `broken` keeps the first failed assertion of the step. */
 static void assertion(struct emit *e, const struct emit_context *in,
                       const struct ir_effect *effect) {
   char message[240], tail[64];
@@ -55,7 +56,9 @@ static const char *checked_argument(struct emit *e, const struct emit_context *i
   return arena_printf(e->arena, "valueL%u", label);
 }
 
-/* Arguments that cannot fail are evaluated only for the trace. */
+/* Prints a printf, which writes a record to the trace of a replayed event: its kind, its
+ * length, the number of the print, the arguments, and the mask of those that failed. Arguments
+ * that cannot fail are evaluated only for the trace. */
 static void print(struct emit *e, const struct emit_context *in,
                   const struct ir_effect *effect) {
   const uint32_t number = e->prints.n, label = e->labels++;
@@ -116,7 +119,9 @@ static void set_priority(struct emit *e, const struct emit_context *in,
   emit_line(e, "}");
 }
 
-/* Evaluates the arguments, and then creates the process in the next free slot. */
+/* Evaluates the arguments, and then creates the process in the next free slot. If the state was
+ * laid out for too few processes, it raises fault no_slot_fault - 1, which asks for a larger
+ * layout. effect->value is the priority, and effect->target receives the process number. */
 static void run(struct emit *e, const struct emit_context *in, const struct ir_effect *effect) {
   const struct ir_process *p = effect->process;
   const char *limit = e->model->slots_limit;

@@ -83,6 +83,7 @@ static uint32_t lower_variable(struct emit *e, const struct emit_context *in,
 
 /* ---- operators ---- */
 
+/* True if the value is always 0 or 1. */
 static bool is_truth(const struct ir_expr *x) {
   switch (x->kind) {
   case IR_AT:
@@ -326,6 +327,8 @@ static uint32_t lower_leaf(struct emit *e, const struct emit_context *in,
   }
 }
 
+/* Appends the C text to e->expr; checks go to e->out. The kinds are ordered: leaves up to
+ * IR_COUNT, operators up to IR_COND, and then the special ones. */
 static uint32_t lower(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                       bool bare) {
   size_t start = e->expr.length, statements = e->out->length;

@@ -42,12 +42,16 @@ static void print_clear(const struct ir_model *m, struct text *out) {
   text_puts(out, " } while (0)\n");
 }
 
+/* How many unstored states of an atomic sequence fit on the generated code's stack. */
 uint32_t emit_held_rows(const struct emit *e) {
   uint64_t rows = FRAME_STACK_BYTES / ts_stride(e->shape);
   rows = rows < FRAME_STACK_MIN ? FRAME_STACK_MIN : rows;
   return rows > FRAME_STACK_MAX ? FRAME_STACK_MAX : (uint32_t)rows;
 }
 
+/* Prints the macros for machine.inc. LIVE is the number of processes, and FIRST_SLOT is the bit
+ * of process 0 in a mask of changed components. PRIORITY is the offset of a frame's priority
+ * byte, which follows the tag if there is one. */
 void emit_machine_head(struct emit *e, struct text *out) {
   const struct ir_model *m = e->model;
   text_printf(out, "#define HELD %u\n#define FIELDS %u\n#define STATEMENTS %u\n",
@@ -179,6 +183,8 @@ static void mark_progress(const struct ir_process *p, bool *flag) {
     flag[l] = (p->location[l].flags & IR_PROGRESS) != 0;
 }
 
+/* Prints a table `name` with a flag for each location of each template, as mark() sets it, and
+ * a table of where each template's flags begin, indexed by template_of(). */
 void emit_flags(struct emit *e, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag)) {
   const struct ir_model *m = e->model;

@@ -7,6 +7,8 @@
 
 #include <stdio.h>
 
+/* The operand's C text, which is in e->expr from position `from` on. After emit_spill(), it is
+ * the name of a temporary. */
 static const char *spilled(const struct emit *e, size_t from) {
   return e->expr.at && from < e->expr.length ? e->expr.at + from : "0";
 }
@@ -16,6 +18,8 @@ static void check_fault(struct emit *e, const struct emit_context *in, const str
   emit_check(e, in, emit_fault(e, x, EMIT_FAULT, x->span, message), "%s", condition);
 }
 
+/* Checks the index whose text starts at `from`. True if a check was printed, in which case a
+ * temporary or a constant has replaced that text. */
 bool emit_check_index(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                       size_t from) {
   struct ir_range r = ir_range(x->a);
@@ -43,6 +47,7 @@ bool emit_check_index(struct emit *e, const struct emit_context *in, const struc
   return true;
 }
 
+/* Like emit_check_index(), for the right operand of a division or shift. */
 bool emit_check_operand(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         size_t from) {
   struct ir_range r = ir_range(x->b);

@@ -32,7 +32,8 @@ static void check_range(struct emit *e, const struct emit_context *in,
 /* ---- other processes ---- */
 
 /* Evaluates a process number into a temporary: x->a if given, else the first live instance of
- * the template, or -1 if there is none. */
+ * the template, or -1 if there is none. Generated code numbers templates from 1, and
+ * template_of() gives 0 for a process that does not exist. */
 static void process_number(struct emit *e, const struct emit_context *in,
                            const struct ir_expr *x, char *name, size_t size) {
   if (x->a) {
@@ -56,6 +57,8 @@ static void live_number(struct emit *e, const struct emit_context *in, const str
              x->process->index + 1);
 }
 
+/* Prints the lookup of another process's data (its frame), and writes the name of the variable
+ * that holds its offset. If it is an assignment's target, that process is marked as changed. */
 void emit_foreign_frame(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         bool is_target, char name[24]) {
   char number[24];
@@ -83,6 +86,7 @@ static uint32_t foreign(struct emit *e, const struct emit_context *in,
   return 3;
 }
 
+/* Prints P[n]@label, or for IR_ALIVE only the test that the process exists. */
 static void located(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   char number[24];
   process_number(e, in, x, number, sizeof number);
@@ -113,8 +117,8 @@ static void priority(struct emit *e, const struct emit_context *in, const struct
 
 /* ---- channels ---- */
 
-/* Prints the check that fails if the claimant is another live process and has claimed the
- * channel whose number is in the variable `number`. */
+/* A claimant is a process with an xr or xs declaration. Prints the check that fails if it is
+ * another live process and has claimed the channel whose number is in the variable `number`. */
 static void check_claimant(struct emit *e, const struct emit_context *in,
                            const struct ir_expr *x, const struct ir_claimant *claimant,
                            const char *number) {

@@ -60,6 +60,7 @@ struct emit_fold {
   uint32_t *table, size; /* hash table of pattern indices + 1; the size is a power of two */
 };
 
+/* Sharing cases is called folding. NULL if the proctype is too small to be folded. */
 struct emit_fold *emit_fold_open(struct emit *e, const struct ir_process *p, const char *name) {
   if (p->n_edges < FOLD_EDGES && !e->fold_all)
     return NULL;
@@ -72,6 +73,8 @@ struct emit_fold *emit_fold_open(struct emit *e, const struct ir_process *p, con
   return f;
 }
 
+/* Prints the switch. A location's table row starts with the number of its case, from 1,
+ * followed by the numbers that this case reads. */
 void emit_fold_switch(struct emit *e, const struct emit_fold *f, const char *location) {
   emit_line(e, "const uint32_t *const numbers = rows_%s_%u + row_%s_%u[%s];", f->name,
             f->process->index, f->name, f->process->index, location);
@@ -183,6 +186,8 @@ static uint32_t *find(const struct emit_fold *f, const struct pattern *p) {
   return &f->table[i];
 }
 
+/* Takes a location's code, from position `from` on, out of the output, and files it under its
+ * pattern. `label` is the number of its first label. */
 void emit_fold_case(struct emit *e, struct emit_fold *f, uint32_t location, size_t from,
                     uint32_t label) {
   if (e->out->failed)

@@ -6,6 +6,7 @@
  */
 #include "native/emit/common/state_refs.h"
 
+/* In Promela (has_frames), a local's offset is relative to its process's data, at in->frame. */
 void emit_variable_offset(struct emit *e, const struct emit_context *in,
                           const struct ir_variable *v) {
   if (e->by_offset) {

@@ -34,7 +34,9 @@ static void grow_map(struct emit *e) {
     }
 }
 
-/* The number of (key, use). If the pair is new, it gets the number `next`. */
+/* The number of (key, use). If the pair is new, it gets the number `next`. The key is the
+ * address of a construct of the model, and `use` tells several numbers of one construct
+ * apart. */
 static uint32_t number_of(struct emit *e, const void *key, enum emit_use use, uint32_t next) {
   if (e->map.n * 2 >= e->map.capacity)
     grow_map(e);

@@ -68,6 +68,8 @@ static bool is_mentioned(const struct text *t, size_t at, const char *word) {
   return false;
 }
 
+/* Inserts `line` at position `at` only if the code after it uses `word`, which avoids warnings
+ * about unused variables. */
 bool emit_declare(struct emit *e, size_t at, const char *word, const char *line) {
   if (e->out->failed || !is_mentioned(e->out, at, word))
     return false;
@@ -82,6 +84,8 @@ void emit_drop(struct emit *e, size_t from) {
   }
 }
 
+/* Prints a line of `head`, an expression and `tail`. e->expr is a stack of expression text;
+ * this expression is the part from position `from` on, and is removed. */
 void emit_statement(struct emit *e, const char *head, size_t from, const char *tail) {
   indent(e);
   text_puts(e->out, head);

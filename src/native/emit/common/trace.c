@@ -9,6 +9,8 @@
 
 #include <stdio.h>
 
+/* True if the trace may observe the operation. `number` is the channel number as C text; unless
+ * that is a literal, it may be any channel. With `keep`, the message stays in the channel. */
 bool emit_is_observed(const struct emit *e, const struct ir_operation *o, const char *number,
                       bool handshake) {
   const struct ir_trace *t = e->model->trace;
@@ -72,7 +74,8 @@ static void print_edge(struct emit *e, const struct emit_context *in,
   }
 }
 
-/* Prints the early return for channels and operations that the trace does not observe. */
+/* Prints the early return for channels and operations that the trace does not observe. In
+ * watched[], bit 0 stands for receives and bit 1 for sends. */
 static void print_scope(struct emit *e) {
   const struct ir_trace *t = e->model->trace;
   emit_line(e, "static const uint8_t watched[] = {0");
@@ -85,7 +88,9 @@ static void print_scope(struct emit *e) {
       t->n_channels);
 }
 
-/* Prints the move to the matching edge's target, or the fault. */
+/* Prints the move to the matching edge's target, or the fault. `negated` means notrace. `found`
+ * counts the matching edges, and *broken receives a violation, while a model error is
+ * returned. */
 static void print_move(struct emit *e, const struct emit_context *in) {
   const struct ir_trace *t = e->model->trace;
   const uint32_t fault = emit_fault(e, t, EMIT_FAULT, t->span, t->message);

@@ -14,11 +14,13 @@
 
 #include <stdio.h>
 
-struct pending { /* a value at the end of `expr` that is about to be stored */
+struct pending { /* a value about to be stored; its C text is in e->expr, from `from` to the end
+                  */
   size_t from;
   struct ir_range range;
 };
 
+/* Forgets which variables were written, since those are stamped with the event's number. */
 void emit_begin_event(struct emit *e) {
   e->event++;
 }
@@ -111,7 +113,9 @@ static void check_conflict(struct emit *e, const struct emit_context *in,
   emit_line(e, "%s = %u;", mark, in->mover);
 }
 
-/* Prints the assignment of the pending value to `target`, and removes it from `expr`. */
+/* Prints the assignment of the pending value to `target`, and removes it from `expr`.
+ * IR_FOREIGN is a variable of another process. in->mover is the writing process in a
+ * synchronous system, counted from 1, and otherwise 0. */
 static void store(struct emit *e, const struct emit_context *in, const struct ir_expr *target,
                   struct pending value, struct span span) {
   char frame[24];

@@ -7,6 +7,7 @@
  */
 #include "native/emit/dynamic/step.h"
 
+/* An edge is *held* if it leads to an unstored state, inside an atomic sequence or a d_step. */
 bool emit_is_held(const struct ir_process *p, const struct ir_edge *e) {
   return !(e->flags & IR_ENDS) &&
          ((e->flags & IR_KEEPS_CONTROL) || (p->location[e->to].flags & IR_IN_DSTEP));

@@ -21,6 +21,7 @@ void emit_sole_step(struct emit *e, const struct emit_context *in, const struct 
     emit_check(e, in, fault_of(e, s), "options++");
 }
 
+/* The check for a rendezvous send, which is executable only if it found a partner. */
 void emit_sole_offer(struct emit *e, const struct emit_step *s) {
   if (s->is_deterministic)
     emit_line(e, "if (run->partner && options++) n = stop(run, n, %uu);", fault_of(e, s));

@@ -6,6 +6,7 @@
  */
 #include "native/emit/emit.h"
 
+/* Numbers the statements across all proctypes: e->statement[p] is the first of proctype p. */
 static void number_statements(struct emit *e) {
   const struct ir_model *m = e->model;
   e->statement = ARENA_ARRAY(e->arena, m->n_processes + (size_t)1, uint32_t);
@@ -39,6 +40,7 @@ static bool is_watched(const struct ir_model *m) {
          emit_in_model(m, IR_ACCEPTED) || m->uses_priority;
 }
 
+/* Prints the helpers that the code has turned out to use, so it is called after that code. */
 void emit_needed(struct emit *e) {
   if ((e->helpers & EMIT_HANDSHAKES) && is_watched(e->model))
     e->helpers |= EMIT_WATCHED;

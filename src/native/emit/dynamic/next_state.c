@@ -45,6 +45,8 @@ static void print_empty(struct emit *e, const struct ir_channel *c) {
   }
 }
 
+/* Prints ends(). A state with an executable step but no successor, because an atomic sequence
+ * never ends, is not a deadlock. template_of() and location_of() count from 1. */
 static void print_ends(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_flags(e, "proper_end", mark_ends);
@@ -80,8 +82,10 @@ static void print_ends(struct emit *e) {
 
 /* ---- dispatch ---- */
 
-/* Prints a call of `function` for the template in a process slot, with a switch on the tag if
- * there are several. Unless `has` is NULL, it selects the templates that have this function. */
+/* A process slot is the part of the state for one process number, and a template is a proctype.
+ * Prints a call of `function` for the template in a slot. If there are several, it switches on
+ * the slot's first byte, which is 1 + the template's index. Unless `has` is NULL, it selects
+ * the templates that have this function. */
 static void print_call(struct emit *e, uint32_t slot, const char *function, const char *run,
                        const char *state,
                        bool (*has)(const struct emit *, const struct ir_process *)) {
@@ -246,6 +250,8 @@ static void print_successors(struct emit *e) {
   emit_line(e, "}");
 }
 
+/* Prints successors(). If the initial values raise a model error (failed_start), the model has
+ * no successors. */
 static void print_entry(struct emit *e) {
   emit_line(e,
             "\nstatic int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t "

@@ -117,7 +117,8 @@ static void close_case(struct emit *e, struct emit_fold *fold, const struct case
 }
 
 /* Prints a return for the case that the `provided` clause is false. A model error in it is
- * stored in the variable `denied`. False if there can be none, and so no such variable. */
+ * stored in the variable `denied`. False if there can be none, and so no such variable. The
+ * clause is skipped if run->probe is 1, which means that enabled() is testing the process. */
 static bool provided(struct emit *e, const struct ir_process *p) {
   const size_t from = e->expr.length, begin = e->out->length;
   struct emit_context in = emit_context("s", "row");
@@ -166,7 +167,9 @@ static void process_guard(struct emit *e, struct steps *f, enum emit_mode mode) 
     emit_line(e, "if (!run->probe && !is_highest(run, s, self)) return n;");
 }
 
-/* Prints the case for edges [i, end) of `sorted`, which start at the same location. */
+/* Prints the case for edges [i, end) of `sorted`, which start at the same location. In the
+ * generated code, `tried` disables an `else`, `group` identifies an executable `unless` escape,
+ * and `options` counts the executable edges of a D_proctype. */
 static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end,
                           enum emit_mode mode) {
   const struct ir_process *p = f->process;
@@ -206,6 +209,8 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
   close_case(e, f->fold, &head);
 }
 
+/* Prints take_P for EMIT_PASSIVE, and process_P for EMIT_ACTIVE. In a large template, f->fold
+ * lets locations share a case if their code differs only in numbers. */
 static void steps_function(struct emit *e, struct steps *f, enum emit_mode mode) {
   const struct ir_process *p = f->process;
   const struct ir_edge **sorted = f->sorted;
@@ -342,7 +347,9 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end
   close_case(e, f->fold, &head);
 }
 
-/* Prints inner_P(). Its result is the parameter `how` of proceed() in machine.inc. */
+/* Prints inner_P(). Its result is the parameter `how` of proceed() in machine.inc: 0 if the
+ * d_step ends in a stored state, 1 if an atomic sequence continues, and 2 after a model error,
+ * which is in run->fault. */
 static void dstep_function(struct emit *e, struct steps *f) {
   const struct ir_process *p = f->process;
   const struct ir_edge **sorted = f->sorted;

@@ -58,6 +58,8 @@ static void start_parameter(struct emit *e, const struct emit_context *in, struc
                &(struct emit_value){value, {INT32_MIN, INT32_MAX}, target->span});
 }
 
+/* Sets the variable (`handle`) of each local channel of a new process to the channel's
+ * number. */
 static void start_channels(struct emit *e, const struct ir_process *p) {
   const struct ir_model *m = e->model;
   bool any = false;
@@ -79,7 +81,8 @@ static void start_channels(struct emit *e, const struct ir_process *p) {
 }
 
 /* Prints start_P(), which returns a fault or TS_NONE. It counts the process as live before it
- * evaluates the initialisers. */
+ * evaluates the initialisers. If process number `self` can have several templates, the first
+ * byte of its frame is a tag: 1 + the template's index. */
 static void print_start(struct emit *e, struct ir_process *p) {
   e->temps = 0;
   emit_line(e,
@@ -166,6 +169,9 @@ static void start_handles(struct emit *e) {
   }
 }
 
+/* Prints initial(). Called with NATIVE_INITIAL_FAULT, it returns the model error in the initial
+ * values, or TS_NONE, instead of the length. initial_cuts() records which of them are
+ * truncated. */
 static void print_initial(struct emit *e) {
   emit_line(e,
             "\nstatic uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {");

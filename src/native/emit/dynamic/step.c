@@ -40,7 +40,9 @@ static bool listens(const struct emit *e, const struct ir_edge *edge, uint32_t c
          (!emit_constant_channel(e, o->channel, &ref) || ref.value == channel);
 }
 
-/* Appends to `expr` a term that sets bit i if process i is at a location that may receive. */
+/* Appends to `expr` a term that sets bit i if process i is at a location that may receive. If
+ * the test would be costly (several templates, a wide location or many receives), the bit is
+ * always set. `where` is a mask of the receiving locations below 64. */
 static void find_listener(struct emit *e, uint32_t i, uint32_t channel) {
   const struct ir_slot *slot = &e->model->slot[i];
   const struct ir_process *p = slot->instance[0].process;
@@ -83,7 +85,9 @@ static bool find_listeners(struct emit *e, const struct emit_chan_ref *ref) {
   return true;
 }
 
-/* Prints a rendezvous send, which offers the message to all other processes. */
+/* Prints a rendezvous send, which offers the message to all other processes. The sender's move
+ * is only noted in `run`, and is applied by each receiver. handshake() sets run->partner if
+ * there was one. run->probe is set while the code only tests whether the process can move. */
 static void offer(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
   char mask[48];
   const struct ir_process *p = s->process;
@@ -153,8 +157,9 @@ static void channel_step(struct emit *e, const struct emit_context *in,
   close_brace(e);
 }
 
-/* Prints the step for one kind of channel. Failed checks of kind 0 jump to the edge's label,
- * and each other kind has its own label. */
+/* Prints the step for one kind of channel; channels of a kind have the same capacity and
+ * fields. Failed checks of kind 0 jump to the edge's label, and each other kind has its own
+ * label. */
 static void kind_step(struct emit *e, const struct emit_context *in, struct emit_step *s,
                       uint32_t kind) {
   bool escaped = e->escaped;
@@ -225,7 +230,8 @@ static void passive_step(struct emit *e, const struct emit_context *in,
 
 /* ---- edges ---- */
 
-/* Prints `if (guard) {`. False if the guard always holds, so that nothing was printed. */
+/* Prints `if (guard) {`. False if the guard always holds, so that nothing was printed. As in
+ * Spin, only the youngest process may end. */
 static bool open_guard(struct emit *e, const struct emit_context *in,
                        const struct ir_edge *edge, size_t from) {
   bool ends = (edge->flags & IR_ENDS) != 0;
@@ -241,6 +247,8 @@ static bool open_guard(struct emit *e, const struct emit_context *in,
   return true;
 }
 
+/* EMIT_PASSIVE selects the receive of an offer. A nonzero `group` in the generated code
+ * identifies an executable `unless` escape, which disables the edges outside it. */
 void emit_edge_block(struct emit *e, struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
   size_t from = e->expr.length;

@@ -41,6 +41,8 @@ static void c_code_mask(const struct emit *e, const struct ir_fragment *fragment
     *globals |= e->model->embedded->c_states.at[i].address != NULL;
 }
 
+/* C text for the mask of the components that an edge changes: bit 0 for the globals, and bit
+ * FIRST_SLOT + self for the moving process. */
 const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, char out[48]) {
   bool globals = e->model->uses_last, own = edge->from != edge->to;
   if (edge->flags & IR_ENDS || has_effect(edge, IR_RUN))
@@ -64,6 +66,8 @@ const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, cha
 
 /* ---- escapes from checks that fail ---- */
 
+/* An escape is the code that a failed check runs: the text before and after the fault's number.
+ * This one reports a model error and skips the rest of the step. */
 static void escape_row(struct emit_context *in, const struct emit_step *s) {
   char head[64], tail[48];
   snprintf(head, sizeof head, "n = failed(run, n, act + %uu, ", s->number);
@@ -79,6 +83,8 @@ static void escape_run(struct emit_context *in, const struct emit_step *s, const
 
 /* ---- the row ---- */
 
+/* Prints the removal of a process that ends. Its data, at offset `at`, is zeroed, and the state
+ * shrinks if the number of processes varies. */
 static void clear_frame(struct emit *e, const struct ir_process *p) {
   emit_line(e, "memset(row + at, 0, %u);", p->frame_bytes);
   if (e->model->live_varies) {
@@ -87,6 +93,8 @@ static void clear_frame(struct emit *e, const struct ir_process *p) {
   }
 }
 
+/* Prints all changes that a step makes to the row. EMIT_PASSIVE is the receive of a rendezvous,
+ * which also moves the sender; EMIT_ACTIVE is a step that the process initiates. */
 void emit_change_row(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
   struct emit_context after = *in;
@@ -117,6 +125,8 @@ static bool may_fault(const struct emit *e, const struct ir_edge *edge) {
          (e->model->trace != NULL && edge->operation != NULL);
 }
 
+/* Declares the generated variables of a step: the successor's `length`, the mask of `changed`
+ * components, and `broken`, which holds the fault of a failed assertion. */
 static void open_row(struct emit *e, const struct emit_step *s) {
   char mask[48];
   emit_begin_event(e);
@@ -148,7 +158,9 @@ static void plain_step(struct emit *e, const struct emit_context *in,
   emit_line(e, "}");
 }
 
-/* Prints the changes of a step that is not plain, and then the rest of its d_step. */
+/* Prints the changes of a step that is not plain, and then the rest of its d_step. `how`
+ * becomes 0 if that ends in a stored state, 1 if the process keeps control, and 2 after a model
+ * error. */
 static void change_held(struct emit *e, const struct emit_context *in,
                         const struct emit_step *s, bool dstep) {
   emit_line(e, "COPY(row, s);");
@@ -160,7 +172,8 @@ static void change_held(struct emit *e, const struct emit_context *in,
     emit_line(e, "const uint32_t how = inner_%u(run, row, at, act, self);", s->process->index);
 }
 
-/* Prints a step after which the process keeps control. */
+/* Prints a step after which the process keeps control. begin() is true if the step opens the
+ * sequence, and proceed() explores the rest of it. `fault` is raised if the stack is full. */
 static void held_step(struct emit *e, const struct emit_context *in, const struct emit_step *s,
                       uint32_t fault) {
   emit_line(e, "const int32_t outer = begin(run, act + %uu);", s->number);
@@ -232,6 +245,8 @@ static void long_step(struct emit *e, const struct emit_context *in,
   e->escaped = escaped;
 }
 
+/* The generated variable `tried` disables the location's `else`. A nonzero `group` identifies
+ * an executable `unless` escape, which disables the edges outside it. */
 void emit_step_body(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
   if (s->has_else)
     emit_line(e, "tried = 1;");

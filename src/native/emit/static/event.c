@@ -22,6 +22,8 @@ static bool is_committed(const struct ir_process *p, uint32_t location) {
   return p->location[location].flags & IR_COMMITTED;
 }
 
+/* A mask of the components (the globals, processes, channels) that an action may change. Bit 63
+ * covers all from 63 on. */
 uint64_t emit_changed(const struct emit *e, uint32_t action) {
   struct sets_walk walk;
   struct ts_range range;
@@ -36,7 +38,9 @@ uint64_t emit_changed(const struct emit *e, uint32_t action) {
 
 enum { WANTED_SIZE = 160 };
 
-/* Writes the test that follows a guard. It is spelled out because libtcc does not inline. */
+/* Writes the test that follows a guard. It is spelled out because libtcc does not inline. Of
+ * the n rows so far, those below run->limit need no test, and those below run->sieve only that
+ * of the action's bit in `skip`. */
 static void wanted_text(char *out, uint32_t action) {
   snprintf(out, WANTED_SIZE,
            "(n < run->limit || (n < run->sieve && !(run->skip[%u] >> %u & 1)) ||"
@@ -44,7 +48,8 @@ static void wanted_text(char *out, uint32_t action) {
            action >> 6, action & 63, action);
 }
 
-/* Sets the escape for a model error in the guard of `action`. */
+/* Sets the escape for a model error in the guard of `action`. An escape is the code that a
+ * failed check runs, given as the text before and after the fault's number. */
 static void escape_guard(struct emit_context *in, uint32_t action) {
   char head[96], tail[48];
   snprintf(head, sizeof head,
@@ -123,7 +128,8 @@ static void close_event(struct emit *e, uint32_t action, bool block) {
     emit_line(e, "after_%u:;", action);
 }
 
-/* Prints an action that consists of one edge. */
+/* Prints an action that consists of one edge. Its operation on a buffered channel comes before
+ * the effects, or after them if the edge is `late`. */
 static void single_event(struct emit *e, uint32_t action) {
   const struct ir_move *m = e->actions->at[action].move;
   bool buffered = m->edge->sync != IR_NO_SYNC;
@@ -187,7 +193,9 @@ static void location_head(struct emit *e, const char *format, const struct ir_pr
 }
 
 /* Prints actions [i, end), which share the sending edge and the receiving process, as a switch
- * on the receiver's location. */
+ * on the receiver's location. They are first linked into one list per location, through
+ * e->head, e->tail and e->next. move[0] of an action is the sender, and move[1] the
+ * receiver. */
 static void receiving_process(struct emit *e, uint32_t i, uint32_t end, bool may_fault) {
   const struct ir_action *at = e->actions->at;
   const struct ir_process *p = at[i].move[1].process;

@@ -13,6 +13,7 @@
 
 #include <stdio.h>
 
+/* False for the property process, which is a claim and not part of the system. */
 static bool takes_part(const struct emit *e, uint32_t p) {
   return !e->model->process[p]->is_property;
 }
@@ -176,6 +177,8 @@ static void combine(struct emit *e, uint32_t n_marks) {
   emit_line(e, "}");
 }
 
+/* Prints changed_by[], the mask of the components that each edge may change. The last action is
+ * not an edge, but the joint step, to which all events belong. */
 static void changed_table(struct emit *e) {
   emit_line(e, "\nstatic const uint64_t changed_by[] = {");
   for (uint32_t i = 0; i + 1 < e->actions->n; i++)
