@@ -124,6 +124,8 @@ const struct source **arena_sources(struct arena *arena) {
   return &arena->sources;
 }
 
+/* Jumps to the handler of this arena or of the nearest enclosing one. The fallback serves while
+ * no guard is set. Without either, the process ends. */
 _Noreturn void arena_fail(struct arena *arena) {
   while (arena->guard == NULL && arena->fallback == NULL && arena->outer != NULL)
     arena = arena->outer;
@@ -134,6 +136,7 @@ _Noreturn void arena_fail(struct arena *arena) {
   exit(3);
 }
 
+/* Takes the same jump if a deadline or a signal has cut the preparation of the model short. */
 void arena_poll(struct arena *arena) {
   if (phase_must_end())
     arena_fail(arena);

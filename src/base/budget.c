@@ -63,6 +63,8 @@ struct budget *budget_open(uint64_t limit) {
   return budget;
 }
 
+/* A share is a budget for one worker. Its allocations count against its own limit and against
+ * the whole. */
 struct budget *budget_share(struct budget *whole, uint64_t limit) {
   struct budget *budget = calloc(1, sizeof *budget);
   if (budget == NULL)
@@ -105,6 +107,8 @@ static uint64_t nominal_program(void) {
   return bytes > BUDGET_NOMINAL_MIN ? bytes : BUDGET_NOMINAL_MIN;
 }
 
+/* Like budget_left(), but with a fixed allowance for what varies between identical runs: the
+ * initial size of the process, and compiled code. For decisions that must be reproducible. */
 uint64_t budget_left_nominal(const struct budget *budget) {
   uint64_t used = budget->whole == NULL ? nominal_program() : 0;
   for (enum budget_purpose purpose = 0; purpose < BUDGET_PURPOSES; purpose++)

@@ -63,6 +63,7 @@ static void declare_utf8(struct clean_text *t, bool is_converted) {
   cut(t, at + 5, length - 5);
 }
 
+/* Replaces CR LF by LF, and leaves one newline after the last line that is not blank. */
 static void normalise_lines(struct clean_text *t) {
   size_t n = 0;
   for (size_t i = 0; i < t->length; i++)
@@ -72,7 +73,7 @@ static void normalise_lines(struct clean_text *t) {
   while (end > 0 && strchr(" \t\r\n", t->at[end - 1]) != NULL)
     end--;
   while (end > 0 && end < n && t->at[end] != '\n' &&
-         t->at[end] != '\r') /* the line keeps its blanks */
+         t->at[end] != '\r') /* keep the trailing blanks of that line */
     end++;
   t->length = end;
   if (end > 0)
@@ -96,6 +97,8 @@ const char *clean_text(struct arena *arena, struct clean_text *t, bool *changed)
   return NULL;
 }
 
+/* If the text holds a character that is invisible or looks like an ASCII one, returns a
+ * sentence that says what to write instead. Otherwise NULL. */
 const char *clean_lookalike(const char *text, size_t length) {
   static const char space[] = "this is a no-break space: write an ordinary space";
   static const char unseen[] = "this is an invisible character of zero width: delete it";

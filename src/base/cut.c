@@ -8,6 +8,8 @@ struct visit {
   uint64_t state, arc, end;
 };
 
+/* cut->part[] assigns each state to a numbered part. The search covers only part `id`, and each
+ * finished component becomes a new part, so arcs into it are then ignored. */
 struct tarjan {
   struct cut *cut;
   uint64_t id, count, depth, n;
@@ -95,6 +97,8 @@ static uint64_t graph_to(const void *graph, uint64_t arc) {
   return ((const struct cut_graph *)graph)->to[arc];
 }
 
+/* Fills of[] with each node's component, or CUT_NONE if `root` does not reach it, and returns
+ * their number. All nodes start in part 1, so the components are the parts from 2 on. */
 uint32_t cut_graph(struct arena *arena, const struct cut_graph *g, uint32_t root,
                    uint32_t *of) {
   struct cut c = {.budget = arena_budget(arena),

@@ -103,6 +103,8 @@ static void hint_at_lookalike(struct diag *diag, struct span span) {
     diag_hint(diag, "%s", sentence);
 }
 
+/* After DIAG_MAX messages of a severity, further ones are only counted. A DIAG_NOTE belongs to
+ * the preceding message; a DIAG_REMARK is a note that stands alone. */
 void diag_add(struct diag *diag, enum diag_severity severity, struct span span,
               const char *format, ...) {
   diag->n[severity]++;
@@ -139,6 +141,8 @@ void diag_hint(struct diag *diag, const char *format, ...) {
   diag->last->hint_end = &hint->next;
 }
 
+/* Redirects the messages about `part` to the span of another source that its text was taken
+ * from. If the lengths differ, they point at the whole span. */
 void diag_relocate(struct diag *diag, const struct source *part, struct span whole) {
   const bool same = part->length == whole.end - whole.begin;
   for (struct message *m = diag->first; m != NULL; m = m->next) {

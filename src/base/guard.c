@@ -77,7 +77,8 @@ static _Thread_local struct {
 /* The variables below are changed only under the lock. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static unsigned opened;
-/* counts outermost guard_open() calls; timers last for one round */
+/* Counts the rounds. A round lasts from an outermost guard_open() to its guard_close(), and
+ * timers last for one round. */
 static atomic_uint round_now;
 static struct guard_thread *threads;
 static struct sigaction former[GUARD_CRASHES], former_poll;

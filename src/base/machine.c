@@ -75,7 +75,9 @@ static uint64_t group_level_free(const char *folder, const struct group_files *f
   return left(limit, left(usage, inactive));
 }
 
-/* A quota of 1.5 CPUs keeps two threads busy. No limit is written "max" or "-1". */
+/* The CPU quota of one group, rounded up: a quota of 1.5 CPUs keeps two threads busy. No limit
+ * is written "max" or "-1". In version 2 the file holds "quota period", so the quota's digits
+ * serve as the key for reading the period. */
 static uint64_t group_level_cpus(const char *folder, const struct group_files *files) {
   uint64_t quota = 0, period = 0;
   char before[32];

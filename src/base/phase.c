@@ -26,6 +26,7 @@ bool phase_must_end(void) {
   return phase.is_cut;
 }
 
+/* Marks the phase as cut short, even in its grace period, because some work was abandoned. */
 void phase_cut(void) {
   phase.is_cut = phase.is_active;
 }

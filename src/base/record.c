@@ -59,6 +59,7 @@ static uint32_t take_field(const struct record *record, uint8_t *object, struct 
   return i;
 }
 
+/* Reads a record. Fields marked RECORD_ADDED may be missing, since older files predate them. */
 static void take_fields(const struct record *record, uint8_t *object, struct sink *sink) {
   bool is_found[RECORD_MOST_FIELDS + 1] = {0};
   uint32_t n;
@@ -70,6 +71,8 @@ static void take_fields(const struct record *record, uint8_t *object, struct sin
       refuse(sink, "lacks the field", &record->field[i]);
 }
 
+/* Reads the older format without names: the raw bytes of the struct, in the layout that
+ * old_offset and old_bytes describe. */
 static void take_unnamed(const struct record *record, uint8_t *object, struct sink *sink) {
   uint32_t at = 0;
   for (uint32_t i = 0; i < record->n; i++) {

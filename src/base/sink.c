@@ -28,6 +28,7 @@
 #include <xxhash.h>
 
 #define SINK_BLOCK ((uint32_t)256 << 10)
+/* Written in native byte order, so that a machine with another order can refuse the file. */
 #define SINK_ORDER 0x01020304u
 
 static const char magic[8] = {(char)0x89, 'c', 'a', 'i', 'r', 'n', '\n', '\0'};
@@ -264,6 +265,7 @@ void sink_take(struct sink *sink, void *bytes, size_t n) {
     memset(to, 0, n);
 }
 
+/* Reads or writes, according to the direction, so that one function can both save and load. */
 void sink_pass(struct sink *sink, void *bytes, size_t n) {
   if (sink->direction == READS)
     sink_take(sink, bytes, n);
@@ -309,6 +311,7 @@ bool sink_is_reading(const struct sink *sink) {
   return sink->direction == READS;
 }
 
+/* Declares that the file being read is an older one, whose structs have no field names. */
 void sink_set_unnamed(struct sink *sink) {
   sink->is_unnamed = true;
 }
@@ -362,6 +365,7 @@ void sink_pass_count(struct sink *sink, uint64_t *number, uint64_t max) {
     sink_put_number(sink, *number);
 }
 
+/* Writes a number or, when reading, refuses the file with the message `what` if it differs. */
 void sink_expect(struct sink *sink, uint64_t number, const char *what) {
   uint64_t found = number;
   sink_pass(sink, &found, sizeof found);

@@ -136,6 +136,8 @@ static struct source *add_read(struct arena *arena, struct source *source) {
   return source;
 }
 
+/* Makes a source of the text after cleaning it: converting it to UTF-8 and normalising its line
+ * ends (clean.c). */
 static struct source *make_clean(struct arena *arena, const char *name, struct clean_text text,
                                  const char **why) {
   bool changed = false;
@@ -177,6 +179,9 @@ static const struct source *find_known(struct arena *arena, const char *path, co
   return known == NULL ? NULL : known->uncleaned;
 }
 
+/* Reads a file, or standard input for "-". With `exact` the text is not cleaned, for trails and
+ * checkpoints that hold a hash of the original bytes. A pipe cannot be read twice, so its
+ * original bytes are always kept, in `uncleaned`. */
 struct source *source_read_as(struct arena *arena, const char *path, bool exact,
                               const char **why) {
   const bool standard = strcmp(path, "-") == 0;
@@ -306,6 +311,8 @@ static uint32_t whole_characters(const char *text, uint32_t length) {
   return length;
 }
 
+/* The text of a span on one line: white space and comments outside quotes become one space, and
+ * the rest after `width` bytes becomes an ellipsis. */
 const char *source_squeeze(struct arena *arena, struct span span, uint32_t width) {
   if (span.source == NULL || span.begin >= span.end || span.begin >= span.source->length)
     return arena_text(arena, "", 0);

@@ -36,6 +36,7 @@ static int open_folder(const char *path, int flags) {
   return file;
 }
 
+/* Whether the path names a file descriptor of this process, that is, lies in /proc/self/fd. */
 static bool is_descriptor(const char *path) {
   char *folder = sibling(path, ".");
   struct stat a, b;
@@ -45,6 +46,8 @@ static bool is_descriptor(const char *path) {
   return same;
 }
 
+/* The path at the end of a chain of symbolic links, which need not exist. The caller frees it.
+ * NULL on failure. */
 char *staged_resolve(const char *path) {
   char *at = strdup(path), link[PATH_MAX];
   for (int i = 0; at != NULL && i <= MAX_LINKS; i++) {

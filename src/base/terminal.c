@@ -130,6 +130,8 @@ static bool put_folded(const struct terminal_fold *fold, const char *text, size_
   return true;
 }
 
+/* Writes a line and its newline. It is not broken if its start has already been written, or if
+ * the previous line ended in a colon, since it is then meant to be copied. */
 static bool put_line(struct terminal_fold *fold, const char *text, size_t n) {
   const bool whole = fold->after_colon || fold->is_begun || width_of(text, n) <= fold->columns;
   fold->is_begun = false;

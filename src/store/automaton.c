@@ -29,7 +29,8 @@
 #define DIGIT_BITS 6u   /* of each digit but the first */
 
 /* Splits a letter into digits, most significant first, and returns their number. The code is
- * prefix-free and preserves the order of letters. */
+ * prefix-free and preserves the order of letters. The first digit tells how many follow: one
+ * after the 32 values (`leads`) from PLAIN on, two after the next 16, and so on. */
 static inline uint32_t split_letter(uint32_t letter, uint32_t *digit) {
   if (letter < PLAIN) {
     digit[0] = letter;
@@ -52,6 +53,8 @@ static inline uint32_t letter_at(const struct automaton_worker *w, uint32_t d, u
   return w->parts.id[w->base.store->column[d] + i];
 }
 
+/* The nodes of the current path before each digit of this letter. Every letter has
+ * AUTOMATON_DIGITS entries, used or not. */
 static inline uint32_t *nodes_of(const struct automaton_worker *w, uint32_t letter) {
   return w->path + (size_t)letter * AUTOMATON_DIGITS;
 }
@@ -72,7 +75,8 @@ static uint32_t follow_digits(struct automaton_worker *w, uint32_t *node, uint32
   return to;
 }
 
-/* Fills w->first and w->last for the n rows of the current batch. */
+/* For each of the n rows of the current batch, sets w->first and w->last to the first and the
+ * last letter that differ from the previous row. parts.differs has a bit per row. */
 static void find_differing(struct automaton_worker *w, uint32_t n) {
   struct store *s = w->base.store;
   for (uint32_t i = 0; i < n; i++) {
@@ -107,7 +111,8 @@ static bool read_word(struct automaton_worker *w, uint32_t valid, uint32_t i) {
 
 /* Loads the word of row i and follows it as far as possible. True if it is accepted. If the
  * previous word is stored, the walk ends as soon as it rejoins that path and no later letter
- * differs. */
+ * differs. Afterwards w->valid letters have been followed, and w->known nodes exist for the
+ * next one. AUTOMATON_DEAD is the rejecting node, and AUTOMATON_WORD the accepting one. */
 static bool walk(struct automaton_worker *w, uint32_t i) {
   struct store *s = w->base.store;
   uint32_t d = w->first[i] < w->valid ? w->first[i] : w->valid, last = w->last[i];
@@ -152,7 +157,8 @@ static bool reserve(struct automaton_worker *w) {
   return automaton_nodes_reserve(&s->nodes, nodes, edges);
 }
 
-/* Sets w->unshared. A node is shared if it or an earlier node of the path has several
+/* Sets w->unshared to the index in w->path of the first shared node; those before it may be
+ * changed in place. A node is shared if it or an earlier node of the path has several
  * references or is reached by a range of symbols. */
 static void find_unshared(struct automaton_worker *w) {
   struct store *s = w->base.store;

@@ -7,6 +7,8 @@
  */
 #include "store/automaton_lifecycle.h"
 
+/* A worker is followed by the current word (s->length letters), and by its path through the
+ * automaton: a node for each digit that a letter may have, and the final node. */
 static size_t worker_bytes(const struct store *s) {
   return sizeof(struct automaton_worker) +
          ((1 + AUTOMATON_DIGITS) * (size_t)s->length + 1) * sizeof(uint32_t);
@@ -22,8 +24,8 @@ void automaton_close(struct store *s) {
   budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
 }
 
-/* Numbers the parts of the sample, so that the size of each component's table shows how much it
- * varies. */
+/* Enters the component values of the sample states into the tables (`parts`), so that the size
+ * of each component's table shows how much it varies. */
 static bool number_sample(struct store *s, const struct ts_batch *sample) {
   struct parts_work parts;
   bool ok = parts_begin(&parts, &s->parts);
@@ -38,11 +40,14 @@ static bool number_sample(struct store *s, const struct ts_batch *sample) {
   return true; /* if memory ran out, part of the sample will do */
 }
 
+/* The number of values seen for a component. A "top" is the root of a component's tables. */
 static uint64_t values_of(const struct store *s, uint32_t top) {
   return s->parts.position[s->parts.top[top]].nodes.n;
 }
 
-/* Sorts the components by their number of values, descending and stably. */
+/* Sorts the components by their number of values, descending and stably. column[d] is where a
+ * worker finds letter d of the first row (successor state) of a batch; the + 1 skips the entry
+ * for the row before the batch. */
 static void choose_order(struct store *s) {
   for (uint32_t i = 0; i < s->length; i++) {
     uint32_t at = i;

@@ -15,6 +15,8 @@
 
 #include <string.h>
 
+/* The array consists of 8-byte units, and a node's id is its index there. A node takes
+ * HEAD_UNITS, plus one unit per edge. Sizes up to EXACT edges have a class of their own. */
 #define HEAD_UNITS 2u
 #define EXACT      32u
 
@@ -157,6 +159,10 @@ static void add(struct automaton_change *c, uint32_t low, uint32_t child) {
   c->edge[c->n_added++] = (struct automaton_edge){low, child};
 }
 
+/* Describes the node that results if `symbol` leads to `child` in `old` (NULL: no edges),
+ * without building it: the n_removed edges from index c->from on are replaced by c->edge. An
+ * edge covers the symbols from its `low` up to the next edge's. The range around the symbol is
+ * split in up to three, and merged with its neighbours, which makes at most five edges. */
 void automaton_change(struct automaton_change *c, const struct automaton_node *old,
                       uint32_t symbol, uint32_t child) {
   uint32_t n = old ? old->n : 0, at = old ? automaton_edge_of(old, symbol) : 0, to;
@@ -314,6 +320,8 @@ static void change_in_place(struct automaton_nodes *t, uint32_t id,
     automaton_drop(t, old[i]);
 }
 
+/* Returns the node that the change describes: an existing one, node `id` changed in place if no
+ * other path uses it, or a new one. Consumes the caller's reference to `child`. */
 uint32_t automaton_make(struct automaton_nodes *t, uint32_t id, bool unshared,
                         const struct automaton_change *c, uint32_t child) {
   uint32_t made = look_up(t, c);
@@ -398,7 +406,7 @@ static const char *check_free(const struct automaton_nodes *t, uint64_t used) {
 }
 
 /* The number of words accepted from a node, memoised in `known`. Also recounts references into
- * `refs`. */
+ * `refs`. The ids of the rejecting and the accepting node, 0 and 1, are also their counts. */
 static uint64_t count_words(const struct automaton_nodes *t, uint32_t id, uint64_t *known,
                             uint32_t *refs) {
   if (id <= AUTOMATON_WORD)

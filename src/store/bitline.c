@@ -35,11 +35,13 @@ static struct store *bitline_open(const struct store_config *config) {
   return s;
 }
 
+/* The probability that all k bits of a new state are already set. */
 static inline double chance(const struct store *s) {
   return s->sum / (double)s->table.lines;
 }
 
-/* Computes the k bits of a state as a mask over a line. */
+/* Computes the k bits of a state as a mask over a line. The low 6 bits of a field select the
+ * bit, and the other 3 the word. */
 static inline void pattern(uint32_t k, uint64_t hash, uint64_t bits[BITS_LINE_WORDS]) {
   uint64_t fields = 0;
   memset(bits, 0, BITS_LINE / 8);

@@ -116,7 +116,9 @@ static inline bool is_same_tuple(const void *context, uint64_t id) {
   return tuples_same(&w->tables->tuples, id, w->tuple, w->stored);
 }
 
-/* Stores the current row. False, and it is not stored, if memory ran out. */
+/* Stores the current row. False, and it is not stored, if memory ran out. RELATIVE_WIDE means
+ * that a number has outgrown its field of the tuple; an epoch (a run of tuples with the same
+ * field widths) is then started with wider ones. `end` is the free bucket from index_find(). */
 static bool insert(struct collapse_worker *w, enum relative_result numbered, uint64_t hash,
                    uint64_t *end) {
   struct store *s = w->base.store;
@@ -191,6 +193,7 @@ INDEX_INLINE uint32_t put_rows(struct collapse_worker *w, struct rows *rows,
   return from + n;
 }
 
+/* The "wide" variants here and below are the same code, compiled for vector instructions. */
 INDEX_WIDE static uint32_t put_wide(struct collapse_worker *w, struct rows *rows,
                                     struct batch_probe *probe, uint32_t from, uint32_t n) {
   if (n == 1)
@@ -220,6 +223,8 @@ static uint32_t collapse_put(struct store_work *work, struct rows *rows, uint32_
   return to;
 }
 
+/* The first half of a lookup: sets each ref to the likely state, judged by the hash alone, or
+ * to STORE_NONE, and prefetches that state's tuple. */
 INDEX_INLINE void guess_all(const struct store *s, const uint64_t *hash, uint32_t n,
                             uint64_t *ref, bool wide) {
   for (uint32_t i = 0; i < n; i++) {
@@ -257,6 +262,8 @@ INDEX_INLINE uint64_t find_row(struct collapse_worker *w, const struct single *r
   return index_find(&s->index, masked_hash(s, hash), is_same_tuple, &w->row, wide, &end);
 }
 
+/* The second half of a lookup: verifies the guesses. Guessing skips the index's overflow list,
+ * so a row without a guess is certainly new only if that list is empty. */
 INDEX_INLINE void confirm_all(struct collapse_worker *w, struct rows *rows, uint32_t from,
                               uint32_t to, bool wide) {
   struct store *s = w->base.store;

@@ -56,9 +56,9 @@ static bool is_row(const struct rows *rows, uint32_t i, const uint8_t *row, uint
   return rows->batch.edge[i].length == length && memcmp(rows_at(rows, i), row, length) == 0;
 }
 
-/* The event to record for row i, whose parent must be stored. For variant 5 this counts the
- * earlier outcomes with the same hash. They are usually the preceding rows of the batch; any
- * others are fired. */
+/* The event to record for row i, whose parent must be stored. For variant 5, a choice other
+ * than 0 becomes 1 plus the number of earlier outcomes with the same hash. They are usually the
+ * preceding rows of the batch; any others are fired. */
 static struct ts_event event_of(struct comback_worker *worker, const struct rows *rows,
                                 uint32_t i) {
   const struct store *s = worker->base.store;
@@ -213,7 +213,8 @@ static void comback_find(struct store_work *work, struct rows *rows, uint32_t fr
 
 /* ---- storing ---- */
 
-/* Whether the row equals a state that was stored for an earlier row of this batch. */
+/* Whether the row equals a state that was stored for an earlier row of this batch. Such states
+ * have the ids from worker->states on, and worker->fresh gives their rows. */
 static inline bool is_fresh_same(const void *context, uint64_t state) {
   const struct sought *sought = context;
   const struct comback_worker *worker = sought->own;
@@ -234,7 +235,8 @@ static struct back_origin origin_of(struct comback_worker *worker, uint32_t i) {
 
 /* Adjusts the distance between anchors from time to time, unless the user fixed it. The target
  * is 15 bytes per state for all tables, of which the index takes 9 to 10.7. It is slightly
- * lower while there are few states, since fixed costs weigh more then. */
+ * lower while there are few states, since fixed costs weigh more then. The distance is the mean
+ * size of a full state, divided by the bytes per state that index and backedges leave. */
 static void space_anchors(struct store *s) {
   /* BYTES, FEW and INDEX are in sixteenths of a byte */
   enum { BYTES = 234, FEW = 230, INDEX = 171, MIN_GAP = 4, PERIOD = 1024 };
@@ -304,6 +306,8 @@ static uint32_t comback_get(struct store_work *work, uint64_t ref, uint8_t *row)
   return rebuild_state(&worker_of(work)->rebuild, ref, row);
 }
 
+/* The search has expanded all states before `first`, so they may leave the window of open
+ * states that are kept in full. With the option `numbers` there is no such window. */
 static void comback_shed(struct store_work *work, uint64_t first) {
   struct store *s = work->store;
   if (!s->numbers)

@@ -9,6 +9,8 @@
 #define ANCHOR_GAP 8u   /* the initial default for the events between anchors */
 #define CACHED     256u /* the default size of the cache, in states */
 
+/* A worker is followed by an array for the new states of a batch, two rows (buffers for one
+ * state) if the option `actions` is used, and a buffer for one packed state. */
 static size_t worker_bytes(const struct store *s) {
   size_t rows = s->back.hash == NULL ? 0 : 2 * (size_t)pack_stride(s->back.pack);
   return sizeof(struct comback_worker) + rows + COMBACK_ROWS * sizeof(uint32_t) +
@@ -24,6 +26,8 @@ void comback_close(struct store *s) {
   budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
 }
 
+/* An anchor is a state that is kept in full to shorten reconstruction. The variants are those
+ * of the ComBack paper, listed at the top of comback.c. */
 struct store *comback_open(const struct store_config *config) {
   struct store *s = budget_alloc(config->budget, BUDGET_STORE, sizeof *s);
   if (s == NULL)

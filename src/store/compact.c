@@ -42,6 +42,8 @@ static inline uint64_t masked_hash(const struct store *s, uint64_t hash) {
   return store_hash(s->hash_mask, hash) & s->values.kept;
 }
 
+/* Drops low bits of all values, so that more fit into the same memory. False if fewer than
+ * log2(entries) + MARGIN bits would be left. */
 static bool narrow(struct store *s) {
   uint32_t log = 64u - (uint32_t)__builtin_clzll(s->values.entries | 1);
   bool narrowed = values_narrow(&s->values, log + MARGIN);
@@ -60,8 +62,10 @@ static bool should_narrow(const struct values *v) {
   return v->bytes / 4 > left / 4 && v->layout.width > 2 * log + SAFE_BITS;
 }
 
-/* Makes sure that one more entry fits. A table that can neither grow nor narrow is filled
- * beyond its usual load. False if that limit is reached too. */
+/* Makes sure that one more entry fits. The table normally grows by a quarter (the argument 4 is
+ * a divisor), and during a migration by the smallest step if nothing else helps. A table that
+ * can neither grow nor narrow is filled beyond its usual load. False if that limit is reached
+ * too. */
 static bool reserve_entry(struct store *s) {
   struct values *v = &s->values;
   if (v->broken)
@@ -76,7 +80,8 @@ static bool reserve_entry(struct store *s) {
 }
 
 /* The largest width at which a table in two thirds of the available memory holds twice the
- * migrating states, but not less than MARGIN requires. */
+ * migrating states, but not less than MARGIN requires. The table consists of `homes` lines of
+ * LINE bytes, and counts as full at a load of 7/8. */
 static uint32_t fitting_width(const struct store_config *config) {
   uint32_t width = VALUES_MAX_WIDTH,
            log = 64u - (uint32_t)__builtin_clzll(2 * config->states | 1);

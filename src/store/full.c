@@ -71,6 +71,7 @@ INDEX_INLINE void probe_all(const struct store *s, uint32_t n, struct batch_prob
     prefetch_vector(s, probe->id[k]);
 }
 
+/* The "wide" variants here and below are the same code, compiled for vector instructions. */
 INDEX_WIDE static void probe_wide(const struct store *s, uint32_t n,
                                   struct batch_probe *probe) {
   probe_all(s, n, probe, true);
@@ -110,7 +111,8 @@ static bool reuse(struct store *s, uint64_t hash, const struct sought *sought, u
   return true;
 }
 
-/* Stores the packed state and sets *ref. False, and nothing changes, if memory ran out. */
+/* Stores the packed state and sets *ref to its id. False, and nothing changes, if memory ran
+ * out. `end` is the free bucket at which index_find() stopped, or NULL. */
 static inline bool insert(struct store *s, uint64_t hash, const struct sought *sought,
                           uint64_t *end, uint64_t *ref) {
   uint64_t id = s->vectors.n;
@@ -217,6 +219,8 @@ static uint32_t full_put(struct store_work *work, struct rows *rows, uint32_t fr
   return ok ? to : from;
 }
 
+/* The first half of a lookup: sets each ref to the likely state, judged by the hash alone, or
+ * to STORE_NONE, and prefetches that state. */
 INDEX_INLINE void guess_all(const struct store *s, const uint64_t *hash, uint32_t n,
                             uint64_t *ref, bool wide) {
   for (uint32_t i = 0; i < n; i++) {
@@ -240,6 +244,8 @@ static void full_guess(struct store_work *work, struct rows *rows, uint32_t from
     guess_all(s, hash, to - from, rows->ref + from, false);
 }
 
+/* The second half of a lookup: verifies the guesses. Guessing skips the index's overflow list,
+ * so a row without a guess is certainly new only if that list is empty. */
 static void full_confirm(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
   const struct store *s = work->store;
@@ -311,7 +317,8 @@ static uint32_t full_each(struct store_work *work, uint64_t *cursor, struct rows
   return n;
 }
 
-/* Frees the index at once. It is larger than the whole of most other stores. */
+/* Discards the states before `cursor`, which have migrated to another store. The index is freed
+ * at once, since it is larger than the whole of most other stores. */
 static void full_release(struct store_work *work, uint64_t cursor, uint32_t n) {
   struct store *s = work->store;
   if (!s->draining)

@@ -23,6 +23,9 @@ void full_close(struct store *s) {
   budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
 }
 
+/* A row is an unpacked successor state. If `patched` is set, a row is packed by patching its
+ * parent's packed form. That is unsafe if the entries of removed states are reused
+ * (`recycles`). */
 struct store *full_open(const struct store_config *config) {
   struct pack *pack = pack_open_sparse(config->shape, config->budget);
   uint32_t row_bytes = pack ? pack_spacing(pack) : 1, rows = FULL_PACKED / row_bytes;

@@ -18,6 +18,7 @@ const struct store_kind *const store_kinds[] = {
 #undef STORE
     NULL};
 
+/* Each function of a store, with the trait that requires it; 0: every store has it. */
 static const struct interface_function functions[] = {
     INTERFACE(store_kind, open, 0),
     INTERFACE(store_kind, close, 0),
@@ -42,6 +43,8 @@ static const struct interface_function functions[] = {
     INTERFACE(store_kind, load, STORE_SAVES),
 };
 
+/* The name of the first function that a store lacks, or has without declaring its trait; NULL
+ * if there is none. */
 const char *store_broken(const struct store_kind *kind) {
   return interface_mismatch(kind, kind->has, functions, sizeof functions / sizeof *functions);
 }

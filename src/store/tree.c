@@ -82,8 +82,9 @@ static uint32_t hash_high(uint32_t a, uint32_t b, uint32_t mask) {
   return (uint32_t)(sum >> 32) & mask;
 }
 
-/* Turns a pair into a key of the root table. The order hashes the low bits of both numbers, and
- * a and b are their high bits. ref_of() is the inverse. */
+/* Turns a pair into a key of the root table. A key has three members: `order`, which must look
+ * random because it determines the entry's position, and the integers a and b. The order hashes
+ * the low bits of both numbers, and a and b are their high bits. ref_of() is the inverse. */
 static inline struct cleary_key key_of(const struct store *s, uint64_t ref) {
   uint32_t left = (uint32_t)ref, right = (uint32_t)(ref >> 32);
   uint32_t low = (left & ((1u << s->low_bits[0]) - 1)) | (right & ((1u << s->low_bits[1]) - 1))
@@ -181,7 +182,8 @@ static inline bool has_both_parts(uint64_t ref) {
 
 static bool sweep_parts(struct tree_worker *worker);
 
-/* Looks up n rows that are about to be put, and calls the match hook. */
+/* Looks up n rows that are about to be put, and calls the match hook. Through it the search
+ * learns which rows are old before any new one is inserted, and may remove states. */
 static void report_matches(const struct store *s, struct rows *rows, uint32_t from, uint32_t n,
                            const struct cleary_key *key) {
   for (uint32_t i = 0; i < n; i++)
@@ -260,7 +262,8 @@ static void tree_prefetch(const struct store_work *work, const uint64_t *hash, u
   (void)n;
 }
 
-/* Loads the two numbers of a pair into parts_work.down. */
+/* Loads the two numbers of a pair into parts_work.down, at the tops (roots) of the two
+ * trees. */
 static void set_tops(const struct tree_worker *worker, uint64_t ref) {
   const struct parts_work *p = &worker->parts;
   p->down[p->parts->top[0]] = (uint32_t)ref;

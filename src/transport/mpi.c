@@ -44,7 +44,8 @@ static void wait_for(MPI_Request *request, int n) {
   }
 }
 
-/* A box holds about a megabyte, or two states. */
+/* Converts a message size to MPI's int. A message holds about a megabyte, or two states, so it
+ * practically always fits. */
 static int count_of(size_t bytes) {
   if (bytes > INT_MAX)
     MPI_Abort(MPI_COMM_WORLD, 3);
@@ -99,7 +100,8 @@ static struct ranks *open_world(void) {
   int level = MPI_THREAD_SINGLE, me = 0, n = 1;
   /* Without a launcher, Open MPI would start a daemon for processes that we never spawn. */
   setenv("OMPI_MCA_ess_singleton_isolated", "1", 0);
-  MPI_Init_thread(NULL, NULL, MPI_THREAD_FUNNELED, &level); /* the compiler has a thread */
+  /* Other threads exist, such as one for the compiler, but they make no MPI calls. */
+  MPI_Init_thread(NULL, NULL, MPI_THREAD_FUNNELED, &level);
   if (level < MPI_THREAD_FUNNELED) {
     MPI_Finalize();
     return NULL;

@@ -116,6 +116,8 @@ static uint64_t await(struct pool *pool, _Atomic uint64_t *counter, uint64_t tar
   return value;
 }
 
+/* Runs the unclaimed jobs of a turn (one run of all jobs), starting with job `first`. The
+ * thread that finishes the last job wakes the caller, unless it is the caller, thread 0. */
 static void take_jobs(struct pool *pool, uint32_t first, uint64_t turn) {
   for (uint32_t k = 0; k < pool->jobs; k++) {
     const uint32_t i = (first + k) % pool->jobs;
@@ -175,6 +177,8 @@ static double run_alone(const struct pool *pool, pool_job *job, void *context) {
   return clock_now() - began;
 }
 
+/* Runs all jobs. `work` is their total size in any fixed unit, from which the time of this call
+ * is predicted; POOL_LONG always uses the threads. */
 void pool_run(struct pool *pool, pool_job *job, void *context, uint64_t work) {
   const bool pays = work == POOL_LONG || (double)work * pool->unit_seconds >=
                                              (pool->spins ? WORTH_SPINNING : WORTH_SLEEPING);

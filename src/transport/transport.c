@@ -10,6 +10,8 @@
  */
 #include "transport/transport.h"
 
+/* Boxes are padded to multiples of LINE bytes, against false sharing. Sets 0 and 1 are the
+ * outboxes, of which t->side is being filled; RECEIVED is the third set. */
 enum { LINE = 128, RECEIVED = 2 };
 
 bool transport_open(struct transport *t, uint32_t n, struct pool_threads threads,
@@ -58,7 +60,8 @@ void transport_exchange(struct transport *t) {
   if (t->ranks != NULL) {
     t->ranks->finish(t->ranks);
     for (uint32_t k = 1; k < t->n; k++) {
-      /* in the order in which they need it */
+      /* A rank reads its boxes in cyclic order from its own number on, so the rank just before
+       * this one needs its box first. */
       const uint32_t other = (t->first + t->n - k) % t->n;
       const struct box *out = box_at(t, t->side, t->first, other);
       t->ranks->swap(t->ranks, other, out, sizeof *out + out->used,

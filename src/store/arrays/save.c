@@ -57,6 +57,7 @@ bool segments_load(struct segments *s, struct sink *sink, uint64_t n) {
   return sink_is_ok(sink);
 }
 
+/* The number of items in v->offsets, which only states of varying size need. */
 static uint64_t blocks_of(const struct vectors *v) {
   return v->fixed ? 0 : (v->n + VECTORS_BLOCK - 1) / VECTORS_BLOCK;
 }
@@ -71,6 +72,8 @@ void vectors_save(const struct vectors *v, struct sink *sink) {
   segments_save(&v->offsets, sink, blocks_of(v));
 }
 
+/* `end` is the first unused item of the data, and `left` counts the items from there to the end
+ * of its segment. The pointers for appending are recomputed from them. */
 bool vectors_load(struct vectors *v, struct sink *sink) {
   sink_section(sink, "vectors");
   sink_expect(sink, v->bytes, "has states of another length");
@@ -91,6 +94,8 @@ bool vectors_load(struct vectors *v, struct sink *sink) {
   return sink_is_ok(sink);
 }
 
+/* The bitmap of vacant entries has a bit per state at level 0, and at each higher level a bit
+ * per word of the level below. `head` holds the free lists, one per size class. */
 void vacant_save(const struct vacant *v, struct sink *sink) {
   uint64_t words = v->vectors->n;
   sink_section(sink, "vacant");

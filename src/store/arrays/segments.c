@@ -14,6 +14,9 @@
 #define SEGMENTS_PAGE 4096u
 #define SEGMENTS_MAP  (64 * SEGMENTS_PAGE) /* segments of this size or more are mapped */
 
+/* With n = i + 2^shift for item i, each range 2^k <= n < 2^(k+1) is divided into
+ * 2^SEGMENTS_PARTS = 16 equal segments. segments_position() derives a segment's number from the
+ * leading bits of n, and subtracts `bias` so that the first one is 0. */
 void segments_init(struct segments *s, struct budget *budget, enum budget_purpose purpose,
                    uint32_t item, uint64_t min_bytes) {
   *s = (struct segments){.budget = budget, .purpose = purpose, .item = item};
@@ -22,6 +25,7 @@ void segments_init(struct segments *s, struct budget *budget, enum budget_purpos
   s->bias = (1u << SEGMENTS_PARTS) + ((s->shift - SEGMENTS_PARTS) << SEGMENTS_PARTS);
 }
 
+/* The size doubles every 16 segments. The slack allows whole-word accesses to the last item. */
 static uint64_t bytes_of(const struct segments *s, uint32_t segment) {
   uint32_t log = s->shift + (segment >> SEGMENTS_PARTS) - SEGMENTS_PARTS;
   uint64_t bytes = ((uint64_t)s->item << log) + SEGMENTS_SLACK;

@@ -13,6 +13,7 @@
 
 #include <string.h>
 
+/* UNIT is the step between size classes, in bytes. ABOVE_BYTES holds the summary levels. */
 enum { UNIT = 16, ABOVE_BYTES = (VACANT_LEVELS - 1) * sizeof(struct segments) };
 
 static void add_level(struct vacant *v, struct segments *level) {
@@ -71,6 +72,8 @@ bool vacant_reserve(struct vacant *v, uint64_t id) {
   return true;
 }
 
+/* Sets the state's bit at level 0. Each summary level has a bit per word of the level below,
+ * set if that word is not zero. Words of the highest level from v->top on are zero. */
 static void mark(struct vacant *v, uint64_t id) {
   for (uint32_t i = 0; i < v->levels; i++, id /= 64) {
     uint64_t *word = word_at(v, i, id / 64);
@@ -91,6 +94,8 @@ static void unmark(struct vacant *v, uint64_t id) {
   }
 }
 
+/* A free list's links are id + 1, so that 0 ends it. There are no lists if sizes are fixed or
+ * entries are not reused. */
 bool vacant_add(struct vacant *v, uint64_t id) {
   if (!vacant_reserve(v, id))
     return false;

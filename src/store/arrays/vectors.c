@@ -13,6 +13,9 @@
 #define VECTORS_MIN_SEGMENT 2048u /* bytes of the smallest segment */
 #define VECTORS_SHORT       96u   /* states of at most this size are padded to the maximum */
 
+/* `header` is the number of leading bytes that give a state's size, or 0 if all have the same.
+ * The items of `data` are states if `fixed`, and otherwise bytes. An item of `offsets`
+ * describes a block: an 8-byte offset into `data`, then `distance` bytes for each state. */
 void vectors_init(struct vectors *v, const struct pack *pack, struct budget *budget) {
   *v = (struct vectors){.pack = pack, .bytes = pack_bytes(pack), .header = pack_header(pack)};
   v->fixed = v->header == 0 || (!pack_is_sparse(pack) && v->bytes <= VECTORS_SHORT);
@@ -32,6 +35,8 @@ void vectors_free(struct vectors *v) {
   segments_free(&v->offsets);
 }
 
+/* Starts a new block or segment if the next state needs one. `end` is the first unused item,
+ * `at` its address, and `left` the items up to the segment's end. False if memory ran out. */
 bool vectors_extend(struct vectors *v, uint32_t bytes) {
   if (!v->fixed && v->n % VECTORS_BLOCK == 0) {
     v->block_offsets = segments_reserve(&v->offsets, v->n / VECTORS_BLOCK);

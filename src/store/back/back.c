@@ -19,6 +19,9 @@
 
 #include <assert.h>
 
+/* `whole` holds the packed states that are kept in full for good. `window` holds the most
+ * recent states, those still to be expanded; window_first is UINT64_MAX until back_shed() opens
+ * it. */
 bool back_open(struct back *b, const struct ts_shape *shape, const struct ts *ts,
                struct budget *budget) {
   *b = (struct back){.ts = ts, .budget = budget, .window_first = UINT64_MAX};
@@ -43,6 +46,7 @@ void back_close(struct back *b) {
   pack_close(b->pack);
 }
 
+/* The number of backedges from a state to the nearest one kept in full, up to `max`. */
 uint64_t back_distance(const struct back *b, uint64_t state, uint64_t max) {
   uint64_t distance = 0;
   for (; distance < max && !backedges_is_whole(&b->edges, state); distance++)
@@ -65,6 +69,8 @@ static bool is_anchor(const struct back *b, uint64_t parent) {
 
 /* ---- adding ---- */
 
+/* Decides how the next state is stored, and reserves memory so that back_add() cannot fail.
+ * Without a model (b->ts) to fire events or without a parent, it is kept in full. */
 bool back_reserve(struct back *b, struct back_origin origin, uint32_t bytes,
                   struct back_next *next) {
   *next = (struct back_next){.edge.parent = BACKEDGES_NONE, .whole = true};
@@ -96,6 +102,8 @@ void back_add(struct back *b, const struct back_next *next, const uint8_t *packe
   backedges_add(&b->edges, next->edge, next->whole);
 }
 
+/* Advances the window, or opens it on the first call. It keeps the states from id `first` on,
+ * and some just before, which are matched more often than older ones. */
 void back_shed(struct back *b, uint64_t first) {
   enum { BEFORE = 512 };
   if (b->window_first == UINT64_MAX)

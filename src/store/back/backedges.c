@@ -54,7 +54,8 @@ static void write_bits(uint8_t *bytes, uint64_t at, uint32_t width, uint64_t val
   memcpy(bytes + at / 8, &word, sizeof word);
 }
 
-/* Encodes the distance to the parent; backedges_get() decodes it. */
+/* Encodes the distance to the parent: 0 for no parent, odd for a lower id, even for a higher
+ * one. backedges_get() decodes it. */
 static uint64_t code_of(uint64_t state, uint64_t parent) {
   if (parent == BACKEDGES_NONE)
     return 0;
@@ -123,6 +124,8 @@ static bool reserve_block(struct backedges *b, uint64_t i) {
   return more != NULL;
 }
 
+/* Allocates the next block, with at least these widths. Its `rank` counts the states kept in
+ * full ("whole") in all earlier blocks, and its bitmap `whole` marks its own. */
 static bool begin_block(struct backedges *b, uint32_t distance, uint32_t event) {
   uint64_t i = b->n / BACKEDGES_BLOCK;
   if (!reserve_block(b, i))

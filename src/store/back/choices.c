@@ -32,8 +32,9 @@ static uint64_t hash_of(const struct back *b, const uint8_t *row, uint32_t lengt
   return store_hash(b->hash_mask, hash_finish(hash_raw(b->hash, row, length)));
 }
 
-/* Outcomes count as matching if they agree in index_top(), the hash bits that the state table
- * keeps. */
+/* Counts the choices 1 to event.choice - 1 whose outcomes match `hash` in index_top(), the hash
+ * bits that the state table keeps. The backedge records this count plus 1. Choice 0 is recorded
+ * exactly, and so is never counted. */
 uint32_t choices_before(struct back *b, const uint8_t *state, uint32_t length,
                         struct ts_event event, uint64_t hash, uint8_t *row) {
   struct ts_event next = {event.action, 1};
@@ -51,6 +52,9 @@ static inline bool is_number(const void *context, uint64_t id) {
   return id == *number;
 }
 
+/* Reconstructs state `reached` into `row`, from its parent `state`. Here event.choice is the
+ * recorded one: k means the k-th outcome, from choice 1 on, that has the hash of `reached`.
+ * Returns the length, or 0 if there is no such outcome. */
 uint32_t choices_fire(struct back *b, uint64_t reached, const uint8_t *state, uint32_t length,
                       struct ts_event event, uint8_t *row) {
   struct ts_event next = {event.action, 1};

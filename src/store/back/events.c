@@ -22,7 +22,8 @@ void events_free(struct events *e) {
   events_init(e, e->budget);
 }
 
-/* The slot that holds this event, or the free one where it belongs. */
+/* The slot that holds this event, or the free one where it belongs. A slot holds the event's
+ * number + 1, or 0 if it is free. */
 static uint32_t *find(const struct events *e, struct ts_event event) {
   uint64_t key = (uint64_t)event.choice << 32 | event.action;
   uint64_t at = key * UINT64_C(0x9E3779B97F4A7C15) >> 32;

@@ -32,6 +32,7 @@ enum {
 
 /* ---- opening ---- */
 
+/* For each node: its struct, an entry of r->path, and two slots of the hash table. */
 static uint64_t bytes_of_nodes(uint64_t capacity) {
   return capacity * (sizeof(struct rebuild_node) + sizeof(uint64_t) + 2 * sizeof(uint32_t));
 }
@@ -110,6 +111,8 @@ void rebuild_close(struct rebuild *r) {
   deallocate(r, r->cache.state, bytes_of_cache(&r->cache));
 }
 
+/* Puts a packed state into the cache, which is direct-mapped by id and records id + 1, so that
+ * 0 means free. */
 void rebuild_keep(struct rebuild *r, uint64_t state, const uint8_t *packed, uint32_t bytes) {
   struct rebuild_cache *c = &r->cache;
   if (c->slots == 0)
@@ -189,6 +192,9 @@ bool rebuild_can_undo(const struct rebuild *r) {
   return r->back->ts != NULL && r->back->hash == NULL && ts_code(r->back->ts)->undo != NULL;
 }
 
+/* Tests whether a row equals a state, by undoing the events of the state's path from the row
+ * until a known state is reached. undo() returns 0 if the event cannot have led there, and
+ * TS_NONE if it cannot be undone. */
 enum rebuild_answer rebuild_compare(struct rebuild *r, uint64_t state, const uint8_t *row,
                                     uint32_t length) {
   struct back *b = r->back;
@@ -215,6 +221,7 @@ enum rebuild_answer rebuild_compare(struct rebuild *r, uint64_t state, const uin
 
 /* ---- gathering ---- */
 
+/* The hash slot for a state's node. It holds the node's index + 1, or 0 if there is none. */
 static uint32_t *slot_of(const struct rebuild *r, uint64_t state) {
   uint64_t at = state * UINT64_C(0x9E3779B97F4A7C15) >> 32;
   for (;; at++) {
@@ -262,6 +269,8 @@ static bool add_path(struct rebuild *r, uint64_t state) {
   }
 }
 
+/* Requests a state for comparison with row `row` of the caller's batch; rebuild_all() delivers
+ * it. False if the arrays are full. */
 bool rebuild_add(struct rebuild *r, uint64_t state, uint32_t row) {
   uint64_t start = r->n;
   if (r->n_requests == r->request_capacity || !add_path(r, state)) {
@@ -278,7 +287,8 @@ bool rebuild_add(struct rebuild *r, uint64_t state, uint32_t row) {
 
 /* ---- walking ---- */
 
-/* Links a node to its parent. All its children must be linked already. */
+/* Links a node to its parent. All its children must be linked already. The child with the most
+ * requested nodes below it is the heavy one; the others form the list `light`. */
 static void link_node(struct rebuild *r, uint32_t i) {
   struct rebuild_node *node = &r->node[i];
   node->requested += node->request != REBUILD_NONE;

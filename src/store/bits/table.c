@@ -5,6 +5,9 @@
  */
 #include "store/bits/table.h"
 
+/* A line is a cache line of the table. In a migration (states move here from another store),
+ * the table gets a line per state plus BASE_BYTES, and may be allocated STEP_LINES at a
+ * time. */
 enum {
   LINE_BYTES = BITS_LINE / 8,
   MAX_AUTO_K = 8, /* limit on an automatic k; more gains little */
@@ -35,6 +38,8 @@ static uint32_t choose_bits(const struct store_config *config, uint64_t table_bi
   return best < MAX_AUTO_K ? best : MAX_AUTO_K;
 }
 
+/* `kept` masks the hash bits that are still known if the states come from hash compaction.
+ * `collision`, 2^-known, is the probability that two given states have the same hash. */
 static bool open_table(struct bits_table *t, const struct store_config *config, bool grows) {
   uint32_t known = config->hash_bits > 0 ? config->hash_bits : 64;
   t->budget = config->budget;

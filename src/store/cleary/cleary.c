@@ -68,6 +68,7 @@ static inline bool same_key(struct cleary_key x, struct cleary_key y) {
   return x.order == y.order && x.a == y.a && x.b == y.b;
 }
 
+/* Where an entry was found; p is the number of its bucket. */
 struct cleary_position {
   uint8_t *bucket; /* NULL: the entry is in the overflow list */
   uint64_t slot;   /* its index in the bucket or the list */

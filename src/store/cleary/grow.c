@@ -34,6 +34,9 @@ struct sweep {
   uint8_t fill[GROW_RING]; /* used slots of bucket b, at b modulo GROW_RING */
 };
 
+/* An entry's home is the first bucket that it may be in, and it is at most SLOTS_SPARE buckets
+ * further on. From bucket `front` on, no entry's new home is below its old bucket, so the sweep
+ * overwrites nothing unread. */
 static void start_sweep(struct sweep *s, struct cleary *set, const struct cleary_layout *old) {
   uint64_t buckets = slots_buckets(old), homes = set->layout.homes;
   uint64_t front = SLOTS_SPARE * homes / (homes - old->homes) + 2;
@@ -181,6 +184,8 @@ static bool grow_to(struct cleary *set, uint64_t bytes, uint32_t a_bits, uint32_
   return set->lost == 0;
 }
 
+/* Grows the table by a fifth, or by a fourteenth if memory is short, or else lets it fill up to
+ * 95 percent. False if nothing helps. */
 bool cleary_raise_capacity(struct cleary *set) {
   const struct cleary_layout *l = &set->layout;
   uint64_t bytes = slots_bytes(l->homes), full = slots_load(l, 95);
@@ -207,6 +212,8 @@ static void reencode(struct cleary *set, uint32_t a_bits, uint32_t b_bits) {
   }
 }
 
+/* Widens the slot fields for a key's two integers, a and b, so that this key fits. b must stay
+ * below all ones (hence + 2), because a slot stores its value + 1. */
 bool cleary_widen(struct cleary *set, struct cleary_key key) {
   const struct cleary_layout *l = &set->layout;
   uint32_t a_bits = bits_for((uint64_t)key.a + 1), b_bits = bits_for((uint64_t)key.b + 2);

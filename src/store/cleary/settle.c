@@ -82,6 +82,8 @@ static bool find_backward_move(const struct cleary *set, uint64_t p, struct clea
   return false;
 }
 
+/* Frees slot `hole` of bucket p. A lookup stops at the first bucket that is not full, so
+ * entries that had passed p are moved back first. The last used slot then fills the hole. */
 void cleary_free_slot(struct cleary *set, uint64_t p, uint32_t hole) {
   struct cleary_entry mover;
   uint64_t from;

@@ -25,6 +25,9 @@ static void shrink(struct cleary *set) {
   set->freed_bytes = all - needs;
 }
 
+/* Returns the entries of the next bucket that has any, or some of the overflow list; 0 at the
+ * end. *cursor counts the buckets done, from the last one down, and then the overflow
+ * entries. */
 uint32_t cleary_list(const struct cleary *set, uint64_t *cursor, struct cleary_entry *entry) {
   uint32_t n = 0;
   uint64_t buckets = slots_buckets(&set->layout);

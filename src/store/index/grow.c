@@ -24,7 +24,9 @@
 #define GROW_RING  64u                /* counters for the window; a power of two */
 #define GROW_FRONT 256u               /* buckets that may have to wait in the buffer */
 
-/* The state of a sweep. `index` already has the new number of homes. */
+/* The state of a sweep. `index` already has the new number of homes. An entry's `top` is the
+ * highest 48 bits of its hash, and `width` is the number of tops per home, times 2^64. A slot
+ * holds id + 1 in its low id_bits and the low bits of the top above them; 0 means free. */
 struct sweep {
   struct index *index;
   uint64_t homes; /* this and the next two describe the old layout */
@@ -72,7 +74,7 @@ static inline uint64_t end_of(const struct sweep *s, uint64_t p) {
   return index_home(s->index, place_min_top(s->width, p + 1) + 2) + INDEX_REACH;
 }
 
-/* Places an entry whose new home is full. */
+/* Places an entry whose new home is full. `id_part` is its id + 1. */
 static void sweep_collision(struct sweep *s, uint64_t home, uint64_t top, uint64_t id_part,
                             bool dry) {
   struct index *index = s->index;

@@ -104,6 +104,8 @@ bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
   return true;
 }
 
+/* Changes an entry's id to `to`, or removes the entry if that is INDEX_NONE (for which to + 1
+ * is 0). False if there is no such entry, or `to` does not fit a slot. `top` is the H above. */
 bool index_rename(struct index *index, uint64_t hash, uint64_t id, uint64_t to) {
   uint64_t top = index_top(hash), home = index_home(index, top);
   uint64_t slot = place_slot(index, top, id);

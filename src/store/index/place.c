@@ -20,6 +20,8 @@
 
 #define PLACE_SEARCH 256u /* buckets after the home that are searched for a free slot */
 
+/* An entry's `top` is the highest PLACE_TOP bits of its hash, and `width` is the number of tops
+ * per home, times 2^64. PLACE_SPARE buckets follow the last home. 21/25 is the load of 0.84. */
 void place_set_homes(struct index *index, uint64_t homes) {
   index->homes = homes;
   index->id_bits = PLACE_ID_BASE + 63 - (uint32_t)__builtin_clzll(homes);
@@ -80,6 +82,8 @@ static uint64_t *find_backward_move(const struct index *index, uint64_t p, uint6
   return NULL;
 }
 
+/* Frees a slot of bucket p. A lookup stops at the first bucket that is not full, so entries
+ * that had passed p are moved back first. The last used slot then fills the hole. */
 void place_free_slot(struct index *index, uint64_t p, uint64_t *hole) {
   while (place_is_full(index->bucket[p])) {
     uint64_t *mover = find_backward_move(index, p, &p);

@@ -55,7 +55,8 @@ static void clear(struct arrange *a) {
 }
 
 /* Computes a unit's entropy and number of values. Unless `id` is NULL, it receives the number
- * of each row's value. */
+ * of each row's value. The gains add up to the sum of c log2 c over the values' counts c, and
+ * the entropy of n rows is log2 n minus that sum divided by n. */
 static struct ranked rank_unit(struct arrange *a, uint32_t unit, uint16_t *id) {
   struct ranked ranked = {.unit = unit};
   double sum = 0;
@@ -132,6 +133,7 @@ static bool nearest(const struct arrange *a, uint32_t *x, uint32_t *y) {
   return best >= 0;
 }
 
+/* Merges cluster y into x. A cluster has the number of its first unit; size 0 means merged. */
 static void join(struct arrange *a, uint32_t x, uint32_t y) {
   a->next[a->last[x]] = y;
   a->last[x] = a->last[y];

@@ -77,7 +77,10 @@ static void sort_pieces(struct cut *c, uint32_t n) {
   c->whole = c->native && n <= CUT_WHOLE;
 }
 
-/* `mask` is zeroed scratch memory of the size of a row. */
+/* Fills c->piece; those of word w start at c->start[w]. A packed state begins with a header
+ * that holds the row's length, which is treated as an extra word after the last. plan->front
+ * masks the bits of the front half, and plan->end[k] is the bit at which leaf k ends. `mask` is
+ * zeroed scratch memory of the size of a row. */
 static void find_pieces(struct cut *c, const struct ts_shape *shape,
                         const struct cut_plan *plan, uint64_t *mask) {
   uint32_t n = 0, slots = shape->n_slots, front = plan->header, back = front;
@@ -131,9 +134,12 @@ void cut_close(struct cut *c) {
   *c = (struct cut){0};
 }
 
+/* Moves bits as a mask says: either pext (extract) or pdep (deposit). */
 typedef uint64_t deposit_fn(uint64_t word, uint64_t mask);
 
-/* Applies the XOR difference of word w of row i to the leaves. */
+/* Applies the XOR difference of word w of row i to the leaves. `before` holds the previous
+ * row's leaves and is updated. Leaf k of row i goes to key[k * CUT_ROWS + i], and bit i of
+ * differs[k] is set if it changed. */
 CUT_INLINE void flip(const struct cut *c, uint64_t *before, uint32_t w, uint64_t difference,
                      uint32_t i, uint64_t *key, uint64_t *differs, deposit_fn *bits) {
   const struct cut_piece *piece = c->piece + c->start[w], *end = c->piece + c->start[w + 1];
@@ -267,7 +273,8 @@ CUT_NATIVE static uint64_t compare_keys(const uint64_t *key, uint64_t before, ui
   return differs;
 }
 
-/* Extracts all leaves of n rows; n must be at least 1. */
+/* Extracts all leaves of n rows; n must be at least 1. Pieces are taken in pairs. For an odd
+ * number, one piece is taken twice, which does no harm because they are ORed. */
 CUT_NATIVE static void gather(const struct cut *c, struct cut_previous *b,
                               const struct ts_batch *batch, uint32_t from, uint32_t n,
                               uint64_t *key, uint64_t *differs) {
@@ -325,6 +332,7 @@ CUT_NATIVE static inline uint64_t spread_native(uint64_t bits, uint64_t mask) {
 }
 #endif
 
+/* The inverse of cutting: writes a row from its leaves. */
 CUT_INLINE void join(const struct cut *c, const uint64_t *leaf, uint8_t *row,
                      deposit_fn *spread) {
   const struct cut_piece *piece = c->piece;

@@ -43,6 +43,8 @@ enum {
   HALVES_TRIES = 6000 /* limit on moves tried, for shapes with thousands of units */
 };
 
+/* HALVES_STEP is the least saving for which a unit changes sides, and HALVES_LATE the "fifth
+ * fewer values" that the second half of the sample must show. */
 static const double HALVES_BITS = 23;       /* log2 of the assumed number of states */
 static const double HALVES_ENTRY = 28;      /* bytes per distinct half */
 static const double HALVES_MIN_GAIN = 0.05; /* bytes per state */

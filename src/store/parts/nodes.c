@@ -44,6 +44,8 @@ uint64_t nodes_used(const struct nodes *t) {
   return t->n * sizeof *t->key + t->slots * sizeof *t->slot + t->dead_capacity / 8;
 }
 
+/* A slot holds the number + 1 in its low id_bits, and low bits of the hash as the tag above
+ * them. 0 means free. */
 static void enter(struct nodes *t, uint64_t hash, uint64_t id) {
   uint64_t i = nodes_home(t, hash);
   while (t->slot[i] != 0)
@@ -87,6 +89,9 @@ static bool grow_slots(struct nodes *t, struct budget *budget, enum budget_purpo
   return true;
 }
 
+/* Inserts a new key and returns its number, or NODES_NONE if memory ran out. If the slots
+ * cannot grow at a load of 17/20, they fill up to 19/20. `dead` is the bitmap of free
+ * numbers. */
 uint32_t nodes_add(struct nodes *t, struct budget *budget, enum budget_purpose purpose,
                    uint64_t key, uint64_t hash) {
   if ((t->n - t->n_free + 1) * 20 > t->slots * 17 || t->n + 1 >= t->slots) {

@@ -39,6 +39,8 @@ static void build_components(struct parts *p, const struct seams *m) {
   }
 }
 
+/* Leaves get the first positions, and children precede their parents. At a leaf, `left` and
+ * `right` are its first bit and its width; at an inner position they are the children. */
 static void build_trees(struct parts *p, const struct seams *m) {
   uint32_t at = 0;
   for (uint32_t i = 0; i < p->leaves; i++) {

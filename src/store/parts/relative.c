@@ -24,7 +24,9 @@ static struct relative_range bytes_of(const struct parts *p, uint32_t top) {
                                      (63u - (uint32_t)__builtin_clzll(last->mask)) / 8 + 1};
 }
 
-/* Fills t->affected. Components from the 64th on share the last bit of the mask. */
+/* Fills t->affected: for each bit of an edge's mask of changed components, the range of tops
+ * that overlap the component. Components from the 64th on share the last bit of the mask.
+ * t->always holds the bits that count as set for every edge. */
 static void find_affected(struct relative_tables *t, const struct ts_shape *shape) {
   for (uint32_t i = 0; i < shape->n_components; i++) {
     const struct ts_component *c = &shape->component[i];
@@ -90,6 +92,9 @@ void relative_end(struct relative *w) {
   budget_free(w->tables->parts.budget, BUDGET_STORE, w->block, w->size);
 }
 
+/* Starts an epoch whose fields fit the numbers of the current successor, and builds its tuple
+ * again in the new layout: the parent's (state base_id, loaded into w->from), with the new
+ * numbers at the tops in w->changed. False if memory ran out. */
 bool relative_widen(struct relative *w) {
   struct relative_tables *s = w->tables;
   uint64_t base = w->base_id;

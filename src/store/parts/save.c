@@ -8,6 +8,8 @@
 #include "store/parts/parts.h"
 #include "store/parts/tuples.h"
 
+/* Saves the table of one part: its values (keys) by number, its hash slots, and the bitmap
+ * `dead` of the numbers that are free. */
 static void nodes_save(const struct nodes *t, struct sink *sink) {
   sink_put_number(sink, t->n);
   sink_put_number(sink, t->n_free);
@@ -71,6 +73,8 @@ bool parts_load(struct parts *p, struct sink *sink) {
   return sink_is_ok(sink);
 }
 
+/* An epoch is a run of tuples with the same field widths. `last`, `field`, `words` and `mask`
+ * describe the current one, and `width` has the widths of all epochs. */
 void tuples_save(const struct tuples *t, struct sink *sink) {
   sink_section(sink, "tuples");
   sink_expect(sink, t->fields, "has tuples of another length");

@@ -39,6 +39,8 @@ static void count_bits(const struct ts_shape *shape, uint8_t *width) {
   }
 }
 
+/* Whether a byte of the unpacked state (a row) belongs to the back half. m->front masks the
+ * bits of the front half; if it is NULL, the bits stay in their order. */
 static bool is_back(const struct seams *m, uint32_t byte) {
   return m->front != NULL && (m->front[byte / 8] >> byte % 8 * 8 & 0xFF) == 0;
 }
@@ -161,7 +163,9 @@ enum {
   SAMPLE_SET = 2048   /* slots of the hash set */
 };
 
-/* Counts the distinct values among the n values number[i] ^ (other[i] & flip). */
+/* Counts the distinct values among the n values number[i] ^ (other[i] & flip). If these are the
+ * hashes of the front half and of the whole state, a `flip` of 0 counts the front halves, and
+ * one of all ones the back halves. Bit 0 is set so that no value looks like a free slot. */
 static uint32_t count_distinct(const uint64_t *number, uint64_t flip, const uint64_t *other,
                                uint32_t n, uint64_t *set) {
   uint32_t count = 0;
@@ -244,6 +248,9 @@ static void choose_halves(struct seams *m, const struct store_config *config,
     m->front = front;
 }
 
+/* `header` is the number of bytes in which a packed state begins with its length. The form
+ * PARTS_PAIR asks for two halves, and PARTS_COMPONENTS for cuts between components. The split
+ * is recorded in config->halves, or taken from there if it is fixed, as for a checkpoint. */
 bool seams_open(struct seams *m, const struct store_config *config, uint32_t header,
                 enum parts_form form) {
   const struct ts_shape *shape = config->shape;

@@ -66,6 +66,8 @@ static bool reserve_epoch(struct tuples *t) {
   return true;
 }
 
+/* Computes each field's bit mask within a tuple of two words. Longer tuples do not use the
+ * masks, so for them `% 128` only keeps the shift defined. */
 void tuples_find_ones(struct tuples *t) {
   for (uint32_t k = 0; k < t->fields; k++) {
     tuples_pair ones = (tuples_pair)tuples_ones(t->field[k]) << t->field[k].at % 128;
@@ -73,6 +75,9 @@ void tuples_find_ones(struct tuples *t) {
   }
 }
 
+/* Starts an epoch whose fields have at least these widths. `words` becomes the length of its
+ * tuples in 64-bit words, and `mask` the used bits of the last word. False if memory ran
+ * out. */
 bool tuples_begin(struct tuples *t, const uint8_t *width) {
   if (!reserve_epoch(t))
     return false;
@@ -133,6 +138,7 @@ static inline uint32_t field_at(const uint8_t *tuple, uint32_t from, uint32_t bi
   return (uint32_t)(word >> (from % 8) & ((UINT64_C(1) << bits) - 1));
 }
 
+/* Unpacks a tuple: field k goes to number[position[k]]. */
 void tuples_numbers(const struct tuples *t, uint64_t id, const uint32_t *position,
                     uint32_t *number) {
   const struct tuples_field *field = t->field;
@@ -150,6 +156,7 @@ void tuples_numbers(const struct tuples *t, uint64_t id, const uint32_t *positio
     number[position[k]] = field_at(tuple, at, width[k]);
 }
 
+/* Loads a tuple of an earlier epoch, converted to the layout of the last one. */
 void tuples_load_old(const struct tuples *t, uint64_t id, uint64_t *out) {
   uint32_t which = epoch_of(t, id), at = 0;
   const struct tuples_epoch *e = &t->epoch[which];

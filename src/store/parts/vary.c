@@ -84,6 +84,7 @@ void vary_close(struct vary *v) {
   *v = (struct vary){0};
 }
 
+/* Adds a unit to a set, or removes it, by XORing a hash of its value into each row's sum. */
 void vary_flip(const struct vary *v, uint32_t unit, uint64_t *sum) {
   for (uint32_t r = 0; r < v->n_rows; r++) {
     uint64_t value = vary_value(v, &v->unit[unit], r) | (uint64_t)(unit + 1) << 32;
@@ -91,6 +92,7 @@ void vary_flip(const struct vary *v, uint32_t unit, uint64_t *sum) {
   }
 }
 
+/* The number of distinct sums. Bit 0 is set so that no sum looks like a free slot. */
 uint32_t vary_count(const struct vary *v, const uint64_t *sum, uint32_t rows) {
   uint32_t count = 0, mask = v->set_slots - 1;
   memset(v->set, 0, v->set_slots * sizeof *v->set);

@@ -20,7 +20,13 @@
 #define PARTS_LARGE (256u << 10) /* tables above this size are prefetched */
 
 /* The state of a column of ids between batches. FILLED: every entry holds the last row's
- * number. MIXED: only the first entry does. NONE: the last row has no number. */
+ * number. MIXED: only the first entry does. NONE: the last row has no number. Entry 0 of a
+ * column is for the row before the batch, and entry i + 1 for row i.
+ *
+ * parts_number() relies on these values. FILLED is 0, so that one test finds the columns that
+ * need no work. NONE is bit 0, the bit of row 0 in `differs`, and so forces a lookup of that
+ * row.
+ */
 enum { COLUMN_FILLED = 0, COLUMN_NONE = 1, COLUMN_MIXED = 2 };
 
 /* Forgets the numbers of the previous row. */
@@ -168,6 +174,9 @@ static void fill_column(struct parts_work *w, uint32_t k) {
   w->column[k] = COLUMN_FILLED;
 }
 
+/* Numbers the parts of the n rows that were just cut; unknown parts are inserted if `add`, and
+ * otherwise get NODES_NONE. Returns n, or the number of rows done before memory ran out. Bit i
+ * of differs[k] says that row i differs from the previous row at position k. */
 uint32_t parts_number(struct parts_work *w, uint32_t n, bool add) {
   const struct parts *p = w->parts;
   uint64_t *differs = w->differs;
@@ -190,8 +199,8 @@ uint32_t parts_number(struct parts_work *w, uint32_t n, bool add) {
   return n;
 }
 
-/* Given the numbers at the tops in w->down, finds those of all parts, and the leaves. False if
- * some part does not exist. */
+/* Given the numbers at the tops (the roots of the trees) in w->down, finds those of all parts,
+ * and writes the leaves' bits to w->leaf. False if some part does not exist. */
 static bool descend(const struct parts_work *w) {
   const struct parts *p = w->parts;
   uint32_t *down = w->down, leaves = p->leaves;
@@ -241,6 +250,8 @@ void parts_mark(struct parts_marks *marks) {
     marks->live[k][w->down[k] / 64] |= UINT64_C(1) << (w->down[k] % 64);
 }
 
+/* Frees the parts that no state uses, by mark and sweep. For every stored state, `each` puts
+ * the numbers at its tops into w->down and calls parts_mark(). False if memory ran out. */
 bool parts_sweep(struct parts_work *w, void (*each)(void *context, struct parts_marks *),
                  void *context) {
   struct parts *p = w->parts;

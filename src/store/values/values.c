@@ -34,6 +34,7 @@ static size_t table_bytes(uint64_t homes) {
   return (homes + LINE_REACH - 1) * LINE + 8; /* 8: rests are read as whole words */
 }
 
+/* The table counts as full at a load of 7/8. `kept` masks the hash bits that form a value. */
 static void use_layout(struct values *s, const struct line_layout *layout) {
   s->layout = *layout;
   s->grow_at = layout->homes * layout->slots / 8 * 7;
@@ -77,8 +78,9 @@ static uint32_t nearest(const struct line_layout *l, const uint8_t *line) {
   return best;
 }
 
-/* Robin Hood insertion. An entry that is pushed out of reach goes to the overflow list; if that
- * is full, it is lost and the set is marked broken. */
+/* Robin Hood insertion. An entry that is pushed out of reach (LINE_REACH lines from its home
+ * on) goes to the overflow list; if that is full, it is lost and the set is marked broken.
+ * line[LINE_COUNT] is the line's last byte, the number of used slots. */
 static void insert(struct values *s, uint64_t t) {
   const struct line_layout *l = &s->layout;
   struct line_value v = line_value(l, t);
@@ -134,10 +136,13 @@ static void move_overflow(struct values *s) {
       insert(s, copy[i] & s->kept);
 }
 
-/* Entries beyond the first FRONT_LINES lines never move to a lower line, which is still unread.
+/* Grows the table by 1/part. False, and nothing changes, if that is not possible.
+ *
+ * Entries beyond the first FRONT_LINES lines never move to a lower line, which is still unread.
  * An entry is at most LINE_REACH - 1 lines from its home, and the home moves up by at least
  * (FRONT_LINES - LINE_REACH + 1) / VALUES_MAX_DIVISOR = 17. Rounding the number of new lines
- * down can reduce the step to a seventeenth, which is still 16 lines. */
+ * down can reduce the step to a seventeenth, which is still 16 lines.
+ */
 bool values_grow(struct values *s, uint32_t part) {
   struct line_layout old = s->layout,
                      new = line_layout(old.homes + old.homes / part, old.width);
@@ -163,8 +168,12 @@ bool values_grow(struct values *s, uint32_t part) {
   return true;
 }
 
-/* A converted line holds more entries than before, so the entries of the first n lines fit
- * among these n, and none is put into a line that still has the old layout. */
+/* Drops low bits of the values until a line has a sixth more slots. False, and nothing changes,
+ * if fewer than `min_width` bits would be left.
+ *
+ * A converted line holds more entries than before, so the entries of the first n lines fit
+ * among these n, and none is put into a line that still has the old layout.
+ */
 bool values_narrow(struct values *s, uint32_t min_width) {
   struct line_layout old = s->layout, new = old;
   uint8_t line[LINE + 8];
@@ -183,6 +192,7 @@ bool values_narrow(struct values *s, uint32_t min_width) {
   return true;
 }
 
+/* Allows some more entries in the same memory, up to a load of 95 percent. */
 bool values_overfill(struct values *s) {
   uint64_t most = s->layout.homes * s->layout.slots / 20 * 19;
   if (s->entries >= most || s->n_overflow == VALUES_OVERFLOW)
