@@ -34,6 +34,9 @@ static void hash_text(XXH3_state_t *state, const char *text) {
     XXH3_64bits_update(state, text, strlen(text) + 1);
 }
 
+/* Hashes the limits, the model's file and the row's arguments or commands. A run of Cairn also
+ * depends on Cairn's executable, and a run of another tool on the `figure` lines that extract
+ * its measurements. Returns 0 on failure; a valid hash has its lowest bit set. */
 uint64_t fingerprint_row(const struct suite *suite, const struct plan_row *row,
                          uint64_t program_hash) {
   XXH3_state_t *state = XXH3_createState();

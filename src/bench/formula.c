@@ -138,6 +138,8 @@ static struct formula_value over_repeats(struct reader *r, enum reader_function 
   return n == 0 ? unknown() : number_of(aggregate(function, value, n));
 }
 
+/* Evaluates the argument of base() in the scope of the baseline, the run that others are
+ * compared with. Without one, all names in it are unknown. */
 static struct formula_value of_baseline(struct reader *r) {
   const struct formula_scope *scope = r->scope;
   r->scope = scope == NULL ? NULL : scope->base;
@@ -283,6 +285,8 @@ static int compare_values(struct formula_value a, struct formula_value b) {
   return order != 0 ? order : (a.length > b.length) - (a.length < b.length);
 }
 
+/* `which` is an index into `marks`. A number and a text are always unequal, so of their
+ * comparisons only "!=" holds. */
 static struct formula_value read_comparison(struct reader *r) {
   static const char *const marks[] = {"==", "!=", "<=", ">=", "<", ">"};
   struct formula_value a = read_sum(r);

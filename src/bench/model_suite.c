@@ -24,6 +24,7 @@ bool model_suite_is_requested(const struct options *o) {
   return language_of_file(o->operand[0]) != NULL;
 }
 
+/* The first given option that applies only to models on the command line, or OPTIONS. */
 enum option model_suite_option(const struct options *o) {
   static const enum option options[] = {OPTION_STORES, OPTION_ORDERS, OPTION_REDUCTIONS,
                                         OPTION_DEFINE, OPTION_TIME,   OPTION_MEMORY};
@@ -42,6 +43,8 @@ static size_t value_length(const struct varied *v, const char *text) {
   return n;
 }
 
+/* Adds an `each` line, which defines a variable that takes all values of the list option in
+ * turn. */
 static void add_values(struct text *text, const struct options *o, const struct varied *v) {
   uint32_t cursor = 0;
   if (!o->value[v->list].given)

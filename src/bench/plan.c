@@ -22,7 +22,7 @@
 
 struct choice { /* the current value of an `each` line */
   const struct suite_line *line;
-  uint32_t value; /* index of its cell */
+  uint32_t value; /* index of its cell; cell 0 is the variable's name, so values start at 1 */
 };
 
 struct planner {
@@ -53,6 +53,8 @@ static bool same(const char *text, const char *name, size_t length) {
   return strlen(text) == length && memcmp(text, name, length) == 0;
 }
 
+/* The current value of an `each` variable. A cell may be LABEL:=VALUE, where the label is a
+ * short form for the names of rows. */
 static const char *value_of_each(struct planner *p, const struct choice *choice) {
   const char *label, *value;
   suite_split(p->arena, choice->line->cells.at[choice->value].text, &label, &value);
@@ -158,6 +160,7 @@ static const char *expand_at(struct planner *p, const char *text, struct span sp
   return expand(p, text);
 }
 
+/* Expands the variables in a cell. "-" stands for an empty one. */
 static const char *expand_cell(struct planner *p, const struct suite_cell *cell) {
   const char *text = expand_at(p, cell->text, cell->span);
   return strcmp(text, "-") == 0 ? "" : text;
@@ -193,6 +196,8 @@ static bool line_mentions(const struct suite_line *line, const char *name) {
   return false;
 }
 
+/* Collects the `each` variables that the current model and run mention, and sets each to its
+ * first value. */
 static void find_choices(struct planner *p) {
   const struct suite *s = p->plan->suite;
   p->n_choices = 0;
@@ -256,6 +261,7 @@ static char *next_word(struct planner *p, const char **at) {
   return word;
 }
 
+/* Splits the options of the model (its cell 2) and then of the run (its cell 1) into words. */
 static void make_argv(struct planner *p, struct plan_row *row) {
   struct {
     char **at;
@@ -340,6 +346,9 @@ static bool is_selected(const char *key, const char *const *only, uint32_t n) {
   return n == 0;
 }
 
+/* Adds the row for the current model, run and values. It is left out if the run's pattern
+ * `for=` does not match the model's name, or if there are patterns in `only` and none matches
+ * MODEL/RUN. */
 static void make_row(struct planner *p, const char *const *only, uint32_t n_only) {
   const char *model = expand_name(p, &p->model->cells.at[0]);
   const char *run = expand_name(p, &p->run->cells.at[0]);

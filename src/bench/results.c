@@ -43,6 +43,8 @@ static const char *text_of(struct arena *arena, const struct json_leaf *leaf) {
   return text;
 }
 
+/* Keeps a scalar of the line for use in formulas, named by its path without the prefix
+ * "figures.". Nulls and array elements are skipped, and true and false become 1 and 0. */
 static void add_field(struct reader *r, const struct json_leaf *leaf) {
   static const char prefix[] = "figures.";
   bool own = strncmp(leaf->path, prefix, sizeof prefix - 1) == 0;
@@ -63,6 +65,8 @@ static void add_field(struct reader *r, const struct json_leaf *leaf) {
       (struct results_field){arena_text(r->arena, name, strlen(name)), value};
 }
 
+/* Called for each scalar of a line's JSON. `good` says whether the run ended properly; its
+ * value has length 4 if it is "true". */
 static void take_leaf(void *data, const struct json_leaf *leaf) {
   struct reader *r = data;
   if (has_path(leaf, "key"))
@@ -99,6 +103,7 @@ struct results *results_read(struct arena *arena, const char *path, bool fields)
   return failed ? NULL : results;
 }
 
+/* The latest matching run, or NULL. A fingerprint of 0 matches any. */
 const struct results_run *results_find(const struct results *r, const char *key,
                                        uint32_t repeat, uint64_t fingerprint) {
   for (uint32_t i = r->runs.n; i-- > 0;) {

@@ -63,7 +63,9 @@ static struct formula_value lookup_match(const struct formula_scope *scope, cons
   return formula_value_of(label, strlen(label));
 }
 
-/* Applies a `figure` line to a tool's output. False if it yields no number. */
+/* Applies a `figure` line to a tool's output. Its cells are a name, a regular expression whose
+ * first group matches the number, and optionally a formula that converts it. False if it yields
+ * no number. */
 static bool extract_stat(const struct plan_row *row, const struct suite_line *line,
                          const char *text, double *number) {
   regex_t regex;

@@ -168,7 +168,8 @@ static bool build(struct worker *w, const struct plan_row *row, struct paths *p)
   return *state == BUILD_DONE;
 }
 
-/* Cairn's exit statuses 1 and 3 are verdicts; 2 means that there was no search. */
+/* True if the run ended properly. Cairn's exit statuses 0, 1 and 3 are verdicts; 2 means that
+ * there was no search. */
 static bool is_good(const struct plan_row *row, const struct launch_result *result) {
   if (result->end != LAUNCH_EXITED)
     return false;
@@ -253,6 +254,8 @@ static enum bench_status run_row(struct worker *w, const struct plan_row *row) {
 
 /* ---- all runs ---- */
 
+/* True if row i needs no run for this repetition: there is a result with the same fingerprint
+ * (a hash of the run's inputs), or the fingerprint is 0 because the model cannot be read. */
 static bool is_done(const struct worker *w, uint32_t i, uint32_t repeat) {
   return w->fingerprint[i] == 0 ||
          results_find(w->done, w->job->plan->rows.at[i].key, repeat, w->fingerprint[i]) != NULL;

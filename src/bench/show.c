@@ -48,6 +48,8 @@ static struct formula_value lookup_name(const struct formula_scope *scope, const
   return (struct formula_value){0};
 }
 
+/* The scope of a formula over a row. Outside min, max and median, a name refers to the run with
+ * the least CPU time. */
 static struct formula_scope scope_of(const struct entry *e) {
   return (struct formula_scope){
       .lookup = lookup_name, .data = e, .repeats = e->n, .repeat = e->fastest};
@@ -292,6 +294,9 @@ static void put_means(const struct grid *g, struct table *table) {
     }
 }
 
+/* Prints the table of a `table` line. `rows=` and `columns=` list the labels to group by. Of
+ * the entries of a cell that satisfy `if=`, the one with the lowest `best=` is chosen, and each
+ * `show=` formula gives one value of it. */
 static void show_grid(const struct show *s, const struct suite_line *line,
                       enum table_format format, FILE *out) {
   struct grid g = {.s = s};
@@ -386,6 +391,9 @@ enum chart_status show_charts(const struct show *s, FILE *out) {
 
 /* ---- expectations ---- */
 
+/* Reports and counts the pairs of an `expect` line and a row for which the formula fails in
+ * some run. `fastest` selects the run that a formula reads, so a copy of the entry steps it
+ * through all runs. */
 uint32_t show_failed_expectations(const struct show *s) {
   const struct suite *suite = s->plan->suite;
   uint32_t n = 0;

@@ -53,6 +53,8 @@ static void write_expression(struct text *text, const char *expression, uint32_t
   text_puts(text, "); }\n");
 }
 
+/* Writes the whole text. It exports `cairn_asks`, a table with one function for each
+ * expression, in the layout of struct foreign_exprs. */
 static void write_all(struct text *text, const struct cairn_model *model,
                       const char *const *expression, uint32_t n) {
   text_puts(text, "#include <stdint.h>\n#include <cairn/model.h>\n");

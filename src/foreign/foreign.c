@@ -82,10 +82,13 @@ static const struct cairn_model *open_program(struct arena *arena, struct diag *
   return model;
 }
 
+/* The version of cairn/model.h that the model was built with. The same word holds a flag. */
 static uint32_t abi_of(const struct cairn_model *model) {
   return model->abi & ~CAIRN_THREAD_SAFE;
 }
 
+/* Accepts the callbacks that a client of libcairn supplies instead of a text. They are trusted,
+ * and so run without the crash guard. NULL if their version is unsupported. */
 static const struct cairn_model *take_functions(struct diag *diag,
                                                 const struct foreign_request *request) {
   const struct cairn_model *model = request->functions;
@@ -122,6 +125,9 @@ struct foreign *foreign_open(struct arena *arena, struct diag *diag,
              : NULL;
 }
 
+/* Completes the model's ts. Its own invariants come before those of the command line. A measure
+ * is a number computed from a state, and an atom is a condition that a claim (a property
+ * automaton) tests. */
 void foreign_finish(struct foreign *f, struct arena *arena,
                     const struct foreign_properties *properties) {
   struct ts_shape *shape = &f->shape;

@@ -232,6 +232,8 @@ static void add_slots(struct shape_builder *s) {
   s->f->number = b.number;
 }
 
+/* For each 8-byte word of a state, computes the bitmap of the components that overlap it.
+ * Comparing two states by words then tells which components may have changed. */
 static void add_changes(struct shape_builder *s) {
   const struct ts_shape *shape = &s->f->shape;
   uint64_t *changed = ARENA_ARRAY(s->arena, ts_stride(shape) / 8, uint64_t);
@@ -245,6 +247,9 @@ static void add_changes(struct shape_builder *s) {
 
 /* ---- actions, faults ---- */
 
+/* Describes the model's actions, of which there is at least one, and adds a last one that
+ * stands for a crash of the model's code. A mover gives an action's process, text and source
+ * position for reports. */
 static void add_actions(struct shape_builder *s) {
   const struct cairn_model *m = s->model;
   const uint32_t own = m->n_actions == 0 ? 1 : m->n_actions;
@@ -270,7 +275,8 @@ static void add_actions(struct shape_builder *s) {
   s->f->crash_action = own;
 }
 
-/* Group 0 is all slots, group v + 1 variable v of the shape. */
+/* Defines the groups of slots that read and write sets refer to. Group 0 is all slots, and
+ * group v + 1 is variable v of the shape. In a set, group g is the item n_slots + g. */
 static void add_groups(struct shape_builder *s) {
   struct ts_shape *shape = &s->f->shape;
   struct ts_range *group = ARENA_ARRAY(s->arena, shape->n_variables + 1u, struct ts_range);
@@ -289,8 +295,8 @@ static void add_groups(struct shape_builder *s) {
   shape->n_groups = shape->n_variables + 1;
 }
 
-/* Builds the read or write sets. An action that declares none accesses all slots, except that
- * the crash action writes nothing. */
+/* Builds the read or write sets. An action that declares none (`knows` is 0) accesses all
+ * slots, except that the crash action writes nothing. */
 static void add_sets(struct shape_builder *s, struct ts_rows *rows, bool writes) {
   const struct foreign *f = s->f;
   const struct cairn_action *action = s->model->action;
@@ -314,6 +320,9 @@ static void add_sets(struct shape_builder *s, struct ts_rows *rows, bool writes)
   *rows = (struct ts_rows){start, item};
 }
 
+/* Builds the table of faults (error messages) that a step may raise: the model's own errors,
+ * then the breaches of its contract, and from crash_fault on the kinds of crashes, of which
+ * GUARD_SEGV is the first. */
 static void add_faults(struct shape_builder *s) {
   static const char *const own[FOREIGN_FAULTS] = {
       [FOREIGN_NO_ACTION] = "the model gives a successor of an action that it does not have "

@@ -42,6 +42,9 @@ static uint64_t changed_components(const struct foreign *f, const uint8_t *state
   return changed;
 }
 
+/* Adds a successor to the batch, unless its event precedes the cursor or its action is in
+ * `skip`. If the batch is full, the event becomes the cursor for the next call. `state` is NULL
+ * for an error without a successor state. */
 static void append(struct successor_call *g, struct ts_event event, enum ts_fault_kind kind,
                    uint32_t fault, const void *state) {
   struct ts_batch *batch = g->batch;
@@ -94,6 +97,8 @@ static void on_successor(struct cairn_out *out, uint32_t action, const void *sta
     append(g, g->at, TS_FINE, 0, state);
 }
 
+/* The model reports one of its errors: with a successor state it is a failed assertion, and
+ * without one a model error. */
 static void on_failure(struct cairn_out *out, uint32_t action, uint32_t error,
                        const void *state) {
   struct successor_call *g = (struct successor_call *)(void *)out;
@@ -110,6 +115,8 @@ static void call_successors(void *context) {
   g->f->model->successors(g->state, &g->out);
 }
 
+/* Returns 0 if all successors were appended, 1 if the batch is full and the caller must
+ * continue from *cursor, and 2 if the call was stopped. */
 static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                           struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
   struct successor_call g = {.out = {on_successor, on_failure},
@@ -178,6 +185,8 @@ bool foreign_label(const struct foreign *f, uint32_t label, const uint8_t *state
   return value_of(f, f->model->label[label].holds, 0, state, &fault) != 0 && fault == TS_NONE;
 }
 
+/* The index of the first invariant, starting at `from`, that fails or crashes, or n_properties.
+ * The model's own invariants come first. */
 static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t length,
                          uint32_t from, uint32_t *fault) {
   const struct foreign *f = foreign_of(ts);
@@ -192,7 +201,8 @@ static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t len
   return f->shape.n_properties;
 }
 
-/* Measures are 32 bits wide; larger values saturate. */
+/* A measure is a numeric expression of the command line; these are numbered after its
+ * invariants. Measures are 32 bits wide, and larger values saturate. */
 static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t length,
                        uint32_t which) {
   const struct foreign *f = foreign_of(ts);
@@ -203,6 +213,8 @@ static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t lengt
   return value < INT32_MIN ? INT32_MIN : value > INT32_MAX ? INT32_MAX : (int32_t)value;
 }
 
+/* Evaluates n atoms of a claim (a property automaton): bit i of the result is atom first + i.
+ * Among the command line's expressions, atoms follow the invariants and measures. */
 static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t length,
                        uint32_t first, uint32_t n, uint32_t *fault) {
   const struct foreign *f = foreign_of(ts);
@@ -221,6 +233,7 @@ static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t lengt
   return found;
 }
 
+/* True if the state is a valid end state. */
 static int32_t ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
   const struct cairn_model *model = foreign_of(ts)->model;
   uint32_t fault;

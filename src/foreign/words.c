@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 
+/* The shape is the first member of struct foreign. */
 static const struct foreign *of_shape(const struct ts_shape *shape) {
   return (const struct foreign *)(const void *)shape;
 }

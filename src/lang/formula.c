@@ -90,6 +90,8 @@ static bool automaton_claim(struct arena *arena, struct diag *diag, const struct
   return true;
 }
 
+/* Appends a claim. The atoms of all claims are numbered consecutively, so its own follow those
+ * of the earlier claims. */
 static void push(struct arena *arena, struct language_claims *claims, struct claim *claim) {
   claim->first_atom = claims->n_atoms;
   claims->n_atoms += claim->n_atoms;

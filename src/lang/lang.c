@@ -7,6 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
+/* The functions of a language, each with the trait that calls for it; 0: every language has
+ * it. */
 static const struct interface_function functions[] = {
     INTERFACE(language, recognises, 0),
     INTERFACE(language, parse, LANGUAGE_CHECKED),
@@ -53,6 +55,7 @@ bool language_add_invariant(const struct language *language, struct ir_model *mo
   return condition != NULL;
 }
 
+/* A measure is a numeric expression over a state. */
 bool language_add_measure(const struct language *language, struct ir_model *model,
                           struct diag *diag, const struct source *source) {
   struct ir_expr *value = language->read(model, diag, source);

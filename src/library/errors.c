@@ -12,6 +12,8 @@ int library_fail(struct cairn *c, const char *format, ...) {
   return -1;
 }
 
+/* Switches this thread to the "C" locale until library_leave(), so that the client's locale
+ * does not affect how numbers are read and written. */
 void library_enter(struct cairn *c) {
   c->caller_locale = uselocale(c->c_locale);
 }

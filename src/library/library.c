@@ -142,6 +142,8 @@ static void free_line(struct command_line *line) {
   free(line->option_buffer);
 }
 
+/* Builds the command line from the handle's options. The five extra entries are for "cairn",
+ * "check", "--", the model and a final NULL. */
 static bool make_line(const struct cairn *c, const char *model, struct command_line *line) {
   static const char *const first[] = {"cairn", "check"};
   const size_t n = c->args.n + 5u;
@@ -228,6 +230,7 @@ void cairn_stop(struct cairn *c) {
   atomic_store(&c->stop, true);
 }
 
+/* Calls the client's progress function in the client's own locale. False stops the search. */
 static bool show_progress(void *context, const struct search_stats *stats) {
   struct cairn *c = context;
   const struct cairn_progress progress = {stats->stored, stats->open, stats->events,

@@ -62,6 +62,7 @@ static const char *text_of(struct cairn *c, enum library_text kind,
   return c->output[kind] = text;
 }
 
+/* The verdict, as one line. */
 const char *cairn_sentence(struct cairn *c) {
   const char *text = text_of(c, LIBRARY_SENTENCE, write_sentence);
   char *end = text == NULL ? NULL : strchr(text, '\n');
@@ -78,6 +79,7 @@ const char *cairn_json(struct cairn *c) {
   return text_of(c, LIBRARY_JSON, write_json);
 }
 
+/* The counterexample as JSON, or NULL if there is none. */
 const char *cairn_run_json(struct cairn *c) {
   return cairn_has_run(c) ? text_of(c, LIBRARY_RUN_JSON, write_run_json) : NULL;
 }
@@ -102,6 +104,7 @@ static void match_leaf(void *context, const struct json_leaf *leaf) {
   lookup->found = true;
 }
 
+/* Looks up a statistic by its path in the JSON report, such as "states.stored". */
 int cairn_figure(struct cairn *c, const char *name, double *value) {
   struct stat_lookup lookup = {.name = name};
   const char *json = cairn_json(c);

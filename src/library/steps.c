@@ -59,6 +59,8 @@ void library_free_steps(struct cairn *c) {
   budget_free(s->budget, BUDGET_OTHER, s, sizeof *s);
 }
 
+/* Called by the replay for each state. Index 0 is the initial state, which has no edge, and
+ * event[n] leads to state n. */
 static bool store_step(void *context, uint32_t n, const struct ts_edge *edge,
                        const uint8_t *state, uint32_t length) {
   struct library_steps *s = context;
@@ -74,7 +76,8 @@ static bool store_step(void *context, uint32_t n, const struct ts_edge *edge,
   return true;
 }
 
-/* Replays the counterexample on first use. NULL if there is none or memory ran out. */
+/* Replays the counterexample on first use. NULL if there is none or memory ran out. One step
+ * may execute several statements, as in an atomic sequence; `inside` serves to recover them. */
 static struct library_steps *steps_of(struct cairn *c) {
   const struct search_trail *trail = trail_of(c);
   if (c->steps != NULL || trail == NULL)
@@ -131,6 +134,8 @@ const char *cairn_step_text(struct cairn *c, uint32_t step) {
   return s->text;
 }
 
+/* The file and line of the first statement of a step that has a source position, or NULL. A
+ * mover is one process's share of an action. */
 const char *cairn_step_place(struct cairn *c, uint32_t step, uint32_t *line) {
   struct library_steps *s = steps_of(c);
   *line = 0;

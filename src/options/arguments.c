@@ -16,6 +16,8 @@
 
 /* ---- arguments ---- */
 
+/* Reports an unknown option, and suggests a similar one of this command. An entry's `commands`
+ * has one bit for each command that takes the option. */
 static bool unknown_option(struct options *o, const char *name, int length) {
   const char *names[OPTIONS];
   uint32_t n = 0;
@@ -151,6 +153,9 @@ static enum option find_help_topic(const struct options *o) {
   return OPTIONS;
 }
 
+/* Parses the arguments, without checking for conflicts. `buffer` has argc entries: options fill
+ * it from the front, and operands from the back. A request for help overrides errors in options
+ * and operands. */
 bool options_read(struct options *o, int argc, char **argv, struct option_given *buffer) {
   memset(o, 0, sizeof *o);
   o->messages = stderr;

@@ -28,7 +28,8 @@ static bool check_targets(struct options *o) {
   return true;
 }
 
-/* Options that print to standard output conflict with an output file that is sent there. */
+/* Options that print to standard output conflict with an output file that is sent there.
+ * --quiet counts except with `check`, where its entry just repeats --stats. */
 static bool check_stdout(struct options *o) {
   static const enum option file[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
   const enum option shown[] = {OPTION_INTERACTIVE, OPTION_SEQUENCE, OPTION_STATS,
@@ -70,6 +71,8 @@ static bool check_files(struct options *o) {
 
 /* ---- values ---- */
 
+/* `number` is the index of an option's choice, or a bit set if it takes several. The formats
+ * after OPTIONS_AUT are those of automata. */
 static bool check_values(struct options *o) {
   const struct option_value *format = &o->value[OPTION_FORMAT];
   const uint64_t warn = o->value[OPTION_WARN].number;

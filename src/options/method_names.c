@@ -17,6 +17,8 @@ enum { REDUCE_MAX_LISTED = 4 };
 
 #define NAME_NONE "none"
 
+/* Sets up a value without parameters, and returns true. `form` is its syntax for help, `word`
+ * the text for shell completion, and `sample` an example of its use. */
 static bool plain_value(struct method_value *v, const char *name, const char *summary) {
   *v = (struct method_value){.name = name, .summary = summary};
   snprintf(v->form, sizeof v->form, "%s", name);
@@ -88,13 +90,15 @@ static bool forget_value(uint32_t i, struct method_value *v) {
   return true;
 }
 
-/* The number of unforced entries of a reduction: one per parameter value if there are few, and
+/* The number of parameter values of a reduction that are listed: all if there are few, and
  * otherwise one. */
 static uint32_t reduce_numbers(const struct reduction_kind *kind) {
   uint32_t more = kind->max_parameter - kind->min_parameter;
   return more < REDUCE_MAX_LISTED ? more + 1 : 1;
 }
 
+/* Describes a reduction with the parameter `number`. `forced` selects its second form:
+ * ":always" for one that chooses a reduced set of transitions, and otherwise ":force". */
 static void reduce_fill(const struct reduction_kind *kind, uint32_t number, bool forced,
                         struct method_value *v) {
   const bool chooses = (kind->traits & REDUCTION_CHOOSES) != 0;
@@ -197,6 +201,8 @@ static bool action_value(uint32_t i, struct method_value *v) {
   return true;
 }
 
+/* Sets *value to the i-th value of an option. False if i is the number of values, or the option
+ * names no method. */
 bool method_value(enum option option, uint32_t i, struct method_value *value) {
   switch (option) {
   case OPTION_ORDER:

@@ -33,7 +33,8 @@ static bool take_number(struct options *o, const struct option_entry *e, const c
   return true;
 }
 
-/* Parses a size with an optional unit; decimals need a unit. Saturates at UINT64_MAX. */
+/* Parses a size with an optional unit in either case (clearing bit 0x20 gives the capital
+ * letter). Decimals need a unit. Saturates at UINT64_MAX. */
 static bool parse_size(const char *text, uint64_t *size) {
   static const char units[] = "KMGT";
   const char *end;
@@ -152,6 +153,8 @@ static bool take_choice(struct options *o, const struct option_entry *e, const c
   return true;
 }
 
+/* Parses a comma-separated list of choices, and sets bit i of `number` for choice i. If choices
+ * begin with a number, `size` keeps the smallest one. */
 static bool take_choices(struct options *o, const struct option_entry *e, const char *text,
                          struct option_value *value) {
   for (const char *c = text;;) {

@@ -63,6 +63,7 @@ bool options_fail(struct options *o, const char *format, ...) {
 
 /* ---- look-ups ---- */
 
+/* Operands are stored backwards from the end of the buffer that holds the options. */
 const char *options_operand(const struct options *o, uint32_t i) {
   return o->last_operand[-(ptrdiff_t)i].text;
 }

@@ -20,8 +20,9 @@ static bool is_recorded(enum option option) {
   return options_entry(option)->commands >> COMMAND_CHECK & 1;
 }
 
-/* A checkpoint must never grant --allow-c or --link. Of the values of --warn, only "truncation"
- * affects the search; settings_merge() handles it. */
+/* True if --resume restores the option from the checkpoint. A checkpoint must never grant
+ * --allow-c or --link. Of the values of --warn, only "truncation" affects the search;
+ * settings_merge() handles it. */
 bool settings_has(enum option option) {
   return is_recorded(option) && option != OPTION_STATS && option != OPTION_DIAGNOSTICS &&
          option != OPTION_ALLOW_C && option != OPTION_LINK && option != OPTION_WARN;
@@ -88,6 +89,9 @@ static struct option_given next_option(const char **text, struct arena *arena) {
   return given;
 }
 
+/* Combines the command line `o` with a checkpoint's options in `text`, and parses the result.
+ * With `saved_wins`, all restorable options come from the checkpoint; otherwise only those that
+ * the command line lacks. An error is in the result's `problem`. */
 const struct options *settings_merge(const struct options *o, const char *text, bool saved_wins,
                                      struct arena *arena) {
   struct options *merged = ARENA_NEW(arena, struct options);

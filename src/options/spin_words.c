@@ -22,6 +22,8 @@ bool spin_words_take(struct options *o, int argc, char **argv) {
   return true;
 }
 
+/* The text to append to the error about an unknown flag, or "". Digits end the flag's name, as
+ * in -m10000. */
 const char *spin_words_hint(const struct options *o, const char *word) {
   static const char runs[] =
       "; cairn check verifies without it, and cairn spin takes Spin's flags";

@@ -24,6 +24,7 @@ struct c_reader {
   struct foreign_properties properties;
 };
 
+/* Only a shared object is recognised by its contents. C text needs its extension. */
 static bool c_recognises(const struct source *source) {
   return source->length > 4 && memcmp(source->text, "\177ELF", 4) == 0;
 }
@@ -42,7 +43,8 @@ static bool add_atom(void *context, struct diag *diag, const struct source *text
   return true;
 }
 
-/* Collects the invariants, then the measures. Only invariants enter the hash. */
+/* Collects the invariants (side 0), then the measures (side 1), which are numeric expressions
+ * over a state. Only invariants enter the hash. */
 static void add_expressions(struct c_reader *r, const struct language_expression *expression,
                             uint32_t n) {
   for (uint32_t side = 0; side < 2; side++)

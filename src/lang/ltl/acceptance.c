@@ -79,6 +79,9 @@ static void add_clause(struct acceptance_part *p, uint64_t clause) {
   p->n = kept + 1;
 }
 
+/* The part for one alternative. A clause is a bit set of marks, of which some must be passed
+ * infinitely often, so each Inf mark gets its own clause. `rest & -rest` is the lowest set
+ * bit. */
 static struct acceptance_part part_of(struct acceptance_alternative a) {
   struct acceptance_part part = {.fin = a.fin};
   for (uint64_t rest = a.inf; rest != 0; rest &= rest - 1)
@@ -100,6 +103,8 @@ static bool add_to_part(struct acceptance_part *part, struct acceptance_alternat
   return true;
 }
 
+/* Groups the alternatives into parts, greedily. A part without Fin marks is moved to the front,
+ * because it needs no copy of the automaton (remove_fin.c). */
 struct acceptance_parts acceptance_parts(struct arena *arena, const struct acceptance *a) {
   struct acceptance_parts parts = {0};
   for (uint32_t i = 0; i < a->n; i++) {

@@ -93,6 +93,8 @@ bool alternating_product(const struct alternating *a, const struct alternating_m
 
 static const struct alternating_moves *expand(struct build *b, const struct core *f);
 
+/* Adds f to a set of states. The set stands for a conjunction, so an "and" adds its operands,
+ * and true adds nothing. */
 static void set_formula(const struct build *b, const struct core *f, uint64_t *set) {
   if (f->op == CORE_AND)
     for (uint32_t i = 0; i < f->n; i++)
@@ -155,6 +157,8 @@ static void expand_release(struct build *b, const struct core *f,
   multiply(b, expand(b, f->operand[1]), &again, out);
 }
 
+/* The moves of an "or" are the union of its operands' moves, and those of an "and" their
+ * product. */
 static void expand_many(struct build *b, const struct core *f, struct alternating_moves *out) {
   add_all(b, out, expand(b, f->operand[0]));
   for (uint32_t i = 1; i < f->n && !b->failed; i++) {
@@ -230,7 +234,8 @@ static void collect(struct build *b, const struct core *f, const struct core **s
   state[b->a->n++] = f;
 }
 
-/* One pass suffices, because all successors of state i other than itself have lower numbers. */
+/* Computes reach[i], the states reachable from i in one or more moves. One pass suffices,
+ * because all successors of state i other than itself have lower numbers. */
 static void find_reach(struct alternating *a) {
   for (uint32_t i = 0; i < a->n; i++) {
     a->reach[i] = new_set(a);

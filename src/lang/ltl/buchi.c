@@ -63,6 +63,9 @@ static uint32_t prefer_marks(struct arena *arena, struct buchi_edge *edge, uint3
   return kept;
 }
 
+/* Makes an automaton from a list of edges, which it takes over. The edges of state s are then
+ * those from first[s] up to first[s + 1]. The arena and the kind of acceptance come from
+ * `like`. */
 struct buchi *buchi_make(const struct buchi *like, uint32_t n_states, uint32_t initial,
                          struct buchi_edges *edges) {
   struct buchi *b = ARENA_NEW(like->arena, struct buchi);
@@ -91,6 +94,8 @@ struct buchi_edges buchi_copy_edges(const struct buchi *b) {
   return edges;
 }
 
+/* to[s] is the new number of state s, or BUCHI_DROPPED. If `keep` is given, only the states in
+ * it keep their outgoing edges. */
 struct buchi *buchi_renumber(const struct buchi *b, const uint32_t *to, const bool *keep,
                              uint32_t n_states) {
   struct buchi_edges edges = {.at = ARENA_ARRAY(b->arena, b->n_edges + 1u, struct buchi_edge),
@@ -107,6 +112,7 @@ struct buchi *buchi_renumber(const struct buchi *b, const uint32_t *to, const bo
   return buchi_make(b, n_states, to[b->initial], &edges);
 }
 
+/* Drops unreachable states and numbers the others in breadth-first order. */
 struct buchi *buchi_reachable(const struct buchi *b) {
   uint32_t *to = ARENA_ARRAY(b->arena, b->n_states, uint32_t);
   uint32_t *queue = ARENA_ARRAY(b->arena, b->n_states, uint32_t);

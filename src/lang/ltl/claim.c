@@ -30,7 +30,7 @@ static uint64_t marks_of(const struct components *c, const struct buchi_edge *e,
 }
 
 /* True if a is closer to acceptance than b: only a is marked, or else a leads to a lower
- * component. */
+ * component. Components are numbered so that edges never lead to a higher one. */
 static bool is_nearer(const struct components *c, const struct buchi_edge *a,
                       const struct buchi_edge *b) {
   const bool marked = a->marks != 0, other = b->marks != 0;
@@ -89,6 +89,8 @@ static void add_general(const struct buchi *b, struct claim *claim) {
     claim->generalised = general;
 }
 
+/* Makes the claim that accepts the violations of a formula, with one mark. Unless it is weak, a
+ * version with several marks is attached too. */
 bool ltl_claim_make(struct arena *arena, const struct ltl_node *formula, struct claim *claim,
                     const char **why) {
   const struct translate_options o = {

@@ -9,7 +9,9 @@
 
 #include "base/bits.h"
 
-/* A state is useful if it is in an accepting component or leads to a useful one. */
+/* A state is useful if it is in an accepting component or leads to a useful one. Edges never
+ * lead to a component with a higher number, so one pass over the states, sorted by component
+ * with a counting sort, finds them all. */
 static struct buchi *drop_useless(const struct buchi *b) {
   const struct components *c = components_of(b);
   bool *useful = ARENA_ARRAY(b->arena, c->n, bool);
@@ -89,6 +91,8 @@ static bool has_rejecting_cycle(const struct components *c) {
   return false;
 }
 
+/* Drops the states that are on no accepting run, and the marks that are not needed. One mark
+ * stays if some cycle rejects, because an automaton without marks accepts every run. */
 struct buchi *clean(const struct buchi *b) {
   b = drop_useless(buchi_reachable(b));
   const struct components *c = components_of(b);
@@ -108,6 +112,9 @@ struct buchi *clean(const struct buchi *b) {
   return buchi_reachable(buchi_make(&like, b->n_states, b->initial, &edges));
 }
 
+/* Like clean(), but also renumbers the marks within each component, so that there are only as
+ * many as one component needs. The marks that a component does not need are put on all its
+ * edges. */
 struct buchi *clean_marks(const struct buchi *b) {
   b = clean(b);
   const struct components *c = components_of(b);

@@ -7,7 +7,8 @@
 
 #include "base/cut.h"
 
-/* Fills of[] and returns the number of components, ignoring edges with an `avoided` mark. */
+/* Sets of[s] to the component of state s, and returns the number of components. Edges with an
+ * `avoided` mark are ignored by treating them as self-loops. */
 static uint32_t find(const struct buchi *b, uint64_t avoided, uint32_t *of) {
   uint32_t *to = ARENA_ARRAY(b->arena, b->n_edges, uint32_t);
   for (uint32_t i = 0; i < b->n_edges; i++)

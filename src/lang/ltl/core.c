@@ -72,8 +72,9 @@ static void grow(struct core_set *set) {
       set->slot[find_slot(set, old[i])] = old[i];
 }
 
-/* And, or and next inherit the traits common to all operands; until and release may gain
- * more. */
+/* The syntactic classes of f, as a bit set. An eventual formula holds now if it holds later, a
+ * universal one holds forever if it holds now, and an alternating one is both. And, or and next
+ * inherit the traits common to all operands; until and release may gain more. */
 static uint32_t traits_of(const struct core *f) {
   uint32_t traits = UINT32_MAX;
   for (uint32_t i = 0; i < f->n; i++)
@@ -135,6 +136,7 @@ const struct core *core_next(struct core_set *set, const struct core *a) {
   return intern(set, &(struct core){.op = CORE_NEXT, .n = 1, .operand = &a});
 }
 
+/* Makes a U b or a R b, as `op` says. */
 const struct core *core_pair(struct core_set *set, enum core_op op, const struct core *a,
                              const struct core *b) {
   /* false U b and true R b are b */
@@ -167,6 +169,7 @@ static bool flatten(struct core_set *set, enum core_op op, const struct core *f,
   return true;
 }
 
+/* Makes the conjunction or disjunction of n operands, as `op` says. */
 const struct core *core_many(struct core_set *set, enum core_op op, uint32_t n,
                              const struct core *const *operand) {
   struct list list = {0};

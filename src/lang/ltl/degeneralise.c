@@ -99,6 +99,8 @@ static struct buchi *enter_lowest(const struct build *d, const struct buchi *b) 
   return buchi_make(b, b->n_states, initial, &edges);
 }
 
+/* `order` lists the marks in the order in which they are awaited. With `on_states`, the result
+ * accepts on states: all edges that leave an accepting state have the mark. */
 struct buchi *degeneralise(const struct buchi *b, const uint8_t *order, bool on_states) {
   struct build d = {.b = b, .order = order, .on_states = on_states};
   struct buchi_edges edges = {0};

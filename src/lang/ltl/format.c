@@ -21,6 +21,8 @@ static void print_literal(FILE *out, const char *text, bool negated, bool alone,
     fprintf(out, "%s(%s)", not_, text);
 }
 
+/* Prints a cube: a conjunction of the atoms in the bit set `yes` and the negations of those in
+ * `no`. `alone` says that it is the whole label. */
 static void print_cube(FILE *out, const struct format_automaton *a, struct label_cube c,
                        bool alone, bool macros) {
   const char *between = "";
@@ -60,6 +62,8 @@ static void print_marks(FILE *out, const char *open, uint64_t marks, const char 
     fputs(close, out);
 }
 
+/* The marks (acceptance sets) of a state; 0 if acceptance is on edges. They are stored on each
+ * of its edges, which begin at index first[s]. */
 static uint64_t state_marks(const struct buchi *b, uint32_t s) {
   return b->state_marks && b->first[s] < b->first[s + 1] ? b->edge[b->first[s]].marks : 0;
 }

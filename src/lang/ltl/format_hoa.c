@@ -11,6 +11,8 @@ static void print_string(FILE *out, const char *text) {
   fputc('"', out);
 }
 
+/* A label is a disjunction of cubes. A cube requires the atoms in the bit set `yes` to be true,
+ * and those in `no` to be false. */
 static void print_label(FILE *out, struct label l) {
   for (uint32_t i = 0; i < l.n; i++) {
     const uint64_t all = l.at[i].yes | l.at[i].no;
@@ -27,6 +29,7 @@ static void print_label(FILE *out, struct label l) {
     fputc('f', out);
 }
 
+/* Prints a bit set of marks, which are the acceptance sets of HOA. */
 static void print_marks(FILE *out, uint64_t marks) {
   const char *between = " {";
   for (uint32_t m = 0; m < 64; m++)

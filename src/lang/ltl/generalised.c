@@ -162,6 +162,8 @@ static bool moves_of(struct build *b, const uint64_t *set, struct alternating_mo
 
 /* ---- marks ---- */
 
+/* True if the move leaves no promise of state q pending: q is not in its target, the move
+ * fulfils q, or it includes a move of q that does. */
 static bool has_mark(const struct alternating *a, uint32_t q,
                      const struct alternating_move *move) {
   if (!bits_test(move->target, q) || (move->fulfilled >> a->mark[q] & 1) != 0)

@@ -157,7 +157,8 @@ static bool read_properties(struct reader *r) {
   return true;
 }
 
-/* An unknown header that begins with a capital letter may change the meaning. */
+/* Reads one item of the header. An unknown one that begins with a capital letter may change the
+ * meaning. A header token excludes its colon, so reading resumes at end + 1. */
 static bool read_item(struct reader *r) {
   const struct hoa_token header = hoa_text_take(&r->text);
   static const struct {
@@ -237,7 +238,9 @@ static bool define_state(struct reader *r, struct hoa_token token, uint32_t stat
   return true;
 }
 
-/* The letter that the i-th edge of a state reads, if labels are implicit. */
+/* The letter that the i-th edge of a state reads, if labels are implicit: bit k of i is the
+ * value of atom k. So `n_implicit >> n_atoms` is non-zero once a state has an edge for every
+ * letter. */
 static struct label implicit_label(struct reader *r, uint32_t i) {
   const uint64_t all = (UINT64_C(1) << r->hoa->n_atoms) - 1;
   return label_of_cube(r->arena, (struct label_cube){i, all & ~(uint64_t)i});

@@ -21,8 +21,8 @@ static bool too_many(struct hoa_acceptance_reader *r) {
                             ACCEPTANCE_ALTERNATIVES));
 }
 
-/* Returns the mark of a set or of its complement, adding it if it is new, or 64 if there are
- * too many. */
+/* A mark is a bit that stands for a set, or for its complement (!NUMBER), in the condition.
+ * Returns that mark, adding it if it is new, or 64 if there are too many. */
 static uint32_t mark_of(struct hoa_acceptance *a, uint32_t set, bool inverted) {
   for (uint32_t m = 0; m < a->n_marks; m++)
     if (a->set[m] == set && (a->inverted >> m & 1) == (uint64_t)inverted)
@@ -116,6 +116,7 @@ bool hoa_acceptance_read(struct hoa_acceptance_reader *r) {
   return read_or(r, &r->out->condition);
 }
 
+/* The marks that refer to `set`, complemented or not, as a bit set. */
 uint64_t hoa_acceptance_in(const struct hoa_acceptance *a, uint32_t set) {
   uint64_t in = 0;
   for (uint32_t m = 0; m < a->n_marks; m++)

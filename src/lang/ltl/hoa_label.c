@@ -20,7 +20,8 @@ static bool is_small(struct hoa_label l) {
   return l.positive.n <= LABEL_CUBES && l.negative.n <= LABEL_CUBES;
 }
 
-/* Computes a & b. The caller gets a | b by De Morgan's law. */
+/* Computes a & b. Each label is kept together with its negation, so the caller gets a | b by De
+ * Morgan's law. */
 static bool conjoin(struct hoa_label_reader *r, struct hoa_label a, struct hoa_label b,
                     struct hoa_label *out) {
   if (a.positive.n * b.positive.n > LABEL_PRODUCT)

@@ -85,6 +85,8 @@ static bool implies_all(struct implies *i, const struct core *a, const struct co
   return true;
 }
 
+/* For formulas with the same temporal operator (CORE_NEXT and those after it), which is
+ * monotonic: each operand of a implies the corresponding one of b. */
 static bool by_operands(struct implies *i, const struct core *a, const struct core *b) {
   for (uint32_t k = 0; k < a->n; k++)
     if (!implies(i, a->operand[k], b->operand[k]))
@@ -92,7 +94,7 @@ static bool by_operands(struct implies *i, const struct core *a, const struct co
   return true;
 }
 
-/* The rules that decompose a. */
+/* The rules that decompose a. An eventual formula holds now if it holds later. */
 static bool from_left(struct implies *i, const struct core *a, const struct core *b) {
   switch (a->op) {
   case CORE_AND:
@@ -109,7 +111,7 @@ static bool from_left(struct implies *i, const struct core *a, const struct core
   }
 }
 
-/* The rules that decompose b. */
+/* The rules that decompose b. A universal formula holds forever if it holds now. */
 static bool from_right(struct implies *i, const struct core *a, const struct core *b) {
   switch (b->op) {
   case CORE_OR:

@@ -33,6 +33,8 @@ static bool is_terminal(const struct buchi *b, const struct components *c) {
   return true;
 }
 
+/* In a safety automaton every cycle accepts. In a complete one, every state reads every
+ * letter. */
 struct kind kind_of(const struct buchi *b) {
   const struct components *c = components_of(b);
   struct kind kind = {.safety = true, .weak = true};

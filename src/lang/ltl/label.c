@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* A cube has a bit set `yes` of atoms that must be true, and `no` of those that must be false.
+ * A letter has one bit for the value of each atom. */
 static const struct label_cube any = {0, 0};
 const struct label label_true = {&any, 1};
 
@@ -146,6 +148,8 @@ static uint32_t cube_minus(struct label_cube c, struct label_cube d, struct labe
   return n;
 }
 
+/* The letters of a that are not in b. The cubes of b are subtracted one by one, alternating
+ * between two buffers. Returns a unchanged if that takes more than LABEL_CUBES cubes. */
 struct label label_minus(struct arena *arena, struct label a, struct label b) {
   struct label_cube buffer[2][LABEL_CUBES + 64] = {0};
   if (a.n > LABEL_CUBES)

@@ -10,6 +10,7 @@
 #include <ctype.h>
 #include <string.h>
 
+/* `left` is the text of `[] p` or `always p`; the message uses the same notation. */
 void ltl_warn_implication(struct diag *diag, struct span implication, struct span left) {
   const bool is_word = left.source->text[left.begin] == 'a';
   const char *always = is_word ? "always" : "[]";
@@ -30,6 +31,8 @@ void ltl_hint_at_letters(struct diag *diag, const struct source *source) {
     }
 }
 
+/* Warns if the text of an atom looks like a formula in another notation, such as GFa or a &
+ * b. */
 void ltl_warn_other_notation(struct diag *diag, const char *text, struct span span) {
   const char *after_letters = text + strspn(text, "GFX");
   const bool is_glued = after_letters > text && islower((unsigned char)*after_letters) &&

@@ -26,11 +26,13 @@ struct parser {
   uint32_t end;           /* where the last consumed token ends */
   uint32_t depth;
   enum ltl_mode mode;
-  bool has_regrouped; /* some node is_regrouped */
+  bool has_regrouped; /* Spin's left-to-right grouping differed from the usual one somewhere */
   uint64_t enclosed;  /* the atoms that brackets made of a whole group, one bit each */
 };
 
-/* True if the reader alone judges what an expression contains. */
+/* True if the reader alone judges what an expression contains. The reader is the callback of
+ * the model's language that parses atoms. LTL_AS_SPIN is the mode for formulas of Spin's -f and
+ * -F. */
 static bool trusts_reader(const struct parser *p) {
   return p->mode == LTL_AS_SPIN && p->reader != NULL;
 }
@@ -219,7 +221,8 @@ static bool makes_formula(const struct parser *p, struct ltl_token t) {
 }
 
 /* True if `t` opens a group that is a whole operand, and one atom in this mode. *close is then
- * its closing bracket. */
+ * its closing bracket. Except in LTL_USUAL, braces enclose an atom. In LTL_AS_SPIN, so do
+ * parentheses around a Promela expression with &&, || or !. */
 static bool is_enclosed_atom(const struct parser *p, struct ltl_token t,
                              struct ltl_token *close) {
   const bool is_brace = ltl_token_is(p->source, t, "{");

@@ -52,6 +52,9 @@ static const struct buchi *without_fin_edges(const struct removal *r,
   return buchi_make(&like, r->n_input_states, 0, &edges);
 }
 
+/* Adds the part's copy of the accepting components. An edge into such a component yields an
+ * unmarked jump from the original automaton to the copy, and an edge inside it also yields a
+ * marked edge within the copy. */
 static void add_copy(struct removal *r, const struct acceptance_part *part) {
   const struct buchi *b = without_fin_edges(r, part);
   const struct components *c = components_of(b);
@@ -83,6 +86,8 @@ static uint32_t count_marks(const struct acceptance_parts *parts) {
   return most;
 }
 
+/* `own` is 1 if the original automaton accepts for the first part, and so is also the index of
+ * the first part that needs a copy. Returns NULL if the result would be too large. */
 struct buchi *remove_fin(struct arena *arena, uint32_t n_states, uint32_t initial,
                          struct buchi_edges *edges, const struct acceptance *a) {
   const struct acceptance_parts parts = acceptance_parts(arena, a);

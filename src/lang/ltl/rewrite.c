@@ -51,6 +51,8 @@ static const struct core *constant(struct rewrite *r, bool value) {
   return core_constant(r->set, value);
 }
 
+/* True if f has all these traits. An eventual formula holds now if it holds later, and a
+ * universal one holds forever if it holds now. CORE_ALTERNATING is both bits. */
 static bool has(const struct core *f, uint32_t traits) {
   return (f->traits & traits) == traits;
 }

@@ -29,7 +29,8 @@
 struct relation {
   const struct buchi *b;
   uint32_t words;
-  uint64_t *simulators; /* [state]: the bit set of states that simulate it */
+  /* a bit matrix with rows of `words` words: row s has the states that simulate s */
+  uint64_t *simulators;
   const struct components
       *components; /* if set, edges between these count as having all marks */
 };
@@ -198,7 +199,8 @@ struct buchi *simulation_backward(const struct buchi *b) {
 
 /* ---- language inclusion ---- */
 
-/* The state in the lowest component that has the same language as s; possibly s itself. */
+/* The state in the lowest component that has the same language as s; possibly s itself. Edges
+ * never lead to a higher component, so a state in a lower one does not reach s. */
 static uint32_t representative(const struct relation *r, const struct components *c,
                                uint32_t s) {
   uint32_t best = s;

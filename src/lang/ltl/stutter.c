@@ -21,6 +21,7 @@ struct product {
   struct buchi_edges edges;
 };
 
+/* A formula without X is always stutter-invariant. */
 bool stutter_is_obvious(const struct ltl_node *f) {
   return f->op != LTL_NEXT && (f->a == NULL || stutter_is_obvious(f->a)) &&
          (f->b == NULL || stutter_is_obvious(f->b));
@@ -34,7 +35,8 @@ static uint64_t atoms_of(const struct buchi *b) {
   return atoms;
 }
 
-/* The i-th letter over these atoms. */
+/* The i-th letter over these atoms: the bits of i are spread over the positions of the set bits
+ * in `atoms`. */
 static uint64_t letter_of(uint64_t atoms, uint32_t i) {
   uint64_t letter = 0;
   for (uint32_t bit = 0; atoms != 0; atoms &= atoms - 1, bit++)
@@ -48,8 +50,9 @@ static uint32_t pair_of(const struct product *p, uint32_t a, uint32_t b, uint32_
   return (a * p->side[1]->n_states + b) * (p->n_letters + 1) + last;
 }
 
-/* The product's marks for an edge of one side. An automaton without marks gets one on every
- * edge, so that it cannot accept by stuttering forever. */
+/* The product's marks (acceptance sets) for an edge of one side; those of side 1 follow those
+ * of side 0. An automaton without marks gets one on every edge, so that it cannot accept by
+ * stuttering forever. */
 static uint64_t marks_of(const struct product *p, int side, const struct buchi_edge *e) {
   const uint64_t marks = p->side[side]->n_marks == 0 ? 1 : e->marks;
   const uint32_t shift = p->side[0]->n_marks == 0 ? 1 : p->side[0]->n_marks;
@@ -126,7 +129,7 @@ bool stutter_is_invariant(const struct buchi *yes, const struct buchi *no) {
 /* Complements a deterministic automaton. It rejects a word if the unique run blocks, or
  * eventually avoids some mark. For each mark there is a copy of the automaton without the edges
  * that have it, which a run can enter at any time. State 0 of the result is an accepting sink
- * for blocked runs. */
+ * for blocked runs. The original states follow from 1, and then the copies. */
 static const struct buchi *complement(const struct buchi *b) {
   const struct buchi like = {.arena = b->arena, .n_marks = 1};
   struct buchi_edges edges = {0};

@@ -19,7 +19,8 @@
 /* How many orders of the marks degeneralisation tries. Six covers all orders of three marks. */
 #define TRANSLATE_ORDERS 6u
 
-/* A key that compares automata by states, then edges, then cubes. */
+/* A key that compares automata by states, then edges, then cubes (the conjunctions in their
+ * labels). */
 static uint64_t size_of(const struct buchi *b) {
   uint64_t cubes = 0;
   for (uint32_t i = 0; i < b->n_edges; i++)

@@ -64,6 +64,8 @@ static uint32_t *new_table(struct arena *arena, uint32_t n_slots) {
   return table;
 }
 
+/* Returns the number of the place's index for `mask`, in which bit i selects cell i. Creates
+ * the index if needed, which must happen before any colour is active. */
 uint32_t colours_index(struct colours *c, uint32_t place, uint64_t mask) {
   struct colours_table *t = &c->table[place];
   for (uint32_t i = 0; i < t->index.n; i++)
@@ -94,6 +96,8 @@ static void grow_table(struct colours *c, struct colours_table *t) {
   t->n_slots = n_slots;
 }
 
+/* Returns the number of a colour of the place, creating it if needed. Numbers are unique over
+ * all places. */
 uint32_t colours_number(struct colours *c, uint32_t place, const uint32_t *cell) {
   struct colours_table *t = &c->table[place];
   if (2 * t->n >= t->n_slots)
@@ -115,6 +119,7 @@ uint32_t colours_number(struct colours *c, uint32_t place, const uint32_t *cell)
   return c->all.n - 1;
 }
 
+/* Notes that a colour may occur, and queues it for unfolding the first time. */
 void colours_mark(struct colours *c, uint32_t number) {
   if (c->all.at[number].is_possible)
     return;

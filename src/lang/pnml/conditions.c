@@ -29,6 +29,7 @@ static struct symmetric_condition *make(struct reader *r, enum symmetric_conditi
   return condition;
 }
 
+/* The bit set of the transition's variable cells that these cells read. */
 static uint64_t cells_used(const struct symmetric_cell *cell, uint32_t n) {
   uint64_t uses = 0;
   for (uint32_t i = 0; i < n; i++)
@@ -37,6 +38,8 @@ static uint64_t cells_used(const struct symmetric_cell *cell, uint32_t n) {
   return uses;
 }
 
+/* True if the sum is a single token of one colour. A SYMMETRIC_ALL cell stands for all values
+ * of its sort. */
 static bool is_value(const struct symmetric_sum *sum) {
   if (sum->n != 1 || sum->at[0].count != 1)
     return false;
@@ -46,6 +49,7 @@ static bool is_value(const struct symmetric_sum *sum) {
   return true;
 }
 
+/* An integer range has no names for its values. */
 static bool is_range(const struct symmetric_sort *sort) {
   return sort->value == NULL;
 }
@@ -118,6 +122,7 @@ static const struct symmetric_condition *read_connective(
   return fine ? all : NULL;
 }
 
+/* Reads a guard; NULL after an error. The kinds from SYMMETRIC_EQ on are the comparisons. */
 const struct symmetric_condition *reader_condition(struct reader *r,
                                                    const struct xml_node *node,
                                                    struct symmetric_transition *transition) {

@@ -16,6 +16,13 @@ enum {
   HEAD_BYTES = 1000 /* the root element must begin within these */
 };
 
+/* The columns of a row:
+ *   where     the contexts in which the name occurs (IN_), or what it is the name of (AS_)
+ *   name      an element or keyword; "@" marks an attribute
+ *   meaning   how it is read; MEANS_UNMODELLED is behaviour that Cairn only warns about
+ *   inside    the context of its attributes and children; 0: they are not looked up
+ *   what      a description for messages
+ *   harmless  the values without effect, each enclosed in "|" */
 static const struct dialect table[] = {
     /* ISO/IEC 15909-2; the most frequent names come first. */
     {ANYWHERE | IN_TERM, "@id", MEANS_NOTHING, 0, NULL, NULL},
@@ -234,6 +241,8 @@ static const struct dialect table[] = {
     {AS_FORMAT, "<Snoopy", MEANS_REFUSED, 0, "Snoopy", NULL},
     {0}};
 
+/* Namespaces match by prefix. The other AS_ contexts, which are numbered from AS_TOOL on,
+ * ignore case. */
 static bool matches(const struct dialect *row, const char *name) {
   if (row->where == AS_SPACE)
     return strncmp(name, row->name, strlen(row->name)) == 0;
@@ -262,6 +271,7 @@ const struct dialect *dialect_next(const struct dialect *row, unsigned where,
   return NULL;
 }
 
+/* True if nothing in this tool's <toolspecific> element is read. */
 bool dialect_is_opaque(const char *tool) {
   const struct dialect *row = tool == NULL ? NULL : dialect_find(AS_TOOL, tool);
   return row == NULL || row->meaning != MEANS_TOOL;

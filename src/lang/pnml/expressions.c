@@ -14,6 +14,9 @@ static void add_names(struct names *names, const struct net_group *group, uint32
     names_add(names, group[i].name, i);
 }
 
+/* Indexes the names of a net. A group is a place or transition as the file declares it, and
+ * stands for the consecutive nodes that it was unfolded to. Dropped places were removed because
+ * their number of tokens never changes. */
 void net_scope_open(struct net_scope *a, const struct net *net, struct diag *diag) {
   *a = (struct net_scope){.arena = net->arena, .net = net, .diag = diag};
   a->place.arena = a->dropped.arena = a->place_group.arena = net->arena;
@@ -73,6 +76,8 @@ static struct net_term *make_range_term(struct net_scope *a, enum net_term_kind 
   return term;
 }
 
+/* A term for the tokens of a group or of a single place; NULL if there is none. A group's
+ * `constant` counts the tokens of its dropped places. */
 const struct net_term *net_scope_tokens(struct net_scope *a, const char *name) {
   uint32_t i = names_find(&a->place_group, name);
   if (i != NAMES_NONE) {

@@ -67,6 +67,8 @@ static bool consume(struct parse *p, const char *text) {
 
 /* ---- names ---- */
 
+/* True if the name is a node's. A group is a node as the file declares it, before its colours
+ * are unfolded, and a dropped place is one with a constant marking. */
 static bool is_known(struct parse *p, const char *name) {
   const struct net_scope *a = p->scope;
   return names_find(&a->place, name) != NAMES_NONE ||

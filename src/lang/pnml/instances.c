@@ -23,6 +23,8 @@ void instances_open(struct instances *b, const struct symmetric_net *net, struct
   *b = (struct instances){.net = net, .diag = diag};
 }
 
+/* The value of a cell under a binding. A variable's `shift` is the net effect of successor and
+ * predecessor operators. If `part` is set, the result is the value's part in that partition. */
 uint32_t instances_value(const struct symmetric_cell *cell, const uint32_t *binding) {
   uint32_t value = cell->value;
   if (cell->kind == SYMMETRIC_VARIABLE)
@@ -322,6 +324,7 @@ static struct ts_position position_of(struct span span) {
                               .column = source_column(span.source, span.begin)};
 }
 
+/* A group is a place or transition as the file declares it, before unfolding. */
 static void make_groups(struct instances *b, struct net *net) {
   struct arena *arena = b->net->arena;
   net->n_place_groups = b->net->n_places;
@@ -340,8 +343,9 @@ static void make_groups(struct instances *b, struct net *net) {
   }
 }
 
-/* Returns, by declared place, the colour of each place with special arcs. It is created here if
- * the place can never get a token. */
+/* Returns, by declared place, the colour of each place with special (read, inhibitor or reset)
+ * arcs. Such a place has only one colour, which is created here if the place can never get a
+ * token. */
 static uint32_t *special_colours(const struct instances *b, struct colours *c) {
   const uint32_t none[1] = {0};
   uint32_t *colour = ARENA_ARRAY(b->net->arena, b->net->n_places, uint32_t);

@@ -14,8 +14,9 @@
 
 /* ---- atoms and conjuncts ---- */
 
-/* Each row of an arc is required, unless the arc has a subtraction. Rows with `all` or a
- * partition do not determine a colour, so they bind nothing. */
+/* Adds the atoms of an input arc: the rows for which the place must have a token, and which can
+ * therefore bind variables. An arc with a subtraction has none. Rows with `all` or a partition
+ * do not determine a colour, so they bind nothing. */
 static void add_atoms(struct joins_transition *t, struct arena *arena,
                       const struct symmetric_arc *arc, uint32_t n_cells) {
   for (uint32_t i = 0; i < arc->sum.n; i++)
@@ -59,6 +60,8 @@ struct planner {
   bool *joined, *checked;
 };
 
+/* The bit set of the variable cells in an atom. As in p->bound, bit i stands for cell i of the
+ * transition's variables. */
 static uint64_t variables_of(const struct planner *p, const struct joins_atom *atom) {
   uint32_t n = p->colours->net->place[atom->place].sort->n_cells;
   uint64_t variables = 0;
@@ -101,6 +104,8 @@ static bool can_assign(const struct planner *p, const struct symmetric_cell *tar
   return !is_known(p, target) && target->part == NULL && is_known(p, known);
 }
 
+/* Adds a step that solves an equation of the guard between an unbound variable and a known
+ * value. False if there is none. */
 static bool add_assignment(struct planner *p) {
   for (uint32_t i = 0; i < p->t->conjunct.n; i++) {
     const struct symmetric_condition *c = p->t->conjunct.at[i];
@@ -163,6 +168,8 @@ static bool add_each(struct planner *p) {
   return true;
 }
 
+/* Builds the plan for the case that atom `start` has been matched with a colour. With
+ * JOINS_NO_ATOM, no variable is bound at first. */
 void joins_make(struct joins *plan, const struct joins_transition *t, struct colours *colours,
                 uint32_t start) {
   *plan = (struct joins){.start = start};

@@ -29,6 +29,9 @@ static bool is_interval(const char *text) {
   return (text[0] == '[' || text[0] == '(') && strchr(text, ',') != NULL;
 }
 
+/* The first non-empty label with this meaning; its text is NULL if there is none. It is
+ * standard if it has the table's first name for that meaning, and its value is in <text>, in
+ * <value> or in an attribute of that name. */
 struct label labels_find(const struct xml_node *element, unsigned where,
                          enum dialect_meaning meaning) {
   for (const struct dialect *row = NULL; (row = dialect_next(row, where, meaning)) != NULL;) {
@@ -51,6 +54,8 @@ struct label labels_find(const struct xml_node *element, unsigned where,
 
 /* ---- numbers ---- */
 
+/* The label's number, or `fallback`. Earlier releases read only standard labels, so a different
+ * value from another label sets is_revised, which changes the model's hash. */
 uint32_t labels_number(struct labels *l, struct label label, uint32_t fallback) {
   int64_t value = 0;
   if (label.text == NULL)
@@ -83,6 +88,8 @@ static void use_colour(struct labels *l, const char *name, const char *count) {
     *ARENA_PUSH(l->reader->arena, &l->colour_name) = name;
 }
 
+/* PIPE writes tokens as a list of classes and counts, such as "Default,1,Red,2". Records the
+ * classes with a non-zero count as colours. */
 static void note_colours(struct labels *l, const char *text) {
   if (!is_list(text))
     return;
@@ -290,6 +297,8 @@ static void audit(struct labels *l, const struct xml_node *node, unsigned where)
     audit_child(l, node, at, where);
 }
 
+/* Audits the file, and then chooses the sort (token type) of places that declare none: plain
+ * tokens, or an enumeration of PIPE's token classes if several are in use. */
 void labels_audit(struct labels *l, const struct xml_node *root) {
   struct arena *arena = l->warned.arena = l->colour.arena = l->reader->arena;
   audit(l, root, IN_ROOT);

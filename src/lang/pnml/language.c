@@ -24,7 +24,8 @@ static bool pnml_recognises(const struct source *source) {
   return at < source->length && source->text[at] == '<';
 }
 
-/* Hashes the text and the invariants. Measures do not change the model. */
+/* Hashes the text and the invariants. Measures, which are numeric expressions over a marking,
+ * do not change the model. */
 static uint64_t hash_of(const struct source *source,
                         const struct language_expression *expression, uint32_t n,
                         uint64_t seed) {
@@ -36,6 +37,8 @@ static uint64_t hash_of(const struct source *source,
   return hash;
 }
 
+/* True for the built-in condition of proper completion, which is part of the soundness of a
+ * workflow net. */
 static bool is_proper(const char *text) {
   return strcmp(text, LANGUAGE_PROPER) == 0;
 }
@@ -69,6 +72,9 @@ static void read_expressions(struct net_scope *scope, struct net_options *option
   options->measure = measure;
 }
 
+/* `is_revised` marks a net with labels that earlier releases ignored, which must get another
+ * hash. `widened` is a larger width of the token counters; it is applied after hashing, so the
+ * model keeps its hash. */
 static struct ts *pnml_open(struct arena *arena, struct diag *diag, const struct source *source,
                             const struct language_options *lang_options,
                             const struct language_expression *expression, uint32_t n) {

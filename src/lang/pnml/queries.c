@@ -46,7 +46,8 @@ static const struct xml_node *only_child(struct queries *q, const struct xml_nod
 
 static const struct net_term *read_state(struct queries *, const struct xml_node *);
 
-/* The sum, or disjunction, over the names in the element's children; over none it is 0. */
+/* The sum of the tokens of places (`join` is NET_ADD), or whether any of the transitions is
+ * enabled (NET_OR), for the names in the element's children. Over no names it is 0. */
 static const struct net_term *read_names(struct queries *q, const struct xml_node *node,
                                          const char *child, enum net_term_kind join) {
   const struct net_term *all = NULL;
@@ -183,6 +184,8 @@ static bool same_term(const struct net_term *a, const struct net_term *b) {
          same_term(a->a, b->a) && same_term(a->b, b->b);
 }
 
+/* Makes a node of the formula. Once the formula is known to be unsupported, nodes are just
+ * `true`, so that reading can finish. */
 static struct ltl_node *make(struct ltl_reader_state *p, enum ltl_op op,
                              const struct ltl_node *a, const struct ltl_node *b,
                              const struct xml_node *node) {
@@ -374,6 +377,8 @@ bool queries_read(struct queries_list *list, const struct net *net, struct diag 
   return true;
 }
 
+/* Appends the queries of one of the contest's examinations that need no formula file. False if
+ * there is none of this name. */
 bool queries_named(struct queries_list *list, const struct net *net, const char *name) {
   static const struct {
     const char *name;

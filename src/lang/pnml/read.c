@@ -14,8 +14,6 @@
 
 #include <string.h>
 
-/* Nested pages are read recursively; xml.c bounds the depth. */
-
 enum node_kind { NODE_PLACE, NODE_TRANSITION, NODE_REFERENCE };
 
 struct node {
@@ -69,6 +67,8 @@ static void gather_declarations(struct net_reader *p, const struct xml_node *dec
     reader_declare(&p->reader, at);
 }
 
+/* Collects the nodes, arcs and final markings of a page. Nested pages are read recursively;
+ * xml.c bounds the depth. */
 static void gather(struct net_reader *p, const struct xml_node *page) {
   for (const struct xml_node *at = page->child; at != NULL; at = at->next) {
     const struct dialect *row = dialect_find(IN_NET, at->name);
@@ -184,7 +184,9 @@ static int64_t count_of(const struct symmetric_sum *sum) {
   return count < 0 ? 0 : count;
 }
 
-/* Reads the capacity of a place, and its tokens in the final marking. */
+/* Reads the capacity of a place, and its tokens in the final marking. Here and below,
+ * is_revised records that the net uses a feature that earlier releases ignored, so that its
+ * hash differs. */
 static void read_limits(struct net_reader *p, const struct node *node) {
   struct symmetric_place *place = &p->net->place[node->index];
   const struct label capacity = labels_find(node->element, IN_PLACE, MEANS_CAPACITY);
@@ -258,7 +260,8 @@ static const struct dialect *type_of(struct net_reader *p, const struct xml_node
   return row;
 }
 
-/* False after an error. */
+/* Reads the tokens that an arc moves: a term over colours, or else a weight, which is 1 by
+ * default. False after an error. */
 static bool read_inscription(struct net_reader *p, const struct xml_node *element,
                              struct symmetric_transition *transition,
                              struct symmetric_arc *arc) {
@@ -367,6 +370,8 @@ static void read_finals(struct net_reader *p) {
 
 /* ---- the net ---- */
 
+/* NULL if the net's type is absent or supported, and otherwise the type. A URL is also looked
+ * up by its last part. */
 static const char *type_refused(const char *type) {
   if (type == NULL || *type == '\0' || dialect_find(AS_NET_TYPE, type) != NULL)
     return NULL;

@@ -163,6 +163,8 @@ bool reader_value(struct reader *r, const struct xml_node *node,
 
 /* ---- partitions ---- */
 
+/* Reads the values of one element of a partition of the sort `of`, and sets part[value] to
+ * `number` for each. */
 static bool read_part(struct reader *r, const struct xml_node *element, uint32_t number,
                       const struct symmetric_sort *of, uint32_t *part) {
   bool fine = true;
@@ -183,6 +185,9 @@ static bool read_part(struct reader *r, const struct xml_node *element, uint32_t
   return fine;
 }
 
+/* A partition is an enumeration of its parts, with a map from each value of the divided sort to
+ * its part. The enumeration is copied to add that map, so its constants are redirected to the
+ * copy. */
 static const struct symmetric_sort *read_partition(struct reader *r,
                                                    const struct xml_node *node) {
   const struct xml_node *base = node->child;

@@ -74,8 +74,9 @@ static void add_arc(struct arc_builder *a, struct rows *rows, uint32_t place, ui
   *ARENA_PUSH(a->net->arena, rows) = (struct net_arc){place, weight};
 }
 
-/* Emits the arcs of a link. A capacity becomes an inhibitor arc, and a read arc raises the
- * input and output weights. */
+/* Emits the arcs of a link. A read arc raises the input and output weights. An inhibitor of
+ * weight w blocks the transition if the place has at least w tokens, so a capacity becomes the
+ * weight capacity - adds + 1, or 0 if the added tokens can never fit. */
 static void add_link(struct arc_builder *a, struct link link) {
   const int64_t capacity = a->net->place[link.place].capacity;
   const int64_t adds = (int64_t)link.puts - (link.resets ? 0 : link.takes);
@@ -96,6 +97,8 @@ static void add_link(struct arc_builder *a, struct link link) {
     add_arc(a, &a->reset, link.place, 0);
 }
 
+/* `number` maps declared places to unfolded ones. is_revised is set for every net with special
+ * arcs or capacities. Without it, only the first two tables are made, and they stay empty. */
 void special_add(struct net *net, const struct symmetric_net *coloured,
                  const uint32_t *number) {
   struct arc_builder a = {.net = net};

@@ -47,6 +47,8 @@ static bool one_cell(const struct term_reader *t, struct symmetric_sum *sum,
 
 /* ---- constants, variables and `all` ---- */
 
+/* Reads a constant. A reference to a sort that is dot, the sort of plain tokens, means one such
+ * token. */
 static bool read_constant(const struct term_reader *t, const struct xml_node *node,
                           struct symmetric_sum *sum) {
   const char *id = xml_attribute(node, "declaration");
@@ -128,6 +130,8 @@ static bool read_single_value(const struct term_reader *t, const struct xml_node
   return true;
 }
 
+/* Reads a successor (`next`) or predecessor, which wraps around. For a variable, the offset is
+ * kept in the cell's `shift`. */
 static bool read_neighbour(const struct term_reader *t, const struct xml_node *node, bool next,
                            struct symmetric_sum *sum) {
   struct symmetric_cell cell;
@@ -143,6 +147,8 @@ static bool read_neighbour(const struct term_reader *t, const struct xml_node *n
   return one_cell(t, sum, cell);
 }
 
+/* Reads <partitionelementof>, the part that a value belongs to. A constant is mapped at once,
+ * and a variable when it is bound. */
 static bool read_part(const struct term_reader *t, const struct xml_node *node,
                       struct symmetric_sum *sum) {
   const char *id = xml_attribute(node, "refpartition");

@@ -23,13 +23,16 @@
 
 #include <string.h>
 
-struct watcher { /* an atom that a colour of its place may match */
+/* An atom is a tuple that an input arc requires. A watcher links one to its place, so that each
+ * newly active colour there is matched with it. */
+struct watcher {
   uint32_t transition;
   const struct joins *plan;
   struct watcher *next;
 };
 
-struct waiter { /* a transition without variables that waits for a colour */
+/* a transition without variables that waits for a colour; `next` is an index plus 1, or 0 */
+struct waiter {
   uint32_t transition, next;
 };
 
@@ -61,6 +64,7 @@ static int64_t comparable_value(const struct symmetric_cell *cell, const uint32_
   return sort->first + instances_value(cell, binding);
 }
 
+/* Evaluates a guard under a binding. The kinds from SYMMETRIC_EQ on are the comparisons. */
 static bool holds(const struct symmetric_condition *c, const uint32_t *binding) {
   if (c->kind >= SYMMETRIC_EQ) {
     bool equal = true;
@@ -92,7 +96,9 @@ static bool holds(const struct symmetric_condition *c, const uint32_t *binding) 
 
 /* ---- joining ---- */
 
-/* Matches an atom with a colour. Binds the variables not yet in *bound, and adds them to it. */
+/* Matches an atom with a colour. Binds the variables not yet in the bit set *bound, and adds
+ * them to it. A cell is a variable plus `shift`, modulo the size of its sort, so the shift is
+ * subtracted. */
 static bool match(struct unfolding *u, const struct joins_atom *atom, const uint32_t *colour,
                   uint64_t *bound) {
   uint32_t n = u->net->place[atom->place].sort->n_cells;
@@ -220,6 +226,8 @@ static void wait_for(struct unfolding *u, uint32_t t, const struct joins_atom *a
   u->n_missing[t]++;
 }
 
+/* Registers transition t with what it depends on: as a waiter for single colours if it has no
+ * variables, and otherwise as a watcher of each input place, with a join plan for each atom. */
 static void prepare(struct unfolding *u, uint32_t t) {
   struct joins_transition *transition = &u->transition[t];
   struct arena *arena = u->net->arena;

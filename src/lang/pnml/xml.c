@@ -73,6 +73,7 @@ static void fail_at(struct reader *r, uint32_t at, const char *message) {
 
 /* ---- names and text ---- */
 
+/* Copies libxml2's text into the arena. */
 static const char *keep(struct reader *r, const xmlChar *text, size_t length) {
   return arena_text(r->arena, (const char *)text, length);
 }

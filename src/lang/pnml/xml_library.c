@@ -16,7 +16,9 @@
 #define XML_LIBRARY_NAME "libxml2.so.2"
 #endif
 
-/* The handle is never closed: the C++ library that libxml2 may load cannot be unloaded
+/* Fills `library`, a struct of function pointers in the order of XML_LIBRARY_FUNCTIONS, and
+ * charges the loaded code to the memory budget. Returns NULL, or the loader's error message.
+ * The handle is never closed: the C++ library that libxml2 may load cannot be unloaded
  * anyway. */
 const char *xml_library_load(struct xml_library *library, struct arena *arena) {
   const uint64_t before = machine_own_memory();
