@@ -13,7 +13,7 @@
  *   limits.c   polls the time limit and reports progress
  *   error/     records errors and builds counterexamples
  *   tree/      tracks the open states when states may be forgotten
- *   migration/      migrates the states to another store
+ *   migration/ migrates the states to another store
  */
 #ifndef CAIRN_SEARCH_CORE_H
 #define CAIRN_SEARCH_CORE_H

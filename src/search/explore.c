@@ -30,9 +30,9 @@
 #include "search/step.h"
 #include "search/tree/tree.h"
 
-/* Hides the store's memory latency before a range is looked up. Fires the state that is most
- * likely to be expanded next, and prefetches for its successors. If no row seems new,
- * prefetches for the rows that the order will submit soon. */
+/* Hides the store's memory latency before a range of rows is looked up. Guesses which row is
+ * the first new one, fires that state ahead of its turn, and prefetches for its successors. If
+ * no row seems new, prefetches for the rows that the order will submit soon. */
 static void fire_ahead(struct worker *w, struct open_range *range) {
   uint64_t hash[FRONTIER_PREFETCH_MAX];
   struct open open;
@@ -46,13 +46,16 @@ static void fire_ahead(struct worker *w, struct open_range *range) {
   }
 }
 
-/* True if the proviso will consult the store when the next state is fired. That state cannot be
- * fired ahead, because the store is not up to date yet. */
+/* True if the cycle proviso of partial order reduction will consult the store when the next
+ * state is fired. That state cannot be fired ahead, because the store is not up to date yet. */
 static bool proviso_needs_store(const struct worker *w) {
   return w->reducer.proviso_uses_store && w->reducer.cost_model.tries != 0;
 }
 
-/* Submits a range to the store, and passes the answers to the order. */
+/* Submits a range of rows to the store, and passes the answers to the order (w->order, whose
+ * data is w->frontier). OPEN_FIRST is the depth-first request: look up all rows, but store only
+ * the first new one. Afterwards, if memory is short, the states may migrate to a more compact
+ * store. */
 static void submit(struct worker *w, struct open_range *range) {
   struct search *s = w->search;
   bool ahead = (w->order->traits & FRONTIER_AHEAD) && (s->store_kind->has & STORE_GUESSES) &&
@@ -71,7 +74,12 @@ static void submit(struct worker *w, struct open_range *range) {
 }
 
 /* Fires the events of an open state, as many as fit, and passes the rows to the order. A state
- * that was evicted while open is closed without firing. */
+ * that was evicted from the store while open is closed without firing.
+ *
+ * The limit on visits exempts the root, a pseudo-state with the number STORE_NONE whose
+ * successors are the initial states. It also exempts a "noted" state: all its events were fired
+ * once before, so its visit is already counted.
+ */
 static void expand(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   if (__builtin_expect(tree_has_dropped(w->search, open), 0)) {
@@ -93,6 +101,7 @@ static void expand(struct worker *w, struct open *open) {
     search_limit(w->search, SEARCH_MEMORY);
 }
 
+/* Submits all rows that were fired, without waiting for a full batch. */
 void engine_explore_flush(struct worker *w) {
   struct open_range range;
   while (!w->search->stop && w->order->ready(w->frontier, true, &range))
@@ -123,8 +132,12 @@ static void finish_first_error(struct worker *w) {
   }
 }
 
-/* Periodic work between two expansions: limits, the tree, the engine, pauses and
- * checkpoints. */
+/* Periodic work between two expansions: limits, the tree, the engine, pauses and checkpoints.
+ *
+ * The tree exists only if states may be deleted from the store (--forget), and tracks the open
+ * states and their ancestors. Any part of the search can set w->attention to have this function
+ * called before the next expansion.
+ */
 static void housekeeping(struct worker *w) {
   if (w->clock.work >= w->clock.next) {
     worker_check_limits(w);
@@ -140,6 +153,9 @@ static void housekeeping(struct worker *w) {
   worker_checkpoint(w);
 }
 
+/* The main loop. When no state is open, tree_resume() lets the sweep-line method supply its
+ * next class of states. clock.work counts events and expansions; a poll of the clock is due at
+ * clock.next, and a pause at clock.due. */
 void engine_explore_run(struct worker *w) {
   struct search *s = w->search;
   struct open_range range;

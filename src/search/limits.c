@@ -10,6 +10,8 @@
 #include "base/clock.h"
 #include "search/tree/tree.h"
 
+/* A step is the work, in events and expansions, between two polls of the clock. It doubles if
+ * it took less than SHORT_SECONDS, and shrinks if it took more than LONG_SECONDS. */
 enum { FIRST_STEP = 64, MIN_STEP = 1, MAX_STEP = 1 << 14 };
 static const double PATIENCE_SECONDS = 2, PROGRESS_SECONDS = 0.1, LONG_SECONDS = 0.02,
                     SHORT_SECONDS = 0.002;
@@ -34,8 +36,9 @@ void worker_begin_clock(struct worker *w) {
       clock->checked + options->checkpoint.seconds - options->checkpoint.elapsed;
 }
 
-/* Collects the statistics that the store, the tree, the order and the budget keep
- * themselves. */
+/* Collects the statistics that the store, the order, the budget and the tree of open states
+ * (tree/tree.h) keep themselves. A strategy of partial order reduction that the user disabled
+ * is not reported as stopped. */
 static void collect_stats(struct search *s, struct search_stats *stats) {
   struct worker *w = s->worker;
   stats->seconds = s->before + (clock_now() - s->began);
@@ -98,7 +101,9 @@ void worker_check_limits(struct worker *w) {
   }
 }
 
-/* Pauses are skipped while the search is waiting to write its last checkpoint. */
+/* Calls the pause callback of the options, which also sets the work at which it is due again.
+ * Its time does not count as search time in the statistics. Pauses are skipped while the search
+ * is waiting to write its last checkpoint. */
 void worker_pause(struct worker *w) {
   struct search *s = w->search;
   const struct search_pause_options *pause = &s->options->pause;
@@ -137,6 +142,8 @@ int32_t worker_tick(void *worker) {
   return w->search->stop;
 }
 
+/* Turns true GRACE_SECONDS after a time limit or a signal is first seen here. It cuts optional
+ * work short, and does not stop the search. */
 int32_t worker_is_overdue(void *worker) {
   struct worker *w = worker;
   struct worker_clock *clock = &w->clock;

@@ -41,6 +41,8 @@ enum search_error_kind search_property_error(const struct ts_property *property)
   return kind[property->kind];
 }
 
+/* A flaw is an error of a Petri net that no single state or event causes. Its index is TS_FLAWS
+ * * node + flaw, where the node is the part of the net that it concerns. */
 enum search_error_kind search_flaw_error(uint32_t index) {
   static const enum search_error_kind kind[TS_FLAWS] = {[TS_UNBOUNDED] = SEARCH_UNBOUNDED,
                                                         [TS_NO_COMPLETION] = SEARCH_UNSOUND,
@@ -51,6 +53,8 @@ enum search_error_kind search_flaw_error(uint32_t index) {
   return kind[index % TS_FLAWS];
 }
 
+/* Classifies the fault that an event raised. An exclusive fault violates an `xr` or `xs`
+ * declaration. */
 enum search_error_kind search_fault_error(const struct ts_shape *shape,
                                           const struct ts_edge *edge) {
   const struct ts_fault none = {0};

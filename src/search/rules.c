@@ -17,6 +17,9 @@
 
 /* ---- conditions ---- */
 
+/* Each condition is true if its rule is broken. c->asked holds RULES_* flags for facts that the
+ * search options do not show. A name in "_without_use" means that an option would have no
+ * effect. More conditions are in rules_cycles.h, rules_forget.h and rules_threads.h. */
 static bool no_method(const struct rules_case *c) {
   return c->search->order.kind == NULL || c->search->store.kind == NULL;
 }
@@ -171,6 +174,9 @@ static bool deadlocks_without_safety(const struct rules_case *c) {
 
 /* ---- the table ---- */
 
+/* The rules are checked in this order. A row holds: name, condition, what is wrong, what to do
+ * instead, options that break the rule and options that do not (both for the tests), and
+ * whether the rule only says that an option has no effect. */
 const struct rule rules[] = {
     {"no method", no_method, "a search needs an order and a store",
      "use --order bfs --store full", NULL, NULL, false},

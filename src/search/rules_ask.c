@@ -5,6 +5,7 @@
  */
 #include "search/rules.h"
 
+/* Bit i of the result is set if rule i is broken. */
 rules_set rules_all_broken(const struct rules_case *c) {
   rules_set broken = 0;
   for (uint32_t i = 0; rules[i].name != NULL; i++)

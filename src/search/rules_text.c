@@ -143,6 +143,7 @@ static const char *everywhere(uint32_t i) {
                                               : "";
 }
 
+/* The placeholders that stand for lists. */
 static const struct {
   const char *mark;
   const char *(*item)(uint32_t i);
@@ -227,6 +228,8 @@ static const char *name_of(const struct search_options *s, const char *placehold
   return NULL;
 }
 
+/* Writes the bound of a method's parameter for a placeholder such as {store least} or
+ * {reduction most}. False for any other placeholder. */
 static bool write_bound(struct writer *w, const struct search_options *s,
                         const char *placeholder, size_t n) {
   bool is_min = n > 6 && memcmp(placeholder + n - 6, " least", 6) == 0;

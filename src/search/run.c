@@ -13,6 +13,8 @@
 #include "ts/memory.h"
 #include "ts/unmatched.h"
 
+/* A sequential search. While it runs, worker_must_stop() can abort a long call of the model's
+ * own C code (base/guard.h). */
 static void run(const struct ts *ts, const struct search_options *options,
                 struct budget *budget, struct search_result *result) {
   struct search s;

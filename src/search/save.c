@@ -21,6 +21,8 @@
 #include "base/record.h"
 
 #define FIELD(...) RECORD_FIELD(struct store_rebuild, __VA_ARGS__)
+/* A row gives a field's name in the file, its member, and its offset in older files, which have
+ * no names. The number in RECORD() is the size of the struct in those files. */
 static const struct record_field rebuild_fields[] = {
     FIELD("cached", cached, 0),
     FIELD("anchors", anchors, 4),
@@ -59,6 +61,8 @@ void search_serialize_migrations(struct search_result *result, struct sink *sink
   }
 }
 
+/* The halves say how the store `tree` splits a state vector in two. Once loaded they are fixed,
+ * because the saved states depend on them. */
 static void serialize_halves(struct search *s, struct sink *sink) {
   if (s->halves == NULL) {
     sink_refuse(sink, "was written for another store");
@@ -224,6 +228,7 @@ void search_save(struct search *s, struct sink *sink) {
     search_serialize(s, sink);
 }
 
+/* The number of states in each breadth-first level. */
 static bool serialize_widths(struct search_result *result, struct sink *sink) {
   struct search_levels *level = &result->stats.level;
   uint64_t *width = (uint64_t *)(uintptr_t)level->width, n = width == NULL ? 0 : level->n;
@@ -259,6 +264,8 @@ bool search_result_serialize(struct search_result *result, const struct ts_shape
   return serialize_widths(result, sink) && serialize_trail(result, sink);
 }
 
+/* Whether the first checkpoint is still to be written, and is due after a number of visits
+ * instead of a time. */
 static bool counts_visits(const struct worker *w) {
   return w->search->options->checkpoint.visits > 0 && !w->clock.is_saved;
 }

@@ -22,7 +22,9 @@
 #include <assert.h>
 #include <string.h>
 
-/* Opens the store that the search starts or resumes with. */
+/* Opens the store that the search starts or resumes with. The store keeps `store_bits` extra
+ * bits with each state for one user: the engine, the cycle proviso of partial order reduction
+ * (its "marks"), or the method of forgetting states. */
 static bool open_store(struct search *s) {
   const struct search_options *options = s->options;
   struct store_config config = {.parameter = options->store.parameter,
@@ -45,11 +47,13 @@ static bool open_store(struct search *s) {
   return search_open_store(s->worker, s->store_kind, &config, &s->store, &s->worker->store);
 }
 
-/* The watch that passes new states to options->visit. */
+/* The watch (an observer of the store's answers, watch.h) that passes new states to
+ * options->visit. */
 static uint32_t visit(void *context, struct rows *rows, uint32_t from, uint32_t to, bool put) {
   const struct worker *w = context;
   const struct search_options *options = w->search->options;
-  bool tree = w->search->tree != NULL; /* numbers are then nodes, which are reused */
+  /* with --forget, numbers are nodes of the tree of open states, which are reused */
+  bool tree = w->search->tree != NULL;
   for (uint32_t i = from; i < to && put && !w->search->stop; i++) {
     const struct ts_edge *edge = &rows->batch.edge[i];
     uint64_t pred = tree || rows->pred[i] == OPEN_UNKNOWN ? STORE_NONE : rows->pred[i];
@@ -123,7 +127,8 @@ void search_close_parts(struct search *s) {
 }
 
 #ifndef NDEBUG
-/* Asserts the invariants of the statistics, the store and the tree. */
+/* Asserts the invariants of the statistics, the store and the tree of open states. w->found
+ * counts the states that were new, and w->lost the events without a successor. */
 static void check_sums(const struct search *s) {
   const struct worker *w = s->worker;
   const struct search_stats *f = &s->result->stats;
@@ -158,6 +163,8 @@ static void judge(struct search *s) {
     result->verdict = SEARCH_INCONCLUSIVE;
 }
 
+/* Completes the statistics, builds, shortens and replays the trail, and sets the verdict. A
+ * trail with n_cycle > 0 is a lasso, and one whose `initial` is TS_NONE was not built. */
 void search_conclude(struct search *s) {
   struct search_result *result = s->result;
   struct worker *w = s->worker;

@@ -10,6 +10,8 @@
 #include "base/record.h"
 
 #define FIELD(...) RECORD_FIELD(struct search_stats, __VA_ARGS__)
+/* A row gives a field's name in the file, its member, and its offset in older files, which have
+ * no names. The number in RECORD() below is the size of the struct in those files. */
 static const struct record_field sequential[] = {
     FIELD("stored", stored, 0),
     FIELD("open", open, 8),

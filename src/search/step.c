@@ -31,7 +31,8 @@
 
 /* ---- firing ---- */
 
-/* Appends the initial states from the cursor on. True if not all fit. */
+/* Fires the root, a pseudo-state with the number STORE_NONE: appends the initial states from
+ * the cursor on. True if not all fit. */
 static STEP_COLD bool fire_root(struct worker *w, struct open *open) {
   const struct search *s = w->search;
   struct ts_batch *batch = &open->into->batch;
@@ -49,7 +50,8 @@ static STEP_COLD bool fire_root(struct worker *w, struct open *open) {
   return which < s->shape->n_initial;
 }
 
-/* Fires the events from *cursor on, except for worker_skip(). True if not all fit. */
+/* Fires the events from *cursor on, except for the actions that a reduction such as sleep sets
+ * skips (worker_skip()). True if not all fit. */
 static bool fire(struct worker *w, const struct open *open, struct ts_event *cursor) {
   const uint64_t *skip = worker_skip(w, open);
   const uint32_t from = open->into->batch.n;
@@ -83,6 +85,8 @@ static bool fire_first(struct worker *w, const struct open *open, struct ts_even
   return fire(w, open, cursor);
 }
 
+/* Fires a state before its turn, so that the store can prefetch for its successors. The outcome
+ * is kept in w->ahead until fire_state() takes it over. */
 void step_ahead(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   struct worker_ahead *ahead = &w->ahead;
@@ -104,7 +108,9 @@ void step_ahead(struct worker *w, struct open *open) {
   w->search->store_kind->prefetch(w->store, rows->hash, ahead->n);
 }
 
-/* step_fire() for a state other than the root, below the depth limit. */
+/* step_fire() for a state other than the root, below the depth limit. A "noted" state was fired
+ * completely once before, so a deadlock in it is already recorded. The requests are those of
+ * the model's own code for a trail to be written. */
 static bool fire_state(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   uint32_t from = rows->batch.n;
@@ -228,6 +234,8 @@ static STEP_COLD void permute_siblings(struct worker *w, struct rows *rows, uint
                 w->walk.rows);
 }
 
+/* Appends the successors of an open state to open->into, as many as fit, and hashes them. True
+ * if more remain. */
 bool step_fire(struct worker *w, struct open *open) {
   struct search *s = w->search;
   struct rows *rows = open->into;
@@ -262,6 +270,8 @@ void step_check_deadlock(struct worker *w, struct open *open) {
 
 /* ---- submitting rows ---- */
 
+/* Lets the store guess, without comparing states, which rows it has. Returns the first row that
+ * seems new, or the end of the range. */
 uint32_t step_guess(struct worker *w, struct open_range *range) {
   struct rows *rows = range->rows;
   uint32_t i = range->from;
@@ -308,7 +318,8 @@ static void check_states(struct worker *w, const struct open_range *range, uint3
 }
 
 /* Counts the answered rows [from, to), checks the new states and notifies the watches. Returns
- * the first row for which a watch ran out of memory, or `to`. */
+ * the first row for which a watch ran out of memory, or `to`. The answers can be summed,
+ * because STORE_OLD is 0 and STORE_NEW is 1. */
 static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from, uint32_t to) {
   struct search *s = w->search;
   struct search_stats *stats = &w->stats;
@@ -355,8 +366,10 @@ static uint32_t put_some(struct worker *w, struct rows *rows, uint32_t at, uint3
   return rows->answer[at] == STORE_OLD ? end : at;
 }
 
-/* Puts the rows of a range, migrating or forgetting when the store is full. Once no more states
- * may be stored, the first new row ends the search. */
+/* Puts the rows of a range, migrating to a more compact store or forgetting states when the
+ * store is full. Once no more states may be stored, the first new row ends the search. Rows
+ * below on_match.notified were already seen by a put that ran out of memory, and are retried
+ * one at a time. */
 static void put(struct worker *w, struct open_range *range) {
   struct search *s = w->search;
   struct rows *rows = range->rows;
@@ -389,7 +402,8 @@ static void put(struct worker *w, struct open_range *range) {
   range->to = at;
 }
 
-/* Looks rows up and counts the stored ones. The order submits the others again later. */
+/* Looks rows up, counts the stored ones, and sets range->first to the first new one.
+ * OPEN_SKIP_OLD cuts the range there. The order submits the new rows again later. */
 static void look_up(struct worker *w, struct open_range *range) {
   const struct store_kind *kind = w->search->store_kind;
   struct rows *rows = range->rows;
@@ -427,6 +441,8 @@ static void put_first(struct worker *w, struct open_range *range) {
     range->to = first;
 }
 
+/* OPEN_PUT stores all new rows, OPEN_FIRST only the first new one, and OPEN_SKIP_OLD none. A
+ * migration to another store invalidates the references that the lookup returned. */
 void step_submit(struct worker *w, struct open_range *range) {
   if (range->request == OPEN_PUT) {
     put(w, range);

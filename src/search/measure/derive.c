@@ -26,6 +26,8 @@
 
 #include <string.h>
 
+/* Limits of the pilot: sampled events, entries of `rises`, slots of the hash set `seen`, and
+ * bytes of `aside`. */
 enum { MAX_EDGES = 1 << 15, MAX_CELLS = 8 << 20, SEEN = 1 << 17, ASIDE = 1 << 20 };
 
 struct range {
@@ -226,6 +228,8 @@ static bool choose(const struct pilot *p, uint32_t most, uint32_t *slot, bool *d
   return any;
 }
 
+/* Marks the edges that a chosen slot changes as decided. Progress is compared
+ * lexicographically, so later slots do not affect them. */
 static void decide(struct pilot *p, uint32_t slot) {
   for (uint32_t i = 0; i < p->n; i++)
     p->decided[i] |= p->rises[(size_t)i * p->n_slots + slot] != 0;

@@ -11,6 +11,8 @@ static uint8_t bits_for(uint64_t most) {
   return (uint8_t)(most == 0 ? 0 : 64 - __builtin_clzll(most));
 }
 
+/* Appends a part with the values [part.least, most]. False if the key would exceed 64 bits or
+ * there are too many parts. */
 static bool add(struct measure *m, struct measure_part part, int64_t most) {
   part.bits = bits_for((uint64_t)most - (uint64_t)part.least);
   if (part.bits + m->bits > 64 || m->n == MEASURE_PARTS)
@@ -40,6 +42,8 @@ bool measure_add_range(struct measure *m, uint32_t slot, bool descending, int64_
              most);
 }
 
+/* Each part contributes its distance from `least`, clamped to its bits, and complemented if the
+ * part is descending. */
 uint64_t measure_of(const struct measure *m, const uint8_t *state, uint32_t length) {
   const struct ts_code *code = ts_code(m->ts);
   uint64_t key = 0;

@@ -117,6 +117,8 @@ bool search_copy_states(struct search *s, const struct store_kind *kind,
   return copy_all(s, &(struct target){kind, to});
 }
 
+/* Reports every state to the engine (the search algorithm), if that holds refs. Then lists the
+ * old store once more, to free its index piece by piece. */
 bool search_finish_copy(struct search *s) {
   uint64_t ref[STORE_DRAIN], cursor = 0;
   if (s->worker->engine->state_migrated != NULL && !copy_all(s, &(struct target){NULL, NULL}))

@@ -32,6 +32,8 @@ enum {
 
 /* Growth with at least this exponent counts as linear. */
 static const double CURVE_LINEAR = 0.9;
+/* The error factors per unmeasured doubling: for a predicted index, an extrapolated one, and a
+ * store without an index. */
 static const double CURVE_PREDICTED = 1.05, CURVE_INDEX = 1.12, CURVE_OTHER = 1.25;
 
 void curve_begin(struct curve *c, const struct store_kind *kind, uint64_t states) {
@@ -84,6 +86,8 @@ static double extend_steps(const double *late, uint32_t octaves) {
   return bytes;
 }
 
+/* c->last is the octave of the latest measurement, and so the number of doublings that remain.
+ * With 0, the target itself was measured. */
 struct curve_estimate curve_extrapolate(const struct curve *c) {
   const double *index = c->index + c->last, *rest = c->rest + c->last;
   double all[CURVE_BACK + 1], bytes, factor;

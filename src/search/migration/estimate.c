@@ -127,6 +127,8 @@ bool search_estimate_stores(struct search *s) {
   return s->result->n_estimates > 0;
 }
 
+/* Observes the store's answers in a pilot search (pilot.c), and measures the store each time
+ * the number of states has doubled. */
 uint32_t search_note_growth(void *worker, struct rows *rows, uint32_t from, uint32_t to,
                             bool put) {
   const struct worker *w = worker;
@@ -154,6 +156,9 @@ bool search_allows_store(const struct search *s, const struct store_kind *kind) 
   return search_refusal(&options) == NULL;
 }
 
+/* Returns the exact store to migrate to, or NULL. `next` is the usual successor of the current
+ * store, or NULL. The estimates are in bytes per state, smallest first, and 0 if there is
+ * none. */
 const struct store_kind *search_better_store(const struct search *s,
                                              const struct store_kind *next) {
   const struct search_result *r = s->result;

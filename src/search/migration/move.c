@@ -65,6 +65,8 @@ static const struct store_kind *usual_next(const struct search *s) {
   return NULL;
 }
 
+/* Sets the number of stored states at which free memory is next examined. Without the rows for
+ * a migration, this search never migrates. */
 void search_schedule_check(struct search *s) {
   if (s->migration.rows.hash == NULL)
     return;
@@ -87,6 +89,8 @@ void search_choose_next_store(struct search *s) {
   search_schedule_check(s);
 }
 
+/* Allocates one block for the states in transit: four arrays of words (hashes, new refs, old
+ * refs, bits), then the edges, the states and the store's answers. */
 bool search_open_migration(struct search *s) {
   struct search_migration_state *migration = &s->migration;
   s->migration.at = s->migration.check_at = UINT64_MAX;
@@ -148,7 +152,8 @@ static bool put_drained(struct search *s, const struct store_kind *kind,
   return true;
 }
 
-/* Turns the queue proviso's own table into marks that the new store keeps as opaque bits. */
+/* Turns the queue proviso's own table into marks that the new store keeps as opaque bits.
+ * Partial order reduction uses them to know which states lead to a fully expanded one. */
 static void convert_marks(struct search *s, uint32_t n) {
   const struct worker *w = s->worker;
   const uint64_t first_open = w->order->first_open(w->frontier);

@@ -81,7 +81,7 @@ static bool add_state(struct sample *s, const uint8_t *row, const struct ts_edge
   return true;
 }
 
-/* A limit leaves the sample incomplete. */
+/* Whether sampling continues. The time limit or a signal leaves the sample incomplete. */
 static bool has_room(const struct sample *s) {
   return s->rows->n < s->limit && !worker_is_overdue(s->search->worker);
 }
@@ -101,7 +101,8 @@ static void expand(struct sample *s, uint32_t i) {
   }
 }
 
-/* Writes a uniformly random successor to `row`. False if there is none. */
+/* Writes a uniformly random successor to `row`, by reservoir sampling: the k-th one replaces
+ * the choice with probability 1 / k. False if there is none. */
 static bool random_step(struct sample *s, const uint8_t *state, struct ts_edge *edge,
                         uint8_t *row) {
   struct ts_event cursor = {0, 0};
@@ -150,6 +151,8 @@ static void walk(struct sample *s) {
   }
 }
 
+/* The block that open_rows() allocated holds the edges, the sampled states, SAMPLE_BATCH rows
+ * for successors, the two rows of the walk, and the hash set. */
 static void fill_rows(struct search *s, struct ts_batch *rows) {
   uint8_t *after = rows->rows + rows->capacity * rows->stride;
   struct sample sample = {.search = s, .rows = rows, .mask = rows->capacity * SAMPLE_SLOTS - 1};
@@ -182,6 +185,9 @@ bool search_open_sample(struct search *s, uint32_t max, struct ts_batch *rows, s
   return true;
 }
 
+/* The halves say how a store with STORE_PAIRS (`tree`) splits a state vector in two. They
+ * belong to the search, which may migrate to such a store later. Once they are fixed, that
+ * store needs no sample. */
 bool search_open_halves(struct search *s) {
   const struct search_store_options *store = &s->options->store;
   if (s->halves != NULL || (!store->migrates && !(store->kind->has & STORE_PAIRS)))

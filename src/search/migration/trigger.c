@@ -44,7 +44,8 @@ void search_await_memory(struct search *s, uint64_t bytes) {
   }
 }
 
-/* The memory that must be left for the next growth of the store and for the migration. */
+/* The memory that must be left for the next growth of the store and for the migration. A copy
+ * (copy.c) builds the new store while the old one is intact. */
 static uint64_t memory_needed(const struct search *s, const struct store_usage *usage) {
   const struct store_kind *next = s->migration.next;
   const uint64_t growth = next->has & STORE_EXACT ? usage->index_bytes / 4 : 0;
@@ -53,7 +54,8 @@ static uint64_t memory_needed(const struct search *s, const struct store_usage *
   return growth + s->worker->order->migration_bytes(s->worker->frontier, next);
 }
 
-/* Whether memory is short enough, and the store large enough, for a migration. */
+/* Whether memory is short enough, and the store large enough, for a migration. The nominal free
+ * memory is computed so that it is the same in equal runs; the real one is not. */
 static bool is_memory_short(struct search *s) {
   const uint64_t limit = budget_limit(s->budget);
   const bool turns_lossy = (s->store_kind->has & ~s->migration.next->has & STORE_EXACT) != 0;

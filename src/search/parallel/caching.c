@@ -17,6 +17,8 @@
 
 #include "base/array.h"
 
+/* Called when a root leaves the tree. Its event holds the predecessor's partition as the action
+ * and its node as the choice; the queue keeps both in one word. */
 static bool queue_unref(void *partition, struct ts_event event) {
   struct partition *p = partition;
   if (p->n_unrefs == p->unref_capacity) {
@@ -56,6 +58,9 @@ void caching_set_capacity(struct partition *p) {
   tree_set_capacity(&p->search, p->at.capacity);
 }
 
+/* Applies the scheme to each new state among the first n arrived rows that another partition
+ * sent. In the edge of such a row, event.action is the sender and `fault` the sender's node.
+ * WIRE_KEEPS asks the sender to add a reference to that node. */
 void caching_link(struct partition *p, uint32_t n, uint64_t depth) {
   struct tdtree *nodes = tree_nodes(&p->search);
   const struct rows *rows = &p->arrived;

@@ -18,6 +18,8 @@
 #include "store/arrays/save.h"
 #include "store/store.h"
 
+/* BLOCK is the number of entries in a block. An entry has at most three varints of ten bytes.
+ * CHUNK rows are filtered at once. */
 enum { BLOCK = 256, ESCAPE = 15, MAX_ENTRY_BYTES = 1 + 3 * 10, CHUNK = 256 };
 
 static uint8_t *put_number(uint8_t *at, uint64_t number) {
@@ -58,6 +60,9 @@ static bool reserve(struct lineage *l, uint32_t states) {
   return true;
 }
 
+/* Encodes one link. `follows` means that its parent is given relative to the previous link's,
+ * `ahead` states further on in the same partition. An absolute parent is written plus one, so
+ * that STORE_NONE becomes 0. */
 static inline uint8_t *put_step(uint8_t *at, struct lineage_step step, bool follows,
                                 uint64_t ahead) {
   const bool is_near = follows && ahead < ESCAPE;
@@ -69,6 +74,8 @@ static inline uint8_t *put_step(uint8_t *at, struct lineage_step step, bool foll
   return step.nth < ESCAPE ? at : put_number(at, step.nth);
 }
 
+/* Logs the rows with the n indices in `row`. The event of an arrived row holds the sender as
+ * its action and nth as its choice. */
 static void add_listed(struct lineage *l, const struct rows *rows, const uint32_t *row,
                        uint32_t n) {
   struct lineage_step last = l->last;
@@ -89,6 +96,8 @@ static void add_listed(struct lineage *l, const struct rows *rows, const uint32_
   l->used = (uint64_t)(at - l->code);
 }
 
+/* Logs the new states among rows [from, to); an answer is 1 for a new state and 0 otherwise.
+ * False if memory ran out. */
 bool lineage_add(struct lineage *l, const struct rows *rows, uint32_t from, uint32_t to) {
   uint32_t fresh[CHUNK] = {0};
   if (!reserve(l, to - from))

@@ -126,6 +126,9 @@ static bool take_bytes(struct choice *c) {
   return false;
 }
 
+/* Sets team.mask, the bits of a state that are hashed: rarely changing bytes under state
+ * caching (keeps_nodes), otherwise one half. If that does not spread the sample, all bits are
+ * used. False if memory ran out. */
 static bool choose(struct team *t) {
   struct choice c = {.team = t, .partition = t->partition[0]};
   struct search *s = &c.partition->search;
@@ -148,6 +151,8 @@ static bool choose(struct team *t) {
   return fine;
 }
 
+/* Rank 0 chooses. The other ranks' masks are zero, so the bitwise OR of transport_merge()
+ * broadcasts the result. */
 bool locality_choose(struct team *t) {
   const bool fine = t->transport.first != 0 || choose(t);
   transport_merge(&t->transport, t->mask, ts_stride(t->whole.shape));

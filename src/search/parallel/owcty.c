@@ -12,6 +12,9 @@
  */
 #include "search/parallel/sweep.h"
 
+/* Runs `begin` in all partitions, and then rounds until no state is queued (sum.count) and no
+ * successor is in transit (sum.rows). The last argument of team_each() and team_round()
+ * estimates the work, to decide whether threads are worth using. */
 static void run_pass(struct team *t, team_job *begin) {
   team_each(t, begin, t->sum.stored / 64);
   while (t->sum.count + t->sum.rows > 0 && !t->stop) {
@@ -40,7 +43,9 @@ struct link {
   uint64_t again;
 };
 
-/* Collective: the predecessor of a state, as sweep_link() gives it. */
+/* Collective: the predecessor of a state, and whether the state was queried before. Here a
+ * lineage_step also names a state, by `partition` and its number in `parent`. Collective means
+ * that all MPI ranks must make the call. */
 static struct link link_of(struct team *t, struct lineage_step state) {
   struct partition *p = team_partition(t, state.partition);
   struct link link = {0};
@@ -109,6 +114,9 @@ static bool note_cycle(struct team *t, uint32_t partition) {
   return fine;
 }
 
+/* Looks for an accepting cycle among the expanded states. False if memory ran out. sum.count is
+ * first the number of partitions that could not allocate, and after narrow() the size of the
+ * set. */
 bool owcty_check(struct team *t) {
   team_each(t, sweep_open, t->sum.stored / 64);
   bool fine = t->sum.count == 0;

@@ -35,6 +35,8 @@ enum {
 /* ---- saving ---- */
 
 #define FIELD(...) RECORD_FIELD(struct team_progress, __VA_ARGS__)
+/* A row gives a field's name in the file, its member, and its offset in older files, which have
+ * no names (base/record.h). */
 static const struct record_field progress_fields[] = {
     FIELD("room", box_bytes, 0),           FIELD("window", window, 8),
     FIELD("levels", levels, 16),           FIELD("look", next_cycle_check, 24),
@@ -43,6 +45,8 @@ static const struct record_field progress_fields[] = {
 };
 #undef FIELD
 
+/* Saves or loads the coordinator's part. The "whole" is a search without a store that stands
+ * for the team and holds its result. */
 static bool serialize_whole(struct team *t, struct sink *sink) {
   struct search *s = &t->whole;
   double seconds = s->before + (clock_now() - s->began);
@@ -79,7 +83,9 @@ static uint64_t memory_left(const struct budget *budget) {
   return nominal > 0 ? smaller(nominal, real) : budget_left(budget);
 }
 
-/* Chooses the sizes of the boxes and of the ring of waiters. All ranks take those of rank 0. */
+/* Chooses the sizes of the boxes, the message buffers between two partitions, and of the ring
+ * of expanded states that wait for answers (waiting.c). All ranks take those of rank 0: the
+ * others pass zeros to the bitwise OR of transport_merge(). */
 static void choose_sizes(struct team *t) {
   const struct search_options *options = t->whole.options;
   const uint64_t n = t->transport.n;
@@ -206,6 +212,9 @@ static bool reserve_level(struct team *t) {
   return team_agree(t, more != NULL);
 }
 
+/* The instructions for the next round. They restrict it only under a limit on visits or state
+ * caching. There, `nodes` counts the states that cannot be evicted, and to collect is to send
+ * the queued "unref" messages that release some of them (caching.c). */
 static struct orders orders_of(const struct team *t, bool begins_level) {
   const struct search_options *options = t->whole.options;
   const struct status *sum = &t->sum;
@@ -243,7 +252,12 @@ static void make_round(struct team *t, bool begins_level) {
 }
 
 /* Runs rounds until no state is open. As in the sequential engine, cycles are also looked for
- * periodically; a check that lacks memory is left to the end. */
+ * periodically; a check that lacks memory is left to the end.
+ *
+ * `sum` adds up the statuses of the partitions: `left` states of the level are unexpanded,
+ * `busy` is not 0 while there is more to send or answers are awaited, and `rows` are in
+ * transit. `found` counts all states, and `level_end` those up to the end of the current level.
+ */
 static void search(struct team *t) {
   const struct search_options *options = t->whole.options;
   const struct status *sum = &t->sum;
@@ -267,6 +281,9 @@ static void search(struct team *t) {
   }
 }
 
+/* Builds the counterexample, makes the last cycle check and sums the statistics. sum.error is 1
+ * + the length of the shortest counterexample, or 0. If a deadlock in the rest of the level
+ * could have a shorter one, that is looked for first. */
 static void finish(struct team *t) {
   const struct search_options *options = t->whole.options;
   const bool may_be_nearer = t->sum.error > t->at.levels && t->at.levels > 0;

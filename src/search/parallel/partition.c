@@ -14,13 +14,15 @@
 #include "base/record.h"
 #include "store/arrays/save.h"
 
-/* Declares what OWCTY needs from the store, without the arcs that the sequential engine
- * keeps. */
+/* Declares what the cycle search OWCTY (owcty.c) needs from the store, without the arcs that
+ * the sequential engine keeps. */
 static const struct engine engine_partition = {.name = "partition",
                                                .needs = ENGINE_ORDER | ENGINE_CYCLES |
                                                         ENGINE_GETS | ENGINE_NUMBERS |
                                                         ENGINE_ONE_MARK | ENGINE_AFTER};
 
+/* A caller that inspects every state gets one block of data, a summary, for each partition. The
+ * coordinator merges them when one has news. */
 static uint8_t *summary_of(const struct partition *p) {
   return p->team->summaries + p->me * team_summary_bytes(p->team);
 }
@@ -59,6 +61,8 @@ static void configure_order(struct frontier_config *config) {
   config->external_levels = true;
 }
 
+/* Observes the store's answers, and logs the parents of new states for counterexamples. Returns
+ * `from` if memory ran out. */
 static uint32_t keep_parents(void *partition, struct rows *rows, uint32_t from, uint32_t to,
                              bool put) {
   struct partition *p = partition;
@@ -84,6 +88,8 @@ static struct search_options options_of(struct partition *p) {
 }
 
 #define FIELD(...) RECORD_FIELD(struct partition_progress, __VA_ARGS__)
+/* A row gives a field's name in the file, its member, and its offset in older files, which have
+ * no names (base/record.h). */
 static const struct record_field progress_fields[] = {
     FIELD("taken", taken, 0),
     FIELD("level_end", level_end, 8),

@@ -17,10 +17,14 @@
 
 /* ---- storing ---- */
 
+/* A note is a short control message. The kinds below WIRE_KEEPS answer the cycle proviso of
+ * partial order reduction (waiting.c); the others count references for state caching
+ * (caching.c). */
 static void receive_note(struct partition *p, enum wire_note kind, uint64_t value) {
   (kind < WIRE_KEEPS ? waiting_receive : caching_receive)(p, kind, value);
 }
 
+/* Marks the rows as initial states, which have no parent. */
 static void make_initial(struct rows *rows) {
   for (uint32_t i = 0; i < rows->batch.n; i++) {
     rows->pred[i] = rows->parent[i] = STORE_NONE;
@@ -28,7 +32,8 @@ static void make_initial(struct rows *rows) {
   }
 }
 
-/* Beyond a limit, rows are only looked up, to learn whether any state is left out. */
+/* Beyond a limit (p->refuses), rows are only looked up, to learn whether any state is left out.
+ * Such a row loses its flags, as it has no place in the store. */
 static void look_up(struct partition *p, uint64_t depth) {
   struct rows *rows = &p->arrived;
   struct search_stats *stats = &p->worker.stats;
@@ -132,7 +137,10 @@ static void tag_accepting(struct partition *p, const struct open *open, uint32_t
       rows->number[i] |= wire_tag(0, 0, WIRE_ACCEPTING);
 }
 
-/* Tags rows [from, n) as the successors of the state from index *nth on, and advances *nth. */
+/* Tags rows [from, n) as the successors of the state from index *nth on, and advances *nth. The
+ * tag travels with the row, so that its owner can log the parent. Under partial order reduction
+ * it holds index * (POR_NOTE_MAX + 1) + note, where the note says which reduced set was
+ * fired. */
 static inline void tag(struct partition *p, const struct open *open, uint32_t from,
                        uint64_t node, unsigned flags, uint32_t *nth) {
   struct rows *rows = &p->fired;
@@ -150,8 +158,10 @@ static inline void tag(struct partition *p, const struct open *open, uint32_t fr
     tag_accepting(p, open, from);
 }
 
-/* Fires the next open state. With a tree, the order identifies states by their nodes, while
- * errors and parent links need their numbers. */
+/* Fires the next open state; only partition 0 fires the root, whose successors are the initial
+ * states. State caching (keeps_nodes) keeps a tree of the open states and their ancestors. The
+ * order then identifies states by their nodes in it, while errors and parent links need their
+ * numbers, which p->at.taken counts. */
 static void fire_next(struct partition *p) {
   struct worker *w = &p->worker;
   struct open open;
@@ -189,7 +199,8 @@ static bool is_late(const struct worker *w) {
   return w->clock.ending != SEARCH_NO_LIMIT && clock_now() + 1 >= w->clock.ends_by;
 }
 
-/* The number of the first state that is not to be expanded in this round. */
+/* The number of the first state that is not to be expanded in this round. The allowed visits
+ * are divided evenly, and the remainder rotates among the partitions. */
 static uint64_t round_end(const struct partition *p) {
   const struct team *t = p->team;
   const uint64_t n = t->transport.n, visits = t->orders.expands ? t->orders.visits : 0;
@@ -197,7 +208,9 @@ static uint64_t round_end(const struct partition *p) {
   return share < p->at.level_end - p->at.taken ? p->at.taken + share : p->at.level_end;
 }
 
-/* Fills `fired`. False if there was nothing to fire. */
+/* Fills `fired`, first from states that must be fired again because their reduced set was
+ * refused, then from open states. Each of these may need a ticket, a slot in the ring of
+ * `window` waiting states (waiting.c). False if there was nothing to fire. */
 static bool fire_batch(struct partition *p, uint64_t end) {
   const uint32_t batch_size = rows_batch_size(p->search.shape);
   const uint64_t window = p->team->at.window, work = p->worker.clock.work;

@@ -94,7 +94,9 @@ static void count_levels(const struct team *t, struct search_stats *f) {
     f->level.widest = larger(f->level.widest, width_of(t, i));
 }
 
-/* The weakest store of any partition stands for the whole. */
+/* The weakest store of any partition stands for the whole: a lossy one replaces an exact one,
+ * and among lossy ones, one of fixed size prevails. The stores can differ because each
+ * partition migrates to a more compact one on its own. */
 static void note_store(struct team *t, const struct report *report) {
   const struct store_kind *kind = report->store == 0 ? NULL : store_kinds[report->store - 1];
   if (kind != NULL &&
@@ -104,6 +106,9 @@ static void note_store(struct team *t, const struct report *report) {
     t->whole.migration.next = store_kinds[report->next - 1];
 }
 
+/* Sums the statistics into t->worker.stats. Each rank fills in the reports of its own
+ * partitions and leaves the others zero, so the bitwise OR of transport_merge() gathers
+ * them. */
 void stats_gather(struct team *t) {
   const struct transport *transport = &t->transport;
   struct report *report = t->reports;
@@ -126,7 +131,9 @@ void stats_gather(struct team *t) {
     t->at.stats.largest = larger(t->at.stats.largest, report[i].stats.stored);
     note_store(t, &report[i]);
   }
-  if (!(t->whole.store_kind->has & STORE_EXACT)) /* equal hashes always meet in one partition */
+  /* equal hashes always meet in one partition: n states have about n^2 / 2 pairs, each with a
+   * chance of 2^-64 */
+  if (!(t->whole.store_kind->has & STORE_EXACT))
     sum.expected_omissions += (double)sum.stored * (double)sum.stored * 0x1p-65;
   count_levels(t, &sum);
   w->stats = sum;
@@ -134,6 +141,9 @@ void stats_gather(struct team *t) {
     w->reducer.cost_model.strategy[g].stopped = t->sum.stopped >> g & 1;
 }
 
+/* A summary is the block in which a caller that inspects every state collects its data for one
+ * partition. This passes all of them to that caller, and ends the search if it needs no
+ * more. */
 void stats_merge_summaries(struct team *t) {
   const struct search_options *options = t->whole.options;
   const struct transport *transport = &t->transport;

@@ -16,6 +16,9 @@
 
 #include <string.h>
 
+/* REACH keeps the states that are reachable within the set from the targets of accepting arcs.
+ * TRIM removes those without a predecessor in the set. LINK gives each remaining state a
+ * predecessor, for the counterexample. */
 enum pass { REACH, TRIM, LINK };
 
 /* For REACH and TRIM: the number of arcs from the set to a state, and of accepting ones among
@@ -49,6 +52,8 @@ static size_t set_bytes(uint64_t states) {
   return (states / 64 + 1) * sizeof(uint64_t);
 }
 
+/* One block holds the struct, a buffer for the state that is being fired, the three bit sets,
+ * and the arrays by state number. */
 static struct sweep *allocate(struct partition *p) {
   const uint64_t n = p->at.taken;
   const size_t row = ts_stride(p->search.shape), set = set_bytes(n);
@@ -92,6 +97,8 @@ void sweep_close(struct partition *p) {
   p->sweep = NULL;
 }
 
+/* Queues the start states. For LINK, the entries are filled with UINT32_MAX, which means no
+ * predecessor yet. */
 static void begin_at_starts(struct partition *p, enum pass pass) {
   struct sweep *s = p->sweep;
   s->pass = pass;
@@ -126,6 +133,8 @@ void sweep_begin_trim(struct partition *p) {
   p->status->count = s->tail;
 }
 
+/* Counts the states of the set. Those with an accepting arc from the set are where the next
+ * pass starts. */
 void sweep_measure(struct partition *p) {
   struct sweep *s = p->sweep;
   memset(s->start, 0, set_bytes(s->known));
@@ -137,7 +146,8 @@ void sweep_measure(struct partition *p) {
     }
 }
 
-/* Handles an arc from the set to state i. */
+/* Handles an arc from the set to state i. The edge's event holds the sender's partition as its
+ * action and the index of the successor as its choice. */
 static void arrive(struct sweep *s, uint32_t i, const struct ts_edge *edge, uint64_t parent) {
   union entry *entry = &s->entry[i];
   const bool accepts = (edge->note & WIRE_ACCEPTING) != 0;
@@ -175,6 +185,8 @@ static void take(struct partition *p) {
       arrive(s, (uint32_t)rows->ref[i], &rows->batch.edge[i], rows->pred[i]);
 }
 
+/* Fires the next queued state, or continues it. As in round.c, the index of a successor is
+ * scaled by `each` to leave space for the note of a reduced set, which is 0 here. */
 static void fire_next(struct partition *p) {
   struct sweep *s = p->sweep;
   struct worker *w = &p->worker;

@@ -50,6 +50,7 @@ static void describe(struct partition *p) {
   }
 }
 
+/* A job for the thread pool, which calls run_task() for each partition of this process. */
 struct task {
   struct team *team;
   team_job *job;
@@ -95,8 +96,8 @@ static void add(struct status *sum, const struct status *s) {
   }
 }
 
-/* Updates the running statistics of the whole. It counts as migrated as soon as any partition
- * has. */
+/* Updates the running statistics of the whole. It counts as migrated to another store as soon
+ * as any partition has. `critical` is the load of the busiest partition in this round. */
 static void update_stats(struct team *t, uint64_t critical) {
   const struct status *sum = &t->sum;
   struct search_stats *f = &t->worker.stats;
@@ -120,7 +121,9 @@ static void update_stats(struct team *t, uint64_t critical) {
         store_kinds[sum->store], sum->stored, clock_now() - t->whole.began};
 }
 
-/* Collective: gathers and sums the statuses, and applies the limits that they report. */
+/* Collective, that is, called by all ranks: gathers and sums the statuses, and applies the
+ * limits that they report. transport_merge() is a bitwise OR, so the statuses of other ranks
+ * are zeroed first. */
 static void tally(struct team *t) {
   const struct transport *transport = &t->transport;
   struct status *own = &t->status[transport->first];

@@ -14,7 +14,7 @@
  *   caching.c    state caching; locality.c chooses its partition function
  *   owcty.c      accepting cycles; sweep.c is a partition's work for it
  *   trace.c      counterexamples; lineage.c keeps the parents
- *   statistics.c    sums the statistics
+ *   statistics.c sums the statistics
  */
 #ifndef CAIRN_SEARCH_PARALLEL_TEAM_H
 #define CAIRN_SEARCH_PARALLEL_TEAM_H

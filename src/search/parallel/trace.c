@@ -10,7 +10,8 @@
 
 #include <string.h>
 
-/* Collective: the parent link of a state. */
+/* Collective, that is, called by all ranks: the parent link of a state. Only the owner fills it
+ * in, and the bitwise OR of transport_merge() gives it to the others. */
 static struct lineage_step step_to(const struct team *t, uint32_t partition, uint64_t number) {
   const struct partition *p = team_partition(t, partition);
   struct lineage_step step = {0};
@@ -20,6 +21,9 @@ static struct lineage_step step_to(const struct team *t, uint32_t partition, uin
   return step;
 }
 
+/* Collective: fills `path` with the successor indices that lead to a state, leaving space for
+ * `more` events. The first one names the initial state. It walks the links twice, to count and
+ * to write. False if memory ran out. */
 bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t more,
                 struct route *path) {
   const struct lineage_step end = {number, partition, 0};

@@ -20,11 +20,13 @@
 
 #include <string.h>
 
-/* Flags of a waiter: it holds a node; it awaits answers; it got WIRE_OPEN; it got WIRE_LEADS;
- * it is being fired in full. */
+/* Flags of a waiter: it holds a node; it awaits answers; a successor was new or open
+ * (WIRE_OPEN); one leads to a fully expanded state (WIRE_LEADS); it is being fired in full. */
 enum { HOLDS = 1, ASKS = 2, HAS_OPEN = 4, LEADS = 8, IS_IN_FULL = 16 };
 enum { MAX_TRIES = 4 }; /* reduced sets of one state: each takes two more rounds */
 
+/* The waiters form a ring of `window` slots, a power of two, from ticket p->at.head to
+ * p->at.tail. With a reduction, a slot has space for a copy of the state after the struct. */
 size_t waiting_bytes(const struct team *t) {
   return sizeof(struct waiter) +
          (t->whole.options->reduce.kind == NULL ? 0 : ts_stride(t->whole.shape));
@@ -54,7 +56,9 @@ void waiting_serialize(struct partition *p, struct sink *sink) {
     sink_pass(sink, waiter_at(p, i), waiting_bytes(p->team));
 }
 
-/* Adds a waiter for the state whose successors are rows [from, n). Returns their wire flags. */
+/* Adds a waiter for the state whose successors are rows [from, n). Returns their wire flags.
+ * `sent` is a one-word Bloom filter of the successors sent so far, which a later attempt knows
+ * to have failed the proviso. */
 static unsigned enter(struct partition *p, const struct open *open, uint32_t from,
                       struct waiter waiter) {
   struct rows *rows = &p->fired;
@@ -94,6 +98,8 @@ unsigned waiting_add(struct partition *p, const struct open *open, uint32_t from
                                .flags = (asks ? ASKS : 0) | (holds ? HOLDS : 0)});
 }
 
+/* Answers the arrived rows that ask, if they satisfy the proviso; no answer means no. In the
+ * edge of such a row, event.action is the sender and `source` the ticket. */
 void waiting_answer(struct partition *p) {
   const struct rows *rows = &p->arrived;
   for (uint32_t i = 0; i < rows->batch.n; i++) {
@@ -181,6 +187,9 @@ static unsigned fire_again(struct partition *p, const struct open *open,
   return flags;
 }
 
+/* Releases the waiters whose answers are complete, until one needs an answer and got none. That
+ * one is fired again, and the result is true. shipped[k] is the first ticket whose rows were
+ * not all sent k rounds ago, so the answers are complete below shipped[2]. */
 bool waiting_fire(struct partition *p, struct open *open, uint64_t *node, unsigned *flags) {
   while (p->at.head < p->at.shipped[2]) {
     struct waiter *waiter = waiter_at(p, p->at.head);

@@ -38,6 +38,8 @@ static inline uint64_t load(const uint8_t *at) {
   return word;
 }
 
+/* Always writes eight bytes, but advances by `bytes`, so that what follows overwrites the
+ * rest. */
 static inline uint8_t *put(uint8_t *at, uint64_t word, size_t bytes) {
   memcpy(at, &word, sizeof word);
   return at + bytes;
@@ -51,12 +53,15 @@ static inline void copy(uint8_t *to, const uint8_t *from, size_t bytes) {
   }
 }
 
+/* An upper bound: the fields before the state, the overrun of put() and copy(), and the
+ * overhead of packing. */
 size_t wire_row_bytes(const struct team *t) {
   const size_t stride = ts_stride(t->whole.shape);
   return 40 + stride + (t->is_packed ? stride / 64 + 16 : 0);
 }
 
-/* Stores use the finished hash, so the owner comes from another mix of the raw one. */
+/* Stores use the finished hash, so the owner comes from another mix of the raw one. Multiplying
+ * its upper 32 bits by n maps it to [0, n) without a division. */
 static inline uint32_t owner_by(uint64_t key, uint32_t n) {
   key = (key ^ key >> 29) * UINT64_C(0x9E3779B97F4A7C15);
   return (uint32_t)((key >> 32) * n >> 32);
@@ -87,7 +92,9 @@ void wire_begin(struct partition *p) {
   }
 }
 
-/* A row takes at least twice the space of a note, so answers always fit. */
+/* Appends a note; false if an unref does not fit. A row takes at least twice the space of a
+ * note, so answers always fit. An answer for the proviso that equals the previous note is
+ * omitted, while the kinds from WIRE_KEEPS on count references and must all be sent. */
 bool wire_note(struct partition *p, uint32_t to, enum wire_note kind, uint64_t value) {
   struct outbox *out = &p->out[to];
   const uint64_t note = value * WIRE_NOTES + kind;
@@ -107,6 +114,12 @@ void wire_end_notes(struct partition *p) {
   }
 }
 
+/* Writes the rows of `fired` from p->at.sent on into their owners' boxes. False if a box is
+ * full. Here rows->number holds the tag, rows->parent the node and rows->ref the ticket.
+ *
+ * A tag has the low 32 bits of the parent's number in bits 0 to 31, the wire flags in bits 32
+ * and 33, and the index of the successor above them. WIRE_ASKS is 1.
+ */
 WIRE_INLINE bool send_as(struct partition *p, struct form form) {
   const struct team *t = p->team;
   const struct rows *rows = &p->fired;
@@ -173,8 +186,10 @@ void wire_end(struct partition *p, uint64_t newest) {
 
 /* ---- receiving ---- */
 
-/* Appends up to PREFETCHED rows to `arrived`. Its last row stays free, because copy()
- * overruns. */
+/* Appends up to PREFETCHED rows to `arrived`. Its last row stays free, because copy() overruns.
+ * The parent's full number is the largest one up to `newest` that has the tag's low 32 bits.
+ * The fields of the edge are reused for the sender, the successor's index, the flags, the node
+ * and the ticket. */
 WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form form) {
   struct rows *rows = &p->arrived;
   const size_t stride = rows->batch.stride;

@@ -15,6 +15,8 @@
 
 #include <string.h>
 
+/* Whether a store of this kind is to keep, in bits beside each state, the marks of the queue
+ * proviso (proviso/queue_proviso.h). The engine must not need those bits itself. */
 bool search_wants_marks(const struct search *s, const struct store_kind *kind) {
   const unsigned needs = STORE_HANDLES | STORE_GETS | STORE_KEEPS_BITS;
   const struct engine *engine = s->worker->engine;
@@ -73,6 +75,8 @@ bool worker_any_enabled(const struct worker *w, const struct open *open) {
   return any;
 }
 
+/* Passes the chosen events of a state to --check por, which tests the reduction. An outcome
+ * from POR_REDUCED on means that events were skipped. */
 void worker_report_choice(struct worker *w, const struct open *open, uint32_t from) {
   const struct ts_batch *batch = &open->into->batch;
   por_check_add(w->search->options->reduce.check,

@@ -29,7 +29,8 @@ static bool should_try(const struct worker *w, enum por_strategy strategy) {
 enum try_result { TRY_NO_SET, TRY_REJECTED, TRY_ACCEPTED };
 
 /* Fires only the local steps of one process after another, until a set is accepted. Otherwise
- * it leaves no rows. *which counts the processes tried that had an event. */
+ * it leaves no rows. *which counts the processes tried that had an event, so it ends as the
+ * note of the accepted set (see tag_rows()). */
 static enum try_result try_local_steps(struct worker *w, const struct open *open, uint32_t from,
                                        uint32_t *which) {
   struct ts_batch *batch = &open->into->batch;
@@ -204,7 +205,8 @@ static enum try_result fire_and_reduce(struct worker *w, const struct open *open
 }
 
 /* Tags the rows with the reduced set that they came from, so that a trail can repeat the
- * choice. */
+ * choice. The note of a set is 1 + strategy * POR_SETS_EACH + its index among the sets of that
+ * strategy; 0 means none. */
 static void tag_rows(struct ts_batch *batch, uint32_t from, uint32_t note) {
   for (uint32_t i = from; i < batch->n; i++)
     batch->edge[i].note = (uint16_t)(note | OPEN_REDUCED);
@@ -227,6 +229,9 @@ static void remove_commuting(const struct worker *w, const struct open *open, ui
     worker_hash(w, open, from);
 }
 
+/* Expands a state: tries local steps, and then the strategies that need all events. Sets
+ * reducer.outcome, which is POR_REDUCED plus the strategy if a set was accepted. True if not
+ * all rows fit. */
 bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_event *cursor) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t from = batch->n, note = 0;
@@ -258,6 +263,9 @@ bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_ev
   return more;
 }
 
+/* This and the next function serve the queue proviso in a parallel search. A state is marked if
+ * it is known to lead to a fully expanded state. The marks are bits in the store, or a bitmap
+ * by state number. */
 enum queue_proviso_mark worker_mark_of(const struct worker *w, uint64_t ref) {
   return mark_of(w, ref, first_open(w));
 }
@@ -269,6 +277,8 @@ void worker_mark_leading(struct worker *w, uint64_t number, uint64_t ref) {
     queue_proviso_add(&w->reducer.queue_proviso, number, w->search->budget);
 }
 
+/* Tells the cost model about new states, because it watches whether the successors that it
+ * sampled are reached after all. */
 void worker_note_reached(struct worker *w, const struct rows *rows, uint32_t from,
                          uint32_t to) {
   for (uint32_t i = from; i < to; i++)
@@ -277,6 +287,8 @@ void worker_note_reached(struct worker *w, const struct rows *rows, uint32_t fro
       cost_model_reached(&w->reducer.cost_model, rows->raw[i]);
 }
 
+/* Recomputes the reduced set with this note (see tag_rows()) for a trail, and returns the
+ * actions that it skips. */
 const uint64_t *worker_choose_again(struct worker *w, const uint8_t *row, uint32_t length,
                                     uint32_t note) {
   const struct reduction_kind *kind = w->reducer.kind;

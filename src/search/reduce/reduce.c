@@ -17,6 +17,8 @@ const struct reduction_kind *const reduction_kinds[] = {
 #undef REDUCTION
     NULL};
 
+/* The last column is the trait with which a reduction must have the function; 0 means
+ * always. */
 static const struct interface_function functions[] = {
     INTERFACE(reduction_kind, open, 0),
     INTERFACE(reduction_kind, close, 0),

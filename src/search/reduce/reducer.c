@@ -15,12 +15,16 @@ static bool needs_proviso(const struct reduction_kind *kind, const struct ts_sha
          (shape->n_faults > 0 || shape->n_properties > 0 || ts_notes(shape)->n_statements > 0);
 }
 
+/* Whether the queue proviso marks the stored states that lead to a fully expanded one. That
+ * needs an order that expands states in the order of their discovery. */
 bool reducer_uses_marks(const struct ts_shape *shape, const struct search_options *options) {
   const struct reduction_kind *kind = options->reduce.kind;
   return kind != NULL && (kind->traits & REDUCTION_CHOOSES) && needs_proviso(kind, shape) &&
          (options->order.kind->traits & FRONTIER_NUMBERED) && options->forget.kind == NULL;
 }
 
+/* REDUCTION_CHOOSES is the trait of partial order reduction. A secondary reduction, such as
+ * sleep sets, is applied on top of it, except in a product with a claim. */
 bool reducer_open(struct reducer *r, const struct ts_shape *shape,
                   const struct search_options *options, struct budget *budget) {
   const struct reduction_kind *kind = options->reduce.kind;

@@ -100,6 +100,9 @@ static bool push(struct reduction *r, const struct open *open) {
   return true;
 }
 
+/* Brings the path in line with the depth-first stack, pushing the state if it is fired for the
+ * first time, and returns its sleep set. With sleep:2 (r->removes) nothing is skipped here;
+ * sleep_fired() drops the rows. */
 static const uint64_t *sleep_skip(struct reduction *r, const struct open *open) {
   bool begins = open_is_unfired(open);
   uint64_t keep = open->depth + !begins;

@@ -164,6 +164,8 @@ static const uint64_t *find_skipped(struct reduction *r) {
   return found == 0 ? NULL : r->skip;
 }
 
+/* Brings the path and its summary in line with the depth-first stack, pushing the state if it
+ * is fired for the first time. Returns the actions to skip there. */
 static const uint64_t *tnf_skip(struct reduction *r, const struct open *open) {
   bool begins = open_is_unfired(open);
   uint64_t keep = open->depth + !begins;

@@ -35,6 +35,9 @@ struct elements {
 
 /* ---- keys ---- */
 
+/* A key is an array index of the form slot + offset. A step or guard with keys gets one more
+ * row for each combination of the elements that they can select, and the state determines which
+ * row applies. */
 static bool is_key(const struct index_key *key, uint32_t slot, int32_t offset) {
   return key->slot == slot && key->offset == offset;
 }
@@ -49,6 +52,7 @@ static void add_key(struct index_keys *keys, uint32_t slot, int32_t offset, uint
     keys->key[keys->n++] = (struct index_key){slot, offset, length};
 }
 
+/* The number of combinations of elements, or 0 if there are too many. */
 static uint32_t n_elements(const struct index_keys *keys) {
   uint64_t n = 1;
   for (uint32_t i = 0; i < keys->n; i++)
@@ -68,7 +72,7 @@ static void assign_rows(struct index_keys *keys, uint32_t *n) {
 }
 
 /* Adds the index of an element term as a key, if it is a slot, or a slot plus or minus a
- * constant. */
+ * constant. Terms are in postfix order, so the index ends just before `element`. */
 static void add_index(struct index_keys *keys, const struct ts_term *first,
                       const struct ts_term *element) {
   const struct ts_term *t = element - 1;

@@ -13,6 +13,8 @@
 
 #define TABLE_SHARE 16u /* the tables by item may each take 1/16 of the budget */
 
+/* An item is a variable, channel or the like. m->user[item] is one of these, or 1 + the only
+ * process that accesses it. */
 enum { UNUSED = 0, MANY = UINT32_MAX };
 
 /* ---- shared items and predecessors ---- */
@@ -22,6 +24,7 @@ static void note_user(struct backward_reach *m, uint32_t step, uint32_t item) {
   *user = *user == UNUSED || *user == process ? process : MANY;
 }
 
+/* Numbers the items that several processes access. The others get TS_NONE. */
 static void number_shared(struct backward_reach *m) {
   const struct ts_control *c = m->control;
   for (uint32_t s = 0; s < c->n_steps; s++) {
@@ -92,6 +95,8 @@ static void reach_location(struct backward_reach *m, uint32_t location) {
   reach_backward(m, n);
 }
 
+/* Sets `seen` to the locations that can reach a step of the bit set `row`, ignoring the steps
+ * of `process`. */
 void backward_reach_steps(struct backward_reach *m, const uint64_t *row, uint32_t process) {
   uint32_t n = 0;
   memset(m->seen, 0, m->words * sizeof *m->seen);
@@ -155,6 +160,9 @@ static uint32_t n_preds(const struct ts_control *c) {
   return c->n_steps + c->starts.start[c->n_steps];
 }
 
+/* Computes, for each shared item and kind of access, the locations that can reach such an
+ * access (`by_access`) or a conflicting one (`by_conflict`). False if memory ran out, or if the
+ * tables would be too large, which is reported by putting `work` over its limit. */
 bool backward_reach_find_items(struct backward_reach *m) {
   number_shared(m);
   m->work += item_sets_bytes(m) > budget_limit(m->budget) / TABLE_SHARE

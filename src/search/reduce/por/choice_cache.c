@@ -43,7 +43,9 @@ static bool is_slot_of(const struct ts_process *it, uint32_t slot) {
   return it->location_slot == slot || it->live_slot == slot || it->tag_slot == slot;
 }
 
-/* Adds a slot's bytes to the control words. False if there are too many words. */
+/* Adds the bytes of a slot (one number in the state vector) to the control words. These are the
+ * 64-bit words of the state that give the processes' locations, each with a mask of the
+ * relevant bytes. False if there are too many words. */
 static bool add_slot(struct choice_cache *r, const struct ts_slot *slot) {
   for (uint32_t i = slot->offset; i < slot->offset + slot->bytes; i++) {
     uint32_t k = 0;
@@ -155,6 +157,9 @@ static inline uint64_t read_word(const struct control_word *control, const uint8
   return word & control->mask;
 }
 
+/* Finds or adds the control of the current state. Here and below, a link to an entry is its
+ * index plus 1, and 0 means none. rate[0] is the hit rate of controls, and the others are by
+ * strategy. */
 void choice_cache_begin(struct choice_cache *r, uint32_t length) {
   uint64_t now[MAX_WORDS], sum = 0;
   const uint32_t n = r->n_words;
@@ -181,6 +186,8 @@ void choice_cache_begin(struct choice_cache *r, uint32_t length) {
   r->this_control = at;
 }
 
+/* The *n processes that have only local steps under this control, or NULL if they are not
+ * cached. */
 const uint32_t *choice_cache_local(const struct choice_cache *r, uint32_t *n) {
   if (r->this_control == 0 || r->controls[r->this_control - 1].n_local == TS_NONE)
     return NULL;
@@ -244,6 +251,9 @@ static uint32_t child_of(const struct choice_cache *r, uint32_t at, uint32_t ans
   return next;
 }
 
+/* Walks the strategy's decision tree, answering each query in the current state. A leaf has the
+ * index of its choice in `first`. A miss returns NULL and starts logging queries, for
+ * choice_cache_add(). */
 const struct reduction_choice *choice_cache_find(struct choice_cache *r,
                                                  enum por_strategy strategy,
                                                  const struct ts_edge *edge, uint32_t n) {
@@ -282,6 +292,7 @@ static uint32_t follow(struct choice_cache *r, uint32_t *root, uint32_t at, uint
   return add_node(r, at == 0 ? root : &r->node[at - 1].first, query, answer);
 }
 
+/* Adds the logged queries as a path in the decision tree, with the choice at its leaf. */
 void choice_cache_add(struct choice_cache *r, enum por_strategy strategy,
                       const struct reduction_choice *choice) {
   struct guard_cache *guards = r->guards;

@@ -81,6 +81,9 @@ static bool expand(struct conflict *c, const struct relations *relations) {
   return true;
 }
 
+/* Computes the sets for the collapsed control, and falls back to full conflict if that is
+ * abandoned too. With `words` 0, the bit matrices are ignored and only the data that steps
+ * access counts. */
 static struct conflict *open_collapsed(const struct relations *relations,
                                        const struct ts_control *control,
                                        struct budget *budget) {

@@ -120,6 +120,8 @@ static bool is_visible(const struct ts_control *c, uint32_t step) {
   return false;
 }
 
+/* A step has a set for each of these cases. MISMATCH is a receive whose channel is not empty,
+ * but whose first message does not match. */
 enum step_state { ENABLED, DISABLED, MISMATCH };
 
 /* The kinds of access to the item that may enable a step in this state. */
@@ -175,8 +177,9 @@ static void add_steps(struct conflict_builder *m, uint32_t step, const struct st
 }
 
 /* Computes a step's set from matrix row `number`, and stores the set's number in *set. The
- * step's own process is left out, since it is in the process set anyway. Fails as intern_row()
- * does. */
+ * step's own process is left out, since it is in the process set anyway. r->words is 0 if there
+ * are no matrices. Bit n_locations says that the step is visible or closes a cycle. Fails as
+ * intern_row() does. */
 static bool make_row(struct conflict_builder *m, uint32_t step, enum step_state state,
                      uint32_t number, uint32_t *set) {
   const struct ts_control *c = m->control;
@@ -216,7 +219,8 @@ static bool make_guard_row(struct conflict_builder *m, uint32_t step, uint32_t g
   return intern_row(m, &m->conflict->guard[number]);
 }
 
-/* Row i of step or guard `number`: first its general row, then those for its elements. */
+/* Row i of step or guard `number`: first its general row, then one for each combination of
+ * array elements that it can index. */
 static uint32_t row_number(const struct index_keys *keys, uint32_t number, uint32_t i) {
   return i == 0 ? number : keys->first + i - 1;
 }
@@ -233,6 +237,7 @@ static bool make_guard_sets(struct conflict_builder *m) {
   return true;
 }
 
+/* Computes all sets. The empty set is added first, so that it has the number 0. */
 static bool make_sets(struct conflict_builder *m) {
   struct conflict *c = m->conflict;
   uint32_t number;

@@ -37,6 +37,10 @@ enum {
  * off would then be reached after all. */
 static const double DECAY = 0.75;
 
+/* A turn is one expanded state. At each judgement, the strategies that do not pay are stopped.
+ * The evidence is notes, which are hashes of sampled states that the search may or may not
+ * reach later: targets of skipped events, and the ends of short unreduced walks. m->lost counts
+ * the ends that are unreached so far. */
 void cost_model_open(struct cost_model *m, const struct search_reduce_options *options) {
   memset(m, 0, sizeof *m);
   m->judge_at = options->judge_at == 0 ? FIRST_JUDGE : options->judge_at;
@@ -67,6 +71,7 @@ uint64_t cost_model_estimate_skipped(const struct cost_model *m, uint64_t fired)
   return events > fired ? events - fired : 1;
 }
 
+/* Records a try that skipped events. True if the caller should note the target of one. */
 bool cost_model_won(struct cost_model *m, enum por_strategy strategy, uint64_t skipped) {
   struct strategy_cost *g = &m->strategy[strategy];
   uint64_t every = 1 + m->judge_at / (32 * COST_MODEL_NOTES);
@@ -77,6 +82,8 @@ bool cost_model_won(struct cost_model *m, enum por_strategy strategy, uint64_t s
          wins % every == 0;
 }
 
+/* `by` is the strategy that skipped the state, or POR_STRATEGIES for the end of a walk. The
+ * filter is a Bloom filter of the notes. */
 static void keep_note(struct cost_model *m, uint32_t by, uint64_t raw) {
   m->note[m->n_notes] = raw;
   m->by[m->n_notes] = (uint8_t)by;
@@ -194,6 +201,8 @@ static void judge(struct cost_model *m) {
   m->sample = 2 * m->sample < m->max_sample ? 2 * m->sample : m->max_sample;
 }
 
+/* Judges if that is due, and recomputes `tries`, the bit set of strategies to try. One that
+ * rarely succeeds is tried only in one of every m->sample states. */
 void cost_model_update(struct cost_model *m) {
   if (m->full_states >= RECENT) {
     m->full_states /= 2;
@@ -215,6 +224,8 @@ void cost_model_update(struct cost_model *m) {
 }
 
 #define FIELD(...) RECORD_FIELD(struct strategy_cost, __VA_ARGS__)
+/* A row gives a field's name in a checkpoint, its member, and its offset in older files, which
+ * have no names (base/record.h). */
 static const struct record_field strategy_fields[] = {
     FIELD("tried", tried, 0),
     FIELD("won", won, 8),

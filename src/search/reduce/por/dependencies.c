@@ -16,6 +16,8 @@
 
 /* ---- memory ---- */
 
+/* n->set holds a lower and an upper bound for each cache entry, and for one more entry that
+ * takes uncached results. The scratch sets `all`, `any` and `result` follow. */
 static size_t set_bytes(const struct dependencies *n) {
   return (2 * (size_t)(DEPENDENCY_ENTRIES + 1) + 3) * n->words * sizeof *n->set;
 }
@@ -57,6 +59,7 @@ void dependencies_close(struct dependencies *n) {
 
 /* ---- bounds ---- */
 
+/* A stamp identifies the current state, so the marks of earlier states need not be cleared. */
 static bool is_enabled(const struct dependencies *n, uint32_t step) {
   return n->enabled[step] == n->guards->stamp;
 }
@@ -93,7 +96,7 @@ static void for_enabled(struct dependencies *n, uint32_t step) {
     may_need(n, n->conflict->enabled[step]);
 }
 
-/* Likewise, if it is disabled. */
+/* Likewise, if it is disabled. Set 0 is empty: no other process can enable the step. */
 static void for_disabled(struct dependencies *n, uint32_t step) {
   const struct conflict *c = n->conflict;
   begin(n);
@@ -135,6 +138,8 @@ static void add_step(struct dependencies *n, uint32_t step, uint64_t *lower, uin
   }
 }
 
+/* Computes the bounds for a key into a cache entry. `undecided` gets a bit for each step of the
+ * location that may need more than the lower bound. */
 void dependencies_fill(struct dependencies *n, struct dependency_key key, uint32_t entry) {
   const uint32_t *first = n->control->first_step + key.location;
   uint64_t *lower = n->set + 2 * (size_t)entry * n->words, *upper = lower + n->words,
@@ -206,6 +211,8 @@ static void resolve_step(struct dependencies *n, uint32_t step, const uint64_t *
     bits_unite(n->words, n->result, enabling_set(n, step, at, work));
 }
 
+/* The locations that the undecided steps need in the current state, whose processes are at the
+ * locations in `at`. Together with the lower bound, this is the exact set. */
 const uint64_t *dependencies_resolve(struct dependencies *n, struct dependency_key key,
                                      uint64_t undecided, const uint64_t *at, uint64_t *work) {
   const uint32_t *first = n->control->first_step + key.location;

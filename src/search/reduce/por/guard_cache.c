@@ -45,7 +45,9 @@ static uint8_t mirrored(uint8_t relation) {
   }
 }
 
-/* Adds a test that compares a slot with a constant or slot, and returns its number. */
+/* Adds a test that compares a slot with a constant or slot, and returns its number. If the
+ * slots are unsigned bytes, the test holds their offsets in the state; otherwise it is "wide"
+ * and holds their numbers. */
 static uint32_t add_relation(struct guard_cache *s, uint8_t relation,
                              const struct ts_term *slot, const struct ts_term *other,
                              uint32_t yes, uint32_t no) {
@@ -62,7 +64,8 @@ static uint32_t add_relation(struct guard_cache *s, uint8_t relation,
   return add_test(s, test);
 }
 
-/* The first term of the subexpression that ends before `end`. */
+/* The first term of the subexpression that ends before `end`. The kinds from TS_TERM_ADD on are
+ * the binary operators. */
 static uint32_t find_start(const struct ts_term *term, uint32_t end) {
   uint32_t missing = 1;
   while (missing > 0) {
@@ -75,7 +78,9 @@ static uint32_t find_start(const struct ts_term *term, uint32_t end) {
   return end;
 }
 
-/* Like add_tests(), for a subexpression whose operator is not `and`, `or` or `not`. */
+/* Like add_tests(), for a subexpression whose operator is not `and`, `or` or `not`. Anything
+ * but a constant, a slot or a simple comparison becomes a GUARD_TERMS test, which holds the
+ * first term and their count, and is interpreted. */
 static uint32_t add_leaf(struct terms *t, uint32_t yes, uint32_t no) {
   static const struct ts_term zero = {TS_TERM_CONST, 0, 0};
   struct guard_cache *s = t->cache;
@@ -172,6 +177,7 @@ static bool passes(const struct guard_cache *s, const struct guard_test *t) {
                            t->is_slot ? (int32_t)ts_value(&slot[t->other], s->row) : t->other);
 }
 
+/* Follows the tests to GUARD_TRUE or GUARD_FALSE, which are above all test numbers. */
 bool guard_cache_evaluate(const struct guard_cache *s, uint32_t guard) {
   uint32_t at = s->first[guard];
   while (at < GUARD_TRUE) {
@@ -193,6 +199,8 @@ void guard_cache_log(struct guard_cache *s, uint32_t query) {
     s->overflowed = true;
 }
 
+/* The high bits of a query say what it asks: whether a guard holds (no bit), the value of a
+ * slot, or whether a slot is nonzero. The low bits are the number of the guard or slot. */
 uint32_t guard_cache_answer(struct guard_cache *s, uint32_t query) {
   uint32_t number = query & (GUARD_QUERY_VALUE - 1);
   if (query < GUARD_QUERY_VALUE)
@@ -201,6 +209,8 @@ uint32_t guard_cache_answer(struct guard_cache *s, uint32_t query) {
   return query & GUARD_QUERY_NONZERO ? value != 0 : (uint32_t)value;
 }
 
+/* The row of a matrix (relations.h) for the array elements that the indices in `keys` select in
+ * this state, or the general `row` if an index is out of range. */
 uint32_t guard_cache_row(struct guard_cache *s, const struct relations *r,
                          const struct index_keys *keys, uint32_t row) {
   uint32_t at = 0;

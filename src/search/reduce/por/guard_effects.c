@@ -70,7 +70,8 @@ static bool scan_slot(struct guard_effects *a, uint32_t slot, struct operand *op
   return add_slot(a, slot) && (value == NULL || add_const(a, *value));
 }
 
-/* Applies a binary operator; the result replaces `left`. */
+/* Applies a binary operator; the result replaces `left`. The guard stays "simple" if the
+ * operator is `and` or `or` (the kinds from TS_TERM_AND on), or compares with a known value. */
 static bool scan_binary(struct guard_effects *a, enum ts_term_kind kind, struct operand *left,
                         const struct operand *right) {
   bool compares = kind >= TS_TERM_LT && kind <= TS_TERM_NE, joins = kind >= TS_TERM_AND;
@@ -221,7 +222,8 @@ static void make_trial(const struct guard_effects *a, uint32_t slot, enum write_
     t->after[t->n_after++] = (int32_t)v;
 }
 
-/* True if some combination of values for the slots from `k` on may change the guard to `to`. */
+/* True if some combination of values for the slots from `k` on may change the guard to `to`. An
+ * unknown value of -1 counts as either truth value. */
 static bool try_from(const struct guard_effects *a, const struct trial *trial, uint32_t k,
                      int32_t *before, int32_t *after, bool to) {
   if (k == a->n) {

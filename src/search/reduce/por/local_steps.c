@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+/* Fills `others` with a bitmap of `words` words for each process: the actions in which it takes
+ * no part. */
 void local_steps_other_actions(const struct ts_shape *shape, uint64_t *others, uint32_t words) {
   const struct ts_control *c = shape->control;
   memset(others, 0xFF, (size_t)c->n_processes * words * sizeof *others);
@@ -26,8 +28,13 @@ static bool is_exclusive(const struct ts_control *c, uint32_t step) {
   return false;
 }
 
-/* If a location has a single step, its enablers do not matter, because the set is used only
- * when that step is enabled. This makes an operation on an `xr` or `xs` channel local. */
+/* Sets is_local for each location. conflict->enabled[s] numbers the set of locations from which
+ * another process can conflict with step s, and disabled[s] that from which it can enable s;
+ * set 0 is empty.
+ *
+ * If a location has a single step, its enablers do not matter, because the set is used only
+ * when that step is enabled. This makes an operation on an `xr` or `xs` channel local.
+ */
 void local_steps_find(const struct conflict *conflict, bool *is_local) {
   const struct ts_control *c = conflict->control;
   for (uint32_t l = 0; l < c->n_locations; l++) {
@@ -40,6 +47,8 @@ void local_steps_find(const struct conflict *conflict, bool *is_local) {
   }
 }
 
+/* True if every process has one location and always exists, so that the locations are the same
+ * in all states. */
 bool local_steps_is_static(const struct ts_control *c) {
   bool is_static = c->n_locations == c->n_processes;
   for (uint32_t i = 0; i < c->n_processes; i++)

@@ -54,7 +54,8 @@ static void number_columns(struct conflict *c, const uint64_t *hash, uint32_t *f
 }
 
 /* Rewrites the sets in place with the new bits, and shrinks their array. `row` is scratch
- * space. */
+ * space. The bit after the locations, which says that a step is visible to the property or
+ * closes a cycle, stays last. */
 static bool fold_sets(struct conflict *c, const uint32_t *first, uint64_t *row) {
   uint32_t old = c->words, words = BITS_WORDS(c->visible_bit + 1);
   for (uint32_t i = 0; i < c->n_sets; i++) {

@@ -155,6 +155,8 @@ static void ensure_view(struct reduction *r) {
   r->has_view = true;
 }
 
+/* Begins the choice for a state, and lists the processes that have only local steps. Returns
+ * the cost, in steps examined. */
 static uint64_t por_enter_state(struct reduction *r, const uint8_t *row, uint32_t length) {
   if (r->control == NULL)
     return 0;
@@ -174,6 +176,8 @@ static uint64_t por_enter_state(struct reduction *r, const uint8_t *row, uint32_
   return r->view.is_static ? 1 : r->control->n_processes;
 }
 
+/* Offers the next process that has only local steps: returns the actions to skip, which are
+ * those in which it takes no part, or NULL if none is left. */
 static const uint64_t *por_guess(struct reduction *r) {
   if (r->next == r->n_local)
     return NULL;
@@ -354,6 +358,8 @@ static const uint64_t *stubborn_set(struct reduction *r, uint32_t which, uint64_
   return r->skip;
 }
 
+/* The actions to skip under a strategy's set number `which`, best first, or NULL. For process
+ * sets, only the best is computed until another is asked for. */
 static const uint64_t *por_choose(struct reduction *r, enum por_strategy strategy,
                                   uint32_t which, uint64_t *work) {
   if (strategy == POR_LOCAL)

@@ -60,6 +60,8 @@ static uint32_t byte_of(const struct process_view *p, uint32_t slot) {
   return s != NULL && s->bytes == 1 && !s->is_signed ? s->offset : TS_NONE;
 }
 
+/* A reader is "plain" if a process's location and liveness can be read from single bytes of the
+ * state, which is the fast path of read_location(). */
 static void make_readers(struct process_view *p) {
   for (uint32_t i = 0; i < p->control->n_processes; i++) {
     const struct ts_process *it = &p->control->process[i];
@@ -134,6 +136,8 @@ static inline uint32_t value_of(const struct process_view *p, uint32_t slot,
   return s->bytes == 1 && !s->is_signed ? row[s->offset] : (uint32_t)ts_value(s, row);
 }
 
+/* A process is live if the count in its live_slot exceeds its number, and its tag_slot holds
+ * its tag. Either slot may be absent. */
 static bool is_live(const struct process_view *p, const struct ts_process *it,
                     const uint8_t *row) {
   return (it->live_slot == TS_NONE || value_of(p, it->live_slot, row) > it->number) &&
@@ -219,6 +223,9 @@ void process_view_read(struct process_view *p, const uint8_t *row) {
     read_narrow(p, row);
 }
 
+/* Marks the steps of these events as enabled, by the stamp of the current state. An action
+ * lists the steps that it may take, of which those at the current locations count. `active`
+ * collects the processes that have an event. */
 void process_view_add_events(struct process_view *p, const struct ts_edge *edge, uint32_t n) {
   const uint32_t *start = p->control->action_steps.start, *location = p->location;
   struct view_process *process = p->process;

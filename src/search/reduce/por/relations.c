@@ -78,6 +78,8 @@ void relations_close(struct relations *r) {
   budget_free(r->budget, BUDGET_OTHER, r, sizeof *r);
 }
 
+/* Frees the matrices, which took too much work. With `words` 0, dependence is decided only from
+ * the data that steps access. */
 void relations_drop_rows(struct relations *r) {
   close_all_rows(r);
   r->words = 0;
@@ -171,7 +173,8 @@ static void make_actions(struct relations *r) {
       r->action[r->first_action[of->item[i] + 1]++] = a;
 }
 
-/* Fills in relations.channel. */
+/* Fills in relations.channel: for a receive, the slot of the state that is nonzero while its
+ * channel has a message; otherwise TS_NONE. */
 static void find_channels(struct relations *r) {
   const struct ts_control *c = r->control;
   for (uint32_t k = 0; k < c->n_steps; k++) {

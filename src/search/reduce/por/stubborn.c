@@ -308,6 +308,8 @@ static void keep_set(struct stubborn *s) {
     s->found[w] = s->set[w] & s->enabled[w];
 }
 
+/* Finds up to SETS stubborn sets, smallest first, and returns their number. There are none if
+ * the relations were too large to compute (`words` is 0). */
 uint32_t stubborn_find(struct stubborn *s, const struct stubborn_state *state, uint64_t *work) {
   const struct ts_control *c = s->control;
   s->n_found = 0;
@@ -333,6 +335,7 @@ uint32_t stubborn_find(struct stubborn *s, const struct stubborn_state *state, u
   return s->n_found;
 }
 
+/* Clears in the bitmap `skip` the actions of the enabled steps of set `which`. */
 void stubborn_keep(const struct stubborn *s, uint32_t which, uint64_t *skip) {
   const uint64_t *found = s->found + which * (size_t)s->words;
   const struct relations *r = s->relations;

@@ -35,6 +35,8 @@ void queue_proviso_add(struct queue_proviso *q, uint64_t number, struct budget *
   add_bits(q, number / 64, UINT64_C(1) << number % 64, budget);
 }
 
+/* Called before an attempt to reduce state `number`. The states since the previous attempt were
+ * fully expanded, so bits [q->next, number) are set, a word at a time. */
 void queue_proviso_advance(struct queue_proviso *q, uint64_t number, struct budget *budget) {
   for (uint64_t i = q->next; i < number; i += 64 - i % 64)
     add_bits(q, i / 64, bits_lowest(number - i < 64 ? (uint32_t)(number - i) : 64) << i % 64,

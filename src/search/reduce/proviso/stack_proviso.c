@@ -9,7 +9,10 @@
 
 #include "base/array.h"
 
-enum { FIRST = 16 }; /* states of each segment that are searched linearly */
+/* The hashes of the first FIRST states of each segment are in the array s->first, which is
+ * searched linearly. The others are in s->rest, a stack with a hash table. s->end is the depth
+ * after the topmost recorded state. */
+enum { FIRST = 16 };
 
 static uint64_t n_first_of(const struct reduced_segment *segment) {
   return segment->n < FIRST ? segment->n : FIRST;
