@@ -247,7 +247,8 @@ static void tree_find(struct store_work *work, struct rows *rows, uint32_t from,
       cleary_prefetch(&s->root, key[i].order);
     }
     for (uint32_t i = 0; i < n; i++) {
-      bool found = has_both_parts(ref[from + i]) && cleary_has(&s->root, key[i]);
+      bool found =
+          (s->one_leaf || has_both_parts(ref[from + i])) && cleary_has(&s->root, key[i]);
       rows->answer[from + i] = found ? STORE_OLD : STORE_NEW;
       if (!found)
         ref[from + i] = STORE_NONE;

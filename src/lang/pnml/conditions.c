@@ -128,8 +128,9 @@ const struct symmetric_condition *reader_condition(struct reader *r,
                                                    struct symmetric_transition *transition) {
   if (xml_is(node, "booleanconstant")) {
     const char *value = xml_attribute(node, "value");
-    return make(r,
-                value != NULL && strcmp(value, "true") == 0 ? SYMMETRIC_TRUE : SYMMETRIC_FALSE);
+    const bool is_true =
+        value != NULL && (strcmp(value, "true") == 0 || strcmp(value, "1") == 0);
+    return make(r, is_true ? SYMMETRIC_TRUE : SYMMETRIC_FALSE);
   }
   for (size_t i = 0; i < sizeof operators / sizeof *operators; i++)
     if (xml_is(node, operators[i].name))

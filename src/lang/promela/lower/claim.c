@@ -264,16 +264,16 @@ static void expand(struct claim_builder *c, const struct flow_node *node,
     const struct flow_node *origin = list->at[i].origin;
     struct claim_path here = *r;
     struct claim_cube guard, others = {0, 0};
-    if (origin->kind == FLOW_DSTEP) {
-      expand(c, flow_start(origin->parts.at[0]), r);
-      continue;
-    }
     if (origin->kind == FLOW_END || !guard_of(c, origin, &guard))
       continue;
     if (is_else(origin) ? !earlier_blocked(c, list, list->n, false, &others)
                         : !earlier_blocked(c, list, i, node->dstep == NULL, &others))
       continue;
-    if (conjoin(&here.cube, guard) && conjoin(&here.cube, others))
+    if (!conjoin(&here.cube, guard) || !conjoin(&here.cube, others))
+      continue;
+    if (origin->kind == FLOW_DSTEP)
+      expand(c, flow_start(origin->parts.at[0]), &here);
+    else
       take_step(c, origin, &here);
   }
 }
