@@ -353,10 +353,12 @@ static bool has_provided(const struct ir_model *model) {
 
 /* `_ = e` is also represented as a print. */
 static bool has_failing_print(const struct ir_edge *edge) {
-  for (const struct ir_effect *e = edge->effect; e < edge->effect + edge->n_effects; e++)
+  for (uint32_t k = 0; k < edge->n_effects; k++) {
+    const struct ir_effect *e = &edge->effect[k];
     for (uint32_t i = 0; e->kind == IR_PRINT && i < e->n_arguments; i++)
       if (ir_may_fail(e->argument[i]))
         return true;
+  }
   return false;
 }
 
