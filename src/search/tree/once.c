@@ -4,7 +4,7 @@
  * once it is expanded and no further event can lead to it. A row is one successor state in a
  * batch, and the order holds the states that are still to be expanded.
  *
- * The method is told when an event arrives at its target, and when a state no longer has to be
+ * The method is called when an event reaches its target, and when a state no longer has to be
  * kept as open. Normally that is as soon as the state has been fired, because the order has a
  * copy and rows do not refer to their stored parents (see search/order.c). If the order works
  * on a tree, it is when the node is closed, because the state may be handed out several times
