@@ -33,8 +33,9 @@ enum format {
   OLDEST = 14,
   SEQUENTIAL = 15,  /* the last without partitions */
   UNNAMED_SET = 17, /* the last with raw structs; 16 is its single-file form */
-  FORMAT = 18,
-  SET_FORMAT = 19 /* FORMAT, written by several ranks */
+  BASIC_SET = 19,   /* the last with only the basic reductions; 18 is its single-file form */
+  FORMAT = 20,
+  SET_FORMAT = 21 /* FORMAT, written by several ranks */
 };
 
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
@@ -45,6 +46,7 @@ enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
 static const struct record_field stage_fields[] = {
     FIELD("merging", merging, 0),
     FIELD("is_automatic", is_automatic, 8),
+    FIELD("is_basic", is_basic, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -92,11 +94,12 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
   l->process_slots = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  c->stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY};
+  c->stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY, .is_basic = true};
   c->has_job = c->format > OLDEST;
   c->has_partitions = c->format > SEQUENTIAL;
   if (c->format > OLDEST)
     record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
+  l->is_basic = c->stage.is_basic != 0;
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);
@@ -311,7 +314,7 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
   if (why != NULL || c->resume == NULL)
     return why;
   c->format = read_file(c->sink, c->resume);
-  if (c->format == SET_FORMAT || c->format == UNNAMED_SET)
+  if (c->format == SET_FORMAT || c->format == BASIC_SET || c->format == UNNAMED_SET)
     take_manifest(c);
   else if (c->ranks != NULL)
     sink_refuse(c->sink, "was written without --mpi: resume it without");

@@ -18,6 +18,7 @@
 struct checkpoint_stage {
   uint64_t merging;      /* enum ts_merging */
   uint64_t is_automatic; /* 0, or a CHECKPOINT_PLAN constant */
+  uint64_t is_basic;     /* as in struct loaded */
 };
 
 /* Versions of the automatic plan. The first searches bit stores breadth-first. */

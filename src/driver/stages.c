@@ -107,7 +107,8 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
   plan_begin(p, task, 0);
   if (p->o->value[OPTION_REDUCE].given)
     return found;
-  struct loaded chosen = {.how = l->how, .checked = l->checked};
+  struct loaded chosen = {
+      .o = l->o, .how = l->how, .checked = l->checked, .is_basic = l->is_basic};
   struct search_options search = p->search;
   struct rules_case judged = p->methods.combination;
   judged.search = &search;
@@ -121,8 +122,7 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
     found.obstacle.reductions &= PLAN_POR;
   }
   const unsigned off = found.obstacle.reductions;
-  found.of_model = chosen.reductions & ~((off & PLAN_MERGE ? (unsigned)IR_MERGE : 0u) |
-                                         (off & PLAN_DEAD ? (unsigned)IR_DEAD : 0u));
+  found.of_model = off & PLAN_DEAD ? 0 : chosen.reductions & ~(off / PLAN_MERGE);
   found.drops_fairness = found.obstacle.cause == fairness && search.reduce.kind != NULL;
   found.kind = (off & PLAN_POR) && !found.drops_fairness ? NULL : search.reduce.kind;
   return found;

@@ -31,8 +31,9 @@ static const char *why_unsearched(const struct job *job, const struct job_task *
 }
 
 static unsigned reductions_of(const struct attempt *a) {
-  return (a->result.stats.por.is_used ? PLAN_POR : 0u) | (a->n_merged > 0 ? PLAN_MERGE : 0u) |
-         (a->n_cleared > 0 ? PLAN_DEAD : 0u);
+  const struct ir_model *model = a->variant->loaded->model;
+  return (a->result.stats.por.is_used ? PLAN_POR : 0u) |
+         (model != NULL ? model->applied * PLAN_MERGE : 0u);
 }
 
 static void answer_all(struct summary *s, struct job *job) {

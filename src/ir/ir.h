@@ -39,7 +39,10 @@ struct ir_names {
 /* Optimisations of the IR that reduce the number of states. See opt/opt.h. */
 enum ir_reduction {
   IR_MERGE = 1, /* statement merging: a local step is joined to the step before it */
-  IR_DEAD = 2   /* dead variables, which are written before their next read, are set to zero */
+  IR_DEAD = 2,  /* dead variables, which are written before their next read, are set to zero */
+  IR_SLICE = 4, /* data that cannot affect a verdict is neither computed nor stored */
+  IR_JOIN = 8,  /* paths through an atomic sequence are joined where they meet */
+  IR_CALLS = 16 /* a process that has reached its end is removed at once */
 };
 
 struct ir_model {
@@ -62,6 +65,7 @@ struct ir_model {
   const struct observed *assumed;   /* assumed in computing predecessors, or NULL */
   unsigned reductions;              /* enum ir_reduction: those to apply */
   unsigned checked; /* likewise: not applied, but the self-check tests their facts */
+  unsigned applied; /* likewise: those that changed this model */
   enum ts_merging merging;
   bool merges_unfairly; /* something was merged that TS_MERGE_FAIR would not merge */
   uint32_t n_merged;    /* edges into which a following edge was merged */

@@ -172,6 +172,8 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
   const struct ir_actions *actions = reduce(model, shape, &failure->why);
   if (actions == NULL)
     return NULL;
+  model->applied |=
+      (model->n_merged > 0 ? IR_MERGE : 0u) | (model->n_cleared > 0 ? IR_DEAD : 0u);
   if (model->checked & IR_MERGE)
     ir_merge_facts(model, actions, shape);
   if (model->checked & IR_DEAD)

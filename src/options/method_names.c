@@ -150,26 +150,23 @@ static bool reduce_pair(uint32_t i, struct method_value *v) {
 /* Lists the built-in values, then each reduction with its parameters and forced forms, and then
  * the pairs. */
 static bool reduce_value(uint32_t i, struct method_value *v) {
-  if (i == 0)
-    return plain_value(v, NAME_NONE, "explore all transitions");
-  if (i == 1)
-    return plain_value(v, "auto",
-                       "por, merge, dead and chain, where they preserve the property");
-  if (i == 2)
-    return plain_value(
-        v, "chain",
-        "chain reduction: with --forget, do not keep states that have a single successor");
-  if (i == 3)
-    return plain_value(
-        v, "merge",
-        "statement merging: join local steps to the preceding step and do not store "
-        "the states in between");
-  if (i == 4)
-    return plain_value(
-        v, "dead",
-        "dead variable elimination: reset local variables that will be written before "
-        "they are read again");
-  uint32_t at = 5;
+  static const char *const plain[][2] = {
+      {NAME_NONE, "explore all transitions"},
+      {"auto",
+       "por, merge, dead, slice, join, calls and chain, where they preserve the property"},
+      {"chain",
+       "chain reduction: with --forget, do not keep states that have a single successor"},
+      {"merge", "statement merging: join local steps to the preceding step and do not store "
+                "the states in between"},
+      {"dead", "dead variable elimination: reset local variables that will be written before "
+               "they are read again"},
+      {"slice",
+       "slicing: leave out the variables and message fields that cannot affect a verdict"},
+      {"join", "join the paths through an atomic sequence where they meet in the same state"},
+      {"calls", "remove a process as soon as it ends, if process numbers cannot matter"}};
+  uint32_t at = sizeof plain / sizeof *plain;
+  if (i < at)
+    return plain_value(v, plain[i][0], plain[i][1]);
   for (uint32_t k = 0; reduction_kinds[k] != NULL; k++) {
     const struct reduction_kind *kind = reduction_kinds[k];
     for (uint32_t n = 0; n < reduce_numbers(kind); n++) {

@@ -32,7 +32,15 @@ enum option {
 
 /* Choices of CHOICE options, and bits of CHOICES options, in their order. */
 enum options_plan { OPTIONS_PLAN_AUTO, OPTIONS_PLAN_NONE };
-enum options_check { OPTIONS_INDEPENDENCE, OPTIONS_MERGE, OPTIONS_DEAD, OPTIONS_POR };
+enum options_check {
+  OPTIONS_INDEPENDENCE,
+  OPTIONS_MERGE,
+  OPTIONS_DEAD,
+  OPTIONS_POR,
+  OPTIONS_SLICE,
+  OPTIONS_JOIN,
+  OPTIONS_CALLS
+};
 enum options_shell { OPTIONS_BASH, OPTIONS_ZSH, OPTIONS_FISH };
 enum options_diagnostics {
   OPTIONS_DIAGNOSTICS_TEXT,

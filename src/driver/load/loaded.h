@@ -28,7 +28,10 @@ struct loaded {
   bool wants_control;  /* facts for partial order reduction, set before loaded_compile() */
   unsigned reductions; /* of the model (enum ir_reduction), set before loaded_compile() */
   enum ts_merging merging;
-  bool names_reductions;      /* the user named `merge` or `dead` */
+  /* The search continues a checkpoint of a format up to 19, so it must not add to that
+   * version's automatic reductions: por without fairness or never claims, merge and dead. */
+  bool is_basic;
+  bool names_reductions;      /* the user named a reduction of the model */
   bool names_por;             /* the user named partial order reduction */
   bool merges_unless_counted; /* drop IR_MERGE if a claim may count steps */
   unsigned checked;           /* the reductions whose facts --check tests */

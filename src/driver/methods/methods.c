@@ -314,10 +314,10 @@ static const char *judge(struct methods *m, const struct options *o, struct load
   if (why != NULL)
     return why;
   if (o->value[OPTION_CHECK].given) {
-    static const unsigned checked[] = {[OPTIONS_INDEPENDENCE] = 0,
-                                       [OPTIONS_MERGE] = IR_MERGE,
-                                       [OPTIONS_DEAD] = IR_DEAD,
-                                       [OPTIONS_POR] = 0};
+    static const unsigned checked[] = {
+        [OPTIONS_INDEPENDENCE] = 0, [OPTIONS_MERGE] = IR_MERGE, [OPTIONS_DEAD] = IR_DEAD,
+        [OPTIONS_POR] = 0,          [OPTIONS_SLICE] = IR_SLICE, [OPTIONS_JOIN] = IR_JOIN,
+        [OPTIONS_CALLS] = IR_CALLS};
     l->checked = checked[o->value[OPTION_CHECK].number];
   }
   const unsigned both = l->reductions & l->checked ? RULES_CHECKS_APPLIED : 0u;

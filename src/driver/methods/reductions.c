@@ -17,8 +17,9 @@
 #define NAME_CHAIN "chain"
 #define NAME_NONE  "none"
 #define NAME_AUTO  "auto"
-#define NAME_MERGE "merge"
-#define NAME_DEAD  "dead"
+
+/* By bit of enum ir_reduction. */
+static const char *const model_reduction[] = {"merge", "dead", "slice", "join", "calls"};
 
 /* The reduction of --reduce auto: partial order reduction, which has the trait
  * REDUCTION_CHOOSES. It saves states, and costs little where it has no effect. */
@@ -137,12 +138,13 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
 static const char *read_word(struct loaded *l, const char *word, const char *end,
                              struct search_options *search) {
   size_t length = (size_t)(end - word);
+  for (uint32_t i = 0; i < sizeof model_reduction / sizeof *model_reduction; i++)
+    if (is_word(word, length, model_reduction[i])) {
+      l->reductions |= 1u << i;
+      return NULL;
+    }
   if (is_word(word, length, NAME_CHAIN))
     search->forget.chain = true;
-  else if (is_word(word, length, NAME_MERGE))
-    l->reductions |= IR_MERGE;
-  else if (is_word(word, length, NAME_DEAD))
-    l->reductions |= IR_DEAD;
   else if (!is_word(word, length, NAME_NONE))
     return read_kind(l, word, end, search);
   return NULL;
@@ -230,6 +232,10 @@ void reductions_choose(struct loaded *l, struct search_options *search,
   if (!l->how.backward) /* predecessors of merged steps cost more to compute */
     choose_model_reduction(l, judged, IR_MERGE, RULES_MERGED);
   choose_model_reduction(l, judged, IR_DEAD, 0);
+  /* These would make distinct errors equal, and have no predecessor function. */
+  if (!l->is_basic && !options_keep_going(l->o) && !l->how.backward)
+    for (unsigned r = IR_SLICE; r <= IR_CALLS; r *= 2)
+      choose_model_reduction(l, judged, r, 0);
   l->merges_unless_counted = !merges && (l->reductions & IR_MERGE);
   const rules_set before = rules_all_broken(judged);
   const bool chains = search->forget.chain;

@@ -17,7 +17,7 @@ static void restore(struct ir_variable *v) {
 }
 
 void ir_unreduce(struct ir_model *m) {
-  m->n_merged = m->n_cleared = 0;
+  m->n_merged = m->n_cleared = m->applied = 0;
   m->merges_unfairly = false;
   ir_remove_exclusive_checks(m);
   for (uint32_t i = 0; i < m->n_globals; i++)

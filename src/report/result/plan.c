@@ -11,7 +11,7 @@
 #include <string.h>
 
 /* By bit of enum plan_reduction, as --reduce names them. */
-static const char *const reduction_name[] = {"por", "merge", "dead"};
+static const char *const reduction_name[] = {"por", "merge", "dead", "slice", "join", "calls"};
 enum { N_REDUCTIONS = sizeof reduction_name / sizeof *reduction_name };
 
 const char *plan_stage_name(enum plan_stage stage, unsigned reductions) {

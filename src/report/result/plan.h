@@ -12,7 +12,15 @@ enum plan_stage {
   PLAN_PROBE
 };
 
-enum plan_reduction { PLAN_POR = 1, PLAN_MERGE = 2, PLAN_DEAD = 4 };
+/* After PLAN_POR come the reductions of the model, in the order of enum ir_reduction. */
+enum plan_reduction {
+  PLAN_POR = 1,
+  PLAN_MERGE = 2,
+  PLAN_DEAD = 4,
+  PLAN_SLICE = 8,
+  PLAN_JOIN = 16,
+  PLAN_CALLS = 32
+};
 
 /* A feature that switches reductions off. */
 struct plan_obstacle {
