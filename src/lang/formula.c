@@ -6,6 +6,10 @@
  *
  * A language supplies a callback that turns one of its expressions into an atom (struct
  * language_atoms). All IR languages share the callback at the end of this file.
+ *
+ * HOA is the Hanoi omega-automata format, which other LTL translators write. Functions return
+ * false after reporting an error in `diag`. The text of each claim goes into the hash that
+ * identifies the model.
  */
 #include "lang/lang.h"
 #include "lang/ltl/claim.h"
@@ -47,6 +51,7 @@ static bool read_atom(void *context, struct diag *diag, struct span span, uint32
   return true;
 }
 
+/* Parses a formula and makes the claim that accepts the runs that violate it. */
 static bool formula_claim(struct arena *arena, struct diag *diag, const struct source *source,
                           const struct language_atoms *atoms, struct claim *claim) {
   struct atom_reader reading = {.arena = arena, .atoms = atoms};
@@ -67,6 +72,7 @@ static bool formula_claim(struct arena *arena, struct diag *diag, const struct s
   return fits;
 }
 
+/* Makes a claim of an automaton. Its propositions are expressions of the model's language. */
 static bool automaton_claim(struct arena *arena, struct diag *diag, const struct source *source,
                             const struct hoa *hoa, const struct language_atoms *atoms,
                             struct claim *claim) {
@@ -125,6 +131,8 @@ static bool read_claims(struct arena *arena, struct diag *diag, const struct sou
 
 /* ---- models that bypass the IR ---- */
 
+/* Appends the claims of the command line: first the formulas, then the automata from .hoa
+ * files. */
 bool language_read_claims(struct arena *arena, struct diag *diag,
                           const struct language_options *options,
                           const struct language_atoms *atoms, struct language_claims *claims) {

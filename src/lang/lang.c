@@ -1,5 +1,10 @@
-/* lang.c - detects the language of a model, and adds invariants and measures in any
- * language. */
+/* lang.c - detects the language of a model, and adds invariants and measures in any language.
+ *
+ * Each front end (Promela, DVE, PNML, C) exports a struct language, and `languages` lists them
+ * all. With the trait LANGUAGE_CHECKED, a front end translates to Cairn's intermediate
+ * representation: `parse` reads a model, and `read` an expression over its names. With
+ * LANGUAGE_RUNS, `open` builds a runnable transition system directly.
+ */
 #include "lang/lang.h"
 
 #include "base/interface.h"
@@ -16,11 +21,14 @@ static const struct interface_function functions[] = {
     INTERFACE(language, open, LANGUAGE_RUNS),
 };
 
+/* Checks that a language has the functions that its traits call for. Returns the name of the
+ * first that is missing or undeclared, or NULL. */
 const char *language_validate(const struct language *language) {
   return interface_mismatch(language, language->traits, functions,
                             sizeof functions / sizeof *functions);
 }
 
+/* `extensions` is a list separated by spaces. Case is ignored. */
 static bool has_extension(const char *path, const char *extensions) {
   size_t length = strlen(path);
   for (const char *at = extensions; *at != '\0';) {
@@ -40,6 +48,8 @@ const struct language *language_of_file(const char *path) {
   return NULL;
 }
 
+/* The first language that recognises the text, for a file without a known extension; or
+ * NULL. */
 const struct language *language_of_text(const struct source *source) {
   for (uint32_t i = 0; languages[i] != NULL; i++)
     if (languages[i]->recognises(source))
@@ -47,6 +57,8 @@ const struct language *language_of_text(const struct source *source) {
   return NULL;
 }
 
+/* Parses a condition from the command line that must hold in every state. False after errors,
+ * which are in `diag`. */
 bool language_add_invariant(const struct language *language, struct ir_model *model,
                             struct diag *diag, const struct source *source) {
   struct ir_expr *condition = language->read(model, diag, source);
@@ -55,7 +67,7 @@ bool language_add_invariant(const struct language *language, struct ir_model *mo
   return condition != NULL;
 }
 
-/* A measure is a numeric expression over a state. */
+/* Likewise for a measure, a numeric expression that the user wants evaluated in each state. */
 bool language_add_measure(const struct language *language, struct ir_model *model,
                           struct diag *diag, const struct source *source) {
   struct ir_expr *value = language->read(model, diag, source);

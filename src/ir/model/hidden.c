@@ -11,11 +11,17 @@
  *
  * When in doubt, a value counts as carried. An update such as `v = v + 1` is not a read: it
  * reveals nothing, and leaves the variable stale.
+ *
+ * A process is a graph of control locations and edges. An edge has a guard, at most one channel
+ * operation and a list of effects. IR_KEEPS_CONTROL marks an edge after which an atomic
+ * sequence continues, and IR_ENDS one that removes the process. IR_FOREIGN is a remote
+ * reference.
  */
 #include "ir/ir.h"
 
 #define HIDDEN_MAX_ELEMENTS 1024u /* longer arrays count as carried */
 
+/* The element that is being analysed; a scalar has only element 0. */
 struct query {
   const struct ir_model *model;
   const struct ir_variable *variable;
@@ -64,6 +70,7 @@ static bool operation_reads(const struct query *q, const struct ir_operation *o)
   return any;
 }
 
+/* True if the effects that initialise a new process of this type read the element. */
 static bool start_reads(const struct query *q, const struct ir_process *p) {
   bool any = false;
   for (uint32_t i = 0; i < p->n_starts && !any; i++)
@@ -158,6 +165,7 @@ static void mark_event_starts(const struct ir_model *m, const struct ir_process 
       stale[p->edge[i].to] = true;
 }
 
+/* True if the process may read the element while it is stale. */
 static bool process_carries(const struct query *q, const struct ir_process *p) {
   if (reads(q, p->provided) || start_reads(q, p))
     return true;
@@ -179,6 +187,7 @@ static bool process_carries(const struct query *q, const struct ir_process *p) {
   return false;
 }
 
+/* True if the expression may read any element of the variable. */
 bool ir_is_read(const struct ir_expr *e, const struct ir_variable *v) {
   bool any = false;
   for (uint32_t k = 0; k < v->length && !any; k++)
@@ -186,6 +195,8 @@ bool ir_is_read(const struct ir_expr *e, const struct ir_variable *v) {
   return any;
 }
 
+/* True if the global may carry a value, and so must not be hidden. Invariants and the atomic
+ * propositions of claims read stored states, so any use there counts. */
 bool ir_is_carried(const struct ir_model *m, const struct ir_variable *v) {
   if (v->length > HIDDEN_MAX_ELEMENTS)
     return true;

@@ -9,12 +9,14 @@
 
 #include "ts/ts.h"
 
+/* The size of a value in the state vector. NULL is an untyped message field. */
 uint32_t ir_type_bytes(const struct ir_type *type) {
   if (!type)
     return 4;
   return type->bits <= 8 ? 1 : type->bits <= 16 ? 2 : 4;
 }
 
+/* The file, line and column at which a range of the model's text begins. */
 struct ts_position ir_position(struct span span) {
   struct ts_position position = {NULL, 0, 0};
   if (span.source) {
@@ -25,8 +27,9 @@ struct ts_position ir_position(struct span span) {
   return position;
 }
 
-/* A channel is stored as one column per field, widest first. The count follows the columns that
- * are at least as wide as it is. */
+/* The byte offset and slot of one field of one buffered message. A channel is stored as one
+ * column per field, widest first, with a cell for each message that fits. The message count
+ * follows the columns that are at least as wide as it is. */
 struct ir_cell ir_channel_cell(const struct ir_channel *c, uint32_t message, uint32_t field) {
   const uint32_t bytes = ir_type_bytes(c->field[field]);
   struct ir_cell cell = {c->data_offset + message * bytes, c->data_slot + message};

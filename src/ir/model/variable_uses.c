@@ -1,16 +1,22 @@
 /* variable_uses.c - finds the users and readers of each variable.
  *
  * A template is a proctype, and a variable is *private* to it if nothing else uses the
- * variable. A measure is an expression that the user wants evaluated in each state.
+ * variable. Dead variable reduction may reset only variables that are private or never read.
+ * One pass over the model fills two arrays, `user` and `read`, indexed by the variable's number
+ * v->variable. n->process is the template being scanned, or NULL outside the system's
+ * processes.
  *
  * A variable is private to no template if it occurs in a remote reference (P[n]:x), a property,
- * a claim or a measure, or if it is a channel's handle. A variable that is only assigned or
+ * a claim or a measure (an expression that the user wants evaluated in each state), or if it is
+ * a channel's handle, the chan variable declared with it. A variable that is only assigned or
  * received into is never read.
  */
 #include "ir/model/variable_uses.h"
 
 #include "ts/ts.h"
 
+/* True if the variable is in the state vector. Constants are not, nor are the locals of a
+ * property automaton or of a template that never has a process. */
 bool uses_in_vector(const struct ir_model *m, const struct ir_variable *v) {
   return !v->is_const && v->length > 0 &&
          (v->owner == NULL ||
@@ -47,6 +53,8 @@ static void note_expr(struct variable_uses *n, const struct ir_expr *e, bool for
   note_expr(n, ir_third(e), false);
 }
 
+/* Records the target of an assignment or receive: the variable is used, but only its index is
+ * read. */
 static void note_target(struct variable_uses *n, const struct ir_expr *e) {
   if (e == NULL || (e->kind != IR_VARIABLE && e->kind != IR_ELEMENT)) {
     note_expr(n, e, false);
@@ -88,7 +96,9 @@ static void note_edge(struct variable_uses *n, const struct ir_edge *e) {
   note_effects(n, e->effect, e->n_effects);
 }
 
-/* Records the uses outside edges, which make a variable shared. */
+/* Records the uses outside edges, which make a variable shared: invariants, the propositions
+ * (atoms) and assignments (changes) of claims, measures, trace assertions, provided clauses,
+ * and xr/xs declarations. */
 static void note_observers(struct variable_uses *n, const struct ir_model *m) {
   n->process = NULL;
   for (uint32_t i = 0; i < m->n_properties; i++)
@@ -118,6 +128,8 @@ static void note_process(struct variable_uses *n, const struct ir_process *p) {
   note_effects(n, p->start, p->n_starts);
 }
 
+/* Fills *n for the whole model. `shape` describes the state vector, and gives the number of
+ * variables. */
 void uses_find(struct variable_uses *n, const struct ir_model *m,
                const struct ts_shape *shape) {
   *n = (struct variable_uses){

@@ -1,11 +1,14 @@
 /* clear.c - adds the effects that set dead variables to zero.
  *
  * A variable is dead where no path reads it before writing it. Zeroing it makes states that
- * differ only in its value equal, so the search stores fewer.
+ * differ only in its value equal, so the search stores fewer. A proctype is a graph of control
+ * locations and edges, and effects are the assignments and other statements of an edge. Its
+ * start effects run when a process is created.
  *
- * Read dead.c first. An edge clears each variable that is dead after it and *dirty*, that is,
- * possibly nonzero. A forward data flow analysis finds the dirty variables, which avoids
- * useless assignments.
+ * For one proctype at a time, dead.c fills struct dead with the n variables that may be cleared
+ * and the set of those that are `live` at each location; dead_at() selects a location's set. An
+ * edge clears each variable that is dead after it and *dirty*, that is, possibly nonzero. A
+ * forward data flow analysis finds the dirty variables, which avoids useless assignments.
  */
 #include "ir/opt/dead.h"
 #include "ir/opt/opt.h"
@@ -64,6 +67,8 @@ static void initial_dirty(const struct dead *d, uint64_t *set) {
     dead_mark_dirty(d, set, p->start[i].target, NULL);
 }
 
+/* Computes d->dirty for each location as a fixed point, allowing for what the edges will
+ * clear. */
 static void find_dirty(struct dead *d) {
   const struct ir_process *p = d->process;
   uint64_t *after = ARENA_ARRAY(d->arena, d->words, uint64_t);
@@ -151,6 +156,8 @@ static void clear_initial(const struct dead *d, struct ir_process *p) {
   p->n_cleared = add_effects(d, &p->start, &p->n_starts, p->span);
 }
 
+/* Replaces the edges by copies that clear variables, and keeps the originals so that this can
+ * be undone. Returns the number of effects added to edges. */
 static uint32_t clear_process(struct dead *d, struct ir_process *p) {
   struct ir_edge *edge = ARENA_ARRAY(d->arena, p->n_edges, struct ir_edge);
   uint64_t *after = ARENA_ARRAY(d->arena, d->words, uint64_t);
@@ -169,6 +176,7 @@ static uint32_t clear_process(struct dead *d, struct ir_process *p) {
   return n;
 }
 
+/* Applies the reduction to every proctype of the model. */
 void ir_clear_dead(struct ir_model *m, const struct ts_shape *shape) {
   struct dead d;
   dead_open(&d, m, shape);

@@ -13,6 +13,9 @@
  * is not local, and a sequence that may loop is never merged. Under fairness, a merged step
  * must also leave unchanged which other processes are enabled. docs/methods/merging.md gives
  * the soundness argument, and says what happens when a merged step fails.
+ *
+ * A template is a proctype, and an instance is a template with a process number; model->slot[n]
+ * lists the instances for number n. An event leads from one stored state to the next.
  */
 #include "ir/model/atomic.h"
 #include "ir/opt/opt.h"
@@ -274,9 +277,11 @@ static void find_local(const struct merge *m, struct graph *g) {
     }
 }
 
-/* Removes from the local locations those that the model's merging rule excludes. A pending
- * local step holds off every timeout, and every rendezvous with the location that it leads to.
- * Returns true if a location remains that fairness would exclude. */
+/* Removes from the local locations those that the model's merging rule excludes. Only
+ * TS_MERGE_LEGACY, the rule of old trails and checkpoints, merges sequences that may loop.
+ * TS_MERGE_FAIR excludes steps that may enable another process: a pending local step holds off
+ * every timeout, and every rendezvous with the location that it leads to. Returns true if a
+ * location remains that fairness would exclude. */
 static bool apply_rule(const struct merge *m, struct graph *g) {
   const enum ts_merging rule = m->model->merging;
   const bool *loops = atomic_may_loop(m->model, g->process);
@@ -310,6 +315,8 @@ static bool is_merged(const struct ir_model *m, const struct graph *g,
          !releases_control(m, e);
 }
 
+/* Sets IR_KEEPS_CONTROL on a template's edges to local locations, and returns their number. The
+ * original edges are kept, so that this can be undone. */
 static uint32_t merge_process(const struct merge *m, struct ir_process *p, bool *unfair) {
   struct graph g;
   uint32_t n = 0;
@@ -334,6 +341,8 @@ static uint32_t merge_process(const struct merge *m, struct ir_process *p, bool 
   return n;
 }
 
+/* Computes which processes access each item. False if nothing can be merged: the model has no
+ * Promela-style processes, or all its steps depend on each other. */
 static bool open_merge(struct merge *m, struct ir_model *model,
                        const struct ir_actions *actions, const struct ts_shape *shape) {
   *m = (struct merge){.model = model};
@@ -349,6 +358,7 @@ static bool open_merge(struct merge *m, struct ir_model *model,
   return true;
 }
 
+/* Merges statements in all templates. True if any edge changed. */
 bool ir_merge(struct ir_model *model, const struct ir_actions *actions,
               const struct ts_shape *shape) {
   struct merge m;
@@ -362,6 +372,8 @@ bool ir_merge(struct ir_model *model, const struct ir_actions *actions,
 
 /* ---- facts for the self-check ---- */
 
+/* Lists the local locations of an instance, each with its actions (numbered edges). Returns
+ * their count. */
 static uint32_t add_local_facts(const struct ir_model *m, uint32_t number,
                                 const struct ir_instance *instance, const struct graph *g,
                                 struct ts_local *local) {
@@ -384,6 +396,9 @@ static uint32_t add_local_facts(const struct ir_model *m, uint32_t number,
   return n;
 }
 
+/* Records the local locations in the shape, the model's description for the search. The
+ * self-check runs the unmerged model and tests in each state that their steps cannot be
+ * observed. */
 void ir_merge_facts(struct ir_model *model, const struct ir_actions *actions,
                     struct ts_shape *shape) {
   struct merge m;

@@ -16,6 +16,9 @@ static void restore(struct ir_variable *v) {
   v->original_initial = NULL;
 }
 
+/* Restores the edges and initial values, and removes the xr/xs checks, which depend on the
+ * layout. Of the effects that initialise a new process (n_starts), the last n_cleared were
+ * added to clear dead variables. */
 void ir_unreduce(struct ir_model *m) {
   m->n_merged = m->n_cleared = 0;
   m->merges_unfairly = false;

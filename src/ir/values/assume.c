@@ -7,6 +7,10 @@
  * Unlike the static analyses, these are assumptions. With them, predecessors also exclude
  * reachable states that the observations do not allow, and states reached only through those.
  * The search must check that there are none (driver/methods/pilot.h).
+ *
+ * The table (struct pairs) covers only *tracked* slots, those with few values. Each has a
+ * number among them, and each of its values an index below PAIRS_VALUES. The row of a value is
+ * the bit set of the values that may occur with it.
  */
 #include "ir/values/pairs.h"
 
@@ -60,6 +64,9 @@ static void fill(struct pairs *p, const struct observed *observed, uint32_t a, u
   }
 }
 
+/* Builds the table from the observations in m->assumed. `bounds` gives the possible values of
+ * each slot, and `tracked` the processes whose slots may be tracked. NULL if no useful table
+ * fits. */
 const struct pairs *pairs_assumed(const struct ir_model *m, const struct ts_shape *shape,
                                   const struct bounds *bounds, const bool *tracked) {
   struct pairs *p = pairs_open(m, shape, bounds, tracked);

@@ -12,6 +12,11 @@
  * set that grows gets the slot's whole range.
  *
  * All messages of a channel share one set per field.
+ *
+ * An action has one move (a process and its edge) or two, and comes as a list of small steps:
+ * evaluate into a temporary, store a temporary, put or take a message, create a process. The
+ * result, struct bounds, has the sets in `set`, and in `ever` the values that a slot may have
+ * at any time, even within an action.
  */
 #include "ir/values/bounds.h"
 
@@ -106,6 +111,8 @@ static struct values reference_values(struct analysis *f, const struct ir_expr *
   return all;
 }
 
+/* A superset of the values of e at this point of the action. Kinds outside IR_NOT to IR_COND
+ * are no operators, and get the range of their type. */
 static struct values evaluate(struct analysis *f, const struct ir_expr *e) {
   f->work++;
   if (e->kind == IR_CONST)
@@ -224,6 +231,8 @@ static void store(struct analysis *f, const struct small_step *step) {
   }
 }
 
+/* A send adds the message's values to the sets of the channel's fields, which are those of
+ * message 0. */
 static void put(struct analysis *f, const struct small_step *step) {
   const struct values zero = values_one(0);
   for (uint32_t i = 0; i < step->channel->n_fields; i++) {
@@ -232,6 +241,7 @@ static void put(struct analysis *f, const struct small_step *step) {
   }
 }
 
+/* A receive may yield any value that was ever sent in that field. */
 static void take(struct analysis *f, const struct small_step *step) {
   for (uint32_t i = 0; i < step->n; i++) {
     const uint32_t slot = ir_channel_cell(step->channel, 0, i).slot;
@@ -360,6 +370,8 @@ static bool **initial_locations(const struct ir_model *m) {
   return reached;
 }
 
+/* Runs the analysis to its fixed point. steps[i] are the small steps of action i; `assumed` may
+ * be NULL. */
 const struct bounds *bounds_find(const struct ir_model *m, const struct ir_actions *actions,
                                  const struct ts_shape *shape, const struct small_steps *steps,
                                  const struct values *assumed) {

@@ -4,6 +4,10 @@
  * That analysis (bounds.c) finds the possible values of each slot, that is, each number in the
  * state vector. A slot that only one process writes gets a set for each location of that
  * process; any other slot gets one set.
+ *
+ * In struct bounds, first[slot] is the index of the slot's first set, ever[slot] its values at
+ * any time, and own[p] the slots that only process p writes. An action is an edge of a process
+ * or a rendezvous, split into small steps such as one store or the move to the next location.
  */
 #include "ir/values/bounds.h"
 
@@ -22,6 +26,7 @@ static void note_writer(uint16_t *writer, struct ts_range slots, uint32_t proces
             : BOUNDS_SHARED;
 }
 
+/* Records the writer of each slot that the action may store to. */
 static void note_writers(const struct ir_action *action, const struct small_steps *steps,
                          uint16_t *writer) {
   /* Stores before the first move belong to the receiver, or to the only process. */
@@ -46,6 +51,8 @@ static void note_writers(const struct ir_action *action, const struct small_step
 
 /* ---- the sets ---- */
 
+/* Gives a variable's slots their initial values, at the writer's initial location if there is
+ * one writer. */
 static void init_variable(struct bounds *b, const struct ir_variable *v) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++) {
     const uint32_t slot = v->first_slot + i, writer = b->writer[slot];
@@ -58,6 +65,8 @@ static void init_variable(struct bounds *b, const struct ir_variable *v) {
   }
 }
 
+/* Fills the sets from the initial state. The count of live processes, if it varies, may have
+ * any value up to the most processes that fit. */
 static void init_sets(struct bounds *b) {
   const struct ir_model *m = b->model;
   for (uint32_t i = 0; i < m->n_globals; i++)
@@ -86,6 +95,8 @@ static uint32_t number_sets(const struct ir_model *m, uint16_t *writer, uint32_t
   return first[n_slots];
 }
 
+/* Finds the writers, and returns the sets with the values of the initial state, from which the
+ * analysis starts. */
 struct bounds *bounds_open(const struct ir_model *m, const struct ir_actions *actions,
                            const struct ts_shape *shape, const struct small_steps *steps) {
   struct arena *arena = m->arena;

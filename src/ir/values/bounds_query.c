@@ -14,6 +14,8 @@ static void fill_from_types(struct values *set, struct ir_variable *const *varia
       set[variable[i]->first_slot + k] = values_of_type(variable[i]->type);
 }
 
+/* Bounds that need no analysis: each variable and message field has one set, with all values of
+ * its type. */
 const struct bounds *bounds_of_types(const struct ir_model *m, const struct ts_shape *shape) {
   struct bounds *b = ARENA_NEW(m->arena, struct bounds);
   uint16_t *writer = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, uint16_t);
@@ -36,8 +38,9 @@ const struct bounds *bounds_of_types(const struct ir_model *m, const struct ts_s
   return b;
 }
 
-/* A slot with a single writer (writer < BOUNDS_UNWRITTEN) has one set for each location of that
- * process, from first[slot] on. Any other slot has one set. */
+/* The possible values of a slot, given the control locations in `state`. A slot with a single
+ * writer (writer < BOUNDS_UNWRITTEN) has one set for each location of that process, from
+ * first[slot] on. Any other slot has one set. */
 const struct values *bounds_at(const struct bounds *b, uint32_t slot, const uint8_t *state) {
   const uint32_t writer = b->writer[slot];
   uint32_t at = 0;
@@ -46,10 +49,12 @@ const struct values *bounds_at(const struct bounds *b, uint32_t slot, const uint
   return &b->set[b->first[slot] + at];
 }
 
+/* The possible values of a slot at any time, even in the middle of a transition. */
 const struct values *bounds_ever(const struct bounds *b, uint32_t slot) {
   return &b->ever[slot];
 }
 
+/* The *n slots that only this process writes, whose sets therefore depend on its location. */
 const uint32_t *bounds_own(const struct bounds *b, const struct ir_process *p, uint32_t *n) {
   *n = b->own[p->index].n;
   return b->own[p->index].at;

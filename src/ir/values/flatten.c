@@ -8,14 +8,21 @@
  * its expressions are specialised to refer to them. Its _pid becomes a constant, and _nr_pr a
  * variable. The slot-based analyses for models without instances then apply to it. Index checks
  * are dropped, so a user of the result must confirm its findings by firing the real event.
+ *
+ * The result is the *plain* model, which has the same state vector. In the original, m->slot[n]
+ * is the space for process number n and lists its instances, and offsets of locals are relative
+ * to it. An action is one edge of one instance. A channel's handle is the chan variable
+ * declared with it.
  */
 #include "ir/values/flatten.h"
 
 struct flattener {
   const struct ir_model *original;
   struct arena *arena;
+  /* the values that stay constant from an instance's creation on */
   struct instance_constants *births;
-  bool reachable_only;      /* initial values of an instance may be assumed */
+  /* only reachable states matter, so a variable that is never assigned has its initial value */
+  bool reachable_only;
   struct ir_variable *live; /* the number of live processes; NULL if constant */
   /* the instance being flattened: */
   const struct ir_instance *instance;
@@ -154,6 +161,8 @@ static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e) {
   }
 }
 
+/* True if the expression contains more than constants, variables, channel counts and operators,
+ * such as a remote reference or a poll. The analyses treat its value as unknown. */
 bool flatten_is_opaque(const struct ir_expr *e) {
   if (e == NULL)
     return false;
@@ -260,6 +269,7 @@ static bool keeps_handle(const struct flattener *m, const struct ir_channel *c) 
   return value_own_channel(m->births, m->instance, m->number, &handle) == c;
 }
 
+/* Makes `process` the instance's own copy of its template, and describes it in *as. */
 static void flatten_instance(struct flattener *m, const struct ir_instance *instance,
                              uint32_t number, struct ir_process *process,
                              struct flat_instance *as) {
@@ -291,6 +301,7 @@ static void flatten_instance(struct flattener *m, const struct ir_instance *inst
 
 /* ---- the whole model ---- */
 
+/* _nr_pr as a global variable, or NULL if no process starts or ends. */
 static struct ir_variable *live_variable(const struct ir_model *m) {
   static const struct ir_type byte = {.name = "byte", .bits = 8, .is_signed = false};
   if (!m->live_varies)
@@ -327,7 +338,8 @@ static const struct ir_channel *instance_channel(const struct flat_model *a, uin
   return c->owner == NULL ? c : a->instance[instance].channel[k];
 }
 
-/* Finds the channels that each action's operation may use. */
+/* Finds the channels that each action's operation may use (`which`), and the channel itself if
+ * there is only one (`constant`). */
 static void find_channels(struct flat_model *a, const struct flattener *m,
                           const struct ir_actions *actions) {
   struct arena *arena = a->original->arena;

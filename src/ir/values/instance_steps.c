@@ -11,11 +11,18 @@
  * instances: one for each channel that an operation may use, and one for each rendezvous. Each
  * edge of an atomic sequence is a separate action there, so the analyses count intermediate
  * states as reachable.
+ *
+ * In struct flat_model, `plain` is the flattened model, and `actions` has one entry for each
+ * edge of each instance. For an action's send or receive, `which` gives the possible channels,
+ * and `constant` the channel if it is certain. Steps pass values in numbered temporaries. A
+ * list of steps is *incomplete* if the edge also does something that no step describes, and an
+ * expression is *opaque* if the analyses cannot evaluate it.
  */
 #include "ir/values/instance_steps.h"
 
 enum { MAX_ACTIONS = 1 << 16 };
 
+/* True if an atomic sequence or d_step continues after the edge. */
 bool instance_keeps_control(const struct ir_process *p, const struct ir_edge *e) {
   return !(e->flags & IR_ENDS) &&
          ((e->flags & IR_KEEPS_CONTROL) || (p->location[e->to].flags & IR_IN_DSTEP));
@@ -37,6 +44,8 @@ static bool may_use(const struct flat_model *a, uint32_t action, bool buffered) 
   return false;
 }
 
+/* True if the event may include further edges: the process keeps control, or has a
+ * rendezvous. */
 bool instance_may_continue(const struct flat_model *a, uint32_t action) {
   const struct ir_move *move = a->actions->at[action].move;
   return instance_keeps_control(move->process, move->edge) ||
@@ -181,6 +190,7 @@ static struct small_steps steps_of(const struct flat_model *a, uint32_t action) 
   return m.steps;
 }
 
+/* For each action, the steps of its edge alone. */
 const struct small_steps *instance_edge_steps(const struct flat_model *a) {
   struct small_steps *steps =
       ARENA_ARRAY(a->original->arena, a->actions->n + (size_t)1, struct small_steps);
@@ -189,6 +199,7 @@ const struct small_steps *instance_edge_steps(const struct flat_model *a) {
   return steps;
 }
 
+/* For each instance, the steps that initialise it when it is created. */
 const struct small_steps *instance_start_steps(const struct flat_model *a) {
   struct small_steps *steps =
       ARENA_ARRAY(a->original->arena, a->plain->n_processes + (size_t)1, struct small_steps);
@@ -257,6 +268,7 @@ static void add_buffered(struct action_builder *all, uint32_t action,
   add_action(all, move, 1, &m.steps);
 }
 
+/* Adds the action for a rendezvous of these two edges on channel c. */
 static void add_handshake(struct action_builder *all, uint32_t sender, uint32_t receiver,
                           const struct ir_channel *c) {
   struct arena *arena = all->a->original->arena;
@@ -395,6 +407,7 @@ static void share_globals(struct action_builder *all) {
     }
 }
 
+/* Builds all actions for the value analyses, with their steps. NULL if there are too many. */
 const struct instance_actions *instance_actions(const struct flat_model *a) {
   struct arena *arena = a->original->arena;
   struct action_builder all = {.a = a};

@@ -14,6 +14,12 @@
  *
  * This finds mutual exclusion, and what a lock implies about its owner's location. The table
  * may have too many pairs, but never too few.
+ *
+ * An action is an edge of a process or a rendezvous, split into small steps. The table (struct
+ * pairs) gives each tracked slot a number, and each of its values the bit first[number] +
+ * index. That value's row is the bit set of the values that may occur with it. struct
+ * pairs_search is the working state; each execution of an action is a round, and grew[row] is
+ * the last round that added to the row.
  */
 #include "ir/values/pairs.h"
 
@@ -111,6 +117,9 @@ static bool find_all(struct pairs_search *s, const struct ir_actions *actions,
   return true;
 }
 
+/* Returns the table, or NULL if it would cost too much. `bounds` gives the possible values of
+ * single slots, and `tracked` the processes whose slots may be tracked (NULL: all). With
+ * m->assumed, the pairs that an earlier search observed replace the analysis. */
 const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions *actions,
                                const struct ts_shape *shape, const struct small_steps *steps,
                                const struct bounds *bounds, const bool *tracked) {

@@ -9,6 +9,9 @@
  * p->words words, in which that value has bit p->first[number] + index. The bits of one slot
  * form a field that lies within one word. The table p->with has a row for each bit: the set of
  * values that can occur together with that value.
+ *
+ * The action comes as a list of small steps (s->steps), which pass values in temporaries.
+ * Whatever cannot be decided is taken to be possible, so no reachable pair is missed.
  */
 #include "ir/values/pairs.h"
 #include "ir/values/pairs_search.h"
@@ -77,6 +80,8 @@ static void end_of_action(struct pairs_search *s) {
 /* Executes the action from step `at`, or from the start if `at` is GUARDS. */
 static void execute_from(struct pairs_search *s, uint32_t at);
 
+/* True if the slot is tracked, unknown and not yet written, so that the table still describes
+ * it, and the limits on branching allow it. */
 static bool can_branch(const struct pairs_search *s, uint32_t slot) {
   const uint32_t number = slot == TS_NONE ? TS_NONE : s->p->number[slot];
   return number != TS_NONE && !s->is_written[number] &&
@@ -126,6 +131,7 @@ static void branch(struct pairs_search *s, uint32_t slot, uint32_t at) {
   s->branches = branches;
 }
 
+/* Sets a slot, or makes it unknown, and notes it for end_of_action(). */
 static void write(struct pairs_search *s, uint32_t slot, struct temporary value) {
   const uint32_t number = s->p->number[slot];
   if (number != TS_NONE && !s->is_written[number]) {
@@ -221,6 +227,8 @@ static enum outcome change_live(struct pairs_search *s, uint32_t at, int32_t fro
   return CONTINUES;
 }
 
+/* Sets all elements to *given if that is not NULL; otherwise to their initial values if
+ * is_created, and else to zero. */
 static void write_variable(struct pairs_search *s, const struct ir_variable *v,
                            const struct temporary *given, bool is_created) {
   for (uint32_t i = 0; !v->is_const && i < v->length; i++) {
@@ -233,6 +241,7 @@ static void write_variable(struct pairs_search *s, const struct ir_variable *v,
   }
 }
 
+/* Only the youngest process can end. Its part of the state becomes zero. */
 static enum outcome end_process(struct pairs_search *s, uint32_t at) {
   const struct ir_process *p = s->steps->at[at].process;
   const int32_t number = (int32_t)s->steps->at[at].number;
@@ -255,6 +264,7 @@ static void forget_process(struct pairs_search *s, const struct ir_process *p) {
     write_variable(s, p->variable[i], &any, false);
 }
 
+/* A new process gets the count of live processes as its number. */
 static enum outcome begin_process(struct pairs_search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
   const struct ir_process *p = step->process;
@@ -338,6 +348,8 @@ static void assume_live(struct pairs_search *s) {
               possible_values(s, number) & ~bits_lowest(s->action->move[i].number + 1));
 }
 
+/* Executes s->action on every branch that the table allows, adds the resulting pairs, and
+ * records in s->reads the rows that it read. */
 void pairs_execute(struct pairs_search *s) {
   s->depth = 0;
   s->branches = MAX_BRANCHES;

@@ -3,6 +3,11 @@
  * The table (pairs.c) lists the values that two slots, or numbers in the state vector, may have
  * at the same time. A state with any other pair is unreachable, and need not be counted as a
  * predecessor. In a partial state, some slots are still unknown.
+ *
+ * The table covers only *tracked* slots, those with few values. The row of a value is the bit
+ * set of the values that may occur with it; value i of tracked slot t has bit first[t] + i. The
+ * partial state logs its changes. Callers fill `now` once with pairs_read(), and each query
+ * applies the logged changes to it and then takes them back.
  */
 #include "ir/values/pairs.h"
 
@@ -22,6 +27,7 @@ void pairs_read(const struct pairs *p, const struct partial_state *state, uint8_
     now[i] = read_one(p, state, i);
 }
 
+/* True if the value of this tracked slot may occur with those of all known slots. */
 static bool is_compatible(const struct pairs *p, const uint8_t *now, uint32_t number) {
   if (now[number] == PAIRS_UNKNOWN)
     return true;
@@ -52,6 +58,7 @@ static void restore_indices(const struct pairs *p, const struct partial_state *s
       now[p->number[state->change[i].slot]] = before[i];
 }
 
+/* True if each changed slot is compatible with all known slots. */
 bool pairs_allow(const struct pairs *p, const struct partial_state *state, uint8_t *now) {
   uint8_t before[PARTIAL_CHANGES];
   bool allow = true;
@@ -77,6 +84,7 @@ uint64_t pairs_candidates(const struct pairs *p, const struct partial_state *sta
   return candidates;
 }
 
+/* True if the value is among those that pairs_candidates() returned for the slot. */
 bool pairs_is_candidate(const struct pairs *p, uint64_t candidates, uint32_t slot,
                         int32_t value) {
   const uint32_t index = pairs_index(p, p->number[slot], value);

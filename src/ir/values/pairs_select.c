@@ -3,6 +3,10 @@
  * That analysis (pairs.c) finds which values two slots, or numbers in the state vector, can
  * have at the same time. Only slots with few values are tracked. Each gets a `number` among the
  * tracked slots, and each of its values an `index`.
+ *
+ * The computation of a state's predecessors uses the table to reject unreachable candidates.
+ * `bounds` holds the possible values of single slots, from an earlier analysis. tracked[p] says
+ * whether the slots of process p may be tracked; NULL means all.
  */
 #include "ir/values/pairs.h"
 
@@ -56,6 +60,8 @@ static struct values *values_of_slots(const struct ir_model *m, const struct ts_
   return all;
 }
 
+/* A constant slot says nothing, and the values must lie in the small range that `index`
+ * covers. */
 static bool is_trackable(const struct values *values, uint32_t limit) {
   return values_count(values) > 1 && values_count(values) <= limit &&
          values->low >= VALUES_FIRST && values->high < VALUES_FIRST + VALUES_BITS;
@@ -126,6 +132,7 @@ static struct pairs *number_slots(struct arena *arena, const struct values *valu
   return p;
 }
 
+/* Returns a table without any pairs yet, or NULL if no useful one fits. */
 struct pairs *pairs_open(const struct ir_model *m, const struct ts_shape *shape,
                          const struct bounds *bounds, const bool *tracked) {
   return number_slots(m->arena, values_of_slots(m, shape, bounds, tracked), shape->n_slots);

@@ -3,6 +3,10 @@
  * A slot is one number in the state vector. The pair analysis (pairs.c) and the computation of
  * predecessors (ir/backward) search over the values of the unknown slots. Every change is
  * logged, so that they can backtrack.
+ *
+ * In struct partial_state, `at` is the state vector, `unknown` a bit set of slots, and `shape`
+ * gives each slot's position. If the log fills up, `overflowed` is set and the state is no
+ * longer valid.
  */
 #include "ir/values/partial_state.h"
 
@@ -46,6 +50,7 @@ void partial_set_unknown(struct partial_state *w, uint32_t slot) {
   write_slot(w, slot, 0);
 }
 
+/* Undoes changes until `mark` remain in the log. */
 void partial_rollback(struct partial_state *w, uint32_t mark) {
   while (w->n_changes > mark) {
     const struct partial_change *c = &w->change[--w->n_changes];
@@ -59,6 +64,8 @@ void partial_rollback(struct partial_state *w, uint32_t mark) {
 
 /* ---- expressions ---- */
 
+/* The slot of a variable or array element, or TS_NONE if the index is unknown or out of
+ * range. */
 uint32_t partial_slot(const struct partial_state *w, const struct ir_expr *e) {
   const struct ir_variable *v = e->variable;
   if (e->kind == IR_VARIABLE)
@@ -69,6 +76,8 @@ uint32_t partial_slot(const struct partial_state *w, const struct ir_expr *e) {
              : TS_NONE;
 }
 
+/* Evaluates the operands that read the state: variables, whether a process is at a location
+ * (IR_AT), and the number of messages in a channel (IR_COUNT). Anything else is unknown. */
 static struct ir_value leaf(const void *context, const struct ir_expr *e) {
   const struct partial_state *w = context;
   uint32_t slot = TS_NONE;
@@ -88,6 +97,8 @@ struct ir_value partial_evaluate(const struct partial_state *w, const struct ir_
   return value_of(e, leaf, w);
 }
 
+/* An unknown slot that e depends on, for the caller to branch on, or TS_NONE. An index comes
+ * before the element that it selects. */
 uint32_t partial_find_unknown(const struct partial_state *w, const struct ir_expr *e) {
   if (e == NULL || e->kind == IR_CONST)
     return TS_NONE;

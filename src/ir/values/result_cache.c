@@ -35,6 +35,8 @@ static uint64_t mix(uint64_t hash, const struct values *s) {
   return hash;
 }
 
+/* A superset of the results of operator `kind` on members of a and b. A set is an interval from
+ * `low` to `high`, refined by a bitmap for small values. */
 struct values result_cache_apply(struct result_cache *cache, enum ir_expr_kind kind,
                                  const struct values *a, const struct values *b) {
   if ((int64_t)a->high - a->low + b->high - b->low < LARGE)

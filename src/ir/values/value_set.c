@@ -1,8 +1,10 @@
 /* value_set.c - sets of integers: exact for small values, an interval for the rest.
  *
- * These sets are the abstract domain of the analysis that finds the possible values of
- * variables (bounds.c). Each value from -32 to 287 has a bit; outside that range, a set
- * contains every value from `low` to `high`.
+ * These sets are the abstract domain of the static analysis that finds the possible values of a
+ * model's variables (bounds.c), so a result may have too many members but never too few. Each
+ * value from VALUES_FIRST (-32) to 287 has a bit, so that a sentinel such as 255 or -1 does not
+ * fill the gap to the small numbers. Outside that range, a set contains every value from `low`
+ * to `high`. A set is empty if low > high.
  */
 #include "ir/values/value_set.h"
 
@@ -76,6 +78,7 @@ uint64_t values_count(const struct values *s) {
   return n;
 }
 
+/* Advances *at to the least member above it. False if there is none. */
 bool values_next(const struct values *s, int64_t *at) {
   int64_t v = *at < s->low ? s->low : *at + 1;
   while (v <= s->high && has_bit(v)) {
@@ -105,6 +108,7 @@ static void tighten(struct values *s) {
     s->high--;
 }
 
+/* Adds the members of `more` to s. True if s grew. */
 bool values_unite(struct values *s, const struct values *more) {
   if (values_is_empty(more))
     return false;
@@ -141,6 +145,8 @@ struct values values_within(const struct values *s, int64_t low, int64_t high) {
   return values_intersect(s, &part);
 }
 
+/* Widens a set to an interval from 0 or a negative power of two to a power of two minus 1, so
+ * that the analysis of a counter converges quickly. */
 struct values values_widened(const struct values *s) {
   int64_t low = s->low < 0 ? -1 : 0, high = 0;
   while (low > s->low)
@@ -228,6 +234,7 @@ struct values values_truncate(const struct values *s, const struct ir_type *type
   return result;
 }
 
+/* The comparison that results from swapping the operands. */
 enum ir_expr_kind values_swap_relation(enum ir_expr_kind kind) {
   switch (kind) {
   case IR_LT:
@@ -243,6 +250,8 @@ enum ir_expr_kind values_swap_relation(enum ir_expr_kind kind) {
   }
 }
 
+/* The members of `values` that can satisfy the comparison `kind` with some member of `other`.
+ * Guards narrow sets in this way. */
 struct values values_related(enum ir_expr_kind kind, const struct values *values,
                              const struct values *other) {
   switch (kind) {
@@ -350,6 +359,8 @@ static struct values by_pairs(enum ir_expr_kind kind, const struct values *a,
   return all;
 }
 
+/* A superset of the operator's results. Operands that cause a model error need not
+ * contribute. */
 struct values values_of_operator(enum ir_expr_kind kind, const struct values *a,
                                  const struct values *b) {
   /* With short-circuit evaluation there can be a result even if an operand has none. */

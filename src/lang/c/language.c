@@ -3,6 +3,10 @@
  * Such a model defines a successor function as include/cairn/model.h describes; src/foreign
  * compiles and runs it. Conditions and formulas on the command line are C expressions over the
  * names that the model declares.
+ *
+ * A claim is an automaton that runs in step with the model, like a never claim, and an atom is
+ * a condition that it tests. The texts of all conditions are collected first and compiled
+ * together once the model is loaded. The hash identifies what is being checked.
  */
 #include "lang/lang.h"
 
@@ -59,6 +63,8 @@ static void add_expressions(struct c_reader *r, const struct language_expression
     }
 }
 
+/* Compiles the collected texts against the model. A compiler error is reported at the text that
+ * caused it, if that is known. */
 static bool compile_expressions(struct c_reader *r, const struct cairn_model *model) {
   const char **text = ARENA_ARRAY(r->arena, r->texts.n, const char *), *why = NULL;
   for (uint32_t i = 0; i < r->texts.n; i++)
@@ -77,6 +83,8 @@ static bool compile_expressions(struct c_reader *r, const struct cairn_model *mo
   return r->properties.exprs != NULL;
 }
 
+/* Loads the model with the n expressions and the claims of the command line. Returns the
+ * transition system that the search explores, or NULL after errors. */
 static struct ts *c_open(struct arena *arena, struct diag *diag, const struct source *source,
                          const struct language_options *options,
                          const struct language_expression *expression, uint32_t n) {

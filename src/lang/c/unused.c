@@ -64,6 +64,8 @@ static const char *closest(struct arena *arena, const struct source *source, con
   return diag_closest(name, names.at, names.n);
 }
 
+/* `define` is NAME or NAME=VALUE. A name that the text lacks is probably misspelt, so a similar
+ * one is suggested. */
 void c_warn_of_unused(struct arena *arena, struct diag *diag, const struct source *source,
                       const char *define) {
   const char *name = arena_text(arena, define, strcspn(define, "="));

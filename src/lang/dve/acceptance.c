@@ -9,6 +9,11 @@
  * just looks for a cycle through an accepting location. Otherwise the automaton first guesses a
  * process and moves to a state for it. There it loops, and each step has the marks of that
  * process's current location.
+ *
+ * This runs at the end of lowering, the translation of the syntax tree to Cairn's intermediate
+ * representation; l->model is the result. An acceptance condition combines Inf(m), mark m
+ * recurs, and Fin(m), it does not. remove_fin() converts such an automaton to one with Büchi
+ * acceptance.
  */
 #include "lang/dve/condition.h"
 
@@ -31,6 +36,8 @@ static struct ir_expr *at_any(struct dve_lower *l, struct ir_process *p, const b
 
 /* ---- Büchi acceptance ---- */
 
+/* The condition that some ordinary process is at an accepting location, or NULL if there is no
+ * such location. */
 static struct ir_expr *at_accepting(struct dve_lower *l) {
   struct ir_expr *any = NULL;
   for (uint32_t i = 0; i < l->model->n_processes; i++) {
@@ -135,6 +142,8 @@ static const char *add_general_claim(struct dve_lower *l, const struct dve_file 
   return NULL;
 }
 
+/* Adds the claim, if any ordinary process has an accept section. Returns NULL, or why it cannot
+ * be checked. */
 const char *dve_lower_acceptance(struct dve_lower *l, const struct dve_file *file) {
   for (uint32_t i = 0; i < l->model->n_processes; i++)
     if (!l->model->process[i]->is_property &&

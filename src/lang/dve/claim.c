@@ -6,6 +6,11 @@
  * like the automaton of a formula. If it has variables or assertions, it is translated directly
  * instead. Its variables become globals that no other process uses. A failing assertion is an
  * edge that carries a fault and leads to a sink state.
+ *
+ * DVE is DiVinE's language, and a location is a control state of a process. Besides Büchi
+ * acceptance, a process may have Rabin, Streett or Muller acceptance. Each becomes a condition
+ * over marks, the acceptance sets of locations: p->condition.marks[l] is the bit set for
+ * location l. A claim has only Büchi acceptance.
  */
 #include "lang/dve/condition.h"
 
@@ -169,6 +174,8 @@ static void add_steps(struct property *p, const struct copy *own, uint32_t level
   push_edge(p, edge, cube);
 }
 
+/* Adds the claim edges that leave a location at one level of a copy. The process's transitions
+ * need the location's assertions to hold. */
 static void add_edges(struct property *p, const struct copy *own, uint32_t level,
                       uint32_t location) {
   struct claim_cube hold;
@@ -217,6 +224,7 @@ static void add_limits(struct property *p) {
     *ARENA_PUSH(p->l->arena, &p->faults) = limit;
 }
 
+/* Builds the claim state by state; first[s] is the first edge of state s. */
 static void translate_directly(struct property *p, struct claim *claim) {
   make_copies(p);
   const uint32_t sink_state = p->process->n_locations, n = (sink_state + 1) * p->n_levels;
@@ -246,6 +254,7 @@ static void translate_directly(struct property *p, struct claim *claim) {
 
 /* ---- simplified translation ---- */
 
+/* Builds the claim by way of a Büchi automaton, which is then reduced. */
 static void simplify(struct property *p, struct claim *claim) {
   struct buchi_edges edges = {0};
   for (uint32_t i = 0; i < p->process->n_edges; i++) {
@@ -271,6 +280,8 @@ static void simplify(struct property *p, struct claim *claim) {
     ltl_claim_from_buchi(b, claim);
 }
 
+/* Adds the property process to the model as a claim. Returns NULL, or why it cannot be
+ * checked. */
 const char *dve_lower_claim(struct dve_lower *l, struct ir_process *process,
                             const struct dve_process *declared) {
   struct property p = {

@@ -95,6 +95,8 @@ static void warn(struct dve_lower *l, const struct record *sender,
   diag_add(l->diag, DIAG_NOTE, receiver->span, "the receiver assigns it here");
 }
 
+/* Collects the assignments on all rendezvous edges of the translated model, sorts them, and
+ * warns once for each channel and target that has a conflict. */
 void dve_check_handshakes(struct dve_lower *l) {
   struct records records = {0};
   const struct ir_model *model = l->model;

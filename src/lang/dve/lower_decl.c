@@ -4,6 +4,11 @@
  * Constant scalars are folded wherever they are used, and stay in the model only so that their
  * names can be looked up. A constant array can be read with a variable index, but is not part
  * of the state.
+ *
+ * DVE is DiVinE's modelling language. Lowering checks the syntax tree (dve_*) and builds the
+ * model (ir_*), which has the same form for Promela. Each name is entered in the symbol table
+ * l->names, with its process as scope, or NULL if it is global. DVE_LOWER_ERROR reports only a
+ * statement's first error, and yields true if it did.
  */
 #include "lang/dve/lower.h"
 

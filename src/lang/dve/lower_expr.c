@@ -1,5 +1,13 @@
 /* lower_expr.c - lowers DVE expressions to the intermediate representation (IR): resolves
- * names, folds constants and balances chains of operators. */
+ * names, folds constants and balances chains of operators.
+ *
+ * DVE is DiVinE's modelling language. Lowering checks the syntax tree (dve_expr) and builds the
+ * form that DVE shares with Promela (ir_expr). Functions return NULL after an error.
+ * DVE_LOWER_ERROR reports only a statement's first error, and yields true if it did. l->scope
+ * is the process being lowered, or NULL. While l->initialising is set, variables stand for
+ * their initial values. A location is a control state, and the property process is DVE's never
+ * claim.
+ */
 #include "lang/dve/lower.h"
 
 static struct ir_expr *new_expr(struct dve_lower *l, enum ir_expr_kind kind, struct span span) {
@@ -50,6 +58,7 @@ static struct ir_expr *lower_operand(struct dve_lower *l, const struct dve_expr 
   return lowered;
 }
 
+/* Adds a spelling hint to the last error, from the symbols of the given kinds. */
 void dve_suggest(struct dve_lower *l, unsigned kinds, const struct ir_process *scope,
                  struct span wrong) {
   if (diag_errors(l->diag) > DIAG_MAX)
@@ -196,7 +205,8 @@ static struct ir_expr *lower_location(struct dve_lower *l, const struct dve_expr
   return at;
 }
 
-/* P.s, P.x, P->x */
+/* A reference to a process P: P.s tests whether it is at location s, and P.x or P->x reads its
+ * variable. */
 static struct ir_expr *lower_foreign(struct dve_lower *l, const struct dve_expr *e) {
   const struct span name = dve_span_in(e, e->name);
   struct ir_process *process = find_process(l, dve_span_in(e, e->process));
@@ -236,6 +246,8 @@ static bool short_circuits(enum ir_expr_kind op, const struct ir_expr *a, int32_
          (op == IR_IMPLY && a->value == 0);
 }
 
+/* Builds `left op right`, or a constant if the operands decide its value. An operation that
+ * must fail is kept, with a warning. */
 struct ir_expr *dve_lower_binary(struct dve_lower *l, enum ir_expr_kind op,
                                  struct ir_expr *left, struct ir_expr *right,
                                  struct span span) {
@@ -318,6 +330,7 @@ static const struct dve_symbol *target_symbol(struct dve_lower *l, const struct 
   return s != NULL ? s : dve_names_find(l->names, NULL, false, dve_span_in(e, e->name));
 }
 
+/* Lowers the target of an assignment or receive, which must be an own or global variable. */
 struct ir_expr *dve_lower_target(struct dve_lower *l, const struct dve_expr *e) {
   if (e->form == DVE_FORM_DOT || e->form == DVE_FORM_FOREIGN) {
     (void)DVE_LOWER_ERROR(l, e->span,
@@ -337,6 +350,7 @@ struct ir_expr *dve_lower_target(struct dve_lower *l, const struct dve_expr *e) 
   return dve_lower_expr(l, e);
 }
 
+/* Evaluates an expression that must be constant. `what` names it in the error. */
 bool dve_lower_constant(struct dve_lower *l, const struct dve_expr *e, const char *what,
                         int32_t *value) {
   struct ir_expr *lowered = dve_lower_expr(l, e);

@@ -1,5 +1,11 @@
 /* lower_process.c - lowers DVE processes to the intermediate representation (IR): their
- * locations (DVE's states), edges (its transitions) and assertions. */
+ * locations (DVE's states), edges (its transitions) and assertions.
+ *
+ * DVE is DiVinE's modelling language. Lowering checks the syntax tree (dve_*) and builds the
+ * model (ir_*), which has the same form for Promela. It takes two rounds, so that a process can
+ * refer to later ones. The property process is DVE's never claim. DVE_LOWER_ERROR reports only
+ * the first error since l->failed was cleared, and yields true if it did.
+ */
 #include "lang/dve/lower.h"
 
 static const char *copy_name(struct dve_lower *l, struct span name) {
@@ -27,6 +33,7 @@ static void lower_locations(struct dve_lower *l, const struct dve_process *d,
   p->accepts = d->acceptance.kind != DVE_ACCEPTS_BUCHI;
 }
 
+/* The first round: declares the process, its variables and its locations. */
 struct ir_process *dve_lower_process_names(struct dve_lower *l, const struct dve_process *d) {
   struct ir_process *p = ARENA_NEW(l->arena, struct ir_process);
   p->name = copy_name(l, d->name);
@@ -67,6 +74,9 @@ static void flag_locations(struct dve_lower *l, const struct dve_names_list *nam
   }
 }
 
+/* Marks the committed locations, from which a process moves before all others, and the
+ * accepting ones. Acceptance other than Büchi is converted later, so its names are only
+ * checked. */
 static void lower_flags(struct dve_lower *l, const struct dve_process *d,
                         struct ir_process *p) {
   struct ir_location *location = ARENA_ARRAY(l->arena, p->n_locations, struct ir_location);
@@ -172,6 +182,7 @@ static void lower_assertion(struct dve_lower *l, const struct dve_assertion *a,
   property->condition = dve_lower_binary(l, IR_IMPLY, at, condition, a->span);
 }
 
+/* The second round: lowers everything that refers to names. */
 void dve_lower_process_body(struct dve_lower *l, const struct dve_process *d,
                             struct ir_process *p) {
   l->scope = p;

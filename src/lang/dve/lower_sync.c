@@ -5,6 +5,11 @@
  * not truncate them. A receive may discard all values, but a send must supply them all, or its
  * partner would have nothing to assign. A typed channel requires the exact number on both
  * sides.
+ *
+ * DVE is DiVinE's modelling language. Lowering checks a transition of the syntax tree and fills
+ * in an edge of the model. A synchronous system moves all processes at once, and a property
+ * process is DVE's never claim. DVE_LOWER_ERROR reports only the first error since l->failed
+ * was cleared, and yields true if it did.
  */
 #include "lang/dve/lower.h"
 
@@ -32,6 +37,7 @@ static const char *values_text(struct dve_lower *l, uint32_t n) {
   return n == 1 ? "one value" : arena_printf(l->arena, "%u values", n);
 }
 
+/* Checks the number of values. `declared` means that the channel was declared with types. */
 static bool check_arity(struct dve_lower *l, const struct dve_transition *t,
                         const struct ir_channel *c, bool declared) {
   uint32_t n = t->values.n;

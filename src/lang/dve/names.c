@@ -67,6 +67,8 @@ static void double_slots(struct dve_names *names) {
     *probe_symbol(names, &names->symbols.at[i]) = i + 1;
 }
 
+/* Adds a copy of the symbol and returns NULL, or returns the symbol that already has its
+ * name. */
 const struct dve_symbol *dve_names_add(struct dve_names *names, const struct dve_symbol *s) {
   uint32_t *slot = probe_symbol(names, s);
   if (*slot != 0)
@@ -78,6 +80,7 @@ const struct dve_symbol *dve_names_add(struct dve_names *names, const struct dve
   return NULL;
 }
 
+/* Looks in exactly this scope (NULL: the model), among locations or among the other symbols. */
 const struct dve_symbol *dve_names_find(const struct dve_names *names,
                                         const struct ir_process *scope, bool location,
                                         struct span name) {
@@ -104,6 +107,7 @@ const char *dve_names_closest(const struct dve_names *names, const struct ir_pro
   return diag_closest(text, known, n);
 }
 
+/* A symbol of this name in any process, or NULL. It serves as a hint for an unknown name. */
 const struct dve_symbol *dve_names_elsewhere(const struct dve_names *names, struct span name) {
   const char *text = name.source->text + name.begin;
   size_t length = name.end - name.begin;
@@ -138,6 +142,8 @@ static void add_process(struct dve_names *names, struct ir_process *p) {
   }
 }
 
+/* Rebuilds the table from a finished model, so that conditions from the command line can be
+ * resolved. */
 struct dve_names *dve_names_of_model(struct ir_model *model) {
   struct dve_names *names = dve_names_open(model->arena);
   for (uint32_t i = 0; i < model->n_globals; i++) {

@@ -1,4 +1,10 @@
-/* parse_decl.c - parses DVE declarations of variables, constants and channels. */
+/* parse_decl.c - parses DVE declarations of variables, constants and channels.
+ *
+ * DVE is DiVinE's modelling language. The parser builds a syntax tree by recursive descent:
+ * dve_at() tests the next token, dve_take() consumes it if it matches, and dve_expect() also
+ * reports if it does not. After an error, functions return false up to the declaration, where
+ * dve_recover() skips to its end. The size of a channel is its capacity.
+ */
 #include "lang/dve/parser.h"
 
 bool dve_at_variables(const struct dve_parser *p) {

@@ -2,6 +2,11 @@
  *
  * DiVinE's precedences differ from C's: `and` and `or` share one level, and so do `|`, `&` and
  * `^`. `not` binds as tightly as unary minus. All binary operators are left-associative.
+ *
+ * DVE is DiVinE's modelling language. The result is a syntax tree with unresolved names, or
+ * NULL after an error. dve_at() tests the next token, dve_take() consumes it if it matches, and
+ * dve_expect() also reports if it does not. Nesting and tree height are limited, because the
+ * parser and later passes recurse.
  */
 #include "lang/dve/parser.h"
 
@@ -75,7 +80,10 @@ static bool parse_index(struct dve_parser *p, struct dve_expr *e, uint32_t begin
   return check_height(p, e) != NULL;
 }
 
-/* reference = name index | name "." name index | name "->" name index */
+/* reference = name index | name "." name index | name "->" name index
+ *
+ * P.s tests whether process P is in its state s; P.x and P->x are its variable x.
+ */
 struct dve_expr *dve_parse_reference(struct dve_parser *p) {
   uint32_t begin = p->token.begin;
   struct span first;

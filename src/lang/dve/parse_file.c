@@ -1,5 +1,11 @@
 /* parse_file.c - the DVE parser's entry points: a whole model, or a separate expression such as
- * an invariant. */
+ * an invariant.
+ *
+ * DVE is DiVinE's modelling language. The parser builds a syntax tree by recursive descent:
+ * dve_at() tests the next token, dve_take() consumes it if it matches, and dve_expect() also
+ * reports if it does not. An error sets p->panic, which suppresses messages until the parser
+ * has recovered. The tree is valid only if no error was reported.
+ */
 #include "lang/dve/parser.h"
 
 static bool at_top(const struct dve_parser *p) {
@@ -32,7 +38,11 @@ static bool parse_system_rest(struct dve_parser *p, struct dve_file *file) {
   return dve_expect(p, DVE_SEMICOLON, "at the end of the system line");
 }
 
-/* system = "system" ("async" | "sync") ["property" name] ";" */
+/* system = "system" ("async" | "sync") ["property" name] ";"
+ *
+ * Processes interleave (async) or all move at once (sync). The property is the process that
+ * acts as a never claim.
+ */
 static void parse_system(struct dve_parser *p, struct dve_file *file) {
   dve_advance(p);
   if (!parse_system_rest(p, file))
@@ -66,6 +76,7 @@ struct dve_file *dve_parse_file(struct arena *arena, struct diag *diag,
   }
 }
 
+/* Parses a text that is a single expression. NULL after an error. */
 struct dve_expr *dve_parse_condition(struct arena *arena, struct diag *diag,
                                      const struct source *source) {
   struct dve_parser p;

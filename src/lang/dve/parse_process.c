@@ -2,6 +2,12 @@
  *
  * DiVinE fixes the order of the sections. Here any order works, because names are resolved only
  * after the whole text is parsed. DiVinE 3's local channels are rejected.
+ *
+ * A DVE process is an automaton. Its sections list its states, the initial one, the committed
+ * ones (from which it moves before other processes), the accepting ones, assertions and
+ * transitions. The parser builds a syntax tree by recursive descent. An error sets p->panic,
+ * which suppresses further messages, and functions return false until one skips ahead and
+ * clears it.
  */
 #include "lang/dve/parser.h"
 
@@ -42,6 +48,7 @@ static bool parse_init(struct dve_parser *p, struct dve_process *process) {
   return dve_expect(p, DVE_SEMICOLON, "after the initial state");
 }
 
+/* The states of all sets share one list, and `sets` records where each set ends. */
 static void end_set(struct dve_parser *p, struct dve_acceptance *acceptance) {
   *ARENA_PUSH(p->arena, &acceptance->sets) = acceptance->states.n;
 }

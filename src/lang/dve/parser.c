@@ -1,8 +1,10 @@
 /* parser.c - token handling, syntax errors and error recovery for the DVE parser.
  *
- * parser.h explains how errors propagate. Recovery uses panic mode: it resumes at the `;` that
- * ends a statement or the `}` that ends a block. A keyword that can only start a section also
- * stops it, in case these are missing.
+ * DVE is DiVinE's modelling language. Its parser uses recursive descent, with p->token as the
+ * lookahead. An error sets p->panic, which suppresses further messages, and functions return
+ * false up to the enclosing statement. Recovery then resumes at the `;` that ends a statement
+ * or the `}` that ends a block. A keyword that can only start a section also stops it, in case
+ * these are missing.
  */
 #include "lang/dve/parser.h"
 
@@ -25,6 +27,7 @@ bool dve_take(struct dve_parser *p, enum dve_token_kind kind) {
   return true;
 }
 
+/* Consumes the `{` of a list of values or types, if it is next, and counts it for recovery. */
 bool dve_open_list(struct dve_parser *p) {
   if (!dve_take(p, DVE_OPEN_BLOCK))
     return false;
@@ -48,6 +51,7 @@ static struct span last_end_of(const struct dve_parser *p) {
   return (struct span){p->lexer.source, p->last_end, p->last_end};
 }
 
+/* The text from offset `begin` to the end of the last consumed token. */
 struct span dve_span_from(const struct dve_parser *p, uint32_t begin) {
   return (struct span){p->lexer.source, begin, p->last_end > begin ? p->last_end : begin};
 }
@@ -86,6 +90,7 @@ static struct span missing_position(const struct dve_parser *p) {
   return here;
 }
 
+/* Consumes the token, or reports that it is missing `where`, such as "after the guard". */
 bool dve_expect(struct dve_parser *p, enum dve_token_kind kind, const char *where) {
   if (dve_take(p, kind))
     return true;
@@ -108,6 +113,8 @@ bool dve_expect_name(struct dve_parser *p, const char *what, struct span *name) 
   return false;
 }
 
+/* True if the next token starts a declaration, a process, a section of one, or the system
+ * line. */
 bool dve_at_section(const struct dve_parser *p) {
   switch (p->token.kind) {
   case DVE_BYTE:
