@@ -59,6 +59,7 @@ struct arena *arena_open(struct budget *budget, enum budget_purpose purpose) {
   return arena;
 }
 
+/* Opens an arena that is closed with `outer` at the latest, and falls back on its handlers. */
 struct arena *arena_open_nested(struct arena *outer) {
   struct arena *arena = arena_open(outer->budget, outer->purpose);
   if (arena == NULL)
@@ -98,6 +99,7 @@ void arena_close(struct arena *arena) {
   budget_free(budget, purpose, arena, sizeof *arena);
 }
 
+/* Sets the handler for running out of memory, and returns the previous one. */
 jmp_buf *arena_guard(struct arena *arena, jmp_buf *at) {
   jmp_buf *before = arena->guard;
   arena->guard = at;
@@ -110,6 +112,7 @@ jmp_buf *arena_guard_fallback(struct arena *arena, jmp_buf *at) {
   return before;
 }
 
+/* Registers end(context) to be called when the arena is closed, latest first. */
 void arena_at_close(struct arena *arena, void (*end)(void *), void *context) {
   struct cleanup *cleanup = ARENA_NEW(arena, struct cleanup);
   *cleanup = (struct cleanup){arena->cleanup, end, context};
@@ -120,6 +123,7 @@ struct budget *arena_budget(const struct arena *arena) {
   return arena->budget;
 }
 
+/* The head of the list of input files that were read into this arena. */
 const struct source **arena_sources(struct arena *arena) {
   return &arena->sources;
 }
@@ -239,6 +243,7 @@ static void *grow_alone(struct arena *arena, void *at, size_t bytes) {
   return chunk->data;
 }
 
+/* Doubles the capacity of an array that holds `n` items of `size` bytes. */
 void *arena_grow(struct arena *arena, void *at, uint32_t n, uint32_t *capacity, size_t size) {
   if (*capacity > UINT32_MAX / 2)
     arena_fail(arena);

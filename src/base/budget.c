@@ -44,6 +44,7 @@ struct budget {
   bool fails_once;
 };
 
+/* A limit of 0 selects the default, most of the memory that is free. */
 struct budget *budget_open(uint64_t limit) {
   struct budget *budget = calloc(1, sizeof *budget);
   if (budget == NULL)
@@ -79,6 +80,7 @@ void budget_close(struct budget *budget) {
   free(budget);
 }
 
+/* Returns to the system the freed memory that the C library retains. */
 void budget_trim(void) {
 #ifdef __GLIBC__
   malloc_trim(0);
@@ -141,11 +143,13 @@ static bool must_fail(struct budget *budget) {
   return n == 1;
 }
 
+/* For tests: the n-th request from now fails, and all later ones. */
 void budget_fail_after(struct budget *budget, uint64_t n) {
   budget->fails_once = false;
   atomic_store_explicit(&budget->fail, n, memory_order_relaxed);
 }
 
+/* For tests: only the n-th request from now fails. True if an earlier failure was pending. */
 bool budget_fail_once(struct budget *budget, uint64_t n) {
   budget->fails_once = true;
   return atomic_exchange_explicit(&budget->fail, n, memory_order_relaxed) != 0;
@@ -170,6 +174,8 @@ static void refund(struct budget *budget, enum budget_purpose purpose, uint64_t 
   atomic_fetch_sub_explicit(&budget->all, bytes, memory_order_relaxed);
 }
 
+/* Charges bytes to a budget and to those that it is a share of, or to none. Allocates
+ * nothing. */
 bool budget_claim(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
   for (struct budget *at = budget; at != NULL; at = at->whole)
     if (!charge(at, purpose, bytes)) {
@@ -241,6 +247,7 @@ static char *reserve_aligned(size_t bytes, int protection) {
   return at + before;
 }
 
+/* Maps a zeroed region. `huge` asks for huge pages, of BUDGET_HUGE bytes each. */
 void *budget_map(struct budget *budget, enum budget_purpose purpose, size_t bytes, bool huge) {
   const size_t size = pages(budget, bytes);
   if (size == 0 || !budget_claim(budget, purpose, size))

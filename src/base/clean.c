@@ -80,6 +80,8 @@ static void normalise_lines(struct clean_text *t) {
     t->at[t->length++] = '\n';
 }
 
+/* Converts the text to UTF-8 with LF line ends, and returns an error message or NULL. A text
+ * with NUL bytes keeps its line ends. The buffer must have two spare bytes. */
 const char *clean_text(struct arena *arena, struct clean_text *t, bool *changed) {
   const char *encoding = encoding_of(t);
   const size_t length = t->length;

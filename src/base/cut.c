@@ -1,15 +1,24 @@
 /* cut.c - cuts an in-memory graph into strongly connected components, by Tarjan's algorithm
- * without recursion. */
+ * without recursion. Searches for cycles and the analysis of claims use it.
+ *
+ * A struct cut gives a graph by callbacks: the arcs of state s are numbered from first(s) up to
+ * first(s + 1), and to() is the target of an arc. Its states are divided into numbered parts,
+ * so that a subgraph can be cut by itself. cut_graph() is a simpler entry for a graph in
+ * arrays.
+ */
 #include "base/cut.h"
 
 #include <string.h>
 
+/* A frame of the depth-first search: a state and the range of its remaining arcs. */
 struct visit {
   uint64_t state, arc, end;
 };
 
 /* cut->part[] assigns each state to a numbered part. The search covers only part `id`, and each
- * finished component becomes a new part, so arcs into it are then ignored. */
+ * finished component becomes a new part, so arcs into it are then ignored. number[] is the
+ * order of discovery (0: not visited), low[] is Tarjan's low link, and `stack` holds the `n`
+ * states that have no component yet. */
 struct tarjan {
   struct cut *cut;
   uint64_t id, count, depth, n;
@@ -85,6 +94,7 @@ static bool cut_from(struct cut *c, uint64_t id, uint64_t from, uint64_t to) {
   return ok;
 }
 
+/* Splits part `id` into its components, each a new part. False if memory ran out. */
 bool cut_into_sccs(struct cut *c, uint64_t id) {
   return cut_from(c, id, 0, c->n);
 }

@@ -284,6 +284,7 @@ void diag_print(const struct diag *diag, FILE *out, bool color) {
 
 /* ---- machine-readable output ---- */
 
+/* Calls `report` for each message and each hint, with positions as lines and columns. */
 void diag_each(const struct diag *diag, void (*report)(void *context, const struct diag_item *),
                void *context) {
   static const char *const name[] = {"error", "warning", "note", "note"};
@@ -351,6 +352,7 @@ static uint32_t distance(const char *a, size_t n, const char *b, size_t m) {
   return above[m];
 }
 
+/* The name that `wrong` is most likely a misspelling of, or NULL. */
 const char *diag_closest(const char *wrong, const char *const *names, uint32_t n) {
   const size_t length = strlen(wrong);
   if (length == 0 || length > DIAG_NAME_MAX)

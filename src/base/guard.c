@@ -272,6 +272,8 @@ static void close_last(void) {
   drop_thread(mine.thread);
 }
 
+/* Installs the signal handlers. Calls nest; the last guard_close() restores the previous
+ * handlers. */
 void guard_open(void) {
   pthread_mutex_lock(&lock);
   if (opened++ == 0)
@@ -288,12 +290,15 @@ void guard_close(void) {
 
 /* ---- calls ---- */
 
+/* Sets the condition on which this thread's long calls are ended, and returns the previous
+ * one. */
 struct guard_stop guard_stop_by(struct guard_stop stop) {
   const struct guard_stop before = mine.stop;
   mine.stop = stop;
   return before;
 }
 
+/* Runs call(argument), and returns how it ended. */
 enum guard_crash guard_call(void (*call)(void *), void *argument) {
   struct guard guard; /* no initialiser, to avoid clearing 200 bytes of saved registers */
   guard.outer = mine.innermost;

@@ -186,6 +186,7 @@ static bool read_pages(struct pages *pages) {
   return good;
 }
 
+/* The memory that the process's resource limits still allow, or UINT64_MAX. */
 static uint64_t limits_free(void) {
   struct pages pages = {0};
   read_pages(&pages);
@@ -198,6 +199,8 @@ static uint64_t limits_free(void) {
   return free_bytes;
 }
 
+/* The bytes that the process may still take, or UINT64_MAX if that is unknown. Here and below,
+ * `root` is a prefix for /proc and /sys: "" except in tests. */
 uint64_t machine_free_memory(const char *root) {
   char path[PATH_MAX];
   snprintf(path, sizeof path, "%s/proc/meminfo", root);

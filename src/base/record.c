@@ -86,6 +86,8 @@ static void take_unnamed(const struct record *record, uint8_t *object, struct si
   skip(sink, record->old_bytes - at);
 }
 
+/* Writes or reads, according to the sink's direction, the members of `object` that the table
+ * lists. A field that the table lacks is skipped. */
 void record_serialize(const struct record *record, void *object, struct sink *sink) {
   if (record->n > RECORD_MOST_FIELDS)
     sink_refuse(sink, "needs a larger RECORD_MOST_FIELDS (internal error)");

@@ -10,6 +10,9 @@
  *
  * A block's checksum (XXH3, 64 bits) is seeded with its size and serial number, so that
  * swapped, repeated or missing blocks are detected too.
+ *
+ * The first failure is sticky: afterwards nothing is written and only zeros are read, so one
+ * check at the end is enough. A new file is staged: it replaces the old one only on commit.
  */
 #include "base/sink.h"
 
@@ -177,6 +180,7 @@ bool sink_create(struct sink *sink, const char *path, uint32_t format) {
   return !sink->failed;
 }
 
+/* Opens a file of a format from `oldest` to *format, and sets *format to that of the file. */
 bool sink_read(struct sink *sink, const char *path, uint32_t oldest, uint32_t *format) {
   struct header header = {0};
   begin(sink, path, READS);
@@ -293,6 +297,8 @@ static bool commit_written(struct sink *sink) {
   return !sink->failed;
 }
 
+/* Ends the file: puts a new one in place, or checks that all of it was read. False if anything
+ * failed. */
 bool sink_commit(struct sink *sink) {
   if (sink->direction == IDLE) /* already committed or dropped */
     return !sink->failed;
@@ -320,6 +326,7 @@ bool sink_is_unnamed(const struct sink *sink) {
   return sink->is_unnamed;
 }
 
+/* Makes reading fail as soon as `stops`, called before each block, returns nonzero. */
 void sink_stop_by(struct sink *sink, int32_t (*stops)(void *context), void *context) {
   sink->stops = stops;
   sink->context = context;
@@ -337,10 +344,12 @@ uint64_t sink_bytes(const struct sink *sink) {
   return sink->done + (sink->direction == WRITES ? sink->at : 0);
 }
 
+/* Fails the file for a reason of the caller's. */
 void sink_refuse(struct sink *sink, const char *what) {
   fail(sink, "%.300s %.150s", sink->path, what);
 }
 
+/* Writes the name of a section or, when reading, checks it. */
 void sink_section(struct sink *sink, const char *name) {
   char own[16] = "", found[16];
   strncpy(own, name, sizeof own - 1);
@@ -350,6 +359,7 @@ void sink_section(struct sink *sink, const char *name) {
     fail(sink, "%.300s has something else where its part \"%s\" should begin", sink->path, own);
 }
 
+/* Reads a number that may size an allocation. Above `max`, it fails the file and returns 0. */
 uint64_t sink_take_count(struct sink *sink, uint64_t max) {
   uint64_t number = sink_take_number(sink);
   if (number <= max)

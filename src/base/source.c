@@ -2,6 +2,10 @@
  *
  * Line starts are found once, so that finding a line is a binary search. A text that ends with
  * a newline has an empty last line, where "unexpected end of file" points.
+ *
+ * A source is a named text, and a span is a byte range of one. Sources live in an arena (an
+ * allocator whose blocks are freed together), which lists the files read into it. A nested
+ * arena reuses the files of the outer one, since they may have changed or been pipes.
  */
 #include "base/source.h"
 
@@ -241,6 +245,7 @@ const char *source_base_name(const char *path) {
   return slash == NULL ? path : slash + 1;
 }
 
+/* True if two paths are equal, name the same regular file, or would once it is created. */
 bool source_same_file(const char *a, const char *b) {
   struct stat x, y;
   if (strcmp(a, b) == 0)
@@ -255,6 +260,7 @@ bool source_same_file(const char *a, const char *b) {
          x.st_dev == y.st_dev && x.st_ino == y.st_ino;
 }
 
+/* True if the file was read into this arena, under any name. */
 bool source_was_read(struct arena *arena, const char *path) {
   struct stat status;
   if (stat(path, &status) != 0 || !S_ISREG(status.st_mode))

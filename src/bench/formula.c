@@ -1,8 +1,10 @@
-/* formula.c - a recursive descent parser for the grammar in formula.h, which evaluates as it
- * reads.
+/* formula.c - a recursive descent parser that evaluates as it reads.
  *
- * Formulas are the small expressions over measurements in a suite file of `cairn bench`; they
- * are not temporal logic. An unknown value makes the results that depend on it unknown.
+ * Formulas are the small expressions over measurements in a suite file of `cairn bench`, such
+ * as 100*min(cpu)/base(min(cpu)); they are not temporal logic. They have numbers, quoted texts,
+ * names and C's arithmetic, comparison and logical operators; formula.h has the grammar. A
+ * scope gives the names their values, for each repetition of a benchmark run. An unknown value
+ * makes the results that depend on it unknown.
  */
 #include "bench/formula.h"
 
@@ -64,6 +66,7 @@ static bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
 
+/* The length of the name at the start of the text; 0 if there is none. */
 size_t formula_name_length(const char *text) {
   size_t n = 0;
   if (is_letter(text[0]))
@@ -73,6 +76,7 @@ size_t formula_name_length(const char *text) {
   return n;
 }
 
+/* The text as a number if it is one, and otherwise as a string that points into it. */
 struct formula_value formula_value_of(const char *text, size_t length) {
   char copy[64], *end;
   if (length > 0 && length < sizeof copy &&
@@ -346,6 +350,7 @@ bool formula_holds(const char *text, const struct formula_scope *scope) {
   return is_true(formula_evaluate(text, scope));
 }
 
+/* Checks the syntax. Returns NULL, or a message with the error's offset in *at. */
 const char *formula_check(const char *text, uint32_t *at) {
   struct reader r = {.at = text};
   read_whole(&r);

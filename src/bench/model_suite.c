@@ -20,6 +20,7 @@ static const struct varied {
 
 #define N_VARIED (sizeof varied / sizeof *varied)
 
+/* True if the first operand is a model, judging by its name, and not a suite file. */
 bool model_suite_is_requested(const struct options *o) {
   return language_of_file(o->operand[0]) != NULL;
 }
@@ -129,6 +130,8 @@ static const char *check_command_line(struct arena *arena, const struct options 
   return NULL;
 }
 
+/* The text of the suite, whose lines are tab-separated cells. NULL, with a message in *why, on
+ * failure. */
 const struct source *model_suite_make(struct arena *arena, const struct options *o,
                                       const char **why) {
   struct text text;

@@ -6,6 +6,10 @@
  *
  * A run is repeated for every combination of values of the `each` variables that it or its
  * model mentions.
+ *
+ * A line of the suite consists of cells and of labels (KEY=VALUE). A `let` line defines a
+ * variable with one value, and an `each` line one with several. A row's key is MODEL/RUN, and
+ * its labels are what tables group it by.
  */
 #include "bench/plan.h"
 
@@ -390,6 +394,7 @@ static void make_rows(struct planner *p, const char *const *only, uint32_t n_onl
   } while (next_choice(p));
 }
 
+/* Makes the rows of a suite. `only` holds the patterns of --only, which select rows by key. */
 struct plan *plan_make(struct arena *arena, struct diag *diag, const struct suite *suite,
                        const char *const *only, uint32_t n_only) {
   struct plan *plan = ARENA_NEW(arena, struct plan);

@@ -81,6 +81,8 @@ static void take_leaf(void *data, const struct json_leaf *leaf) {
     add_field(r, leaf);
 }
 
+/* Reads the file, which need not exist, and counts its damaged lines. With `fields`, the
+ * measurements are kept too. NULL, with errno set, on failure. */
 struct results *results_read(struct arena *arena, const char *path, bool fields) {
   struct results *results = ARENA_NEW(arena, struct results);
   FILE *file = fopen(path, "r");
@@ -134,6 +136,7 @@ static bool end_last_line(FILE *file) {
   return fseek(file, 0, SEEK_END) == 0 && (last == '\n' || fputc('\n', file) != EOF);
 }
 
+/* Opens the file for appending and locks it against other benchmarks. `fresh` empties it. */
 enum results_status results_append(const char *path, bool fresh, FILE **file) {
   *file = fopen(path, "a+");
   if (*file == NULL)

@@ -183,6 +183,8 @@ static double load_now(void) {
   return getloadavg(load, 1) == 1 ? load[0] : 0;
 }
 
+/* Appends the result of a run to the results file, with Cairn's JSON report or the numbers
+ * extracted from another tool's output. */
 static enum bench_status record(struct worker *w, const struct plan_row *row, struct paths *p,
                                 const struct launch_result *result, double load) {
   char message[300], what[120];
@@ -261,6 +263,7 @@ static bool is_done(const struct worker *w, uint32_t i, uint32_t repeat) {
          results_find(w->done, w->job->plan->rows.at[i].key, repeat, w->fingerprint[i]) != NULL;
 }
 
+/* Runs one repetition of all rows before the next repetition of any. */
 static enum bench_status run_all(struct worker *w) {
   const struct plan *plan = w->job->plan;
   for (uint32_t repeat = 0; repeat < w->job->repeat; repeat++)

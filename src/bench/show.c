@@ -99,6 +99,8 @@ static bool is_base_of(const struct plan_row *base, const struct plan_row *row,
          strcmp(plan_label(base, "model", 5), plan_label(row, "model", 5)) == 0;
 }
 
+/* Attaches to each row its results and its base: the row of the run named `baseline` for the
+ * same model. */
 struct show *show_open(struct arena *arena, const struct plan *plan,
                        const struct results *results, uint32_t repeat, const char *baseline) {
   struct show *s = ARENA_NEW(arena, struct show);
@@ -115,6 +117,7 @@ struct show *show_open(struct arena *arena, const struct plan *plan,
   return s;
 }
 
+/* The number of rows with fewer successful runs than were asked for. */
 uint32_t show_count_incomplete(const struct show *s) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < s->plan->rows.n; i++)
@@ -362,6 +365,8 @@ static void add_points(const struct show *s, struct chart_plot *plot, const char
   }
 }
 
+/* Draws a scatter plot for each `chart` line or, if there is none, one of time against
+ * memory. */
 enum chart_status show_charts(const struct show *s, FILE *out) {
   const struct suite *suite = s->plan->suite;
   struct {

@@ -28,6 +28,8 @@ static bool fail_with_messages(struct translation *w) {
   return false;
 }
 
+/* The options of the translation. A never claim needs accepting states; --degeneralise asks for
+ * a single acceptance set of edges, and the default allows several. */
 static struct translate_options how(const struct options *o) {
   struct translate_options how = {.steps = TRANSLATE_ALL,
                                   .negated = o->value[OPTION_NEGATE].given};

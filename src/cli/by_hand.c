@@ -2,6 +2,10 @@
  * -i.
  *
  * The states of the run are kept on a stack, so that steps can be undone.
+ *
+ * In struct sim, state s->n - 1 is the current one, and s->expand.batch lists its enabled
+ * events with their successors. A model error is a run-time error, such as a division by zero;
+ * its event has no successor.
  */
 #include "cli/sim.h"
 
@@ -168,6 +172,9 @@ static void discard_step(struct sim *s) {
     s->error[0] = '\0';
 }
 
+/* Prompts and takes steps until the user quits. False if memory ran out. TS_MEMORY_MARK saves
+ * the model's data outside the state vector, so that an event can be fired again for
+ * display. */
 bool sim_run_interactive(struct sim *s) {
   for (;;) {
     uint32_t event;

@@ -2,6 +2,9 @@
  *
  * Every path through this file reports the outcome as text, as JSON if requested, and as the
  * exit status.
+ *
+ * The driver loads the model, searches and holds the result. The status is 0 for verified, 1
+ * for violated, 2 for an error in the command or the model, and 3 for inconclusive.
  */
 #include "cli/command.h"
 #include "cli/launched.h"
@@ -16,6 +19,8 @@
 
 #include <unistd.h>
 
+/* For an invalid command line: still writes the JSON report, if --json names a usable file. The
+ * driver only records the rejection. */
 void command_check_refused(const struct options *o) {
   const char *path = o->value[OPTION_JSON].text;
   struct outfile out;
@@ -54,6 +59,7 @@ static int report(const struct options *o, struct driver *d) {
   return status;
 }
 
+/* Checks one model, or hands several models or a directory to several_check(). */
 int command_check(const struct options *o) {
   if (several_is_requested(o))
     return several_check(o);
@@ -64,6 +70,8 @@ int command_check(const struct options *o) {
   return report(o, driver_run(&request));
 }
 
+/* `check --mpi` in rank 0, the first of the processes that mpirun launched. The others are
+ * dismissed before the report. */
 int command_check_launched(const struct launched *l) {
   const struct options *o = &l->options;
   struct driver *d = o->problem[0] == '\0' ? driver_run(&l->request) : NULL;

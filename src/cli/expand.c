@@ -1,6 +1,9 @@
 /* expand.c - computes all successors of one state at once, for commands that examine states one
- * at a time. They go into a batch, a buffer with one row per successor, which grows as
- * needed. */
+ * at a time. They go into a batch, a buffer with one row per successor, which grows as needed.
+ *
+ * A row is a state vector of `stride` bytes, and its edge says which transition leads to it.
+ * `ts` is the transition system, the compiled model.
+ */
 #include "cli/expand.h"
 
 #define EXPAND_INITIAL_ROWS 64u
@@ -38,7 +41,8 @@ static bool grow(struct expand *e) {
   return ok;
 }
 
-/* successors() returns nonzero when the batch is full, and continues from `cursor`. */
+/* Fills the batch with the successors of `state`; false if memory ran out. successors() returns
+ * nonzero when the batch is full, and continues from `cursor`. */
 bool expand_state(struct expand *e, const uint8_t *state, uint32_t length) {
   const struct ts_code *code = ts_code(e->ts);
   struct ts_event cursor = {0, 0};

@@ -6,6 +6,12 @@
  * The IR is the intermediate representation into which a model is translated. The layout is
  * that of the state vector, and an action is an edge of a process, or two edges in a
  * rendezvous.
+ *
+ * The shape describes the state vector and the actions. Its components are the globals, each
+ * process and each buffered channel; a slot is one number in it, and a packed state omits the
+ * bits that no value needs. A group is a set of slots that read and write sets refer to as a
+ * whole. A mover is a process that takes part in an action. `undone` says, for --backward, how
+ * actions are reversed.
  */
 #include "cli/command.h"
 #include "cli/set_names.h"
@@ -419,6 +425,7 @@ static void write_object(void *context, FILE *file) {
 
 /* ---- the C text ---- */
 
+/* --code: prints the C code that would be compiled for the model. */
 static bool print_code(struct facts *f) {
   if (f->actions == NULL)
     return loaded_fail(

@@ -2,11 +2,17 @@
  *
  * An iterator yields the names of slots (single numbers in the state vector), of whole arrays
  * ("a[]"), and of groups of slots that span more than one variable ("@3").
+ *
+ * `cairn info` prints these sets. An action is an edge of a process, or two edges in a
+ * rendezvous, and the shape describes the model's state vector. A group is a set of slots that
+ * sets refer to as a whole.
  */
 #include "cli/set_names.h"
 
 #include <stdio.h>
 
+/* Begins to iterate over the set of action `row`; `rows` holds the read or write sets of all
+ * actions. */
 void set_names_of_row(struct set_names *n, const struct ts_shape *shape,
                       const struct ts_rows *rows, uint32_t row) {
   *n = (struct set_names){.shape = shape,
@@ -14,6 +20,7 @@ void set_names_of_row(struct set_names *n, const struct ts_shape *shape,
                           .end = rows->item + rows->start[row + 1]};
 }
 
+/* Begins to iterate over the members of a group. */
 void set_names_of_group(struct set_names *n, const struct ts_shape *shape, uint32_t group) {
   *n = (struct set_names){.shape = shape,
                           .range = shape->group + shape->group_start[group],

@@ -1,4 +1,10 @@
-/* sim.c - `cairn sim`: one random or interactive run of a model. */
+/* sim.c - `cairn sim`: one random or interactive run of a model.
+ *
+ * The run is one of the model, or of its product with a claim (a never claim or a formula). A
+ * struct sim holds the states of the run, of which s->n - 1 is the current one; `expand`
+ * computes its successors into a batch, and `steps` prints the steps. sim_run.c takes each
+ * step. The exit status is 1 if a random run meets an error.
+ */
 #include "cli/sim.h"
 
 #include "cli/command.h"
@@ -14,6 +20,9 @@
 /* Generated seeds are below this, so that they are easy to type. */
 #define SIM_SEEDS 1000000u
 
+/* Takes uniformly random steps until none is enabled, one is a run-time error or --steps is
+ * reached. False if memory ran out. TS_MEMORY_MARK saves the model's data outside the state
+ * vector, so that a step can be fired again for display. */
 static bool run_random(struct sim *s) {
   uint64_t steps = s->o->value[OPTION_STEPS].number;
   bool failed = false;
@@ -46,6 +55,8 @@ static void draw_seed(struct sim *s) {
             "a random run; --seed %llu repeats it\n", (unsigned long long)s->seed);
 }
 
+/* Decides what is printed. Nothing else may go to standard output if a file does (is_silent),
+ * and the steps are recorded if a chart or JSON needs them afterwards. */
 static void prepare(struct sim *s) {
   const struct option_value *v = s->o->value;
   const bool charts = v[OPTION_SEQUENCE].given || v[OPTION_SVG].given;

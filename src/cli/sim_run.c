@@ -3,6 +3,11 @@
  * An interactive run keeps its states on a stack, so that steps can be undone; a random run
  * keeps only the last one. Events are recorded only if the run has to be replayed for a chart
  * or JSON.
+ *
+ * An event is a transition. s->expand.batch holds the events of the current state, each with
+ * its successor in a row. A fault is a failed assertion, or a model error such as a division by
+ * zero. With a claim (a never claim or a formula), the run is one of the product of the model
+ * and the claim.
  */
 #include "cli/sim.h"
 
@@ -87,6 +92,7 @@ static void report_violations(struct sim *s) {
   }
 }
 
+/* Enters an initial state, a random one if there are several. False if memory ran out. */
 bool sim_begin(struct sim *s) {
   const struct ts_shape *shape = s->ts->shape;
   uint8_t *row = s->expand.batch.rows;
@@ -197,6 +203,7 @@ static void find_waiters(struct sim *s) {
   ts_copy(s->ts->shape, s->steps.previous, sim_state(s, s->n - 1), s->length[s->n - 1]);
 }
 
+/* For a state without events: sets s->end to the reason and reports it. */
 void sim_report_end(struct sim *s) {
   const unsigned long long n = s->n_steps;
   const char *plural = n == 1 ? "" : "s";

@@ -2,6 +2,12 @@
  *
  * The file is trusted only as far as the model confirms it: the hash must match, every event
  * must be enabled, and the recorded error must occur at the end.
+ *
+ * A trail holds the options of its search, a hash of the model, the claim if there was one, and
+ * the run as events (transitions), each an action of the model with one of its outcomes.
+ * Actions are numbered by the compilation, so the model is compiled as it was then, with the
+ * same statement merging and number of process slots. A fault is a failed assertion or a
+ * run-time error (model error).
  */
 #include "cli/command.h"
 #include "cli/expand.h"
@@ -224,6 +230,7 @@ static bool open_product(struct show *s) {
 
 /* ---- validation ---- */
 
+/* Called for each step of the replay: keeps the last edge and the last state. */
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
   struct show *s = context;
@@ -271,7 +278,8 @@ static bool evaluation_fails(struct show *s, uint32_t index) {
   return false;
 }
 
-/* True if the recorded error occurs at the end of the run. */
+/* True if the recorded error occurs at the end of the run. The kinds from SEARCH_UNBOUNDED on
+ * are flaws of a Petri net. `index` numbers a fault or a property. */
 static bool error_holds(struct show *s) {
   const struct search_error *error = &s->file.error;
   if (error->kind >= SEARCH_UNBOUNDED)
@@ -359,6 +367,8 @@ static bool loosen_bound(struct show *s) {
   return true;
 }
 
+/* Validates the trail, trying larger bounds on processes for format 1. False after a
+ * message. */
 static bool trail_holds(struct show *s) {
   const char *why = validate_trail(s);
   if (why == NULL)
@@ -389,6 +399,7 @@ static bool confirm_and_show(struct show *s) {
   return holds && s->show(&shown);
 }
 
+/* Loads and confirms the trail, then lets `show` display it. Returns the exit status. */
 int command_trail_with(const struct options *o, bool (*show)(const struct shown *),
                        void *context) {
   struct show s = {.o = o, .show = show, .context = context};

@@ -3,6 +3,11 @@
  *
  * An attempt holds the variant (compiled version) of the model that it searches, the search
  * options, the raw result, and the outcome that is derived from it for the report.
+ *
+ * The system is the transition system that is searched: the model, or its product with the
+ * claim. The plan holds the user's options and the methods chosen. Ranks are the processes of
+ * --mpi. With --runs, an attempt repeats a lossy search with other seeds; a swarm does so
+ * concurrently.
  */
 #include "driver/attempt.h"
 
@@ -17,6 +22,9 @@
 
 /* ---- before the search ---- */
 
+/* Translates the user's options into those of the search. For a Petri net, it also attaches a
+ * visitor that records the largest token counts and evaluates --queries; a search that answers
+ * queries goes on after errors. */
 static void set_options(struct attempt *a) {
   const struct option_value *v = a->plan->o->value;
   const struct net_model *net = loaded_net(a->variant->loaded);
@@ -49,6 +57,8 @@ static void set_options(struct attempt *a) {
   }
 }
 
+/* Opens the system and completes the search options. On failure, *refusal is the reason, or
+ * NULL if memory ran out. */
 bool attempt_open(struct attempt *a, const char **refusal) {
   struct loaded *l = a->variant->loaded;
   const struct claim *claim = plan_claim(a->plan, a->task, l);
@@ -92,7 +102,10 @@ static void choose_bits(struct search_options *search, const struct search_resul
     search->store.parameter = store_best_bits(store->table_bits, first->stats.stored);
 }
 
-/* False if the result is invalid because the model must be recompiled. */
+/* Runs one search. A tentative one, which the caller may abandon, skips the pilot (a
+ * preliminary search for --forget) and makes no estimates if memory runs out. False if the
+ * result is invalid because the model must be recompiled, as when the state vector has too few
+ * process slots. */
 static bool search_once(struct attempt *a, bool is_tentative, struct search_result *result) {
   struct budget *budget = a->variant->loaded->budget;
   if (!is_tentative)
@@ -132,13 +145,16 @@ static void record_run(struct attempt *a, struct runs *runs, struct search_resul
   runs->are_valid &= is_valid;
 }
 
+/* Called by all ranks after a search: sets a->failure in each if one of them could not read its
+ * checkpoint. 2 is the exit status. */
 void attempt_agree(struct attempt *a, const struct search_result *result) {
   if (result->limit == SEARCH_UNREADABLE)
     cluster_fail(&a->failure, 2, sink_why(a->search.checkpoint.resume));
   cluster_agree(a->search.parallel.ranks, &a->failure);
 }
 
-/* The other ranks have already received CLUSTER_PREPARE for this attempt. */
+/* Runs one search on all ranks. The others have already received CLUSTER_PREPARE, the command
+ * to open this attempt. */
 static bool search_on_ranks(struct attempt *a, bool is_tentative,
                             struct search_result *result) {
   *result = (struct search_result){.budget = a->result.budget};
@@ -176,7 +192,9 @@ static void search_wave(struct attempt *a, struct runs *runs, struct swarm_run *
     }
 }
 
-/* Each run has its own hash function. The runs stop once one finds an error or is exact. */
+/* Runs the search, or all those of --runs within one time limit. Each run has its own hash
+ * function. The runs stop once one finds an error or is exact. False if the model must be
+ * recompiled. */
 bool attempt_search(struct attempt *a, bool is_tentative) {
   const struct plan_threads *threads = &a->plan->threads;
   const struct loaded *l = a->plan->loaded;
@@ -209,6 +227,9 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
 
 /* ---- after the search ---- */
 
+/* Derives the outcome from the result. outcome->reason says why the result does not prove what
+ * it seems to, and is NULL if it does. `merged` and `cleared` are the statistics of statement
+ * merging and of resetting dead variables. */
 void attempt_judge(struct attempt *a) {
   struct outcome *outcome = &a->outcome;
   struct plan *plan = a->plan;
@@ -243,6 +264,7 @@ void attempt_judge(struct attempt *a) {
     outcome->verdict = outcome->reason == NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE;
 }
 
+/* The model in which the counterexample is shown: the unreduced one, if there is one. */
 struct loaded *attempt_shown(const struct attempt *a) {
   return (a->unreduced != NULL ? a->unreduced : a->variant)->loaded;
 }

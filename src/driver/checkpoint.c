@@ -5,6 +5,11 @@
  * A checkpoint saves a running search, so that a later command can continue it. Its header
  * identifies the model, the state layout and those options, and is checked on resumption. The
  * file is written and read through a sink, a byte stream that serves both directions.
+ *
+ * The job is the whole verification, which may take several searches; put_job() saves its
+ * progress. The stage records how the model was compiled (the kind of statement merging) and
+ * planned. Under --mpi a checkpoint is a set: a part file for each rank (MPI process), and a
+ * manifest. Functions that return a string return an error message, or NULL.
  */
 #include "driver/checkpoint.h"
 
@@ -80,6 +85,7 @@ static void put_head(struct checkpoint *c, struct sink *sink) {
       sink_put_number(sink, *c->extra[i]);
 }
 
+/* The message that the file was written with other options. */
 const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
                                 const char *detail) {
   return arena_printf(arena, "%s was written with other options: %.200s%s (%s)", c->resume,
@@ -87,7 +93,9 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
                       strlen(c->options) > 200 ? "..." : "", detail);
 }
 
-/* Reads the part of the header that is needed before the model is loaded. */
+/* Reads the part of the header that is needed before the model is loaded. If the saved options
+ * differ from those typed, the saved ones are used, and c->merged is set so that the two can be
+ * compared later. */
 static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
@@ -136,6 +144,7 @@ static void report_failure(struct checkpoint *c, const char *why) {
   fflush(out);
 }
 
+/* Writes a checkpoint as a single file. */
 static bool write_whole(struct checkpoint *c, struct search *search) {
   if (sink_create(c->sink, c->write, FORMAT)) {
     put_head(c, c->sink);
@@ -256,6 +265,7 @@ static const char *cut_seconds(char *text, double *seconds) {
                                      "1000000000 after the comma";
 }
 
+/* Sets up --checkpoint: the file, the interval and the callback of the search. */
 static const char *open_write(struct checkpoint *c, const char *given, struct arena *arena,
                               struct search_checkpoint_options *options) {
   char *text = arena_text(arena, given, strlen(given));
@@ -294,6 +304,7 @@ static void take_manifest(struct checkpoint *c) {
     c->own = c->resumed;
 }
 
+/* Reads --checkpoint and --resume, and the beginning of the file to resume. */
 const char *checkpoint_open(struct checkpoint *c, const struct options *o, struct loaded *l,
                             struct search_checkpoint_options *options) {
   const char *write = o->value[OPTION_CHECKPOINT].text, *why = NULL;
@@ -333,7 +344,7 @@ static void take_layout(struct checkpoint *c, const struct ts_shape *shape) {
       *c->extra[i] = sink_take_number(c->sink);
 }
 
-/* Only rank 0 reads the manifest to its end. */
+/* Switches from the manifest to this rank's part. Only rank 0 reads the manifest to its end. */
 static void open_part(struct checkpoint *c) {
   if (c->ranks->me == 0 && !sink_commit(c->sink))
     return;
@@ -369,6 +380,7 @@ static bool has_failing_start(const struct ir_process *p) {
   return false;
 }
 
+/* True if an initial value or the argument of a print may fail to evaluate. */
 static bool has_dropped_value(const struct ir_model *model) {
   for (uint32_t i = 0; i < model->n_active; i++)
     if (has_failing_start(model->active[i]))
@@ -399,6 +411,8 @@ static const char *unsound_feature(uint32_t format, const struct ir_model *model
   return NULL;
 }
 
+/* True if the version that wrote the file could miss errors in such a search, which must then
+ * start again. */
 bool checkpoint_distrusts(struct checkpoint *c, const struct loaded *l,
                           const struct ts_shape *shape, bool uses_por) {
   const char *feature =
@@ -418,6 +432,8 @@ static void report_distrust(const struct checkpoint *c) {
 
 /* ---- beginning a search ---- */
 
+/* Called before each search that may be saved. If it is the one in the resumed file, checks the
+ * rest of the header and hands the sink to the search, unless the file is distrusted. */
 const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
                              const struct ts_shape *shape, struct search_options *search) {
   struct search_checkpoint_options *options = &search->checkpoint;

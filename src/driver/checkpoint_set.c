@@ -4,6 +4,9 @@
  * Such a checkpoint is a set: one part file per rank (MPI process), and a manifest that names
  * the parts. Part names alternate between two slots, so the previous set stays intact until the
  * manifest is replaced.
+ *
+ * A checkpoint saves a running search. The manifest is the file that the user names. A sink is
+ * a file being written or read; the same calls write a header or check it.
  */
 #include "driver/checkpoint_set.h"
 
@@ -47,6 +50,8 @@ struct checkpoint_set checkpoint_set_next(const struct checkpoint_set *last,
   return set;
 }
 
+/* The path of a rank's part, beside the manifest: the stem, a letter for the slot, and
+ * ".rankN". */
 struct checkpoint_path checkpoint_set_path(const struct checkpoint_set *set,
                                            const char *manifest, uint32_t rank) {
   struct checkpoint_path path;
@@ -58,6 +63,8 @@ struct checkpoint_path checkpoint_set_path(const struct checkpoint_set *set,
   return path;
 }
 
+/* Writes or reads the header of a manifest. Reading fails unless the number of ranks is the
+ * same. */
 void checkpoint_set_serialize_manifest(struct checkpoint_set *set, const struct ranks *ranks,
                                        struct sink *sink) {
   uint64_t n = ranks == NULL ? 0 : ranks->n;
@@ -77,6 +84,7 @@ void checkpoint_set_serialize_manifest(struct checkpoint_set *set, const struct 
     sink_refuse(sink, "is damaged");
 }
 
+/* Writes or checks the header of a part, which ties it to its set and its rank. */
 void checkpoint_set_serialize_part(const struct checkpoint_set *set, uint32_t rank,
                                    struct sink *sink) {
   static const char other[] = "belongs to another checkpoint";
@@ -86,6 +94,7 @@ void checkpoint_set_serialize_part(const struct checkpoint_set *set, uint32_t ra
   sink_expect(sink, rank, "was written by another rank");
 }
 
+/* Deletes the parts of all `n` ranks. */
 void checkpoint_set_remove(const struct checkpoint_set *set, const char *manifest, uint32_t n) {
   for (uint32_t rank = 0; rank < n && set->id != 0; rank++) {
     const struct checkpoint_path path = checkpoint_set_path(set, manifest, rank);

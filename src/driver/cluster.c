@@ -3,6 +3,9 @@
  *
  * Rank 0 broadcasts what to do next. The ranks agree on whether any of them has failed, and
  * compare hashes to confirm that all have the same build, options, model and checkpoint.
+ *
+ * A collective function must be called by all ranks. The status of a failure is an exit status;
+ * 0 means that there is none.
  */
 #include "driver/cluster.h"
 
@@ -13,6 +16,7 @@
 #include <string.h>
 #include <xxhash.h>
 
+/* Collective: every rank receives the command of rank 0. */
 void cluster_broadcast(struct ranks *ranks, struct cluster_command *command) {
   ranks_broadcast(ranks, 0, command, sizeof *command);
 }
@@ -21,6 +25,7 @@ void cluster_send(struct ranks *ranks, enum cluster_verb verb) {
   cluster_broadcast(ranks, &(struct cluster_command){.verb = verb});
 }
 
+/* Records a failure in this rank. The others learn of it in the next cluster_agree(). */
 void cluster_fail(struct cluster_failure *failure, uint32_t status, const char *why) {
   failure->status = status;
   snprintf(failure->why, sizeof failure->why, "%s", why);
@@ -44,6 +49,8 @@ static uint32_t lowest(struct ranks *ranks, bool holds) {
   return any ? found : UINT32_MAX;
 }
 
+/* Collective: true if no rank has failed. Otherwise all get the failure of the lowest one that
+ * has. */
 bool cluster_agree(struct ranks *ranks, struct cluster_failure *failure) {
   const uint32_t rank = lowest(ranks, failure->status != 0);
   if (rank == UINT32_MAX)
@@ -91,6 +98,8 @@ static uint64_t hash_model(const struct loaded *l, uint64_t headers) {
   return hash;
 }
 
+/* The hashes of what all ranks must have in common. `headers` is the hash of the model's C
+ * headers, and `set` the id of the resumed checkpoint. */
 struct cluster_identity cluster_identify(const struct loaded *l, uint64_t headers,
                                          uint64_t set) {
   return (struct cluster_identity){hash_program(), hash_options(l), hash_model(l, headers),

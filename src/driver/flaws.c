@@ -4,6 +4,10 @@
  * transition that is not live. For soundness, liveness and reversibility, the search examines
  * the terminal strongly connected components of the state space. A flaw is confirmed again when
  * its trail is replayed.
+ *
+ * A marking is a state of the net, and a terminal component is one that no edge leaves. A net
+ * is live if every transition can always fire again, reversible if it can always return to the
+ * initial marking, and sound only if it can always reach its final marking.
  */
 #include "driver/flaws.h"
 
@@ -13,6 +17,8 @@
 
 #include <string.h>
 
+/* False, with exit status 3, if the net's file uses features that Cairn does not model, unless
+ * --underlying-net is given. */
 bool flaws_accept_net(struct loaded *l) {
   const struct net *net = loaded_net(l) == NULL ? NULL : loaded_net(l)->net;
   if (net == NULL || net->unmodelled == NULL || l->o->value[OPTION_UNDERLYING_NET].given)
@@ -27,6 +33,9 @@ bool flaws_accept_net(struct loaded *l) {
 
 /* ---- in a search ---- */
 
+/* This and the next three are the search's callbacks. add() gets the markings of a terminal
+ * component, and judge() returns its flaw or TS_NONE; under --queries a flaw is an answer and
+ * no error. survey() and judge_all() concern the state space as a whole. */
 static void add(void *flaws, const uint8_t *state) {
   terminal_add(&((struct flaws *)flaws)->terminal, state);
 }
@@ -81,6 +90,8 @@ struct replay {
   bool repeats;
 };
 
+/* Called for each step of the replay: checks that the events after the prefix can be
+ * repeated. */
 static bool step(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                  uint32_t length) {
   struct replay *r = context;
@@ -116,6 +127,7 @@ struct future {
   uint32_t index;
 };
 
+/* Replaces the net's function for the initial state. */
 static uint32_t start_later(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct future *f = ts->self;
   (void)which;
@@ -155,6 +167,8 @@ static bool flaw_persists(const struct loaded *l, uint32_t index, const uint8_t 
   return holds;
 }
 
+/* True if the net really has the flaw that a trail records. `last` is the marking in which the
+ * trail ends. */
 bool flaws_confirm(const struct loaded *l, const struct search_error *error,
                    const uint8_t *last) {
   const uint32_t flaw = error->index % TS_FLAWS, node = error->index / TS_FLAWS;

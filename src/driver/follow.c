@@ -4,6 +4,10 @@
  * The attempt (one search) runs as the job's inner one, like a search in the pause of another,
  * so that it prints no progress. Rank 0 enforces the time limit. The other ranks have a
  * slightly later deadline, which bounds the work that they do on their own.
+ *
+ * A job is one verification, a task is its safety check or one claim, and a variant is the
+ * model compiled with particular reductions. A failure has an exit status (2: rejected, 3: a
+ * limit) and is held back until all ranks meet in cluster_agree().
  */
 #include "driver/follow.h"
 
@@ -27,6 +31,7 @@ static void compare(const struct job *job, const struct cluster_identity *own,
   cluster_agree(job->plan->ranks, &failure);
 }
 
+/* Copies the settings of rank 0 from the command, and opens the same attempt as it does. */
 static void open_attempt(struct job *job, const struct cluster_command *command,
                          struct cluster_failure *failure) {
   struct job_task *task = &job->task[command->task];
@@ -53,6 +58,7 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
   }
 }
 
+/* Executes CLUSTER_PREPARE, and turns running out of memory into a failure. */
 static void prepare(struct job *job, const struct cluster_command *command,
                     struct cluster_failure *failure) {
   struct arena *arena = job->plan->loaded->arena;
@@ -67,6 +73,8 @@ static void prepare(struct job *job, const struct cluster_command *command,
   arena_guard_fallback(arena, before);
 }
 
+/* Executes CLUSTER_SEARCH, if every rank could prepare. A variant with too few process slots is
+ * retired, since no further search will use it. */
 static void search(struct job *job, struct cluster_failure *failure) {
   struct ranks *ranks = job->plan->ranks;
   struct attempt *a = job->inner;
@@ -83,6 +91,8 @@ static void search(struct job *job, struct cluster_failure *failure) {
   budget_trim();
 }
 
+/* Executes the commands of rank 0 until it dismisses this rank. `own` holds the hashes of this
+ * rank's build, options, model and checkpoint. */
 void follow_run(struct job *job, const struct cluster_identity *own) {
   struct cluster_command command = {0};
   struct cluster_failure failure = {0};

@@ -2,6 +2,11 @@
  *
  * A job is all the work of one verification. Each of its tasks checks the safety properties or
  * one claim, and may take several searches, called attempts.
+ *
+ * A task is open while it needs a search. The implied task is a safety search that the plan
+ * adds after the claims, whose searches may miss safety errors; a search that misses none is
+ * said to cover safety. The outer attempt is the running one, and an inner one runs while that
+ * pauses. A variant is the model compiled with particular reductions.
  */
 #include "driver/job.h"
 
@@ -9,6 +14,8 @@
 
 #include "base/clock.h"
 
+/* Creates the tasks. Chooses the partitions of each (the shares of the states in a parallel
+ * search) and, under the automatic plan, its reductions. */
 void job_open(struct job *job) {
   struct plan *plan = job->plan;
   struct loaded *l = plan->loaded;
@@ -46,6 +53,8 @@ void job_close(struct job *job) {
   variants_close(&job->variants);
 }
 
+/* Prints the error and makes "rejected" the verdict of the blank outcome, the one reported
+ * without a search. Returns false. */
 bool job_refuse(struct job *job, const char *why) {
   progress_end(&job->progress);
   fprintf(job->plan->o->messages, "error: %s\n", why);
@@ -70,6 +79,7 @@ struct attempt *job_fail(struct job *job, uint32_t task, int status, const char 
 
 /* ---- open tasks ---- */
 
+/* Why the job must stop, or SEARCH_NO_LIMIT. The host is the program that requested the job. */
 enum search_limit job_stop_reason(const struct job *job) {
   if (job->host_stops || clock_stop_requested())
     return SEARCH_INTERRUPTED;
@@ -106,6 +116,8 @@ uint32_t job_count_open(const struct job *job) {
   return n;
 }
 
+/* True if the task's later searches use reductions, of the model or in the search, that its
+ * short first one lacks. */
 bool job_reduces(const struct job *job, uint32_t task) {
   const struct stages_reductions *r = &job->task[task].reductions;
   return !job->is_unreduced && (r->of_model != 0 || r->kind != NULL);

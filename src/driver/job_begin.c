@@ -4,13 +4,18 @@
  * An attempt is one search, a task is the safety check or one claim, and a variant is the model
  * compiled with particular reductions. The stages are a short plain search, the main search,
  * and probes (bounded depth-first searches for deep errors).
+ *
+ * The job is the whole verification, and its plan holds the options and the methods chosen. The
+ * host is the program that requested it. Partitions are the shares of the states in a parallel
+ * search; 0 means sequential.
  */
 #include "driver/job.h"
 
 #include "base/clock.h"
 
-/* Tasks with the same reductions of the model share a variant, even if only some need the
- * facts for partial order reduction. */
+/* The key of the variant that this stage of the task searches. Tasks with the same reductions
+ * of the model share a variant, even if only some need the facts for partial order reduction
+ * (`control`). */
 struct variant_key job_variant_key(const struct job *job, uint32_t task,
                                    enum plan_stage stage) {
   struct variant_key key = job->variants.first.key;
@@ -40,6 +45,7 @@ static bool show_progress(void *context, const struct search_stats *stats) {
   return !job->host_stops && !clock_stop_requested();
 }
 
+/* A callback of the search: stops the C compiler for every variant. */
 static void stop_compiler(void *job) {
   for (struct variant *v = &((struct job *)job)->variants.first; v != NULL; v = v->next)
     if (v->loaded->native != NULL)
@@ -81,6 +87,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
     stages_make_probe(search, task->effort.probes, task->partitions > 0);
 }
 
+/* Opens an attempt without searching. NULL on failure, which is recorded with an exit status: 2
+ * for a refusal, 3 for lack of memory. */
 struct attempt *job_begin(struct job *job, const struct job_request *request,
                           const struct variant_key *key) {
   struct variant *variant =

@@ -9,6 +9,10 @@
  * A job is one verification, and has a task for safety and one for each claim. The stage says
  * whether a search is the task's short first one, its main one or a probe. Partitions are the
  * shares of the states in a parallel search.
+ *
+ * The effort counts the work that a task's searches have had so far, and a key identifies a
+ * variant, the model compiled with particular reductions. The sink is the file; the serialize
+ * functions write or read, according to its direction.
  */
 #include "driver/job_file.h"
 
@@ -58,6 +62,7 @@ static void serialize_effort(struct job *job, struct sink *sink) {
     record_serialize(RECORD(effort_fields, 48), &job->task[i].effort, sink);
 }
 
+/* The result of a search, after the largest token counts, which only a Petri net uses. */
 static bool serialize_result(struct attempt *a, struct sink *sink) {
   sink_pass_number(sink, &a->net.max.in_marking);
   sink_pass_number(sink, &a->net.max.in_place);
@@ -66,6 +71,7 @@ static bool serialize_result(struct attempt *a, struct sink *sink) {
   return search_result_serialize(&a->result, a->system.ts->shape, sink);
 }
 
+/* Writes what identifies a search; take_search() reads it. */
 static void put_search(const struct job *job, const struct attempt *a, struct sink *sink) {
   sink_put_number(sink, (uint64_t)(a->task - job->plan->task));
   sink_put_number(sink, a->stage);
@@ -138,6 +144,8 @@ static bool take_result(struct job *job, struct sink *sink) {
   return true;
 }
 
+/* Restores the job, and sets *task and *stage to those of the search that was running. The
+ * oldest files lack the section, and hold the main search of task 0. */
 bool job_file_take(struct job *job, uint32_t *task, enum plan_stage *stage) {
   struct sink *sink = job->checkpoint->sink;
   struct job_request request = {.stage = PLAN_MAIN};

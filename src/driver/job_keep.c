@@ -4,6 +4,10 @@
  * A task (the safety check, or one claim) may take several searches, called attempts. The
  * decisive one is kept; until there is one, the one that got furthest. Publishing replays the
  * counterexample and writes its trail file.
+ *
+ * The job is the whole verification. An attempt is decisive if its task needs no further
+ * search. Progress is measured as work (transitions and expansions); probes, the bounded
+ * searches for deep errors, do not count as progress.
  */
 #include "driver/job.h"
 
@@ -25,7 +29,9 @@ static const struct attempt *same_violation(const struct job *job, const struct 
   return NULL;
 }
 
-/* Replays the counterexample and writes its trail. False if memory ran out. */
+/* Replays the counterexample in the unreduced model and writes its trail. An error that another
+ * task has found shares that task's file; violations after the job's first get names of their
+ * own. False if memory ran out. */
 static bool publish(struct job *job, struct attempt *a) {
   const struct plan *plan = job->plan;
   const bool writes = job->writes_trail || plan->o->value[OPTION_TRAIL].given;
@@ -80,6 +86,7 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
     search_result_trim(&a->result);
 }
 
+/* Prints the violations not yet announced, if other tasks still need a search. */
 void job_announce(struct job *job) {
   FILE *out = job->plan->o->messages;
   const uint32_t left = job_count_open(job);

@@ -4,6 +4,10 @@
  * A task is the safety check or one claim, and each repetition is an attempt on a variant
  * (compiled version) of the model. The outer search may pause so that an inner one can run
  * (pauses.c). Partitions are the shares of the states in a parallel search; 0 means sequential.
+ *
+ * A search is the task's short first one (PLAN_FIRST), its main one, a probe (a bounded
+ * depth-first search for deep errors) or a turn (a bounded run of its main search, in a pause
+ * of another). Work counts transitions and expansions. Ranks are the processes of --mpi.
  */
 #include "driver/job.h"
 
@@ -137,6 +141,9 @@ static uint64_t conclude(struct job *job, const struct job_request *request,
   return work;
 }
 
+/* Searches until no restart is needed, and returns the work of the last attempt; 0 after a
+ * failure. widen_search() runs the attempt, and also handles overflowing places of a Petri
+ * net. */
 uint64_t job_search(struct job *job, const struct job_request *original) {
   struct job_request chosen = *original;
   const struct job_request *request = &chosen;

@@ -4,6 +4,10 @@
  * A result cannot always be taken at face value: an atomic sequence may never end, a cycle may
  * be unfair, statement merging may have hidden a state or a cycle, or a step may have exceeded
  * a limit of Cairn.
+ *
+ * The outcome is the result as it will be reported. A product is the system combined with a
+ * claim, and a fault is a failed assertion or a run-time error of the model. The functions that
+ * return a string return NULL if they have no objection.
  */
 #include "driver/judge.h"
 
@@ -28,6 +32,7 @@ static bool merging_may_have_lost(const struct loaded *l, const struct search_op
           (search->fairness != SEARCH_UNFAIR && model->merges_unfairly));
 }
 
+/* Why the search has to be repeated without statement merging. */
 const char *judge_merging(const struct loaded *l, const struct search_options *search,
                           const struct search_result *r) {
   if (!merging_may_have_lost(l, search, r))
@@ -37,6 +42,7 @@ const char *judge_merging(const struct loaded *l, const struct search_options *s
              : "the version that wrote the checkpoint merged too much in this model";
 }
 
+/* The message for a search that ended, without an error, at a step beyond a limit of Cairn. */
 const char *judge_limit(const struct loaded *l, const struct outcome *outcome) {
   const struct search_result *r = outcome->result;
   if (r->limit != SEARCH_STEP_LIMIT || r->error.kind != SEARCH_NO_ERROR ||
@@ -51,9 +57,10 @@ const char *judge_limit(const struct loaded *l, const struct outcome *outcome) {
                       fault->message, position);
 }
 
-/* A run that stays in an atomic sequence forever is not a path of the product. The claim
- * observes no change on it, so only a claim that accepts cycles or counts steps could be
- * violated there. */
+/* Why a search without errors does not prove its claim. r->endless marks the statements at
+ * which a run can stay in an atomic sequence forever. Such a run is not a path of the product.
+ * The claim observes no change on it, so only a claim that accepts cycles or counts steps could
+ * be violated there. */
 const char *judge_endless(const struct loaded *l, const struct outcome *outcome) {
   const struct claim *claim = outcome->shape->product_of;
   const struct search_result *r = outcome->result;
@@ -72,7 +79,9 @@ const char *judge_endless(const struct loaded *l, const struct outcome *outcome)
   return NULL;
 }
 
-/* Fairness to fewer processes admits more runs, so only a cycle needs to be rechecked. */
+/* Why the cycle found is no counterexample. The search tracks FAIR_GOALS goals, one for each
+ * acceptance mark and process, so it may have ignored the last processes. Fairness to fewer
+ * processes admits more runs, so only a cycle needs to be rechecked. */
 const char *judge_fairness(const struct loaded *l, const struct ts *ts,
                            const struct outcome *outcome) {
   const struct search_trail *trail = &outcome->result->error.trail;
@@ -90,7 +99,8 @@ const char *judge_fairness(const struct loaded *l, const struct ts *ts,
                       max);
 }
 
-/* A product numbers the claim's faults and property after those of the system. */
+/* True if the error is one of the system and not of a claim. A product numbers the claim's
+ * faults and property after those of the system. */
 bool judge_is_of_system(const struct ts_shape *system, const struct search_error *error) {
   switch (error->kind) {
   case SEARCH_NO_ERROR:
@@ -113,6 +123,7 @@ static const char *description_of(const struct claim *claim) {
   return claim == NULL ? OUTCOME_SAFETY_ID : claim->description;
 }
 
+/* The report entry of a task that was never searched. */
 struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_task *task,
                                       const char *why) {
   const struct claim *claim = claim_of(l, task);
@@ -124,8 +135,8 @@ struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_
                                 .is_implied = task->is_implied};
 }
 
-/* A search for a claim also checks assertions and end states. If one of these fails, the claim
- * remains undecided. */
+/* The report entry of a task. A search for a claim also checks assertions and end states. If
+ * one of these fails, the claim remains undecided. */
 struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *task,
                                 const struct outcome *outcome) {
   const struct search_result *r = outcome->result;

@@ -4,6 +4,10 @@
  * of the earlier one.
  *
  * These trails are written while the search runs. A task is the safety check or one claim.
+ *
+ * --all-trails writes a trail for every error, like pan -e, and putrail() is a call in a
+ * model's embedded C that saves the current run. A struct numbered counts the files of one
+ * search that were written or lost.
  */
 #include "driver/numbered.h"
 
@@ -17,6 +21,8 @@
 #include <limits.h>
 #include <string.h>
 
+/* `cairn spin` sets trail_stem, and gets pan's names, such as model.pml3.trail. Otherwise the
+ * name derives from that of the ordinary trail, and tasks after the first add ".property-N". */
 static void name_file(const struct numbered *n, long number, char path[static PATH_MAX]) {
   const struct driver_mode *mode = &n->plan->mode;
   char infix[32] = "";
@@ -52,6 +58,7 @@ static bool save(const struct numbered *n, const char *path, const struct search
   return false;
 }
 
+/* The search's callback for one trail. Only the first failure causes a warning here. */
 void numbered_write(void *context, long number, const struct search_error *error) {
   struct numbered *n = context;
   char path[PATH_MAX], why[TARGET_MESSAGE_SIZE];
@@ -71,6 +78,7 @@ void numbered_write(void *context, long number, const struct search_error *error
     n->plan->mode.trail_written(path);
 }
 
+/* Installs numbered_write() in the search, if trails are wanted. */
 void numbered_attach(struct numbered *n, struct search_options *search) {
   const struct option_value *v = n->plan->o->value;
   n->fairness = n->plan->search.fairness;
@@ -87,6 +95,7 @@ static void print_name(const struct numbered *n, const char *before, long number
   fail_print_clean(n->plan->o->messages, path);
 }
 
+/* After the search, prints which files were written and how many were not. */
 void numbered_report(const struct numbered *n) {
   const struct options *o = n->plan->o;
   if (n->lost > 1)

@@ -10,6 +10,9 @@
  *
  * Under a time limit, the other tasks also get one timed turn when the main search has used its
  * share.
+ *
+ * The job is the whole verification, and a task is open while it needs a search. Work counts
+ * transitions and expansions, and a task's effort records the work that its searches have had.
  */
 #include "driver/pauses.h"
 
@@ -69,6 +72,7 @@ static bool within_work(void *allowance, const struct search_stats *stats, uint6
   return work < *due;
 }
 
+/* Runs the task's first search, up to the number of states that --plan-after gives. */
 void pauses_search_first(struct job *job, uint32_t task) {
   const struct job_request request = {
       .task = task, .stage = PLAN_FIRST, .is_tentative = true, .pause = {within_states, job}};
@@ -77,6 +81,7 @@ void pauses_search_first(struct job *job, uint32_t task) {
   effort->first = effort->turn = job->task[task].is_done ? 0 : work;
 }
 
+/* Runs a probe or a turn in a pause, and returns its work. */
 static uint64_t search_inner(struct job *job, uint32_t task, enum plan_stage stage,
                              uint64_t allowance, double seconds) {
   const struct job_request request = {.task = task,
@@ -124,6 +129,7 @@ static void probe_all(const struct pauses *p, uint64_t work) {
       probe(p, i, work / open);
 }
 
+/* Gives a turn to each other open task whose allowance has grown enough since its last one. */
 static void give_turns(const struct pauses *p, uint64_t work) {
   struct job *job = p->job;
   const uint32_t open = job_count_open(job);
@@ -137,6 +143,7 @@ static void give_turns(const struct pauses *p, uint64_t work) {
   }
 }
 
+/* Gives the timed turns: the other open tasks share the remaining time equally. */
 static void share_time(const struct pauses *p) {
   struct job *job = p->job;
   uint32_t waiting = 0;
@@ -185,6 +192,8 @@ static bool pause_main(void *context, const struct search_stats *stats, uint64_t
   return job_is_open(job, p->task);
 }
 
+/* Runs the task's main search, with pauses if they are possible and useful. `seconds` is its
+ * share of the time; 0 means all that is left. */
 void pauses_search_main(struct job *job, uint32_t task, double seconds) {
   struct job_request request = {.task = task, .stage = PLAN_MAIN, .seconds = seconds};
   struct pauses pauses = {.job = job, .task = task};

@@ -5,6 +5,13 @@
  *
  * A claim stops following runs that cannot violate it, so its search may miss safety errors.
  * With --ltl or --invariant a safety search is therefore implied.
+ *
+ * The plan holds the options, the tasks, and in `search` the methods of the current task. A
+ * claim is a never claim, a formula, or stands for the accept or progress labels. An engine is
+ * a search algorithm for cycles or components, and the order is that in which states are
+ * expanded. Partitions are the shares of the states in a parallel search (0: sequential), and a
+ * swarm is several concurrent runs with different seeds. rules[] lists the forbidden
+ * combinations of methods. The automatic plan chooses reductions and threads by itself.
  */
 #include "driver/plan.h"
 #include "driver/load/claim_names.h"
@@ -151,6 +158,7 @@ bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
   return claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
 }
 
+/* The partitions that --threads N or --mpi demands for a task, or 0. */
 uint32_t plan_required_partitions(const struct plan *p, const struct plan_task *task) {
   const bool is_sequential = forces_dfs(p) || (p->is_automatic && plan_needs_fairness(p, task));
   if (is_sequential || p->o->value[OPTION_RUNS].number > 1)
@@ -158,6 +166,8 @@ uint32_t plan_required_partitions(const struct plan *p, const struct plan_task *
   return p->ranks != NULL ? p->ranks->n : methods_threads(p->o);
 }
 
+/* Sets p->search to the task's methods, and the RULES_ flags to the facts about the task that
+ * the rules test. RULES_COUNTS means that the claim may count steps. */
 void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partitions) {
   const struct claim *claim = claim_of(p, task);
   unsigned *asked = &p->methods.combination.asked;
@@ -231,7 +241,8 @@ static void warn_no_por(const struct plan *p) {
   }
 }
 
-/* Partial order reduction of a product preserves only what the claim accepts. */
+/* True if a complete search for this claim finds every safety error. Partial order reduction of
+ * a product preserves only what the claim accepts. */
 bool plan_covers(const struct claim *claim, const struct search_options *search) {
   return claim == NULL || (claim_follows_all(claim) && search->reduce.kind == NULL);
 }
@@ -276,6 +287,8 @@ static bool implies_safety(struct plan *p) {
   return true;
 }
 
+/* Lists the tasks: safety (claim TS_NONE) if requested, the chosen claims, then any implied
+ * safety search. Returns why the request is refused, or NULL. */
 static const char *choose_tasks(struct plan *p) {
   const struct ts_shape *shape = p->loaded->ts->shape;
   struct plan_task *task =
@@ -329,6 +342,8 @@ static bool may_fall_back(const struct plan *p) {
   return !p->loaded->names_reductions;
 }
 
+/* Lists the tasks, falling back to safety if that makes the request valid. Returns why it is
+ * refused, or NULL. */
 const char *plan_choose(struct plan *p) {
   const unsigned asked = p->methods.combination.asked;
   const char *why = choose_tasks(p);
@@ -355,11 +370,14 @@ const char *plan_choose(struct plan *p) {
 
 /* ---- a task ---- */
 
+/* The task's claim in this compilation of the model, as the engine needs it; NULL for
+ * safety. */
 const struct claim *plan_claim(const struct plan *p, const struct plan_task *task,
                                const struct loaded *l) {
   return task->claim == TS_NONE ? NULL : claim_form(p, &l->ts->shape->claim[task->claim]);
 }
 
+/* Why the tasks cannot verify all that was asked, or NULL. */
 const char *plan_omission(const struct plan *p) {
   return p->omits_claims
              ? "no safety error, but these methods cannot check the claims of the model"

@@ -3,6 +3,10 @@
  *
  * Answers replace the verdict. An answer with a single marking as its witness is valid however
  * the search ended; the others need all markings, from an exact search.
+ *
+ * A marking is a state of the net. An LTL query becomes a claim with a search of its own; the
+ * others are answered by the search without a claim. The outcome is what is reported of a
+ * search.
  */
 #include "driver/queries.h"
 
@@ -47,6 +51,7 @@ static bool read_all(struct net_queries *q, struct loaded *l) {
   return true;
 }
 
+/* Reads the queries that the options name. False after an error. */
 bool queries_load(struct net_queries *q, struct loaded *l) {
   jmp_buf at;
   if (!l->o->value[OPTION_QUERIES].given)
@@ -79,6 +84,9 @@ static bool is_accepted(const struct outcome *outcome) {
          outcome->result->internal_error == NULL;
 }
 
+/* After a search, records the queries that it has decided, and stores all answers so far in the
+ * outcome. `is_live` is true if the search has not refuted the liveness of the net. `stats`
+ * holds the numbers of markings and edges, and the most tokens in a place and in a marking. */
 void queries_answer(struct net_queries *q, const struct loaded *l, struct outcome *outcome,
                     bool is_live) {
   const struct search_result *r = outcome->result;

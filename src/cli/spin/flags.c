@@ -3,6 +3,11 @@
  *
  * Arguments before -run are spin's own. After it come pan's and the compiler's, as in Spin. The
  * first matching row applies, and a flag without a row is refused.
+ *
+ * Each row names a setting, whose value is stored as text in s->set[]; NULL means not given.
+ * Two settings instead collect options of Cairn: SPIN_MODEL_OPTION for reading the model, and
+ * SPIN_C_MACRO for its embedded C. -pan is internal: the pan.c of `cairn spin -a` passes it
+ * when it calls Cairn.
  */
 #include "cli/spin/spin.h"
 

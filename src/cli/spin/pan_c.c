@@ -73,6 +73,8 @@ static void put_literal(FILE *out, const char *text, size_t length) {
   fputc('"', out);
 }
 
+/* Writes C text that passes -DNAME=VALUE on to Cairn if the macro is defined when pan.c is
+ * compiled. */
 static void put_macro(FILE *out, const char *before, const char *name, int length) {
   fprintf(out, "#ifdef %.*s\n  %s\"-D%.*s=\" cairn_value_of(%.*s),\n#endif\n", length, name,
           before, length, name, length, name);
@@ -169,6 +171,7 @@ static bool write_program(const struct spin *s, const struct loaded *l) {
   return !fail_with(SPIN_FAILED, "cannot write pan.c: %s", strerror(errno));
 }
 
+/* spin -a. Returns the exit status. */
 int spin_generate(struct spin *s) {
   struct loaded l;
   const bool fine = spin_parse(s, &l, true) && write_program(s, &l);
@@ -195,6 +198,7 @@ static bool split_files(struct spin *s, const char *at, const char *end) {
   return s->files.n > 0;
 }
 
+/* Reads the model's files from the descriptor that follows -pan. False after a message. */
 bool spin_take_files(struct spin *s) {
   const uint64_t number = spin_number(s, SPIN_PAN, 0);
   const int file = number > INT_MAX ? -1 : (int)number;

@@ -1,5 +1,11 @@
 /* report.c - `cairn spin`: prints the outcome of a search in pan's format, on which users'
- * scripts depend. The statistics are Cairn's own. */
+ * scripts depend. The statistics are Cairn's own.
+ *
+ * The outcome holds the result of the search and its verdict, and the shape describes the
+ * system searched: the model, or its product with a claim. A fault is a failed assertion or a
+ * run-time error. A struct spin holds the user's flags, and a struct spin_search what they made
+ * the search check.
+ */
 #include "cli/spin/spin.h"
 
 #include "options/errors.h"
@@ -29,6 +35,7 @@ static bool is_stutter_cycle(const struct outcome *outcome) {
          trail->event[trail->n_events - 1].action == outcome->shape->n_actions - 1;
 }
 
+/* Prints pan's line "pan:1: ...", if there is an error. */
 void spin_print_error(const struct outcome *outcome) {
   const struct search_error *error = &outcome->result->error;
   const struct claim *claim = outcome->shape->product_of;
@@ -162,6 +169,8 @@ static void print_stats(const struct spin *s, const struct outcome *outcome) {
          (double)outcome->peak_resident / (1 << 20));
 }
 
+/* Prints pan's closing report: what was checked, the statistics and the unreached
+ * statements. */
 void spin_print_summary(const struct spin *s, const struct spin_search *search,
                         const struct outcome *outcome) {
   const struct search_result *r = outcome->result;

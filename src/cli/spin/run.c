@@ -3,6 +3,10 @@
  *
  * Spin numbers statements where Cairn numbers events, so the statements of an atomic sequence
  * are listed one by one. Variables are known, and shown, only after the whole event.
+ *
+ * An action is one statement of a process, or two in a rendezvous; `inside` recovers the
+ * actions of an event, and their sends, receives and prints. A fault is a failed assertion or a
+ * run-time error (model error). r->s holds the settings that Spin's flags gave.
  */
 #include "cli/spin/spin.h"
 #include "cli/spin/state.h"
@@ -117,6 +121,7 @@ static void print_failure(const struct run *r, struct ts_position position, cons
     printf("spin: text of failed assertion: assert(%s)\n", text);
 }
 
+/* Prints the statements of an event, and its fault if it has one. */
 static void show_event(struct run *r, const struct ts_edge *edge) {
   const struct ts_shape *shape = r->ts->shape;
   struct inside *inside = r->steps.inside;
@@ -226,6 +231,7 @@ static void add_chart(struct spin *s, struct spin_words *words) {
 
 /* ---- replay ---- */
 
+/* Prints a trail that `cairn trail` has confirmed, then its error and the final state. */
 static bool show_trail(const struct shown *shown) {
   const struct search_error *error = shown->error;
   struct run r = {.s = shown->context, .trail = &error->trail};
@@ -266,6 +272,7 @@ static const char *find_trail(const struct spin *s) {
   return NULL;
 }
 
+/* spin -t and pan -r: replays a trail through `cairn trail`. Returns the exit status. */
 int spin_replay(struct spin *s) {
   const char *trail = find_trail(s);
   if (trail == NULL)
@@ -338,7 +345,8 @@ static int simulate(struct spin *s, const struct options *o) {
   return fine && !has_failed ? 0 : SPIN_FAILED;
 }
 
-/* As in Spin, claims play no part. */
+/* Simulates, and returns the exit status. -i and -M are left to `cairn sim`. As in Spin, claims
+ * play no part. */
 int spin_simulate(struct spin *s) {
   struct spin_words words = spin_command(s, "sim");
   const bool is_interactive = spin_has(s, SPIN_INTERACTIVE), draws = spin_has(s, SPIN_CHART);

@@ -2,6 +2,10 @@
  *
  * `cairn spin` accepts Spin's command line, translates it into options of `cairn check`,
  * `trail` and `sim`, and prints the results in Spin's formats.
+ *
+ * A struct spin holds a setting for each flag given, which spin_has() tests. SPIN_GENERATE is
+ * -a, which writes a small pan.c; once compiled, that calls `cairn spin` again with SPIN_PAN,
+ * and hands over the model's files.
  */
 #include "cli/spin/spin.h"
 
@@ -27,6 +31,8 @@ static const char help[] =
     "Embedded C runs without --allow-c. See \"Coming from Spin\" in the manual.\n"
     "Exit: 0 done, whether or not errors were found; 1 failed\n";
 
+/* spin -f without a model: prints the never claim through `cairn automaton`, whose operand is
+ * the formula. */
 static int print_claim(struct spin *s) {
   struct spin_words words = {0};
   spin_add(s, &words, "cairn");

@@ -3,6 +3,11 @@
  *
  * As in pan, one claim runs, and cycles are errors only with -a or -l. The accept labels of
  * processes count as the claim's own.
+ *
+ * s->set[] holds the value of each flag, and spin_has() tests whether it was given. SPIN_PAN
+ * means that Cairn was called by a compiled pan.c, SPIN_NP is -DNP, and SPIN_PROGRESS is -l.
+ * The request is built as the words of a `cairn check` command line. A trace is Promela's trace
+ * assertion.
  */
 #include "cli/spin/spin.h"
 
@@ -54,6 +59,8 @@ static uint32_t warn_unchecked(struct verification *v, const struct ir_model *mo
   return n;
 }
 
+/* Selects the claim that pan would run, and notes where the model has accept labels. False
+ * after a message. */
 static bool choose_claim(struct verification *v, const struct loaded *l) {
   const struct spin *s = v->s;
   const struct claim *claim = spin_default_claim(s, l);
@@ -151,7 +158,7 @@ static bool choose_cycles(struct verification *v) {
 
 /* ---- the options of a search ---- */
 
-/* --claim none would also switch off a trace. */
+/* Adds the options that say what to check. --claim none would also switch off a trace. */
 static void add_property(struct verification *v, struct spin_words *words) {
   struct spin *s = v->s;
   const bool is_np = spin_has(s, SPIN_NP), has_claim = v->search.claim != NULL;
@@ -300,6 +307,8 @@ static int report(const struct verification *v, struct driver *d) {
   return 0;
 }
 
+/* Verifies as pan would, and returns the exit status. Under spin -run, which stands for the
+ * compilation too, -l implies -DNP, and -DNP implies -l unless another search was requested. */
 int spin_verify(struct spin *s) {
   struct verification v = {.s = s};
   if (spin_has(s, SPIN_PROGRESS) && !spin_has(s, SPIN_PAN))
