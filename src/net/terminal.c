@@ -34,12 +34,14 @@ static void remove_enabled(const struct terminal *t, struct terminal_unseen *uns
   unseen->n = n;
 }
 
+/* Starts an SCC. A check that is not wanted counts as satisfied. */
 static void begin_component(struct terminal *t) {
   t->has_final = !(t->checks & TERMINAL_SOUND);
   t->has_initial = !(t->checks & TERMINAL_REVERSIBLE);
   list_all(t, &t->here, TERMINAL_LIVE);
 }
 
+/* Prepares the checks, a set of TERMINAL_* flags. */
 void terminal_open(struct terminal *t, const struct net_model *model, unsigned checks) {
   const struct net *net = model->net;
   *t = (struct terminal){.model = model, .checks = checks, .initial = net_initial(model)};
@@ -49,6 +51,7 @@ void terminal_open(struct terminal *t, const struct net_model *model, unsigned c
   begin_component(t);
 }
 
+/* Takes one marking of the current terminal SCC. */
 void terminal_add(struct terminal *t, const uint8_t *state) {
   const struct net_model *m = t->model;
   t->has_final = t->has_final || final_is_reached(m->net, m->layout, state);
@@ -56,6 +59,7 @@ void terminal_add(struct terminal *t, const uint8_t *state) {
   remove_enabled(t, &t->here, state);
 }
 
+/* Ends the current SCC, and returns its flaw or TS_NONE. */
 uint32_t terminal_judge(struct terminal *t) {
   const uint32_t flaw = !t->has_final     ? TS_NO_COMPLETION
                         : t->here.n > 0   ? TS_FLAWS * t->here.group[0] + TS_NOT_LIVE
@@ -65,11 +69,13 @@ uint32_t terminal_judge(struct terminal *t) {
   return flaw;
 }
 
+/* Takes one reachable marking, of any SCC. False once every transition was seen enabled. */
 bool terminal_visit(struct terminal *t, const uint8_t *state) {
   remove_enabled(t, &t->anywhere, state);
   return t->anywhere.n > 0;
 }
 
+/* After the markings were visited: the flaw of a transition that none enables, or TS_NONE. */
 uint32_t terminal_judge_all(const struct terminal *t) {
   return t->anywhere.n > 0 ? TS_FLAWS * t->anywhere.group[0] + TS_NEVER_FIRES : TS_NONE;
 }

@@ -8,6 +8,10 @@
  * Each of these two analyses can improve the other, so they alternate; the result is sound
  * after any round. Inhibitor arcs are assumed to let a transition fire unless their place is
  * constant.
+ *
+ * The net has four sets of arcs: in, out, inhibitor and reset (which empties a place). In each,
+ * those of transition i are at[start[i]] up to, not including, at[start[i + 1]], sorted by
+ * place.
  */
 #include "net/net.h"
 
@@ -39,6 +43,8 @@ static void index_inputs(struct trim *t) {
     }
 }
 
+/* Notes that a place may hold tokens, and queues it the first time. *n is the queue's
+ * length. */
 static void mark(struct trim *t, uint32_t place, uint32_t *n) {
   if (!t->marked[place])
     t->queue[(*n)++] = place;
@@ -145,6 +151,7 @@ static void keep_places(struct trim *t, uint32_t *number) {
   net->n_places = n;
 }
 
+/* Keeps the arcs between live transitions and kept places, which get their new numbers. */
 static void keep_arcs(const struct trim *t, struct net_arcs *arcs, const uint32_t *number) {
   uint32_t n = 0, kept = 0;
   for (uint32_t i = 0; i < t->net->n_transitions; i++) {
@@ -159,6 +166,8 @@ static void keep_arcs(const struct trim *t, struct net_arcs *arcs, const uint32_
   arcs->start[kept] = n;
 }
 
+/* Keeps the live transitions, and records the range that each declared transition has among
+ * them. */
 static void keep_transitions(struct trim *t) {
   struct net *net = t->net;
   uint32_t n = 0;

@@ -3,6 +3,11 @@
  * It does not use getopt, because the table also gives each option's commands, ranges and
  * choices, and because unknown words get a suggestion. Nothing is allocated: values point into
  * argv.
+ *
+ * The line is `cairn COMMAND`, followed by options and operands (such as the model's file). In
+ * struct options, `given` lists the options in order, and value[option] holds each parsed
+ * value. OPTIONS, the number of options, also stands for none. options_fail() records the first
+ * error and returns false. A method is a search order, a state store, a reduction or the like.
  */
 #include "options/options.h"
 
@@ -188,6 +193,7 @@ bool options_read(struct options *o, int argc, char **argv, struct option_given 
   return true;
 }
 
+/* Parses one more option, "--NAME=VALUE" or "--NAME", as if it had been on the command line. */
 bool options_add(struct options *o, const char *word) {
   char *argv[] = {(char *)(uintptr_t)word};
   int at = 0;

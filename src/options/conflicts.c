@@ -2,6 +2,9 @@
  *
  * These checks need only the command line. search/rules.h checks combinations of methods, and
  * driver/load/applicable.c checks whether an option applies to the model's language.
+ *
+ * o->value[option] says whether an option was given, and with what value. Each check returns
+ * false after options_fail() has recorded the message for the user.
  */
 #include "options/options.h"
 
@@ -117,6 +120,8 @@ static bool check_numbering(struct options *o) {
   return true;
 }
 
+/* Refuses the pairs in which option a makes option b pointless, and then runs the other
+ * checks. */
 static bool check_conflicts(struct options *o) {
   static const struct {
     enum command command;
@@ -153,6 +158,8 @@ static bool check_conflicts(struct options *o) {
   return check_files(o) && check_values(o) && check_numbering(o);
 }
 
+/* The entry point for a command line: parses it and, unless it asks for help, checks for
+ * conflicts. */
 bool options_parse(struct options *o, int argc, char **argv, struct option_given *buffer) {
   return options_read(o, argc, argv, buffer) && (o->wants_help || check_conflicts(o));
 }

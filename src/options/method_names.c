@@ -3,6 +3,13 @@
  *
  * Methods are the search orders, state stores, reductions and ways of forgetting states. Help,
  * the manual, completion and messages all get their names from here.
+ *
+ * A "kind" describes one implementation: its name, its parameter and its traits, which are
+ * capability flags. Each *_value() function describes the i-th value of its option, and returns
+ * false past the last one. Forgetting deletes visited states to save memory: FORGET_ONCE
+ * methods after the last transition into a state, FORGET_EVICTS ones when memory is short, and
+ * FORGET_CLASSES is the sweep-line. A STORE_REBUILDS store recomputes states from their
+ * ancestors. REDUCTION_CHOOSES marks partial order reduction.
  */
 #include "options/method_names.h"
 
@@ -186,6 +193,8 @@ static bool reduce_value(uint32_t i, struct method_value *v) {
   return reduce_pair(i - at, v);
 }
 
+/* The values of --action-order, which ranks the model's transitions for the reductions that
+ * need an order. */
 static bool action_value(uint32_t i, struct method_value *v) {
   static const char *const names[] = {"model", "reverse", "random"};
   static const char *const summaries[] = {"the order of the actions in the model",
@@ -223,6 +232,7 @@ bool method_value(enum option option, uint32_t i, struct method_value *value) {
   }
 }
 
+/* Writes the names of an option's methods, separated by commas. */
 void method_names_list(enum option option, char *text, size_t size) {
   struct method_value v;
   const char *previous = "";

@@ -1,5 +1,12 @@
 /* options.c - the table of commands and options from options.def, and look-ups in a parsed
- * command line. */
+ * command line.
+ *
+ * options.def has a row for each command (check, sim, trail and so on) and each option, and is
+ * included once for each table. An option's `commands` are the IN_* bits of the commands that
+ * take it, plus RARE if a long --help lists it by name only, and MODEL if it changes the
+ * model's meaning. `fallback` is its default, and `low` and `high` are its range. `least` and
+ * `most` bound a command's number of operands.
+ */
 #include "options/options.h"
 
 #include <stdarg.h>
@@ -47,7 +54,8 @@ const struct command_entry *options_command(enum command command) {
 
 /* ---- errors ---- */
 
-/* Bytes that could disturb a terminal become "?". */
+/* Records the first error of a command line in o->problem, and always returns false. Bytes that
+ * could disturb a terminal become "?". */
 bool options_fail(struct options *o, const char *format, ...) {
   if (o->problem[0] != '\0')
     return false;
@@ -68,6 +76,7 @@ const char *options_operand(const struct options *o, uint32_t i) {
   return o->last_operand[-(ptrdiff_t)i].text;
 }
 
+/* The next value of a repeatable option, or NULL. *cursor starts at 0. */
 const char *options_next(const struct options *o, enum option option, uint32_t *cursor) {
   while (*cursor < o->n_given) {
     const struct option_given *given = &o->given[(*cursor)++];

@@ -1,7 +1,11 @@
 /* settings.c - the options that a checkpoint records, and how --resume gets them back.
  *
+ * A checkpoint is a file from which an interrupted search continues, which needs the options
+ * that it began with. They are saved as a text such as "--order dfs --store tree".
+ *
  * The text lists options in the order of options.def, with unquoted values. A value therefore
- * ends at the next " --NAME" of a recorded option.
+ * ends at the next " --NAME" of a recorded option. OPTIONS, the number of options, stands for
+ * none.
  */
 #include "options/settings.h"
 
@@ -28,6 +32,7 @@ bool settings_has(enum option option) {
          option != OPTION_ALLOW_C && option != OPTION_LINK && option != OPTION_WARN;
 }
 
+/* The text to save for this command line. */
 const char *settings_text(const struct options *o, struct arena *arena) {
   const char *text = "";
   for (enum option option = 0; option < OPTIONS; option++)
@@ -58,6 +63,7 @@ static enum option option_at(const char *text) {
   return OPTIONS;
 }
 
+/* The argv that settings_merge() builds. */
 struct words {
   char **at;
   uint32_t n, capacity;

@@ -9,10 +9,13 @@
 
 #include <string.h>
 
+/* True if the program was started under the name "spin", as through a link. */
 bool spin_words_is_link(int argc, char **argv) {
   return argc >= 1 && strcmp(source_base_name(argv[0]), "spin") == 0;
 }
 
+/* If the command line is meant for Spin, sets `o` to the command `spin`, with the arguments
+ * unparsed in `word`. Otherwise false. */
 bool spin_words_take(struct options *o, int argc, char **argv) {
   const bool is_link = spin_words_is_link(argc, argv);
   if (!is_link && (argc < 2 || strcmp(argv[1], "spin") != 0))

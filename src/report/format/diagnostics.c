@@ -1,4 +1,8 @@
-/* diagnostics.c - messages about a model as JSON, in an array or line by line. */
+/* diagnostics.c - messages about a model as JSON, in an array or line by line.
+ *
+ * The messages are the errors and warnings that struct diag collects while a model is read.
+ * Each becomes an object with its source range, so that editors and scripts can use it.
+ */
 #include "report/format/diagnostics.h"
 
 static void write_optional(struct json *json, const char *key, bool known, uint32_t value) {
@@ -22,6 +26,7 @@ static void write_item(void *context, const struct diag_item *item) {
   json_close_object(json);
 }
 
+/* Writes all messages as an array in a larger document; an empty one if `diag` is NULL. */
 void diagnostics_write(struct json *json, const char *key, const struct diag *diag) {
   json_array(json, key, false);
   if (diag != NULL)
@@ -36,6 +41,7 @@ static void print_item(void *context, const struct diag_item *item) {
   json_end(&json);
 }
 
+/* Prints each message as a JSON document on a line of its own. */
 void diagnostics_print(const struct diag *diag, FILE *out) {
   diag_each(diag, print_item, out);
 }

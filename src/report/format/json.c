@@ -1,4 +1,10 @@
-/* json.c - writing JSON (RFC 8259), value by value. */
+/* json.c - writing JSON (RFC 8259), value by value.
+ *
+ * Reports for programs, such as that of --json, are written with this. The writer adds commas,
+ * indentation and escapes. Each value comes with its key, which is NULL in an array and at the
+ * top level. `depth` counts the open objects and arrays, and `first` says that the innermost is
+ * still empty.
+ */
 #include "report/format/json.h"
 
 #include "base/utf8.h"

@@ -167,6 +167,8 @@ static bool read_value(struct input *in) {
   return ok;
 }
 
+/* Calls `leaf` for each leaf in order; strings keep their escapes. False if the text is not one
+ * valid value, or exceeds the limits on depth and path length. */
 bool json_read(const char *text, size_t length, void (*leaf)(void *, const struct json_leaf *),
                void *data) {
   struct input in = {.at = text, .end = text + length, .leaf = leaf, .data = data};
@@ -193,6 +195,7 @@ static char unicode(const char *digits, size_t n) {
   return code > 0 && code < 128 && end == four + 4 ? (char)code : '?';
 }
 
+/* Decodes the escapes of a string leaf into `to`, cutting it to fit `size` bytes. */
 void json_unescape(const char *text, size_t length, char *to, size_t size) {
   size_t n = 0;
   for (size_t i = 0; i < length && n + 1 < size; i++) {

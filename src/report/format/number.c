@@ -1,4 +1,8 @@
-/* number.c - formatting numbers for people: grouped, rounded, with units. */
+/* number.c - formatting numbers for people: grouped, rounded, with units.
+ *
+ * The reports of a search use these for counts, memory and time. A struct number holds the text
+ * in its array `at` and is returned by value, so a call can stand in the arguments of printf.
+ */
 #include "report/format/number.h"
 
 #include <stdio.h>

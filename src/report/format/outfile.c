@@ -26,6 +26,8 @@ const struct outfile_kind
                           {"\x89"
                            "cairn\n"}};
 
+/* True if `path` is a nonempty regular file that does not begin like this kind of output, so
+ * that overwriting it could destroy the user's data. */
 bool outfile_holds_other(const char *path, const struct outfile_kind *kind) {
   struct stat info;
   char head[64];
@@ -75,6 +77,7 @@ bool outfile_open(struct outfile *out, const char *path) {
   return open_stream(out, descriptor);
 }
 
+/* Closes the file and gives it its final name. False, with errno set, if any write failed. */
 bool outfile_commit(struct outfile *out) {
   errno = 0;
   bool ok = fflush(out->file) == 0 && !ferror(out->file);
@@ -93,6 +96,7 @@ bool outfile_commit(struct outfile *out) {
   return ok;
 }
 
+/* Closes the file and removes the temporary one. */
 void outfile_abandon(struct outfile *out) {
   if (out->file != NULL && out->file != stdout)
     fclose(out->file);

@@ -2,6 +2,11 @@
  *
  * The format has a single initial state, so an extra root state leads to the model's initial
  * states if it has several. Failed events all lead to one extra state.
+ *
+ * `cairn graph` explores the model, numbers the states from 0 and calls the functions of
+ * graph_aut; struct graph already has the totals. An event is one transition. A failed one hit
+ * a model error, such as a division by zero, and has no successor. The extra states are
+ * numbered after the real ones.
  */
 #include "report/graph/graph.h"
 #include "report/trail/steps.h"
@@ -14,6 +19,7 @@ static uint64_t root_state(const struct graph *g) {
   return g->n_states + (g->n_failed > 0);
 }
 
+/* Writes the header: the initial state, and the numbers of edges and states. */
 static void aut_begin(const struct graph *g) {
   bool root = g->ts->shape->n_initial != 1;
   uint64_t states = root_state(g) + root;
@@ -32,6 +38,8 @@ static void aut_state(const struct graph *g, uint64_t number, const uint8_t *sta
   (void)g, (void)number, (void)state, (void)length, (void)kind; /* AUT has only edges */
 }
 
+/* Writes an edge, labelled with the processes and statements of its event. `before` is the
+ * source state. */
 static void aut_edge(const struct graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200];

@@ -3,6 +3,11 @@
  * A node shows the control locations and the nonzero variables. A deadlock has a red frame, a
  * state that violates a property is filled, and a state with omitted successors has a dashed
  * frame. Failed events are red, and so are the edges of a run that a claim accepts.
+ *
+ * `cairn graph` explores the model, numbers the states and calls the functions of graph_dot. An
+ * event is one transition, identified by an action (an edge of a process) and a choice among
+ * its outcomes. A failed event violates an assertion or hits a model error, such as a division
+ * by zero. The shape describes the model, and a slot is one number in its state vector.
  */
 #include "report/graph/graph.h"
 
@@ -35,12 +40,16 @@ static void dot_initial(const struct graph *g, uint64_t state) {
   fprintf(g->out, "  i%llu [shape=point];\n  i%llu -> s%llu;\n", n, n, n);
 }
 
+/* True if a state property, such as an invariant, is false in the state or cannot be
+ * evaluated. */
 static bool violates_property(const struct ts *ts, const uint8_t *state, uint32_t length) {
   uint32_t fault = TS_NONE;
   uint32_t first = ts_code(ts)->violated(ts, state, length, 0, &fault);
   return first < ts->shape->n_properties || fault != TS_NONE;
 }
 
+/* Writes a node: its number, the model's own text for the state if it has one, and the
+ * values. */
 static void dot_state(const struct graph *g, uint64_t number, const uint8_t *state,
                       uint32_t length, enum graph_state kind) {
   const struct ts_shape *shape = g->ts->shape;
@@ -110,6 +119,7 @@ static void print_label(FILE *out, const char *label) {
   }
 }
 
+/* True if the caller asked for this edge to be highlighted. */
 static bool is_marked(const struct graph *g, uint64_t from, struct ts_event event) {
   for (uint32_t i = 0; i < g->n_marks; i++)
     if (g->mark[i].from == from && g->mark[i].event.action == event.action &&
@@ -118,6 +128,7 @@ static bool is_marked(const struct graph *g, uint64_t from, struct ts_event even
   return false;
 }
 
+/* Writes an edge. A model error has no successor, so its edge goes to the node "failed". */
 static void dot_edge(const struct graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200], text[DOT_LABEL + 8];

@@ -3,6 +3,12 @@
  * A verdict means little without its scope. So the report lists the checked properties, and
  * then the model's other properties with the options that check them. A search that ended at an
  * error has checked nothing completely, so its list is headed "looked for".
+ *
+ * struct outcome is the result of one `cairn check`. Its `system` describes the model, with the
+ * claims (never claims, LTL formulas, accept and progress labels) that it has. run->claim lists
+ * the searches that were made: one per claim, and one without a name for safety. An implied
+ * safety search was added for the claims' sake, and ignores deadlocks. A model error is a
+ * run-time error such as a bad index, and "the trace" is Promela's trace or notrace assertion.
  */
 #include "report/format/json.h"
 #include "report/format/number.h"
@@ -85,6 +91,8 @@ static bool ended_early(const struct outcome *run) {
   return run->verdict == OUTCOME_VIOLATED && !run->counted_all;
 }
 
+/* Prints the line "checked". `components` names a property of a Petri net, such as
+ * soundness. */
 static void print_checked(const struct outcome *run, FILE *out) {
   struct list list = {out, ended_early(run) ? "looked for  " : "checked     ", 0};
   const bool safety = is_covered(run) || ended_early(run);
@@ -149,6 +157,7 @@ static bool has_formula(const struct outcome *run) {
   return false;
 }
 
+/* Adds the model's accept and progress labels, if no search looked at them. */
 static void add_labels(const struct outcome *run, struct list *list) {
   bool accepts = false, progresses = false;
   for (uint32_t i = 0; i < run->system->n_claims; i++) {
@@ -162,6 +171,8 @@ static void add_labels(const struct outcome *run, struct list *list) {
     add_item(list, "labels 'progress' (--property progress)");
 }
 
+/* Prints the line "not checked". system->unchecked lists properties that the model states but
+ * that no search checks. */
 static void print_unchecked(const struct outcome *run, FILE *out) {
   const uint64_t deadlocks = run->result->stats.deadlocks;
   struct list list = {out, "not checked ", 0};
@@ -196,6 +207,7 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
         out);
 }
 
+/* Prints both lines, unless there was no search or it answered --queries. */
 void outcome_print_checked(const struct outcome *run, FILE *out) {
   if (run->result == NULL || run->system == NULL || run->n_answers > 0)
     return;
@@ -203,6 +215,7 @@ void outcome_print_checked(const struct outcome *run, FILE *out) {
   print_unchecked(run, out);
 }
 
+/* Writes the safety properties that searches for claims have left open, as a JSON array. */
 void outcome_write_not_covered(const struct outcome *run, struct json *json) {
   json_array(json, "not_covered", true);
   if (!is_covered(run)) {

@@ -3,6 +3,10 @@
  *
  * A violation is a failure. An inconclusive property and a rejected model are errors, so that
  * neither is taken for a success.
+ *
+ * This is --junit, for continuous integration. struct outcome holds the result for one model:
+ * the overall verdict, and a result for each claim (a never claim, an LTL formula or the safety
+ * properties) or an answer for each query (a formula of --queries, for Petri nets).
  */
 #include "report/result/junit.h"
 
@@ -88,6 +92,7 @@ static struct test test_of(const struct outcome *run, uint32_t i, const char *se
                        run->trail_file, run->verdict, run->totals.search_seconds};
 }
 
+/* Writes the suite of one model. Several may stand between junit_begin() and junit_end(). */
 void junit_write_suite(const struct outcome *run, FILE *out) {
   const uint32_t n = run->n_claims + run->n_answers + needs_overall(run);
   uint32_t failures = 0, errors = 0;
@@ -115,6 +120,7 @@ void junit_write_suite(const struct outcome *run, FILE *out) {
   free(sentence);
 }
 
+/* Opens the report with the prefix by which Cairn recognises a file that it may overwrite. */
 void junit_begin(FILE *out) {
   fprintf(out, "%s>\n", outfile_junit.prefix[0]);
 }

@@ -17,6 +17,7 @@ static void put_escaped(const char *text, size_t size, FILE *out) {
       fputc(text[i], out);
 }
 
+/* Writes the model's text as an array of lines, or null if it is missing or too long. */
 static void write_source(struct json *json, const struct source *source) {
   if (source == NULL || source->length > PAGE_MAX_SOURCE) {
     json_null(json, "source");
@@ -46,6 +47,8 @@ static void write_data(const struct outcome *run, const struct source *source, F
   json_end(&json);
 }
 
+/* Writes page_text, the text of page.html, with the JSON in place of its mark. `run` is the
+ * result of the verification, with the counterexample. */
 void page_write(const struct outcome *run, const struct source *source, FILE *out) {
   static const char mark[] = "@DATA@";
   const char *at = strstr(page_text, mark);

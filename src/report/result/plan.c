@@ -3,6 +3,10 @@
  * The automatic plan picks the search methods itself: a short plain search first, then a main
  * search with reductions, and probes (bounded depth-first searches) in its pauses. An obstacle
  * is a feature that switches reductions off.
+ *
+ * The report describes the search that gave the verdict: its stage, its order, and its
+ * reductions, which are partial order reduction (por), statement merging (merge) and the reset
+ * of dead variables (dead).
  */
 #include "report/result/plan.h"
 

@@ -1,5 +1,11 @@
 /* progress.c - the progress line of a long search. It is shown only on a terminal, and erased
- * at the end. */
+ * at the end.
+ *
+ * The search calls progress_show() regularly with its statistics. An open state is stored but
+ * not yet fully expanded, an event is a fired transition, and a visit is an expansion. States
+ * are visited more than once only if --forget deletes them. A level is a breadth-first distance
+ * from the initial state.
+ */
 #include "report/result/progress.h"
 
 #include "report/format/number.h"
@@ -12,6 +18,8 @@
 #define PROGRESS_DELAY 0.3
 #define PROGRESS_WIDTH 79
 
+/* `out` is NULL if no line is to be shown. `memory` is the budget in bytes, and a limit of 0 is
+ * none. */
 void progress_begin(struct progress *progress, FILE *out,
                     const struct search_limit_options *limit, uint64_t memory) {
   *progress = (struct progress){.out = out, .limit = limit, .memory = memory};

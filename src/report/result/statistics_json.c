@@ -3,6 +3,12 @@
  *
  * A key that does not apply is null or an empty array, except that "queries", "marking" and
  * "reduce" are then omitted. docs/reference/json.md describes the keys.
+ *
+ * An event is a fired transition, and an open state is not yet fully expanded. The store is the
+ * set of visited states; a lossy one keeps only hashes, and a "wrong match" is a new state that
+ * it takes for a visited one. A migration moves all states to a more compact store. Forgetting
+ * (--forget) deletes visited states to save memory. The guarantee says whether coverage is
+ * exact, probable or partial. A trail whose `initial` is TS_NONE was not built.
  */
 #include "report/format/diagnostics.h"
 #include "report/format/json.h"
@@ -79,6 +85,8 @@ static void write_claims(struct json *json, const struct outcome *run) {
   json_close_array(json);
 }
 
+/* The first keys: versions, verdict, counterexample, and the model's properties that were not
+ * checked. */
 static void write_head(struct json *json, const struct outcome *run) {
   const struct search_result *r = run->result;
   json_unsigned(json, "format", 1);
@@ -107,6 +115,7 @@ static void write_head(struct json *json, const struct outcome *run) {
   json_close_array(json);
 }
 
+/* Writes only the counterexample, with all its steps, and its explanation. */
 void outcome_write_run(const struct outcome *run, struct json *json, const char *key) {
   json_object(json, key, false);
   json_unsigned(json, "format", 1);
@@ -203,6 +212,7 @@ static void write_choice(struct json *json, const struct search_stats *f) {
   json_close_object(json);
 }
 
+/* The answers to the formulas of --queries, for Petri nets. */
 static void write_answers(struct json *json, const struct outcome *run) {
   if (run->n_answers == 0)
     return;
@@ -217,6 +227,7 @@ static void write_answers(struct json *json, const struct outcome *run) {
   json_close_array(json);
 }
 
+/* For Petri nets: the most tokens seen in a marking, and in one place. */
 static void write_marking(struct json *json, const struct outcome *run) {
   if (run->marking == NULL)
     return;
@@ -296,6 +307,7 @@ static void write_counts(struct json *json, const struct outcome *run,
   write_stat(json, "nested", v->nested > 0 ? f : NULL, v->nested);
 }
 
+/* Time and memory. The totals cover all searches of the command, abandoned ones included. */
 static void write_costs(struct json *json, const struct outcome *run,
                         const struct search_stats *f) {
   static const struct search_stats none;
@@ -369,6 +381,8 @@ static void write_checkpoints(struct json *json, const struct outcome_checkpoint
   json_close_object(json);
 }
 
+/* Statistics of a search whose states are divided into partitions, among threads or MPI
+ * ranks. */
 static void write_parallel(struct json *json, const struct search_result *r) {
   if (r == NULL || r->parallel.partitions == 0) {
     json_null(json, "parallel");
@@ -388,6 +402,7 @@ static void write_parallel(struct json *json, const struct search_result *r) {
   json_close_object(json);
 }
 
+/* Writes the whole document of --json. run->result is NULL if there was no search. */
 void outcome_write_json(const struct outcome *run, FILE *file) {
   struct json json;
   const struct search_result *r = run->result;

@@ -4,6 +4,10 @@
  * edge starts or ends there. One statement may have several edges (an escape precedes each
  * statement of the sequence it guards), and is reached if any of them is. So edges are sorted
  * by proctype, position and text, and equal ones are treated together.
+ *
+ * This is the counterpart of pan's "unreached in proctype", as text and as JSON. ts_notes()
+ * lists the edges as struct ts_statement, each from the control location `from` to `to`.
+ * result->reached[i] is set if edge i was executed.
  */
 #include "report/result/unreached.h"
 
@@ -15,6 +19,8 @@ struct item {
   uint32_t number;
 };
 
+/* Orders edges so that those of one statement are equal. Each call of an inline counts
+ * separately. */
 static int compare(const void *a, const void *b) {
   const struct item *x = a, *y = b;
   const struct ts_statement *s = x->statement, *t = y->statement;
@@ -69,6 +75,8 @@ static bool scratch_alloc(const struct outcome *run, struct scratch *w) {
   return false;
 }
 
+/* Marks the locations that were reached. `starts` is the first location of a process that the
+ * statement starts. */
 static void mark_locations(const struct outcome *run, uint8_t *location_reached) {
   const struct ts_shape *shape = run->shape;
   memset(location_reached, 0, ts_notes(shape)->n_locations);
@@ -150,6 +158,7 @@ static void print_statement(void *context, const struct ts_statement *s) {
   fputc('\n', p->out);
 }
 
+/* Prints both lists, if they are known. True if it printed anything. */
 bool outcome_print_unreached(const struct outcome *run, FILE *out) {
   if (!is_known(run))
     return false;

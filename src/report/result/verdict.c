@@ -3,6 +3,16 @@
  *
  * "Verified" needs a complete, exact search that checked every property of the model, unless
  * the user explicitly asked for fewer.
+ *
+ * struct outcome holds the search's `result` (NULL if there was none), the model's description
+ * (`shape`, whose `product_of` is the claim that ran with it), and any `reason` why there is no
+ * result or it is in doubt. With several properties, run->claim has a result for each; the one
+ * without a name is safety. Queries are formulas about a Petri net (--queries).
+ *
+ * A guarantee is exact, probable (the store of visited states is lossy, as with bitstate
+ * hashing) or partial (a limit was hit). An event is one transition, and a fault is its failed
+ * assertion or model error, such as a bad index. Forgetting deletes visited states to save
+ * memory, and a migration moves them to a more compact store.
  */
 #include "report/format/number.h"
 #include "report/format/style.h"
@@ -15,6 +25,7 @@
 
 #include <string.h>
 
+/* True if the model states a property that was not checked, and the user did not waive it. */
 static bool unchecked_matters(const struct outcome *run) {
   return run->shape != NULL && run->shape->n_unchecked > 0 && !run->ignores_unchecked;
 }
@@ -31,6 +42,7 @@ static void judge_answers(struct outcome *run) {
     run->reason = "not all formulas were answered";
 }
 
+/* Prints the answers to queries in the format of the Model Checking Contest. */
 void outcome_print_answers(const struct outcome *run, FILE *out) {
   for (uint32_t i = 0; i < run->n_answers; i++) {
     const struct outcome_answer *a = &run->answer[i];
@@ -42,6 +54,8 @@ void outcome_print_answers(const struct outcome *run, FILE *out) {
   }
 }
 
+/* Sets run->verdict, which is never better than that of the search. Without a search, the input
+ * counts as rejected, unless the verdict is inconclusive already. */
 void outcome_judge(struct outcome *run) {
   if (run->result == NULL) {
     if (run->verdict != OUTCOME_INCONCLUSIVE)
@@ -71,6 +85,7 @@ void outcome_judge(struct outcome *run) {
     run->verdict = OUTCOME_INCONCLUSIVE;
 }
 
+/* The exit status of the program. */
 int outcome_verdict_status(enum outcome_verdict verdict) {
   static const int status[] = {[OUTCOME_VERIFIED] = 0,
                                [OUTCOME_VIOLATED] = 1,
@@ -121,6 +136,8 @@ static bool claim_text(const struct search_error *error, const struct claim *cla
   return true;
 }
 
+/* Describes the error that was found; false if there is none. error->index selects a fault, a
+ * state property or, for the kinds from SEARCH_UNBOUNDED on, a flaw of a Petri net. */
 bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
   if (run->result == NULL || run->result->error.kind == SEARCH_NO_ERROR)
     return false;
@@ -157,11 +174,14 @@ bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
   return true;
 }
 
+/* Each answer to a query is proven, so a full set of them is exact even after a partial
+ * search. */
 enum search_guarantee outcome_guarantee(const struct outcome *run) {
   return run->n_answers > 0 && run->verdict == OUTCOME_VERIFIED ? SEARCH_EXACT
                                                                 : run->result->guarantee;
 }
 
+/* The fairness that the search assumed. Only a search for cycles assumes any. */
 enum search_fairness outcome_fairness(const struct outcome *run) {
   const struct claim *claim = run->shape == NULL ? NULL : run->shape->product_of;
   return run->search != NULL && claim != NULL && claim->has_cycles ? run->search->fairness
@@ -175,6 +195,8 @@ enum search_fairness outcome_any_fairness(const struct outcome *run) {
   return outcome_fairness(run);
 }
 
+/* Sets *n to the number of deadlocks. False if there was no safety search, since only that
+ * detects them. */
 bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
   *n = run->result == NULL ? 0 : run->result->stats.deadlocks;
   for (uint32_t i = 0; i < run->n_claims; i++)
@@ -185,6 +207,7 @@ bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
   return run->result != NULL && run->n_claims == 0 && run->shape->product_of == NULL;
 }
 
+/* The number of distinct states reached, including forgotten ones. */
 uint64_t outcome_reached(const struct search_stats *f) {
   return f->forgetting.states > 0 ? f->forgetting.reached : f->stored;
 }
@@ -198,6 +221,8 @@ static const char *about(const struct search_stats *f) {
   return is_estimated(f) ? "about " : "";
 }
 
+/* The estimated fraction of the reached states that a lossy store kept. `wrong_matches` is the
+ * expected number lost to hash collisions. */
 double outcome_coverage(uint64_t stored, double wrong_matches) {
   return stored == 0 ? 0 : (double)stored / ((double)stored + wrong_matches);
 }
@@ -318,6 +343,8 @@ static void print_violated(const struct outcome *run, FILE *out) {
             number_grouped(r->stats.errors).at);
 }
 
+/* Why the verdict is inconclusive or rejected, as a text that the caller frees; otherwise
+ * NULL. */
 char *outcome_reason(const struct outcome *run) {
   char *text = NULL;
   size_t size = 0;
@@ -396,6 +423,8 @@ static const char *word_of(const struct outcome_claim *c) {
   return c->is_undecided ? "undecided" : outcome_verdict_name(c->verdict);
 }
 
+/* Prints a line for each property. An undecided one had its search ended by an error of the
+ * model, not of its claim. */
 void outcome_print_properties(const struct outcome *run, FILE *out, bool color) {
   const int width = widest_property(run);
   size_t word = 0;

@@ -3,6 +3,10 @@
  *
  * The lasso is replayed to find the processes that never move in the cycle, the claim's
  * propositions that never change, and the weakest fairness that would exclude the cycle.
+ *
+ * The result, struct cycle, is shown after the steps of the counterexample. An idler is a
+ * process that exists in the cycle but never moves. A component is a part of the state vector,
+ * such as one process slot. Sets of propositions are bit masks.
  */
 #include "report/trail/cycle.h"
 
@@ -88,6 +92,8 @@ static enum search_fairness excluded_by(const struct cycle *cycle,
                                          : SEARCH_UNFAIR;
 }
 
+/* Lists the idlers, counts the other processes, and finds the weakest fairness that excludes
+ * the cycle. */
 static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
   const struct ts_shape *shape = f->ts->shape;
   struct cycle *cycle = f->cycle;
@@ -104,6 +110,8 @@ static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
   }
 }
 
+/* Fills *cycle. The last n_cycle events (transitions) of the trail form the cycle. False if it
+ * has none, or cannot be replayed. */
 bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
                    struct arena *arena, struct cycle *cycle) {
   const uint32_t n = ts->shape->n_components;

@@ -5,14 +5,18 @@
 
 #include "ts/product/product.h"
 
+/* `ts` is the transition system, and `product_of` its claim, or NULL if it is a plain model. */
 uint32_t propositions_count(const struct ts *ts) {
   return ts->shape->product_of == NULL ? 0 : ts->shape->product_of->n_atoms;
 }
 
+/* The source text of proposition i. The model lists the atoms of all its claims together. */
 const char *propositions_text(const struct ts *ts, uint32_t i) {
   return ts_product_model(ts)->shape->atom[ts->shape->product_of->first_atom + i].text;
 }
 
+/* Evaluates all propositions in a state. One is undefined if its evaluation fails, as on a bad
+ * index. */
 struct propositions propositions_read(const struct ts *ts, const uint8_t *state,
                                       uint32_t length) {
   struct propositions values = {0, 0};

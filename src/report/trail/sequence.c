@@ -5,6 +5,12 @@
  * arrow from the sender to the receiver. A buffered message gets a number when it is sent, and
  * an arrow from the sender's column when it is received. A receive is matched with the earliest
  * unreceived message that has the same channel and values.
+ *
+ * The chart shows a run, which is replayed from its trail, and a pen is the set of callbacks
+ * that draws it. An event is one transition, and may be an atomic sequence of several actions
+ * (edges of processes). A mover is a process that takes part in an action. `inside` finds an
+ * event's actions and their notes: the sends, receives and prints. A mark is an arrow between
+ * two columns, or a label in one.
  */
 #include "report/trail/sequence.h"
 
@@ -122,6 +128,8 @@ struct event_drawing {
   bool is_pending; /* the row holds a send that may turn out to be half of a rendezvous */
 };
 
+/* Draws a send or receive. A send's row stays open, since a receive in the same step makes it a
+ * rendezvous. */
 static void draw_note(void *context, const struct inside_note *note) {
   struct event_drawing *drawing = context;
   struct sequence *s = drawing->s;
@@ -152,6 +160,8 @@ static const char *rendezvous_text(struct sequence *s, const char *text) {
   return arena_printf(s->arena, "%.*s", (int)strcspn(sync + 5, ";"), sync + 5);
 }
 
+/* Draws action number `inner` of an event: as a rendezvous, as its messages, or else as its
+ * statement. */
 static void draw_action(struct sequence *s, const struct ts_action *action, uint32_t inner,
                         struct event_drawing *drawing) {
   const struct ts_mover *m = action->mover;

@@ -3,6 +3,10 @@
  * The file is self-contained, with no scripts, fonts or links, so it can be viewed or embedded
  * anywhere. A label that is cut to fit keeps its full text in a title element, which browsers
  * show as a tooltip.
+ *
+ * sequence.c computes the chart of a run, with a column per process and a row per step, and
+ * calls begin(), row() and end() of this "pen". A mark in a row is an arrow between two
+ * columns, or a local step if they are the same.
  */
 #include "report/trail/sequence.h"
 
@@ -80,6 +84,7 @@ static void row(struct sequence_pen *pen, const struct sequence_row *row) {
     put_mark(pen->to, &row->mark[i], y);
 }
 
+/* Writes what precedes the rows: size, styles, title, and each process's name and lifeline. */
 static void put_head(const struct sequence_pen *pen) {
   FILE *out = pen->out;
   const uint32_t title = (uint32_t)(20 + SVG_CHAR_WIDTH * (double)strlen(pen->title));

@@ -1,5 +1,9 @@
 /* sequence_text.c - draws a message sequence chart as text, with a column per process and a row
- * per step. sequence.c computes the rows, and passes them to this "pen". */
+ * per step. sequence.c computes the rows, and passes them to this "pen".
+ *
+ * A mark in a row is a message, drawn as an arrow between two columns, or a local step if they
+ * are the same. pen->width is the width of a column.
+ */
 #include "report/trail/sequence.h"
 
 #include "report/trail/sequence_pen.h"

@@ -2,6 +2,12 @@
  *
  * A step shows the mover (the process that moved), the source position and the statement, and
  * below them the variables that changed.
+ *
+ * A step is one event (transition), which may be an atomic sequence of several actions (edges
+ * of processes). struct steps holds the layout and the previous state; its `inside` finds an
+ * event's actions and their notes (messages and prints), and `full` asks for whole states. The
+ * shape describes the model, and a slot is one number in its state vector. A fault is a failed
+ * assertion or a model error, such as a bad index, which has no successor.
  */
 #include "report/trail/steps.h"
 
@@ -67,6 +73,7 @@ static int indent_of(const struct steps *steps) {
   return steps->number_width + 4;
 }
 
+/* Prints the values of the claim's propositions that have a bit in `which`. */
 void steps_propositions(const struct steps *steps, const char *label,
                         struct propositions values, uint64_t which) {
   struct list list = {.steps = steps, .label = label, .indent = indent_of(steps)};
@@ -99,6 +106,7 @@ static void print_custom_state(const struct steps *steps, const uint8_t *before,
   }
 }
 
+/* Prints a state. Zero variables and empty channels are summed up unless `full`. */
 void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
   const struct ts_shape *shape = steps->ts->shape;
   print_custom_state(steps, NULL, state);
@@ -132,6 +140,7 @@ static int name_width(const struct ts_shape *shape, const struct ts_mover *m) {
   return (int)strlen(steps_mover(shape, m));
 }
 
+/* Measures the columns over all actions, and allocates the buffers. False if memory ran out. */
 bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budget *budget) {
   const struct ts_shape *shape = ts->shape;
   *steps =
@@ -218,6 +227,8 @@ static void list_process_changes(struct list *list, const uint8_t *before,
   }
 }
 
+/* Lists the values that differ, except the movers' own locations, which their statements
+ * show. */
 static void print_changes(const struct steps *steps, const uint8_t *before,
                           const uint8_t *after, const uint32_t *action, uint32_t n) {
   const struct ts_shape *shape = steps->ts->shape;
@@ -306,6 +317,7 @@ static void print_movers(const struct steps *steps, uint64_t number, const uint3
     fprintf(steps->out, "%*s\n", steps->number_width, label);
 }
 
+/* Prints one step. `after` is NULL if the event has no successor. */
 void steps_step(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
                 const uint8_t *before, uint32_t before_length, const uint8_t *after) {
   uint32_t action[STEPS_INNER];
@@ -330,6 +342,7 @@ static void put_print(void *out, const struct inside_note *note) {
     fputs(note->text, out);
 }
 
+/* Prints only the output of the event's print statements. */
 void steps_output(const struct steps *steps, struct ts_event event, const uint8_t *before,
                   uint32_t length) {
   if (steps->inside == NULL || !inside_read(steps->inside, steps->ts, before, length, event))
@@ -338,7 +351,8 @@ void steps_output(const struct steps *steps, struct ts_event event, const uint8_
     inside_each(steps->inside, steps->ts->shape, i, put_print, steps->out);
 }
 
-/* Marks the beginning or end of a lasso's cycle, if it is at step n. */
+/* Marks the beginning or end of a lasso's cycle, if it is at step n. With `grows`, it is a
+ * sequence of a Petri net that adds tokens each time. */
 static void print_cycle(const struct steps *steps, uint32_t n) {
   const uint32_t begins = steps->n_events - steps->n_cycle;
   if (steps->n_cycle == 0)
@@ -368,6 +382,8 @@ static void print_propositions(struct steps *steps, uint32_t n, const uint8_t *s
   steps->values = values;
 }
 
+/* The callback that prints a trail as it is replayed: `state` follows step n, and `edge` is
+ * NULL for the initial state. Steps in [skip_from, skip_to) are left out. */
 bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                   uint32_t length) {
   struct steps *steps = context;

@@ -1,5 +1,12 @@
 /* trailfile.c - writing and reading trail files: counterexamples as text, with one fact per
- * line. trailfile.h gives the format.
+ * line.
+ *
+ * A trail names the model, with its hash and all that is needed to build the same transition
+ * system again: options, invariants, statement merging and the claim ("general" if its
+ * generalised Büchi automaton was used). Then come the number of the initial state and the
+ * events (transitions), each as an action (an edge of a process) and a choice among its
+ * outcomes. "cycle" says how many of the last events repeat. The error is "in" the last event,
+ * or in the state "after" it.
  *
  * The reader accepts exactly what the writer writes. A file that was truncated, concatenated or
  * edited by accident is refused at the position of the damage, instead of showing some other
@@ -37,8 +44,10 @@ static bool needs_format_4(const struct trailfile *trail) {
   return has_fairness(trail) || trail->acceptance || trail->progress;
 }
 
-/* Writes format 3 unless the trail needs 4, so that earlier releases can read it where
- * possible. */
+/* Writes the format, the model and its options. The format is 3 unless the trail needs 4, so
+ * that earlier releases can read it where possible. Format 3 implies the older rule for merging
+ * statements (TS_MERGE_LEGACY), and `is_revised` says that the model would mean something else
+ * under it. */
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
   const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
   fprintf(out, "cairn trail %d\nmodel %016llx ", is_new || needs_format_4(trail) ? 4 : 3,
@@ -290,6 +299,7 @@ static bool read_merge(struct reader *r, struct trailfile *trail) {
   return !trail->merges || (finish_line(r) && next_line(r, "'initial'"));
 }
 
+/* Reads an optional line which says that accept or progress labels were checked too. */
 static bool read_labels(struct reader *r, const char *line, bool *is_there) {
   *is_there = take_word(r, line);
   return !*is_there || (finish_line(r) && next_line(r, "'initial'"));
@@ -388,6 +398,7 @@ static bool read_error(struct reader *r, struct search_error *error) {
   return finish_line(r);
 }
 
+/* Parses a whole file. On any damage, reports one error to `diag` and returns false. */
 bool trailfile_read(struct arena *arena, struct diag *diag, const struct source *source,
                     struct trailfile *trail) {
   struct reader r = {.arena = arena, .diag = diag, .source = source};

@@ -3,6 +3,11 @@
  * For a deadlock, it gives each process's position and what it waits for. For a failed
  * assertion, invariant or event (transition), it gives the values involved. For a lasso, it
  * lists the processes that never move in the cycle.
+ *
+ * The explanation, struct why, is computed after the search by replaying the trail, and is
+ * shown after its steps. A waiter is a process in a deadlock, and each of its `blocked` entries
+ * (a need) is a statement with the reason why it is not executable. A fault is a failed
+ * assertion or a model error, such as a bad index.
  */
 #include "report/trail/why.h"
 
@@ -72,6 +77,8 @@ static void explain_error(struct analysis *f, const struct search_error *error,
   }
 }
 
+/* Fills *why. False if there is no explanation, as for the errors of Petri nets from
+ * SEARCH_UNBOUNDED on, or if no trail was built (`initial` is TS_NONE). */
 bool why_find(const struct ts *ts, const struct search_error *error, struct budget *budget,
               struct arena *arena, struct why *why) {
   const size_t stride = ts_stride(ts->shape) + 8u;
@@ -178,6 +185,7 @@ static void print_wrapped(const struct steps *steps, const char *text, int colum
   fputc('\n', out);
 }
 
+/* Prints a line for each blocked statement of a process; the first also names the process. */
 static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
                          const struct steps *steps) {
   const int indent = steps->number_width + 2;
@@ -201,6 +209,7 @@ static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
     fprintf(steps->out, "%*sand %u more\n", column, "", w->n_more);
 }
 
+/* Prints the explanation in the layout of the steps, whose `previous` is now the last state. */
 void why_print(const struct why *why, const struct steps *steps) {
   const int indent = steps->number_width + 2;
   if (why->values != NULL)
