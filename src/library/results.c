@@ -3,6 +3,10 @@
  *
  * Each text is built on demand, from the same outcome that the command line prints. Statistics
  * are looked up in the JSON report.
+ *
+ * `struct cairn` is the client's handle. Its driver runs the verification and keeps the result,
+ * and c->output caches the texts. library_enter() and library_leave() switch to the "C" locale
+ * and back, so that numbers are written and parsed alike everywhere.
  */
 #include "library/library.h"
 
@@ -11,10 +15,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* Why the last call failed, or why a run was rejected or is inconclusive; otherwise "". */
 const char *cairn_error(struct cairn *c) {
   return c->error;
 }
 
+/* The diagnostics that were written so far, or "". */
 const char *cairn_messages(struct cairn *c) {
   if (c->messages != NULL)
     fflush(c->messages);

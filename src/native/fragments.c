@@ -6,6 +6,11 @@
  * variables.
  *
  * Each call is guarded (base/guard.h), so a crash in it becomes a model error.
+ *
+ * A model error is a run-time error of the model, and a fault is its numbered description.
+ * c_states lists the c_state and c_track declarations; the state vector holds each as an array
+ * of bytes. fragments_text.c prints the C text, which exports its functions and offsets as a
+ * struct pieces_table.
  */
 #include "native/fragments.h"
 
@@ -77,6 +82,7 @@ static void pieces_close(void *context) {
   users_free(&p->code, p->budget);
 }
 
+/* Prints the model's C code as one translation unit, compiles it and loads it into p->code. */
 static bool compile(const struct ir_model *model, const struct native_options *options,
                     struct pieces *p, struct reason *why) {
   const struct ir_embedded *c = model->embedded;
@@ -106,6 +112,7 @@ static bool compile(const struct ir_model *model, const struct native_options *o
   return done;
 }
 
+/* Turns the compiler's message into the failure that the user sees. */
 static void fail(struct ir_model *model, const struct reason *why,
                  struct native_failure *failure) {
   uint32_t line;
@@ -182,6 +189,8 @@ static bool initialise(struct ir_model *model, struct pieces *p,
   return false;
 }
 
+/* Compiles and loads the embedded C, once per model, and computes the sizes and initial values
+ * of its state. C memory outside the state vector is snapshotted (untracked.c). */
 bool pieces_open(struct ir_model *model, const struct native_options *options,
                  struct budget *budget, struct native_failure *failure) {
   if (model->embedded->loaded != NULL)
@@ -236,6 +245,8 @@ void pieces_set_offsets(struct ir_model *model) {
   }
 }
 
+/* The parts of the state that c_track declares "UnMatched", which are kept with a state but not
+ * compared. NULL if there are none. */
 const struct ts_range *pieces_unmatched(const struct ir_model *model, uint32_t *n) {
   const struct ir_embedded *c = model->embedded;
   struct ts_range *range =
@@ -264,10 +275,12 @@ void pieces_name_faults(const struct ir_model *model, struct ts_shape *shape) {
   shape->fault = fault;
 }
 
+/* The interface through which generated code calls the fragments. */
 const struct ts_fragments *pieces_entry(const struct ir_model *model) {
   return &((const struct pieces *)model->embedded->loaded)->entry;
 }
 
+/* The interface through which a search restores the untracked C memory, or NULL. */
 struct ts_memory *pieces_memory(const struct ir_model *model) {
   const struct pieces *p = model->embedded->loaded;
   return p->untracked == NULL ? NULL : untracked_interface(p->untracked);

@@ -26,6 +26,7 @@ static const char head[] = "#include <ctype.h>\n"
                            "#define Printf printf\n"
                            "#define assert(holds) ((holds) ? (void)0 : abort())\n";
 
+/* Prints a #line directive, so that the compiler's messages point into the model. */
 static void put_line(struct text *t, struct span span) {
   if (span.source != NULL)
     users_put_line(t, span.source->name, source_line(span.source, span.begin));
@@ -198,6 +199,7 @@ static void put_members(struct text *t, const struct ir_embedded *c,
 
 /* ---- fragments ---- */
 
+/* Prints the user's code as cairn_text_N(), and its precondition as cairn_allows_N(). */
 static void put_user_text(struct text *t, const struct ir_fragment *fragment) {
   const uint32_t n = fragment->number;
   if (fragment->precondition != NULL) {
@@ -217,6 +219,8 @@ static void put_user_text(struct text *t, const struct ir_fragment *fragment) {
   text_puts(t, "return cairn_v == 0 ? 0 : (int)cairn_v != 0 ? (int)cairn_v : 1;\n}\n");
 }
 
+/* Prints the wrapper cairn_piece_N(), which returns 0 if the precondition is false and
+ * otherwise 1. As in Spin, `now` holds the globals and _nr_pr counts a claim too. */
 static void put_fragment(struct text *t, const struct ir_embedded *c,
                          const struct ir_fragment *fragment) {
   put_user_text(t, fragment);
@@ -307,6 +311,8 @@ static void put_regions(struct text *t, const struct ir_model *m) {
   text_puts(t, "}\n");
 }
 
+/* Prints the whole unit. It exports one table, cairn_pieces, through which fragments.c uses
+ * it. */
 void pieces_text(const struct ir_model *model, struct text *t) {
   const struct ir_embedded *c = model->embedded;
   text_puts(t, "#define CAIRN_RESTORES_HEAP\n");

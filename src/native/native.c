@@ -6,6 +6,10 @@
  *
  * The passes over the model allocate in its arena and run first. Resources that must be
  * released explicitly are acquired only afterwards.
+ *
+ * The layout assigns variables to offsets in the state vector, and the *shape* describes the
+ * result to searches. An action is an edge of a process, or a rendezvous. A process slot is the
+ * part of the vector for one process number. The pieces_ functions deal with embedded C.
  */
 #include "native/native.h"
 
@@ -21,6 +25,8 @@
 
 #include <string.h>
 
+/* A compiled model. `build` owns the machine code, and `emit` is the time in seconds that
+ * printing the C text took. */
 struct native {
   const char *no_predecessors; /* why predecessors cannot be computed, or NULL */
   struct budget *budget;
@@ -62,6 +68,8 @@ static uint32_t n_compiled(const struct ts *ts, const uint8_t *state, uint32_t l
   return code->n_compiled(ts, (const uint8_t *)row, length);
 }
 
+/* Counts the predecessors through compiled and interpreted actions. TS_NONE if either gives
+ * up. */
 static uint32_t n_predecessors(const struct ts *ts, const uint8_t *state, uint32_t length) {
   const uint32_t compiled = n_compiled(ts, state, length);
   const uint32_t rest =
@@ -133,6 +141,8 @@ static bool wrap_unmatched(const struct ir_model *model, struct native *native) 
   return range == NULL || native->outer != NULL;
 }
 
+/* Compiles the embedded C, if any. This precedes the layout, which needs the sizes of its
+ * data. */
 bool native_prepare(struct ir_model *model, const struct native_options *options,
                     struct budget *budget, struct native_failure *failure) {
   return model->embedded == NULL || pieces_open(model, options, budget, failure);
@@ -156,6 +166,8 @@ static const struct ir_actions *reduce(struct ir_model *model, const struct ts_s
   return ir_actions(model, why);
 }
 
+/* Runs all passes in order: layout, xr and xs checks, reductions, the analyses that fill in the
+ * shape, and code generation. Reductions of an earlier call are undone first. */
 static struct native *open_model(struct ir_model *model, const struct native_options *options,
                                  struct budget *budget, struct native_failure *failure) {
   *failure = (struct native_failure){0};
@@ -242,6 +254,7 @@ struct native *native_open(struct ir_model *model, const struct native_options *
   return open_model(model, &failing, budget, failure);
 }
 
+/* Cancels the optimising compilation in the background; the current code stays usable. */
 void native_retire(struct native *native) {
   build_cancel(native->build);
 }
@@ -254,6 +267,7 @@ void native_close(struct native *native) {
   budget_free(native->budget, BUDGET_CODE, native, sizeof *native);
 }
 
+/* The number of process slots to ask for after a search ran out of them. */
 uint32_t native_more_slots(const struct ir_model *model) {
   return 2 * model->n_slots < model->max_slots ? 2 * model->n_slots : model->max_slots;
 }
@@ -262,6 +276,7 @@ struct ts *native_ts(struct native *native) {
   return native->outer != NULL ? native->outer : &native->ts;
 }
 
+/* Why the requested predecessors cannot be computed, or NULL. */
 const char *native_no_predecessors(const struct native *native) {
   return native->outer != NULL ? "some bytes of its states do not tell them apart"
                                : native->no_predecessors;

@@ -17,6 +17,8 @@
 #include <stdio.h>
 #include <string.h>
 
+/* Prints the definitions that the mask `uses` asks for. They report to Cairn through cairn_pan,
+ * which holds the numbers of the requested trails and the message. */
 void pan_names_define(unsigned uses, struct text *t) {
   if (uses & IR_PUTRAIL)
     text_puts(t, "long Nr_Trails;\n");
@@ -38,6 +40,8 @@ void pan_names_define(unsigned uses, struct text *t) {
                  "void Uerror(char *text) { uerror(text); }\n");
 }
 
+/* Moves the saved uerror() message, or else the standard one for abort(), into `sentence` as a
+ * single line. */
 void pan_names_take_error(struct pan_names *pan, char *sentence) {
   snprintf(sentence, PAN_NAMES_TEXT, "%.*s", (int)PAN_NAMES_TEXT - 1,
            pan->error[0] != '\0' ? pan->error : guard_message[GUARD_ABORT]);
@@ -57,6 +61,8 @@ static bool is_named(const char *complaint, const char *name) {
   return false;
 }
 
+/* Improves a compiler's message about an unknown name: says that it is an unsupported internal
+ * of pan, or suggests --link. Other messages are returned unchanged. */
 const char *pan_names_explain(struct arena *arena, const char *complaint) {
   static const char *const internal[] = {
       "depth",     "trpt",        "maxdepth",  "mreached",  "nstates",  "nlinks",

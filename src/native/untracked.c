@@ -8,6 +8,9 @@
  * cut into chunks, and chunks of zeros need no copy. Small memory is compared with the snapshot
  * after every call. Larger memory is compared after the first calls of each fragment, then at
  * intervals that keep the cost per call constant, and at the end.
+ *
+ * A change matters because the successors of a state may then depend on the order of the
+ * search. It is reported in struct ts_memory, through which a search also requests restores.
  */
 #include "native/untracked.h"
 
@@ -72,6 +75,7 @@ static void remove_region(struct untracked *u, uintptr_t begin, uintptr_t end) {
   }
 }
 
+/* Adds a range to the watched memory, or with add == 0 excludes it. */
 void untracked_region(void *untracked, const void *at, size_t bytes, int add) {
   (add ? add_region : remove_region)(untracked, (uintptr_t)at, (uintptr_t)at + bytes);
 }
@@ -81,6 +85,7 @@ struct object {
   struct dl_phdr_info info;
 };
 
+/* The callback of dl_iterate_phdr() that finds the loaded object which contains `symbol`. */
 static int find_object(struct dl_phdr_info *info, size_t size, void *context) {
   struct object *object = context;
   (void)size;
@@ -108,6 +113,7 @@ static void add_segments(struct untracked *u, const void *symbol) {
   }
 }
 
+/* Cuts the regions into chunks and saves their current contents as the initial ones. */
 void untracked_snapshot(struct untracked *u) {
   struct arena *arena = u->model->arena;
   for (uint32_t i = 0; i < u->regions.n; i++) {
@@ -134,6 +140,7 @@ static const char *changed_variable(const struct untracked *u, const struct chun
   return u->code->cc.symbol != NULL && dladdr(c->at + i, &info) != 0 ? info.dli_sname : NULL;
 }
 
+/* Sets has_changed, for good, if a call has left the memory different from the snapshot. */
 static void compare(struct untracked *u) {
   for (uint32_t i = 0; u->unchecked_calls > 0 && i < u->chunks.n && !u->memory.has_changed;
        i++) {
@@ -213,6 +220,8 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
   }
 }
 
+/* Starts with all writable data of the compiled code: a shared object from the system compiler
+ * (cc), or the memory block of libtcc. */
 struct untracked *untracked_open(const struct ir_model *model, const struct users_code *code,
                                  struct budget *budget) {
   const uint32_t n = model->embedded->fragments.n;

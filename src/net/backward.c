@@ -16,6 +16,10 @@
  *
  * Transitions that the layout shows never to be enabled are omitted. Rows come in the order of
  * the reversed net's actions, but events carry the forward action numbers.
+ *
+ * The layout encodes a marking in slots, each a counter of one place or a unit, which is a set
+ * of places with exactly one token. struct fire holds the interpreter's tables, in which
+ * transitions are renumbered as *actions*.
  */
 #include "net/backward.h"
 
@@ -60,6 +64,8 @@ static void reverse_inhibitors(const struct net *net, struct net_arcs *reversed)
     }
 }
 
+/* Builds the tables of the reversed net, which must have neither reset arcs nor priorities. The
+ * other arguments are those that `forward` was built with. */
 const struct net_backward *net_backward_make(const struct net *net,
                                              const struct net_layout *layout,
                                              uint32_t component_words, const uint32_t *fault,
@@ -122,6 +128,7 @@ int32_t net_predecessors(const struct net_backward *b, const uint8_t *state,
   return list_predecessors(b, state, cursor, ruled_out(b, state, buffer), out);
 }
 
+/* Like net_predecessors(), but includes those that the sums rule out. */
 int32_t net_all_predecessors(const struct net_backward *b, const uint8_t *state,
                              struct ts_event *cursor, struct ts_batch *out) {
   return list_predecessors(b, state, cursor, b->never, out);
@@ -132,6 +139,7 @@ uint32_t net_n_predecessors(const struct net_backward *b, const uint8_t *state) 
   return fire_count(b->fire, state, ruled_out(b, state, buffer));
 }
 
+/* An upper bound on the number of predecessors of any marking. */
 uint32_t net_max_predecessors(const struct net_backward *b) {
   return fire_max_enabled(b->fire);
 }

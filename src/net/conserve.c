@@ -11,6 +11,10 @@
  *
  * Practical nets consist mostly of small state machines, which are such sets. This search
  * therefore finds cheaply what general methods (Farkas) find with exponential work.
+ *
+ * `change` is the sparse incidence matrix, by transition and by place; an entry's `by` is the
+ * tokens put minus those taken. The goal says whether the set must be exact, limits its initial
+ * tokens, and may exclude places.
  */
 #include "net/conserve.h"
 
@@ -82,6 +86,7 @@ static bool is_unbalanced(const struct conserve *c, uint32_t t) {
   return c->puts[t] > c->takes[t] || (c->goal->exact && c->puts[t] < c->takes[t]);
 }
 
+/* Updates a transition's balance when the entry's place joins (`add`) or leaves the set. */
 static void count_change(struct conserve *c, const struct change *change, bool add) {
   uint32_t t = change->transition;
   c->n_unbalanced -= is_unbalanced(c, t);
@@ -171,6 +176,7 @@ static uint32_t find_unbalanced(struct conserve *c) {
   return TS_NONE;
 }
 
+/* Grows the set from one place until all transitions are balanced. False if that fails. */
 static bool search(struct conserve *c, uint32_t place) {
   if (c->all_work > CONSERVE_TOTAL_WORK || !can_join(c, place))
     return false;
@@ -191,6 +197,8 @@ void conserve_reset_work(struct conserve *c) {
   c->all_work = 0;
 }
 
+/* Searches for a set that contains `place`. Returns its size, or 0, which proves nothing.
+ * *place_out lists the set until the next call, and *tokens is its initial token count. */
 uint32_t conserve_find(struct conserve *c, uint32_t place, const struct conserve_goal *goal,
                        const uint32_t **place_out, uint64_t *tokens) {
   c->goal = goal;

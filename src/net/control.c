@@ -10,6 +10,11 @@
  * A transition has a guard for each input place, which only a producer can make true. An
  * inhibitor arc reads its place, and only removing tokens can make its guard true. A reset arc
  * writes its place.
+ *
+ * An item is the unit in which the reduction detects conflicts, and an access says how a step
+ * uses one; its `guard` is the use made by the step's condition. A slot is a number in the
+ * state vector, and the actions of `fire` are the transitions, renumbered without those that
+ * can never be enabled.
  */
 #include "net/control.h"
 
@@ -153,6 +158,8 @@ static void watch_all(const struct net *net, struct ts_control *c) {
   c->visible = watched;
 }
 
+/* Builds the description. NULL, and so no reduction, if there are no transitions or too many,
+ * or priorities, with which any transition may disable any other. */
 const struct ts_control *net_control(const struct net *net, const struct net_layout *layout,
                                      const struct fire *fire, bool has_properties) {
   struct control_builder m = {.net = net, .layout = layout, .fire = fire};

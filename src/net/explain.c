@@ -6,6 +6,11 @@
  * In a dead marking, most of a net's thousands of transitions lack nearly all their tokens.
  * Only those that the fewest places block are listed, since they are the likeliest to show the
  * cause.
+ *
+ * These are the callbacks (struct ts_explain) that word an error for the report. A term is an
+ * expression over a marking, and a group is a declared place or transition with all its
+ * colours. An overflow occurs when a place gets more tokens than its slot in the state vector
+ * can hold.
  */
 #include "net/explain.h"
 
@@ -161,6 +166,7 @@ static void add_tokens(struct tokens *t, const struct net_term *term) {
   add_tokens(t, term->b);
 }
 
+/* The token counts that show why invariant i fails in this marking, or NULL. */
 static const char *property(const struct ts_explain *x, uint32_t i, const uint8_t *state,
                             struct arena *arena) {
   const struct explainer *m = x->model;

@@ -15,6 +15,9 @@
  *
  * There can be exponentially many rays. At the limit of memory or work, rays that some
  * transition still increases are dropped. The rest is incomplete, but sound.
+ *
+ * The bounds decide how many bytes a place needs in the state vector. `change` is the sparse
+ * incidence matrix.
  */
 #include "net/farkas.h"
 
@@ -73,6 +76,7 @@ static void drop_ray(struct farkas *f, uint32_t i) {
   f->ray[f->n] = ray;
 }
 
+/* Adds the initial rays, each with weight 1 for a single place. */
 static void add_unit_rays(struct farkas *f, const struct changes *change) {
   for (uint32_t i = 0; i < f->net->n_places; i++) {
     struct ray *ray = add_ray(f);
@@ -193,6 +197,8 @@ static void cut(struct farkas *f, uint32_t t) {
   }
 }
 
+/* Cuts the cone by each transition in turn. If a limit ends this early, keeps only the rays
+ * that no transition increases. */
 static void find_rays(struct farkas *f) {
   bool more = true;
   for (uint32_t t; more && (t = next_transition(f)) != TS_NONE;) {
@@ -205,6 +211,8 @@ static void find_rays(struct farkas *f) {
 
 /* ---- bounds ---- */
 
+/* Lowers the bound of each place of the ray to the sum's initial value over the place's
+ * weight. */
 static void tighten_bounds(const struct farkas *f, const struct ray *ray, uint32_t *bound) {
   uint64_t sum = 0, product;
   for (uint32_t i = 0; i < f->net->n_places; i++) {
@@ -229,6 +237,7 @@ static void find(struct farkas *f, const struct net *net, const struct changes *
   find_rays(f);
 }
 
+/* Lowers bound[place] wherever a sum gives a tighter bound. */
 void farkas_bounds(const struct net *net, const struct changes *change, uint32_t *bound) {
   struct farkas f;
   find(&f, net, change);
@@ -245,6 +254,8 @@ static bool shrinks(const struct farkas *f, const struct ray *ray) {
   return t < f->width;
 }
 
+/* Finds up to `max` sums that no transition increases and some decreases, with which sums.c
+ * rules out predecessors. Returns their number. */
 uint32_t farkas_sums(const struct net *net, struct farkas_sum *sum, uint32_t max) {
   struct farkas f;
   struct changes change;

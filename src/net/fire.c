@@ -10,6 +10,11 @@
  * compile and to run, so tables are used instead (see fire.h). A state costs one read of each
  * watching slot, a candidate action a few four-byte guards, and an event a copy of the state
  * and a few byte additions.
+ *
+ * tables.c builds struct fire. It sorts the actions by watching slot and value, so that each
+ * slot of a state selects one range of candidates; the first n_always actions have no input
+ * place. *Wide* slots have 2 or 4 bytes. Successors (rows) are appended to the caller's batch,
+ * and `skip` is a bitmap of actions to omit, or NULL.
  */
 #include "net/fire.h"
 
@@ -64,6 +69,7 @@ static inline bool guards_hold(const struct fire *f, const struct fire_action *a
 
 /* ---- one event ---- */
 
+/* Common sizes are constants, so that the compiler inlines the copy. */
 static inline void copy(uint8_t *to, const uint8_t *from, uint32_t bytes) {
   switch (bytes) {
   case 8:
@@ -129,6 +135,7 @@ static inline void emit(const struct fire *f, uint32_t action, const uint8_t *st
 
 /* ---- all events ---- */
 
+/* The arguments of one pass over the actions of a state. */
 struct firing {
   const struct fire *f;
   const uint8_t *state;
@@ -259,6 +266,7 @@ static inline uint32_t fire_all(const struct firing *w) {
   return left;
 }
 
+/* Counts the enabled actions that overflow no counter. Ignores priorities. */
 uint32_t fire_count(const struct fire *f, const uint8_t *state, const uint64_t *skip) {
   uint32_t n = 0;
   struct firing w = {.f = f, .state = state, .skip = skip, .counted = &n};
@@ -301,6 +309,8 @@ __attribute__((noinline)) static uint32_t fire_highest(struct firing w) {
   return TS_NONE;
 }
 
+/* Appends the successors from *cursor on. Returns 1 if the batch filled up, with *cursor set to
+ * the next event, and otherwise 0. */
 int32_t fire_successors(const struct fire *f, const uint8_t *state, struct ts_event *cursor,
                         const uint64_t *skip, struct ts_batch *out) {
   struct firing w = {.f = f, .state = state, .skip = skip, .out = out, .from = cursor->action};
@@ -313,7 +323,8 @@ int32_t fire_successors(const struct fire *f, const uint8_t *state, struct ts_ev
   return 1;
 }
 
-/* Each unit contributes its largest range, and each counter all the actions it watches. */
+/* An upper bound on the actions enabled in one state. Each unit contributes its largest range,
+ * and each counter all the actions it watches. */
 uint32_t fire_max_enabled(const struct fire *f) {
   uint64_t most = f->n_always + f->counter[8 * f->n_words] - f->counter[0];
   for (uint32_t i = 0; i < f->n_wide + f->n_units; i++) {
@@ -328,6 +339,7 @@ uint32_t fire_max_enabled(const struct fire *f) {
   return most < TS_NONE ? (uint32_t)most : TS_NONE;
 }
 
+/* True if the action has its tokens, and none of a higher priority has. */
 bool fire_enabled(const struct fire *f, uint32_t action, const uint8_t *state) {
   if (!has_tokens(f, action, state))
     return false;
@@ -335,9 +347,10 @@ bool fire_enabled(const struct fire *f, uint32_t action, const uint8_t *state) {
                                   f->net->transition[f->transition[action]].priority;
 }
 
-/* Subtracts the effects modulo the slot size, just as they were added, so the predecessor is
- * unique. The guards may not notice if the subtraction wraps, but such a state is
- * unreachable. */
+/* Writes to `row` the state from which the action leads to `state`; false if it is not enabled
+ * there. Subtracts the effects modulo the slot size, just as they were added, so the
+ * predecessor is unique. The guards may not notice if the subtraction wraps, but such a state
+ * is unreachable. */
 bool fire_predecessor(const struct fire *f, uint32_t action, const uint8_t *state,
                       uint8_t *row) {
   const struct fire_action *a = &f->action[action];

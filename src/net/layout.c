@@ -64,6 +64,7 @@ static void reserve_special(struct layout_builder *l, bool taken) {
     l->taken[net->reset.at[k].place] = taken;
 }
 
+/* Searches, from each place with one initial token, for a set whose token count is always 1. */
 static void find_units(struct layout_builder *l) {
   struct conserve_goal goal = {.exact = true, .max_tokens = 1, .excluded = l->taken};
   for (uint32_t i = 0; i < l->net->n_places; i++) {
@@ -167,6 +168,8 @@ static void assign_offsets(struct layout_builder *l) {
     layout->encoding[i].slot = number[layout->encoding[i].slot];
 }
 
+/* Computes the layout; encoding[place] gives each place's slot and, in a unit, its value.
+ * `bits` is 8, 16 or 32. NULL, with a message in *why, if the vector would be too long. */
 struct net_layout *net_layout(const struct net *net, uint32_t bits, const char **why) {
   struct arena *arena = net->arena;
   struct changes change;
@@ -195,6 +198,8 @@ struct net_layout *net_layout(const struct net *net, uint32_t bits, const char *
   return NULL;
 }
 
+/* The tokens of a declared place, summed over its colours. `constant` counts those in places
+ * that were removed because they never change. */
 uint64_t net_group_tokens(const struct net_layout *layout, const struct net_group *group,
                           const uint8_t *state) {
   uint64_t tokens = group->constant;

@@ -2,6 +2,10 @@
  *
  * A term is a Boolean or integer expression from an invariant or query, such as a comparison of
  * token counts.
+ *
+ * `f` is the net's interpreter. f->layout says how `state` encodes a marking, and f->number
+ * maps a transition to its index there, or to TS_NONE if it is never enabled. A term's `item`
+ * lists places or transitions.
  */
 #include "net/marking.h"
 
@@ -59,6 +63,8 @@ static int64_t binary(enum net_term_kind kind, int64_t a, int64_t b) {
   }
 }
 
+/* The value of a term; arithmetic wraps at 64 bits. NET_DEAD holds if no transition is enabled,
+ * and NET_PROPER unless the marking has the tokens of a final marking and more. */
 int64_t net_evaluate(const struct fire *f, const struct net_term *term, const uint8_t *state) {
   switch (term->kind) {
   case NET_CONST:

@@ -6,6 +6,10 @@
  *
  * Describes the layout and the transitions as a ts_shape (variables, actions, read and write
  * sets), and connects ts_code to the interpreter in fire.c.
+ *
+ * An action is a transition, a fault is a numbered run-time error, and a measure is an
+ * expression to evaluate in each marking. Claims are never claims, and atoms are their
+ * propositions. A component is a part of the vector whose change is tracked as a whole.
  */
 #include "net/model.h"
 
@@ -251,6 +255,7 @@ static void add_properties(struct shape_builder *s, const struct net_options *op
   s->shape->measure = number;
 }
 
+/* The first invariant from number `from` on that is false, or n_properties. */
 static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t length,
                          uint32_t from, uint32_t *fault) {
   const struct net_model *model = net_model_of(ts);
@@ -274,6 +279,7 @@ static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t lengt
 
 /* ---- claims ---- */
 
+/* Appends claims and their atoms to those of the model. */
 void net_add_claims(struct ts *ts, const struct net_atom *atom, uint32_t n_atoms,
                     const struct claim *claim, uint32_t n_claims) {
   struct net_model *model = (struct net_model *)ts; /* ts is its first member */
@@ -329,11 +335,13 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
   return fire_successors(net_model_of(ts)->fire, state, cursor, skip, out);
 }
 
+/* True for a final marking, which is a valid end state. */
 static int32_t ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
   (void)length;
   return final_is_reached(net_model_of(ts)->net, net_model_of(ts)->layout, state);
 }
 
+/* Writes the marking before an event. Returns its length, or 0 if there is none. */
 static uint32_t undo(const struct ts *ts, const uint8_t *state, uint32_t length,
                      struct ts_event event, uint8_t *row) {
   return fire_predecessor(net_model_of(ts)->fire, event.action, state, row) ? length : 0;
@@ -398,6 +406,7 @@ static void add_explanations(struct shape_builder *s, const struct net_options *
   s->shape->notes = notes;
 }
 
+/* Builds the transition system. NULL, with a message in *why, if a marking is too large. */
 struct net_model *net_open(const struct net *net, const struct net_options *options,
                            const char **why) {
   uint32_t bits = options->counter_bits == 0 ? 8 : options->counter_bits;
@@ -439,6 +448,7 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
   return model;
 }
 
+/* Opens the same net again with counters of `bits` bits, as is needed after an overflow. */
 struct net_model *net_widen(const struct net_model *model, uint32_t bits, const char **why) {
   const struct ts_shape *shape = model->shape;
   const struct net_options options = {.backward = model->wants_backward,
@@ -467,6 +477,7 @@ const uint8_t *net_initial(const struct net_model *model) {
   return initial;
 }
 
+/* True if a declared transition (a group) is enabled for some binding of its colours. */
 bool net_group_enabled(const struct net_model *model, uint32_t group, const uint8_t *state) {
   const struct net_group *g = &model->net->transition_group[group];
   for (uint32_t i = 0; i < g->n; i++) {
@@ -477,6 +488,7 @@ bool net_group_enabled(const struct net_model *model, uint32_t group, const uint
   return false;
 }
 
+/* The model behind a ts, or NULL if that is not a net. */
 const struct net_model *net_model_or_null(const struct ts *ts) {
   return ts_code(ts)->successors == successors ? net_model_of(ts) : NULL;
 }

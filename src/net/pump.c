@@ -5,6 +5,10 @@
  * sequence must neither reset nor be inhibited by a place that grows, and growth must not
  * enable a transition of a higher priority. A breadth-first search compares each new marking
  * with its ancestors. It has its own table, because the main search need not keep ancestors.
+ *
+ * A state is a marking as the layout encodes it, in slots: a counter holds one place's tokens,
+ * and a unit a set of places with exactly one token. An action is a transition in the
+ * interpreter's numbering (m->fire).
  */
 #include "net/pump.h"
 
@@ -33,6 +37,7 @@ struct tree {
   uint64_t slots, work;
 };
 
+/* If `high` strictly covers `low`, returns a place that has more tokens there; else TS_NONE. */
 uint32_t pump_growth(const struct net_model *m, const uint8_t *low, const uint8_t *high) {
   uint32_t grown = TS_NONE;
   for (uint32_t i = 0; i < m->net->n_places; i++) {
@@ -73,6 +78,8 @@ static bool stays_disabled(const struct net_model *m, const uint8_t *const ends[
   return false;
 }
 
+/* True if an action that fired in `state`, between the two markings, stays enabled and has the
+ * same effect however often their difference is added. */
 bool pump_repeats(const struct net_model *m, const uint8_t *const low_and_high[2],
                   const uint8_t *state, uint32_t action) {
   const struct net *net = m->net;
@@ -136,6 +143,7 @@ static bool add_node(struct tree *t, uint32_t parent, uint32_t action) {
   return true;
 }
 
+/* True if every firing on the path from `low` to `high` can be repeated. */
 static bool path_repeats(struct tree *t, const struct node *low, const struct node *high) {
   const uint8_t *const ends[2] = {low->state, high->state};
   for (const struct node *at = high; at != low; at = node_at(t, at->parent), t->work++)
@@ -161,6 +169,7 @@ static bool ends_pump(struct tree *t, struct pump *pump) {
   return false;
 }
 
+/* Stores the firings from the initial marking to the newest node. False if memory ran out. */
 static bool write_path(const struct tree *t, struct pump *pump) {
   const struct node *const last = node_at(t, t->n - 1);
   uint32_t n = 0;
@@ -191,6 +200,8 @@ static bool expand(struct tree *t, uint32_t i, struct pump *pump) {
   return false;
 }
 
+/* Searches for a pump, within `work` (roughly, firings) and before `deadline` unless that is 0.
+ * *pump gets the path, whose last n_repeated events can repeat. False proves nothing. */
 bool pump_find(const struct net_model *m, uint64_t work, double deadline, struct pump *pump) {
   struct tree t = {.model = m,
                    .budget = arena_budget(m->net->arena),

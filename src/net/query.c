@@ -6,6 +6,11 @@
  *
  * Quasi-liveness keeps a list of the transitions that were not enabled yet, and stable marking
  * one of the places that have not changed yet. Either is decided when its list is empty.
+ *
+ * NET_POSSIBLE asks whether some marking satisfies a term, NET_ALWAYS whether all do, and
+ * NET_BOUND for its maximum. A query is *open* while it is undecided. The *findings* hold each
+ * query's progress; q->known are the common ones, and each thread of a search may work on a
+ * copy and merge it back.
  */
 #include "net/query.h"
 
@@ -74,6 +79,7 @@ static bool is_one_safe(const struct net_queries *q, const uint8_t *state) {
 
 /* ---- one query and one marking ---- */
 
+/* Updates a query's finding with one marking. A dead marking refutes liveness at once. */
 static void evaluate_query(const struct net_queries *q, const struct net_query *query,
                            struct net_finding *found, uint32_t *lists, const uint8_t *state) {
   int64_t value = 0;
@@ -118,6 +124,7 @@ static enum net_answer static_answer(const struct net *net, const struct net_que
                                                                         : NET_UNKNOWN;
 }
 
+/* Switches to another model of the same net, whose encoding later markings will have. */
 void net_queries_use(struct net_queries *q, const struct net_model *model) {
   if (q->model == model)
     return;
@@ -152,6 +159,8 @@ void net_queries_begin(struct net_queries *q, const struct net_model *model,
   }
 }
 
+/* Evaluates the open queries of `f` in a marking. True if a query or a group was decided, or if
+ * none is open. */
 bool net_queries_evaluate(const struct net_queries *q, struct net_findings *f,
                           const uint8_t *state) {
   uint32_t *open = lists_of(q, f), n = 0;
@@ -179,10 +188,12 @@ static bool publish(struct net_queries *q) {
   return q->known->n_open > 0;
 }
 
+/* Evaluates a marking on the common findings. False if all queries are decided. */
 bool net_queries_visit(struct net_queries *q, const uint8_t *state) {
   return !net_queries_evaluate(q, q->known, state) || publish(q);
 }
 
+/* Merges a thread's findings into the common ones. False if all queries are decided. */
 bool net_queries_merge(struct net_queries *q, const struct net_findings *f) {
   const uint32_t *lists = (const uint32_t *)(const void *)&f->of[q->n];
   uint32_t *open = lists_of(q, q->known), n = 0;
@@ -201,6 +212,8 @@ bool net_queries_merge(struct net_queries *q, const struct net_findings *f) {
   return publish(q);
 }
 
+/* Records the result of an LTL query's own search. A run that its never claim accepts refutes
+ * it, or proves it if it is `inverted`. */
 void net_queries_answer_ltl(struct net_queries *q, const char *id, bool accepted) {
   for (uint32_t i = 0; i < q->n; i++)
     if (q->query[i].kind == NET_LTL && strcmp(q->query[i].id, id) == 0)

@@ -7,6 +7,9 @@
  * such sums). If a marking's sum is less than d below that value, its predecessor by a
  * transition that subtracts d is therefore unreachable. The same holds, mirrored, for sums that
  * no transition decreases, which are found in the reversed net. Constant sums rule nothing out.
+ *
+ * `backward` is the interpreter of the reversed net, and its actions are the transitions in its
+ * own numbering. The layout says how `state` encodes a marking.
  */
 #include "net/sums.h"
 
@@ -51,6 +54,7 @@ static bool cannot_overflow(const struct net *net, const int64_t *weight) {
   return true;
 }
 
+/* Lists the non-zero entries of a vector. */
 static struct term *add_terms(struct arena *arena, const int64_t *amount, uint32_t n,
                               uint32_t *n_terms) {
   struct term *term = ARENA_ARRAY(arena, n, struct term);
@@ -61,6 +65,8 @@ static struct term *add_terms(struct arena *arena, const int64_t *amount, uint32
   return term;
 }
 
+/* Keeps a sum in sparse form, unless it could overflow, exceeds the limit on terms, or is
+ * changed by no action. */
 static void add_sum(struct net_sums *sums, const struct net *net, const struct farkas_sum *from,
                     const struct fire *backward, bool rises) {
   struct sum *sum = &sums->sum[sums->n];
@@ -95,6 +101,7 @@ static void add_sums(struct net_sums *sums, const struct net *net, const struct 
     add_sum(sums, net, &found[i], backward, rises);
 }
 
+/* Finds the falling and the rising sums. NULL if the net is too large or has none. */
 const struct net_sums *net_sums_make(const struct net *net, const struct net *reversed,
                                      const struct net_layout *layout,
                                      const struct fire *backward) {

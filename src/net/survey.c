@@ -6,6 +6,10 @@
  * Every new marking is recorded, so this must be fast. The first successor of a marking is
  * scanned in full, 128 places at a time with AVX2. For its siblings, only the event's changes
  * are examined.
+ *
+ * An action is a transition, and an event is its firing. `constant` counts the tokens of places
+ * that were removed because they never change; a place group is a declared place with all its
+ * colours.
  */
 #include "net/survey.h"
 
@@ -69,6 +73,7 @@ static bool has_simd(void) {
 #define tally_simd tally_bytes
 #endif
 
+/* For each action, the tokens that it produces minus those that it consumes. */
 static const int64_t *find_growth(const struct net_model *model) {
   const struct net *net = model->net;
   const struct fire *f = model->fire;
@@ -83,6 +88,7 @@ static const int64_t *find_growth(const struct net_model *model) {
   return growth;
 }
 
+/* Starts a survey with the maxima that the constant places give. */
 void net_survey_begin(struct net_survey *s, const struct net_model *model) {
   const struct net *net = model->net;
   *s = (struct net_survey){
@@ -129,11 +135,13 @@ static void note_tokens(struct net_maxima *max, uint64_t tokens) {
   max->in_marking = tokens > max->in_marking ? tokens : max->in_marking;
 }
 
+/* Updates `max`, which is the survey's own or a thread's, with a marking. */
 void net_survey_state(const struct net_survey *s, struct net_maxima *max,
                       const uint8_t *state) {
   note_tokens(max, survey_all(s, max, state));
 }
 
+/* Merges a thread's maxima into the survey's. */
 void net_survey_merge(struct net_survey *s, const struct net_maxima *max) {
   note_tokens(&s->max, max->in_marking);
   s->max.in_place = max->in_place > s->max.in_place ? max->in_place : s->max.in_place;

@@ -7,6 +7,9 @@
  *
  * A transition's arcs are combined into one access per slot. The access whose condition holds
  * least often becomes the watch, and the actions are sorted by it.
+ *
+ * The result, struct fire, gives each action a range in the tables of guards, effects and
+ * limits (overflow checks). Slots of 2 or 4 bytes are *wide* and have tables of their own.
  */
 #include "net/fire.h"
 
@@ -64,6 +67,7 @@ struct tables {
 
 /* ---- the accesses of a transition ---- */
 
+/* The current transition's access to a slot, which is created on first use. */
 static struct slot_access *access_of(struct tables *t, uint32_t slot) {
   uint32_t i = t->access_of_slot[slot];
   if (i < t->access.n && t->access.at[i].slot == slot)
@@ -286,10 +290,12 @@ static void add_ranges(struct tables *t, uint32_t slot, uint32_t values, uint32_
   }
 }
 
+/* True if action number `at` is watched by this slot. */
 static bool watches(const struct tables *t, uint32_t slot, uint32_t at) {
   return at < t->fire->n_actions && t->order[at].key >> 32 == slot + 1;
 }
 
+/* Builds the ranges for units and wide counters. A counter has two: empty and non-empty. */
 static void range_units(struct tables *t, uint32_t *at) {
   struct fire *f = t->fire;
   struct fire_unit *unit = ARENA_ARRAY(t->net->arena, t->layout->n_slots, struct fire_unit);
@@ -357,6 +363,7 @@ static int by_priority(const void *left, const void *right) {
   return a->action < b->action ? -1 : a->action > b->action;
 }
 
+/* Lists the actions by priority, highest first. */
 static void rank_actions(struct fire *f) {
   struct fire_ranked *ranked = ARENA_ARRAY(f->net->arena, f->n_actions, struct fire_ranked);
   for (uint32_t i = 0; i < f->n_actions; i++)
@@ -365,6 +372,9 @@ static void rank_actions(struct fire *f) {
   f->ranked = ranked;
 }
 
+/* Builds the tables. fault[slot] is the error to report if the slot overflows. A component is a
+ * part of the state vector, of `component_words` 8-byte words; each action has a mask of those
+ * that it changes. */
 struct fire *fire_make(const struct net *net, const struct net_layout *layout,
                        uint32_t component_words, const uint32_t *fault) {
   struct arena *arena = net->arena;

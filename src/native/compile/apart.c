@@ -63,6 +63,9 @@ static bool poll_job(struct job *job) {
   return sem_timedwait(&job->begun, &until) == 0;
 }
 
+/* Calls `begin` (the long call) in a thread, `use` on its result in this one, and `end` in that
+ * thread again. If the run must stop first (phase_must_end()), skips `use` and returns false,
+ * and the thread finishes on its own. */
 bool apart_run(const struct apart_calls *calls, void *context) {
   pthread_t thread;
   struct job *job = start(calls, context, &thread);

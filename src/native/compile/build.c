@@ -11,6 +11,10 @@
  * until the end, since a worker may still be executing it.
  *
  * The mutex protects `stats` and `cancel`, which the thread shares with its owner.
+ *
+ * A search calls the model through ts->code, a table of functions that the text exports as
+ * `cairn_code`. The option `compiler` is tcc, cc (the system compiler) or auto. The budget is
+ * the account of the run's memory, and a `reason` collects the message of a failure.
  */
 #include "native/compile/build.h"
 
@@ -99,6 +103,7 @@ static void set_code(const struct build *build, const struct ts_code *code,
   atomic_store_explicit(&build->ts->code, code, memory_order_release);
 }
 
+/* Switches the search to the system compiler's code, and records that in the statistics. */
 static void publish_code(struct build *build, bool cached, double seconds) {
   pthread_mutex_lock(&build->mutex);
   build->stats.cc = seconds;
@@ -118,6 +123,7 @@ static bool prepare_cc(struct build *build, struct reason *why) {
   return true;
 }
 
+/* Loads and publishes the cached code for this text. False if there is none that loads. */
 static bool use_cached(struct build *build) {
   if (build->cache == NULL)
     return false;
@@ -136,6 +142,7 @@ static bool use_cached(struct build *build) {
   return done;
 }
 
+/* Runs the system compiler, publishes its code and caches it. */
 static bool use_cc(struct build *build, struct reason *why) {
   const struct unit unit = unit_of(build);
   double begin = clock_now();
@@ -250,6 +257,7 @@ static void init_lock(struct build *build) {
   pthread_mutex_init(&build->mutex, NULL);
 }
 
+/* Compiles `source`, whose bytes it takes over, and sets ts->code. NULL on failure. */
 struct build *build_open(struct ts *ts, struct text *source,
                          const struct native_options *options, const struct ts_code *backward,
                          struct budget *budget, struct reason *why) {
@@ -272,6 +280,7 @@ struct build *build_open(struct ts *ts, struct text *source,
   return NULL;
 }
 
+/* Stops the background thread and waits for it. The current code stays in use. */
 void build_cancel(struct build *build) {
   if (!build->has_thread)
     return;

@@ -143,6 +143,8 @@ static void identify(struct cc *cc, const struct stat *status) {
   text_printf(identity, " -O2 to %zu", CC_SHORT_TEXT);
 }
 
+/* Finds the compiler that $CC names, or else `cc`. NULL, with a message in *why, if that
+ * fails. */
 struct cc *cc_find(struct budget *budget, struct reason *why) {
   struct cc *cc = budget_alloc(budget, BUDGET_CODE, sizeof *cc);
   if (cc == NULL) {
@@ -280,6 +282,7 @@ static void quote_messages(int fd, bool is_user_code, struct text *why) {
   text_printf(why, ": %.300s", line);
 }
 
+/* Runs the compiler within the job's limits. On failure, explains it in *why. */
 static bool run(const struct cc_job *job, bool is_user_code, struct reason *why) {
   int messages = open(job->messages, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (messages < 0) {
@@ -335,6 +338,8 @@ static bool compile_in(struct cc_job *job, const char *folder, const struct unit
   return false;
 }
 
+/* Compiles a unit (a C text with its options), and appends the shared object's bytes to
+ * *object. `stop` is polled meanwhile: it waits up to `wait` seconds, and is true to cancel. */
 bool cc_compile(const struct cc *cc, const struct unit *unit, const struct cc_limits *limits,
                 bool (*stop)(void *context, double wait), void *context, struct text *object,
                 struct reason *why) {

@@ -47,6 +47,7 @@ bool file_write(int fd, const void *bytes, size_t n) {
   return done;
 }
 
+/* Appends the rest of a file to *out. False on an error, or if it exceeds max_bytes. */
 bool file_read(int fd, size_t max_bytes, struct text *out) {
   char block[16384];
   size_t total = 0;
@@ -63,6 +64,7 @@ bool file_read(int fd, size_t max_bytes, struct text *out) {
   }
 }
 
+/* Creates a private temporary directory, and appends its name to *path. */
 bool file_make_folder(struct text *path) {
   const char *parent = getenv("TMPDIR");
   char name[4096];

@@ -9,6 +9,9 @@
  * The code is placed in memory from the budget. Generated code is write-protected after
  * relocation, which enforces that a compiled model keeps no state. libtcc ends the process if
  * the kernel refuses to make memory executable, so that is tested first on a scratch page.
+ *
+ * A unit is a C text that exports one structure, unit->symbol, which begins with a version
+ * number. It is either generated code or user code, such as a model's embedded C.
  */
 #include "native/compile/instant.h"
 
@@ -84,6 +87,7 @@ static bool can_map(size_t bytes) {
   return at != MAP_FAILED && munmap(at, bytes) == 0;
 }
 
+/* Compiles the text. Generated code gets only memcpy(), memmove() and memset() from outside. */
 static bool compile(TCCState *tcc, struct job *job) {
   const struct unit *unit = &job->unit;
   tcc_set_error_func(tcc, job, note_message);
@@ -149,6 +153,7 @@ static void compile_job(void *context) {
   job->is_compiled = job->tcc != NULL && compile(job->tcc, job);
 }
 
+/* Relocates the compiled code and looks up its symbol. Sets *done, or explains the failure. */
 static void link_job(void *context) {
   struct job *job = context;
   *job->done =
@@ -212,6 +217,8 @@ static bool build(const struct unit *unit, struct budget *budget, struct instant
   return done;
 }
 
+/* Compiles a unit and sets out->symbol to its exported structure. On failure, returns false
+ * with a message in *why. */
 bool instant_build(const struct unit *unit, struct budget *budget, struct instant_code *out,
                    struct reason *why) {
   *out = (struct instant_code){0};

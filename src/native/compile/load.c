@@ -59,6 +59,9 @@ static void *open_private(const struct text *object) {
   return handle;
 }
 
+/* Loads the object and sets out->symbol to the structure that it exports under the name
+ * unit->symbol, after checking its version. On failure, returns false with a message in
+ * *why. */
 bool load_object(const struct text *object, const struct unit *unit, struct budget *budget,
                  struct load_code *out, struct reason *why) {
   /* Budget for the anonymous file and for the loader's copy of it. */

@@ -75,6 +75,7 @@ static pid_t start(const struct run_request *request) {
   return child;
 }
 
+/* Polls until the child ends, its time is up or the caller cancels. Does not reap it. */
 static enum run_result wait_for(const struct run_request *request, pid_t child) {
   double end = clock_now() + request->seconds;
   for (;;) {

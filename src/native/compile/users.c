@@ -19,8 +19,8 @@
 #include <string.h>
 #include <time.h>
 
-/* Control characters become '?': even escaped, a newline would split the compiler's messages.
- */
+/* Prints a #line directive. Control characters become '?': even escaped, a newline would split
+ * the compiler's messages. */
 void users_put_line(struct text *text, const char *path, uint32_t line) {
   text_printf(text, "#line %u \"", line);
   for (const unsigned char *c = (const unsigned char *)path; *c != '\0'; c++)
@@ -88,6 +88,8 @@ static bool by_libtcc(struct users_code *code, const struct unit *unit, struct b
   return false;
 }
 
+/* Compiles and loads a unit (a C text with its options). libtcc, the built-in compiler, is used
+ * if it was chosen, or if none was chosen and there is no system compiler. */
 bool users_build(struct users_code *code, const struct unit *unit,
                  enum native_compiler compiler, struct budget *budget, struct reason *why) {
   struct reason missing;
@@ -110,6 +112,7 @@ void users_free(struct users_code *code, struct budget *budget) {
   load_free(&code->cc, budget);
 }
 
+/* The structure that the loaded code exports. */
 const void *users_symbol(const struct users_code *code) {
   return code->cc.symbol != NULL ? code->cc.symbol : code->tcc.symbol;
 }
@@ -129,7 +132,9 @@ static uint32_t number_before(const char *text, const char **at) {
   return c == end ? 0 : (uint32_t)strtoul(c, NULL, 10);
 }
 
-/* A message about <stdio.h> means that the headers of the C library are not installed. */
+/* Turns a failed compilation into a sentence for the user, and sets *line to the line of the
+ * error, or 0. A message about <stdio.h> means that the headers of the C library are not
+ * installed. */
 const char *users_sentence(struct arena *arena, const struct reason *why, uint32_t *line) {
   const char *text = why->text.at != NULL ? why->text.at : "the memory budget is exhausted";
   const char *error = strstr(text, "error: ");

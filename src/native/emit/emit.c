@@ -8,6 +8,12 @@
  * constant `cairn_code`. It is straight-line code with all constants folded in. It uses no
  * headers and no builtins, and raises no warning in tcc or gcc -Wall. The functions are printed
  * first, into a separate text, because they determine which helpers and tables are needed.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. In the generated code, `s` is the
+ * given state and `row` the one being written. A fault is a numbered run-time error of the
+ * model, and emit_escape() sets the code that reports one. The shape describes the state
+ * layout, actions and faults to searches.
  */
 #include "native/emit/emit.h"
 
@@ -19,6 +25,7 @@
 
 #define COPY_WORDS 16 /* longer rows are copied with memcpy(), even under tcc */
 
+/* Prints a macro that copies a state of `stride` bytes word by word, if it is short. */
 static void print_copy_words(struct text *out, uint32_t stride) {
   if (stride / 8 > COPY_WORDS)
     return;
@@ -63,6 +70,7 @@ static void print_channel_offsets(struct text *out, const struct ir_channel *c) 
   }
 }
 
+/* Prints an enum that names the offset of each variable, location and channel in the state. */
 static void print_offsets(struct text *out, const struct ir_model *m) {
   text_puts(out,
             "/* Where things are: g globals, p processes and their locals, c channels. */\n"
@@ -253,6 +261,8 @@ static void emit_measure(struct emit *e) {
 
 /* ---- the whole text ---- */
 
+/* Concatenates the parts of the text. Optional functions that the model lacks are 0 in the
+ * table. */
 static void print_all(struct emit *e, struct text *out) {
   const struct ts_shape *shape = e->shape;
   text_puts(out, "#define CAIRN_GENERATED\n");
@@ -315,6 +325,8 @@ static void emit_body(struct emit *e, struct undo *undo) {
     emit_predecessors(e, undo);
 }
 
+/* Allocates the work arrays: lists of rendezvous by location, and marks of written
+ * variables. */
 static void open_lists(struct emit *e) {
   uint32_t max_locations = 0;
   for (uint32_t p = 0; p < e->model->n_processes; p++)
@@ -351,6 +363,9 @@ static bool emit_guarded(struct emit *e, struct undo *undo) {
   return true;
 }
 
+/* Appends the model's C text to *out, and records in the shape the faults, printf statements
+ * and truncating assignments that the code refers to by number. False if memory or time ran
+ * out. */
 bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
                  struct ts_shape *shape, const struct native_options *options,
                  struct text *out) {

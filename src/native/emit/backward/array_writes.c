@@ -10,6 +10,12 @@
  *
  * Indexes are compared as linear combinations of subexpressions, modulo 2^32 like all
  * arithmetic.
+ *
+ * `b` is the generator's state for the current action. b->changed lists the slots that the
+ * steps undone so far have overwritten. A slot is one number in the state vector. An entry with
+ * `array` set is an element whose index, `expr`, is known only at run time. b->unsupported
+ * leaves the action to an interpreter, and b->unreachable says that the code printed so far
+ * rejects every candidate.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -17,6 +23,7 @@
 
 enum { MAX_PARTS = 16, MAX_DEPTH = 64 };
 
+/* The sum of `constant` and of each part's factor times its expression. */
 struct sum {
   struct {
     const struct ir_expr *expr;
@@ -41,6 +48,7 @@ static bool is_at(const struct ir_expr *e, const void *unused) {
   return e->kind == IR_AT;
 }
 
+/* True if the expression tests the control location of a process. */
 bool pred_reads_location(const struct ir_expr *e) {
   return ir_any_subexpr(e, is_at, NULL);
 }
@@ -86,6 +94,7 @@ static void add_part(struct sum *sum, const struct ir_expr *e, uint32_t factor) 
   sum->part[sum->n++].factor = factor;
 }
 
+/* Adds factor * e to the sum. Subexpressions that are not linear become parts. */
 static void add_to(struct sum *sum, const struct ir_expr *e, uint32_t factor, uint32_t depth) {
   if (depth == MAX_DEPTH) {
     sum->is_too_long = true;
@@ -149,6 +158,7 @@ static enum pred_relation relate(const struct pred_slot *c, const struct ir_vari
   return one < r.low || one > r.high ? PRED_DIFFERENT : PRED_MAY_ALIAS;
 }
 
+/* Whether a changed slot is the one that `e`, a reference to the same variable, denotes. */
 enum pred_relation pred_relate(const struct pred_slot *c, const struct ir_expr *e) {
   return relate(c, e->variable, e->kind == IR_ELEMENT ? e->a : NULL, 0);
 }

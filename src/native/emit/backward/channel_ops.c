@@ -7,6 +7,14 @@
  * read in place. A received message is put back only for listing, since nothing else reads it.
  * A known field is checked against the values that the field can ever have; an unknown field
  * multiplies the count by their number.
+ *
+ * An action (transition) is a list of small steps, which are undone from last to first. A slot
+ * is one number in the state vector. `b` is the generator's state for the current action.
+ * b->changed lists the slots that the steps undone so far have overwritten. b->unsupported
+ * leaves the action to an interpreter, and b->unreachable says that the code printed so far
+ * rejects every candidate. In the generated code, `s` is the given state and `row` the
+ * candidate for its predecessor, which `continue` rejects. With b->lists, the code lists
+ * predecessors instead of counting them.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -80,6 +88,7 @@ static void set_length(struct pred_gen *b, const struct ir_channel *c, uint32_t 
             delta > 0 ? '+' : '-');
 }
 
+/* Removes the last message. Its fields are what the sent expressions must have evaluated to. */
 static void undo_send(struct pred_gen *b, const struct small_step *step, uint32_t name) {
   const struct ir_channel *c = step->channel;
   char last[24];
@@ -143,6 +152,7 @@ static void field_lost(struct pred_gen *b, const struct ir_channel *c, uint32_t 
   *ARENA_PUSH(b->e->arena, &b->lost) = ir_channel_cell(c, 0, f).slot;
 }
 
+/* Puts a message back at the head of the queue. Each field was matched, stored or lost. */
 static void undo_receive(struct pred_gen *b, const struct small_step *step, uint32_t name) {
   const struct ir_channel *c = step->channel;
   pred_reject(b, "q%u == %u", name, c->capacity);

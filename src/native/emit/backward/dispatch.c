@@ -6,11 +6,16 @@
  *
  * Counting selects actions by the target location of their first process. For listing, the
  * caller names the action.
+ *
+ * `b` is the generator's state, and b->lists selects listing instead of counting. u->compiled
+ * marks the actions that have a function; an interpreter handles the others. While a DVE
+ * process is at a *committed* location, only processes at such locations may move.
  */
 #include "native/emit/backward/predecessors.h"
 
 #include <stdio.h>
 
+/* Emits the start of either entry point, in which `s` is the state and `n` the result. */
 void pred_head(struct pred_gen *b) {
   struct emit *e = b->e;
   if (b->lists)
@@ -24,6 +29,7 @@ void pred_head(struct pred_gen *b) {
   emit_line(e, "uint64_t n = 0;");
 }
 
+/* Emits its end. The result TS_NONE means that the code gave up. */
 void pred_tail(struct pred_gen *b) {
   emit_line(b->e, "return n < TS_NONE ? (uint32_t)n : TS_NONE;");
   b->e->depth = 0;
@@ -108,6 +114,7 @@ static void print_process(struct pred_gen *b, const struct ir_process *p, bool c
   emit_line(b->e, "}");
 }
 
+/* Emits list_compiled(). */
 static void print_lists(struct pred_gen *b) {
   b->lists = true;
   pred_head(b);
@@ -123,6 +130,8 @@ static void print_lists(struct pred_gen *b) {
   pred_tail(b);
 }
 
+/* Emits the functions of all actions and the entry points, for a fixed set of processes
+ * (DVE). */
 void emit_predecessors(struct emit *e, struct undo *u) {
   const struct ir_model *m = u->model;
   struct pred_gen b = pred_open_model(e, u);

@@ -12,6 +12,10 @@
  *
  * If some path of an action cannot be compiled, its whole group (undo_group_actions()) is left
  * to the interpreter, ir/backward/predecessors.c.
+ *
+ * An action is an edge of a process or a rendezvous. Here it stands for the events that end
+ * with it, and has one generated function for each of their paths. `u` holds the flattened
+ * model, and u->compiled marks the actions that have functions.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -42,6 +46,8 @@ static void exclude_groups(struct printing *p) {
     p->u->compiled[i] = !p->is_interpreted[p->group[i]];
 }
 
+/* Finds the paths of each action, within the limit on steps. An action can be compiled only if
+ * all its paths were found. */
 static void find_paths(struct printing *p) {
   uint32_t steps = 0;
   for (uint32_t i = 0; i < p->u->actions->n; i++) {
@@ -139,6 +145,7 @@ static void print_ends(const struct printing *p, const struct ir_process *proces
       call(p, process, &p->paths[u->order[i]].path.at[k], p->number[u->order[i]] + k);
 }
 
+/* Emits the part of the counting function for one process: a switch on its location. */
 static void print_process(const struct printing *p, const struct ir_process *process) {
   const struct undo *u = p->u;
   const uint32_t *start = &u->start[u->first[process->index]];
@@ -157,6 +164,8 @@ static void print_process(const struct printing *p, const struct ir_process *pro
   emit_line(p->b->e, "}");
 }
 
+/* Emits list_compiled(), which lists the predecessors through the action that its caller
+ * names. */
 static void print_lists(const struct printing *p) {
   p->b->lists = true;
   pred_head(p->b);
@@ -173,6 +182,8 @@ static void print_lists(const struct printing *p) {
   pred_tail(p->b);
 }
 
+/* Emits the functions of all paths, and the entry points that count and list. Meanwhile, the
+ * generator `e` is switched to the flattened model. */
 void emit_instance_predecessors(struct emit *e, struct undo *u) {
   struct pred_gen b = pred_open_model(e, u);
   const struct ir_model *const original = e->model;

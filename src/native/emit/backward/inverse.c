@@ -6,6 +6,9 @@
  * Timers are often updated by an expression that cannot be solved, such as `(t - 1) | ((t ==
  * 255) * 255)`. If the unknown has few values, the generator evaluates the expression for each,
  * and emits a table from each result to the values that give it.
+ *
+ * `b` is the generator's state, and a struct pred_slot is an overwritten variable or array
+ * element. The values that an unknown may have come from static analysis.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -34,6 +37,7 @@ static bool reads_only(const struct pred_gen *b, const struct ir_expr *e,
          reads_only(b, e->b, at) && reads_only(b, ir_third(e), at);
 }
 
+/* The callback of value_of(), which gives every variable the value being tried. */
 static struct ir_value leaf(const void *context, const struct ir_expr *e) {
   (void)e;
   return value_known(*(const int32_t *)context);
@@ -68,6 +72,7 @@ static struct inverse invert(const struct values *values, const struct ir_expr *
   return found;
 }
 
+/* Prints `start` as the table comes_N, and `list` as list_N. */
 static void print(struct pred_gen *b, const struct inverse *inverse, uint32_t table) {
   struct text *out = &b->e->tables;
   const uint32_t n = inverse->start[RESULTS];

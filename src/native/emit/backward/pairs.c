@@ -8,6 +8,12 @@
  * such as the source location, and the constraint becomes a 64-bit mask in the code. Each
  * remaining pair gets a table, emitted once, that maps the number of a value of one slot to the
  * values allowed for the other.
+ *
+ * `b` is the generator's state for the current action. b->changed lists the slots that the
+ * steps undone so far have overwritten. Such a slot is *unknown* until the code has found its
+ * old value. *Bounds* are the values that static analysis allows for one slot. b->unsupported
+ * leaves the action to an interpreter, and b->unreachable says that the code printed so far
+ * rejects every candidate. pred_reject() emits a test that drops the current candidate.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -54,6 +60,8 @@ static uint64_t possible(struct pred_gen *b, uint32_t number) {
   return b->possible[number];
 }
 
+/* Prints with_OF_BY[], which maps each value of slot number `by` to the mask allowed for
+ * `of`. */
 static void print_table(struct pred_gen *b, uint32_t of, uint32_t by) {
   const struct pred_domain *s = pred_domain(b, b->u->pairs->slot[by]);
   struct text *out = &b->e->tables;
@@ -82,6 +90,7 @@ static bool constrains(struct pred_gen *b, uint32_t of, uint32_t by) {
   return *known == PRINTED;
 }
 
+/* C code that reads that table at the current value of `by`. */
 static struct pred_text look_up(struct pred_gen *b, uint32_t of, uint32_t by) {
   const uint32_t slot = b->u->pairs->slot[by];
   const struct pred_text number = pred_number(b, slot, pred_cell_of(b, slot).at);
@@ -132,6 +141,8 @@ static bool is_possible(const struct pred_gen *b, uint32_t number, int32_t value
          (pairs_with(b->u->pairs, number, index, number) >> index & 1) != 0;
 }
 
+/* Checks a slot with a constant old value, number k, against each known slot. Tests that cannot
+ * fail are omitted. */
 static void check_constant(struct pred_gen *b, const struct pred_slot *at, uint32_t k) {
   const struct pairs *p = b->u->pairs;
   if (!is_possible(b, k, at->value)) {
@@ -183,6 +194,7 @@ static void print_allowed(struct pred_gen *b, const struct pred_slot *at, uint32
               (unsigned long long)(k == TS_NONE ? left : left & possible(b, k)));
 }
 
+/* Checks a slot whose old value is computed at run time against the known slots. */
 static void check_computed(struct pred_gen *b, const struct pred_slot *at, uint32_t slot) {
   const size_t from = b->e->expr.length;
   print_allowed(b, at, slot, UINT64_MAX);
@@ -213,6 +225,8 @@ static void check_slot(struct pred_gen *b, const struct pred_slot *at, uint32_t 
     check_computed(b, at, slot);
 }
 
+/* Emits the checks of a changed slot whose old value is now known. An element at a run-time
+ * index gets a case for each index. */
 void pred_check(struct pred_gen *b, struct pred_slot *at) {
   if (at->array == NULL) {
     check_slot(b, at, at->slot);
@@ -242,6 +256,8 @@ static void print_candidates(struct pred_gen *b, const struct pred_slot *at, uin
   emit_statement(b->e, at->array == NULL ? "uint64_t " : "", from, ";");
 }
 
+/* Declares the C variable m<set>: the mask of the unknown's values that are compatible with its
+ * bounds and the known slots. */
 void pred_candidates(struct pred_gen *b, const struct pred_slot *at, uint32_t set) {
   if (at->array == NULL) {
     print_candidates(b, at, at->slot, set);
@@ -259,6 +275,7 @@ void pred_candidates(struct pred_gen *b, const struct pred_slot *at, uint32_t se
   emit_line(b->e, "}");
 }
 
+/* True if two unknowns do not constrain each other, so that their counts can be multiplied. */
 bool pred_independent(struct pred_gen *b, const struct pred_slot *x,
                       const struct pred_slot *y) {
   const struct pairs *p = b->u->pairs;

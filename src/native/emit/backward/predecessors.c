@@ -17,6 +17,12 @@
  *
  * If lists are compiled, each action gets a second function, which loops over every unknown and
  * reports each row.
+ *
+ * `b` is the generator's state for the current action. b->changed lists the slots that the
+ * steps undone so far have overwritten. b->unsupported leaves the action to an interpreter, and
+ * b->unreachable says that the code printed so far rejects every candidate. In the generated
+ * code, `s` is the given state and `row` the candidate for its predecessor, which `continue`
+ * rejects.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -57,6 +63,8 @@ static void store_again(struct pred_gen *b, const struct small_step *step,
   at->is_constant = at->is_bounded = at->checked = false;
 }
 
+/* Undoes a store to a fixed slot: its present value is the stored one, and its old one
+ * unknown. */
 static void store_slot(struct pred_gen *b, const struct small_step *step, uint32_t slot) {
   const struct ir_variable *v = step->expr->variable;
   struct pred_slot *at = pred_find_alias(b, v, NULL, slot - v->first_slot);
@@ -88,6 +96,7 @@ static uint32_t print_index(struct pred_gen *b, const struct ir_expr *target) {
   return name;
 }
 
+/* Like store_slot(), for an array element whose index is known only at run time. */
 static void store_element(struct pred_gen *b, const struct small_step *step) {
   const struct ir_expr *target = step->expr;
   const struct ir_variable *v = target->variable;
@@ -167,6 +176,8 @@ static void undo_evaluate(struct pred_gen *b, const struct small_step *step) {
     pred_compare(b, step->expr, step->type, t->type, t->text);
 }
 
+/* Puts the process back at the edge's source, and forgets index expressions that read
+ * locations. */
 static void undo_move(struct pred_gen *b, const struct small_step *step) {
   if (step->edge->from == step->edge->to)
     return;
@@ -230,6 +241,7 @@ static void check_own(struct pred_gen *b) {
   }
 }
 
+/* Resets the generator for an action, and writes its source locations to the vector b->from. */
 static void begin_action(struct pred_gen *b, const struct ir_action *action,
                          const struct small_steps *steps) {
   b->action = action;
@@ -312,6 +324,8 @@ static bool print_function(struct pred_gen *b, const struct ir_action *action,
   return false;
 }
 
+/* Emits before_<number>(), which counts, and rows_<number>() if lists are compiled. False if
+ * the action cannot be compiled. `first` is the action that the listed events begin with. */
 bool pred_print(struct pred_gen *b, const struct ir_action *action,
                 const struct small_steps *steps, uint32_t first, uint32_t number) {
   b->first = first;
@@ -321,6 +335,8 @@ bool pred_print(struct pred_gen *b, const struct ir_action *action,
   return is_listed && print_function(b, action, steps, number);
 }
 
+/* Returns a generator for the model that `u` describes. In its code, a model error rejects the
+ * candidate, since the action would not have completed. */
 struct pred_gen pred_open_model(struct emit *e, struct undo *u) {
   struct pred_gen b = {.e = e, .u = u, .in = emit_context("s", "row")};
   const uint32_t n_pairs = u->pairs == NULL ? 0 : u->pairs->n;

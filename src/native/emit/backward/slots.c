@@ -3,6 +3,14 @@
  *
  * This is part of the generator of C code that undoes an action, that is, an edge of a process
  * or a rendezvous (predecessors.c). A slot is one number in the state vector.
+ *
+ * `b` is the generator's state for the current action. b->changed lists the slots that the
+ * steps undone so far have overwritten. Such a slot is *unknown* until the code has found its
+ * old value; with `array` set, it is an element whose index is in the C variable i<index>.
+ * *Bounds* are the values that static analysis allows for a slot. b->unsupported leaves the
+ * action to an interpreter, and b->unreachable says that the code printed so far rejects every
+ * candidate. In the generated code, `s` is the given state and `row` the candidate for its
+ * predecessor, which `continue` rejects.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -13,6 +21,8 @@
 
 /* ---- cells ---- */
 
+/* The C lvalue of a slot, in `row` if its variable was changed and otherwise in `s`. `more` is
+ * appended to its offset. */
 static struct pred_text cell(const struct pred_gen *b, uint32_t slot, const char *more) {
   const struct ts_slot *s = &b->e->shape->slot[slot];
   const char *base = emit_base(b->e, &b->in, slot);
@@ -47,6 +57,7 @@ void pred_reject(struct pred_gen *b, const char *format, ...) {
   emit_line(b->e, "if (%s) continue;", condition);
 }
 
+/* The entry of a slot, or NULL if it is not statically known to be changed. */
 struct pred_slot *pred_find(const struct pred_gen *b, uint32_t slot) {
   for (uint32_t i = 0; i < b->changed.n; i++)
     if (b->changed.at[i].array == NULL && b->changed.at[i].slot == slot)
@@ -56,6 +67,7 @@ struct pred_slot *pred_find(const struct pred_gen *b, uint32_t slot) {
 
 /* ---- changes ---- */
 
+/* True if the code has switched to the copy of the slot's variable in `row`. */
 bool pred_is_written(const struct pred_gen *b, uint32_t slot) {
   return b->e->written[b->e->shape->slot[slot].variable] == b->e->event;
 }
@@ -72,12 +84,14 @@ void pred_copy_to_row(struct pred_gen *b, const struct ir_variable *v) {
   emit_mark_written(b->e, v->first_slot);
 }
 
+/* Adds an entry that marks the slot as changed and unknown. */
 struct pred_slot *pred_change(struct pred_gen *b, uint32_t slot) {
   struct pred_slot *at = ARENA_PUSH(b->e->arena, &b->changed);
   *at = (struct pred_slot){.slot = slot, .is_unknown = true};
   return at;
 }
 
+/* Records and emits that the slot's old value is a constant. */
 void pred_constant(struct pred_gen *b, uint32_t slot, uint32_t value) {
   struct pred_slot *at = pred_find(b, slot);
   if (at == NULL)
@@ -147,6 +161,7 @@ const struct pred_domain *pred_domain(struct pred_gen *b, uint32_t slot) {
   return s;
 }
 
+/* A set of values as a mask over the domain. */
 uint64_t pred_bits(const struct pred_domain *s, const struct values *values) {
   uint64_t bits = 0;
   for (uint32_t i = 0; i < s->n; i++)
@@ -168,6 +183,7 @@ bool pred_is_numbered(struct pred_gen *b, const struct pred_slot *at) {
   return false;
 }
 
+/* Prints the table from a value, modulo SPAN, to its number in the domain. */
 static void print_numbers(struct emit *e, const struct pred_domain *s, uint32_t variable) {
   text_printf(&e->tables, "static const uint8_t number_%u[%u] = {", variable, SPAN);
   for (uint32_t i = 0; i < s->n; i++)
@@ -182,6 +198,7 @@ static void print_values(struct emit *e, const struct pred_domain *s, uint32_t v
   text_puts(&e->tables, "};\n");
 }
 
+/* The size of the domain, rounded up to a power of two. */
 uint32_t pred_domain_size(const struct pred_domain *s) {
   uint32_t size = 1;
   while (size < s->n)
@@ -210,6 +227,7 @@ struct pred_text pred_number(struct pred_gen *b, uint32_t slot, const char *cell
   return text;
 }
 
+/* The inverse of pred_number(): C code for the value that has this number. */
 struct pred_text pred_value(struct pred_gen *b, uint32_t slot, const char *number) {
   const uint32_t variable = b->e->shape->slot[slot].variable;
   struct pred_domain *s = &b->domain[variable];

@@ -4,6 +4,13 @@
  * The code undoes an action, that is, an edge of a process or a rendezvous (predecessors.c). An
  * *unknown* is the old value of a variable that the action overwrote. After `x = x + 1` it can
  * be solved for; after `x = 0` it may be any value that x can have.
+ *
+ * `b` is the generator's state for the current action. b->changed lists the slots that the
+ * steps undone so far have overwritten. A slot is one number in the state vector, and its
+ * *bounds* are the values that static analysis allows. b->unsupported leaves the action to an
+ * interpreter, and b->unreachable says that the code printed so far rejects every candidate. In
+ * the generated code, `row` is the candidate for a predecessor, `continue` rejects it, `n` is
+ * the count, and the result TS_NONE gives up.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -36,6 +43,7 @@ static struct pred_slot *unknown_at(const struct pred_gen *b, const struct ir_ex
   return found;
 }
 
+/* An unknown that the expression may read, or NULL. *certain is as in unknown_at(). */
 struct pred_slot *pred_unknown_in(const struct pred_gen *b, const struct ir_expr *e,
                                   bool *certain) {
   if (e == NULL || e->kind == IR_CONST)
@@ -58,6 +66,7 @@ static struct pred_slot *unknown_in(const struct pred_gen *b, const struct ir_ex
 
 /* ---- enumeration ---- */
 
+/* Emits an assignment to the unknown, which is known from here on. */
 void pred_set(struct pred_gen *b, struct pred_slot *at, const char *value) {
   emit_line(b->e, "%s = %s;", pred_cell(b, at).at, value);
   at->is_unknown = false;
@@ -69,6 +78,7 @@ static uint32_t max_turns(const struct pred_gen *b) {
   return b->lists ? UNDO_MAX_TRIED : PRED_MAX_TURNS;
 }
 
+/* Call after emitting a loop head. Emits the check of the limit on iterations. */
 void pred_open_loop(struct pred_gen *b) {
   b->e->depth++;
   if (b->loops++ == 0)
@@ -170,6 +180,7 @@ void pred_enumerate_one(struct pred_gen *b, const struct ir_expr *e) {
   loop(b, smallest_unknown(b, e), false);
 }
 
+/* Opens a loop over each unknown of the expression, so that it can be evaluated. */
 void pred_enumerate(struct pred_gen *b, const struct ir_expr *e) {
   for (struct pred_slot *at;
        !b->unreachable && !b->unsupported && (at = unknown_in(b, e)) != NULL;)
@@ -238,6 +249,7 @@ static void unwind(struct pred_gen *b, const struct ir_expr *e, char want[32]) {
   unwind(b, left ? e->a : e->b, want);
 }
 
+/* C code for a value truncated to a type. */
 struct pred_text pred_cast(const char *value, const struct ir_type *type) {
   struct pred_text text;
   if (type == NULL || type->bits == 32)
@@ -276,6 +288,7 @@ uint32_t pred_solve(struct pred_gen *b, const struct ir_expr *e, const char *wan
   return ir_type_bits(type);
 }
 
+/* Rejects candidates in which e, truncated to `first` and then `second`, is not `want`. */
 void pred_compare(struct pred_gen *b, const struct ir_expr *e, const struct ir_type *first,
                   const struct ir_type *second, const char *want) {
   char value[32];
@@ -302,6 +315,7 @@ static void add_conjuncts(struct pred_gen *b, const struct ir_expr *e) {
   }
 }
 
+/* Solves an equation with an unknown on one side only. False if that is not possible. */
 static bool solve_conjunct(struct pred_gen *b, const struct ir_expr *e) {
   if (e->kind != IR_EQ || (unknown_in(b, e->a) != NULL) == (unknown_in(b, e->b) != NULL))
     return false;
@@ -313,6 +327,7 @@ static bool solve_conjunct(struct pred_gen *b, const struct ir_expr *e) {
   return pred_solve(b, left ? e->a : e->b, want, 32) > 0;
 }
 
+/* Undoes a guard inside the action: rejects candidates in which it is false. */
 void pred_guard(struct pred_gen *b, const struct ir_expr *e) {
   if (e->kind == IR_AND) {
     pred_guard(b, e->a);

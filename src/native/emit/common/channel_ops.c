@@ -6,6 +6,13 @@
  * channels.c finds the channel and prints the condition; the code printed here writes `row`.
  * Received values are saved in temporaries before the message is removed, because the row is
  * changed in place.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. The context `in` names the state
+ * vectors that the code reads and writes, and holds the *escape*, the code that a failed
+ * run-time check executes. An emit_chan_ref has the C text for a channel's offset (`at`) and
+ * number. e->kind lists one channel for each distinct layout. An operation is *observed* if a
+ * Promela `trace` or `notrace` declaration may watch it.
  */
 #include "native/emit/emit.h"
 
@@ -50,6 +57,8 @@ static const char **sent_values(struct emit *e, const struct emit_context *in,
   return value;
 }
 
+/* Prints code that logs the message to run->trace, which is set when a step is replayed for
+ * display: the kind of record, its length, the channel and the values. */
 static void trace_message(struct emit *e, bool sent, const char *number, const char **value,
                           uint32_t n) {
   emit_line(e, "if (run->trace && !run->muted) {");
@@ -128,6 +137,8 @@ static void send(struct emit *e, const struct emit_context *in, const struct ir_
   }
 }
 
+/* Prints the removal of message `at`. The freed cells are zeroed, so that equal queues have
+ * equal bytes. */
 static void remove_message(struct emit *e, const struct emit_chan_ref *p, const char *at) {
   const struct ir_channel *c = p->channel;
   char text[160], number[24], n[64];
@@ -178,6 +189,7 @@ static void receive(struct emit *e, const struct emit_context *in, const struct 
   assign(e, in, o, value, c, n);
 }
 
+/* Prints a send or receive on a buffered channel, once it is known to be executable. */
 void emit_buffered_op(struct emit *e, const struct emit_context *in,
                       const struct ir_operation *o, const struct emit_chan_ref *p,
                       const char *at) {
@@ -252,6 +264,8 @@ static struct ir_range offered_range(const struct emit *e, const struct ir_chann
   return all;
 }
 
+/* Prints the receiver's side of a handshake, which assigns the offered values to its
+ * variables. */
 void emit_rv_receive(struct emit *e, const struct emit_context *in,
                      const struct ir_operation *o) {
   struct emit_chan_ref ref;

@@ -7,6 +7,11 @@
  * other number is looked up at run time: in a table, or by a function if processes have local
  * channels. Channels with the same layout form a *kind*. The code is then printed once per
  * kind, with the offset in a variable. Conditions read the state emit_context.now.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. An emit_chan_ref has the C text
+ * for a channel's offset (`at`), number and component. Components are the globals, each process
+ * and each buffered global channel. A template is a proctype.
  */
 #include "native/emit/emit.h"
 
@@ -26,6 +31,7 @@ static bool same_layout(const struct ir_channel *a, const struct ir_channel *b) 
   return true;
 }
 
+/* Groups the channels into kinds, and counts the global channels and the most fields. */
 void emit_find_kinds(struct emit *e) {
   const struct ir_model *m = e->model;
   e->kind = ARENA_ARRAY(e->arena, m->n_channels + (size_t)1, const struct ir_channel *);
@@ -53,6 +59,7 @@ static uint32_t component_of(const struct emit *e, const struct ir_channel *c) {
   return e->shape->variable[e->shape->slot[c->data_slot].variable].component;
 }
 
+/* The global channel with this number, counted from 1, or NULL. */
 static const struct ir_channel *by_number(const struct emit *e, int32_t number) {
   for (uint32_t i = 0, k = 0; i < e->model->n_channels; i++)
     if (!e->model->channel[i]->owner && (int32_t)++k == number)
@@ -60,6 +67,8 @@ static const struct ir_channel *by_number(const struct emit *e, int32_t number) 
   return NULL;
 }
 
+/* If the expression always denotes one global channel, returns it and fills in *ref. Otherwise
+ * returns NULL. */
 const struct ir_channel *emit_constant_channel(const struct emit *e, const struct ir_expr *x,
                                                struct emit_chan_ref *ref) {
   struct ir_range r = ir_range(x);
@@ -148,6 +157,8 @@ static void print_tables(struct emit *e) {
   }
 }
 
+/* Prints the case of find_channel() for a process k of this template: the channel is one of its
+ * own, or else `number` skips them. */
 static void print_local_channels(struct emit *e, const struct ir_process *p) {
   const struct ir_model *m = e->model;
   emit_line(e, "case %u:", p->index + 1);
@@ -210,6 +221,7 @@ static bool is_signed_field(const struct ir_channel *c, uint32_t f) {
   return !c->field[f] || c->field[f]->is_signed;
 }
 
+/* Writes to `out` the C lvalue for field f of message `index`, in the vector `base`. */
 const char *emit_chan_cell(char *out, size_t size, const struct emit_chan_ref *p,
                            const char *base, uint32_t f, const char *index) {
   const struct ir_channel *c = p->channel;
@@ -231,6 +243,7 @@ const char *emit_chan_cell(char *out, size_t size, const struct emit_chan_ref *p
   return out;
 }
 
+/* Likewise for the number of messages. */
 const char *emit_chan_count(char *out, size_t size, const struct emit_chan_ref *p,
                             const char *base) {
   const struct ir_channel *c = p->channel;
@@ -243,6 +256,7 @@ const char *emit_chan_count(char *out, size_t size, const struct emit_chan_ref *
   return out;
 }
 
+/* True if an argument of a receive is compared instead of assigned: eval() or a constant. */
 bool emit_is_match(const struct ir_expr *x) {
   return x->kind == IR_MATCH || x->kind == IR_CONST;
 }
@@ -312,6 +326,8 @@ static void can_receive(struct emit *e, const struct emit_context *in,
   text_printf(&e->expr, "(%s < %s)", at, number);
 }
 
+/* Appends the condition under which an operation on a buffered channel is executable. `at`
+ * receives the C text for the index of the matching message. `lossy` is spin -m. */
 void emit_executable(struct emit *e, const struct emit_context *in,
                      const struct ir_operation *o, const struct emit_chan_ref *p, char at[24]) {
   char text[96];

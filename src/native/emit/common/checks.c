@@ -6,6 +6,12 @@
  *
  * What a failed check does depends on its context; see emit_escape(). The vector that a cell is
  * read from depends on whether the event has already written its variable.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. A fault is the number of a model
+ * error, and a slot is the index of a cell. e->written stamps each variable with the last event
+ * that wrote it. e->escaped tells the caller that a check was printed, whose jump may need a
+ * label.
  */
 #include "native/emit/emit.h"
 
@@ -23,6 +29,8 @@ void emit_spill(struct emit *e, size_t from) {
   text_puts(&e->expr, name);
 }
 
+/* A context in which conditions read the vector `now` and effects write `work`. Locals belong
+ * to the moving process, whose data (frame) is at offset EMIT_OWN_FRAME. */
 struct emit_context emit_context(const char *now, const char *work) {
   return (struct emit_context){
       .work = work, .now = now, .frame = EMIT_OWN_FRAME, .target_frame = EMIT_OWN_FRAME};
@@ -36,6 +44,7 @@ void emit_escape(struct emit_context *in, unsigned needs, const char *head, cons
   snprintf(in->escape.tail, sizeof in->escape.tail, "%s", tail);
 }
 
+/* Prints a check that raises `fault` if the formatted condition holds. */
 void emit_check(struct emit *e, const struct emit_context *in, uint32_t fault,
                 const char *format, ...) {
   char condition[128];
@@ -51,6 +60,8 @@ void emit_check(struct emit *e, const struct emit_context *in, uint32_t fault,
   emit_line(e, "}");
 }
 
+/* Like emit_check(), for a fault that is computed: `fault` is C text, and TS_NONE means
+ * none. */
 void emit_check_fault(struct emit *e, const struct emit_context *in, const char *fault) {
   e->escaped = true;
   e->helpers |= in->escape.needs;
@@ -75,6 +86,8 @@ const char *emit_base(const struct emit *e, const struct emit_context *in, uint3
   return is_written(e, slot) ? in->work : "s";
 }
 
+/* Opens an access to a cell, as in `s[` or `U16(s, `. The caller appends the offset and then
+ * emit_cell_end(). */
 void emit_cell(struct text *t, const char *base, uint32_t bytes, bool is_signed) {
   if (bytes == 1 && !is_signed)
     text_printf(t, "%s[", base);

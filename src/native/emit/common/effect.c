@@ -7,6 +7,14 @@
  * Assignments are in write.c. This file has the effects that only models with instances have:
  * assertions, after which the step continues; prints, which write only to the trace; `run`; and
  * setting a priority.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. The context `in` names the state
+ * vectors that the code reads and writes, and holds the *escape*, the code that a failed
+ * run-time check executes. A fault is a numbered error that the code can report, and a slot is
+ * the part of the state for one process number. In the generated code, `row` is the successor,
+ * `changed` has a bit for each modified process, and template_of() is 0 for a process that does
+ * not exist.
  */
 #include "native/emit/emit.h"
 
@@ -102,6 +110,7 @@ static void discard(struct emit *e, const struct emit_context *in,
   e->faults = faults;
 }
 
+/* Prints set_priority(), which does nothing if the process does not exist. */
 static void set_priority(struct emit *e, const struct emit_context *in,
                          const struct ir_effect *effect) {
   char number[24], value[24];

@@ -11,6 +11,11 @@
  * functions return the nesting depth of their text, and deep text goes into a temporary, so
  * that no compiler has to nest hundreds of parentheses. The kinds that only models with
  * instances have are printed by emit.special, which calls back for their operands.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. The context `in` names the state
+ * vectors that the code reads and writes, and holds the *escape*, the code that a failed
+ * run-time check executes. ir_range() gives the interval of values that an expression can have.
  */
 #include "native/emit/common/operand_checks.h"
 #include "native/emit/common/state_refs.h"
@@ -53,6 +58,8 @@ void emit_index(struct emit *e, const struct emit_context *in,
   lower_index(e, in, reference);
 }
 
+/* Appends a read of a variable or array element. A constant becomes a literal, and a constant
+ * array a table. */
 static uint32_t lower_variable(struct emit *e, const struct emit_context *in,
                                const struct ir_expr *x) {
   const struct ir_variable *v = x->variable;
@@ -206,6 +213,7 @@ static const char *substring(struct emit *e, const struct text *t, size_t from, 
   return arena_text(e->arena, t->at + from, to - from);
 }
 
+/* Replaces the text of a ? b : c by a temporary that such an `if` statement sets. */
 static uint32_t branch(struct emit *e, const struct branches *at) {
   if (e->out->failed || e->expr.failed)
     return 0;
@@ -355,6 +363,7 @@ static uint32_t lower(struct emit *e, const struct emit_context *in, const struc
   return height;
 }
 
+/* Like lower(), but converts the value to 0 or 1. */
 static uint32_t lower_truth(struct emit *e, const struct emit_context *in,
                             const struct ir_expr *x, bool bare) {
   if (is_truth(x))
@@ -385,6 +394,7 @@ void emit_truth(struct emit *e, const struct emit_context *in, const struct ir_e
   lower_truth(e, in, x, bare);
 }
 
+/* Evaluates an expression into a new temporary, and writes that temporary's name. */
 void emit_spill_operand(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         char *name, size_t size) {
   size_t from = e->expr.length;
@@ -394,7 +404,8 @@ void emit_spill_operand(struct emit *e, const struct emit_context *in, const str
   emit_drop(e, from);
 }
 
-/* Prints the guard and discards the text, since only printing shows whether it has checks. */
+/* Whether ranges show that a guard (NULL: true) always or never holds, and that it has no
+ * checks. Prints the guard and discards the text, since only printing shows the checks. */
 enum emit_decided emit_decide(struct emit *e, const struct emit_context *in,
                               const struct ir_expr *x) {
   if (!x)

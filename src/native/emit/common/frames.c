@@ -6,6 +6,10 @@
  *
  * Process n occupies process slot n, and tables give the start and end of each slot. If a slot
  * can hold instances of several templates, a tag in its first byte says which one it holds.
+ *
+ * `e` is the generator's state; e->helpers records which of these functions the model's code
+ * uses. machine.inc is the fixed run-time code that is copied into the text. live_varies says
+ * that processes start or end, so that the state holds their number.
  */
 #include "native/emit/emit.h"
 
@@ -32,6 +36,7 @@ static bool has_hidden(const struct ir_model *m, struct text *out) {
   return any;
 }
 
+/* Prints CLEAR(), which zeroes the hidden globals, so that they do not tell states apart. */
 static void print_clear(const struct ir_model *m, struct text *out) {
   if (!has_hidden(m, NULL)) {
     text_puts(out, "#define CLEAR(row) (void)0\n");
@@ -119,6 +124,7 @@ static void print_template_of(struct emit *e) {
   emit_line(e, "}");
 }
 
+/* Prints first_of(), which returns the lowest process number of a template, or -1. */
 static void print_first_of(struct emit *e) {
   emit_line(e, "\nstatic int32_t first_of(const uint8_t *s, uint32_t template) {");
   emit_line(e, "  int32_t i;");
@@ -150,6 +156,7 @@ static void print_slot_test(struct emit *e) {
   emit_line(e, "  return 0;\n}");
 }
 
+/* Prints a switch that sets `l` to the control location of process `i` in the state `base`. */
 void emit_locations(struct emit *e, const char *base) {
   const struct ir_model *m = e->model;
   emit_line(e, "switch (template_of(%s, (int32_t)i)) {", base);
@@ -221,6 +228,7 @@ static void print_labelled(struct emit *e, const char *name, const char *table, 
   emit_line(e, "  return %d;\n}", !found);
 }
 
+/* Prints nonprogress(), which is Promela's np_. */
 static void print_nonprogress(struct emit *e) {
   emit_flags(e, "progress", mark_progress);
   print_labelled(e, "nonprogress", "progress", 0);
@@ -231,6 +239,7 @@ static void print_accepted(struct emit *e) {
   print_labelled(e, "accepted", "accepting", 1);
 }
 
+/* Prints the tables, indexed by process number. */
 void emit_frames(struct emit *e) {
   print_table(e, "slot_at", slot_at);
   if (e->model->live_varies) {
@@ -240,6 +249,8 @@ void emit_frames(struct emit *e) {
   print_table(e, "slot_template", slot_template);
 }
 
+/* Prints the functions. It is called after the code that uses them, but prints to e->tables,
+ * which precedes that code in the text. */
 void emit_frame_functions(struct emit *e) {
   e->out = &e->tables;
   print_template_of(e);

@@ -8,6 +8,7 @@
 
 static bool in_operation(const struct ir_operation *o, enum ir_expr_kind kind);
 
+/* True if x is of the kind, or is a channel poll whose arguments contain one. */
 static bool is_or_polls(const struct ir_expr *x, const void *kind) {
   const enum ir_expr_kind wanted = *(const enum ir_expr_kind *)kind;
   return x->kind == wanted || in_operation(ir_polled(x), wanted);
@@ -31,6 +32,9 @@ static bool in_edge(const struct ir_edge *e, enum ir_expr_kind kind) {
   return found;
 }
 
+/* Searches the `provided` clauses, the edges (statements), the properties, the conditions
+ * (atoms) and assignments (changes) of claims, the `trace` declaration, and the expressions
+ * that the user wants evaluated in each state (measures). */
 bool emit_in_model(const struct ir_model *m, enum ir_expr_kind kind) {
   for (uint32_t p = 0; p < m->n_processes; p++) {
     if (in_expr(m->process[p]->provided, kind))

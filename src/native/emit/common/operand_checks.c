@@ -2,6 +2,12 @@
  *
  * They go into the C text generated for a model, and raise a model error if they fail. A check
  * is omitted if the operand's range shows that it cannot fail.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. The context `in` names the state
+ * vectors that the code reads and writes, and holds the *escape*, the code that a failed
+ * run-time check executes. A check that always fails leaves a harmless constant as the operand,
+ * so that the text still compiles.
  */
 #include "native/emit/common/operand_checks.h"
 
@@ -13,6 +19,8 @@ static const char *spilled(const struct emit *e, size_t from) {
   return e->expr.at && from < e->expr.length ? e->expr.at + from : "0";
 }
 
+/* Prints a check that raises the model error `message`, at x's source position, if the
+ * condition holds. */
 static void check_fault(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                         const char *message, const char *condition) {
   emit_check(e, in, emit_fault(e, x, EMIT_FAULT, x->span, message), "%s", condition);

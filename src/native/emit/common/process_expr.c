@@ -8,12 +8,20 @@
  * References to other processes use the tables and functions that frames.c prints once per
  * model. Within effects they read the new row instead of the old state, because the same step
  * may have created or moved a process.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. The context `in` names the state
+ * vectors that the code reads and writes, and holds the *escape*, the code that a failed
+ * run-time check executes. in->now is the state to read, and `self` the number of the
+ * evaluating process.
  */
 #include "native/emit/emit.h"
 
 #include <stdio.h>
 #include <string.h>
 
+/* Appends the index x->a, with a check that it is below x->value unless its range shows
+ * that. */
 static void check_range(struct emit *e, const struct emit_context *in,
                         const struct ir_expr *x) {
   struct ir_range r = ir_range(x->a);
@@ -102,6 +110,8 @@ static void located(struct emit *e, const struct emit_context *in, const struct 
   text_printf(&e->expr, " == %u)", x->location);
 }
 
+/* Prints the priority of process x->a, or of the evaluating one. It is 0 if there is no such
+ * process, and always 1 in a model without priorities. */
 static void priority(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   if (!e->model->uses_priority) {
     text_puts(&e->expr, "1");
@@ -148,6 +158,7 @@ static void check_claimant(struct emit *e, const struct emit_context *in,
   emit_line(e, "}");
 }
 
+/* If the channel expression x is subject to xr or xs declarations, prints their checks. */
 void emit_exclusive(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   char number[24];
   if (x->kind != IR_EXCLUSIVE)
@@ -209,6 +220,7 @@ static void poll_rendezvous(struct emit *e, const struct emit_context *in,
                "1");
 }
 
+/* Prints whether a channel operation is executable, without executing it. */
 static void poll(struct emit *e, const struct emit_context *in,
                  const struct ir_operation *operation) {
   struct emit_chan_ref ref;
@@ -254,6 +266,7 @@ static void poll(struct emit *e, const struct emit_context *in,
 
 /* ---- all kinds ---- */
 
+/* Prints enabled(). A model error in the other process's conditions is raised here. */
 static void enabled(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   char number[24];
   emit_spill_operand(e, in, x->a, number, sizeof number);
@@ -272,6 +285,8 @@ static void pc_value(struct emit *e, const struct emit_context *in, const struct
   text_printf(&e->expr, "location_of(%s, %s)", in->now, number);
 }
 
+/* Prints a test of the whole state: nothing can move (`timeout` in a claim), some process is at
+ * an accept label, or none is at a progress label (np_). */
 static void state_predicate(struct emit *e, const struct emit_context *in,
                             const struct ir_expr *x) {
   if (x->kind == IR_STUCK)

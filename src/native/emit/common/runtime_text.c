@@ -11,6 +11,7 @@
 
 #include <string.h>
 
+/* The section names, each with the bit that the generator sets when it prints a use of it. */
 static const struct {
   const char *name;
   unsigned bit;
@@ -52,6 +53,7 @@ static bool is_used(const char *line, const char *end, unsigned used) {
   return !any;
 }
 
+/* Appends an .inc text, without the sections that the mask `used` does not need. */
 void emit_runtime_text(struct text *out, const char *text, unsigned used) {
   bool prints = true;
   for (const char *end; *text != '\0'; text = end) {

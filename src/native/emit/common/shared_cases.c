@@ -13,6 +13,10 @@
  * A numeric literal can be replaced by an array element of the same type unless C requires a
  * constant, and the code of a step has no case labels or array sizes. Generated labels must
  * have the form lowercase letters, L, number, so that they are recognised here.
+ *
+ * The caller opens a fold for one function of a template (proctype), prints the switch, hands
+ * over each location's code, and closes the fold. `e` is the generator's state, and e->out its
+ * output.
  */
 #include "native/emit/common/shared_cases.h"
 
@@ -158,6 +162,7 @@ static const char *skip_blank(const char *at, const char *end) {
   }
 }
 
+/* Appends the pattern of the code to f->texts, and its numbers to f->numbers. */
 static void split_code(struct emit_fold *f, const char *at, const char *end, uint32_t label) {
   at = skip_blank(at, end);
   while (at < end) {
@@ -244,6 +249,7 @@ static bool is_constant(const struct emit_fold *f, const struct pattern *p, uint
   return true;
 }
 
+/* The column for number a: 0 if it is constant, else a recent equal column or a new one. */
 static uint32_t column_of(const struct emit_fold *f, const struct pattern *p, struct columns *c,
                           uint32_t a) {
   if (is_constant(f, p, a))
@@ -263,6 +269,7 @@ static void print_number(struct text *out, const struct columns *c, uint32_t i, 
     text_printf(out, is_unsigned ? "numbers[%u]" : "(int32_t)numbers[%u]", c->of[i]);
 }
 
+/* Prints a pattern as C again, with each mark replaced by a literal or a table read. */
 static void print_pattern(struct text *out, const struct emit_fold *f, const struct pattern *p,
                           const struct columns *c) {
   const char *at = f->texts.at + p->text, *end = at + p->length;
@@ -299,6 +306,8 @@ static uint32_t print_rows(struct text *out, const struct emit_fold *f, uint32_t
   return n;
 }
 
+/* Prints one case per pattern, the table rows_* of all rows, and row_*, which gives each
+ * location's row. Row 0 selects no case. Frees the fold. */
 void emit_fold_close(struct emit *e, struct emit_fold *f) {
   const uint32_t n_locations = f->process->n_locations;
   uint32_t *row = ARENA_ARRAY(f->arena, n_locations, uint32_t), n_rows = 1, max_numbers = 0;

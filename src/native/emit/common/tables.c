@@ -11,6 +11,7 @@
 
 #include <string.h>
 
+/* The position of (key, use) in the hash table, or the empty one where it belongs. */
 static uint32_t slot_of(const struct emit_map *map, const void *key, uint32_t use) {
   uint64_t hash = ((uint64_t)(uintptr_t)key + use) * UINT64_C(0x9E3779B97F4A7C15);
   uint32_t i = (uint32_t)(hash >> 32) & (map->capacity - 1);
@@ -50,6 +51,7 @@ static uint32_t number_of(struct emit *e, const void *key, enum emit_use use, ui
   return e->map.number[i];
 }
 
+/* The number of a fault. On first use, records its message and source position for reports. */
 uint32_t emit_fault(struct emit *e, const void *key, enum emit_use use, struct span span,
                     const char *message) {
   uint32_t number = number_of(e, key, use, e->faults.n);
@@ -76,6 +78,7 @@ static const char *table_type(const struct ir_variable *v) {
   return v->type->is_signed ? "int8_t" : "uint8_t";
 }
 
+/* The number N of a constant array's table_N, which is printed on first use. */
 uint32_t emit_table(struct emit *e, const struct ir_variable *v) {
   uint32_t number = number_of(e, v, EMIT_TABLE, e->n_tables);
   if (number != e->n_tables)

@@ -7,6 +7,8 @@
  * location, and c1_0 for the first field of channel 1. A name that is long or is not a C
  * identifier is shortened and prefixed with the variable's number. This keeps names distinct,
  * and the size of the text linear in that of the model.
+ *
+ * `e` is the generator's state: lines go to e->out, indented by e->depth.
  */
 #include "native/emit/emit.h"
 
@@ -22,6 +24,8 @@ static void indent(struct emit *e) {
   text_add(e->out, spaces, n < sizeof spaces ? n : sizeof spaces - 1);
 }
 
+/* Prints an indented line. Now and then it polls the arena, which aborts the generation if the
+ * run must stop. */
 void emit_line(struct emit *e, const char *format, ...) {
   va_list list;
   if (++e->lines % 256 == 0)
@@ -44,6 +48,7 @@ static void rotate(struct text *t, size_t at, size_t middle) {
   memcpy(t->at + at, buffer, n);
 }
 
+/* Inserts a line of at most 256 bytes at position `at` of the output. */
 void emit_insert(struct emit *e, size_t at, const char *format, ...) {
   va_list list;
   size_t middle = e->out->length;
@@ -77,6 +82,7 @@ bool emit_declare(struct emit *e, size_t at, const char *word, const char *line)
   return true;
 }
 
+/* Removes the text from position `from` on from e->expr, the expression being built. */
 void emit_drop(struct emit *e, size_t from) {
   if (from <= e->expr.length && e->expr.at) {
     e->expr.length = from;
@@ -156,6 +162,7 @@ static void add_quoted(struct text *t, const char *quoted) {
   }
 }
 
+/* Prints a C comment that says which edge (transition) of the model the next code executes. */
 void emit_edge_comment(struct emit *e, const char *role, const struct ir_process *p,
                        const struct ir_edge *edge) {
   indent(e);

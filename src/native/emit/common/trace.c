@@ -4,6 +4,11 @@
  * takes the one edge that matches it. A trace is violated if no edge matches, and a notrace if
  * it reaches its end. The event then has a fault like a failed assertion. Two matching edges
  * are a model error.
+ *
+ * `e` is the generator's state. The context `in` names the state vectors that the code reads
+ * and writes, and holds the *escape*, the code that a failed run-time check executes. A fault
+ * is a numbered error that the code reports. The automaton's location is a variable in `row`,
+ * the successor state.
  */
 #include "native/emit/emit.h"
 
@@ -24,6 +29,8 @@ bool emit_is_observed(const struct emit *e, const struct ir_operation *o, const 
              : (t->watched[known] & (o->is_send ? IR_TRACE_SENDS : IR_TRACE_RECEIVES)) != 0;
 }
 
+/* Prints a call of observe(); `values` names the array with the message. Bit 0 of `changed`
+ * marks the globals, which include the automaton's location, as modified. */
 void emit_observe(struct emit *e, const struct emit_context *in, bool sends, const char *number,
                   const char *values) {
   const uint32_t label = e->labels++;
@@ -37,6 +44,7 @@ void emit_observe(struct emit *e, const struct emit_context *in, bool sends, con
   emit_line(e, "}");
 }
 
+/* Like emit_observe(), for a message given as n C expressions. */
 void emit_observe_message(struct emit *e, const struct emit_context *in, bool sends,
                           const char *number, const char *const *value, uint32_t n) {
   char name[24];
@@ -48,6 +56,7 @@ void emit_observe_message(struct emit *e, const struct emit_context *in, bool se
   emit_observe(e, in, sends, number, name);
 }
 
+/* Prints the test of one edge against the message. A NULL value matches anything. */
 static void print_edge(struct emit *e, const struct emit_context *in,
                        const struct ir_trace_edge *edge) {
   uint32_t open = 0;
@@ -112,6 +121,7 @@ static void print_move(struct emit *e, const struct emit_context *in) {
   emit_line(e, "return TS_NONE;");
 }
 
+/* Prints observe(), if the model has such a declaration. Edges are grouped by their source. */
 void emit_trace(struct emit *e) {
   const struct ir_trace *t = e->model->trace;
   if (t == NULL)

@@ -9,6 +9,12 @@
  * for the copy. In a synchronous system, an edge must not see the effects of the others, so it
  * works on its own copy and also writes the common row. The generated array `mark` records
  * which process has written which byte of the globals.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. The context `in` names the state
+ * vectors that the code reads and writes, and holds the *escape*, the code that a failed
+ * run-time check executes. in->work is the vector to write. A frame is the data of one Promela
+ * process.
  */
 #include "native/emit/emit.h"
 
@@ -31,6 +37,7 @@ static bool within(struct ir_range inner, struct ir_range outer) {
 
 /* ---- truncation ---- */
 
+/* Prints code that reports, through cut(), a value that does not fit its type. */
 static void record_truncation(struct emit *e, struct pending *value, const struct ir_type *type,
                               const void *key, struct span span) {
   struct ir_range r = ir_type_range(type);
@@ -147,6 +154,7 @@ static void store(struct emit *e, const struct emit_context *in, const struct ir
   emit_mark_written(e, v->first_slot);
 }
 
+/* Prints the assignment of a value that is given as C text. */
 void emit_store(struct emit *e, const struct emit_context *in, const struct ir_expr *target,
                 const struct emit_value *value) {
   struct pending pending = {e->expr.length, value->range};
@@ -179,6 +187,7 @@ static void store_location(struct emit *e, const char *base, const struct ir_pro
               p->location_bytes * 8, base, frame, p->index, to);
 }
 
+/* Prints the update of the process's control location to the edge's target. */
 void emit_move(struct emit *e, const struct emit_context *in, const struct ir_process *p,
                const struct ir_edge *edge) {
   if (edge->from == edge->to)
@@ -226,6 +235,7 @@ static void store_values(struct emit *e, const struct emit_context *in,
   }
 }
 
+/* Prints a DVE rendezvous: the sent values are assigned to the receiver's variables. */
 void emit_transfer(struct emit *e, const struct emit_context *in, const struct ir_edge *sender,
                    const struct ir_edge *receiver) {
   size_t from = e->expr.length;
@@ -259,6 +269,7 @@ static void store_count(struct emit *e, const struct emit_context *in,
   emit_mark_written(e, c->count_slot);
 }
 
+/* Prints the assignment of the expression at `from` to a field of message `index`. */
 static void store_field(struct emit *e, const struct emit_context *in,
                         const struct ir_channel *c, uint32_t field, const char *index,
                         size_t from) {
@@ -338,6 +349,7 @@ static void receive_message(struct emit *e, const struct emit_context *in,
   emit_drop(e, begin);
 }
 
+/* Prints the send or receive of a DVE edge on a buffered channel. */
 void emit_channel(struct emit *e, const struct emit_context *in, const struct ir_edge *edge) {
   if (edge->sync == IR_SEND)
     send_message(e, in, edge);

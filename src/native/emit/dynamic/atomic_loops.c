@@ -49,6 +49,8 @@ static void visit(struct cycles *c, uint32_t root) {
   }
 }
 
+/* Returns a flag for each edge (statement) of the proctype, such that every cycle of held edges
+ * has a flagged one. `sorted` lists the edges by source location. */
 bool *emit_cycles(struct emit *e, const struct ir_process *p, const struct ir_edge **sorted) {
   struct cycles c = {.p = p,
                      .sorted = sorted,

@@ -3,6 +3,9 @@
  * This is the entry point of the C generator for Promela, whose processes (instances) start and
  * end at run time. The functions locate processes in a state, create them, execute the steps of
  * each proctype and list successors.
+ *
+ * `e` is the generator's state. The mask e->helpers records which run-time helpers the printed
+ * code calls, so that only those go into the text.
  */
 #include "native/emit/emit.h"
 
@@ -14,6 +17,9 @@ static void number_statements(struct emit *e) {
     e->statement[p + 1] = e->statement[p] + m->process[p]->n_edges;
 }
 
+/* Groups the channels by layout, and prints the tables of process offsets, process creation,
+ * the `trace` automaton, the steps of each proctype that can run, successors() and the initial
+ * state. is_highest(), the priority test, is only declared here. */
 void emit_instances(struct emit *e) {
   const struct ir_model *m = e->model;
   number_statements(e);

@@ -6,6 +6,12 @@
  * Events are ordered by process number, from the highest down. If the number of processes
  * varies, a switch jumps to the youngest one and falls through to the others. If nothing is
  * executable and the model uses `timeout`, all processes are tried again with `timeout` true.
+ *
+ * `e` is the generator's state; e->helpers records which run-time helpers the code needs.
+ * successors() appends to the batch `out`, omits the actions (statements of a process) in the
+ * bitmap `skip`, and resumes at `cursor` after a full batch. `run` carries all this to the
+ * functions of the proctypes, and `n` counts the successors. Below run.limit, an event needs no
+ * test; below run.sieve, only that of `skip`.
  */
 #include "native/emit/emit.h"
 
@@ -18,6 +24,7 @@ static const char *if_embedded(const struct emit *e, const char *parameter) {
 
 /* ---- valid end states ---- */
 
+/* Flags the valid end locations: those marked so, and those at which the process terminates. */
 static void mark_ends(const struct ir_process *p, bool *flag) {
   for (uint32_t l = 0; l < p->n_locations; l++)
     flag[l] = (p->location[l].flags & IR_VALID_END) != 0;
@@ -125,6 +132,7 @@ static bool may_receive(const struct emit *e, const struct ir_process *p) {
   return false;
 }
 
+/* Prints the function `name`, which calls `function` for a process number given at run time. */
 static void print_dispatch(struct emit *e, const char *name, const char *function,
                            bool (*has)(const struct emit *, const struct ir_process *)) {
   emit_line(
@@ -359,6 +367,8 @@ void emit_next_state(struct emit *e) {
   print_ends(e);
 }
 
+/* Prints the helpers that the code uses: move() runs the steps of one process, for atomic
+ * sequences and probes, and receive() offers it a rendezvous message. */
 void emit_next_state_helpers(struct emit *e) {
   if (e->helpers & (EMIT_RUNS | EMIT_PROBES))
     print_dispatch(e, "move", "process", NULL);

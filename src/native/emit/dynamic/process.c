@@ -13,6 +13,12 @@
  * These become constants if the template fits only one process slot. Each function has one case
  * per control location and one block per edge, in order. machine.inc has the code that is
  * common to all models, including the exploration of atomic sequences.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. An edge is a statement, a
+ * handshake is a rendezvous, and a fault is a numbered run-time error; emit_escape() sets the
+ * code that reports one. In the generated code, `s` is the old state, `row` the successor, `n`
+ * the number of successors so far, and `run` the context of the current call of successors().
  */
 #include "native/emit/common/shared_cases.h"
 #include "native/emit/dynamic/step.h"
@@ -69,6 +75,7 @@ static void fixed_frame(struct emit *e, const struct ir_process *p) {
                   m->slot[i].instance[k].first_action, i);
 }
 
+/* Opens name_P(). `row` is the C text of the parameters between `run` and the frame offset. */
 static void function_head(struct emit *e, const struct ir_process *p, const char *name,
                           const char *row) {
   emit_line(e, "\nstatic uint32_t %s_%u(struct run *const run, %s, ", name, p->index, row);
@@ -80,6 +87,7 @@ static void function_head(struct emit *e, const struct ir_process *p, const char
   fixed_frame(e, p);
 }
 
+/* Opens the switch on the process's location in the vector `base`. */
 static void location_switch(struct emit *e, const struct emit_fold *fold,
                             const struct ir_process *p, const char *base) {
   size_t from = e->expr.length;
@@ -262,6 +270,8 @@ static void inner_row(struct emit *e, const struct emit_context *in,
     emit_line(e, "how = %u;\n      goto left;", (edge->flags & IR_KEEPS_CONTROL) != 0);
 }
 
+/* Prints a send or receive inside a d_step. If the channel is not constant, it is printed for
+ * each kind (layout) of channel. A rendezvous send is a model error. */
 static void inner_operation(struct emit *e, const struct emit_context *in,
                             const struct emit_step *s) {
   const struct ir_operation *o = s->edge->operation;
@@ -299,6 +309,7 @@ static void inner_operation(struct emit *e, const struct emit_context *in,
     emit_end_search(e, &ref, kind);
 }
 
+/* Prints one edge inside a d_step: its guard, and its execution if that holds. */
 static void inner_edge(struct emit *e, struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
   size_t from = e->expr.length;
@@ -327,6 +338,8 @@ static void inner_edge(struct emit *e, struct emit_step *s) {
   emit_line(e, "}");
 }
 
+/* Prints the case for edges [i, end) inside a d_step. The first executable one is taken, and it
+ * is a model error if there is none. */
 static void inner_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end) {
   const struct ir_process *p = f->process;
   const struct ir_edge **sorted = f->sorted;
@@ -386,6 +399,7 @@ static void dstep_function(struct emit *e, struct steps *f) {
   emit_line(e, "}");
 }
 
+/* Prints those of the three functions that the template needs. */
 void emit_steps(struct emit *e, const struct ir_process *p) {
   const struct ir_edge **sorted = ir_edges_in_order(e->arena, p);
   struct steps steps = {.process = p, .sorted = sorted, .cycle = emit_cycles(e, p, sorted)};

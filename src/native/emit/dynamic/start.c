@@ -5,6 +5,10 @@
  *
  * Each template has a function that initialises the frame of a new process. The initial state
  * is built by calling these functions for the initial processes.
+ *
+ * `e` is the generator's state. In the generated code, `row` is the state being written, `self`
+ * the new process's number and `at` the offset of its frame. The frame is all zeros at first,
+ * so zero values need no code. A fault is the number of a run-time error of the model.
  */
 #include "native/emit/emit.h"
 
@@ -34,6 +38,7 @@ static void store_bytes(struct emit *e, uint32_t bytes, uint32_t offset, const c
               bytes == 2 ? "uint16_t" : "int32_t", value);
 }
 
+/* Prints the stores of a local variable's constant initial values. */
 static void start_variable(struct emit *e, const struct ir_variable *v) {
   uint32_t bytes = ir_type_bytes(v->type);
   for (uint32_t k = 0; v->initial && !v->is_const && k < v->length; k++) {
@@ -46,6 +51,8 @@ static void start_variable(struct emit *e, const struct ir_variable *v) {
   }
 }
 
+/* Prints the assignment of argument a<i> to its parameter, truncated to the parameter's
+ * type. */
 static void start_parameter(struct emit *e, const struct emit_context *in, struct ir_process *p,
                             uint32_t i) {
   struct ir_expr *target = ARENA_NEW(e->arena, struct ir_expr);
@@ -193,7 +200,8 @@ static void print_initial(struct emit *e) {
   emit_line(e, "  make_first(&only, (uint8_t *)row);\n}");
 }
 
-/* The first model error in the initial values of a process is left in run->late_fault. */
+/* Prints make_first(), which builds the initial state and returns its length, and its callers.
+ * The first model error in the initial values of a process is left in run->late_fault. */
 void emit_initial_state(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic uint32_t make_first(struct run *const run, uint8_t *row) {");

@@ -6,6 +6,15 @@
  *
  * This file prints the guard and the tests on channels. successor.c prints what an executable
  * step does.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. The context `in` names the state
+ * vectors that the code reads and writes, and holds the *escape*, the code that a failed
+ * run-time check executes. A slot is the part of the state for one process number. In the
+ * generated code, `s` is the old state, `row` the successor, `n` the number of successors so
+ * far, and `run` the context of the current call of successors(). `self` is the moving
+ * process's number, `at` the offset of its data, and `act` the number of its first action
+ * (transition).
  */
 #include "native/emit/dynamic/step.h"
 
@@ -174,6 +183,8 @@ static void kind_step(struct emit *e, const struct emit_context *in, struct emit
   e->escaped = escaped;
 }
 
+/* Prints a send or receive that the process initiates. If the channel is not constant, it is
+ * looked up at run time, and the step is printed for each kind. */
 static void operation_step(struct emit *e, const struct emit_context *in,
                            const struct emit_step *s) {
   struct emit_chan_ref ref;
@@ -247,8 +258,9 @@ static bool open_guard(struct emit *e, const struct emit_context *in,
   return true;
 }
 
-/* EMIT_PASSIVE selects the receive of an offer. A nonzero `group` in the generated code
- * identifies an executable `unless` escape, which disables the edges outside it. */
+/* Prints an edge as a block: its conditions, and the code that runs if they hold. EMIT_PASSIVE
+ * selects the receive of an offer. A nonzero `group` in the generated code identifies an
+ * executable `unless` escape, which disables the edges outside it. */
 void emit_edge_block(struct emit *e, struct emit_step *s) {
   const struct ir_edge *edge = s->edge;
   size_t from = e->expr.length;

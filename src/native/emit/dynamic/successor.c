@@ -6,6 +6,13 @@
  *
  * A *plain* step leads to a stored state. A step that keeps control or enters a d_step is
  * executed on a stack of rows, and machine.inc continues from there.
+ *
+ * `e` is the generator's state, and a fault is a numbered run-time error. In the generated
+ * code, `s` is the old state, `row` the successor, `n` the number of successors so far, and
+ * `run` the context of the current call of successors(). `self` is the moving process's number,
+ * `at` the offset of its data, and `act` the number of its first action (transition).
+ * Successors are collected in a batch: WANTED() tests that the caller wants the action and has
+ * space for it, and ADD_ROW() appends the row.
  */
 #include "native/emit/dynamic/step.h"
 
@@ -75,6 +82,8 @@ static void escape_row(struct emit_context *in, const struct emit_step *s) {
   emit_escape(in, EMIT_FAILED, head, tail);
 }
 
+/* The escape inside an atomic sequence or d_step, which jumps to the end of long_step()'s
+ * code. */
 static void escape_run(struct emit_context *in, const struct emit_step *s, const char *head) {
   char tail[48];
   snprintf(tail, sizeof tail, "); goto endL%u;", s->label);
@@ -245,8 +254,9 @@ static void long_step(struct emit *e, const struct emit_context *in,
   e->escaped = escaped;
 }
 
-/* The generated variable `tried` disables the location's `else`. A nonzero `group` identifies
- * an executable `unless` escape, which disables the edges outside it. */
+/* Prints the code that runs once a step is known to be executable. The generated variable
+ * `tried` disables the location's `else`. A nonzero `group` identifies an executable `unless`
+ * escape, which disables the edges outside it. */
 void emit_step_body(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
   if (s->has_else)
     emit_line(e, "tried = 1;");

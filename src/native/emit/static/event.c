@@ -11,6 +11,12 @@
  *
  * Handshakes are found from the sender's side: its guard is evaluated once, followed by a
  * switch on the location of each receiving process.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. In the generated code, `s` is the
+ * old state, `row` the successor, `n` the number of successors so far, and `run` the context of
+ * the current call of successors(). A fault is a numbered run-time error of the model. While a
+ * process is at a *committed* location, only processes at such locations may move.
  */
 #include "native/emit/emit.h"
 
@@ -115,6 +121,8 @@ static bool open_event(struct emit *e, struct emit_context *in, const struct ir_
   return block;
 }
 
+/* Closes what open_event() opened: appends the row to the batch, and prints the label to which
+ * failed checks jump. */
 static void close_event(struct emit *e, uint32_t action, bool block) {
   e->helpers |= EMIT_ADD_ROW;
   emit_line(e, "ADD_ROW(%uu, 0x%llxull);", action, (unsigned long long)emit_changed(e, action));
@@ -184,6 +192,7 @@ static void pair_event(struct emit *e, uint32_t action, bool may_fault) {
   }
 }
 
+/* Prints `format`, a read of the process's location, and ") {". */
 static void location_head(struct emit *e, const char *format, const struct ir_process *p) {
   size_t from = e->expr.length;
   emit_cell(&e->expr, "s", p->location_bytes, false);
@@ -299,6 +308,8 @@ static void location_events(struct emit *e, uint32_t i, uint32_t end) {
   }
 }
 
+/* Prints process_P(), which appends the events that the process initiates and returns the new
+ * n. */
 void emit_process(struct emit *e, const struct ir_process *p) {
   const struct ir_action *at = e->actions->at;
   uint32_t i = e->actions->first[p->index], end = e->actions->first[p->index + 1];
@@ -353,6 +364,7 @@ static void committed_test(struct emit *e, const struct ir_process *p) {
   emit_drop(e, from);
 }
 
+/* Prints successors(), which calls all processes and returns whether the batch filled up. */
 void emit_successors(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e,

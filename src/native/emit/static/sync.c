@@ -8,6 +8,11 @@
  * process varies fastest. Each edge is executed on its own copy of the old state, and the
  * results are merged into one row. A model error in any guard makes the whole step a single
  * model error.
+ *
+ * `e` is the generator's state: statements are printed to e->out, and expression text is built
+ * in e->expr, where `from` marks the start of an expression. In the generated code, `s` is the
+ * old state, and a fault is the number of a model error, or TS_NONE. `mark` records which
+ * process wrote each global, since two writers are a model error.
  */
 #include "native/emit/emit.h"
 
@@ -186,6 +191,8 @@ static void changed_table(struct emit *e) {
   emit_line(e, "  0ull\n};");
 }
 
+/* Prints successors(), which appends one event per combination to the batch `out`. If that is
+ * full, it returns 1, and the next call resumes at the cursor. */
 static void sync_successors(struct emit *e, uint32_t n_processes) {
   uint32_t action = e->actions->n - 1;
   emit_line(e, "\nstatic int32_t successors(const struct ts *ts, const uint8_t *s, uint32_t "
@@ -216,6 +223,7 @@ static void sync_successors(struct emit *e, uint32_t n_processes) {
   e->depth = 0;
 }
 
+/* Prints steps(), which lists the edges that make up an event and returns their number. */
 static void steps(struct emit *e, uint32_t n_processes) {
   emit_line(e,
             "\nstatic uint32_t steps(const struct ts *ts, const uint8_t *s, uint32_t length, "
@@ -233,6 +241,7 @@ static void steps(struct emit *e, uint32_t n_processes) {
   emit_line(e, "  return %u;\n}", n_processes);
 }
 
+/* Prints all functions that compute successors. */
 void emit_sync_step(struct emit *e) {
   uint32_t n_processes = 0, n_marks = 1;
   e->helpers |= EMIT_FAILED | EMIT_ADD_ROW;
