@@ -101,7 +101,8 @@ static void expand(struct worker *w, struct open *open) {
     search_limit(w->search, SEARCH_MEMORY);
 }
 
-/* Submits all rows that were fired, without waiting for a full batch. */
+/* Submits all rows that were fired, without waiting for a full batch. A cycle search calls this
+ * before it examines the graph so far. */
 void engine_explore_flush(struct worker *w) {
   struct open_range range;
   while (!w->search->stop && w->order->ready(w->frontier, true, &range))
@@ -175,6 +176,8 @@ void engine_explore_run(struct worker *w) {
     finish_first_error(w);
 }
 
+/* The engine (search algorithm) for safety properties. It runs on a worker, which holds one
+ * thread's search order, statistics and clock. */
 const struct engine engine_explore = {.name = "explore",
                                       .summary = "every state once",
                                       .needs = ENGINE_ORDER,

@@ -4,6 +4,11 @@
  *
  * The clock is polled every few thousand events, or more often if events are slow. The interval
  * adapts so that a few milliseconds pass between two polls.
+ *
+ * struct search is what the parts of a search share, and its worker holds one thread's search
+ * order, statistics and clock. An event is a fired transition. A pause lends the time to the
+ * caller, for example to run another search. A checkpoint is a file from which the search can
+ * be resumed.
  */
 #include "search/core.h"
 
@@ -20,6 +25,8 @@ static const double GRACE_SECONDS = 0.25;
 /* A search that begins after its deadline still gets this long, to write its checkpoint. */
 static const double MIN_SECONDS = 0.001;
 
+/* The time limit for a search that must end at `deadline`. It is never 0, which would mean no
+ * limit. */
 double search_seconds_until(double deadline) {
   const double left = deadline - clock_now();
   return left > MIN_SECONDS ? left : MIN_SECONDS;
@@ -59,6 +66,7 @@ static void collect_stats(struct search *s, struct search_stats *stats) {
     w->order->report(w->frontier, stats);
 }
 
+/* Brings the statistics in the search's result up to date. */
 void search_report(struct search *s) {
   collect_stats(s, &s->worker->stats);
   s->result->stats = s->worker->stats;
@@ -78,6 +86,8 @@ static void stop_after_checkpoint(struct worker *w, enum search_limit limit, dou
   }
 }
 
+/* One poll: adapts the step, checks the limits on revisits and time, and calls the progress
+ * callback, which may interrupt the search. */
 void worker_check_limits(struct worker *w) {
   struct search *s = w->search;
   const struct search_options *options = s->options;
@@ -118,6 +128,7 @@ void worker_pause(struct worker *w) {
   w->clock.checked += passed;
 }
 
+/* The time limit or a signal, if either has occurred. Does not stop the search. */
 enum search_limit search_reached_limit(const struct search *s) {
   const double seconds = s->options->limit.seconds;
   if (seconds > 0 && clock_now() - s->began >= seconds)
@@ -125,7 +136,8 @@ enum search_limit search_reached_limit(const struct search *s) {
   return clock_stop_requested() ? SEARCH_INTERRUPTED : SEARCH_NO_LIMIT;
 }
 
-/* Runs in a signal handler, so it may only read and set plain numbers. */
+/* Whether a long call of the model's own C code must be aborted. Runs in a signal handler, so
+ * it may only read and set plain numbers. */
 bool worker_must_stop(void *worker) {
   struct worker *w = worker;
   const enum search_limit limit = search_reached_limit(w->search);
@@ -136,6 +148,8 @@ bool worker_must_stop(void *worker) {
   return w->was_aborted;
 }
 
+/* A poll from within an event of many steps, such as a long atomic sequence. Nonzero if the
+ * search must stop. */
 int32_t worker_tick(void *worker) {
   struct worker *w = worker;
   worker_check_limits(w);

@@ -2,6 +2,11 @@
  * errors.
  *
  * The names are those of the machine-readable output.
+ *
+ * A guarantee says how complete a search's coverage is: exact, probable (states may be lost to
+ * hash collisions) or partial (a limit was hit). An event is one transition. Its fault is a
+ * failed assertion or a model error, such as a bad index. Each table of names is in the order
+ * of its enum.
  */
 #include "search/search.h"
 
@@ -33,6 +38,7 @@ const char *search_error_name(enum search_error_kind kind) {
   return name[kind];
 }
 
+/* The kind of error for a state that violates this property. */
 enum search_error_kind search_property_error(const struct ts_property *property) {
   static const enum search_error_kind kind[] = {[TS_PROPERTY_ASSERTION] = SEARCH_ASSERTION,
                                                 [TS_PROPERTY_INVARIANT] = SEARCH_INVARIANT,
@@ -86,6 +92,8 @@ const char *search_limit_text(enum search_limit limit) {
   return text[limit];
 }
 
+/* The ways in which partial order reduction finds a reduced set: the local steps of one
+ * process, a set of processes, or a stubborn set. */
 const char *search_strategy_name(enum por_strategy strategy) {
   static const char *const names[POR_STRATEGIES] = {"alone", "chosen", "stubborn"};
   return names[strategy];

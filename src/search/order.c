@@ -4,6 +4,11 @@
  * expanded. This file derives its configuration from the options, the store and the reduction.
  * A row is one successor state in a batch, and the tree is that of the open states and their
  * ancestors (tree/tdtree.h).
+ *
+ * The store is the set of visited states, and a reference is its handle for one of them. A
+ * state is open until it is fully expanded, and forgotten if it was deleted from the store. The
+ * worker is one thread's part of the search: w->order has the order's functions, and
+ * w->frontier its data.
  */
 #include "search/core.h"
 
@@ -25,6 +30,8 @@ static bool wants_parent_refs(const struct search *s) {
   return (has & STORE_IDS) && uses && (!tree_holds_refs(s) || (has & STORE_REBUILDS));
 }
 
+/* Opens the order. With `skips_root` it starts empty, and the caller adds the open states;
+ * otherwise it starts with the initial states. False if memory ran out. */
 bool worker_open_order(struct worker *w, bool skips_root) {
   struct search *s = w->search;
   const struct search_options *options = s->options;

@@ -2,6 +2,10 @@
  *
  * The table in rules.c lists the combinations of options and methods that are refused, each as
  * a condition and a message.
+ *
+ * It ends with a row without a name. A case is what the conditions test: the options of a
+ * search, and facts about the request and the model. The user is thus told before a search
+ * starts that, for example, its store cannot work with its reduction.
  */
 #include "search/rules.h"
 
@@ -13,6 +17,7 @@ rules_set rules_all_broken(const struct rules_case *c) {
   return broken;
 }
 
+/* The first rule that is broken, or NULL. */
 const struct rule *rules_broken(const struct rules_case *c) {
   for (const struct rule *rule = rules; rule->name != NULL; rule++)
     if (rule->broken(c))
@@ -20,6 +25,7 @@ const struct rule *rules_broken(const struct rules_case *c) {
   return NULL;
 }
 
+/* The same for a caller that has only the search options. */
 const struct rule *search_refusal(const struct search_options *options) {
   return rules_broken(&(struct rules_case){.search = options});
 }

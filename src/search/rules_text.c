@@ -106,6 +106,9 @@ static const char *with_stack(uint32_t i) {
   return order_if(i, rules_has_stack);
 }
 
+/* Lists of forgetting methods, which delete visited states: those that evict when memory is
+ * short, that count a state's incoming transitions in a first search (forward) or from its
+ * predecessors (backward), and that use a progress measure. */
 static const char *evicting(uint32_t i) {
   return forget_kinds[i] == NULL         ? NULL
          : rules_evicts(forget_kinds[i]) ? forget_kinds[i]->name
@@ -131,6 +134,8 @@ static const char *by_progress(uint32_t i) {
                                               : "";
 }
 
+/* Lists of reductions: those that depend on an order of the actions, and those that work with
+ * every search order. */
 static const char *by_order(uint32_t i) {
   return reduction_kinds[i] == NULL          ? NULL
          : !rules_is_por(reduction_kinds[i]) ? reduction_kinds[i]->name
@@ -252,6 +257,7 @@ static const char *why_no_predecessors(const struct rules_case *c) {
              : "they are available for nets, DVE and Promela, but not with a claim";
 }
 
+/* Writes what the n bytes between two braces stand for, or "NAME" if that is not known. */
 static void write_placeholder(struct writer *w, const struct rules_case *c,
                               const char *placeholder, size_t n) {
   const struct search_options *s = c->search;
@@ -288,6 +294,7 @@ static void write_filled(struct writer *w, const struct rules_case *c, const cha
   }
 }
 
+/* Writes the message of a broken rule, "what is wrong: what to do", for the options in `c`. */
 void rules_print(const struct rule *rule, const struct rules_case *c, char *text, size_t size) {
   struct writer w = {text, size};
   *text = '\0';

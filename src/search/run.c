@@ -3,6 +3,11 @@
  * The search is handed to parallel/ if the states are divided among partitions (threads or MPI
  * ranks). Otherwise its parts are opened, restored from a checkpoint if it resumes, and run by
  * an engine, which is the search algorithm.
+ *
+ * `ts` is the model as a transition system, and `budget` the memory that may be used. The parts
+ * include the store of visited states and the search order; the worker holds what belongs to
+ * one thread. Before the engine starts, what the model keeps outside the compared state is
+ * reset: the memory of embedded C, and unmatched variables (`stateful`).
  */
 #include "search/core.h"
 #include "search/forget/first.h"
@@ -36,7 +41,9 @@ static void run(const struct ts *ts, const struct search_options *options,
   search_close_parts(&s);
 }
 
-/* Some forgetting methods need a preliminary search (forget/first.h), which runs first. */
+/* Runs a search and fills *result. --forget in-degree, which deletes a state after the last
+ * transition into it, needs a preliminary search that counts those transitions
+ * (forget/first.h). */
 void search_run_once(const struct ts *ts, const struct search_options *options,
                      struct budget *budget, struct search_result *result) {
   struct first first;

@@ -38,6 +38,7 @@ static const struct record_field found_fields[] = {
 };
 #undef FIELD
 
+/* A kind of store is saved as its position in the list of stores. */
 static void serialize_store_kind(const struct store_kind **kind, struct sink *sink) {
   uint32_t n = 0, which = sink_is_reading(sink) ? 0 : store_position(*kind);
   while (store_kinds[n] != NULL)
@@ -75,6 +76,8 @@ static void serialize_halves(struct search *s, struct sink *sink) {
 /* Optional parts of a saved search. Format 14 has only the first. */
 enum { SAVED_TREE = 1, SAVED_MARKS = 2, SAVED_HALVES = 4 };
 
+/* Saves or loads the head. The "marks" are bits that the cycle proviso of partial order
+ * reduction keeps with each state. */
 bool search_serialize_head(struct search *s, struct sink *sink) {
   struct store_config *config = &s->store_config;
   uint8_t parts = (tree_is_built(s) ? SAVED_TREE : 0) | (s->store_has_marks ? SAVED_MARKS : 0);
@@ -136,6 +139,8 @@ static bool serialize_error(struct search *s, struct sink *sink) {
   return fine;
 }
 
+/* Allocates the result's records of truncated values, and of the statements that were executed
+ * (`reached`) or never ended (`endless`). False if memory ran out. */
 bool search_open_notes(struct search_result *result, const struct ts_shape *shape) {
   result->n_statements = ts_notes(shape)->n_statements;
   if (shape->n_truncations > 0) {
@@ -164,6 +169,8 @@ static void serialize_notes(struct search_result *result, struct sink *sink) {
   }
 }
 
+/* The counters, the time used and the first error. A file without field names is of an older
+ * format. */
 static bool serialize_stats(struct search *s, struct sink *sink) {
   struct worker *w = s->worker;
   double now = clock_now(), seconds = s->before + (now - s->began);
@@ -200,6 +207,8 @@ static bool serialize_store(struct search *s, struct sink *sink) {
   return true;
 }
 
+/* Saves or loads all that follows the head, part by part. The engine is the search
+ * algorithm. */
 bool search_serialize(struct search *s, struct sink *sink) {
   struct worker *w = s->worker;
   if (!serialize_stats(s, sink))
@@ -221,6 +230,7 @@ bool search_serialize(struct search *s, struct sink *sink) {
   return sink_is_ok(sink);
 }
 
+/* Writes a whole checkpoint. A parallel search has its own function for that. */
 void search_save(struct search *s, struct sink *sink) {
   if (s->save != NULL)
     s->save(s, sink);
@@ -245,6 +255,7 @@ static bool serialize_widths(struct search_result *result, struct sink *sink) {
   return true;
 }
 
+/* Saves or loads the result of a search that has finished. */
 bool search_result_serialize(struct search_result *result, const struct ts_shape *shape,
                              struct sink *sink) {
   sink_section(sink, "result");
@@ -270,6 +281,7 @@ static bool counts_visits(const struct worker *w) {
   return w->search->options->checkpoint.visits > 0 && !w->clock.is_saved;
 }
 
+/* Due after the interval, or when a limit (clock.ending) waits to end the search. */
 bool worker_checkpoint_is_due(const struct worker *w) {
   const struct search_checkpoint_options *options = &w->search->options->checkpoint;
   if (options->write == NULL || w->search->stop)
@@ -280,6 +292,8 @@ bool worker_checkpoint_is_due(const struct worker *w) {
                           : options->seconds > 0 && clock_now() >= w->clock.next_checkpoint;
 }
 
+/* Writes a checkpoint by the caller's function, and then ends the search if that failed or a
+ * limit was waiting. */
 void worker_write_checkpoint(struct worker *w) {
   struct search *s = w->search;
   const struct search_checkpoint_options *options = &s->options->checkpoint;
@@ -291,6 +305,8 @@ void worker_write_checkpoint(struct worker *w) {
   w->clock.next_checkpoint = clock_now() + options->seconds;
 }
 
+/* Called between two expansions: writes a checkpoint if one is due and the order can be saved
+ * now. */
 void worker_checkpoint(struct worker *w) {
   if (w->search->options->checkpoint.write == NULL || w->search->stop)
     return;

@@ -6,6 +6,12 @@
  * The parts include the store of visited states, the search order and the reductions, and an
  * engine is the search algorithm. A guarantee says how complete the coverage is: exact,
  * probable or partial.
+ *
+ * struct search holds what the parts share, and its worker what belongs to one thread. `ts` is
+ * the model as a transition system, and `budget` accounts for all memory. A row is one
+ * successor state in a batch, and an event the transition to it. A state is open until it is
+ * fully expanded; with --forget, which deletes visited states, a tree tracks the open ones and
+ * their ancestors.
  */
 #include "search/core.h"
 #include "search/forget/forget.h"
@@ -64,6 +70,8 @@ static uint32_t visit(void *context, struct rows *rows, uint32_t from, uint32_t 
   return to;
 }
 
+/* Opens all parts, and loads them from the checkpoint if the search is resumed. False if memory
+ * ran out or the file was refused. */
 bool search_open_parts(struct search *s) {
   struct worker *w = s->worker;
   const struct engine *engine = w->engine;
@@ -212,6 +220,7 @@ static void drop_loaded(struct search *s) {
   result->n_migrations = 0;
 }
 
+/* Ends a search whose parts could not be opened, and records why as its limit. */
 void search_give_up(struct search *s) {
   const struct sink *resume = s->options->checkpoint.resume;
   if (resume != NULL)
@@ -223,6 +232,7 @@ void search_give_up(struct search *s) {
     search_limit(s, reached != SEARCH_NO_LIMIT ? reached : SEARCH_MEMORY);
 }
 
+/* Initialises the search, its worker and its result, without allocating. */
 void search_begin(struct search *s, struct worker *w, const struct ts *ts,
                   const struct search_options *options, struct budget *budget,
                   struct search_result *result) {
@@ -247,6 +257,7 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
   worker_begin_clock(w);
 }
 
+/* Frees only the sizes of the breadth-first levels. */
 void search_result_trim(struct search_result *result) {
   array_free(result->budget, BUDGET_OPEN, (uint64_t *)(uintptr_t)result->stats.level.width,
              result->level_bytes);

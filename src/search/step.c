@@ -8,6 +8,11 @@
  * Rows are counted when they are answered, so that at any moment
  *
  *   stored + forgotten + matched = events with a successor + initial states answered.
+ *
+ * An event is one transition, and its fault is a failed assertion or model error. struct open
+ * is a state being expanded, with a `cursor` at its next event and the batch `into` for its
+ * rows. The worker holds one thread's search order, reductions and statistics. To put a row is
+ * to insert it if it is new, and a migration moves all states to a more compact store.
  */
 #include "search/step.h"
 
@@ -258,6 +263,7 @@ bool step_fire(struct worker *w, struct open *open) {
   return more;
 }
 
+/* Fires a state only to record whether it is a deadlock, and discards the rows. */
 void step_check_deadlock(struct worker *w, struct open *open) {
   struct ts_batch *batch = &open->into->batch;
   bool begins = open_is_unfired(open);

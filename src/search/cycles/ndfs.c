@@ -85,6 +85,8 @@ static bool note_cycle(struct ndfs *d, const struct ts_event *after, bool nested
 
 /* ---- the second search ---- */
 
+/* The second ("red") search enters a state: colours it red and pushes it on its own stack,
+ * d->red. */
 static bool enter_red(struct ndfs *d, const struct ts_edge *edge, const uint8_t *row,
                       uint64_t ref) {
   d->worker->stats.nested++;
@@ -299,6 +301,8 @@ static bool state_migrated(struct worker *w, const struct engine_migrated *state
   return colouring_state_migrated(&d->colouring, state);
 }
 
+/* An engine is a search algorithm. The last two functions keep the colours when the states
+ * migrate to a more compact store. */
 const struct engine engine_ndfs = {.name = "ndfs",
                                    .summary = "nested depth-first search",
                                    .needs = ENGINE_ORDER | ENGINE_CYCLES | ENGINE_PATH |

@@ -249,6 +249,8 @@ static bool find_component(struct owcty *d, uint64_t *start) {
   return d->id != 0;
 }
 
+/* The region is the component in which region.c finds the events of the cycle. These two
+ * functions map between an index in it and a state's number. */
 static uint64_t region_ref(void *context, uint64_t i) {
   const struct owcty *d = context;
   return d->member[i];
@@ -295,6 +297,8 @@ static bool note_cycle(struct owcty *d, uint64_t start) {
   return fine;
 }
 
+/* Reports an accepting cycle of the set, which is not empty. False if memory ran out or the
+ * search was stopped. */
 static bool find_cycle(struct owcty *d) {
   struct budget *budget = d->worker->search->budget;
   const size_t bytes = (d->states + 1) * sizeof *d->part;

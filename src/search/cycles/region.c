@@ -4,6 +4,11 @@
  * numbered subset of the stored states, such as a strongly connected component; its edges are
  * not stored. Goals are what a cycle must collect: the acceptance marks and, with fairness, a
  * bit for each process.
+ *
+ * An event is one transition, and a row a buffer for one state. The owner of a region supplies
+ * ref() and index(), which map between its numbers and the store's handles. REGION_NONE is any
+ * state outside it, or excluded by `outside`. `stopped` is set when memory runs out or the
+ * search must end.
  */
 #include "search/cycles/region.h"
 
@@ -107,6 +112,8 @@ static uint64_t goals_of(struct region *r, uint64_t from, const uint8_t *row, ui
                           : ts_code(ts)->marks(ts, row, length, edge->event);
 }
 
+/* The visitor of the breadth-first search: ends it at the target or a wanted goal, and
+ * otherwise queues a new state. */
 static bool reach(void *context, uint64_t from, uint64_t to, const uint8_t *row,
                   uint32_t length, const struct ts_edge *edge) {
   struct walk *w = context;
@@ -169,6 +176,7 @@ static bool add_leg(struct region *r, uint64_t from, uint64_t to, uint64_t wante
   return fine;
 }
 
+/* Appends a shortest path from one state of the region to another. */
 bool region_walk(struct region *r, uint64_t from, uint64_t to, struct region_path *path) {
   uint64_t at;
   return from == to || add_leg(r, from, to, 0, path, &at);
@@ -208,6 +216,8 @@ static uint64_t goals_along(struct region *r, uint64_t at, const struct region_p
   return f.goals;
 }
 
+/* Appends a cycle through `start` that meets all goals: it goes to the nearest missing goal
+ * each time, and then back. The region must be strongly connected and have them all. */
 bool region_cycle(struct region *r, uint64_t start, uint64_t goals, struct region_path *path) {
   uint64_t at = start, begin = path->n;
   const uint64_t first = begin;

@@ -6,6 +6,10 @@
  *
  * A process always prefers the same of its events, so a run soon repeats. Brent's algorithm
  * notices that: it compares each state with an anchor, which moves on at doubling distances.
+ *
+ * An event is one transition, and a row a buffer for one state. A cycle is accepting if its
+ * events carry all acceptance marks. The region is the strongly connected component, found by
+ * scc.c, at whose first state the run starts.
  */
 #include "search/cycles/round_robin.h"
 
@@ -171,6 +175,9 @@ static uint64_t follow(struct probe *p, uint64_t events, struct region_path *pat
   return 0;
 }
 
+/* Follows the run that `seed` selects, firing about *events events at most, which it subtracts.
+ * If the run closes a fair accepting cycle, returns the cycle's length, and `path` holds the
+ * whole run. Otherwise 0. */
 uint64_t round_robin_probe(struct fair *fair, struct region *r, uint64_t seed, uint64_t *events,
                            struct region_path *path) {
   struct search *s = r->worker->search;

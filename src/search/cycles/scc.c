@@ -73,6 +73,8 @@ struct scc {
   uint64_t base; /* the number of the region's first state */
 };
 
+/* Makes space for one more state on each stack. False if memory or the state numbers ran
+ * out. */
 static bool grow(struct scc *d) {
   struct budget *budget = d->worker->search->budget;
   struct number_list *list[] = {&d->path, &d->live};
@@ -108,6 +110,7 @@ static bool has_cycle_with(const struct root *root, uint64_t goals) {
   return root->stage != ROOT_TRIVIAL && (root->goals & goals) == goals;
 }
 
+/* A state's position among the live ones, or DEAD. A ref is the store's handle for a state. */
 static uint64_t number_of(const struct scc *d, uint64_t ref) {
   return d->worker->search->store_kind->bits(d->worker->store, ref);
 }
@@ -168,6 +171,8 @@ static bool note_lasso(struct scc *d, const struct region_path *path, uint64_t n
   return fine;
 }
 
+/* Reports a lasso whose cycle goes through the region's state `start` and meets the goals.
+ * False if memory ran out. */
 static bool note_cycle(struct scc *d, uint64_t start, uint64_t goals) {
   struct worker *w = d->worker;
   struct region_path path = {0};

@@ -7,6 +7,11 @@
  *
  * A flaw is a violation that a terminal component shows, such as a transition that can never
  * fire again (enum ts_flaw).
+ *
+ * States are known by their numbers in the store, in order of discovery, and region_expand()
+ * fires the events (transitions) of one again. The net supplies the `checks`: add() takes each
+ * state of a terminal component, and judge() returns its flaw or TS_NONE. `live` is Tarjan's
+ * stack of the states whose component is not complete.
  */
 #include "search/engine.h"
 
@@ -73,6 +78,8 @@ static bool note_target(void *context, uint64_t from, uint64_t to, const uint8_t
   return true;
 }
 
+/* Pushes an unseen state on the path and on `live`, and lists its unseen successors in
+ * `targets`. */
 static bool enter(struct analysis *a, uint32_t state) {
   if (a->depth == a->frames_capacity) {
     struct frame *more = array_grow(a->worker->search->budget, BUDGET_OPEN, a->frame,
@@ -193,6 +200,7 @@ static void run_terminal(struct worker *w) {
   s->found = (struct search_found){.number = a.flawed, .event = {TS_NONE, TS_NONE}};
 }
 
+/* When the states migrate to a more compact store, they must keep their numbers. */
 static bool keeps_number(struct worker *w, const struct engine_migrated *state) {
   (void)w;
   return state->ref == state->old_ref;

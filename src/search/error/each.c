@@ -6,11 +6,17 @@
  * This serves searches that continue after an error, like pan -c0 -e. The path to an error
  * comes from the depth-first stack, from the tree of the open states and their ancestors, or
  * from links to each state's parent.
+ *
+ * An event is one transition. struct search_found locates an error: the number of the last
+ * state before it, and the event fired there, if any. Embedded C code can also request a trail
+ * to the current state; s->requests collects the numbers for those trails.
  */
 #include "search/core.h"
 
 #include "ts/memory.h"
 
+/* Counts an error, and stops the search at --max-errors. False if that limit was reached
+ * before. */
 bool worker_count_error(struct worker *w) {
   const uint64_t most = w->search->options->max_errors;
   if (most != 0 && w->stats.errors >= most)
@@ -52,12 +58,14 @@ static void write_trail(struct search *s, struct search_error error,
     budget_free(s->budget, BUDGET_OTHER, event, bytes);
 }
 
+/* Writes the trail of the error just counted, if a trail is wanted for each error. */
 void search_emit_error(struct search *s, const struct search_error *error,
                        const struct search_found *found) {
   if (s->options->trails.of_errors)
     write_trail(s, *error, found, s->result->next_trail++);
 }
 
+/* The same for an error that ends in a cycle, whose trail is already built. */
 void search_emit_lasso(struct search *s, const struct search_error *error) {
   if (s->options->trails.of_errors)
     s->options->trails.write(s->options->trails.context, s->result->next_trail++, error);

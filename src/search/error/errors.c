@@ -8,6 +8,10 @@
  * position in the sequence of rows. A row without a state counts as just before the next row. A
  * breadth-first search reports the error with the smallest key, which makes the result
  * independent of the batch size; other orders report the first one found.
+ *
+ * An event is one transition. Its fault is a failed assertion or a model error, such as a bad
+ * index. struct open is the state being expanded. An error's `index` selects the fault or the
+ * violated property, and `at` gives the state before it and the event fired there.
  */
 #include "search/core.h"
 
@@ -48,6 +52,8 @@ static void record_error(struct worker *w, const struct finding *found) {
     search_replace_trail(s);
 }
 
+/* True if the fault is a limit of Cairn that a step exceeded, which is no error of the
+ * model. */
 static bool is_limit(const struct ts_shape *shape, uint32_t fault) {
   return fault < shape->n_faults && shape->fault[fault].is_limit;
 }
@@ -97,6 +103,8 @@ void worker_note_faults(struct worker *w, const struct open *open, uint32_t from
   batch->n = kept;
 }
 
+/* Records the properties, such as invariants, that the new state in row i violates. One that
+ * cannot be evaluated is a model error. */
 void worker_check_state(struct worker *w, const struct rows *rows, uint32_t i, uint64_t depth) {
   struct search *s = w->search;
   const struct ts_shape *shape = s->shape;
@@ -122,6 +130,8 @@ void worker_check_state(struct worker *w, const struct rows *rows, uint32_t i, u
   }
 }
 
+/* Handles a state without enabled events. Unless it is a valid end state, it is counted, and is
+ * an error if the options say so. */
 void worker_note_deadlock(struct worker *w, const struct open *open) {
   struct search *s = w->search;
   if (ts_is_valid_end(s->ts, open->row, open->length))

@@ -6,6 +6,9 @@
  *
  * A lasso is a stem from the initial state followed by a cycle, as for an acceptance cycle in
  * Spin. A lossy store is one like bitstate hashing or hash compaction.
+ *
+ * An event is one transition. Acceptance is by marks on events, a bit each, and a cycle is
+ * accepting if it carries all marks.
  */
 #include "search/core.h"
 #include "search/error/walk.h"
@@ -26,6 +29,8 @@ struct walk {
   bool closes;
 };
 
+/* The callback of the replay, with the state after n events. Collects the cycle's marks, and
+ * notes whether the last state equals the cycle's first. */
 static bool step(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                  uint32_t length) {
   struct walk *k = context;
@@ -61,6 +66,7 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
   return walk_replay(ts, trail, rows, step, &k) && k.closes && (k.marks & all) == all;
 }
 
+/* cycles_in() with scratch rows (state buffers) of its own; false also if memory ran out. */
 bool search_trail_cycles(const struct ts *ts, const struct search_trail *trail,
                          struct budget *budget) {
   struct ts_batch rows;
@@ -72,6 +78,7 @@ bool search_trail_cycles(const struct ts *ts, const struct search_trail *trail,
   return cycles;
 }
 
+/* cycles_in() with the scratch rows of a running search. */
 bool worker_trail_cycles(struct worker *w, const struct search_trail *trail) {
   return cycles_in(w->search->ts, trail, &w->walk);
 }

@@ -15,6 +15,10 @@
  * Each search stays within one strongly connected component, and stops where it cannot beat the
  * best lasso. The total effort is linear in the number of arcs. If that suffices, the result is
  * the shortest lasso.
+ *
+ * The graph (`around`) numbers its states from 0, the initial one, and lists the arcs of each
+ * from around_first() on. AROUND_MARKED flags an accepting arc, and AROUND_NONE is no state.
+ * lasso->most is the length to beat, and falls with each improvement.
  */
 #include "search/error/nearest.h"
 
@@ -110,6 +114,8 @@ static void close_paths(struct nearest *d) {
   release(d, d->order, sizeof *d->order);
 }
 
+/* Finds a shortest path to any of n states, and sets *which to that one's index. False if none
+ * is nearer than stem->most, or memory ran out. */
 bool nearest_stem(const struct around *a, const uint32_t *state, uint32_t n,
                   struct nearest_lasso *stem, uint32_t *which) {
   struct nearest d;
@@ -291,6 +297,7 @@ static void find_accepting(struct nearest *d) {
         d->accepts[d->part[u]] = true;
 }
 
+/* Runs both phases. False if no lasso shorter than lasso->most was found, or memory ran out. */
 bool nearest_lasso(const struct around *a, struct nearest_lasso *lasso) {
   struct nearest d;
   bool fine = open_paths(&d, a, lasso);

@@ -10,6 +10,11 @@
  *
  * In addition, a byte per state says which of its parent's successors it was. The few indices
  * of 255 or more are in a separate list.
+ *
+ * The links let a breadth-first search rebuild the path to an error, at little more than a byte
+ * per state. In struct parents, `bit` is the sequence, with `end` bits in use; `nth` has the
+ * bytes, and `far` the large indices. The first `initial` of the `n` states have no parent,
+ * which is given as UINT64_MAX. parents_add(), in the header, appends a state.
  */
 #include "search/error/parents.h"
 
@@ -47,6 +52,7 @@ static void *resize(struct budget *budget, void *old, uint64_t bytes, uint64_t n
              : budget_map(budget, BUDGET_PARENTS, next, false);
 }
 
+/* Makes space for the bit at position `end`, and for one more byte of `nth`. */
 bool parents_extend(struct parents *p, uint64_t end) {
   if (end >= p->capacity) {
     uint64_t size = next_size(p->capacity / 8, end / 8 + 1);
@@ -67,6 +73,7 @@ bool parents_extend(struct parents *p, uint64_t end) {
   return true;
 }
 
+/* Records the successor index of the next state, if it is too large for its byte. */
 bool parents_add_far(struct parents *p, uint32_t nth) {
   if (p->n_far == p->far_capacity) {
     struct parents_far *far =
@@ -86,6 +93,7 @@ bool parents_add_initial(struct parents *p, uint32_t nth) {
   return true;
 }
 
+/* Finds a state's large index by binary search. */
 static uint32_t far_nth(const struct parents *p, uint64_t id) {
   uint64_t low = 0, high = p->n_far;
   while (high - low > 1) {
@@ -152,6 +160,8 @@ static bool allocate(struct parents *p, uint64_t bits, uint64_t nth, uint64_t fa
   return p->capacity == bits && p->nth_capacity == nth && p->far_capacity == far;
 }
 
+/* Saves the links to a checkpoint, or loads them from one; the sink is the stream in either
+ * direction. */
 bool parents_serialize(struct parents *p, struct sink *sink) {
   uint64_t bits = p->capacity, nth = p->nth_capacity, far = p->far_capacity;
   uint64_t *const number[] = {&p->n,     &p->initial, &p->last, &p->end,

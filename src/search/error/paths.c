@@ -5,6 +5,11 @@
  * the depth-first stack, else from a link that each state keeps to its parent. Links are
  * recorded by a watch, an observer that sees the store's answer for each row (one successor
  * state in a batch).
+ *
+ * A source's path() returns the number of events (transitions) that lead to a state, and writes
+ * them unless `event` is NULL. The first of them only names the initial state, in `choice`. A
+ * durable source is still valid after the search; with any other, a trail must be built at
+ * once. rows->pred[i] is the number of row i's parent, or STORE_NONE for an initial state.
  */
 #include "search/core.h"
 
@@ -88,6 +93,7 @@ static uint32_t keep_parents(void *context, struct rows *rows, uint32_t from, ui
   return to;
 }
 
+/* Makes parent links the source, and starts to record them. False if memory ran out. */
 bool path_source_keep_parents(struct search *s) {
   s->path_source = (struct path_source){.kind = PATH_FROM_PARENTS,
                                         .is_durable = true,
@@ -107,6 +113,8 @@ void path_source_close(struct search *s) {
   s->path_source = (struct path_source){.kind = PATH_NONE, .is_durable = true};
 }
 
+/* Chooses the source, unless the tree has installed itself. There is none if the order has no
+ * stack and parent links are switched off. */
 bool path_source_open(struct search *s) {
   if (s->path_source.kind != PATH_NONE)
     return true;

@@ -65,6 +65,7 @@ static bool add_initial(void *context, uint32_t n, const struct ts_edge *edge,
   return false;
 }
 
+/* A callback of replay() that adds every state of the trail to the graph. */
 static bool add_state(void *context, uint32_t n, const struct ts_edge *edge,
                       const uint8_t *state, uint32_t length) {
   struct shorten *d = context;
@@ -72,6 +73,7 @@ static bool add_state(void *context, uint32_t n, const struct ts_edge *edge,
   return !d->around.stopped;
 }
 
+/* A callback of replay() that notes the graph's numbers of the cycle's states in d->state. */
 static bool find_state(void *context, uint32_t n, const struct ts_edge *edge,
                        const uint8_t *state, uint32_t length) {
   struct shorten *d = context;
@@ -87,6 +89,7 @@ static bool replay(struct shorten *d, walk_step *step) {
 
 /* ---- searching the graph ---- */
 
+/* Replaces the trail by a shorter lasso of the graph. False if none was found. */
 static bool improve_lasso(struct shorten *d) {
   struct search_trail *trail = d->trail;
   struct nearest_lasso lasso = {.event = d->event, .most = trail->n_events};
@@ -226,6 +229,7 @@ static bool always_stop(void *context) {
   return true;
 }
 
+/* Shortens the trail of the search's error in place, unless the user wants it as found. */
 void search_shorten_trail(struct search *s) {
   struct search_trail *trail = &s->result->error.trail;
   /* With unmatched variables or changed C memory, successors depend on the path taken, so a new

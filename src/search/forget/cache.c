@@ -17,6 +17,10 @@
  *
  * The counter of some strategies keeps growing while a state is a candidate, so its rank may be
  * out of date. The rank is recomputed when the state is about to be evicted.
+ *
+ * An event is one transition, a ref is the store's handle for a state, and a node is a state's
+ * entry in the tree. The counter is kept in the state's spare bits in the store. Other
+ * forgetting methods use the cache_*() functions too.
  */
 #include "search/forget/cache.h"
 
@@ -75,6 +79,8 @@ static bool add_full_state(struct cache *c, uint32_t node, uint32_t rank) {
   return candidates_add(c->candidates, rank, ref) || cache_forget(c, ref);
 }
 
+/* Called when a node leaves the tree: ranks its state and makes it a candidate, unless it is
+ * persistent (never to be deleted) or deleted already. False if memory ran out. */
 bool cache_add_candidate(struct cache *c, uint32_t node) {
   const struct forget_config *config = &c->config;
   const struct tdtree_node *at = tdtree_at(config->tree, node);
@@ -96,10 +102,12 @@ bool cache_add_candidate(struct cache *c, uint32_t node) {
                                 : candidates_add(c->candidates, rank, ref);
 }
 
+/* Tells the strategy that an event led to this stored state. */
 void cache_count(struct cache *c, uint64_t ref) {
   strategy_count(c->config.strategy, c->config.store_kind, c->config.work, ref);
 }
 
+/* Removes a state from the store. False if it stays because memory ran out. */
 bool cache_forget(struct cache *c, uint64_t ref) {
   const struct forget_config *config = &c->config;
   uint32_t length = config->store_kind->get(config->work, ref, c->row);
@@ -111,6 +119,8 @@ bool cache_forget(struct cache *c, uint64_t ref) {
   return true;
 }
 
+/* Evicts up to n candidates and returns how many. One whose rank has risen is queued again
+ * instead. */
 uint64_t cache_evict(struct cache *c, uint64_t n) {
   const struct strategy *strategy = c->config.strategy;
   uint64_t dropped = 0, ref;
@@ -158,6 +168,8 @@ static uint64_t evict(struct forget *f, uint64_t n) {
   return cache_evict(&f->cache, n);
 }
 
+/* When the tree is built in mid-search, makes a candidate of an expanded state that is not part
+ * of it. */
 static bool adopt(struct forget *f, uint64_t ref, uint64_t depth, uint32_t entry,
                   uint32_t share) {
   struct strategy_facts facts = {
@@ -170,6 +182,7 @@ static bool serialize(struct forget *f, struct sink *sink) {
   return candidates_serialize(f->cache.candidates, sink);
 }
 
+/* The bits that the store must keep with each state. */
 static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {
   (void)shape;
   return options->forget.strategy->counter_bits;

@@ -99,6 +99,8 @@ static uint8_t *ref_at(const struct candidates *c, const struct queue *q, uint64
   return q->block[(q->first + at / BLOCK) % q->capacity] + at % BLOCK * c->bytes;
 }
 
+/* Appends a ref to the queue of its rank, keeping only its low c->bytes bytes. False if memory
+ * ran out. */
 bool candidates_add(struct candidates *c, uint32_t rank, uint64_t ref) {
   struct queue *q = &c->queue[rank];
   if ((q->from + q->n) % BLOCK == 0 && !extend(c, q))
@@ -125,6 +127,8 @@ static void take_last(struct candidates *c, struct queue *q) {
     free_block(c, q->block[(q->first + (q->from + q->n) / BLOCK) % q->capacity]);
 }
 
+/* Removes the oldest, the youngest or a random ref of the lowest rank. False if there is
+ * none. */
 bool candidates_take(struct candidates *c, enum candidates_pick pick, uint32_t *rank,
                      uint64_t *ref) {
   uint32_t word = 0;

@@ -8,6 +8,8 @@
 
 enum { BUDGET_SHARE = 16 }; /* the default size takes at most 1/BUDGET_SHARE of the budget */
 
+/* Allocates 2^bits zeroed counters; with `bits` 0, a default number that fits the memory
+ * budget. False if memory ran out. */
 bool counters_open(struct counters *c, uint32_t bits, struct budget *budget) {
   uint64_t most = budget_limit(budget) / BUDGET_SHARE;
   *c = (struct counters){.bits = bits == 0 ? COUNTERS_DEFAULT_BITS : bits, .budget = budget};
@@ -28,6 +30,9 @@ static bool reopen(struct counters *c, uint32_t bits) {
   return counters_open(c, bits, c->budget);
 }
 
+/* Saves the counters and the first search's statistics (`cost`) to a checkpoint, or loads them;
+ * the sink is the stream in either direction. Loading restores the saved size, since the hashes
+ * map to counters by it. */
 bool counters_serialize(struct counters *c, struct sink *sink) {
   uint64_t bits = c->bits;
   sink_section(sink, "counters");

@@ -7,6 +7,9 @@
  * a few states and their events; in_degree.c explains why that is safe. It has the order and
  * the reduction of the second search, so that both fire the same events, and like that one it
  * stops at the first error unless the user asks for more.
+ *
+ * An event is one transition, and a row is its successor state in a batch. struct first holds
+ * the counters and the options of both searches, which run.c runs.
  */
 #include "search/forget/first.h"
 
@@ -18,6 +21,7 @@
 /* The second search gets at least this much time, because 0 would mean no limit. */
 static const double MIN_SECONDS = 0.001;
 
+/* A resumed search needs none, because its checkpoint has the counters. */
 bool first_is_needed(const struct search_options *options) {
   const struct forget_kind *kind = options->forget.kind;
   return kind != NULL && (kind->traits & FORGET_COUNTS) && options->checkpoint.resume == NULL;
@@ -34,6 +38,8 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   return to;
 }
 
+/* The options of a first search: hash compaction, no forgetting, checkpoints or parent links,
+ * and normally half of the time. */
 struct search_options first_options(const struct search_options *options) {
   struct search_options first = *options;
   first.store = (struct search_store_options){.kind = store_by_name(FIRST_STORE),
@@ -51,12 +57,15 @@ struct search_options first_options(const struct search_options *options) {
   return first;
 }
 
+/* True if neither a limit nor an error ended the first search. */
 bool first_is_complete(const struct search_options *options,
                        const struct search_result *result) {
   return result->limit == SEARCH_NO_LIMIT &&
          (result->error.kind == SEARCH_NO_ERROR || options->keep_going);
 }
 
+/* Prepares the options of both searches, and allocates the counters. False if memory ran
+ * out. */
 bool first_begin(struct first *first, const struct search_options *options,
                  struct budget *budget) {
   first->watch = (struct watch){.events = WATCH_ANSWERED | WATCH_LOOKED_UP,
@@ -79,6 +88,7 @@ static bool was_interrupted(const struct search_result *result) {
   return result->limit == SEARCH_TIME || result->limit == SEARCH_INTERRUPTED;
 }
 
+/* Records the first search's statistics, and deducts its time from the second one's limit. */
 void first_done(struct first *first, const struct search_result *result) {
   const struct search_stats *stats = &result->stats;
   double *seconds = &first->second.limit.seconds;

@@ -17,6 +17,11 @@ const struct forget_kind *const forget_kinds[] = {
 #undef FORGET
     NULL};
 
+/* The callbacks of a method, each with the traits that require it; 0 if every method does.
+ * FORGET_CLASSES explores states in order of progress, and FORGET_EVICTS deletes when memory is
+ * short. FORGET_ONCE deletes a state after its last incoming transition; these are counted by a
+ * first search (FORGET_COUNTS) or from the state's predecessors (FORGET_BACKWARD).
+ * FORGET_ADOPTS can start in mid-search. */
 static const struct interface_function functions[] = {
     INTERFACE(forget_kind, bits, 0),
     INTERFACE(forget_kind, open, 0),
@@ -35,11 +40,13 @@ static const struct interface_function functions[] = {
     INTERFACE(forget_kind, adopt, FORGET_ADOPTS),
 };
 
+/* The name of a callback whose presence or absence contradicts the method's traits, or NULL. */
 const char *forget_broken(const struct forget_kind *kind) {
   return interface_mismatch(kind, kind->traits, functions,
                             sizeof functions / sizeof *functions);
 }
 
+/* The method that a value of --forget names, up to any ":" or ","; or NULL. */
 const struct forget_kind *forget_by_name(const char *name) {
   for (uint32_t i = 0; forget_kinds[i] != NULL; i++)
     if (interface_has_name(forget_kinds[i]->name, name, ":,"))

@@ -17,6 +17,10 @@
  *
  * Only the order depends on the gain, so it need not be exact: it ignores reductions, reads
  * only one batch of a long list, and starts at 0 for an initial state.
+ *
+ * An event is one transition, a row is one state in a batch, and a ref is the store's handle
+ * for a stored state. g->once gives access to the store and the search order, and g->node is
+ * the state that was just closed.
  */
 #include "search/forget/gain.h"
 
@@ -149,8 +153,9 @@ static bool is_repeated(const struct rows *rows, uint32_t i) {
   return false;
 }
 
-/* The successors are computed again, because other states could not be looked up while the
- * store was inserting them. */
+/* The entry point: marks a state as closed, and updates the gains around it and its successors.
+ * These are computed again, because other states could not be looked up while the store was
+ * inserting them. */
 void gain_closed(struct gain *g, uint64_t ref) {
   const struct forget_config *config = &g->once->config;
   const struct ts *ts = config->ts;

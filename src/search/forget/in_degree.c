@@ -16,6 +16,10 @@
  *   - If it is too low, a state may be deleted before its last event. That event finds the
  *     counter at zero and saturates it. The state is expanded again and then stays. So each
  *     state is deleted at most once and visited at most twice, and the search terminates.
+ *
+ * This is --forget in-degree, which saves memory. An event is one transition, a closed state is
+ * fully expanded, and a ref is the store's handle for a state. A saturated counter never
+ * changes again.
  */
 #include "search/forget/counters.h"
 #include "search/forget/once.h"
@@ -64,6 +68,7 @@ static void arrive(struct forget *f, const struct rows *rows, uint32_t i) {
     once_forget(&f->once, rows->ref[i], hash);
 }
 
+/* Called when the store has answered rows [from, to): their events have arrived. */
 static void answered(struct forget *f, const struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     if (rows->ref[i] != STORE_NONE)
@@ -80,6 +85,7 @@ static void matched(struct forget *f, struct rows *rows, uint32_t from, uint32_t
     }
 }
 
+/* Called when a state is fully expanded: deletes it if no event is left to arrive. */
 static void closed(struct forget *f, uint64_t ref, const uint8_t *row, uint32_t length) {
   uint64_t hash = once_hash(&f->once, ref, row, length);
   if (counters_is_zero(f->counters, hash))

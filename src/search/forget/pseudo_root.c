@@ -139,6 +139,8 @@ static uint64_t initial_counter(struct forget *f, const struct rows *rows, uint3
   return n == 0 || n > f->full ? f->full : n - 1;
 }
 
+/* Sets the bits of the newly stored state in row i. Its ref is the store's handle for it, and
+ * its number is its node in the tree of open states, if any. */
 static void begin_counting(struct forget *f, const struct rows *rows, uint32_t i) {
   const uint64_t counter = initial_counter(f, rows, i);
   uint64_t bits = ONE * counter | shortage_bits(&f->shortage, rows->number[i]);
@@ -163,6 +165,8 @@ static void decrement(struct forget *f, uint64_t ref, uint64_t hash) {
   }
 }
 
+/* Called when the store has answered rows [from, to): starts the counters of new states, and
+ * decrements those of the others. */
 static void answered(struct forget *f, const struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++) {
     if (rows->answer[i] != STORE_OLD)
@@ -183,6 +187,8 @@ static void matched(struct forget *f, struct rows *rows, uint32_t from, uint32_t
     }
 }
 
+/* Called when a state is fully expanded: deletes it if no event is left to arrive, unless a
+ * lack of memory has forced a fallback to state caching. */
 static void closed(struct forget *f, uint64_t ref, const uint8_t *row, uint32_t length) {
   if (f->counted)
     gain_closed(&f->gain, ref);
@@ -197,6 +203,8 @@ static void note_fired(struct forget *f, uint32_t node) {
   shortage_note_fired(&f->shortage, node);
 }
 
+/* Called when a tree of the open states and their ancestors was built in mid-search, which
+ * eviction needs. */
 static bool attach_tree(struct forget *f, struct tdtree *tree) {
   f->once.config.tree = tree;
   if (!shortage_begin(&f->shortage, &f->once, f->full))
