@@ -235,6 +235,8 @@ static uint32_t number_rows(struct automaton_worker *w, const struct ts_batch *b
   return n;
 }
 
+/* Looks up rows [from, to) and adds the new states. Returns the first row for which memory ran
+ * out, or `to`. */
 static uint32_t automaton_put(struct store_work *work, struct rows *rows, uint32_t from,
                               uint32_t to) {
   struct automaton_worker *w = worker_of(work);

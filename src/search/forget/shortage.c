@@ -4,6 +4,10 @@
  * state, and normally deletes only closed (fully expanded) states at 0. Open states are still
  * to be expanded, and the tree consists of them and their ancestors.
  *
+ * A node is a state's entry in that tree, and a ref is its handle in the store of visited
+ * states. Beside each state, the store keeps its counter and three flags: closed, fired (some
+ * of its events were fired) and odd depth. A candidate is a state that may be evicted.
+ *
  * Parashkevov and Yantchev ("Space efficient reachability analysis through use of pseudo-root
  * states", section 3.3) first evict open states whose counter is not 0, as certain to be
  * reached again, and then closed ones, as in state caching.
@@ -36,10 +40,13 @@
 /* The search for an open state to drop gives up after this many failures in a row. */
 enum { MAX_TRIES = 256 };
 
+/* Without a tree, nothing is evicted and this module does nothing. */
 static bool is_used(const struct shortage *s) {
   return s->once->config.tree != NULL;
 }
 
+/* `once` gives access to the search's configuration and to the bits of stored states. False if
+ * memory ran out. */
 bool shortage_begin(struct shortage *s, const struct once *once, uint64_t counter_mask) {
   const struct forget_config *config = &once->config;
   *s = (struct shortage){.once = once, .counter_mask = counter_mask};
@@ -65,6 +72,7 @@ static uint64_t counter_of(const struct shortage *s, uint64_t bits) {
   return bits >> SHORTAGE_SHIFT & s->counter_mask;
 }
 
+/* Deletes a state from the store. False if it stays. */
 static bool forget(const struct shortage *s, uint64_t ref) {
   return once_forget(s->once, ref, once_hash(s->once, ref, NULL, 0));
 }
@@ -77,6 +85,7 @@ uint64_t shortage_bits(const struct shortage *s, uint64_t node) {
   return depth % 2 != 0 ? SHORTAGE_ODD : 0;
 }
 
+/* Sets the depth flags of the open states, after a tree was built from them in mid-search. */
 void shortage_note_open(struct shortage *s) {
   const struct tdtree *tree = s->once->config.tree;
   uint64_t least = UINT64_MAX;
@@ -90,6 +99,7 @@ void shortage_note_open(struct shortage *s) {
   s->level = least; /* the level that is fired next */
 }
 
+/* Records that the expansion of this node has begun, so its state can no longer be dropped. */
 void shortage_note_fired(struct shortage *s, uint32_t node) {
   const struct tdtree_node *at = tdtree_at(s->once->config.tree, node);
   s->level = at->depth;
@@ -200,6 +210,8 @@ static bool gather_candidates(struct shortage *s) {
   return true;
 }
 
+/* Evicts up to n states and returns how many. Falls back to state caching when no open state
+ * can be dropped. */
 uint64_t shortage_evict(struct shortage *s, uint64_t n) {
   uint64_t dropped = 0;
   if (!is_used(s))

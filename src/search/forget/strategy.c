@@ -1,8 +1,18 @@
 /* strategy.c - parses replacement strategies and ranks states by them.
  *
- * State caching uses a strategy to choose which visited states to evict first. It is a list of
- * criteria joined by "+", such as in-degree, depth or age (strategy.h lists them). The tree
- * below is the search tree, in which a state's parent is the state that generated it.
+ * State caching saves memory by evicting visited states, and a strategy chooses which go first:
+ * those of the lowest rank. It is a list of criteria joined by "+", of which the earlier ones
+ * weigh more. The tree below is the search tree, in which a state's parent is the state that
+ * generated it. Each criterion, unless reversed by "-", evicts first:
+ *
+ *   in-degree       states reached by few events
+ *   frequency       states seldom reached since they could be evicted
+ *   out-degree      states with few successors
+ *   near, far       states near to, or far from, the initial ones
+ *   entry           states that were discovered early
+ *   stratified/P/O  states whose depth modulo P is none of the offsets O
+ *   share/N         states that are not the root of a part (see below)
+ *   age, random     within a rank: the oldest state, or any
  *
  * Most criteria are from the literature: Holzmann, "Automated protocol validation in Argos"
  * (1987); Jard and Jeron, "Bounded-memory algorithms for verification on-the-fly" (1991);
@@ -95,6 +105,7 @@ static bool is_used(const struct strategy *s, enum strategy_criterion criterion)
   return s->criteria & (own & counted ? counted : own);
 }
 
+/* Adds the one criterion in [text, end). False if it is unknown, malformed or repeated. */
 static bool parse_part(struct strategy *s, const char *text, const char *end) {
   bool reversed = *text == '-';
   text += reversed;
@@ -127,6 +138,8 @@ static bool parse_part(struct strategy *s, const char *text, const char *end) {
   return false;
 }
 
+/* Parses the text up to its end or a ",", and gives each criterion its field in the rank. On
+ * failure, *why is the message. */
 bool strategy_parse(struct strategy *s, const char *text, const char **why) {
   *s = (struct strategy){0};
   if (*text == '\0' || *text == ',')
@@ -197,6 +210,8 @@ uint32_t strategy_rank(const struct strategy *s, const struct strategy_facts *fa
   return rank;
 }
 
+/* Counts an event into a stored state, in the saturating counter that the store keeps with
+ * it. */
 void strategy_count(const struct strategy *s, const struct store_kind *kind,
                     struct store_work *work, uint64_t ref) {
   uint64_t count = kind->bits(work, ref);
@@ -204,6 +219,7 @@ void strategy_count(const struct strategy *s, const struct store_kind *kind,
     kind->set_bits(work, ref, count + 1);
 }
 
+/* Returns the rank with its in-degree or frequency field updated to `count`. */
 uint32_t strategy_recount(const struct strategy *s, uint32_t rank, uint32_t count) {
   for (uint32_t i = 0; i < s->n; i++) {
     const struct strategy_part *part = &s->part[i];

@@ -28,6 +28,8 @@
 #include "search/tree/heap.h"
 #include "search/tree/node_list.h"
 
+/* The data of the method. `cache` lists the candidates: states that have left the tree and may
+ * be evicted. `widest` is the peak of `members`. */
 struct forget {
   struct cache cache;
   struct heap later;        /* open nodes of higher classes */
@@ -64,12 +66,14 @@ static void unlist(struct forget *f, uint32_t node) {
   at->flags &= (uint8_t)~TDTREE_LISTED;
 }
 
+/* The tree's hook for a node without open descendants: its state becomes a candidate. */
 static bool leaves(void *context, uint32_t node) {
   struct forget *f = context;
   unlist(f, node);
   return cache_add_candidate(&f->cache, node);
 }
 
+/* The tree's hook for an event into a stored state, which the replacement strategy counts. */
 static void matched(void *context, uint64_t ref) {
   struct forget *f = context;
   cache_count(&f->cache, ref);
@@ -142,6 +146,7 @@ static void end_class(struct forget *f) {
   f->members = 0;
 }
 
+/* Puts the persistent states that the last round found into the heap. */
 static bool begin_round(struct forget *f) {
   const struct forget_config *config = &f->cache.config;
   for (uint64_t i = 0; i < f->roots.n; i++) {
@@ -201,6 +206,7 @@ static bool serialize(struct forget *f, struct sink *sink) {
   return true;
 }
 
+/* How many bits the store must keep with each state. */
 static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {
   (void)shape;
   return options->forget.strategy->counter_bits;

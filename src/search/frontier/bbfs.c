@@ -17,6 +17,8 @@ static struct frontier *bbfs_open(const struct frontier_config *config) {
   return levels_open(config, width);
 }
 
+/* The traits say that the order needs the tree of open states and their ancestors, looks
+ * successors up in batches, and fires again those that did not fit in a level. */
 const struct frontier_kind frontier_bbfs = {
     .name = "bbfs",
     .summary = "bounded-width breadth-first search: W states of a level at a time",

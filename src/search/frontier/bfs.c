@@ -5,6 +5,9 @@
  * is the store's handle for a state. The tree of open states exists mainly in searches that
  * delete visited states (search/tree/tdtree.h).
  *
+ * The main loop takes a state from next(), computes its successors and reports them to push().
+ * It looks up the rows that ready() offers, and gives the store's answers to settled().
+ *
  * States are numbered in order of insertion, so a level is a range of numbers. A store whose
  * refs are these numbers already is the queue; otherwise queue.h keeps the open states. Rows
  * are gathered across states to hide the latency of the store's index, but never across levels,
@@ -188,6 +191,7 @@ static void count_back_edges(struct frontier *f, const struct open_range *range)
 
 /* ---- the queue ---- */
 
+/* Queues an open node of the tree. */
 static bool bfs_add(struct frontier *f, uint32_t node) {
   struct search_stats *stats = f->config.stats;
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
@@ -248,6 +252,7 @@ static bool bfs_settled(struct frontier *f, const struct open_range *range) {
   return close_done(f) && fine && advance(f);
 }
 
+/* Hands out the state to expand: a partly expanded one, the root, or the head of the queue. */
 static bool bfs_next(struct frontier *f, struct open *open) {
   if (f->partial) {
     *open = f->open;
@@ -288,6 +293,8 @@ static bool bfs_push(struct frontier *f, const struct open *open, uint32_t from,
   return (f->rows.batch.n > 0 || close_done(f)) && advance(f);
 }
 
+/* True if no expansion is under way. The states from number *first on are then the open
+ * ones. */
 static bool bfs_idle(const struct frontier *f, uint64_t *first) {
   *first = f->expanded;
   return f->root_done && f->rows.batch.n == 0 && !f->partial;
@@ -299,10 +306,12 @@ static uint64_t bfs_first_open(const struct frontier *f) {
 
 /* ---- migration: the states move to a more compact store when memory is short ---- */
 
+/* True if the queue must switch from refs to packed states, because `to` has no usable refs. */
 static bool becomes_packed(const struct frontier *f, const struct store_kind *to) {
   return f->queue.keeps == QUEUE_REFS && (to->has & STORE_HANDLES) == 0;
 }
 
+/* The additional memory that the queue needs for a migration to `to`. */
 static uint64_t bfs_migration_bytes(const struct frontier *f, const struct store_kind *to) {
   uint64_t waiting = f->queue.tail - f->queue.head;
   uint64_t bytes = waiting * pack_bytes(f->pack), freed = waiting * f->queue.item_bytes;
@@ -334,6 +343,7 @@ static bool bfs_begin_migration(struct frontier *f, const struct store_kind *to)
   return true;
 }
 
+/* If the queue was only a range of numbers, adds each migrated open state to the new one. */
 static bool bfs_state_migrated(struct frontier *f, uint64_t old_ref, uint64_t ref,
                                const uint8_t *row, uint32_t length) {
   if (f->failed)

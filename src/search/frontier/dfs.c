@@ -236,6 +236,8 @@ static __attribute__((noinline)) void backtrack(struct frontier *f) {
     f->range = (struct open_range){&f->taken, 0, 0, .request = OPEN_PUT};
 }
 
+/* Offers the rows that are to be looked up in the store now. False if a state must be expanded
+ * first. */
 static bool dfs_ready(struct frontier *f, bool flush, struct open_range *range) {
   (void)flush;
   if (f->phase == BACKTRACK)
@@ -303,6 +305,7 @@ static bool dfs_settled(struct frontier *f, const struct open_range *range) {
                                     : enter(f, &rows->batch.edge[first], rows->ref[first]);
 }
 
+/* Hands out the state to expand: the one just entered, or the top one if it has events left. */
 static bool dfs_next(struct frontier *f, struct open *open) {
   if (f->phase != ENTERED) {
     if (stack_top(&f->stack) != STACK_PARTIAL)
@@ -321,6 +324,7 @@ static bool dfs_next(struct frontier *f, struct open *open) {
   return true;
 }
 
+/* Takes that state's successors. Unless `done`, the stack records where its events continue. */
 static bool dfs_push(struct frontier *f, const struct open *open, uint32_t from, bool done) {
   stack_take_cursor(&f->stack);
   if (!done && !stack_put_cursor(&f->stack, open->cursor))
@@ -343,11 +347,13 @@ static void dfs_likely(struct frontier *f, const struct open_range *range, uint3
   open->into->batch.n = 0;
 }
 
+/* The hashes of the rows that will be looked up after backtracking, for prefetching. */
 static uint32_t dfs_upcoming_hashes(const struct frontier *f,
                                     uint64_t hash[FRONTIER_PREFETCH_MAX]) {
   return stack_upcoming_hashes(&f->stack, hash, FRONTIER_PREFETCH_MAX);
 }
 
+/* The events on the stack, for a counterexample. */
 static uint64_t dfs_path(const struct frontier *f, struct ts_event *event) {
   return stack_path(&f->stack, event);
 }

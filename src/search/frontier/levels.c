@@ -3,6 +3,11 @@
  * A level is a group of states at one depth that wait to be expanded. Each is held as its node
  * in the tree of open states (search/tree/tdtree.h). A row is one successor state in a batch.
  *
+ * The main loop takes a state from next(), fires its events (transitions) and reports the rows
+ * to push(). It looks up the rows that ready() offers in the store of visited states, and gives
+ * the answers to settled(). The root is a virtual state whose successors are the initial
+ * states.
+ *
  * After Evangelista and Kristensen, "Search-order independent state space caching", section
  * 5.1. The states of the top level are expanded in sequence, and their new successors fill the
  * next level. That one becomes the top when it is full or the current level is finished. If a
@@ -163,6 +168,7 @@ static void leave_level(struct frontier *f) {
   f->fired = f->n_levels > 0 ? top(f)->head : 0;
 }
 
+/* Adds an open node to the level being filled. */
 static bool append(struct frontier *f, uint32_t node) {
   struct search_stats *stats = f->config.stats;
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
@@ -259,6 +265,8 @@ static inline void prefetch_node(const struct frontier *f) {
     prefetch_write(tdtree_at(f->config.tree, f->items.at[f->fired + AHEAD]));
 }
 
+/* Hands out the state to expand, after moving to the next or the previous level if the top one
+ * is finished. False if none is left. */
 bool levels_next(struct frontier *f, struct open *open) {
   open_clear(open, &f->rows);
   if (!f->root_done) {
@@ -292,6 +300,8 @@ bool levels_next(struct frontier *f, struct open *open) {
   return true;
 }
 
+/* Records that `open` was fired into the batch, completely if `done`. The number STORE_NONE is
+ * the root. */
 bool levels_push(struct frontier *f, const struct open *open, uint32_t from, bool done) {
   uint32_t n = f->rows.batch.n;
   (void)from;

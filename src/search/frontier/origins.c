@@ -3,6 +3,10 @@
  * For each state in the breadth-first queue, it holds the action (a step of a process, or a
  * rendezvous) that first reached the state. Reductions such as edge-lean search decide by it
  * what to skip. The ring is indexed by state number.
+ *
+ * The states from number `head` to o->end - 1 are in the queue, and the capacity is a power of
+ * two. A row is one successor state in a batch. A reduced expansion is one in which partial
+ * order reduction skipped events.
  */
 #include "search/frontier/origins.h"
 
@@ -12,6 +16,7 @@ static size_t bytes_of(const struct origins *o, uint64_t capacity) {
   return capacity * (o->wide ? sizeof(uint32_t) : sizeof(uint16_t));
 }
 
+/* ORIGINS_NARROW and ORIGINS_WIDE are the action masks of 2-byte and 4-byte entries. */
 bool origins_open(struct origins *o, const struct ts_shape *shape, struct budget *budget) {
   *o = (struct origins){.budget = budget, .wide = shape->n_actions >= ORIGINS_NARROW};
   o->at = budget_alloc(budget, BUDGET_OPEN, bytes_of(o, FIRST_CAPACITY));
@@ -53,8 +58,8 @@ static bool grow(struct origins *o, uint64_t head, uint64_t open) {
   return true;
 }
 
-/* Every row's action is written, and overwritten if the row is not new, because a branch would
- * be unpredictable. */
+/* Appends the actions of the new states among these rows. Every row's action is written, and
+ * overwritten if the row is not new, because a branch would be unpredictable. */
 bool origins_add(struct origins *o, const struct open_range *range, uint64_t head) {
   const struct rows *rows = range->rows;
   const struct ts_edge *edge = rows->batch.edge;
@@ -79,6 +84,7 @@ bool origins_add(struct origins *o, const struct open_range *range, uint64_t hea
   return true;
 }
 
+/* Saves the entries of the queued states in a checkpoint, or loads them. */
 bool origins_serialize(struct origins *o, uint64_t head, struct sink *sink) {
   uint64_t end = o->end;
   sink_pass(sink, &end, sizeof end);

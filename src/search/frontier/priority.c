@@ -4,6 +4,11 @@
  * measured key is the value of the user's expression. A gain scores the memory that expanding a
  * state frees under --forget pseudo-root (search/forget/gain.c).
  *
+ * An open state is one that is still to be expanded. It is held as its node in the tree of open
+ * states and their ancestors. The main loop takes a state from next() and reports its
+ * successors, the rows, to push(). It looks up the rows that ready() offers in the store of
+ * visited states, and gives the answers to settled().
+ *
  * A measured or random key is fixed when the state is discovered; these keys go into a heap,
  * where ties go to the older state. Pseudo-root gains change while a state waits, and go into a
  * bucket queue. Each state is fully expanded before the next, and its successors form one
@@ -88,6 +93,7 @@ static uint32_t take(struct frontier *f) {
   return node;
 }
 
+/* Queues a node and updates the peak statistics. */
 static bool enter(struct frontier *f, uint32_t node, const uint8_t *row, uint32_t length) {
   struct search_stats *stats = f->config.stats;
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
@@ -100,12 +106,14 @@ static bool enter(struct frontier *f, uint32_t node, const uint8_t *row, uint32_
   return true;
 }
 
+/* Marks the node being expanded as finished, so that it may leave the tree. */
 static bool close_current(struct frontier *f) {
   uint32_t node = f->node;
   f->node = TDTREE_NONE;
   return node == TDTREE_NONE || tdtree_close_nodes(f->config.tree, &node, 1);
 }
 
+/* Queues the new states among the rows, and closes their parent if it has no more events. */
 bool priority_settled(struct frontier *f, const struct open_range *range) {
   struct rows *rows = range->rows;
   const struct ts_batch *batch = &rows->batch;
@@ -120,6 +128,8 @@ bool priority_settled(struct frontier *f, const struct open_range *range) {
   return (!f->done || close_current(f)) && fine;
 }
 
+/* Hands out the state to expand. The first is a virtual root, with the number STORE_NONE, whose
+ * successors are the initial states. */
 bool priority_next(struct frontier *f, struct open *open) {
   open_clear(open, &f->rows);
   open->cursor = f->cursor;
@@ -136,6 +146,7 @@ bool priority_next(struct frontier *f, struct open *open) {
   return true;
 }
 
+/* Records that `open` was fired, completely if `done`; otherwise next() continues it. */
 bool priority_push(struct frontier *f, const struct open *open, uint32_t from, bool done) {
   uint32_t n = f->rows.batch.n;
   (void)from;
@@ -146,6 +157,7 @@ bool priority_push(struct frontier *f, const struct open *open, uint32_t from, b
   return n > 0 || !done || close_current(f);
 }
 
+/* Queues an open node that comes from outside, and not from an expansion by this order. */
 bool priority_add(struct frontier *f, uint32_t node) {
   uint32_t length = tdtree_state(f->config.tree, node, f->row);
   return enter(f, node, f->row, length);

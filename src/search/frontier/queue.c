@@ -4,6 +4,9 @@
  * is the store's handle for the state (its ref), the packed state itself, or its node in the
  * tree of open states.
  *
+ * q->keeps says which of these an item is. q->head and q->tail count the items taken and added,
+ * while q->read and q->write point into the blocks. One used block is kept as a spare.
+ *
  * Blocks start small and double in size, so a small search takes little memory and a large one
  * seldom allocates. An item never spans two blocks.
  */
@@ -53,6 +56,8 @@ bool queue_open(struct queue *q, const struct frontier_config *config) {
                        config->shape);
 }
 
+/* Opens the queue that replaces the current one when the visited states migrate to a store of
+ * this kind. */
 bool queue_open_for(struct queue *q, const struct store_kind *kind,
                     const struct ts_shape *shape, struct budget *budget) {
   *q = (struct queue){.kind = kind, .budget = budget};
@@ -120,6 +125,7 @@ static bool extend(struct queue *q) {
   return true;
 }
 
+/* Appends a state. For QUEUE_NODES, `ref` is its node. False if memory ran out. */
 bool queue_add(struct queue *q, uint64_t ref, const uint8_t *row, uint32_t length) {
   if ((size_t)(q->end - q->write) < q->item_bytes && !extend(q))
     return false;
@@ -157,6 +163,7 @@ static void prefetch_node(const struct queue *q) {
   prefetch_write(tdtree_at(q->tree, node));
 }
 
+/* Reads the first item, and puts its state into `row` and its description into *open. */
 void queue_read(struct queue *q, uint8_t *row, struct open *open) {
   assert(q->first && (q->first != q->last || q->read < q->write));
   if (q->first != q->last && q->read == q->first->end)
@@ -211,6 +218,7 @@ static bool load_items(struct queue *q, struct sink *sink) {
   return sink_is_ok(sink);
 }
 
+/* Saves the queue in a checkpoint, or loads it. */
 bool queue_serialize(struct queue *q, const struct ts_shape *shape, struct sink *sink) {
   uint32_t keeps = q->keeps;
   sink_section(sink, "queue");

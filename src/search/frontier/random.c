@@ -2,6 +2,9 @@
  *
  * This is the search order `random`. An open state is one that is still to be expanded;
  * priority.c keeps them in a heap by that key.
+ *
+ * The traits say that the order needs the tree of open states and their ancestors, and looks
+ * successors up in batches.
  */
 #include "search/frontier/priority.h"
 

@@ -53,6 +53,7 @@ struct pilot {
   struct budget *budget;
 };
 
+/* Allocates the pilot's arrays in one block. pilot_close() is needed even on failure. */
 static bool pilot_open(struct pilot *p, const struct ts *ts, struct budget *budget) {
   const struct ts_shape *shape = ts->shape;
   uint32_t stride = ts_stride(shape), slots = shape->n_slots + (shape->n_slots == 0);
@@ -134,6 +135,7 @@ static void put_aside(struct pilot *p, const uint8_t *row, uint32_t length) {
   p->length[at] = length;
 }
 
+/* Moves a state from the pool into p->row, and returns its length. */
 static uint32_t take(struct pilot *p, uint32_t at) {
   uint32_t stride = ts_stride(p->ts->shape), length = p->length[at];
   memcpy(p->row, p->aside + (size_t)at * stride, stride);
@@ -249,6 +251,8 @@ static bool add_slot(const struct pilot *p, struct measure *measure, uint32_t sl
   return measure_add_range(measure, slot, descending, least, most);
 }
 
+/* Adds slots to an empty measure while at most percent[level] of the sampled events regress.
+ * False if memory ran out. */
 bool derive_progress(struct measure *measure, uint32_t level, struct budget *budget) {
   static const uint32_t percent[] = {0, 1, 2, 5, 10, 20};
   struct pilot p;

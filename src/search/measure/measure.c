@@ -22,11 +22,14 @@ static bool add(struct measure *m, struct measure_part part, int64_t most) {
   return true;
 }
 
+/* Appends the user's expression number `which`, with its known range. */
 bool measure_add_expression(struct measure *m, uint32_t which) {
   const struct ts_measure *from = &m->ts->shape->measure[which];
   return add(m, (struct measure_part){.expression = which, .least = from->min}, from->max);
 }
 
+/* Appends a slot with the whole range of its type. If `descending`, a lower value gives a
+ * higher key. */
 bool measure_add_slot(struct measure *m, uint32_t slot, bool descending) {
   const struct ts_slot *s = &m->ts->shape->slot[slot];
   int64_t span = s->bits == 0 ? 0 : (int64_t)(UINT64_MAX >> (64 - s->bits));
@@ -34,6 +37,7 @@ bool measure_add_slot(struct measure *m, uint32_t slot, bool descending) {
   return measure_add_range(m, slot, descending, least, least + span);
 }
 
+/* Appends a slot whose values are expected in [least, most], which may take fewer bits. */
 bool measure_add_range(struct measure *m, uint32_t slot, bool descending, int64_t least,
                        int64_t most) {
   return add(m,

@@ -20,10 +20,13 @@ enum {
   COPY_POLL = 1 << 10             /* calls of list() between two polls of the clock */
 };
 
+/* True if a migration to `kind` must be such a copy. STORE_LISTS marks a store that can list
+ * its refs, and in which states with close refs are similar. */
 bool search_must_copy(const struct search *s, const struct store_kind *kind) {
   return (s->store_kind->has & STORE_LISTS) && (kind->has & STORE_EXACT);
 }
 
+/* Hashes the first n states in the migration's buffer (its rows), for the new store. */
 void search_hash_migrating(struct search *s, uint32_t n) {
   struct rows *rows = &s->migration.rows;
   for (uint32_t i = 0; i < n; i++)
@@ -59,6 +62,8 @@ static bool put_rows(struct search *s, const struct target *to, uint32_t n) {
   return to->kind->put(to->work, &s->migration.rows, 0, n) == n;
 }
 
+/* Shows the n buffered states to the search algorithm, so that it can replace the refs that it
+ * holds. */
 static bool notify_engine(struct search *s, uint32_t n) {
   struct worker *w = s->worker;
   const struct rows *rows = &s->migration.rows;

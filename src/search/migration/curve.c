@@ -36,16 +36,22 @@ static const double CURVE_LINEAR = 0.9;
  * store without an index. */
 static const double CURVE_PREDICTED = 1.05, CURVE_INDEX = 1.12, CURVE_OTHER = 1.25;
 
+/* Starts a curve for a target of `states`. The first measurement is at the highest octave that
+ * has enough states. */
 void curve_begin(struct curve *c, const struct store_kind *kind, uint64_t states) {
   *c = (struct curve){.states = states, .has_index = (kind->has & STORE_GETS) != 0};
   while (states >> (c->octave + 1) >= CURVE_MIN_STATES)
     c->octave++;
 }
 
+/* The number of states at which to measure next. STORE_NONE once the target was measured, which
+ * the octave CURVE_OCTAVES stands for. */
 uint64_t curve_next(const struct curve *c) {
   return c->octave == CURVE_OCTAVES ? STORE_NONE : c->states >> c->octave;
 }
 
+/* Records the size of a store that has reached curve_next() states, split into its hash index
+ * and the rest. */
 void curve_measure(struct curve *c, const struct store_kind *kind, const struct store *store) {
   struct store_usage usage;
   kind->usage(store, &usage);
@@ -58,6 +64,7 @@ void curve_measure(struct curve *c, const struct store_kind *kind, const struct 
   c->points++;
 }
 
+/* The number of states at the latest measurement; 0 if there are too few for an estimate. */
 uint64_t curve_seen(const struct curve *c) {
   return c->points < CURVE_MIN_POINTS ? 0 : c->states >> c->last;
 }

@@ -3,6 +3,10 @@
  * When memory is short, the visited states migrate to a more compact store (move.c). Which
  * exact store is smallest depends on the model, so it is measured.
  *
+ * A store is a representation of the set of visited states, such as whole vectors, tree
+ * compression or a minimised automaton, and a kind is one implementation. It is exact if it
+ * never takes a new state for a visited one. Rows are a buffer of states.
+ *
  * The first stored states are put into an empty store of each kind, and its growth is
  * extrapolated to all states (curve.h). docs/benchmarks/stores.md compares the estimates with
  * real sizes, as measured by bench/estimates.py.
@@ -81,6 +85,7 @@ static bool try_store(struct estimate *e, const struct store_kind *kind, struct 
   return ok && curve_seen(curve) > 0;
 }
 
+/* Inserts a store's extrapolated bytes per state into the result's list, smallest first. */
 void search_add_estimate(struct search_result *result, const struct store_kind *kind,
                          const struct curve *curve) {
   const double states = (double)curve->states;
@@ -98,7 +103,8 @@ static bool can_enumerate(const struct store_kind *kind) {
   return (kind->has & needs) == needs && !(kind->has & STORE_REBUILDS);
 }
 
-/* Estimates each store from at most `max` states. */
+/* Estimates each store from at most `max` states, except those of a fixed size (`sized`) and
+ * those that rebuild states by firing events. */
 static void estimate(struct search *s, uint64_t max) {
   struct estimate e = {.search = s, .states = s->worker->stats.stored};
   struct curve curve;
@@ -118,6 +124,8 @@ static void estimate(struct search *s, uint64_t max) {
   budget_trim();
 }
 
+/* Makes the estimates, once per search and within half of the free memory. True if there are
+ * any. */
 bool search_estimate_stores(struct search *s) {
   uint64_t stored = s->worker->stats.stored;
   if (s->migration.estimated || !s->options->store.migrates || stored < ESTIMATE_MIN_STATES)
@@ -141,6 +149,7 @@ uint32_t search_note_growth(void *worker, struct rows *rows, uint32_t from, uint
   return to;
 }
 
+/* The estimated bytes per state in this store, or 0 if there is no estimate. */
 double search_estimated(const struct search_result *r, const struct store_kind *kind) {
   for (uint32_t i = 0; i < r->n_estimates; i++)
     if (r->estimate[i].kind == kind)
@@ -148,6 +157,8 @@ double search_estimated(const struct search_result *r, const struct store_kind *
   return 0;
 }
 
+/* Whether the search could have started with this store. Cycle searches and parallel searches
+ * rule some out. */
 bool search_allows_store(const struct search *s, const struct store_kind *kind) {
   struct search_options options = *s->options;
   if (!(s->worker->engine->needs & ENGINE_CYCLES) && !s->is_partition)

@@ -56,6 +56,8 @@ static bool can_follow(const struct search *s, const struct store_kind *kind) {
          (!search_must_copy(s, kind) || s->options->store.migrate_after == 0);
 }
 
+/* The target of the first permitted route from the current store, or NULL. `compact` and
+ * `bitline` are the lossy stores, which keep only hashes or bits of them. */
 static const struct store_kind *usual_next(const struct search *s) {
   for (uint32_t i = 0; i < sizeof routes / sizeof *routes; i++)
     if (strcmp(routes[i].from, s->store_kind->name) == 0 &&
@@ -77,6 +79,8 @@ void search_schedule_check(struct search *s) {
   s->migration.check_at = next < s->migration.at ? next : s->migration.at;
 }
 
+/* Chooses the target of the next migration, and the number of states that forces it under
+ * --move-after. */
 void search_choose_next_store(struct search *s) {
   s->migration.next = usual_next(s);
   if (!s->options->store.allow_lossy && s->result->n_migrations == 0)
@@ -209,6 +213,8 @@ static bool open_target(struct search *s, const struct store_kind *kind, struct 
   return search_open_store(s->worker, kind, &config, target, work);
 }
 
+/* Replaces the refs of rows that the old store answered by those of the new one, and keeps the
+ * answers (new or old). */
 void search_refresh_refs(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++) {
     const uint8_t answer = rows->answer[i];
@@ -315,6 +321,8 @@ static bool copy(struct search *s, const struct store_kind *kind) {
   return !s->result->migration_failed;
 }
 
+/* Migrates to the next store. Rows [from, to), if any, were looked up but have not reached the
+ * frontier yet. False if no migration is possible or states were lost. */
 bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
   const struct store_kind *kind = s->migration.next;
   if (kind == NULL || kind == s->migration.refused || s->migration.is_running || s->stop)
@@ -332,6 +340,7 @@ bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t
   return ok;
 }
 
+/* Called when the frontier or the engine runs out of memory. True if a migration succeeded. */
 bool worker_reclaim(struct worker *w) {
   const struct open_range *asked = w->settling;
   return asked == NULL ? search_migrate(w->search, NULL, 0, 0)

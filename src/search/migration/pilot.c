@@ -27,6 +27,7 @@ static bool should_continue(void *context, const struct search_stats *figures) {
   return !clock_stop_requested();
 }
 
+/* Searches the model again with this store, and records in `curve` how its size grows. */
 static void run_pilot(const struct ts *ts, const struct search_options *options,
                       const struct store_kind *kind, struct curve *curve, double seconds,
                       struct budget *budget) {
@@ -84,6 +85,7 @@ static void run_pilots(const struct ts *ts, const struct search_options *options
   }
 }
 
+/* The entry point of a search: runs it, and then the pilots if it ran out of memory. */
 void search_run(const struct ts *ts, const struct search_options *options,
                 struct budget *budget, struct search_result *result) {
   const double began = clock_now();

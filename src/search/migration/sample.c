@@ -86,6 +86,7 @@ static bool has_room(const struct sample *s) {
   return s->rows->n < s->limit && !worker_is_overdue(s->search->worker);
 }
 
+/* Adds the successors of sampled state i. */
 static void expand(struct sample *s, uint32_t i) {
   struct ts_event cursor = {0, 0};
   const uint8_t *row = s->rows->rows + i * s->rows->stride;
@@ -131,6 +132,7 @@ static void jump(struct sample *s, uint8_t *row, struct ts_edge *edge) {
   *edge = s->rows->edge[i];
 }
 
+/* Fills the rest of the sample from a random walk of bounded length. */
 static void walk(struct sample *s) {
   uint8_t *here = s->fired.rows + SAMPLE_BATCH * s->fired.stride;
   uint8_t *next = here + s->fired.stride;
@@ -177,6 +179,8 @@ static void fill_rows(struct search *s, struct ts_batch *rows) {
   }
 }
 
+/* Collects up to `max` reachable states in `rows`, a block of *bytes bytes. False if memory ran
+ * out. */
 bool search_open_sample(struct search *s, uint32_t max, struct ts_batch *rows, size_t *bytes) {
   *rows = (struct ts_batch){.n = 0};
   if (!open_rows(s, rows, max, bytes))
@@ -196,6 +200,8 @@ bool search_open_halves(struct search *s) {
   return s->halves != NULL;
 }
 
+/* Opens a store of this kind, and in *work the worker's handle for using it. False if memory
+ * ran out. */
 bool search_open_store(struct worker *w, const struct store_kind *kind,
                        const struct store_config *requested, struct store **opened,
                        struct store_work **work) {

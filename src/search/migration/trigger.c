@@ -4,6 +4,9 @@
  * of memory can continue (move.c). The compiler below is the C compiler, which may be compiling
  * the model while the search runs.
  *
+ * The budget is the memory limit of the search. An exact store keeps every state, while a lossy
+ * one may miss some. A copy is a migration that builds the new store beside the old one.
+ *
  * A migration is due shortly before memory runs out: when the next growth of the store's table
  * would leave too little, because the queue cannot ask for a migration when it finds no memory.
  * One from an exact to a lossy store is put off longest, since the search may yet fit.
@@ -30,6 +33,8 @@ enum {
 static const uint64_t TRIGGER_COMPILER = UINT64_C(128) << 20;
 static const struct timespec TRIGGER_WAIT = {.tv_nsec = 5000000};
 
+/* If at most `bytes` are left because the compiler is running, waits up to about a second for
+ * it, and then stops it. */
 void search_await_memory(struct search *s, uint64_t bytes) {
   for (uint32_t waits = 0; budget_left(s->budget) <= bytes &&
                            budget_used(s->budget, BUDGET_CODE) > TRIGGER_COMPILER && !s->stop &&
@@ -75,11 +80,13 @@ static bool is_memory_short(struct search *s) {
           (real <= limit / 2 && real <= needed + margin / 2));
 }
 
+/* A point of the trend: the numbers of stored states and of those not yet expanded. */
 static struct search_trend trend_now(const struct search *s) {
   const struct search_stats *f = &s->worker->stats;
   return (struct search_trend){f->stored, f->stored > f->visited ? f->stored - f->visited : 0};
 }
 
+/* Keeps the last two points, so that trend[0] lies some way back. */
 static void note_trend(struct search *s) {
   struct search_trend *trend = s->migration.trend;
   const struct search_trend now = trend_now(s);
@@ -115,6 +122,8 @@ static void poll_memory(struct search *s) {
     search_migrate(s, NULL, 0, 0);
 }
 
+/* Called at the scheduled numbers of stored states. migration.at is the number at which
+ * --move-after forces a migration. */
 void search_migrate_if_due(struct search *s) {
   if (s->worker->stats.stored >= s->migration.at)
     search_migrate(s, NULL, 0, 0);

@@ -4,6 +4,10 @@
  * evicts visited states to save memory, except those in the tree: the open states and their
  * ancestors. A state stays in the tree while it has references.
  *
+ * A node is a state's entry in the tree. A row is a successor state sent to its owner, and a
+ * note is a short control message. Partitions work in synchronous rounds; t->sum adds up their
+ * counts after the last one.
+ *
  * Evangelista and Kristensen, "Search-order independent state caching", section 4.2. Each
  * partition has its own tree of open states and its own cache. A state that was first reached
  * from another partition is a root there, and one of two schemes ensures termination:
@@ -32,6 +36,7 @@ static bool queue_unref(void *partition, struct ts_event event) {
   return true;
 }
 
+/* Makes the tree report its roots when they leave, and starts without a limit on the cache. */
 void caching_open(struct partition *p) {
   struct tdtree *nodes = tree_nodes(&p->search);
   nodes->remote_leaves = queue_unref;
@@ -50,6 +55,8 @@ static uint64_t share_of_size(const struct partition *p) {
   return tree_nodes(&p->search)->n + spare / n + (p->me < spare % n);
 }
 
+/* Before a round stores its rows: limits the cache to the partition's share, or to what its
+ * memory allows. */
 void caching_set_capacity(struct partition *p) {
   if (p->search.tree->max_stored < p->at.capacity) /* the tree has found that memory is short */
     p->at.max_capacity = p->search.tree->max_stored;
@@ -79,6 +86,7 @@ void caching_link(struct partition *p, uint32_t n, uint64_t depth) {
   }
 }
 
+/* Handles a note from another partition: adds a reference to the node, or releases one. */
 void caching_receive(struct partition *p, enum wire_note kind, uint64_t node) {
   struct tdtree *nodes = tree_nodes(&p->search);
   if (kind == WIRE_KEEPS)
@@ -87,6 +95,7 @@ void caching_receive(struct partition *p, enum wire_note kind, uint64_t node) {
     search_limit(&p->search, SEARCH_MEMORY);
 }
 
+/* Sends queued releases until a message buffer is full. */
 void caching_send_unrefs(struct partition *p) {
   for (; p->n_unrefs > 0; p->n_unrefs--, p->at.unrefs++) {
     const uint64_t unref = p->unref[p->n_unrefs - 1];

@@ -5,6 +5,9 @@
  * `nth`, which of the parent's successors the state was. A row is a successor state that a
  * partition receives.
  *
+ * Entry k belongs to the partition's state number k. l->code holds the entries, and l->block
+ * the offset of each block in it. An initial state has the parent STORE_NONE.
+ *
  * Rows arrive in runs from one sender, in which the parents' numbers increase in small steps.
  * An entry is a byte with that step in its high nibble and nth in its low nibble. ESCAPE in a
  * nibble means that varints follow: for the parent, either twice the step, or twice the
@@ -22,6 +25,7 @@
  * CHUNK rows are filtered at once. */
 enum { BLOCK = 256, ESCAPE = 15, MAX_ENTRY_BYTES = 1 + 3 * 10, CHUNK = 256 };
 
+/* Writes a varint: seven bits per byte, lowest first, with the top bit set if more follow. */
 static uint8_t *put_number(uint8_t *at, uint64_t number) {
   for (; number >= 0x80; number >>= 7)
     *at++ = (uint8_t)(number | 0x80);
@@ -113,6 +117,7 @@ bool lineage_add(struct lineage *l, const struct rows *rows, uint32_t from, uint
   return true;
 }
 
+/* The link of a state, decoded from the start of its block. */
 struct lineage_step lineage_get(const struct lineage *l, uint64_t number) {
   const uint8_t *at = l->code + l->block[number / BLOCK];
   struct lineage_step step = {0};

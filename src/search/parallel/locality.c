@@ -38,6 +38,7 @@ struct choice {
   uint32_t *load; /* by partition */
 };
 
+/* Counts, for each byte of the state vector, the events from sampled states that change it. */
 static void count_changes(struct choice *c) {
   const struct ts *ts = c->team->whole.ts;
   struct worker *w = &c->partition->worker;
@@ -99,6 +100,7 @@ static uint32_t take_half(struct choice *c, bool is_front) {
   return n;
 }
 
+/* Sets the mask to the half with more values. False if it spreads the sample too unevenly. */
 static bool take_larger_half(struct choice *c) {
   const uint32_t front = take_half(c, true);
   if (take_half(c, false) < front)

@@ -4,6 +4,10 @@
  * arc in the set reaches and those without a predecessor in it. The states are divided among
  * partitions, which exchange successors in synchronous rounds.
  *
+ * The team is all partitions together, and t->sum adds up what they reported after the last
+ * round. A step of a path is given as `nth`, the index of the successor taken, until
+ * trace_follow() replays it to find the real events.
+ *
  * This file runs the algorithm of cycles/owcty.c in passes of several rounds each (sweep.h). If
  * the set does not become empty, one more pass gives each of its states a predecessor. That is
  * the source of an accepting arc for the states where the pass begins, and otherwise the state

@@ -6,6 +6,12 @@
  * partition stores the rows (successor states) that were sent to it, expands states, and sends
  * their successors to their owners.
  *
+ * Partitions run in threads or in MPI processes (ranks). Every rank runs this code as a
+ * coordinator and decides by the same summed statuses, so all agree without a master.
+ * `keeps_nodes` means state caching, which evicts visited states but keeps a tree of the
+ * unexpanded ones and their ancestors. t->mask, if present, selects the bits of a state that
+ * decide its owner.
+ *
  * Each level is complete before the next begins, so depths and shortest counterexamples are
  * those of a sequential search. The round that stores the last rows of a level already expands
  * the next.
@@ -67,6 +73,7 @@ static bool serialize_whole(struct team *t, struct sink *sink) {
   return fine;
 }
 
+/* Writes a checkpoint. `whole` is the first member of its team. */
 static void save(struct search *whole, struct sink *sink) {
   struct team *t = (struct team *)(void *)whole;
   serialize_whole(t, sink);
@@ -151,6 +158,8 @@ static bool is_abandoned(struct team *t, uint32_t opened) {
   return worker_is_overdue(&t->worker) && (opened >= 2 || !saves);
 }
 
+/* Divides the memory among this process's partitions and opens them, from a checkpoint if the
+ * search is resumed. */
 static bool open_partitions(struct team *t) {
   struct sink *resume = t->whole.options->checkpoint.resume;
   if (!(resume != NULL ? serialize_whole(t, resume) : choose_halves(t)) ||
@@ -167,6 +176,8 @@ static bool open_partitions(struct team *t) {
   return resume == NULL || sink_commit(resume);
 }
 
+/* Sets up the transport and the partitions. transport_all() is true only if its argument is
+ * true in all ranks, so they fail together. */
 static bool open_team(struct team *t) {
   struct search *s = &t->whole;
   const struct search_parallel_options *asked = &s->options->parallel;
@@ -298,6 +309,7 @@ static void finish(struct team *t) {
   stats_finish(t);
 }
 
+/* The entry point: runs a parallel search of `ts` and fills in the result. */
 void parallel_run(const struct ts *ts, const struct search_options *options,
                   struct budget *budget, struct search_result *result) {
   const struct search_parallel_options *asked = &options->parallel;

@@ -3,6 +3,10 @@
  * A parallel search divides the states among partitions, which run in threads or MPI ranks.
  * They form a team, and a coordinator in each process directs them in synchronous rounds.
  *
+ * A row is a successor state. p->fired holds those to be sent to their owners, through one box
+ * (message buffer) per partition, and p->arrived those received. p->at is the partition's
+ * position in the search.
+ *
  * A partition is a search of its own. It has the options of the whole, adjusted where they
  * refer to all states. It reports no progress itself; the coordinator reads its status.
  */
@@ -41,6 +45,7 @@ static bool may_continue(void *context, const struct search_stats *stats) {
   return !clock_stop_requested();
 }
 
+/* True if this partition owns the state. The worker is the first member of its partition. */
 static bool owns(const struct worker *w, const uint8_t *row, uint64_t raw) {
   const struct partition *p = (const struct partition *)(const void *)w;
   return wire_owner(p->team, row, raw) == p->me;
@@ -69,6 +74,8 @@ static uint32_t keep_parents(void *partition, struct rows *rows, uint32_t from, 
   return !put || lineage_add(&p->lineage, rows, from, to) ? to : from;
 }
 
+/* The options of the whole, with the store's sizes divided among the partitions. What concerns
+ * all states, such as their limits and the cache size, is left to the coordinator. */
 static struct search_options options_of(struct partition *p) {
   const struct search_options *whole = p->team->whole.options;
   struct search_options options = *whole;
@@ -142,6 +149,7 @@ static bool serialize_words(struct partition *p, struct sink *sink, enum budget_
   return fine;
 }
 
+/* Saves or loads what a partition has beyond a sequential search. */
 static bool serialize_own(struct partition *p, struct sink *sink) {
   sink_section(sink, "partition");
   sink_expect(sink, p->me, "belongs to another rank");
@@ -185,6 +193,8 @@ static bool open_rows(struct partition *p) {
          waiting_open(p);
 }
 
+/* Opens the partition's search, with the hooks that make it part of a team, and loads it if the
+ * search is resumed. */
 static bool open_search(struct partition *p) {
   const struct team *t = p->team;
   const struct search_options *whole = t->whole.options;
@@ -219,6 +229,7 @@ static bool open_search(struct partition *p) {
   return whole->checkpoint.resume == NULL || serialize_own(p, whole->checkpoint.resume);
 }
 
+/* Opens partition i with its own share of the memory. It must be closed even on failure. */
 bool partition_open(struct team *t, uint32_t i) {
   struct budget *budget = budget_share(t->whole.budget, t->share);
   struct partition *p =

@@ -4,6 +4,10 @@
  * row is one successor state, and is sent to the partition that owns it in a box, a message
  * buffer of limited size.
  *
+ * The team is all partitions together, and t->orders holds the instructions for this round. A
+ * level is the states at one depth. p->at.taken counts the states that the partition has
+ * expanded, and p->at.level_end is that count at the end of the level.
+ *
  * It stores the rows that have arrived, and then expands states of the current level until a
  * box is full. Both halves are made of the steps of a sequential search (step.h).
  */
@@ -66,6 +70,7 @@ static bool note_targets(struct partition *p) {
   return true;
 }
 
+/* Inserts the arrived rows into the store, checks them, and queues the new states. */
 static void put(struct partition *p, uint64_t depth) {
   struct worker *w = &p->worker;
   struct open_range range = {&p->arrived, 0, p->arrived.batch.n, OPEN_PUT, .depth = depth};
@@ -112,6 +117,7 @@ static void set_limits(struct partition *p) {
     p->refuses = SEARCH_MAX_DEPTH;
 }
 
+/* The first half of a round: reads the boxes and stores their rows. */
 void round_store(struct partition *p) {
   const struct team *t = p->team;
   if (t->orders.only != TS_NONE && t->orders.only != p->me)
@@ -128,6 +134,7 @@ void round_store(struct partition *p) {
 
 /* ---- expanding ---- */
 
+/* Flags the rows from `from` on whose events are accepting, for the cycle search. */
 static void tag_accepting(struct partition *p, const struct open *open, uint32_t from) {
   const struct ts *ts = p->search.ts;
   const struct ts_code *code = ts_code(ts);
@@ -249,6 +256,8 @@ static void follow_judge(struct partition *p) {
     }
 }
 
+/* The second half: expands states and sends their successors until a box is full or nothing is
+ * left to fire. */
 void round_expand(struct partition *p) {
   struct worker *w = &p->worker;
   const uint64_t taken = p->at.taken;
@@ -273,6 +282,8 @@ void round_search(struct partition *p) {
   round_expand(p);
 }
 
+/* After an error: looks for a deadlock in the rest of the level, which would have a shorter
+ * counterexample. */
 void round_finish_level(struct partition *p) {
   struct worker *w = &p->worker;
   const uint64_t errors = w->stats.errors;

@@ -2,6 +2,10 @@
  *
  * A parallel search divides the states among partitions, which run in threads or MPI ranks and
  * count separately. The result reports them as one search.
+ *
+ * The team is all partitions together, and t->whole is the search that holds their result. A
+ * level is the states at one breadth-first depth, and t->level_end[i] counts the states up to
+ * level i. All ranks must call the functions that use transport_merge() together.
  */
 #include "search/parallel/team.h"
 
@@ -177,6 +181,7 @@ static void merge_truncations(struct team *t) {
   }
 }
 
+/* Merges the statement coverage: a flag is set if any partition has set it. */
 static void merge_statements(struct team *t) {
   const struct search_result *result = t->whole.result;
   for (uint32_t i = 0; i < t->transport.n_local; i++)
@@ -200,6 +205,7 @@ static void hand_over_widths(struct team *t) {
   t->n_ends = t->ends_capacity = 0;
 }
 
+/* At the end of the search: gathers everything into the result. */
 void stats_finish(struct team *t) {
   struct search_result *result = t->whole.result;
   const struct search_result *first = &t->partition[0]->result;

@@ -4,6 +4,10 @@
  * repeatedly removing states that cannot be on one. A partition is the part of the search that
  * owns and stores a subset of the states.
  *
+ * The exported functions that take only a partition run in all partitions at once, and report
+ * through status->count, which is summed. A state's number is its ref, its index in the store.
+ * p->targets is the bit set of states that an accepting arc leads to.
+ *
  * No arcs are kept: a pass fires states again and sends the successors to their owners. It
  * fires all events, also under partial order reduction. The graph between the stored states
  * then has every arc of the reduced one and only real arcs, so it gives the same verdict.
@@ -76,7 +80,8 @@ static struct sweep *allocate(struct partition *p) {
   return s;
 }
 
-/* If the search is complete, migrating to a more compact store may free the memory. */
+/* Starts with the set of all expanded states; the count is 1 if memory ran out. If the search
+ * is complete, migrating to a more compact store may free the memory. */
 void sweep_open(struct partition *p) {
   const struct status *sum = &p->team->sum;
   struct sweep *s = allocate(p);
@@ -119,6 +124,8 @@ void sweep_begin_link(struct partition *p) {
   begin_at_starts(p, LINK);
 }
 
+/* Shrinks the set to what REACH has seen, and removes and queues the states without an arc from
+ * it. */
 void sweep_begin_trim(struct partition *p) {
   struct sweep *s = p->sweep;
   const uint64_t reached = s->tail;
@@ -173,6 +180,7 @@ static void arrive(struct sweep *s, uint32_t i, const struct ts_edge *edge, uint
   }
 }
 
+/* Looks up the successors that have arrived, and handles the arcs to those in the set. */
 static void take(struct partition *p) {
   struct sweep *s = p->sweep;
   struct rows *rows = &p->arrived;
@@ -212,6 +220,8 @@ static void fire_next(struct partition *p) {
   w->clock.work += rows->batch.n - from + 1;
 }
 
+/* One round of a pass: handles the arcs that have arrived, then fires queued states until a
+ * message buffer is full. The count is not 0 while work is left. */
 void sweep_round(struct partition *p) {
   const struct sweep *s = p->sweep;
   struct worker *w = &p->worker;
@@ -232,6 +242,7 @@ void sweep_round(struct partition *p) {
   p->status->count = s->tail - s->head + s->is_partial + p->fired.batch.n;
 }
 
+/* The lowest state of the set in this partition, which must have one. */
 uint64_t sweep_first(const struct partition *p) {
   uint64_t i = 0;
   while (!bits_test(p->sweep->inside, i))
@@ -239,7 +250,8 @@ uint64_t sweep_first(const struct partition *p) {
   return i;
 }
 
-/* LINK has left all of the set in `seen`. */
+/* The predecessor that LINK gave a state. *again says that the state was queried before: LINK
+ * has left all of the set in `seen`, and each query removes one. */
 struct lineage_step sweep_link(struct partition *p, uint64_t number, bool *again) {
   struct sweep *s = p->sweep;
   const union entry entry = s->entry[number];

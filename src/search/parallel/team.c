@@ -19,7 +19,10 @@
 
 static const double STATS_SECONDS = 0.1;
 
-/* Fills in the status of a partition after a job. */
+/* Fills in the status of a partition after a job. `left` counts the unexpanded states of the
+ * breadth-first level, `rows` the successors just sent, and `busy` is not 0 while there is more
+ * to send or answers are awaited. `error` is 1 + the length of a counterexample, or 0.
+ * `stopped` has a bit for each strategy of partial order reduction that was switched off. */
 static void describe(struct partition *p) {
   const struct worker *w = &p->worker;
   struct status *s = p->status;
@@ -151,6 +154,8 @@ static void tally(struct team *t) {
   update_stats(t, critical);
 }
 
+/* Runs a job that sends nothing in every partition, and sums the statuses. `work` is an
+ * estimate that decides whether threads are worth using. */
 void team_each(struct team *t, team_job *job, uint64_t work) {
   pool_run(t->transport.pool, run_task, &(struct task){t, job}, work);
   tally(t);
@@ -180,6 +185,8 @@ static void housekeeping(struct team *t) {
   own->ending = own->ending != SEARCH_NO_LIMIT ? own->ending : (uint8_t)w->clock.ending;
 }
 
+/* Collective: writes a checkpoint if one is due or a limit is ending the search, unless a state
+ * is partly expanded. */
 void team_save_if_due(struct team *t) {
   const struct status *sum = &t->sum;
   if ((!(sum->flags & STATUS_SAVE) && sum->ending == SEARCH_NO_LIMIT) || t->stop ||
@@ -192,6 +199,8 @@ void team_save_if_due(struct team *t) {
     search_limit(&t->whole, SEARCH_INTERRUPTED);
 }
 
+/* As team_each(), for a round that exchanges successors. Afterwards it handles limits, progress
+ * and the data of a caller that inspects every state (summaries). */
 void team_round(struct team *t, team_job *job, uint64_t work) {
   pool_run(t->transport.pool, run_task, &(struct task){t, job}, work);
   t->at.stats.rounds++;
@@ -205,6 +214,7 @@ void team_round(struct team *t, team_job *job, uint64_t work) {
   }
 }
 
+/* Collective: if `fine` is false in any rank, ends the search for lack of memory. */
 bool team_agree(struct team *t, bool fine) {
   if (transport_all(&t->transport, fine))
     return true;

@@ -3,6 +3,10 @@
  * The states are divided among partitions, which run in threads or MPI ranks. Each logs the
  * parents of its own states (lineage.h), and a parent may belong to any partition.
  *
+ * A link (lineage_step) holds the parent's number, its partition and `nth`, the index of the
+ * successor. The parent of an initial state is STORE_NONE. A trail is the list of events in a
+ * counterexample.
+ *
  * The parent links are followed backwards from partition to partition, which gives the index of
  * the successor taken in each step. Rank 0 then replays these from the initial state.
  */
@@ -44,6 +48,7 @@ bool trace_stem(struct team *t, uint32_t partition, uint64_t number, uint64_t mo
   return true;
 }
 
+/* Replays the path, replacing each index by the real event. False if it does not replay. */
 bool trace_follow(struct team *t, struct route *path) {
   struct worker *w = &t->partition[0]->worker;
   uint32_t length = 0;
@@ -72,6 +77,8 @@ static void hand_over(struct team *t, struct route *path) {
   path->event = NULL;
 }
 
+/* An error in the form that is sent between ranks. `in_last_event` means that the error is in
+ * an event, such as a failed assertion, and not in a state. */
 struct finding {
   struct search_found at;
   uint32_t kind, index, in_last_event, partition;
@@ -91,8 +98,9 @@ static struct finding nearest_error(const struct team *t) {
   return f;
 }
 
-/* A deadlock or a faulty event is noted by the partition that fires the state. A state that
- * violates a property is noted on arrival, with its sender and nth in place of an event. */
+/* Collective: reports the nearest error with its trail. A deadlock or a faulty event is noted
+ * by the partition that fires the state. A state that violates a property is noted on arrival,
+ * with its sender and nth in place of an event. */
 void trace_error(struct team *t) {
   const struct finding f = nearest_error(t);
   const bool has_arrived =

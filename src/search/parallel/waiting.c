@@ -83,6 +83,8 @@ static uint8_t cut_to_byte(uint64_t n) {
   return (uint8_t)smaller(n, UINT8_MAX);
 }
 
+/* Called after a state was fired into rows [from, n), with `skipped` events left out. Makes it
+ * wait if either reason applies, and returns the flags to send with its rows. */
 unsigned waiting_add(struct partition *p, const struct open *open, uint32_t from, uint64_t node,
                      uint64_t skipped) {
   const struct reducer *r = &p->worker.reducer;
@@ -114,6 +116,7 @@ void waiting_answer(struct partition *p) {
   }
 }
 
+/* Records an answer for the waiter with this ticket. */
 void waiting_receive(struct partition *p, enum wire_note kind, uint64_t ticket) {
   waiter_at(p, ticket)->flags |= kind == WIRE_OPEN ? HAS_OPEN : LEADS;
 }
@@ -131,6 +134,7 @@ static uint64_t ref_of(struct partition *p, const struct waiter *waiter) {
   return p->arrived.ref[0];
 }
 
+/* Removes the oldest waiter and releases its node. */
 static void leave(struct partition *p, const struct waiter *waiter) {
   if ((waiter->flags & HOLDS) &&
       !tdtree_release(tree_nodes(&p->search), tdtree_node(waiter->ref)))

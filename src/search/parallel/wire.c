@@ -5,6 +5,10 @@
  * is a short control message. A row's tag says which state it came from and as which successor.
  * It "asks" if the sender waits for an answer, which the ticket identifies (waiting.c).
  *
+ * The raw hash is a state's hash before the final mixing. A node is an entry in the tree that
+ * state caching keeps, and a rank is an MPI process. A box is filled by wire_begin(),
+ * wire_note(), wire_end_notes(), wire_send() and wire_end(), in this order.
+ *
  * A box holds the sender's newest state number, the number of notes, the notes, and then the
  * rows. A note is a word that combines a value and an enum wire_note. A row consists of its raw
  * hash, its tag, the sender's node if a tree is kept, its ticket if it asks, and the state. The
@@ -67,6 +71,7 @@ static inline uint32_t owner_by(uint64_t key, uint32_t n) {
   return (uint32_t)((key >> 32) * n >> 32);
 }
 
+/* A hash of the bits of a state that t->mask selects. */
 uint64_t wire_key(const struct team *t, const uint8_t *row) {
   const uint32_t words = ts_stride(t->whole.shape) / 8;
   uint64_t key = 0;
@@ -76,12 +81,15 @@ uint64_t wire_key(const struct team *t, const uint8_t *row) {
   return key;
 }
 
+/* The partition that owns a state: by its selected bits if there is a mask, else by its
+ * hash. */
 uint32_t wire_owner(const struct team *t, const uint8_t *row, uint64_t raw) {
   return owner_by(t->mask == NULL ? raw : wire_key(t, row), t->transport.n);
 }
 
 /* ---- sending ---- */
 
+/* Empties the outgoing boxes. `last` is the last position at which any row still fits. */
 void wire_begin(struct partition *p) {
   const struct transport *transport = &p->team->transport;
   const size_t last = transport->capacity - wire_row_bytes(p->team);
@@ -106,6 +114,7 @@ bool wire_note(struct partition *p, uint32_t to, enum wire_note kind, uint64_t v
   return true;
 }
 
+/* Writes the number of notes into each box's header. */
 void wire_end_notes(struct partition *p) {
   for (uint32_t i = 0; i < p->team->transport.n; i++) {
     uint8_t *data = transport_outbox(&p->team->transport, p->me, i)->data;
@@ -164,6 +173,7 @@ static struct form form_of(const struct partition *p) {
                        p->worker.reducer.proviso_uses_store};
 }
 
+/* Sends the fired rows that remain. False if a box filled up first. */
 bool wire_send(struct partition *p) {
   const struct form form = form_of(p);
   if (form.is_packed || form.has_node || form.may_ask)
@@ -172,6 +182,8 @@ bool wire_send(struct partition *p) {
                        : send_as(p, (struct form){.is_fixed = false});
 }
 
+/* Completes the boxes. No parent's number may exceed `newest`, from which the receiver restores
+ * the high bits. */
 void wire_end(struct partition *p, uint64_t newest) {
   for (uint32_t i = 0; i < p->team->transport.n; i++) {
     struct box *box = transport_outbox(&p->team->transport, p->me, i);
@@ -272,9 +284,12 @@ static bool read_batch(struct partition *p, struct inbox *in,
   return in->at < in->end;
 }
 
-/* Boxes are read round-robin. That roughly keeps the order of a sequential search, in which
+/* Reads all incoming boxes: calls `noted` for each note and `take` for each batch of rows.
+ *
+ * Boxes are read round-robin. That roughly keeps the order of a sequential search, in which
  * most events to one state come close together, while its entry is still in the processor's
- * cache. */
+ * cache.
+ */
 void wire_receive(struct partition *p,
                   void (*noted)(struct partition *, enum wire_note, uint64_t),
                   void (*take)(struct partition *)) {

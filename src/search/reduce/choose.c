@@ -5,6 +5,10 @@
  * proviso ensures that no event is postponed forever around a cycle. A row is one successor
  * state in a batch.
  *
+ * An event is one transition, and `open` is the state being expanded; its successors go into
+ * open->into. A strategy describes a set by the actions to skip. The cost model switches off
+ * strategies that save less than they cost. A product is the model combined with a never claim.
+ *
  * The strategies offer reduced sets, cheapest strategy first. The first set that meets the
  * proviso (proviso_check.h) is fired; if none does, all events are. The cost model decides
  * which strategies are tried, and learns from samples (cost_samples.h).

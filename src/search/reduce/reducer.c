@@ -2,6 +2,11 @@
  *
  * A worker runs one search, or one partition of a parallel one. Its reducer holds the data of
  * the reduction in use (--reduce), such as partial order reduction or sleep sets.
+ *
+ * A proviso keeps partial order reduction from postponing a step forever around a cycle, which
+ * is the ignoring problem. The stack proviso serves depth-first search, and the queue proviso
+ * the other orders, by looking successors up in the store of visited states. The cost model
+ * switches off strategies of the reduction that save less than they cost.
  */
 #include "search/reduce/reducer.h"
 
@@ -63,6 +68,7 @@ void reducer_close(struct reducer *r, struct budget *budget) {
   queue_proviso_free(&r->queue_proviso, budget);
 }
 
+/* Saves the reductions and provisos in a checkpoint, or loads them. */
 bool reducer_serialize(struct reducer *r, struct budget *budget, struct sink *sink) {
   if (r->reduction != NULL && !r->kind->serialize(r->reduction, sink))
     return false;

@@ -5,6 +5,11 @@
  * that is still to be explored, kept as a delta from the anchor: the state of the highest frame
  * that has had such successors. A cursor says where to continue in a state whose events did not
  * fit into one batch.
+ *
+ * Only the anchor and the state pushed last (s->row) are kept in full; s->anchored says that
+ * the top frame's state is the anchor. The records lie in a pile, a stack of variable-size
+ * records. An event is an action (a step or a rendezvous) and a choice among its outcomes. A
+ * ref is the handle of a state in the store of visited states.
  */
 #include "search/stack/stack.h"
 
@@ -128,6 +133,8 @@ void stack_close(struct stack *s) {
 
 /* ---- pushing ---- */
 
+/* Called when the pile cannot grow: asks the search to free memory, and retries. Returns where
+ * to write the record, or NULL. */
 uint8_t *stack_reclaim(struct stack *s) {
   uint8_t *at = NULL;
   while (at == NULL && s->config.reclaim != NULL && s->config.reclaim(s->config.context))
@@ -157,6 +164,7 @@ static void set_anchor(struct stack *s) {
   s->anchored = true;
 }
 
+/* Keeps the state just pushed, so that it is available after backtracking to it. */
 void stack_keep(struct stack *s) {
   if (!s->anchored)
     set_anchor(s);
@@ -181,6 +189,7 @@ bool stack_wait(struct stack *s, const struct rows *rows, uint32_t i) {
   return true;
 }
 
+/* Records that the top frame's state has unfired events from `cursor` on. */
 bool stack_put_cursor(struct stack *s, struct ts_event cursor) {
   if (!s->anchored)
     set_anchor(s);
@@ -194,6 +203,7 @@ bool stack_put_cursor(struct stack *s, struct ts_event cursor) {
 
 /* ---- popping and reading ---- */
 
+/* When an anchor's frame is popped, its delta turns the anchor back into the previous one. */
 void stack_restore_anchor(struct stack *s, struct pile_record top) {
   const uint8_t *at = top.at + s->action_bytes + (top.kind & CHOICE ? sizeof(uint32_t) : 0);
   if (s->config.keeps_refs) {
@@ -212,6 +222,7 @@ void stack_clear(struct stack *s) {
   memset(s->anchor, 0, (size_t)8 * s->words);
 }
 
+/* Pops waiting rows from the top and decodes them into `rows`, as many as fit. */
 void stack_take(struct stack *s, struct rows *rows) {
   struct pile_record top = pile_top(&s->pile);
   uint32_t n = 0;
@@ -234,6 +245,7 @@ void stack_take(struct stack *s, struct rows *rows) {
   rows->batch.n = n;
 }
 
+/* Fills *open with the partly expanded state whose cursor is on top. */
 void stack_resume(const struct stack *s, struct open *open) {
   uint32_t segment = s->pile.current;
   struct pile_record top = pile_ending(s->pile.top);
@@ -246,6 +258,7 @@ void stack_resume(const struct stack *s, struct open *open) {
   open->hashed = false;
 }
 
+/* Writes the hashes of the next waiting rows, for prefetching, and returns their count. */
 uint32_t stack_upcoming_hashes(const struct stack *s, uint64_t *hash, uint32_t most) {
   uint32_t segment = s->pile.current, n = 0, frames = 0;
   struct pile_record at = pile_top(&s->pile);
@@ -257,6 +270,8 @@ uint32_t stack_upcoming_hashes(const struct stack *s, uint64_t *hash, uint32_t m
   return n;
 }
 
+/* Returns the number of events that lead to the top frame's state, and writes them unless
+ * `event` is NULL. The lowest frame is a virtual root, whose events give the initial states. */
 uint64_t stack_path(const struct stack *s, struct ts_event *event) {
   uint64_t n = s->frames - 1, left = event == NULL ? 0 : n;
   uint32_t segment = s->pile.current;

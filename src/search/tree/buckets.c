@@ -74,6 +74,7 @@ static void unlink_node(struct buckets *b, uint32_t node) {
     b->any &= ~(UINT64_C(1) << list);
 }
 
+/* Adds `by` to the key of a queued node, and puts it last in its new list. */
 void buckets_move(struct buckets *b, uint32_t node, int32_t by) {
   if (node >= b->capacity || !b->at[node].is_queued)
     return; /* adding it failed for lack of memory */

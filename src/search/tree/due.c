@@ -3,6 +3,10 @@
  * The tree holds the open states and their ancestors, and a search needs it only once it evicts
  * visited states. It is due when the memory in use or the number of stored states passes a
  * threshold. late.c builds it for state caching, and graft.c for --forget pseudo-root.
+ *
+ * Open states are those still to be expanded. State caching evicts others when memory is short,
+ * and pseudo-root deletes a state once no further event can lead to it. Parent links are a
+ * compact record of each state's predecessor, kept for counterexamples.
  */
 #include "search/tree/inside.h"
 
@@ -30,6 +34,7 @@ bool due_may_graft(const struct worker *w) {
           forget->cache_size / 2 > SEARCH_MAX_ROWS);
 }
 
+/* True once 7/8 of the memory is used, or due_at() finds another threshold passed. */
 bool due_for_graft(const struct worker *w) {
   const uint64_t limit = budget_limit(w->search->budget);
   return due_at(w, limit - limit / 8);

@@ -5,6 +5,8 @@
  * been expanded. The tree holds the open states and their ancestors as nodes; keeping those
  * stored ensures termination when other states are evicted.
  *
+ * The order is the search's queue of open states, those that are still to be expanded.
+ *
  * Until then the search needs no tree (once.c), and parent links of 1.3 bytes per state give
  * the counterexamples (parents.h). When memory runs low, it starts to evict states that may be
  * reached again (forget/shortage.c), which does need one. The ancestors of the open states may
@@ -24,6 +26,7 @@ static bool has_memory(const struct worker *w, uint64_t n) {
   return bytes < budget_limit(budget) - budget_used_all(budget);
 }
 
+/* Makes a root for an open state, with the state's number in event.choice, and lists it. */
 static bool add_root(struct tree *tree, const struct open *open, struct node_list *list) {
   if (open->number >= TDTREE_NONE)
     return false; /* the number does not fit in a node */

@@ -15,6 +15,7 @@ void heap_free(struct heap *heap) {
   heap->n = heap->capacity = 0;
 }
 
+/* `age` counts insertions, so among equal keys the older node comes first. */
 static bool precedes(struct heap_item a, struct heap_item b) {
   return a.key < b.key || (a.key == b.key && a.age < b.age);
 }
@@ -35,6 +36,7 @@ bool heap_add(struct heap *heap, uint64_t key, uint32_t node) {
   return true;
 }
 
+/* Removes the first node. The heap must not be empty. */
 void heap_take(struct heap *heap) {
   struct heap_item item = heap->at[--heap->n];
   uint64_t i = 0;

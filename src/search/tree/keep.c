@@ -5,6 +5,11 @@
  * termination. A watch is an observer of the search, and a row is one successor state in a
  * batch.
  *
+ * The forgetting method (tree->forget) decides which states are deleted: state caching, the
+ * sweep-line, or one that deletes a state after its last incoming event ("once"). The order
+ * holds the open states and picks the next. A rebuilding store (ComBack) recomputes states from
+ * their paths in the tree.
+ *
  * These are the lines that figure 3 of Evangelista and Kristensen ("Search-order independent
  * state space caching") adds to the search loop, written as a watch: new states become nodes,
  * and states are evicted when space is needed.
@@ -111,6 +116,7 @@ static uint64_t path_by_parents(struct search *s, uint32_t node, struct ts_event
   return before == left ? n : PATH_BROKEN;
 }
 
+/* The events that lead to a node, for a counterexample. Returns their number. */
 static uint64_t path(struct search *s, uint64_t number, struct ts_event *event) {
   if (number == STORE_NONE)
     return 0;
@@ -120,6 +126,7 @@ static uint64_t path(struct search *s, uint64_t number, struct ts_event *event) 
 
 /* ---- opening ---- */
 
+/* Opens the forgetting method, and the sketch that estimates the number of distinct states. */
 bool tree_begin_forgetting(struct tree *tree) {
   struct search *s = tree->worker->search;
   const struct search_options *options = s->options;
@@ -148,6 +155,7 @@ bool tree_begin_forgetting(struct tree *tree) {
   return true;
 }
 
+/* Creates an empty tree and connects it to the search. False if memory ran out. */
 bool tree_begin(struct tree *tree) {
   struct worker *w = tree->worker;
   struct search *s = w->search;
@@ -171,6 +179,7 @@ static void claim_reserve(struct tree *tree) {
     tree->reserve = part;
 }
 
+/* Registers the tree's watch, and makes the tree the source of counterexamples. */
 bool tree_listen(struct tree *tree) {
   struct worker *w = tree->worker;
   struct search *s = w->search;
@@ -241,6 +250,7 @@ void tree_set_capacity(struct search *s, uint64_t states) {
   tree_shrink(s->tree);
 }
 
+/* Evicts states until at most max_stored are left, and ends the search if it cannot. */
 void tree_shrink(struct tree *tree) {
   uint64_t stored = tree->worker->stats.stored, most = tree->max_stored;
   if (stored > most && drop(tree, stored - most) < stored - most)
@@ -293,6 +303,8 @@ static bool add_to_order(void *context, uint32_t node) {
   return w->order->add(w->frontier, node);
 }
 
+/* Called when no state is open: gives the order the sweep-line's next class of states. False if
+ * there is none. */
 bool tree_resume(struct worker *w) {
   struct tree *tree = w->search->tree;
   if (tree == NULL || tree->forget == NULL || !(tree->forget_kind->traits & FORGET_CLASSES))
@@ -323,6 +335,7 @@ static void estimate_distinct(const struct tree *tree, struct search_stats *stat
       smaller(smaller(found - smaller(f->reached, found), f->states), stats->visited);
 }
 
+/* True if the average number of expansions per distinct state has reached the user's limit. */
 bool tree_too_many_visits(struct worker *w) {
   const struct tree *tree = w->search->tree;
   uint64_t most = w->search->options->limit.visits_per_state, visited = w->stats.visited;

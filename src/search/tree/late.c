@@ -35,6 +35,8 @@ struct conversion {
   uint8_t *row, *parent;
 };
 
+/* True if the tree can be deferred. The method must accept candidates from a conversion, the
+ * strategy use only the criteria in `known`, and no observer need to hear of closed states. */
 bool late_is_possible(const struct worker *w) {
   const struct search *s = w->search;
   const struct search_options *options = s->options;
@@ -62,6 +64,7 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   return to;
 }
 
+/* Starts the plain search, with parent links and an observer (watch) in place of the tree. */
 bool late_begin(struct tree *tree) {
   watches_add(&tree->worker->watches,
               (struct watch){.events = WATCH_ANSWERED, .context = tree, .answered = answered});

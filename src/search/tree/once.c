@@ -4,6 +4,10 @@
  * once it is expanded and no further event can lead to it. A row is one successor state in a
  * batch, and the order holds the states that are still to be expanded.
  *
+ * The functions here form a watch, an observer of the search. A ref is the store's handle for a
+ * state. The tree, if there is one, has a node for each open (not fully expanded) state and its
+ * ancestors; a node pins its state, which keeps it stored.
+ *
  * The method is called when an event reaches its target, and when a state no longer has to be
  * kept as open. Normally that is as soon as the state has been fired, because the order has a
  * copy and rows do not refer to their stored parents (see search/order.c). If the order works
@@ -33,6 +37,7 @@ static void note_begun(struct tree *tree, const struct open *open) {
     tree->forget_kind->begun(tree->forget, tdtree_node(open->number));
 }
 
+/* Tells the method that the state of a node is fully expanded. */
 static bool closed(void *context, uint64_t number) {
   struct tree *tree = context;
   uint32_t node = tdtree_node(number);
@@ -101,6 +106,8 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   return to;
 }
 
+/* Registers the watch. `grafts` says that a tree may be built later, if memory runs low. False
+ * if memory ran out. */
 bool once_listen(struct tree *tree) {
   struct worker *w = tree->worker;
   const struct search *s = w->search;

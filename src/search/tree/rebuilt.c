@@ -132,6 +132,7 @@ static void rebuilt_end(struct store_work *work) {
   (void)work;
 }
 
+/* Gives the store its tree, before any state is inserted. */
 void rebuilt_attach(struct tdtree *tree) {
   tree->work->store->tree = tree;
 }
@@ -150,6 +151,7 @@ static struct cached *entry_of(const struct store *s, uint32_t node) {
   return entry_at(s, node % (uint32_t)s->n_entries);
 }
 
+/* Puts a node's state into the cache. */
 static struct cached *remember(struct store *s, uint32_t node, const uint8_t *row,
                                uint32_t length) {
   struct cached *to = entry_of(s, node);
@@ -245,6 +247,7 @@ static void rebuilt_prefetch(const struct store_work *work, const uint64_t *hash
     index_prefetch(&s->index, store_hash(s->hash_mask, hash[i]));
 }
 
+/* Looks up rows [from, to), the states of a batch, rebuilding stored states to compare them. */
 static void rebuilt_find(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
   struct store *s = work->store;
@@ -280,6 +283,8 @@ static bool insert(struct store *s, struct rows *rows, uint32_t i) {
   return true;
 }
 
+/* Like rebuilt_find(), and inserts the new states. Returns the first row for which memory ran
+ * out, or `to`. */
 static uint32_t rebuilt_put(struct store_work *work, struct rows *rows, uint32_t from,
                             uint32_t to) {
   for (uint32_t i = from; i < to; i++) {
@@ -338,12 +343,16 @@ static bool rebuilt_remove(struct store_work *work, uint64_t ref, uint64_t hash)
          (ref % 2 == 0 || vacant_add(&s->removed, ref / 2));
 }
 
+/* True if the tree and the open states have used most of the memory that the full states left
+ * free. */
 bool rebuilt_memory_is_low(const struct tdtree *tree) {
   const struct store *s = tree->work->store;
   const uint64_t most = s->left < s->reserve ? s->left : s->reserve;
   return s->full.n > 0 && budget_left(s->budget) < most / 4;
 }
 
+/* Returns the memory of the full states to the budget, once all of them are evicted. False if
+ * memory ran out. */
 bool rebuilt_release(struct tdtree *tree) {
   struct store *s = tree->work->store;
   if (s->removed.n < s->full.n)

@@ -34,6 +34,9 @@ enum {
   MIN_FREE = 16 /* free nodes that make a group reusable, so at most a quarter is idle */
 };
 
+/* A node refers to its state by `ref`, its handle in the store of visited states. If the store
+ * cannot return states, each node is followed by a packed copy. With a store that rebuilds
+ * states from the tree, nodes end before `ref`. */
 bool tdtree_open(struct tdtree *tree, const struct ts_shape *shape,
                  const struct store_kind *kind, struct store_work *work,
                  struct budget *budget) {
@@ -137,6 +140,7 @@ static bool next_group(struct tdtree *tree) {
   return true;
 }
 
+/* The node that the next tdtree_add() will return, or TDTREE_NONE if memory ran out. */
 uint32_t tdtree_next(struct tdtree *tree) {
   if ((tree->group == NULL || tree->group->n_free == 0) && !next_group(tree))
     return TDTREE_NONE;
@@ -154,6 +158,8 @@ static uint32_t take_node(struct tdtree *tree) {
   return node;
 }
 
+/* Adds an open node for a state reached by `event` from node `pred`. `pinned` counts the nodes
+ * that keep their state stored. TDTREE_NONE if memory ran out. */
 uint32_t tdtree_add(struct tdtree *tree, uint32_t pred, struct ts_event event, uint64_t ref,
                     const uint8_t *row, uint32_t length) {
   uint32_t node = take_node(tree);
@@ -178,6 +184,7 @@ uint32_t tdtree_add(struct tdtree *tree, uint32_t pred, struct ts_event event, u
   return node;
 }
 
+/* Copies a node's state into `row` and returns its length, or 0 if it was deleted. */
 uint32_t tdtree_state(const struct tdtree *tree, uint32_t node, uint8_t *row) {
   const struct tdtree_node *at = tdtree_at(tree, node);
   if (tree->pack != NULL)
@@ -228,6 +235,8 @@ static bool leave(struct tdtree *tree, uint32_t *node, uint32_t n) {
   return fine;
 }
 
+/* Marks nodes as fully expanded. Each leaves the tree unless it has children. False if one of
+ * the hooks, which inform the method that deletes states, ran out of memory. */
 bool tdtree_close_nodes(struct tdtree *tree, const uint32_t *node, uint64_t n) {
   enum { CHUNK = 128 };
   uint32_t leaving[CHUNK], leave_now = 0;
@@ -250,6 +259,7 @@ bool tdtree_close_nodes(struct tdtree *tree, const uint32_t *node, uint64_t n) {
   return leave(tree, leaving, leave_now) && fine;
 }
 
+/* Drops an extra reference that a parallel search holds on a node, which may then leave. */
 bool tdtree_release(struct tdtree *tree, uint32_t node) {
   return !unref(tree, node) || leave(tree, &node, 1);
 }
@@ -267,6 +277,8 @@ uint64_t tdtree_unpin(struct tdtree *tree, uint32_t node) {
   return ref;
 }
 
+/* Returns the number of events that lead to a node, and writes them unless `event` is NULL. The
+ * first one names the initial state. */
 uint64_t tdtree_path(const struct tdtree *tree, uint32_t node, struct ts_event *event) {
   uint64_t n = (uint64_t)tdtree_at(tree, node)->depth + 1;
   for (uint64_t left = event == NULL ? 0 : n; left > 0;) {
@@ -323,6 +335,7 @@ static bool is_free(const struct tdtree *tree, uint32_t node) {
   return offset == 0 || (group_at(tree, node - offset)->free >> offset & 1);
 }
 
+/* The next open node from *cursor on, wrapping around, or TDTREE_NONE. */
 uint32_t tdtree_next_open(const struct tdtree *tree, uint32_t *cursor) {
   for (uint32_t looked = 0; looked < tree->n_allocated; looked++) {
     uint32_t node = *cursor < tree->n_allocated ? *cursor : 0;
@@ -333,6 +346,7 @@ uint32_t tdtree_next_open(const struct tdtree *tree, uint32_t *cursor) {
   return TDTREE_NONE;
 }
 
+/* Recounts nodes and references, and names the first broken invariant, or returns NULL. */
 const char *tdtree_check(const struct tdtree *tree) {
   if (count_nodes(tree) != tree->n)
     return "tree: the number of nodes is wrong";

@@ -42,6 +42,8 @@ static bool is_final(const struct worker *w, const struct reduction_kind *kind) 
   return !(kind->traits & REDUCTION_CHOOSES) || !(w->order->traits & FRONTIER_REFIRES);
 }
 
+/* Sets tree->unfired if the search combines pseudo-root (FORGET_BACKWARD) with a reduction
+ * whose skips are final. False if memory ran out. */
 bool unfired_open(struct tree *tree) {
   const struct search *s = tree->worker->search;
   const struct reduction_kind *kind = s->options->reduce.kind;
@@ -128,6 +130,8 @@ void unfired_subtract(struct tree *tree, const struct open *open, uint32_t from)
   }
 }
 
+/* Rows [from, to) were inserted and now have counters: subtracts the deferred events, by
+ * reporting each to the method as if it had arrived. */
 void unfired_settle(struct tree *tree, const struct rows *rows, uint32_t from, uint32_t to) {
   struct unfired *u = tree->unfired;
   for (uint32_t i = from; i < to && i < GATHERED; i++)

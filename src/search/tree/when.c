@@ -3,6 +3,11 @@
  * The tree holds the states that are still to be expanded and their ancestors (tdtree.h). State
  * caching needs it to terminate, and some search orders work on its nodes.
  *
+ * A forgetting method (--forget) deletes visited states to save memory. A node is a state's
+ * entry in the tree, and a watch is an observer of the search. FRONTIER_NUMBERED marks the
+ * breadth-first order, whose open states are a range of numbers. `resumes_tree` means that the
+ * search continues from a checkpoint with a tree.
+ *
  * The tree exists from the start if a method needs it, and is otherwise built in mid-search
  * (late.c, graft.c).
  */
@@ -32,10 +37,13 @@ static bool is_needed(const struct worker *w) {
   return w->search->options->forget.kind != NULL || needs_nodes(w);
 }
 
+/* The store that a forgetting search uses when `kind` was requested. One that rebuilds states
+ * from their paths (ComBack) is replaced by a variant that reads the tree. */
 const struct store_kind *tree_store_kind(const struct store_kind *kind) {
   return kind->has & STORE_REBUILDS ? &rebuilt_store : kind;
 }
 
+/* Opens the forgetting method and the tree, or defers the tree. False if memory ran out. */
 bool tree_open(struct worker *w, int32_t (*tick)(void *worker)) {
   struct search *s = w->search;
   const struct search_options *options = s->options;
@@ -54,6 +62,7 @@ bool tree_open(struct worker *w, int32_t (*tick)(void *worker)) {
   return waits ? late_begin(tree) : tree_begin(tree);
 }
 
+/* Called between two expansions: builds a deferred tree if it is due. */
 void tree_build_if_due(struct worker *w) {
   struct tree *tree = w->search->tree;
   if (tree == NULL || tree->has_nodes)

@@ -9,6 +9,11 @@
  *   - sleep:2 removes the actions that lead to the stack (Godefroid, Holzmann and Pirottin,
  *     "State-space caching revisited"). It misses no state, but needs the targets of sleeping
  *     events, so these are fired and then dropped before the store is consulted.
+ *
+ * An action is a step of a process or a rendezvous, an event is an action with one of its
+ * outcomes, and a row is one successor state. The reduction needs depth-first search and
+ * mirrors its stack in `path`, a stack of state hashes. Actions are fired in a fixed order, and
+ * independence_before() gives the independent ones that come before a given action.
  */
 #include "search/reduce/reduce.h"
 
@@ -159,6 +164,7 @@ static bool sleep_serialize(struct reduction *r, struct sink *sink) {
   return ok;
 }
 
+/* True if states may have been missed, which the result must then say. */
 static bool sleep_may_lose(const struct reduction *r) {
   return r->found_cycle && !r->removes;
 }

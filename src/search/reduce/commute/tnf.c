@@ -6,6 +6,10 @@
  * their last occurrence. By lemma 4, action a may be skipped if the summary has an action b > a
  * such that a is independent of b and of everything after b.
  *
+ * An action is a step of a process or a rendezvous, and actions have a fixed total order. The
+ * reduction needs depth-first search and mirrors its stack in `path`, a stack of state hashes.
+ * independence_before() gives the actions that are independent of a given one and smaller.
+ *
  * The summary is a doubly linked list, so an action moves to the end in constant time, and one
  * record per stack entry undoes that move.
  *
@@ -118,6 +122,8 @@ static void pop(struct reduction *r) {
     link_action(r, undo.action, undo.next);
 }
 
+/* Pushes the state with hash `raw`, and moves the action that reached it to the end of the
+ * summary. An initial state has the action TS_NONE. */
 static bool push(struct reduction *r, uint32_t action, uint64_t raw) {
   if (r->path.n == r->capacity) {
     struct undo_record *undo =
@@ -181,6 +187,8 @@ static const uint64_t *tnf_skip(struct reduction *r, const struct open *open) {
   return find_skipped(r);
 }
 
+/* Inspects the successors just fired, and notes if states may have been missed. `by_rank` means
+ * that the order of actions is not the model's own. */
 static void tnf_fired(struct reduction *r, const struct open *open, uint32_t from, bool done) {
   const struct rows *rows = open->into;
   if (r->by_rank && !done)

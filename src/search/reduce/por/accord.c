@@ -206,6 +206,7 @@ static unsigned access_kinds(const struct ts_control *c, uint32_t step,
   return kinds;
 }
 
+/* True if the step reads the item only in its guards. */
 static bool only_tests(const struct ts_access *access, unsigned kinds) {
   return kinds == TS_READ && (access->guard_only & TS_READ);
 }
@@ -264,6 +265,7 @@ static void find_conflicts(struct relations *r, const struct accessors *t, uint6
       bits_set(row, i);
 }
 
+/* Adds to `row` the steps that access the item in one of these kinds. */
 static void add_accessors(struct relations *r, const struct accessors *t, uint64_t *row,
                           uint32_t item, unsigned kinds) {
   if (kinds == 0 || !charge(r, t, item))
@@ -294,6 +296,8 @@ static uint64_t *row_of(const struct relations *r, const struct step_matrix *row
   return rows->at + (size_t)i * r->words;
 }
 
+/* Fills the matrices of conflicts and enablers for every step and guard, until the work limit
+ * is reached. */
 static void make_rows(struct relations *r, const struct accessors *t) {
   const struct ts_control *c = r->control;
   for (uint32_t k = 0; k < c->n_steps && r->work <= RELATIONS_MAX_WORK; k++) {
@@ -334,6 +338,8 @@ static void list_accessors(const struct relations *r, struct accessors *t) {
     }
 }
 
+/* Computes the relations; r->words is 0 if the model is too large for matrices. If they take
+ * too much work they are dropped, and coarser rules apply. False if memory ran out. */
 bool accord_make(struct relations *r) {
   const struct ts_control *c = r->control;
   if (r->words == 0)

@@ -4,6 +4,9 @@
  * process can still reach given steps or accesses to shared data. A step is an edge of a
  * process's control graph. The search runs backwards over the steps of a process and those that
  * start it, but not over timeout steps.
+ *
+ * Sets of locations are bitmaps of m->words words. m->work counts operations, so that the
+ * analysis can be abandoned on a huge model.
  */
 #include "search/reduce/por/backward_reach.h"
 
@@ -140,6 +143,8 @@ static void find_access_sets(struct backward_reach *m) {
   }
 }
 
+/* For each shared item and kind of access, unites the sets of the kinds that conflict with
+ * it. */
 static void find_conflict_sets(struct backward_reach *m) {
   static const unsigned conflicts[] = TS_ACCESS_CONFLICTS;
   for (uint32_t i = 0; i < m->n_shared; i++)
@@ -179,6 +184,7 @@ bool backward_reach_find_items(struct backward_reach *m) {
   return true;
 }
 
+/* Allocates the buffers and lists each location's predecessors. False if memory ran out. */
 bool backward_reach_open(struct backward_reach *m) {
   const struct ts_control *c = m->control;
   size_t set = m->words * sizeof *m->seen;

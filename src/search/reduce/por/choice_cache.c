@@ -4,6 +4,10 @@
  * A choice depends on the locations of the processes (the "control"), the enabled events, and
  * the answers to its queries about guards and array indices. The first two are looked up in
  * hash tables, and the answers in a decision tree. The cache never changes what is chosen.
+ *
+ * A local step is one that conflicts with no other process. The strategies whose choices are
+ * cached are process sets (POR_CLUSTER) and stubborn sets. `pool` holds the lists of actions
+ * and of processes.
  */
 #include "search/reduce/por/choice_cache.h"
 
@@ -39,6 +43,7 @@ static void free_array(struct choice_cache *r, void *at, size_t n, size_t size) 
   budget_free(r->budget, BUDGET_OTHER, at, n * size);
 }
 
+/* True if the slot holds the process's location, or tells whether the process exists. */
 static bool is_slot_of(const struct ts_process *it, uint32_t slot) {
   return it->location_slot == slot || it->live_slot == slot || it->tag_slot == slot;
 }
@@ -79,6 +84,8 @@ static bool find_control_words(struct choice_cache *r) {
   return r->n_words > 0;
 }
 
+/* Allocates the cache, or switches it off if the model or the memory limit does not suit it.
+ * False if memory ran out. */
 bool choice_cache_open(struct choice_cache *r, const struct ts_shape *shape,
                        struct guard_cache *guards, struct budget *budget) {
   *r = (struct choice_cache){.shape = shape, .guards = guards, .budget = budget};
@@ -195,6 +202,7 @@ const uint32_t *choice_cache_local(const struct choice_cache *r, uint32_t *n) {
   return r->pool + r->controls[r->this_control - 1].first_local;
 }
 
+/* Caches that list for the current control, if the pool has space. */
 void choice_cache_add_local(struct choice_cache *r, const uint32_t *local, uint32_t n) {
   if (r->this_control == 0 || n > POOL_SIZE - r->n_pooled)
     return;

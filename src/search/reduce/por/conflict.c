@@ -6,6 +6,10 @@
  * set of steps in a bit matrix, and an item is something that steps access, such as a variable
  * or a channel.
  *
+ * During the search, one bit per other process then shows whether a process may move on its
+ * own. Equal sets are stored once and referred to by number. The builder's `row` is the set of
+ * locations under construction.
+ *
  * If relations.h has its rows, each set is one search from the steps in a row. Otherwise there
  * is a set for each shared item and kind of access, and a step's set is the union over its
  * accesses.
@@ -282,6 +286,8 @@ static size_t bit_bytes(const struct ts_control *control) {
   return (control->n_locations + (size_t)1) * sizeof(uint32_t);
 }
 
+/* Computes the sets. NULL if memory ran out; if they took too much work, the result has
+ * is_abandoned set and must not be used. */
 struct conflict *conflict_open(const struct relations *relations, struct budget *budget) {
   const struct ts_control *control = relations->control;
   struct conflict *c = budget_alloc(budget, BUDGET_OTHER, sizeof *c);

@@ -55,6 +55,7 @@ void cost_model_open(struct cost_model *m, const struct search_reduce_options *o
   cost_model_update(m);
 }
 
+/* Records a try that examined `work` steps. Too much work brings the judgement forward. */
 void cost_model_tried(struct cost_model *m, enum por_strategy strategy, uint64_t work) {
   struct strategy_cost *g = &m->strategy[strategy];
   g->work += work;
@@ -66,6 +67,8 @@ void cost_model_tried(struct cost_model *m, enum por_strategy strategy, uint64_t
   }
 }
 
+/* Estimates the events skipped in a state where only `fired` were computed, from the average of
+ * recent full expansions. */
 uint64_t cost_model_estimate_skipped(const struct cost_model *m, uint64_t fired) {
   uint64_t events = m->full_states == 0 ? 2 : m->full_events / m->full_states;
   return events > fired ? events - fired : 1;
@@ -91,6 +94,8 @@ static void keep_note(struct cost_model *m, uint32_t by, uint64_t raw) {
   bits_set(m->filter, (uint32_t)(raw >> 40) % COST_MODEL_FILTER);
 }
 
+/* Notes the target of a skipped event by its hash. If it is already stored, it counts as
+ * reached. */
 void cost_model_note(struct cost_model *m, enum por_strategy strategy, uint64_t raw,
                      bool is_stored) {
   m->strategy[strategy].noted++;
@@ -99,6 +104,7 @@ void cost_model_note(struct cost_model *m, enum por_strategy strategy, uint64_t 
     keep_note(m, strategy, raw);
 }
 
+/* Likewise for the end of a walk. */
 void cost_model_note_walk(struct cost_model *m, uint64_t raw, bool is_stored) {
   m->walks++;
   m->lost += !is_stored;
@@ -106,11 +112,14 @@ void cost_model_note_walk(struct cost_model *m, uint64_t raw, bool is_stored) {
     keep_note(m, POR_STRATEGIES, raw);
 }
 
+/* Records a sample in which no event had been skipped after all. */
 void cost_model_note_nothing(struct cost_model *m, enum por_strategy strategy) {
   m->strategy[strategy].noted++;
   m->strategy[strategy].nothing++;
 }
 
+/* The search has reached the state with this hash, so its notes no longer count as
+ * unreached. */
 void cost_model_reached(struct cost_model *m, uint64_t raw) {
   for (uint32_t i = 0; i < m->n_notes; i++)
     if (m->note[i] == raw && !m->reached[i]) {

@@ -5,6 +5,11 @@
  * can interfere with them. A process therefore depends on the control locations from which
  * others can do so (conflict.h). A lower and an upper bound are cached by its location and
  * enabled steps, and the exact set is computed only if the difference matters.
+ *
+ * A step is an edge of a process. Each has numbered sets of locations: of those that can
+ * conflict with it if it is enabled, and of those that can enable it otherwise. Which set
+ * applies also depends on the array elements that it indexes, on which guard is false, and on
+ * whether a channel has a message that does not match. The bounds hold whatever these are.
  */
 #include "search/reduce/por/dependencies.h"
 
@@ -74,6 +79,8 @@ static void may_need(struct dependencies *n, uint32_t set) {
   }
 }
 
+/* Accounts for the general set of a step or guard, and for those of each array element that it
+ * can index. */
 static void may_need_row(struct dependencies *n, const uint32_t *sets, uint32_t row,
                          const struct index_keys *keys) {
   may_need(n, sets[row]);
@@ -199,6 +206,7 @@ static const uint64_t *enabling_set(struct dependencies *n, uint32_t step, const
                       has_message ? conflict->mismatch[step] : conflict->disabled[step]);
 }
 
+/* Adds to n->result the set that a step needs in the current state. */
 static void resolve_step(struct dependencies *n, uint32_t step, const uint64_t *at,
                          uint64_t *work) {
   bool enabled = is_enabled(n, step),

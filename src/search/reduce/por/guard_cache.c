@@ -136,6 +136,7 @@ static void add_guard(struct guard_cache *s, uint32_t guard) {
   s->first[guard] = add_tests(&t, GUARD_TRUE, GUARD_FALSE);
 }
 
+/* Compiles all guards. False if memory ran out. */
 bool guard_cache_open(struct guard_cache *s, const struct ts_shape *shape,
                       struct budget *budget) {
   const struct ts_control *c = shape->control;
@@ -163,6 +164,7 @@ void guard_cache_close(struct guard_cache *s) {
 
 /* ---- evaluating ---- */
 
+/* Evaluates one test in the current state, s->row. */
 static bool passes(const struct guard_cache *s, const struct guard_test *t) {
   const struct ts_slot *slot = s->shape->slot;
   if (t->relation == GUARD_TERMS) {
@@ -189,6 +191,7 @@ bool guard_cache_evaluate(const struct guard_cache *s, uint32_t guard) {
 
 /* ---- queries ---- */
 
+/* Adds a query to the log, unless it is there already. */
 void guard_cache_log(struct guard_cache *s, uint32_t query) {
   for (uint32_t i = 0; i < s->n_logged; i++)
     if (s->log[i] == query)
@@ -226,6 +229,8 @@ uint32_t guard_cache_row(struct guard_cache *s, const struct relations *r,
   return keys->first + at;
 }
 
+/* True if the step is a receive whose channel is not empty. r->channel gives the slot that
+ * tells. */
 bool guard_cache_has_message(struct guard_cache *s, const struct relations *r, uint32_t step) {
   uint32_t slot = r->channel[step];
   if (slot == TS_NONE)

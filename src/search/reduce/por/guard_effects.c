@@ -5,6 +5,10 @@
  * true. If there are too many combinations, the answer is yes. A slot is one number in the
  * state vector.
  *
+ * A guard is a list of terms in postfix order. The caller may fix the values of slots that
+ * serve as array indices; these are "known". *a->work counts the effort, which the caller
+ * limits.
+ *
  * If the guard reads one slot, only the values that the step may write are tried. If it reads
  * several and compares them only with constants, those constants and their neighbours represent
  * all values. A step may always leave a slot unchanged.
@@ -114,6 +118,8 @@ static bool scan_term(struct guard_effects *a, const struct ts_term *term,
   }
 }
 
+/* Collects the guard's slots and constants. is_analysed says that they are known and few, and
+ * is_simple that slots are compared only with constants. */
 void guard_effects_open(struct guard_effects *a) {
   const struct ts_term *term = a->shape->control->term + a->guard->first_term;
   struct operand stack[TS_TERM_DEPTH] = {{OPERAND_KNOWN, 0}};
@@ -202,6 +208,7 @@ static void add_value(int32_t *value, uint32_t *n, int32_t one) {
   value[(*n)++] = one;
 }
 
+/* Adds each constant of the guard and its two neighbours. */
 static void add_values(const struct guard_effects *a, int32_t *value, uint32_t *n) {
   for (uint32_t i = 0; i < a->n_consts; i++)
     for (int32_t by = -1; by <= 1; by++)
@@ -253,6 +260,7 @@ static bool becomes(const struct guard_effects *a, const struct ts_access *acces
   return false;
 }
 
+/* True if the step may change the guard from !to to `to`, or if that cannot be ruled out. */
 bool guard_effects_may_become(const struct guard_effects *a, uint32_t step, bool to) {
   const struct ts_control *c = a->shape->control;
   struct trial trial[EFFECTS_MAX_SLOTS];

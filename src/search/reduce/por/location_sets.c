@@ -76,6 +76,8 @@ static bool fold_sets(struct conflict *c, const uint32_t *first, uint64_t *row) 
   return set != NULL;
 }
 
+/* Merges the columns; afterwards c->bit maps each location to its bit. False if memory ran
+ * out. */
 bool fold_locations(struct conflict *c) {
   uint32_t n = c->control->n_locations + 1;
   uint64_t *hash = budget_alloc(c->budget, BUDGET_OTHER, n * sizeof *hash);

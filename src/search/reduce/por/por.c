@@ -4,6 +4,11 @@
  * ample set. A step is an edge of one process, and is visible if it may affect the property.
  * The proviso keeps a step from being postponed forever.
  *
+ * An action is a step, or two in a rendezvous, and an event is an action with one of its
+ * outcomes. A set is returned as the bitmap of the actions to skip. For each state, the caller
+ * uses enter_state(), then next_local(), and if no local set serves, add_enabled() and
+ * choose().
+ *
  * Local steps (local_steps.h): if no step at a process's location conflicts with anything, its
  * steps suffice, and those of the other processes are not even evaluated. This is the static
  * reduction of Holzmann and Peled, "An improvement in formal verification" (1994).
@@ -116,6 +121,7 @@ static void por_close(struct reduction *r) {
   budget_free(r->budget, BUDGET_OTHER, r, sizeof *r);
 }
 
+/* Runs the static analyses. NULL if memory ran out. */
 static struct reduction *por_open(const struct reduction_config *config) {
   struct reduction *r = budget_alloc(config->budget, BUDGET_OTHER, sizeof *r);
   if (r == NULL)
@@ -184,6 +190,7 @@ static const uint64_t *por_guess(struct reduction *r) {
   return r->others + (size_t)r->local[r->next++] * r->words;
 }
 
+/* Records n enabled events of the state. All must be reported before a set is chosen. */
 static void por_add_enabled(struct reduction *r, const struct ts_edge *edge, uint32_t n) {
   if (r->control == NULL)
     return;
@@ -191,6 +198,7 @@ static void por_add_enabled(struct reduction *r, const struct ts_edge *edge, uin
   process_view_add_events(&r->view, edge, n);
 }
 
+/* The strategy's first choice in an earlier, equivalent state, or NULL. */
 static const struct reduction_choice *por_cached_choice(struct reduction *r,
                                                         enum por_strategy strategy,
                                                         const struct ts_edge *edge,
@@ -379,6 +387,7 @@ static const uint64_t *por_choose(struct reduction *r, enum por_strategy strateg
 
 /* ---- the remaining functions ---- */
 
+/* Nothing is skipped in advance, since all sets come from next_local() and choose(). */
 static const uint64_t *por_skip(struct reduction *r, const struct open *open) {
   (void)r;
   (void)open;

@@ -4,6 +4,11 @@
  * control locations and their enabled steps. A set of processes is one word. A process's bit is
  * that of its location if the locations fit into a word; otherwise the view is "wide", and the
  * live processes are numbered in each state.
+ *
+ * A slot is one number in the state vector, and `row` is that vector. A step is an edge of one
+ * process, and an action is a step or a rendezvous. A location is local if none of its steps
+ * conflicts with another process. Locations that no conflict tells apart share a bit
+ * (conflict->bit).
  */
 #include "search/reduce/por/process_view.h"
 
@@ -74,6 +79,8 @@ static void make_readers(struct process_view *p) {
   }
 }
 
+/* Precomputes, for each step of each action, what process_view_add_events() needs. Its `bit` is
+ * its place among the first 64 steps of its location. */
 static void make_steps(struct process_view *p) {
   const struct ts_control *c = p->control;
   for (size_t i = 0; i < p->n_steps; i++) {
@@ -211,6 +218,8 @@ static void read_wide(struct process_view *p, const uint8_t *row) {
   p->all = bits_lowest(p->n_live);
 }
 
+/* Reads the locations from a state, and lists the processes at local ones. No event counts as
+ * enabled yet. */
 void process_view_read(struct process_view *p, const uint8_t *row) {
   p->active = 0;
   if (p->is_static) {
@@ -248,6 +257,7 @@ void process_view_add_events(struct process_view *p, const struct ts_edge *edge,
   p->active |= active;
 }
 
+/* Lists the live processes and sets n_live. */
 const uint32_t *process_view_live(struct process_view *p) {
   if (p->is_static)
     return p->live;

@@ -5,6 +5,10 @@
  * give the steps that lead to a location and those reachable from it; accord.c fills in
  * conflicts and enabling.
  *
+ * An action is a step, or two that happen together in a rendezvous. `control` describes the
+ * control graphs of all processes. Its arrays first_x say where the x of each owner begin, and
+ * `starts` lists the processes that each step may start.
+ *
  * Timeout steps are left out, because they cannot fire while a step of the chosen set stays
  * enabled (docs/methods/por.md).
  */
@@ -20,6 +24,7 @@ enum {
 
 /* ---- memory ---- */
 
+/* Allocates a matrix of n empty rows. False if memory ran out. */
 bool relations_open_rows(struct relations *r, struct step_matrix *rows, uint32_t n) {
   rows->n = n + 1;
   rows->at =
@@ -45,6 +50,7 @@ static uint64_t *row_of(const struct relations *r, const struct step_matrix *row
   return rows->at + (size_t)i * r->words;
 }
 
+/* The number of pairs of an action and one of its steps. */
 static uint32_t n_actions(const struct ts_shape *shape) {
   return shape->control->action_steps.start[shape->n_actions];
 }
@@ -194,6 +200,8 @@ static void make_tables(struct relations *r) {
   make_actions(r);
 }
 
+/* Computes all relations but conflicts and enabling. `words`, the length of a row, is 0 if
+ * there are too many steps for matrices. NULL if memory ran out. */
 struct relations *relations_open(const struct ts_shape *shape, struct budget *budget) {
   struct relations *r = budget_alloc(budget, BUDGET_OTHER, sizeof *r);
   if (r == NULL)

@@ -4,6 +4,10 @@
  * an edge of one process. Two steps accord if neither disables the other and both orders lead
  * to the same state.
  *
+ * A row is a bitmap of steps from a precomputed relation, such as those that conflict with a
+ * step. A step is visible if it may affect the property. An action is a step or a rendezvous,
+ * and is what the search fires or skips.
+ *
  * Valmari, "Stubborn sets for reduced state space generation" (1989), in the form of Laarman,
  * Pater, van de Pol and Hansen, "Guard-based partial-order reduction" (STTT 18, 2016), section
  * 3. The closure starts from one enabled step. An enabled member adds all steps that do not
@@ -126,6 +130,7 @@ static bool is_timeout(const struct ts_control *c, uint32_t step) {
   return c->step[step].flags & TS_STEP_TIMEOUT;
 }
 
+/* The state's array has, for each step, the stamp of the last state in which it was enabled. */
 static bool is_enabled(const struct stubborn *s, uint32_t step) {
   return s->state->enabled[step] == s->state->stamp;
 }
@@ -277,6 +282,8 @@ static bool close_from(struct stubborn *s, uint32_t step) {
 
 /* ---- the best sets ---- */
 
+/* Computes the reachable and the enabled steps of the state, and the steps that end a
+ * closure. */
 static void begin_state(struct stubborn *s) {
   const struct stubborn_state *state = s->state;
   const struct ts_control *c = s->control;

@@ -31,6 +31,8 @@ static void add_bits(struct queue_proviso *q, uint64_t at, uint64_t bits,
     q->bits[at] |= bits;
 }
 
+/* Marks a state. If memory runs out it stays unmarked, which only makes the proviso
+ * stricter. */
 void queue_proviso_add(struct queue_proviso *q, uint64_t number, struct budget *budget) {
   add_bits(q, number / 64, UINT64_C(1) << number % 64, budget);
 }
@@ -44,6 +46,7 @@ void queue_proviso_advance(struct queue_proviso *q, uint64_t number, struct budg
   q->next = number + 1;
 }
 
+/* Saves the marks in a checkpoint, or loads them. */
 bool queue_proviso_serialize(struct queue_proviso *q, struct budget *budget,
                              struct sink *sink) {
   uint64_t words = q->words;

@@ -28,6 +28,7 @@ void stack_proviso_free(struct stack_proviso *s) {
   *s = (struct stack_proviso){0};
 }
 
+/* Removes the topmost recorded state, and its segment if that becomes empty. */
 void stack_proviso_pop(struct stack_proviso *s) {
   struct reduced_segment *last = &s->segment[s->n - 1];
   if (last->n > FIRST)
@@ -43,6 +44,8 @@ static bool extends_top(const struct stack_proviso *s, uint64_t depth) {
   return s->n > 0 && s->end == depth;
 }
 
+/* True if the state with hash `raw` is in the segment that ends just below `depth`, that of the
+ * current state. An event to it would close a cycle of reduced states. */
 bool stack_proviso_has(const struct stack_proviso *s, uint64_t depth, uint64_t raw) {
   if (!extends_top(s, depth))
     return false;
@@ -73,6 +76,7 @@ static bool reserve(struct stack_proviso *s) {
   return true;
 }
 
+/* Records that the state at this depth was reduced. False if memory ran out. */
 bool stack_proviso_add(struct stack_proviso *s, uint64_t depth, uint64_t raw) {
   if (!reserve(s))
     return false;
@@ -88,6 +92,7 @@ bool stack_proviso_add(struct stack_proviso *s, uint64_t depth, uint64_t raw) {
   return true;
 }
 
+/* Saves the segments in a checkpoint, or rebuilds them from one. */
 bool stack_proviso_serialize(struct stack_proviso *s, struct sink *sink) {
   const bool reads = sink_is_reading(sink);
   uint64_t n = s->n, first = 0, rest = 0;
