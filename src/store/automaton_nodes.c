@@ -7,6 +7,10 @@
  * A node's hash is the sum of its edges' hashes, so the hash of a slightly changed node takes
  * only a few steps, and the changed node can be looked up before anything is copied. Free nodes
  * are kept in lists by size class: one class per size up to 32 edges, then four per doubling.
+ *
+ * Edge i covers the symbols from its `low` up to the next edge's. The ids AUTOMATON_DEAD and
+ * AUTOMATON_WORD stand for the rejecting and the accepting node. t->slot is a hash table of
+ * chains, linked by `next`, and a sink is a checkpoint file.
  */
 #include "store/automaton_nodes.h"
 
@@ -130,6 +134,7 @@ static bool grow_slots(struct automaton_nodes *t) {
   return true;
 }
 
+/* Ensures that this many nodes, with this many edges in all, can be created without failure. */
 bool automaton_nodes_reserve(struct automaton_nodes *t, uint64_t nodes, uint64_t edges) {
   while (t->nodes + nodes > t->slots) {
     if (!grow_slots(t))
@@ -220,6 +225,7 @@ static bool equals_change(const struct automaton_nodes *t, const struct automato
           memcmp(edge + rest, c->old->edge + c->from + c->n_removed, (n - rest) * size) == 0);
 }
 
+/* The existing node that equals the result of the change, or 0. */
 static uint32_t look_up(const struct automaton_nodes *t, const struct automaton_change *c) {
   uint32_t id = *slot_of(t, c->hash);
   while (id != 0 && !equals_change(t, node_at(t, id), c))
@@ -262,7 +268,8 @@ static uint32_t allocate_node(struct automaton_nodes *t, uint32_t n) {
   return id;
 }
 
-/* The recursion is as deep as the automaton. */
+/* Releases a reference, and frees a node that has none left. The recursion is as deep as the
+ * automaton. */
 void automaton_drop(struct automaton_nodes *t, uint32_t id) {
   if (id <= AUTOMATON_WORD)
     return;
@@ -441,6 +448,8 @@ static const char *check_refs(const struct automaton_nodes *t, const uint32_t *r
   return NULL;
 }
 
+/* Returns the first broken invariant, or NULL. Sets *words to the number that `root`
+ * accepts. */
 const char *automaton_nodes_check(const struct automaton_nodes *t, uint32_t root,
                                   uint64_t *words) {
   uint64_t used = 0;

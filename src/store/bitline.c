@@ -8,6 +8,10 @@
  * For the estimate (bits/table.h), a new state looks visited with the mean, over all lines, of
  * the probability that k random bits of the line are set. During a migration the table is
  * allocated gradually, as the old store frees its memory.
+ *
+ * A migration moves the visited states here from another store when memory is short. A row is
+ * one successor state in a batch. Its `ref` would identify the stored state, but is always 0
+ * here.
  */
 #include "store/bits/table.h"
 
@@ -72,6 +76,7 @@ static inline bool is_set(const struct bits_table *t, uint64_t hash) {
   return missing == 0;
 }
 
+/* Sets the bits of a new state, and updates the estimate of omitted states. */
 static inline void set(struct store *s, uint64_t hash) {
   struct bits_table *t = &s->table;
   uint64_t bits[BITS_LINE_WORDS], *line = line_of(t, hash);
@@ -103,6 +108,8 @@ static inline bool put_new(struct store *s, uint64_t hash) {
   return true;
 }
 
+/* Answers rows [from, to) as old or new, and stores the new ones. Returns the first unanswered
+ * row, which is less than `to` only if memory ran out. */
 static uint32_t bitline_put(struct store_work *work, struct rows *rows, uint32_t from,
                             uint32_t to) {
   struct store *s = work->store;
@@ -121,6 +128,7 @@ static uint32_t bitline_put(struct store_work *work, struct rows *rows, uint32_t
   return to;
 }
 
+/* Like bitline_put(), but stores nothing. */
 static void bitline_find(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
   const struct bits_table *t = &work->store->table;

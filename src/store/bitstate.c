@@ -11,6 +11,9 @@
  *
  * For the estimate (bits/table.h): if a fraction f of the bits is set, a new state looks
  * visited with probability f^k.
+ *
+ * This is one of the stores (sets of visited states) that a search can use. A row is one
+ * successor state in a batch. Its `ref` would identify the stored state, but is always 0 here.
  */
 #include "store/bits/table.h"
 
@@ -24,6 +27,7 @@ static struct store *bitstate_open(const struct store_config *config) {
   return bits_open(config, false, sizeof(struct store));
 }
 
+/* The probability that all k bits of a new state are already set. */
 static inline double chance(const struct bits_table *t) {
   return bits_power((double)t->ones / (double)t->bits, t->k);
 }
@@ -38,6 +42,7 @@ static inline bool is_set(const struct bits_table *t, uint64_t hash) {
   return true;
 }
 
+/* Sets the bits of a new state, and updates the estimate of omitted states. */
 static inline void set(struct bits_table *t, uint64_t hash) {
   uint64_t g = hash, step = bits_mixed(hash, 0) | 1;
   bits_count(t, chance(t));
@@ -60,6 +65,7 @@ static void bitstate_prefetch(const struct store_work *work, const uint64_t *has
   prefetch(&work->store->table, hash, n);
 }
 
+/* Answers rows [from, to) as old or new, and stores the new ones. It cannot fail. */
 static uint32_t bitstate_put(struct store_work *work, struct rows *rows, uint32_t from,
                              uint32_t to) {
   struct bits_table *t = &work->store->table;
@@ -78,6 +84,7 @@ static uint32_t bitstate_put(struct store_work *work, struct rows *rows, uint32_
   return to;
 }
 
+/* Like bitstate_put(), but stores nothing. */
 static void bitstate_find(struct store_work *work, struct rows *rows, uint32_t from,
                           uint32_t to) {
   const struct bits_table *t = &work->store->table;

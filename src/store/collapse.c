@@ -19,6 +19,10 @@
  * row's parent is known, only the components that the event changed are compared; the others
  * must have the parent's numbers. Only rows that do not match, nearly always new states, are
  * looked up by component, and again only the changed ones.
+ *
+ * Ids count the states in order of insertion. A lookup gives each row an `answer` (old or new)
+ * and a `ref` (its id). An event is the transition that produced a row, and opaque bits are
+ * per-state data that belong to the search.
  */
 #include "store/arrays/extra.h"
 #include "store/index/batch_probe.h"
@@ -80,6 +84,7 @@ static size_t worker_bytes(const struct collapse_worker *w) {
   return sizeof *w + w->row.size;
 }
 
+/* Creates the scratch memory of one user of the store. */
 static struct store_work *collapse_begin(struct store *s) {
   struct collapse_worker *w = budget_alloc(s->budget, BUDGET_STORE, sizeof *w);
   if (!w)
@@ -111,6 +116,7 @@ static void collapse_prefetch(const struct store_work *work, const uint64_t *has
     index_prefetch(&s->index, masked_hash(s, hash[i]));
 }
 
+/* The comparison for index_find(): whether state `id` has the tuple of the current row. */
 static inline bool is_same_tuple(const void *context, uint64_t id) {
   const struct relative *w = context;
   return tuples_same(&w->tables->tuples, id, w->tuple, w->stored);
@@ -206,6 +212,8 @@ static uint32_t put_plain(struct collapse_worker *w, struct rows *rows,
   return put_rows(w, rows, probe, from, n, false);
 }
 
+/* Looks up rows [from, to) and stores the new ones. Returns the first unanswered row, which is
+ * less than `to` only if memory ran out. */
 static uint32_t collapse_put(struct store_work *work, struct rows *rows, uint32_t from,
                              uint32_t to) {
   struct collapse_worker *w = worker_of(work);
@@ -294,6 +302,7 @@ static void collapse_confirm(struct store_work *work, struct rows *rows, uint32_
     confirm_all(w, rows, from, to, false);
 }
 
+/* Looks up rows without storing any. */
 static void collapse_find(struct store_work *work, struct rows *rows, uint32_t from,
                           uint32_t to) {
   for (uint32_t end; from < to; from = end) {
@@ -303,6 +312,7 @@ static void collapse_find(struct store_work *work, struct rows *rows, uint32_t f
   }
 }
 
+/* Decompresses state `ref` into a row. Returns its length, or 0 if there is no such state. */
 static uint32_t collapse_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   const struct store *s = work->store;
   if (ref >= s->tables.tuples.n || !relative_assemble(&worker_of(work)->row, ref))
@@ -333,6 +343,7 @@ static void collapse_usage(const struct store *s, struct store_usage *usage) {
                  extra_used(&s->extra, s->tables.tuples.n);
 }
 
+/* Returns the first broken invariant, or NULL. */
 static const char *collapse_check(struct store_work *work) {
   const struct store *s = work->store;
   const char *broken = index_check(&s->index);

@@ -45,6 +45,8 @@ struct sought {
   uint32_t row;
 };
 
+/* Packs row i, dropping the bits that no value needs, unless that was done (`bytes` is not
+ * 0). */
 static void pack_one(struct comback_worker *worker, uint32_t i) {
   const struct rows *rows = worker->rows;
   if (worker->bytes == 0)
@@ -102,6 +104,7 @@ static void shorten(struct comback_worker *worker, const struct rows *rows, uint
     backedges_set(&b->edges, state, edge);
 }
 
+/* Records that row i is the stored state with this id. */
 static void answer_old(struct comback_worker *worker, uint32_t i, uint64_t state) {
   struct rows *rows = worker->rows;
   rows->answer[i] = STORE_OLD;
@@ -225,6 +228,7 @@ static inline bool is_fresh_same(const void *context, uint64_t state) {
   return is_row(rows, row, rows_at(rows, sought->row), rows->batch.edge[sought->row].length);
 }
 
+/* The backedge of row i. It has no parent if the row's predecessor is unknown. */
 static struct back_origin origin_of(struct comback_worker *worker, uint32_t i) {
   const struct rows *rows = worker->rows;
   struct back_origin origin = {BACKEDGES_NONE, rows->batch.edge[i].event};
@@ -270,6 +274,8 @@ static bool insert(struct comback_worker *worker, uint32_t i, uint64_t hash, uin
   return true;
 }
 
+/* Stores a row that look_up() found new, unless an earlier row of the batch was the same
+ * state. */
 static bool put_new(struct comback_worker *worker, uint32_t i) {
   struct store *s = worker->base.store;
   struct rows *rows = worker->rows;
@@ -283,6 +289,8 @@ static bool put_new(struct comback_worker *worker, uint32_t i) {
   return true;
 }
 
+/* Answers rows [from, to) as old or new, with their ids in `ref`, and stores the new ones.
+ * Returns the first unanswered row, which is less than `to` only if memory ran out. */
 static uint32_t comback_put(struct store_work *work, struct rows *rows, uint32_t from,
                             uint32_t to) {
   struct comback_worker *worker = worker_of(work);
@@ -299,6 +307,8 @@ static uint32_t comback_put(struct store_work *work, struct rows *rows, uint32_t
 
 /* ---- the other operations ---- */
 
+/* Reconstructs the state with id `ref` into a row. Returns its length, or 0 if there is
+ * none. */
 static uint32_t comback_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   struct store *s = work->store;
   if (ref >= s->back.edges.n)
@@ -314,6 +324,7 @@ static void comback_shed(struct store_work *work, uint64_t first) {
     back_shed(&s->back, first);
 }
 
+/* Reads the bits that the search keeps with a state for its own purposes. */
 static uint64_t comback_bits(const struct store_work *work, uint64_t ref) {
   return extra_get(&work->store->extra, ref);
 }

@@ -3,6 +3,10 @@
  *
  * For most visited states, ComBack keeps only some hash bits and a backedge: the predecessor,
  * and the event that led from it. It reconstructs a state by firing these events again.
+ *
+ * s->index maps hashes to state ids, s->back holds the backedges and the few states kept in
+ * full, and s->extra holds per-state bits that belong to the search. A worker is the scratch
+ * memory of one user of the store, with a cache of recent states. A sink is a checkpoint file.
  */
 #include "store/comback_lifecycle.h"
 
@@ -26,8 +30,12 @@ void comback_close(struct store *s) {
   budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
 }
 
-/* An anchor is a state that is kept in full to shorten reconstruction. The variants are those
- * of the ComBack paper, listed at the top of comback.c. */
+/* Creates an empty store; NULL if memory ran out. An anchor is a state that is kept in full to
+ * shorten reconstruction. The variants are those of the ComBack paper:
+ *   SHORTENS  replace a backedge when a shorter path is found
+ *   NUMBERS   reconstruct unexpanded states too, instead of keeping them in full
+ *   FORWARD   always fire events, even where they could be undone
+ *   ACTIONS   record the action but not its outcome, which is recognised by its hash */
 struct store *comback_open(const struct store_config *config) {
   struct store *s = budget_alloc(config->budget, BUDGET_STORE, sizeof *s);
   if (s == NULL)
@@ -66,6 +74,7 @@ void comback_end(struct store_work *work) {
   budget_free(s->budget, BUDGET_STORE, work, worker_bytes(s));
 }
 
+/* Creates a worker, which comback_end() frees. */
 struct store_work *comback_begin(struct store *s) {
   struct comback_worker *worker = budget_alloc(s->budget, BUDGET_STORE, worker_bytes(s));
   if (worker == NULL)
@@ -82,6 +91,7 @@ struct store_work *comback_begin(struct store *s) {
   return NULL;
 }
 
+/* Reports the states, the memory, and the events that were fired again for reconstruction. */
 void comback_usage(const struct store *s, struct store_usage *usage) {
   *usage = (struct store_usage){.states = s->back.edges.n, .index = &s->index};
   usage->index_bytes = index_reserved(&s->index);
@@ -93,8 +103,9 @@ void comback_usage(const struct store *s, struct store_usage *usage) {
   usage->refired = s->back.fired;
 }
 
-/* Also reconstructs a sample of the states, to test that their events can be fired. A length of
- * 0 is valid only for the single state of a model without variables. */
+/* Returns the first broken invariant, or NULL. Also reconstructs a sample of the states, to
+ * test that their events can be fired. A length of 0 is valid only for the single state of a
+ * model without variables. */
 const char *comback_check(struct store_work *work) {
   enum { SAMPLE = 64 };
   struct store *s = work->store;

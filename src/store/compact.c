@@ -11,6 +11,10 @@
  * stored state therefore accounts for p / (1 - p) expected omissions
  * (docs/methods/estimates.md). Values that merge when bits are dropped cause no omission,
  * because both states were already accepted as new.
+ *
+ * This is one of the stores (sets of visited states), like Spin's option HC. A row is one
+ * successor state in a batch, and the budget is the memory limit. In a migration, the states
+ * move from one store to another because memory is short.
  */
 #include "store/store.h"
 #include "store/values/values.h"
@@ -137,6 +141,9 @@ static void compact_prefetch(const struct store_work *work, const uint64_t *hash
   prefetch(work->store, hash, n);
 }
 
+/* Answers rows [from, to) as old or new, and stores the new ones. Returns the first unanswered
+ * row, which is less than `to` only if memory ran out. States have no ids, so each `ref` is
+ * 0. */
 static uint32_t compact_put(struct store_work *work, struct rows *rows, uint32_t from,
                             uint32_t to) {
   struct store *s = work->store;
@@ -167,6 +174,7 @@ static uint32_t compact_put(struct store_work *work, struct rows *rows, uint32_t
   return to;
 }
 
+/* Like compact_put(), but stores nothing. */
 static void compact_find(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
   const struct store *s = work->store;
@@ -181,12 +189,15 @@ static void compact_find(struct store_work *work, struct rows *rows, uint32_t fr
   }
 }
 
+/* For a migration out of this store: lists the next values as hashes, and returns their
+ * number. */
 static uint32_t compact_each(struct store_work *work, uint64_t *cursor, struct rows *rows,
                              uint64_t *bits) {
   (void)bits;
   return values_list(&work->store->values, cursor, rows->hash, rows->batch.capacity);
 }
 
+/* Gradually frees the memory of the values listed so far. */
 static void compact_release(struct store_work *work, uint64_t cursor, uint32_t n) {
   (void)n;
   values_release(&work->store->values, cursor);

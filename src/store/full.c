@@ -183,6 +183,7 @@ INDEX_WIDE static uint32_t put_rest_wide(struct store *s, const struct chunk *w,
   return put_rest(s, w, from, n, answer, ref, true);
 }
 
+/* Puts rows in chunks, each in the three passes described above. */
 static uint32_t put_many(struct full_worker *worker, struct rows *rows, uint32_t from,
                          uint32_t to) {
   struct store *s = worker->base.store;
@@ -210,6 +211,9 @@ static uint32_t put_many(struct full_worker *worker, struct rows *rows, uint32_t
   return to;
 }
 
+/* Answers rows [from, to) as old or new, with their ids in `ref`, and stores the new ones.
+ * Returns the first unanswered row, which is less than `to` only if memory ran out. The match
+ * hook lets the search see the old rows, and remove states, before new ones are inserted. */
 static uint32_t full_put(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
   struct full_worker *worker = worker_of(work);
@@ -263,6 +267,7 @@ static void full_confirm(struct store_work *work, struct rows *rows, uint32_t fr
   }
 }
 
+/* Looks up rows without storing any. */
 static void full_find(struct store_work *work, struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t end; from < to; from = end) {
     end = to - from < FULL_BATCH ? to : from + FULL_BATCH;
@@ -271,6 +276,7 @@ static void full_find(struct store_work *work, struct rows *rows, uint32_t from,
   }
 }
 
+/* Unpacks state `ref` into a row. Returns its length, or 0 if it is not stored. */
 static uint32_t full_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   const struct store *s = work->store;
   uint32_t length = 0;
@@ -279,6 +285,7 @@ static uint32_t full_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   return length;
 }
 
+/* Removes a state, whose entry becomes vacant. False if it is not stored or memory ran out. */
 static bool full_remove(struct store_work *work, uint64_t ref, uint64_t hash) {
   struct store *s = work->store;
   if (ref >= s->vectors.n || vacant_has(&s->removed, ref))
@@ -301,6 +308,8 @@ static void full_set_bits(struct store_work *work, uint64_t ref, uint64_t bits) 
   extra_set(&s->extra, ref, bits);
 }
 
+/* For a migration to another store: fills the batch with the states from id *cursor on, and
+ * `bits` with their opaque bits. Returns their number. */
 static uint32_t full_each(struct store_work *work, uint64_t *cursor, struct rows *rows,
                           uint64_t *bits) {
   const struct store *s = work->store;

@@ -1,8 +1,15 @@
 /* full_lifecycle.c - opens, measures, checks, saves and loads the default store. See full.c.
  *
- * This store is the exact set of visited states: it keeps each one in packed form (without the
- * bits that no value needs), and finds it by a hash index. Saving and loading serve
- * checkpoints.
+ * This store is the exact set of visited states, like Spin's default hash table. It keeps each
+ * state in packed form, without the bits that no value needs. A `struct store` consists of
+ *   vectors  the packed states, by id
+ *   index    the hash table from a state's hash to its id
+ *   extra    some bits per state that belong to the search
+ *   removed  the ids of the states that the search has removed
+ *
+ * A worker is the scratch memory of one user of the store, in which it packs up to s->rows rows
+ * (unpacked successor states) at once. All memory is charged to the budget, the run's memory
+ * limit. A store is `draining` while its states move to another store; its index is then gone.
  */
 #include "store/full_lifecycle.h"
 
@@ -23,9 +30,9 @@ void full_close(struct store *s) {
   budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
 }
 
-/* A row is an unpacked successor state. If `patched` is set, a row is packed by patching its
- * parent's packed form. That is unsafe if the entries of removed states are reused
- * (`recycles`). */
+/* Creates an empty store; NULL if memory ran out. If `patched` is set, a row is packed by
+ * copying its parent's packed form and redoing only what changed. That is unsafe if the entries
+ * of removed states are reused (`recycles`). Tests set `hash_bits` to force collisions. */
 struct store *full_open(const struct store_config *config) {
   struct pack *pack = pack_open_sparse(config->shape, config->budget);
   uint32_t row_bytes = pack ? pack_spacing(pack) : 1, rows = FULL_PACKED / row_bytes;
@@ -55,6 +62,7 @@ struct store *full_open(const struct store_config *config) {
   return s;
 }
 
+/* Frees a worker. */
 void full_end(struct store_work *work) {
   struct store *s = work->store;
   packer_close(&worker_of(work)->packer);
@@ -62,6 +70,7 @@ void full_end(struct store_work *work) {
   budget_free(s->budget, BUDGET_STORE, work, worker_bytes(s));
 }
 
+/* Creates a worker; NULL if memory ran out. */
 struct store_work *full_begin(struct store *s) {
   struct full_worker *worker = budget_alloc(s->budget, BUDGET_STORE, worker_bytes(s));
   if (!worker)
@@ -74,6 +83,8 @@ struct store_work *full_begin(struct store *s) {
   return NULL;
 }
 
+/* Reports the states, the bytes taken from the budget (`reserved`), and the used part of
+ * them. */
 void full_usage(const struct store *s, struct store_usage *usage) {
   uint64_t rest = sizeof *s + s->work_bytes + vacant_bytes(&s->removed);
   *usage = (struct store_usage){.states = s->states, .index = &s->index};
@@ -105,6 +116,8 @@ static bool check_entry(void *context, uint64_t id) {
   return !c->broken;
 }
 
+/* Returns the first broken invariant, or NULL. The index must lead to each stored state exactly
+ * once, except for the entries that it `lost` when memory ran out while it grew. */
 const char *full_check(struct store_work *work) {
   const struct store *s = work->store;
   if (s->draining)
@@ -122,6 +135,7 @@ const char *full_check(struct store_work *work) {
   return audit.broken ? audit.broken : vacant_check(&s->removed);
 }
 
+/* Writes the store to a checkpoint file, the sink. */
 void full_save(const struct store *s, struct sink *sink) {
   sink_put_number(sink, s->states);
   vectors_save(&s->vectors, sink);
@@ -130,6 +144,8 @@ void full_save(const struct store *s, struct sink *sink) {
   vacant_save(&s->removed, sink);
 }
 
+/* Reads a checkpoint into a store that was just opened. False if memory ran out or the file was
+ * refused. */
 bool full_load(struct store *s, struct sink *sink) {
   s->states = sink_take_number(sink);
   return vectors_load(&s->vectors, sink) && index_load(&s->index, sink) &&

@@ -22,6 +22,9 @@
  *
  * Removing a state removes only its pair. Unused parts are collected by mark and sweep when as
  * many states have been removed as are left, or when memory runs out.
+ *
+ * In the code a handle is a `ref`, and a part is what lies below one tree position. `bits` are
+ * per-state data that belong to the search. In a migration, the states move to another store.
  */
 #include "store/cleary/cleary.h"
 #include "store/parts/parts.h"
@@ -217,6 +220,8 @@ static uint32_t put_some(struct tree_worker *worker, struct rows *rows, uint32_t
   return n;
 }
 
+/* Answers rows [from, to) as old or new, and stores the new ones. Returns the first unanswered
+ * row, which is less than `to` only if memory ran out and a sweep did not help. */
 static uint32_t tree_put(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
   struct tree_worker *worker = worker_of(work);
@@ -235,6 +240,7 @@ static uint32_t tree_put(struct store_work *work, struct rows *rows, uint32_t fr
   return from;
 }
 
+/* Looks up rows without storing any state or part. */
 static void tree_find(struct store_work *work, struct rows *rows, uint32_t from, uint32_t to) {
   const struct store *s = work->store;
   struct cleary_key key[PARTS_BATCH];
@@ -283,6 +289,7 @@ static bool assemble(const struct tree_worker *worker, uint64_t ref) {
   return parts_assemble(&worker->parts);
 }
 
+/* Decompresses a state into a row. Returns its length, or 0 if it was removed. */
 static uint32_t tree_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   const struct store *s = work->store;
   if (s->removes && !cleary_has(&s->root, key_of(s, ref)))
@@ -340,6 +347,7 @@ static bool sweep_parts(struct tree_worker *worker) {
   return !s->one_leaf && parts_sweep(&worker->parts, mark_roots, worker);
 }
 
+/* For a migration: fills the batch with the next states, and returns their number. */
 static uint32_t tree_each(struct store_work *work, uint64_t *cursor, struct rows *rows,
                           uint64_t *bits) {
   const struct tree_worker *worker = worker_of(work);
@@ -361,6 +369,7 @@ static uint32_t tree_each(struct store_work *work, uint64_t *cursor, struct rows
   return batch->n;
 }
 
+/* Like tree_each(), but gives only the handles. */
 static uint32_t tree_list(const struct store_work *work, uint64_t *cursor, uint64_t *ref) {
   struct cleary_entry entry[CLEARY_LISTED];
   const uint32_t n = cleary_list(&work->store->root, cursor, entry);
@@ -369,6 +378,7 @@ static uint32_t tree_list(const struct store_work *work, uint64_t *cursor, uint6
   return n;
 }
 
+/* Discards the n states that were just listed, and gradually frees the root table. */
 static void tree_release(struct store_work *work, uint64_t cursor, uint32_t n) {
   work->store->draining = true;
   cleary_release(&work->store->root, cursor, n);

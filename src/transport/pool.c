@@ -3,6 +3,10 @@
  * Thread i takes job i first, so that a job's data stays in one core's cache, and then any job
  * that is still unclaimed. A thread that wakes late therefore delays nobody. Waiting threads
  * spin for a moment and then sleep; with more threads than cores they sleep at once.
+ *
+ * A parallel search runs one job for each partition of the state space, again and again. One
+ * run of all jobs is a turn, and the caller takes part as thread 0. The budget is the run's
+ * memory limit, to which the stacks are charged.
  */
 #include "transport/pool.h"
 
@@ -50,11 +54,13 @@ static size_t stack_of(struct pool_threads threads) {
   return threads.stack_bytes > 0 ? threads.stack_bytes : THREAD_STACK_SMALL;
 }
 
+/* How many of these threads the budget has stacks for: at least the caller's. */
 uint32_t pool_fit(struct pool_threads threads, const struct budget *budget) {
   const uint64_t fit = 1 + budget_left_nominal(budget) / STACKS_PART / stack_of(threads);
   return threads.n < 1 ? 1 : threads.n < fit ? threads.n : (uint32_t)fit;
 }
 
+/* Creates a pool whose threads start when they are first needed. NULL if memory ran out. */
 struct pool *pool_open(uint32_t jobs, struct pool_threads wanted, struct budget *budget) {
   const uint32_t fit = pool_fit(wanted, budget), threads = fit < jobs ? fit : jobs;
   const uint64_t stacks = (uint64_t)(threads - 1) * stack_of(wanted);
@@ -133,6 +139,7 @@ static void take_jobs(struct pool *pool, uint32_t first, uint64_t turn) {
   }
 }
 
+/* The main function of a thread: takes jobs in each turn, until the pool is closed. */
 static void *serve(void *argument) {
   const struct slot *slot = argument;
   struct pool *pool = slot->pool;

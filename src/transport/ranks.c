@@ -36,6 +36,8 @@ static struct ranks *start(const struct ranks_module *module, char *why, size_t 
   return ranks;
 }
 
+/* Loads the module and starts MPI, for --mpi. Returns the operations that exchange messages, or
+ * NULL with the reason in `why`. */
 struct ranks *ranks_open(char *why, size_t size) {
   char path[PATH_MAX + 32];
   if (!find_module(path, sizeof path)) {

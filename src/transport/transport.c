@@ -14,6 +14,8 @@
  * outboxes, of which t->side is being filled; RECEIVED is the third set. */
 enum { LINE = 128, RECEIVED = 2 };
 
+/* Sets up n partitions, of which this process runs t->n_local from t->first on: all of them, or
+ * with `ranks` just one. False if memory ran out. */
 bool transport_open(struct transport *t, uint32_t n, struct pool_threads threads,
                     struct ranks *ranks, struct budget *budget) {
   *t = (struct transport){.n = n, .n_local = n, .ranks = ranks, .budget = budget};
@@ -56,6 +58,7 @@ static struct box *box_at(const struct transport *t, uint32_t set, uint32_t loca
   return (struct box *)(void *)(t->boxes + i * box_bytes(t));
 }
 
+/* Ends a round: starts to send the filled boxes to the other ranks, and switches sets. */
 void transport_exchange(struct transport *t) {
   if (t->ranks != NULL) {
     t->ranks->finish(t->ranks);
@@ -71,10 +74,12 @@ void transport_exchange(struct transport *t) {
   t->side ^= 1;
 }
 
+/* The box that local partition `from` is filling for partition `to`. */
 struct box *transport_outbox(const struct transport *t, uint32_t from, uint32_t to) {
   return box_at(t, t->side, from, to);
 }
 
+/* The box that local partition `to` was sent in the last round. Waits until it has arrived. */
 const struct box *transport_inbox(const struct transport *t, uint32_t from, uint32_t to) {
   if (transport_is_local(t, from))
     return box_at(t, t->side ^ 1, from, to);

@@ -7,6 +7,9 @@
  * gives without listing them. Counting states is harder, because two events may come from the
  * same state. The model may be able to do it with products of value sets (ts_code.n_sources()).
  * Otherwise the rows are listed, and a small hash table finds the duplicates.
+ *
+ * An event is a transition, and ts_code is the table of the model's functions. A list is a
+ * batch that can grow; it gets one row for each incoming event, with the source state.
  */
 #include "ts/before.h"
 
@@ -24,6 +27,8 @@ static int32_t fill_once(struct list *list, const struct ts *ts, const uint8_t *
              : code->predecessors(ts, state, length, cursor, &list->batch);
 }
 
+/* Lists as many predecessors as fit without growing the list. False if they cannot be
+ * computed. */
 bool predecessors_list_some(struct list *list, const struct ts *ts, const uint8_t *state,
                             uint32_t length, enum predecessors_kind kind) {
   struct ts_event cursor = {0, 0};
@@ -33,6 +38,7 @@ bool predecessors_list_some(struct list *list, const struct ts *ts, const uint8_
   return known;
 }
 
+/* Lists all predecessors, growing the list as needed. */
 enum predecessors_status predecessors_list(struct list *list, const struct ts *ts,
                                            const uint8_t *state, uint32_t length,
                                            enum predecessors_kind kind) {
@@ -81,6 +87,8 @@ static bool count_distinct(const struct list *list, uint32_t *n) {
   return true;
 }
 
+/* Counts the distinct predecessor states and the incoming events. out->listed says whether they
+ * had to be put into the list for that. */
 enum predecessors_status predecessors_count(struct list *list, const struct ts *ts,
                                             const uint8_t *state, uint32_t length,
                                             enum predecessors_kind kind,

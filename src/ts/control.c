@@ -11,7 +11,9 @@
 
 #include <assert.h>
 
-/* The union of table[k] over all bits k that are set in `kinds`. */
+/* The union of table[k] over all bits k that are set in `kinds`. Each bit is a kind of access,
+ * such as read, write, send or receive, and table[k] has the kinds that conflict with kind k,
+ * or those that may enable it. */
 unsigned ts_access_lookup(unsigned kinds, const unsigned table[TS_ACCESS_KINDS]) {
   unsigned all = 0;
   for (uint32_t kind = 0; kind < TS_ACCESS_KINDS; kind++)
@@ -59,8 +61,10 @@ uint32_t ts_term_apply(const struct ts_term *term, int32_t stack[TS_TERM_DEPTH],
   return n;
 }
 
-/* Evaluates the terms, which are in postfix order. An array index that is out of range makes
- * the guard count as true. */
+/* Evaluates the terms, which are in postfix order. TS_TERM_SLOT pushes the value of a slot (one
+ * number in the state vector), and TS_TERM_ELEMENT replaces an index by that element of the
+ * array at slot term->value. An index that is out of range makes the guard count as true,
+ * because the step may then raise an error. */
 bool ts_guard_holds(const struct ts_shape *shape, const struct ts_guard *guard,
                     const uint8_t *state) {
   const struct ts_term *term = shape->control->term + guard->first_term;

@@ -13,6 +13,11 @@
  * A short successor is hashed from scratch, which is cheaper than finding out what changed. In
  * a long one, only the words that the event may have changed are compared with the parent's,
  * and rehashed if they differ.
+ *
+ * The store of visited states uses these hashes. An event is a transition: an action of the
+ * model with one of its outcomes. Its edge has a mask of the components (the globals,
+ * processes, channels) that may have changed. Some models also list the words that each action
+ * may change.
  */
 #include "ts/hash.h"
 
@@ -54,6 +59,7 @@ static inline uint64_t load(const uint8_t *at) {
   return word;
 }
 
+/* Derives the keys from the seed, for states of this shape (layout). NULL if memory ran out. */
 struct hash *hash_open(const struct ts_shape *shape, uint64_t seed, struct budget *budget) {
   size_t words = ts_stride(shape) / 8;
   size_t size =
@@ -139,6 +145,7 @@ static uint64_t mix_parts(const struct hash *h, const uint8_t *old, const uint8_
   return sum;
 }
 
+/* What to XOR into the parent's raw hash, found from the most precise information there is. */
 static inline uint64_t hash_delta(const struct hash *h, const uint8_t *old, const uint8_t *new,
                                   const struct ts_edge *edge) {
   if (h->listed.start != NULL)
@@ -166,6 +173,8 @@ static inline __attribute__((always_inline)) void hash_short(const struct hash *
   }
 }
 
+/* Computes the raw and the finished hash of rows [from, batch->n), which are successors of one
+ * parent. The row of a model error holds no state, so its hash means nothing. */
 void hash_successors(const struct hash *h, const struct hash_parent *parent,
                      const struct ts_batch *batch, uint32_t from, uint64_t *raw,
                      uint64_t *hash) {

@@ -5,6 +5,10 @@
  *
  * Searches use batches of a fixed size. The self-check and the interactive tools examine a
  * state as a whole, and need all its successors at once.
+ *
+ * A list_poll lets the search's limits interrupt such work: it holds the search's tick()
+ * callback, which says whether to stop. The model's successors() resumes at a cursor, and
+ * returns 0 once it has given all successors.
  */
 #include "ts/list.h"
 
@@ -35,6 +39,7 @@ void list_free(struct list *list) {
   *batch = (struct ts_batch){0};
 }
 
+/* Doubles the capacity and keeps the contents. False if memory ran out. */
 bool list_grow(struct list *list) {
   struct ts_batch *batch = &list->batch;
   uint32_t old = batch->capacity;
@@ -58,6 +63,7 @@ bool list_grow(struct list *list) {
   return true;
 }
 
+/* Takes over the tick() of a search's batch, and forgets an earlier stop. */
 void list_poll_begin(struct list_poll *poll, const struct ts_batch *batch) {
   *poll = (struct list_poll){batch->tick, batch->context, poll->work, false};
 }

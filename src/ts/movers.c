@@ -3,6 +3,11 @@
  * An event is one transition of the system. Its movers are the process that takes it, both
  * sides of a rendezvous, or all that move in an atomic sequence. Fairness and the description
  * of a lasso (a counterexample with a cycle) share this definition.
+ *
+ * A process is identified by its component, its part of the state vector. The shape, the
+ * model's constant description, lists the movers of each action (edge), but an event names only
+ * the action with which it begins. Its later steps come from a trace or from the model's
+ * steps().
  */
 #include "ts/movers.h"
 
@@ -15,6 +20,8 @@ struct movers {
   uint8_t *rows;         /* ROWS for successors, and one for a traced event */
 };
 
+/* True if the component moves in some action. In a product with a claim, component 0 is the
+ * claim, and does not count. */
 bool movers_is_process(const struct ts_shape *shape, uint32_t component) {
   if (shape->product_of != NULL && component == 0)
     return false;
@@ -48,6 +55,7 @@ static void visit_traced(struct movers *m, const uint8_t *state, uint32_t length
     visit_action(m, m->trace.at[at + 3], visit, context);
 }
 
+/* Calls `visit` for each mover of an enabled event, possibly more than once. */
 void movers_of_event(struct movers *m, const uint8_t *state, uint32_t length,
                      struct ts_event event, movers_visit *visit, void *context) {
   const struct ts_code *code = ts_code(m->ts);

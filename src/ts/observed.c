@@ -4,6 +4,9 @@
  * those of a preliminary (pilot) search, in a size that depends only on the model. It "allows"
  * every state that was added, and usually many more. It is used to rule out predecessors that
  * are probably unreachable.
+ *
+ * It allows a state if each slot is within its range and among its listed values, and each pair
+ * of listed values has occurred together. A row is a buffer for one state.
  */
 #include "ts/observed.h"
 
@@ -124,6 +127,8 @@ static bool add_pairs(struct observed *o, uint32_t slot) {
   return fresh != 0;
 }
 
+/* Adds a state, and returns true if it was not allowed before. Only the slots that differ from
+ * the state added last can bring anything new. */
 bool observed_add(struct observed *o, const uint8_t *state, uint32_t length) {
   uint32_t changed[OBSERVED_SLOTS], n_changed = 0;
   bool is_new = false;
@@ -184,6 +189,7 @@ static bool allows(const struct observed *o, const uint8_t *state, const uint64_
   return fresh == 0;
 }
 
+/* Counts the allowed rows of a batch, such as the predecessors of `state`. */
 uint32_t observed_count(const struct observed *o, const uint8_t *state,
                         const struct ts_batch *batch) {
   uint64_t known[OBSERVED_SLOTS];
@@ -195,6 +201,7 @@ uint32_t observed_count(const struct observed *o, const uint8_t *state,
   return n;
 }
 
+/* The range of a slot, and its values if they are listed. */
 struct observed_values observed_values(const struct observed *o, uint32_t slot) {
   struct observed_values values = {o->range[slot].low, o->range[slot].high, 0, NULL};
   if (slot < o->n_listed && !o->listed[slot].has_many) {
@@ -204,6 +211,8 @@ struct observed_values observed_values(const struct observed *o, uint32_t slot) 
   return values;
 }
 
+/* A bitmap of the values of slot `other` that occurred with value number `position` of
+ * `slot`. */
 uint64_t observed_pairs(const struct observed *o, uint32_t slot, uint32_t position,
                         uint32_t other) {
   return o->listed[slot].with[position][other];

@@ -56,6 +56,7 @@ static struct pack_moves moves_for(uint64_t mask) {
   return moves;
 }
 
+/* Adds the bits of a slot to the mask of its word. */
 static void add_slot(struct pack *p, const struct ts_slot *slot) {
   uint64_t low = slot->bits == 0 ? 0 : UINT64_MAX >> (64 - slot->bits);
   assert(slot->bits <= 8 * slot->bytes && slot->offset / 8 < p->words);
@@ -129,10 +130,12 @@ static struct pack *open_form(const struct ts_shape *shape, struct budget *budge
   return p;
 }
 
+/* Builds the tables for the dense form of a model's states, whose layout is the shape. */
 struct pack *pack_open(const struct ts_shape *shape, struct budget *budget) {
   return open_form(shape, budget, false);
 }
 
+/* Like pack_open(), but chooses the sparse form if rows are long. */
 struct pack *pack_open_sparse(const struct ts_shape *shape, struct budget *budget) {
   return open_form(shape, budget, ts_stride(shape) / 8 >= PACK_LONG);
 }
@@ -142,6 +145,7 @@ void pack_close(struct pack *p) {
     budget_free(p->budget, BUDGET_MODEL, p, p->size);
 }
 
+/* Makes packing avoid pext and pdep, the "native" instructions. */
 void pack_force_portable(struct pack *p) {
   p->native = false;
 }
@@ -151,6 +155,7 @@ static uint32_t dense_size(const struct pack *p, uint32_t length) {
   return p->header + whole_bytes(p->end[(length + 7) / 8]);
 }
 
+/* The largest size of a packed state. */
 uint32_t pack_bytes(const struct pack *p) {
   return p->max_packed;
 }
@@ -169,10 +174,12 @@ uint32_t pack_spacing(const struct pack *p) {
   return (p->max_packed + 8 + 7) & ~7u;
 }
 
+/* The size of a row. */
 uint32_t pack_stride(const struct pack *p) {
   return p->stride;
 }
 
+/* The number of leading bytes of a packed state that determine its size. */
 uint32_t pack_header(const struct pack *p) {
   return p->header + p->bitmap_bytes;
 }
@@ -307,6 +314,7 @@ PACK_BMI2 static void pack_all_native(const struct pack *p, const struct ts_batc
 #define pack_all_native pack_all_portable
 #endif
 
+/* Packs rows [from, to) of a batch, pack_spacing() apart, and writes their sizes to `bytes`. */
 void pack_rows(const struct pack *p, const struct ts_batch *batch, uint32_t from, uint32_t to,
                uint8_t *packed, uint32_t *bytes) {
   (p->native ? pack_all_native : pack_all_portable)(p, batch, from, to, packed, bytes);
@@ -364,6 +372,7 @@ PACK_BMI2 static uint32_t pack_row_native(const struct pack *p, const uint8_t *r
 #define pack_row_native pack_row_portable
 #endif
 
+/* Packs one row, and returns the packed size. */
 uint32_t pack_row(const struct pack *p, const uint8_t *row, uint32_t length, uint8_t *packed) {
   return (p->native ? pack_row_native : pack_row_portable)(p, row, length, packed);
 }

@@ -31,6 +31,7 @@ bool patch_is_long(const struct ts_shape *shape) {
   return ts_stride(shape) / 8 >= PATCH_MIN_WORDS;
 }
 
+/* Patching needs long rows, the sparse form, and components that lie in ascending order. */
 bool patch_is_useful(const struct pack *p, const struct ts_shape *shape) {
   struct words_range part[WORDS_PARTS];
   return patch_is_long(shape) && pack_is_sparse(p) && words_of_parts(shape, p->words, part);
@@ -40,6 +41,7 @@ size_t patch_bytes(const struct pack *pack) {
   return sizeof(struct patch) + ((size_t)pack->words + 1) * sizeof(uint32_t);
 }
 
+/* Allocates one user's scratch memory. NULL if memory ran out. */
 struct patch *patch_open(const struct pack *pack, const struct ts_shape *shape,
                          struct budget *budget) {
   struct patch *patch = budget_alloc(budget, BUDGET_STORE, patch_bytes(pack));
@@ -149,6 +151,9 @@ PACK_BMI2 static uint32_t patch_native(const struct patch *patch, const uint8_t 
 #define patch_native patch_portable
 #endif
 
+/* Gives the same result as pack_row(), for a successor of the state given to
+ * patch_set_parent(). The edge names the event (transition) and the components that it may have
+ * changed. */
 uint32_t patch_row(const struct patch *patch, const uint8_t *row, const struct ts_edge *edge,
                    uint8_t *packed) {
   return (patch->pack->native ? patch_native : patch_portable)(patch, row, edge, packed);

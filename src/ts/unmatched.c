@@ -269,6 +269,8 @@ static uint64_t unmatched_marks(const struct ts *ts, const uint8_t *state, uint3
 
 /* ---- opening ---- */
 
+/* Makes the model's functions see restored states. Those that compute predecessors are
+ * withdrawn. */
 static void override_code(struct unmatched *u, const struct ts *inner) {
   struct ts_code *code = &u->forward.code;
   forward_open(&u->forward, inner);
@@ -291,6 +293,7 @@ static void override_code(struct unmatched *u, const struct ts *inner) {
   u->forward.ts.is_serial = true;
 }
 
+/* Copies the shape (the state layout) so that packing omits the unmatched bytes. */
 static bool open_shape(struct unmatched *u, const struct ts_shape *shape) {
   const size_t bytes = (shape->n_slots + (size_t)1) * sizeof *u->slot;
   u->shape = *shape;
@@ -305,6 +308,8 @@ static bool open_shape(struct unmatched *u, const struct ts_shape *shape) {
   return true;
 }
 
+/* Wraps a model. The n ranges list the unmatched slots, each one byte of the state vector. NULL
+ * if memory ran out. */
 struct ts *unmatched_open(const struct ts *inner, const struct ts_range *range, uint32_t n,
                           struct budget *budget) {
   struct unmatched *u = budget_alloc(budget, BUDGET_MODEL, sizeof *u);
@@ -333,6 +338,7 @@ struct ts *unmatched_open(const struct ts *inner, const struct ts_range *range, 
   return NULL;
 }
 
+/* Forgets all states, before a search. */
 void unmatched_reset(struct ts *ts, bool depth_first) {
   struct unmatched *u = unmatched_of(ts);
   memset(u->bucket, 0, u->n_buckets * sizeof *u->bucket);
@@ -343,6 +349,7 @@ void unmatched_reset(struct ts *ts, bool depth_first) {
   u->depth_first = depth_first;
 }
 
+/* True if memory ran out, which makes the search's result invalid. */
 bool unmatched_lacked_memory(const struct ts *ts) {
   return unmatched_of(ts)->lacked_memory;
 }

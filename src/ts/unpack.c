@@ -2,6 +2,10 @@
  *
  * Stores keep states packed, with only the bits of the declared types. A row is the form that
  * the model works on, with whole aligned bytes for each slot (each number in the state vector).
+ *
+ * A row is unpacked in 8-byte words, each with a mask of its used bits in `struct pack`. A
+ * packed state starts with a header that holds its length, unless all states have the same.
+ * "Native" code uses x86 instructions, and "portable" code does without.
  */
 #include "ts/pack.h"
 #include "ts/pack_form.h"
@@ -110,6 +114,8 @@ static void extend_sign(const struct pack_narrow *slot, uint8_t *row) {
   memcpy(row + slot->offset, &value, slot->bytes);
 }
 
+/* Completes a row whose bits are in place, by extending the signs of the slots that were packed
+ * into fewer bits than they have. Returns the state's length. */
 uint32_t pack_finish(const struct pack *p, const uint8_t *packed, uint8_t *row) {
   uint32_t length = pack_length(p, packed);
   for (uint32_t i = 0; i < p->n_narrow; i++) {
@@ -119,6 +125,7 @@ uint32_t pack_finish(const struct pack *p, const uint8_t *packed, uint8_t *row) 
   return length;
 }
 
+/* Unpacks a state into a row, whose rest is zeroed. Returns its length. */
 uint32_t pack_unrow(const struct pack *p, const uint8_t *packed, uint8_t *row) {
   uint32_t length = pack_length(p, packed), words = (length + 7) / 8;
   if (p->native)

@@ -3,17 +3,24 @@
  * These are the building blocks of the stores of visited states. Segments make up a growing
  * array whose items never move, and vacant entries are those of removed states. This file
  * serves checkpoints; a sink is the checkpoint file.
+ *
+ * Vectors are the packed states by id, kept in segments. Tables are copied verbatim, so a
+ * loaded store behaves exactly like the saved one. Loading returns false if memory ran out or
+ * the file was refused. sink_expect() writes a number, or when reading refuses a file with
+ * another.
  */
 #include "store/arrays/save.h"
 
 #include "base/array.h"
 
+/* Saves the capacity and the first n items, of `item` bytes each. */
 void array_save(struct sink *sink, const void *array, uint64_t capacity, uint64_t n,
                 uint32_t item) {
   sink_put_number(sink, capacity);
   sink_put(sink, array, n * item);
 }
 
+/* Resizes *array to the saved capacity, and reads its first n items. */
 bool array_load(struct sink *sink, struct budget *budget, enum budget_purpose purpose,
                 void **array, uint64_t *capacity, uint64_t n, uint32_t item) {
   uint64_t saved = sink_take_count(sink, SAVE_MAX_COUNT);
@@ -32,6 +39,8 @@ bool array_load(struct sink *sink, struct budget *budget, enum budget_purpose pu
   return sink_is_ok(sink);
 }
 
+/* Saves the first n items. Each segment is preceded by a flag that says whether it is
+ * allocated. */
 void segments_save(const struct segments *s, struct sink *sink, uint64_t n) {
   for (uint64_t i = 0, next; i < n && sink_is_ok(sink); i = next) {
     next = segments_next(s, i);
@@ -120,6 +129,7 @@ bool vacant_load(struct vacant *v, struct sink *sink) {
   return sink_is_ok(sink);
 }
 
+/* Saves or loads an array with its length, as the sink's direction says. */
 bool array_serialize(struct sink *sink, struct budget *budget, enum budget_purpose purpose,
                      void **array, uint64_t *capacity, uint64_t *n, uint32_t item) {
   sink_pass(sink, n, sizeof *n);

@@ -6,6 +6,9 @@
  * Small segments come from the heap, so that a small store takes few pages. Larger ones are
  * separate mappings, on huge pages from BUDGET_HUGE bytes on. Even those are rounded up only to
  * ordinary pages, so their size wastes nothing.
+ *
+ * s->item is the size of an item, and s->base[k] is segment k, or NULL if it is not allocated.
+ * All memory is charged to the budget, the run's memory limit, under s->purpose.
  */
 #include "store/arrays/segments.h"
 
@@ -50,10 +53,12 @@ void segments_free(struct segments *s) {
   free_first(s, SEGMENTS_MAX);
 }
 
+/* Frees the segments before the one that holds item i. */
 void segments_release(struct segments *s, uint64_t i) {
   free_first(s, segments_position(s, i).segment);
 }
 
+/* The address of item i, whose segment is allocated if need be. NULL if memory ran out. */
 uint8_t *segments_reserve(struct segments *s, uint64_t i) {
   struct segments_position place = segments_position(s, i);
   if (place.segment >= SEGMENTS_MAX)

@@ -21,6 +21,7 @@ static void add_level(struct vacant *v, struct segments *level) {
   v->level[v->levels++] = level;
 }
 
+/* Without `reuses`, removed states are only marked. False if memory ran out. */
 bool vacant_open(struct vacant *v, struct vectors *vectors, struct budget *budget,
                  bool reuses) {
   *v = (struct vacant){.budget = budget, .vectors = vectors, .reuses = reuses};
@@ -63,6 +64,7 @@ static uint8_t *entry_at(const struct vacant *v, uint64_t id) {
   return (uint8_t *)(uintptr_t)vectors_at(v->vectors, id);
 }
 
+/* Allocates the bitmap words for this id, so that vacant_add() cannot fail. */
 bool vacant_reserve(struct vacant *v, uint64_t id) {
   for (uint32_t i = 0; i < v->levels; i++) {
     id /= 64;
@@ -94,8 +96,8 @@ static void unmark(struct vacant *v, uint64_t id) {
   }
 }
 
-/* A free list's links are id + 1, so that 0 ends it. There are no lists if sizes are fixed or
- * entries are not reused. */
+/* Marks a state as removed; false if memory ran out. A free list's links are id + 1, so that 0
+ * ends it. There are no lists if sizes are fixed or entries are not reused. */
 bool vacant_add(struct vacant *v, uint64_t id) {
   if (!vacant_reserve(v, id))
     return false;
@@ -120,6 +122,8 @@ static uint64_t first_vacant(const struct vacant *v) {
   return i;
 }
 
+/* Takes a vacant entry for a packed state of this size, and sets *id. False if there is
+ * none. */
 bool vacant_take(struct vacant *v, uint32_t bytes, uint64_t *id) {
   if (!v->reuses || v->n == 0)
     return false;
@@ -145,6 +149,7 @@ static bool survives_repacking(const struct vectors *vectors, uint64_t id, uint8
   return memcmp(at, packed, bytes) == 0;
 }
 
+/* Checks that unpacking and packing changes no stored state. Returns a message, or NULL. */
 const char *vacant_check(const struct vacant *v) {
   const struct vectors *vectors = v->vectors;
   size_t stride = pack_stride(vectors->pack), size = stride + pack_bytes(vectors->pack) + 16;

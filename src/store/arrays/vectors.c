@@ -65,6 +65,8 @@ void vectors_commit_distance(struct vectors *v) {
   memcpy(v->block_offsets + 8 + v->n % VECTORS_BLOCK * v->distance, &distance, v->distance);
 }
 
+/* Frees the segments that hold only states before state i, or before its block if sizes
+ * vary. */
 void vectors_release(struct vectors *v, uint64_t i) {
   if (v->fixed) {
     segments_release(&v->data, i);
@@ -76,6 +78,8 @@ void vectors_release(struct vectors *v, uint64_t i) {
   segments_release(&v->offsets, i / VECTORS_BLOCK);
 }
 
+/* The bytes that the states and their offsets occupy; vectors_reserved() gives those
+ * allocated. */
 uint64_t vectors_used(const struct vectors *v) {
   return v->fixed ? v->n * v->bytes
                   : v->end + (v->n + VECTORS_BLOCK - 1) / VECTORS_BLOCK * v->offsets.item;

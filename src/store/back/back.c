@@ -12,6 +12,9 @@
  * Every path of backedges reaches an anchor or a state without a backedge, and these are never
  * dropped. So it need not lead to an initial state: after backedges_set(), backedges may form a
  * cycle through an anchor.
+ *
+ * States are named by their ids, which count them in order of insertion. b->edges holds the
+ * backedges by id, and b->events numbers the events (transitions) that they mention.
  */
 #include "store/back/back.h"
 
@@ -93,6 +96,7 @@ static void append(struct vectors *v, const uint8_t *packed, uint32_t bytes) {
   vectors_commit(v, bytes);
 }
 
+/* Adds the state that back_reserve() prepared. `packed` is its compact form, of this size. */
 void back_add(struct back *b, const struct back_next *next, const uint8_t *packed,
               uint32_t bytes) {
   if (next->whole)
@@ -119,11 +123,13 @@ void back_shed(struct back *b, uint64_t first) {
 
 /* ---- statistics, checks and checkpoints ---- */
 
+/* The bytes that the store has allocated here, without the window. */
 uint64_t back_reserved(const struct back *b) {
   return vectors_reserved(&b->whole) + events_reserved(&b->events) +
          backedges_reserved(&b->edges) + b->work_bytes;
 }
 
+/* Returns the first broken invariant, or NULL. */
 const char *back_check(const struct back *b) {
   if (b->whole.n != b->edges.whole)
     return "back: the whole states are not those that are marked";
@@ -135,6 +141,7 @@ const char *back_check(const struct back *b) {
   return backedges_check(&b->edges);
 }
 
+/* Writes everything to a checkpoint file, the sink. */
 void back_save(const struct back *b, struct sink *sink) {
   sink_put_number(sink, b->anchor_gap);
   sink_put_number(sink, b->fired);

@@ -62,6 +62,7 @@ static uint64_t code_of(uint64_t state, uint64_t parent) {
   return parent < state ? 2 * (state - parent) - 1 : 2 * (parent - state);
 }
 
+/* Writes entry i of a block: the code of the distance, then the event. code_at() reads it. */
 static void put(const struct backedges_block *block, uint32_t i, uint64_t code,
                 uint32_t event) {
   uint64_t at = (uint64_t)i * (block->distance_bits + block->event_bits);
@@ -156,6 +157,7 @@ static bool fit(struct backedges *b, uint64_t state, uint32_t n, struct backedge
   return widen(b, block, n, distance, event);
 }
 
+/* Ensures that the next state's backedge fits, so that backedges_add() cannot fail. */
 bool backedges_reserve(struct backedges *b, struct backedge edge) {
   uint32_t used = (uint32_t)(b->n % BACKEDGES_BLOCK);
   if (used == 0 && !begin_block(b, bits_for(code_of(b->n, edge.parent) + 1),
@@ -164,6 +166,7 @@ bool backedges_reserve(struct backedges *b, struct backedge edge) {
   return fit(b, b->n, used, edge);
 }
 
+/* Appends the backedge of state b->n. `whole` says that the store also keeps it in full. */
 void backedges_add(struct backedges *b, struct backedge edge, bool whole) {
   struct backedges_block *block = &b->block[b->n / BACKEDGES_BLOCK];
   uint32_t i = (uint32_t)(b->n % BACKEDGES_BLOCK);
@@ -174,6 +177,7 @@ void backedges_add(struct backedges *b, struct backedge edge, bool whole) {
   b->n++;
 }
 
+/* Replaces a state's backedge. False if memory ran out. */
 bool backedges_set(struct backedges *b, uint64_t state, struct backedge edge) {
   uint64_t block = state / BACKEDGES_BLOCK, left = b->n - block * BACKEDGES_BLOCK;
   uint32_t used = left < BACKEDGES_BLOCK ? (uint32_t)left : BACKEDGES_BLOCK;
@@ -188,6 +192,7 @@ uint64_t backedges_reserved(const struct backedges *b) {
   return b->bytes + (blocks == 0 ? 0 : array_size(blocks));
 }
 
+/* Returns the first broken invariant, or NULL. */
 const char *backedges_check(const struct backedges *b) {
   uint64_t whole = 0;
   for (uint64_t state = 0; state < b->n; state++) {
@@ -203,6 +208,7 @@ const char *backedges_check(const struct backedges *b) {
   return whole == b->whole ? NULL : "backedges: the whole states are miscounted";
 }
 
+/* Writes the blocks to a checkpoint file, the sink. */
 void backedges_save(const struct backedges *b, struct sink *sink) {
   sink_put_number(sink, b->n);
   sink_put_number(sink, b->whole);

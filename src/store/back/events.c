@@ -52,6 +52,8 @@ static bool grow(struct events *e) {
   return true;
 }
 
+/* Sets *number to the event's number, adding the event if it is new. False if memory ran
+ * out. */
 bool events_number(struct events *e, struct ts_event event, uint32_t *number) {
   if (2 * (e->n + 1) > e->slots && !grow(e))
     return false;
@@ -72,6 +74,7 @@ bool events_number(struct events *e, struct ts_event event, uint32_t *number) {
   return true;
 }
 
+/* The bytes that both arrays take. */
 uint64_t events_reserved(const struct events *e) {
   uint64_t event = e->capacity * sizeof *e->event, slot = e->slots * sizeof *e->slot;
   return (event == 0 ? 0 : array_size(event)) + (slot == 0 ? 0 : array_size(slot));
@@ -82,6 +85,8 @@ void events_save(const struct events *e, struct sink *sink) {
   sink_put(sink, e->event, e->n * sizeof *e->event);
 }
 
+/* Reads the events from a checkpoint file, and rebuilds the hash table by numbering them
+ * again. */
 bool events_load(struct events *e, struct sink *sink) {
   uint32_t number;
   uint64_t n = sink_take_count(sink, UINT32_MAX - 1);

@@ -13,6 +13,10 @@
  * Reconstruction never fails. Without memory for more nodes, fewer states are reconstructed
  * together. A single path that exceeds the capacity is fired in pieces, each found by walking
  * back from the end again.
+ *
+ * A `struct rebuild` collects requests, each to compare a stored state (given by its id) with a
+ * successor in the caller's batch. A node is a state on the path to a requested one. Its heavy
+ * child is the one with the most requested nodes below it; the others are light.
  */
 #include "store/back/rebuild.h"
 
@@ -94,6 +98,7 @@ static bool open_cache(struct rebuild *r, uint64_t slots) {
   return true;
 }
 
+/* `cached` is the size of the cache of recently used states. False if memory ran out. */
 bool rebuild_open(struct rebuild *r, struct back *back, uint64_t cached) {
   uint32_t stride = pack_stride(back->pack);
   *r = (struct rebuild){.back = back};
@@ -123,6 +128,7 @@ void rebuild_keep(struct rebuild *r, uint64_t state, const uint8_t *packed, uint
 
 /* ---- one state ---- */
 
+/* The packed form of a state that is kept in full or cached, or NULL. */
 static const uint8_t *find_known(const struct rebuild *r, uint64_t state) {
   const uint8_t *packed = back_known(r->back, state);
   return packed != NULL ? packed : rebuild_cached(r, state);
@@ -159,6 +165,7 @@ static uint64_t ancestor(const struct back *b, uint64_t state, uint64_t steps) {
   return state;
 }
 
+/* Reconstructs one state into `row`, and returns its length. */
 uint32_t rebuild_state(struct rebuild *r, uint64_t state, uint8_t *row) {
   const struct back *b = r->back;
   uint8_t *here = row, *next = r->row[REBUILD_ROWS - 1];
@@ -188,6 +195,8 @@ uint32_t rebuild_state(struct rebuild *r, uint64_t state, uint8_t *row) {
   return length;
 }
 
+/* Whether rebuild_compare() may be used: the model can undo events, and backedges record their
+ * exact outcomes (`hash` is NULL). */
 bool rebuild_can_undo(const struct rebuild *r) {
   return r->back->ts != NULL && r->back->hash == NULL && ts_code(r->back->ts)->undo != NULL;
 }
@@ -393,6 +402,8 @@ static void grow(struct rebuild *r) {
     resize_requests(r, requests);
 }
 
+/* Reconstructs all requested states and clears the requests. `found` receives each state with
+ * the head of its list of requests. */
 void rebuild_all(struct rebuild *r,
                  void (*found)(void *context, uint64_t state, uint32_t request,
                                const uint8_t *row, uint32_t length),

@@ -2,6 +2,11 @@
  *
  * This is the table in which bitstate hashing (store/bitstate.c and store/bitline.c) sets a few
  * bits for each visited state.
+ *
+ * A `struct bits_table` is the first member of both stores, so they share these functions. `k`
+ * is the number of bits per state, as with Spin's -k, and `ones` counts the bits set.
+ * `omissions` is the expected number of states that were wrongly taken as visited. The budget
+ * is the run's memory limit, and a sink is a checkpoint file.
  */
 #include "store/bits/table.h"
 
@@ -61,6 +66,8 @@ static struct bits_table *table_of(struct store *s) {
   return (struct bits_table *)(void *)s;
 }
 
+/* Allocates a store of `bytes` bytes and opens its table; NULL if memory ran out. With `grows`,
+ * a table that states migrate into is at first allocated only in part. */
 struct store *bits_open(const struct store_config *config, bool grows, size_t bytes) {
   struct bits_table *t = budget_alloc(config->budget, BUDGET_STORE, bytes);
   if (!t)
@@ -81,6 +88,8 @@ void bits_close(struct store *s) {
   budget_free(t->budget, BUDGET_STORE, t, t->store_bytes);
 }
 
+/* The handle through which a search uses the store. All users share one, so ending it does
+ * nothing. */
 struct store_work *bits_begin(struct store *s) {
   return &table_of(s)->work;
 }
@@ -102,11 +111,13 @@ static bool resize_lines(struct bits_table *t, uint64_t allocated) {
   return true;
 }
 
+/* Extends the allocated part to at least this many lines. False if memory ran out. */
 bool bits_reserve(struct bits_table *t, uint64_t lines) {
   const uint64_t allocated = (lines + STEP_LINES - 1) / STEP_LINES * STEP_LINES;
   return resize_lines(t, allocated > t->lines ? t->lines : allocated);
 }
 
+/* Fills in the statistics. `chance` is the probability that all bits of a new state are set. */
 void bits_usage(const struct bits_table *t, double chance, struct store_usage *usage) {
   *usage = (struct store_usage){.states = t->states, .omissions = t->omissions};
   usage->omission_chance = bits_chance(t, chance);
@@ -116,6 +127,7 @@ void bits_usage(const struct bits_table *t, double chance, struct store_usage *u
   usage->reserved = usage->bytes = usage->index_bytes + t->store_bytes;
 }
 
+/* Recounts the bits that are set. Returns a message if the count is wrong, or NULL. */
 const char *bits_check(struct store_work *work) {
   const struct bits_table *t = table_of(work->store);
   uint64_t ones = 0;

@@ -43,6 +43,7 @@ uint64_t cleary_reserved(const struct cleary *set) {
          set->overflow_capacity * sizeof(struct cleary_entry);
 }
 
+/* Opens a set of one page, with `extra_bits` opaque bits per entry. It grows at 90 percent. */
 bool cleary_open(struct cleary *set, struct budget *budget, enum budget_purpose purpose,
                  uint32_t total_bits, uint32_t extra_bits) {
   assert(total_bits <= 32 && extra_bits <= 64);
@@ -75,6 +76,7 @@ struct cleary_position {
   uint64_t p;
 };
 
+/* Searches the overflow list, which holds the entries that found no slot within reach. */
 static bool find_overflow(const struct cleary *set, struct cleary_key key,
                           struct cleary_position *position) {
   for (uint64_t i = 0; i < set->n_overflow; i++) {
@@ -117,6 +119,8 @@ bool cleary_has(const struct cleary *set, struct cleary_key key) {
   return find(set, key, &position);
 }
 
+/* Inserts a key if it is new. Once an entry was `lost`, because memory ran out while the table
+ * grew, no new key is accepted. */
 enum cleary_answer cleary_put(struct cleary *set, struct cleary_key key) {
   struct cleary_position found;
   if (find(set, key, &found))
@@ -153,6 +157,7 @@ bool cleary_remove(struct cleary *set, struct cleary_key key) {
   return true;
 }
 
+/* The opaque bits of a key; 0 if it is absent. */
 uint64_t cleary_extra(const struct cleary *set, struct cleary_key key) {
   struct cleary_position position;
   if (!find(set, key, &position))
@@ -216,6 +221,7 @@ static const char *check_bucket(const struct cleary *set, uint64_t p) {
   return NULL;
 }
 
+/* Tests the invariants above. Returns the first that is broken, or NULL. */
 const char *cleary_check(const struct cleary *set) {
   uint64_t found = set->n_overflow;
   for (uint64_t p = 0; p < slots_buckets(&set->layout); p++) {

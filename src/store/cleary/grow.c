@@ -10,6 +10,11 @@
  * cannot be undone half-way, so a dry run first counts these entries and the list is reserved.
  * If it is still too short it grows, and if that fails the entry is lost and all later
  * insertions fail.
+ *
+ * The table consists of buckets of slots. A key consists of its `order`, a hash that selects
+ * the home bucket, and two integers a and b. A layout gives the number of homes and the widths
+ * of these fields in a slot. The "reach" is the SLOTS_REACH buckets, from its home on, that an
+ * entry may be in; slots_load() is the number of entries at a given percentage of the capacity.
  */
 #include "store/cleary/grow.h"
 
@@ -118,6 +123,7 @@ static void sweep_front(struct sweep *s) {
   cleary_retry_overflow(set);
 }
 
+/* Moves all entries from the old layout to set->layout, whose memory is already there. */
 void cleary_spread(struct cleary *set, const struct cleary_layout *old) {
   struct sweep s;
   start_sweep(&s, set, old);

@@ -6,6 +6,9 @@
  * An entry goes to the first bucket within reach that is not full. If there is none, other
  * entries are displaced to free a slot, and if that fails it goes to the overflow list. The
  * invariants are at the top of cleary.c.
+ *
+ * A bucket's used slots come first, and all buckets from an entry's home up to its own,
+ * exclusive, are full. SLOTS_SPARE is the greatest distance from home.
  */
 #include "store/cleary/settle.h"
 
@@ -18,6 +21,7 @@ static void clear_slot(struct cleary *set, uint64_t p, uint32_t i) {
   slots_write_extra(set, slots_bucket(set, p), i, 0);
 }
 
+/* Makes the overflow list hold at least n entries. False if memory ran out. */
 bool cleary_reserve_overflow(struct cleary *set, uint64_t n) {
   if (n <= set->overflow_capacity)
     return true;
@@ -32,6 +36,7 @@ bool cleary_reserve_overflow(struct cleary *set, uint64_t n) {
   return true;
 }
 
+/* Appends an entry to the overflow list. Without memory it is dropped, and counted as lost. */
 void cleary_add_overflow(struct cleary *set, const struct cleary_entry *entry) {
   if (set->n_overflow == set->overflow_capacity &&
       !cleary_reserve_overflow(set, set->n_overflow + 1)) {
@@ -142,10 +147,12 @@ static bool displace(struct cleary *set, const struct cleary_entry *entry) {
   return true;
 }
 
+/* Puts an entry into a bucket within reach. False if it has to go to the overflow list. */
 bool cleary_insert_entry(struct cleary *set, const struct cleary_entry *entry) {
   return place_entry(set, entry) || displace(set, entry);
 }
 
+/* Moves the entries of the overflow list that now fit into the table. */
 void cleary_retry_overflow(struct cleary *set) {
   uint64_t kept = 0;
   for (uint64_t i = 0; i < set->n_overflow; i++) {

@@ -42,6 +42,8 @@ uint32_t cleary_list(const struct cleary *set, uint64_t *cursor, struct cleary_e
   return n;
 }
 
+/* Discards the n entries that cleary_list() gave last, up to this cursor. `released` counts the
+ * buckets at the end that are no longer needed. */
 void cleary_release(struct cleary *set, uint64_t cursor, uint32_t n) {
   uint64_t buckets = slots_buckets(&set->layout);
   set->released = cursor < buckets ? cursor : buckets;

@@ -13,6 +13,9 @@
  * This window has fewer than 64 buckets, whose used slots are counted in a small ring. When a
  * bucket leaves the window, its unused slots are cleared. So each cache line of the table is
  * read once and written once.
+ *
+ * The overflow list holds the entries for which all 15 buckets are full. A dry run is a sweep
+ * that only counts them. PLACE_SPARE buckets follow the last home.
  */
 #include "store/index/grow.h"
 
@@ -166,11 +169,15 @@ static bool prepare_overflow(struct index *index, uint64_t homes) {
   return place_reserve_overflow(index, n);
 }
 
+/* Rounds a table's size up to pages or, if it is large, down to huge pages. */
 uint64_t grow_round_size(uint64_t bytes) {
   return bytes >= GROW_LARGE ? bytes / BUDGET_HUGE * BUDGET_HUGE
                              : (bytes + GROW_PAGE - 1) / GROW_PAGE * GROW_PAGE;
 }
 
+/* Grows the table to about this size. False if the step is out of range or memory ran out. An
+ * entry that even the overflow list could not take is `lost`, and the index then grows no
+ * more. */
 bool grow_to(struct index *index, uint64_t bytes) {
   if (index->lost > 0)
     return false;

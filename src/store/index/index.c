@@ -39,6 +39,8 @@ uint64_t index_reserved(const struct index *index) {
   return place_bytes(index->homes) + index->overflow_capacity * sizeof(struct index_overflow);
 }
 
+/* Opens an index of one page. `skewed` says that hashes may be far from uniform, and `wide`
+ * that lookups may use vector instructions. */
 bool index_open(struct index *index, struct budget *budget, enum budget_purpose purpose,
                 bool skewed) {
   *index = (struct index){.budget = budget, .purpose = purpose, .skewed = skewed};
@@ -66,6 +68,7 @@ static uint64_t next_size(const struct index *index, uint64_t bytes) {
   return index->tight ? bytes / 6 * 7 : twice ? 2 * bytes : bytes / 4 * 5;
 }
 
+/* Predicts the table's size with this many entries, if memory allows every growth step. */
 uint64_t index_bytes_for(const struct index *index, uint64_t entries) {
   struct index then = *index;
   while (then.grow_at < entries)
@@ -89,6 +92,8 @@ static bool raise_capacity(struct index *index, uint64_t id) {
   return true;
 }
 
+/* Adds an entry that is not there yet; false if memory ran out. It goes to the overflow list if
+ * no slot within reach can be freed. */
 bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
   uint64_t top = index_top(hash);
   while (index->entries >= index->grow_at || (id + 1) >> index->id_bits) {
@@ -180,6 +185,7 @@ static const char *check_bucket(const struct index *index, uint64_t p) {
   return NULL;
 }
 
+/* Tests the invariants above. Returns the first that is broken, or NULL. */
 const char *index_check(const struct index *index) {
   uint64_t found = index->n_overflow;
   for (uint64_t p = 0; p < index->homes + PLACE_SPARE; p++) {

@@ -29,6 +29,7 @@ void place_set_homes(struct index *index, uint64_t homes) {
   index->grow_at = homes * INDEX_SLOTS / 25 * 21;
 }
 
+/* Makes the overflow list hold at least n entries. False if memory ran out. */
 bool place_reserve_overflow(struct index *index, uint64_t n) {
   if (n <= index->overflow_capacity)
     return true;
@@ -53,6 +54,7 @@ void place_add_overflow(struct index *index, uint64_t top, uint64_t id) {
   index->overflow[index->n_overflow++] = (struct index_overflow){top, id};
 }
 
+/* Puts an entry into the first bucket within reach that is not full; false if there is none. */
 bool place_put(struct index *index, uint64_t top, uint64_t id) {
   uint64_t home = index_home(index, top);
   for (uint32_t reach = 0; reach < INDEX_REACH; reach++) {
@@ -111,6 +113,8 @@ static uint64_t *find_forward_move(const struct index *index, uint64_t p, uint64
   return NULL;
 }
 
+/* For an entry whose reach is full: finds a free slot further on, and moves entries into it
+ * until the hole is within reach. False if that fails; the hole is then closed again. */
 bool place_displace(struct index *index, uint64_t top, uint64_t id) {
   uint64_t home = index_home(index, top), p = home + INDEX_REACH, end = home + PLACE_SEARCH;
   if (end > index->homes + PLACE_SPARE)
@@ -134,6 +138,7 @@ bool place_displace(struct index *index, uint64_t top, uint64_t id) {
   return true;
 }
 
+/* Moves the entries of the overflow list that now fit into the table. */
 void place_retry_overflow(struct index *index) {
   uint64_t kept = 0;
   for (uint64_t i = 0; i < index->n_overflow; i++) {

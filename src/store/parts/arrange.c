@@ -145,6 +145,7 @@ static void join(struct arrange *a, uint32_t x, uint32_t y) {
   }
 }
 
+/* Merges the clusters until one is left, and writes its list of units to `order`. */
 static void cluster(struct arrange *a, uint32_t *order) {
   for (uint32_t i = 0; i < a->n; i++) {
     rank_unit(a, a->ranked[i].unit, a->id + i * a->rows);
@@ -161,6 +162,8 @@ static void cluster(struct arrange *a, uint32_t *order) {
     order[n++] = a->ranked[i].unit;
 }
 
+/* Writes up to `max` varying units to `order`, with dependent ones adjacent. `v` holds the
+ * units and the sample. Returns their number, or 0 if memory ran out. */
 uint32_t arrange_units(const struct vary *v, uint32_t *order, uint32_t max) {
   uint32_t rows = v->n_rows < ARRANGE_ROWS ? v->n_rows : ARRANGE_ROWS, n = 0;
   size_t size = sizeof(struct arrange) + max * (size_t)max * sizeof(double) +

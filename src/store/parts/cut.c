@@ -102,6 +102,8 @@ static void find_pieces(struct cut *c, const struct ts_shape *shape,
   sort_pieces(c, n);
 }
 
+/* Computes the pieces for a model's state layout (the shape) and the leaves that the plan
+ * gives. `native` selects the x86 instructions. False if memory ran out. */
 bool cut_open(struct cut *c, const struct ts_shape *shape, struct budget *budget,
               const struct cut_plan *plan) {
   uint32_t stride = ts_stride(shape), words = stride / 8, leaves = plan->leaves;
@@ -199,6 +201,8 @@ CUT_NATIVE static inline void cut_native(const struct cut *c, uint64_t *before,
 #define cut_native cut_portable
 #endif
 
+/* Cuts n rows, each by its difference from the previous one. `b` keeps the last row and its
+ * leaves between calls, and `one` is the native or portable code for a row. */
 CUT_INLINE void cut_all(const struct cut *c, struct cut_previous *b,
                         const struct ts_batch *batch, uint32_t from, uint32_t n, uint64_t *key,
                         uint64_t *differs, cut_of *one) {
@@ -298,6 +302,8 @@ CUT_NATIVE static void gather(const struct cut *c, struct cut_previous *b,
 }
 #endif
 
+/* Cuts rows [from, from + n) into leaves, by whichever of the two methods is cheaper. flip()
+ * describes `key` and `differs`; an unchanged leaf need not be written. */
 void cut_rows(const struct cut *c, struct cut_previous *b, const struct ts_batch *batch,
               uint32_t from, uint32_t n, uint64_t *key, uint64_t *differs) {
 #ifdef CUT_NATIVE
@@ -356,6 +362,7 @@ CUT_NATIVE static void join_native(const struct cut *c, const uint64_t *leaf, ui
 #define join_native join_portable
 #endif
 
+/* Writes a row from its leaves. Signs are not extended. */
 void cut_join(const struct cut *c, const uint64_t *leaf, uint8_t *row) {
   (c->native ? join_native : join_portable)(c, leaf, row);
 }

@@ -27,6 +27,10 @@
  * (brp, train-gate), whose first states are not representative, take half as much memory again.
  *
  * See docs/benchmarks/stores.md for measurements.
+ *
+ * A unit is one number in the state vector, or several that overlap. Each row (state) of the
+ * sample has a sum for each half, the XOR of a hash of each of its units, so distinct sums
+ * count distinct halves.
  */
 #include "store/parts/halves.h"
 
@@ -83,6 +87,7 @@ static void fill_costs(struct halves *h) {
   }
 }
 
+/* The bytes per state of the split that h->front and h->back describe. */
 static double cost_now(const struct halves *h) {
   uint32_t rows = h->vary.n_rows;
   return h->cost[vary_count(&h->vary, h->front, rows)] +
@@ -249,6 +254,8 @@ static bool choose(struct halves *h, const uint64_t *front) {
   return chosen;
 }
 
+/* `front` is a mask over the state vector of the bits in the front half. Replaces it and
+ * returns true if the sample suggests a better split. */
 bool halves_choose(const struct ts_shape *shape, const struct ts_batch *sample,
                    struct budget *budget, uint64_t *front) {
   struct halves h = {.cost = NULL};

@@ -114,6 +114,7 @@ uint32_t nodes_add(struct nodes *t, struct budget *budget, enum budget_purpose p
   return (uint32_t)id;
 }
 
+/* Garbage collection: frees the numbers whose bit in `live` is 0. False if memory ran out. */
 bool nodes_sweep(struct nodes *t, struct budget *budget, enum budget_purpose purpose,
                  const uint64_t *live) {
   if (t->dead_capacity < t->n) {
@@ -141,6 +142,7 @@ bool nodes_sweep(struct nodes *t, struct budget *budget, enum budget_purpose pur
   return true;
 }
 
+/* Returns the first broken invariant, or NULL. */
 const char *nodes_check(const struct nodes *t) {
   uint64_t used = 0, free = 0;
   for (uint64_t i = 0; i < t->slots; i++)

@@ -9,6 +9,10 @@
  *
  * Varying lengths need no special case: a packed state starts with its length, which is thus in
  * the first leaf, and leaves after its end are zero.
+ *
+ * A component is the globals, a process or a channel, and the seams are the bit offsets of the
+ * cuts. A position's table (`nodes`) numbers the values seen there. A worker is one user of the
+ * store.
  */
 #include "store/parts/parts.h"
 #include "store/parts/seams.h"
@@ -78,6 +82,8 @@ static void init_tables(struct parts *p, uint64_t hash_mask) {
     nodes_init(&p->position[k].nodes, hash_mask);
 }
 
+/* Prepares p->cut, which extracts the leaves from unpacked states. `front` masks the bits of
+ * the first half, or is NULL if the bits keep their order. */
 static bool open_cut(struct parts *p, const struct ts_shape *shape, const uint64_t *front) {
   size_t size = p->leaves * sizeof(uint32_t);
   uint32_t *end = budget_alloc(p->budget, BUDGET_OTHER, size);
@@ -107,6 +113,8 @@ static bool open_trees(struct parts *p, const struct store_config *config,
   return open_cut(p, config->shape, m->front);
 }
 
+/* Builds the trees with empty tables: one over each half for PARTS_PAIR, or one over each
+ * component for PARTS_COMPONENTS. False if memory ran out. */
 bool parts_open(struct parts *p, const struct store_config *config, enum parts_form form) {
   struct seams seams = {0};
   *p = (struct parts){.budget = config->budget};
@@ -128,6 +136,7 @@ void parts_close(struct parts *p) {
   *p = (struct parts){0};
 }
 
+/* The bytes allocated; parts_used() gives the part of them that is in use. */
 uint64_t parts_reserved(const struct parts *p) {
   uint64_t sum = p->size + p->cut.size + p->work_bytes;
   for (uint32_t k = 0; k < p->positions; k++)

@@ -4,6 +4,10 @@
  * tables of a component (the globals, a process or a channel). A successor needs new numbers
  * only at the tops that its event changed. An epoch is a run of tuples with the same field
  * widths; a new one starts when a number outgrows its field.
+ *
+ * `struct relative_tables` holds the tables (`parts`) and the tuples of all visited states. A
+ * `struct relative` is one user's scratch memory for the current row, an unpacked successor
+ * state. An edge describes the event (transition) that led to that row.
  */
 #include "store/parts/relative.h"
 
@@ -48,6 +52,7 @@ static void find_affected(struct relative_tables *t, const struct ts_shape *shap
     t->n_affected += t->affected[i].to - t->affected[i].from;
 }
 
+/* Opens empty tables. False if memory ran out. */
 bool relative_open(struct relative_tables *t, const struct store_config *config) {
   if (!parts_open(&t->parts, config, PARTS_COMPONENTS))
     return false;
@@ -64,6 +69,8 @@ void relative_close(struct relative_tables *t) {
   parts_close(&t->parts);
 }
 
+/* Allocates the scratch memory: the parent's tuple (`from`), the row's (`tuple`), two spare
+ * ones, and the list of changed tops with their new numbers and widths. */
 bool relative_begin(struct relative *w, struct relative_tables *t) {
   size_t tops = t->parts.tops, words = tuples_max_words(&t->tuples);
   size_t changed = t->n_affected < tops ? tops : t->n_affected;
@@ -116,6 +123,7 @@ bool relative_widen(struct relative *w) {
   return true;
 }
 
+/* Checks that each stored state can be decompressed, and is cut into the same parts again. */
 static const char *check_states(const struct relative *w) {
   const struct relative_tables *s = w->tables;
   size_t size = parts_check_bytes(&s->parts);
@@ -128,6 +136,7 @@ static const char *check_states(const struct relative *w) {
   return broken;
 }
 
+/* Returns the first broken invariant of the tables, tuples or states, or NULL. */
 const char *relative_check(const struct relative *w) {
   const char *broken = parts_check(&w->tables->parts);
   if (!broken)

@@ -3,6 +3,10 @@
  * The compressing stores split states into parts and number each part's values in a table;
  * collapse compression keeps a state as a tuple of such numbers. This file serves checkpoints;
  * a sink is the checkpoint file.
+ *
+ * The parts form trees, with a table at each position. Loading fills a store that was just
+ * opened, and returns false if memory ran out or the file was refused. sink_expect() writes a
+ * number, or when reading refuses a file with another.
  */
 #include "store/arrays/save.h"
 #include "store/parts/parts.h"
@@ -124,6 +128,7 @@ static bool load_epochs(struct tuples *t, struct sink *sink) {
   return sink_is_ok(sink);
 }
 
+/* Loads what tuples_save() wrote. */
 bool tuples_restore(struct tuples *t, struct sink *sink) {
   sink_section(sink, "tuples");
   sink_expect(sink, t->fields, "has tuples of another length");

@@ -74,6 +74,7 @@ static void mark_component(struct seams *m, const struct ts_component *c, const 
   }
 }
 
+/* Fills the bitmaps m->slot and m->component with the packed offsets at which these start. */
 static void find_seams(const struct ts_shape *shape, const uint8_t *width,
                        const uint32_t *before, struct seams *m) {
   memset(m->slot, 0, m->marks);
@@ -95,6 +96,7 @@ static uint32_t nearest(const uint64_t *marks, uint32_t least, uint32_t most, ui
   return target;
 }
 
+/* The end of the component that contains bit `from`. The length header belongs to the first. */
 uint32_t seams_component_end(const struct seams *m, uint32_t from) {
   uint32_t end = from < m->header ? m->header + 1 : from + 1;
   while (end < m->bits && !bits_test(m->component, end))
@@ -221,6 +223,8 @@ static uint32_t middle_by_sample(const struct ts_shape *shape, const uint32_t *b
   return middle;
 }
 
+/* The end of the leaf that starts at bit `from`. No leaf crosses the end of a component or, for
+ * a pair, m->middle, where the second half begins. A pair of less than 64 bits is one leaf. */
 uint32_t seams_next(const struct seams *m, uint32_t from) {
   if (m->form == PARTS_COMPONENTS)
     return leaf_end(m, from, seams_component_end(m, from));
@@ -229,6 +233,7 @@ uint32_t seams_next(const struct seams *m, uint32_t from) {
   return leaf_end(m, from, from < m->middle ? m->middle : m->bits);
 }
 
+/* The number of leaves. */
 uint32_t seams_count(const struct seams *m) {
   uint32_t n = 1, at = 0;
   while ((at = seams_next(m, at)) < m->bits)

@@ -3,6 +3,11 @@
  * Collapse compression keeps each visited state as a tuple of the numbers of its components'
  * values. When a number outgrows its field, a new epoch starts: later tuples get the wider
  * field, and earlier ones are never rewritten.
+ *
+ * A component is the globals, a process or a channel. The tuples lie in t->data in the order of
+ * their ids, each in whole bytes. An epoch records its first id, that tuple's offset and the
+ * size of its tuples. t->width has the field widths of all epochs; t->last and t->field
+ * describe the current one.
  */
 #include "store/parts/tuples.h"
 
@@ -28,6 +33,7 @@ void tuples_close(struct tuples *t) {
   *t = (struct tuples){0};
 }
 
+/* The bytes of the descriptions of epochs and fields. */
 static uint64_t tables(const struct tuples *t) {
   return t->epoch_capacity * (sizeof *t->epoch + t->fields) +
          t->fields * (sizeof *t->ones + sizeof *t->field);
@@ -98,6 +104,7 @@ bool tuples_begin(struct tuples *t, const uint8_t *width) {
   return true;
 }
 
+/* Reserves memory for one more tuple. False if memory ran out. */
 bool tuples_reserve(struct tuples *t) {
   uint64_t needed = t->end + t->last.bytes + SLACK;
   if (needed <= t->capacity)
@@ -112,6 +119,7 @@ bool tuples_reserve(struct tuples *t) {
   return true;
 }
 
+/* Appends a tuple in the layout of the current epoch, after tuples_reserve(). */
 void tuples_add(struct tuples *t, const uint64_t *tuple) {
   for (uint32_t i = 0; i < t->words; i++) /* whole words, since nothing follows yet */
     memcpy(t->data + t->end + 8 * i, &tuple[i], sizeof *tuple);

@@ -56,6 +56,8 @@ static bool varies(const struct vary *v, const struct vary_unit *unit) {
   return r < v->n_rows;
 }
 
+/* Finds the units, and which of them vary in up to `rows` evenly spaced rows of the sample.
+ * False if memory ran out. */
 bool vary_open(struct vary *v, const struct ts_shape *shape, const struct ts_batch *sample,
                uint32_t rows, struct budget *budget) {
   size_t stride = ts_stride(shape);

@@ -35,6 +35,8 @@ static void forget_row(struct parts_work *w) {
   memset(w->older, UINT8_MAX, w->parts->positions * sizeof *w->older); /* NODES_NONE */
 }
 
+/* Allocates one user's scratch memory. For a batch, `key` has the bits of each leaf and `id`
+ * the columns. For a single state, `down` has the numbers by position and `leaf` the leaves. */
 bool parts_begin(struct parts_work *w, struct parts *p) {
   size_t positions = p->positions, leaves = p->leaves, stride = p->cut.stride;
   *w = (struct parts_work){.parts = p};
@@ -63,6 +65,7 @@ void parts_end(struct parts_work *w) {
   *w = (struct parts_work){0};
 }
 
+/* Cuts rows [from, from + n) into leaves, for parts_number(). */
 void parts_cut(struct parts_work *w, const struct ts_batch *batch, uint32_t from, uint32_t n) {
   cut_rows(&w->parts->cut, &w->before, batch, from, n, w->key, w->differs);
 }
@@ -225,10 +228,12 @@ bool parts_assemble(const struct parts_work *w) {
   return descend(w);
 }
 
+/* Like parts_assemble(), for a state that is a single leaf and so needs no table. */
 void parts_assemble_leaf(const struct parts_work *w, uint64_t leaf) {
   w->leaf[0] = leaf;
 }
 
+/* Unpacks the leaves in w->leaf into a row, and returns the state's length. */
 uint32_t parts_unrow(const struct parts_work *w, uint8_t *row) {
   const struct parts *p = w->parts;
   cut_join(&p->cut, w->leaf, row);
@@ -242,6 +247,7 @@ struct parts_marks {
   uint64_t **live;
 };
 
+/* Marks all parts of the state whose tops are in w->down as used. */
 void parts_mark(struct parts_marks *marks) {
   const struct parts_work *w = marks->work;
   if (!descend(w))
@@ -280,6 +286,8 @@ size_t parts_check_bytes(const struct parts *p) {
   return p->cut.stride;
 }
 
+/* Checks that the state in w->leaf survives unpacking and cutting. Returns a message, or
+ * NULL. */
 const char *parts_check_row(const struct parts_work *w, uint8_t *row) {
   const struct parts *p = w->parts;
   uint32_t length = parts_unrow(w, row);

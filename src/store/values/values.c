@@ -105,6 +105,7 @@ static void insert(struct values *s, uint64_t t) {
     s->broken = true;
 }
 
+/* Adds a value that is not in the set yet. */
 void values_add(struct values *s, uint64_t t) {
   insert(s, t);
   s->entries++;
@@ -124,6 +125,7 @@ static void move_line(struct values *s, const struct line_layout *from, const ui
   }
 }
 
+/* Reinserts the overflow list after a change of layout, dropping values that have merged. */
 static void move_overflow(struct values *s) {
   uint32_t n = s->n_overflow;
   uint64_t copy[VALUES_OVERFLOW];
@@ -201,8 +203,9 @@ bool values_overfill(struct values *s) {
   return true;
 }
 
-/* Goes from the last line to the first, so that the values roughly descend and the table can be
- * freed from its end. */
+/* Lists up to `max` values, for moving them to another store; returns their number. It goes
+ * from the last line to the first, so that the values roughly descend and the table can be
+ * freed from its end. *cursor counts the lines done, and then the overflow entries. */
 uint32_t values_list(const struct values *s, uint64_t *cursor, uint64_t *t, uint32_t max) {
   const struct line_layout *l = &s->layout;
   uint64_t lines = l->homes + LINE_REACH - 1;
@@ -286,6 +289,7 @@ void values_save(const struct values *s, struct sink *sink) {
   sink_put(sink, s->lines, table_bytes(s->layout.homes));
 }
 
+/* Reads a checkpoint file. With `fixed`, the user chose the width, so the file must agree. */
 bool values_load(struct values *s, struct sink *sink, bool fixed) {
   sink_section(sink, "values");
   uint64_t homes = sink_take_count(sink, UINT64_C(1) << 48);

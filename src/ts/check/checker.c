@@ -3,12 +3,18 @@
  * The self-check (--self-check, self_check.c) tests a model's next-state function and its
  * declared read and write sets during a search. A complaint is the message that describes the
  * first failed test.
+ *
+ * `struct check` holds the model under test (`inner`) and the complaint. An event is a
+ * transition: an action with one of its outcomes (the choice). An action's movers are the
+ * processes' statements in it, and a slot is one number in the state vector.
  */
 #include "ts/check/checker.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 
+/* Records a complaint about an event, or NULL, unless there is one already. Always returns
+ * false. */
 bool check_complain(struct check *check, const struct ts_event *event, const char *format,
                     ...) {
   if (check->complaint[0] != '\0')
@@ -34,6 +40,9 @@ const char *check_slot_name(const struct check *check, uint32_t slot, char name[
   return name;
 }
 
+/* Lists a state's successors, except by the actions in `skip`. False if the search asked to
+ * stop, if the model wrongly said that the batch was full, or if memory ran out, which is
+ * counted. */
 bool check_fill(struct check *check, struct list *list, const uint8_t *state, uint32_t length,
                 const uint64_t *skip) {
   if (list_fill(list, check->inner, check->inner_code, state, length, skip))
@@ -48,6 +57,7 @@ bool check_fill(struct check *check, struct list *list, const uint8_t *state, ui
   return false;
 }
 
+/* Appends the values of a state's variables to `text`, as far as they fit. */
 void check_append_state(const struct ts_shape *shape, const uint8_t *state, char *text,
                         size_t size) {
   enum { NAME = 48, VALUE = NAME + 24 };

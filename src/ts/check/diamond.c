@@ -8,6 +8,9 @@
  * commutativity based edge lean search", section 2. It also tests that the second event has the
  * same fault in both orders, without which a reduction could lose errors. It is simple rather
  * than fast: it expands every successor, and fires every pair in the opposite order.
+ *
+ * An action is an edge of a process, an event is an action with one of its outcomes, and a row
+ * is one successor in a list. The complaint is the message for the first failed test.
  */
 #include "ts/check/diamond.h"
 
@@ -97,6 +100,7 @@ static void check_pair(struct diamond *d, const uint8_t *state, uint32_t first, 
                     : "in the other order they lead to another state");
 }
 
+/* Checks each event of the state with each independent event that can follow it. */
 static void check_state(struct diamond *d, const uint8_t *state, uint32_t length) {
   if (!fill(d, &d->here, state, length))
     return;
@@ -113,6 +117,8 @@ static void check_state(struct diamond *d, const uint8_t *state, uint32_t length
   }
 }
 
+/* The model's successors(), preceded by the test in the first call for a state (cursor {0,
+ * 0}). */
 static int32_t diamond_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                                   struct ts_event *cursor, const uint64_t *skip,
                                   struct ts_batch *out) {
@@ -128,6 +134,7 @@ static int32_t diamond_successors(const struct ts *ts, const uint8_t *state, uin
       ->successors(d->forward.inner, state, length, cursor, skip, out);
 }
 
+/* Wraps a model, for use by one thread. NULL if memory ran out. */
 struct ts *ts_diamond_open(const struct ts *inner, struct budget *budget) {
   struct diamond *d = budget_alloc(budget, BUDGET_OTHER, sizeof *d);
   if (d == NULL)
@@ -150,10 +157,12 @@ const char *ts_diamond_complaint(const struct ts *ts) {
   return d->complaint[0] == '\0' ? NULL : d->complaint;
 }
 
+/* The number of pairs of events that were tested. */
 uint64_t ts_diamond_pairs(const struct ts *ts) {
   return diamond_of(ts)->pairs;
 }
 
+/* The number of states that were not fully tested because memory ran out. */
 uint64_t ts_diamond_untested(const struct ts *ts) {
   return diamond_of(ts)->untested;
 }

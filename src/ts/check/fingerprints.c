@@ -37,8 +37,9 @@ static bool grow(struct fingerprints *map) {
   return true;
 }
 
-/* The number stored for a state, which is added with 0 if it is new. NULL if the budget is
- * exhausted. The top bit of the hash is set, so that it never looks like a free entry. */
+/* The number stored for a state, which is added with 0 if it is new. NULL if memory ran out.
+ * The same state with another seed is another key. The top bit of the hash is set, so that it
+ * never looks like a free entry. */
 uint32_t *fingerprints_at(struct fingerprints *map, const uint8_t *state, uint32_t length,
                           uint64_t seed) {
   if (4 * map->n >= 3 * map->capacity && !grow(map))

@@ -13,6 +13,11 @@
  * the same faults, and lead to states that differ only in variables that are dead there.
  *
  * The tests are simple rather than fast.
+ *
+ * The front end supplies the facts (ts_facts): each ts_local names local actions, and each
+ * ts_dead dead slots (numbers in the state vector), while a process is at some location. An
+ * event is an action with one of its outcomes, a row is one successor in a list, and the
+ * complaint is the message for the first failed test.
  */
 #include "ts/check/merge_dead.h"
 
@@ -187,6 +192,7 @@ static void check_fair(struct facts *f, const struct ts_local *q, const uint8_t 
   }
 }
 
+/* Tests the local steps `q` against every other event of the state. */
 static void check_local(struct facts *f, const struct ts_local *q, const uint8_t *state,
                         uint32_t length) {
   f->tested++;
@@ -245,6 +251,7 @@ static const uint8_t *cleared(struct facts *f, uint8_t *to, const struct list *l
   return to;
 }
 
+/* True if successor i is the same in f->here and f->then, except in dead slots. */
 static bool same_row(struct facts *f, uint32_t i) {
   const struct ts_edge *a = &f->here.batch.edge[i], *b = &f->then.batch.edge[i];
   if (a->event.action != b->event.action || a->event.choice != b->event.choice ||
@@ -256,6 +263,7 @@ static bool same_row(struct facts *f, uint32_t i) {
                  f->here.batch.stride) == 0);
 }
 
+/* Gives the dead slots random values, and compares the successors with the original ones. */
 static void check_dead(struct facts *f, const uint8_t *state, uint32_t length) {
   const size_t stride = f->here.batch.stride;
   memset(f->altered, 0, stride);
@@ -285,6 +293,8 @@ static void check_state(struct facts *f, const uint8_t *state, uint32_t length) 
     check_dead(f, state, length);
 }
 
+/* The model's successors(), preceded by the tests in the first call for a state (cursor {0,
+ * 0}). */
 static int32_t facts_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                                 struct ts_event *cursor, const uint64_t *skip,
                                 struct ts_batch *out) {
@@ -300,6 +310,7 @@ static int32_t facts_successors(const struct ts *ts, const uint8_t *state, uint3
   return ts_code(inner)->successors(inner, state, length, cursor, skip, out);
 }
 
+/* Wraps a model, for use by one thread. NULL if memory ran out. */
 struct ts *ts_facts_open(const struct ts *inner, struct budget *budget) {
   const size_t stride = ts_stride(inner->shape);
   struct facts *f = budget_alloc(budget, BUDGET_OTHER, sizeof *f);
@@ -331,6 +342,7 @@ const char *ts_facts_complaint(const struct ts *ts) {
   return f->complaint[0] == '\0' ? NULL : f->complaint;
 }
 
+/* A model error that a local step raised, or NULL. Merging would hide the state before it. */
 const struct ts_fault *ts_facts_failure(const struct ts *ts) {
   return facts_of(ts)->failure;
 }
@@ -339,6 +351,7 @@ uint64_t ts_facts_tested(const struct ts *ts) {
   return facts_of(ts)->tested;
 }
 
+/* The number of states that were not fully tested because memory ran out. */
 uint64_t ts_facts_untested(const struct ts *ts) {
   return facts_of(ts)->untested;
 }

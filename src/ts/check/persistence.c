@@ -114,6 +114,9 @@ static bool expand(struct persistence *p, const struct persistence_task *task) {
   return true;
 }
 
+/* Tests the set task->id in task->state and the states outside it. The result has the first
+ * failure with its state; `is_bounded` says that states were left unexplored, and `has_failed`
+ * that memory ran out or the search asked to stop. */
 struct persistence_result persistence_test(struct persistence *p,
                                            const struct persistence_task *task) {
   struct persistence_result *result = &p->result;

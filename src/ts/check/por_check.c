@@ -38,6 +38,7 @@ struct por_check {
   char complaint[COMPLAINT_LENGTH];
 };
 
+/* Prepares the check for a search of `ts`, a model or a product. NULL if memory ran out. */
 struct por_check *por_check_open(const struct ts *ts, struct budget *budget) {
   struct por_check *c = budget_alloc(budget, BUDGET_OTHER, sizeof *c);
   if (c == NULL)
@@ -111,6 +112,9 @@ static void test_persistence(struct por_check *c, const struct por_check_expansi
     complain(c, result.fault.chosen, result.fault.what, result.fault.other, result.state);
 }
 
+/* Records and tests a reduced set, unless the state had the same one last time. The set must
+ * not depend on the claim's state and, without a claim, must have all outcomes of its
+ * actions. */
 static void test_set(struct por_check *c, const struct por_check_expansion *e) {
   const uint32_t action = e->chosen->event.action;
   memset(c->set, 0, c->set_bytes);
@@ -136,6 +140,8 @@ static void test_set(struct por_check *c, const struct por_check_expansion *e) {
     test_persistence(c, e, id);
 }
 
+/* Records one expansion, and tests its set. e.chosen has the set's events (transitions), and is
+ * empty for a full expansion. Any thread may call this. */
 void por_check_add(struct por_check *c, struct por_check_expansion e) {
   if (c->claim != NULL) {
     e.state = ts_product_system(e.state);
@@ -151,11 +157,14 @@ void por_check_add(struct por_check *c, struct por_check_expansion e) {
   pthread_mutex_unlock(&c->mutex);
 }
 
-/* Deadlocks are preserved without a proviso. */
+/* True if a deadlock is all that the search can find in this model. Deadlocks are preserved
+ * without a proviso. */
 static bool has_only_deadlocks(const struct ts_shape *shape) {
   return shape->n_faults == 0 && shape->n_properties == 0 && ts_notes(shape)->n_statements == 0;
 }
 
+/* After the search: tests the ignoring proviso, and with a claim that every cycle has a fully
+ * expanded state. */
 void por_check_proviso(struct por_check *c) {
   if (c->report.complaint != NULL || c->report.lacked_memory ||
       (c->claim == NULL && has_only_deadlocks(c->system->shape)))

@@ -6,6 +6,9 @@
  * For each successor of a state, all predecessors are listed. The state must be among them,
  * with the event that was fired. Each predecessor must lead to the successor by its event. The
  * length of the list must equal the model's counts, where those can be computed.
+ *
+ * A row is one state in a list, and its edge names the event. check->inner is the model. A
+ * failed test records a message through check_complain(), which returns false.
  */
 #include "ts/check/checker.h"
 
@@ -83,6 +86,8 @@ static bool check_undo(struct check *check, const uint8_t *state, uint32_t lengt
          check_complain(check, &edge->event, "undone it leads to another state");
 }
 
+/* Runs the tests for all successors of a state, as far as the model has the functions. A model
+ * error has no successor. False if a test failed. */
 bool check_backward(struct check *check, const uint8_t *state, uint32_t length) {
   for (uint32_t i = 0; i < check->original.batch.n && check->inner_code->undo != NULL; i++)
     if (check->original.batch.edge[i].kind != TS_MODEL_ERROR &&

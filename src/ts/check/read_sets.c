@@ -13,6 +13,11 @@
  * must get the same value in the altered one. Any other slot either keeps its altered value, or
  * gets its original one, because the event may have written the value that the slot already
  * had.
+ *
+ * An action is an edge of a process, an event is an action with one of its outcomes, and a
+ * fault is a failed assertion or a model error. check->original lists the successors of the
+ * state, and check->other those of check->altered. A failed test records a message through
+ * check_complain(), which returns false.
  */
 #include "ts/check/checker.h"
 

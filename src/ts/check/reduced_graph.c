@@ -90,6 +90,8 @@ static bool add_arc(struct reduced_graph *g, uint32_t from, uint32_t to) {
   return true;
 }
 
+/* Records that a state was expanded with the reduced set `id`, which led to these successors.
+ * False if memory ran out. */
 bool reduced_graph_add(struct reduced_graph *g, const uint8_t *state, uint32_t length,
                        uint64_t id, const struct list *successors) {
   const uint32_t from = node_of(g, state, length);
@@ -108,6 +110,7 @@ bool reduced_graph_add(struct reduced_graph *g, const uint8_t *state, uint32_t l
   return true;
 }
 
+/* Records that a state was fully expanded. False if memory ran out. */
 bool reduced_graph_add_full(struct reduced_graph *g, const uint8_t *state, uint32_t length) {
   const uint32_t node = node_of(g, state, length);
   if (node != 0)
@@ -115,6 +118,7 @@ bool reduced_graph_add_full(struct reduced_graph *g, const uint8_t *state, uint3
   return node != 0;
 }
 
+/* The id of the reduced set that was last recorded for a state, or 0. */
 uint64_t reduced_graph_set(struct reduced_graph *g, const uint8_t *state, uint32_t length) {
   const uint32_t node = node_of(g, state, length);
   return node == 0 ? 0 : g->node[node].set;

@@ -11,6 +11,10 @@
  *
  * The alterations are pseudo-random with a fixed seed, so a complaint is reproducible. One lock
  * protects everything, since speed does not matter here.
+ *
+ * An event is an action with one of its outcomes. The model's successors() gives events in
+ * ascending order, from a cursor on, each with an edge that describes it. check->inner is the
+ * model, and check->original the complete list of the current state's successors.
  */
 #include "ts/check/self_check.h"
 #include "ts/check/checker.h"
@@ -104,6 +108,8 @@ static bool check_writes(struct check *check, const uint8_t *state, const struct
   return true;
 }
 
+/* Checks successor i: that its edge is well formed, and its state and writes are as
+ * declared. */
 static bool check_successor(struct check *check, const uint8_t *state, uint32_t i) {
   const struct ts_shape *shape = check->shape;
   const struct ts_edge *edge = &check->original.batch.edge[i];
@@ -249,6 +255,7 @@ static uint32_t check_initial(const struct ts *ts, uint32_t which, uint8_t *row)
   return length;
 }
 
+/* Finds the first violated property, twice, since the answer must not vary. */
 static uint32_t check_violated(const struct ts *ts, const uint8_t *state, uint32_t length,
                                uint32_t from, uint32_t *fault) {
   struct check *check = check_of(ts);
@@ -266,6 +273,7 @@ static uint32_t check_violated(const struct ts *ts, const uint8_t *state, uint32
   return first;
 }
 
+/* This and the following functions only forward to the model. */
 static uint32_t check_steps(const struct ts *ts, const uint8_t *state, uint32_t length,
                             struct ts_event event, uint32_t *action, uint32_t capacity) {
   struct check *check = check_of(ts);
@@ -347,6 +355,8 @@ static bool allocate_buffers(struct check *check) {
          list_open(&check->other, shape, CHECK_LIST, budget);
 }
 
+/* Wraps a model; NULL if memory ran out. `covered` marks the bytes that belong to a slot, and
+ * `is_structural` the slots that decide which variables exist. */
 struct ts *ts_check_open(const struct ts *inner, struct budget *budget) {
   struct check *check = budget_alloc(budget, BUDGET_OTHER, sizeof *check);
   if (check == NULL)
@@ -399,6 +409,7 @@ const char *ts_check_complaint(const struct ts *ts) {
   return check->complaint[0] != '\0' ? check->complaint : NULL;
 }
 
+/* How often a test was skipped because memory ran out. */
 uint64_t ts_check_untested(const struct ts *ts) {
   return check_of(ts)->untested;
 }

@@ -25,6 +25,7 @@ struct scc_marks {
   uint64_t any, all; /* their union and their intersection */
 };
 
+/* Whether none, all or only some of an SCC's cycles may be accepting. `marks` has all marks. */
 static uint32_t classify(struct scc_marks in, uint64_t marks, bool has_edge) {
   if (!has_edge || (in.any & marks) != marks)
     return CLAIM_SCC_NONE;

@@ -54,6 +54,9 @@ static uint64_t component_bit(const struct ts_shape *s, uint32_t slot) {
   return UINT64_C(1) << (component < 63 ? component : 63);
 }
 
+/* Finds where the claim's variables lie in the system's state vector: the slots (single
+ * numbers) that its edges may write, and their ranges of bytes (`part`). NULL if it has
+ * none. */
 const struct product_vars *product_vars(struct arena *arena, const struct ts_shape *s,
                                         const struct claim *c) {
   if (c->first_transient == 0)
@@ -82,6 +85,7 @@ static void save_vars(const struct product_vars *vars, const uint8_t *state, uin
   }
 }
 
+/* Writes values that save_vars() gathered back into a state of the system. */
 void product_vars_put(const struct product_vars *vars, const uint8_t *value, uint8_t *state) {
   for (uint32_t i = 0; i < vars->n_parts; i++) {
     memcpy(state + vars->part[i].first, value, vars->part[i].n);
@@ -176,6 +180,9 @@ static void extend_path(struct walk *w, struct claim_edge so_far, uint32_t depth
   }
 }
 
+/* Finds all steps from a state of the claim. Each path is summarised as one edge, with the
+ * values of the variables after it. `work` is a copy of the system's state, and is
+ * overwritten. */
 void product_paths(const struct ts *system, const struct claim *claim,
                    const struct product_vars *vars, uint32_t state, uint8_t *work,
                    uint32_t length, struct product_paths *paths) {

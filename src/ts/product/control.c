@@ -27,8 +27,8 @@ static const struct ts_step *closing_steps(struct arena *arena, const struct ts_
   return step;
 }
 
-/* Extends the steps by action with an empty list for the stutter step, which belongs to no
- * process. */
+/* Extends the table of each action's steps with an empty list for the stutter step: the extra
+ * action in which only the claim moves, because the system has stopped. */
 static struct ts_rows add_stutter_action(struct arena *arena, const struct ts_rows *steps,
                                          uint32_t n) {
   uint32_t *start = ARENA_ARRAY(arena, n + (size_t)2, uint32_t);
@@ -53,6 +53,10 @@ static void make_atoms_visible(struct arena *arena, struct ts_control *p,
   p->first_atom_access = NULL;
 }
 
+/* Derives the product's facts (each process's steps, and the variables that they access) from
+ * the system's. NULL, which means no reduction, if those or the atoms' accesses are unknown, or
+ * the claim is not stutter-invariant. `first_slot` skips the claim's state in the state
+ * vector. */
 const struct ts_control *product_control(struct arena *arena, const struct ts_shape *system,
                                          const struct claim *claim) {
   const struct ts_control *c = system->control;

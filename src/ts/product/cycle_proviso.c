@@ -17,6 +17,10 @@
  * no marks if each of its control cycles is certain to receive from one channel, and all
  * senders are covered: the channel returns to its contents only if one of them moves. The same
  * holds for sends, and for both sides of a rendezvous.
+ *
+ * `struct ts_control` has the control-flow graphs of the processes, and the accesses of each
+ * step to items, such as variables and channels. The mark is TS_STEP_CLOSES_CYCLE, and RV means
+ * rendezvous.
  */
 #include "ts/product/shape.h"
 

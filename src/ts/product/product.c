@@ -9,6 +9,10 @@
  * Otherwise each row is replicated once for each enabled edge. Rows are copied from last to
  * first, never to a lower index, so none is overwritten while it is still needed. If the batch
  * fills up between two copies of a row, the next call generates that row again.
+ *
+ * An event is a transition: an action with one of its outcomes (the choice). Events are
+ * generated in ascending order, and the cursor is the next one. `skip` is a bitmap of actions
+ * to omit. A fault is a failed assertion or a model error, which has no successor.
  */
 #include "ts/product/product.h"
 
@@ -33,6 +37,7 @@ struct expansion {
   uint32_t n_edges;
 };
 
+/* The automaton's part of a product state; ts_product_system() gives the system's. */
 uint32_t ts_product_state(const uint8_t *state) {
   uint32_t at;
   memcpy(&at, state, sizeof at);
@@ -47,6 +52,7 @@ const struct ts *ts_product_model(const struct ts *ts) {
   return product_of(ts)->system;
 }
 
+/* True if the claim's condition (atom) i holds in a product state. */
 bool ts_product_atom(const struct ts *ts, const uint8_t *state, uint32_t length, uint32_t i,
                      uint32_t *fault) {
   const struct product *p = product_of(ts);
@@ -328,6 +334,8 @@ static int32_t path_successors(struct expansion s, struct ts_event *cursor,
   return all_steps(&s, cursor, skip);
 }
 
+/* Appends the successors of a product state to `out`. Returns 0 if there are no more, 1 if the
+ * batch is full, and 2 if a stop was requested. */
 int32_t product_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                            struct ts_event *cursor, const uint64_t *skip,
                            struct ts_batch *out) {

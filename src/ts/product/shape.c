@@ -62,6 +62,7 @@ static uint64_t hash_of(uint64_t hash, const struct claim *a) {
   return hash;
 }
 
+/* Puts the claim's state in front of the system's slots, variables and components. */
 static void make_slots(struct arena *arena, struct ts_shape *p, const struct ts_shape *s,
                        const struct claim *a) {
   struct ts_slot *slot = COPY(arena, s->slot, s->n_slots);
@@ -134,6 +135,7 @@ static void make_groups(struct arena *arena, struct ts_shape *p, const struct ts
   p->n_groups = s->n_groups + 1 + (n_own > 0);
 }
 
+/* Gives each action the read set that has all slots. */
 static void make_reads(struct arena *arena, struct ts_shape *p) {
   uint32_t *start = ARENA_ARRAY(arena, p->n_actions + 1u, uint32_t);
   uint32_t *item = ARENA_ARRAY(arena, p->n_actions, uint32_t);
@@ -209,6 +211,9 @@ static void make_errors(struct arena *arena, struct ts_shape *p, const struct ts
   }
 }
 
+/* Builds the shape in the arena. `vars` locates the claim's variables, or is NULL, and `scc`
+ * classifies its states for the cycle search. `control` holds the facts for partial order
+ * reduction, which a claim with variables does not get. */
 struct ts_shape *product_shape(struct arena *arena, const struct ts_shape *system,
                                const struct claim *a, const struct product_vars *vars,
                                const struct claim_scc *scc) {
