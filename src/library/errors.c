@@ -4,6 +4,7 @@
 
 #include <stdarg.h>
 
+/* Sets the message that cairn_error() returns for the client's handle, and returns -1. */
 int library_fail(struct cairn *c, const char *format, ...) {
   va_list list;
   va_start(list, format);

@@ -3,6 +3,12 @@
  * A handle turns its settings into a command line, which the same code parses and runs as for
  * `cairn check` (driver_run()). Option names, values, errors and statistics therefore cannot
  * differ. Process-wide state is left alone: signals, the standard streams and the locale.
+ *
+ * A client program opens a handle (struct cairn), gives it a model and options, and calls
+ * cairn_run(). The driver, which loads the model and runs the search, stays in the handle with
+ * the results until the next run or model. Functions that set something return 0, or -1 with a
+ * message in c->error. library_enter() and library_leave() switch the thread to the "C" locale
+ * and back. c->given describes a model that is not read from a file.
  */
 #include "library/library.h"
 
@@ -12,6 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The version of the binary interface, for a client to compare with that of its header. */
 int cairn_abi(void) {
   return CAIRN_ABI;
 }
@@ -107,6 +114,7 @@ static const struct language *language_named(const char *name) {
   return NULL;
 }
 
+/* Sets a model that is given as text in the named language. The text is copied. */
 int cairn_model_text(struct cairn *c, const char *name, const char *language, const char *text,
                      size_t length) {
   const struct language *known = language == NULL ? NULL : language_named(language);
@@ -121,6 +129,7 @@ int cairn_model_text(struct cairn *c, const char *name, const char *language, co
                    (struct given_model){.language = known, .length = (uint32_t)length});
 }
 
+/* Sets a model that the client implements as C functions. */
 int cairn_model_functions(struct cairn *c, const char *name, const struct cairn_model *model) {
   if (model == NULL)
     return library_fail(c, "the model has no functions");
@@ -193,6 +202,8 @@ static int validate_options(struct cairn *c) {
   return status;
 }
 
+/* Adds --option=value, or --option if `value` is NULL. It is taken back if the options no
+ * longer parse. */
 int cairn_set(struct cairn *c, const char *option, const char *value) {
   if (option == NULL || *option == '\0' || *option == '-')
     return library_fail(c, "the name of an option is written without dashes, as \"store\"");
@@ -226,6 +237,7 @@ void cairn_on_progress(struct cairn *c, int (*call)(void *, const struct cairn_p
   c->context = context;
 }
 
+/* Asks the run to stop. The flag is atomic, so another thread may call this. */
 void cairn_stop(struct cairn *c) {
   atomic_store(&c->stop, true);
 }
@@ -274,6 +286,8 @@ static bool run_check(struct cairn *c, const struct command_line *line) {
   return true;
 }
 
+/* Checks the model. The verdict has the value of the command's exit status. clock_stop_by()
+ * makes the run watch the handle's stop flag. */
 enum cairn_verdict cairn_run(struct cairn *c) {
   struct command_line line;
   free_run(c);

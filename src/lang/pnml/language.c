@@ -3,6 +3,10 @@
  *
  * Unfolding turns a coloured net into a place/transition net. Trimming removes dead transitions
  * and constant places. src/net runs the result.
+ *
+ * A marking, the tokens in all places, is a state. A term is an expression over a marking, and
+ * a scope resolves the names of places and transitions in it. The expressions come from the
+ * command line: invariants, and measures. The model's hash ties trails and checkpoints to it.
  */
 #include "lang/lang.h"
 
@@ -43,6 +47,8 @@ static bool is_proper(const char *text) {
   return strcmp(text, LANGUAGE_PROPER) == 0;
 }
 
+/* Whether soundness is asked for, so that the net is taken as a workflow net: one that runs
+ * from a source place to a sink place. */
 static bool is_workflow(const struct language_options *lang_options,
                         const struct language_expression *expression, uint32_t n) {
   bool found = false;
@@ -53,6 +59,8 @@ static bool is_workflow(const struct language_options *lang_options,
   return found;
 }
 
+/* Parses the expressions into the invariants and measures of `options`. NET_PROPER is false in
+ * a marking that has all tokens of a final one, and more. */
 static void read_expressions(struct net_scope *scope, struct net_options *options,
                              const struct language_expression *expression, uint32_t n) {
   const struct net *net = scope->net;
@@ -72,9 +80,10 @@ static void read_expressions(struct net_scope *scope, struct net_options *option
   options->measure = measure;
 }
 
-/* `is_revised` marks a net with labels that earlier releases ignored, which must get another
- * hash. `widened` is a larger width of the token counters; it is applied after hashing, so the
- * model keeps its hash. */
+/* Builds the transition system that searches explore, or returns NULL after an error.
+ * `is_revised` marks a net with labels that earlier releases ignored, which must get another
+ * hash. `widened` is a larger width of the token counters, chosen after an overflow; it is
+ * applied after hashing, so the model keeps its hash. */
 static struct ts *pnml_open(struct arena *arena, struct diag *diag, const struct source *source,
                             const struct language_options *lang_options,
                             const struct language_expression *expression, uint32_t n) {

@@ -12,6 +12,7 @@ struct names_entry {
   uint32_t number;
 };
 
+/* The entry of the name, or the empty one where it belongs. The capacity is a power of two. */
 static struct names_entry *find(const struct names *names, const char *name) {
   uint32_t at = (uint32_t)XXH3_64bits(name, strlen(name)) & (names->capacity - 1);
   while (names->at[at].name != NULL && strcmp(names->at[at].name, name) != 0)
@@ -37,6 +38,7 @@ static void grow(struct names *names) {
   *names = larger;
 }
 
+/* Enters a name, which is not copied. False if it is already there. */
 bool names_add(struct names *names, const char *name, uint32_t number) {
   if (2 * names->n >= names->capacity)
     grow(names);

@@ -13,6 +13,10 @@
  * An unknown place or transition is an error, since the file then belongs to another net. A
  * path formula that contains a quantifier is CTL, and is listed as unsupported. An LTL formula
  * becomes a claim that accepts the runs that violate it.
+ *
+ * E and A mean "on some run" and "on all runs". A term (net_term) is an expression over a
+ * marking, the state of a net, and the scope resolves the names in it. An atom is a term that
+ * the edges of a claim test.
  */
 #include "lang/pnml/queries.h"
 
@@ -89,6 +93,7 @@ static const struct {
     {"integer-difference", NET_SUB, false, 2, 2}, {"integer-product", NET_MUL, false, 1, 10000},
 };
 
+/* Reads the operands of operators[o], and combines them from the left. */
 static const struct net_term *read_operator(struct queries *q, const struct xml_node *node,
                                             size_t o) {
   const struct net_term *all = NULL;
@@ -142,6 +147,7 @@ static bool is_one_of(const struct xml_node *node, const char *const *name, size
   return false;
 }
 
+/* Whether some element below the node, at any depth, has one of the names. */
 static bool has_one_of(const struct xml_node *node, const char *const *name, size_t n) {
   for (const struct xml_node *at = node->child; at != NULL; at = at->next)
     if (is_one_of(at, name, n) || has_one_of(at, name, n))
@@ -196,6 +202,7 @@ static struct ltl_node *make(struct ltl_reader_state *p, enum ltl_op op,
                        xml_span(p->q->source, node));
 }
 
+/* Makes a leaf of a state formula. Equal terms share an atom. */
 static const struct ltl_node *read_atom(struct ltl_reader_state *p,
                                         const struct xml_node *node) {
   const struct net_term *term = read_state(p->q, node);
@@ -273,6 +280,7 @@ static const struct ltl_node *read_path(struct ltl_reader_state *p,
   return NULL;
 }
 
+/* Leaves the query unanswered, which is no error in the file. */
 static void refuse(struct net_query *query, const char *why) {
   query->kind = NET_NOT_ANSWERED;
   query->why = why;
@@ -355,6 +363,7 @@ static bool read_property(struct queries *q, const struct xml_node *node,
   return read_formula(q, formula->child, query);
 }
 
+/* Appends a query for each <property> of a formula file. False after an error. */
 bool queries_read(struct queries_list *list, const struct net *net, struct diag *diag,
                   const struct source *source) {
   static const char space[] = "http://mcc.lip6.fr";
@@ -378,7 +387,9 @@ bool queries_read(struct queries_list *list, const struct net *net, struct diag 
 }
 
 /* Appends the queries of one of the contest's examinations that need no formula file. False if
- * there is none of this name. */
+ * there is none of this name. OneSafe: no place ever holds two tokens. QuasiLiveness: each
+ * transition can fire. StableMarking: some place has a constant token count. Liveness: each
+ * transition can always fire again. */
 bool queries_named(struct queries_list *list, const struct net *net, const char *name) {
   static const struct {
     const char *name;

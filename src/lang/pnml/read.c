@@ -1,14 +1,20 @@
 /* read.c - builds a symmetric (coloured) Petri net from the XML tree of a PNML file: pages,
- * places, transitions and arcs.
+ * places, transitions and arcs. The net is then unfolded to a plain one, which is searched.
  *
- * A place/transition net is read as a symmetric net whose places all have the sort (token type)
- * dot.
+ * A colour is a token's value, and a sort is a type of colours: a tuple of `n_cells`
+ * enumerations or ranges. A place/transition net is read as a symmetric net whose places all
+ * have the sort dot, which has no cells. A sum is a multiset of tokens, such as a place's
+ * initial marking or the inscription that says what an arc moves. A final marking is a state in
+ * which the net may stop.
  *
  * An arc may be on another page than its ends, and an end may be a chain of references. So the
  * nodes and arcs of all pages are gathered first, and then references are resolved. Arcs are
  * read last, because their inscriptions need the sorts of their places.
  *
- * dialects.c lists how different editors spell each label.
+ * A label is an annotation of a node or arc. Net editors such as PIPE and Yasper spell them
+ * differently, so a name is looked up in a table of dialects, by where it occurs (IN_…, AS_…),
+ * to get its meaning (MEANS_…). MEANS_UNMODELLED is behaviour that Cairn ignores with a
+ * warning. labels.sort is the sort of places that declare none: dot, or PIPE's token classes.
  */
 #include "lang/pnml/labels.h"
 
@@ -43,6 +49,7 @@ struct net_reader {
 
 /* ---- gathering ---- */
 
+/* Registers a place, transition or reference under its id, and numbers the first two. */
 static void gather_node(struct net_reader *p, const struct xml_node *element,
                         enum node_kind kind, bool is_place) {
   const char *id = xml_attribute(element, "id");
@@ -300,6 +307,7 @@ static void read_special(struct net_reader *p, const struct xml_node *element,
   p->net->is_revised = true;
 }
 
+/* Adds an arc to the inputs, outputs or special arcs of its transition. */
 static void read_arc(struct net_reader *p, const struct xml_node *element) {
   const struct node *from = resolve(p, element, xml_attribute(element, "source"));
   const struct node *to =
@@ -335,6 +343,7 @@ static void add_final(struct net_reader *p, const struct net_arc *at, uint32_t n
     *ARENA_PUSH(p->reader.arena, &p->net->final) = (struct net_final){n, at};
 }
 
+/* Reads a <marking>, a list of places with their tokens (1 by default), as a final marking. */
 static void read_final(struct net_reader *p, const struct xml_node *marking) {
   struct names seen = {.arena = p->reader.arena};
   struct {
@@ -379,6 +388,7 @@ static const char *type_refused(const char *type) {
   return last != NULL && dialect_find(AS_NET_TYPE, last + 1) != NULL ? NULL : type;
 }
 
+/* The first <net> of the file. NULL after an error, such as an unsupported type of net. */
 static const struct xml_node *find_net(struct net_reader *p, const struct xml_node *root) {
   struct reader *r = &p->reader;
   if (!xml_is(root, "pnml") ||
@@ -425,6 +435,8 @@ static void read_net(struct net_reader *p, const struct xml_node *net) {
   read_finals(p);
 }
 
+/* Reads a PNML file. NULL after errors. The audit reports what is unknown or not modelled, so
+ * that nothing is dropped silently. */
 struct symmetric_net *symmetric_read(struct arena *arena, struct diag *diag,
                                      const struct source *source) {
   const struct xml_node *root = xml_read(arena, diag, source);

@@ -6,6 +6,12 @@
  *
  * A sort may use one that is declared later, so declarations are first only registered, and
  * read on demand. A sort that depends on itself is an error.
+ *
+ * Enumerations and ranges are the basic sorts. Their values are indices from 0: `value` names
+ * those of an enumeration and is NULL for a range, which starts at `first`. The sort dot, of
+ * plain tokens, has no cells. The reader holds the sorts, variables and constants declared so
+ * far, each with a table from ids to indices; `is_open` marks a sort that is being read.
+ * reader_fail() reports an error and yields false.
  */
 #include "lang/pnml/reader.h"
 
@@ -28,6 +34,7 @@ void reader_error(struct reader *r, const struct xml_node *node, const char *for
   diag_error(r->diag, xml_span(r->source, node), "%s", message);
 }
 
+/* Parses a whole text as a decimal integer of magnitude below 2^62. */
 bool reader_number(const char *text, int64_t *value) {
   char *end = NULL;
   long long number = strtoll(text, &end, 10);
@@ -36,6 +43,7 @@ bool reader_number(const char *text, int64_t *value) {
          number < INT64_C(1) << 62;
 }
 
+/* Unwraps a <subterm>, which PNML puts around operands. NULL if it is empty. */
 const struct xml_node *reader_operand(const struct xml_node *node) {
   return xml_is(node, "subterm") ? node->child : node;
 }
@@ -49,6 +57,7 @@ static const char *name_or_id(const struct xml_node *node) {
 
 /* ---- basic sorts ---- */
 
+/* A basic sort of n values. It is its own only cell. */
 static struct symmetric_sort *make_basic(struct reader *r, uint32_t n) {
   struct symmetric_sort *sort = ARENA_NEW(r->arena, struct symmetric_sort);
   const struct symmetric_sort **cell = ARENA_ARRAY(r->arena, 1, const struct symmetric_sort *);
@@ -95,6 +104,8 @@ static void name_values(struct reader *r, const struct xml_node *node, const cha
     }
 }
 
+/* Reads a sort with one value for each child called `element`, and declares them as
+ * constants. */
 static const struct symmetric_sort *read_enumeration(struct reader *r,
                                                      const struct xml_node *node,
                                                      const char *element) {
@@ -148,6 +159,7 @@ static bool integer_value(struct reader *r, const struct xml_node *node,
   return true;
 }
 
+/* The sort and index of the value that a named constant or an integer literal denotes. */
 bool reader_value(struct reader *r, const struct xml_node *node,
                   const struct symmetric_sort **sort, uint32_t *value) {
   if (xml_is(node, "finiteintrangeconstant"))
@@ -227,6 +239,7 @@ static const struct symmetric_sort *read_partition(struct reader *r,
 
 /* ---- sorts of any kind ---- */
 
+/* Reads a Cartesian product by concatenating the cells of its factors. */
 static const struct symmetric_sort *read_product(struct reader *r,
                                                  const struct xml_node *node) {
   const struct symmetric_sort **cell =
@@ -285,6 +298,7 @@ static const struct symmetric_sort *resolve_sort(struct reader *r,
   return sort;
 }
 
+/* The sort that an element denotes. NULL after an error. */
 const struct symmetric_sort *reader_sort(struct reader *r, const struct xml_node *node) {
   if (xml_is(node, "dot"))
     return r->dot;
@@ -327,6 +341,7 @@ static void read_variable(struct reader *r, const struct xml_node *node) {
         (struct symmetric_variable){.id = id, .name = name_or_id(node), .sort = sort};
 }
 
+/* Reads the sorts and variables of a <declarations> element. */
 void reader_declare(struct reader *r, const struct xml_node *declarations) {
   for (const struct xml_node *at = declarations->child; at != NULL; at = at->next)
     if (xml_is(at, "namedsort") || xml_is(at, "partition"))

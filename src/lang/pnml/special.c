@@ -6,6 +6,11 @@
  *
  * All arcs of a transition test the marking before it fires. A capacity limits the marking
  * after it, as in PIPE, so a transition may take a token from a full place and put it back.
+ *
+ * Unfolding has turned a coloured net into a place/transition net, with normal arcs only. The
+ * `group` of a transition is the coloured one that it came from. A read arc needs tokens but
+ * leaves them, an inhibitor arc blocks if there are too many, and a reset arc empties its
+ * place. PIPE is a net editor.
  */
 #include "lang/pnml/special.h"
 
@@ -17,6 +22,8 @@ struct link { /* all arcs between a transition and a place */
   bool resets;
 };
 
+/* A table of arcs under construction. Transition t has those from start[t] to before start[t +
+ * 1]. */
 struct rows {
   uint32_t *start;
   struct net_arc *at;
@@ -34,6 +41,7 @@ struct arc_builder {
   struct rows in, out, inhibitor, reset;
 };
 
+/* The current transition's link with a place, created on first use. */
 static struct link *link_with(struct arc_builder *a, uint32_t place) {
   const uint32_t i = a->link_of[place];
   if (i < a->link.n && a->link.at[i].place == place)
@@ -49,6 +57,8 @@ static int by_place(const void *left, const void *right) {
   return a->place < b->place ? -1 : a->place > b->place;
 }
 
+/* Collects the normal and special arcs of transition t into links, sorted by place. Of several
+ * read or inhibitor arcs at one place, the strictest counts. */
 static void gather(struct arc_builder *a, uint32_t t,
                    const struct symmetric_transition *coloured, const uint32_t *number) {
   const struct net_arcs *in = &a->net->in, *out = &a->net->out;
@@ -97,8 +107,10 @@ static void add_link(struct arc_builder *a, struct link link) {
     add_arc(a, &a->reset, link.place, 0);
 }
 
-/* `number` maps declared places to unfolded ones. is_revised is set for every net with special
- * arcs or capacities. Without it, only the first two tables are made, and they stay empty. */
+/* Builds the net's tables of inhibitor and reset arcs, and rebuilds those of inputs and
+ * outputs. `number` maps declared places to unfolded ones. is_revised is set for every net with
+ * special arcs or capacities. Without it, only the first two tables are made, and they stay
+ * empty. */
 void special_add(struct net *net, const struct symmetric_net *coloured,
                  const uint32_t *number) {
   struct arc_builder a = {.net = net};

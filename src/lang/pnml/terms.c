@@ -1,11 +1,20 @@
-/* terms.c - reads the PNML terms of a coloured Petri net's inscriptions and guards as sums of
- * rows (see symmetric.h).
+/* terms.c - reads the PNML terms of a coloured Petri net, which say what tokens an arc moves or
+ * a place starts with, and what a guard compares.
  *
- * A row is a tuple of cells with a token count, and a cell stands for a value of an enumeration
- * or integer range.
+ * A sort is a type of tokens: a tuple of basic sorts, which are enumerations or integer ranges.
+ * The sort dot, of plain tokens, is the empty tuple. Each term becomes a sum of rows, and a row
+ * is a tuple of cells with a token count. A cell is a constant, a variable of the transition,
+ * or `all`, which stands for each value of its basic sort:
+ *
+ *   2'(x, y++) + all    becomes    2 * [x, y + 1] + 1 * [all, all]
+ *
+ * A cell's `value` is the index of the constant in its sort, or an index into the cells of the
+ * transition's variables. Its `part`, if set, is a partition that maps the value to its class.
+ * A sort's `value` names its constants; it is NULL for a range, which starts at `first`.
  *
  * Terms are flattened while they are read: tuples are distributed over sums, token counts are
- * multiplied in, and differences become negative counts. unfold.c thus sees a single form.
+ * multiplied in, and differences become negative counts. Unfolding to a plain net thus sees a
+ * single form. The readers fill in `sum`, and return false after reporting an error.
  */
 #include "lang/pnml/reader.h"
 
@@ -38,6 +47,7 @@ static struct symmetric_row *add_row(const struct term_reader *t, struct symmetr
   return row;
 }
 
+/* Makes the sum one token that consists of this cell. Always true. */
 static bool one_cell(const struct term_reader *t, struct symmetric_sum *sum,
                      struct symmetric_cell cell) {
   sum->sort = cell.sort;
@@ -199,6 +209,7 @@ static bool multiply(const struct term_reader *t, const struct xml_node *node,
   return true;
 }
 
+/* Reads a tuple as the product of its operands, starting from one empty row. */
 static bool read_tuple(const struct term_reader *t, const struct xml_node *node,
                        struct symmetric_sum *sum) {
   sum->sort = t->r->dot;
@@ -214,6 +225,7 @@ static bool read_tuple(const struct term_reader *t, const struct xml_node *node,
 
 /* ---- numbers of tokens ---- */
 
+/* Enumerations are equal by identity, ranges by their bounds, and products cell by cell. */
 static bool is_same_sort(const struct symmetric_sort *a, const struct symmetric_sort *b) {
   if (a == b)
     return true;
@@ -264,6 +276,7 @@ static bool add_sum(const struct term_reader *t, const struct xml_node *node,
   return fits || reader_fail(t->r, node, "the term has the wrong sort");
 }
 
+/* Reads <add>, or <subtract>, which negates all operands but the first. */
 static bool read_sum(const struct term_reader *t, const struct xml_node *node, bool subtract,
                      struct symmetric_sum *sum) {
   for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
@@ -276,7 +289,8 @@ static bool read_sum(const struct term_reader *t, const struct xml_node *node, b
   return sum->sort != NULL || reader_fail(t->r, node, "'%s' needs operands", node->name);
 }
 
-/* The standard has one term after the number; tools write several, and mean their sum. */
+/* Reads a number times a term. The standard has one term after the number; tools write several,
+ * and mean their sum. */
 static bool read_multiple(const struct term_reader *t, const struct xml_node *node,
                           struct symmetric_sum *sum) {
   int64_t times = 1;
@@ -334,6 +348,8 @@ static bool read_term(const struct term_reader *t, const struct xml_node *node,
   return true;
 }
 
+/* Adds a term to a sum over `sort` (NULL: the term's own). Variables are allowed only if there
+ * is a transition. */
 bool reader_sum(struct reader *r, const struct xml_node *node,
                 struct symmetric_transition *transition, const struct symmetric_sort *sort,
                 struct symmetric_sum *sum) {

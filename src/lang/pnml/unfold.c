@@ -15,6 +15,14 @@
  *
  * Transitions without variables, as in a place/transition net, need no join: they count the
  * colours that they still wait for.
+ *
+ * A colour is a tuple of cells, each a value of an enumeration or range (a sort), and has a
+ * number that is unique over all places. An atom is a tuple of constants and variables that an
+ * input arc requires. A plan starts from one atom and lists the steps that bind the other
+ * variables: JOIN matches a further atom with the active colours, EACH tries all values of a
+ * variable, ASSIGN solves an equation of the guard, and CHECK tests one of its conjuncts.
+ * `bound` is the bit set of the variables bound so far. An instance is a transition with a
+ * binding; `build` collects them.
  */
 #include "lang/pnml/unfold.h"
 
@@ -23,8 +31,8 @@
 
 #include <string.h>
 
-/* An atom is a tuple that an input arc requires. A watcher links one to its place, so that each
- * newly active colour there is matched with it. */
+/* Links a plan to the place of its first atom, so that each newly active colour there is
+ * matched with that atom. */
 struct watcher {
   uint32_t transition;
   const struct joins *plan;
@@ -138,6 +146,8 @@ static bool assign(struct unfolding *u, const struct joins_step *step) {
 static void run_plan(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
                      uint64_t bound);
 
+/* Executes a JOIN step: continues the plan for each active colour that matches its atom. An
+ * index finds the colours that agree with the cells already known (`wanted`). */
 static void join(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
                  uint64_t bound) {
   const struct joins_step *step = &plan->at[at];
@@ -187,6 +197,7 @@ static void run_plan(struct unfolding *u, uint32_t t, const struct joins *plan, 
 
 /* ---- activating a colour ---- */
 
+/* Makes a colour active, and adds the instances for which it was the last one missing. */
 static void activate(struct unfolding *u, uint32_t number) {
   colours_activate(&u->colours, number);
   u->current = number;
@@ -214,6 +225,7 @@ static bool holds_all(const struct unfolding *u, const struct joins_transition *
   return true;
 }
 
+/* Makes transition t, which has no variables, wait for the one colour that the atom denotes. */
 static void wait_for(struct unfolding *u, uint32_t t, const struct joins_atom *atom) {
   uint32_t cell[SYMMETRIC_CELLS], n = u->net->place[atom->place].sort->n_cells;
   for (uint32_t i = 0; i < n; i++)
@@ -263,6 +275,8 @@ static void run_free(struct unfolding *u, uint32_t t) {
   run_plan(u, t, &plan, 0, 0);
 }
 
+/* Returns the place/transition net, or NULL after an error. The queue grows while it is
+ * read. */
 struct net *unfold(const struct symmetric_net *net, struct diag *diag) {
   struct arena *arena = net->arena;
   struct unfolding *u = ARENA_NEW(arena, struct unfolding);

@@ -8,6 +8,11 @@
  *
  * The tree lives in the arena, which calls longjmp() when memory runs out. That jump would leak
  * libxml2's memory, so it is caught here and repeated after the cleanup.
+ *
+ * PNML is the file format of Petri nets, and queries are the formulas checked on them.
+ * Graphics, and the <toolspecific> data of editors that hold nothing of use (opaque ones), are
+ * skipped to save memory. libxml2 is loaded at run time, and called through the pointers in
+ * `library`.
  */
 #include "lang/pnml/xml.h"
 
@@ -20,6 +25,7 @@
 #define XML_MAX_DEPTH 200u
 #define XML_NAMES     256u /* slots in the table of interned names; a power of two */
 
+/* An element whose end tag has not been read yet. */
 struct level {
   struct xml_node *node;
   struct xml_node **end; /* where its next child goes */
@@ -110,6 +116,7 @@ static void add_text(void *context, const xmlChar *text, int length) {
   r->n_text += n;
 }
 
+/* A copy of the collected text, without white space at its ends. */
 static const char *take_text(struct reader *r) {
   uint32_t from = 0, to = r->n_text;
   while (from < to && isspace((unsigned char)r->text[from]))
@@ -299,6 +306,7 @@ static void read_all(struct reader *r) {
     fail_at(r, r->source->length, "the text is not well-formed XML: it ends too early");
 }
 
+/* Parses the source and returns its root element, or NULL after reporting an error. */
 struct xml_node *xml_read(struct arena *arena, struct diag *diag, const struct source *source) {
   struct reader *r = ARENA_NEW(arena, struct reader);
   *r = (struct reader){.arena = arena, .diag = diag, .source = source};

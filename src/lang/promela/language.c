@@ -1,8 +1,11 @@
-/* language.c - Promela, the language of Spin, as an input language.
+/* language.c - Promela, the language of Spin, as an input language: the table of functions
+ * through which Cairn reads such a model.
  *
- * The front end parses the text into a checked syntax tree (promela.h), which is then lowered
- * to the IR (lower/lower.h). docs/reference/promela.md describes the accepted language and the
- * differences from Spin.
+ * The front end parses the text into a checked syntax tree, which is then lowered (translated)
+ * to the intermediate representation (IR): variables, channels and one automaton per proctype.
+ * Conditions from the command line are added to the finished model, so the tree and the state
+ * of the lowering (promela_lower) are kept until finish(). docs/reference/promela.md describes
+ * the accepted language and the differences from Spin.
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
@@ -13,7 +16,8 @@
 
 extern const struct language language_promela;
 
-/* Mixes the options that change the model's meaning into its hash. */
+/* Mixes the options that change the model's meaning into its hash, which ties trails and
+ * checkpoints to the model. */
 static uint64_t hash_options(const struct language_options *o, uint64_t hash) {
   for (uint32_t i = 0; i < o->n_defines; i++)
     hash = XXH3_64bits_withSeed(o->define[i], strlen(o->define[i]) + 1, hash);
@@ -25,6 +29,7 @@ static uint64_t hash_options(const struct language_options *o, uint64_t hash) {
   return XXH3_64bits_withSeed(flags, sizeof flags, hash);
 }
 
+/* Reads and lowers a model. Returns NULL after reporting errors. */
 static struct ir_model *parse(struct arena *arena, struct diag *diag,
                               const struct source *source,
                               const struct language_options *options) {
@@ -51,7 +56,8 @@ static bool recognises(const struct source *source) {
 }
 
 /* Parses and lowers an expression over an existing model. It reaches into processes by remote
- * references. Returns NULL after reporting an error. */
+ * references. The hidden variables that it reads return to the state, and its embedded C is
+ * tied to variables. Returns NULL after reporting an error. */
 static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
                                  const struct source *source) {
   uint32_t errors = diag_errors(diag);
@@ -67,7 +73,8 @@ static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
   return diag_errors(diag) > errors ? NULL : value;
 }
 
-/* Like read_expr(), but for an atom of a formula, which follows the rules of claims. */
+/* Like read_expr(), but for an atom, a condition inside an LTL formula, which follows the rules
+ * of never claims. */
 static struct ir_expr *read_atom(struct ir_model *model, struct diag *diag,
                                  const struct source *source) {
   struct promela_lower *l = lower_of(model);

@@ -1,6 +1,11 @@
 /* promela.c - runs the passes that turn Promela text into a checked syntax tree.
  *
  * The first pass that reports an error is the last to run, which avoids follow-on errors.
+ *
+ * The passes are the C preprocessor, the parser (top-level units first, then ltl formulas), the
+ * resolution of fixups, which are the names in `run` and remote references, and the checks of
+ * the whole model. promela_finish_notes() adds the macro and inline backtrace to the last
+ * error.
  */
 #include "lang/promela/promela.h"
 
@@ -110,6 +115,9 @@ static const struct source *read_claim(struct arena *arena, struct diag *diag,
   return source_make(arena, file->name, text, (uint32_t)strlen(text));
 }
 
+/* Reads a model, followed by the claim files of the options. Returns NULL after reporting
+ * errors. Statements and expressions go into an arena of their own (`tree`), which can be freed
+ * early. */
 struct promela_model *promela_read(struct arena *arena, struct diag *diag,
                                    const struct source *source,
                                    const struct language_options *options) {

@@ -1,8 +1,20 @@
-/* build.c - builds the nodes of a Promela proctype's control-flow automaton from its
- * statements.
+/* build.c - builds the nodes of a Promela proctype's control-flow automaton (struct flow) from
+ * its statements.
  *
- * A node stands for a statement, or for a point such as the end of an if; flow.h lists the
- * kinds. An escape is the right-hand side of an unless.
+ * Later passes link the nodes and choose the locations, the control states where a process can
+ * stop. These match Spin's one by one, since state counts depend on them. The kinds of nodes
+ * are:
+ *
+ *   STEP    a simple statement           CHOICE  if or do; its `parts` are the options
+ *   GOTO    goto or break                GROUP   atomic or a block; its part is the body
+ *   JOIN    where branches meet again    DSTEP   d_step; its part is the body
+ *   EXIT    the point after a loop       UNLESS  its parts are the body and the escape
+ *   END     the end of the process
+ *
+ * A sequence is a list of nodes linked by `next`. An escape is the right-hand side of an
+ * unless. A node's `flags` record its end, accept and progress labels. A synthetic statement is
+ * one that the source does not contain, and a remark tells the user where Spin behaves
+ * differently.
  *
  * The nodes inside a compound statement are numbered before the statement's own, as a bottom-up
  * parser would number them. The order matters where escape sequences have escapes themselves.
@@ -27,6 +39,7 @@ static struct flow_node *new_node(struct flow *f, enum flow_kind kind,
   return node;
 }
 
+/* Enters the node into f->nodes, and gives it the next number, from 1. */
 static void number(struct flow *f, struct flow_node *node) {
   *ARENA_PUSH(f->arena, &f->nodes) = node;
   node->number = f->nodes.n;
@@ -67,6 +80,7 @@ static void move_labels(struct flow *f, struct flow_node *from, struct flow_node
   from->name = NULL;
 }
 
+/* Whether a remote reference, P@label, names a label of the node. */
 static bool is_remote(const struct flow *f, const struct flow_node *node) {
   for (uint32_t i = 0; i < f->remote.n; i++)
     if (flow_labelled(f, f->remote.at[i]) == node)
@@ -412,6 +426,7 @@ static void add(struct flow *f, struct flow_sequence *s, struct flow_node *node)
   }
 }
 
+/* Builds a nested sequence. One that yields no node gets a skip. */
 static struct flow_sequence *build_sequence(struct flow *f,
                                             const struct promela_sequence *given) {
   struct flow_sequence *s = ARENA_NEW(f->arena, struct flow_sequence);
@@ -422,6 +437,7 @@ static struct flow_sequence *build_sequence(struct flow *f,
   return finish_sequence(s);
 }
 
+/* Builds the nodes of the proctype's body, and an END node at its closing brace. */
 void flow_build(struct flow *f) {
   for (uint32_t i = 0; i < f->proctype->body.n; i++)
     add_statement(f, &f->body, f->proctype->body.at[i]);

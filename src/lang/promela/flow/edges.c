@@ -6,6 +6,13 @@
  * A choice has the edges of its options in source order, including those of nested choices and
  * blocks. The edges of the escapes that apply to them come first, starting with the outermost
  * escape.
+ *
+ * The automaton (struct flow) already has a node for each statement, and a node's `to` is the
+ * target of its step. CHOICE, GROUP (atomic or a block) and DSTEP nodes hold their options or
+ * body in `parts`, and flow_start() gives the first node of one. A JOIN is where branches meet
+ * again. `flags` record end, accept and progress labels, and `dstep` is the enclosing d_step.
+ * An edge is a step that can be taken at a location; that of an escape carries the number of
+ * the escape's first node, and any other 0.
  */
 #include "lang/promela/flow/flow.h"
 
@@ -54,6 +61,7 @@ static void push_edge(struct flow *f, struct flow_edges *list, const struct flow
   e->origin = origin;
 }
 
+/* Appends the first step of each option, descending into nested choices and blocks. */
 static void add_options(struct flow *f, struct flow_edges *list,
                         const struct flow_node *choice) {
   for (uint32_t i = 0; i < choice->parts.n; i++) {
@@ -93,6 +101,7 @@ static bool has_option(const struct flow_node *choice, const struct flow_node *s
   return false;
 }
 
+/* Whether `step`, a first step of the d_step, is an option of an if or do inside it. */
 bool flow_is_inner_option(const struct flow_node *dstep, const struct flow_node *step) {
   const struct flow_node *first = flow_start(dstep->parts.at[0]);
   return is_choice(first) && has_option(first, step);
@@ -146,6 +155,8 @@ static void push_reached(struct flow *f, struct flow_node *node) {
   f->location[f->n_locations++] = node;
 }
 
+/* Queues the targets of the node's edges, and those of the first steps of a d_step among
+ * them. */
 static void reach_from(struct flow *f, const struct flow_node *node) {
   for (uint32_t i = 0; i < node->edges.n; i++) {
     const struct flow_node *origin = node->edges.at[i].origin;
@@ -197,6 +208,7 @@ static void add_all_edges(struct flow *f) {
   number_locations(f);
 }
 
+/* Builds the whole automaton: nodes, targets, edges. Returns false after reporting an error. */
 bool flow_make(struct flow *f) {
   flow_build(f);
   if (!flow_link(f))

@@ -4,6 +4,14 @@
  * A step leads past gotos, breaks and the ends of selections and loops to the next real
  * statement. Inside an atomic sequence it does not lead past the sequence's end, where a
  * separate step releases control.
+ *
+ * The automaton (struct flow) has a node for each statement, chained into sequences by `next`;
+ * this pass sets each step's target, `to`. A STEP is a simple statement, a JOIN is where
+ * branches meet again, an EXIT is the point after a loop, and END ends the process. The other
+ * nodes hold sequences in `parts`: a CHOICE (if, do) its options, a GROUP (atomic, a block) or
+ * DSTEP its body, and an UNLESS its body and its escape. A node's `escapes` are those that can
+ * interrupt it, and `dstep` is the enclosing d_step. A sequence's own nodes end at `extent`,
+ * and `last` may be a JOIN after them.
  */
 #include "lang/promela/flow/flow.h"
 
@@ -14,6 +22,7 @@ struct flow_node *flow_labelled(const struct flow *f, const struct promela_label
   return label->flow == 0 ? NULL : f->labels.at[label->flow - 1].node;
 }
 
+/* Whether `group` is the node, or a block that begins with it, possibly nested. */
 bool flow_begins_with(const struct flow_node *group, const struct flow_node *node) {
   const struct flow_node *at = group;
   while (at != node && (at->kind == FLOW_GROUP || at->kind == FLOW_DSTEP))
@@ -31,11 +40,13 @@ static struct flow_node *target_of(const struct flow *f, const struct flow_node 
   return NULL;
 }
 
+/* Whether the node is an expression statement with this constant value; skip is 1. */
 bool flow_is_constant(const struct flow_node *node, int32_t value) {
   return node->kind == FLOW_STEP && node->stmt->kind == PROMELA_EXPR &&
          node->stmt->a->kind == PROMELA_CONST && node->stmt->a->value == value;
 }
 
+/* The node that a sequence begins with, looking through JOIN and UNLESS nodes. */
 struct flow_node *flow_start(const struct flow_sequence *s) {
   struct flow_node *node = s->first;
   for (;;) {
@@ -154,6 +165,7 @@ static void link_escapes(struct flow *f, struct flow_node *node) {
     link_sequence(f, node->escapes.at[i]);
 }
 
+/* Sets the target of the node's step, and links the escapes that apply to it. */
 static void link_step(struct flow *f, struct flow_node *node) {
   struct flow_node *next = node->kind == FLOW_GOTO ? target_of(f, node) : node->next;
   if (next != NULL && node->kind != FLOW_END)
@@ -212,6 +224,7 @@ static void connect_block_ends(struct flow *f) {
   }
 }
 
+/* Sets all targets and the initial location. False after reporting a cycle of jumps. */
 bool flow_link(struct flow *f) {
   uint32_t errors = diag_errors(f->diag);
   connect_block_ends(f);

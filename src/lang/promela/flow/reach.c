@@ -2,6 +2,12 @@
  *
  * The nodes are those of a Promela proctype's control-flow automaton. An escape is the
  * right-hand side of an unless, and can interrupt the statements on its left.
+ *
+ * A node stands for a statement. A compound one holds sequences of nodes in `parts`: the
+ * options of an if or do, the body of a GROUP (atomic or a block) or DSTEP, or the body and
+ * escape of an UNLESS. A JOIN is the node where branches meet again. To keep control is to move
+ * again before any other process does, and FLOW_LAST marks the step that ends an atomic
+ * sequence.
  */
 #include "lang/promela/flow/flow.h"
 

@@ -3,6 +3,9 @@
  * By the language reference, a select over few values is one step. That is done here if both
  * bounds are constants. Spin goes by the text instead: the bounds must be literals, the
  * variable's name must have no underscore, and inside an inline it always makes a loop.
+ *
+ * The choice shapes the proctype's automaton, and so the number of states. Where Spin differs,
+ * the user gets a remark, or Spin's behaviour with --spin (`as_spin`).
  */
 #include "lang/promela/flow/flow.h"
 #include "lang/promela/parse/remark.h"

@@ -14,6 +14,13 @@
  * With those, a condition in an atomic sequence depends on the assignments before it. Each edge
  * is then a single statement, and each location yields two states: one in which the claim
  * stops, and a transient one, inside an atomic sequence, that is left at once.
+ *
+ * This is part of lowering, the translation of the syntax tree to the intermediate
+ * representation (l->ir). The claim's frame holds its control-flow automaton (`flow`), with a
+ * node for each statement. An edge there names the node whose step it executes (`origin`),
+ * whose `to` is the target; `escape` is not 0 if the step begins the right-hand side of an
+ * unless. In the result, an edge with `marks` 1 accepts, and a fault is an error that taking
+ * the edge reports.
  */
 #include "lang/promela/lower/lower.h"
 
@@ -123,6 +130,7 @@ static void after_step(struct claim_builder *c, const struct flow_node *origin,
   }
 }
 
+/* Records the failure of an assertion, and returns 1 + its index. */
 static uint32_t fault_of(struct claim_builder *c, const struct promela_stmt *stmt) {
   struct ts_fault *fault = ARENA_PUSH(c->l->arena, &c->faults);
   *fault = (struct ts_fault){.message = arena_printf(c->l->arena, "'%s' fails in %s",
@@ -213,6 +221,8 @@ static bool may_assign(const struct claim_builder *c, const struct promela_stmt 
          (e->variable->owner != NULL || !c->l->used[e->variable->index]);
 }
 
+/* Records an assignment as a change, which runs when the edge is taken, and continues after
+ * it. */
 static void take_assignment(struct claim_builder *c, const struct flow_node *origin,
                             const struct claim_path *r) {
   struct ir_edge edge = {0};
@@ -231,6 +241,7 @@ static void take_assignment(struct claim_builder *c, const struct flow_node *ori
   after_step(c, origin, &next);
 }
 
+/* Extends the path by a step whose guard is already in its cube. */
 static void take_step(struct claim_builder *c, const struct flow_node *origin,
                       const struct claim_path *r) {
   if (origin->kind != FLOW_STEP) {
@@ -377,6 +388,7 @@ static bool select_claim(struct promela_lower *l, const struct language_options 
   return taken;
 }
 
+/* Adds the claim to the model or, if `why` is set, to the properties reported as unchecked. */
 static void add(struct promela_lower *l, const struct claim *claim, const char *why) {
   if (why == NULL)
     *ARENA_PUSH(l->arena, &l->ir.claims) = *claim;
@@ -419,6 +431,8 @@ static void add_as_spin(struct promela_lower *l, const struct language_options *
   add(l, &claim, why);
 }
 
+/* Adds the selected formulas and never claims, and on request the claims that find acceptance
+ * and non-progress cycles. */
 void lower_claims(struct promela_lower *l, const struct language_options *o) {
   const struct promela_model *model = l->model;
   struct claim claim;

@@ -1,15 +1,17 @@
-/* claim_names.c - names for the unnamed ltl formulas of a Promela model.
+/* claim_names.c - names for the unnamed ltl formulas of a Promela model, by which options and
+ * trails refer to them.
  *
- * Revision 0 is the version of Cairn's Promela rules under which older trails and checkpoints
- * are read (docs/reference/compatibility.md).
- *
- * Spin numbers only the unnamed formulas: ltl_0, ltl_1 and so on. The name by position among
- * all formulas, which revision 0 uses, is an alias unless another claim has it.
+ * Spin numbers only the unnamed formulas: ltl_0, ltl_1 and so on, and so does Cairn. Older
+ * trails and checkpoints are read under revision 0 of Cairn's Promela rules
+ * (docs/reference/compatibility.md), which names a formula by its position among all formulas;
+ * lower_revised() is false then. Otherwise that name is an alias, which selects the formula
+ * too, unless another claim has it.
  */
 #include "lang/promela/lower/lower.h"
 
 #include <string.h>
 
+/* Whether a never claim or an explicitly named formula has this name. */
 static bool is_declared(const struct promela_model *m, const char *name) {
   for (uint32_t i = 0; i < m->formulas.n; i++)
     if (m->formulas.at[i]->is_named && strcmp(m->formulas.at[i]->name, name) == 0)

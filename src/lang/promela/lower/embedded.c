@@ -7,6 +7,13 @@
  * functions are defined, count as used by every fragment (c_code or c_expr). So does each
  * variable whose address some fragment may take, since any other may then reach it through a
  * pointer.
+ *
+ * The model is being lowered to the intermediate representation (IR), where l->ir.embedded
+ * collects the results. C code works on a copy of the variables that it accesses, so each
+ * fragment needs a list of them. A first scan marks the globals that C may assign, before IR
+ * variables are created; a second one makes the lists. A frame holds the lowering state of one
+ * proctype. lower_revised() is false only when older trails or checkpoints are read under
+ * earlier rules.
  */
 #include "lang/promela/lower/embedded.h"
 
@@ -89,6 +96,7 @@ static bool is_frame(const struct embedded_word *w, const struct lower_frame *f)
          memcmp(w->at + 1, name, w->length - 1) == 0;
 }
 
+/* The `name` in Pname. */
 const char *embedded_frame_name(const struct lower_frame *f) {
   return f->proctype->kind == PROMELA_INIT ? "init" : f->proctype->name;
 }
@@ -127,6 +135,7 @@ static void scan(const struct promela_lower *l, const char *text, const struct v
 
 /* ---- the scan before variables are created ---- */
 
+/* A visitor that marks the mentioned globals as used and assigned. */
 static void note_global(void *context, const struct ir_process *process,
                         const struct embedded_word *member) {
   struct promela_lower *l = context;
@@ -213,6 +222,7 @@ static const char *const refused[] = {
     "sigprocmask",    "sigaltstack", "raise",  "kill",    "setitimer",  "timer_create",
     "alarm",          "ualarm",      "atexit", "longjmp", "siglongjmp", "_longjmp"};
 
+/* Reports the first call of a refused function, and returns whether there is one. */
 static bool refuse_calls(struct promela_lower *l, const char *text, struct span span) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w))
@@ -251,6 +261,8 @@ static void note_features(struct promela_lower *l, const char *text) {
   }
 }
 
+/* The first scan of one C text, which may be NULL: checks that it may run, and records the
+ * features and globals that it uses. */
 void lower_note_c(struct promela_lower *l, const char *text, struct span span) {
   const struct visitor names = {note_global, l};
   if (text == NULL || !may_run(l, span))
@@ -276,6 +288,7 @@ static void read_linked(struct promela_lower *l, const char *path) {
   arena_close(scratch);
 }
 
+/* Passes -I and --link on to the C compiler. */
 void lower_note_links(struct promela_lower *l, const struct language_options *o) {
   struct ir_embedded *c = l->ir.embedded;
   if (c == NULL || l->has_failed)
@@ -292,6 +305,8 @@ void lower_note_links(struct promela_lower *l, const struct language_options *o)
   }
 }
 
+/* Scans the C text outside processes: c_decl, c_code, and the up to three strings of a c_state
+ * or c_track. */
 void lower_note_c_globals(struct promela_lower *l) {
   for (uint32_t i = 0; i < l->model->c_globals.n; i++)
     for (uint32_t k = 0; k < 3; k++)
@@ -300,6 +315,8 @@ void lower_note_c_globals(struct promela_lower *l) {
 
 /* ---- fragments ---- */
 
+/* Registers a c_code or c_expr of the current process. lower_resolve_c() later lists its
+ * variables. */
 const struct ir_fragment *lower_fragment(struct promela_lower *l, const char *text,
                                          const char *precondition, struct span span,
                                          bool is_expression) {
@@ -333,6 +350,7 @@ static bool may_escape(const struct promela_lower *l, const struct ir_view *v,
   return v->is_array && (is_field || *member->next != '[');
 }
 
+/* A visitor that marks the mentioned views in `named`, and records which of them escape. */
 static void mark_views(void *context, const struct ir_process *process,
                        const struct embedded_word *member) {
   const struct view_marker *n = context;
@@ -380,7 +398,8 @@ static uint32_t count_escapes(const struct ir_embedded *c) {
   return n;
 }
 
-/* An address taken in a later fragment affects the earlier ones, so they are resolved again. */
+/* Lists the views of the new fragments. An address taken in a later fragment affects the
+ * earlier ones, so they are resolved again. */
 void lower_resolve_c(struct promela_lower *l) {
   struct ir_embedded *c = l->ir.embedded;
   if (c == NULL)
@@ -393,6 +412,7 @@ void lower_resolve_c(struct promela_lower *l) {
       resolve_fragment(l, c->fragments.at[i]);
 }
 
+/* Sets `always_copied` for the views that C text outside processes mentions. */
 void embedded_mark_global_uses(struct promela_lower *l) {
   struct ir_embedded *c = l->ir.embedded;
   bool *named = ARENA_ARRAY(l->arena, c->views.n, bool);

@@ -4,10 +4,15 @@
  * the uses of channels while expressions are lowered. As in Spin, nempty counts as a receive
  * and nfull as a send; len, empty, full and polls count as both. ir/deps/exclusive.c evaluates
  * the claims and uses.
+ *
+ * xr promises that no other process receives from a channel, and xs that none sends to it,
+ * which allows more partial-order reduction. Lowering is the translation of the syntax tree to
+ * the intermediate representation (l->ir), and a frame holds its state for one proctype.
  */
 #include "lang/promela/lower/lower.h"
 
-/* stmt->text is the keyword, "xr" or "xs". */
+/* Records a claim on one channel, with up to 40 characters of its text for messages. stmt->text
+ * is the keyword, "xr" or "xs". */
 static void add_claim(struct promela_lower *l, const struct lower_frame *frame,
                       const struct promela_stmt *stmt, const struct promela_expr *e,
                       struct ir_expr *channel) {
@@ -34,6 +39,7 @@ static void add_claims(struct promela_lower *l, const struct lower_frame *frame,
   }
 }
 
+/* Records a claim for each channel in the proctype's xr and xs statements. */
 void lower_exclusive(struct promela_lower *l, const struct lower_frame *frame) {
   const struct promela_sequence *list = &frame->proctype->exclusive;
   for (uint32_t i = 0; i < list->n; i++)

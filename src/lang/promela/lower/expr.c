@@ -1,5 +1,13 @@
 /* expr.c - lowers Promela expressions to the intermediate representation (IR), and also
- * receives, since a poll contains one. */
+ * receives, since a poll contains one.
+ *
+ * Lowering translates the checked syntax tree (promela_expr) to the form that is optimised and
+ * compiled (ir_expr); in both, a, b and c are the operands. The IR has no structs: the storage
+ * of a Promela variable is a tree with one IR variable for each scalar field, and a path is
+ * such a storage with the array indices that lead to it. l->frame[i] holds the storage and the
+ * control-flow automaton (`flow`) of proctype i, whose locations are its control states.
+ * l->process is the process being lowered, or NULL in a claim or invariant.
+ */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/lower/path.h"
 
@@ -39,8 +47,9 @@ static struct ir_expr *known_value(struct promela_lower *l, struct ir_expr *e) {
   return known ? lower_constant(l, v->initial[e->a->value], e->span) : e;
 }
 
-/* The parser admits a whole structure anywhere in a message or an argument, operands included.
- * After the error, its first field stands in for it. */
+/* Lowers a variable or field as something to assign to, so never to a constant. The parser
+ * admits a whole structure anywhere in a message or an argument, operands included. After the
+ * error, its first field stands in for it. */
 struct ir_expr *lower_target(struct promela_lower *l, const struct promela_expr *e) {
   struct lower_path path = find_path(l, e);
   if (path.storage->variable != NULL)
@@ -58,6 +67,8 @@ static bool is_struct(const struct promela_expr *e) {
          e->type.base == PROMELA_STRUCT;
 }
 
+/* Appends the lowered arguments of a send or run, with each struct flattened into its
+ * scalars. */
 void lower_arguments(struct promela_lower *l, const struct promela_exprs *given,
                      struct lower_exprs *list) {
   for (uint32_t i = 0; i < given->n; i++) {
@@ -92,6 +103,7 @@ static struct ir_expr *binary(struct promela_lower *l, const struct promela_expr
   return result;
 }
 
+/* Lowers (a -> b : c), using `part` for the operands. */
 struct ir_expr *lower_conditional(struct promela_lower *l, const struct promela_expr *e,
                                   struct ir_expr *(*part)(struct promela_lower *,
                                                           const struct promela_expr *)) {
@@ -115,6 +127,7 @@ static struct ir_expr *with_operand(struct promela_lower *l, enum ir_expr_kind k
 
 /* ---- channels ---- */
 
+/* The common part of a send, receive or poll: the channel, and a value for each field. */
 struct ir_operation *lower_operation(struct promela_lower *l, struct span span,
                                      const struct promela_expr *channel,
                                      const struct lower_exprs *values) {
@@ -162,6 +175,7 @@ static void lower_pattern(struct promela_lower *l, const struct promela_expr *e,
   *ARENA_PUSH(l->arena, values) = value;
 }
 
+/* Lowers a receive. `random` is ??, and `keep` leaves the message in the channel. */
 struct ir_operation *lower_receive(struct promela_lower *l, struct span span,
                                    const struct promela_expr *channel,
                                    const struct promela_exprs *arguments, bool random,
@@ -189,6 +203,7 @@ static struct ir_expr *channel_query(struct promela_lower *l, enum ir_expr_kind 
   return result;
 }
 
+/* Compares a channel's length or free capacity with 0. */
 static struct ir_expr *channel_test(struct promela_lower *l, enum ir_expr_kind query,
                                     enum ir_expr_kind test, const struct promela_expr *e) {
   return lower_binary(l, test, channel_query(l, query, e), lower_constant(l, 0, e->span));
@@ -210,6 +225,7 @@ static struct ir_expr *poll(struct promela_lower *l, const struct promela_expr *
 
 /* ---- other processes ---- */
 
+/* The condition that the process of the remote reference e is at this location. */
 static struct ir_expr *at_location(struct promela_lower *l, const struct promela_expr *e,
                                    uint32_t location) {
   struct ir_expr *result = lower_new(l, IR_LOCATED, e->span);
@@ -244,6 +260,8 @@ static struct ir_expr *at_label(struct promela_lower *l, const struct promela_ex
   return any;
 }
 
+/* P[pid]@label. Several blocks or inline calls may have a label of that name, and each
+ * counts. */
 static struct ir_expr *remote_label(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *any = NULL;
   for (uint32_t i = 0; i < e->proctype->labels.n; i++) {
@@ -353,6 +371,8 @@ static struct ir_expr *unary(struct promela_lower *l, const struct promela_expr 
   return x;
 }
 
+/* Lowers by kind. Outside a process and its initialisers, `timeout` becomes IR_STUCK, a test of
+ * the state in which no process can move. */
 static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_expr *e) {
   switch (e->kind) {
   case PROMELA_CONST:

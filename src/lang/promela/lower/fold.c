@@ -1,5 +1,10 @@
 /* fold.c - constructors of expressions in the intermediate representation (IR), with constant
- * folding, for the lowering of Promela. */
+ * folding, for the lowering of Promela.
+ *
+ * Lowering translates the syntax tree to the IR, from which the model is compiled. An
+ * expression has the operands a and b, and a span, its range in the source. ir_fold() applies
+ * an operator to constants; if it declines, the expression is left for run time.
+ */
 #include "lang/promela/lower/lower.h"
 
 struct ir_expr *lower_new(struct promela_lower *l, enum ir_expr_kind kind, struct span span) {

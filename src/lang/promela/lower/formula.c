@@ -6,6 +6,11 @@
  * A maximal subformula without temporal operators becomes one atom, so that it is evaluated
  * with short-circuiting as everywhere in Promela: [] (i < N && a[i] > 0) never indexes out of
  * bounds. Only outer negations are stripped, so that p and !p share an atom.
+ *
+ * Lowering translates the syntax tree (promela_expr) to the intermediate representation
+ * (ir_expr). The atoms of all claims are in one list, l->ir.atoms, where each claim has a range
+ * of at most 64. A cube is a conjunction of atoms and negated atoms, and a literal is just one
+ * of these.
  */
 #include "lang/promela/lower/lower.h"
 
@@ -99,6 +104,7 @@ static const char *atom_text(struct promela_lower *l, const struct promela_expr 
   return negated || e->call != NULL || *text == '\0' || !is_balanced(text) ? NULL : text;
 }
 
+/* Like lower_atom_of(), for a condition that is not lowered yet. */
 bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t first,
                 struct claim_cube *cube, bool *too_many) {
   struct ir_expr *condition = condition_of(l, e);

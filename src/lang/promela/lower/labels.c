@@ -3,6 +3,12 @@
  * A claim is a property automaton, like a never claim. The progress claim accepts non-progress
  * cycles. A formula's claim can also be extended to accept where a process is at an accept
  * label.
+ *
+ * An atom is a condition on the system's state. A cube is a conjunction of atoms, as two bit
+ * masks of those that must be true and false, and an edge of a claim can be taken if one of its
+ * cubes holds. The claims are added to the model's intermediate representation, l->ir;
+ * l->frame[i].process is proctype i there, with its control states (locations), or NULL for a
+ * never claim or trace.
  */
 #include "lang/promela/lower/lower.h"
 
@@ -15,6 +21,7 @@ bool lower_has_accept_labels(const struct promela_lower *l) {
   return false;
 }
 
+/* The condition that some process is at an accept label. */
 struct ir_expr *lower_accepted(struct promela_lower *l) {
   return lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
 }

@@ -5,6 +5,10 @@
  * instances. A frame holds the lowering state of one proctype, never claim or trace.
  * lower_revised() and `unrevised` choose between revisions 1 and 0 of Cairn's Promela rules;
  * older trails and checkpoints are read under revision 0 (docs/reference/compatibility.md).
+ *
+ * The IR is the language-independent form of a model that is optimised and compiled: variables,
+ * channels and automata. A frame's `flow` is its control-flow automaton, and its `process` is
+ * NULL for a claim or trace. l->ir.embedded is set if the model has embedded C.
  */
 #include "lang/promela/lower/lower.h"
 
@@ -19,6 +23,7 @@ struct promela_lower *lower_of(struct ir_model *model) {
   return (struct promela_lower *)model;
 }
 
+/* Whether it is a process of the system, rather than a never claim or trace. */
 static bool is_system(const struct promela_proctype *p) {
   return p->kind == PROMELA_PROCTYPE || p->kind == PROMELA_INIT;
 }
@@ -69,6 +74,7 @@ static bool make_processes(struct promela_lower *l, const struct language_option
   return diag_errors(l->diag) == errors;
 }
 
+/* Lists the template of each process in the initial state, in the order of their pids. */
 static void make_active(struct promela_lower *l) {
   struct ir_model *ir = &l->ir;
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
@@ -151,6 +157,8 @@ static bool has_claim(const struct promela_model *model, const struct language_o
   return asked || (declared && o->n_claims == 0);
 }
 
+/* Copies the options and the model's features into the IR. A `…_use` is the source position
+ * where a feature that rules out reductions first occurs. */
 static void init_model(struct promela_lower *l, const struct language_options *o) {
   struct ir_model *ir = &l->ir;
   ir->arena = l->arena;

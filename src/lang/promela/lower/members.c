@@ -5,6 +5,12 @@
  * Spin's types: a bit is a one-bit field, but a byte in an array. A view (ir/embedded.h) ties
  * each member to its IR variable. c_state adds further members. These, and the copies of memory
  * named by c_track, are byte arrays in the IR.
+ *
+ * The IR is the intermediate representation that the model is lowered (translated) to. C code
+ * works on copies: the views say which IR elements to copy to which members and back. The
+ * storage of a Promela variable is a tree with one IR variable for each scalar field, in which
+ * enclosing arrays are flattened. A frame holds the storage of one proctype's locals. `starts`
+ * are C statements that run once, at startup.
  */
 #include "lang/promela/lower/embedded.h"
 
@@ -61,6 +67,7 @@ struct member_path {
   uint32_t outer_index; /* its flattened index in the enclosing arrays of structs */
 };
 
+/* Adds the view that ties a member of n elements to its part of the IR variable x. */
 static void add_view(struct promela_lower *l, struct ir_variable *x, struct member_path at,
                      uint32_t n, bool is_array) {
   struct ir_view *view = ARENA_NEW(l->arena, struct ir_view);
@@ -85,6 +92,7 @@ static void add_constants(struct promela_lower *l, const struct ir_variable *x,
   }
 }
 
+/* Adds a view for each scalar or array of scalars in a variable, descending into structs. */
 static void add_views(struct promela_lower *l, const struct lower_storage *storage,
                       struct member_path at) {
   const struct promela_variable *v = storage->declared;
@@ -147,6 +155,7 @@ static bool is_scope(const char *text, const char *word, const char **rest) {
   return true;
 }
 
+/* The frame of the proctype that the first word of `name` denotes, or NULL. */
 static const struct lower_frame *frame_of(const struct promela_lower *l, const char *name) {
   const size_t n = strcspn(name, " \t");
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
@@ -160,6 +169,8 @@ static const struct lower_frame *frame_of(const struct promela_lower *l, const c
   return NULL;
 }
 
+/* Adds the IR variable and the view of a c_state in a process, or in `now` if that is NULL. The
+ * view is opaque: its C type is not known here. */
 static void add_c_state_member(struct promela_lower *l, const struct promela_c_global *part,
                                struct ir_process *process) {
   const char *name = declared_name(l->arena, part->text[0]);
@@ -287,6 +298,7 @@ static void declare_frame(struct promela_lower *l, const struct lower_frame *f) 
   }
 }
 
+/* Declares each Hidden c_state as a plain C global. */
 static void put_hidden(struct promela_lower *l) {
   const char *rest;
   for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
@@ -300,6 +312,7 @@ static void put_hidden(struct promela_lower *l) {
   }
 }
 
+/* Generates all declarations and views. The model's IR variables must exist. */
 void lower_embedded(struct promela_lower *l) {
   if (l->ir.embedded == NULL)
     l->ir.embedded = ARENA_NEW(l->arena, struct ir_embedded);

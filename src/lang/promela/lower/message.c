@@ -1,7 +1,15 @@
 /* message.c - lowers Promela's sends to the intermediate representation (IR), and builds
- * executability tests for channel operations. */
+ * executability tests for channel operations.
+ *
+ * To lower is to translate from the syntax tree. In the IR, an edge is a step of a process,
+ * with an optional guard and an optional operation: a send or receive. The tests are
+ * expressions, needed where a guard must stand in for an operation, as at the start of a
+ * d_step. IR_POLL is c?[…].
+ */
 #include "lang/promela/lower/lower.h"
 
+/* The operation of a send; `sorted` is !!. The use of the channel is recorded for checking
+ * xs. */
 struct ir_operation *lower_send(struct promela_lower *l, const struct promela_stmt *stmt) {
   struct lower_exprs values = {NULL, 0, 0};
   lower_arguments(l, &stmt->arguments, &values);
@@ -12,6 +20,7 @@ struct ir_operation *lower_send(struct promela_lower *l, const struct promela_st
   return o;
 }
 
+/* The length (IR_LENGTH) or free capacity (IR_FREE_SPACE) of a channel. */
 static struct ir_expr *channel_query(struct promela_lower *l, enum ir_expr_kind kind,
                                      struct ir_expr *channel) {
   struct ir_expr *e = lower_new(l, kind, channel->span);

@@ -4,6 +4,12 @@
  * A d_step is entered by one edge, and states at its inner locations are never stored. If it
  * can begin with several steps, the edge's guard is that one of them is executable, and the
  * first inner location chooses.
+ *
+ * The automaton (`flow`, in the proctype's frame) has a node for each statement. A flow edge
+ * names the node whose step it executes (`origin`), whose `to` is the target, and whose `dstep`
+ * is the enclosing d_step. lower_step() translates that statement to a guard, where NULL is
+ * true, a channel operation and effects. To keep control is to move again before any other
+ * process does. A remark tells the user where Spin behaves differently.
  */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
@@ -202,6 +208,7 @@ static void refuse_second_else(struct process_builder *m, const struct flow_node
   }
 }
 
+/* Adds all edges that leave location `from`, whose node is given. */
 static void push_edges(struct process_builder *m, uint32_t from, const struct flow_node *node) {
   if (node->dstep == NULL)
     refuse_second_else(m, node);
@@ -242,6 +249,7 @@ static bool is_reportable(const struct flow_node *node) {
   }
 }
 
+/* Lists the statements that no edge executes, for the report of unreached code. */
 static void lower_unreachable(struct process_builder *m) {
   const struct flow *f = &m->frame->flow;
   struct {
@@ -262,6 +270,7 @@ static void lower_unreachable(struct process_builder *m) {
   m->frame->process->n_unreachable = list.n;
 }
 
+/* Fills in frame->process: locations, edges, `provided` clause and priority. */
 void lower_process(struct promela_lower *l, struct lower_frame *frame) {
   struct process_builder m = {
       l, frame, {NULL, 0, 0}, ARENA_ARRAY(l->arena, frame->flow.nodes.n + (size_t)1, bool)};

@@ -6,6 +6,11 @@
  * A channel variable that is never assigned is a constant, so operations on it name their
  * channel directly. A label that a remote reference names must be a control location, even if
  * it is on a goto.
+ *
+ * The results are l->assigned, l->used (by a process) and l->used_by_claim (by a claim, trace
+ * or formula), indexed by global, and the list `remote` in the control-flow automaton (`flow`)
+ * of each proctype. Embedded C is scanned by lower_note_c(). In the tree, a, b and c are
+ * operands, and a variable without an `owner` is global.
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
@@ -94,6 +99,8 @@ static void scan_sequence(struct promela_lower *l, const struct promela_sequence
     scan_stmt(l, s->at[i]);
 }
 
+/* Scans the whole model and the command line. A frame without a `process` is a never claim or
+ * trace. */
 void lower_scan(struct promela_lower *l, const struct language_options *options) {
   lower_note_c_globals(l);
   for (uint32_t i = 0; i < options->n_conditions; i++)

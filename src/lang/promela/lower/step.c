@@ -3,6 +3,11 @@
  *
  * An edge is a step between two control states of a process in the intermediate representation
  * (IR). Its guard says when it is executable, and its effects are assignments and the like.
+ *
+ * In a statement of the syntax tree, `target` is what is assigned, and a and b are the
+ * operands. The IR has no structs, so these are flattened into their scalars. A model error is
+ * a failure at run time, such as an index out of bounds. A remark tells the user where Spin
+ * behaves differently.
  */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
@@ -26,6 +31,7 @@ static void assign(struct promela_lower *l, struct lower_effects *list, struct s
 
 /* ---- run ---- */
 
+/* Adds the effect that starts a process. `target`, unless NULL, receives its pid. */
 static void run(struct promela_lower *l, struct lower_effects *list,
                 const struct promela_expr *e, struct ir_expr *target) {
   struct ir_effect *effect = new_effect(l, list, IR_RUN, e->span);
@@ -54,6 +60,7 @@ static void note_priority(struct promela_lower *l, const struct promela_stmt *st
     }
 }
 
+/* Adds the effect that gives the process with pid `number` the priority `value`. */
 static void set_priority(struct promela_lower *l, struct lower_effects *list,
                          const struct promela_stmt *stmt, struct ir_expr *number,
                          struct ir_expr *value) {
@@ -123,6 +130,7 @@ static bool is_handle(const struct promela_lower *l, const struct ir_variable *v
   return false;
 }
 
+/* Resets the scalars of a struct to the initial values of their fields. */
 static void declare_struct(struct promela_lower *l, struct lower_effects *list,
                            const struct lower_exprs *fields, struct span span) {
   for (uint32_t i = 0; i < fields->n; i++) {
@@ -236,6 +244,8 @@ static void lower_statement(struct promela_lower *l, const struct promela_stmt *
   }
 }
 
+/* The source range of the outermost inline call around the statement; empty if there is
+ * none. */
 struct span lower_call_site(const struct promela_stmt *stmt) {
   const struct promela_call *call = stmt->call;
   while (call != NULL && call->outer != NULL)
@@ -245,6 +255,9 @@ struct span lower_call_site(const struct promela_stmt *stmt) {
   return call->span;
 }
 
+/* Fills in the edge for a node of the proctype's control-flow automaton, with its source
+ * position and text for trails. Only a FLOW_STEP has a statement to execute, and FLOW_END
+ * terminates the process. */
 void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir_edge *edge) {
   struct lower_effects list = {NULL, 0, 0};
   edge->span = node->stmt->span;

@@ -2,12 +2,18 @@
  *
  * They are syntax tree nodes that the source text does not contain, such as the start, test and
  * increment of a loop.
+ *
+ * The builder of a proctype's control-flow automaton uses them in place of the original. In a
+ * statement, `target` is the loop variable, and a and b are the bounds, or a is the array or
+ * channel after `in`. `display` is the text that trails show, or NULL for the source text;
+ * `head` has such texts for the parts of a loop's head.
  */
 #include "lang/promela/lower/synthetic.h"
 
 /* The maximum width of an expression in a display text. */
 #define SYNTHETIC_WIDTH 60u
 
+/* A statement with the source position and text of `like`, which may be NULL. */
 static struct promela_stmt *new_stmt(struct arena *arena, enum promela_stmt_kind kind,
                                      const struct promela_stmt *like) {
   struct promela_stmt *s = ARENA_NEW(arena, struct promela_stmt);
@@ -45,6 +51,7 @@ static struct promela_expr *compare(struct arena *arena, enum promela_expr_kind 
   return e;
 }
 
+/* A skip, which is the condition 1. */
 struct promela_stmt *synthetic_skip(struct arena *arena, const struct promela_stmt *like) {
   struct promela_stmt *s = new_stmt(arena, PROMELA_EXPR, like);
   s->a = constant(arena, s->span, 1);
@@ -85,6 +92,7 @@ struct promela_stmt *synthetic_choice(struct arena *arena, const struct promela_
   return s;
 }
 
+/* The declaration of v alone, out of `like`, which may declare several variables. */
 struct promela_stmt *synthetic_declaration(struct arena *arena, const struct promela_stmt *like,
                                            struct promela_variable *v) {
   struct promela_stmt *s = new_stmt(arena, PROMELA_DECLARE, like);
@@ -117,6 +125,7 @@ static struct promela_expr *counter(struct arena *arena, struct promela_proctype
   return e;
 }
 
+/* The send or receive of the loop variable on the loop's channel. */
 static struct promela_stmt *message(struct arena *arena, enum promela_stmt_kind kind,
                                     const struct promela_stmt *stmt) {
   struct promela_stmt *s = new_stmt(arena, kind, stmt);

@@ -5,6 +5,11 @@
  * receive in it compares only constants and eval(…), and a send only constants. A goto that
  * forms an option by itself, or a label at the end, accepts any message. A trace whose channels
  * are not known statically is listed as unchecked.
+ *
+ * To lower is to translate from the syntax tree. The trace's frame holds its control-flow
+ * automaton (`flow`), whose locations are control states. An edge there names the node whose
+ * statement it executes (`origin`), and that node's `to` is the target. IR_MATCH wraps the
+ * value of an eval(…).
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
@@ -57,6 +62,8 @@ static bool is_message(const struct flow_node *node) {
          (node->stmt->kind == PROMELA_SEND || node->stmt->kind == PROMELA_RECEIVE);
 }
 
+/* The number of a statement's channel. 0, with `why` set, unless it is a constant global
+ * one. */
 static uint32_t channel_of(struct trace_builder *t, const struct promela_stmt *stmt) {
   const struct ir_expr *channel = lower_expr(t->l, stmt->a);
   const bool known = channel->kind == IR_CONST && channel->value >= 1 &&
@@ -88,6 +95,7 @@ static void add_message(struct trace_builder *t, const struct promela_stmt *stmt
   edge->value = values.at;
 }
 
+/* Adds the edge for a step: one that matches a send or receive, or else `any` message. */
 static void add_edge(struct trace_builder *t, uint32_t from, const struct flow_node *origin) {
   if (origin->kind == FLOW_END || origin->to == NULL)
     return;
@@ -165,6 +173,7 @@ static const char *make_trace(struct promela_lower *l, struct lower_frame *frame
   return NULL;
 }
 
+/* Lowers the model's trace or notrace, unless --claim none is given. */
 void lower_trace(struct promela_lower *l, const struct language_options *o) {
   for (uint32_t i = 0; i < o->n_claims; i++)
     if (strcmp(o->claim[i], "none") == 0)

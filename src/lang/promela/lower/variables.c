@@ -4,6 +4,12 @@
  * A struct becomes one variable per scalar field. A channel is created for each element of a
  * channel variable with an initialiser, and the element holds its number. A global channel
  * variable that is never assigned is a constant.
+ *
+ * The storage of a declared variable is the tree of these IR variables; each is one flat array
+ * over the elements of all enclosing arrays. A frame holds the storage of a proctype's locals,
+ * and its IR process. lower_expr() translates an expression and folds constants; while
+ * l->initialising is set, it replaces variables by their initial values. A start effect is an
+ * assignment that runs when a process is created.
  */
 #include "lang/promela/lower/lower.h"
 
@@ -261,6 +267,8 @@ static void check_initial(struct promela_lower *l, const struct promela_variable
                "the initial value of a global variable must be known at compile time");
 }
 
+/* Creates the globals. A channel or hidden variable that is never assigned becomes a
+ * constant. */
 void lower_globals(struct promela_lower *l) {
   const struct promela_variables *list = &l->model->globals;
   struct owner o = {NULL, false, false, {NULL, 0, 0}};
@@ -337,6 +345,7 @@ static void start_effects(struct promela_lower *l, const struct promela_variable
   }
 }
 
+/* Creates the locals of a proctype, parameters first, and its start effects. */
 void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
   const struct promela_proctype *p = frame->proctype;
   const struct promela_variables *list = &p->variables;

@@ -2,6 +2,11 @@
  *
  * Promela has few type rules, and all numeric types mix. What is wrong in every execution is
  * reported here; what depends on the execution is left to the search.
+ *
+ * The parser calls these checks on the syntax tree that it builds. In a node, a, b and c are
+ * the operands; a of a send or receive is the channel. `symbol` is set for an mtype constant,
+ * and `call` inside an inline. promela_error() returns whether it reported, and only then may a
+ * hint follow.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -131,11 +136,13 @@ static bool check_message(struct promela_parser *p, const struct promela_stmt *s
   return true;
 }
 
+/* Whether the statement may occur in a trace or notrace assertion. */
 static bool is_event(enum promela_stmt_kind kind) {
   return kind == PROMELA_SEND || kind == PROMELA_RECEIVE || kind == PROMELA_GOTO ||
          kind == PROMELA_BREAK || kind == PROMELA_ELSE;
 }
 
+/* Checks the operands of a simple statement. Returns false after an error. */
 bool promela_check_stmt(struct promela_parser *p, const struct promela_stmt *stmt) {
   const enum promela_process_kind process = p->proctype->kind;
   const bool in_trace = process == PROMELA_TRACE || process == PROMELA_NOTRACE;
@@ -166,6 +173,7 @@ bool promela_check_stmt(struct promela_parser *p, const struct promela_stmt *stm
 
 /* ---- the model ---- */
 
+/* Checks that the initial state has 1 to 255 processes. */
 void promela_check_model(struct promela_parser *p) {
   uint64_t n_active = 0;
   for (uint32_t i = 0; i < p->model->proctypes.n; i++) {

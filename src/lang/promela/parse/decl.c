@@ -1,4 +1,11 @@
-/* decl.c - parses Promela's declarations of variables, and typedefs. */
+/* decl.c - parses Promela's declarations of variables, and typedefs.
+ *
+ * This is part of a recursive-descent parser; a comment in grammar notation gives what a
+ * function reads. A declarator is one variable of a declaration. Functions return false after
+ * an error, and a soft error is one after which parsing simply continues. An mtype set is the
+ * constants (symbols) of `mtype` or of one `mtype:name`. promela_fold() evaluates a constant
+ * expression.
+ */
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>
@@ -38,6 +45,7 @@ static bool parse_list(struct promela_parser *p, struct promela_variable *variab
   return promela_expect(p, PROMELA_T_RBRACE, "after the list of values");
 }
 
+/* Checks that a constant that initialises an `mtype:name` belongs to that set. */
 static bool check_mtype(struct promela_parser *p, const struct promela_variable *variable,
                         const struct promela_expr *value) {
   const struct promela_mtype *set = variable->type.mtype;
@@ -145,6 +153,8 @@ static bool parse_width(struct promela_parser *p, struct promela_variable *varia
   return true;
 }
 
+/* Appends the variable to its typedef, its proctype or the globals, and to d->into if that is
+ * set. */
 static void add_variable(struct promela_parser *p, const struct declaration *d,
                          struct promela_variable *variable) {
   struct promela_variables *list = d->where == PROMELA_DECL_FIELD    ? &d->structure->fields

@@ -5,6 +5,10 @@
  *
  * Only differences visible in the text are reported here. Those that depend on the execution
  * become model errors with their own messages. docs/reference/promela.md lists them all.
+ *
+ * The parser calls the promela_note_…() functions on what it has just read. In its syntax tree,
+ * a, b and c are operands: a is the value of an assignment, the channel of a receive, or the
+ * index of a variable. promela_fold() evaluates a constant expression.
  */
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"
@@ -74,7 +78,8 @@ static void note_receive(struct promela_parser *p, const struct promela_stmt *st
 
 /* ---- labels first in an option ---- */
 
-/* Also descends into blocks that begin the option. */
+/* Remarks on labels at the start of an option of an if or do. Also descends into blocks that
+ * begin the option. */
 void promela_note_option(struct promela_parser *p, const struct promela_sequence *option) {
   while (option != NULL && option->n > 0) {
     const struct promela_stmt *first = option->at[0];
@@ -106,7 +111,8 @@ void promela_note_stmt(struct promela_parser *p, const struct promela_stmt *stmt
   }
 }
 
-/* Only a declaration that may execute again matters: one in a loop or after a label. */
+/* Remarks on an array or struct that is declared after the first statement. Only a declaration
+ * that may execute again matters: one in a loop or after a label. */
 void promela_note_declaration(struct promela_parser *p, const struct promela_stmt *stmt) {
   if (stmt->at_start || (p->loop == NULL && p->proctype->labels.n == 0))
     return;

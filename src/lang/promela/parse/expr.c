@@ -6,6 +6,10 @@
  * From lowest to highest precedence: <-> and -> (formulas), ||, &&, U W V (formulas), |, ^, &,
  * == !=, comparisons, shifts, + -, * / %, then the unary - ~ !. The unary [] <> X bind less
  * tightly than | and all above it: [] x == 1 means [] (x == 1).
+ *
+ * The result is a syntax tree with the operands in a and b, or NULL after an error. Formulas
+ * are those of ltl blocks. The tree's height and the nesting (promela_nest(), p->depth) are
+ * limited, so that the parser and later passes may recurse.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -52,6 +56,7 @@ static const struct word_op word_operators[] = {
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
+/* A leaf of type int, whose source range runs from `begin` to the last consumed token. */
 struct promela_expr *promela_new_expr(struct promela_parser *p, enum promela_expr_kind kind,
                                       struct promela_position begin) {
   struct promela_expr *e = ARENA_NEW(p->tree, struct promela_expr);
@@ -126,6 +131,8 @@ static bool check_operand(struct promela_parser *p, const struct promela_expr *e
   return false;
 }
 
+/* Sets the height of an operator's node. If that is too great, abandons parsing and returns
+ * false. */
 static bool set_height(struct promela_parser *p, struct promela_expr *e) {
   uint32_t height = e->a->height;
   if (e->b != NULL && e->b->height > height)
@@ -155,6 +162,7 @@ static struct promela_expr *new_binary(struct promela_parser *p, const struct bi
 
 static struct promela_expr *parse_unary(struct promela_parser *);
 
+/* Parses an expression whose binary operators have at least this precedence. */
 static struct promela_expr *parse_binary(struct promela_parser *p, int precedence) {
   struct promela_expr *left = parse_unary(p);
   while (left != NULL) {
@@ -183,6 +191,7 @@ struct promela_expr *promela_parse_expr(struct promela_parser *p) {
   return e == NULL || !check_operand(p, e) ? NULL : e;
 }
 
+/* expr {, expr} */
 bool promela_parse_exprs(struct promela_parser *p, struct promela_exprs *list) {
   do {
     struct promela_expr *e = promela_parse_expr(p);
@@ -295,6 +304,8 @@ static bool fold_binary(enum promela_expr_kind kind, int32_t a, int32_t b, int32
   }
 }
 
+/* Evaluates arithmetic and bit operations on constants, wrapping at 32 bits. False for anything
+ * else, for division by zero, and for a shift out of range. */
 bool promela_fold(const struct promela_expr *e, int32_t *value) {
   int32_t a;
   int32_t b;

@@ -5,6 +5,12 @@
  *        | embedded C | ;
  *
  * Formulas are parsed after all other units, so they may use names declared later.
+ *
+ * This is the top of a recursive-descent parser, which fills in p->model. Init, never claims
+ * and traces are stored as proctypes too. `in_sequence` lets a line end imply a semicolon. An
+ * error sets `panic`, which silences further ones until the parser recovers; a soft error does
+ * not, and `stopped` means that parsing is abandoned. The body of an inline is only kept as
+ * tokens, and parsed at each call.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -32,6 +38,7 @@ static void enter_proctype(struct promela_parser *p, struct promela_proctype *pr
   promela_open_scope(p);
 }
 
+/* Ends a proctype. All its labels are known now, so its gotos are resolved. */
 static void leave_proctype(struct promela_parser *p) {
   promela_resolve_jumps(p);
   promela_close_scope(p);
@@ -269,6 +276,7 @@ static void defer_formula(struct promela_parser *p) {
         .at = (struct promela_token *)begin, .n = (uint32_t)(end - begin)};
 }
 
+/* [NAME] { condition }. Warns of `[] p -> q`, which means ([] p) -> q. */
 static void parse_formula(struct promela_parser *p) {
   struct promela_formula *formula = ARENA_NEW(p->arena, struct promela_formula);
   formula->name = arena_printf(p->arena, "ltl_%u", p->model->formulas.n);
@@ -301,6 +309,7 @@ static void parse_formula(struct promela_parser *p) {
   *ARENA_PUSH(p->arena, &p->model->formulas) = formula;
 }
 
+/* Parses the formulas that defer_formula() saved. */
 void promela_parse_formulas(struct promela_parser *p) {
   p->in_formula = true;
   for (uint32_t i = 0; i < p->formulas.n && !p->stopped; i++) {
@@ -316,6 +325,7 @@ void promela_parse_formulas(struct promela_parser *p) {
 
 /* ---- embedded C ---- */
 
+/* (c_decl | c_code) { … } */
 static void parse_c_block(struct promela_parser *p) {
   struct promela_c_global part = {.span = p->token.position.span};
   part.kind = promela_at(p, PROMELA_T_C_DECL) ? PROMELA_C_DECL : PROMELA_C_GLOBAL_CODE;

@@ -2,6 +2,10 @@
  *
  * An error says what was expected. If the offending token reveals what was meant, a hint shows
  * how to write that in Promela.
+ *
+ * p->token is the offending token, p->consumed the kind of the one before it, and `wanted` the
+ * text after "expected" in the error. The kinds from PROMELA_T_TYPE_BIT on are the type
+ * keywords.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -13,6 +17,7 @@
   "there are no functions: inline is a text with parameters, and run starts a process"
 #define TYPES "the types are bit, bool, byte, short, int, unsigned, mtype, chan, pid"
 
+/* The hint for a word of another language, or NULL. */
 const char *promela_foreign_hint(const char *word) {
   static const struct {
     const char *word, *hint;
@@ -122,7 +127,8 @@ static bool hint_for_c(struct promela_parser *p, const char *wanted) {
   return hint != NULL;
 }
 
-/* The context is recognised by phrases in `wanted`, so these must match the callers' texts. */
+/* Adds at most one hint to a syntax error. The context is recognised by phrases in `wanted`, so
+ * these must match the callers' texts. */
 void promela_hint_for(struct promela_parser *p, const char *wanted) {
   const char *spelled = arena_text(p->arena, p->token.text, p->token.length);
   if (promela_at(p, PROMELA_T_ASSIGN))

@@ -2,6 +2,13 @@
  *
  *   for     for ( lvalue : expr .. expr ) [;] { sequence } | for ( lvalue in lvalue ) …
  *   select  select ( lvalue : expr .. expr )
+ *
+ * Each function fills in a node of the syntax tree and returns false after an error. `target`
+ * is the loop variable, and a and b are the bounds, or a is the array or channel after `in`;
+ * the a of a variable is its index. Display texts are what trails show inside an inline, with
+ * its arguments filled in. `has_literal_bounds` records that the bounds are plain numbers
+ * outside an inline, which Spin needs to make a select one step. p->loop is the loop that a
+ * break leaves.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -64,6 +71,7 @@ static bool check_collection(struct promela_parser *p, const struct promela_stmt
   return true;
 }
 
+/* Checks that the target can serve as the variable of this kind of loop. */
 static bool check_index(struct promela_parser *p, const struct promela_stmt *stmt) {
   const struct promela_expr *target = stmt->target;
   if (target->kind == PROMELA_VARIABLE && !target->variable->is_array &&

@@ -5,6 +5,11 @@
  *   receive    lvalue (? | ??) targets | lvalue (? | ??) < targets >
  *   targets    target {, target} | target ( targets ) | ( targets )
  *   target     lvalue | constant | - constant | eval ( expr )
+ *
+ * The functions fill in the syntax tree, and return false or NULL after an error. stmt->a is
+ * the channel, `sorted` is !!, `random` is ??, and `peek` is the form ?<…>, which leaves the
+ * message in the channel. SCRATCH is `_`. p->allow_struct admits a whole struct as a value, and
+ * promela_nest() increments p->depth to limit the recursion.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -71,6 +76,7 @@ static bool parse_targets(struct promela_parser *p, struct promela_exprs *list) 
   return ok;
 }
 
+/* Rejects a variable without an index that is a target twice. */
 static bool check_duplicates(struct promela_parser *p, const struct promela_exprs *list) {
   for (uint32_t i = 0; i < list->n; i++)
     for (uint32_t k = 0; k < i && list->at[i]->kind == PROMELA_VARIABLE; k++)
@@ -84,6 +90,7 @@ static bool check_duplicates(struct promela_parser *p, const struct promela_expr
   return true;
 }
 
+/* Parses the targets of a receive or a poll, c?[…]. */
 bool promela_parse_receive(struct promela_parser *p, struct promela_exprs *list) {
   const bool outer = p->allow_struct;
   p->allow_struct = true;
@@ -129,6 +136,7 @@ static bool parse_send(struct promela_parser *p, struct promela_stmt *stmt) {
   return ok;
 }
 
+/* Parses a send or receive from its operator on. The channel has been read. */
 bool promela_parse_message(struct promela_parser *p, struct promela_stmt *stmt) {
   const struct promela_expr *channel = stmt->a;
   if (channel->kind != PROMELA_VARIABLE && channel->kind != PROMELA_FIELD) {

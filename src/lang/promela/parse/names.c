@@ -5,6 +5,10 @@
  * scope, and the parameters have one around the body. A declaration shadows outer ones from
  * there on. The name of a constant, type, proctype or inline cannot be redeclared, because
  * parsing depends on these meanings.
+ *
+ * A binding ties a name to a variable until its scope closes. A placeholder is the binding of a
+ * name that has caused an error; using it sets p->panic, which abandons the statement without
+ * another message. Scopes are numbered within their proctype (`block`).
  */
 #include "lang/promela/parse/parser.h"
 
@@ -35,6 +39,7 @@ static void grow_names(struct promela_parser *p) {
     }
 }
 
+/* The table's one entry for this spelling, created on first use. */
 struct promela_name *promela_intern(struct promela_parser *p, const char *text,
                                     uint32_t length) {
   if (p->n_names == p->n_buckets)
@@ -62,6 +67,7 @@ void promela_open_scope(struct promela_parser *p) {
   scope->block = p->proctype == NULL ? 0 : p->proctype->n_blocks++;
 }
 
+/* Leaves the innermost scope, and restores the bindings that it shadowed. */
 void promela_close_scope(struct promela_parser *p) {
   struct promela_scope *scope = &p->scopes.at[--p->scopes.n];
   for (struct promela_binding *b = scope->first; b != NULL; b = b->sibling)
@@ -81,6 +87,7 @@ static struct promela_binding *add_binding(struct promela_parser *p, struct prom
   return binding;
 }
 
+/* Declares the variable in the innermost scope. Returns false after reporting a duplicate. */
 bool promela_bind(struct promela_parser *p, struct promela_name *name,
                   struct promela_variable *variable, struct promela_position position) {
   const uint32_t depth = p->scopes.n - 1;
@@ -108,6 +115,8 @@ static const char *other_meaning(const struct promela_name *name) {
                                     : NULL;
 }
 
+/* Consumes a name that is being declared. Returns NULL after an error, in which `what`
+ * describes the expected name. */
 struct promela_name *promela_new_name(struct promela_parser *p, const char *what,
                                       struct promela_position *position) {
   *position = p->token.position;
@@ -221,6 +230,7 @@ static void hint_for_unknown(struct promela_parser *p, const struct promela_name
     promela_hint(p, "%s", promela_foreign_hint("function"));
 }
 
+/* The variable that the name denotes here, or NULL after reporting that there is none. */
 struct promela_variable *promela_find_variable(struct promela_parser *p,
                                                struct promela_name *name,
                                                struct promela_position position) {
@@ -249,6 +259,7 @@ struct promela_variable *promela_field_named(const struct promela_struct *struct
   return NULL;
 }
 
+/* The number of scalars in a type, with structs and their arrays flattened. It saturates. */
 uint32_t promela_count_scalars(const struct promela_type *type) {
   if (type->base != PROMELA_STRUCT)
     return 1;

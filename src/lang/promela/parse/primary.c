@@ -1,5 +1,12 @@
 /* primary.c - parses Promela's primary expressions: literals, names, built-in functions, run,
- * polls, remote references and parentheses. */
+ * polls, remote references and parentheses.
+ *
+ * Each function starts at the current token and returns a node of the syntax tree, or NULL
+ * after an error. A node has the operands a, b and c, and the `height` of its tree, which is
+ * limited. A fixup is a name that is looked up once the whole model is read. The `uses_…` flags
+ * record features that the search must support, and promela_note_use() records where one that
+ * rules out reductions first occurs.
+ */
 #include "lang/promela/parse/parser.h"
 
 #include <errno.h>
@@ -74,6 +81,7 @@ static struct promela_expr *parse_function(struct promela_parser *p,
   return e;
 }
 
+/* Parses the number after the keyword `priority`. */
 struct promela_expr *promela_parse_priority(struct promela_parser *p) {
   p->model->uses_priority = true;
   promela_note_use(p, &p->model->priority_use);
@@ -281,6 +289,7 @@ static struct promela_expr *parse_c_expr(struct promela_parser *p) {
   return e;
 }
 
+/* Consumes a keyword that is a truth value by itself, such as true or timeout. */
 static struct promela_expr *parse_keyword(struct promela_parser *p, enum promela_expr_kind kind,
                                           int32_t value) {
   const struct promela_position begin = p->token.position;

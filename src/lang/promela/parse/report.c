@@ -1,4 +1,9 @@
-/* report.c - the Promela parser's diagnostics, with a backtrace of macros and inlines. */
+/* report.c - the Promela parser's diagnostics, with a backtrace of macros and inlines.
+ *
+ * A position is a range of source text (`span`), with the place in a macro's definition that it
+ * came from (`spelled`) and the enclosing inline call, if any. A hint is advice that follows an
+ * error.
+ */
 #include "lang/promela/parse/parser.h"
 
 #include <stdio.h>
@@ -72,6 +77,8 @@ bool promela_stop(struct promela_parser *p) {
   return false;
 }
 
+/* Enters one more level of nesting; the caller decrements p->depth later. Beyond the limit,
+ * which protects the stack, abandons parsing and returns false. */
 bool promela_nest(struct promela_parser *p) {
   if (++p->depth <= PROMELA_MAX_DEPTH)
     return true;

@@ -4,6 +4,11 @@
  * A label belongs to its block and, inside an inline, to the call, so an inline with a label
  * may be called twice. A goto searches its own call first, starting with the enclosing blocks,
  * then the enclosing calls, then the whole proctype.
+ *
+ * The parser records each goto as a jump, with the numbers of its enclosing blocks, innermost
+ * first. It records the other references as fixups: an expression and the name to look up. A
+ * name's entry in the symbol table lists its labels in all proctypes. A soft error is one after
+ * which parsing simply continues.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -51,6 +56,8 @@ static bool check_label(struct promela_parser *p, const struct promela_name *nam
   return true;
 }
 
+/* Declares a label of `stmt` in the innermost block. Returns NULL after reporting a
+ * duplicate. */
 struct promela_label *promela_declare_label(struct promela_parser *p, struct promela_name *name,
                                             struct promela_position position,
                                             struct promela_stmt *stmt) {
@@ -146,6 +153,8 @@ static void check_cycle(struct promela_parser *p, const struct promela_jump *jum
   }
 }
 
+/* Gives each goto of the current proctype its label, and rejects jumps into or out of a
+ * d_step. */
 void promela_resolve_jumps(struct promela_parser *p) {
   for (uint32_t i = 0; i < p->jumps.n; i++) {
     const struct promela_jump *jump = &p->jumps.at[i];
@@ -179,6 +188,7 @@ static uint32_t argument_scalars(const struct promela_exprs *list) {
   return n;
 }
 
+/* Finds the proctype of a run, and checks the number of arguments, with structs flattened. */
 static void resolve_run(struct promela_parser *p, const struct promela_fixup *fixup) {
   struct promela_proctype *proctype = fixup->name->proctype;
   if (proctype == NULL || proctype->kind != PROMELA_PROCTYPE) {

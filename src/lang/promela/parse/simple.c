@@ -4,6 +4,12 @@
  *         | lvalue ! … | lvalue ? … (message.c) | condition | else | break | goto NAME
  *         | assert condition | printf ( string {, expr} ) | printm ( expr )
  *         | set_priority ( expr , expr ) | c_code { … } | return condition
+ *
+ * The functions start at the current token, fill in a node of the syntax tree, and return false
+ * after an error. In the node, `target` is what is assigned, a and b are the operands, and
+ * `code` is the text with macros expanded. p->log lists the tokens consumed in this statement.
+ * p->frames is the stack of token sources: the model, and the bodies and arguments of the
+ * inlines being expanded.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -267,6 +273,7 @@ struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela
 
 /* ---- assignments and conditions ---- */
 
+/* The kinds from PID_VALUE to SCRATCH are _pid, _nr_pr, _last, _priority and _. */
 static bool is_lvalue(const struct promela_expr *e) {
   return e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD ||
          (e->kind >= PROMELA_PID_VALUE && e->kind <= PROMELA_SCRATCH);
@@ -394,6 +401,8 @@ static bool parse_kind(struct promela_parser *p, struct promela_stmt *stmt) {
   }
 }
 
+/* Parses a simple statement, checks its operands, and tells the user if Spin executes it
+ * differently. A BLOCK here is the call in `x = f(…)`. */
 bool promela_parse_simple(struct promela_parser *p, struct promela_stmt *stmt) {
   if (!parse_kind(p, stmt))
     return false;

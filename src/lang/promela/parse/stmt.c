@@ -5,6 +5,12 @@
  *   stmt      NAME : [stmt] | if … | do … | for … | atomic … | d_step … | { … } | simple
  *
  * A separator is ; or ->. Simple statements are in simple.c, for and select in loop.c.
+ *
+ * The functions start at the current token, build nodes of the syntax tree, and return NULL or
+ * false after an error. That sets p->panic, which silences further errors until the sequence
+ * skips to its next step; p->stopped means that parsing is abandoned. p->log lists the tokens
+ * consumed in the current statement, whose text becomes its `code`. A unit is a top-level part
+ * of a model, such as a proctype.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -20,6 +26,8 @@ static bool at_separator(const struct promela_parser *p) {
   return promela_at(p, PROMELA_T_SEMICOLON) || promela_at(p, PROMELA_T_ARROW);
 }
 
+/* { sequence }, with a scope of its own. `what` describes the context if the brace is
+ * missing. */
 struct promela_sequence *promela_parse_block(struct promela_parser *p, const char *what) {
   const struct promela_position begin = p->token.position;
   if (!promela_expect(p, PROMELA_T_LBRACE, what))
@@ -181,6 +189,7 @@ static bool at_label(struct promela_parser *p) {
          promela_intern(p, p->token.text, p->token.length)->proctype == NULL;
 }
 
+/* Labels that have been read. They are declared once their statement exists. */
 struct pending_labels {
   struct {
     struct promela_name *name;
@@ -277,6 +286,7 @@ static struct promela_stmt *parse_escape(struct promela_parser *p, struct promel
   return stmt;
 }
 
+/* (xr | xs) lvalue {, lvalue} */
 static struct promela_stmt *parse_exclusive(struct promela_parser *p) {
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_EXCLUSIVE);
   stmt->text = promela_token_name(p->token.kind);
@@ -332,6 +342,8 @@ static void check_guard(struct promela_parser *p, const struct promela_stmt *stm
   diag_hint(p->diag, "to compare, write '=='");
 }
 
+/* Parses steps up to, but excluding, `}`, `fi`, `od` or `::`. A faulty step is skipped, so the
+ * result is NULL only if parsing is abandoned. */
 struct promela_sequence *promela_parse_sequence(struct promela_parser *p) {
   bool is_guard = p->consumed == PROMELA_T_OPTION;
   struct promela_sequence *sequence = ARENA_NEW(p->tree, struct promela_sequence);

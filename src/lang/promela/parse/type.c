@@ -1,4 +1,10 @@
-/* type.c - parses Promela's types: the basic types, mtype sets and channel initialisers. */
+/* type.c - parses Promela's types: the basic types, mtype sets and channel initialisers.
+ *
+ * A set is the constants (symbols) of `mtype` or of one `mtype:name`. The promela_at…()
+ * functions test the parser's current token without consuming it. The parsing functions return
+ * false or NULL after an error. A channel's `n_scalars` counts the fields of a message with
+ * structs flattened.
+ */
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>
@@ -18,6 +24,7 @@ bool promela_at_declaration(struct promela_parser *p) {
          promela_at_typedef_name(p);
 }
 
+/* The type of a type keyword. The width of `unsigned` is set later, from its declaration. */
 struct promela_type promela_basic_type(enum promela_token_kind kind) {
   switch (kind) {
   case PROMELA_T_TYPE_BIT:
@@ -41,6 +48,7 @@ struct promela_type promela_basic_type(enum promela_token_kind kind) {
   }
 }
 
+/* Finds or creates the set of that name; NULL is plain mtype. */
 struct promela_mtype *promela_mtype_named(struct promela_parser *p, const char *name) {
   for (uint32_t i = 0; i < p->model->mtypes.n; i++) {
     struct promela_mtype *set = p->model->mtypes.at[i];

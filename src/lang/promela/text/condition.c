@@ -289,6 +289,7 @@ static void replace_defined(struct promela_preprocessor *pp, const struct promel
   }
 }
 
+/* Whether the n tokens after an #if or #elif are true. False after an error, too. */
 bool promela_pp_condition(struct promela_preprocessor *pp, const struct promela_token *at,
                           uint32_t n, struct span where) {
   struct promela_tokens replaced = {0};

@@ -3,6 +3,13 @@
  * An included file is looked up relative to the including file, then in the -I directories. A
  * file may include one that is already open, since include guards can end the recursion. The
  * depth and total number of includes are therefore limited instead.
+ *
+ * pp->files is the stack of open files, each with its lexer, and pp->conditions is the stack of
+ * open #ifs. In one of these, `is_active` says that the current branch is taken, and
+ * `was_active` that some branch was. A token's `newline` and `space` say what precedes it, and
+ * a lexer that is `skipping` reports nothing. Appended files, such as claims from the command
+ * line, are read after the model. promela_pp_fail() reports an error, which ends preprocessing,
+ * and returns false.
  */
 #include "lang/promela/text/preprocess.h"
 
@@ -34,6 +41,7 @@ static void read_line(struct promela_preprocessor *pp, struct promela_tokens *li
   }
 }
 
+/* Pushes a file on the include stack. */
 bool promela_pp_enter(struct promela_preprocessor *pp, const struct source *source) {
   struct promela_file *file = ARENA_PUSH(pp->arena, &pp->files);
   file->lexer =
@@ -140,6 +148,7 @@ static void warn_of_override(struct promela_preprocessor *pp,
   }
 }
 
+/* Defines a macro from the n tokens after #define. */
 void promela_pp_read_define(struct promela_preprocessor *pp, const struct promela_token *at,
                             uint32_t n, struct span where) {
   if (n == 0 || at[0].kind != PROMELA_T_NAME || promela_token_is(&at[0], "defined")) {
@@ -200,6 +209,7 @@ static bool is_open(const struct promela_preprocessor *pp, const char *path) {
   return false;
 }
 
+/* Enters the file that a string token names, unless it has had a #pragma once. */
 static void include_file(struct promela_preprocessor *pp, const struct promela_token *name) {
   const struct span span = name->position.span;
   const char *path = find_file(pp, name->text + 1, name->length - 2);
@@ -324,6 +334,7 @@ static bool do_conditional(struct promela_preprocessor *pp, const struct promela
   return true;
 }
 
+/* Handles the other directives. Line markers, #line, #ident and unknown pragmas are ignored. */
 static void do_other(struct promela_preprocessor *pp, const struct promela_token *word,
                      const struct promela_tokens *line) {
   const struct span where = word->position.span;

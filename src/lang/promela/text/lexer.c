@@ -4,6 +4,10 @@
  * spelling is then copied. A number is a digit followed by digits and letters, but no dots:
  * `1..N` is three tokens, and N may be a macro. There are no trigraphs. Characters that only
  * embedded C may contain become PROMELA_T_OTHER, which the parser rejects elsewhere.
+ *
+ * x->at is the cursor, an offset into the source. A token has its spelling, its range in the
+ * source (`span`), and flags for the white space or line end before it. `skipping` is set in
+ * text that an #if excludes, where nothing is reported.
  */
 #include "lang/promela/text/token.h"
 
@@ -254,6 +258,8 @@ struct promela_token promela_lex(struct promela_lexer *x) {
   return token;
 }
 
+/* The spelling of a token kind, or a description, for messages. `names` follows the first kinds
+ * of the enum. */
 const char *promela_token_name(enum promela_token_kind kind) {
   static const char *const names[] = {"the end",     "a name",   "a number",
                                       "a character", "a string", "this byte"};

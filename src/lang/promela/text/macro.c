@@ -5,6 +5,12 @@
  * C's rule against recursion (C17, 6.10.3.4). Arguments are expanded in isolation, in a barrier
  * context. Every copied token is counted, so that exponentially growing macros cause an error
  * rather than exhaust memory.
+ *
+ * Reading stops at the end of a barrier context, rather than going on in the one below. With no
+ * context left, pp->raw() gives the next token of the file. `use` is the macro's name at a
+ * call. A token's `space` and `newline` say what precedes it, and `on_later_line` also counts
+ * line ends in comments and after backslashes. Token lists come from a pool, to which a context
+ * returns the list that it `owned`.
  */
 #include "lang/promela/text/preprocess.h"
 
@@ -255,6 +261,7 @@ struct promela_token promela_pp_next(struct promela_preprocessor *pp) {
   }
 }
 
+/* Expands n tokens in isolation, and appends the result to `out`. */
 void promela_pp_expand(struct promela_preprocessor *pp, const struct promela_token *at,
                        uint32_t n, struct promela_tokens *out) {
   const uint32_t base = pp->contexts.n;

@@ -7,6 +7,7 @@
 
 #define INITIAL_BUCKETS 1024u /* buckets; a power of two */
 
+/* Reports the first error, which ends preprocessing. Always returns false. */
 bool promela_pp_fail(struct promela_preprocessor *pp, struct span span, const char *format,
                      ...) {
   if (pp->failed)
@@ -30,6 +31,8 @@ static uint32_t bucket_of(const struct promela_preprocessor *pp, const char *nam
   return hash & (pp->n_buckets - 1);
 }
 
+/* Looks up a macro, or returns NULL. Marks it as used, since an unused -D macro draws a
+ * warning. */
 struct promela_macro *promela_pp_find(const struct promela_preprocessor *pp, const char *name,
                                       uint32_t length) {
   if (pp->n_buckets == 0)

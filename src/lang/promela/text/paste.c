@@ -222,6 +222,7 @@ static void substitute(struct builder *b, uint32_t begin, uint32_t end) {
   }
 }
 
+/* Appends the macro's body to `out`, with parameters replaced and # and ## applied. */
 void promela_pp_substitute(struct promela_preprocessor *pp, const struct promela_macro *macro,
                            struct promela_arguments *arguments, const struct promela_token *use,
                            struct promela_tokens *out) {

@@ -114,6 +114,9 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
   return false;
 }
 
+/* Preprocesses a model into `out`, which ends with PROMELA_T_END. Returns false after an error.
+ * The tokens live in *tokens, a new arena that the caller may close after parsing; sources stay
+ * in `arena`, because messages refer to them. */
 bool promela_preprocess(struct arena *arena, struct diag *diag, const struct source *source,
                         struct promela_pp_options options, struct promela_tokens *out,
                         struct arena **tokens) {

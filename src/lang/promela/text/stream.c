@@ -4,6 +4,13 @@
  * of the parameters. Semicolons are implied by Spin's rules: after `}` and `else`, and inside a
  * body at the end of a line whose last token can end a statement. A separator before another
  * separator or before `}` is dropped.
+ *
+ * The input, p->text, is the preprocessor's output, and the parser sees p->token. `last` and
+ * `last_token` are the kind of the token produced last, `in_sequence` is set inside a body, and
+ * `parentheses` counts the open ones. A token's `newline` and `space` say what precedes it. In
+ * an argument of an inline, `replaces` is the position of the parameter; in an argument of a
+ * macro, `use` is the source range of the call. promela_stop() abandons parsing and returns
+ * false.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -176,6 +183,7 @@ static bool continues_line(enum promela_token_kind kind) {
   }
 }
 
+/* An implied semicolon, with an empty source range at the start of the given token. */
 static struct promela_token separator(const struct promela_token *before) {
   struct promela_token token = *before;
   token.kind = PROMELA_T_SEMICOLON;
@@ -186,6 +194,7 @@ static struct promela_token separator(const struct promela_token *before) {
   return token;
 }
 
+/* Whether the token can follow `}` without a separator. */
 static bool may_follow_brace(enum promela_token_kind kind) {
   switch (kind) {
   case PROMELA_T_PROCTYPE:
@@ -258,6 +267,7 @@ static struct promela_token next_token(struct promela_parser *p) {
   return token;
 }
 
+/* The token after the current one. */
 const struct promela_token *promela_peek(struct promela_parser *p) {
   if (!p->has_ahead) {
     p->ahead = next_token(p);
@@ -285,6 +295,8 @@ void promela_advance(struct promela_parser *p) {
   }
 }
 
+/* Continues reading in the body of an inline, after the call's closing parenthesis. `target` is
+ * the x of `x = f(…)`, or NULL. Returns false after an error. */
 bool promela_enter_inline(struct promela_parser *p, struct promela_inline *in,
                           struct promela_tokens *arguments, struct promela_expr *target,
                           struct promela_position position) {
