@@ -140,7 +140,8 @@ static bool serialize_error(struct search *s, struct sink *sink) {
 }
 
 /* Allocates the result's records of truncated values, and of the statements that were executed
- * (`reached`) or never ended (`endless`). False if memory ran out. */
+ * (`reached`) or lie on a sequence of steps that never ends (`endless`). False if memory ran
+ * out. */
 bool search_open_notes(struct search_result *result, const struct ts_shape *shape) {
   result->n_statements = ts_notes(shape)->n_statements;
   if (shape->n_truncations > 0) {
