@@ -8,6 +8,10 @@
  * Inf(a) or Inf(b) is Inf of the union of a and b. So alternatives that differ only in Inf can
  * be combined into one conjunction of such unions. Each union costs the automaton a mark, so
  * this is done only while they are few.
+ *
+ * This serves properties with Rabin, Streett or other conditions, which must be converted to
+ * Büchi acceptance before the search. In an alternative, `inf` and `fin` are bit sets of marks,
+ * and all their conditions must hold. An empty list of alternatives is false.
  */
 #include "lang/ltl/acceptance.h"
 
@@ -45,6 +49,7 @@ struct acceptance acceptance_of(struct arena *arena, struct acceptance_alternati
   return list;
 }
 
+/* Sets *a to "a or b". False if that has too many alternatives. */
 bool acceptance_or(struct arena *arena, struct acceptance *a, const struct acceptance *b) {
   for (uint32_t i = 0; i < b->n; i++)
     if (!add(arena, a, b->at[i]))
@@ -52,6 +57,7 @@ bool acceptance_or(struct arena *arena, struct acceptance *a, const struct accep
   return true;
 }
 
+/* Sets *a to "a and b", by distribution. False if that has too many alternatives. */
 bool acceptance_and(struct arena *arena, struct acceptance *a, const struct acceptance *b) {
   struct acceptance both = {0};
   for (uint32_t i = 0; i < a->n; i++)

@@ -15,6 +15,10 @@
  * disjunction under X is a state of its own, which defers the choice until the letter that
  * decides it. And [] <> f is a single state that fulfils its promise on every move that
  * satisfies f; it does not spawn a state for <> f.
+ *
+ * A struct core is a formula in negation normal form. Sets of states are bitmaps of a->words
+ * words. Each state with a promise gets a mark, which is an acceptance set of the later Büchi
+ * automaton, and a move's `fulfilled` has a bit for each mark.
  */
 #include "lang/ltl/alternating.h"
 
@@ -70,6 +74,8 @@ static bool add(const struct alternating *a, struct alternating_moves *moves,
   return true;
 }
 
+/* The moves of a conjunction: each move of x combined with each of y that shares a letter with
+ * it. False if there are too many. */
 bool alternating_product(const struct alternating *a, const struct alternating_moves *x,
                          const struct alternating_moves *y, struct alternating_moves *out) {
   *out = (struct alternating_moves){0};
@@ -213,6 +219,7 @@ static void expand_state(struct build *b, const struct core *f, struct alternati
   }
 }
 
+/* The moves of f for an enclosing formula. Those of its own state are computed on first use. */
 static const struct alternating_moves *expand(struct build *b, const struct core *f) {
   struct alternating_moves *moves = &b->a->moves[b->index[f->id]];
   if (!b->expanded[b->index[f->id]] && !b->failed) {
@@ -291,6 +298,7 @@ static struct alternating *open(struct core_set *set, struct build *b) {
   return a;
 }
 
+/* Builds the automaton of f, or returns NULL with the reason in *why. */
 struct alternating *alternating_of(struct core_set *set, const struct core *f,
                                    const char **why) {
   struct build b = {0};

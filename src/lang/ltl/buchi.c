@@ -3,6 +3,10 @@
  * They are transition-based and generalised: an edge has a label, which is a union of cubes
  * (conjunctions of literals), and acceptance marks. A run is accepted if it passes each mark
  * infinitely often.
+ *
+ * These automata are what LTL formulas are translated to, and they end up as never claims. A
+ * letter is a truth assignment to the atomic propositions, and an edge's marks are a bit set.
+ * Operations return a new automaton in the same arena.
  */
 #include "lang/ltl/buchi.h"
 
@@ -129,6 +133,7 @@ struct buchi *buchi_reachable(const struct buchi *b) {
   return buchi_renumber(b, to, NULL, n);
 }
 
+/* True if no two edges of a state share a letter. */
 bool buchi_is_deterministic(const struct buchi *b) {
   for (uint32_t s = 0; s < b->n_states; s++)
     for (uint32_t i = b->first[s]; i < b->first[s + 1]; i++)
@@ -138,6 +143,7 @@ bool buchi_is_deterministic(const struct buchi *b) {
   return true;
 }
 
+/* True if every state has an edge for every letter. */
 bool buchi_is_complete(const struct buchi *b) {
   for (uint32_t s = 0; s < b->n_states; s++) {
     struct label all = {0};

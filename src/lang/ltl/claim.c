@@ -7,6 +7,11 @@
  * 1999). For a terminal automaton, reaching an accepting state suffices. For a weak one, any
  * cycle in an accepting component is accepting. This is encoded in the claim's error states and
  * marks, so the search need not classify automata itself.
+ *
+ * An automaton is weak if in each component either all cycles accept or none does. It is
+ * terminal if, moreover, every continuation is accepted once an accepting component is reached.
+ * Edge labels are unions of cubes, which are conjunctions of atoms (atomic propositions) and
+ * their negations.
  */
 #include "lang/ltl/claim.h"
 
@@ -108,6 +113,8 @@ bool ltl_claim_make(struct arena *arena, const struct ltl_node *formula, struct 
   return true;
 }
 
+/* Reduces a given automaton and makes it the claim's, with one mark. Unless it is weak, a
+ * version with several marks is attached too. */
 void ltl_claim_from_buchi(const struct buchi *b, struct claim *claim) {
   const struct translate_options one = {.steps = TRANSLATE_ALL, .acceptance = TRANSLATE_EDGES},
                                  more = {.steps = TRANSLATE_ALL,

@@ -1,7 +1,10 @@
 /* clean.c - removes useless states and marks from a Büchi automaton (Somenzi and Bloem 2000,
  * section 4; for marks, Babiak and others 2013).
  *
- * A mark is an acceptance set of edges, and a component is a strongly connected one.
+ * The automaton becomes a never claim, so a smaller one makes the search smaller. A mark is an
+ * acceptance set of edges, and a run is accepted if it passes each mark infinitely often. A
+ * component is a strongly connected one, and c->of[s] is that of state s. It is accepting if it
+ * has a cycle with all marks. With `state_marks`, all edges of a state have the same marks.
  */
 #include "lang/ltl/clean.h"
 

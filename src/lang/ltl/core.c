@@ -3,6 +3,11 @@
  *
  * The translation to automata works on this form. Equal formulas have the same address. The
  * operands of and and or are flattened, sorted and free of duplicates.
+ *
+ * A struct core is one such formula: a constant, a literal (an atomic proposition or its
+ * negation), and, or, next, until (U) or release (R, Spin's V). <> f is true U f, and [] f is
+ * false R f. A core_set owns the formulas, and numbers them with an `id`, so that passes can
+ * keep data about them in arrays.
  */
 #include "lang/ltl/core.h"
 
@@ -100,6 +105,8 @@ static uint32_t traits_of(const struct core *f) {
   }
 }
 
+/* Returns the set's formula that equals `wanted`, and adds a copy if there is none. Its `size`
+ * counts the nodes that it would have as a tree. */
 static const struct core *intern(struct core_set *set, const struct core *wanted) {
   uint32_t at = find_slot(set, wanted);
   if (set->slot[at] != NULL)
@@ -263,6 +270,7 @@ static struct polarities convert(struct core_set *set, const struct ltl_node *f)
   return r;
 }
 
+/* Converts the parser's tree, or its negation, to negation normal form. */
 const struct core *core_of(struct core_set *set, const struct ltl_node *f, bool negated) {
   return convert(set, f).is[negated];
 }

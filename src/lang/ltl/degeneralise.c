@@ -9,6 +9,11 @@
  * accepting components: a run may enter one at any level, so all copies of a state have the
  * same language. A final pass therefore redirects edges to the copy in the lowest component,
  * which makes other copies unreachable.
+ *
+ * Never claims and the nested depth-first search need a single acceptance set. The input
+ * accepts a run that passes each mark infinitely often, which is when the run completes
+ * infinitely many rounds through the levels. Components are numbered so that no edge leads to a
+ * higher one.
  */
 #include "lang/ltl/degeneralise.h"
 
@@ -26,6 +31,7 @@ struct build {
   struct buchi_edges todo; /* [new state]: `from` is the old state, `to` the level */
 };
 
+/* The new state for an old state at a level. A new one is queued in `todo`. */
 static uint32_t copy_of(struct build *d, uint32_t state, uint32_t level) {
   uint32_t *copy = &d->copy[(size_t)state * d->levels + level];
   if (*copy == 0) {

@@ -1,4 +1,9 @@
-/* format.c - prints Büchi automata as plain text, for Graphviz, and as never claims. */
+/* format.c - prints Büchi automata as plain text, for Graphviz, and as never claims.
+ *
+ * This shows the user what an LTL formula is translated to. A struct format_automaton holds the
+ * automaton, the text of the formula and of each atom (atomic proposition), and its `kind`:
+ * properties such as weak or deterministic. An edge's label is a disjunction of cubes.
+ */
 #include "lang/ltl/format.h"
 
 #include <ctype.h>
@@ -162,6 +167,8 @@ static void print_state_name(FILE *out, const struct buchi *b, uint32_t s) {
     fprintf(out, "%s_S%u", is_accepting(b, s) ? "accept" : "T0", s);
 }
 
+/* With a->asserts, an edge to the state that accepts everything becomes a failing assertion, as
+ * in Spin's claims. */
 static void print_never_state(FILE *out, const struct format_automaton *a, uint32_t s) {
   const struct buchi *b = a->buchi;
   print_state_name(out, b, s);
@@ -191,7 +198,8 @@ static void print_never_state(FILE *out, const struct format_automaton *a, uint3
   fputs("  od;\n", out);
 }
 
-/* The initial state comes first, and the state that ends the claim comes last. */
+/* Prints a Promela never claim. The automaton must accept on states, with at most one mark. The
+ * initial state comes first, and the state that ends the claim comes last. */
 void format_never(FILE *out, const struct format_automaton *a) {
   const struct buchi *b = a->buchi;
   fputs("never { /* ", out);

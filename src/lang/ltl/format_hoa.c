@@ -1,4 +1,10 @@
-/* format_hoa.c - writes the Hanoi omega-automata format, version 1 (Babiak and others 2015). */
+/* format_hoa.c - writes the Hanoi omega-automata format, version 1 (Babiak and others 2015).
+ *
+ * HOA is the text format in which LTL tools exchange automata. This file prints the generalised
+ * Büchi automaton of a formula; its atoms are the atomic propositions. The edges of state s are
+ * first[s] to first[s + 1] - 1. With `state_marks`, acceptance is on states, and all edges of a
+ * state carry its marks.
+ */
 #include "lang/ltl/format.h"
 
 static void print_string(FILE *out, const char *text) {

@@ -208,6 +208,8 @@ static void drop_subsumed(const struct alternating *a, struct alternating_moves 
   moves->n = kept;
 }
 
+/* Adds the edges of a state, and their targets if they are new. False if a limit is
+ * exceeded. */
 static bool expand(struct build *b, uint32_t state) {
   struct alternating_moves moves;
   if (!moves_of(b, b->set[state], &moves))
@@ -225,6 +227,8 @@ static bool expand(struct build *b, uint32_t state) {
   return true;
 }
 
+/* Builds the states that are reachable from the initial set; `suspend` enables suspension.
+ * Returns NULL with the reason in *why if there are too many. */
 struct buchi *generalised_of(const struct alternating *a, bool suspend, const char **why) {
   struct build b = {.a = a, .arena = a->arena, .suspend = suspend};
   b.set = ARENA_ARRAY(b.arena, GENERALISED_STATES, const uint64_t *);

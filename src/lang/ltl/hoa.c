@@ -8,6 +8,11 @@
  *
  * Acceptance sets become marks in the order in which the condition names them. The condition is
  * then converted to generalised Büchi acceptance (remove_fin.h).
+ *
+ * In this way, an automaton from another LTL translator can serve as a never claim. A mark is a
+ * bit in an edge's set of acceptance sets, an atom is an atomic proposition, and a letter gives
+ * each atom a truth value. r->text is the token stream. Functions return false after reporting
+ * one error.
  */
 #include "lang/ltl/hoa.h"
 
@@ -246,6 +251,7 @@ static struct label implicit_label(struct reader *r, uint32_t i) {
   return label_of_cube(r->arena, (struct label_cube){i, all & ~(uint64_t)i});
 }
 
+/* The state whose edges are being read. Its label and marks apply to all of them. */
 struct state {
   uint32_t number;
   struct hoa_label label;
@@ -352,6 +358,7 @@ static bool check_stutter(struct reader *r) {
   return true;
 }
 
+/* Builds the Büchi automaton from the edges that were read. */
 static bool finish(struct reader *r) {
   uint32_t n_states = r->n_states == UINT32_MAX ? r->highest : r->n_states;
   for (uint32_t i = 0; i < r->start.n; i++)
@@ -385,6 +392,7 @@ static bool has_next(struct hoa_text *text) {
   return false;
 }
 
+/* Returns the list of all automata in the text, or NULL after an error. */
 struct hoa *hoa_read(struct arena *arena, struct diag *diag, const struct source *source) {
   struct hoa_text text = {diag, source, hoa_token_at(source, 0)};
   struct hoa *first = NULL, **link = &first;

@@ -5,6 +5,11 @@
  *   or          and {"|" and}
  *   and         unary {"&" unary}
  *   unary       "(" or ")" | t | f | ("Inf" | "Fin") "(" ["!"] NUMBER ")"
+ *
+ * HOA files supply properties as automata, in place of never claims. Inf(n) holds if a run
+ * passes acceptance set n infinitely often, and Fin(n) if it does not. The result is in
+ * disjunctive normal form: a list of alternatives {inf, fin}, each with the bit sets of marks
+ * that must and must not recur. So {0, 0} is true, and the empty list is false.
  */
 #include "lang/ltl/hoa_acceptance.h"
 
@@ -106,6 +111,8 @@ static bool read_or(struct hoa_acceptance_reader *r, struct acceptance *out) {
   return true;
 }
 
+/* Reads the value of the header's Acceptance: item into r->out. False after reporting an
+ * error. */
 bool hoa_acceptance_read(struct hoa_acceptance_reader *r) {
   *r->out = (struct hoa_acceptance){0};
   r->depth = 0;

@@ -6,6 +6,10 @@
  *
  * The rules recurse on both formulas, and the answer for each pair of subformulas is cached.
  * Once the cache is full, new pairs are answered "not proved".
+ *
+ * Formulas (struct core) are in negation normal form and interned: equal ones have the same
+ * address and id. operand[0] and operand[1] are the left and right sides of an until or
+ * release, and `traits` are a formula's syntactic classes.
  */
 #include "lang/ltl/implies.h"
 
@@ -138,6 +142,8 @@ static bool decide(struct implies *i, const struct core *a, const struct core *b
   return from_left(i, a, b) || from_right(i, a, b);
 }
 
+/* True if every word that satisfies a satisfies b. False only means that this was not
+ * proved. */
 bool implies(struct implies *i, const struct core *a, const struct core *b) {
   if (a == b || a->op == CORE_FALSE || b->op == CORE_TRUE)
     return true;

@@ -4,6 +4,10 @@
  * A search can exploit these properties. In a weak automaton, either all cycles of a strongly
  * connected component accept or none does. In a terminal one, every word is accepted once an
  * accepting component is reached.
+ *
+ * A component is accepting if it has a cycle that passes all acceptance sets; c->of[s] is the
+ * component of state s. A letter is a truth assignment to the atomic propositions, and an
+ * edge's label is a set of letters.
  */
 #include "lang/ltl/kind.h"
 
@@ -49,6 +53,7 @@ struct kind kind_of(const struct buchi *b) {
   return kind;
 }
 
+/* Lists the properties that hold, such as "weak, deterministic"; "" if none does. */
 const char *kind_words(struct arena *arena, const struct kind *kind) {
   const struct {
     bool is;

@@ -23,6 +23,7 @@ bool label_has(struct label l, uint64_t letter) {
   return false;
 }
 
+/* True if the labels have a letter in common. */
 bool label_meet(struct label a, struct label b) {
   for (uint32_t i = 0; i < a.n; i++)
     for (uint32_t k = 0; k < b.n; k++)
@@ -47,6 +48,7 @@ static bool covered(struct label_cube c, struct label l) {
          covered((struct label_cube){c.yes, c.no | bit}, l);
 }
 
+/* True if every letter of a is in b. */
 bool label_within(struct label a, struct label b) {
   for (uint32_t i = 0; i < a.n; i++)
     if (!covered(a.at[i], b))
@@ -64,6 +66,7 @@ struct label label_of_cube(struct arena *arena, struct label_cube c) {
   return (struct label){at, 1};
 }
 
+/* Drops each literal of c without which it still lies within l. */
 static struct label_cube widen(struct label_cube c, struct label l) {
   for (uint64_t left = c.yes | c.no; left != 0; left &= left - 1) {
     const uint64_t bit = left & -left;
@@ -169,6 +172,7 @@ struct label label_minus(struct arena *arena, struct label a, struct label b) {
   return minimise(arena, (struct label){buffer[b.n & 1], n});
 }
 
+/* A total order for sorting; 0 if the labels have the same cubes. */
 int label_compare(struct label a, struct label b) {
   if (a.n != b.n)
     return a.n > b.n ? 1 : -1;

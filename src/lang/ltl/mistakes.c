@@ -10,7 +10,8 @@
 #include <ctype.h>
 #include <string.h>
 
-/* `left` is the text of `[] p` or `always p`; the message uses the same notation. */
+/* Warns that `[] p -> q` is read as `([] p) -> q`. `left` is the text of `[] p` or `always p`;
+ * the message uses the same notation. */
 void ltl_warn_implication(struct diag *diag, struct span implication, struct span left) {
   const bool is_word = left.source->text[left.begin] == 'a';
   const char *always = is_word ? "always" : "[]";
@@ -22,6 +23,7 @@ void ltl_warn_implication(struct diag *diag, struct span implication, struct spa
             implies);
 }
 
+/* After a syntax error, adds a hint if the formula has G or F as a word. */
 void ltl_hint_at_letters(struct diag *diag, const struct source *source) {
   struct ltl_token t = ltl_token_at(source, 0);
   for (; t.kind != LTL_T_END; t = ltl_token_at(source, t.end))
@@ -31,8 +33,8 @@ void ltl_hint_at_letters(struct diag *diag, const struct source *source) {
     }
 }
 
-/* Warns if the text of an atom looks like a formula in another notation, such as GFa or a &
- * b. */
+/* Warns if the text of an atom (atomic proposition) looks like a formula in another notation,
+ * such as GFa or a & b. Without a model, nothing else would reject it. */
 void ltl_warn_other_notation(struct diag *diag, const char *text, struct span span) {
   const char *after_letters = text + strspn(text, "GFX");
   const bool is_glued = after_letters > text && islower((unsigned char)*after_letters) &&

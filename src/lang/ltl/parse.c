@@ -8,6 +8,10 @@
  * logical operator, ")" or the end follows it, as in (p U q) && r. Any other group starts an
  * expression, as in (x + 1) == y. "!" is ambiguous too, because it binds more tightly than the
  * operators of expressions: !p negates an atom, but !x == 1 is one expression.
+ *
+ * Each distinct expression becomes a numbered atom (atomic proposition). The mode is LTL_USUAL,
+ * LTL_BRACES, in which braces enclose an atom, or LTL_AS_SPIN, which also groups operators as
+ * `spin -f` does.
  */
 #include "lang/ltl/parse.h"
 #include "lang/ltl/lexer.h"
@@ -379,6 +383,7 @@ static struct ltl_node *parse_not(struct parser *p) {
   return delimit(p, p->token, &last, &formula) ? parse_expression(p, last) : NULL;
 }
 
+/* Parses an operand, choosing its form by the first token. */
 static struct ltl_node *parse_by_token(struct parser *p) {
   struct ltl_token last;
   bool formula = false;
@@ -436,6 +441,8 @@ struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
   return ltl_parse_as(LTL_USUAL, arena, diag, source, reader);
 }
 
+/* Parses the whole source. Without a reader, any expression is accepted as an atom. NULL after
+ * an error. */
 struct ltl_formula *ltl_parse_as(enum ltl_mode mode, struct arena *arena, struct diag *diag,
                                  const struct source *source, const struct ltl_reader *reader) {
   struct parser p = {

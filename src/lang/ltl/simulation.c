@@ -159,12 +159,16 @@ static struct buchi *merge(const struct relation *r) {
   return n == b->n_states ? NULL : buchi_renumber(b, to, keep, n);
 }
 
+/* Refines r to the largest simulation. Then merges equivalent states or, if there are none,
+ * prunes edges. */
 static struct buchi *by_relation(struct relation *r) {
   refine(r);
   struct buchi *merged = merge(r);
   return merged != NULL ? merged : prune(r);
 }
 
+/* One round of reduction by forward simulation. The relation takes quadratic space, so here and
+ * below a large automaton is returned unchanged. */
 struct buchi *simulation_forward(const struct buchi *b) {
   if (b->n_states > SIMULATION_STATES)
     return (struct buchi *)b;
@@ -185,6 +189,8 @@ static uint64_t state_marks(const struct buchi *b, uint32_t s) {
   return b->first[s] < b->first[s + 1] ? b->edge[b->first[s]].marks : 0;
 }
 
+/* One round of reduction by backward simulation. If acceptance is on states, a simulating state
+ * must also have the other's marks. */
 struct buchi *simulation_backward(const struct buchi *b) {
   if (b->n_states > SIMULATION_STATES)
     return (struct buchi *)b;
@@ -210,6 +216,8 @@ static uint32_t representative(const struct relation *r, const struct components
   return best;
 }
 
+/* Redirects edges to states with the same language in lower components or, if there are none,
+ * prunes edges between components. */
 struct buchi *simulation_redirect(const struct buchi *b) {
   if (b->n_states > SIMULATION_STATES)
     return (struct buchi *)b;

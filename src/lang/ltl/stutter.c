@@ -5,6 +5,8 @@
  * turn both into the same word. So the automata of the formula and of its negation may each
  * stay in their state while the last letter repeats, and the formula is stutter-invariant if
  * their product accepts nothing. A product state is a pair of states and the last letter read.
+ *
+ * An atom is an atomic proposition, and a letter gives each atom a truth value.
  */
 #include "lang/ltl/stutter.h"
 
@@ -120,6 +122,8 @@ static enum stutter compare(const struct buchi *yes, const struct buchi *no) {
                                                            : STUTTER_SENSITIVE;
 }
 
+/* `yes` and `no` are the Büchi automata of a formula and of its negation. Also false if they
+ * are too large to decide. */
 bool stutter_is_invariant(const struct buchi *yes, const struct buchi *no) {
   return compare(yes, no) == STUTTER_INVARIANT;
 }
@@ -156,6 +160,8 @@ static const struct buchi *complement(const struct buchi *b) {
   return buchi_make(&like, 1 + (b->n_marks + 1) * b->n_states, 1 + b->initial, &edges);
 }
 
+/* Decides it for an automaton that comes without a formula. The result is unknown unless it is
+ * small and deterministic, and so easy to complement. */
 enum stutter stutter_of(const struct buchi *b) {
   if (__builtin_popcountll(atoms_of(b)) > (int)STUTTER_ATOMS ||
       b->n_edges * (2 * (uint64_t)b->n_marks + 1) > STUTTER_EDGES || !buchi_is_deterministic(b))

@@ -5,6 +5,11 @@
  * generalised Büchi automaton, which is reduced. If a single mark is wanted, it is then
  * degeneralised and reduced again. The reductions repeat while the automaton shrinks, because
  * each may enable another.
+ *
+ * The result serves as a never claim. o->steps selects optimisations, none of which changes the
+ * language: CLEAN drops useless states and marks, FORWARD, BACKWARD and REDIRECT reduce by
+ * simulation, and SUSPEND postpones subformulas such as [] <> p. o->acceptance asks for several
+ * marks, or for one, on edges or on states.
  */
 #include "lang/ltl/translate.h"
 
@@ -79,6 +84,7 @@ static const struct buchi *with_one_mark(const struct buchi *b,
   return best;
 }
 
+/* Reduces an automaton, and gives it the kind of acceptance that the options ask for. */
 struct buchi *translate_reduce(const struct buchi *b, const struct translate_options *o) {
   b = reduce(b, o->steps);
   if (o->steps & TRANSLATE_CLEAN)
@@ -88,6 +94,8 @@ struct buchi *translate_reduce(const struct buchi *b, const struct translate_opt
   return (struct buchi *)b;
 }
 
+/* Translates the formula, or its negation with o->negated. Returns NULL with the reason in *why
+ * if the automaton would be too large. */
 struct buchi *translate(struct arena *arena, const struct ltl_node *formula,
                         const struct translate_options *o, const char **why) {
   struct core_set *set = core_open(arena);

@@ -7,6 +7,10 @@
  *
  * An index is a chained hash table on the masked cells, with the newest colour first in each
  * chain. Tables double as they fill.
+ *
+ * Unfolding turns the coloured net into an ordinary one, with a place for each colour of each
+ * place. It uses the indices to find the tokens that match an input arc whose variables are
+ * partly bound.
  */
 #include "lang/pnml/colours.h"
 
@@ -137,6 +141,7 @@ static void chain(const struct colours *c, const struct colours_table *t, struct
   index->head[at] = position;
 }
 
+/* Enters a colour into all indices of its place. */
 void colours_activate(struct colours *c, uint32_t number) {
   struct colours_table *t = &c->table[c->all.at[number].place];
   for (uint32_t i = 0; i < t->index.n; i++) {
@@ -164,6 +169,8 @@ static uint32_t search(const struct colours *c, uint32_t place, uint32_t index_n
   return position;
 }
 
+/* Starts an iteration over the active colours that agree with `cell` on the index's mask. This
+ * and colours_next() return a position for colours_at(), or COLOURS_NONE at the end. */
 uint32_t colours_first(const struct colours *c, uint32_t place, uint32_t index_number,
                        const uint32_t *cell) {
   const struct colours_table *t = &c->table[place];
@@ -178,6 +185,7 @@ uint32_t colours_next(const struct colours *c, uint32_t place, uint32_t index_nu
   return search(c, place, index_number, index->at[position].next, cell);
 }
 
+/* The number of the colour at a position of an index. */
 uint32_t colours_at(const struct colours *c, uint32_t place, uint32_t index_number,
                     uint32_t position) {
   return c->table[place].index.at[index_number].at[position].colour;

@@ -1,8 +1,14 @@
 /* conditions.c - reads the guards of a coloured Petri net's transitions from PNML: comparisons
  * and Boolean operators.
  *
- * A colour is flattened to a tuple of basic values (cells), and a term to a row of cells
- * (symmetric.h).
+ * PNML is the XML format for Petri nets. In a coloured, or symmetric, net, each token has a
+ * value, its colour, of some type, its sort. A guard restricts the values of a transition's
+ * variables, and is evaluated when the net is unfolded to an ordinary one.
+ *
+ * A colour is flattened to a tuple of basic values (cells). reader_sum() reads a term as a sum
+ * of such tuples with token counts, in which a cell may also be a variable. A cell with a
+ * `part` stands for its value's class in that partition. A condition records the variable cells
+ * that it `uses`, so that unfolding can test it as soon as they are bound.
  */
 #include "lang/pnml/reader.h"
 
@@ -61,6 +67,7 @@ static bool are_comparable(const struct symmetric_cell *a, const struct symmetri
   return of_a == of_b || (is_range(of_a) && is_range(of_b));
 }
 
+/* Reads a comparison of two single colours. Tuples can be tested only for equality. */
 static const struct symmetric_condition *read_comparison(
     struct reader *r, const struct xml_node *node, enum symmetric_condition_kind kind,
     struct symmetric_transition *transition) {

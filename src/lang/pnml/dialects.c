@@ -3,6 +3,12 @@
  *
  * A name without a row is reported to the user, so a row with MEANS_NOTHING asserts that the
  * name has no influence on which transitions can fire. Rates and probabilities have none.
+ *
+ * The files are in PNML, a standard that each editor extends. The reader finds labels by their
+ * meaning, so it accepts every spelling. MEANS_STRUCTURE and MEANS_PART mark names that the
+ * reader asks for literally, and MEANS_REFUSED those that are errors. IN_HIGH and IN_TERM are
+ * the labels and terms of coloured nets, IN_FINALS the final markings, and IN_TOOL a
+ * <toolspecific> element.
  */
 #include "lang/pnml/dialects.h"
 
@@ -249,6 +255,7 @@ static bool matches(const struct dialect *row, const char *name) {
   return (row->where >= AS_TOOL ? strcasecmp : strcmp)(row->name, name) == 0;
 }
 
+/* The row for an element or keyword in one of the contexts `where`, or NULL. */
 const struct dialect *dialect_find(unsigned where, const char *name) {
   for (const struct dialect *row = table; row->name != NULL; row++)
     if ((row->where & where) && matches(row, name))
@@ -263,6 +270,7 @@ const struct dialect *dialect_find_attribute(unsigned where, const char *name) {
   return NULL;
 }
 
+/* The next row after `row` (NULL: the first) with this meaning and context, or NULL. */
 const struct dialect *dialect_next(const struct dialect *row, unsigned where,
                                    enum dialect_meaning meaning) {
   for (row = row == NULL ? table : row + 1; row->name != NULL; row++)
@@ -282,7 +290,8 @@ static bool head_contains(const struct source *source, const char *root) {
   return memmem(source->text, head, root, strlen(root)) != NULL;
 }
 
-/* A <pnml> root overrides the extension, except for TAPAAL, whose own format has that root. */
+/* The name of the tool if the file is a net in a format other than PNML, or else NULL. A <pnml>
+ * root overrides the extension, except for TAPAAL, whose own format has that root. */
 const char *dialect_other_format(const struct source *source) {
   const char *dot = strrchr(source->name, '.');
   const struct dialect *row = dot == NULL ? NULL : dialect_find(AS_FORMAT, dot);

@@ -2,6 +2,11 @@
  *
  * A term (net/marking.h) is an expression over a Petri net's marking. These helpers serve the
  * readers of the user's expressions and queries.
+ *
+ * A struct net_scope has a table for each kind of name. A coloured net has been unfolded to one
+ * node for each colour or binding, so a name may denote a declared node or a single unfolded
+ * one. A node has a unique id and a display name; ids are entered first, and so take
+ * precedence.
  */
 #include "lang/pnml/expressions.h"
 
@@ -31,6 +36,8 @@ void net_scope_open(struct net_scope *a, const struct net *net, struct diag *dia
     names_add(&a->transition, net->transition[i].name, i);
 }
 
+/* True if several declared places, or transitions, have this name, and none has it as its
+ * id. */
 bool net_scope_is_ambiguous(const struct net_scope *a, bool is_place, const char *name) {
   const struct net_group *group = is_place ? a->net->place_group : a->net->transition_group;
   const uint32_t n = is_place ? a->net->n_place_groups : a->net->n_transition_groups;
@@ -93,6 +100,8 @@ const struct net_term *net_scope_tokens(struct net_scope *a, const char *name) {
   return i == NAMES_NONE ? NULL : net_scope_constant(a, a->net->dropped[i].tokens);
 }
 
+/* A term that is true if some transition of a group, or a single transition, is enabled; NULL
+ * if there is none of this name. */
 const struct net_term *net_scope_fireable(struct net_scope *a, const char *name) {
   uint32_t i = names_find(&a->transition_group, name);
   if (i != NAMES_NONE) {

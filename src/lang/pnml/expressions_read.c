@@ -14,6 +14,10 @@
  * Names with other characters are quoted. A name with a colour, "eat<3>", looks like a
  * comparison. It is read as a name if the text up to the ">" has no blanks and either names a
  * node or has the form of a colour; comparisons cannot be chained anyway.
+ *
+ * A place stands for its number of tokens, fireable(t) holds if t is enabled, and bounded(k) if
+ * no place has more than k tokens. The result is a term, a tree that is evaluated on each
+ * marking. Functions return NULL after an error.
  */
 #include "lang/pnml/expressions.h"
 
@@ -365,6 +369,7 @@ static const struct net_term *read_or(struct parse *p) {
   return read_chain(p, read_and, operator,(const enum net_term_kind[2]){NET_OR, NET_OR});
 }
 
+/* Parses a whole expression, with the names of the net in `scope`. */
 const struct net_term *net_scope_parse(struct net_scope *scope, const struct source *source) {
   struct parse p = {.scope = scope,
                     .at = source->text,

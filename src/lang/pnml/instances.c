@@ -6,6 +6,10 @@
  *
  * Each row of an inscription yields colours with token counts. The counts of one colour are
  * added, and a colour whose total is not positive is dropped.
+ *
+ * A colour is a token's value, and a sort is its type. Each colour of each place becomes one
+ * place of the result; struct colours numbers them. A binding is an array with the value of
+ * each cell of the transition's variables. b->failed is set once the result is too large.
  */
 #include "lang/pnml/instances.h"
 
@@ -100,6 +104,8 @@ static const struct instances_arc *evaluate(struct instances *b, struct colours 
   return copy;
 }
 
+/* Evaluates the initial marking, and marks its colours as possible, which starts the
+ * unfolding. */
 void instances_initial(struct instances *b, struct colours *c) {
   for (uint32_t i = 0; i < b->net->n_places; i++) {
     const struct symmetric_place *place = &b->net->place[i];
@@ -114,6 +120,7 @@ void instances_initial(struct instances *b, struct colours *c) {
   }
 }
 
+/* Adds the instance for one binding, and marks its output colours as possible. */
 void instances_transition(struct instances *b, struct colours *c, uint32_t transition,
                           const uint32_t *binding) {
   const struct symmetric_transition *t = &b->net->transition[transition];
@@ -274,6 +281,8 @@ static int by_number(const void *left, const void *right) {
   return a->place < b->place ? -1 : a->place > b->place;
 }
 
+/* Builds the input or output arcs. Those of transition i are start[i] to start[i + 1] - 1,
+ * sorted by place. */
 static bool make_arcs(struct instances *b, struct net *net, bool out, const uint32_t *number) {
   struct net_arcs *arcs = out ? &net->out : &net->in;
   bool fine = true;
@@ -357,6 +366,8 @@ static uint32_t *special_colours(const struct instances *b, struct colours *c) {
   return colour;
 }
 
+/* Builds the ordinary net, with its nodes sorted by declaration and then by colour or binding.
+ * NULL after an error. */
 struct net *instances_net(struct instances *b, struct colours *c) {
   struct arena *arena = b->net->arena;
   if (b->failed) {

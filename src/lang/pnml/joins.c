@@ -7,6 +7,11 @@
  * Each conjunct is checked as soon as its variables are bound. The next step is an assignment
  * from an equation if there is one, or else a join with the row that has the fewest unknown
  * cells. Only variables that nothing else binds are enumerated.
+ *
+ * A colour is a token's value, and a binding gives each variable a value. Unfolding makes an
+ * ordinary transition for each binding that may fire. This file only writes the plan, a list of
+ * steps that unfold.c executes: match a row with the colours found so far (JOINS_JOIN), test a
+ * conjunct (JOINS_CHECK), solve an equation (JOINS_ASSIGN), or try all values (JOINS_EACH).
  */
 #include "lang/pnml/joins.h"
 
@@ -41,6 +46,7 @@ static void add_conjuncts(struct joins_transition *t, struct arena *arena,
   *ARENA_PUSH(arena, &t->conjunct) = condition;
 }
 
+/* Collects the atoms and conjuncts of a transition, which all its plans share. */
 void joins_open(struct joins_transition *t, struct arena *arena,
                 const struct symmetric_transition *transition) {
   *t = (struct joins_transition){.transition = transition};

@@ -6,6 +6,11 @@
  *
  * The audit looks up every element and attribute in the dialect table, so that nothing that
  * might affect firing is ignored without a warning.
+ *
+ * PNML is the XML format for Petri nets, and PIPE, ProM and TAPAAL are tools that write it.
+ * `where` is the context of a name, such as IN_PLACE. A row of the table gives a name's
+ * meaning, and the context `inside` it. A colour is a token's value, a sort is its type, and a
+ * sum lists colours with their token counts.
  */
 #include "lang/pnml/labels.h"
 
@@ -118,6 +123,8 @@ static void add_tokens(struct labels *l, struct label label, const char *colour,
   *ARENA_PUSH(l->reader->arena, sum) = (struct symmetric_row){count, cell};
 }
 
+/* Adds the tokens of a marking or weight to `sum`: a number, or one of PIPE's lists. A missing
+ * label counts as `fallback` tokens. */
 void labels_tokens(struct labels *l, struct label label, uint32_t fallback,
                    const struct symmetric_sort *sort, struct symmetric_sum *sum) {
   sum->sort = sort;
@@ -161,7 +168,8 @@ static uint32_t priority_of(struct labels *l, const struct xml_node *transition)
   return labels_number(l, label, 1);
 }
 
-/* As in PIPE, timed transitions come last, and their priorities do not count. */
+/* The priority of a transition; higher ones fire first. As in PIPE, timed transitions come
+ * last, and their priorities do not count. */
 uint32_t labels_priority(struct labels *l, const struct xml_node *transition) {
   const struct label timed = labels_find(transition, IN_TRANSITION, MEANS_TIMED);
   if (timed.text != NULL && strcasecmp(timed.text, "true") == 0)
@@ -189,6 +197,7 @@ static void warn_unknown(struct labels *l, const struct xml_node *node, const ch
                     kind, name, parent));
 }
 
+/* Warns of a feature that Cairn does not model, and records the first one in the net. */
 void labels_unmodelled(struct labels *l, const struct xml_node *node, const char *what) {
   warn(l, node, arena_printf(l->reader->arena, "%s is not modelled", what));
   if (l->net->unmodelled != NULL)
@@ -263,6 +272,8 @@ static void audit_term(struct labels *l, const struct xml_node *node) {
 
 static void audit(struct labels *l, const struct xml_node *node, unsigned where);
 
+/* Audits an element and its contents. An unknown one with a `source` is some kind of arc, and
+ * so is an error. */
 static void audit_child(struct labels *l, const struct xml_node *parent,
                         const struct xml_node *node, unsigned where) {
   const struct dialect *row = dialect_find(where, node->name);
