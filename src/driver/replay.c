@@ -45,6 +45,7 @@ static bool unroll_cycle(const struct loaded *l, struct outcome *outcome) {
   return true;
 }
 
+/* A callback of search_replay() that records how many steps were replayed. */
 static bool count(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                   uint32_t length) {
   (void)edge;
@@ -63,6 +64,8 @@ static bool can_replay(const struct loaded *l, const struct system *s,
   return search_replay(s->base, trail, l->budget, count, &n) && n == trail->n_events;
 }
 
+/* Switches the attempt to the unreduced variant, so that reports show true values. If that
+ * fails, the trail is dropped (its `initial` becomes TS_NONE). False if memory ran out. */
 bool replay_unreduced(struct attempt *a, struct variants *variants) {
   const struct loaded *l = a->variant->loaded;
   struct outcome *outcome = &a->outcome;

@@ -6,6 +6,9 @@
  * may have hidden an error, or if automatic threads ran out of memory. It is also repeated
  * after a pilot, the preliminary search that guesses invariants for --forget pseudo-root:pilot,
  * and when these guesses are refuted. A variant is one compiled version of the model.
+ *
+ * A job is one verification, with a task for safety and one for each claim. Each restart
+ * changes a setting of the job, so that its reason cannot recur indefinitely.
  */
 #include "driver/restart.h"
 
@@ -30,6 +33,8 @@ static bool may_fit_one_thread(const struct job *job, const struct job_request *
          a->result.error.kind == SEARCH_NO_ERROR && job_is_open(job, request->task);
 }
 
+/* Why the attempt must be repeated, if at all. Its result is invalid if it ran out of process
+ * slots, was a pilot, or refuted the pilot's guesses. */
 enum restart restart_reason(const struct job *job, const struct job_request *request,
                             const struct attempt *a, bool is_valid) {
   if (may_have_unfair_cycle(a))
@@ -59,6 +64,7 @@ static void repeat_pilot(struct pilot *pilot) {
   pilot->stage = PILOT_DUE;
 }
 
+/* Changes the settings that `reason` calls for, and disposes of the attempt. */
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   const struct options *o = job->plan->o;
   const struct loaded *l = a->variant->loaded;

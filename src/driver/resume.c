@@ -4,6 +4,11 @@
  * because model hashes depend on the spelling. Each setting on the command line must have the
  * same effect. Some defaults depend on the model, so the comparison is made after the methods
  * are chosen.
+ *
+ * That file is a checkpoint. The plan (struct plan) is what the run will do: it holds the saved
+ * options in p->o, the methods chosen from them, and a task for safety and for each claim.
+ * Methods are the search order, the store of visited states, the reductions, and the forgetting
+ * method, which deletes visited states to save memory.
  */
 #include "driver/resume.h"
 #include "driver/load/applicable.h"
@@ -24,6 +29,7 @@ struct side {
   struct search_options search;
 };
 
+/* Parses the methods that `o` names into *s. Returns an error message, or NULL. */
 static const char *read_side(struct side *s, const struct plan *p, const struct options *o) {
   *s =
       (struct side){.o = o, .loaded = {.arena = p->loaded->arena, .budget = p->loaded->budget}};
@@ -123,6 +129,7 @@ static uint64_t properties(const struct plan *p, const struct options *o) {
   return given | OPTIONS_SAFETY | (deadlock ? OPTIONS_DEADLOCK : 0);
 }
 
+/* True if `--claim name` selects what the saved search checks. */
 static bool same_claim(const struct plan *p, const char *name) {
   const struct claim *claim =
       p->task[0].claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[p->task[0].claim];
@@ -133,6 +140,7 @@ static bool same_claim(const struct plan *p, const char *name) {
   return claim != NULL && strcmp(claim->name, name) == 0;
 }
 
+/* True if the typed option has the same effect as the saved setting. */
 static bool agrees(const struct plan *p, const struct option_given *given,
                    const struct side *requested, const struct side *saved) {
   const struct option_value *a = &requested->o->value[given->option],
@@ -173,6 +181,9 @@ static bool agrees(const struct plan *p, const struct option_given *given,
   return e->kind == OPTION_FLAG ? b->given : same_expression(a->text, b->text);
 }
 
+/* Returns a message about the first typed option that contradicts the checkpoint, or NULL.
+ * file->merged combines the typed and the saved options; clearing it makes later calls do
+ * nothing. */
 const char *resume_compare(struct checkpoint *file, const struct plan *p) {
   const struct options *typed = file->typed, *o = file->merged;
   struct side requested, saved;

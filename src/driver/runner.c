@@ -4,6 +4,9 @@
  * Every task first gets a short search, so that no large one delays a quick answer. Then each
  * task that is left has its main search. If searches cannot run in the pauses of one another, a
  * time limit is divided between them.
+ *
+ * A search pauses at intervals, and short searches may run in these pauses (pauses.c). A task
+ * is open while it still needs a search. An attempt is one search, with its result.
  */
 #include "driver/runner.h"
 
@@ -31,6 +34,8 @@ static bool needs_first(const struct job *job, uint32_t task) {
          (job->plan->is_automatic && job->task[task].partitions > 0);
 }
 
+/* Gives each task that needs one its short first search. effort.first is nonzero if that has
+ * already run and was cut short. */
 static void search_first(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks && pauses_allow_restart(job); i++) {
     if (!is_pending(job, i) || job->task[i].effort.first > 0 || !needs_first(job, i))
@@ -110,6 +115,8 @@ static void resume(struct job *job) {
         job_stop_reason(job) != SEARCH_NO_LIMIT ? job_stop_reason(job) : SEARCH_MEMORY;
 }
 
+/* Searches until all tasks are done, or a limit or interrupt ends the job. False if the request
+ * was refused. */
 bool runner_run(struct job *job) {
   job_open(job);
   job->checkpoint->put_job = job_file_put;

@@ -21,6 +21,9 @@ static bool requests_claim(const struct options *o) {
   return o->value[OPTION_LTL].given;
 }
 
+/* Sets *product to the product with the selected claim, or to NULL if none is selected. A claim
+ * `is_requested` if an option such as --ltl created it. False after an error, with exit status
+ * 2 for a wrong command and 3 for a limit. */
 bool single_claim_open(struct loaded *l, const struct options *o, struct ts **product) {
   const struct ts_shape *shape = l->ts->shape;
   const struct claim *claim = NULL;
@@ -49,6 +52,8 @@ bool single_claim_open(struct loaded *l, const struct options *o, struct ts **pr
   return *product != NULL || loaded_fail(l, 3, "%s", why);
 }
 
+/* Searches the product for an accepted run: by strongly connected components if the claim can
+ * accept cycles, and otherwise breadth-first. */
 void single_claim_search(struct loaded *l, const struct ts *product,
                          struct search_result *result) {
   const bool cycles = product->shape->product_of->has_cycles;

@@ -7,6 +7,10 @@
  *
  * Partial order reduction does not preserve fairness. But a property that holds on all runs
  * holds on the fair ones, so the reduced search ignores fairness until it finds a cycle.
+ *
+ * A probe is a short search that may find a deep error early. An obstacle is a feature of the
+ * model or claim that rules out reductions: partial order reduction (PLAN_POR), statement
+ * merging (PLAN_MERGE) or the zeroing of dead variables (PLAN_DEAD).
  */
 #include "driver/stages.h"
 
@@ -25,6 +29,8 @@ static bool gives_any(const struct options *o, const enum option *list, size_t n
   return false;
 }
 
+/* True if the command gets the automatic plan. Unless --plan decides, no `manual` option may be
+ * given, and models other than Promela need an explicit property. */
 bool stages_apply(const struct options *o, const struct loaded *l) {
   static const enum option manual[] = {
       OPTION_ORDER,      OPTION_STORE,        OPTION_REDUCE,     OPTION_FORGET,
@@ -50,6 +56,7 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
 /* A cause of an obstacle; stages_reductions() recognises it by its address. */
 static const char fairness[] = "--fairness";
 
+/* The position of some embedded C in the model, for the report. */
 static struct span first_c_text(const struct ir_embedded *c) {
   if (c->fragments.n > 0)
     return c->fragments.at[0]->span;
@@ -130,6 +137,7 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
 
 /* ---- probes ---- */
 
+/* True if the plan is automatic and no option rules out probes. */
 bool stages_may_probe(const struct plan *p) {
   static const enum option prevents[] = {OPTION_ORDER, OPTION_CYCLES, OPTION_REDUCE,
                                          OPTION_QUERIES, OPTION_NO_PARENTS};
@@ -137,9 +145,11 @@ bool stages_may_probe(const struct plan *p) {
          !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
 }
 
-/* A sequential search for cycles is depth-first already, so its probes never take the usual
- * order. Partial order reduction can follow one process for as long as its states are new, and
- * so bury an error of another. Random probes therefore do without it. */
+/* Turns a task's search options into those of its n-th probe. Probes vary the order of
+ * successors. A sequential search for cycles (one with an `engine`) is depth-first already, so
+ * its probes never take the usual order. Partial order reduction can follow one process for as
+ * long as its states are new, and so bury an error of another. Random probes therefore do
+ * without it. */
 void stages_make_probe(struct search_options *search, uint64_t n, bool is_beside_parallel) {
   static const enum search_siblings siblings[] = {SEARCH_AS_FIRED, SEARCH_REVERSED,
                                                   SEARCH_SHUFFLED};

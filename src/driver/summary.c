@@ -4,6 +4,11 @@
  * several searches, called attempts. The report shows the attempt that matters most, together
  * with a result for each property, the totals of all searches, and what the automatic plan
  * chose.
+ *
+ * In that plan, Cairn picks the methods itself, in stages: a small plain first search, a
+ * reduced main search, and short depth-first probes. An obstacle is what kept it from using a
+ * reduction. A task is open while it still needs a search. Queries are the formulas of
+ * --queries about a Petri net.
  */
 #include "driver/summary.h"
 
@@ -14,7 +19,8 @@
 
 #include <string.h>
 
-/* An implied search that was not needed is left out. */
+/* The safety task that is added to a formula or an invariant may prove needless. It is then
+ * neither done nor open, and is left out. */
 static bool is_reported(const struct job *job, uint32_t task) {
   return job->task[task].is_done || job_is_open(job, task);
 }
@@ -30,11 +36,14 @@ static const char *why_unsearched(const struct job *job, const struct job_task *
   return task->failure != NULL ? task->failure : search_limit_text(limit_of(job, task));
 }
 
+/* The reductions that took effect: partial order reduction, statement merging, and the zeroing
+ * of dead variables. */
 static unsigned reductions_of(const struct attempt *a) {
   return (a->result.stats.por.is_used ? PLAN_POR : 0u) | (a->n_merged > 0 ? PLAN_MERGE : 0u) |
          (a->n_cleared > 0 ? PLAN_DEAD : 0u);
 }
 
+/* Fills s->answer with the result of each reported task. */
 static void answer_all(struct summary *s, struct job *job) {
   const struct plan *plan = job->plan;
   s->answer = ARENA_ARRAY(plan->loaded->arena, plan->n_tasks, struct outcome_claim);
@@ -83,6 +92,7 @@ static void record_unsearched(const struct job *job, struct outcome *outcome) {
 
 /* ---- the plan ---- */
 
+/* Appends an obstacle unless it is listed already. */
 static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
                          const struct plan_obstacle *o) {
   for (uint32_t i = 0; i < report->n_obstacles; i++)
@@ -141,6 +151,7 @@ static bool could_reduce(struct job *job, const struct attempt *a) {
   return r.kind != NULL || (r.of_model & IR_MERGE);
 }
 
+/* Chooses the attempt to show, and completes its outcome with the results of the whole job. */
 void summary_make(struct summary *s, struct job *job) {
   struct plan *plan = job->plan;
   const struct checkpoint *c = job->checkpoint;

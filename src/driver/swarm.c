@@ -5,6 +5,10 @@
  * error, the one with the least work wins, and the lowest index breaks ties. So a run may be
  * abandoned as soon as its work exceeds that of a known error, and whatever it did beyond that
  * point is discarded.
+ *
+ * Each run has a thread and an equal share of the memory budget. For a Petri net,
+ * options->summary describes the findings that a search collects about markings; each run has
+ * its own block of them.
  */
 #include "driver/swarm.h"
 
@@ -23,6 +27,7 @@ enum {
 
 static const uint64_t MIN_SHARE = UINT64_C(4) << 20; /* the smallest budget for a run */
 
+/* The working state of one run. */
 struct member {
   struct swarm *swarm;
   struct budget *share;
@@ -44,12 +49,15 @@ struct swarm {
   pthread_mutex_t lock; /* around stop_compiler() */
 };
 
+/* True if the result makes further runs needless: it has an error, is exhaustive, has answered
+ * all queries, or calls for a restart with space for more processes. */
 bool swarm_is_ended_by(const struct search_result *r) {
   return r->error.kind != SEARCH_NO_ERROR || r->guarantee == SEARCH_EXACT ||
          r->limit == SEARCH_PROCESS_SLOTS || r->limit == SEARCH_ANSWERED;
 }
 
-/* A table of fixed size may take four fifths of a run's share; the rest is for open states. */
+/* How many runs fit into the budget at once, from 1 to `threads`. A table of fixed size may
+ * take four fifths of a run's share; the rest is for open states. */
 uint32_t swarm_width(const struct search_options *options, const struct budget *budget,
                      uint32_t threads) {
   const uint64_t table = options->store.size + options->store.size / 4;
@@ -82,6 +90,7 @@ static bool show_progress(void *member, const struct search_stats *stats) {
   return !atomic_load(&s->is_stopped) && !clock_stop_requested();
 }
 
+/* Passes on, one thread at a time, a run's request to stop the background compiler. */
 static void stop_compiler(void *member) {
   struct swarm *s = ((struct member *)member)->swarm;
   pthread_mutex_lock(&s->lock);
@@ -89,6 +98,8 @@ static void stop_compiler(void *member) {
   pthread_mutex_unlock(&s->lock);
 }
 
+/* Records a state in the run's block. False ends the run, once the block answers every
+ * query. */
 static bool visit(void *member, const struct search_visited *visited) {
   const struct member *m = member;
   const struct search_options *options = m->swarm->wave->options;
@@ -105,6 +116,7 @@ static enum search_siblings siblings_of(const struct search_options *options, ui
   return run == 1 ? SEARCH_REVERSED : SEARCH_SHUFFLED;
 }
 
+/* Executes run i of the wave, and lowers min_work if its result ends the swarm. */
 static void make_run(void *swarm, uint32_t i) {
   struct swarm *s = swarm;
   struct member *m = &s->member[i];
@@ -134,6 +146,7 @@ static size_t block_bytes(const struct swarm *s) {
   return s->wave->options->summary == NULL ? 0 : s->wave->options->summary->bytes + PADDING;
 }
 
+/* Gives each run its block and its share of the budget. False if memory ran out. */
 static bool open_members(struct swarm *s) {
   const struct swarm_wave *wave = s->wave;
   const struct search_options *options = wave->options;
@@ -179,6 +192,8 @@ static void finish_run(struct swarm *s, uint32_t i) {
   }
 }
 
+/* Executes the wave and fills `run`. Without the memory to start, every result reports the
+ * memory limit. */
 void swarm_search(const struct swarm_wave *wave, struct swarm_run *run) {
   struct swarm s = {.wave = wave,
                     .run = run,

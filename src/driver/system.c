@@ -3,6 +3,11 @@
  *
  * A decorator wraps a transition system and tests it during the search (--self-check, --check).
  * Its findings are printed afterwards, and may invalidate the verdict.
+ *
+ * In struct system, `base` is the model or product and `ts` is what is searched. The decorators
+ * are `checker`, which tests what the compiled model declares about itself; `diamond`, which
+ * tests that independent actions commute; and `facts`, which tests the assumptions of statement
+ * merging and dead variable reduction. `por` tests the sets of partial order reduction.
  */
 #include "driver/system.h"
 
@@ -14,6 +19,7 @@
 #include "ts/product/product.h"
 #include "ts/unmatched.h"
 
+/* Opens the base; `claim` may be NULL. Returns why that failed, or NULL. */
 const char *system_open(struct system *s, const struct loaded *l, const struct claim *claim) {
   const char *why = NULL;
   *s = (struct system){.base = l->ts, .ts = l->ts};
@@ -22,6 +28,7 @@ const char *system_open(struct system *s, const struct loaded *l, const struct c
   return s->base != NULL ? NULL : why;
 }
 
+/* Adds the decorators that the options name. False if memory ran out. */
 bool system_wrap(struct system *s, const struct loaded *l) {
   const struct options *o = l->o;
   if (o->value[OPTION_SELF_CHECK].given)
@@ -124,6 +131,8 @@ static bool judge_por(const struct system *s, const struct options *o,
   return report.lacked_memory;
 }
 
+/* Prints what the tests found. Sets outcome->reason, which invalidates the verdict, if one
+ * failed or lacked memory. */
 void system_judge(const struct system *s, const struct options *o, struct outcome *outcome) {
   const char **reason = &outcome->reason;
   if (s->ts->stateful != NULL && unmatched_lacked_memory(s->ts->stateful))

@@ -6,6 +6,10 @@
  * A task is the safety check or one claim. A parallel search divides the states by hash among
  * partitions, each with its own store. The rules (search/rules.h) say which methods can be
  * combined.
+ *
+ * The plan (struct plan) holds the tasks and their methods; plan_begin() sets it up for one
+ * task with a number of partitions, where 0 is sequential. p->ranks is set under MPI. A swarm
+ * is several independent searches (--runs) that execute at once.
  */
 #include "driver/threads.h"
 
@@ -14,7 +18,8 @@
 
 #include <stdlib.h>
 
-/* OWCTY passes over the states several times, so it takes this many workers to beat ndfs. */
+/* OWCTY, the parallel cycle search, passes over the states several times, so it takes this many
+ * workers to beat nested depth-first search. */
 enum { OWCTY_MIN_WORKERS = 4 };
 
 /* The memory budget needed for each automatic worker. */
@@ -28,6 +33,7 @@ static uint64_t count_cpus(void) {
   return n > 0 && *end == '\0' ? (uint64_t)n : machine_cpus("");
 }
 
+/* One thread per CPU, as far as the memory budget allows. */
 static uint32_t count_automatic(const struct budget *budget) {
   const uint64_t max = options_entry(OPTION_THREADS)->high, cpus = count_cpus();
   uint64_t n = budget_limit(budget) / WORKER_BYTES;
@@ -35,6 +41,7 @@ static uint32_t count_automatic(const struct budget *budget) {
   return (uint32_t)(n < 1 ? 1 : n < max ? n : max);
 }
 
+/* True if a swarm breaks no further rule. */
 static bool allows_swarm(const struct plan *p) {
   struct rules_case judged = p->methods.combination;
   judged.asked &= ~(unsigned)RULES_SWARM;
@@ -43,6 +50,8 @@ static bool allows_swarm(const struct plan *p) {
   return (rules_all_broken(&judged) & ~before) == 0;
 }
 
+/* Sets p->threads from --threads, whose value 0 means automatic. Without the option, threads
+ * are wanted only if Cairn chooses all methods itself. */
 void threads_choose(struct plan *p) {
   const struct option_value *v = p->o->value, *asked = &v[OPTION_THREADS];
   struct plan_threads *t = &p->threads;
@@ -76,6 +85,7 @@ bool threads_are_allowed(struct plan *p, const struct plan_task *task) {
   return !breaks_more(p, task, false);
 }
 
+/* The number of partitions for the task's main search; 0 if it is sequential. */
 uint32_t threads_partitions(struct plan *p, const struct plan_task *task) {
   const struct option_value *v = p->o->value;
   const struct plan_threads *t = &p->threads;
@@ -100,9 +110,9 @@ static uint64_t sequence_bytes(uint64_t stride) {
   return (short_rows < long_rows ? short_rows : long_rows) + (192 << 10);
 }
 
-/* libtcc gives each temporary its own stack slot, which is far smaller than the expression
- * nodes that it stems from. There is no known bound for the user's C code or for computing
- * predecessors. */
+/* The stack that a thread needs to search this model. The built-in compiler, libtcc, gives each
+ * temporary its own stack slot, which is far smaller than the expression nodes that it stems
+ * from. There is no known bound for the user's C code or for computing predecessors. */
 size_t threads_stack_bytes(const struct loaded *l) {
   uint64_t bytes = THREAD_STACK_SMALL;
   if (loaded_net(l) != NULL)

@@ -19,11 +19,14 @@ static const struct net_findings *findings_of(const void *block) {
   return (const struct net_findings *)(const void *)((const struct net_maxima *)block + 1);
 }
 
+/* In a product with a claim, the state has the claim's part before the marking. */
 static const uint8_t *marking_of(const struct visitor *v, const uint8_t *state) {
   return v->is_of_product ? ts_product_system(state) : state;
 }
 
-/* In a product, the event may move only the claim, so the whole marking is surveyed. */
+/* The visitor of a sequential search; false stops it. It normally surveys just the event
+ * (firing) that led here. In a product, the event may move only the claim, so the whole marking
+ * is surveyed. */
 static bool visit(void *visitor, const struct search_visited *visited) {
   const struct visitor *v = visitor;
   if (v->is_of_product || visited->from == STORE_NONE)
@@ -33,12 +36,14 @@ static bool visit(void *visitor, const struct search_visited *visited) {
   return v->queries == NULL || net_queries_visit(v->queries, visited->state);
 }
 
+/* Starts a block with the answers that are already known. */
 static void begin_block(const void *visitor, void *block) {
   const struct visitor *v = visitor;
   if (v->queries != NULL)
     memcpy(findings_in(block), v->queries->known, v->queries->bytes);
 }
 
+/* Records a marking in a block. True if that decided a query, or none is left open. */
 static bool visit_block(const void *visitor, void *block, const uint8_t *state,
                         uint32_t length) {
   const struct visitor *v = visitor;
@@ -53,10 +58,12 @@ static bool merge_block(void *visitor, const void *block) {
   return v->queries == NULL || net_queries_merge(v->queries, findings_of(block));
 }
 
+/* True if the block answers every query. */
 bool visitor_is_done(const struct visitor *v, const void *block) {
   return v->queries != NULL && findings_of(block)->n_open == 0;
 }
 
+/* Installs the callbacks in the search options. A block's size is rounded up to 8 bytes. */
 void visitor_attach(struct visitor *v, struct search_options *search) {
   const size_t bytes = sizeof(struct net_maxima) + (v->queries == NULL ? 0 : v->queries->bytes);
   v->summary =

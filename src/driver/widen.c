@@ -4,6 +4,10 @@
  * A net with several unbounded places can fill the memory before any counter overflows. So a
  * short attempt to prove unboundedness comes first. If it succeeds and nothing else is
  * requested, the search ends early.
+ *
+ * A struct attempt is one search with its result, and its variant is the version of the net
+ * that has a given counter width. A pump is the proof of unboundedness: a firing sequence that
+ * can repeat forever and adds tokens each time.
  */
 #include "driver/widen.h"
 
@@ -16,6 +20,7 @@ enum {
   FEW_STATES = 1000     /* state limit of a search whose verdict is known */
 };
 
+/* The net, if a counter can overflow and --token-bits does not fix the width; else NULL. */
 static const struct net_model *may_overflow(const struct attempt *a) {
   const struct net_model *net = loaded_net(a->variant->loaded);
   const bool is_fixed = a->plan->o->value[OPTION_TOKEN_BITS].given;
@@ -59,8 +64,8 @@ static void report(struct attempt *a, const struct pump *pump) {
   a->outcome.shape = a->system.base->shape;
 }
 
-/* Runs the attempt's search, and returns whether its result is valid. A pump is the proof of
- * unboundedness: a firing sequence that can repeat forever and adds tokens each time. */
+/* Runs the attempt's search, and returns whether its result is valid. If the search overflows
+ * or runs out of memory, a pump that is found becomes its error. */
 bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
   const struct net_model *net = may_overflow(a);
   struct search_result *r = &a->result;
@@ -103,6 +108,8 @@ uint32_t widen_next_bits(const struct attempt *a) {
   return a->variant->key.layout_size == 0 ? 16 : 2 * a->variant->key.layout_size;
 }
 
+/* True if the search must restart: a counter overflowed, can still grow, and no place is proved
+ * unbounded. */
 bool widen_is_needed(const struct attempt *a, double deadline) {
   return may_overflow(a) != NULL && has_overflowed(a) && widen_next_bits(a) <= 32 &&
          !is_unbounded(a, deadline);

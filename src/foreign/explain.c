@@ -2,6 +2,10 @@
  *
  * The model's `explain` function describes a deadlock. For an invariant of the command line,
  * the values of the names in its text are shown.
+ *
+ * struct foreign adapts such a model (include/cairn/model.h) to Cairn, and foreign_call() runs
+ * its code under a guard against crashes. A label is a named predicate of the model, and a slot
+ * is one number in its state.
  */
 #include "foreign/foreign.h"
 
@@ -39,6 +43,7 @@ static void copy_printable(char *to, size_t size, const char *text) {
       *to = ' ';
 }
 
+/* The callback by which the model reports one blocked statement and what it needs. */
 static void on_stuck(struct cairn_stuck *stuck, const char *process, uint32_t line,
                      const char *statement, const char *needs, int is_at_end) {
   struct explain_call *t = (struct explain_call *)(void *)stuck;
@@ -87,6 +92,7 @@ static void gather(const struct explain_call *t, struct arena *arena, struct ts_
     last->n_more = t->more;
 }
 
+/* Asks the model what each process waits for in this state. */
 void foreign_waiters(const struct ts_explain *x, const uint8_t *state, struct arena *arena,
                      struct ts_waiters *out) {
   struct explain_call t = {.stuck = {on_stuck}, .f = x->model, .state = state};
@@ -127,6 +133,8 @@ static bool is_named(const char *name, const char *at, size_t length) {
   return strlen(name) == length && strncmp(name, at, length) == 0;
 }
 
+/* Formats the variable or label with this name, or returns NULL. Undeclared bytes of the state,
+ * whose f->number is TS_NONE, are skipped. */
 static const char *value_named(const struct foreign *f, const char *at, size_t length,
                                const uint8_t *state, struct arena *arena) {
   for (uint32_t i = 0; i < f->shape.n_variables; i++) {
@@ -149,7 +157,8 @@ static bool is_listed(const char *all, const char *one) {
   return false;
 }
 
-/* The model's own invariants are functions, so the variables that they read are unknown. */
+/* Lists the values of the names in an invariant, or returns NULL. The model's own invariants
+ * are functions, so the variables that they read are unknown. */
 const char *foreign_values(const struct ts_explain *x, uint32_t property, const uint8_t *state,
                            struct arena *arena) {
   const struct foreign *f = x->model;

@@ -13,6 +13,8 @@
 
 #include <string.h>
 
+/* Defines the variable's name as its value in the state or, for an array, as a pointer to
+ * it. */
 static void write_variable(struct text *text, const struct cairn_variable *v) {
   text_printf(text, "#define %s (%s(const %sint%u_t *)(cairn_state + %u))\n", v->name,
               v->n > 0 ? "" : "*", v->is_signed != 0 ? "" : "u", 8 * v->bytes, v->offset);
@@ -72,6 +74,8 @@ static void write_all(struct text *text, const struct cairn_model *model,
               FOREIGN_EXPRS_ABI, n);
 }
 
+/* Compiles the n expressions. On failure returns NULL and sets *why, and *number is the index
+ * of the faulty expression or TS_NONE. */
 const struct foreign_exprs *foreign_exprs_open(struct arena *arena,
                                                const struct cairn_model *model,
                                                const char *const *expression, uint32_t n,

@@ -2,6 +2,10 @@
  *
  * Such a model supplies its own successor function (include/cairn/model.h). This folder adapts
  * it to the next-state interface (ts/ts.h), through which searches see every model.
+ *
+ * struct foreign holds the model's callbacks, its shape (the constant description for searches
+ * and reports) and the resulting transition system, `ts`. foreign_call() runs the model's code
+ * under a guard that catches crashes and lets the time limit stop it.
  */
 #include "foreign/foreign.h"
 
@@ -111,6 +115,8 @@ static const struct cairn_model *upgrade_model(struct arena *arena,
   return all;
 }
 
+/* Loads and validates the model; NULL after an error. It can run only after
+ * foreign_finish(). */
 struct foreign *foreign_open(struct arena *arena, struct diag *diag,
                              const struct foreign_request *request) {
   struct foreign *f = ARENA_NEW(arena, struct foreign);

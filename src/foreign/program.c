@@ -90,6 +90,7 @@ static bool compile_text(struct program *program, struct arena *arena,
   return done;
 }
 
+/* Loads a shared object, whose bytes are in request->text. */
 static bool load(struct program *program, const struct program_request *request,
                  struct reason *why) {
   const struct unit unit = {.symbol = request->symbol,
@@ -110,6 +111,9 @@ static bool load(struct program *program, const struct program_request *request,
 
 /* ---- opening ---- */
 
+/* Returns the address of request->symbol in the compiled or loaded code, which lives until the
+ * arena is closed. On failure returns NULL, with the message in *why and its source line in
+ * *line. */
 const void *program_open(struct arena *arena, const struct program_request *request,
                          const char **why, uint32_t *line) {
   struct program *program = ARENA_NEW(arena, struct program);

@@ -43,6 +43,7 @@ static bool is_name(const char *name) {
   return true;
 }
 
+/* Validates variable i, and claims its bytes in s->variable_at. */
 static bool check_variable(struct shape_builder *s, uint32_t i) {
   const struct cairn_variable *v = &s->model->variable[i];
   const uint64_t n = v->n == 0 ? 1 : v->n, end = v->offset + n * v->bytes;
@@ -136,6 +137,7 @@ struct slot_builder {
   const char *component_name;
 };
 
+/* Starts a component, unless the name continues the last one or there are too many. */
 static void add_component(struct shape_builder *s, struct slot_builder *b, const char *name,
                           uint32_t offset) {
   const bool same = b->n_components > 0 && strcmp(name, b->component_name) == 0;
@@ -205,6 +207,8 @@ static void end_components(const struct shape_builder *s, struct slot_builder *b
   }
 }
 
+/* Builds the variables, slots and components in the order of their bytes. f->number maps each
+ * variable to its index in the model, or to TS_NONE if it is undeclared. */
 static void add_slots(struct shape_builder *s) {
   const uint32_t bytes = s->model->state_bytes;
   struct slot_builder b = {.variable = ARENA_ARRAY(s->arena, bytes, struct ts_variable),
@@ -344,6 +348,7 @@ static void add_faults(struct shape_builder *s) {
   s->f->shape.n_faults = s->f->crash_fault + GUARD_CRASHES - GUARD_SEGV;
 }
 
+/* Validates f->model and fills f->shape. False after an error. */
 bool foreign_shape(struct foreign *f, struct arena *arena, struct diag *diag,
                    const struct foreign_request *request) {
   struct shape_builder s = {

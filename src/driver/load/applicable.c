@@ -38,6 +38,7 @@ static const struct {
     {OPTION_NO_DEADLOCK, 0, LANGUAGE_ENDS, true},
 };
 
+/* True if the option is accepted but has no effect in the model's language. */
 bool applicable_is_ignored(const struct loaded *l, enum option option) {
   for (uint32_t i = 0; i < sizeof requirements / sizeof *requirements; i++)
     if (requirements[i].option == option && requirements[i].values == 0 && requirements[i].mild)
@@ -78,6 +79,8 @@ static const char *why_no_por(const struct ir_model *m) {
                             : NULL;
 }
 
+/* Warns if the model gives --reduce por or --underlying-net no effect. l->names_por says that
+ * the user asked for partial order reduction by name. */
 static void check_control(const struct loaded *l) {
   const struct net_model *net = l->ts == NULL ? NULL : net_model_or_null(l->ts);
   if (net != NULL && net->net->has_priorities && l->names_por)
@@ -108,6 +111,7 @@ static const char *why_no_checkpoint(const struct loaded *l) {
   return NULL;
 }
 
+/* The first check, once the language is known: applies the table of requirements. */
 const char *applicable_to_language(struct loaded *l) {
   bool is_supported = l->language->supports & LANGUAGE_STATEMENTS;
   l->reductions = is_supported || l->names_reductions ? l->reductions : 0;
@@ -135,12 +139,15 @@ const char *applicable_to_language(struct loaded *l) {
   return NULL;
 }
 
+/* The second check, once the model is parsed. */
 const char *applicable_to_model(struct loaded *l) {
   check_embedded(l);
   check_control(l);
   return why_no_checkpoint(l);
 }
 
+/* The last check, after compilation. If the facts for partial order reduction (shape->control)
+ * are missing for no other reason, their analysis exceeded its work limit. */
 void applicable_to_code(const struct loaded *l) {
   if (l->names_por && !l->is_silent && l->ts->shape->control == NULL &&
       l->model->embedded == NULL && why_no_por(l->model) == NULL)

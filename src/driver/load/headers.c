@@ -38,6 +38,8 @@ static bool add_beside(struct headers *h, const struct source *other, const char
   return true;
 }
 
+/* Adds the files that `source` includes. A quoted name is looked up beside `source` first;
+ * otherwise the model's directory is used. */
 static void scan(struct headers *h, const struct source *source) {
   for (const char *at = source->text; (at = strchr(at, '#')) != NULL;) {
     at += 1 + strspn(at + 1, " \t");

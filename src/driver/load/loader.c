@@ -3,6 +3,13 @@
  *
  * If the front end runs out of memory or time, it jumps back to the current step, which fails
  * with status 3. Errors in the model fail with status 2.
+ *
+ * The steps are loaded_start(), loaded_parse() and loaded_compile(). They fill a struct loaded:
+ * `how` holds the front end's options, `model` the parsed form, and `ts` the transition system
+ * that searches use. Promela and DVE are compiled to native code; other languages, such as
+ * Petri nets, build `ts` while parsing. Allocations come from an arena, whose guard is the
+ * target of that jump. A phase is work that the time limit or an interrupt may cut short. A
+ * measure is a numeric expression over states.
  */
 #include "driver/load/loader.h"
 
@@ -44,6 +51,7 @@ bool loaded_color(const struct options *o, FILE *stream) {
          strcmp(term, "dumb") != 0;
 }
 
+/* Records a failure and its exit status, prints it unless l->is_silent, and returns false. */
 bool loaded_fail(struct loaded *l, int status, const char *format, ...) {
   va_list list;
   va_start(list, format);
@@ -69,7 +77,8 @@ static bool fail_cut(struct loaded *l) {
                      clock_stop_requested() ? "interrupted" : "the time limit was reached");
 }
 
-/* The step's jump buffer is about to go out of scope, so the arena's guard is removed. */
+/* Fails a step that ran out of memory or time. Its jump buffer is about to go out of scope, so
+ * the arena's guard is removed. */
 bool loaded_exhausted(struct loaded *l) {
   if (l->arena != NULL)
     arena_guard(l->arena, NULL);
@@ -110,6 +119,7 @@ static struct budget *open_budget(const struct options *o) {
   return budget_open(mib << 20);
 }
 
+/* All *n values that were given for an option. */
 static const char **texts(struct loaded *l, const struct options *o, enum option option,
                           uint32_t *n) {
   const char **list = ARENA_ARRAY(l->arena, o->n_given + 1, const char *);
@@ -160,6 +170,7 @@ static void register_files(struct loaded *l) {
   l->arena = inner;
 }
 
+/* Opens the memory budget and the arena, and reads the options. */
 bool loaded_start(struct loaded *l, const struct options *o) {
   *l = (struct loaded){.path = o->operand[0], .o = o, .color = loaded_color(o, o->messages)};
   if (o->value[OPTION_MEMORY].given && !check_memory(l, o->value[OPTION_MEMORY].number))
@@ -183,6 +194,7 @@ bool loaded_start(struct loaded *l, const struct options *o) {
   return true;
 }
 
+/* Reads the model's text, from a library client or a file, and determines its language. */
 static bool read_source(struct loaded *l) {
   const struct given_model *given = l->o->model;
   const char *why = NULL;
@@ -236,6 +248,8 @@ static bool open_all(struct loaded *l, const char *const *invariant, uint32_t n)
   return l->ts != NULL;
 }
 
+/* Opens a model that is not compiled again, with other invariants. Its diagnostics are
+ * discarded. */
 bool loaded_reopen(struct loaded *l, const char *const *invariant, uint32_t n) {
   struct diag *saved_diag = l->diag;
   jmp_buf at;
@@ -336,6 +350,8 @@ bool loaded_parse(struct loaded *l, const char *const *invariant, uint32_t n) {
   return fine;
 }
 
+/* Silently parses the original's texts again, so that the copy can be compiled in another
+ * way. */
 bool loaded_copy(struct loaded *l, const struct loaded *original, bool ignores_deadline) {
   const double begin = clock_now();
   jmp_buf at;
@@ -359,6 +375,7 @@ bool loaded_copy(struct loaded *l, const struct loaded *original, bool ignores_d
   return fine || loaded_fail(l, 3, "%s: a file that it includes no longer exists", l->path);
 }
 
+/* Makes `l` a copy of a net, with token counters of `bits` bits. */
 bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits) {
   const char *why = NULL;
   jmp_buf at;
@@ -397,6 +414,8 @@ uint64_t loaded_hash(const struct loaded *l) {
   return l->model != NULL ? l->model->hash : l->ts->shape->model_hash;
 }
 
+/* Compiles the parsed model with the reductions chosen in `l`. Statement merging that was
+ * chosen automatically is dropped if a claim may count steps. */
 bool loaded_compile(struct loaded *l, const struct options *o, bool report_truncation) {
   if (!loaded_is_compiled(l))
     return true;

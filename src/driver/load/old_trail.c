@@ -10,6 +10,8 @@
 #include <string.h>
 #include <xxhash.h>
 
+/* Computes the old hash with this value of --claim (NULL: none), and compares it with the
+ * trail's. */
 static bool matches(const struct trailfile *trail, const struct loaded *l, const char *claim) {
   const struct language_options *o = &l->how;
   const uint8_t flags[3] = {o->sends_may_lose, o->end_needs_empty, o->as_spin};
@@ -24,6 +26,7 @@ static bool matches(const struct trailfile *trail, const struct loaded *l, const
   return hash == trail->model_hash;
 }
 
+/* True if the trail has one of these formats and was written for this model. */
 bool old_trail_matches(const struct trailfile *trail, const struct loaded *l) {
   if (trail->format > 2 || !(l->language->supports & LANGUAGE_SPIN))
     return false;

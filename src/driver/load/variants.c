@@ -5,6 +5,10 @@
  * (for a Petri net, the bits per token counter), and in the invariants that they assume from a
  * pilot search (pilot.h). A variant never changes, so one search can run during a pause of
  * another.
+ *
+ * A variant's key holds its reductions, whether it has the facts for partial order reduction
+ * (`control`), and that number of slots or bits (`layout_size`). The list starts with v->first,
+ * the model as it was loaded.
  */
 #include "driver/load/variants.h"
 
@@ -18,6 +22,8 @@ void variants_open(struct variants *v, struct loaded *l) {
       .compile_seconds = l->compile_seconds};
 }
 
+/* Builds the variant from a fresh parse of the model or, for a net, by widening its
+ * counters. */
 static bool compile(struct variants *v, struct variant *variant) {
   struct loaded *l = &variant->copy;
   if (!loaded_is_compiled(v->first.loaded))
@@ -44,6 +50,7 @@ static void close_variant(struct variants *v, struct variant *variant) {
   budget_free(v->first.loaded->budget, BUDGET_MODEL, variant, sizeof *variant);
 }
 
+/* Compiles and links in a new variant. NULL on failure, which v->status and v->why describe. */
 static struct variant *add(struct variants *v, struct variant_key key,
                            const struct observed *assumed) {
   struct variant *variant =
@@ -72,6 +79,8 @@ static bool has_key(const struct variant *variant, struct variant_key key,
          memcmp(&variant->key, &key, sizeof key) == 0;
 }
 
+/* Finds or compiles the variant, and adds a user to it. Nets differ only in layout_size, and
+ * any other model that is not compiled has just one variant. */
 struct variant *variants_take(struct variants *v, struct variant_key key,
                               const struct observed *assumed) {
   struct variant *variant = &v->first;

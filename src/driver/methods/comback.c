@@ -19,6 +19,9 @@ struct word {
   uint32_t min, max;
 };
 
+/* The words, as indices into `words`. cache=N and anchors=N control which states are kept in
+ * full, where 0 turns them off; hash=N is the bits per hash. The others select variants of the
+ * store. */
 enum { CACHE, ANCHORS, HASH, SHORTEN, NUMBERS, FORWARD, BACKWARD, ACTIONS, WORDS };
 
 static const struct word words[WORDS] = {
@@ -83,6 +86,8 @@ static int read_word(const char *text, size_t n, struct search_store_options *st
   return WORDS;
 }
 
+/* Applies the words after the colon of --store, if there are any. Returns an error message, or
+ * NULL. */
 const char *comback_read_options(struct arena *arena, const char *text,
                                  struct search_store_options *store) {
   const char *at = text + strcspn(text, ":");

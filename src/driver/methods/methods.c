@@ -5,6 +5,11 @@
  *
  * A store holds the visited states, and a forgetting method (--forget) deletes some of them
  * during the search to save memory.
+ *
+ * Results go to the search options and to struct methods. A cache's strategy chooses which
+ * state to evict, a progress measure (--progress) orders the states for the sweep-line method,
+ * and a pilot is a preliminary search that guesses invariants. An engine is the algorithm that
+ * finds cycles. Functions that return a string return an error message, or NULL.
  */
 #include "driver/methods/methods.h"
 
@@ -42,6 +47,8 @@ static const char *unknown_value(struct loaded *l, enum option option, const cha
                       name, text, names, name);
 }
 
+/* Parses --store. `auto` starts with the default store and may migrate the states to another
+ * during the search. */
 static const char *read_store(struct loaded *l, const struct options *o,
                               struct search_options *search) {
   const struct option_value *v = &o->value[OPTION_STORE];
@@ -73,6 +80,7 @@ static bool add_expression(struct loaded *l, const char *text, size_t length, ui
   return true;
 }
 
+/* Parses --order: "NAME[:EXPRESSION]" for an order guided by a measure, else "NAME[:N,...]". */
 static const char *read_order(struct methods *m, struct loaded *l, const char *text,
                               struct search_options *search) {
   const struct frontier_kind *kind = frontier_by_name(text);
@@ -243,6 +251,7 @@ static bool either(const struct options *o, enum option a, enum option b) {
   return o->value[a].given || o->value[b].given;
 }
 
+/* The parallelism that the methods must support; 0 for none. */
 uint32_t methods_threads(const struct options *o) {
   const uint64_t n = o->value[OPTION_THREADS].number;
   if (o->value[OPTION_MPI].given)
@@ -250,6 +259,8 @@ uint32_t methods_threads(const struct options *o) {
   return n > 1 && !o->value[OPTION_RESUME].given ? (uint32_t)n : 0;
 }
 
+/* True if a property needs the terminal strongly connected components of a net's state
+ * space. */
 bool methods_need_components(const struct options *o) {
   return (o->value[OPTION_PROPERTY].number & OPTIONS_TERMINAL) != 0 ||
          options_has_value(o, OPTION_QUERIES, "Liveness");
@@ -296,6 +307,7 @@ static const char *read_all(struct methods *m, const struct options *o, struct l
   return why;
 }
 
+/* The default order: depth-first if the engine needs the stack to be a path. */
 const struct frontier_kind *methods_order(const struct engine *engine) {
   const bool path = engine != NULL && (engine->needs & ENGINE_PATH) != 0;
   return path ? frontier_by_name("dfs") : frontier_kinds[0];
@@ -345,6 +357,7 @@ const char *methods_read(struct methods *m, const struct options *o, struct load
   return judge(m, o, l, search, budget_limit(l->budget));
 }
 
+/* Checks the methods of a command line without loading its model. */
 void methods_judge(struct arena *arena, int argc, char **argv, struct methods_judged *judged) {
   struct option_given *given = ARENA_ARRAY(arena, (size_t)argc + 1, struct option_given);
   struct options *o = ARENA_NEW(arena, struct options);
@@ -362,6 +375,8 @@ void methods_judge(struct arena *arena, int argc, char **argv, struct methods_ju
   judged->broken = m->broken;
 }
 
+/* Once the model is compiled, sets up the measures for the order and for progress, and the
+ * order of actions. */
 const char *methods_measure(struct methods *m, const struct options *o, struct loaded *l,
                             const struct ts *ts, struct search_options *search) {
   m->order_measure = m->progress = (struct measure){.ts = ts};

@@ -5,6 +5,10 @@
  * has to count predecessors. The pilot is a first search that stores only hashes and guesses
  * invariants from the values it sees; assuming them excludes unreachable predecessors. If the
  * real search finds a state that violates them, it restarts without them.
+ *
+ * p->stage says which search runs next: the pilot (PILOT_DUE), the real search with its
+ * assumptions (PILOT_ASSUMED), or a plain one (PILOT_REFUTED, PILOT_NONE). A compiled model has
+ * the assumptions compiled in; any other is wrapped in a filter (p->wraps).
  */
 #include "driver/methods/pilot.h"
 
@@ -16,6 +20,7 @@ void pilot_close(struct pilot *p) {
   p->observed = NULL;
 }
 
+/* The pilot's visitor: records the values of each state. */
 static bool observe(void *visitor, const struct search_visited *visited) {
   struct pilot *p = visitor;
   observed_add(p->observed, visited->state, visited->length);

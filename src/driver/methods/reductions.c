@@ -3,6 +3,12 @@
  * Reductions, such as partial order reduction and statement merging, shrink the state space.
  * --reduce auto enables each one that breaks no further rule on combining methods
  * (search/rules.h).
+ *
+ * `merge` and `dead` (zeroing dead variables) change the compiled model. `chain` lets a search
+ * that deletes states drop those with a single successor. The other words name a struct
+ * reduction_kind, which selects the transitions to fire: partial order reduction, sleep sets or
+ * edge-lean search. A strategy is one way for partial order reduction to compute its sets. A
+ * struct rules_case is the combination of methods that the rules judge.
  */
 #include "driver/methods/reductions.h"
 
@@ -168,6 +174,7 @@ static bool is_repeated(const char *list, const char *word, const char *end) {
   return false;
 }
 
+/* Parses all values of --reduce, and joins them in *text. Returns an error message, or NULL. */
 const char *reductions_read(const struct options *o, struct loaded *l,
                             struct search_options *search, const char **text) {
   uint32_t cursor = 0;
@@ -200,6 +207,8 @@ const char *reductions_read(const struct options *o, struct loaded *l,
   return NULL;
 }
 
+/* Selects `kind`, or none if it would break a further rule. `judged` refers to `search`, so it
+ * sees each change. */
 void reductions_choose_kind(struct search_options *search, const struct rules_case *judged,
                             const struct reduction_kind *kind) {
   struct search_reduce_options *reduce = &search->reduce;
@@ -223,6 +232,8 @@ static void choose_model_reduction(struct loaded *l, struct rules_case *judged,
     l->reductions |= reduction;
 }
 
+/* Makes the choices of --reduce auto. Merging that the user did not name is dropped later if a
+ * claim may count steps. */
 void reductions_choose(struct loaded *l, struct search_options *search,
                        struct rules_case *judged) {
   const bool merges = (l->reductions & IR_MERGE) != 0;
@@ -246,6 +257,8 @@ static void shuffle(uint32_t *rank, uint32_t n, uint64_t seed) {
   }
 }
 
+/* Applies --action-order by giving each action (transition of the model) a rank. Returns an
+ * error message, or NULL. */
 const char *reductions_order_actions(const struct options *o, struct loaded *l,
                                      const struct ts *ts, struct search_options *search) {
   const char *text = o->value[OPTION_ACTION_ORDER].text;

@@ -1,6 +1,11 @@
 /* outputs.c - the files that a verification writes: the JSON and JUnit reports, and the trail
  * of a counterexample. Also checks before the search that the reports can be written and that
- * no output overwrites another file. See outputs.h. */
+ * no output overwrites another file. See outputs.h.
+ *
+ * The outcome is the verdict with all that reports show. A target is a file to be written, with
+ * the option that named it (OPTIONS if none did). A struct rerun holds the trail's file name
+ * and the options needed to replay it.
+ */
 #include "driver/output/outputs.h"
 
 #include "driver/output/target.h"
@@ -73,9 +78,9 @@ static bool clashes(const struct target *target, uint32_t n, const char *resume,
   return false;
 }
 
-/* All input files are known by now. Neither they nor other files of the user's may be
- * overwritten. The default trail file is checked only when there is a counterexample, and then
- * causes a warning. */
+/* Why an output would overwrite another file, or NULL. All input files are known by now.
+ * Neither they nor other files of the user's may be overwritten. The default trail file is
+ * checked only when there is a counterexample, and then causes a warning. */
 const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
   const struct options *o = l->o;
   const struct target target[] = {
@@ -125,6 +130,8 @@ static void record_labels(const struct loaded *l, struct trailfile *trail) {
       l->how.progress && (trail->merges || l->how.as_spin) && strcmp(claim, "progress") != 0;
 }
 
+/* What a trail file needs to rebuild the searched model. The caller adds the error and the
+ * fairness. */
 struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
                                const struct rerun *rerun, const struct outcome *outcome) {
   struct trailfile trail = {

@@ -1,4 +1,9 @@
-/* print.c - the text report of a verification, as `cairn check` prints it. */
+/* print.c - the text report of a verification, as `cairn check` prints it.
+ *
+ * The outcome holds the verdict, the search's result and, in `replayed`, the model in which a
+ * counterexample can be replayed. Its answers are those to the --queries of a Petri net. A
+ * struct rerun knows the trail file and the command that replays it.
+ */
 #include "driver/output/print.h"
 
 #include "base/source.h"
@@ -37,6 +42,8 @@ static void print_counterexample(const struct loaded *l, const struct outcome *o
   steps_close(&steps, l->budget);
 }
 
+/* Adds a warning that quotes the source at `position`, or only names the position if the text
+ * is unavailable. */
 static void add_warning(const struct loaded *l, struct diag *diag, struct ts_position position,
                         const char *text) {
   const struct source *source = source_of_name(l->arena, position.file);
@@ -105,6 +112,8 @@ static void add_untracked(const struct variants *variants, struct diag *diag) {
     diag_warning(diag, (struct span){0}, "%s", text);
 }
 
+/* Prints the warnings that the search collected about the model. `searched` is the compiled
+ * version (variant) that it ran on. If memory runs out, the arena jumps back here. */
 void print_warnings(const struct variants *variants, const struct loaded *searched,
                     const struct outcome *outcome) {
   const struct loaded *l = variants->first.loaded;

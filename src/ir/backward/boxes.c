@@ -8,6 +8,10 @@
  * differ in a slot that both know, which takes only a few word comparisons; otherwise their
  * intersection is again a box. Each box adds to the union its size minus the size of the union
  * of its intersections with the earlier boxes, which is computed recursively.
+ *
+ * struct boxes is a list of boxes with a fixed capacity. Each box owns n_sets entries of
+ * b->set, one per unknown slot. b->full means that a limit was exceeded, so that the count is
+ * unknown.
  */
 #include "ir/backward/boxes.h"
 
@@ -61,6 +65,7 @@ void boxes_add(struct boxes *b, const uint8_t *row, uint32_t group) {
   memset(mask_of(b, b->n - 1), 0xFF, (size_t)8 * b->words);
 }
 
+/* Lets a slot of the last box range over `values`. The slot must be 0 in its row. */
 void boxes_set_unknown(struct boxes *b, uint32_t slot, const struct values *values) {
   const struct ts_slot *s = &b->shape->slot[slot];
   if (b->full)
@@ -170,6 +175,8 @@ static uint64_t union_size(struct boxes *b, uint32_t first) {
   return states;
 }
 
+/* Sets *states to the size of the union, and *sum to the sum of the boxes' sizes. False if a
+ * limit was exceeded. */
 bool boxes_count(struct boxes *b, uint64_t *states, uint64_t *sum) {
   *sum = 0;
   for (uint32_t i = 0; i < b->n && !b->full; i++)

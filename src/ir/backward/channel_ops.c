@@ -9,6 +9,11 @@
  * at any position. If several positions give the same row, only one is explored. Undoing a
  * rendezvous receive leaves an offer, which holds what is known about the message; undoing a
  * send of another process then consumes it.
+ *
+ * struct walk is the state of this backtracking search. A statement is a list of small steps,
+ * undone from the last, that pass values in *temporaries*; one is `known` if the steps undone
+ * so far reveal it. partial_set() changes a slot (number) of the row, partial_rollback()
+ * reverts to a mark, and bounds_ever() gives the values that a slot can ever have.
  */
 #include "ir/backward/walk.h"
 
@@ -34,6 +39,7 @@ static const struct ir_channel *find_channel(const struct walk *w, int32_t numbe
   return NULL;
 }
 
+/* The slot that holds a field of a message. */
 static uint32_t cell(const struct ir_channel *c, uint32_t message, uint32_t field) {
   return ir_channel_cell(c, message, field).slot;
 }

@@ -10,6 +10,11 @@
  * predecessors.c would enumerate an unknown, the estimate is multiplied by its number of values
  * and the entry is removed. Anything uncertain, such as the element that an index selects,
  * takes the worst case, so the estimate is an upper bound.
+ *
+ * The steps of an action (evaluate, store, send, ...) pass values in *temporaries*. SMALL_PUT
+ * and SMALL_TAKE are DVE's buffered send and receive, and SMALL_OPERATE is Promela's; an
+ * instance is a Promela process. bounds_ever() and bounds_at() give the values that a slot can
+ * have anywhere, or at a row's control locations.
  */
 #include "ir/backward/predecessors.h"
 
@@ -80,6 +85,7 @@ static void remove_unknown(struct estimate *m, uint32_t i) {
   m->unknown[i] = m->unknown[--m->n_unknowns];
 }
 
+/* Accounts for a choice among n values. */
 static void try_values(struct estimate *m, uint64_t n) {
   m->n_candidates = undo_times(m->n_candidates, n);
   m->changes++;
@@ -167,6 +173,8 @@ static void undo_store(struct estimate *m, const struct small_step *s) {
     enumerate(m, target->a);
 }
 
+/* An expression whose stored value may be visible must be checked against it, so its unknowns
+ * are solved for or enumerated. */
 static void undo_evaluate(struct estimate *m, const struct small_step *s) {
   const struct visibility seen = m->seen[s->temporary];
   const uint32_t bits = seen.bits < ir_type_bits(s->type) ? seen.bits : ir_type_bits(s->type);
@@ -181,6 +189,7 @@ static void undo_evaluate(struct estimate *m, const struct small_step *s) {
   }
 }
 
+/* Each received field that the state does not fully show is enumerated. */
 static void undo_take(struct estimate *m, const struct small_step *s) {
   const struct ir_channel *c = s->channel;
   m->changes += 1 + (uint64_t)c->n_fields * (c->capacity + 1);
@@ -354,7 +363,9 @@ static void fill(struct estimate *m, const struct ir_action *action) {
   m->limited |= m->n_candidates > UNDO_MAX_CANDIDATES || n * m->n_candidates > UNDO_MAX_FILLED;
 }
 
-/* An action without moves is the joint step of a synchronous system (sync.c). */
+/* Bounds the candidate states of an action, and classifies it: no enumeration (UNDO_EXACT),
+ * some, or possibly more than the limits allow (UNDO_LIMITED). An action without moves is the
+ * joint step of a synchronous system (sync.c). */
 struct undo_cost undo_cost(const struct undo *u, uint32_t action) {
   const struct small_steps *steps = &u->steps[action];
   struct unknown unknown[UNDO_MAX_TEMPORARIES];

@@ -8,6 +8,9 @@
  * Its rows are reported through the same functions as the interpreter's, so batches, cursors
  * and limits behave alike. In a model with instances each row is fired forward, because only
  * that gives the numbers of its events.
+ *
+ * struct walk is the state of the search for one state's predecessors. An action is an edge of
+ * a process or a rendezvous, and an event is an action with one outcome.
  */
 #include "ir/backward/walk.h"
 
@@ -28,6 +31,8 @@ static int32_t found(void *context, uint8_t *row, uint32_t action) {
   return undo_is_stopped(w);
 }
 
+/* Lists the predecessors through one action. The compiled code returns TS_NONE if it did not
+ * finish; unless a full batch was the cause, the result is then unknown. */
 void undo_list_compiled(struct walk *w, uint32_t action) {
   const struct ts_lister lister = {found, w};
   if (ts_code(w->ts)->list_compiled(w->row.at, action, &lister) == TS_NONE && !w->full)

@@ -5,6 +5,11 @@
  * An event of a Promela model leads from one stored state to the next, and may be a whole
  * atomic sequence. With its conditions made explicit, code can be generated that computes
  * predecessors through it.
+ *
+ * The model is flattened: each possible process has its own variables, and each of its edges
+ * (statements) is an action. flat->constant gives an action's channel, or NULL if that varies.
+ * A slot is one number in the state vector. A condition that cannot be expressed leaves the
+ * event to the interpreter.
  */
 #include "ir/backward/paths.h"
 
@@ -16,6 +21,7 @@ static struct ir_expr *new_expr(const struct path_builder *w, struct ir_expr e) 
   return own;
 }
 
+/* The conjunction of two conditions, where NULL stands for true. */
 struct ir_expr *paths_and(const struct path_builder *w, struct ir_expr *a, struct ir_expr *b) {
   if (a == NULL || b == NULL)
     return a == NULL ? b : a;
@@ -59,6 +65,7 @@ static uint32_t action_of(const struct path_builder *w, const struct ir_process 
   return w->u->order[i];
 }
 
+/* True if an edge from the location is the escape of an `unless`. */
 bool paths_has_escapes(const struct ir_process *p, uint32_t location) {
   for (uint32_t i = 0; i < p->n_edges; i++)
     if (p->edge[i].from == location && p->edge[i].escape != 0)
@@ -66,11 +73,13 @@ bool paths_has_escapes(const struct ir_process *p, uint32_t location) {
   return false;
 }
 
+/* True if flattening dropped an index check or an xr/xs check from the edge. */
 bool paths_check_dropped(const struct path_builder *w, const struct ir_process *p,
                          const struct ir_edge *e) {
   return w->u->instances->flat->instance[p->index].check_dropped[e - p->edge];
 }
 
+/* True if the expression may fail, or its value does not follow from the slots alone. */
 bool paths_is_complex(const struct ir_expr *e) {
   return e != NULL && (flatten_is_opaque(e) || small_steps_may_fail(e));
 }
@@ -208,6 +217,8 @@ static bool has_else(const struct ir_process *p, uint32_t location, const struct
   return false;
 }
 
+/* The condition that no edge from `location` before `end` is executable. NULL if it cannot be
+ * expressed or always holds; *always tells which. */
 struct ir_expr *paths_all_blocked(const struct path_builder *w, const struct ir_process *p,
                                   uint32_t location, const struct ir_edge *end, bool *always) {
   struct ir_expr *all = NULL;

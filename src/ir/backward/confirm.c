@@ -4,6 +4,12 @@
  * Undoing an action (an edge of a process, or a rendezvous) computes the predecessors of a
  * state; see predecessors.c. An *unknown* is a number in the state vector that the action
  * overwrote, and whose old value is not yet determined.
+ *
+ * struct walk is the state of that backtracking search: w->after is the given state, and w->row
+ * the copy that becomes a predecessor. An event is an action with one outcome (`choice`).
+ * Results go to the batch w->out or, for counting, to w->boxes (count.c). An instance is a
+ * template (proctype) with one process number, and its process slot is the part of the vector
+ * for that number.
  */
 #include "ir/backward/walk.h"
 
@@ -39,6 +45,7 @@ void undo_found(struct walk *w) {
       (struct ts_edge){.event = w->event, .length = w->source_length, .changed = UINT64_MAX};
 }
 
+/* Picks an unknown that `e` depends on, and calls `resume` with each value that it can have. */
 void undo_enumerate(struct walk *w, const struct ir_expr *e, undo_resume *resume, uint32_t k,
                     uint32_t argument) {
   const uint32_t slot = partial_find_unknown(&w->row, e), mark = w->row.n_changes;
@@ -69,6 +76,7 @@ static bool has_tag(const struct walk *w, uint32_t process) {
          partial_value(&w->row, slot->tag_slot) == (int32_t)s->instance->process->index + 1;
 }
 
+/* True if this instance exists in the row. */
 bool undo_is_live(const struct walk *w, uint32_t process) {
   return w->u->instances->flat->instance[process].number < undo_n_live(w) &&
          has_tag(w, process);
@@ -76,6 +84,7 @@ bool undo_is_live(const struct walk *w, uint32_t process) {
 
 /* ---- firing forward ---- */
 
+/* The row's length in bytes: it ends with the last live process. */
 static uint32_t length_of(const struct walk *w) {
   const struct ir_model *m = w->u->model;
   if (!m->live_varies)
@@ -89,6 +98,7 @@ static bool leads_here(const struct walk *w, const struct ts_edge *edge, const u
          memcmp(row, w->after, w->length) == 0;
 }
 
+/* Reports the row if firing w->event from it yields the given state. */
 void undo_fire(struct walk *w) {
   struct ts_edge edge = {0};
   memset(w->fired, 0, ts_stride(w->u->shape));
@@ -155,6 +165,8 @@ bool undo_is_new(struct walk *w, uint32_t tag) {
   }
 }
 
+/* Confirms a row of a Promela model. An action that may continue, as in an atomic sequence, can
+ * have several events; all are fired, but only once per row. */
 void undo_fire_instances(struct walk *w) {
   w->source_length = length_of(w);
   if (w->u->instances->may_continue[w->action]) {

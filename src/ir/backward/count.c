@@ -10,6 +10,9 @@
  * (boxes.h) and is not enumerated. The other unknowns are enumerated in the same order as for
  * listing, so that both give the same result. No unknown is independent if candidates must be
  * confirmed by firing, or if the model has instances.
+ *
+ * A slot is one number in the state vector, and struct walk holds the row and the action being
+ * undone.
  */
 #include "ir/backward/walk.h"
 
@@ -78,6 +81,8 @@ static bool store_reads(const struct walk *w, uint32_t slot) {
   return false;
 }
 
+/* True if the unknown must be enumerated. Unless the model `is_plain` and no step may fail,
+ * candidates are confirmed by firing. */
 static bool is_dependent(const struct walk *w, uint32_t slot) {
   const struct ir_action *a = &w->u->actions->at[w->action];
   const struct partial_state *row = &w->row;
@@ -122,6 +127,8 @@ static struct values values_left(const struct walk *w, uint32_t slot) {
   return some;
 }
 
+/* Adds the row as a box, with the possible values of its remaining unknowns. The boxes of one
+ * action are disjoint, so the action is their group. */
 void undo_add_box(struct walk *w) {
   const struct partial_state *row = &w->row;
   boxes_add(w->boxes, row->at, w->action);

@@ -5,6 +5,11 @@
  * predecessors.c runs the steps of an event (a transition) backward from a state, and arrives
  * here at its start. The *unknowns* are the overwritten values that are not yet determined. The
  * filters are the static analyses of possible values and pairs of values (ir/values).
+ *
+ * struct walk holds the row, the copy of the state that becomes the predecessor; a slot is one
+ * number in it. An action is an edge of a process or a rendezvous, and w->action is the event's
+ * first. The *bounds* are the values that a slot can have at the row's control locations.
+ * u->instances is set for Promela models.
  */
 #include "ir/backward/walk.h"
 
@@ -107,6 +112,7 @@ static bool targets_in_bounds(const struct walk *w, const struct small_steps *st
   return true;
 }
 
+/* True if the slots that the event's steps assign to hold old values within their bounds. */
 static bool stores_in_bounds(const struct walk *w) {
   for (uint32_t i = 0; i + 1 < w->n_path; i++)
     if (mover_exists(w, w->path[i]) && !targets_in_bounds(w, &w->u->steps[w->path[i]]))
@@ -180,7 +186,8 @@ static bool has_turn(const struct walk *w) {
   return true;
 }
 
-/* The bounds are checked twice, because the guards may fill unknowns. */
+/* Reports every predecessor that completes the row, and restores it. The bounds are checked
+ * twice, because the guards may fill unknowns. */
 void undo_event_start(struct walk *w) {
   const uint32_t mark = w->row.n_changes;
   if (has_turn(w) && zero_hidden(w) && may_be_reached(w) && guards_hold(w) &&

@@ -13,6 +13,9 @@
  * rendezvous receive by any matching send. Wherever a state may be stored, the chain may have
  * begun: the row is fired forward, and each event of the first action that leads to the state
  * is reported. Rows already met are recorded (undo_is_new()), so that no event is found twice.
+ *
+ * struct walk is the state of this backtracking search, and w->path its chain. struct undo
+ * holds the tables, which the second half of this file prepares.
  */
 #include "ir/backward/walk.h"
 
@@ -95,6 +98,8 @@ static void undo_edge(struct walk *w, uint32_t action) {
   w->n_path--;
 }
 
+/* Undoes a list of small steps with a fresh range of temporaries (their intermediate values),
+ * and then calls w->then. */
 void undo_nested(struct walk *w, const struct small_steps *steps) {
   struct temporary *const before = w->temporary;
   if (steps->is_incomplete ||
@@ -110,6 +115,7 @@ void undo_nested(struct walk *w, const struct small_steps *steps) {
   w->temporary = before;
 }
 
+/* Undoes all events whose last step is the action. */
 void undo_last(struct walk *w, uint32_t action) {
   w->n_path = w->work = w->n_temporaries = 0;
   w->then = extend_chain;
@@ -159,6 +165,9 @@ static const bool *is_kept(const struct ir_model *m, const struct ir_process *p)
   return kept;
 }
 
+/* Finds for each action whether an event may go on after it (may_continue), may begin with it
+ * (may_start), cannot end with it (never_last), or may reach it with control kept
+ * (may_follow). */
 static void classify_actions(struct undo_instances *s, const struct ir_model *plain,
                              bool reached) {
   const struct ir_actions *actions = s->flat->actions;
@@ -188,6 +197,7 @@ static void classify_actions(struct undo_instances *s, const struct ir_model *pl
   s->may_follow = may_follow;
 }
 
+/* Lists the slots of `hidden` globals, which are zero in every stored state. */
 static void find_hidden(struct undo_instances *s, const struct ir_model *m) {
   struct {
     uint32_t *at;
@@ -201,6 +211,8 @@ static void find_hidden(struct undo_instances *s, const struct ir_model *m) {
   s->n_hidden = hidden.n;
 }
 
+/* Flattens the model into `u`. With `reached`, the tables need only hold for reachable
+ * states. */
 void undo_flatten(struct undo *u, const struct ir_model *m, const struct ir_actions *actions,
                   bool reached) {
   struct undo_instances *s = ARENA_NEW(m->arena, struct undo_instances);
@@ -214,6 +226,8 @@ void undo_flatten(struct undo *u, const struct ir_model *m, const struct ir_acti
   u->steps = instance_edge_steps(s->flat);
 }
 
+/* Flattens the model, and finds the values and pairs of values that slots can have, which
+ * filter out unreachable predecessors. False if there are too many actions. */
 bool undo_open_instances(struct undo *u, const struct ir_model *m,
                          const struct ir_actions *actions, const struct ts_shape *shape) {
   undo_flatten(u, m, actions, true);

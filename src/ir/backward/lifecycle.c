@@ -9,6 +9,12 @@
  * was the youngest, and its variables become unknowns. Its channels may have held any number of
  * messages with any possible field values. These are enumerated at once, because earlier steps
  * shift messages and cannot do that with unknowns.
+ *
+ * struct walk is the state of a backtracking search on w->row, a copy of the state vector in
+ * which a slot is one number. A statement is a list of small steps that pass values in
+ * *temporaries*; w->undo_steps(w, k) goes on with those before step k. An instance is a
+ * template (proctype) with one process number, and a process slot's tag says which template it
+ * holds.
  */
 #include "ir/backward/walk.h"
 
@@ -51,6 +57,8 @@ static uint32_t first_channel(const struct walk *w, uint32_t instance) {
   return n;
 }
 
+/* True if the variable may hold its initial value. For a `chan` that declares a channel, that
+ * is the channel's number. */
 static bool is_initial(const struct walk *w, uint32_t instance, const struct ir_variable *v) {
   for (uint32_t i = 0; i < v->length; i++) {
     const uint32_t handle = handle_of(w, instance, v, i);
@@ -108,6 +116,8 @@ static void clear_process_slot(struct walk *w, uint32_t instance) {
       partial_set(&w->row, p->variable[i]->first_slot + k, 0);
 }
 
+/* Undoes the creation itself, if the instance looks new, and continues with the steps before
+ * k. */
 static void remove_process(struct walk *w, uint32_t k, uint32_t instance) {
   const uint32_t mark = w->row.n_changes;
   if (is_new(w, &w->steps->at[k], instance)) {

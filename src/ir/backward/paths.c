@@ -16,6 +16,11 @@
  * Process creation, channels not known statically, sorted sends, random receives, expressions
  * that inspect other processes, escapes, and paths that are too long or too many are
  * unsupported. The list is then marked incomplete.
+ *
+ * Here each edge of each instance is an action, and flat->constant gives its channel if that is
+ * fixed. w->path is the path being built, last action first. Small steps pass values in
+ * temporaries. An event can begin with an action that `may_start`, and an action `may_follow`
+ * another step of its process.
  */
 #include "ir/backward/paths.h"
 
@@ -67,6 +72,7 @@ static bool operation_supported(const struct ir_operation *o, const struct ir_ch
   return true;
 }
 
+/* True if the action can be part of a compiled path. */
 static bool is_supported(const struct path_builder *w, uint32_t action) {
   const struct ir_move *move = w->u->actions->at[action].move;
   const struct ir_edge *e = move->edge;
@@ -278,6 +284,7 @@ static bool extend_path(struct path_builder *w, uint32_t action) {
   return good;
 }
 
+/* Lists the paths that end with the action. None ends with a rendezvous send. */
 struct undo_paths undo_paths(const struct undo *u, uint32_t action) {
   struct undo_paths found = {{NULL, 0, 0}, true};
   struct path_builder w = {.u = u, .arena = u->model->arena, .found = &found};
@@ -318,7 +325,8 @@ static bool may_meet(const struct undo *u, uint32_t send, uint32_t receive) {
          constant[send] == constant[receive];
 }
 
-/* Puts the actions that may be steps of one event into one group. */
+/* Puts the actions that may be steps of one event into one group, since the interpreter can
+ * only count a group as a whole. group[i] becomes the representative of action i. */
 void undo_group_actions(const struct undo *u, uint32_t *group) {
   for (uint32_t i = 0; i < u->actions->n; i++)
     group[i] = i;

@@ -18,6 +18,9 @@
  *
  * States that the bounds prove unreachable are left out. If an unknown has too many values, the
  * result is unknown.
+ *
+ * struct undo holds the tables (prepare.c), and struct walk the state of this search. Steps
+ * pass values in *temporaries*. An instance is a Promela process.
  */
 #include "ir/backward/predecessors.h"
 
@@ -84,6 +87,7 @@ static void undo_store(struct walk *w, uint32_t k, uint32_t unused) {
   }
 }
 
+/* Requires the step's expression to yield its temporary, if that is known. */
 static void undo_evaluate(struct walk *w, uint32_t k, uint32_t unused) {
   const struct small_step *step = &w->steps->at[k];
   const struct temporary *t = &w->temporary[step->temporary];
@@ -120,6 +124,7 @@ static void undo_move(struct walk *w, uint32_t k) {
   partial_rollback(&w->row, mark);
 }
 
+/* Undoes a buffered DVE send: the last message moves into the temporaries. */
 static void undo_put(struct walk *w, uint32_t k) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_channel *c = step->channel;
@@ -171,6 +176,7 @@ static void undo_taken(struct walk *w, uint32_t k, uint32_t i) {
   }
 }
 
+/* Undoes a buffered DVE receive: makes space at the front, and restores the message. */
 static void undo_take(struct walk *w, uint32_t k) {
   const struct ir_channel *c = w->steps->at[k].channel;
   const uint32_t count = (uint32_t)partial_value(&w->row, c->count_slot),
@@ -390,6 +396,7 @@ int32_t undo_predecessors(const struct undo *u, const struct ts *ts, const uint8
   return undo_all(u, ts, state, length, cursor, out, &n);
 }
 
+/* Like undo_predecessors(), but keeps unreachable states. */
 int32_t undo_all_predecessors(const struct undo *u, const struct ts *ts, const uint8_t *state,
                               uint32_t length, struct ts_event *cursor, struct ts_batch *out) {
   return undo_predecessors(u->unfiltered, ts, state, length, cursor, out);
@@ -425,6 +432,8 @@ uint32_t undo_count_interpreted(const struct undo *u, const struct ts *ts, const
   return n;
 }
 
+/* Counts the distinct source states and the events by boxes (boxes.c), without listing them.
+ * `all` includes unreachable ones. False if they cannot be counted so. */
 bool undo_n_sources(const struct undo *u, const struct ts *ts, const uint8_t *state,
                     uint32_t length, bool all, uint64_t *states, uint64_t *events) {
   struct buffers buffers;

@@ -2,8 +2,18 @@
  * uses.
  *
  * That file computes the predecessors of a state by undoing actions (edges of processes, or
- * rendezvous). It needs each action split into small steps, and the values that each number in
- * the state vector can have (ir/values).
+ * rendezvous), for methods that delete a stored state once all its incoming transitions are
+ * explored, or that rebuild states backward. The tables are:
+ *   steps         each action, split into small steps that can be undone one by one
+ *   bounds        the values that each slot (number in the state vector) can have
+ *   pairs         the values that two slots can have together
+ *   order, start  the actions by target location: only those into a current one are undone
+ *   rest          the same without the actions that generated code handles (`compiled`)
+ *
+ * Bounds and pairs filter out unreachable predecessors. They come from static analysis, or from
+ * what a preliminary search observed (m->assumed). A model with instances (Promela) is first
+ * flattened to a fixed set of processes. In a synchronous system (DVE), all processes move in
+ * one joint step, the last action. A property process is a claim, and has no actions.
  */
 #include "ir/backward/walk.h"
 
@@ -26,6 +36,8 @@ static const char *unsupported_reason(const struct ir_model *m, const struct ts_
   return NULL;
 }
 
+/* True if some location is committed (DVE): while a process is at one, only such processes
+ * move. */
 static bool any_committed(const struct ir_model *m) {
   for (uint32_t p = 0; p < m->n_processes; p++)
     for (uint32_t i = 0; i < m->process[p]->n_locations; i++)
@@ -48,6 +60,7 @@ static bool is_plain(const struct ir_model *m) {
   return true;
 }
 
+/* The target location of the action's first process; n_locations if it terminates. */
 static uint32_t leads_to(const struct undo *u, uint32_t action) {
   const struct ir_move *move = u->actions->at[action].move;
   return move->edge->flags & IR_ENDS ? move->process->n_locations : move->edge->to;
@@ -106,11 +119,13 @@ static const uint32_t *number_locations(const struct ir_model *m) {
   return first;
 }
 
+/* Rebuilds u->rest. The code generator calls this after it has filled in u->compiled. */
 void undo_index_interpreted(struct undo *u) {
   u->rest = sort_actions(u, &u->rest_start);
   u->has_rest = u->rest_start[u->first[u->model->n_processes]] > 0;
 }
 
+/* The number of actions that generated code handles. */
 uint32_t undo_n_compiled(const struct undo *u) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < u->actions->n; i++)
@@ -154,6 +169,8 @@ static void open_plain(struct undo *u, const struct ir_model *m,
   u->commits = any_committed(m);
 }
 
+/* Builds all tables, with no action compiled yet. NULL, with the reason in *why, if the model's
+ * predecessors cannot be computed. */
 struct undo *undo_prepare(const struct ir_model *m, const struct ir_actions *actions,
                           const struct ts_shape *shape, const char **why) {
   *why = unsupported_reason(m, shape);

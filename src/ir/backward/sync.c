@@ -14,6 +14,10 @@
  *
  * Any two branches differ in an edge or a value, so no event is found twice. Each candidate is
  * confirmed by firing it.
+ *
+ * struct walk holds the row and the given state, w->after. The bounds and pairs are static
+ * analyses of the values that one slot, or two together, can have. A property process is a
+ * claim, and does not move.
  */
 #include "ir/backward/walk.h"
 
@@ -72,6 +76,7 @@ static void count_edge(struct joint_step *c, const struct ir_edge *edge, int32_t
   }
 }
 
+/* Applies count_edge() to each edge of process p that leads to its current location. */
 static void count_process(struct joint_step *c, uint32_t p, int32_t delta) {
   const struct ir_actions *actions = c->w->u->actions;
   for (uint32_t i = actions->first[p]; i < actions->first[p + 1]; i++)
@@ -224,6 +229,7 @@ static bool fits(struct joint_step *c, const struct ir_move *move, struct need *
   return fine;
 }
 
+/* The values to try for the needed unknown. */
 static struct values values_needed(const struct walk *w, const struct need *need) {
   const struct ts_shape *shape = w->u->shape;
   const struct ts_variable *v = &shape->variable[shape->slot[need->slot].variable];
@@ -282,6 +288,7 @@ static void choose(struct joint_step *c, const struct chosen *before) {
   count_process(c, p, 1);
 }
 
+/* Reports all predecessors through the joint step, which is `action`. */
 void undo_joint_step(struct walk *w, uint32_t action) {
   const struct ir_model *m = w->u->model;
   uint32_t writers[TS_MAX_BYTES], stored[PARTIAL_CHANGES];
@@ -317,6 +324,7 @@ static uint64_t edge_candidates(const struct undo *u, const struct ir_edge *edge
   return candidates;
 }
 
+/* An upper bound on the candidates that undo_joint_step() fires in any state. */
 uint64_t undo_joint_candidates(const struct undo *u) {
   uint64_t candidates = 1;
   for (uint32_t p = 0; p < u->model->n_processes; p++) {

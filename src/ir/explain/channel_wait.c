@@ -3,6 +3,10 @@
  *
  * The text is for the report of a counterexample, which says why each process is blocked in the
  * last state (explain.c).
+ *
+ * struct evaluation is that state, with the process (e->self) from whose view expressions are
+ * evaluated. An instance is a Promela process, and a slot is one number in the state. An empty
+ * text means that the operation is not blocked.
  */
 #include "ir/explain/channel_wait.h"
 
@@ -76,6 +80,7 @@ static const char *matched_values(struct arena *arena, const struct evaluation *
   return *text == '\0' ? "" : arena_printf(arena, "%s)", text);
 }
 
+/* What a buffered receive waits for. `o` is NULL for DVE, whose receives match no values. */
 static const char *receive(struct arena *arena, const struct evaluation *e,
                            const struct ts_channel *c, const struct ir_operation *o) {
   const uint32_t n = count(e, c);
@@ -131,6 +136,7 @@ static void find_in(const struct evaluation *e, const struct evaluation *other,
   }
 }
 
+/* Looks for another process at the opposite operation on the channel. */
 static struct partner find_partner(struct arena *arena, const struct evaluation *e,
                                    struct channel_op op) {
   const struct ir_model *m = e->model;
@@ -164,6 +170,7 @@ static const char *rendezvous(struct arena *arena, const struct evaluation *e,
                             half, c->name, p.name, p.line);
 }
 
+/* What the edge's channel operation, if it has one, waits for. */
 const char *channel_wait(struct arena *arena, const struct evaluation *e,
                          const struct ir_edge *edge) {
   const struct channel_op op = channel_op_of(e, edge);

@@ -2,6 +2,12 @@
  *
  * The search uses compiled code. This interpreter serves only to explain the last state of a
  * counterexample, and returns "unknown" for whatever it cannot evaluate.
+ *
+ * struct evaluation holds the state, the evaluating process (`self`, and its `instance` in
+ * Promela), and n_created, the number of processes started since that state, of which nothing
+ * else is known. A slot is one number in the state, and a template is a proctype. Remote
+ * references ask for another process's variable (IR_FOREIGN), number (IR_NUMBER), existence
+ * (IR_ALIVE) or label (IR_LOCATED).
  */
 #include "ir/explain/evaluate.h"
 
@@ -28,6 +34,7 @@ const struct ir_instance *evaluate_instance(const struct ir_model *m,
   return NULL;
 }
 
+/* The number of live processes. */
 uint32_t evaluate_live(const struct evaluation *e) {
   const struct ir_model *m = e->model;
   const uint32_t before = m->live_varies
@@ -89,6 +96,7 @@ static uint32_t slot_of(const struct evaluation *e, const struct ir_expr *x,
   return slot + (uint32_t)index.value;
 }
 
+/* The slot that a variable, element or remote variable denotes, or TS_NONE. */
 uint32_t evaluate_slot(const struct evaluation *e, const struct ir_expr *x) {
   if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT)
     return slot_of(e, x, e->instance);
@@ -106,12 +114,14 @@ static struct ir_value at_slot(const struct evaluation *e, uint32_t slot) {
 
 /* ---- channels ---- */
 
+/* The channel that the expression denotes, as an index into ts_notes.channel, or TS_NONE. */
 uint32_t evaluate_channel(const struct evaluation *e, const struct ir_expr *number) {
   const struct ir_value value = evaluate(e, number);
   return value.known && value.value > 0 ? ts_find_channel(e->shape, value.value, e->state)
                                         : TS_NONE;
 }
 
+/* The number of messages in a channel, or its free space. */
 static struct ir_value messages(const struct evaluation *e, const struct ir_expr *x) {
   const uint32_t index = evaluate_channel(e, x->a);
   if (index == TS_NONE)
@@ -123,6 +133,8 @@ static struct ir_value messages(const struct evaluation *e, const struct ir_expr
   return value_known(x->kind == IR_FREE_SPACE ? (int32_t)c->capacity - n : n);
 }
 
+/* True if the message at that position is known to match the constants and eval() arguments of
+ * the receive. */
 bool evaluate_matches(const struct evaluation *e, const struct ir_operation *o,
                       const struct ts_channel *c, uint32_t message) {
   for (uint32_t i = 0; i < o->n_values && i < c->n_fields; i++) {
@@ -152,6 +164,7 @@ static struct ir_value polled(const struct evaluation *e, const struct ir_operat
 
 /* ---- expressions ---- */
 
+/* Evaluates the terms that read the state; value_of() applies the operators. */
 static struct ir_value leaf(const void *context, const struct ir_expr *x) {
   const struct evaluation *e = context;
   const struct ir_instance *instance;

@@ -8,6 +8,10 @@
  * Each edge that leaves a process's location is tested in order: its guard, the `provided`
  * clause, and then its termination or channel operation. The first test that fails is reported
  * as the reason why the statement is blocked.
+ *
+ * struct evaluation is a state with the process that evaluates in it. An instance is a Promela
+ * process. The shape is the model's constant description, and its notes are the part for
+ * reports.
  */
 #include "ir/explain/channel_wait.h"
 #include "ir/explain/failing.h"
@@ -88,6 +92,7 @@ static void add_edge(struct waiting *w, const struct ir_edge *edge) {
     *ARENA_PUSH(w->arena, &w->blocked) = blocked;
 }
 
+/* Describes one process: its location, and why each statement there is blocked. */
 static void add_process(struct arena *arena, const struct evaluation *e,
                         const struct ir_process *p, const char *name, struct ts_waiter *out) {
   struct waiting w = {.arena = arena, .e = *e, .process = p, .out = out};
@@ -106,6 +111,7 @@ static void add_process(struct arena *arena, const struct evaluation *e,
     out->position = w.blocked.at[0].position;
 }
 
+/* Describes every live process, except a DVE property process. */
 static void waiters(const struct ts_explain *x, const uint8_t *state, struct arena *arena,
                     struct ts_waiters *out) {
   const struct ir_model *m = ((const struct explain_model *)x->model)->model;
@@ -124,6 +130,7 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
   }
 }
 
+/* The values behind the violation of state property i, or NULL. */
 static const char *property(const struct ts_explain *x, uint32_t i, const uint8_t *state,
                             struct arena *arena) {
   const struct ir_model *m = ((const struct explain_model *)x->model)->model;
@@ -137,6 +144,7 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
   return *values == '\0' ? NULL : values;
 }
 
+/* The values with which a statement failed, in a transition from the state `before`. */
 static const char *fault(const struct ts_explain *x, const uint8_t *before,
                          const struct ts_event_prefix *part, struct arena *arena) {
   return failing_values(x, before, part, arena);
@@ -198,6 +206,7 @@ static void count_checks(const struct ir_model *m, struct ts_notes *notes) {
     notes->n_asserts += m->property[i].is_assertion;
 }
 
+/* Installs these functions in the shape's notes. */
 void ir_explain(const struct ir_model *m, const struct ir_actions *actions,
                 struct ts_shape *shape) {
   struct explain_model *both = ARENA_NEW(m->arena, struct explain_model);

@@ -9,6 +9,10 @@
  * and process creation (which records only that the process exists). After a statement that
  * cannot be replayed, such as a sorted send or embedded C, the values are unknown and no
  * explanation is given.
+ *
+ * An action is a statement (edge) of one process, or a pair of them in a DVE rendezvous; each
+ * is a move. A slot is one number in the state. The replay functions return false if the result
+ * is unknown. IR_MATCH is eval() in a receive, and IR_DROP is `_`.
  */
 #include "ir/explain/failing.h"
 
@@ -140,6 +144,7 @@ static bool is_at_fault(const struct replay *r, struct span span) {
                                    position.column == r->fault.column);
 }
 
+/* Explains the model error that evaluating `x` causes, or returns NULL. */
 static const char *failure(struct replay *r, const struct ir_expr *x) {
   return x == NULL ? NULL : reason_failure(r->arena, &r->e, x);
 }

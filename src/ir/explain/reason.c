@@ -2,6 +2,10 @@
  *
  * Only the false parts of a conjunction are shown. A comparison with a constant is explained by
  * the value of its other side, and any other condition by the values of its variables.
+ *
+ * Reports use this for the last state of a counterexample: blocked guards, failed assertions
+ * and model errors. struct evaluation is that state, with the process that evaluates.
+ * IR_FOREIGN is a remote variable reference, P[a]:b.
  */
 #include "ir/explain/reason.h"
 
@@ -11,6 +15,8 @@
 #define REASON_WIDTH 160u /* bytes of the text of one condition */
 #define REASON_MAX   8u   /* values that are listed */
 
+/* The text of an expression: quoted from the source if possible, but rebuilt if it contains an
+ * inline's argument. */
 const char *reason_text(struct arena *arena, const struct ir_expr *x) {
   return x->span.source != NULL && x->kind != IR_AT && !ir_expr_has_argument(x)
              ? source_squeeze(arena, x->span, REASON_WIDTH)
@@ -26,6 +32,7 @@ static const struct ir_type *type_of(const struct ir_expr *x) {
   return x->kind == IR_VARIABLE || x->kind == IR_ELEMENT ? x->variable->type : NULL;
 }
 
+/* Formats a value of `x`, as a channel's name or a symbolic constant if its type has one. */
 const char *reason_value(struct arena *arena, const struct evaluation *e,
                          const struct ir_expr *x, int32_t value) {
   const struct ir_type *type = type_of(x);
@@ -100,6 +107,7 @@ static void add_values(struct value_list *v, const struct ir_expr *x) {
   add_values(v, ir_third(x));
 }
 
+/* Lists each variable of the expression once: "x = 1, y = 2". */
 const char *reason_values(struct arena *arena, const struct evaluation *e,
                           const struct ir_expr *x) {
   struct value_list v = {.arena = arena, .e = e, .text = ""};
@@ -132,6 +140,7 @@ static const char *parts(struct arena *arena, const struct evaluation *e,
   return v.n == 0 ? "" : arena_printf(arena, " (%s)", v.text);
 }
 
+/* Explains a comparison with a constant: "fork[right] == 0, is 1 (right = 2)". */
 static const char *compared(struct arena *arena, const struct evaluation *e,
                             const struct ir_expr *x) {
   const struct ir_expr *side = is_constant(x->b) ? x->a : x->b;
@@ -177,6 +186,7 @@ const char *reason_condition(struct arena *arena, const struct evaluation *e,
 
 /* ---- failures ---- */
 
+/* Describes a value: "x + 10 is 260 (x = 250)". NULL if it is unknown. */
 const char *reason_number(struct arena *arena, const struct evaluation *e,
                           const struct ir_expr *x) {
   const struct ir_value value = evaluate(e, x);
@@ -208,6 +218,8 @@ static const char *number_of(struct arena *arena, const struct evaluation *e,
   return arena_printf(arena, "%d", (int)evaluate(e, x).value);
 }
 
+/* Explains why evaluating the expression is a model error: "the index i is 5". NULL if it is
+ * not. */
 const char *reason_failure(struct arena *arena, const struct evaluation *e,
                            const struct ir_expr *x) {
   const struct ir_expr *failing = evaluate_failing(e, x);

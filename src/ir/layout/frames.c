@@ -12,6 +12,9 @@
  *
  * Each instance gets its own variables in the shape. They exist while the tag names its
  * template or, in a slot with one instance, while enough processes are live.
+ *
+ * A slot, unqualified, is one number in the vector. A component is a run of slots that belong
+ * together: the globals, a global channel, or a process slot.
  */
 #include "ir/ir.h"
 
@@ -395,6 +398,8 @@ static uint64_t array_slots(const struct ir_model *m) {
   return n;
 }
 
+/* Assigns templates to process slots, and places everything. False if the vector would be too
+ * long. */
 bool ir_frames(struct ir_model *m, struct ir_frames *out) {
   struct frames f = {.model = m, .arena = m->arena, .out = out, .prefix = ""};
   if (array_slots(m) > TS_MAX_BYTES || m->n_processes > IR_MAX_TEMPLATES)

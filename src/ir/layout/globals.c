@@ -48,6 +48,7 @@ static void note_write(const struct scan *s, const struct ir_process *p,
     w->value = value->value;
 }
 
+/* Embedded C may write any variable that it names (its views). */
 static void note_fragment(const struct scan *s, const struct ir_process *p,
                           const struct ir_fragment *fragment) {
   for (uint32_t i = 0; i < fragment->n_views; i++) {
@@ -85,6 +86,7 @@ bool ir_is_single(const struct ir_model *m, const struct ir_process *p) {
   return n == 1;
 }
 
+/* True for an ordinary scalar that is not the variable of a channel declaration. */
 static bool is_plain_scalar(const struct ir_model *m, const struct ir_variable *v) {
   for (uint32_t i = 0; i < m->n_channels; i++)
     if (m->channel[i]->handle == v)
@@ -92,6 +94,8 @@ static bool is_plain_scalar(const struct ir_model *m, const struct ir_variable *
   return !v->is_array && !v->is_const && !v->is_hidden && v->length == 1;
 }
 
+/* Lists the private globals with their writer's template (proctype), and the settled ones with
+ * NULL. */
 struct spawn_globals *spawn_globals(const struct ir_model *m) {
   struct scan s = {m, ARENA_ARRAY(m->arena, m->n_globals, struct writers)};
   bool *is_single = ARENA_ARRAY(m->arena, m->n_processes, bool);

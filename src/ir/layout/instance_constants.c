@@ -6,6 +6,9 @@
  * These are its process number and the local scalars that are never written after its creation,
  * typically channels and array indices passed as parameters. Their values follow from the
  * arguments of `run` (process_slots.c) and from the template's start effects.
+ *
+ * Start effects (p->start) are the initialisers that run when a process is created. A process
+ * slot lists the instances of one process number.
  */
 #include "ir/model/static_value.h"
 
@@ -43,6 +46,7 @@ static void note_write(struct instance_constants *b, const struct ir_expr *targe
     b->written[p->index][i] = true;
 }
 
+/* Embedded C may write any variable that it names (its views). */
 static void note_fragment(struct instance_constants *b, const struct ir_fragment *fragment) {
   for (uint32_t i = 0; i < fragment->n_views; i++) {
     struct ir_expr target = {.kind = IR_VARIABLE, .variable = fragment->view[i]->variable};
@@ -64,6 +68,7 @@ static void note_edge(struct instance_constants *b, const struct ir_edge *e) {
     note_write(b, e->operation->value[i]);
 }
 
+/* Finds the locals that are written after creation. The values are computed on demand. */
 struct instance_constants *instance_constants(const struct ir_model *m) {
   struct instance_constants *b = ARENA_NEW(m->arena, struct instance_constants);
   b->model = m;
@@ -140,6 +145,8 @@ static struct ir_value *compute_constants(const struct instance_constants *b,
   return value;
 }
 
+/* The value of `e` if it is constant for the instance with this process number. Without an
+ * instance, only expressions that are constant everywhere are known. */
 struct ir_value value_for(struct instance_constants *b, const struct ir_instance *instance,
                           uint32_t number, const struct ir_expr *e) {
   struct scope scope = {NULL, NULL, number};
@@ -152,6 +159,8 @@ struct ir_value value_for(struct instance_constants *b, const struct ir_instance
   return value_of(e, leaf, &scope);
 }
 
+/* The instance's own channel that `e` always denotes, because it is that channel's handle and
+ * is never assigned. Otherwise NULL. */
 const struct ir_channel *value_own_channel(struct instance_constants *b,
                                            const struct ir_instance *instance, uint32_t number,
                                            const struct ir_expr *e) {

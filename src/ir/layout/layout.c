@@ -208,6 +208,7 @@ static const struct ts_property *properties(struct layout *l) {
   return at;
 }
 
+/* The text and range of each measure, a numeric expression that searches evaluate in states. */
 static const struct ts_measure *measures(struct layout *l) {
   const struct ir_model *m = l->model;
   struct ts_measure *at = ARENA_ARRAY(l->arena, m->n_measures, struct ts_measure);
@@ -222,6 +223,7 @@ static const struct ts_measure *measures(struct layout *l) {
   return at;
 }
 
+/* The texts of the atoms, the propositions that claims test. */
 static const struct ts_atom *atoms(struct layout *l) {
   const struct ir_model *m = l->model;
   struct ts_atom *at = ARENA_ARRAY(l->arena, m->atoms.n, struct ts_atom);
@@ -289,6 +291,9 @@ static bool too_long(const struct layout *l) {
   return l->offset > TS_MAX_BYTES;
 }
 
+/* Lays out the model, records the offsets and slots in it, and returns its shape. NULL, with
+ * *why, if the vector would be too long. A DVE property process is a claim, and takes no
+ * space. */
 struct ts_shape *ir_layout(struct ir_model *m, const char **why) {
   struct layout l = {.model = m, .arena = m->arena};
   uint64_t slots, variables, components;

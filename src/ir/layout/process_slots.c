@@ -57,6 +57,8 @@ static void count_instances(struct census *l) {
   }
 }
 
+/* Lets template p occupy the slot. `argument` holds its parameters' values as far as they are
+ * known, or is NULL. */
 static void add_instance(struct ir_model *m, uint32_t slot, struct ir_process *p,
                          const struct ir_value *argument) {
   struct ir_slot *s = &m->slot[slot];
@@ -154,6 +156,9 @@ static void number_variables(const struct ir_model *m) {
       m->process[p]->variable[i]->position = i;
 }
 
+/* Fills m->slot, and sets max_slots, n_slots (those laid out now) and live_varies (processes
+ * start or end). m->active lists the initial processes. Bounds other than IR_LIVE_TIGHT track
+ * no globals; they reproduce the layout of old trails. */
 void ir_assign_slots(struct ir_model *m) {
   number_variables(m);
   uint32_t n = m->n_processes;

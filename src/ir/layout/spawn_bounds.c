@@ -13,6 +13,7 @@
 
 #include <string.h>
 
+/* Numbers the strongly connected components. Unreachable locations get CUT_NONE. */
 static void find_sccs(const struct ir_model *m, struct control_graph *c) {
   const struct ir_process *p = c->process;
   uint32_t *to = ARENA_ARRAY(m->arena, p->n_edges, uint32_t);
@@ -66,6 +67,8 @@ static uint32_t longest(const struct control_graph *c, const struct ir_edge *con
   return best[c->scc[c->process->initial]];
 }
 
+/* Sets c->runs (by component: a `run` is reachable), c->can_end (the process may terminate) and
+ * c->max_runs (by template: how often it may be run). */
 static void bounds(const struct ir_model *m, struct control_graph *c) {
   uint32_t n;
   const struct ir_edge **edge = in_order(m, c, &n);
@@ -83,6 +86,8 @@ static void bounds(const struct ir_model *m, struct control_graph *c) {
     c->max_runs[q] = longest(c, edge, n, m->process[q], best);
 }
 
+/* Analyses one template. c->edge lists its edges by source location, and c->first says where
+ * each location's begin. */
 struct control_graph *control_graph_of(const struct ir_model *m, const struct ir_process *p) {
   struct control_graph *c = ARENA_NEW(m->arena, struct control_graph);
   c->process = p;

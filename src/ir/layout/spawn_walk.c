@@ -11,6 +11,11 @@
  * Only variables that affect guards or arguments on a path to a `run` are tracked, and only
  * locations that can reach a `run` are explored. If the walk gives up, the control graph still
  * bounds the `run`s that are on no cycle (spawn_bounds.c).
+ *
+ * The result, struct spawns, gives for the k-th `run` of any path the templates that it may
+ * start and their constant arguments. IR_MAX_LIVE, the limit on live processes, also stands for
+ * "unbounded". A global is tracked if it is *private* (only this process writes it) or
+ * *settled* (it is only ever assigned one constant).
  */
 #include "ir/layout/spawn_walk.h"
 
@@ -220,6 +225,8 @@ static void add_node(struct walk *w, const struct node *n) {
 
 /* ---- runs ---- */
 
+/* Joins n values into *all, where those that differ become unknown. A NULL *all becomes a
+ * copy. */
 void spawn_join(struct arena *arena, struct ir_value **all, const struct ir_value *one,
                 uint32_t n) {
   bool first = *all == NULL;
@@ -241,6 +248,7 @@ static void note_arguments(struct walk *w, const struct node *n, const struct ir
              child->n_parameters);
 }
 
+/* Records `e` as a possible next `run` of the node, and counts it. */
 static void note_run(struct walk *w, struct node *n, const struct ir_effect *e) {
   if (n->runs >= IR_MAX_LIVE) {
     w->out->gave_up = true;
@@ -286,6 +294,8 @@ static void follow_effects(struct walk *w, struct node *n, const struct ir_edge 
   }
 }
 
+/* Adds the successor of node `number` through the edge, unless its guard is false or no `run`
+ * can follow. */
 static void follow_edge(struct walk *w, uint32_t number, const struct node *from,
                         const struct ir_edge *e, struct ir_value *scratch) {
   if (e->guard != NULL) {
@@ -386,7 +396,8 @@ static void follow_nodes(struct walk *w) {
   }
 }
 
-/* Takes the smaller of the bounds from the walk and from the control graph. */
+/* Takes the smaller of the bounds from the walk and from the control graph. Bounds other than
+ * IR_LIVE_TIGHT are looser, to reproduce the layout of old trails. */
 static void bound_runs(struct spawns *f, const struct ir_model *m) {
   for (uint32_t q = 0; q < m->n_processes; q++) {
     uint32_t seen = 0;
@@ -400,6 +411,7 @@ static void bound_runs(struct spawns *f, const struct ir_model *m) {
   }
 }
 
+/* Finds what one instance of template p may run. */
 struct spawns *spawn_analyse(const struct ir_model *m, const struct ir_process *p,
                              const struct spawn_globals *globals) {
   struct spawns *f = ARENA_NEW(m->arena, struct spawns);

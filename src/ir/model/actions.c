@@ -9,6 +9,9 @@
  * receiver in different processes is one. A pair with only one side at a committed location can
  * never fire and is omitted. Actions are numbered in the order in which the generated code
  * tries them, so events need no sorting. Models with instances form no pairs here; see ir.h.
+ *
+ * A move is one process's edge in an action. A property process is DVE's claim, and has no
+ * actions.
  */
 #include "ir/ir.h"
 
@@ -92,6 +95,7 @@ const struct ir_edge **ir_edges_in_order(struct arena *arena, const struct ir_pr
   return sorted;
 }
 
+/* By location: where its edges begin in the result of ir_edges_in_order(). */
 const uint32_t *ir_edges_first(struct arena *arena, const struct ir_process *p) {
   uint32_t *first = ARENA_ARRAY(arena, p->n_locations + (size_t)1, uint32_t);
   for (uint32_t i = 0; i < p->n_edges; i++)
@@ -161,6 +165,8 @@ static const struct ir_actions *instance_actions_of(const struct ir_model *m,
   return actions;
 }
 
+/* Lists all actions, in two passes: one counts and one stores. NULL, with *why, if there are
+ * too many. */
 const struct ir_actions *ir_actions(const struct ir_model *m, const char **why) {
   struct builder b = {.model = m};
   if (m->has_instances)

@@ -50,6 +50,8 @@ static void put_variable(struct writer *w, const struct ir_expr *e) {
   }
 }
 
+/* Prints a constant, a variable, a DVE test of a process's location (IR_AT) or a channel's
+ * length. */
 static void put_leaf(struct writer *w, const struct ir_expr *e) {
   char number[16];
   switch (e->kind) {
@@ -153,6 +155,8 @@ static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   put(w, brackets ? ")" : "");
 }
 
+/* True if part of the expression was substituted for a parameter of an inline, so that its
+ * source text would show the parameter instead. */
 bool ir_expr_has_argument(const struct ir_expr *e) {
   return e != NULL && (e->is_argument || ir_expr_has_argument(e->a) ||
                        ir_expr_has_argument(e->b) || ir_expr_has_argument(ir_third(e)));
