@@ -16,7 +16,7 @@
 /* Opens the attempt's system in the variant without dead variable reduction. */
 static bool open_unreduced(struct attempt *a, struct variants *variants, struct system *s) {
   struct variant_key key = a->variant->key;
-  key.reductions &= ~(uint32_t)IR_DEAD;
+  key.reductions &= IR_MERGE;
   key.control = 0;
   variants->ignores_deadline = true;
   a->unreduced = variants_take(variants, key, NULL);
@@ -71,7 +71,7 @@ bool replay_unreduced(struct attempt *a, struct variants *variants) {
   struct outcome *outcome = &a->outcome;
   struct search_trail *trail = &a->result.error.trail;
   struct system s = {0};
-  if (!(l->reductions & IR_DEAD) || l->model == NULL)
+  if (!(l->reductions & ~(unsigned)IR_MERGE) || l->model == NULL)
     return true;
   bool fine = open_unreduced(a, variants, &s);
   if (fine && trail->n_cycle > 0 && !can_replay(l, &s, trail))

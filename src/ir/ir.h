@@ -67,6 +67,7 @@ struct ir_model {
   unsigned checked; /* likewise: not applied, but the self-check tests their facts */
   unsigned applied; /* likewise: those that changed this model */
   enum ts_merging merging;
+  bool removes_ended;   /* the youngest process is removed at once if it is at its end */
   bool merges_unfairly; /* something was merged that TS_MERGE_FAIR would not merge */
   uint32_t n_merged;    /* edges into which a following edge was merged */
   uint32_t n_cleared;   /* effects that set dead variables to zero */
@@ -100,6 +101,7 @@ struct ir_model {
   struct ir_changes changes;
   const struct ir_trace *trace; /* with instances only; NULL: none */
   struct ir_exclusives exclusives;
+  struct ir_patch *patches;     /* what slicing has overwritten, latest first */
   struct ir_embedded *embedded; /* NULL: no embedded C */
   struct ir_claims claims;
   struct ir_names unselected; /* claims in the text that were not loaded */
@@ -162,6 +164,9 @@ bool ir_frames(struct ir_model *, struct ir_frames *);
 
 /* The writable notes of a shape under construction. The first call creates them. */
 struct ts_notes *ir_notes(const struct ir_model *, struct ts_shape *);
+
+/* Likewise the facts for the self-check of a reduction. */
+struct ts_facts *ir_facts(const struct ir_model *, struct ts_shape *);
 
 /* Lists the channels in the shape's notes, and marks the variables that hold their contents. */
 struct ts_variable;

@@ -149,21 +149,44 @@ bool native_prepare(struct ir_model *model, const struct native_options *options
 }
 
 /* Applies the requested reductions and returns the actions. Merging comes first and must not
- * depend on the resetting of dead variables, because a counterexample is replayed in a model
- * that merges but does not reset. */
-static const struct ir_actions *reduce(struct ir_model *model, const struct ts_shape *shape,
-                                       const char **why) {
-  if (model->reductions & IR_MERGE) {
+ * depend on the others, because a counterexample is replayed in a model that only merges.
+ * Slicing would lose truncations, and the code for predecessors knows neither of it nor of the
+ * priority of removals. */
+static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *shape,
+                                       const struct native_options *options, const char **why) {
+  unsigned wanted = model->reductions;
+  if (model->wants_backward)
+    wanted &= ~(unsigned)(IR_SLICE | IR_CALLS);
+  if (wanted & IR_MERGE) {
     const struct ir_actions *actions = ir_actions(model, why);
     if (actions == NULL)
       return NULL;
-    const bool merged = ir_merge(model, actions, shape);
-    if (!merged && !(model->reductions & IR_DEAD))
-      return actions;
+    ir_merge(model, actions, shape);
   }
-  if (model->reductions & IR_DEAD)
+  model->removes_ended = (wanted & IR_CALLS) && ir_may_remove_ended(model, shape);
+  if ((wanted & IR_SLICE) && !options->report_truncation)
+    ir_slice(model, shape);
+  else if (model->claims.n > 0) /* for the lassos of a sliced search */
+    ir_mark_inert(model, shape);
+  if (wanted & IR_DEAD)
     ir_clear_dead(model, shape);
+  model->applied |= (model->n_merged > 0 ? IR_MERGE : 0u) |
+                    (model->n_cleared > 0 ? IR_DEAD : 0u) |
+                    (model->removes_ended ? IR_CALLS : 0u);
   return ir_actions(model, why);
+}
+
+/* Adds the assumptions of the reduction that --check tests. */
+static void add_facts(struct ir_model *model, const struct ir_actions *actions,
+                      struct ts_shape *shape) {
+  if (model->checked & IR_MERGE)
+    ir_merge_facts(model, actions, shape);
+  if (model->checked & IR_DEAD)
+    ir_dead_facts(model, shape);
+  if (model->checked & IR_SLICE)
+    ir_slice_facts(model, shape);
+  if (model->checked & IR_CALLS)
+    ir_removal_facts(model, actions, shape);
 }
 
 /* Runs all passes in order: layout, xr and xs checks, reductions, the analyses that fill in the
@@ -181,19 +204,16 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
   if (model->embedded != NULL)
     pieces_set_offsets(model);
   ir_add_exclusive_checks(model);
-  const struct ir_actions *actions = reduce(model, shape, &failure->why);
+  const struct ir_actions *actions = reduce(model, shape, options, &failure->why);
   if (actions == NULL)
     return NULL;
-  model->applied |=
-      (model->n_merged > 0 ? IR_MERGE : 0u) | (model->n_cleared > 0 ? IR_DEAD : 0u);
-  if (model->checked & IR_MERGE)
-    ir_merge_facts(model, actions, shape);
-  if (model->checked & IR_DEAD)
-    ir_dead_facts(model, shape);
+  add_facts(model, actions, shape);
   ir_access(model, actions, shape);
   ir_explain(model, actions, shape);
   if (model->wants_control && model->embedded == NULL)
     ir_control(model, actions, shape);
+  if (model->removes_ended)
+    ir_expand_at_runs(model, shape->control);
   const char *no_predecessors = NULL;
   struct native_options all = *options;
   all.undo =

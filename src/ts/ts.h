@@ -79,6 +79,8 @@ struct ts_slot { /* one number in the state vector */
    * the sign in a signed slot. */
   uint8_t bits;
   bool is_signed;
+  /* Known to have no effect on events, faults, properties or slots without this flag. */
+  bool is_inert;
 };
 
 struct ts_component { /* the globals, a process or a buffered channel */

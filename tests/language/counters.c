@@ -141,7 +141,7 @@ static bool read_question(struct counters *c, struct diag *diag,
 
 static void make_shape(struct counters *c) {
   for (uint32_t i = 0; i < c->n; i++) {
-    c->slot[i] = (struct ts_slot){i, 0, i, 1, 8, false};
+    c->slot[i] = (struct ts_slot){i, 0, i, 1, 8, false, false};
     c->variable[i] = (struct ts_variable){.name = c->name[i],
                                           .component = i,
                                           .first_slot = i,

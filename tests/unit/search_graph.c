@@ -169,9 +169,9 @@ void graph_make(struct graph *g, enum graph_kind kind, enum graph_form form, uin
   *g = (struct graph){
       .seed = seed, .kind = kind, .nodes = nodes, .degree = degree, .truncating = TS_NONE};
   uint32_t second = form == FORM_SHORT ? 2 : 16;
-  g->slot[0] = (struct ts_slot){0, 0, 0, 2, 16, false};
-  g->slot[1] = (struct ts_slot){1, 0, second, 2, 16, false};
-  g->slot[2] = (struct ts_slot){2, 0, 56, 4, 32, false};
+  g->slot[0] = (struct ts_slot){0, 0, 0, 2, 16, false, false};
+  g->slot[1] = (struct ts_slot){1, 0, second, 2, 16, false, false};
+  g->slot[2] = (struct ts_slot){2, 0, 56, 4, 32, false, false};
   for (uint32_t i = 0; i < 3; i++)
     g->component[i] = (struct ts_component){"part", i, 1, g->slot[i].offset, g->slot[i].bytes};
   g->property[0].kind = g->property[2].kind = TS_PROPERTY_INVARIANT;

@@ -177,6 +177,14 @@ static bool is_repeated(const char *list, const char *word, const char *end) {
 }
 
 /* Parses all values of --reduce, and joins them in *text. Returns an error message, or NULL. */
+/* True if the search or a self-check relies on which actions commute. The priority that `calls`
+ * gives to removals does not show in those facts. */
+static bool uses_independence(const struct options *o, const struct search_options *search) {
+  const struct search_reduce_options *r = &search->reduce;
+  return o->value[OPTION_CHECK].given || o->value[OPTION_SELF_CHECK].given ||
+         r->secondary != NULL || (r->kind != NULL && !(r->kind->traits & REDUCTION_CHOOSES));
+}
+
 const char *reductions_read(const struct options *o, struct loaded *l,
                             struct search_options *search, const char **text) {
   uint32_t cursor = 0;
@@ -199,6 +207,10 @@ const char *reductions_read(const struct options *o, struct loaded *l,
       (search->reduce.kind != reductions_automatic() || search->reduce.secondary != NULL))
     return "--check por needs partial order reduction, without edge-lean search or sleep sets: "
            "use --reduce por or auto, or leave out --reduce";
+  if ((l->reductions & IR_CALLS) && uses_independence(o, search))
+    return "--reduce calls cannot be combined with edge-lean search, sleep sets or a "
+           "self-check: "
+           "leave out one of them";
   search->reduce.always |= checks_por;
   if (search->reduce.automatic && o->value[OPTION_QUERIES].given)
     search->reduce.kind = NULL;
@@ -246,7 +258,8 @@ void reductions_choose(struct loaded *l, struct search_options *search,
   /* These would make distinct errors equal, and have no predecessor function. */
   if (!l->is_basic && !options_keep_going(l->o) && !l->how.backward)
     for (unsigned r = IR_SLICE; r <= IR_CALLS; r *= 2)
-      choose_model_reduction(l, judged, r, 0);
+      if (r != IR_CALLS || !uses_independence(l->o, search))
+        choose_model_reduction(l, judged, r, 0);
   l->merges_unless_counted = !merges && (l->reductions & IR_MERGE);
   const rules_set before = rules_all_broken(judged);
   const bool chains = search->forget.chain;

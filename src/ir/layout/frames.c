@@ -73,7 +73,8 @@ static struct ts_variable *place(struct frames *f, const char *name, const struc
   f->offset = align(f->offset, bytes);
   for (uint32_t i = 0; i < n; i++, f->offset += bytes)
     *ARENA_PUSH(f->arena, &f->slots) = (struct ts_slot){
-        f->variables.n, i, (uint32_t)f->offset, (uint8_t)bytes, (uint8_t)bits, type->is_signed};
+        f->variables.n,  i,    (uint32_t)f->offset, (uint8_t)bytes, (uint8_t)bits,
+        type->is_signed, false};
   struct ts_variable *v = ARENA_PUSH(f->arena, &f->variables);
   *v = (struct ts_variable){.name = arena_printf(f->arena, "%s%s", f->prefix, name),
                             .component = f->component,

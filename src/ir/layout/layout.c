@@ -98,8 +98,9 @@ static struct ts_variable *place_variable(struct layout *l, const char *name,
                             .position = ir_position(span)};
   for (uint32_t i = 0; i < n; i++) {
     struct ts_slot *s = &l->slot[l->slots++];
-    *s = (struct ts_slot){l->variables,   i, (uint32_t)l->offset, (uint8_t)bytes, (uint8_t)bits,
-                          type->is_signed};
+    *s = (struct ts_slot){
+        l->variables,    i,    (uint32_t)l->offset, (uint8_t)bytes, (uint8_t)bits,
+        type->is_signed, false};
     l->offset += bytes;
   }
   l->variables++;

@@ -8,7 +8,7 @@
  */
 #include "ir/ir.h"
 
-#include "ts/ts.h"
+#include "ts/check/merge_dead.h"
 
 /* Returns the notes for writing. They live as long as the model. Casting away const is safe,
  * because a shape under construction is not yet shared. */
@@ -16,4 +16,10 @@ struct ts_notes *ir_notes(const struct ir_model *m, struct ts_shape *shape) {
   if (shape->notes == NULL)
     shape->notes = ARENA_NEW(m->arena, struct ts_notes);
   return (struct ts_notes *)(uintptr_t)shape->notes;
+}
+
+struct ts_facts *ir_facts(const struct ir_model *m, struct ts_shape *shape) {
+  if (shape->facts == NULL)
+    shape->facts = ARENA_NEW(m->arena, struct ts_facts);
+  return (struct ts_facts *)(uintptr_t)shape->facts;
 }

@@ -349,7 +349,7 @@ static void add_instances(const struct dead *d, struct dead_list *list) {
 void ir_dead_facts(struct ir_model *m, struct ts_shape *shape) {
   struct dead d;
   struct dead_list list = {0};
-  struct ts_facts *facts = ARENA_NEW(m->arena, struct ts_facts);
+  struct ts_facts *facts = ir_facts(m, shape);
   dead_open(&d, m, shape);
   for (uint32_t i = 0; i < m->n_processes; i++) {
     if (dead_begin(&d, m->process[i]) && m->has_instances)
@@ -362,9 +362,6 @@ void ir_dead_facts(struct ir_model *m, struct ts_shape *shape) {
                0, &list);
     dead_end(&d);
   }
-  if (shape->facts != NULL)
-    *facts = *shape->facts;
   facts->dead = list.at;
   facts->n_dead = list.n;
-  shape->facts = facts;
 }

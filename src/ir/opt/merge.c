@@ -402,10 +402,7 @@ static uint32_t add_local_facts(const struct ir_model *m, uint32_t number,
 void ir_merge_facts(struct ir_model *model, const struct ir_actions *actions,
                     struct ts_shape *shape) {
   struct merge m;
-  struct ts_facts *facts = ARENA_NEW(model->arena, struct ts_facts);
-  if (shape->facts != NULL)
-    *facts = *shape->facts;
-  shape->facts = facts;
+  struct ts_facts *facts = ir_facts(model, shape);
   facts->fair = model->merging == TS_MERGE_FAIR;
   if (!open_merge(&m, model, actions, shape))
     return;

@@ -8,6 +8,27 @@
  * ir_layout(). */
 void ir_unreduce(struct ir_model *);
 
+/* Saves an object of the model for ir_unreduce(), and returns it for changing in place. */
+void *ir_patch(struct ir_model *, const void *object, size_t bytes);
+
+/* Slicing (slice.c): makes the data that cannot affect a verdict, and constant locals, always
+ * zero, and gives their slots no bits. Call after ir_merge() and before ir_clear_dead(). */
+void ir_slice(struct ir_model *, struct ts_shape *);
+/* Sets is_inert in the slots that cannot affect a verdict, and changes nothing else. */
+void ir_mark_inert(const struct ir_model *, struct ts_shape *);
+/* Adds the assumptions of ir_slice() to the shape, for the self-check. */
+void ir_slice_facts(struct ir_model *, struct ts_shape *);
+
+/* True if processes are started, and removing each as soon as it ends preserves all verdicts
+ * (calls.c). Call after ir_layout() and before ir_slice(). */
+bool ir_may_remove_ended(const struct ir_model *, const struct ts_shape *);
+/* Adapts the facts for partial order reduction to that priority. NULL is allowed. */
+struct ts_control;
+void ir_expand_at_runs(const struct ir_model *, const struct ts_control *);
+/* Adds the steps that remove processes to shape->facts, for the self-check. Call after
+ * ir_actions(). */
+void ir_removal_facts(struct ir_model *, const struct ir_actions *, struct ts_shape *);
+
 /* Adds effects that set dead variables to zero (dead.c), and counts them in model->n_cleared.
  * Call after ir_layout() and ir_merge(), and before the final ir_actions(). */
 void ir_clear_dead(struct ir_model *, const struct ts_shape *);

@@ -9,6 +9,23 @@
 #include "ir/ir.h"
 #include "ir/opt/opt.h"
 
+#include <string.h>
+
+struct ir_patch {
+  struct ir_patch *earlier;
+  void *at, *old;
+  size_t bytes;
+};
+
+void *ir_patch(struct ir_model *m, const void *object, size_t bytes) {
+  struct ir_patch *patch = ARENA_NEW(m->arena, struct ir_patch);
+  *patch = (struct ir_patch){m->patches, (void *)(uintptr_t)object,
+                             ARENA_ARRAY(m->arena, bytes, uint8_t), bytes};
+  memcpy(patch->old, object, bytes);
+  m->patches = patch;
+  return patch->at;
+}
+
 static void restore(struct ir_variable *v) {
   if (v->original_initial == NULL)
     return;
@@ -21,8 +38,7 @@ static void restore(struct ir_variable *v) {
  * added to clear dead variables. */
 void ir_unreduce(struct ir_model *m) {
   m->n_merged = m->n_cleared = m->applied = 0;
-  m->merges_unfairly = false;
-  ir_remove_exclusive_checks(m);
+  m->merges_unfairly = m->removes_ended = false;
   for (uint32_t i = 0; i < m->n_globals; i++)
     restore(m->global[i]);
   for (uint32_t i = 0; i < m->n_processes; i++) {
@@ -35,4 +51,7 @@ void ir_unreduce(struct ir_model *m) {
     p->n_starts -= p->n_cleared;
     p->n_cleared = 0;
   }
+  for (; m->patches != NULL; m->patches = m->patches->earlier)
+    memcpy(m->patches->at, m->patches->old, m->patches->bytes);
+  ir_remove_exclusive_checks(m);
 }

@@ -26,8 +26,16 @@ struct walk {
   uint8_t *start, *before; /* the cycle's first state; the state before the next event */
   uint32_t start_length, before_length;
   size_t stride;
-  bool closes;
+  bool ignores_inert, closes;
 };
+
+/* Zeroes the inert slots: the data that has no effect on anything else. A cycle that changes
+ * only such data can be repeated forever. */
+static void clear_inert(const struct ts_shape *shape, uint8_t *state) {
+  for (uint32_t i = 0; i < shape->n_slots; i++)
+    if (shape->slot[i].is_inert && ts_slot_exists(shape, i, state))
+      memset(state + shape->slot[i].offset, 0, shape->slot[i].bytes);
+}
 
 /* The callback of the replay, with the state after n events. Collects the cycle's marks, and
  * notes whether the last state equals the cycle's first. */
@@ -44,15 +52,19 @@ static bool step(void *context, uint32_t n, const struct ts_edge *edge, const ui
     memcpy(k->start, state, k->stride);
     k->start_length = length;
   }
+  if (n == k->n && k->ignores_inert) {
+    clear_inert(k->ts->shape, k->start);
+    clear_inert(k->ts->shape, k->before);
+  }
   k->closes = n == k->n && n > k->n_stem && length == k->start_length &&
-              memcmp(k->start, state, length) == 0;
+              memcmp(k->start, k->before, length) == 0;
   return true;
 }
 
 /* True if the trail replays and its cycle closes with all marks. Overwrites the batch's
  * rows. */
 static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
-                      struct ts_batch *rows) {
+                      struct ts_batch *rows, bool ignores_inert) {
   const uint32_t n_marks = ts->shape->n_marks;
   const uint64_t all = bits_lowest(n_marks);
   if (n_marks == 0 || trail->n_cycle > trail->n_events)
@@ -62,7 +74,8 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
                    .n = trail->n_events,
                    .start = walk_row(rows, 0),
                    .before = walk_row(rows, 1),
-                   .stride = rows->stride};
+                   .stride = rows->stride,
+                   .ignores_inert = ignores_inert};
   return walk_replay(ts, trail, rows, step, &k) && k.closes && (k.marks & all) == all;
 }
 
@@ -73,14 +86,14 @@ bool search_trail_cycles(const struct ts *ts, const struct search_trail *trail,
   size_t bytes;
   if (!walk_open(&rows, &bytes, ts->shape, budget))
     return false;
-  const bool cycles = cycles_in(ts, trail, &rows);
+  const bool cycles = cycles_in(ts, trail, &rows, true);
   walk_close(&rows, bytes, budget);
   return cycles;
 }
 
 /* cycles_in() with the scratch rows of a running search. */
 bool worker_trail_cycles(struct worker *w, const struct search_trail *trail) {
-  return cycles_in(w->search->ts, trail, &w->walk);
+  return cycles_in(w->search->ts, trail, &w->walk, false);
 }
 
 /* Records the lasso event[0, n), whose last n_cycle events are the cycle. event[0] only names

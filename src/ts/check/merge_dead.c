@@ -12,6 +12,9 @@
  * If the *dead* variables of a state get random values, the same events must be enabled, have
  * the same faults, and lead to states that differ only in variables that are dead there.
  *
+ * For --check slice, the *inert* slots count as dead everywhere, and the constants must have
+ * their values. The test of --check calls is in removal.c.
+ *
  * The tests are simple rather than fast.
  *
  * The front end supplies the facts (ts_facts): each ts_local names local actions, and each
@@ -22,6 +25,7 @@
 #include "ts/check/merge_dead.h"
 
 #include "ts/check/checker.h"
+#include "ts/check/removal.h"
 #include "ts/forward.h"
 #include "ts/list.h"
 
@@ -39,7 +43,7 @@ struct facts {
   struct list_poll poll;
   /* Successors of the state, of one of those, and of another one for the opposite order. */
   struct list here, then, other;
-  uint8_t *altered, *left, *right;
+  uint8_t *altered, *left, *right, *copy;
   uint64_t *skip;   /* a bit per action */
   uint8_t *endless; /* a byte per statement: 1 if an event that never ends executed it */
   const struct ts_fault *failure;
@@ -80,6 +84,11 @@ static void complain(struct facts *f, const char *what, uint32_t action, const u
   snprintf(f->complaint, LENGTH, "%s: action %u (%.80s)", what, action,
            a->n_movers > 0 ? a->mover[0].text : "no mover");
   check_append_state(shape, state, f->complaint, LENGTH);
+}
+
+static void complain_of_state(struct facts *f, const char *what, const uint8_t *state) {
+  snprintf(f->complaint, LENGTH, "%s", what);
+  check_append_state(f->forward.inner->shape, state, f->complaint, LENGTH);
 }
 
 /* ---- local steps ---- */
@@ -221,8 +230,16 @@ static void check_local(struct facts *f, const struct ts_local *q, const uint8_t
 
 /* ---- dead variables ---- */
 
-/* Sets each slot of `row` that is dead in `state` to zero, or to a random value that fits it.
- * True if there is such a slot. */
+/* Sets a slot to zero, or to a random value that fits it. */
+static void overwrite(struct facts *f, uint8_t *row, const struct ts_slot *slot, bool random) {
+  uint64_t number = random ? bits_next_random(&f->random) >> 20 : 0;
+  uint32_t word = (uint32_t)(number & bits_lowest(slot->bits));
+  if (slot->is_signed && slot->bits > 0 && slot->bits < 32 && word >> (slot->bits - 1))
+    word |= UINT32_MAX << slot->bits;
+  memcpy(row + slot->offset, &word, slot->bytes);
+}
+
+/* Overwrites each slot of `row` that is dead in `state`. True if there is such a slot. */
 static bool overwrite_dead(struct facts *f, uint8_t *row, const uint8_t *state, bool random) {
   const struct ts_shape *shape = f->forward.inner->shape;
   bool any = false;
@@ -230,55 +247,100 @@ static bool overwrite_dead(struct facts *f, uint8_t *row, const uint8_t *state, 
     const struct ts_dead *u = &f->facts->dead[i];
     for (uint32_t k = 0; is_at(f, &u->at, state) && k < u->n; k++)
       for (uint32_t s = u->slots[k].first; s < u->slots[k].first + u->slots[k].n; s++) {
-        const struct ts_slot *slot = &shape->slot[s];
-        uint64_t number = random ? bits_next_random(&f->random) >> 20 : 0;
-        uint32_t word = (uint32_t)(number & bits_lowest(slot->bits));
-        if (slot->is_signed && slot->bits > 0 && slot->bits < 32 && word >> (slot->bits - 1))
-          word |= UINT32_MAX << slot->bits;
-        memcpy(row + slot->offset, &word, slot->bytes);
+        overwrite(f, row, &shape->slot[s], random);
         any = true;
       }
   }
+  for (uint32_t s = 0; f->facts->has_inert && s < shape->n_slots; s++)
+    if (shape->slot[s].is_inert && ts_slot_exists(shape, s, state)) {
+      overwrite(f, row, &shape->slot[s], random);
+      any = true;
+    }
   return any;
 }
 
 /* Copies row i of a list to `to`, with its dead slots zeroed. */
 static const uint8_t *cleared(struct facts *f, uint8_t *to, const struct list *list,
                               uint32_t i) {
-  memset(to, 0, list->batch.stride);
-  memcpy(to, list_row(list, i), list->batch.edge[i].length);
-  overwrite_dead(f, to, list_row(list, i), false);
+  ts_copy(f->forward.inner->shape, to, list_row(list, i), list->batch.edge[i].length);
+  memcpy(f->copy, to, list->batch.stride);
+  overwrite_dead(f, to, f->copy, false);
   return to;
 }
 
-/* True if successor i is the same in f->here and f->then, except in dead slots. */
-static bool same_row(struct facts *f, uint32_t i) {
-  const struct ts_edge *a = &f->here.batch.edge[i], *b = &f->then.batch.edge[i];
-  if (a->event.action != b->event.action || a->event.choice != b->event.choice ||
-      a->kind != b->kind || (a->kind != TS_FINE && a->fault != b->fault))
+/* True if row i of one list and row k of the other have the same action and fault, and differ
+ * only in dead slots. */
+static bool same_row(struct facts *f, const struct list *x, uint32_t i, const struct list *y,
+                     uint32_t k) {
+  const struct ts_edge *a = &x->batch.edge[i], *b = &y->batch.edge[k];
+  if (a->event.action != b->event.action || a->kind != b->kind ||
+      (a->kind != TS_FINE && a->fault != b->fault))
     return false;
   return a->kind == TS_MODEL_ERROR ||
          (a->length == b->length &&
-          memcmp(cleared(f, f->left, &f->here, i), cleared(f, f->right, &f->then, i),
-                 f->here.batch.stride) == 0);
+          memcmp(cleared(f, f->left, x, i), cleared(f, f->right, y, k), x->batch.stride) == 0);
 }
 
-/* Gives the dead slots random values, and compares the successors with the original ones. */
+/* Complains of a row of x that y lacks. The lists may differ in repetitions, because a loop in
+ * an atomic sequence ends when the whole state repeats. */
+static void find_missing(struct facts *f, const struct list *x, const struct list *y,
+                         const uint8_t *state) {
+  for (uint32_t i = 0; i < x->batch.n && f->complaint[0] == '\0'; i++) {
+    uint32_t tried = 0;
+    while (tried < y->batch.n && !same_row(f, x, i, y, (i + tried) % y->batch.n))
+      tried++;
+    if (tried == y->batch.n)
+      complain(f, "a variable that is said to be dead makes a difference to",
+               x->batch.edge[i].event.action, state);
+  }
+}
+
+/* Gives the dead slots random values, and compares the properties and the successors with the
+ * original ones. */
 static void check_dead(struct facts *f, const uint8_t *state, uint32_t length) {
-  const size_t stride = f->here.batch.stride;
-  memset(f->altered, 0, stride);
-  memcpy(f->altered, state, length);
-  if (!overwrite_dead(f, f->altered, state, true) || !fill(f, &f->then, f->altered, length))
+  const struct ts *inner = f->forward.inner;
+  ts_copy(inner->shape, f->altered, state, length);
+  ts_copy(inner->shape, f->copy, state, length);
+  if (!overwrite_dead(f, f->altered, f->copy, true) || !fill(f, &f->then, f->altered, length))
     return;
   f->tested++;
-  uint32_t n = f->here.batch.n < f->then.batch.n ? f->here.batch.n : f->then.batch.n, i = 0;
-  while (i < n && same_row(f, i))
-    i++;
-  if (i < f->here.batch.n || i < f->then.batch.n) {
-    const struct list *list = i < f->here.batch.n ? &f->here : &f->then;
-    complain(f, "a variable that is said to be dead makes a difference to",
-             list->batch.edge[i].event.action, state);
+  if (!removal_same_labels(inner, &(struct removal_side){f->copy, length, NULL},
+                           &(struct removal_side){f->altered, length, NULL}))
+    complain_of_state(f, "a variable that is said to be dead makes a difference to a property",
+                      state);
+  find_missing(f, &f->here, &f->then, state);
+  find_missing(f, &f->then, &f->here, state);
+}
+
+/* ---- constants and ended processes ---- */
+
+static void check_constants(struct facts *f, const uint8_t *state, uint32_t length) {
+  const struct ts_shape *shape = f->forward.inner->shape;
+  ts_copy(shape, f->copy, state, length);
+  for (uint32_t i = 0; i < f->facts->n_constants; i++) {
+    const struct ts_constant *c = &f->facts->constant[i];
+    if (!ts_slot_exists(shape, c->slot, f->copy))
+      continue;
+    f->tested++;
+    if (value(f, c->slot, f->copy) != c->value)
+      complain_of_state(f, "a variable that is said to be constant has another value", state);
   }
+}
+
+/* Tests a state in which a process can be removed, and something else can happen instead. */
+static void check_removal(struct facts *f, const uint8_t *state, uint32_t length) {
+  const struct ts *inner = f->forward.inner;
+  if (f->here.batch.n < 2 || !f->facts->removes[f->here.batch.edge[0].event.action])
+    return;
+  ts_copy(inner->shape, f->left, state, length);
+  ts_copy(inner->shape, f->right, state, length);
+  struct removal_walk walk = {
+      inner, {f->left, length, &f->then}, {f->right, length, &f->other}, &f->random};
+  const enum removal_result result = removal_compare(&walk);
+  f->tested += result != REMOVAL_UNTESTED;
+  f->short_of_memory |= result == REMOVAL_UNTESTED;
+  if (result == REMOVAL_DIFFERS)
+    complain_of_state(f, "it makes a difference when an ended process is removed", state);
 }
 
 /* ---- the decorator ---- */
@@ -289,8 +351,12 @@ static void check_state(struct facts *f, const uint8_t *state, uint32_t length) 
   for (uint32_t i = 0; i < f->facts->n_local && f->complaint[0] == '\0'; i++)
     if (is_at(f, &f->facts->local[i].at, state))
       check_local(f, &f->facts->local[i], state, length);
-  if (f->facts->n_dead > 0 && f->complaint[0] == '\0')
+  if ((f->facts->n_dead > 0 || f->facts->has_inert) && f->complaint[0] == '\0')
     check_dead(f, state, length);
+  if (f->facts->n_constants > 0 && f->complaint[0] == '\0')
+    check_constants(f, state, length);
+  if (f->facts->removes != NULL && f->complaint[0] == '\0')
+    check_removal(f, state, length);
 }
 
 /* The model's successors(), preceded by the tests in the first call for a state (cursor {0,
@@ -322,7 +388,7 @@ struct ts *ts_facts_open(const struct ts *inner, struct budget *budget) {
   f->facts = inner->shape->facts;
   f->budget = budget;
   f->random = SEED;
-  f->altered = budget_alloc(budget, BUDGET_OTHER, 3 * stride);
+  f->altered = budget_alloc(budget, BUDGET_OTHER, 4 * stride);
   f->skip = budget_alloc(budget, BUDGET_OTHER, skip_bytes(inner->shape));
   f->endless = budget_alloc(budget, BUDGET_OTHER, endless_bytes(inner->shape));
   bool fine = list_open(&f->here, inner->shape, LIST, budget) && f->altered != NULL &&
@@ -331,6 +397,7 @@ struct ts *ts_facts_open(const struct ts *inner, struct budget *budget) {
   if (list_open(&f->other, inner->shape, LIST, budget) && fine) {
     f->left = f->altered + stride;
     f->right = f->left + stride;
+    f->copy = f->right + stride;
     return &f->forward.ts;
   }
   ts_facts_close(&f->forward.ts);
@@ -366,6 +433,6 @@ void ts_facts_close(struct ts *ts) {
   list_free(&f->here);
   list_free(&f->then);
   list_free(&f->other);
-  budget_free(f->budget, BUDGET_OTHER, f->altered, f->altered == NULL ? 0 : 3 * stride);
+  budget_free(f->budget, BUDGET_OTHER, f->altered, f->altered == NULL ? 0 : 4 * stride);
   budget_free(f->budget, BUDGET_OTHER, f, sizeof *f);
 }

@@ -35,11 +35,21 @@ struct ts_dead {
   uint32_t n;
 };
 
+/* While the slot's variable exists, it has this value. */
+struct ts_constant {
+  uint32_t slot;
+  int32_t value;
+};
+
 struct ts_facts {
   const struct ts_local *local;
   const struct ts_dead *dead;
-  uint32_t n_local, n_dead;
-  bool fair; /* local steps do not change which other processes are enabled */
+  const struct ts_constant *constant;
+  /* By action: it removes an ended process, which may be done at once. NULL: none may. */
+  const bool *removes;
+  uint32_t n_local, n_dead, n_constants;
+  bool has_inert; /* the slots with is_inert are dead everywhere */
+  bool fair;      /* local steps do not change which other processes are enabled */
 };
 
 /* The shape of the inner ts must have facts, and the ts must outlive the result. NULL if the

@@ -198,6 +198,22 @@ static void print_all_moves(struct emit *e, bool has_first) {
     emit_line(e, "default:\n    break;\n  }");
 }
 
+static void mark_removable(const struct ir_process *p, bool *flag) {
+  for (uint32_t i = 0; i < p->n_edges; i++)
+    flag[p->edge[i].from] |= (p->edge[i].flags & IR_ENDS) != 0;
+}
+
+/* Prints the priority of removals (ir/opt/calls.c): if the youngest process is at its end, no
+ * other moves. */
+static void print_removal(struct emit *e) {
+  emit_flags(e, "removable", mark_removable);
+  emit_line(e, "const int32_t last = (int32_t)LIVE(state) - 1;");
+  emit_line(e, "if (last >= 0 && removable[removable_first[template_of(state, last)] +");
+  emit_line(e, "                           location_of(state, last) - 1])");
+  emit_line(e, "  n = move(&run, state, n, (uint32_t)last), run.any = 1;");
+  emit_line(e, "else");
+}
+
 /* Prints look(), the body of successors(). It reports executability separately, because an
  * endless atomic sequence has no successor. *any is 1 if something was executable, and 2 if
  * only `timeout` made it so. */
@@ -242,6 +258,8 @@ static void print_successors(struct emit *e) {
   emit_line(e, "if (skip && !cursor->action && !cursor->choice && !out->trace)");
   emit_line(e, "  run.sieve = out->capacity;");
   bool has_first = print_first(e, timeout);
+  if (e->model->removes_ended)
+    print_removal(e);
   print_all_moves(e, has_first);
   if (timeout) {
     emit_line(e, "if (n == out->n && !run.any) {");
@@ -370,7 +388,7 @@ void emit_next_state(struct emit *e) {
 /* Prints the helpers that the code uses: move() runs the steps of one process, for atomic
  * sequences and probes, and receive() offers it a rendezvous message. */
 void emit_next_state_helpers(struct emit *e) {
-  if (e->helpers & (EMIT_RUNS | EMIT_PROBES))
+  if ((e->helpers & (EMIT_RUNS | EMIT_PROBES)) || e->model->removes_ended)
     print_dispatch(e, "move", "process", NULL);
   if (e->helpers & EMIT_HANDSHAKES)
     print_dispatch(e, "receive", "take", may_receive);

@@ -1,0 +1,81 @@
+/* visit.c - calls a function for each node of a model's expressions.
+ *
+ * Static analyses use this to find all uses of a variable or construct. A template is a
+ * proctype. Its edges are its statements, each with a guard, a channel operation and effects,
+ * and its start effects initialise the local variables. Observers are the expressions that are
+ * evaluated outside the processes, such as invariants and the propositions (atoms) of claims.
+ */
+#include "ir/model/visit.h"
+
+static void visit_operation(const struct ir_operation *, const struct ir_visitor *);
+
+static void visit(struct ir_expr *e, const struct ir_visitor *v) {
+  if (e == NULL)
+    return;
+  v->node(v->context, e);
+  visit_operation(ir_polled(e), v);
+  visit(e->a, v);
+  visit(e->b, v);
+  if (e->kind == IR_COND)
+    visit(e->c, v);
+}
+
+void ir_visit_expr(const struct ir_expr *e, const struct ir_visitor *v) {
+  visit((struct ir_expr *)(uintptr_t)e, v);
+}
+
+static void visit_list(struct ir_expr *const *list, uint32_t n, const struct ir_visitor *v) {
+  for (uint32_t i = 0; i < n; i++)
+    visit(list[i], v);
+}
+
+static void visit_operation(const struct ir_operation *o, const struct ir_visitor *v) {
+  if (o == NULL)
+    return;
+  visit(o->channel, v);
+  visit_list(o->value, o->n_values, v);
+}
+
+static void visit_effects(const struct ir_effect *effect, uint32_t n,
+                          const struct ir_visitor *v) {
+  for (uint32_t i = 0; i < n; i++) {
+    visit(effect[i].target, v);
+    visit(effect[i].value, v);
+    visit_list(effect[i].argument, effect[i].n_arguments, v);
+  }
+}
+
+void ir_visit_process(const struct ir_process *p, const struct ir_visitor *v) {
+  visit(p->provided, v);
+  visit_effects(p->start, p->n_starts, v);
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *e = &p->edge[i];
+    visit(e->guard, v);
+    visit_list(e->value, e->n_values, v);
+    visit_operation(e->operation, v);
+    visit_effects(e->effect, e->n_effects, v);
+  }
+}
+
+/* A measure is an expression that the user wants evaluated in each state, and a change is an
+ * assignment that a claim makes to its own variables. */
+void ir_visit_observers(const struct ir_model *m, const struct ir_visitor *v) {
+  for (uint32_t i = 0; i < m->n_properties; i++)
+    visit(m->property[i].condition, v);
+  for (uint32_t i = 0; i < m->atoms.n; i++)
+    visit(m->atoms.at[i].condition, v);
+  for (uint32_t i = 0; i < m->n_measures; i++)
+    visit(m->measure[i].value, v);
+  for (uint32_t i = 0; i < m->changes.n; i++)
+    visit_effects(m->changes.at[i].effect, m->changes.at[i].n_effects, v);
+  for (uint32_t i = 0; m->trace != NULL && i < m->trace->n_edges; i++)
+    visit_list(m->trace->edge[i].value, m->trace->edge[i].n_values, v);
+  for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
+    ir_visit_expr(m->exclusives.claim.at[i].channel, v);
+}
+
+void ir_visit_model(const struct ir_model *m, const struct ir_visitor *v) {
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    ir_visit_process(m->process[i], v);
+  ir_visit_observers(m, v);
+}

@@ -1,0 +1,220 @@
+/* calls.c - decides whether a Promela process may be removed as soon as it reaches its end.
+ *
+ * Only the youngest process can be removed. If another is started first, an ended process stays
+ * below it, so a model that uses `run` for calls has a state for each subset of the ended ones.
+ * That matters only if the model can notice an ended process, or the numbers of the processes
+ * and channels above it. This file looks for every way to do so. If there is none, the
+ * generated code gives removal priority over all other steps. See docs/methods/calls.md.
+ *
+ * A template is a proctype, an edge is a statement, and the edge with IR_ENDS removes its
+ * process. An instance is a template with one process number.
+ */
+#include "ir/opt/opt.h"
+#include "ir/opt/relevance.h"
+
+#include "ir/model/visit.h"
+#include "ts/check/merge_dead.h"
+#include "ts/control.h"
+
+struct calls {
+  const struct ir_model *model;
+  bool *is_run; /* by template */
+  bool is_noticed;
+  uint32_t n_global_channels;
+  /* Occurrences of local channel variables, minus those that are known to be harmless. */
+  int64_t other_uses;
+};
+
+/* ---- processes ---- */
+
+static void find_runs(struct calls *c) {
+  const struct ir_model *m = c->model;
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    for (uint32_t k = 0; k < m->process[i]->n_edges; k++)
+      for (uint32_t j = 0; j < m->process[i]->edge[k].n_effects; j++) {
+        const struct ir_effect *e = &m->process[i]->edge[k].effect[j];
+        c->is_noticed |= e->kind == IR_SET_PRIORITY;
+        if (e->kind == IR_RUN)
+          c->is_run[e->process->index] = true;
+      }
+}
+
+/* True if a process at this location can be removed. */
+static bool is_end(const struct ir_process *p, uint32_t location) {
+  for (uint32_t i = 0; i < p->n_edges; i++)
+    if (p->edge[i].from == location && (p->edge[i].flags & IR_ENDS))
+      return true;
+  return false;
+}
+
+/* True if an ended process can only be removed, and has no effect until then. */
+static bool ends_quietly(const struct ir_model *m, const struct ir_process *p) {
+  bool is_quiet = p->provided == NULL;
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *end = &p->edge[i];
+    if (!(end->flags & IR_ENDS))
+      continue;
+    is_quiet &= end->guard == NULL &&
+                !(p->location[end->from].flags & (IR_ACCEPTING | IR_PROGRESS | IR_IN_DSTEP));
+    for (uint32_t k = 0; k < p->n_edges; k++)
+      is_quiet &= k == i || p->edge[k].from != end->from;
+  }
+  for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
+    is_quiet &= m->exclusives.claim.at[i].process != p;
+  for (uint32_t i = 0; i < m->n_channels && m->end_needs_empty; i++)
+    is_quiet &= m->channel[i]->owner != p;
+  return is_quiet;
+}
+
+/* Looks for expressions whose value depends on ended processes or on process numbers. A remote
+ * reference is harmless if it names an initial process, and cannot tell its end from its
+ * absence. STUCK is `timeout` in a claim, which a pending removal makes false. */
+static void find_observer(void *context, struct ir_expr *e) {
+  struct calls *c = context;
+  const enum ir_expr_kind kind = e->kind;
+  if (kind == IR_FOREIGN || kind == IR_NUMBER || kind == IR_ALIVE || kind == IR_LOCATED)
+    c->is_noticed |=
+        c->is_run[e->process->index] ||
+        (kind == IR_LOCATED ? is_end(e->process, e->location) : e->process->can_end);
+  c->is_noticed |= kind == IR_LIVE || kind == IR_LAST || kind == IR_PC_VALUE ||
+                   kind == IR_ENABLED || kind == IR_STUCK || kind == IR_PRIORITY;
+}
+
+/* ---- channels ---- */
+
+static bool is_channel_variable(const struct ir_expr *e) {
+  return (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT) && e->variable->type->is_channel;
+}
+
+/* Accepts e where a channel is needed. It must be a channel variable or a global channel, since
+ * any other number might denote a local one. */
+static void use_as_channel(struct calls *c, const struct ir_expr *e) {
+  e = e->kind == IR_EXCLUSIVE ? e->a : e;
+  const struct ir_range range = ir_range(e);
+  if (!is_channel_variable(e)) {
+    c->is_noticed |= range.low < 0 || (uint32_t)range.high > c->n_global_channels;
+    return;
+  }
+  const struct ir_variable *v = e->variable;
+  c->other_uses -= v->owner != NULL;
+  for (uint32_t k = 0; v->initial != NULL && k < v->length; k++)
+    c->is_noticed |= (uint32_t)v->initial[k] > c->n_global_channels;
+}
+
+static void count_use(void *context, struct ir_expr *e) {
+  struct calls *c = context;
+  c->other_uses += is_channel_variable(e) && e->variable->owner != NULL;
+  if (e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE)
+    use_as_channel(c, e->a);
+  if (e->kind == IR_POLL)
+    use_as_channel(c, e->operation->channel);
+}
+
+/* Accepts the channels that are printed, copied to a local variable or passed to a new
+ * process. */
+static void copy_channels(struct calls *c, const struct ir_effect *effect, uint32_t n) {
+  for (uint32_t i = 0; i < n; i++) {
+    const struct ir_effect *e = &effect[i];
+    if (e->target != NULL && is_channel_variable(e->target)) {
+      c->is_noticed |= e->kind != IR_ASSIGN || e->target->variable->owner == NULL;
+      use_as_channel(c, e->target);
+      use_as_channel(c, e->kind == IR_ASSIGN ? e->value : e->target);
+    }
+    for (uint32_t k = 0; k < e->n_arguments; k++)
+      if (e->kind == IR_RUN
+              ? k < e->process->n_parameters && e->process->variable[k]->type->is_channel
+              : e->kind == IR_PRINT && is_channel_variable(e->argument[k]))
+        use_as_channel(c, e->argument[k]);
+  }
+}
+
+static void use_channels(struct calls *c, const struct ir_process *p) {
+  copy_channels(c, p->start, p->n_starts);
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_operation *o = p->edge[i].operation;
+    copy_channels(c, p->edge[i].effect, p->edge[i].n_effects);
+    if (o != NULL)
+      use_as_channel(c, o->channel);
+    for (uint32_t k = 0; o != NULL && !o->is_send && k < o->n_values; k++)
+      c->is_noticed |= is_channel_variable(o->value[k]);
+  }
+}
+
+/* True if the numbers of local channels are only ever used to name them, and reach only their
+ * owners and the processes that these start, which are removed first. */
+static bool channels_stay_local(struct calls *c) {
+  const struct ir_model *m = c->model;
+  for (uint32_t i = 0; i < m->n_channels; i++)
+    c->n_global_channels += m->channel[i]->owner == NULL;
+  ir_visit_model(m, &(struct ir_visitor){count_use, c});
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    use_channels(c, m->process[i]);
+  for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
+    use_as_channel(c, m->exclusives.claim.at[i].channel);
+  return c->other_uses == 0 && !c->is_noticed && m->trace == NULL;
+}
+
+/* True if no channel's number or lifetime depends on when processes are removed. Process 0 is
+ * removed only after all others. */
+static bool channels_are_fixed(const struct calls *c) {
+  const struct ir_model *m = c->model;
+  for (uint32_t i = 0; i < m->n_channels; i++) {
+    const struct ir_process *p = m->channel[i]->owner;
+    if (p != NULL && p->n_instances > 0 &&
+        (c->is_run[p->index] || (p->can_end && (p->n_instances > 1 || m->active[0] != p))))
+      return false;
+  }
+  return true;
+}
+
+/* ---- the decision ---- */
+
+/* Under fairness, the priority would make other processes look disabled. */
+bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape) {
+  if (!m->has_instances || m->n_active == 0 || m->embedded != NULL || m->uses_priority ||
+      m->uses_last || m->merging != TS_MERGE_DEFAULT)
+    return false;
+  struct calls c = {.model = m, .is_run = ARENA_ARRAY(m->arena, m->n_processes, bool)};
+  bool is_useful = false;
+  find_runs(&c);
+  for (uint32_t i = 0; i < m->n_processes; i++) {
+    const struct ir_process *p = m->process[i];
+    is_useful |= c.is_run[i] && p->can_end;
+    c.is_noticed |= p->can_end && !ends_quietly(m, p);
+  }
+  for (uint32_t i = 0; i < m->claims.n; i++)
+    c.is_noticed |= !m->claims.at[i].stutter_invariant;
+  if (!is_useful)
+    return false;
+  ir_visit_model(m, &(struct ir_visitor){find_observer, &c});
+  if (c.is_noticed || !(channels_are_fixed(&c) || channels_stay_local(&c)))
+    return false;
+  const struct relevance *relevance = relevance_find(m, shape);
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    if (c.is_run[i] && relevance_of_number(relevance, m->process[i]))
+      return false;
+  return true;
+}
+
+/* A state with a pending removal has one event, so partial order reduction takes it for fully
+ * expanded although the other processes did not move. A cycle through such states starts a
+ * process, so that step is made to force a full expansion. */
+void ir_expand_at_runs(const struct ir_model *m, const struct ts_control *control) {
+  if (control == NULL || (m->max_slots < IR_MAX_LIVE && m->slots_limit == NULL))
+    return; /* the number of runs is bounded */
+  struct ts_step *step = (struct ts_step *)(uintptr_t)control->step;
+  for (uint32_t i = 0; i < control->n_steps; i++)
+    if (control->starts.start[i + 1] > control->starts.start[i])
+      step[i].flags |= TS_STEP_GLOBAL;
+}
+
+void ir_removal_facts(struct ir_model *m, const struct ir_actions *actions,
+                      struct ts_shape *shape) {
+  struct ts_facts *facts = ir_facts(m, shape);
+  if (!ir_may_remove_ended(m, shape))
+    return;
+  bool *removes = ARENA_ARRAY(m->arena, actions->n, bool);
+  for (uint32_t i = 0; i < actions->n; i++)
+    removes[i] = (actions->at[i].move->edge->flags & IR_ENDS) != 0;
+  facts->removes = removes;
+}

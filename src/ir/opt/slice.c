@@ -1,0 +1,253 @@
+/* slice.c - slicing: removes the data that cannot affect a verdict.
+ *
+ * relevance.c finds the variables, array elements and message fields that no guard, assertion,
+ * property or model error depends on. This file makes them always zero, so that states which
+ * differ only in them become one. Their slots (numbers in the state vector) get no bits, and so
+ * take no space in a stored state. See docs/methods/slicing.md.
+ *
+ * The layout, the statements (edges) and the model errors keep their numbers, so that a
+ * counterexample replays in the unsliced model. An expression that may raise a model error is
+ * therefore still evaluated, and only its value is discarded.
+ *
+ * A template is a proctype, and an instance is a template with one process number.
+ */
+#include "ir/opt/constants.h"
+#include "ir/opt/opt.h"
+
+#include "ir/model/variable_uses.h"
+#include "ts/check/merge_dead.h"
+
+struct slicer {
+  struct ir_model *model;
+  const struct relevance *relevance;
+};
+
+/* ---- expressions ---- */
+
+static struct ir_expr *node(const struct slicer *s, enum ir_expr_kind kind, struct ir_expr *a,
+                            struct ir_expr *b) {
+  struct ir_expr *e = ARENA_NEW(s->model->arena, struct ir_expr);
+  *e = (struct ir_expr){.kind = kind, .a = a, .b = b};
+  if (a != NULL)
+    e->span = a->span;
+  return e;
+}
+
+static struct ir_expr *number(const struct slicer *s, uint32_t value) {
+  struct ir_expr *e = node(s, IR_CONST, NULL, NULL);
+  e->value = (int32_t)value;
+  return e;
+}
+
+/* An expression with the value 0 and the model errors of e. */
+static struct ir_expr *zeroed(const struct slicer *s, struct ir_expr *e) {
+  return ir_may_fail(e) ? node(s, IR_BAND, e, number(s, 0)) : number(s, 0);
+}
+
+/* e if the index is in the set of elements, and else 0: e & -(elements >> (index & 31) & 1). */
+static struct ir_expr *masked(const struct slicer *s, struct ir_expr *e, uint32_t elements,
+                              struct ir_expr *index) {
+  struct ir_expr *shift = node(s, IR_BAND, index, number(s, RELEVANCE_MAX_ELEMENTS - 1));
+  struct ir_expr *bit =
+      node(s, IR_BAND, node(s, IR_SHR, number(s, elements), shift), number(s, 1));
+  return node(s, IR_BAND, e, node(s, IR_NEG, bit, NULL));
+}
+
+/* True if an assignment to the target has no relevant effect, and cannot fail. */
+static bool is_needless(const struct slicer *s, const struct ir_expr *target) {
+  uint32_t elements;
+  const struct ir_variable *v = relevance_target(target, &elements);
+  return (relevance_of(s->relevance, v) & elements) == 0 && !ir_may_fail(target);
+}
+
+/* Replaces an entry of a list of expressions. */
+static void set_entry(const struct slicer *s, struct ir_expr *const *entry, struct ir_expr *e) {
+  *(struct ir_expr **)ir_patch(s->model, (const void *)entry, sizeof(struct ir_expr *)) = e;
+}
+
+/* ---- statements ---- */
+
+static void slice_run(const struct slicer *s, const struct ir_effect *run) {
+  const struct ir_process *p = run->process;
+  for (uint32_t i = 0; i < run->n_arguments && i < p->n_parameters; i++)
+    if (relevance_of(s->relevance, p->variable[i]) == 0)
+      set_entry(s, &run->argument[i], zeroed(s, run->argument[i]));
+  if (run->target != NULL && is_needless(s, run->target))
+    set_entry(s, &run->target, NULL);
+}
+
+/* Returns false if the effect can be left out. */
+static bool slice_effect(const struct slicer *s, const struct ir_effect *e) {
+  if (e->kind == IR_RUN)
+    slice_run(s, e);
+  if (e->kind != IR_ASSIGN)
+    return true;
+  if (is_needless(s, e->target) && !ir_may_fail(e->value))
+    return false;
+  uint32_t elements;
+  const uint32_t relevant = relevance_of(s->relevance, relevance_target(e->target, &elements));
+  if ((relevant & elements) == 0)
+    set_entry(s, &e->value, zeroed(s, e->value));
+  else if ((relevant & elements) != elements)
+    set_entry(s, &e->value, masked(s, e->value, relevant, e->target->a));
+  return true;
+}
+
+/* Slices a list of effects, which other edges may share, so a shorter list is a copy. */
+static void slice_effects(const struct slicer *s, const struct ir_effect *const *list,
+                          const uint32_t *n) {
+  struct ir_effect *kept = NULL;
+  uint32_t n_kept = 0;
+  for (uint32_t i = 0; i < *n; i++) {
+    if (slice_effect(s, &(*list)[i])) {
+      if (kept != NULL)
+        kept[n_kept] = (*list)[i];
+      n_kept++;
+    } else if (kept == NULL) {
+      kept = ARENA_ARRAY(s->model->arena, *n, struct ir_effect);
+      for (uint32_t k = 0; k < i; k++)
+        kept[k] = (*list)[k];
+    }
+  }
+  if (kept == NULL)
+    return;
+  *(const struct ir_effect **)ir_patch(s->model, (const void *)list, sizeof(void *)) = kept;
+  *(uint32_t *)ir_patch(s->model, n, sizeof *n) = n_kept;
+}
+
+/* Sends zero in the fields that are not relevant. A receive in Promela discards what is not
+ * needed; one in DVE has no way to, and stores the zero. */
+static void slice_message(const struct slicer *s, const struct ir_channel *c, bool is_send,
+                          struct ir_expr *const *value, uint32_t n) {
+  for (uint32_t i = 0; i < n; i++) {
+    const enum ir_expr_kind kind = value[i]->kind;
+    if (is_send && !relevance_of_field(s->relevance, c, i))
+      set_entry(s, &value[i], zeroed(s, value[i]));
+    else if (!is_send && s->model->has_instances &&
+             (kind == IR_VARIABLE || kind == IR_ELEMENT) && is_needless(s, value[i]))
+      set_entry(s, &value[i], node(s, IR_DROP, NULL, NULL));
+  }
+}
+
+static void slice_process(const struct slicer *s, const struct ir_process *p) {
+  slice_effects(s, &p->start, &p->n_starts);
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *e = &p->edge[i];
+    const struct ir_operation *o = e->operation;
+    const struct ir_channel *c = relevance_channel(s->relevance, p, i);
+    if (c != NULL && o != NULL)
+      slice_message(s, c, o->is_send, o->value, o->n_values);
+    else if (c != NULL)
+      slice_message(s, c, e->sync == IR_SEND, e->value, e->n_values);
+    slice_effects(s, &e->effect, &e->n_effects);
+  }
+}
+
+/* ---- variables ---- */
+
+static void slice_initial(const struct slicer *s, const struct ir_variable *v) {
+  const uint32_t relevant = relevance_of(s->relevance, v);
+  if (v->initial == NULL || relevant == UINT32_MAX)
+    return;
+  int32_t *initial = ARENA_ARRAY(s->model->arena, v->length, int32_t);
+  for (uint32_t i = 0; i < v->length; i++)
+    initial[i] = relevance_has(relevant, i) ? v->initial[i] : 0;
+  *(const int32_t **)ir_patch(s->model, (const void *)&v->initial, sizeof(void *)) = initial;
+}
+
+/* Later analyses must not rely on the values of arguments that are no longer passed. */
+static void zero_arguments(const struct slicer *s, struct ir_instance *instance) {
+  const struct ir_process *p = instance->process;
+  if (instance->argument == NULL)
+    return;
+  struct ir_value *argument = ARENA_ARRAY(s->model->arena, p->n_parameters, struct ir_value);
+  for (uint32_t i = 0; i < p->n_parameters; i++)
+    argument[i] = relevance_of(s->relevance, p->variable[i]) != 0 ? instance->argument[i]
+                                                                  : (struct ir_value){0, true};
+  instance->argument = argument;
+}
+
+/* Flags the slots that are not relevant among those of one process, or of the globals if
+ * `owner` is NULL. `slot` is shifted by the distance from the template's first instance. */
+static void mark_owned(const struct ir_model *m, const struct relevance *r,
+                       const struct ir_process *owner, struct ts_slot *slot) {
+  for (uint32_t i = 0; i < (owner != NULL ? owner->n_variables : m->n_globals); i++) {
+    const struct ir_variable *v = owner != NULL ? owner->variable[i] : m->global[i];
+    const uint32_t relevant = relevance_of(r, v);
+    for (uint32_t k = 0; uses_in_vector(m, v) && k < v->length; k++)
+      slot[v->first_slot + k].is_inert = !relevance_has(relevant, k);
+  }
+  for (uint32_t i = 0; i < m->n_channels; i++) {
+    const struct ir_channel *c = m->channel[i];
+    for (uint32_t f = 0; c->owner == owner && f < c->n_fields; f++)
+      for (uint32_t k = 0; k < c->capacity; k++)
+        slot[ir_channel_cell(c, k, f).slot].is_inert = !relevance_of_field(r, c, f);
+  }
+}
+
+static struct ts_slot *mark_slots(const struct ir_model *m, const struct relevance *r,
+                                  struct ts_shape *shape) {
+  struct ts_slot *slot = (struct ts_slot *)(uintptr_t)shape->slot;
+  mark_owned(m, r, NULL, slot);
+  for (uint32_t i = 0; i < m->n_processes && !m->has_instances; i++)
+    mark_owned(m, r, m->process[i], slot);
+  for (uint32_t i = 0; i < m->n_slots && m->has_instances; i++)
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++) {
+      const struct ir_instance *instance = &m->slot[i].instance[k];
+      mark_owned(m, r, instance->process,
+                 slot + (instance->first_slot - instance->process->frame_slot));
+    }
+  return slot;
+}
+
+/* ---- the pass ---- */
+
+/* In a synchronous system, two writes to one variable are a model error, whatever the
+ * values. */
+static bool may_slice(const struct ir_model *m) {
+  return m->embedded == NULL && !m->synchronous;
+}
+
+void ir_slice(struct ir_model *m, struct ts_shape *shape) {
+  if (!may_slice(m))
+    return;
+  struct relevance *relevance = relevance_find(m, shape);
+  const struct slicer s = {m, relevance};
+  if (m->has_instances)
+    constants_replace(m, relevance);
+  for (uint32_t i = 0; i < m->n_globals; i++)
+    slice_initial(&s, m->global[i]);
+  for (uint32_t i = 0; i < m->n_processes; i++) {
+    const struct ir_process *p = m->process[i];
+    if (p->is_property || (m->has_instances && p->n_instances == 0))
+      continue;
+    for (uint32_t k = 0; k < p->n_variables; k++)
+      slice_initial(&s, p->variable[k]);
+    slice_process(&s, p);
+  }
+  for (uint32_t i = 0; i < m->n_slots && m->has_instances; i++)
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
+      zero_arguments(&s, &m->slot[i].instance[k]);
+  struct ts_slot *slot = mark_slots(m, relevance, shape);
+  for (uint32_t i = 0; i < shape->n_slots; i++)
+    if (slot[i].is_inert && slot[i].bits > 0) {
+      slot[i].bits = 0;
+      m->applied |= IR_SLICE;
+    }
+}
+
+void ir_mark_inert(const struct ir_model *m, struct ts_shape *shape) {
+  if (may_slice(m))
+    mark_slots(m, relevance_find(m, shape), shape);
+}
+
+void ir_slice_facts(struct ir_model *m, struct ts_shape *shape) {
+  struct ts_facts *facts = ir_facts(m, shape);
+  if (!may_slice(m))
+    return;
+  const struct relevance *relevance = relevance_find(m, shape);
+  mark_slots(m, relevance, shape);
+  facts->has_inert = true;
+  if (m->has_instances)
+    constants_facts(m, relevance, facts);
+}

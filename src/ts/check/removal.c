@@ -1,0 +1,111 @@
+/* removal.c - tests that removing ended processes at once makes no difference (--check calls).
+ *
+ * `--reduce calls` removes a Promela process as soon as it has reached its end and is the
+ * youngest. The test follows one random run twice, with the unreduced successor function. The
+ * *early* side removes processes at once, and the *late* side only when nothing else can
+ * happen. The two soon have different process numbers. They must still offer the same
+ * statements in the same order, with the same faults (failed assertions and model errors), and
+ * agree on all properties.
+ *
+ * An event is one transition, and its action is the first statement with its process. A list
+ * holds the successors of a state.
+ */
+#include "ts/check/removal.h"
+
+#include "ts/check/merge_dead.h"
+
+#include "base/bits.h"
+
+#include <string.h>
+
+enum { STEPS = 24 };
+
+static bool is_removal(const struct ts *ts, const struct ts_edge *edge) {
+  return ts->shape->facts->removes[edge->event.action];
+}
+
+static void advance(const struct ts *ts, struct removal_side *side, uint32_t i) {
+  side->length = side->list->batch.edge[i].length;
+  ts_copy(ts->shape, side->state, list_row(side->list, i), side->length);
+}
+
+/* Makes the removals that this side wants, and lists the events of the resulting state. A
+ * removal is always the first event, because the youngest process comes first. */
+static bool settle(const struct ts *ts, struct removal_side *side, bool is_early) {
+  const struct ts_batch *batch = &side->list->batch;
+  while (list_fill(side->list, ts, ts_code(ts), side->state, side->length, NULL)) {
+    if (batch->n == 0 || !is_removal(ts, &batch->edge[0]) || (batch->n > 1 && !is_early))
+      return true;
+    advance(ts, side, 0);
+  }
+  return false;
+}
+
+/* True if an event fails for lack of room for processes or channels. Ended processes take up
+ * room, and the reduction need not preserve that. */
+static bool lacks_room(const struct ts_shape *shape, const struct ts_batch *batch) {
+  for (uint32_t i = 0; i < batch->n; i++) {
+    const uint32_t fault = batch->edge[i].fault;
+    if (batch->edge[i].kind == TS_MODEL_ERROR &&
+        (fault + 1 == shape->no_slot_fault || shape->fault[fault].is_limit ||
+         strncmp(shape->fault[fault].message, "too many ", 9) == 0))
+      return true;
+  }
+  return false;
+}
+
+static bool same_event(const struct ts_shape *shape, const struct ts_edge *a,
+                       const struct ts_edge *b) {
+  const struct ts_position *x = &shape->action[a->event.action].mover->position;
+  const struct ts_position *y = &shape->action[b->event.action].mover->position;
+  return x->line == y->line && x->column == y->column && a->kind == b->kind &&
+         (a->kind == TS_FINE || a->fault == b->fault);
+}
+
+bool removal_same_labels(const struct ts *ts, const struct removal_side *a,
+                         const struct removal_side *b) {
+  const struct ts_code *code = ts_code(ts);
+  for (uint32_t i = 0; i < ts->shape->n_properties; i++) {
+    uint32_t x = TS_NONE, y = TS_NONE;
+    if (code->violated(ts, a->state, a->length, i, &x) !=
+            code->violated(ts, b->state, b->length, i, &y) ||
+        x != y)
+      return false;
+  }
+  for (uint32_t i = 0; i < ts->shape->n_atoms; i++) {
+    uint32_t x = TS_NONE, y = TS_NONE;
+    if (code->letter(ts, a->state, a->length, i, 1, &x) !=
+            code->letter(ts, b->state, b->length, i, 1, &y) ||
+        x != y)
+      return false;
+  }
+  return true;
+}
+
+enum removal_result removal_compare(struct removal_walk *w) {
+  const struct ts *ts = w->ts;
+  const struct ts_batch *late = &w->late.list->batch, *early = &w->early.list->batch;
+  for (uint32_t step = 0; step < STEPS; step++) {
+    if (!settle(ts, &w->late, false) || !settle(ts, &w->early, true))
+      return REMOVAL_UNTESTED;
+    if (lacks_room(ts->shape, late))
+      return REMOVAL_SAME;
+    const uint32_t skipped = late->n > 0 && is_removal(ts, &late->edge[0]);
+    if (late->n - skipped != early->n || !removal_same_labels(ts, &w->late, &w->early))
+      return REMOVAL_DIFFERS;
+    for (uint32_t i = 0; i < early->n; i++)
+      if (!same_event(ts->shape, &late->edge[skipped + i], &early->edge[i]))
+        return REMOVAL_DIFFERS;
+    if (early->n == 0)
+      return ts_is_valid_end(ts, w->late.state, w->late.length) ==
+                     ts_is_valid_end(ts, w->early.state, w->early.length)
+                 ? REMOVAL_SAME
+                 : REMOVAL_DIFFERS;
+    const uint32_t i = (uint32_t)(bits_next_random(w->random) >> 32) % early->n;
+    if (early->edge[i].kind == TS_MODEL_ERROR)
+      return REMOVAL_SAME;
+    advance(ts, &w->late, skipped + i);
+    advance(ts, &w->early, i);
+  }
+  return REMOVAL_SAME;
+}

@@ -1,0 +1,31 @@
+/* removal.h - tests that removing ended processes at once makes no difference (--check calls).
+ */
+#ifndef CAIRN_TS_CHECK_REMOVAL_H
+#define CAIRN_TS_CHECK_REMOVAL_H
+
+#include "ts/list.h"
+
+/* A state, with room for its successors. */
+struct removal_side {
+  uint8_t *state; /* a whole row */
+  uint32_t length;
+  struct list *list;
+};
+
+struct removal_walk {
+  const struct ts *ts; /* without the reduction; its facts have `removes` */
+  struct removal_side late, early;
+  uint64_t *random;
+};
+
+enum removal_result { REMOVAL_SAME, REMOVAL_DIFFERS, REMOVAL_UNTESTED };
+
+/* Both sides begin in the same state, and are overwritten. The result is REMOVAL_UNTESTED if a
+ * list could not be filled. */
+enum removal_result removal_compare(struct removal_walk *);
+
+/* True if the properties and the claims' propositions have the same values in both states. */
+bool removal_same_labels(const struct ts *, const struct removal_side *,
+                         const struct removal_side *);
+
+#endif
