@@ -129,7 +129,15 @@ static void slice_message(const struct slicer *s, const struct ir_channel *c, bo
   }
 }
 
-static void slice_process(const struct slicer *s, const struct ir_process *p) {
+/* Reports need the original edges, which tell an assignment from a mere jump. */
+static void slice_process(const struct slicer *s, struct ir_process *p) {
+  if (p->original == NULL) {
+    struct ir_edge *copy = ARENA_ARRAY(s->model->arena, p->n_edges, struct ir_edge);
+    for (uint32_t i = 0; i < p->n_edges; i++)
+      copy[i] = p->edge[i];
+    p->original = p->edge;
+    p->edge = copy;
+  }
   slice_effects(s, &p->start, &p->n_starts);
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_edge *e = &p->edge[i];
@@ -218,7 +226,7 @@ void ir_slice(struct ir_model *m, struct ts_shape *shape) {
   for (uint32_t i = 0; i < m->n_globals; i++)
     slice_initial(&s, m->global[i]);
   for (uint32_t i = 0; i < m->n_processes; i++) {
-    const struct ir_process *p = m->process[i];
+    struct ir_process *p = m->process[i];
     if (p->is_property || (m->has_instances && p->n_instances == 0))
       continue;
     for (uint32_t k = 0; k < p->n_variables; k++)

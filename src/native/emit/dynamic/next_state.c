@@ -219,6 +219,8 @@ static void print_removal(struct emit *e) {
  * only `timeout` made it so. */
 static void print_successors(struct emit *e) {
   bool timeout = emit_in_model(e->model, IR_TIMEOUT);
+  if (e->model->removes_ended)
+    emit_line(e, "\nstatic uint32_t move(struct run *, const uint8_t *, uint32_t, uint32_t);");
   emit_line(e,
             "\nstatic int32_t look(%sconst uint8_t *state, uint32_t length, struct ts_event "
             "*cursor,\n                    const uint64_t *skip, struct ts_batch *out, "
