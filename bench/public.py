@@ -5,6 +5,7 @@
 
 As a command it fails, with instructions, if one of these files or folders (default: models) is not there.
 """
+import csv
 import os
 import shutil
 import sys
@@ -27,6 +28,13 @@ def promela(file: str) -> str:
     """The path of a Promela model, which must exist."""
     require(f"models/promela/{file}")
     return str(SHARED / "models/promela" / file)
+
+
+def table(name: str) -> list[dict[str, str]]:
+    """The rows of a reference table, which must exist."""
+    require(f"reference/{name}")
+    with open(SHARED / "reference" / name, encoding="utf-8") as file:
+        return list(csv.DictReader((line for line in file if not line.startswith("#")), delimiter="\t", restval=""))
 
 
 def require_spin() -> None:

@@ -9,12 +9,13 @@
 #   make bench-cycles   what looking for cycles costs, and how long lassos are, beside Spin
 #   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
 #   make bench-plan     the automatic plan on one thread, compared with spin -run on 26 cases
+#   make bench-hard     the plain command on large real models, 60 s each
 #   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make bench-prepare  time and memory from the text of a model to its first state
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 
 .PHONY: bench bench-stores bench-rate bench-caching bench-sweep bench-nets bench-cycles bench-promela bench-plan bench-threads
-.PHONY: bench-prepare bench-timing
+.PHONY: bench-hard bench-prepare bench-timing
 
 bench: all
 	@bench/run.py --cairn build/cairn
@@ -33,6 +34,9 @@ bench-promela: all
 
 bench-plan: all
 	@bench/plan.py --cairn build/cairn
+
+bench-hard: all
+	@bench/hard.py --cairn build/cairn
 
 bench-threads: all
 	@bench/threads.py --cairn build/cairn

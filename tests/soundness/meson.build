@@ -81,3 +81,7 @@ test('por conditions with threads', python, args: conditions + ['--threads', '3'
   env: unfilled, suite: ['soundness', 'full'], timeout: 300)
 test('por conditions of reference models', python, args: conditions + ['--shared', '--every', '60', '--states', '2000'],
   env: unfilled, suite: 'counts', timeout: 600)
+foreach reduction : ['slice', 'calls']
+  test('random ' + reduction, python, args: [files('random_slices.py'), reduction, '--cairn', cairn, '--count', (160 / few).to_string()],
+    env: unfilled, suite: 'soundness', timeout: 300)
+endforeach
