@@ -22,7 +22,7 @@
 #include <string.h>
 
 #define DIMENSIONS 6u
-#define MAX_VALUES 16u /* values per dimension */
+#define MAX_VALUES 24u /* values per dimension */
 #define MAX_WORDS  24u
 
 struct dimension {

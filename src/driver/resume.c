@@ -31,8 +31,8 @@ struct side {
 
 /* Parses the methods that `o` names into *s. Returns an error message, or NULL. */
 static const char *read_side(struct side *s, const struct plan *p, const struct options *o) {
-  *s =
-      (struct side){.o = o, .loaded = {.arena = p->loaded->arena, .budget = p->loaded->budget}};
+  *s = (struct side){
+      .o = o, .loaded = {.o = o, .arena = p->loaded->arena, .budget = p->loaded->budget}};
   const char *why = methods_read(&s->methods, o, &s->loaded, &s->search);
   return s->methods.broken == NULL ? why : NULL; /* a broken rule shows as a difference */
 }
@@ -111,10 +111,13 @@ static bool same_forgetting(const struct side *requested, const struct side *sav
 static bool same_reductions(const struct side *requested, const struct loaded *l,
                             const struct search_options *search) {
   const struct search_reduce_options *a = &requested->search.reduce, *b = &search->reduce;
+  /* The later reductions count only if they are named, since `auto` has not always had them. */
+  const unsigned compared =
+      IR_MERGE | IR_DEAD | (a->automatic ? 0 : requested->loaded.reductions);
   return a->kind == b->kind && a->secondary == b->secondary && a->parameter == b->parameter &&
          a->forced == b->forced && a->always == b->always && a->disabled == b->disabled &&
          requested->search.forget.chain == search->forget.chain &&
-         requested->loaded.reductions == l->reductions;
+         ((requested->loaded.reductions ^ l->reductions) & compared) == 0;
 }
 
 /* ---- what is checked ---- */

@@ -51,7 +51,7 @@ system async;
 
 # 250 ** 4 states: no machine finishes it within a test.
 ENDLESS = "".join(f"process P{i} {{ byte n; state a; init a; trans a -> a "
-                  "{ effect n = (n + 1) % 250; }; }\n" for i in range(4)) + "system async;\n"
+                  "{ guard n < 250; effect n = (n + 1) % 250; }; }\n" for i in range(4)) + "system async;\n"
 
 # 2 ** 64 states that have nothing in common: whatever the store, memory is full at once.
 MIXED = """int x = 1, y = 2;

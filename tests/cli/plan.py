@@ -21,7 +21,7 @@ active [2] proctype P() {
 }
 """
 # No reduction applies, and there is no error.
-TIGHT = "byte a, b;\nactive [2] proctype P() { do :: a = (a + b + 1) % 101 :: b = (a * b + _pid) % 103 od }\n"
+TIGHT = "byte a, b;\nactive [2] proctype P() { do :: a = (a + b + 1) % 101 :: a + b < 0 :: b = (a * b + _pid) % 103 od }\n"
 
 
 def counts(answer):
@@ -42,10 +42,10 @@ def check_small_models_get_the_plain_search(t):
 def check_large_models_are_reduced(t):
     t.file("m.pml", LOOSE)
     answer = t.check("m.pml", "-D", "N=24")
-    assert answer["plan"]["stage"] in ("reduced", "probe") and answer["plan"]["reductions"] == ["por", "merge", "dead"]
+    assert answer["plan"]["stage"] in ("reduced", "probe") and answer["plan"]["reductions"] == ["por", "merge", "dead", "slice"]
     assert counts(answer) == counts(t.check("m.pml", "-D", "N=24", "--reduce", "auto"))
     assert 100000 < answer["totals"]["states"] < 105000
-    assert "(por, merge, dead) after 100,000 plain states" in t.run("check", "m.pml", "-D", "N=24").stdout
+    assert "(por, merge, dead, slice) after 100,000 plain states" in t.run("check", "m.pml", "-D", "N=24").stdout
 
 
 def check_methods_counts_and_bounds_switch_it_off(t):
@@ -145,7 +145,7 @@ def check_a_claim_that_counts_steps_leaves_the_others_reduced(t):
 def check_later_stages_read_no_file_again(t):
     t.file("m.pml", '#include "/dev/stdin"\n')
     done = t.run("check", "m.pml", "--plan-after", "5", "--json", "-", give=LOOSE)
-    assert json.loads(done.stdout)["plan"]["reductions"] == ["por", "merge", "dead"]
+    assert json.loads(done.stdout)["plan"]["reductions"] == ["por", "merge", "dead", "slice"]
 
 
 def check_more_processes_than_slots_in_every_stage(t):
@@ -201,7 +201,7 @@ def check_every_limit_has_advice(t):
 
 
 def check_a_waiting_property_gets_probes(t):
-    t.file("m.pml", DEEP.replace("assert(sum < 0)", "skip") + "ltl low { [] (n < 20) }")
+    t.file("m.pml", DEEP.replace("assert(sum < 0)", "assert(sum >= 0)") + "ltl low { [] (n < 20) }")
     done = t.run("check", "m.pml", "--plan", "auto", "--plan-after", "1000", "--max-states", "50000", "--json", "-",
                  status=1)
     safety, low = json.loads(done.stdout)["claims"]
@@ -210,7 +210,7 @@ def check_a_waiting_property_gets_probes(t):
 
 
 def check_a_probe_finds_what_reduction_buries(t):
-    t.file("m.pml", "byte g; active [3] proctype A() { int l; do :: l++ od } active proctype C() { g < 200 }\n"
+    t.file("m.pml", "byte g; active [3] proctype A() { int l; do :: l++ :: l < 0 od } active proctype C() { g < 200 }\n"
            "active proctype B() { do :: g < 30 -> g++ :: else -> break od; assert(g < 30) }")
     bound = ["--max-states", "300000"]
     t.check("m.pml", "--reduce", "auto", *bound, status=3)

@@ -64,7 +64,8 @@ def check_checkpoint(w, golden, name, case, _):
     bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
     expected, reduce = case, REPEATED.get((golden.name, name))
     if reduce or features:
-        fresh = w.json("check " + (re.sub(r"--reduce \S+", "--reduce " + reduce, given) if reduce else given))
+        basic = given.replace("--reduce auto", "--reduce por,merge,dead")  # what `auto` meant to the writer
+        fresh = w.json("check " + (re.sub(r"--reduce \S+", "--reduce " + reduce, given) if reduce else basic))
         expected = {"result": summary(fresh), "claims": claims(fresh)}
     for arguments in sorted({given, bare}):
         answer, said = resume(w, name, arguments)

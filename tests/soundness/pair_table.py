@@ -43,6 +43,10 @@ ACCESSES = [
     Access("test-element", "data", "a[g] == 0", is_test=True),
     Access("write-element", "data", "a[g] = 1"),
     Access("write-fixed-element", "data", "a[1] = 1 - a[1]"),
+    Access("count", "data", "n = n + g + 1"),
+    Access("divide", "data", "n = 1 / (2 - g - a[1])"),
+    Access("send-count", "buffer", "$c!n"),
+    Access("receive-count", "buffer", "$c?n"),
     Access("send", "buffer", "$c!1"),
     Access("sorted-send", "buffer", "$c!!0"),
     Access("receive", "buffer", "$c?x"),
@@ -58,12 +62,19 @@ ACCESSES = [
     Access("rendezvous-send", "rendezvous", "$c!1"),
     Access("rendezvous-receive", "rendezvous", "$c?x"),
     Access("run", "processes", "run Child()", in_loop="atomic { _nr_pr < 4 -> run Child() }"),
+    Access("call", "processes", "run Called(); back?0", in_loop="if :: x == 0 -> x = 1; run Called(); back?0 :: else fi"),
+    Access("pid", "processes", "run Numbered()", in_loop="if :: x == 0 -> x = 1; run Numbered() :: else fi"),
     Access("terminate", "processes", "skip", ends=True),
     Access("nr-pr", "processes", "_nr_pr == 3", is_test=True),
     Access("remote-label", "processes", "$other@after", is_test=True),
     Access("remote-variable", "processes", "$other:y == 0", is_test=True),
     Access("timeout", "timeout", "timeout", is_test=True),
 ]
+
+# What an access starts. The variable n is never tested, so it can be sliced away.
+CHILDREN = {"run": "proctype Child() { skip }\n",
+            "call": "chan back = [1] of { bit };\nproctype Called() { back!0 }\n",
+            "pid": "proctype Numbered() { if :: _pid == 3 -> g = 1 :: else -> g = 0 fi }\n"}
 
 CHANNELS = ("buffer", "rendezvous")
 NO_RENDEZVOUS = ("local", "data", "buffer", "processes", "timeout")
@@ -142,9 +153,9 @@ def model(a, b):
     setup = "" if keyword else f"atomic {{ {fill}run A(); run B() }};\n  "
     processes = [process(a, "A", "B[2]", keyword), process(b, "B", "Observer[0]" if b_first else "A[1]", keyword)]
     return (f"/* {a.name} {b.name} */\n"
-            "bit g, done;\nbyte a[2];\nchan q = [2] of { bit };\nchan r = [0] of { bit };\n"
+            "bit g, done, n;\nbyte a[2];\nchan q = [2] of { bit };\nchan r = [0] of { bit };\n"
             f"active proctype Observer() {{\n  bit y;\n  {setup}done = 1;\nafter:\nend: false\n}}\n"
-            + ("proctype Child() { skip }\n" if "run" in (a.access.name, b.access.name) else "")
+            + "".join(text for name, text in CHILDREN.items() if name in (a.access.name, b.access.name))
             + "".join(reversed(processes) if b_first else processes)
             + "ltl ignored { [] !done }\n"
             + f"ltl observed {{ [] <> ({PROPOSITIONS[a.access.object]}) }}\n")

@@ -21,6 +21,8 @@ import pair_table
 
 SAFETY = ["--property", "safety"]
 CLAIMS = ["--claim", "ignored", "--claim", "observed"]
+# Under --keep-going, `auto` leaves out the reductions that merge errors, so they are named.
+ALL = ["--reduce", "auto,slice,calls"]
 NO_FAULTS = ("invalid-end-state", "claim-violated", "acceptance-cycle")
 # Accesses to the same object are checked with all default reductions, and in one of these ways.
 TURNS = [["--check", "por", "--reduce", "por:stubborn", *SAFETY],
@@ -30,6 +32,8 @@ TURNS = [["--check", "por", "--reduce", "por:stubborn", *SAFETY],
          ["--check", "por", "--threads", "2", *SAFETY],
          ["--check", "merge", *SAFETY],
          ["--check", "dead", *SAFETY],
+         ["--check", "slice", *SAFETY],
+         ["--check", "calls", *SAFETY],
          ["--check", "independence", "--self-check", *SAFETY]]
 
 
@@ -84,7 +88,7 @@ def compare_results(cairn, path, pair, turn):
     plain = search(cairn, path, ["--reduce", "none", *SAFETY])
     verdicts = None if has_faults(plain) else claim_verdicts(search(cairn, path, ["--reduce", "none", *CLAIMS]))
     reduced = False
-    for options in (["--check", "por", *SAFETY], ["--check", "por", *CLAIMS], turn):
+    for options in (["--check", "por", *SAFETY], ["--check", "por", *CLAIMS], [*ALL, *SAFETY], [*ALL, *CLAIMS], turn):
         answer = search(cairn, path, options)
         if "--claim" not in options:
             expected, found = safety_result(plain, exclusive), safety_result(answer, exclusive)

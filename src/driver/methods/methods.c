@@ -363,7 +363,7 @@ void methods_judge(struct arena *arena, int argc, char **argv, struct methods_ju
   struct options *o = ARENA_NEW(arena, struct options);
   struct search_options *search = ARENA_NEW(arena, struct search_options);
   struct methods *m = ARENA_NEW(arena, struct methods);
-  struct loaded l = {.arena = arena};
+  struct loaded l = {.arena = arena, .o = o};
   *judged = (struct methods_judged){.why = o->problem};
   if (!options_parse(o, argc, argv, given))
     return;

@@ -334,8 +334,11 @@ static void check_removal(struct facts *f, const uint8_t *state, uint32_t length
     return;
   ts_copy(inner->shape, f->left, state, length);
   ts_copy(inner->shape, f->right, state, length);
-  struct removal_walk walk = {
-      inner, {f->left, length, &f->then}, {f->right, length, &f->other}, &f->random};
+  struct removal_walk walk = {inner,
+                              f->facts->removes,
+                              {f->left, length, &f->then},
+                              {f->right, length, &f->other},
+                              &f->random};
   const enum removal_result result = removal_compare(&walk);
   f->tested += result != REMOVAL_UNTESTED;
   f->short_of_memory |= result == REMOVAL_UNTESTED;

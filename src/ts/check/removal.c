@@ -12,16 +12,14 @@
  */
 #include "ts/check/removal.h"
 
-#include "ts/check/merge_dead.h"
-
 #include "base/bits.h"
 
 #include <string.h>
 
 enum { STEPS = 24 };
 
-static bool is_removal(const struct ts *ts, const struct ts_edge *edge) {
-  return ts->shape->facts->removes[edge->event.action];
+static bool is_removal(const struct removal_walk *w, const struct ts_edge *edge) {
+  return w->removes[edge->event.action];
 }
 
 static void advance(const struct ts *ts, struct removal_side *side, uint32_t i) {
@@ -31,10 +29,11 @@ static void advance(const struct ts *ts, struct removal_side *side, uint32_t i) 
 
 /* Makes the removals that this side wants, and lists the events of the resulting state. A
  * removal is always the first event, because the youngest process comes first. */
-static bool settle(const struct ts *ts, struct removal_side *side, bool is_early) {
+static bool settle(const struct removal_walk *w, struct removal_side *side, bool is_early) {
+  const struct ts *ts = w->ts;
   const struct ts_batch *batch = &side->list->batch;
   while (list_fill(side->list, ts, ts_code(ts), side->state, side->length, NULL)) {
-    if (batch->n == 0 || !is_removal(ts, &batch->edge[0]) || (batch->n > 1 && !is_early))
+    if (batch->n == 0 || !is_removal(w, &batch->edge[0]) || (batch->n > 1 && !is_early))
       return true;
     advance(ts, side, 0);
   }
@@ -86,11 +85,11 @@ enum removal_result removal_compare(struct removal_walk *w) {
   const struct ts *ts = w->ts;
   const struct ts_batch *late = &w->late.list->batch, *early = &w->early.list->batch;
   for (uint32_t step = 0; step < STEPS; step++) {
-    if (!settle(ts, &w->late, false) || !settle(ts, &w->early, true))
+    if (!settle(w, &w->late, false) || !settle(w, &w->early, true))
       return REMOVAL_UNTESTED;
     if (lacks_room(ts->shape, late))
       return REMOVAL_SAME;
-    const uint32_t skipped = late->n > 0 && is_removal(ts, &late->edge[0]);
+    const uint32_t skipped = late->n > 0 && is_removal(w, &late->edge[0]);
     if (late->n - skipped != early->n || !removal_same_labels(ts, &w->late, &w->early))
       return REMOVAL_DIFFERS;
     for (uint32_t i = 0; i < early->n; i++)

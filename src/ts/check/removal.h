@@ -13,7 +13,8 @@ struct removal_side {
 };
 
 struct removal_walk {
-  const struct ts *ts; /* without the reduction; its facts have `removes` */
+  const struct ts *ts; /* without the reduction */
+  const bool *removes; /* by action: it removes an ended process */
   struct removal_side late, early;
   uint64_t *random;
 };
