@@ -135,8 +135,8 @@ struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_
                                 .is_implied = task->is_implied};
 }
 
-/* The report entry of a task. A search for a claim also checks assertions and end states. If
- * one of these fails, the claim remains undecided. */
+/* The report entry of a task. A search for a claim also meets failed assertions and model
+ * errors. The claim then remains undecided. */
 struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *task,
                                 const struct outcome *outcome) {
   const struct search_result *r = outcome->result;

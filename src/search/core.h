@@ -368,8 +368,8 @@ bool worker_follow(struct worker *, const uint8_t *row, uint32_t *length, uint32
 bool worker_trail_cycles(struct worker *, const struct search_trail *);
 /* Records an accepting cycle as a lasso of n events. The first names the initial state, and the
  * last n_cycle form the cycle. With a lossy store the lasso is replayed first, and dropped if
- * it is spurious. With n == 0 the cycle is recorded without a trail. False if memory ran
- * out. */
+ * it is spurious. With n == 0 the cycle is recorded without a trail. False if the lasso is
+ * too long. */
 bool worker_note_cycle(struct worker *, const struct ts_event *event, uint64_t n,
                        uint64_t n_cycle);
 

@@ -1,7 +1,8 @@
 /* old_trail.c - the model hash of trail formats 1 and 2.
  *
- * These formats hash a Promela model without the files that it includes, and format 1 without
- * --spin. The computation is part of the formats, so it shares no code with the current hash.
+ * These formats hash a Promela model without the files that it includes. Format 1 hashes the
+ * flag of --spin only if it is set. The computation is part of the formats, so it shares no
+ * code with the current hash.
  *
  * A trail file records this hash, so that it is replayed only in the model that it came from.
  */

@@ -1,6 +1,6 @@
 /* promela.c - runs the passes that turn Promela text into a checked syntax tree.
  *
- * The first pass that reports an error is the last to run, which avoids follow-on errors.
+ * An error in the preprocessor or the parser ends the work, which avoids follow-on errors.
  *
  * The passes are the C preprocessor, the parser (top-level units first, then ltl formulas), the
  * resolution of fixups, which are the names in `run` and remote references, and the checks of

@@ -6,9 +6,10 @@
  *
  * struct outcome is the result of one `cairn check`. Its `system` describes the model, with the
  * claims (never claims, LTL formulas, accept and progress labels) that it has. run->claim lists
- * the searches that were made: one per claim, and one without a name for safety. An implied
- * safety search was added for the claims' sake, and ignores deadlocks. A model error is a
- * run-time error such as a bad index, and "the trace" is Promela's trace or notrace assertion.
+ * the planned searches, each with its own verdict: one per claim, and one without a name for
+ * safety. It is empty if there is only the latter. An implied safety search was added for the
+ * claims' sake, and ignores deadlocks. A model error is a run-time error such as a bad index,
+ * and "the trace" is Promela's trace or notrace assertion.
  */
 #include "report/format/json.h"
 #include "report/format/number.h"
@@ -48,7 +49,7 @@ static void add_count(struct list *list, uint32_t n, const char *what) {
   fprintf(list->out, "%s %s%s", number_grouped(n).at, what, number_plural(n));
 }
 
-/* Whether a search was made for the claim. */
+/* Whether a search was planned for the claim. */
 static bool was_searched(const struct outcome *run, const struct claim *claim) {
   for (uint32_t i = 0; i < run->n_claims; i++)
     if (run->claim[i].name != NULL && strcmp(run->claim[i].name, claim->name) == 0)

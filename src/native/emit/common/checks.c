@@ -29,8 +29,9 @@ void emit_spill(struct emit *e, size_t from) {
   text_puts(&e->expr, name);
 }
 
-/* A context in which conditions read the vector `now` and effects write `work`. Locals belong
- * to the moving process, whose data (frame) is at offset EMIT_OWN_FRAME. */
+/* A context in which channel tests and remote references read the vector `now`, and effects
+ * write `work`. Locals belong to the moving process, whose data (frame) is at offset
+ * EMIT_OWN_FRAME. */
 struct emit_context emit_context(const char *now, const char *work) {
   return (struct emit_context){
       .work = work, .now = now, .frame = EMIT_OWN_FRAME, .target_frame = EMIT_OWN_FRAME};
