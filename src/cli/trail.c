@@ -356,10 +356,15 @@ static const char *validate_trail(struct show *s) {
                            : "the cycle does not satisfy the fairness that the trail records";
 }
 
-/* Action numbers depend on the bound on processes, which format 1 does not record. Raises the
- * bound by one for another try; false if that cannot help. */
+/* Action numbers depend on the layout of the processes. Chooses that of an earlier release for
+ * another try: one that overlooks priorities, and for format 1 those with larger bounds. False
+ * if none is left. */
 static bool loosen_bound(struct show *s) {
   struct ir_model *m = s->loaded.model;
+  if (m != NULL && m->uses_priority && !s->loaded.is_basic) {
+    s->loaded.is_basic = true;
+    return true;
+  }
   if (s->file.format != 1 || m == NULL || !m->has_instances ||
       m->live_bound == IR_LIVE_UNBOUNDED)
     return false;
@@ -367,16 +372,17 @@ static bool loosen_bound(struct show *s) {
   return true;
 }
 
-/* Validates the trail, trying larger bounds on processes for format 1. False after a
+/* Validates the trail, if need be with the layouts of earlier releases. False after a
  * message. */
 static bool trail_holds(struct show *s) {
   const char *why = validate_trail(s);
   if (why == NULL)
     return true;
   while (loosen_bound(s)) {
-    if (!loaded_recompile(&s->loaded, s->o, false))
+    ts_product_close(s->product);
+    s->product = NULL;
+    if (!loaded_recompile(&s->loaded, s->o, false) || !open_product(s))
       return false;
-    s->ts = s->loaded.ts;
     if (validate_trail(s) == NULL)
       return true;
   }

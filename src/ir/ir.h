@@ -77,6 +77,9 @@ struct ir_model {
   /* How ir_layout() bounds the number of processes. The looser bounds reproduce the action
    * numbers in trails of format 1. */
   enum ir_live_bound { IR_LIVE_TIGHT, IR_LIVE_BY_LOCALS, IR_LIVE_UNBOUNDED } live_bound;
+  /* ir_layout() assumes that priorities never interrupt an atomic sequence. That is wrong, but
+   * reproduces the action numbers in older trails and checkpoints. */
+  bool ignores_preemption;
   /* filled by ir_layout() if has_instances: */
   uint32_t n_slots;
   struct ir_slot *slot;

@@ -178,6 +178,7 @@ struct ir_fragment;
 struct ir_expr {
   enum ir_expr_kind kind : 16;
   bool is_argument : 1; /* of an inline, so the spans of enclosing expressions do not show it */
+  bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/constants.c) */
   union {
     int32_t value;
     uint32_t location;

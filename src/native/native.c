@@ -213,7 +213,7 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
   if (model->wants_control && model->embedded == NULL)
     ir_control(model, actions, shape);
   if (model->removes_ended)
-    ir_expand_at_runs(model, shape->control);
+    ir_guard_removals(model, shape->control);
   const char *no_predecessors = NULL;
   struct native_options all = *options;
   all.undo =

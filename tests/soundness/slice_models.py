@@ -68,7 +68,8 @@ class Data:
             return f"assert({self.condition()})"
         first, second = self.statement(depth + 1), self.statement(depth + 1)
         return r.choice([f"if :: {self.condition()} -> {first} :: else -> {second} fi", f"if :: skip; {first} :: skip; {second} fi",
-                         f"atomic {{ {first}; {second} }}", f"d_step {{ {self.target()} = {self.value()}; y = x }}"])
+                         f"atomic {{ {first}; {second} }}", "atomic { do :: y = y + 1 :: break od }",
+                         f"d_step {{ {self.target()} = {self.value()}; y = x }}"])
 
 
 def slice_model(r):
@@ -85,8 +86,9 @@ def slice_model(r):
             body += f"; end: do :: {counter} = {counter} + 1 :: {r.choice(['g0', 'x', 'y'])} = {data.scalar()} od"
         text += (f"proctype {name}(byte id; chan q) {{\n  unsigned x : 2 = {r.choice(['0', '1', 'id', 'g1'])}, y : 2;\n"
                  f"  byte k = {r.choice(['1', 'id + 1', '_pid', 'g3'])};\n  {body}\n}}\n")
+    priority = r.choice([""] * 9 + [" priority 2"])
     runs = "; ".join(f"{r.choice(['', '', '', 'g3 = '])}run {r.choice(names)}({r.choice(['0', '1', '2', 'g0'])}, "
-                     f"{r.choice('cd')})" for names in ("P", "PQQ"))
+                     f"{r.choice('cd')}){priority}" for names in ("P", "PQQ"))
     first = "; ".join(f"if :: {v} = 0 :: {v} = {r.choice('123')} fi" for v in r.sample(data.GLOBALS, 2))
     text += f"init {{ {first}; {r.choice(['atomic', 'atomic', ''])} {{ {runs} }} }}\n"
     return text + formulas(r, lambda: f"{r.choice(data.GLOBALS)} {r.choice(['==', '!=', '<'])} {r.choice('123')}")

@@ -436,6 +436,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   for (uint32_t i = 0; i < l->model->claims.n && l->merges_unless_counted; i++)
     if (!l->model->claims.at[i].stutter_invariant)
       l->reductions &= ~(unsigned)IR_MERGE;
+  l->model->ignores_preemption = l->is_basic;
   l->model->wants_control = l->wants_control;
   l->model->wants_backward = l->how.backward;
   l->model->wants_lists = l->how.lists_predecessors;

@@ -176,7 +176,6 @@ static bool is_repeated(const char *list, const char *word, const char *end) {
   return false;
 }
 
-/* Parses all values of --reduce, and joins them in *text. Returns an error message, or NULL. */
 /* True if the search or a self-check relies on which actions commute. The priority that `calls`
  * gives to removals does not show in those facts. */
 static bool uses_independence(const struct options *o, const struct search_options *search) {
@@ -185,6 +184,7 @@ static bool uses_independence(const struct options *o, const struct search_optio
          r->secondary != NULL || (r->kind != NULL && !(r->kind->traits & REDUCTION_CHOOSES));
 }
 
+/* Parses all values of --reduce, and joins them in *text. Returns an error message, or NULL. */
 const char *reductions_read(const struct options *o, struct loaded *l,
                             struct search_options *search, const char **text) {
   uint32_t cursor = 0;

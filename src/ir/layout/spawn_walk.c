@@ -326,7 +326,8 @@ static void follow_edge(struct walk *w, uint32_t number, const struct node *from
 /* True if the process may block here, which lets others move even within an atomic sequence. */
 static bool may_block(const struct walk *w, const struct node *n) {
   const struct control_graph *c = w->control;
-  if (w->process->provided != NULL)
+  if (w->process->provided != NULL ||
+      (w->model->uses_priority && !w->model->ignores_preemption))
     return true;
   for (uint32_t i = c->first[n->location]; i < c->first[n->location + 1]; i++) {
     const struct ir_edge *e = c->edge[i];

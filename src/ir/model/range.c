@@ -209,6 +209,7 @@ static struct wide checked_index(const struct ir_expr *e, struct ir_range r) {
 /* The bounds of an expression before its outermost operator wraps to 32 bits. */
 static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
   struct ir_range r, other;
+  e = e->is_restored ? e->a : e;
   switch (e->kind) {
   case IR_CONST:
     return (struct wide){e->value, e->value};

@@ -12,6 +12,7 @@
 #include "ir/opt/opt.h"
 #include "ir/opt/relevance.h"
 
+#include "ir/model/atomic.h"
 #include "ir/model/visit.h"
 #include "ts/check/merge_dead.h"
 #include "ts/control.h"
@@ -196,17 +197,66 @@ bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape)
   return true;
 }
 
-/* A state with a pending removal has one event, so partial order reduction takes it for fully
- * expanded although the other processes did not move. A cycle through such states starts a
- * process, so that step is made to force a full expansion. */
-void ir_expand_at_runs(const struct ir_model *m, const struct ts_control *control) {
-  if (control == NULL || (m->max_slots < IR_MAX_LIVE && m->slots_limit == NULL))
-    return; /* the number of runs is bounded */
-  struct ts_step *step = (struct ts_step *)(uintptr_t)control->step;
-  for (uint32_t i = 0; i < control->n_steps; i++)
-    if (control->starts.start[i + 1] > control->starts.start[i])
-      step[i].flags |= TS_STEP_GLOBAL;
+/* ---- partial order reduction ---- */
+
+/* True unless the layout proves that no `run` exceeds a limit on processes or channels. */
+static bool may_reach_limit(const struct ir_model *m) {
+  uint32_t channels = 0;
+  for (uint32_t i = 0; i < m->n_channels; i++)
+    channels += m->channel[i]->owner == NULL;
+  for (uint32_t i = 0; i < m->n_slots; i++) {
+    uint32_t most = 0;
+    for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
+      if (m->slot[i].instance[k].process->n_own_channels > most)
+        most = m->slot[i].instance[k].process->n_own_channels;
+    channels += most;
+  }
+  return m->max_slots >= IR_MAX_LIVE || m->n_slots < m->max_slots || m->slots_limit != NULL ||
+         channels > IR_MAX_CHANNELS;
 }
+
+/* By edge, in the order of ir_edges_in_order(): it may bring the process to its end, itself or
+ * by the atomic sequence that follows. */
+static const bool *finishing_edges(const struct ir_model *m, const struct ir_process *p) {
+  const struct ir_edge **edge = ir_edges_in_order(m->arena, p);
+  bool *finishes = ARENA_ARRAY(m->arena, p->n_edges, bool);
+  bool *is_last = ARENA_ARRAY(m->arena, p->n_locations, bool);
+  bool *leads_there = ARENA_ARRAY(m->arena, p->n_locations, bool);
+  for (uint32_t i = 0; i < p->n_edges; i++)
+    is_last[edge[i]->from] |= (edge[i]->flags & IR_ENDS) != 0;
+  for (bool again = true; again;) {
+    again = false;
+    arena_poll(m->arena);
+    for (uint32_t i = 0; i < p->n_edges; i++) {
+      const struct ir_edge *e = edge[i];
+      if (!finishes[i] && !(e->flags & IR_ENDS) &&
+          (is_last[e->to] || (leads_there[e->to] && atomic_continues(p, e))))
+        again = finishes[i] = leads_there[e->from] = true;
+    }
+  }
+  return finishes;
+}
+
+/* Keeps two kinds of step out of the reduced sets, if processes may keep starting. A state with
+ * a pending removal has one event, so it passes for fully expanded although the other processes
+ * did not move; a `run` therefore makes up for that on every cycle. And moving the last step of
+ * a process forward would free its place, and hide a `run` that exceeds a limit. */
+void ir_guard_removals(const struct ir_model *m, const struct ts_control *control) {
+  if (control == NULL || !may_reach_limit(m))
+    return;
+  struct ts_step *step = (struct ts_step *)(uintptr_t)control->step;
+  const bool **finishes = ARENA_ARRAY(m->arena, m->n_processes, const bool *);
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    finishes[i] = finishing_edges(m, m->process[i]);
+  for (uint32_t i = 0; i < control->n_steps; i++) {
+    const struct ts_process *p = &control->process[step[i].process];
+    if (control->starts.start[i + 1] > control->starts.start[i] ||
+        finishes[p->tag - 1][i - control->first_step[p->first]])
+      step[i].flags |= TS_STEP_GLOBAL;
+  }
+}
+
+/* ---- facts for the self-check ---- */
 
 void ir_removal_facts(struct ir_model *m, const struct ir_actions *actions,
                       struct ts_shape *shape) {

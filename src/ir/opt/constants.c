@@ -7,9 +7,9 @@
  * slot lists the instances that may have that number.
  *
  * Slicing keeps such a variable at zero, and each read of v becomes `v ^ c`, where c is a
- * number or a table indexed by _pid. The plain value c would have a narrower range than v. The
- * code generator would then omit checks, and number the model errors differently from the
- * unreduced model, in which counterexamples are replayed.
+ * number or a table indexed by _pid. That keeps the range of v, whereas c alone would be
+ * narrower. The code generator would then omit checks, and number the model errors differently
+ * from the unreduced model, in which counterexamples are replayed.
  */
 #include "ir/opt/constants.h"
 
@@ -97,13 +97,6 @@ static int32_t *values_of(const struct constants *c, struct ir_variable *v) {
   return value;
 }
 
-/* True if `v ^ c` has the same range as v, which is not so for a short. */
-static bool keeps_range(const struct ir_variable *v) {
-  const struct ir_range range = ir_type_range(v->type);
-  const struct ir_range result = ir_range_of_operator(IR_BXOR, range, range);
-  return result.low == range.low && result.high == range.high;
-}
-
 /* Fills c->value for a template. False if it has no constant. */
 static bool find(struct constants *c, const struct ir_process *p) {
   const struct ir_model *m = c->model;
@@ -113,8 +106,7 @@ static bool find(struct constants *c, const struct ir_process *p) {
   c->value = ARENA_ARRAY(m->arena, p->n_variables, int32_t *);
   for (uint32_t i = 0; i < p->n_variables; i++) {
     struct ir_variable *v = p->variable[i];
-    if (uses_in_vector(m, v) && !v->is_array && relevance_of(c->relevance, v) != 0 &&
-        keeps_range(v))
+    if (uses_in_vector(m, v) && !v->is_array && relevance_of(c->relevance, v) != 0)
       c->value[i] = values_of(c, v);
     any |= c->value[i] != NULL;
   }
@@ -180,6 +172,7 @@ static void replace(struct constants *c, struct relevance *relevance) {
     if (e->kind != IR_VARIABLE) /* listed twice, because statements share it */
       continue;
     const struct ir_expr sum = {.kind = IR_BXOR,
+                                .is_restored = true,
                                 .span = e->span,
                                 .a = new_expr(m->arena, *e),
                                 .b = value[e->variable->position]};

@@ -24,7 +24,7 @@ void ir_slice_facts(struct ir_model *, struct ts_shape *);
 bool ir_may_remove_ended(const struct ir_model *, const struct ts_shape *);
 /* Adapts the facts for partial order reduction to that priority. NULL is allowed. */
 struct ts_control;
-void ir_expand_at_runs(const struct ir_model *, const struct ts_control *);
+void ir_guard_removals(const struct ir_model *, const struct ts_control *);
 /* Adds the steps that remove processes to shape->facts, for the self-check. Call after
  * ir_actions(). */
 void ir_removal_facts(struct ir_model *, const struct ir_actions *, struct ts_shape *);

@@ -138,6 +138,7 @@ static void slice_process(const struct slicer *s, struct ir_process *p) {
     p->original = p->edge;
     p->edge = copy;
   }
+  ir_patch(s->model, (const void *)&p->start, sizeof(void *)); /* clear.c may copy the list */
   slice_effects(s, &p->start, &p->n_starts);
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_edge *e = &p->edge[i];

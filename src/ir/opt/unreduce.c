@@ -1,10 +1,9 @@
-/* unreduce.c - undoes statement merging and the clearing of dead variables.
+/* unreduce.c - undoes statement merging, slicing and the clearing of dead variables.
  *
- * Both passes (merge.c, clear.c) rewrite a model so that it has fewer states. A process slot is
- * the space for one process in the state vector.
- *
- * These passes replace edges and initial values, but keep the originals. Reports need them, and
- * so does a model that is compiled again with other reductions or more process slots.
+ * These passes (merge.c, slice.c, clear.c) rewrite a model so that it has fewer states. They
+ * replace edges and initial values, but keep the originals, and record what they change in
+ * place as patches. Reports need the originals, and so does a model that is compiled again with
+ * other reductions or room for more processes.
  */
 #include "ir/ir.h"
 #include "ir/opt/opt.h"
