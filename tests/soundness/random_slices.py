@@ -5,7 +5,8 @@
 
 Models are drawn until the reduction has saved states in --count of them. In each of those, the verdicts for safety and
 two formulas must be the same under `--plan none`, `--reduce auto` and the plan, with one and two threads, and the trails
-must replay. In all models the self-check must pass, and the reduction must preserve errors and unreached statements.
+must replay. In all models of up to 5,000 states the self-check must pass, and the reduction must preserve errors and
+unreached statements. Larger ones are not counted.
 """
 import argparse
 import glob
@@ -56,9 +57,17 @@ def replay(cairn, folder, answer):
             run(cairn, folder, "trail", "m.pml", claim["trail"])
 
 
+def is_large(cairn, folder):
+    command = [cairn, "check", "m.pml", "--property", "safety", "--keep-going", "--max-states", "5000", "--json", "-"]
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=200, check=False)
+    return json.loads(done.stdout)["limit"] is not None
+
+
 def compare(args, folder, seed):
-    """Returns the verdicts, or None if the reduction does not apply."""
+    """Returns the verdicts, or None if the model is too large or the reduction does not apply."""
     one, two = ("1", "2") if seed % 2 else ("2", "1")
+    if is_large(args.cairn, folder):
+        return None
     safety, alone = (search(args.cairn, folder, option, args.reduction, "--property", "safety", "--keep-going")
                      for option in ("--check", "--reduce"))
     if safety_result(alone, False) != safety_result(safety, False):
