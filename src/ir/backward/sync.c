@@ -18,6 +18,10 @@
  * struct walk holds the row and the given state, w->after. The bounds and pairs are static
  * analyses of the values that one slot, or two together, can have. A property process is a
  * claim, and does not move.
+ *
+ * Predecessors serve `--forget pseudo-root` and `--store comback:backward`. undo_may_try() and
+ * undo_may_fire() charge values and candidates to fixed limits, and return false with
+ * w->gave_up set beyond them.
  */
 #include "ir/backward/walk.h"
 
@@ -41,6 +45,7 @@ struct chosen {
 struct need {
   uint32_t slot; /* TS_NONE if instead the edge does not lead to the state */
   bool is_solved;
+  /* if is_solved, the one value that gives the stored result */
   int32_t only;
 };
 
@@ -98,7 +103,9 @@ static bool may_have(const struct walk *w, uint32_t slot) {
          values_contain(bounds_at(w->u->bounds, slot, w->row.at), partial_value(&w->row, slot));
 }
 
-/* Fills the unknowns that are now determined. False on a contradiction. */
+/* Fills the unknowns that are now determined. False on a contradiction. undo_holds() is false
+ * if a guard is known to be false, and solves its equations. bounds_own() lists the slots that
+ * only one process writes, whose possible values depend on its location. */
 static bool propagate(struct joint_step *c, const struct chosen *chosen) {
   struct walk *w = c->w;
   for (uint32_t i = 0; i < c->n_unknowns; i++) {
@@ -157,7 +164,8 @@ static uint32_t choice_of(const struct walk *w, const struct chosen *chosen) {
   return choice;
 }
 
-/* Enumerates the unknowns that no effect has read, and fires each complete row. */
+/* Enumerates the unknowns that no effect has read, and fires each complete row. undo_fire()
+ * reports the row as a predecessor if w->event leads from it to the state. */
 static void fill(struct joint_step *c, const struct chosen *chosen) {
   struct walk *w = c->w;
   for (uint32_t i = 0; i < c->n_unknowns; i++) {
@@ -310,8 +318,8 @@ void undo_joint_step(struct walk *w, uint32_t action) {
 
 /* ---- static estimate ---- */
 
-/* Bounds the candidates of an edge: each store overwrote some value of one of its target
- * slots. */
+/* Bounds the candidates of an edge: each store overwrote some value of one of its target slots.
+ * An effect without targets counts as 1. undo_times() and undo_plus() saturate. */
 static uint64_t edge_candidates(const struct undo *u, const struct ir_edge *edge) {
   uint64_t candidates = 1;
   for (uint32_t i = 0; i < edge->n_effects; i++) {

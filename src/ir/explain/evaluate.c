@@ -164,7 +164,9 @@ static struct ir_value polled(const struct evaluation *e, const struct ir_operat
 
 /* ---- expressions ---- */
 
-/* Evaluates the terms that read the state; value_of() applies the operators. */
+/* Evaluates the terms that read the state; value_of() applies the operators. IR_AT and IR_COUNT
+ * are DVE's location test and channel length. IR_SELF, IR_LIVE and IR_LAST are _pid, _nr_pr and
+ * _last. */
 static struct ir_value leaf(const void *context, const struct ir_expr *x) {
   const struct evaluation *e = context;
   const struct ir_instance *instance;
@@ -210,7 +212,8 @@ struct ir_value evaluate(const struct evaluation *e, const struct ir_expr *x) {
 
 /* ---- model errors ---- */
 
-/* True if the operands have values, but the operator is undefined for them. */
+/* True if the operands have values, but the operator is undefined for them. IR_CHECKED requires
+ * 0 <= a < x->value, and ir_fold() is false for a division by zero or a bad shift. */
 static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {
   uint32_t number;
   if (x->kind == IR_FOREIGN || x->kind == IR_NUMBER)

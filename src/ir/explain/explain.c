@@ -48,7 +48,8 @@ static const char *younger(const struct waiting *w) {
                       instance->process->name, next);
 }
 
-/* Why the edge is blocked, or "" if no reason is known. */
+/* Why the edge is blocked, or "" if no reason is known. reason_failure() describes a model
+ * error in the guard, or is NULL. An IR_ENDS edge removes the process. */
 static const char *waits_for(const struct waiting *w, const struct ir_edge *edge) {
   const struct ir_expr *provided = w->process->provided;
   struct ir_value value = {1, true};
@@ -184,7 +185,8 @@ static uint32_t count_distinct(struct spans *spans) {
 }
 
 /* Notes what the model gives a search to check (assertions, accepting and progress locations)
- * and which of its claims were not loaded. */
+ * and which of its claims were not loaded. The report uses this to say what a verdict covers.
+ * claim_start identifies the update, if any, that a claim applies to the initial state. */
 static void count_checks(const struct ir_model *m, struct ts_notes *notes) {
   struct spans spans = {0};
   for (uint32_t i = 0; i < m->n_processes; i++) {

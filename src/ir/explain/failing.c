@@ -220,7 +220,8 @@ static const char *edge_failure(struct replay *r, const struct ir_edge *edge, bo
   return why;
 }
 
-/* Moves the process to the target of the edge. */
+/* Moves the process to the target of the edge. A proctype's slots are numbered as in its first
+ * instance, which starts at frame_slot; `shift` leads to the current one. */
 static void move(struct replay *r, const struct ir_move *move) {
   const struct ir_process *p = move->process;
   const uint32_t shift = r->e.instance == NULL ? 0 : r->e.instance->first_slot - p->frame_slot;

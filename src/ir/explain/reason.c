@@ -58,7 +58,8 @@ struct value_list {
 };
 
 /* True for the terms that are listed with their values: variables, and queries of the state
- * such as len() or _pid. */
+ * such as len() or _pid. IR_AT and IR_COUNT are DVE's location test and channel length;
+ * IR_NUMBER is the _pid of another process, and IR_LOCATED is P@label. */
 static bool is_named(const struct ir_expr *x) {
   switch (x->kind) {
   case IR_VARIABLE:
@@ -219,7 +220,8 @@ static const char *number_of(struct arena *arena, const struct evaluation *e,
 }
 
 /* Explains why evaluating the expression is a model error: "the index i is 5". NULL if it is
- * not. */
+ * not. evaluate_failing() returns the innermost subexpression at fault. IR_CHECKED is an
+ * explicit range check of an index. */
 const char *reason_failure(struct arena *arena, const struct evaluation *e,
                            const struct ir_expr *x) {
   const struct ir_expr *failing = evaluate_failing(e, x);

@@ -9,6 +9,9 @@
  *
  * Start effects (p->start) are the initialisers that run when a process is created. A process
  * slot lists the instances of one process number.
+ *
+ * Reductions need this to see that two processes of one proctype use different channels or
+ * elements, and so are independent.
  */
 #include "ir/model/static_value.h"
 
@@ -29,6 +32,7 @@ struct scope {
   uint32_t number;
 };
 
+/* The index of v among the variables of p, or p->n_variables if it is none of them. */
 static uint32_t index_of(const struct ir_process *p, const struct ir_variable *v) {
   const uint32_t i = v->position;
   return i < p->n_variables && p->variable[i] == v ? i : p->n_variables;

@@ -20,6 +20,10 @@
 #define SLOTS_FEW   40u /* up to this many beyond the initial processes are all laid out */
 #define SLOTS_FIRST 8u  /* otherwise this many at first */
 
+/* struct spawns says what one instance of a template may run: `any` process at all, max_runs in
+ * total, max_instances[q] of template q, and in run[k] the templates (may_be) and arguments of
+ * its k-th `run`. `interleaved` means that other processes may move between its runs, and
+ * gave_up that `interleaved`, max_runs and run[] are incomplete. */
 struct census {
   struct ir_model *model;
   struct spawns **spawns; /* by template */
@@ -158,7 +162,8 @@ static void number_variables(const struct ir_model *m) {
 
 /* Fills m->slot, and sets max_slots, n_slots (those laid out now) and live_varies (processes
  * start or end). m->active lists the initial processes. Bounds other than IR_LIVE_TIGHT track
- * no globals; they reproduce the layout of old trails. */
+ * no globals; they reproduce the layout of old trails. m->wanted_slots, unless 0, is the number
+ * of slots that the caller asks for. */
 void ir_assign_slots(struct ir_model *m) {
   number_variables(m);
   uint32_t n = m->n_processes;

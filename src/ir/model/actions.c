@@ -107,7 +107,7 @@ const uint32_t *ir_edges_first(struct arena *arena, const struct ir_process *p) 
 
 /* Counts the actions, and also stores them if b->action is set. False if there are too many. A
  * synchronous system, whose processes all move at once, gets a last action without moves for
- * that common step. */
+ * that common step. first[p] receives the first action of process p. */
 static bool add_all(struct builder *b, const struct ir_edge ***sorted, uint32_t *first) {
   const struct ir_model *m = b->model;
   b->n_actions = b->n_moves = 0;
@@ -135,7 +135,8 @@ static struct ir_actions *too_many(const struct ir_model *m, const char **why) {
 }
 
 /* One action per edge of each instance (a proctype with one process number), highest process
- * number first. */
+ * number first. A rendezvous is an event of the sender's action. m->slot[i] lists the instances
+ * that may have number i. */
 static const struct ir_actions *instance_actions_of(const struct ir_model *m,
                                                     const char **why) {
   uint64_t n = 0;

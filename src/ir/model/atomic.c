@@ -114,7 +114,8 @@ static bool *may_reach_rendezvous(const struct ir_model *m, const struct ir_proc
 }
 
 /* True where a sequence may end at a location from which a rendezvous can be reached without
- * giving up control. */
+ * giving up control. Under fairness, merge.c must not merge a step from there, since it may
+ * enable the partner. */
 const bool *atomic_may_end_at_rendezvous(const struct ir_model *m, const struct ir_process *p) {
   const bool *meets = may_reach_rendezvous(m, p);
   bool *approaches = ARENA_ARRAY(m->arena, p->n_locations, bool);

@@ -116,7 +116,9 @@ static void put_call(struct writer *w, const char *name, const struct ir_expr *a
   put(w, ")");
 }
 
-/* Prints a Promela-only kind: its source text if there is any, or else a descriptive name. */
+/* Prints a Promela-only kind: its source text if there is any, or else a descriptive name. The
+ * run-time checks IR_CHECKED and IR_EXCLUSIVE show only their operand, and a remote reference
+ * (IR_FOREIGN) only its variable; 11 is the precedence of unary operators. */
 static void put_special(struct writer *w, const struct ir_expr *e) {
   static const char *const name[] = {
       [IR_LIVE] = "processes",    [IR_LAST] = "last",         [IR_PC_VALUE] = "place",

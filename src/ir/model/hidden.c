@@ -107,7 +107,8 @@ static bool effect_reads(const struct query *q, const struct ir_effect *f) {
 /* The value stays stale, is overwritten, or is read while it is stale. */
 enum outcome { STALE, WRITTEN, READ };
 
-/* What an edge does with a stale value. */
+/* What an edge does with a stale value. DVE's channel operations (e->sync) are not analysed,
+ * and count as reads. */
 static enum outcome step(const struct query *q, const struct ir_edge *e) {
   if (e->sync != IR_NO_SYNC || reads(q, e->guard))
     return READ;
@@ -143,7 +144,9 @@ static bool may_wait(const struct ir_model *m, const struct ir_process *p, uint3
   return true;
 }
 
-/* True if the process may lose control after the edge. A rendezvous sender always does. */
+/* True if the process may lose control after the edge. A rendezvous sender always does. A
+ * constant channel is an index into m->channel, counted from 1; any other may be a
+ * rendezvous. */
 static bool releases_control(const struct ir_model *m, const struct ir_edge *e) {
   if ((e->flags & IR_KEEPS_CONTROL) == 0)
     return true;

@@ -19,6 +19,8 @@
 
 /* ---- forwards: what is dirty ---- */
 
+/* dead_mark_dirty() makes a target dirty unless the value is the constant 0, which cleans a
+ * scalar. NULL stands for any value. */
 static void after_effects(const struct dead *d, uint64_t *set, const struct ir_edge *e) {
   for (uint32_t i = 0; i < e->n_effects; i++)
     dead_mark_dirty(d, set, e->effect[i].target,
@@ -32,7 +34,8 @@ static bool clears(const struct dead *d, const struct ir_edge *e) {
 
 /* Computes in d->set what the edge must clear, and in `after` what is dirty afterwards. Sets
  * have one bit for each of d->variable. A `late` channel operation (DVE) runs after the
- * effects. */
+ * effects. dead_after_operation() adds the targets of a receive to a set, and
+ * dead_before_operation() what the operation reads. */
 static void clear_at(const struct dead *d, const struct ir_edge *e, uint64_t *after) {
   const bool here = clears(d, e);
   const uint64_t *live = dead_at(d, d->live, e->to);
@@ -67,8 +70,8 @@ static void initial_dirty(const struct dead *d, uint64_t *set) {
     dead_mark_dirty(d, set, p->start[i].target, NULL);
 }
 
-/* Computes d->dirty for each location as a fixed point, allowing for what the edges will
- * clear. */
+/* Computes d->dirty for each location as a fixed point, allowing for what the edges will clear.
+ * dead_unite() is true if its first set grew. */
 static void find_dirty(struct dead *d) {
   const struct ir_process *p = d->process;
   uint64_t *after = ARENA_ARRAY(d->arena, d->words, uint64_t);
@@ -176,7 +179,8 @@ static uint32_t clear_process(struct dead *d, struct ir_process *p) {
   return n;
 }
 
-/* Applies the reduction to every proctype of the model. */
+/* Applies the reduction (`--reduce dead`) to every proctype of the model. dead_begin() computes
+ * liveness, and is false if no variable may be cleared. */
 void ir_clear_dead(struct ir_model *m, const struct ts_shape *shape) {
   struct dead d;
   dead_open(&d, m, shape);

@@ -17,6 +17,9 @@
  * evaluate into a temporary, store a temporary, put or take a message, create a process. The
  * result, struct bounds, has the sets in `set`, and in `ever` the values that a slot may have
  * at any time, even within an action.
+ *
+ * Predecessors serve `--forget pseudo-root` and `--store comback:backward`. The pilot search of
+ * `pseudo-root:pilot` is a first search that records the values that occur.
  */
 #include "ir/values/bounds.h"
 
@@ -112,7 +115,8 @@ static struct values reference_values(struct analysis *f, const struct ir_expr *
 }
 
 /* A superset of the values of e at this point of the action. Kinds outside IR_NOT to IR_COND
- * are no operators, and get the range of their type. */
+ * are no operators, and get the range of their type. result_cache_apply() applies an operator
+ * to sets, and caches the result. */
 static struct values evaluate(struct analysis *f, const struct ir_expr *e) {
   f->work++;
   if (e->kind == IR_CONST)

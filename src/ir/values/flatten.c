@@ -13,6 +13,9 @@
  * is the space for process number n and lists its instances, and offsets of locals are relative
  * to it. An action is one edge of one instance. A channel's handle is the chan variable
  * declared with it.
+ *
+ * Predecessors serve `--forget pseudo-root` and `--store comback:backward`. alias_of() finds
+ * the channels that an expression may denote, and sets `one` if there is just one.
  */
 #include "ir/values/flatten.h"
 
@@ -125,7 +128,9 @@ static bool may_be_outside(const struct ir_expr *e) {
   return r.low < 0 || r.high >= e->value;
 }
 
-/* Specialises e for the current instance. Unchanged subexpressions are shared. */
+/* Specialises e for the current instance. Unchanged subexpressions are shared. IR_CHECKED (a
+ * range check) and IR_EXCLUSIVE (the check of `xr` and `xs`) are replaced by their operand.
+ * IR_MATCH is eval() in a receive. */
 static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e) {
   if (e == NULL)
     return NULL;
@@ -256,7 +261,8 @@ static struct ir_channel **own_channels(const struct flattener *m) {
   return list;
 }
 
-/* True if the variable that was initialised with this channel is never assigned. */
+/* True if the variable that was initialised with this channel is never assigned. ir_is_read()
+ * finds it in the target of an initialiser, and value_own_channel() covers the edges. */
 static bool keeps_handle(const struct flattener *m, const struct ir_channel *c) {
   const struct ir_process *p = m->instance->process;
   struct ir_expr index = {.kind = IR_CONST, .value = (int32_t)c->handle_element};

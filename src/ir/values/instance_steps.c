@@ -17,6 +17,9 @@
  * and `constant` the channel if it is certain. Steps pass values in numbered temporaries. A
  * list of steps is *incomplete* if the edge also does something that no step describes, and an
  * expression is *opaque* if the analyses cannot evaluate it.
+ *
+ * Predecessors serve `--forget pseudo-root` and `--store comback:backward`. The value analyses
+ * (bounds.c, pairs.c) rule out unreachable ones.
  */
 #include "ir/values/instance_steps.h"
 
@@ -233,7 +236,8 @@ static void add_action(struct action_builder *all, const struct ir_move *move, u
   *ARENA_PUSH(arena, &all->steps) = *steps;
 }
 
-/* True if the action's operation may use this channel of the plain model. */
+/* True if the action's operation may use this channel of the plain model. alias_includes()
+ * takes the number of a global channel; those come first, and are numbered from 1. */
 static bool may_be_on(const struct action_builder *all, uint32_t action, uint32_t channel) {
   const struct flat_model *a = all->a;
   const struct ir_channel *c = a->plain->channel[channel];
@@ -367,7 +371,8 @@ static void store_handles(struct step_builder *m, const struct flat_model *a,
 }
 
 /* Adds the initialisation of an instance as a self-loop at its initial location. That of
- * instance 0 also initialises the global channel variables. */
+ * instance 0 also initialises the global channel variables. The action is omitted if the move
+ * is its only step. */
 static void add_start(struct action_builder *all, uint32_t instance) {
   struct arena *arena = all->a->original->arena;
   const struct ir_process *p = all->a->plain->process[instance];

@@ -20,6 +20,9 @@
  * index. That value's row is the bit set of the values that may occur with it. struct
  * pairs_search is the working state; each execution of an action is a round, and grew[row] is
  * the last round that added to the row.
+ *
+ * Predecessors serve `--forget pseudo-root` and `--store comback:backward`, where unreachable
+ * ones waste memory or time.
  */
 #include "ir/values/pairs.h"
 
@@ -59,7 +62,8 @@ static bool is_active(const struct ir_model *m, const struct ir_process *p) {
 }
 
 /* Adds the pairs of the initial state, and then makes every slot unknown. Nothing here is
- * rolled back, so the log of changes is emptied as it fills. */
+ * rolled back, so the log of changes is emptied as it fills. pairs_read() sets now[a] to the
+ * index of the value of tracked slot a. */
 static void add_initial_pairs(struct pairs_search *s, const struct ir_model *m) {
   const struct pairs *p = s->p;
   uint8_t *now = ARENA_ARRAY(m->arena, p->n, uint8_t);

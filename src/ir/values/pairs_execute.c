@@ -12,6 +12,9 @@
  *
  * The action comes as a list of small steps (s->steps), which pass values in temporaries.
  * Whatever cannot be decided is taken to be possible, so no reachable pair is missed.
+ *
+ * The table lets the computation of predecessors, as for `--forget pseudo-root`, reject
+ * unreachable states. pairs_get() and pairs_put() read and replace one field of a set.
  */
 #include "ir/values/pairs.h"
 #include "ir/values/pairs_search.h"
@@ -339,7 +342,8 @@ static void execute_from(struct pairs_search *s, uint32_t at) {
     end_of_action(s);
 }
 
-/* A process that moves is live, so the number of processes exceeds its own number. */
+/* A process that moves is live, so the number of processes exceeds its own number. The mask
+ * removes the values from 0 to that number. */
 static void assume_live(struct pairs_search *s) {
   const struct ir_model *m = s->model;
   const uint32_t number = m->live_varies ? s->p->number[m->live_slot] : TS_NONE;

@@ -85,7 +85,8 @@ static uint32_t value_limit(const struct values *values, uint32_t n_slots) {
 
 /* Gives each value of each tracked slot a bit in a set, and a row in the table `with`. The bits
  * of a slot start at first[number], and skip to the next word rather than span two. `index`
- * maps a value to its position among them, and `value` maps a bit back to the value. */
+ * maps a value to its position among them, and `value` maps a bit back to the value. The set
+ * `all` has every value, and `last` the last one of each slot. */
 static struct pairs *number_slots(struct arena *arena, const struct values *values,
                                   uint32_t n_slots) {
   const uint32_t limit = value_limit(values, n_slots);

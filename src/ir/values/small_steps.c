@@ -9,6 +9,8 @@
  * changes a control location, SMALL_PUT appends temporaries to a channel as a message, and
  * SMALL_TAKE removes the first message into temporaries. A list of steps is *incomplete* if the
  * action also does something that no step describes.
+ *
+ * Predecessors serve `--forget pseudo-root` and `--store comback:backward`.
  */
 #include "ir/values/small_steps.h"
 
@@ -39,6 +41,8 @@ static uint32_t size_of(const struct ir_expr *e) {
   return e == NULL ? 0 : 1 + size_of(e->a) + size_of(e->b) + size_of(ir_third(e));
 }
 
+/* Adds e to `size`, which estimates the cost of running the steps, and to may_fail: such an
+ * action must be fired to confirm a predecessor. */
 static void record_expr(struct step_builder *m, const struct ir_expr *e) {
   m->steps.may_fail |= small_steps_may_fail(e);
   m->steps.size += size_of(e);

@@ -35,7 +35,8 @@ static struct symmetric_condition *make(struct reader *r, enum symmetric_conditi
   return condition;
 }
 
-/* The bit set of the transition's variable cells that these cells read. */
+/* The bit set of the transition's variable cells that these cells read. A variable cell's
+ * `value` is its index among them. */
 static uint64_t cells_used(const struct symmetric_cell *cell, uint32_t n) {
   uint64_t uses = 0;
   for (uint32_t i = 0; i < n; i++)
@@ -67,7 +68,8 @@ static bool are_comparable(const struct symmetric_cell *a, const struct symmetri
   return of_a == of_b || (is_range(of_a) && is_range(of_b));
 }
 
-/* Reads a comparison of two single colours. Tuples can be tested only for equality. */
+/* Reads a comparison of two single colours. Tuples can be tested only for equality.
+ * reader_operand() unwraps a <subterm>, and is NULL if that is empty. */
 static const struct symmetric_condition *read_comparison(
     struct reader *r, const struct xml_node *node, enum symmetric_condition_kind kind,
     struct symmetric_transition *transition) {
