@@ -48,7 +48,8 @@ static inline uint32_t split_letter(uint32_t letter, uint32_t *digit) {
   return more + 1;
 }
 
-/* Letter d of row i of the current batch. */
+/* Letter d of row i of the current batch. It is the number of component s->order[d], and
+ * s->column[d] is where that component's numbers for all rows begin. */
 static inline uint32_t letter_at(const struct automaton_worker *w, uint32_t d, uint32_t i) {
   return w->parts.id[w->base.store->column[d] + i];
 }
@@ -140,7 +141,10 @@ static bool walk(struct automaton_worker *w, uint32_t i) {
   return true;
 }
 
-/* Reserves all memory that adding the word may need. False if memory ran out. */
+/* Reserves all memory that adding the word may need. False if memory ran out.
+ * automaton_nodes_fit() is a quick test for the worst case. If it fails, the need is counted: a
+ * node per digit, with the edges of the node that it replaces and two more, since a range may
+ * split in three. */
 static bool reserve(struct automaton_worker *w) {
   struct store *s = w->base.store;
   uint64_t most = (uint64_t)s->length * AUTOMATON_DIGITS, nodes = 0, edges = 0;
@@ -180,7 +184,9 @@ static void find_unshared(struct automaton_worker *w) {
 
 /* Updates the nodes of letter d, of which `known` exist, so that the letter leads to *child,
  * and sets *child to the first of them. True if a node kept its id, so that nothing before it
- * changes. */
+ * changes. automaton_change() describes a node with one digit redirected. automaton_make()
+ * finds or builds that node and returns its id; its third argument permits a change in
+ * place. */
 static bool add_letter(struct automaton_worker *w, uint32_t d, uint32_t known,
                        uint32_t *child) {
   struct store *s = w->base.store;

@@ -28,7 +28,9 @@ static inline struct automaton_node *node_at(const struct automaton_nodes *t, ui
   return automaton_node(t, id);
 }
 
-/* The size class of a node with n edges. Sets *capacity to the edges that the class holds. */
+/* The size class of a node with n edges. Sets *capacity to the edges that the class holds.
+ * Above EXACT, which is 2^5, n lies in (2^log, 2^(log + 1)], and `part` is its quarter of that
+ * range. */
 static uint32_t size_class(uint32_t n, uint32_t *capacity) {
   if (n <= EXACT) {
     *capacity = n;
@@ -57,6 +59,9 @@ static inline uint32_t *slot_of(const struct automaton_nodes *t, uint32_t hash) 
   return t->slot + (mixed & (t->slots - 1));
 }
 
+/* Tests shorten `hash_mask` to force collisions. Units from t->end on are unused. t->widest,
+ * the most edges that a node has had, lets automaton_nodes_fit() bound the memory that a new
+ * word needs. */
 bool automaton_nodes_open(struct automaton_nodes *t, struct budget *budget,
                           uint64_t hash_mask) {
   *t = (struct automaton_nodes){.budget = budget, .hash_mask = hash_mask};
@@ -167,7 +172,8 @@ static void add(struct automaton_change *c, uint32_t low, uint32_t child) {
 /* Describes the node that results if `symbol` leads to `child` in `old` (NULL: no edges),
  * without building it: the n_removed edges from index c->from on are replaced by c->edge. An
  * edge covers the symbols from its `low` up to the next edge's. The range around the symbol is
- * split in up to three, and merged with its neighbours, which makes at most five edges. */
+ * split in up to three, and merged with its neighbours, which makes at most five edges. `at` is
+ * the edge that covers the symbol, or n if there is none. */
 void automaton_change(struct automaton_change *c, const struct automaton_node *old,
                       uint32_t symbol, uint32_t child) {
   uint32_t n = old ? old->n : 0, at = old ? automaton_edge_of(old, symbol) : 0, to;

@@ -45,7 +45,7 @@ static inline double chance(const struct store *s) {
 }
 
 /* Computes the k bits of a state as a mask over a line. The low 6 bits of a field select the
- * bit, and the other 3 the word. */
+ * bit, and the other 3 the word. bits_mixed() derives a different hash for each i. */
 static inline void pattern(uint32_t k, uint64_t hash, uint64_t bits[BITS_LINE_WORDS]) {
   uint64_t fields = 0;
   memset(bits, 0, BITS_LINE / 8);
@@ -57,7 +57,8 @@ static inline void pattern(uint32_t k, uint64_t hash, uint64_t bits[BITS_LINE_WO
 }
 
 /* High hashes get low line numbers. The compact store drains in descending hash order, so this
- * table can grow at its end while that one shrinks. */
+ * table can grow at its end while that one shrinks. bits_scale() maps a hash to [0, lines),
+ * preserving order. */
 static inline uint64_t number_of_line(const struct bits_table *t, uint64_t hash) {
   return t->lines - 1 - bits_scale(hash, t->lines);
 }
@@ -66,6 +67,8 @@ static inline uint64_t *line_of(const struct bits_table *t, uint64_t hash) {
   return t->word + number_of_line(t, hash) * BITS_LINE_WORDS;
 }
 
+/* `hash` comes from bits_hash(), which clears the bits that a migration from hash compaction
+ * has lost. Lines from t->allocated on have no memory yet, and count as empty. */
 static inline bool is_set(const struct bits_table *t, uint64_t hash) {
   if (__builtin_expect(number_of_line(t, hash) >= t->allocated, 0))
     return false;

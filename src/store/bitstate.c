@@ -27,11 +27,14 @@ static struct store *bitstate_open(const struct store_config *config) {
   return bits_open(config, false, sizeof(struct store));
 }
 
-/* The probability that all k bits of a new state are already set. */
+/* The probability that all k bits of a new state are already set. t->ones of the table's
+ * t->bits bits are set. */
 static inline double chance(const struct bits_table *t) {
   return bits_power((double)t->ones / (double)t->bits, t->k);
 }
 
+/* `hash` comes from bits_hash(), which clears the bits that a migration from hash compaction
+ * has lost. bits_mixed() derives a second hash, and bits_scale() maps g to [0, t->bits). */
 static inline bool is_set(const struct bits_table *t, uint64_t hash) {
   uint64_t g = hash, step = bits_mixed(hash, 0) | 1;
   for (uint32_t i = 0; i < t->k; i++, g += step) {

@@ -140,7 +140,9 @@ static bool insert(struct collapse_worker *w, enum relative_result numbered, uin
 }
 
 /* Looks a row up by the numbers of its parts, and stores it if it is new. False if memory ran
- * out. */
+ * out. relative_select() makes it the current row, and relative_number() builds its tuple.
+ * RELATIVE_FITS means that the tuple is complete, and RELATIVE_NONE that a part could not be
+ * given a number. */
 INDEX_INLINE bool put_row(struct collapse_worker *w, struct rows *rows, uint32_t i,
                           uint64_t hash, bool wide) {
   struct store *s = w->base.store;
@@ -158,7 +160,8 @@ INDEX_INLINE bool put_row(struct collapse_worker *w, struct rows *rows, uint32_t
 
 /* Probes the index for n rows, starting at `from`, and compares them with the candidates.
  * Matches are answered as old. The other rows, nearly always new states, are provisionally
- * marked new. */
+ * marked new. The probe lists the rows that have a candidate in `likely`, and the candidates in
+ * `id`. */
 INDEX_INLINE void match_candidates(struct collapse_worker *w, struct rows *rows,
                                    struct batch_probe *probe, uint32_t from, uint32_t n,
                                    bool wide) {
@@ -232,7 +235,8 @@ static uint32_t collapse_put(struct store_work *work, struct rows *rows, uint32_
 }
 
 /* The first half of a lookup: sets each ref to the likely state, judged by the hash alone, or
- * to STORE_NONE, and prefetches that state's tuple. */
+ * to STORE_NONE, and prefetches that state's tuple. Between the halves, depth-first search
+ * expands the probable next state, which hides the cache misses. */
 INDEX_INLINE void guess_all(const struct store *s, const uint64_t *hash, uint32_t n,
                             uint64_t *ref, bool wide) {
   for (uint32_t i = 0; i < n; i++) {

@@ -58,9 +58,11 @@ static bool is_row(const struct rows *rows, uint32_t i, const uint8_t *row, uint
   return rows->batch.edge[i].length == length && memcmp(rows_at(rows, i), row, length) == 0;
 }
 
-/* The event to record for row i, whose parent must be stored. For variant 5, a choice other
- * than 0 becomes 1 plus the number of earlier outcomes with the same hash. They are usually the
- * preceding rows of the batch; any others are fired. */
+/* The event to record for row i, whose parent must be stored. An event is an action and a
+ * choice among its outcomes. For variant 5 (back.hash is set), a choice other than 0 becomes 1
+ * plus the number of earlier such choices whose outcomes have the same index_top(), the hash
+ * bits that the state table keeps. These outcomes are usually the preceding rows of the batch,
+ * from worker->first on; choices_before() fires and counts any others. */
 static struct ts_event event_of(struct comback_worker *worker, const struct rows *rows,
                                 uint32_t i) {
   const struct store *s = worker->base.store;

@@ -14,7 +14,8 @@
 #define CACHED     256u /* the default size of the cache, in states */
 
 /* A worker is followed by an array for the new states of a batch, two rows (buffers for one
- * state) if the option `actions` is used, and a buffer for one packed state. */
+ * state) if the option `actions` is used, and a buffer for one packed state. s->back.hash is
+ * set only with that option. */
 static size_t worker_bytes(const struct store *s) {
   size_t rows = s->back.hash == NULL ? 0 : 2 * (size_t)pack_stride(s->back.pack);
   return sizeof(struct comback_worker) + rows + COMBACK_ROWS * sizeof(uint32_t) +
@@ -56,7 +57,7 @@ struct store *comback_open(const struct store_config *config) {
     budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
     return NULL;
   }
-  s->index.tight = true;
+  s->index.tight = true; /* grow in small steps, to save memory */
   s->back.index = &s->index;
   s->back.hash_mask = s->hash_mask;
   s->back.hash = config->rebuild.variants & STORE_ACTIONS ? config->hash : NULL;

@@ -42,6 +42,7 @@ static void set_chance(struct store *s) {
   s->value_chance = 1 / ((double)(UINT64_C(1) << (bits - 1)) * 2);
 }
 
+/* A state's value: `kept` masks the highest `width` bits of the hash. */
 static inline uint64_t masked_hash(const struct store *s, uint64_t hash) {
   return store_hash(s->hash_mask, hash) & s->values.kept;
 }
@@ -69,7 +70,7 @@ static bool should_narrow(const struct values *v) {
 /* Makes sure that one more entry fits. The table normally grows by a quarter (the argument 4 is
  * a divisor), and during a migration by the smallest step if nothing else helps. A table that
  * can neither grow nor narrow is filled beyond its usual load. False if that limit is reached
- * too. */
+ * too. A `broken` table has lost a value, and accepts no more. */
 static bool reserve_entry(struct store *s) {
   struct values *v = &s->values;
   if (v->broken)

@@ -13,6 +13,10 @@
  * the match hook. The third looks up and inserts the remaining rows, which are nearly always
  * new. Thus cache misses overlap, and the unpredictable question whether a state is old selects
  * a list instead of a branch.
+ *
+ * States are removed by the methods of --forget. The match hook serves those that delete a
+ * state once no further event can lead to it: their removals free entries for the new rows of
+ * the same batch.
  */
 #include "store/full_lifecycle.h"
 
@@ -83,7 +87,8 @@ static inline struct sought packed_row(const struct store *s, const struct chunk
 }
 
 /* Compares n rows, starting at `from`, with the candidates that the probe found. Matches are
- * answered as old. The other rows, nearly always new states, are provisionally marked new. */
+ * answered as old. The other rows, nearly always new states, are provisionally marked new. The
+ * probe lists the rows that have a candidate in `likely`, and the candidates in `id`. */
 static void match_candidates(const struct store *s, uint32_t from, const struct chunk *w,
                              uint32_t n, uint8_t *answer, uint64_t *ref) {
   const struct batch_probe *probe = &w->probe;
@@ -224,7 +229,8 @@ static uint32_t full_put(struct store_work *work, struct rows *rows, uint32_t fr
 }
 
 /* The first half of a lookup: sets each ref to the likely state, judged by the hash alone, or
- * to STORE_NONE, and prefetches that state. */
+ * to STORE_NONE, and prefetches that state. Between the halves, depth-first search expands the
+ * probable next state, which hides the cache misses. */
 INDEX_INLINE void guess_all(const struct store *s, const uint64_t *hash, uint32_t n,
                             uint64_t *ref, bool wide) {
   for (uint32_t i = 0; i < n; i++) {

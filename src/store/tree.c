@@ -186,7 +186,8 @@ static inline bool has_both_parts(uint64_t ref) {
 static bool sweep_parts(struct tree_worker *worker);
 
 /* Looks up n rows that are about to be put, and calls the match hook. Through it the search
- * learns which rows are old before any new one is inserted, and may remove states. */
+ * learns which rows are old before any new one is inserted, and may remove states. The methods
+ * of --forget use it to delete a state once no further event can lead to it. */
 static void report_matches(const struct store *s, struct rows *rows, uint32_t from, uint32_t n,
                            const struct cleary_key *key) {
   for (uint32_t i = 0; i < n; i++)
@@ -221,7 +222,9 @@ static uint32_t put_some(struct tree_worker *worker, struct rows *rows, uint32_t
 }
 
 /* Answers rows [from, to) as old or new, and stores the new ones. Returns the first unanswered
- * row, which is less than `to` only if memory ran out and a sweep did not help. */
+ * row, which is less than `to` only if memory ran out and a sweep did not help.
+ * store_was_handled() is true of a row that the hook dealt with in an earlier attempt, which
+ * then ran out of memory. */
 static uint32_t tree_put(struct store_work *work, struct rows *rows, uint32_t from,
                          uint32_t to) {
   struct tree_worker *worker = worker_of(work);
@@ -369,7 +372,8 @@ static uint32_t tree_each(struct store_work *work, uint64_t *cursor, struct rows
   return batch->n;
 }
 
-/* Like tree_each(), but gives only the handles. */
+/* Like tree_each(), but gives only the handles. A migration to another exact store
+ * (search/migration/copy.c) uses them to copy similar states together. */
 static uint32_t tree_list(const struct store_work *work, uint64_t *cursor, uint64_t *ref) {
   struct cleary_entry entry[CLEARY_LISTED];
   const uint32_t n = cleary_list(&work->store->root, cursor, entry);

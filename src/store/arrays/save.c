@@ -66,7 +66,8 @@ bool segments_load(struct segments *s, struct sink *sink, uint64_t n) {
   return sink_is_ok(sink);
 }
 
-/* The number of items in v->offsets, which only states of varying size need. */
+/* The number of items in v->offsets. Each locates a block of VECTORS_BLOCK states in v->data.
+ * None is needed if sizes are `fixed`, that is if every state takes v->bytes bytes. */
 static uint64_t blocks_of(const struct vectors *v) {
   return v->fixed ? 0 : (v->n + VECTORS_BLOCK - 1) / VECTORS_BLOCK;
 }
@@ -82,7 +83,8 @@ void vectors_save(const struct vectors *v, struct sink *sink) {
 }
 
 /* `end` is the first unused item of the data, and `left` counts the items from there to the end
- * of its segment. The pointers for appending are recomputed from them. */
+ * of its segment. The pointers for appending are recomputed: `at` to that item, and
+ * `block_offsets` to the offsets of the block being filled. */
 bool vectors_load(struct vectors *v, struct sink *sink) {
   sink_section(sink, "vectors");
   sink_expect(sink, v->bytes, "has states of another length");
@@ -104,7 +106,8 @@ bool vectors_load(struct vectors *v, struct sink *sink) {
 }
 
 /* The bitmap of vacant entries has a bit per state at level 0, and at each higher level a bit
- * per word of the level below. `head` holds the free lists, one per size class. */
+ * per word of the level below. `head` holds the free lists, one per size class. `n` counts the
+ * vacant entries, and the words of the highest level from `top` on are zero. */
 void vacant_save(const struct vacant *v, struct sink *sink) {
   uint64_t words = v->vectors->n;
   sink_section(sink, "vacant");

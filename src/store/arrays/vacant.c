@@ -8,6 +8,9 @@
  * is reused; summary bitmaps find it in a few steps however scattered the removals are. If
  * sizes vary, entries are rounded up to 16 bytes, and each size has a free list that is linked
  * through the entries themselves.
+ *
+ * States are removed by the methods of --forget, such as state caching. v->n counts the vacant
+ * entries, v->level holds the bitmaps, and v->head the free lists.
  */
 #include "store/arrays/vacant.h"
 
@@ -34,6 +37,7 @@ bool vacant_open(struct vacant *v, struct vectors *vectors, struct budget *budge
   }
   if (!reuses)
     return true;
+  /* A size's class is its number of units, rounded up; vectors->bytes is the largest size. */
   v->classes = vectors->bytes / UNIT + 2;
   v->head = budget_alloc(budget, BUDGET_STORE, v->classes * sizeof *v->head);
   return v->head != NULL;

@@ -59,7 +59,7 @@ uint64_t back_distance(const struct back *b, uint64_t state, uint64_t max) {
 
 /* ---- anchors ---- */
 
-/* Whether the next state, with this parent, becomes an anchor. */
+/* Whether the next state, with this parent, becomes an anchor. A gap of 0 disables anchors. */
 static bool is_anchor(const struct back *b, uint64_t parent) {
   enum { PERIOD = 4, FAR = 4 }; /* walking back is slow, so test only some states */
   uint64_t gap = b->anchor_gap;
@@ -107,7 +107,8 @@ void back_add(struct back *b, const struct back_next *next, const uint8_t *packe
 }
 
 /* Advances the window, or opens it on the first call. It keeps the states from id `first` on,
- * and some just before, which are matched more often than older ones. */
+ * and some just before, which are matched more often than older ones. window_from is the id of
+ * the window's item 0, and window_first the lowest id that may still be read there. */
 void back_shed(struct back *b, uint64_t first) {
   enum { BEFORE = 512 };
   if (b->window_first == UINT64_MAX)

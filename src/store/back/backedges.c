@@ -7,7 +7,7 @@
  * All entries of a block have the same width, so one is found by a multiplication. Blocks are
  * small, so an unusually distant parent or rare event widens only 256 entries and not all later
  * ones. A block that must become wider is copied at once, which happens at most once per bit.
- * Read backedges_get() in the header first.
+ * bits_for(x + 1) is the width that a value x needs.
  */
 #include "store/back/backedges.h"
 
@@ -126,7 +126,8 @@ static bool reserve_block(struct backedges *b, uint64_t i) {
 }
 
 /* Allocates the next block, with at least these widths. Its `rank` counts the states kept in
- * full ("whole") in all earlier blocks, and its bitmap `whole` marks its own. */
+ * full ("whole") in all earlier blocks, and its bitmap `whole` marks its own. Together they
+ * give a state's index in the store's array of whole states. */
 static bool begin_block(struct backedges *b, uint32_t distance, uint32_t event) {
   uint64_t i = b->n / BACKEDGES_BLOCK;
   if (!reserve_block(b, i))

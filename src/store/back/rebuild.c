@@ -41,6 +41,8 @@ static uint64_t bytes_of_nodes(uint64_t capacity) {
   return capacity * (sizeof(struct rebuild_node) + sizeof(uint64_t) + 2 * sizeof(uint32_t));
 }
 
+/* For each request: its struct, and an entry of r->first, which holds the index of the first
+ * node of each path that was added. */
 static uint64_t bytes_of_requests(uint64_t capacity) {
   return capacity * (sizeof(struct rebuild_request) + sizeof(uint32_t));
 }
@@ -146,6 +148,9 @@ static uint32_t fire(struct rebuild *r, uint64_t reached, uint32_t number, const
   struct ts_edge edge = {.length = 0};
   if (length == 0)
     return 0;
+  /* An event is an action and a choice among its outcomes. With the option `actions` (b->hash
+   * is set), backedges do not record the exact choice. choices_fire() then tries the outcomes
+   * against the hash that the state table has for `reached`. */
   if (b->hash != NULL && event.choice > 0) {
     edge.length = choices_fire(b, reached, from, length, event, to);
     if (edge.length == 0 && b->index->lost == 0)
@@ -389,7 +394,8 @@ static void walk_down(const struct walk *w, uint32_t top) {
   }
 }
 
-/* Doubles the arrays, if memory allows and they stay within a byte per stored state. */
+/* Doubles the nodes and the requests, if memory allows and each stays within a byte per stored
+ * state, or a quarter of that while there are few states. */
 static void grow(struct rebuild *r) {
   enum { FEW = 1 << 17, SHARE = 4 }; /* with few states, fixed costs are already high */
   uint64_t states = r->back->edges.n, nodes = 2 * r->capacity,

@@ -21,7 +21,8 @@ enum {
 };
 
 /* The size of the table. By default it is half of the free budget, since the open states need
- * memory too. */
+ * memory too. config->size is a size that the user gave. In a migration, config->states is the
+ * number of states to come, and config->available the bytes that the table can expect. */
 static uint64_t choose_bytes(const struct store_config *config) {
   if (config->states > 0 && config->available > 0) { /* a migration: up to 3/4 of the memory */
     uint64_t enough = config->states * LINE_BYTES + BASE_BYTES,
@@ -33,7 +34,8 @@ static uint64_t choose_bytes(const struct store_config *config) {
   return bytes < LINE_BYTES ? LINE_BYTES : bytes / LINE_BYTES * LINE_BYTES;
 }
 
-/* The number of bits per state. After a migration, plan for twice the current states. */
+/* The number of bits per state, unless config->parameter gives it. After a migration, plan for
+ * twice the current states; store_best_bits() is ln 2 * table bits / states. */
 static uint32_t choose_bits(const struct store_config *config, uint64_t table_bits) {
   if (config->parameter > 0)
     return config->parameter;
@@ -117,7 +119,8 @@ bool bits_reserve(struct bits_table *t, uint64_t lines) {
   return resize_lines(t, allocated > t->lines ? t->lines : allocated);
 }
 
-/* Fills in the statistics. `chance` is the probability that all bits of a new state are set. */
+/* Fills in the statistics. `chance` is the probability that all bits of a new state are set.
+ * bits_chance() adds the case that a stored state has the same hash. */
 void bits_usage(const struct bits_table *t, double chance, struct store_usage *usage) {
   *usage = (struct store_usage){.states = t->states, .omissions = t->omissions};
   usage->omission_chance = bits_chance(t, chance);

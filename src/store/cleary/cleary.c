@@ -38,6 +38,7 @@
 
 #include <assert.h>
 
+/* The bytes allocated. `freed_bytes` were returned while the states moved to another store. */
 uint64_t cleary_reserved(const struct cleary *set) {
   return slots_bytes(set->layout.homes) - set->freed_bytes +
          set->overflow_capacity * sizeof(struct cleary_entry);
@@ -88,6 +89,8 @@ static bool find_overflow(const struct cleary *set, struct cleary_key key,
   return false;
 }
 
+/* slots_fit() says whether a and b fit the widths of a slot's fields. slots_match() gives a bit
+ * for each slot of the bucket that has these low 16 bits. */
 static inline bool find(const struct cleary *set, struct cleary_key key,
                         struct cleary_position *position) {
   const struct cleary_layout *l = &set->layout;

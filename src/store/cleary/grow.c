@@ -41,7 +41,9 @@ struct sweep {
 
 /* An entry's home is the first bucket that it may be in, and it is at most SLOTS_SPARE buckets
  * further on. From bucket `front` on, no entry's new home is below its old bucket, so the sweep
- * overwrites nothing unread. */
+ * overwrites nothing unread. (With n old and m new homes, that home is at least (p -
+ * SLOTS_SPARE) * m / n for bucket p, which reaches p at SLOTS_SPARE * m / (m - n); 2 is added
+ * for rounding.) */
 static void start_sweep(struct sweep *s, struct cleary *set, const struct cleary_layout *old) {
   uint64_t buckets = slots_buckets(old), homes = set->layout.homes;
   uint64_t front = SLOTS_SPARE * homes / (homes - old->homes) + 2;
@@ -82,7 +84,9 @@ GROW_INLINE void sweep_entry(struct sweep *s, const struct cleary *set,
     cleary_add_overflow(s->set, entry);
 }
 
-/* Moves the entries of bucket p of the old layout `l`. */
+/* Moves the entries of bucket p of the old layout `l`. `base` is the least order that an entry
+ * there can have; with it, slots_decode() recovers the order from the low bits in a slot. The
+ * copy has 8 more bytes because slots are read as whole words. */
 GROW_INLINE void sweep_bucket(struct sweep *s, const struct cleary *set,
                               const struct cleary_layout *l, uint64_t p, bool dry) {
   uint8_t copy[SLOTS_BUCKET + 8];

@@ -70,7 +70,8 @@ static inline void move_window(struct sweep *s, uint64_t low, uint64_t end, bool
   assert(s->end - s->low <= GROW_RING);
 }
 
-/* An exclusive upper bound on the new buckets of the entries in old buckets up to p. */
+/* An exclusive upper bound on the new buckets of the entries in old buckets up to p.
+ * place_min_top() is the least top of an old home, but may be up to 2 too low. */
 static inline uint64_t end_of(const struct sweep *s, uint64_t p) {
   if (p + 1 >= s->homes)
     return s->index->homes + PLACE_SPARE;
@@ -97,7 +98,9 @@ static void sweep_collision(struct sweep *s, uint64_t home, uint64_t top, uint64
 }
 
 /* Moves the entries of old bucket p. The loop works on local copies of the layout, because the
- * compiler must assume that a write to a bucket could change the original. */
+ * compiler must assume that a write to a bucket could change the original. `base` is a lower
+ * bound on the tops in the bucket; with it, place_top() recovers a top from the low bits in a
+ * slot. */
 static inline void sweep_bucket(struct sweep *s, uint64_t p, bool dry) {
   uint64_t slot[INDEX_SLOTS], id_mask = (UINT64_C(1) << s->id_bits) - 1;
   uint64_t base = place_base(s->width, p);
@@ -152,7 +155,9 @@ static void spread(struct index *index, const struct index *old) {
   place_retry_overflow(index);
 }
 
-/* Reserves the overflow entries that a sweep to this many homes may produce. */
+/* Reserves the overflow entries that a sweep to this many homes may produce. Usually a generous
+ * guess will do, since about one entry in a million overflows. Where it might not, a dry run
+ * counts them. */
 static bool prepare_overflow(struct index *index, uint64_t homes) {
   uint64_t n = index->n_overflow + homes / 4096 + 64;
   /* A small step leaves the table so full that the sweep, which meets high homes first, pushes

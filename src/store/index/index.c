@@ -62,7 +62,8 @@ void index_close(struct index *index) {
   *index = (struct index){0};
 }
 
-/* The preferred size after the next growth step. */
+/* The preferred size after the next growth step. ComBack asks for a `tight` index, which takes
+ * less memory but is swept more often. */
 static uint64_t next_size(const struct index *index, uint64_t bytes) {
   bool twice = bytes >= INDEX_DOUBLE_FROM && bytes < INDEX_DOUBLE_TO;
   return index->tight ? bytes / 6 * 7 : twice ? 2 * bytes : bytes / 4 * 5;
@@ -80,7 +81,8 @@ uint64_t index_bytes_for(const struct index *index, uint64_t entries) {
 
 /* Raises the capacity. The table grows by a quarter; it doubles at sizes where memory is still
  * cheap but sweeps are not, and a tight index grows by a sixth. If memory is short it grows by
- * 1/15, and failing that it fills up to 15/16. False if nothing helps. */
+ * 1/15, and failing that it fills up to 15/16. False if nothing helps. An index that `lost`
+ * entries for lack of memory during a sweep cannot be helped. */
 static bool raise_capacity(struct index *index, uint64_t id) {
   uint64_t bytes = place_bytes(index->homes), full = index->homes * INDEX_SLOTS / 16 * 15;
   if (grow_to(index, next_size(index, bytes)) || grow_to(index, bytes / 15 * 16))
@@ -110,7 +112,9 @@ bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
 }
 
 /* Changes an entry's id to `to`, or removes the entry if that is INDEX_NONE (for which to + 1
- * is 0). False if there is no such entry, or `to` does not fit a slot. `top` is the H above. */
+ * is 0). False if there is no such entry, or `to` does not fit a slot. `top` is the H above.
+ * ComBack under state caching (search/tree/rebuilt.c) changes an id when it starts to keep that
+ * state in full. */
 bool index_rename(struct index *index, uint64_t hash, uint64_t id, uint64_t to) {
   uint64_t top = index_top(hash), home = index_home(index, top);
   uint64_t slot = place_slot(index, top, id);

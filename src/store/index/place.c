@@ -21,7 +21,9 @@
 #define PLACE_SEARCH 256u /* buckets after the home that are searched for a free slot */
 
 /* An entry's `top` is the highest PLACE_TOP bits of its hash, and `width` is the number of tops
- * per home, times 2^64. PLACE_SPARE buckets follow the last home. 21/25 is the load of 0.84. */
+ * per home, times 2^64. PLACE_SPARE buckets follow the last home. 21/25 is the load of 0.84. A
+ * slot holds id + 1 in its low id_bits, and the low bits of the top above them; 0 means
+ * free. */
 void place_set_homes(struct index *index, uint64_t homes) {
   index->homes = homes;
   index->id_bits = PLACE_ID_BASE + 63 - (uint32_t)__builtin_clzll(homes);
@@ -100,7 +102,8 @@ void place_free_slot(struct index *index, uint64_t p, uint64_t *hole) {
 }
 
 /* Finds the earliest slot before bucket p whose entry may move forward to p. Sets *from to its
- * bucket. NULL if there is none. */
+ * bucket. NULL if there is none. place_home() is the home of a slot's entry, and PLACE_SPARE
+ * the greatest distance from it. */
 static uint64_t *find_forward_move(const struct index *index, uint64_t p, uint64_t *from) {
   for (uint64_t q = p - PLACE_SPARE; q < p; q++) {
     for (uint32_t i = 0; i < INDEX_SLOTS; i++) {

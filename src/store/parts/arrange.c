@@ -30,7 +30,7 @@ struct ranked {
 
 struct arrange {
   const struct vary *vary;
-  uint32_t n, rows, step;
+  uint32_t n, rows, step;         /* units chosen; rows used, which are `step` apart */
   struct ranked *ranked;          /* [n] */
   uint16_t *id;                   /* [n * rows]: each row's value of each unit, numbered */
   double *linkage;                /* [n * n]: summed dependence between two clusters */
@@ -63,6 +63,7 @@ static struct ranked rank_unit(struct arrange *a, uint32_t unit, uint16_t *id) {
   clear(a);
   for (uint32_t r = 0; r < a->rows; r++) {
     uint32_t value = vary_value(a->vary, &a->vary->unit[unit], r * a->step);
+    /* Key 0 means free, so the largest value is counted together with the value 0. */
     uint32_t at = find(a, value + 1 == 0 ? 1 : value + 1);
     if (a->key[at] == 0) {
       a->key[at] = value + 1 == 0 ? 1 : value + 1;

@@ -47,7 +47,8 @@ static uint64_t front_of(const struct cut_plan *plan, uint32_t word) {
 }
 
 /* Appends the pieces of a word whose bits are packed from bit `at` on. Returns the new number
- * of pieces. */
+ * of pieces. A piece is the bits (`mask`) of one `word` that go to one `leaf`, at the offset
+ * `shift`. */
 static uint32_t add_pieces(struct cut *c, uint32_t n, uint32_t word, uint64_t mask, uint32_t at,
                            const uint32_t *end) {
   uint32_t leaf = 0;
@@ -63,7 +64,8 @@ static uint32_t add_pieces(struct cut *c, uint32_t n, uint32_t word, uint64_t ma
   return n;
 }
 
-/* Fills `by_leaf` and `first` from the first n pieces, by a stable counting sort. */
+/* Fills `by_leaf` and `first` from the first n pieces, by a stable counting sort. The pieces of
+ * leaf k then start at by_leaf[first[k]]. */
 static void sort_pieces(struct cut *c, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
     c->first[c->piece[i].leaf + 1]++;
@@ -107,6 +109,7 @@ static void find_pieces(struct cut *c, const struct ts_shape *shape,
 bool cut_open(struct cut *c, const struct ts_shape *shape, struct budget *budget,
               const struct cut_plan *plan) {
   uint32_t stride = ts_stride(shape), words = stride / 8, leaves = plan->leaves;
+  /* A piece per word and half, and one for the header; each leaf's end may split one. */
   size_t pieces = (size_t)words * (plan->front == NULL ? 1 : 2) + 1 + leaves;
   *c = (struct cut){.budget = budget,
                     .words = words,
@@ -202,7 +205,9 @@ CUT_NATIVE static inline void cut_native(const struct cut *c, uint64_t *before,
 #endif
 
 /* Cuts n rows, each by its difference from the previous one. `b` keeps the last row and its
- * leaves between calls, and `one` is the native or portable code for a row. */
+ * leaves between calls, and `one` is the native or portable code for a row. Unchanged leaves
+ * are written only for row 0, or if there is just one leaf, because the tree store then reads
+ * the keys of all rows directly. */
 CUT_INLINE void cut_all(const struct cut *c, struct cut_previous *b,
                         const struct ts_batch *batch, uint32_t from, uint32_t n, uint64_t *key,
                         uint64_t *differs, cut_of *one) {

@@ -71,7 +71,8 @@ static double cost_of(double distinct, double pool) {
   return HALVES_ENTRY * exp2(HALVES_BITS * (share - 1)) + share * HALVES_BITS / 8;
 }
 
-/* Solves d = D (1 - exp(-n / D)) for D, between `least` and `most`. */
+/* Solves d = D (1 - exp(-n / D)) for D, between `least` and `most`. For d = n there is no
+ * finite solution, so half a repetition is assumed. */
 static double estimate_distinct(uint32_t d, uint32_t n, double least, double most) {
   double seen = d == n ? d - 0.5 : d, number = least;
   while (number < most && number * (1 - exp(-(double)n / number)) < seen)
@@ -87,13 +88,16 @@ static void fill_costs(struct halves *h) {
   }
 }
 
-/* The bytes per state of the split that h->front and h->back describe. */
+/* The bytes per state of the split that h->front and h->back describe. vary_count() counts the
+ * distinct sums. */
 static double cost_now(const struct halves *h) {
   uint32_t rows = h->vary.n_rows;
   return h->cost[vary_count(&h->vary, h->front, rows)] +
          h->cost[vary_count(&h->vary, h->back, rows)];
 }
 
+/* vary_flip() XORs a unit's hash into the sum of every row, which adds the unit to that half or
+ * takes it out. */
 static void compute_sums(struct halves *h, const uint8_t *side) {
   memset(h->front, 0, h->vary.n_rows * sizeof *h->front);
   memset(h->back, 0, h->vary.n_rows * sizeof *h->back);

@@ -27,7 +27,8 @@ static uint32_t build(struct parts *p, uint32_t from, uint32_t to) {
   return p->positions++;
 }
 
-/* Builds a tree over leaves [from, to) and makes its root a top. */
+/* Builds a tree over leaves [from, to) and makes its root a top. Its span records these leaves
+ * and its first inner position. */
 static void build_top(struct parts *p, uint32_t from, uint32_t to) {
   p->span[p->tops] = (struct parts_span){from, to, p->positions};
   p->top[p->tops++] = build(p, from, to);

@@ -15,7 +15,10 @@
 
 #include <string.h>
 
-/* The range of bytes of a row that holds the bits of a top. */
+/* The range of bytes of a row that holds the bits of a top. A top spans the leaves [leaf,
+ * leaf_end), each up to 64 bits of the packed state. Leaf k consists of the pieces from
+ * by_leaf[first[k]] on, in the order of the row; a piece is the bits that `mask` selects in one
+ * 8-byte `word`. */
 static struct relative_range bytes_of(const struct parts *p, uint32_t top) {
   const struct cut *c = &p->cut;
   const struct cut_piece *first = &c->by_leaf[c->first[p->span[top].leaf]];
@@ -30,7 +33,8 @@ static struct relative_range bytes_of(const struct parts *p, uint32_t top) {
 
 /* Fills t->affected: for each bit of an edge's mask of changed components, the range of tops
  * that overlap the component. Components from the 64th on share the last bit of the mask.
- * t->always holds the bits that count as set for every edge. */
+ * t->always holds the bits that count as set for every edge. t->n_affected is the total length
+ * of the ranges, which may overlap. */
 static void find_affected(struct relative_tables *t, const struct ts_shape *shape) {
   for (uint32_t i = 0; i < shape->n_components; i++) {
     const struct ts_component *c = &shape->component[i];

@@ -49,7 +49,9 @@ static bool nodes_load(struct nodes *t, struct budget *budget, struct sink *sink
   return ok;
 }
 
-/* Saves how states are cut, or checks when loading that it is the same. */
+/* Saves how states are cut, or checks when loading that it is the same. `left` and `right` are
+ * a position's children, or at a leaf its first bit and width. The masks of the pieces say
+ * which bits of each word of a state go into the leaves. */
 static void serialize_layout(const struct parts *p, struct sink *sink) {
   static const char other[] = "has states that are cut into other parts";
   sink_section(sink, "parts");

@@ -72,8 +72,9 @@ static bool reserve_epoch(struct tuples *t) {
   return true;
 }
 
-/* Computes each field's bit mask within a tuple of two words. Longer tuples do not use the
- * masks, so for them `% 128` only keeps the shift defined. */
+/* Computes each field's bit mask within a tuple of two words, so that such tuples can be
+ * compared in registers. Longer tuples do not use the masks, so for them `% 128` only keeps the
+ * shift defined. */
 void tuples_find_ones(struct tuples *t) {
   for (uint32_t k = 0; k < t->fields; k++) {
     tuples_pair ones = (tuples_pair)tuples_ones(t->field[k]) << t->field[k].at % 128;
@@ -164,7 +165,9 @@ void tuples_numbers(const struct tuples *t, uint64_t id, const uint32_t *positio
     number[position[k]] = field_at(tuple, at, width[k]);
 }
 
-/* Loads a tuple of an earlier epoch, converted to the layout of the last one. */
+/* Loads a tuple of an earlier epoch, converted to the layout of the last one. tuples_set() also
+ * touches the word after a field's first, and a field of width 0 may start just after the last
+ * word; so two more words are cleared. */
 void tuples_load_old(const struct tuples *t, uint64_t id, uint64_t *out) {
   uint32_t which = epoch_of(t, id), at = 0;
   const struct tuples_epoch *e = &t->epoch[which];

@@ -36,7 +36,9 @@ static void forget_row(struct parts_work *w) {
 }
 
 /* Allocates one user's scratch memory. For a batch, `key` has the bits of each leaf and `id`
- * the columns. For a single state, `down` has the numbers by position and `leaf` the leaves. */
+ * the columns. For a single state, `down` has the numbers by position and `leaf` the leaves.
+ * `before` keeps the last row that was cut and its leaves, and `older` each position's last
+ * number but one. */
 bool parts_begin(struct parts_work *w, struct parts *p) {
   size_t positions = p->positions, leaves = p->leaves, stride = p->cut.stride;
   *w = (struct parts_work){.parts = p};
@@ -233,7 +235,8 @@ void parts_assemble_leaf(const struct parts_work *w, uint64_t leaf) {
   w->leaf[0] = leaf;
 }
 
-/* Unpacks the leaves in w->leaf into a row, and returns the state's length. */
+/* Unpacks the leaves in w->leaf into a row, and returns the state's length. pack_finish()
+ * sign-extends the values that were packed into fewer bits. */
 uint32_t parts_unrow(const struct parts_work *w, uint8_t *row) {
   const struct parts *p = w->parts;
   cut_join(&p->cut, w->leaf, row);
