@@ -181,8 +181,10 @@ static uint32_t only_node(struct parse *p, const char *from, const char *word, b
   return NAMES_NONE;
 }
 
-/* The term for a place's tokens, or for whether a transition is enabled. NULL after an
- * error. */
+/* The term for a place's tokens, or for whether a transition is enabled. NULL after an error.
+ * The scope makes it from `key`, and gives NULL for an unknown one. A declared node's id stands
+ * for all its colours together. A single colour has the key "node<colour>", where the node is
+ * given by its name, or by its id if names are not unique (`…_by_id`). */
 static const struct net_term *node_named(struct parse *p, const char *from, const char *name,
                                          bool by_id, bool is_place) {
   const struct net *net = p->scope->net;
@@ -241,6 +243,7 @@ static const struct net_term *read_fireable(struct parse *p) {
 
 /* ---- expressions ---- */
 
+/* Reads decimal digits. The limit on the value keeps the next digit from overflowing it. */
 static const struct net_term *read_number(struct parse *p) {
   const char *from = p->at;
   int64_t value = 0;

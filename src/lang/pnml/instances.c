@@ -38,6 +38,8 @@ uint32_t instances_value(const struct symmetric_cell *cell, const uint32_t *bind
 
 /* ---- sums under a binding ---- */
 
+/* Appends to b->arc, the scratch list of (colour, weight) pairs. colours_number() returns the
+ * colour's index in c->all, and adds it there if it is new. */
 static void add_arc(struct instances *b, struct colours *c, uint32_t place,
                     const uint32_t *cell, int64_t weight) {
   *ARENA_PUSH(b->net->arena, &b->arc) =
@@ -173,7 +175,8 @@ static const char *place_name(const struct instances *b, const char *name,
   return arena_text(b->net->arena, text, strlen(text));
 }
 
-/* "take<x=3,y=left>" */
+/* "take<x=3,y=left>". t->use lists the transition's variables, each with the index of its
+ * `first` cell in the binding. */
 static const char *transition_name(const struct instances *b, const char *name,
                                    const struct instances_instance *instance) {
   const struct symmetric_transition *t = &b->net->transition[instance->transition];
@@ -367,7 +370,8 @@ static uint32_t *special_colours(const struct instances *b, struct colours *c) {
 }
 
 /* Builds the ordinary net, with its nodes sorted by declaration and then by colour or binding.
- * NULL after an error. */
+ * NULL after an error. Final markings, in which the net may stop, name declared places and so
+ * need no renumbering. `unmodelled` names a feature of the file that is ignored. */
 struct net *instances_net(struct instances *b, struct colours *c) {
   struct arena *arena = b->net->arena;
   if (b->failed) {

@@ -20,8 +20,9 @@
 /* ---- atoms and conjuncts ---- */
 
 /* Adds the atoms of an input arc: the rows for which the place must have a token, and which can
- * therefore bind variables. An arc with a subtraction has none. Rows with `all` or a partition
- * do not determine a colour, so they bind nothing. */
+ * therefore bind variables. An arc with a subtraction has none. Rows with `all`, or with a cell
+ * that maps its value to a class of a partition (`part`), do not determine a colour, so they
+ * bind nothing. */
 static void add_atoms(struct joins_transition *t, struct arena *arena,
                       const struct symmetric_arc *arc, uint32_t n_cells) {
   for (uint32_t i = 0; i < arc->sum.n; i++)
@@ -58,6 +59,8 @@ void joins_open(struct joins_transition *t, struct arena *arena,
 
 /* ---- choosing steps ---- */
 
+/* The state while one plan is written. `bound` is the bit set of the variable cells that its
+ * steps bind so far. `joined` and `checked` mark the atoms and conjuncts that have a step. */
 struct planner {
   struct joins *plan;
   const struct joins_transition *t;
@@ -93,6 +96,8 @@ static struct joins_step *add_step(struct planner *p, enum joins_kind kind) {
   return step;
 }
 
+/* Adds a check for each remaining conjunct whose variable cells, the bit set `uses`, are all
+ * bound. */
 static void add_checks(struct planner *p) {
   for (uint32_t i = 0; i < p->t->conjunct.n; i++)
     if (!p->checked[i] && (p->t->conjunct.at[i]->uses & ~p->bound) == 0) {
@@ -131,8 +136,10 @@ static bool add_assignment(struct planner *p) {
   return false;
 }
 
-/* Joins the best remaining atom: a fully bound one, or else one with some known cell, and with
- * the fewest unbound variables. False if none is left. */
+/* Joins the best remaining atom, or returns false if none is left. A fully bound atom is best,
+ * since it only filters. Otherwise the score favours few matches: having any known cell
+ * outweighs ten unbound variables, and the number of known cells breaks ties. The step's
+ * `index` looks up the place's colours by those known cells. */
 static bool add_join(struct planner *p) {
   uint32_t best = JOINS_NO_ATOM;
   int32_t best_score = INT32_MIN;
@@ -174,8 +181,9 @@ static bool add_each(struct planner *p) {
   return true;
 }
 
-/* Builds the plan for the case that atom `start` has been matched with a colour. With
- * JOINS_NO_ATOM, no variable is bound at first. */
+/* Builds the plan for the case that atom `start` has been matched with a colour. A newly found
+ * colour may match any atom, so each gets a plan. With JOINS_NO_ATOM, no variable is bound at
+ * first. */
 void joins_make(struct joins *plan, const struct joins_transition *t, struct colours *colours,
                 uint32_t start) {
   *plan = (struct joins){.start = start};

@@ -34,9 +34,10 @@ static bool is_interval(const char *text) {
   return (text[0] == '[' || text[0] == '(') && strchr(text, ',') != NULL;
 }
 
-/* The first non-empty label with this meaning; its text is NULL if there is none. It is
- * standard if it has the table's first name for that meaning, and its value is in <text>, in
- * <value> or in an attribute of that name. */
+/* The first non-empty label with this meaning; its text is NULL if there is none. In the table,
+ * the name of an attribute begins with "@". A label is standard if it has the table's first
+ * name for that meaning, and its value is in <text>, in <value> or in an attribute of that
+ * name. */
 struct label labels_find(const struct xml_node *element, unsigned where,
                          enum dialect_meaning meaning) {
   for (const struct dialect *row = NULL; (row = dialect_next(row, where, meaning)) != NULL;) {
@@ -60,7 +61,8 @@ struct label labels_find(const struct xml_node *element, unsigned where,
 /* ---- numbers ---- */
 
 /* The label's number, or `fallback`. Earlier releases read only standard labels, so a different
- * value from another label sets is_revised, which changes the model's hash. */
+ * value from another label sets is_revised. That changes the model's hash, so that their trails
+ * and checkpoints do not match this net. */
 uint32_t labels_number(struct labels *l, struct label label, uint32_t fallback) {
   int64_t value = 0;
   if (label.text == NULL)
@@ -88,6 +90,8 @@ static const char *next_item(struct labels *l, const char **text) {
   return arena_text(l->reader->arena, from, length);
 }
 
+/* Records a token class, unless its count is 0. l->colour_name lists the classes, and l->colour
+ * maps each name to its index there. names_add() is false for a name that it already has. */
 static void use_colour(struct labels *l, const char *name, const char *count) {
   if (strcmp(count, "0") != 0 && names_add(&l->colour, name, l->colour_name.n))
     *ARENA_PUSH(l->reader->arena, &l->colour_name) = name;
@@ -206,7 +210,8 @@ void labels_unmodelled(struct labels *l, const struct xml_node *node, const char
   l->net->unmodelled_at = xml_span(l->reader->source, node);
 }
 
-/* Reports a feature as not modelled, unless its value is empty or harmless. */
+/* Reports a feature as not modelled, unless its value is empty or harmless. row->harmless lists
+ * the values without effect, each enclosed in "|". */
 static void check_harmless(struct labels *l, const struct xml_node *node,
                            const struct dialect *row, const char *value) {
   if (row->harmless == NULL || value == NULL ||

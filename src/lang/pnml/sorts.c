@@ -198,8 +198,8 @@ static bool read_part(struct reader *r, const struct xml_node *element, uint32_t
 }
 
 /* A partition is an enumeration of its parts, with a map from each value of the divided sort to
- * its part. The enumeration is copied to add that map, so its constants are redirected to the
- * copy. */
+ * its part. The map starts as all one bits, which is NAMES_NONE: in no part yet. The
+ * enumeration is copied to add that map, so its constants are redirected to the copy. */
 static const struct symmetric_sort *read_partition(struct reader *r,
                                                    const struct xml_node *node) {
   const struct xml_node *base = node->child;
@@ -355,7 +355,8 @@ void reader_declare(struct reader *r, const struct xml_node *declarations) {
           "'%s' is not supported: a declaration must be namedsort, variabledecl or partition",
           at->name);
   }
-  /* Read the unused sorts too, since that declares their constants. */
+  /* Read the unused sorts too, since that declares their constants. resolve_sort() takes a
+   * reference, so a <usersort> is made up for each. */
   for (uint32_t i = 0; i < r->sort.n; i++)
     if (r->sort.at[i].sort == NULL && !r->sort.at[i].is_open) {
       struct xml_attribute id = {"declaration", xml_attribute(r->sort.at[i].node, "id")};

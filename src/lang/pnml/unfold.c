@@ -147,7 +147,8 @@ static void run_plan(struct unfolding *u, uint32_t t, const struct joins *plan, 
                      uint64_t bound);
 
 /* Executes a JOIN step: continues the plan for each active colour that matches its atom. An
- * index finds the colours that agree with the cells already known (`wanted`). */
+ * index finds the colours that agree with the cells already known (`wanted`). k is a position
+ * in it, and colours_at() gives the number of the colour there. */
 static void join(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
                  uint64_t bound) {
   const struct joins_step *step = &plan->at[at];
@@ -168,7 +169,8 @@ static void join(struct unfolding *u, uint32_t t, const struct joins *plan, uint
   }
 }
 
-/* Executes the plan from step `at` on, and adds an instance for each complete binding. */
+/* Executes the plan from step `at` on, and adds an instance for each complete binding. This can
+ * take long without allocating, so arena_poll() regularly jumps out if loading must stop. */
 static void run_plan(struct unfolding *u, uint32_t t, const struct joins *plan, uint32_t at,
                      uint64_t bound) {
   if (++u->tries % 1024 == 0)
@@ -275,8 +277,8 @@ static void run_free(struct unfolding *u, uint32_t t) {
   run_plan(u, t, &plan, 0, 0);
 }
 
-/* Returns the place/transition net, or NULL after an error. The queue grows while it is
- * read. */
+/* Returns the place/transition net, or NULL after an error. The queue grows while it is read:
+ * the initial marking and each new instance append the colours that they make possible. */
 struct net *unfold(const struct symmetric_net *net, struct diag *diag) {
   struct arena *arena = net->arena;
   struct unfolding *u = ARENA_NEW(arena, struct unfolding);

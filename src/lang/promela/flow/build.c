@@ -109,7 +109,8 @@ static void append(struct flow *f, struct flow_sequence *s, struct flow_node *no
 /* ---- atomic ---- */
 
 /* Builds an atomic sequence, d_step or plain block. It inherits the label flags of its first
- * statement. */
+ * statement. In the first two, every step is marked as keeping control (flow_mark_atomic()),
+ * and then the last one as releasing it (flow_end_atomic()). */
 static struct flow_node *build_group(struct flow *f, const struct promela_stmt *stmt) {
   enum flow_kind kind = stmt->kind == PROMELA_D_STEP ? FLOW_DSTEP : FLOW_GROUP;
   struct flow_node *node = new_node(f, kind, stmt);
@@ -146,7 +147,8 @@ static const struct promela_label_list *unless_labels(const struct promela_stmt 
 }
 
 /* If the body and the escape are single statements, their inner nodes are built first. Their
- * own nodes are numbered afterwards, the escape's first. */
+ * own nodes are numbered afterwards, the escape's first. A labelled atomic is replaced by its
+ * body, because add_unless() makes the GROUP for its labels. */
 static struct flow_node *build_unless(struct flow *f, const struct promela_stmt *stmt) {
   struct flow_node *node = new_node(f, FLOW_UNLESS, stmt);
   const struct promela_sequence *given[2] = {stmt->body, stmt->escape};
@@ -171,7 +173,8 @@ static struct flow_node *build_unless(struct flow *f, const struct promela_stmt 
 }
 
 /* Appends an unless and the JOIN where its body and escape (parts 0 and 1) meet again. A
- * labelled one is first wrapped in a GROUP that carries the labels. */
+ * labelled one is first wrapped in a GROUP that carries the labels. flow_attach_escape() tells
+ * each node of the body that the escape can interrupt it. */
 static void add_unless(struct flow *f, struct flow_sequence *s, struct flow_node *node) {
   const struct promela_label_list *labels = unless_labels(node->stmt);
   if (labels->n > 0 && !node->is_wrapped) {
@@ -311,8 +314,9 @@ static void set_loop_labels(struct flow *f, const struct promela_stmt *stmt,
 }
 
 /* Appends the initial assignment to `s` and returns the node of `do :: condition -> body;
- * target++ :: else -> break od`. Over a channel, the body is preceded by a receive and a
- * send. */
+ * target++ :: else -> break od`. Over a channel, the body is preceded by a receive and a send,
+ * which rotate its messages. The exit is the first option, except in a plain select: one that
+ * is written so that Spin would make it one step if it had fewer values. */
 static struct flow_node *build_for(struct flow *f, struct flow_sequence *s,
                                    const struct promela_stmt *stmt) {
   struct synthetic_for parts = synthetic_for(f->arena, f->proctype, stmt);
@@ -339,8 +343,8 @@ static struct flow_node *build_for(struct flow *f, struct flow_sequence *s,
   return node;
 }
 
-/* A choice with one assignment for each value or, if the select is not one step (select.c), a
- * counting loop. */
+/* A choice with one assignment for each of the n values from the lower bound, stmt->a, on. n is
+ * 0 if the select cannot be one step (select.c), and it then becomes a counting loop. */
 static struct flow_node *build_select(struct flow *f, struct flow_sequence *s,
                                       const struct promela_stmt *stmt) {
   const uint32_t n = flow_select_values(f, stmt);

@@ -22,7 +22,8 @@ static bool is_choice(const struct flow_node *node) {
   return node->kind == FLOW_CHOICE || node->kind == FLOW_GROUP;
 }
 
-/* An option that can never be taken. */
+/* An option that can never be taken: it begins with the constant 0, and no escape applies to
+ * it. */
 static bool is_dead(const struct flow_node *choice, const struct flow_node *option) {
   return choice->kind == FLOW_CHOICE && flow_is_constant(option, 0) && option->escapes.n == 0;
 }
@@ -101,7 +102,8 @@ static bool has_option(const struct flow_node *choice, const struct flow_node *s
   return false;
 }
 
-/* Whether `step`, a first step of the d_step, is an option of an if or do inside it. */
+/* Whether `step`, a first step of the d_step, is an option of an if or do inside it. An else
+ * there ignores the options outside the d_step. */
 bool flow_is_inner_option(const struct flow_node *dstep, const struct flow_node *step) {
   const struct flow_node *first = flow_start(dstep->parts.at[0]);
   return is_choice(first) && has_option(first, step);
@@ -116,7 +118,9 @@ static bool has_edge(const struct flow_edges *list, const struct flow_node *orig
   return false;
 }
 
-/* Prepends the edges of an escape one by one, which reverses them. Duplicates are skipped. */
+/* Prepends the edges of an escape one by one, which reverses them. Duplicates are skipped. The
+ * number in an edge tells the escapes apart, since each has priority over the edges after its
+ * own. */
 static void add_escape(struct flow *f, struct flow_edges *list, const struct flow_node *start) {
   for (uint32_t i = 0; i < start->edges.n; i++) {
     const struct flow_node *origin = start->edges.at[i].origin;
@@ -130,7 +134,9 @@ static void add_escape(struct flow *f, struct flow_edges *list, const struct flo
 }
 
 /* Puts the first steps of all escapes that can interrupt the node before its own edges. Nothing
- * interrupts a d_step once it has begun. */
+ * interrupts a d_step once it has begun. A node's `escapes` are listed innermost first.
+ * flow_skip_jumps() follows gotos to the escape's first real statement, but not out of an
+ * atomic sequence if `status` says that the step keeps control. */
 static void add_escapes(struct flow *f, struct flow_node *node) {
   struct flow_edges own = node->edges;
   if (node->dstep != NULL)

@@ -101,8 +101,10 @@ static bool check_assigned(struct promela_parser *p, const struct promela_stmt *
   return true;
 }
 
-/* Checks the channel and the number of fields of a send or receive. A trace may omit fields;
- * only those given are compared. */
+/* Checks the channel and the number of fields of a send or receive. A channel's value is its
+ * number, so an integer variable may stand for one. The fields are known only if the variable
+ * has an initialiser (`channel`), and are counted with structs flattened (`n_scalars`). A trace
+ * may omit fields; only those given are compared. */
 static bool check_message(struct promela_parser *p, const struct promela_stmt *stmt,
                           bool in_trace) {
   if (stmt->a == NULL)

@@ -97,8 +97,8 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
 
 /* ---- declarators ---- */
 
-/* [ constant ] after the name. A variable as the length (is_name) stands for its initial value,
- * or for 8 if that is not positive. */
+/* [ constant ] after the name. A variable as the length (is_name) stands for its initial value
+ * or, as in Spin, for 8 if that is not positive. */
 static bool parse_length(struct promela_parser *p, const struct declaration *d,
                          struct promela_variable *variable) {
   const struct promela_position begin = p->token.position;
@@ -279,7 +279,11 @@ static bool parse_symbol_set(struct promela_parser *p, const struct declaration 
   return promela_parse_symbols(p, set);
 }
 
-/* declaration: [visibility] type declarator {, declarator} | mtype [: NAME] [=] { names } */
+/* declaration: [visibility] type declarator {, declarator} | mtype [: NAME] [=] { names }
+ *
+ * `into`, unless NULL, collects the variables for a declaration statement. Among parameters, a
+ * type after a comma ends the declaration, and the caller reports the missing semicolon.
+ */
 bool promela_parse_declaration(struct promela_parser *p, enum promela_decl_where where,
                                struct promela_struct *structure,
                                struct promela_variables *into) {
@@ -320,7 +324,10 @@ bool promela_parse_declaration(struct promela_parser *p, enum promela_decl_where
   return true;
 }
 
-/* typedef: typedef NAME { declaration {; declaration} [;] } */
+/* typedef: typedef NAME { declaration {; declaration} [;] }
+ *
+ * `in_sequence` lets a line end imply the semicolon between fields.
+ */
 void promela_parse_typedef(struct promela_parser *p) {
   struct promela_position position;
   promela_advance(p);

@@ -113,6 +113,7 @@ static uint32_t binary_operator(struct promela_parser *p, struct binary_op *op) 
   return 0;
 }
 
+/* The kinds in this range are empty, nempty, full and nfull. */
 static bool is_channel_test(const struct promela_expr *e) {
   return e->kind >= PROMELA_EMPTY && e->kind <= PROMELA_NFULL;
 }
@@ -144,6 +145,8 @@ static bool set_height(struct promela_parser *p, struct promela_expr *e) {
   return promela_stop(p);
 }
 
+/* The node of a binary operator, or NULL after an error. Its type is bool for && and ||, the
+ * comparisons (the kinds LT to NE) and the operators of formulas (from ALWAYS on). */
 static struct promela_expr *new_binary(struct promela_parser *p, const struct binary_op *op,
                                        struct promela_expr *a, struct promela_expr *b) {
   const bool is_logical = op->kind == PROMELA_AND || op->kind == PROMELA_OR;
@@ -231,7 +234,10 @@ static uint32_t unary_operator(struct promela_parser *p, enum promela_expr_kind 
   return promela_token_is(&p->token, "X") || promela_token_is(&p->token, "next");
 }
 
-/* unary: (- | ~ | !) unary | ([] | <> | X) expr, with operators above U | primary */
+/* unary: (- | ~ | !) unary | ([] | <> | X) expr, with operators above U | primary
+ *
+ * primary.c is called through p->grammar, so that the two files do not depend on each other.
+ */
 static struct promela_expr *parse_unary(struct promela_parser *p) {
   enum promela_expr_kind kind;
   const struct promela_position begin = p->token.position;
@@ -305,7 +311,8 @@ static bool fold_binary(enum promela_expr_kind kind, int32_t a, int32_t b, int32
 }
 
 /* Evaluates arithmetic and bit operations on constants, wrapping at 32 bits. False for anything
- * else, for division by zero, and for a shift out of range. */
+ * else, for division by zero, and for a shift out of range. The kinds from MUL to BOR are the
+ * binary operators other than && and ||. */
 bool promela_fold(const struct promela_expr *e, int32_t *value) {
   int32_t a;
   int32_t b;
@@ -325,7 +332,11 @@ bool promela_fold(const struct promela_expr *e, int32_t *value) {
   }
 }
 
-/* constant: an expression of numbers | one scalar with a constant initial value */
+/* constant: an expression of numbers | one scalar with a constant initial value
+ *
+ * The second form sets *is_name, and is 0 without an initial value. `what` names the constant
+ * in errors.
+ */
 bool promela_parse_const(struct promela_parser *p, const char *what, int32_t *value,
                          bool *is_name) {
   struct promela_expr *e = promela_parse_expr(p);

@@ -231,7 +231,11 @@ static void parse_trace(struct promela_parser *p) {
 
 /* ---- inlines ---- */
 
-/* inline: inline NAME ( [NAME {, NAME}] ) { … } */
+/* inline: inline NAME ( [NAME {, NAME}] ) { … }
+ *
+ * promela_skip_block() skips the block after the current token, and gives the range of its
+ * tokens, braces included.
+ */
 static void parse_inline(struct promela_parser *p) {
   struct promela_position position;
   promela_advance(p);
@@ -325,7 +329,7 @@ void promela_parse_formulas(struct promela_parser *p) {
 
 /* ---- embedded C ---- */
 
-/* (c_decl | c_code) { … } */
+/* (c_decl | c_code) { … }. promela_raw_block() consumes all of it and returns the C text. */
 static void parse_c_block(struct promela_parser *p) {
   struct promela_c_global part = {.span = p->token.position.span};
   part.kind = promela_at(p, PROMELA_T_C_DECL) ? PROMELA_C_DECL : PROMELA_C_GLOBAL_CODE;

@@ -93,7 +93,8 @@ bool promela_bind(struct promela_parser *p, struct promela_name *name,
   const uint32_t depth = p->scopes.n - 1;
   const struct promela_binding *old = name->binding;
   /* Depth 0 is global, 1 the parameters and 2 the body. As in C, the body may not redeclare a
-   * parameter. */
+   * parameter. The variable's own `depth` counts only braces, so it is 0 for a parameter
+   * too. */
   const bool is_same = old != NULL && (old->depth == depth || (depth == 2 && old->depth == 1));
   if (is_same && !old->is_placeholder) {
     if (promela_soft_error(p, position, "'%s' is declared twice", name->text))
@@ -184,7 +185,9 @@ static bool is_in_declaration(enum promela_token_kind kind) {
 }
 
 /* The name of a proctype later in the text that seems to declare a local of this name, or NULL.
- * This is a heuristic scan of the unparsed tokens, used only for a hint. */
+ * This is a heuristic scan of the unparsed tokens (frames.at[0]), used only for a hint. It
+ * looks for the name after a type keyword (the kinds from PROMELA_T_TYPE_BIT on), or after a
+ * comma of the same declaration. */
 static const char *later_owner(const struct promela_parser *p, const char *name) {
   const struct promela_token *at = p->frames.at[0].at, *end = p->frames.at[0].end;
   const struct promela_token *owner = NULL;

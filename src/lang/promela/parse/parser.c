@@ -170,8 +170,9 @@ struct promela_stmt *promela_new_stmt(struct promela_parser *p, enum promela_stm
   return stmt;
 }
 
-/* Extends the span to the last consumed token, and sets the statement's texts: `code` from its
- * expanded tokens (p->log), and `display` if it contains arguments of an inline. */
+/* Extends the span to the last consumed token, or to the macro call or parameter that it came
+ * from (p->last_in_text). Sets the statement's texts: `code` from its expanded tokens (p->log),
+ * and `display`, which trails show, if it contains arguments of an inline. */
 void promela_end_stmt(struct promela_parser *p, struct promela_stmt *stmt) {
   if (p->last_in_text.source == stmt->span.source && p->last_in_text.end > stmt->span.end)
     stmt->span.end = p->last_in_text.end;

@@ -184,7 +184,8 @@ static struct promela_expr *parse_remote(struct promela_parser *p, struct promel
   return e;
 }
 
-/* poll: ?[ arguments ] | ??[ arguments ], after the channel */
+/* poll: ?[ arguments ] | ??[ arguments ], after the channel. The arguments are those of a
+ * receive (message.c), and `random` records the ??. */
 static struct promela_expr *parse_poll(struct promela_parser *p, struct promela_expr *channel) {
   struct promela_expr *e = promela_new_expr(p, PROMELA_POLL, promela_position_of(channel));
   e->a = channel;
@@ -251,7 +252,8 @@ static struct promela_expr *parse_conditional(struct promela_parser *p,
   return e;
 }
 
-/* Whether `e` is an implication without parentheses around it. */
+/* Whether `e` is an implication without parentheses around it. They would be part of its span,
+ * which would then begin before its left operand. */
 static bool is_implication(const struct promela_expr *e) {
   return e->kind == PROMELA_IMPLIES && e->span.begin == e->a->span.begin;
 }
@@ -276,6 +278,7 @@ static struct promela_expr *parse_parentheses(struct promela_parser *p) {
   return a;
 }
 
+/* c_expr [ [ precondition ] ] { text }. Both parts are C, and are kept as text. */
 static struct promela_expr *parse_c_expr(struct promela_parser *p) {
   const struct promela_position begin = p->token.position;
   const char *precondition = NULL;

@@ -136,7 +136,8 @@ static bool has_special_label(const struct promela_stmt *stmt) {
   return false;
 }
 
-/* Reports a cycle that consists only of gotos. */
+/* Reports a cycle of gotos that leads back to this one. The walk is bounded, because it may
+ * enter a cycle that does not contain this goto. flow/link.c finds longer cycles. */
 static void check_cycle(struct promela_parser *p, const struct promela_jump *jump) {
   const struct promela_stmt *at = jump->stmt;
   for (uint32_t i = 0; i < 1000; i++) {

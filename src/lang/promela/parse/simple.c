@@ -197,7 +197,8 @@ static bool fits_argument(enum promela_token_kind kind, uint32_t parentheses) {
 }
 
 /* Reads ( argument {, argument} ) into token lists and stops at the closing parenthesis. *n
- * counts all arguments, but only `capacity` are stored. */
+ * counts all arguments, but only `capacity` are stored. Line ends are dropped, since they could
+ * imply semicolons in the inline's body. */
 static bool read_arguments(struct promela_parser *p, struct promela_tokens *list,
                            uint32_t capacity, uint32_t *n) {
   const struct promela_position begin = p->token.position;
@@ -234,7 +235,9 @@ static bool read_arguments(struct promela_parser *p, struct promela_tokens *list
 }
 
 /* Parses a call and then the inline's body, with the arguments substituted, as a block.
- * `target` is what `return` assigns to, or NULL. Returns NULL after an error. */
+ * `target` is what `return` assigns to, or NULL. Returns NULL after an error.
+ * promela_enter_inline() makes the body's tokens follow the closing parenthesis. Their
+ * positions point to a record of this call, which the block keeps as `inlined`. */
 struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela_inline *in,
                                         struct promela_expr *target) {
   struct promela_position position = p->token.position;

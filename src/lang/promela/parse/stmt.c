@@ -76,7 +76,11 @@ static bool check_else(struct promela_parser *p, const struct promela_stmt *stmt
   return true;
 }
 
-/* option: :: sequence */
+/* option: :: sequence
+ *
+ * promela_note_option() tells the user of labels that begin an option, which Spin reports as
+ * misplaced.
+ */
 static bool parse_options(struct promela_parser *p, struct promela_stmt *stmt,
                           enum promela_token_kind close) {
   const char *word = close == PROMELA_T_FI ? "if" : "do";
@@ -233,6 +237,8 @@ static void make_skip(struct promela_parser *p, struct promela_stmt *stmt,
   stmt->code = "skip";
 }
 
+/* Parses a statement with its labels. promela_nest() increments p->depth, and fails if the
+ * nesting is too deep. */
 static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   struct pending_labels labels = {0};
   if (!promela_nest(p) || !parse_labels(p, &labels))
@@ -306,6 +312,9 @@ static struct promela_stmt *parse_exclusive(struct promela_parser *p) {
   return stmt;
 }
 
+/* A local declaration. One before all statements (`at_start`) is initialised when the process
+ * starts, and needs no step. promela_note_declaration() tells the user where Spin initialises a
+ * later one differently. */
 static struct promela_stmt *parse_declare(struct promela_parser *p) {
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_DECLARE);
   stmt->at_start = !p->has_statements;

@@ -81,7 +81,9 @@ bool promela_parse_subtype(struct promela_parser *p, struct promela_type *type) 
 
 /* ---- mtype constants ---- */
 
-/* NAME {[,] NAME} }. The names are numbered from the last one, so only after all are read. */
+/* NAME {[,] NAME} }. As in Spin, the values continue after the set's `first` earlier names, but
+ * count up from the last name: { a, b, c } gives c = 1 and a = 3. So they are assigned only
+ * after all names are read. */
 bool promela_parse_symbols(struct promela_parser *p, struct promela_mtype *set) {
   const uint32_t first = set->symbols.n;
   while (!promela_at(p, PROMELA_T_RBRACE)) {

@@ -41,7 +41,8 @@ static void read_line(struct promela_preprocessor *pp, struct promela_tokens *li
   }
 }
 
-/* Pushes a file on the include stack. */
+/* Pushes a file on the include stack. Its `n_conditions` counts the #ifs that are already open,
+ * which it may not close. */
 bool promela_pp_enter(struct promela_preprocessor *pp, const struct source *source) {
   struct promela_file *file = ARENA_PUSH(pp->arena, &pp->files);
   file->lexer =
@@ -182,7 +183,8 @@ static const char *relative_path(struct arena *arena, const char *from, const ch
   return arena_printf(arena, "%.*s%.*s", (int)(slash - from + 1), from, (int)length, name);
 }
 
-/* A file that the outer arena has already loaded counts even if it is no longer on disk. */
+/* Files that the caller gives in memory are sources in the outer arena, and need not be on
+ * disk. */
 static bool exists(const struct promela_preprocessor *pp, const char *path) {
   struct arena *outer = arena_outer(pp->model_arena);
   return (outer != NULL && source_of_name(outer, path) != NULL) || access(path, F_OK) == 0;

@@ -128,7 +128,9 @@ static enum promela_token_kind read_argument(struct promela_preprocessor *pp,
   }
 }
 
-/* Reads all arguments after the opening parenthesis. Returns false after an error. */
+/* Reads all arguments after the opening parenthesis into `raw`. Returns false after an error.
+ * There is one spare list, because even F() has one, empty, argument. Substitution fills in
+ * `expanded` on demand, and uses `omits_varargs` to drop the comma of `, ## __VA_ARGS__`. */
 static bool read_arguments(struct promela_preprocessor *pp, const struct promela_macro *macro,
                            struct promela_token *use, struct promela_arguments *into) {
   const uint32_t wanted = macro->parameters.n;
@@ -166,7 +168,9 @@ static void release_arguments(struct promela_preprocessor *pp,
 }
 
 /* Pushes the expansion of a macro call. Returns false after an error, or if the name of a
- * function-like macro is not followed by a parenthesis. */
+ * function-like macro is not followed by a parenthesis. promela_pp_substitute() gives the body
+ * with parameters replaced and # and ## applied. pp->depth counts calls within arguments, which
+ * recurse on the C stack; contexts do not, so they have a looser limit. */
 static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *macro,
                        struct promela_token *use) {
   if (macro->is_function && !take_lparen(pp))
