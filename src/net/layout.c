@@ -64,7 +64,10 @@ static void reserve_special(struct layout_builder *l, bool taken) {
     l->taken[net->reset.at[k].place] = taken;
 }
 
-/* Searches, from each place with one initial token, for a set whose token count is always 1. */
+/* Searches, from each place with one initial token, for a set whose token count is always 1;
+ * one number then replaces a counter for each of its places. conserve_find() returns the size
+ * of a set around the place, or 0. With `exact` its count is constant; otherwise it never
+ * grows. */
 static void find_units(struct layout_builder *l) {
   struct conserve_goal goal = {.exact = true, .max_tokens = 1, .excluded = l->taken};
   for (uint32_t i = 0; i < l->net->n_places; i++) {
@@ -136,7 +139,8 @@ static void make_counter(struct layout_builder *l, uint32_t place, uint32_t boun
 
 /* ---- order and offsets ---- */
 
-/* The order in the vector: slots of 4 bytes, of 2 bytes, one-byte units, one-byte counters. */
+/* The order in the vector: slots of 4 bytes, of 2 bytes, one-byte units, one-byte counters.
+ * This aligns every slot, and lets the one-byte counters be scanned many at a time. */
 static uint32_t slot_class(const struct net_slot *slot) {
   return slot->bytes == 4 ? 0 : slot->bytes == 2 ? 1 : slot->is_unit ? 2 : 3;
 }

@@ -216,7 +216,8 @@ static void add_sets(struct shape_builder *s, struct ts_rows *rows, bool writes)
   *rows = (struct ts_rows){start, item};
 }
 
-/* Lists the 8-byte words that each action writes, ascending and without duplicates. */
+/* Lists the 8-byte words that each action writes, ascending and without duplicates. In long
+ * vectors (patch_is_long), a successor is hashed and packed from these words alone. */
 static void add_words(struct shape_builder *s) {
   const struct ts_rows *writes = &s->shape->writes;
   const uint32_t n_actions = s->shape->n_actions;
@@ -341,12 +342,13 @@ static int32_t ends(const struct ts *ts, const uint8_t *state, uint32_t length) 
   return final_is_reached(net_model_of(ts)->net, net_model_of(ts)->layout, state);
 }
 
-/* Writes the marking before an event. Returns its length, or 0 if there is none. */
+/* Writes the marking before an event, for ComBack. Returns its length, or 0 if none exists. */
 static uint32_t undo(const struct ts *ts, const uint8_t *state, uint32_t length,
                      struct ts_event event, uint8_t *row) {
   return fire_predecessor(net_model_of(ts)->fire, event.action, state, row) ? length : 0;
 }
 
+/* This and the next two fire the reversed net, chiefly for --forget pseudo-root. */
 static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
                             struct ts_event *cursor, struct ts_batch *out) {
   (void)length;
@@ -371,6 +373,7 @@ static const struct ts_code net_code = {.abi = TS_ABI,
                                         .measure = measure,
                                         .letter = letter};
 
+/* In a net, process_slots records the bits of widened counters, for trails and checkpoints. */
 static void make_shape(struct shape_builder *s, const struct net_options *options) {
   *s->shape =
       (struct ts_shape){.name = s->net->name,

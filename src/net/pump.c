@@ -182,7 +182,8 @@ static bool write_path(const struct tree *t, struct pump *pump) {
   return pump->event != NULL;
 }
 
-/* True if a successor of node i ends a pump. */
+/* True if a successor of node i ends a pump. Successors are fired one at a time, straight into
+ * the next free node; one that is not TS_FINE has overflowed a counter and is ignored. */
 static bool expand(struct tree *t, uint32_t i, struct pump *pump) {
   struct ts_event cursor = {0, 0};
   for (int32_t more = 1; more != 0;) {
@@ -201,7 +202,9 @@ static bool expand(struct tree *t, uint32_t i, struct pump *pump) {
 }
 
 /* Searches for a pump, within `work` (roughly, firings) and before `deadline` unless that is 0.
- * *pump gets the path, whose last n_repeated events can repeat. False proves nothing. */
+ * *pump gets the path, whose last n_repeated events can repeat. False proves nothing.
+ * driver/widen.c calls this to tell an unbounded net from one that only needs wider
+ * counters. */
 bool pump_find(const struct net_model *m, uint64_t work, double deadline, struct pump *pump) {
   struct tree t = {.model = m,
                    .budget = arena_budget(m->net->arena),

@@ -26,6 +26,8 @@ static uint32_t *lists_of(const struct net_queries *q, struct net_findings *f) {
   return (uint32_t *)(void *)&f->of[q->n];
 }
 
+/* NET_STABLE asks whether some place never changes its token count, and NET_QUASI_LIVE whether
+ * every transition is enabled in some marking. Other queries list no groups. */
 static uint32_t groups_of(const struct net *net, const struct net_query *query) {
   return query->kind == NET_STABLE       ? net->n_place_groups
          : query->kind == NET_QUASI_LIVE ? net->n_transition_groups
@@ -220,7 +222,9 @@ void net_queries_answer_ltl(struct net_queries *q, const char *id, bool accepted
       q->query[i].answer = accepted != q->query[i].inverted ? NET_FALSE : NET_TRUE;
 }
 
-/* After a complete search, a query that no marking has decided gets the answer in the table. */
+/* After a complete search, a query that no marking has decided gets the answer in the table.
+ * NET_LIVE asks whether every transition can always fire again; `is_live` is the answer from
+ * the terminal strongly connected components (terminal.h). */
 void net_queries_end(struct net_queries *q, const uint64_t stats[NET_STATS], bool is_live) {
   static const enum net_answer answer[] = {
       [NET_POSSIBLE] = NET_FALSE, [NET_ALWAYS] = NET_TRUE,      [NET_BOUND] = NET_NUMBER,

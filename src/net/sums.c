@@ -66,7 +66,9 @@ static struct term *add_terms(struct arena *arena, const int64_t *amount, uint32
 }
 
 /* Keeps a sum in sparse form, unless it could overflow, exceeds the limit on terms, or is
- * changed by no action. */
+ * changed by no action. from->by[t] is transition t's change of the sum, at most 0, so an
+ * action's amount is its negation. backward->number[t] is t's action, or TS_NONE if that is
+ * never enabled. */
 static void add_sum(struct net_sums *sums, const struct net *net, const struct farkas_sum *from,
                     const struct fire *backward, bool rises) {
   struct sum *sum = &sums->sum[sums->n];
@@ -127,8 +129,9 @@ static bool is_relevant(const struct net_sums *sums, const struct sum *sum,
   return any;
 }
 
-/* Adds to the bitmap `skip` the backward actions that would take a sum past its initial
- * value. */
+/* Adds to the bitmap `skip` the backward actions that would take a sum past its initial value.
+ * This matters to --forget pseudo-root, which keeps a state until all its predecessors have
+ * been expanded, and so forever if one is unreachable. */
 void net_sums_rule_out(const struct net_sums *sums, const uint8_t *state, uint64_t *skip) {
   for (uint32_t i = 0; i < sums->n; i++) {
     const struct sum *sum = &sums->sum[i];

@@ -88,7 +88,8 @@ static const int64_t *find_growth(const struct net_model *model) {
   return growth;
 }
 
-/* Starts a survey with the maxima that the constant places give. */
+/* Starts a survey with the maxima that the constant places give. The final ones are reported
+ * with the result, and answer the Model Checking Contest's queries about the state space. */
 void net_survey_begin(struct net_survey *s, const struct net_model *model) {
   const struct net *net = model->net;
   *s = (struct net_survey){

@@ -118,7 +118,8 @@ static bool add_inhibitor(struct tables *t, const struct net_arc *arc) {
   return arc->weight > access->low;
 }
 
-/* Fills t->access for a transition. False if it can never be enabled. */
+/* Fills t->access for a transition. False if it can never be enabled. `by` is in two's
+ * complement, so it is an increase if it is below 2^31. */
 static bool collect_accesses(struct tables *t, uint32_t transition) {
   const struct net *net = t->net;
   t->access.n = 0;
@@ -201,7 +202,8 @@ static void order_actions(struct tables *t) {
 
 /* ---- actions ---- */
 
-/* The watch's guard is stored first, and the action's own range of guards begins after it. */
+/* The watch's guard is stored first, and the action's own range of guards begins after it. A
+ * one-byte guard holds if low <= value <= low + span. */
 static void add_guard(struct tables *t, struct fire_action *a, const struct slot_access *access,
                       bool is_watch) {
   const struct net_slot *slot = &t->layout->slot[access->slot];
@@ -220,7 +222,8 @@ static void add_guard(struct tables *t, struct fire_action *a, const struct slot
 }
 
 /* Adds the change of a slot and, for a growing counter without a proven bound, an overflow
- * check. In a wide effect, `max` masks the old value, so 0 resets it. */
+ * check: it may hold `most` tokens before firing, and with `never` it overflows even if empty.
+ * In a wide effect, `max` masks the old value, so 0 resets it. */
 static void add_effect(struct tables *t, struct fire_action *a,
                        const struct slot_access *access) {
   const struct net_slot *slot = &t->layout->slot[access->slot];

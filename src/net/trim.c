@@ -127,7 +127,8 @@ static bool disable_blocked(struct trim *t, bool *disabled) {
 /* ---- compacting the net ---- */
 
 /* Drops the constant places, and adds their tokens to their group (the declared place that they
- * were unfolded from). number[place] becomes the new index, or TS_NONE. */
+ * were unfolded from). net->dropped lists them, because expressions may still name them.
+ * number[place] becomes the new index, or TS_NONE. */
 static void keep_places(struct trim *t, uint32_t *number) {
   struct net *net = t->net;
   uint32_t n = 0;

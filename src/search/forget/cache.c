@@ -30,8 +30,9 @@ struct forget {
   struct cache cache;
 };
 
-/* The bytes that a ref needs. Dense refs are bounded by the budget, since each state takes at
- * least MIN_STATE_BYTES. */
+/* The bytes that a ref needs. Refs are dense if the store numbers its states (STORE_IDS) or
+ * derives refs from nodes (STORE_IN_TREE). They are then bounded by the budget, since each
+ * state takes at least MIN_STATE_BYTES. */
 static uint32_t ref_bytes(const struct forget_config *config) {
   enum { MIN_STATE_BYTES = 8 };
   if (!(config->store_kind->has & (STORE_IDS | STORE_IN_TREE)))
@@ -67,8 +68,10 @@ static uint32_t share_of(const struct cache *c, const struct tdtree_node *at, bo
   return share;
 }
 
-/* With a rebuilding store, a state that leaves the tree needs space for its vector. If there is
- * none even after one eviction, the state itself is evicted at once. */
+/* A rebuilding store (ComBack) recomputes the states of the tree from their paths, so one that
+ * leaves needs space for its vector. rebuilt_keep() stores that and returns the state's new
+ * ref, or STORE_NONE. If there is no space even after one eviction, the state itself is evicted
+ * at once. */
 static bool add_full_state(struct cache *c, uint32_t node, uint32_t rank) {
   struct tdtree *tree = c->config.tree;
   uint64_t ref = rebuilt_keep(tree, node);
@@ -80,7 +83,8 @@ static bool add_full_state(struct cache *c, uint32_t node, uint32_t rank) {
 }
 
 /* Called when a node leaves the tree: ranks its state and makes it a candidate, unless it is
- * persistent (never to be deleted) or deleted already. False if memory ran out. */
+ * persistent (never to be deleted) or deleted already. With from_closing, the strategy counts
+ * only the events that reach the state from now on. False if memory ran out. */
 bool cache_add_candidate(struct cache *c, uint32_t node) {
   const struct forget_config *config = &c->config;
   const struct tdtree_node *at = tdtree_at(config->tree, node);

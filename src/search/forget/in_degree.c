@@ -26,6 +26,8 @@
 
 #include "base/prefetch.h"
 
+/* `once` holds the search's configuration; the once_*() functions use it to read and set a
+ * stored state's bits, and to hash and delete the state. */
 struct forget {
   struct once once;
   struct counters *counters; /* the first search's, or `own` in a resumed search */
@@ -58,7 +60,8 @@ static struct forget *open_method(const struct forget_config *config) {
 }
 
 /* Subtracts the event of row i (a successor state in a batch) from its target's counter, and
- * deletes the target if it is closed and that was the last event. */
+ * deletes the target if it is closed and that was the last event. counters_decrement() returns
+ * false, and saturates the counter, if that was zero already. */
 static void arrive(struct forget *f, const struct rows *rows, uint32_t i) {
   uint64_t hash = rows->hash[i];
   bool counted = counters_decrement(f->counters, hash);

@@ -33,6 +33,8 @@
  * counted for only one in SAMPLE_PERIOD. Actions share table entries modulo ACTIONS. */
 enum { PATIENCE = 64, SAMPLE_PERIOD = 64, ACTIONS = 1024 };
 
+/* `once` holds the search's configuration; the once_*() functions use it to read and set a
+ * stored state's bits, and to hash and delete the state. */
 struct forget {
   struct once once;
   struct shortage shortage;
@@ -129,7 +131,8 @@ static uint64_t count_predecessors(struct forget *f, const struct rows *rows, ui
   return n;
 }
 
-/* The initial counter of the new state in row i, with its discovering event subtracted. */
+/* The initial counter of the new state in row i, with its discovering event subtracted. Being
+ * initial adds one event; a sole initial state is recognised by having no `pred`. */
 static uint64_t initial_counter(struct forget *f, const struct rows *rows, uint32_t i) {
   uint64_t n = count_predecessors(f, rows, i);
   if (f->initial == NULL)
@@ -228,6 +231,8 @@ static bool serialize(struct forget *f, struct sink *sink) {
   return shortage_serialize(&f->shortage, sink);
 }
 
+/* kept_known has the report explain the states that are still stored after a complete search:
+ * they await unreachable predecessors, or their counters are saturated. */
 static void report(const struct forget *f, struct search_stats *stats) {
   stats->forgetting.kept_known = true;
   stats->forgetting.saturated = f->n_saturated;

@@ -145,7 +145,8 @@ static bool may_drop(struct shortage *s, const struct tdtree_node *at) {
 }
 
 /* Drops up to n open states that are certain to be reached again, and returns how many. Their
- * nodes stay, marked so that they are not expanded. */
+ * nodes stay, marked so that they are not expanded. Under a reduction nothing is certain, since
+ * it may skip the predecessor's event. */
 static uint64_t drop_open(struct shortage *s, uint64_t n) {
   const struct forget_config *config = &s->once->config;
   struct tdtree *tree = config->tree;
@@ -190,7 +191,8 @@ static bool start_caching(struct shortage *s) {
 }
 
 /* Falls back to state caching. Closed states become candidates, as many as a quarter of the
- * free memory can list; the tree needs the rest. */
+ * free memory can list; the tree needs the rest. each() yields the next stored states, with
+ * their bits, and returns their count. */
 static bool gather_candidates(struct shortage *s) {
   const struct forget_config *config = &s->once->config;
   const struct strategy_facts facts = {0}; /* their attributes were not kept */

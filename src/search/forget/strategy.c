@@ -105,7 +105,8 @@ static bool is_used(const struct strategy *s, enum strategy_criterion criterion)
   return s->criteria & (own & counted ? counted : own);
 }
 
-/* Adds the one criterion in [text, end). False if it is unknown, malformed or repeated. */
+/* Adds the one criterion in [text, end). False if it is unknown, malformed or repeated.
+ * from_closing has the cache clear a state's counter when the state becomes evictable. */
 static bool parse_part(struct strategy *s, const char *text, const char *end) {
   bool reversed = *text == '-';
   text += reversed;
@@ -183,6 +184,8 @@ static uint32_t clamp_count(uint32_t number) {
   return number > 15 ? 15 : number;
 }
 
+/* facts->entry is already quantized: the number of expansions before the state was discovered.
+ * facts->share is the number of states that revisiting it would generate again. */
 static uint32_t part_rank(const struct strategy *s, const struct strategy_part *part,
                           const struct strategy_facts *facts) {
   switch (part->criterion) {

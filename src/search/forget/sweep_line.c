@@ -129,7 +129,9 @@ static bool added(struct forget *f, uint32_t node, uint32_t pred, const uint8_t 
   return node_list_add(&f->roots, node);
 }
 
-/* Deletes the closed states of the current class. */
+/* Deletes the closed states of the current class: those still in the tree, and all candidates.
+ * tdtree_unpin() detaches a node from its state and returns the store's handle for that, or
+ * STORE_NONE if it is gone already. */
 static void end_class(struct forget *f) {
   struct tdtree *tree = f->cache.config.tree;
   for (uint64_t i = 0; i < f->closed.n; i++) {
@@ -160,7 +162,8 @@ static bool begin_round(struct forget *f) {
   return true;
 }
 
-/* Ends the current class and starts the next, in a new round if necessary. */
+/* Called when the search order has no open state left. Ends the current class and starts the
+ * next, in a new round if necessary, by passing its nodes to the order through `add`. */
 static enum forget_resumed resume(struct forget *f, bool (*add)(void *, uint32_t),
                                   void *context) {
   end_class(f);

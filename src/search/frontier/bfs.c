@@ -48,7 +48,7 @@ struct frontier {
   uint64_t back_edges, longest; /* longest: the most levels that one goes back */
   uint64_t record_below;        /* an edge to a state below this beats `longest` */
   bool any_back_edge;
-  struct origins origins; /* used only with needs_origins */
+  struct origins origins; /* [open state]: its discovering action, for reductions */
   struct node_list done;  /* expanded nodes whose last rows are not yet answered */
 };
 
@@ -73,7 +73,8 @@ static bool knows_parent_refs(const struct frontier *f) {
   return f->queue.keeps == QUEUE_NOTHING || f->queue.keeps == QUEUE_NODES;
 }
 
-/* True if the store rebuilds states (ComBack) and must be told which ones are closed. */
+/* True if the store rebuilds states (ComBack) and must be told which ones are closed: shed()
+ * declares that all before a given ref are. */
 static bool sheds(const struct frontier *f) {
   return (f->config.store_kind->has & STORE_REBUILDS) && f->queue.keeps == QUEUE_NOTHING;
 }
@@ -164,7 +165,8 @@ static bool enter_level(struct frontier *f) {
   return true;
 }
 
-/* Starts the next level if the current one is expanded and all rows are settled. */
+/* Starts the next level if the current one is expanded and all rows are settled. A parallel
+ * search (external_levels) starts levels itself, through next_level(). */
 static bool advance(struct frontier *f) {
   if (f->rows.batch.n > 0 || f->partial || f->expanded != f->level_end ||
       f->queue.tail == f->expanded || f->config.external_levels)
@@ -172,7 +174,8 @@ static bool advance(struct frontier *f) {
   return enter_level(f);
 }
 
-/* Counts the back-level edges among the rows just settled. */
+/* Counts the back-level edges among the rows just settled. They are only reported, as a
+ * statistic of the state space. */
 static void count_back_edges(struct frontier *f, const struct open_range *range) {
   const uint64_t *ref = range->rows->ref;
   uint64_t back = 0, least = UINT64_MAX, end = f->level_end;
@@ -191,7 +194,8 @@ static void count_back_edges(struct frontier *f, const struct open_range *range)
 
 /* ---- the queue ---- */
 
-/* Queues an open node of the tree. */
+/* Queues an open node of the tree. The sweep-line also adds nodes from outside, and so does a
+ * search that builds its tree midway and reopens the order without the root (skips_root). */
 static bool bfs_add(struct frontier *f, uint32_t node) {
   struct search_stats *stats = f->config.stats;
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
@@ -311,7 +315,8 @@ static bool becomes_packed(const struct frontier *f, const struct store_kind *to
   return f->queue.keeps == QUEUE_REFS && (to->has & STORE_HANDLES) == 0;
 }
 
-/* The additional memory that the queue needs for a migration to `to`. */
+/* The additional memory that the queue needs for a migration to `to`. `slack` allows for partly
+ * filled blocks; these double in size, so a short queue may waste as much as it holds. */
 static uint64_t bfs_migration_bytes(const struct frontier *f, const struct store_kind *to) {
   uint64_t waiting = f->queue.tail - f->queue.head;
   uint64_t bytes = waiting * pack_bytes(f->pack), freed = waiting * f->queue.item_bytes;

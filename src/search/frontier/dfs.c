@@ -254,7 +254,9 @@ static bool dfs_ready(struct frontier *f, bool flush, struct open_range *range) 
   return true;
 }
 
-/* Fills f->top from row i, a successor of the top frame's state. */
+/* Fills f->top from row i, a successor of the top frame's state. `hashed` says that `raw`, its
+ * hash before the final mixing, is known, and `ahead` that it was already fired. `by` is the
+ * event that reached it, which with by_reduced came from a reduced expansion. */
 static void set_top(struct frontier *f, const struct rows *rows, uint32_t i) {
   const struct ts_edge *edge = &rows->batch.edge[i];
   struct open *top = &f->top;
@@ -270,7 +272,8 @@ static void set_top(struct frontier *f, const struct rows *rows, uint32_t i) {
   top->by_reduced = open_edge_is_reduced(edge);
 }
 
-/* Notifies the listener of row i and then enters it. */
+/* Notifies the listener of row i and then enters it. The listener sets `keep` if it needs the
+ * state's vector again when the search backtracks from it. */
 static bool notify_and_enter(struct frontier *f, const struct rows *rows, uint32_t i) {
   const struct frontier_listener *listener = f->config.listener;
   const struct open top = top_of(f);
@@ -333,6 +336,7 @@ static bool dfs_push(struct frontier *f, const struct open *open, uint32_t from,
   return true;
 }
 
+/* Takes an open node from outside, such as a state of the sweep-line's next progress class. */
 static bool dfs_add(struct frontier *f, uint32_t node) {
   return node_list_add(&f->added, node);
 }

@@ -42,6 +42,8 @@ struct level {
   struct ts_event cursor, noted; /* of the item at `head`; see struct open */
 };
 
+/* `items` is the array of all levels' nodes, and `open` counts those that are not closed yet.
+ * hot_length and hot_raw are the length and the unfinished hash of the state in `row`. */
 struct frontier {
   struct frontier_config config;
   struct rows rows;
@@ -97,7 +99,9 @@ static inline struct level *top(const struct frontier *f) {
   return &f->level[f->n_levels - 1];
 }
 
-/* How many more states fit in the level being filled. */
+/* How many more states fit in the level being filled. The order supplies width(), the size of
+ * the level after a given depth: W for bbfs:W, while alt:B,D alternates between B levels
+ * breadth-first and D levels depth-first. */
 static uint64_t next_level_space(const struct frontier *f) {
   if (f->n_levels == 0 || f->width == NULL)
     return UINT64_MAX;

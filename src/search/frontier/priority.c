@@ -157,7 +157,8 @@ bool priority_push(struct frontier *f, const struct open *open, uint32_t from, b
   return n > 0 || !done || close_current(f);
 }
 
-/* Queues an open node that comes from outside, and not from an expansion by this order. */
+/* Queues an open node that no expansion by this order has produced, such as a state of the
+ * sweep-line's next progress class. */
 bool priority_add(struct frontier *f, uint32_t node) {
   uint32_t length = tdtree_state(f->config.tree, node, f->row);
   return enter(f, node, f->row, length);

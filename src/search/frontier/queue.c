@@ -26,7 +26,9 @@ struct queue_block {
   uint8_t *end; /* of the items; set once the next block is in use */
 };
 
-/* Chooses what an item holds. False if the budget is exhausted. */
+/* Chooses what an item holds. A packed state omits unused bits and may vary in size, so
+ * item_bytes is then the largest, plus the 8 bytes that pack_row() may write beyond it. False
+ * if the budget is exhausted. */
 static bool set_item_kind(struct queue *q, enum queue_keeps keeps,
                           const struct ts_shape *shape) {
   q->keeps = keeps;

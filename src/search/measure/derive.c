@@ -116,8 +116,9 @@ static void record_edge(struct pilot *p, const uint8_t *from, const uint8_t *to)
   p->n++;
 }
 
-/* Adds a state to `seen`; true if it is new. The table never fills, because it holds at most
- * one state per recorded edge, plus the initial ones. */
+/* Adds a state to `seen`; true if it is new. Hashes are made odd, so 0 is a free slot. The
+ * table never fills, because it holds at most one state per recorded edge, plus the initial
+ * ones. */
 static bool is_first(struct pilot *p, const uint8_t *row, uint32_t length) {
   uint64_t hash = hash_finish(hash_raw(p->hash, row, length)) | 1, at = hash >> 32;
   while (p->seen[at % SEEN] != 0 && p->seen[at % SEEN] != hash)
@@ -145,8 +146,9 @@ static uint32_t take(struct pilot *p, uint32_t at) {
   return length;
 }
 
-/* Follows random new successors from the state in p->row until there is none. False if memory
- * ran out. */
+/* Follows random new successors from the state in p->row until there is none. The `fresh` ones
+ * lie in the pool from index `from` on; if it has overflowed, any of its states is taken. False
+ * if memory ran out. */
 static bool dive(struct pilot *p, uint32_t length) {
   const struct ts_code *code = ts_code(p->ts);
   while (p->n < p->capacity) {
@@ -238,7 +240,7 @@ static void decide(struct pilot *p, uint32_t slot) {
 }
 
 /* Adds a slot with its observed range, widened by half on each side. With their full ranges,
- * few slots would fit in 64 bits. */
+ * few slots would fit in the 64 bits of a progress value. False if this one does not fit. */
 static bool add_slot(const struct pilot *p, struct measure *measure, uint32_t slot,
                      bool descending) {
   const struct range *range = &p->range[slot];

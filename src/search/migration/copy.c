@@ -39,7 +39,9 @@ static int compare_refs(const void *a, const void *b) {
   return (x > y) - (x < y);
 }
 
-/* Splits the refs into ranges of about equal size, by the first refs that are listed. */
+/* Splits the refs into ranges of about equal size, by the first refs that are listed; last[i]
+ * ends range i. list() writes the next refs and returns their count, or 0 at the end. A ref of
+ * `tree` is a pair of numbers, one for each half of the state. */
 static void choose_ranges(const struct search *s, uint64_t last[COPY_PASSES]) {
   uint64_t sample[COPY_SAMPLE + STORE_DRAIN] = {0}, cursor = 0;
   uint32_t n = 0;

@@ -62,8 +62,9 @@ static bool put_states(struct estimate *e, const struct store_kind *kind,
   return true;
 }
 
-/* Records the growth of a trial store in `curve`. False if memory ran out or there were too few
- * measurements. */
+/* Records the growth of a trial store in `curve`. curve_next() is the number of states at which
+ * to measure next, and doubles each time. False if memory ran out or there were too few
+ * measurements (curve_seen() is 0). */
 static bool try_store(struct estimate *e, const struct store_kind *kind, struct curve *curve) {
   struct store_config config = {0};
   struct store *store;
@@ -124,8 +125,8 @@ static void estimate(struct search *s, uint64_t max) {
   budget_trim();
 }
 
-/* Makes the estimates, once per search and within half of the free memory. True if there are
- * any. */
+/* Makes the estimates, once per search and within half of the free memory, assuming that a
+ * state takes its vector and 16 bytes of overhead. True if there are any. */
 bool search_estimate_stores(struct search *s) {
   uint64_t stored = s->worker->stats.stored;
   if (s->migration.estimated || !s->options->store.migrates || stored < ESTIMATE_MIN_STATES)
@@ -135,8 +136,9 @@ bool search_estimate_stores(struct search *s) {
   return s->result->n_estimates > 0;
 }
 
-/* Observes the store's answers in a pilot search (pilot.c), and measures the store each time
- * the number of states has doubled. */
+/* Observes the store's answers in a pilot search, and measures the store each time the number
+ * of states has doubled. A pilot repeats, with another store, a search that ran out of memory
+ * (pilot.c). Returning `to` accepts all rows. */
 uint32_t search_note_growth(void *worker, struct rows *rows, uint32_t from, uint32_t to,
                             bool put) {
   const struct worker *w = worker;

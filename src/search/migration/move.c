@@ -67,8 +67,9 @@ static const struct store_kind *usual_next(const struct search *s) {
   return NULL;
 }
 
-/* Sets the number of stored states at which free memory is next examined. Without the rows for
- * a migration, this search never migrates. */
+/* Sets the number of stored states at which free memory is next examined, assuming that a state
+ * takes its vector and 16 bytes of overhead. Without the rows for a migration, this search
+ * never migrates. */
 void search_schedule_check(struct search *s) {
   if (s->migration.rows.hash == NULL)
     return;
@@ -94,7 +95,9 @@ void search_choose_next_store(struct search *s) {
 }
 
 /* Allocates one block for the states in transit: four arrays of words (hashes, new refs, old
- * refs, bits), then the edges, the states and the store's answers. */
+ * refs, and the bits that methods keep with each state), then the edges, the states and the
+ * store's answers. A search with a tree of open states cannot migrate, since that holds
+ * refs. */
 bool search_open_migration(struct search *s) {
   struct search_migration_state *migration = &s->migration;
   s->migration.at = s->migration.check_at = UINT64_MAX;
@@ -195,7 +198,8 @@ static bool transfer_states(struct search *s, const struct store_kind *kind,
   return true;
 }
 
-/* Frees what the old store needs only for lookups, and opens the new store. */
+/* Frees what the old store needs only for lookups, which release() does when given 0 and 0, and
+ * opens the new store. */
 static bool open_target(struct search *s, const struct store_kind *kind, struct store **target,
                         struct store_work **work) {
   struct store_usage usage;
@@ -223,7 +227,9 @@ void search_refresh_refs(struct search *s, struct rows *rows, uint32_t from, uin
   }
 }
 
-/* Closes the old store and installs the new one, carrying over the expected omissions. */
+/* Closes the old store and installs the new one. Omissions are the states that a lossy store is
+ * expected to have missed. The search reports earlier_omissions plus those of the current
+ * store, and that sum is kept unchanged here. */
 static void replace(struct search *s, const struct store_kind *kind, struct store *to,
                     struct store_work *work) {
   struct store_usage before, after;

@@ -43,8 +43,8 @@ static size_t bytes_for(const struct search *s, uint32_t rows) {
          rows * SAMPLE_SLOTS * sizeof(uint64_t);
 }
 
-/* Allocates a sample of `max` states, a power of two, or a smaller one. False if memory ran
- * out. */
+/* Allocates a sample of `max` states, a power of two, or a smaller one. If that fails, it tries
+ * once more with SAMPLE_MIN. False if memory ran out. */
 static bool open_rows(struct search *s, struct ts_batch *rows, uint32_t max, size_t *bytes) {
   uint8_t *at = NULL;
   while (max > SAMPLE_MIN && bytes_for(s, max) > SAMPLE_BYTES)
@@ -86,7 +86,8 @@ static bool has_room(const struct sample *s) {
   return s->rows->n < s->limit && !worker_is_overdue(s->search->worker);
 }
 
-/* Adds the successors of sampled state i. */
+/* Adds the successors of sampled state i. successors() fills one batch, and returns 1 if more
+ * follow. */
 static void expand(struct sample *s, uint32_t i) {
   struct ts_event cursor = {0, 0};
   const uint8_t *row = s->rows->rows + i * s->rows->stride;

@@ -49,8 +49,9 @@ void search_await_memory(struct search *s, uint64_t bytes) {
   }
 }
 
-/* The memory that must be left for the next growth of the store and for the migration. A copy
- * (copy.c) builds the new store while the old one is intact. */
+/* The memory that must be left for the next growth of the store, whose hash table (index) grows
+ * by a quarter, and for the migration. The growth is left out before a lossy store, to put that
+ * off. A copy (copy.c) builds the new store while the old one is intact. */
 static uint64_t memory_needed(const struct search *s, const struct store_usage *usage) {
   const struct store_kind *next = s->migration.next;
   const uint64_t growth = next->has & STORE_EXACT ? usage->index_bytes / 4 : 0;
@@ -96,7 +97,8 @@ static void note_trend(struct search *s) {
   }
 }
 
-/* Whether the breadth-first queue shrinks fast enough for the search to end in this store. */
+/* Whether the breadth-first queue shrinks fast enough for the search to end in this store.
+ * per_open is the number of states that were stored for each one by which the queue shrank. */
 static bool ends_soon(const struct search *s) {
   const struct search_trend then = s->migration.trend[0], now = trend_now(s);
   if (!(s->worker->order->traits & FRONTIER_LEVELS) || now.open >= then.open)
@@ -106,7 +108,8 @@ static bool ends_soon(const struct search *s) {
 }
 
 /* Does nothing until half of the memory is used. Then it estimates the stores' sizes, once, and
- * migrates when memory is short. */
+ * migrates when memory is short. The estimates may take half of the nominal free memory, so it
+ * first waits for the compiler unless three quarters of that are really free. */
 static void poll_memory(struct search *s) {
   note_trend(s);
   const uint64_t half = budget_limit(s->budget) / 2, nominal = budget_left_nominal(s->budget);
@@ -123,7 +126,8 @@ static void poll_memory(struct search *s) {
 }
 
 /* Called at the scheduled numbers of stored states. migration.at is the number at which
- * --move-after forces a migration. */
+ * --move-after forces a migration. A search is decided once it has found an error and is not to
+ * look for more. */
 void search_migrate_if_due(struct search *s) {
   if (s->worker->stats.stored >= s->migration.at)
     search_migrate(s, NULL, 0, 0);

@@ -45,7 +45,8 @@ static inline bool is_frame(struct pile_record record) {
 /* ---- the fields of a record ---- */
 
 /* Writes a state as its delta from the anchor, after the XOR of their lengths if that is not 0.
- * Returns the end of the output. */
+ * A delta is an XOR too, so it turns either state into the other. Returns the end of the
+ * output. */
 static inline uint8_t *write_state(const struct stack *s, const uint8_t *row, uint32_t length,
                                    uint8_t *at, uint32_t *kind) {
   length ^= s->anchor_length;
@@ -107,6 +108,9 @@ static inline uint32_t read_state(const struct stack *s, const uint8_t *at, cons
 
 /* ---- opening ---- */
 
+/* record_bytes bounds any record: a hash or a ref; an action, a choice and a length; a delta of
+ * all words; and the pile's trailer. keeps_refs is for stores that work faster if given a row's
+ * parent and the components (parts of the vector) that changed since. */
 bool stack_open(struct stack *s, const struct stack_config *config) {
   *s = (struct stack){.config = *config};
   pile_init(&s->pile, config->budget);

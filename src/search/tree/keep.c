@@ -32,8 +32,11 @@ static void notify_matched(const struct tdtree *nodes, const struct rows *rows, 
       nodes->hooks.matched(nodes->hooks.context, rows->ref[i]);
 }
 
-/* Makes a node for the new state in row i. If the sweep-line postpones the state, its answer
- * becomes OPEN_LATER, so that the order ignores it. False if memory ran out. */
+/* Makes a node for the new state in row i. Its parent's node is in rows->pred, or in
+ * rows->parent for one thread's partition of a parallel search. A rebuilding store has made the
+ * node already, and its ref for the state is twice the node. If the sweep-line postpones the
+ * state, its answer becomes OPEN_LATER, so that the order ignores it. False if memory ran
+ * out. */
 static bool add_node(struct tree *tree, struct rows *rows, uint32_t i, uint32_t entry) {
   const struct ts_edge *edge = &rows->batch.edge[i];
   const uint64_t from = tree->worker->search->is_partition ? rows->parent[i] : rows->pred[i];
@@ -86,8 +89,9 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   return to;
 }
 
-/* Counts a state's successors, for chain reduction and the out-degree criterion. Events before
- * open->noted, or all if open_is_noted(), were fired and counted before. */
+/* Counts a state's successors, for the out-degree criterion and for chain reduction, which lets
+ * states with one successor be evicted while still in the tree. Events before open->noted, or
+ * all if open_is_noted(), were fired and counted before. */
 static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
   struct tree *tree = context;
   const struct ts_batch *batch = &open->into->batch;
@@ -100,8 +104,10 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
   return more || !tree->chains || chain_fired(tree, node);
 }
 
-/* The path to a node of a grafted tree, which graft.c built in mid-search. The parent links
- * supply the part before its root, whose event.choice is its state's number in them. */
+/* The path to a node of a grafted tree. A breadth-first pseudo-root search (tree->grafts)
+ * starts with only a log of parent links; when memory runs low, graft.c makes its open states
+ * the roots of a tree (tree->grafted). The links supply the part before a root, whose
+ * event.choice is its state's number in them. */
 static uint64_t path_by_parents(struct search *s, uint32_t node, struct ts_event *event) {
   const struct tdtree *nodes = &s->tree->nodes;
   uint64_t n = (uint64_t)tdtree_at(nodes, node)->depth + 1, left = n;
@@ -319,9 +325,14 @@ static uint64_t smaller(uint64_t a, uint64_t b) {
   return a < b ? a : b;
 }
 
-/* Estimates the distinct states among those that the store called new; there are at least as
- * many as the peak stored. The rest count as revisits, but no more than were evicted or
- * expanded. */
+/* Estimates the distinct states among those that the store called new (`found`); there are at
+ * least as many as the peak stored. The rest count as revisits, but no more than were evicted
+ * or expanded.
+ *
+ * f->states counts all deleted states. f->dropped are those deleted while still open, which are
+ * found again but expanded only once. A "once" method revisits nothing, unless its first search
+ * missed events (`uncounted`) or it fell back to caching (`caches`).
+ */
 static void estimate_distinct(const struct tree *tree, struct search_stats *stats) {
   struct search_forgetting *f = &stats->forgetting;
   uint64_t found = tree->worker->found, distinct = found;

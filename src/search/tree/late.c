@@ -36,7 +36,9 @@ struct conversion {
 };
 
 /* True if the tree can be deferred. The method must accept candidates from a conversion, the
- * strategy use only the criteria in `known`, and no observer need to hear of closed states. */
+ * strategy use only the criteria in `known`, and no observer need to hear of closed states.
+ * Half of the cache must hold a batch of rows, since the conversion happens only between
+ * batches. */
 bool late_is_possible(const struct worker *w) {
   const struct search *s = w->search;
   const struct search_options *options = s->options;
@@ -51,7 +53,8 @@ bool late_is_possible(const struct worker *w) {
 }
 
 /* The watch before the tree exists: counts in-degrees as the tree would, and requests the
- * conversion when it is due. */
+ * conversion when it is due. due_at() is true if more than the given bytes are in use, or the
+ * stored states exceed half of the cache size or --move-after. */
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
                          bool put) {
   struct tree *tree = context;
@@ -137,7 +140,9 @@ static bool add_node(struct conversion *m, uint64_t id, const struct parents_ste
   return node_list_add(&m->nodes, node);
 }
 
-/* The forward pass: makes each state a node or a candidate. */
+/* The forward pass: makes each state a node or a candidate. A state's time of entry is the
+ * number of expansions up to its discovery, which in this order is its parent's number plus
+ * 1. */
 static bool classify_states(struct conversion *m) {
   struct search *s = m->search;
   struct tree *tree = m->tree;
@@ -200,7 +205,8 @@ static bool convert(struct conversion *m) {
 }
 
 /* Builds the tree if that is due. While the order has successors pending, it only asks to be
- * called again (`attention`). */
+ * called again (`attention`). The trail of an error found so far is built first, while the
+ * parent links still exist. */
 void late_build(struct tree *tree) {
   struct worker *w = tree->worker;
   struct search *s = w->search;

@@ -40,6 +40,10 @@ struct cached {
   uint8_t row[];
 };
 
+/* `index` maps hashes to refs; hash_mask shortens the hashes in tests, to force collisions.
+ * `full` has the packed states that left the tree, each in a numbered slot, and `removed` lists
+ * the slots that eviction has vacated. `extra` has the bits that the replacement strategy keeps
+ * with each state, and `packed` is scratch for packing one. */
 struct store {
   struct store_work work; /* of the only worker */
   struct budget *budget;
@@ -298,7 +302,9 @@ static uint32_t rebuilt_put(struct store_work *work, struct rows *rows, uint32_t
 /* ---- full states ---- */
 
 /* Allocates a slot for a packed state of this size, reusing a vacant one if possible. False if
- * there is no space. */
+ * there is no space. full.left is the room before `full` must allocate again, in states if
+ * their size is fixed and otherwise in bytes. removed.reuses is false after a failed
+ * rebuilt_release(). */
 static bool take_slot(struct store *s, uint32_t bytes, uint64_t *id) {
   if (vacant_take(&s->removed, bytes, id))
     return true;
@@ -385,6 +391,8 @@ static void rebuilt_usage(const struct store *s, struct store_usage *usage) {
   usage->refired = s->fired;
 }
 
+/* The index has an entry for each node whose state is still stored (`pinned`) and for each full
+ * state, unless it lost some while growing without enough memory. */
 static const char *rebuilt_check(struct store_work *work) {
   const struct store *s = work->store;
   const uint64_t pinned = s->tree == NULL ? 0 : s->tree->pinned;

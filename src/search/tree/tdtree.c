@@ -35,8 +35,9 @@ enum {
 };
 
 /* A node refers to its state by `ref`, its handle in the store of visited states. If the store
- * cannot return states, each node is followed by a packed copy. With a store that rebuilds
- * states from the tree, nodes end before `ref`. */
+ * cannot return states, each node is followed by a packed copy and the 8 bytes that packing may
+ * write beyond it. With a store that rebuilds states from the tree (ComBack), nodes end before
+ * `ref`. */
 bool tdtree_open(struct tdtree *tree, const struct ts_shape *shape,
                  const struct store_kind *kind, struct store_work *work,
                  struct budget *budget) {
@@ -75,7 +76,8 @@ static struct tdtree_group *group_at(const struct tdtree *tree, uint32_t first) 
   return (struct tdtree_group *)(void *)tree->group_base[first / TDTREE_GROUP];
 }
 
-/* Puts a group on the list of those to allocate from: last if is_fifo, and otherwise first. */
+/* Puts a group on the list of those to allocate from, which runs from tree->first to
+ * tree->last: at the end if is_fifo (breadth-first order), and otherwise at the front. */
 static void list_group(struct tdtree *tree, struct tdtree_group *group, uint32_t first) {
   bool append = tree->is_fifo && tree->first != TDTREE_NONE;
   group->listed = true;
@@ -213,7 +215,11 @@ static inline bool unref(const struct tdtree *tree, uint32_t node) {
 }
 
 /* Removes these nodes, and then the ancestors that lose their last reference. It proceeds
- * generation by generation, so that cache misses overlap. Overwrites `node`. */
+ * generation by generation, so that cache misses overlap. Overwrites `node`.
+ *
+ * In a parallel search each thread's partition has a tree. A root that is not an initial state
+ * has its parent in another one, which its event names and remote_leaves() informs.
+ */
 static bool leave(struct tdtree *tree, uint32_t *node, uint32_t n) {
   bool fine = true;
   for (uint32_t left = n; left > 0; left = n) {

@@ -68,8 +68,10 @@ void unfired_close(struct tree *tree) {
   budget_free(budget, BUDGET_OTHER, u, size_of(u->words));
 }
 
-/* Sets u->fired; returns false if no action was skipped. A reduced set is always fired in one
- * batch. */
+/* Sets u->fired for the state `open`, whose successors are the rows from `from` on; returns
+ * false if no action was skipped. Partial order reduction marks the rows of a reduced set,
+ * which is always fired in one batch. Other reductions, such as sleep sets, give the skipped
+ * actions through worker_skip(), or NULL. */
 static bool note_fired(struct unfired *u, const struct worker *w, const struct open *open,
                        uint32_t from) {
   const struct ts_batch *batch = &open->into->batch;
