@@ -20,6 +20,10 @@
  * The layout encodes a marking in slots, each a counter of one place or a unit, which is a set
  * of places with exactly one token. struct fire holds the interpreter's tables, in which
  * transitions are renumbered as *actions*.
+ *
+ * --forget pseudo-root counts predecessors, to delete a marking once all firings into it have
+ * happened; each unreachable one keeps the marking in memory. Stepping back in the interactive
+ * simulator uses net_all_predecessors().
  */
 #include "net/backward.h"
 

@@ -63,8 +63,9 @@ struct conserve *conserve_open(const struct net *net, const struct changes *chan
   return c;
 }
 
-/* Whether a place may join the set. In an exact set, a transition may take and put at most one
- * token, since it could never fire otherwise. */
+/* Whether a place may join the set. Exact sets are sought only with a single token, so that one
+ * number can say where it is. A transition may then take and put at most one token, since it
+ * could never fire otherwise. */
 static bool can_join(struct conserve *c, uint32_t place) {
   if (c->in_set[place] || (c->goal->excluded != NULL && c->goal->excluded[place]) ||
       c->n_set == CONSERVE_MAX_PLACES ||

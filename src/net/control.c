@@ -67,6 +67,7 @@ static void add_guard(struct control_builder *m, uint32_t place, uint32_t weight
   term[0] = (struct ts_term){TS_TERM_SLOT, (int32_t)spot.slot, 0};
   term[1] = (struct ts_term){TS_TERM_CONST, (int32_t)(is_unit ? spot.value : weight), 0};
   term[2] = (struct ts_term){is_unit ? TS_TERM_EQ : TS_TERM_GE, 0, 0};
+  /* Its first term and their number; its first entry of guard_access and their number. */
   m->guard[i] = (struct ts_guard){3 * i, 3, i, 1};
   m->guard_access[i] = (struct ts_access){.item = place, .kinds = TS_WRITE | TS_COMMUTING};
 }
@@ -125,7 +126,8 @@ static void allocate_arrays(struct control_builder *m, uint32_t n) {
   m->first_guard = ARENA_ARRAY(arena, n + (size_t)1, uint32_t);
 }
 
-/* One process, location and step for each action. */
+/* One process, location and step for each action. Row i of a ts_rows is a range of its second
+ * array, delimited by the first. So action i has just step i, and no step starts a process. */
 static void add_processes(const struct net *net, struct ts_control *c, uint32_t n) {
   struct ts_process *process = ARENA_ARRAY(net->arena, n, struct ts_process);
   struct ts_step *step = ARENA_ARRAY(net->arena, n, struct ts_step);

@@ -51,7 +51,8 @@ static int by_blocking_places(const void *a, const void *b) {
   return x->transition < y->transition ? -1 : 1;
 }
 
-/* Describes what an inhibitor arc, or the capacity that it encodes, requires. */
+/* Describes what an inhibitor arc, or the capacity that it encodes, requires. A transition that
+ * adds n tokens to a place of capacity c needs fewer than c + 1 - n there. */
 static const char *limit_text(const struct net *net, uint32_t t, const struct net_arc *arc,
                               struct arena *arena) {
   const struct net_place *place = &net->place[arc->place];
@@ -139,7 +140,8 @@ struct tokens {
 };
 
 /* Appends "fork<1> = 1, …" for the places that a term reads. Of a sum over several places, only
- * the marked ones are shown. */
+ * the marked ones are shown. NET_PROPER, the proper completion of a workflow net, fails if
+ * tokens remain beside those of a final marking, so all marked groups are shown. */
 static void add_tokens(struct tokens *t, const struct net_term *term) {
   enum { MOST = 12 };
   if (term == NULL)
@@ -179,7 +181,8 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
 
 /* ---- overflows and flaws ---- */
 
-/* Describes an overflow, as in "q has 255 tokens, and t puts 1 there". */
+/* Describes an overflow, as in "q has 255 tokens, and t puts 1 there". `part` lists the actions
+ * up to the fault, the last of which overflowed. */
 static const char *fault(const struct ts_explain *x, const uint8_t *before,
                          const struct ts_event_prefix *part, struct arena *arena) {
   const struct explainer *m = x->model;

@@ -288,7 +288,8 @@ static bool has_tokens(const struct fire *f, uint32_t action, const uint8_t *sta
   return guards_hold(f, &a, state);
 }
 
-/* The position in f->ranked of the first action that has its tokens, or n_actions. */
+/* The position in f->ranked of the first action that has its tokens, or n_actions. That array
+ * has all actions, highest priority first, and is NULL in a net without priorities. */
 static uint32_t first_ranked(const struct fire *f, const uint8_t *state) {
   uint32_t i = 0;
   while (i < f->n_actions && !has_tokens(f, f->ranked[i].action, state))
@@ -324,7 +325,7 @@ int32_t fire_successors(const struct fire *f, const uint8_t *state, struct ts_ev
 }
 
 /* An upper bound on the actions enabled in one state. Each unit contributes its largest range,
- * and each counter all the actions it watches. */
+ * and each counter all the actions it watches. f->unit follows f->wide in one array. */
 uint32_t fire_max_enabled(const struct fire *f) {
   uint64_t most = f->n_always + f->counter[8 * f->n_words] - f->counter[0];
   for (uint32_t i = 0; i < f->n_wide + f->n_units; i++) {
@@ -350,7 +351,8 @@ bool fire_enabled(const struct fire *f, uint32_t action, const uint8_t *state) {
 /* Writes to `row` the state from which the action leads to `state`; false if it is not enabled
  * there. Subtracts the effects modulo the slot size, just as they were added, so the
  * predecessor is unique. The guards may not notice if the subtraction wraps, but such a state
- * is unreachable. */
+ * is unreachable. The ComBack store uses this to compare a state with a stored one by undoing
+ * that one's path. The net must have no reset arcs. */
 bool fire_predecessor(const struct fire *f, uint32_t action, const uint8_t *state,
                       uint8_t *row) {
   const struct fire_action *a = &f->action[action];

@@ -59,7 +59,9 @@ static struct unit unit_of(const struct build *build) {
 
 /* ---- used in the foreground and in the background ---- */
 
-/* Waits up to `seconds`; true when the work should end. */
+/* Waits up to `seconds`; true when the work should end. That is so after build_cancel(), after
+ * a request to stop the run, or when the time for preparing the model is over
+ * (phase_must_end()). */
 static bool wait_or_cancel(void *context, double seconds) {
   struct build *build = context;
   struct timespec until;
@@ -88,7 +90,9 @@ static void publish_remark(struct build *build, const struct text *sentence) {
   pthread_mutex_unlock(&build->mutex);
 }
 
-/* Sets ts->code. If predecessor functions must be added, the combined table goes in *with. */
+/* Sets ts->code. If predecessor functions must be added, the combined table goes in *with. They
+ * serve methods that step backwards, such as --forget pseudo-root, and come from Cairn itself
+ * (native.c), not from the compiled text. */
 static void set_code(const struct build *build, const struct ts_code *code,
                      struct ts_code *with) {
   if (build->backward != NULL) {

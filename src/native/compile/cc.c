@@ -196,6 +196,7 @@ struct cc_job {
   void *context;
   const char *folder;
   char source[4200], object[4200], messages[4200], temporary[4200];
+  /* 14 leaves room for the other words of prepare() and a final NULL. */
   const char *argument[CC_MAX_WORDS + CC_FLAGS + UNIT_MAX_ARGUMENTS + 14];
   char *environment[CC_MAX_ENVIRONMENT + 3];
 };
@@ -205,7 +206,8 @@ static bool starts_with(const char *text, const char *prefix) {
 }
 
 /* Builds the file names, the command line and the environment. The latter is the user's, except
- * that temporary files go to our directory and messages are not localised. */
+ * that temporary files go to our directory and messages are not localised. unit->folder lists
+ * up to two include directories. */
 static void prepare(struct cc_job *job, const char *folder, const struct unit *unit) {
   job->folder = folder;
   snprintf(job->source, sizeof job->source, "%s/model.c", folder);
@@ -232,6 +234,7 @@ static void prepare(struct cc_job *job, const char *folder, const struct unit *u
   job->argument[n++] = "-o";
   job->argument[n++] = job->object;
   job->argument[n++] = job->source;
+  /* Libraries and the like may follow, to which "-x c" must not apply. */
   if (unit->n_arguments > 0) {
     job->argument[n++] = "-x";
     job->argument[n++] = "none";

@@ -12,6 +12,9 @@
  *
  * A unit is a C text that exports one structure, unit->symbol, which begins with a version
  * number. It is either generated code or user code, such as a model's embedded C.
+ *
+ * On success, out->memory and out->bytes cover the unit's variables. Snapshots of the memory of
+ * embedded C need that range (untracked.c).
  */
 #include "native/compile/instant.h"
 
@@ -182,7 +185,9 @@ static void end_copy(void *job) {
   free(job);
 }
 
-/* Runs a copy of the job, which may outlive this call. */
+/* Runs a copy of the job, which may outlive this call. apart_run() calls compile_job() and
+ * end_copy() in a new thread, and between them link_job() in this one. If the run must stop
+ * first, it skips link_job() and returns false. */
 static void run_in_thread(const struct job *job, size_t bytes) {
   static const struct apart_calls calls = {compile_job, link_job, end_copy};
   struct job *copy = malloc(sizeof *copy + bytes);

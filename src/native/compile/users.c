@@ -30,8 +30,9 @@ void users_put_line(struct text *text, const char *path, uint32_t line) {
 
 /* ---- compiling ---- */
 
-/* Polled while the compiler runs: waits up to `seconds`, and is true if it should be
- * stopped. */
+/* Polled while the compiler runs: waits up to `seconds`, and is true if it should be stopped.
+ * The phase is the preparation of the model: phase_must_end() says that its time is over, and
+ * phase_cut() records that work was abandoned. */
 static bool stop(void *context, double seconds) {
   (void)context;
   double until = clock_now() + seconds;
@@ -67,7 +68,8 @@ static void call_libtcc(void *context) {
   b->done = instant_build(b->unit, b->budget, &b->code->tcc, b->why);
 }
 
-/* The call is guarded because some invalid C, such as comparing structures, crashes libtcc. */
+/* The call is guarded because some invalid C, such as comparing structures, crashes libtcc.
+ * guard_call() catches the signal and returns how the call ended. */
 static bool by_libtcc(struct users_code *code, const struct unit *unit, struct budget *budget,
                       struct reason *why) {
   struct by_libtcc b = {code, unit, budget, why, false};

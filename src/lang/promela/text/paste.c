@@ -24,6 +24,7 @@ static uint32_t parameter_of(const struct promela_macro *macro,
 /* The # operator: turns an argument into a string literal. */
 static struct promela_token stringify(struct promela_preprocessor *pp,
                                       const struct promela_tokens *argument) {
+  /* Two quotes and a NUL; each byte may need a backslash, and each token a space. */
   size_t capacity = 3;
   for (uint32_t i = 0; i < argument->n; i++)
     capacity += 2u * argument->at[i].length + 1u;
@@ -60,7 +61,9 @@ static bool is_c_token(const char *text) {
   return *text == '\0';
 }
 
-/* The ## operator: joins `right` to `left`. It is an error if the result is not one token. */
+/* The ## operator: joins `right` to `left`. It is an error if the result is not one token. The
+ * lexer reports nothing while `skipping`. The result is a new name, so it may be expanded even
+ * if `left` was barred from that (no_expand). */
 static void paste(struct promela_preprocessor *pp, struct promela_token *left,
                   const struct promela_token *right, struct span where) {
   const uint32_t length = left->length + right->length;
@@ -118,7 +121,8 @@ static const struct promela_token *operand(struct builder *b, const struct prome
 }
 
 /* Appends a copy of the token. A body token gets the position of the macro call, while an
- * argument token keeps its own. */
+ * argument token keeps its own. For messages, `spelled` keeps a body token's place in the
+ * definition, and `use` the call around an argument token. */
 static void add(struct builder *b, const struct promela_token *token, bool is_argument) {
   struct promela_token *copy = promela_pp_add(b->pp, b->out);
   *copy = *token;

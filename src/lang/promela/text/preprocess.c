@@ -88,12 +88,14 @@ static void warn_of_unused(struct promela_preprocessor *pp, const struct promela
 static bool preprocess(struct promela_preprocessor *pp, const struct source *source,
                        struct promela_pp_options options, struct promela_tokens *out) {
   pp->options = options;
+  /* Other files call these through pointers, to avoid a dependency cycle. */
   pp->raw = promela_pp_raw;
   pp->expand = promela_pp_expand;
   struct promela_macro **given =
       ARENA_ARRAY(pp->arena, options.n_defines + 1, struct promela_macro *);
   for (uint32_t i = 0; i < options.n_defines; i++)
     given[i] = define_from_option(pp, options.define[i]);
+  /* From here on, a #define that overrides one of them gets a warning. */
   pp->command_line = given;
   promela_pp_enter(pp, source);
   while (!pp->failed) {

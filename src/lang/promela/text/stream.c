@@ -276,8 +276,9 @@ const struct promela_token *promela_peek(struct promela_parser *p) {
   return &p->ahead;
 }
 
-/* Consumes the current token. It is appended to p->log, from which statements get their
- * text. */
+/* Consumes the current token. It is appended to p->log, from which statements get their text.
+ * last_in_text, where a statement ends in the source, is the token's range widened to the
+ * parameter or macro call that it came from. */
 void promela_advance(struct promela_parser *p) {
   if (p->token.text != NULL) {
     p->last_span = p->token.position.span;
@@ -315,6 +316,7 @@ bool promela_enter_inline(struct promela_parser *p, struct promela_inline *in,
                                 .span = position.span,
                                 .definition = in->definition,
                                 .outer = position.call};
+  /* Keeps the text of the arguments, for display. */
   promela_note_arguments(p, call, &in->parameters, arguments);
   struct promela_frame *frame = ARENA_PUSH(p->arena, &p->frames);
   *frame = (struct promela_frame){.at = in->begin,

@@ -1,5 +1,8 @@
 /* array_writes.c - alias analysis for actions that write several elements of one array.
  *
+ * --forget pseudo-root needs predecessors: it deletes a state once all transitions into it have
+ * been fired.
+ *
  * It is part of the generator of C code that computes the predecessors of a state by undoing an
  * action, that is, an edge of a process or a rendezvous (predecessors.c).
  *
@@ -53,7 +56,8 @@ bool pred_reads_location(const struct ir_expr *e) {
   return ir_any_subexpr(e, is_at, NULL);
 }
 
-/* True if the expressions are structurally equal, and so have the same value in every state. */
+/* True if the expressions are structurally equal, and so have the same value in every state.
+ * Promela's special kinds, which follow IR_COND, never count as equal. */
 static bool is_same(const struct ir_expr *a, const struct ir_expr *b, uint32_t depth) {
   if (a == NULL || b == NULL)
     return a == b;
@@ -138,7 +142,8 @@ static enum pred_relation to_zero(const struct sum *sum) {
 
 /* Compares the changed slot with the element at `index` or, if that is NULL, with number
  * `element`. It forms the difference of the two indexes; the factor UINT32_MAX is -1. If just
- * one of them is constant, the range of the other may still separate them. */
+ * one of them is constant, the range of the other may still separate them. c->expr is NULL if a
+ * store may have changed the value of that expression. */
 static enum pred_relation relate(const struct pred_slot *c, const struct ir_variable *v,
                                  const struct ir_expr *index, uint32_t element) {
   struct sum sum = {.constant = index == NULL ? element : 0};
@@ -166,7 +171,8 @@ enum pred_relation pred_relate(const struct pred_slot *c, const struct ir_expr *
 /* ---- cases ---- */
 
 /* Returns whether the current case assumes two C expressions equal, and emits the test of that
- * assumption. */
+ * assumption. b->decision has the assumptions of this case: n_decisions are fixed, and
+ * `decided` were used so far. A new one starts as "different". */
 static bool decide(struct pred_gen *b, const char *one, const char *other) {
   if (b->decided == PRED_MAX_DECISIONS) {
     b->unsupported = true;
@@ -246,7 +252,9 @@ static bool step_reads(const struct small_step *s, const struct element *one) {
 }
 
 /* True if code inside the open loops may have read the element. Steps are undone from last to
- * first, so that code belongs to the steps after the current one, up to first_loop_step. */
+ * first, so that code belongs to the steps after the current one, up to first_loop_step. The
+ * loops are those of the generated code over the possible old values of slots; b->loops counts
+ * them. Steps are numbered from 1. */
 bool pred_was_read(const struct pred_gen *b, const struct ir_variable *v, uint32_t element) {
   const struct element one = {v, element};
   for (uint32_t k = b->step + 1; b->loops > 0 && k <= b->first_loop_step; k++)

@@ -1,5 +1,8 @@
 /* channel_ops.c - emits C code that undoes a channel operation or the termination of a process.
  *
+ * --forget pseudo-root needs predecessors: it deletes a state once all transitions into it have
+ * been fired.
+ *
  * The code counts or lists the predecessors of a state (predecessors.c). A message field is
  * *unknown* if its old value cannot be derived from that state.
  *
@@ -15,6 +18,10 @@
  * rejects every candidate. In the generated code, `s` is the given state and `row` the
  * candidate for its predecessor, which `continue` rejects. With b->lists, the code lists
  * predecessors instead of counting them.
+ *
+ * pred_enumerate() opens loops over the unknowns of an expression, so that it can be evaluated;
+ * b->loops counts the open ones. bounds_ever() gives the values that static analysis allows for
+ * a slot, and pred_require() rejects all others.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -23,7 +30,8 @@
 /* ---- termination ---- */
 
 /* Restores a process that ended: the number of live processes, the tag that names its proctype,
- * and its location. Its variables become unknown. */
+ * and its location. Its variables become unknown. It was the youngest, so its number plus one
+ * were alive. Tags count proctypes from 1. */
 void pred_terminate(struct pred_gen *b, const struct small_step *step) {
   const struct ir_process *p = step->process;
   const struct flat_instance *instance = &b->u->instances->flat->instance[p->index];
@@ -60,7 +68,8 @@ static struct pred_text cell(const struct pred_gen *b, const struct ir_channel *
   return text;
 }
 
-/* Records the value of a temporary, through which the steps of an action pass a value. */
+/* Records the value of a temporary, through which the steps of an action pass a value. `seen`
+ * says that the value is known, as the C code in `text`. */
 static void set_temporary(struct pred_gen *b, uint32_t temporary, const char *value,
                           const struct ir_type *type) {
   struct pred_temporary *t = &b->temporary[temporary];
@@ -74,7 +83,9 @@ static bool is_count(const struct ir_expr *e, const void *unused) {
   return e->kind == IR_COUNT;
 }
 
-/* Sets the channel's length in the row to q<name> plus or minus one, by the sign of `delta`. */
+/* Sets the channel's length in the row to q<name> plus or minus one, by the sign of `delta`.
+ * Index expressions of changed elements are forgotten if they read a length, since their value
+ * may now differ. at->loops notes how many loops were open when the slot became known. */
 static void set_length(struct pred_gen *b, const struct ir_channel *c, uint32_t name,
                        int delta) {
   for (uint32_t i = 0; i < b->changed.n; i++)
@@ -161,6 +172,7 @@ static void undo_receive(struct pred_gen *b, const struct small_step *step, uint
     const struct ir_expr *e = step->kind == SMALL_TAKE ? NULL : step->operation->value[f];
     const struct pred_temporary *t = &b->temporary[step->temporary + f];
     const struct ts_slot *s = &b->e->shape->slot[ir_channel_cell(c, 0, f).slot];
+    /* Each field has its own array, which moves up by one message. */
     if (b->lists && c->capacity > 1)
       emit_line(b->e, "memcpy(row + %u, s + %u, %u);", s->offset + s->bytes, s->offset,
                 (c->capacity - 1) * s->bytes);

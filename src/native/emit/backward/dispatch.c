@@ -1,6 +1,9 @@
 /* dispatch.c - emits n_compiled() and list_compiled(), the entry points that call the functions
  * of the actions (predecessors.c).
  *
+ * --forget pseudo-root needs predecessors: it deletes a state once all transitions into it have
+ * been fired.
+ *
  * This generated C code counts and lists the predecessors of a state. It has a function for
  * each compiled action, that is, each edge of a process or rendezvous.
  *
@@ -72,7 +75,9 @@ static bool count_committed(struct pred_gen *b) {
 
 /* Emits a call to the action's function, guarded by tests that the other processes allow it as
  * the last step. The receiver of a rendezvous must be at its target. If the action starts at a
- * location that is not committed, no other process may be at a committed one. */
+ * location that is not committed, no other process may be at a committed one. The generated
+ * `committed` must then equal n, the share of the action's own processes. A rendezvous needs
+ * both sources committed or neither. */
 static void call(struct pred_gen *b, uint32_t action, bool committed) {
   const struct ir_action *a = &b->u->actions->at[action];
   uint32_t n = 0;

@@ -1,5 +1,8 @@
 /* instances.c - emits C code that counts and lists predecessors in models with instances.
  *
+ * --forget pseudo-root needs predecessors: it deletes a state once all transitions into it have
+ * been fired.
+ *
  * In such a model (Promela), processes start and end; flattening makes a fixed process of each
  * proctype with each possible process number. A process slot is the part of the state for one
  * such number. An event leads from one stored state to the next, and may be a whole atomic
@@ -37,7 +40,9 @@ struct printing {
 
 /* ---- selecting actions ---- */
 
-/* Leaves a whole group to the interpreter if any of its actions is not compiled. */
+/* Leaves a whole group to the interpreter if any of its actions is not compiled. A group has
+ * the actions that may be steps of one event, and the interpreter can count it only as a
+ * whole. */
 static void exclude_groups(struct printing *p) {
   const uint32_t n = p->u->actions->n;
   for (uint32_t i = 0; i < n; i++)
@@ -79,7 +84,9 @@ static void print_paths(struct printing *p) {
 
 /* ---- dispatch ---- */
 
-/* C code that tests whether the process exists, ending in `&& `; empty if it always does. */
+/* C code that tests whether the process exists, ending in `&& `; empty if it always does.
+ * s[live_offset] is the number of live processes. If several proctypes can have this process
+ * number, a tag holds the index of the present one plus 1. */
 static struct pred_text live_test(const struct printing *p, uint32_t process) {
   const struct ir_model *m = p->u->model;
   const struct flat_instance *instance = &p->u->instances->flat->instance[process];
@@ -95,7 +102,8 @@ static struct pred_text live_test(const struct printing *p, uint32_t process) {
 }
 
 /* Emits the call for a path, under the test that its processes are where it leaves them, or
- * have ended. The caller tests the location of `last`. */
+ * have ended. The caller tests the location of `last`. Only the youngest process can end, so
+ * the number of live processes then equals its number. */
 static void call(const struct printing *p, const struct ir_process *last,
                  const struct undo_path *path, uint32_t number) {
   struct text *out = p->b->e->out;

@@ -1,6 +1,9 @@
 /* pairs.c - emits C code that rejects pairs of values which never occur together
  * (ir/values/pairs.h).
  *
+ * --forget pseudo-root needs predecessors: it deletes a state once all transitions into it have
+ * been fired. An unreachable predecessor never fires, and so keeps the state in memory.
+ *
  * The code that computes the predecessors of a state (predecessors.c) uses this to leave out
  * unreachable ones. A slot is one number in the state vector.
  *
@@ -14,6 +17,11 @@
  * old value. *Bounds* are the values that static analysis allows for one slot. b->unsupported
  * leaves the action to an interpreter, and b->unreachable says that the code printed so far
  * rejects every candidate. pred_reject() emits a test that drops the current candidate.
+ *
+ * An entry of b->changed is `checked` once its tests are printed, and `is_bounded` if its value
+ * is already known to be within the bounds. pred_number() gives C code for the number of a
+ * value. pred_unless() gives a prefix for a condition, such as `i3 != 2 && `, which excludes
+ * that the slot is an unchecked element changed at a run-time index; mostly it is empty.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -50,7 +58,8 @@ static uint64_t compatible(struct pred_gen *b, uint32_t number, int32_t value, u
   return bits;
 }
 
-/* The mask of all values that the slot can have. */
+/* The mask of all values that the slot can have. A possible value is compatible with itself,
+ * and with no other value of its slot. */
 static uint64_t possible(struct pred_gen *b, uint32_t number) {
   const struct pred_domain *s = pred_domain(b, b->u->pairs->slot[number]);
   b->unsupported |= s->state != PRED_NUMBERED;

@@ -1,5 +1,8 @@
 /* predecessors.c - emits C code that counts or lists the predecessors through one action.
  *
+ * --forget pseudo-root needs predecessors: it deletes a state once all transitions into it have
+ * been fired. It mostly needs just their number. --store comback:backward also uses the lists.
+ *
  * An action is an edge of a process or a rendezvous. A slot is one number in the state vector,
  * an *unknown* is the old value of a slot that the action overwrote, and a row is one
  * predecessor state. The pair analysis (ir/values/pairs.h) says which values can occur
@@ -23,6 +26,10 @@
  * b->unreachable says that the code printed so far rejects every candidate. In the generated
  * code, `s` is the given state and `row` the candidate for its predecessor, which `continue`
  * rejects.
+ *
+ * b->loops counts the open loops over unknowns. A changed slot's `loops` is that count when its
+ * value became known, and b->copied_at the count when a variable was copied to `row`. Loops do
+ * not restore the row, so they must not overwrite what was set outside them and is read inside.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -148,7 +155,9 @@ static void undo_store(struct pred_gen *b, const struct small_step *step) {
 }
 
 /* If the result is known (`seen`), solves for the expression's unknowns, or else loops over
- * them and compares. Otherwise only the checks for model errors are needed. */
+ * them and compares. Otherwise only the checks for model errors are needed. pred_solve()
+ * returns how many low bits of the result it has made equal, or 0 if it cannot solve.
+ * pred_invert() is true if it could loop over just the values that give the result. */
 static void undo_evaluate(struct pred_gen *b, const struct small_step *step) {
   const struct pred_temporary *t = &b->temporary[step->temporary];
   if (!t->seen) {
@@ -262,7 +271,8 @@ static bool is_supported(const struct pred_gen *b) {
 }
 
 /* Emits the whole action for one combination of aliasing decisions, which say whether two array
- * indexes are equal. `continue` in this code rejects a candidate. */
+ * indexes are equal. `continue` in this code rejects a candidate. After the steps,
+ * pred_event_start() emits the guards and counts or lists the candidates that remain. */
 static void print_case(struct pred_gen *b) {
   struct emit *e = b->e;
   b->changed.n = b->conjunct.n = b->lost.n = 0;
@@ -310,6 +320,7 @@ static bool print_function(struct pred_gen *b, const struct ir_action *action,
   do {
     print_case(b);
   } while (!b->unsupported && pred_next_case(b));
+  /* Loops count their iterations in `turns`, to give up at a limit. */
   emit_declare(e, declarations, "turns", "  uint32_t turns = 0;\n");
   emit_line(e, "return n;");
   e->depth = 0;

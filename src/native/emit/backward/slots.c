@@ -1,6 +1,9 @@
 /* slots.c - tracks which slots of the predecessor an action has changed, and emits C code for
  * slots and for sets of values.
  *
+ * --forget pseudo-root needs predecessors: it deletes a state once all transitions into it have
+ * been fired.
+ *
  * This is part of the generator of C code that undoes an action, that is, an edge of a process
  * or a rendezvous (predecessors.c). A slot is one number in the state vector.
  *
@@ -11,6 +14,10 @@
  * action to an interpreter, and b->unreachable says that the code printed so far rejects every
  * candidate. In the generated code, `s` is the given state and `row` the candidate for its
  * predecessor, which `continue` rejects.
+ *
+ * b->loops counts the open loops over unknowns. It is noted when a slot becomes known or an
+ * array is copied, so that predecessors.c can tell whether a loop would overwrite its own
+ * input. An entry is `checked` once pairs.c has printed the tests of its value.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -67,7 +74,9 @@ struct pred_slot *pred_find(const struct pred_gen *b, uint32_t slot) {
 
 /* ---- changes ---- */
 
-/* True if the code has switched to the copy of the slot's variable in `row`. */
+/* True if the code has switched to the copy of the slot's variable in `row`.
+ * emit_mark_written() stamps the variable with e->event, which is new for each case of an
+ * action. */
 bool pred_is_written(const struct pred_gen *b, uint32_t slot) {
   return b->e->written[b->e->shape->slot[slot].variable] == b->e->event;
 }
@@ -256,7 +265,8 @@ struct values pred_values(const struct pred_gen *b, const struct pred_slot *at, 
   return all;
 }
 
-/* True if no step before the one being undone stores to the slot's variable. */
+/* True if no step up to the one being undone stores to the slot's variable, so that the unknown
+ * is its value before the action. */
 bool pred_is_first(const struct pred_gen *b, const struct pred_slot *at) {
   for (uint32_t k = 0; k < b->step; k++) {
     const struct small_step *s = &b->steps->at[k];
@@ -296,6 +306,7 @@ void pred_require(struct pred_gen *b, const struct values *values, const char *n
                 (unsigned long long)window(values, values->low), name, (int)values->low);
     return;
   }
+  /* A set records gaps only among the VALUES_BITS values from VALUES_FIRST on. */
   const uint32_t table = b->sets++;
   text_printf(&b->e->tables, "static const uint64_t set_%u[%u] = {", table, VALUES_WORDS);
   for (uint32_t i = 0; i < VALUES_WORDS; i++)

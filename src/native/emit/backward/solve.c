@@ -1,6 +1,9 @@
 /* solve.c - emits C code for the unknowns of a predecessor: it solves for them where it can,
  * loops over those that something depends on, and counts the values of the rest.
  *
+ * --forget pseudo-root needs predecessors: it deletes a state once all transitions into it have
+ * been fired.
+ *
  * The code undoes an action, that is, an edge of a process or a rendezvous (predecessors.c). An
  * *unknown* is the old value of a variable that the action overwrote. After `x = x + 1` it can
  * be solved for; after `x = 0` it may be any value that x can have.
@@ -11,6 +14,12 @@
  * interpreter, and b->unreachable says that the code printed so far rejects every candidate. In
  * the generated code, `row` is the candidate for a predecessor, `continue` rejects it, `n` is
  * the count, and the result TS_NONE gives up.
+ *
+ * In a changed slot, `loops` is the number of loops that were open when it became known.
+ * `is_bounded` and `checked` spare later tests (pred_check()): of its bounds, and also of its
+ * compatibility with the other known slots. pred_is_numbered() is true if a variable's values
+ * fit into a 64-bit mask, and pred_candidates() declares the mask m<name> of those that pass
+ * these tests.
  */
 #include "native/emit/backward/predecessors.h"
 

@@ -13,6 +13,10 @@
  * run-time check executes. An emit_chan_ref has the C text for a channel's offset (`at`) and
  * number. e->kind lists one channel for each distinct layout. An operation is *observed* if a
  * Promela `trace` or `notrace` declaration may watch it.
+ *
+ * emit_spill() assigns the expression at `from` to a temporary, whose name replaces it.
+ * emit_check() prints a test that escapes if its condition holds; emit_fault() numbers the
+ * error for it.
  */
 #include "native/emit/emit.h"
 
@@ -58,7 +62,8 @@ static const char **sent_values(struct emit *e, const struct emit_context *in,
 }
 
 /* Prints code that logs the message to run->trace, which is set when a step is replayed for
- * display: the kind of record, its length, the channel and the values. */
+ * display: the kind of record, its length, the channel and the values. run->muted is set while
+ * steps are executed whose events are not reported. */
 static void trace_message(struct emit *e, bool sent, const char *number, const char **value,
                           uint32_t n) {
   emit_line(e, "if (run->trace && !run->muted) {");
@@ -220,7 +225,8 @@ void emit_rv_send(struct emit *e, const struct emit_context *in, const struct ir
 }
 
 /* The only effects of a rendezvous send are resets of dead variables, where an array is reset
- * as a whole (ir/opt/clear.c). They are applied when another process receives the message. */
+ * as a whole (ir/opt/clear.c). They are applied when another process receives the message.
+ * Until then, run->zero lists their byte ranges; `at` is the offset of the sender's data. */
 void emit_rv_resets(struct emit *e, const struct ir_edge *edge) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < edge->n_effects; i++) {

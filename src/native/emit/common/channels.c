@@ -12,6 +12,11 @@
  * in e->expr, where `from` marks the start of an expression. An emit_chan_ref has the C text
  * for a channel's offset (`at`), number and component. Components are the globals, each process
  * and each buffered global channel. A template is a proctype.
+ *
+ * In the generated code, LIVE(s) is the number of processes. Process k has its data at offset
+ * slot_at[k] and is component FIRST_SLOT + k, and template_of() gives the index of its template
+ * plus 1. find_channel() returns the kind of a channel, or TS_NONE, with its offset in *at and
+ * its component in *of.
  */
 #include "native/emit/emit.h"
 

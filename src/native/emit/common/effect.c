@@ -15,6 +15,11 @@
  * the part of the state for one process number. In the generated code, `row` is the successor,
  * `changed` has a bit for each modified process, and template_of() is 0 for a process that does
  * not exist.
+ *
+ * LIVE(row) is the number of processes, and slot k spans the bytes from slot_at[k] to
+ * slot_end[k]. slot_fits() tests whether a slot can hold a proctype, given as its index plus 1.
+ * own_channels() is the number of a process's first local channel. start_P() sets up a process,
+ * and returns TS_NONE or a fault of its initialisers, of which there are n_starts.
  */
 #include "native/emit/emit.h"
 
@@ -96,7 +101,8 @@ static void print(struct emit *e, const struct emit_context *in,
 }
 
 /* Evaluates a value and discards it. Its faults are numbered from LATE_FAULTS on, after all
- * others, because trails of earlier releases refer to the others by number. */
+ * others, because trails of earlier releases refer to the others by number. It is an IR_PRINT
+ * without a text, and matters only for its run-time checks. */
 static void discard(struct emit *e, const struct emit_context *in,
                     const struct ir_effect *effect) {
   const struct emit_faults faults = e->faults;

@@ -16,6 +16,11 @@
  * in e->expr, where `from` marks the start of an expression. The context `in` names the state
  * vectors that the code reads and writes, and holds the *escape*, the code that a failed
  * run-time check executes. ir_range() gives the interval of values that an expression can have.
+ *
+ * emit_spill() assigns the expression at `from` to a temporary, whose name replaces it.
+ * emit_check_index() and emit_check_operand() return true if they printed a check; a temporary
+ * or a constant, of depth 0, has then replaced the operand. A frame is the data of one process,
+ * and in->frame says whose local variables are read.
  */
 #include "native/emit/common/operand_checks.h"
 #include "native/emit/common/state_refs.h"

@@ -168,7 +168,10 @@ void emit_exclusive(struct emit *e, const struct emit_context *in, const struct 
     check_claimant(e, in, x, &x->exclusion->claimant[i], number);
 }
 
-/* The number of messages in a channel, or for IR_FREE_SPACE how many more it can hold. */
+/* The number of messages in a channel, or for IR_FREE_SPACE how many more it can hold.
+ * emit_constant_channel() returns the channel if it is always the same global one, else NULL.
+ * emit_search_channel() then prints a lookup, and is true if there are several layouts, among
+ * which the variable named in `kind` selects. */
 static void length(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   emit_exclusive(e, in, x->a);
   struct emit_chan_ref ref;
@@ -305,7 +308,9 @@ static uint32_t c_expr(struct emit *e, const struct emit_context *in, const stru
   return 0;
 }
 
-/* Returns the nesting depth of the text that it appended, which expr.c keeps within a limit. */
+/* Returns the nesting depth of the text that it appended, which expr.c keeps within a limit.
+ * IR_SELF is _pid, IR_LIVE _nr_pr, and IR_LAST _last. The generated variable `tried` is set
+ * once an alternative to the `else` was executable. */
 uint32_t emit_special(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   switch (x->kind) {
   case IR_CHECKED:

@@ -15,6 +15,10 @@
  * vectors that the code reads and writes, and holds the *escape*, the code that a failed
  * run-time check executes. in->work is the vector to write. A frame is the data of one Promela
  * process.
+ *
+ * emit_spill() assigns the expression at `from` to a temporary, whose name replaces it.
+ * emit_base() names the vector to read a slot from: in->work once emit_mark_written() was
+ * called for its variable, and "s" before.
  */
 #include "native/emit/emit.h"
 
@@ -37,7 +41,9 @@ static bool within(struct ir_range inner, struct ir_range outer) {
 
 /* ---- truncation ---- */
 
-/* Prints code that reports, through cut(), a value that does not fit its type. */
+/* Prints code that reports, through cut(), a value that does not fit its type. cut() keeps the
+ * first such value of each assignment, for the user. `key` identifies the assignment, so that
+ * it has one number even if it is printed several times. */
 static void record_truncation(struct emit *e, struct pending *value, const struct ir_type *type,
                               const void *key, struct span span) {
   struct ir_range r = ir_type_range(type);

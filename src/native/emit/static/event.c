@@ -17,6 +17,10 @@
  * old state, `row` the successor, `n` the number of successors so far, and `run` the context of
  * the current call of successors(). A fault is a numbered run-time error of the model. While a
  * process is at a *committed* location, only processes at such locations may move.
+ *
+ * The generated wanted() is false for an action before the cursor or in `skip`, and when the
+ * batch is full; it then sets the cursor. failed() appends an event that is a model error, and
+ * returns the new n. e->escaped says that a check was printed, whose jump needs a label.
  */
 #include "native/emit/emit.h"
 
@@ -364,7 +368,9 @@ static void committed_test(struct emit *e, const struct ir_process *p) {
   emit_drop(e, from);
 }
 
-/* Prints successors(), which calls all processes and returns whether the batch filled up. */
+/* Prints successors(), which calls all processes and returns whether the batch filled up. In
+ * struct run (plain.inc), `limit` starts as the batch's capacity and `sieve` as 0. A call that
+ * only skips actions swaps them, and one that resumes has both 0. */
 void emit_successors(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e,

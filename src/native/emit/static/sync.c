@@ -120,7 +120,7 @@ static uint32_t max_edges(const struct emit *e, uint32_t p) {
 }
 
 /* Prints combinations(), which fills the lists and counts the events, and pick(), which decodes
- * a choice. */
+ * a choice. After a fault, the count is 1: the event that reports it. */
 static void combinations(struct emit *e, uint32_t n_processes) {
   uint32_t total = 0, ordinal = 0;
   for (uint32_t p = 0; p < e->model->n_processes; p++)
@@ -251,6 +251,7 @@ void emit_sync_step(struct emit *e) {
     enabled_edges(e, e->model->process[p]);
     take_edge(e, e->model->process[p], ++n_processes);
   }
+  /* `mark` has an entry for each byte of the globals, which are component 0. */
   if (e->model->n_globals && e->shape->component[0].bytes)
     n_marks = e->shape->component[0].bytes;
   changed_table(e);
