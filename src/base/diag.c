@@ -51,7 +51,8 @@ struct diag *diag_open(struct arena *arena) {
   return diag;
 }
 
-/* The length of the character at `at`, or 0 if it is invalid or a control character. */
+/* The length of the character at `at`, or 0 if it is invalid or a control character. The
+ * controls U+0080 to U+009F are 0xC2 and a byte below 0xA0. */
 static uint32_t character(const char *at, size_t available) {
   const unsigned char first = (unsigned char)at[0];
   const uint32_t n = utf8_length_within(at, available);
@@ -72,7 +73,8 @@ static void print_clean(FILE *out, const char *text, size_t length) {
   }
 }
 
-/* Formats a text, truncated to DIAG_TEXT bytes. */
+/* Formats a text, truncated to DIAG_TEXT bytes. The cut may split a multibyte character, so a
+ * last one is dropped whole, including its first byte (0xC0 or above). */
 __attribute__((format(printf, 2, 0))) static const char *format_text(struct arena *arena,
                                                                      const char *format,
                                                                      va_list arguments) {
@@ -89,7 +91,9 @@ __attribute__((format(printf, 2, 0))) static const char *format_text(struct aren
   return arena_text(arena, text, strlen(text));
 }
 
-/* A lexer may point at only the first byte of the character. */
+/* Adds a hint if the span holds a character that is invisible or looks like an ASCII one;
+ * clean_lookalike() returns its text, or NULL. The span is first extended to whole characters,
+ * since a lexer may point at only the first byte. */
 static void hint_at_lookalike(struct diag *diag, struct span span) {
   enum { MOST = 80 };
   if (span.source == NULL || span.begin >= span.source->length || span.end - span.begin > MOST)
@@ -174,6 +178,8 @@ struct window { /* the part of a line that is shown, as offsets into the text */
   bool cut_before, cut_after;
 };
 
+/* The offset of the end of a line, before its terminator. Lines count from 1, and
+ * source->line[i] is the offset of line i + 1. */
 static uint32_t line_end(const struct source *source, uint32_t line) {
   uint32_t end = line < source->n_lines ? source->line[line] - 1 : source->length;
   if (end > source->line[line - 1] && source->text[end - 1] == '\r')

@@ -61,7 +61,8 @@ static void add_values(struct text *text, const struct options *o, const struct 
   text_printf(text, "\n");
 }
 
-/* Adds the `run` line, which expands to one run for each combination of values. */
+/* Adds the `run` line, which expands to one run for each combination of values. Its cells are
+ * the run's name and its options; without lists, these are "auto" and none ("-"). */
 static void add_runs(struct text *text, const struct options *o) {
   const char *blank = "";
   text_printf(text, "run\t");
@@ -90,7 +91,8 @@ static void add_model(struct text *text, struct arena *arena, const struct optio
   text_printf(text, "\n");
 }
 
-/* The error that `check` gives for one of the values alone, or NULL. Forbidden combinations are
+/* The error that `check` gives for one of the values alone, or NULL. methods_judge() sets `why`
+ * for any error, and also `broken` if it is a forbidden combination of methods. Those are
  * reported later, by their rows. */
 static const char *check_values(struct arena *arena, const struct options *o,
                                 const struct varied *v) {

@@ -2,7 +2,10 @@
  * expanded.
  *
  * The suite file lists models, and runs: options of `cairn check`, or commands of another tool.
- * A row is one such pair to measure.
+ * A row is one such pair to measure. The cells of these lines, from 0, are:
+ *   model  NAME FILE [OPTIONS]
+ *   run    NAME OPTIONS
+ *   tool   NAME BUILD COMMAND
  *
  * A run is repeated for every combination of values of the `each` variables that it or its
  * model mentions.
@@ -284,7 +287,9 @@ static void make_argv(struct planner *p, struct plan_row *row) {
   row->argv = words.at;
 }
 
-/* Exports the row's `each` variables and labels to the shell. `model` is the model's path. */
+/* Exports the row's `each` variables and labels to the shell, as a list NAME, VALUE, ..., NULL.
+ * `model` is the model's path. A name with a dot cannot be a shell variable, and is left
+ * out. */
 static void make_environment(struct planner *p, struct plan_row *row) {
   struct {
     char **at;

@@ -1,5 +1,7 @@
 /* run_rows.c - `cairn bench`: executes the runs of a plan that have no result yet. The plan is
- * a list of rows, each a model with one set of options, and a run is one repetition of a row.
+ * a list of rows, each a model with one set of options, and a run is one repetition of a row. A
+ * SUITE_RUN row starts `cairn check`. A SUITE_TOOL row measures another tool by a shell
+ * command, after an optional build command.
  *
  * Runs leave their files (builds, verifiers, trails) in one temporary directory. A child
  * inherits the parent's peak memory, so measurements are not kept here but reread for the
@@ -110,6 +112,7 @@ static struct launch_result launch_cairn(struct worker *w, const struct plan_row
   uint32_t n = 0, at = 0;
   while (row->argv[n] != NULL)
     n++;
+  /* Beside the row's n arguments, there are at most six of ours and a NULL. */
   char **argv = ARENA_ARRAY(w->arena, n + 7, char *);
   argv[at++] = w->program;
   argv[at++] = "check";
@@ -216,7 +219,8 @@ static enum bench_status record(struct worker *w, const struct plan_row *row, st
   return BENCH_STOPPED;
 }
 
-/* True if `check` would refuse the row's combination of methods, so that it need not be run. */
+/* True if `check` would refuse the row's combination of methods, so that it need not be run.
+ * methods_judge() then gives the rule in `broken`, and the message in `why`. */
 static bool is_refused(struct worker *w, const struct plan_row *row) {
   uint32_t n = 0;
   if (row->line->kind != SUITE_RUN)
@@ -235,6 +239,8 @@ static bool is_refused(struct worker *w, const struct plan_row *row) {
   return judged.broken != NULL;
 }
 
+/* Does one run. If it fails, that sets w->failed, but BENCH_DONE still lets the others go on.
+ * BENCH_STOPPED means that the results cannot be written. */
 static enum bench_status run_row(struct worker *w, const struct plan_row *row) {
   const struct suite *suite = w->job->plan->suite;
   struct paths p;

@@ -26,6 +26,7 @@ struct show {
   struct arena *arena;
   const struct plan *plan;
   uint32_t repeat;
+  /* there is a baseline, so time and memory are also given as percentages of it */
   bool relative;
   struct entry *entry; /* by row */
 };
@@ -78,6 +79,8 @@ static double number_of(const struct results_run *run, const char *name) {
 
 /* ---- rows and their runs ---- */
 
+/* Collects the latest result of each repetition, whatever inputs it was measured with (the 0
+ * matches any fingerprint). */
 static void fill_entry(struct show *s, const struct results *results, struct entry *e) {
   e->show = s;
   e->run = ARENA_ARRAY(s->arena, s->repeat, const struct results_run *);
@@ -204,6 +207,7 @@ struct grid { /* a `table` line */
   const struct show *s;
   const char *rows, *columns, *best, *condition;
   struct texts row, column; /* the row and column headings */
+  /* the heading and the formula of each `show=` */
   struct texts label, show;
   const struct entry **cell; /* the best entry of each cell, or NULL */
 };
@@ -275,7 +279,8 @@ static struct formula_value cell_value(const struct grid *g, uint32_t row, uint3
   return value_of(e, g->show.at[show]);
 }
 
-/* The mean of each column over the rows that have a number there. */
+/* The mean of each column over the rows that have a number there. The line begins with one
+ * heading cell for each name in g->rows: "mean", and then empty ones. */
 static void put_means(const struct grid *g, struct table *table) {
   const char *name = "mean";
   for (const char *c = g->rows; c != NULL;

@@ -1,8 +1,9 @@
 /* suite.c - parsing a suite file, which tells `cairn bench` what to measure.
  *
  * A line consists of tab-separated cells, and the first gives its kind; see
- * docs/reference/bench.md. Each line is checked on its own here, and plan.c expands the
- * variables.
+ * docs/reference/bench.md. After the required cells, those of the form KEY=VALUE are labels:
+ * attributes of a model or run, or parameters of a table or chart. Each line is checked on its
+ * own here, and plan.c expands the variables.
  *
  * `model` lines name models, `run` lines options of `cairn check`, and `tool` lines commands of
  * other tools, whose output `figure` lines extract numbers from. `set` gives a setting, and
@@ -108,6 +109,7 @@ static double parse_amount(const char *text, bool unit) {
     return 0;
   double value = strtod(text, &end);
   const char *mark = unit && *end != '\0' ? strchr(units, *end) : NULL;
+  /* Multiplies once for each unit up to `mark`, and leaves `end` just after the letter. */
   if (mark != NULL)
     for (const char *u = units; end++, u <= mark; u++, end--)
       value *= 1024;

@@ -125,6 +125,7 @@ struct foreign *foreign_open(struct arena *arena, struct diag *diag,
   if (f->model == NULL)
     return NULL;
   f->model = upgrade_model(arena, f->model);
+  /* Set once a print function had to be aborted, so that none is called again. */
   f->printing_hung = ARENA_NEW(arena, bool);
   return foreign_shape(f, arena, diag, request) && check_initial(f, arena, diag, request)
              ? f
@@ -133,7 +134,9 @@ struct foreign *foreign_open(struct arena *arena, struct diag *diag,
 
 /* Completes the model's ts. Its own invariants come before those of the command line. A measure
  * is a number computed from a state, and an atom is a condition that a claim (a property
- * automaton) tests. */
+ * automaton) tests. properties->text holds the command line's invariants, measures and atoms,
+ * in that order, and `exprs` their compiled code. foreign_code is the table of functions in
+ * step.c; with `is_serial`, only one thread may call them. */
 void foreign_finish(struct foreign *f, struct arena *arena,
                     const struct foreign_properties *properties) {
   struct ts_shape *shape = &f->shape;

@@ -5,6 +5,10 @@
  *
  * The text includes cairn/model.h. That header is embedded in Cairn, so that the two always
  * match, and is written to a private folder while the compiler runs.
+ *
+ * The code exports one structure, request->symbol. Its first word, without the bits `flags`, is
+ * a version that must lie between `oldest` and `abi`. A struct reason collects why a build
+ * failed; reason_limit() blames a lack of resources and not the model.
  */
 #include "foreign/program.h"
 
@@ -23,6 +27,7 @@
 
 struct program {
   struct budget *budget;
+  /* in `tcc` if libtcc compiled it, in `cc` if it is a loaded shared object */
   struct users_code code;
 };
 
@@ -46,7 +51,8 @@ static bool write_header(const char *folder) {
 
 /* ---- compiling ---- */
 
-/* Prepends the prologue and the defines. The text keeps its line numbers and file name. */
+/* Prepends the defines and the prologue, which sends the code's output to standard error, turns
+ * exit() into abort() and checks heap blocks. The text keeps its line numbers and file name. */
 static void write_text(struct text *text, const struct program_request *request) {
   text_puts(text, users_prologue);
   for (uint32_t i = 0; i < request->n_defines; i++) {

@@ -280,7 +280,8 @@ static void add_actions(struct shape_builder *s) {
 }
 
 /* Defines the groups of slots that read and write sets refer to. Group 0 is all slots, and
- * group v + 1 is variable v of the shape. In a set, group g is the item n_slots + g. */
+ * group v + 1 is variable v of the shape. In a set, group g is the item n_slots + g. A shape
+ * allows several ranges in a group, from group_start[g] on; here each has one. */
 static void add_groups(struct shape_builder *s) {
   struct ts_shape *shape = &s->f->shape;
   struct ts_range *group = ARENA_ARRAY(s->arena, shape->n_variables + 1u, struct ts_range);
@@ -299,8 +300,10 @@ static void add_groups(struct shape_builder *s) {
   shape->n_groups = shape->n_variables + 1;
 }
 
-/* Builds the read or write sets. An action that declares none (`knows` is 0) accesses all
- * slots, except that the crash action writes nothing. */
+/* Builds the read or write sets, from which searches learn which actions are independent, as
+ * for sleep sets. The set of action i is item[start[i]] to item[start[i + 1] - 1]. An action
+ * that declares none (`knows` is 0) accesses all slots, except that the crash action writes
+ * nothing. */
 static void add_sets(struct shape_builder *s, struct ts_rows *rows, bool writes) {
   const struct foreign *f = s->f;
   const struct cairn_action *action = s->model->action;
@@ -348,7 +351,8 @@ static void add_faults(struct shape_builder *s) {
   s->f->shape.n_faults = s->f->crash_fault + GUARD_CRASHES - GUARD_SEGV;
 }
 
-/* Validates f->model and fills f->shape. False after an error. */
+/* Validates f->model and fills f->shape. False after an error. The shape's notes give reports
+ * the functions that print states and events (f->words) and explain errors (f->explain). */
 bool foreign_shape(struct foreign *f, struct arena *arena, struct diag *diag,
                    const struct foreign_request *request) {
   struct shape_builder s = {

@@ -8,6 +8,11 @@
  * function cannot be resumed, so a call with a cursor runs it again and skips the earlier
  * events. The contract of cairn/model.h is checked here, because the rest of Cairn relies on
  * it.
+ *
+ * foreign_call() runs the model's code and returns GUARD_OK, GUARD_STOPPED if a hanging call
+ * was aborted, or a kind of crash, from GUARD_SEGV on. A fault is the number of an error
+ * message: first the model's own, then FOREIGN_FAULTS breaches of the contract, and from
+ * f->crash_fault on the crashes. f->crash_action is an extra action after the model's own.
  */
 #include "foreign/foreign.h"
 
@@ -170,7 +175,8 @@ static void call_condition(void *context) {
 }
 
 /* Evaluates the model's predicate `own`, or if that is NULL the command line's expression
- * number `expression`. *fault is the fault of a crash, or TS_NONE. */
+ * number `expression`. *fault is the fault of a crash, or TS_NONE. An aborted call yields 0;
+ * the search that asked for the stop records no errors after it. */
 static int64_t value_of(const struct foreign *f, int (*own)(const void *), uint32_t expression,
                         const uint8_t *state, uint32_t *fault) {
   struct condition_call a = {f, own, expression, state, 0};

@@ -1,8 +1,9 @@
 /* boxes.c - counts the states in a union of boxes without enumerating them.
  *
- * count.c uses this to count the predecessors of a state. A *box* is a state vector (row) in
- * which some slots, or numbers, are known, while each other slot ranges independently over a
- * set of values.
+ * count.c uses this to count the predecessors of a state, for the command `b` of an interactive
+ * simulation; there may be far too many to list. A *box* is a state vector (row) in which some
+ * slots, or numbers, are known, while each other slot ranges independently over a set of
+ * values.
  *
  * The size of a box is the product of the sizes of its sets. Two boxes are disjoint if they
  * differ in a slot that both know, which takes only a few word comparisons; otherwise their

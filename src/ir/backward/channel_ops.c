@@ -2,8 +2,8 @@
  * known only by its number.
  *
  * This is part of computing the predecessors of a state in Promela, whose processes (instances)
- * start and end; see instances.c. The row is the state vector that is being turned into a
- * predecessor.
+ * start and end; see instances.c. `--forget pseudo-root` and `--store comback:backward` need
+ * them. The row is the state vector that is being turned into a predecessor.
  *
  * A sent message is removed. A received one is put back at the front or, for a random receive,
  * at any position. If several positions give the same row, only one is explored. Undoing a
@@ -12,14 +12,18 @@
  *
  * struct walk is the state of this backtracking search. A statement is a list of small steps,
  * undone from the last, that pass values in *temporaries*; one is `known` if the steps undone
- * so far reveal it. partial_set() changes a slot (number) of the row, partial_rollback()
- * reverts to a mark, and bounds_ever() gives the values that a slot can ever have.
+ * so far reveal it, truncated to its `type` unless that is NULL. partial_set() changes a slot
+ * (number) of the row, partial_rollback() reverts to a mark, and bounds_ever() gives the values
+ * that a slot can ever have. undo_may_try() is false, and gives up the search, if they are too
+ * many to enumerate.
  */
 #include "ir/backward/walk.h"
 
 /* ---- channels ---- */
 
-/* The channel with that number in the row, or NULL. */
+/* The channel with that number in the row, or NULL. Channels are numbered from 1: the global
+ * ones, then those of each live process in order. a->first[i] is the first of the instances
+ * that may have process number i, of which at most one is live. */
 static const struct ir_channel *find_channel(const struct walk *w, int32_t number) {
   const struct flat_model *a = w->u->instances->flat;
   if (number < 1)
@@ -120,7 +124,8 @@ static void undo_send(struct walk *w, uint32_t k, const struct ir_channel *c) {
 
 /* ---- receives ---- */
 
-/* What the receive reveals about field i of the message. */
+/* What the receive reveals about field i of the message. Its argument is `_` (IR_DROP), a
+ * constant or eval() (IR_MATCH) that the field must equal, or a variable. */
 static struct temporary received_value(const struct walk *w, const struct small_step *step,
                                        uint32_t i) {
   static const struct temporary any = {0, false, NULL};
@@ -210,7 +215,8 @@ static void undo_receive(struct walk *w, uint32_t k, const struct ir_channel *c)
 
 /* Undoes step k of w->steps, a send or receive. For each way to do so, the functions above call
  * w->undo_steps() for the earlier steps, and then restore the row. The message's fields are in
- * the temporaries (intermediate values) from step->temporary on. */
+ * the temporaries (intermediate values) from step->temporary on. If the channel's number
+ * depends on an overwritten slot, undo_enumerate() calls this again with each value of it. */
 void undo_channel_op(struct walk *w, uint32_t k, uint32_t unused) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_operation *o = step->operation;

@@ -1,4 +1,5 @@
-/* classify.c - estimates statically what it costs to undo an action.
+/* classify.c - estimates statically what it costs to undo an action, for the report of `cairn
+ * info --backward`.
  *
  * To undo an action (an edge of a process, or a rendezvous) is to compute the predecessors of a
  * state through it. predecessors.c does so on a row, a working copy of the state. Each slot
@@ -9,7 +10,8 @@
  * a row. Each entry names an unknown slot, or an array with an unknown element. Where
  * predecessors.c would enumerate an unknown, the estimate is multiplied by its number of values
  * and the entry is removed. Anything uncertain, such as the element that an index selects,
- * takes the worst case, so the estimate is an upper bound.
+ * takes the worst case, so the estimate is an upper bound. undo_times() and undo_plus()
+ * saturate.
  *
  * The steps of an action (evaluate, store, send, ...) pass values in *temporaries*. SMALL_PUT
  * and SMALL_TAKE are DVE's buffered send and receive, and SMALL_OPERATE is Promela's; an
@@ -28,6 +30,7 @@ struct unknown {
 
 struct visibility { /* whether the stored value of a temporary is still visible in the state */
   enum { NEVER, PERHAPS, ALWAYS } when;
+  /* how many of its low bits the store kept */
   uint32_t bits;
 };
 
@@ -37,7 +40,8 @@ struct estimate {
   struct visibility *seen; /* by temporary */
   uint32_t n_unknowns;
   uint64_t n_candidates; /* combinations of values of the unknowns removed so far */
-  uint64_t changes;      /* bound on the changes to the row */
+  uint64_t changes; /* bound on the slots written, which the row's rollback log must hold */
+  /* one of the limits of predecessors.c may be exceeded */
   bool limited;
 };
 
@@ -174,7 +178,8 @@ static void undo_store(struct estimate *m, const struct small_step *s) {
 }
 
 /* An expression whose stored value may be visible must be checked against it, so its unknowns
- * are solved for or enumerated. */
+ * are solved for or enumerated. An opaque one, whose value the slots do not determine, is
+ * not. */
 static void undo_evaluate(struct estimate *m, const struct small_step *s) {
   const struct visibility seen = m->seen[s->temporary];
   const uint32_t bits = seen.bits < ir_type_bits(s->type) ? seen.bits : ir_type_bits(s->type);
@@ -189,7 +194,8 @@ static void undo_evaluate(struct estimate *m, const struct small_step *s) {
   }
 }
 
-/* Each received field that the state does not fully show is enumerated. */
+/* Each received field that the state does not fully show is enumerated. Putting the message
+ * back changes the channel's length, shifts the other messages, and writes this one. */
 static void undo_take(struct estimate *m, const struct small_step *s) {
   const struct ir_channel *c = s->channel;
   m->changes += 1 + (uint64_t)c->n_fields * (c->capacity + 1);
@@ -317,6 +323,7 @@ static void undo_step(struct estimate *m, const struct small_step *s) {
     operate(m, s);
     return;
   case SMALL_RUN:
+    /* The n arguments and then the number of the new process. */
     for (uint32_t i = 0; i <= s->n; i++)
       m->seen[s->temporary + i] = (struct visibility){ALWAYS, 32};
     return;

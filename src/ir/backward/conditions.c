@@ -4,12 +4,12 @@
  *
  * An event of a Promela model leads from one stored state to the next, and may be a whole
  * atomic sequence. With its conditions made explicit, code can be generated that computes
- * predecessors through it.
+ * predecessors through it, for `--forget pseudo-root` and `--store comback:backward`.
  *
  * The model is flattened: each possible process has its own variables, and each of its edges
- * (statements) is an action. flat->constant gives an action's channel, or NULL if that varies.
- * A slot is one number in the state vector. A condition that cannot be expressed leaves the
- * event to the interpreter.
+ * (statements) is an action. w->u holds its tables. flat->constant gives an action's channel,
+ * or NULL if that varies, and move->number is its process's _pid. A slot is one number in the
+ * state vector. A condition that cannot be expressed leaves the event to the interpreter.
  */
 #include "ir/backward/paths.h"
 
@@ -100,8 +100,9 @@ static struct ir_expr *compared(const struct path_builder *w, enum ir_expr_kind 
   return new_expr(w, (struct ir_expr){.kind = kind, .span = a->span, .a = a, .b = b});
 }
 
-/* The condition that the process exists and is at the location. It exists if enough processes
- * are live and its tag, if it has one, is 1 + the index of its proctype. */
+/* The condition that the process exists and is at the location. It exists if the count of live
+ * processes (live_slot) exceeds its _pid and its tag is 1 + the index of its proctype. There is
+ * a tag only where several proctypes may have that _pid. */
 static struct ir_expr *is_at(const struct path_builder *w, const struct ir_process *p,
                              uint32_t location) {
   const struct ir_model *m = w->u->model;
@@ -180,7 +181,7 @@ static struct ir_expr *has_partner(const struct path_builder *w, uint32_t send) 
 /* ---- edges that are not executable ---- */
 
 /* The condition that the edge's channel operation is executable, or NULL if it cannot be
- * expressed. */
+ * expressed. A rendezvous receive never is on its own, since the sender starts the event. */
 static struct ir_expr *is_executable(const struct path_builder *w, const struct ir_process *p,
                                      const struct ir_edge *e) {
   const uint32_t action = action_of(w, p, e);

@@ -2,14 +2,16 @@
  * enumerating unknowns, and confirming a candidate by firing it forward.
  *
  * Undoing an action (an edge of a process, or a rendezvous) computes the predecessors of a
- * state; see predecessors.c. An *unknown* is a number in the state vector that the action
- * overwrote, and whose old value is not yet determined.
+ * state, for `--forget pseudo-root` and `--store comback:backward`; see predecessors.c. An
+ * *unknown* is a number in the state vector that the action overwrote, and whose old value is
+ * not yet determined. Undoing does not check everything that could block an action or make it
+ * fail, hence the confirmation.
  *
  * struct walk is the state of that backtracking search: w->after is the given state, and w->row
  * the copy that becomes a predecessor. An event is an action with one outcome (`choice`).
- * Results go to the batch w->out or, for counting, to w->boxes (count.c). An instance is a
- * template (proctype) with one process number, and its process slot is the part of the vector
- * for that number.
+ * Results go to the batch w->out or, for counting, to w->boxes (count.c). w->gave_up means that
+ * a limit was exceeded, so the result is unknown. An instance is a template (proctype) with one
+ * process number, and its process slot is the part of the vector for that number.
  */
 #include "ir/backward/walk.h"
 
@@ -17,8 +19,9 @@
 
 #include <string.h>
 
-/* Reports w->row as a predecessor through w->event. The first w->skip were delivered in an
- * earlier batch and are only counted, as are all if there is no batch. */
+/* Reports w->row as a predecessor through w->event, unless w->only asks for another event. The
+ * first w->skip were delivered in an earlier batch and are only counted, as are all if there is
+ * no batch. */
 void undo_found(struct walk *w) {
   if (w->only != NULL &&
       (w->only->action != w->event.action || w->only->choice != w->event.choice))
@@ -45,7 +48,8 @@ void undo_found(struct walk *w) {
       (struct ts_edge){.event = w->event, .length = w->source_length, .changed = UINT64_MAX};
 }
 
-/* Picks an unknown that `e` depends on, and calls `resume` with each value that it can have. */
+/* Picks an unknown that `e` depends on, and calls `resume` with each value that it can have,
+ * passing on the step number k and `argument`. undo_may_try() gives up if they are too many. */
 void undo_enumerate(struct walk *w, const struct ir_expr *e, undo_resume *resume, uint32_t k,
                     uint32_t argument) {
   const uint32_t slot = partial_find_unknown(&w->row, e), mark = w->row.n_changes;
@@ -139,8 +143,9 @@ static uint64_t hash_of(const uint64_t *record, uint32_t n) {
   return hash;
 }
 
-/* Records the row in a hash set. False if it was there, or if the set is full. A record is the
- * tag, the row and the bitmap of unknowns; a bucket holds 1 + a record's number, or 0. */
+/* Records the row in a hash set, so that no event is found twice. False if it was there, or if
+ * the set is full. A record is the tag (the action or process that the row is tried for), the
+ * row and the bitmap of unknowns; a bucket holds 1 + a record's number, or 0. */
 bool undo_is_new(struct walk *w, uint32_t tag) {
   struct undo_seen *seen = w->seen;
   const uint32_t bytes = ts_stride(w->u->shape), words = BITS_WORDS(w->u->shape->n_slots);

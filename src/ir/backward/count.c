@@ -1,5 +1,6 @@
 /* count.c - chooses which unknowns of a predecessor must be enumerated, and turns the rest into
- * a box, so that boxes.c can count predecessors without listing most of them.
+ * a box, so that boxes.c can count predecessors without listing most of them. The command `b`
+ * of an interactive simulation shows that count.
  *
  * Undoing an action (predecessors.c) works on a row, a copy of the state in which each
  * overwritten value is an *unknown*. A box is a Cartesian product of value sets. A model has
@@ -12,7 +13,8 @@
  * confirmed by firing, or if the model has instances.
  *
  * A slot is one number in the state vector, and struct walk holds the row and the action being
- * undone.
+ * undone. row->change logs the slots changed so far, which include all unknowns. partial_slot()
+ * gives the slot of a variable or element, or TS_NONE if its index is unknown or out of range.
  */
 #include "ir/backward/walk.h"
 
@@ -55,7 +57,8 @@ static bool is_paired(const struct walk *w, uint32_t slot) {
 }
 
 /* True if some candidate value of the slot is incompatible with a candidate value of the
- * unknown `other`. */
+ * unknown `other`. pairs_row() gives all values that are compatible with one value of the slot,
+ * and pairs_get() extracts those of `other`. */
 static bool depends_on(const struct walk *w, uint32_t slot, uint32_t other) {
   const struct pairs *p = w->u->pairs;
   const uint64_t left = pairs_candidates(p, &w->row, w->now, other);
@@ -81,8 +84,8 @@ static bool store_reads(const struct walk *w, uint32_t slot) {
   return false;
 }
 
-/* True if the unknown must be enumerated. Unless the model `is_plain` and no step may fail,
- * candidates are confirmed by firing. */
+/* True if the unknown must be enumerated. All must be if candidates are confirmed by firing: if
+ * a step may fail, or unless the guards alone decide whether an action fires (is_plain). */
 static bool is_dependent(const struct walk *w, uint32_t slot) {
   const struct ir_action *a = &w->u->actions->at[w->action];
   const struct partial_state *row = &w->row;

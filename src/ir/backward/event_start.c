@@ -4,7 +4,9 @@
  *
  * predecessors.c runs the steps of an event (a transition) backward from a state, and arrives
  * here at its start. The *unknowns* are the overwritten values that are not yet determined. The
- * filters are the static analyses of possible values and pairs of values (ir/values).
+ * filters are the static analyses of possible values and pairs of values (ir/values). They
+ * matter to `--forget pseudo-root`, which deletes a state once all its predecessors are
+ * expanded: an unreachable one never is.
  *
  * struct walk holds the row, the copy of the state that becomes the predecessor; a slot is one
  * number in it. An action is an edge of a process or a rendezvous, and w->action is the event's
@@ -46,8 +48,9 @@ static bool guards_hold(struct walk *w) {
   return true;
 }
 
-/* Reports a complete row. Firing it forward is unnecessary if the guards alone decide that the
- * action succeeds (is_plain, and no step may fail). */
+/* Reports a complete row. undo_may_fire() counts it, and gives up if the action has too many.
+ * Firing it forward is unnecessary if the guards alone decide that the action succeeds
+ * (is_plain, and no step may fail). */
 static void fire(struct walk *w) {
   if (!undo_may_fire(w))
     return;
@@ -69,7 +72,8 @@ static bool may_have(const struct walk *w, uint32_t slot) {
          values_contain(bounds_at(w->u->bounds, slot, w->row.at), partial_value(&w->row, slot));
 }
 
-/* True if the known slots of the process are within the bounds for its location. */
+/* True if the known slots that only this process writes are within the bounds for its
+ * location. */
 static bool process_in_bounds(const struct walk *w, const struct ir_process *p) {
   uint32_t n;
   const uint32_t *slot = bounds_own(w->u->bounds, p, &n);
@@ -127,7 +131,9 @@ static bool passes_pairs(const struct walk *w) {
 }
 
 /* Enumerates the remaining unknowns, and fires each complete row. `left` holds the values that
- * the pairs allow, so these need another check only if the guards fill further unknowns. */
+ * the pairs allow, so these need another check only if the guards fill further unknowns.
+ * limit_scale is 1 with the filters. Without them it raises the limit, squared because the
+ * values of two unknowns multiply. */
 static void fill(struct walk *w) {
   const uint32_t slot = undo_next_unknown(w);
   if (slot == TS_NONE) {

@@ -1,5 +1,5 @@
 /* instances.c - predecessors in models that create processes, where an event may consist of
- * several steps.
+ * several steps. `--forget pseudo-root` and `--store comback:backward` need them.
  *
  * An event leads from one stored state to the next, so it may be a whole atomic sequence,
  * during which a process *keeps control*. An instance is one proctype with one process number.
@@ -24,7 +24,8 @@
 /* ---- chains ---- */
 
 /* The location of a live process. n_locations stands for one that may just have terminated, and
- * TS_NONE for any other that does not exist. */
+ * TS_NONE for any other that does not exist. Only the youngest process can terminate, so its
+ * number then equals the count of live ones. */
 uint32_t undo_location(const struct walk *w, uint32_t process) {
   const struct ir_process *p = w->u->model->process[process];
   if (undo_is_live(w, process))
@@ -141,7 +142,9 @@ static const bool *never_blocks(const struct ir_model *m, const struct ir_proces
 }
 
 /* By location: whether a state may be stored with its process there. `never` is the result of
- * never_blocks(). With `reached`, only reachable states count. */
+ * never_blocks(). With `reached`, only reachable states count: the process starts there, may
+ * block there, or arrives by an edge that gives up control, as a send may to its receiver. No
+ * state is stored inside a d_step. */
 static const bool *may_rest(const struct ir_model *m, const struct ir_process *p,
                             const bool *never, bool reached) {
   bool *rests = ARENA_ARRAY(m->arena, p->n_locations + (size_t)1, bool);
@@ -211,8 +214,8 @@ static void find_hidden(struct undo_instances *s, const struct ir_model *m) {
   s->n_hidden = hidden.n;
 }
 
-/* Flattens the model into `u`. With `reached`, the tables need only hold for reachable
- * states. */
+/* Flattens the model into `u`. With `reached`, the tables need only hold for reachable states.
+ * s->start gets the steps that initialise each instance when it is created. */
 void undo_flatten(struct undo *u, const struct ir_model *m, const struct ir_actions *actions,
                   bool reached) {
   struct undo_instances *s = ARENA_NEW(m->arena, struct undo_instances);
@@ -227,7 +230,10 @@ void undo_flatten(struct undo *u, const struct ir_model *m, const struct ir_acti
 }
 
 /* Flattens the model, and finds the values and pairs of values that slots can have, which
- * filter out unreachable predecessors. False if there are too many actions. */
+ * filter out unreachable predecessors. These analyses need an action for each rendezvous pair
+ * and each possible channel (instance_actions()); false if there are too many. Pairs are
+ * tracked only for the instances in `looked`, whose process number no other proctype can
+ * have. */
 bool undo_open_instances(struct undo *u, const struct ir_model *m,
                          const struct ir_actions *actions, const struct ts_shape *shape) {
   undo_flatten(u, m, actions, true);
@@ -238,7 +244,8 @@ bool undo_open_instances(struct undo *u, const struct ir_model *m,
   bool *looked = ARENA_ARRAY(m->arena, s->flat->plain->n_processes + (size_t)1, bool);
   for (uint32_t i = 0; i < s->flat->plain->n_processes; i++)
     looked[i] = s->flat->instance[i].is_sole_template;
-  /* A step may end inside an event, where the pilot search has observed no values. */
+  /* The NULL forgoes values observed by a preliminary (pilot) search: it sees only stored
+   * states, and a step may end inside an event. */
   u->bounds = bounds_find(u->model, all->actions, shape, all->steps, NULL);
   u->pairs = pairs_find(u->model, all->actions, shape, all->steps, u->bounds, looked);
   return true;

@@ -1,8 +1,9 @@
 /* lifecycle.c - undoes the creation and the termination of a process.
  *
- * This is part of computing the predecessors of a Promela state (instances.c). A process slot
- * is the part of the state vector for one process number. An *unknown* is an old value that has
- * yet to be solved for or enumerated.
+ * This is part of computing the predecessors of a Promela state (instances.c), which `--forget
+ * pseudo-root` and `--store comback:backward` need. A process slot is the part of the state
+ * vector for one process number. An *unknown* is an old value that has yet to be solved for or
+ * enumerated.
  *
  * A process that was just created is the youngest, at its initial location, with its arguments
  * and initial values; before that, its process slot was empty. A process that just terminated
@@ -11,10 +12,10 @@
  * shift messages and cannot do that with unknowns.
  *
  * struct walk is the state of a backtracking search on w->row, a copy of the state vector in
- * which a slot is one number. A statement is a list of small steps that pass values in
- * *temporaries*; w->undo_steps(w, k) goes on with those before step k. An instance is a
- * template (proctype) with one process number, and a process slot's tag says which template it
- * holds.
+ * which a slot is one number; live_slot counts the processes. A statement is a list of small
+ * steps that pass values in *temporaries*; w->undo_steps(w, k) goes on with those before step
+ * k. An instance is a template (proctype) with one process number, and a process slot's tag
+ * says which template it holds.
  */
 #include "ir/backward/walk.h"
 
@@ -47,7 +48,8 @@ static uint32_t handle_of(const struct walk *w, uint32_t instance, const struct 
   return TS_NONE;
 }
 
-/* The number of the instance's first channel. */
+/* The number of the instance's first channel. Channels are numbered from 1: the global ones,
+ * then those of each live process in order. */
 static uint32_t first_channel(const struct walk *w, uint32_t instance) {
   const struct flat_model *a = w->u->instances->flat;
   uint32_t n = a->n_global_channels + 1;
@@ -144,8 +146,8 @@ static void resume_creator(struct walk *w) {
   w->creation = creation;
 }
 
-/* Undoes the initialisers of the new process, for the `run` in step k. w->then is the
- * continuation that is called once they are undone. */
+/* Undoes the initialisers of the new process (instances->start), for the `run` in step k.
+ * w->then is the continuation that is called once they are undone. */
 static void undo_start(struct walk *w, uint32_t k, uint32_t instance) {
   const struct undo_creation creation = {w->creation,  w->then, w->steps,
                                          w->temporary, k,       instance};
@@ -157,7 +159,8 @@ static void undo_start(struct walk *w, uint32_t k, uint32_t instance) {
   w->creation = creation.outer;
 }
 
-/* The youngest live instance if it has this template, otherwise TS_NONE. */
+/* The youngest live instance if it has this template, otherwise TS_NONE. The instances with
+ * process number n begin at a->first[n]. */
 static uint32_t youngest(const struct walk *w, const struct ir_process *template) {
   const struct flat_model *a = w->u->instances->flat;
   const uint32_t live = undo_n_live(w);
@@ -213,8 +216,10 @@ static void fill_fields(struct walk *w, uint32_t k, uint32_t i, uint32_t n) {
   }
 }
 
-/* The pair analysis usually allows only one channel length, which saves enumerating the
- * messages for the others. Pairs observed by a pilot search do not hold inside an event. */
+/* False if the row has two values that cannot occur together (ir/values/pairs.h). That usually
+ * leaves only one channel length, which saves enumerating the messages for the others. Pairs
+ * that a preliminary search observed (`assumed`) hold only in stored states, so they are not
+ * used if the event's last action, w->path[0], may follow other steps. */
 static bool is_length_possible(const struct walk *w) {
   const struct undo *u = w->u;
   return u->pairs == NULL ||

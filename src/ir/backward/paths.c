@@ -1,9 +1,9 @@
 /* paths.c - expands the events of a model with instances into paths of small steps.
  *
- * This lets the computation of predecessors be compiled to C for Promela, whose processes
- * (instances) start and end. An event leads from one stored state to the next, so it may be a
- * whole atomic sequence. A small step is a part of a statement that can be undone alone
- * (small_steps.h).
+ * This lets the computation of predecessors, which `--forget pseudo-root` and `--store
+ * comback:backward` need, be compiled to C for Promela, whose processes (instances) start and
+ * end. An event leads from one stored state to the next, so it may be a whole atomic sequence.
+ * A small step is a part of a statement that can be undone alone (small_steps.h).
  *
  * The steps that can make up an event are known statically: while a process keeps control it
  * takes another edge from its new location, and a rendezvous send is followed by a receive of
@@ -15,12 +15,12 @@
  *
  * Process creation, channels not known statically, sorted sends, random receives, expressions
  * that inspect other processes, escapes, and paths that are too long or too many are
- * unsupported. The list is then marked incomplete.
+ * unsupported. The list is then marked incomplete, and the interpreter handles those events.
  *
  * Here each edge of each instance is an action, and flat->constant gives its channel if that is
  * fixed. w->path is the path being built, last action first. Small steps pass values in
- * temporaries. An event can begin with an action that `may_start`, and an action `may_follow`
- * another step of its process.
+ * temporaries. An event can begin with an action that `may_start` and cannot end with one that
+ * is `never_last`; an action `may_follow` another step of its process.
  */
 #include "ir/backward/paths.h"
 
@@ -28,6 +28,8 @@
 
 /* ---- supported actions ---- */
 
+/* A `hidden` variable is zeroed after each event, so the state does not show what was
+ * stored. */
 static bool is_hidden(const struct small_step *step) {
   return step->kind == SMALL_STORE && step->expr->variable->is_hidden;
 }
@@ -117,7 +119,8 @@ static const struct small_step *operation_of(const struct small_steps *steps) {
 }
 
 /* Appends a rendezvous receive, which finds the message in the sender's temporaries, from
- * `sent` on. */
+ * `sent` on. Each constant or eval() argument becomes a SMALL_MATCH, which requires the field
+ * to equal it. */
 static void add_received(struct path_builder *w, struct step_builder *m, uint32_t action,
                          uint32_t sent) {
   const struct small_steps *steps = &w->u->steps[action];
@@ -199,7 +202,9 @@ static uint32_t find_moves(const struct path_builder *w, struct ir_move *move,
   return n;
 }
 
-/* Adds the current path to the list. False if it cannot be expressed or the list is full. */
+/* Adds the current path to the list, as one action whose first move carries the initial
+ * condition. False if it cannot be expressed or the list is full. paths_all_blocked() returns
+ * NULL both if its condition cannot be expressed and if it `always` holds. */
 static bool add_path(struct path_builder *w) {
   const uint32_t last = w->path[0], first = w->path[w->n_path - 1];
   const struct ir_move *end = w->u->actions->at[last].move;

@@ -3,7 +3,7 @@
  * `--forget pseudo-root`, `--store comback:backward` and backward simulation need these
  * predecessors. An action is an edge of a process or a rendezvous, and an event is an action
  * with one outcome. The row is a working copy of the state vector, and a slot is one number in
- * it.
+ * it. Steps pass values in *temporaries*. An instance is a Promela process.
  *
  * An action is undone on one row, a small step (small_steps.h) at a time, last first. Undoing a
  * store makes its slot an *unknown*, and the stored value constrains the step that computed it.
@@ -14,13 +14,11 @@
  *
  * Before the first step, the guards fill unknowns in the same way, and the remaining ones take
  * each value that is possible at the current locations. If the action may cause a model error,
- * each candidate is then fired forward, and counts only if it leads to the state.
+ * each candidate is then fired forward, and counts only if it leads to the state. States that
+ * the bounds prove unreachable are left out. Too many values make the result unknown.
  *
- * States that the bounds prove unreachable are left out. If an unknown has too many values, the
- * result is unknown.
- *
- * struct undo holds the tables (prepare.c), and struct walk the state of this search. Steps
- * pass values in *temporaries*. An instance is a Promela process.
+ * struct undo holds the tables (prepare.c), and struct walk the state of this search. Generated
+ * code counts the predecessors through `compiled` actions and, with u->lists, also lists them.
  */
 #include "ir/backward/predecessors.h"
 
@@ -32,7 +30,7 @@
 
 /* ---- undoing ---- */
 
-/* Undoes steps k-1 down to 0. */
+/* Undoes steps k-1 down to 0. Then w->then, if set, goes on with the event's earlier steps. */
 static void undo_steps(struct walk *w, uint32_t k);
 
 static bool is_of(const struct ir_expr *e, const void *variable) {
@@ -87,7 +85,8 @@ static void undo_store(struct walk *w, uint32_t k, uint32_t unused) {
   }
 }
 
-/* Requires the step's expression to yield its temporary, if that is known. */
+/* Requires the step's expression to yield its temporary, if that is known. An opaque one
+ * depends on more than the slots, and is left to the firing. */
 static void undo_evaluate(struct walk *w, uint32_t k, uint32_t unused) {
   const struct small_step *step = &w->steps->at[k];
   const struct temporary *t = &w->temporary[step->temporary];
@@ -236,10 +235,11 @@ static void forget_temporaries(struct walk *w) {
     w->temporary[i].known = false;
 }
 
+/* Limits are per action, so splitting a list into batches does not change it. An action without
+ * moves is the joint step of a synchronous system. */
 static void undo_action(struct walk *w, uint32_t action) {
   const struct ir_action *a = &w->u->actions->at[action];
-  w->n_candidates =
-      0; /* limits are per action, so splitting a list into batches does not change it */
+  w->n_candidates = 0;
   w->filled = w->tried = 0;
   if (w->u->lists && w->u->compiled[action] && w->out != NULL) {
     undo_list_compiled(w, action);
@@ -313,6 +313,7 @@ static struct walk walk_from(const struct undo *u, const struct ts *ts, const ui
   memset(buffers->unknown, 0, BITS_WORDS(u->shape->n_slots) * sizeof *buffers->unknown);
   if (u->instances != NULL)
     begin_instances(&w, buffers);
+  /* Only the interpreter reads w.now, the state's values for look-ups in the pair table. */
   if (u->pairs != NULL && (!u->lists || u->has_rest || out == NULL))
     pairs_read(u->pairs, &w.row, w.now);
   return w;

@@ -46,7 +46,8 @@ static bool any_committed(const struct ir_model *m) {
   return false;
 }
 
-/* True if every operation on a buffered channel gives all fields of the message. */
+/* True if every operation on a buffered channel gives all fields of the message. The guards
+ * then decide whether an action fires, so a predecessor need not be confirmed by firing it. */
 static bool is_plain(const struct ir_model *m) {
   for (uint32_t p = 0; p < m->n_processes; p++) {
     const struct ir_process *process = m->process[p];
@@ -133,8 +134,9 @@ uint32_t undo_n_compiled(const struct undo *u) {
   return n;
 }
 
-/* A copy of `u` that limits values only by their types, and so keeps unreachable
- * predecessors. */
+/* A copy of `u` that limits values only by their types, and so keeps unreachable predecessors,
+ * for the command `b` of an interactive simulation. There are more of them, so limit_scale
+ * raises the limits on enumeration. */
 static const struct undo *make_unfiltered(const struct undo *u, const struct ir_model *m,
                                           const struct ir_actions *actions) {
   struct undo *all = ARENA_NEW(u->model->arena, struct undo);
@@ -147,9 +149,9 @@ static const struct undo *make_unfiltered(const struct undo *u, const struct ir_
   return all;
 }
 
-/* Prepares a model without instances. Bounds do not relate two processes, so those computed
- * from single edges also hold in a synchronous system. Pairs do not, unless they were
- * observed. */
+/* Prepares a model without instances. `moving` is its actions without the joint step. Bounds do
+ * not relate two processes, so those computed from single edges also hold in a synchronous
+ * system. Pairs do not, unless they were observed. */
 static void open_plain(struct undo *u, const struct ir_model *m,
                        const struct ir_actions *actions) {
   const struct ts_shape *shape = u->shape;
