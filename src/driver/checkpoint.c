@@ -14,6 +14,7 @@
 #include "driver/checkpoint.h"
 
 #include "driver/cluster.h"
+#include "driver/unsound.h"
 #include "options/settings.h"
 
 #include "base/bits.h"
@@ -357,62 +358,6 @@ static void open_part(struct checkpoint *c) {
 }
 
 /* ---- searches that an earlier version may have got wrong ---- */
-
-static bool has_provided(const struct ir_model *model) {
-  for (uint32_t i = 0; i < model->n_processes; i++)
-    if (model->process[i]->provided != NULL)
-      return true;
-  return false;
-}
-
-/* `_ = e` is also represented as a print. */
-static bool has_failing_print(const struct ir_edge *edge) {
-  for (uint32_t k = 0; k < edge->n_effects; k++) {
-    const struct ir_effect *e = &edge->effect[k];
-    for (uint32_t i = 0; e->kind == IR_PRINT && i < e->n_arguments; i++)
-      if (ir_may_fail(e->argument[i]))
-        return true;
-  }
-  return false;
-}
-
-static bool has_failing_start(const struct ir_process *p) {
-  for (uint32_t i = 0; i < p->n_starts; i++)
-    if (p->start[i].value != NULL && ir_may_fail(p->start[i].value))
-      return true;
-  return false;
-}
-
-/* True if an initial value or the argument of a print may fail to evaluate. */
-static bool has_dropped_value(const struct ir_model *model) {
-  for (uint32_t i = 0; i < model->n_active; i++)
-    if (has_failing_start(model->active[i]))
-      return true;
-  for (uint32_t i = 0; i < model->n_processes; i++)
-    for (uint32_t k = 0; k < model->process[i]->n_edges; k++)
-      if (has_failing_print(ir_original_edge(model->process[i], k)))
-        return true;
-  return false;
-}
-
-/* The feature for which the writer of this format could miss errors, or NULL. `model` is NULL
- * for nets and C models. */
-static const char *unsound_feature(uint32_t format, const struct ir_model *model,
-                                   bool has_claim, bool uses_por) {
-  if (format > UNNAMED_SET)
-    return NULL;
-  if (uses_por && has_claim)
-    return "partial order reduction with a claim";
-  if (uses_por && model != NULL && model->exclusives.claim.n > 0)
-    return "partial order reduction with 'xr' or 'xs'";
-  if (model != NULL && has_provided(model))
-    return "'provided'";
-  if (model != NULL && model->status_use.source != NULL)
-    return "enabled()";
-  if (model != NULL && has_dropped_value(model))
-    return "initial values, prints or '_ =' that may fail";
-  return NULL;
-}
 
 /* True if the version that wrote the file could miss errors in such a search, which must then
  * start again. */
