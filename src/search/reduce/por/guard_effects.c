@@ -75,7 +75,8 @@ static bool scan_slot(struct guard_effects *a, uint32_t slot, struct operand *op
 }
 
 /* Applies a binary operator; the result replaces `left`. The guard stays "simple" if the
- * operator is `and` or `or` (the kinds from TS_TERM_AND on), or compares with a known value. */
+ * operator is `and` or `or` (the kinds from TS_TERM_AND on), or compares with a known value. If
+ * that value was computed, it is a further constant of the guard. */
 static bool scan_binary(struct guard_effects *a, enum ts_term_kind kind, struct operand *left,
                         const struct operand *right) {
   bool compares = kind >= TS_TERM_LT && kind <= TS_TERM_NE, joins = kind >= TS_TERM_AND;
@@ -88,6 +89,9 @@ static bool scan_binary(struct guard_effects *a, enum ts_term_kind kind, struct 
   }
   a->is_simple &=
       joins || (compares && (left->kind == OPERAND_KNOWN || right->kind == OPERAND_KNOWN));
+  const struct operand *known = left->kind == OPERAND_KNOWN ? left : right;
+  if (compares && known->kind == OPERAND_KNOWN)
+    a->is_simple &= add_const(a, known->value);
   left->kind = OPERAND_OTHER;
   return true;
 }
@@ -278,6 +282,8 @@ bool guard_effects_may_become(const struct guard_effects *a, uint32_t step, bool
     return true;
   for (uint32_t i = 0; i < a->n; i++) {
     enum write_kind written = write_kind_of(a, step, a->slot[i], &access);
+    if (written != WRITES_NOTHING && known_value(a, a->slot[i]) != NULL)
+      return true; /* the constants were computed from its old value */
     make_trial(a, a->slot[i], written, access, &trial[i]);
     tries *= (uint64_t)trial[i].n_before * (1 + trial[i].n_after);
   }

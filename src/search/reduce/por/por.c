@@ -168,7 +168,10 @@ static uint64_t por_enter_state(struct reduction *r, const uint8_t *row, uint32_
     return 0;
   r->has_sets = r->has_stubborn = r->has_view = false;
   r->next = 0;
-  process_view_begin(&r->view);
+  if (process_view_begin(&r->view)) {
+    memset(r->guards.evaluated, 0, r->guards.n_guards * sizeof *r->guards.evaluated);
+    memset(r->need, 0, sizeof r->need);
+  }
   r->guards.row = row;
   r->guards.stamp = r->view.stamp;
   choice_cache_begin(&r->cache, length);

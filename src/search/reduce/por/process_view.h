@@ -14,6 +14,8 @@
 
 #include "base/bits.h"
 
+#include <string.h>
+
 enum { PROCESS_BITS = 64 }; /* the last one is reserved for visibility */
 
 /* How to read a process's location quickly. */
@@ -66,9 +68,14 @@ struct process_view {
 bool process_view_open(struct process_view *, const struct conflict *, struct budget *);
 void process_view_close(struct process_view *); /* accepts a zeroed view */
 
-/* Begins a new state, which invalidates all stamps. */
-static inline void process_view_begin(struct process_view *p) {
-  p->stamp++;
+/* Begins a new state, which invalidates all stamps. True if the stamp has wrapped around; the
+ * caller must then zero its own copies of earlier stamps. A valid stamp is never 0. */
+static inline bool process_view_begin(struct process_view *p) {
+  if (++p->stamp != 0)
+    return false;
+  memset(p->enabled, 0, p->control->n_steps * sizeof *p->enabled);
+  p->stamp = 1;
+  return true;
 }
 /* Reads the processes and their locations from the state. No event is known to be enabled
  * yet. */
