@@ -13,6 +13,12 @@
 
 #include "base/clock.h"
 
+/* True if the search must check exactly the task's claim and fairness, and not admit more runs
+ * for the sake of reductions (stages.h). */
+static bool is_exact(const struct job_task *task, enum plan_stage stage) {
+  return stage == PLAN_PROBE || task->effort.has_cycle;
+}
+
 /* The key of the variant that this stage of the task searches. Tasks with the same reductions
  * of the model share a variant, even if only some need the facts for partial order reduction
  * (`control`). */
@@ -22,7 +28,8 @@ struct variant_key job_variant_key(const struct job *job, uint32_t task,
   const unsigned of_model = job->task[task].reductions.of_model;
   key.layout_size = job->layout_size;
   if (stage != PLAN_FIRST && job_reduces(job, task)) {
-    key.reductions |= of_model;
+    const struct job_task *own = &job->task[task];
+    key.reductions |= is_exact(own, stage) ? own->reductions.exact_of_model : of_model;
     for (uint32_t i = 0; i < job->plan->n_tasks; i++)
       key.control |=
           job->task[i].reductions.of_model == of_model && job->task[i].reductions.kind != NULL;
@@ -52,8 +59,24 @@ static void stop_compiler(void *job) {
       native_retire(v->loaded->native);
 }
 
-/* Sets the search options for the attempt's stage. A search that drops fairness to allow
- * partial order reduction is repeated with fairness if it finds a cycle (restart.c). */
+/* Sets the reductions of a later stage of the automatic plan. A search that drops fairness or
+ * uses a stutter closure is repeated without that if it finds an error (restart.c). */
+static void choose_reductions(const struct job_task *task, struct attempt *a) {
+  const struct stages_reductions *r = &task->reductions;
+  struct search_options *search = &a->search;
+  const bool exact = is_exact(task, a->stage);
+  search->reduce.automatic = true;
+  search->reduce.kind = exact ? r->exact_kind : r->kind;
+  if (a->variant->loaded->ts->shape->control == NULL)
+    search->reduce.kind = NULL;
+  a->uses_closure = r->uses_closure && !exact;
+  a->drops_fairness = r->drops_fairness && !exact && search->reduce.kind != NULL;
+  search->fairness = a->drops_fairness ? SEARCH_UNFAIR : search->fairness;
+  search->shortens = search->reduce.kind != NULL;
+  a->outcome.reduce = "auto";
+}
+
+/* Sets the search options for the attempt's stage. */
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
   struct plan *plan = job->plan;
@@ -71,18 +94,11 @@ static void choose_methods(struct job *job, const struct job_request *request,
   if (request->partitions > 0 && plan->threads.is_automatic &&
       !checkpoint_is_pending(job->checkpoint))
     search->store.allow_lossy = false;
-  if (a->stage != PLAN_FIRST && job_reduces(job, request->task)) {
-    const struct loaded *l = a->variant->loaded;
-    search->reduce.automatic = true;
-    search->reduce.kind = l->ts->shape->control == NULL ? NULL : task->reductions.kind;
-    if (task->reductions.drops_fairness && (a->stage == PLAN_PROBE || task->effort.has_cycle))
-      search->reduce.kind = NULL;
-    a->drops_fairness = task->reductions.drops_fairness && search->reduce.kind != NULL;
-    search->fairness = a->drops_fairness ? SEARCH_UNFAIR : search->fairness;
-    search->as_found = a->drops_fairness;
-    search->shortens = search->reduce.kind != NULL;
-    a->outcome.reduce = "auto";
-  }
+  if (a->stage != PLAN_FIRST && job_reduces(job, request->task))
+    choose_reductions(task, a);
+  else if (search->reduce.automatic && search->reduce.kind != NULL)
+    a->uses_closure = !is_exact(task, a->stage) && stages_may_use_closure(plan, a->task);
+  search->as_found |= a->drops_fairness || a->uses_closure;
   if (a->stage == PLAN_PROBE)
     stages_make_probe(search, task->effort.probes, task->partitions > 0);
 }

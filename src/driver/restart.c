@@ -1,7 +1,8 @@
 /* restart.c - decides whether a finished search (an attempt) is repeated, and changes the job's
  * settings for the next one. See restart.h.
  *
- * A search is repeated if it ignored fairness and may have found an unfair cycle, if the state
+ * A search is repeated if it ignored fairness and may have found an unfair cycle, if it ran the
+ * stutter closure of a claim and may have left the runs that the claim follows, if the state
  * vector was too small for the processes or for the tokens of a Petri net, if statement merging
  * may have hidden an error, or if automatic threads ran out of memory. It is also repeated
  * after a pilot, the preliminary search that guesses invariants for --forget pseudo-root:pilot,
@@ -15,11 +16,23 @@
 #include "driver/judge.h"
 #include "driver/widen.h"
 
+#include <string.h>
+
 /* With --keep-going, the first error hides any cycle that was found after it. */
 static bool may_have_unfair_cycle(const struct attempt *a) {
   const enum search_error_kind error = a->result.error.kind;
   return a->drops_fairness && (error == SEARCH_ACCEPTANCE || error == SEARCH_NONPROGRESS ||
                                (error != SEARCH_NO_ERROR && a->search.keep_going));
+}
+
+/* The stutter closure accepts and follows more runs than its claim. Anything that it meets on
+ * them, even an error of the model, may be out of the claim's reach. */
+static bool closure_has_failed(const struct attempt *a) {
+  const struct search_result *r = &a->result;
+  return a->uses_closure &&
+         (r->error.kind != SEARCH_NO_ERROR || r->limit == SEARCH_STEP_LIMIT ||
+          (r->limit == SEARCH_NO_LIMIT && r->n_statements > 0 &&
+           memchr(r->endless, 1, r->n_statements) != NULL));
 }
 
 /* A parallel search gives each partition of the states its own store, which needs more memory
@@ -37,8 +50,8 @@ static bool may_fit_one_thread(const struct job *job, const struct job_request *
  * slots, was a pilot, or refuted the pilot's guesses. */
 enum restart restart_reason(const struct job *job, const struct job_request *request,
                             const struct attempt *a, bool is_valid) {
-  if (may_have_unfair_cycle(a))
-    return RESTART_FAIRNESS;
+  if (may_have_unfair_cycle(a) || closure_has_failed(a))
+    return RESTART_EXACT;
   if (!is_valid)
     return a->result.limit == SEARCH_PROCESS_SLOTS ? RESTART_PROCESS_SLOTS : RESTART_PILOT;
   if (judge_merging(a->variant->loaded, &a->search, &a->result) != NULL)
@@ -73,7 +86,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   case RESTART_NONE:
   case RESTART_PILOT: /* pilot_search() has advanced its stage */
     break;
-  case RESTART_FAIRNESS:
+  case RESTART_EXACT:
     task->effort.has_cycle = true;
     break;
   case RESTART_PROCESS_SLOTS:

@@ -11,7 +11,7 @@
 /* If several apply, the first is taken. */
 enum restart {
   RESTART_NONE,
-  RESTART_FAIRNESS,       /* a search that ignored fairness may have found an unfair cycle */
+  RESTART_EXACT,          /* a search that admitted more runs may have found a spurious error */
   RESTART_PROCESS_SLOTS,  /* more processes are alive than the state has slots for */
   RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
   RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */

@@ -5,8 +5,10 @@
  * exact counts and shortest counterexamples. Then it starts again with every sound reduction,
  * and depth-first probes run in the pauses of that search. See docs/methods/plan.md.
  *
- * Partial order reduction does not preserve fairness. But a property that holds on all runs
- * holds on the fair ones, so the reduced search ignores fairness until it finds a cycle.
+ * Partial order reduction gains less under weak fairness, and is unsound under strong fairness.
+ * But a property that holds on all runs holds on the fair ones, so the reduced search ignores
+ * fairness until it finds a cycle. Likewise, it replaces a claim that may count steps by its
+ * stutter closure (ts/claim.h) until it finds an error.
  *
  * A probe is a short search that may find a deep error early. An obstacle is a feature of the
  * model or claim that rules out reductions: partial order reduction (PLAN_POR), statement
@@ -53,9 +55,6 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
 
 /* ---- reductions ---- */
 
-/* A cause of an obstacle; stages_reductions() recognises it by its address. */
-static const char fairness[] = "--fairness";
-
 /* The position of some embedded C in the model, for the report. */
 static struct span first_c_text(const struct ir_embedded *c) {
   if (c->fragments.n > 0)
@@ -73,8 +72,8 @@ static struct plan_obstacle obstacle(unsigned reductions, const char *cause, str
   return found;
 }
 
-/* The feature of the model or claim that disables the most reductions. */
-static struct plan_obstacle find_obstacle(const struct plan *p, const struct claim *claim) {
+/* The feature of the model that disables the most reductions. */
+static struct plan_obstacle model_obstacle(const struct plan *p, bool is_fair) {
   const struct ir_model *m = p->loaded->model;
   const unsigned steps = PLAN_POR | PLAN_MERGE;
   const struct span nowhere = {0};
@@ -91,47 +90,78 @@ static struct plan_obstacle find_obstacle(const struct plan *p, const struct cla
   if (m == NULL && p->loaded->ts->shape->control == NULL)
     return obstacle(steps, loaded_net(p->loaded) != NULL ? "the size of the net" : "C code",
                     nowhere);
-  if (claim != NULL && !claim->stutter_invariant) {
-    const bool is_ltl = strncmp(claim->description, "ltl ", 4) == 0;
-    return (struct plan_obstacle){steps, is_ltl ? "X in" : "step counting possible in",
-                                  claim->description, claim->position};
-  }
-  const bool is_fair =
-      claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
   if (m != NULL && m->status_use.source != NULL)
     return obstacle(is_fair ? steps : PLAN_MERGE,
                     is_fair ? "--fairness and enabled() or pc_value()"
                             : "enabled() or pc_value()",
                     m->status_use);
-  return is_fair ? obstacle(PLAN_POR, fairness, nowhere) : (struct plan_obstacle){0};
+  return (struct plan_obstacle){0};
 }
 
-/* The reductions of the task's later stages: those that --reduce auto would choose without
- * fairness, minus those that the obstacle rules out. */
-struct stages_reductions stages_reductions(struct plan *p, const struct plan_task *task) {
+static struct plan_obstacle counting_obstacle(const struct claim *claim) {
+  const bool is_ltl = strncmp(claim->description, "ltl ", 4) == 0;
+  return (struct plan_obstacle){PLAN_POR | PLAN_MERGE,
+                                is_ltl ? "X in" : "step counting possible in",
+                                claim->description, claim->position};
+}
+
+/* True if a reduced search may run the claim's stutter closure in its place. Without cycle
+ * detection it may not, since the closure can turn the claim's other errors into cycles. */
+bool stages_may_use_closure(const struct plan *p, const struct plan_task *task) {
+  const struct claim *claim = plan_claim(p, task, p->loaded);
+  return claim != NULL && claim->closure != NULL && !options_keep_going(p->o) &&
+         !(claim->has_cycles && p->mode.skips_cycles);
+}
+
+/* What --reduce auto would choose for the current task without fairness. */
+static struct stages_reductions unfair_reductions(const struct plan *p, bool uses_closure) {
   const struct loaded *l = p->loaded;
-  struct stages_reductions found = {0};
-  plan_begin(p, task, 0);
-  if (p->o->value[OPTION_REDUCE].given)
-    return found;
   struct loaded chosen = {
       .o = l->o, .how = l->how, .checked = l->checked, .is_basic = l->is_basic};
   struct search_options search = p->search;
   struct rules_case judged = p->methods.combination;
   judged.search = &search;
+  judged.asked &= uses_closure ? ~(unsigned)RULES_COUNTS : ~0u;
   search.fairness = SEARCH_UNFAIR;
   search.reduce.kind = reductions_automatic();
   reductions_choose(&chosen, &search, &judged);
-  found.obstacle =
-      find_obstacle(p, task->claim == TS_NONE ? NULL : &l->ts->shape->claim[task->claim]);
-  if (!(l->language->supports & LANGUAGE_STATEMENTS)) {
-    chosen.reductions = 0;
-    found.obstacle.reductions &= PLAN_POR;
-  }
+  const bool has_statements = (l->language->supports & LANGUAGE_STATEMENTS) != 0;
+  return (struct stages_reductions){.of_model = has_statements ? chosen.reductions : 0,
+                                    .kind = search.reduce.kind};
+}
+
+/* The reductions of the task's later stages: those that --reduce auto would choose without
+ * fairness, minus those that the model or the claim rules out. */
+struct stages_reductions stages_reductions(struct plan *p, const struct plan_task *task) {
+  const struct loaded *l = p->loaded;
+  const struct claim *claim = task->claim == TS_NONE ? NULL : &l->ts->shape->claim[task->claim];
+  plan_begin(p, task, 0);
+  if (p->o->value[OPTION_REDUCE].given)
+    return (struct stages_reductions){0};
+  const bool is_fair = plan_needs_fairness(p, task);
+  const bool reduces_fairly = p->search.fairness == SEARCH_WEAK && !loaded_keeps_basic(l);
+  const bool counts = claim != NULL && !claim->stutter_invariant;
+  struct stages_reductions found = unfair_reductions(p, stages_may_use_closure(p, task));
+  found.obstacle = model_obstacle(p, is_fair);
   const unsigned off = found.obstacle.reductions;
-  found.of_model = off & PLAN_DEAD ? 0 : chosen.reductions & ~(off / PLAN_MERGE);
-  found.drops_fairness = found.obstacle.cause == fairness && search.reduce.kind != NULL;
-  found.kind = (off & PLAN_POR) && !found.drops_fairness ? NULL : search.reduce.kind;
+  found.of_model &= off & PLAN_DEAD ? 0 : ~(off / PLAN_MERGE);
+  found.kind = off & PLAN_POR ? NULL : found.kind;
+  found.exact_of_model = found.of_model & (counts ? ~(unsigned)(IR_MERGE | IR_CALLS) : ~0u);
+  found.exact_kind = counts || (is_fair && !reduces_fairly) ? NULL : found.kind;
+  found.uses_closure = found.kind != NULL && stages_may_use_closure(p, task);
+  if (counts && !found.uses_closure) {
+    found.of_model = found.exact_of_model;
+    found.kind = NULL;
+  }
+  /* There is only one restart, so a closure keeps the fairness if it can. */
+  found.drops_fairness =
+      is_fair && found.kind != NULL && !(found.uses_closure && reduces_fairly);
+  if (counts && !(off & PLAN_POR))
+    found.obstacle = counting_obstacle(claim);
+  else if (is_fair && !reduces_fairly && !(off & PLAN_POR))
+    found.obstacle = obstacle(PLAN_POR, "--fairness", (struct span){0});
+  if (!(l->language->supports & LANGUAGE_STATEMENTS))
+    found.obstacle.reductions &= PLAN_POR;
   return found;
 }
 

@@ -10,14 +10,21 @@
 struct stages_reductions {
   unsigned of_model;                 /* enum ir_reduction */
   const struct reduction_kind *kind; /* partial order reduction, or NULL */
-  bool drops_fairness;               /* `kind` is sound only without fairness */
   struct plan_obstacle obstacle;     /* what prevents more reductions; `cause` NULL: nothing */
+  /* These reductions are for a search that admits more runs, and so can only prove the claim.
+   * It ignores fairness, or runs the claim's stutter closure, or both. */
+  bool drops_fairness, uses_closure;
+  /* The reductions for probes, and for the search that follows if that one finds an error. */
+  unsigned exact_of_model;
+  const struct reduction_kind *exact_kind;
 };
 
 /* True if the command gets the automatic plan; the model must be parsed. */
 bool stages_apply(const struct options *, const struct loaded *);
 /* The task's reductions; none if the command has --reduce. Calls plan_begin(). */
 struct stages_reductions stages_reductions(struct plan *, const struct plan_task *);
+/* True if a reduced search of the task may run the stutter closure of its claim. */
+bool stages_may_use_closure(const struct plan *, const struct plan_task *);
 /* True if the plan may add probes to a task's search. */
 bool stages_may_probe(const struct plan *);
 /* Turns the options of a task's sequential search into those of its n-th probe, counted from

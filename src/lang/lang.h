@@ -164,6 +164,9 @@ bool language_read_claims(struct arena *, struct diag *, const struct language_o
  * propositions are expressions of this language. False after errors. */
 bool language_add_automaton(const struct language *, struct ir_model *, struct diag *,
                             const struct source *);
+/* Sets stutter_invariant or `closure` of the claims for which it can, once all are added. With
+ * `is_basic`, it only records that flag in each (ts/claim.h). */
+void language_analyse_claims(struct ir_model *, bool is_basic);
 /* Whether the name of a claim is that of an HOA file. */
 bool language_is_automaton(const char *name);
 

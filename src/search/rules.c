@@ -414,10 +414,10 @@ const struct rule rules[] = {
      "leave out --reduce, or use --property safety",
      "--ltl []<>x==0 --cycles ndfs --reduce edge-lean", "--reduce edge-lean", false},
     {"fairness, reduction", fairness_and_reduces,
-     "--fairness depends on the states in which a process is enabled, and --reduce {reduction} "
-     "skips some of them",
-     "leave out one of them", "--ltl []<>x==0 --fairness weak --reduce por",
-     "--ltl []<>x==0 --reduce por", false},
+     "--fairness strong depends on the states in which a process is enabled, and --reduce "
+     "{reduction} skips some of them",
+     "leave out one of them", "--ltl []<>x==0 --fairness strong --reduce por",
+     "--ltl []<>x==0 --fairness weak --reduce por", false},
 
     {"ranks, threads", ranks_and_threads, "--mpi searches with one thread in each rank",
      "leave out --threads, and start a rank for each core", "--mpi --threads 2", "--threads 2",

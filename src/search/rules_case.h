@@ -36,7 +36,8 @@ enum rules_asked {
   RULES_THREADS = 1048576,       /* several threads were requested */
   RULES_EACH_ERROR = 2097152,    /* errors are numbered as they are found */
   RULES_COMPONENTS = 4194304,    /* the terminal components of the state space are analysed */
-  RULES_CHECKS_POR = 8388608     /* --check por */
+  RULES_CHECKS_POR = 8388608,    /* --check por */
+  RULES_BASIC = 16777216         /* `auto` must not reduce under weak fairness */
 };
 
 #endif

@@ -52,8 +52,9 @@ static inline bool cycles_and_reduces(const struct rules_case *c) {
 }
 
 static inline bool fairness_and_reduces(const struct rules_case *c) {
-  return looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR &&
-         c->search->reduce.kind != NULL;
+  const enum search_fairness fairness = c->search->fairness;
+  return looks_for_cycles(c) && c->search->reduce.kind != NULL &&
+         (fairness == SEARCH_STRONG || (fairness == SEARCH_WEAK && (c->asked & RULES_BASIC)));
 }
 
 static inline bool components_with_reduction(const struct rules_case *c) {

@@ -62,6 +62,13 @@ struct claim {
    * stutter extension). */
   bool ignores_finite_runs;
   bool stutter_invariant; /* repeating a letter never affects acceptance */
+  /* If the claim may count steps: a claim with the same atoms that accepts each run which
+   * differs from an accepted one only in repeated letters; or NULL. A reduced search that finds
+   * no error with it proves this claim. Its errors prove nothing. */
+  const struct claim *closure;
+  /* The reductions must be those of a checkpoint of a format up to 19: stutter invariance is
+   * only what the front end states, and cycles are cut by the numbers of the locations. */
+  bool is_basic;
   /* false if every accepted run reaches an error, so no cycle search is needed */
   bool has_cycles;
   /* An equivalent generalised Büchi automaton, with more marks and usually fewer states, or

@@ -156,7 +156,10 @@ enum ts_step_flag {
   /* Never in a reduced set, for one of two reasons. It may be enabled together with
    * TS_STEP_TIMEOUT steps, as `g || timeout` is. Or its rendezvous may lead to another one, and
    * so move a process a second time. */
-  TS_STEP_GLOBAL = 16
+  TS_STEP_GLOBAL = 16,
+  /* Under weak fairness: it may enable a process that a fair run starves, and so is never in a
+   * reduced set. */
+  TS_STEP_ENABLES = 32
 };
 
 struct ts_step {
@@ -167,6 +170,11 @@ struct ts_step {
   /* The step keeps control, in an atomic sequence or by merging, and may then reach a location
    * that is numbered no higher than `from`. */
   bool sequence_goes_back;
+  bool keeps_control; /* the event may go on with a step from `to` */
+  bool never_blocks;  /* at `from`, the process is always enabled, and not only by a timeout */
+  /* Bit sets of counters, numbered within the process. A cycle of states in which a step counts
+   * also has a step of that process which resets the same counter, or starts it again. */
+  uint16_t counts, resets;
 };
 
 struct ts_process {

@@ -90,5 +90,6 @@ void worker_report_choice(struct worker *w, const struct open *open, uint32_t fr
                     .length = open->length,
                     .chosen = batch->edge + from,
                     .n_chosen = w->reducer.outcome >= POR_REDUCED ? batch->n - from : 0,
-                    .batch = batch});
+                    .batch = batch,
+                    .is_fair = w->reducer.is_fair});
 }

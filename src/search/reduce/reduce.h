@@ -22,6 +22,7 @@ struct reduction_config {
   struct budget *budget;
   const uint32_t *rank; /* by action: its position in the order; NULL: the model's order */
   uint32_t parameter;
+  bool is_fair; /* weakly fair runs must keep a weakly fair representative */
 };
 
 enum reduction_traits {

@@ -36,10 +36,13 @@ bool reducer_open(struct reducer *r, const struct ts_shape *shape,
   r->uses_por = (kind->traits & REDUCTION_CHOOSES) != 0;
   r->has_fixed_sets = r->uses_por && shape->product_of != NULL;
   r->needs_proviso = needs_proviso(kind, shape);
+  r->is_fair =
+      r->has_fixed_sets && options->engine != NULL && options->fairness != SEARCH_UNFAIR;
   const struct reduction_config config = {.shape = shape,
                                           .budget = budget,
                                           .rank = options->reduce.action_rank,
-                                          .parameter = options->reduce.parameter};
+                                          .parameter = options->reduce.parameter,
+                                          .is_fair = r->is_fair};
   const struct reduction_kind *secondary =
       shape->product_of == NULL ? options->reduce.secondary : NULL;
   const unsigned traits = kind->traits | (secondary == NULL ? 0 : secondary->traits);

@@ -24,6 +24,7 @@ struct reducer {
   bool uses_por;               /* partial order reduction is on; the rest is its state */
   bool needs_proviso;          /* postponed events may matter, so a proviso is needed */
   bool has_fixed_sets;         /* a state always gets the same reduced set, or all its events */
+  bool is_fair;                /* only weakly fair cycles count */
   bool proviso_uses_store;     /* the proviso looks successors up in the store */
   bool meets_proviso;          /* the last reduced set satisfies the queue proviso */
   /* In a partition: successors of this state that are known not to satisfy the proviso, as a

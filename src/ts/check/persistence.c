@@ -107,6 +107,9 @@ static bool expand(struct persistence *p, const struct persistence_task *task) {
   if (visit == NULL || next == NULL)
     return false;
   *visit = TESTED;
+  if (task->fair != NULL &&
+      !fair_check_state(task->fair, p->current->row, length, task->set, &p->result.fault))
+    return false;
   for (uint32_t i = 0; i < next->batch.n; i++)
     if (next->batch.edge[i].kind != TS_MODEL_ERROR &&
         !push(p, task->id, list_row(next, i), next->batch.edge[i].length))

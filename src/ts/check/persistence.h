@@ -6,7 +6,7 @@
 #ifndef CAIRN_TS_CHECK_PERSISTENCE_H
 #define CAIRN_TS_CHECK_PERSISTENCE_H
 
-#include "ts/check/commutation.h"
+#include "ts/check/fair_check.h"
 
 struct persistence;
 
@@ -16,6 +16,8 @@ struct persistence_task {
   const uint8_t *state;
   uint32_t length;
   const struct list_poll *poll; /* that of the commutation, which counts its work */
+  struct fair_check *fair;      /* a further test for each state, or NULL */
+  const uint64_t *set;          /* the actions, for that test */
 };
 
 struct persistence_result {

@@ -32,7 +32,8 @@ struct por_check {
   struct commutation *commutation;
   struct persistence *persistence;
   struct reduced_graph *graph;
-  uint64_t *set; /* bitmap of the actions of the reduced set being tested */
+  struct fair_check *fair; /* opened by the first expansion under fairness */
+  uint64_t *set;           /* bitmap of the actions of the reduced set being tested */
   size_t set_bytes;
   struct por_check_report report;
   char complaint[COMPLAINT_LENGTH];
@@ -61,6 +62,7 @@ struct por_check *por_check_open(const struct ts *ts, struct budget *budget) {
 void por_check_close(struct por_check *c) {
   if (c == NULL)
     return;
+  fair_check_close(c->fair);
   reduced_graph_close(c->graph);
   persistence_close(c->persistence);
   commutation_close(c->commutation);
@@ -101,7 +103,8 @@ static void complain(struct por_check *c, uint32_t chosen, const char *what, uin
 
 static void test_persistence(struct por_check *c, const struct por_check_expansion *e,
                              uint64_t id) {
-  const struct persistence_task task = {c->commutation, id, e->state, e->length, &c->poll};
+  const struct persistence_task task = {c->commutation, id,      e->state, e->length,
+                                        &c->poll,       c->fair, c->set};
   const struct persistence_result result = persistence_test(c->persistence, &task);
   c->report.sets++;
   c->report.bounded += result.is_bounded;
@@ -140,6 +143,18 @@ static void test_set(struct por_check *c, const struct por_check_expansion *e) {
     test_persistence(c, e, id);
 }
 
+/* Under fairness, every expanded state may show that some action can be disabled. */
+static void test_fairness(struct por_check *c, const struct por_check_expansion *e) {
+  struct commutation_fault fault = {0};
+  if (c->fair == NULL)
+    c->fair = fair_check_open(c->system, &c->poll, c->budget);
+  list_poll_begin(&c->poll, e->batch);
+  if (c->fair == NULL || !fair_check_state(c->fair, e->state, e->length, NULL, &fault))
+    c->report.lacked_memory = !c->poll.is_stopped;
+  if (fault.what != NULL)
+    complain(c, fault.chosen, fault.what, fault.other, NULL);
+}
+
 /* Records one expansion, and tests its set. e.chosen has the set's events (transitions), and is
  * empty for a full expansion. Any thread may call this. */
 void por_check_add(struct por_check *c, struct por_check_expansion e) {
@@ -148,6 +163,9 @@ void por_check_add(struct por_check *c, struct por_check_expansion e) {
     e.length -= PRODUCT_BYTES;
   }
   pthread_mutex_lock(&c->mutex);
+  if (e.is_fair && c->system->shape->control != NULL && c->report.complaint == NULL &&
+      !c->report.lacked_memory)
+    test_fairness(c, &e);
   if (c->report.complaint == NULL && !c->report.lacked_memory) {
     if (e.n_chosen > 0)
       test_set(c, &e);

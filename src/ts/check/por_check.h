@@ -4,7 +4,8 @@
  * successor function alone, so a mistake in the static analysis shows even where the verdict
  * happens to be right:
  *   - each reduced set is persistent, and its events are invisible (persistence.h);
- *   - no event is postponed forever (reduced_graph.h).
+ *   - no event is postponed forever (reduced_graph.h);
+ *   - under weak fairness, no fair run is hidden (fair_check.h).
  * Of a product, the states of the system are tested, and the atoms of the claim are visible.
  * The method and its limits: docs/methods/por.md.
  */
@@ -36,6 +37,7 @@ struct por_check_expansion {
   const struct ts_edge *chosen; /* the events of the reduced set, */
   uint32_t n_chosen;            /* or 0 of them if the state was fully expanded */
   const struct ts_batch *batch; /* of the search, whose tick can end a long test */
+  bool is_fair;                 /* only weakly fair cycles count */
 };
 
 /* Records an expansion and tests its reduced set. Thread-safe. */

@@ -10,7 +10,7 @@
  *
  * No event may be postponed forever. The proviso that ensures this must not depend on the
  * claim's state, or the reduction could remove all accepting runs (docs/methods/por.md). It is
- * therefore static: a step that jumps backward or starts a process is never in a reduced set.
+ * therefore static: a step that cuts a loop or starts a process is never in a reduced set.
  * See cycle_proviso.c, and Kurshan, Levin, Minea, Peled and Yenigün, "Static partial order
  * reduction", TACAS 1998.
  */
@@ -19,11 +19,12 @@
 #include "ts/control.h"
 
 /* A copy of the steps in which those that the proviso excludes have TS_STEP_CLOSES_CYCLE. */
-static const struct ts_step *closing_steps(struct arena *arena, const struct ts_control *c) {
+static const struct ts_step *closing_steps(struct arena *arena, const struct ts_control *c,
+                                           bool is_basic) {
   struct ts_step *step = ARENA_ARRAY(arena, c->n_steps, struct ts_step);
   for (uint32_t i = 0; i < c->n_steps; i++)
     step[i] = c->step[i];
-  product_cut_cycles(arena, c, step);
+  product_cut_cycles(arena, c, step, is_basic);
   return step;
 }
 
@@ -65,8 +66,8 @@ const struct ts_control *product_control(struct arena *arena, const struct ts_sh
   struct ts_control *p = ARENA_NEW(arena, struct ts_control);
   *p = *c;
   p->first_slot = 1;
-  p->step = closing_steps(arena, c);
   p->action_steps = add_stutter_action(arena, &c->action_steps, system->n_actions);
   make_atoms_visible(arena, p, claim);
+  p->step = closing_steps(arena, p, claim->is_basic);
   return p;
 }

@@ -7,10 +7,10 @@
  *
  * A reduced set never contains a marked step, so every cycle has a fully expanded state. In a
  * cycle of states, each process that moves either returns to its location, or ends and is
- * started again. So it suffices to mark the events that may end at a location numbered no
- * higher than where they began, and those that start a process (Kurshan, Levin, Minea, Peled
- * and Yenigün, "Static partial order reduction", TACAS 1998, section 4). An event may be a
- * whole atomic sequence or several merged steps. Its first step gets the mark, because sets are
+ * started again. So it suffices to mark the events that start a process, and enough others to
+ * cut the loops of each process (Kurshan, Levin, Minea, Peled and Yenigün, "Static partial
+ * order reduction", TACAS 1998, section 4). loop_cuts.c chooses those. An event may be a whole
+ * atomic sequence or several merged steps. Its first step gets the mark, because sets are
  * chosen by first steps. The receive of a rendezvous counts as a first step too.
  *
  * A process is *covered* if each cycle of states in which it moves has a marked event. It needs
@@ -24,7 +24,7 @@
  */
 #include "ts/product/shape.h"
 
-#include "ts/control.h"
+#include "ts/product/loop_cuts.h"
 
 struct cycle_search {
   const struct ts_control *control;
@@ -124,7 +124,8 @@ static bool is_covered(struct cycle_search *d, uint32_t process) {
   return false;
 }
 
-/* Marks the steps of a process that may lead backward. */
+/* The basic way to cut the loops of a process: marks the events that may end at a location
+ * numbered no higher than where they began. A resumed search must keep its marks. */
 static void mark_backward_steps(struct ts_step *step, const struct ts_control *c,
                                 uint32_t process) {
   for (uint32_t i = 0; i < c->n_steps; i++)
@@ -134,8 +135,10 @@ static void mark_backward_steps(struct ts_step *step, const struct ts_control *c
 }
 
 /* Covers as many processes as possible through those that are already covered. Whenever that
- * makes no progress, it marks the backward steps of one more process. */
-void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct ts_step *step) {
+ * makes no progress, it cuts the loops of one more process. */
+void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct ts_step *step,
+                        bool is_basic) {
+  struct loop_cuts *cuts = is_basic ? NULL : loop_cuts_open(arena, c, step);
   struct cycle_search d = {.control = c,
                            .visit = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
                            .stack = ARENA_ARRAY(arena, c->n_locations + (size_t)1, uint32_t),
@@ -155,7 +158,10 @@ void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct 
     }
     if (left < before || last == TS_NONE)
       continue;
-    mark_backward_steps(step, c, last);
+    if (is_basic)
+      mark_backward_steps(step, c, last);
+    else
+      loop_cuts_mark(cuts, last);
     d.covered[last] = true;
     left--;
   }

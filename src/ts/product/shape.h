@@ -21,11 +21,12 @@ uint32_t product_max_edges(const struct claim *);
 const struct ts_control *product_control(struct arena *, const struct ts_shape *system,
                                          const struct claim *);
 
-/* cycle_proviso.c: sets TS_STEP_CLOSES_CYCLE in enough steps to cut every cycle. The last
- * argument is a writable copy of the control's steps. */
+/* cycle_proviso.c: sets TS_STEP_CLOSES_CYCLE in enough steps to cut every cycle. `step` is a
+ * writable copy of the control's steps, and `is_basic` is that of the claim. */
 struct ts_control;
 struct ts_step;
-void product_cut_cycles(struct arena *, const struct ts_control *, struct ts_step *);
+void product_cut_cycles(struct arena *, const struct ts_control *, struct ts_step *step,
+                        bool is_basic);
 
 /* The result is in the arena. It refers to the arguments, which must outlive it. */
 struct ts_shape *product_shape(struct arena *, const struct ts_shape *system,

@@ -14,21 +14,12 @@
  */
 #include "lang/promela/lower/lower.h"
 
+#include "lang/claim_alphabet.h"
 #include "lang/ltl/claim.h"
 
 #include <string.h>
 
 /* ---- atoms ---- */
-
-static bool same(const struct ir_expr *a, const struct ir_expr *b) {
-  if (a == b)
-    return true;
-  if (a == NULL || b == NULL || a->kind != b->kind || a->value != b->value ||
-      a->variable != b->variable || a->channel != b->channel || a->process != b->process ||
-      a->location != b->location || a->operation != b->operation)
-    return false;
-  return same(a->a, b->a) && same(a->b, b->b) && same(a->c, b->c);
-}
 
 /* Turns e into a literal of the claim whose atoms start at index `first`, reusing an equal
  * atom. Atom first + k is bit k of the cube's `positive` or `negative` mask; an empty cube is
@@ -43,7 +34,7 @@ bool lower_atom_of(struct promela_lower *l, const char *text, struct ir_expr *e,
   if (e->kind == IR_CONST)
     return (e->value != 0) != negated;
   uint32_t i = first;
-  while (i < l->ir.atoms.n && !same(l->ir.atoms.at[i].condition, e))
+  while (i < l->ir.atoms.n && !claim_same_expr(l->ir.atoms.at[i].condition, e))
     i++;
   if (i - first >= 64) {
     *too_many = true;

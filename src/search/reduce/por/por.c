@@ -31,6 +31,7 @@
 #include "search/reduce/por/choice_cache.h"
 #include "search/reduce/por/coarse_sets.h"
 #include "search/reduce/por/dependencies.h"
+#include "search/reduce/por/fair_steps.h"
 #include "search/reduce/por/local_steps.h"
 #include "search/reduce/por/process_view.h"
 #include "search/reduce/por/stubborn.h"
@@ -62,6 +63,8 @@ struct reduction {
   struct ts_shape renumbered;       /* the shape, with slots numbered as in its control */
   const struct ts_shape *shape;     /* points to `renumbered` */
   const struct ts_control *control; /* NULL: no facts are known, and nothing is reduced */
+  struct ts_control fair;           /* under fairness, `control` points to this copy, */
+  struct ts_step *fair_step;        /* which has these steps */
   struct budget *budget;
   struct relations *relations;
   struct conflict *conflict;
@@ -99,6 +102,7 @@ static void close_arrays(struct reduction *r) {
   const struct ts_control *c = r->control;
   free_array(r, r->others, (size_t)c->n_processes * r->words, sizeof *r->others);
   free_array(r, r->skip, r->words, sizeof *r->skip);
+  free_array(r, r->fair_step, c->n_steps, sizeof *r->fair_step);
 }
 
 static bool open_arrays(struct reduction *r) {
@@ -121,6 +125,20 @@ static void por_close(struct reduction *r) {
   budget_free(r->budget, BUDGET_OTHER, r, sizeof *r);
 }
 
+/* Replaces the facts by a copy that bars more steps from reduced sets (fair_steps.h). */
+static bool respect_fairness(struct reduction *r) {
+  const struct ts_control *c = r->control;
+  r->fair_step = alloc_array(r, c->n_steps, sizeof *r->fair_step);
+  if (r->fair_step == NULL)
+    return false;
+  for (uint32_t s = 0; s < c->n_steps; s++)
+    r->fair_step[s] = c->step[s];
+  r->fair = *c;
+  r->fair.step = r->fair_step;
+  r->renumbered.control = r->control = &r->fair;
+  return fair_steps_mark(c, r->fair_step, r->budget);
+}
+
 /* Runs the static analyses. NULL if memory ran out. */
 static struct reduction *por_open(const struct reduction_config *config) {
   struct reduction *r = budget_alloc(config->budget, BUDGET_OTHER, sizeof *r);
@@ -134,7 +152,8 @@ static struct reduction *por_open(const struct reduction_config *config) {
   if (r->control == NULL)
     return r;
   r->renumbered.slot += r->control->first_slot;
-  r->relations = relations_open(r->shape, r->budget);
+  if (!config->is_fair || respect_fairness(r))
+    r->relations = relations_open(r->shape, r->budget);
   if (r->relations != NULL && accord_make(r->relations))
     r->conflict = coarse_sets_open(r->relations, r->budget);
   if (r->conflict != NULL)

@@ -1,0 +1,17 @@
+/* claim_alphabet.h - the combinations of truth values that a claim's atoms can have. */
+#ifndef CAIRN_LANG_CLAIM_ALPHABET_H
+#define CAIRN_LANG_CLAIM_ALPHABET_H
+
+#include "lang/ltl/profiles.h"
+
+#include "ir/ir.h"
+
+/* True if the expressions have the same syntax tree. Either may be NULL. */
+bool claim_same_expr(const struct ir_expr *, const struct ir_expr *);
+
+/* Lists, in the arena, all letters of n atoms that can occur, and perhaps more. False if there
+ * are too many. */
+bool claim_alphabet(struct arena *, const struct ir_property *atom, uint32_t n,
+                    struct alphabet *);
+
+#endif
