@@ -11,8 +11,9 @@
  *   - those that violate it without a cycle, since a search may omit cycle detection;
  *   - the prefixes that it can follow, since only on those are the model's errors found.
  *
- * A claim that fails this test gets a stutter closure, if possible: a claim that is violated by
- * every run which differs from a violating one only in repetitions.
+ * A claim that passes only the last test gets a stutter closure, if possible: a claim that is
+ * violated by every run which differs from a violating one only in repetitions. If the claim
+ * bounded the search by counting steps, its closure would follow far more runs.
  */
 #include "lang/lang.h"
 
@@ -82,6 +83,7 @@ static const struct claim *closure_of(const struct claim *claim, const struct bu
     return NULL;
   struct claim *closure = ARENA_NEW(b->arena, struct claim);
   *closure = *claim;
+  closure->original = claim;
   closure->generalised = NULL;
   ltl_claim_from_buchi(closed, closure);
   if (closure->has_cycles && !claim->has_cycles)
@@ -108,10 +110,13 @@ static void analyse(const struct ir_model *m, struct claim *claim) {
   const struct buchi *all = violations(m->arena, claim, &alphabet, claim->has_cycles);
   if (all->n_states > PROFILES_STATES)
     return;
-  claim->stutter_invariant = profiles_decide(all, &alphabet) == STUTTER_INVARIANT;
-  if (claim->stutter_invariant && claim->has_cycles)
-    claim->stutter_invariant = profiles_decide(violations(m->arena, claim, &alphabet, false),
-                                               &alphabet) == STUTTER_INVARIANT;
+  if (profiles_decide(all, &alphabet, PROFILES_READ) != STUTTER_INVARIANT)
+    return;
+  const struct buchi *finite = violations(m->arena, claim, &alphabet, false);
+  claim->stutter_invariant =
+      profiles_decide(all, &alphabet, PROFILES_ACCEPTED) == STUTTER_INVARIANT &&
+      (!claim->has_cycles ||
+       profiles_decide(finite, &alphabet, PROFILES_ACCEPTED) == STUTTER_INVARIANT);
   if (!claim->stutter_invariant)
     claim->closure = closure_of(claim, all, &alphabet);
 }

@@ -66,6 +66,7 @@ struct claim {
    * differs from an accepted one only in repeated letters; or NULL. A reduced search that finds
    * no error with it proves this claim. Its errors prove nothing. */
   const struct claim *closure;
+  const struct claim *original; /* of a closure; otherwise NULL */
   /* The reductions must be those of a checkpoint of a format up to 19: stutter invariance is
    * only what the front end states, and cycles are cut by the numbers of the locations. */
   bool is_basic;

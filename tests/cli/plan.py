@@ -126,11 +126,13 @@ def check_an_analysis_that_gives_up_is_named(t):
 
 def check_fairness_costs_the_reduction_only_where_it_matters(t):
     t.file("m.pml", LOOSE + "active proctype Q() { do :: g = g od } active proctype R() { g = 1 }")
-    words = ["m.pml", "--fairness", "weak", "--plan-after", "5", "--ltl"]
+    words = ["m.pml", "--fairness", "strong", "--plan-after", "5", "--ltl"]
     always = t.check(*words, "[] <> (g < 2)")
-    assert "por" in always["plan"]["reductions"] and always["plan"]["disabled"] == [] and always["fairness"] == "weak"
+    assert "por" in always["plan"]["reductions"] and always["plan"]["disabled"] == [] and always["fairness"] == "strong"
     fair = t.check(*words, "<> (g == 1)")
-    assert fair["claims"][0]["stored"] >= 64 and fair["fairness"] == "weak"
+    assert fair["claims"][0]["stored"] >= 64 and fair["fairness"] == "strong"
+    weak = t.check("m.pml", "--fairness", "weak", "--plan-after", "5", "--ltl", "<> (g == 1)")
+    assert weak["claims"][0]["stored"] < 64 and weak["plan"]["disabled"] == [] and weak["fairness"] == "weak"
     assert {"reductions": ["por"], "cause": "--fairness", "file": None, "line": None} in fair["plan"]["disabled"]
     t.check("m.pml", "--ltl", "<> (g == 1)", status=1)
     assert t.check(*words, "[] <> (g == 0)", status=1)["cycle"]["excluded_by"] is None

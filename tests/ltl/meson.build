@@ -12,6 +12,9 @@ test('sizes', sizes, suite: 'ltl', timeout: 60,
 test('ltl syntax beside spin', python, args: [files('syntax.py'), '--cairn', cairn, '--count', (200 / few).to_string()],
   suite: 'ltl', timeout: 300)
 
+test('stutter invariance', python, args: [files('stutter.py'), '--cairn', cairn, '--count', (200 / few).to_string()],
+  suite: 'ltl', timeout: 300)
+
 test('choices in formulas', python, args: [files('choices.py'), '--cairn', cairn, '--count', (40 / few).to_string()],
   suite: 'ltl', timeout: 300)
 

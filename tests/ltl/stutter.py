@@ -37,6 +37,7 @@ SENSITIVE = [
     "do :: true :: p -> break od; accept: do :: q; true od",
     "do :: !p -> accept: skip :: 1 -> assert(q) od",
     "accept: do :: p; true od",
+    "do :: true :: p -> p; accept: skip od",                           # only in the period of a word
     "true; true; false",                                               # only the prefixes that it follows differ
     "if :: true -> p :: true -> goto accept fi; goto done; accept: do :: true od; done: skip",  # only its end
     "byte n; do :: n = 1 - n :: n -> assert(p) od",

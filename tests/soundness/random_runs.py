@@ -73,6 +73,8 @@ def written_claim(r):
             options.append(r.choice([guard, guard, f"{guard} -> {jump}", f"{guard} -> {jump}", f"{guard} -> {check}",
                                      f"{guard} -> skip; {jump}", f"{guard} -> break", f"atomic {{ {guard} -> {check} }}",
                                      f"d_step {{ {guard} -> {check} }}", check]))
+        if state == states[0] and r.random() < 0.6:  # it can wait, and so may have a stutter closure
+            options += ["true", f"{r.choice(CONDITIONS)}; {r.choice(CONDITIONS)}; {r.choice(CONDITIONS)} -> break"]
         lines.append(f"{state}: do :: " + " :: ".join(options) + " od;")
     return "never {\n" + "\n".join(lines) + "\n" + r.choice(["skip", "skip", "skip; false"]) + "\n}\n"
 
@@ -103,7 +105,7 @@ def process(r, name, pools, loops, provided=""):
     steps = [r.choice(r.choice(pools)) for _ in range(r.randint(1, 3))]
     if r.random() < 0.15:
         steps[0] = f"atomic {{ {steps[0]}; {r.choice(LOCAL)} }}"
-    body = "; ".join(steps + [r.choice(LOCAL[:2])])
+    body = "; ".join(steps + [r.choice(LOCAL[:2] * 2 + ["atomic { x = 0; x = 1 }"])])
     body = f"do :: {body} od" if r.random() < loops else body
     return f"active proctype {name}() {provided}{{ bit x; unsigned i : 2; {body} }}\n"
 
@@ -177,7 +179,7 @@ def search(cairn, path, options):
         return None
     is_endless = done.returncode == 3 and "can stay in an atomic sequence forever" in done.stdout
     if done.returncode not in (0, 1) and not is_endless or "internal error" in done.stderr:
-        raise Failure(f"{' '.join(options)}: status {done.returncode}\n{done.stderr}{done.stdout[:400]}")
+        raise Failure(f"{' '.join(options)}: status {done.returncode}\n{done.stderr}")
     return json.loads(done.stdout)
 
 

@@ -200,7 +200,8 @@ static void test_suffixes(struct decision *d) {
     }
 }
 
-enum stutter profiles_decide(const struct buchi *b, const struct alphabet *alphabet) {
+enum stutter profiles_decide(const struct buchi *b, const struct alphabet *alphabet,
+                             enum profiles_words words) {
   uint64_t profile[PROFILE_WORDS];
   struct decision d = {.arena = arena_open_nested(b->arena),
                        .n = b->n_states,
@@ -214,7 +215,8 @@ enum stutter profiles_decide(const struct buchi *b, const struct alphabet *alpha
     d.work += b->n_edges;
   }
   find_prefixes(&d, UINT64_C(1) << b->initial);
-  test_periods(&d);
+  if (words == PROFILES_ACCEPTED)
+    test_periods(&d);
   test_suffixes(&d);
   arena_close(d.arena);
   return d.is_sensitive      ? STUTTER_SENSITIVE

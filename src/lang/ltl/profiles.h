@@ -15,9 +15,12 @@ struct alphabet {
 /* Both functions take an automaton with one mark and at most this many states. */
 #define PROFILES_STATES 64u
 
-/* Decides whether repeating a letter can change which infinite words the automaton accepts, or
- * which finite words it can read. Unknown if that takes too much work. */
-enum stutter profiles_decide(const struct buchi *, const struct alphabet *);
+/* Decides whether repeating a letter can change which finite words the automaton can read or,
+ * with PROFILES_ACCEPTED, also which infinite words it accepts. Unknown if that takes too much
+ * work. */
+enum profiles_words { PROFILES_READ, PROFILES_ACCEPTED };
+enum stutter profiles_decide(const struct buchi *, const struct alphabet *,
+                             enum profiles_words);
 
 /* An automaton that accepts each word which differs from an accepted one only in repetitions of
  * letters. It is not reduced. NULL if it would be too large. */

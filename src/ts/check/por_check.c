@@ -11,6 +11,7 @@
 #include "ts/check/checker.h"
 #include "ts/check/persistence.h"
 #include "ts/check/reduced_graph.h"
+#include "ts/check/stutter_check.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
 
@@ -33,7 +34,8 @@ struct por_check {
   struct persistence *persistence;
   struct reduced_graph *graph;
   struct fair_check *fair; /* opened by the first expansion under fairness */
-  uint64_t *set;           /* bitmap of the actions of the reduced set being tested */
+  struct stutter_check letters;
+  uint64_t *set; /* bitmap of the actions of the reduced set being tested */
   size_t set_bytes;
   struct por_check_report report;
   char complaint[COMPLAINT_LENGTH];
@@ -163,6 +165,8 @@ void por_check_add(struct por_check *c, struct por_check_expansion e) {
     e.length -= PRODUCT_BYTES;
   }
   pthread_mutex_lock(&c->mutex);
+  if (c->claim != NULL)
+    stutter_check_add(&c->letters, c->system, c->claim, e.state, e.length);
   if (e.is_fair && c->system->shape->control != NULL && c->report.complaint == NULL &&
       !c->report.lacked_memory)
     test_fairness(c, &e);
@@ -182,7 +186,7 @@ static bool has_only_deadlocks(const struct ts_shape *shape) {
 }
 
 /* After the search: tests the ignoring proviso, and with a claim that every cycle has a fully
- * expanded state. */
+ * expanded state, and that the claim cannot count steps if it says so. */
 void por_check_proviso(struct por_check *c) {
   if (c->report.complaint != NULL || c->report.lacked_memory ||
       (c->claim == NULL && has_only_deadlocks(c->system->shape)))
@@ -193,6 +197,11 @@ void por_check_proviso(struct por_check *c) {
              c->claim != NULL ? "leads to a cycle without a fully expanded state"
                               : "leads to no fully expanded state",
              TS_NONE, NULL);
+  if (action == TS_NONE && c->claim != NULL && c->claim->stutter_invariant &&
+      !stutter_check_passes(&c->letters, c->claim)) {
+    snprintf(c->complaint, sizeof c->complaint, "%.200s counts steps", c->claim->description);
+    c->report.complaint = c->complaint;
+  }
 }
 
 struct por_check_report por_check_report(const struct por_check *c) {

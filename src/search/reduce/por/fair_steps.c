@@ -25,7 +25,8 @@ enum location_flag {
   HAS_UNSTABLE = 2,   /* another process may disable a step other than a timeout */
   HAS_TIMEOUT = 4,
   NEVER_BLOCKS = 8,
-  AVOIDED = 16 /* an event that arrives here may end where it enables another process */
+  AVOIDED = 16,    /* a process that stops here may enable another */
+  LEADS_THERE = 32 /* an event that goes on from here may end at such a location */
 };
 
 struct fair_steps {
@@ -91,8 +92,16 @@ static void watch_unstable(struct fair_steps *f) {
   }
 }
 
-/* Sets AVOIDED where a process may offer a rendezvous or, with `timeouts`, may block, and where
- * it may go on to such a location without losing control. */
+/* True if an event that goes through the step may end at an AVOIDED location or, with
+ * `timeouts`, end its process. */
+static bool may_end_badly(const struct fair_steps *f, const struct ts_step *step,
+                          bool timeouts) {
+  return (f->location[step->to] & (step->keeps_control ? AVOIDED | LEADS_THERE : AVOIDED)) ||
+         (timeouts && (step->flags & TS_STEP_ENDS));
+}
+
+/* Sets AVOIDED where a process may offer a rendezvous or, with `timeouts`, may block. Then it
+ * propagates LEADS_THERE, in passes of alternating direction. */
 static void find_avoided(struct fair_steps *f, bool timeouts) {
   const struct ts_control *c = f->control;
   for (uint32_t l = 0; l < c->n_locations; l++)
@@ -102,8 +111,8 @@ static void find_avoided(struct fair_steps *f, bool timeouts) {
     again = false;
     for (uint32_t i = 0; i < c->n_steps; i++) {
       const struct ts_step *step = &c->step[is_up ? i : c->n_steps - 1 - i];
-      if (step->keeps_control && (f->location[step->to] & ~f->location[step->from] & AVOIDED)) {
-        f->location[step->from] |= AVOIDED;
+      if (!(f->location[step->from] & LEADS_THERE) && may_end_badly(f, step, timeouts)) {
+        f->location[step->from] |= LEADS_THERE;
         again = true;
       }
     }
@@ -127,8 +136,8 @@ static void mark_steps(struct fair_steps *f, struct ts_step *step) {
   const bool timeouts = timeouts_matter(f);
   find_avoided(f, timeouts);
   for (uint32_t s = 0; s < c->n_steps; s++)
-    if ((f->location[step[s].from] & HAS_RENDEZVOUS) || (f->location[step[s].to] & AVOIDED) ||
-        (timeouts && (step[s].flags & TS_STEP_ENDS)) || changes_watched(f, s))
+    if ((f->location[step[s].from] & HAS_RENDEZVOUS) || may_end_badly(f, &step[s], timeouts) ||
+        changes_watched(f, s))
       step[s].flags |= TS_STEP_ENABLES;
 }
 

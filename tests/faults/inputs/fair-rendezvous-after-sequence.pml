@@ -1,0 +1,7 @@
+/* Only the last step of the receivers' sequence leads to the rendezvous that enables Starved. */
+chan c = [0] of { bit };
+bit done;
+active proctype Starved() { c!1; done = 1 }
+active proctype Sender() { do :: c!0 od }
+active [2] proctype Receiver() { bit x; do :: c?_; atomic { x = 1 - x; x = 1 - x } od }
+ltl served { <> done }
