@@ -322,7 +322,7 @@ const struct rule rules[] = {
      "leave out one of them", "--check merge --reduce merge", "--reduce merge", false},
     {"merging, claims", merges_counted_steps,
      "--reduce merge combines several steps into one, and this claim may count steps",
-     "use a formula without X, or leave out --reduce merge", "--reduce merge --ltl X(true)",
+     "use a formula without X, or leave out --reduce merge", "--reduce merge --ltl X(x==0)",
      "--reduce merge --ltl true", false},
     {"formulas", formulas_with_reduction,
      "--queries needs a search that reports every reachable marking",

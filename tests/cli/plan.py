@@ -108,8 +108,8 @@ def check_what_switches_a_reduction_off_is_named(t):
             ("active proctype Q() priority 2 { skip }", [], steps, "priorities", 6),
             ("\nactive proctype Q() { g = _last }", [], steps, "_last", 7),
             ("active proctype Q() { c_code { now.g = 1; } }", ["--allow-c"], every, "embedded C", 6),
-            ("ltl p { [] X (g == 0) && X X (g < 9) }", [], steps, "X in ltl p", 6),
-            ("never { g == 0; g == 0; do :: g == 0 od }", [], steps, "step counting possible in never claim never_0",
+            ("ltl p { X (g == 0) && X X (g < 9) }", [], steps, "X in ltl p", 6),
+            ("never { true; true; do :: g == 0 od }", [], steps, "step counting possible in never claim never_0",
              6)):
         t.file("m.pml", LOOSE + text)
         words = ["m.pml", "--plan-after", "5", *words]
@@ -139,7 +139,7 @@ def check_fairness_costs_the_reduction_only_where_it_matters(t):
 
 
 def check_a_claim_that_counts_steps_leaves_the_others_reduced(t):
-    t.file("m.pml", LOOSE + "never { g == 0; g == 0; do :: g == 0 od }")
+    t.file("m.pml", LOOSE + "never { true; true; do :: g == 0 od }")
     safety, never = t.check("m.pml", "--plan-after", "5")["claims"]
     assert safety["stored"] < 20 and never["stored"] >= 64
 

@@ -4,8 +4,8 @@
     stutter.py [--cairn PROGRAM] [--count N]
 
 `--reduce por` warns about each claim that may count steps. That is compared with a table of hand-written claims; for
-random formulas with X, with `cairn automaton`, which decides it by another method; and for the claims of `spin -f`, which
-must never count steps. The last part is skipped without Spin.
+random formulas with X, with `cairn automaton`, which decides it by another method; and for the claims of `spin -f`,
+which must never count steps. The last part is skipped without Spin.
 """
 import argparse
 import os
@@ -92,8 +92,8 @@ def main():
     wrong = differences(args.cairn, [(body, f"never NAME {{ {body} }}", body in SENSITIVE)
                                      for body in INVARIANT + SENSITIVE])
     formulas = [f for f in (formula(r, 3, ["[]", "<>", "X", "X"]) for _ in range(args.count)) if "X" in f]
-    wrong += differences(args.cairn, [(f, f"ltl NAME {{ {f} }}", "stutter-invariant" not in output(args.cairn, "automaton", f))
-                                      for f in formulas])
+    wrong += differences(args.cairn, [
+        (f, f"ltl NAME {{ {f} }}", "stutter-invariant" not in output(args.cairn, "automaton", f)) for f in formulas])
     if not shutil.which("spin"):
         print("skipped: the claims of spin -f")
         return 1 if wrong else 0

@@ -71,8 +71,8 @@ def written_claim(r):
             check = f"assert({r.choice(CONDITIONS)})"
             jump = f"goto {r.choice(states)}"
             options.append(r.choice([guard, guard, f"{guard} -> {jump}", f"{guard} -> {jump}", f"{guard} -> {check}",
-                                     f"{guard} -> skip; {jump}", f"{guard} -> break", f"atomic {{ {guard} -> {check} }}",
-                                     f"d_step {{ {guard} -> {check} }}", check]))
+                                     f"{guard} -> skip; {jump}", f"{guard} -> break", check,
+                                     f"atomic {{ {guard} -> {check} }}", f"d_step {{ {guard} -> {check} }}"]))
         if state == states[0] and r.random() < 0.6:  # it can wait, and so may have a stutter closure
             options += ["true", f"{r.choice(CONDITIONS)}; {r.choice(CONDITIONS)}; {r.choice(CONDITIONS)} -> break"]
         lines.append(f"{state}: do :: " + " :: ".join(options) + " od;")
@@ -133,7 +133,8 @@ def claims_case(r, cairn):
     pools = [LOCAL, LOCAL, LOOPS, SHARED, VISIBLE, VISIBLE] + [CHANNELS] * (r.random() < 0.3)
     pools += [["assert(!g)", "assert(!x)"]] * (r.random() < 0.15)
     kind, text, options = property_of(r, cairn)
-    return kind, DECLARATIONS + "".join(process(r, name, pools, 0.4) for name in "PQR"[:r.randint(2, 3)]) + text, options
+    processes = [process(r, name, pools, 0.4) for name in "PQR"[:r.randint(2, 3)]]
+    return kind, DECLARATIONS + "".join(processes) + text, options
 
 
 # What the starved process waits for, and the steps of other processes that bear on it.
@@ -150,7 +151,22 @@ WAITS = [("g || h", ["g = 1", "g = 0", "h = 1", "h = 0", "g = 1; g = 0", "h = 0;
          ("skip", SHARED + CHANNELS)]
 
 
+def dve_fairness_case(r):
+    steps = ["effect x = 1 - x;"] * 4 + ["effect g = 1;", "effect g = 0;", "effect h = 1 - h;", "guard g;",
+                                         "sync c!1;", "sync c?x;", "sync r!1;", "sync r?x;"]
+    wait = r.choice(["guard g || h;", "guard g;", "sync c?x;", "sync r?x;", "sync r!0;", ""])
+    text = "byte a, g, h;\nchannel {byte} c[1], r[0];\n"
+    text += f"process Starved {{ byte x; state s, t; init s; trans s -> t {{ {wait} effect a = 1; }}; }}\n"
+    for name in "PQR"[:r.randint(2, 3)]:
+        edges = [f"s{i} -> s{(i + 1) % 3} {{ {r.choice(steps)} }}" for i in range(3)]
+        commit = "commit s1; " * (r.random() < 0.1)
+        text += f"process {name} {{ byte x; state s0, s1, s2; init s0; {commit}trans {', '.join(edges)}; }}\n"
+    return "dve", text + "system async;\n", ["--ltl", "<> (a == 1)", "--fairness", "weak"]
+
+
 def fairness_case(r, cairn):
+    if r.random() < 0.15:
+        return dve_fairness_case(r)
     wait, steps = r.choice(WAITS)
     pools = [LOCAL, steps, steps, steps] + [LOOPS] * (r.random() < 0.3) + [VISIBLE[2:4]] * (r.random() < 0.2)
     provided = r.choice([""] * 6 + ["provided (g || h) ", "provided (!h) "])
