@@ -108,8 +108,8 @@ def check_what_switches_a_reduction_off_is_named(t):
             ("active proctype Q() priority 2 { skip }", [], steps, "priorities", 6),
             ("\nactive proctype Q() { g = _last }", [], steps, "_last", 7),
             ("active proctype Q() { c_code { now.g = 1; } }", ["--allow-c"], every, "embedded C", 6),
-            ("ltl p { [] X (g == 0) && X X (g < 9) }", [], steps, "X in ltl p", 6),
-            ("never { g == 0; g == 0; do :: g == 0 od }", [], steps, "step counting possible in never claim never_0",
+            ("ltl p { X (g == 0) && X X (g < 9) }", [], steps, "X in ltl p", 6),
+            ("never { true; true; do :: g == 0 od }", [], steps, "step counting possible in never claim never_0",
              6)):
         t.file("m.pml", LOOSE + text)
         words = ["m.pml", "--plan-after", "5", *words]
@@ -126,18 +126,20 @@ def check_an_analysis_that_gives_up_is_named(t):
 
 def check_fairness_costs_the_reduction_only_where_it_matters(t):
     t.file("m.pml", LOOSE + "active proctype Q() { do :: g = g od } active proctype R() { g = 1 }")
-    words = ["m.pml", "--fairness", "weak", "--plan-after", "5", "--ltl"]
+    words = ["m.pml", "--fairness", "strong", "--plan-after", "5", "--ltl"]
     always = t.check(*words, "[] <> (g < 2)")
-    assert "por" in always["plan"]["reductions"] and always["plan"]["disabled"] == [] and always["fairness"] == "weak"
+    assert "por" in always["plan"]["reductions"] and always["plan"]["disabled"] == [] and always["fairness"] == "strong"
     fair = t.check(*words, "<> (g == 1)")
-    assert fair["claims"][0]["stored"] >= 64 and fair["fairness"] == "weak"
+    assert fair["claims"][0]["stored"] >= 64 and fair["fairness"] == "strong"
+    weak = t.check("m.pml", "--fairness", "weak", "--plan-after", "5", "--ltl", "<> (g == 1)")
+    assert weak["claims"][0]["stored"] < 64 and weak["plan"]["disabled"] == [] and weak["fairness"] == "weak"
     assert {"reductions": ["por"], "cause": "--fairness", "file": None, "line": None} in fair["plan"]["disabled"]
     t.check("m.pml", "--ltl", "<> (g == 1)", status=1)
     assert t.check(*words, "[] <> (g == 0)", status=1)["cycle"]["excluded_by"] is None
 
 
 def check_a_claim_that_counts_steps_leaves_the_others_reduced(t):
-    t.file("m.pml", LOOSE + "never { g == 0; g == 0; do :: g == 0 od }")
+    t.file("m.pml", LOOSE + "never { true; true; do :: g == 0 od }")
     safety, never = t.check("m.pml", "--plan-after", "5")["claims"]
     assert safety["stored"] < 20 and never["stored"] >= 64
 
