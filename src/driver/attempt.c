@@ -62,7 +62,7 @@ static void set_options(struct attempt *a) {
 bool attempt_open(struct attempt *a, const char **refusal) {
   struct loaded *l = a->variant->loaded;
   const struct claim *claim = plan_claim(a->plan, a->task, l);
-  *refusal = system_open(&a->system, l, claim);
+  *refusal = system_open(&a->system, l, a->uses_closure ? claim->closure : claim);
   if (*refusal != NULL || !system_wrap(&a->system, l))
     return false;
   a->outcome.order =

@@ -22,6 +22,7 @@ struct attempt {
   struct variant *variant; /* the compiled model that is searched */
   struct search_options search;
   bool drops_fairness; /* the search ignores --fairness */
+  bool uses_closure;   /* it runs the stutter closure of the claim (ts/claim.h) */
   /* Set by attempt_open() and later calls. */
   struct system system;
   struct search_result result;

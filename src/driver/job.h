@@ -18,8 +18,8 @@ struct job_effort {
   uint64_t first;          /* work of its first search, if that was cut short; else 0 */
   uint64_t turn;           /* the allowance of its last turn */
   uint64_t probes, probed; /* number of probes, and their total work */
-  uint64_t has_cycle;      /* 1: a search that ignored fairness has found a cycle */
-  uint64_t pause;          /* the work at which its main search pauses next */
+  uint64_t has_cycle; /* 1: a search that admits more runs has found an error (restart.c) */
+  uint64_t pause;     /* the work at which its main search pauses next */
 };
 
 struct job_task {

@@ -172,6 +172,7 @@ void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partition
   const struct claim *claim = claim_of(p, task);
   unsigned *asked = &p->methods.combination.asked;
   *asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_NO_PREDECESSORS | RULES_COMPONENTS);
+  *asked |= loaded_keeps_basic(p->loaded) ? RULES_BASIC : 0u;
   *asked |= claim == NULL && methods_need_components(p->o) ? RULES_COMPONENTS : 0u;
   *asked |= p->loaded->reductions & IR_MERGE ? RULES_MERGED : 0u;
   *asked |= claim != NULL && !claim->stutter_invariant ? RULES_COUNTS : 0u;

@@ -123,7 +123,7 @@ static void report_plan(struct summary *s, const struct job *job) {
       continue;
     if (job->violation == NULL && b->result.work > a->result.work)
       a = b;
-    if (task->reductions.obstacle.reductions != 0 && !b->drops_fairness)
+    if (task->reductions.obstacle.reductions != 0 && !b->drops_fairness && !b->uses_closure)
       add_obstacle(report, list, &task->reductions.obstacle);
     else if (b->variant->key.control && b->variant->loaded->ts->shape->control == NULL)
       add_obstacle(report, list, &too_large);

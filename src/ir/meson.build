@@ -4,7 +4,7 @@ ir_sources = [
   'backward/instances.c', 'backward/lifecycle.c', 'backward/paths.c', 'backward/predecessors.c',
   'backward/prepare.c', 'backward/sync.c',
   'deps/access.c', 'deps/channel_alias.c', 'deps/dynamic_access.c', 'deps/exclusive.c', 'deps/footprint.c',
-  'deps/channel_access.c',
+  'deps/channel_access.c', 'deps/counters.c',
   'deps/guards.c', 'deps/instance_sets.c', 'deps/sequence_access.c', 'deps/slot_set.c',
   'deps/static_access.c', 'deps/step_accesses.c', 'deps/steps.c', 'deps/visibility.c',
   'explain/channel_wait.c', 'explain/evaluate.c', 'explain/explain.c', 'explain/failing.c',

@@ -3,9 +3,9 @@ ts_lib = static_library('ts', files(
   'pack.c', 'patch.c', 'sets.c', 'ts.c', 'unmatched.c', 'unpack.c', 'words.c',
   'check/diamond.c', 'check/merge_dead.c', 'check/predecessors.c', 'check/read_sets.c', 'check/self_check.c',
   'check/checker.c', 'check/commutation.c', 'check/fingerprints.c', 'check/persistence.c', 'check/por_check.c',
-  'check/reduced_graph.c', 'check/removal.c',
+  'check/fair_check.c', 'check/reduced_graph.c', 'check/removal.c', 'check/stutter_check.c',
   'describe/explain.c', 'describe/wording.c',
   'product/claim_sccs.c', 'product/claim_steps.c', 'product/control.c', 'product/cycle_proviso.c',
-  'product/open.c',
+  'product/loop_cuts.c', 'product/open.c',
   'product/product.c', 'product/shape.c',
 ), include_directories: include, dependencies: external, override_options: hot)

@@ -66,6 +66,10 @@ def check_checkpoint(w, golden, name, case, _):
     if reduce or features:
         basic = given.replace("--reduce auto", "--reduce por,merge,dead")  # what `auto` meant to the writer
         fresh = w.json("check " + (re.sub(r"--reduce \S+", "--reduce " + reduce, given) if reduce else basic))
+        if "partial order reduction with a claim" in features and not reduce:
+            # With --keep-going, `auto` cuts loops as the writer did. Complete searches are otherwise the same.
+            complete = w.json(f"check {given} --keep-going")["claims"]
+            fresh["claims"] = [b if a["verdict"] == "verified" else a for a, b in zip(fresh["claims"], complete)]
         expected = {"result": summary(fresh), "claims": claims(fresh)}
     for arguments in sorted({given, bare}):
         answer, said = resume(w, name, arguments)

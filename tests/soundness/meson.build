@@ -66,6 +66,10 @@ trusting = executable('trusting', 'trusting.c', objects: soundness.extract_all_o
   link_args: cheap + ['-Wl,--wrap=worker_mark_of'], link_with: [search_lib, store_lib, ts_lib, base_lib], dependencies: external)
 test('a trusting proviso is caught', find_program('sh'), suite: 'soundness', timeout: 120,
   args: ['-c', '"$0" -p 5 -w 1 -n 20000 -c bfs/full/none/por | grep "^FAIL: seed.*verified without a reason"', trusting])
+foreach point : ['claims', 'fairness']
+  test('random ' + point + ' with reductions', python, args: [files('random_runs.py'), '--cairn', cairn, point,
+    '--count', (120 / few).to_string()], env: unfilled, suite: 'soundness', timeout: 300)
+endforeach
 # `make por` tests the whole table of pairs, and all reference models.
 test('pairs', python, args: [files('pairs.py'), '--cairn', cairn, '--sample', (600 / tiny).to_string()],
   env: unfilled, suite: 'soundness', timeout: 300)

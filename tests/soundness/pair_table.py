@@ -5,7 +5,8 @@ A new language feature or reduction adds a row to ACCESSES or CONTEXTS.
 In a model, the processes A and B each make one access. A third, the observer, has one visible step that stays enabled
 until it is taken, so that a reduction can postpone it. If the buffered channel is used, the observer first puts any
 number of messages into it. The formula `ignored` fails unless the observer is postponed forever, and `observed` makes
-the object of A's access visible.
+the object of A's access visible. The never claim `watched` accepts the violations of `observed`, and `served` may need
+fairness.
 """
 from dataclasses import dataclass
 
@@ -158,4 +159,7 @@ def model(a, b):
             + "".join(text for name, text in CHILDREN.items() if name in (a.access.name, b.access.name))
             + "".join(reversed(processes) if b_first else processes)
             + "ltl ignored { [] !done }\n"
-            + f"ltl observed {{ [] <> ({PROPOSITIONS[a.access.object]}) }}\n")
+            + f"ltl observed {{ [] <> ({PROPOSITIONS[a.access.object]}) }}\n"
+            + "#ifdef RUNS\nltl served { <> A[1]@after }\n"
+            + f"never watched {{ do :: true :: !({PROPOSITIONS[a.access.object]}) -> break od;\n"
+            + f"  accept: do :: !({PROPOSITIONS[a.access.object]}) od }}\n#endif\n")

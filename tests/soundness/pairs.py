@@ -23,6 +23,8 @@ SAFETY = ["--property", "safety"]
 CLAIMS = ["--claim", "ignored", "--claim", "observed"]
 # Under --keep-going, `auto` leaves out the reductions that merge errors, so they are named.
 ALL = ["--reduce", "auto,slice,calls"]
+# A never claim and weak fairness. With --keep-going, they are reduced only by reductions that are named.
+RUNS = [["-DRUNS", "--claim", "watched"], ["-DRUNS", "--claim", "served", "--fairness", "weak"]]
 NO_FAULTS = ("invalid-end-state", "claim-violated", "acceptance-cycle")
 # Accesses to the same object are checked with all default reductions, and in one of these ways.
 TURNS = [["--check", "por", "--reduce", "por:stubborn", *SAFETY],
@@ -97,6 +99,11 @@ def compare_results(cairn, path, pair, turn):
         if found != expected:
             raise Failure(f"{' '.join(options)}: {found}, but without reduction {expected}")
         reduced |= is_reduced(answer)
+    for options in RUNS if verdicts else []:
+        expected, found = (claim_verdicts(search(cairn, path, [*options, *way]))
+                           for way in (["--reduce", "none"], ["--check", "por", "--reduce", "por,merge,dead"]))
+        if found != expected:
+            raise Failure(f"{' '.join(options)}: {found}, but without reduction {expected}")
     return reduced
 
 

@@ -44,4 +44,10 @@ struct loaded {
   char message[600];     /* holds `why`, so that failing needs no allocation */
 };
 
+/* True if claims and fairness get only the basic reductions: those of an old checkpoint, and
+ * those that `auto` chooses where errors are counted. */
+static inline bool loaded_keeps_basic(const struct loaded *l) {
+  return l->is_basic || (options_keep_going(l->o) && !l->names_por && !l->names_reductions);
+}
+
 #endif

@@ -319,7 +319,10 @@ static bool parse_all(struct loaded *l, const char *const *invariant, uint32_t n
         source_make(l->arena, "expression", l->measure[i], (uint32_t)strlen(l->measure[i]));
     fine = language_add_measure(l->language, l->model, l->diag, text);
   }
-  return fine && add_claims(l) && diag_errors(l->diag) == 0;
+  if (!fine || !add_claims(l) || diag_errors(l->diag) > 0)
+    return false;
+  language_analyse_claims(l->model, loaded_keeps_basic(l));
+  return true;
 }
 
 static bool accepts(struct loaded *l, const char *refusal) {
