@@ -34,6 +34,7 @@ struct show {
   struct loaded loaded;
   const struct ts *ts;   /* the model, or `product` */
   struct claim claim;    /* the claim that the trail names */
+  struct ts *guided; /* the model, if the trail names events by their steps; or NULL */
   struct ts *product;    /* of the model and that claim, or NULL */
   struct options merged; /* the user's options, plus those from the file that were not given */
   struct trailfile file;
@@ -205,6 +206,8 @@ static bool load_model(struct show *s) {
   /* Formats 1 and 2 number the actions of a layout with all process slots. */
   l->process_slots = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
   l->reductions = s->file.merges ? IR_MERGE : 0;
+  /* The trail's own events do not depend on this, but a report may list all of a state. */
+  l->reductions |= s->file.paths.n > 0 ? IR_JOIN : 0u;
   l->merging = s->file.merging;
   return loaded_compile(l, s->o, false);
 }
@@ -214,6 +217,10 @@ static bool open_product(struct show *s) {
   const struct ts_shape *shape = s->loaded.ts->shape;
   const char *why = NULL;
   s->ts = s->loaded.ts;
+  if (s->file.paths.n > 0)
+    s->ts = s->guided = paths_open(s->ts, &s->file.paths, s->loaded.budget);
+  if (s->ts == NULL)
+    return out_of_memory(s);
   if (s->file.claim == NULL)
     return true;
   for (uint32_t i = 0; i < shape->n_claims; i++)
@@ -221,7 +228,7 @@ static bool open_product(struct show *s) {
       if (s->file.is_generalised && shape->claim[i].generalised == NULL)
         break;
       s->claim = s->file.is_generalised ? claim_generalised(&shape->claim[i]) : shape->claim[i];
-      s->ts = s->product = ts_product_open(s->loaded.ts, &s->claim, s->loaded.budget, &why);
+      s->ts = s->product = ts_product_open(s->ts, &s->claim, s->loaded.budget, &why);
       return s->product != NULL || loaded_fail(&s->loaded, 3, "%s: %s", s->o->operand[1], why);
     }
   return loaded_fail(&s->loaded, 2, "%s: the model has no claim '%.60s'%s", s->o->operand[1],
@@ -406,6 +413,7 @@ int command_trail_with(const struct options *o, bool (*show)(const struct shown 
   bool ok = loaded_start(&s.loaded, o) && find_file(&s) && read_file(&s) && take_options(&s) &&
             load_model(&s) && open_product(&s) && confirm_and_show(&s);
   ts_product_close(s.product);
+  paths_close(s.guided);
   loaded_close(&s.loaded);
   return ok ? 0 : s.loaded.status;
 }

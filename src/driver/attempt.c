@@ -75,6 +75,8 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->numbered.plan = a->plan;
   a->numbered.loaded = l;
   a->numbered.outcome = &a->outcome;
+  a->numbered.replay = replay_is_needed(&a->replay) ? &a->replay : NULL;
+  a->numbered.searched = a->system.base;
   a->numbered.task = (uint32_t)(a->task - a->plan->task);
   numbered_attach(&a->numbered, &a->search);
   *refusal = methods_measure(&a->plan->methods, a->plan->o, l, a->system.ts, &a->search);
@@ -264,9 +266,35 @@ void attempt_judge(struct attempt *a) {
     outcome->verdict = outcome->reason == NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE;
 }
 
+bool attempt_unreduce(struct attempt *a) {
+  struct outcome *outcome = &a->outcome;
+  struct replay *r = &a->replay;
+  if (!replay_is_needed(r))
+    return true;
+  const enum replay_status status = replay_translate(r, a->system.base, &a->result.error.trail);
+  if (status == REPLAY_FINE) {
+    system_close(&a->system);
+    a->system = r->system;
+    r->system = (struct system){0};
+    replay_swap(r, &a->result);
+    a->is_unreduced = true;
+    outcome->shape = a->system.base->shape;
+    outcome->system = r->variant->loaded->ts->shape;
+    outcome->paths = r->paths;
+    return true;
+  }
+  a->result.error.trail.initial = TS_NONE;
+  if (status == REPLAY_NO_MEMORY)
+    return false;
+  outcome->reason = "the counterexample does not replay in the model without reductions";
+  outcome->verdict = OUTCOME_INCONCLUSIVE;
+  fprintf(a->plan->o->messages, "internal error: %s\n", outcome->reason);
+  return true;
+}
+
 /* The model in which the counterexample is shown: the unreduced one, if there is one. */
 struct loaded *attempt_shown(const struct attempt *a) {
-  return (a->unreduced != NULL ? a->unreduced : a->variant)->loaded;
+  return (a->is_unreduced ? a->replay.variant : a->variant)->loaded;
 }
 
 bool attempt_has_trail(const struct attempt *a) {
@@ -278,6 +306,6 @@ void attempt_close(struct attempt *a, struct variants *variants) {
   if (a->has_result)
     search_result_free(&a->result);
   system_close(&a->system);
-  variants_release(variants, a->unreduced);
+  replay_close(&a->replay);
   variants_release(variants, a->variant);
 }

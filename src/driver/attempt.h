@@ -8,6 +8,7 @@
 #include "driver/numbered.h"
 #include "driver/output/rerun.h"
 #include "driver/plan.h"
+#include "driver/replay.h"
 #include "driver/system.h"
 #include "driver/visitor.h"
 
@@ -29,7 +30,10 @@ struct attempt {
   bool has_result;                /* the result has to be freed */
   struct cluster_failure failure; /* of any rank; the result is then invalid */
   /* Set after a violation. */
-  struct variant *unreduced; /* in which the counterexample is shown; NULL: `variant` */
+  struct replay replay;
+  /* The system and the result's trail are those of the replay, which holds the trail as it was
+   * found. */
+  bool is_unreduced;
   struct rerun rerun;
   /* What the search and the outcome point to. */
   struct net_survey net;
@@ -52,6 +56,10 @@ bool attempt_search(struct attempt *, bool is_tentative);
 void attempt_agree(struct attempt *, const struct search_result *);
 /* Derives the outcome from the result. */
 void attempt_judge(struct attempt *);
+/* Switches an attempt with a counterexample to the model without reductions. If the
+ * counterexample does not replay there, the outcome becomes inconclusive. False if memory ran
+ * out; the attempt then has no counterexample. */
+bool attempt_unreduce(struct attempt *);
 /* The model in which the counterexample is shown. */
 struct loaded *attempt_shown(const struct attempt *);
 /* True if the outcome is a violation that can be shown. */

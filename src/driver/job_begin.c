@@ -107,6 +107,8 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
                         .variant = variant,
                         .outcome = job->blank,
                         .numbered = {.rerun = job->rerun, .is_wanted = job->writes_trail}};
+  a->replay =
+      (struct replay){.variants = &job->variants, .searched = variant, .claim = a->task->claim};
   choose_methods(job, request, a);
   if (attempt_open(a, &refusal))
     return a;

@@ -68,7 +68,12 @@ static bool serialize_result(struct attempt *a, struct sink *sink) {
   sink_pass_number(sink, &a->net.max.in_place);
   if (a->search.parallel.partitions > 0)
     search_parallel_serialize(&a->result.parallel, sink);
-  return search_result_serialize(&a->result, a->system.ts->shape, sink);
+  if (a->is_unreduced) /* the trail is saved as it was found, and translated again later */
+    replay_swap(&a->replay, &a->result);
+  const bool fine = search_result_serialize(&a->result, a->system.ts->shape, sink);
+  if (a->is_unreduced)
+    replay_swap(&a->replay, &a->result);
+  return fine;
 }
 
 /* Writes what identifies a search; take_search() reads it. */

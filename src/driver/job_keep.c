@@ -13,7 +13,6 @@
 
 #include "driver/judge.h"
 #include "driver/output/outputs.h"
-#include "driver/replay.h"
 
 /* A completed attempt that found the same error in the system (not in a claim), or NULL. */
 static const struct attempt *same_violation(const struct job *job, const struct attempt *a) {
@@ -40,7 +39,7 @@ static bool publish(struct job *job, struct attempt *a) {
     a->outcome.trail_file = same->outcome.trail_file;
   if (same != NULL || (job->violation != NULL && !writes))
     return true;
-  if (!replay_unreduced(a, &job->variants))
+  if (!attempt_unreduce(a))
     return false;
   a->rerun = *job->rerun;
   const struct claim *claim = a->outcome.shape->product_of;

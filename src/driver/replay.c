@@ -1,48 +1,280 @@
-/* replay.c - replays a counterexample in the model without dead variable reduction.
+/* replay.c - translates a counterexample into the model without reductions. See replay.h.
  *
- * A search that zeroes dead variables finds the right steps, but shows values that the model
- * never had. The events are the same without that reduction, so the model is recompiled and the
- * trail replayed in it. A cycle may not close at once there, because dead variables can have
- * other values in its first iteration. They were last written from live ones, so they repeat
- * from the second iteration on, and unrolling the cycle once is enough.
+ * A search that resets dead variables or slices data finds the right steps, but shows values
+ * that the model never had. So the model is recompiled, with statement merging alone, and the
+ * trail is replayed in it. A variant is one compiled version of the model.
  *
- * An attempt is the search that found the counterexample, and a variant is one compiled version
- * of the model.
+ * An event is an action and a choice, which counts the paths through an atomic sequence. The
+ * reductions change that count, so each event is identified by its *path*, the list of its
+ * inner steps, and is numbered anew. The full model may have too many paths before it for that.
+ * The trail then keeps the paths (ts/paths.h), and is shown in a variant that joins paths, so
+ * that reports can list the other events of its states.
+ *
+ * A cycle may not close at once in the full model, because dead variables can have other values
+ * in its first iteration. They were last written from live ones, so they repeat from the second
+ * iteration on, and unrolling the cycle once is enough.
  */
 #include "driver/replay.h"
 
+#include "base/array.h"
+#include "report/trail/inside.h"
+#include "ts/list.h"
+#include "ts/product/product.h"
+#include "ts/product/shape.h"
+
 #include <string.h>
 
-/* Opens the attempt's system in the variant without dead variable reduction. */
-static bool open_unreduced(struct attempt *a, struct variants *variants, struct system *s) {
-  struct variant_key key = a->variant->key;
-  key.reductions &= ~(uint32_t)IR_DEAD;
-  key.control = 0;
-  variants->ignores_deadline = true;
-  a->unreduced = variants_take(variants, key, NULL);
-  variants->ignores_deadline = false;
-  if (a->unreduced == NULL)
-    return false;
-  const struct loaded *l = a->unreduced->loaded;
-  if (a->unreduced != &variants->first)
-    variants_retire(variants, a->unreduced);
-  return system_open(s, l, plan_claim(a->plan, a->task, l)) == NULL;
+enum {
+  UNDONE = IR_DEAD | IR_SLICE | IR_JOIN | IR_CALLS,
+  /* The work allowed for numbering a trail's events, in ticks of 4,096 steps: this many, and
+   * one for each STEPS_PER_TICK steps of its paths. */
+  TICKS = 256,
+  STEPS_PER_TICK = 512,
+  MAX_LISTED = 2048, /* events of one state on a cycle; reports take time quadratic in them */
+  ROWS = 256
+};
+
+/* One pass over a trail. */
+struct pass {
+  struct replay *r;
+  const struct ts *ts, *model; /* the system, and the model in it */
+  uint32_t scale;              /* a choice of the system is scale * the model's + the claim's */
+  struct list list;            /* scratch rows; the last one holds the current state */
+  uint8_t *state;
+  uint32_t length;
+  uint64_t ticks; /* that are left */
+};
+
+static struct budget *budget_of(const struct replay *r) {
+  return r->searched->loaded->budget;
 }
 
-/* Copies one iteration of the cycle into the prefix. False if memory ran out. */
-static bool unroll_cycle(const struct loaded *l, struct outcome *outcome) {
-  struct search_trail *trail = &outcome->result->error.trail;
-  const size_t cycle = trail->n_cycle * sizeof *trail->event;
-  struct ts_event *event =
-      budget_realloc(l->budget, BUDGET_OTHER, trail->event, outcome->result->trail_bytes,
-                     outcome->result->trail_bytes + cycle);
-  if (event == NULL)
+bool replay_is_needed(const struct replay *r) {
+  return r->searched->loaded->model != NULL && (r->searched->loaded->reductions & UNDONE);
+}
+
+static int32_t spend_tick(void *context) {
+  struct pass *p = context;
+  p->ticks -= p->ticks > 0;
+  return p->ticks == 0;
+}
+
+/* Begins at the trail's initial state. False if memory ran out. */
+static bool open_pass(struct pass *p, struct replay *r, const struct ts *ts) {
+  const struct claim *claim = ts->shape->product_of;
+  *p = (struct pass){.r = r,
+                     .ts = ts,
+                     .model = claim == NULL ? ts : ts_product_model(ts),
+                     .scale = claim == NULL ? 1 : product_max_edges(claim),
+                     .ticks = TICKS + r->n_actions / STEPS_PER_TICK};
+  const uint32_t rows = ts_stride(ts->shape) <= 1024 ? ROWS : 8;
+  if (!list_open(&p->list, ts->shape, rows + 1, budget_of(r)))
     return false;
-  outcome->result->trail_bytes += cycle;
-  trail->event = event;
-  memcpy(event + trail->n_events, event + trail->n_events - trail->n_cycle, cycle);
-  trail->n_events += trail->n_cycle;
+  p->state = p->list.batch.rows + rows * p->list.batch.stride;
+  p->length = ts_code(ts)->initial(ts, r->trail.initial, p->state);
   return true;
+}
+
+/* Fires an event of the system, and makes its successor the current state. */
+static bool advance(struct pass *p, struct ts_event event) {
+  struct ts_batch *batch = &p->list.batch;
+  if (!ts_fire(p->ts, p->state, p->length, event, batch->edge, batch->rows))
+    return false;
+  memcpy(p->state, batch->rows, batch->stride);
+  p->length = batch->edge->length;
+  return true;
+}
+
+/* ---- the paths of the searched trail ---- */
+
+/* Appends a path with the steps that `in` has read. False if memory ran out. */
+static bool add_path(struct replay *r, const struct inside *in) {
+  struct ts_paths *paths = &r->paths;
+  if (paths->n == r->path_capacity) {
+    struct ts_path *at =
+        array_grow(budget_of(r), BUDGET_OTHER, paths->at, &r->path_capacity, sizeof *at);
+    if (at == NULL)
+      return false;
+    paths->at = at;
+  }
+  paths->at[paths->n++] = (struct ts_path){r->n_actions, in->n_steps, 0};
+  for (uint32_t i = 0; i < in->n_steps; i++) {
+    if (r->n_actions == r->action_capacity) {
+      uint32_t *action = array_grow(budget_of(r), BUDGET_OTHER, paths->action,
+                                    &r->action_capacity, sizeof *action);
+      if (action == NULL)
+        return false;
+      paths->action = action;
+    }
+    paths->action[r->n_actions++] = inside_action(in, i);
+  }
+  return true;
+}
+
+/* Copies the searched trail, and repeats its cycle if the copy is longer. An event of several steps
+ * gets the choice that selects its path; all others have choice 0 in the model. */
+static enum replay_status read_paths(struct pass *p, struct inside *in,
+                                     const struct search_trail *found) {
+  struct replay *r = p->r;
+  for (uint32_t i = 0; i < r->trail.n_events; i++) {
+    struct ts_event *event = &r->trail.event[i];
+    *event = found->event[i < found->n_events ? i : i - found->n_cycle];
+    const struct ts_event searched = *event;
+    if (event->action < p->model->shape->n_actions) {
+      const uint64_t choice = paths_choice(r->paths.n) * p->scale + event->choice % p->scale;
+      if (choice > UINT32_MAX || !inside_read(in, p->ts, p->state, p->length, searched) ||
+          (in->n_steps > 1 && !add_path(r, in)))
+        return REPLAY_NO_MEMORY;
+      event->choice = in->n_steps > 1 ? (uint32_t)choice : event->choice;
+    }
+    if (!advance(p, searched))
+      return REPLAY_BROKEN;
+    r->last = *p->list.batch.edge;
+  }
+  return REPLAY_FINE;
+}
+
+/* Allocates the trail, with the cycle repeated if `unrolls`, and fills it. Only Promela has
+ * events of several steps, and embedded C allows no reduction that renumbers them. */
+static enum replay_status copy_trail(struct replay *r, const struct ts *ts,
+                                     const struct search_trail *found, bool unrolls) {
+  const struct ir_model *model = r->searched->loaded->model;
+  budget_free(budget_of(r), BUDGET_OTHER, r->trail.event, r->trail_bytes);
+  r->paths.n = r->n_actions = 0;
+  r->trail = *found;
+  r->trail.n_events += unrolls ? found->n_cycle : 0;
+  r->trail_bytes = (r->trail.n_events + (size_t)1) * sizeof *found->event;
+  r->trail.event = budget_alloc(budget_of(r), BUDGET_OTHER, r->trail_bytes);
+  if (r->trail.event == NULL) {
+    r->trail_bytes = 0;
+    return REPLAY_NO_MEMORY;
+  }
+  if (!model->has_instances || model->embedded != NULL) {
+    for (uint32_t i = 0; i < r->trail.n_events; i++)
+      r->trail.event[i] = found->event[i < found->n_events ? i : i - found->n_cycle];
+    return REPLAY_FINE;
+  }
+  struct pass p;
+  struct inside in = {0};
+  const enum replay_status status = open_pass(&p, r, ts) && inside_open(&in, ts, budget_of(r))
+                                        ? read_paths(&p, &in, found)
+                                        : REPLAY_NO_MEMORY;
+  inside_close(&in);
+  list_free(&p.list);
+  return status;
+}
+
+/* ---- their events in the full model ---- */
+
+/* The scratch rows, with the limit on work. */
+static struct ts_batch limited_batch(struct pass *p) {
+  struct ts_batch batch = p->list.batch;
+  batch.capacity--;
+  batch.tick = spend_tick;
+  batch.context = p;
+  return batch;
+}
+
+/* Finds the choice of the event with this path in the current state. A model error and a
+ * successor may have the same steps, and only the last event can be a model error. */
+static bool find_choice(struct pass *p, const struct ts *model, struct ts_path *path,
+                        bool is_alone, bool is_last) {
+  const bool fails = is_last && p->r->last.kind == TS_MODEL_ERROR;
+  const uint8_t *state = p->ts == p->model ? p->state : ts_product_system(p->state);
+  struct ts_batch batch = limited_batch(p);
+  batch.tick = is_alone ? NULL : batch.tick;
+  path->choice = 0;
+  while (paths_fire(model, state, p->length - (uint32_t)(state - p->state), &p->r->paths, path,
+                    is_alone, &batch)) {
+    path->choice = batch.edge->event.choice;
+    if ((batch.edge->kind == TS_MODEL_ERROR) == fails &&
+        (!fails || batch.edge->fault == p->r->last.fault))
+      return true;
+    path->choice++;
+  }
+  return false;
+}
+
+/* True if the current state has few enough events for a report to list them. */
+static bool can_list(struct pass *p) {
+  struct ts_batch batch = limited_batch(p);
+  struct ts_event cursor = {0, 0};
+  int32_t status = 1;
+  for (uint32_t n = 0; status == 1 && n < MAX_LISTED; n += batch.n) {
+    batch.n = 0;
+    status = ts_code(p->ts)->successors(p->ts, p->state, p->length, &cursor, NULL, &batch);
+  }
+  return status == 0;
+}
+
+/* Finds each path's choice: among the events with its steps if `is_alone`, and otherwise among
+ * all of its action. False if that is too much work, or the trail is no run. */
+static bool find_choices(struct pass *p, bool is_alone) {
+  struct replay *r = p->r;
+  const bool lists = !is_alone && (r->searched->loaded->model->applied & IR_JOIN);
+  for (uint32_t i = 0; i < r->trail.n_events; i++) {
+    struct ts_event event = r->trail.event[i];
+    if (lists && i >= r->trail.n_events - r->trail.n_cycle && !can_list(p))
+      return false;
+    if (event.choice >= p->scale) {
+      struct ts_path *path = &r->paths.at[event.choice / p->scale / 2];
+      if (!find_choice(p, r->variant->loaded->ts, path, is_alone, i + 1 == r->trail.n_events))
+        return false;
+      if (!is_alone)
+        event.choice = path->choice * p->scale + event.choice % p->scale;
+    }
+    if (!advance(p, event))
+      return false;
+  }
+  return true;
+}
+
+/* Opens the system in the variant without reductions, other than merging and, if the trail
+ * keeps its paths, joining. False if memory ran out. */
+static bool open_full(struct replay *r, const struct claim *searched, bool keeps_paths) {
+  struct variant **full = &r->full[keeps_paths];
+  if (*full == NULL) {
+    struct variant_key key = r->searched->key;
+    key.reductions = (key.reductions & ~(uint32_t)UNDONE) | (keeps_paths ? IR_JOIN : 0u);
+    key.control = 0;
+    const bool ignored = r->variants->ignores_deadline;
+    r->variants->ignores_deadline = true;
+    *full = variants_take(r->variants, key, NULL);
+    r->variants->ignores_deadline = ignored;
+    if (*full == NULL)
+      return false;
+    if (*full != &r->variants->first && *full != r->searched)
+      variants_retire(r->variants, *full);
+  }
+  r->variant = *full;
+  const struct loaded *l = r->variant->loaded;
+  system_close(&r->system);
+  if (searched != NULL) {
+    const struct claim *claim = &l->ts->shape->claim[r->claim];
+    r->automaton = searched->is_generalised ? claim_generalised(claim) : *claim;
+  }
+  return system_open_paths(&r->system, l, searched == NULL ? NULL : &r->automaton,
+                           keeps_paths ? &r->paths : NULL) == NULL;
+}
+
+static enum replay_status locate_paths(struct replay *r, const struct claim *searched,
+                                       bool keeps_paths) {
+  struct pass p;
+  if (!open_full(r, searched, keeps_paths))
+    return REPLAY_NO_MEMORY;
+  if (r->paths.n == 0)
+    return REPLAY_FINE;
+  if (!open_pass(&p, r, r->system.base))
+    return REPLAY_NO_MEMORY;
+  const bool found = find_choices(&p, keeps_paths);
+  for (uint32_t i = 0; found && !keeps_paths && i < r->trail.n_events; i++) {
+    uint32_t *choice = &r->trail.event[i].choice;
+    if (*choice >= p.scale)
+      *choice = r->paths.at[*choice / p.scale / 2].choice * p.scale + *choice % p.scale;
+  }
+  r->paths.n = found && !keeps_paths ? 0 : r->paths.n;
+  list_free(&p.list);
+  return found ? REPLAY_FINE : REPLAY_BROKEN;
 }
 
 /* A callback of search_replay() that records how many steps were replayed. */
@@ -55,40 +287,49 @@ static bool count(void *context, uint32_t n, const struct ts_edge *edge, const u
   return true;
 }
 
-/* True if the trail replays in this system, and its cycle, if any, closes. */
-static bool can_replay(const struct loaded *l, const struct system *s,
-                       const struct search_trail *trail) {
+/* True if the translated trail replays, and its cycle, if any, closes. */
+static bool can_replay(const struct replay *r) {
   uint32_t n = 0;
-  if (trail->n_cycle > 0)
-    return search_trail_cycles(s->base, trail, l->budget);
-  return search_replay(s->base, trail, l->budget, count, &n) && n == trail->n_events;
+  if (r->trail.n_cycle > 0)
+    return search_trail_cycles(r->system.base, &r->trail, budget_of(r));
+  return search_replay(r->system.base, &r->trail, budget_of(r), count, &n) &&
+         n == r->trail.n_events;
 }
 
-/* Switches the attempt to the unreduced variant, so that reports show true values. If that
- * fails, the trail is dropped (its `initial` becomes TS_NONE). False if memory ran out. */
-bool replay_unreduced(struct attempt *a, struct variants *variants) {
-  const struct loaded *l = a->variant->loaded;
-  struct outcome *outcome = &a->outcome;
-  struct search_trail *trail = &a->result.error.trail;
-  struct system s = {0};
-  if (!(l->reductions & IR_DEAD) || l->model == NULL)
-    return true;
-  bool fine = open_unreduced(a, variants, &s);
-  if (fine && trail->n_cycle > 0 && !can_replay(l, &s, trail))
-    fine = unroll_cycle(l, outcome);
-  if (fine && can_replay(l, &s, trail)) {
-    system_close(&a->system);
-    a->system = s;
-    outcome->shape = s.base->shape;
-    outcome->system = a->unreduced->loaded->ts->shape;
-    return true;
-  }
-  system_close(&s);
-  trail->initial = TS_NONE;
-  if (!fine)
-    return false;
-  outcome->reason = "the counterexample does not replay in the model without reductions";
-  outcome->verdict = OUTCOME_INCONCLUSIVE;
-  fprintf(l->o->messages, "internal error: %s\n", outcome->reason);
-  return true;
+static enum replay_status translate(struct replay *r, const struct ts *ts,
+                                    const struct search_trail *found, bool unrolls) {
+  enum replay_status status = copy_trail(r, ts, found, unrolls);
+  if (status != REPLAY_FINE)
+    return status;
+  status = locate_paths(r, ts->shape->product_of, false);
+  if (status == REPLAY_BROKEN)
+    status = locate_paths(r, ts->shape->product_of, true);
+  return status == REPLAY_FINE && !can_replay(r) ? REPLAY_BROKEN : status;
+}
+
+enum replay_status replay_translate(struct replay *r, const struct ts *ts,
+                                    const struct search_trail *found) {
+  const enum replay_status status = translate(r, ts, found, false);
+  return status == REPLAY_BROKEN && found->n_cycle > 0 ? translate(r, ts, found, true) : status;
+}
+
+void replay_swap(struct replay *r, struct search_result *result) {
+  const struct search_trail trail = r->trail;
+  const size_t bytes = r->trail_bytes;
+  r->trail = result->error.trail;
+  r->trail_bytes = result->trail_bytes;
+  result->error.trail = trail;
+  result->trail_bytes = bytes;
+}
+
+void replay_close(struct replay *r) {
+  struct budget *budget = budget_of(r);
+  system_close(&r->system);
+  budget_free(budget, BUDGET_OTHER, r->trail.event, r->trail_bytes);
+  if (r->paths.at != NULL)
+    array_free(budget, BUDGET_OTHER, r->paths.at, r->path_capacity * sizeof *r->paths.at);
+  if (r->paths.action != NULL)
+    array_free(budget, BUDGET_OTHER, r->paths.action, r->action_capacity * sizeof(uint32_t));
+  variants_release(r->variants, r->full[0]);
+  variants_release(r->variants, r->full[1]);
 }

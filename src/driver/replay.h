@@ -1,12 +1,42 @@
-/* replay.h - the counterexample of a reduced model, replayed with its true values. */
+/* replay.h - translates the counterexample of a reduced model into one of the full model. */
 #ifndef CAIRN_DRIVER_REPLAY_H
 #define CAIRN_DRIVER_REPLAY_H
 
-#include "driver/attempt.h"
+#include "driver/load/variants.h"
+#include "driver/system.h"
 
-/* Switches an attempt with a counterexample to the variant without dead variable reduction. If
- * the counterexample does not replay there, the outcome becomes inconclusive. False if memory
- * ran out; the attempt then has no counterexample. */
-bool replay_unreduced(struct attempt *, struct variants *);
+#include "search/search.h"
+#include "ts/paths.h"
+
+struct replay {
+  /* Set by the caller; all others begin as zero. */
+  struct variants *variants;
+  const struct variant *searched;
+  uint32_t claim; /* index into the shape's claims; TS_NONE: safety */
+  /* The result of replay_translate(). */
+  struct variant *variant; /* one of `full` */
+  struct system system;    /* in which the trail replays; the caller may take it over */
+  struct search_trail trail;
+  size_t trail_bytes;
+  struct ts_paths paths; /* the events that are named by their steps; n is 0: none */
+  /* Private. */
+  struct variant *full[2]; /* without and with joining; NULL until it is needed */
+  struct claim automaton;
+  uint64_t path_capacity, action_capacity;
+  uint32_t n_actions;
+  struct ts_edge last; /* of the searched trail */
+};
+
+enum replay_status { REPLAY_FINE, REPLAY_NO_MEMORY, REPLAY_BROKEN };
+
+/* True if the searched variant's events or values may differ from those of the full model. */
+bool replay_is_needed(const struct replay *);
+/* Translates a trail of `ts`, the searched variant or its product with the claim. Replaces the
+ * result of an earlier call. */
+enum replay_status replay_translate(struct replay *, const struct ts *ts,
+                                    const struct search_trail *);
+/* Exchanges the replay's trail with that of a search's result. */
+void replay_swap(struct replay *, struct search_result *);
+void replay_close(struct replay *);
 
 #endif

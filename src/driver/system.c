@@ -7,25 +7,34 @@
  * In struct system, `base` is the model or product and `ts` is what is searched. The decorators
  * are `checker`, which tests what the compiled model declares about itself; `diamond`, which
  * tests that independent actions commute; and `facts`, which tests the assumptions of statement
- * merging and dead variable reduction. `por` tests the sets of partial order reduction.
+ * merging and dead variable reduction. `joins` tests the joining of paths through atomic sequences, and `por` the sets of partial order reduction.
  */
 #include "driver/system.h"
 
 #include "report/outcome.h"
 #include "ts/check/diamond.h"
+#include "ts/check/join_check.h"
 #include "ts/check/merge_dead.h"
 #include "ts/check/por_check.h"
 #include "ts/check/self_check.h"
+#include "ts/paths.h"
 #include "ts/product/product.h"
 #include "ts/unmatched.h"
 
 /* Opens the base; `claim` may be NULL. Returns why that failed, or NULL. */
-const char *system_open(struct system *s, const struct loaded *l, const struct claim *claim) {
-  const char *why = NULL;
+const char *system_open_paths(struct system *s, const struct loaded *l,
+                              const struct claim *claim, const struct ts_paths *paths) {
+  const char *why = LOADED_NO_MEMORY;
   *s = (struct system){.base = l->ts, .ts = l->ts};
-  if (claim != NULL)
-    s->ts = s->base = s->product = ts_product_open(l->ts, claim, l->budget, &why);
+  if (paths != NULL)
+    s->ts = s->base = s->guided = paths_open(l->ts, paths, l->budget);
+  if (claim != NULL && s->base != NULL)
+    s->ts = s->base = s->product = ts_product_open(s->base, claim, l->budget, &why);
   return s->base != NULL ? NULL : why;
+}
+
+const char *system_open(struct system *s, const struct loaded *l, const struct claim *claim) {
+  return system_open_paths(s, l, claim, NULL);
 }
 
 /* Adds the decorators that the options name. False if memory ran out. */
@@ -37,6 +46,8 @@ bool system_wrap(struct system *s, const struct loaded *l) {
     s->ts = s->diamond = ts_diamond_open(s->ts, l->budget);
   if (s->ts != NULL && s->ts->shape->facts != NULL)
     s->ts = s->facts = ts_facts_open(s->ts, l->budget);
+  if (s->ts != NULL && options_checks(o, OPTIONS_JOIN))
+    s->ts = s->joins = join_check_open(s->ts, l->budget);
   if (s->ts != NULL && options_checks(o, OPTIONS_POR)) {
     s->por = por_check_open(s->base, l->budget);
     return s->por != NULL;
@@ -47,6 +58,8 @@ bool system_wrap(struct system *s, const struct loaded *l) {
 void system_unwrap(struct system *s) {
   por_check_close(s->por);
   s->por = NULL;
+  join_check_close(s->joins);
+  s->joins = NULL;
   ts_facts_close(s->facts);
   ts_diamond_close(s->diamond);
   if (s->checker != NULL)
@@ -58,7 +71,8 @@ void system_unwrap(struct system *s) {
 void system_close(struct system *s) {
   system_unwrap(s);
   ts_product_close(s->product);
-  s->product = NULL;
+  paths_close(s->guided);
+  s->product = s->guided = NULL;
 }
 
 /* Reports on --check merge and --check dead. Returns the number of states left untested. */
@@ -81,6 +95,22 @@ static uint64_t judge_reductions(const struct system *s, const struct options *o
             "search is then repeated without merging\n",
             failure->position.file, failure->position.line);
   return ts_facts_untested(s->facts);
+}
+
+/* Reports on --check join. Returns the number of states left untested. */
+static uint64_t judge_joins(const struct system *s, const struct options *o,
+                            const char **reason) {
+  if (s->joins == NULL)
+    return 0;
+  const struct join_check_report report = join_check_report(s->joins);
+  if (report.complaint != NULL) {
+    fprintf(o->messages, "internal error: %s\n", report.complaint);
+    *reason = "joining paths changes the events of a state";
+  } else if (!o->value[OPTION_QUIET].given) {
+    fprintf(o->messages, "note: joining paths keeps all outcomes, in %llu of %llu events\n",
+            (unsigned long long)report.joined, (unsigned long long)report.events);
+  }
+  return report.untested;
 }
 
 /* True if the search ended with a proviso that it had yet to enforce: partitions confirm
@@ -153,6 +183,7 @@ void system_judge(const struct system *s, const struct options *o, struct outcom
             (unsigned long long)ts_diamond_pairs(s->diamond));
   }
   untested += judge_reductions(s, o, reason);
+  untested += judge_joins(s, o, reason);
   untested += judge_por(s, o, outcome);
   if (untested > 0 && *reason == NULL)
     *reason = "memory ran out while facts about the model were tested: not all were";

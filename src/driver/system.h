@@ -6,6 +6,7 @@
 #include "driver/load/loader.h"
 
 struct outcome;
+struct ts_paths;
 
 struct system {
   struct ts *base;       /* the model, or its product with the claim */
@@ -14,11 +15,16 @@ struct system {
   struct ts *checker;    /* NULL without --self-check */
   struct ts *diamond;    /* NULL without --check independence */
   struct ts *facts;      /* NULL without --check merge or dead */
+  struct ts *joins; /* NULL without --check join */
+  struct ts *guided; /* the model inside the base, if a trail names paths; or NULL */
   struct por_check *por; /* NULL without --check por */
 };
 
 /* Opens the base; the claim may be NULL. Returns why that failed, or NULL. */
 const char *system_open(struct system *, const struct loaded *, const struct claim *);
+/* Likewise, for a trail whose events refer to these paths (ts/paths.h), which may be NULL. */
+const char *system_open_paths(struct system *, const struct loaded *, const struct claim *,
+                              const struct ts_paths *);
 /* Adds the decorators that the options name. False if memory ran out. */
 bool system_wrap(struct system *, const struct loaded *);
 /* After the search, prints what the self-checks found, and sets outcome->reason if that

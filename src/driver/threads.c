@@ -110,6 +110,8 @@ static uint64_t sequence_bytes(uint64_t stride) {
   return (short_rows < long_rows ? short_rows : long_rows) + (192 << 10);
 }
 
+enum { JOIN_BYTES = (2 << 20) + 64 }; /* bounds the table of native/emit/join.inc */
+
 /* The stack that a thread needs to search this model. The built-in compiler, libtcc, gives each
  * temporary its own stack slot, which is far smaller than the expression nodes that it stems
  * from. There is no known bound for the user's C code or for computing predecessors. */
@@ -122,6 +124,8 @@ size_t threads_stack_bytes(const struct loaded *l) {
   bytes += budget_used(l->budget, BUDGET_MODEL) / 8;
   if (l->model->has_instances)
     bytes += sequence_bytes(ts_stride(l->ts->shape));
+  if (l->model->has_instances && ((l->model->applied | l->checked) & IR_JOIN))
+    bytes += JOIN_BYTES;
   /* A smaller stack is rounded up to a multiple of 64 KiB. */
   return bytes < THREAD_STACK_MAIN ? (bytes | 0xFFFF) + 1 : THREAD_STACK_MAIN;
 }

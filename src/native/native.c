@@ -186,6 +186,8 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
     return NULL;
   model->applied |=
       (model->n_merged > 0 ? IR_MERGE : 0u) | (model->n_cleared > 0 ? IR_DEAD : 0u);
+  if ((model->reductions & IR_JOIN) && native_may_join(model))
+    model->applied |= IR_JOIN;
   if (model->checked & IR_MERGE)
     ir_merge_facts(model, actions, shape);
   if (model->checked & IR_DEAD)

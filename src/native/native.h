@@ -68,6 +68,10 @@ void native_stats(const struct native *, struct native_stats *);
 bool native_prepare(struct ir_model *, const struct native_options *, struct budget *,
                     struct native_failure *);
 
+/* True if the code of this model, which is laid out and reduced, would join paths through an
+ * atomic sequence somewhere. */
+bool native_may_join(const struct ir_model *);
+
 /* Only prints the C text, for `cairn info --code` and tests. Options that do not affect the
  * text are ignored. False if memory or time ran out. */
 bool native_emit(const struct ir_model *, const struct ir_actions *, struct ts_shape *,

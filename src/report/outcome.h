@@ -7,6 +7,7 @@
 #define CAIRN_REPORT_OUTCOME_H
 
 #include "search/search.h"
+#include "ts/paths.h"
 
 struct diag;
 struct plan_report;
@@ -115,6 +116,7 @@ struct outcome {
   const char *strategy;          /* the replacement strategy in use, or NULL */
   /* the system to replay the counterexample on; NULL if there is none */
   const struct ts *replayed;
+  struct ts_paths paths; /* to which its events refer; n is 0: none */
   struct budget *budget;                 /* for the replay */
   const struct diag *diag;               /* diagnostics about the model, or NULL */
   const struct why *why;                 /* explanation of the counterexample, or NULL */

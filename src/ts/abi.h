@@ -7,7 +7,7 @@
 #ifndef CAIRN_TS_ABI_H
 #define CAIRN_TS_ABI_H
 
-#define TS_ABI 16u /* incremented whenever a declaration or contract here changes */
+#define TS_ABI 17u /* incremented whenever a declaration or contract here changes */
 
 #ifdef CAIRN_GENERATED
 typedef signed char int8_t;
@@ -65,6 +65,7 @@ struct ts_batch {
    * stop. */
   int32_t (*tick)(void *context);
   void *context;
+  uint32_t joins; /* for the self-check: nonzero if paths are to be joined in this call */
 };
 
 /* A trace records what happens inside one event, for reports. Each record consists of words:
@@ -78,11 +79,24 @@ enum ts_trace_kind {
   TS_TRACE_PRINT    /* index into notes->print, arguments, bitmap of the unknown ones */
 };
 
+/* Selects an event by its inner steps. successors() is called with a trace, a batch of one row
+ * and a cursor at the first step. It passes over the events with other steps, and joins no
+ * paths. The event in which an assertion fails and the sequence never ends fits any guide. */
+struct ts_guide {
+  const uint32_t *action; /* the steps, as a trace lists them */
+  uint32_t n;
+  /* 0: all paths are explored, so that the event gets its ordinary choice. 1: only this path
+   * is, and choices count the events that have it, of which there is almost always one. */
+  uint32_t is_alone;
+  uint32_t taken, tip; /* the steps matched so far, and the last one's record: 0 and TS_NONE */
+};
+
 struct ts_trace {
   uint32_t *at;
   uint32_t n;        /* words produced; those beyond the capacity are not written */
   uint32_t capacity; /* words that `at` can hold */
   uint32_t last;     /* record of the last step of the event that was returned */
+  struct ts_guide *guide; /* or NULL */
 };
 
 /* The entry point to a model's embedded C, which is compiled separately. `struct ts` begins

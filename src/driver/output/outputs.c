@@ -147,7 +147,8 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
       .places = outcome->shape->process_slots,
       .merges = (l->reductions & IR_MERGE) != 0,
       .is_revised = l->model != NULL && l->model->is_revised,
-      .merging = l->merging};
+      .merging = l->merging,
+      .paths = outcome->paths};
   record_labels(l, &trail);
   return trail;
 }

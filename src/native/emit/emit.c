@@ -275,8 +275,11 @@ static void print_all(struct emit *e, struct text *out) {
   if (e->has_frames)
     emit_machine_head(e, out);
   emit_runtime_text(out, e->has_frames ? emit_machine_text : emit_plain_text, e->helpers);
-  if (e->has_frames)
+  if (e->has_frames) {
+    emit_runtime_text(out, emit_sequence_text, e->helpers);
+    emit_runtime_text(out, emit_join_text, e->helpers);
     emit_runtime_text(out, emit_rendezvous_text, e->helpers);
+  }
   text_puts(out, "\n");
   print_offsets(out, e->model);
   text_add(out, e->tables.at, e->tables.length);

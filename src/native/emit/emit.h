@@ -61,7 +61,9 @@ enum emit_helper {
   EMIT_ZEROES = 1 << 21,         /* rendezvous sends reset dead variables */
   EMIT_BEFORE = 1 << 22,         /* predecessors */
   EMIT_CONDITIONS = 1 << 23,     /* a condition may be a model error */
-  EMIT_RECEIVER_FAILED = 1 << 24 /* so may the `provided` clause of a receiver */
+  EMIT_RECEIVER_FAILED = 1 << 24, /* so may the `provided` clause of a receiver */
+  EMIT_JOINS = 1 << 25, /* paths through a sequence are joined where they meet */
+  EMIT_MOVERS = 1 << 26 /* and such a path may contain a rendezvous */
 };
 
 /* The context in which code is printed. A function that needs a different context for a part of
@@ -121,6 +123,7 @@ struct emit {
   const struct ir_channel **kind; /* by kind: a representative channel */
   uint32_t n_global_channels, max_fields, max_zeroes;
   bool has_local_channels;
+  bool hands_over; /* see emit_may_hand_over() */
   struct {
     struct ts_print *at;
     uint32_t n, capacity;
@@ -143,7 +146,7 @@ struct emit {
 
 /* The texts of ts/abi.h and of the .inc files. */
 extern const char emit_abi_text[], emit_common_text[], emit_plain_text[], emit_machine_text[],
-    emit_rendezvous_text[];
+    emit_sequence_text[], emit_join_text[], emit_rendezvous_text[];
 
 /* ---- runtime_text.c ---- */
 
@@ -345,6 +348,9 @@ void emit_observe_message(struct emit *, const struct emit_context *, bool sends
 /* process.c: prints the step functions of a template. */
 void emit_steps(struct emit *, const struct ir_process *);
 
+/* meeting.c: true if an atomic sequence may continue with a rendezvous send. */
+bool emit_may_hand_over(const struct ir_model *);
+
 /* start.c: these print the functions that create processes, and the initial state. */
 void emit_starts(struct emit *);
 void emit_initial_state(struct emit *);
@@ -361,7 +367,7 @@ void emit_flags(struct emit *, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag));
 /* How many states inside an atomic sequence can be held at once. */
 uint32_t emit_held_rows(const struct emit *);
-/* Prints the macros that machine.inc needs. */
+/* Prints the macros that machine.inc and the files after it need. */
 void emit_machine_head(struct emit *, struct text *);
 
 /* next_state.c: these print successors() and ends() and, later, the helpers that they use. */

@@ -7,7 +7,7 @@ native_sources += files(
   'common/operand_checks.c', 'common/state_refs.c',
   'common/shared_cases.c', 'common/tables.c', 'common/text.c', 'common/trace.c', 'common/write.c',
   'dynamic/atomic_loops.c', 'dynamic/determinism.c', 'dynamic/instances.c', 'dynamic/next_state.c',
-  'dynamic/successor.c',
+  'dynamic/meeting.c', 'dynamic/successor.c',
   'dynamic/process.c', 'dynamic/start.c', 'dynamic/step.c',
   'static/event.c', 'static/sync.c',
 )

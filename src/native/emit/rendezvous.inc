@@ -1,6 +1,6 @@
 //@ HANDSHAKES
 
-/* Rendezvous in compiled models (native/emit/rendezvous.inc); follows machine.inc. */
+/* Rendezvous in compiled models (native/emit/rendezvous.inc); follows sequence.inc. */
 
 /* Moves the sender to its target location, and resets its dead variables. */
 static void move_sender(const struct run *run, uint8_t *row) {

@@ -41,20 +41,30 @@ static bool has_fairness(const struct trailfile *trail) {
 }
 
 static bool needs_format_4(const struct trailfile *trail) {
-  return has_fairness(trail) || trail->acceptance || trail->progress;
+  return has_fairness(trail) || trail->acceptance || trail->progress || trail->paths.n > 0;
 }
 
-/* Writes the format, the model and its options. The format is 3 unless the trail needs 4, so
+/* Writes the format, the model and its options. The format is the oldest that can hold the trail, so
  * that earlier releases can read it where possible. Format 3 implies the older rule for merging
  * statements (TS_MERGE_LEGACY), and `is_revised` says that the model would mean something else
  * under it. */
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
   const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
-  fprintf(out, "cairn trail %d\nmodel %016llx ", is_new || needs_format_4(trail) ? 4 : 3,
+  const int format = trail->paths.n > 0 ? 5 : is_new || needs_format_4(trail) ? 4 : 3;
+  fprintf(out, "cairn trail %d\nmodel %016llx ", format,
           (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
   fputc('\n', out);
   write_texts(out, "option ", trail->option, trail->n_options);
+}
+
+static void write_paths(FILE *out, const struct ts_paths *paths) {
+  for (uint32_t i = 0; i < paths->n; i++) {
+    fprintf(out, "path %u", paths->at[i].choice);
+    for (uint32_t k = 0; k < paths->at[i].n; k++)
+      fprintf(out, " %u", paths->action[paths->at[i].first + k]);
+    fputc('\n', out);
+  }
 }
 
 void trailfile_write(FILE *out, const struct trailfile *trail) {
@@ -77,6 +87,7 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
     fputs("general\n", out);
   if (has_fairness(trail))
     fprintf(out, "fairness %s\n", cycle_fairness_name(trail->fairness));
+  write_paths(out, &trail->paths);
   fprintf(out, "initial %u\nevents %u\n", error->trail.initial, error->trail.n_events);
   for (uint32_t i = 0; i < error->trail.n_events; i++)
     fprintf(out, "%u %u\n", error->trail.event[i].action, error->trail.event[i].choice);
@@ -222,12 +233,12 @@ static bool read_head(struct reader *r, struct trailfile *trail) {
   if (!take_word(r, "cairn trail "))
     return damaged(r, "'cairn trail 3'");
   uint32_t at = r->at;
-  trail->merging = take_word(r, "4") ? TS_MERGE_DEFAULT : TS_MERGE_LEGACY;
+  trail->merging = take_word(r, "4") || take_word(r, "5") ? TS_MERGE_DEFAULT : TS_MERGE_LEGACY;
   r->has_claims = trail->merging == TS_MERGE_DEFAULT || take_word(r, "3");
   r->has_options = r->has_claims || take_word(r, "2");
   if ((!r->has_options && !take_word(r, "1")) || r->at != r->end) {
     struct span span = {r->source, at, r->end};
-    diag_error(r->diag, span, "this version reads trails of formats 1 to 4 only");
+    diag_error(r->diag, span, "this version reads trails of formats 1 to 5 only");
     return false;
   }
   trail->format = (uint32_t)(r->source->text[at] - '0');
@@ -327,6 +338,33 @@ static bool read_fairness(struct reader *r, struct trailfile *trail) {
   return finish_line(r) && next_line(r, "'initial'");
 }
 
+/* Format 5 has at least one path, and earlier formats have none. */
+static bool read_paths(struct reader *r, struct trailfile *trail) {
+  struct {
+    struct ts_path *at;
+    uint32_t n, capacity;
+  } paths = {0};
+  struct {
+    uint32_t *at;
+    uint32_t n, capacity;
+  } actions = {0};
+  while (trail->format >= 5 && take_word(r, "path ")) {
+    struct ts_path *path = ARENA_PUSH(r->arena, &paths);
+    *path = (struct ts_path){.first = actions.n};
+    if (!take_number(r, &path->choice))
+      return false;
+    for (; take_word(r, " "); path->n++)
+      if (!take_number(r, ARENA_PUSH(r->arena, &actions)))
+        return false;
+    if (path->n == 0)
+      return damaged(r, "the actions of the path");
+    if (!finish_line(r) || !next_line(r, "'initial'"))
+      return false;
+  }
+  trail->paths = (struct ts_paths){paths.at, actions.at, paths.n};
+  return trail->format < 5 || paths.n > 0 || damaged(r, "'path'");
+}
+
 /* Present only for a lasso. The line after it becomes current. */
 static bool read_cycle(struct reader *r, struct search_trail *trail) {
   if (!r->has_claims || !take_word(r, "cycle "))
@@ -407,7 +445,7 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
       !read_legacy(&r, trail) || !read_merge(&r, trail) ||
       !read_labels(&r, "labels acceptance", &trail->acceptance) ||
       !read_labels(&r, "labels progress", &trail->progress) || !read_claim(&r, trail) ||
-      !read_fairness(&r, trail) || !read_events(&r, &trail->error.trail) ||
+      !read_fairness(&r, trail) || !read_paths(&r, trail) || !read_events(&r, &trail->error.trail) ||
       !read_error(&r, &trail->error))
     return false;
   if (!next_line(&r, "'end'"))

@@ -2,7 +2,7 @@
  *
  * A trail is a small text file with one fact per line, in this order:
  *
- *   cairn trail 4                 format version
+ *   cairn trail 5                 format version
  *   model 1b2c3d4e5f607182 NAME   the model's hash and file name
  *   option define=N=3             one line per option that changes what the model means
  *   invariant EXPR                one line per --invariant
@@ -14,6 +14,8 @@
  *   claim NAME                    the claim that ran with the model, if any
  *   general                       its generalised automaton was used
  *   fairness weak                 or strong, if the search for this cycle assumed it
+ *   path 0 12 14 15               an event named by its steps: its choice among the events
+ *                                 with these steps, and their actions; one line per path
  *   initial 0                     which initial state
  *   events 2                      how many lines follow
  *   12 0                          action and choice of each event
@@ -25,7 +27,8 @@
  * In names and expressions, control bytes and backslashes are written \xHH. The hash covers the
  * text, the options and the invariants, so a trail fits one model only.
  *
- * Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language. It is still written if
+ * Version 5 is written only if there are paths. The model's choice 2 i + 1 then selects path i
+ * (ts/paths.h). Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language. It is still written if
  * neither matters and no fairness was assumed. Versions 1 and 2 can be read; they have no
  * claims or cycles, and 1 has no options.
  */
@@ -35,6 +38,7 @@
 #include "search/search.h"
 
 #include "base/diag.h"
+#include "ts/paths.h"
 
 #define TRAILFILE_MAX_PLACES 255u
 
@@ -53,6 +57,7 @@ struct trailfile {
   enum ts_merging merging;       /* by this rule */
   bool acceptance, progress;     /* labels checked along with the claim, if that matters */
   bool is_revised;           /* for writing: the model means something else under format 3 */
+  struct ts_paths paths; /* n is 0: the choices are those of the model */
   struct search_error error; /* with the trail; its events live in the arena */
 };
 

@@ -18,6 +18,8 @@
 #define FRAME_STACK_BYTES ((uint64_t)1 << 20) /* for states that are not stored */
 #define FRAME_STACK_MIN   64u
 #define FRAME_STACK_MAX   4096u
+#define FRAME_JOINED_MIN 16u /* entries in the table of join.inc */
+#define FRAME_JOINED_MAX 16384u
 
 /* ---- the head ---- */
 
@@ -54,6 +56,16 @@ uint32_t emit_held_rows(const struct emit *e) {
   return rows > FRAME_STACK_MAX ? FRAME_STACK_MAX : (uint32_t)rows;
 }
 
+/* Prints the macros for join.inc. An entry takes at most 32 bytes besides its row. A model that
+ * is only checked joins paths on request. */
+static void print_joins(const struct emit *e, struct text *out) {
+  uint32_t n = FRAME_JOINED_MAX;
+  while (n > FRAME_JOINED_MIN && n * (ts_stride(e->shape) + UINT64_C(32)) > 2 * FRAME_STACK_BYTES)
+    n /= 2;
+  text_printf(out, "#define JOINED %uu\n#define JOINS_NOW %s\n", n,
+              e->model->applied & IR_JOIN ? "1" : "run->out->joins");
+}
+
 /* Prints the macros for machine.inc. LIVE is the number of processes, and FIRST_SLOT is the bit
  * of process 0 in a mask of changed components. PRIORITY is the offset of a frame's priority
  * byte, which follows the tag if there is one. */
@@ -73,6 +85,8 @@ void emit_machine_head(struct emit *e, struct text *out) {
               m->n_slots ? m->slot[0].component : 0);
   if (m->uses_priority)
     text_printf(out, "#define PRIORITY %u\n", m->has_tags);
+  if (e->helpers & EMIT_JOINS)
+    print_joins(e, out);
   print_clear(m, out);
 }
 

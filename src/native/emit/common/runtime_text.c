@@ -35,6 +35,8 @@ static const struct {
     {"BEFORE", EMIT_BEFORE},
     {"CONDITIONS", EMIT_CONDITIONS},
     {"RECEIVER_FAILED", EMIT_RECEIVER_FAILED},
+    {"JOINS", EMIT_JOINS},
+    {"MOVERS", EMIT_MOVERS},
 };
 
 /* True if one of the names on the line is used, or if the line has no names. */

@@ -30,6 +30,7 @@ void emit_instances(struct emit *e) {
     emit_line(e,
               "\nstatic int32_t is_highest(struct run *run, const uint8_t *s, uint32_t self);");
   }
+  e->hands_over = emit_may_hand_over(m);
   emit_starts(e);
   emit_trace(e);
   for (uint32_t p = 0; p < m->n_processes; p++)
@@ -50,6 +51,8 @@ static bool is_watched(const struct ir_model *m) {
 void emit_needed(struct emit *e) {
   if ((e->helpers & EMIT_HANDSHAKES) && is_watched(e->model))
     e->helpers |= EMIT_WATCHED;
+  if ((e->helpers & EMIT_HANDSHAKES) && (e->helpers & EMIT_JOINS))
+    e->helpers |= EMIT_MOVERS;
   emit_next_state_helpers(e);
   emit_frame_functions(e);
   if (e->helpers & EMIT_CHANNELS)

@@ -198,6 +198,21 @@ static void print_all_moves(struct emit *e, bool has_first) {
     emit_line(e, "default:\n    break;\n  }");
 }
 
+/* Prints the space for the states inside an atomic sequence. It is on the stack, so that
+ * threads share nothing. */
+static void print_sequence_space(struct emit *e) {
+  emit_line(e, "struct held held[HELD + 1];");
+  emit_line(e, "uint64_t stack[(HELD + 2) * (STRIDE / 8)];");
+  emit_line(e, "run.held = held;");
+  emit_line(e, "run.stack = (uint8_t *)stack;");
+  emit_line(e, "run.checks = out->trace && out->trace->guide && out->trace->guide->is_alone ? "
+               "CHECK_PATH : 0;");
+  if (e->helpers & EMIT_JOINS) {
+    emit_line(e, "struct joins joins;");
+    emit_line(e, "run.joins = &joins;");
+  }
+}
+
 /* Prints look(), the body of successors(). It reports executability separately, because an
  * endless atomic sequence has no successor. *any is 1 if something was executable, and 2 if
  * only `timeout` made it so. */
@@ -212,12 +227,8 @@ static void print_successors(struct emit *e) {
   emit_line(e, "struct run run;");
   emit_line(e, "uint8_t unasked[STATEMENTS + 1];");
   emit_line(e, "uint32_t n = out->n;");
-  if (e->helpers & EMIT_RUNS) {
-    emit_line(e, "struct held held[HELD + 1];");
-    emit_line(e, "uint64_t stack[(HELD + 2) * (STRIDE / 8)];");
-    emit_line(e, "run.held = held;");
-    emit_line(e, "run.stack = (uint8_t *)stack;");
-  }
+  if (e->helpers & EMIT_RUNS)
+    print_sequence_space(e);
   emit_line(e, "run.edges = out->edge;");
   emit_line(e, "run.rows = out->rows;");
   emit_line(e, "run.stride = out->stride;");

@@ -12,7 +12,7 @@
  * Their parameters are the frame offset, the number of the first action and the process number.
  * These become constants if the template fits only one process slot. Each function has one case
  * per control location and one block per edge, in order. machine.inc has the code that is
- * common to all models, including the exploration of atomic sequences.
+ * common to all models, and sequence.inc the exploration of atomic sequences.
  *
  * `e` is the generator's state: statements are printed to e->out, and expression text is built
  * in e->expr, where `from` marks the start of an expression. An edge is a statement, a
@@ -36,6 +36,7 @@ struct steps { /* the template whose functions are being printed */
   const struct ir_process *process;
   const struct ir_edge **sorted;
   const bool *cycle;
+  const bool *meets; /* see emit_meetings() */
   struct emit_fold *fold; /* for the current function, or NULL */
   bool checks_provided;   /* see struct emit_step */
 };
@@ -210,7 +211,8 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
                           .has_escapes = has_escapes,
                           .is_deterministic = is_deterministic,
                           .checks_provided = f->checks_provided,
-                          .cycle = f->cycle[sorted[k] - p->edge] || mode == EMIT_PASSIVE};
+                          .cycle = f->cycle[sorted[k] - p->edge] || mode == EMIT_PASSIVE,
+ .joins = f->meets != NULL && f->meets[sorted[k]->to]};
     emit_edge_block(e, &s);
   }
   emit_line(e, "break;");
@@ -360,7 +362,7 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end
   close_case(e, f->fold, &head);
 }
 
-/* Prints inner_P(). Its result is the parameter `how` of proceed() in machine.inc: 0 if the
+/* Prints inner_P(). Its result is the parameter `how` of proceed() in sequence.inc: 0 if the
  * d_step ends in a stored state, 1 if an atomic sequence continues, and 2 after a model error,
  * which is in run->fault. */
 static void dstep_function(struct emit *e, struct steps *f) {
@@ -403,6 +405,7 @@ static void dstep_function(struct emit *e, struct steps *f) {
 void emit_steps(struct emit *e, const struct ir_process *p) {
   const struct ir_edge **sorted = ir_edges_in_order(e->arena, p);
   struct steps steps = {.process = p, .sorted = sorted, .cycle = emit_cycles(e, p, sorted)};
+  steps.meets = emit_meetings(e->model, p, e->hands_over);
   bool receives = false;
   for (uint32_t i = 0; i < p->n_edges; i++)
     receives |= may_receive(e, &p->edge[i]);

@@ -17,6 +17,7 @@ struct emit_step { /* the edge being printed */
   bool has_else, has_escapes; /* whether the location has an `else`; an `unless` escape */
   /* The edge may close a cycle of unstored states. */
   bool cycle;
+  bool joins; /* other paths through its sequence may lead to the same state */
   bool is_deterministic; /* D_proctype: no other edge here may be executable too */
   bool checks_provided;  /* `denied` is the model error of the `provided` clause, or TS_NONE */
   uint32_t label;
@@ -28,6 +29,10 @@ struct emit_step { /* the edge being printed */
  * returns a flag for each of process->edge: whether it closes a cycle of such edges. */
 bool emit_is_held(const struct ir_process *, const struct ir_edge *);
 bool *emit_cycles(struct emit *, const struct ir_process *, const struct ir_edge **sorted);
+
+/* meeting.c: a flag for each location: whether paths through a sequence are joined there. NULL
+ * if there is no such location, or the model does not ask for joins. */
+const bool *emit_meetings(const struct ir_model *, const struct ir_process *, bool hands_over);
 
 /* determinism.c: if `is_deterministic` is set, these print the check that no earlier edge was
  * executable. The first goes before a step, and the second after a rendezvous offer. */

@@ -5,7 +5,7 @@
  * one state vector.
  *
  * A *plain* step leads to a stored state. A step that keeps control or enters a d_step is
- * executed on a stack of rows, and machine.inc continues from there.
+ * executed on a stack of rows, and sequence.inc continues from there.
  *
  * `e` is the generator's state, and a fault is a numbered run-time error. In the generated
  * code, `s` is the old state, `row` the successor, `n` the number of successors so far, and
@@ -181,6 +181,12 @@ static void change_held(struct emit *e, const struct emit_context *in,
     emit_line(e, "const uint32_t how = inner_%u(run, row, at, act, self);", s->process->index);
 }
 
+/* What sequence.inc must check in the state after the step: CHECK_CYCLE and CHECK_JOIN. */
+static uint32_t checks_of(struct emit *e, const struct emit_step *s) {
+  e->helpers |= s->joins ? EMIT_JOINS : 0;
+  return (s->cycle ? 1u : 0u) | (s->joins ? 2u : 0u);
+}
+
 /* Prints a step after which the process keeps control. begin() is true if the step opens the
  * sequence, and proceed() explores the rest of it. `fault` is raised if the stack is full. */
 static void held_step(struct emit *e, const struct emit_context *in, const struct emit_step *s,
@@ -194,7 +200,7 @@ static void held_step(struct emit *e, const struct emit_context *in, const struc
   escape_run(&row, s, "n = stop(run, n, ");
   emit_check(e, &row, fault, "run->top >= HELD");
   change_held(e, &row, s, false);
-  emit_line(e, "n = proceed(run, n, self, 1, %u);", s->cycle);
+  emit_line(e, "n = proceed(run, n, self, 1, %u);", checks_of(e, s));
 }
 
 /* Prints a step that enters a d_step. Usually no sequence is open, the event is wanted, and the
@@ -222,7 +228,7 @@ static void dstep(struct emit *e, const struct emit_context *in, const struct em
   emit_line(e, "  n = failed(run, n, act + %uu, run->fault);", s->number);
   emit_line(e, "} else {");
   emit_line(e, "  if (quick) outer = hold(run, act + %uu, row);", s->number);
-  emit_line(e, "  n = proceed(run, n, self, how, %u);", s->cycle);
+  emit_line(e, "  n = proceed(run, n, self, how, %u);", checks_of(e, s));
   emit_line(e, "}");
 }
 

@@ -1,0 +1,164 @@
+/* meeting.c - finds the locations at which two paths through an atomic sequence can meet.
+ *
+ * Only there does the generated code look for a state that it has expanded before (join.inc),
+ * so sequences without a choice do not pay for it. The result decides speed alone: a missing
+ * location means that a state is expanded twice, and a needless one costs a lookup.
+ *
+ * Each option of a choice gets a label, which spreads along the edges that keep control, up to
+ * the next choice. Paths meet where two labels do. The options of a sequence's first statement
+ * are different actions, which are explored separately, so they are no choice in this sense.
+ */
+#include "native/emit/dynamic/step.h"
+
+#include "native/native.h"
+
+enum { MAX_COMPARED = 16 }; /* a location with more edges counts as a choice */
+
+/* ---- choices ---- */
+
+/* The outcomes of comparing a with b for which the comparison holds: bit 0 for less, bit 1 for
+ * equal and bit 2 for greater. 0 for other kinds. */
+static unsigned outcomes_of(enum ir_expr_kind kind) {
+  static const unsigned outcomes[] = {1, 3, 4, 6, 2, 5};
+  return kind >= IR_LT && kind <= IR_NE ? outcomes[kind - IR_LT] : 0;
+}
+
+static bool is_negation(const struct ir_expr *a, const struct ir_expr *b) {
+  return a->kind == IR_NOT && ir_same_sum(a->a, b);
+}
+
+/* True if the two guards (NULL: true) never hold together. */
+static bool are_exclusive(const struct ir_expr *a, const struct ir_expr *b) {
+  if ((a != NULL && a->kind == IR_ELSE) || (b != NULL && b->kind == IR_ELSE))
+    return true;
+  if (a == NULL || b == NULL)
+    return false;
+  if (is_negation(a, b) || is_negation(b, a))
+    return true;
+  if (outcomes_of(a->kind) == 0 || outcomes_of(b->kind) == 0 || !ir_same_sum(a->a, b->a))
+    return false;
+  if (ir_same_sum(a->b, b->b))
+    return (outcomes_of(a->kind) & outcomes_of(b->kind)) == 0;
+  return a->kind == IR_EQ && b->kind == IR_EQ && a->b->kind == IR_CONST &&
+         b->b->kind == IR_CONST;
+}
+
+/* True if two of a location's n edges may be executable in one state. */
+static bool may_branch(const struct ir_edge *const *edge, uint32_t n) {
+  for (uint32_t i = 0; i < n; i++)
+    for (uint32_t k = 0; k < i; k++)
+      if (n > MAX_COMPARED || !are_exclusive(edge[i]->guard, edge[k]->guard))
+        return true;
+  return false;
+}
+
+static bool has_rendezvous(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->n_channels; i++)
+    if (m->channel[i]->capacity == 0)
+      return true;
+  return false;
+}
+
+/* By location: true if an edge leads there without giving up control. */
+static bool *find_held(const struct ir_model *m, const struct ir_process *p) {
+  bool *held = ARENA_ARRAY(m->arena, p->n_locations, bool);
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    held[p->edge[k].to] |= emit_is_held(p, &p->edge[k]);
+  return held;
+}
+
+static bool wants_joins(const struct ir_model *m) {
+  /* Embedded C may have state outside the vector, so equal rows need not be equal states. */
+  return ((m->reductions | m->checked) & IR_JOIN) && m->has_instances && m->embedded == NULL;
+}
+
+bool emit_may_hand_over(const struct ir_model *m) {
+  for (uint32_t i = 0; wants_joins(m) && i < m->n_processes; i++) {
+    const struct ir_process *p = m->process[i];
+    const bool *held = find_held(m, p);
+    for (uint32_t k = 0; k < p->n_edges; k++)
+      if (held[p->edge[k].from] && p->edge[k].operation != NULL &&
+          p->edge[k].operation->is_send)
+        return has_rendezvous(m);
+  }
+  return false;
+}
+
+/* ---- labels ---- */
+
+struct labels {
+  const struct ir_process *p;
+  const struct ir_edge **edge; /* sorted by location */
+  const uint32_t *first;       /* by location: its first edge */
+  bool *is_choice, *meets;     /* by location */
+  uint32_t *label;             /* by location: the first that reached it, or 0 */
+  uint32_t *open, n_open;      /* labelled locations whose edges are still to be followed */
+  bool any;                    /* some location meets */
+};
+
+/* Carries a label along an edge. No state inside a d_step is held, so paths that enter one are
+ * joined when they leave it. */
+static void carry(struct labels *l, const struct ir_edge *edge, uint32_t label) {
+  const uint32_t to = edge->to;
+  if (!emit_is_held(l->p, edge))
+    return;
+  if (l->label[to] == 0) {
+    l->label[to] = label;
+    l->open[l->n_open++] = to;
+  }
+  l->meets[to] |= l->label[to] != label || (l->p->location[to].flags & IR_IN_DSTEP);
+  l->any |= l->meets[to];
+}
+
+/* Labels the options at a location. A rendezvous continues the sequence of its sender, so the
+ * receives at any location are a choice. If a sender can be inside a sequence, its paths may
+ * also meet after a single receive. */
+static void label_options(struct labels *l, uint32_t at, bool rendezvous, bool hands_over) {
+  const uint32_t first = l->first[at], end = l->first[at + 1];
+  uint32_t receives = 0;
+  for (uint32_t k = first; k < end; k++)
+    receives += l->edge[k]->operation != NULL && !l->edge[k]->operation->is_send;
+  for (uint32_t k = first; k < end; k++) {
+    const bool is_receive = l->edge[k]->operation != NULL && !l->edge[k]->operation->is_send;
+    if (l->is_choice[at] || (is_receive && rendezvous && (receives > 1 || hands_over)))
+      carry(l, l->edge[k], k + 1);
+    if (is_receive && hands_over)
+      carry(l, l->edge[k], TS_NONE);
+  }
+}
+
+const bool *emit_meetings(const struct ir_model *m, const struct ir_process *p,
+                          bool hands_over) {
+  if (!wants_joins(m))
+    return NULL;
+  struct labels l = {.p = p,
+                     .edge = ir_edges_in_order(m->arena, p),
+                     .first = ir_edges_first(m->arena, p),
+                     .is_choice = find_held(m, p),
+                     .meets = ARENA_ARRAY(m->arena, p->n_locations, bool),
+                     .label = ARENA_ARRAY(m->arena, p->n_locations, uint32_t),
+                     .open = ARENA_ARRAY(m->arena, p->n_locations, uint32_t)};
+  const bool rendezvous = has_rendezvous(m);
+  for (uint32_t at = 0; at < p->n_locations; at++) {
+    if (p->location[at].flags & IR_IN_DSTEP) {
+      l.is_choice[at] = false;
+      continue;
+    }
+    l.is_choice[at] &= may_branch(l.edge + l.first[at], l.first[at + 1] - l.first[at]);
+    label_options(&l, at, rendezvous, hands_over);
+  }
+  while (l.n_open > 0) {
+    const uint32_t at = l.open[--l.n_open];
+    for (uint32_t k = l.first[at]; !l.is_choice[at] && k < l.first[at + 1]; k++)
+      carry(&l, l.edge[k], l.label[at]);
+  }
+  return l.any ? l.meets : NULL;
+}
+
+bool native_may_join(const struct ir_model *m) {
+  const bool hands_over = emit_may_hand_over(m);
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    if (m->process[i]->n_instances > 0 && emit_meetings(m, m->process[i], hands_over) != NULL)
+      return true;
+  return false;
+}

@@ -1,0 +1,289 @@
+//@ RUNS
+
+/* Atomic sequences and d_steps in compiled models (native/emit/sequence.inc); follows
+ * machine.inc.
+ *
+ * The generated functions report *plain* steps, which lead from one stored state to the next,
+ * by themselves. A step after which the process keeps control leads to an unstored state. That
+ * state is *held* on a stack of rows until all paths from it have been explored. The paths that
+ * begin with one step are the events of that step's action, numbered in the order in which they
+ * reach a stored state.
+ *
+ * The generated functions expand a held state just like a stored one. While a sequence is open
+ * (`inside`), arrives() decides what is reported, and end() then assigns action and choice.
+ *
+ * A sequence may loop. The generator marks the steps that can close a cycle. States after such
+ * steps stay on the stack while their successors are explored (the first 16 on a path, then
+ * those at powers of two), and each new one is compared with them.
+ */
+
+/* Polls periodically during an event of many steps. True if a stop was requested. */
+#define TICK(run) ((++(run)->ticks & 4095) == 0 && ticked(run))
+
+static NOINLINE int32_t ticked(struct run *run) {
+  if (run->out->tick && run->out->tick(run->out->context))
+    run->stopped = run->full = 1;
+  return (int32_t)run->stopped;
+}
+
+/* ---- sequences of steps ---- */
+
+/* Passes a state's changed components and fault on to its successors: the rows from `before` to
+ * n, and the held states from `below` up. */
+static void inherit(struct run *run, uint64_t changed, uint32_t fault, uint32_t below,
+                    uint32_t before, uint32_t n) {
+  uint32_t i;
+  for (i = before; i < n; i++) {
+    run->edges[i].changed |= changed;
+    if (fault != TS_NONE && run->edges[i].kind != TS_MODEL_ERROR) {
+      run->edges[i].kind = TS_ASSERTION;
+      run->edges[i].fault = fault;
+    }
+  }
+  for (i = below; i < run->top; i++) {
+    run->held[i].changed |= changed;
+    if (fault != TS_NONE)
+      run->held[i].fault = fault;
+  }
+}
+
+static int32_t same_rows(const uint8_t *a, const uint8_t *b) {
+  uint32_t i;
+  for (i = 0; i < STRIDE; i += 8)
+    if (*(const uint64_t *)(a + i) != *(const uint64_t *)(b + i))
+      return 0;
+  return 1;
+}
+
+/* True if the held state h, whose row is s, equals an expanded state below it. */
+static int32_t repeats(struct run *run, const struct held *h, const uint8_t *s) {
+  uint32_t i;
+  for (i = 0; &run->held[i] < h; i++)
+    if (run->held[i].expanded && run->held[i].self == h->self && same_rows(STACK(i), s)) {
+//@ MOVERS
+      run->stops_joining |= run->held[i].movers != h->movers;
+//@ RUNS
+      return 1;
+    }
+  return 0;
+}
+
+/* Records that the path to the held state h, whose row is s, has closed a cycle. */
+static void never_ends(struct run *run, const struct held *h, const uint8_t *s) {
+  note_endless(run, s, h->self);
+  if (run->late_fault == TS_NONE) {
+    run->late_fault = h->fault;
+    run->late_step = h->step;
+  }
+}
+
+enum { EXPAND, EXPAND_AND_KEEP, DROP };
+
+/* Decides what becomes of the topmost held state. A prescribed path is finite, so it needs no
+ * test for cycles. If it stops inside the sequence, it stands for one that never ends. */
+static int32_t screen(struct run *run, struct held *h, const uint8_t *s) {
+  if (h->checks & CHECK_PATH) {
+    const struct ts_guide *const guide = run->trace->guide;
+    if (h->step == guide->tip && guide->taken == guide->n)
+      never_ends(run, h, s);
+    return h->step == guide->tip ? EXPAND : DROP;
+  }
+  if ((h->checks & CHECK_CYCLE) && repeats(run, h, s)) {
+    never_ends(run, h, s);
+    return DROP;
+  }
+//@ JOINS
+  if ((h->checks & CHECK_JOIN) && (run->top > 1 || run->n_joined) && joins_earlier(run, h, s))
+    return DROP;
+//@ RUNS
+  if (!(h->checks & CHECK_CYCLE))
+    return EXPAND;
+  h->loops++;
+  return h->loops <= 16 || (h->loops & (h->loops - 1)) == 0 ? EXPAND_AND_KEEP : EXPAND;
+}
+
+/* Opens a sequence with this action, unless one is open. Returns 1 if it did, and the caller
+ * must then call end(). */
+static NOINLINE int32_t begin(struct run *run, uint32_t action) {
+  if (run->inside) {
+    if (run->trace && !run->muted)
+      tell_step(run, action);
+    return 0;
+  }
+  run->inside = 1;
+  run->action = action;
+  run->choice = 0;
+  run->from = action == run->first ? run->first_choice : 0;
+  run->muted = run->full || action < run->first ||
+               (run->skip && ((run->skip[action >> 6] >> (action & 63)) & 1));
+  run->kept_limit = run->limit;
+  run->kept_sieve = run->sieve;
+  run->kept_any = run->any;
+  run->kept_length = run->length;
+  run->kept_timeout = run->timeout;
+  run->limit = run->sieve = 0;
+  run->any = 0;
+  run->top = 0;
+  run->loops = 0;
+//@ JOINS
+  run->n_joined = 0;
+//@ MOVERS
+  run->movers = run->stops_joining = 0;
+//@ RUNS
+  run->late_fault = TS_NONE;
+  run->base = TS_NONE;
+  if (run->trace && !run->muted)
+    tell_step(run, action);
+  return 1;
+}
+
+/* Records that a step is executable. Returns whether its successors are needed. */
+static int32_t passes(struct run *run) {
+  run->any = 1;
+  return !run->muted && !run->full;
+}
+
+/* Ends a path in a state that will be stored. */
+static uint32_t arrive(struct run *run, uint32_t n, const uint8_t *row, uint64_t changed,
+                       uint32_t length, uint32_t fault) {
+  if (!arrives(run, n))
+    return n;
+  COPY(ROW(n), row);
+  CLEAR(ROW(n));
+  ADD_ROW(run->action, changed, length);
+  if (fault != TS_NONE)
+    broke(run, n, fault);
+  return n;
+}
+
+/* Expands the topmost held state, or pops it if it is done. If its process is blocked there,
+ * the sequence loses atomicity and the state becomes a successor. */
+static uint32_t go_on(struct run *run, uint32_t n) {
+  struct held *const h = &run->held[run->top - 1];
+  const uint32_t below = run->top, before = n;
+  uint8_t *const s = STACK(below - 1);
+  int32_t fate = EXPAND;
+  if (h->expanded || (h->checks && (fate = screen(run, h, s)) == DROP)) {
+    run->top--;
+    return n;
+  }
+//@ MOVERS
+  run->movers = h->movers;
+//@ RUNS
+  h->expanded = 1;
+  run->length = h->length;
+  run->base = run->step = h->step;
+  run->loops = h->loops;
+  run->any = 0;
+  n = move(run, s, n, h->self);
+  run->step = h->step;
+  if (run->any)
+    inherit(run, h->changed, h->fault, below, before, n);
+  else
+    n = arrive(run, n, s, h->changed, h->length, h->fault);
+  if (fate == EXPAND) {
+    run->top--;
+    if (run->top >= below) {
+      memmove(s, s + STRIDE, (uint64_t)(run->top + 1 - below) * STRIDE);
+      memmove(h, h + 1, (run->top + 1 - below) * sizeof *h);
+    }
+  }
+  return n;
+}
+
+/* Ends a path in a model error. */
+static NOINLINE uint32_t stop(struct run *run, uint32_t n, uint32_t fault) {
+  return arrives(run, n) ? failed(run, n, run->action, fault) : n;
+}
+
+/* Explores all held states, numbers the events and closes the sequence. A path that never ends
+ * is an event only if an assertion fails on it. That event is the action's last one and has no
+ * successor. The same holds for a receiver whose `provided` clause raises a model error. */
+static NOINLINE uint32_t end(struct run *run, uint32_t n, uint32_t before) {
+  const uint32_t any = run->any;
+  uint32_t i;
+  run->timeout = 0;
+  while (run->top && !run->full && !run->muted && !TICK(run))
+    n = go_on(run, n);
+  if (run->late_fault != TS_NONE) {
+    run->step = run->late_step;
+    if (run->trace && run->trace->guide) { /* it has many paths, and any of them will do */
+      run->trace->guide->tip = run->step;
+      run->trace->guide->taken = run->trace->guide->n;
+    }
+    n = stop(run, n, run->late_fault);
+  }
+  for (i = before; i < n; i++) {
+    run->edges[i].event.action = run->action;
+    run->edges[i].event.choice = run->from + (i - before);
+  }
+  run->inside = 0;
+  run->top = 0;
+  run->limit = run->kept_limit;
+  run->sieve = run->kept_sieve;
+  run->any = any | run->kept_any;
+  run->length = run->kept_length;
+  run->timeout = run->kept_timeout;
+  run->muted = 0;
+  return n;
+}
+
+//@ INNER
+
+/* Reports a model error in a d_step. `quick`: it was executed without opening a sequence. */
+static NOINLINE uint32_t fails(struct run *run, uint32_t n, uint32_t action, int32_t quick,
+                               uint32_t fault) {
+  return quick ? failed(run, n, action, fault) : stop(run, n, fault);
+}
+
+/* Opens a sequence for a d_step that was executed without one, and copies its row there. */
+static NOINLINE int32_t hold(struct run *run, uint32_t action, const uint8_t *row) {
+  const int32_t outer = begin(run, action);
+  run->any = 1;
+  COPY(STACK(run->top), row);
+  return outer;
+}
+
+//@ RUNS
+
+/* Continues after a step whose result is in STACK(run->top). `how` is 0 if the process gives up
+ * control, 1 if it keeps control, and 2 if the step raised a model error. `checks` are
+ * those that the state needs. */
+static NOINLINE uint32_t proceed(struct run *run, uint32_t n, uint32_t self, uint32_t how,
+                                 uint32_t checks) {
+  struct held *const h = &run->held[run->top];
+  if (how == 2)
+    return stop(run, n, run->fault);
+  if (how == 0)
+    return arrive(run, n, STACK(run->top), run->changed, run->grown, run->broken);
+  h->changed = run->changed;
+  h->self = self;
+  h->fault = run->broken;
+  h->length = run->grown;
+  h->step = run->step;
+  h->loops = run->loops;
+  h->expanded = 0;
+  h->checks = checks | run->checks;
+//@ JOINS
+  h->mark = 0;
+//@ MOVERS
+  h->movers = run->movers | (run->channel ? BIT(self) : 0);
+//@ RUNS
+  run->top++;
+  return n;
+}
+
+//@ CYCLES
+
+/* Detects a cycle inside a d_step with Brent's algorithm: the row is compared with a copy that
+ * is renewed at each power of two. Also returns 1 if a stop was requested. */
+static NOINLINE int32_t cycles(struct run *run, const uint8_t *row, uint32_t *count) {
+  uint8_t *const kept = STACK(HELD + 1);
+  if ((*count && same_rows(kept, row)) || TICK(run))
+    return 1;
+  ++*count;
+  if ((*count & (*count - 1)) == 0)
+    COPY(kept, row);
+  return 0;
+}
+//@
