@@ -16,6 +16,7 @@
 /* The work spent on a task so far. Saved in checkpoints (job_file.c). */
 struct job_effort {
   uint64_t first;          /* work of its first search, if that was cut short; else 0 */
+  uint64_t first_states; /* the states of that search, if it ended below its limit; else 0 */
   uint64_t turn;           /* the allowance of its last turn */
   uint64_t probes, probed; /* number of probes, and their total work */
   uint64_t has_cycle;      /* 1: a search that ignored fairness has found a cycle */

@@ -36,6 +36,7 @@ static const struct record_field effort_fields[] = {
     FIELD("first", first, 0),          FIELD("turn", turn, 8),
     FIELD("probes", probes, 16),       FIELD("probed", probed, 24),
     FIELD("has_cycle", has_cycle, 32), FIELD("pause", pause, 40),
+    FIELD("first_states", first_states, RECORD_ADDED),
 };
 #undef FIELD
 

@@ -22,7 +22,13 @@
 enum {
   PROBE_DIVISOR = 10, /* probes get this fraction of a task's work */
   TURN_DIVISOR = 4,   /* a round of turns gets this fraction of the main search's work */
-  TURN_GROWTH = 4     /* minimum ratio between successive allowances of a task */
+  TURN_GROWTH = 4,     /* minimum ratio between successive allowances of a task */
+  /* If the main search joins the paths through atomic sequences, the first one, which follows
+   * them all, also ends at this much work, or steps in long expansions, per state of its limit.
+   */
+  FIRST_WORK = 40,
+  FIRST_STEPS = 80,
+  STEPS_PER_TICK = 4096
 };
 
 /* True if the options let a search be abandoned and begun again. */
@@ -55,7 +61,7 @@ static uint64_t work_to_exceed(uint64_t states, const struct search_stats *stats
 
 /* ---- bounded searches ---- */
 
-/* This and within_work() are pause callbacks: they set *due to the work (events and expansions)
+/* This and the next two are pause callbacks: they set *due to the work (events and expansions)
  * at which to be called next, and return false to abandon the search. */
 static bool within_states(void *job, const struct search_stats *stats, uint64_t work,
                           uint64_t *due) {
@@ -63,6 +69,12 @@ static bool within_states(void *job, const struct search_stats *stats, uint64_t 
     return true;
   *due = work + work_to_exceed(first_states(job), stats);
   return *due > work;
+}
+
+static bool within_states_and_work(void *job, const struct search_stats *stats, uint64_t work,
+                                   uint64_t *due) {
+  return (work < *due || work / FIRST_WORK <= first_states(job)) &&
+         within_states(job, stats, work, due);
 }
 
 static bool within_work(void *allowance, const struct search_stats *stats, uint64_t work,
@@ -74,11 +86,21 @@ static bool within_work(void *allowance, const struct search_stats *stats, uint6
 
 /* Runs the task's first search, up to the number of states that --plan-after gives. */
 void pauses_search_first(struct job *job, uint32_t task) {
-  const struct job_request request = {
-      .task = task, .stage = PLAN_FIRST, .is_tentative = true, .pause = {within_states, job}};
+  struct job_request request = {.task = task,
+                                .stage = PLAN_FIRST,
+                                .is_tentative = true,
+                                .pause = {.call = within_states, .context = job}};
   struct job_effort *effort = &job->task[task].effort;
+  if (job_reduces(job, task) && (job->task[task].reductions.of_model & IR_JOIN) &&
+      native_may_join(job->plan->loaded->model)) {
+    request.pause.call = within_states_and_work;
+    request.pause.ticks = first_states(job) / (STEPS_PER_TICK / FIRST_STEPS) + 1;
+  }
   const uint64_t work = job_search(job, &request);
+  const struct attempt *a = job->task[task].attempt;
   effort->first = effort->turn = job->task[task].is_done ? 0 : work;
+  if (a != NULL && a->result.stats.stored < first_states(job))
+    effort->first_states = a->result.stats.stored;
 }
 
 /* Runs a probe or a turn in a pause, and returns its work. */
@@ -88,7 +110,7 @@ static uint64_t search_inner(struct job *job, uint32_t task, enum plan_stage sta
                                       .stage = stage,
                                       .is_tentative = true,
                                       .seconds = seconds,
-                                      .pause = {within_work, &allowance}};
+                                      .pause = {.call = within_work, .context = &allowance}};
   const uint64_t work = job_search(job, &request);
   job_announce(job);
   budget_trim();
@@ -202,6 +224,6 @@ void pauses_search_main(struct job *job, uint32_t task, double seconds) {
   if (job->deadline > 0 && open > 1 && job->checkpoint->write == NULL)
     pauses.share_ends = now + (job->deadline - now) / open;
   if (pauses_allow_nesting(job) && (open > 1 || stages_may_probe(job->plan)))
-    request.pause = (struct search_pause_options){pause_main, &pauses};
+    request.pause = (struct search_pause_options){.call = pause_main, .context = &pauses};
   job_search(job, &request);
 }

@@ -131,13 +131,13 @@ static void report_plan(struct summary *s, const struct job *job) {
   if (job->is_unreduced)
     add_obstacle(report, list, &no_memory);
   const struct search_result *r = &s->shown->result;
-  const bool had_first =
-      a->stage != PLAN_FIRST && job->task[a->task - plan->task].effort.first > 0;
+  const struct job_effort *effort = &job->task[a->task - plan->task].effort;
+  const bool had_first = a->stage != PLAN_FIRST && effort->first > 0;
   report->obstacle = list;
   report->stage = a->stage;
   report->reductions = reductions_of(a);
   report->order = a->search.order.kind->name;
-  report->first_states = had_first ? small : 0;
+  report->first_states = !had_first ? 0 : effort->first_states > 0 ? effort->first_states : small;
   report->has_trail = attempt_has_trail(s->shown);
   report->is_shortest = report->has_trail && r->error.trail.n_cycle == 0 &&
                         (s->shown->search.order.kind->traits & FRONTIER_SHORTEST) &&

@@ -124,7 +124,7 @@ static void make_run(void *swarm, uint32_t i) {
   struct search_options options = *s->wave->options;
   options.seed += s->wave->first + i;
   options.order.siblings = siblings_of(&options, s->wave->first + i);
-  options.pause = (struct search_pause_options){may_win, m};
+  options.pause = (struct search_pause_options){.call = may_win, .context = m};
   options.progress = show_progress;
   options.stop_compiler = options.stop_compiler == NULL ? NULL : stop_compiler;
   options.visit = m->block == NULL ? NULL : visit;

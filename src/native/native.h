@@ -68,8 +68,8 @@ void native_stats(const struct native *, struct native_stats *);
 bool native_prepare(struct ir_model *, const struct native_options *, struct budget *,
                     struct native_failure *);
 
-/* True if the code of this model, which is laid out and reduced, would join paths through an
- * atomic sequence somewhere. */
+/* True if the code of this model, which is laid out, has a place where paths through an atomic
+ * sequence can be joined. */
 bool native_may_join(const struct ir_model *);
 
 /* Only prints the C text, for `cairn info --code` and tests. Options that do not affect the

@@ -101,6 +101,7 @@ struct worker_clock {
   double checked, next_progress;
   uint64_t work, next, step; /* work done; work at the next poll; work between polls */
   uint64_t due;              /* the work at which the next pause is due */
+  uint64_t ticks; /* within long expansions */
   double next_checkpoint;
   enum search_limit ending; /* ends the search once a checkpoint is written, */
   double ends_by;           /* or at this time, if the order cannot be saved by then */

@@ -153,6 +153,8 @@ bool worker_must_stop(void *worker) {
 int32_t worker_tick(void *worker) {
   struct worker *w = worker;
   worker_check_limits(w);
+  if (++w->clock.ticks == w->search->options->pause.ticks && w->clock.ending == SEARCH_NO_LIMIT)
+    search_limit(w->search, SEARCH_ABANDONED);
   return w->search->stop;
 }
 

@@ -109,6 +109,9 @@ struct search_pause_options {
    * NULL: no pauses. */
   bool (*call)(void *context, const struct search_stats *, uint64_t work, uint64_t *due);
   void *context;
+  /* A search cannot pause within an expansion. It is abandoned once its long expansions have
+   * taken this many ticks (ts_batch.tick) in all. 0: never. */
+  uint64_t ticks;
 };
 
 /* Which infinite runs count as counterexamples. In a weakly fair run, a process that is

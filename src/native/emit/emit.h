@@ -123,6 +123,7 @@ struct emit {
   const struct ir_channel **kind; /* by kind: a representative channel */
   uint32_t n_global_channels, max_fields, max_zeroes;
   bool has_local_channels;
+  bool joins; /* paths through atomic sequences are to be joined */
   bool hands_over; /* see emit_may_hand_over() */
   struct {
     struct ts_print *at;

@@ -30,7 +30,8 @@ void emit_instances(struct emit *e) {
     emit_line(e,
               "\nstatic int32_t is_highest(struct run *run, const uint8_t *s, uint32_t self);");
   }
-  e->hands_over = emit_may_hand_over(m);
+  e->joins = ((m->applied | m->checked) & IR_JOIN) && m->embedded == NULL;
+  e->hands_over = e->joins && emit_may_hand_over(m);
   emit_starts(e);
   emit_trace(e);
   for (uint32_t p = 0; p < m->n_processes; p++)

@@ -67,13 +67,8 @@ static bool *find_held(const struct ir_model *m, const struct ir_process *p) {
   return held;
 }
 
-static bool wants_joins(const struct ir_model *m) {
-  /* Embedded C may have state outside the vector, so equal rows need not be equal states. */
-  return ((m->reductions | m->checked) & IR_JOIN) && m->has_instances && m->embedded == NULL;
-}
-
 bool emit_may_hand_over(const struct ir_model *m) {
-  for (uint32_t i = 0; wants_joins(m) && i < m->n_processes; i++) {
+  for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
     const bool *held = find_held(m, p);
     for (uint32_t k = 0; k < p->n_edges; k++)
@@ -129,8 +124,6 @@ static void label_options(struct labels *l, uint32_t at, bool rendezvous, bool h
 
 const bool *emit_meetings(const struct ir_model *m, const struct ir_process *p,
                           bool hands_over) {
-  if (!wants_joins(m))
-    return NULL;
   struct labels l = {.p = p,
                      .edge = ir_edges_in_order(m->arena, p),
                      .first = ir_edges_first(m->arena, p),
@@ -155,7 +148,10 @@ const bool *emit_meetings(const struct ir_model *m, const struct ir_process *p,
   return l.any ? l.meets : NULL;
 }
 
+/* Embedded C may have state outside the vector, so equal rows need not be equal states. */
 bool native_may_join(const struct ir_model *m) {
+  if (!m->has_instances || m->embedded != NULL)
+    return false;
   const bool hands_over = emit_may_hand_over(m);
   for (uint32_t i = 0; i < m->n_processes; i++)
     if (m->process[i]->n_instances > 0 && emit_meetings(m, m->process[i], hands_over) != NULL)

@@ -405,7 +405,7 @@ static void dstep_function(struct emit *e, struct steps *f) {
 void emit_steps(struct emit *e, const struct ir_process *p) {
   const struct ir_edge **sorted = ir_edges_in_order(e->arena, p);
   struct steps steps = {.process = p, .sorted = sorted, .cycle = emit_cycles(e, p, sorted)};
-  steps.meets = emit_meetings(e->model, p, e->hands_over);
+  steps.meets = e->joins ? emit_meetings(e->model, p, e->hands_over) : NULL;
   bool receives = false;
   for (uint32_t i = 0; i < p->n_edges; i++)
     receives |= may_receive(e, &p->edge[i]);

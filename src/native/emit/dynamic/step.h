@@ -31,7 +31,7 @@ bool emit_is_held(const struct ir_process *, const struct ir_edge *);
 bool *emit_cycles(struct emit *, const struct ir_process *, const struct ir_edge **sorted);
 
 /* meeting.c: a flag for each location: whether paths through a sequence are joined there. NULL
- * if there is no such location, or the model does not ask for joins. */
+ * if there is no such location. */
 const bool *emit_meetings(const struct ir_model *, const struct ir_process *, bool hands_over);
 
 /* determinism.c: if `is_deterministic` is set, these print the check that no earlier edge was
