@@ -40,16 +40,30 @@ static void visit_action(const struct movers *m, uint32_t action, movers_visit *
       visit(context, a->mover[i].component);
 }
 
+/* Enlarges the trace to the words that were produced. False if memory ran out. */
+static bool grow_trace(struct movers *m) {
+  struct ts_trace *t = &m->trace;
+  uint32_t *at = budget_realloc(m->budget, BUDGET_OTHER, t->at, t->capacity * sizeof *at,
+                                t->n * sizeof *at);
+  if (at == NULL)
+    return false;
+  t->at = at;
+  t->capacity = t->n;
+  return true;
+}
+
 /* Fires the event again and follows its steps from the last one back. In the trace, word 2 of a
  * step's record is the position of the previous step's record, and word 3 is its action. */
 static void visit_traced(struct movers *m, const uint8_t *state, uint32_t length,
                          struct ts_event event, movers_visit *visit, void *context) {
   uint8_t *row = m->rows + (size_t)ROWS * ts_stride(m->ts->shape);
   struct ts_edge edge;
-  m->trace.n = 0;
-  m->trace.last = TS_NONE;
-  if (!ts_fire_traced(m->ts, state, length, event, &edge, row, &m->trace))
-    return;
+  do {
+    m->trace.n = 0;
+    m->trace.last = TS_NONE;
+    if (!ts_fire_traced(m->ts, state, length, event, &edge, row, &m->trace))
+      return;
+  } while (m->trace.n > m->trace.capacity && grow_trace(m));
   for (uint32_t at = m->trace.last; at != TS_NONE && at + 3 < m->trace.capacity;
        at = m->trace.at[at + 2])
     visit_action(m, m->trace.at[at + 3], visit, context);
@@ -117,6 +131,6 @@ void movers_close(struct movers *m) {
   if (m == NULL)
     return;
   budget_free(m->budget, BUDGET_OTHER, m->rows, rows_bytes(m->ts));
-  budget_free(m->budget, BUDGET_OTHER, m->trace.at, TRACE_WORDS * sizeof *m->trace.at);
+  budget_free(m->budget, BUDGET_OTHER, m->trace.at, m->trace.capacity * sizeof *m->trace.at);
   budget_free(m->budget, BUDGET_OTHER, m, sizeof *m);
 }

@@ -30,7 +30,7 @@ class Sequences:
     def options(self, depth):
         r = self.r
         guards = r.choice([["", ""], ["", ""], ["", "", ""], ["", f"{self.condition()} -> "],
-                           [f"{self.condition()} -> ", f"{self.condition()} -> ", "else -> "]])
+                           [f"{self.condition()} -> ", f"{self.condition()} -> ", "else -> "]][:5 - depth])
         return " ".join(f":: {guard}{self.statement(depth + 1)}" for guard in guards)
 
     def statement(self, depth):

@@ -63,7 +63,8 @@ enum emit_helper {
   EMIT_CONDITIONS = 1 << 23,     /* a condition may be a model error */
   EMIT_RECEIVER_FAILED = 1 << 24, /* so may the `provided` clause of a receiver */
   EMIT_JOINS = 1 << 25, /* paths through a sequence are joined where they meet */
-  EMIT_MOVERS = 1 << 26 /* and such a path may contain a rendezvous */
+  EMIT_MOVERS = 1 << 26, /* and such a path may contain a rendezvous */
+  EMIT_RELAYS = 1 << 27 /* and its receiver may pass control on */
 };
 
 /* The context in which code is printed. A function that needs a different context for a part of
@@ -351,6 +352,8 @@ void emit_steps(struct emit *, const struct ir_process *);
 
 /* meeting.c: true if an atomic sequence may continue with a rendezvous send. */
 bool emit_may_hand_over(const struct ir_model *);
+/* Likewise, in a process that may keep control after a receive. */
+bool emit_may_relay(const struct ir_model *);
 
 /* start.c: these print the functions that create processes, and the initial state. */
 void emit_starts(struct emit *);

@@ -94,8 +94,11 @@ static NOINLINE int32_t joins_earlier(struct run *run, const struct held *h, con
     below--;
   if ((below == 0 && run->n_joined == 0) || !JOINS_NOW || (run->trace && run->trace->guide))
     return 0;
+//@ RELAYS
+  if (run->stops_joining)
+    return 0;
 //@ MOVERS
-  if (run->stops_joining || h->movers >> 63) /* bit 63 stands for several processes */
+  if (h->movers >> 63) /* bit 63 stands for several processes */
     return 0;
 //@ JOINS
   hash = hash_held(s);
@@ -104,6 +107,10 @@ static NOINLINE int32_t joins_earlier(struct run *run, const struct held *h, con
     const struct held *const waiting = &run->held[t->entry[i - 1].below];
     if (waiting < h && !waiting->expanded && waiting->mark > 0 && waiting->mark <= i)
       never_ends(run, h, s);
+//@ RELAYS
+    if (run->stops_joining)
+      return 0;
+//@ JOINS
     return 1;
   }
   if (below-- == 0)

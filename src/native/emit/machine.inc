@@ -57,8 +57,9 @@ struct run {
   uint32_t n_joined; /* entries of that table */
 //@ MOVERS
   uint64_t movers; /* of the held state being expanded */
-  /* A cycle was cut in which a new process moved. The movers of the events that are found then
-   * depend on the path to a state, and not on the state alone. */
+//@ RELAYS
+  /* A cycle was cut. Control may have passed through further processes on it, so the movers of
+   * the events after a state now depend on the path to it, and not on the state alone. */
   uint32_t stops_joining;
 //@
   struct held *held;

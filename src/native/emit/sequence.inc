@@ -56,21 +56,20 @@ static int32_t same_rows(const uint8_t *a, const uint8_t *b) {
 }
 
 /* True if the held state h, whose row is s, equals an expanded state below it. */
-static int32_t repeats(struct run *run, const struct held *h, const uint8_t *s) {
+static int32_t repeats(const struct run *run, const struct held *h, const uint8_t *s) {
   uint32_t i;
   for (i = 0; &run->held[i] < h; i++)
-    if (run->held[i].expanded && run->held[i].self == h->self && same_rows(STACK(i), s)) {
-//@ MOVERS
-      run->stops_joining |= run->held[i].movers != h->movers;
-//@ RUNS
+    if (run->held[i].expanded && run->held[i].self == h->self && same_rows(STACK(i), s))
       return 1;
-    }
   return 0;
 }
 
 /* Records that the path to the held state h, whose row is s, has closed a cycle. */
 static void never_ends(struct run *run, const struct held *h, const uint8_t *s) {
   note_endless(run, s, h->self);
+//@ RELAYS
+  run->stops_joining = 1;
+//@ RUNS
   if (run->late_fault == TS_NONE) {
     run->late_fault = h->fault;
     run->late_step = h->step;
@@ -128,7 +127,9 @@ static NOINLINE int32_t begin(struct run *run, uint32_t action) {
 //@ JOINS
   run->n_joined = 0;
 //@ MOVERS
-  run->movers = run->stops_joining = 0;
+  run->movers = 0;
+//@ RELAYS
+  run->stops_joining = 0;
 //@ RUNS
   run->late_fault = TS_NONE;
   run->base = TS_NONE;

@@ -37,6 +37,7 @@ static const struct {
     {"RECEIVER_FAILED", EMIT_RECEIVER_FAILED},
     {"JOINS", EMIT_JOINS},
     {"MOVERS", EMIT_MOVERS},
+    {"RELAYS", EMIT_RELAYS},
 };
 
 /* True if one of the names on the line is used, or if the line has no names. */

@@ -53,7 +53,7 @@ void emit_needed(struct emit *e) {
   if ((e->helpers & EMIT_HANDSHAKES) && is_watched(e->model))
     e->helpers |= EMIT_WATCHED;
   if ((e->helpers & EMIT_HANDSHAKES) && (e->helpers & EMIT_JOINS))
-    e->helpers |= EMIT_MOVERS;
+    e->helpers |= EMIT_MOVERS | (emit_may_relay(e->model) ? EMIT_RELAYS : 0u);
   emit_next_state_helpers(e);
   emit_frame_functions(e);
   if (e->helpers & EMIT_CHANNELS)

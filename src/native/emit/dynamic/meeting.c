@@ -67,14 +67,33 @@ static bool *find_held(const struct ir_model *m, const struct ir_process *p) {
   return held;
 }
 
+static bool sends_in_sequence(const struct ir_model *m, const struct ir_process *p) {
+  const bool *held = find_held(m, p);
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    if (held[p->edge[k].from] && p->edge[k].operation != NULL && p->edge[k].operation->is_send)
+      return true;
+  return false;
+}
+
+static bool is_receive(const struct ir_edge *edge) {
+  return edge->operation != NULL && !edge->operation->is_send;
+}
+
 bool emit_may_hand_over(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    if (sends_in_sequence(m, m->process[i]))
+      return has_rendezvous(m);
+  return false;
+}
+
+bool emit_may_relay(const struct ir_model *m) {
   for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
-    const bool *held = find_held(m, p);
+    bool keeps = false;
     for (uint32_t k = 0; k < p->n_edges; k++)
-      if (held[p->edge[k].from] && p->edge[k].operation != NULL &&
-          p->edge[k].operation->is_send)
-        return has_rendezvous(m);
+      keeps |= is_receive(&p->edge[k]) && emit_is_held(p, &p->edge[k]);
+    if (keeps && sends_in_sequence(m, p))
+      return has_rendezvous(m);
   }
   return false;
 }
@@ -112,12 +131,12 @@ static void label_options(struct labels *l, uint32_t at, bool rendezvous, bool h
   const uint32_t first = l->first[at], end = l->first[at + 1];
   uint32_t receives = 0;
   for (uint32_t k = first; k < end; k++)
-    receives += l->edge[k]->operation != NULL && !l->edge[k]->operation->is_send;
+    receives += is_receive(l->edge[k]);
   for (uint32_t k = first; k < end; k++) {
-    const bool is_receive = l->edge[k]->operation != NULL && !l->edge[k]->operation->is_send;
-    if (l->is_choice[at] || (is_receive && rendezvous && (receives > 1 || hands_over)))
+    const bool meets = rendezvous && is_receive(l->edge[k]);
+    if (l->is_choice[at] || (meets && (receives > 1 || hands_over)))
       carry(l, l->edge[k], k + 1);
-    if (is_receive && hands_over)
+    if (meets && hands_over)
       carry(l, l->edge[k], TS_NONE);
   }
 }
