@@ -350,9 +350,9 @@ void emit_observe_message(struct emit *, const struct emit_context *, bool sends
 /* process.c: prints the step functions of a template. */
 void emit_steps(struct emit *, const struct ir_process *);
 
-/* meeting.c: true if an atomic sequence may continue with a rendezvous send. */
+/* meeting.c: true if an atomic sequence may branch and then reach a rendezvous send. */
 bool emit_may_hand_over(const struct ir_model *);
-/* Likewise, in a process that may keep control after a receive. */
+/* True if a process that keeps control after a receive may send within a sequence. */
 bool emit_may_relay(const struct ir_model *);
 
 /* start.c: these print the functions that create processes, and the initial state. */

@@ -184,7 +184,10 @@ static uint32_t go_on(struct run *run, uint32_t n) {
     n = arrive(run, n, s, h->changed, h->length, h->fault);
   if (fate == EXPAND) {
     run->top--;
-    if (run->top >= below) {
+    if (run->top == below) { /* the usual case: one successor takes the state's place */
+      COPY(s, s + STRIDE);
+      *h = h[1];
+    } else if (run->top > below) {
       memmove(s, s + STRIDE, (uint64_t)(run->top + 1 - below) * STRIDE);
       memmove(h, h + 1, (run->top + 1 - below) * sizeof *h);
     }

@@ -12,6 +12,8 @@
 
 #include "native/native.h"
 
+#include <string.h>
+
 enum { MAX_COMPARED = 16 }; /* a location with more edges counts as a choice */
 
 /* ---- choices ---- */
@@ -67,6 +69,17 @@ static bool *find_held(const struct ir_model *m, const struct ir_process *p) {
   return held;
 }
 
+/* By location: true if a sequence may branch there. A d_step never does. */
+static bool *find_choices(const struct ir_model *m, const struct ir_process *p) {
+  const struct ir_edge **edge = ir_edges_in_order(m->arena, p);
+  const uint32_t *first = ir_edges_first(m->arena, p);
+  bool *is_choice = find_held(m, p);
+  for (uint32_t at = 0; at < p->n_locations; at++)
+    is_choice[at] = is_choice[at] && !(p->location[at].flags & IR_IN_DSTEP) &&
+                    may_branch(edge + first[at], first[at + 1] - first[at]);
+  return is_choice;
+}
+
 static bool sends_in_sequence(const struct ir_model *m, const struct ir_process *p) {
   const bool *held = find_held(m, p);
   for (uint32_t k = 0; k < p->n_edges; k++)
@@ -79,13 +92,6 @@ static bool is_receive(const struct ir_edge *edge) {
   return edge->operation != NULL && !edge->operation->is_send;
 }
 
-bool emit_may_hand_over(const struct ir_model *m) {
-  for (uint32_t i = 0; i < m->n_processes; i++)
-    if (sends_in_sequence(m, m->process[i]))
-      return has_rendezvous(m);
-  return false;
-}
-
 bool emit_may_relay(const struct ir_model *m) {
   for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
@@ -96,6 +102,15 @@ bool emit_may_relay(const struct ir_model *m) {
       return has_rendezvous(m);
   }
   return false;
+}
+
+bool emit_may_hand_over(const struct ir_model *m) {
+  for (uint32_t i = 0; has_rendezvous(m) && i < m->n_processes; i++) {
+    const struct ir_process *p = m->process[i];
+    if (sends_in_sequence(m, p) && memchr(find_choices(m, p), true, p->n_locations) != NULL)
+      return true;
+  }
+  return emit_may_relay(m);
 }
 
 /* ---- labels ---- */
@@ -125,7 +140,7 @@ static void carry(struct labels *l, const struct ir_edge *edge, uint32_t label) 
 }
 
 /* Labels the options at a location. A rendezvous continues the sequence of its sender, so the
- * receives at any location are a choice. If a sender can be inside a sequence, its paths may
+ * receives at any location are a choice. If a sender's paths may have branched, they may
  * also meet after a single receive. */
 static void label_options(struct labels *l, uint32_t at, bool rendezvous, bool hands_over) {
   const uint32_t first = l->first[at], end = l->first[at + 1];
@@ -146,19 +161,14 @@ const bool *emit_meetings(const struct ir_model *m, const struct ir_process *p,
   struct labels l = {.p = p,
                      .edge = ir_edges_in_order(m->arena, p),
                      .first = ir_edges_first(m->arena, p),
-                     .is_choice = find_held(m, p),
+                     .is_choice = find_choices(m, p),
                      .meets = ARENA_ARRAY(m->arena, p->n_locations, bool),
                      .label = ARENA_ARRAY(m->arena, p->n_locations, uint32_t),
                      .open = ARENA_ARRAY(m->arena, p->n_locations, uint32_t)};
   const bool rendezvous = has_rendezvous(m);
-  for (uint32_t at = 0; at < p->n_locations; at++) {
-    if (p->location[at].flags & IR_IN_DSTEP) {
-      l.is_choice[at] = false;
-      continue;
-    }
-    l.is_choice[at] &= may_branch(l.edge + l.first[at], l.first[at + 1] - l.first[at]);
-    label_options(&l, at, rendezvous, hands_over);
-  }
+  for (uint32_t at = 0; at < p->n_locations; at++)
+    if (!(p->location[at].flags & IR_IN_DSTEP))
+      label_options(&l, at, rendezvous, hands_over);
   while (l.n_open > 0) {
     const uint32_t at = l.open[--l.n_open];
     for (uint32_t k = l.first[at]; !l.is_choice[at] && k < l.first[at + 1]; k++)
