@@ -34,7 +34,7 @@ struct show {
   struct loaded loaded;
   const struct ts *ts;   /* the model, or `product` */
   struct claim claim;    /* the claim that the trail names */
-  struct ts *guided; /* the model, if the trail names events by their steps; or NULL */
+  struct ts *guided;     /* the model, if the trail names events by their steps; or NULL */
   struct ts *product;    /* of the model and that claim, or NULL */
   struct options merged; /* the user's options, plus those from the file that were not given */
   struct trailfile file;

@@ -19,6 +19,7 @@
 #include "base/clock.h"
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
+#include "ts/product/invariant.h"
 
 /* ---- before the search ---- */
 
@@ -305,6 +306,7 @@ bool attempt_has_trail(const struct attempt *a) {
 void attempt_close(struct attempt *a, struct variants *variants) {
   if (a->has_result)
     search_result_free(&a->result);
+  invariant_view_close(a->riders.view);
   system_close(&a->system);
   replay_close(&a->replay);
   variants_release(variants, a->variant);

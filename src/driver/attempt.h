@@ -9,6 +9,7 @@
 #include "driver/output/rerun.h"
 #include "driver/plan.h"
 #include "driver/replay.h"
+#include "driver/riders.h"
 #include "driver/system.h"
 #include "driver/visitor.h"
 
@@ -39,6 +40,7 @@ struct attempt {
   struct net_survey net;
   struct visitor visitor;
   struct numbered numbered;
+  struct riders riders;
   struct flaws flaws;
   struct outcome_marking marking;
   uint32_t n_merged, n_cleared;

@@ -26,6 +26,7 @@ struct cluster_command {
   struct cluster_identity identity; /* for CLUSTER_COMPARE; the rest is for CLUSTER_PREPARE */
   uint32_t task, stage;
   struct variant_key key;
+  uint64_t riders, watched;     /* as for sharing_attach() */
   double seconds;               /* time left; 0: there is no limit */
   bool is_unreduced, has_cycle; /* as in job.h */
   bool resumes;                 /* the search is the one in the checkpoint */

@@ -11,6 +11,8 @@
  */
 #include "driver/follow.h"
 
+#include "driver/sharing.h"
+
 #include "base/clock.h"
 
 /* Fails with the reason in the job's blank outcome, the one that is reported without a
@@ -50,6 +52,8 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
     cluster_fail(failure, 3, task->failure);
   } else if (a == NULL) {
     fail_as_blank(job, failure);
+  } else if (!sharing_attach(job, a, command->riders, command->watched)) {
+    cluster_fail(failure, 3, LOADED_NO_MEMORY);
   } else {
     const char *why =
         checkpoint_begin(job->checkpoint, a->variant->loaded, a->system.ts->shape, &a->search);

@@ -42,14 +42,24 @@ void job_drop(struct job *job, struct attempt *a) {
 
 void job_drop_inner(struct job *job) {
   job_drop(job, job->inner);
-  job->inner = NULL;
+  job_drop(job, job->set_aside);
+  job->inner = job->set_aside = NULL;
+}
+
+void job_drop_witness(struct job *job, uint32_t task) {
+  struct job_task *t = &job->task[task];
+  if (t->witness != NULL)
+    budget_free(job->plan->loaded->budget, BUDGET_OTHER, t->witness, t->witness_bytes);
+  t->witness = NULL;
 }
 
 void job_close(struct job *job) {
   job_drop_inner(job);
   job_drop(job, job->outer);
-  for (uint32_t i = 0; job->task != NULL && i < job->plan->n_tasks; i++)
+  for (uint32_t i = 0; job->task != NULL && i < job->plan->n_tasks; i++) {
     job_drop(job, job->task[i].attempt);
+    job_drop_witness(job, i);
+  }
   variants_close(&job->variants);
 }
 
@@ -121,4 +131,20 @@ uint32_t job_count_open(const struct job *job) {
 bool job_reduces(const struct job *job, uint32_t task) {
   const struct stages_reductions *r = &job->task[task].reductions;
   return !job->is_unreduced && (r->of_model != 0 || r->kind != NULL);
+}
+
+/* True if the options let a search be abandoned and begun again. */
+bool job_allows_restart(const struct job *job) {
+  const struct option_value *v = job->plan->o->value;
+  return v[OPTION_RUNS].number == 1 && job->plan->methods.pilot.stage == PILOT_NONE &&
+         !v[OPTION_CHECK].given && !v[OPTION_SELF_CHECK].given;
+}
+
+/* Nesting is impossible with methods that take all available memory or share state between
+ * searches. */
+bool job_allows_nesting(const struct job *job) {
+  const struct search_options *search = &job->plan->search;
+  const struct ts *ts = job->plan->loaded->ts;
+  return job_allows_restart(job) && search->forget.kind == NULL && !search->store.kind->sized &&
+         search->order.measure == NULL && ts->memory == NULL && ts->stateful == NULL;
 }

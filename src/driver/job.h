@@ -16,11 +16,14 @@
 /* The work spent on a task so far. Saved in checkpoints (job_file.c). */
 struct job_effort {
   uint64_t first;          /* work of its first search, if that was cut short; else 0 */
-  uint64_t first_states; /* the states of that search, if it ended below its limit; else 0 */
+  uint64_t first_states;   /* the states of that search, if it ended below its limit; else 0 */
   uint64_t turn;           /* the allowance of its last turn */
   uint64_t probes, probed; /* number of probes, and their total work */
   uint64_t has_cycle;      /* 1: a search that ignored fairness has found a cycle */
   uint64_t pause;          /* the work at which its main search pauses next */
+  uint64_t riders;         /* of its latest search that was not in a pause (riders.h) */
+  uint64_t is_alone;       /* 1: it neither rides nor has riders any more */
+  uint64_t is_shared;      /* 1: it was answered as a rider */
 };
 
 struct job_task {
@@ -31,7 +34,9 @@ struct job_task {
   struct stages_reductions reductions; /* of its later stages */
   bool will_cover;                     /* its main search finds every safety error */
   uint32_t partitions;                 /* of its main search; 0: sequential */
-  const char *failure;                 /* why a search could not begin, or NULL */
+  struct sharing_witness *witness;     /* that has yet to be confirmed (sharing.h), or NULL */
+  size_t witness_bytes;
+  const char *failure; /* why a search could not begin, or NULL */
 };
 
 struct job {
@@ -51,6 +56,7 @@ struct job {
   bool is_unmerged, is_unreduced; /* merging is ruled out; the reduced model did not compile */
   struct outcome_totals totals;   /* of the searches that have ended */
   struct attempt *outer, *inner;  /* the running search, and one in its pause; or NULL */
+  struct attempt *set_aside;      /* the inner one, while its riders are answered; or NULL */
   struct attempt *violation;      /* the first that was found, or NULL */
   enum search_limit ended_by;     /* set if the time limit or an interrupt has ended the job */
   struct progress progress;
@@ -82,6 +88,11 @@ uint32_t job_count_open(const struct job *);
 /* True if the task's later stages have reductions that its first one lacks. */
 bool job_reduces(const struct job *, uint32_t task);
 
+/* True if the options let a search be abandoned and begun again. */
+bool job_allows_restart(const struct job *);
+/* True if they also let searches run in the pauses of another. */
+bool job_allows_nesting(const struct job *);
+
 static inline bool job_is_refused(const struct job *job) {
   return job->blank.reason != NULL;
 }
@@ -97,6 +108,7 @@ void job_drop(struct job *, struct attempt *);
 /* Closes the inner attempt, if any. One is left open when an arena runs out of memory in a
  * pause. */
 void job_drop_inner(struct job *);
+void job_drop_witness(struct job *, uint32_t task);
 
 /* job_begin.c */
 

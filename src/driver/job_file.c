@@ -33,10 +33,16 @@ static const struct record_field totals_fields[] = {
 
 #define FIELD(...) RECORD_FIELD(struct job_effort, __VA_ARGS__)
 static const struct record_field effort_fields[] = {
-    FIELD("first", first, 0),          FIELD("turn", turn, 8),
-    FIELD("probes", probes, 16),       FIELD("probed", probed, 24),
-    FIELD("has_cycle", has_cycle, 32), FIELD("pause", pause, 40),
+    FIELD("first", first, 0),
+    FIELD("turn", turn, 8),
+    FIELD("probes", probes, 16),
+    FIELD("probed", probed, 24),
+    FIELD("has_cycle", has_cycle, 32),
+    FIELD("pause", pause, 40),
     FIELD("first_states", first_states, RECORD_ADDED),
+    FIELD("riders", riders, RECORD_ADDED),
+    FIELD("is_alone", is_alone, RECORD_ADDED),
+    FIELD("is_shared", is_shared, RECORD_ADDED),
 };
 #undef FIELD
 

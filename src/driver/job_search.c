@@ -12,6 +12,8 @@
 #include "driver/job.h"
 
 #include "driver/restart.h"
+#include "driver/shared_results.h"
+#include "driver/sharing.h"
 #include "driver/widen.h"
 
 #include "base/clock.h"
@@ -29,13 +31,28 @@ static uint32_t partitions_of(const struct job *job, const struct job_request *r
   return is_main || !job->plan->is_automatic ? job->task[request->task].partitions : 0;
 }
 
+/* The riders of a search (sharing.h). A resumed one keeps those with which it began, since they
+ * decide what it reduces. The probes of the running task share those that it has left. */
+static uint64_t riders_of(struct job *job, const struct job_request *request) {
+  struct job_effort *effort = &job->task[request->task].effort;
+  if (job->outer == NULL && !checkpoint_is_pending(job->checkpoint))
+    effort->riders = sharing_choose(job, request->task, request->stage);
+  if (job->outer == NULL)
+    return effort->riders;
+  return request->stage == PLAN_PROBE && job->outer->task == &job->plan->task[request->task]
+             ? sharing_remaining(job, request->task, effort->riders)
+             : 0;
+}
+
 /* Lets the other ranks compile their variant while this rank compiles its own. */
 static void prepare_ranks(struct job *job, const struct job_request *request,
-                          const struct variant_key *key) {
+                          const struct variant_key *key, uint64_t riders) {
   struct cluster_command command = {.verb = CLUSTER_PREPARE,
                                     .task = request->task,
                                     .stage = request->stage,
                                     .key = *key,
+                                    .riders = riders,
+                                    .watched = sharing_remaining(job, request->task, riders),
                                     .is_unreduced = job->is_unreduced,
                                     .has_cycle = job->task[request->task].effort.has_cycle != 0,
                                     .resumes = checkpoint_is_pending(job->checkpoint),
@@ -43,6 +60,19 @@ static void prepare_ranks(struct job *job, const struct job_request *request,
   command.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
   if (job->plan->ranks != NULL && request->partitions > 0)
     cluster_broadcast(job->plan->ranks, &command);
+}
+
+/* Opens the attempt with its riders, in all ranks. NULL on failure, as for job_begin(). */
+static struct attempt *begin_shared(struct job *job, const struct job_request *request,
+                                    const struct variant_key *key) {
+  const uint64_t riders = riders_of(job, request);
+  prepare_ranks(job, request, key, riders);
+  struct attempt *a = job_begin(job, request, key);
+  if (a == NULL ||
+      sharing_attach(job, a, riders, sharing_remaining(job, request->task, riders)))
+    return a;
+  job_drop(job, a);
+  return job_fail(job, request->task, 3, LOADED_NO_MEMORY);
 }
 
 /* Stops the system's C compiler on the first variant if no remaining main search uses it. */
@@ -136,8 +166,16 @@ static uint64_t conclude(struct job *job, const struct job_request *request,
   const uint64_t work = a->result.work;
   if (a == job->outer && ends_job(request, a->result.ended_by))
     job->ended_by = a->result.ended_by;
-  const bool decides = is_decisive(request, a);
+  bool decides = is_decisive(request, a);
+  if (decides && a->riders.view != NULL && a->result.limit != SEARCH_NO_LIMIT &&
+      a->result.error.kind == SEARCH_NO_ERROR) {
+    /* Each task may be reduced enough on its own to stay within the limit. */
+    sharing_dissolve(job, request->task, a->riders.all);
+    decides = false;
+  }
+  shared_results_copy(job, a, decides);
   job_keep(job, decides ? furthest(job, a) : a, decides);
+  shared_results_confirm(job);
   return work;
 }
 
@@ -152,8 +190,7 @@ uint64_t job_search(struct job *job, const struct job_request *original) {
   for (;;) {
     const struct variant_key key = job_variant_key(job, request->task, request->stage);
     chosen.partitions = partitions_of(job, request);
-    prepare_ranks(job, request, &key);
-    struct attempt *a = job_begin(job, request, &key);
+    struct attempt *a = begin_shared(job, request, &key);
     if (a == NULL)
       return 0;
     if (request->stage == PLAN_MAIN && is_outer)

@@ -13,7 +13,7 @@ struct numbered {
   /* Set by the caller. */
   const struct plan *plan;
   const struct loaded *loaded; /* the variant to which the trails' events refer */
-  struct replay *replay; /* translates the trails of `searched`; NULL: they need none */
+  struct replay *replay;       /* translates the trails of `searched`; NULL: they need none */
   const struct ts *searched;
   const struct rerun *rerun;
   const struct outcome *outcome;

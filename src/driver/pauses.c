@@ -11,18 +11,26 @@
  * Under a time limit, the other tasks also get one timed turn when the main search has used its
  * share.
  *
+ * The tasks that ride on the main search (sharing.h) ride on its probes too, and get no turns.
+ * If their atoms weaken partial order reduction, separate searches may be far smaller. So the
+ * host gets turns alone, and once such a turn has answered it, the riders get theirs.
+ *
  * The job is the whole verification, and a task is open while it needs a search. Work counts
  * transitions and expansions, and a task's effort records the work that its searches have had.
  */
 #include "driver/pauses.h"
 
+#include "driver/shared_results.h"
+#include "driver/sharing.h"
+
+#include "base/bits.h"
 #include "base/clock.h"
 #include "search/frontier/frontier.h"
 
 enum {
   PROBE_DIVISOR = 10, /* probes get this fraction of a task's work */
   TURN_DIVISOR = 4,   /* a round of turns gets this fraction of the main search's work */
-  TURN_GROWTH = 4,     /* minimum ratio between successive allowances of a task */
+  TURN_GROWTH = 4,    /* minimum ratio between successive allowances of a task */
   /* If the main search joins the paths through atomic sequences, the first one, which follows
    * them all, also ends at this much work, or steps in long expansions, per state of its limit.
    */
@@ -30,23 +38,6 @@ enum {
   FIRST_STEPS = 80,
   STEPS_PER_TICK = 4096
 };
-
-/* True if the options let a search be abandoned and begun again. */
-bool pauses_allow_restart(const struct job *job) {
-  const struct option_value *v = job->plan->o->value;
-  return v[OPTION_RUNS].number == 1 && job->plan->methods.pilot.stage == PILOT_NONE &&
-         !v[OPTION_CHECK].given && !v[OPTION_SELF_CHECK].given;
-}
-
-/* Nesting is impossible with methods that take all available memory or share state between
- * searches. */
-bool pauses_allow_nesting(const struct job *job) {
-  const struct search_options *search = &job->plan->search;
-  const struct ts *ts = job->plan->loaded->ts;
-  return pauses_allow_restart(job) && search->forget.kind == NULL &&
-         !search->store.kind->sized && search->order.measure == NULL && ts->memory == NULL &&
-         ts->stateful == NULL;
-}
 
 /* The state limit of a first search, the short plain search with which a task begins. */
 static uint64_t first_states(const struct job *job) {
@@ -101,6 +92,15 @@ void pauses_search_first(struct job *job, uint32_t task) {
   effort->first = effort->turn = job->task[task].is_done ? 0 : work;
   if (a != NULL && a->result.stats.stored < first_states(job))
     effort->first_states = a->result.stats.stored;
+  /* The first search of a rider that was not refuted would have been the same. */
+  const uint64_t riders =
+      job->task[task].is_done ? 0 : sharing_remaining(job, task, effort->riders);
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    if (riders >> i & 1) {
+      struct job_effort *own = &job->task[sharing_task(job, task, i)].effort;
+      own->first = own->turn = work;
+      own->first_states = effort->first_states;
+    }
 }
 
 /* Runs a probe or a turn in a pause, and returns its work. */
@@ -126,9 +126,38 @@ struct pauses {
   bool lacks_memory; /* a pause ran out of memory, so none follow */
 };
 
-static bool gets_turn(const struct pauses *p, uint32_t task) {
+/* The riders that the main search may still answer. */
+static uint64_t riders_left(const struct pauses *p) {
+  return sharing_remaining(p->job, p->task, p->job->task[p->task].effort.riders);
+}
+
+/* True if the riders may have made the main search larger. */
+static bool is_enlarged(const struct pauses *p) {
+  return p->job->outer->riders.view != NULL;
+}
+
+/* The riders that rely on the main search alone. */
+static uint64_t passive_riders(const struct pauses *p) {
+  return is_enlarged(p) && !job_is_open(p->job, p->task) ? 0 : riders_left(p);
+}
+
+/* The main search goes on for its riders, unless it is bound to end at its own task's error. */
+static bool is_needed(const struct pauses *p) {
+  const struct job_task *host = &p->job->task[p->task];
+  return job_is_open(p->job, p->task) ||
+         (riders_left(p) != 0 &&
+          (!host->is_done || host->attempt->result.error.kind == SEARCH_NO_ERROR));
+}
+
+/* True of the other open tasks that need searches of their own. */
+static bool is_waiting(const struct pauses *p, uint32_t task) {
+  const uint32_t n = p->job->plan->n_tasks, i = (task + n - p->task - 1) % n;
   return task != p->task && job_is_open(p->job, task) &&
-         job_stop_reason(p->job) == SEARCH_NO_LIMIT;
+         (i >= SEARCH_MAX_OBSERVED || !(passive_riders(p) >> i & 1));
+}
+
+static bool gets_turn(const struct pauses *p, uint32_t task) {
+  return is_waiting(p, task) && job_stop_reason(p->job) == SEARCH_NO_LIMIT;
 }
 
 /* Runs a probe with what is left of the task's allowance. `effort->first` is the work of its
@@ -143,26 +172,38 @@ static void probe(const struct pauses *p, uint32_t task, uint64_t work) {
   effort->probes++;
 }
 
-/* The open tasks share the probe allowance equally. */
+/* The open tasks share the probe allowance equally. A host gets the shares of its riders. */
 static void probe_all(const struct pauses *p, uint64_t work) {
   const uint32_t open = job_count_open(p->job);
-  for (uint32_t i = 0; i < p->job->plan->n_tasks; i++)
-    if (open > 0 && job_is_open(p->job, i))
-      probe(p, i, work / open);
+  for (uint32_t i = 0; i < p->job->plan->n_tasks && open > 0; i++) {
+    const uint32_t shares = i != p->task
+                                ? is_waiting(p, i)
+                                : job_is_open(p->job, i) + bits_count(passive_riders(p));
+    if (shares > 0)
+      probe(p, i, work / open * shares);
+  }
 }
 
-/* Gives a turn to each other open task whose allowance has grown enough since its last one. */
+static void give_turn(struct job *job, uint32_t task, uint64_t allowance) {
+  struct job_effort *effort = &job->task[task].effort;
+  if (allowance > 0 && allowance / TURN_GROWTH >= effort->turn) {
+    effort->turn = allowance;
+    search_inner(job, task, PLAN_MAIN, allowance, 0);
+  }
+}
+
+/* Gives a turn to each other open task whose allowance has grown enough since its last one.
+ * Separate searches for a host and n riders take at least n + 1 times the work of the host's,
+ * so that need not be tried with more than such a part of the work. */
 static void give_turns(const struct pauses *p, uint64_t work) {
   struct job *job = p->job;
-  const uint32_t open = job_count_open(job);
-  const uint64_t allowance = open < 2 ? 0 : work / TURN_DIVISOR / (open - 1);
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
-    struct job_effort *effort = &job->task[i].effort;
-    if (gets_turn(p, i) && allowance > 0 && allowance / TURN_GROWTH >= effort->turn) {
-      effort->turn = allowance;
-      search_inner(job, i, PLAN_MAIN, allowance, 0);
-    }
-  }
+  const uint64_t all = job->task[p->task].effort.first + work;
+  const uint32_t others = job_count_open(job) - job_is_open(job, p->task);
+  if (is_enlarged(p) && job_is_open(job, p->task) && job_stop_reason(job) == SEARCH_NO_LIMIT)
+    give_turn(job, p->task, all / TURN_DIVISOR / (others + (others == 0)));
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    if (gets_turn(p, i))
+      give_turn(job, i, work / TURN_DIVISOR / others);
 }
 
 /* Gives the timed turns: the other open tasks share the remaining time equally. */
@@ -182,14 +223,16 @@ static void work_in_pause(struct pauses *p, const struct search_stats *stats, ui
   struct job_task *task = &p->job->task[p->task];
   struct job_effort *effort = &task->effort;
   const uint64_t wait = effort->first > 0 ? 0 : work_to_exceed(first_states(p->job), stats);
+  if (shared_results_confirm(p->job))
+    job_announce(p->job);
   if (work >= effort->pause) {
     effort->pause = work + (wait > 0 ? wait : effort->first + work);
     if (wait == 0)
       probe_all(p, work);
-    if (wait == 0 && job_is_open(p->job, p->task))
+    if (wait == 0 && is_needed(p))
       give_turns(p, work);
   }
-  if (p->share_ends > 0 && clock_now() >= p->share_ends && job_is_open(p->job, p->task)) {
+  if (p->share_ends > 0 && clock_now() >= p->share_ends && is_needed(p)) {
     p->share_ends = 0;
     share_time(p);
   }
@@ -211,7 +254,7 @@ static bool pause_main(void *context, const struct search_stats *stats, uint64_t
   arena_guard_fallback(arena, before);
   job_drop_inner(job);
   *due = p->lacks_memory ? UINT64_MAX : job->task[p->task].effort.pause;
-  return job_is_open(job, p->task);
+  return is_needed(p);
 }
 
 /* Runs the task's main search, with pauses if they are possible and useful. `seconds` is its
@@ -220,10 +263,13 @@ void pauses_search_main(struct job *job, uint32_t task, double seconds) {
   struct job_request request = {.task = task, .stage = PLAN_MAIN, .seconds = seconds};
   struct pauses pauses = {.job = job, .task = task};
   const uint32_t open = job_count_open(job);
+  const uint32_t shares = 1 + bits_count(sharing_choose(job, task, PLAN_MAIN));
   const double now = clock_now();
-  if (job->deadline > 0 && open > 1 && job->checkpoint->write == NULL)
-    pauses.share_ends = now + (job->deadline - now) / open;
-  if (pauses_allow_nesting(job) && (open > 1 || stages_may_probe(job->plan)))
+  if (job->deadline > 0 && open > shares && job->checkpoint->write == NULL)
+    pauses.share_ends = now + (job->deadline - now) * shares / open;
+  if (shares > 1 && !checkpoint_is_pending(job->checkpoint))
+    job->task[task].effort.turn = 0; /* its turns alone begin small, since they reduce */
+  if (job_allows_nesting(job) && (open > 1 || stages_may_probe(job->plan)))
     request.pause = (struct search_pause_options){.call = pause_main, .context = &pauses};
   job_search(job, &request);
 }

@@ -4,11 +4,6 @@
 
 #include "driver/job.h"
 
-/* True if a search of this job can be abandoned and repeated with the same result. */
-bool pauses_allow_restart(const struct job *);
-/* True if one search of this job can run during a pause of another. */
-bool pauses_allow_nesting(const struct job *);
-
 /* Searches up to the number of states that --plan-after gives. */
 void pauses_search_first(struct job *, uint32_t task);
 /* Searches until the task is done or a limit is reached; `seconds` as in struct job_request. */

@@ -111,8 +111,8 @@ static bool add_path(struct replay *r, const struct inside *in) {
   return true;
 }
 
-/* Copies the searched trail, and repeats its cycle if the copy is longer. An event of several steps
- * gets the choice that selects its path; all others have choice 0 in the model. */
+/* Copies the searched trail, and repeats its cycle if the copy is longer. An event of several
+ * steps gets the choice that selects its path; all others have choice 0 in the model. */
 static enum replay_status read_paths(struct pass *p, struct inside *in,
                                      const struct search_trail *found) {
   struct replay *r = p->r;

@@ -13,6 +13,7 @@
 #include "driver/job_file.h"
 #include "driver/pauses.h"
 #include "driver/resume.h"
+#include "driver/sharing.h"
 #include "driver/threads.h"
 
 #include "base/clock.h"
@@ -37,7 +38,7 @@ static bool needs_first(const struct job *job, uint32_t task) {
 /* Gives each task that needs one its short first search. effort.first is nonzero if that has
  * already run and was cut short. */
 static void search_first(struct job *job) {
-  for (uint32_t i = 0; i < job->plan->n_tasks && pauses_allow_restart(job); i++) {
+  for (uint32_t i = 0; i < job->plan->n_tasks && job_allows_restart(job); i++) {
     if (!is_pending(job, i) || job->task[i].effort.first > 0 || !needs_first(job, i))
       continue;
     if (clock_now() - job->began >= WAIT_SECONDS)
@@ -70,15 +71,20 @@ static double share_of(const struct job *job, uint32_t task) {
   uint32_t waiting = 0;
   for (uint32_t i = task; i < job->plan->n_tasks; i++)
     waiting += is_pending(job, i);
-  if (job->deadline == 0 || waiting < 2 || pauses_allow_nesting(job) ||
+  if (job->deadline == 0 || waiting < 2 || job_allows_nesting(job) ||
       job->checkpoint->write != NULL)
     return 0;
   const double left = job->deadline - clock_now();
   return left > 0 ? left / waiting : 0;
 }
 
-/* A task that used up its share is restarted if more time than that is left. */
+/* An implied safety task is the last, but comes first if formulas can ride on its search. A
+ * task that used up its share is restarted if more time than that is left. */
 static void search_all_main(struct job *job) {
+  const uint32_t last = job->plan->n_tasks - 1;
+  if (job->plan->task[last].is_implied && is_pending(job, last) &&
+      sharing_choose(job, last, PLAN_MAIN) != 0)
+    search_main(job, last, 0);
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (is_pending(job, i))
       search_main(job, i, share_of(job, i));

@@ -63,6 +63,7 @@ static void answer_all(struct summary *s, struct job *job) {
     if (!task->is_done)
       attempt_judge(a);
     *answer = judge_task(plan->loaded, a->task, &a->outcome);
+    answer->is_shared = task->effort.is_shared != 0;
     answer->stage = plan->is_automatic ? plan_stage_name(a->stage, reductions_of(a)) : NULL;
   }
 }
@@ -118,6 +119,7 @@ static void report_plan(struct summary *s, const struct job *job) {
     const struct job_task *task = &job->task[i];
     const struct attempt *b = task->attempt;
     report->probes += task->effort.probes;
+    report->n_shared += task->effort.is_shared != 0;
     if (b == NULL ||
         (task->effort.first == 0 && b->stage != PLAN_PROBE && b->result.stats.stored <= small))
       continue;
@@ -137,7 +139,9 @@ static void report_plan(struct summary *s, const struct job *job) {
   report->stage = a->stage;
   report->reductions = reductions_of(a);
   report->order = a->search.order.kind->name;
-  report->first_states = !had_first ? 0 : effort->first_states > 0 ? effort->first_states : small;
+  report->first_states = !had_first                 ? 0
+                         : effort->first_states > 0 ? effort->first_states
+                                                    : small;
   report->has_trail = attempt_has_trail(s->shown);
   report->is_shortest = report->has_trail && r->error.trail.n_cycle == 0 &&
                         (s->shown->search.order.kind->traits & FRONTIER_SHORTEST) &&

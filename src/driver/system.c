@@ -7,7 +7,8 @@
  * In struct system, `base` is the model or product and `ts` is what is searched. The decorators
  * are `checker`, which tests what the compiled model declares about itself; `diamond`, which
  * tests that independent actions commute; and `facts`, which tests the assumptions of statement
- * merging and dead variable reduction. `joins` tests the joining of paths through atomic sequences, and `por` the sets of partial order reduction.
+ * merging and dead variable reduction. `joins` tests the joining of paths through atomic
+ * sequences, and `por` the sets of partial order reduction.
  */
 #include "driver/system.h"
 

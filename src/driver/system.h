@@ -15,8 +15,8 @@ struct system {
   struct ts *checker;    /* NULL without --self-check */
   struct ts *diamond;    /* NULL without --check independence */
   struct ts *facts;      /* NULL without --check merge or dead */
-  struct ts *joins; /* NULL without --check join */
-  struct ts *guided; /* the model inside the base, if a trail names paths; or NULL */
+  struct ts *joins;      /* NULL without --check join */
+  struct ts *guided;     /* the model inside the base, if a trail names paths; or NULL */
   struct por_check *por; /* NULL without --check por */
 };
 

@@ -70,6 +70,7 @@ struct outcome_claim {
   bool is_undecided; /* the search ended at an error of the system, not of the claim */
   bool covers;       /* if complete, the search finds every safety error of the system */
   bool is_implied;   /* a safety search added for the claims' sake; it ignores deadlocks */
+  bool is_shared;    /* the search for another property answered it */
   bool has_trail;
   uint32_t length, n_cycle; /* events in the trail and in its cycle */
   uint64_t stored, events, deadlocks;
@@ -116,7 +117,7 @@ struct outcome {
   const char *strategy;          /* the replacement strategy in use, or NULL */
   /* the system to replay the counterexample on; NULL if there is none */
   const struct ts *replayed;
-  struct ts_paths paths; /* to which its events refer; n is 0: none */
+  struct ts_paths paths;                 /* to which its events refer; n is 0: none */
   struct budget *budget;                 /* for the replay */
   const struct diag *diag;               /* diagnostics about the model, or NULL */
   const struct why *why;                 /* explanation of the counterexample, or NULL */

@@ -90,6 +90,9 @@ struct search {
   struct search_found found;          /* locates result->error */
   struct ts_event *kept_trail;        /* of an error that an earlier one may still replace */
   struct ts_trail_requests *requests; /* for trails, by the model's code; or NULL */
+  uint64_t watched; /* the observer's conditions that have not been false yet */
+  /* In a partition: by condition, the first state in which it was false. Otherwise NULL. */
+  struct search_found *witness;
 
   struct worker *worker;
   double began, before; /* before: seconds spent before the checkpoint, minus pauses */
@@ -101,7 +104,7 @@ struct worker_clock {
   double checked, next_progress;
   uint64_t work, next, step; /* work done; work at the next poll; work between polls */
   uint64_t due;              /* the work at which the next pause is due */
-  uint64_t ticks; /* within long expansions */
+  uint64_t ticks;            /* within long expansions */
   double next_checkpoint;
   enum search_limit ending; /* ends the search once a checkpoint is written, */
   double ends_by;           /* or at this time, if the order cannot be saved by then */
@@ -322,6 +325,8 @@ static inline bool search_is_decided(const struct search *s) {
 /* Counts an error, and stops the search at max_errors. False if that limit was reached
  * before. */
 bool worker_count_error(struct worker *);
+/* Tests the observer's conditions in the new states among rows [from, to). */
+void worker_observe(struct worker *, const struct rows *, uint32_t from, uint32_t to);
 /* Pass the trail of the error just counted to trails.write, if the options ask for that. */
 void search_emit_error(struct search *, const struct search_error *,
                        const struct search_found *);

@@ -179,6 +179,24 @@ struct search_trail_options {
   bool of_errors; /* numbers then begin at 1, and otherwise at 0 */
 };
 
+#define SEARCH_MAX_OBSERVED 64u
+
+struct search_trail;
+
+/* Conditions that are tested in each new state. One that is false is no error and does not
+ * affect the search; it is reported once, and is not tested any more. */
+struct search_observer {
+  uint64_t watched; /* a bit for each condition */
+  /* Those of the conditions that are false in a state. Called by several threads at once. */
+  uint64_t (*test)(const void *context, uint64_t conditions, const uint8_t *state,
+                   uint32_t length);
+  /* Receives the path to such a state, whose `initial` is TS_NONE if it could not be made, and
+   * the statistics so far. Called in the caller's thread, and before the next checkpoint. */
+  void (*report)(void *context, uint32_t condition, const struct search_trail *,
+                 const struct search_stats *);
+  void *context;
+};
+
 struct search_options {
   const struct engine *engine; /* NULL: engine_explore, for safety properties */
   enum search_fairness fairness;
@@ -199,7 +217,8 @@ struct search_options {
   struct curve *growth; /* records the store's growth, for an estimate; or NULL */
   struct search_checkpoint_options checkpoint;
   struct search_pause_options pause;
-  const struct watch *watch; /* an observer (watch.h), or NULL */
+  const struct search_observer *observer; /* or NULL */
+  const struct watch *watch;              /* an observer (watch.h), or NULL */
   /* Called about ten times per second with the statistics so far; may be NULL. False stops the
    * search (SEARCH_INTERRUPTED). */
   bool (*progress)(void *context, const struct search_stats *);

@@ -247,6 +247,7 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
                        .result = result,
                        .store_kind = options->store.kind,
                        .worker = w,
+                       .watched = options->observer == NULL ? 0 : options->observer->watched,
                        .requests = options->trails.write == NULL ? NULL : ts_trail_requests(ts),
                        .began = clock_now()};
   *w = (struct worker){.search = s,
@@ -255,6 +256,47 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
   w->stats.forgetting.is_used = options->forget.kind != NULL;
   parents_init(&s->parents, budget);
   worker_begin_clock(w);
+}
+
+/* Only the parts that a replay needs are opened. */
+bool search_adopt_trail(const struct ts *ts, const struct search_options *options,
+                        struct search_result *result) {
+  struct search s;
+  struct worker w;
+  struct search_result unused;
+  search_begin(&s, &w, ts, options, result->budget, &unused);
+  s.result = result;
+  w.stats.stored = result->stats.stored; /* which decides how far shortening explores */
+  s.hash = hash_open(s.shape, options->seed, s.budget);
+  const bool is_open = s.hash != NULL && worker_open_walk(&w);
+  if (is_open)
+    search_confirm_trail(&s);
+  if (is_open && options->shortens && result->internal_error == NULL) {
+    search_shorten_trail(&s);
+    search_confirm_trail(&s);
+  }
+  search_close_parts(&s);
+  return is_open && result->internal_error == NULL;
+}
+
+static void *duplicate(struct budget *budget, const void *from, size_t bytes, bool *fine) {
+  void *to = from == NULL ? NULL : budget_alloc(budget, BUDGET_OTHER, bytes);
+  *fine &= from == NULL || to != NULL;
+  return to == NULL ? NULL : memcpy(to, from, bytes);
+}
+
+bool search_result_copy(struct search_result *to, const struct search_result *from) {
+  bool fine = true;
+  assert(from->error.trail.event == NULL);
+  *to = *from;
+  to->stats.level.width = NULL;
+  to->stats.level.known = false;
+  to->level_bytes = 0;
+  to->truncated = duplicate(to->budget, from->truncated, from->truncated_bytes, &fine);
+  to->truncated_bytes = to->truncated == NULL ? 0 : from->truncated_bytes;
+  to->reached = duplicate(to->budget, from->reached, from->n_statements, &fine);
+  to->endless = duplicate(to->budget, from->endless, from->n_statements, &fine);
+  return fine;
 }
 
 /* Frees only the sizes of the breadth-first levels. */

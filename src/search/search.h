@@ -152,6 +152,13 @@ void search_run(const struct ts *, const struct search_options *, struct budget 
 /* As search_run(), but does not estimate the sizes of other stores after memory has run out. */
 void search_run_once(const struct ts *, const struct search_options *, struct budget *,
                      struct search_result *);
+/* Replays the counterexample without a cycle that the caller has put into a result, and
+ * shortens it if the options say so. False if it does not replay, or memory ran out. */
+bool search_adopt_trail(const struct ts *, const struct search_options *,
+                        struct search_result *);
+/* Copies a result that has no counterexample, without the widths of the levels. False if memory
+ * ran out; the copy must be freed in any case. */
+bool search_result_copy(struct search_result *to, const struct search_result *from);
 /* Frees the widths of the levels, which can be as large as the store was. */
 void search_result_trim(struct search_result *);
 void search_result_free(struct search_result *);

@@ -342,6 +342,8 @@ static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from
   stats->events += root ? 0 : n;
   if (s->shape->n_properties > 0)
     check_states(w, range, from, to);
+  if (s->watched != 0)
+    worker_observe(w, rows, from, to);
   if (w->reducer.uses_por && w->reducer.cost_model.n_notes > 0)
     worker_note_reached(w, rows, from, to);
   return w->watches.events & WATCH_ANSWERED ? notify_watches(w, range, from, to) : to;

@@ -93,9 +93,9 @@ struct ts_guide {
 
 struct ts_trace {
   uint32_t *at;
-  uint32_t n;        /* words produced; those beyond the capacity are not written */
-  uint32_t capacity; /* words that `at` can hold */
-  uint32_t last;     /* record of the last step of the event that was returned */
+  uint32_t n;             /* words produced; those beyond the capacity are not written */
+  uint32_t capacity;      /* words that `at` can hold */
+  uint32_t last;          /* record of the last step of the event that was returned */
   struct ts_guide *guide; /* or NULL */
 };
 

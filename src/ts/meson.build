@@ -6,6 +6,6 @@ ts_lib = static_library('ts', files(
   'check/join_check.c', 'check/reduced_graph.c', 'check/removal.c',
   'describe/explain.c', 'describe/wording.c',
   'product/claim_sccs.c', 'product/claim_steps.c', 'product/control.c', 'product/cycle_proviso.c',
-  'product/open.c',
+  'product/invariant.c', 'product/open.c',
   'product/product.c', 'product/shape.c',
 ), include_directories: include, dependencies: external, override_options: hot)

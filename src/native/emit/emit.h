@@ -57,14 +57,14 @@ enum emit_helper {
   EMIT_CHANNEL_AT = 1 << 17, /* the table of their offsets */
   EMIT_CHANNEL_OF = 1 << 18, /* the table of their components */
   EMIT_CHANNEL_KIND = 1 << 19,
-  EMIT_PIECES = 1 << 20,         /* embedded C */
-  EMIT_ZEROES = 1 << 21,         /* rendezvous sends reset dead variables */
-  EMIT_BEFORE = 1 << 22,         /* predecessors */
-  EMIT_CONDITIONS = 1 << 23,     /* a condition may be a model error */
+  EMIT_PIECES = 1 << 20,          /* embedded C */
+  EMIT_ZEROES = 1 << 21,          /* rendezvous sends reset dead variables */
+  EMIT_BEFORE = 1 << 22,          /* predecessors */
+  EMIT_CONDITIONS = 1 << 23,      /* a condition may be a model error */
   EMIT_RECEIVER_FAILED = 1 << 24, /* so may the `provided` clause of a receiver */
-  EMIT_JOINS = 1 << 25, /* paths through a sequence are joined where they meet */
-  EMIT_MOVERS = 1 << 26, /* and such a path may contain a rendezvous */
-  EMIT_RELAYS = 1 << 27 /* and its receiver may pass control on */
+  EMIT_JOINS = 1 << 25,           /* paths through a sequence are joined where they meet */
+  EMIT_MOVERS = 1 << 26,          /* and such a path may contain a rendezvous */
+  EMIT_RELAYS = 1 << 27           /* and its receiver may pass control on */
 };
 
 /* The context in which code is printed. A function that needs a different context for a part of
@@ -124,7 +124,7 @@ struct emit {
   const struct ir_channel **kind; /* by kind: a representative channel */
   uint32_t n_global_channels, max_fields, max_zeroes;
   bool has_local_channels;
-  bool joins; /* paths through atomic sequences are to be joined */
+  bool joins;      /* paths through atomic sequences are to be joined */
   bool hands_over; /* see emit_may_hand_over() */
   struct {
     struct ts_print *at;

@@ -61,6 +61,8 @@ void plan_report_print(const struct plan_report *p, FILE *out) {
             number_plural(p->first_states));
   if (p->probes > 0 && p->stage != PLAN_PROBE)
     fprintf(out, ", with %s probe%s", number_grouped(p->probes).at, number_plural(p->probes));
+  if (p->n_shared > 0)
+    fprintf(out, "; %u claim%s shared a search", p->n_shared, number_plural(p->n_shared));
   for (uint32_t i = 0; i < p->n_obstacles; i++)
     print_obstacle(&p->obstacle[i], out);
   if (p->has_trail && !p->is_shortest && (p->stage == PLAN_PROBE || p->reductions != 0))

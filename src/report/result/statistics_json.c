@@ -79,6 +79,7 @@ static void write_claims(struct json *json, const struct outcome *run) {
     json_unsigned(json, "events", c->events);
     json_real(json, "seconds", c->seconds);
     json_string(json, "stage", c->stage);
+    json_bool(json, "shared", c->is_shared);
     json_string(json, "trail", c->trail_file);
     json_close_object(json);
   }

@@ -44,15 +44,14 @@ static bool needs_format_4(const struct trailfile *trail) {
   return has_fairness(trail) || trail->acceptance || trail->progress || trail->paths.n > 0;
 }
 
-/* Writes the format, the model and its options. The format is the oldest that can hold the trail, so
- * that earlier releases can read it where possible. Format 3 implies the older rule for merging
- * statements (TS_MERGE_LEGACY), and `is_revised` says that the model would mean something else
- * under it. */
+/* Writes the format, the model and its options. The format is the oldest that can hold the
+ * trail, so that earlier releases can read it where possible. Format 3 implies the older rule
+ * for merging statements (TS_MERGE_LEGACY), and `is_revised` says that the model would mean
+ * something else under it. */
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
   const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
   const int format = trail->paths.n > 0 ? 5 : is_new || needs_format_4(trail) ? 4 : 3;
-  fprintf(out, "cairn trail %d\nmodel %016llx ", format,
-          (unsigned long long)trail->model_hash);
+  fprintf(out, "cairn trail %d\nmodel %016llx ", format, (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
   fputc('\n', out);
   write_texts(out, "option ", trail->option, trail->n_options);
@@ -445,8 +444,8 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
       !read_legacy(&r, trail) || !read_merge(&r, trail) ||
       !read_labels(&r, "labels acceptance", &trail->acceptance) ||
       !read_labels(&r, "labels progress", &trail->progress) || !read_claim(&r, trail) ||
-      !read_fairness(&r, trail) || !read_paths(&r, trail) || !read_events(&r, &trail->error.trail) ||
-      !read_error(&r, &trail->error))
+      !read_fairness(&r, trail) || !read_paths(&r, trail) ||
+      !read_events(&r, &trail->error.trail) || !read_error(&r, &trail->error))
     return false;
   if (!next_line(&r, "'end'"))
     return false;

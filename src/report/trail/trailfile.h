@@ -28,9 +28,9 @@
  * text, the options and the invariants, so a trail fits one model only.
  *
  * Version 5 is written only if there are paths. The model's choice 2 i + 1 then selects path i
- * (ts/paths.h). Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language. It is still written if
- * neither matters and no fairness was assumed. Versions 1 and 2 can be read; they have no
- * claims or cycles, and 1 has no options.
+ * (ts/paths.h). Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language. It is
+ * still written if neither matters and no fairness was assumed. Versions 1 and 2 can be read;
+ * they have no claims or cycles, and 1 has no options.
  */
 #ifndef CAIRN_REPORT_TRAILFILE_H
 #define CAIRN_REPORT_TRAILFILE_H
@@ -57,7 +57,7 @@ struct trailfile {
   enum ts_merging merging;       /* by this rule */
   bool acceptance, progress;     /* labels checked along with the claim, if that matters */
   bool is_revised;           /* for writing: the model means something else under format 3 */
-  struct ts_paths paths; /* n is 0: the choices are those of the model */
+  struct ts_paths paths;     /* n is 0: the choices are those of the model */
   struct search_error error; /* with the trail; its events live in the arena */
 };
 

@@ -3,9 +3,9 @@
  * A trail is made at once, because the stack and the tree soon lose the path. Following parent
  * links fires events again, so the model's C memory is restored afterwards.
  *
- * This serves searches that continue after an error, like pan -c0 -e. The path to an error
- * comes from the depth-first stack, from the tree of the open states and their ancestors, or
- * from links to each state's parent.
+ * This serves searches that continue after an error, like pan -c0 -e, and those with an
+ * observer (options.h). The path to an error comes from the depth-first stack, from the tree of
+ * the open states and their ancestors, or from links to each state's parent.
  *
  * An event is one transition. struct search_found locates an error: the number of the last
  * state before it, and the event fired there, if any. Embedded C code can also request a trail
@@ -69,6 +69,41 @@ void search_emit_error(struct search *s, const struct search_error *error,
 void search_emit_lasso(struct search *s, const struct search_error *error) {
   if (s->options->trails.of_errors)
     s->options->trails.write(s->options->trails.context, s->result->next_trail++, error);
+}
+
+/* Reports the observer's conditions that are false in the state that `found` locates. A
+ * partition only notes the state, since its path leads through other partitions. */
+static void report_observed(struct search *s, uint64_t failed,
+                            const struct search_found *found) {
+  const struct search_observer *observer = s->options->observer;
+  struct search_trail trail = {.initial = TS_NONE};
+  size_t bytes = 0;
+  struct ts_event *event = s->witness != NULL ? NULL : make_trail(s, found, &trail, &bytes);
+  if (s->witness == NULL)
+    search_report(s);
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    if ((failed >> i & 1) && s->witness != NULL)
+      s->witness[i] = *found;
+    else if (failed >> i & 1)
+      observer->report(observer->context, i, &trail, &s->result->stats);
+  if (event != NULL)
+    budget_free(s->budget, BUDGET_OTHER, event, bytes);
+}
+
+void worker_observe(struct worker *w, const struct rows *rows, uint32_t from, uint32_t to) {
+  struct search *s = w->search;
+  const struct search_observer *observer = s->options->observer;
+  for (uint32_t i = from; i < to && s->watched != 0; i++) {
+    const struct ts_edge *edge = &rows->batch.edge[i];
+    if (rows->answer[i] != STORE_NEW)
+      continue;
+    const uint8_t *row = rows->batch.rows + i * rows->batch.stride;
+    const uint64_t failed = observer->test(observer->context, s->watched, row, edge->length);
+    s->watched &= ~failed;
+    if (failed != 0)
+      report_observed(s, failed,
+                      &(struct search_found){.number = rows->pred[i], .event = edge->event});
+  }
 }
 
 /* Discards requests that the model's code made while events were fired for another purpose. */

@@ -259,6 +259,8 @@ static void make_round(struct team *t, bool begins_level) {
              smaller(work, t->transport.n * t->at.box_bytes / 32 * t->transport.n));
   if (begins_level)
     t->level_end[t->n_ends++] = sum->level_end;
+  if (sum->refuted != 0)
+    trace_witnesses(t);
   team_save_if_due(t);
 }
 

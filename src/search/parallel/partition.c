@@ -200,6 +200,7 @@ static bool open_search(struct partition *p) {
   const struct search_options *whole = t->whole.options;
   struct worker *w = &p->worker;
   p->search.is_partition = true;
+  p->search.witness = p->witness;
   p->search.began = t->whole.began;
   w->clock.overdue_at = t->worker.clock.overdue_at;
   w->overrides = (struct worker_overrides){.owns = owns,

@@ -36,6 +36,7 @@ static void describe(struct partition *p) {
   s->busy = p->at.is_partial + (p->at.tail - p->at.head) + p->fired.batch.n;
   s->rows = p->at.rows;
   s->error = p->result.error.kind == SEARCH_NO_ERROR ? 0 : 1 + p->search.found.length;
+  s->refuted = p->team->whole.watched & ~p->search.watched;
   s->limit = (uint8_t)p->result.limit;
   s->ended_by = (uint8_t)p->result.ended_by;
   s->limit_fault = p->result.limit_fault;
@@ -91,6 +92,7 @@ static void add(struct status *sum, const struct status *s) {
   if (s->error != 0 && (sum->error == 0 || s->error < sum->error))
     sum->error = s->error;
   sum->ending = sum->ending != SEARCH_NO_LIMIT ? sum->ending : s->ending;
+  sum->refuted |= s->refuted;
   sum->flags |= s->flags;
   sum->stopped |= s->stopped;
   if (s->n_migrations > sum->n_migrations) {

@@ -38,13 +38,14 @@ struct status {
   uint64_t nodes, unrefs; /* state caching: nodes in the tree; unrefs just sent or queued */
   uint64_t count;         /* what a phase of OWCTY counts */
   uint64_t error;         /* 1 + the length of its counterexample; 0: it has none */
+  uint64_t refuted;       /* the observer's conditions for which it has a witness */
   uint32_t limit_fault;   /* see struct search_result */
   uint8_t limit, ending;  /* enum search_limit; `ending` applies after a checkpoint */
   uint8_t ended_by;       /* as in struct search_result */
   uint8_t flags;          /* enum status_flag */
   uint8_t stopped;        /* strategies that the cost model stopped, 1 << strategy */
   uint8_t n_migrations, store; /* migrations, and the index of its store's kind */
-  uint8_t padding[45];         /* padding against false sharing */
+  uint8_t padding[37];         /* padding against false sharing */
 };
 
 enum status_flag {
@@ -170,6 +171,7 @@ struct partition {
   uint64_t n_targets, target_capacity; /* words */
   struct sweep *sweep;
   enum search_limit refuses; /* if set, a new state is not stored but hits this limit */
+  struct search_found witness[SEARCH_MAX_OBSERVED]; /* see struct search */
   bool has_news;
 };
 
@@ -334,6 +336,8 @@ void trace_close(struct team *, struct route *);
 /* Collective: makes the error with the shortest trail that of the whole, and builds its
  * trail. */
 void trace_error(struct team *);
+/* Collective: reports the observer's conditions that have newly been found false. */
+void trace_witnesses(struct team *);
 
 /* statistics.c */
 

@@ -125,3 +125,39 @@ void trace_error(struct team *t) {
   }
   trace_close(t, &path);
 }
+
+/* Collective: reports one condition, with the path to the witness of the lowest partition. Only
+ * rank 0 makes the path. */
+static void trace_witness(struct team *t, uint32_t condition) {
+  const struct search_observer *observer = t->whole.options->observer;
+  struct search_trail trail = {.initial = TS_NONE};
+  struct search_found at = {0};
+  struct route path = {0};
+  uint32_t i = 0;
+  while (!(t->status[i].refuted >> condition & 1))
+    i++;
+  if (team_partition(t, i) != NULL)
+    at = team_partition(t, i)->witness[condition];
+  transport_merge(&t->transport, &at, sizeof at);
+  if (t->whole.options->parents && trace_stem(t, at.event.action, at.number, 1, &path) &&
+      t->transport.first == 0) {
+    path.event[path.n++] = at.event;
+    if (trace_follow(t, &path))
+      trail =
+          (struct search_trail){path.event[0].choice, (uint32_t)path.n - 1, 0, path.event + 1};
+  }
+  observer->report(observer->context, condition, &trail, &t->whole.result->stats);
+  if (path.event != NULL)
+    trace_close(t, &path);
+}
+
+void trace_witnesses(struct team *t) {
+  stats_gather(t);
+  search_report(&t->whole);
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    if (t->sum.refuted >> i & 1)
+      trace_witness(t, i);
+  t->whole.watched &= ~t->sum.refuted;
+  for (uint32_t i = 0; i < t->transport.n_local; i++)
+    t->partition[i]->search.watched &= t->whole.watched;
+}

@@ -18,8 +18,8 @@
 #define FRAME_STACK_BYTES ((uint64_t)1 << 20) /* for states that are not stored */
 #define FRAME_STACK_MIN   64u
 #define FRAME_STACK_MAX   4096u
-#define FRAME_JOINED_MIN 16u /* entries in the table of join.inc */
-#define FRAME_JOINED_MAX 16384u
+#define FRAME_JOINED_MIN  16u /* entries in the table of join.inc */
+#define FRAME_JOINED_MAX  16384u
 
 /* ---- the head ---- */
 
@@ -60,7 +60,8 @@ uint32_t emit_held_rows(const struct emit *e) {
  * is only checked joins paths on request. */
 static void print_joins(const struct emit *e, struct text *out) {
   uint32_t n = FRAME_JOINED_MAX;
-  while (n > FRAME_JOINED_MIN && n * (ts_stride(e->shape) + UINT64_C(32)) > 2 * FRAME_STACK_BYTES)
+  while (n > FRAME_JOINED_MIN &&
+         n * (ts_stride(e->shape) + UINT64_C(32)) > 2 * FRAME_STACK_BYTES)
     n /= 2;
   text_printf(out, "#define JOINED %uu\n#define JOINS_NOW %s\n", n,
               e->model->applied & IR_JOIN ? "1" : "run->out->joins");

@@ -36,7 +36,7 @@ struct steps { /* the template whose functions are being printed */
   const struct ir_process *process;
   const struct ir_edge **sorted;
   const bool *cycle;
-  const bool *meets; /* see emit_meetings() */
+  const bool *meets;      /* see emit_meetings() */
   struct emit_fold *fold; /* for the current function, or NULL */
   bool checks_provided;   /* see struct emit_step */
 };
@@ -212,7 +212,7 @@ static void location_case(struct emit *e, struct steps *f, uint32_t i, uint32_t 
                           .is_deterministic = is_deterministic,
                           .checks_provided = f->checks_provided,
                           .cycle = f->cycle[sorted[k] - p->edge] || mode == EMIT_PASSIVE,
- .joins = f->meets != NULL && f->meets[sorted[k]->to]};
+                          .joins = f->meets != NULL && f->meets[sorted[k]->to]};
     emit_edge_block(e, &s);
   }
   emit_line(e, "break;");
