@@ -76,8 +76,6 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->numbered.plan = a->plan;
   a->numbered.loaded = l;
   a->numbered.outcome = &a->outcome;
-  a->numbered.replay = replay_is_needed(&a->replay) ? &a->replay : NULL;
-  a->numbered.searched = a->system.base;
   a->numbered.task = (uint32_t)(a->task - a->plan->task);
   numbered_attach(&a->numbered, &a->search);
   *refusal = methods_measure(&a->plan->methods, a->plan->o, l, a->system.ts, &a->search);

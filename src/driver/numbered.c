@@ -52,14 +52,6 @@ static bool save(const struct numbered *n, const char *path, const struct search
   struct trailfile trail = outputs_trail(plan, n->loaded, n->rerun, n->outcome);
   trail.fairness = n->fairness;
   trail.error = *error;
-  if (n->replay != NULL) {
-    if (replay_translate(n->replay, n->searched, &error->trail) != REPLAY_FINE) {
-      snprintf(why, TARGET_MESSAGE_SIZE, "the run could not be replayed without reductions");
-      return false;
-    }
-    trail.error.trail = n->replay->trail;
-    trail.paths = n->replay->paths;
-  }
   if (outputs_save_trail(path, &trail))
     return true;
   snprintf(why, TARGET_MESSAGE_SIZE, "%.400s: %s", path, strerror(errno));

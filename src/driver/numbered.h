@@ -5,7 +5,6 @@
 
 #include "driver/output/rerun.h"
 #include "driver/plan.h"
-#include "driver/replay.h"
 
 #include "report/outcome.h"
 
@@ -13,8 +12,6 @@ struct numbered {
   /* Set by the caller. */
   const struct plan *plan;
   const struct loaded *loaded; /* the variant to which the trails' events refer */
-  struct replay *replay;       /* translates the trails of `searched`; NULL: they need none */
-  const struct ts *searched;
   const struct rerun *rerun;
   const struct outcome *outcome;
   uint32_t task;

@@ -31,8 +31,7 @@ enum replay_status { REPLAY_FINE, REPLAY_NO_MEMORY, REPLAY_BROKEN };
 
 /* True if the searched variant's events or values may differ from those of the full model. */
 bool replay_is_needed(const struct replay *);
-/* Translates a trail of `ts`, the searched variant or its product with the claim. Replaces the
- * result of an earlier call. */
+/* Translates a trail of `ts`, the searched variant or its product with the claim. */
 enum replay_status replay_translate(struct replay *, const struct ts *ts,
                                     const struct search_trail *);
 /* Exchanges the replay's trail with that of a search's result. */

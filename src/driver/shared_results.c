@@ -102,8 +102,26 @@ static bool prepend(struct search_result *r, const struct search_trail *stem) {
   return true;
 }
 
+/* Makes the statistics those of the shared search, plus the continuation from its last state.
+ */
+static void add_shared_stats(struct search_result *r, const struct search_stats *shared) {
+  const struct search_stats own = r->stats;
+  struct search_stats *all = &r->stats;
+  *all = *shared;
+  all->stored += own.stored - 1;
+  all->visited += own.visited;
+  all->events += own.events;
+  all->matched += own.matched;
+  all->peak.stored = all->stored > all->peak.stored ? all->stored : all->peak.stored;
+  const uint64_t depth = r->error.trail.n_events - r->error.in_last_event;
+  all->depth = depth > all->depth ? depth : all->depth;
+  all->errors = 1;
+  all->deadlocks = 0;
+  all->level.known = false;
+}
+
 /* Searches on from the end of the witness. True if the attempt then has a confirmed
- * counterexample. Its statistics are those of the shared search. */
+ * counterexample. */
 static bool complete(struct attempt *a, struct sharing_witness *w, uint8_t *row) {
   struct budget *budget = a->plan->loaded->budget;
   struct search_result *r = &a->result;
@@ -124,10 +142,7 @@ static bool complete(struct attempt *a, struct sharing_witness *w, uint8_t *row)
       r->error.trail.initial == TS_NONE || !prepend(r, &w->trail))
     return false;
   search_result_trim(r);
-  r->stats = w->stats;
-  r->stats.errors = 1;
-  r->stats.deadlocks = 0;
-  r->stats.level.known = false;
+  add_shared_stats(r, &w->stats);
   r->store = a->search.store.kind;
   struct search_options finishing = options;
   finishing.shortens = w->shortens;

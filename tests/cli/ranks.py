@@ -16,6 +16,7 @@ import mpirun
 from harness import ENDLESS, MIXED, large, main
 from mpirun import answer_of, check, finish, signal_rank, start
 from readiness import wait_until
+from sharing import LARGE, MANY, VERDICTS, trails_replay, verdicts
 from threads import C_MODEL, FAILS, GRID, HOLDS, PLANNED, WORKERS, counts, nets
 
 # More processes than the first layout has slots for.
@@ -55,6 +56,12 @@ def check_counts_stores_and_migration(t):
         answer, alone = check(t, n, *words, status=None, tcp=tcp), t.check(*words, status=None)
         assert counts(answer) == counts(alone) and ranks(answer) == n, (words, answer)
         assert answer["unreached"] or words[0] != "m.pml", answer
+
+
+def check_formulas_share_a_search(t):
+    answer = check(t, 2, t.file("m.pml", MANY), *LARGE, status=1)
+    assert verdicts(answer) == VERDICTS and all(claim["shared"] for claim in answer["claims"][1:]), answer
+    trails_replay(t, "m.pml", answer)
 
 
 def check_one_rank_needs_no_mpirun(t):

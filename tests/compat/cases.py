@@ -106,6 +106,11 @@ CHECKPOINTS["several-planned"] = f"workers.pml {PLANNED} {SEVERAL}"
 CHECKPOINTS["planned-safety"] = f"counters.dve {PLANNED} --invariant 'c < 8'"
 CHECKPOINTS["planned-threads"] = f"counters.dve {PLANNED} --invariant 'c < 8' --threads 2"
 CHECKPOINTS["threads-cache"] = "counters.dve --threads 2 --forget cache,size=900"
+CHECKPOINTS["shared"] = "paths.pml -D LAST --plan auto --plan-after 20 --threads 1"
+CHECKPOINTS["shared-threads"] = "paths.pml -D LAST --plan auto --plan-after 20 --threads 2"
+CHECKPOINTS["joined"] = "paths.pml --reduce auto --property safety"
+TRAILS["paths"] = "paths.pml --reduce auto --claim low"
+TRAILS["paths-weak"] = "paths.pml --reduce auto --ltl '<> [] (y == 2)' --fairness weak"
 CHECKPOINTS["xs-unreduced"] = "xs-and-else-of-receiver.pml --plan none --order dfs --keep-going"
 
 # Models with errors that 2336d194 misses. In "finished" cases, it has wrongly verified the first property.
@@ -130,12 +135,14 @@ SETS = {
     "ranks": "counters.dve",
     "ranks-several": f"counters.dve {SEVERAL}",
     "ranks-planned": f"counters.dve {PLANNED} --invariant 'c < 8'",
+    "ranks-shared": f"paths.pml -D LAST {PLANNED}",
     "ranks-missed-goto": MISSED["missed-goto"],
     "ranks-missed-provided": "provided.pml --plan none",
 }
 
 # The last checkpoint is written before this many visits of a search; by default 150.
-VISITS = {"missed-goto-finished": 100000, "missed-channel": 100, "missed-xs": 100, "missed-xs-planned": 100}
+VISITS = {"shared": 300, "shared-threads": 300, "ranks-shared": 300,
+          "missed-goto-finished": 100000, "missed-channel": 100, "missed-xs": 100, "missed-xs-planned": 100}
 
 # Commands whose JSON keys and value types are recorded.
 JSON = [

@@ -1,0 +1,125 @@
+#!/usr/bin/env python3
+"""Formulas of the form [] p that share the search for safety, or that of one of them."""
+
+import json
+import sys
+
+from harness import main
+
+GRID = """byte a, b, c;
+active proctype A() { end: do :: a < 15 -> a++ :: b > 3 -> a = 0 od }
+active proctype B() { end: do :: b < 15 -> b++ :: c > 3 -> b = 0 od }
+active proctype C() { end: do :: c < 15 -> c++ :: a > 3 -> c = 0 %s od }
+"""
+FORMULAS = ["a < 16", "a + b < 25", "b < 16", "a + b + c < 44", "c < 16", "a + c < 31", "a + b + c < 46"]
+MANY = GRID % "" + "".join(f"ltl f{i} {{ [] ({p}) }}\n" for i, p in enumerate(FORMULAS))
+VERDICTS = ["verified", "verified", "violated", "verified", "violated", "verified", "verified", "verified"]
+LARGE = ["--plan-after", "50"]
+
+
+def verdicts(answer):
+    return [claim["verdict"] for claim in answer["claims"]]
+
+
+def trails_replay(t, model, answer):
+    for claim in answer["claims"]:
+        if claim["verdict"] == "violated" and claim["name"] is not None:
+            assert t.run("trail", model, claim["trail"]).stdout.startswith(f"violated: {claim['what']} does not hold")
+
+
+def check_one_search_answers_all(t):
+    alone = t.check(t.file("m.pml", MANY), "--property", "safety", *LARGE)["states"]["stored"]
+    for words in [], ["--threads", "2"], ["--reduce", "auto"], ["--reduce", "auto", "--order", "dfs"], ["--time", "100"]:
+        answer = t.check("m.pml", *LARGE, *words, status=1)
+        assert verdicts(answer) == VERDICTS and all(claim["shared"] for claim in answer["claims"][1:]), (words, answer)
+        assert answer["totals"]["states"] < 1.5 * alone, (words, answer["totals"], alone)
+        trails_replay(t, "m.pml", answer)
+    assert "; 7 claims shared a search" in t.run("check", "m.pml", *LARGE, status=1).stdout
+
+
+def check_formulas_share_without_safety(t):
+    answer = t.check(t.file("m.pml", MANY), "--property", "acceptance", *LARGE, status=1)
+    assert verdicts(answer) == VERDICTS[1:] and all(claim["shared"] for claim in answer["claims"][1:]), answer
+    trails_replay(t, "m.pml", answer)
+    t.file("m.pml", GRID % ":: assert(a < 16)")
+    answer = t.check("m.pml", "--ltl", "[] (a < 16)", "--ltl", "[] (b < 16)", *LARGE)
+    assert [claim["shared"] for claim in answer["claims"]] == [True, True, False], answer
+
+
+def check_small_models_and_named_methods_do_not_share(t):
+    t.file("m.pml", MANY)
+    small = ["--plan-after", "200000"]
+    plain = t.check("m.pml", "--plan", "none", *LARGE, status=1)
+    for words in small, ["--reduce", "por", *LARGE], ["--reduce", "auto", "--keep-going", *LARGE]:
+        answer = t.check("m.pml", *words, status=1)
+        assert not any(claim["shared"] for claim in answer["claims"] + plain["claims"]), words
+        assert words != small or [c["message"] for c in answer["claims"]] == [c["message"] for c in plain["claims"]]
+
+
+def check_reduction_keeps_what_the_formulas_read(t):
+    """Nothing but the formulas depends on the order of these steps, and the DVE model needs no proviso for safety."""
+    steps = "; ".join(f"{{0}} = {i}" for i in range(1, 9))
+    t.file("m.pml", "byte a, b;\n" + "".join(f"active proctype P{v}() {{ {steps.format(v)} }}\n" for v in "ab"))
+    t.file("m.dve", "byte a, b;\nprocess L { byte x; state s; init s; trans s -> s { effect x = (x + 1) % 9; }; }\n" + "".join(
+        f"process P{v} {{ state s; init s; trans s -> s {{ guard {v} < 8; effect {v} = {v} + 1; }}; }}\n" for v in "ab")
+        + "system async;")
+    formulas = ["--ltl", "[] (a != 7 || b != 3)", "--ltl", "[] (a != 3 || b != 7)"]
+    for model in "m.pml", "m.dve":
+        for words in ["--reduce", "auto"], ["--threads", "1"], ["--threads", "2"]:
+            answer = t.check(model, "--property", "safety", *formulas, "--plan-after", "1", *words, status=1)
+            assert verdicts(answer) == ["verified", "violated", "violated"], (model, words, answer)
+            trails_replay(t, model, answer)
+
+
+def check_separate_searches_win_where_they_reduce_more(t):
+    """With all variables visible there are 10^12 states, and with one of them about a thousand."""
+    t.file("m.pml", "".join(f"byte v{i};\nactive proctype P{i}() {{ {'; '.join([f'v{i}++'] * 9)} }}\n"
+                            f"ltl f{i} {{ [] (v{i} < 10) }}\n" for i in range(12)))
+    assert t.check("m.pml", "--plan-after", "1000", "--time", "60")["totals"]["states"] < 3000000
+    t.check("m.pml", "--reduce", "auto", "--plan-after", "1", "--max-states", "20000")
+
+
+def check_errors_stay_with_their_properties(t):
+    formulas = "ltl holds { [] (a < 16) } ltl fails { [] (a + b < 30) } ltl divides { [] ! (1 / (29 - a - c) > 1) }"
+    t.file("m.pml", GRID % "" + formulas)
+    answer = t.check("m.pml", *LARGE, status=1)
+    assert verdicts(answer) == ["verified", "verified", "violated", "inconclusive"], answer
+    assert answer["claims"][3]["error"] == "model-error"
+    t.file("m.pml", "byte a, b, c; active proctype A() { do :: a < 15 -> a++ :: b < 15 -> b++ od }\n" + formulas)
+    answer = t.check("m.pml", *LARGE, status=1)
+    assert verdicts(answer) == ["violated", "verified", "violated", "verified"], answer
+    assert answer["claims"][0]["error"] == "invalid-end-state"
+    t.file("m.pml", GRID % ":: assert(a + b + c < 40)" + formulas)
+    answer = t.check("m.pml", *LARGE, status=1)
+    assert verdicts(answer)[:2] == ["violated", "inconclusive"] and answer["claims"][1]["error"] == "assertion", answer
+
+
+def check_a_checkpoint_keeps_the_riders(t):
+    """With _last there is no partial order reduction, so the limit ends the search for all properties at once."""
+    t.file("m.pml", MANY.replace("c < 15 ->", "c < 15 && _last < 3 ->"))
+    for threads in "1", "2":
+        for visits in "400", "60000":
+            words = ["m.pml", "--plan", "auto", *LARGE, "--threads", threads]
+            t.run("check", *words, "--checkpoint", "c,0.002" if visits != "400" else "c,0.000001", "--max-visits", visits,
+                  status=None)
+            answer = t.check(*words, "--resume", "c", status=1)
+            assert verdicts(answer) == VERDICTS and answer["claims"][-1]["shared"], (threads, visits, verdicts(answer))
+            trails_replay(t, "m.pml", answer)
+            (t.folder / "c").unlink()
+
+
+def check_a_reduced_shared_search_resumes(t):
+    t.file("m.pml", MANY)
+    for threads in "1", "2":
+        words = ["m.pml", *LARGE, "--threads", threads, "--checkpoint", "c", "--time", "0.02"]
+        answer = json.loads(t.run("check", *words, "--json", "-", status=None).stdout)
+        for _ in range(2000):
+            if "inconclusive" not in verdicts(answer):
+                break
+            answer = json.loads(t.run("check", *words, "--resume", "c", "--json", "-", status=None).stdout)
+        assert verdicts(answer) == VERDICTS and answer["claims"][-1]["shared"], (threads, verdicts(answer))
+        trails_replay(t, "m.pml", answer)
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
