@@ -109,6 +109,7 @@ static void add_shared_stats(struct search_result *r, const struct search_stats 
   struct search_stats *all = &r->stats;
   *all = *shared;
   all->stored += own.stored - 1;
+  all->memory.store.states += own.stored - 1;
   all->visited += own.visited;
   all->events += own.events;
   all->matched += own.matched;
