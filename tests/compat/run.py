@@ -63,7 +63,7 @@ def check_checkpoint(w, golden, name, case, _):
     features, given = unpack(w, golden, name), case["arguments"]
     bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
     expected, reduce = case, REPEATED.get((golden.name, name))
-    if reduce or features:
+    if reduce or (features and name != "planned"):  # there, a new command would share a search
         basic = given.replace("--reduce auto", "--reduce por,merge,dead")  # what `auto` meant to the writer
         fresh = w.json("check " + (re.sub(r"--reduce \S+", "--reduce " + reduce, given) if reduce else basic))
         expected = {"result": summary(fresh), "claims": claims(fresh)}

@@ -13,6 +13,7 @@
  */
 #include "search/core.h"
 
+#include "base/clock.h"
 #include "ts/memory.h"
 
 /* Counts an error, and stops the search at --max-errors. False if that limit was reached
@@ -79,13 +80,15 @@ static void report_observed(struct search *s, uint64_t failed,
   struct search_trail trail = {.initial = TS_NONE};
   size_t bytes = 0;
   struct ts_event *event = s->witness != NULL ? NULL : make_trail(s, found, &trail, &bytes);
-  if (s->witness == NULL)
-    search_report(s);
+  struct search_stats stats = s->worker->stats;
+  stats.seconds = s->before + (clock_now() - s->began);
+  stats.memory.resident = budget_peak_resident();
+  s->store_kind->usage(s->store, &stats.memory.store);
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     if ((failed >> i & 1) && s->witness != NULL)
       s->witness[i] = *found;
     else if (failed >> i & 1)
-      observer->report(observer->context, i, &trail, &s->result->stats);
+      observer->report(observer->context, i, &trail, &stats);
   if (event != NULL)
     budget_free(s->budget, BUDGET_OTHER, event, bytes);
 }
