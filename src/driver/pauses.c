@@ -199,11 +199,12 @@ static void give_turns(const struct pauses *p, uint64_t work) {
   struct job *job = p->job;
   const uint64_t all = job->task[p->task].effort.first + work;
   const uint32_t others = job_count_open(job) - job_is_open(job, p->task);
+  const uint64_t parts = TURN_DIVISOR * (uint64_t)(others > 0 ? others : 1);
   if (is_enlarged(p) && job_is_open(job, p->task) && job_stop_reason(job) == SEARCH_NO_LIMIT)
-    give_turn(job, p->task, all / TURN_DIVISOR / (others + (others == 0)));
+    give_turn(job, p->task, all / parts);
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (gets_turn(p, i))
-      give_turn(job, i, work / TURN_DIVISOR / others);
+      give_turn(job, i, work / parts);
 }
 
 /* Gives the timed turns: the other open tasks share the remaining time equally. */
