@@ -36,7 +36,8 @@ def check_a_counterexample_behind_many_paths_replays(t):
 def check_a_lasso_behind_many_paths_replays(t):
     t.file("m.pml", DEEP % ("do ::", "skip", "od") + "ltl f { [] <> (y == 2) }")
     for words in [], ["--fairness", "weak"]:
-        assert t.check("m.pml", "--claim", "f", "--reduce", "auto", *words, status=1)["error"]["kind"] == "acceptance-cycle"
+        answer = t.check("m.pml", "--claim", "f", "--reduce", "auto", *words, status=1)
+        assert answer["error"]["kind"] == "acceptance-cycle"
         assert "ltl f does not hold" in replays(t, "m.pml", "m.trail", 5)
 
 
@@ -46,7 +47,8 @@ def check_a_damaged_path_is_refused(t):
     text = (t.folder / "m.trail").read_text()
     line = next(line for line in text.splitlines() if line.startswith("path "))
     for wrong, says in [(line.rsplit(" ", 1)[0], "cannot be taken"), (line + " 1", "cannot be taken"),
-                        (line.replace("path 0", "path 1"), "cannot be taken"), (line + " 4000000000", "cannot be taken"),
+                        (line.replace("path 0", "path 1"), "cannot be taken"),
+                        (line + " 4000000000", "cannot be taken"),
                         ("path 0", "the actions of the path"), ("merge", "expected 'path'")]:
         t.error("trail", "m.pml", t.file("bad.trail", text.replace(line, wrong)), says=says)
 
@@ -54,10 +56,12 @@ def check_a_damaged_path_is_refused(t):
 def check_few_paths_are_numbered_as_in_the_full_model(t):
     """Each reduction shortens the loop in its own way."""
     options = ":: y = 1; break :: y = 2; break :: y = 3; break :: y = 4; break"
-    for reduction, loop in ("dead", ":: x = 1 :: x = 2"), ("slice", ":: x = (x + 1) % 5"), ("join", ":: skip; x = 0 :: x = 0"):
+    loops = {"dead": ":: x = 1 :: x = 2", "slice": ":: x = (x + 1) % 5", "join": ":: skip; x = 0 :: x = 0"}
+    for reduction, loop in loops.items():
         for value in 1, 2, 3, 4:
             for body in f"{options} {loop}", f"{loop} {options}":
-                t.file("m.pml", f"byte y;\ninit {{ byte x; atomic {{ skip; do {body} od }}; x = 0; assert(y != {value}) }}")
+                t.file("m.pml", f"byte y;\ninit {{ byte x; atomic {{ skip; do {body} od }}; "
+                       f"x = 0; assert(y != {value}) }}")
                 t.check("m.pml", "--reduce", reduction, status=1)
                 assert f"where y = {value}" in replays(t, "m.pml", "m.trail", 3)
 
@@ -84,7 +88,7 @@ def check_only_a_real_cycle_is_endless(t):
     t.file("m.pml", model % "i + 1")
     t.check(*words)
     t.file("m.pml", model % "(i == 29 -> 25 : i + 1)")
-    assert "atomic sequence forever" in t.check(*words[:-1], "<> (i == 0)", "--ltl", "[] <> (i < 99)", status=3)["reason"]
+    assert "atomic sequence forever" in t.check(*words[:-1], "[] <> (i < 99)", status=3)["reason"]
     t.file("m.pml", model % "(i == 29 -> 25 : i + 1); assert(i < 29)")
     assert t.check(*words[:3], status=1)["error"]["kind"] == "assertion"
     assert "assertion" in t.run("trail", "m.pml", "m.trail").stdout

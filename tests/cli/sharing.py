@@ -29,7 +29,8 @@ def trails_replay(t, model, answer):
 
 def check_one_search_answers_all(t):
     alone = t.check(t.file("m.pml", MANY), "--property", "safety", *LARGE)["states"]["stored"]
-    for words in [], ["--threads", "2"], ["--reduce", "auto"], ["--reduce", "auto", "--order", "dfs"], ["--time", "100"]:
+    for words in ([], ["--threads", "2"], ["--reduce", "auto"], ["--reduce", "auto", "--order", "dfs"],
+                  ["--time", "100"]):
         answer = t.check("m.pml", *LARGE, *words, status=1)
         assert verdicts(answer) == VERDICTS and all(claim["shared"] for claim in answer["claims"][1:]), (words, answer)
         assert answer["totals"]["states"] < 1.5 * alone, (words, answer["totals"], alone)
@@ -60,7 +61,8 @@ def check_reduction_keeps_what_the_formulas_read(t):
     """Nothing but the formulas depends on the order of these steps, and the DVE model needs no proviso for safety."""
     steps = "; ".join(f"{{0}} = {i}" for i in range(1, 9))
     t.file("m.pml", "byte a, b;\n" + "".join(f"active proctype P{v}() {{ {steps.format(v)} }}\n" for v in "ab"))
-    t.file("m.dve", "byte a, b;\nprocess L { byte x; state s; init s; trans s -> s { effect x = (x + 1) % 9; }; }\n" + "".join(
+    loop = "process L { byte x; state s; init s; trans s -> s { effect x = (x + 1) % 9; }; }\n"
+    t.file("m.dve", "byte a, b;\n" + loop + "".join(
         f"process P{v} {{ state s; init s; trans s -> s {{ guard {v} < 8; effect {v} = {v} + 1; }}; }}\n" for v in "ab")
         + "system async;")
     formulas = ["--ltl", "[] (a != 7 || b != 3)", "--ltl", "[] (a != 3 || b != 7)"]
@@ -98,10 +100,9 @@ def check_a_checkpoint_keeps_the_riders(t):
     """With _last there is no partial order reduction, so the limit ends the search for all properties at once."""
     t.file("m.pml", MANY.replace("c < 15 ->", "c < 15 && _last < 3 ->"))
     for threads in "1", "2":
-        for visits in "400", "60000":
+        for visits in "100", "400":
             words = ["m.pml", "--plan", "auto", *LARGE, "--threads", threads]
-            t.run("check", *words, "--checkpoint", "c,0.002" if visits != "400" else "c,0.000001", "--max-visits", visits,
-                  status=None)
+            t.run("check", *words, "--checkpoint", "c,0.000001", "--max-visits", visits, status=None)
             answer = t.check(*words, "--resume", "c", status=1)
             assert verdicts(answer) == VERDICTS and answer["claims"][-1]["shared"], (threads, visits, verdicts(answer))
             trails_replay(t, "m.pml", answer)

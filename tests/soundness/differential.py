@@ -1,4 +1,4 @@
-"""What random_joins.py and random_sharing.py have in common: running searches, and drawing models until enough count."""
+"""What random_joins.py and random_sharing.py have in common: searches, and drawing models until enough count."""
 import argparse
 import glob
 import itertools
@@ -42,7 +42,7 @@ def replay(cairn, folder, answer):
 
 
 def drive(name, model, compare):
-    """The main program. compare() returns the verdicts of a model, safety first, or None if the model does not count."""
+    """The main program. compare() returns the verdicts of a model, safety first, or None if it does not count."""
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default="build/cairn", type=os.path.abspath)
     parser.add_argument("--count", type=int, default=100)

@@ -19,7 +19,7 @@ NEVER = ["do :: !({p}) -> break :: else od", "do :: assert({p}) od",
 
 
 def statement(r, own, faults):
-    """Most steps touch a variable that only this process and the formulas use, so their order matters to those alone."""
+    """Most steps touch a variable that only this process and the formulas use, so only those see their order."""
     kinds = [f"{own} = {r.choice('0123')}", f"{own} = ({own} + 1) % 4", f"{own} = ({own} + 1) % 3", "x = 1 - x",
              f"{own} = x + 1", f"{own} = 3; {own} = 0", f"atomic {{ {own} = 3; {own} = x }}", "g = 1 - g",
              r.choice([f"{own} = g", "g == 0", "if :: q!x :: q?x fi", "skip"])]
