@@ -33,9 +33,16 @@ static const struct record_field totals_fields[] = {
 
 #define FIELD(...) RECORD_FIELD(struct job_effort, __VA_ARGS__)
 static const struct record_field effort_fields[] = {
-    FIELD("first", first, 0),          FIELD("turn", turn, 8),
-    FIELD("probes", probes, 16),       FIELD("probed", probed, 24),
-    FIELD("has_cycle", has_cycle, 32), FIELD("pause", pause, 40),
+    FIELD("first", first, 0),
+    FIELD("turn", turn, 8),
+    FIELD("probes", probes, 16),
+    FIELD("probed", probed, 24),
+    FIELD("has_cycle", has_cycle, 32),
+    FIELD("pause", pause, 40),
+    FIELD("first_states", first_states, RECORD_ADDED),
+    FIELD("riders", riders, RECORD_ADDED),
+    FIELD("is_alone", is_alone, RECORD_ADDED),
+    FIELD("is_shared", is_shared, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -68,7 +75,12 @@ static bool serialize_result(struct attempt *a, struct sink *sink) {
   sink_pass_number(sink, &a->net.max.in_place);
   if (a->search.parallel.partitions > 0)
     search_parallel_serialize(&a->result.parallel, sink);
-  return search_result_serialize(&a->result, a->system.ts->shape, sink);
+  if (a->is_unreduced) /* the trail is saved as it was found, and translated again later */
+    replay_swap(&a->replay, &a->result);
+  const bool fine = search_result_serialize(&a->result, a->system.ts->shape, sink);
+  if (a->is_unreduced)
+    replay_swap(&a->replay, &a->result);
+  return fine;
 }
 
 /* Writes what identifies a search; take_search() reads it. */

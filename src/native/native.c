@@ -173,6 +173,8 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
   model->applied |= (model->n_merged > 0 ? IR_MERGE : 0u) |
                     (model->n_cleared > 0 ? IR_DEAD : 0u) |
                     (model->removes_ended ? IR_CALLS : 0u);
+  if ((wanted & IR_JOIN) && native_may_join(model))
+    model->applied |= IR_JOIN;
   return ir_actions(model, why);
 }
 

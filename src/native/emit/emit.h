@@ -57,11 +57,14 @@ enum emit_helper {
   EMIT_CHANNEL_AT = 1 << 17, /* the table of their offsets */
   EMIT_CHANNEL_OF = 1 << 18, /* the table of their components */
   EMIT_CHANNEL_KIND = 1 << 19,
-  EMIT_PIECES = 1 << 20,         /* embedded C */
-  EMIT_ZEROES = 1 << 21,         /* rendezvous sends reset dead variables */
-  EMIT_BEFORE = 1 << 22,         /* predecessors */
-  EMIT_CONDITIONS = 1 << 23,     /* a condition may be a model error */
-  EMIT_RECEIVER_FAILED = 1 << 24 /* so may the `provided` clause of a receiver */
+  EMIT_PIECES = 1 << 20,          /* embedded C */
+  EMIT_ZEROES = 1 << 21,          /* rendezvous sends reset dead variables */
+  EMIT_BEFORE = 1 << 22,          /* predecessors */
+  EMIT_CONDITIONS = 1 << 23,      /* a condition may be a model error */
+  EMIT_RECEIVER_FAILED = 1 << 24, /* so may the `provided` clause of a receiver */
+  EMIT_JOINS = 1 << 25,           /* paths through a sequence are joined where they meet */
+  EMIT_MOVERS = 1 << 26,          /* and such a path may contain a rendezvous */
+  EMIT_RELAYS = 1 << 27           /* and its receiver may pass control on */
 };
 
 /* The context in which code is printed. A function that needs a different context for a part of
@@ -121,6 +124,8 @@ struct emit {
   const struct ir_channel **kind; /* by kind: a representative channel */
   uint32_t n_global_channels, max_fields, max_zeroes;
   bool has_local_channels;
+  bool joins;      /* paths through atomic sequences are to be joined */
+  bool hands_over; /* see emit_may_hand_over() */
   struct {
     struct ts_print *at;
     uint32_t n, capacity;
@@ -143,7 +148,7 @@ struct emit {
 
 /* The texts of ts/abi.h and of the .inc files. */
 extern const char emit_abi_text[], emit_common_text[], emit_plain_text[], emit_machine_text[],
-    emit_rendezvous_text[];
+    emit_sequence_text[], emit_join_text[], emit_rendezvous_text[];
 
 /* ---- runtime_text.c ---- */
 
@@ -345,6 +350,11 @@ void emit_observe_message(struct emit *, const struct emit_context *, bool sends
 /* process.c: prints the step functions of a template. */
 void emit_steps(struct emit *, const struct ir_process *);
 
+/* meeting.c: true if an atomic sequence may branch and then reach a rendezvous send. */
+bool emit_may_hand_over(const struct ir_model *);
+/* True if a process that keeps control after a receive may send within a sequence. */
+bool emit_may_relay(const struct ir_model *);
+
 /* start.c: these print the functions that create processes, and the initial state. */
 void emit_starts(struct emit *);
 void emit_initial_state(struct emit *);
@@ -361,7 +371,7 @@ void emit_flags(struct emit *, const char *name,
                 void (*mark)(const struct ir_process *, bool *flag));
 /* How many states inside an atomic sequence can be held at once. */
 uint32_t emit_held_rows(const struct emit *);
-/* Prints the macros that machine.inc needs. */
+/* Prints the macros that machine.inc and the files after it need. */
 void emit_machine_head(struct emit *, struct text *);
 
 /* next_state.c: these print successors() and ends() and, later, the helpers that they use. */

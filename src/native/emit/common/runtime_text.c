@@ -35,6 +35,9 @@ static const struct {
     {"BEFORE", EMIT_BEFORE},
     {"CONDITIONS", EMIT_CONDITIONS},
     {"RECEIVER_FAILED", EMIT_RECEIVER_FAILED},
+    {"JOINS", EMIT_JOINS},
+    {"MOVERS", EMIT_MOVERS},
+    {"RELAYS", EMIT_RELAYS},
 };
 
 /* True if one of the names on the line is used, or if the line has no names. */

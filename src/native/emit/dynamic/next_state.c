@@ -198,6 +198,21 @@ static void print_all_moves(struct emit *e, bool has_first) {
     emit_line(e, "default:\n    break;\n  }");
 }
 
+/* Prints the space for the states inside an atomic sequence. It is on the stack, so that
+ * threads share nothing. */
+static void print_sequence_space(struct emit *e) {
+  emit_line(e, "struct held held[HELD + 1];");
+  emit_line(e, "uint64_t stack[(HELD + 2) * (STRIDE / 8)];");
+  emit_line(e, "run.held = held;");
+  emit_line(e, "run.stack = (uint8_t *)stack;");
+  emit_line(e, "run.checks = out->trace && out->trace->guide && out->trace->guide->is_alone ? "
+               "CHECK_PATH : 0;");
+  if (e->helpers & EMIT_JOINS) {
+    emit_line(e, "struct joins joins;");
+    emit_line(e, "run.joins = &joins;");
+  }
+}
+
 static void mark_removable(const struct ir_process *p, bool *flag) {
   for (uint32_t i = 0; i < p->n_edges; i++)
     flag[p->edge[i].from] |= (p->edge[i].flags & IR_ENDS) != 0;
@@ -230,12 +245,8 @@ static void print_successors(struct emit *e) {
   emit_line(e, "struct run run;");
   emit_line(e, "uint8_t unasked[STATEMENTS + 1];");
   emit_line(e, "uint32_t n = out->n;");
-  if (e->helpers & EMIT_RUNS) {
-    emit_line(e, "struct held held[HELD + 1];");
-    emit_line(e, "uint64_t stack[(HELD + 2) * (STRIDE / 8)];");
-    emit_line(e, "run.held = held;");
-    emit_line(e, "run.stack = (uint8_t *)stack;");
-  }
+  if (e->helpers & EMIT_RUNS)
+    print_sequence_space(e);
   emit_line(e, "run.edges = out->edge;");
   emit_line(e, "run.rows = out->rows;");
   emit_line(e, "run.stride = out->stride;");
