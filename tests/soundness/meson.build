@@ -89,3 +89,7 @@ foreach reduction : ['slice', 'calls']
   test('random ' + reduction, python, args: [files('random_slices.py'), reduction, '--cairn', cairn, '--count', (160 / few).to_string()],
     env: unfilled, suite: 'soundness', timeout: 300)
 endforeach
+foreach name : ['joins', 'sharing']
+  test('random ' + name, python, args: [files('random_' + name + '.py'), '--cairn', cairn, '--count', (100 / few).to_string()],
+    env: unfilled, suite: 'soundness', timeout: 300)
+endforeach

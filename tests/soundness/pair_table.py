@@ -88,6 +88,8 @@ CONTEXTS = [
     Context("unless", "{ $; y = 1 } unless { g == 1 }"),
     Context("atomic-first", "atomic { $; y = 1 }"),
     Context("atomic-later", "atomic { y = 1; $; y = 0 }"),
+    Context("atomic-after-choice", "atomic { skip; if :: y = 1 :: y = 0 :: skip fi; $; y = 0 }"),
+    Context("atomic-option", "atomic { skip; if :: $ :: skip :: $ fi; y = 1 }"),
     Context("d-step-first", "d_step { $; y = 1 }", objects=NO_RENDEZVOUS),
     Context("d-step-later", "d_step { y = 1; if :: $ :: else -> y = 0 fi }", objects=NO_RENDEZVOUS),
     Context("provided", "y = 1; y = 0", provided="provided ($)", tests_only=True),

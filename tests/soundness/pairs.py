@@ -22,7 +22,7 @@ import pair_table
 SAFETY = ["--property", "safety"]
 CLAIMS = ["--claim", "ignored", "--claim", "observed"]
 # Under --keep-going, `auto` leaves out the reductions that merge errors, so they are named.
-ALL = ["--reduce", "auto,slice,calls"]
+ALL = ["--reduce", "auto,slice,join,calls"]
 # A never claim and weak fairness. With --keep-going, they are reduced only by reductions that are named.
 RUNS = [["-DRUNS", "--claim", "watched"], ["-DRUNS", "--claim", "served", "--fairness", "weak"]]
 NO_FAULTS = ("invalid-end-state", "claim-violated", "acceptance-cycle")
@@ -35,6 +35,7 @@ TURNS = [["--check", "por", "--reduce", "por:stubborn", *SAFETY],
          ["--check", "merge", *SAFETY],
          ["--check", "dead", *SAFETY],
          ["--check", "slice", *SAFETY],
+         ["--check", "join", *SAFETY],
          ["--check", "calls", *SAFETY],
          ["--check", "independence", "--self-check", *SAFETY]]
 
@@ -43,8 +44,8 @@ class Failure(Exception):
     pass
 
 
-def search(cairn, path, options):
-    command = [cairn, "check", path, "--keep-going", "--time", "60", "--json", "-", "--trail", os.devnull,
+def search(cairn, path, options, errors="--keep-going"):
+    command = [cairn, "check", path, errors, "--time", "60", "--json", "-", "--trail", os.devnull,
                "--compiler", "tcc", *options]
     done = subprocess.run(command, capture_output=True, text=True, timeout=200, check=False)
     answer = json.loads(done.stdout) if done.stdout else {}
@@ -84,6 +85,17 @@ def compare_verdicts(cairn, path):
     return is_reduced(answers[1])
 
 
+def compare_shared(cairn, path, pair):
+    """Two invariants over the object of A's access share the search for safety, which must not end at an error."""
+    proposition = pair_table.PROPOSITIONS[pair[0].access.object]
+    formulas = ["--ltl", f"[] ({proposition})", "--ltl", f"[] (!done || !({proposition}))"]
+    formulas += [*SAFETY, "--plan-after", "1"]
+    expected, found = (claim_verdicts(search(cairn, path, [*formulas, "--reduce", how], "--no-deadlock"))
+                       for how in ("none", "auto"))
+    if found != expected:
+        raise Failure(f"{' '.join(formulas)}: {found}, but separately {expected}")
+
+
 def compare_results(cairn, path, pair, turn):
     """Returns True if some state was reduced."""
     exclusive = any(cell.context.is_exclusive for cell in pair)
@@ -104,6 +116,8 @@ def compare_results(cairn, path, pair, turn):
                            for way in (["--reduce", "none"], ["--check", "por", "--reduce", "por,merge,dead"]))
         if found != expected:
             raise Failure(f"{' '.join(options)}: {found}, but without reduction {expected}")
+    if verdicts is not None:
+        compare_shared(cairn, path, pair)
     return reduced
 
 
