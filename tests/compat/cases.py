@@ -122,6 +122,7 @@ MISSED = {
     "missed-channel": "channel-variable-cuts-no-cycle.pml --reduce auto",
     "missed-xs": "xs-and-else-of-receiver.pml --reduce auto",
     "missed-xs-planned": f"xs-and-else-of-receiver.pml {PLANNED}",
+    "missed-computed": "computed-constant.pml --reduce por:always",
     "missed-provided": "provided.pml",
     "missed-provided-finished": "provided.pml --plan none --ltl '<> (turn == 1)' --ltl '[] (turn < 3)'",
     **{f"missed-{place}": f"dropped.pml -D CASE={i + 1}"
@@ -142,7 +143,7 @@ SETS = {
 
 # The last checkpoint is written before this many visits of a search; by default 150.
 VISITS = {"shared": 300, "shared-threads": 300, "ranks-shared": 300,
-          "missed-goto-finished": 100000, "missed-channel": 100, "missed-xs": 100, "missed-xs-planned": 100}
+          "missed-goto-finished": 100000, "missed-channel": 100, "missed-computed": 2, "missed-xs": 100, "missed-xs-planned": 100}
 
 # Commands whose JSON keys and value types are recorded.
 JSON = [

@@ -25,6 +25,7 @@ RESTARTED = {
         "*-auto-ltl", "ndfs-auto", "scc-auto", "owcty-auto", "planned", "several-planned", "*missed-goto*",
         "missed-channel"],
     "partial order reduction with 'xr' or 'xs'": ["missed-xs*"],
+    "partial order reduction with a guard that computes with an index": ["missed-computed"],
     "'provided'": ["*provided*"],
     "enabled()": ["missed-enabled"],
     "initial values, prints or '_ =' that may fail": ["missed-print", "missed-discard", "missed-initial"]}
