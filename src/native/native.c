@@ -49,8 +49,9 @@ static struct native_failure keep_reason(struct arena *arena, struct reason *rea
 
 /* ---- predecessors ---- */
 
-/* The undo_ functions (ir/backward) compute predecessors, partly by interpreting the IR and
- * partly with compiled code. ts->self holds their data. */
+/* Predecessors serve --forget pseudo-root, the backward variant of --store comback, and
+ * interactive simulation. The undo_ functions (ir/backward) compute them, partly by
+ * interpreting the IR and partly with compiled code. ts->self holds their data. */
 static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
                             struct ts_event *cursor, struct ts_batch *out) {
   return undo_predecessors(ts->self, ts, state, length, cursor, out);
@@ -77,16 +78,20 @@ static uint32_t n_predecessors(const struct ts *ts, const uint8_t *state, uint32
   return rest == TS_NONE ? TS_NONE : compiled + rest;
 }
 
+/* Unlike predecessors(), also lists those that are known to be unreachable. */
 static int32_t all_predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
                                 struct ts_event *cursor, struct ts_batch *out) {
   return undo_all_predecessors(ts->self, ts, state, length, cursor, out);
 }
 
+/* Counts the distinct predecessors and their events without listing them. 0 if it cannot. */
 static int32_t n_sources(const struct ts *ts, const uint8_t *state, uint32_t length,
                          int32_t all, uint64_t *states, uint64_t *events) {
   return undo_n_sources(ts->self, ts, state, length, all != 0, states, events);
 }
 
+/* Writes the state from which `event` led to this one, and returns its length: 0 if there is
+ * none, and TS_NONE if it is not unique or cannot be computed. */
 static uint32_t undo(const struct ts *ts, const uint8_t *state, uint32_t length,
                      struct ts_event event, uint8_t *row) {
   return undo_event(ts->self, ts, state, length, event, row);
@@ -148,10 +153,14 @@ bool native_prepare(struct ir_model *model, const struct native_options *options
   return model->embedded == NULL || pieces_open(model, options, budget, failure);
 }
 
-/* Applies the requested reductions and returns the actions. Merging comes first and must not
- * depend on the others, because a counterexample is replayed in a model that only merges.
- * Slicing would lose truncations, and the code for predecessors knows neither of it nor of the
- * priority of removals. */
+/* Applies the reductions of --reduce and returns the actions. They merge statements, remove
+ * ended processes at once (IR_CALLS), slice away the data that cannot affect a verdict (which
+ * is *inert*), reset dead variables, and join the paths through atomic sequences.
+ *
+ * Merging comes first and must not depend on the others, because a counterexample is replayed
+ * in a model that only merges. Slicing would lose the warnings about truncated values, and the
+ * code for predecessors supports neither slicing nor IR_CALLS.
+ */
 static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *shape,
                                        const struct native_options *options, const char **why) {
   unsigned wanted = model->reductions;
@@ -192,7 +201,9 @@ static void add_facts(struct ir_model *model, const struct ir_actions *actions,
 }
 
 /* Runs all passes in order: layout, xr and xs checks, reductions, the analyses that fill in the
- * shape, and code generation. Reductions of an earlier call are undone first. */
+ * shape, and code generation. The analyses give read and write sets (ir_access()), explanations
+ * of states (ir_explain()) and the facts for partial order reduction (ir_control()). Reductions
+ * of an earlier call are undone first. */
 static struct native *open_model(struct ir_model *model, const struct native_options *options,
                                  struct budget *budget, struct native_failure *failure) {
   *failure = (struct native_failure){0};

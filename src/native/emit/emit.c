@@ -299,7 +299,8 @@ static void print_all(struct emit *e, struct text *out) {
 }
 
 /* Prints all functions. A model "with instances" or "with frames" is one whose processes start
- * and end (Promela). `undo` is the data for computing predecessors, or NULL. */
+ * and end (Promela). `undo` is the data for computing predecessors, as --forget pseudo-root
+ * does, or NULL. */
 static void emit_body(struct emit *e, struct undo *undo) {
   const struct ir_model *m = e->model;
   if (m->synchronous) {
@@ -343,7 +344,8 @@ static void open_lists(struct emit *e) {
 }
 
 /* Prints the body. False if memory or time ran out; the caller must still free the texts. Late
- * faults are numbered after all others, whose numbers older trails rely on. */
+ * faults are those of values that are evaluated and then discarded. They are numbered after all
+ * others, whose numbers older trails rely on. */
 static bool emit_guarded(struct emit *e, struct undo *undo) {
   const struct ir_model *m = e->model;
   jmp_buf at, *outer = arena_guard(e->arena, &at);

@@ -5,8 +5,9 @@
  * is a feature that switches reductions off.
  *
  * The report describes the search that gave the verdict: its stage, its order, and its
- * reductions, which are partial order reduction (por), statement merging (merge) and the reset
- * of dead variables (dead).
+ * reductions. These are partial order reduction (por), statement merging (merge), the reset of
+ * dead variables (dead), slicing (slice), the joining of paths through atomic sequences (join)
+ * and the immediate removal of ended processes (calls).
  */
 #include "report/result/plan.h"
 
@@ -45,6 +46,8 @@ static void print_obstacle(const struct plan_obstacle *o, FILE *out) {
     fprintf(out, " (%s:%u)", o->place.file, o->place.line);
 }
 
+/* `first_states` counts the states of the short plain search, and `n_shared` the claims that
+ * the search for another property answered. */
 void plan_report_print(const struct plan_report *p, FILE *out) {
   const char *order = strcmp(p->order, "bfs") == 0   ? "breadth-first"
                       : strcmp(p->order, "dfs") == 0 ? "depth-first"

@@ -56,7 +56,7 @@ static void write_reasons(struct json *json, const struct outcome *run) {
   cycle_write_json(run->why == NULL ? NULL : &run->why->cycle, json);
 }
 
-/* The result for each property. */
+/* The result for each property. "shared" says that the search for another one answered it. */
 static void write_claims(struct json *json, const struct outcome *run) {
   json_array(json, "claims", true);
   for (uint32_t i = 0; i < run->n_claims; i++) {
@@ -193,7 +193,9 @@ static void write_shares(struct json *json, const struct search_stats *f) {
   json_real(json, "visited_share", (double)f->visited / reached);
 }
 
-/* Statistics of partial order reduction. */
+/* Statistics of partial order reduction: the states that each strategy reduced, those that the
+ * proviso made it expand fully ("refused"), and those in which it tried no strategy. "left_out"
+ * counts skipped events, and "stopped" lists the strategies that cost more than they saved. */
 static void write_choice(struct json *json, const struct search_stats *f) {
   if (f == NULL || !f->por.is_used) {
     json_null(json, "reduced");
@@ -238,7 +240,8 @@ static void write_marking(struct json *json, const struct outcome *run) {
   json_close_object(json);
 }
 
-/* Statistics of the first pass of in-degree or pilot forgetting. */
+/* Statistics of the preliminary search of --forget, which counts the events into each state or,
+ * as a pilot, guesses invariants. "uncounted" is the events that it is known to have missed. */
 static void write_first_pass(struct json *json, const struct search_stats *f) {
   if (f == NULL || !f->first.is_used) {
     json_null(json, "first_pass");
@@ -258,7 +261,10 @@ static void write_first_pass(struct json *json, const struct search_stats *f) {
   json_close_object(json);
 }
 
-/* `f` is NULL if there was no search. `v` is then all zeros, so that it can always be read. */
+/* `f` is NULL if there was no search. `v` is then all zeros, so that it can always be read.
+ * "kept_" counts the states that --forget never deleted: a predecessor was not reached, or
+ * there were too many to count (`saturated`). "refired" is the events that the store fired to
+ * rebuild states, and "nested" the expansions of the nested search for cycles. */
 static void write_counts(struct json *json, const struct outcome *run,
                          const struct search_stats *f) {
   static const struct search_stats none;

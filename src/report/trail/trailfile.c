@@ -57,6 +57,9 @@ void trailfile_write_head(FILE *out, const struct trailfile *trail) {
   write_texts(out, "option ", trail->option, trail->n_options);
 }
 
+/* An event's choice counts the paths through its atomic sequence. If those are too many to
+ * number, the trail names events by their paths: a line lists the actions inside one, after a
+ * choice among the events that have these actions. */
 static void write_paths(FILE *out, const struct ts_paths *paths) {
   for (uint32_t i = 0; i < paths->n; i++) {
     fprintf(out, "path %u", paths->at[i].choice);
@@ -301,7 +304,8 @@ static bool read_legacy(struct reader *r, struct trailfile *trail) {
   return finish_line(r) && next_line(r, "'initial'");
 }
 
-/* Present only if statements were merged. */
+/* Present only if statements were merged. "fair" is the rule for --fairness, which also
+ * preserves which processes are enabled. */
 static bool read_merge(struct reader *r, struct trailfile *trail) {
   trail->merges = take_word(r, "merge");
   if (trail->merges && trail->merging == TS_MERGE_DEFAULT && take_word(r, " fair"))

@@ -1,14 +1,17 @@
 /* inverse.c - inverts an expression of a single unknown with a lookup table.
  *
- * This is part of the generator of C code that computes predecessors (predecessors.c). An
- * *unknown* is the old value of a variable that an assignment has overwritten.
+ * This is part of the generator of C code that computes predecessors (predecessors.c), which
+ * --forget pseudo-root counts to know when a state can be deleted. An *unknown* is the old
+ * value of a variable that an assignment has overwritten.
  *
  * Timers are often updated by an expression that cannot be solved, such as `(t - 1) | ((t ==
  * 255) * 255)`. If the unknown has few values, the generator evaluates the expression for each,
  * and emits a table from each result to the values that give it.
  *
  * `b` is the generator's state, and a struct pred_slot is an overwritten variable or array
- * element. The values that an unknown may have come from static analysis.
+ * element. pred_unknown_in() returns an unknown that an expression may read, or NULL, and sets
+ * `certain` if it is sure to read that one. pred_values() gives the values that static analysis
+ * allows an unknown, and pred_set() prints an assignment to it.
  */
 #include "native/emit/backward/predecessors.h"
 
@@ -87,7 +90,9 @@ static void print(struct pred_gen *b, const struct inverse *inverse, uint32_t ta
 }
 
 /* Opens a loop over the values of the unknown for which e, truncated to `first`, gives the
- * stored byte `t`. False if this method does not apply. */
+ * stored byte `t`. False if this method does not apply. b->entries counts the entries of all
+ * tables; half of the limit is left for pairs.c, whose tables reject unreachable
+ * predecessors. */
 bool pred_invert(struct pred_gen *b, const struct ir_expr *e, const struct ir_type *first,
                  const struct pred_temporary *t) {
   bool certain = false;
@@ -97,7 +102,7 @@ bool pred_invert(struct pred_gen *b, const struct ir_expr *e, const struct ir_ty
     return false;
   const struct values values = pred_values(b, at, true);
   if (values_count(&values) > MAX_VALUES || b->entries > PRED_MAX_ENTRIES / 2)
-    return false; /* leave table space for the pairs */
+    return false;
   const struct inverse inverse = invert(&values, e, first, t->type);
   const uint32_t name = b->names++, table = b->sets++;
   print(b, &inverse, table);

@@ -56,8 +56,10 @@ uint32_t emit_held_rows(const struct emit *e) {
   return rows > FRAME_STACK_MAX ? FRAME_STACK_MAX : (uint32_t)rows;
 }
 
-/* Prints the macros for join.inc. An entry takes at most 32 bytes besides its row. A model that
- * is only checked joins paths on request. */
+/* Prints the macros for join.inc, which implements --reduce join: a table of JOINED states
+ * keeps an atomic sequence from expanding one twice. An entry takes at most 32 bytes besides
+ * its row. --check join compares both ways, so its code joins paths only when the caller
+ * asks. */
 static void print_joins(const struct emit *e, struct text *out) {
   uint32_t n = FRAME_JOINED_MAX;
   while (n > FRAME_JOINED_MIN &&
@@ -67,9 +69,11 @@ static void print_joins(const struct emit *e, struct text *out) {
               e->model->applied & IR_JOIN ? "1" : "run->out->joins");
 }
 
-/* Prints the macros for machine.inc. LIVE is the number of processes, and FIRST_SLOT is the bit
- * of process 0 in a mask of changed components. PRIORITY is the offset of a frame's priority
- * byte, which follows the tag if there is one. */
+/* Prints the macros for machine.inc. FIELDS bounds the fields of a message, and ZEROES the dead
+ * variables that the sender of a rendezvous resets. LIVE is the number of processes, and
+ * FIRST_SLOT is the bit of process 0 in a mask of the components (parts of the state) that a
+ * step changed. PRIORITY is the offset of a frame's priority byte, which follows the tag if
+ * there is one. */
 void emit_machine_head(struct emit *e, struct text *out) {
   const struct ir_model *m = e->model;
   text_printf(out, "#define HELD %u\n#define FIELDS %u\n#define STATEMENTS %u\n",

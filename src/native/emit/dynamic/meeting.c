@@ -1,8 +1,13 @@
 /* meeting.c - finds the locations at which two paths through an atomic sequence can meet.
  *
- * Only there does the generated code look for a state that it has expanded before (join.inc),
- * so sequences without a choice do not pay for it. The result decides speed alone: a missing
- * location means that a state is expanded twice, and a needless one costs a lookup.
+ * An atomic sequence of a Promela model with n choices has up to 2^n paths, but often few
+ * distinct states. --reduce join expands each of them once. An edge is a statement of a
+ * proctype, and it keeps control (emit_is_held()) if the sequence goes on after it.
+ *
+ * Only where paths can meet does the generated code look for a state that it has expanded
+ * before (join.inc), so sequences without a choice do not pay for it. The result decides speed
+ * alone: a missing location means that a state is expanded twice, and a needless one costs a
+ * lookup.
  *
  * Each option of a choice gets a label, which spreads along the edges that keep control, up to
  * the next choice. Paths meet where two labels do. The options of a sequence's first statement
@@ -19,7 +24,7 @@ enum { MAX_COMPARED = 16 }; /* a location with more edges counts as a choice */
 /* ---- choices ---- */
 
 /* The outcomes of comparing a with b for which the comparison holds: bit 0 for less, bit 1 for
- * equal and bit 2 for greater. 0 for other kinds. */
+ * equal and bit 2 for greater. The table is for <, <=, >, >=, == and !=; other kinds give 0. */
 static unsigned outcomes_of(enum ir_expr_kind kind) {
   static const unsigned outcomes[] = {1, 3, 4, 6, 2, 5};
   return kind >= IR_LT && kind <= IR_NE ? outcomes[kind - IR_LT] : 0;
@@ -29,7 +34,9 @@ static bool is_negation(const struct ir_expr *a, const struct ir_expr *b) {
   return a->kind == IR_NOT && ir_same_sum(a->a, b);
 }
 
-/* True if the two guards (NULL: true) never hold together. */
+/* True if the two guards (NULL: true) never hold together. `a` and `b` of an expression are its
+ * operands, and ir_same_sum() is true for identical constants, variables, or sums and
+ * differences of these. */
 static bool are_exclusive(const struct ir_expr *a, const struct ir_expr *b) {
   if ((a != NULL && a->kind == IR_ELSE) || (b != NULL && b->kind == IR_ELSE))
     return true;
@@ -92,6 +99,8 @@ static bool is_receive(const struct ir_edge *edge) {
   return edge->operation != NULL && !edge->operation->is_send;
 }
 
+/* True if control may pass on through several rendezvous: a process that keeps control after a
+ * receive may also send within a sequence. */
 bool emit_may_relay(const struct ir_model *m) {
   for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
@@ -104,6 +113,8 @@ bool emit_may_relay(const struct ir_model *m) {
   return false;
 }
 
+/* True if a sequence may branch and then reach a rendezvous send, so that its paths meet in the
+ * receiver. */
 bool emit_may_hand_over(const struct ir_model *m) {
   for (uint32_t i = 0; has_rendezvous(m) && i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
@@ -140,8 +151,8 @@ static void carry(struct labels *l, const struct ir_edge *edge, uint32_t label) 
 }
 
 /* Labels the options at a location. A rendezvous continues the sequence of its sender, so the
- * receives at any location are a choice. If a sender's paths may have branched, they may
- * also meet after a single receive. */
+ * receives at any location are a choice. If a sender's paths may have branched (`hands_over`),
+ * they may also meet after a single receive, which therefore gets TS_NONE as a second label. */
 static void label_options(struct labels *l, uint32_t at, bool rendezvous, bool hands_over) {
   const uint32_t first = l->first[at], end = l->first[at + 1];
   uint32_t receives = 0;
@@ -156,6 +167,8 @@ static void label_options(struct labels *l, uint32_t at, bool rendezvous, bool h
   }
 }
 
+/* By location of the proctype: true if paths are to be joined there. NULL if they are
+ * nowhere. */
 const bool *emit_meetings(const struct ir_model *m, const struct ir_process *p,
                           bool hands_over) {
   struct labels l = {.p = p,
@@ -177,7 +190,8 @@ const bool *emit_meetings(const struct ir_model *m, const struct ir_process *p,
   return l.any ? l.meets : NULL;
 }
 
-/* Embedded C may have state outside the vector, so equal rows need not be equal states. */
+/* True if --reduce join has any effect on the model; only Promela has instances. Embedded C may
+ * have state outside the vector, so equal vectors need not be equal states. */
 bool native_may_join(const struct ir_model *m) {
   if (!m->has_instances || m->embedded != NULL)
     return false;

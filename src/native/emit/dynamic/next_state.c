@@ -53,7 +53,8 @@ static void print_empty(struct emit *e, const struct ir_channel *c) {
 }
 
 /* Prints ends(). A state with an executable step but no successor, because an atomic sequence
- * never ends, is not a deadlock. template_of() and location_of() count from 1. */
+ * never ends, is not a deadlock; that needs the helpers for sequences (EMIT_RUNS).
+ * template_of() and location_of() count from 1. */
 static void print_ends(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_flags(e, "proper_end", mark_ends);
@@ -115,7 +116,8 @@ static void print_call(struct emit *e, uint32_t slot, const char *function, cons
     emit_line(e, "default:\n    break;\n  }");
 }
 
-/* True if the template may receive from a rendezvous channel. */
+/* True if the template may receive from a rendezvous channel. e->kind has one channel of each
+ * layout. A receive with `keep` leaves the message, so it takes no part in a rendezvous. */
 static bool may_receive(const struct emit *e, const struct ir_process *p) {
   bool rendezvous = false;
   for (uint32_t k = 0; k < e->n_kinds; k++)
@@ -157,7 +159,11 @@ static void print_dispatch(struct emit *e, const char *name, const char *functio
 /* Prints the variable `first`, the number of processes to try, unless it is not needed. A call
  * that resumes at a cursor starts with the process of that action; otherwise a state with
  * thousands of events would try many processes in vain on each call. This is not done if the
- * model uses `timeout`, since each call must then find out whether anything is executable. */
+ * model uses `timeout`, since each call must then find out whether anything is executable.
+ *
+ * Actions are numbered from the highest process down, so process first - 1 is done once the
+ * cursor (run.first) has reached the first action of process first - 2.
+ */
 static bool print_first(struct emit *e, bool timeout) {
   const struct ir_model *m = e->model;
   bool resumes = !timeout && m->n_slots > FEW_SLOTS;
@@ -199,7 +205,9 @@ static void print_all_moves(struct emit *e, bool has_first) {
 }
 
 /* Prints the space for the states inside an atomic sequence. It is on the stack, so that
- * threads share nothing. */
+ * threads share nothing. Two more rows serve a rendezvous and the cycle test of a d_step. A
+ * replay may prescribe one path through a sequence (the guide); CHECK_PATH then cuts off all
+ * others. `joins` is the table of --reduce join. */
 static void print_sequence_space(struct emit *e) {
   emit_line(e, "struct held held[HELD + 1];");
   emit_line(e, "uint64_t stack[(HELD + 2) * (STRIDE / 8)];");
@@ -218,8 +226,8 @@ static void mark_removable(const struct ir_process *p, bool *flag) {
     flag[p->edge[i].from] |= (p->edge[i].flags & IR_ENDS) != 0;
 }
 
-/* Prints the priority of removals (ir/opt/calls.c): if the youngest process is at its end, no
- * other moves. */
+/* Prints the rule of --reduce calls: if the youngest process is at its end, it is removed and
+ * no other process moves. The final `else` governs the calls that are printed next. */
 static void print_removal(struct emit *e) {
   emit_flags(e, "removable", mark_removable);
   emit_line(e, "const int32_t last = (int32_t)LIVE(state) - 1;");
@@ -229,9 +237,10 @@ static void print_removal(struct emit *e) {
   emit_line(e, "else");
 }
 
-/* Prints look(), the body of successors(). It reports executability separately, because an
- * endless atomic sequence has no successor. *any is 1 if something was executable, and 2 if
- * only `timeout` made it so. */
+/* Prints look(), the body of successors(). It returns 0 when all events are listed, 1 if the
+ * batch is full, and 2 if the search was asked to stop. It reports executability separately,
+ * because an endless atomic sequence has no successor. *any is 1 if something was executable,
+ * and 2 if only `timeout` made it so. */
 static void print_successors(struct emit *e) {
   bool timeout = emit_in_model(e->model, IR_TIMEOUT);
   if (e->model->removes_ended)
@@ -320,9 +329,10 @@ static void print_is_stuck(struct emit *e) {
 /* ---- conditions on other processes ---- */
 
 /* Prints the probes, which test whether a process can move. A process that is probed while its
- * own conditions are being evaluated counts as blocked, which ends any recursion. enabled()
- * needs an executable edge and ignores `provided` (probe 1), while the priority rule needs both
- * (probe 2). A model error in the conditions is left in run->fault. */
+ * own conditions are being evaluated counts as blocked, which ends any recursion; `asked` has a
+ * bit for each of 256 process numbers. enabled() needs an executable edge and ignores
+ * `provided` (probe 1), while the priority rule needs both (probe 2). A model error in the
+ * conditions is left in run->fault. */
 static void print_can_move(struct emit *e) {
   const struct ir_model *m = e->model;
   emit_line(e, "\nstatic int32_t probe_move(struct run *run, const uint8_t *s, int32_t number, "

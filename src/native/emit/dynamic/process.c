@@ -34,14 +34,18 @@ static bool has_dstep(const struct ir_process *p) {
 
 struct steps { /* the template whose functions are being printed */
   const struct ir_process *process;
+  /* the edges, by source location */
   const struct ir_edge **sorted;
+  /* by edge: it may close a loop inside an atomic sequence or d_step */
   const bool *cycle;
-  const bool *meets;      /* see emit_meetings() */
+  const bool *meets;      /* by location: --reduce join merges paths there; or NULL */
   struct emit_fold *fold; /* for the current function, or NULL */
-  bool checks_provided;   /* see struct emit_step */
+  bool checks_provided;   /* the code has `denied`; see provided() */
 };
 
-/* True if the edge may be the receive of a handshake. */
+/* True if the edge may be the receive of a handshake; one with `keep` leaves the message, and
+ * cannot. emit_constant_channel() is NULL if the channel is known only at run time, and e->kind
+ * has one channel of each layout. */
 static bool may_receive(const struct emit *e, const struct ir_edge *edge) {
   struct emit_chan_ref ref;
   if (!edge->operation || edge->operation->is_send || edge->operation->keep)
@@ -272,8 +276,9 @@ static void inner_row(struct emit *e, const struct emit_context *in,
     emit_line(e, "how = %u;\n      goto left;", (edge->flags & IR_KEEPS_CONTROL) != 0);
 }
 
-/* Prints a send or receive inside a d_step. If the channel is not constant, it is printed for
- * each kind (layout) of channel. A rendezvous send is a model error. */
+/* Prints a send or receive inside a d_step, after the check of xr and xs (emit_exclusive()). If
+ * the channel is not constant, it is printed for each kind (layout) of channel. A rendezvous
+ * send is a model error. */
 static void inner_operation(struct emit *e, const struct emit_context *in,
                             const struct emit_step *s) {
   const struct ir_operation *o = s->edge->operation;
@@ -364,7 +369,9 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end
 
 /* Prints inner_P(). Its result is the parameter `how` of proceed() in sequence.inc: 0 if the
  * d_step ends in a stored state, 1 if an atomic sequence continues, and 2 after a model error,
- * which is in run->fault. */
+ * which is in run->fault. It also updates the mask of changed parts of the state, its length
+ * (`grown`) and the failed assertion (`broken`). emit_declare() inserts a declaration only if
+ * the code uses the name. */
 static void dstep_function(struct emit *e, struct steps *f) {
   const struct ir_process *p = f->process;
   const struct ir_edge **sorted = f->sorted;

@@ -41,7 +41,9 @@ static void escape_condition(struct emit_context *in, const struct emit_step *s)
 
 /* ---- channels ---- */
 
-/* True if the edge may receive from the rendezvous channel with this number. */
+/* True if the edge may receive from the rendezvous channel with this number. A receive with
+ * `keep` leaves the message, so it cannot. ref.value is the number of a constant channel, or
+ * 0. */
 static bool listens(const struct emit *e, const struct ir_edge *edge, uint32_t channel) {
   const struct ir_operation *o = edge->operation;
   struct emit_chan_ref ref;
@@ -95,8 +97,14 @@ static bool find_listeners(struct emit *e, const struct emit_chan_ref *ref) {
 }
 
 /* Prints a rendezvous send, which offers the message to all other processes. The sender's move
- * is only noted in `run`, and is applied by each receiver. handshake() sets run->partner if
- * there was one. run->probe is set while the code only tests whether the process can move. */
+ * and the resets of its dead variables are only noted in `run`, and are applied by each
+ * receiver. handshake() sets run->partner if there was one. run->probe is set while the code
+ * only tests whether the process can move.
+ *
+ * A rendezvous is explored like an atomic sequence: begin() is true if it opens one, which
+ * end() must then finish. emit_sole_offer() checks that a D_proctype has no other executable
+ * option.
+ */
 static void offer(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
   char mask[48];
   const struct ir_process *p = s->process;
@@ -183,8 +191,9 @@ static void kind_step(struct emit *e, const struct emit_context *in, struct emit
   e->escaped = escaped;
 }
 
-/* Prints a send or receive that the process initiates. If the channel is not constant, it is
- * looked up at run time, and the step is printed for each kind. */
+/* Prints a send or receive that the process initiates, after the check of xr and xs
+ * (emit_exclusive()). If the channel is not constant, it is looked up at run time, and the step
+ * is printed for each kind. */
 static void operation_step(struct emit *e, const struct emit_context *in,
                            const struct emit_step *s) {
   struct emit_chan_ref ref;
@@ -209,7 +218,8 @@ static void operation_step(struct emit *e, const struct emit_context *in,
   emit_end_search(e, &ref, kind);
 }
 
-/* Prints the receive of the message that is being offered. */
+/* Prints the receive of the message that is being offered. The generated variable `denied` is
+ * the model error in the receiver's `provided` clause, or TS_NONE. */
 static void passive_step(struct emit *e, const struct emit_context *in,
                          const struct emit_step *s) {
   const struct ir_operation *o = s->edge->operation;

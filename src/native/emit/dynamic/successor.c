@@ -48,8 +48,9 @@ static void c_code_mask(const struct emit *e, const struct ir_fragment *fragment
     *globals |= e->model->embedded->c_states.at[i].address != NULL;
 }
 
-/* C text for the mask of the components that an edge changes: bit 0 for the globals, and bit
- * FIRST_SLOT + self for the moving process. */
+/* C text for the mask of the components (parts of the state) that an edge changes: bit 0 for
+ * the globals, and bit FIRST_SLOT + self for the moving process. With it, a store such as
+ * collapse need not look at the other components. */
 const char *emit_mask_text(const struct emit *e, const struct ir_edge *edge, char out[48]) {
   bool globals = e->model->uses_last, own = edge->from != edge->to;
   if (edge->flags & IR_ENDS || has_effect(edge, IR_RUN))
@@ -181,14 +182,17 @@ static void change_held(struct emit *e, const struct emit_context *in,
     emit_line(e, "const uint32_t how = inner_%u(run, row, at, act, self);", s->process->index);
 }
 
-/* What sequence.inc must check in the state after the step: CHECK_CYCLE and CHECK_JOIN. */
+/* What sequence.inc must check in the state after the step: whether it closes a loop
+ * (CHECK_CYCLE, 1), and whether another path has reached it (CHECK_JOIN, 2, for --reduce
+ * join). */
 static uint32_t checks_of(struct emit *e, const struct emit_step *s) {
   e->helpers |= s->joins ? EMIT_JOINS : 0;
   return (s->cycle ? 1u : 0u) | (s->joins ? 2u : 0u);
 }
 
 /* Prints a step after which the process keeps control. begin() is true if the step opens the
- * sequence, and proceed() explores the rest of it. `fault` is raised if the stack is full. */
+ * sequence, passes() is true if its successors are needed, and proceed() explores the rest of
+ * it. `fault` is raised if the stack is full. */
 static void held_step(struct emit *e, const struct emit_context *in, const struct emit_step *s,
                       uint32_t fault) {
   emit_line(e, "const int32_t outer = begin(run, act + %uu);", s->number);
@@ -262,7 +266,8 @@ static void long_step(struct emit *e, const struct emit_context *in,
 
 /* Prints the code that runs once a step is known to be executable. The generated variable
  * `tried` disables the location's `else`. A nonzero `group` identifies an executable `unless`
- * escape, which disables the edges outside it. */
+ * escape, which disables the edges outside it. emit_sole_step() checks that a D_proctype has no
+ * other executable option. */
 void emit_step_body(struct emit *e, const struct emit_context *in, const struct emit_step *s) {
   if (s->has_else)
     emit_line(e, "tried = 1;");
