@@ -29,6 +29,7 @@ static const char *encoding_of(const struct clean_text *t) {
   return NULL;
 }
 
+/* Converts the text to UTF-8, in which two bytes of UTF-16 become at most three. */
 static bool convert(struct arena *arena, struct clean_text *t, const char *encoding) {
   const size_t capacity = t->length / 2 * 3;
   char *in = t->at, *const made = arena_alloc(arena, capacity + 2), *out = made;

@@ -52,6 +52,7 @@ static bool is_stutter_invariant(struct translation *w, const struct ltl_node *r
   return negation != NULL && stutter_is_invariant(w->automaton.buchi, negation);
 }
 
+/* kind_of() classifies the automaton: weak, deterministic and so on. */
 static void print(struct translation *w) {
   struct format_automaton *a = &w->automaton;
   const struct option_value *format = &w->o->value[OPTION_FORMAT];
@@ -99,6 +100,8 @@ static bool from_formula(struct translation *w) {
   return true;
 }
 
+/* Prints each automaton of the file, after the simplifications and the conversion of acceptance
+ * that a translated formula gets. */
 static bool from_file(struct translation *w) {
   struct loaded *l = &w->loaded;
   const char *why = NULL;
@@ -156,6 +159,7 @@ static bool run(struct translation *w) {
   return ok;
 }
 
+/* With `asserts`, a never claim fails an assertion instead of ending, as Spin's claims do. */
 int command_automaton(const struct options *o) {
   struct translation w = {.o = o, .automaton.asserts = o->is_for_spin};
   const bool ok = loaded_start(&w.loaded, o) && run(&w);

@@ -38,6 +38,7 @@ struct explore {
   const struct options *o;
   struct loaded loaded;
   struct graph graph;
+  /* recovers the statements inside an atomic event, for the labels of edges */
   struct inside inside;
   const struct store_kind *kind;
   struct store *store;
@@ -433,6 +434,8 @@ int command_graph(const struct options *o) {
   e.around = o->value[OPTION_AROUND].number;
   clock_watch_signals();
   bool ok = loaded_start(&e.loaded, o);
+  /* Leave room for as many processes as Promela allows, so that the state vector never has to
+   * grow. */
   e.loaded.process_slots = IR_MAX_LIVE;
   ok = ok && loaded_parse(&e.loaded, NULL, 0) && loaded_compile(&e.loaded, o, false);
   if (ok) {

@@ -43,7 +43,8 @@ static void share_memory(struct options *o, const struct ranks *ranks) {
 }
 
 /* The terminal for the progress line, or NULL. A launcher puts a pipe between a rank and the
- * user's terminal, so this may have to open /dev/tty. */
+ * user's terminal, so this may have to open /dev/tty. With TOSTOP set, writing there would
+ * suspend a background process. */
 static FILE *find_terminal(const struct ranks *ranks) {
   struct termios mode;
   if (isatty(STDERR_FILENO))

@@ -68,6 +68,7 @@ static void prepare(struct sim *s) {
   s->seed = v[OPTION_SEED].number;
 }
 
+/* Makes the run; sim_show() then writes its charts and JSON. False after a message. */
 static bool run(struct sim *s) {
   prepare(s);
   if (!single_claim_open(&s->loaded, s->o, &s->product))
@@ -105,6 +106,8 @@ int command_sim(const struct options *o) {
   bool ok = loaded_start(&s.loaded, o);
   if (ok) {
     const char *const *invariant = loaded_invariants(&s.loaded, o, &n);
+    /* Leave room for as many processes as Promela allows. The interactive command `b` needs
+     * code that computes predecessors. */
     s.loaded.process_slots = IR_MAX_LIVE;
     s.loaded.how.backward = o->value[OPTION_INTERACTIVE].given;
     ok = loaded_parse(&s.loaded, invariant, n) && loaded_compile(&s.loaded, o, false);

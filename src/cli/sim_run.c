@@ -63,7 +63,8 @@ static void report_error(struct sim *s, const char *text) {
     printf("      %s\n", text);
 }
 
-/* Reports every property that the current state violates. */
+/* Reports every property that the current state violates. violated() returns the first one from
+ * i on, or n_properties, and sets `fault` if an evaluation raises a model error. */
 static void report_violations(struct sim *s) {
   const struct ts_shape *shape = s->ts->shape;
   const uint8_t *state = sim_state(s, s->n - 1);
@@ -121,7 +122,9 @@ static bool is_accepting(const struct sim *s, struct ts_event event) {
   return (code->marks(s->ts, sim_state(s, s->n - 1), s->length[s->n - 1], event) & all) == all;
 }
 
-/* Records the event's fault, if any. steps_step() has printed it if steps are shown. */
+/* Records the event's fault, if any. steps_step() has printed it if steps are shown. The edge's
+ * kind can mislead: a model error with a successor has the kind of an assertion, and an
+ * assertion in an event that never ends has that of a model error. */
 static void record_fault(struct sim *s, const struct ts_edge *edge) {
   const struct ts_shape *shape = s->ts->shape;
   if (edge->kind == TS_FINE || edge->fault >= shape->n_faults)

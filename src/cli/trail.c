@@ -150,7 +150,8 @@ static bool fail_wrong_model(struct show *s) {
 /* Parses the model, and sets *is_same if its hash is the trail's. An invariant that does not
  * parse means that the trail belongs to another model, so it is not reported as an error. With
  * formulas or automata, however, the invariants are parsed with the model, as in the search,
- * because the hash covers them first. */
+ * because the hash covers them first. `places` is the trail's number of process slots, and
+ * old_trail_matches() compares the hash of formats 1 and 2. */
 static bool parse_model(struct show *s, bool *is_same) {
   struct loaded *l = &s->loaded;
   l->process_slots = s->file.places;
@@ -188,6 +189,7 @@ static bool was_cleaned(const struct loaded *l) {
 static bool load_model(struct show *s) {
   struct loaded *l = &s->loaded;
   bool is_same = false;
+  /* A legacy trail also needs the earlier rules of the language. */
   l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
   l->how.condition = s->file.invariant;
   l->how.n_conditions = s->file.n_invariants;
@@ -206,13 +208,17 @@ static bool load_model(struct show *s) {
   /* Formats 1 and 2 number the actions of a layout with all process slots. */
   l->process_slots = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
   l->reductions = s->file.merges ? IR_MERGE : 0;
-  /* The trail's own events do not depend on this, but a report may list all of a state. */
+  /* IR_JOIN joins the paths through an atomic sequence where they meet. The trail's own events
+   * do not depend on this, but a report may list all events of a state. */
   l->reductions |= s->file.paths.n > 0 ? IR_JOIN : 0u;
   l->merging = s->file.merging;
   return loaded_compile(l, s->o, false);
 }
 
-/* Builds the product with the trail's claim, if it has one. */
+/* Builds the product with the trail's claim, if it has one. A trail from a reduced model may
+ * name an atomic event by its statements (a path), because its number in the full model is too
+ * large to reach; paths_open() wraps the model so that it fires these. A generalised claim is
+ * an equivalent automaton with several acceptance marks. */
 static bool open_product(struct show *s) {
   const struct ts_shape *shape = s->loaded.ts->shape;
   const char *why = NULL;
@@ -261,7 +267,8 @@ static bool is_deadlock(struct show *s) {
   return ok && none && !ts_is_valid_end(s->ts, s->state, s->length);
 }
 
-/* True if property `index` is violated in the last state, as an error of this kind. */
+/* True if property `index` is violated in the last state, as an error of this kind. violated()
+ * returns the first property from `index` on that does not hold. */
 static bool property_fails(struct show *s, enum search_error_kind kind, uint32_t index) {
   const struct ts *ts = s->ts;
   uint32_t fault = TS_NONE;
@@ -326,8 +333,9 @@ static bool fairness_holds(struct show *s) {
          (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);
 }
 
-/* Trails of 0.2.0 number the faults of a claim as if the model had no faults marked `is_late`.
- * Converts such an index to the current numbering. */
+/* Faults are numbered with the model's first, then the claim's. Trails of 0.2.0 do not count
+ * the model's last ones, marked `is_late`, which that release lacked. Converts such an index to
+ * the current numbering. */
 static void renumber_claim_fault(struct show *s) {
   const struct ts_shape *shape = s->ts->shape;
   struct search_error *error = &s->file.error;

@@ -25,7 +25,8 @@
 
 /* Translates the user's options into those of the search. For a Petri net, it also attaches a
  * visitor that records the largest token counts and evaluates --queries; a search that answers
- * queries goes on after errors. */
+ * queries goes on after errors. The implied task, a safety search that the plan adds after the
+ * claims, reports deadlocks only on request. */
 static void set_options(struct attempt *a) {
   const struct option_value *v = a->plan->o->value;
   const struct net_model *net = loaded_net(a->variant->loaded);
@@ -59,7 +60,10 @@ static void set_options(struct attempt *a) {
 }
 
 /* Opens the system and completes the search options. On failure, *refusal is the reason, or
- * NULL if memory ran out. */
+ * NULL if memory ran out. A claim's closure also accepts runs that differ only in stuttering,
+ * and so allows reductions. system_wrap() adds the self-checks that the options name, and
+ * `numbered` writes the trails of --all-trails and putrail(). The outcome is partial if the
+ * search may miss safety errors. */
 bool attempt_open(struct attempt *a, const char **refusal) {
   struct loaded *l = a->variant->loaded;
   const struct claim *claim = plan_claim(a->plan, a->task, l);
@@ -230,7 +234,8 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
 
 /* Derives the outcome from the result. outcome->reason says why the result does not prove what
  * it seems to, and is NULL if it does. `merged` and `cleared` are the statistics of statement
- * merging and of resetting dead variables. */
+ * merging and of resetting dead variables. The judge_ functions and plan_omission() each return
+ * such a reason or NULL, and system_judge() sets one if a self-check failed. */
 void attempt_judge(struct attempt *a) {
   struct outcome *outcome = &a->outcome;
   struct plan *plan = a->plan;
@@ -265,6 +270,10 @@ void attempt_judge(struct attempt *a) {
     outcome->verdict = outcome->reason == NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE;
 }
 
+/* Moves the attempt and its counterexample to the model without reductions, so that the user
+ * sees the true events and values. a->replay translates the trail, and keeps the original after
+ * the swap. If it does not replay, the outcome becomes inconclusive. False if memory ran out.
+ * An initial state of TS_NONE means that there is no trail. */
 bool attempt_unreduce(struct attempt *a) {
   struct outcome *outcome = &a->outcome;
   struct replay *r = &a->replay;

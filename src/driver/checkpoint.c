@@ -98,7 +98,8 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
 
 /* Reads the part of the header that is needed before the model is loaded. If the saved options
  * differ from those typed, the saved ones are used, and c->merged is set so that the two can be
- * compared later. */
+ * compared later. `is_basic` restricts the search to the automatic reductions of formats up to
+ * BASIC_SET, so that it meets the same states. */
 static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
@@ -184,7 +185,8 @@ static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *s
 
 /* Writes a checkpoint under --mpi: one part file per rank, then the manifest that names them.
  * No other rank gets past the next broadcast before rank 0 has removed the parts that are now
- * unused. */
+ * unused. c->own is the set that this one replaces. Unless c->is_collective, rank 0 is
+ * searching alone. */
 static bool write_set(struct checkpoint *c, struct search *search) {
   struct cluster_failure failure = {0};
   struct checkpoint_set set = checkpoint_set_next(&c->own, c->write);

@@ -32,8 +32,10 @@ struct driver {
   struct checkpoint checkpoint;
   struct plan plan;
   struct job job;
+  /* picks the search to report (`shown`), and has an answer per property */
   struct summary summary;
   struct outcome *outcome; /* the job's blank outcome, or that of the reported search */
+  /* the trail's file name, and the commands that replay or resume */
   struct rerun rerun;
   struct why why;
   struct driver_result result;
@@ -98,7 +100,10 @@ static bool load_failed(struct driver *d) {
 
 /* Loads the model and makes the plan. On failure, the outcome holds the reason. A resumed
  * search takes its statement merging and its kind of plan from the checkpoint, so that it meets
- * the same states. The automatic plan chooses reductions and threads by itself. */
+ * the same states. The automatic plan chooses reductions and threads by itself. Its first
+ * version, CHECKPOINT_PLAN_BFS, searched bit stores breadth-first. A checkpoint with legacy
+ * merging also needs the model's text as it is (is_exact) and the earlier rules of the language
+ * (unrevised). */
 static bool load(struct driver *d) {
   struct loaded *l = &d->loaded;
   bool fine = loaded_start(l, d->plan.o) && reserve_for_ranks(d);

@@ -33,7 +33,10 @@ static void compare(const struct job *job, const struct cluster_identity *own,
   cluster_agree(job->plan->ranks, &failure);
 }
 
-/* Copies the settings of rank 0 from the command, and opens the same attempt as it does. */
+/* Copies the settings of rank 0 from the command, and opens the same attempt as it does. Riders
+ * are other tasks whose invariants this search tests as well, and `watched` are those still
+ * undecided. `has_cycle` forbids reductions that admit more runs, and `retires_first` says that
+ * the variant first loaded is no longer needed. */
 static void open_attempt(struct job *job, const struct cluster_command *command,
                          struct cluster_failure *failure) {
   struct job_task *task = &job->task[command->task];

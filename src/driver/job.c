@@ -22,6 +22,8 @@ void job_open(struct job *job) {
   variants_open(&job->variants, l);
   job->layout_size = job->variants.first.key.layout_size;
   job->task = ARENA_ARRAY(l->arena, plan->n_tasks, struct job_task);
+  /* What a pilot search for --forget observes is compiled into the model, or else added by a
+   * wrapper. */
   plan->methods.pilot.wraps = !loaded_is_compiled(l);
   for (uint32_t i = 0; i < plan->n_tasks; i++)
     job->task[i].partitions = threads_partitions(plan, &plan->task[i]);
@@ -40,12 +42,16 @@ void job_drop(struct job *job, struct attempt *a) {
   budget_free(job->plan->loaded->budget, BUDGET_OTHER, a, sizeof *a);
 }
 
+/* Also drops an inner attempt that was set aside while the other tasks that it checked were
+ * being answered. */
 void job_drop_inner(struct job *job) {
   job_drop(job, job->inner);
   job_drop(job, job->set_aside);
   job->inner = job->set_aside = NULL;
 }
 
+/* A witness is a path on which another task's search found this task's invariant false. It is
+ * kept until it is confirmed as a counterexample. */
 void job_drop_witness(struct job *job, uint32_t task) {
   struct job_task *t = &job->task[task];
   if (t->witness != NULL)
@@ -140,8 +146,9 @@ bool job_allows_restart(const struct job *job) {
          !v[OPTION_CHECK].given && !v[OPTION_SELF_CHECK].given;
 }
 
-/* Nesting is impossible with methods that take all available memory or share state between
- * searches. */
+/* True if a search may run in the pause of another. That is impossible with methods that take
+ * all available memory or share state between searches, and if the model keeps data outside the
+ * state vector (`memory`, `stateful`). */
 bool job_allows_nesting(const struct job *job) {
   const struct search_options *search = &job->plan->search;
   const struct ts *ts = job->plan->loaded->ts;

@@ -14,14 +14,16 @@
 #include "base/clock.h"
 
 /* True if the search must check exactly the task's claim and fairness, and not admit more runs
- * for the sake of reductions (stages.h). */
+ * for the sake of reductions (stages.h). `has_cycle` is set once a search that admitted more
+ * has found an error, which may be spurious. */
 static bool is_exact(const struct job_task *task, enum plan_stage stage) {
   return stage == PLAN_PROBE || task->effort.has_cycle;
 }
 
 /* The key of the variant that this stage of the task searches. Tasks with the same reductions
  * of the model share a variant, even if only some need the facts for partial order reduction
- * (`control`). */
+ * (`control`). `layout_size` is the number of process slots, and `is_unmerged` is set once
+ * statement merging may have hidden a state or a cycle. */
 struct variant_key job_variant_key(const struct job *job, uint32_t task,
                                    enum plan_stage stage) {
   struct variant_key key = job->variants.first.key;
@@ -60,7 +62,9 @@ static void stop_compiler(void *job) {
 }
 
 /* Sets the reductions of a later stage of the automatic plan. A search that drops fairness or
- * uses a stutter closure is repeated without that if it finds an error (restart.c). */
+ * uses a stutter closure is repeated without that if it finds an error (restart.c). The closure
+ * is the claim extended to runs that differ only in stuttering. `shortens` asks for the
+ * counterexample to be shortened. */
 static void choose_reductions(const struct job_task *task, struct attempt *a) {
   const struct stages_reductions *r = &task->reductions;
   struct search_options *search = &a->search;
@@ -98,6 +102,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
     choose_reductions(task, a);
   else if (search->reduce.automatic && search->reduce.kind != NULL)
     a->uses_closure = !is_exact(task, a->stage) && stages_may_use_closure(plan, a->task);
+  /* A cycle that will be searched for again is not worth shortening. */
   search->as_found |= a->drops_fairness || a->uses_closure;
   if (a->stage == PLAN_PROBE)
     stages_make_probe(search, task->effort.probes, task->partitions > 0);

@@ -32,6 +32,12 @@ static const struct record_field totals_fields[] = {
 #undef FIELD
 
 #define FIELD(...) RECORD_FIELD(struct job_effort, __VA_ARGS__)
+/* In order: the work of a first search that was cut short; the allowance of the last turn (a
+ * bounded search in another's pause); the number of probes and their work; whether a search
+ * that admits more runs found an error; the work at which the main search pauses next; the
+ * states of a first search that ended below its limit; the other tasks that its search checks
+ * too; whether it has stopped sharing searches; and whether another task's search answered
+ * it. */
 static const struct record_field effort_fields[] = {
     FIELD("first", first, 0),
     FIELD("turn", turn, 8),
@@ -58,6 +64,8 @@ static void serialize_key(struct variant_key *key, struct sink *sink) {
   record_serialize(RECORD(key_fields, 12), key, sink);
 }
 
+/* `is_unmerged` says that statement merging has been ruled out, and `is_unreduced` that the
+ * reduced model did not compile. */
 static void serialize_effort(struct job *job, struct sink *sink) {
   sink_section(sink, "job");
   sink_expect(sink, loaded_hash(job->plan->loaded), other_model);

@@ -31,8 +31,10 @@ static uint32_t partitions_of(const struct job *job, const struct job_request *r
   return is_main || !job->plan->is_automatic ? job->task[request->task].partitions : 0;
 }
 
-/* The riders of a search (sharing.h). A resumed one keeps those with which it began, since they
- * decide what it reduces. The probes of the running task share those that it has left. */
+/* The riders of a search, one bit each: other tasks, with formulas `[] p`, whose p it tests in
+ * each new state to save them a search. A resumed one keeps those with which it began, since
+ * they decide what it reduces. The probes of the running task share those that it has left,
+ * which are open and not refuted. */
 static uint64_t riders_of(struct job *job, const struct job_request *request) {
   struct job_effort *effort = &job->task[request->task].effort;
   if (job->outer == NULL && !checkpoint_is_pending(job->checkpoint))
@@ -89,7 +91,8 @@ static void retire_first(struct job *job) {
     variants_retire(&job->variants, &job->variants.first);
 }
 
-/* Sets the time limit, and for an outer search the checkpoints. False after a refusal. */
+/* Sets the time limit, and for an outer search the checkpoints. False after a refusal. If a
+ * saved search starts afresh instead of resuming, so does its schedule of pauses. */
 static bool set_limits(struct job *job, const struct job_request *request, struct attempt *a) {
   struct search_options *search = &a->search;
   const double end = request->seconds > 0 ? clock_now() + request->seconds : job->deadline;
@@ -160,7 +163,10 @@ static bool ends_job(const struct job_request *request, enum search_limit limit)
   return limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0);
 }
 
-/* Hands the last attempt of a search to the job, and returns its work. */
+/* Hands the last attempt of a search to the job, and returns its work. sharing_dissolve() makes
+ * the task and its riders search alone from now on. Otherwise shared_results_copy() gives the
+ * remaining riders this result, and shared_results_confirm() builds counterexamples for the
+ * refuted ones. */
 static uint64_t conclude(struct job *job, const struct job_request *request,
                          struct attempt *a) {
   const uint64_t work = a->result.work;
@@ -180,8 +186,10 @@ static uint64_t conclude(struct job *job, const struct job_request *request,
 }
 
 /* Searches until no restart is needed, and returns the work of the last attempt; 0 after a
- * failure. widen_search() runs the attempt, and also handles overflowing places of a Petri
- * net. */
+ * failure. widen_search() runs the attempt, and also handles overflowing places of a Petri net.
+ * Reasons to restart include too few process slots, a possibly spurious error, and threads that
+ * ran out of memory; restart_prepare() changes the setting concerned and takes over the
+ * attempt. */
 uint64_t job_search(struct job *job, const struct job_request *original) {
   struct job_request chosen = *original;
   const struct job_request *request = &chosen;

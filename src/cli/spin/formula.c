@@ -43,7 +43,9 @@ static void write_leaf(struct writer *w, const struct ltl_node *node) {
   }
 }
 
-/* `is_regrouped`: the node belongs to a sequence of Boolean operators whose left operands need
+/* Spin gives &&, ||, -> and <-> equal precedence and groups them from the left. The parser sets
+ * node->is_regrouped on the last operator of a sequence that an ltl block would group
+ * otherwise. The parameter passes that down the left operands (node->a), which get
  * parentheses. */
 static void write_node(struct writer *w, const struct ltl_node *node, bool is_regrouped) {
   const struct ltl_node *left = node->a;

@@ -82,7 +82,7 @@ static void print_value(const struct ts_shape *shape, const uint8_t *state,
 }
 
 /* Variables without a source position are Cairn's own, such as the number of processes, and are
- * skipped. */
+ * skipped. So is a variable whose value is the channel of the same name (is_own_channel). */
 void spin_print_values(const struct ts_shape *shape, const uint8_t *state,
                        struct spin_values which) {
   for (uint32_t i = 0; i < shape->n_slots && (which.globals || which.locals); i++) {

@@ -26,7 +26,7 @@
 struct verification {
   struct spin *s;
   struct spin_search search;
-  /* Facts about the model. */
+  /* Facts about the model. It `writes_trails` if its embedded C calls putrail(). */
   bool has_claims, has_trace, has_accept_labels, claim_has_cycles, writes_trails;
   bool any_accepts; /* some process or claim has accept labels in pan */
   bool claim_is_formula, trace_accepts;
@@ -131,7 +131,7 @@ static const char *contradiction(const struct spin *s, const struct spin_search 
 }
 
 /* Decides whether cycles are errors. spin -run implies -a if the model may have an acceptance
- * cycle. */
+ * cycle. With -a and any accept label, pan does not report invalid end states (skips_ends). */
 static bool choose_cycles(struct verification *v) {
   const struct spin *s = v->s;
   const bool is_implied = !spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_SAFETY) &&
@@ -158,7 +158,9 @@ static bool choose_cycles(struct verification *v) {
 
 /* ---- the options of a search ---- */
 
-/* Adds the options that say what to check. --claim none would also switch off a trace. */
+/* Adds the options that say what to check. --claim none would also switch off a trace. The
+ * suffix CLAIM_AS_SPIN selects a translation of the formula that follows the same runs as
+ * Spin's claim. */
 static void add_property(struct verification *v, struct spin_words *words) {
   struct spin *s = v->s;
   const bool is_np = spin_has(s, SPIN_NP), has_claim = v->search.claim != NULL;

@@ -321,6 +321,7 @@ static bool parse_all(struct loaded *l, const char *const *invariant, uint32_t n
   }
   if (!fine || !add_claims(l) || diag_errors(l->diag) > 0)
     return false;
+  /* Finds out which claims allow reductions, unless only the basic ones are wanted. */
   language_analyse_claims(l->model, loaded_keeps_basic(l));
   return true;
 }
@@ -418,7 +419,10 @@ uint64_t loaded_hash(const struct loaded *l) {
 }
 
 /* Compiles the parsed model with the reductions chosen in `l`. Statement merging that was
- * chosen automatically is dropped if a claim may count steps. */
+ * chosen automatically is dropped if a claim may count steps. `wants_control` asks for the
+ * facts for partial order reduction, `checked` names the reductions that --check tests, and
+ * `is_basic` reproduces the layout of older trails and checkpoints. Under --compiler auto, the
+ * system's compiler starts after cc_delay seconds. */
 bool loaded_compile(struct loaded *l, const struct options *o, bool report_truncation) {
   if (!loaded_is_compiled(l))
     return true;

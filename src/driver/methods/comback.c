@@ -20,8 +20,12 @@ struct word {
 };
 
 /* The words, as indices into `words`. cache=N and anchors=N control which states are kept in
- * full, where 0 turns them off; hash=N is the bits per hash. The others select variants of the
- * store. */
+ * full, where 0 turns them off; hash=N is the bits per hash. The others select variants:
+ *   shorten   replace a backedge when a shorter path is found
+ *   numbers   rebuild even the states that await expansion
+ *   forward   fire events forward even where they could be undone
+ *   backward  require that the model can undo events, whatever that costs
+ *   actions   a backedge records the action but not its outcome */
 enum { CACHE, ANCHORS, HASH, SHORTEN, NUMBERS, FORWARD, BACKWARD, ACTIONS, WORDS };
 
 static const struct word words[WORDS] = {

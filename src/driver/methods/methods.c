@@ -125,7 +125,8 @@ static bool take_word(const char **rest, const char *word) {
 }
 
 /* Parses the settings after a method: the number of states to keep, and the scheme of a
- * parallel cache. */
+ * parallel cache. That concerns a state first reached from another partition: it either keeps
+ * its predecessor there until it sends a message (unref), or is itself kept for good (pin). */
 static const char *read_size(const char *rest, struct search_options *search) {
   const bool is_cache = search->forget.kind == forget_by_name("cache");
   while (*rest != '\0') {
@@ -212,7 +213,9 @@ static const char *read_forget(struct methods *m, struct loaded *l, const char *
   return read_size(rest, search);
 }
 
-/* Parses "auto[:LEVEL]", or a list of expressions split at commas outside brackets. */
+/* Parses "auto[:LEVEL]", or a list of expressions split at commas outside brackets. `auto`
+ * derives the measure from the model; a higher level uses more variables and allows more
+ * transitions that decrease it. */
 static const char *read_progress(struct methods *m, struct loaded *l, const char *text,
                                  struct search_options *search) {
   uint32_t depth = 0, which;
@@ -251,7 +254,8 @@ static bool either(const struct options *o, enum option a, enum option b) {
   return o->value[a].given || o->value[b].given;
 }
 
-/* The parallelism that the methods must support; 0 for none. */
+/* The parallelism that the methods must support: 0 for none, and 1 for --mpi with any number of
+ * ranks. With --resume, --threads is not binding. */
 uint32_t methods_threads(const struct options *o) {
   const uint64_t n = o->value[OPTION_THREADS].number;
   if (o->value[OPTION_MPI].given)
@@ -314,7 +318,9 @@ const struct frontier_kind *methods_order(const struct engine *engine) {
 }
 
 /* Parses the methods into `search`, makes the choices of --reduce auto, and checks the
- * combination against the rules. Returns the refusal, or NULL. */
+ * combination against the rules. Returns the refusal, or NULL. l->reductions are the reductions
+ * compiled into the model, and l->checked those that --check tests; the names_ flags record
+ * what the user asked for by name. */
 static const char *judge(struct methods *m, const struct options *o, struct loaded *l,
                          struct search_options *search, uint64_t memory) {
   *m = (struct methods){.order_expression = TS_NONE, .level = TS_NONE};

@@ -24,7 +24,9 @@
 #define NAME_NONE  "none"
 #define NAME_AUTO  "auto"
 
-/* By bit of enum ir_reduction. */
+/* The reductions of the compiled model, by bit of enum ir_reduction. `slice` omits data that
+ * cannot affect a verdict, `join` joins the paths through an atomic sequence where they meet,
+ * and `calls` removes a process as soon as it has ended. */
 static const char *const model_reduction[] = {"merge", "dead", "slice", "join", "calls"};
 
 /* The reduction of --reduce auto: partial order reduction, which has the trait
@@ -58,7 +60,8 @@ static bool read_strategy(const char *text, const char *end, struct search_reduc
   return r->always;
 }
 
-/* Parses the ":N", strategy or ":force" of a word that ends at `end`. */
+/* Parses the ":N", strategy or ":force" of a word that ends at `end`. :force lets a search
+ * continue where the reduction may miss states. */
 static bool read_rest(const struct reduction_kind *kind, const char *text, const char *end,
                       struct search_reduce_options *r) {
   char *after;
@@ -247,7 +250,8 @@ static void choose_model_reduction(struct loaded *l, struct rules_case *judged,
 }
 
 /* Makes the choices of --reduce auto. Merging that the user did not name is dropped later if a
- * claim may count steps. */
+ * claim may count steps. With l->is_basic, the search resumes an older checkpoint and must not
+ * add reductions to it. */
 void reductions_choose(struct loaded *l, struct search_options *search,
                        struct rules_case *judged) {
   const bool merges = (l->reductions & IR_MERGE) != 0;

@@ -95,7 +95,8 @@ const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
   return refused ? arena_text(l->arena, why, strlen(why)) : NULL;
 }
 
-/* True if the trail may be written; otherwise warns. */
+/* True if the trail may be written; otherwise warns. Trails after the first have a suffix in
+ * their name, so they are not the file that --trail named. */
 static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
   const struct options *o = l->o;
   const bool is_given = o->value[OPTION_TRAIL].given && *rerun->suffix == '\0';
@@ -131,7 +132,8 @@ static void record_labels(const struct loaded *l, struct trailfile *trail) {
 }
 
 /* What a trail file needs to rebuild the searched model. The caller adds the error and the
- * fairness. */
+ * fairness. `is_revised` says that earlier rules of the language read this model differently,
+ * and `paths` are events that are named by their statements instead of a number. */
 struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
                                const struct rerun *rerun, const struct outcome *outcome) {
   struct trailfile trail = {
@@ -161,7 +163,8 @@ bool outputs_save_trail(const char *path, const struct trailfile *trail) {
   return outfile_commit(&out);
 }
 
-/* A trail that cannot be written leaves the verdict as it is. */
+/* A trail that cannot be written leaves the verdict as it is. rerun_choose() picks another name
+ * if the default file holds the trail of another model. */
 void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct rerun *rerun,
                          struct outcome *outcome) {
   const struct options *o = l->o;
