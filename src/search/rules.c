@@ -66,6 +66,8 @@ static bool table_too_large(const struct rules_case *c) {
   return c->memory > 0 && c->search->store.size >= c->memory;
 }
 
+/* A store that `migrates` is --store auto: when memory is short, its states move to a more
+ * compact store. */
 static bool never_migrates(const struct rules_case *c) {
   const struct search_options *s = c->search;
   return !s->store.migrates || s->forget.kind != NULL || !rules_can_migrate(s->order.kind);
@@ -93,7 +95,8 @@ static bool parents_without_use(const struct rules_case *c) {
   return (c->asked & RULES_NO_PARENTS) && !rules_needs_parents(c->search->order.kind);
 }
 
-/* The reduction that skips events by how a state was discovered, or NULL. */
+/* The reduction that skips events by how a state was discovered (any but partial order
+ * reduction), or NULL. rules_by_path() says that it needs the whole search path. */
 static const struct reduction_kind *by_discovery(const struct rules_case *c) {
   return rules_by_discovery(&c->search->reduce);
 }
@@ -109,6 +112,8 @@ static bool reduces_and_forgets(const struct rules_case *c) {
          !rules_sleeps_in_cache(by_discovery(c), c->search->reduce.parameter, forget);
 }
 
+/* rules_numbered() is the reduction to which :N and :force apply: the secondary one, as in
+ * --reduce por,sleep:1, or else the only one. */
 static bool reduction_out_of_range(const struct rules_case *c) {
   const struct reduction_kind *kind = rules_numbered(&c->search->reduce);
   uint32_t number = c->search->reduce.parameter;
@@ -125,8 +130,8 @@ static bool ranks_without_use(const struct rules_case *c) {
   return c->search->reduce.action_rank != NULL && by_discovery(c) == NULL;
 }
 
-/* A secondary reduction needs partial order reduction, and must not rely on seeing all
- * events. */
+/* A secondary reduction needs partial order reduction, and must not rely on seeing all events.
+ * It does so from the parameter `exact_from` on, where it loses no state. */
 static bool secondary_conflicts(const struct rules_case *c) {
   const struct reduction_kind *secondary = c->search->reduce.secondary;
   return secondary != NULL &&
@@ -156,6 +161,7 @@ static bool formulas_with_reduction(const struct rules_case *c) {
          (c->search->reduce.kind != NULL || c->search->forget.kind != NULL);
 }
 
+/* RULES_FORMULAS stands for --queries, and RULES_NAMED for --ltl or --claim. */
 static bool formulas_with_claims(const struct rules_case *c) {
   return (c->asked & RULES_FORMULAS) && (c->asked & RULES_NAMED);
 }

@@ -212,7 +212,8 @@ static void write_list(struct writer *w, const char *(*item)(uint32_t i)) {
     write_text(w, before, strlen(before));
 }
 
-/* The text for a placeholder that names a chosen method, or NULL. */
+/* The text for a placeholder that names a chosen method, or NULL. With two reductions, as in
+ * --reduce por,sleep:1, {choice} is the first and {reduction} the second (rules_numbered()). */
 static const char *name_of(const struct search_options *s, const char *placeholder, size_t n) {
   if (n == 5 && memcmp(placeholder, "store", n) == 0)
     return s->store.migrates ? "auto" : s->store.kind->name;

@@ -129,7 +129,8 @@ static void serialize_error_kind(struct search_error *error, struct sink *sink) 
   sink_pass(sink, &error->in_last_event, sizeof error->in_last_event);
 }
 
-/* The first error, and its trail if that was built. */
+/* The first error, and its trail if that was built. s->found locates the error in the search,
+ * and `kept_trail` marks a trail that another error may still replace. */
 static bool serialize_error(struct search *s, struct sink *sink) {
   serialize_error_kind(&s->result->error, sink);
   record_serialize(RECORD(found_fields, 32), &s->found, sink);
@@ -171,7 +172,13 @@ static void serialize_notes(struct search_result *result, struct sink *sink) {
 }
 
 /* The counters, the time used and the first error. A file without field names is of an older
- * format. */
+ * format.
+ *   before             seconds spent before this run was resumed
+ *   found, lost        states that were new, and events without a successor
+ *   rows_settled       rows submitted so far, which orders errors of equal depth
+ *   clock.work         work done, by which the checks of the limits are scheduled
+ *   earlier_omissions  the expected number of false matches in earlier, lossy stores
+ *   migration.at       the number of stored states that forces a migration */
 static bool serialize_stats(struct search *s, struct sink *sink) {
   struct worker *w = s->worker;
   double now = clock_now(), seconds = s->before + (now - s->began);

@@ -71,7 +71,8 @@ static uint32_t visit(void *context, struct rows *rows, uint32_t from, uint32_t 
 }
 
 /* Opens all parts, and loads them from the checkpoint if the search is resumed. False if memory
- * ran out or the file was refused. */
+ * ran out or the file was refused. The halves say how --store tree splits a state. The walk
+ * (scratch memory for replays) and the path source serve to build a counterexample. */
 bool search_open_parts(struct search *s) {
   struct worker *w = s->worker;
   const struct engine *engine = w->engine;
@@ -136,7 +137,8 @@ void search_close_parts(struct search *s) {
 
 #ifndef NDEBUG
 /* Asserts the invariants of the statistics, the store and the tree of open states. w->found
- * counts the states that were new, and w->lost the events without a successor. */
+ * counts the states that were new, w->lost the events without a successor, and `dropped` the
+ * states that were forgotten while still open. */
 static void check_sums(const struct search *s) {
   const struct worker *w = s->worker;
   const struct search_stats *f = &s->result->stats;
@@ -172,7 +174,9 @@ static void judge(struct search *s) {
 }
 
 /* Completes the statistics, builds, shortens and replays the trail, and sets the verdict. A
- * trail with n_cycle > 0 is a lasso, and one whose `initial` is TS_NONE was not built. */
+ * trail with n_cycle > 0 is a lasso, and one whose `initial` is TS_NONE was not built.
+ * `kept_known` says that the states still stored await only unreachable predecessors. That
+ * takes a complete search that never evicted states for lack of memory (`caches`). */
 void search_conclude(struct search *s) {
   struct search_result *result = s->result;
   struct worker *w = s->worker;
@@ -258,7 +262,9 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
   worker_begin_clock(w);
 }
 
-/* Only the parts that a replay needs are opened. */
+/* Replays, and perhaps shortens, a trail that the caller has put together from several
+ * searches. False if it does not replay, or memory ran out. Only the parts that a replay needs
+ * are opened. */
 bool search_adopt_trail(const struct ts *ts, const struct search_options *options,
                         struct search_result *result) {
   struct search s;

@@ -66,9 +66,10 @@ static bool fire(struct worker *w, const struct open *open, struct ts_event *cur
   return more;
 }
 
-/* Continues a partly expanded state. If the order had to discard some of its rows, the reduced
- * set that they came from is unknown. Then no event is skipped, and OPEN_REDUCED keeps the
- * secondary reduction from skipping any in the successors. */
+/* Continues a partly expanded state. If the order had to discard some of its rows, open->noted
+ * is the event up to which it was fired before, and the reduced set that they came from is
+ * unknown. Then no event is skipped, and OPEN_REDUCED keeps the secondary reduction (one that
+ * is combined with partial order reduction) from skipping any in the successors. */
 static bool fire_rest(struct worker *w, struct open *open) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t from = batch->n;
@@ -180,7 +181,8 @@ static bool has_new_state(struct worker *w, const struct open *open, uint32_t fr
   return false;
 }
 
-/* Whether rows [from, n) hold a new state or a fault. */
+/* Whether rows [from, n) hold a new state or a fault. A parallel search overrides the lookup,
+ * because other workers own some of the states. */
 static bool has_new_or_fault(struct worker *w, const struct open *open, uint32_t from) {
   if (worker_faults(&open->into->batch, from) != TS_FINE)
     return true;
@@ -362,7 +364,8 @@ static uint64_t capacity_left(struct worker *w) {
 }
 
 /* Puts rows [at, end), or only looks them up if the capacity is 0. Returns the first row that
- * was not answered. */
+ * was not answered. store_was_handled() is true of a matched row that an earlier, interrupted
+ * put has already dealt with. */
 static uint32_t put_some(struct worker *w, struct rows *rows, uint32_t at, uint32_t end,
                          uint64_t capacity) {
   const struct store_kind *kind = w->search->store_kind;
@@ -375,9 +378,10 @@ static uint32_t put_some(struct worker *w, struct rows *rows, uint32_t at, uint3
 }
 
 /* Puts the rows of a range, migrating to a more compact store or forgetting states when the
- * store is full. Once no more states may be stored, the first new row ends the search. Rows
- * below on_match.notified were already seen by a put that ran out of memory, and are retried
- * one at a time. */
+ * store is full. Once no more states may be stored, the first new row ends the search;
+ * SEARCH_TREE means that the cache is full of states that must be kept. The store tells a
+ * forgetting method of matched rows through on_match. Rows below on_match.notified were already
+ * seen by a put that ran out of memory, and are retried one at a time. */
 static void put(struct worker *w, struct open_range *range) {
   struct search *s = w->search;
   struct rows *rows = range->rows;

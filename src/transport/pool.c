@@ -159,7 +159,8 @@ static void start_threads(struct pool *pool) {
   }
 }
 
-/* Returns the sum of the jobs' times. */
+/* Returns the sum of the jobs' times. The jobs inherit the caller's stop flag. clock_stop_by()
+ * sets a thread's flag and returns the previous one, so reading it takes two calls. */
 static double run_together(struct pool *pool, pool_job *job, void *context) {
   double seconds = 0;
   if (!pool->has_started)

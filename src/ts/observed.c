@@ -1,9 +1,12 @@
 /* observed.c - records the values, and pairs of values, that slots had. See observed.h.
  *
- * A slot is one number in the state vector. The record summarises a set of states, such as
- * those of a preliminary (pilot) search, in a size that depends only on the model. It "allows"
- * every state that was added, and usually many more. It is used to rule out predecessors that
- * are probably unreachable.
+ * --forget pseudo-root deletes a state once all its predecessors were expanded, so unreachable
+ * predecessors keep it stored forever. With :pilot, a preliminary search fills this record,
+ * which then rules out predecessors that are probably unreachable.
+ *
+ * A slot is one number in the state vector. The record summarises a set of states in a size
+ * that depends only on the model. It "allows" every state that was added, and usually many
+ * more.
  *
  * It allows a state if each slot is within its range and among its listed values, and each pair
  * of listed values has occurred together. A row is a buffer for one state.

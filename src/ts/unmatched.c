@@ -128,7 +128,8 @@ static uint8_t *find_entry(struct unmatched *u, const uint8_t *state, uint32_t l
 }
 
 /* Removes the unmatched bytes from a state and records them if the state is new. In a
- * depth-first search they also replace those of a state that is not yet expanded. */
+ * depth-first search they also replace those of a state that is not yet expanded, since the
+ * search will enter it by the event that generated it last. */
 static void record_state(struct unmatched *u, uint8_t *state, uint32_t length) {
   const uint64_t max = u->n_bytes + 1 + pack_bytes(u->pack) + SLACK;
   while (u->capacity - u->used < max && !u->lacked_memory) {

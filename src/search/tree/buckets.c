@@ -1,8 +1,9 @@
 /* buckets.c - a bucket queue of open nodes. See buckets.h.
  *
- * The order best:pseudo-root uses it to pick the next state to expand. A node stands for a
- * state in the tree of open states (tdtree.h), and its small key may change while it waits.
- * Each key has a doubly linked list, so every operation takes constant time.
+ * The order best:pseudo-root uses it to expand first the state that frees the most memory. A
+ * node stands for a state in the tree of open states (tdtree.h). Its key is the negated gain,
+ * which weighs the states that its expansion deletes against those that it adds, and may change
+ * while it waits. Each key has a doubly linked list, so every operation takes constant time.
  */
 #include "search/tree/buckets.h"
 

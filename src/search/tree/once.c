@@ -49,13 +49,15 @@ static bool closed(void *context, uint64_t number) {
 }
 
 /* True if a state can be released as soon as it has been fired: the order has its own copy, and
- * eviction has not begun. */
+ * eviction has not begun. Eviction, the last resort when memory is short, sets hooks.leaves. */
 static bool has_copies(const struct tree *tree) {
   return (tree->worker->order->traits & FRONTIER_PATH) && tree->nodes.hooks.leaves == NULL;
 }
 
 /* Events of `open` were fired into the rows from `from` on; `more` follow. The number
- * STORE_NONE is the virtual root, whose successors are the initial states. */
+ * STORE_NONE is the virtual root, whose successors are the initial states. FORGET_COUNTS is the
+ * in-degree method. Events that a reduction skips never arrive, so tree->unfired subtracts them
+ * from the counters of their targets. */
 static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
   struct tree *tree = context;
   const struct rows *rows = open->into;
@@ -85,7 +87,8 @@ static void met(void *context, struct rows *rows, uint32_t from, uint32_t to) {
 }
 
 /* Reports the events that have arrived. Unless `put`, the rows were only looked up, and those
- * not found will come again. */
+ * not found will come again. tree->distinct is a sketch that estimates the number of distinct
+ * states, and `attention` makes the search pause after this expansion to build the tree. */
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
                          bool put) {
   struct tree *tree = context;

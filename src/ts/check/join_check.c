@@ -1,6 +1,10 @@
 /* join_check.c - compares the events of a state with and without the joining of paths through
  * atomic sequences (--check join). See join_check.h.
  *
+ * Each path through an atomic sequence is an event. With --reduce join, paths that meet in the
+ * same state continue as one, which should remove only duplicates. Here the model joins paths
+ * only in calls whose batch has `joins` set.
+ *
  * An event is a transition: an action with one of its outcomes. Its fault is a failed assertion
  * or a model error, and its movers are the processes that take part in it. Each list must have
  * every event of the other, with the same action, successor, fault and movers. The exception is
@@ -26,7 +30,7 @@ struct side { /* the model with or without joining */
   const struct ts *ts;
   struct movers *movers;
   struct list list;
-  uint8_t *marks; /* the batch's `reached`, then its `endless` */
+  uint8_t *marks; /* by statement: 1 if executed; then the same for sequences that never end */
 };
 
 struct join_check {

@@ -12,8 +12,9 @@
  * If the *dead* variables of a state get random values, the same events must be enabled, have
  * the same faults, and lead to states that differ only in variables that are dead there.
  *
- * For --check slice, the *inert* slots count as dead everywhere, and the constants must have
- * their values. The test of --check calls is in removal.c.
+ * For --check slice, the *inert* slots, which cannot affect a verdict, count as dead
+ * everywhere, and the constants must have their values. For --check calls, removal.c tests that
+ * it makes no difference whether an ended process is removed at once or later.
  *
  * The tests are simple rather than fast.
  *

@@ -72,7 +72,8 @@ static bool is_beyond_share(const struct persistence *p, uint64_t n, size_t byte
   return n * bytes > budget_limit(p->budget) / MEMORY_SHARE;
 }
 
-/* Queues a state unless it was tested or is queued. False if the budget is exhausted. */
+/* Queues a state unless it was tested or is queued. False if the budget is exhausted.
+ * fingerprints_at() points to the number kept for the state and the set `id`, at first 0. */
 static bool push(struct persistence *p, uint64_t id, const uint8_t *state, uint32_t length) {
   if (is_beyond_share(p, p->tail, p->entry_bytes) ||
       is_beyond_share(p, p->visits.n, VISIT_BYTES)) {

@@ -199,7 +199,9 @@ static struct check *check_of(const struct ts *ts) {
   return (struct check *)(uintptr_t)ts->self;
 }
 
-/* The tests that run once for each expansion, on the successors in check->original. */
+/* The tests that run once for each expansion, on the successors in check->original. If the
+ * model computes predecessors, check_backward() tests that the state is one of each
+ * successor's. */
 static bool check_expansion(struct check *check, const uint8_t *state, uint32_t length) {
   const struct ts_shape *shape = check->shape;
   uint32_t n = check->original.batch.n;

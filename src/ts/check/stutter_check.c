@@ -1,11 +1,15 @@
 /* stutter_check.c - tests that a claim cannot count steps.
  *
- * This is the part of --check por that does not trust the front end's proof of stutter
- * invariance, nor its construction of a stutter closure. It collects the letters (truth values
- * of the claim's atoms) that occur in the search. Then it runs the claim's edges on pairs of
- * random words u v v v..., which differ only in how often each letter is repeated.
+ * Partial order reduction changes how many invisible steps lie between visible ones, so a claim
+ * must not notice that. This is the part of --check por that does not trust the front end's
+ * proof of stutter invariance, nor its construction of a stutter closure: a claim that accepts
+ * what the `original` one does, with letters repeated any number of times.
  *
- * A set of the claim's states is one word.
+ * It collects the letters (truth values of the claim's atoms) that occur in the search. Then it
+ * runs the claim's edges on pairs of random words u v v v..., which differ only in how often
+ * each letter is repeated.
+ *
+ * A set of the claim's states is one word. An edge with a mark is accepting.
  */
 #include "ts/check/stutter_check.h"
 
@@ -70,7 +74,8 @@ static struct runs repeat_word(const struct claim *c, struct runs r, const struc
   return r;
 }
 
-/* Bit 0: the claim follows u. Bit 1: u v v v... violates it. */
+/* Bit 0: the claim follows u. Bit 1: u v v v... violates it, by an error or by a cycle through
+ * a mark. */
 static unsigned outcome(const struct claim *c, const struct word *u, const struct word *v) {
   const struct runs stem = read_word(c, UINT64_C(1) << c->initial, u);
   const struct runs all = repeat_word(c, stem, v);
@@ -95,10 +100,14 @@ static void make_pair(const struct stutter_check *c, uint64_t *seed, struct word
   }
 }
 
+/* Excludes claims with several acceptance sets, and those that take several edges in one step
+ * (through transient states). */
 static bool is_testable(const struct claim *c) {
   return c->n_states <= MAX_STATES && c->n_marks == 1 && c->first_transient == 0;
 }
 
+/* False if the original follows a word or is violated by it, and the claim is not so with other
+ * repetitions. The converse is not required, since a closure may accept more. */
 bool stutter_check_passes(const struct stutter_check *c, const struct claim *claim) {
   const struct claim *original = claim->original != NULL ? claim->original : claim;
   uint64_t seed = 1;

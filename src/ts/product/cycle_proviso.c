@@ -125,7 +125,8 @@ static bool is_covered(struct cycle_search *d, uint32_t process) {
 }
 
 /* The basic way to cut the loops of a process: marks the events that may end at a location
- * numbered no higher than where they began. A resumed search must keep its marks. */
+ * numbered no higher than where they began. Checkpoints up to format 19 were written with these
+ * marks, and a resumed search must keep them. */
 static void mark_backward_steps(struct ts_step *step, const struct ts_control *c,
                                 uint32_t process) {
   for (uint32_t i = 0; i < c->n_steps; i++)
@@ -135,7 +136,8 @@ static void mark_backward_steps(struct ts_step *step, const struct ts_control *c
 }
 
 /* Covers as many processes as possible through those that are already covered. Whenever that
- * makes no progress, it cuts the loops of one more process. */
+ * makes no progress, it cuts the loops of one more process: by loop_cuts.c, or with `is_basic`
+ * by mark_backward_steps(). */
 void product_cut_cycles(struct arena *arena, const struct ts_control *c, struct ts_step *step,
                         bool is_basic) {
   struct loop_cuts *cuts = is_basic ? NULL : loop_cuts_open(arena, c, step);

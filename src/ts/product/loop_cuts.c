@@ -87,6 +87,8 @@ static bool is_shared(const struct loop_cuts *g, uint32_t step) {
 
 /* ---- components ---- */
 
+/* Numbers the strongly connected components of the KEPT steps, by cut_graph(). The other steps
+ * become self-loops, which connect nothing. */
 static void find_components(struct loop_cuts *g) {
   struct arena *scratch = arena_open_nested(g->arena);
   for (uint32_t l = 0; l <= g->n_locations; l++)
@@ -107,8 +109,8 @@ static bool is_on_cycle(const struct loop_cuts *g, uint32_t step) {
          component_of(g, step) == g->component[g->step[step].to - g->base];
 }
 
-/* Takes the counting steps of bounded loops out of the graph, outer loops first. The components
- * are valid afterwards. */
+/* Takes the counting steps of bounded loops out of the graph, outer loops first. A step's
+ * `counts` and `resets` have a bit for each counter. The components are valid afterwards. */
 static void drop_bounded(struct loop_cuts *g) {
   for (bool again = true; again;) {
     again = false;
@@ -192,9 +194,9 @@ static void keep_acyclic(struct loop_cuts *g, uint32_t initial) {
 
 /* ---- marking ---- */
 
-/* Marks the cut steps, and those that keep control and so may go on to one. A location is seen
- * if it has a marked step. Sequences mostly run against the order of the steps, or with it, so
- * the passes alternate. */
+/* Marks the cut steps, and those that keep control (in an atomic or merged sequence) and so may
+ * go on to one. A location is seen if it has a marked step. Sequences mostly run against the
+ * order of the steps, or with it, so the passes alternate. */
 static void mark_cuts(struct loop_cuts *g) {
   g->stamp++;
   for (bool again = true, is_up = true; again; is_up = !is_up) {

@@ -181,7 +181,8 @@ static void ensure_view(struct reduction *r) {
 }
 
 /* Begins the choice for a state, and lists the processes that have only local steps. Returns
- * the cost, in steps examined. */
+ * the cost, in steps examined. Each state gets a new stamp, which outdates all cached values;
+ * they are cleared only when process_view_begin() reports that the stamp has wrapped around. */
 static uint64_t por_enter_state(struct reduction *r, const uint8_t *row, uint32_t length) {
   if (r->control == NULL)
     return 0;
@@ -237,12 +238,16 @@ static void por_cache_choice(struct reduction *r, enum por_strategy strategy,
 
 /* ---- choosing a set ---- */
 
+/* The sets below come from r->view: `all` has the live processes, `active` those with an
+ * enabled event, and `visible` the pseudo-process. There are none unless
+ * process_view_has_bits(), which says that the processes fit into a word. */
 static struct dependency_key key_of(const struct reduction *r, uint32_t bit) {
   uint32_t process = r->view.process_of[bit];
   return (struct dependency_key){r->view.location[process], r->view.process[process].steps};
 }
 
-/* The bounds on what the process with this bit needs, without evaluating any guard. */
+/* The bounds on what the process with this bit needs, without evaluating any guard. They start
+ * as sets of locations; process_view_at() gives the processes that are there now. */
 static struct need *need_of(struct reduction *r, uint32_t bit) {
   struct need *need = &r->need[bit];
   if (need->stamp == r->view.stamp)

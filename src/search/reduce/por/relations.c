@@ -39,6 +39,8 @@ static void close_rows(struct relations *r, struct step_matrix *rows) {
   rows->at = NULL;
 }
 
+/* `enablers` has the steps that may enable a step, and `mismatch_enablers` the same for a
+ * receive whose channel is not empty. `guard_enablers` has those that may make a guard true. */
 static void close_all_rows(struct relations *r) {
   struct step_matrix *rows[] = {&r->conflicts,      &r->enablers, &r->mismatch_enablers,
                                 &r->guard_enablers, &r->incoming, &r->reachable};
@@ -85,7 +87,8 @@ void relations_close(struct relations *r) {
 }
 
 /* Frees the matrices, which took too much work. With `words` 0, dependence is decided only from
- * the data that steps access. */
+ * the data that steps access. The keys are the array indices by which a step or guard selects a
+ * more precise row, so they are cleared too. */
 void relations_drop_rows(struct relations *r) {
   close_all_rows(r);
   r->words = 0;
@@ -136,7 +139,8 @@ static bool contains(const struct relations *r, const uint64_t *all, const uint6
 }
 
 /* Computes the steps reachable from each location, including those of started processes, by
- * iterating to a fixed point or until the work budget is spent. */
+ * iterating to a fixed point or until the work budget is spent. Four words of a row count as
+ * one unit of work. */
 static void make_reachable(struct relations *r) {
   const struct ts_control *c = r->control;
   const uint32_t n_targets = c->n_steps + c->starts.start[c->n_steps];

@@ -217,7 +217,11 @@ static bool add_leaving(struct stubborn *s, uint32_t at, uint32_t process) {
   return s->n_enabled < s->n_best;
 }
 
-/* Adds the cheapest necessary enabling set of a disabled step. Fails as add_row() does. */
+/* Adds the cheapest necessary enabling set of a disabled step. Fails as add_row() does.
+ * guard_cache_guard_row() picks the row for the array elements that the guard reads in this
+ * state. If no unmet condition is known, all steps that may enable this one are added. For a
+ * receive whose channel has a message, `mismatch_enablers` omits the sends, which cannot
+ * help. */
 static bool add_enabling(struct stubborn *s, uint32_t step) {
   const struct ts_control *c = s->control;
   const struct ts_step *it = &c->step[step];
@@ -282,8 +286,9 @@ static bool close_from(struct stubborn *s, uint32_t step) {
 
 /* ---- the best sets ---- */
 
-/* Computes the reachable and the enabled steps of the state, and the steps that end a
- * closure. */
+/* Computes the reachable and the enabled steps of the state, and the steps that end a closure.
+ * In a static model, such as a net, no process changes its location, so all steps are
+ * reachable. */
 static void begin_state(struct stubborn *s) {
   const struct stubborn_state *state = s->state;
   const struct ts_control *c = s->control;
