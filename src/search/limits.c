@@ -73,7 +73,9 @@ void search_report(struct search *s) {
   s->result->work = s->worker->clock.work;
 }
 
-/* Stops the search. With checkpoints, it first gets up to PATIENCE_SECONDS to write one. */
+/* Stops the search. With checkpoints, it first gets up to PATIENCE_SECONDS to write one.
+ * Meanwhile `ending` holds the limit, and `attention` has the main loop write it before the
+ * next expansion. */
 static void stop_after_checkpoint(struct worker *w, enum search_limit limit, double now) {
   struct worker_clock *clock = &w->clock;
   if (w->search->options->checkpoint.write == NULL ||
@@ -87,7 +89,8 @@ static void stop_after_checkpoint(struct worker *w, enum search_limit limit, dou
 }
 
 /* One poll: adapts the step, checks the limits on revisits and time, and calls the progress
- * callback, which may interrupt the search. */
+ * callback, which may interrupt the search. Revisits occur if the search deletes visited states
+ * to save memory, and their average number per state is limited. */
 void worker_check_limits(struct worker *w) {
   struct search *s = w->search;
   const struct search_options *options = s->options;
@@ -149,7 +152,8 @@ bool worker_must_stop(void *worker) {
 }
 
 /* A poll from within an event of many steps, such as a long atomic sequence. Nonzero if the
- * search must stop. */
+ * search must stop. A search cannot pause there, so a caller that bounds its effort sets
+ * pause.ticks, the number of such polls after which it is abandoned. */
 int32_t worker_tick(void *worker) {
   struct worker *w = worker;
   worker_check_limits(w);

@@ -46,7 +46,10 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
   return true;
 }
 
-/* The values involved in fault `index` of the last event, as text, or NULL. */
+/* The values involved in fault `index` of the last event, as text, or NULL. The event may be a
+ * whole atomic sequence, and the values are those at the fault, so the model is given its inner
+ * steps. steps_inner() lists them by tracing the event in f->inside; if that is NULL, the event
+ * is its only step. */
 static const char *fault_values(struct analysis *f, uint32_t index) {
   const struct ts_shape *shape = f->ts->shape;
   uint32_t *action = ARENA_ARRAY(f->arena, STEPS_INNER, uint32_t);
@@ -105,7 +108,8 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
 
 /* ---- text ---- */
 
-/* The label at the process's location, or NULL if it has none. */
+/* The label at the process's location, or NULL if it has none. The front end names a location
+ * without a label "line N". */
 static const char *label_of(const struct ts_waiter *w) {
   return w->at == NULL || strncmp(w->at, "line ", 5) == 0 ? NULL : w->at;
 }

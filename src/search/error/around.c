@@ -51,7 +51,8 @@ static void set_row(struct around *a, const uint8_t *state, uint32_t length) {
 }
 
 /* Adds a state from which the exploration starts. Returns its number, or AROUND_NONE if there
- * is no space. */
+ * is no space. Numbers must stay below the bit AROUND_MARKED; stopping at half of it leaves
+ * space for the successors of the last state. */
 uint32_t around_add(struct around *a, const uint8_t *state, uint32_t length) {
   set_row(a, state, length);
   if (a->n >= AROUND_MARKED / 2 || a->kind->put(a->work, &a->rows, 0, 1) == 0)

@@ -73,7 +73,8 @@ void search_emit_lasso(struct search *s, const struct search_error *error) {
 }
 
 /* Reports the observer's conditions that are false in the state that `found` locates. A
- * partition only notes the state, since its path leads through other partitions. */
+ * partition of a parallel search only notes the state, in s->witness, since its path leads
+ * through other partitions. */
 static void report_observed(struct search *s, uint64_t failed,
                             const struct search_found *found) {
   const struct search_observer *observer = s->options->observer;
@@ -93,6 +94,10 @@ static void report_observed(struct search *s, uint64_t failed,
     budget_free(s->budget, BUDGET_OTHER, event, bytes);
 }
 
+/* Tests the observer's conditions in the new states among rows [from, to), which are successors
+ * that the store has just looked up. An observer lets one search also check the formulas `[] p`
+ * of other tasks (driver/sharing.h). s->watched has a bit for each condition that has held so
+ * far, and test() returns those that are false. */
 void worker_observe(struct worker *w, const struct rows *rows, uint32_t from, uint32_t to) {
   struct search *s = w->search;
   const struct search_observer *observer = s->options->observer;
@@ -109,7 +114,8 @@ void worker_observe(struct worker *w, const struct rows *rows, uint32_t from, ui
   }
 }
 
-/* Discards requests that the model's code made while events were fired for another purpose. */
+/* Discards requests that the model's code made, with putrail(), while events were fired for
+ * another purpose. *next is the model's Nr_Trails, the number of the next trail. */
 void search_open_requests(struct search *s) {
   s->requests->n = 0;
   *s->requests->next = s->result->next_trail;

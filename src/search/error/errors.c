@@ -18,7 +18,8 @@
 #include <string.h>
 
 /* An error and where it occurred. at.length and at.order are its key: `order` is 2 i + 1 for
- * the search's row number i, and 2 i for an error just before that row. */
+ * the search's row number i, and 2 i for an error just before that row. w->rows_settled counts
+ * the rows of earlier lookups. */
 struct finding {
   enum search_error_kind kind;
   uint32_t index;
@@ -26,7 +27,10 @@ struct finding {
   struct search_found at;
 };
 
-/* Counts an error, and makes it the search's result if it is the first or has a smaller key. */
+/* Counts an error, and makes it the search's result if it is the first or has a smaller key.
+ * Once a call of the model's C code was aborted, results are invalid and are ignored. A source
+ * of paths that is not durable, such as the stack, will change, so the trail is built at
+ * once. */
 static void record_error(struct worker *w, const struct finding *found) {
   struct search *s = w->search;
   struct search_error *error = &s->result->error;
@@ -104,7 +108,8 @@ void worker_note_faults(struct worker *w, const struct open *open, uint32_t from
 }
 
 /* Records the properties, such as invariants, that the new state in row i violates. One that
- * cannot be evaluated is a model error. */
+ * cannot be evaluated is a model error. violated() returns the first such property from `from`
+ * on, or n_properties. */
 void worker_check_state(struct worker *w, const struct rows *rows, uint32_t i, uint64_t depth) {
   struct search *s = w->search;
   const struct ts_shape *shape = s->shape;

@@ -79,7 +79,9 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
   return walk_replay(ts, trail, rows, step, &k) && k.closes && (k.marks & all) == all;
 }
 
-/* cycles_in() with scratch rows (state buffers) of its own; false also if memory ran out. */
+/* cycles_in() with scratch rows (state buffers) of its own; false also if memory ran out. The
+ * trail may come from a search of the sliced model, which lacks the inert data, so that data
+ * need not repeat. */
 bool search_trail_cycles(const struct ts *ts, const struct search_trail *trail,
                          struct budget *budget) {
   struct ts_batch rows;

@@ -35,8 +35,9 @@ const uint8_t *worker_walk_initial(struct worker *w, uint32_t which, uint32_t *l
  * reached, sets *event, and leaves the successor in the scratch row WALK_PARENT. False if there
  * is none. Model errors have no successor state and are not counted.
  *
- * The reduction must skip the same actions as in the search. With partial order reduction,
- * `nth` is the index times (POR_NOTE_MAX + 1) plus a note, which is 0 for a full expansion,
+ * The reduction must skip the same actions as in the search. worker_skip() gives those that
+ * commute with `by` and are left out by edge-lean search. With partial order reduction, `nth`
+ * is the index times (POR_NOTE_MAX + 1) plus a note, which is 0 for a full expansion,
  * POR_NOTE_SKIPPED if worker_skip() applies, and otherwise names the reduced set.
  */
 bool worker_follow(struct worker *w, const uint8_t *row, uint32_t *length, uint32_t by,

@@ -36,8 +36,10 @@ static const double CURVE_LINEAR = 0.9;
  * store without an index. */
 static const double CURVE_PREDICTED = 1.05, CURVE_INDEX = 1.12, CURVE_OTHER = 1.25;
 
-/* Starts a curve for a target of `states`. The first measurement is at the highest octave that
- * has enough states. */
+/* Starts a curve for a target of `states`, the number that the search has found. When memory is
+ * short, the estimates decide which store the search moves to. The first measurement is at the
+ * highest octave that has enough states. A store that can return single states (STORE_GETS) is
+ * taken to have an index with an entry for each. */
 void curve_begin(struct curve *c, const struct store_kind *kind, uint64_t states) {
   *c = (struct curve){.states = states, .has_index = (kind->has & STORE_GETS) != 0};
   while (states >> (c->octave + 1) >= CURVE_MIN_STATES)

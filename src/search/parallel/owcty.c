@@ -18,7 +18,8 @@
 
 /* Runs `begin` in all partitions, and then rounds until no state is queued (sum.count) and no
  * successor is in transit (sum.rows). The last argument of team_each() and team_round()
- * estimates the work, to decide whether threads are worth using. */
+ * estimates the work, to decide whether threads are worth using. A scan of the states counts as
+ * one unit per 64. */
 static void run_pass(struct team *t, team_job *begin) {
   team_each(t, begin, t->sum.stored / 64);
   while (t->sum.count + t->sum.rows > 0 && !t->stop) {

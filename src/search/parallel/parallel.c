@@ -83,7 +83,9 @@ static void save(struct search *whole, struct sink *sink) {
 
 /* ---- opening ---- */
 
-/* The memory to divide among the partitions, whether or not the C compiler is running now. */
+/* The memory to divide among the partitions, whether or not the C compiler is running now. It
+ * compiles the model in the background, and is charged to BUDGET_CODE. The nominal figure
+ * leaves out what varies between identical runs. */
 static uint64_t memory_left(const struct budget *budget) {
   const uint64_t nominal = budget_left_nominal(budget);
   const uint64_t real = budget_left(budget) + budget_used(budget, BUDGET_CODE);
@@ -159,7 +161,8 @@ static bool is_abandoned(struct team *t, uint32_t opened) {
 }
 
 /* Divides the memory among this process's partitions and opens them, from a checkpoint if the
- * search is resumed. */
+ * search is resumed. search_await_memory() waits for the C compiler, or stops it, if no more
+ * than that many bytes are free. */
 static bool open_partitions(struct team *t) {
   struct sink *resume = t->whole.options->checkpoint.resume;
   if (!(resume != NULL ? serialize_whole(t, resume) : choose_halves(t)) ||
@@ -177,7 +180,8 @@ static bool open_partitions(struct team *t) {
 }
 
 /* Sets up the transport and the partitions. transport_all() is true only if its argument is
- * true in all ranks, so they fail together. */
+ * true in all ranks, so they fail together. Cycles are left to owcty_check(), so the whole gets
+ * the plain engine, engines[0]. */
 static bool open_team(struct team *t) {
   struct search *s = &t->whole;
   const struct search_parallel_options *asked = &s->options->parallel;
@@ -225,7 +229,8 @@ static bool reserve_level(struct team *t) {
 
 /* The instructions for the next round. They restrict it only under a limit on visits or state
  * caching. There, `nodes` counts the states that cannot be evicted, and to collect is to send
- * the queued "unref" messages that release some of them (caching.c). */
+ * the queued "unref" messages that release some of them (caching.c). STATUS_TIGHT means that a
+ * partition has used half of its memory. */
 static struct orders orders_of(const struct team *t, bool begins_level) {
   const struct search_options *options = t->whole.options;
   const struct status *sum = &t->sum;
@@ -241,7 +246,9 @@ static struct orders orders_of(const struct team *t, bool begins_level) {
 }
 
 /* Runs one round. If it may reach the state limit, the partitions store one after the other, so
- * that each knows how many states are left. */
+ * that each knows how many states are left. `work` only decides whether threads are worth
+ * using, and is capped by what the n * n boxes hold at 32 bytes a row. `refuted` has the
+ * invariants of other tasks that were just found false (trace.c). */
 static void make_round(struct team *t, bool begins_level) {
   const uint64_t max = t->whole.options->limit.states;
   const struct status *sum = &t->sum;

@@ -149,7 +149,9 @@ static bool serialize_words(struct partition *p, struct sink *sink, enum budget_
   return fine;
 }
 
-/* Saves or loads what a partition has beyond a sequential search. */
+/* Saves or loads what a partition has beyond a sequential search. `unref` holds the queued
+ * messages of state caching, and `targets` a bit for each state that an accepting event leads
+ * to. */
 static bool serialize_own(struct partition *p, struct sink *sink) {
   sink_section(sink, "partition");
   sink_expect(sink, p->me, "belongs to another rank");
@@ -173,6 +175,8 @@ static size_t cursor_bytes(const struct partition *p) {
   return p->team->transport.n * (sizeof *p->out + sizeof *p->in) + 128;
 }
 
+/* Allocates the batches and the positions in the boxes. A packed state must fit in a box's row
+ * after at most 24 bytes of other fields (wire.c). */
 static bool open_rows(struct partition *p) {
   const struct ts_shape *shape = p->search.shape;
   const struct frontier_config config = {.shape = shape,
@@ -194,7 +198,9 @@ static bool open_rows(struct partition *p) {
 }
 
 /* Opens the partition's search, with the hooks that make it part of a team, and loads it if the
- * search is resumed. */
+ * search is resumed. The proviso of partial order reduction is deferred until the owners of the
+ * successors have answered (waiting.c). Partition 0 decides which strategies of that reduction
+ * pay, and the others follow it. */
 static bool open_search(struct partition *p) {
   const struct team *t = p->team;
   const struct search_options *whole = t->whole.options;

@@ -257,7 +257,8 @@ static void follow_judge(struct partition *p) {
 }
 
 /* The second half: expands states and sends their successors until a box is full or nothing is
- * left to fire. */
+ * left to fire. wire_send() is true if it sent all of `fired`. shipped[0] then tells waiting.c
+ * that the rows of all tickets below `tail` are on their way. */
 void round_expand(struct partition *p) {
   struct worker *w = &p->worker;
   const uint64_t taken = p->at.taken;

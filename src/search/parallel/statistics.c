@@ -13,7 +13,9 @@
 
 #include <string.h>
 
-/* What each partition contributes. */
+/* What each partition contributes. `found` counts the states that were new, and `lost` the
+ * events without a successor. `store` is the kind of store in use, and `next` the one that it
+ * lacked the memory to migrate to. */
 struct report {
   struct search_stats stats;
   uint64_t found, lost;
@@ -181,7 +183,8 @@ static void merge_truncations(struct team *t) {
   }
 }
 
-/* Merges the statement coverage: a flag is set if any partition has set it. */
+/* Merges the statement coverage: a flag is set if any partition has set it. A statement is
+ * `endless` if an event that never ends executed it. */
 static void merge_statements(struct team *t) {
   const struct search_result *result = t->whole.result;
   for (uint32_t i = 0; i < t->transport.n_local; i++)

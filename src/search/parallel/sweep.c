@@ -221,7 +221,8 @@ static void fire_next(struct partition *p) {
 }
 
 /* One round of a pass: handles the arcs that have arrived, then fires queued states until a
- * message buffer is full. The count is not 0 while work is left. */
+ * message buffer is full. The count is not 0 while work is left. wire_send() is true if it sent
+ * all fired rows. wire_end() takes a bound on the parents' numbers, which have 32 bits here. */
 void sweep_round(struct partition *p) {
   const struct sweep *s = p->sweep;
   struct worker *w = &p->worker;

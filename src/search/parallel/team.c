@@ -22,7 +22,14 @@ static const double STATS_SECONDS = 0.1;
 /* Fills in the status of a partition after a job. `left` counts the unexpanded states of the
  * breadth-first level, `rows` the successors just sent, and `busy` is not 0 while there is more
  * to send or answers are awaited. `error` is 1 + the length of a counterexample, or 0.
- * `stopped` has a bit for each strategy of partial order reduction that was switched off. */
+ * `stopped` has a bit for each strategy of partial order reduction that was switched off, and
+ * `refuted` for each invariant of another task that was found false (trace.c).
+ *
+ * `limit` is the first limit that was hit, `ended_by` the one that stopped the search, and
+ * `ending` one that will stop it after a checkpoint. Under state caching (keeps_nodes), `nodes`
+ * counts the states that cannot be evicted, and `unrefs` the pending messages that release
+ * some.
+ */
 static void describe(struct partition *p) {
   const struct worker *w = &p->worker;
   struct status *s = p->status;
@@ -102,7 +109,8 @@ static void add(struct status *sum, const struct status *s) {
 }
 
 /* Updates the running statistics of the whole. It counts as migrated to another store as soon
- * as any partition has. `critical` is the load of the busiest partition in this round. */
+ * as any partition has. `critical` is the load of the busiest partition in this round: its
+ * expansions, and the successors that it sent and received. */
 static void update_stats(struct team *t, uint64_t critical) {
   const struct status *sum = &t->sum;
   struct search_stats *f = &t->worker.stats;
@@ -163,8 +171,9 @@ void team_each(struct team *t, team_job *job, uint64_t work) {
   tally(t);
 }
 
-/* The partitions' shares do not account for the C compiler's memory, and any store may
- * double. */
+/* The C compiler may still be compiling the model in the background. The partitions' shares do
+ * not account for its memory, and any store may double. If that would not fit, this waits for
+ * the compiler or stops it. */
 static void await_memory(struct team *t) {
   const struct budget *budget = t->whole.budget;
   search_await_memory(&t->whole, budget_used(budget, BUDGET_STORE) + budget_limit(budget) / 16);

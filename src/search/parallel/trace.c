@@ -127,7 +127,9 @@ void trace_error(struct team *t) {
 }
 
 /* Collective: reports one condition, with the path to the witness of the lowest partition. Only
- * rank 0 makes the path. */
+ * rank 0 makes the path. A condition is the invariant of another task's formula `[] p`, which
+ * the observer tests during this search. Its witness is a state in which it is false, noted on
+ * arrival as in trace_error(). */
 static void trace_witness(struct team *t, uint32_t condition) {
   const struct search_observer *observer = t->whole.options->observer;
   struct search_trail trail = {.initial = TS_NONE};
@@ -151,6 +153,8 @@ static void trace_witness(struct team *t, uint32_t condition) {
     trace_close(t, &path);
 }
 
+/* Collective: reports the conditions that were just found false (`refuted`), and removes them
+ * from those that are still tested (`watched`). */
 void trace_witnesses(struct team *t) {
   stats_gather(t);
   search_report(&t->whole);

@@ -84,7 +84,9 @@ static uint8_t cut_to_byte(uint64_t n) {
 }
 
 /* Called after a state was fired into rows [from, n), with `skipped` events left out. Makes it
- * wait if either reason applies, and returns the flags to send with its rows. */
+ * wait if either reason applies, and returns the flags to send with its rows. If a set was
+ * chosen, `outcome` is POR_REDUCED plus its strategy. The waiter keeps that, in four bits, and
+ * `skipped`, to correct the statistics if the set is refused. */
 unsigned waiting_add(struct partition *p, const struct open *open, uint32_t from, uint64_t node,
                      uint64_t skipped) {
   const struct reducer *r = &p->worker.reducer;
@@ -143,7 +145,8 @@ static void leave(struct partition *p, const struct waiter *waiter) {
 }
 
 /* Fires another reduced set, or all events, and counts that instead of the refused set. True if
- * not all rows fit. */
+ * not all rows fit; p->at.rest is then the next event. The reducer takes only a set with a
+ * successor outside the filter `refused`, so UINT64_MAX forces a full expansion. */
 static bool fire_another_set(struct partition *p, const struct open *open,
                              struct waiter *waiter) {
   struct worker *w = &p->worker;

@@ -57,8 +57,8 @@ static inline void copy(uint8_t *to, const uint8_t *from, size_t bytes) {
   }
 }
 
-/* An upper bound: the fields before the state, the overrun of put() and copy(), and the
- * overhead of packing. */
+/* An upper bound: 24 bytes of fields before the state, 16 for the overrun of put() and copy(),
+ * and the overhead of packing. */
 size_t wire_row_bytes(const struct team *t) {
   const size_t stride = ts_stride(t->whole.shape);
   return 40 + stride + (t->is_packed ? stride / 64 + 16 : 0);
@@ -100,9 +100,10 @@ void wire_begin(struct partition *p) {
   }
 }
 
-/* Appends a note; false if an unref does not fit. A row takes at least twice the space of a
- * note, so answers always fit. An answer for the proviso that equals the previous note is
- * omitted, while the kinds from WIRE_KEEPS on count references and must all be sent. */
+/* Appends a note; false if an unref, which releases a node and can wait, does not fit. A row
+ * takes at least twice the space of a note, so answers always fit. An answer for the proviso
+ * that equals the previous note is omitted, while the kinds from WIRE_KEEPS on count references
+ * and must all be sent. */
 bool wire_note(struct partition *p, uint32_t to, enum wire_note kind, uint64_t value) {
   struct outbox *out = &p->out[to];
   const uint64_t note = value * WIRE_NOTES + kind;

@@ -235,7 +235,14 @@ static void remove_commuting(const struct worker *w, const struct open *open, ui
 
 /* Expands a state: tries local steps, and then the strategies that need all events. Sets
  * reducer.outcome, which is POR_REDUCED plus the strategy if a set was accepted. True if not
- * all rows fit. */
+ * all rows fit.
+ *
+ * The queue proviso, for orders other than depth-first, needs to know which states lead to a
+ * fully expanded one. If states are numbered in order of expansion, first_open() is the first
+ * unexpanded one, and queue_proviso_advance() marks those that were fully expanded since the
+ * last attempt. `refused` is not 0 if a parallel search fires this state again.
+ * record_expansion() notes the result for the proviso of later states.
+ */
 bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_event *cursor) {
   struct ts_batch *batch = &open->into->batch;
   uint32_t from = batch->n, note = 0;

@@ -27,6 +27,9 @@
 #include <assert.h>
 #include <string.h>
 
+/* The data of --reduce sleep, which saves events and stack depth, but no states. That matters
+ * most with state caching, where each skipped event can save a revisit. `found_cycle` means
+ * that an event led back to the stack. */
 struct reduction {
   struct independence *independence;
   struct budget *budget;

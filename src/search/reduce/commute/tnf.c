@@ -40,6 +40,8 @@ struct undo_record {
   uint32_t action, next;
 };
 
+/* The data of --reduce tnf, which saves events and stack depth, but no states. The summary is
+ * in `link`, by action, and ends at `last`. */
 struct reduction {
   struct independence *independence;
   struct budget *budget;

@@ -187,7 +187,8 @@ static void find_guard_enablers(struct relations *r, const struct accessors *t, 
 /* ---- steps ---- */
 
 /* The kinds of an access, with the step's indices fixed to the elements `e`, unless that is
- * NULL. */
+ * NULL. Kinds are bits, such as read, write, send and receive. Those in `indexed_only` come
+ * only from an array index, and so apply only if it selects this item. */
 static unsigned access_kinds(const struct ts_control *c, uint32_t step,
                              const struct ts_access *access, const struct elements *e) {
   unsigned kinds = access->kinds & ~(unsigned)access->indexed_only;
@@ -216,7 +217,7 @@ static bool only_writes(unsigned kinds) {
 }
 
 /* Given conflicting kinds of access to an item, true unless the guards show that the two steps
- * accord. */
+ * accord. They can only for slots, which are the first n_slot_items items. */
 static bool do_conflict(struct relations *r, uint32_t step, const struct ts_access *access,
                         unsigned kinds, uint32_t other, const struct ts_access *other_access,
                         const struct elements *e) {
@@ -238,7 +239,8 @@ static bool is_private(const struct ts_control *c, const struct accessors *t, ui
 }
 
 /* Adds to `row` the conflicting steps of other processes, and the other steps of the same
- * location. */
+ * location. ts_access_lookup() gives the kinds that conflict with the given ones. The
+ * `exclusive` kinds are an error for other processes (xr, xs), and so cause no conflict. */
 static void find_conflicts(struct relations *r, const struct accessors *t, uint64_t *row,
                            uint32_t step, const struct elements *e) {
   static const unsigned conflicts[] = TS_ACCESS_CONFLICTS;
@@ -275,8 +277,9 @@ static void add_accessors(struct relations *r, const struct accessors *t, uint64
       bits_set(row, t->step[i]);
 }
 
-/* Adds the steps that may enable a step, by all accesses of its guard. `mismatch` is for a
- * receive whose channel is not empty, which no send can enable. */
+/* Adds the steps that may enable a step, by all accesses of its guard; access->guard has the
+ * kinds that decide whether it is enabled. `mismatch` is for a receive whose channel is not
+ * empty, which no send can enable. */
 static void find_enablers(struct relations *r, const struct accessors *t, uint64_t *enablers,
                           uint64_t *mismatch, uint32_t step) {
   static const unsigned enables[] = TS_ACCESS_ENABLES;

@@ -51,7 +51,8 @@ static void add_pred(struct backward_reach *m, uint32_t s, uint32_t to, bool cou
 }
 
 /* One pass of a counting sort. A location's predecessors are the sources of the steps that lead
- * there or start a process there. first_pred[l + 1] is the write cursor of location l. */
+ * there or start a process there. first_pred[l + 1] is the write cursor of location l. Timeout
+ * steps are left out, since they cannot fire while a step of the reduced set stays enabled. */
 static void add_preds(struct backward_reach *m, bool count) {
   const struct ts_control *c = m->control;
   for (uint32_t s = 0; s < c->n_steps; s++) {
@@ -166,8 +167,9 @@ static uint32_t n_preds(const struct ts_control *c) {
 }
 
 /* Computes, for each shared item and kind of access, the locations that can reach such an
- * access (`by_access`) or a conflicting one (`by_conflict`). False if memory ran out, or if the
- * tables would be too large, which is reported by putting `work` over its limit. */
+ * access (`by_access`) or a conflicting one (`by_conflict`). Each byte of a table is charged as
+ * four operations. False if memory ran out, or if the tables would be too large, which is
+ * reported by putting `work` over its limit. */
 bool backward_reach_find_items(struct backward_reach *m) {
   number_shared(m);
   m->work += item_sets_bytes(m) > budget_limit(m->budget) / TABLE_SHARE

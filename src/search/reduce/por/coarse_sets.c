@@ -124,7 +124,9 @@ static struct conflict *open_by_process(const struct relations *relations,
 }
 
 /* Returns the conflict sets by location if they are affordable, and otherwise by a fallback.
- * NULL if memory ran out. */
+ * NULL if memory ran out. fold_locations() compresses the sets, so that locations of a process
+ * that are in the same ones share a bit, and fills in `bit`; it fails only for lack of
+ * memory. */
 struct conflict *coarse_sets_open(const struct relations *relations, struct budget *budget) {
   struct conflict *c = conflict_open(relations, budget);
   if (c == NULL || (!c->is_abandoned && fold_locations(c)))

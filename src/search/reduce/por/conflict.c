@@ -80,7 +80,8 @@ static bool reserve_set(struct conflict *c) {
 }
 
 /* Finds or adds the set in `row` and stores its number. False if memory or the work budget ran
- * out. A new set is charged for fold_locations(), too. */
+ * out. A new set is also charged for fold_locations(), which later scans it to let equivalent
+ * locations share a bit. */
 static bool intern_row(struct conflict_builder *m, uint32_t *number) {
   struct conflict *c = m->conflict;
   size_t bytes = c->words * sizeof *c->set;
@@ -128,7 +129,9 @@ static bool is_visible(const struct ts_control *c, uint32_t step) {
  * but whose first message does not match. */
 enum step_state { ENABLED, DISABLED, MISMATCH };
 
-/* The kinds of access to the item that may enable a step in this state. */
+/* The kinds of access to the item that may enable a step in this state. t->guard has the kinds
+ * by which the step tests the item. A channel with a count_slot is known to have a message
+ * then, which no send can change. */
 static unsigned enabling(const struct ts_control *c, const struct ts_access *t,
                          enum step_state state) {
   static const unsigned enables[] = TS_ACCESS_ENABLES;
@@ -156,7 +159,8 @@ static void clear_own_process(struct conflict_builder *m, uint32_t step) {
   clear_range(m->row, p->first, p->first + p->n_locations);
 }
 
-/* Adds a step's set to `row`, computed from the items that it accesses. */
+/* Adds a step's set to `row`, computed from the items that it accesses. The `exclusive` kinds
+ * are an error for other processes (xr, xs), and so cause no conflict. */
 static void add_items(struct conflict_builder *m, uint32_t step, enum step_state state) {
   static const unsigned conflicts[] = TS_ACCESS_CONFLICTS;
   const struct ts_control *c = m->control;

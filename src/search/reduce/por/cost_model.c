@@ -40,7 +40,13 @@ static const double DECAY = 0.75;
 /* A turn is one expanded state. At each judgement, the strategies that do not pay are stopped.
  * The evidence is notes, which are hashes of sampled states that the search may or may not
  * reach later: targets of skipped events, and the ends of short unreduced walks. m->lost counts
- * the ends that are unreached so far. */
+ * the ends that are unreached so far.
+ *
+ * Notes are taken early in a period, before turn `notes_until`, so that the search has time to
+ * reach them. Fewer than `min_tries` tries or `min_notes` notes are not significant. With
+ * `always`, nothing is judged. Nor is it with `follows`, in a parallel search that copies the
+ * decisions of its first partition.
+ */
 void cost_model_open(struct cost_model *m, const struct search_reduce_options *options) {
   memset(m, 0, sizeof *m);
   m->judge_at = options->judge_at == 0 ? FIRST_JUDGE : options->judge_at;
@@ -74,7 +80,9 @@ uint64_t cost_model_estimate_skipped(const struct cost_model *m, uint64_t fired)
   return events > fired ? events - fired : 1;
 }
 
-/* Records a try that skipped events. True if the caller should note the target of one. */
+/* Records a try that skipped events. True if the caller should note the target of one; only one
+ * success in `every` is noted, to spread the notes. `won` and `tried` count recent tries, while
+ * `wins` and the other counts start again at each judgement. */
 bool cost_model_won(struct cost_model *m, enum por_strategy strategy, uint64_t skipped) {
   struct strategy_cost *g = &m->strategy[strategy];
   uint64_t every = 1 + m->judge_at / (32 * COST_MODEL_NOTES);

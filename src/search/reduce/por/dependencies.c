@@ -131,7 +131,8 @@ static bool add_bounds(const struct dependencies *n, uint64_t *lower, uint64_t *
   return more != 0;
 }
 
-/* A rendezvous receive counts as both enabled and disabled. */
+/* A rendezvous receive (TS_STEP_PASSIVE) counts as both enabled and disabled, because its
+ * events may appear under the sender's action. */
 static void add_step(struct dependencies *n, uint32_t step, uint64_t *lower, uint64_t *upper,
                      bool *more) {
   bool is_receive = n->control->step[step].flags & TS_STEP_PASSIVE;
@@ -166,7 +167,8 @@ void dependencies_fill(struct dependencies *n, struct dependency_key key, uint32
 
 /* ---- exact sets ---- */
 
-/* The number of processes at a location of the set; MANY if it has the visible bit. */
+/* The number of processes at a location of the set. MANY if it has the visible bit, which bars
+ * a step from reduced sets, for example because a property can observe it. */
 static uint32_t count_processes(const struct dependencies *n, const uint64_t *set,
                                 const uint64_t *at) {
   uint32_t count = 0;
@@ -206,7 +208,9 @@ static const uint64_t *enabling_set(struct dependencies *n, uint32_t step, const
                       has_message ? conflict->mismatch[step] : conflict->disabled[step]);
 }
 
-/* Adds to n->result the set that a step needs in the current state. */
+/* Adds to n->result the set that a step needs in the current state. guard_cache_step_row(),
+ * like guard_cache_guard_row() above, gives the row for the array elements that the state
+ * selects, or else the general one. */
 static void resolve_step(struct dependencies *n, uint32_t step, const uint64_t *at,
                          uint64_t *work) {
   bool enabled = is_enabled(n, step),

@@ -44,6 +44,10 @@ static bool has_rendezvous(const struct ts_control *c, uint32_t step) {
   return (c->step[step].flags & TS_STEP_PASSIVE) != 0;
 }
 
+/* True if another process may change what the step's guard tests. An item is a variable,
+ * channel or the like, and `guard` has the kinds of access that decide whether the step is
+ * enabled. ts_users_conflicts() gives the kinds by which other processes conflict with
+ * these. */
 static bool is_unstable(const struct fair_steps *f, uint32_t step) {
   const struct ts_control *c = f->control;
   for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++)
@@ -93,7 +97,8 @@ static void watch_unstable(struct fair_steps *f) {
 }
 
 /* True if an event that goes through the step may end at an AVOIDED location or, with
- * `timeouts`, end its process. */
+ * `timeouts`, end its process. An event is one transition of the model; it goes on after a step
+ * that keeps control, as in an atomic sequence. */
 static bool may_end_badly(const struct fair_steps *f, const struct ts_step *step,
                           bool timeouts) {
   return (f->location[step->to] & (step->keeps_control ? AVOIDED | LEADS_THERE : AVOIDED)) ||
@@ -119,6 +124,7 @@ static void find_avoided(struct fair_steps *f, bool timeouts) {
   }
 }
 
+/* True if the step makes a kind of access that another process watches. */
 static bool changes_watched(const struct fair_steps *f, uint32_t step) {
   const struct ts_control *c = f->control;
   for (uint32_t i = c->first_access[step]; i < c->first_access[step + 1]; i++)
@@ -141,6 +147,8 @@ static void mark_steps(struct fair_steps *f, struct ts_step *step) {
       step[s].flags |= TS_STEP_ENABLES;
 }
 
+/* Sets TS_STEP_ENABLES, which bars a step from reduced sets, in `step`, a writable copy of
+ * c->step. False if memory ran out. */
 bool fair_steps_mark(const struct ts_control *c, struct ts_step *step, struct budget *budget) {
   const size_t bytes = 2 * (size_t)c->n_items * sizeof(struct ts_users) + c->n_locations + 1;
   struct ts_users *tables = budget_alloc(budget, BUDGET_OTHER, bytes);
