@@ -11,7 +11,8 @@
  * Under a time limit, the other tasks also get one timed turn when the main search has used its
  * share.
  *
- * The tasks that ride on the main search (sharing.h) ride on its probes too, and get no turns.
+ * A search for one task, the host, can also check formulas `[] p`, its riders (sharing.h).
+ * The riders of the main search ride on its probes too, and get no turns.
  * If their atoms weaken partial order reduction, separate searches may be far smaller. So the
  * host gets turns alone, and once such a turn has answered it, the riders get theirs.
  *
@@ -75,7 +76,9 @@ static bool within_work(void *allowance, const struct search_stats *stats, uint6
   return work < *due;
 }
 
-/* Runs the task's first search, up to the number of states that --plan-after gives. */
+/* Runs the task's first search, up to the number of states that --plan-after gives. A search
+ * cannot pause within an expansion, so the steps of long ones are limited separately, in
+ * ticks. */
 void pauses_search_first(struct job *job, uint32_t task) {
   struct job_request request = {.task = task,
                                 .stage = PLAN_FIRST,
@@ -126,12 +129,15 @@ struct pauses {
   bool lacks_memory; /* a pause ran out of memory, so none follow */
 };
 
-/* The riders that the main search may still answer. */
+/* The riders that the main search may still answer. Bit i stands for the task i + 1 places
+ * after the host, counted cyclically. */
 static uint64_t riders_left(const struct pauses *p) {
   return sharing_remaining(p->job, p->task, p->job->task[p->task].effort.riders);
 }
 
-/* True if the riders may have made the main search larger. */
+/* True if the riders may have made the main search larger. job->outer is that search, and it
+ * has a `view` if partial order reduction must preserve the conditions (atoms) that the riders
+ * test. */
 static bool is_enlarged(const struct pauses *p) {
   return p->job->outer->riders.view != NULL;
 }
@@ -149,7 +155,8 @@ static bool is_needed(const struct pauses *p) {
           (!host->is_done || host->attempt->result.error.kind == SEARCH_NO_ERROR));
 }
 
-/* True of the other open tasks that need searches of their own. */
+/* True of the other open tasks that need searches of their own. i is the task's bit in a set of
+ * riders. */
 static bool is_waiting(const struct pauses *p, uint32_t task) {
   const uint32_t n = p->job->plan->n_tasks, i = (task + n - p->task - 1) % n;
   return task != p->task && job_is_open(p->job, task) &&
@@ -192,9 +199,9 @@ static void give_turn(struct job *job, uint32_t task, uint64_t allowance) {
   }
 }
 
-/* Gives a turn to each other open task whose allowance has grown enough since its last one.
- * Separate searches for a host and n riders take at least n + 1 times the work of the host's,
- * so that need not be tried with more than such a part of the work. */
+/* Gives a turn to each other open task whose allowance has grown enough since its last one. An
+ * enlarged host gets one too, without its riders. It needs only one part of the work, since
+ * separate searches for a host and n riders take at least n + 1 times as much as the host's. */
 static void give_turns(const struct pauses *p, uint64_t work) {
   struct job *job = p->job;
   const uint64_t all = job->task[p->task].effort.first + work;
@@ -218,8 +225,9 @@ static void share_time(const struct pauses *p) {
       search_inner(job, i, PLAN_MAIN, UINT64_MAX, (job->deadline - clock_now()) / waiting--);
 }
 
-/* If there was no first search, probes and turns wait until the main search exceeds the size of
- * one. */
+/* effort->pause is the work at which the next probes and turns are due. If there was no first
+ * search, they wait until the main search exceeds the size of one. Every pause also turns the
+ * findings about refuted riders into counterexamples. */
 static void work_in_pause(struct pauses *p, const struct search_stats *stats, uint64_t work) {
   struct job_task *task = &p->job->task[p->task];
   struct job_effort *effort = &task->effort;

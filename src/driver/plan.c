@@ -118,9 +118,10 @@ static const char *refuse_fairness(const struct plan *p, const struct claim *cla
                       max, n);
 }
 
-/* True if the plan searches a bit store depth-first, and hence on one thread. A table that
- * fills up breadth-first hides all but the first levels. A depth limit, however, needs
- * levels. */
+/* True if the plan searches a bit store (a `sized` one) depth-first, and hence on one thread. A
+ * table that fills up breadth-first hides all but the first levels. A depth limit, however,
+ * needs levels, and `keeps_bfs` is set for a checkpoint of a release that searched
+ * breadth-first. */
 static bool forces_dfs(const struct plan *p) {
   const struct option_value *v = p->o->value;
   return p->is_automatic && p->search.store.kind->sized && !p->keeps_bfs && p->ranks == NULL &&
@@ -167,7 +168,9 @@ uint32_t plan_required_partitions(const struct plan *p, const struct plan_task *
 }
 
 /* Sets p->search to the task's methods, and the RULES_ flags to the facts about the task that
- * the rules test. RULES_COUNTS means that the claim may count steps. */
+ * the rules test. RULES_COUNTS means that the claim may count steps. RULES_BASIC limits claims
+ * and fairness to the basic reductions, for old checkpoints and for searches that count
+ * errors. */
 void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partitions) {
   const struct claim *claim = claim_of(p, task);
   unsigned *asked = &p->methods.combination.asked;
@@ -276,7 +279,7 @@ static bool may_be_unsafe(const struct loaded *l) {
 /* True if the tasks so far, which are all for claims, may need a safety search after them.
  * Under the automatic plan, that depends on the stage in which they end. */
 static bool implies_safety(struct plan *p) {
-  if (p->loaded->checked != 0) /* these facts are tested on the system alone */
+  if (p->loaded->checked != 0) /* --check tests reductions on the system alone */
     return true;
   if (p->n_invariants == 0 && !(p->o->value[OPTION_LTL].given && may_be_unsafe(p->loaded)))
     return false;

@@ -112,7 +112,9 @@ static bool add_path(struct replay *r, const struct inside *in) {
 }
 
 /* Copies the searched trail, and repeats its cycle if the copy is longer. An event of several
- * steps gets the choice that selects its path; all others have choice 0 in the model. */
+ * steps gets the model's choice 2i + 1 (paths_choice()), where i is the index of its path; all
+ * others have choice 0 in the model. inside_read() lists the steps. An action beyond the
+ * model's is the product's stutter step. */
 static enum replay_status read_paths(struct pass *p, struct inside *in,
                                      const struct search_trail *found) {
   struct replay *r = p->r;
@@ -166,7 +168,7 @@ static enum replay_status copy_trail(struct replay *r, const struct ts *ts,
 
 /* ---- their events in the full model ---- */
 
-/* The scratch rows, with the limit on work. */
+/* The scratch rows, except the one with the current state, and with the limit on work. */
 static struct ts_batch limited_batch(struct pass *p) {
   struct ts_batch batch = p->list.batch;
   batch.capacity--;
@@ -175,8 +177,9 @@ static struct ts_batch limited_batch(struct pass *p) {
   return batch;
 }
 
-/* Finds the choice of the event with this path in the current state. A model error and a
- * successor may have the same steps, and only the last event can be a model error. */
+/* Finds the choice of the event with this path in the current state. paths_fire() fires the
+ * first such event from path->choice on. A model error and a successor may have the same steps,
+ * and only the last event, whose original is r->last, can be a model error. */
 static bool find_choice(struct pass *p, const struct ts *model, struct ts_path *path,
                         bool is_alone, bool is_last) {
   const bool fails = is_last && p->r->last.kind == TS_MODEL_ERROR;
@@ -195,7 +198,8 @@ static bool find_choice(struct pass *p, const struct ts *model, struct ts_path *
   return false;
 }
 
-/* True if the current state has few enough events for a report to list them. */
+/* True if the current state has few enough events for a report to list them. successors()
+ * returns 1 while more follow, 0 at the end, and 2 if the ticks ran out. */
 static bool can_list(struct pass *p) {
   struct ts_batch batch = limited_batch(p);
   struct ts_event cursor = {0, 0};
@@ -208,7 +212,8 @@ static bool can_list(struct pass *p) {
 }
 
 /* Finds each path's choice: among the events with its steps if `is_alone`, and otherwise among
- * all of its action. False if that is too much work, or the trail is no run. */
+ * all of its action. False if that is too much work, or the trail is no run. An event's choice
+ * / scale is 2i + 1 for path i, or 0 if it has no path. */
 static bool find_choices(struct pass *p, bool is_alone) {
   struct replay *r = p->r;
   const bool lists = !is_alone && (r->searched->loaded->model->applied & IR_JOIN);
@@ -257,6 +262,8 @@ static bool open_full(struct replay *r, const struct claim *searched, bool keeps
                            keeps_paths ? &r->paths : NULL) == NULL;
 }
 
+/* Finds the events of the paths in the full model. Unless `keeps_paths`, their choices replace
+ * the references to paths in the trail, and the paths are dropped. */
 static enum replay_status locate_paths(struct replay *r, const struct claim *searched,
                                        bool keeps_paths) {
   struct pass p;

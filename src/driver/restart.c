@@ -25,8 +25,10 @@ static bool may_have_unfair_cycle(const struct attempt *a) {
                                (error != SEARCH_NO_ERROR && a->search.keep_going));
 }
 
-/* The stutter closure accepts and follows more runs than its claim. Anything that it meets on
- * them, even an error of the model, may be out of the claim's reach. */
+/* The stutter closure stands in for a claim that may count steps, so that partial order
+ * reduction can be used. It accepts and follows more runs than its claim. Anything that it
+ * meets on them, even an error of the model or an endless atomic sequence, may be out of the
+ * claim's reach. */
 static bool closure_has_failed(const struct attempt *a) {
   const struct search_result *r = &a->result;
   return a->uses_closure &&
@@ -87,6 +89,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   case RESTART_PILOT: /* pilot_search() has advanced its stage */
     break;
   case RESTART_EXACT:
+    /* The task's later searches respect fairness and run the claim itself. */
     task->effort.has_cycle = true;
     break;
   case RESTART_PROCESS_SLOTS:

@@ -48,7 +48,8 @@ static void search_first(struct job *job) {
 }
 
 /* If the reduced model does not compile within the memory budget, the plain one is searched. If
- * time ran out instead, the first search is repeated to write the checkpoint. */
+ * time ran out instead, the first search is repeated to write the checkpoint. A task's
+ * `failure` says why its search could not begin. */
 static void search_main(struct job *job, uint32_t task, double seconds) {
   const bool is_resumed = checkpoint_is_pending(job->checkpoint);
   job_announce(job);
@@ -78,7 +79,8 @@ static double share_of(const struct job *job, uint32_t task) {
   return left > 0 ? left / waiting : 0;
 }
 
-/* An implied safety task is the last, but comes first if formulas can ride on its search. A
+/* An implied safety task, one that the user did not ask for, is the last. It comes first if its
+ * search can also check formulas of the form `[] p`, the set that sharing_choose() returns. A
  * task that used up its share is restarted if more time than that is left. */
 static void search_all_main(struct job *job) {
   const uint32_t last = job->plan->n_tasks - 1;

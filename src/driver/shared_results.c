@@ -1,5 +1,8 @@
 /* shared_results.c - answers the tasks that rode on another's search. See shared_results.h.
  *
+ * One search can check many formulas `[] p`, whose claims just wait while the invariant p
+ * holds.
+ *
  * A job is one verification, with a task for safety and one for each claim. The riders are
  * tasks whose invariants the search of a host task has tested (sharing.h). Each gets an attempt
  * (a search with its result) on the product with its own claim, so that judging, reports and
@@ -25,7 +28,9 @@ enum { CONTINUATION_STATES = 10000 };
 
 /* ---- riders that were not refuted ---- */
 
-/* The copy takes the place of the job's inner attempt while it is handed over. */
+/* Gives the task a copy of the host's result, which completes it if `is_decisive`. The copy
+ * takes the place of the job's inner attempt, the search that runs in a pause of another, while
+ * job_keep() takes it over. */
 static void copy_to(struct job *job, uint32_t task, const struct attempt *host,
                     bool is_decisive) {
   const struct job_request request = {
@@ -50,7 +55,9 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *host,
   job->set_aside = NULL;
 }
 
-/* If the host's first search is complete, the model is small, and each rider makes its own. */
+/* Passes a result without an error to the remaining riders; bit i stands for task
+ * sharing_task(i). If the host's first search is complete, the model is small, and each rider
+ * makes its own. */
 void shared_results_copy(struct job *job, const struct attempt *a, bool is_decisive) {
   const uint32_t host = (uint32_t)(a->task - job->plan->task);
   const uint64_t riders = sharing_remaining(job, host, a->riders.observer.watched);
@@ -64,9 +71,10 @@ void shared_results_copy(struct job *job, const struct attempt *a, bool is_decis
 
 /* ---- refuted riders ---- */
 
-/* Follows the witness in the product, and renumbers its events for that. `row` has space for
- * two states, and gets the last one. Returns its length, or 0 if the claim does not wait all
- * the way, or an event has a fault. */
+/* Follows the witness in the product, and renumbers its events for that: a choice there also
+ * encodes k, the claim's edge that waits, which is TS_NONE if the invariant is false. `row` has
+ * space for two states, and gets the last one. Returns its length, or 0 if the claim does not
+ * wait all the way, or an event has a fault. */
 static uint32_t follow(const struct ts *product, struct search_trail *trail, uint8_t *row) {
   const struct claim *claim = product->shape->product_of;
   const struct ts *model = ts_product_model(product);
@@ -103,7 +111,7 @@ static bool prepend(struct search_result *r, const struct search_trail *stem) {
 }
 
 /* Makes the statistics those of the shared search, plus the continuation from its last state.
- */
+ * Both have stored that state, hence the - 1. */
 static void add_shared_stats(struct search_result *r, const struct search_stats *shared) {
   const struct search_stats own = r->stats;
   struct search_stats *all = &r->stats;
@@ -121,8 +129,8 @@ static void add_shared_stats(struct search_result *r, const struct search_stats 
   all->level.known = false;
 }
 
-/* Searches on from the end of the witness. True if the attempt then has a confirmed
- * counterexample. */
+/* Searches on from the end of the witness, in a view of the product that starts there. True if
+ * the attempt then has a confirmed counterexample. */
 static bool complete(struct attempt *a, struct sharing_witness *w, uint8_t *row) {
   struct budget *budget = a->plan->loaded->budget;
   struct search_result *r = &a->result;

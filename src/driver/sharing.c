@@ -1,6 +1,9 @@
 /* sharing.c - chooses the tasks that ride on another's search, and tests their invariants in
  * its states. See sharing.h.
  *
+ * The claim of a formula `[] p` waits in its initial state while p holds. So it needs no
+ * product with the system, and one search can check safety and all such formulas at once.
+ *
  * A job is one verification, with a task for safety and one for each claim, and an attempt is
  * one search. The host is the task of the attempt, and its riders are other tasks whose claims
  * state an invariant (ts/product/invariant.h). A rider is refuted by the first state in which
@@ -39,9 +42,13 @@ static bool is_candidate(const struct job *job, uint32_t task) {
   return claim != NULL && invariant_is(l->ts->shape, claim);
 }
 
-/* A formula can be the host if its product has all states of the system. Then no claim may have
+/* The riders for a new search. Bit i stands for the task i + 1 places after the host, counted
+ * cyclically (sharing_task()).
+ *
+ * A formula can be the host if its product has all states of the system. Then no claim may have
  * cycles, so that fairness plays no part and all get the same reductions. A first search that
- * reduces has no riders, because they would change the counts of a small model. */
+ * reduces (wants_control) has no riders, because they would change the counts of a small model.
+ */
 uint64_t sharing_choose(const struct job *job, uint32_t host, enum plan_stage stage) {
   const struct plan *plan = job->plan;
   const struct claim *own = claim_of(job, host, plan->loaded);
@@ -61,6 +68,7 @@ uint64_t sharing_choose(const struct job *job, uint32_t host, enum plan_stage st
   return sharing_remaining(job, host, riders);
 }
 
+/* Those of the riders that still need a search and are not alone. */
 uint64_t sharing_remaining(const struct job *job, uint32_t host, uint64_t riders) {
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++) {
     const uint32_t task = sharing_task(job, host, i);
@@ -70,6 +78,7 @@ uint64_t sharing_remaining(const struct job *job, uint32_t host, uint64_t riders
   return riders;
 }
 
+/* Makes the host and its riders search alone from now on. */
 void sharing_dissolve(struct job *job, uint32_t host, uint64_t riders) {
   job->task[host].effort.is_alone = true;
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
@@ -78,6 +87,8 @@ void sharing_dissolve(struct job *job, uint32_t host, uint64_t riders) {
 
 /* ---- during the search ---- */
 
+/* The watched riders that this state refutes. invariant_wait() returns the edge on which a
+ * claim waits, or TS_NONE. */
 static uint64_t find_refuted(const void *attempt, uint64_t watched, const uint8_t *state,
                              uint32_t length) {
   const struct riders *r = &((const struct attempt *)attempt)->riders;
@@ -91,7 +102,8 @@ static uint64_t find_refuted(const void *attempt, uint64_t watched, const uint8_
   return refuted;
 }
 
-/* Gives the task a witness, unless memory runs out. */
+/* Gives the task a witness, unless memory runs out. It is a trail of the model alone: dividing
+ * a choice by `scale` removes the part that selects the edge of the host's claim. */
 static void keep_witness(struct job_task *task, const struct attempt *a,
                          const struct search_trail *trail, const struct search_stats *stats) {
   const struct claim *claim = a->system.base->shape->product_of;
@@ -124,6 +136,9 @@ static void note_refuted(void *attempt, uint32_t i, const struct search_trail *t
     keep_witness(task, a, trail, stats);
 }
 
+/* Makes the attempt test the riders `watched` in each new state. Under partial order reduction,
+ * it searches a view of the system in which the conditions (atoms) of `all` riders are visible,
+ * so that their values are preserved. False if memory ran out. */
 bool sharing_attach(struct job *job, struct attempt *a, uint64_t all, uint64_t watched) {
   const struct loaded *l = a->variant->loaded;
   const uint32_t host = (uint32_t)(a->task - job->plan->task);

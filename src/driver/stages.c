@@ -105,8 +105,10 @@ static struct plan_obstacle counting_obstacle(const struct claim *claim) {
                                 claim->description, claim->position};
 }
 
-/* True if a reduced search may run the claim's stutter closure in its place. Without cycle
- * detection it may not, since the closure can turn the claim's other errors into cycles. */
+/* True if a reduced search may run the claim's stutter closure in its place. That accepts every
+ * run which differs from an accepted one only in repeated states, so it cannot count steps.
+ * Without cycle detection it may not, since the closure can turn the claim's other errors into
+ * cycles. */
 bool stages_may_use_closure(const struct plan *p, const struct plan_task *task) {
   const struct claim *claim = plan_claim(p, task, p->loaded);
   return claim != NULL && claim->closure != NULL && !options_keep_going(p->o) &&
@@ -131,7 +133,10 @@ static struct stages_reductions unfair_reductions(const struct plan *p, bool use
 }
 
 /* The reductions of the task's later stages: those that --reduce auto would choose without
- * fairness, minus those that the model or the claim rules out. */
+ * fairness, minus those that the model or the claim rules out. `of_model` holds the IR_ flags
+ * of those that are compiled into the model, and `kind` is partial order reduction or NULL. The
+ * `exact_` members are for probes and for the restart, which keep the fairness and the claim
+ * itself. */
 struct stages_reductions stages_reductions(struct plan *p, const struct plan_task *task) {
   const struct loaded *l = p->loaded;
   const struct claim *claim = task->claim == TS_NONE ? NULL : &l->ts->shape->claim[task->claim];
@@ -144,6 +149,7 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
   struct stages_reductions found = unfair_reductions(p, stages_may_use_closure(p, task));
   found.obstacle = model_obstacle(p, is_fair);
   const unsigned off = found.obstacle.reductions;
+  /* A PLAN_ flag is twice its IR_ flag. An obstacle to PLAN_DEAD rules out all of them. */
   found.of_model &= off & PLAN_DEAD ? 0 : ~(off / PLAN_MERGE);
   found.kind = off & PLAN_POR ? NULL : found.kind;
   found.exact_of_model = found.of_model & (counts ? ~(unsigned)(IR_MERGE | IR_CALLS) : ~0u);

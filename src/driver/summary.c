@@ -36,15 +36,16 @@ static const char *why_unsearched(const struct job *job, const struct job_task *
   return task->failure != NULL ? task->failure : search_limit_text(limit_of(job, task));
 }
 
-/* The reductions that took effect: partial order reduction, statement merging, and the zeroing
- * of dead variables. */
+/* The reductions that took effect, as PLAN_ flags: partial order reduction, and those that are
+ * compiled into the model. Multiplying by PLAN_MERGE converts the IR_ flags of the latter. */
 static unsigned reductions_of(const struct attempt *a) {
   const struct ir_model *model = a->variant->loaded->model;
   return (a->result.stats.por.is_used ? PLAN_POR : 0u) |
          (model != NULL ? model->applied * PLAN_MERGE : 0u);
 }
 
-/* Fills s->answer with the result of each reported task. */
+/* Fills s->answer with the result of each reported task. A shared one was answered by the
+ * search of another task. */
 static void answer_all(struct summary *s, struct job *job) {
   const struct plan *plan = job->plan;
   s->answer = ARENA_ARRAY(plan->loaded->arena, plan->n_tasks, struct outcome_claim);
@@ -103,7 +104,9 @@ static void add_obstacle(struct plan_report *report, struct plan_obstacle *list,
   list[report->n_obstacles++] = *o;
 }
 
-/* The report describes the search that found the violation, or else the largest search. */
+/* The report describes the search that found the violation, or else the largest search. Tasks
+ * that fit into a first search contribute no obstacles. `control` is the facts for partial
+ * order reduction; if the key asks for them and the shape has none, their analysis gave up. */
 static void report_plan(struct summary *s, const struct job *job) {
   static const struct plan_obstacle no_memory = {
       PLAN_POR | PLAN_MERGE | PLAN_DEAD, "the memory budget", NULL, {0}};

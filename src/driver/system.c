@@ -22,7 +22,9 @@
 #include "ts/product/product.h"
 #include "ts/unmatched.h"
 
-/* Opens the base; `claim` may be NULL. Returns why that failed, or NULL. */
+/* Opens the base; `claim` may be NULL. `paths` is NULL except for replaying a trail that names
+ * events by their inner steps; `guided` wraps the model to fire these. Returns why that failed,
+ * or NULL. */
 const char *system_open_paths(struct system *s, const struct loaded *l,
                               const struct claim *claim, const struct ts_paths *paths) {
   const char *why = LOADED_NO_MEMORY;

@@ -46,8 +46,8 @@ static bool may_end_early(const struct attempt *a) {
          s->parallel.ranks == NULL;
 }
 
-/* Makes the proof the attempt's error. Its trail is a run of the net alone, even if a claim was
- * checked. */
+/* Makes the proof the attempt's error, whose index encodes the place and, modulo TS_FLAWS, the
+ * kind of flaw. Its trail is a run of the net alone, even if a claim was checked. */
 static void report(struct attempt *a, const struct pump *pump) {
   struct search_result *r = &a->result;
   budget_free(r->budget, BUDGET_OTHER, r->error.trail.event, r->trail_bytes);

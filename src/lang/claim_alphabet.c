@@ -147,6 +147,8 @@ static int compare_letters(const void *left, const void *right) {
   return (*a > *b) - (*a < *b);
 }
 
+/* Lists all letters of the n atoms that can occur, and perhaps more. claim_stutter.c decides
+ * over these whether the claim allows partial order reduction. False if there are too many. */
 bool claim_alphabet(struct arena *arena, const struct ir_property *atom, uint32_t n,
                     struct alphabet *alphabet) {
   struct graph g = {.arena = arena};

@@ -23,7 +23,8 @@
 
 enum { MAX_CUBES = 4096 }; /* in all edges of a claim */
 
-/* The cubes of the edge that some letter satisfies. */
+/* The cubes of the edge that some letter satisfies. An edge's guard is a disjunction of cubes,
+ * which are conjunctions of atoms (conditions on the state) and their negations. */
 static struct label label_of(struct arena *arena, const struct claim_edge *e,
                              const struct alphabet *alphabet) {
   struct label_cube *cube = ARENA_ARRAY(arena, e->n_cubes, struct label_cube);
@@ -73,9 +74,10 @@ static bool is_trim(const struct buchi *b) {
   return true;
 }
 
-/* The claim's stutter closure, or NULL. Reducing it drops the states that accept nothing, so it
- * follows all that the claim does only if that is trim. It must be fit for the search that was
- * chosen for the claim, and so must not need cycle detection unless the claim does. */
+/* The claim's stutter closure, or NULL. A reduced search that finds no error with it proves the
+ * claim. Reducing it drops the states that accept nothing, so it follows all that the claim
+ * does only if that is trim. It must be fit for the search that was chosen for the claim, and
+ * so must not need cycle detection unless the claim does. */
 static const struct claim *closure_of(const struct claim *claim, const struct buchi *b,
                                       const struct alphabet *alphabet) {
   const struct buchi *closed = is_trim(b) ? profiles_closure(b, alphabet) : NULL;
@@ -100,7 +102,9 @@ static bool is_small(const struct claim *claim) {
   return cubes <= MAX_CUBES;
 }
 
-/* A claim with variables has transient states, and is no finite automaton over its atoms. */
+/* A claim with variables has transient states, and is no finite automaton over its atoms.
+ * profiles_decide() tests whether repeating a letter can change the prefixes that an automaton
+ * can follow (PROFILES_READ), or also the words that it accepts (PROFILES_ACCEPTED). */
 static void analyse(const struct ir_model *m, struct claim *claim) {
   struct alphabet alphabet;
   if (claim->first_transient != 0 || claim->n_marks != 1 || !is_small(claim) ||
@@ -121,6 +125,7 @@ static void analyse(const struct ir_model *m, struct claim *claim) {
     claim->closure = closure_of(claim, all, &alphabet);
 }
 
+/* `is_basic` is set for an old checkpoint, whose search must go on without these results. */
 void language_analyse_claims(struct ir_model *m, bool is_basic) {
   for (uint32_t i = 0; i < m->claims.n; i++) {
     struct claim *claim = &m->claims.at[i];

@@ -97,6 +97,8 @@ static void track(struct walk *w, const struct spawn_globals *globals,
   track(w, globals, ir_third(e));
 }
 
+/* control->scc numbers the strongly connected components of the control graph, with UINT32_MAX
+ * for an unreachable location. */
 static bool reaches_run(const struct walk *w, uint32_t location) {
   return w->control->runs[w->control->scc[location]];
 }
@@ -248,7 +250,8 @@ static void note_arguments(struct walk *w, const struct node *n, const struct ir
              child->n_parameters);
 }
 
-/* Records `e` as a possible next `run` of the node, and counts it. */
+/* Records `e` as a possible next `run` of the node, and counts it. Unless the `run`s are
+ * interleaved, no child can end between them, so the k-th child gets a known process number. */
 static void note_run(struct walk *w, struct node *n, const struct ir_effect *e) {
   if (n->runs >= IR_MAX_LIVE) {
     w->out->gave_up = true;

@@ -206,7 +206,9 @@ static struct wide checked_index(const struct ir_expr *e, struct ir_range r) {
   return (struct wide){r.low < 0 ? 0 : r.low, r.high >= e->value ? e->value - 1 : r.high};
 }
 
-/* The bounds of an expression before its outermost operator wraps to 32 bits. */
+/* The bounds of an expression before its outermost operator wraps to 32 bits. A restored
+ * expression stands for the variable in its operand a (opt/constants.c), and keeps that
+ * range. */
 static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
   struct ir_range r, other;
   e = e->is_restored ? e->a : e;

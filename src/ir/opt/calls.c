@@ -20,6 +20,7 @@
 struct calls {
   const struct ir_model *model;
   bool *is_run; /* by template */
+  /* the model may notice an ended process, so the reduction is ruled out */
   bool is_noticed;
   uint32_t n_global_channels;
   /* Occurrences of local channel variables, minus those that are known to be harmless. */
@@ -170,7 +171,9 @@ static bool channels_are_fixed(const struct calls *c) {
 
 /* ---- the decision ---- */
 
-/* Under fairness, the priority would make other processes look disabled. */
+/* Under fairness (which has its own `merging` rule), the priority would make other
+ * processes look disabled. relevance_of_number() is true if a template's process number can
+ * affect the verdict, through _pid or the value of `run`. */
 bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape) {
   if (!m->has_instances || m->n_active == 0 || m->embedded != NULL || m->uses_priority ||
       m->uses_last || m->merging != TS_MERGE_DEFAULT)
@@ -250,6 +253,8 @@ void ir_guard_removals(const struct ir_model *m, const struct ts_control *contro
     finishes[i] = finishing_edges(m, m->process[i]);
   for (uint32_t i = 0; i < control->n_steps; i++) {
     const struct ts_process *p = &control->process[step[i].process];
+    /* Row i of `starts` lists the processes that step i may start. The tag is 1 + the index of
+     * the template, and a process's steps are in the order of its edges. */
     if (control->starts.start[i + 1] > control->starts.start[i] ||
         finishes[p->tag - 1][i - control->first_step[p->first]])
       step[i].flags |= TS_STEP_GLOBAL;
@@ -258,6 +263,8 @@ void ir_guard_removals(const struct ir_model *m, const struct ts_control *contro
 
 /* ---- facts for the self-check ---- */
 
+/* If the reduction would apply, marks the actions that remove a process, so that a search of
+ * the unreduced model can test its assumptions. */
 void ir_removal_facts(struct ir_model *m, const struct ir_actions *actions,
                       struct ts_shape *shape) {
   struct ts_facts *facts = ir_facts(m, shape);

@@ -97,7 +97,9 @@ static int32_t *values_of(const struct constants *c, struct ir_variable *v) {
   return value;
 }
 
-/* Fills c->value for a template. False if it has no constant. */
+/* Fills c->value for a template. False if it has no constant. Variables that cannot affect a
+ * verdict (relevance 0) are left to slice.c, and those that properties and other observers read
+ * are kept. */
 static bool find(struct constants *c, const struct ir_process *p) {
   const struct ir_model *m = c->model;
   bool any = false;
@@ -156,6 +158,9 @@ static void add_read(void *context, struct ir_expr *e) {
   *ARENA_PUSH(c->model->arena, &c->reads) = e;
 }
 
+/* Rewrites the reads, and declares the constants irrelevant, so that slice.c zeroes them.
+ * ir_patch() saves a node so that the change can be undone, and `is_restored` makes range.c use
+ * the range of v. */
 static void replace(struct constants *c, struct relevance *relevance) {
   struct ir_model *m = c->model;
   const struct ir_process *p = c->process;
@@ -189,6 +194,9 @@ void constants_replace(struct ir_model *m, struct relevance *relevance) {
 
 /* ---- facts for the self-check ---- */
 
+/* Lists the slot in the state vector and the value of each constant of each instance, for a
+ * search of the unreduced model to test. A variable's first_slot is that in the template's
+ * first instance, whose slots begin at frame_slot. */
 void constants_facts(struct ir_model *m, const struct relevance *relevance,
                      struct ts_facts *facts) {
   struct constants c = {.model = m, .relevance = relevance, .values = instance_constants(m)};

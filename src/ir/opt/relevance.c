@@ -1,4 +1,5 @@
-/* relevance.c - finds the data that can affect a verdict, for slicing.
+/* relevance.c - finds the data that can affect a verdict. Slicing (slice.c) keeps all
+ * other data at zero, so that states which differ only in it become one.
  *
  * A value is *relevant* if a guard, an assertion or a property reads it, if it decides whether
  * a model error occurs, or if it flows into a relevant value. The analysis ignores control
@@ -80,7 +81,9 @@ static void mark_node(struct relevance *r, struct node *node, uint32_t elements)
   r->queue = node;
 }
 
-/* A remote reference (FOREIGN) has the variable as its operand b. */
+/* The variable that e denotes, and in *elements a bit for each element that it may denote. A
+ * long array counts as a whole. A remote reference (FOREIGN) has the variable as its operand
+ * b. */
 const struct ir_variable *relevance_target(const struct ir_expr *e, uint32_t *elements) {
   e = e->kind == IR_FOREIGN ? e->b : e;
   *elements = ALL;
@@ -97,7 +100,8 @@ const struct ir_variable *relevance_target(const struct ir_expr *e, uint32_t *el
 
 typedef void channel_fn(struct relevance *, const struct ir_channel *, void *context);
 
-/* Returns true if the alias stands for all channels. Global channels are numbered from 1. */
+/* Calls f for each channel of an alias, which is one known channel, those in a constant table,
+ * or all. Returns true for all. Global channels are numbered from 1. */
 static bool for_alias(struct relevance *r, struct alias alias, channel_fn *f, void *context) {
   int32_t number = 0;
   if (alias.one != NULL)
@@ -408,6 +412,7 @@ bool relevance_of_field(const struct relevance *r, const struct ir_channel *c, u
   return field >= c->n_fields || field_of(r, c, field)->relevant != 0;
 }
 
+/* A channel of the group that the edge uses, or NULL if it transfers no message. */
 const struct ir_channel *relevance_channel(const struct relevance *r,
                                            const struct ir_process *p, uint32_t edge) {
   return r->channel[p->index][edge];

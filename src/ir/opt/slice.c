@@ -53,14 +53,17 @@ static struct ir_expr *masked(const struct slicer *s, struct ir_expr *e, uint32_
   return node(s, IR_BAND, e, node(s, IR_NEG, bit, NULL));
 }
 
-/* True if an assignment to the target has no relevant effect, and cannot fail. */
+/* True if an assignment to the target has no relevant effect, and cannot fail. `elements` and
+ * the result of relevance_of() have a bit for each array element: those that the target may
+ * denote, and the relevant ones. */
 static bool is_needless(const struct slicer *s, const struct ir_expr *target) {
   uint32_t elements;
   const struct ir_variable *v = relevance_target(target, &elements);
   return (relevance_of(s->relevance, v) & elements) == 0 && !ir_may_fail(target);
 }
 
-/* Replaces an entry of a list of expressions. */
+/* Replaces an entry of a list of expressions. ir_patch() saves an object so that slicing can be
+ * undone, and returns it for writing. */
 static void set_entry(const struct slicer *s, struct ir_expr *const *entry, struct ir_expr *e) {
   *(struct ir_expr **)ir_patch(s->model, (const void *)entry, sizeof(struct ir_expr *)) = e;
 }
@@ -245,6 +248,8 @@ void ir_slice(struct ir_model *m, struct ts_shape *shape) {
     }
 }
 
+/* Only flags the slots that slicing would remove. A cycle that a sliced search found closes in
+ * this unsliced model only if they are ignored. */
 void ir_mark_inert(const struct ir_model *m, struct ts_shape *shape) {
   if (may_slice(m))
     mark_slots(m, relevance_find(m, shape), shape);

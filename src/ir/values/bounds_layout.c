@@ -3,7 +3,8 @@
  *
  * That analysis (bounds.c) finds the possible values of each slot, that is, each number in the
  * state vector. A slot that only one process writes gets a set for each location of that
- * process; any other slot gets one set.
+ * process; any other slot gets one set. The sets bound the overwritten values when
+ * predecessors are computed, for `--forget pseudo-root` and `--store comback:backward`.
  *
  * In struct bounds, first[slot] is the index of the slot's first set, ever[slot] its values at
  * any time, and own[p] the slots that only process p writes. An action is an edge of a process
