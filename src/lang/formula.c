@@ -32,8 +32,9 @@ struct atom_reader {
   const char *text[LTL_ATOMS];
 };
 
-/* Numbers the atoms of a formula. Equal texts share a number; a new one is added to the
- * model. */
+/* Numbers the atoms of a formula. Equal texts share a number; a new one is added to the model.
+ * The language parses a copy of the text, so diag_relocate() moves its messages back to the
+ * place in the formula. */
 static bool read_atom(void *context, struct diag *diag, struct span span, uint32_t *number) {
   struct atom_reader *r = context;
   const char *text = source_squeeze(r->arena, span, UINT32_MAX);
@@ -51,7 +52,8 @@ static bool read_atom(void *context, struct diag *diag, struct span span, uint32
   return true;
 }
 
-/* Parses a formula and makes the claim that accepts the runs that violate it. */
+/* Parses a formula and makes the claim that accepts the runs that violate it. `is_requested`
+ * says that it comes from the user, not from the model. */
 static bool formula_claim(struct arena *arena, struct diag *diag, const struct source *source,
                           const struct language_atoms *atoms, struct claim *claim) {
   struct atom_reader reading = {.arena = arena, .atoms = atoms};
@@ -104,7 +106,8 @@ static void push(struct arena *arena, struct language_claims *claims, struct cla
   *ARENA_PUSH(arena, claims) = *claim;
 }
 
-/* Adds the claim of a formula, or one for each automaton of a file: FILE, FILE#2 and so on. */
+/* Adds the claim of a formula, or one for each automaton of a file: FILE, FILE#2 and so on. A
+ * command that runs only one claim skips those with `continues_file`, with a warning. */
 static bool read_claims(struct arena *arena, struct diag *diag, const struct source *source,
                         const struct language_atoms *atoms, struct language_claims *claims,
                         bool is_formula) {
@@ -132,7 +135,8 @@ static bool read_claims(struct arena *arena, struct diag *diag, const struct sou
 /* ---- models that bypass the IR ---- */
 
 /* Appends the claims of the command line: first the formulas, then the automata from .hoa
- * files. */
+ * files. With `is_exact`, a file's bytes are not cleaned, for trails and checkpoints that hold
+ * a hash of them. */
 bool language_read_claims(struct arena *arena, struct diag *diag,
                           const struct language_options *options,
                           const struct language_atoms *atoms, struct language_claims *claims) {
@@ -162,6 +166,8 @@ struct ir_context {
   struct ir_model *model;
 };
 
+/* Parses an atom and adds it to the model. A language has `read_atom` if a condition in a claim
+ * follows other rules than one that `read` parses, such as an invariant. */
 static bool add_condition(void *context, struct diag *diag, const struct source *text,
                           struct span span) {
   const struct ir_context *a = context;

@@ -28,7 +28,11 @@ static bool parse_size(struct dve_parser *p, struct dve_expr **size) {
   return *size != NULL && dve_expect(p, DVE_CLOSE_INDEX, "after the size");
 }
 
-/* initial = "=" expr | "=" "{" expr {"," expr} "}", or nothing */
+/* initial = "=" expr | "=" "{" expr {"," expr} "}", or nothing
+ *
+ * DVE_PARSE_ERROR() is false if an earlier error suppresses the message, and then no hint may
+ * follow.
+ */
 static bool parse_initial(struct dve_parser *p, struct dve_variable *v) {
   if (dve_at(p, DVE_EQ)) {
     if (DVE_PARSE_ERROR(p, dve_token_span(p), "'==' compares"))

@@ -41,7 +41,8 @@ static uint16_t height_over(const struct dve_expr *a, const struct dve_expr *b) 
   return (uint16_t)(1 + (b != NULL && b->height > a->height ? b->height : a->height));
 }
 
-/* Returns e, or NULL after an error if it is too high for the recursive passes. */
+/* Returns e, or NULL after an error if it is too high for the recursive passes.
+ * DVE_PARSE_ERROR() is false if an earlier error suppresses the message. */
 static struct dve_expr *check_height(struct dve_parser *p, struct dve_expr *e) {
   if (e->height <= DVE_MAX_DEPTH)
     return e;

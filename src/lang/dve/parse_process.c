@@ -28,7 +28,11 @@ static bool parse_state_list(struct dve_parser *p, struct dve_names_list *list) 
   return parse_names(p, list) && dve_expect(p, DVE_SEMICOLON, "after the states");
 }
 
-/* init = "init" name ";" */
+/* init = "init" name ";"
+ *
+ * process->init is an empty span until it is given. DVE_PARSE_ERROR() is true unless p->panic
+ * suppressed the message, so a note or hint may follow.
+ */
 static bool parse_init(struct dve_parser *p, struct dve_process *process) {
   struct span keyword = dve_token_span(p);
   dve_advance(p);

@@ -11,7 +11,10 @@
  */
 #include "lang/dve/parser.h"
 
-/* guard = "guard" expr {"," expr} ";" */
+/* guard = "guard" expr {"," expr} ";"
+ *
+ * DVE_PARSE_ERROR() is true unless p->panic suppressed the message, so a hint may follow.
+ */
 static bool parse_guard(struct dve_parser *p, struct dve_transition *t) {
   if (!dve_parse_exprs(p, &t->guard))
     return false;
@@ -59,6 +62,7 @@ static bool parse_sync(struct dve_parser *p, struct dve_transition *t, uint32_t 
       !dve_expect(p, DVE_SEMICOLON, "after the channel operation"))
     return false;
   t->sync_span = dve_span_from(p, begin);
+  /* Leave out the ';'. */
   t->sync_span.end--;
   return true;
 }
@@ -180,7 +184,8 @@ static bool parse_transition(struct dve_parser *p, struct dve_transitions *list)
   return true;
 }
 
-/* Skips the rest of a transition that has a syntax error. */
+/* Skips the rest of a transition that has a syntax error. p->depth, the nesting of the
+ * abandoned expression, starts again. */
 static void recover_transition(struct dve_parser *p) {
   p->panic = false;
   p->depth = 0;

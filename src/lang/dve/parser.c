@@ -57,8 +57,8 @@ struct span dve_span_from(const struct dve_parser *p, uint32_t begin) {
 }
 
 /* Reports that `wanted` was expected at `position`, and returns false. It adds no message at a
- * token that the lexer has reported (DVE_BAD), or at an end of the text that already has
- * one. */
+ * token that the lexer has reported (DVE_BAD), or at an end of the text that already has one,
+ * such as for an unclosed comment. DVE_PARSE_ERROR() sets p->panic itself. */
 static bool report_missing(struct dve_parser *p, struct span position, const char *wanted) {
   if (dve_at(p, DVE_BAD) ||
       (dve_at(p, DVE_END) && (p->lexer.open_comment || p->end_reported))) {
@@ -139,9 +139,9 @@ static bool at_part(const struct dve_parser *p) {
   return dve_at(p, DVE_GUARD) || dve_at(p, DVE_SYNC) || dve_at(p, DVE_EFFECT);
 }
 
-/* Leaves panic mode and skips tokens. `blocks` counts the open braces, starting with those of
- * the value lists that the failed statement left unclosed. With `is_part`, it also stops at the
- * next guard, sync or effect. */
+/* Leaves panic mode, resets the nesting of expressions (p->depth) and skips tokens. `blocks`
+ * counts the open braces, starting with those of the value lists that the failed statement left
+ * unclosed. With `is_part`, it also stops at the next guard, sync or effect. */
 static void recover(struct dve_parser *p, bool is_part) {
   uint32_t blocks = p->braces;
   p->braces = 0;

@@ -257,7 +257,8 @@ static void find_reach(struct alternating *a) {
 }
 
 /* Puts the mark of state i on the moves that fulfil its promise: for an until, those that leave
- * the state; for [] <> f, those that satisfy f. */
+ * the state; for [] <> f, those that satisfy f. `& 63` only keeps the shift defined: an
+ * automaton with more marks is refused afterwards. */
 static void assign_fulfilled(struct alternating *a, uint32_t i) {
   for (uint32_t k = 0; k < a->moves[i].n; k++) {
     struct alternating_move *move = &a->moves[i].at[k];

@@ -84,7 +84,9 @@ static bool fill(const struct buchi *b, struct claim *claim) {
   return weak;
 }
 
-/* Attaches b as the claim's generalised automaton, unless it is NULL or needs only one mark. */
+/* Attaches b as the claim's generalised automaton, unless it is NULL or needs only one mark. It
+ * usually has fewer states, so searches that support several marks use it instead. The nested
+ * depth-first search, for one, does not. */
 static void add_general(const struct buchi *b, struct claim *claim) {
   if (b == NULL || b->n_marks < 2)
     return;
@@ -94,8 +96,9 @@ static void add_general(const struct buchi *b, struct claim *claim) {
     claim->generalised = general;
 }
 
-/* Makes the claim that accepts the violations of a formula, with one mark. Unless it is weak, a
- * version with several marks is attached too. */
+/* Makes the claim that accepts the violations of a formula, with one mark (TRANSLATE_EDGES) and
+ * all simplifications (TRANSLATE_ALL). Unless it is weak, a version with several marks is
+ * attached too. Returns false, with the reason in *why, if the automaton is too large. */
 bool ltl_claim_make(struct arena *arena, const struct ltl_node *formula, struct claim *claim,
                     const char **why) {
   const struct translate_options o = {

@@ -21,6 +21,7 @@ static struct buchi *drop_useless(const struct buchi *b) {
   uint32_t *to = ARENA_ARRAY(b->arena, b->n_states, uint32_t);
   uint32_t *by_component = ARENA_ARRAY(b->arena, b->n_states, uint32_t);
   uint32_t *start = ARENA_ARRAY(b->arena, c->n + 2u, uint32_t);
+  /* Counting at k + 2 makes start[k + 1] the first position of component k, after the sums. */
   for (uint32_t s = 0; s < b->n_states; s++)
     start[c->of[s] + 2]++;
   for (uint32_t i = 2; i < c->n + 2u; i++)

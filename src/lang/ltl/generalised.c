@@ -25,6 +25,10 @@
 
 #include <string.h>
 
+/* In the alternating automaton `a`, state q has the formula state[q], the moves moves[q], the
+ * number mark[q] of its mark, and the set reach[q] of the states that it can lead to. Sets are
+ * bitmaps of a->words words. A move reads the letters of `cube`, a conjunction of literals, and
+ * leads to the set `target`; `fulfilled` has the marks of the promises that it fulfils. */
 struct build {
   const struct alternating *a;
   struct arena *arena;
@@ -79,7 +83,7 @@ static bool is_alternating(const struct core *f) {
 }
 
 /* True if the set has a member that is bound to disappear, so that alternating ones may be
- * suspended. */
+ * suspended. b->reached collects the states that the set's releases can bring back. */
 static bool may_suspend(struct build *b, const uint64_t *set) {
   const struct alternating *a = b->a;
   if (!b->suspend)

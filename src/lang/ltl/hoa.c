@@ -72,6 +72,7 @@ static const char *text_of(struct reader *r, struct hoa_token t) {
   return text;
 }
 
+/* Reads a Boolean expression over atoms. out->positive gets the letters that satisfy it. */
 static bool read_expression(struct reader *r, struct hoa_label *out) {
   struct hoa_label_reader labels = {
       .arena = r->arena, .text = &r->text, .aliases = &r->aliases, .n_atoms = r->hoa->n_atoms};
@@ -205,7 +206,9 @@ static bool read_header(struct reader *r) {
 
 /* ---- the body ---- */
 
-/* Reads an optional list such as {0 2} and adds the marks of these sets to *in. */
+/* Reads an optional list such as {0 2} and adds the marks of these sets to *in. A mark may
+ * stand for a set's complement, as in Inf(!0); hoa_acceptance_marks() flips those once all sets
+ * of an edge are known. */
 static bool read_sets(struct reader *r, uint64_t *in) {
   if (!hoa_text_take_punct(&r->text, '{'))
     return true;
@@ -347,7 +350,8 @@ static uint32_t initial_state(struct reader *r, uint32_t *n_states) {
   return initial;
 }
 
-/* Rejects a false declaration of stutter invariance. One that cannot be decided is trusted. */
+/* Rejects a false declaration of stutter invariance, since partial order reduction relies on
+ * it. One that cannot be decided is trusted. */
 static bool check_stutter(struct reader *r) {
   struct hoa *hoa = r->hoa;
   const enum stutter is = stutter_of(hoa->buchi);

@@ -152,7 +152,9 @@ static uint32_t cube_minus(struct label_cube c, struct label_cube d, struct labe
 }
 
 /* The letters of a that are not in b. The cubes of b are subtracted one by one, alternating
- * between two buffers. Returns a unchanged if that takes more than LABEL_CUBES cubes. */
+ * between two buffers, which have room for the up to 64 cubes of one more cube_minus(). Returns
+ * a unchanged if that takes more than LABEL_CUBES cubes; an edge that is being pruned then only
+ * keeps redundant letters. */
 struct label label_minus(struct arena *arena, struct label a, struct label b) {
   struct label_cube buffer[2][LABEL_CUBES + 64] = {0};
   if (a.n > LABEL_CUBES)

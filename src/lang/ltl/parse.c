@@ -111,6 +111,7 @@ static bool ends_expression(struct ltl_token t) {
   return t.kind == LTL_T_END || t.kind == LTL_T_BINARY || t.kind == LTL_T_CLOSE;
 }
 
+/* The binary temporal operators come last in enum ltl_op, from LTL_UNTIL on. */
 static bool is_temporal(struct ltl_token t) {
   return t.kind == LTL_T_UNARY || (t.kind == LTL_T_BINARY && t.op >= LTL_UNTIL);
 }
@@ -247,6 +248,8 @@ static bool is_enclosed_atom(const struct parser *p, struct ltl_token t,
          ends_expression(token_after(p, t));
 }
 
+/* Nodes record `is_braced`, and `is_regrouped` below, so that cli/spin/formula.c can rewrite
+ * the formula of -f or -F in Promela's syntax, with parentheses. */
 static struct ltl_node *parse_enclosed_atom(struct parser *p, struct ltl_token close) {
   const struct ltl_token open = p->token;
   p->token = close;
@@ -423,6 +426,8 @@ static struct ltl_node *parse_operand(struct parser *p) {
   return node;
 }
 
+/* Warns of likely mistakes: Spin's grouping, `[] p -> q` for `[] (p -> q)`, and, if no model
+ * checks the atoms, one that looks like a formula in another notation, such as a & b. */
 static void warn(const struct parser *p, const struct ltl_node *root) {
   if (p->has_regrouped)
     diag_warning(p->diag, (struct span){0},
@@ -442,7 +447,7 @@ struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
 }
 
 /* Parses the whole source. Without a reader, any expression is accepted as an atom. NULL after
- * an error. */
+ * an error, which gets a hint if the text uses G or F as operators. */
 struct ltl_formula *ltl_parse_as(enum ltl_mode mode, struct arena *arena, struct diag *diag,
                                  const struct source *source, const struct ltl_reader *reader) {
   struct parser p = {

@@ -86,8 +86,12 @@ static uint32_t count_marks(const struct acceptance_parts *parts) {
   return most;
 }
 
-/* `own` is 1 if the original automaton accepts for the first part, and so is also the index of
- * the first part that needs a copy. Returns NULL if the result would be too large. */
+/* Converts an automaton that the user supplies in a HOA file or as a DVE property process,
+ * since the cycle searches know only Büchi acceptance. Takes over `edges`.
+ *
+ * `own` is 1 if the original automaton accepts for the first part, and so is also the index of
+ * the first part that needs a copy. Returns NULL if the result would be too large.
+ */
 struct buchi *remove_fin(struct arena *arena, uint32_t n_states, uint32_t initial,
                          struct buchi_edges *edges, const struct acceptance *a) {
   const struct acceptance_parts parts = acceptance_parts(arena, a);

@@ -79,7 +79,8 @@ static bool leads_to_one_of(const struct buchi *b, uint32_t s, const bool *set) 
 }
 
 /* Computes the greatest fixed point. State s is examined again only after one of its successors
- * has lost a simulating state. */
+ * has lost a simulating state. Row s begins at bit s * words * 64 of the matrix. arena_poll()
+ * lets this long loop be interrupted. */
 static void refine(struct relation *r) {
   const uint32_t n = r->b->n_states;
   bool *changed = ARENA_ARRAY(r->b->arena, n, bool); /* since the last round */

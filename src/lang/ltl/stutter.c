@@ -96,7 +96,8 @@ static bool is_empty(const struct buchi *b) {
   return true;
 }
 
-/* Builds the product and tests it for emptiness. */
+/* Builds the product and tests it for emptiness. `& 31` only keeps the shift defined until the
+ * number of atoms is checked. */
 static enum stutter compare(const struct buchi *yes, const struct buchi *no) {
   struct product p = {.side = {yes, no}};
   p.atoms = atoms_of(yes) | atoms_of(no);
@@ -161,7 +162,8 @@ static const struct buchi *complement(const struct buchi *b) {
 }
 
 /* Decides it for an automaton that comes without a formula. The result is unknown unless it is
- * small and deterministic, and so easy to complement. */
+ * small and deterministic, and so easy to complement. The complement has each edge once, and up
+ * to twice more for each mark. */
 enum stutter stutter_of(const struct buchi *b) {
   if (__builtin_popcountll(atoms_of(b)) > (int)STUTTER_ATOMS ||
       b->n_edges * (2 * (uint64_t)b->n_marks + 1) > STUTTER_EDGES || !buchi_is_deterministic(b))

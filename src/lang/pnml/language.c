@@ -81,9 +81,14 @@ static void read_expressions(struct net_scope *scope, struct net_options *option
 }
 
 /* Builds the transition system that searches explore, or returns NULL after an error.
+ * workflow_complete() gives a workflow net its default markings: a token in the source place at
+ * the start, and one in the sink at the end. claims_read() adds the LTL formulas and automata
+ * of the command line. `backward` asks for a model that also computes predecessors.
+ *
  * `is_revised` marks a net with labels that earlier releases ignored, which must get another
  * hash. `widened` is a larger width of the token counters, chosen after an overflow; it is
- * applied after hashing, so the model keeps its hash. */
+ * applied after hashing, so the model keeps its hash.
+ */
 static struct ts *pnml_open(struct arena *arena, struct diag *diag, const struct source *source,
                             const struct language_options *lang_options,
                             const struct language_expression *expression, uint32_t n) {

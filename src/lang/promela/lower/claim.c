@@ -90,7 +90,8 @@ static void push_edge(struct claim_builder *c, const struct claim_path *r, uint3
 }
 
 /* Adds the edge, marked as accepting if its source accepts. If that depends on a process being
- * at an accept label, adds one edge for each case. */
+ * at an accept label, adds one edge for each case. A transient source, numbered after the
+ * locations, never accepts. */
 static void push_edges(struct claim_builder *c, const struct claim_path *r, uint32_t to) {
   const bool stops = c->from < c->frame->flow.n_locations;
   const bool accepts = stops && (c->frame->flow.location[c->from]->flags & IR_ACCEPTING) != 0;
@@ -139,7 +140,9 @@ static uint32_t fault_of(struct claim_builder *c, const struct promela_stmt *stm
   return c->faults.n;
 }
 
-/* An assertion never blocks: it yields a path on which it holds, and one with a fault. */
+/* An assertion never blocks: it yields a path on which it holds, and one with a fault.
+ * lower_atom() turns a condition into a cube of one literal, or an empty cube if it is
+ * constantly true. It returns false if it is constantly false, or there are too many atoms. */
 static void take_assertion(struct claim_builder *c, const struct flow_node *origin,
                            const struct claim_path *r) {
   struct claim_cube holds;
@@ -176,7 +179,8 @@ static bool guard_of(struct claim_builder *c, const struct flow_node *origin,
 }
 
 /* Conjoins to *cube the condition that the step or d_step is blocked. Returns false if the
- * result is unsatisfiable. */
+ * result is unsatisfiable. parts.at[0] is a d_step's body, and flow_start() gives its first
+ * node. */
 static bool conjoin_blocked(struct claim_builder *c, const struct flow_node *origin,
                             struct claim_cube *cube) {
   struct claim_cube one;
@@ -398,7 +402,7 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
 }
 
 /* Makes each state that accepts every continuation an error state, so that the violation is
- * found without a cycle search. */
+ * found without a cycle search. An edge "waits" if it is a self-loop on every letter. */
 static void fail_early(struct arena *arena, struct claim *claim) {
   uint8_t *is_error = ARENA_ARRAY(arena, claim->n_states, uint8_t);
   for (uint32_t i = 0; i < claim->first[claim->n_states]; i++)
@@ -410,7 +414,8 @@ static void fail_early(struct arena *arena, struct claim *claim) {
 
 /* The claim NAME+spin exists only if it is asked for by name. It follows the runs that Spin's
  * claim follows, which matters for assertions and accept labels, and where cycles are not
- * searched for. */
+ * searched for. So constant conditions are kept as atoms, as in Spin, unless the claim is then
+ * too large, and it also accepts at the accept labels of processes. */
 static void add_as_spin(struct promela_lower *l, const struct language_options *o,
                         const struct promela_formula *formula) {
   const char *name = arena_printf(l->arena, "%s" CLAIM_AS_SPIN, formula->name), *why = NULL;

@@ -156,7 +156,8 @@ static bool is_definition(const struct embedded_word *w) {
 }
 
 /* Records whether the text mentions or defines a random number function that
- * native/compile/users.inc can replace. */
+ * native/compile/users.inc can replace. The replacement keeps the generator's state where it
+ * can be restored, like the C code's own static variables. */
 static void note_random(struct ir_embedded *c, const char *text) {
   static const char *const names[] = {"rand",    "srand",   "random",  "srandom",
                                       "drand48", "lrand48", "mrand48", "srand48"};
@@ -186,7 +187,9 @@ static void note_pan(struct ir_embedded *c, const char *text) {
 }
 
 /* Reads the files that C text includes in quotes, recursively, which makes them part of the
- * model's identity. A file not found relative to `beside` is left to the C compiler. */
+ * model's identity. A file not found relative to `beside` is left to the C compiler. The arena
+ * remembers its sources: each is read once, and as exact bytes (`is_exact`) or cleaned, like
+ * the others. */
 static void read_included(struct promela_lower *l, const char *text, const char *beside,
                           uint32_t depth) {
   struct embedded_word w = {.at = text};
@@ -249,7 +252,8 @@ static bool may_run(struct promela_lower *l, struct span span) {
 }
 
 /* Records whether the text defines macros, and whether it may keep data outside the state
- * (has_memory). */
+ * (has_memory). Backtracking does not undo changes to such data, so the search must watch
+ * it. */
 static void note_features(struct promela_lower *l, const char *text) {
   static const char *const storage[] = {"static", "malloc", "calloc", "realloc", "include"};
   struct embedded_word w = {.at = text};
@@ -288,7 +292,8 @@ static void read_linked(struct promela_lower *l, const char *path) {
   arena_close(scratch);
 }
 
-/* Passes -I and --link on to the C compiler. */
+/* Passes -I and --link on to the C compiler. Linking needs the system's compiler
+ * (`needs_cc`). */
 void lower_note_links(struct promela_lower *l, const struct language_options *o) {
   struct ir_embedded *c = l->ir.embedded;
   if (c == NULL || l->has_failed)
@@ -341,7 +346,8 @@ struct view_marker {
 };
 
 /* Whether this mention of a view may yield its address. Arrays decay to pointers, a c_state
- * member may be or contain one, and a C macro may hide the &. */
+ * member may be or contain one, and a C macro may hide the &. v->path is the member's C
+ * expression, so a second dot, as in now.s.a, means a field of a struct. */
 static bool may_escape(const struct promela_lower *l, const struct ir_view *v,
                        const struct embedded_word *member) {
   if (member == NULL || member->after_ampersand || v->is_opaque || l->has_c_macros)
@@ -350,7 +356,8 @@ static bool may_escape(const struct promela_lower *l, const struct ir_view *v,
   return v->is_array && (is_field || *member->next != '[');
 }
 
-/* A visitor that marks the mentioned views in `named`, and records which of them escape. */
+/* A visitor that marks the mentioned views in `named`, and records which of them escape.
+ * `claim_count` is the variable that adds a running claim to now._nr_pr, or NULL. */
 static void mark_views(void *context, const struct ir_process *process,
                        const struct embedded_word *member) {
   const struct view_marker *n = context;

@@ -245,7 +245,7 @@ static struct ir_expr *or_nullable(struct promela_lower *l, struct ir_expr *a,
 }
 
 /* The condition that the process is at this label, or at a block that begins with it. NULL if
- * it never is. */
+ * it never is. `there` is where a process stops after following the jumps from the label. */
 static struct ir_expr *at_label(struct promela_lower *l, const struct promela_expr *e,
                                 const struct promela_label *label) {
   struct flow *flow = &l->frame[e->proctype->index].flow;
@@ -289,8 +289,8 @@ static bool has_storage(const struct promela_lower *l, const struct promela_expr
   return storage != NULL && storage[v->index].declared != NULL;
 }
 
-/* P[pid]:x, where e->a is the pid or NULL, and e->b is the variable. P[pid]:_pid becomes
- * IR_NUMBER. */
+/* P[pid]:x, where e->a is the pid or NULL, and e->b is the variable. It becomes IR_FOREIGN,
+ * which reads a local of another process, or IR_NUMBER for P[pid]:_pid. */
 static struct ir_expr *remote_variable(struct promela_lower *l, const struct promela_expr *e) {
   const bool is_number = e->b->kind == PROMELA_PID_VALUE;
   if (!is_number && !has_storage(l, e->b))
@@ -406,7 +406,8 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
 }
 
 /* Inside an inline (l->call), an expression that was written outside this call is one of its
- * arguments, and is marked as such. */
+ * arguments. It is marked so that reports rebuild the text around it, since the source would
+ * show the parameter's name. */
 struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e) {
   struct ir_expr *lowered = lower_kind(l, e);
   while (e->kind == PROMELA_FIELD && e->call == l->call)

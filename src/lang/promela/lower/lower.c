@@ -51,7 +51,8 @@ static void make_frames(struct promela_lower *l) {
   }
 }
 
-/* The automata are built before the variables, because a loop over a channel adds a counter. */
+/* The automata are built before the variables, because a loop over a channel adds a counter.
+ * lower_exclusive() records the xr and xs declarations. */
 static bool make_processes(struct promela_lower *l, const struct language_options *o) {
   uint32_t errors = diag_errors(l->diag);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++)
@@ -146,7 +147,10 @@ static void lower_unchecked(struct promela_lower *l) {
 
 /* ---- the model ---- */
 
-/* Whether some search with these options may run a formula, never claim or progress claim. */
+/* Whether some search with these options may run a formula, never claim or progress claim. This
+ * matters for _nr_pr, in which Spin counts a claim. o->claim has the names given to --claim,
+ * where "none" selects no claim, and "acceptance" the search for cycles through accept
+ * labels. */
 static bool has_claim(const struct promela_model *model, const struct language_options *o) {
   bool asked = o->n_formulas > 0 || o->progress, declared = model->formulas.n > 0;
   for (uint32_t i = 0; i < o->n_claims; i++)
@@ -158,7 +162,8 @@ static bool has_claim(const struct promela_model *model, const struct language_o
 }
 
 /* Copies the options and the model's features into the IR. A `…_use` is the source position
- * where a feature that rules out reductions first occurs. */
+ * where a feature that rules out reductions first occurs; `status_use` is that of enabled() or
+ * pc_value(). */
 static void init_model(struct promela_lower *l, const struct language_options *o) {
   struct ir_model *ir = &l->ir;
   ir->arena = l->arena;

@@ -116,7 +116,8 @@ static void add_views(struct promela_lower *l, const struct lower_storage *stora
 
 /* ---- c_state and c_track ---- */
 
-/* A byte array whose length is left open: only the C compiler knows the size. */
+/* A byte array whose length, and `extent` in its one dimension, are left open: only the C
+ * compiler knows the size. `element` is the pattern for the names of its elements. */
 static struct ir_variable *new_bytes(struct promela_lower *l, const char *name,
                                      struct span span) {
   struct ir_variable *x = ARENA_NEW(l->arena, struct ir_variable);
@@ -277,8 +278,9 @@ static bool is_first(const struct promela_variables *list, uint32_t index) {
   return true;
 }
 
-/* Declares cairn_pN, the struct of the locals of proctype number N, with Pname as a pointer to
- * it, and adds its views. */
+/* Declares the struct of the locals of proctype number N, with Pname as a pointer to it, and
+ * adds its views. native/fragments_text.c defines two macros: CAIRN_FRAMES_N declares an array
+ * of these structs, and cairn_pN is the element for the executing process. */
 static void declare_frame(struct promela_lower *l, const struct lower_frame *f) {
   const struct promela_variables *list = &f->proctype->variables;
   const uint32_t number = f->process->index;

@@ -114,7 +114,8 @@ static void push_inside(struct process_builder *m, uint32_t from,
 }
 
 /* A guard cannot test whether a rendezvous is possible. Each initial receive of a d_step that
- * may be a rendezvous therefore gets its own edge. */
+ * may be a rendezvous therefore gets its own edge. `is` tests whether its channel is a
+ * rendezvous channel, and is a constant if that is known already. */
 static void push_handshakes(struct process_builder *m, uint32_t from,
                             const struct flow_edges *guards, uint32_t escape) {
   for (uint32_t i = 0; i < guards->n; i++) {
@@ -156,9 +157,11 @@ static struct ir_edge *push_only_guard(struct process_builder *m, uint32_t from,
   return edge;
 }
 
-/* Adds the edges that enter a d_step. `any` is the disjunction of its first steps' guards, or
- * NULL if one is always executable. `escape` identifies the unless escape that the edges belong
- * to, or is 0. */
+/* Adds the edges that enter a d_step. flow_guards() returns its first steps, and sets `inside`
+ * to the inner location that chooses among them, or to NULL if there is only one. `any` is the
+ * condition that one of them is executable, or NULL if one always is. `escape` identifies the
+ * unless escape that the edges belong to, or is 0. `call` and `call_site` tell reports which
+ * call of an inline the statement comes from. */
 static void push_dstep(struct process_builder *m, uint32_t from, const struct flow_node *origin,
                        uint32_t escape) {
   struct flow_node *inside;

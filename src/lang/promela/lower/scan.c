@@ -4,8 +4,9 @@
  * the intermediate representation.
  *
  * A channel variable that is never assigned is a constant, so operations on it name their
- * channel directly. A label that a remote reference names must be a control location, even if
- * it is on a goto.
+ * channel directly. A never claim may assign only globals that no process uses, and a hidden
+ * global that a claim reads must stay in the state. A label that a remote reference names must
+ * be a control location, even if it is on a goto.
  *
  * The results are l->assigned, l->used (by a process) and l->used_by_claim (by a claim, trace
  * or formula), indexed by global, and the list `remote` in the control-flow automaton (`flow`)

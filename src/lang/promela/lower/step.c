@@ -141,7 +141,8 @@ static void declare_struct(struct promela_lower *l, struct lower_effects *list,
   }
 }
 
-/* Reinitialises every element of the declared variable. */
+/* A declaration after the first statement is a step, which reinitialises every element of the
+ * variable. v->list holds the values of an initialiser in braces; the last one repeats. */
 static void declaration(struct promela_lower *l, struct lower_effects *list,
                         const struct promela_stmt *stmt) {
   const struct promela_variable *v = stmt->variables.at[0];
@@ -189,6 +190,7 @@ static void guard_peek(struct promela_lower *l, struct ir_edge *edge) {
   edge->guard->operation = o;
 }
 
+/* stmt->a is the channel. lower_use() records the access, for checking xr and xs. */
 static void receive(struct promela_lower *l, const struct promela_stmt *stmt,
                     struct ir_edge *edge) {
   edge->operation =
@@ -256,8 +258,9 @@ struct span lower_call_site(const struct promela_stmt *stmt) {
 }
 
 /* Fills in the edge for a node of the proctype's control-flow automaton, with its source
- * position and text for trails. Only a FLOW_STEP has a statement to execute, and FLOW_END
- * terminates the process. */
+ * position and text for trails. `has_arguments` says that this text is an inline's, with the
+ * arguments substituted. Only a FLOW_STEP has a statement to execute, and FLOW_END terminates
+ * the process. */
 void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir_edge *edge) {
   struct lower_effects list = {NULL, 0, 0};
   edge->span = node->stmt->span;

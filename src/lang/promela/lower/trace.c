@@ -95,7 +95,9 @@ static void add_message(struct trace_builder *t, const struct promela_stmt *stmt
   edge->value = values.at;
 }
 
-/* Adds the edge for a step: one that matches a send or receive, or else `any` message. */
+/* Adds the edge for a step: one that matches a send or receive, or else `any` message. The
+ * parser admits no conditions in a trace, so a PROMELA_EXPR is a skip that was inserted, such
+ * as for a label at the end. */
 static void add_edge(struct trace_builder *t, uint32_t from, const struct flow_node *origin) {
   if (origin->kind == FLOW_END || origin->to == NULL)
     return;

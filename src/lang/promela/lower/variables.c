@@ -345,7 +345,9 @@ static void start_effects(struct promela_lower *l, const struct promela_variable
   }
 }
 
-/* Creates the locals of a proctype, parameters first, and its start effects. */
+/* Creates the locals of a proctype, parameters first, and its start effects. l->in_creation
+ * tells lower_expr() that the initial values are evaluated within a step, which matters for
+ * `timeout`. */
 void lower_locals(struct promela_lower *l, struct lower_frame *frame) {
   const struct promela_proctype *p = frame->proctype;
   const struct promela_variables *list = &p->variables;
