@@ -395,7 +395,8 @@ static bool trail_holds(struct show *s) {
     return true;
   while (loosen_bound(s)) {
     ts_product_close(s->product);
-    s->product = NULL;
+    paths_close(s->guided);
+    s->product = s->guided = NULL;
     if (!loaded_recompile(&s->loaded, s->o, false) || !open_product(s))
       return false;
     if (validate_trail(s) == NULL)

@@ -125,13 +125,16 @@ static void add_totals(struct outcome_totals *totals, const struct search_result
 /* True if the attempt completes its task. A search that was stopped leaves the task open, so
  * that the one that got furthest is reported. So does a tentative search (a first search, turn
  * or probe) that ends at most other limits. */
-static bool is_decisive(const struct job_request *request, const struct attempt *a) {
+static bool is_decisive(const struct job *job, const struct job_request *request,
+                        const struct attempt *a) {
   const struct search_result *r = &a->result;
   if (r->limit == SEARCH_NO_LIMIT || r->limit == SEARCH_ANSWERED ||
       r->limit == SEARCH_MAX_ERRORS)
     return true;
+  /* Joining and slicing can shorten the atomic sequences that have exceeded a limit. */
   if (r->limit == SEARCH_STEP_LIMIT && request->stage == PLAN_FIRST)
-    return true;
+    return r->error.kind != SEARCH_NO_ERROR || !job_reduces(job, request->task) ||
+           !(job->task[request->task].reductions.of_model & (IR_JOIN | IR_SLICE));
   if (r->limit == SEARCH_MAX_STATES && r->stats.stored > a->search.limit.states)
     return true; /* resumed with a smaller limit */
   if (r->error.kind != SEARCH_NO_ERROR)
@@ -172,7 +175,7 @@ static uint64_t conclude(struct job *job, const struct job_request *request,
   const uint64_t work = a->result.work;
   if (a == job->outer && ends_job(request, a->result.ended_by))
     job->ended_by = a->result.ended_by;
-  bool decides = is_decisive(request, a);
+  bool decides = is_decisive(job, request, a);
   if (decides && a->riders.view != NULL && a->result.limit != SEARCH_NO_LIMIT &&
       a->result.error.kind == SEARCH_NO_ERROR) {
     /* Each task may be reduced enough on its own to stay within the limit. */

@@ -12,9 +12,10 @@ const char *judge_endless(const struct loaded *, const struct outcome *);
 /* Why the cycle found is no counterexample, or NULL. After a restart with more process slots,
  * the last processes may have no fairness goal. */
 const char *judge_fairness(const struct loaded *, const struct ts *, const struct outcome *);
-/* Why the search has to be repeated without statement merging, or NULL. */
-const char *judge_merging(const struct loaded *, const struct search_options *,
-                          const struct search_result *);
+/* Why the search has to be repeated without statement merging, or NULL. The claim is NULL
+ * for safety. */
+const char *judge_merging(const struct loaded *, const struct claim *,
+                          const struct search_options *, const struct search_result *);
 /* True if the error is one of the system and not of a claim. */
 bool judge_is_of_system(const struct ts_shape *system, const struct search_error *);
 /* The result for the task's property. Its strings are in the model's arena. */

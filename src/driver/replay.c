@@ -17,6 +17,7 @@
 #include "driver/replay.h"
 
 #include "base/array.h"
+#include "base/clock.h"
 #include "report/trail/inside.h"
 #include "ts/list.h"
 #include "ts/product/product.h"
@@ -30,6 +31,7 @@ enum {
    * one for each STEPS_PER_TICK steps of its paths. */
   TICKS = 256,
   STEPS_PER_TICK = 512,
+  MAX_SECONDS = 1,
   MAX_LISTED = 2048, /* events of one state on a cycle; reports take time quadratic in them */
   ROWS = 256
 };
@@ -42,7 +44,8 @@ struct pass {
   struct list list;            /* scratch rows; the last one holds the current state */
   uint8_t *state;
   uint32_t length;
-  uint64_t ticks; /* that are left */
+  uint64_t ticks;  /* that are left */
+  double deadline; /* for using them, since steps on a deep stack are slow */
 };
 
 static struct budget *budget_of(const struct replay *r) {
@@ -56,6 +59,8 @@ bool replay_is_needed(const struct replay *r) {
 static int32_t spend_tick(void *context) {
   struct pass *p = context;
   p->ticks -= p->ticks > 0;
+  if (clock_stop_requested() || clock_now() > p->deadline)
+    p->ticks = 0;
   return p->ticks == 0;
 }
 
@@ -66,7 +71,8 @@ static bool open_pass(struct pass *p, struct replay *r, const struct ts *ts) {
                      .ts = ts,
                      .model = claim == NULL ? ts : ts_product_model(ts),
                      .scale = claim == NULL ? 1 : product_max_edges(claim),
-                     .ticks = TICKS + r->n_actions / STEPS_PER_TICK};
+                     .ticks = TICKS + r->n_actions / STEPS_PER_TICK,
+                     .deadline = clock_now() + MAX_SECONDS};
   const uint32_t rows = ts_stride(ts->shape) <= 1024 ? ROWS : 8;
   if (!list_open(&p->list, ts->shape, rows + 1, budget_of(r)))
     return false;

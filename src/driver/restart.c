@@ -56,7 +56,8 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
     return RESTART_EXACT;
   if (!is_valid)
     return a->result.limit == SEARCH_PROCESS_SLOTS ? RESTART_PROCESS_SLOTS : RESTART_PILOT;
-  if (judge_merging(a->variant->loaded, &a->search, &a->result) != NULL)
+  if (judge_merging(a->variant->loaded, a->system.base->shape->product_of, &a->search,
+                    &a->result) != NULL)
     return RESTART_UNMERGED;
   if (widen_is_needed(a, job->deadline))
     return RESTART_WIDER_COUNTERS;
@@ -99,7 +100,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     job->is_unmerged = true;
     if (!o->value[OPTION_QUIET].given)
       fprintf(o->messages, "note: searching again without statement merging: %s\n",
-              judge_merging(l, &a->search, &a->result));
+              judge_merging(l, a->system.base->shape->product_of, &a->search, &a->result));
     break;
   case RESTART_WIDER_COUNTERS:
     raise_layout_size(job, widen_next_bits(a));

@@ -153,9 +153,9 @@ enum ts_step_flag {
   TS_STEP_ENDS = 4,    /* terminates its process */
   TS_STEP_CLOSES_CYCLE =
       8, /* in a product: every cycle of states has an event with such a step */
-  /* Never in a reduced set, for one of two reasons. It may be enabled together with
-   * TS_STEP_TIMEOUT steps, as `g || timeout` is. Or its rendezvous may lead to another one, and
-   * so move a process a second time. */
+  /* Never in a reduced set, for one of three reasons. It may be enabled together with
+   * TS_STEP_TIMEOUT steps, as `g || timeout` is. Its rendezvous may lead to another one, and so
+   * move a process a second time. Or it starts or finishes a process under --reduce calls. */
   TS_STEP_GLOBAL = 16,
   /* Under weak fairness: it may enable a process that a fair run starves, and so is never in a
    * reduced set. */

@@ -207,9 +207,10 @@ def replay(cairn, path, options):
 
 
 def agrees(answer, plain):
-    """A merged event may run into a failing assertion of the model after the claim has stopped following it."""
+    """A merged event may run into a failing assertion of the model after a formula has stopped following it."""
     return answer["verdict"] == plain["verdict"] or (
-        plain["verdict"] == "verified" and answer["merged"] and answer["claims"][0]["verdict"] == "inconclusive")
+        not plain["claims"][0]["what"].startswith("never")
+        and plain["verdict"] == "verified" and answer["merged"] and answer["claims"][0]["verdict"] == "inconclusive")
 
 
 def compare(cairn, path, options, seed, point):

@@ -4,3 +4,4 @@ bit t;
 active proctype A() { if :: a[i] == i + 5 -> assert(false) :: t = 1 fi }
 active proctype B() { byte k; k = v; a[3] = k }
 active proctype C() { end: false; i = 0; v = 1 }
+active proctype D() { byte n; end: do :: n < 200 -> n++ od }
