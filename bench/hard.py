@@ -19,11 +19,14 @@ from pathlib import Path
 import public
 
 COLUMNS = ("model", "verdict", "seconds", "states", "reductions")
+# This model has an invalid end state, in Spin too. Its published verdict can only be about the other errors.
+MORE_OPTIONS = {"hard/awkernel-preemptive/preemptive.pml": ["--no-deadlock"]}
 
 
 def measure(args: argparse.Namespace, row: dict[str, str]) -> dict[str, str]:
     command = [str(Path(args.cairn).resolve()), "check", str(Path(public.promela(row["file"])).resolve()),
-               *shlex.split(row["options"]), "--time", str(args.seconds), "--json", "-"]
+               *shlex.split(row["options"]), *MORE_OPTIONS.get(row["file"], []), "--time", str(args.seconds),
+               "--json", "-"]
     with tempfile.TemporaryDirectory() as folder:
         began = time.monotonic()
         done = subprocess.run(command, cwd=folder, env={**os.environ, "XDG_CACHE_HOME": folder}, capture_output=True,
@@ -34,7 +37,8 @@ def measure(args: argparse.Namespace, row: dict[str, str]) -> dict[str, str]:
     answer = json.loads(done.stdout)
     verdict = answer["verdict"] + (f" ({answer['error']['kind']})" if answer["error"] else "")
     return {"model": row["file"], "verdict": verdict, "seconds": f"{seconds:.1f}",
-            "states": str(answer["states"]["stored"]), "reductions": ",".join((answer["plan"] or {}).get("reductions", []))}
+            "states": str(answer["states"]["stored"]),
+            "reductions": ",".join((answer["plan"] or {}).get("reductions", []))}
 
 
 def main() -> int:

@@ -66,6 +66,10 @@ soundness: test-programs
 	@build/tests/soundness/soundness -n 1000000 -w 4 -c por
 	@for way in comback/cache comback~/cache; do build/tests/soundness/soundness -n 50000 -w 4 -c $$way || exit 1; done
 	@build/tests/soundness/formulas -n 1000000 -s 1000000
+	@for point in claims fairness; do tests/soundness/random_runs.py $$point --count 5000 || exit 1; done
+	@for point in slice calls; do tests/soundness/random_slices.py $$point --count 5000 || exit 1; done
+	@tests/soundness/random_joins.py --count 5000
+	@tests/soundness/random_sharing.py --count 5000
 	@build/tests/soundness/pressure -n 100000
 	@build/tests/soundness/cycles -n 1000000
 	@build/tests/soundness/soundness -p 5 -w 2 -n 100000 -c /none

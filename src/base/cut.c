@@ -108,7 +108,8 @@ static uint64_t graph_to(const void *graph, uint64_t arc) {
 }
 
 /* Fills of[] with each node's component, or CUT_NONE if `root` does not reach it, and returns
- * their number. All nodes start in part 1, so the components are the parts from 2 on. */
+ * their number. All nodes start in part 1, so the components are the parts from 2 on. If
+ * `root` is CUT_NONE, all nodes count as reached. */
 uint32_t cut_graph(struct arena *arena, const struct cut_graph *g, uint32_t root,
                    uint32_t *of) {
   struct cut c = {.budget = arena_budget(arena),

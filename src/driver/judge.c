@@ -143,6 +143,7 @@ struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_
                                 .sentence = arena_printf(l->arena, "not searched: %s", why),
                                 .verdict = OUTCOME_INCONCLUSIVE,
                                 .guarantee = SEARCH_PARTIAL,
+                                .is_unsearched = true,
                                 .is_implied = task->is_implied};
 }
 

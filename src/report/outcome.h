@@ -67,10 +67,11 @@ struct outcome_claim {
   enum search_guarantee guarantee;
   enum search_fairness fairness; /* that its search assumed */
   enum search_error_kind error;
-  bool is_undecided; /* the search ended at an error of the system, not of the claim */
-  bool covers;       /* if complete, the search finds every safety error of the system */
-  bool is_implied;   /* a safety search added for the claims' sake; it ignores deadlocks */
-  bool is_shared;    /* the search for another property answered it */
+  bool is_undecided;  /* the search ended at an error of the system, not of the claim */
+  bool covers;        /* if complete, the search finds every safety error of the system */
+  bool is_implied;    /* a safety search added for the claims' sake; it ignores deadlocks */
+  bool is_unsearched; /* a limit was reached before its search began */
+  bool is_shared;     /* the search for another property answered it */
   bool has_trail;
   uint32_t length, n_cycle; /* events in the trail and in its cycle */
   uint64_t stored, events, deadlocks;
@@ -138,8 +139,8 @@ struct outcome {
   uint32_t runs_at_once; /* more than 1 in a swarm */
 };
 
-/* Sets the verdict from the result, the unchecked properties and `reason`. It is never better
- * than the search's own verdict. */
+/* Sets the verdict from the result, the unchecked properties and `reason`. Except for queries,
+ * it is never better than the search's own verdict. */
 void outcome_judge(struct outcome *);
 
 /* "verified" and so on. */

@@ -1,6 +1,6 @@
 /* target.c - decides whether an output file may be written without destroying a user's file.
  *
- * A mistyped option must not destroy a model. So a file that was read in this run is never
+ * A mistyped option must not destroy a model. So a file that the caller lists as read is never
  * written, under any name. An existing file is replaced only if it is empty, or looks like one
  * that Cairn wrote, or --force is given.
  */

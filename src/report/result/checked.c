@@ -49,11 +49,11 @@ static void add_count(struct list *list, uint32_t n, const char *what) {
   fprintf(list->out, "%s %s%s", number_grouped(n).at, what, number_plural(n));
 }
 
-/* Whether a search was planned for the claim. */
+/* Whether a search was made for the claim. */
 static bool was_searched(const struct outcome *run, const struct claim *claim) {
   for (uint32_t i = 0; i < run->n_claims; i++)
     if (run->claim[i].name != NULL && strcmp(run->claim[i].name, claim->name) == 0)
-      return true;
+      return !run->claim[i].is_unsearched;
   return false;
 }
 
@@ -110,7 +110,8 @@ static void print_checked(const struct outcome *run, FILE *out) {
   if (safety && has_trace(run->system))
     add_item(&list, "the trace");
   for (uint32_t i = 0, named = 0; i < run->n_claims; i++)
-    if (run->claim[i].name != NULL && named++ < CHECKED_MAX_CLAIMS)
+    if (run->claim[i].name != NULL && !run->claim[i].is_unsearched &&
+        named++ < CHECKED_MAX_CLAIMS)
       add_item(&list, run->claim[i].description);
   if (safety)
     add_item(&list, "model errors");

@@ -2,7 +2,7 @@
  * one line.
  *
  * "Verified" needs a complete, exact search that checked every property of the model, unless
- * the user explicitly asked for fewer.
+ * the user explicitly asked for fewer. Queries on a net only need to be answered.
  *
  * struct outcome holds the search's `result` (NULL if there was none), the model's description
  * (`shape`, whose `product_of` is the claim that ran with it), and any `reason` why there is no
@@ -54,8 +54,8 @@ void outcome_print_answers(const struct outcome *run, FILE *out) {
   }
 }
 
-/* Sets run->verdict, which is never better than that of the search. Without a search, the input
- * counts as rejected, unless the verdict is inconclusive already. */
+/* Sets run->verdict. Except for queries, it is never better than that of the search. Without a
+ * search, the input counts as rejected, unless the verdict is inconclusive already. */
 void outcome_judge(struct outcome *run) {
   if (run->result == NULL) {
     if (run->verdict != OUTCOME_INCONCLUSIVE)
