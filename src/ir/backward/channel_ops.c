@@ -23,7 +23,8 @@
 
 /* The channel with that number in the row, or NULL. Channels are numbered from 1: the global
  * ones, then those of each live process in order. a->first[i] is the first of the instances
- * that may have process number i, of which at most one is live. */
+ * that may have process number i, of which at most one is live. a->plain is the model with one
+ * fixed process per instance, and its n_slots counts the process numbers. */
 static const struct ir_channel *find_channel(const struct walk *w, int32_t number) {
   const struct flat_model *a = w->u->instances->flat;
   if (number < 1)
@@ -112,6 +113,8 @@ static void remove_message(struct walk *w, uint32_t k, const struct ir_channel *
   partial_rollback(&w->row, mark);
 }
 
+/* Undoes a buffered send, whose message is the last or, if the send is sorted, any. It cannot
+ * be the partner of a pending offer. */
 static void undo_send(struct walk *w, uint32_t k, const struct ir_channel *c) {
   const uint32_t n = (uint32_t)partial_value(&w->row, c->count_slot);
   const bool is_sorted = w->steps->at[k].operation->sorted;
@@ -155,7 +158,7 @@ static void make_offer(struct walk *w, uint32_t k, const struct ir_channel *c) {
   w->offer.channel = NULL;
 }
 
-/* Undoes a receive that leaves the message in the channel. */
+/* Undoes a receive that leaves the message in the channel (`keep`, written `c?<x>`). */
 static void undo_copy(struct walk *w, uint32_t k, const struct ir_channel *c) {
   const struct small_step *step = &w->steps->at[k];
   if (partial_value(&w->row, c->count_slot) == 0)

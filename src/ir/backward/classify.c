@@ -118,7 +118,9 @@ static void enumerate(struct estimate *m, const struct ir_expr *e) {
   }
 }
 
-/* True if partial_solve() is certain to solve for an unknown, whose index goes to *unknown. */
+/* True if partial_solve() is certain to solve for an unknown, whose index goes to *unknown.
+ * That function inverts the operators of an equation that holds in the low `bits` bits, so it
+ * cannot determine a wider variable. */
 static bool is_solved(const struct estimate *m, const struct ir_expr *e, uint32_t bits,
                       uint32_t *unknown) {
   if (e->kind == IR_NEG || e->kind == IR_CPL)
@@ -258,7 +260,8 @@ static void operate(struct estimate *m, const struct small_step *s) {
 }
 
 /* Accounts for all contents that a channel may have had: 1 + messages + ... +
- * messages^capacity. */
+ * messages^capacity. The changes are its fields and three more: its length twice, and the
+ * variable that holds its number. */
 static void try_contents(struct estimate *m, const struct ir_channel *c) {
   uint64_t messages = 1, contents = 1;
   for (uint32_t i = 0; i < c->n_fields; i++)
@@ -279,7 +282,8 @@ static bool is_fixed_handle(const struct flat_instance *instance, uint32_t slot)
   return false;
 }
 
-/* A termination leaves no trace of the variables and channels of the process. */
+/* A termination leaves no trace of the variables and channels of the process. `row` is a dummy
+ * that holds only its location, for bounds_at(). */
 static void end_process(struct estimate *m, const struct small_step *s) {
   uint64_t at[TS_MAX_BYTES / 8] = {0}, unknown[TS_MAX_BYTES / 64] = {0};
   struct partial_change change[1];
@@ -354,7 +358,9 @@ static void solve_guard(struct estimate *m, const struct ir_expr *e) {
   }
 }
 
-/* Accounts for the remaining unknowns, with the values possible at the source locations. */
+/* Accounts for the remaining unknowns, with the values possible at the source locations. `row`
+ * is a dummy that holds only those locations. The limits are on the complete candidates, and on
+ * the values assigned on the way, at most n for each. */
 static void fill(struct estimate *m, const struct ir_action *action) {
   uint64_t at[TS_MAX_BYTES / 8] = {0}, unknown[TS_MAX_BYTES / 64] = {0};
   struct partial_change change[2]; /* an action has at most two moves */
@@ -372,7 +378,8 @@ static void fill(struct estimate *m, const struct ir_action *action) {
 
 /* Bounds the candidate states of an action, and classifies it: no enumeration (UNDO_EXACT),
  * some, or possibly more than the limits allow (UNDO_LIMITED). An action without moves is the
- * joint step of a synchronous system (sync.c). */
+ * joint step of a synchronous system (sync.c). One that does something which no step describes
+ * (is_incomplete) cannot be undone. */
 struct undo_cost undo_cost(const struct undo *u, uint32_t action) {
   const struct small_steps *steps = &u->steps[action];
   struct unknown unknown[UNDO_MAX_TEMPORARIES];

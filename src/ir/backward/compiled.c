@@ -1,6 +1,9 @@
 /* compiled.c - lists predecessors by calling compiled code
  * (native/emit/backward/predecessors.c).
  *
+ * `--forget pseudo-root` and `--store comback:backward` need the predecessors of states. Code
+ * generated for an action finds them without interpreting its steps.
+ *
  * A row is one predecessor state, in a batch that the caller supplies; the cursor says where to
  * resume when the batch is full. The interpreter is predecessors.c. A model with instances is
  * one whose processes start and end (Promela).
@@ -14,7 +17,10 @@
  */
 #include "ir/backward/walk.h"
 
-/* Called by the compiled code for each row. Returns nonzero to stop it. */
+/* Called by the compiled code for each row. Returns nonzero to stop it. undo_may_fire() counts
+ * the row, and sets w->gave_up if the action has too many. undo_found() adds it to the batch,
+ * or sets w->full; undo_fire_instances() does so for each event that leads from it to the
+ * state. */
 static int32_t found(void *context, uint8_t *row, uint32_t action) {
   struct walk *w = context;
   uint8_t *const state = w->row.at;

@@ -54,7 +54,8 @@ static struct ir_expr *negated(const struct path_builder *w, struct ir_expr *e) 
 }
 
 /* The action of an edge. u->order lists the actions by target location, and u->start says where
- * each location's begin. Location n_locations stands for termination. */
+ * each location's begin. Location n_locations stands for termination. u->first[p] is the index
+ * in u->start of location 0 of process p. */
 static uint32_t action_of(const struct path_builder *w, const struct ir_process *p,
                           const struct ir_edge *e) {
   const uint32_t to = e->flags & IR_ENDS ? p->n_locations : e->to;
@@ -73,7 +74,8 @@ bool paths_has_escapes(const struct ir_process *p, uint32_t location) {
   return false;
 }
 
-/* True if flattening dropped an index check or an xr/xs check from the edge. */
+/* True if flattening dropped an index check or an xr/xs check from the edge. It may then be a
+ * model error in a way that its expressions do not show. */
 bool paths_check_dropped(const struct path_builder *w, const struct ir_process *p,
                          const struct ir_edge *e) {
   return w->u->instances->flat->instance[p->index].check_dropped[e - p->edge];
@@ -133,7 +135,8 @@ static struct ir_expr *as_field(const struct path_builder *w, struct ir_expr *va
              : compared(w, IR_BAND, value, number(w, (int32_t)((1u << type->bits) - 1)));
 }
 
-/* The condition that the receive accepts the send, or NULL if it cannot be expressed. */
+/* The condition that the receive accepts the send, or NULL if it cannot be expressed. `keep`
+ * marks a receive that leaves the message in the channel, `c?<x>`; IR_MATCH is eval(). */
 static struct ir_expr *accepts(const struct path_builder *w, const struct ir_operation *send,
                                uint32_t receive) {
   const struct ir_move *move = w->u->actions->at[receive].move;

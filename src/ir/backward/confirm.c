@@ -21,7 +21,7 @@
 
 /* Reports w->row as a predecessor through w->event, unless w->only asks for another event. The
  * first w->skip were delivered in an earlier batch and are only counted, as are all if there is
- * no batch. */
+ * no batch. `changed` has all bits set: any component of the state may differ. */
 void undo_found(struct walk *w) {
   if (w->only != NULL &&
       (w->only->action != w->event.action || w->only->choice != w->event.choice))
@@ -67,12 +67,15 @@ void undo_enumerate(struct walk *w, const struct ir_expr *e, undo_resume *resume
 
 /* ---- live processes ---- */
 
+/* The number of processes in the row. If they start or end (live_varies), the state counts them
+ * in live_slot; otherwise they are the initially active ones. */
 uint32_t undo_n_live(const struct walk *w) {
   const struct ir_model *m = w->u->model;
   return m->live_varies ? (uint32_t)partial_value(&w->row, m->live_slot) : m->n_active;
 }
 
-/* True if the process slot holds this instance's template, or can hold no other. */
+/* True if the process slot holds this instance's template, or can hold no other. Its tag is 1 +
+ * the index of the template, or 0 while it is empty. */
 static bool has_tag(const struct walk *w, uint32_t process) {
   const struct flat_instance *s = &w->u->instances->flat->instance[process];
   const struct ir_slot *slot = &w->u->model->slot[s->number];
@@ -102,7 +105,8 @@ static bool leads_here(const struct walk *w, const struct ts_edge *edge, const u
          memcmp(row, w->after, w->length) == 0;
 }
 
-/* Reports the row if firing w->event from it yields the given state. */
+/* Reports the row if firing w->event from it yields the given state. w->fired is scratch space
+ * for the successor. */
 void undo_fire(struct walk *w) {
   struct ts_edge edge = {0};
   memset(w->fired, 0, ts_stride(w->u->shape));

@@ -17,8 +17,9 @@
 
 #include "base/bits.h"
 
-/* False if a conjunct is known to be false. An equation with one solvable unknown fills it
- * in. */
+/* False if a conjunct is known to be false. An equation with one solvable unknown fills it in.
+ * partial_solve() gives that slot and its only value, here from all 32 bits of the known
+ * side. */
 bool undo_holds(struct walk *w, const struct ir_expr *e) {
   if (e == NULL)
     return true;
@@ -174,6 +175,9 @@ static bool zero_hidden(struct walk *w) {
   return true;
 }
 
+/* In DVE, while some process is at a committed location, only such processes move. u->commits
+ * says that the model has such a location. A property process is a claim, and does not
+ * count. */
 static bool is_committed(const struct walk *w, const struct ir_process *p) {
   return !p->is_property &&
          p->location[partial_value(&w->row, p->location_slot)].flags & IR_COMMITTED;

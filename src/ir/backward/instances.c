@@ -40,7 +40,8 @@ uint32_t undo_location(const struct walk *w, uint32_t process) {
 static void undo_edge(struct walk *w, uint32_t action);
 
 /* Undoes each step that leads to the source of `move` and keeps control. u->order lists the
- * actions by target location, and u->start says where each location's begin. */
+ * actions by target location, and u->start says where each location's begin. u->first[p] is the
+ * index in u->start of location 0 of process p. */
 static void undo_previous(struct walk *w, const struct ir_move *move) {
   const struct undo *u = w->u;
   const uint32_t *start = &u->start[u->first[move->process->index] + move->edge->from];
@@ -67,7 +68,9 @@ static void find_sender(struct walk *w) {
 
 /* Called when an edge is undone: tries everything that may have preceded it. An offer is a
  * rendezvous receive whose send is still to be undone. Rows inside a chain are recorded with a
- * tag above the action numbers, which tag the rows that are fired. */
+ * tag above the action numbers, which tag the rows that are fired. undo_holds() is false if the
+ * guard is known to be false. undo_event_start() takes the row as the start of the event: it
+ * enumerates the old values that are still unknown, and fires each result. */
 static void extend_chain(struct walk *w) {
   const uint32_t action = w->path[w->n_path - 1], mark = w->row.n_changes;
   const struct ir_move *move = w->u->actions->at[action].move;
@@ -100,7 +103,8 @@ static void undo_edge(struct walk *w, uint32_t action) {
 }
 
 /* Undoes a list of small steps with a fresh range of temporaries (their intermediate values),
- * and then calls w->then. */
+ * and then calls w->then. Gives up, which makes the result unknown, if the action does
+ * something that no step describes (is_incomplete). */
 void undo_nested(struct walk *w, const struct small_steps *steps) {
   struct temporary *const before = w->temporary;
   if (steps->is_incomplete ||
@@ -116,7 +120,8 @@ void undo_nested(struct walk *w, const struct small_steps *steps) {
   w->temporary = before;
 }
 
-/* Undoes all events whose last step is the action. */
+/* Undoes all events whose last step is the action. w->work counts the actions undone for it, to
+ * limit the search. */
 void undo_last(struct walk *w, uint32_t action) {
   w->n_path = w->work = w->n_temporaries = 0;
   w->then = extend_chain;
@@ -215,7 +220,8 @@ static void find_hidden(struct undo_instances *s, const struct ir_model *m) {
 }
 
 /* Flattens the model into `u`. With `reached`, the tables need only hold for reachable states.
- * s->start gets the steps that initialise each instance when it is created. */
+ * s->start gets the steps that initialise each instance when it is created. flat->plain is the
+ * flattened model. */
 void undo_flatten(struct undo *u, const struct ir_model *m, const struct ir_actions *actions,
                   bool reached) {
   struct undo_instances *s = ARENA_NEW(m->arena, struct undo_instances);

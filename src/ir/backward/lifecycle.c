@@ -36,7 +36,7 @@ static bool may_be(const struct walk *w, uint32_t slot, int32_t value) {
 /* ---- the state of a new process ---- */
 
 /* The index of the instance's own channel whose number is kept in that element of `v`, or
- * TS_NONE. */
+ * TS_NONE. a->plain is the model with one fixed process per instance. */
 static uint32_t handle_of(const struct walk *w, uint32_t instance, const struct ir_variable *v,
                           uint32_t element) {
   const struct flat_model *a = w->u->instances->flat;
@@ -171,7 +171,8 @@ static uint32_t youngest(const struct walk *w, const struct ir_process *template
 }
 
 /* Undoes step k, a `run`. Its temporaries hold the arguments, and then the new process's
- * number. */
+ * number. That number is known if it was assigned to a variable (run->target) that still holds
+ * it. live_varies is false if no process ever starts or ends. */
 void undo_run(struct walk *w, uint32_t k) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_model *m = w->u->model;
@@ -219,7 +220,8 @@ static void fill_fields(struct walk *w, uint32_t k, uint32_t i, uint32_t n) {
 /* False if the row has two values that cannot occur together (ir/values/pairs.h). That usually
  * leaves only one channel length, which saves enumerating the messages for the others. Pairs
  * that a preliminary search observed (`assumed`) hold only in stored states, so they are not
- * used if the event's last action, w->path[0], may follow other steps. */
+ * used if the event's last action, w->path[0], may follow other steps. w->now caches the
+ * state's own values for the look-up. */
 static bool is_length_possible(const struct walk *w) {
   const struct undo *u = w->u;
   return u->pairs == NULL ||

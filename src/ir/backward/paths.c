@@ -34,6 +34,8 @@ static bool is_hidden(const struct small_step *step) {
   return step->kind == SMALL_STORE && step->expr->variable->is_hidden;
 }
 
+/* False also if the action does something that no step describes (is_incomplete), or computes a
+ * value that does not follow from the state vector alone (is_opaque). */
 static bool steps_supported(const struct small_steps *steps) {
   bool supported = !steps->is_incomplete;
   for (uint32_t i = 0; i < steps->n && supported; i++) {
@@ -61,6 +63,8 @@ static bool effects_supported(const struct ir_edge *e) {
   return true;
 }
 
+/* `c` is the constant channel, or NULL. `keep` marks a receive that leaves the message in the
+ * channel, and IR_MATCH is an eval() argument. */
 static bool operation_supported(const struct ir_operation *o, const struct ir_channel *c) {
   if (o == NULL)
     return true;
@@ -74,7 +78,9 @@ static bool operation_supported(const struct ir_operation *o, const struct ir_ch
   return true;
 }
 
-/* True if the action can be part of a compiled path. */
+/* True if the action can be part of a compiled path. paths_check_dropped() is true if the edge
+ * has an index or xr/xs check that its steps omit. paths_condition() gives what must hold to
+ * take the edge (NULL for true), and is false if that cannot be expressed. */
 static bool is_supported(const struct path_builder *w, uint32_t action) {
   const struct ir_move *move = w->u->actions->at[action].move;
   const struct ir_edge *e = move->edge;
@@ -93,8 +99,8 @@ static void add_guard(struct step_builder *m, const struct ir_expr *e) {
     step_builder_add(m, SMALL_GUARD)->expr = e;
 }
 
-/* Appends the steps of an action, with fresh temporaries. A rendezvous operation is left
- * out. */
+/* Appends the steps of an action, with fresh temporaries. A rendezvous operation is left out.
+ * `size` counts expression nodes. */
 static void add_steps(struct path_builder *w, struct step_builder *m, uint32_t action,
                       bool is_rendezvous_op) {
   const struct small_steps *steps = &w->u->steps[action];
@@ -331,7 +337,8 @@ static bool may_meet(const struct undo *u, uint32_t send, uint32_t receive) {
 }
 
 /* Puts the actions that may be steps of one event into one group, since the interpreter can
- * only count a group as a whole. group[i] becomes the representative of action i. */
+ * only count a group as a whole. group[i] becomes the representative of action i. The code
+ * generator leaves a whole group to the interpreter if one of its paths is unsupported. */
 void undo_group_actions(const struct undo *u, uint32_t *group) {
   for (uint32_t i = 0; i < u->actions->n; i++)
     group[i] = i;

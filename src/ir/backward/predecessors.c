@@ -15,7 +15,8 @@
  * Before the first step, the guards fill unknowns in the same way, and the remaining ones take
  * each value that is possible at the current locations. If the action may cause a model error,
  * each candidate is then fired forward, and counts only if it leads to the state. States that
- * the bounds prove unreachable are left out. Too many values make the result unknown.
+ * the bounds prove unreachable are left out. Too many values make the result unknown
+ * (undo_may_try() is false and sets w->gave_up), as does a full rollback log (`overflowed`).
  *
  * struct undo holds the tables (prepare.c), and struct walk the state of this search. Generated
  * code counts the predecessors through `compiled` actions and, with u->lists, also lists them.
@@ -86,7 +87,8 @@ static void undo_store(struct walk *w, uint32_t k, uint32_t unused) {
 }
 
 /* Requires the step's expression to yield its temporary, if that is known. An opaque one
- * depends on more than the slots, and is left to the firing. */
+ * depends on more than the slots, and is left to the firing. partial_solve() gives the slot and
+ * its only value, if the low `bits` bits determine them. */
 static void undo_evaluate(struct walk *w, uint32_t k, uint32_t unused) {
   const struct small_step *step = &w->steps->at[k];
   const struct temporary *t = &w->temporary[step->temporary];

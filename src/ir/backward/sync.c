@@ -81,7 +81,8 @@ static void count_edge(struct joint_step *c, const struct ir_edge *edge, int32_t
   }
 }
 
-/* Applies count_edge() to each edge of process p that leads to its current location. */
+/* Applies count_edge() to each edge of process p that leads to its current location.
+ * actions->first[p] is the first of its edges, each of which is listed as an action. */
 static void count_process(struct joint_step *c, uint32_t p, int32_t delta) {
   const struct ir_actions *actions = c->w->u->actions;
   for (uint32_t i = actions->first[p]; i < actions->first[p + 1]; i++)
@@ -196,7 +197,9 @@ static bool is_last_store(const struct ir_edge *edge, uint32_t effect, uint32_t 
 }
 
 /* Runs assignment i of the edge on the row. False if it contradicts the state, or needs an
- * unknown, which *need then describes. */
+ * unknown, which *need then describes. partial_slot() is TS_NONE if the index is unknown or out
+ * of range, and partial_find_unknown() if the expression reads no unknown. Only the last store
+ * to a slot shows in the state, so only it can be solved for an unknown, by partial_solve(). */
 static bool assign(struct walk *w, const struct ir_edge *edge, uint32_t i, struct need *need) {
   const struct ir_effect *e = &edge->effect[i];
   const struct ir_type *type = e->target->variable->type;
@@ -219,7 +222,7 @@ static bool assign(struct walk *w, const struct ir_edge *edge, uint32_t i, struc
 }
 
 /* True if the edge stores the values that the state has; its slots are then added to c->stored.
- * Leaves the row unchanged. */
+ * Leaves the row unchanged. row->change logs each slot that is set, for the rollback. */
 static bool fits(struct joint_step *c, const struct ir_move *move, struct need *need) {
   struct partial_state *row = &c->w->row;
   const uint32_t mark = row->n_changes;
