@@ -46,7 +46,9 @@ static uint64_t indices(const struct pairs *p, uint32_t number,
 }
 
 /* Fills in the pairs of tracked slots a and b. If either had too many values to list, all pairs
- * are allowed. */
+ * are allowed. observed_pairs() gives the positions in b's list of the values seen with a's
+ * value i, and pairs_put() replaces b's bits in a row. A slot paired with itself has only the
+ * same value. */
 static void fill(struct pairs *p, const struct observed *observed, uint32_t a, uint32_t b) {
   const struct observed_values mine = observed_values(observed, p->slot[a]);
   const struct observed_values other = observed_values(observed, p->slot[b]);

@@ -116,7 +116,8 @@ static struct values reference_values(struct analysis *f, const struct ir_expr *
 
 /* A superset of the values of e at this point of the action. Kinds outside IR_NOT to IR_COND
  * are no operators, and get the range of their type. result_cache_apply() applies an operator
- * to sets, and caches the result. */
+ * to sets, and caches the result. The operators up to IR_CPL are unary, and get a dummy second
+ * operand. */
 static struct values evaluate(struct analysis *f, const struct ir_expr *e) {
   f->work++;
   if (e->kind == IR_CONST)
@@ -140,7 +141,8 @@ static struct values evaluate(struct analysis *f, const struct ir_expr *e) {
 
 /* ---- guards ---- */
 
-/* The slot that e certainly denotes, or TS_NONE. */
+/* The slot that e certainly denotes, or TS_NONE. bounds_slot_range() gives the elements from
+ * the least to the greatest valid index. */
 static uint32_t certain_slot(struct analysis *f, const struct ir_expr *e) {
   if ((e->kind != IR_VARIABLE && e->kind != IR_ELEMENT) || e->variable->is_const)
     return TS_NONE;
@@ -195,8 +197,9 @@ static void widen_fully(struct bounds *b, uint32_t slot, struct values *set) {
 }
 
 /* Adds values to set `which` of a slot, and widens it if it has grown too often. Except in
- * channels, f->assumed (what a pilot search observed) limits the values, and replaces
- * widening. */
+ * channels, f->assumed (what a pilot search observed) limits the values, and replaces widening.
+ * values_unite() returns true if its first set grew. The slot's set at bounds_any_location(),
+ * the union over all locations, is kept up to date. */
 static void grow(struct analysis *f, uint32_t slot, uint32_t which,
                  const struct values *values) {
   struct bounds *b = f->b;

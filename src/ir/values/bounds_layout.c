@@ -27,7 +27,10 @@ static void note_writer(uint16_t *writer, struct ts_range slots, uint32_t proces
             : BOUNDS_SHARED;
 }
 
-/* Records the writer of each slot that the action may store to. */
+/* Records the writer of each slot that the action may store to. bounds_slot_range() gives the
+ * elements that `index` may select, and ignores it for a scalar. A store `is_shared` if it
+ * writes a global about which its process's location says nothing, since `run` creates that
+ * process. */
 static void note_writers(const struct ir_action *action, const struct small_steps *steps,
                          uint16_t *writer) {
   /* Stores before the first move belong to the receiver, or to the only process. */
@@ -67,7 +70,9 @@ static void init_variable(struct bounds *b, const struct ir_variable *v) {
 }
 
 /* Fills the sets from the initial state. The count of live processes, if it varies, may have
- * any value up to the most processes that fit. */
+ * any value up to the most processes that fit. That is m->n_slots, which counts process
+ * numbers, unlike shape->n_slots. A property automaton is no part of the system, and is
+ * skipped. */
 static void init_sets(struct bounds *b) {
   const struct ir_model *m = b->model;
   for (uint32_t i = 0; i < m->n_globals; i++)

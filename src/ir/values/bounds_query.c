@@ -15,7 +15,8 @@ static void fill_from_types(struct values *set, struct ir_variable *const *varia
 }
 
 /* Bounds that need no analysis: each variable and message field has one set, with all values of
- * its type. */
+ * its type. They serve when unreachable predecessors are wanted too. All messages of a channel
+ * share the sets of message 0. */
 const struct bounds *bounds_of_types(const struct ir_model *m, const struct ts_shape *shape) {
   struct bounds *b = ARENA_NEW(m->arena, struct bounds);
   uint16_t *writer = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, uint16_t);

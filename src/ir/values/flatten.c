@@ -77,7 +77,8 @@ static struct ir_expr *live_count(const struct flattener *m, const struct ir_exp
   return own;
 }
 
-/* The current instance's copy of a channel of its template. A global channel stays as it is. */
+/* The current instance's copy of a channel of its template. A global channel stays as it is. k
+ * is the channel's position among those of its owner. */
 static struct ir_channel *own_channel(const struct flattener *m, const struct ir_channel *c) {
   uint32_t k = 0;
   for (uint32_t i = 0; i < c->index; i++)
@@ -122,7 +123,8 @@ static struct ir_expr *specialise_operands(struct flattener *m, struct ir_expr *
   return x;
 }
 
-/* True if the index may be out of range, judging by types alone. */
+/* True if the index may be out of range, judging by types alone. e is an IR_CHECKED with the
+ * index in e->a and the length in e->value. */
 static bool may_be_outside(const struct ir_expr *e) {
   const struct ir_range r = ir_range(e->a);
   return r.low < 0 || r.high >= e->value;
@@ -275,7 +277,9 @@ static bool keeps_handle(const struct flattener *m, const struct ir_channel *c) 
   return value_own_channel(m->births, m->instance, m->number, &handle) == c;
 }
 
-/* Makes `process` the instance's own copy of its template, and describes it in *as. */
+/* Makes `process` the instance's own copy of its template, and describes it in *as. `start` is
+ * the effects that initialise a new process. has_fixed_handle[i] says that the handle of its
+ * channel i always denotes that channel. */
 static void flatten_instance(struct flattener *m, const struct ir_instance *instance,
                              uint32_t number, struct ir_process *process,
                              struct flat_instance *as) {

@@ -32,7 +32,7 @@ bool instance_keeps_control(const struct ir_process *p, const struct ir_edge *e)
 }
 
 /* True if the operation may use a buffered channel or, without `buffered`, a rendezvous
- * channel. */
+ * channel. alias_includes() identifies a global channel by its `number`, counted from 1. */
 static bool may_use(const struct flat_model *a, uint32_t action, bool buffered) {
   const struct ir_model *m = a->original;
   if (a->constant[action] != NULL)
@@ -81,6 +81,8 @@ static void move_to(struct step_builder *m, const struct ir_move *move) {
   step->number = move->number;
 }
 
+/* Stores the received fields, which are in the temporaries from `first` on. An eval()
+ * (IR_MATCH), a `_` (IR_DROP) and a constant store nothing. */
 static void store_received(struct step_builder *m, const struct ir_operation *o,
                            uint32_t first) {
   for (uint32_t i = 0; i < o->n_values; i++)
@@ -120,8 +122,8 @@ static void add_creations(struct step_builder *m, const struct flat_model *a,
   }
 }
 
-/* The steps of a `run`. Its temporaries hold the arguments, and then the new process's
- * number. */
+/* The steps of a `run`. Its temporaries hold the arguments, and then the new process's number.
+ * If the instance is not known, that number is IR_LIVE, the count of live processes. */
 static void begin_process(struct step_builder *m, const struct flat_model *a,
                           const struct ir_effect *run, const struct creation *creation) {
   const uint32_t first = step_builder_temporaries(m, run->n_arguments + 1);
@@ -352,7 +354,8 @@ static void add_edge(struct action_builder *all, uint32_t action) {
 }
 
 /* Adds steps that store the number of each of the owner's channels in its variable. The owner
- * is NULL for global channels. */
+ * is NULL for global channels. That variable, `handle`, is the chan variable declared with the
+ * channel. The number of a local channel is not known here. */
 static void store_handles(struct step_builder *m, const struct flat_model *a,
                           const struct ir_process *owner) {
   for (uint32_t i = 0; i < a->plain->n_channels; i++) {

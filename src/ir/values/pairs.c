@@ -94,7 +94,9 @@ static bool is_settled(const struct pairs_search *s, const struct read_rows *rea
   return reads->done > 0;
 }
 
-/* Repeats the actions until no pair is added. Returns false if a limit is exceeded. */
+/* Repeats the actions until no pair is added. Returns false if a limit is exceeded.
+ * pairs_execute() runs s->action, adds its pairs, and marks the rows that it read.
+ * reads[i].done is the round in which action i last ran, or 0. */
 static bool find_all(struct pairs_search *s, const struct ir_actions *actions,
                      const struct small_steps *steps) {
   const uint32_t words = s->p->words;

@@ -84,7 +84,8 @@ static void end_of_action(struct pairs_search *s) {
 static void execute_from(struct pairs_search *s, uint32_t at);
 
 /* True if the slot is tracked, unknown and not yet written, so that the table still describes
- * it, and the limits on branching allow it. */
+ * it, and the limits on branching allow it. s->branches is what remains of MAX_BRANCHES on this
+ * path. */
 static bool can_branch(const struct pairs_search *s, uint32_t slot) {
   const uint32_t number = slot == TS_NONE ? TS_NONE : s->p->number[slot];
   return number != TS_NONE && !s->is_written[number] &&
@@ -291,6 +292,8 @@ static enum outcome begin_process(struct pairs_search *s, uint32_t at) {
   return CONTINUES;
 }
 
+/* Executes step `at`. The default case is SMALL_PUT and SMALL_TAKE, a buffered send or
+ * receive. */
 static enum outcome do_step(struct pairs_search *s, uint32_t at) {
   const struct small_step *step = &s->steps->at[at];
   switch (step->kind) {
@@ -353,7 +356,8 @@ static void assume_live(struct pairs_search *s) {
 }
 
 /* Executes s->action on every branch that the table allows, adds the resulting pairs, and
- * records in s->reads the rows that it read. */
+ * records in s->reads the rows that it read. A tracked location slot has all values from 0 on,
+ * so a location is its own index. */
 void pairs_execute(struct pairs_search *s) {
   s->depth = 0;
   s->branches = MAX_BRANCHES;

@@ -71,7 +71,8 @@ bool pairs_allow(const struct pairs *p, const struct partial_state *state, uint8
   return allow;
 }
 
-/* A bit for each index of `slot` that is compatible with all known slots. */
+/* A bit for each index of `slot` that is compatible with all known slots. The slot must be
+ * tracked. pairs_with() extracts its bits from the row of a known value. */
 uint64_t pairs_candidates(const struct pairs *p, const struct partial_state *state,
                           uint8_t *now, uint32_t slot) {
   uint8_t before[PARTIAL_CHANGES];

@@ -60,15 +60,17 @@ static struct values *values_of_slots(const struct ir_model *m, const struct ts_
   return all;
 }
 
-/* A constant slot says nothing, and the values must lie in the small range that `index`
- * covers. */
+/* A constant slot says nothing, and the values must lie in the small range that `index` covers.
+ * That table of struct pairs has VALUES_BITS entries for each tracked slot, for the values from
+ * VALUES_FIRST (-32) on. */
 static bool is_trackable(const struct values *values, uint32_t limit) {
   return values_count(values) > 1 && values_count(values) <= limit &&
          values->low >= VALUES_FIRST && values->high < VALUES_FIRST + VALUES_BITS;
 }
 
 /* The largest limit on values per tracked slot, a power of two, for which the table fits.
- * Returns 0 if there is none that leaves two slots. */
+ * Returns 0 if there is none that leaves two slots. It is at most PAIRS_VALUES (64), so that a
+ * slot's bits fit in one word. */
 static uint32_t value_limit(const struct values *values, uint32_t n_slots) {
   for (uint32_t limit = PAIRS_VALUES; limit > 1; limit /= 2) {
     uint64_t n = 0, rows = 0;

@@ -93,6 +93,8 @@ static struct ir_value leaf(const void *context, const struct ir_expr *e) {
                                                         : value_known(partial_value(w, slot));
 }
 
+/* The result's `known` is false if the known slots do not determine it. value_of() applies the
+ * operators, and calls leaf() for their operands. */
 struct ir_value partial_evaluate(const struct partial_state *w, const struct ir_expr *e) {
   return value_of(e, leaf, w);
 }
@@ -120,7 +122,8 @@ uint32_t partial_find_unknown(const struct partial_state *w, const struct ir_exp
 
 /* Solves "e = want" in the lowest `bits` bits, by inverting one operator at a time until an
  * unknown slot remains. False if that is impossible, or if the variable has more bits than the
- * equation determines. */
+ * equation determines. Otherwise *slot must have *value. So undoing `x = x + 1` need not try
+ * every old value of x. */
 bool partial_solve(const struct partial_state *w, const struct ir_expr *e, uint32_t want,
                    uint32_t bits, uint32_t *slot, int32_t *value) {
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT) {

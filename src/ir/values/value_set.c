@@ -274,7 +274,8 @@ static bool may_be_nonzero(const struct values *s) {
   return s->low != 0 || s->high != 0;
 }
 
-/* True if the comparison or logical operator may yield true. */
+/* True if the comparison or logical operator may yield true. The default case, here and in
+ * may_fail(), is implication. */
 static bool may_hold(enum ir_expr_kind kind, const struct values *a, const struct values *b) {
   struct values both;
   switch (kind) {
@@ -342,7 +343,9 @@ static bool sums(enum ir_expr_kind kind, const struct values *a, const struct va
   return true;
 }
 
-/* Applies the operator to every pair of members, of which there are at most VALUES_PAIRS. */
+/* Applies the operator to every pair of members, of which there are at most VALUES_PAIRS.
+ * ir_fold() computes one result, or returns false if it is undefined, as for a division by
+ * zero. */
 static struct values by_pairs(enum ir_expr_kind kind, const struct values *a,
                               const struct values *b) {
   struct values all = values_empty();
@@ -359,8 +362,8 @@ static struct values by_pairs(enum ir_expr_kind kind, const struct values *a,
   return all;
 }
 
-/* A superset of the operator's results. Operands that cause a model error need not
- * contribute. */
+/* A superset of the operator's results. Operands that cause a model error need not contribute.
+ * A truth value ranges from 0, or 1 if it cannot be false, to 1, or 0 if it cannot be true. */
 struct values values_of_operator(enum ir_expr_kind kind, const struct values *a,
                                  const struct values *b) {
   /* With short-circuit evaluation there can be a result even if an operand has none. */

@@ -14,6 +14,9 @@
  * 1958), and the units of a cluster stay adjacent. So an array element ends up next to the
  * process that uses it, however far apart they are in the state vector, and whether or not the
  * model's text shows the connection.
+ *
+ * Each half has a table of its distinct values, which stays small if dependent units share a
+ * half. Above, H is entropy, |a| the number of values of a, and n the number of rows.
  */
 #include "store/parts/arrange.h"
 

@@ -15,6 +15,10 @@
  *
  * If the bits are split into two halves by a mask, a word has pieces in both. The packed state
  * is then the front bits of all words, followed by the other bits of all words.
+ *
+ * CUT_ROWS (64) is the most rows per call. CUT_NATIVE, defined only on x86-64, compiles a
+ * function for AVX2 and BMI2. In struct cut, `fixed` says that all rows have one length, so no
+ * leaf holds it, and `whole` that rows are short enough to extract every piece.
  */
 #include "store/parts/cut.h"
 

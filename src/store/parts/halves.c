@@ -153,7 +153,8 @@ static bool fits(const struct halves *h, uint32_t unit, uint32_t component) {
 }
 
 /* The unit of the order that is closest to this one in the vector, preferably in the same
- * component. */
+ * component. A component is the globals, a process or a channel. If unit - d wraps around,
+ * fits() rejects it. */
 static uint32_t neighbour(const struct halves *h, uint32_t unit) {
   uint32_t component = h->vary.unit[unit].component;
   for (uint32_t round = 0; round < 2; round++, component = UINT32_MAX)
@@ -231,7 +232,8 @@ static bool has_both(const struct halves *h, const uint8_t *side) {
   return in_front > 0 && in_front < h->vary.n_units;
 }
 
-/* Puts the best split into h->side. False if the given one is good enough. */
+/* Puts the best split into h->side. False if the given one is good enough. arrange_units()
+ * writes up to `most` varying units to h->order, and returns their number. */
 static bool choose(struct halves *h, const uint64_t *front) {
   struct vary *v = &h->vary;
   bool chosen = false;

@@ -11,6 +11,10 @@
  *
  * Free numbers form a list that is linked through the key array. They arise only in
  * nodes_sweep(), whose caller knows which are in use, and their bitmap is allocated then.
+ *
+ * In struct nodes, `n` counts the numbers ever assigned, and `n_free` those freed since;
+ * nodes_has() says whether one is in use. nodes_home() scales a hash to its first slot. Tests
+ * clear bits of `hash_mask` to force collisions.
  */
 #include "store/parts/nodes.h"
 
@@ -53,7 +57,8 @@ static void enter(struct nodes *t, uint64_t hash, uint64_t id) {
   t->slot[i] = (uint32_t)(hash << t->id_bits) | (uint32_t)(id + 1);
 }
 
-/* Clears the slots and refills them from the keys. */
+/* Clears the slots and refills them from the keys. It prefetches the slot of the key that is
+ * NODES_AHEAD further on. */
 static void fill(struct nodes *t) {
   memset(t->slot, 0, t->slots * sizeof *t->slot);
   for (uint64_t id = 0; id < t->n; id++) {

@@ -45,7 +45,9 @@ static void build_components(struct parts *p, const struct seams *m) {
 }
 
 /* Leaves get the first positions, and children precede their parents. At a leaf, `left` and
- * `right` are its first bit and its width; at an inner position they are the children. */
+ * `right` are its first bit and its width; at an inner position they are the children.
+ * seams_next() gives the end of the leaf that starts at a bit, and m->middle is the first bit
+ * of the second half. */
 static void build_trees(struct parts *p, const struct seams *m) {
   uint32_t at = 0;
   for (uint32_t i = 0; i < p->leaves; i++) {
@@ -102,6 +104,8 @@ static bool open_cut(struct parts *p, const struct ts_shape *shape, const uint64
   return opened;
 }
 
+/* Tests set config->hash_bits to shorten the hashes and so force collisions; 0 keeps all
+ * bits. */
 static bool open_trees(struct parts *p, const struct store_config *config,
                        const struct seams *m) {
   uint32_t bits = config->hash_bits;

@@ -34,7 +34,8 @@ static struct relative_range bytes_of(const struct parts *p, uint32_t top) {
 /* Fills t->affected: for each bit of an edge's mask of changed components, the range of tops
  * that overlap the component. Components from the 64th on share the last bit of the mask.
  * t->always holds the bits that count as set for every edge. t->n_affected is the total length
- * of the ranges, which may overlap. */
+ * of the ranges, which may overlap. If lengths vary, any event may change the length, so bit 0
+ * is always set and its range includes top 0. */
 static void find_affected(struct relative_tables *t, const struct ts_shape *shape) {
   for (uint32_t i = 0; i < shape->n_components; i++) {
     const struct ts_component *c = &shape->component[i];
@@ -127,7 +128,9 @@ bool relative_widen(struct relative *w) {
   return true;
 }
 
-/* Checks that each stored state can be decompressed, and is cut into the same parts again. */
+/* Checks that each stored state can be decompressed, and is cut into the same parts again.
+ * relative_assemble() collects a state's leaves in w->parts, and returns false if a part is
+ * missing. */
 static const char *check_states(const struct relative *w) {
   const struct relative_tables *s = w->tables;
   size_t size = parts_check_bytes(&s->parts);

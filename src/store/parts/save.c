@@ -13,7 +13,9 @@
 #include "store/parts/tuples.h"
 
 /* Saves the table of one part: its values (keys) by number, its hash slots, and the bitmap
- * `dead` of the numbers that are free. */
+ * `dead` of the numbers that are free. array_save() writes an array's capacity and then its
+ * items in use. `free` heads the list of free numbers, and `id_bits` is the width of a number
+ * in a slot. */
 static void nodes_save(const struct nodes *t, struct sink *sink) {
   sink_put_number(sink, t->n);
   sink_put_number(sink, t->n_free);
@@ -25,13 +27,16 @@ static void nodes_save(const struct nodes *t, struct sink *sink) {
   array_save(sink, t->dead, words, words, sizeof *t->dead);
 }
 
-/* Loads an array all of whose items are in use. */
+/* Loads an array all of whose items are in use. array_load() allocates the saved capacity and
+ * puts it in *n. That count is not known before, so it is asked for no items, and they are read
+ * afterwards. */
 static bool load_whole(struct sink *sink, struct budget *budget, void **array, uint64_t *n,
                        uint32_t item) {
   return array_load(sink, budget, BUDGET_STORE, array, n, 0, item) &&
          (sink_take(sink, *array, *n * item), sink_is_ok(sink));
 }
 
+/* sink_take_count() reads a number, and refuses the file if it exceeds the given limit. */
 static bool nodes_load(struct nodes *t, struct budget *budget, struct sink *sink) {
   uint64_t words = t->dead_capacity / 64;
   void *key = t->key, *slot = t->slot, *dead = t->dead;

@@ -106,7 +106,8 @@ uint32_t seams_component_end(const struct seams *m, uint32_t from) {
 
 /* The end of the leaf that starts at bit `from` of a range that ends at `limit`. The range gets
  * as few leaves as possible, of about equal size. They end at a component boundary if possible,
- * and otherwise at a slot boundary. */
+ * and otherwise at a slot boundary. An end before `least` would leave more bits than the other
+ * leaves can hold. */
 static uint32_t leaf_end(const struct seams *m, uint32_t from, uint32_t limit) {
   uint32_t rest = limit - from, parts = (rest + SEAMS_LEAF - 1) / SEAMS_LEAF;
   if (parts <= 1)
@@ -182,7 +183,8 @@ static uint32_t count_distinct(const uint64_t *number, uint64_t flip, const uint
   return count;
 }
 
-/* XORs a hash of slot i into the sum of each row of the sample. */
+/* XORs a hash of slot i into the sum of each row of the sample. bits_next_random() serves as
+ * the hash function. */
 static void add_slot(const struct ts_shape *shape, const struct ts_batch *sample, uint32_t n,
                      uint32_t i, uint64_t *sum) {
   const struct ts_slot *slot = &shape->slot[i];
@@ -255,7 +257,9 @@ static void choose_halves(struct seams *m, const struct store_config *config,
 
 /* `header` is the number of bytes in which a packed state begins with its length. The form
  * PARTS_PAIR asks for two halves, and PARTS_COMPONENTS for cuts between components. The split
- * is recorded in config->halves, or taken from there if it is fixed, as for a checkpoint. */
+ * is recorded in config->halves, or taken from there if it is fixed, as for a checkpoint.
+ * `marks` is the size in bytes of a bitmap over the packed state. One block holds two of these,
+ * `front`, `before`, `weight` and `width`. False if memory ran out. */
 bool seams_open(struct seams *m, const struct store_config *config, uint32_t header,
                 enum parts_form form) {
   const struct ts_shape *shape = config->shape;

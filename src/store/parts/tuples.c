@@ -74,7 +74,8 @@ static bool reserve_epoch(struct tuples *t) {
 
 /* Computes each field's bit mask within a tuple of two words, so that such tuples can be
  * compared in registers. Longer tuples do not use the masks, so for them `% 128` only keeps the
- * shift defined. */
+ * shift defined. A tuples_pair is a 128-bit integer, and tuples_ones() has as many low bits set
+ * as the field is wide. */
 void tuples_find_ones(struct tuples *t) {
   for (uint32_t k = 0; k < t->fields; k++) {
     tuples_pair ones = (tuples_pair)tuples_ones(t->field[k]) << t->field[k].at % 128;
@@ -83,8 +84,8 @@ void tuples_find_ones(struct tuples *t) {
 }
 
 /* Starts an epoch whose fields have at least these widths. `words` becomes the length of its
- * tuples in 64-bit words, and `mask` the used bits of the last word. False if memory ran
- * out. */
+ * tuples in 64-bit words, and `mask` the used bits of the last word. False if memory ran out.
+ * The epoch begins at id t->n and byte t->end, where the next tuple will go. */
 bool tuples_begin(struct tuples *t, const uint8_t *width) {
   if (!reserve_epoch(t))
     return false;

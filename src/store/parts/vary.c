@@ -57,7 +57,8 @@ static bool varies(const struct vary *v, const struct vary_unit *unit) {
 }
 
 /* Finds the units, and which of them vary in up to `rows` evenly spaced rows of the sample.
- * False if memory ran out. */
+ * False if memory ran out. These rows are `step` bytes apart. `set` is the hash set of
+ * vary_count(), and is at most half full. */
 bool vary_open(struct vary *v, const struct ts_shape *shape, const struct ts_batch *sample,
                uint32_t rows, struct budget *budget) {
   size_t stride = ts_stride(shape);
@@ -86,7 +87,9 @@ void vary_close(struct vary *v) {
   *v = (struct vary){0};
 }
 
-/* Adds a unit to a set, or removes it, by XORing a hash of its value into each row's sum. */
+/* Adds a unit to a set, or removes it, by XORing a hash of its value into each row's sum.
+ * vary_value() reads the unit's bits in row r, and bits_next_random() serves as the hash
+ * function. */
 void vary_flip(const struct vary *v, uint32_t unit, uint64_t *sum) {
   for (uint32_t r = 0; r < v->n_rows; r++) {
     uint64_t value = vary_value(v, &v->unit[unit], r) | (uint64_t)(unit + 1) << 32;

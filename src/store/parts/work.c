@@ -105,7 +105,9 @@ static void prefetch_rows(const struct nodes *nodes, struct keys keys, uint64_t 
     nodes_prefetch_key(nodes, hash[i]);
 }
 
-/* Writes a number to id[from .. to), and to up to 8 entries after that. */
+/* Writes a number to id[from .. to), and to up to 8 entries after that. A column has room for
+ * that: its PARTS_COLUMN entries are one for the previous row, PARTS_BATCH (64) for the batch,
+ * and 8 spare. */
 static inline void put_number(uint32_t *id, uint32_t from, uint32_t to, uint32_t number) {
   do {
     for (uint32_t i = 0; i < 8; i++)
@@ -260,7 +262,8 @@ void parts_mark(struct parts_marks *marks) {
 }
 
 /* Frees the parts that no state uses, by mark and sweep. For every stored state, `each` puts
- * the numbers at its tops into w->down and calls parts_mark(). False if memory ran out. */
+ * the numbers at its tops into w->down and calls parts_mark(). False if memory ran out. The
+ * tree store needs this after it has removed states, since their parts stay in the tables. */
 bool parts_sweep(struct parts_work *w, void (*each)(void *context, struct parts_marks *),
                  void *context) {
   struct parts *p = w->parts;
