@@ -36,7 +36,9 @@ static bool queue_unref(void *partition, struct ts_event event) {
   return true;
 }
 
-/* Makes the tree report its roots when they leave, and starts without a limit on the cache. */
+/* Makes the tree report its roots when they leave, and starts without a limit on the cache.
+ * p->at.capacity is the most states that the partition may store now, and max_capacity the most
+ * that its memory allows. */
 void caching_open(struct partition *p) {
   struct tdtree *nodes = tree_nodes(&p->search);
   nodes->remote_leaves = queue_unref;
@@ -45,7 +47,9 @@ void caching_open(struct partition *p) {
 }
 
 /* The partition's share of the cache size. Nothing is evicted while all arriving rows fit.
- * After that, each partition gets space for its tree and an equal part of the remainder. */
+ * After that, each partition gets space for its tree and an equal part of the remainder.
+ * sum.rows counts the rows in transit, and sum.nodes the nodes of all trees. UINT64_MAX means
+ * no limit. */
 static uint64_t share_of_size(const struct partition *p) {
   const struct team *t = p->team;
   const uint64_t size = t->whole.options->forget.cache_size, n = t->transport.n;
@@ -67,7 +71,8 @@ void caching_set_capacity(struct partition *p) {
 
 /* Applies the scheme to each new state among the first n arrived rows that another partition
  * sent. In the edge of such a row, event.action is the sender and `fault` the sender's node.
- * WIRE_KEEPS asks the sender to add a reference to that node. */
+ * WIRE_KEEPS asks the sender to add a reference to that node. The rows of depth 0 are initial
+ * states, which have no predecessor. */
 void caching_link(struct partition *p, uint32_t n, uint64_t depth) {
   struct tdtree *nodes = tree_nodes(&p->search);
   const struct rows *rows = &p->arrived;
@@ -86,7 +91,8 @@ void caching_link(struct partition *p, uint32_t n, uint64_t depth) {
   }
 }
 
-/* Handles a note from another partition: adds a reference to the node, or releases one. */
+/* Handles a note from another partition: adds a reference to the node, or releases one. A
+ * release may make nodes leave the tree, and fails if memory runs out while they do. */
 void caching_receive(struct partition *p, enum wire_note kind, uint64_t node) {
   struct tdtree *nodes = tree_nodes(&p->search);
   if (kind == WIRE_KEEPS)
@@ -95,7 +101,8 @@ void caching_receive(struct partition *p, enum wire_note kind, uint64_t node) {
     search_limit(&p->search, SEARCH_MEMORY);
 }
 
-/* Sends queued releases until a message buffer is full. */
+/* Sends queued releases until a message buffer is full. p->at.unrefs counts those of this
+ * round, so that the team knows that they are in transit. */
 void caching_send_unrefs(struct partition *p) {
   for (; p->n_unrefs > 0; p->n_unrefs--, p->at.unrefs++) {
     const uint64_t unref = p->unref[p->n_unrefs - 1];

@@ -38,7 +38,8 @@ struct choice {
   uint32_t *load; /* by partition */
 };
 
-/* Counts, for each byte of the state vector, the events from sampled states that change it. */
+/* Counts, for each byte of the state vector, the events from sampled states that change it.
+ * successors() returns 1 if the batch filled up and more events remain. */
 static void count_changes(struct choice *c) {
   const struct ts *ts = c->team->whole.ts;
   struct worker *w = &c->partition->worker;
@@ -86,7 +87,9 @@ static int compare(const void *a, const void *b) {
   return (x > y) - (x < y);
 }
 
-/* Sets the mask to one half, and returns how many values that has in the sample. */
+/* Sets the mask to one half, and returns how many values that has in the sample. The `tree`
+ * store compresses a state by splitting it in two and storing each half once; halves->front
+ * masks the bits of the first. wire_key() hashes the bits under the mask. */
 static uint32_t take_half(struct choice *c, bool is_front) {
   struct team *t = c->team;
   uint32_t n = 0;

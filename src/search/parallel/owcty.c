@@ -29,7 +29,8 @@ static void run_pass(struct team *t, team_job *begin) {
   }
 }
 
-/* Alternates reachability and elimination until the set is stable. Returns its size. */
+/* Alternates reachability and elimination until the set is stable. Returns its size. It starts
+ * as all expanded states, which sum.level_end counts. */
 static uint64_t narrow(struct team *t) {
   uint64_t left = t->sum.level_end, before = UINT64_MAX;
   while (left > 0 && left < before && !t->stop) {
@@ -93,7 +94,9 @@ static uint64_t trace_cycle(struct team *t, struct lineage_step start, struct ts
 }
 
 /* Records a cycle in the stable set. False if memory ran out, or if the set remained only
- * because a counter overflowed. */
+ * because a counter overflowed. The counterexample is built only if parent links are kept
+ * (`parents`) and no other error was found (sum.error). trace_stem() gives the path from an
+ * initial state to the cycle, with space for the cycle's n events. */
 static bool note_cycle(struct team *t, uint32_t partition) {
   struct route path = {0};
   uint64_t n = 0;
@@ -121,7 +124,8 @@ static bool note_cycle(struct team *t, uint32_t partition) {
 
 /* Looks for an accepting cycle among the expanded states. False if memory ran out. sum.count is
  * first the number of partitions that could not allocate, and after narrow() the size of the
- * set. */
+ * set. Such a cycle violates a liveness property; nested depth-first search cannot find it
+ * here, because the partitions have no common depth-first order. */
 bool owcty_check(struct team *t) {
   team_each(t, sweep_open, t->sum.stored / 64);
   bool fine = t->sum.count == 0;

@@ -52,7 +52,9 @@ static const struct record_field progress_fields[] = {
 #undef FIELD
 
 /* Saves or loads the coordinator's part. The "whole" is a search without a store that stands
- * for the team and holds its result. */
+ * for the team and holds its result. t->at is the team's progress: its buffer sizes, the number
+ * of levels begun, the state count at which the next cycle check is due, and statistics.
+ * t->level_end[i] counts the states up to level i. */
 static bool serialize_whole(struct team *t, struct sink *sink) {
   struct search *s = &t->whole;
   double seconds = s->before + (clock_now() - s->began);
@@ -94,7 +96,8 @@ static uint64_t memory_left(const struct budget *budget) {
 
 /* Chooses the sizes of the boxes, the message buffers between two partitions, and of the ring
  * of expanded states that wait for answers (waiting.c). All ranks take those of rank 0: the
- * others pass zeros to the bitwise OR of transport_merge(). */
+ * others pass zeros to the bitwise OR of transport_merge(). The ring has `window` slots, a
+ * power of two, and takes about as much memory as a partition's n boxes. */
 static void choose_sizes(struct team *t) {
   const struct search_options *options = t->whole.options;
   const uint64_t n = t->transport.n;
@@ -181,7 +184,8 @@ static bool open_partitions(struct team *t) {
 
 /* Sets up the transport and the partitions. transport_all() is true only if its argument is
  * true in all ranks, so they fail together. Cycles are left to owcty_check(), so the whole gets
- * the plain engine, engines[0]. */
+ * the plain engine, engines[0]. With is_packed, states are compressed in the boxes, which pays
+ * between ranks and for long states. */
 static bool open_team(struct team *t) {
   struct search *s = &t->whole;
   const struct search_parallel_options *asked = &s->options->parallel;
@@ -277,6 +281,9 @@ static void make_round(struct team *t, bool begins_level) {
  * `sum` adds up the statuses of the partitions: `left` states of the level are unexpanded,
  * `busy` is not 0 while there is more to send or answers are awaited, and `rows` are in
  * transit. `found` counts all states, and `level_end` those up to the end of the current level.
+ *
+ * team_each() without a job only collects the statuses. team_is_decided() is true after a
+ * cycle, or after an error unless the search is to keep going.
  */
 static void search(struct team *t) {
   const struct search_options *options = t->whole.options;
@@ -303,7 +310,8 @@ static void search(struct team *t) {
 
 /* Builds the counterexample, makes the last cycle check and sums the statistics. sum.error is 1
  * + the length of the shortest counterexample, or 0. If a deadlock in the rest of the level
- * could have a shorter one, that is looked for first. */
+ * could have a shorter one, that is looked for first. That level is at depth
+ * t->at.levels - 1. */
 static void finish(struct team *t) {
   const struct search_options *options = t->whole.options;
   const bool may_be_nearer = t->sum.error > t->at.levels && t->at.levels > 0;

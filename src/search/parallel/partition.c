@@ -117,7 +117,10 @@ static const struct record_field progress_fields[] = {
 #undef FIELD
 
 /* Saves or loads the rows in transit. During a cycle check the breadth-first search has none,
- * and OWCTY's are not saved. */
+ * and OWCTY's are not saved. It also passes p->at: `taken` and `level_end` count the states
+ * expanded so far and by the end of the level, `rows` those sent in the last round, and `sent`
+ * the rows of `fired` that are already in a box. `head`, `tail`, `shipped` and `rest` belong to
+ * waiting.c, and the capacities to caching.c. */
 static void serialize_boxes(struct partition *p, struct sink *sink) {
   const struct transport *transport = &p->team->transport;
   struct partition_progress at = p->at;
@@ -200,7 +203,12 @@ static bool open_rows(struct partition *p) {
 /* Opens the partition's search, with the hooks that make it part of a team, and loads it if the
  * search is resumed. The proviso of partial order reduction is deferred until the owners of the
  * successors have answered (waiting.c). Partition 0 decides which strategies of that reduction
- * pay, and the others follow it. */
+ * pay, and the others follow it.
+ *
+ * `halves` is how the `tree` store splits states, which all partitions must do alike.
+ * path_source_close() drops the sequential search's way of rebuilding paths; p->lineage
+ * replaces it.
+ */
 static bool open_search(struct partition *p) {
   const struct team *t = p->team;
   const struct search_options *whole = t->whole.options;

@@ -85,7 +85,10 @@ static void put(struct partition *p, uint64_t depth) {
   w->settling = NULL;
 }
 
-/* Stores or looks up the rows in `arrived`. */
+/* Stores or looks up the rows in `arrived`. t->at.levels counts the levels begun, which is the
+ * depth of the rows, unless it already includes one that begins in this round. Afterwards, if
+ * memory is getting short, tree_poll() stops a state cache from growing, and the store may
+ * migrate to a more compact kind. */
 static void take(struct partition *p) {
   const struct team *t = p->team;
   struct worker *w = &p->worker;
@@ -134,7 +137,9 @@ void round_store(struct partition *p) {
 
 /* ---- expanding ---- */
 
-/* Flags the rows from `from` on whose events are accepting, for the cycle search. */
+/* Flags the rows from `from` on whose events are accepting, for the cycle search. Bit 0 of
+ * marks() says so. wire_tag() packs a parent's number, a successor's index and flags into
+ * separate bits of a word, so tags can be combined. */
 static void tag_accepting(struct partition *p, const struct open *open, uint32_t from) {
   const struct ts *ts = p->search.ts;
   const struct ts_code *code = ts_code(ts);
@@ -168,7 +173,12 @@ static inline void tag(struct partition *p, const struct open *open, uint32_t fr
 /* Fires the next open state; only partition 0 fires the root, whose successors are the initial
  * states. State caching (keeps_nodes) keeps a tree of the open states and their ancestors. The
  * order then identifies states by their nodes in it, while errors and parent links need their
- * numbers, which p->at.taken counts. */
+ * numbers, which p->at.taken counts.
+ *
+ * step_fire() is true if not all successors fit into `fired`; p->at.is_partial then makes the
+ * next call continue that state. A node's `degree` counts its successors, for the eviction
+ * policy.
+ */
 static void fire_next(struct partition *p) {
   struct worker *w = &p->worker;
   struct open open;

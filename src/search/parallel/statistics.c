@@ -38,6 +38,9 @@ static void fill(struct partition *p, struct report *report) {
   report->next = next == NULL ? 0 : 1 + store_position(next);
 }
 
+/* Adds the store of one of n partitions. omission_chance, the probability that a lossy store
+ * takes a new state for an old one, is averaged, because a state goes to only one partition.
+ * kept_bits, the bits of each hash under hash compaction, is the least that is not 0. */
 static void add_usage(struct store_usage *sum, const struct store_usage *u, uint32_t n) {
   sum->states += u->states;
   sum->bytes += u->bytes;

@@ -194,7 +194,9 @@ static void take(struct partition *p) {
 }
 
 /* Fires the next queued state, or continues it. As in round.c, the index of a successor is
- * scaled by `each` to leave space for the note of a reduced set, which is 0 here. */
+ * scaled by `each` to leave space for the note of a reduced set, which is 0 here. worker_fire()
+ * is true if not all successors fit, and worker_keep_states() removes the model errors, which
+ * have no state. Bit 0 of marks() says that an event is accepting. */
 static void fire_next(struct partition *p) {
   struct sweep *s = p->sweep;
   struct worker *w = &p->worker;

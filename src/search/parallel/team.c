@@ -67,6 +67,8 @@ struct task {
   team_job *job;
 };
 
+/* Runs the job in local partition i. Meanwhile, guard_stop_by() lets this partition's limits
+ * end a long call in this thread. */
 static void run_task(void *context, uint32_t i) {
   const struct task *task = context;
   struct partition *p = task->team->partition[i];
@@ -79,6 +81,9 @@ static void run_task(void *context, uint32_t i) {
   guard_stop_by(outer);
 }
 
+/* Adds a partition's status to the sum. `crossed` and `bytes` measure what it sent to other
+ * partitions, and `count` belongs to the cycle search (owcty.c). Of the errors, the shortest is
+ * kept. */
 static void add(struct status *sum, const struct status *s) {
   sum->found += s->found;
   sum->stored += s->stored;
@@ -179,7 +184,9 @@ static void await_memory(struct team *t) {
   search_await_memory(&t->whole, budget_used(budget, BUDGET_STORE) + budget_limit(budget) / 16);
 }
 
-/* Polls the limits, runs pauses, and flags statistics and checkpoints that are due. */
+/* Polls the limits, runs pauses, and flags statistics and checkpoints that are due. The clock
+ * counts work: `next` is the amount at which to poll again, and `due` that of the next pause.
+ * `checked` is the time of the last poll. */
 static void housekeeping(struct team *t) {
   struct worker *w = &t->worker;
   struct status *own = &t->status[t->transport.first];

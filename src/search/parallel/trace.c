@@ -100,7 +100,12 @@ static struct finding nearest_error(const struct team *t) {
 
 /* Collective: reports the nearest error with its trail. A deadlock or a faulty event is noted
  * by the partition that fires the state. A state that violates a property is noted on arrival,
- * with its sender and nth in place of an event. */
+ * with its sender and nth in place of an event.
+ *
+ * f.at.number is the last state before the error, and f.at.event what was fired in it. The
+ * action is TS_NONE for a deadlock, and the number is STORE_NONE if an initial state is at
+ * fault.
+ */
 void trace_error(struct team *t) {
   const struct finding f = nearest_error(t);
   const bool has_arrived =

@@ -103,7 +103,9 @@ unsigned waiting_add(struct partition *p, const struct open *open, uint32_t from
 }
 
 /* Answers the arrived rows that ask, if they satisfy the proviso; no answer means no. In the
- * edge of such a row, event.action is the sender and `source` the ticket. */
+ * edge of such a row, event.action is the sender and `source` the ticket. The proviso keeps a
+ * reduction from postponing an event forever around a cycle. worker_mark_of() says whether a
+ * stored state is still open (unexpanded), leads to a fully expanded one, or neither. */
 void waiting_answer(struct partition *p) {
   const struct rows *rows = &p->arrived;
   for (uint32_t i = 0; i < rows->batch.n; i++) {
@@ -124,7 +126,8 @@ void waiting_receive(struct partition *p, enum wire_note kind, uint64_t ticket) 
 }
 
 /* The waiter's reference, which must be looked up again after a migration. `arrived` must be
- * empty. */
+ * empty. A reference is the state's place in the store, and a migration moves all states to a
+ * more compact store. It is needed only if the store holds the proviso's marks. */
 static uint64_t ref_of(struct partition *p, const struct waiter *waiter) {
   const struct search *s = &p->search;
   const uint8_t *row = (const uint8_t *)(waiter + 1);

@@ -202,7 +202,8 @@ void wire_end(struct partition *p, uint64_t newest) {
 /* Appends up to PREFETCHED rows to `arrived`. Its last row stays free, because copy() overruns.
  * The parent's full number is the largest one up to `newest` that has the tag's low 32 bits.
  * The fields of the edge are reused for the sender, the successor's index, the flags, the node
- * and the ticket. */
+ * and the ticket. pack_header() is 0 if all packed states have the same size, which then need
+ * not be read from each. */
 WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form form) {
   struct rows *rows = &p->arrived;
   const size_t stride = rows->batch.stride;

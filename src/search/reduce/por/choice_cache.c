@@ -166,7 +166,8 @@ static inline uint64_t read_word(const struct control_word *control, const uint8
 
 /* Finds or adds the control of the current state. Here and below, a link to an entry is its
  * index plus 1, and 0 means none. rate[0] is the hit rate of controls, and the others are by
- * strategy. */
+ * strategy. r->guards has the state (`row`) and answers the queries. A new control is chained
+ * to its bucket, and its n_local is TS_NONE until choice_cache_add_local(). */
 void choice_cache_begin(struct choice_cache *r, uint32_t length) {
   uint64_t now[MAX_WORDS], sum = 0;
   const uint32_t n = r->n_words;
@@ -225,7 +226,9 @@ static bool is_same(const struct choice_cache *r, const struct cached_events *it
   return true;
 }
 
-/* Finds or adds the list and sets r->this_events, which is 0 if the cache had to be cleared. */
+/* Finds or adds the list and sets r->this_events, which is 0 if the cache had to be cleared. A
+ * new entry holds its successor in the hash chain, its control, the number of actions, their
+ * start in `pool`, and an empty decision tree for each strategy. */
 static void find_events(struct choice_cache *r, const struct ts_edge *edge, uint32_t n) {
   uint64_t sum = r->this_control;
   for (uint32_t i = 0; i < n; i++)
@@ -284,6 +287,8 @@ const struct reduction_choice *choice_cache_find(struct choice_cache *r,
   return NULL;
 }
 
+/* Prepends a node to a list of siblings. It is reached by `answer` to its parent's query, and
+ * asks `query` itself, or GUARD_QUERY_NONE if it is a leaf. */
 static uint32_t add_node(struct choice_cache *r, uint32_t *list, uint32_t query,
                          uint32_t answer) {
   r->node[r->n_nodes] = (struct decision_node){query, answer, *list, 0};

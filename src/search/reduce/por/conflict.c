@@ -187,7 +187,12 @@ static void add_steps(struct conflict_builder *m, uint32_t step, const struct st
 /* Computes a step's set from matrix row `number`, and stores the set's number in *set. The
  * step's own process is left out, since it is in the process set anyway. r->words is 0 if there
  * are no matrices. Bit n_locations says that the step is visible or otherwise barred from
- * reduced sets. Fails as intern_row() does. */
+ * reduced sets. Fails as intern_row() does.
+ *
+ * A step is barred if the proviso relies on it to close a cycle (CLOSES_CYCLE), or if it may
+ * enable a process that a weakly fair run starves (ENABLES). An enabled timeout or GLOBAL step
+ * is taken to conflict with every other process.
+ */
 static bool make_row(struct conflict_builder *m, uint32_t step, enum step_state state,
                      uint32_t number, uint32_t *set) {
   const struct ts_control *c = m->control;

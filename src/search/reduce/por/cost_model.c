@@ -146,7 +146,11 @@ static double events_per_state(const struct cost_model *m) {
 /* Whether a strategy has saved more than it cost. Rare successes can matter: a few reduced sets
  * may cut off a third of all states. A rarely successful strategy is therefore judged only if
  * it is expensive. Events that the local strategy skips are never fired; the other strategies
- * save only their lookup. */
+ * save only their lookup.
+ *
+ * `some` is the fraction of samples in which an event really was skipped. Each such event saves
+ * its own cost and, if its target stays unreached, `states` states with their events.
+ */
 static bool pays(const struct cost_model *m, enum por_strategy strategy) {
   const struct strategy_cost *g = &m->strategy[strategy];
   bool is_rare = g->won * OFTEN < g->tried;
@@ -219,7 +223,9 @@ static void judge(struct cost_model *m) {
 }
 
 /* Judges if that is due, and recomputes `tries`, the bit set of strategies to try. One that
- * rarely succeeds is tried only in one of every m->sample states. */
+ * rarely succeeds is tried only in one of every m->sample states. cost_model_is_active() is
+ * false for such a strategy and for a stopped one. `next_update` is the turn at which to call
+ * this again. */
 void cost_model_update(struct cost_model *m) {
   if (m->full_states >= RECENT) {
     m->full_states /= 2;

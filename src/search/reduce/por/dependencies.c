@@ -147,7 +147,9 @@ static void add_step(struct dependencies *n, uint32_t step, uint64_t *lower, uin
 }
 
 /* Computes the bounds for a key into a cache entry. `undecided` gets a bit for each step of the
- * location that may need more than the lower bound. */
+ * location that may need more than the lower bound. A key is a location and the bit set of its
+ * enabled steps. A location with more than DEPENDENCY_MAX_STEPS steps uses the extra entry,
+ * which never matches a key; its bits wrap around, and dependencies_resolve() ignores them. */
 void dependencies_fill(struct dependencies *n, struct dependency_key key, uint32_t entry) {
   const uint32_t *first = n->control->first_step + key.location;
   uint64_t *lower = n->set + 2 * (size_t)entry * n->words, *upper = lower + n->words,

@@ -16,6 +16,9 @@ struct terms {
   uint32_t end;
 };
 
+/* Appends a test and returns its number. A test holds, in order: its relation, is_wide, is_slot
+ * (the right operand is a slot, not a constant), the operands `slot` and `other`, and the tests
+ * that follow on `yes` and on `no`. */
 static uint32_t add_test(struct guard_cache *s, struct guard_test test) {
   s->test[s->n_tests] = test;
   return s->n_tests++;
@@ -136,7 +139,9 @@ static void add_guard(struct guard_cache *s, uint32_t guard) {
   s->first[guard] = add_tests(&t, GUARD_TRUE, GUARD_FALSE);
 }
 
-/* Compiles all guards. False if memory ran out. */
+/* Compiles all guards. False if memory ran out. By guard, `first` is its entry test, `holds`
+ * its last value, and `evaluated` the stamp (a serial number) of the state in which that was
+ * computed. */
 bool guard_cache_open(struct guard_cache *s, const struct ts_shape *shape,
                       struct budget *budget) {
   const struct ts_control *c = shape->control;

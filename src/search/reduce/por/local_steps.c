@@ -34,6 +34,9 @@ static bool is_exclusive(const struct ts_control *c, uint32_t step) {
  *
  * If a location has a single step, its enablers do not matter, because the set is used only
  * when that step is enabled. This makes an operation on an `xr` or `xs` channel local.
+ *
+ * A step may end its process, but any other flag, such as that of a timeout or of a rendezvous
+ * receive, rules the location out.
  */
 void local_steps_find(const struct conflict *conflict, bool *is_local) {
   const struct ts_control *c = conflict->control;

@@ -234,7 +234,10 @@ void process_view_read(struct process_view *p, const uint8_t *row) {
 
 /* Marks the steps of these events as enabled, by the stamp of the current state. An action
  * lists the steps that it may take, of which those at the current locations count. `active`
- * collects the processes that have an event. */
+ * collects the processes that have an event. For each process, `steps` gets the bits of its
+ * enabled steps, and `count` its events; `previous` keeps several steps of one action from
+ * counting twice. The shift wraps only if there are too many live processes, and process sets
+ * are then not used. */
 void process_view_add_events(struct process_view *p, const struct ts_edge *edge, uint32_t n) {
   const uint32_t *start = p->control->action_steps.start, *location = p->location;
   struct view_process *process = p->process;
