@@ -60,7 +60,8 @@ static uint32_t count_of(const struct cache *c, uint64_t ref) {
 }
 
 /* A node's share: the states that revisiting it would generate again, itself included if it is
- * stored. A share below the strategy's bound is added to the parent's. */
+ * stored. A share below the strategy's bound is added to the parent's. child_shares sums those
+ * of the children that have left; tdtree_count() adds, saturating at 255. */
 static uint32_t share_of(const struct cache *c, const struct tdtree_node *at, bool kept) {
   uint32_t share = at->child_shares + (uint32_t)kept;
   if (share < c->config.strategy->share && at->pred != TDTREE_NONE)
@@ -96,6 +97,7 @@ bool cache_add_candidate(struct cache *c, uint32_t node) {
     return true;
   if (config->strategy->from_closing)
     config->store_kind->set_bits(config->work, ref, 0);
+  /* `entry` is the quantized number of expansions before the state was discovered. */
   struct strategy_facts facts = {.depth = at->depth,
                                  .out_degree = at->degree,
                                  .entry = at->entry,

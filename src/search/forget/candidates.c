@@ -44,6 +44,7 @@ struct candidates *candidates_open(struct budget *budget, uint32_t ref_bytes, ui
   return c;
 }
 
+/* A block is its refs, packed without gaps, and 8 unused bytes. */
 static size_t block_bytes(const struct candidates *c) {
   return BLOCK * c->bytes + 8;
 }

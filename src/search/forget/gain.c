@@ -141,6 +141,8 @@ static void update_gains(struct gain *g, uint64_t ref, const uint8_t *row, uint3
     add(g, bits, PER_DELETED);
   if (!is_new(g, bits))
     return;
+  /* The state is new. If more events lead to it, their open sources were charged PER_NEW for
+   * it, and get that back. A saturated counter may mean very many, so they are not listed. */
   if (counter > 0 && counter < g->full)
     credit(g, row, length, PER_NEW);
   add(g, bits, successor_gain(g, row, length));

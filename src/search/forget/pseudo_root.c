@@ -132,7 +132,8 @@ static uint64_t count_predecessors(struct forget *f, const struct rows *rows, ui
 }
 
 /* The initial counter of the new state in row i, with its discovering event subtracted. Being
- * initial adds one event; a sole initial state is recognised by having no `pred`. */
+ * initial adds one event; a sole initial state is recognised by having no `pred`. A total of 0
+ * misses even the discovering event, so it is wrong and saturates the counter. */
 static uint64_t initial_counter(struct forget *f, const struct rows *rows, uint32_t i) {
   uint64_t n = count_predecessors(f, rows, i);
   if (f->initial == NULL)
@@ -181,7 +182,8 @@ static void answered(struct forget *f, const struct rows *rows, uint32_t from, u
 
 /* Handles the rows (successors in a batch) of stored states early, so that deletions make space
  * for the new ones. A state that an earlier row of this batch inserted has no counter yet, so
- * its events are left for answered(). */
+ * its events are left for answered(). Such a state still has all bits 0, and cannot exist if
+ * `from` is 0. A ref of STORE_NONE makes answered() skip a row. */
 static void matched(struct forget *f, struct rows *rows, uint32_t from, uint32_t to) {
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_OLD && (from == 0 || once_bits(&f->once, rows->ref[i]) != 0)) {

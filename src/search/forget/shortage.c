@@ -146,7 +146,8 @@ static bool may_drop(struct shortage *s, const struct tdtree_node *at) {
 
 /* Drops up to n open states that are certain to be reached again, and returns how many. Their
  * nodes stay, marked so that they are not expanded. Under a reduction nothing is certain, since
- * it may skip the predecessor's event. */
+ * it may skip the predecessor's event. Each call continues the scan of the nodes at s->cursor,
+ * and tdtree_unpin() clears a node's ref. */
 static uint64_t drop_open(struct shortage *s, uint64_t n) {
   const struct forget_config *config = &s->once->config;
   struct tdtree *tree = config->tree;

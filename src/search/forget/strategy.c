@@ -52,7 +52,8 @@ static const struct {
 };
 
 /* Maps a number to 8 bits like a small float: exact below 16, and above that the exponent
- * followed by the four bits after the leading one. */
+ * followed by the four bits after the leading one. The exponent is log - 3, so that 16 maps to
+ * 16. */
 uint32_t strategy_quantize(uint64_t number) {
   if (number < 16)
     return (uint32_t)number;

@@ -167,6 +167,7 @@ static bool begin_round(struct forget *f) {
 static enum forget_resumed resume(struct forget *f, bool (*add)(void *, uint32_t),
                                   void *context) {
   end_class(f);
+  /* The first call starts the first round, from the initial states. */
   f->rounds += !f->began;
   f->began = true;
   if (f->later.n == 0 && !begin_round(f))

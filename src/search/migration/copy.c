@@ -65,7 +65,7 @@ static bool put_rows(struct search *s, const struct target *to, uint32_t n) {
 }
 
 /* Shows the n buffered states to the search algorithm, so that it can replace the refs that it
- * holds. */
+ * holds. The new ref is given as 0, since the copy did not record it. */
 static bool notify_engine(struct search *s, uint32_t n) {
   struct worker *w = s->worker;
   const struct rows *rows = &s->migration.rows;
@@ -89,6 +89,7 @@ static bool copy_range(struct search *s, const struct target *to, uint64_t first
   for (uint32_t n = 1, lists = 1; n > 0 && !s->stop; lists++) {
     n = s->store_kind->list(s->worker->store, &cursor, ref);
     for (uint32_t i = 0; i < n; i++) {
+      /* Outside the range; a ref below `first` wraps around. */
       if (ref[i] - first > last - first)
         continue;
       const uint32_t at = rows->batch.n++;

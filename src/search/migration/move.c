@@ -160,7 +160,8 @@ static bool put_drained(struct search *s, const struct store_kind *kind,
 }
 
 /* Turns the queue proviso's own table into marks that the new store keeps as opaque bits.
- * Partial order reduction uses them to know which states lead to a fully expanded one. */
+ * Partial order reduction uses them to know which states lead to a fully expanded one. All
+ * states from the ref first_open on are still to be expanded. */
 static void convert_marks(struct search *s, uint32_t n) {
   const struct worker *w = s->worker;
   const uint64_t first_open = w->order->first_open(w->frontier);
@@ -263,7 +264,8 @@ static bool is_worthwhile(struct search *s, const struct store_kind *kind) {
 
 /* True if the frontier and the engine allow migration. A depth-first frontier has nothing to
  * undo. The engine's refusal is final, because each attempt may cost a pass over the whole
- * path. */
+ * path. migrate() lets the frontier prepare while the old store is readable, and use() later
+ * switches it to the new one. */
 static bool prepare_migration(struct search *s, const struct store_kind *kind) {
   struct worker *w = s->worker;
   if (!is_worthwhile(s, kind) || !w->order->migrate(w->frontier, kind))
@@ -346,7 +348,9 @@ bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t
   return ok;
 }
 
-/* Called when the frontier or the engine runs out of memory. True if a migration succeeded. */
+/* Called when the frontier or the engine runs out of memory. True if a migration succeeded.
+ * w->settling is the range of rows that the store has answered and the frontier is now taking
+ * in, or NULL. */
 bool worker_reclaim(struct worker *w) {
   const struct open_range *asked = w->settling;
   return asked == NULL ? search_migrate(w->search, NULL, 0, 0)

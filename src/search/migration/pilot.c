@@ -57,7 +57,10 @@ static double pilot_seconds(const struct search_options *options, double began) 
 }
 
 /* If the search, which is now closed, ran out of memory: fills result->estimate with what each
- * growing store would take for the states that it found. */
+ * growing store would take for the states that it found. The user can then choose a store for
+ * the next run. SEARCH_TREE means that the states which --forget must keep did not fit; without
+ * a cache size, memory was the limit. Such a search deletes states, so `reached` estimates how
+ * many distinct ones it found. A `sized` store has a fixed size, and gets no pilot. */
 static void run_pilots(const struct ts *ts, const struct search_options *options, double began,
                        struct search_result *result) {
   const struct search_stats *f = &result->stats;

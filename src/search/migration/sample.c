@@ -67,7 +67,9 @@ void search_close_sample(struct search *s, struct ts_batch *rows, size_t bytes) 
   rows->edge = NULL;
 }
 
-/* Adds a state to the sample. False if a state with the same hash is in it, or it is full. */
+/* Adds a state to the sample. False if a state with the same hash is in it, or it is full. The
+ * hash is made odd because 0 marks a free slot, and its high half selects the first slot to
+ * probe. */
 static bool add_state(struct sample *s, const uint8_t *row, const struct ts_edge *edge) {
   uint64_t hash = hash_finish(hash_raw(s->search->hash, row, edge->length)) | 1;
   uint64_t at = hash >> 32;
@@ -104,7 +106,8 @@ static void expand(struct sample *s, uint32_t i) {
 }
 
 /* Writes a uniformly random successor to `row`, by reservoir sampling: the k-th one replaces
- * the choice with probability 1 / k. False if there is none. */
+ * the choice with probability 1 / k. False if there is none. Here and in jump(), r * n >> 32
+ * scales 32 random bits r to [0, n). */
 static bool random_step(struct sample *s, const uint8_t *state, struct ts_edge *edge,
                         uint8_t *row) {
   struct ts_event cursor = {0, 0};

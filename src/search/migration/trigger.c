@@ -61,7 +61,8 @@ static uint64_t memory_needed(const struct search *s, const struct store_usage *
 }
 
 /* Whether memory is short enough, and the store large enough, for a migration. The nominal free
- * memory is computed so that it is the same in equal runs; the real one is not. */
+ * memory is computed so that it is the same in equal runs; the real one is not. It leaves out
+ * compiled code, and counts a fixed allowance for the program's initial size. */
 static bool is_memory_short(struct search *s) {
   const uint64_t limit = budget_limit(s->budget);
   const bool turns_lossy = (s->store_kind->has & ~s->migration.next->has & STORE_EXACT) != 0;

@@ -12,7 +12,10 @@
  */
 #include "search/tree/inside.h"
 
-/* Makes the states of the chain that ends at `node` candidates for eviction. */
+/* Makes the states of the chain that ends at `node` candidates for eviction. TDTREE_SINGLE
+ * marks a node with one successor, and TDTREE_PERSISTENT one whose state the sweep-line never
+ * deletes. hooks.leaves() lists the candidate. tdtree_unpin() then clears the node's ref to the
+ * stored state, so that it is not listed again. */
 static bool release(struct tdtree *nodes, uint32_t node) {
   for (; node != TDTREE_NONE; node = tdtree_at(nodes, node)->pred) {
     const struct tdtree_node *at = tdtree_at(nodes, node);

@@ -25,6 +25,8 @@ static double sigma(double x) {
   return sum;
 }
 
+/* The estimate is m^2 / (2 ln 2 * z) for m registers. z sums 2^-value over those that are not
+ * empty, by Horner's rule, and sigma() gives the term for the empty ones. */
 uint64_t distinct_count(const uint8_t *registers) {
   const double m = DISTINCT_REGISTERS;
   uint32_t histogram[64] = {0}; /* [value]: the number of registers that hold it */

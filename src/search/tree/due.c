@@ -11,7 +11,7 @@
 #include "search/tree/inside.h"
 
 /* True if more than `most` bytes are in use, or the stored states exceed half of the cache size
- * or the option migrate_after. */
+ * or the option migrate_after. Tests set that to force an early tree. */
 bool due_at(const struct worker *w, uint64_t most) {
   const struct search_options *options = w->search->options;
   uint64_t stored = w->stats.stored;
@@ -22,7 +22,9 @@ bool due_at(const struct worker *w, uint64_t most) {
 
 /* True if the tree can wait for graft.c. The method must be one that deletes states after their
  * last incoming event and falls back to eviction, and the search breadth-first with parent
- * links. Half of the cache must be more than a batch, unless migrate_after is set. */
+ * links. Half of the cache must be more than a batch, unless migrate_after is set. The tree is
+ * built only between batches of successors, so a larger batch could overrun the cache first.
+ * resumes_tree means that the search continues from a checkpoint that already has a tree. */
 bool due_may_graft(const struct worker *w) {
   const struct search_options *options = w->search->options;
   const struct search_forget_options *forget = &options->forget;

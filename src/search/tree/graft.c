@@ -26,7 +26,9 @@ static bool has_memory(const struct worker *w, uint64_t n) {
   return bytes < budget_limit(budget) - budget_used_all(budget);
 }
 
-/* Makes a root for an open state, with the state's number in event.choice, and lists it. */
+/* Makes a root for an open state, with the state's number in event.choice, and lists it. `by`
+ * is the event that discovered the state, and by_reduced says that partial order reduction had
+ * reduced that expansion. */
 static bool add_root(struct tree *tree, const struct open *open, struct node_list *list) {
   if (open->number >= TDTREE_NONE)
     return false; /* the number does not fit in a node */
@@ -52,7 +54,9 @@ static bool add_roots(struct tree *tree, uint64_t n, struct node_list *list) {
   return true;
 }
 
-/* Builds the tree and reopens the order on its nodes. False if memory ran out. */
+/* Builds the tree and reopens the order on its nodes. False if memory ran out. The observers
+ * (watches) and the source of counterexamples of the search without a tree are removed;
+ * tree_listen() installs those of the tree. */
 static bool build(struct tree *tree, uint64_t n, struct node_list *list) {
   struct worker *w = tree->worker;
   struct search *s = w->search;
@@ -76,7 +80,9 @@ static bool build(struct tree *tree, uint64_t n, struct node_list *list) {
 }
 
 /* Builds the tree if that is due. While the order has successors pending, it only asks to be
- * called again (`attention`). The open states have the numbers [first, w->found). */
+ * called again (`attention`). The open states have the numbers [first, w->found). tree->grafts
+ * is set if this search may build a tree at all. search_keep_trail() first builds the trail of
+ * any error found so far, and tree_shrink() evicts the states that exceed the cache size. */
 void graft_build(struct tree *tree) {
   struct worker *w = tree->worker;
   struct search *s = w->search;

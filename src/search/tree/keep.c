@@ -49,6 +49,7 @@ static bool add_node(struct tree *tree, struct rows *rows, uint32_t i, uint32_t 
   if (node == TDTREE_NONE)
     return false;
   rows->number[i] = node;
+  /* Remembers that partial order reduction fired only some of the parent's events. */
   if (open_edge_is_reduced(edge))
     tdtree_at(&tree->nodes, node)->flags |= TDTREE_REDUCED;
   if (entry > 0)
@@ -251,6 +252,7 @@ static bool evict_all(struct tree *tree) {
   return drop(tree, UINT64_MAX) > 0 && rebuilt_release(&tree->nodes);
 }
 
+/* Sets the cache size of one partition of a parallel search, and evicts any excess. */
 void tree_set_capacity(struct search *s, uint64_t states) {
   s->tree->max_stored = states;
   tree_shrink(s->tree);

@@ -54,7 +54,7 @@ bool late_is_possible(const struct worker *w) {
 
 /* The watch before the tree exists: counts in-degrees as the tree would, and requests the
  * conversion when it is due. due_at() is true if more than the given bytes are in use, or the
- * stored states exceed half of the cache size or --move-after. */
+ * stored states exceed half of the cache size or migrate_after, which tests set. */
 static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
                          bool put) {
   struct tree *tree = context;
@@ -115,7 +115,9 @@ static uint32_t node_of(struct conversion *m, uint64_t parent) {
 }
 
 /* Makes a node for state `id`. Its parent link only says which successor it was, so the parent
- * is fired again to recover the event. */
+ * is fired again to recover the event. worker_follow() does that, given the action `by` that
+ * discovered the parent. An initial state has the parent UINT64_MAX, and `nth` says which one
+ * it is. TDTREE_REDUCED records that the parent's expansion was reduced. */
 static bool add_node(struct conversion *m, uint64_t id, const struct parents_step *step,
                      uint32_t entry) {
   struct worker *w = m->tree->worker;

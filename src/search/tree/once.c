@@ -79,7 +79,9 @@ static bool fired(void *context, const struct open *open, uint32_t from, bool mo
   return true;
 }
 
-/* Reports the rows of stored states early, so that deletions make space for the new ones. */
+/* Reports the rows of stored states early, so that deletions make space for the new ones. The
+ * store calls this in the middle of an insertion. If that runs out of memory and is retried,
+ * `notified` keeps these rows from being reported twice. */
 static void met(void *context, struct rows *rows, uint32_t from, uint32_t to) {
   const struct tree *tree = context;
   tree->forget_kind->met(tree->forget, rows, from, to);

@@ -72,7 +72,8 @@ static struct cached *entry_at(const struct store *s, uint64_t i) {
   return (struct cached *)(void *)(s->cache + i * (sizeof(struct cached) + s->stride));
 }
 
-/* The size of the cache and of the buffer `packed` after it. */
+/* The size of the cache and of the buffer `packed` after it. The last 16 bytes are slack, since
+ * packing may write up to 8 beyond a state. */
 static uint64_t cache_bytes(const struct store *s) {
   return (s->n_entries + 1) * (sizeof(struct cached) + s->stride) + pack_spacing(s->pack) + 16;
 }
@@ -124,6 +125,7 @@ static struct store *rebuilt_open(const struct store_config *config) {
     return NULL;
   }
   s->packed = (uint8_t *)entry_at(s, s->n_entries + 1);
+  /* The index grows by only a sixth at a time, to save memory. */
   s->index.tight = true;
   return s;
 }

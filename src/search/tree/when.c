@@ -26,7 +26,9 @@ static bool needs_tree_for_fallback(const struct worker *w) {
           !(w->order->traits & FRONTIER_NUMBERED));
 }
 
-/* True if nodes are needed even with a FORGET_ONCE method, or with no forgetting at all. */
+/* True if nodes are needed even with a FORGET_ONCE method, or with no forgetting at all. The
+ * order may work on them (FRONTIER_TREE), or a watch may ask when states are fully expanded
+ * (WATCH_CLOSED), which only the tree knows. */
 static bool needs_nodes(const struct worker *w) {
   const struct search_options *options = w->search->options;
   return (w->order->traits & FRONTIER_TREE) || needs_tree_for_fallback(w) ||
