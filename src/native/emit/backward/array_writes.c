@@ -24,6 +24,7 @@
 
 #include <stdio.h>
 
+/* Limits on the terms of a sum and on recursion. Beyond them, two indexes may alias. */
 enum { MAX_PARTS = 16, MAX_DEPTH = 64 };
 
 /* The sum of `constant` and of each part's factor times its expression. */
@@ -37,6 +38,12 @@ struct sum {
 };
 
 /* ---- parts of expressions ---- */
+
+/* The operands of an expression are `a`, `b` and ir_third(); the index of an IR_ELEMENT is `a`.
+ * IR_AT tests the location of a process, and IR_COUNT is the length of a channel.
+ * ir_any_subexpr() is true if the callback holds for some node. ir_range() gives a lower and an
+ * upper limit on the value.
+ */
 
 static bool is_of(const struct ir_expr *e, const void *variable) {
   return (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT) && e->variable == variable;
@@ -130,7 +137,8 @@ static void add_to(struct sum *sum, const struct ir_expr *e, uint32_t factor, ui
   }
 }
 
-/* Compares a sum with 0. */
+/* Compares a sum with 0: it is always 0 (PRED_SAME), never (PRED_DIFFERENT), or only run time
+ * can tell (PRED_MAY_ALIAS). */
 static enum pred_relation to_zero(const struct sum *sum) {
   if (sum->is_too_long)
     return PRED_MAY_ALIAS;
@@ -171,8 +179,9 @@ enum pred_relation pred_relate(const struct pred_slot *c, const struct ir_expr *
 /* ---- cases ---- */
 
 /* Returns whether the current case assumes two C expressions equal, and emits the test of that
- * assumption. b->decision has the assumptions of this case: n_decisions are fixed, and
- * `decided` were used so far. A new one starts as "different". */
+ * assumption: pred_reject() drops the candidate, the predecessor being built, if its condition
+ * holds. b->decision has the assumptions of this case: n_decisions are fixed, and `decided`
+ * were used so far. A new one starts as "different". */
 static bool decide(struct pred_gen *b, const char *one, const char *other) {
   if (b->decided == PRED_MAX_DECISIONS) {
     b->unsupported = true;
@@ -185,7 +194,8 @@ static bool decide(struct pred_gen *b, const char *one, const char *other) {
   return is_same_one;
 }
 
-/* Advances b->decision like a binary counter. False if all cases are done. */
+/* Advances b->decision like a binary counter; predecessors.c then emits the action again for
+ * the new case. False if all cases are done. */
 bool pred_next_case(struct pred_gen *b) {
   uint32_t n = b->decided;
   while (n > 0 && b->decision[n - 1])
@@ -197,6 +207,7 @@ bool pred_next_case(struct pred_gen *b) {
   return true;
 }
 
+/* Writes C code for an index: a literal, or the generated variable i<number> that holds it. */
 static void print_number(char text[16], bool is_constant, uint32_t number) {
   if (is_constant)
     snprintf(text, 16, "%u", number);
@@ -205,7 +216,9 @@ static void print_number(char text[16], bool is_constant, uint32_t number) {
 }
 
 /* The changed slot that is the same as an element of v, or NULL. If `index` is NULL, `element`
- * is the element's number; otherwise the index is in the C variable i<element>. */
+ * is the element's number; otherwise the index is in the C variable i<element>, as that of an
+ * entry is in i<c->index>. n_unknown counts the entries of v with a run-time index. They are
+ * limited, since each may add a condition to the tests of the array's elements. */
 struct pred_slot *pred_find_alias(struct pred_gen *b, const struct ir_variable *v,
                                   const struct ir_expr *index, uint32_t element) {
   char mine[16], other[16];
@@ -241,7 +254,9 @@ static bool may_read(const struct ir_expr *e, const void *context) {
   return (int64_t)one->at >= r.low && (int64_t)one->at <= r.high;
 }
 
-/* True if an expression of the step may read the element. */
+/* True if an expression of the step may read the element. A store writes its `expr`, and so
+ * reads only the index in it. SMALL_OPERATE is a Promela send or receive, with an expression
+ * for each field. */
 static bool step_reads(const struct small_step *s, const struct element *one) {
   if (s->kind == SMALL_STORE)
     return s->expr->kind == IR_ELEMENT && ir_any_subexpr(s->expr->a, may_read, one);
@@ -251,10 +266,11 @@ static bool step_reads(const struct small_step *s, const struct element *one) {
   return ir_any_subexpr(s->expr, may_read, one);
 }
 
-/* True if code inside the open loops may have read the element. Steps are undone from last to
- * first, so that code belongs to the steps after the current one, up to first_loop_step. The
- * loops are those of the generated code over the possible old values of slots; b->loops counts
- * them. Steps are numbered from 1. */
+/* True if code inside the open loops may have read the element. The caller must then not
+ * overwrite it, since the next iteration would read the wrong value. The loops are those of the
+ * generated code over the possible old values of slots; b->loops counts them. Steps are
+ * numbered from 1 and undone from last to first, so that code belongs to the steps after the
+ * current one (b->step), up to first_loop_step, which opened the outermost loop. */
 bool pred_was_read(const struct pred_gen *b, const struct ir_variable *v, uint32_t element) {
   const struct element one = {v, element};
   for (uint32_t k = b->step + 1; b->loops > 0 && k <= b->first_loop_step; k++)

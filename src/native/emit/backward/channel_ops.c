@@ -31,7 +31,14 @@
 
 /* Restores a process that ended: the number of live processes, the tag that names its proctype,
  * and its location. Its variables become unknown. It was the youngest, so its number plus one
- * were alive. Tags count proctypes from 1. */
+ * were alive. Tags count proctypes from 1; there is none (TS_NONE) if only one proctype can
+ * have that number.
+ *
+ * `p` is a process of the flattened model, which has one for each proctype with each process
+ * number, and `instance` gives these two. pred_constant() sets a slot's old value,
+ * pred_change() adds a slot to b->changed as unknown, and pred_copy_to_row() makes later code
+ * use the variable in `row`.
+ */
 void pred_terminate(struct pred_gen *b, const struct small_step *step) {
   const struct ir_process *p = step->process;
   const struct flat_instance *instance = &b->u->instances->flat->instance[p->index];
@@ -54,7 +61,8 @@ void pred_terminate(struct pred_gen *b, const struct small_step *step) {
 /* ---- operations ---- */
 
 /* C code for field f of a message. `base` is "s" or "row", and `message` is C code for its
- * position. */
+ * position. Each field has an array, whose first slot ir_channel_cell(c, 0, f) gives. Macros
+ * such as I16(base, offset) and U16() access a signed or unsigned number of that many bits. */
 static struct pred_text cell(const struct pred_gen *b, const struct ir_channel *c, uint32_t f,
                              const char *base, const char *message) {
   const struct ts_slot *s = &b->e->shape->slot[ir_channel_cell(c, 0, f).slot];
@@ -69,7 +77,9 @@ static struct pred_text cell(const struct pred_gen *b, const struct ir_channel *
 }
 
 /* Records the value of a temporary, through which the steps of an action pass a value. `seen`
- * says that the value is known, as the C code in `text`. */
+ * says that the value is known, as the C code in `text`, and `type` is the type that it was
+ * truncated to, or NULL. The step->n fields of a message use the temporaries from
+ * step->temporary on. */
 static void set_temporary(struct pred_gen *b, uint32_t temporary, const char *value,
                           const struct ir_type *type) {
   struct pred_temporary *t = &b->temporary[temporary];
@@ -84,8 +94,10 @@ static bool is_count(const struct ir_expr *e, const void *unused) {
 }
 
 /* Sets the channel's length in the row to q<name> plus or minus one, by the sign of `delta`.
- * Index expressions of changed elements are forgotten if they read a length, since their value
- * may now differ. at->loops notes how many loops were open when the slot became known. */
+ * Index expressions of changed elements, by which array_writes.c tells them apart, are
+ * forgotten if they read a length (IR_COUNT), since their value may now differ. at->loops notes
+ * how many loops were open when the slot became known. emit_mark_written() makes
+ * pred_cell_of(), the C lvalue of a slot, refer to `row`. */
 static void set_length(struct pred_gen *b, const struct ir_channel *c, uint32_t name,
                        int delta) {
   for (uint32_t i = 0; i < b->changed.n; i++)
@@ -99,7 +111,10 @@ static void set_length(struct pred_gen *b, const struct ir_channel *c, uint32_t 
             delta > 0 ? '+' : '-');
 }
 
-/* Removes the last message. Its fields are what the sent expressions must have evaluated to. */
+/* Removes the last message. Its fields are what the sent expressions must have evaluated to, so
+ * they go to the temporaries, for the earlier steps to compare. pred_reject() drops the
+ * candidate if its condition holds, and b->names numbers the generated variables. A listed row
+ * gets zeros in the freed place, as states have. */
 static void undo_send(struct pred_gen *b, const struct small_step *step, uint32_t name) {
   const struct ir_channel *c = step->channel;
   char last[24];
@@ -126,7 +141,10 @@ static void require_field(struct pred_gen *b, const struct ir_channel *c, uint32
     emit_line(b->e, "%s = %s;", cell(b, c, f, "row", "0").at, value);
 }
 
-/* The receive matched field f against the expression. */
+/* The receive matched field f against the expression, so the field had that value, which must
+ * fit its type. emit_spill_operand() emits the evaluation in the candidate (the context b->in),
+ * and writes the name of the result to `value`. pred_cast() gives C code that truncates to a
+ * type. */
 static void field_matched(struct pred_gen *b, const struct ir_channel *c, uint32_t f,
                           const struct ir_expr *e) {
   char value[32];
@@ -138,7 +156,9 @@ static void field_matched(struct pred_gen *b, const struct ir_channel *c, uint32
   require_field(b, c, f, value);
 }
 
-/* The receive stored field f, and `t` holds the result. */
+/* The receive stored field f, and `t` holds the result. Converting that to the field's type
+ * recovers the field, provided that storing it gives `t` again. A variable narrower than the
+ * field has lost bits, which is left to the interpreter. */
 static void field_stored(struct pred_gen *b, const struct ir_channel *c, uint32_t f,
                          const struct pred_temporary *t) {
   const uint32_t name = b->names++;
@@ -153,7 +173,8 @@ static void field_stored(struct pred_gen *b, const struct ir_channel *c, uint32_
   require_field(b, c, f, value);
 }
 
-/* The value of field f left no trace in the state. */
+/* The value of field f left no trace in the state. Its slot goes to b->lost, from which solve.c
+ * multiplies the count, or lists a row for each value. */
 static void field_lost(struct pred_gen *b, const struct ir_channel *c, uint32_t f) {
   const struct values *values = bounds_ever(b->u->bounds, ir_channel_cell(c, 0, f).slot);
   if (values_is_empty(values)) {
@@ -163,7 +184,9 @@ static void field_lost(struct pred_gen *b, const struct ir_channel *c, uint32_t 
   *ARENA_PUSH(b->e->arena, &b->lost) = ir_channel_cell(c, 0, f).slot;
 }
 
-/* Puts a message back at the head of the queue. Each field was matched, stored or lost. */
+/* Puts a message back at the head of the queue, which must have room. Each field was matched
+ * (against a constant, or the operand of IR_MATCH), stored or lost. Only SMALL_OPERATE has an
+ * expression for each field. */
 static void undo_receive(struct pred_gen *b, const struct small_step *step, uint32_t name) {
   const struct ir_channel *c = step->channel;
   pred_reject(b, "q%u == %u", name, c->capacity);
@@ -202,7 +225,8 @@ void pred_channel_op(struct pred_gen *b, const struct small_step *step) {
     undo_receive(b, step, name);
 }
 
-/* Undoes the match of a received value, which must equal the expression. */
+/* Undoes the match of a received value, which must equal the expression. The value is in the
+ * step's temporary; if that is not known yet, the match reveals it. */
 void pred_match(struct pred_gen *b, const struct small_step *step) {
   const struct pred_temporary *t = &b->temporary[step->temporary];
   char value[32];

@@ -18,7 +18,10 @@
 
 #include <stdio.h>
 
-/* Emits the start of either entry point, in which `s` is the state and `n` the result. */
+/* Emits the start of either entry point, in which `s` is the state and `n` the result. The
+ * callback in `to` receives each listed predecessor. b->e is the output, and `depth` its
+ * indentation. After emit_begin_event(), no variable counts as written, so pred_cell_of() gives
+ * C code (in its member `at`) that reads a slot, one number of the state, from `s`. */
 void pred_head(struct pred_gen *b) {
   struct emit *e = b->e;
   if (b->lists)
@@ -49,6 +52,12 @@ struct pred_text pred_call(const struct pred_gen *b, uint32_t number) {
 }
 
 /* ---- models without instances ---- */
+
+/* These have a fixed set of processes (DVE); instances.c handles Promela, where they start and
+ * end. `u` describes the model and its actions. An action has one move, a process with its
+ * edge, or two for a rendezvous. A process with `is_property` is the property automaton, which
+ * is not part of the system and is skipped.
+ */
 
 static bool is_committed(const struct ir_process *p, uint32_t location) {
   return p->location[location].flags & IR_COMMITTED;
@@ -95,8 +104,9 @@ static void call(struct pred_gen *b, uint32_t action, bool committed) {
   emit_line(b->e, "%s%s%s", other, alone, pred_call(b, action).at);
 }
 
-/* u->order lists the actions by process and target location, and u->start delimits these
- * groups. */
+/* Emits the calls for the actions that lead to the present location of p. u->order lists the
+ * actions by process and target location, and u->start delimits these groups. Those of p begin
+ * at u->first[p->index], one for each location. */
 static void print_process(struct pred_gen *b, const struct ir_process *p, bool committed) {
   const struct undo *u = b->u;
   const uint32_t *start = &u->start[u->first[p->index]];
@@ -135,8 +145,10 @@ static void print_lists(struct pred_gen *b) {
   pred_tail(b);
 }
 
-/* Emits the functions of all actions and the entry points, for a fixed set of processes
- * (DVE). */
+/* Emits the functions of all actions and the entry points, for a fixed set of processes (DVE).
+ * pred_print() emits the functions of one action from u->steps[i], the list of its elementary
+ * steps, and is false if it cannot. u->lists says that the search wants lists as well as
+ * counts. */
 void emit_predecessors(struct emit *e, struct undo *u) {
   const struct ir_model *m = u->model;
   struct pred_gen b = pred_open_model(e, u);

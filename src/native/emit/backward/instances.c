@@ -29,6 +29,10 @@
 /* Limits for all actions together: bytes of code, and steps. */
 enum { MAX_TOTAL_CODE = 1 << 20, MAX_TOTAL_STEPS = 1 << 16 };
 
+/* `b` is the generator (predecessors.c), and b->e its output. A path has the `steps` of one
+ * event, the action that it begins with (`first`), and an `action` that sums it up, with a move
+ * from source to target location for each process involved. The functions of an action's paths
+ * are numbered consecutively. */
 struct printing {
   struct pred_gen *b;
   struct undo *u;
@@ -65,7 +69,8 @@ static void find_paths(struct printing *p) {
   exclude_groups(p);
 }
 
-/* Emits the function of each path. The limit on code is doubled if lists are compiled too. */
+/* Emits the function of each path; pred_print() is false if it cannot. The limit on code is
+ * doubled, by the shift, if lists are compiled too (u->lists). */
 static void print_paths(struct printing *p) {
   const size_t begin = p->b->e->out->length;
   uint32_t number = 0;
@@ -84,9 +89,17 @@ static void print_paths(struct printing *p) {
 
 /* ---- dispatch ---- */
 
+/* In the generated entry points, `s` is the state whose predecessors are wanted and `n` the
+ * result, where TS_NONE gives up. pred_head() and pred_tail() emit their start and end, for
+ * listing if b->lists is set. pred_call() gives the statement that calls a function and updates
+ * `n`, and pred_cell_of() the C code that reads one number of `s`; the text is in their member
+ * `at`.
+ */
+
 /* C code that tests whether the process exists, ending in `&& `; empty if it always does.
- * s[live_offset] is the number of live processes. If several proctypes can have this process
- * number, a tag holds the index of the present one plus 1. */
+ * `instance` gives its process number and proctype. s[live_offset] is the number of live
+ * processes, which have the numbers below it. If several proctypes can have this process
+ * number, a tag holds the index of the present one plus 1; otherwise `tag` is TS_NONE. */
 static struct pred_text live_test(const struct printing *p, uint32_t process) {
   const struct ir_model *m = p->u->model;
   const struct flat_instance *instance = &p->u->instances->flat->instance[process];
@@ -102,8 +115,9 @@ static struct pred_text live_test(const struct printing *p, uint32_t process) {
 }
 
 /* Emits the call for a path, under the test that its processes are where it leaves them, or
- * have ended. The caller tests the location of `last`. Only the youngest process can end, so
- * the number of live processes then equals its number. */
+ * have ended (IR_ENDS). The location of `last`, the process of the event's last action, is not
+ * tested here, since it selects the action. Only the youngest process can end, so the number of
+ * live processes then equals its number. */
 static void call(const struct printing *p, const struct ir_process *last,
                  const struct undo_path *path, uint32_t number) {
   struct text *out = p->b->e->out;
@@ -123,8 +137,9 @@ static bool has_functions(const struct printing *p, uint32_t action) {
   return p->u->compiled[action] && p->paths[action].path.n > 0;
 }
 
-/* u->order lists the actions by process and target location, and u->start delimits these
- * groups. Each process has one more group, after its locations, for its termination. */
+/* Emits the case for the events that leave the process at this location. u->order lists the
+ * actions by process and target location, and u->start delimits these runs, from u->first[] of
+ * the process on. Each process has one more run, after its locations, for its termination. */
 static void print_location(const struct printing *p, const struct ir_process *process,
                            uint32_t location) {
   const struct undo *u = p->u;
@@ -191,7 +206,9 @@ static void print_lists(const struct printing *p) {
 }
 
 /* Emits the functions of all paths, and the entry points that count and list. Meanwhile, the
- * generator `e` is switched to the flattened model. */
+ * generator `e` is switched to the flattened model: it addresses variables by offset, and
+ * locals not relative to a process's frame (has_frames). The never claim (is_property) is not
+ * part of the system, and is skipped. */
 void emit_instance_predecessors(struct emit *e, struct undo *u) {
   struct pred_gen b = pred_open_model(e, u);
   const struct ir_model *const original = e->model;

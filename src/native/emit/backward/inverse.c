@@ -21,7 +21,8 @@
 
 enum { RESULTS = 256, MAX_VALUES = 256 };
 
-/* True if the reference is certainly the unknown `at`, as opposed to having it in its index. */
+/* True if the reference is certainly the unknown `at`, as opposed to having it in its index,
+ * e->a. */
 static bool is_the_unknown(const struct pred_gen *b, const struct ir_expr *e,
                            const struct pred_slot *at) {
   bool certain = false;
@@ -29,7 +30,9 @@ static bool is_the_unknown(const struct pred_gen *b, const struct ir_expr *e,
          pred_unknown_in(b, e, &certain) == at && certain;
 }
 
-/* True if `at` is the only variable that the expression reads. */
+/* True if `at` is the only variable that the expression reads, apart from constant ones. The
+ * kinds from IR_NOT to IR_COND are the pure operators, with the operands a, b and
+ * ir_third(). */
 static bool reads_only(const struct pred_gen *b, const struct ir_expr *e,
                        const struct pred_slot *at) {
   if (e == NULL || e->kind == IR_CONST)
@@ -53,7 +56,9 @@ struct inverse {
 };
 
 /* Evaluates e for each value of the unknown, truncates the result to the types `first` and
- * `second`, and sorts the values by result. */
+ * `second`, and sorts the values by the result's low byte, with a counting sort. values_next()
+ * steps through a set in ascending order. A value for which value_of() has no result (`known`
+ * is false) is dropped. */
 static struct inverse invert(const struct values *values, const struct ir_expr *e,
                              const struct ir_type *first, const struct ir_type *second) {
   struct inverse found = {{0}, {0}};
@@ -75,7 +80,8 @@ static struct inverse invert(const struct values *values, const struct ir_expr *
   return found;
 }
 
-/* Prints `start` as the table comes_N, and `list` as list_N. */
+/* Prints `start` as the table comes_N, and `list` as list_N, with a final 0 so that it is never
+ * empty. */
 static void print(struct pred_gen *b, const struct inverse *inverse, uint32_t table) {
   struct text *out = &b->e->tables;
   const uint32_t n = inverse->start[RESULTS];
@@ -89,10 +95,16 @@ static void print(struct pred_gen *b, const struct inverse *inverse, uint32_t ta
   b->entries += RESULTS + n;
 }
 
-/* Opens a loop over the values of the unknown for which e, truncated to `first`, gives the
- * stored byte `t`. False if this method does not apply. b->entries counts the entries of all
- * tables; half of the limit is left for pairs.c, whose tables reject unreachable
- * predecessors. */
+/* Opens a loop over the values of the unknown for which e, truncated to `first`, gives the byte
+ * that the assignment stored. t->text is C code for that byte, and t->type the type of its
+ * variable. False if this method does not apply, as when e may cause a model error.
+ *
+ * The table covers the values that the unknown has at any time (the `true` of pred_values()),
+ * since the assignment may be in the middle of an action. b->names and b->sets number the
+ * generated variables and tables. b->entries counts the entries of all tables; half of the
+ * limit is left for pairs.c, whose tables reject unreachable predecessors. pred_open_loop()
+ * records the loop, which predecessors.c closes.
+ */
 bool pred_invert(struct pred_gen *b, const struct ir_expr *e, const struct ir_type *first,
                  const struct pred_temporary *t) {
   bool certain = false;

@@ -4,22 +4,35 @@
  * --forget pseudo-root needs predecessors: it deletes a state once all transitions into it have
  * been fired. An unreachable predecessor never fires, and so keeps the state in memory.
  *
- * The code that computes the predecessors of a state (predecessors.c) uses this to leave out
- * unreachable ones. A slot is one number in the state vector.
+ * The generated code (predecessors.c) is given a reachable state and undoes one action: an edge
+ * of a process, or a rendezvous. Each process that takes part has a *move*. The result is a
+ * *candidate* for a predecessor, which the tests printed here drop, by `continue`, if it is
+ * unreachable. A slot is one number in the state vector.
  *
  * Most pairs of slots do not constrain each other. In most that do, one value is a constant,
  * such as the source location, and the constraint becomes a 64-bit mask in the code. Each
  * remaining pair gets a table, emitted once, that maps the number of a value of one slot to the
  * values allowed for the other.
  *
- * `b` is the generator's state for the current action. b->changed lists the slots that the
- * steps undone so far have overwritten. Such a slot is *unknown* until the code has found its
- * old value. *Bounds* are the values that static analysis allows for one slot. b->unsupported
- * leaves the action to an interpreter, and b->unreachable says that the code printed so far
- * rejects every candidate. pred_reject() emits a test that drops the current candidate.
+ * `b` is the generator's state for the current action, b->e its output, and b->u has the
+ * results of static analysis. b->unsupported leaves the action to an interpreter, and
+ * b->unreachable says that the code printed so far rejects every candidate. pred_reject() emits
+ * a test that drops the candidate if its condition holds, and pred_require() one that drops it
+ * if a value is outside a set.
  *
- * An entry of b->changed is `checked` once its tests are printed, and `is_bounded` if its value
- * is already known to be within the bounds. pred_number() gives C code for the number of a
+ * *Bounds* are the values that static analysis allows for one slot: bounds_ever() at any time,
+ * and bounds_at() while the processes are at the locations in a given state vector. b->from is
+ * such a vector, with the moving processes at their source locations, so it selects the bounds
+ * that hold before the action.
+ *
+ * b->changed has an entry (`at`) for each slot that the action overwrote, which pred_find()
+ * returns. The slot is *unknown* until the code has found its old value; with `is_constant`,
+ * that is at->value. With `array` set, the entry is an element of the array that starts at
+ * at->slot, and its index is in the C variable i<at->index>. An entry is `checked` once its
+ * tests are printed, and `is_bounded` if its value is certain to be within the bounds.
+ *
+ * These return C code, in the member `at` of a struct pred_text: pred_cell() and pred_cell_of()
+ * for the value of an entry or slot in the candidate, and pred_number() for the number of a
  * value. pred_unless() gives a prefix for a condition, such as `i3 != 2 && `, which excludes
  * that the slot is an unchecked element changed at a run-time index; mostly it is empty.
  */
@@ -27,17 +40,24 @@
 
 #include <stdio.h>
 
-/* The status of a pair in b->table: not examined, without a constraint, or with a printed
- * table. */
+/* The status of a pair in b->table, a square matrix over slot numbers: not examined, without a
+ * constraint, or with a printed table. */
 enum { UNKNOWN, TRIVIAL, PRINTED };
 
 /* ---- masks and tables ---- */
 
-/* The analysis covers only some slots and numbers those itself: pairs->slot[] and
- * pairs->number[] convert. A domain numbers the values of a variable from 0, for use in masks.
+/* The pair analysis (b->u->pairs, NULL if there is none) covers only n of the slots and numbers
+ * those itself: pairs->slot[] and pairs->number[] convert, with TS_NONE for a slot that it
+ * omits. It also gives each value of a slot an index: pairs_index() returns that, or at least
+ * PAIRS_VALUES if the slot never has the value. pairs_with() returns the mask of the indexes of
+ * another slot that can occur together with it.
  *
- * The values of slot number `other` that are compatible with `value` in slot number `number`,
- * as a mask over the domain of `other`.
+ * Masks in the generated code use a different numbering, the *domain*, which all elements of an
+ * array share: bit i stands for value[i]. A domain is PRED_NUMBERED only if its values fit into
+ * a mask.
+ *
+ * Returns the values of slot number `other` that are compatible with `value` in slot number
+ * `number`, as a mask over the domain of `other`.
  */
 static uint64_t compatible(struct pred_gen *b, uint32_t number, int32_t value, uint32_t other) {
   const struct pairs *p = b->u->pairs;
@@ -58,8 +78,8 @@ static uint64_t compatible(struct pred_gen *b, uint32_t number, int32_t value, u
   return bits;
 }
 
-/* The mask of all values that the slot can have. A possible value is compatible with itself,
- * and with no other value of its slot. */
+/* The mask of all values that the slot can have, cached in b->possible. A possible value is
+ * compatible with itself, and with no other value of its slot. */
 static uint64_t possible(struct pred_gen *b, uint32_t number) {
   const struct pred_domain *s = pred_domain(b, b->u->pairs->slot[number]);
   b->unsupported |= s->state != PRED_NUMBERED;
@@ -69,8 +89,9 @@ static uint64_t possible(struct pred_gen *b, uint32_t number) {
   return b->possible[number];
 }
 
-/* Prints with_OF_BY[], which maps each value of slot number `by` to the mask allowed for
- * `of`. */
+/* Prints with_OF_BY[], which maps each value of slot number `by` to the mask allowed for `of`.
+ * Its size is rounded up to a power of two, to cover every result of pred_number(). b->entries
+ * totals the sizes of the tables, to limit the generated code. */
 static void print_table(struct pred_gen *b, uint32_t of, uint32_t by) {
   const struct pred_domain *s = pred_domain(b, b->u->pairs->slot[by]);
   struct text *out = &b->e->tables;
@@ -83,7 +104,8 @@ static void print_table(struct pred_gen *b, uint32_t of, uint32_t by) {
   text_puts(out, "};\n");
 }
 
-/* True if slot number `by` constrains `of`. Emits their table on first use. */
+/* True if slot number `by` constrains `of`: some possible value of `by` excludes a possible
+ * value of `of`. Emits their table on first use. */
 static bool constrains(struct pred_gen *b, uint32_t of, uint32_t by) {
   uint32_t *known = &b->table[of * b->u->pairs->n + by];
   if (*known != UNKNOWN)
@@ -110,8 +132,9 @@ static struct pred_text look_up(struct pred_gen *b, uint32_t of, uint32_t by) {
 
 /* ---- known slots ---- */
 
-/* True if slot number t is known and is not the slot `mine`. *entry receives its entry if it
- * was changed, otherwise NULL. */
+/* True if slot number t is known and is not the slot `mine`. A changed slot counts only once it
+ * is checked, so a pair of changed slots is tested once, with the later of the two. *entry
+ * receives its entry if it was changed, otherwise NULL. */
 static bool is_known(const struct pred_gen *b, uint32_t t, uint32_t mine,
                      const struct pred_slot **entry) {
   const uint32_t slot = b->u->pairs->slot[t];
@@ -121,8 +144,10 @@ static bool is_known(const struct pred_gen *b, uint32_t t, uint32_t mine,
 
 /* ---- checking a known value ---- */
 
-/* The values that slot number t may have in the state `s`. If t is unchanged and k is the
- * location of a moving process, its target location narrows them. */
+/* The mask of the values for which a test of slot number t must be prepared. If t is unchanged,
+ * it has the same value as in the given state, after the action. That state is reachable, so if
+ * slot number k is the location of a moving process, t is compatible with the target location.
+ * Otherwise t may have any possible value. */
 static uint64_t values_after(struct pred_gen *b, uint32_t k, uint32_t t, bool is_changed) {
   const uint32_t slot = b->u->pairs->slot[k];
   for (uint32_t i = 0; i < b->action->n_moves && !is_changed; i++) {
@@ -151,7 +176,7 @@ static bool is_possible(const struct pred_gen *b, uint32_t number, int32_t value
 }
 
 /* Checks a slot with a constant old value, number k, against each known slot. Tests that cannot
- * fail are omitted. */
+ * fail are omitted, and those between two constants are decided here. */
 static void check_constant(struct pred_gen *b, const struct pred_slot *at, uint32_t k) {
   const struct pairs *p = b->u->pairs;
   if (!is_possible(b, k, at->value)) {
@@ -180,8 +205,10 @@ static void check_constant(struct pred_gen *b, const struct pred_slot *at, uint3
   }
 }
 
-/* Emits an expression for the values in the mask `left` that are compatible with all known
- * slots. */
+/* Appends to b->e->expr, the expression under construction, C code for the values of `slot` in
+ * the mask `left` that are compatible with all known slots. `slot` is the entry `at` or one of
+ * the elements that it may be. A slot that pred_unless() excludes at run time allows all values
+ * (~0ull). */
 static void print_allowed(struct pred_gen *b, const struct pred_slot *at, uint32_t slot,
                           uint64_t left) {
   const struct pairs *p = b->u->pairs;
@@ -203,7 +230,9 @@ static void print_allowed(struct pred_gen *b, const struct pred_slot *at, uint32
               (unsigned long long)(k == TS_NONE ? left : left & possible(b, k)));
 }
 
-/* Checks a slot whose old value is computed at run time against the known slots. */
+/* Checks a slot whose old value is computed at run time against the known slots, by emitting
+ * `if (!((ALLOWED) >> NUMBER & 1)) continue;`. emit_statement() takes the text of b->e->expr
+ * from position `from` on, and prints it between its two strings. */
 static void check_computed(struct pred_gen *b, const struct pred_slot *at, uint32_t slot) {
   const size_t from = b->e->expr.length;
   print_allowed(b, at, slot, UINT64_MAX);
@@ -212,7 +241,8 @@ static void check_computed(struct pred_gen *b, const struct pred_slot *at, uint3
 }
 
 /* Checks a known value against its bounds and against the other known slots. `is_counted` marks
- * a slot for which the bounds analysis keeps no values, such as a message count. */
+ * a slot for which the bounds analysis keeps no values (low > high is the empty set), such as a
+ * channel's length. Neither such a slot nor a constant location is tested against bounds. */
 static void check_slot(struct pred_gen *b, const struct pred_slot *at, uint32_t slot) {
   const struct pairs *p = b->u->pairs;
   const bool is_paired = p != NULL && p->number[slot] != TS_NONE;
@@ -245,6 +275,7 @@ void pred_check(struct pred_gen *b, struct pred_slot *at) {
       emit_line(b->e, "case %u:", i);
       b->e->depth++;
       check_slot(b, at, at->slot + i);
+      /* A rejection holds for this index only. */
       b->unreachable = false;
       emit_line(b->e, "break;");
       b->e->depth--;
@@ -256,6 +287,8 @@ void pred_check(struct pred_gen *b, struct pred_slot *at) {
 
 /* ---- candidates for an unknown ---- */
 
+/* Emits the assignment to m<set> for one slot. pred_bits() turns its bounds before the action
+ * into a mask. */
 static void print_candidates(struct pred_gen *b, const struct pred_slot *at, uint32_t slot,
                              uint32_t set) {
   const size_t from = b->e->expr.length;
@@ -284,7 +317,9 @@ void pred_candidates(struct pred_gen *b, const struct pred_slot *at, uint32_t se
   emit_line(b->e, "}");
 }
 
-/* True if two unknowns do not constrain each other, so that their counts can be multiplied. */
+/* True if two unknowns do not constrain each other, whichever elements they are. To count
+ * predecessors, solve.c then needs no loop over either on account of the other: it multiplies
+ * the numbers of values in their masks from pred_candidates(). */
 bool pred_independent(struct pred_gen *b, const struct pred_slot *x,
                       const struct pred_slot *y) {
   const struct pairs *p = b->u->pairs;

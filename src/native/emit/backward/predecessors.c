@@ -38,7 +38,15 @@
 /* ---- steps ---- */
 
 /* An action is a list of small steps, which are undone from last to first: one evaluates an
- * expression into a temporary, and a later one stores that.
+ * expression into a temporary, and a later one stores that into its `expr`. Undoing the store
+ * thus reveals the temporary: it is `seen`, as the C code in `text`, truncated to `type`.
+ *
+ * b->e is the output, b->u has the model and its analyses, and b->names numbers the generated
+ * variables. pred_change() adds an unknown to b->changed, and pred_cell() and pred_cell_of()
+ * give the C lvalue of such an entry or of a slot. That is in `row` once pred_copy_to_row() has
+ * moved the variable there (pred_is_written()), and otherwise in `s`. pred_enumerate() opens
+ * loops over the unknowns of an expression, after which it can be evaluated in the context
+ * b->in.
  *
  * Records that `cell` holds the value that the step stored. With `copy`, saves it in a new C
  * variable.
@@ -58,7 +66,9 @@ static void record_stored(struct pred_gen *b, const struct small_step *step, con
 }
 
 /* Undoes a store to an already changed slot, which reveals the stored value and becomes unknown
- * again. */
+ * again. If it is still unknown, the value was overwritten unread and reveals nothing. The
+ * flags that are cleared say that the value is a constant, within its bounds, and tested by
+ * pairs.c. */
 static void store_again(struct pred_gen *b, const struct small_step *step,
                         struct pred_slot *at) {
   if (at->is_unknown)
@@ -70,8 +80,11 @@ static void store_again(struct pred_gen *b, const struct small_step *step,
   at->is_constant = at->is_bounded = at->checked = false;
 }
 
-/* Undoes a store to a fixed slot: its present value is the stored one, and its old one
- * unknown. */
+/* Undoes a store to a fixed slot: its present value is the stored one, and its old one unknown.
+ * pred_find_alias() returns the entry of b->changed that is this slot, or NULL; it may be one
+ * with a run-time index (`array` set), which is now fixed. pred_was_read() is true if code in
+ * the open loops may have read the element. `from_state` is a generator whose cells are all in
+ * `s`. */
 static void store_slot(struct pred_gen *b, const struct small_step *step, uint32_t slot) {
   const struct ir_variable *v = step->expr->variable;
   struct pred_slot *at = pred_find_alias(b, v, NULL, slot - v->first_slot);
@@ -103,7 +116,9 @@ static uint32_t print_index(struct pred_gen *b, const struct ir_expr *target) {
   return name;
 }
 
-/* Like store_slot(), for an array element whose index is known only at run time. */
+/* Like store_slot(), for an array element whose index, target->a, is known only at run time.
+ * Its entry has the array's first slot, the number of the C variable with the index, and the
+ * index expression, by which array_writes.c tells elements apart. */
 static void store_element(struct pred_gen *b, const struct small_step *step) {
   const struct ir_expr *target = step->expr;
   const struct ir_variable *v = target->variable;
@@ -136,8 +151,9 @@ static void store_element(struct pred_gen *b, const struct small_step *step) {
   pred_copy_to_row(b, v);
 }
 
-/* Index expressions that read the stored variable are forgotten, since its value now
- * changes. */
+/* Index expressions that read the stored variable are forgotten, since its value now changes.
+ * ir_range() gives the limits of the index: a single value is a fixed slot, and one outside the
+ * array is a model error, so that the action never completes. */
 static void undo_store(struct pred_gen *b, const struct small_step *step) {
   const struct ir_expr *target = step->expr;
   const struct ir_variable *v = target->variable;
@@ -229,8 +245,12 @@ static void undo_step(struct pred_gen *b, const struct small_step *step) {
 
 /* ---- one action ---- */
 
-/* Checks the unchanged slots that only the moving processes write against their bounds at the
- * source locations. Bounds are the values that static analysis allows for a slot. */
+/* Checks the unchanged slots that only the moving processes write (bounds_own()) against their
+ * bounds at the source locations. Bounds are the values that static analysis allows for a slot;
+ * bounds_at() gives them for the locations in a state vector, here b->from and `to`. No test is
+ * needed if the bounds at the targets, which `s` meets, lie within those at the sources.
+ * pred_require() rejects values outside a set, and pred_unless() exempts an element that was
+ * changed at a run-time index. */
 static void check_own(struct pred_gen *b) {
   uint8_t *to = arena_alloc(b->e->arena, ts_stride(b->e->shape));
   for (uint32_t i = 0; i < b->action->n_moves; i++)
@@ -271,8 +291,11 @@ static bool is_supported(const struct pred_gen *b) {
 }
 
 /* Emits the whole action for one combination of aliasing decisions, which say whether two array
- * indexes are equal. `continue` in this code rejects a candidate. After the steps,
- * pred_event_start() emits the guards and counts or lists the candidates that remain. */
+ * indexes are equal; b->decided counts those used, and pred_next_case() advances to the next
+ * combination. `continue` in this code rejects a candidate. After the steps, pred_event_start()
+ * emits the guards (b->conjunct) and counts or lists the candidates that remain, with each
+ * value of the received fields that left no trace (b->lost). emit_begin_event() marks all
+ * variables as not yet in `row`. STRIDE is the size of a state buffer. */
 static void print_case(struct pred_gen *b) {
   struct emit *e = b->e;
   b->changed.n = b->conjunct.n = b->lost.n = 0;
@@ -299,8 +322,9 @@ static void print_case(struct pred_gen *b) {
   emit_line(e, "} while (0);");
 }
 
-/* Emits the counting or listing function. If the action cannot be compiled, removes the
- * function and returns false. */
+/* Emits the counting function or, with b->lists, the listing one, which passes each row to the
+ * callback in `to`. If the action cannot be compiled, removes the function and any unfinished
+ * expression (e->expr), and returns false. */
 static bool print_function(struct pred_gen *b, const struct ir_action *action,
                            const struct small_steps *steps, uint32_t number) {
   struct emit *e = b->e;
@@ -320,7 +344,8 @@ static bool print_function(struct pred_gen *b, const struct ir_action *action,
   do {
     print_case(b);
   } while (!b->unsupported && pred_next_case(b));
-  /* Loops count their iterations in `turns`, to give up at a limit. */
+  /* Loops count their iterations in `turns`, to give up at a limit. It is declared only if
+   * used. */
   emit_declare(e, declarations, "turns", "  uint32_t turns = 0;\n");
   emit_line(e, "return n;");
   e->depth = 0;
@@ -347,7 +372,10 @@ bool pred_print(struct pred_gen *b, const struct ir_action *action,
 }
 
 /* Returns a generator for the model that `u` describes. In its code, a model error rejects the
- * candidate, since the action would not have completed. */
+ * candidate, since the action would not have completed; emit_escape() sets the code for that.
+ * `domain` caches the numbered values of each variable (slots.c), and `possible` and `table`
+ * are caches of pairs.c. EMIT_BEFORE requests the run-time helpers that the generated code
+ * uses. */
 struct pred_gen pred_open_model(struct emit *e, struct undo *u) {
   struct pred_gen b = {.e = e, .u = u, .in = emit_context("s", "row")};
   const uint32_t n_pairs = u->pairs == NULL ? 0 : u->pairs->n;

@@ -28,8 +28,10 @@
 
 /* ---- cells ---- */
 
-/* The C lvalue of a slot, in `row` if its variable was changed and otherwise in `s`. `more` is
- * appended to its offset. */
+/* The C lvalue of a slot, in `row` if its variable was changed and otherwise in `s`, as
+ * emit_base() chooses. `more` is appended to its offset. b->e is the output, and its `shape`
+ * the layout of the state. Macros such as I16(base, offset) and U16() access a signed or
+ * unsigned number of that many bits. */
 static struct pred_text cell(const struct pred_gen *b, uint32_t slot, const char *more) {
   const struct ts_slot *s = &b->e->shape->slot[slot];
   const char *base = emit_base(b->e, &b->in, slot);
@@ -46,6 +48,8 @@ struct pred_text pred_cell_of(const struct pred_gen *b, uint32_t slot) {
   return cell(b, slot, "");
 }
 
+/* The C lvalue of an entry of b->changed. With a run-time index, at->slot is the array's first
+ * slot. */
 struct pred_text pred_cell(const struct pred_gen *b, const struct pred_slot *at) {
   char more[32] = "";
   if (at->array != NULL)
@@ -112,7 +116,8 @@ void pred_constant(struct pred_gen *b, uint32_t slot, uint32_t value) {
 }
 
 /* A prefix such as `i3 != 2 && `, which disables a test of the slot if it is an unchecked
- * element, other than `mine`, that was changed at a run-time index. */
+ * element, other than `mine`, that was changed at a run-time index. Such an element may not
+ * hold its old value yet, and gets its own tests later. */
 struct pred_text pred_unless(const struct pred_gen *b, uint32_t slot,
                              const struct pred_slot *mine) {
   struct pred_text text = {""};
@@ -131,7 +136,8 @@ struct pred_text pred_unless(const struct pred_gen *b, uint32_t slot,
 
 enum { SPAN = 512 }; /* range of a numbering table: a power of two, at least VALUES_BITS */
 
-/* All values that a slot can have. Not valid for the slots of messages. */
+/* All values that a slot can have: the locations of a process, the lengths of a channel, or
+ * else its bounds at any time. Not valid for the slots of messages. */
 static struct values all_values(const struct pred_gen *b, uint32_t slot) {
   const struct ir_model *m = b->u->model;
   for (uint32_t p = 0; p < m->n_processes; p++)
@@ -144,7 +150,10 @@ static struct values all_values(const struct pred_gen *b, uint32_t slot) {
 }
 
 /* A variable's domain numbers its values from 0, so that a set of them fits into a 64-bit mask.
- * It is computed on first use, and is `dense` if the values are consecutive. */
+ * It is computed on first use (PRED_NEW), for all elements together, and is `dense` if the
+ * values are consecutive. It is PRED_TOO_MANY, and unusable, if there are no values, more than
+ * PRED_DOMAIN, or too scattered ones for a table of SPAN entries. Where processes start and end
+ * (u->instances), 0 is included, which the variables of an absent process hold. */
 const struct pred_domain *pred_domain(struct pred_gen *b, uint32_t slot) {
   const uint32_t variable = b->e->shape->slot[slot].variable;
   struct pred_domain *s = &b->domain[variable];
@@ -178,8 +187,10 @@ uint64_t pred_bits(const struct pred_domain *s, const struct values *values) {
   return bits;
 }
 
-/* True if the slot has a numbered domain. Otherwise the action is unsupported unless all
- * elements that the slot may be have the same bounds and are outside the pair analysis. */
+/* True if the slot has a numbered domain. Otherwise no mask can filter its values, and solve.c
+ * counts them with a single number. The action is then unsupported unless all elements that the
+ * slot may be have the same bounds before the action (at the source locations, b->from) and are
+ * outside the pair analysis, which says what values two slots can have together. */
 bool pred_is_numbered(struct pred_gen *b, const struct pred_slot *at) {
   if (pred_domain(b, at->slot)->state == PRED_NUMBERED)
     return true;
@@ -216,7 +227,8 @@ uint32_t pred_domain_size(const struct pred_domain *s) {
 }
 
 /* C code for the number of a value in its domain. The masks keep it within the tables even if
- * the value is outside the domain. */
+ * the value is outside the domain. has_numbers, like has_values below, says that the conversion
+ * table is already printed. */
 struct pred_text pred_number(struct pred_gen *b, uint32_t slot, const char *cell_text) {
   const uint32_t variable = b->e->shape->slot[slot].variable;
   struct pred_domain *s = &b->domain[variable];
@@ -265,8 +277,9 @@ struct values pred_values(const struct pred_gen *b, const struct pred_slot *at, 
   return all;
 }
 
-/* True if no step up to the one being undone stores to the slot's variable, so that the unknown
- * is its value before the action. */
+/* True if no step up to the one being undone (b->step, counted from 1) stores to the slot's
+ * variable, so that the unknown is its value before the action. The unsigned difference tests
+ * both ends of the variable at once. */
 bool pred_is_first(const struct pred_gen *b, const struct pred_slot *at) {
   for (uint32_t k = 0; k < b->step; k++) {
     const struct small_step *s = &b->steps->at[k];
@@ -285,8 +298,9 @@ static uint64_t window(const struct values *values, int32_t low) {
   return bits;
 }
 
-/* Emits code that rejects values of `name` outside the set. It tests the range, and then any
- * gaps, by a mask or a table. `unless` is prefixed to each test. */
+/* Emits code that rejects values of `name`, a C expression, outside the set. It tests the
+ * range, with one unsigned comparison, and then any gaps, by a mask or a table; b->sets numbers
+ * the tables. `unless` is prefixed to each test. */
 void pred_require(struct pred_gen *b, const struct values *values, const char *name,
                   const char *unless) {
   if (values_is_empty(values)) {

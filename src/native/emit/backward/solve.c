@@ -31,7 +31,9 @@
 /* ---- expressions ---- */
 
 /* An unknown that this reference may denote, or NULL. *certain is set if it definitely denotes
- * that one. */
+ * that one; pred_relate() compares the indexes. With `array` set, a changed slot is an element
+ * at a run-time index. The operands of an expression are a (also an index), b and
+ * ir_third(). */
 static struct pred_slot *unknown_at(const struct pred_gen *b, const struct ir_expr *e,
                                     bool *certain) {
   const struct ir_variable *v = e->variable;
@@ -75,19 +77,20 @@ static struct pred_slot *unknown_in(const struct pred_gen *b, const struct ir_ex
 
 /* ---- enumeration ---- */
 
-/* Emits an assignment to the unknown, which is known from here on. */
+/* Emits an assignment to the unknown, which is known from here on. pred_cell() gives its C
+ * lvalue, b->e is the output, and b->names numbers the generated variables. */
 void pred_set(struct pred_gen *b, struct pred_slot *at, const char *value) {
   emit_line(b->e, "%s = %s;", pred_cell(b, at).at, value);
   at->is_unknown = false;
   at->loops = b->loops;
 }
 
-/* Listing has the same limit as the interpreter. */
+/* The limit on iterations. Listing (b->lists) has the same one as the interpreter. */
 static uint32_t max_turns(const struct pred_gen *b) {
   return b->lists ? UNDO_MAX_TRIED : PRED_MAX_TURNS;
 }
 
-/* Call after emitting a loop head. Emits the check of the limit on iterations. */
+/* Call after a loop head. Checks `turns`, the iterations of all loops, against the limit. */
 void pred_open_loop(struct pred_gen *b) {
   b->e->depth++;
   if (b->loops++ == 0)
@@ -107,7 +110,7 @@ static struct pred_text count_of(struct pred_gen *b, const struct pred_slot *at,
 
 /* Loops over the bits of a mask. With `last`, the mask holds only values compatible with the
  * known slots. (m - 1) & ~m has the bits below the lowest one of m, so their count is the
- * number of the current value. */
+ * number of the current value, which pred_value() converts to that value. */
 static void loop_bits(struct pred_gen *b, struct pred_slot *at, bool last,
                       const struct values *values) {
   const uint32_t name = b->names++;
@@ -125,7 +128,7 @@ static void loop_bits(struct pred_gen *b, struct pred_slot *at, bool last,
 }
 
 /* Loops from the smallest value to the largest, with a 64-bit counter because that may be
- * INT32_MAX. */
+ * INT32_MAX. pred_require() rejects values outside a set: here, its gaps. */
 static void loop_values(struct pred_gen *b, struct pred_slot *at, const struct values *values) {
   const uint32_t name = b->names++;
   char value[24];
@@ -221,7 +224,7 @@ static struct pred_slot *solvable(const struct pred_gen *b, const struct ir_expr
 }
 
 /* Writes a C operand for the expression: a literal, or the name of a variable that holds its
- * value. */
+ * value in the candidate (the context b->in). */
 static void operand(struct pred_gen *b, const struct ir_expr *e, char text[32]) {
   if (e->kind == IR_CONST && e->value >= 0)
     snprintf(text, 32, "%d", (int)e->value);
@@ -399,7 +402,8 @@ static struct pred_slot *next_of_guards(const struct pred_gen *b) {
 /* ---- counting ---- */
 
 /* A remaining unknown that constrains another or, with `any`, any remaining one. NULL if there
- * is none. */
+ * is none. Two constrain each other if some pair of their values never occurs (pairs.c); their
+ * numbers of values then cannot be multiplied, so one needs a loop. */
 static struct pred_slot *next_unknown(struct pred_gen *b, bool any) {
   for (uint32_t i = 0; i < b->changed.n; i++) {
     bool is_next = any;
@@ -457,7 +461,8 @@ static void multiply(struct pred_gen *b) {
   emit_line(b->e, "n += %s;", product.at);
 }
 
-/* Emits code that reports the row, once for each value of the lost message fields. */
+/* Emits code that reports the row, once for each value of the lost message fields. The callback
+ * to->found() also gets b->first, the action to fire from the row, and is nonzero to stop. */
 static void report_rows(struct pred_gen *b) {
   for (uint32_t i = 0; i < b->lost.n && !b->unreachable; i++) {
     struct pred_slot field = {.slot = b->lost.at[i]};
