@@ -20,9 +20,10 @@ import public
 
 def search(args: argparse.Namespace, row: dict[str, str]) -> tuple[str, int]:
     """The verdict and the stored states."""
-    done = subprocess.run([args.cairn, "check", public.promela(row["file"]), *row["defs"].split(), "--allow-c", "--claim",
-                           "none", "--plan-after", "1", "--threads", "1", "--time", str(args.seconds), "--trail",
-                           os.devnull, "--json", "-"], capture_output=True, text=True, errors="replace", check=False)
+    done = subprocess.run([args.cairn, "check", public.promela(row["file"]), *row["defs"].split(), "--allow-c",
+                           "--claim", "none", "--plan-after", "1", "--threads", "1", "--time", str(args.seconds),
+                           "--trail", os.devnull, "--json", "-"],
+                          capture_output=True, text=True, errors="replace", check=False)
     answer = json.loads(done.stdout)
     return answer["verdict"], answer["states"]["stored"] or 0
 

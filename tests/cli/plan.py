@@ -21,7 +21,8 @@ active [2] proctype P() {
 }
 """
 # No reduction applies, and there is no error.
-TIGHT = "byte a, b;\nactive [2] proctype P() { do :: a = (a + b + 1) % 101 :: a + b < 0 :: b = (a * b + _pid) % 103 od }\n"
+TIGHT = ("byte a, b;\n"
+         "active [2] proctype P() { do :: a = (a + b + 1) % 101 :: a + b < 0 :: b = (a * b + _pid) % 103 od }\n")
 
 
 def counts(answer):
@@ -42,7 +43,8 @@ def check_small_models_get_the_plain_search(t):
 def check_large_models_are_reduced(t):
     t.file("m.pml", LOOSE)
     answer = t.check("m.pml", "-D", "N=24")
-    assert answer["plan"]["stage"] in ("reduced", "probe") and answer["plan"]["reductions"] == ["por", "merge", "dead", "slice"]
+    assert answer["plan"]["stage"] in ("reduced", "probe")
+    assert answer["plan"]["reductions"] == ["por", "merge", "dead", "slice"]
     assert counts(answer) == counts(t.check("m.pml", "-D", "N=24", "--reduce", "auto"))
     assert 100000 < answer["totals"]["states"] < 105000
     assert "(por, merge, dead, slice) after 100,000 plain states" in t.run("check", "m.pml", "-D", "N=24").stdout

@@ -13,7 +13,8 @@ from pathlib import Path
 from harness import ENDLESS, MIXED, large, main
 from readiness import Progress, wait_until
 
-GRID = "".join(f"byte n{i};\nprocess P{i} {{ state a; init a; trans a -> a {{ guard n{i} < {m}; effect n{i} = (n{i} + 1) % {m}; }}; }}\n"
+GRID = "".join(f"byte n{i};\nprocess P{i} {{ state a; init a; "
+               f"trans a -> a {{ guard n{i} < {m}; effect n{i} = (n{i} + 1) % {m}; }}; }}\n"
                for i, m in enumerate([13, 11, 7])) + "system async;\n"
 
 # Processes come and go, some runs end in a deadlock, and one statement is never reached.

@@ -143,7 +143,8 @@ SETS = {
 
 # The last checkpoint is written before this many visits of a search; by default 150.
 VISITS = {"shared": 300, "shared-threads": 300, "ranks-shared": 300,
-          "missed-goto-finished": 100000, "missed-channel": 100, "missed-computed": 50, "missed-xs": 100, "missed-xs-planned": 100}
+          "missed-goto-finished": 100000, "missed-channel": 100, "missed-computed": 50,
+          "missed-xs": 100, "missed-xs-planned": 100}
 
 # Commands whose JSON keys and value types are recorded.
 JSON = [

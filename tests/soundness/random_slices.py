@@ -4,9 +4,9 @@
     random_slices.py slice|calls [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--show]
 
 Models are drawn until the reduction has saved states in --count of them. In each of those, the verdicts for safety and
-two formulas must be the same under `--plan none`, `--reduce auto` and the plan, with one and two threads, and the trails
-must replay. In all models of up to 5,000 states the self-check must pass, and the reduction must preserve errors and
-unreached statements. Larger ones are not counted.
+two formulas must be the same under `--plan none`, `--reduce auto` and the plan, with one and two threads, and the
+trails must replay. In all models of up to 5,000 states the self-check must pass, and the reduction must preserve errors
+and unreached statements. Larger ones are not counted.
 """
 import argparse
 import glob

@@ -32,8 +32,9 @@ class Data:
         r = self.r
         a, b = self.target() if r.random() < 0.6 else self.scalar(), self.scalar()
         if r.random() < 0.1:
-            return r.choice([f"2 / (3 - {b})", f"{a} % (3 - {b})", f"({b} < 2 || 1 / ({a} - 3) > 0)", f"1 << (2 - {b})",
-                             f"({b} -> a[{self.scalar()}] : {a})", f"({b} == 3 && a[{b}])", "len(c)", "c?[1, _]"])
+            return r.choice([f"2 / (3 - {b})", f"{a} % (3 - {b})", f"({b} < 2 || 1 / ({a} - 3) > 0)",
+                             f"1 << (2 - {b})", f"({b} -> a[{self.scalar()}] : {a})", f"({b} == 3 && a[{b}])",
+                             "len(c)", "c?[1, _]"])
         return r.choice([a, a, f"{a} + 1", f"{a} + {b}", "1", "2", f"({b} -> 1 : {a})"]) + r.choice([" & 1", " & 3", ""])
 
     def condition(self):
@@ -67,7 +68,8 @@ class Data:
         if kind < 0.78 or depth > 1:
             return f"assert({self.condition()})"
         first, second = self.statement(depth + 1), self.statement(depth + 1)
-        return r.choice([f"if :: {self.condition()} -> {first} :: else -> {second} fi", f"if :: skip; {first} :: skip; {second} fi",
+        return r.choice([f"if :: {self.condition()} -> {first} :: else -> {second} fi",
+                         f"if :: skip; {first} :: skip; {second} fi",
                          f"atomic {{ {first}; {second} }}", "atomic { do :: y = y + 1 :: break od }",
                          f"d_step {{ {self.target()} = {self.value()}; y = x }}"])
 
@@ -135,4 +137,5 @@ def calls_model(r):
         text += f"active proctype Other() {{\n{locals_}  {other}\n}}\n"
     text += f"init {{\n{locals_}  {call(r, 'FG')}; {body('FG', 3)}\n}}\n"
     remote = ["g == 2"] * 12 + ["_nr_pr < 4"]
-    return text + formulas(r, lambda: r.choice(["g == 0", "g != 2", "h", "!h", "g == 1", "b[1] == 0", r.choice(remote)]))
+    return text + formulas(r, lambda: r.choice(["g == 0", "g != 2", "h", "!h", "g == 1", "b[1] == 0",
+                                                r.choice(remote)]))

@@ -15,8 +15,8 @@
  *
  * A store without an index, the automaton, follows that power law as a whole.
  *
- * The error of each method was measured on 35 models (docs/benchmarks/stores.md). Nine in ten
- * estimates are within the factors below per unmeasured doubling.
+ * The error of each method was measured (bench/results/size-extrapolation.tsv). Overall, nine
+ * in ten estimates are within the factors below per unmeasured doubling.
  */
 #include "search/migration/curve.h"
 

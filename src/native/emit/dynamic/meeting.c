@@ -118,7 +118,7 @@ bool emit_may_relay(const struct ir_model *m) {
 bool emit_may_hand_over(const struct ir_model *m) {
   for (uint32_t i = 0; has_rendezvous(m) && i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
-    if (sends_in_sequence(m, p) && memchr(find_choices(m, p), true, p->n_locations) != NULL)
+    if (sends_in_sequence(m, p) && memchr(find_choices(m, p), 1, p->n_locations) != NULL)
       return true;
   }
   return emit_may_relay(m);
