@@ -32,10 +32,12 @@ class Data:
         r = self.r
         a, b = self.target() if r.random() < 0.6 else self.scalar(), self.scalar()
         if r.random() < 0.1:
-            return r.choice([f"2 / (3 - {b})", f"{a} % (3 - {b})", f"({b} < 2 || 1 / ({a} - 3) > 0)",
+            return r.choice([f"2 / (3 - {b})", f"{a} % (3 - {b})",
+                             f"({b} < 2 || 1 / ({a} - 3) > 0)",
                              f"1 << (2 - {b})", f"({b} -> a[{self.scalar()}] : {a})", f"({b} == 3 && a[{b}])",
                              "len(c)", "c?[1, _]"])
-        return r.choice([a, a, f"{a} + 1", f"{a} + {b}", "1", "2", f"({b} -> 1 : {a})"]) + r.choice([" & 1", " & 3", ""])
+        value = r.choice([a, a, f"{a} + 1", f"{a} + {b}", "1", "2", f"({b} -> 1 : {a})"])
+        return value + r.choice([" & 1", " & 3", ""])
 
     def condition(self):
         r = self.r
