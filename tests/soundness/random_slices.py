@@ -33,7 +33,10 @@ class Failure(Exception):
 
 def run(cairn, folder, *words):
     done = subprocess.run([cairn, *words], cwd=folder, capture_output=True, text=True, timeout=200, check=False)
-    if done.returncode not in (0, 1) or "internal error" in done.stderr:
+    # A formula stays open if an atomic sequence can loop forever. The reduced searches must say the same.
+    is_endless = done.returncode == 3 and "in an atomic sequence forever" in done.stdout and \
+        json.loads(done.stdout)["limit"] is None
+    if (done.returncode not in (0, 1) and not is_endless) or "internal error" in done.stderr:
         raise Failure(f"{' '.join(words)}: status {done.returncode}\n{done.stderr}")
     return done
 
