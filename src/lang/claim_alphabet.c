@@ -127,7 +127,8 @@ static bool holds(const struct graph *g, uint32_t literal) {
 static uint64_t evaluate(struct graph *g, const uint32_t *atom, uint32_t n,
                          uint32_t valuation) {
   uint64_t letter = 0;
-  for (struct node *node = g->nodes.at; node < g->nodes.at + g->nodes.n; node++) {
+  for (uint32_t k = 0; k < g->nodes.n; k++) {
+    struct node *node = &g->nodes.at[k];
     if (node->is_needed && node->is_free) {
       node->value = valuation & 1;
       valuation >>= 1;
