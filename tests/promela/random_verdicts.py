@@ -59,7 +59,7 @@ PADDINGS = [
     (LONG_SEQUENCE, []),
     ("byte u[9000]; short v; IDLE(2) u[v] = 0; R4(R512(skip)) }", []),  # conflicts by process
     (LONG_SEQUENCE, []),
-    ("byte u[60000]; int v; IDLE(2) u[v] = 0; R4(R512(skip)) }", ["--memory", "65M"]),  # all conflict
+    ("byte u[60000]; int v; IDLE(2) u[v] = 0; R4(R512(skip)) }", ["--memory", "64M"]),  # all conflict
     ("bit u; IDLE(1) atomic { R4(R512(u)) } }", []),  # no facts
 ]
 
@@ -165,6 +165,12 @@ def compare(args, seed):
                 plain, whole = ask(args.cairn, file.name, words + ["--plan", "none"])
                 if args.plan and seed % 2 and name in ("safety", "ends", "ltl auto", "several"):
                     reduced, answer = ask(args.cairn, noisy.name, words + ["--plan-after", "400"])
+                elif "--memory" in other:
+                    # The budget that forces this fallback has no room for a second variant of the model, nor for
+                    # the reduction under fairness.
+                    is_fair = "weak" in words or "strong" in words
+                    way = ["--reduce", args.reduce] if is_fair else ["--reduce", "por", *model.options]
+                    reduced, answer = ask(args.cairn, file.name, words + way)
                 else:
                     reduced, answer = ask(args.cairn, file.name, words + other)
             except (RuntimeError, subprocess.TimeoutExpired) as problem:
