@@ -9,19 +9,13 @@ stopped once it cannot be the fastest. A verdict that differs between the tools 
 The models are under $CAIRN_SHARED/models/promela.
 """
 import argparse
-import os
-import re
-import shutil
-import signal
 import statistics
-import subprocess
 import sys
-import tempfile
-import time
 from pathlib import Path
 from typing import NamedTuple
 
 import public
+from commands import spin_status, timed
 
 MANUAL = (["--reduce", "auto"], ["--order", "dfs"], ["--plan", "none"])
 # What is asked: the options of Cairn and of Spin.
@@ -54,30 +48,6 @@ CASES = [
     ltl("spin/LTL/pftp.pml", "p3"), ltl("spin/LTL/pftp.pml", "p2", fair=True),
     ltl("field/learning/elevator.pml", "no_hunger_w1"), ltl("field/learning/elevator.pml", "no_hunger_w1", fair=True),
 ]
-
-
-def timed(command: list[str], model: Path, limit: float) -> tuple[float, int | None, str]:
-    """Seconds, exit status (None: stopped at the limit) and output, in a copy of the model's folder."""
-    with tempfile.TemporaryDirectory() as folder:
-        shutil.copytree(model.parent, folder, dirs_exist_ok=True)
-        began = time.monotonic()
-        with subprocess.Popen([*command, model.name], cwd=folder, text=True, errors="replace",
-                              env={**os.environ, "XDG_CACHE_HOME": folder}, start_new_session=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as process:
-            try:
-                output = process.communicate(timeout=limit)[0]
-            except subprocess.TimeoutExpired:
-                os.killpg(process.pid, signal.SIGKILL)
-                return limit, None, ""
-        return time.monotonic() - began, process.returncode, output
-
-
-def spin_status(output: str) -> int | None:
-    """As Cairn's: 0 verified, 1 violated; None if the search was not complete."""
-    errors = re.search(r"errors: (\d+)", output)
-    if errors is not None and errors[1] != "0":
-        return 1
-    return None if errors is None or re.search("depth too small|out of memory|not completed", output) else 0
 
 
 def measure(args: argparse.Namespace, case: Case) -> tuple[float, float, float]:
