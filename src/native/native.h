@@ -2,9 +2,9 @@
  *
  * native_open() prints one C text per model, compiles it in memory with libtcc, and returns a
  * ts. This takes milliseconds and needs no installed compiler. Under `auto`, a thread waits
- * `cc_delay` seconds and then runs the system compiler on the same text, at low priority and
- * with bounded time and memory. The faster code replaces the old code while the search runs. It
- * is cached under a hash of the text, the flags and the compiler.
+ * until that code has been in use for a while, and then runs the system compiler on the same
+ * text, with bounded time and memory. The faster code replaces the old code while the search
+ * runs. It is cached under a hash of the text, the flags and the compiler.
  */
 #ifndef CAIRN_NATIVE_NATIVE_H
 #define CAIRN_NATIVE_NATIVE_H
@@ -22,7 +22,7 @@ enum native_compiler { NATIVE_AUTO, NATIVE_TCC, NATIVE_CC };
 
 struct native_options {
   enum native_compiler compiler;
-  double cc_delay;        /* seconds before cc starts under auto; 2 by default */
+  double cc_delay;        /* under auto: the least seconds of use before cc starts */
   bool report_truncation; /* generated code records truncated values */
   const char *cache;      /* directory; NULL: the XDG default; "": no cache */
   uint32_t process_slots; /* 0: the layout chooses the number */

@@ -565,6 +565,25 @@ static void test_cancel_while_waiting(void **state) {
   finish(&trial); /* waiting out the 1000 seconds would exceed the timeout of the test */
 }
 
+/* Of two versions of a model, only the one that is called reaches the compiler. */
+static void test_only_used_code_is_compiled(void **state) {
+  struct world *world = *state;
+  fake_cc(world, "exit 1");
+  struct trial idle, used;
+  struct native_stats figures = {0};
+  start(world, &idle, good_end, NATIVE_AUTO, 0.01, "");
+  start(world, &used, good_end, NATIVE_AUTO, 0.2, "");
+  for (const double end = clock_now() + 90; figures.remark == NULL && clock_now() < end;) {
+    assert_int_equal(next(&used.ts, 41), 42);
+    build_stats(used.build, &figures);
+  }
+  assert_non_null(figures.remark);
+  build_stats(idle.build, &figures);
+  assert_null(figures.remark);
+  finish(&idle);
+  finish(&used);
+}
+
 /* The search needs its memory: too little room for a compiler. */
 static void test_no_room_for_compiler(void **state) {
   struct world *world = *state;
@@ -871,6 +890,7 @@ int main(void) {
       TEST(test_compiler_bounded),
       TEST(test_cancel),
       TEST(test_cancel_while_waiting),
+      TEST(test_only_used_code_is_compiled),
       TEST(test_no_room_for_compiler),
       TEST(test_cache_round_trip),
       TEST(test_cache_distrusts),

@@ -428,7 +428,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
     return true;
   double begin = clock_now();
   struct native_options options = {.compiler = compiler_of(o),
-                                   .cc_delay = 2,
+                                   .cc_delay = 0.2,
                                    .process_slots = l->process_slots,
                                    .report_truncation = report_truncation};
   struct native_failure failure;

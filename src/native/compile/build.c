@@ -5,9 +5,9 @@
  * first during the search.
  *
  * Under `auto`, cached code is used at once. Otherwise libtcc's code is used, and a thread
- * waits until the search has lasted long enough for the system compiler to pay off, runs it,
- * and publishes the result. Publishing is a release store that pairs with the acquire load in
- * ts_code(), so a thread that sees the pointer also sees the code. The old code stays mapped
+ * waits until searches have used that code long enough for the system compiler to pay off, runs
+ * it, and publishes the result. Publishing is a release store that pairs with the acquire load
+ * in ts_code(), so a thread that sees the pointer also sees the code. The old code stays mapped
  * until the end, since a worker may still be executing it.
  *
  * The mutex protects `stats` and `cancel`, which the thread shares with its owner.
@@ -24,6 +24,7 @@
 #include "native/compile/load.h"
 
 #include "base/clock.h"
+#include "base/machine.h"
 #include "base/phase.h"
 #include "base/thread.h"
 
@@ -31,6 +32,15 @@
 
 /* The thread needs little stack: it waits for the compiler, copies files and loads code. */
 #define BUILD_STACK ((size_t)256 << 10)
+
+/* The period at which the thread looks whether libtcc's code is in use. */
+static const double USE_POLL_SECONDS = 0.025;
+
+/* A compiler's table of functions, with this file's additions. */
+struct build_code {
+  struct ts_code code; /* must be first */
+  struct build *build;
+};
 
 struct build {
   struct ts *ts;
@@ -42,8 +52,9 @@ struct build {
   struct cache_key key;
   struct instant_code tcc;
   struct load_code cc;
-  const struct ts_code *backward;   /* predecessor functions to add, or NULL */
-  struct ts_code with_tcc, with_cc; /* each compiler's code, with `backward` added */
+  const struct ts_code *backward; /* predecessor functions to add, or NULL */
+  struct build_code with_tcc, with_cc;
+  atomic_bool is_used;           /* libtcc's code was called since the thread last looked */
   struct reason note, late_note; /* texts for stats.remark: from opening, and from the thread */
   bool has_thread;
   pthread_t thread;
@@ -90,21 +101,31 @@ static void publish_remark(struct build *build, const struct text *sentence) {
   pthread_mutex_unlock(&build->mutex);
 }
 
-/* Sets ts->code. If predecessor functions must be added, the combined table goes in *with. They
- * serve methods that step backwards, such as --forget pseudo-root, and come from Cairn itself
- * (native.c), not from the compiled text. */
-static void set_code(const struct build *build, const struct ts_code *code,
-                     struct ts_code *with) {
+/* Stands in for libtcc's successors(), and notes the call. */
+static int32_t note_use(const struct ts *ts, const uint8_t *state, uint32_t length,
+                        struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
+  struct build *build = ((const struct build_code *)(const void *)ts_code(ts))->build;
+  const struct ts_code *code = build->tcc.symbol;
+  if (!atomic_load_explicit(&build->is_used, memory_order_relaxed))
+    atomic_store_explicit(&build->is_used, true, memory_order_relaxed);
+  return code->successors(ts, state, length, cursor, skip, out);
+}
+
+/* Sets ts->code to a copy of `code` in *with. Predecessor functions serve methods that step
+ * backwards, such as --forget pseudo-root, and come from Cairn itself (native.c), not from the
+ * compiled text. */
+static void set_code(struct build *build, const struct ts_code *code, struct build_code *with) {
+  *with = (struct build_code){*code, build};
   if (build->backward != NULL) {
-    *with = *code;
-    with->predecessors = build->backward->predecessors;
-    with->n_predecessors = build->backward->n_predecessors;
-    with->all_predecessors = build->backward->all_predecessors;
-    with->n_sources = build->backward->n_sources;
-    with->undo = build->backward->undo;
-    code = with;
+    with->code.predecessors = build->backward->predecessors;
+    with->code.n_predecessors = build->backward->n_predecessors;
+    with->code.all_predecessors = build->backward->all_predecessors;
+    with->code.n_sources = build->backward->n_sources;
+    with->code.undo = build->backward->undo;
   }
-  atomic_store_explicit(&build->ts->code, code, memory_order_release);
+  if (with == &build->with_tcc && build->compiler != NULL)
+    with->code.successors = note_use;
+  atomic_store_explicit(&build->ts->code, &with->code, memory_order_release);
 }
 
 /* Switches the search to the system compiler's code, and records that in the statistics. */
@@ -174,10 +195,25 @@ static bool has_spare_memory(const struct build *build) {
   return used < limit && limit - used >= 2 * cc_limits_for(build->source.length).memory_bytes;
 }
 
-/* The background thread. */
+/* Waits until libtcc's code has been in use for cc_delay seconds, and for half the time that
+ * the compiler would take from the CPUs. A version of the model that no search uses for long is
+ * thus never compiled. False if the wait was cancelled. */
+static bool await_use(struct build *build) {
+  const double cost = cc_seconds_for(build->source.length) / machine_cpus("");
+  for (double used = 0;
+       build->options.cc_delay > 0 && used < build->options.cc_delay + cost / 2;) {
+    if (wait_or_cancel(build, USE_POLL_SECONDS))
+      return false;
+    if (atomic_exchange_explicit(&build->is_used, false, memory_order_relaxed))
+      used += USE_POLL_SECONDS;
+  }
+  return !wait_or_cancel(build, 0);
+}
+
+/* The background thread. Another version with the same text may have filled the cache. */
 static void *compile_later(void *context) {
   struct build *build = context;
-  if (wait_or_cancel(build, build->options.cc_delay))
+  if (!await_use(build) || use_cached(build))
     return NULL;
   struct reason why;
   reason_init(&why, build->budget);

@@ -4,10 +4,11 @@
  * the budget is the run's memory limit, a row is a state vector, and a slot is one number in
  * it.
  *
- * The compiler runs at the lowest priority, with limits on time, memory and file size. Its
- * memory is claimed from the budget while it runs, and its files are in a private directory
- * that is removed afterwards. Errors are not expected in generated code, which libtcc accepts,
- * so only one line of the compiler's output is kept for the message.
+ * The compiler runs at the priority of the search, which its code will speed up, and with
+ * limits on time, memory and file size. Its memory is claimed from the budget while it runs,
+ * and its files are in a private directory that is removed afterwards. Errors are not expected
+ * in generated code, which libtcc accepts, so only one line of the compiler's output is kept
+ * for the message.
  *
  * Compared with -O1, -O2 speeds up the search by 4 to 8 % (pftp, peterson.4, szymanski.4,
  * firewire_link.7; best of five runs), but takes nearly twice the time and memory on the large
@@ -39,7 +40,7 @@
 
 static const char *const cc_flags[] = {
     "-std=gnu11",      "-shared", "-fPIC", "-fwrapv", "-fno-strict-aliasing",
-    "-fno-math-errno", "-w",      "-x",    "c"};
+    "-fno-math-errno", "-pipe",   "-w",    "-x",      "c"};
 #define CC_FLAGS      (sizeof cc_flags / sizeof cc_flags[0])
 #define CC_SHORT_TEXT ((size_t)128 << 10) /* bytes; longer ones are optimised less */
 
@@ -62,6 +63,10 @@ struct cc_limits cc_limits_for(size_t text_bytes) {
   return (struct cc_limits){.cpu_seconds = seconds,
                             .seconds = 10.0 * seconds,
                             .memory_bytes = ((uint64_t)128 << 20) + kilobytes * (512 << 10)};
+}
+
+double cc_seconds_for(size_t text_bytes) {
+  return 4e-6 * (double)text_bytes;
 }
 
 /* ---- finding ---- */

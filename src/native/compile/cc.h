@@ -17,6 +17,9 @@ struct cc_limits {
 /* The resource limits for compiling a text of this length. */
 struct cc_limits cc_limits_for(size_t text_bytes);
 
+/* The time that compiling such a text is expected to take. */
+double cc_seconds_for(size_t text_bytes);
+
 struct cc; /* a compiler that was found */
 
 /* Finds the compiler in $CC (wrappers, the compiler and its options, separated by spaces), or

@@ -43,7 +43,6 @@ static void set_limit(RUN_RESOURCE what, uint64_t value) {
 static void exec_child(const struct run_request *request, int null_fd) {
   setpgid(0, 0);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  setpriority(PRIO_PROCESS, 0, 19);
   set_limit(RLIMIT_CPU, request->cpu_seconds);
   set_limit(RLIMIT_AS, request->memory_bytes);
   set_limit(RLIMIT_FSIZE, request->file_bytes);
@@ -65,7 +64,7 @@ static pid_t start(const struct run_request *request) {
   sigset_t all, before;
   sigfillset(&all);
   pthread_sigmask(SIG_SETMASK, &all, &before);
-  /* The linter suggests posix_spawn(), but that cannot set limits or priorities. The child
+  /* The linter suggests posix_spawn(), but that cannot set limits. The child
    * makes only a bounded number of system calls. */
   pid_t child = vfork(); // NOLINT(clang-analyzer-security.insecureAPI.vfork)
   if (child == 0)

@@ -19,7 +19,7 @@ struct run_request {
 
 enum run_result { RUN_DONE, RUN_FAILED, RUN_NOT_STARTED, RUN_TOO_LONG, RUN_STOPPED };
 
-/* Runs the program at the lowest priority in its own process group, and waits for it. None of
+/* Runs the program in its own process group, and waits for it. None of
  * its processes is left when this returns. */
 enum run_result run_program(const struct run_request *);
 

@@ -100,12 +100,10 @@ struct run {
 
 #define BIT(component) (1ull << ((component) < 63 ? (component) : 63))
 
-/* Whether to report an enabled plain step. These are macros because libtcc does not inline. A
- * skipped step still counts as executable. */
+/* Whether to report an enabled plain step. These are macros because libtcc does not inline.
+ * WANTED stands in every step, so each further test in it would slow the system compiler. */
 #define PASSES(n, a) ((n) < run->sieve && !(run->skip[(a) >> 6] >> ((a) & 63) & 1))
-#define WANTED(n, a)                        \
-  ((n) < run->limit || PASSES((n), (a)) ||  \
-   ((n) < run->sieve ? (run->any = 1, 0) : wanted(run, (n), (a))))
+#define WANTED(n, a) ((n) < run->limit || sifted(run, (n), (a)))
 
 static uint32_t template_of(const uint8_t *s, int32_t number);
 //@ RUNS PROBES
@@ -199,7 +197,7 @@ static NOINLINE int32_t arrives(struct run *run, uint32_t n) {
   return 0;
 }
 
-/* The slow path of WANTED. Sets the cursor if the batch is full. */
+/* The slow path of sifted(). Sets the cursor if the batch is full. */
 static NOINLINE int32_t wanted(struct run *run, uint32_t n, uint32_t action) {
   run->any = 1;
   if (run->inside) {
@@ -222,6 +220,16 @@ static NOINLINE int32_t wanted(struct run *run, uint32_t n, uint32_t action) {
   run->full = 1;
   run->cursor->action = action;
   run->cursor->choice = 0;
+  return 0;
+}
+
+/* The slow path of WANTED. A skipped step still counts as executable. */
+static NOINLINE int32_t sifted(struct run *run, uint32_t n, uint32_t action) {
+  if (n >= run->sieve)
+    return wanted(run, n, action);
+  if (PASSES(n, action))
+    return 1;
+  run->any = 1;
   return 0;
 }
 
