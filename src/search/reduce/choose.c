@@ -50,7 +50,7 @@ static enum try_result try_local_steps(struct worker *w, const struct open *open
     ++*which;
     if (!more && worker_faults(batch, from) == TS_FINE) {
       worker_hash(w, open, from);
-      look_up_rows(w, open, from);
+      look_up_rows(w, open, from, &nothing);
       if (meets_proviso(w, open, from, &nothing)) {
         if (cost_model_won(
                 &w->reducer.cost_model, POR_LOCAL,
@@ -69,7 +69,7 @@ static enum try_result try_local_steps(struct worker *w, const struct open *open
 struct expansion {
   uint32_t from;
   /* what was done already, so that it is not repeated for each strategy */
-  bool is_hashed, is_reported, is_looked_up;
+  bool is_hashed, is_reported;
 };
 
 static void ensure_hashed(const struct worker *w, const struct open *open,
@@ -77,12 +77,6 @@ static void ensure_hashed(const struct worker *w, const struct open *open,
   if (!f->is_hashed)
     worker_hash(w, open, f->from);
   f->is_hashed = true;
-}
-
-static void ensure_looked_up(struct worker *w, const struct open *open, struct expansion *f) {
-  if (!f->is_looked_up)
-    look_up_rows(w, open, f->from);
-  f->is_looked_up = true;
 }
 
 /* Caches a strategy's first choice, as a mask over the events. `skip` may be NULL. */
@@ -126,9 +120,11 @@ static enum try_result try_strategy(struct worker *w, const struct open *open,
   struct skip_set skipped = {NULL, 0};
   uint64_t work = 0;
   ensure_hashed(w, open, f);
-  if (!f->is_reported)
+  if (!f->is_reported) {
+    prefetch_rows(w, open, f->from);
     w->reducer.kind->add_enabled(w->reducer.reduction, batch->edge + f->from,
                                  batch->n - f->from);
+  }
   f->is_reported = true;
   for (uint32_t i = 0; i < POR_SETS_EACH; i++) {
     skipped.actions = w->reducer.kind->choose(w->reducer.reduction, strategy, i, &work);
@@ -136,7 +132,7 @@ static enum try_result try_strategy(struct worker *w, const struct open *open,
       cache_first_choice(w, open->into, f->from, strategy, skipped.actions, work);
     if (skipped.actions == NULL)
       break;
-    ensure_looked_up(w, open, f);
+    look_up_rows(w, open, f->from, &skipped);
     result = TRY_REJECTED;
     if (!meets_proviso(w, open, f->from, &skipped))
       continue;
@@ -162,7 +158,7 @@ static enum try_result try_cached(struct worker *w, const struct open *open,
   bool is_reduced = choice->is_reduced;
   if (is_reduced && w->reducer.needs_proviso) {
     ensure_hashed(w, open, f);
-    ensure_looked_up(w, open, f);
+    look_up_rows(w, open, f->from, &skipped);
   }
   if (is_reduced &&
       !meets_proviso(w, open, f->from, &skipped)) /* then proceed as after a cache miss */

@@ -21,13 +21,30 @@
 #include "search/reduce/skip_set.h"
 #include "search/tree/tree.h"
 
-/* Looks up the rows from `from` on, if the proviso needs the store's answers. */
-static void look_up_rows(struct worker *w, const struct open *open, uint32_t from) {
+static bool looks_up(const struct worker *w) {
+  return w->reducer.proviso_uses_store && !w->overrides.defers_proviso;
+}
+
+/* Lets the cache misses of look_up_rows() overlap with the choice of a set. */
+static void prefetch_rows(const struct worker *w, const struct open *open, uint32_t from) {
+  const struct rows *rows = open->into;
+  if (looks_up(w))
+    w->search->store_kind->prefetch(w->store, rows->hash + from, rows->batch.n - from);
+}
+
+/* Looks up the rows from `from` on that are not skipped, if the proviso needs the store's
+ * answers. */
+static void look_up_rows(struct worker *w, const struct open *open, uint32_t from,
+                         const struct skip_set *skipped) {
   struct rows *rows = open->into;
   for (uint32_t i = from; i < rows->batch.n && rows->has_parents; i++)
     rows->parent[i] = tree_ref(w->search, open);
-  if (w->reducer.proviso_uses_store && !w->overrides.defers_proviso)
-    w->search->store_kind->find(w->store, rows, from, rows->batch.n);
+  for (uint32_t i = from, end; i < rows->batch.n && looks_up(w); i = end + 1) {
+    for (end = i; end < rows->batch.n && !is_skipped(rows, from, end, skipped);)
+      end++;
+    if (end > i)
+      w->search->store_kind->find(w->store, rows, i, end);
+  }
 }
 
 /* The store's number of the first open state; all later ones are open too. STORE_NONE if states
