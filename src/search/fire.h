@@ -12,9 +12,9 @@
 
 /* Hashes rows [from, n), which are successors of the state. */
 static inline void worker_hash(const struct worker *w, const struct open *open, uint32_t from) {
-  const struct hash *hash = w->search->hash;
+  struct hash *hash = w->search->hash;
   struct rows *rows = open->into;
-  uint64_t raw = open->hashed ? open->raw : hash_raw(hash, open->row, open->length);
+  uint64_t raw = open->hashed ? open->raw : hash_raw_next(hash, open->row, open->length);
   struct hash_parent parent = {open->row, open->length, raw};
   hash_successors(hash, &parent, &rows->batch, from, rows->raw, rows->hash);
 }

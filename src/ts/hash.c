@@ -21,6 +21,7 @@
  */
 #include "ts/hash.h"
 
+#include "ts/pack_form.h"
 #include "ts/words.h"
 
 #include "base/bits.h"
@@ -29,7 +30,11 @@
 #include <string.h>
 
 /* Rows of at most this many words are hashed from scratch. */
-#define HASH_SHORT 8u
+#define HASH_SHORT  8u
+/* Rows of at most this many words are compared whole, with vector instructions. */
+#define HASH_MEDIUM 64u
+/* From this many words on, a state's hash is derived from that of the previous one. */
+#define HASH_LONG   24u
 
 struct hash_key {
   uint64_t add, multiply;
@@ -40,12 +45,14 @@ struct hash {
   size_t size;
   uint64_t start; /* the seed's contribution, and all constant terms if `fixed` */
   uint32_t words; /* of the longest row */
-  bool fixed;
+  bool fixed, native;
   bool ordered; /* components ascend, so mix_parts() visits no word twice */
   struct words_range part[WORDS_PARTS];
   struct ts_rows listed; /* ts_shape.words */
   uint64_t *zero;        /* [words + 1]: XOR of fold(0) over all earlier words */
   struct hash_key *key;  /* [words] */
+  /* For hash_raw_next(): the previous row, and the XOR of mix() over its words. */
+  uint64_t *last, last_sum;
 };
 
 static inline uint64_t fold(uint64_t word, struct hash_key key) {
@@ -53,17 +60,11 @@ static inline uint64_t fold(uint64_t word, struct hash_key key) {
   return (uint64_t)product ^ (uint64_t)(product >> 64);
 }
 
-static inline uint64_t load(const uint8_t *at) {
-  uint64_t word;
-  memcpy(&word, at, sizeof word);
-  return word;
-}
-
 /* Derives the keys from the seed, for states of this shape (layout). NULL if memory ran out. */
 struct hash *hash_open(const struct ts_shape *shape, uint64_t seed, struct budget *budget) {
   size_t words = ts_stride(shape) / 8;
-  size_t size =
-      sizeof(struct hash) + words * sizeof(struct hash_key) + (words + 1) * sizeof(uint64_t);
+  size_t size = sizeof(struct hash) + words * sizeof(struct hash_key) +
+                (2 * words + 1) * sizeof(uint64_t);
   struct hash *h = budget_alloc(budget, BUDGET_MODEL, size);
   if (!h)
     return NULL;
@@ -71,8 +72,10 @@ struct hash *hash_open(const struct ts_shape *shape, uint64_t seed, struct budge
   h->size = size;
   h->words = (uint32_t)words;
   h->fixed = shape->fixed_length;
+  h->native = pack_has_native();
   h->key = (struct hash_key *)(h + 1);
   h->zero = (uint64_t *)(h->key + words);
+  h->last = h->zero + words + 1;
   h->start = bits_next_random(&seed);
   for (uint32_t i = 0; i < h->words; i++) {
     h->key[i].add = bits_next_random(&seed);
@@ -94,7 +97,7 @@ void hash_close(struct hash *h) {
 static inline uint64_t mix_all(const struct hash *h, const uint8_t *row, uint32_t words) {
   uint64_t sum = 0;
   for (uint32_t i = 0; i < words; i++)
-    sum ^= fold(load(row + 8 * i), h->key[i]);
+    sum ^= fold(pack_load(row + 8 * i), h->key[i]);
   return sum;
 }
 
@@ -108,16 +111,19 @@ uint64_t hash_raw(const struct hash *h, const uint8_t *row, uint32_t length) {
 
 static inline uint64_t mix_change(const struct hash *h, const uint8_t *old, const uint8_t *new,
                                   uint32_t i) {
-  uint64_t a = load(old + 8 * (size_t)i), b = load(new + 8 * (size_t)i);
-  return a == b ? 0 : fold(a, h->key[i]) ^ fold(b, h->key[i]);
+  uint64_t a = pack_load(old + 8 * (size_t)i), b = pack_load(new + 8 * (size_t)i);
+  return fold(a, h->key[i]) ^ fold(b, h->key[i]);
 }
 
 /* The change of the hash that is due to words [from, to). */
-static inline uint64_t mix_changes(const struct hash *h, const uint8_t *old, const uint8_t *new,
-                                   uint32_t from, uint32_t to) {
+PACK_INLINE uint64_t mix_changes(const struct hash *h, const uint8_t *old, const uint8_t *new,
+                                 uint32_t from, uint32_t to, pack_differences_fn *differences) {
   uint64_t sum = 0;
-  for (uint32_t i = from; i < to; i++)
-    sum ^= mix_change(h, old, new, i);
+  for (; from < to; from += 64)
+    for (uint64_t left = differences(old + 8 * (size_t)from, new + 8 * (size_t)from,
+                                     to - from < 64 ? to - from : 64);
+         left != 0; left &= left - 1)
+      sum ^= mix_change(h, old, new, from + (uint32_t)__builtin_ctzll(left));
   return sum;
 }
 
@@ -132,26 +138,73 @@ static inline uint64_t mix_listed(const struct hash *h, const uint8_t *old, cons
 
 /* The change of the hash that is due to the changed components. A word that two of them share
  * counts once. */
-static uint64_t mix_parts(const struct hash *h, const uint8_t *old, const uint8_t *new,
-                          uint64_t changed) {
+PACK_INLINE uint64_t mix_parts(const struct hash *h, const uint8_t *old, const uint8_t *new,
+                               uint64_t changed, pack_differences_fn *differences) {
   uint64_t sum = 0;
   uint32_t done = 0;
   for (; changed; changed &= changed - 1) {
     struct words_range part = h->part[__builtin_ctzll(changed)];
-    sum ^= mix_changes(h, old, new, part.from > done ? part.from : done, part.to);
+    sum ^= mix_changes(h, old, new, part.from > done ? part.from : done, part.to, differences);
     if (part.to > done)
       done = part.to;
   }
   return sum;
 }
 
-/* What to XOR into the parent's raw hash, found from the most precise information there is. */
-static inline uint64_t hash_delta(const struct hash *h, const uint8_t *old, const uint8_t *new,
-                                  const struct ts_edge *edge) {
-  if (h->listed.start != NULL)
-    return mix_listed(h, old, new, edge->event.action);
-  return h->ordered ? mix_parts(h, old, new, edge->changed)
-                    : mix_changes(h, old, new, 0, h->words);
+/* Hashes long rows by what differs from their parent, found from the most precise information
+ * there is. */
+PACK_INLINE void hash_long(const struct hash *h, const struct hash_parent *parent,
+                           const struct ts_batch *batch, uint32_t from, uint64_t *raw,
+                           uint64_t *hash, pack_differences_fn *differences) {
+  const uint8_t *row = batch->rows + from * batch->stride, *old = parent->row;
+  const bool by_parts = h->ordered && (h->words > HASH_MEDIUM || !h->native);
+  for (uint32_t i = from; i < batch->n; i++, row += batch->stride) {
+    const struct ts_edge *edge = &batch->edge[i];
+    if (edge->kind == TS_MODEL_ERROR) {
+      raw[i] = hash[i] = 0;
+      continue;
+    }
+    uint64_t sum = h->fixed ? parent->raw : parent->raw ^ parent->length ^ edge->length;
+    sum ^= h->listed.start != NULL ? mix_listed(h, old, row, edge->event.action)
+           : by_parts              ? mix_parts(h, old, row, edge->changed, differences)
+                                   : mix_changes(h, old, row, 0, h->words, differences);
+    raw[i] = sum;
+    hash[i] = hash_finish(sum);
+  }
+}
+
+#ifdef PACK_BMI2
+PACK_BMI2 static void hash_long_native(const struct hash *h, const struct hash_parent *parent,
+                                       const struct ts_batch *batch, uint32_t from,
+                                       uint64_t *raw, uint64_t *hash) {
+  hash_long(h, parent, batch, from, raw, hash, pack_differences_native);
+}
+
+/* Updates the memo to this row, word by word. */
+PACK_BMI2 static void follow_native(struct hash *h, const uint8_t *row) {
+  uint8_t *last = (uint8_t *)h->last;
+  uint64_t sum = h->last_sum;
+  for (uint32_t from = 0; from < h->words; from += 64)
+    for (uint64_t left =
+             pack_differences_native(last + 8 * (size_t)from, row + 8 * (size_t)from,
+                                     h->words - from < 64 ? h->words - from : 64);
+         left != 0; left &= left - 1) {
+      const uint32_t i = from + (uint32_t)__builtin_ctzll(left);
+      sum ^= mix_change(h, last, row, i);
+      h->last[i] = pack_load(row + 8 * (size_t)i);
+    }
+  h->last_sum = sum;
+}
+#endif
+
+uint64_t hash_raw_next(struct hash *h, const uint8_t *row, uint32_t length) {
+#ifdef PACK_BMI2
+  if (h->native && h->words >= HASH_LONG) {
+    follow_native(h, row);
+    return h->start ^ h->last_sum ^ (h->fixed ? h->zero[h->words] : length);
+  }
+#endif
+  return hash_raw(h, row, length);
 }
 
 /* Hashes short rows from scratch. `words` is a constant, so the inner loop is unrolled. It may
@@ -167,7 +220,7 @@ static inline __attribute__((always_inline)) void hash_short(const struct hash *
   for (uint32_t i = from; i < batch->n; i++, row += batch->stride) {
     uint64_t sum = fixed ? start : start ^ batch->edge[i].length;
     for (uint32_t k = 0; k < words; k++)
-      sum ^= fold(load(row + 8 * k), key[k]);
+      sum ^= fold(pack_load(row + 8 * k), key[k]);
     raw[i] = sum;
     hash[i] = hash_finish(sum);
   }
@@ -178,7 +231,6 @@ static inline __attribute__((always_inline)) void hash_short(const struct hash *
 void hash_successors(const struct hash *h, const struct hash_parent *parent,
                      const struct ts_batch *batch, uint32_t from, uint64_t *raw,
                      uint64_t *hash) {
-  const uint8_t *row = batch->rows + from * batch->stride;
   static_assert(HASH_SHORT == 8, "one case each");
   switch (h->words) {
   case 1:
@@ -208,17 +260,11 @@ void hash_successors(const struct hash *h, const struct hash_parent *parent,
   default:
     break;
   }
-  for (uint32_t i = from; i < batch->n; i++, row += batch->stride) {
-    const struct ts_edge *edge = &batch->edge[i];
-    uint64_t sum = parent->raw;
-    if (edge->kind == TS_MODEL_ERROR) {
-      raw[i] = hash[i] = 0;
-      continue;
-    }
-    if (!h->fixed)
-      sum ^= parent->length ^ edge->length;
-    sum ^= hash_delta(h, parent->row, row, edge);
-    raw[i] = sum;
-    hash[i] = hash_finish(sum);
+#ifdef PACK_BMI2
+  if (h->native) {
+    hash_long_native(h, parent, batch, from, raw, hash);
+    return;
   }
+#endif
+  hash_long(h, parent, batch, from, raw, hash, pack_differences_portable);
 }

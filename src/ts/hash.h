@@ -25,6 +25,9 @@ struct hash *hash_open(const struct ts_shape *, uint64_t seed, struct budget *);
 void hash_close(struct hash *);
 
 uint64_t hash_raw(const struct hash *, const uint8_t *row, uint32_t length);
+/* The same, but faster for a long row that is similar to that of the previous call, which the
+ * hash remembers. The row must be padded with zeros. */
+uint64_t hash_raw_next(struct hash *, const uint8_t *row, uint32_t length);
 
 static inline uint64_t hash_finish(uint64_t raw) {
   raw ^= raw >> 32;

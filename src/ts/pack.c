@@ -37,7 +37,7 @@ static bool is_narrow(const struct ts_slot *slot) {
 
 /* Precomputes the six rounds of the portable pext for a mask. Each bit moves right by `gap`,
  * the number of zeros below it in the mask. */
-static struct pack_moves moves_for(uint64_t mask) {
+struct pack_moves pack_moves_for(uint64_t mask) {
   struct pack_moves moves = {{0}};
   uint32_t gap = 0;
   for (uint32_t bit = 0; bit < 64; bit++) {
@@ -58,14 +58,13 @@ static struct pack_moves moves_for(uint64_t mask) {
 
 /* Adds the bits of a slot to the mask of its word. */
 static void add_slot(struct pack *p, const struct ts_slot *slot) {
-  uint64_t low = slot->bits == 0 ? 0 : UINT64_MAX >> (64 - slot->bits);
   assert(slot->bits <= 8 * slot->bytes && slot->offset / 8 < p->words);
-  p->word[slot->offset / 8].mask |= low << (slot->offset % 8 * 8);
+  p->word[slot->offset / 8].mask |= pack_slot_mask(slot);
   if (is_narrow(slot))
     p->narrow[p->n_narrow++] = (struct pack_narrow){slot->offset, slot->bytes, slot->bits};
 }
 
-static bool has_native(void) {
+bool pack_has_native(void) {
 #ifdef PACK_BMI2
   return __builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi2") &&
          __builtin_cpu_supports("bmi") && !__builtin_cpu_is("znver1") &&
@@ -89,7 +88,7 @@ static void finish_words(struct pack *p, bool sparse) {
   p->max_packed = p->header + p->bitmap_bytes;
   for (uint32_t i = 0; i < p->words; i++) {
     uint32_t bits = (uint32_t)__builtin_popcountll(p->word[i].mask);
-    p->moves[i] = moves_for(p->word[i].mask);
+    p->moves[i] = pack_moves_for(p->word[i].mask);
     p->end[i + 1] = p->end[i] + bits;
     p->word[i].fill = p->end[i] % 64;
     p->word[i].spill = (uint8_t)(p->end[i] % 64 + bits < 64 ? 0 : 64 - p->end[i] % 64);
@@ -119,7 +118,7 @@ static struct pack *open_form(const struct ts_shape *shape, struct budget *budge
   p->words = (uint32_t)words;
   p->max_bytes = shape->max_bytes;
   p->header = shape->fixed_length ? 0 : shape->max_bytes < 0xFFFF ? 2 : 4;
-  p->native = has_native();
+  p->native = pack_has_native();
   p->word = (struct pack_word *)(p + 1);
   p->moves = (struct pack_moves *)(p->word + words);
   p->narrow = (struct pack_narrow *)(p->moves + words);
@@ -188,8 +187,9 @@ uint32_t pack_size(const struct pack *p, const uint8_t *packed) {
   if (p->bitmap_bytes == 0)
     return dense_size(p, pack_length(p, packed));
   uint32_t size = p->header + p->bitmap_bytes;
-  for (uint32_t i = 0; i < p->words; i++)
-    size += packed[p->header + i / 8] >> i % 8 & 1 ? p->word[i].bytes : 0;
+  for (uint32_t i = 0; i < p->bitmap_bytes; i++)
+    for (unsigned left = packed[p->header + i]; left != 0; left &= left - 1)
+      size += p->word[8 * i + (uint32_t)__builtin_ctz(left)].bytes;
   return size;
 }
 
@@ -200,7 +200,7 @@ PACK_INLINE void gather(const struct pack *p, const uint8_t *row, uint32_t words
   const struct pack_moves *moves = p->moves;
   uint64_t buffer = 0;
   for (uint32_t i = 0; i < words; i++) {
-    uint64_t value = word(&w[i], &moves[i], pack_load(row + 8 * i));
+    uint64_t value = word(w[i].mask, &moves[i], pack_load(row + 8 * i));
     buffer |= value << w[i].fill;
     if (w[i].spill > 0) { /* depends only on the layout, so it is predictable */
       pack_store(out, buffer);
@@ -227,7 +227,7 @@ PACK_INLINE uint32_t gather_sparse(const struct pack *p, const uint8_t *row, uin
                                                             : 64);
     for (uint64_t left = bitmap; left != 0; left &= left - 1) {
       uint32_t i = (uint32_t)__builtin_ctzll(left);
-      pack_store(at, word(&w[i], &moves[from + i], pack_load(row + 8 * i)));
+      pack_store(at, word(w[i].mask, &moves[from + i], pack_load(row + 8 * i)));
       at += w[i].bytes;
     }
     for (uint32_t i = from / 8; i < p->bitmap_bytes && i < from / 8 + 8; i++, bitmap >>= 8)

@@ -1,5 +1,4 @@
-/* pack_form.h - the packing tables and word operations. Private to pack.c, unpack.c and
- * patch.c. */
+/* pack_form.h - the packing tables and word operations. Private to this folder. */
 #ifndef CAIRN_TS_PACK_FORM_H
 #define CAIRN_TS_PACK_FORM_H
 
@@ -61,9 +60,22 @@ static inline void pack_store(uint8_t *at, uint64_t word) {
   memcpy(at, &word, sizeof word);
 }
 
-/* The portable pext: moves the bits under `mask` to the low end of the word. */
-static inline uint64_t pack_squeeze(uint64_t word, uint64_t mask,
-                                    const struct pack_moves *moves) {
+/* The bits of a slot within its word. */
+static inline uint64_t pack_slot_mask(const struct ts_slot *slot) {
+  return (slot->bits == 0 ? 0 : UINT64_MAX >> (64 - slot->bits)) << (slot->offset % 8 * 8);
+}
+
+/* True if the functions for PACK_BMI2 work on this processor, and are fast. */
+bool pack_has_native(void);
+struct pack_moves pack_moves_for(uint64_t mask);
+
+/* pext moves the bits under `mask` to the low end of the word, and pdep moves them back. The
+ * portable forms take the rounds of pack_moves_for(mask). */
+typedef uint64_t pack_extract_fn(uint64_t mask, const struct pack_moves *, uint64_t word);
+typedef uint64_t pack_deposit_fn(uint64_t mask, const struct pack_moves *, uint64_t bits);
+
+PACK_INLINE uint64_t pack_extract_portable(uint64_t mask, const struct pack_moves *moves,
+                                           uint64_t word) {
   word &= mask;
   for (uint32_t i = 0; i < 6; i++) {
     uint64_t moved = word & moves->step[i];
@@ -72,25 +84,69 @@ static inline uint64_t pack_squeeze(uint64_t word, uint64_t mask,
   return word;
 }
 
-/* The portable and the native pext, with the common type pack_extract_fn. */
-PACK_INLINE uint64_t pack_extract_portable(const struct pack_word *w,
-                                           const struct pack_moves *moves, uint64_t word) {
-  return pack_squeeze(word, w->mask, moves);
+PACK_INLINE uint64_t pack_deposit_portable(uint64_t mask, const struct pack_moves *moves,
+                                           uint64_t word) {
+  uint32_t bits = (uint32_t)__builtin_popcountll(mask);
+  word &= bits == 0 ? 0 : UINT64_MAX >> (64 - bits);
+  for (uint32_t i = 6; i-- > 0;) {
+    uint64_t moved = word & moves->step[i] >> (1u << i);
+    word = (word ^ moved) | moved << (1u << i);
+  }
+  return word;
 }
 
 #ifdef PACK_BMI2
-PACK_BMI2 static inline uint64_t pack_extract_native(const struct pack_word *w,
+PACK_BMI2 static inline uint64_t pack_extract_native(uint64_t mask,
                                                      const struct pack_moves *moves,
                                                      uint64_t word) {
   (void)moves;
-  return _pext_u64(word, w->mask);
+  return _pext_u64(word, mask);
+}
+
+PACK_BMI2 static inline uint64_t pack_deposit_native(uint64_t mask,
+                                                     const struct pack_moves *moves,
+                                                     uint64_t bits) {
+  (void)moves;
+  return _pdep_u64(bits, mask);
 }
 #else
 #define pack_extract_native pack_extract_portable
+#define pack_deposit_native pack_deposit_portable
 #endif
 
-typedef uint64_t pack_extract_fn(const struct pack_word *, const struct pack_moves *,
-                                 uint64_t word);
+/* A bitmap of the words that differ between two rows, among the first n <= 64. */
+typedef uint64_t pack_differences_fn(const uint8_t *a, const uint8_t *b, uint32_t n);
+
+static inline uint64_t pack_differences_portable(const uint8_t *a, const uint8_t *b,
+                                                 uint32_t n) {
+  uint64_t bitmap = 0;
+  for (uint32_t i = 0; i < n; i++)
+    bitmap |= (uint64_t)(pack_load(a + 8 * i) != pack_load(b + 8 * i)) << i;
+  return bitmap;
+}
+
+#ifdef PACK_BMI2
+PACK_BMI2 static inline __m256i pack_load_four(const void *at) {
+  return _mm256_loadu_si256((const __m256i *)at);
+}
+
+/* The last four words may overlap the ones before them. */
+PACK_BMI2 static inline uint64_t pack_differences_native(const uint8_t *a, const uint8_t *b,
+                                                         uint32_t n) {
+  uint64_t bitmap = 0;
+  if (n < 4)
+    return pack_differences_portable(a, b, n);
+  for (uint32_t next = 0; next < n; next += 4) {
+    const uint32_t i = next < n - 4 ? next : n - 4;
+    const __m256i x = pack_load_four(a + 8 * i), y = pack_load_four(b + 8 * i);
+    const __m256d same = _mm256_castsi256_pd(_mm256_cmpeq_epi64(x, y));
+    bitmap |= (uint64_t)((uint32_t)_mm256_movemask_pd(same) ^ 15) << i;
+  }
+  return bitmap;
+}
+#else
+#define pack_differences_native pack_differences_portable
+#endif
 
 /* A bitmap of the nonzero words among [from, n), where n <= 64. No mask is needed: the bits
  * outside it are zero, or copies of a sign bit inside it. */
@@ -111,7 +167,7 @@ PACK_BMI2 static inline uint64_t pack_bitmap_native(const uint8_t *row, uint32_t
   uint64_t bitmap = 0;
   uint32_t i = 0;
   for (; i + 4 <= n; i += 4) {
-    __m256i four = _mm256_loadu_si256((const __m256i *)(const void *)(row + 8 * i));
+    __m256i four = pack_load_four(row + 8 * i);
     __m256d same = _mm256_castsi256_pd(_mm256_cmpeq_epi64(four, zero));
     bitmap |= (uint64_t)(~(uint32_t)_mm256_movemask_pd(same) & 15) << i;
   }

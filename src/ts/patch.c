@@ -87,7 +87,7 @@ PACK_INLINE uint8_t *put_words(const struct pack *p, const uint8_t *row, struct 
     pack_store(bitmap + from / 8, all | nonzero << from % 8);
     for (; nonzero != 0; nonzero &= nonzero - 1) {
       uint32_t i = from + (uint32_t)__builtin_ctzll(nonzero);
-      pack_store(out, word(&p->word[i], &p->moves[i], pack_load(row + 8 * (size_t)i)));
+      pack_store(out, word(p->word[i].mask, &p->moves[i], pack_load(row + 8 * (size_t)i)));
       out += p->word[i].bytes;
     }
   }

@@ -21,53 +21,23 @@ static inline uint64_t bits_from(const uint8_t *packed, uint32_t from, uint32_t 
   return value;
 }
 
-/* The portable form of the x86 instruction pdep: moves the low bits of a word to the positions
- * in `mask`. It undoes the six rounds of packing, last first: moves->step[i] has the bits that
- * round i shifted right by 2^i. */
-static uint64_t spread(uint64_t word, uint64_t mask, const struct pack_moves *moves) {
-  uint32_t bits = (uint32_t)__builtin_popcountll(mask);
-  word &= bits == 0 ? 0 : UINT64_MAX >> (64 - bits);
-  for (uint32_t i = 6; i-- > 0;) {
-    uint64_t moved = word & moves->step[i] >> (1u << i);
-    word = (word ^ moved) | moved << (1u << i);
-  }
-  return word;
-}
-
-typedef uint64_t deposit_fn(const struct pack_word *, const struct pack_moves *, uint64_t bits);
-
-PACK_INLINE uint64_t deposit_portable(const struct pack_word *w, const struct pack_moves *moves,
-                                      uint64_t bits) {
-  return spread(bits, w->mask, moves);
-}
-
-#ifdef PACK_BMI2
-PACK_BMI2 static inline uint64_t deposit_native(const struct pack_word *w,
-                                                const struct pack_moves *moves, uint64_t bits) {
-  (void)moves;
-  return _pdep_u64(bits, w->mask);
-}
-#else
-#define deposit_native deposit_portable
-#endif
-
 /* Unpacks the dense form, which `packed` points to after its header. Word i of the row is
  * stored in bits [end[i], end[i + 1]). */
 PACK_INLINE void scatter(const struct pack *p, const uint8_t *packed, uint32_t words,
-                         uint8_t *restrict row, deposit_fn *word) {
+                         uint8_t *restrict row, pack_deposit_fn *word) {
   const struct pack_word *w = p->word;
   const struct pack_moves *moves = p->moves;
   const uint32_t *end = p->end;
   for (uint32_t i = 0; i < words; i++) {
     uint64_t bits = bits_from(packed, end[i], end[i + 1] - end[i]);
-    pack_store(row + 8 * i, word(&w[i], &moves[i], bits));
+    pack_store(row + 8 * i, word(w[i].mask, &moves[i], bits));
   }
 }
 
 /* Unpacks the sparse form: a bitmap of the nonzero words, followed by those words in whole
  * bytes. Each round of the outer loop handles 64 words, which are 512 bytes of the row. */
 PACK_INLINE void scatter_sparse(const struct pack *p, const uint8_t *packed, uint32_t words,
-                                uint8_t *restrict row, deposit_fn *word) {
+                                uint8_t *restrict row, pack_deposit_fn *word) {
   const uint8_t *at = packed + p->bitmap_bytes;
   memset(row, 0, (size_t)8 * words);
   for (uint32_t from = 0; from < words; from += 64, row += 512) {
@@ -78,14 +48,14 @@ PACK_INLINE void scatter_sparse(const struct pack *p, const uint8_t *packed, uin
     memcpy(&bitmap, packed + from / 8, bytes < 8 ? bytes : 8);
     for (; bitmap != 0; bitmap &= bitmap - 1) {
       uint32_t i = (uint32_t)__builtin_ctzll(bitmap);
-      pack_store(row + 8 * i, word(&w[i], &moves[i], pack_load(at)));
+      pack_store(row + 8 * i, word(w[i].mask, &moves[i], pack_load(at)));
       at += w[i].bytes;
     }
   }
 }
 
 PACK_INLINE void scatter_any(const struct pack *p, const uint8_t *packed, uint32_t words,
-                             uint8_t *row, deposit_fn *word) {
+                             uint8_t *row, pack_deposit_fn *word) {
   if (p->bitmap_bytes > 0)
     scatter_sparse(p, packed, words, row, word);
   else
@@ -94,13 +64,13 @@ PACK_INLINE void scatter_any(const struct pack *p, const uint8_t *packed, uint32
 
 static void scatter_portable(const struct pack *p, const uint8_t *packed, uint32_t words,
                              uint8_t *row) {
-  scatter_any(p, packed, words, row, deposit_portable);
+  scatter_any(p, packed, words, row, pack_deposit_portable);
 }
 
 #ifdef PACK_BMI2
 PACK_BMI2 static void scatter_native(const struct pack *p, const uint8_t *packed,
                                      uint32_t words, uint8_t *row) {
-  scatter_any(p, packed, words, row, deposit_native);
+  scatter_any(p, packed, words, row, pack_deposit_native);
 }
 #else
 #define scatter_native scatter_portable

@@ -75,6 +75,7 @@ static void successors_agree(void **state) {
     for (uint32_t j = from; j < ROWS; j++) {
       assert_int_equal(raw[j], hash_raw(hash, rows + j * batch.stride, edge[j].length));
       assert_int_equal(finished[j], hash_finish(raw[j]));
+      assert_int_equal(raw[j], hash_raw_next(hash, rows + j * batch.stride, edge[j].length));
     }
     hash_close(hash);
   }
