@@ -74,7 +74,7 @@ static void serialize_halves(struct search *s, struct sink *sink) {
 }
 
 /* Optional parts of a saved search. Format 14 has only the first. */
-enum { SAVED_TREE = 1, SAVED_MARKS = 2, SAVED_HALVES = 4 };
+enum { SAVED_TREE = 1, SAVED_MARKS = 2, SAVED_HALVES = 4, SAVED_CODEC = 8 };
 
 /* Saves or loads the head. The "marks" are bits that the cycle proviso of partial order
  * reduction keeps with each state. */
@@ -83,6 +83,8 @@ bool search_serialize_head(struct search *s, struct sink *sink) {
   uint8_t parts = (tree_is_built(s) ? SAVED_TREE : 0) | (s->store_has_marks ? SAVED_MARKS : 0);
   if (s->halves != NULL && (s->halves->is_fixed || (s->store_kind->has & STORE_PAIRS)))
     parts |= SAVED_HALVES;
+  if (s->codec != NULL && codec_phase(s->codec) != CODEC_LEARNING)
+    parts |= SAVED_CODEC;
   if (sink_is_reading(sink))
     sink_stop_by(sink, worker_is_overdue, s->worker);
   sink_section(sink, "search");
@@ -99,6 +101,10 @@ bool search_serialize_head(struct search *s, struct sink *sink) {
   s->store_has_marks = (parts & SAVED_MARKS) != 0;
   if (parts & SAVED_HALVES)
     serialize_halves(s, sink);
+  if ((parts & SAVED_CODEC) && s->codec == NULL)
+    sink_refuse(sink, "was written for another store");
+  else if (parts & SAVED_CODEC)
+    codec_serialize(s->codec, sink);
   search_serialize_migrations(s->result, sink);
   return sink_is_ok(sink);
 }

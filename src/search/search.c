@@ -50,7 +50,19 @@ static bool open_store(struct search *s) {
     config.recycles = true;
     s->store_kind = tree_store_kind(s->store_kind);
   }
+  config.codec = s->codec;
+  config.shares_codec = s->is_partition;
   return search_open_store(s->worker, s->store_kind, &config, &s->store, &s->worker->store);
+}
+
+/* The default store encodes wide states, unless states are removed from it. False if memory ran
+ * out. */
+static bool open_codec(struct search *s) {
+  if (!s->options->store.migrates || s->options->forget.kind != NULL ||
+      !codec_is_useful(s->shape))
+    return true;
+  s->codec = codec_open(s->shape, s->budget);
+  return s->codec != NULL;
 }
 
 /* The watch (an observer of the store's answers, watch.h) that passes new states to
@@ -77,7 +89,7 @@ bool search_open_parts(struct search *s) {
   struct worker *w = s->worker;
   const struct engine *engine = w->engine;
   struct sink *resume = s->options->checkpoint.resume;
-  if (!search_open_notes(s->result, s->shape) || !search_open_halves(s) ||
+  if (!search_open_notes(s->result, s->shape) || !search_open_halves(s) || !open_codec(s) ||
       (resume != NULL && !search_serialize_head(s, resume)))
     return false;
   s->hash = hash_open(s->shape, s->options->seed, s->budget);
@@ -130,6 +142,7 @@ void search_close_parts(struct search *s) {
   reducer_close(&w->reducer, s->budget);
   tree_close(s);
   close_store(s);
+  codec_close(s->codec);
   budget_free(s->budget, BUDGET_OTHER, s->halves, store_halves_bytes(s->shape));
   if (s->hash != NULL)
     hash_close(s->hash);

@@ -342,6 +342,11 @@ static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from
   w->found += fresh;
   stats->matched += n - fresh;
   stats->events += root ? 0 : n;
+  if (rows->encoded != NULL &&
+      (s->shape->n_properties > 0 || s->watched != 0 || s->options->visit != NULL))
+    for (uint32_t i = from; i < to; i++)
+      if (rows->answer[i] == STORE_NEW)
+        rows_decode(rows, i, s->codec);
   if (s->shape->n_properties > 0)
     check_states(w, range, from, to);
   if (s->watched != 0)

@@ -3,6 +3,7 @@
  * This store is the exact set of visited states, like Spin's default hash table. It keeps each
  * state in packed form, without the bits that no value needs. A `struct store` consists of
  *   vectors  the packed states, by id
+ *   encoded  the states that a codec has made shorter still (full_forms.c)
  *   index    the hash table from a state's hash to its id
  *   extra    some bits per state that belong to the search
  *   removed  the ids of the states that the search has removed
@@ -15,8 +16,13 @@
 
 #define FULL_PACKED (32u << 10) /* the most bytes of the rows that are packed at once */
 
+static size_t packed_bytes(const struct store *s) {
+  return (size_t)s->rows * s->row_bytes;
+}
+
 static size_t worker_bytes(const struct store *s) {
-  return sizeof(struct full_worker) + (size_t)s->rows * s->row_bytes;
+  return sizeof(struct full_worker) + packed_bytes(s) +
+         (s->codec == NULL ? 0 : 2 * (size_t)pack_stride(s->pack));
 }
 
 void full_close(struct store *s) {
@@ -25,9 +31,27 @@ void full_close(struct store *s) {
   vacant_close(&s->removed);
   extra_free(&s->extra);
   vectors_free(&s->vectors);
+  if (s->encoded != NULL)
+    encoded_free(s->encoded);
+  budget_free(s->budget, BUDGET_STORE, s->encoded, sizeof *s->encoded);
   index_close(&s->index);
   pack_close(s->pack);
   budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
+}
+
+/* False if memory ran out. */
+static bool take_codec(struct store *s, const struct store_config *config) {
+  s->review_at = UINT64_MAX;
+  if (config->codec == NULL)
+    return true;
+  s->encoded = budget_alloc(s->budget, BUDGET_STORE, sizeof *s->encoded);
+  if (s->encoded == NULL)
+    return false;
+  s->codec = config->codec;
+  s->shares_codec = config->shares_codec;
+  s->review_at = s->shares_codec ? 0 : FULL_FIRST_REVIEW;
+  encoded_init(s->encoded, codec_max_bytes(s->codec), s->budget);
+  return true;
 }
 
 /* Creates an empty store; NULL if memory ran out. If `patched` is set, a row is packed by
@@ -55,7 +79,8 @@ struct store *full_open(const struct store_config *config) {
     s->patched = config->shape;
   vectors_init(&s->vectors, pack, s->budget);
   extra_init(&s->extra, s->budget, config->bits);
-  if (!vacant_open(&s->removed, &s->vectors, s->budget, config->recycles)) {
+  if (!vacant_open(&s->removed, &s->vectors, s->budget, config->recycles) ||
+      !take_codec(s, config)) {
     full_close(s);
     return NULL;
   }
@@ -76,6 +101,8 @@ struct store_work *full_begin(struct store *s) {
   if (!worker)
     return NULL;
   worker->base.store = s;
+  worker->scratch = worker->packed + packed_bytes(s);
+  s->worker = worker;
   s->work_bytes += worker_bytes(s) + packer_bytes(s->pack, s->patched);
   if (packer_open(&worker->packer, &s->vectors, s->patched, s->budget))
     return &worker->base;
@@ -90,9 +117,13 @@ void full_usage(const struct store *s, struct store_usage *usage) {
   *usage = (struct store_usage){.states = s->states, .index = &s->index};
   usage->index_bytes = s->draining ? 0 : index_reserved(&s->index);
   usage->vector_bytes = vectors_reserved(&s->vectors);
-  usage->reserved = usage->index_bytes + usage->vector_bytes + extra_reserved(&s->extra) + rest;
   usage->bytes = usage->index_bytes + vectors_used(&s->vectors) + rest +
-                 extra_used(&s->extra, s->vectors.n);
+                 extra_used(&s->extra, full_ids(s));
+  if (s->encoded != NULL) {
+    usage->vector_bytes += sizeof *s->encoded + encoded_reserved(s->encoded);
+    usage->bytes += sizeof *s->encoded + encoded_used(s->encoded);
+  }
+  usage->reserved = usage->index_bytes + usage->vector_bytes + extra_reserved(&s->extra) + rest;
 }
 
 /* The context for checking each entry of the index. */
@@ -105,7 +136,7 @@ struct index_audit {
 static bool check_entry(void *context, uint64_t id) {
   struct index_audit *c = context;
   uint64_t bit = UINT64_C(1) << (id % 64);
-  if (id >= c->store->vectors.n)
+  if (id >= full_ids(c->store))
     c->broken = "full: the index leads to a state that does not exist";
   else if (vacant_has(&c->store->removed, id))
     c->broken = "full: the index leads to a removed state";
@@ -127,7 +158,7 @@ const char *full_check(struct store_work *work) {
     return broken;
   if (s->index.entries + s->index.lost != s->states)
     return "full: the index and the number of states differ";
-  size_t size = s->vectors.n / 64 * 8 + 8;
+  size_t size = full_ids(s) / 64 * 8 + 8;
   struct index_audit audit = {s, budget_alloc(s->budget, BUDGET_OTHER, size), NULL};
   if (audit.found)
     index_each(&s->index, check_entry, &audit);
@@ -135,12 +166,34 @@ const char *full_check(struct store_work *work) {
   return audit.broken ? audit.broken : vacant_check(&s->removed);
 }
 
+/* A codec that is still learning is not saved, and neither is this part. */
+static bool saves_encoded(const struct store *s) {
+  return s->codec != NULL && codec_phase(s->codec) != CODEC_LEARNING;
+}
+
+static bool load_encoded(struct store *s, struct sink *sink) {
+  s->first_encoded = sink_take_count(sink, s->vectors.n);
+  s->encodes = sink_take_count(sink, 1) != 0;
+  s->review_at = sink_take_number(sink);
+  if (!encoded_load(s->encoded, codec_max_bytes(s->codec), sink))
+    return false;
+  s->n_encoded = s->encoded->n;
+  full_note_gap(s->worker);
+  return true;
+}
+
 /* Writes the store to a checkpoint file, the sink. */
 void full_save(const struct store *s, struct sink *sink) {
   sink_put_number(sink, s->states);
   vectors_save(&s->vectors, sink);
+  if (saves_encoded(s)) {
+    sink_put_number(sink, s->first_encoded);
+    sink_put_number(sink, s->encodes);
+    sink_put_number(sink, s->review_at);
+    encoded_save(s->encoded, sink);
+  }
   index_save(&s->index, sink);
-  extra_save(&s->extra, sink, s->vectors.n);
+  extra_save(&s->extra, sink, full_ids(s));
   vacant_save(&s->removed, sink);
 }
 
@@ -148,6 +201,7 @@ void full_save(const struct store *s, struct sink *sink) {
  * refused. */
 bool full_load(struct store *s, struct sink *sink) {
   s->states = sink_take_number(sink);
-  return vectors_load(&s->vectors, sink) && index_load(&s->index, sink) &&
-         extra_load(&s->extra, sink, s->vectors.n) && vacant_load(&s->removed, sink);
+  return vectors_load(&s->vectors, sink) && (!saves_encoded(s) || load_encoded(s, sink)) &&
+         index_load(&s->index, sink) && extra_load(&s->extra, sink, full_ids(s)) &&
+         vacant_load(&s->removed, sink);
 }

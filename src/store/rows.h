@@ -11,6 +11,7 @@
 #ifndef CAIRN_STORE_ROWS_H
 #define CAIRN_STORE_ROWS_H
 
+#include "ts/codec.h"
 #include "ts/hash.h"
 #include "ts/ts.h"
 
@@ -44,6 +45,9 @@ struct rows {
    * what changed since. If false, a store must not read parent. */
   bool has_parents;
   struct rows_match_hook on_match;
+  /* If not NULL, a row whose edge has length 0 is not filled in, and is given by encoded[i]
+   * instead. Only a store with STORE_ENCODES and the same codec accepts that. */
+  struct codec_state *encoded;
   size_t bytes; /* size of the block that holds all arrays; 0 if they are borrowed */
 };
 
@@ -62,6 +66,16 @@ static inline void rows_notify_matches(struct rows *rows, uint32_t from, uint32_
 
 static inline uint8_t *rows_at(const struct rows *rows, uint32_t i) {
   return rows->batch.rows + i * rows->batch.stride;
+}
+
+static inline bool rows_is_encoded(const struct rows *rows, uint32_t i) {
+  return rows->encoded != NULL && rows->batch.edge[i].length == 0;
+}
+
+/* Fills in row i, if it is only given by its encoding. */
+static inline void rows_decode(struct rows *rows, uint32_t i, struct codec *codec) {
+  if (rows_is_encoded(rows, i))
+    rows->batch.edge[i].length = codec_decode(codec, rows->encoded[i], rows_at(rows, i));
 }
 
 /* Copies row `from`, with its edge and hashes, over row `to`. */

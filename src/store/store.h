@@ -39,7 +39,8 @@ enum store_has {
   STORE_PATCHES = 2048,     /* is faster for long rows that have parents */
   STORE_LISTS = 4096,       /* can list its refs; states with close refs are similar */
   STORE_IN_TREE = 8192,     /* creates the nodes of the search tree: search/tree/rebuilt.h */
-  STORE_PAIRS = 16384       /* uses store_config.halves */
+  STORE_PAIRS = 16384,      /* uses store_config.halves */
+  STORE_ENCODES = 32768     /* uses store_config.codec */
 };
 
 /* Variants of the ComBack method; see comback.c. */
@@ -94,6 +95,11 @@ struct store_config {
    * reads them. */
   const struct ts_batch *sample;
   struct store_halves *halves; /* for STORE_PAIRS, or NULL */
+  /* For STORE_ENCODES, or NULL. Such a store has one worker, and no state is removed from it.
+   * It teaches the codec and extends it, unless the caller does that (`shares_codec`). Then it
+   * begins to use the codec when it is first given an encoded row. */
+  struct codec *codec;
+  bool shares_codec;
   /* For STORE_REBUILDS: the model whose events are fired again. If NULL, all states are kept in
    * full. */
   const struct ts *ts;

@@ -39,8 +39,9 @@ struct pool {
   pool_job *job;
   void *context;
   const atomic_bool *stop;
-  _Atomic uint64_t turn; /* UINT64_MAX: the threads are to end */
-  _Atomic uint64_t done; /* jobs, in all turns */
+  _Atomic uint64_t turn;    /* UINT64_MAX: the threads are to end */
+  _Atomic uint64_t done;    /* jobs, in all turns */
+  _Atomic uint64_t offered; /* jobs, in all turns, that some thread has tried to take over */
   pthread_mutex_t lock;
   pthread_cond_t begun, ended;
   struct slot slot[];
@@ -122,21 +123,26 @@ static uint64_t await(struct pool *pool, _Atomic uint64_t *counter, uint64_t tar
   return value;
 }
 
-/* Runs the unclaimed jobs of a turn (one run of all jobs), starting with job `first`. The
- * thread that finishes the last job wakes the caller, unless it is the caller, thread 0. */
-static void take_jobs(struct pool *pool, uint32_t first, uint64_t turn) {
-  for (uint32_t k = 0; k < pool->jobs; k++) {
-    const uint32_t i = (first + k) % pool->jobs;
-    uint64_t before = turn - 1;
-    if (!atomic_compare_exchange_strong(&pool->slot[i].claimed, &before, turn))
-      continue;
-    const double began = clock_now();
-    clock_stop_by(pool->stop);
-    pool->job(pool->context, i);
-    pool->slot[i].seconds = clock_now() - began;
-    if (atomic_fetch_add(&pool->done, 1) + 1 == turn * pool->jobs && first != 0)
-      wake(pool, &pool->ended);
-  }
+/* Runs job i in thread `me`, unless it was claimed already in this turn (one run of all jobs).
+ * The thread that finishes the last job wakes the caller, unless it is the caller, thread 0. */
+static void try_job(struct pool *pool, uint32_t i, uint32_t me, uint64_t turn) {
+  uint64_t before = turn - 1;
+  if (!atomic_compare_exchange_strong(&pool->slot[i].claimed, &before, turn))
+    return;
+  const double began = clock_now();
+  clock_stop_by(pool->stop);
+  pool->job(pool->context, i);
+  pool->slot[i].seconds = clock_now() - began;
+  if (atomic_fetch_add(&pool->done, 1) + 1 == turn * pool->jobs && me != 0)
+    wake(pool, &pool->ended);
+}
+
+/* Runs the thread's own job, and then unclaimed ones. The threads share one pass over these. */
+static void take_jobs(struct pool *pool, uint32_t me, uint64_t turn) {
+  try_job(pool, me, me, turn);
+  for (uint64_t next = atomic_load(&pool->offered); next < turn * pool->jobs;)
+    if (atomic_compare_exchange_weak(&pool->offered, &next, next + 1))
+      try_job(pool, (uint32_t)(next++ % pool->jobs), me, turn);
 }
 
 /* The main function of a thread: takes jobs in each turn, until the pool is closed. */

@@ -2,13 +2,15 @@
  *
  * A parallel search divides the states among partitions, which run on threads or in MPI
  * processes (ranks). It proceeds in rounds: each partition reads the boxes (message buffers)
- * that were filled for it in the round before, and fills one for every partition.
+ * that were filled for it in the round before, and may fill one for every partition.
  *
  * There are two sets of outboxes, which change places in each round. Within a process the
  * receiver reads the sender's box. A rank has a third set, into which it receives; it can work
  * on one box while the others are still under way.
  */
 #include "transport/transport.h"
+
+#include <stdatomic.h>
 
 /* Boxes are padded to multiples of LINE bytes, against false sharing. Sets 0 and 1 are the
  * outboxes, of which t->side is being filled; RECEIVED is the third set. */
@@ -35,10 +37,22 @@ static size_t box_bytes(const struct transport *t) {
   return (sizeof(struct box) + t->capacity + BOX_SLACK + LINE - 1) / LINE * LINE;
 }
 
+/* The words of a bit set over the partitions. */
+static size_t set_words(const struct transport *t) {
+  return (t->n + 63) / 64;
+}
+
+/* The boxes, followed by `posted`. That has a bit set for each receiver, or in a rank, which
+ * has only one sender, a single one with a bit for each receiver. */
+static size_t all_bytes(const struct transport *t) {
+  return n_boxes(t) * box_bytes(t) + 2 * t->n_local * set_words(t) * sizeof *t->posted;
+}
+
 bool transport_make_boxes(struct transport *t, size_t capacity) {
   t->capacity = capacity;
-  const size_t bytes = n_boxes(t) * box_bytes(t);
-  t->boxes = budget_map(t->budget, BUDGET_OPEN, bytes, false);
+  t->boxes = budget_map(t->budget, BUDGET_OPEN, all_bytes(t), false);
+  if (t->boxes != NULL)
+    t->posted = (_Atomic uint64_t *)(void *)(t->boxes + n_boxes(t) * box_bytes(t));
   return t->boxes != NULL;
 }
 
@@ -46,7 +60,7 @@ void transport_close(struct transport *t) {
   if (t->ranks != NULL)
     t->ranks->finish(t->ranks);
   if (t->boxes != NULL)
-    budget_unmap(t->budget, BUDGET_OPEN, t->boxes, n_boxes(t) * box_bytes(t));
+    budget_unmap(t->budget, BUDGET_OPEN, t->boxes, all_bytes(t));
   pool_close(t->pool);
   t->boxes = NULL;
   t->pool = NULL;
@@ -58,10 +72,48 @@ static struct box *box_at(const struct transport *t, uint32_t set, uint32_t loca
   return (struct box *)(void *)(t->boxes + i * box_bytes(t));
 }
 
+/* The position in `posted` of a box's bit. */
+static size_t bit_of(const struct transport *t, uint32_t set, uint32_t from, uint32_t to) {
+  const size_t row = t->ranks == NULL ? (size_t)set * t->n + to : set;
+  return 64 * row * set_words(t) + (t->ranks == NULL ? from : to);
+}
+
+/* The end of the round orders these accesses. */
+void transport_post(const struct transport *t, uint32_t from, uint32_t to, uint64_t used) {
+  const size_t bit = bit_of(t, t->side, from, to);
+  box_at(t, t->side, from, to)->used = used;
+  atomic_fetch_or_explicit(&t->posted[bit / 64], UINT64_C(1) << bit % 64, memory_order_relaxed);
+}
+
+/* The bits of `posted` from this one to the end of its word. */
+static uint64_t posted_from(const struct transport *t, size_t bit) {
+  return atomic_load_explicit(&t->posted[bit / 64], memory_order_relaxed) >> bit % 64;
+}
+
+bool transport_is_posted(const struct transport *t, uint32_t from, uint32_t to) {
+  return posted_from(t, bit_of(t, t->side, from, to)) & 1;
+}
+
+uint32_t transport_next_sender(const struct transport *t, uint32_t to, uint32_t k) {
+  while (k < t->n && t->ranks == NULL) {
+    const uint32_t from = (to + k) % t->n, to_end = t->n - from, to_word = 64 - from % 64;
+    const uint64_t bits = posted_from(t, bit_of(t, t->side ^ 1, from, to));
+    if (bits != 0) {
+      k += (uint32_t)__builtin_ctzll(bits);
+      break;
+    }
+    k += to_end < to_word ? to_end : to_word;
+  }
+  return k < t->n ? k : t->n;
+}
+
 /* Ends a round: starts to send the filled boxes to the other ranks, and switches sets. */
 void transport_exchange(struct transport *t) {
   if (t->ranks != NULL) {
     t->ranks->finish(t->ranks);
+    for (uint32_t to = 0; to < t->n; to++)
+      if (!transport_is_posted(t, t->first, to))
+        box_at(t, t->side, t->first, to)->used = 0;
     for (uint32_t k = 1; k < t->n; k++) {
       /* A rank reads its boxes in cyclic order from its own number on, so the rank just before
        * this one needs its box first. */
@@ -72,6 +124,9 @@ void transport_exchange(struct transport *t) {
     }
   }
   t->side ^= 1;
+  const size_t words = t->n_local * set_words(t);
+  for (size_t i = 0; i < words; i++)
+    atomic_store_explicit(&t->posted[t->side * words + i], 0, memory_order_relaxed);
 }
 
 /* The box that local partition `from` is filling for partition `to`. */

@@ -1,9 +1,9 @@
 /* transport.h - how the partitions of a search run, and how bytes get from one to another.
  *
  * A search proceeds in rounds. In each, every partition reads the boxes that were filled for it
- * in the round before, and fills one box for every partition, itself included. Partitions run
- * one after the other on one thread, on a pool of threads, or one in each rank. What they read
- * and write is the same in all three cases.
+ * in the round before, and may fill one box for every partition, itself included. Partitions
+ * run one after the other on one thread, on a pool of threads, or one in each rank. What they
+ * read and write is the same in all three cases.
  *
  * Functions marked "collective" must be called by all ranks, in the same order.
  */
@@ -28,7 +28,8 @@ struct transport {
   struct pool *pool;
   struct budget *budget;
   uint8_t *boxes;
-  uint32_t side; /* which of the two sets of boxes is being filled */
+  _Atomic uint64_t *posted; /* for each set and receiver: a bit for each sender */
+  uint32_t side;            /* which of the two sets of boxes is being filled */
 };
 
 /* With `ranks` there is one partition in each, and `n` is their number. False if the budget is
@@ -48,7 +49,14 @@ static inline bool transport_is_local(const struct transport *t, uint32_t partit
 void transport_exchange(struct transport *);
 /* The box that a local partition is filling. */
 struct box *transport_outbox(const struct transport *, uint32_t from, uint32_t to);
-/* The box that a local partition was sent; waits until it has arrived. */
+/* Completes that box, with `used` > 0 bytes. A box that is not posted costs nothing within a
+ * process, and one empty message between ranks. */
+void transport_post(const struct transport *, uint32_t from, uint32_t to, uint64_t used);
+bool transport_is_posted(const struct transport *, uint32_t from, uint32_t to);
+/* The least k' >= k for which partition (to + k') % n may have sent a box to the local
+ * partition `to`, or n if there is none. */
+uint32_t transport_next_sender(const struct transport *, uint32_t to, uint32_t k);
+/* The box that such a partition has sent; waits until it has arrived. */
 const struct box *transport_inbox(const struct transport *, uint32_t from, uint32_t to);
 
 /* Collective: the bitwise OR over all ranks, in place. This gathers and broadcasts, too, if the

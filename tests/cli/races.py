@@ -11,6 +11,7 @@ import sys
 
 from harness import main
 from threads import C_MODEL, WORKERS, nets
+from wide_states import GROWS
 
 CUBE = "".join(f"byte n{i};\nprocess P{i} {{ state a; init a; trans a -> a {{ effect n{i} = (n{i} + 1) % 12; }}; }}\n"
                for i in range(4)) + "system async;\n"
@@ -33,6 +34,10 @@ def check_stores(t):
     assert search(t, model, "--store", "bitline,1M", status=3)["states"]["stored"] > 12 ** 4 * 0.99
     assert len(search(t, model, "--move-after", "8000", "--allow-lossy", status=3)["moves"]) == 2
     assert search(t, model, "--max-states", "9000", status=3, threads="2")["states"]["stored"] == 9000
+
+
+def check_encoded_states(t):
+    assert search(t, t.file("m.pml", GROWS), "--plan", "none")["states"]["stored"] > 50000
 
 
 def check_caching(t):

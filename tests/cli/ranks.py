@@ -18,6 +18,7 @@ from mpirun import answer_of, check, finish, signal_rank, start
 from readiness import wait_until
 from sharing import LARGE, MANY, VERDICTS, trails_replay, verdicts
 from threads import C_MODEL, FAILS, GRID, HOLDS, PLANNED, WORKERS, counts, nets
+from wide_states import GROWS, MARKER
 
 # More processes than the first layout has slots for.
 SPAWNS = """byte n;
@@ -56,6 +57,12 @@ def check_counts_stores_and_migration(t):
         answer, alone = check(t, n, *words, status=None, tcp=tcp), t.check(*words, status=None)
         assert counts(answer) == counts(alone) and ranks(answer) == n, (words, answer)
         assert answer["unreached"] or words[0] != "m.pml", answer
+
+
+def check_encoded_states(t):
+    for n, text in [(2, GROWS), (3, MARKER)]:
+        model = t.file("m.pml", text)
+        assert counts(check(t, n, model, "--plan", "none")) == counts(t.check(model, "--store", "full"))
 
 
 def check_formulas_share_a_search(t):

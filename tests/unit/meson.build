@@ -24,6 +24,7 @@ unit_tests = [
    ['../toy.c', 'search_graph.c', 'search_store.c']],
   ['hash', [ts_lib, base_lib]],
   ['pack', [ts_lib, base_lib]],
+  ['codec', [store_lib, ts_lib, base_lib]],
   ['store', [store_lib, ts_lib, base_lib]],
   ['comback', [store_lib, ts_lib, base_lib], ['search_graph.c']],
   ['cut', [store_lib, ts_lib, base_lib]],

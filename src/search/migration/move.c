@@ -339,6 +339,8 @@ bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t
   if (!(copies ? frontier_fits(s, kind, budget_left_nominal(s->budget))
                : prepare_migration(s, kind)))
     return false;
+  for (uint32_t i = 0; rows != NULL && i < rows->batch.n; i++)
+    rows_decode(rows, i, s->codec); /* the next store needs them */
   s->migration.is_running = true;
   const bool ok = copies ? copy(s, kind) : drain(s, kind);
   if (ok && rows != NULL)

@@ -132,10 +132,11 @@ static void serialize_boxes(struct partition *p, struct sink *sink) {
   rows_serialize(&fired, sink);
   for (uint32_t i = 0; i < transport->n; i++) {
     struct box *box = transport_outbox(transport, p->me, i);
-    uint64_t used = is_empty ? 0 : box->used;
+    uint64_t used = is_empty || !transport_is_posted(transport, p->me, i) ? 0 : box->used;
     sink_pass_count(sink, &used, transport->capacity);
     sink_pass(sink, box->data, used);
-    box->used = is_empty ? box->used : used;
+    if (sink_is_reading(sink) && used > 0)
+      transport_post(transport, p->me, i, used);
   }
   if (sink_is_reading(sink)) {
     p->at = at;
@@ -173,9 +174,14 @@ void partition_save(struct partition *p, struct sink *sink) {
   serialize_own(p, sink);
 }
 
+static uint32_t arrived_rows(const struct partition *p) {
+  return rows_batch_size(p->search.shape) + 1;
+}
+
 /* Padded with a cache line, because the next block may belong to another thread. */
 static size_t cursor_bytes(const struct partition *p) {
-  return p->team->transport.n * (sizeof *p->out + sizeof *p->in) + 128;
+  return p->team->transport.n * (sizeof *p->out + sizeof *p->in + sizeof *p->opened) +
+         arrived_rows(p) * sizeof *p->arrived.encoded + 128;
 }
 
 /* Allocates the batches and the positions in the boxes. A packed state must fit in a box's row
@@ -190,13 +196,17 @@ static bool open_rows(struct partition *p) {
                                          .tick = worker_tick,
                                          .context = &p->worker};
   p->out = budget_alloc(p->budget, BUDGET_OPEN, cursor_bytes(p));
-  p->in = p->out == NULL ? NULL : (struct inbox *)(void *)(p->out + p->team->transport.n);
+  if (p->out == NULL || !rows_open(&p->arrived, shape, p->budget, arrived_rows(p)))
+    return false;
+  p->in = (struct inbox *)(void *)(p->out + p->team->transport.n);
+  struct codec_state *encoded = (struct codec_state *)(void *)(p->in + p->team->transport.n);
+  p->arrived.encoded = p->search.codec == NULL ? NULL : encoded;
+  p->opened = (uint32_t *)(void *)(encoded + arrived_rows(p));
   p->pack = p->team->is_packed ? pack_open_sparse(shape, p->budget) : NULL;
   assert(p->pack == NULL || pack_bytes(p->pack) + 24 <= wire_row_bytes(p->team));
-  return p->out != NULL && (p->pack != NULL || !p->team->is_packed) &&
+  return (p->pack != NULL || !p->team->is_packed) &&
          frontier_rows_open(&p->fired, &config,
                             rows_batch_size(shape) + rows_max_events(shape)) &&
-         rows_open(&p->arrived, shape, p->budget, rows_batch_size(shape) + 1) &&
          waiting_open(p);
 }
 

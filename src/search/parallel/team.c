@@ -49,7 +49,9 @@ static void describe(struct partition *p) {
   s->limit_fault = p->result.limit_fault;
   s->ending = (uint8_t)w->clock.ending;
   s->flags = (p->search.stop ? STATUS_STOP : 0) | (p->at.is_partial ? STATUS_PARTIAL : 0) |
-             (p->has_news ? STATUS_NEWS : 0);
+             (p->has_news ? STATUS_NEWS : 0) | (p->has_uncovered ? STATUS_UNCOVERED : 0);
+  if (p->search.codec != NULL && codec_phase(p->search.codec) == CODEC_ABANDONED)
+    s->flags |= STATUS_ABANDONED;
   s->n_migrations = (uint8_t)p->result.n_migrations;
   s->store = s->n_migrations == 0 ? 0 : (uint8_t)store_position(p->search.store_kind);
   for (uint32_t g = 0; g < POR_STRATEGIES; g++)
@@ -224,6 +226,7 @@ void team_round(struct team *t, team_job *job, uint64_t work) {
   t->at.stats.rounds++;
   housekeeping(t);
   tally(t);
+  codecs_update(t);
   if (t->sum.flags & STATUS_NEWS)
     stats_merge_summaries(t);
   if (t->sum.flags & STATUS_STATS) {

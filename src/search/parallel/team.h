@@ -10,6 +10,7 @@
  *   partition.c  opening, saving and closing a partition
  *   round.c      its work in a round: stores what has arrived, expands states
  *   wire.c       the encoding of rows and notes (short messages) in boxes
+ *   codecs.c     keeps the partitions' encodings of states equal
  *   waiting.c    expanded states that wait for answers: the proviso, references to nodes
  *   caching.c    state caching; locality.c chooses its partition function
  *   owcty.c      accepting cycles; sweep.c is a partition's work for it
@@ -50,11 +51,13 @@ struct status {
 
 enum status_flag {
   STATUS_STOP = 1,
-  STATUS_PARTIAL = 2, /* a state is partly expanded, so no checkpoint can be written */
-  STATUS_NEWS = 4,    /* the visitor's summary has news */
-  STATUS_TIGHT = 8,   /* a partition that caches has used half of its memory */
-  STATUS_SAVE = 16,   /* a checkpoint is due */
-  STATUS_STATS = 32   /* full statistics are due */
+  STATUS_PARTIAL = 2,    /* a state is partly expanded, so no checkpoint can be written */
+  STATUS_NEWS = 4,       /* the visitor's summary has news */
+  STATUS_TIGHT = 8,      /* a partition that caches has used half of its memory */
+  STATUS_SAVE = 16,      /* a checkpoint is due */
+  STATUS_STATS = 32,     /* full statistics are due */
+  STATUS_UNCOVERED = 64, /* a state was sent that the codecs must be extended for */
+  STATUS_ABANDONED = 128 /* the partition has abandoned its codec */
 };
 
 /* The coordinator's instructions for one round. */
@@ -101,9 +104,9 @@ struct team {
 
 /* A box that is being filled. */
 struct outbox {
-  uint8_t *at;
-  const uint8_t *last; /* the last position at which any row fits */
-  uint64_t note;       /* the last note written */
+  uint8_t *at;        /* NULL: it has not been opened in this round */
+  const uint8_t *end; /* any row fits at the positions before this */
+  uint64_t note;      /* the last note written */
 };
 
 /* A box that is being read. */
@@ -111,6 +114,7 @@ struct inbox {
   const uint8_t *at, *end;
   uint64_t newest;
   uint32_t from;
+  bool is_encoded;
 };
 
 /* An expanded state that waits for answers. Its ticket, modulo team.at.window, is its index in
@@ -160,9 +164,12 @@ struct partition {
    * its node, if that is local. The edge holds the sender and nth as its event, the flags as
    * its note, the ticket as its source, and the sender's node as its fault. */
   struct rows fired, arrived;
-  struct outbox *out; /* by partition */
-  struct inbox *in;   /* in the same block */
-  struct pack *pack;  /* if rows travel packed */
+  struct outbox *out;         /* by partition */
+  struct inbox *in;           /* in the same block, like the next array and arrived.encoded */
+  uint32_t *opened, n_opened; /* the partitions whose boxes were opened in this round */
+  bool encodes;               /* those boxes hold encoded states */
+  bool has_uncovered;         /* its codec has observed a state that it cannot encode */
+  struct pack *pack;          /* if rows travel packed */
   struct lineage lineage;
   uint8_t *waiting; /* the ring of waiters */
   uint64_t *unref;  /* queued unref messages: partition << 32 | node */
@@ -271,6 +278,11 @@ void wire_end(struct partition *, uint64_t newest);
 void wire_receive(struct partition *,
                   void (*noted)(struct partition *, enum wire_note, uint64_t),
                   void (*take)(struct partition *));
+
+/* codecs.c */
+
+/* Collective, after a round: starts, extends or abandons the codecs of all partitions. */
+void codecs_update(struct team *);
 
 /* waiting.c */
 

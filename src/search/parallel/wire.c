@@ -14,6 +14,12 @@
  * hash, its tag, the sender's node if a tree is kept, its ticket if it asks, and the state. The
  * state is packed between ranks and if rows are long. Otherwise it is copied as it is, preceded
  * by its length if lengths vary.
+ *
+ * Once the partitions have a codec (codecs.c), the state is encoded instead, after its size in
+ * two bytes, and its owner stores these bytes without decoding them. The size 0 precedes a
+ * state that the codec does not cover yet. A bit beside the number of notes marks such a box.
+ *
+ * A box is opened by its first note or row, and the others are not touched.
  */
 #include "search/parallel/team.h"
 
@@ -31,9 +37,11 @@ enum { AHEAD = 512 };
 /* A rank reads this fraction of a box at once, while the next boxes are still in transit. */
 enum { EARLY_PART = 4 };
 
+static const uint64_t IS_ENCODED = UINT64_C(1) << 63;
+
 /* The layout of a row. The two hot loops are specialised for constant values of it. */
 struct form {
-  bool is_packed, is_fixed, has_node, may_ask;
+  bool is_packed, is_fixed, has_node, may_ask, is_encoded;
 };
 
 static inline uint64_t load(const uint8_t *at) {
@@ -89,15 +97,29 @@ uint32_t wire_owner(const struct team *t, const uint8_t *row, uint64_t raw) {
 
 /* ---- sending ---- */
 
-/* Empties the outgoing boxes. `last` is the last position at which any row still fits. */
+/* Forgets the boxes of the last round. */
 void wire_begin(struct partition *p) {
-  const struct transport *transport = &p->team->transport;
-  const size_t last = transport->capacity - wire_row_bytes(p->team);
+  const struct codec *codec = p->search.codec;
   p->at.rows = p->at.unrefs = 0;
-  for (uint32_t i = 0; i < transport->n; i++) {
-    uint8_t *data = transport_outbox(transport, p->me, i)->data;
-    p->out[i] = (struct outbox){data + WIRE_HEAD, data + last, UINT64_MAX};
-  }
+  p->encodes = codec != NULL && codec_phase(codec) == CODEC_READY;
+  while (p->n_opened > 0)
+    p->out[p->opened[--p->n_opened]] = (struct outbox){0};
+}
+
+static uint8_t *head_of(const struct partition *p, uint32_t to) {
+  return transport_outbox(&p->team->transport, p->me, to)->data;
+}
+
+static void set_notes(const struct partition *p, uint32_t to, uint64_t n) {
+  put(head_of(p, to) + 8, n | (p->encodes ? IS_ENCODED : 0), 8);
+}
+
+/* `end` is the first position at which some row may not fit. */
+static __attribute__((noinline)) void open_box(struct partition *p, uint32_t to) {
+  const size_t end = p->team->transport.capacity - wire_row_bytes(p->team) + 1;
+  p->out[to] = (struct outbox){head_of(p, to) + WIRE_HEAD, head_of(p, to) + end, UINT64_MAX};
+  p->opened[p->n_opened++] = to;
+  set_notes(p, to, 0);
 }
 
 /* Appends a note; false if an unref, which releases a node and can wait, does not fit. A row
@@ -107,7 +129,9 @@ void wire_begin(struct partition *p) {
 bool wire_note(struct partition *p, uint32_t to, enum wire_note kind, uint64_t value) {
   struct outbox *out = &p->out[to];
   const uint64_t note = value * WIRE_NOTES + kind;
-  if (kind == WIRE_UNREF && out->at + sizeof note > out->last)
+  if (out->at == NULL)
+    open_box(p, to);
+  if (kind == WIRE_UNREF && out->at + sizeof note >= out->end)
     return false;
   if (note != out->note || kind >= WIRE_KEEPS)
     out->at = put(out->at, note, sizeof note);
@@ -117,11 +141,23 @@ bool wire_note(struct partition *p, uint32_t to, enum wire_note kind, uint64_t v
 
 /* Writes the number of notes into each box's header. */
 void wire_end_notes(struct partition *p) {
-  for (uint32_t i = 0; i < p->team->transport.n; i++) {
-    uint8_t *data = transport_outbox(&p->team->transport, p->me, i)->data;
-    const uint64_t n = (uint64_t)(p->out[i].at - data - WIRE_HEAD) / 8;
-    memcpy(data + 8, &n, sizeof n);
+  for (uint32_t k = 0; k < p->n_opened; k++) {
+    const uint32_t to = p->opened[k];
+    set_notes(p, to, (uint64_t)(p->out[to].at - head_of(p, to) - WIRE_HEAD) / 8);
   }
+}
+
+/* Writes a row's size and encoding. Returns the size, which is 0 if the codec must first be
+ * extended. */
+static inline uint32_t put_encoded(struct partition *p, const uint8_t *row, uint32_t length,
+                                   uint8_t *at) {
+  const uint16_t bytes = (uint16_t)codec_encode(p->search.codec, row, length, at + 2);
+  memcpy(at, &bytes, sizeof bytes);
+  if (__builtin_expect(bytes == 0, 0)) {
+    codec_observe(p->search.codec, row, length);
+    p->has_uncovered = true;
+  }
+  return bytes;
 }
 
 /* Writes the rows of `fired` from p->at.sent on into their owners' boxes. False if a box is
@@ -142,7 +178,9 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
     const uint32_t to = mask != NULL ? wire_owner(t, row, raw) : owner_by(raw, parts);
     const uint32_t length = rows->batch.edge[i].length;
     struct outbox *out = &p->out[to];
-    if (out->at > out->last)
+    if (__builtin_expect(out->at == NULL, 0))
+      open_box(p, to);
+    if (out->at >= out->end)
       break;
     prefetch_write(out->at + AHEAD);
     uint8_t *at = put(put(out->at, raw, 8), rows->number[i], 8);
@@ -150,7 +188,11 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
       at = put(at, rows->parent[i], 4);
     if (form.may_ask) /* without a branch */
       at = put(at, rows->ref[i], 4 * (rows->number[i] >> 32 & WIRE_ASKS));
-    if (form.is_packed && (to != me || stride >= WIRE_LONG)) {
+    const uint32_t encoded = form.is_encoded ? put_encoded(p, row, length, at) : 0;
+    at += form.is_encoded ? 2 : 0;
+    if (encoded > 0) {
+      at += encoded;
+    } else if (form.is_packed && (to != me || stride >= WIRE_LONG)) {
       at += pack_row(p->pack, row, length, at);
     } else {
       const size_t bytes = form.is_fixed ? stride : (length + 7u) & ~7u;
@@ -168,16 +210,16 @@ WIRE_INLINE bool send_as(struct partition *p, struct form form) {
   return i == n;
 }
 
-static struct form form_of(const struct partition *p) {
+static struct form form_of(const struct partition *p, bool is_encoded) {
   const struct team *t = p->team;
   return (struct form){t->is_packed, t->whole.shape->fixed_length, t->keeps_nodes,
-                       p->worker.reducer.proviso_uses_store};
+                       p->worker.reducer.proviso_uses_store, is_encoded};
 }
 
 /* Sends the fired rows that remain. False if a box filled up first. */
 bool wire_send(struct partition *p) {
-  const struct form form = form_of(p);
-  if (form.is_packed || form.has_node || form.may_ask)
+  const struct form form = form_of(p, p->encodes);
+  if (form.is_packed || form.has_node || form.may_ask || form.is_encoded)
     return send_as(p, form);
   return form.is_fixed ? send_as(p, (struct form){.is_fixed = true})
                        : send_as(p, (struct form){.is_fixed = false});
@@ -186,37 +228,53 @@ bool wire_send(struct partition *p) {
 /* Completes the boxes. No parent's number may exceed `newest`, from which the receiver restores
  * the high bits. */
 void wire_end(struct partition *p, uint64_t newest) {
-  for (uint32_t i = 0; i < p->team->transport.n; i++) {
-    struct box *box = transport_outbox(&p->team->transport, p->me, i);
-    memcpy(box->data, &newest, sizeof newest);
-    box->used = (uint64_t)(p->out[i].at - box->data);
-    if (box->used == WIRE_HEAD)
-      box->used = 0;
-    p->status->bytes += i == p->me ? 0 : box->used;
+  for (uint32_t k = 0; k < p->n_opened; k++) {
+    const uint32_t to = p->opened[k];
+    const uint64_t used = (uint64_t)(p->out[to].at - head_of(p, to));
+    put(head_of(p, to), newest, 8);
+    transport_post(&p->team->transport, p->me, to, used);
+    p->status->bytes += to == p->me ? 0 : used;
   }
   p->status->load += p->at.rows;
 }
 
 /* ---- receiving ---- */
 
+/* Reads a state that is not encoded into a row, and returns its length. */
+WIRE_INLINE uint32_t read_state(const struct partition *p, const uint8_t **at, uint8_t *row,
+                                size_t stride, struct form form) {
+  if (form.is_packed) {
+    const uint8_t *packed = *at;
+    *at += pack_size(p->pack, packed);
+    return pack_unrow(p->pack, packed, row);
+  }
+  if (form.is_fixed) {
+    copy(row, *at, stride);
+    *at += stride;
+    return p->search.shape->max_bytes;
+  }
+  const uint32_t length = (uint32_t)load(*at);
+  const size_t bytes = (length + 7u) & ~7u;
+  copy(row, *at + 4, bytes);
+  memset(row + bytes, 0, stride - bytes);
+  *at += 4 + bytes;
+  return length;
+}
+
 /* Appends up to PREFETCHED rows to `arrived`. Its last row stays free, because copy() overruns.
  * The parent's full number is the largest one up to `newest` that has the tag's low 32 bits.
  * The fields of the edge are reused for the sender, the successor's index, the flags, the node
- * and the ticket. pack_header() is 0 if all packed states have the same size, which then need
- * not be read from each. */
+ * and the ticket. An encoded state stays in the box, and its edge has the length 0. */
 WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form form) {
   struct rows *rows = &p->arrived;
   const size_t stride = rows->batch.stride;
   const uint32_t full = rows->batch.capacity - 1, soon = rows->batch.n + PREFETCHED;
-  const uint32_t max = soon < full ? soon : full, fixed = p->search.shape->max_bytes;
+  const uint32_t max = soon < full ? soon : full;
   const uint8_t *at = in->at, *const end = in->end;
   const uint64_t newest = in->newest;
-  const uint32_t packed_bytes =
-      form.is_packed && pack_header(p->pack) == 0 ? pack_bytes(p->pack) : 0;
   uint32_t i = rows->batch.n;
   for (uint8_t *row = rows_at(rows, i); i < max && at < end; i++, row += stride) {
     const uint64_t raw = load(at), tag = load(at + 8);
-    uint32_t length = fixed;
     prefetch_read(at + AHEAD);
     at += 16;
     uint32_t node = 0, ticket = 0;
@@ -229,19 +287,12 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
       ticket = (uint32_t)load(at);
       at += 4 * (tag >> 32 & WIRE_ASKS);
     }
-    if (form.is_packed) {
-      length = pack_unrow(p->pack, at, row);
-      at += packed_bytes > 0 ? packed_bytes : pack_size(p->pack, at);
-    } else if (form.is_fixed) {
-      copy(row, at, stride);
-      at += stride;
-    } else {
-      length = (uint32_t)load(at);
-      const size_t bytes = (length + 7u) & ~7u;
-      copy(row, at + 4, bytes);
-      memset(row + bytes, 0, stride - bytes);
-      at += 4 + bytes;
-    }
+    const uint32_t encoded = form.is_encoded ? (uint16_t)load(at) : 0;
+    at += form.is_encoded ? 2 : 0;
+    if (encoded > 0)
+      rows->encoded[i] = (struct codec_state){at, encoded};
+    const uint32_t length = encoded > 0 ? 0 : read_state(p, &at, row, stride, form);
+    at += encoded;
     rows->raw[i] = raw;
     rows->hash[i] = hash_finish(raw);
     rows->pred[i] = newest - (uint32_t)(newest - tag);
@@ -256,10 +307,10 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
 }
 
 static void receive_rows(struct partition *p, struct inbox *in) {
-  struct form form = form_of(p);
+  struct form form = form_of(p, in->is_encoded);
   form.is_packed &= in->from != p->me || p->arrived.batch.stride >= WIRE_LONG;
   const uint32_t from = p->arrived.batch.n;
-  if (form.is_packed || form.has_node || form.may_ask)
+  if (form.is_packed || form.has_node || form.may_ask || form.is_encoded)
     receive_as(p, in, form);
   else if (form.is_fixed)
     receive_as(p, in, (struct form){.is_fixed = true});
@@ -268,6 +319,9 @@ static void receive_rows(struct partition *p, struct inbox *in) {
   p->search.store_kind->prefetch(p->worker.store, p->arrived.hash + from,
                                  p->arrived.batch.n - from);
   p->status->load += p->arrived.batch.n - from;
+  if (form.is_encoded && !(p->search.store_kind->has & STORE_ENCODES))
+    for (uint32_t i = from; i < p->arrived.batch.n; i++)
+      rows_decode(&p->arrived, i, p->search.codec);
 }
 
 static void hand_over(struct partition *p, void (*take)(struct partition *)) {
@@ -297,14 +351,17 @@ void wire_receive(struct partition *p,
                   void (*take)(struct partition *)) {
   const struct transport *transport = &p->team->transport;
   uint32_t n = 0;
-  for (uint32_t k = 0; k < transport->n && !p->search.stop; k++) {
+  for (uint32_t k = transport_next_sender(transport, p->me, 0);
+       k < transport->n && !p->search.stop;
+       k = transport_next_sender(transport, p->me, k + 1)) {
     const uint32_t from = (p->me + k) % transport->n;
     const struct box *box = transport_inbox(transport, from, p->me);
     if (box->used == 0)
       continue;
     struct inbox *in = &p->in[n];
-    *in = (struct inbox){box->data + WIRE_HEAD, box->data + box->used, load(box->data), from};
-    for (uint64_t notes = load(box->data + 8); notes > 0; notes--, in->at += 8)
+    *in = (struct inbox){box->data + WIRE_HEAD, box->data + box->used, load(box->data), from,
+                         (load(box->data + 8) & IS_ENCODED) != 0};
+    for (uint64_t notes = load(box->data + 8) & ~IS_ENCODED; notes > 0; notes--, in->at += 8)
       noted(p, (enum wire_note)(load(in->at) % WIRE_NOTES), load(in->at) / WIRE_NOTES);
     const uint8_t *early =
         in->at + (transport->ranks == NULL ? 0 : (in->end - in->at) / EARLY_PART);

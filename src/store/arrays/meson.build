@@ -1,1 +1,1 @@
-store_sources += files('save.c', 'segments.c', 'vacant.c', 'vectors.c')
+store_sources += files('encoded.c', 'save.c', 'segments.c', 'vacant.c', 'vectors.c')

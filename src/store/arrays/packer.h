@@ -13,6 +13,8 @@
 
 struct packer {
   const struct vectors *vectors;
+  /* The ids from `gap` on that have no vector, `gap_ids` in all. */
+  uint64_t gap, gap_ids;
   struct patch *patch; /* NULL: rows are packed from scratch */
   uint64_t from;       /* id of the parent that `patch` is set up for; UINT64_MAX: none */
 };
@@ -41,6 +43,8 @@ static inline uint32_t packer_patch(struct packer *p, const struct rows *rows, u
                                     uint8_t *packed) {
   const struct ts_edge *edge = &rows->batch.edge[i];
   uint64_t parent = rows->has_parents ? rows->parent[i] : UINT64_MAX;
+  if (parent >= p->gap)
+    parent = parent - p->gap < p->gap_ids ? UINT64_MAX : parent - p->gap_ids;
   if (parent >= p->vectors->n)
     return pack_row(p->vectors->pack, rows_at(rows, i), edge->length, packed);
   if (p->from != parent)

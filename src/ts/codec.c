@@ -1,0 +1,388 @@
+/* codec.c - learns which bits of a state vary, and encodes states by them. See codec.h.
+ *
+ * A row is a state as the model works on it. Here it is an array of 8-byte words, followed by
+ * one more word for the state's length. The encoding is a bit string made of fields. A field
+ * holds some bits of one word, after an XOR with the reference row, and lies within one word of
+ * the encoding. The instructions pext and pdep move them, or their portable forms (pack.c).
+ *
+ * pext distributes over XOR. So if a word changes by `difference`, each of its fields changes
+ * by the extracted bits of that difference, whatever the word held before.
+ */
+#include "ts/codec.h"
+
+#include "ts/pack_form.h"
+
+#include "base/bits.h"
+
+enum {
+  MIN_BITS = 192,      /* of a shape's slots; narrower states are packed faster than encoded */
+  MAX_STRIDE = 8192,   /* bounds the tables, which every search allocates */
+  FIELDS_PER_WORD = 4, /* on average; more would make decoding slow */
+  SPARE_FIELDS = 64,
+  FEW_FIELDS = 48, /* doing all of these takes less time than finding out which have changed */
+  NO_FIELD = UINT16_MAX
+};
+
+struct field {
+  uint64_t mask;      /* over word `word` of the row */
+  uint64_t reference; /* that word of the reference row */
+  uint16_t word, out; /* `out`: its word in the encoding */
+  uint16_t next;      /* another field of the same word, or NO_FIELD */
+  uint8_t shift, end; /* it has the bits [shift, end) of `out` */
+};
+
+/* The state that was handled last, in both forms. */
+struct latest {
+  uint64_t *row, *encoding;
+};
+
+struct codec {
+  struct budget *budget;
+  size_t size;    /* of this block, with all tables */
+  uint32_t words; /* of a row, without its length */
+  uint32_t bits, max_bits;
+  uint32_t n_fields, max_fields;
+  enum codec_phase phase;
+  bool native;
+  /* These have words + 1 items. */
+  uint64_t *reference;
+  uint64_t *declared;     /* the bits of the slots */
+  uint64_t *covered;      /* the bits of the fields */
+  uint64_t *ones, *zeros; /* adjacent: the bits that were 1, and 0, in some observed state */
+  uint16_t *first_field;
+  struct field *field;
+  struct pack_moves *moves; /* by field */
+  uint16_t *field_at;       /* by bit of the encoding */
+  struct latest encoder, decoder;
+};
+
+static uint32_t declared_bits(const struct ts_shape *shape) {
+  uint32_t bits = 0;
+  for (uint32_t i = 0; i < shape->n_slots; i++)
+    bits += shape->slot[i].bits;
+  return bits;
+}
+
+bool codec_is_useful(const struct ts_shape *shape) {
+  return ts_stride(shape) <= MAX_STRIDE && declared_bits(shape) > MIN_BITS;
+}
+
+/* Allocates all tables in one block. An encoding is never longer than a row. */
+struct codec *codec_open(const struct ts_shape *shape, struct budget *budget) {
+  enum { TABLES = 9 };
+  const uint32_t declared = declared_bits(shape);
+  const uint32_t bits = declared < 8 * CODEC_MAX_BYTES ? declared : 8 * CODEC_MAX_BYTES;
+  const size_t n = ts_stride(shape) / 8 + 1, fields = FIELDS_PER_WORD * n + SPARE_FIELDS;
+  const size_t size = sizeof(struct codec) + n * TABLES * sizeof(uint64_t) +
+                      fields * (sizeof(struct field) + sizeof(struct pack_moves)) +
+                      (n + bits) * sizeof(uint16_t);
+  struct codec *c = budget_alloc(budget, BUDGET_MODEL, size);
+  if (c == NULL)
+    return NULL;
+  uint64_t *table = (uint64_t *)(c + 1);
+  *c = (struct codec){.budget = budget,
+                      .size = size,
+                      .words = (uint32_t)n - 1,
+                      .max_bits = bits,
+                      .max_fields = (uint32_t)fields,
+                      .native = pack_has_native(),
+                      .reference = table,
+                      .declared = table + n,
+                      .covered = table + 2 * n,
+                      .ones = table + 3 * n,
+                      .zeros = table + 4 * n,
+                      .encoder = {table + 5 * n, table + 6 * n},
+                      .decoder = {table + 7 * n, table + 8 * n},
+                      .field = (struct field *)(table + TABLES * n)};
+  c->moves = (struct pack_moves *)(c->field + fields);
+  c->first_field = (uint16_t *)(c->moves + fields);
+  c->field_at = c->first_field + n;
+  memset(c->first_field, 0xFF, n * sizeof *c->first_field);
+  for (uint32_t i = 0; i < shape->n_slots; i++)
+    c->declared[shape->slot[i].offset / 8] |= pack_slot_mask(&shape->slot[i]);
+  return c;
+}
+
+void codec_close(struct codec *c) {
+  if (c != NULL)
+    budget_free(c->budget, BUDGET_MODEL, c, c->size);
+}
+
+enum codec_phase codec_phase(const struct codec *c) {
+  return c->phase;
+}
+
+void codec_abandon(struct codec *c) {
+  c->phase = CODEC_ABANDONED;
+}
+
+uint32_t codec_bytes(const struct codec *c) {
+  return c->bits == 0 ? 1 : (c->bits + 7) / 8;
+}
+
+uint32_t codec_max_bytes(const struct codec *c) {
+  return (c->max_bits + 7) / 8;
+}
+
+void codec_force_portable(struct codec *c) {
+  c->native = false;
+}
+
+/* ---- learning ---- */
+
+void codec_observe(struct codec *c, const uint8_t *row, uint32_t length) {
+  for (uint32_t i = 0; i <= c->words; i++) {
+    const uint64_t word = i < c->words ? pack_load(row + 8 * i) : length;
+    c->ones[i] |= word;
+    c->zeros[i] |= ~word;
+  }
+}
+
+uint64_t *codec_observations(struct codec *c, size_t *words) {
+  *words = 2 * ((size_t)c->words + 1);
+  return c->ones;
+}
+
+/* Makes the reference the state that was handled last. */
+static void restart(const struct codec *c, struct latest *latest) {
+  memcpy(latest->row, c->reference, (c->words + 1) * sizeof *latest->row);
+  memset(latest->encoding, 0, (c->bits / 64 + 1) * sizeof *latest->encoding);
+}
+
+/* Appends these bits of a word to the encoding. False if there is no room for all. */
+static bool append(struct codec *c, uint32_t word, uint64_t bits) {
+  while (bits != 0) {
+    uint64_t rest = bits; /* what does not fit into the current word of the encoding */
+    for (uint32_t room = 64 - c->bits % 64; room > 0 && rest != 0; room--)
+      rest &= rest - 1;
+    const uint32_t n = (uint32_t)__builtin_popcountll(bits ^ rest);
+    if (c->n_fields == c->max_fields || c->bits + n > c->max_bits)
+      return false;
+    c->field[c->n_fields] = (struct field){.mask = bits ^ rest,
+                                           .reference = c->reference[word],
+                                           .word = (uint16_t)word,
+                                           .out = (uint16_t)(c->bits / 64),
+                                           .next = c->first_field[word],
+                                           .shift = (uint8_t)(c->bits % 64),
+                                           .end = (uint8_t)(c->bits % 64 + n)};
+    for (uint32_t i = 0; i < n; i++)
+      c->field_at[c->bits + i] = (uint16_t)c->n_fields;
+    c->moves[c->n_fields] = pack_moves_for(bits ^ rest);
+    c->first_field[word] = (uint16_t)c->n_fields++;
+    c->covered[word] |= bits ^ rest;
+    c->bits += n;
+    bits = rest;
+  }
+  return true;
+}
+
+/* The bits that are likely to vary soon if these do: the lower ones of the same bytes, and the
+ * next higher one. Taking them at once keeps the number of fields down. */
+static uint64_t neighbours(uint64_t bits) {
+  const uint64_t bytes = UINT64_C(0x0101010101010101);
+  bits |= bits << 1 & bytes * 0xFE;
+  bits |= bits >> 1 & bytes * 0x7F;
+  bits |= bits >> 2 & bytes * 0x3F;
+  return bits | (bits >> 4 & bytes * 0x0F);
+}
+
+bool codec_extend(struct codec *c) {
+  const bool is_first = c->phase == CODEC_LEARNING;
+  bool fine = c->phase != CODEC_ABANDONED && !(is_first && (c->ones[0] | c->zeros[0]) == 0);
+  for (uint32_t i = 0; i <= c->words && fine; i++) {
+    if (is_first)
+      c->reference[i] = ~c->zeros[i];
+    const uint64_t varied = (c->ones[i] & ~c->reference[i]) | (c->zeros[i] & c->reference[i]);
+    const uint64_t missing = varied & ~c->covered[i];
+    const uint64_t likely = is_first ? 0 : neighbours(missing) & c->declared[i];
+    fine = append(c, i, missing | (likely & ~c->covered[i]));
+  }
+  memset(c->ones, 0, 2 * (c->words + 1) * sizeof *c->ones);
+  restart(c, &c->encoder);
+  restart(c, &c->decoder);
+  c->phase = fine ? CODEC_READY : CODEC_ABANDONED;
+  return fine;
+}
+
+/* ---- encoding and decoding with few fields ---- */
+
+/* True if the row differs from the reference in a bit that is not covered. */
+typedef bool exceeds_fn(const struct codec *, const uint8_t *row);
+
+static inline bool exceeds_portable(const struct codec *c, const uint8_t *row) {
+  uint64_t lacking = 0;
+  for (uint32_t i = 0; i < c->words; i++)
+    lacking |= (pack_load(row + 8 * i) ^ c->reference[i]) & ~c->covered[i];
+  return lacking != 0;
+}
+
+#ifdef PACK_BMI2
+/* Rows have at least four words (MIN_BITS). The last four may overlap the ones before them. */
+PACK_BMI2 static inline bool exceeds_native(const struct codec *c, const uint8_t *row) {
+  __m256i lacking = _mm256_setzero_si256();
+  for (uint32_t next = 0; next < c->words; next += 4) {
+    const uint32_t i = next < c->words - 4 ? next : c->words - 4;
+    const __m256i varied = pack_load_four(row + 8 * i) ^ pack_load_four(c->reference + i);
+    lacking |= varied & ~pack_load_four(c->covered + i);
+  }
+  return !_mm256_testz_si256(lacking, lacking);
+}
+#endif
+
+PACK_INLINE bool encode_all(const struct codec *c, const uint8_t *row, uint64_t length,
+                            uint8_t *restrict encoded, pack_extract_fn *extract,
+                            exceeds_fn *exceeds) {
+  const uint32_t words = c->words, n = c->n_fields;
+  const struct field *field = c->field;
+  uint64_t out = 0;
+  pack_store(encoded, 0);
+  for (uint32_t k = 0; k < n; k++) {
+    const struct field *f = &field[k];
+    const uint64_t word = f->word == words ? length : pack_load(row + 8 * f->word);
+    const uint64_t bits = extract(f->mask, &c->moves[k], word ^ f->reference) << f->shift;
+    out = f->shift == 0 ? bits : out | bits;
+    pack_store(encoded + 8 * f->out, out);
+  }
+  return ((length ^ c->reference[words]) & ~c->covered[words]) == 0 && !exceeds(c, row);
+}
+
+/* Word i of an encoded state, which is 0 beyond its end. */
+static inline uint64_t word_of(struct codec_state state, uint32_t i) {
+  return 8 * i < state.bytes
+             ? pack_load(state.at + 8 * i) & bits_lowest(8 * (state.bytes - 8 * i))
+             : 0;
+}
+
+PACK_INLINE uint32_t decode_all(const struct codec *c, struct codec_state state,
+                                uint8_t *restrict row, pack_deposit_fn *deposit) {
+  const uint32_t words = c->words, n = c->n_fields;
+  const struct field *field = c->field;
+  uint64_t length = c->reference[words], in = 0;
+  memcpy(row, c->reference, 8 * (size_t)words);
+  for (uint32_t k = 0; k < n; k++) {
+    const struct field *f = &field[k];
+    if (f->shift == 0)
+      in = word_of(state, f->out);
+    const uint64_t bits = deposit(f->mask, &c->moves[k], in >> f->shift);
+    if (f->word == words)
+      length ^= bits;
+    else
+      pack_store(row + 8 * f->word, pack_load(row + 8 * f->word) ^ bits);
+  }
+  return (uint32_t)length;
+}
+
+/* ---- with many fields: only what differs from the previous state ---- */
+
+/* Sets word i of the last encoded row, and updates its encoding. Returns the changed bits that
+ * are not covered. */
+PACK_INLINE uint64_t change(struct codec *c, uint32_t i, uint64_t word,
+                            pack_extract_fn *extract) {
+  const uint64_t difference = word ^ c->encoder.row[i];
+  c->encoder.row[i] = word;
+  for (uint32_t k = c->first_field[i]; k != NO_FIELD; k = c->field[k].next) {
+    const struct field *f = &c->field[k];
+    c->encoder.encoding[f->out] ^= extract(f->mask, &c->moves[k], difference) << f->shift;
+  }
+  return difference & ~c->covered[i];
+}
+
+PACK_INLINE bool encode_changes(struct codec *c, const uint8_t *row, uint32_t length,
+                                uint8_t *encoded, pack_extract_fn *extract,
+                                pack_differences_fn *differences) {
+  const uint32_t words = c->words;
+  uint64_t lacking = length == c->encoder.row[words] ? 0 : change(c, words, length, extract);
+  for (uint32_t from = 0; from < words; from += 64) {
+    uint64_t left = differences(row + 8 * from, (const uint8_t *)(c->encoder.row + from),
+                                words - from < 64 ? words - from : 64);
+    for (; left != 0; left &= left - 1) {
+      const uint32_t i = from + (uint32_t)__builtin_ctzll(left);
+      lacking |= change(c, i, pack_load(row + 8 * i), extract);
+    }
+  }
+  memcpy(encoded, c->encoder.encoding, codec_bytes(c));
+  if (lacking != 0)
+    restart(c, &c->encoder);
+  return lacking == 0;
+}
+
+PACK_INLINE uint32_t decode_changes(struct codec *c, struct codec_state state, uint8_t *row,
+                                    pack_deposit_fn *deposit) {
+  struct latest *d = &c->decoder;
+  for (uint32_t i = 0; 64 * i < c->bits; i++) {
+    const uint64_t word = word_of(state, i);
+    for (uint64_t left = word ^ d->encoding[i]; left != 0;) {
+      const uint32_t k = c->field_at[64 * i + (uint32_t)__builtin_ctzll(left)];
+      const struct field *f = &c->field[k];
+      d->row[f->word] ^= deposit(f->mask, &c->moves[k], left >> f->shift);
+      left &= ~bits_lowest(f->end);
+    }
+    d->encoding[i] = word;
+  }
+  memcpy(row, d->row, 8 * (size_t)c->words);
+  return (uint32_t)d->row[c->words];
+}
+
+/* ---- choosing among these ---- */
+
+static bool encode_portable(struct codec *c, const uint8_t *row, uint32_t length,
+                            uint8_t *encoded) {
+  return c->n_fields <= FEW_FIELDS
+             ? encode_all(c, row, length, encoded, pack_extract_portable, exceeds_portable)
+             : encode_changes(c, row, length, encoded, pack_extract_portable,
+                              pack_differences_portable);
+}
+
+static uint32_t decode_portable(struct codec *c, struct codec_state state, uint8_t *row) {
+  return c->n_fields <= FEW_FIELDS ? decode_all(c, state, row, pack_deposit_portable)
+                                   : decode_changes(c, state, row, pack_deposit_portable);
+}
+
+#ifdef PACK_BMI2
+PACK_BMI2 static bool encode_native(struct codec *c, const uint8_t *row, uint32_t length,
+                                    uint8_t *encoded) {
+  return c->n_fields <= FEW_FIELDS
+             ? encode_all(c, row, length, encoded, pack_extract_native, exceeds_native)
+             : encode_changes(c, row, length, encoded, pack_extract_native,
+                              pack_differences_native);
+}
+
+PACK_BMI2 static uint32_t decode_native(struct codec *c, struct codec_state state,
+                                        uint8_t *row) {
+  return c->n_fields <= FEW_FIELDS ? decode_all(c, state, row, pack_deposit_native)
+                                   : decode_changes(c, state, row, pack_deposit_native);
+}
+#else
+#define encode_native encode_portable
+#define decode_native decode_portable
+#endif
+
+uint32_t codec_encode(struct codec *c, const uint8_t *row, uint32_t length, uint8_t *encoded) {
+  return (c->native ? encode_native : encode_portable)(c, row, length, encoded) ? codec_bytes(c)
+                                                                                : 0;
+}
+
+uint32_t codec_decode(struct codec *c, struct codec_state state, uint8_t *row) {
+  return (c->native ? decode_native : decode_portable)(c, state, row);
+}
+
+/* ---- checkpoints ---- */
+
+/* A field is saved as its word and its mask; appending them again gives the rest. */
+void codec_serialize(struct codec *c, struct sink *sink) {
+  uint64_t n = c->n_fields, is_abandoned = c->phase == CODEC_ABANDONED;
+  sink_section(sink, "codec");
+  sink_pass_count(sink, &is_abandoned, 1);
+  sink_pass(sink, c->reference, (c->words + 1) * sizeof *c->reference);
+  sink_pass_count(sink, &n, c->max_fields);
+  for (uint32_t k = 0; k < n && sink_is_ok(sink); k++) {
+    uint64_t word = c->field[k].word, mask = c->field[k].mask;
+    sink_pass_count(sink, &word, c->words);
+    sink_pass(sink, &mask, sizeof mask);
+    if (sink_is_reading(sink) && sink_is_ok(sink) && !append(c, (uint32_t)word, mask))
+      sink_refuse(sink, "has states of another length");
+  }
+  c->phase = is_abandoned ? CODEC_ABANDONED : CODEC_READY;
+  restart(c, &c->encoder);
+  restart(c, &c->decoder);
+}
