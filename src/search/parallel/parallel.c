@@ -21,6 +21,8 @@
 
 #include "base/array.h"
 #include "base/clock.h"
+#include "base/guard.h"
+#include "base/machine.h"
 #include "base/record.h"
 #include "store/arrays/save.h"
 
@@ -163,6 +165,47 @@ static bool is_abandoned(struct team *t, uint32_t opened) {
   return worker_is_overdue(&t->worker) && (opened >= 2 || !saves);
 }
 
+/* The local partitions from `from` on that are being opened together. */
+struct wave {
+  struct team *team;
+  uint32_t from, to;
+};
+
+static void open_in_wave(void *context, uint32_t i) {
+  const struct wave *wave = context;
+  if (i < wave->from || i >= wave->to)
+    return;
+  struct partition *p = wave->team->partition[i];
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){worker_must_stop, &p->worker});
+  p->is_open = partition_open(p);
+  guard_stop_by(outer);
+}
+
+/* Each partition repeats the analyses of a reduction, so one is opened on each CPU at a time.
+ * A checkpoint is read in order. */
+static bool open_in_waves(struct team *t) {
+  const struct search_options *options = t->whole.options;
+  const bool is_serial = options->checkpoint.resume != NULL || options->reduce.kind == NULL;
+  const uint64_t size = is_serial ? 1 : smaller(pool_size(t->transport.pool), machine_cpus(""));
+  for (struct wave wave = {t, 0, 0}; wave.from < t->transport.n_local; wave.from = wave.to) {
+    wave.to = (uint32_t)smaller(wave.from + size, t->transport.n_local);
+    if (is_abandoned(t, wave.from))
+      return false;
+    for (uint32_t i = wave.from; i < wave.to; i++)
+      if (!partition_create(t, t->transport.first + i))
+        return false;
+    if (size == 1)
+      open_in_wave(&wave, wave.from);
+    else
+      pool_run(t->transport.pool, open_in_wave, &wave, POOL_LONG);
+    for (uint32_t i = wave.from; i < wave.to; i++)
+      if (!t->partition[i]->is_open)
+        return false;
+  }
+  return true;
+}
+
 /* Divides the memory among this process's partitions and opens them, from a checkpoint if the
  * search is resumed. search_await_memory() waits for the C compiler, or stops it, if no more
  * than that many bytes are free. */
@@ -176,10 +219,7 @@ static bool open_partitions(struct team *t) {
   if (t->whole.store_kind->sized || t->keeps_nodes ||
       resume != NULL) /* these allocate much at once */
     search_await_memory(&t->whole, left - left / 4);
-  for (uint32_t i = 0; i < t->transport.n_local; i++)
-    if (is_abandoned(t, i) || !partition_open(t, t->transport.first + i))
-      return false;
-  return resume == NULL || sink_commit(resume);
+  return open_in_waves(t) && (resume == NULL || sink_commit(resume));
 }
 
 /* Sets up the transport and the partitions. transport_all() is true only if its argument is

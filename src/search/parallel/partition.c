@@ -219,7 +219,7 @@ static bool open_rows(struct partition *p) {
  * path_source_close() drops the sequential search's way of rebuilding paths; p->lineage
  * replaces it.
  */
-static bool open_search(struct partition *p) {
+bool partition_open(struct partition *p) {
   const struct team *t = p->team;
   const struct search_options *whole = t->whole.options;
   struct worker *w = &p->worker;
@@ -254,8 +254,8 @@ static bool open_search(struct partition *p) {
   return whole->checkpoint.resume == NULL || serialize_own(p, whole->checkpoint.resume);
 }
 
-/* Opens partition i with its own share of the memory. It must be closed even on failure. */
-bool partition_open(struct team *t, uint32_t i) {
+/* Creates partition i with its own share of the memory. */
+bool partition_create(struct team *t, uint32_t i) {
   struct budget *budget = budget_share(t->whole.budget, t->share);
   struct partition *p =
       budget == NULL ? NULL : budget_map(budget, BUDGET_OTHER, sizeof *p, false);
@@ -270,7 +270,7 @@ bool partition_open(struct team *t, uint32_t i) {
   p->budget = p->lineage.budget = budget;
   p->options = options_of(p);
   search_begin(&p->search, &p->worker, t->whole.ts, &p->options, budget, &p->result);
-  return open_search(p);
+  return true;
 }
 
 void partition_close(struct partition *p) {

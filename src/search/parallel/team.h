@@ -179,7 +179,7 @@ struct partition {
   struct sweep *sweep;
   enum search_limit refuses; /* if set, a new state is not stored but hits this limit */
   struct search_found witness[SEARCH_MAX_OBSERVED]; /* see struct search */
-  bool has_news;
+  bool has_news, is_open;
 };
 
 static inline uint64_t smaller(uint64_t a, uint64_t b) {
@@ -221,9 +221,11 @@ static inline size_t team_summary_bytes(const struct team *t) {
 
 /* partition.c */
 
-/* Opens partition i, and loads it if the search is resumed. False if memory ran out or the sink
- * refused; it must still be closed. */
-bool partition_open(struct team *, uint32_t i);
+/* Creates partition i; false if memory ran out. */
+bool partition_create(struct team *, uint32_t i);
+/* Opens its search, and loads it if the search is resumed. False if memory ran out or the sink
+ * refused; it must still be closed. New partitions may be opened side by side. */
+bool partition_open(struct partition *);
 void partition_close(struct partition *);
 void partition_save(struct partition *, struct sink *);
 
