@@ -4,6 +4,8 @@
  * row is one unpacked successor state in a batch, a tag is the hash bits that the index keeps,
  * and opaque bits are per-state data that belong to the search.
  *
+ * With a codec, most states are encoded instead of packed, which is shorter (full_forms.c).
+ *
  * It consists of the packed states by id (arrays/vectors.h), the index from hashes to ids
  * (index/index.h), and two arrays that exist only if the search needs them: the opaque bits and
  * the marks of removed states.

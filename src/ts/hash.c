@@ -11,8 +11,8 @@
  * changes.
  *
  * A short successor is hashed from scratch, which is cheaper than finding out what changed. In
- * a long one, only the words that the event may have changed are compared with the parent's,
- * and rehashed if they differ.
+ * a long one, only the words that differ from the parent's are rehashed. In a very long one,
+ * only those that the event may have changed are compared.
  *
  * The store of visited states uses these hashes. An event is a transition: an action of the
  * model with one of its outcomes. Its edge has a mask of the components (the globals,
