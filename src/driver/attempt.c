@@ -212,6 +212,9 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
                       .seed = a->search.seed,
                       .are_valid = true};
   const double seconds = a->search.limit.seconds, began = clock_now();
+  if (a->has_result) /* of a suspended search; its counts stay until the search returns */
+    search_result_free(&a->result);
+  a->has_result = false;
   while (runs.n < all && !runs.are_done) {
     if (width > 0)
       search_wave(a, &runs, wave, all - runs.n < width ? all - runs.n : width);
@@ -311,6 +314,7 @@ bool attempt_has_trail(const struct attempt *a) {
 }
 
 void attempt_close(struct attempt *a, struct variants *variants) {
+  search_discard(a->suspended);
   if (a->has_result)
     search_result_free(&a->result);
   invariant_view_close(a->riders.view);

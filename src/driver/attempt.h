@@ -29,8 +29,10 @@ struct attempt {
   struct system system;
   struct search_result result;
   struct outcome outcome;
-  bool has_result;                /* the result has to be freed */
-  struct cluster_failure failure; /* of any rank; the result is then invalid */
+  bool has_result;                    /* the result has to be freed */
+  struct search_suspended *suspended; /* the search, if it can continue; or NULL */
+  uint64_t bytes;                     /* that this takes */
+  struct cluster_failure failure;     /* of any rank; the result is then invalid */
   /* Set after a violation. */
   struct replay replay;
   /* The system and the result's trail are those of the replay, which holds the trail as it was

@@ -59,12 +59,20 @@ void job_drop_witness(struct job *job, uint32_t task) {
   t->witness = NULL;
 }
 
+void job_discard(struct job *job, uint32_t task) {
+  for (uint32_t k = 0; k < JOB_SUSPENDED; k++) {
+    job_drop(job, job->task[task].suspended[k]);
+    job->task[task].suspended[k] = NULL;
+  }
+}
+
 void job_close(struct job *job) {
   job_drop_inner(job);
   job_drop(job, job->outer);
   for (uint32_t i = 0; job->task != NULL && i < job->plan->n_tasks; i++) {
     job_drop(job, job->task[i].attempt);
     job_drop_witness(job, i);
+    job_discard(job, i);
   }
   variants_close(&job->variants);
 }

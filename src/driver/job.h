@@ -19,12 +19,21 @@ struct job_effort {
   uint64_t first_states;   /* the states of that search, if it ended below its limit; else 0 */
   uint64_t turn;           /* the allowance of its last turn */
   uint64_t probes, probed; /* number of probes, and their total work */
+  uint64_t probed_cost;    /* and their cost (job_cost()); both without the head start */
+  uint64_t had_head_start; /* 1: its first probe has had the extra allowance (probes.c) */
+  uint64_t plain_cost;     /* of its plain search in pauses; UINT64_MAX: that has ended */
+  uint64_t patience;       /* of its parallel search (search/options.h); 0: it never gives up */
+  uint64_t slow_threads;   /* the threads that it has given up as too slow; else 0 */
   uint64_t has_cycle; /* 1: a search that admits more runs has found an error (restart.c) */
   uint64_t pause;     /* the work at which its main search pauses next */
   uint64_t riders;    /* of its latest search that was not in a pause (riders.h) */
   uint64_t is_alone;  /* 1: it neither rides nor has riders any more */
   uint64_t is_shared; /* 1: it was answered as a rider */
 };
+
+/* The searches of a task that can be suspended: a probe for each enum search_siblings, and the
+ * plain search. */
+enum { JOB_PLAIN = SEARCH_SHUFFLED + 1, JOB_SUSPENDED };
 
 struct job_task {
   struct attempt *attempt; /* the decisive one, else the one that got furthest, or NULL */
@@ -36,7 +45,8 @@ struct job_task {
   uint32_t partitions;                 /* of its main search; 0: sequential */
   struct sharing_witness *witness;     /* that has yet to be confirmed (sharing.h), or NULL */
   size_t witness_bytes;
-  const char *failure; /* why a search could not begin, or NULL */
+  const char *failure;                      /* why a search could not begin, or NULL */
+  struct attempt *suspended[JOB_SUSPENDED]; /* or NULL */
 };
 
 struct job {
@@ -62,6 +72,7 @@ struct job {
   struct progress progress;
   struct search_stats shown; /* the outer search's latest statistics, for the host */
   bool host_stops;
+  bool suspends_none; /* a search has run out of memory beside suspended ones */
 };
 
 struct job_request {
@@ -70,7 +81,18 @@ struct job_request {
   bool is_tentative; /* only a complete search or an error completes the task */
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
-  uint32_t partitions; /* for job_begin(); job_search() chooses them */
+  uint32_t partitions;           /* for job_begin(); job_search() chooses them */
+  enum search_siblings siblings; /* of a probe */
+  /* Where the search is kept if its pause callback ends it; or NULL. In a pause, one that is
+   * kept there continues. */
+  struct attempt **slot;
+};
+
+/* What one call of job_search() has done; all 0 after a failure. */
+struct job_spent {
+  uint64_t work, cost;
+  uint64_t stored; /* states at its end */
+  bool has_ended;  /* it had a slot, and yet cannot continue */
 };
 
 /* job.c */
@@ -109,6 +131,24 @@ void job_drop(struct job *, struct attempt *);
  * pause. */
 void job_drop_inner(struct job *);
 void job_drop_witness(struct job *, uint32_t task);
+/* Frees the suspended searches of a task. */
+void job_discard(struct job *, uint32_t task);
+
+/* job_suspend.c */
+
+/* An estimate of a sequential search's time, in nanoseconds of unoptimised code. Unlike work,
+ * it grows with the width of the states and the length of atomic sequences. */
+uint64_t job_cost(const struct ts_shape *, const struct search_stats *, uint64_t work);
+/* True if there is enough memory to keep suspended searches. */
+bool job_may_suspend(const struct job *);
+/* True if the task's first search goes on in the pauses of a main search. */
+bool job_continues_plain(const struct job *, uint32_t task);
+/* The memory of all suspended searches; 0 if there are none. */
+uint64_t job_suspended_bytes(const struct job *);
+void job_discard_all(struct job *);
+/* Called in the pauses of the running search: frees the suspended searches if memory is short.
+ * Returns the work after which it must be called again. */
+uint64_t job_watch_memory(struct job *);
 
 /* job_begin.c */
 
@@ -127,8 +167,8 @@ void job_announce(struct job *);
 
 /* job_search.c */
 
-/* Runs one search, restarting it as needed (restart.h), and returns its work. job_is_refused()
+/* Runs one search, restarting it as needed (restart.h), or continues it. job_is_refused()
  * then says whether the request was refused. */
-uint64_t job_search(struct job *, const struct job_request *);
+struct job_spent job_search(struct job *, const struct job_request *);
 
 #endif

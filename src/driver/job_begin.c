@@ -93,11 +93,14 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->progress = show_progress;
   search->stop_compiler = stop_compiler;
   search->context = job;
-  search->pause = request->pause;
   /* One thread may still fit an exact store, so only the sequential retry may become lossy. */
   if (request->partitions > 0 && plan->threads.is_automatic &&
       !checkpoint_is_pending(job->checkpoint))
     search->store.allow_lossy = false;
+  if (request->partitions > 0 && plan->threads.is_automatic && job->outer == NULL)
+    search->parallel.patience = task->effort.patience;
+  if (request->partitions > 0)
+    search->parallel.lent_bytes = job_suspended_bytes(job);
   if (a->stage != PLAN_FIRST && job_reduces(job, request->task))
     choose_reductions(task, a);
   else if (search->reduce.automatic && search->reduce.kind != NULL)
@@ -105,7 +108,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   /* A cycle that will be searched for again is not worth shortening. */
   search->as_found |= a->drops_fairness || a->uses_closure;
   if (a->stage == PLAN_PROBE)
-    stages_make_probe(search, task->effort.probes, task->partitions > 0);
+    stages_make_probe(search, request->siblings, task->effort.probes);
 }
 
 /* Opens an attempt without searching. NULL on failure, which is recorded with an exit status: 2

@@ -37,7 +37,7 @@ static const struct record_field totals_fields[] = {
  * that admits more runs found an error; the work at which the main search pauses next; the
  * states of a first search that ended below its limit; the other tasks that its search checks
  * too; whether it has stopped sharing searches; and whether another task's search answered
- * it. */
+ * it. For the rest, see job.h. */
 static const struct record_field effort_fields[] = {
     FIELD("first", first, 0),
     FIELD("turn", turn, 8),
@@ -49,6 +49,11 @@ static const struct record_field effort_fields[] = {
     FIELD("riders", riders, RECORD_ADDED),
     FIELD("is_alone", is_alone, RECORD_ADDED),
     FIELD("is_shared", is_shared, RECORD_ADDED),
+    FIELD("probed_cost", probed_cost, RECORD_ADDED),
+    FIELD("had_head_start", had_head_start, RECORD_ADDED),
+    FIELD("plain_cost", plain_cost, RECORD_ADDED),
+    FIELD("patience", patience, RECORD_ADDED),
+    FIELD("slow_threads", slow_threads, RECORD_ADDED),
 };
 #undef FIELD
 

@@ -58,8 +58,10 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   struct attempt **running = job->inner == a ? &job->inner : &job->outer;
   *running = a;
   is_decisive &= !task->is_done;
-  if (is_decisive)
+  if (is_decisive) {
+    job_discard(job, (uint32_t)(task - job->task));
     attempt_judge(a);
+  }
   if (is_decisive && attempt_has_trail(a) && !publish(job, a)) {
     is_decisive = running == &job->outer; /* else the main search will find it again */
     if (is_decisive)

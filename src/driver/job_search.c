@@ -17,6 +17,9 @@
 #include "driver/widen.h"
 
 #include "base/clock.h"
+#include "search/parallel/pace.h"
+
+#include <string.h>
 
 /* ---- before a search ---- */
 
@@ -33,15 +36,15 @@ static uint32_t partitions_of(const struct job *job, const struct job_request *r
 
 /* The riders of a search, one bit each: other tasks, with formulas `[] p`, whose p it tests in
  * each new state to save them a search. A resumed one keeps those with which it began, since
- * they decide what it reduces. The probes of the running task share those that it has left,
- * which are open and not refuted. */
+ * they decide what it reduces. The probes and the plain search of the running task share those
+ * that it has left, which are open and not refuted. */
 static uint64_t riders_of(struct job *job, const struct job_request *request) {
   struct job_effort *effort = &job->task[request->task].effort;
   if (job->outer == NULL && !checkpoint_is_pending(job->checkpoint))
     effort->riders = sharing_choose(job, request->task, request->stage);
   if (job->outer == NULL)
     return effort->riders;
-  return request->stage == PLAN_PROBE && job->outer->task == &job->plan->task[request->task]
+  return request->stage != PLAN_MAIN && job->outer->task == &job->plan->task[request->task]
              ? sharing_remaining(job, request->task, effort->riders)
              : 0;
 }
@@ -77,6 +80,21 @@ static struct attempt *begin_shared(struct job *job, const struct job_request *r
   return job_fail(job, request->task, 3, LOADED_NO_MEMORY);
 }
 
+/* Takes the search that the request continues; NULL if it begins afresh. A suspended search is
+ * useless once its task needs another variant, or has riders that it does not test. */
+static struct attempt *take_suspended(struct job *job, const struct job_request *request,
+                                      const struct variant_key *key) {
+  struct attempt *a = request->slot == NULL ? NULL : *request->slot;
+  if (a == NULL)
+    return NULL;
+  *request->slot = NULL;
+  if (job->outer != NULL && memcmp(&a->variant->key, key, sizeof *key) == 0 &&
+      (riders_of(job, request) & ~a->riders.observer.watched) == 0)
+    return a;
+  job_drop(job, a);
+  return NULL;
+}
+
 /* Stops the system's C compiler on the first variant if no remaining main search uses it. */
 static void retire_first(struct job *job) {
   const struct variant_key first = job->variants.first.key;
@@ -91,11 +109,14 @@ static void retire_first(struct job *job) {
     variants_retire(&job->variants, &job->variants.first);
 }
 
-/* Sets the time limit, and for an outer search the checkpoints. False after a refusal. If a
- * saved search starts afresh instead of resuming, so does its schedule of pauses. */
+/* Sets the pauses, the time limit, and for an outer search the checkpoints. False after a
+ * refusal. If a saved search starts afresh instead of resuming, so does its schedule of pauses.
+ */
 static bool set_limits(struct job *job, const struct job_request *request, struct attempt *a) {
   struct search_options *search = &a->search;
   const double end = request->seconds > 0 ? clock_now() + request->seconds : job->deadline;
+  search->pause = request->pause;
+  search->pause.suspended = request->slot == NULL ? NULL : &a->suspended;
   if (job->deadline > 0)
     search->limit.seconds = search_seconds_until(end);
   if (job->outer != NULL) {
@@ -113,14 +134,44 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
   return why == NULL || job_refuse(job, why);
 }
 
-/* ---- after a search ---- */
-
-static void add_totals(struct outcome_totals *totals, const struct search_result *result) {
-  totals->searches++;
-  totals->states += outcome_reached(&result->stats);
-  totals->events += result->stats.events;
-  totals->search_seconds += result->stats.seconds;
+/* Lets automatic threads give up if they are slow. A resumed search keeps the setting with
+ * which it began, since its threads may have been asked for. */
+static void grant_patience(struct job *job, uint32_t task) {
+  struct job_effort *effort = &job->task[task].effort;
+  if (effort->patience == 0 && job->plan->threads.is_automatic && job_allows_restart(job) &&
+      !checkpoint_is_pending(job->checkpoint))
+    effort->patience = PACE_PATIENCE;
 }
+
+/* ---- the search ---- */
+
+/* Runs or continues the attempt, and accounts for what that adds. widen_search() also handles
+ * overflowing places of a Petri net. False if the result is invalid. */
+static bool run_attempt(struct job *job, const struct job_request *request, struct attempt *a,
+                        struct job_spent *spent) {
+  const struct search_result *r = &a->result;
+  const struct search_stats before = r->stats;
+  const struct ts_shape *shape = a->system.ts->shape;
+  const uint64_t work = r->work, cost = job_cost(shape, &before, work);
+  const uint64_t left = budget_left_nominal(r->budget) + a->bytes;
+  job->totals.searches += a->suspended == NULL;
+  const bool is_valid = widen_search(a, request->is_tentative, job->deadline);
+  if (r->error.kind != SEARCH_NO_ERROR) {
+    search_discard(a->suspended);
+    a->suspended = NULL;
+  }
+  const uint64_t still = budget_left_nominal(r->budget);
+  a->bytes = left > still ? left - still : 0;
+  job->totals.states += outcome_reached(&r->stats) - outcome_reached(&before);
+  job->totals.events += r->stats.events - before.events;
+  job->totals.search_seconds += r->stats.seconds - before.seconds;
+  *spent = (struct job_spent){r->work - work,
+                              job_cost(a->system.ts->shape, &r->stats, r->work) - cost,
+                              r->stats.stored, request->slot != NULL && a->suspended == NULL};
+  return is_valid;
+}
+
+/* ---- after a search ---- */
 
 /* True if the attempt completes its task. A search that was stopped leaves the task open, so
  * that the one that got furthest is reported. So does a tentative search (a first search, turn
@@ -132,7 +183,7 @@ static bool is_decisive(const struct job *job, const struct job_request *request
       r->limit == SEARCH_MAX_ERRORS)
     return true;
   /* Joining and slicing can shorten the atomic sequences that have exceeded a limit. */
-  if (r->limit == SEARCH_STEP_LIMIT && request->stage == PLAN_FIRST)
+  if (r->limit == SEARCH_STEP_LIMIT && request->stage == PLAN_FIRST && a == job->outer)
     return r->error.kind != SEARCH_NO_ERROR || !job_reduces(job, request->task) ||
            !(job->task[request->task].reductions.of_model & (IR_JOIN | IR_SLICE));
   if (r->limit == SEARCH_MAX_STATES && r->stats.stored > a->search.limit.states)
@@ -166,13 +217,11 @@ static bool ends_job(const struct job_request *request, enum search_limit limit)
   return limit == SEARCH_INTERRUPTED || (limit == SEARCH_TIME && request->seconds == 0);
 }
 
-/* Hands the last attempt of a search to the job, and returns its work. sharing_dissolve() makes
+/* Hands the last attempt of a search to the job, or suspends it. sharing_dissolve() makes
  * the task and its riders search alone from now on. Otherwise shared_results_copy() gives the
  * remaining riders this result, and shared_results_confirm() builds counterexamples for the
  * refuted ones. */
-static uint64_t conclude(struct job *job, const struct job_request *request,
-                         struct attempt *a) {
-  const uint64_t work = a->result.work;
+static void conclude(struct job *job, const struct job_request *request, struct attempt *a) {
   if (a == job->outer && ends_job(request, a->result.ended_by))
     job->ended_by = a->result.ended_by;
   bool decides = is_decisive(job, request, a);
@@ -183,17 +232,22 @@ static uint64_t conclude(struct job *job, const struct job_request *request,
     decides = false;
   }
   shared_results_copy(job, a, decides);
-  job_keep(job, decides ? furthest(job, a) : a, decides);
+  if (a->suspended == NULL) {
+    job_keep(job, decides ? furthest(job, a) : a, decides);
+  } else {
+    *(job->inner == a ? &job->inner : &job->outer) = NULL;
+    *request->slot = a;
+    if (!job_may_suspend(job))
+      job_discard_all(job);
+  }
   shared_results_confirm(job);
-  return work;
 }
 
-/* Searches until no restart is needed, and returns the work of the last attempt; 0 after a
- * failure. widen_search() runs the attempt, and also handles overflowing places of a Petri net.
+/* Searches until no restart is needed, and returns what the last attempt has spent.
  * Reasons to restart include too few process slots, a possibly spurious error, and threads that
  * ran out of memory; restart_prepare() changes the setting concerned and takes over the
  * attempt. */
-uint64_t job_search(struct job *job, const struct job_request *original) {
+struct job_spent job_search(struct job *job, const struct job_request *original) {
   struct job_request chosen = *original;
   const struct job_request *request = &chosen;
   const bool is_outer = job->outer == NULL;
@@ -201,28 +255,32 @@ uint64_t job_search(struct job *job, const struct job_request *original) {
   for (;;) {
     const struct variant_key key = job_variant_key(job, request->task, request->stage);
     chosen.partitions = partitions_of(job, request);
-    struct attempt *a = begin_shared(job, request, &key);
-    if (a == NULL)
-      return 0;
+    if (is_outer && chosen.partitions > 0)
+      grant_patience(job, request->task);
+    struct attempt *a = take_suspended(job, request, &key);
+    if (a == NULL && (a = begin_shared(job, request, &key)) == NULL)
+      return (struct job_spent){0};
     if (request->stage == PLAN_MAIN && is_outer)
       retire_first(job);
     bool fine = set_limits(job, request, a);
     *running = a;
-    const bool is_valid = fine && widen_search(a, request->is_tentative, job->deadline);
+    struct job_spent spent = {0};
+    const bool is_valid = fine && run_attempt(job, request, a, &spent);
     fine &= a->failure.status == 0;
     if (fine && a->result.limit == SEARCH_UNREADABLE)
       fine = job_refuse(job, sink_why(job->checkpoint->sink));
-    add_totals(&job->totals, &a->result);
     if (!fine) {
       *running = NULL;
       if (a->failure.status != 0)
         job_fail(job, request->task, (int)a->failure.status, a->failure.why);
       job_drop(job, a);
-      return 0;
+      return (struct job_spent){0};
     }
     const enum restart reason = restart_reason(job, request, a, is_valid);
-    if (reason == RESTART_NONE)
-      return conclude(job, request, a);
+    if (reason == RESTART_NONE) {
+      conclude(job, request, a);
+      return spent;
+    }
     restart_prepare(job, reason, a);
   }
 }

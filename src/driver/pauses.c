@@ -2,11 +2,10 @@
  * its pauses. Interleaving the tasks keeps one long search from delaying an error that is easy
  * to find.
  *
- * The main search pauses whenever its work has doubled. Then probes (bounded depth-first
- * searches) look for a deep error in each open task, and each other task gets a turn (a bounded
- * run of its main search). Probes and turns start afresh and free their memory, so the main
- * search loses only time. Their allowances grow geometrically, which bounds that loss to a
- * tenth of the work for probes and a third for turns.
+ * The main search pauses whenever its work has doubled. Then probes (probes.c) look for an
+ * error in each open task, and each other task gets a turn (a bounded run of its main search).
+ * Turns start afresh and free their memory. Their allowances grow geometrically, which bounds
+ * the loss to a third of the work.
  *
  * Under a time limit, the other tasks also get one timed turn when the main search has used its
  * share.
@@ -21,112 +20,26 @@
  */
 #include "driver/pauses.h"
 
+#include "driver/bounded.h"
+#include "driver/probes.h"
+#include "driver/restart.h"
 #include "driver/shared_results.h"
 #include "driver/sharing.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
-#include "search/frontier/frontier.h"
 
 enum {
-  PROBE_DIVISOR = 10, /* probes get this fraction of a task's work */
-  TURN_DIVISOR = 4,   /* a round of turns gets this fraction of the main search's work */
-  TURN_GROWTH = 4,    /* minimum ratio between successive allowances of a task */
-  /* If the main search joins the paths through atomic sequences, the first one, which follows
-   * them all, also ends at this much work, or steps in long expansions, per state of its limit.
-   */
-  FIRST_WORK = 40,
-  FIRST_STEPS = 80,
-  STEPS_PER_TICK = 4096
+  TURN_DIVISOR = 4, /* a round of turns gets this fraction of the main search's work */
+  TURN_GROWTH = 4   /* minimum ratio between successive allowances of a task */
 };
-
-/* The state limit of a first search, the short plain search with which a task begins. */
-static uint64_t first_states(const struct job *job) {
-  return job->plan->o->value[OPTION_PLAN_AFTER].number;
-}
-
-/* A lower bound on the work needed to exceed `states` states; 0 if the search already has. */
-static uint64_t work_to_exceed(uint64_t states, const struct search_stats *stats) {
-  const uint64_t seen = stats->stored > stats->visited ? stats->stored : stats->visited;
-  return seen > states ? 0 : states - seen + 1;
-}
-
-/* ---- bounded searches ---- */
-
-/* This and the next two are pause callbacks: they set *due to the work (events and expansions)
- * at which to be called next, and return false to abandon the search. */
-static bool within_states(void *job, const struct search_stats *stats, uint64_t work,
-                          uint64_t *due) {
-  if (work < *due)
-    return true;
-  *due = work + work_to_exceed(first_states(job), stats);
-  return *due > work;
-}
-
-static bool within_states_and_work(void *job, const struct search_stats *stats, uint64_t work,
-                                   uint64_t *due) {
-  return (work < *due || work / FIRST_WORK <= first_states(job)) &&
-         within_states(job, stats, work, due);
-}
-
-static bool within_work(void *allowance, const struct search_stats *stats, uint64_t work,
-                        uint64_t *due) {
-  (void)stats;
-  *due = *(const uint64_t *)allowance;
-  return work < *due;
-}
-
-/* Runs the task's first search, up to the number of states that --plan-after gives. A search
- * cannot pause within an expansion, so the steps of long ones are limited separately, in
- * ticks. */
-void pauses_search_first(struct job *job, uint32_t task) {
-  struct job_request request = {.task = task,
-                                .stage = PLAN_FIRST,
-                                .is_tentative = true,
-                                .pause = {.call = within_states, .context = job}};
-  struct job_effort *effort = &job->task[task].effort;
-  if (job_reduces(job, task) && (job->task[task].reductions.of_model & IR_JOIN) &&
-      native_may_join(job->plan->loaded->model)) {
-    request.pause.call = within_states_and_work;
-    request.pause.ticks = first_states(job) / (STEPS_PER_TICK / FIRST_STEPS) + 1;
-  }
-  const uint64_t work = job_search(job, &request);
-  const struct attempt *a = job->task[task].attempt;
-  effort->first = effort->turn = job->task[task].is_done ? 0 : work;
-  if (a != NULL && a->result.stats.stored < first_states(job))
-    effort->first_states = a->result.stats.stored;
-  /* The first search of a rider that was not refuted would have been the same. */
-  const uint64_t riders =
-      job->task[task].is_done ? 0 : sharing_remaining(job, task, effort->riders);
-  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    if (riders >> i & 1) {
-      struct job_effort *own = &job->task[sharing_task(job, task, i)].effort;
-      own->first = own->turn = work;
-      own->first_states = effort->first_states;
-    }
-}
-
-/* Runs a probe or a turn in a pause, and returns its work. */
-static uint64_t search_inner(struct job *job, uint32_t task, enum plan_stage stage,
-                             uint64_t allowance, double seconds) {
-  const struct job_request request = {.task = task,
-                                      .stage = stage,
-                                      .is_tentative = true,
-                                      .seconds = seconds,
-                                      .pause = {.call = within_work, .context = &allowance}};
-  const uint64_t work = job_search(job, &request);
-  job_announce(job);
-  budget_trim();
-  return work;
-}
-
-/* ---- the pauses of a main search ---- */
 
 struct pauses {
   struct job *job;
   uint32_t task;
-  double share_ends; /* 0: time is not shared, or the timed turns are over */
-  bool lacks_memory; /* a pause ran out of memory, so none follow */
+  double share_ends;  /* 0: time is not shared, or the timed turns are over */
+  bool lacks_memory;  /* a pause ran out of memory, so none follow */
+  bool wants_threads; /* the search ends, to begin again in parallel */
 };
 
 /* The riders that the main search may still answer. Bit i stands for the task i + 1 places
@@ -167,18 +80,6 @@ static bool gets_turn(const struct pauses *p, uint32_t task) {
   return is_waiting(p, task) && job_stop_reason(p->job) == SEARCH_NO_LIMIT;
 }
 
-/* Runs a probe with what is left of the task's allowance. `effort->first` is the work of its
- * first search, and `effort->probed` that of its earlier probes. */
-static void probe(const struct pauses *p, uint32_t task, uint64_t work) {
-  struct job_effort *effort = &p->job->task[task].effort;
-  const uint64_t all = (effort->first + work) / PROBE_DIVISOR;
-  if (!stages_may_probe(p->job->plan) || all <= effort->probed ||
-      job_stop_reason(p->job) != SEARCH_NO_LIMIT)
-    return;
-  effort->probed += search_inner(p->job, task, PLAN_PROBE, all - effort->probed, 0);
-  effort->probes++;
-}
-
 /* The open tasks share the probe allowance equally. A host gets the shares of its riders. */
 static void probe_all(const struct pauses *p, uint64_t work) {
   const uint32_t open = job_count_open(p->job);
@@ -187,7 +88,7 @@ static void probe_all(const struct pauses *p, uint64_t work) {
                                 ? is_waiting(p, i)
                                 : job_is_open(p->job, i) + bits_count(passive_riders(p));
     if (shares > 0)
-      probe(p, i, work / open * shares);
+      probes_run(p->job, i, work, shares, open);
   }
 }
 
@@ -195,7 +96,8 @@ static void give_turn(struct job *job, uint32_t task, uint64_t allowance) {
   struct job_effort *effort = &job->task[task].effort;
   if (allowance > 0 && allowance / TURN_GROWTH >= effort->turn) {
     effort->turn = allowance;
-    search_inner(job, task, PLAN_MAIN, allowance, 0);
+    bounded_search_inner(job, (struct job_request){.task = task, .stage = PLAN_MAIN},
+                         (struct bounds){.work = allowance});
   }
 }
 
@@ -221,8 +123,11 @@ static void share_time(const struct pauses *p) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     waiting += gets_turn(p, i);
   for (uint32_t i = 0; i < job->plan->n_tasks && waiting > 0; i++)
-    if (gets_turn(p, i))
-      search_inner(job, i, PLAN_MAIN, UINT64_MAX, (job->deadline - clock_now()) / waiting--);
+    if (gets_turn(p, i)) {
+      const struct job_request request = {
+          .task = i, .stage = PLAN_MAIN, .seconds = (job->deadline - clock_now()) / waiting--};
+      bounded_search_inner(job, request, (struct bounds){0});
+    }
 }
 
 /* effort->pause is the work at which the next probes and turns are due. If there was no first
@@ -231,7 +136,8 @@ static void share_time(const struct pauses *p) {
 static void work_in_pause(struct pauses *p, const struct search_stats *stats, uint64_t work) {
   struct job_task *task = &p->job->task[p->task];
   struct job_effort *effort = &task->effort;
-  const uint64_t wait = effort->first > 0 ? 0 : work_to_exceed(first_states(p->job), stats);
+  const uint64_t wait =
+      effort->first > 0 ? 0 : bounded_work_to_exceed(bounded_first_states(p->job), stats);
   if (shared_results_confirm(p->job))
     job_announce(p->job);
   if (work >= effort->pause) {
@@ -240,6 +146,11 @@ static void work_in_pause(struct pauses *p, const struct search_stats *stats, ui
       probe_all(p, work);
     if (wait == 0 && is_needed(p))
       give_turns(p, work);
+    const uint64_t head_start = probes_head_start_due(p->job, p->task);
+    if (head_start > work && head_start < effort->pause)
+      effort->pause = head_start;
+    p->wants_threads =
+        job_is_open(p->job, p->task) && restart_wants_threads(p->job, stats, work);
   }
   if (p->share_ends > 0 && clock_now() >= p->share_ends && is_needed(p)) {
     p->share_ends = 0;
@@ -256,14 +167,21 @@ static bool pause_main(void *context, const struct search_stats *stats, uint64_t
   struct arena *arena = job->plan->loaded->arena;
   jmp_buf out_of_memory;
   jmp_buf *const before = arena_guard_fallback(arena, &out_of_memory);
+  p->wants_threads = false;
   if (setjmp(out_of_memory) != 0)
     p->lacks_memory = true;
   if (!p->lacks_memory)
     work_in_pause(p, stats, work);
   arena_guard_fallback(arena, before);
   job_drop_inner(job);
-  *due = p->lacks_memory ? UINT64_MAX : job->task[p->task].effort.pause;
-  return is_needed(p);
+  if (p->lacks_memory)
+    job_discard_all(job);
+  if (work >= *due) {
+    const uint64_t pause = job->task[p->task].effort.pause,
+                   watch = work + job_watch_memory(job);
+    *due = p->lacks_memory ? UINT64_MAX : watch < pause ? watch : pause;
+  }
+  return is_needed(p) && !p->wants_threads;
 }
 
 /* Runs the task's main search, with pauses if they are possible and useful. `seconds` is its

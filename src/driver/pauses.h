@@ -4,8 +4,6 @@
 
 #include "driver/job.h"
 
-/* Searches up to the number of states that --plan-after gives. */
-void pauses_search_first(struct job *, uint32_t task);
 /* Searches until the task is done or a limit is reached; `seconds` as in struct job_request. */
 void pauses_search_main(struct job *, uint32_t task, double seconds);
 

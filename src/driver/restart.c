@@ -4,9 +4,10 @@
  * A search is repeated if it ignored fairness and may have found an unfair cycle, if it ran the
  * stutter closure of a claim and may have left the runs that the claim follows, if the state
  * vector was too small for the processes or for the tokens of a Petri net, if statement merging
- * may have hidden an error, or if automatic threads ran out of memory. It is also repeated
- * after a pilot, the preliminary search that guesses invariants for --forget pseudo-root:pilot,
- * and when these guesses are refuted. A variant is one compiled version of the model.
+ * may have hidden an error, or if automatic threads ran out of memory or were slow. It is also
+ * repeated after a pilot, the preliminary search that guesses invariants for --forget
+ * pseudo-root:pilot, and when these guesses are refuted. A variant is one compiled version of
+ * the model.
  *
  * A job is one verification, with a task for safety and one for each claim. Each restart
  * changes a setting of the job, so that its reason cannot recur indefinitely.
@@ -15,6 +16,8 @@
 
 #include "driver/judge.h"
 #include "driver/widen.h"
+
+#include "search/parallel/pace.h"
 
 #include <string.h>
 
@@ -44,8 +47,36 @@ static bool closure_has_failed(const struct attempt *a) {
 static bool may_fit_one_thread(const struct job *job, const struct job_request *request,
                                const struct attempt *a) {
   return request->partitions > 0 && !request->is_tentative && job->plan->threads.is_automatic &&
-         a->search.checkpoint.resume == NULL && a->result.limit == SEARCH_MEMORY &&
-         a->result.error.kind == SEARCH_NO_ERROR && job_is_open(job, request->task);
+         a->search.checkpoint.resume == NULL && a->result.limit == SEARCH_MEMORY;
+}
+
+/* Narrow levels may be only the beginning of a large model. The work becomes the patience of
+ * the new threads, so that they get past that part, and each return needs four times as much.
+ */
+bool restart_wants_threads(const struct job *job, const struct search_stats *stats,
+                           uint64_t work) {
+  const struct attempt *a = job->outer;
+  const struct job_effort *effort = &job->task[a->task - job->plan->task].effort;
+  return effort->slow_threads > 0 && job->plan->threads.is_automatic &&
+         job->plan->threads.n > 1 && a->stage == PLAN_MAIN && a->search.engine == NULL &&
+         work / 4 >= effort->patience && pace_is_wide(job->plan->threads.n, stats->depth, work);
+}
+
+/* The reasons that concern only the outer search of an open task. Suspended searches are freed
+ * long before memory runs out, unless one step takes most of the budget. */
+static enum restart outer_reason(const struct job *job, const struct job_request *request,
+                                 const struct attempt *a) {
+  const struct search_result *r = &a->result;
+  if (a != job->outer || r->error.kind != SEARCH_NO_ERROR || !job_is_open(job, request->task))
+    return RESTART_NONE;
+  if (r->is_slow)
+    return RESTART_SLOW_THREADS;
+  if (r->ended_by == SEARCH_ABANDONED && restart_wants_threads(job, &r->stats, r->work))
+    return RESTART_THREADS_AGAIN;
+  if (r->limit == SEARCH_MEMORY && job_suspended_bytes(job) > 0 &&
+      a->search.checkpoint.resume == NULL)
+    return RESTART_MORE_MEMORY;
+  return may_fit_one_thread(job, request, a) ? RESTART_ONE_THREAD : RESTART_NONE;
 }
 
 /* Why the attempt must be repeated, if at all. Its result is invalid if it ran out of process
@@ -61,7 +92,7 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
     return RESTART_UNMERGED;
   if (widen_is_needed(a, job->deadline))
     return RESTART_WIDER_COUNTERS;
-  return may_fit_one_thread(job, request, a) ? RESTART_ONE_THREAD : RESTART_NONE;
+  return outer_reason(job, request, a);
 }
 
 /* `slots` is the number of processes that a state can hold or, for a net, the bits per token
@@ -78,6 +109,21 @@ static void repeat_pilot(struct pilot *pilot) {
     return;
   pilot_close(pilot);
   pilot->stage = PILOT_DUE;
+}
+
+/* Switches a task between automatic threads and one. The plan's line says so; without a plan, a
+ * note does. */
+static void change_threads(struct job *job, struct job_task *task, const struct attempt *a) {
+  const struct options *o = job->plan->o;
+  const uint32_t slow = a->search.parallel.partitions;
+  task->effort.slow_threads = slow;
+  task->partitions = slow > 0 ? 0 : job->plan->threads.n;
+  if (slow == 0)
+    task->effort.patience = a->result.work;
+  else if (!job->plan->is_automatic && !o->value[OPTION_QUIET].given) {
+    progress_end(&job->progress);
+    fprintf(o->messages, "note: searching again on one thread: %u made poor progress\n", slow);
+  }
 }
 
 /* Changes the settings that `reason` calls for, and disposes of the attempt. */
@@ -105,6 +151,14 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   case RESTART_WIDER_COUNTERS:
     raise_layout_size(job, widen_next_bits(a));
     repeat_pilot(&job->plan->methods.pilot);
+    break;
+  case RESTART_MORE_MEMORY:
+    job->suspends_none = true;
+    job_discard_all(job);
+    break;
+  case RESTART_SLOW_THREADS:
+  case RESTART_THREADS_AGAIN:
+    change_threads(job, task, a);
     break;
   case RESTART_ONE_THREAD:
     task->partitions = 0;

@@ -16,8 +16,15 @@ enum restart {
   RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
   RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */
   RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */
-  RESTART_ONE_THREAD      /* automatic threads ran out of memory */
+  RESTART_MORE_MEMORY,    /* memory ran out while suspended searches held some */
+  RESTART_ONE_THREAD,     /* automatic threads ran out of memory */
+  RESTART_SLOW_THREADS,   /* automatic threads made poor progress */
+  RESTART_THREADS_AGAIN   /* the sequential search that replaced them has found wide levels */
 };
+
+/* True if the job's running search, with these statistics, is to give way to the threads that
+ * its task gave up. */
+bool restart_wants_threads(const struct job *, const struct search_stats *, uint64_t work);
 
 /* Why the finished attempt must be repeated. `is_valid` is the result of widen_search(), which
  * passes on that of attempt_search(). Changes no setting. */

@@ -10,6 +10,7 @@
  */
 #include "driver/runner.h"
 
+#include "driver/bounded.h"
 #include "driver/job_file.h"
 #include "driver/pauses.h"
 #include "driver/resume.h"
@@ -43,17 +44,24 @@ static void search_first(struct job *job) {
       continue;
     if (clock_now() - job->began >= WAIT_SECONDS)
       job_announce(job);
-    pauses_search_first(job, i);
+    bounded_search_first(job, i);
   }
 }
 
-/* If the reduced model does not compile within the memory budget, the plain one is searched. If
+/* If the reduced model does not compile within the memory budget, even with the memory of the
+ * suspended searches, the plain one is searched. If
  * time ran out instead, the first search is repeated to write the checkpoint. A task's
  * `failure` says why its search could not begin. */
 static void search_main(struct job *job, uint32_t task, double seconds) {
   const bool is_resumed = checkpoint_is_pending(job->checkpoint);
   job_announce(job);
   pauses_search_main(job, task, seconds);
+  if (job->task[task].failure != NULL && !is_resumed && job_suspended_bytes(job) > 0 &&
+      job_stop_reason(job) == SEARCH_NO_LIMIT) {
+    job->task[task].failure = NULL;
+    job_discard_all(job);
+    pauses_search_main(job, task, seconds);
+  }
   if (job->task[task].failure == NULL || !job_reduces(job, task) || is_resumed)
     return;
   job->task[task].failure = NULL;
@@ -63,7 +71,7 @@ static void search_main(struct job *job, uint32_t task, double seconds) {
     pauses_search_main(job, task, seconds);
   } else if (job->checkpoint->write != NULL) {
     job->task[task].effort.first = 0;
-    pauses_search_first(job, task);
+    bounded_search_first(job, task);
   }
 }
 
@@ -114,7 +122,7 @@ static void resume(struct job *job) {
     if (why != NULL)
       job_refuse(job, why);
     else if (stage == PLAN_FIRST)
-      pauses_search_first(job, task);
+      bounded_search_first(job, task);
     else
       search_main(job, task, 0);
   }
@@ -135,6 +143,7 @@ bool runner_run(struct job *job) {
     resume(job);
   search_first(job);
   search_all_main(job);
+  job_discard_all(job);
   progress_end(&job->progress);
   return !job_is_refused(job);
 }

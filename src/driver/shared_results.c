@@ -43,7 +43,9 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *host,
     job_drop(job, a);
     return;
   }
-  a->result.stats.deadlocks = 0; /* a product has none */
+  if (a->system.product != NULL)
+    a->result.stats.deadlocks = 0; /* a product has none */
+  a->net.max = host->net.max;
   a->search.order = host->search.order;
   a->search.limit = host->search.limit;
   a->outcome.order = host->outcome.order;
@@ -57,13 +59,16 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *host,
 
 /* Passes a result without an error to the remaining riders; bit i stands for task
  * sharing_task(i). If the host's first search is complete, the model is small, and each rider
- * makes its own. */
+ * makes its own. If it is suspended, the host gets a copy too, to report if the job ends. */
 void shared_results_copy(struct job *job, const struct attempt *a, bool is_decisive) {
   const uint32_t host = (uint32_t)(a->task - job->plan->task);
   const uint64_t riders = sharing_remaining(job, host, a->riders.observer.watched);
   if (a->result.error.kind != SEARCH_NO_ERROR || a->result.internal_error != NULL ||
-      (a->stage == PLAN_FIRST && is_decisive) || (a->stage == PLAN_PROBE && !is_decisive))
+      (a->stage == PLAN_FIRST && is_decisive == (a == job->outer)) ||
+      (a->stage == PLAN_PROBE && !is_decisive))
     return;
+  if (a->suspended != NULL)
+    copy_to(job, host, a, false);
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     if (riders >> i & 1)
       copy_to(job, sharing_task(job, host, i), a, is_decisive);

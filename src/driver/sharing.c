@@ -124,15 +124,15 @@ static void keep_witness(struct job_task *task, const struct attempt *a,
 }
 
 /* A rider that a first search refutes makes its own, which finds a shortest counterexample just
- * as soon. */
+ * as soon, unless that search has gone on in a pause. */
 static void note_refuted(void *attempt, uint32_t i, const struct search_trail *trail,
                          const struct search_stats *stats) {
   const struct attempt *a = attempt;
   struct job *job = a->riders.job;
   struct job_task *task = &job->task[sharing_task(job, (uint32_t)(a->task - a->plan->task), i)];
   task->effort.is_alone = true;
-  if (a->stage != PLAN_FIRST && trail->initial != TS_NONE && !task->is_done &&
-      task->witness == NULL)
+  if ((a->stage != PLAN_FIRST || a != job->outer) && trail->initial != TS_NONE &&
+      !task->is_done && task->witness == NULL)
     keep_witness(task, a, trail, stats);
 }
 

@@ -181,17 +181,13 @@ bool stages_may_probe(const struct plan *p) {
          !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
 }
 
-/* Turns a task's search options into those of its n-th probe. Probes vary the order of
- * successors. A sequential search for cycles (one with an `engine`) is depth-first already, so
- * its probes never take the usual order. Partial order reduction can follow one process for as
- * long as its states are new, and so bury an error of another. Random probes therefore do
- * without it. */
-void stages_make_probe(struct search_options *search, uint64_t n, bool is_beside_parallel) {
-  static const enum search_siblings siblings[] = {SEARCH_AS_FIRED, SEARCH_REVERSED,
-                                                  SEARCH_SHUFFLED};
+/* Turns a task's search options into those of its n-th probe. Partial order reduction can
+ * follow one process for as long as its states are new, and so bury an error of another. Random
+ * probes therefore do without it. */
+void stages_make_probe(struct search_options *search, enum search_siblings siblings,
+                       uint64_t n) {
   search->order.kind = frontier_by_name("dfs");
-  search->order.siblings =
-      siblings[search->engine == NULL || is_beside_parallel ? n % 3 : 1 + n % 2];
+  search->order.siblings = siblings;
   if (search->order.siblings == SEARCH_SHUFFLED)
     search->reduce.kind = NULL;
   search->store.migrates = search->store.allow_lossy = false;

@@ -29,6 +29,6 @@ bool stages_may_use_closure(const struct plan *, const struct plan_task *);
 bool stages_may_probe(const struct plan *);
 /* Turns the options of a task's sequential search into those of its n-th probe, counted from
  * 0. */
-void stages_make_probe(struct search_options *, uint64_t n, bool is_beside_parallel);
+void stages_make_probe(struct search_options *, enum search_siblings, uint64_t n);
 
 #endif

@@ -60,6 +60,11 @@ struct search_migration_state {
   size_t bytes;
 };
 
+/* Bytes that are charged to BUDGET_OPEN and BUDGET_PARENTS. Differences wrap around. */
+struct search_usage {
+  uint64_t open, parents;
+};
+
 struct tree;
 struct worker;
 
@@ -95,7 +100,8 @@ struct search {
   struct search_found *witness;
 
   struct worker *worker;
-  double began, before; /* before: seconds spent before the checkpoint, minus pauses */
+  double began, before;        /* before: seconds spent before the checkpoint, minus pauses */
+  struct search_usage foreign; /* of the other searches that exist at the same time */
 };
 
 /* Schedules the polls of the clock, pauses and checkpoints. Work counts events and
@@ -110,6 +116,7 @@ struct worker_clock {
   double ends_by;           /* or at this time, if the order cannot be saved by then */
   double overdue_at;        /* when worker_is_overdue() turns true; 0 before any limit */
   bool is_saved;            /* a checkpoint was written; see checkpoint.visits */
+  bool is_between;          /* the search was abandoned in a pause, so it could continue */
 };
 
 /* The outcome of step_ahead(), kept until that state is expanded. */
@@ -290,6 +297,10 @@ void search_limit(struct search *, enum search_limit);
 /* limits.c */
 
 void worker_begin_clock(struct worker *);
+/* The memory of this search alone. */
+struct search_usage search_own_usage(const struct search *);
+/* After other searches have run: attributes all memory to them except `own`. */
+void search_set_own_usage(struct search *, struct search_usage own);
 /* Checks the time limit and reports progress. Call it when clock.work >= clock.next. */
 void worker_check_limits(struct worker *);
 /* Called between two expansions. Runs the pause callback of the options. */

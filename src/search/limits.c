@@ -43,6 +43,16 @@ void worker_begin_clock(struct worker *w) {
       clock->checked + options->checkpoint.seconds - options->checkpoint.elapsed;
 }
 
+struct search_usage search_own_usage(const struct search *s) {
+  return (struct search_usage){budget_used(s->budget, BUDGET_OPEN) - s->foreign.open,
+                               budget_used(s->budget, BUDGET_PARENTS) - s->foreign.parents};
+}
+
+void search_set_own_usage(struct search *s, struct search_usage own) {
+  s->foreign = (struct search_usage){budget_used(s->budget, BUDGET_OPEN) - own.open,
+                                     budget_used(s->budget, BUDGET_PARENTS) - own.parents};
+}
+
 /* Collects the statistics that the store, the order, the budget and the tree of open states
  * (tree/tree.h) keep themselves. A strategy of partial order reduction that the user disabled
  * is not reported as stopped. */
@@ -54,10 +64,11 @@ static void collect_stats(struct search *s, struct search_stats *stats) {
     stats->expected_omissions = s->migration.earlier_omissions + stats->memory.store.omissions;
   }
   tree_report(s, stats);
-  uint64_t open = budget_used(s->budget, BUDGET_OPEN);
-  uint64_t parents = budget_used(s->budget, BUDGET_PARENTS);
-  stats->memory.open = open > stats->memory.open ? open : stats->memory.open;
-  stats->memory.parents = parents > stats->memory.parents ? parents : stats->memory.parents;
+  const struct search_usage own = search_own_usage(s);
+  if (own.open > stats->memory.open)
+    stats->memory.open = own.open;
+  if (own.parents > stats->memory.parents)
+    stats->memory.parents = own.parents;
   for (uint32_t g = 0; g < POR_STRATEGIES; g++)
     stats->por.stopped[g] =
         w->reducer.cost_model.strategy[g].stopped && !(s->options->reduce.disabled >> g & 1);
@@ -124,8 +135,11 @@ void worker_pause(struct worker *w) {
       w->clock.ending != SEARCH_NO_LIMIT)
     return;
   const double began = clock_now();
-  if (!pause->call(pause->context, &w->stats, w->clock.work, &w->clock.due))
+  const struct search_usage own = search_own_usage(s);
+  w->clock.is_between = !pause->call(pause->context, &w->stats, w->clock.work, &w->clock.due);
+  if (w->clock.is_between)
     search_limit(s, SEARCH_ABANDONED);
+  search_set_own_usage(s, own);
   const double passed = clock_now() - began;
   s->before -= passed;
   w->clock.checked += passed;

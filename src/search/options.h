@@ -14,6 +14,7 @@ struct measure;
 struct por_check;
 struct reduction_kind;
 struct search_stats;
+struct search_suspended;
 struct strategy;
 struct watch;
 
@@ -112,6 +113,11 @@ struct search_pause_options {
   /* A search cannot pause within an expansion. It is abandoned once its long expansions have
    * taken this many ticks (ts_batch.tick) in all. 0: never. */
   uint64_t ticks;
+  /* If not NULL, a sequential search that `call` abandons is suspended instead, and left here
+   * with all its memory. The result is then a copy without the widths of the levels. A search
+   * that finds one here continues it; the options must be at the same address, and only their
+   * time limit, pauses and checkpoints may have changed. */
+  struct search_suspended **suspended;
 };
 
 /* Which infinite runs count as counterexamples. In a weakly fair run, a process that is
@@ -165,6 +171,12 @@ struct search_parallel_options {
   size_t stack_bytes;  /* of each further thread, also of a swarm; 0: a small default */
   struct ranks *ranks; /* or NULL. Each rank makes the same search, with one partition */
   uint32_t box_bytes;  /* for tests: of the buffer between two partitions; 0: chosen */
+  /* Memory that the caller will free before the search needs it. It counts as free when the
+   * budget is divided among the partitions. */
+  uint64_t lent_bytes;
+  /* If not 0, the search is abandoned once it has lost this much work against a sequential one
+   * (parallel/pace.h), and the result says `is_slow`. Not for ranks. */
+  uint64_t patience;
 };
 
 struct search_error;

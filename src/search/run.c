@@ -2,7 +2,8 @@
  *
  * The search is handed to parallel/ if the states are divided among partitions (threads or MPI
  * ranks). Otherwise its parts are opened, restored from a checkpoint if it resumes, and run by
- * an engine, which is the search algorithm.
+ * an engine, which is the search algorithm. A sequential search can be suspended in a pause:
+ * its engine returns, its parts stay open, and a later call runs the engine again.
  *
  * `ts` is the model as a transition system, and `budget` the memory that may be used. The parts
  * include the store of visited states and the search order; the worker holds what belongs to
@@ -14,31 +15,114 @@
 #include "search/parallel/parallel.h"
 #include "search/rules_traits.h"
 
+#include "base/clock.h"
 #include "base/guard.h"
 #include "ts/memory.h"
 #include "ts/unmatched.h"
 
-/* A sequential search. While it runs, worker_must_stop() can abort a long call of the model's
- * own C code (base/guard.h). */
+/* A sequential search that can outlive a call. Its parts point to these members. */
+struct search_suspended {
+  struct search search;
+  struct worker worker;
+  struct search_result result;
+  struct search_usage usage; /* when it was suspended */
+};
+
+/* Opens the parts and resets the model. False if the search cannot begin. */
+static bool open_search(struct search *s) {
+  const struct ts *ts = s->ts;
+  struct sink *resume = s->options->checkpoint.resume;
+  if (!search_open_parts(s) || (resume != NULL && !sink_commit(resume))) {
+    search_give_up(s);
+    return false;
+  }
+  ts_memory_request(ts, TS_MEMORY_RESET);
+  if (ts->stateful != NULL)
+    unmatched_reset(ts->stateful, s->worker->order != NULL && rules_is_path(s->worker->order));
+  return true;
+}
+
+/* Runs the engine. Meanwhile, worker_must_stop() can abort a long call of the model's own C
+ * code (base/guard.h). Afterwards, only model code that has terminated before is run again. */
+static void run_engine(struct search *s, bool is_open) {
+  const struct guard_stop outer =
+      guard_stop_by((struct guard_stop){worker_must_stop, s->worker});
+  if (is_open || open_search(s))
+    s->worker->engine->run(s->worker);
+  guard_stop_by(outer);
+}
+
 static void run(const struct ts *ts, const struct search_options *options,
                 struct budget *budget, struct search_result *result) {
   struct search s;
   struct worker w;
   search_begin(&s, &w, ts, options, budget, result);
-  const struct guard_stop outer = guard_stop_by((struct guard_stop){worker_must_stop, &w});
-  struct sink *resume = options->checkpoint.resume;
-  if (search_open_parts(&s) && (resume == NULL || sink_commit(resume))) {
-    ts_memory_request(ts, TS_MEMORY_RESET);
-    if (ts->stateful != NULL)
-      unmatched_reset(ts->stateful, w.order != NULL && rules_is_path(w.order));
-    w.engine->run(&w);
-  } else {
-    search_give_up(&s);
-  }
-  /* from here on, only model code that has terminated before is run again */
-  guard_stop_by(outer);
+  run_engine(&s, false);
   search_conclude(&s);
   search_close_parts(&s);
+}
+
+/* Copies the result so far. False if memory ran out. */
+static bool suspend(struct search_suspended *held, struct search_result *result) {
+  struct search *s = &held->search;
+  search_report(s);
+  s->before = held->result.stats.seconds;
+  held->usage = search_own_usage(s);
+  if (!search_result_copy(result, &held->result)) {
+    search_result_free(result);
+    return false;
+  }
+  result->verdict = SEARCH_INCONCLUSIVE;
+  result->guarantee = SEARCH_PARTIAL;
+  result->store = s->store_kind;
+  return true;
+}
+
+/* Undoes the stop of a suspended search. A depth limit that it has hit remains. */
+static void wake(struct search_suspended *held) {
+  struct search *s = &held->search;
+  s->stop = held->worker.clock.is_between = false;
+  s->began = clock_now();
+  held->result.ended_by = SEARCH_NO_LIMIT;
+  if (held->result.limit == SEARCH_ABANDONED)
+    held->result.limit = SEARCH_NO_LIMIT;
+  held->worker.clock.ticks = 0;
+  search_set_own_usage(s, held->usage);
+  worker_begin_clock(&held->worker);
+}
+
+/* As run(), for a search that may be suspended or that continues. */
+static void run_suspendable(const struct ts *ts, const struct search_options *options,
+                            struct budget *budget, struct search_result *result) {
+  struct search_suspended *held = *options->pause.suspended;
+  const bool continues = held != NULL;
+  *options->pause.suspended = NULL;
+  if (!continues && (held = budget_alloc(budget, BUDGET_OTHER, sizeof *held)) == NULL) {
+    run(ts, options, budget, result);
+    return;
+  }
+  if (continues)
+    wake(held);
+  else
+    search_begin(&held->search, &held->worker, ts, options, budget, &held->result);
+  run_engine(&held->search, continues);
+  if (held->worker.clock.is_between && held->result.error.kind == SEARCH_NO_ERROR &&
+      suspend(held, result)) {
+    *options->pause.suspended = held;
+    return;
+  }
+  search_conclude(&held->search);
+  search_close_parts(&held->search);
+  *result = held->result;
+  budget_free(budget, BUDGET_OTHER, held, sizeof *held);
+}
+
+void search_discard(struct search_suspended *held) {
+  if (held == NULL)
+    return;
+  search_close_parts(&held->search);
+  search_result_free(&held->result);
+  budget_free(held->search.budget, BUDGET_OTHER, held, sizeof *held);
 }
 
 /* Runs a search and fills *result. --forget in-degree, which deletes a state after the last
@@ -49,7 +133,10 @@ void search_run_once(const struct ts *ts, const struct search_options *options,
   struct first first;
   struct search_result counted;
   if (!first_is_needed(options)) {
-    (options->parallel.partitions > 0 ? parallel_run : run)(ts, options, budget, result);
+    if (options->parallel.partitions > 0)
+      parallel_run(ts, options, budget, result);
+    else
+      (options->pause.suspended != NULL ? run_suspendable : run)(ts, options, budget, result);
     return;
   }
   if (first_begin(&first, options, budget)) {

@@ -259,6 +259,7 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
                        .engine = options->engine == NULL ? engines[0] : options->engine};
   w->stats.forgetting.is_used = options->forget.kind != NULL;
   parents_init(&s->parents, budget);
+  search_set_own_usage(s, (struct search_usage){0});
   worker_begin_clock(w);
 }
 

@@ -122,6 +122,7 @@ struct search_result {
   long next_trail;       /* number of the next trail for trails.write */
   uint32_t limit_fault;  /* with SEARCH_STEP_LIMIT: the fault that names it */
   bool has_failed_event; /* some event was an error without a successor */
+  bool is_slow;          /* abandoned because of search_parallel_options.patience */
   bool migration_failed; /* the last migration lost states and ended the search */
   /* the store that there was too little memory to migrate to; or NULL */
   const struct store_kind *next_kind;
@@ -152,6 +153,8 @@ void search_run(const struct ts *, const struct search_options *, struct budget 
 /* As search_run(), but does not estimate the sizes of other stores after memory has run out. */
 void search_run_once(const struct ts *, const struct search_options *, struct budget *,
                      struct search_result *);
+/* Frees a suspended search (search_pause_options), which may be NULL. */
+void search_discard(struct search_suspended *);
 /* Replays the counterexample without a cycle that the caller has put into a result, and
  * shortens it if the options say so. False if it does not replay, or memory ran out. */
 bool search_adopt_trail(const struct ts *, const struct search_options *,

@@ -64,6 +64,8 @@ void plan_report_print(const struct plan_report *p, FILE *out) {
             number_plural(p->first_states));
   if (p->probes > 0 && p->stage != PLAN_PROBE)
     fprintf(out, ", with %s probe%s", number_grouped(p->probes).at, number_plural(p->probes));
+  if (p->slow_threads > 0)
+    fprintf(out, "; one thread after poor progress on %u", p->slow_threads);
   if (p->n_shared > 0)
     fprintf(out, "; %u claim%s shared a search", p->n_shared, number_plural(p->n_shared));
   for (uint32_t i = 0; i < p->n_obstacles; i++)

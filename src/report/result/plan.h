@@ -36,7 +36,8 @@ struct plan_report {
   const char *order;
   uint64_t first_states; /* states of the preceding plain search; 0 if there was none */
   uint64_t probes;
-  uint32_t n_shared; /* claims that the search for another property answered */
+  uint32_t slow_threads; /* that a search gave up for one thread; else 0 */
+  uint32_t n_shared;     /* claims that the search for another property answered */
   bool has_trail, is_shortest;
   const struct plan_obstacle *obstacle;
   uint32_t n_obstacles;
