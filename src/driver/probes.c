@@ -21,6 +21,7 @@ enum {
   HEAD_WORK = 8,
   HEAD_COST = 2500,
   HEAD_DIVISOR = 16,
+  HEAD_AFTER = 4096, /* and this much more, so that it answers a tiny reduced model itself */
   /* The plain search gets this fraction of the probes' cost, and at first this multiple, up to
    * this cost per state of a first search's limit. */
   PLAIN_DIVISOR = 4,
@@ -98,8 +99,9 @@ static void continue_plain(struct job *job, uint32_t task) {
 
 uint64_t probes_head_start_due(const struct job *job, uint32_t task) {
   const struct job_effort *effort = &job->task[task].effort;
-  return effort->had_head_start || !stages_may_probe(job->plan) ? UINT64_MAX
-                                                                : effort->first / HEAD_DIVISOR;
+  if (effort->had_head_start || !stages_may_probe(job->plan))
+    return UINT64_MAX;
+  return effort->first / HEAD_DIVISOR + HEAD_AFTER;
 }
 
 void probes_run(struct job *job, uint32_t task, uint64_t work, uint32_t shares, uint32_t open) {
@@ -114,7 +116,8 @@ void probes_run(struct job *job, uint32_t task, uint64_t work, uint32_t shares, 
     if (first_order(job, task) == SEARCH_AS_FIRED)
       probe(job, task, SEARCH_AS_FIRED, bounds);
   }
-  continue_probes(job, task, (effort->first + work / open * shares) / PROBE_DIVISOR);
+  if (may_go_on(job, task, was_done))
+    continue_probes(job, task, (effort->first + work / open * shares) / PROBE_DIVISOR);
   if (effort->had_head_start && may_go_on(job, task, was_done))
     continue_plain(job, task);
 }

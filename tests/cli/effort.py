@@ -1,0 +1,233 @@
+#!/usr/bin/env python3
+"""Where the automatic plan spends its effort: the first stage, probes that continue, and threads that give up.
+
+Everything here is asserted in counts, which do not depend on the machine's speed.
+"""
+
+import re
+import sys
+from pathlib import Path
+
+from harness import main
+
+INPUTS = Path(__file__).resolve().parent.parent / "faults" / "inputs"
+NARROW, CHAIN, BURIED = (str(INPUTS / name) for name in (
+    "narrow-levels-many-threads.pml", "owcty-chain-of-rounds.pml", "clock-buries-shallow-error.pml"))
+
+# Each event takes LOOPS iterations in a state of WIDTH bytes. The unread variable gives the plan a reduction.
+COSTLY = """byte pad[WIDTH], unread; int n;
+active proctype P() {
+  short i;
+  pad[WIDTH - 1] = 1;
+  do
+  :: KIND { n < LAST -> do :: i < LOOPS -> i++ :: else -> break od; i = 0; unread++; n = n + pad[WIDTH - 1] }
+  :: n == LAST -> break
+  od
+}
+"""
+# Whichever of x and y is chosen first, a grid of states comes before the error; a last choice of 1 avoids it.
+LATE = """short x, y; int deep;
+active proctype P() {
+  if
+  :: do :: x < 60 -> x++ :: y < 60 -> y++ :: x + y == 120 -> break od
+  :: do :: deep < 3000 -> deep++ :: else -> break od; assert(x > 0)
+  :: do :: x < 900 -> x++ :: y < 900 -> y++ :: x + y == 1800 -> break od
+  fi;
+  assert(deep == 0)
+}
+"""
+# No reduction shrinks this grid.
+GRID = """short x, y;
+active proctype P() { end: do :: d_step { x < N -> x++ } :: d_step { y < N -> y++ } od }
+"""
+# STEPS narrow levels, and then a grid of wide ones.
+FUNNEL = """int n; byte v[5];
+#define UP(i) :: d_step { v[i] < 19 -> v[i]++ }
+active proctype P() {
+  do :: d_step { n < STEPS -> n++ } :: n == STEPS -> break od;
+  end: do UP(0) UP(1) UP(2) UP(3) UP(4) od
+}
+"""
+
+
+def counts(answer):
+    return answer["verdict"], answer["states"]["stored"], answer["events"]
+
+
+def totals(answer):
+    return {**answer["totals"], "seconds": 0}
+
+
+def plan_line(t, *words, status=0):
+    return re.search(r"^plan .*", t.run("check", *words, status=status).stdout, re.M)[0]
+
+
+def costly(kind, width, loops, last):
+    return ["m.pml", f"-DKIND={kind}", f"-DWIDTH={width}", f"-DLOOPS={loops}", f"-DLAST={last}"]
+
+
+def is_cut_short(t, *words):
+    """Whether a model below the state limit needs more than the first stage."""
+    answer = t.check(*words)
+    assert answer["states"]["stored"] < 100000
+    return answer["totals"]["searches"] > 1
+
+
+def check_long_sequences_end_the_first_stage(t):
+    t.file("m.pml", COSTLY)
+    t.environment["CAIRN_CPUS"] = "2"
+    assert is_cut_short(t, *costly("atomic", 600, 100, 21000))
+    assert is_cut_short(t, *costly("d_step", 1, 1000, 70000))
+
+
+def check_wide_states_end_the_first_stage(t):
+    steps = "".join(f":: d_step {{ n = (n + {i} * pad[23999]) % 9000; unread = 1 }}\n" for i in range(1, 65))
+    t.file("m.pml", f"byte pad[24000], unread; short n; active proctype P() {{ pad[23999] = 1; do {steps} od }}")
+    assert is_cut_short(t, "m.pml")
+
+
+def check_a_cheap_model_stays_in_the_first_stage(t):
+    t.file("m.pml", COSTLY)
+    for words in costly("atomic", 1, 100, 20000), costly("d_step", 2000, 500, 20000):
+        answer = t.check(*words)
+        assert answer["totals"]["searches"] == 1 and counts(answer) == counts(t.check(*words, "--plan", "none"))
+
+
+def check_a_large_model_has_one_first_stage(t):
+    """Reduction leaves a few states, so the first searches are nearly all of the work."""
+    claims = "".join(f"ltl p{i} {{ [] <> (g < {i + 1}) }}\n" for i in range(8))
+    t.file("m.pml", "byte g; active [20] proctype P() { byte x; x = 1; end: x == 2 }\n" + claims + "ltl no { <> (g == 1) }")
+    answer = t.check("m.pml", status=1)
+    assert [c["verdict"] for c in answer["claims"]] == ["verified"] * 9 + ["violated"]
+    assert answer["claims"][-1]["stage"] == "plain" and 100000 < answer["totals"]["states"] < 125000
+
+
+def check_large_products_leave_a_small_model_its_first_stages(t):
+    t.file("m.pml", GRID + "never big { do :: true :: x == 1 -> break od; do :: x >= 0 od }\n"
+           "never small { do :: x >= 0 od }")
+    safety, big, small = t.check("m.pml", "-DN=59", "--plan-after", "5000")["claims"]
+    assert safety["stored"] == 3600 and big["stored"] > 5000 and (small["stage"], small["stored"]) == ("plain", 3600)
+
+
+def check_a_probe_continues(t):
+    """It finds the error in the state in which one depth-first search does, and no state is searched twice."""
+    t.file("m.pml", LATE)
+    words = ["m.pml", "--plan-after", "100", "--memory", "1G"]
+    answer, direct = t.check(*words, status=1), t.check("m.pml", "--order", "dfs", "--reduce", "auto", status=1)
+    assert answer["plan"]["stage"] == "probe" and answer["plan"]["probes"] > 20 and answer["totals"]["searches"] <= 5
+    assert counts(answer) == counts(direct)
+    assert totals(answer) == totals(t.check(*words, status=1))
+    t.run("trail", "m.pml", "m.trail")
+
+
+def check_the_usual_order_has_a_head_start(t):
+    t.file("m.pml", LATE.replace("< 60", "< 250").replace("== 120", "== 500"))
+    answer = t.check("m.pml", status=1)
+    assert answer["plan"]["stage"] == "probe" and answer["states"]["stored"] > 120000
+    assert answer["totals"]["states"] < 2 * answer["states"]["stored"]
+
+
+def check_suspended_searches_give_their_memory_back(t):
+    t.skip_if_sanitized()
+    t.file("m.pml", GRID + "active proctype Q() { byte unread; unread = 1; end: false }")
+    for threads in "1", "2":
+        words = ["m.pml", "-DN=1999", "--threads", threads, "--plan", "auto", "--store", "full"]
+        ample, tight = t.check(*words, "--memory", "2G"), t.check(*words, "--memory", "100M")
+        assert ample["verdict"] == "verified" and counts(tight) == counts(ample)
+        assert ample["totals"]["searches"] == 5 < tight["totals"]["searches"]
+        assert threads == "2" or tight["memory"]["open"] == ample["memory"]["open"]
+        assert totals(tight) == totals(t.check(*words, "--memory", "100M"))
+
+
+def check_the_plain_search_goes_on(t):
+    plain = t.check(BURIED, "--plan", "none", status=1)
+    for cpus in "1", "2":
+        t.environment["CAIRN_CPUS"] = cpus
+        answer = t.check(BURIED, "--memory", "2G", status=1)
+        assert counts(answer) == counts(plain) and answer["counterexample"] == plain["counterexample"]
+        assert (answer["plan"]["stage"], answer["plan"]["shortest"]) == ("plain", True)
+        assert answer["totals"]["events"] < 8 * plain["events"]
+
+
+def check_the_plain_search_goes_on_for_riders(t):
+    t.file("m.pml", Path(BURIED).read_text().replace("assert(up < 5)", "skip") + "ltl low { [] (up < 5) }")
+    safety, low = t.check("m.pml", "--plan", "auto", "--max-states", "4000000", "--memory", "2G", status=1)["claims"]
+    assert (safety["verdict"], low["verdict"], low["stage"]) == ("inconclusive", "violated", "plain")
+    t.run("trail", "m.pml", "m.trail")
+
+
+def check_the_plain_search_has_a_small_share(t):
+    t.file("m.pml", GRID + "active [12] proctype Q() { byte l; l = 1; end: l == 2 }")
+    answer = t.check("m.pml", "-DN=999", "--plan-after", "1000")
+    assert answer["plan"]["stage"] == "reduced" and answer["totals"]["events"] < 1.2 * answer["events"]
+
+
+def check_slow_threads_are_given_up(t):
+    for words in [NARROW], [CHAIN, "--claim", "settles"]:
+        t.environment["CAIRN_CPUS"] = "1"
+        alone = t.check(*words, "--memory", "4G")
+        for cpus in "4", "32":
+            t.environment["CAIRN_CPUS"] = cpus
+            answer = t.check(*words, "--memory", "4G")
+            assert counts(answer) == counts(alone) and answer["parallel"] is None
+            assert answer["totals"]["states"] < 1.6 * alone["totals"]["states"]
+        assert totals(answer) == totals(t.check(*words, "--memory", "4G"))
+        assert plan_line(t, *words, "--memory", "4G").endswith("; one thread after poor progress on 32")
+    assert "one thread: 32 made poor progress" in t.run("check", NARROW, "--plan", "none", "--threads", "auto",
+                                                        "--memory", "4G").stderr
+
+
+def check_many_passes_over_wide_levels_are_given_up(t):
+    """Every round has plenty of work, but OWCTY removes only one link of the chain in each pass."""
+    t.file("m.pml", "byte n, a, b; bit busy; ltl settles { <> [] (busy == 0) }\n"
+           "active proctype P() { do :: n < 60 -> busy = 1; busy = 0; n++\n"
+           "  :: a = (a + 1) % 40 :: b = (b + 1) % 40 :: a + b < 0 od }")
+    t.environment["CAIRN_CPUS"] = "4"
+    assert "poor progress on 4" in plan_line(t, "m.pml", "--claim", "settles", "--plan-after", "1000", "--memory", "1G")
+
+
+def check_threads_that_were_asked_for_stay(t):
+    t.environment["CAIRN_CPUS"] = "4"
+    assert t.check(NARROW, "--threads", "2")["parallel"]["partitions"] == 2
+    t.check(NARROW, "--threads", "2", "--plan", "auto", "--plan-after", "100", "--max-visits", "2000", "--checkpoint",
+            "c,0.000001", status=3)
+    assert t.check(NARROW, "--resume", "c")["parallel"]["partitions"] == 2
+
+
+def check_threads_stay_on_wide_levels_and_return_to_them(t):
+    t.file("m.pml", FUNNEL)
+    t.environment["CAIRN_CPUS"] = "2"
+    searches = []
+    for steps in 10, 8000:
+        answer = t.check("m.pml", f"-DSTEPS={steps}", "--memory", "2G")
+        assert answer["states"]["stored"] == steps + 1 + 20 ** 5 and answer["parallel"]["partitions"] == 2
+        searches.append(answer["totals"]["searches"])
+    assert searches[1] == searches[0] + 2
+
+
+def check_giving_up_threads_with_checkpoints(t):
+    """One checkpoint holds the parallel search, and one the sequential search that has replaced it."""
+    t.environment["CAIRN_CPUS"] = "4"
+    for i, model in enumerate([[NARROW], [CHAIN, "--claim", "settles"]]):
+        words = [*model, "--plan", "auto", "--plan-after", "100", "--memory", "1G"]
+        whole = t.check(*words)
+        for visits, seconds, is_parallel in ("200", ",0.000001", True), ("250000", ",0.002", False):
+            name = f"c{i}-{visits}"
+            cut = t.check(*words, "--max-visits", visits, "--checkpoint", name + seconds, status=3)
+            assert (cut["parallel"] is not None) == is_parallel
+            assert counts(t.check(model[0], "--resume", name, "--memory", "1G")) == counts(whole)
+            assert "poor progress on 4" in plan_line(t, model[0], "--resume", name, "--memory", "1G")
+
+
+def check_very_many_paths_do_not_stall_a_round(t):
+    """One state of the level has 2 ** 30 successors, and the one before it fails the assertion."""
+    t.file("m.pml", "int x; byte s; active proctype B() { byte i; atomic { s == 0 -> s = 2 };\n"
+           "  atomic { do :: i < 30 -> i++; if :: x = x * 2 :: x = x * 2 + 1 fi :: else -> break od }; x > 5 }\n"
+           "active proctype A() { atomic { s == 0 -> s = 1 }; assert(false) }")
+    for threads in "1", "2", "3", "8":
+        answer = t.check("m.pml", "--plan", "none", "--threads", threads, "--time", "20", status=1)
+        assert answer["error"]["length"] == 2 and answer["events"] < 20000, answer["events"]
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
