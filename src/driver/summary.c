@@ -122,6 +122,8 @@ static void report_plan(struct summary *s, const struct job *job) {
     const struct job_task *task = &job->task[i];
     const struct attempt *b = task->attempt;
     report->probes += task->effort.probes;
+    if (task->effort.slow_threads > 0)
+      report->slow_threads = (uint32_t)task->effort.slow_threads;
     report->n_shared += task->effort.is_shared != 0;
     if (b == NULL ||
         (task->effort.first == 0 && b->stage != PLAN_PROBE && b->result.stats.stored <= small))

@@ -44,6 +44,7 @@ bool worker_open_order(struct worker *w, bool skips_root) {
       .truncated = result->truncated,
       .reached = result->reached,
       .endless = result->endless,
+      .effort = &w->stats.inner,
       .tick = worker_tick,
       .reclaim = reclaim,
       .context = w,

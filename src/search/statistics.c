@@ -26,6 +26,8 @@ static const struct record_field sequential[] = {
     FIELD("errors", errors, 48),
     FIELD("depth", depth, 56),
     FIELD("nested", nested, 64),
+    FIELD("inner.steps", inner.steps, RECORD_ADDED),
+    FIELD("inner.iterations", inner.iterations, RECORD_ADDED),
     FIELD("seconds", seconds, 72),
     FIELD("expected_wrong_matches", expected_omissions, 80),
     FIELD("peak.stored", peak.stored, 88),

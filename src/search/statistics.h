@@ -83,6 +83,7 @@ struct search_stats {
   uint64_t nested;    /* expansions by the nested search for cycles */
   double seconds;
   double expected_omissions;
+  struct ts_effort inner; /* counted by sequential searches only */
   struct search_peaks peak;
   struct search_forgetting forgetting;
   struct search_sweep sweep;

@@ -47,6 +47,12 @@ struct ts_edge {
 
 struct ts_trace;
 
+/* What a model has executed inside its events. */
+struct ts_effort {
+  uint64_t steps;      /* of atomic sequences; each copies a state */
+  uint64_t iterations; /* of loops in d_steps */
+};
+
 /* A buffer for successors: edge[i] describes the row at rows + i * stride. Rows are aligned to
  * 8 bytes, and are zero from the state's length up to ts_stride() of the system that fills
  * them. `stride` may be larger than that; the bytes between two rows are left alone. */
@@ -66,6 +72,7 @@ struct ts_batch {
   int32_t (*tick)(void *context);
   void *context;
   uint32_t joins; /* for the self-check: nonzero if paths are to be joined in this call */
+  struct ts_effort *effort; /* NULL, or counters to add to */
 };
 
 /* A trace records what happens inside one event, for reports. Each record consists of words:

@@ -67,6 +67,14 @@ static void reserve_joined(struct run *run) {
     link_joined(t, i);
 }
 
+static int32_t same_rows(const uint8_t *a, const uint8_t *b) {
+  uint32_t i;
+  for (i = 0; i < STRIDE; i += 8)
+    if (*(const uint64_t *)(a + i) != *(const uint64_t *)(b + i))
+      return 0;
+  return 1;
+}
+
 /* 1 + the entry for the held state h, or 0. */
 static uint32_t find_joined(const struct joins *t, const struct held *h, const uint8_t *s,
                             uint32_t hash) {

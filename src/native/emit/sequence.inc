@@ -26,6 +26,14 @@ static NOINLINE int32_t ticked(struct run *run) {
   return (int32_t)run->stopped;
 }
 
+static void add_effort(const struct run *run) {
+  struct ts_effort *const effort = run->out->effort;
+  if (effort) {
+    effort->steps += run->ticks - run->iterations;
+    effort->iterations += run->iterations;
+  }
+}
+
 /* ---- sequences of steps ---- */
 
 /* Passes a state's changed components and fault on to its successors: the rows from `before` to
@@ -47,19 +55,25 @@ static void inherit(struct run *run, uint64_t changed, uint32_t fault, uint32_t 
   }
 }
 
-static int32_t same_rows(const uint8_t *a, const uint8_t *b) {
-  uint32_t i;
+/* Rows of one sequence mostly differ in a loop's counter, so the word in which the last two
+ * differed is compared first. */
+static int32_t same_on_path(struct run *run, const uint8_t *a, const uint8_t *b) {
+  uint32_t i = run->differs;
+  if (*(const uint64_t *)(a + i) != *(const uint64_t *)(b + i))
+    return 0;
   for (i = 0; i < STRIDE; i += 8)
-    if (*(const uint64_t *)(a + i) != *(const uint64_t *)(b + i))
+    if (*(const uint64_t *)(a + i) != *(const uint64_t *)(b + i)) {
+      run->differs = i;
       return 0;
+    }
   return 1;
 }
 
 /* True if the held state h, whose row is s, equals an expanded state below it. */
-static int32_t repeats(const struct run *run, const struct held *h, const uint8_t *s) {
+static int32_t repeats(struct run *run, const struct held *h, const uint8_t *s) {
   uint32_t i;
   for (i = 0; &run->held[i] < h; i++)
-    if (run->held[i].expanded && run->held[i].self == h->self && same_rows(STACK(i), s))
+    if (run->held[i].expanded && run->held[i].self == h->self && same_on_path(run, STACK(i), s))
       return 1;
   return 0;
 }
@@ -283,7 +297,10 @@ static NOINLINE uint32_t proceed(struct run *run, uint32_t n, uint32_t self, uin
  * is renewed at each power of two. Also returns 1 if a stop was requested. */
 static NOINLINE int32_t cycles(struct run *run, const uint8_t *row, uint32_t *count) {
   uint8_t *const kept = STACK(HELD + 1);
-  if ((*count && same_rows(kept, row)) || TICK(run))
+  if (*count && same_on_path(run, kept, row))
+    return 1;
+  run->iterations++;
+  if (TICK(run))
     return 1;
   ++*count;
   if ((*count & (*count - 1)) == 0)

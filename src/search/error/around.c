@@ -104,6 +104,7 @@ static bool fire(struct around *a) {
   struct ts_batch *batch = &a->rows.batch;
   struct ts_event cursor = {0, 0};
   const uint32_t length = a->kind->get(a->work, a->fired, a->row);
+  batch->effort = &a->effort;
   batch->tick = worker_is_overdue;
   batch->context = a->worker;
   for (int32_t left = 1; left == 1;) {
@@ -120,7 +121,8 @@ static bool fire(struct around *a) {
 static bool can_expand(struct around *a) {
   struct budget *budget = a->worker->search->budget;
   const uint64_t limit = budget_limit(budget), used = budget_used_all(budget);
-  if (a->n_arcs >= MAX_ARCS || a->n >= AROUND_MARKED / 2)
+  if (a->n_arcs >= MAX_ARCS || a->n >= AROUND_MARKED / 2 ||
+      (a->max_steps > 0 && a->effort.steps >= a->max_steps))
     return false;
   if (worker_is_overdue(a->worker) || used > limit || limit - used < RESERVE_PER_STATE * a->n)
     return false;

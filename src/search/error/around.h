@@ -30,6 +30,8 @@ struct around {
   uint64_t n_arcs, firsts_capacity, arcs_capacity;
   uint64_t level_end; /* the first state of the next level */
   uint32_t level;     /* distance of the next state to expand from the added ones */
+  struct ts_effort effort;
+  uint64_t max_steps; /* of atomic sequences, after which no state is expanded; 0: no limit */
   bool stopped; /* out of memory, a call of the model took too long, or the user interrupted */
 };
 

@@ -29,6 +29,7 @@ enum {
   MAX_FIRED = 1000000, /* states to expand */
   MIN_STATES = 25000,  /* a search that stored fewer states counts as having this many */
   NEW_FACTOR = 3,      /* new states allowed per stored or expanded one */
+  STEPS_FACTOR = 40,   /* steps of atomic sequences allowed per state, in a round */
   FIRST_SEARCH = 500,  /* states expanded before the first search for a lasso, */
   GROWTH = 8,          /* and the factor from one search to the next */
   MAX_ROUNDS = 4,      /* of shortening a path; another round follows only if */
@@ -195,6 +196,7 @@ static void improve_path(struct shorten *d) {
   uint32_t n = 0, which;
   if (around_open(a, d->search->worker) && replay(d, add_path_state) && !a->stopped) {
     const uint64_t fired = a->n + (part > MIN_STATES ? part : MIN_STATES);
+    a->max_steps = STEPS_FACTOR * fired;
     around_explore(a, fired < MAX_FIRED ? fired : MAX_FIRED, NEW_FACTOR * fired,
                    trail->n_events);
     for (uint64_t i = 0; i < a->n && n < MAX_ENDS && !worker_is_overdue(a->worker); i++)

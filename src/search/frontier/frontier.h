@@ -43,8 +43,9 @@ struct frontier_config {
   const struct store_kind *store_kind;
   struct store_work *store; /* for retrieving stored states */
   struct budget *budget;
-  uint64_t *truncated; /* copied into each batch, like the next three; or NULL */
+  uint64_t *truncated; /* copied into each batch, like the next four; or NULL */
   uint8_t *reached, *endless;
+  struct ts_effort *effort;
   int32_t (*tick)(void *context);
   /* Called when memory runs out. Returns true if the states migrated to a smaller store, so
    * that the allocation is worth retrying. It calls the order's migrate(), migrated() and
@@ -196,6 +197,7 @@ static inline bool frontier_rows_open(struct rows *rows, const struct frontier_c
   rows->batch.truncated = config->truncated;
   rows->batch.reached = config->reached;
   rows->batch.endless = config->endless;
+  rows->batch.effort = config->effort;
   rows->batch.tick = config->tick;
   rows->batch.context = config->context;
   return true;

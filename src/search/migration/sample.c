@@ -88,13 +88,15 @@ static bool has_room(const struct sample *s) {
   return s->rows->n < s->limit && !worker_is_overdue(s->search->worker);
 }
 
+enum { SAMPLE_EVENTS = 4096 }; /* the events of a state after these are ignored */
+
 /* Adds the successors of sampled state i. successors() fills one batch, and returns 1 if more
  * follow. */
 static void expand(struct sample *s, uint32_t i) {
   struct ts_event cursor = {0, 0};
   const uint8_t *row = s->rows->rows + i * s->rows->stride;
   bool more = true;
-  while (more && s->rows->n < s->limit) {
+  for (uint32_t n = 0; more && s->rows->n < s->limit && n < SAMPLE_EVENTS; n += s->fired.n) {
     s->fired.n = 0;
     more = ts_code(s->search->ts)
                ->successors(s->search->ts, row, s->rows->edge[i].length, &cursor, NULL,
@@ -114,7 +116,7 @@ static bool random_step(struct sample *s, const uint8_t *state, struct ts_edge *
   uint64_t count = 0;
   uint32_t length = edge->length;
   bool more = true;
-  while (more) {
+  for (uint32_t n = 0; more && n < SAMPLE_EVENTS; n += s->fired.n) {
     s->fired.n = 0;
     more = ts_code(s->search->ts)
                ->successors(s->search->ts, state, length, &cursor, NULL, &s->fired) == 1;

@@ -49,7 +49,8 @@ static void count_changes(struct choice *c) {
   for (uint32_t i = 0; i < c->sample.n && !worker_is_overdue(w); i++) {
     const uint8_t *row = c->sample.rows + i * c->sample.stride;
     struct ts_event cursor = {0, 0};
-    for (bool more = true; more;) {
+    const uint64_t enough = c->events + 4096; /* a state can have billions of events */
+    for (bool more = true; more && c->events < enough;) {
       walk->n = 0;
       more =
           ts_code(ts)->successors(ts, row, c->sample.edge[i].length, &cursor, NULL, walk) == 1;

@@ -88,10 +88,12 @@ static void save(struct search *whole, struct sink *sink) {
 /* The memory to divide among the partitions, whether or not the C compiler is running now. It
  * compiles the model in the background, and is charged to BUDGET_CODE. The nominal figure
  * leaves out what varies between identical runs. */
-static uint64_t memory_left(const struct budget *budget) {
+static uint64_t memory_left(const struct search *s) {
+  const struct budget *budget = s->budget;
   const uint64_t nominal = budget_left_nominal(budget);
   const uint64_t real = budget_left(budget) + budget_used(budget, BUDGET_CODE);
-  return nominal > 0 ? smaller(nominal, real) : budget_left(budget);
+  return s->options->parallel.lent_bytes +
+         (nominal > 0 ? smaller(nominal, real) : budget_left(budget));
 }
 
 /* Chooses the sizes of the boxes, the message buffers between two partitions, and of the ring
@@ -101,7 +103,7 @@ static uint64_t memory_left(const struct budget *budget) {
 static void choose_sizes(struct team *t) {
   const struct search_options *options = t->whole.options;
   const uint64_t n = t->transport.n;
-  const uint64_t max = memory_left(t->whole.budget) / t->transport.n_local / ROUND_PART;
+  const uint64_t max = memory_left(&t->whole) / t->transport.n_local / ROUND_PART;
   const uint64_t smallest = WIRE_HEAD + 2 * wire_row_bytes(t);
   const uint64_t round =
       larger(smaller(ROUND_MAX, ROUND_ALL / t->transport.n_local), ROUND_MIN);
@@ -171,7 +173,7 @@ static bool open_partitions(struct team *t) {
   if (!(resume != NULL ? serialize_whole(t, resume) : choose_halves(t)) ||
       !transport_make_boxes(&t->transport, t->at.box_bytes))
     return false;
-  const uint64_t left = memory_left(t->whole.budget);
+  const uint64_t left = memory_left(&t->whole);
   t->share = (left - left / RESERVE_PART) / t->transport.n_local;
   if (t->whole.store_kind->sized || t->keeps_nodes ||
       resume != NULL) /* these allocate much at once */

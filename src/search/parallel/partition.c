@@ -187,6 +187,7 @@ static bool open_rows(struct partition *p) {
                                          .truncated = p->result.truncated,
                                          .reached = p->result.reached,
                                          .endless = p->result.endless,
+                                         .effort = &p->worker.stats.inner,
                                          .tick = worker_tick,
                                          .context = &p->worker};
   p->out = budget_alloc(p->budget, BUDGET_OPEN, cursor_bytes(p));

@@ -266,18 +266,25 @@ static void follow_judge(struct partition *p) {
     }
 }
 
+/* True within a state whose atomic sequences have taken very many steps since `before`. The
+ * round then ends, since another partition may have found an error meanwhile. */
+static bool is_stalling(const struct partition *p, uint64_t before) {
+  enum { ROUND_STEPS = 1 << 20 };
+  return p->at.is_partial && p->worker.stats.inner.steps - before > ROUND_STEPS;
+}
+
 /* The second half: expands states and sends their successors until a box is full or nothing is
  * left to fire. wire_send() is true if it sent all of `fired`. shipped[0] then tells waiting.c
  * that the rows of all tickets below `tail` are on their way. */
 void round_expand(struct partition *p) {
   struct worker *w = &p->worker;
-  const uint64_t taken = p->at.taken;
+  const uint64_t taken = p->at.taken, steps = w->stats.inner.steps;
   if (p->team->orders.begins_level && !p->search.stop)
     begin_level(p);
   follow_judge(p);
   for (const uint64_t end = round_end(p); wire_send(p);) {
     p->at.shipped[0] = p->at.tail;
-    if (!fire_batch(p, end))
+    if (is_stalling(p, steps) || !fire_batch(p, end))
       break;
     if (w->clock.work >= w->clock.next)
       worker_check_limits(w);

@@ -10,6 +10,7 @@
  * first partition, so that it takes effect only when all ranks have seen it.
  */
 #include "search/parallel/team.h"
+#include "search/parallel/pace.h"
 #include "search/tree/tree.h"
 
 #include "base/clock.h"
@@ -217,6 +218,18 @@ void team_save_if_due(struct team *t) {
     search_limit(&t->whole, SEARCH_INTERRUPTED);
 }
 
+/* Abandons a search that a sequential one would outrun, if the options allow that. */
+static void check_pace(struct team *t) {
+  const uint64_t patience = t->whole.options->parallel.patience;
+  const struct pace pace = {t->transport.n, t->finds_cycles, t->at.stats.rounds, t->sum.work,
+                            t->sum.visited + t->sum.events};
+  if (patience == 0 || t->stop || t->sum.error != 0 || t->sum.ending != SEARCH_NO_LIMIT ||
+      !pace_is_slow(&pace, patience))
+    return;
+  search_limit(&t->whole, SEARCH_ABANDONED);
+  t->stop = t->whole.result->is_slow = true;
+}
+
 /* As team_each(), for a round that exchanges successors. Afterwards it handles limits, progress
  * and the data of a caller that inspects every state (summaries). */
 void team_round(struct team *t, team_job *job, uint64_t work) {
@@ -224,6 +237,7 @@ void team_round(struct team *t, team_job *job, uint64_t work) {
   t->at.stats.rounds++;
   housekeeping(t);
   tally(t);
+  check_pace(t);
   if (t->sum.flags & STATUS_NEWS)
     stats_merge_summaries(t);
   if (t->sum.flags & STATUS_STATS) {

@@ -263,6 +263,7 @@ static void print_successors(struct emit *e) {
   emit_line(e, "run.first = cursor->action;");
   emit_line(e, "run.first_choice = cursor->choice;");
   emit_line(e, "run.sieve = run.full = run.stopped = run.ticks = 0;");
+  emit_line(e, "run.iterations = run.differs = 0;");
   emit_line(e, "run.out = out;");
   emit_line(e, "run.skip = skip;");
   emit_line(e, "run.cursor = cursor;");
@@ -293,6 +294,8 @@ static void print_successors(struct emit *e) {
   }
   emit_line(e, "*any = run.any << run.timeout;");
   emit_line(e, "out->n = n;");
+  if (e->helpers & EMIT_RUNS)
+    emit_line(e, "if (run.ticks) add_effort(&run);");
   emit_line(e, "return run.stopped ? 2 : (int32_t)run.full;");
   e->depth = 0;
   emit_line(e, "}");
