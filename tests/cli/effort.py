@@ -8,7 +8,7 @@ import re
 import sys
 from pathlib import Path
 
-from harness import main
+from harness import large, main
 
 INPUTS = Path(__file__).resolve().parent.parent / "faults" / "inputs"
 NARROW, CHAIN, BURIED = (str(INPUTS / name) for name in (
@@ -128,6 +128,7 @@ def check_the_usual_order_has_a_head_start(t):
     assert answer["totals"]["states"] < 2 * answer["states"]["stored"]
 
 
+@large
 def check_suspended_searches_give_their_memory_back(t):
     t.skip_if_sanitized()
     t.file("m.pml", GRID + "active proctype Q() { byte unread; unread = 1; end: false }")
@@ -150,6 +151,7 @@ def check_the_plain_search_goes_on(t):
         assert answer["totals"]["events"] < 8 * plain["events"]
 
 
+@large
 def check_the_plain_search_goes_on_for_riders(t):
     t.file("m.pml", Path(BURIED).read_text().replace("assert(up < 5)", "skip") + "ltl low { [] (up < 5) }")
     safety, low = t.check("m.pml", "--plan", "auto", "--max-states", "4000000", "--memory", "2G", status=1)["claims"]
@@ -187,6 +189,7 @@ def check_many_passes_over_wide_levels_are_given_up(t):
     assert "poor progress on 4" in plan_line(t, "m.pml", "--claim", "settles", "--plan-after", "1000", "--memory", "1G")
 
 
+@large
 def check_threads_that_were_asked_for_stay(t):
     t.environment["CAIRN_CPUS"] = "4"
     assert t.check(NARROW, "--threads", "2")["parallel"]["partitions"] == 2
@@ -195,6 +198,7 @@ def check_threads_that_were_asked_for_stay(t):
     assert t.check(NARROW, "--resume", "c")["parallel"]["partitions"] == 2
 
 
+@large
 def check_threads_stay_on_wide_levels_and_return_to_them(t):
     t.file("m.pml", FUNNEL)
     t.environment["CAIRN_CPUS"] = "2"
@@ -206,6 +210,7 @@ def check_threads_stay_on_wide_levels_and_return_to_them(t):
     assert searches[1] == searches[0] + 2
 
 
+@large
 def check_giving_up_threads_with_checkpoints(t):
     """One checkpoint holds the parallel search, and one the sequential search that has replaced it."""
     t.environment["CAIRN_CPUS"] = "4"

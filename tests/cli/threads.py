@@ -165,7 +165,7 @@ def check_resume_after_a_migration_for_lack_of_memory(t):
     """The sample by which tree cuts states must not depend on the memory that is free then."""
     t.file("m.dve", "byte pad[40];\n" + "".join(
         f"process P{i} {{ byte n; state a; init a; trans a -> a "
-        f"{{ effect n = (n + 1) % 22, pad[{i}] = n, pad[{39 - i}] = n / 3; }}; }}\n"
+        f"{{ effect n = (n + 1) % 22, {', '.join(f'pad[{4 * k + i}] = n * 11' for k in range(10))}; }}; }}\n"
         for i in range(4)) + "system async;\n")
     for threads in [] if t.is_sanitized() else ["1", "3"]:  # a sanitizer alone needs more memory
         before = t.check("m.dve", "--threads", threads, "--memory", t.room(11), "--checkpoint", "c" + threads + ",0.01",
