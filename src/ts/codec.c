@@ -15,7 +15,8 @@
 #include "base/bits.h"
 
 enum {
-  MIN_BITS = 192,      /* of a shape's slots; narrower states are packed faster than encoded */
+  MIN_BITS = 128,      /* of a shape's slots; narrower states are packed faster than encoded */
+  MIN_STRIDE = 32,     /* one vector register */
   MAX_STRIDE = 8192,   /* bounds the tables, which every search allocates */
   FIELDS_PER_WORD = 4, /* on average; more would make decoding slow */
   SPARE_FIELDS = 64,
@@ -64,7 +65,8 @@ static uint32_t declared_bits(const struct ts_shape *shape) {
 }
 
 bool codec_is_useful(const struct ts_shape *shape) {
-  return ts_stride(shape) <= MAX_STRIDE && declared_bits(shape) > MIN_BITS;
+  return ts_stride(shape) >= MIN_STRIDE && ts_stride(shape) <= MAX_STRIDE &&
+         declared_bits(shape) > MIN_BITS;
 }
 
 /* Allocates all tables in one block. An encoding is never longer than a row. */
@@ -217,7 +219,8 @@ static inline bool exceeds_portable(const struct codec *c, const uint8_t *row) {
 }
 
 #ifdef PACK_BMI2
-/* Rows have at least four words (MIN_BITS). The last four may overlap the ones before them. */
+/* Rows have at least four words (MIN_STRIDE). The last four may overlap the ones before them.
+ */
 PACK_BMI2 static inline bool exceeds_native(const struct codec *c, const uint8_t *row) {
   __m256i lacking = _mm256_setzero_si256();
   for (uint32_t next = 0; next < c->words; next += 4) {
