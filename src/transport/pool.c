@@ -20,7 +20,10 @@ enum { STACKS_PART = 4 }; /* all stacks take at most this fraction of the free b
 
 static const double SPIN_SECONDS = 200e-6;
 /* Less work than this is not worth sharing with threads that spin, or that sleep. */
-static const double WORTH_SPINNING = 40e-6, WORTH_SLEEPING = 400e-6;
+static const double WORTH_SPINNING = 8e-6, WORTH_SLEEPING = 400e-6;
+/* The time per unit of work may fall by this factor in a turn, and rises at once: a long turn
+ * on one thread loses far more than a short one on all. */
+static const double UNIT_DECAY = 0.9;
 
 struct slot {               /* job i and thread i */
   _Atomic uint64_t claimed; /* the last turn in which the job was taken */
@@ -35,7 +38,7 @@ struct pool {
   uint32_t jobs, threads, started;
   size_t stack_bytes;
   bool has_started, spins;
-  double unit_seconds; /* per unit of work, in the last turn */
+  double unit_seconds; /* per unit of work, in the latest turns */
   pool_job *job;
   void *context;
   const atomic_bool *stop;
@@ -198,6 +201,8 @@ void pool_run(struct pool *pool, pool_job *job, void *context, uint64_t work) {
                                              (pool->spins ? WORTH_SPINNING : WORTH_SLEEPING);
   const double seconds = pool->threads > 1 && pays ? run_together(pool, job, context)
                                                    : run_alone(pool, job, context);
-  if (work != POOL_LONG && work > 0)
-    pool->unit_seconds = seconds / (double)work;
+  if (work == POOL_LONG || work == 0)
+    return;
+  const double unit = seconds / (double)work, least = UNIT_DECAY * pool->unit_seconds;
+  pool->unit_seconds = unit > least ? unit : least;
 }

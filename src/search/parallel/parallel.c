@@ -298,7 +298,7 @@ static struct orders orders_of(const struct team *t, bool begins_level) {
 static void make_round(struct team *t, bool begins_level) {
   const uint64_t max = t->whole.options->limit.states;
   const struct status *sum = &t->sum;
-  const uint64_t work = sum->rows + sum->unrefs +
+  const uint64_t work = sum->rows + sum->unrefs + sum->busy +
                         (begins_level ? sum->rows + sum->found - sum->level_end : sum->left);
   const bool takes_turns = max > 0 && sum->stored + sum->rows > max;
   t->orders = orders_of(t, begins_level);
