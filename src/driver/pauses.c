@@ -26,6 +26,8 @@
 #include "driver/shared_results.h"
 #include "driver/sharing.h"
 
+#include "search/parallel/pace.h"
+
 #include "base/bits.h"
 #include "base/clock.h"
 
@@ -184,6 +186,16 @@ static bool pause_main(void *context, const struct search_stats *stats, uint64_t
   return is_needed(p) && !p->wants_threads;
 }
 
+/* The pause callback of a search that has no other use for pauses. */
+static bool watch_width(void *context, const struct search_stats *stats, uint64_t work,
+                        uint64_t *due) {
+  const struct pauses *p = context;
+  if (work < *due)
+    return true;
+  *due = 2 * work + PACE_PATIENCE;
+  return !restart_wants_threads(p->job, stats, work);
+}
+
 /* Runs the task's main search, with pauses if they are possible and useful. `seconds` is its
  * share of the time; 0 means all that is left. */
 void pauses_search_main(struct job *job, uint32_t task, double seconds) {
@@ -198,5 +210,7 @@ void pauses_search_main(struct job *job, uint32_t task, double seconds) {
     job->task[task].effort.turn = 0; /* its turns alone begin small, since they reduce */
   if (job_allows_nesting(job) && (open > 1 || stages_may_probe(job->plan)))
     request.pause = (struct search_pause_options){.call = pause_main, .context = &pauses};
+  else if (job->plan->threads.is_automatic && job->task[task].partitions > 0)
+    request.pause = (struct search_pause_options){.call = watch_width, .context = &pauses};
   job_search(job, &request);
 }

@@ -59,7 +59,8 @@ bool restart_wants_threads(const struct job *job, const struct search_stats *sta
   const struct job_effort *effort = &job->task[a->task - job->plan->task].effort;
   return effort->slow_threads > 0 && job->plan->threads.is_automatic &&
          job->plan->threads.n > 1 && a->stage == PLAN_MAIN && a->search.engine == NULL &&
-         work / 4 >= effort->patience && pace_is_wide(job->plan->threads.n, stats->depth, work);
+         work / 4 >= effort->patience &&
+         pace_is_wide(job->plan->threads.n, stats->level.begun, work);
 }
 
 /* The reasons that concern only the outer search of an open task. Suspended searches are freed

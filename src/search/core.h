@@ -84,7 +84,7 @@ struct search {
   struct store *store;
   uint32_t store_bits;  /* opaque bits per state */
   bool store_has_marks; /* those bits are the queue proviso's enum queue_proviso_mark */
-  struct store_config store_config; /* the store's configuration, without pointers */
+  struct store_config store_config; /* the part of the store's configuration that is saved */
   struct store_halves *halves;      /* NULL: no store of this search keeps pairs */
   struct codec *codec;              /* NULL: the states are only packed */
   bool resumes_tree;                /* the checkpoint being loaded holds a built tree */

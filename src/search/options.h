@@ -32,6 +32,7 @@ struct search_store_options {
   uint64_t size;
   struct store_rebuild rebuild;
   uint32_t hash_bits; /* for tests; as in struct store_config */
+  bool encodes;       /* wide states, as a store that migrates always does (ts/codec.h) */
   bool migrates;      /* to a more compact exact store when memory is short */
   bool allow_lossy;   /* and then to stores that may miss states */
   /* for tests: migrate, or build the tree of open states, after this many states; 0: when

@@ -58,7 +58,8 @@ static bool open_store(struct search *s) {
 /* The default store encodes wide states, unless states are removed from it. False if memory ran
  * out. */
 static bool open_codec(struct search *s) {
-  if (!s->options->store.migrates || s->options->forget.kind != NULL ||
+  const struct search_store_options *store = &s->options->store;
+  if (!(store->migrates || store->encodes) || s->options->forget.kind != NULL ||
       !codec_is_useful(s->shape))
     return true;
   s->codec = codec_open(s->shape, s->budget);

@@ -26,6 +26,7 @@ static const struct record_field sequential[] = {
     FIELD("errors", errors, 48),
     FIELD("depth", depth, 56),
     FIELD("nested", nested, 64),
+    FIELD("level.begun", level.begun, RECORD_ADDED),
     FIELD("inner.steps", inner.steps, RECORD_ADDED),
     FIELD("inner.iterations", inner.iterations, RECORD_ADDED),
     FIELD("seconds", seconds, 72),

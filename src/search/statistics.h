@@ -61,6 +61,7 @@ struct search_por_stats { /* partial order reduction; the counts are of states *
 struct search_levels { /* breadth-first only */
   bool known;
   bool back_edges_known; /* the two back-edge counts need numbered states */
+  uint64_t begun;        /* always current, while the other members are set by reports */
   uint64_t n, widest, back_edges, longest_back_edge;
   const uint64_t *width; /* n numbers, owned by the search_result; NULL in progress */
 };
@@ -83,7 +84,7 @@ struct search_stats {
   uint64_t nested;    /* expansions by the nested search for cycles */
   double seconds;
   double expected_omissions;
-  struct ts_effort inner; /* counted by sequential searches only */
+  struct ts_effort inner; /* not summed over partitions */
   struct search_peaks peak;
   struct search_forgetting forgetting;
   struct search_sweep sweep;

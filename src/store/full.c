@@ -195,8 +195,8 @@ static inline bool insert_encoded(struct store *s, uint64_t hash, struct codec_s
 
 /* Stores the state and sets *ref to its id. False, and nothing changes, if memory ran
  * out. `end` is the free bucket at which index_find() stopped, or NULL. */
-static inline bool insert(struct store *s, uint64_t hash, const struct sought *sought,
-                          uint64_t *end, uint64_t *ref) {
+INDEX_INLINE bool insert(struct store *s, uint64_t hash, const struct sought *sought,
+                         uint64_t *end, uint64_t *ref) {
   uint64_t id = full_ids(s);
   uint32_t bytes = sought->state.bytes, reserved = bytes;
   if (__builtin_expect(s->removed.reuses, 0)) {

@@ -208,6 +208,19 @@ def check_threads_stay_on_wide_levels_and_return_to_them(t):
         assert answer["states"]["stored"] == steps + 1 + 20 ** 5 and answer["parallel"]["partitions"] == 2
         searches.append(answer["totals"]["searches"])
     assert searches[1] == searches[0] + 2
+    answer = t.check("m.pml", "-DSTEPS=8000", "--plan", "none", "--threads", "auto", "--memory", "2G")
+    assert answer["parallel"]["partitions"] == 2 and answer["totals"]["searches"] == 3, answer["totals"]
+
+
+@large
+def check_threads_do_not_return_to_narrow_levels(t):
+    t.file("m.pml", "int n;\nactive proctype P() { end: do :: d_step { n < 3000000 -> n++ } od }\n")
+    t.environment["CAIRN_CPUS"] = "4"
+    answers = [t.check("m.pml", "--memory", "2G", "--compiler", compiler) for compiler in ("tcc", "auto")]
+    for answer in answers:
+        assert answer["parallel"] is None and answer["plan"]["threads_given_up"] == 4, answer["plan"]
+        assert answer["totals"]["states"] < 2 * answer["states"]["stored"], answer["totals"]
+    assert totals(answers[0]) == totals(answers[1])
 
 
 @large

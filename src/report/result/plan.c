@@ -108,6 +108,7 @@ void plan_report_write(const struct plan_report *p, struct json *json) {
   json_string(json, "order", p->order);
   write_reductions(json, p->reductions);
   json_unsigned(json, "probes", p->probes);
+  json_unsigned(json, "threads_given_up", p->slow_threads);
   if (p->has_trail)
     json_bool(json, "shortest", p->is_shortest);
   else

@@ -148,6 +148,7 @@ static void set_record(struct frontier *f) {
 
 /* Makes the queued states the next level. False if memory ran out. */
 static bool enter_level(struct frontier *f) {
+  f->config.stats->level.begun++;
   if (f->queue.keeps == QUEUE_NODES) { /* levels are not reported */
     f->level_end = f->queue.tail;
     return true;

@@ -169,13 +169,24 @@ bool search_allows_store(const struct search *s, const struct store_kind *kind) 
   return search_refusal(&options) == NULL;
 }
 
+/* The bytes per state of the current store; 0 before the estimates. Those are of trial stores,
+ * which do not encode. */
+static double current_size(const struct search *s) {
+  const double estimated = search_estimated(s->result, s->store_kind);
+  struct store_usage usage;
+  if (estimated == 0 || s->codec == NULL || codec_phase(s->codec) == CODEC_LEARNING)
+    return estimated;
+  s->store_kind->usage(s->store, &usage);
+  return (double)usage.bytes / (double)usage.states;
+}
+
 /* Returns the exact store to migrate to, or NULL. `next` is the usual successor of the current
  * store, or NULL. The estimates are in bytes per state, smallest first, and 0 if there is
  * none. */
 const struct store_kind *search_better_store(const struct search *s,
                                              const struct store_kind *next) {
   const struct search_result *r = s->result;
-  const double now = search_estimated(r, s->store_kind);
+  const double now = current_size(s);
   if (next != NULL && search_estimated(r, next) <= ESTIMATE_PLENTY * now)
     return next;
   if (next != NULL && now > 0 && search_estimated(r, next) > now)
