@@ -1,6 +1,7 @@
 driver_lib = static_library('driver', files(
   'attempt.c', 'checkpoint.c', 'checkpoint_set.c', 'cluster.c', 'driver.c', 'flaws.c', 'follow.c', 'widen.c',
-  'job.c', 'job_begin.c', 'job_file.c', 'job_keep.c', 'job_search.c', 'judge.c', 'numbered.c', 'pauses.c', 'plan.c',
+  'job.c', 'job_begin.c', 'job_file.c', 'job_keep.c', 'job_search.c', 'judge.c', 'lift.c',
+  'numbered.c', 'pauses.c', 'plan.c',
   'queries.c', 'replay.c', 'restart.c', 'resume.c', 'runner.c', 'single_claim.c', 'stages.c', 'summary.c', 'swarm.c',
   'shared_results.c', 'sharing.c', 'system.c', 'threads.c', 'unsound.c', 'visitor.c',
   'load/applicable.c', 'load/claim_names.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c', 'load/variants.c',

@@ -26,7 +26,7 @@
 #include <string.h>
 
 enum {
-  UNDONE = IR_DEAD | IR_SLICE | IR_JOIN | IR_CALLS,
+  UNDONE = IR_DEAD | IR_SLICE | IR_JOIN | IR_CALLS | IR_SYMMETRY,
   /* The work allowed for numbering a trail's events, in ticks of 4,096 steps: this many, and
    * one for each STEPS_PER_TICK steps of its paths. */
   TICKS = 256,
@@ -151,7 +151,7 @@ static enum replay_status copy_trail(struct replay *r, const struct ts *ts,
   r->paths.n = r->n_actions = 0;
   r->trail = *found;
   r->trail.n_events += unrolls ? found->n_cycle : 0;
-  r->trail_bytes = (r->trail.n_events + (size_t)1) * sizeof *found->event;
+  r->trail_bytes = (r->trail.n_events + (size_t)1 + r->lift.n_removals) * sizeof *found->event;
   r->trail.event = budget_alloc(budget_of(r), BUDGET_OTHER, r->trail_bytes);
   if (r->trail.event == NULL) {
     r->trail_bytes = 0;
@@ -314,22 +314,50 @@ static enum replay_status translate(struct replay *r, const struct ts *ts,
   enum replay_status status = copy_trail(r, ts, found, unrolls);
   if (status != REPLAY_FINE)
     return status;
+  lift_add_removals(&r->lift, &r->trail);
   status = locate_paths(r, ts->shape->product_of, false);
   if (status == REPLAY_BROKEN)
     status = locate_paths(r, ts->shape->product_of, true);
   return status == REPLAY_FINE && !can_replay(r) ? REPLAY_BROKEN : status;
 }
 
-enum replay_status replay_translate(struct replay *r, const struct ts *ts,
-                                    const struct search_trail *found) {
+static enum replay_status translate_run(struct replay *r, const struct ts *ts,
+                                        const struct search_trail *found) {
   const enum replay_status status = translate(r, ts, found, false);
   return status == REPLAY_BROKEN && found->n_cycle > 0 ? translate(r, ts, found, true) : status;
+}
+
+/* Under symmetry reduction, the trail first becomes a run of the searched variant. */
+enum replay_status replay_translate(struct replay *r, const struct ts *ts,
+                                    const struct search_trail *found) {
+  const struct ts *model = r->searched->loaded->ts;
+  const struct claim *claim = ts->shape->product_of;
+  const char *why = NULL;
+  if (model->shape->symmetry == NULL ||
+      (ts->shape->renamings == NULL && model->shape->symmetry->removals == NULL))
+    return translate_run(r, ts, found);
+  struct ts *product = claim == NULL ? NULL : ts_product_open(model, claim, budget_of(r), &why);
+  r->lift = (struct lift){.budget = budget_of(r),
+                          .ts = claim == NULL ? model : product,
+                          .group = ts->shape->renamings};
+  const enum lift_status lifted =
+      r->lift.ts == NULL ? LIFT_NO_MEMORY : lift_trail(&r->lift, found);
+  const enum replay_status status = lifted == LIFT_FINE
+                                        ? translate_run(r, r->lift.ts, &r->lift.trail)
+                                    : lifted == LIFT_BROKEN ? REPLAY_BROKEN
+                                                            : REPLAY_NO_MEMORY;
+  lift_close(&r->lift);
+  ts_product_close(product);
+  return status;
 }
 
 void replay_swap(struct replay *r, struct search_result *result) {
   const struct search_trail trail = r->trail;
   const size_t bytes = r->trail_bytes;
-  r->trail = result->error.trail;
+  const struct search_error held = result->error;
+  result->error = r->error.kind != SEARCH_NO_ERROR ? r->error : lift_error(&r->lift, &held);
+  r->error = held;
+  r->trail = held.trail;
   r->trail_bytes = result->trail_bytes;
   result->error.trail = trail;
   result->trail_bytes = bytes;

@@ -2,6 +2,7 @@
 #ifndef CAIRN_DRIVER_REPLAY_H
 #define CAIRN_DRIVER_REPLAY_H
 
+#include "driver/lift.h"
 #include "driver/load/variants.h"
 #include "driver/system.h"
 
@@ -24,7 +25,9 @@ struct replay {
   struct claim automaton;
   uint64_t path_capacity, action_capacity;
   uint32_t n_actions;
-  struct ts_edge last; /* of the searched trail */
+  struct lift lift;
+  struct search_error error; /* after replay_swap(): the one that the result does not hold */
+  struct ts_edge last;       /* of the searched trail */
 };
 
 enum replay_status { REPLAY_FINE, REPLAY_NO_MEMORY, REPLAY_BROKEN };
@@ -34,7 +37,8 @@ bool replay_is_needed(const struct replay *);
 /* Translates a trail of `ts`, the searched variant or its product with the claim. */
 enum replay_status replay_translate(struct replay *, const struct ts *ts,
                                     const struct search_trail *);
-/* Exchanges the replay's trail with that of a search's result. */
+/* Exchanges the replay's trail, and the error that it shows, with those of a search's result.
+ */
 void replay_swap(struct replay *, struct search_result *);
 void replay_close(struct replay *);
 

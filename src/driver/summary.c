@@ -15,6 +15,7 @@
 #include "driver/judge.h"
 #include "driver/queries.h"
 
+#include "report/result/symmetry.h"
 #include "search/frontier/frontier.h"
 
 #include <string.h>
@@ -41,6 +42,7 @@ static const char *why_unsearched(const struct job *job, const struct job_task *
 static unsigned reductions_of(const struct attempt *a) {
   const struct ir_model *model = a->variant->loaded->model;
   return (a->result.stats.por.is_used ? PLAN_POR : 0u) |
+         (symmetry_is_applied(a->outcome.symmetry) ? PLAN_SYMMETRY : 0u) |
          (model != NULL ? model->applied * PLAN_MERGE : 0u);
 }
 
@@ -141,6 +143,7 @@ static void report_plan(struct summary *s, const struct job *job) {
   report->obstacle = list;
   report->stage = a->stage;
   report->reductions = reductions_of(a);
+  report->symmetry = a->outcome.symmetry;
   report->order = a->search.order.kind->name;
   report->first_states = !had_first                 ? 0
                          : effort->first_states > 0 ? effort->first_states
@@ -148,7 +151,8 @@ static void report_plan(struct summary *s, const struct job *job) {
   report->has_trail = attempt_has_trail(s->shown);
   report->is_shortest = report->has_trail && r->error.trail.n_cycle == 0 &&
                         (s->shown->search.order.kind->traits & FRONTIER_SHORTEST) &&
-                        !r->stats.por.is_used && s->shown->n_merged == 0;
+                        !r->stats.por.is_used && s->shown->n_merged == 0 &&
+                        s->shown->replay.lift.n_removals == 0;
 }
 
 /* True if --reduce auto would add a reduction to the search. */

@@ -7,20 +7,58 @@
  * In struct system, `base` is the model or product and `ts` is what is searched. The decorators
  * are `checker`, which tests what the compiled model declares about itself; `diamond`, which
  * tests that independent actions commute; and `facts`, which tests the assumptions of statement
- * merging and dead variable reduction. `joins` tests the joining of paths through atomic
+ * merging and dead variable reduction. `renamings` tests the group of symmetry
+ * reduction, `joins` the joining of paths through atomic
  * sequences, and `por` the sets of partial order reduction.
  */
 #include "driver/system.h"
 
 #include "report/outcome.h"
+#include "report/result/symmetry.h"
 #include "ts/check/diamond.h"
 #include "ts/check/join_check.h"
 #include "ts/check/merge_dead.h"
 #include "ts/check/por_check.h"
 #include "ts/check/self_check.h"
+#include "ts/check/symmetry_check.h"
 #include "ts/paths.h"
 #include "ts/product/product.h"
+#include "ts/quotient.h"
 #include "ts/unmatched.h"
+
+#include <string.h>
+
+/* The group for a search with this claim, which may be NULL or derived from one of the model.
+ */
+static const struct ts_group *group_of(const struct loaded *l, const struct claim *claim) {
+  static const struct ts_group unfair = {
+      .obstacle.cause = "--fairness follows each process round a cycle", .has_copies = true};
+  const struct ts_shape *shape = l->ts->shape;
+  const struct claim *own = claim == NULL || claim->original == NULL ? claim : claim->original;
+  uint32_t i = 0;
+  if (shape->symmetry == NULL)
+    return NULL;
+  while (i < shape->n_claims && (own == NULL || strcmp(shape->claim[i].name, own->name) != 0))
+    i++;
+  const struct ts_group *group =
+      own != NULL && i == shape->n_claims ? NULL : shape->symmetry->group[i];
+  const bool is_fair = l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR;
+  return group != NULL && group->n_classes > 0 && is_fair && claim != NULL && claim->has_cycles
+             ? &unfair
+             : group;
+}
+
+/* Makes the base the quotient of the model, if it has a group; NULL if memory ran out. */
+static void open_quotient(struct system *s, const struct loaded *l, const struct claim *claim) {
+  s->symmetry = group_of(l, claim);
+  if (!symmetry_is_applied(s->symmetry))
+    return;
+  if (options_checks(l->o, OPTIONS_SYMMETRY))
+    s->base = s->renamings = symmetry_check_open(s->base, s->symmetry, claim, l->budget);
+  if (s->base != NULL)
+    s->base = s->quotient = quotient_open(s->base, s->symmetry, l->budget);
+  s->ts = s->base;
+}
 
 /* Opens the base; `claim` may be NULL. `paths` is NULL except for replaying a trail that names
  * events by their inner steps; `guided` wraps the model to fire these. Returns why that failed,
@@ -31,6 +69,8 @@ const char *system_open_paths(struct system *s, const struct loaded *l,
   *s = (struct system){.base = l->ts, .ts = l->ts};
   if (paths != NULL)
     s->ts = s->base = s->guided = paths_open(l->ts, paths, l->budget);
+  else
+    open_quotient(s, l, claim);
   if (claim != NULL && s->base != NULL)
     s->ts = s->base = s->product = ts_product_open(s->base, claim, l->budget, &why);
   return s->base != NULL ? NULL : why;
@@ -75,7 +115,9 @@ void system_close(struct system *s) {
   system_unwrap(s);
   ts_product_close(s->product);
   paths_close(s->guided);
-  s->product = s->guided = NULL;
+  quotient_close(s->quotient);
+  symmetry_check_close(s->renamings);
+  s->product = s->guided = s->quotient = s->renamings = NULL;
 }
 
 /* Reports on --check merge and --check dead. Returns the number of states left untested. */
@@ -112,6 +154,27 @@ static uint64_t judge_joins(const struct system *s, const struct options *o,
   } else if (!o->value[OPTION_QUIET].given) {
     fprintf(o->messages, "note: joining paths keeps all outcomes, in %llu of %llu events\n",
             (unsigned long long)report.joined, (unsigned long long)report.events);
+  }
+  return report.untested;
+}
+
+/* Reports on --check symmetry. Returns the number of tests left out. */
+static uint64_t judge_renamings(const struct system *s, const struct options *o,
+                                const char **reason) {
+  const bool is_noted = options_checks(o, OPTIONS_SYMMETRY) && !o->value[OPTION_QUIET].given;
+  if (s->renamings == NULL) {
+    if (is_noted)
+      fputs("note: --check symmetry had nothing to test: no renaming is applied\n",
+            o->messages);
+    return 0;
+  }
+  const struct symmetry_check_report report = symmetry_check_report(s->renamings);
+  if (report.complaint != NULL) {
+    fprintf(o->messages, "internal error: %s\n", report.complaint);
+    *reason = "a renaming of processes is no symmetry";
+  } else if (is_noted) {
+    fprintf(o->messages, "note: renaming commutes with the successors in %llu tests\n",
+            (unsigned long long)report.tested);
   }
   return report.untested;
 }
@@ -164,10 +227,14 @@ static bool judge_por(const struct system *s, const struct options *o,
   return report.lacked_memory;
 }
 
-/* Prints what the tests found. Sets outcome->reason, which invalidates the verdict, if one
- * failed or lacked memory. */
+/* Completes the outcome of a quotient, and prints what the tests found. Sets outcome->reason,
+ * which invalidates the verdict, if one failed or lacked memory. */
 void system_judge(const struct system *s, const struct options *o, struct outcome *outcome) {
   const char **reason = &outcome->reason;
+  outcome->symmetry = s->symmetry;
+  if (s->quotient != NULL && outcome->result->reached != NULL)
+    outcome->may_omit_unreached =
+        !quotient_complete_reached(s->quotient, outcome->result->reached);
   if (s->ts->stateful != NULL && unmatched_lacked_memory(s->ts->stateful))
     *reason = "memory ran out for what c_track keeps of each state";
   uint64_t untested = s->checker == NULL ? 0 : ts_check_untested(s->checker);
@@ -187,6 +254,7 @@ void system_judge(const struct system *s, const struct options *o, struct outcom
   }
   untested += judge_reductions(s, o, reason);
   untested += judge_joins(s, o, reason);
+  untested += judge_renamings(s, o, reason);
   untested += judge_por(s, o, outcome);
   if (untested > 0 && *reason == NULL)
     *reason = "memory ran out while facts about the model were tested: not all were";

@@ -9,15 +9,18 @@ struct outcome;
 struct ts_paths;
 
 struct system {
-  struct ts *base;       /* the model, or its product with the claim */
-  struct ts *product;    /* that product, or NULL */
-  struct ts *ts;         /* what is searched: the base, or the outermost decorator */
-  struct ts *checker;    /* NULL without --self-check */
-  struct ts *diamond;    /* NULL without --check independence */
-  struct ts *facts;      /* NULL without --check merge or dead */
-  struct ts *joins;      /* NULL without --check join */
-  struct ts *guided;     /* the model inside the base, if a trail names paths; or NULL */
-  struct por_check *por; /* NULL without --check por */
+  struct ts *base;      /* the model, or its product with the claim */
+  struct ts *product;   /* that product, or NULL */
+  struct ts *ts;        /* what is searched: the base, or the outermost decorator */
+  struct ts *checker;   /* NULL without --self-check */
+  struct ts *diamond;   /* NULL without --check independence */
+  struct ts *facts;     /* NULL without --check merge or dead */
+  struct ts *joins;     /* NULL without --check join */
+  struct ts *guided;    /* the model inside the base, if a trail names paths; or NULL */
+  struct ts *quotient;  /* the model's representatives, inside the base; or NULL */
+  struct ts *renamings; /* the model inside that; NULL without --check symmetry */
+  const struct ts_group *symmetry; /* the group or its obstacle; NULL if none was sought */
+  struct por_check *por;           /* NULL without --check por */
 };
 
 /* Opens the base; the claim may be NULL. Returns why that failed, or NULL. */

@@ -38,11 +38,12 @@ struct ir_names {
 
 /* Optimisations of the IR that reduce the number of states. See opt/opt.h. */
 enum ir_reduction {
-  IR_MERGE = 1, /* statement merging: a local step is joined to the step before it */
-  IR_DEAD = 2,  /* dead variables, which are written before their next read, are set to zero */
-  IR_SLICE = 4, /* data that cannot affect a verdict is neither computed nor stored */
-  IR_JOIN = 8,  /* paths through an atomic sequence are joined where they meet */
-  IR_CALLS = 16 /* a process that has reached its end is removed at once */
+  IR_MERGE = 1,  /* statement merging: a local step is joined to the step before it */
+  IR_DEAD = 2,   /* dead variables, which are written before their next read, are set to zero */
+  IR_SLICE = 4,  /* data that cannot affect a verdict is neither computed nor stored */
+  IR_JOIN = 8,   /* paths through an atomic sequence are joined where they meet */
+  IR_CALLS = 16, /* a process that has reached its end is removed at once */
+  IR_SYMMETRY = 32 /* renamings of processes are sought (symmetry/symmetry.h) */
 };
 
 struct ir_model {
@@ -68,6 +69,7 @@ struct ir_model {
   unsigned applied; /* likewise: those that changed this model */
   enum ts_merging merging;
   bool removes_ended;   /* the youngest process is removed at once if it is at its end */
+  bool shares_searches; /* formulas `[] p` may be checked in the search for another property */
   bool merges_unfairly; /* something was merged that TS_MERGE_FAIR would not merge */
   uint32_t n_merged;    /* edges into which a following edge was merged */
   uint32_t n_cleared;   /* effects that set dead variables to zero */

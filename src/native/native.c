@@ -20,6 +20,7 @@
 #include "base/clock.h"
 #include "ir/backward/predecessors.h"
 #include "ir/opt/opt.h"
+#include "ir/symmetry/symmetry.h"
 #include "ts/memory.h"
 #include "ts/unmatched.h"
 
@@ -153,24 +154,33 @@ bool native_prepare(struct ir_model *model, const struct native_options *options
   return model->embedded == NULL || pieces_open(model, options, budget, failure);
 }
 
+/* Why the options rule out symmetry reduction, or NULL. */
+static const char *symmetry_obstacle(const struct native_options *options) {
+  if (options->failed_start > 0)
+    return "the initial values raise an error";
+  return options->report_truncation ? "--warn truncation needs the steps of every process"
+                                    : NULL;
+}
+
 /* Applies the reductions of --reduce and returns the actions. They merge statements, remove
  * ended processes at once (IR_CALLS), slice away the data that cannot affect a verdict (which
- * is *inert*), reset dead variables, and join the paths through atomic sequences.
+ * is *inert*), reset dead variables, and join the paths through atomic sequences. The
+ * search for symmetry comes last, since it must judge the statements that run.
  *
  * Merging comes first and must not depend on the others, because a counterexample is replayed
  * in a model that only merges. Slicing would lose the warnings about truncated values, and the
- * code for predecessors supports neither slicing nor IR_CALLS.
+ * code for predecessors supports neither slicing nor IR_CALLS nor symmetry.
  */
 static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *shape,
                                        const struct native_options *options, const char **why) {
   unsigned wanted = model->reductions;
   if (model->wants_backward)
-    wanted &= ~(unsigned)(IR_SLICE | IR_CALLS);
+    wanted &= ~(unsigned)(IR_SLICE | IR_CALLS | IR_SYMMETRY);
   if (wanted & IR_MERGE) {
-    const struct ir_actions *actions = ir_actions(model, why);
-    if (actions == NULL)
+    const struct ir_actions *unmerged = ir_actions(model, why);
+    if (unmerged == NULL)
       return NULL;
-    ir_merge(model, actions, shape);
+    ir_merge(model, unmerged, shape);
   }
   model->removes_ended = (wanted & IR_CALLS) && ir_may_remove_ended(model, shape);
   if ((wanted & IR_SLICE) && !options->report_truncation)
@@ -179,12 +189,15 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
     ir_mark_inert(model, shape);
   if (wanted & IR_DEAD)
     ir_clear_dead(model, shape);
+  const struct ir_actions *actions = ir_actions(model, why);
+  if (actions != NULL && (wanted & IR_SYMMETRY))
+    ir_find_symmetry(model, shape, symmetry_obstacle(options));
   model->applied |= (model->n_merged > 0 ? IR_MERGE : 0u) |
                     (model->n_cleared > 0 ? IR_DEAD : 0u) |
                     (model->removes_ended ? IR_CALLS : 0u);
   if ((wanted & IR_JOIN) && native_may_join(model))
     model->applied |= IR_JOIN;
-  return ir_actions(model, why);
+  return actions;
 }
 
 /* Adds the assumptions of the reduction that --check tests. */

@@ -159,8 +159,8 @@ static bool reduce_pair(uint32_t i, struct method_value *v) {
 static bool reduce_value(uint32_t i, struct method_value *v) {
   static const char *const plain[][2] = {
       {NAME_NONE, "explore all transitions"},
-      {"auto",
-       "por, merge, dead, slice, join, calls and chain, where they preserve the property"},
+      {"auto", "por, merge, dead, slice, join, calls, symmetry and chain, where they preserve "
+               "the property"},
       {"chain",
        "chain reduction: with --forget, do not keep states that have a single successor"},
       {"merge", "statement merging: join local steps to the preceding step and do not store "
@@ -170,7 +170,9 @@ static bool reduce_value(uint32_t i, struct method_value *v) {
       {"slice",
        "slicing: leave out the variables and message fields that cannot affect a verdict"},
       {"join", "join the paths through an atomic sequence where they meet in the same state"},
-      {"calls", "remove a process as soon as it ends, if process numbers cannot matter"}};
+      {"calls", "remove a process as soon as it ends, if process numbers cannot matter"},
+      {"symmetry", "symmetry reduction: store one of the states that differ only by a renaming "
+                   "of processes; implies dead"}};
   uint32_t at = sizeof plain / sizeof *plain;
   if (i < at)
     return plain_value(v, plain[i][0], plain[i][1]);

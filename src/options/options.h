@@ -39,7 +39,8 @@ enum options_check {
   OPTIONS_POR,
   OPTIONS_SLICE,
   OPTIONS_JOIN,
-  OPTIONS_CALLS
+  OPTIONS_CALLS,
+  OPTIONS_SYMMETRY
 };
 enum options_shell { OPTIONS_BASH, OPTIONS_ZSH, OPTIONS_FISH };
 enum options_diagnostics {

@@ -111,9 +111,12 @@ struct outcome {
   bool is_partial;      /* a claim may have kept this search from some states of the system */
   bool counted_all;     /* --keep-going: the error count is meaningful */
   const char *order, *store;
-  const char *reduce;            /* the reductions requested, or NULL */
-  const uint32_t *merged;        /* number of merged statements; NULL if not requested */
-  const uint32_t *cleared;       /* number of dead-variable resets; NULL if not requested */
+  const char *reduce;      /* the reductions requested, or NULL */
+  const uint32_t *merged;  /* number of merged statements; NULL if not requested */
+  const uint32_t *cleared; /* number of dead-variable resets; NULL if not requested */
+  /* The group whose representatives were counted, or its obstacle; NULL if none was sought. */
+  const struct ts_group *symmetry;
+  bool may_omit_unreached; /* the group makes the list of unreached statements incomplete */
   const char *forget, *progress; /* as the user gave them; NULL: nothing is forgotten */
   const char *strategy;          /* the replacement strategy in use, or NULL */
   /* the system to replay the counterexample on; NULL if there is none */

@@ -12,6 +12,7 @@
 
 #include "search/rules_cycles.h"
 #include "search/rules_forget.h"
+#include "search/rules_symmetry.h"
 #include "search/rules_threads.h"
 #include "search/rules_traits.h"
 
@@ -19,7 +20,7 @@
 
 /* Each condition is true if its rule is broken. c->asked holds RULES_* flags for facts that the
  * search options do not show. A name in "_without_use" means that an option would have no
- * effect. More conditions are in rules_cycles.h, rules_forget.h and rules_threads.h. */
+ * effect. More conditions are in the rules_*.h that this file includes. */
 static bool no_method(const struct rules_case *c) {
   return c->search->order.kind == NULL || c->search->store.kind == NULL;
 }
@@ -424,6 +425,20 @@ const struct rule rules[] = {
      "{reduction} skips some of them",
      "leave out one of them", "--ltl []<>x==0 --fairness strong --reduce por",
      "--ltl []<>x==0 --fairness weak --reduce por", false},
+
+    {"symmetry, fairness", renames_under_fairness,
+     "--fairness follows each process round a cycle, and --reduce symmetry renames them",
+     "use --reduce auto, or leave out --fairness",
+     "--ltl []<>x==0 --fairness weak --reduce symmetry", "--ltl []<>x==0 --reduce symmetry",
+     false},
+    {"symmetry, methods", renames_related_states,
+     "--reduce symmetry renames each successor, which misleads edge-lean search, TNF, sleep "
+     "sets, predecessors, --progress and --order best",
+     "leave out one of them", "--reduce symmetry,edge-lean", "--reduce symmetry,por", false},
+    {"symmetry, checks", renames_and_checks,
+     "--self-check and --check, except --check symmetry, need successors that are not renamed",
+     "leave out --reduce symmetry", "--reduce symmetry --self-check", "--check symmetry",
+     false},
 
     {"ranks, threads", ranks_and_threads, "--mpi searches with one thread in each rank",
      "leave out --threads, and start a rank for each core", "--mpi --threads 2", "--threads 2",

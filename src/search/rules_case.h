@@ -37,7 +37,9 @@ enum rules_asked {
   RULES_EACH_ERROR = 2097152,    /* errors are numbered as they are found */
   RULES_COMPONENTS = 4194304,    /* the terminal components of the state space are analysed */
   RULES_CHECKS_POR = 8388608,    /* --check por */
-  RULES_BASIC = 16777216         /* `auto` must not reduce under weak fairness */
+  RULES_BASIC = 16777216,        /* `auto` must not reduce under weak fairness */
+  RULES_SYMMETRY = 33554432,     /* symmetry reduction is asked for by name */
+  RULES_CHECKS_SYMMETRY = 67108864 /* --check symmetry is the only self-check */
 };
 
 #endif

@@ -214,6 +214,9 @@ struct ts_control {
   /* By atom of the shape: the accesses that evaluate it. NULL if they are unknown. */
   const uint32_t *first_atom_access;
   const struct ts_access *atom_access;
+  /* By step: one of the steps to which the renamings of a quotient map it (quotient.h), the
+   * same for all of them. NULL in other systems. */
+  const uint32_t *orbit;
 };
 
 #endif

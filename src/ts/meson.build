@@ -1,9 +1,10 @@
 ts_lib = static_library('ts', files(
   'assuming.c', 'before.c', 'control.c', 'forward.c', 'hash.c', 'independence.c', 'list.c', 'movers.c', 'observed.c',
-  'pack.c', 'patch.c', 'paths.c', 'sets.c', 'ts.c', 'unmatched.c', 'unpack.c', 'words.c',
+  'pack.c', 'patch.c', 'paths.c', 'quotient.c', 'sets.c', 'symmetry.c', 'ts.c', 'unmatched.c', 'unpack.c', 'words.c',
   'check/diamond.c', 'check/merge_dead.c', 'check/predecessors.c', 'check/read_sets.c', 'check/self_check.c',
   'check/checker.c', 'check/commutation.c', 'check/fingerprints.c', 'check/persistence.c', 'check/por_check.c',
   'check/fair_check.c', 'check/join_check.c', 'check/reduced_graph.c', 'check/removal.c', 'check/stutter_check.c',
+  'check/symmetry_check.c',
   'describe/explain.c', 'describe/wording.c',
   'product/claim_sccs.c', 'product/claim_steps.c', 'product/control.c', 'product/cycle_proviso.c',
   'product/invariant.c', 'product/loop_cuts.c', 'product/open.c',

@@ -204,7 +204,9 @@ enum ts_flaw {
 struct ts_control;
 struct ts_explain;
 struct ts_facts;
+struct ts_group;
 struct ts_shape;
+struct ts_symmetry;
 
 /* Functions with which a model prints itself. Where one is NULL, reports use the names and
  * texts in the shape. Call them through describe/wording.h. */
@@ -297,8 +299,10 @@ struct ts_shape {
   uint32_t n_groups;
   const uint32_t *group_start;
   const struct ts_range *group;
-  const struct ts_facts *facts;     /* ts/check/merge_dead.h; NULL unless requested */
-  const struct ts_control *control; /* ts/control.h; NULL unless requested and known */
+  const struct ts_facts *facts;       /* ts/check/merge_dead.h; NULL unless requested */
+  const struct ts_control *control;   /* ts/control.h; NULL unless requested and known */
+  const struct ts_symmetry *symmetry; /* ts/symmetry.h; NULL unless requested */
+  const struct ts_group *renamings; /* of a quotient (ts/quotient.h) or its product; or NULL */
 };
 
 /* The notes of a shape, or empty ones. */

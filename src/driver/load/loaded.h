@@ -31,8 +31,11 @@ struct loaded {
   /* The search continues a checkpoint of a format up to 19, so it must not add to that
    * version's automatic reductions: por without fairness or never claims, merge and dead. */
   bool is_basic;
-  bool names_reductions;      /* the user named a reduction of the model */
-  bool names_por;             /* the user named partial order reduction */
+  bool names_reductions; /* the user named a reduction of the model */
+  bool names_symmetry;  /* and symmetry reduction, which is then used even if it does not pay */
+  bool shares_searches; /* as in struct ir_model */
+  bool lacks_symmetry;  /* the search continues a checkpoint of a format up to 21 */
+  bool names_por;       /* the user named partial order reduction */
   bool merges_unless_counted; /* drop IR_MERGE if a claim may count steps */
   unsigned checked;           /* the reductions whose facts --check tests */
   uint32_t process_slots;     /* set before loaded_compile(); 0: automatic */

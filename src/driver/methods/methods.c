@@ -282,6 +282,9 @@ static unsigned request_flags(const struct options *o) {
          (either(o, OPTION_CHECKPOINT, OPTION_RESUME) ? RULES_CHECKPOINT : 0u) |
          (o->value[OPTION_SELF_CHECK].given ? RULES_CHECKED : 0u) |
          (o->value[OPTION_CHECK].given ? check : 0u) |
+         (options_checks(o, OPTIONS_SYMMETRY) && !o->value[OPTION_SELF_CHECK].given
+              ? RULES_CHECKS_SYMMETRY
+              : 0u) |
          (either(o, OPTION_ALL_TRAILS, OPTION_MAX_ERRORS) ? RULES_EACH_ERROR : 0u) |
          (methods_need_components(o) ? RULES_COMPONENTS : 0u) |
          (o->value[OPTION_QUERIES].given ? RULES_FORMULAS : 0u) |
@@ -335,15 +338,16 @@ static const char *judge(struct methods *m, const struct options *o, struct load
     static const unsigned checked[] = {
         [OPTIONS_INDEPENDENCE] = 0, [OPTIONS_MERGE] = IR_MERGE, [OPTIONS_DEAD] = IR_DEAD,
         [OPTIONS_POR] = 0,          [OPTIONS_SLICE] = IR_SLICE, [OPTIONS_JOIN] = IR_JOIN,
-        [OPTIONS_CALLS] = IR_CALLS};
+        [OPTIONS_CALLS] = IR_CALLS, [OPTIONS_SYMMETRY] = 0};
     l->checked = checked[o->value[OPTION_CHECK].number];
   }
   const unsigned both = l->reductions & l->checked ? RULES_CHECKS_APPLIED : 0u;
   const unsigned merged = (l->reductions & IR_MERGE) ? RULES_MERGED : 0u;
   l->how.lists_predecessors = lists_often(o, search);
   const unsigned pilot = m->pilot.stage == PILOT_NONE ? 0u : RULES_PILOT;
-  m->combination =
-      (struct rules_case){search, request_flags(o) | merged | both | pilot, memory, NULL};
+  const unsigned renamed = l->names_symmetry ? RULES_SYMMETRY : 0u;
+  m->combination = (struct rules_case){
+      search, request_flags(o) | merged | both | pilot | renamed, memory, NULL};
   l->merging = search->fairness == SEARCH_UNFAIR ? TS_MERGE_DEFAULT : TS_MERGE_FAIR;
   l->names_reductions = l->reductions != 0;
   l->names_por = l->wants_control && !search->reduce.automatic;

@@ -26,8 +26,10 @@
 
 /* The reductions of the compiled model, by bit of enum ir_reduction. `slice` omits data that
  * cannot affect a verdict, `join` joins the paths through an atomic sequence where they meet,
- * and `calls` removes a process as soon as it has ended. */
-static const char *const model_reduction[] = {"merge", "dead", "slice", "join", "calls"};
+ * `calls` removes a process as soon as it has ended, and `symmetry` looks for renamings of
+ * processes. */
+static const char *const model_reduction[] = {"merge", "dead",  "slice",
+                                              "join",  "calls", "symmetry"};
 
 /* The reduction of --reduce auto: partial order reduction, which has the trait
  * REDUCTION_CHOOSES. It saves states, and costs little where it has no effect. */
@@ -215,6 +217,10 @@ const char *reductions_read(const struct options *o, struct loaded *l,
            "self-check: "
            "leave out one of them";
   search->reduce.always |= checks_por;
+  l->names_symmetry = (l->reductions & IR_SYMMETRY) || options_checks(o, OPTIONS_SYMMETRY);
+  /* A dead variable must be zero, or it would keep an id that no renaming knows of. */
+  l->reductions |= l->names_symmetry ? IR_SYMMETRY | IR_DEAD : 0u;
+  l->shares_searches = *text == NULL || search->reduce.automatic;
   if (search->reduce.automatic && o->value[OPTION_QUERIES].given)
     search->reduce.kind = NULL;
   /* Until the model is loaded, a placeholder shows the rules that actions are reordered. */
@@ -249,6 +255,14 @@ static void choose_model_reduction(struct loaded *l, struct rules_case *judged,
     l->reductions |= reduction;
 }
 
+static void choose_symmetry(struct loaded *l, const struct search_options *search,
+                            struct rules_case judged) {
+  struct search_options unfair = *search;
+  unfair.fairness = SEARCH_UNFAIR;
+  judged.search = &unfair;
+  choose_model_reduction(l, &judged, IR_SYMMETRY, RULES_SYMMETRY);
+}
+
 /* Makes the choices of --reduce auto. Merging that the user did not name is dropped later if a
  * claim may count steps. With l->is_basic, the search resumes an older checkpoint and must not
  * add reductions to it. */
@@ -264,6 +278,9 @@ void reductions_choose(struct loaded *l, struct search_options *search,
     for (unsigned r = IR_SLICE; r <= IR_CALLS; r *= 2)
       if (r != IR_CALLS || !uses_independence(l->o, search))
         choose_model_reduction(l, judged, r, 0);
+  /* Fairness does not rule it out here, since a search may not need any (driver/system.c). */
+  if (!l->is_basic && !options_keep_going(l->o) && (l->reductions & IR_DEAD))
+    choose_symmetry(l, search, *judged);
   l->merges_unless_counted = !merges && (l->reductions & IR_MERGE);
   const rules_set before = rules_all_broken(judged);
   const bool chains = search->forget.chain;

@@ -41,16 +41,14 @@ static void find_runs(struct calls *c) {
       }
 }
 
-/* True if a process at this location can be removed. */
-static bool is_end(const struct ir_process *p, uint32_t location) {
+bool ir_is_end(const struct ir_process *p, uint32_t location) {
   for (uint32_t i = 0; i < p->n_edges; i++)
     if (p->edge[i].from == location && (p->edge[i].flags & IR_ENDS))
       return true;
   return false;
 }
 
-/* True if an ended process can only be removed, and has no effect until then. */
-static bool ends_quietly(const struct ir_model *m, const struct ir_process *p) {
+bool ir_ends_quietly(const struct ir_model *m, const struct ir_process *p) {
   bool is_quiet = p->provided == NULL;
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_edge *end = &p->edge[i];
@@ -77,7 +75,7 @@ static void find_observer(void *context, struct ir_expr *e) {
   if (kind == IR_FOREIGN || kind == IR_NUMBER || kind == IR_ALIVE || kind == IR_LOCATED)
     c->is_noticed |=
         c->is_run[e->process->index] ||
-        (kind == IR_LOCATED ? is_end(e->process, e->location) : e->process->can_end);
+        (kind == IR_LOCATED ? ir_is_end(e->process, e->location) : e->process->can_end);
   c->is_noticed |= kind == IR_LIVE || kind == IR_LAST || kind == IR_PC_VALUE ||
                    kind == IR_ENABLED || kind == IR_STUCK || kind == IR_PRIORITY;
 }
@@ -184,7 +182,7 @@ bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape)
   for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
     is_useful |= c.is_run[i] && p->can_end;
-    c.is_noticed |= p->can_end && !ends_quietly(m, p);
+    c.is_noticed |= p->can_end && !ir_ends_quietly(m, p);
   }
   for (uint32_t i = 0; i < m->claims.n; i++)
     c.is_noticed |= !m->claims.at[i].stutter_invariant;

@@ -22,7 +22,11 @@ void ir_slice_facts(struct ir_model *, struct ts_shape *);
 /* True if processes are started, and removing each as soon as it ends preserves all verdicts
  * (calls.c). Call after ir_layout() and before ir_slice(). */
 bool ir_may_remove_ended(const struct ir_model *, const struct ts_shape *);
-/* Adapts the facts for partial order reduction to that priority. NULL is allowed. */
+/* True if a process at this location can be removed. */
+bool ir_is_end(const struct ir_process *, uint32_t location);
+/* True if an ended process can only be removed, and has no effect until then. */
+bool ir_ends_quietly(const struct ir_model *, const struct ir_process *);
+/* Adapts the facts for partial order reduction to the priority of removals. NULL is allowed. */
 struct ts_control;
 void ir_guard_removals(const struct ir_model *, const struct ts_control *);
 /* Adds the steps that remove processes to shape->facts, for the self-check. Call after

@@ -6,17 +6,19 @@
  *
  * The report describes the search that gave the verdict: its stage, its order, and its
  * reductions. These are partial order reduction (por), statement merging (merge), the reset of
- * dead variables (dead), slicing (slice), the joining of paths through atomic sequences (join)
- * and the immediate removal of ended processes (calls).
+ * dead variables (dead), slicing (slice), the joining of paths through atomic sequences (join),
+ * the immediate removal of ended processes (calls) and symmetry reduction.
  */
 #include "report/result/plan.h"
 
 #include "report/format/number.h"
+#include "report/result/symmetry.h"
 
 #include <string.h>
 
 /* By bit of enum plan_reduction, as --reduce names them. */
-static const char *const reduction_name[] = {"por", "merge", "dead", "slice", "join", "calls"};
+static const char *const reduction_name[] = {"por",  "merge", "dead",    "slice",
+                                             "join", "calls", "symmetry"};
 enum { N_REDUCTIONS = sizeof reduction_name / sizeof *reduction_name };
 
 const char *plan_stage_name(enum plan_stage stage, unsigned reductions) {
@@ -68,6 +70,13 @@ void plan_report_print(const struct plan_report *p, FILE *out) {
     fprintf(out, "; %u claim%s shared a search", p->n_shared, number_plural(p->n_shared));
   for (uint32_t i = 0; i < p->n_obstacles; i++)
     print_obstacle(&p->obstacle[i], out);
+  if (symmetry_is_applied(p->symmetry)) {
+    fputs("; symmetric under ", out);
+    symmetry_print(p->symmetry, out);
+  } else if (p->symmetry != NULL && p->symmetry->has_copies) {
+    fputs("; no symmetry because ", out);
+    symmetry_print_obstacle(&p->symmetry->obstacle, out);
+  }
   if (p->has_trail && !p->is_shortest && (p->stage == PLAN_PROBE || p->reductions != 0))
     fputs("; the counterexample may not be the shortest", out);
   fputc('\n', out);

@@ -19,7 +19,8 @@ enum plan_reduction {
   PLAN_DEAD = 4,
   PLAN_SLICE = 8,
   PLAN_JOIN = 16,
-  PLAN_CALLS = 32
+  PLAN_CALLS = 32,
+  PLAN_SYMMETRY = 64
 };
 
 /* A feature that switches reductions off. */
@@ -34,6 +35,7 @@ struct plan_report {
   enum plan_stage stage;
   unsigned reductions; /* enum plan_reduction */
   const char *order;
+  const struct ts_group *symmetry; /* as in struct outcome */
   uint64_t first_states; /* states of the preceding plain search; 0 if there was none */
   uint64_t probes;
   uint32_t n_shared; /* claims that the search for another property answered */

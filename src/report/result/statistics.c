@@ -15,6 +15,7 @@
 #include "report/format/number.h"
 #include "report/outcome.h"
 #include "report/result/plan.h"
+#include "report/result/symmetry.h"
 
 #include <math.h>
 
@@ -63,8 +64,8 @@ static void print_shares(const struct search_stats *f, FILE *out) {
             100 * (double)f->peak.stored / reached, 100 * (double)f->visited / reached);
 }
 
-/* Prints the effect of statement merging, dead variable resets and partial order reduction,
- * each if it was used. */
+/* Prints the effect of statement merging, dead variable resets, symmetry and partial order
+ * reduction, each if it was used. */
 static void print_reductions(const struct outcome *run, FILE *out) {
   const struct search_por_stats *choice = &run->result->stats.por;
   if (run->merged != NULL)
@@ -73,6 +74,11 @@ static void print_reductions(const struct outcome *run, FILE *out) {
   if (run->cleared != NULL)
     fprintf(out, "dead        %s reset%s of dead variables\n", number_grouped(*run->cleared).at,
             number_plural(*run->cleared));
+  if (run->symmetry != NULL) {
+    fputs("symmetry    ", out);
+    symmetry_print(run->symmetry, out);
+    fputc('\n', out);
+  }
   if (choice->is_used)
     fprintf(out,
             "reduced     %s state%s by local steps, %s by process sets, %s by stubborn sets; "
@@ -244,22 +250,25 @@ static void print_memory(const struct outcome *run, bool all, FILE *out) {
 
 static void print_states(const struct outcome *run, bool all, FILE *out) {
   const struct search_stats *f = &run->result->stats;
+  const char *unit =
+      symmetry_is_applied(run->symmetry) ? " (representatives under symmetry)" : "";
   if (all || f->forgetting.is_used)
-    fprintf(out, "states      %s stored, %s visited, %s matched\n",
+    fprintf(out, "states      %s stored, %s visited, %s matched%s\n",
             number_grouped(f->stored).at, number_grouped(f->visited).at,
-            number_grouped(f->matched).at);
+            number_grouped(f->matched).at, unit);
   else
-    fprintf(out, "states      %s\n", number_grouped(f->stored).at);
+    fprintf(out, "states      %s%s\n", number_grouped(f->stored).at, unit);
   fprintf(out, "events      %s\n", number_grouped(f->events).at);
   if (f->events > 0 && f->seconds > (all ? 0 : STATS_MIN_SECONDS))
     fprintf(out, "rate        %s events per second\n",
             number_short((double)f->events / f->seconds).at);
   uint64_t deadlocks;
   if (outcome_deadlocks(run, &deadlocks) && (all || deadlocks > 0))
-    fprintf(out, "deadlocks   %s%s\n", number_grouped(deadlocks).at,
+    fprintf(out, "deadlocks   %s%s%s\n", number_grouped(deadlocks).at,
             deadlocks > 0 && f->forgetting.revisited > 0
                 ? " reached, some perhaps several times"
-                : "");
+                : "",
+            deadlocks > 0 ? unit : "");
 }
 
 static void print_threads(const struct outcome *run, bool all, FILE *out) {

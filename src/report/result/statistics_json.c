@@ -14,6 +14,7 @@
 #include "report/format/json.h"
 #include "report/outcome.h"
 #include "report/result/plan.h"
+#include "report/result/symmetry.h"
 #include "report/result/unreached.h"
 #include "report/trail/run_json.h"
 #include "report/trail/why.h"
@@ -435,6 +436,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   json_string(&json, "order", run->order);
   if (run->reduce != NULL)
     json_string(&json, "reduce", run->reduce);
+  symmetry_write(run->symmetry, &json);
   write_choice(&json, f);
   write_first_pass(&json, f);
   if (run->merged == NULL)

@@ -166,7 +166,11 @@ bool outcome_print_unreached(const struct outcome *run, FILE *out) {
   struct printer never = {ts_notes(run->shape), out, "never possible", NULL};
   unreached_each(run, UNREACHED, print_statement, &unreached);
   unreached_each(run, UNREACHED_NEVER_POSSIBLE, print_statement, &never);
-  return unreached.process != NULL || never.process != NULL;
+  if (run->may_omit_unreached)
+    fputs(
+        "\nunder symmetry, a statement counts as reached if its copy for another process is\n",
+        out);
+  return unreached.process != NULL || never.process != NULL || run->may_omit_unreached;
 }
 
 static void write_statement(void *context, const struct ts_statement *s) {
@@ -198,4 +202,6 @@ static void write_list(struct json *json, const struct outcome *run, const char 
 void unreached_write(struct json *json, const struct outcome *run) {
   write_list(json, run, "unreached", UNREACHED);
   write_list(json, run, "never_possible", UNREACHED_NEVER_POSSIBLE);
+  if (is_known(run) && run->may_omit_unreached)
+    json_bool(json, "unreached_incomplete", true);
 }

@@ -18,6 +18,15 @@
 
 #include "ts/control.h"
 
+/* A cycle of representatives, repeated often enough, is a cycle of the model with its processes
+ * renamed along the way. So a mark must extend to all renamings of its step. */
+static void mark_orbits(const struct ts_control *c, struct ts_step *step) {
+  for (uint32_t i = 0; i < c->n_steps; i++)
+    step[c->orbit[i]].flags |= step[i].flags & TS_STEP_CLOSES_CYCLE;
+  for (uint32_t i = 0; i < c->n_steps; i++)
+    step[i].flags |= step[c->orbit[i]].flags & TS_STEP_CLOSES_CYCLE;
+}
+
 /* A copy of the steps in which those that the proviso excludes have TS_STEP_CLOSES_CYCLE. */
 static const struct ts_step *closing_steps(struct arena *arena, const struct ts_control *c,
                                            bool is_basic) {
@@ -25,6 +34,8 @@ static const struct ts_step *closing_steps(struct arena *arena, const struct ts_
   for (uint32_t i = 0; i < c->n_steps; i++)
     step[i] = c->step[i];
   product_cut_cycles(arena, c, step, is_basic);
+  if (c->orbit != NULL)
+    mark_orbits(c, step);
   return step;
 }
 

@@ -1,0 +1,56 @@
+/* encoding.h - a network as a graph whose automorphisms are renamings that preserve its steps
+ * and properties.
+ *
+ * The *base* vertices are what a renaming permutes: processes, nodes, channels, cells, and the
+ * values of the cells that have few. A value is anonymous unless some step computes with it.
+ * All other vertices describe terms, steps and properties, in terms of the base vertices.
+ */
+#ifndef CAIRN_IR_SYMMETRY_ENCODING_H
+#define CAIRN_IR_SYMMETRY_ENCODING_H
+
+#include "ir/symmetry/graph.h"
+#include "ir/symmetry/machine.h"
+
+/* The highest byte of a vertex's label. The comments give its `origin` and `part`. */
+enum vertex_kind {
+  VERTEX_PROCESS, /* its number, which is also that of the vertex */
+  VERTEX_NODE,    /* process, location */
+  VERTEX_CHANNEL, /* index */
+  VERTEX_CELL,    /* cell; its values are the next vertices */
+  VERTEX_VALUE,   /* cell, index in its values */
+  VERTEX_STEP,    /* process, index in its steps */
+  VERTEX_TERM,
+  VERTEX_OTHER
+};
+
+struct encoding {
+  struct network *network;
+  struct machine *machine;
+  struct graph graph;
+  /* The vertices that exist so far, or TS_NONE. */
+  uint32_t *of_cell, *of_channel, **of_node;
+  struct memo {
+    uint32_t term, cell, vertex;
+  } * memo;
+  uint32_t memo_size, n_memos;
+  /* Only a part of the network is encoded, to find out which part is not symmetric. Nodes then
+   * do not list their cells. */
+  bool is_partial;
+};
+
+static inline enum vertex_kind encoding_kind(const struct encoding *e, uint32_t vertex) {
+  return (enum vertex_kind)(e->graph.vertex.at[vertex].label >> 56);
+}
+
+/* Adds the processes. */
+void encoding_open(struct encoding *, struct machine *, bool is_partial);
+/* Adds a covered node, with its steps. */
+void encoding_add_node(struct encoding *, uint32_t process, uint32_t location);
+void encoding_add_property(struct encoding *, const struct ir_property *);
+void encoding_add_claim(struct encoding *, uint32_t claim);
+/* Adds all covered nodes and all properties, but no claim. */
+void encoding_add_model(struct encoding *);
+/* The vertex that stands for the number which a term denotes. */
+uint32_t encoding_number(struct encoding *, uint32_t term);
+
+#endif

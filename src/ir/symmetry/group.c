@@ -1,0 +1,240 @@
+/* group.c - finds classes of processes that can be permuted or rotated. See group.h.
+ *
+ * The candidates are *families*: processes with the same colour. Each member of a family tries
+ * to swap with the last member of an earlier class, while the rest of the family stays in
+ * place. So one that differs drops out alone. Other processes may move along, as a server of
+ * each client does. A family without swaps may still be a ring.
+ *
+ * The automorphisms must obey the relations of adjacent swaps or of a rotation, and those of
+ * different classes must commute. A product of them is then determined by what it does to the
+ * members, which is all that the translation of a counterexample keeps track of.
+ */
+#include "ir/symmetry/group.h"
+
+#include "base/bits.h"
+
+#include <string.h>
+
+enum {
+  MAX_SPAN = 1 << 12, /* of the values that a renaming changes in one cell */
+  MAX_RING_TRIES = 6
+};
+
+struct finder {
+  struct group *group;
+  struct graph *graph;
+  struct network *network;
+  struct colouring base;
+  bool *is_moved;   /* by process: by the classes so far */
+  uint32_t *family; /* its n members, followed by the n_fixed members of earlier classes */
+  uint32_t n, n_fixed;
+  uint32_t *image, *map;
+};
+
+/* ---- relations ---- */
+
+static bool is_base(const struct finder *f, uint32_t vertex) {
+  return encoding_kind(&f->group->encoding, vertex) <= VERTEX_VALUE;
+}
+
+/* True if applying a and then b, `times` times, fixes all base vertices. b may be NULL. */
+static bool has_order(struct finder *f, const uint32_t *a, const uint32_t *b, uint32_t times) {
+  terms_spend(f->graph->terms, (uint64_t)f->graph->n * times / 8);
+  for (uint32_t v = 0; v < f->graph->n; v++) {
+    uint32_t w = v;
+    for (uint32_t i = 0; i < times && (a[v] != v || (b != NULL && b[v] != v)); i++)
+      w = b == NULL ? a[w] : b[a[w]];
+    if (w != v && is_base(f, v))
+      return false;
+  }
+  return true;
+}
+
+static bool commute(struct finder *f, const uint32_t *a, const uint32_t *b) {
+  terms_spend(f->graph->terms, f->graph->n / 8);
+  for (uint32_t v = 0; v < f->graph->n; v++)
+    if (a[b[v]] != b[a[v]] && is_base(f, v))
+      return false;
+  return true;
+}
+
+/* True if f->map commutes with all automorphisms so far, except that with `neighbour` it must
+ * form a pair of adjacent swaps. */
+static bool obeys_relations(struct finder *f, const uint32_t *neighbour) {
+  for (uint32_t i = 0; i < f->group->class.n; i++) {
+    const struct class *c = &f->group->class.at[i];
+    for (uint32_t k = 0; k + 1 < c->n && (k == 0 || !c->is_ring); k++)
+      if (c->map[k] == neighbour ? !has_order(f, f->map, neighbour, 3)
+                                 : !commute(f, f->map, c->map[k]))
+        return false;
+  }
+  return true;
+}
+
+/* True if the values of each cell that may be renamed fit into a table. */
+static bool has_small_tables(const struct finder *f) {
+  const struct vertex *vertex = f->graph->vertex.at;
+  const struct cell *cell = f->network->terms.cell;
+  for (uint32_t v = 0; v < f->graph->n; v++) {
+    if (encoding_kind(&f->group->encoding, v) != VERTEX_VALUE)
+      continue;
+    const struct vertex *x = &vertex[v], *y = &vertex[f->map[v]];
+    const int32_t value = cell[x->origin].values.at[x->part];
+    if (value != cell[y->origin].values.at[y->part] && (value < -MAX_SPAN || value > MAX_SPAN))
+      return false;
+  }
+  return true;
+}
+
+/* ---- classes ---- */
+
+static struct class *add_class(struct finder *f, uint32_t first) {
+  struct arena *arena = f->network->arena;
+  struct class *c = ARENA_PUSH(arena, &f->group->class);
+  *c = (struct class){.n = 1,
+                      .member = ARENA_ARRAY(arena, f->n, uint32_t),
+                      .map = ARENA_ARRAY(arena, f->n, uint32_t *)};
+  c->member[0] = first;
+  return c;
+}
+
+/* Appends a member, and takes over f->map. */
+static void extend(struct finder *f, struct class *c, uint32_t member) {
+  for (uint32_t i = 0; i < f->network->n_actors; i++)
+    f->is_moved[i] |= f->map[i] != i;
+  c->map[c->n - 1] = f->map;
+  c->member[c->n++] = member;
+  f->map = ARENA_ARRAY(f->network->arena, f->graph->n, uint32_t);
+}
+
+/* `source` singles out all of f->family. */
+static bool try_swap(struct finder *f, const struct colouring *source, struct class *c,
+                     uint32_t member) {
+  const uint32_t last = c->member[c->n - 1], all = f->n + f->n_fixed;
+  for (uint32_t i = 0; i < all; i++)
+    f->image[i] = f->family[i] == last ? member : f->family[i] == member ? last : f->family[i];
+  if (!graph_match(f->graph, &f->base, source, f->image, all, f->map))
+    return false;
+  for (uint32_t i = 0; i < all; i++)
+    if (f->map[f->family[i]] != f->image[i])
+      return false;
+  if (!has_order(f, f->map, NULL, 2) || !has_small_tables(f) ||
+      !obeys_relations(f, c->n > 1 ? c->map[c->n - 2] : NULL))
+    return false;
+  extend(f, c, member);
+  return true;
+}
+
+/* Divides the family into classes, and drops those of one member. It gives up early on a family
+ * whose first members have no swaps, since a large ring would cost a test for each pair. */
+static bool find_swaps(struct finder *f) {
+  struct group *g = f->group;
+  const struct colouring source =
+      graph_colour(f->graph, &f->base, f->family, f->n + f->n_fixed);
+  const uint32_t first = g->class.n;
+  uint32_t kept = first, tries = 6;
+  for (uint32_t i = 0; i < f->n && tries > 0; i++) {
+    bool has_class = false;
+    for (uint32_t k = first; k < g->class.n && !has_class && tries > 0; k++) {
+      has_class = try_swap(f, &source, &g->class.at[k], f->family[i]);
+      tries = has_class ? tries + f->n : tries - 1;
+    }
+    if (!has_class)
+      add_class(f, f->family[i]);
+  }
+  for (uint32_t k = first; k < g->class.n; k++)
+    if (g->class.at[k].n > 1)
+      g->class.at[kept++] = g->class.at[k];
+  g->class.n = kept;
+  return kept > first;
+}
+
+/* The length of the cycle of f->map through the family's first member, or 0 if the map is no
+ * rotation that can join the group. */
+static uint32_t ring_length(struct finder *f) {
+  uint32_t length = 1;
+  for (uint32_t p = f->map[f->family[0]]; p != f->family[0]; p = f->map[p])
+    length++;
+  for (uint32_t i = f->n; i < f->n + f->n_fixed; i++)
+    if (f->map[f->family[i]] != f->family[i])
+      return 0;
+  return length <= f->n && has_order(f, f->map, NULL, length) && has_small_tables(f) &&
+                 obeys_relations(f, NULL)
+             ? length
+             : 0;
+}
+
+/* Adds the class of a rotation and its powers. */
+static void add_ring(struct finder *f, const uint32_t *rotation, uint32_t length) {
+  struct class *c = add_class(f, f->family[0]);
+  c->is_ring = true;
+  terms_spend(f->graph->terms, (uint64_t)f->graph->n * length);
+  while (c->n < length) {
+    for (uint32_t v = 0; v < f->graph->n; v++)
+      f->map[v] = rotation[c->n == 1 ? v : c->map[c->n - 2][v]];
+    extend(f, c, f->map[f->family[0]]);
+  }
+}
+
+/* Looks for a rotation that takes the first member to another. In a ring that can also be
+ * reflected, it asks the second member to move on to the third. */
+static void find_ring(struct finder *f) {
+  const uint32_t pinned = f->n > 2 ? 2 : 1;
+  uint32_t *best = ARENA_ARRAY(f->network->arena, f->graph->n, uint32_t), longest = 1;
+  for (uint32_t n = pinned; n > 0 && longest < f->n; n--) {
+    const struct colouring source = graph_colour(f->graph, &f->base, f->family, n);
+    for (uint32_t i = 1; i < f->n && i <= MAX_RING_TRIES && longest < f->n; i++) {
+      const uint32_t image[] = {f->family[i], f->family[(i + 1) % f->n]};
+      const uint32_t length =
+          graph_match(f->graph, &f->base, &source, image, n, f->map) ? ring_length(f) : 0;
+      if (length > longest) {
+        memcpy(best, f->map, f->graph->n * sizeof *best);
+        longest = length;
+      }
+    }
+  }
+  if (longest > 1)
+    add_ring(f, best, longest);
+}
+
+/* Lists the family whose first member is `first`. False if it has no other member. */
+static bool list_family(struct finder *f, uint32_t first) {
+  const uint64_t *colour = f->base.of;
+  f->n = f->n_fixed = 0;
+  for (uint32_t i = 0; i < f->network->n_actors; i++) {
+    if (colour[i] != colour[first])
+      continue;
+    if (i < first || f->is_moved[i])
+      return false;
+    f->family[f->n++] = i;
+  }
+  for (uint32_t i = 0; i < f->group->class.n; i++)
+    for (uint32_t k = 0; k < f->group->class.at[i].n; k++)
+      f->family[f->n + f->n_fixed++] = f->group->class.at[i].member[k];
+  return f->n > 1;
+}
+
+uint32_t group_size(const struct group *g) {
+  uint32_t size = 0;
+  for (uint32_t i = 0; i < g->class.n; i++)
+    for (uint32_t k = g->class.at[i].is_ring ? g->class.at[i].n : 2; k <= g->class.at[i].n; k++)
+      size += bits_for((uint64_t)k * k * k * k);
+  return size;
+}
+
+void group_find(struct group *g) {
+  struct network *n = g->encoding.network;
+  struct graph *graph = &g->encoding.graph;
+  graph_close(graph);
+  struct finder f = {.group = g,
+                     .graph = graph,
+                     .network = n,
+                     .base = graph_colour(graph, NULL, NULL, 0),
+                     .is_moved = ARENA_ARRAY(n->arena, n->n_actors, bool),
+                     .family = ARENA_ARRAY(n->arena, n->n_actors, uint32_t),
+                     .image = ARENA_ARRAY(n->arena, n->n_actors, uint32_t),
+                     .map = ARENA_ARRAY(n->arena, graph->n, uint32_t)};
+  for (uint32_t i = 0; i < n->n_actors; i++)
+    if (list_family(&f, i) && !find_swaps(&f) && f.n > 2)
+      find_ring(&f);
+}

@@ -1,0 +1,59 @@
+/* group.h - a group of automorphisms of an encoded network, and the tables that a search needs
+ * to apply it (ts/symmetry.h). */
+#ifndef CAIRN_IR_SYMMETRY_GROUP_H
+#define CAIRN_IR_SYMMETRY_GROUP_H
+
+#include "ir/symmetry/encoding.h"
+
+/* As in struct ts_class. */
+struct class {
+  bool is_ring;
+  uint32_t n;
+  uint32_t *member; /* process numbers */
+  uint32_t **map;   /* n - 1 automorphisms */
+};
+
+struct group {
+  struct encoding encoding;
+  struct {
+    struct class *at;
+    uint32_t n, capacity;
+  } class;
+};
+
+/* group.c: finds the classes. The encoding must be complete. */
+void group_find(struct group *);
+/* The logarithm of its order, roughly; for comparing groups. */
+uint32_t group_size(const struct group *);
+
+/* tables.c: the result is in the model's arena, and lacks what the next two add. */
+struct ts_group *group_tables(struct group *);
+/* Where a slot is. */
+struct ts_place group_place(const struct network *, uint32_t slot);
+/* By location, the values of a tracked cell as in struct ts_move; NULL if none is known. */
+const int64_t *group_known(const struct network *, uint32_t cell);
+
+/* keys.c: adds the features. */
+void group_keys(struct group *, struct ts_group *);
+/* statements.c: adds the orbits of the steps, and the implications between statements. */
+void group_statements(struct group *, struct ts_group *);
+
+/* obstacle.c: says why the network, with the claims that are marked, has no group. */
+struct ts_obstacle group_obstacle(struct machine *, const bool *has_claim);
+
+/* The root of an element in a union-find forest. */
+static inline uint32_t group_root(uint32_t *parent, uint32_t i) {
+  while (parent[i] != i) {
+    parent[i] = parent[parent[i]];
+    i = parent[i];
+  }
+  return i;
+}
+
+static inline void group_unite(uint32_t *parent, uint32_t a, uint32_t b) {
+  a = group_root(parent, a);
+  b = group_root(parent, b);
+  parent[a > b ? a : b] = a > b ? b : a;
+}
+
+#endif

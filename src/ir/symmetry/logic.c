@@ -1,0 +1,270 @@
+/* logic.c - conditions and switches in normal form. See term.h.
+ *
+ * Negations are pushed down to comparisons, and nested conjunctions, disjunctions and switches
+ * are flattened. A loop that tests each process in turn then gives the same term in whichever
+ * order it visits them.
+ */
+#include "ir/symmetry/term.h"
+
+static uint32_t make_condition(struct terms *t, enum ir_expr_kind op, uint32_t mark) {
+  return term_make(t, (struct term){.kind = TERM_OPERATOR, .op = (uint8_t)op, .range = {0, 1}},
+                   mark);
+}
+
+static enum ir_expr_kind dual_of(enum ir_expr_kind op) {
+  return op == IR_AND ? IR_OR : IR_AND;
+}
+
+static uint32_t negate(struct terms *t, uint32_t a) {
+  const struct term x = term_at(t, a);
+  const uint32_t mark = t->stack.n;
+  if (x.kind == TERM_CONST || x.kind == TERM_TABLE)
+    return term_tabulate(t, IR_NOT, a, a);
+  if (term_is_operator(t, a, IR_NOT))
+    return x.arg[0];
+  if (!term_is_operator(t, a, IR_AND) && !term_is_operator(t, a, IR_OR)) {
+    term_push(t, a);
+    return make_condition(t, IR_NOT, mark);
+  }
+  for (uint32_t i = 0; i < x.n; i++)
+    term_push(t, term_not(t, x.arg[i]));
+  term_sort(t, mark);
+  return make_condition(t, dual_of((enum ir_expr_kind)x.op), mark);
+}
+
+uint32_t term_not(struct terms *t, uint32_t a) {
+  if (t->term.at[a].negation == TERM_NONE) {
+    const uint32_t negation = negate(t, a);
+    t->term.at[a].negation = negation;
+  }
+  return t->term.at[a].negation;
+}
+
+/* ---- conjunctions and disjunctions ---- */
+
+static bool is_operand(const struct terms *t, uint32_t mark, uint32_t end, uint32_t id) {
+  for (uint32_t i = mark; i < end; i++)
+    if (t->stack.at[i] == id)
+      return true;
+  return false;
+}
+
+/* Adds an operand to those from `mark` on. Tables of one cell become one. */
+static void add_operand(struct terms *t, enum ir_expr_kind op, uint32_t mark, uint32_t id) {
+  const struct term x = term_at(t, id);
+  if (term_is_operator(t, id, op)) {
+    for (uint32_t i = 0; i < x.n; i++)
+      add_operand(t, op, mark, x.arg[i]);
+    return;
+  }
+  terms_spend(t, 1 + (t->stack.n - mark) / 4);
+  for (uint32_t i = mark; i < t->stack.n; i++) {
+    const struct term y = term_at(t, t->stack.at[i]);
+    if (t->stack.at[i] == id)
+      return;
+    if (x.kind == TERM_TABLE && y.kind == TERM_TABLE && x.value == y.value) {
+      const uint32_t both = term_tabulate(t, op, id, t->stack.at[i]);
+      t->stack.at[i] = both;
+      return;
+    }
+  }
+  if (id != (op == IR_AND ? TERM_TRUE : TERM_FALSE))
+    term_push(t, id);
+}
+
+/* Simplifies `a || (!a && b)` to `a || b`, and its dual. The operands are those from `mark` to
+ * `end`. Returns the simplified form of one of them. */
+static uint32_t absorb(struct terms *t, enum ir_expr_kind op, uint32_t mark, uint32_t end,
+                       uint32_t id) {
+  const struct term x = term_at(t, id);
+  const uint32_t top = t->stack.n;
+  if (!term_is_operator(t, id, dual_of(op)))
+    return id;
+  terms_spend(t, (uint64_t)x.n * (end - mark) / 8);
+  for (uint32_t i = 0; i < x.n; i++)
+    if (!is_operand(t, mark, end, term_not(t, x.arg[i])))
+      term_push(t, x.arg[i]);
+  if (t->stack.n - top < x.n)
+    return term_junction(t, dual_of(op), top);
+  t->stack.n = top;
+  return id;
+}
+
+/* Replaces the stack from `mark` on by its part from `from` on. */
+static void lower(struct terms *t, uint32_t mark, uint32_t from) {
+  const uint32_t n = t->stack.n - from;
+  for (uint32_t i = 0; i < n; i++)
+    t->stack.at[mark + i] = t->stack.at[from + i];
+  t->stack.n = mark + n;
+}
+
+uint32_t term_junction(struct terms *t, enum ir_expr_kind op, uint32_t mark) {
+  const uint32_t decisive = op == IR_AND ? TERM_FALSE : TERM_TRUE;
+  for (bool again = true; again;) {
+    uint32_t end = t->stack.n;
+    for (uint32_t i = mark; i < end; i++)
+      add_operand(t, op, end, t->stack.at[i]);
+    lower(t, mark, end);
+    end = t->stack.n;
+    again = false;
+    for (uint32_t i = mark; i < end; i++) {
+      const uint32_t id = t->stack.at[i];
+      if (id == decisive ||
+          (term_is_operator(t, id, IR_NOT) && is_operand(t, mark, end, term_not(t, id)))) {
+        t->stack.n = mark;
+        return decisive;
+      }
+      const uint32_t simpler = absorb(t, op, mark, end, id);
+      again |= simpler != id;
+      term_push(t, simpler);
+    }
+    lower(t, mark, end);
+  }
+  if (t->stack.n == mark)
+    return op == IR_AND ? TERM_TRUE : TERM_FALSE;
+  if (t->stack.n == mark + 1)
+    return t->stack.at[--t->stack.n];
+  term_sort(t, mark);
+  return make_condition(t, op, mark);
+}
+
+static uint32_t join_two(struct terms *t, enum ir_expr_kind op, uint32_t a, uint32_t b) {
+  const uint32_t mark = t->stack.n, neutral = op == IR_AND ? TERM_TRUE : TERM_FALSE;
+  if (a == neutral || b == neutral)
+    return a == neutral ? b : a;
+  if (term_is_const(t, a) || term_is_const(t, b) || t->term.at[a].negation == b ||
+      t->term.at[b].negation == a)
+    return op == IR_AND ? TERM_FALSE : TERM_TRUE;
+  term_push(t, a);
+  term_push(t, b);
+  return term_junction(t, op, mark);
+}
+
+uint32_t term_and(struct terms *t, uint32_t a, uint32_t b) {
+  return join_two(t, IR_AND, a, b);
+}
+
+uint32_t term_or(struct terms *t, uint32_t a, uint32_t b) {
+  return join_two(t, IR_OR, a, b);
+}
+
+/* ---- comparisons ---- */
+
+static bool is_condition(const struct term *x) {
+  return x->kind != TERM_SWITCH && x->range.low >= 0 && x->range.high <= 1;
+}
+
+/* Compares each value of a switch, which is the left operand if `is_left`, with `other`. */
+static uint32_t compare_cases(struct terms *t, enum ir_expr_kind op, struct term cases,
+                              uint32_t other, bool is_left) {
+  const uint32_t mark = t->stack.n;
+  for (uint32_t i = 0; i < cases.n; i += 2) {
+    const uint32_t value = cases.arg[i + 1];
+    const uint32_t holds =
+        term_compare(t, op, is_left ? value : other, is_left ? other : value);
+    term_push(t, term_and(t, cases.arg[i], holds));
+  }
+  return term_junction(t, IR_OR, mark);
+}
+
+uint32_t term_compare(struct terms *t, enum ir_expr_kind op, uint32_t a, uint32_t b) {
+  const struct term x = term_at(t, a), y = term_at(t, b);
+  const uint32_t mark = t->stack.n;
+  if (a == b)
+    return op == IR_EQ ? TERM_TRUE : TERM_FALSE;
+  if (x.kind == TERM_SWITCH || y.kind == TERM_SWITCH)
+    return x.kind == TERM_SWITCH ? compare_cases(t, op, x, b, true)
+                                 : compare_cases(t, op, y, a, false);
+  /* Between two tables, the ranges would decide for some ids and not for others. */
+  const struct ir_range result = ir_range_of_operator(op, x.range, y.range);
+  if (result.low == result.high &&
+      (op != IR_EQ || x.kind != TERM_TABLE || y.kind != TERM_TABLE))
+    return term_const(t, result.low);
+  const uint32_t table = term_tabulate(t, op, a, b);
+  if (table != TERM_NONE)
+    return table;
+  if (op == IR_EQ && (x.kind == TERM_CONST || y.kind == TERM_CONST) && is_condition(&x) &&
+      is_condition(&y)) {
+    const uint32_t other = x.kind == TERM_CONST ? b : a;
+    return a == TERM_TRUE || b == TERM_TRUE ? other : term_not(t, other);
+  }
+  term_push(t, a);
+  term_push(t, b);
+  if (op == IR_EQ)
+    term_sort(t, mark);
+  return make_condition(t, op, mark);
+}
+
+uint32_t term_truth(struct terms *t, uint32_t a) {
+  const struct term x = term_at(t, a);
+  const uint32_t mark = t->stack.n;
+  if (is_condition(&x))
+    return a;
+  if (x.kind != TERM_SWITCH)
+    return term_not(t, term_compare(t, IR_EQ, a, TERM_FALSE));
+  for (uint32_t i = 0; i < x.n; i += 2)
+    term_push(t, term_and(t, x.arg[i], term_truth(t, x.arg[i + 1])));
+  return term_junction(t, IR_OR, mark);
+}
+
+/* ---- switches ---- */
+
+/* Adds a case to those from `mark` on, which are sorted by value. */
+static void add_case(struct terms *t, uint32_t mark, uint32_t condition, uint32_t value) {
+  const struct term x = term_at(t, value);
+  if (condition == TERM_FALSE)
+    return;
+  if (x.kind == TERM_SWITCH) {
+    for (uint32_t i = 0; i < x.n; i += 2)
+      add_case(t, mark, term_and(t, condition, x.arg[i]), x.arg[i + 1]);
+    return;
+  }
+  uint32_t at = t->stack.n;
+  while (at > mark && t->stack.at[at - 1] > value)
+    at -= 2;
+  terms_spend(t, 1 + (t->stack.n - at) / 4);
+  if (at > mark && t->stack.at[at - 1] == value) {
+    const uint32_t either = term_or(t, t->stack.at[at - 2], condition);
+    t->stack.at[at - 2] = either;
+    return;
+  }
+  term_push(t, TERM_NONE);
+  term_push(t, TERM_NONE);
+  for (uint32_t i = t->stack.n - 1; i > at + 1; i--)
+    t->stack.at[i] = t->stack.at[i - 2];
+  t->stack.at[at] = condition;
+  t->stack.at[at + 1] = value;
+}
+
+uint32_t term_switch(struct terms *t, uint32_t mark) {
+  const uint32_t end = t->stack.n;
+  struct ir_range range = {INT32_MAX, INT32_MIN};
+  for (uint32_t i = mark; i < end; i += 2)
+    add_case(t, end, t->stack.at[i], t->stack.at[i + 1]);
+  lower(t, mark, end);
+  for (uint32_t i = mark; i < t->stack.n; i += 2) {
+    const uint32_t value = t->stack.at[i + 1];
+    const struct ir_range own = term_at(t, value).range;
+    if (t->stack.at[i] == TERM_TRUE || t->stack.n == mark + 2) {
+      t->stack.n = mark;
+      return value;
+    }
+    range.low = own.low < range.low ? own.low : range.low;
+    range.high = own.high > range.high ? own.high : range.high;
+  }
+  if (t->stack.n == mark)
+    return TERM_FALSE;
+  return term_make(t, (struct term){.kind = TERM_SWITCH, .range = range}, mark);
+}
+
+uint32_t term_choose(struct terms *t, uint32_t condition, uint32_t then, uint32_t otherwise) {
+  const uint32_t mark = t->stack.n;
+  if (then == otherwise || term_is_const(t, condition))
+    return condition == TERM_FALSE ? otherwise : then;
+  const uint32_t negation = term_not(t, condition);
+  term_push(t, condition);
+  term_push(t, then);
+  term_push(t, negation);
+  term_push(t, otherwise);
+  return term_switch(t, mark);
+}

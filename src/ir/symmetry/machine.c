@@ -1,0 +1,432 @@
+/* machine.c - evaluates expressions and effects to terms. See machine.h.
+ *
+ * Each evaluation also collects the conditions under which it fails. A construct without a rule
+ * here ends the analysis with an obstacle.
+ */
+#include "ir/symmetry/machine.h"
+
+void machine_open(struct machine *m, struct network *n) {
+  *m = (struct machine){.network = n,
+                        .terms = &n->terms,
+                        .value = ARENA_ARRAY(n->arena, n->n_cells, uint32_t),
+                        .faults = no_faults};
+}
+
+void machine_undo(struct machine *m, uint32_t mark) {
+  while (m->log.n > mark) {
+    const struct binding old = m->log.at[--m->log.n];
+    m->value[old.key] = old.term;
+  }
+}
+
+void machine_begin(struct machine *m, const struct actor *self, const struct ir_value *known) {
+  machine_undo(m, 0);
+  m->self = self;
+  m->known = known;
+  m->faults = no_faults;
+  m->is_shared = false;
+}
+
+/* ---- cells and faults ---- */
+
+static bool is_own(const struct machine *m, const struct cell *c) {
+  return m->self != NULL && c->owner == (uint32_t)(m->self - m->network->actor);
+}
+
+uint32_t machine_read(struct machine *m, uint32_t cell) {
+  const struct cell *c = &m->terms->cell[cell];
+  if (c->owner != TS_NONE && !is_own(m, c))
+    network_refuse(m->network, "a process reads the variables of another", (struct span){0});
+  m->is_shared |= !c->is_constant && c->owner == TS_NONE;
+  if (m->value[cell] != TERM_NONE)
+    return m->value[cell];
+  if (is_own(m, c) && m->known != NULL && m->known[c->tracked].known)
+    return term_const(m->terms, m->known[c->tracked].value);
+  return term_cell(m->terms, cell);
+}
+
+void machine_write(struct machine *m, uint32_t cell, uint32_t term) {
+  const struct cell *c = &m->terms->cell[cell];
+  if (c->is_constant)
+    return;
+  m->is_shared |= c->owner == TS_NONE && (m->self == NULL || cell != m->self->location);
+  *ARENA_PUSH(m->network->arena, &m->log) = (struct binding){cell, m->value[cell]};
+  m->value[cell] = term;
+}
+
+struct faults machine_take_faults(struct machine *m) {
+  const struct faults taken = m->faults;
+  m->faults = no_faults;
+  return taken;
+}
+
+static void fail(struct machine *m, uint32_t kind, uint32_t condition) {
+  m->faults.of[kind] = term_or(m->terms, m->faults.of[kind], condition);
+}
+
+void machine_add_faults(struct machine *m, struct faults faults, uint32_t condition) {
+  for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
+    fail(m, kind, term_and(m->terms, condition, faults.of[kind]));
+}
+
+/* Evaluates an operand that is only evaluated under a condition. */
+static uint32_t evaluate_if(struct machine *m, uint32_t condition, const struct ir_expr *e) {
+  if (condition == TERM_FALSE)
+    return TERM_FALSE;
+  const struct faults before = machine_take_faults(m);
+  const uint32_t value = machine_evaluate(m, e);
+  const struct faults own = m->faults;
+  m->faults = before;
+  machine_add_faults(m, own, condition);
+  return value;
+}
+
+/* ---- indices ---- */
+
+static uint32_t equals(struct machine *m, uint32_t term, int32_t value) {
+  return term_compare(m->terms, IR_EQ, term, term_const(m->terms, value));
+}
+
+uint32_t machine_outside(struct machine *m, uint32_t term, int32_t low, int32_t high) {
+  struct terms *t = m->terms;
+  const uint32_t below = term_compare(t, IR_LT, term, term_const(t, low));
+  return term_or(t, below, term_compare(t, IR_LT, term_const(t, high), term));
+}
+
+/* A term that must be in a range, and the values of that range which it may have. */
+struct index {
+  uint32_t term;
+  int32_t low, high;
+};
+
+static struct index check_index(struct machine *m, uint32_t term, int32_t low, int32_t high) {
+  term = term_enumerate(m->terms, term);
+  const struct ir_range range = term_at(m->terms, term).range;
+  fail(m, FAULT_ERROR, machine_outside(m, term, low, high));
+  return (struct index){term, range.low > low ? range.low : low,
+                        range.high < high ? range.high : high};
+}
+
+static struct index element_index(struct machine *m, const struct ir_expr *e) {
+  if (e->kind != IR_ELEMENT)
+    return (struct index){TERM_FALSE, 0, 0};
+  return check_index(m, machine_evaluate(m, e->a), 0, (int32_t)e->variable->length - 1);
+}
+
+static void push_case(struct machine *m, uint32_t condition, uint32_t value) {
+  term_push(m->terms, condition);
+  term_push(m->terms, value);
+}
+
+/* Dropping the values that fail keeps them from aliasing other elements of a matrix. */
+static uint32_t checked(struct machine *m, const struct ir_expr *e) {
+  const struct index index = check_index(m, machine_evaluate(m, e->a), 0, e->value - 1);
+  const struct term x = term_at(m->terms, index.term);
+  const uint32_t mark = m->terms->stack.n;
+  if (x.kind != TERM_SWITCH &&
+      (x.kind != TERM_TABLE || (x.range.low >= 0 && x.range.high < e->value)))
+    return index.term;
+  for (int32_t i = index.low; i <= index.high; i++)
+    push_case(m, equals(m, index.term, i), term_const(m->terms, i));
+  return term_switch(m->terms, mark);
+}
+
+/* ---- variables ---- */
+
+static uint32_t cell_of(struct machine *m, const struct actor *owner, const struct ir_expr *e) {
+  const struct ir_variable *v = e->variable;
+  if (v->owner != NULL &&
+      (v->owner->is_property ||
+       (m->network->model->has_instances && (owner == NULL || owner->process != v->owner))))
+    network_refuse(m->network, "a variable is used outside its process", e->span);
+  return network_cell(m->network, owner, v);
+}
+
+static uint32_t read_variable(struct machine *m, const struct actor *owner,
+                              const struct ir_expr *e, struct index index) {
+  const struct ir_variable *v = e->variable;
+  const uint32_t mark = m->terms->stack.n;
+  for (int32_t i = index.low; i <= index.high; i++) {
+    const uint32_t condition = equals(m, index.term, i);
+    terms_spend(m->terms, 1);
+    if (condition == TERM_FALSE)
+      continue;
+    push_case(m, condition,
+              v->is_const ? term_const(m->terms, v->initial == NULL ? 0 : v->initial[i])
+                          : machine_read(m, cell_of(m, owner, e) + (uint32_t)i));
+  }
+  return term_switch(m->terms, mark);
+}
+
+void machine_assign(struct machine *m, const struct ir_expr *target, uint32_t term) {
+  if (target->kind != IR_VARIABLE && target->kind != IR_ELEMENT)
+    network_refuse(m->network, "a process assigns to a variable of another", target->span);
+  const struct index index = element_index(m, target);
+  if (target->variable->is_const)
+    return;
+  term = term_truncate(m->terms, term, ir_type_range(target->variable->type));
+  for (int32_t i = index.low; i <= index.high; i++) {
+    const uint32_t condition = equals(m, index.term, i);
+    const uint32_t cell = cell_of(m, m->self, target) + (uint32_t)i;
+    if (condition == TERM_TRUE)
+      machine_write(m, cell, term);
+    else if (condition != TERM_FALSE)
+      machine_write(m, cell, term_choose(m->terms, condition, term, machine_read(m, cell)));
+  }
+}
+
+/* ---- other processes ---- */
+
+/* What a remote reference gives for one process, which is of the right proctype. */
+static uint32_t remote_value(struct machine *m, const struct ir_expr *e, const struct actor *a,
+                             struct index index) {
+  switch (e->kind) {
+  case IR_FOREIGN:
+    return read_variable(m, a, e->b, index);
+  case IR_NUMBER:
+    return term_const(m->terms, (int32_t)(a - m->network->actor));
+  case IR_ALIVE:
+    return term_not(m->terms,
+                    equals(m, machine_read(m, a->location), (int32_t)a->process->n_locations));
+  default:
+    return equals(m, machine_read(m, a->location), (int32_t)e->location);
+  }
+}
+
+/* IR_AT, IR_FOREIGN, IR_NUMBER, IR_ALIVE and IR_LOCATED. */
+static uint32_t remote(struct machine *m, const struct ir_expr *e) {
+  const struct network *n = m->network;
+  struct terms *t = m->terms;
+  const uint32_t number = e->a == NULL ? TERM_NONE : machine_evaluate(m, e->a);
+  const struct index index =
+      e->kind == IR_FOREIGN ? element_index(m, e->b) : (struct index){TERM_FALSE, 0, 0};
+  const bool is_test = e->kind != IR_FOREIGN && e->kind != IR_NUMBER;
+  const uint32_t mark = t->stack.n;
+  uint32_t exists = TERM_FALSE;
+  if (e->process->is_property || (e->kind == IR_NUMBER && number != TERM_NONE))
+    network_refuse(m->network, "a remote reference cannot be resolved", e->span);
+  for (uint32_t i = 0; i < n->n_actors && exists != TERM_TRUE; i++) {
+    if (n->actor[i].process != e->process)
+      continue;
+    const uint32_t condition = number == TERM_NONE ? TERM_TRUE : equals(m, number, (int32_t)i);
+    exists = term_or(t, exists, condition);
+    if (condition == TERM_FALSE)
+      continue;
+    const uint32_t value = remote_value(m, e, &n->actor[i], index);
+    if (is_test)
+      term_push(t, term_and(t, condition, value));
+    else
+      push_case(m, condition, value);
+  }
+  if (is_test)
+    return term_junction(t, IR_OR, mark);
+  fail(m, FAULT_ERROR, term_not(t, exists));
+  return term_switch(t, mark);
+}
+
+/* ---- channels ---- */
+
+static uint32_t exclusive(struct machine *m, const struct ir_expr *e) {
+  const struct network *n = m->network;
+  const struct actor *self = m->self;
+  const uint32_t number = machine_evaluate(m, e->a);
+  for (uint32_t i = 0; i < e->exclusion->n; i++) {
+    const struct ir_claimant *c = &e->exclusion->claimant[i];
+    if (c->number >= n->n_actors || &n->actor[c->number] == self ||
+        n->actor[c->number].process != c->claim->process)
+      continue;
+    m->self = &n->actor[c->number];
+    const uint32_t claimed = machine_evaluate(m, c->claim->channel);
+    m->self = self;
+    fail(m, FAULT_EXCLUSIVE, term_compare(m->terms, IR_EQ, number, claimed));
+  }
+  return number;
+}
+
+uint32_t machine_match(struct machine *m, const struct ir_operation *o, const struct channel *c,
+                       uint32_t *field) {
+  struct terms *t = m->terms;
+  const struct faults before = machine_take_faults(m);
+  uint32_t match = TERM_TRUE;
+  for (uint32_t i = 0; i < o->n_values && i < c->declared->n_fields; i++) {
+    const struct ir_expr *e = o->value[i];
+    if (e->kind != IR_MATCH && e->kind != IR_CONST)
+      continue;
+    const uint32_t value = machine_evaluate(m, e->kind == IR_MATCH ? e->a : e);
+    /* Whether it is evaluated depends on the messages, which no term describes. */
+    if (t->has_tables && (m->faults.of[FAULT_ERROR] != TERM_FALSE ||
+                          m->faults.of[FAULT_EXCLUSIVE] != TERM_FALSE))
+      network_refuse(m->network, "the argument of eval() may raise an error", o->span);
+    match = term_and(t, match, term_compare(t, IR_EQ, term_cell(t, c->first_field + i), value));
+    if (field != NULL)
+      field[i] = value;
+  }
+  m->faults = before;
+  return match;
+}
+
+static uint32_t poll(struct machine *m, const struct ir_expr *e, uint32_t index) {
+  const struct channel *c = &m->network->channel[index];
+  struct terms *t = m->terms;
+  if (c->count == TS_NONE && t->has_tables)
+    network_refuse(m->network, "a rendezvous channel is polled", e->span);
+  const uint32_t match = machine_match(m, e->operation, c, NULL), mark = t->stack.n;
+  term_push(t, match);
+  return term_make(t,
+                   (struct term){.kind = TERM_POLL,
+                                 .op = e->operation->random,
+                                 .value = (int32_t)index,
+                                 .range = {0, 1}},
+                   mark);
+}
+
+static uint32_t channel_value(struct machine *m, const struct ir_expr *e, uint32_t index) {
+  const struct channel *c = &m->network->channel[index];
+  struct terms *t = m->terms;
+  m->is_shared = true;
+  if (e->kind == IR_POLL)
+    return poll(m, e, index);
+  if (c->count == TS_NONE)
+    return TERM_FALSE;
+  const uint32_t count = term_cell(t, c->count);
+  return e->kind != IR_FREE_SPACE
+             ? count
+             : term_apply(t, IR_SUB, term_const(t, (int32_t)c->declared->capacity), count);
+}
+
+/* IR_LENGTH, IR_FREE_SPACE and IR_POLL. */
+static uint32_t inspect(struct machine *m, const struct ir_expr *e) {
+  const uint32_t number =
+      machine_evaluate(m, e->kind == IR_POLL ? e->operation->channel : e->a);
+  const struct index index = check_index(m, number, 1, (int32_t)m->network->n_channels);
+  const uint32_t mark = m->terms->stack.n;
+  for (int32_t i = index.low; i <= index.high; i++) {
+    const uint32_t condition = equals(m, index.term, i);
+    if (condition != TERM_FALSE)
+      push_case(m, condition, channel_value(m, e, (uint32_t)i - 1));
+  }
+  return term_switch(m->terms, mark);
+}
+
+/* ---- expressions ---- */
+
+static uint32_t logical(struct machine *m, const struct ir_expr *e) {
+  struct terms *t = m->terms;
+  const uint32_t a = term_truth(t, machine_evaluate(m, e->a));
+  const uint32_t b = evaluate_if(m, e->kind == IR_OR ? term_not(t, a) : a, e->b);
+  if (e->kind == IR_COND)
+    return term_choose(t, a, b, evaluate_if(m, term_not(t, a), e->c));
+  if (e->kind == IR_AND)
+    return term_and(t, a, term_truth(t, b));
+  return term_or(t, e->kind == IR_OR ? a : term_not(t, a), term_truth(t, b));
+}
+
+static uint32_t arithmetic(struct machine *m, const struct ir_expr *e) {
+  if (e->kind < IR_NOT || e->kind > IR_BOR)
+    network_refuse(m->network,
+                   e->kind == IR_ENABLED    ? "enabled() is used"
+                   : e->kind == IR_PC_VALUE ? "pc_value() is used"
+                                            : "an expression cannot be analysed",
+                   e->span);
+  const uint32_t a = machine_evaluate(m, e->a);
+  const uint32_t b = e->kind <= IR_CPL ? a : machine_evaluate(m, e->b);
+  if (e->kind == IR_DIV || e->kind == IR_MOD)
+    fail(m, FAULT_ERROR, equals(m, b, 0));
+  if (e->kind == IR_SHL || e->kind == IR_SHR)
+    fail(m, FAULT_ERROR, machine_outside(m, b, 0, 31));
+  return term_apply(m->terms, e->kind, a, b);
+}
+
+static uint32_t input(struct machine *m, uint32_t which) {
+  return machine_read(m, m->network->shape->n_slots + which);
+}
+
+uint32_t machine_evaluate(struct machine *m, const struct ir_expr *e) {
+  terms_spend(m->terms, 1);
+  switch (e->kind) {
+  case IR_CONST:
+    return term_const(m->terms, e->value);
+  case IR_VARIABLE:
+  case IR_ELEMENT:
+    return read_variable(m, m->self, e, element_index(m, e));
+  case IR_CHECKED:
+    return checked(m, e);
+  case IR_AND:
+  case IR_OR:
+  case IR_IMPLY:
+  case IR_COND:
+    return logical(m, e);
+  case IR_AT:
+  case IR_FOREIGN:
+  case IR_NUMBER:
+  case IR_ALIVE:
+  case IR_LOCATED:
+    return remote(m, e);
+  case IR_COUNT:
+    return channel_value(m, e, e->channel->index);
+  case IR_LENGTH:
+  case IR_FREE_SPACE:
+  case IR_POLL:
+    return inspect(m, e);
+  case IR_EXCLUSIVE:
+    return exclusive(m, e);
+  case IR_LIVE:
+    return input(m, INPUT_LIVE);
+  case IR_TIMEOUT:
+    return input(m, INPUT_TIMEOUT);
+  case IR_STUCK:
+    return input(m, INPUT_STUCK);
+  case IR_NONPROGRESS:
+    return input(m, INPUT_NONPROGRESS);
+  case IR_ACCEPTED:
+    return input(m, INPUT_ACCEPTED);
+  default:
+    return e->kind == IR_SELF && m->self != NULL
+               ? term_const(m->terms, (int32_t)(m->self - m->network->actor))
+               : arithmetic(m, e);
+  }
+}
+
+uint32_t machine_condition(struct machine *m, const struct ir_expr *e) {
+  return e == NULL || e->kind == IR_ELSE ? TERM_TRUE
+                                         : term_truth(m->terms, machine_evaluate(m, e));
+}
+
+/* ---- effects ---- */
+
+/* The step goes on after an error in the argument of a printf, but not after one in `_ = e`. */
+static void print(struct machine *m, const struct ir_effect *e) {
+  for (uint32_t i = 0; i < e->n_arguments; i++) {
+    if (!ir_may_fail(e->argument[i]))
+      continue;
+    const struct faults before = machine_take_faults(m);
+    machine_evaluate(m, e->argument[i]);
+    const struct faults own = m->faults;
+    m->faults = before;
+    if (e->text == NULL)
+      machine_add_faults(m, own, TERM_TRUE);
+    else
+      fail(m, FAULT_PRINT, term_or(m->terms, own.of[FAULT_ERROR], own.of[FAULT_EXCLUSIVE]));
+  }
+}
+
+/* The number of the process that a `run` has just started. */
+static uint32_t new_number(struct machine *m) {
+  return term_apply(m->terms, IR_SUB, input(m, INPUT_LIVE), TERM_TRUE);
+}
+
+void machine_effects(struct machine *m, const struct ir_effect *effect, uint32_t n) {
+  for (uint32_t i = 0; i < n; i++) {
+    const struct ir_effect *e = &effect[i];
+    if (e->kind == IR_ASSIGN)
+      machine_assign(m, e->target, machine_evaluate(m, e->value));
+    else if (e->kind == IR_ASSERT)
+      fail(m, FAULT_ASSERTION, term_not(m->terms, machine_condition(m, e->value)));
+    else if (e->kind == IR_PRINT)
+      print(m, e);
+    else if (e->kind != IR_RUN)
+      network_refuse(m->network, "a statement cannot be analysed", e->span);
+    else if (e->target != NULL)
+      machine_assign(m, e->target, new_number(m));
+  }
+}

@@ -1,0 +1,172 @@
+/* network.h - a model as the proof of its symmetry sees it: a fixed list of processes, whose
+ * steps are symbolic.
+ *
+ * The proof covers the states *behind the gate*: every `run` has happened, and no process has
+ * been removed. Each process number then has one proctype and known arguments, and each channel
+ * number one channel. A *node* is a location at which a step begins or ends. A *step* is an
+ * edge, together with as much of its atomic sequence as is deterministic.
+ *
+ * The files run in the order of the sections below. docs/methods/symmetry.md has the argument.
+ */
+#ifndef CAIRN_IR_SYMMETRY_NETWORK_H
+#define CAIRN_IR_SYMMETRY_NETWORK_H
+
+#include "ir/symmetry/term.h"
+#include "ts/symmetry.h"
+
+/* The conditions under which an evaluation raises each kind of fault. */
+enum { FAULT_ERROR, FAULT_ASSERTION, FAULT_PRINT, FAULT_EXCLUSIVE, FAULT_KINDS };
+struct faults {
+  uint32_t of[FAULT_KINDS];
+};
+
+/* The parts of a step, which are evaluated under different conditions. */
+enum { PHASE_GUARD, PHASE_MESSAGE, PHASE_EFFECT, PHASES };
+
+enum step_flag {
+  STEP_CONTINUES = 1, /* the process keeps control */
+  STEP_ELSE = 2,
+  STEP_ESCAPE = 4,      /* of `unless` */
+  STEP_SAME_ESCAPE = 8, /* it has the escape number of the edge before it */
+  STEP_SENDS = 16,
+  STEP_RECEIVES = 32,
+  STEP_SORTED = 64,
+  STEP_RANDOM = 128,
+  STEP_KEEPS = 256,   /* the message stays in the channel */
+  STEP_LATE = 512,    /* the channel operation follows the effects */
+  STEP_MISFIT = 1024, /* the number of values is not that of the channel's fields */
+  STEP_RUNS = 2048    /* it starts a process, which cannot happen behind the gate */
+};
+
+/* A term for a cell, or for an edge. */
+struct binding {
+  uint32_t key, term;
+};
+
+struct bindings {
+  struct binding *at;
+  uint32_t n, capacity;
+};
+
+/* An operation on a computed channel gives one step for each channel that it may denote, and
+ * one without a channel for invalid numbers. */
+struct step {
+  uint32_t from, to;
+  uint32_t edge;  /* the first one, as an index into actor.edge */
+  uint32_t rank;  /* steps of a node with the same rank may be listed in any order */
+  unsigned flags; /* enum step_flag */
+  uint32_t guard;
+  struct faults faults[PHASES];
+  uint32_t channel, selector; /* its index, or TS_NONE; the term for its number */
+  uint32_t match;             /* the condition of a receive on the message */
+  /* By field: the value sent, or the one that a receive demands; TERM_NONE if there is none. */
+  uint32_t *field;
+  uint32_t n_fields;
+  uint64_t used_fields;     /* of a receive: those that it compares or stores; bit i % 64 */
+  struct bindings writes;   /* the cells that it changes, all at once */
+  struct bindings executes; /* the conditions under which it executes edges, by their index */
+  bool is_shared, waits;    /* the step, or its guard, accesses what others can access */
+};
+
+struct node {
+  bool is_reached; /* by constant propagation */
+  bool is_node;
+  bool is_covered; /* the gate admits states in which the process is here */
+  bool is_early;   /* a `run` may follow */
+  uint32_t first_step, n_steps;
+  uint32_t provided;
+  struct faults provided_faults;
+  struct ir_value *known; /* by tracked cell; NULL unless is_reached */
+};
+
+/* A process. */
+struct actor {
+  const struct ir_process *process;
+  const struct ir_instance *instance; /* NULL in a model without instances */
+  const struct ir_value *argument;    /* NULL: unknown */
+  const struct ir_edge **edge;        /* sorted by location */
+  const uint32_t *first_edge;         /* by location */
+  uint32_t shift;                     /* in slots, from the first instance of its proctype */
+  uint32_t location;                  /* the cell that holds it */
+  uint32_t first_channel;             /* of those that it owns */
+  struct {
+    uint32_t *at;
+    uint32_t n, capacity;
+  } tracked;         /* the cells that no other process or property accesses */
+  struct node *node; /* by location */
+  struct step start; /* the values that its variables get when it is created */
+  struct {
+    struct step *at;
+    uint32_t n, capacity;
+  } step;
+};
+
+struct channel {
+  const struct ir_channel *declared;
+  uint32_t shift;       /* as in its owner */
+  uint32_t count;       /* the cell of the number of messages, or TS_NONE for a rendezvous */
+  uint32_t first_field; /* the cells that stand for the fields of any one message */
+};
+
+/* The cells after the slots. They stand for values that no renaming changes. */
+enum { INPUT_LIVE, INPUT_TIMEOUT, INPUT_STUCK, INPUT_NONPROGRESS, INPUT_ACCEPTED, INPUTS };
+
+struct network {
+  struct ir_model *model;
+  const struct ts_shape *shape;
+  struct arena *arena; /* for all of this; closed once the groups are built */
+  struct terms terms;
+  uint32_t n_cells, n_actors, n_channels;
+  uint32_t max_values; /* that a cell's list may have */
+  struct actor *actor; /* by process number */
+  struct channel *channel;
+  uint32_t creator; /* the process that runs the others, or TS_NONE */
+  struct ts_obstacle *obstacle;
+};
+
+/* ---- network.c ---- */
+
+/* Ends the analysis with an obstacle. The text must outlive the network. */
+_Noreturn void network_refuse(struct network *, const char *cause, struct span);
+/* True if the control graphs have the same size, so that one may be a copy of the other. */
+bool network_is_alike(const struct ir_process *, const struct ir_process *);
+/* A quick test that spares many models the analysis. */
+bool network_may_have_copies(const struct ir_model *);
+/* Lists the processes. False if no two of them are alike. */
+bool network_find_actors(struct network *);
+/* Lists the channels and the cells. */
+void network_find_cells(struct network *);
+/* The cell of a variable's first element. A local of a proctype is that of `self`. */
+uint32_t network_cell(const struct network *, const struct actor *self,
+                      const struct ir_variable *);
+/* Adds a value to a list. True if that changed it. */
+bool network_add_value(struct network *, struct value_list *, int32_t value);
+
+/* ---- propagate.c: fills actor.start, node.is_reached and node.known ---- */
+
+struct machine;
+void network_propagate(struct machine *, struct actor *);
+
+/* ---- steps.c: finds the nodes and their steps ---- */
+
+void network_find_steps(struct machine *, struct actor *);
+
+/* ---- values.c ---- */
+
+/* Extends the values of the cells until no step writes another. True if there were new ones. */
+bool network_close_values(struct network *);
+/* Makes the tracked cells with one value known everywhere. */
+void network_settle_values(struct network *);
+
+/* ---- gate.c ---- */
+
+/* Sets node.is_covered. With `skips_setup`, the gate also waits for the code with which `init`
+ * prepares the data. False if that makes no difference. */
+bool network_cover(struct network *, bool skips_setup);
+/* Refuses the model if it can tell that processes are not removed. */
+void network_check_removals(struct network *);
+/* Keeps processes from being removed behind the gate. Returns how many must be live for
+ * none to be removed, or TS_NONE if the model needed no change. */
+uint32_t network_disable_removals(struct network *);
+
+#endif

@@ -1,0 +1,325 @@
+/* obstacle.c - finds the statement that keeps similar processes from being symmetric, and says
+ * what is wrong with it. See group.h.
+ *
+ * The nodes and properties are put in a list, with corresponding nodes of similar processes
+ * together. A binary search finds the first entry after which no two of those processes have
+ * the same colour. Its text then suggests the cause. Nothing here affects a verdict.
+ */
+#include "ir/symmetry/group.h"
+
+#include "ir/model/visit.h"
+
+enum {
+  LOOK_AHEAD = 4
+}; /* options written out for each process are asymmetric only for a while */
+
+enum item_kind { ITEM_NODE, ITEM_PROPERTY, ITEM_CLAIM };
+
+/* For a node, `index` is the first of the similar processes, and it stands for all of them. */
+struct item {
+  enum item_kind kind;
+  uint32_t index, location;
+};
+
+struct diagnosis {
+  struct machine *machine;
+  struct network *network;
+  uint32_t *leader; /* by process: the first one that is similar */
+  uint32_t *size;   /* by leader: how many are */
+  bool has_family;
+  struct {
+    struct item *at;
+    uint32_t n, capacity;
+  } item;
+};
+
+/* ---- the search ---- */
+
+static void add_nodes(struct diagnosis *d, uint32_t leader) {
+  const struct network *n = d->network;
+  for (uint32_t l = 0; l < n->actor[leader].process->n_locations; l++) {
+    bool is_covered = false;
+    for (uint32_t i = leader; i < n->n_actors; i++)
+      is_covered |= d->leader[i] == leader && n->actor[i].node[l].is_covered;
+    if (is_covered)
+      *ARENA_PUSH(n->arena, &d->item) = (struct item){ITEM_NODE, leader, l};
+  }
+}
+
+static bool is_single(const struct network *n, uint32_t process) {
+  for (uint32_t i = 0; i < n->n_actors; i++)
+    if (i != process && n->actor[i].process == n->actor[process].process)
+      return false;
+  return true;
+}
+
+/* True of instances of one proctype, and of what may be copies of one text. */
+static bool is_similar(const struct network *n, uint32_t a, uint32_t b) {
+  const struct ir_process *p = n->actor[a].process, *q = n->actor[b].process;
+  return p == q || (network_is_alike(p, q) && is_single(n, a) && is_single(n, b));
+}
+
+static void list_items(struct diagnosis *d, const bool *has_claim) {
+  const struct network *n = d->network;
+  for (uint32_t i = 0; i < n->n_actors; i++) {
+    while (!is_similar(n, i, d->leader[i]))
+      d->leader[i]++;
+    d->has_family |= d->size[d->leader[i]]++ > 0;
+  }
+  for (uint32_t pass = 0; pass < 2; pass++)
+    for (uint32_t i = 0; i < n->n_actors; i++)
+      if (pass == 0 ? d->size[i] > 1 : d->size[i] == 1)
+        add_nodes(d, i);
+  for (uint32_t i = 0; i < n->model->n_properties; i++)
+    *ARENA_PUSH(n->arena, &d->item) = (struct item){ITEM_PROPERTY, i, 0};
+  for (uint32_t i = 0; i < n->model->claims.n; i++)
+    if (has_claim[i])
+      *ARENA_PUSH(n->arena, &d->item) = (struct item){ITEM_CLAIM, i, 0};
+}
+
+/* True if two similar processes have the same colour with only the first `count` items. */
+static bool is_symmetric(struct diagnosis *d, uint32_t count) {
+  const struct network *n = d->network;
+  struct encoding e;
+  encoding_open(&e, d->machine, true);
+  for (const struct item *item = d->item.at; item < d->item.at + count; item++) {
+    for (uint32_t i = 0; i < n->n_actors && item->kind == ITEM_NODE; i++)
+      if (d->leader[i] == item->index && n->actor[i].node[item->location].is_covered)
+        encoding_add_node(&e, i, item->location);
+    if (item->kind == ITEM_PROPERTY)
+      encoding_add_property(&e, &n->model->property[item->index]);
+    if (item->kind == ITEM_CLAIM)
+      encoding_add_claim(&e, item->index);
+  }
+  graph_close(&e.graph);
+  const struct colouring colour = graph_colour(&e.graph, NULL, NULL, 0);
+  for (uint32_t i = 0; i < n->n_actors; i++)
+    for (uint32_t k = 0; k < i; k++)
+      if (d->leader[i] == d->leader[k] && colour.of[i] == colour.of[k])
+        return true;
+  return false;
+}
+
+/* The index of the item that ends the symmetry. All items together must do so. */
+static uint32_t find_culprit(struct diagnosis *d) {
+  uint32_t good = 0;
+  for (;;) {
+    uint32_t bad = d->item.n;
+    while (bad - good > 1) {
+      const uint32_t middle = (good + bad) / 2;
+      *(is_symmetric(d, middle) ? &good : &bad) = middle;
+    }
+    const uint32_t found = good, stride = 1 + (d->item.n - bad) / (2 * LOOK_AHEAD);
+    for (uint32_t i = 1; i <= LOOK_AHEAD && bad + i * stride < d->item.n && good == found; i++)
+      good = is_symmetric(d, bad + i * stride) ? bad + i * stride : good;
+    if (good == found)
+      return found;
+  }
+}
+
+/* ---- the cause ---- */
+
+/* Later causes are more specific. */
+enum cause {
+  CAUSE_NONE,
+  CAUSE_CONSTANT,
+  CAUSE_INDEX,
+  CAUSE_COPIES,
+  CAUSE_ARITHMETIC,
+  CAUSE_SCAN,
+  CAUSE_SEQUENCE,
+  CAUSE_RANGE,
+  CAUSE_BITS,
+  CAUSE_ORDER,
+  CAUSE_SORTED
+};
+
+struct reading {
+  const struct network *network;
+  bool *is_id, *is_counted, *is_by_id; /* by variable of the shape */
+  bool has_grown;
+  enum cause cause;
+  struct span span;
+};
+
+static bool is_variable(const struct ir_expr *e) {
+  return e != NULL && (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT) &&
+         !e->variable->is_const;
+}
+
+/* True if the value of an expression may be an id, or is computed from one. */
+static bool has_id(const struct reading *r, const struct ir_expr *e) {
+  if (e == NULL || (e->kind >= IR_LT && e->kind <= IR_NE) || e->kind == IR_AND ||
+      e->kind == IR_OR)
+    return false;
+  if (is_variable(e))
+    return r->is_id[e->variable->variable];
+  return e->kind == IR_SELF || has_id(r, e->a) || has_id(r, e->b);
+}
+
+static void mark(struct reading *r, bool *set, const struct ir_expr *e) {
+  e = e != NULL && e->is_restored ? e->a : e;
+  if (is_variable(e) && !set[e->variable->variable])
+    r->has_grown = set[e->variable->variable] = true;
+}
+
+static void spread_in(void *context, struct ir_expr *e) {
+  struct reading *r = context;
+  if ((e->kind == IR_EQ || e->kind == IR_NE) && (has_id(r, e->a) || has_id(r, e->b))) {
+    mark(r, r->is_id, e->a);
+    mark(r, r->is_id, e->b);
+  }
+  if (e->kind == IR_ELEMENT && has_id(r, e->a))
+    mark(r, r->is_by_id, e);
+  if (e->kind == IR_ELEMENT && is_variable(e) && r->is_by_id[e->variable->variable])
+    mark(r, r->is_id, e->a);
+}
+
+static void spread_by(struct reading *r, const struct ir_effect *effect, uint32_t count) {
+  for (uint32_t i = 0; i < count; i++) {
+    const struct ir_effect *e = &effect[i];
+    if (e->kind == IR_ASSIGN && has_id(r, e->value))
+      mark(r, r->is_id, e->target);
+    if (e->kind == IR_ASSIGN && is_variable(e->target) &&
+        (e->value->kind == IR_ADD || e->value->kind == IR_SUB) &&
+        ir_is_read(e->value, e->target->variable))
+      mark(r, r->is_counted, e->target);
+  }
+}
+
+/* Guesses which variables hold ids: parameters that differ between instances, and whatever
+ * meets these or _pid. */
+static void find_ids(struct reading *r) {
+  const struct network *n = r->network;
+  for (uint32_t i = 1; i < n->n_actors; i++) {
+    const struct actor *a = &n->actor[i], *b = a - 1;
+    for (uint32_t k = 0; a->process == b->process && a->argument != NULL &&
+                         b->argument != NULL && k < a->process->n_parameters;
+         k++)
+      if (a->argument[k].value != b->argument[k].value && !a->process->variable[k]->is_const)
+        r->is_id[a->process->variable[k]->variable] = true;
+  }
+  do {
+    r->has_grown = false;
+    for (uint32_t i = 0; i < n->n_actors; i++) {
+      const struct ir_process *p = n->actor[i].process;
+      if (i > 0 && p == n->actor[i - 1].process)
+        continue;
+      ir_visit_process(p, &(struct ir_visitor){spread_in, r});
+      spread_by(r, p->start, p->n_starts);
+      for (uint32_t k = 0; k < p->n_edges; k++)
+        spread_by(r, p->edge[k].effect, p->edge[k].n_effects);
+    }
+  } while (r->has_grown);
+}
+
+static void suspect(struct reading *r, enum cause cause, struct span span) {
+  if (cause <= r->cause)
+    return;
+  r->cause = cause;
+  r->span = span.source != NULL ? span : r->span;
+}
+
+static bool is_counter(const struct reading *r, const struct ir_expr *e) {
+  return is_variable(e) && r->is_counted[e->variable->variable] && has_id(r, e);
+}
+
+static void read_expr(void *context, struct ir_expr *e) {
+  struct reading *r = context;
+  const bool a = has_id(r, e->a), b = has_id(r, e->b);
+  const bool has_constant =
+      (e->a != NULL && e->a->kind == IR_CONST) || (e->b != NULL && e->b->kind == IR_CONST);
+  if (is_counter(r, e))
+    suspect(r, CAUSE_SCAN, e->span);
+  if (e->kind == IR_ELEMENT && is_variable(e) && r->is_by_id[e->variable->variable] &&
+      has_constant)
+    suspect(r, CAUSE_INDEX, e->span);
+  if ((!a && !b) || e->is_restored || e->kind == IR_ELEMENT)
+    return;
+  if (e->kind >= IR_LT && e->kind <= IR_GE && !is_counter(r, e->a) && !is_counter(r, e->b))
+    suspect(r, CAUSE_ORDER, e->span);
+  if ((e->kind == IR_SHL || e->kind == IR_SHR) && b)
+    suspect(r, CAUSE_BITS, e->span);
+  if ((e->kind >= IR_MUL && e->kind <= IR_SHR) || (e->kind >= IR_BAND && e->kind <= IR_BOR))
+    suspect(r, CAUSE_ARITHMETIC, e->span);
+  if ((e->kind == IR_EQ || e->kind == IR_NE) && has_constant)
+    suspect(r, CAUSE_CONSTANT, e->span);
+}
+
+static void read_step(struct reading *r, const struct actor *a, const struct step *s) {
+  for (uint32_t i = 0; i < s->executes.n; i++) {
+    const struct ir_edge *e = a->edge[s->executes.at[i].key];
+    const struct ir_process one = {.n_edges = 1, .edge = e};
+    const enum cause before = r->cause;
+    ir_visit_process(&one, &(struct ir_visitor){read_expr, r});
+    if (r->cause == CAUSE_SCAN && before < CAUSE_SCAN && s->executes.n > 2 &&
+        (a->process->location[e->to].flags & IR_IN_DSTEP))
+      r->cause = CAUSE_SEQUENCE;
+    if (a->first_edge[e->from + 1] - a->first_edge[e->from] > 1 && r->cause == CAUSE_INDEX &&
+        (a->process->location[e->from].flags & IR_IN_DSTEP))
+      suspect(r, CAUSE_SEQUENCE, e->span);
+  }
+  if (s->flags & STEP_SORTED)
+    suspect(r, CAUSE_SORTED, a->edge[s->edge]->span);
+  if (s->faults[PHASE_EFFECT].of[FAULT_ERROR] == TERM_TRUE ||
+      s->faults[PHASE_GUARD].of[FAULT_ERROR] == TERM_TRUE)
+    suspect(r, CAUSE_RANGE, a->edge[s->edge]->span);
+}
+
+static struct ts_obstacle describe_node(const struct diagnosis *d, struct item item) {
+  static const char *const text[] = {
+      [CAUSE_NONE] = "the processes are treated differently",
+      [CAUSE_CONSTANT] = "an id is compared with a constant",
+      [CAUSE_INDEX] = "an array of the processes has a constant index",
+      [CAUSE_COPIES] = "the copies of a process differ",
+      [CAUSE_ARITHMETIC] = "ids are used in arithmetic",
+      [CAUSE_SCAN] = "a loop visits the ids in a fixed order",
+      [CAUSE_SEQUENCE] = "a d_step tries the ids in a fixed order",
+      [CAUSE_RANGE] = "a statement raises an error for some ids",
+      [CAUSE_BITS] = "ids select the bits of a mask",
+      [CAUSE_ORDER] = "ids are compared with <, <=, > or >=",
+      [CAUSE_SORTED] = "a sorted send orders messages by id"};
+  const struct network *n = d->network;
+  const size_t size = n->shape->n_variables + (size_t)1;
+  bool *flags = ARENA_ARRAY(n->arena, 3 * size, bool);
+  struct reading r = {n, flags, flags + size, flags + 2 * size, false, CAUSE_NONE, {0}};
+  find_ids(&r);
+  for (uint32_t i = item.index; i < n->n_actors; i++) {
+    const struct actor *a = &n->actor[i];
+    const struct node *node = &a->node[item.location];
+    if (d->leader[i] != item.index || !node->is_covered)
+      continue;
+    if (r.span.source == NULL)
+      r.span = node->n_steps > 0 ? a->edge[a->step.at[node->first_step].edge]->span
+                                 : a->process->span;
+    if (a->process != n->actor[item.index].process)
+      suspect(&r, CAUSE_COPIES, r.span);
+    for (uint32_t k = 0; k < node->n_steps; k++)
+      read_step(&r, a, &a->step.at[node->first_step + k]);
+  }
+  return (struct ts_obstacle){text[r.cause], ir_position(r.span)};
+}
+
+struct ts_obstacle group_obstacle(struct machine *machine, const bool *has_claim) {
+  struct network *n = machine->network;
+  const struct ir_model *m = n->model;
+  struct diagnosis d = {.machine = machine,
+                        .network = n,
+                        .leader = ARENA_ARRAY(n->arena, n->n_actors, uint32_t),
+                        .size = ARENA_ARRAY(n->arena, n->n_actors, uint32_t)};
+  list_items(&d, has_claim);
+  if (!d.has_family)
+    return (struct ts_obstacle){"no two processes are alike", {0}};
+  if (is_symmetric(&d, d.item.n))
+    return (struct ts_obstacle){"the processes can neither be swapped nor rotated", {0}};
+  const struct item item = d.item.at[find_culprit(&d)];
+  if (item.kind == ITEM_NODE)
+    return describe_node(&d, item);
+  if (item.kind == ITEM_PROPERTY)
+    return (struct ts_obstacle){"an invariant tells the processes apart",
+                                ir_position(m->property[item.index].span)};
+  const struct claim *claim = &m->claims.at[item.index];
+  return (struct ts_obstacle){
+      arena_printf(m->arena, "%s tells the processes apart", claim->description),
+      claim->position};
+}

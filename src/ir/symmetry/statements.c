@@ -1,0 +1,166 @@
+/* statements.c - relates the edges of the steps that a group maps to each other. See group.h.
+ *
+ * Partial order reduction needs the orbits of the edges with which steps begin. The report of
+ * unreached statements needs all edges: a search executes one step of an orbit, and the model
+ * may execute the others. Instances of a proctype share their statements, so usually nothing
+ * follows from that.
+ *
+ * The proof compares only the effects of two steps. Their edges are related here if they are
+ * executed under conditions that the automorphism maps to each other, as judged by a hash. An
+ * edge without such a partner counts as reached whenever its step is.
+ */
+#include "ir/symmetry/group.h"
+
+struct relation {
+  struct encoding *encoding;
+  struct network *network;
+  struct ts_group *out;
+  uint32_t *first_statement; /* by proctype */
+  uint32_t *first_edge;      /* by process: its edges in `parent` */
+  uint32_t *parent;          /* union-find over the edges of all processes */
+  uint64_t *own, *renamed; /* by vertex: a hash of what it means, and of what its image does */
+  struct {
+    struct ts_implication *at;
+    uint32_t n, capacity;
+  } implication;
+};
+
+/* A step, with its process. */
+struct side {
+  const struct actor *actor;
+  const struct step *step;
+};
+
+static struct side side_of(const struct relation *r, uint32_t vertex) {
+  const struct vertex *v = &r->encoding->graph.vertex.at[vertex];
+  const struct actor *a = &r->network->actor[v->origin];
+  return (struct side){a, &a->step.at[v->part]};
+}
+
+static uint32_t statement_of(const struct relation *r, struct side s, uint32_t edge) {
+  const struct ir_process *p = s.actor->process;
+  return r->first_statement[p->index] + (uint32_t)(s.actor->edge[edge] - p->edge);
+}
+
+static void imply(struct relation *r, uint32_t given, uint32_t then) {
+  if (given != then)
+    *ARENA_PUSH(r->network->model->arena, &r->implication) =
+        (struct ts_implication){given, then};
+}
+
+/* Hashes the vertices that were added after the graph was closed by their structure. A base
+ * vertex among them is one that no renaming moves. */
+static void hash_vertices(const struct relation *r, const uint32_t *map, uint64_t *hash) {
+  const struct graph *g = &r->encoding->graph;
+  terms_spend(&r->network->terms, g->vertex.n / 2);
+  for (uint32_t v = 0; v < g->vertex.n; v++) {
+    const struct vertex *x = &g->vertex.at[v];
+    const bool is_named = v < g->n || encoding_kind(r->encoding, v) <= VERTEX_VALUE;
+    uint64_t sum = 0;
+    for (uint32_t i = x->first; i < x->first + x->n && !is_named; i++)
+      sum += graph_mix(hash[g->arc.at[i].to], g->arc.at[i].label);
+    hash[v] = is_named ? graph_mix(v < g->n && map != NULL ? map[v] : v, 0)
+                       : graph_mix(x->label, sum);
+  }
+}
+
+/* The statement of step b that is executed whenever a executes its i-th edge, or TS_NONE. The
+ * same statement is preferred, and then the one in the same position. */
+static uint32_t partner_of(struct relation *r, struct side a, uint32_t i, struct side b) {
+  const struct binding own = a.step->executes.at[i];
+  const uint64_t wanted = r->renamed[encoding_number(r->encoding, own.term)];
+  uint32_t found = TS_NONE;
+  terms_spend(&r->network->terms, b.step->executes.n);
+  for (uint32_t k = 0; k < b.step->executes.n; k++) {
+    const struct binding other = b.step->executes.at[k];
+    const uint32_t statement = statement_of(r, b, other.key);
+    if (r->own[encoding_number(r->encoding, other.term)] != wanted)
+      continue;
+    if (statement == statement_of(r, a, own.key))
+      return statement;
+    found = found == TS_NONE || k == i ? statement : found;
+  }
+  return found;
+}
+
+/* If a run of the model executes a, the search may execute b instead. */
+static void relate(struct relation *r, struct side a, struct side b) {
+  for (uint32_t i = 0; i < a.step->executes.n; i++) {
+    const uint32_t partner = partner_of(r, a, i, b);
+    r->out->overstates_reached |= partner == TS_NONE;
+    imply(r, partner != TS_NONE ? partner : statement_of(r, b, b.step->edge),
+          statement_of(r, a, a.step->executes.at[i].key));
+  }
+}
+
+static void follow(struct relation *r, const uint32_t *map) {
+  const struct actor *first = r->network->actor;
+  if (r->own != NULL)
+    hash_vertices(r, map, r->renamed);
+  for (uint32_t v = 0; v < r->encoding->graph.n; v++) {
+    if (encoding_kind(r->encoding, v) != VERTEX_STEP)
+      continue;
+    const struct side a = side_of(r, v), b = side_of(r, map[v]);
+    group_unite(r->parent, r->first_edge[a.actor - first] + a.step->edge,
+                r->first_edge[b.actor - first] + b.step->edge);
+    if (r->own != NULL)
+      relate(r, a, b);
+  }
+}
+
+/* Only Promela has statements. */
+static void encode_conditions(struct relation *r) {
+  const struct ir_model *m = r->network->model;
+  struct graph *g = &r->encoding->graph;
+  r->first_statement = ARENA_ARRAY(r->network->arena, m->n_processes + (size_t)1, uint32_t);
+  for (uint32_t i = 0; i < m->n_processes; i++)
+    r->first_statement[i + 1] = r->first_statement[i] + m->process[i]->n_edges;
+  for (uint32_t v = 0; v < g->n; v++) {
+    const struct step *s =
+        encoding_kind(r->encoding, v) == VERTEX_STEP ? side_of(r, v).step : NULL;
+    for (uint32_t i = 0; s != NULL && i < s->executes.n; i++)
+      encoding_number(r->encoding, s->executes.at[i].term);
+  }
+  r->own = ARENA_ARRAY(r->network->arena, g->vertex.n, uint64_t);
+  r->renamed = ARENA_ARRAY(r->network->arena, g->vertex.n, uint64_t);
+  hash_vertices(r, NULL, r->own);
+}
+
+static void list_orbits(struct relation *r) {
+  const struct network *n = r->network;
+  struct ts_replica *process = (struct ts_replica *)(uintptr_t)r->out->process;
+  for (uint32_t i = 0; i < n->n_actors; i++) {
+    uint32_t *orbit = ARENA_ARRAY(n->model->arena, n->actor[i].process->n_edges, uint32_t);
+    for (uint32_t k = 0; k < n->actor[i].process->n_edges; k++) {
+      const uint32_t root = group_root(r->parent, r->first_edge[i] + k);
+      uint32_t owner = 0;
+      while (r->first_edge[owner + 1] <= root)
+        owner++;
+      orbit[k] = (root - r->first_edge[owner]) * TS_MAX_MEMBERS + owner;
+    }
+    process[i].orbit = orbit;
+  }
+}
+
+/* A swap is its own inverse, and the powers of a rotation include theirs. */
+void group_statements(struct group *g, struct ts_group *out) {
+  struct network *n = g->encoding.network;
+  struct relation r = {.encoding = &g->encoding,
+                       .network = n,
+                       .out = out,
+                       .first_edge = ARENA_ARRAY(n->arena, n->n_actors + (size_t)1, uint32_t)};
+  for (uint32_t i = 0; i < n->n_actors; i++)
+    r.first_edge[i + 1] = r.first_edge[i] + n->actor[i].process->n_edges;
+  r.parent = ARENA_ARRAY(n->arena, r.first_edge[n->n_actors] + (size_t)1, uint32_t);
+  for (uint32_t i = 0; i < r.first_edge[n->n_actors]; i++)
+    r.parent[i] = i;
+  if (n->model->has_instances)
+    encode_conditions(&r);
+  for (const struct class *c = g->class.at; c < g->class.at + g->class.n; c++)
+    for (uint32_t k = 0; k + 1 < c->n; k++)
+      if (!c->is_ring || k == 0 || k + 2 == c->n)
+        follow(&r, c->map[k]);
+  list_orbits(&r);
+  out->n_implications = r.implication.n;
+  out->implication = r.implication.at;
+}

@@ -1,0 +1,218 @@
+/* symmetry.c - the passes of the symmetry analysis in order, and a group for each property.
+ *
+ * The steps are found twice: first to learn which values the cells can have, and then with
+ * tables over these values. An obstacle or the end of the work budget jumps out of the
+ * analysis, and the properties that have no group by then get none.
+ */
+#include "ir/symmetry/symmetry.h"
+
+#include "ir/embedded.h"
+#include "ir/symmetry/group.h"
+#include "ts/product/invariant.h"
+
+/* Work is counted in units of some nanoseconds. */
+enum { MODEL_WORK = 12000000, GROUP_WORK = 24000000, OBSTACLE_WORK = 3000000, MAX_PASSES = 4 };
+
+struct analysis {
+  struct network network;
+  struct machine machine;
+  struct ts_obstacle obstacle; /* what a jump out of the analysis means */
+  bool has_copies;
+  struct ts_symmetry *out;
+  bool *has_claim; /* by claim: the group that is being sought must preserve it */
+};
+
+static void refuse_features(struct network *n) {
+  const struct ir_model *m = n->model;
+  const struct span nowhere = {0};
+  if (m->embedded != NULL)
+    network_refuse(n, "the model has embedded C",
+                   m->embedded->fragments.n > 0 ? m->embedded->fragments.at[0]->span : nowhere);
+  if (m->uses_priority)
+    network_refuse(n, "processes have priorities", m->priority_use);
+  if (m->uses_last)
+    network_refuse(n, "_last is used", m->last_use);
+  if (m->status_use.source != NULL)
+    network_refuse(n, "enabled() or pc_value() is used", m->status_use);
+  if (m->trace != NULL)
+    network_refuse(n, "the model has a trace assertion", m->trace->span);
+  if (m->synchronous)
+    network_refuse(n, "the system is synchronous", nowhere);
+}
+
+static void find_steps(struct analysis *a) {
+  struct network *n = &a->network;
+  network_find_cells(n);
+  machine_open(&a->machine, n);
+  for (uint32_t i = 0; i < n->n_actors; i++)
+    network_propagate(&a->machine, &n->actor[i]);
+  for (uint32_t pass = 0; pass < MAX_PASSES; pass++) {
+    n->terms.has_tables = pass > 0;
+    for (uint32_t i = 0; i < n->n_actors; i++)
+      network_find_steps(&a->machine, &n->actor[i]);
+    if (!network_close_values(n) && pass > 0) {
+      network_settle_values(n);
+      return;
+    }
+  }
+  network_refuse(n, a->obstacle.cause, (struct span){0});
+}
+
+/* ---- groups ---- */
+
+static struct group *find_group(struct analysis *a) {
+  struct group *g = ARENA_NEW(a->network.arena, struct group);
+  encoding_open(&g->encoding, &a->machine, false);
+  encoding_add_model(&g->encoding);
+  for (uint32_t i = 0; i < a->network.model->claims.n; i++)
+    if (a->has_claim[i])
+      encoding_add_claim(&g->encoding, i);
+  group_find(g);
+  return g;
+}
+
+/* Finds the model's own group, and with it the better of the two gates. */
+static struct group *find_own_group(struct analysis *a) {
+  network_cover(&a->network, false);
+  struct group *early = find_group(a);
+  if (!network_cover(&a->network, true))
+    return early;
+  struct group *late = find_group(a);
+  if (group_size(late) > group_size(early))
+    return late;
+  network_cover(&a->network, false);
+  return early;
+}
+
+static struct ts_group *no_group(const struct analysis *a, struct ts_obstacle obstacle) {
+  struct ts_group *out = ARENA_NEW(a->network.model->arena, struct ts_group);
+  *out = (struct ts_group){.obstacle = obstacle, .has_copies = a->has_copies};
+  return out;
+}
+
+/* Runs out of work by itself, since the lack of a group is certain by now. */
+static struct ts_group *explain(struct analysis *a) {
+  struct terms *t = &a->network.terms;
+  struct ts_group *out = no_group(
+      a, (struct ts_obstacle){"the processes differ, and are too large to say where", {0}});
+  jmp_buf *const outer = t->exhausted;
+  const int64_t work = t->work;
+  jmp_buf at;
+  t->exhausted = &at;
+  t->work = OBSTACLE_WORK;
+  if (setjmp(at) == 0)
+    out->obstacle = group_obstacle(&a->machine, a->has_claim);
+  t->exhausted = outer;
+  t->work = work;
+  t->stack.n = 0;
+  return out;
+}
+
+static struct ts_group *complete(struct analysis *a, struct group *g) {
+  if (g->class.n == 0)
+    return explain(a);
+  network_check_removals(&a->network);
+  struct ts_group *out = group_tables(g);
+  group_keys(g, out);
+  group_statements(g, out);
+  return out;
+}
+
+/* True if a task may share its search with others (driver/sharing.h). The last is safety. */
+static bool may_share(const struct analysis *a, uint32_t task) {
+  const struct ir_model *m = a->network.model;
+  return task == m->claims.n ||
+         (m->shares_searches && invariant_is(a->network.shape, &m->claims.at[task]));
+}
+
+/* The tasks that may share a search get one group, which preserves all their claims. */
+static void find_groups(struct analysis *a) {
+  const uint32_t n_claims = a->network.model->claims.n;
+  struct ts_group **out = a->out->group;
+  struct group *own = find_own_group(a);
+  for (uint32_t task = n_claims + 1; task-- > 0;) {
+    bool has_any = false;
+    if (task < n_claims && (own->class.n == 0 || may_share(a, task))) {
+      out[task] = out[n_claims];
+      continue;
+    }
+    for (uint32_t i = 0; i < n_claims; i++) {
+      a->has_claim[i] = own->class.n > 0 && (task == n_claims ? may_share(a, i) : i == task);
+      has_any |= a->has_claim[i];
+    }
+    out[task] = complete(a, has_any ? find_group(a) : own);
+  }
+}
+
+/* ---- removals ---- */
+
+/* The actions that would remove a process, which the translation of a counterexample adds. */
+static struct ts_removals removals_of(const struct network *n, const struct actor *a) {
+  uint32_t *action = ARENA_ARRAY(n->model->arena, a->process->n_locations, uint32_t);
+  for (uint32_t l = 0; l < a->process->n_locations; l++)
+    action[l] = TS_NONE;
+  for (uint32_t k = 0; k < a->process->n_edges; k++)
+    if (a->edge[k]->flags & IR_ENDS)
+      action[a->edge[k]->from] = a->instance->first_action + k;
+  return (struct ts_removals){group_place(n, a->location), action};
+}
+
+static void keep_ended_processes(struct analysis *a) {
+  struct network *n = &a->network;
+  bool has_group = false;
+  for (uint32_t i = 0; i < a->out->n_groups; i++)
+    has_group |= a->out->group[i]->n_classes > 0;
+  a->out->keeps_from = has_group ? network_disable_removals(n) : TS_NONE;
+  if (a->out->keeps_from == TS_NONE)
+    return;
+  struct ts_removals *removals = ARENA_ARRAY(n->model->arena, n->n_actors, struct ts_removals);
+  for (uint32_t i = 0; i < n->n_actors; i++)
+    removals[i] = removals_of(n, &n->actor[i]);
+  a->out->removals = removals;
+  a->out->live = group_place(n, n->model->live_slot);
+}
+
+/* ---- the pass ---- */
+
+static void analyse(struct analysis *a, const char *obstacle) {
+  struct network *n = &a->network;
+  a->has_copies = network_may_have_copies(n->model);
+  if (a->has_copies && obstacle != NULL)
+    network_refuse(n, obstacle, (struct span){0});
+  if (a->has_copies)
+    refuse_features(n);
+  if (!a->has_copies || !network_find_actors(n)) {
+    a->has_copies = false;
+    network_refuse(n, "no two processes are alike", (struct span){0});
+  }
+  terms_open(&n->terms);
+  find_steps(a);
+  n->terms.work = GROUP_WORK;
+  find_groups(a);
+}
+
+void ir_find_symmetry(struct ir_model *m, struct ts_shape *shape, const char *obstacle) {
+  struct arena *arena = arena_open_nested(m->arena);
+  struct analysis *a = ARENA_NEW(arena, struct analysis);
+  jmp_buf at;
+  a->obstacle.cause = "the model is too large to analyse";
+  a->network = (struct network){.model = m,
+                                .shape = shape,
+                                .arena = arena,
+                                .terms = {.arena = arena, .work = MODEL_WORK, .exhausted = &at},
+                                .obstacle = &a->obstacle};
+  a->has_claim = ARENA_ARRAY(arena, m->claims.n + (size_t)1, bool);
+  a->out = ARENA_NEW(m->arena, struct ts_symmetry);
+  a->out->n_groups = m->claims.n + 1;
+  a->out->group = ARENA_ARRAY(m->arena, a->out->n_groups, struct ts_group *);
+  if (setjmp(at) == 0)
+    analyse(a, obstacle);
+  /* The group of safety comes first, so those that must equal it have it or lack it too. */
+  for (uint32_t i = a->out->n_groups; i-- > 0;)
+    if (a->out->group[i] == NULL)
+      a->out->group[i] = i < m->claims.n && may_share(a, i) ? a->out->group[m->claims.n]
+                                                            : no_group(a, a->obstacle);
+  keep_ended_processes(a);
+  shape->symmetry = a->out;
+  arena_close(arena);
+}

@@ -1,0 +1,158 @@
+/* term.c - the store of terms, and the terms that depend on at most one cell. See term.h. */
+#include "ir/symmetry/term.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { FIRST_INDEX_SIZE = 1024 };
+
+void terms_spend(struct terms *t, uint64_t work) {
+  t->work -= (int64_t)work;
+  if (t->work < 0)
+    longjmp(*t->exhausted, 1);
+}
+
+void term_push(struct terms *t, uint32_t id) {
+  *ARENA_PUSH(t->arena, &t->stack) = id;
+}
+
+static int compare_ids(const void *a, const void *b) {
+  const uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
+  return (x > y) - (x < y);
+}
+
+void term_sort(struct terms *t, uint32_t mark) {
+  if (t->stack.n - mark > 1)
+    qsort(t->stack.at + mark, t->stack.n - mark, sizeof *t->stack.at, compare_ids);
+}
+
+/* ---- the store ---- */
+
+static uint32_t hash_of(const struct term *x) {
+  uint64_t hash = (uint64_t)(uint32_t)x->value << 16 | (uint64_t)x->kind << 8 | x->op;
+  for (uint32_t i = 0; i <= x->n; i++) {
+    hash = (hash ^ (i < x->n ? x->arg[i] : 0)) * UINT64_C(0x9E3779B97F4A7C15);
+    hash ^= hash >> 32;
+  }
+  return (uint32_t)hash;
+}
+
+static bool is_same(const struct term *a, const struct term *b) {
+  return a->hash == b->hash && a->kind == b->kind && a->op == b->op && a->value == b->value &&
+         a->n == b->n && (a->n == 0 || memcmp(a->arg, b->arg, a->n * sizeof *a->arg) == 0);
+}
+
+/* The entry of the index that holds the term, or the free one where it belongs. */
+static uint32_t *find(const struct terms *t, const struct term *x) {
+  uint32_t i = x->hash & (t->index_size - 1);
+  while (t->index[i] != TERM_NONE && !is_same(&t->term.at[t->index[i]], x))
+    i = (i + 1) & (t->index_size - 1);
+  return &t->index[i];
+}
+
+static void grow_index(struct terms *t) {
+  t->index_size = t->index_size == 0 ? FIRST_INDEX_SIZE : 4 * t->index_size;
+  t->index = ARENA_ARRAY(t->arena, t->index_size, uint32_t);
+  for (uint32_t id = TERM_FALSE; id < t->term.n; id++)
+    *find(t, &t->term.at[id]) = id;
+}
+
+uint32_t term_make(struct terms *t, struct term head, uint32_t mark) {
+  head.n = t->stack.n - mark;
+  head.arg = head.n == 0 ? NULL : t->stack.at + mark;
+  head.hash = hash_of(&head);
+  head.negation = TERM_NONE;
+  t->stack.n = mark;
+  terms_spend(t, 2 + head.n / 2);
+  if (2 * t->term.n >= t->index_size)
+    grow_index(t);
+  uint32_t *entry = find(t, &head);
+  if (*entry != TERM_NONE)
+    return *entry;
+  terms_spend(t, 8);
+  if (head.n > 0)
+    head.arg =
+        memcpy(ARENA_ARRAY(t->arena, head.n, uint32_t), head.arg, head.n * sizeof *head.arg);
+  *ARENA_PUSH(t->arena, &t->term) = head;
+  return *entry = t->term.n - 1;
+}
+
+static uint32_t make_const(struct terms *t, int32_t value) {
+  return term_make(t,
+                   (struct term){.kind = TERM_CONST, .value = value, .range = {value, value}},
+                   t->stack.n);
+}
+
+uint32_t term_const(struct terms *t, int32_t value) {
+  return value == 0 ? TERM_FALSE : value == 1 ? TERM_TRUE : make_const(t, value);
+}
+
+void terms_open(struct terms *t) {
+  *ARENA_PUSH(t->arena, &t->term) = (struct term){0};
+  make_const(t, 0);
+  make_const(t, 1);
+}
+
+/* ---- functions of one cell ---- */
+
+uint32_t value_list_find(const struct value_list *list, int32_t value) {
+  uint32_t low = 0, high = list->n;
+  while (low < high) {
+    const uint32_t middle = (low + high) / 2;
+    if (list->at[middle] < value)
+      low = middle + 1;
+    else
+      high = middle;
+  }
+  return low < list->n && list->at[low] == value ? low : TS_NONE;
+}
+
+uint32_t term_table(struct terms *t, uint32_t cell, uint32_t mark) {
+  struct ir_range range = {INT32_MAX, INT32_MIN};
+  for (uint32_t i = mark; i < t->stack.n; i++) {
+    const int32_t value = (int32_t)t->stack.at[i];
+    range.low = value < range.low ? value : range.low;
+    range.high = value > range.high ? value : range.high;
+  }
+  if (range.low < range.high)
+    return term_make(
+        t, (struct term){.kind = TERM_TABLE, .value = (int32_t)cell, .range = range}, mark);
+  t->stack.n = mark;
+  return term_const(t, range.low == range.high ? range.low : 0);
+}
+
+uint32_t term_cell(struct terms *t, uint32_t cell) {
+  const struct cell *c = &t->cell[cell];
+  const uint32_t mark = t->stack.n;
+  if (c->values.is_any || !(t->has_tables || c->is_constant))
+    return term_make(
+        t, (struct term){.kind = TERM_CELL, .value = (int32_t)cell, .range = c->range}, mark);
+  for (uint32_t i = 0; i < c->values.n; i++)
+    term_push(t, (uint32_t)c->values.at[i]);
+  return term_table(t, cell, mark);
+}
+
+static int32_t entry_of(const struct term *x, uint32_t i) {
+  return x->kind == TERM_CONST ? x->value : (int32_t)x->arg[i];
+}
+
+/* An undefined result is a model error, so any value will do. */
+static int32_t fold(enum ir_expr_kind op, int32_t a, int32_t b) {
+  int32_t value = 0;
+  return ir_fold(op, a, b, &value) ? value : 0;
+}
+
+uint32_t term_tabulate(struct terms *t, enum ir_expr_kind op, uint32_t a, uint32_t b) {
+  const struct term x = term_at(t, a), y = term_at(t, b);
+  if (x.kind == TERM_CONST && y.kind == TERM_CONST)
+    return term_const(t, fold(op, x.value, y.value));
+  const struct term *table = x.kind == TERM_TABLE ? &x : &y, *other = table == &x ? &y : &x;
+  if (table->kind != TERM_TABLE ||
+      (other->kind != TERM_CONST && (other->kind != TERM_TABLE || x.value != y.value)))
+    return TERM_NONE;
+  const uint32_t mark = t->stack.n;
+  terms_spend(t, table->n);
+  for (uint32_t i = 0; i < table->n; i++)
+    term_push(t, (uint32_t)fold(op, entry_of(&x, i), entry_of(&y, i)));
+  return term_table(t, (uint32_t)table->value, mark);
+}

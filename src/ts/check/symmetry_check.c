@@ -1,0 +1,207 @@
+/* symmetry_check.c - tests that renaming a state and firing its events commute. See
+ * symmetry_check.h.
+ *
+ * For a state s and a renaming g, the successors of g(s) must be the renamed successors of s,
+ * with the same kinds of fault. Both states must also agree on the properties, on being a valid
+ * end, and on the claim's moves.
+ *
+ * A search expands only representatives, but reaches them through other renamings of a state.
+ * So the renamings are tested on the expanded state, and then along a random product of them.
+ */
+#include "ts/check/symmetry_check.h"
+
+#include "base/bits.h"
+#include "ts/check/checker.h"
+#include "ts/forward.h"
+#include "ts/list.h"
+#include "ts/product/claim_steps.h"
+
+#include <stdio.h>
+#include <string.h>
+
+enum { LIST = 32, LENGTH = 900 };
+
+struct symmetry_check {
+  struct forward forward;
+  const struct ts_group *group;
+  const struct claim *claim;
+  struct budget *budget;
+  struct list own, renamed; /* the successors of s and of g(s) */
+  struct list states;       /* rows for s and g(s) */
+  struct list_poll poll;
+  uint64_t random;
+  struct symmetry_check_report report;
+  char complaint[LENGTH];
+};
+
+/* True if each event of `a` has a counterpart in `b`. */
+static bool is_included(struct symmetry_check *c, const struct list *a, const struct list *b) {
+  for (uint32_t i = 0; i < a->batch.n && !list_poll_stops(&c->poll, b->batch.n); i++) {
+    const struct ts_edge *x = &a->batch.edge[i];
+    bool is_found = false;
+    for (uint32_t k = 0; k < b->batch.n && !is_found; k++) {
+      const struct ts_edge *y = &b->batch.edge[k];
+      is_found =
+          x->kind == y->kind &&
+          (x->kind == TS_MODEL_ERROR ||
+           (x->length == y->length && memcmp(list_row(a, i), list_row(b, k), x->length) == 0));
+    }
+    if (!is_found)
+      return false;
+  }
+  return true;
+}
+
+static uint32_t count_violated(const struct ts *ts, const uint8_t *state, uint32_t length) {
+  uint32_t count = 0, fault = TS_NONE;
+  for (uint32_t i = 0; i < ts->shape->n_properties; i++) {
+    i = ts_code(ts)->violated(ts, state, length, i, &fault);
+    count += i < ts->shape->n_properties;
+  }
+  return count;
+}
+
+/* True if the claim can do with letter b whatever it can do with letter a. */
+static bool has_moves(const struct claim *claim, uint64_t a, uint64_t b) {
+  for (uint32_t i = 0; i < claim->first[claim->n_states]; i++) {
+    const struct claim_edge *x = &claim->edge[i];
+    bool is_found = !product_edge_enabled(x, a);
+    for (uint32_t k = claim->first[x->from]; k < claim->first[x->from + 1] && !is_found; k++) {
+      const struct claim_edge *y = &claim->edge[k];
+      is_found = y->to == x->to && y->marks == x->marks && y->fault == x->fault &&
+                 y->change == x->change && product_edge_enabled(y, b);
+    }
+    if (!is_found)
+      return false;
+  }
+  return true;
+}
+
+static bool has_same_moves(const struct symmetry_check *c, const uint8_t *state,
+                           const uint8_t *image, uint32_t length) {
+  const struct ts *ts = c->forward.inner;
+  const struct claim *claim = c->claim;
+  uint32_t own_fault = TS_NONE, fault = TS_NONE;
+  if (claim == NULL || claim->n_atoms == 0)
+    return true;
+  const uint64_t a =
+      ts_code(ts)->letter(ts, state, length, claim->first_atom, claim->n_atoms, &own_fault);
+  const uint64_t b =
+      ts_code(ts)->letter(ts, image, length, claim->first_atom, claim->n_atoms, &fault);
+  if (own_fault != TS_NONE || fault != TS_NONE)
+    return own_fault != TS_NONE && fault != TS_NONE;
+  return a == b || (has_moves(claim, a, b) && has_moves(claim, b, a));
+}
+
+/* What the renaming fails to preserve, or NULL. The lists hold the successors. */
+static const char *difference(struct symmetry_check *c, const struct ts_renaming *r,
+                              const uint8_t *state, const uint8_t *image, uint32_t length) {
+  const struct ts *ts = c->forward.inner;
+  struct ts_batch *own = &c->own.batch;
+  for (uint32_t i = 0; i < own->n; i++) {
+    uint8_t *row = own->rows + i * own->stride;
+    if (own->edge[i].kind == TS_MODEL_ERROR)
+      continue;
+    if (!symmetry_applies(c->group, row))
+      return "the set of states to which it applies";
+    symmetry_rename(r, row, own->edge[i].length);
+  }
+  if (!is_included(c, &c->own, &c->renamed) || !is_included(c, &c->renamed, &c->own))
+    return "the successors";
+  if (count_violated(ts, state, length) != count_violated(ts, image, length))
+    return "the properties";
+  if (own->n == 0 && ts_is_valid_end(ts, state, length) != ts_is_valid_end(ts, image, length))
+    return "a valid end";
+  return has_same_moves(c, state, image, length) ? NULL : "the moves of the claim";
+}
+
+/* Tests renaming k of a class on the first row of c->states, and leaves the image in the
+ * second. */
+static void test(struct symmetry_check *c, const struct ts_class *class, uint32_t k,
+                 uint32_t length) {
+  const struct ts *ts = c->forward.inner;
+  uint8_t *state = c->states.batch.rows, *image = state + c->states.batch.stride;
+  memcpy(image, state, c->states.batch.stride);
+  symmetry_rename(&class->renaming[k], image, length);
+  if (c->complaint[0] != '\0')
+    return;
+  if (!list_fill(&c->own, ts, ts_code(ts), state, length, NULL) ||
+      !list_fill(&c->renamed, ts, ts_code(ts), image, length, NULL)) {
+    c->report.untested += !c->poll.is_stopped;
+    return;
+  }
+  const char *what = difference(c, &class->renaming[k], state, image, length);
+  c->report.tested++;
+  if (what == NULL)
+    return;
+  snprintf(c->complaint, LENGTH, "renaming %s to %s does not preserve %s",
+           c->group->name[class->first + (class->is_ring ? 0 : k)],
+           c->group->name[class->first + k + 1], what);
+  check_append_state(ts->shape, state, c->complaint, LENGTH);
+}
+
+static void check_state(struct symmetry_check *c, const uint8_t *state, uint32_t length) {
+  const struct ts_group *g = c->group;
+  struct ts_batch *rows = &c->states.batch;
+  ts_copy(c->forward.inner->shape, rows->rows, state, length);
+  for (const struct ts_class *class = g->class; class < g->class + g->n_classes; class ++)
+    for (uint32_t k = 0; k + 1 < class->n; k++)
+      test(c, class, k, length);
+  for (const struct ts_class *class = g->class; class < g->class + g->n_classes; class ++)
+    for (uint32_t i = 0; i < (class->is_ring ? 2 : class->n); i++) {
+      test(c, class, (uint32_t)(bits_next_random(&c->random) % (class->n - 1)), length);
+      memcpy(rows->rows, rows->rows + rows->stride, rows->stride);
+    }
+}
+
+/* The model's successors(), preceded by the test in the first call for a state. */
+static int32_t check_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
+                                struct ts_event *cursor, const uint64_t *skip,
+                                struct ts_batch *out) {
+  struct symmetry_check *c = forward_of(ts);
+  const struct ts *inner = c->forward.inner;
+  if (cursor->action == 0 && cursor->choice == 0 && c->complaint[0] == '\0' &&
+      symmetry_applies(c->group, state)) {
+    list_poll_begin(&c->poll, out);
+    check_state(c, state, length);
+  }
+  return ts_code(inner)->successors(inner, state, length, cursor, skip, out);
+}
+
+struct ts *symmetry_check_open(const struct ts *inner, const struct ts_group *group,
+                               const struct claim *claim, struct budget *budget) {
+  struct symmetry_check *c = budget_alloc(budget, BUDGET_OTHER, sizeof *c);
+  if (c == NULL)
+    return NULL;
+  forward_open(&c->forward, inner);
+  c->forward.ts.is_serial = true;
+  c->forward.code.successors = check_successors;
+  c->group = group;
+  c->claim = claim;
+  c->budget = budget;
+  bool fine = list_open(&c->own, inner->shape, LIST, budget);
+  fine &= list_open(&c->renamed, inner->shape, LIST, budget);
+  fine &= list_open(&c->states, inner->shape, 2, budget);
+  c->own.poll = c->renamed.poll = &c->poll;
+  if (fine)
+    return &c->forward.ts;
+  symmetry_check_close(&c->forward.ts);
+  return NULL;
+}
+
+struct symmetry_check_report symmetry_check_report(const struct ts *ts) {
+  const struct symmetry_check *c = forward_of(ts);
+  struct symmetry_check_report report = c->report;
+  report.complaint = c->complaint[0] == '\0' ? NULL : c->complaint;
+  return report;
+}
+
+void symmetry_check_close(struct ts *ts) {
+  if (ts == NULL)
+    return;
+  struct symmetry_check *c = forward_of(ts);
+  list_free(&c->own);
+  list_free(&c->renamed);
+  list_free(&c->states);
+  budget_free(c->budget, BUDGET_OTHER, c, sizeof *c);
+}

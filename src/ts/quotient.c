@@ -1,0 +1,161 @@
+/* quotient.c - the transition system of a model's representatives. See quotient.h.
+ *
+ * An event is still one of the model, fired in the representative. Only its successor is
+ * renamed, so it may change slots beyond the action's write set. The initial state stays as it
+ * is if renamings do not apply to it. The decorator keeps no data between calls.
+ */
+#include "ts/quotient.h"
+
+#include "ts/control.h"
+#include "ts/forward.h"
+#include "ts/list.h"
+
+#include <string.h>
+
+enum { MAX_SETUP = 4096 /* events that are followed in search of a symmetric start */ };
+
+struct quotient {
+  struct forward forward;
+  const struct ts_group *group;
+  struct ts_shape shape;
+  struct ts_control control;
+  struct budget *budget;
+  size_t bytes;
+  uint32_t orbit[]; /* for `control` */
+};
+
+static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
+  const struct quotient *q = forward_of(ts);
+  const uint32_t length = ts_code(q->forward.inner)->initial(q->forward.inner, which, row);
+  symmetry_represent(q->group, row, length, NULL);
+  return length;
+}
+
+static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t length,
+                          struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
+  const struct quotient *q = forward_of(ts);
+  const struct ts *inner = q->forward.inner;
+  const uint32_t first = out->n;
+  const int32_t status = ts_code(inner)->successors(inner, state, length, cursor, skip, out);
+  for (uint32_t i = first; i < out->n && status != 2; i++) {
+    struct ts_edge *edge = &out->edge[i];
+    if (edge->kind != TS_MODEL_ERROR)
+      edge->changed |=
+          symmetry_represent(q->group, out->rows + i * out->stride, edge->length, NULL);
+  }
+  return status;
+}
+
+/* Numbers the steps of partial order reduction so that those which a renaming maps to each
+ * other have the same number, which is that of one of them. */
+static void find_orbits(struct quotient *q, const struct ts_control *c) {
+  const struct ts_group *g = q->group;
+  uint32_t first[TS_MAX_MEMBERS] = {0}; /* by process: its first step */
+  for (uint32_t i = 0; i < c->n_steps; i++)
+    q->orbit[i] = i;
+  for (uint32_t pass = 0; pass < 2; pass++)
+    for (const struct ts_process *p = c->process; p < c->process + c->n_processes; p++)
+      for (uint32_t i = 0; i < g->n_processes; i++) {
+        if (g->process[i].location_slot != p->location_slot)
+          continue;
+        first[i] = c->first_step[p->first];
+        for (uint32_t k = 0; first[i] + k < c->first_step[p->first + p->n_locations]; k++) {
+          const uint32_t orbit = g->process[i].orbit[k];
+          q->orbit[first[i] + k] = first[orbit % TS_MAX_MEMBERS] + orbit / TS_MAX_MEMBERS;
+        }
+      }
+  q->control = *c;
+  q->control.orbit = q->orbit;
+  q->shape.control = &q->control;
+}
+
+struct ts *quotient_open(const struct ts *inner, const struct ts_group *group,
+                         struct budget *budget) {
+  const struct ts_control *control = inner->shape->control;
+  const size_t bytes =
+      sizeof(struct quotient) + (control == NULL ? 0 : control->n_steps) * sizeof(uint32_t);
+  struct quotient *q = budget_alloc(budget, BUDGET_OTHER, bytes);
+  if (q == NULL)
+    return NULL;
+  forward_open(&q->forward, inner);
+  struct ts_code *code = &q->forward.code;
+  code->initial = initial;
+  code->successors = successors;
+  code->undo = NULL;
+  code->predecessors = code->all_predecessors = NULL;
+  code->n_predecessors = code->n_compiled = NULL;
+  code->n_sources = NULL;
+  code->list_compiled = NULL;
+  q->group = group;
+  q->budget = budget;
+  q->bytes = bytes;
+  q->shape = *inner->shape;
+  q->shape.renamings = group;
+  q->shape.words = (struct ts_rows){NULL, NULL};
+  q->forward.ts.shape = &q->shape;
+  if (control != NULL)
+    find_orbits(q, control);
+  return &q->forward.ts;
+}
+
+void quotient_close(struct ts *ts) {
+  struct quotient *q = ts == NULL ? NULL : forward_of(ts);
+  if (q != NULL)
+    budget_free(q->budget, BUDGET_OTHER, q, q->bytes);
+}
+
+/* ---- reached statements ---- */
+
+static bool is_fixed(const struct ts_group *g, const uint8_t *state, uint32_t length,
+                     uint8_t *scratch) {
+  for (const struct ts_class *c = g->class; c < g->class + g->n_classes; c++)
+    for (uint32_t k = 0; k + 1 < c->n; k++) {
+      memcpy(scratch, state, length);
+      symmetry_rename(&c->renaming[k], scratch, length);
+      if (memcmp(scratch, state, length) != 0)
+        return false;
+    }
+  return true;
+}
+
+/* True if all runs begin with the same events, up to a state that no renaming changes. Every
+ * renaming of a state that is reachable from there is then reachable too. */
+static bool has_symmetric_start(const struct quotient *q) {
+  const struct ts *model = q->forward.inner;
+  uint64_t row[TS_MAX_BYTES / 8] = {0};
+  uint8_t *state = (uint8_t *)row;
+  uint32_t length = ts_code(model)->initial(model, 0, state);
+  struct list list;
+  bool is_single = list_open(&list, model->shape, 2, q->budget);
+  for (uint32_t i = 0; is_single && !symmetry_applies(q->group, state); i++) {
+    struct ts_event cursor = {0, 0};
+    list.batch.n = 0;
+    is_single =
+        i < MAX_SETUP &&
+        ts_code(model)->successors(model, state, length, &cursor, NULL, &list.batch) == 0 &&
+        list.batch.n == 1 && list.batch.edge->kind != TS_MODEL_ERROR;
+    if (is_single) {
+      length = list.batch.edge->length;
+      memcpy(state, list.batch.rows, ts_stride(model->shape));
+    }
+  }
+  const bool is_symmetric = is_single && is_fixed(q->group, state, length, list.batch.rows);
+  list_free(&list);
+  return is_symmetric;
+}
+
+bool quotient_complete_reached(const struct ts *ts, uint8_t *reached) {
+  const struct quotient *q = forward_of(ts);
+  const struct ts_group *g = q->group;
+  bool is_used = false;
+  for (bool again = true; again;) {
+    again = false;
+    for (uint32_t i = 0; i < g->n_implications; i++) {
+      const struct ts_implication one = g->implication[i];
+      is_used |= reached[one.given] != 0;
+      again |= reached[one.given] && !reached[one.then];
+      reached[one.then] |= reached[one.given];
+    }
+  }
+  return !is_used || (!g->overstates_reached && has_symmetric_start(q));
+}

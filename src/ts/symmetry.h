@@ -1,0 +1,161 @@
+/* symmetry.h - renamings of processes that a front end has proved to be symmetries, and the
+ * choice of one representative among the renamings of a state.
+ *
+ * A renaming moves slots and changes the ids in them. It maps the events of a state to those of
+ * the renamed state, with the same kinds of fault, and changes no property. The processes that
+ * a group moves are its *members*, and a *class* lists members that can take each other's
+ * place. See docs/methods/symmetry.md.
+ */
+#ifndef CAIRN_TS_SYMMETRY_H
+#define CAIRN_TS_SYMMETRY_H
+
+#include "ts/ts.h"
+
+enum {
+  TS_MAX_MEMBERS = 255,
+  TS_MAX_FEATURES = 4096,
+  /* Changes whenever the same tables give other representatives. Checkpoints record it. */
+  TS_SYMMETRY_VERSION = 1
+};
+
+/* Where a number is in the state vector. `bytes` is 0 if there is none. */
+struct ts_place {
+  uint32_t offset;
+  uint8_t bytes;
+  bool is_signed;
+};
+
+/* ---- renamings ---- */
+
+struct ts_copy {
+  uint32_t from, to, bytes;
+};
+
+#define TS_NOT_KNOWN INT64_MIN
+
+/* Moves one slot to offset `to`. A value v from `low` to below low + n becomes map[v - low]. */
+struct ts_move {
+  struct ts_place from;
+  uint32_t to;
+  int32_t low;
+  uint32_t n;
+  const int32_t *map;
+  /* Without `known`, the number of messages in the old state: the slot is cell `index` of a
+   * channel, and is mapped only if it is in use. With `known`, the location in the new state:
+   * the slot gets known[location], unless that is TS_NOT_KNOWN. */
+  struct ts_place condition;
+  uint32_t index;
+  const int64_t *known;
+};
+
+/* The copies come first, and then the moves in order. All read the old state. */
+struct ts_renaming {
+  uint32_t n_copies, n_moves;
+  const struct ts_copy *copy;
+  const struct ts_move *move;
+  uint64_t changed; /* as in struct ts_edge */
+};
+
+/* Members are numbered across the classes of a group. A class has n - 1 renamings. In a ring,
+ * renaming k moves each member k + 1 places on. Otherwise it swaps members k and k + 1. */
+struct ts_class {
+  uint32_t first, n;
+  bool is_ring;
+  const struct ts_renaming *renaming;
+};
+
+/* ---- the keys by which members are sorted ---- */
+
+/* A member that a value concerns. Roles that a renaming exchanges have the same weight. */
+struct ts_role {
+  uint32_t member, weight;
+};
+
+/* A slot that contributes to keys. If n is 0, all values have the roles from first[0] to below
+ * first[1]. Otherwise those of value v begin at first[v - low], if that index is below n. */
+struct ts_feature {
+  struct ts_place place;
+  int32_t low;
+  uint32_t n;
+  const uint32_t *first;
+  /* As in struct ts_move, but of the same state. The slot is ignored if it is unused or
+   * known. */
+  struct ts_place condition;
+  uint32_t index;
+  const int64_t *known;
+};
+
+/* ---- groups ---- */
+
+struct ts_obstacle {
+  const char *cause; /* a clause that follows "because"; NULL if there is none */
+  struct ts_position place;
+};
+
+struct ts_replica { /* any process, whether or not it is a member */
+  struct ts_place location;
+  uint32_t location_slot;
+  const uint8_t *is_covered; /* by location: renamings may apply; NULL if they always may */
+  /* By step, in the order of ts/control.h: one of the steps to which renamings map it, the same
+   * for all of them. Step k of process i is k * TS_MAX_MEMBERS + i. */
+  const uint32_t *orbit;
+};
+
+struct ts_implication { /* statement `then` counts as reached if `given` is */
+  uint32_t given, then;
+};
+
+struct ts_group {
+  uint32_t n_classes; /* 0: there is no symmetry to use, and the obstacle says why */
+  struct ts_obstacle obstacle;
+  bool has_copies; /* some processes look alike, so the obstacle is worth showing */
+  const struct ts_class *class;
+  uint32_t n_members;
+  const char *const *name; /* by member */
+  /* Renamings apply while `live` counts all processes, and each is at a covered location. */
+  struct ts_place live;
+  uint32_t n_processes;
+  const struct ts_replica *process;
+  uint32_t n_features;
+  const struct ts_feature *feature;
+  const struct ts_role *role;
+  uint32_t n_implications;
+  const struct ts_implication *implication;
+  bool overstates_reached; /* some implication need not hold, even from a symmetric start */
+  uint64_t hash;           /* of the tables that decide the representatives */
+};
+
+struct ts_removals { /* of one process */
+  struct ts_place location;
+  const uint32_t *action; /* by location: the one that would remove it there, or TS_NONE */
+};
+
+struct ts_symmetry {
+  /* By claim, and last for safety. Tasks that may share a search have the same group. */
+  struct ts_group **group;
+  uint32_t n_groups;
+  /* By process number, if the model has been changed to keep ended processes; otherwise NULL.
+   * `live` then counts the processes, and they are kept while there are at least keeps_from. */
+  const struct ts_removals *removals;
+  struct ts_place live;
+  uint32_t keeps_from;
+};
+
+/* ---- applying them ---- */
+
+int32_t symmetry_read(struct ts_place, const uint8_t *state);
+/* True if renamings apply to the state. */
+bool symmetry_applies(const struct ts_group *, const uint8_t *state);
+void symmetry_rename(const struct ts_renaming *, uint8_t *state, uint32_t length);
+/* Replaces a state by its representative, and returns the components that may have changed.
+ * `who` is NULL, or has an entry for each member, which moves as that member does. */
+uint64_t symmetry_represent(const struct ts_group *, uint8_t *state, uint32_t length,
+                            uint8_t *who);
+/* Renames a state so that member who[i] comes to place i. `who` must be a result of
+ * symmetry_represent(). */
+void symmetry_arrange(const struct ts_group *, uint8_t *state, uint32_t length,
+                      const uint8_t *who);
+/* The number of renamings in the group, including the identity. */
+double symmetry_order(const struct ts_group *);
+
+#endif
