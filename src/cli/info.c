@@ -14,6 +14,7 @@
  * actions are reversed.
  */
 #include "cli/command.h"
+#include "cli/renamings.h"
 #include "cli/set_names.h"
 #include "cli/undone.h"
 #include "cli/written.h"
@@ -34,6 +35,7 @@ struct facts {
   const struct ir_actions *actions;
   uint64_t packed_bits;
   struct undone undone;
+  struct renamings renamings;
 };
 
 /* Counts the bits of a packed state. Frames of different proctypes may overlap, so each bit is
@@ -250,6 +252,7 @@ static void print_text(const struct facts *f) {
          shape->n_variables == 1 ? "" : "s", model->n_channels,
          model->n_channels == 1 ? "" : "s", shape->n_actions, shape->n_actions == 1 ? "" : "s");
   undone_print(&f->undone);
+  renamings_print(&f->renamings);
   for (uint32_t i = 0; i < model->n_unchecked; i++)
     printf("unchecked   %s\n", model->unchecked[i].text);
   print_processes(model);
@@ -409,6 +412,7 @@ static void write_object(void *context, FILE *file) {
   json_unsigned(&json, "state_bytes", f->shape->max_bytes);
   json_unsigned(&json, "packed_bits", f->packed_bits);
   undone_json(&f->undone, &json);
+  renamings_json(&f->renamings, &json);
   json_array(&json, "unchecked", true);
   for (uint32_t i = 0; i < model->n_unchecked; i++)
     json_string(&json, NULL, model->unchecked[i].text);
@@ -452,7 +456,8 @@ int command_info(const struct options *o) {
   const char *json = o->value[OPTION_JSON].text;
   bool ok = loaded_start(&f.loaded, o);
   f.loaded.how.backward = o->value[OPTION_BACKWARD].given;
-  ok = ok && loaded_parse(&f.loaded, NULL, 0) && analyse(&f);
+  ok = ok && loaded_parse(&f.loaded, NULL, 0) && analyse(&f) &&
+       (o->value[OPTION_CODE].given || renamings_analyse(&f.renamings, &f.loaded));
   if (ok && o->value[OPTION_CODE].given) {
     ok = print_code(&f);
   } else if (ok) {

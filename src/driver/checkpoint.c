@@ -25,6 +25,7 @@
 #include "base/terminal.h"
 #include "report/format/outfile.h"
 #include "search/reduce/reduce.h"
+#include "ts/symmetry.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -37,11 +38,12 @@
 /* Versions of the file format. */
 enum format {
   OLDEST = 14,
-  SEQUENTIAL = 15,  /* the last without partitions */
-  UNNAMED_SET = 17, /* the last with raw structs; 16 is its single-file form */
-  BASIC_SET = 19,   /* the last with only the basic reductions; 18 is its single-file form */
-  FORMAT = 20,
-  SET_FORMAT = 21 /* FORMAT, written by several ranks */
+  SEQUENTIAL = 15,     /* the last without partitions */
+  UNNAMED_SET = 17,    /* the last with raw structs; 16 is its single-file form */
+  BASIC_SET = 19,      /* the last with only the basic reductions; 18 is its single-file form */
+  ASYMMETRIC_SET = 21, /* the last without symmetry reduction; 20 is its single-file form */
+  FORMAT = 22,
+  SET_FORMAT = 23 /* FORMAT, written by several ranks */
 };
 
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
@@ -55,6 +57,18 @@ static const struct record_field stage_fields[] = {
     FIELD("is_basic", is_basic, RECORD_ADDED),
 };
 #undef FIELD
+
+static const struct record_field symmetry_fields[] = {
+    RECORD_FIELD(struct checkpoint_symmetry, "is_lacking", is_lacking, 0),
+    RECORD_FIELD(struct checkpoint_symmetry, "hash", hash, 8),
+};
+
+/* Identifies the group of a search, and whether ended processes stay for the sake of one. */
+static uint64_t symmetry_hash(const struct ts_shape *shape) {
+  const bool keeps_ended = shape->symmetry != NULL && shape->symmetry->removals != NULL;
+  return (shape->renamings == NULL ? 0 : shape->renamings->hash) +
+         (keeps_ended ? 1 + shape->symmetry->keeps_from : 0);
+}
 
 /* Hashes all of the options' text, since a file stores at most MAX_TEXT bytes of it. */
 static uint64_t text_hash(const char *text) {
@@ -75,6 +89,8 @@ static void put_head(struct checkpoint *c, struct sink *sink) {
   sink_section(sink, "checkpoint");
   sink_put_number(sink, c->shape->process_slots);
   record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
+  c->symmetry.hash = symmetry_hash(c->shape);
+  record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
   sink_put_number(sink, n);
   sink_put(sink, c->options, n);
   sink_put_number(sink, text_hash(c->options));
@@ -110,6 +126,10 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   if (c->format > OLDEST)
     record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
   l->is_basic = c->stage.is_basic != 0;
+  c->symmetry.is_lacking = true;
+  if (c->format > ASYMMETRIC_SET)
+    record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
+  l->lacks_symmetry = c->symmetry.is_lacking != 0;
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
   sink_take(sink, found, n);
@@ -328,7 +348,8 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
   if (why != NULL || c->resume == NULL)
     return why;
   c->format = read_file(c->sink, c->resume);
-  if (c->format == SET_FORMAT || c->format == BASIC_SET || c->format == UNNAMED_SET)
+  if (c->format == SET_FORMAT || c->format == ASYMMETRIC_SET || c->format == BASIC_SET ||
+      c->format == UNNAMED_SET)
     take_manifest(c);
   else if (c->ranks != NULL)
     sink_refuse(c->sink, "was written without --mpi: resume it without");
@@ -380,6 +401,19 @@ static void report_distrust(const struct checkpoint *c) {
             c->resume, c->distrusted);
 }
 
+/* True if this version would choose other representatives than the saved search has stored. It
+ * could not rebuild their paths, so the search starts again. */
+static bool has_other_group(const struct checkpoint *c, const struct ts_shape *shape) {
+  const bool differs = c->symmetry.hash != symmetry_hash(shape);
+  if (differs && sink_is_ok(c->sink) && !c->typed->value[OPTION_QUIET].given)
+    fprintf(
+        c->typed->messages,
+        "note: the version that wrote %s reduced this model by other symmetries; the search "
+        "starts again\n",
+        c->resume);
+  return differs;
+}
+
 /* ---- beginning a search ---- */
 
 /* Called before each search that may be saved. If it is the one in the resumed file, checks the
@@ -398,7 +432,7 @@ const char *checkpoint_begin(struct checkpoint *c, const struct loaded *l,
   c->is_resumed = true;
   if (reads_head)
     take_model(c, shape);
-  if (checkpoint_distrusts(c, l, shape, uses_por)) {
+  if (checkpoint_distrusts(c, l, shape, uses_por) || has_other_group(c, shape)) {
     sink_drop(c->sink);
   } else {
     options->resume = c->sink;

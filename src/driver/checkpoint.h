@@ -21,11 +21,18 @@ struct checkpoint_stage {
   uint64_t is_basic;     /* as in struct loaded */
 };
 
+/* What decides the representatives of symmetry reduction. Absent from formats up to 21. */
+struct checkpoint_symmetry {
+  uint64_t is_lacking; /* as lacks_symmetry in struct loaded */
+  uint64_t hash;       /* of the group of the saved search; 0 if it has none */
+};
+
 /* Versions of the automatic plan. The first searches bit stores breadth-first. */
 enum { CHECKPOINT_PLAN_BFS = 1, CHECKPOINT_PLAN = 2 };
 
 struct checkpoint {
   struct checkpoint_stage stage;
+  struct checkpoint_symmetry symmetry;
   const char *write, *resume; /* paths, or NULL */
   uint32_t format;            /* of the file that is resumed */
   const char *distrusted;     /* the feature that forces a saved search to restart, or NULL */

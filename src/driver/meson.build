@@ -3,7 +3,7 @@ driver_lib = static_library('driver', files(
   'job.c', 'job_begin.c', 'job_file.c', 'job_keep.c', 'job_search.c', 'judge.c', 'lift.c',
   'numbered.c', 'pauses.c', 'plan.c',
   'queries.c', 'replay.c', 'restart.c', 'resume.c', 'runner.c', 'single_claim.c', 'stages.c', 'summary.c', 'swarm.c',
-  'shared_results.c', 'sharing.c', 'system.c', 'threads.c', 'unsound.c', 'visitor.c',
+  'shared_results.c', 'sharing.c', 'system.c', 'threads.c', 'trial.c', 'unsound.c', 'visitor.c',
   'load/applicable.c', 'load/claim_names.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c', 'load/variants.c',
   'methods/comback.c', 'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',
   'output/outputs.c', 'output/print.c', 'output/rerun.c', 'output/target.c',

@@ -13,6 +13,8 @@
  */
 #include "driver/system.h"
 
+#include "driver/trial.h"
+
 #include "report/outcome.h"
 #include "report/result/symmetry.h"
 #include "ts/check/diamond.h"
@@ -30,28 +32,44 @@
 
 /* The group for a search with this claim, which may be NULL or derived from one of the model.
  */
-static const struct ts_group *group_of(const struct loaded *l, const struct claim *claim) {
-  static const struct ts_group unfair = {
-      .obstacle.cause = "--fairness follows each process round a cycle", .has_copies = true};
-  const struct ts_shape *shape = l->ts->shape;
-  const struct claim *own = claim == NULL || claim->original == NULL ? claim : claim->original;
-  uint32_t i = 0;
+static struct ts_group *group_of(const struct ts_shape *shape, const struct claim *claim) {
   if (shape->symmetry == NULL)
     return NULL;
-  while (i < shape->n_claims && (own == NULL || strcmp(shape->claim[i].name, own->name) != 0))
-    i++;
-  const struct ts_group *group =
-      own != NULL && i == shape->n_claims ? NULL : shape->symmetry->group[i];
-  const bool is_fair = l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR;
-  return group != NULL && group->n_classes > 0 && is_fair && claim != NULL && claim->has_cycles
-             ? &unfair
-             : group;
+  if (claim == NULL)
+    return shape->symmetry->group[shape->n_claims];
+  const char *name = (claim->original != NULL ? claim->original : claim)->name;
+  for (uint32_t i = 0; i < shape->n_claims; i++)
+    if (strcmp(shape->claim[i].name, name) == 0)
+      return shape->symmetry->group[i];
+  return NULL;
+}
+
+/* Sets s->symmetry to the group that the search uses, or to an obstacle. False if memory ran
+ * out. */
+static bool choose_group(struct system *s, const struct loaded *l, const struct claim *claim) {
+  static const struct ts_group unfair = {
+      .obstacle.cause = "--fairness follows each process round a cycle", .has_copies = true};
+  static const struct ts_group useless = {
+      .obstacle.cause = "renaming saves too few of the first states", .has_copies = true};
+  struct ts_group *group = group_of(l->ts->shape, claim);
+  s->symmetry = group;
+  if (!symmetry_is_applied(group))
+    return true;
+  if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && claim != NULL &&
+      claim->has_cycles)
+    s->symmetry = &unfair;
+  else if (!l->names_symmetry && !trial_judge(l->ts, group, l->budget))
+    return false;
+  else if (group->worth == TS_USELESS)
+    s->symmetry = &useless;
+  return true;
 }
 
 /* Makes the base the quotient of the model, if it has a group; NULL if memory ran out. */
 static void open_quotient(struct system *s, const struct loaded *l, const struct claim *claim) {
-  s->symmetry = group_of(l, claim);
-  if (!symmetry_is_applied(s->symmetry))
+  if (!choose_group(s, l, claim))
+    s->ts = s->base = NULL;
+  if (s->base == NULL || !symmetry_is_applied(s->symmetry))
     return;
   if (options_checks(l->o, OPTIONS_SYMMETRY))
     s->base = s->renamings = symmetry_check_open(s->base, s->symmetry, claim, l->budget);

@@ -200,6 +200,20 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
   return actions;
 }
 
+/* Embedded C rules out the other reductions, and is itself the obstacle to this one. */
+const struct ts_shape *native_find_symmetry(struct ir_model *model) {
+  const char *why = NULL;
+  struct ts_shape *shape = ir_layout(model, &why);
+  if (shape == NULL)
+    return NULL;
+  model->reductions = IR_SYMMETRY;
+  if (model->embedded == NULL)
+    model->reductions |= IR_MERGE | IR_DEAD | IR_SLICE | IR_CALLS;
+  model->shares_searches = true;
+  ir_add_exclusive_checks(model);
+  return reduce(model, shape, &(struct native_options){0}, &why) == NULL ? NULL : shape;
+}
+
 /* Adds the assumptions of the reduction that --check tests. */
 static void add_facts(struct ir_model *model, const struct ir_actions *actions,
                       struct ts_shape *shape) {

@@ -105,6 +105,8 @@ struct ts_implication { /* statement `then` counts as reached if `given` is */
   uint32_t given, then;
 };
 
+enum ts_worth { TS_UNTRIED, TS_USEFUL, TS_USELESS };
+
 struct ts_group {
   uint32_t n_classes; /* 0: there is no symmetry to use, and the obstacle says why */
   struct ts_obstacle obstacle;
@@ -122,6 +124,7 @@ struct ts_group {
   uint32_t n_implications;
   const struct ts_implication *implication;
   bool overstates_reached; /* some implication need not hold, even from a symmetric start */
+  enum ts_worth worth;     /* for the driver, which may try the group on a sample of states */
   uint64_t hash;           /* of the tables that decide the representatives */
 };
 

@@ -96,10 +96,11 @@ static bool is_plain_scalar(const struct ir_model *m, const struct ir_variable *
 
 /* Lists the private globals with their writer's template (proctype), and the settled ones with
  * NULL. */
-struct spawn_globals *spawn_globals(const struct ir_model *m) {
+struct spawn_globals *spawn_globals(const struct ir_model *m, bool is_precise) {
   struct scan s = {m, ARENA_ARRAY(m->arena, m->n_globals, struct writers)};
   bool *is_single = ARENA_ARRAY(m->arena, m->n_processes, bool);
   struct spawn_globals *found = ARENA_NEW(m->arena, struct spawn_globals);
+  found->is_precise = is_precise;
   for (uint32_t k = 0; k < m->n_processes; k++) {
     const struct ir_process *p = m->process[k];
     is_single[k] = ir_is_single(m, p);
@@ -114,12 +115,14 @@ struct spawn_globals *spawn_globals(const struct ir_model *m) {
       continue; /* its initial value depends on the search */
     const struct writers *w = &s.writer[i];
     struct ir_range fits = ir_type_range(m->global[i]->type);
-    if (!w->written || !is_plain_scalar(m, m->global[i]))
+    if ((!w->written && !is_precise) || !is_plain_scalar(m, m->global[i]))
       continue;
-    if (!w->several && is_single[w->only->index])
-      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], w->only};
+    if (!w->written)
+      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], NULL, true};
+    else if (!w->several && is_single[w->only->index])
+      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], w->only, false};
     else if (!w->varies && w->value >= fits.low && w->value <= fits.high)
-      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], NULL};
+      *ARENA_PUSH(m->arena, found) = (struct spawn_global){m->global[i], NULL, false};
   }
   return found;
 }

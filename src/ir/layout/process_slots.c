@@ -172,7 +172,7 @@ void ir_assign_slots(struct ir_model *m) {
                      .instances = ARENA_ARRAY(m->arena, n, uint32_t),
                      .run = ARENA_ARRAY(m->arena, n, uint8_t)};
   const struct spawn_globals *globals = m->live_bound == IR_LIVE_TIGHT
-                                            ? spawn_globals(m)
+                                            ? spawn_globals(m, false)
                                             : ARENA_NEW(m->arena, struct spawn_globals);
   for (uint32_t p = 0; p < n; p++) {
     l.spawns[p] = spawn_analyse(m, m->process[p], globals);

@@ -42,6 +42,7 @@ struct walk {
   struct arena *arena;
   struct ir_variable **tracked; /* variables whose values are followed */
   uint32_t n_tracked, max_nodes;
+  bool is_precise; /* as in struct spawn_globals */
   struct {
     struct node *at;
     uint32_t n, capacity;
@@ -375,9 +376,24 @@ static void first_node(struct walk *w, const struct spawn_globals *globals) {
   for (uint32_t i = 0; i < w->n_tracked; i++)
     n.value[i] = initial_value(w, w->tracked[i]);
   for (uint32_t i = 0; i < globals->n; i++) /* a settled global may already be written */
-    if (globals->at[i].owner == NULL && index_of(w, globals->at[i].variable) < w->n_tracked)
+    if (globals->at[i].owner == NULL && !globals->at[i].is_constant &&
+        index_of(w, globals->at[i].variable) < w->n_tracked)
       n.value[index_of(w, globals->at[i].variable)] = ir_unknown;
   add_node(w, &n);
+}
+
+/* True if edge k is an `else`, and an earlier edge of the node is certainly executable. */
+static bool is_overruled(const struct walk *w, const struct node *n, uint32_t k) {
+  const struct ir_edge *const *edge = w->control->edge;
+  if (edge[k]->guard == NULL || edge[k]->guard->kind != IR_ELSE)
+    return false;
+  for (uint32_t i = w->control->first[n->location]; i < k; i++) {
+    const struct ir_value guard =
+        edge[i]->guard == NULL ? value_known(1) : evaluate(w, n, edge[i]->guard);
+    if (guard.known && guard.value && edge[i]->operation == NULL && !(edge[i]->flags & IR_ENDS))
+      return true;
+  }
+  return false;
 }
 
 /* Expands each node, and expands it again if it has since become interleaved. */
@@ -395,7 +411,8 @@ static void follow_nodes(struct walk *w) {
       again = true;
       for (uint32_t k = w->control->first[n.location]; k < w->control->first[n.location + 1];
            k++)
-        follow_edge(w, i, &n, w->control->edge[k], scratch);
+        if (!w->is_precise || !is_overruled(w, &n, k))
+          follow_edge(w, i, &n, w->control->edge[k], scratch);
     }
   }
 }
@@ -427,6 +444,7 @@ struct spawns *spawn_analyse(const struct ir_model *m, const struct ir_process *
   f->run = ARENA_ARRAY(m->arena, IR_MAX_LIVE, struct spawn_run);
   struct walk w = {
       .model = m, .process = p, .control = f->control, .out = f, .arena = m->arena};
+  w.is_precise = globals->is_precise;
   find_tracked(&w, globals);
   w.max_nodes = w.n_tracked * WALK_MAX_NODES > WALK_MAX_VALUES ? WALK_MAX_VALUES / w.n_tracked
                                                                : WALK_MAX_NODES;

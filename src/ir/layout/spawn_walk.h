@@ -9,16 +9,20 @@
  * one is only ever assigned one constant, so it keeps that value once it has it. */
 struct spawn_global {
   struct ir_variable *variable;
-  const struct ir_process *owner; /* its only writer; NULL if it is settled */
+  const struct ir_process *owner; /* its only writer; NULL if it is settled or constant */
+  bool is_constant;               /* it is never written */
 };
 
 struct spawn_globals {
   struct spawn_global *at;
   uint32_t n, capacity;
+  /* The walk also rules out `else`, and knows the globals that are never written. The layout
+   * must not do so, since it decides the action numbers in trails. */
+  bool is_precise;
 };
 
 /* Finds the trackable globals of a model (globals.c). */
-struct spawn_globals *spawn_globals(const struct ir_model *);
+struct spawn_globals *spawn_globals(const struct ir_model *, bool is_precise);
 
 /* What one instance of a template may run. */
 struct spawns {

@@ -59,8 +59,6 @@ bool ir_ends_quietly(const struct ir_model *m, const struct ir_process *p) {
     for (uint32_t k = 0; k < p->n_edges; k++)
       is_quiet &= k == i || p->edge[k].from != end->from;
   }
-  for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
-    is_quiet &= m->exclusives.claim.at[i].process != p;
   for (uint32_t i = 0; i < m->n_channels && m->end_needs_empty; i++)
     is_quiet &= m->channel[i]->owner != p;
   return is_quiet;
@@ -184,6 +182,8 @@ bool ir_may_remove_ended(const struct ir_model *m, const struct ts_shape *shape)
     is_useful |= c.is_run[i] && p->can_end;
     c.is_noticed |= p->can_end && !ir_ends_quietly(m, p);
   }
+  for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
+    c.is_noticed |= m->exclusives.claim.at[i].process->can_end;
   for (uint32_t i = 0; i < m->claims.n; i++)
     c.is_noticed |= !m->claims.at[i].stutter_invariant;
   if (!is_useful)

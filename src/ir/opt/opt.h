@@ -24,7 +24,8 @@ void ir_slice_facts(struct ir_model *, struct ts_shape *);
 bool ir_may_remove_ended(const struct ir_model *, const struct ts_shape *);
 /* True if a process at this location can be removed. */
 bool ir_is_end(const struct ir_process *, uint32_t location);
-/* True if an ended process can only be removed, and has no effect until then. */
+/* True if an ended process can only be removed, and has no effect until then, except through
+ * `xr` and `xs`. */
 bool ir_ends_quietly(const struct ir_model *, const struct ir_process *);
 /* Adapts the facts for partial order reduction to the priority of removals. NULL is allowed. */
 struct ts_control;

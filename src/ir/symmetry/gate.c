@@ -5,7 +5,8 @@
  * examines.
  *
  * Only the youngest process can be removed, which is not symmetric. Behind the gate, ended
- * processes therefore stay. That changes no verdict unless the model can notice it.
+ * processes therefore stay. That changes no verdict unless the model can notice it. An `xr` or
+ * `xs` of a process that stays can only add an error, which a real run has too.
  */
 #include "ir/symmetry/network.h"
 
@@ -144,7 +145,7 @@ static struct removals find_observers(const struct network *n, uint32_t first) {
     if (p->can_end && i > 0 && p->n_own_channels > 0)
       notice(&r, "a process that ends takes its channels with it", p->span);
     if (p->can_end && !ir_ends_quietly(m, p))
-      notice(&r, "a process that ends has xr, xs, provided, or a label at its end", p->span);
+      notice(&r, "a process that ends has a provided clause, or a label at its end", p->span);
   }
   ir_visit_model(m, &(struct ir_visitor){find_observer, &r});
   for (uint32_t i = 0; i < m->claims.n; i++)

@@ -38,7 +38,8 @@ void group_keys(struct group *, struct ts_group *);
 /* statements.c: adds the orbits of the steps, and the implications between statements. */
 void group_statements(struct group *, struct ts_group *);
 
-/* obstacle.c: says why the network, with the claims that are marked, has no group. */
+/* obstacle.c: says why the network, with the claims that are marked, has no group. The cause is
+ * NULL if no two processes are similar. */
 struct ts_obstacle group_obstacle(struct machine *, const bool *has_claim);
 
 /* The root of an element in a union-find forest. */

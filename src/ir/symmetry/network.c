@@ -64,7 +64,7 @@ static void add_started(struct network *n) {
   const struct ir_model *m = n->model;
   const struct ir_process *creator = n->actor[n->creator].process;
   const struct span span = first_run(creator)->span;
-  const struct spawns *s = spawn_analyse(m, creator, spawn_globals(m));
+  const struct spawns *s = spawn_analyse(m, creator, spawn_globals(m, true));
   if (!s->any)
     return;
   if (s->gave_up || (uint64_t)m->n_active + s->max_runs >= IR_MAX_LIVE)

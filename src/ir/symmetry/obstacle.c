@@ -13,6 +13,8 @@ enum {
   LOOK_AHEAD = 4
 }; /* options written out for each process are asymmetric only for a while */
 
+enum { MIN_COPY = 3 }; /* edges; smaller proctypes look alike by chance */
+
 enum item_kind { ITEM_NODE, ITEM_PROPERTY, ITEM_CLAIM };
 
 /* For a node, `index` is the first of the similar processes, and it stands for all of them. */
@@ -56,7 +58,16 @@ static bool is_single(const struct network *n, uint32_t process) {
 /* True of instances of one proctype, and of what may be copies of one text. */
 static bool is_similar(const struct network *n, uint32_t a, uint32_t b) {
   const struct ir_process *p = n->actor[a].process, *q = n->actor[b].process;
-  return p == q || (network_is_alike(p, q) && is_single(n, a) && is_single(n, b));
+  if (p == q || !network_is_alike(p, q) || !is_single(n, a) || !is_single(n, b))
+    return p == q;
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *x = &p->edge[i], *y = &q->edge[i];
+    if (x->from != y->from || x->to != y->to || x->sync != y->sync ||
+        (x->guard == NULL) != (y->guard == NULL) ||
+        (x->operation == NULL) != (y->operation == NULL))
+      return false;
+  }
+  return p->n_edges >= MIN_COPY;
 }
 
 static void list_items(struct diagnosis *d, const bool *has_claim) {
@@ -309,7 +320,7 @@ struct ts_obstacle group_obstacle(struct machine *machine, const bool *has_claim
                         .size = ARENA_ARRAY(n->arena, n->n_actors, uint32_t)};
   list_items(&d, has_claim);
   if (!d.has_family)
-    return (struct ts_obstacle){"no two processes are alike", {0}};
+    return (struct ts_obstacle){0};
   if (is_symmetric(&d, d.item.n))
     return (struct ts_obstacle){"the processes can neither be swapped nor rotated", {0}};
   const struct item item = d.item.at[find_culprit(&d)];

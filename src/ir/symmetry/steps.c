@@ -10,6 +10,8 @@
 
 #include "ir/model/atomic.h"
 
+#include <string.h>
+
 enum {
   MAX_EDGES = 4000, /* executed for one step */
   MIN_DEPTH = 12,   /* of nested branches; two more are allowed for each process */
@@ -23,6 +25,7 @@ struct builder {
   uint32_t *meeting; /* by location: where its branches meet; TS_NONE, or UNKNOWN */
   uint32_t *seen, stamp, *queue, *order;
   struct bindings executed; /* edges, with their conditions */
+  struct ir_value *known;   /* scratch space, by tracked cell */
   uint32_t edges_left, depth;
 };
 
@@ -297,11 +300,48 @@ static void list_executed(struct builder *b, struct step *s) {
   }
 }
 
+/* The value to which a condition confines a cell, if it does. */
+static struct binding confined(struct builder *b, uint32_t condition) {
+  const struct term x = term_at(b->t, condition);
+  struct binding found = {TS_NONE, TERM_NONE};
+  if (term_is_operator(b->t, condition, IR_EQ))
+    for (uint32_t i = 0; i < 2; i++)
+      if (term_at(b->t, x.arg[i]).kind == TERM_CELL && term_is_const(b->t, x.arg[1 - i]))
+        found = (struct binding){(uint32_t)term_at(b->t, x.arg[i]).value, x.arg[1 - i]};
+  for (uint32_t i = 0; x.kind == TERM_TABLE && i < x.n; i++) {
+    if (x.arg[i] != 0 && found.key != TS_NONE)
+      return (struct binding){TS_NONE, TERM_NONE};
+    if (x.arg[i] != 0)
+      found = (struct binding){(uint32_t)x.value,
+                               term_const(b->t, b->t->cell[x.value].values.at[i])};
+  }
+  return found;
+}
+
+/* The known values of a node, and those that a guard adds. `turn == 2 -> turn++` thus becomes
+ * like the `turn == 3 -> turn = 0` that closes the ring. */
+static const struct ir_value *known_after(struct builder *b, const struct node *node,
+                                          uint32_t guard) {
+  const struct term x = term_at(b->t, guard);
+  const bool is_conjunction = term_is_operator(b->t, guard, IR_AND);
+  const struct ir_value *known = node->known;
+  for (uint32_t i = 0; i < (is_conjunction ? x.n : 1); i++) {
+    const struct binding one = confined(b, is_conjunction ? x.arg[i] : guard);
+    if (one.key == TS_NONE || b->t->cell[one.key].owner == TS_NONE)
+      continue;
+    if (known == node->known)
+      known = memcpy(b->known, known, b->a->tracked.n * sizeof *known);
+    b->known[b->t->cell[one.key].tracked] =
+        (struct ir_value){term_at(b->t, one.term).value, true};
+  }
+  return known;
+}
+
 /* Completes and adds a step, whose guard has been evaluated. */
 static void add_step(struct builder *b, struct step s) {
   struct machine *m = b->m;
   struct position at;
-  machine_begin(m, b->a, b->a->node[s.from].known);
+  machine_begin(m, b->a, known_after(b, &b->a->node[s.from], s.guard));
   b->executed.n = 0;
   b->edges_left = MAX_EDGES;
   s.to = s.from;
@@ -393,6 +433,7 @@ void network_find_steps(struct machine *m, struct actor *a) {
                       .t = m->terms,
                       .a = a,
                       .meeting = ARENA_ARRAY(arena, n, uint32_t),
+                      .known = ARENA_ARRAY(arena, a->tracked.n + (size_t)1, struct ir_value),
                       .seen = ARENA_ARRAY(arena, n, uint32_t),
                       .queue = ARENA_ARRAY(arena, n, uint32_t),
                       .order = ARENA_ARRAY(arena, n, uint32_t)};

@@ -13,6 +13,8 @@
 /* Work is counted in units of some nanoseconds. */
 enum { MODEL_WORK = 12000000, GROUP_WORK = 24000000, OBSTACLE_WORK = 3000000, MAX_PASSES = 4 };
 
+static const char no_copies[] = "no two processes are alike";
+
 struct analysis {
   struct network network;
   struct machine machine;
@@ -102,6 +104,8 @@ static struct ts_group *explain(struct analysis *a) {
   t->work = OBSTACLE_WORK;
   if (setjmp(at) == 0)
     out->obstacle = group_obstacle(&a->machine, a->has_claim);
+  if (out->obstacle.cause == NULL)
+    *out = (struct ts_group){.obstacle.cause = no_copies};
   t->exhausted = outer;
   t->work = work;
   t->stack.n = 0;
@@ -183,7 +187,7 @@ static void analyse(struct analysis *a, const char *obstacle) {
     refuse_features(n);
   if (!a->has_copies || !network_find_actors(n)) {
     a->has_copies = false;
-    network_refuse(n, "no two processes are alike", (struct span){0});
+    network_refuse(n, no_copies, (struct span){0});
   }
   terms_open(&n->terms);
   find_steps(a);
