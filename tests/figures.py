@@ -234,7 +234,10 @@ def error_complaints(a):
         yield "%s with a cycle" % e["kind"]
     if cycle is None and e["kind"] in ("acceptance-cycle", "nonprogress-cycle", "unbounded"):
         yield "%s without a cycle" % e["kind"]
-    if cycle is None and e["length"] > a["depth"] + 1:  # cycles are searched for again
+    # Symmetry reduction adds the removals of ended processes to the trail of a deadlock.
+    symmetry = a.get("symmetry") or {}
+    is_extended = e["kind"] == "invalid-end-state" and (symmetry.get("applied") or symmetry.get("obstacle"))
+    if cycle is None and e["length"] > a["depth"] + 1 and not is_extended:  # cycles are searched for again
         yield "an error after %d events, depth %d" % (e["length"], a["depth"])
 
 

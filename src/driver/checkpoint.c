@@ -404,8 +404,8 @@ static void report_distrust(const struct checkpoint *c) {
 /* True if this version would choose other representatives than the saved search has stored. It
  * could not rebuild their paths, so the search starts again. */
 static bool has_other_group(const struct checkpoint *c, const struct ts_shape *shape) {
-  const bool differs = c->symmetry.hash != symmetry_hash(shape);
-  if (differs && sink_is_ok(c->sink) && !c->typed->value[OPTION_QUIET].given)
+  const bool differs = sink_is_ok(c->sink) && c->symmetry.hash != symmetry_hash(shape);
+  if (differs && !c->typed->value[OPTION_QUIET].given)
     fprintf(
         c->typed->messages,
         "note: the version that wrote %s reduced this model by other symmetries; the search "

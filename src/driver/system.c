@@ -55,8 +55,8 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
   s->symmetry = group;
   if (!symmetry_is_applied(group))
     return true;
-  if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && claim != NULL &&
-      claim->has_cycles)
+  if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && !s->ignores_fairness &&
+      claim != NULL && claim->has_cycles)
     s->symmetry = &unfair;
   else if (!l->names_symmetry && !trial_judge(l->ts, group, l->budget))
     return false;
@@ -84,7 +84,7 @@ static void open_quotient(struct system *s, const struct loaded *l, const struct
 const char *system_open_paths(struct system *s, const struct loaded *l,
                               const struct claim *claim, const struct ts_paths *paths) {
   const char *why = LOADED_NO_MEMORY;
-  *s = (struct system){.base = l->ts, .ts = l->ts};
+  *s = (struct system){.ignores_fairness = s->ignores_fairness, .base = l->ts, .ts = l->ts};
   if (paths != NULL)
     s->ts = s->base = s->guided = paths_open(l->ts, paths, l->budget);
   else

@@ -9,6 +9,8 @@ struct outcome;
 struct ts_paths;
 
 struct system {
+  /* May be set before system_open(): the search ignores --fairness, and so may use symmetry. */
+  bool ignores_fairness;
   struct ts *base;      /* the model, or its product with the claim */
   struct ts *product;   /* that product, or NULL */
   struct ts *ts;        /* what is searched: the base, or the outermost decorator */

@@ -437,8 +437,7 @@ const struct rule rules[] = {
      "leave out one of them", "--reduce symmetry,edge-lean", "--reduce symmetry,por", false},
     {"symmetry, checks", renames_and_checks,
      "--self-check and --check, except --check symmetry, need successors that are not renamed",
-     "leave out --reduce symmetry", "--reduce symmetry --self-check", "--check symmetry",
-     false},
+     "leave out --reduce symmetry", "--reduce symmetry --self-check", "--self-check", false},
 
     {"ranks, threads", ranks_and_threads, "--mpi searches with one thread in each rank",
      "leave out --threads, and start a rank for each core", "--mpi --threads 2", "--threads 2",

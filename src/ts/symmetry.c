@@ -108,16 +108,18 @@ static inline uint32_t mix(uint32_t a, uint32_t b) {
   return (uint32_t)(((product ^ product >> 32) * UINT64_C(0xD6E8FEB86659FD93)) >> 32);
 }
 
-static inline bool is_ignored(const struct ts_feature *f, const uint8_t *state) {
-  const uint32_t value = (uint32_t)read_place(f->condition, state);
-  return f->known != NULL ? f->known[value] != TS_NOT_KNOWN : f->index >= value;
-}
-
 static void compute_keys(const struct ts_group *g, const uint8_t *state, struct keys *keys) {
   uint32_t n_links = 0;
   for (uint32_t i = 0; i < g->n_members; i++)
     keys->of[i] = 0;
   for (const struct ts_feature *f = g->feature; f < g->feature + g->n_features; f++) {
+    if (f->condition.bytes > 0) {
+      const uint32_t value = (uint32_t)read_place(f->condition, state);
+      if (f->known != NULL ? f->known[value] != TS_NOT_KNOWN : f->index >= value) {
+        f += f->n_later;
+        continue;
+      }
+    }
     uint32_t index = (uint32_t)read_place(f->place, state) - (uint32_t)f->low, salt = f->index;
     if (f->n == 0 ? index == 0 : index >= f->n)
       continue;
@@ -126,8 +128,6 @@ static void compute_keys(const struct ts_group *g, const uint8_t *state, struct 
       index = 0;
     }
     const uint32_t first = f->first[index], end = f->first[index + 1];
-    if (first == end || (f->condition.bytes > 0 && is_ignored(f, state)))
-      continue;
     for (uint32_t k = first; k < end; k++)
       keys->of[g->role[k].member] +=
           salt == 0 ? g->role[k].weight : mix(g->role[k].weight, salt);

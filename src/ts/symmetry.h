@@ -83,6 +83,7 @@ struct ts_feature {
   struct ts_place condition;
   uint32_t index;
   const int64_t *known;
+  uint32_t n_later; /* the next features that are unused if this one is */
 };
 
 /* ---- groups ---- */

@@ -46,6 +46,12 @@ def refused(t, says, *groups):
 # ---- the same answers ---------------------------------------------------------------------
 
 
+def check_symmetry_stores_the_same_representatives(t):
+    model = Path(t.source).resolve() / "tests" / "faults" / "symmetry" / "b_queue_lock.pml"
+    answer = check(t, 2, str(model), "-D", "N=5", "--reduce", "symmetry")
+    assert ranks(answer) == 2 and answer["states"]["stored"] == 1706
+
+
 def check_counts_stores_and_migration(t):
     t.file("m.dve", GRID)
     t.file("m.pml", WORKERS)

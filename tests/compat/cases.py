@@ -108,6 +108,8 @@ CHECKPOINTS["planned-threads"] = f"counters.dve {PLANNED} --invariant 'c < 8' --
 CHECKPOINTS["threads-cache"] = "counters.dve --threads 2 --forget cache,size=900"
 CHECKPOINTS["shared"] = "paths.pml -D LAST --plan auto --plan-after 20 --threads 1"
 CHECKPOINTS["shared-threads"] = "paths.pml -D LAST --plan auto --plan-after 20 --threads 2"
+CHECKPOINTS["symmetric"] = "users.pml --reduce symmetry"
+CHECKPOINTS["symmetric-planned"] = f"users.pml {PLANNED} --threads 1"
 CHECKPOINTS["joined"] = "paths.pml --reduce auto --property safety"
 TRAILS["paths"] = "paths.pml --reduce auto --claim low"
 TRAILS["paths-weak"] = "paths.pml --reduce auto --ltl '<> [] (y == 2)' --fairness weak"
@@ -137,6 +139,7 @@ SETS = {
     "ranks-several": f"counters.dve {SEVERAL}",
     "ranks-planned": f"counters.dve {PLANNED} --invariant 'c < 8'",
     "ranks-shared": f"paths.pml -D LAST {PLANNED}",
+    "ranks-symmetric": "users.pml --reduce symmetry",
     "ranks-missed-goto": MISSED["missed-goto"],
     "ranks-missed-provided": "provided.pml --plan none",
 }

@@ -47,8 +47,8 @@ STORES = ["full", "tree", "collapse", "automaton", "comback", "comback:hash=8+sh
 REDUCE = ["", "chain", "edge-lean", "edge-lean --action-order reverse", "edge-lean,chain", "tnf", "tnf:force", "sleep:1",
           "sleep:1:force", "sleep:2", "sleep:2 --action-order random:3", "por", "auto", "merge", "merge,por",
           "merge,edge-lean", "dead", "dead,merge", "dead,sleep:2", "por,edge-lean", "por,sleep:1:force",
-          "por,edge-lean --action-order reverse", "merge,por,edge-lean", "slice", "join", "calls"]
-FEWER = {"por", "auto", "merge", "dead", "slice", "join", "calls"}  # of these some states are left out
+          "por,edge-lean --action-order reverse", "merge,por,edge-lean", "slice", "join", "calls", "symmetry"]
+FEWER = {"por", "auto", "merge", "dead", "slice", "join", "calls", "symmetry"}  # of these some states are left out
 FORGET = ["", "cache", "cache:in-degree", "cache:stratified/2", "sweep-line --progress auto:3", "sweep-line:near --progress auto:1"]
 BACKWARD = {"pseudo-root"}  # not every model goes backward; those of random_dve.py and random_nets.py do
 CYCLE = "an event led back to the stack"

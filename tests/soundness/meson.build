@@ -73,6 +73,9 @@ endforeach
 # `make por` tests the whole table of pairs, and all reference models.
 test('pairs', python, args: [files('pairs.py'), '--cairn', cairn, '--sample', (600 / tiny).to_string()],
   env: unfilled, suite: 'soundness', timeout: 300)
+test('pairs of replicated processes', python,
+  args: [files('pairs.py'), '--cairn', cairn, '--symmetry', '--sample', (200 / tiny).to_string()],
+  env: unfilled, suite: 'soundness', timeout: 300)
 conditions = [files('por_conditions.py'), '--cairn', cairn]
 small_models = [meson.project_source_root() / 'models', meson.project_source_root() / 'tests/models']
 foreach name : ['atomic-loop-hides-violation', 'channel-variable-cuts-no-cycle', 'local-goto-loop-small',

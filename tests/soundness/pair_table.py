@@ -1,12 +1,14 @@
 """The table of pairs.py: kinds of access, the contexts in which they occur, and the model for two of them.
 
-A new language feature or reduction adds a row to ACCESSES or CONTEXTS.
+A new language feature or reduction adds a row to ACCESSES or CONTEXTS, and one that can handle ids to ID_ACCESSES.
 
 In a model, the processes A and B each make one access. A third, the observer, has one visible step that stays enabled
 until it is taken, so that a reduction can postpone it. If the buffered channel is used, the observer first puts any
 number of messages into it. The formula `ignored` fails unless the observer is postponed forever, and `observed` makes
 the object of A's access visible. The never claim `watched` accepts the violations of `observed`, and `served` may need
 fairness.
+
+For symmetry reduction, replicated() makes a model of three instances of one proctype, which each make both accesses.
 """
 from dataclasses import dataclass
 
@@ -73,6 +75,53 @@ ACCESSES = [
     Access("timeout", "timeout", "timeout", is_test=True),
 ]
 
+# Uses of process ids, of which some are symmetric and some are not. 9 is no id.
+ID_ACCESSES = [
+    Access("id-store", "data", "owner = _pid"),
+    Access("id-clear", "data", "owner = 9"),
+    Access("id-literal", "data", "owner = 1"),
+    Access("id-copy", "data", "who = owner"),
+    Access("id-next", "data", "owner = (_pid + 1) % 3"),
+    Access("id-rotate", "data", "owner = (owner == 9 -> _pid : (owner + 1) % 3)"),
+    Access("id-offset", "data", "shifted = _pid + 1"),
+    Access("id-truncated", "data", "g = _pid"),
+    Access("id-is-own", "data", "owner == _pid", is_test=True),
+    Access("id-is-same", "data", "owner != who", is_test=True),
+    Access("id-is-shifted", "data", "shifted == owner + 1", is_test=True),
+    Access("id-is-unshifted", "data", "shifted != owner", is_test=True),
+    Access("id-is-zero", "data", "owner != 0", is_test=True),
+    Access("id-is-any", "data", "owner < 3", is_test=True),
+    Access("id-is-less", "data", "owner >= _pid", is_test=True),
+    Access("id-mark", "data", "mark[_pid] = 1 - mark[_pid]"),
+    Access("id-mark-owner", "data", "mark[owner] = 1"),
+    Access("id-mark-first", "data", "mark[0] = 1"),
+    Access("id-marked", "data", "owner == 9 || mark[owner]", is_test=True),
+    Access("id-link", "data", "link[_pid] = owner"),
+    Access("id-follow", "data", "who = (owner == 9 -> 9 : link[owner])"),
+    Access("id-matrix", "data", "row[_pid].seen[(owner == 9 -> _pid : owner)] = 1"),
+    Access("id-all", "data", "!mark[0] && !mark[1] && !mark[2]", is_test=True),
+    Access("id-count", "data", "d_step { k = 0; for (j : 0 .. 2) { if :: mark[j] -> k++ :: else fi }; g = k > 1 }"),
+    Access("id-any", "data", "atomic { g = 0; for (j : 0 .. 2) { if :: link[j] == _pid -> g = 1 :: else fi } }"),
+    Access("id-last", "data", "d_step { for (j : 0 .. 2) { if :: !mark[j] -> owner = j :: else fi } }"),
+    Access("id-pick", "data", "if :: owner = 0 :: owner = 1 :: owner = 2 fi"),
+    Access("id-assert", "data", "assert(owner != _pid || !mark[_pid])"),
+    Access("id-hidden", "data", "d_step { scratch = owner; owner = who; who = scratch }"),
+    Access("id-remote", "processes", "W[owner]@after", is_test=True),
+    Access("id-send", "buffer", "ids!_pid"),
+    Access("id-sorted-send", "buffer", "ids!!_pid"),
+    Access("id-receive", "buffer", "ids?who"),
+    Access("id-receive-own", "buffer", "ids??eval(_pid)"),
+    Access("id-receive-first", "buffer", "ids?0"),
+    Access("id-poll", "buffer", "ids?[eval(owner)]", is_test=True),
+    Access("id-post", "buffer", "box[(owner == 9 -> _pid : owner)]!_pid"),
+    Access("id-fetch", "buffer", "box[_pid]?owner"),
+    Access("id-has-post", "buffer", "len(box[_pid]) == 0", is_test=True),
+    Access("id-channel", "buffer", "latest = box[_pid]"),
+    Access("id-by-channel", "buffer", "latest!_pid"),
+    Access("id-offer", "rendezvous", "meet!_pid"),
+    Access("id-accept", "rendezvous", "meet?who"),
+]
+
 # What an access starts. The variable n is never tested, so it can be sliced away.
 CHILDREN = {"run": "proctype Child() { skip }\n",
             "call": "chan back = [1] of { bit };\nproctype Called() { back!0 }\n",
@@ -126,6 +175,12 @@ def applies(access, context):
 
 CELLS = [Cell(access, context) for access in ACCESSES for context in CONTEXTS if applies(access, context)]
 
+# Several instances cannot all claim a channel, or have a proctype of their own started.
+REPLICATED_CELLS = [Cell(access, context) for access in ID_ACCESSES + ACCESSES for context in CONTEXTS
+                    if applies(access, context) and access.name not in CHILDREN
+                    and not (context.started or context.is_exclusive)
+                    and not (context.has_variable and access in ID_ACCESSES)]
+
 
 def process(cell, name, other, keyword):
     access, context = cell.access, cell.context
@@ -166,3 +221,29 @@ def model(a, b):
             + "#ifdef RUNS\nltl served { <> A[1]@after }\n"
             + f"never watched {{ do :: true :: !({PROPOSITIONS[a.access.object]}) -> break od;\n"
             + f"  accept: do :: !({PROPOSITIONS[a.access.object]}) od }}\n#endif\n")
+
+
+def replicated(a, b, ends):
+    """Each instance makes one access, and then perhaps the other. The formula `first` names one of them."""
+    def expand(cell, text):
+        access, context = cell.access, cell.context
+        channel = "c" if context.has_variable else "r" if access.object == "rendezvous" else "q"
+        statement = (context.loops and access.in_loop or access.text).replace("$c", channel).replace("$other", "W[1]")
+        return text.replace("$", statement).replace("again", "again_a" if cell is a else "again_b")
+
+    def body(cell):
+        setup = f"c = {'r' if cell.access.object == 'rendezvous' else 'q'}; " if cell.context.has_variable else ""
+        return setup + expand(cell, cell.context.body)
+
+    b = Cell(b.access, b.context)
+    provided = expand(a, a.context.provided).replace("who", "9")
+    return (f"/* {a.name} {b.name} */\n"
+            "bit g, n;\nbyte a[2];\nchan q = [2] of { bit };\nchan r = [0] of { bit };\n"
+            "typedef Row { bit seen[3] };\nRow row[3];\nhidden byte scratch;\n"
+            "byte owner = 9, shifted, link[3] = 9;\nbit mark[3];\n"
+            "chan ids = [2] of { byte }, meet = [0] of { byte }, box[3] = [1] of { byte }, latest;\n"
+            f"active [3] proctype W() {provided} {{\n  bit x, y;\n  byte who = 9, j, k;\n  chan c;\n"
+            "  if :: owner = _pid :: mark[_pid] = 1 :: skip fi;\n"
+            f"  if :: skip; {body(a)} :: skip fi;\nafter:\n  skip; {body(b)};\n"
+            "  if :: x || who == _pid -> g = 1 :: else fi" + ("" if ends else ";\nend: false") + "\n}\n"
+            "ltl settles { <> [] (g == 0 || owner == 9) }\nltl first { [] (mark[0] -> <> (owner == 0 || g)) }\n")

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """Tests the reductions on every pair of Promela constructs.
 
-    pairs.py [--cairn PROGRAM] [--sample N] [--seed N] [--jobs N] [--show] [CELL [CELL]]
+    pairs.py [--cairn PROGRAM] [--sample N] [--seed N] [--jobs N] [--show] [--symmetry] [CELL [CELL]]
 
 A cell is an access in a context, such as send/xs; pair_table.py lists both. For each pair of cells, a model with two
 processes is searched without reduction and under the self-checks, and the results must agree. Without --sample, the
 whole table is tested. CELL is a shell pattern that selects the cells of one process. --show prints the models.
+--symmetry tests the table of replicated processes instead.
 """
 import argparse
 import fnmatch
@@ -121,14 +122,42 @@ def compare_results(cairn, path, pair, turn):
     return reduced
 
 
+def model_of(args, pair):
+    if not args.symmetry:
+        return pair_table.model(*pair)
+    return pair_table.replicated(*pair, random.Random(f"{args.seed} {pair[0].name} {pair[1].name}").random() < 0.4)
+
+
+def compare_renamed(cairn, path):
+    """Returns True if a group was found. Every counterexample is replayed by the search that finds it."""
+    plain = search(cairn, path, ["--reduce", "none", *SAFETY])
+    expected = safety_result(plain, False)
+    for options in (["--check", "symmetry"], ["--reduce", "auto,slice,join,symmetry"]):
+        answer = search(cairn, path, [*options, *SAFETY])
+        found = safety_result(answer, False)
+        if answer["unreached_incomplete"] and set(found["unreached"]) <= set(expected["unreached"]):
+            found["unreached"] = expected["unreached"]
+        if found != expected:
+            raise Failure(f"{' '.join(options)}: {found}, but without reduction {expected}")
+    if answer["symmetry"]["applied"] and not has_faults(plain):
+        verdicts = [claim_verdicts(search(cairn, path, options, "--no-deadlock"))
+                    for options in (["--reduce", "none", *SAFETY, "--claim", "settles", "--claim", "first"],
+                                    ["--reduce", "auto", "--check", "symmetry"])]
+        if verdicts[0] != verdicts[1]:
+            raise Failure(f"--reduce auto --check symmetry: {verdicts[1]}, but without reduction {verdicts[0]}")
+    return answer["symmetry"]["applied"]
+
+
 def test(args, folder, pair):
     """Returns "reduced", "full" or "failed"."""
     name = " ".join(cell.name for cell in pair)
     path = os.path.join(folder, name.replace("/", ".").replace(" ", "+") + ".pml")
     with open(path, "w", encoding="utf-8") as file:
-        file.write(pair_table.model(*pair))
+        file.write(model_of(args, pair))
     try:
-        if pair[0].access.object == pair[1].access.object:
+        if args.symmetry:
+            reduced = compare_renamed(args.cairn, path)
+        elif pair[0].access.object == pair[1].access.object:
             reduced = compare_results(args.cairn, path, pair, random.Random(f"{args.seed} {name}").choice(TURNS))
         else:
             reduced = compare_verdicts(args.cairn, path)
@@ -140,10 +169,14 @@ def test(args, folder, pair):
         os.remove(path)
 
 
+def cells_of(args):
+    return pair_table.REPLICATED_CELLS if args.symmetry else pair_table.CELLS
+
+
 def select(args):
     """The seed decides which cell of a pair belongs to the first process."""
     patterns = (args.cells + ["*", "*"])[:2]
-    first, second = ([cell for cell in pair_table.CELLS if fnmatch.fnmatch(cell.name, p)] for p in patterns)
+    first, second = ([cell for cell in cells_of(args) if fnmatch.fnmatch(cell.name, p)] for p in patterns)
     pairs = list({tuple(sorted((a.name, b.name))): (a, b) for a in first for b in second}.values())
     generator = random.Random(args.seed)
     pairs = generator.sample(pairs, min(args.sample or len(pairs), len(pairs)))
@@ -157,16 +190,17 @@ def main():
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--show", action="store_true")
+    parser.add_argument("--symmetry", action="store_true")
     parser.add_argument("cells", nargs="*")
     args = parser.parse_args()
     pairs = select(args)
     if args.show:
-        print("\n".join(pair_table.model(*pair) for pair in pairs))
+        print("\n".join(model_of(args, pair) for pair in pairs))
         return 0
     with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(args.jobs) as pool:
         results = list(pool.map(lambda pair: test(args, folder, pair), pairs))
     failed, reduced = results.count("failed"), results.count("reduced")
-    print(f"{len(pair_table.CELLS)} cells; states were reduced in {reduced} of {len(pairs)} models")
+    print(f"{len(cells_of(args))} cells; states were reduced in {reduced} of {len(pairs)} models")
     print(f"{len(pairs) - failed} passed, {failed} failed")
     return 0 if failed == 0 and reduced > 0 else 1
 

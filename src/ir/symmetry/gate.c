@@ -79,6 +79,10 @@ static uint32_t count_covered(const struct actor *a) {
   return count;
 }
 
+static bool may_wait(const struct step *s) {
+  return (s->flags & STEP_RECEIVES) || (s->waits && !(s->flags & STEP_SENDS));
+}
+
 /* The setup lasts until the process waits for others, or enters a loop that it never leaves. */
 static void cover_creator(struct network *n, struct actor *a, bool skips_setup) {
   const bool *may_halt = look_ahead(n, a);
@@ -86,8 +90,7 @@ static void cover_creator(struct network *n, struct actor *a, bool skips_setup) 
     struct node *node = &a->node[l];
     bool waits = !may_halt[l];
     for (uint32_t i = node->first_step; i < node->first_step + node->n_steps; i++)
-      waits |= (a->step.at[i].flags & STEP_RECEIVES) ||
-               (a->step.at[i].waits && !(a->step.at[i].flags & STEP_SENDS));
+      waits |= may_wait(&a->step.at[i]);
     node->is_covered = node->is_node && !node->is_early && (waits || !skips_setup);
   }
   cover_successors(n, a);
@@ -101,7 +104,7 @@ bool network_cover(struct network *n, bool skips_setup) {
     const uint32_t before = count_covered(a);
     for (uint32_t l = 0; l < a->process->n_locations; l++)
       a->node[l].is_covered = a->node[l].is_node;
-    if (i == n->creator || (a->instance != NULL && strcmp(a->process->name, "init") == 0))
+    if (i == n->creator || (a->instance != NULL && strcmp(a->process->name, ":init:") == 0))
       cover_creator(n, a, skips_setup);
     differs |= count_covered(a) != before;
   }
@@ -164,7 +167,20 @@ static uint32_t first_removable(const struct network *n) {
   return first;
 }
 
+/* A creator that waits for its processes uses them as calls. The gate would then open only at
+ * the last one, and removing them at once gains more. */
+static void refuse_calls(struct network *n) {
+  const struct actor *a = &n->actor[n->creator];
+  for (uint32_t i = 0; i < a->step.n; i++) {
+    const struct step *s = &a->step.at[i];
+    if (a->node[s->from].is_early && s->from != a->process->initial && may_wait(s))
+      network_refuse(n, "the processes are run as calls", a->edge[s->edge]->span);
+  }
+}
+
 void network_check_removals(struct network *n) {
+  if (n->model->removes_ended && n->creator != TS_NONE)
+    refuse_calls(n);
   if (first_removable(n) == n->n_actors)
     return;
   const struct removals r = find_observers(n, first_removable(n));

@@ -204,9 +204,12 @@ static void add_variable(struct keys *k, uint32_t cell) {
 static void add_messages(struct keys *k, const struct channel *c) {
   for (uint32_t field = 0; field < c->declared->n_fields; field++) {
     struct ts_feature f = cell_feature(k, c->first_field + field);
+    const uint32_t first = k->feature.n;
     f.condition = group_place(k->network, c->count);
     for (f.index = 0; f.index < c->declared->capacity; f.index++)
       add_feature(k, f, ir_channel_cell(c->declared, f.index, field).slot + c->shift);
+    for (uint32_t i = first; i < k->feature.n; i++)
+      k->feature.at[i].n_later = k->feature.n - 1 - i;
   }
 }
 

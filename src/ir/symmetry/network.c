@@ -229,6 +229,16 @@ static struct ir_value first_value(const struct network *n, const struct actor *
   return value_known(v->initial == NULL || v->is_hidden ? 0 : v->initial[element]);
 }
 
+/* The value of a local that partial order reduction takes for constant, or unknown. It must be
+ * a constant here too, so that no renaming changes it. */
+static struct ir_value constant_value(const struct network *n, const struct actor *a,
+                                      struct ir_variable *v) {
+  if (a == NULL || a->instance == NULL || v->is_array)
+    return ir_unknown;
+  return value_for(n->constants, a->instance, (uint32_t)(a - n->actor),
+                   &(struct ir_expr){.kind = IR_VARIABLE, .variable = v});
+}
+
 /* The process that alone accesses a variable, or NULL. `a` owns it, or is NULL. */
 static struct actor *only_user(const struct network *n, const struct variable_uses *uses,
                                struct actor *a, const struct ir_variable *v) {
@@ -249,7 +259,7 @@ static struct actor *only_user(const struct network *n, const struct variable_us
 /* Sets up the cells of a variable of `a`, or of a global. The first values of a tracked cell
  * become writes of its process's start. */
 static void add_variable(struct network *n, const struct variable_uses *uses,
-                         const bool *is_written, struct actor *a, const struct ir_variable *v) {
+                         const bool *is_written, struct actor *a, struct ir_variable *v) {
   if (!uses_in_vector(n->model, v))
     return;
   struct actor *user = only_user(n, uses, a, v);
@@ -260,11 +270,12 @@ static void add_variable(struct network *n, const struct variable_uses *uses,
     const uint32_t cell = network_cell(n, a, v) + i;
     const struct ts_slot *slot = &n->shape->slot[cell];
     const bool is_sliced = slot->is_inert && slot->bits == 0 && !v->is_hidden;
-    const struct ir_value value = is_sliced ? value_known(0) : first_value(n, a, v, i);
+    const struct ir_value fixed = is_sliced ? value_known(0) : constant_value(n, a, v);
+    const struct ir_value value = fixed.known ? fixed : first_value(n, a, v, i);
     struct cell *c = &n->terms.cell[cell];
     c->range = ir_type_range(v->type);
     c->is_hidden = v->is_hidden;
-    c->is_constant = is_sliced || (value.known && !is_written[v->variable]);
+    c->is_constant = fixed.known || (value.known && !is_written[v->variable]);
     c->values.is_any = !value.known;
     if (user != NULL && !c->is_constant) {
       c->owner = (uint32_t)(user - n->actor);
@@ -328,6 +339,7 @@ void network_find_cells(struct network *n) {
     pin(&n->terms.cell[n->shape->n_slots + i]);
   }
   uses_find(&uses, m, n->shape);
+  n->constants = m->has_instances ? instance_constants(m) : NULL;
   const bool *is_written = find_written(n);
   for (uint32_t i = 0; i < m->n_globals; i++)
     add_variable(n, &uses, is_written, NULL, m->global[i]);

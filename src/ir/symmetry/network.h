@@ -120,7 +120,8 @@ struct network {
   uint32_t max_values; /* that a cell's list may have */
   struct actor *actor; /* by process number */
   struct channel *channel;
-  uint32_t creator; /* the process that runs the others, or TS_NONE */
+  struct instance_constants *constants; /* NULL in a model without instances */
+  uint32_t creator;                     /* the process that runs the others, or TS_NONE */
   struct ts_obstacle *obstacle;
 };
 

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { MAX_LISTED = 8 }; /* names or runs of one class */
+
 static const char *kind_of(const struct ts_class *c) {
   return c->is_ring ? "rotations" : "permutations";
 }
@@ -26,8 +28,12 @@ static bool is_next(const char *a, const char *b) {
 
 /* Lists names, and abbreviates runs of three or more. */
 static void print_members(const char *const *name, uint32_t n, FILE *out) {
-  for (uint32_t i = 0; i < n; i++) {
+  for (uint32_t i = 0, listed = 0; i < n; i++) {
     uint32_t last = i;
+    if (listed++ == MAX_LISTED) {
+      fprintf(out, " and %u more", n - i);
+      return;
+    }
     while (last + 1 < n && is_next(name[last], name[last + 1]))
       last++;
     fprintf(out, "%s%s", i > 0 ? ", " : "", name[i]);

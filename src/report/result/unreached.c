@@ -202,6 +202,5 @@ static void write_list(struct json *json, const struct outcome *run, const char 
 void unreached_write(struct json *json, const struct outcome *run) {
   write_list(json, run, "unreached", UNREACHED);
   write_list(json, run, "never_possible", UNREACHED_NEVER_POSSIBLE);
-  if (is_known(run) && run->may_omit_unreached)
-    json_bool(json, "unreached_incomplete", true);
+  json_bool(json, "unreached_incomplete", is_known(run) && run->may_omit_unreached);
 }

@@ -1,0 +1,274 @@
+#!/usr/bin/env python3
+"""Symmetry reduction: the groups that are found, their counts, the traps, and the other methods under them."""
+
+import csv
+import json
+import math
+import sys
+from pathlib import Path
+
+from harness import large, main
+
+NAMED = ["--reduce", "symmetry"]
+
+LOCK = """#ifndef N
+#define N 3
+#endif
+byte owner = 255; bit wants[N];
+active [N] proctype P() {
+  do
+  :: wants[_pid] = 1; atomic { owner == 255 -> owner = _pid };
+in:  assert(owner == _pid); wants[_pid] = 0; owner = 255
+  od
+}
+"""
+
+# Each of these has three processes that can be permuted.
+SYMMETRIC = {
+    "mtype ids": """mtype = { a, b, c }; mtype last; byte n;
+proctype P(mtype me) { end: do :: last != me -> last = me; n = (n + 1) % 3 od }
+init { run P(a); run P(b); run P(c) }""",
+    "local channels": """chan ask = [2] of { chan };
+active proctype S() { chan c; end: do :: ask?c -> c!1 od }
+active [3] proctype P() { chan own = [1] of { bit }; do :: ask!own; own?1 od }""",
+    "options for each process": """chan c[3] = [1] of { bit }; bit busy[3];
+active [3] proctype P() { do :: c[_pid]!1; busy[_pid]; busy[_pid] = 0 od }
+active proctype S() { do :: c[0]?1 -> busy[0] = 1 :: c[2]?1 -> busy[2] = 1 :: c[1]?1 -> busy[1] = 1 od }""",
+    "a server for each": """chan c[3] = [0] of { bit }; byte n;
+active [3] proctype P() { do :: c[_pid]!0; n = (n + 1) % 4 od }
+active [3] proctype S() { do :: c[_pid - 3]?0; assert(n < 4); n = 0 od }""",
+    "a matrix": """typedef Row { bit of_[3] }; Row knows[3]; byte last = 9;
+active [3] proctype P() { do :: last = _pid :: atomic { last != 9 -> knows[_pid].of_[last] = !knows[last].of_[_pid] } od }""",
+    "a search loop": """bit up[3]; bit any;
+active [3] proctype P() { byte j;
+  do :: up[_pid] = !any :: d_step { j = 0; do :: j < 3 && !up[j] -> j++ :: else -> break od; any = j < 3 } od }""",
+    "a field that is dropped": """chan c = [0] of { bit, byte }; bit seen[3];
+active [3] proctype P() { do :: c!1,_pid :: c!0,0 od }
+active proctype S() { byte who; do :: c?1,who -> seen[who] = !seen[who] :: c?0,_ od }""",
+    "a token that init hands out": """bit has[3]; byte taken;
+proctype P(byte me) { end: do :: atomic { has[me] -> has[me] = 0; taken = 1 } :: atomic { taken -> has[me] = 1; taken = 0 } od }
+init { byte i; for (i : 0 .. 2) { run P(i) }; has[0] = 1 }""",
+    "two loops of run": """byte n; bit flag[3];
+proctype P(byte me) { flag[me] = 1; n++; flag[me] = n > 1 }
+proctype Q() { end: n == 3 }
+init { byte i; for (i : 0 .. 2) { run P(i) }; for (i : 0 .. 0) { run Q() } }""",
+    "xr": """chan c[3] = [1] of { byte }; byte n;
+active [3] proctype P() { xr c[_pid]; c[_pid]!_pid; n++; c[_pid]?eval(_pid) }""",
+}
+
+# The statement that is inserted into LOCK, at its line 8, and what is said about it.
+OBSTACLES = {
+    "if :: last < _pid -> last = _pid :: else -> last = 0 fi": "ids are compared with <",
+    "for (j : 0 .. N - 1) { wants[j] = 0 }": "a loop visits the ids in a fixed order",
+    "c!!_pid; c?last; c!_pid; c?_": "a sorted send",
+    "enabled(_pid)": "enabled()",
+    "last = _last": "_last",
+}
+
+
+def rows(path):
+    with open(path, encoding="utf-8") as file:
+        return list(csv.DictReader(file, delimiter="\t"))
+
+
+def inputs(t):
+    return Path(t.source).resolve() / "tests" / "faults" / "symmetry"
+
+
+def stored(answer):
+    return answer["states"]["stored"]
+
+
+def replays(t, model, answer):
+    """The trail, on the model without reductions, ends in the error that was reported."""
+    shown = json.loads(t.run("trail", model, answer["trail"], "--json", "-").stdout)
+    assert shown["error"]["message"] == answer["error"]["message"], (shown["error"], answer["error"])
+    return shown
+
+
+def unreached(answer):
+    return sorted((u["line"], u["column"]) for u in answer["unreached"])
+
+
+def check_each_orbit_is_stored_once(t):
+    for row in rows(inputs(t) / "orbits.tsv"):
+        n = int(row["N"])
+        answer = t.check(inputs(t) / row["model"], "-D", f"N={n}", "--check", "symmetry")
+        assert stored(answer) == int(row["orbits_with_dead"]), (row, stored(answer))
+        assert answer["symmetry"]["order"] == (n if "ring" in row["model"] else math.factorial(n)), row
+
+
+def check_the_traps_stay_violated(t):
+    for row in rows(inputs(t) / "traps" / "expected.tsv"):
+        model, options = inputs(t) / "traps" / row["model"], row["options"].split()
+        ways = [[], ["--plan-after", "1"], ["--reduce", "auto"]] + ([] if "--fairness" in options else [NAMED])
+        for way in ways:
+            answer = t.check(model, *options, *way, "--trail", "t", "--force", status=1)
+            assert answer["error"]["kind"] == row["error"], (row, way)
+            replays(t, model, answer)
+
+
+def check_common_idioms_are_symmetric(t):
+    for name, text in SYMMETRIC.items():
+        t.file("m.pml", text)
+        plain = t.check("m.pml", "--reduce", "dead")
+        answer = t.check("m.pml", "--check", "symmetry")
+        assert answer["symmetry"]["order"] == 6, (name, answer["symmetry"])
+        assert stored(answer) < stored(plain) and unreached(answer) == unreached(plain), name
+
+
+def check_obstacles_are_named_with_their_line(t):
+    for statement, cause in OBSTACLES.items():
+        t.file("m.pml", LOCK.replace("assert(owner == _pid)", statement)
+               .replace("byte owner", "chan c = [2] of { byte }; byte last, j, owner"))
+        answer = t.check("m.pml", *NAMED)
+        assert not answer["symmetry"]["applied"] and stored(answer) == stored(t.check("m.pml", "--reduce", "dead")), statement
+        assert cause in answer["symmetry"]["obstacle"]["cause"], (statement, answer["symmetry"])
+        assert answer["symmetry"]["obstacle"]["line"] == 8, (statement, answer["symmetry"])
+        assert json.loads(t.run("info", "m.pml", "--json", "-").stdout)["symmetry"]["obstacle"]["line"] == 8
+
+
+def check_the_plan_and_info_name_the_group(t):
+    model = Path(t.source).resolve() / "models" / "queue-lock.pml"
+    group = "permutations of user[0] to user[5] (720 renamings)"
+    output = t.run("check", model).stdout
+    assert f"; symmetric under {group}" in output and "(representatives under symmetry)" in output, output
+    assert f"\nsymmetry    {group}\n" in t.run("info", model).stdout
+    output = t.run("check", model, "-D", "USERS=3", "-D", "ORDERED", "--plan-after", "10").stdout
+    assert f"; no symmetry because ids are compared with <, <=, > or >= at {model}:29" in output, output
+    small = t.check(model, "-D", "USERS=3")
+    assert not small["symmetry"]["applied"] and stored(small) == stored(t.check(model, "-D", "USERS=3", "--plan", "none"))
+
+
+def check_a_property_keeps_the_symmetry_of_the_others(t):
+    t.file("m.pml", LOCK)
+    for words, order in [(["--ltl", "[] <> !P[1]@in"], 6), (["--invariant", "!(P[0]@in && P[3]@in)"], 4),
+                         (["--ltl", "[] (P[0]@in + P[1]@in + P[2]@in + P[3]@in <= 1)"], 24),
+                         (["--ltl", "[] (P[0]@in -> X (P[0]@in || wants[0] || !P[1]@in))"], 2)]:
+        assert t.check("m.pml", "-D", "N=4", "--check", "symmetry", *words)["symmetry"]["order"] == order, words
+
+
+def check_shared_searches_respect_all_their_formulas(t):
+    for k in range(3):
+        t.file("m.pml", LOCK + f"ltl free {{ [] (owner != {k} || !wants[{(k + 1) % 3}] || wants[{(k + 2) % 3}]) }}\n"
+               "ltl valid { [] (owner == 255 || owner < N) }\n")
+        for words in ["--plan-after", "1"], ["--reduce", "auto"]:
+            answer = t.check("m.pml", *words, status=1)
+            assert [c["verdict"] for c in answer["claims"]] == ["verified", "violated", "verified"], (k, words)
+
+
+def check_a_lasso_is_repeated_until_it_closes(t):
+    t.file("m.pml", "byte turn;\nactive [4] proctype P() { do :: atomic { turn == _pid -> turn = (turn + 1) % 4 } od }\n"
+           "ltl stops { <> (turn > 3) }")
+    for engine in "ndfs", "scc", "owcty":
+        answer = t.check("m.pml", "--claim", "stops", *NAMED, "--cycles", engine, "--force", status=1)
+        assert stored(answer) == 1 and answer["error"]["length"] - answer["error"]["cycle_start"] == 4, answer["error"]
+        replays(t, "m.pml", answer)
+
+
+def check_pending_removals_are_added_to_a_trail(t):
+    t.file("m.pml", "byte n;\nactive proctype Waits() { n == 4 }\nactive [3] proctype P() { n++ }\n")
+    for words, kind in [([], "invalid-end-state"), (["--ltl", "<> (n == 4)"], "acceptance-cycle")]:
+        for reduce in "symmetry", "auto":
+            answer = t.check("m.pml", "--reduce", reduce, *words, "--force", status=1)
+            assert answer["symmetry"]["applied"] and answer["error"]["kind"] == kind
+            assert answer["error"]["length"] >= 6
+            replays(t, "m.pml", answer)
+
+
+def check_the_error_is_that_of_the_real_copy(t):
+    copies = "".join(f"active proctype P{i}() {{ end: atomic {{ turn == {i} -> turn = {(i + 1) % 3}; n++ }};\n"
+                     "  assert(n < 2) }\n" for i in range(3))
+    for first in range(3):
+        t.file("m.pml", f"byte turn = {first}, n;\n" + copies)
+        answer = t.check("m.pml", *NAMED, "--force", status=1)
+        assert answer["symmetry"]["order"] == 3
+        replays(t, "m.pml", answer)
+
+
+def check_unreached_statements_of_copies(t):
+    copy = "active proctype P{0}() {{ end: do :: atomic {{ x == {1} -> x = 2 + {0} }}; n = 1; x = 9 :: n == 2 -> n = 3 od }}\n"
+    t.file("m.pml", "byte x = 9, n;\n" + "".join(copy.format(i, 9) for i in range(3)))
+    answer = t.check("m.pml", *NAMED)
+    assert answer["symmetry"]["applied"] and not answer["unreached_incomplete"]
+    assert unreached(answer) == unreached(t.check("m.pml"))
+    # Only the first copy ever moves.
+    t.file("m.pml", "bit go[2]; byte n;\n" + "".join(
+        f"active proctype P{i}() {{ end: do :: go[{i}] -> n = 1 - n :: n == 2 -> go[{i}] = 1 od }}\n" for i in range(2))
+        + "init { go[0] = 1 }\n")
+    answer = t.check("m.pml", *NAMED)
+    assert answer["unreached_incomplete"] and set(unreached(answer)) < set(unreached(t.check("m.pml")))
+
+
+def check_all_methods_store_the_same_representatives(t):
+    model = [inputs(t) / "b_queue_lock.pml", "-D", "N=5", *NAMED]
+    for words in ([f"--store={store}"] for store in ("full", "tree", "collapse", "automaton", "comback",
+                                                     "comback:shorten+actions")):
+        for order in "bfs", "dfs":
+            assert stored(t.check(*model, *words, "--order", order)) == 1706, (words, order)
+    for words in ["--threads", "3"], ["--threads", "2", "--store", "tree"], ["--move-after", "100"]:
+        assert stored(t.check(*model, *words)) == 1706, words
+    for words in ["--forget", "cache,size=1500"], ["--forget", "in-degree"]:
+        assert t.check(*model, *words)["symmetry"]["applied"], words
+
+
+def check_trails_of_all_methods_replay(t):
+    t.file("m.pml", LOCK.replace("assert(owner == _pid)", "assert(wants[0] + wants[1] + wants[2] + wants[3] < 4)"))
+    for words in (["--store", "comback"], ["--store", "tree", "--order", "dfs"], ["--threads", "2"],
+                  ["--forget", "cache,size=40"], ["--reduce", "por"], ["--keep-going"]):
+        answer = t.check("m.pml", "-D", "N=4", *NAMED, *words, "--force", status=1)
+        assert answer["symmetry"]["order"] == 24
+        replays(t, "m.pml", answer)
+
+
+def check_a_checkpoint_resumes_with_its_group(t):
+    model = [inputs(t) / "b_queue_lock.pml", "-D", "N=5"]
+    for words in NAMED, [*NAMED, "--threads", "2"], ["--plan", "auto", "--plan-after", "50", "--threads", "1"]:
+        t.check(*model, *words, "--checkpoint", "c,0.000001", "--max-visits", "400", status=3)
+        done = t.run("check", *model, "--resume", "c", "--json", "-")
+        assert "starts again" not in done.stderr, done.stderr
+        assert stored(json.loads(done.stdout)) == stored(t.check(*model, *words)), words
+        (t.folder / "c").unlink()
+
+
+def check_counting_errors_needs_it_named(t):
+    t.file("m.pml", LOCK)
+    assert not t.check("m.pml", "--reduce", "auto", "--keep-going")["symmetry"]["applied"]
+    assert t.check("m.pml", "--reduce", "auto,symmetry", "--keep-going")["symmetry"]["applied"]
+
+
+def check_fairness_leaves_it_out(t):
+    t.file("m.pml", LOCK + "ltl released { [] <> (owner == 255) }")
+    t.error("check", "m.pml", *NAMED, "--fairness", "weak", says="--reduce symmetry renames them")
+    answer = t.check("m.pml", "--claim", "released", "--reduce", "auto", "--fairness", "weak")
+    assert "--fairness" in answer["symmetry"]["obstacle"]["cause"]
+
+
+def check_a_group_that_does_not_pay_is_dropped(t):
+    t.file("m.pml", """bit role[2]; byte x[2];
+proctype P(byte me) { do :: role[me] -> x[me]++ :: !role[me] -> x[me] = x[me] + 2 :: x[me] == 1 && !role[me] -> role[me] = 1 od }
+init { atomic { role[0] = 1; run P(0); run P(1) } }""")
+    assert t.check("m.pml", *NAMED)["symmetry"]["applied"]
+    assert "saves too few" in t.check("m.pml", "--reduce", "auto")["symmetry"]["obstacle"]["cause"]
+
+
+def check_por_keeps_a_cut_on_each_cycle_of_a_ring(t):
+    """Without symmetry, one cut in the ring suffices. A representative may always have the token elsewhere."""
+    for n in 3, 4, 5:
+        t.file("m.pml", f"""chan c[{n}] = [1] of {{ bit }}; bit done;
+proctype P(chan from, to) {{ end: do :: from?1; to!1 od }}
+proctype Late() {{ done = 1; end: false }}
+init {{ byte i; atomic {{ for (i : 0 .. {n - 1}) {{ run P(c[i], c[(i + 1) % {n}]) }}; c[0]!1; run Late() }} }}
+ltl never_done {{ [] (done -> <> !done) }}""")
+        answer = t.check("m.pml", "--claim", "never_done", "--reduce", "por:always,symmetry", "--force", status=1)
+        assert answer["symmetry"]["order"] == n
+
+
+@large
+def check_many_processes(t):
+    answer = t.check(inputs(t) / "a_semaphore.pml", "-D", "N=60", *NAMED)
+    assert stored(answer) == 15 * 60 - 9
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
