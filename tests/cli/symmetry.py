@@ -59,7 +59,7 @@ active [3] proctype P() { xr c[_pid]; c[_pid]!_pid; n++; c[_pid]?eval(_pid) }"""
 # The statement that is inserted into LOCK, at its line 8, and what is said about it.
 OBSTACLES = {
     "if :: last < _pid -> last = _pid :: else -> last = 0 fi": "ids are compared with <",
-    "for (j : 0 .. N - 1) { wants[j] = 0 }": "a loop visits the ids in a fixed order",
+    "for (j : 0 .. N - 1) { if :: wants[j] -> last = 0 :: else fi }": "a loop visits the ids in a fixed order",
     "c!!_pid; c?last; c!_pid; c?_": "a sorted send",
     "enabled(_pid)": "enabled()",
     "last = _last": "_last",
