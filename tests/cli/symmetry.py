@@ -61,7 +61,7 @@ OBSTACLES = {
     "if :: last < _pid -> last = _pid :: else -> last = 0 fi": "ids are compared with <",
     "for (j : 0 .. N - 1) { if :: wants[j] -> last = 0 :: else fi }": "a loop visits the ids in a fixed order",
     "c!!_pid; c?last; c!_pid; c?_": "a sorted send",
-    "enabled(_pid)": "enabled()",
+    "last = enabled(0)": "enabled()",
     "last = _last": "_last",
 }
 
@@ -237,11 +237,23 @@ def check_counting_errors_needs_it_named(t):
     assert t.check("m.pml", "--reduce", "auto,symmetry", "--keep-going")["symmetry"]["applied"]
 
 
+def check_all_trails_are_real_runs(t):
+    t.file("m.pml", LOCK.replace("assert(owner == _pid)", "assert(wants[0] + wants[1] + wants[2] < 3)"))
+    errors = t.check("m.pml", *NAMED, "--all-trails", status=1)["errors"]
+    trails = list(t.folder.glob("m.run-*.trail"))
+    assert len(trails) == errors < t.check("m.pml", "--keep-going", "--force", status=1)["errors"]
+    for trail in trails:
+        assert "violated: assertion" in t.run("trail", "m.pml", trail.name).stdout
+
+
 def check_fairness_leaves_it_out(t):
     t.file("m.pml", LOCK + "ltl released { [] <> (owner == 255) }")
     t.error("check", "m.pml", *NAMED, "--fairness", "weak", says="--reduce symmetry renames them")
     answer = t.check("m.pml", "--claim", "released", "--reduce", "auto", "--fairness", "weak")
     assert "--fairness" in answer["symmetry"]["obstacle"]["cause"]
+    planned = ["m.pml", "--fairness", "weak", "--plan-after", "1", "--force"]
+    assert t.check(*planned, "--claim", "none", "--ltl", "[] <> (owner == 255)")["symmetry"]["applied"]
+    assert not t.check(*planned, "--claim", "none", "--ltl", "[] <> P[0]@in", status=1)["symmetry"]["applied"]
 
 
 def check_a_group_that_does_not_pay_is_dropped(t):

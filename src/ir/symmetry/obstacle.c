@@ -88,20 +88,26 @@ static void list_items(struct diagnosis *d, const bool *has_claim) {
       *ARENA_PUSH(n->arena, &d->item) = (struct item){ITEM_CLAIM, i, 0};
 }
 
-/* True if two similar processes have the same colour with only the first `count` items. */
-static bool is_symmetric(struct diagnosis *d, uint32_t count) {
+static void encode_item(const struct diagnosis *d, struct encoding *e, struct item item) {
+  const struct network *n = d->network;
+  for (uint32_t i = 0; i < n->n_actors && item.kind == ITEM_NODE; i++)
+    if (d->leader[i] == item.index && n->actor[i].node[item.location].is_covered)
+      encoding_add_node(e, i, item.location);
+  if (item.kind == ITEM_PROPERTY)
+    encoding_add_property(e, &n->model->property[item.index]);
+  if (item.kind == ITEM_CLAIM)
+    encoding_add_claim(e, item.index);
+}
+
+/* True if two similar processes have the same colour with only the first `count` items, and the
+ * one at `extra` unless that is TS_NONE. */
+static bool is_symmetric(struct diagnosis *d, uint32_t count, uint32_t extra) {
   const struct network *n = d->network;
   struct encoding e;
   encoding_open(&e, d->machine, true);
-  for (const struct item *item = d->item.at; item < d->item.at + count; item++) {
-    for (uint32_t i = 0; i < n->n_actors && item->kind == ITEM_NODE; i++)
-      if (d->leader[i] == item->index && n->actor[i].node[item->location].is_covered)
-        encoding_add_node(&e, i, item->location);
-    if (item->kind == ITEM_PROPERTY)
-      encoding_add_property(&e, &n->model->property[item->index]);
-    if (item->kind == ITEM_CLAIM)
-      encoding_add_claim(&e, item->index);
-  }
+  for (uint32_t i = 0; i < d->item.n; i++)
+    if (i < count || i == extra)
+      encode_item(d, &e, d->item.at[i]);
   graph_close(&e.graph);
   const struct colouring colour = graph_colour(&e.graph, NULL, NULL, 0);
   for (uint32_t i = 0; i < n->n_actors; i++)
@@ -118,14 +124,27 @@ static uint32_t find_culprit(struct diagnosis *d) {
     uint32_t bad = d->item.n;
     while (bad - good > 1) {
       const uint32_t middle = (good + bad) / 2;
-      *(is_symmetric(d, middle) ? &good : &bad) = middle;
+      *(is_symmetric(d, middle, TS_NONE) ? &good : &bad) = middle;
     }
     const uint32_t found = good, stride = 1 + (d->item.n - bad) / (2 * LOOK_AHEAD);
     for (uint32_t i = 1; i <= LOOK_AHEAD && bad + i * stride < d->item.n && good == found; i++)
-      good = is_symmetric(d, bad + i * stride) ? bad + i * stride : good;
+      good = is_symmetric(d, bad + i * stride, TS_NONE) ? bad + i * stride : good;
     if (good == found)
       return found;
   }
+}
+
+/* The earlier item with which the culprit conflicts, as a use of an id does with a scan over
+ * the ids. The culprit itself if it needs no other. */
+static uint32_t find_accomplice(struct diagnosis *d, uint32_t culprit) {
+  uint32_t good = 0, bad = culprit;
+  if (culprit == 0 || !is_symmetric(d, 0, culprit))
+    return culprit;
+  while (bad - good > 1) {
+    const uint32_t middle = (good + bad) / 2;
+    *(is_symmetric(d, middle, culprit) ? &good : &bad) = middle;
+  }
+  return good;
 }
 
 /* ---- the cause ---- */
@@ -198,12 +217,48 @@ static void spread_by(struct reading *r, const struct ir_effect *effect, uint32_
   }
 }
 
-/* Guesses which variables hold ids: parameters that differ between instances, and whatever
- * meets these or _pid. */
+static bool differ(const struct ir_expr *a, const struct ir_expr *b) {
+  return a != NULL && b != NULL && a->kind == IR_CONST && b->kind == IR_CONST &&
+         a->value != b->value;
+}
+
+/* Marks what meets a constant in `a` that is another one in its copy `b`. */
+static void compare_copies(struct reading *r, const struct ir_expr *a,
+                           const struct ir_expr *b) {
+  if (a == NULL || b == NULL || a->kind != b->kind)
+    return;
+  if (a->kind == IR_ELEMENT && differ(a->a, b->a))
+    mark(r, r->is_by_id, a);
+  if (a->kind >= IR_LT && a->kind <= IR_NE && (differ(a->a, b->a) || differ(a->b, b->b))) {
+    mark(r, r->is_id, a->a);
+    mark(r, r->is_id, a->b);
+  }
+  compare_copies(r, a->a, b->a);
+  compare_copies(r, a->b, b->b);
+}
+
+static void compare_edges(struct reading *r, const struct ir_edge *a, const struct ir_edge *b) {
+  compare_copies(r, a->guard, b->guard);
+  for (uint32_t i = 0; i < a->n_effects && i < b->n_effects; i++) {
+    compare_copies(r, a->effect[i].target, b->effect[i].target);
+    compare_copies(r, a->effect[i].value, b->effect[i].value);
+    if (differ(a->effect[i].value, b->effect[i].value))
+      mark(r, r->is_id, a->effect[i].target);
+  }
+}
+
+/* Guesses which variables hold ids: whatever meets _pid, or a parameter or constant that
+ * differs between similar processes. */
 static void find_ids(struct reading *r) {
   const struct network *n = r->network;
   for (uint32_t i = 1; i < n->n_actors; i++) {
     const struct actor *a = &n->actor[i], *b = a - 1;
+    for (uint32_t k = 0; a->process != b->process && network_is_alike(a->process, b->process) &&
+                         k < a->process->n_edges;
+         k++) {
+      compare_edges(r, &a->process->edge[k], &b->process->edge[k]);
+      compare_edges(r, &b->process->edge[k], &a->process->edge[k]);
+    }
     for (uint32_t k = 0; a->process == b->process && a->argument != NULL &&
                          b->argument != NULL && k < a->process->n_parameters;
          k++)
@@ -277,12 +332,29 @@ static void read_step(struct reading *r, const struct actor *a, const struct ste
     suspect(r, CAUSE_RANGE, a->edge[s->edge]->span);
 }
 
-static struct ts_obstacle describe_node(const struct diagnosis *d, struct item item) {
+static void read_node(const struct diagnosis *d, struct reading *r, struct item item) {
+  const struct network *n = d->network;
+  for (uint32_t i = item.index; i < n->n_actors; i++) {
+    const struct actor *a = &n->actor[i];
+    const struct node *node = &a->node[item.location];
+    if (d->leader[i] != item.index || !node->is_covered)
+      continue;
+    if (r->span.source == NULL)
+      r->span = node->n_steps > 0 ? a->edge[a->step.at[node->first_step].edge]->span
+                                  : a->process->span;
+    if (a->process != n->actor[item.index].process)
+      suspect(r, CAUSE_COPIES, r->span);
+    for (uint32_t k = 0; k < node->n_steps; k++)
+      read_step(r, a, &a->step.at[node->first_step + k]);
+  }
+}
+
+static struct ts_obstacle describe_node(struct diagnosis *d, uint32_t culprit) {
   static const char *const text[] = {
       [CAUSE_NONE] = "the processes are treated differently",
       [CAUSE_CONSTANT] = "an id is compared with a constant",
       [CAUSE_INDEX] = "an array of the processes has a constant index",
-      [CAUSE_COPIES] = "the copies of a process differ",
+      [CAUSE_COPIES] = "the copies of a process differ in more than their ids",
       [CAUSE_ARITHMETIC] = "ids are used in arithmetic",
       [CAUSE_SCAN] = "a loop visits the ids in a fixed order",
       [CAUSE_SEQUENCE] = "a d_step tries the ids in a fixed order",
@@ -295,19 +367,9 @@ static struct ts_obstacle describe_node(const struct diagnosis *d, struct item i
   bool *flags = ARENA_ARRAY(n->arena, 3 * size, bool);
   struct reading r = {n, flags, flags + size, flags + 2 * size, false, CAUSE_NONE, {0}};
   find_ids(&r);
-  for (uint32_t i = item.index; i < n->n_actors; i++) {
-    const struct actor *a = &n->actor[i];
-    const struct node *node = &a->node[item.location];
-    if (d->leader[i] != item.index || !node->is_covered)
-      continue;
-    if (r.span.source == NULL)
-      r.span = node->n_steps > 0 ? a->edge[a->step.at[node->first_step].edge]->span
-                                 : a->process->span;
-    if (a->process != n->actor[item.index].process)
-      suspect(&r, CAUSE_COPIES, r.span);
-    for (uint32_t k = 0; k < node->n_steps; k++)
-      read_step(&r, a, &a->step.at[node->first_step + k]);
-  }
+  read_node(d, &r, d->item.at[culprit]);
+  if (r.cause < CAUSE_SCAN)
+    read_node(d, &r, d->item.at[find_accomplice(d, culprit)]);
   return (struct ts_obstacle){text[r.cause], ir_position(r.span)};
 }
 
@@ -321,11 +383,12 @@ struct ts_obstacle group_obstacle(struct machine *machine, const bool *has_claim
   list_items(&d, has_claim);
   if (!d.has_family)
     return (struct ts_obstacle){0};
-  if (is_symmetric(&d, d.item.n))
+  if (is_symmetric(&d, d.item.n, TS_NONE))
     return (struct ts_obstacle){"the processes can neither be swapped nor rotated", {0}};
-  const struct item item = d.item.at[find_culprit(&d)];
+  const uint32_t culprit = find_culprit(&d);
+  const struct item item = d.item.at[culprit];
   if (item.kind == ITEM_NODE)
-    return describe_node(&d, item);
+    return describe_node(&d, culprit);
   if (item.kind == ITEM_PROPERTY)
     return (struct ts_obstacle){"an invariant tells the processes apart",
                                 ir_position(m->property[item.index].span)};
