@@ -28,19 +28,22 @@
 #include "ts/quotient.h"
 #include "ts/unmatched.h"
 
-#include <string.h>
-
 /* The group for a search with this claim, which may be NULL or derived from one of the model.
+ * Names do not identify claims, so it compares their automata.
  */
 static struct ts_group *group_of(const struct ts_shape *shape, const struct claim *claim) {
   if (shape->symmetry == NULL)
     return NULL;
   if (claim == NULL)
     return shape->symmetry->group[shape->n_claims];
-  const char *name = (claim->original != NULL ? claim->original : claim)->name;
-  for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (strcmp(shape->claim[i].name, name) == 0)
+  claim = claim->original != NULL ? claim->original : claim;
+  for (uint32_t i = 0; i < shape->n_claims; i++) {
+    const struct claim *own = &shape->claim[i];
+    const struct claim *automaton = claim->is_generalised ? own->generalised : own;
+    if (automaton != NULL && automaton->edge == claim->edge &&
+        automaton->first == claim->first && own->first_atom == claim->first_atom)
       return shape->symmetry->group[i];
+  }
   return NULL;
 }
 

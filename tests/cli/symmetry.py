@@ -38,7 +38,8 @@ active proctype S() { do :: c[0]?1 -> busy[0] = 1 :: c[2]?1 -> busy[2] = 1 :: c[
 active [3] proctype P() { do :: c[_pid]!0; n = (n + 1) % 4 od }
 active [3] proctype S() { do :: c[_pid - 3]?0; assert(n < 4); n = 0 od }""",
     "a matrix": """typedef Row { bit of_[3] }; Row knows[3]; byte last = 9;
-active [3] proctype P() { do :: last = _pid :: atomic { last != 9 -> knows[_pid].of_[last] = !knows[last].of_[_pid] } od }""",
+active [3] proctype P() { do :: last = _pid
+  :: atomic { last != 9 -> knows[_pid].of_[last] = !knows[last].of_[_pid] } od }""",
     "a search loop": """bit up[3]; bit any;
 active [3] proctype P() { byte j;
   do :: up[_pid] = !any :: d_step { j = 0; do :: j < 3 && !up[j] -> j++ :: else -> break od; any = j < 3 } od }""",
@@ -46,7 +47,8 @@ active [3] proctype P() { byte j;
 active [3] proctype P() { do :: c!1,_pid :: c!0,0 od }
 active proctype S() { byte who; do :: c?1,who -> seen[who] = !seen[who] :: c?0,_ od }""",
     "a token that init hands out": """bit has[3]; byte taken;
-proctype P(byte me) { end: do :: atomic { has[me] -> has[me] = 0; taken = 1 } :: atomic { taken -> has[me] = 1; taken = 0 } od }
+proctype P(byte me) { end: do :: atomic { has[me] -> has[me] = 0; taken = 1 }
+  :: atomic { taken -> has[me] = 1; taken = 0 } od }
 init { byte i; for (i : 0 .. 2) { run P(i) }; has[0] = 1 }""",
     "two loops of run": """byte n; bit flag[3];
 proctype P(byte me) { flag[me] = 1; n++; flag[me] = n > 1 }
@@ -108,6 +110,14 @@ def check_the_traps_stay_violated(t):
             replays(t, model, answer)
 
 
+def check_further_traps_stay_violated(t):
+    """Each needs a detail of the analysis that the traps above do not."""
+    for model, words in [("own-channel-of-init", []), ("poll-inside-receive", []),
+                         ("own-channel-invariant", ["--invariant", "!set || len(c) == 1"]), ("claims-of-one-name", [])]:
+        for way in NAMED, ["--reduce", "auto"], ["--plan-after", "1"]:
+            t.check(inputs(t) / "traps" / f"{model}.pml", *words, *way, "--force", status=1)
+
+
 def check_common_idioms_are_symmetric(t):
     for name, text in SYMMETRIC.items():
         t.file("m.pml", text)
@@ -122,7 +132,8 @@ def check_obstacles_are_named_with_their_line(t):
         t.file("m.pml", LOCK.replace("assert(owner == _pid)", statement)
                .replace("byte owner", "chan c = [2] of { byte }; byte last, j, owner"))
         answer = t.check("m.pml", *NAMED)
-        assert not answer["symmetry"]["applied"] and stored(answer) == stored(t.check("m.pml", "--reduce", "dead")), statement
+        assert not answer["symmetry"]["applied"], statement
+        assert stored(answer) == stored(t.check("m.pml", "--reduce", "dead")), statement
         assert cause in answer["symmetry"]["obstacle"]["cause"], (statement, answer["symmetry"])
         assert answer["symmetry"]["obstacle"]["line"] == 8, (statement, answer["symmetry"])
         assert json.loads(t.run("info", "m.pml", "--json", "-").stdout)["symmetry"]["obstacle"]["line"] == 8
@@ -137,7 +148,8 @@ def check_the_plan_and_info_name_the_group(t):
     output = t.run("check", model, "-D", "USERS=3", "-D", "ORDERED", "--plan-after", "10").stdout
     assert f"; no symmetry because ids are compared with <, <=, > or >= at {model}:29" in output, output
     small = t.check(model, "-D", "USERS=3")
-    assert not small["symmetry"]["applied"] and stored(small) == stored(t.check(model, "-D", "USERS=3", "--plan", "none"))
+    assert not small["symmetry"]["applied"]
+    assert stored(small) == stored(t.check(model, "-D", "USERS=3", "--plan", "none"))
 
 
 def check_a_property_keeps_the_symmetry_of_the_others(t):
@@ -158,11 +170,13 @@ def check_shared_searches_respect_all_their_formulas(t):
 
 
 def check_a_lasso_is_repeated_until_it_closes(t):
-    t.file("m.pml", "byte turn;\nactive [4] proctype P() { do :: atomic { turn == _pid -> turn = (turn + 1) % 4 } od }\n"
+    t.file("m.pml", "byte turn;\n"
+           "active [4] proctype P() { do :: atomic { turn == _pid -> turn = (turn + 1) % 4 } od }\n"
            "ltl stops { <> (turn > 3) }")
     for engine in "ndfs", "scc", "owcty":
         answer = t.check("m.pml", "--claim", "stops", *NAMED, "--cycles", engine, "--force", status=1)
-        assert stored(answer) == 1 and answer["error"]["length"] - answer["error"]["cycle_start"] == 4, answer["error"]
+        assert stored(answer) == 1
+        assert answer["error"]["length"] - answer["error"]["cycle_start"] == 4, answer["error"]
         replays(t, "m.pml", answer)
 
 
@@ -187,8 +201,9 @@ def check_the_error_is_that_of_the_real_copy(t):
 
 
 def check_unreached_statements_of_copies(t):
-    copy = "active proctype P{0}() {{ end: do :: atomic {{ x == {1} -> x = 2 + {0} }}; n = 1; x = 9 :: n == 2 -> n = 3 od }}\n"
-    t.file("m.pml", "byte x = 9, n;\n" + "".join(copy.format(i, 9) for i in range(3)))
+    copy = ("active proctype P{0}() {{ end: do :: atomic {{ x == 9 -> x = 2 + {0} }}; n = 1; x = 9\n"
+            "  :: n == 2 -> n = 3 od }}\n")
+    t.file("m.pml", "byte x = 9, n;\n" + "".join(copy.format(i) for i in range(3)))
     answer = t.check("m.pml", *NAMED)
     assert answer["symmetry"]["applied"] and not answer["unreached_incomplete"]
     assert unreached(answer) == unreached(t.check("m.pml"))
@@ -258,7 +273,8 @@ def check_fairness_leaves_it_out(t):
 
 def check_a_group_that_does_not_pay_is_dropped(t):
     t.file("m.pml", """bit role[2]; byte x[2];
-proctype P(byte me) { do :: role[me] -> x[me]++ :: !role[me] -> x[me] = x[me] + 2 :: x[me] == 1 && !role[me] -> role[me] = 1 od }
+proctype P(byte me) { do :: role[me] -> x[me]++ :: !role[me] -> x[me] = x[me] + 2
+  :: x[me] == 1 && !role[me] -> role[me] = 1 od }
 init { atomic { role[0] = 1; run P(0); run P(1) } }""")
     assert t.check("m.pml", *NAMED)["symmetry"]["applied"]
     assert "saves too few" in t.check("m.pml", "--reduce", "auto")["symmetry"]["obstacle"]["cause"]

@@ -41,6 +41,7 @@ static void send(struct machine *m, const struct ir_operation *o, struct step *s
 static void receive(struct machine *m, const struct ir_operation *o, const struct channel *c,
                     struct step *s) {
   s->match = machine_match(m, o, c, s->field);
+  m->has_message = true;
   for (uint32_t i = 0; i < o->n_values && i < s->n_fields; i++) {
     const enum ir_expr_kind kind = o->value[i]->kind;
     if (kind != IR_DROP)

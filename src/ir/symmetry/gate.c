@@ -145,7 +145,8 @@ static struct removals find_observers(const struct network *n, uint32_t first) {
   for (uint32_t i = first; i < n->n_actors; i++) {
     const struct ir_process *p = n->actor[i].process;
     r.is_removable[p->index] = p->can_end;
-    if (p->can_end && i > 0 && p->n_own_channels > 0)
+    /* Process 0 is removed last, when only properties are left to use its channels. */
+    if (p->can_end && p->n_own_channels > 0 && (i > 0 || m->claims.n + m->n_properties > 0))
       notice(&r, "a process that ends takes its channels with it", p->span);
     if (p->can_end && !ir_ends_quietly(m, p))
       notice(&r, "a process that ends has a provided clause, or a label at its end", p->span);

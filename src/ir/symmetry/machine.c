@@ -24,7 +24,7 @@ void machine_begin(struct machine *m, const struct actor *self, const struct ir_
   m->self = self;
   m->known = known;
   m->faults = no_faults;
-  m->is_shared = false;
+  m->is_shared = m->has_message = false;
 }
 
 /* ---- cells and faults ---- */
@@ -257,6 +257,9 @@ uint32_t machine_match(struct machine *m, const struct ir_operation *o, const st
     if (t->has_tables && (m->faults.of[FAULT_ERROR] != TERM_FALSE ||
                           m->faults.of[FAULT_EXCLUSIVE] != TERM_FALSE))
       network_refuse(m->network, "the argument of eval() may raise an error", o->span);
+    /* In a poll, the field cells stand for another message. */
+    if (m->has_message && !term_is_const(t, value))
+      network_refuse(m->network, "a receive contains a poll with eval()", o->span);
     match = term_and(t, match, term_compare(t, IR_EQ, term_cell(t, c->first_field + i), value));
     if (field != NULL)
       field[i] = value;

@@ -15,7 +15,8 @@ struct machine {
   uint32_t *value;              /* by cell: what was written to it, or TERM_NONE */
   struct bindings log;          /* each write, with what `value` held before it */
   struct faults faults;
-  bool is_shared; /* a cell was accessed that is neither constant nor tracked */
+  bool has_message; /* variables may hold the field cells, as those of a received message */
+  bool is_shared;   /* a cell was accessed that is neither constant nor tracked */
 };
 
 /* ---- machine.c ---- */

@@ -189,7 +189,7 @@ static bool has_id(const struct reading *r, const struct ir_expr *e) {
 
 static void mark(struct reading *r, bool *set, const struct ir_expr *e) {
   e = e != NULL && e->is_restored ? e->a : e;
-  if (is_variable(e) && !set[e->variable->variable])
+  if (e != NULL && is_variable(e) && !set[e->variable->variable])
     r->has_grown = set[e->variable->variable] = true;
 }
 
