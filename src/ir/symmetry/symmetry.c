@@ -13,7 +13,7 @@
 /* Work is counted in units of some nanoseconds. */
 enum { MODEL_WORK = 12000000, GROUP_WORK = 24000000, OBSTACLE_WORK = 3000000, MAX_PASSES = 4 };
 
-static const char no_copies[] = "no two processes are alike";
+static const char no_copies[] = "no two processes are interchangeable";
 
 struct analysis {
   struct network network;
