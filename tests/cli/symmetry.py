@@ -213,6 +213,12 @@ def check_unreached_statements_of_copies(t):
         + "init { go[0] = 1 }\n")
     answer = t.check("m.pml", *NAMED)
     assert answer["unreached_incomplete"] and set(unreached(answer)) < set(unreached(t.check("m.pml")))
+    # P[0] and Q can be swapped, and both block. P[1] passes, and so marks the statements of P[0].
+    body = "() { end: _pid == 1 || g; g = (_pid != 1); end2: do :: false od }\n"
+    t.file("m.pml", f"bit g;\nactive [2] proctype P{body}active proctype Q{body}"
+           "active proctype R() { end: g; g = 1; end2: do :: false od }\n")
+    answer = t.check("m.pml", *NAMED)
+    assert answer["symmetry"]["applied"] and answer["unreached_incomplete"]
 
 
 def check_all_methods_store_the_same_representatives(t):

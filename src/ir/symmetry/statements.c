@@ -8,8 +8,12 @@
  * The proof compares only the effects of two steps. Their edges are related here if they are
  * executed under conditions that the automorphism maps to each other, as judged by a hash. An
  * edge without such a partner counts as reached whenever its step is.
+ *
+ * A use is an edge within one step of one process. The search marks statements, and not uses.
  */
 #include "ir/symmetry/group.h"
+
+#include <stdlib.h>
 
 struct relation {
   struct encoding *encoding;
@@ -18,6 +22,9 @@ struct relation {
   uint32_t *first_statement; /* by proctype */
   uint32_t *first_edge;      /* by process: its edges in `parent` */
   uint32_t *parent;          /* union-find over the edges of all processes */
+  uint32_t **first_use;      /* by process and step: its uses in `use_parent` */
+  uint32_t *use_parent;      /* union-find over the uses */
+  uint32_t n_uses;
   uint64_t *own, *renamed; /* by vertex: a hash of what it means, and of what its image does */
   struct {
     struct ts_implication *at;
@@ -42,6 +49,10 @@ static uint32_t statement_of(const struct relation *r, struct side s, uint32_t e
   return r->first_statement[p->index] + (uint32_t)(s.actor->edge[edge] - p->edge);
 }
 
+static uint32_t use_of(const struct relation *r, struct side s, uint32_t i) {
+  return r->first_use[s.actor - r->network->actor][s.step - s.actor->step.at] + i;
+}
+
 static void imply(struct relation *r, uint32_t given, uint32_t then) {
   if (given != then)
     *ARENA_PUSH(r->network->model->arena, &r->implication) =
@@ -64,7 +75,7 @@ static void hash_vertices(const struct relation *r, const uint32_t *map, uint64_
   }
 }
 
-/* The statement of step b that is executed whenever a executes its i-th edge, or TS_NONE. The
+/* The position of the edge that b executes whenever a executes its i-th, or TS_NONE. The
  * same statement is preferred, and then the one in the same position. */
 static uint32_t partner_of(struct relation *r, struct side a, uint32_t i, struct side b) {
   const struct binding own = a.step->executes.at[i];
@@ -77,8 +88,8 @@ static uint32_t partner_of(struct relation *r, struct side a, uint32_t i, struct
     if (r->own[encoding_number(r->encoding, other.term)] != wanted)
       continue;
     if (statement == statement_of(r, a, own.key))
-      return statement;
-    found = found == TS_NONE || k == i ? statement : found;
+      return k;
+    found = found == TS_NONE || k == i ? k : found;
   }
   return found;
 }
@@ -88,8 +99,10 @@ static void relate(struct relation *r, struct side a, struct side b) {
   for (uint32_t i = 0; i < a.step->executes.n; i++) {
     const uint32_t partner = partner_of(r, a, i, b);
     r->out->overstates_reached |= partner == TS_NONE;
-    imply(r, partner != TS_NONE ? partner : statement_of(r, b, b.step->edge),
-          statement_of(r, a, a.step->executes.at[i].key));
+    if (partner != TS_NONE)
+      group_unite(r->use_parent, use_of(r, a, i), use_of(r, b, partner));
+    const uint32_t edge = partner != TS_NONE ? b.step->executes.at[partner].key : b.step->edge;
+    imply(r, statement_of(r, b, edge), statement_of(r, a, a.step->executes.at[i].key));
   }
 }
 
@@ -126,6 +139,60 @@ static void encode_conditions(struct relation *r) {
   hash_vertices(r, NULL, r->own);
 }
 
+static void number_uses(struct relation *r) {
+  const struct network *n = r->network;
+  r->first_use = ARENA_ARRAY(n->arena, n->n_actors, uint32_t *);
+  for (uint32_t i = 0; i < n->n_actors; i++) {
+    r->first_use[i] = ARENA_ARRAY(n->arena, n->actor[i].step.n + (size_t)1, uint32_t);
+    for (uint32_t k = 0; k < n->actor[i].step.n; k++) {
+      r->first_use[i][k] = r->n_uses;
+      r->n_uses += n->actor[i].step.at[k].executes.n;
+    }
+  }
+  r->use_parent = ARENA_ARRAY(n->arena, r->n_uses + (size_t)1, uint32_t);
+  for (uint32_t i = 0; i < r->n_uses; i++)
+    r->use_parent[i] = i;
+}
+
+struct use {
+  uint32_t orbit, statement;
+};
+
+static int compare_uses(const void *x, const void *y) {
+  const struct use *a = x, *b = y;
+  if (a->orbit != b->orbit)
+    return a->orbit < b->orbit ? -1 : 1;
+  return (a->statement > b->statement) - (a->statement < b->statement);
+}
+
+/* True if two uses of a statement are renamed to different sets of statements, as when only one
+ * instance of a proctype can be swapped with a copy. Its mark does not say which use was made.
+ */
+static bool is_ambiguous(const struct relation *r) {
+  const struct network *n = r->network;
+  struct use *use = ARENA_ARRAY(n->arena, r->n_uses + (size_t)1, struct use);
+  uint64_t *set = ARENA_ARRAY(n->arena, r->n_uses + (size_t)1, uint64_t); /* hashes, by orbit */
+  uint64_t *seen =
+      ARENA_ARRAY(n->arena, r->first_statement[n->model->n_processes] + (size_t)1, uint64_t);
+  for (const struct actor *a = n->actor; a < n->actor + n->n_actors; a++)
+    for (uint32_t k = 0; k < a->step.n; k++) {
+      const struct side s = {a, &a->step.at[k]};
+      for (uint32_t i = 0; i < s.step->executes.n; i++)
+        use[use_of(r, s, i)] = (struct use){group_root(r->use_parent, use_of(r, s, i)),
+                                            statement_of(r, s, s.step->executes.at[i].key)};
+    }
+  qsort(use, r->n_uses, sizeof *use, compare_uses);
+  for (uint32_t i = 0; i < r->n_uses; i++)
+    if (i == 0 || compare_uses(&use[i - 1], &use[i]) != 0)
+      set[use[i].orbit] += graph_mix(use[i].statement, 1);
+  for (uint32_t i = 0; i < r->n_uses; i++) {
+    if (seen[use[i].statement] != 0 && seen[use[i].statement] != set[use[i].orbit])
+      return true;
+    seen[use[i].statement] = set[use[i].orbit];
+  }
+  return false;
+}
+
 static void list_orbits(struct relation *r) {
   const struct network *n = r->network;
   struct ts_replica *process = (struct ts_replica *)(uintptr_t)r->out->process;
@@ -154,13 +221,16 @@ void group_statements(struct group *g, struct ts_group *out) {
   r.parent = ARENA_ARRAY(n->arena, r.first_edge[n->n_actors] + (size_t)1, uint32_t);
   for (uint32_t i = 0; i < r.first_edge[n->n_actors]; i++)
     r.parent[i] = i;
-  if (n->model->has_instances)
+  if (n->model->has_instances) {
     encode_conditions(&r);
+    number_uses(&r);
+  }
   for (const struct class *c = g->class.at; c < g->class.at + g->class.n; c++)
     for (uint32_t k = 0; k + 1 < c->n; k++)
       if (!c->is_ring || k == 0 || k + 2 == c->n)
         follow(&r, c->map[k]);
   list_orbits(&r);
+  out->overstates_reached |= r.implication.n > 0 && is_ambiguous(&r);
   out->n_implications = r.implication.n;
   out->implication = r.implication.at;
 }
