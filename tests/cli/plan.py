@@ -44,10 +44,10 @@ def check_large_models_are_reduced(t):
     t.file("m.pml", LOOSE)
     answer = t.check("m.pml", "-D", "N=24")
     assert answer["plan"]["stage"] in ("reduced", "probe")
-    assert answer["plan"]["reductions"] == ["por", "merge", "dead", "slice"]
+    assert answer["plan"]["reductions"] == ["por", "merge", "dead", "slice", "symmetry"]
     assert counts(answer) == counts(t.check("m.pml", "-D", "N=24", "--reduce", "auto"))
     assert 100000 < answer["totals"]["states"] < 105000
-    assert "(por, merge, dead, slice) after 100,000 plain states" in t.run("check", "m.pml", "-D", "N=24").stdout
+    assert "dead, slice, symmetry) after 100,000 plain states" in t.run("check", "m.pml", "-D", "N=24").stdout
 
 
 def check_methods_counts_and_bounds_switch_it_off(t):
@@ -149,7 +149,7 @@ def check_a_claim_that_counts_steps_leaves_the_others_reduced(t):
 def check_later_stages_read_no_file_again(t):
     t.file("m.pml", '#include "/dev/stdin"\n')
     done = t.run("check", "m.pml", "--plan-after", "5", "--json", "-", give=LOOSE)
-    assert json.loads(done.stdout)["plan"]["reductions"] == ["por", "merge", "dead", "slice"]
+    assert json.loads(done.stdout)["plan"]["reductions"] == ["por", "merge", "dead", "slice", "symmetry"]
 
 
 def check_more_processes_than_slots_in_every_stage(t):

@@ -139,6 +139,18 @@ def check_obstacles_are_named_with_their_line(t):
         assert json.loads(t.run("info", "m.pml", "--json", "-").stdout)["symmetry"]["obstacle"]["line"] == 8
 
 
+def check_hidden_orders_are_obstacles(t):
+    """A d_step prefers its first option, and timeout waits for the removals, which begin with the youngest."""
+    server = """chan c[2] = [1] of { bit };
+active [2] proctype Client() { c[_pid]!1; end: false }
+active proctype Server() { d_step { skip; if :: c[0]?_ :: c[1]?_ :: else fi }; end: false }"""
+    watch = "byte n; active proctype Watch() { timeout -> assert(n == 2) } active [2] proctype P() { n++ }"
+    for text, word, harmless in (server, "d_step", "atomic"), (watch, "timeout", "n == 2"):
+        for instead in word, harmless:
+            t.file("m.pml", text.replace(word, instead))
+            assert t.check("m.pml", *NAMED)["symmetry"]["applied"] == (instead == harmless), instead
+
+
 def check_the_plan_and_info_name_the_group(t):
     model = Path(t.source).resolve() / "models" / "queue-lock.pml"
     group = "permutations of user[0] to user[5] (720 renamings)"
@@ -288,11 +300,12 @@ init { atomic { role[0] = 1; run P(0); run P(1) } }""")
 
 def check_por_keeps_a_cut_on_each_cycle_of_a_ring(t):
     """Without symmetry, one cut in the ring suffices. A representative may always have the token elsewhere."""
-    for n in 3, 4, 5:
+    for n in range(3, 9):
+        runs = "".join(f"run P(c[{i}], c[{(i + 1) % n}]); " for i in range(n))
         t.file("m.pml", f"""chan c[{n}] = [1] of {{ bit }}; bit done;
-proctype P(chan from, to) {{ end: do :: from?1; to!1 od }}
+proctype P(chan from, to) {{ xr from; xs to; end: do :: from?1; to!1 od }}
 proctype Late() {{ done = 1; end: false }}
-init {{ byte i; atomic {{ for (i : 0 .. {n - 1}) {{ run P(c[i], c[(i + 1) % {n}]) }}; c[0]!1; run Late() }} }}
+init {{ atomic {{ c[0]!1; {runs}run Late() }} }}
 ltl never_done {{ [] (done -> <> !done) }}""")
         answer = t.check("m.pml", "--claim", "never_done", "--reduce", "por:always,symmetry", "--force", status=1)
         assert answer["symmetry"]["order"] == n
