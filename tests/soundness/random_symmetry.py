@@ -52,9 +52,15 @@ def compare_unreached(answer, plain):
     return True
 
 
+def fairness(seed):
+    return ["--fairness", ("weak", "strong")[seed // 23 % 3 == 0]] if seed % 23 == 0 else []
+
+
 def searches(seed):
-    """The options of the reduced searches."""
+    """The options of the reduced searches. Fairness rules out symmetry, except for safety and in a first pass."""
     r = random.Random(-seed)
+    if fairness(seed):
+        return [["--reduce", "auto"], ["--plan-after", "1", "--threads", "1"]]
     named = ["--reduce", r.choice(["symmetry", "symmetry", "symmetry,por"]), *r.choice(METHODS)]
     automatic = r.choice([["--reduce", "auto", *r.choice(METHODS)],
                           ["--plan-after", r.choice(["1", "1", "8"]), "--threads", r.choice("112")]])
@@ -64,15 +70,17 @@ def searches(seed):
 def compare(cairn, folder, seed):
     """Returns the verdicts, or None if the model is too large."""
     model = model_of(seed)
-    plain, _ = search(cairn, folder, "--plan", "none", "--max-states", str(MAX_STATES), *model.options)
+    common = model.options + fairness(seed)
+    plain, _ = search(cairn, folder, "--plan", "none", "--max-states", str(MAX_STATES), *common)
     expected = results_of(plain)
     if any(claim["verdict"] == "inconclusive" and claim["error"] is None for claim in expected):
         return None
-    assert len(expected) > 1 and expected[0]["name"] is None, seed
+    if len(expected) < 2 or expected[0]["name"] is not None:
+        raise Failure("safety and a claim must be checked")
     has_faults = expected[0]["verdict"] == "violated"
     noted = {"changed" if seed % 2 else "unchanged", model.suffix}
     for turn, options in enumerate(searches(seed)):
-        answer, _ = search(cairn, folder, *options, *model.options)
+        answer, _ = search(cairn, folder, *options, *common)
         found = results_of(answer)
         try:
             if len(found) != len(expected) or not all(agree(a, b, has_faults) for a, b in zip(found, expected)):
@@ -82,7 +90,7 @@ def compare(cairn, folder, seed):
             if has_group or turn == seed // 2 % 2:
                 replay(cairn, folder, {"claims": found})
         except Failure as failure:
-            raise Failure(f"{shlex.join(options + model.options)}: {failure}") from None
+            raise Failure(f"{shlex.join(options + common)}: {failure}") from None
         if has_group:
             noted |= {"group", "group under " + options[0], *(c["kind"] for c in answer["symmetry"]["classes"])}
             noted |= {"group and unreached lists"} if has_lists else set()

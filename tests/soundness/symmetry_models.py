@@ -11,12 +11,15 @@ from collections import namedtuple
 Model = namedtuple("Model", "text suffix options")
 
 # `steps` and `misses` are statements of a member, and `serves` those of a process that is no member. `own` are
-# conditions of a member. In a `fact`, which is a condition for formulas, ME and IX denote any one member.
-Theme = namedtuple("Theme", "variables steps misses own facts serves", defaults=[()])
+# conditions of a member. In a `fact`, which is a condition for formulas, ME and IX denote any one member. So they do
+# in `setups`, with which `init` prepares the data.
+Theme = namedtuple("Theme", "variables steps misses own facts serves setups", defaults=[(), ()])
 
 FORMULAS = ["[] ({p})", "[] ({p})", "[] (({p}) || ({q}))", "[] (({p}) || ({q}))", "<> ({p})", "[] <> ({p})",
             "<> [] ({p})", "[] (({p}) -> <> ({q}))", "({p}) U ({q})", "[] <> ({p}) -> [] <> ({q})",
             "[] <> ({p}) || <> [] ({q})", "[] (({p}) -> [] ({q}))", "[] (({p}) -> X ({q}))"]
+NEVER = ["do :: !({p}) -> break :: else od", "do :: assert({p}) od",
+         "do :: true :: {p} -> break od; accept: do :: !({q}) od", "do :: true :: {p} -> break od; {q}; !({q})"]
 EDITS = [("==", "!="), ("!=", "=="), ("&&", "||"), (r"\|\|", "&&"), (r"(?<== )1\b", "0"), (r"(?<== )0\b", "1"),
          (r"(?<== )2\b", "1"), (" < ", " <= "), (r" \+ 1", " + 2"), (r"\bME\b", "OTHER"), (r"\bIX\b", "PLACE"),
          (r"\bNONE\b", "ME"), (r"\batomic ", ""), (r"\bd_step ", "atomic "), (r"\bend: ", ""), (r"\bprogress: ", ""),
@@ -107,7 +110,8 @@ def owner(f):
                   f"d_step {{ if {f.each(':: o != ME -> o = ME', ' ')} fi }}", "g = (1 << IX) & 5 > 0", "g = o + v > 2",
                   f"select (o : {f.offset} .. {f.offset + f.n - 2})"],
                  ["o == ME", "o != ME", "v != o", "v == NONE", "v != ME"], ["o == ME", "o == NONE", "o != NONE"],
-                 ["o = NONE", "v = o; g = (v == o)", f"if {f.each(':: o == ME -> g = 1 - g', ' ')} :: else fi"])
+                 ["o = NONE", "v = o; g = (v == o)", f"if {f.each(':: o == ME -> g = 1 - g', ' ')} :: else fi"],
+                 ["o = ME", "o = NONE"])
 
 
 def flags(f):
@@ -131,7 +135,8 @@ def flags(f):
                   f"if {f.each(':: a[IX] -> w = ME', ' ')} :: w == {f.one('ME')} :: else -> g = 1 fi"],
                  ["a[IX]", "!a[IX]", "t < 2", "w != ME"], ["a[IX]", "a[IX] == 0", "w == ME && a[IX]"],
                  [f"if {f.each(':: a[IX] -> a[IX] = 0; w = ME', ' ')} fi", f"atomic {{ {f.each('a[IX] = 0', '; ')} }}",
-                  f"if {f.each(':: a[IX] -> g = 1', ' ')} :: else -> g = 0 fi"])
+                  f"if {f.each(':: a[IX] -> g = 1', ' ')} :: else -> g = 0 fi"],
+                 ["a[IX] = 1", "w = ME", "for (j : 0 .. N - 1) { a[j] = 1 }"])
 
 
 def links(f):
@@ -149,15 +154,17 @@ def links(f):
 
 def queue(f):
     size = f.r.choice([0, 0, 1, 2])
-    buffered = ["q??eval(ME),_", "q?<v,t>", "g = q??[eval(ME),1]", "g = q?[eval(ME),_]", "t = len(q) % 2"] * (size > 0)
+    buffered = ["q??eval(ME),_", "q?<v,t>", "g = q??[eval(ME),1]", "g = q?[eval(ME),_]", "t = len(q) % 2",
+                "d_step { q?v,_; g = q?[eval(v),_] }"] * (size > 0)
     return Theme(f"chan q = [{size}] of {{ byte, bit }};",
                  ["q!ME,g", "q!ME,1", "if :: q!ME,0 :: q?v,_ fi", "if :: q!ME,g :: q?v,g fi", "q!NONE,0",
                   "if :: q!v,1 :: q?eval(ME),t :: q!ME,0 fi", "atomic { q!ME,1; g = 1 - g }",
                   "if :: atomic { q?v,1 -> g = (v == ME) } :: q!ME,t fi", *buffered],
-                 ["q!!ME,0", f"if :: q?{f.one('ME')},g :: q!ME,1 fi", f"q!{f.one('ME')},0", "q!g,ME % 2"],
+                 ["q!!ME,0", f"if :: q?{f.one('ME')},g :: q!ME,1 fi", f"q!{f.one('ME')},0", "q!g,ME % 2",
+                  "q!ME,ME"],
                  ["v != ME", "v == NONE", "t == 0"],
                  ["len(q) < 2", "len(q) == 0", "q?[ME,1]", "q??[ME,_]"] if size else ["g"],
-                 ["q?v,g", "q?_,_", "q?v,_; q!v,1", "q?v,t; g = (v == NONE)", "if :: q?_,1 :: q?v,0 -> q!v,0 fi"])
+                 ["q?v,g", "q?_,_", "q?v,_; q!v,1", "q?v,t; g = (v == NONE)", "if :: q?_,1 :: q?v,0 -> q!v,0 fi"], ["q!ME,1"])
 
 
 def mailboxes(f):
@@ -190,7 +197,7 @@ def ring(f):
                   "turn = (turn + 1) % N", f"g = s[{left}] + s[{right}] > 1", "s[turn] = g", "turn = IX"],
                  ["s[(IX + 1 < N -> IX + 1 : IX)] = 1", "turn = 0", "s[N - 1 - IX] = 1", "s[(IX + 2) % N] = 0"],
                  [f"!s[IX] || !s[{right}]", "turn != IX", f"s[{left}]"],
-                 ["s[IX]", "turn == IX", f"s[IX] && s[{right}]"])
+                 ["s[IX]", "turn == IX", f"s[IX] && s[{right}]"], setups=["s[IX] = 1", "turn = IX"])
 
 
 def pipes(f):
@@ -201,7 +208,30 @@ def pipes(f):
                  [f"if :: p[IX]?v -> g = (v > ME) :: {right}!ME fi"], ["v != ME", "t == 0"], ["len(p[IX]) == 0"])
 
 
-THEMES = [counter, owner, owner, flags, flags, flags, links, queue, queue, mailboxes, replies, ring, ring, pipes]
+def matrix(f):
+    """A relation between members, in an array of structures. Its sentinel is negative."""
+    loop = "for (j : 0 .. N - 1)"
+    return Theme("typedef Row { bit to[N]; bit up }; Row e[N]; short k = -1;",
+                 ["k = IX", "atomic { if :: k >= 0 -> e[IX].to[k] = 1 :: else fi; k = IX }; e[IX].up = 0",
+                  f"d_step {{ {loop} {{ e[j].to[IX] = 0; e[IX].to[j] = 0 }}; j = 0 }}", "e[IX].up = (k == IX)",
+                  f"d_step {{ {loop} {{ e[IX].to[j] = e[j].up }}; j = 0 }}", "g = (k != -1 && e[k].to[IX])"],
+                 [f"d_step {{ {loop} {{ e[IX].to[j] = (j > IX) }}; j = 0 }}", "e[IX].to[0] = 1", "g = (k > 0)"],
+                 ["!e[IX].to[IX]", "k != IX", "e[IX].up"], ["e[IX].to[IX]", "k == IX", "e[IX].up"], ["k = -1"])
+
+
+def colours(f):
+    """Ids that a constant table gives, and a hidden variable."""
+    names = f.r.sample(["red", "green", "blue", "black"], f.n)
+    table = ", ".join(names if f.r.random() < 0.8 else names[:-1] + names[:1])
+    return Theme(f"mtype = {{ red, green, blue, black }}; mtype own[N] = {{ {table} }}; mtype lit; hidden byte h;",
+                 ["lit = own[IX]", "atomic { lit == 0 -> lit = own[IX] }; lit = 0", "g = (lit == own[IX])",
+                  "d_step { h = lit; lit = own[IX]; g = (h == lit) }", "atomic { h = own[IX]; g == 0; lit = h }"],
+                 ["g = (lit == red)", "lit = blue", "g = (lit > own[IX])"],
+                 ["lit != own[IX]", "lit == 0"], ["lit == own[IX]", "lit == 0"], ["lit = 0"])
+
+
+THEMES = [counter, owner, owner, flags, flags, flags, links, queue, queue, mailboxes, replies, ring, ring, pipes,
+          matrix, colours]
 
 
 # ---- Promela: processes ----
@@ -227,7 +257,7 @@ def body(f, themes):
                      f"end: do :: {a}; progress: here: {b} :: {c} od", f"do :: {a}; here: {probe} :: {b} od",
                      f"{a}; end: do :: {b}; here: t = 1 - (t > 0) od", f"end: do :: {a}; here: {b} :: break od",
                      f"end: {a}; here: {b}; {probe}", f"{a}; here: {b}; {c}", f"{a}; here: {b}; end: false",
-                     f"{a}; here: {b}; end: do :: {probe} od"])
+                     f"{a}; here: {b}; end: do :: {probe} od", f"do :: {a}; accept: here: {b} :: {c} od"])
 
 
 def proctype(head, text):
@@ -237,16 +267,17 @@ def proctype(head, text):
     return f"{head} {{\n  {''.join(used)}{text}\n}}\n"
 
 
-def starter(f, names, by_parameter):
+def starter(f, themes, names, by_parameter):
     r = f.r
     runs = "; ".join(f"run {name}({k + f.offset if by_parameter else ''})" for k, name in enumerate(names))
     if len(set(names)) == 1 and r.random() < 0.4:
         runs = f"for (j : {f.offset} .. {f.offset + f.n - 1}) {{ run {names[0]}({'j' * by_parameter}) }}"
     after = r.choice([""] * 8 + ["; g = 1", "; _nr_pr == 1; g = 1", "; end: g; g = 0", "; timeout; g = 0"])
+    runs += r.choice([""] * 3 + ["; " + f.one(r.choice(theme.setups)) for theme in themes if theme.setups])
     return proctype("init", r.choice([f"atomic {{ {runs} }}", f"atomic {{ {runs} }}", runs]) + after)
 
 
-def members(f, style, text, changed):
+def members(f, themes, style, text, changed):
     """Returns the proctypes of the members, and the name of the proctype of each."""
     odd = f.r.randrange(f.n) if changed else None
     me = "me" if style == "parameter" else "_pid"
@@ -257,11 +288,12 @@ def members(f, style, text, changed):
                        for k in range(f.n)), names
     texts = [re.sub(r"\b(ME|SELF)\b", me, re.sub(r"\bIX\b", f"({f.index(me)})", one)) for one in texts]
     names = ["Q" if k == odd else "R" if changed and style == "active" and k > odd else "P" for k in range(f.n)]
-    out = ""
+    out, provided = "", f.r.choice([""] * 30 + [" provided (g == 0)", " provided (g == 0 || _pid != 1)"])
     for name in dict.fromkeys(names):
         head = f"active [{names.count(name)}] " * (style == "active")
-        out += proctype(f"{head}proctype {name}({'byte me' * (style == 'parameter')})", texts[names.index(name)])
-    return out + (starter(f, names, style == "parameter") if style != "active" else ""), names
+        out += proctype(f"{head}proctype {name}({'byte me' * (style == 'parameter')}){provided}",
+                        texts[names.index(name)])
+    return out + (starter(f, themes, names, style == "parameter") if style != "active" else ""), names
 
 
 def promela(r, is_changed):
@@ -269,24 +301,30 @@ def promela(r, is_changed):
     kinds = [counter] if r.random() < 0.1 else list(dict.fromkeys(r.sample(THEMES, r.choice([1, 1, 2]))))
     has_server = bool({queue, mailboxes, replies} & set(kinds)) or r.random() < 0.25
     is_server_first = has_server and (style in ("parameter", "run") or r.random() < 0.5)
-    first_pid = is_server_first + (style in ("parameter", "run"))
+    servers = 2 if len(kinds) == 1 and r.random() < 0.2 else 1
+    first_pid = is_server_first * servers + (style in ("parameter", "run"))
     n = 4 if kinds == [ring] and r.random() < 0.3 else 2 if len(kinds) > 1 and r.random() < 0.7 else r.choice([2, 3, 3])
     f = Family(r, r.choice([0, 1, 1, 5]) if style in ("copies", "parameter") else first_pid, n)
     themes = [kind(f) for kind in kinds]
     text = body(f, themes)
-    processes, names = members(f, style, text, f.edit(text) if is_changed else None)
+    processes, names = members(f, themes, style, text, f.edit(text) if is_changed else None)
     server = ""
     if has_server:
         serves = [r.choice(theme.serves or ["g = 1 - g"]) for theme in themes]
         options = " ".join(f":: {'skip; ' * ('else' in one)}{one}" for one in serves)
-        server = proctype("active proctype S()", f"end: do {options} od")
+        server = proctype(f"active [{servers}] proctype S()", f"end: do {options} od")
     facts = [fact for theme in themes for fact in theme.facts] + ["g == 0", "g <= 1", "@IX@", "@IX@"]
+    facts += r.choice([[]] * 8 + [["_nr_pr != 2"], ["np_"]])
     formulas = "".join(f"ltl f{i} {{ {f.formula(facts)} }}\n" for i in range(r.choice([1, 2, 2, 3])))
+    if r.random() < 0.1:
+        formulas += f"never n {{ {r.choice(NEVER).format(p=f.fact(facts), q=f.fact(facts))} }}\n"
     formulas = re.sub(r"@(\d)@", lambda k: f"{names[int(k[1])]}[{int(k[1]) + first_pid}]@here", formulas)
     text = "bit g;\n" + "".join(theme.variables + "\n" for theme in themes)
     text += (server + processes if is_server_first else processes + server) + formulas
     options = ["--no-deadlock"] * (r.random() < 0.5)
     options += ["--property", "safety,acceptance,progress"] * ("progress:" in text)
+    options += ["--property", "safety,acceptance"] * ("accept: here" in text)
+    options += r.choice([[]] * 20 + [["--end-queues", "empty"], ["--send-full", "lose"]]) * ("chan" in text)
     return Model(f.constants(text), ".pml", options)
 
 
