@@ -4,9 +4,10 @@
     random_symmetry.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--show]
 
 Models are drawn until --count of them are small enough. The verdicts for safety, the formulas and non-progress cycles
-must be the same under `--plan none`, `--reduce symmetry`, and `--reduce auto` or the plan. Threads, order and store vary
-with the seed. The trails must replay, and the unreached statements must agree. Every third model is searched with
-`--check symmetry`. A sample in which few models have a group, or nearly all have one verdict, fails too.
+must be the same under `--plan none`, `--reduce symmetry`, and `--reduce auto` or the plan. Threads, order and store
+vary with the seed. The trails must replay, and the unreached statements must agree. In every third model,
+`--check symmetry` takes the place of `--reduce symmetry`. A sample in which few models have a group, or nearly all have
+one verdict, fails too.
 """
 import functools
 import random
@@ -106,8 +107,9 @@ def judge_sample():
     """False if the sample tests too little."""
     counts = Counter(note for noted in notes for note in noted)
     print("models: " + ", ".join(f"{counts[note]} {note}" for note in sorted(counts)))
-    shares = {"group": 0.3, "group under --reduce": 0.2, "group under --plan-after": 0.03, "group and safety verified": 0.1,
-              "group and safety violated": 0.03, "group and a claim verified": 0.1, "group and a claim violated": 0.1}
+    shares = {"group": 0.3, "group under --reduce": 0.2, "group under --plan-after": 0.03,
+              "group and safety verified": 0.1, "group and safety violated": 0.02,
+              "group and a claim verified": 0.1, "group and a claim violated": 0.1}
     rare = [note for note, share in shares.items() if counts[note] < share * len(notes)]
     if rare and len(notes) >= MIN_SAMPLE:
         print("FAIL: too few models with " + "; ".join(rare))

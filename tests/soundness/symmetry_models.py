@@ -23,6 +23,7 @@ NEVER = ["do :: !({p}) -> break :: else od", "do :: assert({p}) od",
 EDITS = [("==", "!="), ("!=", "=="), ("&&", "||"), (r"\|\|", "&&"), (r"(?<== )1\b", "0"), (r"(?<== )0\b", "1"),
          (r"(?<== )2\b", "1"), (" < ", " <= "), (r" \+ 1", " + 2"), (r"\bME\b", "OTHER"), (r"\bIX\b", "PLACE"),
          (r"\bNONE\b", "ME"), (r"\batomic ", ""), (r"\bd_step ", "atomic "), (r"\bend: ", ""), (r"\bprogress: ", ""),
+         (r"\baccept: ", ""), (r"\bhere: ", "here: skip; "),
          (r"\belse\b", "true"), (r"\bskip\b", "g = 1"), (r"\?v,", "?_,"), (r"\bg = 1 - g", "g = 1")]
 
 
@@ -68,8 +69,8 @@ class Family:
     def edit(self, text):
         """The text with one small change."""
         r = self.r
-        places = [(found, new) for old, new in EDITS for found in re.finditer(old, text)]
-        found, new = r.choice(places)
+        old, new = r.choice([edit for edit in EDITS if re.search(edit[0], text)])
+        found = r.choice(list(re.finditer(old, text)))
         k = r.randrange(self.n)
         new = {"OTHER": str(k + self.offset), "PLACE": str(k)}.get(new, new)
         return text[:found.start()] + new + text[found.end():]
@@ -164,7 +165,8 @@ def queue(f):
                   "q!ME,ME"],
                  ["v != ME", "v == NONE", "t == 0"],
                  ["len(q) < 2", "len(q) == 0", "q?[ME,1]", "q??[ME,_]"] if size else ["g"],
-                 ["q?v,g", "q?_,_", "q?v,_; q!v,1", "q?v,t; g = (v == NONE)", "if :: q?_,1 :: q?v,0 -> q!v,0 fi"], ["q!ME,1"])
+                 ["q?v,g", "q?_,_", "q?v,_; q!v,1", "q?v,t; g = (v == NONE)", "if :: q?_,1 :: q?v,0 -> q!v,0 fi"],
+                 ["q!ME,1"])
 
 
 def mailboxes(f):
@@ -242,11 +244,11 @@ def body(f, themes):
 
     def statement():
         theme, kind = r.choice(themes), r.random()
-        if kind < 0.06:
+        if kind < 0.08:
             return r.choice(theme.misses)
-        if kind < 0.10:
+        if kind < 0.13:
             return f"assert({r.choice(theme.own)} || {r.choice(theme.own + ['g', '!g'])})"
-        if kind < 0.20:
+        if kind < 0.22:
             return f"if :: {r.choice(theme.own)} -> {r.choice(['skip', 't = 0', 'g = 1'])} :: else fi"
         return r.choice(theme.steps)
 
