@@ -330,6 +330,23 @@ def promela(r, is_changed):
     return Model(f.constants(text), ".pml", options)
 
 
+def relay(r, is_changed):
+    """A ring that passes a token unseen by the formulas. A representative may have the token at the same member for
+    ever, so the cycle proviso of partial order reduction must keep that one from starving the bystander."""
+    f = Family(r, 0, r.choice([2, 3, 3, 4]))
+    step = r.choice(["atomic { IN?_; OUT!1 }", "atomic { IN?t; OUT!1 - t }", "IN?_; OUT!1", "IN?t; t = 1 - t; OUT!t",
+                     "atomic { nempty(IN) -> IN?_; OUT!1 }", "d_step { IN?t; OUT!t; t = 0 }"])
+    text = f"end: do :: {step} od"
+    odd, changed = r.randrange(f.n) if is_changed else None, f.edit(text)
+    out = "bit g;\n" + "".join(f"chan c{k} = [1] of {{ bit }};\n" for k in range(f.n))
+    for k in range(f.n):
+        own = (changed if k == odd else text).replace("IN", f"c{k}").replace("OUT", f"c{(k + 1) % f.n}")
+        out += proctype(f"active proctype P{k}()", own)
+    out += proctype("active proctype S()", r.choice(["g = 1; end: do :: false od", "do :: g = 1 - g od"]))
+    out += proctype("init", f"c{r.randrange(f.n)}!1; end: do :: false od")
+    return Model(out + f"ltl f0 {{ {f.formula(['g == 0', 'g == 1'])} }}\nltl f1 {{ <> [] (g == 0) }}\n", ".pml", [])
+
+
 # ---- DVE ----
 
 def dve_themes(f):
@@ -408,4 +425,4 @@ def dve(r, is_changed):
 
 def symmetry_model(seed):
     r = random.Random(seed)
-    return (dve if r.random() < 0.2 else promela)(r, seed % 2 == 1)
+    return r.choices([promela, dve, relay], [77, 20, 3])[0](r, seed % 2 == 1)
