@@ -63,10 +63,9 @@ static const struct record_field symmetry_fields[] = {
     RECORD_FIELD(struct checkpoint_symmetry, "hash", hash, 8),
 };
 
-/* Identifies the group of a search, and whether ended processes stay for the sake of one. */
-static uint64_t symmetry_hash(const struct ts_shape *shape) {
+uint64_t checkpoint_group(const struct ts_shape *shape, const struct ts_group *group) {
   const bool keeps_ended = shape->symmetry != NULL && shape->symmetry->removals != NULL;
-  return (shape->renamings == NULL ? 0 : shape->renamings->hash) +
+  return (group == NULL ? 0 : group->hash) +
          (keeps_ended ? 1 + shape->symmetry->keeps_from : 0);
 }
 
@@ -89,7 +88,7 @@ static void put_head(struct checkpoint *c, struct sink *sink) {
   sink_section(sink, "checkpoint");
   sink_put_number(sink, c->shape->process_slots);
   record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
-  c->symmetry.hash = symmetry_hash(c->shape);
+  c->symmetry.hash = checkpoint_group(c->shape, c->shape->renamings);
   record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
   sink_put_number(sink, n);
   sink_put(sink, c->options, n);
@@ -127,7 +126,8 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
     record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
   l->is_basic = c->stage.is_basic != 0;
   c->symmetry.is_lacking = true;
-  if (c->format > ASYMMETRIC_SET)
+  c->has_groups = c->format > ASYMMETRIC_SET;
+  if (c->has_groups)
     record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
   l->lacks_symmetry = c->symmetry.is_lacking != 0;
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
@@ -404,7 +404,8 @@ static void report_distrust(const struct checkpoint *c) {
 /* True if this version would choose other representatives than the saved search has stored. It
  * could not rebuild their paths, so the search starts again. */
 static bool has_other_group(const struct checkpoint *c, const struct ts_shape *shape) {
-  const bool differs = sink_is_ok(c->sink) && c->symmetry.hash != symmetry_hash(shape);
+  const bool differs =
+      sink_is_ok(c->sink) && c->symmetry.hash != checkpoint_group(shape, shape->renamings);
   if (differs && !c->typed->value[OPTION_QUIET].given)
     fprintf(
         c->typed->messages,

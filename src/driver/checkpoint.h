@@ -39,6 +39,7 @@ struct checkpoint {
   bool is_resumed;            /* later searches of the command start afresh */
   bool has_job;               /* the resumed file has the section of put_job() */
   bool has_partitions;        /* it records each search's number of partitions */
+  bool has_groups;            /* it records checkpoint_group() of each complete search */
   uint32_t partitions;        /* of the resumed search; 0: it is sequential */
   void (*put_job)(void *job, struct sink *); /* saves the caller's other progress */
   void *job;
@@ -83,5 +84,8 @@ bool checkpoint_distrusts(struct checkpoint *, const struct loaded *, const stru
 const char *checkpoint_begin(struct checkpoint *, const struct loaded *,
                              const struct ts_shape *, struct search_options *);
 void checkpoint_close(struct checkpoint *);
+/* Identifies the group of a search, which may be NULL, and whether ended processes stay in its
+ * model for the sake of one. */
+uint64_t checkpoint_group(const struct ts_shape *, const struct ts_group *);
 
 #endif

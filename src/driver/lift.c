@@ -150,7 +150,13 @@ static enum lift_status follow(struct walk *w, const struct ts_event *event, uin
 static void find_violation(struct walk *w) {
   const struct ts_shape *shape = w->ts->shape;
   uint32_t fault = TS_NONE;
-  const uint32_t index = ts_code(w->ts)->violated(w->ts, row_of(w, REAL), w->length, 0, &fault);
+  const struct search_error *found = w->lift->found;
+  const uint32_t first = found != NULL && found->index < shape->n_properties ? found->index : 0;
+  uint32_t index = ts_code(w->ts)->violated(w->ts, row_of(w, REAL), w->length, first, &fault);
+  if (first > 0 && index != first) {
+    fault = TS_NONE;
+    index = ts_code(w->ts)->violated(w->ts, row_of(w, REAL), w->length, 0, &fault);
+  }
   if (index < shape->n_properties)
     w->lift->of_state = (struct search_error){
         .kind = fault != TS_NONE ? SEARCH_MODEL_ERROR
@@ -158,11 +164,13 @@ static void find_violation(struct walk *w) {
         .index = fault != TS_NONE ? fault : index};
 }
 
-/* True if the run ends in a deadlock, and in no other error. */
+/* True if the error that the run is to show is a deadlock. */
 static bool is_deadlocked(struct walk *w) {
   struct ts_batch *batch = &w->successors.batch;
   struct ts_event cursor = {0, 0};
   batch->n = 0;
+  if (w->lift->found != NULL)
+    return w->lift->found->kind == SEARCH_DEADLOCK;
   return w->ts == w->model && w->lift->of_event.kind == SEARCH_NO_ERROR &&
          w->lift->of_state.kind == SEARCH_NO_ERROR &&
          !ts_is_valid_end(w->ts, row_of(w, REAL), w->length) &&

@@ -10,6 +10,7 @@ struct lift {
   struct budget *budget;
   const struct ts *ts;          /* the model that was searched, or its product; no quotient */
   const struct ts_group *group; /* NULL if no state was renamed */
+  const struct search_error *found; /* may be NULL if the trail shows only one error */
   /* The result of lift_trail(). */
   struct search_trail trail;
   uint64_t capacity;

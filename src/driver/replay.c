@@ -339,7 +339,8 @@ enum replay_status replay_translate(struct replay *r, const struct ts *ts,
   struct ts *product = claim == NULL ? NULL : ts_product_open(model, claim, budget_of(r), &why);
   r->lift = (struct lift){.budget = budget_of(r),
                           .ts = claim == NULL ? model : product,
-                          .group = ts->shape->renamings};
+                          .group = ts->shape->renamings,
+                          .found = r->found};
   const enum lift_status lifted =
       r->lift.ts == NULL ? LIFT_NO_MEMORY : lift_trail(&r->lift, found);
   const enum replay_status status = lifted == LIFT_FINE

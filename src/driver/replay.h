@@ -13,7 +13,8 @@ struct replay {
   /* Set by the caller; all others begin as zero. */
   struct variants *variants;
   const struct variant *searched;
-  uint32_t claim; /* index into the shape's claims; TS_NONE: safety */
+  uint32_t claim;                   /* index into the shape's claims; TS_NONE: safety */
+  const struct search_error *found; /* as in struct lift */
   /* The result of replay_translate(). */
   struct variant *variant; /* one of `full` */
   struct system system;    /* in which the trail replays; the caller may take it over */

@@ -54,6 +54,10 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
       .obstacle.cause = "--fairness follows each process round a cycle", .has_copies = true};
   static const struct ts_group useless = {
       .obstacle.cause = "renaming saves too few of the first states", .has_copies = true};
+  static const struct ts_group inexact = {
+      .obstacle.cause =
+          "renaming could hide unreached statements (--reduce symmetry accepts that)",
+      .has_copies = true};
   struct ts_group *group = group_of(l->ts->shape, claim);
   s->symmetry = group;
   if (!symmetry_is_applied(group))
@@ -61,6 +65,8 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
   if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && !s->ignores_fairness &&
       claim != NULL && claim->has_cycles)
     s->symmetry = &unfair;
+  else if (!l->names_symmetry && !quotient_is_exact(l->ts, group, l->budget))
+    s->symmetry = &inexact;
   else if (!l->names_symmetry && !trial_judge(l->ts, group, l->budget))
     return false;
   else if (group->worth == TS_USELESS)

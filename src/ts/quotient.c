@@ -120,14 +120,14 @@ static bool is_fixed(const struct ts_group *g, const uint8_t *state, uint32_t le
 
 /* True if all runs begin with the same events, up to a state that no renaming changes. Every
  * renaming of a state that is reachable from there is then reachable too. */
-static bool has_symmetric_start(const struct quotient *q) {
-  const struct ts *model = q->forward.inner;
+static bool has_symmetric_start(const struct ts *model, const struct ts_group *group,
+                                struct budget *budget) {
   uint64_t row[TS_MAX_BYTES / 8] = {0};
   uint8_t *state = (uint8_t *)row;
   uint32_t length = ts_code(model)->initial(model, 0, state);
   struct list list;
-  bool is_single = list_open(&list, model->shape, 2, q->budget);
-  for (uint32_t i = 0; is_single && !symmetry_applies(q->group, state); i++) {
+  bool is_single = list_open(&list, model->shape, 2, budget);
+  for (uint32_t i = 0; is_single && !symmetry_applies(group, state); i++) {
     struct ts_event cursor = {0, 0};
     list.batch.n = 0;
     is_single =
@@ -139,9 +139,15 @@ static bool has_symmetric_start(const struct quotient *q) {
       memcpy(state, list.batch.rows, ts_stride(model->shape));
     }
   }
-  const bool is_symmetric = is_single && is_fixed(q->group, state, length, list.batch.rows);
+  const bool is_symmetric = is_single && is_fixed(group, state, length, list.batch.rows);
   list_free(&list);
   return is_symmetric;
+}
+
+bool quotient_is_exact(const struct ts *model, const struct ts_group *g,
+                       struct budget *budget) {
+  return g->n_implications == 0 ||
+         (!g->overstates_reached && has_symmetric_start(model, g, budget));
 }
 
 bool quotient_complete_reached(const struct ts *ts, uint8_t *reached) {
@@ -157,5 +163,5 @@ bool quotient_complete_reached(const struct ts *ts, uint8_t *reached) {
       reached[one.then] |= reached[one.given];
     }
   }
-  return !is_used || (!g->overstates_reached && has_symmetric_start(q));
+  return !is_used || quotient_is_exact(q->forward.inner, g, q->budget);
 }

@@ -15,4 +15,8 @@ void quotient_close(struct ts *);
  * the result may include statements that no run of the model executes. */
 bool quotient_complete_reached(const struct ts *quotient, uint8_t *reached);
 
+/* True if quotient_complete_reached() is certain to give the statements that the model reaches.
+ */
+bool quotient_is_exact(const struct ts *model, const struct ts_group *, struct budget *);
+
 #endif

@@ -112,10 +112,11 @@ def check_the_traps_stay_violated(t):
 
 def check_further_traps_stay_violated(t):
     """Each needs a detail of the analysis that the traps above do not."""
-    for model, words in [("own-channel-of-init", []), ("poll-inside-receive", []),
-                         ("own-channel-invariant", ["--invariant", "!set || len(c) == 1"]), ("claims-of-one-name", [])]:
+    for model, words in [("own-channel-of-init.pml", []), ("poll-inside-receive.pml", []),
+                         ("own-channel-invariant.pml", ["--invariant", "!set || len(c) == 1"]),
+                         ("claims-of-one-name.pml", []), ("idle-receiver.dve", []), ("failing-receiver.dve", [])]:
         for way in NAMED, ["--reduce", "auto"], ["--plan-after", "1"]:
-            t.check(inputs(t) / "traps" / f"{model}.pml", *words, *way, "--force", status=1)
+            t.check(inputs(t) / "traps" / model, *words, *way, "--force", status=1)
 
 
 def check_common_idioms_are_symmetric(t):
@@ -225,6 +226,8 @@ def check_unreached_statements_of_copies(t):
         + "init { go[0] = 1 }\n")
     answer = t.check("m.pml", *NAMED)
     assert answer["unreached_incomplete"] and set(unreached(answer)) < set(unreached(t.check("m.pml")))
+    answer = t.check("m.pml", "--reduce", "auto")
+    assert not answer["symmetry"]["applied"] and unreached(answer) == unreached(t.check("m.pml"))
     # P[0] and Q can be swapped, and both block. P[1] passes, and so marks the statements of P[0].
     body = "() { end: _pid == 1 || g; g = (_pid != 1); end2: do :: false od }\n"
     t.file("m.pml", f"bit g;\nactive [2] proctype P{body}active proctype Q{body}"
@@ -264,9 +267,21 @@ def check_a_checkpoint_resumes_with_its_group(t):
         (t.folder / "c").unlink()
 
 
+def check_a_checkpoint_keeps_a_violation(t):
+    t.file("m.pml", LOCK + "ltl idle { [] (owner == 255) } ltl again { [] <> (owner == 255 || wants[0] <= 1) }")
+    words = ["m.pml", "-D", "N=5", "--plan", "auto", "--plan-after", "1", "--threads", "1", "--force"]
+    whole = t.check(*words, status=1)
+    for visits in 30, 60, 120:
+        t.run("check", *words, "--checkpoint", "c,0.000001", "--max-visits", str(visits), status=None)
+        resumed = t.check("m.pml", "-D", "N=5", "--resume", "c", "--force", status=1)
+        assert [c["verdict"] for c in resumed["claims"]] == [c["verdict"] for c in whole["claims"]]
+        (t.folder / "c").unlink()
+
+
 def check_counting_errors_needs_it_named(t):
     t.file("m.pml", LOCK)
     assert not t.check("m.pml", "--reduce", "auto", "--keep-going")["symmetry"]["applied"]
+    assert not t.check("m.pml", "--reduce", "auto", "--no-parents")["symmetry"]["applied"]
     assert t.check("m.pml", "--reduce", "auto,symmetry", "--keep-going")["symmetry"]["applied"]
 
 

@@ -10,6 +10,7 @@
 
 #include "options/errors.h"
 
+#include "report/result/symmetry.h"
 #include "report/result/unreached.h"
 
 #include <string.h>
@@ -159,6 +160,9 @@ static void print_stats(const struct spin *s, const struct outcome *outcome) {
   printf("%9llu states, stored\n%9llu states, matched\n%9llu transitions (= stored+matched)\n",
          (unsigned long long)f->stored, (unsigned long long)f->matched,
          (unsigned long long)f->stored + f->matched);
+  if (symmetry_is_applied(outcome->symmetry))
+    puts("\nsymmetry: each stored state stands for all that differ only in the ids of "
+         "processes");
   if (!(outcome->result->store->has & STORE_EXACT))
     printf("\nlossy store: states may have been missed (%.3g wrong matches are expected)\n",
            f->expected_omissions);

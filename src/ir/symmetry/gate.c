@@ -4,7 +4,7 @@
  * opens only after it. The covered nodes are closed under steps, and are all that the proof
  * examines.
  *
- * Only the youngest process can be removed, which is not symmetric. Behind the gate, ended
+ * Removals go by age, and so are not symmetric. Behind the gate, ended
  * processes therefore stay. That changes no verdict unless the model can notice it. An `xr` or
  * `xs` of a process that stays can only add an error, which a real run has too.
  */

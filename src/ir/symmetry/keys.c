@@ -228,6 +228,14 @@ void group_keys(struct group *g, struct ts_group *out) {
   out->n_features = k.feature.n;
   out->feature = k.feature.at;
   out->role = k.role.at;
+  for (uint32_t i = 0; i < k.feature.n; i++) {
+    const struct ts_feature *f = &k.feature.at[i];
+    out->hash = graph_mix(out->hash, (uint64_t)f->place.offset << 32 | (uint32_t)f->low);
+    out->hash = graph_mix(out->hash, (uint64_t)f->n << 1 | (f->known != NULL));
+  }
+  for (uint32_t i = 0; i < n->n_actors; i++)
+    for (uint32_t l = 0; l < n->actor[i].process->n_locations; l++)
+      out->hash = graph_mix(out->hash, n->actor[i].node[l].is_covered);
   for (uint32_t i = 0; i < k.role.n; i++)
     out->hash = graph_mix(out->hash, (uint64_t)k.role.at[i].member << 32 | k.role.at[i].weight);
 }

@@ -151,6 +151,8 @@ void network_propagate(struct machine *, struct actor *);
 /* ---- steps.c: finds the nodes and their steps ---- */
 
 void network_find_steps(struct machine *, struct actor *);
+/* Refuses errors that the steps do not describe exactly. Call it after the last pass. */
+void network_check_handshakes(struct network *);
 
 /* ---- values.c ---- */
 

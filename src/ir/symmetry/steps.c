@@ -426,6 +426,17 @@ static void add_node(struct builder *b, uint32_t location) {
   node->n_steps = a->step.n - node->first_step;
 }
 
+/* In DVE, whether the guard of a handshake raises its error depends on the edges of the
+ * partner, even on those that are never executable and so have no step. */
+void network_check_handshakes(struct network *n) {
+  for (const struct actor *a = n->actor; a < n->actor + n->n_actors; a++)
+    for (uint32_t i = 0; i < a->step.n; i++) {
+      const struct ir_edge *e = a->edge[a->step.at[i].edge];
+      if (e->sync != IR_NO_SYNC && has_faults(&a->step.at[i].faults[PHASE_GUARD]))
+        network_refuse(n, "the guard of a synchronisation may raise an error", e->span);
+    }
+}
+
 void network_find_steps(struct machine *m, struct actor *a) {
   const size_t n = a->process->n_locations;
   struct arena *arena = m->network->arena;

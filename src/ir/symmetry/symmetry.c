@@ -191,6 +191,7 @@ static void analyse(struct analysis *a, const char *obstacle) {
   }
   terms_open(&n->terms);
   find_steps(a);
+  network_check_handshakes(n);
   n->terms.work = GROUP_WORK;
   find_groups(a);
 }

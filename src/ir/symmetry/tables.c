@@ -236,6 +236,9 @@ static uint64_t hash_renaming(uint64_t hash, const struct ts_renaming *r) {
                      (uint64_t)r->copy[i].from << 32 | r->copy[i].to);
   for (uint32_t i = 0; i < r->n_moves; i++) {
     hash = graph_mix(hash, (uint64_t)r->move[i].from.offset << 32 | r->move[i].to);
+    hash =
+        graph_mix(hash, (uint64_t)(uint32_t)r->move[i].low << 1 | (r->move[i].known != NULL));
+    hash = graph_mix(hash, (uint64_t)r->move[i].condition.offset << 32 | r->move[i].index);
     for (uint32_t k = 0; k < r->move[i].n; k++)
       hash = graph_mix(hash, (uint32_t)r->move[i].map[k]);
   }

@@ -1,8 +1,8 @@
 /* symmetry_check.c - tests that renaming a state and firing its events commute. See
  * symmetry_check.h.
  *
- * For a state s and a renaming g, the successors of g(s) must be the renamed successors of s,
- * with the same kinds of fault. Both states must also agree on the properties, on being a valid
+ * Renaming a state before or after taking its events must give the same set of states, and the
+ * same kinds of fault. Both states must also agree on the properties, on being a valid
  * end, and on the claim's moves.
  *
  * A search expands only representatives, but reaches them through other renamings of a state.
