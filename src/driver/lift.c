@@ -170,7 +170,8 @@ static bool is_deadlocked(struct walk *w) {
   struct ts_event cursor = {0, 0};
   batch->n = 0;
   if (w->lift->found != NULL)
-    return w->lift->found->kind == SEARCH_DEADLOCK;
+    return w->lift->found->kind == SEARCH_DEADLOCK ||
+           w->lift->found->kind == SEARCH_INVALID_END;
   return w->ts == w->model && w->lift->of_event.kind == SEARCH_NO_ERROR &&
          w->lift->of_state.kind == SEARCH_NO_ERROR &&
          !ts_is_valid_end(w->ts, row_of(w, REAL), w->length) &&

@@ -292,6 +292,11 @@ def check_all_trails_are_real_runs(t):
     assert len(trails) == errors < t.check("m.pml", "--keep-going", "--force", status=1)["errors"]
     for trail in trails:
         assert "violated: assertion" in t.run("trail", "m.pml", trail.name).stdout
+    # The invalid end state follows a failed assertion, and two removals are pending.
+    t.file("e.pml", "byte g; active proctype W() { g == 9 } active [2] proctype P() { assert(g == 1) }")
+    t.check("e.pml", *NAMED, "--all-trails", status=1)
+    assert any("violated: invalid end" in shown
+               for shown in [t.run("trail", "e.pml", trail.name).stdout for trail in t.folder.glob("e.run-*.trail")])
 
 
 def check_fairness_leaves_it_out(t):
