@@ -364,6 +364,13 @@ void replay_swap(struct replay *r, struct search_result *result) {
   result->trail_bytes = bytes;
 }
 
+void replay_hand_over(struct replay *from, struct replay *to) {
+  for (uint32_t i = 0; i < 2; i++) {
+    to->full[i] = from->full[i];
+    from->full[i] = NULL;
+  }
+}
+
 void replay_close(struct replay *r) {
   struct budget *budget = budget_of(r);
   system_close(&r->system);

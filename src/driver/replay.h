@@ -41,6 +41,8 @@ enum replay_status replay_translate(struct replay *, const struct ts *ts,
 /* Exchanges the replay's trail, and the error that it shows, with those of a search's result.
  */
 void replay_swap(struct replay *, struct search_result *);
+/* Passes the compiled full models to a replay that has none, so that it need not load them. */
+void replay_hand_over(struct replay *from, struct replay *to);
 void replay_close(struct replay *);
 
 #endif
