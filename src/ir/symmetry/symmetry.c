@@ -116,6 +116,7 @@ static struct ts_group *complete(struct analysis *a, struct group *g) {
   if (g->class.n == 0)
     return explain(a);
   network_check_removals(&a->network);
+  network_check_handshakes(&a->network);
   struct ts_group *out = group_tables(g);
   group_keys(g, out);
   group_statements(g, out);
@@ -191,7 +192,6 @@ static void analyse(struct analysis *a, const char *obstacle) {
   }
   terms_open(&n->terms);
   find_steps(a);
-  network_check_handshakes(n);
   n->terms.work = GROUP_WORK;
   find_groups(a);
 }
