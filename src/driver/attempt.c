@@ -67,6 +67,7 @@ static void set_options(struct attempt *a) {
 bool attempt_open(struct attempt *a, const char **refusal) {
   struct loaded *l = a->variant->loaded;
   const struct claim *claim = plan_claim(a->plan, a->task, l);
+  a->system.ignores_fairness = a->drops_fairness;
   *refusal = system_open(&a->system, l, a->uses_closure ? claim->closure : claim);
   if (*refusal != NULL || !system_wrap(&a->system, l))
     return false;
@@ -80,6 +81,8 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->numbered.plan = a->plan;
   a->numbered.loaded = l;
   a->numbered.outcome = &a->outcome;
+  a->numbered.replay = &a->replay;
+  a->numbered.ts = a->system.base;
   a->numbered.task = (uint32_t)(a->task - a->plan->task);
   numbered_attach(&a->numbered, &a->search);
   *refusal = methods_measure(&a->plan->methods, a->plan->o, l, a->system.ts, &a->search);

@@ -334,6 +334,7 @@ void driver_write_trail(struct driver *d) {
   if (a == NULL || !attempt_has_trail(a))
     return;
   a->numbered.loaded = attempt_shown(a);
+  a->numbered.replay = NULL;
   numbered_write(&a->numbered, a->result.next_trail, &a->result.error);
 }
 

@@ -91,6 +91,11 @@ static bool serialize_result(struct attempt *a, struct sink *sink) {
   return fine;
 }
 
+static uint64_t group_of(const struct attempt *a) {
+  return checkpoint_group(a->variant->loaded->ts->shape,
+                          a->is_unreduced ? a->outcome.symmetry : a->system.symmetry);
+}
+
 /* Writes what identifies a search; take_search() reads it. */
 static void put_search(const struct job *job, const struct attempt *a, struct sink *sink) {
   sink_put_number(sink, (uint64_t)(a->task - job->plan->task));
@@ -121,6 +126,7 @@ void job_file_put(void *context, struct sink *sink) {
       sink_put_number(sink, true);
       put_search(job, a, sink);
       serialize_key(&a->variant->key, sink);
+      sink_put_number(sink, group_of(a));
       serialize_result(a, sink);
     }
   sink_put_number(sink, false);
@@ -137,7 +143,8 @@ static struct job_request take_search(const struct job *job, struct sink *sink) 
 }
 
 /* Restores one complete search as the answer to its task. It is dropped instead if it found no
- * error and the version that wrote it could miss one. */
+ * error and the version that wrote it could miss one, or if its trail leads through other
+ * representatives. */
 static bool take_result(struct job *job, struct sink *sink) {
   const struct job_request request = take_search(job, sink);
   struct variant_key key = {0};
@@ -149,11 +156,16 @@ static bool take_result(struct job *job, struct sink *sink) {
     return false;
   job->outer = a;
   a->has_result = true;
+  const bool has_other_group =
+      job->checkpoint->has_groups && sink_take_number(sink) != group_of(a);
   if (!serialize_result(a, sink))
     return false;
+  bool is_dropped = a->result.error.kind != SEARCH_NO_ERROR && has_other_group;
   if (a->result.error.kind == SEARCH_NO_ERROR &&
       checkpoint_distrusts(job->checkpoint, a->variant->loaded, a->system.ts->shape,
-                           a->result.stats.por.is_used)) {
+                           a->result.stats.por.is_used))
+    is_dropped = true;
+  if (is_dropped) {
     job->outer = NULL;
     job->inner = a;
     job_drop_inner(job);

@@ -37,7 +37,8 @@ static bool publish(struct job *job, struct attempt *a) {
   const struct attempt *same = same_violation(job, a);
   if (same != NULL)
     a->outcome.trail_file = same->outcome.trail_file;
-  if (same != NULL || (job->violation != NULL && !writes))
+  const bool is_renamed = a->system.base->shape->renamings != NULL;
+  if (same != NULL || (job->violation != NULL && !writes && !is_renamed))
     return true;
   if (!attempt_unreduce(a))
     return false;

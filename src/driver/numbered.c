@@ -13,6 +13,7 @@
 
 #include "driver/output/outputs.h"
 #include "driver/output/target.h"
+#include "driver/replay.h"
 #include "options/errors.h"
 
 #include "report/format/number.h"
@@ -37,7 +38,22 @@ static void name_file(const struct numbered *n, long number, char path[static PA
   rerun_numbered(n->rerun, infix, number, path, PATH_MAX);
 }
 
-/* Writes the trail. On failure, returns false with the reason in `why`. */
+/* Writes a trail, whose events may refer to paths. */
+static bool write_file(const struct numbered *n, const char *path,
+                       const struct search_error *error, struct ts_paths paths,
+                       char why[static TARGET_MESSAGE_SIZE]) {
+  struct trailfile trail = outputs_trail(n->plan, n->loaded, n->rerun, n->outcome);
+  trail.fairness = n->fairness;
+  trail.error = *error;
+  trail.paths = paths;
+  if (outputs_save_trail(path, &trail))
+    return true;
+  snprintf(why, TARGET_MESSAGE_SIZE, "%.400s: %s", path, strerror(errno));
+  return false;
+}
+
+/* Writes the trail, as a run of the model without reductions. On failure, returns false with
+ * the reason in `why`. */
 static bool save(const struct numbered *n, const char *path, const struct search_error *error,
                  char why[static TARGET_MESSAGE_SIZE]) {
   const struct plan *plan = n->plan;
@@ -49,13 +65,24 @@ static bool save(const struct numbered *n, const char *path, const struct search
   if (target_refused(&(struct target){OPTIONS, path, &outfile_trail, force},
                      plan->loaded->arena, why))
     return false;
-  struct trailfile trail = outputs_trail(plan, n->loaded, n->rerun, n->outcome);
-  trail.fairness = n->fairness;
-  trail.error = *error;
-  if (outputs_save_trail(path, &trail))
-    return true;
-  snprintf(why, TARGET_MESSAGE_SIZE, "%.400s: %s", path, strerror(errno));
-  return false;
+  if (n->replay == NULL || !replay_is_needed(n->replay))
+    return write_file(n, path, error, n->outcome->paths, why);
+  struct replay replay = {.variants = n->replay->variants,
+                          .searched = n->replay->searched,
+                          .claim = n->replay->claim,
+                          .found = error};
+  struct search_result result = {.error = *error};
+  bool is_written = false;
+  snprintf(why, TARGET_MESSAGE_SIZE, "the run does not replay without reductions");
+  replay_hand_over(n->replay, &replay);
+  if (replay_translate(&replay, n->ts, &error->trail) == REPLAY_FINE) {
+    replay_swap(&replay, &result);
+    is_written = write_file(n, path, &result.error, replay.paths, why);
+    replay_swap(&replay, &result);
+  }
+  replay_hand_over(&replay, n->replay);
+  replay_close(&replay);
+  return is_written;
 }
 
 /* The search's callback for one trail. Only the first failure causes a warning here. */

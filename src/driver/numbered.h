@@ -8,10 +8,14 @@
 
 #include "report/outcome.h"
 
+struct replay;
+
 struct numbered {
   /* Set by the caller. */
   const struct plan *plan;
   const struct loaded *loaded; /* the variant to which the trails' events refer */
+  struct replay *replay;       /* lends its settings and models; NULL: trails come translated */
+  const struct ts *ts;         /* that is searched */
   const struct rerun *rerun;
   const struct outcome *outcome;
   uint32_t task;

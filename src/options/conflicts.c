@@ -102,7 +102,8 @@ static bool check_values(struct options *o) {
   return true;
 }
 
-/* Errors can be numbered only within one whole, unreduced search. */
+/* Errors can be numbered only within one whole search. Symmetry reduction, if it is named,
+ * gives the trails of the representatives; other reductions would skip errors unasked. */
 static bool check_numbering(struct options *o) {
   static const enum option other[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_RUNS,
                                       OPTION_QUERIES};
@@ -113,7 +114,10 @@ static bool check_numbering(struct options *o) {
       return options_fail(o, "--%s numbers the errors of one whole search: leave out --%s",
                           options_entry(own)->name, options_entry(other[i])->name);
   const bool plans = v[OPTION_PLAN].given && v[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
-  const bool reduces = v[OPTION_REDUCE].given && !options_has_value(o, OPTION_REDUCE, "none");
+  bool reduces = false;
+  uint32_t cursor = 0;
+  for (const char *list; (list = options_next(o, OPTION_REDUCE, &cursor)) != NULL;)
+    reduces |= strcmp(list, "none") != 0 && strcmp(list, "symmetry") != 0;
   if (v[OPTION_ALL_TRAILS].given && (plans || reduces))
     return options_fail(o, "--all-trails needs every error, and %s skips some: leave it out",
                         plans ? "--plan auto" : "--reduce");
