@@ -339,7 +339,8 @@ enum replay_status replay_translate(struct replay *r, const struct ts *ts,
   struct ts *product = claim == NULL ? NULL : ts_product_open(model, claim, budget_of(r), &why);
   r->lift = (struct lift){.budget = budget_of(r),
                           .ts = claim == NULL ? model : product,
-                          .group = ts->shape->renamings};
+                          .group = ts->shape->renamings,
+                          .found = r->found};
   const enum lift_status lifted =
       r->lift.ts == NULL ? LIFT_NO_MEMORY : lift_trail(&r->lift, found);
   const enum replay_status status = lifted == LIFT_FINE
@@ -361,6 +362,13 @@ void replay_swap(struct replay *r, struct search_result *result) {
   r->trail_bytes = result->trail_bytes;
   result->error.trail = trail;
   result->trail_bytes = bytes;
+}
+
+void replay_hand_over(struct replay *from, struct replay *to) {
+  for (uint32_t i = 0; i < 2; i++) {
+    to->full[i] = from->full[i];
+    from->full[i] = NULL;
+  }
 }
 
 void replay_close(struct replay *r) {

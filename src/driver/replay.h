@@ -13,7 +13,8 @@ struct replay {
   /* Set by the caller; all others begin as zero. */
   struct variants *variants;
   const struct variant *searched;
-  uint32_t claim; /* index into the shape's claims; TS_NONE: safety */
+  uint32_t claim;                   /* index into the shape's claims; TS_NONE: safety */
+  const struct search_error *found; /* as in struct lift */
   /* The result of replay_translate(). */
   struct variant *variant; /* one of `full` */
   struct system system;    /* in which the trail replays; the caller may take it over */
@@ -40,6 +41,8 @@ enum replay_status replay_translate(struct replay *, const struct ts *ts,
 /* Exchanges the replay's trail, and the error that it shows, with those of a search's result.
  */
 void replay_swap(struct replay *, struct search_result *);
+/* Passes the compiled full models to a replay that has none, so that it need not load them. */
+void replay_hand_over(struct replay *from, struct replay *to);
 void replay_close(struct replay *);
 
 #endif

@@ -116,6 +116,7 @@ static struct ts_group *complete(struct analysis *a, struct group *g) {
   if (g->class.n == 0)
     return explain(a);
   network_check_removals(&a->network);
+  network_check_handshakes(&a->network);
   struct ts_group *out = group_tables(g);
   group_keys(g, out);
   group_statements(g, out);
