@@ -1,4 +1,4 @@
-"""What random_joins.py and random_sharing.py have in common: searches, and drawing models until enough count."""
+"""What the differential tests on random models have in common: searches, and drawing models until enough count."""
 import argparse
 import glob
 import itertools
@@ -20,11 +20,16 @@ def run(cairn, folder, statuses, *words):
     return done
 
 
+def model_in(folder):
+    return "m.dve" if os.path.exists(os.path.join(folder, "m.dve")) else "m.pml"
+
+
 def search(cairn, folder, *options):
     """Returns the JSON result and the messages. Only --max-states or an endless sequence may leave it inconclusive."""
     for trail in glob.glob(os.path.join(folder, "*.trail")):
         os.remove(trail)
-    done = run(cairn, folder, (0, 1, 3), "check", "m.pml", "--time", "60", "--json", "-", "--compiler", "tcc", *options)
+    done = run(cairn, folder, (0, 1, 3), "check", model_in(folder), "--time", "60", "--json", "-", "--compiler", "tcc",
+               *options)
     if done.returncode == 3 and "--max-states" not in options and "atomic sequence forever" not in done.stdout:
         raise Failure(f"{' '.join(options)}: inconclusive\n{done.stderr}")
     return json.loads(done.stdout), done.stderr
@@ -35,13 +40,13 @@ def replay(cairn, folder, answer):
     for claim in answer["claims"]:
         if claim["verdict"] != "violated":
             continue
-        run(cairn, folder, (0,), "trail", "m.pml", claim["trail"])
+        run(cairn, folder, (0,), "trail", model_in(folder), claim["trail"])
         with open(os.path.join(folder, claim["trail"]), encoding="utf-8") as file:
             if claim["name"] is not None and f"claim {claim['name']}\n" not in file.read():
                 raise Failure(f"{claim['trail']} is not a trail of {claim['name']}")
 
 
-def drive(name, model, compare):
+def drive(name, model, compare, suffix=lambda seed: ".pml"):
     """The main program. compare() returns the verdicts of a model, safety first, or None if it does not count."""
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default="build/cairn", type=os.path.abspath)
@@ -56,7 +61,7 @@ def drive(name, model, compare):
 
     def test(seed):
         with tempfile.TemporaryDirectory() as folder:
-            with open(os.path.join(folder, "m.pml"), "w", encoding="utf-8") as file:
+            with open(os.path.join(folder, "m" + suffix(seed)), "w", encoding="utf-8") as file:
                 file.write(model(seed))
             try:
                 return compare(args.cairn, folder, seed)
