@@ -48,7 +48,7 @@ static struct ts_group *group_of(const struct ts_shape *shape, const struct clai
 }
 
 /* Sets s->symmetry to the group that the search uses, or to an obstacle. False if memory ran
- * out. */
+ * out for the trial in one of several ranks. A single process then keeps the group. */
 static bool choose_group(struct system *s, const struct loaded *l, const struct claim *claim) {
   static const struct ts_group unfair = {
       .obstacle.cause = "--fairness follows each process round a cycle", .has_copies = true};
@@ -68,7 +68,7 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
   else if (!l->names_symmetry && !quotient_is_exact(l->ts, group, l->budget))
     s->symmetry = &inexact;
   else if (!l->names_symmetry && !trial_judge(l->ts, group, l->budget))
-    return false;
+    return !l->model->is_distributed;
   else if (group->worth == TS_USELESS)
     s->symmetry = &useless;
   return true;

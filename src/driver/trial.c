@@ -119,5 +119,7 @@ bool trial_judge(const struct ts *model, struct ts_group *group, struct budget *
   group->worth = sample(model, group, size < FEW_STATES ? size : FEW_STATES, budget);
   if (group->worth == TS_USELESS && size > FEW_STATES)
     group->worth = sample(model, group, size, budget);
-  return group->worth != TS_UNTRIED;
+  const bool is_tried = group->worth != TS_UNTRIED;
+  group->worth = is_tried ? group->worth : TS_USEFUL;
+  return is_tried;
 }

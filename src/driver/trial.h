@@ -6,8 +6,9 @@
 
 #include "base/budget.h"
 
-/* Sets group->worth, unless that is known. False if memory ran out. The result depends only on
- * the model and the group, so all ranks and a resumed search get the same. */
+/* Sets group->worth, unless that is known. False if memory ran out; the group then counts as
+ * useful. Otherwise the result depends only on the model and the group, so all ranks and a
+ * resumed search get the same. */
 bool trial_judge(const struct ts *model, struct ts_group *, struct budget *);
 
 #endif

@@ -69,6 +69,7 @@ struct ir_model {
   unsigned applied; /* likewise: those that changed this model */
   enum ts_merging merging;
   bool removes_ended;   /* the youngest process is removed at once if it is at its end */
+  bool is_distributed;  /* other ranks analyse it too, and must reach the same results */
   bool shares_searches; /* formulas `[] p` may be checked in the search for another property */
   bool merges_unfairly; /* something was merged that TS_MERGE_FAIR would not merge */
   uint32_t n_merged;    /* edges into which a following edge was merged */

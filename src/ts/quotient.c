@@ -31,6 +31,9 @@ static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   return length;
 }
 
+/* Finding a representative takes about as long as this many iterations of a loop. */
+enum { RENAMING_EFFORT = 16 };
+
 static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                           struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
   const struct quotient *q = forward_of(ts);
@@ -43,6 +46,8 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
       edge->changed |=
           symmetry_represent(q->group, out->rows + i * out->stride, edge->length, NULL);
   }
+  if (out->effort != NULL)
+    out->effort->iterations += (uint64_t)RENAMING_EFFORT * (out->n - first);
   return status;
 }
 

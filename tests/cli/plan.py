@@ -34,7 +34,7 @@ def check_small_models_get_the_plain_search(t):
     answer, plain = t.check("m.pml"), t.check("m.pml", "--plan", "none")
     assert counts(answer) == counts(plain) == ("verified", 64, 192) and plain["plan"] is None
     assert answer["plan"] == {"stage": "plain", "order": "bfs", "reductions": [], "probes": 0, "shortest": None,
-                              "disabled": []}
+                              "disabled": [], "threads_given_up": 0}
     assert answer["totals"]["searches"] == 1
     assert "\nplan        plain breadth-first search\n" in t.run("check", "m.pml").stdout
     assert t.check("m.pml", "--plan-after", "64")["plan"]["stage"] == "plain"

@@ -337,5 +337,22 @@ def check_many_processes(t):
     assert stored(answer) == 15 * 60 - 9
 
 
+def check_wide_representatives_are_encoded(t):
+    model = t.file("m.pml", """int v[3]; int sum;
+active [3] proctype P() { int own; end: do :: d_step { v[_pid] = (v[_pid] + 1) % 60; own = -v[_pid]; sum = (sum + 1) % 60 }
+  :: assert(own == -v[_pid] && sum < 60) od }""")
+    stored = math.comb(60 + 2, 3)
+    for words in [["--store", "full"], [], ["--threads", "3"], ["--order", "dfs"]]:
+        assert t.check(model, *NAMED, *words)["states"]["stored"] == stored, words
+
+
+def check_a_continued_probe_lifts_its_trail(t):
+    model = t.file("m.pml", """short v[3], last;
+active [3] proctype P() { do :: d_step { v[_pid] < 5000 -> v[_pid]++; last = v[_pid] }; assert(last < 3000) od }""")
+    answer = t.check(model, "--plan-after", "100", status=1)
+    assert answer["plan"]["stage"] == "probe" and answer["plan"]["probes"] > 3 and answer["symmetry"]["applied"], answer
+    t.run("trail", model, answer["trail"])
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -226,9 +226,13 @@ def check_automatic_threads(t):
 
 
 def check_probes_find_cycles_on_the_fly(t):
-    """OWCTY would need all states. The cycle lies beyond the first stage, on the path of the usual order."""
+    """OWCTY would need all states. The cycle lies beyond the first stage, on the path of the usual order.
+
+    The X rules out partial order reduction, beside which the first stage would go on and find the cycle itself.
+    """
     t.file("m.dve", ENDLESS)
-    answer = t.check("m.dve", "--ltl", "<>(P1.n == 1)", *PLANNED, "--threads", "2", "--trail", "t", status=1)
+    answer = t.check("m.dve", "--ltl", "X (P1.n == 200) || <>(P1.n == 1)", *PLANNED, "--threads", "2", "--trail", "t",
+                     status=1)
     assert (answer["plan"]["stage"], answer["order"], answer["parallel"]) == ("probe", "dfs", None), answer
     t.run("trail", "m.dve", "t")
 

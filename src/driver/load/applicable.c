@@ -63,8 +63,8 @@ static void check_embedded(struct loaded *l) {
   }
   if (l->names_reductions || l->checked != 0)
     fprintf(l->o->messages,
-            "warning: --reduce merge, --reduce dead and their checks have no effect in "
-            "models with embedded C\n");
+            "warning: --reduce merge, dead, slice, join, calls and symmetry and their checks "
+            "have no effect in models with embedded C\n");
   if (l->names_por)
     fputs("warning: --reduce por has no effect in models with embedded C: Cairn cannot tell "
           "which variables the C code reads and writes\n",
@@ -117,11 +117,11 @@ const char *applicable_to_language(struct loaded *l) {
   bool is_supported = l->language->supports & LANGUAGE_STATEMENTS;
   l->reductions = is_supported || l->names_reductions ? l->reductions : 0;
   if (l->reductions != 0 && !is_supported)
-    fprintf(
-        l->o->messages,
-        "warning: --reduce merge and --reduce dead have no effect in models of the language "
-        "%s\n",
-        l->language->name);
+    fprintf(l->o->messages,
+            "warning: --reduce merge, dead, slice, join, calls and symmetry have no effect in "
+            "models "
+            "of the language %s\n",
+            l->language->name);
   for (uint32_t i = 0; i < sizeof requirements / sizeof *requirements; i++) {
     const struct option_entry *e = options_entry(requirements[i].option);
     const struct option_value *v = &l->o->value[requirements[i].option];

@@ -449,6 +449,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   l->model->wants_lists = l->how.lists_predecessors;
   l->model->reductions = l->reductions & ~(l->lacks_symmetry ? (unsigned)IR_SYMMETRY : 0u);
   l->model->shares_searches = l->shares_searches;
+  l->model->is_distributed = l->o->value[OPTION_MPI].given;
   l->model->merging = l->merging;
   l->model->checked = l->checked;
   l->native = native_open(l->model, &options, l->budget, &failure);

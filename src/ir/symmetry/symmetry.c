@@ -10,6 +10,8 @@
 #include "ir/symmetry/group.h"
 #include "ts/product/invariant.h"
 
+#include <string.h>
+
 /* Work is counted in units of some nanoseconds. */
 enum { MODEL_WORK = 12000000, GROUP_WORK = 24000000, OBSTACLE_WORK = 3000000, MAX_PASSES = 4 };
 
@@ -196,6 +198,21 @@ static void analyse(struct analysis *a, const char *obstacle) {
   find_groups(a);
 }
 
+/* A lack of memory is an obstacle too, unless another rank might find a group. The arena also
+ * jumps when the time for preparing the model is over. */
+static void analyse_within_memory(struct analysis *a, const char *obstacle) {
+  jmp_buf at;
+  if (!a->network.model->is_distributed)
+    arena_guard(a->network.arena, &at);
+  if (setjmp(at) == 0) {
+    analyse(a, obstacle);
+    return;
+  }
+  arena_poll(a->network.model->arena);
+  a->obstacle = (struct ts_obstacle){"the analysis needs more memory", {0}};
+  memset(a->out->group, 0, a->out->n_groups * sizeof(struct ts_group *));
+}
+
 void ir_find_symmetry(struct ir_model *m, struct ts_shape *shape, const char *obstacle) {
   struct arena *arena = arena_open_nested(m->arena);
   struct analysis *a = ARENA_NEW(arena, struct analysis);
@@ -211,7 +228,8 @@ void ir_find_symmetry(struct ir_model *m, struct ts_shape *shape, const char *ob
   a->out->n_groups = m->claims.n + 1;
   a->out->group = ARENA_ARRAY(m->arena, a->out->n_groups, struct ts_group *);
   if (setjmp(at) == 0)
-    analyse(a, obstacle);
+    analyse_within_memory(a, obstacle);
+  arena_guard(arena, NULL);
   /* The group of safety comes first, so those that must equal it have it or lack it too. */
   for (uint32_t i = a->out->n_groups; i-- > 0;)
     if (a->out->group[i] == NULL)
