@@ -112,10 +112,11 @@ def check_the_traps_stay_violated(t):
 
 def check_further_traps_stay_violated(t):
     """Each needs a detail of the analysis that the traps above do not."""
-    for model, words in [("own-channel-of-init", []), ("poll-inside-receive", []),
-                         ("own-channel-invariant", ["--invariant", "!set || len(c) == 1"]), ("claims-of-one-name", [])]:
+    for model, words in [("own-channel-of-init.pml", []), ("poll-inside-receive.pml", []),
+                         ("own-channel-invariant.pml", ["--invariant", "!set || len(c) == 1"]),
+                         ("claims-of-one-name.pml", []), ("idle-receiver.dve", []), ("failing-receiver.dve", [])]:
         for way in NAMED, ["--reduce", "auto"], ["--plan-after", "1"]:
-            t.check(inputs(t) / "traps" / f"{model}.pml", *words, *way, "--force", status=1)
+            t.check(inputs(t) / "traps" / model, *words, *way, "--force", status=1)
 
 
 def check_common_idioms_are_symmetric(t):
@@ -137,6 +138,18 @@ def check_obstacles_are_named_with_their_line(t):
         assert cause in answer["symmetry"]["obstacle"]["cause"], (statement, answer["symmetry"])
         assert answer["symmetry"]["obstacle"]["line"] == 8, (statement, answer["symmetry"])
         assert json.loads(t.run("info", "m.pml", "--json", "-").stdout)["symmetry"]["obstacle"]["line"] == 8
+
+
+def check_hidden_orders_are_obstacles(t):
+    """A d_step prefers its first option, and timeout waits for the removals, which begin with the youngest."""
+    server = """chan c[2] = [1] of { bit };
+active [2] proctype Client() { c[_pid]!1; end: false }
+active proctype Server() { d_step { skip; if :: c[0]?_ :: c[1]?_ :: else fi }; end: false }"""
+    watch = "byte n; active proctype Watch() { timeout -> assert(n == 2) } active [2] proctype P() { n++ }"
+    for text, word, harmless in (server, "d_step", "atomic"), (watch, "timeout", "n == 2"):
+        for instead in word, harmless:
+            t.file("m.pml", text.replace(word, instead))
+            assert t.check("m.pml", *NAMED)["symmetry"]["applied"] == (instead == harmless), instead
 
 
 def check_the_plan_and_info_name_the_group(t):
@@ -213,6 +226,8 @@ def check_unreached_statements_of_copies(t):
         + "init { go[0] = 1 }\n")
     answer = t.check("m.pml", *NAMED)
     assert answer["unreached_incomplete"] and set(unreached(answer)) < set(unreached(t.check("m.pml")))
+    answer = t.check("m.pml", "--reduce", "auto")
+    assert not answer["symmetry"]["applied"] and unreached(answer) == unreached(t.check("m.pml"))
     # P[0] and Q can be swapped, and both block. P[1] passes, and so marks the statements of P[0].
     body = "() { end: _pid == 1 || g; g = (_pid != 1); end2: do :: false od }\n"
     t.file("m.pml", f"bit g;\nactive [2] proctype P{body}active proctype Q{body}"
@@ -252,9 +267,21 @@ def check_a_checkpoint_resumes_with_its_group(t):
         (t.folder / "c").unlink()
 
 
+def check_a_checkpoint_keeps_a_violation(t):
+    t.file("m.pml", LOCK + "ltl idle { [] (owner == 255) } ltl again { [] <> (owner == 255 || wants[0] <= 1) }")
+    words = ["m.pml", "-D", "N=5", "--plan", "auto", "--plan-after", "1", "--threads", "1", "--force"]
+    whole = t.check(*words, status=1)
+    for visits in 30, 60, 120:
+        t.run("check", *words, "--checkpoint", "c,0.000001", "--max-visits", str(visits), status=None)
+        resumed = t.check("m.pml", "-D", "N=5", "--resume", "c", "--force", status=1)
+        assert [c["verdict"] for c in resumed["claims"]] == [c["verdict"] for c in whole["claims"]]
+        (t.folder / "c").unlink()
+
+
 def check_counting_errors_needs_it_named(t):
     t.file("m.pml", LOCK)
     assert not t.check("m.pml", "--reduce", "auto", "--keep-going")["symmetry"]["applied"]
+    assert not t.check("m.pml", "--reduce", "auto", "--no-parents")["symmetry"]["applied"]
     assert t.check("m.pml", "--reduce", "auto,symmetry", "--keep-going")["symmetry"]["applied"]
 
 
@@ -265,6 +292,11 @@ def check_all_trails_are_real_runs(t):
     assert len(trails) == errors < t.check("m.pml", "--keep-going", "--force", status=1)["errors"]
     for trail in trails:
         assert "violated: assertion" in t.run("trail", "m.pml", trail.name).stdout
+    # The invalid end state follows a failed assertion, and two removals are pending.
+    t.file("e.pml", "byte g; active proctype W() { g == 9 } active [2] proctype P() { assert(g == 1) }")
+    t.check("e.pml", *NAMED, "--all-trails", status=1)
+    assert any("violated: invalid end" in shown
+               for shown in [t.run("trail", "e.pml", trail.name).stdout for trail in t.folder.glob("e.run-*.trail")])
 
 
 def check_fairness_leaves_it_out(t):
@@ -288,11 +320,12 @@ init { atomic { role[0] = 1; run P(0); run P(1) } }""")
 
 def check_por_keeps_a_cut_on_each_cycle_of_a_ring(t):
     """Without symmetry, one cut in the ring suffices. A representative may always have the token elsewhere."""
-    for n in 3, 4, 5:
+    for n in range(3, 9):
+        runs = "".join(f"run P(c[{i}], c[{(i + 1) % n}]); " for i in range(n))
         t.file("m.pml", f"""chan c[{n}] = [1] of {{ bit }}; bit done;
-proctype P(chan from, to) {{ end: do :: from?1; to!1 od }}
+proctype P(chan from, to) {{ xr from; xs to; end: do :: from?1; to!1 od }}
 proctype Late() {{ done = 1; end: false }}
-init {{ byte i; atomic {{ for (i : 0 .. {n - 1}) {{ run P(c[i], c[(i + 1) % {n}]) }}; c[0]!1; run Late() }} }}
+init {{ atomic {{ c[0]!1; {runs}run Late() }} }}
 ltl never_done {{ [] (done -> <> !done) }}""")
         answer = t.check("m.pml", "--claim", "never_done", "--reduce", "por:always,symmetry", "--force", status=1)
         assert answer["symmetry"]["order"] == n
