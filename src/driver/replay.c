@@ -183,6 +183,26 @@ static struct ts_batch limited_batch(struct pass *p) {
   return batch;
 }
 
+/* Finds the first event of the last action that raises the last fault. An endless d_step needs
+ * that: with more data, it takes more steps before a state recurs, so its path differs. */
+static bool find_fault(struct pass *p, const struct ts *model, const uint8_t *state,
+                       uint32_t length, struct ts_path *path) {
+  const struct ts_edge *last = &p->r->last;
+  struct ts_batch batch = limited_batch(p);
+  struct ts_event cursor = {last->event.action, 0};
+  for (int32_t status = 1; status == 1 && cursor.action == last->event.action;) {
+    batch.n = 0;
+    status = ts_code(model)->successors(model, state, length, &cursor, NULL, &batch);
+    for (const struct ts_edge *e = batch.edge; e < batch.edge + batch.n && status != 2; e++)
+      if (e->event.action == last->event.action && e->kind == TS_MODEL_ERROR &&
+          e->fault == last->fault) {
+        path->choice = e->event.choice;
+        return true;
+      }
+  }
+  return false;
+}
+
 /* Finds the choice of the event with this path in the current state. paths_fire() fires the
  * first such event from path->choice on. A model error and a successor may have the same steps,
  * and only the last event, whose original is r->last, can be a model error. */
@@ -190,18 +210,18 @@ static bool find_choice(struct pass *p, const struct ts *model, struct ts_path *
                         bool is_alone, bool is_last) {
   const bool fails = is_last && p->r->last.kind == TS_MODEL_ERROR;
   const uint8_t *state = p->ts == p->model ? p->state : ts_product_system(p->state);
+  const uint32_t length = p->length - (uint32_t)(state - p->state);
   struct ts_batch batch = limited_batch(p);
   batch.tick = is_alone ? NULL : batch.tick;
   path->choice = 0;
-  while (paths_fire(model, state, p->length - (uint32_t)(state - p->state), &p->r->paths, path,
-                    is_alone, &batch)) {
+  while (paths_fire(model, state, length, &p->r->paths, path, is_alone, &batch)) {
     path->choice = batch.edge->event.choice;
     if ((batch.edge->kind == TS_MODEL_ERROR) == fails &&
         (!fails || batch.edge->fault == p->r->last.fault))
       return true;
     path->choice++;
   }
-  return false;
+  return fails && !is_alone && find_fault(p, model, state, length, path);
 }
 
 /* True if the current state has few enough events for a report to list them. successors()

@@ -3,7 +3,8 @@
  * The proof of a symmetry ignores the initial state. If that gives two similar processes
  * different roles for good, no two reachable states are renamings of each other, and the group
  * only costs time. A short breadth-first search of the unreduced states shows this. It ends as
- * soon as it has met enough renamings, which usually takes a few hundred states.
+ * soon as it has met enough renamings, which usually takes a few hundred states. A small group
+ * is not even tried if choosing a representative costs more than the group can save.
  */
 #include "driver/trial.h"
 
@@ -18,6 +19,7 @@ enum {
   MAX_BYTES = 2 << 20, /* of the states in a sample */
   MIN_RENAMED = 128,   /* states to which renamings apply, before a sample counts */
   EVENTS_PER_STATE = 32,
+  FEATURES_PER_EVENT = 96, /* reading this many for the keys costs as much as an event */
   MAX_TICKS = 64,
   ROWS = 16
 };
@@ -114,6 +116,10 @@ bool trial_judge(const struct ts *model, struct ts_group *group, struct budget *
   uint32_t size = MAX_STATES;
   if (group->worth != TS_UNTRIED)
     return true;
+  if (symmetry_order(group) < 1 + (double)group->n_features / FEATURES_PER_EVENT) {
+    group->worth = TS_USELESS;
+    return true;
+  }
   while ((uint64_t)size * ts_stride(model->shape) > MAX_BYTES)
     size /= 2;
   group->worth = sample(model, group, size < FEW_STATES ? size : FEW_STATES, budget);

@@ -94,6 +94,15 @@ def check_only_a_real_cycle_is_endless(t):
     assert "assertion" in t.run("trail", "m.pml", "m.trail").stdout
 
 
+def check_an_endless_d_step_replays_with_its_sliced_data(t):
+    """Without `i`, the loop returns to a state after fewer steps."""
+    t.file("m.pml", "bit g; active proctype P() { byte i; g = 1; d_step { do :: true -> i = 1 - i od } }")
+    for words in [["--reduce", "slice"], ["--reduce", "auto"], ["--reduce", "auto", "--ltl", "[] (g < 2)"]]:
+        answer = t.check("m.pml", *words, status=1)
+        assert "never comes to an end" in answer["error"]["message"], answer["error"]
+        t.run("trail", "m.pml", answer["trail"])
+
+
 def check_paths_with_other_movers_stay_apart(t):
     t.file("m.pml", RELAYS)
     for words in ["--plan", "none"], ["--reduce", "join"]:

@@ -346,6 +346,28 @@ active [3] proctype P() { int own; end: do :: d_step { v[_pid] = (v[_pid] + 1) %
         assert t.check(model, *NAMED, *words)["states"]["stored"] == stored, words
 
 
+@large
+def check_a_lack_of_memory_is_an_obstacle(t):
+    t.skip_if_sanitized()
+    model = t.file("m.pml", """typedef Row { byte c[30] }; Row seen[30]; byte o = 255;
+active [30] proctype P() { byte j; end: do :: atomic { o == 255 -> o = _pid };
+  d_step { for (j : 0 .. 29) { seen[o].c[j] = 0; seen[j].c[o] = 0 }; j = 0 }; o = 255 od }""")
+    causes = set()
+    for mib in range(6, 20):
+        answer = t.check(model, "--reduce", "auto", "--memory", t.room(mib), status=None)
+        if answer["verdict"] == "verified":
+            causes.add(answer["symmetry"]["obstacle"]["cause"])
+    assert "the analysis needs more memory" in causes, causes
+
+
+def check_a_small_group_over_many_slots_is_dropped(t):
+    model = t.file("m.pml", """typedef Row { bit c[80] }; Row row[2]; byte at;
+active [2] proctype P() { end: do :: d_step { assert(row[_pid].c[at] < 2); row[_pid].c[at] = !row[_pid].c[at]; at = (at + 1) % 80 } od }""")
+    words = [model, "--max-states", "500", "--invariant", "at < 80"]
+    assert t.check(*words, *NAMED, status=3)["symmetry"]["order"] == 2
+    assert not t.check(*words, "--reduce", "auto", status=3)["symmetry"]["applied"]
+
+
 def check_a_continued_probe_lifts_its_trail(t):
     model = t.file("m.pml", """short v[3], last;
 active [3] proctype P() { do :: d_step { v[_pid] < 5000 -> v[_pid]++; last = v[_pid] }; assert(last < 3000) od }""")

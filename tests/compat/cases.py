@@ -110,6 +110,7 @@ CHECKPOINTS["shared"] = "paths.pml -D LAST --plan auto --plan-after 20 --threads
 CHECKPOINTS["shared-threads"] = "paths.pml -D LAST --plan auto --plan-after 20 --threads 2"
 CHECKPOINTS["symmetric"] = "users.pml --reduce symmetry"
 CHECKPOINTS["symmetric-planned"] = f"users.pml {PLANNED} --threads 1"
+CHECKPOINTS["encoded"] = "wide.pml --plan none --threads 2"
 CHECKPOINTS["joined"] = "paths.pml --reduce auto --property safety"
 TRAILS["paths"] = "paths.pml --reduce auto --claim low"
 TRAILS["paths-weak"] = "paths.pml --reduce auto --ltl '<> [] (y == 2)' --fairness weak"
@@ -145,7 +146,7 @@ SETS = {
 }
 
 # The last checkpoint is written before this many visits of a search; by default 150.
-VISITS = {"shared": 300, "shared-threads": 300, "ranks-shared": 300,
+VISITS = {"encoded": 18000, "shared": 300, "shared-threads": 300, "ranks-shared": 300,
           "missed-goto-finished": 100000, "missed-channel": 100, "missed-computed": 50,
           "missed-xs": 100, "missed-xs-planned": 100}
 
