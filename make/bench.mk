@@ -9,7 +9,7 @@
 #   make bench-cycles   what looking for cycles costs, and how long lassos are, beside Spin
 #   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
 #   make bench-plan     the automatic plan on one thread, compared with spin -run on 26 cases
-#   make bench-hard     the plain command on large real models, 60 s each
+#   make bench-hard     the plain command on large real models, on one and two cores and beside Spin, 60 s each
 #   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make bench-prepare  time and memory from the text of a model to its first state
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
