@@ -339,7 +339,8 @@ def check_many_processes(t):
 
 def check_wide_representatives_are_encoded(t):
     model = t.file("m.pml", """int v[3]; int sum;
-active [3] proctype P() { int own; end: do :: d_step { v[_pid] = (v[_pid] + 1) % 60; own = -v[_pid]; sum = (sum + 1) % 60 }
+active [3] proctype P() { int own;
+  end: do :: d_step { v[_pid] = (v[_pid] + 1) % 60; own = -v[_pid]; sum = (sum + 1) % 60 }
   :: assert(own == -v[_pid] && sum < 60) od }""")
     stored = math.comb(60 + 2, 3)
     for words in [["--store", "full"], [], ["--threads", "3"], ["--order", "dfs"]]:
@@ -361,9 +362,10 @@ active [30] proctype P() { byte j; end: do :: atomic { o == 255 -> o = _pid };
 
 
 def check_a_small_group_over_many_slots_is_dropped(t):
-    model = t.file("m.pml", """typedef Row { bit c[80] }; Row row[2]; byte at;
-active [2] proctype P() { end: do :: d_step { assert(row[_pid].c[at] < 2); row[_pid].c[at] = !row[_pid].c[at]; at = (at + 1) % 80 } od }""")
-    words = [model, "--max-states", "500", "--invariant", "at < 80"]
+    model = t.file("m.pml", """byte at, ones;
+active [2] proctype P() { bit c[80];
+  end: do :: d_step { ones = (ones + c[at]) % 3; c[at] = !c[at]; at = (at + 1) % 80 }; assert(ones < 3) od }""")
+    words = [model, "--max-states", "500"]
     assert t.check(*words, *NAMED, status=3)["symmetry"]["order"] == 2
     assert not t.check(*words, "--reduce", "auto", status=3)["symmetry"]["applied"]
 
