@@ -169,7 +169,9 @@ static void move_variable(struct table *t, uint32_t cell) {
       (vertex == TS_NONE && (c->owner == TS_NONE || may_stay(t, cell))))
     return;
   const uint32_t to = vertex == TS_NONE ? cell : image_of(t, vertex)->origin;
-  struct ts_move move = vertex == TS_NONE ? (struct ts_move){0} : cell_mapping(t, cell);
+  struct ts_move move = {0};
+  if (vertex != TS_NONE)
+    move = cell_mapping(t, cell);
   if (c->owner != TS_NONE && (vertex == TS_NONE || !keeps_known(t, &move, cell, to)))
     set_known(t, &move, to);
   add_move(t, move, cell, to);
