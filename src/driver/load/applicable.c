@@ -63,8 +63,8 @@ static void check_embedded(struct loaded *l) {
   }
   if (l->names_reductions || l->checked != 0)
     fprintf(l->o->messages,
-            "warning: --reduce merge, dead, slice, join, calls and symmetry and their checks "
-            "have no effect in models with embedded C\n");
+            "warning: --reduce merge, --reduce dead, slice, join, calls, symmetry and their "
+            "checks have no effect in models with embedded C\n");
   if (l->names_por)
     fputs("warning: --reduce por has no effect in models with embedded C: Cairn cannot tell "
           "which variables the C code reads and writes\n",
@@ -119,8 +119,7 @@ const char *applicable_to_language(struct loaded *l) {
   if (l->reductions != 0 && !is_supported)
     fprintf(l->o->messages,
             "warning: --reduce merge, dead, slice, join, calls and symmetry have no effect in "
-            "models "
-            "of the language %s\n",
+            "models of the language %s\n",
             l->language->name);
   for (uint32_t i = 0; i < sizeof requirements / sizeof *requirements; i++) {
     const struct option_entry *e = options_entry(requirements[i].option);
