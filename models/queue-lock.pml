@@ -2,13 +2,13 @@
  * the user that came before it.
  *
  * Run:     cairn check models/queue-lock.pml
- * Expect:  verified. The plan line names the permutations of the users, so only one of up to 720
+ * Expect:  verified. The plan line names the permutations of the users, so only one of up to 24
  *          similar states is stored.
- * Try:     cairn check models/queue-lock.pml -D USERS=5 -D ORDERED
+ * Try:     cairn check models/queue-lock.pml -D ORDERED
  *          counts the times that a user waits for one with a higher id. The plan line then says
  *          which statement makes the users differ. */
 #ifndef USERS
-#define USERS 6
+#define USERS 4
 #endif
 #define NOBODY 255
 

@@ -155,9 +155,9 @@ active proctype Server() { d_step { skip; if :: c[0]?_ :: c[1]?_ :: else fi }; e
 def check_the_plan_and_info_name_the_group(t):
     model = Path(t.source).resolve() / "models" / "queue-lock.pml"
     group = "permutations of user[0] to user[5] (720 renamings)"
-    output = t.run("check", model).stdout
+    output = t.run("check", model, "-D", "USERS=6").stdout
     assert f"; symmetric under {group}" in output and "(representatives under symmetry)" in output, output
-    assert f"\nsymmetry    {group}\n" in t.run("info", model).stdout
+    assert f"\nsymmetry    {group}\n" in t.run("info", model, "-D", "USERS=6").stdout
     output = t.run("check", model, "-D", "USERS=3", "-D", "ORDERED", "--plan-after", "10").stdout
     assert f"; no symmetry because ids are compared with <, <=, > or >= at {model}:29" in output, output
     small = t.check(model, "-D", "USERS=3")
