@@ -101,8 +101,8 @@ def check_a_fresh_start_keeps_the_old_checkpoint(t):
 
 def check_an_interrupt_prints_the_command_that_resumes(t):
     model = t.file("-it's.dve", ENDLESS)
-    process = t.start("check", "--checkpoint", "a b,0.01", "--invariant", "P0.n + 2 * P1.n + 3 * P2.n + 4 * P3.n < 9999",
-                      "-q", "--", model, text=True)
+    process = t.start("check", "--checkpoint", "a b,0.01",
+                      "--invariant", "P0.n + 2 * P1.n + 3 * P2.n + 4 * P3.n < 9999", "-q", "--", model, text=True)
     wait_for(t.folder / "a b", process)
     process.send_signal(signal.SIGINT)
     words = shlex.split(process.communicate(timeout=60)[1].splitlines()[-1])
