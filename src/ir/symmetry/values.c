@@ -133,7 +133,7 @@ static void follow(struct closure *c, const struct step *s) {
       write_to(c, c->network->channel[s->channel].first_field + i, s->field[i]);
 }
 
-/* ---- fields that nobody reads ---- */
+/* ---- message fields that no receiver reads ---- */
 
 static bool may_meet(const struct network *n, const struct step *send,
                      const struct step *receive) {
