@@ -112,11 +112,12 @@ static void compute_keys(const struct ts_group *g, const uint8_t *state, struct 
   uint32_t n_links = 0;
   for (uint32_t i = 0; i < g->n_members; i++)
     keys->of[i] = 0;
-  for (const struct ts_feature *f = g->feature; f < g->feature + g->n_features; f++) {
+  for (uint32_t i = 0; i < g->n_features; i++) {
+    const struct ts_feature *f = &g->feature[i];
     if (f->condition.bytes > 0) {
       const uint32_t value = (uint32_t)read_place(f->condition, state);
       if (f->known != NULL ? f->known[value] != TS_NOT_KNOWN : f->index >= value) {
-        f += f->n_later;
+        i += f->n_later;
         continue;
       }
     }

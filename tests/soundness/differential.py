@@ -32,6 +32,8 @@ def search(cairn, folder, *options):
                *options)
     if done.returncode == 3 and "--max-states" not in options and "atomic sequence forever" not in done.stdout:
         raise Failure(f"{' '.join(options)}: inconclusive\n{done.stderr}")
+    if not done.stdout:
+        raise Failure(f"{' '.join(options)}: no result\n{done.stderr}")
     return json.loads(done.stdout), done.stderr
 
 
