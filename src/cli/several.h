@@ -12,7 +12,7 @@ struct several_paths {
   uint32_t n, capacity;
 };
 
-/* Whether the command line names more than one model file, or a folder. */
+/* Whether the command line names more than one model file, a folder or sizes. */
 bool several_is_requested(const struct options *);
 
 /* Checks all models and prints a table. Returns 2 if any model was rejected, else 1 if any is

@@ -311,9 +311,17 @@ struct loaded *attempt_shown(const struct attempt *a) {
   return (a->is_unreduced ? a->replay.variant : a->variant)->loaded;
 }
 
-bool attempt_has_trail(const struct attempt *a) {
-  return a->outcome.verdict == OUTCOME_VIOLATED && a->result.error.kind != SEARCH_NO_ERROR &&
+bool attempt_has_error(const struct attempt *a) {
+  return a->outcome.verdict == OUTCOME_VIOLATED && a->result.error.kind != SEARCH_NO_ERROR;
+}
+
+bool attempt_has_witness(const struct attempt *a) {
+  return a->outcome.verdict == OUTCOME_VERIFIED && outcome_has_witness(&a->outcome) &&
          a->result.error.trail.initial != TS_NONE;
+}
+
+bool attempt_has_trail(const struct attempt *a) {
+  return attempt_has_error(a) && a->result.error.trail.initial != TS_NONE;
 }
 
 void attempt_close(struct attempt *a, struct variants *variants) {

@@ -67,6 +67,10 @@ void attempt_judge(struct attempt *);
 bool attempt_unreduce(struct attempt *);
 /* The model in which the counterexample is shown. */
 struct loaded *attempt_shown(const struct attempt *);
+/* True if the outcome is a violation, other than a goal that is not reachable. */
+bool attempt_has_error(const struct attempt *);
+/* True if the attempt has the path to a goal of --reachable. */
+bool attempt_has_witness(const struct attempt *);
 /* True if the outcome is a violation that can be shown. */
 bool attempt_has_trail(const struct attempt *);
 void attempt_close(struct attempt *, struct variants *);

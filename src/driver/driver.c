@@ -20,6 +20,7 @@
 #include "driver/runner.h"
 #include "driver/summary.h"
 #include "driver/threads.h"
+#include "driver/vacuity.h"
 
 #include "base/clock.h"
 #include "base/guard.h"
@@ -199,7 +200,7 @@ static void record_costs(struct driver *d) {
   outcome->code_bytes = budget_used(budget, BUDGET_CODE);
 }
 
-/* After the searches: warnings, the counterexample and the costs. */
+/* After the searches: warnings, the counterexample, the costs and vacuity. */
 static void finish(struct driver *d) {
   summary_make(&d->summary, &d->job);
   struct attempt *shown = d->summary.shown;
@@ -223,6 +224,7 @@ static void finish(struct driver *d) {
     d->outcome->budget = d->loaded.budget;
   }
   record_costs(d);
+  vacuity_find(&d->job, &d->outcome->vacuity);
 }
 
 /* Lets the time limit or an interrupt stop a long call of the model's own code, even outside a

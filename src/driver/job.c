@@ -120,6 +120,8 @@ static bool is_redundant(const struct job *job, uint32_t implied) {
   for (uint32_t i = 0; i < implied; i++) {
     const struct job_task *task = &job->task[i];
     const struct attempt *a = task->attempt;
+    if (plan->loaded->ts->shape->claim[plan->task[i].claim].goal != NULL)
+      continue;
     if (task->is_done ? a->result.limit != SEARCH_NO_LIMIT || !a->outcome.is_partial ||
                             (a->outcome.verdict == OUTCOME_VIOLATED && !a->search.keep_going)
                       : task->will_cover || job->ended_by != SEARCH_NO_LIMIT)

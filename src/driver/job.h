@@ -162,6 +162,9 @@ struct attempt *job_begin(struct job *, const struct job_request *, const struct
 /* Takes ownership of a finished attempt. A decisive one completes its task; any other is kept
  * only if it got furthest. */
 void job_keep(struct job *, struct attempt *, bool is_decisive);
+/* After the searches: replays the paths to the goals of --reachable, and writes their trails.
+ */
+void job_write_witnesses(struct job *);
 /* Prints the new violations, unless all tasks are done. */
 void job_announce(struct job *);
 

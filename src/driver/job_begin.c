@@ -90,6 +90,10 @@ static void choose_methods(struct job *job, const struct job_request *request,
   *search = plan->search;
   search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
+  if (a->variant->profile == NULL && !plan->o->is_for_spin)
+    a->variant->profile = profile_open(a->variant->loaded->ts->shape, plan->loaded->budget,
+                                       plan->o->value[OPTION_PROFILE].given);
+  search->profile = a->variant->profile;
   search->progress = show_progress;
   search->stop_compiler = stop_compiler;
   search->context = job;

@@ -126,7 +126,8 @@ void job_file_put(void *context, struct sink *sink) {
       if (!job->task[i].is_done || job->task[i].rank != rank || a->result.store == NULL ||
           a->result.limit != SEARCH_NO_LIMIT || a->result.internal_error != NULL ||
           a->result.error.kind == SEARCH_UNBOUNDED ||
-          (a->result.error.kind != SEARCH_NO_ERROR && !attempt_has_trail(a)))
+          (a->result.error.kind != SEARCH_NO_ERROR && !attempt_has_trail(a) &&
+           !attempt_has_witness(a)))
         continue;
       sink_put_number(sink, true);
       put_search(job, a, sink);

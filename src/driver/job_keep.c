@@ -82,10 +82,33 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   task->is_done = is_decisive;
   task->rank = job->n_done;
   job->n_done += is_decisive;
-  if (is_decisive && job->violation == NULL && a->outcome.verdict == OUTCOME_VIOLATED)
+  if (is_decisive && job->violation == NULL && attempt_has_error(a))
     job->violation = a;
   if (job->violation != NULL && job->violation != a)
     search_result_trim(&a->result);
+}
+
+/* The first witness takes the name that --trail gives, unless a counterexample has. */
+void job_write_witnesses(struct job *job) {
+  const struct plan *plan = job->plan;
+  const bool is_named = plan->o->value[OPTION_TRAIL].given;
+  bool takes_name = is_named && job->violation == NULL;
+  for (uint32_t i = 0, number = 0; i < plan->n_tasks; i++) {
+    struct attempt *a = job->task[i].attempt;
+    const uint32_t claim = plan->task[i].claim;
+    number += claim != TS_NONE && plan->loaded->ts->shape->claim[claim].goal != NULL;
+    if (!job->task[i].is_done || !attempt_has_witness(a))
+      continue;
+    if (!attempt_unreduce(a))
+      fputs("warning: too little memory is left to show a witness\n", plan->o->messages);
+    a->rerun = *job->rerun;
+    if (!attempt_has_witness(a) || !(job->writes_trail || is_named) ||
+        (!takes_name &&
+         !rerun_suffix(&a->rerun, arena_printf(plan->loaded->arena, ".reachable-%u", number))))
+      continue;
+    takes_name = false;
+    outputs_write_trail(plan, attempt_shown(a), &a->rerun, &a->outcome);
+  }
 }
 
 /* Prints the violations not yet announced, if other tasks still need a search. */

@@ -124,7 +124,9 @@ static bool set_limits(struct job *job, const struct job_request *request, struc
     return true;
   }
   const bool was_pending = checkpoint_is_pending(job->checkpoint);
-  job->progress.limit = &search->limit;
+  const struct claim *claim = plan_claim(job->plan, a->task, job->plan->loaded);
+  progress_start(&job->progress, claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description,
+                 &search->limit);
   job->checkpoint->extra[0] = a->net.model == NULL ? NULL : &a->net.max.in_marking;
   job->checkpoint->extra[1] = a->net.model == NULL ? NULL : &a->net.max.in_place;
   const char *why =

@@ -248,7 +248,8 @@ static void warn_no_por(const struct plan *p) {
 /* True if a complete search for this claim finds every safety error. Partial order reduction of
  * a product preserves only what the claim accepts. */
 bool plan_covers(const struct claim *claim, const struct search_options *search) {
-  return claim == NULL || (claim_follows_all(claim) && search->reduce.kind == NULL);
+  return claim == NULL ||
+         (claim->goal == NULL && claim_follows_all(claim) && search->reduce.kind == NULL);
 }
 
 static void note_unused_fairness(const struct plan *p) {
@@ -299,7 +300,7 @@ static const char *choose_tasks(struct plan *p) {
       ARENA_ARRAY(p->loaded->arena, shape->n_claims + 1u, struct plan_task);
   uint32_t n = 0;
   for (uint32_t i = 0; i < shape->n_claims; i++)
-    n += is_chosen(p->o, &shape->claim[i]);
+    n += is_chosen(p->o, &shape->claim[i]) && shape->claim[i].goal == NULL;
   const bool states = requests_safety(p, n);
   p->task = task;
   p->n_tasks = 0;
@@ -337,9 +338,9 @@ static const char *choose_tasks(struct plan *p) {
 /* A command that is valid only with --property safety runs with it, after a warning, unless one
  * of its options concerns liveness. */
 static bool may_fall_back(const struct plan *p) {
-  static const enum option prevents[] = {OPTION_PROPERTY, OPTION_LTL,     OPTION_CYCLES,
-                                         OPTION_FAIRNESS, OPTION_QUERIES, OPTION_CHECKPOINT,
-                                         OPTION_RESUME};
+  static const enum option prevents[] = {OPTION_PROPERTY, OPTION_LTL,      OPTION_CYCLES,
+                                         OPTION_FAIRNESS, OPTION_QUERIES,  OPTION_CHECKPOINT,
+                                         OPTION_RESUME,   OPTION_REACHABLE};
   for (uint32_t i = 0; i < sizeof prevents / sizeof *prevents; i++)
     if (p->o->value[prevents[i]].given)
       return false;

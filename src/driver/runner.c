@@ -137,13 +137,13 @@ bool runner_run(struct job *job) {
   job_open(job);
   job->checkpoint->put_job = job_file_put;
   job->checkpoint->job = job;
-  progress_begin(&job->progress, job->host.terminal, NULL,
-                 budget_limit(job->plan->loaded->budget));
+  progress_begin(&job->progress, job->host.terminal, budget_limit(job->plan->loaded->budget));
   if (job->checkpoint->resume != NULL)
     resume(job);
   search_first(job);
   search_all_main(job);
   job_discard_all(job);
   progress_end(&job->progress);
+  job_write_witnesses(job);
   return !job_is_refused(job);
 }

@@ -41,7 +41,7 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
       OPTION_MAX_STATES, OPTION_MAX_DEPTH,    OPTION_MAX_VISITS, OPTION_QUERIES,
       OPTION_CHECK,      OPTION_SELF_CHECK,   OPTION_MAX_ERRORS, OPTION_ALL_TRAILS};
   static const enum option property[] = {OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL,
-                                         OPTION_CLAIM};
+                                         OPTION_CLAIM, OPTION_REACHABLE};
   if (ts_trail_requests(l->ts) != NULL) /* each stage would write these trails again */
     return false;
   if (o->value[OPTION_PLAN].given)

@@ -66,22 +66,50 @@ static void answer_all(struct summary *s, struct job *job) {
     if (!task->is_done)
       attempt_judge(a);
     *answer = judge_task(plan->loaded, a->task, &a->outcome);
+    if (attempt_has_witness(a) && a->outcome.trail_file != NULL)
+      answer->witness_command = a->rerun.trail_command;
     answer->is_shared = task->effort.is_shared != 0;
     answer->stage = plan->is_automatic ? plan_stage_name(a->stage, reductions_of(a)) : NULL;
   }
 }
 
-/* Chooses the first violation found, else the first inconclusive attempt, else the first
- * task's. */
+static int severity(const struct attempt *a) {
+  return a->outcome.verdict == OUTCOME_VIOLATED ? 2 : a->outcome.verdict != OUTCOME_VERIFIED;
+}
+
+/* Chooses the first counterexample found, else the first goal that is not reachable, else the
+ * first inconclusive attempt, else the first task's. */
 static struct attempt *choose_shown(const struct job *job) {
   struct attempt *shown = job->violation;
   for (uint32_t i = 0; i < job->plan->n_tasks && job->violation == NULL; i++) {
     struct attempt *a = is_reported(job, i) ? job->task[i].attempt : NULL;
-    if (a != NULL && (shown == NULL || (shown->outcome.verdict == OUTCOME_VERIFIED &&
-                                        a->outcome.verdict != OUTCOME_VERIFIED)))
+    if (a != NULL && (shown == NULL || severity(a) > severity(shown)))
       shown = a;
   }
   return shown;
+}
+
+static bool is_cut(const struct attempt *a) {
+  const enum search_limit limit = a->result.limit;
+  return a->outcome.verdict == OUTCOME_INCONCLUSIVE && limit != SEARCH_NO_LIMIT &&
+         limit != SEARCH_ANSWERED && limit != SEARCH_STEP_LIMIT;
+}
+
+/* The profile is that of the largest search, or of the largest that ended at a limit. */
+static struct outcome_profile choose_profile(const struct job *job) {
+  struct outcome_profile p = {.is_requested = job->plan->o->value[OPTION_PROFILE].given};
+  const struct attempt *best = NULL;
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
+    const struct attempt *a = is_reported(job, i) ? job->task[i].attempt : NULL;
+    if (a != NULL && a->variant->profile != NULL &&
+        (best == NULL ||
+         (is_cut(a) != is_cut(best) ? is_cut(a) : a->result.work > best->result.work)))
+      best = a;
+  }
+  p.is_cut = best != NULL && is_cut(best);
+  if (best != NULL && (p.is_cut || p.is_requested))
+    p.table = profile_rank(best->variant->profile);
+  return p;
 }
 
 /* A property that was not searched for leaves the job inconclusive. */
@@ -177,6 +205,7 @@ void summary_make(struct summary *s, struct job *job) {
   if (s->shown == NULL)
     return;
   outcome->checkpoints = (struct outcome_checkpoints){c->written, c->bytes, c->seconds};
+  outcome->profile = choose_profile(job);
   outcome->could_reduce = could_reduce(job, s->shown);
   if (s->shown->variant->loaded->native != NULL) {
     native_stats(s->shown->variant->loaded->native, &s->native);

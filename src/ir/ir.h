@@ -110,6 +110,7 @@ struct ir_model {
   struct ir_patch *patches;     /* what slicing has overwritten, latest first */
   struct ir_embedded *embedded; /* NULL: no embedded C */
   struct ir_claims claims;
+  struct ir_dead_labels dead_labels;
   struct ir_names unselected; /* claims in the text that were not loaded */
   uint32_t claim_start;       /* see ts_notes */
   bool is_revised; /* revisions 0 and 1 of the language's rules differ for this model, so trails

@@ -78,6 +78,7 @@ struct ir_edge {
   bool late;                            /* buffered: the operation follows the effects (DVE) */
   const struct ir_operation *operation; /* on a channel value, or NULL; excludes `sync` */
   unsigned flags;                       /* enum ir_edge_flag */
+  bool is_check;         /* an assertion that is meant to be executed, unlike assert(false) */
   bool has_arguments;    /* `shown` is the span's text with an inline's arguments */
   const char *shown;     /* the statement's text if the span covers more, or NULL */
   struct span call_site; /* for a statement of an inline: the call */
@@ -93,7 +94,7 @@ struct ir_edge {
 struct ir_unreachable {
   struct span span, call_site; /* as in ir_edge */
   const void *call;
-  bool is_end;
+  bool is_end, is_check;
 };
 
 /* A process template. */

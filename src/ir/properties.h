@@ -108,6 +108,18 @@ struct ir_atoms {
   uint32_t n, capacity;
 };
 
+/* A reference to a label at which no process can be. */
+struct ir_dead_label {
+  const char *name;
+  struct span span; /* of the label */
+  uint32_t claim;   /* that refers to it; TS_NONE: an invariant or a process */
+};
+
+struct ir_dead_labels {
+  struct ir_dead_label *at;
+  uint32_t n, capacity;
+};
+
 /* A numeric expression that the user wants evaluated in each state. */
 struct ir_measure {
   const char *text;

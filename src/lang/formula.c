@@ -11,9 +11,11 @@
  * false after reporting an error in `diag`. The text of each claim goes into the hash that
  * identifies the model.
  */
+#include "lang/conditions.h"
 #include "lang/lang.h"
 #include "lang/ltl/claim.h"
 #include "lang/ltl/hoa.h"
+#include "lang/ltl/lexer.h"
 #include "lang/ltl/parse.h"
 
 #include <string.h>
@@ -59,7 +61,8 @@ static bool formula_claim(struct arena *arena, struct diag *diag, const struct s
   struct atom_reader reading = {.arena = arena, .atoms = atoms};
   const struct ltl_reader reader = {read_atom, &reading};
   const struct span all = {source, 0, source->length};
-  const struct ltl_formula *f = ltl_parse(arena, diag, source, &reader);
+  const struct ltl_formula *f =
+      ltl_parse(arena, diag, atoms->expanded != NULL ? atoms->expanded : source, &reader);
   const char *why = NULL;
   if (f == NULL)
     return false;
@@ -67,7 +70,8 @@ static bool formula_claim(struct arena *arena, struct diag *diag, const struct s
   *claim = (struct claim){.name = text,
                           .description = arena_printf(arena, "ltl %s", text),
                           .is_requested = true,
-                          .n_atoms = reading.n};
+                          .n_atoms = reading.n,
+                          .formula = f->root};
   const bool fits = ltl_claim_make(arena, f->root, claim, &why);
   if (!fits)
     diag_error(diag, all, "%s", why);
@@ -132,10 +136,71 @@ static bool read_claims(struct arena *arena, struct diag *diag, const struct sou
   return n > 0;
 }
 
+/* ---- goals and conditions ---- */
+
+/* Adds the claim of `[] !goal`. */
+static bool read_goal(struct arena *arena, struct diag *diag, const char *goal,
+                      const struct language_atoms *atoms, struct language_claims *claims) {
+  const struct source *source = source_make(arena, "--reachable", goal, (uint32_t)strlen(goal));
+  const struct span all = {source, 0, source->length};
+  const char *text = source_squeeze(arena, all, FORMULA_WIDTH), *why = NULL;
+  if (!atoms->add(atoms->context, diag, source, all))
+    return false;
+  claims->hash = XXH3_64bits_withSeed(goal, source->length + (size_t)1, claims->hash);
+  const char *name = arena_printf(arena, "reachable %s", text);
+  struct claim claim = {
+      .name = name, .description = name, .is_requested = true, .n_atoms = 1, .goal = text};
+  const struct ltl_node *f = ltl_node_make(arena, LTL_ATOM, NULL, NULL, all);
+  claim.formula =
+      ltl_node_make(arena, LTL_ALWAYS, ltl_node_make(arena, LTL_NOT, f, NULL, all), NULL, all);
+  if (!ltl_claim_make(arena, claim.formula, &claim, &why))
+    return false;
+  push(arena, claims, &claim);
+  return true;
+}
+
+/* Replaces the claims by those for their conditions, and for the conditions of the invariants.
+ * An invariant is read as a formula for that, and is passed over if it is none. */
+static void list_conditions(struct arena *arena, const struct language_options *options,
+                            const struct language_atoms *atoms,
+                            struct language_claims *claims) {
+  struct language_claims out = {.n_atoms = claims->n_atoms, .hash = claims->hash};
+  for (uint32_t i = 0; i < claims->n; i++)
+    conditions_add(arena, &claims->at[i], i, &out);
+  for (uint32_t i = 0; i < options->n_conditions; i++) {
+    const char *text = options->condition[i];
+    struct atom_reader reading = {.arena = arena, .atoms = atoms};
+    const struct ltl_reader reader = {read_atom, &reading};
+    const struct source *source =
+        source_make(arena, "--invariant", text, (uint32_t)strlen(text));
+    const struct ltl_formula *f = conditions_exist_in(arena, text)
+                                      ? ltl_parse(arena, diag_open(arena), source, &reader)
+                                      : NULL;
+    if (f != NULL)
+      conditions_add(
+          arena,
+          &(struct claim){.first_atom = out.n_atoms, .n_atoms = reading.n, .formula = f->root},
+          TS_NONE, &out);
+    out.n_atoms += reading.n;
+  }
+  *claims = out;
+}
+
+static bool read_goals(struct arena *arena, struct diag *diag,
+                       const struct language_options *options,
+                       const struct language_atoms *atoms, struct language_claims *claims) {
+  for (uint32_t i = 0; i < options->n_goals; i++)
+    if (!read_goal(arena, diag, options->goal[i], atoms, claims))
+      return false;
+  if (options->lists_conditions)
+    list_conditions(arena, options, atoms, claims);
+  return true;
+}
+
 /* ---- models that bypass the IR ---- */
 
-/* Appends the claims of the command line: first the formulas, then the automata from .hoa
- * files. With `is_exact`, a file's bytes are not cleaned, for trails and checkpoints that hold
+/* Appends the claims of the command line: the formulas, the automata from .hoa files, and the
+ * goals. With `is_exact`, a file's bytes are not cleaned, for trails and checkpoints that hold
  * a hash of them. */
 bool language_read_claims(struct arena *arena, struct diag *diag,
                           const struct language_options *options,
@@ -156,7 +221,7 @@ bool language_read_claims(struct arena *arena, struct diag *diag,
     if (source == NULL || !read_claims(arena, diag, source, atoms, claims, false))
       return false;
   }
-  return true;
+  return read_goals(arena, diag, options, atoms, claims);
 }
 
 /* ---- IR models ---- */
@@ -179,10 +244,28 @@ static bool add_condition(void *context, struct diag *diag, const struct source 
   return condition != NULL;
 }
 
+static uint32_t count_temporal(const struct source *source) {
+  uint32_t n = 0;
+  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
+       t = ltl_token_at(source, t.end))
+    n += t.kind == LTL_T_UNARY || (t.kind == LTL_T_BINARY && t.op >= LTL_UNTIL);
+  return n;
+}
+
+/* The formula with its macros expanded, if they hide temporal operators; otherwise NULL. Other
+ * macros are left to the parser of atoms, so that reports show their names. */
+static const struct source *expand_formula(const struct language *language,
+                                           struct ir_model *model,
+                                           const struct source *source) {
+  const struct source *text = language->expand == NULL ? NULL : language->expand(model, source);
+  return text != NULL && count_temporal(text) > count_temporal(source) ? text : NULL;
+}
+
 static bool add_claim(const struct language *language, struct ir_model *model,
                       struct diag *diag, const struct source *source, bool is_formula) {
   struct ir_context asking = {language, model};
-  const struct language_atoms atoms = {&asking, add_condition};
+  const struct language_atoms atoms = {
+      &asking, add_condition, is_formula ? expand_formula(language, model, source) : NULL};
   struct language_claims claims = {.n_atoms = model->atoms.n, .hash = model->hash};
   if (!read_claims(model->arena, diag, source, &atoms, &claims, is_formula))
     return false;
@@ -200,6 +283,21 @@ bool language_add_formula(const struct language *language, struct ir_model *mode
 bool language_add_automaton(const struct language *language, struct ir_model *model,
                             struct diag *diag, const struct source *source) {
   return add_claim(language, model, diag, source, false);
+}
+
+bool language_add_goals(const struct language *language, struct ir_model *model,
+                        struct diag *diag, const struct language_options *options) {
+  struct ir_context asking = {language, model};
+  const struct language_atoms atoms = {.context = &asking, .add = add_condition};
+  struct ir_claims *own = &model->claims;
+  struct language_claims claims = {own->at, own->n, own->capacity, model->atoms.n, model->hash};
+  if (!read_goals(model->arena, diag, options, &atoms, &claims))
+    return false;
+  if (options->lists_conditions)
+    conditions_add_assertions(model, &claims);
+  *own = (struct ir_claims){claims.at, claims.n, claims.capacity};
+  model->hash = claims.hash;
+  return true;
 }
 
 bool language_is_automaton(const char *name) {

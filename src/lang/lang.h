@@ -21,6 +21,7 @@ struct ts;
 struct language_options {
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
+  uint32_t n_fixed;              /* the last of them, which the model cannot redefine */
   const char *const *include;    /* directories */
   const char *const *claim_file; /* read after the model */
   const char *const *link;       /* files and compiler arguments for embedded C */
@@ -31,6 +32,10 @@ struct language_options {
   uint32_t n_claims;
   const char *const *formula; /* LTL formulas of the command line, parsed later */
   uint32_t n_formulas;
+  const char *const *goal; /* the expressions of --reachable, likewise */
+  uint32_t n_goals;
+  /* All claims are replaced by those for their conditions (conditions.h). */
+  bool lists_conditions;
   bool acceptance, progress;    /* add claims for accept labels; for progress labels */
   bool sends_may_lose;          /* a send to a full channel loses the message */
   bool end_needs_empty;         /* a valid end needs empty channels */
@@ -109,6 +114,9 @@ struct language {
   /* Like `read`, for a proposition of a formula or an automaton. NULL: use `read`. */
   struct ir_expr *(*read_atom)(struct ir_model *, struct diag *, const struct source *);
 
+  /* The text with the model's macros expanded, or NULL if that fails. May be NULL itself. */
+  const struct source *(*expand)(struct ir_model *, const struct source *);
+
   /* Frees what only parsing needs, once nothing more will be parsed for the model. May be
    * called repeatedly. NULL: there is nothing to free. */
   void (*finish)(struct ir_model *);
@@ -140,12 +148,18 @@ bool language_add_measure(const struct language *, struct ir_model *, struct dia
 bool language_add_formula(const struct language *, struct ir_model *, struct diag *,
                           const struct source *);
 
+/* Adds the claims of the options' goals, and then follows `lists_conditions`. False after
+ * errors. */
+bool language_add_goals(const struct language *, struct ir_model *, struct diag *,
+                        const struct language_options *);
+
 /* A callback that turns an expression into the next atom of a claim. `add` returns false after
  * reporting an error. */
 struct claim;
 struct language_atoms {
   void *context;
   bool (*add)(void *context, struct diag *, const struct source *text, struct span);
+  const struct source *expanded; /* to be parsed in place of the formula's text, or NULL */
 };
 
 /* A list of claims. Their atoms are numbered consecutively, and `hash` accumulates their
@@ -155,8 +169,8 @@ struct language_claims {
   uint32_t n, capacity, n_atoms;
   uint64_t hash;
 };
-/* For languages that bypass the IR: appends the claims of the command line, first the formulas
- * and then the automata from files. False after errors. */
+/* For languages that bypass the IR: appends the claims of the command line, first the formulas,
+ * then the automata from files and the goals. False after errors. */
 bool language_read_claims(struct arena *, struct diag *, const struct language_options *,
                           const struct language_atoms *, struct language_claims *);
 

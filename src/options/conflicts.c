@@ -99,6 +99,13 @@ static bool check_values(struct options *o) {
     return options_fail(o, "--warn spin and --warn no-spin contradict each other");
   if ((warn & OPTIONS_TRUNCATION) && o->command != COMMAND_CHECK)
     return options_fail(o, "--warn truncation has no effect with this command");
+  if ((warn & OPTIONS_WARN_NO_VACUITY) && o->command != COMMAND_CHECK)
+    return options_fail(o, "--warn no-vacuity has no effect with this command");
+  if ((warn & OPTIONS_WARN_NO_VACUITY) && o->value[OPTION_FAIL_VACUOUS].given)
+    return options_fail(o, "--fail-vacuous and --warn no-vacuity contradict each other");
+  if (o->value[OPTION_QUERIES].given && o->value[OPTION_REACHABLE].given)
+    return options_fail(o, "--queries cannot be combined with --reachable: check it in a "
+                           "separate run");
   return true;
 }
 
@@ -146,6 +153,8 @@ static bool check_conflicts(struct options *o) {
        "an interactive simulation must show the choices"},
       {COMMAND_SIM, OPTION_QUIET, OPTION_SEQUENCE, "only the model's own output is shown"},
       {COMMAND_CHECK, OPTION_QUIET, OPTION_STATS, "only the verdict is printed"},
+      {COMMAND_CHECK, OPTION_QUERIES, OPTION_FAIL_VACUOUS,
+       "queries are answered, not verified"},
       {COMMAND_TRAIL, OPTION_SEQUENCE, OPTION_FULL, "a chart does not show states"},
       {COMMAND_TRAIL, OPTION_SVG, OPTION_FULL, "a chart does not show states"},
       {COMMAND_TRAIL, OPTION_HTML, OPTION_FULL, "the page always includes whole states"},

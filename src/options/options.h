@@ -51,7 +51,12 @@ enum options_diagnostics {
 enum options_compiler { OPTIONS_TCC, OPTIONS_CC, OPTIONS_AUTO };
 enum options_send_full { OPTIONS_BLOCK, OPTIONS_LOSE };
 enum options_end_queues { OPTIONS_ANY, OPTIONS_EMPTY };
-enum options_warn { OPTIONS_TRUNCATION = 1, OPTIONS_WARN_SPIN = 2, OPTIONS_WARN_NO_SPIN = 4 };
+enum options_warn {
+  OPTIONS_TRUNCATION = 1,
+  OPTIONS_WARN_SPIN = 2,
+  OPTIONS_WARN_NO_SPIN = 4,
+  OPTIONS_WARN_NO_VACUITY = 8
+};
 enum options_property {
   OPTIONS_DEADLOCK = 1,
   OPTIONS_SAFETY = 2,

@@ -10,5 +10,5 @@ report_lib = static_library('report', files(
   'graph/aut.c', 'graph/dot.c',
   'result/advice.c', 'result/checked.c', 'result/statistics.c', 'result/statistics_json.c', 'result/junit.c',
   'result/page.c', 'result/plan.c', 'result/progress.c', 'result/symmetry.c', 'result/unreached.c',
-  'result/verdict.c',
+  'result/profile.c', 'result/properties.c', 'result/vacuous.c', 'result/verdict.c',
 ), page_text, include_directories: include, c_args: traced, dependencies: external, override_options: cold)

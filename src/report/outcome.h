@@ -8,6 +8,7 @@
 
 #include "search/search.h"
 #include "ts/paths.h"
+#include "ts/profile.h"
 
 struct diag;
 struct plan_report;
@@ -73,9 +74,31 @@ struct outcome_claim {
   bool is_unsearched; /* a limit was reached before its search began */
   bool is_shared;     /* the search for another property answered it */
   bool has_trail;
-  uint32_t length, n_cycle; /* events in the trail and in its cycle */
+  const char *witness_command; /* for a goal: shows its trail; or NULL */
+  uint32_t length, n_cycle;    /* events in the trail and in its cycle */
   uint64_t stored, events, deadlocks;
   double seconds;
+};
+
+/* A reason why a property holds only vacuously. */
+struct outcome_finding {
+  enum { OUTCOME_CONDITION, OUTCOME_INITIAL, OUTCOME_LABEL, OUTCOME_ASSERTION } kind;
+  uint32_t property; /* its index in outcome.claim, or 0 if that list is empty */
+  const char *text;
+  struct ts_position position;
+};
+
+struct outcome_vacuity {
+  const struct outcome_finding *at;
+  uint32_t n;
+  bool is_complete; /* the verified properties have no further ones */
+  bool fails;       /* --fail-vacuous */
+};
+
+struct outcome_profile {
+  struct profile_table table; /* empty unless one of these is set: */
+  bool is_requested;
+  bool is_cut; /* a search ended at a limit */
 };
 
 /* Statistics of the checkpoints that were written. */
@@ -92,6 +115,8 @@ struct outcome_totals {
 
 struct outcome {
   struct outcome_totals totals;
+  struct outcome_vacuity vacuity;
+  struct outcome_profile profile;
   const struct plan_report *plan; /* NULL: the automatic plan was not used */
   bool could_reduce;              /* --reduce auto would add a reduction */
   struct outcome_checkpoints checkpoints;
@@ -149,7 +174,10 @@ void outcome_judge(struct outcome *);
 /* "verified" and so on. */
 const char *outcome_verdict_name(enum outcome_verdict);
 
-/* The exit status: 0 verified, 1 violated, 2 rejected, 3 inconclusive. */
+/* True if the search was for a goal of --reachable, and found a state in which it holds. */
+bool outcome_has_witness(const struct outcome *);
+
+/* The exit status: 0 verified, 1 violated or failing as vacuous, 2 rejected, 3 inconclusive. */
 int outcome_status(const struct outcome *);
 int outcome_verdict_status(enum outcome_verdict);
 
@@ -180,6 +208,8 @@ enum search_fairness outcome_any_fairness(const struct outcome *);
 
 /* Prints the answers in the format of the Model Checking Contest. */
 void outcome_print_answers(const struct outcome *, FILE *);
+/* "verified: " and so on. */
+void outcome_print_word(enum outcome_verdict, FILE *, bool color);
 /* The verdict in one line. */
 void outcome_print_verdict(const struct outcome *, FILE *, bool color);
 /* The verdict line without its first word and its newline. */

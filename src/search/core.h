@@ -155,6 +155,8 @@ struct worker {
   struct worker_ahead ahead;
   struct search_stats stats;
   uint64_t found;        /* states that were new */
+  uint64_t next_sample;  /* the value of `found` at which the profile gets a state */
+  uint64_t sampled;      /* the states that the profile has seen, as far as this worker knows */
   uint64_t lost;         /* events without a successor */
   uint64_t rows_settled; /* for search_found.order */
   struct worker_clock clock;

@@ -12,6 +12,7 @@ struct forget_kind;
 struct frontier_kind;
 struct measure;
 struct por_check;
+struct profile;
 struct reduction_kind;
 struct search_stats;
 struct search_suspended;
@@ -223,11 +224,12 @@ struct search_options {
   bool keep_going;     /* count all errors, report the first */
   uint64_t max_errors; /* with keep_going: stop after that many; 0: no limit */
   struct search_trail_options trails;
-  bool parents;         /* bfs: keep what counterexamples need (1.3 bytes per state) */
-  bool as_found;        /* for benchmarks: do not shorten a lasso */
-  bool shortens;        /* also shorten a counterexample without a cycle */
-  uint64_t seed;        /* of the hash function, and of SEARCH_SHUFFLED */
-  struct curve *growth; /* records the store's growth, for an estimate; or NULL */
+  bool parents;            /* bfs: keep what counterexamples need (1.3 bytes per state) */
+  bool as_found;           /* for benchmarks: do not shorten a lasso */
+  bool shortens;           /* also shorten a counterexample without a cycle */
+  uint64_t seed;           /* of the hash function, and of SEARCH_SHUFFLED */
+  struct curve *growth;    /* records the store's growth, for an estimate; or NULL */
+  struct profile *profile; /* gets a sample of the new states (ts/profile.h); or NULL */
   struct search_checkpoint_options checkpoint;
   struct search_pause_options pause;
   const struct search_observer *observer; /* or NULL */

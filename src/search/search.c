@@ -20,6 +20,7 @@
 #include "search/tree/tree.h"
 
 #include "ts/memory.h"
+#include "ts/profile.h"
 
 #include "base/array.h"
 #include "base/clock.h"
@@ -272,6 +273,8 @@ void search_begin(struct search *s, struct worker *w, const struct ts *ts,
                        .order = options->order.kind,
                        .engine = options->engine == NULL ? engines[0] : options->engine};
   w->stats.forgetting.is_used = options->forget.kind != NULL;
+  w->next_sample = options->profile == NULL ? UINT64_MAX : 0;
+  w->sampled = options->profile == NULL ? 0 : profile_states(options->profile);
   parents_init(&s->parents, budget);
   search_set_own_usage(s, (struct search_usage){0});
   worker_begin_clock(w);

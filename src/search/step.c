@@ -19,6 +19,8 @@
 #include "search/tree/tree.h"
 
 #include "base/bits.h"
+#include "ts/product/product.h"
+#include "ts/profile.h"
 
 #include <assert.h>
 #include <string.h>
@@ -325,6 +327,25 @@ static void check_states(struct worker *w, const struct open_range *range, uint3
   }
 }
 
+/* Passes the states that are due to the profile. `fresh` of the rows from `from` on are new,
+ * and w->found includes them. */
+static STEP_COLD void sample(struct worker *w, struct rows *rows, uint32_t from,
+                             uint32_t fresh) {
+  const struct search *s = w->search;
+  struct profile *profile = s->options->profile;
+  for (uint64_t i = from, found = w->found - fresh; found < w->found; i++) {
+    if (rows->answer[i] != STORE_NEW || ++found < w->next_sample)
+      continue;
+    if (rows->encoded != NULL)
+      rows_decode(rows, (uint32_t)i, s->codec);
+    const uint8_t *row = rows_at(rows, (uint32_t)i);
+    const uint64_t gap = profile_gap(profile, w->sampled);
+    profile_add(profile, s->shape->product_of != NULL ? ts_product_system(row) : row, gap);
+    w->sampled += gap;
+    w->next_sample = found + gap;
+  }
+}
+
 /* Counts the answered rows [from, to), checks the new states and notifies the watches. Returns
  * the first row for which a watch ran out of memory, or `to`. The answers can be summed,
  * because STORE_OLD is 0 and STORE_NEW is 1. */
@@ -347,6 +368,8 @@ static uint32_t settle(struct worker *w, struct open_range *range, uint32_t from
     for (uint32_t i = from; i < to; i++)
       if (rows->answer[i] == STORE_NEW)
         rows_decode(rows, i, s->codec);
+  if (__builtin_expect(w->found >= w->next_sample, 0))
+    sample(w, rows, from, fresh);
   if (s->shape->n_properties > 0)
     check_states(w, range, from, to);
   if (s->watched != 0)

@@ -43,6 +43,15 @@ enum claim_kind {
   CLAIM_PROGRESS    /* accepts runs that pass `progress` labels only finitely often */
 };
 
+/* Describes a claim that is violated by the states in which some condition of another property
+ * holds (lang/conditions.h). */
+struct claim_condition {
+  const char *finding; /* what to report if there is no such state */
+  uint32_t subject;    /* the index of that property's claim; TS_NONE: safety */
+};
+
+struct ltl_node;
+
 struct claim {
   enum claim_kind kind;
   const char *name; /* by which the user selects it; unique within a model */
@@ -78,6 +87,11 @@ struct claim {
   bool is_generalised; /* this is a result of claim_generalised() */
   uint32_t n_faults;
   const struct ts_fault *fault;
+  /* For --reachable: the expression, which is the only atom; otherwise NULL. A state in which
+   * it holds violates the claim at once, and that proves the property. */
+  const char *goal;
+  const struct ltl_node *formula;          /* its origin, for the front end; or NULL */
+  const struct claim_condition *condition; /* or NULL */
 };
 
 /* A suffix for the name of a Promela formula. It selects the claim as Spin's verifier runs

@@ -151,6 +151,7 @@ struct ts_statement {
   const void *call;             /* identifies that call */
   bool is_trivial;              /* else, skip or a jump: not worth reporting */
   bool is_end;                  /* the end of the process */
+  bool is_check;                /* an assertion that is meant to be executed */
   bool is_initial;              /* control is here from the start */
   uint32_t from, to;            /* control locations, numbered across all templates */
   uint32_t starts;              /* initial location of the process that it runs, or TS_NONE */

@@ -9,6 +9,8 @@
 
 #include "ir/embedded.h"
 
+#include <string.h>
+
 /* Options, or some of their values (one bit each), that need a feature of the language: the
  * LANGUAGE_ flag in `heeds`. Without the feature an option is refused. Those that scripts give
  * for models of every language are `mild`, and only cause a warning. */
@@ -19,6 +21,7 @@ static const struct {
   bool mild;
 } requirements[] = {
     {OPTION_DEFINE, 0, LANGUAGE_DEFINES, true},
+    {OPTION_VARY, 0, LANGUAGE_SPIN, false},
     {OPTION_SEND_FULL, 0, LANGUAGE_CHANNELS, true},
     {OPTION_END_QUEUES, 0, LANGUAGE_CHANNELS, true},
     {OPTION_SPIN, 0, LANGUAGE_SPIN, false},
@@ -136,6 +139,9 @@ const char *applicable_to_language(struct loaded *l) {
     fprintf(l->o->messages, "warning: --%s%s%s has no effect in models of the language %s\n",
             e->name, some ? " " : "", some ? v->text : "", l->language->name);
   }
+  for (uint32_t i = l->how.n_defines - l->how.n_fixed; i < l->how.n_defines; i++)
+    if (strchr(l->how.define[i], '=') == NULL || strpbrk(l->how.define[i], ".,") != NULL)
+      return "only `cairn check` runs several sizes: give --vary one value, as in N=3";
   return NULL;
 }
 

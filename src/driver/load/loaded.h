@@ -47,6 +47,12 @@ struct loaded {
   char message[600];     /* holds `why`, so that failing needs no allocation */
 };
 
+/* True if the model is compiled from the IR; false if its language builds the transition system
+ * itself. */
+static inline bool loaded_is_compiled(const struct loaded *l) {
+  return (l->language->traits & LANGUAGE_CHECKED) != 0;
+}
+
 /* True if claims and fairness get only the basic reductions: those of an old checkpoint, and
  * those that `auto` chooses where errors are counted. */
 static inline bool loaded_keeps_basic(const struct loaded *l) {

@@ -14,7 +14,7 @@
 #include "driver/load/loader.h"
 
 #include "driver/load/applicable.h"
-#include "driver/load/claim_names.h"
+#include "driver/load/parse.h"
 #include "options/errors.h"
 
 #include "base/clock.h"
@@ -29,7 +29,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-#include <xxhash.h>
 
 void loaded_print_diag(const struct loaded *l, const struct diag *diag) {
   const uint64_t how = l->o->value[OPTION_DIAGNOSTICS].number;
@@ -138,7 +137,14 @@ static enum native_compiler compiler_of(const struct options *o) {
 
 void loaded_read_options(struct loaded *l, const struct options *o) {
   const struct option_value *v = o->value;
-  l->how.define = texts(l, o, OPTION_DEFINE, &l->how.n_defines);
+  const char **define = texts(l, o, OPTION_DEFINE, &l->how.n_defines);
+  uint32_t cursor = 0;
+  l->how.n_fixed = 0;
+  for (const char *text; (text = options_next(o, OPTION_VARY, &cursor)) != NULL;
+       l->how.n_fixed++)
+    define[l->how.n_defines++] = text;
+  l->how.define = define;
+  l->how.goal = texts(l, o, OPTION_REACHABLE, &l->how.n_goals);
   l->how.include = texts(l, o, OPTION_INCLUDE, &l->how.n_includes);
   l->how.claim_file = texts(l, o, OPTION_CLAIM_FILE, &l->how.n_claim_files);
   l->how.link = texts(l, o, OPTION_LINK, &l->how.n_links);
@@ -230,22 +236,10 @@ static bool read_source(struct loaded *l) {
                      known);
 }
 
-/* Opens a model whose language builds the transition system itself. For a net, `process_slots`
- * holds the bits per token counter that a trail or checkpoint recorded. */
-static bool open_all(struct loaded *l, const char *const *invariant, uint32_t n) {
-  uint32_t all = n + l->n_measures;
-  struct language_expression *expression =
-      ARENA_ARRAY(l->arena, all, struct language_expression);
-  for (uint32_t i = 0; i < all; i++) {
-    const char *text = i < n ? invariant[i] : l->measure[i - n];
-    expression[i].is_measure = i >= n;
-    expression[i].source = source_make(l->arena, i < n ? "--invariant" : "expression", text,
-                                       (uint32_t)strlen(text));
-  }
-  if (l->process_slots > 0 && !l->o->value[OPTION_TOKEN_BITS].given && l->how.token_bits == 8)
-    l->how.widened = l->process_slots > 16 ? 32 : 16;
-  l->ts = l->language->open(l->arena, l->diag, l->source, &l->how, expression, all);
-  return l->ts != NULL;
+static bool parse_all(struct loaded *l, const char *const *invariant, uint32_t n) {
+  const char *unreadable = NULL;
+  return parse_model(l, invariant, n, &unreadable) ||
+         (unreadable != NULL && loaded_fail(l, 2, "%s", unreadable));
 }
 
 /* Opens a model that is not compiled again, with other invariants. Its diagnostics are
@@ -257,73 +251,10 @@ bool loaded_reopen(struct loaded *l, const char *const *invariant, uint32_t n) {
     return loaded_exhausted(l);
   arena_guard(l->arena, &at);
   l->diag = diag_open(l->arena);
-  bool fine = open_all(l, invariant, n);
+  bool fine = parse_all(l, invariant, n);
   l->diag = saved_diag;
   arena_guard(l->arena, NULL);
   return fine;
-}
-
-/* Adds the included files, which are the sources read after the model, to its hash. */
-static uint64_t hash_included(const struct loaded *l, uint64_t hash) {
-  const struct source *source = *arena_sources(l->arena);
-  for (; source != NULL && source != l->source; source = source->earlier)
-    hash = XXH3_64bits_withSeed(source->text, source->length, hash);
-  return hash;
-}
-
-/* Adds the formulas of --ltl, and the automaton files that --claim names. */
-static bool add_claims(struct loaded *l) {
-  const char *why = NULL;
-  for (uint32_t i = 0; i < l->how.n_formulas; i++) {
-    const char *text = l->how.formula[i];
-    if (!language_add_formula(l->language, l->model, l->diag,
-                              source_make(l->arena, "--ltl", text, (uint32_t)strlen(text)))) {
-      if (claim_names_has(l->model, text))
-        diag_hint(l->diag,
-                  "--ltl takes a formula; to check the claim of this name, write --claim %s",
-                  text);
-      return false;
-    }
-  }
-  for (uint32_t i = 0; i < l->how.n_claims; i++) {
-    if (!language_is_automaton(l->how.claim[i]))
-      continue;
-    const struct source *source =
-        source_read_as(l->arena, l->how.claim[i], l->how.is_exact, &why);
-    if (source == NULL)
-      return loaded_fail(l, 2, "%s: %s", l->how.claim[i], why);
-    if (!language_add_automaton(l->language, l->model, l->diag, source))
-      return false;
-  }
-  return true;
-}
-
-static bool parse_all(struct loaded *l, const char *const *invariant, uint32_t n) {
-  if (!loaded_is_compiled(l))
-    return open_all(l, invariant, n);
-  if (n > 0) { /* otherwise keep those that a trail may have set */
-    l->how.condition = invariant;
-    l->how.n_conditions = n;
-  }
-  l->model = l->language->parse(l->arena, l->diag, l->source, &l->how);
-  bool fine = l->model != NULL;
-  if (fine)
-    l->model->hash = hash_included(l, l->model->hash);
-  for (uint32_t i = 0; fine && i < n; i++) {
-    struct source *text =
-        source_make(l->arena, "--invariant", invariant[i], (uint32_t)strlen(invariant[i]));
-    fine = language_add_invariant(l->language, l->model, l->diag, text);
-  }
-  for (uint32_t i = 0; fine && i < l->n_measures; i++) {
-    struct source *text =
-        source_make(l->arena, "expression", l->measure[i], (uint32_t)strlen(l->measure[i]));
-    fine = language_add_measure(l->language, l->model, l->diag, text);
-  }
-  if (!fine || !add_claims(l) || diag_errors(l->diag) > 0)
-    return false;
-  /* Finds out which claims allow reductions, unless only the basic ones are wanted. */
-  language_analyse_claims(l->model, loaded_keeps_basic(l));
-  return true;
 }
 
 static bool accepts(struct loaded *l, const char *refusal) {

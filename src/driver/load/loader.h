@@ -24,12 +24,6 @@ bool loaded_copy(struct loaded *copy, const struct loaded *original, bool ignore
 bool loaded_widen(struct loaded *copy, const struct loaded *original, uint32_t bits);
 void loaded_close_copy(struct loaded *);
 
-/* True if the model is compiled from the IR; false if its language builds the transition system
- * itself. */
-static inline bool loaded_is_compiled(const struct loaded *l) {
-  return (l->language->traits & LANGUAGE_CHECKED) != 0;
-}
-
 /* Reopens a model that is not compiled, with other invariants. False if memory ran out or,
  * without a message, if they are invalid for this model. */
 bool loaded_reopen(struct loaded *, const char *const *invariant, uint32_t n);

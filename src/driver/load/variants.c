@@ -12,6 +12,8 @@
  */
 #include "driver/load/variants.h"
 
+#include "ts/profile.h"
+
 #include <string.h>
 
 void variants_open(struct variants *v, struct loaded *l) {
@@ -46,6 +48,7 @@ static void close_variant(struct variants *v, struct variant *variant) {
   while (*link != variant)
     link = &(*link)->next;
   *link = variant->next;
+  profile_close(variant->profile);
   loaded_close_copy(&variant->copy);
   budget_free(v->first.loaded->budget, BUDGET_MODEL, variant, sizeof *variant);
 }
@@ -115,4 +118,6 @@ void variants_retire(struct variants *v, struct variant *variant) {
 void variants_close(struct variants *v) {
   while (v->first.next != NULL)
     close_variant(v, v->first.next);
+  profile_close(v->first.profile);
+  v->first.profile = NULL;
 }

@@ -21,6 +21,8 @@ struct variant {
   const struct observed *assumed; /* a pilot's observations, or NULL */
   struct loaded *loaded;          /* the original, or `copy` */
   struct loaded copy;
+  struct profile
+      *profile; /* of all its searches; NULL before the first, or if memory is short */
   uint32_t users;
   bool is_retired;
 };

@@ -7,6 +7,7 @@
 #include "driver/output/print.h"
 
 #include "base/source.h"
+#include "report/result/vacuous.h"
 #include "report/trail/steps.h"
 #include "report/trail/why.h"
 #include "ts/memory.h"
@@ -143,14 +144,23 @@ static void print_verdict(const struct loaded *l, const struct outcome *outcome,
     outcome_print_verdict(outcome, out, loaded_color(l->o, out));
 }
 
-/* The verdict comes first. It is repeated as the last line after long output or a long
- * search. */
+static void print_witnesses(const struct outcome *outcome, FILE *out) {
+  for (uint32_t i = 0, n = 0; i < outcome->n_claims; i++)
+    if (outcome->claim[i].witness_command != NULL)
+      fprintf(out, "%s%s\n", n++ == 0 ? "\nthis shows how to get there:\n" : "",
+              outcome->claim[i].witness_command);
+}
+
+/* The verdict comes first. It is repeated as the last line after long output or a long search.
+ * The reasons why it is vacuous stand next to it, or with --quiet among the messages. */
 void print_report(const struct loaded *l, const struct outcome *outcome,
                   const struct rerun *rerun, FILE *out) {
   const bool all = l->o->value[OPTION_STATS].given;
   const bool quiet = l->o->value[OPTION_QUIET].given;
   bool repeats_verdict = all;
   print_verdict(l, outcome, out);
+  vacuous_print(outcome, quiet ? "warning: " : "", !quiet && loaded_color(l->o, out),
+                quiet ? l->o->messages : out);
   if (quiet && outcome->n_claims > 1)
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
   if (quiet || outcome->result == NULL)
@@ -158,7 +168,8 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   if (outcome->replayed != NULL) {
     print_counterexample(l, outcome, rerun, out);
     repeats_verdict = true;
-  } else if (outcome->verdict == OUTCOME_VIOLATED && l->o->value[OPTION_NO_PARENTS].given) {
+  } else if (outcome->verdict == OUTCOME_VIOLATED && l->o->value[OPTION_NO_PARENTS].given &&
+             outcome->result->error.kind != SEARCH_NO_ERROR) {
     fputs("(no counterexample: --no-parents)\n", out);
   }
   fputc('\n', out);
@@ -171,8 +182,10 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
     outcome_print_totals(outcome, out);
   }
+  print_witnesses(outcome, out);
   if (repeats_verdict && outcome->n_answers == 0) {
     fputc('\n', out);
+    vacuous_print(outcome, "", loaded_color(l->o, out), out);
     outcome_print_verdict(outcome, out, loaded_color(l->o, out));
   }
 }

@@ -148,32 +148,37 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
   r->model_is_piped = strcmp(r->loaded->path, "-") == 0 && *stdin_redirection(r) == '\0';
 }
 
-/* Names the trail of a further violation after its property (NULL: safety), or by number if
- * that name is unsuitable. False if --trail is no ordinary file, and so takes only the first
- * trail. */
-bool rerun_name(struct rerun *r, const char *property, uint32_t number) {
-  static const char word[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
-  struct arena *arena = r->loaded->arena;
+/* Puts a suffix before the extension of the trail's name. False if --trail is no ordinary file,
+ * and so takes only the first trail. */
+bool rerun_suffix(struct rerun *r, const char *suffix) {
   const struct option_value *given = &r->loaded->o->value[OPTION_TRAIL];
-  const size_t length = property == NULL ? 0 : strspn(property, word);
   struct stat info;
   if (given->given && lstat(given->text, &info) == 0 &&
       (stat(given->text, &info) != 0 || !S_ISREG(info.st_mode) ||
        staged_descriptor(given->text) >= 0))
     return false;
-  if (property == NULL)
-    r->suffix = ".safety";
-  else if (property[length] == '\0' && length <= MAX_NAME &&
-           !isdigit((unsigned char)*property) && strcmp(property, "safety") != 0)
-    r->suffix = arena_printf(arena, ".%s", property);
-  else
-    r->suffix = arena_printf(arena, ".property-%u", number);
   const int stem = given->given ? stem_length(given->text) : 0;
-  r->trail_path = given->given ? arena_printf(arena, "%.*s%s%s", stem, given->text, r->suffix,
-                                              given->text + stem)
+  r->suffix = suffix;
+  r->trail_path = given->given ? arena_printf(r->loaded->arena, "%.*s%s%s", stem, given->text,
+                                              suffix, given->text + stem)
                                : name_of(r, 1);
   r->trail_command = command_of(r);
   return true;
+}
+
+/* Names the trail of a further violation after its property (NULL: safety), or by number if
+ * that name is unsuitable. False as for rerun_suffix(). */
+bool rerun_name(struct rerun *r, const char *property, uint32_t number) {
+  static const char word[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
+  struct arena *arena = r->loaded->arena;
+  if (property == NULL)
+    return rerun_suffix(r, ".safety");
+  const size_t length = strspn(property, word);
+  const bool is_suitable = property[length] == '\0' && length <= MAX_NAME &&
+                           !isdigit((unsigned char)*property) &&
+                           strcmp(property, "safety") != 0;
+  return rerun_suffix(r, is_suitable ? arena_printf(arena, ".%s", property)
+                                     : arena_printf(arena, ".property-%u", number));
 }
 
 /* Picks a numbered name if the default file holds another model's trail. */

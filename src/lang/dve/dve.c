@@ -42,7 +42,7 @@ static bool recognises(const struct source *source) {
 static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
                                  const struct source *source) {
   uint32_t errors = diag_errors(diag);
-  const struct dve_expr *tree = dve_parse_condition(model->arena, diag, source);
+  const struct dve_expr *tree = dve_parse_condition(model, diag, source);
   if (tree == NULL || diag_errors(diag) > errors)
     return NULL;
   struct dve_lower l = {

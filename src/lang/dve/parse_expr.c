@@ -10,6 +10,8 @@
  */
 #include "lang/dve/parser.h"
 
+#include <string.h>
+
 struct binary {
   uint8_t level; /* precedence, higher binds tighter; 0: not a binary operator */
   uint8_t op;    /* enum ir_expr_kind */
@@ -81,6 +83,17 @@ static bool parse_index(struct dve_parser *p, struct dve_expr *e, uint32_t begin
   return check_height(p, e) != NULL;
 }
 
+/* True if "->" after this name selects a variable of a process. */
+static bool may_select(const struct dve_parser *p, struct span name) {
+  const uint32_t length = name.end - name.begin;
+  for (uint32_t i = 0; p->model != NULL && i < p->model->n_processes; i++) {
+    const char *own = p->model->process[i]->name;
+    if (strlen(own) == length && memcmp(own, name.source->text + name.begin, length) == 0)
+      return true;
+  }
+  return p->model == NULL;
+}
+
 /* reference = name index | name "." name index | name "->" name index
  *
  * P.s tests whether process P is in its state s; P.x and P->x are its variable x.
@@ -92,7 +105,7 @@ struct dve_expr *dve_parse_reference(struct dve_parser *p) {
     return NULL;
   struct dve_expr *e = new_expr(p, DVE_FORM_NAME, begin);
   e->name = (struct dve_range){first.begin, first.end};
-  if (dve_at(p, DVE_DOT) || dve_at(p, DVE_ARROW)) {
+  if (dve_at(p, DVE_DOT) || (dve_at(p, DVE_ARROW) && may_select(p, first))) {
     bool is_dot = dve_at(p, DVE_DOT);
     struct span second;
     e->form = is_dot ? DVE_FORM_DOT : DVE_FORM_FOREIGN;
@@ -218,7 +231,8 @@ static struct dve_expr *join(struct dve_parser *p, enum ir_expr_kind op, struct 
 static struct dve_expr *parse_level(struct dve_parser *p, uint8_t level) {
   struct dve_expr *left = parse_unary(p);
   while (left != NULL) {
-    struct binary found = binaries[p->token.kind];
+    struct binary found =
+        binaries[dve_at(p, DVE_ARROW) && p->model != NULL ? DVE_IMPLY : p->token.kind];
     if (found.level < level)
       return left;
     dve_advance(p);

@@ -77,10 +77,11 @@ struct dve_file *dve_parse_file(struct arena *arena, struct diag *diag,
 }
 
 /* Parses a text that is a single expression. NULL after an error. */
-struct dve_expr *dve_parse_condition(struct arena *arena, struct diag *diag,
+struct dve_expr *dve_parse_condition(const struct ir_model *model, struct diag *diag,
                                      const struct source *source) {
   struct dve_parser p;
-  dve_parser_start(&p, arena, diag, source);
+  dve_parser_start(&p, model->arena, diag, source);
+  p.model = model;
   struct dve_expr *e = dve_parse_expr(&p);
   if (e == NULL)
     return NULL;

@@ -18,6 +18,9 @@ struct dve_parser {
   uint32_t last_end;      /* where the last consumed token ends */
   uint32_t depth;         /* nesting of the current expression */
   uint32_t braces;        /* unclosed list braces in the current statement */
+  /* For a condition of the command line: its model. "->" is then an implication, unless the
+   * name of a process precedes it. */
+  const struct ir_model *model;
   bool panic;
   bool end_reported; /* a premature end of the text has been reported */
 };
@@ -84,6 +87,7 @@ void dve_parse_process(struct dve_parser *, struct dve_processes *);
 struct dve_file *dve_parse_file(struct arena *, struct diag *, const struct source *);
 
 /* Parses a source that is a single expression. Returns NULL after reporting an error. */
-struct dve_expr *dve_parse_condition(struct arena *, struct diag *, const struct source *);
+struct dve_expr *dve_parse_condition(const struct ir_model *, struct diag *,
+                                     const struct source *);
 
 #endif

@@ -53,6 +53,7 @@ struct ltl_node {
   bool is_braced; /* an atom in braces, which its span includes */
   const struct ltl_node *a, *b;
   struct span span;
+  const char *text; /* for reports, if the span does not show it; or NULL */
 };
 
 /* The maximum number of atoms: automaton labels have one bit for each. */

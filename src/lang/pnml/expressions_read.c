@@ -1,13 +1,14 @@
 /* expressions_read.c - a recursive-descent parser for the command line's expressions over the
  * markings of a Petri net.
  *
+ *   implies = or { "->" or }
  *   or      = and { ("||" | "or") and }
  *   and     = not { ("&&" | "and") not }
  *   not     = ("!" | "not") not | compare
  *   compare = sum [ ("<" | "<=" | ">" | ">=" | "==" | "=" | "!=") sum ]
  *   sum     = product { ("+" | "-") product }
  *   product = unary { "*" unary }
- *   unary   = "-" unary | integer | "true" | "false" | "(" or ")" | place
+ *   unary   = "-" unary | integer | "true" | "false" | "(" implies ")" | place
  *           | "fireable" "(" transition ")" | "bounded" "(" integer ")"
  *   place, transition = name | "id" "(" name ")"
  *
@@ -33,7 +34,7 @@ struct parse {
   uint32_t depth;
 };
 
-static const struct net_term *read_or(struct parse *);
+static const struct net_term *read_implies(struct parse *);
 
 static const struct net_term *fail(struct parse *p, const char *from, const char *message) {
   if (diag_errors(p->scope->diag) == 0) {
@@ -63,7 +64,8 @@ static bool consume(struct parse *p, const char *text) {
   size_t n = strlen(text);
   skip_blanks(p);
   if ((size_t)(p->end - p->at) < n || memcmp(p->at, text, n) != 0 ||
-      (is_name_char(text[0]) && p->at + n < p->end && is_name_char(p->at[n])))
+      (is_name_char(text[0]) && p->at + n < p->end && is_name_char(p->at[n])) ||
+      (strcmp(text, "-") == 0 && p->at + n < p->end && p->at[n] == '>'))
     return false;
   p->at += n;
   return true;
@@ -280,7 +282,7 @@ static const struct net_term *read_unary(struct parse *p) {
     term =
         (term = read_unary(p)) == NULL ? NULL : net_scope_binary(p->scope, NET_NEG, term, NULL);
   else if (consume(p, "(")) {
-    term = read_or(p);
+    term = read_implies(p);
     if (term != NULL && !consume(p, ")"))
       term = fail(p, from, "this parenthesis is not closed");
   } else if (consume(p, "true"))
@@ -372,6 +374,20 @@ static const struct net_term *read_or(struct parse *p) {
   return read_chain(p, read_and, operator,(const enum net_term_kind[2]){NET_OR, NET_OR});
 }
 
+static const struct net_term *read_implies(struct parse *p) {
+  const struct net_term *term = read_or(p);
+  for (uint32_t n = 0; term != NULL && consume(p, "->"); n++) {
+    const struct net_term *right = read_or(p);
+    if (n > MAX_DEPTH)
+      return fail(p, p->at, "this expression is too long");
+    term = right == NULL
+               ? NULL
+               : net_scope_binary(p->scope, NET_OR,
+                                  net_scope_binary(p->scope, NET_NOT, term, NULL), right);
+  }
+  return term;
+}
+
 /* Parses a whole expression, with the names of the net in `scope`. */
 const struct net_term *net_scope_parse(struct net_scope *scope, const struct source *source) {
   struct parse p = {.scope = scope,
@@ -379,7 +395,7 @@ const struct net_term *net_scope_parse(struct net_scope *scope, const struct sou
                     .begin = source->text,
                     .end = source->text + source->length};
   scope->source = source;
-  const struct net_term *term = read_or(&p);
+  const struct net_term *term = read_implies(&p);
   skip_blanks(&p);
   bool ends = p.at == p.end;
   if (term != NULL && !ends)

@@ -23,6 +23,8 @@ static uint64_t hash_options(const struct language_options *o, uint64_t hash) {
     hash = XXH3_64bits_withSeed(o->define[i], strlen(o->define[i]) + 1, hash);
   for (uint32_t i = 0; i < o->n_claims; i++)
     hash = XXH3_64bits_withSeed(o->claim[i], strlen(o->claim[i]), hash);
+  if (o->n_fixed > 0)
+    hash = XXH3_64bits_withSeed(&o->n_fixed, sizeof o->n_fixed, hash);
   if (o->ignores_xr_xs)
     hash = XXH3_64bits_withSeed("xr", 2, hash);
   const uint8_t flags[3] = {o->sends_may_lose, o->end_needs_empty, o->as_spin};
@@ -84,6 +86,10 @@ static struct ir_expr *read_atom(struct ir_model *model, struct diag *diag,
   return value;
 }
 
+static const struct source *expand(struct ir_model *model, const struct source *source) {
+  return promela_expand(lower_of(model)->model, source);
+}
+
 /* Frees the syntax tree. The IR holds only copies of its parts, and names, which live in the
  * model's arena. */
 static void finish(struct ir_model *model) {
@@ -103,5 +109,6 @@ const struct language language_promela = {
     .recognises = recognises,
     .read = read_expr,
     .read_atom = read_atom,
+    .expand = expand,
     .finish = finish,
 };

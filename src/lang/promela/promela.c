@@ -55,15 +55,36 @@ static void declare_all(struct promela_parser *p, const struct promela_model *mo
   }
 }
 
-/* Parses a command-line condition, such as an invariant, over the names of an existing model.
- * Returns NULL after an error. */
-struct promela_expr *promela_read_condition(struct promela_model *model, struct diag *diag,
-                                            const struct source *source) {
+/* Preprocesses a text of the command line, after the definitions of `macros` unless that is
+ * NULL. */
+static bool preprocess_after(struct promela_model *model, struct diag *diag,
+                             const struct source *macros, const struct source *source,
+                             struct promela_tokens *out, struct arena **tokens) {
+  const struct promela_pp_options options = {.appended = &source, .n_appended = macros != NULL};
+  return promela_preprocess(model->arena, diag, macros != NULL ? macros : source, options, out,
+                            tokens);
+}
+
+const struct source *promela_expand(struct promela_model *model, const struct source *source) {
+  struct promela_tokens out = {0};
+  struct arena *tokens;
+  const char *text = NULL;
+  if (model->macros == NULL)
+    return NULL;
+  if (preprocess_after(model, diag_open(model->arena), model->macros, source, &out, &tokens))
+    text = promela_join(model->arena, out.at, out.n - 1, false);
+  arena_close(tokens);
+  return text == NULL ? NULL
+                      : source_make(model->arena, source->name, text, (uint32_t)strlen(text));
+}
+
+static struct promela_expr *read_condition(struct promela_model *model, struct diag *diag,
+                                           const struct source *macros,
+                                           const struct source *source) {
   const uint32_t before = diag_errors(diag);
   struct promela_parser *p = new_parser(model->arena, diag, model);
   struct arena *tokens;
-  if (!promela_preprocess(model->arena, diag, source, (struct promela_pp_options){0}, &p->text,
-                          &tokens))
+  if (!preprocess_after(model, diag, macros, source, &p->text, &tokens))
     return NULL;
   declare_all(p, model);
   p->is_command_line = true;
@@ -81,6 +102,18 @@ struct promela_expr *promela_read_condition(struct promela_model *model, struct 
   promela_finish_notes(p);
   arena_close(tokens);
   return diag_errors(diag) > before ? NULL : e;
+}
+
+/* Parses a command-line condition, such as an invariant, over the names of an existing model.
+ * Returns NULL after an error. Macros apply only if the text means nothing without them, since
+ * one may have the name of a variable that was declared before it. */
+struct promela_expr *promela_read_condition(struct promela_model *model, struct diag *diag,
+                                            const struct source *source) {
+  const uint32_t n_remarks = model->remarks.n;
+  const bool is_plain = model->macros == NULL ||
+                        read_condition(model, diag_open(model->arena), NULL, source) != NULL;
+  model->remarks.n = n_remarks;
+  return read_condition(model, diag, is_plain ? NULL : model->macros, source);
 }
 
 /* Parses, resolves and checks the tokens in p->text. Returns false after an error. */
@@ -115,6 +148,20 @@ static const struct source *read_claim(struct arena *arena, struct diag *diag,
   return source_make(arena, file->name, text, (uint32_t)strlen(text));
 }
 
+static const char *join_texts(struct arena *arena, const char *before, const char *const *text,
+                              uint32_t n) {
+  for (uint32_t i = 0; i < n; i++)
+    before = arena_printf(arena, "%s %s", before, text[i]);
+  return before;
+}
+
+/* The expressions of the command line as one text. */
+static const char *later_texts(struct arena *arena, const struct language_options *o) {
+  const char *text = join_texts(arena, "", o->condition, o->n_conditions);
+  text = join_texts(arena, text, o->formula, o->n_formulas);
+  return join_texts(arena, text, o->goal, o->n_goals);
+}
+
 /* Reads a model, followed by the claim files of the options. Returns NULL after reporting
  * errors. Statements and expressions go into an arena of their own (`tree`), which can be freed
  * early. */
@@ -137,6 +184,9 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
   }
   const struct promela_pp_options pp_options = {.define = options->define,
                                                 .n_defines = options->n_defines,
+                                                .n_fixed = options->n_fixed,
+                                                .later = later_texts(model->tree, options),
+                                                .macros = &model->macros,
                                                 .folder = options->include,
                                                 .n_folders = options->n_includes,
                                                 .appended = appended,

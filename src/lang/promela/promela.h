@@ -22,4 +22,8 @@ struct promela_model *promela_read(struct arena *, struct diag *, const struct s
 struct promela_expr *promela_read_condition(struct promela_model *, struct diag *,
                                             const struct source *);
 
+/* A text of the command line with the model's macros expanded. NULL if that fails, or the model
+ * has none. */
+const struct source *promela_expand(struct promela_model *, const struct source *);
+
 #endif

@@ -9,6 +9,7 @@
 #include "report/format/number.h"
 #include "report/outcome.h"
 #include "report/result/plan.h"
+#include "report/result/profile.h"
 
 #include "search/rules.h"
 #include "search/rules_traits.h"
@@ -64,12 +65,13 @@ static void print_estimate_basis(const struct search_result *r, FILE *out) {
 /* The advice being printed, and what was printed last. */
 struct advice {
   FILE *out;
-  enum { NOTHING, AFTER_LINE, IN_LINE } at;
+  enum { NOTHING, AFTER_PROFILE, AFTER_LINE, IN_LINE } at;
 };
 
 /* A long option has a line of its own; short ones share one. */
 static void begin_option(struct advice *a, bool is_long) {
   fputs(a->at == NOTHING                 ? "advice      try "
+        : a->at == AFTER_PROFILE         ? "            or try "
         : a->at == AFTER_LINE || is_long ? ";\n            or "
                                          : ", ",
         a->out);
@@ -169,19 +171,22 @@ static void advise_on_time(const struct outcome *run, struct advice *a) {
  * --forget must keep no longer fit, and SEARCH_CYCLE that a reduction may have lost states on a
  * cycle.
  *
- * Reduction comes first: it often saves orders of magnitude, of both time and memory.
+ * What the profile shows comes first, and then reduction, which often saves orders of
+ * magnitude, of both time and memory.
  */
 void outcome_print_advice(const struct outcome *run, FILE *out) {
   const enum search_limit limit = run->result->limit;
   const bool sized = run->forget != NULL && strstr(run->forget, "size=") != NULL;
   const bool needs_memory = limit == SEARCH_MEMORY || (limit == SEARCH_TREE && !sized);
-  struct advice a = {out, NOTHING};
-  if (limit == SEARCH_NO_LIMIT || limit == SEARCH_INTERRUPTED || limit == SEARCH_ANSWERED ||
-      limit == SEARCH_STEP_LIMIT || (run->verdict != OUTCOME_INCONCLUSIVE && !run->counted_all))
-    return;
-  if (needs_memory && count_smaller_stores(run) == 0 &&
+  const bool has_options = limit != SEARCH_NO_LIMIT && limit != SEARCH_INTERRUPTED &&
+                           limit != SEARCH_ANSWERED && limit != SEARCH_STEP_LIMIT &&
+                           (run->verdict == OUTCOME_INCONCLUSIVE || run->counted_all);
+  if (has_options && needs_memory && count_smaller_stores(run) == 0 &&
       print_stores(run, false, "estimates   ", out))
     fputc('\n', out);
+  struct advice a = {out, profile_print_advice(run, out) ? AFTER_PROFILE : NOTHING};
+  if (!has_options)
+    return;
   if (run->could_reduce && limit != SEARCH_MAX_DEPTH && limit != SEARCH_REVISITS) {
     begin_option(&a, true);
     fputs("--reduce auto", out);
@@ -198,6 +203,6 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
   add_option(&a, limit == SEARCH_MAX_VISITS, "a larger --max-visits");
   add_option(&a, limit == SEARCH_CYCLE,
              "--reduce edge-lean or auto in its place, which lose no error");
-  if (a.at != NOTHING)
+  if (a.at > AFTER_PROFILE)
     fputc('\n', out);
 }

@@ -89,7 +89,8 @@ static bool has_trace(const struct ts_shape *shape) {
 
 /* Whether the search ended at the error that is shown. */
 static bool ended_early(const struct outcome *run) {
-  return run->verdict == OUTCOME_VIOLATED && !run->counted_all;
+  return run->verdict == OUTCOME_VIOLATED && run->result->error.kind != SEARCH_NO_ERROR &&
+         !run->counted_all;
 }
 
 /* Prints the line "checked". `components` names a property of a Petri net, such as
@@ -154,7 +155,7 @@ static bool skips_end_states(const struct outcome *run) {
 /* True if the command line gave a formula. */
 static bool has_formula(const struct outcome *run) {
   for (uint32_t i = 0; i < run->system->n_claims; i++)
-    if (run->system->claim[i].is_requested)
+    if (run->system->claim[i].is_requested && run->system->claim[i].goal == NULL)
       return true;
   return false;
 }

@@ -1,8 +1,8 @@
 /* junit.c - the outcome of a verification as a JUnit XML report: a test suite for the model,
  * and a test for each property. See junit.h.
  *
- * A violation is a failure. An inconclusive property and a rejected model are errors, so that
- * neither is taken for a success.
+ * A violation is a failure, and so is a vacuous pass under --fail-vacuous. An inconclusive
+ * property and a rejected model are errors, so that neither is taken for a success.
  *
  * This is --junit, for continuous integration. struct outcome holds the result for one model:
  * the overall verdict, and a result for each claim (a never claim, an LTL formula or the safety
@@ -20,6 +20,7 @@ struct test {
   const char *name, *message, *trail_file;
   enum outcome_verdict verdict;
   double seconds;
+  uint32_t property; /* as in outcome_finding; TS_NONE: the test is not for one */
 };
 
 /* Writes escaped text. Characters that XML 1.0 forbids (control characters, and U+FFFE and
@@ -44,13 +45,42 @@ static void write_attribute(const char *name, const char *value, FILE *out) {
   fputc('"', out);
 }
 
+static bool is_vacuous(const struct outcome *run, const struct test *t) {
+  for (uint32_t i = 0; i < run->vacuity.n; i++)
+    if (run->vacuity.at[i].property == t->property)
+      return true;
+  return false;
+}
+
+static bool fails(const struct outcome *run, const struct test *t) {
+  return t->verdict == OUTCOME_VIOLATED || (run->vacuity.fails && is_vacuous(run, t));
+}
+
+/* Writes a line for each reason why the test's pass is vacuous. */
+static void write_findings(const struct outcome *run, const struct test *t, FILE *out) {
+  for (const struct outcome_finding *f = run->vacuity.at;
+       is_vacuous(run, t) && f < run->vacuity.at + run->vacuity.n; f++) {
+    if (f->property != t->property)
+      continue;
+    fputs("\nvacuous: ", out);
+    write_text(f->text, out);
+    if (f->position.file != NULL) {
+      fputs(" (", out);
+      write_text(f->position.file, out);
+      fprintf(out, ":%u)", f->position.line);
+    }
+  }
+}
+
 static void write_test(const struct outcome *run, const struct test *t, FILE *out) {
-  const char *element = t->verdict == OUTCOME_VIOLATED ? "failure" : "error";
+  const char *element = fails(run, t) ? "failure" : "error";
   fputs("    <testcase", out);
   write_attribute("classname", run->model, out);
   write_attribute("name", t->name, out);
   fprintf(out, " time=\"%.3f\">\n", t->seconds);
-  if (t->verdict == OUTCOME_VERIFIED) {
+  if (t->verdict == OUTCOME_VERIFIED && fails(run, t)) {
+    fputs("      <failure type=\"vacuous\" message=\"it holds only vacuously\">", out);
+  } else if (t->verdict == OUTCOME_VERIFIED) {
     element = "system-out";
     fputs("      <system-out>", out);
   } else {
@@ -63,6 +93,7 @@ static void write_test(const struct outcome *run, const struct test *t, FILE *ou
     fputs("; see ", out);
     write_text(t->trail_file, out);
   }
+  write_findings(run, t, out);
   fprintf(out, "</%s>\n    </testcase>\n", element);
 }
 
@@ -81,15 +112,20 @@ static bool needs_overall(const struct outcome *run) {
 static struct test test_of(const struct outcome *run, uint32_t i, const char *sentence) {
   if (i < run->n_claims) {
     const struct outcome_claim *c = &run->claim[i];
-    return (struct test){c->description, c->sentence, c->trail_file, c->verdict, c->seconds};
+    return (struct test){c->description, c->sentence, c->trail_file, c->verdict, c->seconds, i};
   }
   if (i < run->n_answers) {
     const struct outcome_answer *a = &run->answer[i];
-    return (struct test){a->id, a->answer != NULL ? a->answer : a->reason, NULL,
-                         a->answer != NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE, 0};
+    return (struct test){a->id, a->answer != NULL ? a->answer : a->reason,
+                         NULL,  a->answer != NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE,
+                         0,     TS_NONE};
   }
-  return (struct test){run->result == NULL ? "model" : OUTCOME_SAFETY_ID, sentence,
-                       run->trail_file, run->verdict, run->totals.search_seconds};
+  return (struct test){run->result == NULL ? "model" : OUTCOME_SAFETY_ID,
+                       sentence,
+                       run->trail_file,
+                       run->verdict,
+                       run->totals.search_seconds,
+                       run->n_claims == 0 ? 0 : TS_NONE};
 }
 
 /* Writes the suite of one model. Several may stand between junit_begin() and junit_end(). */
@@ -104,9 +140,9 @@ void junit_write_suite(const struct outcome *run, FILE *out) {
     fclose(text);
   }
   for (uint32_t i = 0; i < n; i++) {
-    const enum outcome_verdict verdict = test_of(run, i, "").verdict;
-    failures += verdict == OUTCOME_VIOLATED;
-    errors += verdict != OUTCOME_VIOLATED && verdict != OUTCOME_VERIFIED;
+    const struct test test = test_of(run, i, "");
+    failures += fails(run, &test);
+    errors += test.verdict != OUTCOME_VIOLATED && test.verdict != OUTCOME_VERIFIED;
   }
   fputs("  <testsuite", out);
   write_attribute("name", run->model, out);

@@ -12,17 +12,45 @@
 
 #include "base/terminal.h"
 
+#include <ctype.h>
 #include <stdarg.h>
+#include <string.h>
 
 /* Seconds before the first line, so that short searches show none. */
 #define PROGRESS_DELAY 0.3
 #define PROGRESS_WIDTH 79
 
-/* `out` is NULL if no line is to be shown. `memory` is the budget in bytes, and a limit of 0 is
- * none. */
-void progress_begin(struct progress *progress, FILE *out,
-                    const struct search_limit_options *limit, uint64_t memory) {
-  *progress = (struct progress){.out = out, .limit = limit, .memory = memory};
+/* Seconds between two comparisons of the open states, which vary within a level. */
+#define PROGRESS_TREND 1.0
+#define PROGRESS_NAME  20 /* bytes of a property's name */
+
+/* `out` is NULL if no line is to be shown. `memory` is the budget in bytes. */
+void progress_begin(struct progress *progress, FILE *out, uint64_t memory) {
+  *progress = (struct progress){.out = out, .memory = memory};
+}
+
+void progress_start(struct progress *progress, const char *property,
+                    const struct search_limit_options *limit) {
+  *progress = (struct progress){.out = progress->out,
+                                .shown = progress->shown,
+                                .memory = progress->memory,
+                                .limit = limit,
+                                .property = property,
+                                .trend = ""};
+}
+
+static void update_trend(struct progress *progress, const struct search_stats *f) {
+  const uint64_t before = progress->trend_open;
+  const bool is_first = *progress->trend == '\0';
+  if (progress->trend_time > 0 &&
+      f->seconds - progress->trend_time < (is_first ? PROGRESS_TREND / 5 : PROGRESS_TREND))
+    return;
+  if (progress->trend_time > 0)
+    progress->trend = f->open > before   ? " (growing)"
+                      : f->open < before ? " (shrinking)"
+                                         : " (steady)";
+  progress->trend_time = f->seconds;
+  progress->trend_open = f->open;
 }
 
 /* A moving average, since the recent rate is more useful than the overall one. */
@@ -74,6 +102,20 @@ static void add_limits(struct line *line, const struct search_limit_options *lim
   add_remaining(line, "levels", f->level.known ? limit->depth : 0, f->depth);
 }
 
+/* The name on one line, cut between two characters if it is long. */
+static struct number short_name(const char *name) {
+  struct number cut = {""};
+  size_t n = strnlen(name, PROGRESS_NAME + 1);
+  const bool is_long = n > PROGRESS_NAME;
+  for (n = is_long ? PROGRESS_NAME - 3 : n; ((unsigned char)name[n] & 0xC0) == 0x80 && n > 0;)
+    n--;
+  snprintf(cut.at, sizeof cut.at, "%.*s%s", (int)n, name, is_long ? "..." : "");
+  for (size_t i = 0; i < n; i++)
+    if (iscntrl((unsigned char)cut.at[i]))
+      cut.at[i] = ' ';
+  return cut;
+}
+
 void progress_show(struct progress *progress, const struct search_stats *f) {
   if (progress->out == NULL || f->seconds < PROGRESS_DELAY)
     return;
@@ -82,8 +124,9 @@ void progress_show(struct progress *progress, const struct search_stats *f) {
   struct line line = {.length = 0,
                       .max_length = columns > 0 && columns <= PROGRESS_WIDTH ? columns - 1
                                                                              : PROGRESS_WIDTH};
-  add(&line, "%s states", number_grouped(f->stored).at);
-  add(&line, "%s open", number_grouped(f->open).at);
+  update_trend(progress, f);
+  add(&line, "%s: %s states", short_name(progress->property).at, number_grouped(f->stored).at);
+  add(&line, "%s open%s", number_grouped(f->open).at, progress->trend);
   if (f->forgetting.states > 0 && f->forgetting.reached > 0)
     add(&line, "%.1f visits per state", (double)f->visited / (double)f->forgetting.reached);
   add(&line, "%s (%.0f %%)", number_bytes(f->memory.resident).at,

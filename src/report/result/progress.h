@@ -17,12 +17,17 @@ struct progress {
   uint64_t last_events;
   double rate;                              /* events per second, smoothed */
   const struct search_limit_options *limit; /* to show how far away the limits are */
-  uint64_t memory;                          /* the budget, bytes */
+  const char *property;                     /* whose search is under way */
+  double trend_time;   /* when the number of open states was last compared, */
+  uint64_t trend_open; /* that number, */
+  const char *trend;   /* and how it had changed; "" at first */
+  uint64_t memory;     /* the budget, bytes */
 };
 
-/* The limits must outlive the struct progress. */
-void progress_begin(struct progress *, FILE *out, const struct search_limit_options *,
-                    uint64_t memory);
+void progress_begin(struct progress *, FILE *out, uint64_t memory);
+/* Announces the next search. The arguments must stay valid while it runs. */
+void progress_start(struct progress *, const char *property,
+                    const struct search_limit_options *);
 void progress_show(struct progress *, const struct search_stats *);
 void progress_end(struct progress *);
 

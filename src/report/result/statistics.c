@@ -15,6 +15,7 @@
 #include "report/format/number.h"
 #include "report/outcome.h"
 #include "report/result/plan.h"
+#include "report/result/profile.h"
 #include "report/result/symmetry.h"
 
 #include <math.h>
@@ -331,5 +332,6 @@ void outcome_print_stats(const struct outcome *run, bool all, FILE *out) {
   print_time(run, all, out);
   if (run->plan != NULL)
     plan_report_print(run->plan, out);
+  profile_print(run, out);
   outcome_print_advice(run, out);
 }

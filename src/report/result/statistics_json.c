@@ -14,8 +14,10 @@
 #include "report/format/json.h"
 #include "report/outcome.h"
 #include "report/result/plan.h"
+#include "report/result/profile.h"
 #include "report/result/symmetry.h"
 #include "report/result/unreached.h"
+#include "report/result/vacuous.h"
 #include "report/trail/run_json.h"
 #include "report/trail/why.h"
 
@@ -426,6 +428,8 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   write_claims(&json, run);
   write_costs(&json, run, f);
   unreached_write(&json, run);
+  vacuous_write(run, &json);
+  profile_write(run, &json);
   json_string(&json, "limit",
               r == NULL || r->limit == SEARCH_NO_LIMIT ? NULL : search_limit_text(r->limit));
   char *reason = outcome_reason(run);

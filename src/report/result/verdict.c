@@ -19,15 +19,26 @@
 #include "report/outcome.h"
 #include "report/trail/cycle.h"
 
-#include "base/utf8.h"
 #include "ts/claim.h"
 #include "ts/describe/explain.h"
 
 #include <string.h>
 
+/* The expression of --reachable that the search was for, or NULL. */
+static const char *goal_of(const struct outcome *run) {
+  return run->shape == NULL || run->shape->product_of == NULL ? NULL
+                                                              : run->shape->product_of->goal;
+}
+
+bool outcome_has_witness(const struct outcome *run) {
+  return goal_of(run) != NULL && run->result->error.kind == SEARCH_CLAIM &&
+         !run->result->error.in_last_event;
+}
+
 /* True if the model states a property that was not checked, and the user did not waive it. */
 static bool unchecked_matters(const struct outcome *run) {
-  return run->shape != NULL && run->shape->n_unchecked > 0 && !run->ignores_unchecked;
+  return run->shape != NULL && run->shape->n_unchecked > 0 && !run->ignores_unchecked &&
+         goal_of(run) == NULL;
 }
 
 /* With queries, the verdict depends on whether all were answered, not on errors found. */
@@ -68,12 +79,13 @@ void outcome_judge(struct outcome *run) {
   }
   switch (run->result->verdict) {
   case SEARCH_VIOLATED:
-    run->verdict = OUTCOME_VIOLATED;
+    run->verdict = outcome_has_witness(run) ? OUTCOME_VERIFIED : OUTCOME_VIOLATED;
     break;
   case SEARCH_VERIFIED:
-    run->verdict = run->result->guarantee == SEARCH_EXACT && !unchecked_matters(run)
-                       ? OUTCOME_VERIFIED
-                       : OUTCOME_INCONCLUSIVE;
+    run->verdict = run->result->guarantee != SEARCH_EXACT || unchecked_matters(run)
+                       ? OUTCOME_INCONCLUSIVE
+                   : goal_of(run) != NULL ? OUTCOME_VIOLATED
+                                          : OUTCOME_VERIFIED;
     break;
   case SEARCH_INCONCLUSIVE:
     run->verdict = OUTCOME_INCONCLUSIVE;
@@ -95,7 +107,8 @@ int outcome_verdict_status(enum outcome_verdict verdict) {
 }
 
 int outcome_status(const struct outcome *run) {
-  return outcome_verdict_status(run->verdict);
+  const bool fails = run->vacuity.fails && run->vacuity.n > 0;
+  return outcome_verdict_status(fails ? OUTCOME_VIOLATED : run->verdict);
 }
 
 /* Appends " (file:line)" if the position is known. */
@@ -117,7 +130,9 @@ static bool claim_text(const struct search_error *error, const struct claim *cla
                        size_t size) {
   if (error->kind == SEARCH_CLAIM && error->in_last_event)
     return false;
-  if (error->kind == SEARCH_CLAIM)
+  if (error->kind == SEARCH_CLAIM && claim->goal != NULL)
+    snprintf(text, size, "'%s' holds", claim->goal);
+  else if (error->kind == SEARCH_CLAIM)
     snprintf(text, size,
              claim->kind == CLAIM_FORMULA     ? "%s does not hold"
              : claim->kind == CLAIM_AUTOMATON ? "%s accepts a run"
@@ -174,11 +189,11 @@ bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
   return true;
 }
 
-/* Each answer to a query is proven, so a full set of them is exact even after a partial
- * search. */
+/* Each answer to a query is proven, and so is a witness, even by a partial search. */
 enum search_guarantee outcome_guarantee(const struct outcome *run) {
-  return run->n_answers > 0 && run->verdict == OUTCOME_VERIFIED ? SEARCH_EXACT
-                                                                : run->result->guarantee;
+  return (run->n_answers > 0 || goal_of(run) != NULL) && run->verdict == OUTCOME_VERIFIED
+             ? SEARCH_EXACT
+             : run->result->guarantee;
 }
 
 /* The fairness that the search assumed. Only a search for cycles assumes any. */
@@ -311,7 +326,10 @@ static void print_verified(const struct outcome *run, FILE *out) {
   const struct search_stats *f = &run->result->stats;
   const struct number n = number_grouped(outcome_reached(f));
   const char *guarantee = search_guarantee_name(run->result->guarantee);
-  if (is_estimated(f))
+  if (goal_of(run) != NULL)
+    fprintf(out, "'%s' holds in none of %s%s state%s (%s)", goal_of(run), about(f), n.at,
+            number_plural(outcome_reached(f)), guarantee);
+  else if (is_estimated(f))
     fprintf(out, "no error in any state (%s), about %s state%s", guarantee, n.at,
             number_plural(outcome_reached(f)));
   else
@@ -334,6 +352,8 @@ static void print_violated(const struct outcome *run, FILE *out) {
             r->error.kind == SEARCH_UNBOUNDED ? ", of which the last %s can repeat forever"
                                               : ", a cycle of %s",
             number_grouped(r->error.trail.n_cycle).at);
+  if (outcome_has_witness(run))
+    return;
   if (r->limit == SEARCH_MAX_ERRORS)
     fprintf(out, "; stopped at error %s", number_grouped(r->stats.errors).at);
   else if (run->counted_all && r->stats.errors > 1)
@@ -374,10 +394,12 @@ static void print_fairness(const struct outcome *run, FILE *out) {
 void outcome_print_sentence(const struct outcome *run, FILE *out) {
   switch (run->verdict) {
   case OUTCOME_VERIFIED:
-    print_verified(run, out);
-    break;
   case OUTCOME_VIOLATED:
-    print_violated(run, out);
+    if (run->n_answers > 0 ? run->verdict == OUTCOME_VERIFIED
+                           : run->result->error.kind == SEARCH_NO_ERROR)
+      print_verified(run, out);
+    else
+      print_violated(run, out);
     break;
   case OUTCOME_INCONCLUSIVE:
     print_inconclusive(run, out);
@@ -394,62 +416,14 @@ const char *outcome_verdict_name(enum outcome_verdict verdict) {
   return name[verdict];
 }
 
-static void print_word(enum outcome_verdict verdict, FILE *out, bool color) {
+void outcome_print_word(enum outcome_verdict verdict, FILE *out, bool color) {
   static const char *const code[] = {STYLE_GOOD, STYLE_BAD, STYLE_WARN, STYLE_BAD};
   fprintf(out, "%s%s%s: ", style_on(color, code[verdict]), outcome_verdict_name(verdict),
           style_off(color));
 }
 
 void outcome_print_verdict(const struct outcome *run, FILE *out, bool color) {
-  print_word(run->verdict, out, color);
+  outcome_print_word(run->verdict, out, color);
   outcome_print_sentence(run, out);
   fputc('\n', out);
-}
-
-static const char *title_of(const struct outcome_claim *c) {
-  return c->name == NULL ? OUTCOME_SAFETY_TITLE : c->description;
-}
-
-static int widest_property(const struct outcome *run) {
-  int width = 0;
-  for (uint32_t i = 0; i < run->n_claims; i++) {
-    const int own = utf8_width(title_of(&run->claim[i]));
-    width = own > width ? own : width;
-  }
-  return width;
-}
-
-static const char *word_of(const struct outcome_claim *c) {
-  return c->is_undecided ? "undecided" : outcome_verdict_name(c->verdict);
-}
-
-/* Prints a line for each property. An undecided one had its search ended by an error of the
- * model, not of its claim. */
-void outcome_print_properties(const struct outcome *run, FILE *out, bool color) {
-  const int width = widest_property(run);
-  size_t word = 0;
-  for (uint32_t i = 0; i < run->n_claims; i++)
-    word = strlen(word_of(&run->claim[i])) > word ? strlen(word_of(&run->claim[i])) : word;
-  for (uint32_t i = 0; i < run->n_claims; i++) {
-    const struct outcome_claim *c = &run->claim[i];
-    fprintf(out, "%s%*s  ", title_of(c), width - utf8_width(title_of(c)), "");
-    if (c->is_undecided)
-      fputs("undecided: ", out);
-    else
-      print_word(c->verdict, out, color);
-    fprintf(out, "%*s%s%s", (int)(word - strlen(word_of(c))), "",
-            c->is_undecided ? "its search ended at this error: " : "", c->sentence);
-    if (c->trail_file != NULL)
-      fprintf(out, "; see %s", c->trail_file);
-    fputc('\n', out);
-  }
-}
-
-void outcome_print_totals(const struct outcome *run, FILE *out) {
-  const struct outcome_totals *t = &run->totals;
-  fprintf(out, "%-*s  %s state%s and %s event%s in %s search%s, %s\n", widest_property(run),
-          "total", number_grouped(t->states).at, number_plural(t->states),
-          number_grouped(t->events).at, number_plural(t->events),
-          number_grouped(t->searches).at, t->searches == 1 ? "" : "es",
-          number_seconds(t->seconds).at);
 }

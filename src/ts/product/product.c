@@ -377,7 +377,8 @@ uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   return length + PRODUCT_BYTES;
 }
 
-/* Checks the system's properties, and then that the claim is not in an error state. */
+/* Checks the system's properties, and then that the claim is not in an error state. A goal does
+ * not wait for the claim's step, so that its witness ends where it holds. */
 uint32_t product_violated(const struct ts *ts, const uint8_t *state, uint32_t length,
                           uint32_t from, uint32_t *fault) {
   const struct product *p = product_of(ts);
@@ -389,6 +390,10 @@ uint32_t product_violated(const struct ts *ts, const uint8_t *state, uint32_t le
     if (from < n)
       return from;
   }
+  uint32_t ignored; /* the state's only event raises it */
+  if (from == n && p->automaton->goal != NULL &&
+      ts_product_atom(ts, state, length, 0, &ignored))
+    return n;
   const uint8_t *is_error = p->automaton->is_error;
   return from == n && is_error != NULL && is_error[ts_product_state(state)]
              ? n

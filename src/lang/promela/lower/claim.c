@@ -394,11 +394,15 @@ static bool select_claim(struct promela_lower *l, const struct language_options 
 
 /* Adds the claim to the model or, if `why` is set, to the properties reported as unchecked. */
 static void add(struct promela_lower *l, const struct claim *claim, const char *why) {
-  if (why == NULL)
+  struct ir_dead_labels *dead = &l->ir.dead_labels;
+  if (why == NULL) {
     *ARENA_PUSH(l->arena, &l->ir.claims) = *claim;
-  else
-    l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
-        TS_UNCHECKED_CLAIM, arena_printf(l->arena, "%s (%s)", claim->description, why)};
+    return;
+  }
+  l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
+      TS_UNCHECKED_CLAIM, arena_printf(l->arena, "%s (%s)", claim->description, why)};
+  while (dead->n > 0 && dead->at[dead->n - 1].claim == l->ir.claims.n)
+    dead->n--;
 }
 
 /* Makes each state that accepts every continuation an error state, so that the violation is
@@ -445,9 +449,13 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   lower_name_formulas(l);
   l->in_claim = true;
   for (uint32_t i = 0; i < model->formulas.n; i++) {
-    if (select_claim(l, o, model->formulas.at[i]->name, model->formulas.at[i]->alias))
-      add(l, &claim, lower_formula(l, model->formulas.at[i], false, &claim, &why) ? NULL : why);
-    add_as_spin(l, o, model->formulas.at[i]);
+    const struct promela_formula *formula = model->formulas.at[i];
+    if (select_claim(l, o, formula->name, formula->alias)) {
+      const bool fits = lower_formula(l, formula, false, &claim, &why);
+      lower_split_formula(l, formula, &claim);
+      add(l, &claim, fits ? NULL : why);
+    }
+    add_as_spin(l, o, formula);
   }
   for (uint32_t i = 0; i < model->proctypes.n; i++)
     if (model->proctypes.at[i]->kind == PROMELA_NEVER &&

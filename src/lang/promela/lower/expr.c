@@ -269,6 +269,8 @@ static struct ir_expr *remote_label(struct promela_lower *l, const struct promel
     if (strcmp(label->name, e->label->name) == 0)
       any = or_nullable(l, any, at_label(l, e, label));
   }
+  if (any == NULL)
+    lower_warn_of_dead_label(l, e);
   return any == NULL ? lower_constant(l, 0, e->span) : any;
 }
 
@@ -398,6 +400,12 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
     return unary(l, e);
   case PROMELA_COND:
     return lower_conditional(l, e, lower_expr);
+  case PROMELA_IMPLIES:
+    return lower_binary(l, IR_OR, lower_unary(l, IR_NOT, lower_expr(l, e->a)),
+                        lower_expr(l, e->b));
+  case PROMELA_EQUIVALENT:
+    return lower_binary(l, IR_EQ, lower_unary(l, IR_NOT, lower_expr(l, e->a)),
+                        lower_unary(l, IR_NOT, lower_expr(l, e->b)));
   default:
     if (e->kind >= PROMELA_MUL && e->kind <= PROMELA_OR)
       return binary(l, e);

@@ -179,6 +179,50 @@ static const struct ltl_node *node_of(struct formula_builder *r, const struct pr
   return ltl_node_make(r->l->arena, operator_of(e->kind), a, b, e->span);
 }
 
+/* The formula with its Boolean operators too, for lang/conditions.h. Its propositions are
+ * lowered only if the conditions are to be listed. */
+static const struct ltl_node *split(struct formula_builder *r, const struct promela_expr *e,
+                                    struct span around) {
+  struct arena *arena = r->l->arena;
+  const struct ltl_node *leaf = NULL;
+  struct ltl_node *node = NULL;
+  if (e->kind == PROMELA_NOT || e->kind == PROMELA_AND || e->kind == PROMELA_OR ||
+      e->kind >= PROMELA_ALWAYS) {
+    const struct ltl_node *a = split(r, e->a, e->span);
+    node = ltl_node_make(arena, operator_of(e->kind), a,
+                         e->b == NULL ? NULL : split(r, e->b, e->span), e->span);
+  } else {
+    node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
+    leaf = r->l->lists_conditions ? atom_of(r, e, around) : NULL;
+  }
+  if (leaf != NULL && leaf->op == LTL_NOT) {
+    node->atom = leaf->a->atom;
+    node->text = r->l->ir.atoms.at[r->first + node->atom].text;
+    return ltl_node_make(arena, LTL_NOT, node, NULL, e->span);
+  }
+  if (leaf != NULL)
+    *node = *leaf;
+  if (r->l->lists_conditions && !is_temporal(e) &&
+      (is_same_span(e->span, around) || !is_balanced(source_squeeze(arena, e->span, 200))))
+    node->text = ir_expr_text(arena, condition_of(r->l, e));
+  return node;
+}
+
+/* Sets claim->formula. If the conditions are to be listed, the claim will not run, and its
+ * atoms become those of that tree. */
+void lower_split_formula(struct promela_lower *l, const struct promela_formula *formula,
+                         struct claim *claim) {
+  struct formula_builder builder = {.l = l, .first = l->ir.atoms.n};
+  const struct ltl_node *root = split(&builder, formula->formula, (struct span){0});
+  claim->formula = builder.too_many || root->height > LTL_HEIGHT
+                       ? ltl_node_make(l->arena, LTL_TRUE, NULL, NULL, root->span)
+                       : root;
+  if (l->lists_conditions) {
+    claim->first_atom = builder.first;
+    claim->n_atoms = l->ir.atoms.n - builder.first;
+  }
+}
+
 /* Builds the claim that accepts the formula's violations, or returns false with the reason in
  * *why. With `keeps_constants`, a constant condition stays an atom, as in Spin, and does not
  * simplify the automaton. */

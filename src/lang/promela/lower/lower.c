@@ -199,6 +199,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->used = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->allows_c = options->allow_c;
   l->unrevised = options->unrevised;
+  l->lists_conditions = options->lists_conditions;
   l->has_claim = has_claim(model, options);
   init_model(l, options);
   lower_symbols(l);

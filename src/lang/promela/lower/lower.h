@@ -60,7 +60,7 @@ struct promela_lower {
   struct {
     const struct promela_expr **at;
     uint32_t n, capacity;
-  } bad_pids;          /* remote references already warned of for an impossible pid */
+  } bad_pids;          /* remote references already warned of for a pid or label */
   bool allows_c;       /* embedded C may run */
   bool has_c_macros;   /* embedded C defines macros */
   uint32_t n_resolved; /* C fragments whose variables are resolved */
@@ -68,6 +68,7 @@ struct promela_lower {
   bool initialising;   /* globals evaluate to their initial values */
   bool has_failed;
   bool unrevised;                  /* see language_options */
+  bool lists_conditions;           /* likewise */
   bool has_claim;                  /* some search may run a claim */
   struct ir_variable *claim_count; /* see lower_claim_count(); NULL: not needed so far */
 };
@@ -156,6 +157,11 @@ struct ir_operation *lower_receive(struct promela_lower *, struct span,
  * remote reference `e`. `number` may be NULL. */
 void lower_warn_of_bad_pid(struct promela_lower *, const struct promela_expr *e,
                            const struct ir_expr *number);
+/* Likewise for a reference to a label at which no process can be. */
+void lower_warn_of_dead_label(struct promela_lower *, const struct promela_expr *);
+
+/* Sets `is_check` in the edges of the process being lowered (assertions.c). */
+void lower_mark_checks(struct promela_lower *, struct ir_edge *, uint32_t n);
 
 /* Makes the remote variable `e`, lowered to `value`, read 0 while its process is not alive. */
 struct ir_expr *lower_zero_unless_alive(struct promela_lower *, const struct promela_expr *e,
@@ -234,6 +240,9 @@ void lower_claims(struct promela_lower *, const struct language_options *);
  * atom, as in Spin, and does not simplify the automaton. */
 bool lower_formula(struct promela_lower *, const struct promela_formula *, bool keeps_constants,
                    struct claim *, const char **why);
+/* Sets claim->formula for the claim of that formula. */
+void lower_split_formula(struct promela_lower *, const struct promela_formula *,
+                         struct claim *);
 /* Turns a condition into a literal (*cube) of the claim whose atoms start at index `first`,
  * adding an atom if needed. An empty cube means always true. Returns false if the condition is
  * never true, or, setting *too_many, if the claim already has 64 atoms. */

@@ -268,6 +268,8 @@ static void lower_unreachable(struct process_builder *m) {
     dead->call = node->stmt->call;
     dead->call_site = lower_call_site(node->stmt);
     dead->is_end = node->kind == FLOW_END;
+    dead->is_check = !dead->is_end && node->stmt->kind == PROMELA_ASSERT &&
+                     node->stmt->a->kind != PROMELA_CONST;
   }
   m->frame->process->unreachable = list.at;
   m->frame->process->n_unreachable = list.n;
@@ -282,6 +284,7 @@ void lower_process(struct promela_lower *l, struct lower_frame *frame) {
   lower_locations(l, frame);
   for (uint32_t i = 0; i < frame->flow.n_locations; i++)
     push_edges(&m, i, frame->flow.location[i]);
+  lower_mark_checks(l, m.edges.at, m.edges.n);
   frame->process->edge = m.edges.at;
   frame->process->n_edges = m.edges.n;
   lower_unreachable(&m);

@@ -52,6 +52,22 @@ void lower_warn_of_bad_pid(struct promela_lower *l, const struct promela_expr *e
               first->name);
 }
 
+/* Warns, once, that no process can be at the label of the remote reference e, and records that
+ * for the verdict. */
+void lower_warn_of_dead_label(struct promela_lower *l, const struct promela_expr *e) {
+  if (was_warned(l, e))
+    return;
+  *ARENA_PUSH(l->arena, &l->bad_pids) = e;
+  if (l->process == NULL)
+    *ARENA_PUSH(l->arena, &l->ir.dead_labels) = (struct ir_dead_label){
+        arena_printf(l->arena, "%s@%s", e->proctype->name, e->label->name), e->label->span,
+        l->in_claim ? l->ir.claims.n : TS_NONE};
+  diag_warning(l->diag, e->span, "no process can be at the label '%s': this is always false",
+               e->label->name);
+  diag_hint(l->diag, "the label is in dead code, or opens an option; then put it before the "
+                     "'if' or 'do'");
+}
+
 /* Whether the process exists from the start and has no edge that ends it. `number` is its pid,
  * or NULL if the reference gives none. */
 static bool is_always_alive(const struct promela_lower *l, const struct promela_proctype *p,

@@ -15,6 +15,7 @@
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/promela.h"
 
 #include <string.h>
 
@@ -32,7 +33,7 @@ static void mark_remote_label(struct promela_lower *l, const struct promela_proc
 
 /* Command-line conditions are parsed only after the automata are built. Every name after an @
  * is therefore treated as a possible label of any process. */
-static void scan_command_line(struct promela_lower *l, const char *text) {
+static void scan_text(struct promela_lower *l, const char *text) {
   for (const char *at = strchr(text, '@'); at != NULL; at = strchr(at, '@')) {
     at += 1 + strspn(at + 1, " \t");
     const size_t length = strspn(at, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_"
@@ -40,6 +41,14 @@ static void scan_command_line(struct promela_lower *l, const char *text) {
     for (uint32_t i = 0; i < l->model->proctypes.n; i++)
       mark_remote_label(l, l->model->proctypes.at[i], at, (uint32_t)length);
   }
+}
+
+static void scan_command_line(struct promela_lower *l, const char *text) {
+  const struct source *expanded =
+      promela_expand(l->model, source_make(l->arena, "", text, (uint32_t)strlen(text)));
+  scan_text(l, text);
+  if (expanded != NULL)
+    scan_text(l, expanded->text);
 }
 
 static void scan_exprs(struct promela_lower *l, const struct promela_exprs *list) {
@@ -108,6 +117,8 @@ void lower_scan(struct promela_lower *l, const struct language_options *options)
     scan_command_line(l, options->condition[i]);
   for (uint32_t i = 0; i < options->n_formulas; i++)
     scan_command_line(l, options->formula[i]);
+  for (uint32_t i = 0; i < options->n_goals; i++)
+    scan_command_line(l, options->goal[i]);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
     const struct promela_proctype *p = l->model->proctypes.at[i];
     l->in_claim = l->frame[i].process == NULL;

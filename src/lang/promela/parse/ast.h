@@ -209,8 +209,9 @@ struct promela_model {
   struct arena *arena;
   struct arena *tree; /* child arena for expressions and statements; freed after lowering */
   const struct source *source;
-  bool as_spin;    /* follow Spin where it departs from its language reference */
-  bool no_remarks; /* do not report these differences */
+  const struct source *macros; /* their definitions at the end of the text, or NULL */
+  bool as_spin;                /* follow Spin where it departs from its language reference */
+  bool no_remarks;             /* do not report these differences */
   struct {
     struct promela_remark *at;
     uint32_t n, capacity;

@@ -3,7 +3,8 @@
  *   condition  expr, but empty full nempty nfull are allowed under && and ||
  *   expr       unary {operator expr}; all operators associate to the left
  *
- * From lowest to highest precedence: <-> and -> (formulas), ||, &&, U W V (formulas), |, ^, &,
+ * From lowest to highest precedence: <-> and -> (formulas and the command line), ||, &&, U W V
+ * (formulas), |, ^, &,
  * == !=, comparisons, shifts, + -, * / %, then the unary - ~ !. The unary [] <> X bind less
  * tightly than | and all above it: [] x == 1 means [] (x == 1).
  *
@@ -80,7 +81,7 @@ static bool at_pair(struct promela_parser *p, enum promela_token_kind first,
 /* Recognises a binary operator without consuming it. Returns its length in tokens, or 0. */
 static uint32_t binary_operator(struct promela_parser *p, struct binary_op *op) {
   *op = (struct binary_op){0};
-  if (p->in_formula) {
+  if (p->in_formula || p->is_command_line) {
     if (promela_at(p, PROMELA_T_ARROW)) {
       *op = (struct binary_op){PROMELA_T_ARROW, PROMELA_IMPLIES, 1};
       return 1;
@@ -89,6 +90,8 @@ static uint32_t binary_operator(struct promela_parser *p, struct binary_op *op) 
       *op = (struct binary_op){PROMELA_T_ARROW, PROMELA_EQUIVALENT, 1};
       return 2;
     }
+  }
+  if (p->in_formula) {
     if (promela_at(p, PROMELA_T_SLASH) && promela_token_is(promela_peek(p), "\\")) {
       *op = (struct binary_op){PROMELA_T_AND, PROMELA_AND, 3};
       return 2;

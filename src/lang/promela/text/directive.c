@@ -136,9 +136,10 @@ static void warn_of_override(struct promela_preprocessor *pp,
     const struct promela_macro *given = pp->command_line[i];
     if (given == NULL || strcmp(given->name, macro->name) != 0)
       continue;
-    if (given->is_overridden || (given->is_function == macro->is_function &&
-                                 same_tokens(&given->parameters, &macro->parameters) &&
-                                 same_tokens(&given->body, &macro->body)))
+    if (given->is_fixed || given->is_overridden ||
+        (given->is_function == macro->is_function &&
+         same_tokens(&given->parameters, &macro->parameters) &&
+         same_tokens(&given->body, &macro->body)))
       return;
     pp->command_line[i]->is_overridden = true;
     diag_warning(pp->diag, macro->definition, "'%s' is redefined: this overrides -D %.100s",

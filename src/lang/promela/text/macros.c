@@ -31,15 +31,21 @@ static uint32_t bucket_of(const struct promela_preprocessor *pp, const char *nam
   return hash & (pp->n_buckets - 1);
 }
 
-/* Looks up a macro, or returns NULL. Marks it as used, since an unused -D macro draws a
- * warning. */
-struct promela_macro *promela_pp_find(const struct promela_preprocessor *pp, const char *name,
-                                      uint32_t length) {
+static struct promela_macro *lookup(const struct promela_preprocessor *pp, const char *name,
+                                    uint32_t length) {
   if (pp->n_buckets == 0)
     return NULL;
   struct promela_macro *macro = pp->bucket[bucket_of(pp, name, length)];
   while (macro != NULL && !(macro->length == length && memcmp(macro->name, name, length) == 0))
     macro = macro->next;
+  return macro;
+}
+
+/* Looks up a macro, or returns NULL. Marks it as used, since an unused -D macro draws a
+ * warning. */
+struct promela_macro *promela_pp_find(const struct promela_preprocessor *pp, const char *name,
+                                      uint32_t length) {
+  struct promela_macro *macro = lookup(pp, name, length);
   if (macro != NULL)
     macro->is_used = true;
   return macro;
@@ -69,8 +75,10 @@ static void grow(struct promela_preprocessor *pp) {
     }
 }
 
-/* The new macro goes to the front of its chain, so it hides any earlier one of that name. */
+/* The macro must not be defined yet, unless it is fixed, and then it stays as it is. */
 void promela_pp_define(struct promela_preprocessor *pp, struct promela_macro *macro) {
+  if (lookup(pp, macro->name, macro->length) != NULL)
+    return;
   if (pp->n_defined++ == pp->n_buckets)
     grow(pp);
   struct promela_macro **bucket = &pp->bucket[bucket_of(pp, macro->name, macro->length)];
@@ -83,7 +91,8 @@ void promela_pp_undefine(struct promela_preprocessor *pp, const struct promela_t
     return;
   struct promela_macro **at = &pp->bucket[bucket_of(pp, name->text, name->length)];
   while (*at != NULL) {
-    if ((*at)->length == name->length && memcmp((*at)->name, name->text, name->length) == 0) {
+    if ((*at)->length == name->length && memcmp((*at)->name, name->text, name->length) == 0 &&
+        !(*at)->is_fixed) {
       (*at)->is_used = true;
       *at = (*at)->next;
     } else {

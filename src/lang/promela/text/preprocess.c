@@ -2,6 +2,7 @@
  * expands the text, and warns of -D macros that were never used. */
 #include "lang/promela/text/preprocess.h"
 
+#include <ctype.h>
 #include <string.h>
 
 /* Defines the macro of -D NAME or -D NAME=VALUE. Returns NULL after an error. */
@@ -75,14 +76,37 @@ static void warn_of_unused(struct promela_preprocessor *pp, const struct promela
   if (macro == NULL || macro->is_used)
     return;
   const char *other = closest(pp, macro, out);
-  diag_warning(pp->diag, (struct span){0}, "-D %s has no effect: the model never uses the name",
-               macro->name);
+  pp->failed |= macro->is_fixed;
+  diag_add(pp->diag, macro->is_fixed ? DIAG_ERROR : DIAG_WARNING, (struct span){0},
+           "%s %s has no effect: the model never uses the name",
+           macro->is_fixed ? "--vary" : "-D", macro->name);
   if (option_for_pan_macro(macro->name) != NULL)
     diag_hint(pp->diag, "for pan's -D%s, cairn check has %s", macro->name,
               option_for_pan_macro(macro->name));
   else if (other != NULL)
     diag_hint(pp->diag, "did you mean '%s'?",
               arena_text(pp->model_arena, other, strlen(other)));
+}
+
+/* Marks the macro that a name stands for as used, and those in its body. */
+static void mark_used(struct promela_preprocessor *pp, const char *name, uint32_t length,
+                      uint32_t depth) {
+  struct promela_macro *macro = promela_pp_find(pp, name, length);
+  if (macro == NULL || macro->is_busy || depth == PROMELA_MAX_NESTING)
+    return;
+  macro->is_busy = true; /* for good, since nothing is expanded any more */
+  for (uint32_t i = 0; i < macro->body.n; i++)
+    mark_used(pp, macro->body.at[i].text, macro->body.at[i].length, depth + 1);
+}
+
+static void mark_later_uses(struct promela_preprocessor *pp) {
+  for (const char *at = pp->options.later; at != NULL && *at != '\0';) {
+    uint32_t length = 0;
+    while (isalnum((unsigned char)at[length]) || at[length] == '_')
+      length++;
+    mark_used(pp, at, length, 0);
+    at += length > 0 ? length : 1;
+  }
 }
 
 static bool preprocess(struct promela_preprocessor *pp, const struct source *source,
@@ -93,8 +117,11 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
   pp->expand = promela_pp_expand;
   struct promela_macro **given =
       ARENA_ARRAY(pp->arena, options.n_defines + 1, struct promela_macro *);
-  for (uint32_t i = 0; i < options.n_defines; i++)
+  for (uint32_t i = 0; i < options.n_defines; i++) {
     given[i] = define_from_option(pp, options.define[i]);
+    if (given[i] != NULL)
+      given[i]->is_fixed = i + options.n_fixed >= options.n_defines;
+  }
   /* From here on, a #define that overrides one of them gets a warning. */
   pp->command_line = given;
   promela_pp_enter(pp, source);
@@ -109,9 +136,12 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
         token; /* at the end of its arena, the array grows in place */
     if (token.kind != PROMELA_T_END)
       continue;
+    mark_later_uses(pp);
     for (uint32_t i = 0; i < options.n_defines; i++)
       warn_of_unused(pp, given[i], out);
-    return true;
+    if (options.macros != NULL)
+      *options.macros = promela_pp_definitions(pp);
+    return !pp->failed;
   }
   return false;
 }

@@ -15,6 +15,7 @@ struct promela_macro {
   struct span definition;                 /* the name in its #define */
   bool is_function, is_variadic, is_busy; /* busy: being expanded */
   bool is_used;                           /* the text has referred to it */
+  bool is_fixed;                          /* see promela_pp_options */
   bool is_overridden; /* a -D macro that the text has redefined differently */
   struct promela_tokens parameters, body;
   struct promela_macro *next; /* in its bucket */
@@ -104,6 +105,11 @@ struct promela_macro *promela_pp_find(const struct promela_preprocessor *, const
 bool promela_pp_is_defined(struct promela_preprocessor *, const struct promela_token *name);
 void promela_pp_define(struct promela_preprocessor *, struct promela_macro *);
 void promela_pp_undefine(struct promela_preprocessor *, const struct promela_token *name);
+
+/* ---- definitions.c ---- */
+
+/* A text that defines the current macros, or NULL if there are none. */
+const struct source *promela_pp_definitions(struct promela_preprocessor *);
 
 /* ---- macro.c ---- */
 

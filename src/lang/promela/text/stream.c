@@ -249,8 +249,8 @@ static struct promela_token next_token(struct promela_parser *p) {
       token = separator(&token);
     }
   }
-  /* In a formula the arrow is an operator. */
-  while (is_separator(token.kind) && !p->in_formula) {
+  /* In a formula and on the command line, the arrow is an operator. */
+  while (is_separator(token.kind) && !p->in_formula && !p->is_command_line) {
     if (!p->has_held)
       hold(p, read_token(p));
     const enum promela_token_kind kind = p->held.kind;

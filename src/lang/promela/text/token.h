@@ -201,6 +201,9 @@ const char *promela_join(struct arena *, const struct promela_token *, uint32_t 
 struct promela_pp_options {  /* what the command line adds to the text */
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
+  uint32_t n_fixed;  /* the last of them, whose #define and #undef in the text are ignored */
+  const char *later; /* expressions that will be read with the macros, or NULL */
+  const struct source **macros;         /* receives their definitions; or NULL */
   const char *const *folder;            /* directories of -I */
   const struct source *const *appended; /* files read after the model */
   uint32_t n_folders, n_appended;

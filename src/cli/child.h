@@ -1,0 +1,46 @@
+/* child.h - one verification in a child process, so that it has the whole memory budget, and
+ * neither an invalid model nor a crash stops the others. */
+#ifndef CAIRN_CLI_CHILD_H
+#define CAIRN_CLI_CHILD_H
+
+#include "options/options.h"
+
+#include "base/arena.h"
+#include "report/outcome.h"
+
+/* The texts that follow the header of a child's reply, in this order. CHILD_REMARKS are the
+ * reasons why a pass is vacuous, and CHILD_PROFILE is the profile with the advice. */
+enum child_text {
+  CHILD_SENTENCE,
+  CHILD_TRAIL_COMMAND,
+  CHILD_REMARKS,
+  CHILD_PROFILE,
+  CHILD_MESSAGES,
+  CHILD_JSON,
+  CHILD_JUNIT,
+  CHILD_TEXTS
+};
+
+struct child_head {
+  enum outcome_verdict verdict;
+  bool searched; /* the next members are valid */
+  bool is_vacuous, is_reduced;
+  uint64_t stored, largest; /* states of the search that decides, and of the largest one */
+  uint64_t resident;
+  double seconds;
+  uint64_t length[CHILD_TEXTS];
+};
+
+struct child {
+  const struct options *o; /* with the model as its only operand */
+  const char *title;       /* for messages and in JUnit */
+  struct child_head head;
+  const char *text[CHILD_TEXTS]; /* in the arena */
+};
+
+/* Checks the model, and fills in `head` and `text`. With --stats, the whole report is printed.
+ * False if no process could be started. */
+bool child_run(struct child *, struct arena *);
+void child_show_messages(const struct child *);
+
+#endif

@@ -1,0 +1,274 @@
+/* conditions.c - finds the conditions on which a property's pass may be vacuous. See
+ * conditions.h.
+ *
+ * A condition is a subformula without temporal operators. The walk over a formula tracks how
+ * each subformula counts once all negations are moved inwards. Every condition should be true
+ * in some state, unless the formula forbids just that, as `[] !error` does. A condition whose
+ * truth would make the formula demand nothing should also be false in some state.
+ */
+#include "lang/conditions.h"
+
+#include "lang/ltl/claim.h"
+#include "lang/ltl/parse.h"
+
+#include <string.h>
+
+enum { TEXT_WIDTH = 120 };
+
+/* How a subformula counts in the whole. */
+struct context {
+  bool is_negated, is_both; /* under an odd number of negations; inside an equivalence */
+  /* REQUIRED: the formula needs it, with its sign. OPTIONAL: it is one of several choices.
+   * DECISIVE: if it always held, a premise or an eventuality would mean nothing. */
+  enum { REQUIRED, OPTIONAL, DECISIVE } role;
+  bool is_premise, in_premise;
+  enum ltl_op parent;
+};
+
+struct condition {
+  const struct ltl_node *node;
+  bool value, is_premise; /* some state should give it this value */
+};
+
+struct walk {
+  struct arena *arena;
+  struct {
+    struct condition *at;
+    uint32_t n, capacity;
+  } found;
+};
+
+static bool is_temporal(const struct ltl_node *f) {
+  return f != NULL && ((f->op >= LTL_NEXT && f->op <= LTL_ALWAYS) || f->op >= LTL_UNTIL ||
+                       is_temporal(f->a) || is_temporal(f->b));
+}
+
+/* ---- formulas ---- */
+
+/* Lists the condition with the values that it should take. A chain such as a && b && c counts
+ * as one condition with three parts. */
+static void note_condition(struct walk *w, const struct ltl_node *f, struct context c) {
+  const bool is_chain = f->op == c.parent && (f->op == LTL_AND || f->op == LTL_OR);
+  if (f->op == LTL_TRUE || f->op == LTL_FALSE || is_chain || is_temporal(f))
+    return;
+  if (c.role != REQUIRED || c.in_premise || c.is_both)
+    *ARENA_PUSH(w->arena, &w->found) =
+        (struct condition){f, true, c.is_premise && c.is_negated};
+  if (c.role == DECISIVE && !c.is_negated && !c.is_both)
+    *ARENA_PUSH(w->arena, &w->found) = (struct condition){f, false, c.is_premise};
+}
+
+static void visit(struct walk *, const struct ltl_node *, struct context);
+
+/* a && b, a || b, or a -> b, which is !a || b. */
+static void visit_boolean(struct walk *w, const struct ltl_node *f, struct context c) {
+  const bool is_choice = (f->op == LTL_AND) == c.is_negated;
+  struct context left = c, right = c;
+  if (is_choice) {
+    left.role = is_temporal(f->b) ? DECISIVE : OPTIONAL;
+    right.role = is_temporal(f->a) && f->op != LTL_IMPLIES ? DECISIVE : OPTIONAL;
+  } else {
+    left.role = right.role = REQUIRED;
+  }
+  if (f->op == LTL_IMPLIES) {
+    left.is_negated = !c.is_negated;
+    left.is_premise = is_choice;
+    left.in_premise |= is_choice;
+    left.role = is_choice ? DECISIVE : REQUIRED;
+  }
+  visit(w, f->a, left);
+  visit(w, f->b, right);
+}
+
+static void visit(struct walk *w, const struct ltl_node *f, struct context c) {
+  if (f->op == LTL_NOT) {
+    c.is_negated = !c.is_negated;
+    c.parent = LTL_NOT;
+    visit(w, f->a, c);
+    return;
+  }
+  note_condition(w, f, c);
+  c.parent = f->op;
+  c.is_premise = false;
+  if (f->op == LTL_AND || f->op == LTL_OR || f->op == LTL_IMPLIES) {
+    visit_boolean(w, f, c);
+  } else if (f->b != NULL) {
+    c.role = OPTIONAL;
+    c.is_both |= f->op == LTL_EQUIVALENT;
+    visit(w, f->a, c);
+    c.role = f->op == LTL_UNTIL && !c.is_negated ? DECISIVE : OPTIONAL;
+    visit(w, f->b, c);
+  } else if (f->a != NULL) {
+    if (f->op == (c.is_negated ? LTL_ALWAYS : LTL_EVENTUALLY))
+      c.role = DECISIVE;
+    visit(w, f->a, c);
+  }
+}
+
+static struct walk walk_formula(struct arena *arena, const struct ltl_node *formula) {
+  struct walk w = {.arena = arena};
+  visit(&w, formula, (struct context){.role = REQUIRED, .parent = LTL_NOT});
+  return w;
+}
+
+/* The text without parentheses around the whole. */
+static const char *text_of(struct arena *arena, const struct ltl_node *f) {
+  const char *text = f->text != NULL ? f->text : source_squeeze(arena, f->span, TEXT_WIDTH);
+  size_t end = 0;
+  for (int depth = text[0] == '('; depth > 0 && text[++end] != '\0';)
+    depth += (text[end] == '(') - (text[end] == ')');
+  return end > 0 && text[end] == ')' && text[end + 1] == '\0'
+             ? arena_text(arena, text + 1, end - 1)
+             : text;
+}
+
+static const char *finding_of(struct arena *arena, const struct condition *c) {
+  const char *text = text_of(arena, c->node);
+  if (c->is_premise)
+    return arena_printf(arena,
+                        c->value ? "the premise '%s' is never true"
+                                 : "the premise '!(%s)' is never true",
+                        text);
+  return arena_printf(arena, "'%s' is %s true", text, c->value ? "never" : "always");
+}
+
+/* Appends the claim that is violated where the condition has its value. */
+static void add_formula(struct arena *arena, const struct condition *c, struct claim claim,
+                        struct language_claims *out) {
+  const char *why = NULL;
+  const struct ltl_node *f =
+      c->value ? ltl_node_make(arena, LTL_NOT, c->node, NULL, c->node->span) : c->node;
+  if (ltl_claim_make(arena, ltl_node_make(arena, LTL_ALWAYS, f, NULL, f->span), &claim, &why))
+    *ARENA_PUSH(arena, out) = claim;
+}
+
+static struct claim claim_for(struct arena *arena, const struct claim *of,
+                              struct claim_condition condition) {
+  struct claim_condition *own = ARENA_NEW(arena, struct claim_condition);
+  *own = condition;
+  return (struct claim){.name = own->finding,
+                        .description = own->finding,
+                        .position = of->position,
+                        .first_atom = of->first_atom,
+                        .n_atoms = of->n_atoms,
+                        .condition = own};
+}
+
+/* ---- automata ---- */
+
+/* True if every run that takes the edge is an error. */
+static bool is_fatal(const struct claim *claim, const struct claim_edge *e) {
+  for (uint32_t steps = 0; steps < claim->n_states; steps++) {
+    const struct claim_edge *first = claim->edge + claim->first[e->to];
+    const struct claim_edge *end = claim->edge + claim->first[e->to + 1];
+    if (e->fault != 0 || (claim->is_error != NULL && claim->is_error[e->to]))
+      return true;
+    for (const struct claim_edge *next = first; next < end; next++)
+      if (next->fault != 0 || (next->marks != 0 && claim_edge_waits(next)))
+        return true;
+    if (end - first != 1)
+      return false;
+    e = first;
+  }
+  return false;
+}
+
+/* An automaton that waits in its initial state has a premise: that it leaves for a state in
+ * which the rest of the run decides. These are the edges that do. */
+static bool is_premise(const struct claim *claim, const struct claim_edge *e) {
+  return e->to != claim->initial && !is_fatal(claim, e);
+}
+
+static bool has_premise(const struct claim *claim) {
+  bool waits = false, leaves = false;
+  if (claim_is_label(claim) || claim->first_transient != 0)
+    return false;
+  for (uint32_t i = claim->first[claim->initial]; i < claim->first[claim->initial + 1]; i++) {
+    const struct claim_edge *e = &claim->edge[i];
+    waits |= e->to == claim->initial && e->marks == 0 && e->fault == 0;
+    leaves |= is_premise(claim, e);
+  }
+  return waits && leaves;
+}
+
+/* Appends a claim that waits, and goes to an error state by these of the original's edges. */
+static void add_premise(struct arena *arena, const struct claim *of, uint32_t subject,
+                        struct language_claims *out) {
+  static const struct claim_cube always = {0, 0};
+  static const uint8_t is_error[] = {0, 1};
+  const uint32_t begin = of->first[of->initial], end = of->first[of->initial + 1];
+  struct claim_edge *edge = ARENA_ARRAY(arena, end - begin + 2, struct claim_edge);
+  uint32_t *first = ARENA_ARRAY(arena, 3, uint32_t), n = 0;
+  for (const struct claim_edge *e = of->edge + begin; e < of->edge + end; e++)
+    if (is_premise(of, e))
+      edge[n++] = (struct claim_edge){.to = 1, .cube = e->cube, .n_cubes = e->n_cubes};
+  edge[n++] = (struct claim_edge){.cube = &always, .n_cubes = 1};
+  edge[n] = (struct claim_edge){.from = 1, .to = 1, .marks = 1, .cube = &always, .n_cubes = 1};
+  first[1] = n;
+  first[2] = n + 1;
+  struct claim claim = claim_for(
+      arena, of,
+      (struct claim_condition){
+          "it never leaves its initial state, so its premise is never true", subject});
+  claim.n_states = 2;
+  claim.n_marks = 1;
+  claim.edge = edge;
+  claim.first = first;
+  claim.is_error = is_error;
+  claim.stutter_invariant = true;
+  *ARENA_PUSH(arena, out) = claim;
+}
+
+/* ---- the interface ---- */
+
+void conditions_add(struct arena *arena, const struct claim *claim, uint32_t subject,
+                    struct language_claims *out) {
+  if (claim->formula == NULL) {
+    if (has_premise(claim))
+      add_premise(arena, claim, subject, out);
+    return;
+  }
+  const struct walk w = walk_formula(arena, claim->formula);
+  for (uint32_t i = 0; i < w.found.n; i++) {
+    const struct condition *c = &w.found.at[i];
+    const struct claim_condition own = {finding_of(arena, c), subject};
+    add_formula(arena, c, claim_for(arena, claim, own), out);
+  }
+}
+
+/* DVE's `assert s: c` is the property `P.s imply c`. One whose c is false states that s is
+ * never reached. */
+void conditions_add_assertions(struct ir_model *m, struct language_claims *out) {
+  for (uint32_t i = 0; i < m->n_properties; i++) {
+    const struct ir_property *p = &m->property[i];
+    if (!p->is_assertion || p->condition->kind != IR_IMPLY || p->condition->b->kind == IR_CONST)
+      continue;
+    const struct claim of = {.position = ir_position(p->span),
+                             .first_atom = ir_add_atom(m, p->text, p->span, p->condition->a),
+                             .n_atoms = 1};
+    const struct condition at = {.node = ltl_node_make(m->arena, LTL_ATOM, NULL, NULL, p->span),
+                                 .value = true};
+    const struct claim_condition own = {
+        arena_printf(m->arena, "the assertion '%s' is never evaluated", p->text), TS_NONE};
+    add_formula(m->arena, &at, claim_for(m->arena, &of, own), out);
+  }
+}
+
+bool conditions_cover_all_states(const struct claim *claim) {
+  const struct ltl_node *f = claim->formula;
+  while (f != NULL && f->op == LTL_NOT)
+    f = f->a;
+  return f == NULL || f->op == LTL_ALWAYS || f->op == LTL_EVENTUALLY;
+}
+
+bool conditions_exist(struct arena *arena, const struct claim *claim) {
+  return claim->formula != NULL ? walk_formula(arena, claim->formula).found.n > 0
+                                : has_premise(claim);
+}
+
+bool conditions_exist_in(struct arena *arena, const char *invariant) {
+  const struct source *source =
+      source_make(arena, "--invariant", invariant, (uint32_t)strlen(invariant));
+  const struct ltl_formula *f = ltl_parse(arena, diag_open(arena), source, NULL);
+  return f != NULL && walk_formula(arena, f->root).found.n > 0;
+}

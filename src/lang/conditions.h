@@ -1,0 +1,27 @@
+/* conditions.h - the conditions of a property that should hold in some reachable state.
+ *
+ * If one of them never does, the property passes vacuously. Each becomes a claim for
+ * `[] !condition`, which driver/vacuity.c tests in a search of its own. The rules are in
+ * docs/methods/vacuity.md.
+ */
+#ifndef CAIRN_LANG_CONDITIONS_H
+#define CAIRN_LANG_CONDITIONS_H
+
+#include "lang/lang.h"
+
+/* Appends a claim for each condition of `claim`, over the same atoms. `subject` becomes their
+ * claim_condition.subject. */
+void conditions_add(struct arena *, const struct claim *claim, uint32_t subject,
+                    struct language_claims *out);
+/* Likewise for the assertions of a DVE model, whose condition is that the process is in the
+ * assertion's state. Adds the atoms to the model. */
+void conditions_add_assertions(struct ir_model *, struct language_claims *out);
+
+/* False for a formula whose outermost operator is neither [] nor <>. */
+bool conditions_cover_all_states(const struct claim *);
+/* True if conditions_add() may add a claim. */
+bool conditions_exist(struct arena *, const struct claim *);
+/* Likewise for the text of an invariant. */
+bool conditions_exist_in(struct arena *, const char *invariant);
+
+#endif

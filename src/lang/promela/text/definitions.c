@@ -1,0 +1,49 @@
+/* definitions.c - lets expressions of the command line use the macros of a Promela model.
+ *
+ * They are parsed after the preprocessor has ended. So its macros are written out as a text of
+ * #define lines, which is read again before such an expression.
+ */
+#include "lang/promela/text/preprocess.h"
+
+#include <string.h>
+
+struct characters {
+  char *at;
+  uint32_t n, capacity;
+};
+
+static void append(struct arena *arena, struct characters *text, const char *part, size_t n) {
+  for (size_t i = 0; i < n; i++)
+    *ARENA_PUSH(arena, text) = part[i];
+}
+
+static void append_macro(struct arena *arena, struct characters *text,
+                         const struct promela_macro *macro) {
+  append(arena, text, "#define ", 8);
+  append(arena, text, macro->name, macro->length);
+  append(arena, text, "(", macro->is_function);
+  for (uint32_t i = 0; i < macro->parameters.n; i++) {
+    const struct promela_token *name = &macro->parameters.at[i];
+    const bool is_rest = macro->is_variadic && i + 1 == macro->parameters.n;
+    append(arena, text, ",", i > 0);
+    if (!is_rest || !promela_token_is(name, "__VA_ARGS__"))
+      append(arena, text, name->text, name->length);
+    append(arena, text, "...", is_rest ? 3 : 0);
+  }
+  append(arena, text, ")", macro->is_function);
+  for (uint32_t i = 0; i < macro->body.n; i++) {
+    append(arena, text, " ", i == 0 || macro->body.at[i].space);
+    append(arena, text, macro->body.at[i].text, macro->body.at[i].length);
+  }
+  append(arena, text, " /**/\n", 6); /* a final backslash must not join the next line */
+}
+
+const struct source *promela_pp_definitions(struct promela_preprocessor *pp) {
+  struct characters text = {0};
+  for (uint32_t i = 0; i < pp->n_buckets; i++)
+    for (const struct promela_macro *macro = pp->bucket[i]; macro != NULL; macro = macro->next)
+      append_macro(pp->arena, &text, macro);
+  return text.n == 0 ? NULL
+                     : source_make(pp->model_arena, "<macros>",
+                                   arena_text(pp->model_arena, text.at, text.n), text.n);
+}

@@ -1,0 +1,183 @@
+/* profile.c - shows which declarations make a state space large. See profile.h.
+ *
+ * Values are counted in a sample, so they are lower bounds unless it holds every state. Nothing
+ * is said to grow after a complete search.
+ */
+#include "report/result/profile.h"
+
+#include "report/format/number.h"
+
+#include "base/utf8.h"
+
+#include <string.h>
+
+enum { FIRST_ROWS = 5, MANY_VALUES = 100, NAME_SIZE = 200 };
+
+struct name {
+  char at[NAME_SIZE];
+};
+
+/* Instances that share a row lose their numbers: P[0]:x becomes P:x, and c[0] becomes c[]. */
+static struct name name_of(const struct profile_row *row) {
+  struct name name = {""};
+  size_t n = 0;
+  for (const char *at = row->name; *at != '\0' && n + 2 < NAME_SIZE; at++) {
+    const size_t digits = *at == '[' ? strspn(at + 1, "0123456789") : 0;
+    const char *rest = at + 1 + digits;
+    if (digits == 0 || *rest != ']' || row->instances == 1)
+      name.at[n++] = *at;
+    else if (rest[1] == ':' || row->kind == PROFILE_PROCESS)
+      at = rest;
+    else {
+      name.at[n++] = '[';
+      at = rest - 1;
+    }
+  }
+  return name;
+}
+
+static enum profile_trend trend_of(const struct outcome *run, const struct profile_row *row) {
+  return run->profile.is_cut || row->trend == PROFILE_EXHAUSTED ? row->trend : PROFILE_STEADY;
+}
+
+/* An estimate keeps two digits. */
+static struct number values_of(const struct profile_row *row) {
+  uint64_t unit = 1;
+  while (row->is_estimate && row->values / unit >= 100)
+    unit *= 10;
+  return number_grouped(row->values / unit * unit);
+}
+
+static void print_signed(int64_t value, FILE *out) {
+  fprintf(out, "%s%s", value < 0 ? "-" : "",
+          number_grouped((uint64_t)(value < 0 ? -value : value)).at);
+}
+
+static void print_range(const struct profile_row *row, FILE *out) {
+  fputs("from ", out);
+  print_signed(row->low, out);
+  fputs(" to ", out);
+  print_signed(row->high, out);
+}
+
+static void print_detail(const struct outcome *run, const struct profile_row *row, FILE *out) {
+  static const char *const trend[] = {"", "; new ones keep appearing", "; fills its type",
+                                      "; still growing"};
+  if (row->kind == PROFILE_CHANNEL) {
+    fprintf(out, "contents, up to %lld of %u message%s", (long long)row->high, row->capacity,
+            number_plural(row->capacity));
+  } else if (row->kind == PROFILE_PROCESS) {
+    fputs("control locations", out);
+  } else {
+    if (row->kind == PROFILE_ARRAY)
+      fprintf(out, "contents of %u elements ", row->variable->n_slots);
+    else
+      fputs("values ", out);
+    print_range(row, out);
+  }
+  if (row->instances > 1)
+    fprintf(out, ", in %u instances", row->instances);
+  fprintf(out, "%s\n", trend[trend_of(run, row)]);
+}
+
+static struct name place_of(const struct profile_row *row) {
+  const struct ts_position *p = &row->variable->position;
+  struct name place = {""};
+  if (p->file != NULL) {
+    const char *slash = strrchr(p->file, '/');
+    snprintf(place.at, sizeof place.at, "%s:%u", slash == NULL ? p->file : slash + 1, p->line);
+  }
+  return place;
+}
+
+static int wider(int width, const char *text) {
+  return utf8_width(text) > width ? utf8_width(text) : width;
+}
+
+void profile_print(const struct outcome *run, FILE *out) {
+  const struct profile_table *t = &run->profile.table;
+  const uint32_t n = run->profile.is_requested || t->n < FIRST_ROWS ? t->n : FIRST_ROWS;
+  int names = 0, places = 0, counts = 0;
+  if (n == 0 && run->profile.is_requested)
+    fputs(t->samples > 0 ? "profile     nothing takes more than one value\n"
+                         : "profile     none: no state was sampled\n",
+          out);
+  if (n == 0)
+    return;
+  for (uint32_t i = 0; i < n; i++) {
+    names = wider(names, name_of(&t->row[i]).at);
+    places = wider(places, place_of(&t->row[i]).at);
+    counts = wider(counts, values_of(&t->row[i]).at);
+  }
+  fprintf(out, "profile     distinct values in %s%s states%s\n",
+          t->samples < t->states ? "a sample of " : "", number_grouped(t->samples).at,
+          n < t->n ? "; --profile lists all" : "");
+  for (uint32_t i = 0; i < n; i++) {
+    const struct name name = name_of(&t->row[i]), place = place_of(&t->row[i]);
+    fprintf(out, "            %s%*s  %s%*s  %*s ", name.at, names - utf8_width(name.at), "",
+            place.at, places - utf8_width(place.at), "", counts, values_of(&t->row[i]).at);
+    print_detail(run, &t->row[i], out);
+  }
+}
+
+bool profile_print_advice(const struct outcome *run, FILE *out) {
+  const struct profile_table *t = &run->profile.table;
+  const struct profile_row *row = t->row;
+  if (t->n == 0 || !run->profile.is_cut || row->kind == PROFILE_PROCESS ||
+      (row->trend < PROFILE_EXHAUSTED && row->values < MANY_VALUES))
+    return false;
+  fprintf(out, "advice      %s has %s %s%s ", name_of(row).at,
+          row->kind == PROFILE_VARIABLE ? "taken" : "had",
+          t->samples < t->states ? "at least " : "", values_of(row).at);
+  if (row->kind == PROFILE_CHANNEL) {
+    fprintf(out, "different contents; %s\n",
+            row->high > 1 ? "lower its capacity, or send fewer different messages"
+                          : "send fewer different messages");
+    return true;
+  }
+  fputs(row->kind == PROFILE_ARRAY ? "different contents, with elements " : "values, ", out);
+  print_range(row, out);
+  fputs(row->trend == PROFILE_GROWING     ? ", and is still growing; bound it\n"
+        : row->trend == PROFILE_EXHAUSTED ? ", which fills its type; bound it\n"
+        : row->kind == PROFILE_ARRAY      ? "; shorten it, or reset elements after their use\n"
+                                          : "; narrow it, or reset it after its use\n",
+        out);
+  return true;
+}
+
+static void write_row(const struct outcome *run, const struct profile_row *row,
+                      struct json *json) {
+  static const char *const kind[] = {"variable", "array", "channel", "process"};
+  static const char *const trend[] = {"steady", "spreading", "exhausted", "growing"};
+  const struct ts_position *p = &row->variable->position;
+  json_object(json, NULL, true);
+  json_string(json, "name", name_of(row).at);
+  json_string(json, "kind", kind[row->kind]);
+  json_string(json, "file", p->file);
+  if (p->file == NULL)
+    json_null(json, "line");
+  else
+    json_unsigned(json, "line", p->line);
+  json_unsigned(json, "instances", row->instances);
+  json_unsigned(json, "values", row->values);
+  json_bool(json, "estimated", row->is_estimate);
+  json_signed(json, "low", row->low);
+  json_signed(json, "high", row->high);
+  json_string(json, "trend", trend[trend_of(run, row)]);
+  json_close_object(json);
+}
+
+void profile_write(const struct outcome *run, struct json *json) {
+  const struct profile_table *t = &run->profile.table;
+  if (t->samples == 0) {
+    json_null(json, "profile");
+    return;
+  }
+  json_object(json, "profile", false);
+  json_unsigned(json, "samples", t->samples);
+  json_array(json, "rows", false);
+  for (uint32_t i = 0; i < t->n && (i < FIRST_ROWS || run->profile.is_requested); i++)
+    write_row(run, &t->row[i], json);
+  json_close_array(json);
+  json_close_object(json);
+}

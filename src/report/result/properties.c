@@ -1,0 +1,55 @@
+/* properties.c - the table that has a row for each property of a verification. */
+#include "report/format/number.h"
+#include "report/outcome.h"
+
+#include "base/utf8.h"
+
+#include <string.h>
+
+static const char *title_of(const struct outcome_claim *c) {
+  return c->name == NULL ? OUTCOME_SAFETY_TITLE : c->description;
+}
+
+static int widest_property(const struct outcome *run) {
+  int width = 0;
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const int own = utf8_width(title_of(&run->claim[i]));
+    width = own > width ? own : width;
+  }
+  return width;
+}
+
+static const char *word_of(const struct outcome_claim *c) {
+  return c->is_undecided ? "undecided" : outcome_verdict_name(c->verdict);
+}
+
+/* Prints a line for each property. An undecided one had its search ended by an error of the
+ * model, not of its claim. */
+void outcome_print_properties(const struct outcome *run, FILE *out, bool color) {
+  const int width = widest_property(run);
+  size_t word = 0;
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    word = strlen(word_of(&run->claim[i])) > word ? strlen(word_of(&run->claim[i])) : word;
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const struct outcome_claim *c = &run->claim[i];
+    fprintf(out, "%s%*s  ", title_of(c), width - utf8_width(title_of(c)), "");
+    if (c->is_undecided)
+      fputs("undecided: ", out);
+    else
+      outcome_print_word(c->verdict, out, color);
+    fprintf(out, "%*s%s%s", (int)(word - strlen(word_of(c))), "",
+            c->is_undecided ? "its search ended at this error: " : "", c->sentence);
+    if (c->trail_file != NULL)
+      fprintf(out, "; see %s", c->trail_file);
+    fputc('\n', out);
+  }
+}
+
+void outcome_print_totals(const struct outcome *run, FILE *out) {
+  const struct outcome_totals *t = &run->totals;
+  fprintf(out, "%-*s  %s state%s and %s event%s in %s search%s, %s\n", widest_property(run),
+          "total", number_grouped(t->states).at, number_plural(t->states),
+          number_grouped(t->events).at, number_plural(t->events),
+          number_grouped(t->searches).at, t->searches == 1 ? "" : "es",
+          number_seconds(t->seconds).at);
+}

@@ -1,0 +1,340 @@
+/* profile.c - counts the values of each declaration in a sample of states. See profile.h.
+ *
+ * A scalar of up to eight bits has a bitmap. Any other row keeps the SKETCH smallest hashes of
+ * its values, which count them exactly up to that number, and estimate them beyond it
+ * (Bar-Yossef and others, "Counting distinct elements in a data stream", 2002).
+ *
+ * Trends come from snapshots, which are taken whenever the states have doubled. The older of
+ * the last two is from between a quarter and a half of the search.
+ */
+#include "ts/profile.h"
+
+#include "ts/sets.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+#include <xxhash.h>
+
+enum {
+  SKETCH = 256,
+  MAX_GAP = 512, /* a sample costs about as much as five states */
+  RAMP = 256,    /* the gap grows by one after this many states of up to WIDE slots */
+  WIDE = 128,
+  DENSE = 1 << 14, /* states that are all sampled on request */
+  BUDGET_PART = 64,
+  MAX_WORK = 1 << 22, /* actions that are examined in search of counters */
+  FEW_VALUES = 10     /* show no trend */
+};
+
+/* One instance of a row. */
+struct part {
+  const struct ts_variable *variable;
+  const struct ts_channel *channel; /* or NULL */
+  uint32_t row;
+};
+
+struct snapshot {
+  uint64_t values, span;
+};
+
+struct tally {
+  uint32_t *hash, n; /* ascending; NULL: the bitmap is used */
+  uint64_t bitmap[4];
+  struct snapshot earlier[2]; /* the older first */
+};
+
+struct profile {
+  const struct ts_shape *shape;
+  struct budget *budget;
+  size_t bytes, sketch_bytes;
+  pthread_mutex_t lock;
+  bool is_dense;
+  uint64_t samples, states, next_snapshot;
+  uint32_t n_parts, n_rows;
+  struct part *part;
+  struct tally *tally;
+  struct profile_row *row, *ranked;
+  uint32_t *sketches;
+};
+
+/* ---- rows ---- */
+
+/* The name without its process. */
+static const char *own_name(const struct ts_variable *v) {
+  const char *colon = strchr(v->name, ':');
+  return v->is_location ? "" : colon == NULL ? v->name : colon + 1;
+}
+
+/* 0 if both stem from one declaration. Without a position, each is a row of its own. */
+static int compare_declarations(const struct part *x, const struct part *y) {
+  const struct ts_position *p = &x->variable->position, *q = &y->variable->position;
+  if ((p->file == NULL) != (q->file == NULL))
+    return p->file == NULL ? -1 : 1;
+  if (p->file == NULL)
+    return (x->variable > y->variable) - (x->variable < y->variable);
+  if (p->line != q->line || p->column != q->column)
+    return (p->line != q->line ? p->line < q->line : p->column < q->column) ? -1 : 1;
+  if ((x->channel == NULL) != (y->channel == NULL))
+    return x->channel == NULL ? -1 : 1;
+  if (x->variable->is_location != y->variable->is_location)
+    return x->variable->is_location ? -1 : 1;
+  const int order = strcmp(p->file, q->file);
+  return order != 0 || x->channel != NULL
+             ? order
+             : strcmp(own_name(x->variable), own_name(y->variable));
+}
+
+static int compare_parts(const void *a, const void *b) {
+  const struct part *x = a, *y = b;
+  const int order = compare_declarations(x, y);
+  return order != 0 ? order : (x->variable > y->variable) - (x->variable < y->variable);
+}
+
+/* A channel is represented by the variable that counts its messages. */
+static void list_parts(struct profile *p) {
+  const struct ts_shape *shape = p->shape;
+  for (uint32_t i = 0; i < shape->n_variables; i++) {
+    const struct ts_variable *v = &shape->variable[i];
+    const struct ts_channel *c =
+        v->channel == 0 ? NULL : &ts_notes(shape)->channel[v->channel - 1];
+    if (v->n_slots > 0 && shape->slot[v->first_slot].bits > 0 &&
+        (c == NULL || c->count == v->first_slot))
+      p->part[p->n_parts++] = (struct part){v, c, 0};
+  }
+  qsort(p->part, p->n_parts, sizeof *p->part, compare_parts);
+}
+
+static struct profile_row row_of(const struct part *part) {
+  const struct ts_variable *v = part->variable;
+  return (struct profile_row){.variable = v,
+                              .name = part->channel != NULL ? part->channel->name : v->name,
+                              .kind = part->channel != NULL ? PROFILE_CHANNEL
+                                      : v->is_location      ? PROFILE_PROCESS
+                                      : v->n_slots > 1      ? PROFILE_ARRAY
+                                                            : PROFILE_VARIABLE,
+                              .capacity = part->channel != NULL ? part->channel->capacity : 0,
+                              .low = INT64_MAX,
+                              .high = INT64_MIN};
+}
+
+static bool needs_sketch(const struct profile *p, const struct part *part) {
+  return part->channel != NULL || part->variable->n_slots > 1 ||
+         p->shape->slot[part->variable->first_slot].bytes > 1;
+}
+
+/* Groups the parts into rows. False if the sketches do not fit in `allowed` bytes. */
+static bool open_rows(struct profile *p, uint64_t allowed) {
+  size_t n = 0;
+  for (uint32_t i = 0; i < p->n_parts; i++) {
+    if (i == 0 || compare_declarations(&p->part[i - 1], &p->part[i]) != 0) {
+      p->row[p->n_rows++] = row_of(&p->part[i]);
+      p->tally[p->n_rows - 1].n = 0;
+    }
+    p->part[i].row = p->n_rows - 1;
+    p->row[p->n_rows - 1].instances++;
+    n += needs_sketch(p, &p->part[i]) && p->tally[p->n_rows - 1].n++ == 0;
+  }
+  p->sketch_bytes = (n * SKETCH + 1) * sizeof *p->sketches;
+  if (p->sketch_bytes <= allowed)
+    p->sketches = budget_alloc(p->budget, BUDGET_OTHER, p->sketch_bytes);
+  n = 0;
+  for (uint32_t i = 0; i < p->n_rows && p->sketches != NULL; i++)
+    if (p->tally[i].n > 0)
+      p->tally[i] = (struct tally){.hash = p->sketches + SKETCH * n++};
+  return p->sketches != NULL;
+}
+
+struct profile *profile_open(const struct ts_shape *shape, struct budget *budget,
+                             bool is_dense) {
+  const size_t n = shape->n_variables;
+  const size_t bytes =
+      sizeof(struct profile) +
+      n * (sizeof(struct part) + sizeof(struct tally) + 2 * sizeof(struct profile_row));
+  const uint64_t allowed = budget_left_nominal(budget) / (is_dense ? 2 : BUDGET_PART);
+  struct profile *p = bytes > allowed ? NULL : budget_alloc(budget, BUDGET_OTHER, bytes);
+  if (p == NULL)
+    return NULL;
+  *p = (struct profile){.shape = shape, .budget = budget, .bytes = bytes, .is_dense = is_dense};
+  p->part = (struct part *)(void *)(p + 1);
+  p->tally = (struct tally *)(void *)(p->part + n);
+  p->row = (struct profile_row *)(void *)(p->tally + n);
+  p->ranked = p->row + n;
+  pthread_mutex_init(&p->lock, NULL);
+  list_parts(p);
+  if (open_rows(p, allowed - bytes))
+    return p;
+  profile_close(p);
+  return NULL;
+}
+
+void profile_close(struct profile *p) {
+  if (p == NULL)
+    return;
+  pthread_mutex_destroy(&p->lock);
+  if (p->sketches != NULL)
+    budget_free(p->budget, BUDGET_OTHER, p->sketches, p->sketch_bytes);
+  budget_free(p->budget, BUDGET_OTHER, p, p->bytes);
+}
+
+/* ---- samples ---- */
+
+uint64_t profile_states(struct profile *p) {
+  pthread_mutex_lock(&p->lock);
+  const uint64_t states = p->states;
+  pthread_mutex_unlock(&p->lock);
+  return states;
+}
+
+/* The gap varies with the number of states, so that it cannot match a period of the model. */
+uint64_t profile_gap(const struct profile *p, uint64_t states) {
+  const uint64_t skipped = p->is_dense ? DENSE : 0;
+  const uint64_t ramp = (states > skipped ? states - skipped : 0) *
+                        (1 + p->shape->n_slots / WIDE) / (p->is_dense ? RAMP / 8 : RAMP);
+  const uint64_t mean = ramp < MAX_GAP ? ramp : MAX_GAP;
+  return 1 + mean / 2 + (states * UINT64_C(0x9E3779B97F4A7C15) >> 40) % (mean + 1);
+}
+
+static void insert(struct tally *t, uint32_t hash) {
+  uint32_t low = 0, high = t->n;
+  if (t->n == SKETCH && hash >= t->hash[SKETCH - 1])
+    return;
+  while (low < high) {
+    const uint32_t middle = (low + high) / 2;
+    if (t->hash[middle] < hash)
+      low = middle + 1;
+    else
+      high = middle;
+  }
+  if (low < t->n && t->hash[low] == hash)
+    return;
+  t->n += t->n < SKETCH;
+  memmove(t->hash + low + 1, t->hash + low, (t->n - 1 - low) * sizeof *t->hash);
+  t->hash[low] = hash;
+}
+
+static uint64_t count_values(const struct tally *t) {
+  uint64_t n = t->n;
+  for (uint32_t i = 0; i < 4; i++)
+    n += (uint64_t)__builtin_popcountll(t->bitmap[i]);
+  if (t->n == SKETCH)
+    n = ((uint64_t)(SKETCH - 1) << 32) / (t->hash[SKETCH - 1] + UINT64_C(1));
+  return t->n == SKETCH && n < SKETCH ? SKETCH : n;
+}
+
+static struct snapshot snapshot_of(const struct profile *p, uint32_t i) {
+  const struct profile_row *row = &p->row[i];
+  return (struct snapshot){count_values(&p->tally[i]),
+                           row->low > row->high ? 0 : (uint64_t)(row->high - row->low) + 1};
+}
+
+static void add_part(struct profile *p, const struct part *part, const uint8_t *state) {
+  const struct ts_variable *v = part->variable;
+  const struct ts_slot *slot = p->shape->slot;
+  struct profile_row *row = &p->row[part->row];
+  struct tally *t = &p->tally[part->row];
+  for (uint32_t i = v->first_slot; i < v->first_slot + v->n_slots; i++) {
+    const int64_t value = ts_value(&slot[i], state);
+    row->low = value < row->low ? value : row->low;
+    row->high = value > row->high ? value : row->high;
+  }
+  const uint32_t first = part->channel != NULL ? part->channel->first : v->first_slot;
+  const uint32_t n = part->channel != NULL ? part->channel->n_slots : v->n_slots;
+  const uint8_t *at = state + slot[first].offset;
+  uint64_t hash = 0;
+  if (t->hash == NULL) {
+    t->bitmap[*at / 64] |= UINT64_C(1) << *at % 64;
+    return;
+  }
+  for (uint32_t i = first, k; i < first + n; i = k) { /* each run of adjacent slots */
+    for (k = i + 1; k < first + n && slot[k].offset == slot[k - 1].offset + slot[k - 1].bytes;)
+      k++;
+    hash = XXH3_64bits_withSeed(state + slot[i].offset,
+                                slot[k - 1].offset + slot[k - 1].bytes - slot[i].offset, hash);
+  }
+  insert(t, (uint32_t)(hash >> 32));
+}
+
+void profile_add(struct profile *p, const uint8_t *state, uint64_t weight) {
+  pthread_mutex_lock(&p->lock);
+  for (const struct part *part = p->part; part < p->part + p->n_parts; part++)
+    if (part->variable->exists_max == 0 ||
+        ts_slot_exists(p->shape, part->variable->first_slot, state))
+      add_part(p, part, state);
+  p->samples++;
+  p->states += weight;
+  for (uint32_t i = 0; i < p->n_rows && p->states >= p->next_snapshot; i++) {
+    p->tally[i].earlier[0] = p->tally[i].earlier[1];
+    p->tally[i].earlier[1] = snapshot_of(p, i);
+  }
+  if (p->states >= p->next_snapshot)
+    p->next_snapshot = 2 * p->states;
+  pthread_mutex_unlock(&p->lock);
+}
+
+/* ---- the table ---- */
+
+static bool is_counter(const struct ts_shape *shape, uint32_t slot) {
+  for (uint32_t i = 0; i < shape->n_actions && shape->writes.start != NULL; i++)
+    if (sets_contain(shape, &shape->writes, i, slot) &&
+        sets_contain(shape, &shape->reads, i, slot))
+      return true;
+  return false;
+}
+
+/* A range that few values fill, as of a set of bits, may grow for long without meaning much. */
+static enum profile_trend trend_of(const struct profile *p, uint32_t i) {
+  const struct profile_row *row = &p->row[i];
+  const struct snapshot now = snapshot_of(p, i), then = p->tally[i].earlier[0];
+  const uint32_t bits = p->shape->slot[row->variable->first_slot].bits;
+  const bool spreads = 20 * now.values > 21 * then.values;
+  if (now.values < FEW_VALUES || row->kind == PROFILE_PROCESS)
+    return PROFILE_STEADY;
+  if (spreads && now.span >= FEW_VALUES && 20 * now.span > 21 * then.span)
+    return PROFILE_GROWING;
+  if (row->kind != PROFILE_CHANNEL && bits >= 8 && now.values >= 200 &&
+      10 * now.span >= UINT64_C(9) << bits)
+    return PROFILE_EXHAUSTED;
+  return 4 * now.values > 5 * then.values ? PROFILE_SPREADING : PROFILE_STEADY;
+}
+
+/* Counters without a bound come first, since all that copies them follows. Arrays and channels
+ * that merely hold such values rank by their number. */
+static int suspicion(const struct profile_row *row) {
+  if (row->trend < PROFILE_EXHAUSTED)
+    return 0;
+  return row->is_counter ? 2 + (row->kind == PROFILE_VARIABLE) : 1;
+}
+
+static int compare_rows(const void *a, const void *b) {
+  const struct profile_row *x = a, *y = b;
+  const bool by_range = suspicion(x) == 3;
+  const uint64_t own = by_range ? (uint64_t)(x->high - x->low) : x->values;
+  const uint64_t other = by_range ? (uint64_t)(y->high - y->low) : y->values;
+  if (suspicion(x) != suspicion(y))
+    return suspicion(y) - suspicion(x);
+  if (own != other)
+    return own > other ? -1 : 1;
+  return (x->variable > y->variable) - (x->variable < y->variable);
+}
+
+struct profile_table profile_rank(struct profile *p) {
+  uint32_t n = 0;
+  uint64_t work = 0;
+  for (uint32_t i = 0; i < p->n_rows; i++) {
+    struct profile_row row = p->row[i];
+    const uint64_t most =
+        row.kind == PROFILE_VARIABLE ? snapshot_of(p, i).span : p->samples * row.instances;
+    row.values = count_values(&p->tally[i]);
+    row.values = row.values < most ? row.values : most;
+    row.is_estimate = p->tally[i].n == SKETCH;
+    row.trend = trend_of(p, i);
+    work += row.trend >= PROFILE_EXHAUSTED ? p->shape->n_actions : 0;
+    row.is_counter = row.trend >= PROFILE_EXHAUSTED && work < MAX_WORK &&
+                     is_counter(p->shape, row.variable->first_slot);
+    if (row.values > 1)
+      p->ranked[n++] = row;
+  }
+  qsort(p->ranked, n, sizeof *p->ranked, compare_rows);
+  return (struct profile_table){p->ranked, n, p->samples, p->states};
+}
