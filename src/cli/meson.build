@@ -1,7 +1,8 @@
 # All but main(), which the top builds, so that the program is build/cairn.
 cli_lib = static_library('cli', files(
   'automaton.c', 'bench.c', 'by_hand.c', 'check.c', 'combinations.c', 'completion.c', 'expand.c',
-  'folder.c', 'graph.c', 'help.c', 'info.c', 'launched.c', 'manual.c', 'set_names.c', 'several.c', 'shown.c', 'sim.c',
+  'folder.c', 'graph.c', 'help.c', 'info.c', 'launched.c', 'manual.c', 'open_trail.c',
+  'set_names.c', 'several.c', 'shown.c', 'sim.c',
   'sim_run.c', 'sim_shown.c', 'trail.c', 'renamings.c', 'undone.c', 'written.c',
   'spin/flags.c', 'spin/formula.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/spin.c', 'spin/state.c',
   'spin/verify.c', 'spin/words.c',

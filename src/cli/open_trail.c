@@ -1,0 +1,407 @@
+/* open_trail.c - reads a trail file, loads the model as its search did, and confirms the run.
+ *
+ * The file is trusted only as far as the model confirms it: the hash must match, every event
+ * must be enabled, and the recorded error must occur at the end.
+ *
+ * A trail holds the options of its search, a hash of the model, the claim if there was one, and
+ * the run as events (transitions), each an action of the model with one of its outcomes.
+ * Actions are numbered by the compilation, so the model is compiled as it was then, with the
+ * same statement merging and number of process slots. A fault is a failed assertion or a
+ * run-time error (model error).
+ */
+#include "cli/open_trail.h"
+
+#include "cli/expand.h"
+#include "driver/flaws.h"
+#include "driver/load/old_trail.h"
+#include "driver/output/rerun.h"
+
+#include "base/clock.h"
+#include "report/trail/cycle.h"
+#include "ts/memory.h"
+#include "ts/product/product.h"
+
+#include <string.h>
+#include <unistd.h>
+
+/* If no trail was named, looks for the one that `cairn check` writes, then for that of `cairn
+ * spin`. */
+static bool find_file(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  if (s->path != NULL)
+    return true;
+  const char *own = rerun_default_name(l, "");
+  const char *spin_name = arena_printf(l->arena, "%s.trail", source_base_name(l->path));
+  s->path = access(own, F_OK) == 0 ? own : spin_name;
+  return access(s->path, F_OK) == 0 ||
+         loaded_fail(l, 2,
+                     "FILE is missing, and there is no %s in this directory: name the trail, "
+                     "or run cairn check first",
+                     own);
+}
+
+static bool read_file(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  const char *path = s->path, *why = NULL;
+  const struct source *source = source_read(l->arena, path, &why);
+  if (source == NULL)
+    return loaded_fail(l, clock_stop_requested() ? 3 : 2, "%s: %s", path, why);
+  struct diag *diag = diag_open(l->arena);
+  if (trailfile_read(l->arena, diag, source, &s->file))
+    return true;
+  loaded_print_diag(l, diag);
+  l->status = 2;
+  return false;
+}
+
+static bool out_of_memory(struct open_trail *s) {
+  return loaded_fail(s->loaded, 3, "the memory budget was reached");
+}
+
+static bool is_given(const struct options *o, const char *word) {
+  for (uint32_t i = 0; i < o->n_given; i++) {
+    const char *name = options_entry(o->given[i].option)->name;
+    if (strncmp(word, name, strlen(name)) == 0 &&
+        (word[strlen(name)] == '=' || word[strlen(name)] == '\0'))
+      return true;
+  }
+  return false;
+}
+
+static bool is_model_option(const char *word) {
+  size_t length = strcspn(word, "=");
+  for (uint32_t i = 0; i < OPTIONS; i++) {
+    const struct option_entry *e = options_entry((enum option)i);
+    if (strlen(e->name) == length && memcmp(e->name, word, length) == 0)
+      return (e->commands & OPTIONS_MODEL) != 0;
+  }
+  return false;
+}
+
+/* Adds the trail's options to the command line, except those that the user gave. */
+static bool take_options(struct open_trail *s) {
+  const struct options *o = s->loaded->o;
+  struct arena *arena = s->loaded->arena;
+  s->merged = *o;
+  s->merged.given =
+      ARENA_ARRAY(arena, o->n_given + (size_t)s->file.n_options + 1, struct option_given);
+  memcpy(s->merged.given, o->given, o->n_given * sizeof *o->given);
+  for (uint32_t i = 0; i < s->file.n_options; i++) {
+    const char *word = s->file.option[i];
+    if (!is_model_option(word) ||
+        (!is_given(o, word) && !options_add(&s->merged, arena_printf(arena, "--%s", word))))
+      return loaded_fail(s->loaded, 2, "%s: this version has no option '%.60s' for a model",
+                         s->path, word);
+  }
+  loaded_read_options(s->loaded, &s->merged);
+  const char *claim = s->file.claim == NULL ? "" : s->file.claim;
+  s->loaded->how.acceptance = s->file.acceptance || strcmp(claim, "acceptance") == 0;
+  s->loaded->how.progress = s->file.progress || strcmp(claim, "progress") == 0;
+  return true;
+}
+
+/* The name of a model option that the user gave, or NULL. */
+static const char *user_model_option(const struct options *o) {
+  for (uint32_t i = 0; i < o->n_given; i++)
+    if (options_entry(o->given[i].option)->commands & OPTIONS_MODEL)
+      return options_entry(o->given[i].option)->name;
+  return NULL;
+}
+
+static bool fail_wrong_model(struct open_trail *s) {
+  const char *own = user_model_option(s->loaded->o);
+  if (s->file.format == 1)
+    return loaded_fail(s->loaded, 2,
+                       "%s is not a trail of %s: it belongs to another model, or to another "
+                       "version of '%s'; a trail of format 1 also needs the -D, --send-full "
+                       "and --end-queues options of its search",
+                       s->path, s->loaded->path, s->file.model);
+  return loaded_fail(s->loaded, 2,
+                     "%s is not a trail of %s: it belongs to another model, or to another "
+                     "version of '%s'%s%s%s",
+                     s->path, s->loaded->path, s->file.model,
+                     own == NULL ? "" : "; or leave out --", own == NULL ? "" : own,
+                     own == NULL ? "" : ", since the trail records its own options");
+}
+
+/* Parses the model, and sets *is_same if its hash is the trail's. An invariant that does not
+ * parse means that the trail belongs to another model, so it is not reported as an error. With
+ * formulas or automata, however, the invariants are parsed with the model, as in the search,
+ * because the hash covers them first. `places` is the trail's number of process slots, and
+ * old_trail_matches() compares the hash of formats 1 and 2. */
+static bool parse_model(struct open_trail *s, bool *is_same) {
+  struct loaded *l = s->loaded;
+  l->process_slots = s->file.places;
+  const bool has_claims = l->how.n_formulas + l->how.n_claims > 0;
+  const uint32_t n_read = has_claims ? s->file.n_invariants : 0;
+  if (!loaded_parse(l, s->file.invariant, n_read))
+    return false;
+  if (!loaded_is_compiled(l)) {
+    *is_same = loaded_reopen(l, s->file.invariant, s->file.n_invariants) &&
+               loaded_hash(l) == s->file.model_hash;
+    return true;
+  }
+  struct diag *quiet = diag_open(l->arena);
+  bool same = true;
+  for (uint32_t i = n_read; same && i < s->file.n_invariants; i++) {
+    const char *text = s->file.invariant[i];
+    same = language_add_invariant(
+        l->language, l->model, quiet,
+        source_make(l->arena, "--invariant", text, (uint32_t)strlen(text)));
+  }
+  *is_same = same && (l->model->hash == s->file.model_hash || old_trail_matches(&s->file, l));
+  return true;
+}
+
+/* True if the model's text, or a file read after it, was normalised when it was read. */
+static bool was_cleaned(const struct loaded *l) {
+  const struct source *source = *arena_sources(l->arena);
+  while (source != NULL && source != l->source && !source->was_cleaned)
+    source = source->earlier;
+  return source != NULL && source->was_cleaned;
+}
+
+/* Loads the model as the trail's search did. If the hash differs, tries the unnormalised text,
+ * because earlier releases hashed a file's bytes with their original line ends. */
+static bool load_model(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  bool is_same = false;
+  /* A legacy trail also needs the earlier rules of the language. */
+  l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
+  l->how.condition = s->file.invariant;
+  l->how.n_conditions = s->file.n_invariants;
+  if (!parse_model(s, &is_same))
+    return false;
+  if (!is_same && was_cleaned(l)) {
+    l->diag = diag_open(l->arena);
+    l->how.is_exact = l->is_silent = true;
+    is_same = parse_model(s, &is_same) && is_same;
+    l->is_silent = false;
+  }
+  if (!is_same)
+    return fail_wrong_model(s);
+  if (!loaded_is_compiled(l))
+    return true;
+  /* Formats 1 and 2 number the actions of a layout with all process slots. */
+  l->process_slots = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
+  l->reductions = s->file.merges ? IR_MERGE : 0;
+  /* IR_JOIN joins the paths through an atomic sequence where they meet. The trail's own events
+   * do not depend on this, but a report may list all events of a state. */
+  l->reductions |= s->file.paths.n > 0 ? IR_JOIN : 0u;
+  l->merging = s->file.merging;
+  return loaded_compile(l, s->loaded->o, false);
+}
+
+/* Builds the product with the trail's claim, if it has one. A trail from a reduced model may
+ * name an atomic event by its statements (a path), because its number in the full model is too
+ * large to reach; paths_open() wraps the model so that it fires these. A generalised claim is
+ * an equivalent automaton with several acceptance marks. */
+static bool open_product(struct open_trail *s) {
+  const struct ts_shape *shape = s->loaded->ts->shape;
+  const char *why = NULL;
+  s->ts = s->loaded->ts;
+  if (s->file.paths.n > 0)
+    s->ts = s->guided = paths_open(s->ts, &s->file.paths, s->loaded->budget);
+  if (s->ts == NULL)
+    return out_of_memory(s);
+  if (s->file.claim == NULL)
+    return true;
+  for (uint32_t i = 0; i < shape->n_claims; i++)
+    if (strcmp(shape->claim[i].name, s->file.claim) == 0) {
+      if (s->file.is_generalised && shape->claim[i].generalised == NULL)
+        break;
+      s->claim = s->file.is_generalised ? claim_generalised(&shape->claim[i]) : shape->claim[i];
+      s->ts = s->product = ts_product_open(s->ts, &s->claim, s->loaded->budget, &why);
+      return s->product != NULL || loaded_fail(s->loaded, 3, "%s: %s", s->path, why);
+    }
+  return loaded_fail(s->loaded, 2, "%s: the model has no claim '%.60s'%s", s->path,
+                     s->file.claim, s->file.is_generalised ? " with several marks" : "");
+}
+
+/* ---- validation ---- */
+
+/* Called for each step of the replay: keeps the last edge and the last state. */
+static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
+                        const uint8_t *state, uint32_t length) {
+  struct open_trail *s = context;
+  s->n_events = n;
+  if (edge != NULL)
+    s->edge = *edge;
+  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
+    ts_copy(s->ts->shape, s->state, state, length);
+    s->length = length;
+    return true;
+  }
+  return n == s->file.error.trail.n_events; /* nothing follows a model error */
+}
+
+static bool is_deadlock(struct open_trail *s) {
+  struct expand expand;
+  bool ok = expand_open(&expand, s->ts, s->loaded->budget) &&
+            expand_state(&expand, s->state, s->length);
+  bool none = expand.batch.n == 0;
+  expand_close(&expand);
+  return ok && none && !ts_is_valid_end(s->ts, s->state, s->length);
+}
+
+/* True if property `index` is violated in the last state, as an error of this kind. violated()
+ * returns the first property from `index` on that does not hold. */
+static bool property_fails(struct open_trail *s, enum search_error_kind kind, uint32_t index) {
+  const struct ts *ts = s->ts;
+  uint32_t fault = TS_NONE;
+  return index < ts->shape->n_properties &&
+         search_property_error(&ts->shape->property[index]) == kind &&
+         ts_code(ts)->violated(ts, s->state, s->length, index, &fault) == index &&
+         fault == TS_NONE;
+}
+
+/* True if the first fault raised by evaluating the properties in the last state is `index`. */
+static bool evaluation_fails(struct open_trail *s, uint32_t index) {
+  const struct ts *ts = s->ts;
+  uint32_t i = 0;
+  while (i < ts->shape->n_properties) {
+    uint32_t fault = TS_NONE;
+    i = ts_code(ts)->violated(ts, s->state, s->length, i, &fault);
+    if (fault != TS_NONE)
+      return fault == index;
+    i++;
+  }
+  return false;
+}
+
+/* True if the recorded error occurs at the end of the run. The kinds from SEARCH_UNBOUNDED on
+ * are flaws of a Petri net. `index` numbers a fault or a property. */
+static bool error_holds(struct open_trail *s) {
+  const struct search_error *error = &s->file.error;
+  if (error->kind >= SEARCH_UNBOUNDED)
+    return s->product == NULL && flaws_confirm(s->loaded, error, s->state);
+  if (error->in_last_event)
+    return s->edge.kind != TS_FINE && s->edge.fault == error->index &&
+           search_fault_error(s->ts->shape, &s->edge) == error->kind;
+  if (error->trail.n_cycle > 0)
+    return error->index == TS_NONE &&
+           (error->kind == SEARCH_ACCEPTANCE || error->kind == SEARCH_NONPROGRESS) &&
+           search_trail_cycles(s->ts, &error->trail, s->loaded->budget);
+  switch (error->kind) {
+  case SEARCH_DEADLOCK:
+  case SEARCH_INVALID_END:
+    return error->index == TS_NONE && is_deadlock(s);
+  case SEARCH_ASSERTION:
+  case SEARCH_INVARIANT:
+  case SEARCH_CLAIM:
+    return property_fails(s, error->kind, error->index);
+  case SEARCH_MODEL_ERROR:
+    return evaluation_fails(s, error->index);
+  case SEARCH_NO_ERROR: /* written by putrail() */
+    return error->index == TS_NONE && ts_trail_requests(s->ts) != NULL;
+  default:
+    break;
+  }
+  return false;
+}
+
+/* True if the run satisfies the fairness that the file records. */
+static bool fairness_holds(struct open_trail *s) {
+  struct cycle cycle;
+  if (s->file.fairness == SEARCH_UNFAIR ||
+      !cycle_analyse(s->ts, &s->file.error.trail, s->loaded->budget, s->loaded->arena, &cycle))
+    return true;
+  return cycle.excluded_by == SEARCH_UNFAIR ||
+         (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);
+}
+
+/* Faults are numbered with the model's first, then the claim's. Trails of 0.2.0 do not count
+ * the model's last ones, marked `is_late`, which that release lacked. Converts such an index to
+ * the current numbering. */
+static void renumber_claim_fault(struct open_trail *s) {
+  const struct ts_shape *shape = s->ts->shape;
+  struct search_error *error = &s->file.error;
+  uint32_t late = 0;
+  if (!error->in_last_event || s->edge.kind == TS_FINE || s->edge.fault >= shape->n_faults ||
+      s->edge.fault < s->loaded->ts->shape->n_faults)
+    return;
+  for (uint32_t i = 0; i < shape->n_faults; i++)
+    late += shape->fault[i].is_late;
+  if (error->index + late == s->edge.fault)
+    error->index = s->edge.fault;
+}
+
+/* Why the model does not confirm the trail, or NULL if it does. */
+static const char *validate_trail(struct open_trail *s) {
+  const struct search_trail *trail = &s->file.error.trail;
+  const struct ts_shape *shape = s->ts->shape;
+  struct arena *arena = s->loaded->arena;
+  if (trail->initial >= shape->n_initial)
+    return arena_printf(arena, "the model has no initial state %u", trail->initial);
+  for (uint32_t i = 0; i < trail->n_events; i++)
+    if (trail->event[i].action >= shape->n_actions)
+      return arena_printf(arena, "step %u: the model has no action %u", i + 1,
+                          trail->event[i].action);
+  s->state = arena_alloc(arena, ts_stride(shape) + 8u);
+  if (!search_replay(s->ts, trail, s->loaded->budget, replay_step, s) ||
+      s->n_events != trail->n_events)
+    return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
+  renumber_claim_fault(s);
+  if (!error_holds(s))
+    return "the run does not end in the error that the trail records";
+  return fairness_holds(s) ? NULL
+                           : "the cycle does not satisfy the fairness that the trail records";
+}
+
+/* Action numbers depend on the layout of the processes. Chooses that of an earlier release for
+ * another try: one that overlooks priorities, and for format 1 those with larger bounds. False
+ * if none is left. */
+static bool loosen_bound(struct open_trail *s) {
+  struct ir_model *m = s->loaded->model;
+  if (m != NULL && m->uses_priority && !s->loaded->is_basic) {
+    s->loaded->is_basic = true;
+    return true;
+  }
+  if (s->file.format != 1 || m == NULL || !m->has_instances ||
+      m->live_bound == IR_LIVE_UNBOUNDED)
+    return false;
+  m->live_bound++;
+  return true;
+}
+
+/* Validates the trail, if need be with the layouts of earlier releases. False after a
+ * message. */
+static bool trail_holds(struct open_trail *s) {
+  const char *why = validate_trail(s);
+  if (why == NULL)
+    return true;
+  while (loosen_bound(s)) {
+    open_trail_close(s);
+    if (!loaded_recompile(s->loaded, s->loaded->o, false) || !open_product(s))
+      return false;
+    if (validate_trail(s) == NULL)
+      return true;
+  }
+  return loaded_fail(
+      s->loaded, 2, "%s: %s%s", s->path, why,
+      s->file.format < 3
+          ? "; the version that wrote it may have misread the model: run cairn check again"
+          : "");
+}
+
+static bool confirm(struct open_trail *s) {
+  jmp_buf on_exhausted;
+  if (setjmp(on_exhausted) != 0)
+    return out_of_memory(s);
+  arena_guard_fallback(s->loaded->arena, &on_exhausted);
+  const bool holds = trail_holds(s);
+  arena_guard_fallback(s->loaded->arena, NULL);
+  return holds;
+}
+
+bool open_trail(struct open_trail *s, struct loaded *loaded, const char *path) {
+  *s = (struct open_trail){.loaded = loaded, .path = path};
+  return find_file(s) && read_file(s) && take_options(s) && load_model(s) && open_product(s) &&
+         confirm(s);
+}
+
+void open_trail_close(struct open_trail *s) {
+  ts_product_close(s->product);
+  paths_close(s->guided);
+  s->product = s->guided = NULL;
+}
