@@ -70,6 +70,7 @@ soundness: test-programs
 	@for point in slice calls; do tests/soundness/random_slices.py $$point --count 5000 || exit 1; done
 	@tests/soundness/random_joins.py --count 5000
 	@tests/soundness/random_sharing.py --count 5000
+	@tests/soundness/random_vacuity.py --count 2000
 	@build/tests/soundness/pressure -n 100000
 	@build/tests/soundness/cycles -n 1000000
 	@build/tests/soundness/soundness -p 5 -w 2 -n 100000 -c /none

@@ -96,5 +96,7 @@ foreach name : ['joins', 'sharing']
   test('random ' + name, python, args: [files('random_' + name + '.py'), '--cairn', cairn, '--count', (100 / few).to_string()],
     env: unfilled, suite: 'soundness', timeout: 300)
 endforeach
+test('random vacuity', python, args: [files('random_vacuity.py'), '--cairn', cairn, '--count', (300 / few).to_string()],
+  env: unfilled, suite: 'soundness', timeout: 300)
 test('random symmetry', python, args: [files('random_symmetry.py'), '--cairn', cairn, '--count', (1000 / few).to_string()],
   env: unfilled, suite: 'soundness', timeout: 300)

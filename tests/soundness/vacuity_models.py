@@ -108,14 +108,16 @@ def explore(processes):
     return queue, executed
 
 
-def propositions(r, processes):
+def propositions(r, processes, states):
     """Three different ones. The third item of each is the label at which no process can be, if it names one."""
-    pool = [(*comparison(r), None) for _ in range(6)]
+    pool = [(*comparison(r), None) for _ in range(12)]
     for i, (name, options) in enumerate(processes):
         pool += [(f"{name}[{i}]@{o.label}", lambda g, x, at, i=i, where=(n, o.labelled): at[i] == where,
                   None if o.labelled else f"{name}@{o.label}") for n, o in enumerate(options) if o.label]
     pool = list({p[0]: p for p in pool}.values())
-    return r.sample(pool, 3) if len(pool) >= 3 else propositions(r, processes)
+    varying = [p for p in pool if len({p[1](g, 0, at) for g, _, at in states}) > 1]
+    pool = varying if len(varying) >= 3 and r.random() < 0.7 else pool
+    return r.sample(pool, 3) if len(pool) >= 3 else propositions(r, processes, states)
 
 
 def fill(template, chosen):
@@ -155,7 +157,7 @@ def process_text(name, count, options):
 
 def add_properties(r, model, processes, states, executed):
     def draw():
-        chosen = propositions(r, processes)
+        chosen = propositions(r, processes, states)
         return chosen, [tuple(p[1](g, 0, at) for p in chosen) for g, _, at in states]
     model.findings[None] = {f"'{text}' is never executed" for _, options in processes for o in options
                             for text, effect in o.steps if effect is None and text not in executed}
@@ -180,7 +182,7 @@ def vacuity_model(seed):
         types = [(name, r.choice([1, 1, 1, 2, 3]), draw_options(r, numbers)) for name in "PQR"[:r.choice([1, 2, 2, 3])]]
         processes = [(name, options) for name, count, options in types for _ in range(count)]
         explored = explore(processes)
-        if explored:
+        if explored and (len(explored[0]) > 20 or r.random() < 0.1):
             break
         numbers = iter(range(1000))
     model = Model(f"byte {', '.join(GLOBALS)};\n" + "".join(process_text(*t) for t in types), ["--no-deadlock"])
