@@ -143,10 +143,10 @@ bool shown_print(const struct shown *run) {
                                 .shape = run->ts->shape,
                                 .result = &s->result,
                                 .search = &s->search,
-                                .verdict = OUTCOME_VIOLATED,
                                 .trail_file = run->trail,
                                 .replayed = run->ts,
                                 .budget = l->budget};
+  outcome_judge(&s->outcome);
   if (setjmp(on_exhausted) != 0)
     return loaded_exhausted(l);
   arena_guard(l->arena, &on_exhausted);

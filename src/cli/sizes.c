@@ -1,7 +1,7 @@
 /* sizes.c - reads --vary, and extrapolates from the sizes that were verified. See sizes.h.
  *
  * The estimate fits a * b^x * x^c to the states of the last three sizes along one macro, or
- * a * b^x to two. Time and memory follow from the states of the last size.
+ * a * b^x to two. Time and memory are taken as linear in the states.
  */
 #include "cli/sizes.h"
 
@@ -196,6 +196,15 @@ static double growth(const struct point *p, uint32_t n, double from, double to) 
   return exp((slope(p) - c * late) * (to - from) + c * log(to / from));
 }
 
+/* Extends the line through a cost of the last two sizes to this many states. If that line would
+ * not rise, or not begin at a fixed cost, the cost is taken as proportional. */
+static double cost(const struct point *p, double last, double before, double states) {
+  const double own = (double)p[0].head->largest, earlier = (double)p[1].head->largest;
+  const double each =
+      own > earlier && last > before ? (last - before) / (own - earlier) : INFINITY;
+  return last + fmin(each, last / own) * (states - own);
+}
+
 /* Reduced and plain searches are not comparable, so the growth is that of the latest run of
  * sizes that were searched alike. False if there is none. */
 static bool extrapolate(const struct point *p, uint32_t n, double x, struct estimate *e) {
@@ -206,10 +215,12 @@ static bool extrapolate(const struct point *p, uint32_t n, double x, struct esti
     return false;
   alike += first + 2 < n && p[first + 2].head->is_reduced == p[first].head->is_reduced;
   const double factor = fmax(1, growth(p + first, alike, p->x, x));
-  const double base = fmin((double)p[n - 1].head->resident, (double)p->head->resident);
-  e->states = factor * (double)p->head->largest;
-  e->seconds = factor * p->head->seconds;
-  e->bytes = base + factor * ((double)p->head->resident - base);
+  const struct child_head *last = p[0].head, *before = first == 0 ? p[1].head : NULL;
+  e->states = factor * (double)last->largest;
+  e->seconds = cost(p, last->seconds, before == NULL ? 0 : before->seconds, e->states);
+  e->bytes = cost(p, (double)last->resident, (double)p[1].head->resident, e->states);
+  if (last->resident <= p[1].head->resident)
+    e->bytes = (double)last->resident;
   return e->states < 1e18 && e->bytes < 1e18;
 }
 

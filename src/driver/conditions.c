@@ -235,8 +235,8 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
 bool conditions_test(struct job *job, const struct conditions_client *client) {
   const struct loaded *l = job->plan->loaded;
   const double now = clock_now(), spent = now - job->began;
-  if (l->ts->fragments != NULL || (l->language->traits & LANGUAGE_IS_PROGRAM) ||
-      ts_notes(l->ts->shape)->claim_start != 0 || job_stop_reason(job) != SEARCH_NO_LIMIT)
+  if (loaded_runs_c(l) || ts_notes(l->ts->shape)->claim_start != 0 ||
+      job_stop_reason(job) != SEARCH_NO_LIMIT)
     return false;
   struct tests *t = ARENA_NEW(l->arena, struct tests);
   volatile bool is_complete = false;

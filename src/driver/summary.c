@@ -107,8 +107,10 @@ static struct outcome_profile choose_profile(const struct job *job) {
       best = a;
   }
   p.is_cut = best != NULL && is_cut(best);
-  if (best != NULL && (p.is_cut || p.is_requested))
-    p.table = profile_rank(best->variant->profile);
+  if (best == NULL || !(p.is_cut || p.is_requested))
+    return p;
+  const struct loaded *l = best->variant->loaded;
+  p.table = profile_rank(best->variant->profile, p.is_cut && !loaded_runs_c(l) ? l->ts : NULL);
   return p;
 }
 

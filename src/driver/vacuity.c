@@ -121,11 +121,13 @@ static void find_assertions(struct findings *f, uint32_t task) {
     bool is_executed = false;
     for (k = i; k < n && by_position(&list[i], &list[k]) == 0; k++)
       is_executed |= list[k].is_executed;
+    const struct ts_statement *s = list[i].statement;
+    const char *macro = strncmp(s->text, "assert", 6) == 0 ? "" : "the assertion in ";
     if (!is_executed)
       add(f, (struct outcome_finding){
                  OUTCOME_ASSERTION, task,
-                 arena_printf(f->l->arena, "'%s' is never executed", list[i].statement->text),
-                 list[i].statement->position});
+                 arena_printf(f->l->arena, "%s'%s' is never executed", macro, s->text),
+                 s->position});
   }
 }
 

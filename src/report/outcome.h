@@ -176,6 +176,8 @@ const char *outcome_verdict_name(enum outcome_verdict);
 
 /* True if the search was for a goal of --reachable, and found a state in which it holds. */
 bool outcome_has_witness(const struct outcome *);
+/* True if it showed that there is none. */
+bool outcome_is_unreachable(const struct outcome *);
 
 /* The exit status: 0 verified, 1 violated or failing as vacuous, 2 rejected, 3 inconclusive. */
 int outcome_status(const struct outcome *);

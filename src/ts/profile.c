@@ -5,11 +5,16 @@
  * (Bar-Yossef and others, "Counting distinct elements in a data stream", 2002).
  *
  * Trends come from snapshots, which are taken whenever the states have doubled. The older of
- * the last two is from between a quarter and a half of the search.
+ * the last two is from between a quarter and a half of the search. A breadth-first search may
+ * have raised a counter only a few times by then. A short random walk, which goes much deeper,
+ * tells that from a small variable.
  */
 #include "ts/profile.h"
 
+#include "ts/list.h"
 #include "ts/sets.h"
+
+#include "base/bits.h"
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -24,7 +29,14 @@ enum {
   DENSE = 1 << 14, /* states that are all sampled on request */
   BUDGET_PART = 64,
   MAX_WORK = 1 << 22, /* actions that are examined in search of counters */
-  FEW_VALUES = 10     /* show no trend */
+  WALK_PART = 64, /* the random walk takes a step for this many states, within these bounds: */
+  MIN_WALK = 2000,
+  MAX_WALK = 1 << 15,
+  WALK_ROWS = 32,
+  WALK_GAP = 7, /* steps between two states that it looks at */
+  MAX_TICKS = 16,
+  MANY_VALUES = 100,
+  FEW_VALUES = 10 /* show no trend */
 };
 
 /* One instance of a row. */
@@ -42,6 +54,9 @@ struct tally {
   uint32_t *hash, n; /* ascending; NULL: the bitmap is used */
   uint64_t bitmap[4];
   struct snapshot earlier[2]; /* the older first */
+  bool is_doubtful;           /* its range is too small to show a trend */
+  int64_t reach;              /* how far the walk has left that range, */
+  uint32_t records;           /* and how often that has increased */
 };
 
 struct profile {
@@ -51,7 +66,7 @@ struct profile {
   pthread_mutex_t lock;
   bool is_dense;
   uint64_t samples, states, next_snapshot;
-  uint32_t n_parts, n_rows;
+  uint32_t n_parts, n_rows, ticks;
   struct part *part;
   struct tally *tally;
   struct profile_row *row, *ranked;
@@ -272,6 +287,72 @@ void profile_add(struct profile *p, const uint8_t *state, uint64_t weight) {
   pthread_mutex_unlock(&p->lock);
 }
 
+/* ---- the random walk ---- */
+
+static void note_step(struct profile *p, const uint8_t *state) {
+  for (const struct part *part = p->part; part < p->part + p->n_parts; part++) {
+    const struct ts_variable *v = part->variable;
+    const struct profile_row *row = &p->row[part->row];
+    struct tally *t = &p->tally[part->row];
+    for (uint32_t i = v->first_slot; i < v->first_slot + v->n_slots && t->is_doubtful; i++) {
+      const int64_t value = ts_value(&p->shape->slot[i], state);
+      const int64_t reach = value > row->high ? value - row->high : row->low - value;
+      if (reach > t->reach && ts_slot_exists(p->shape, i, state)) {
+        t->reach = reach;
+        t->records++;
+      }
+    }
+  }
+}
+
+static int32_t tick(void *ticks) {
+  return ++*(uint32_t *)ticks > MAX_TICKS;
+}
+
+/* Starts again where a run ends, and gives up in very long events. */
+static void walk(struct profile *p, const struct ts *ts, struct list *next, uint8_t *state) {
+  const uint64_t share = p->states / WALK_PART;
+  struct ts_batch *batch = &next->batch;
+  uint64_t random = 1;
+  uint32_t length = 0;
+  batch->tick = tick;
+  batch->context = &p->ticks;
+  for (uint64_t i = 0; i < MAX_WALK && (i < MIN_WALK || i < share); i++) {
+    if (length == 0)
+      length = ts_code(ts)->initial(ts, 0, memset(state, 0, batch->stride));
+    batch->n = 0;
+    if (ts_code(ts)->successors(ts, state, length, &(struct ts_event){0, 0}, NULL, batch) == 2)
+      return;
+    const uint32_t k = batch->n == 0 ? 0 : (uint32_t)(bits_next_random(&random) % batch->n);
+    length = batch->n == 0 || batch->edge[k].kind != TS_FINE ? 0 : batch->edge[k].length;
+    if (length > 0)
+      memcpy(state, list_row(next, k), batch->stride);
+    if (length > 0 && i % WALK_GAP == 0)
+      note_step(p, state);
+  }
+}
+
+/* Walks if some row needs that. The last row of the list holds the current state. */
+static void settle_doubts(struct profile *p, const struct ts *ts) {
+  struct list next;
+  bool has_doubts = false;
+  for (uint32_t i = 0; i < p->n_rows; i++) {
+    struct tally *t = &p->tally[i];
+    const uint64_t span = snapshot_of(p, i).span;
+    t->is_doubtful = span > 1 && span < FEW_VALUES && p->row[i].kind != PROFILE_PROCESS &&
+                     p->shape->slot[p->row[i].variable->first_slot].bits >= 4;
+    has_doubts |= t->is_doubtful;
+  }
+  if (!has_doubts || ts == NULL)
+    return;
+  if (list_open(&next, p->shape, WALK_ROWS + 1, p->budget)) {
+    next.batch.capacity--;
+    walk(p, ts, &next, next.batch.rows + WALK_ROWS * next.batch.stride);
+    next.batch.capacity++;
+  }
+  list_free(&next);
+}
+
 /* ---- the table ---- */
 
 static bool is_counter(const struct ts_shape *shape, uint32_t slot) {
@@ -282,15 +363,18 @@ static bool is_counter(const struct ts_shape *shape, uint32_t slot) {
   return false;
 }
 
-/* A range that few values fill, as of a set of bits, may grow for long without meaning much. */
+/* The range of a set of bits also grows for a long time, but few values fill it. */
 static enum profile_trend trend_of(const struct profile *p, uint32_t i) {
   const struct profile_row *row = &p->row[i];
   const struct snapshot now = snapshot_of(p, i), then = p->tally[i].earlier[0];
   const uint32_t bits = p->shape->slot[row->variable->first_slot].bits;
   const bool spreads = 20 * now.values > 21 * then.values;
+  const bool is_dense = now.values >= MANY_VALUES || 16 * now.values >= now.span;
+  if (p->tally[i].records >= FEW_VALUES)
+    return PROFILE_GROWING;
   if (now.values < FEW_VALUES || row->kind == PROFILE_PROCESS)
     return PROFILE_STEADY;
-  if (spreads && now.span >= FEW_VALUES && 20 * now.span > 21 * then.span)
+  if (spreads && is_dense && now.span >= FEW_VALUES && 20 * now.span > 21 * then.span)
     return PROFILE_GROWING;
   if (row->kind != PROFILE_CHANNEL && bits >= 8 && now.values >= 200 &&
       10 * now.span >= UINT64_C(9) << bits)
@@ -318,8 +402,9 @@ static int compare_rows(const void *a, const void *b) {
   return (x->variable > y->variable) - (x->variable < y->variable);
 }
 
-struct profile_table profile_rank(struct profile *p) {
+struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
   uint32_t n = 0;
+  settle_doubts(p, ts);
   uint64_t work = 0;
   for (uint32_t i = 0; i < p->n_rows; i++) {
     struct profile_row row = p->row[i];

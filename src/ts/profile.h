@@ -54,7 +54,8 @@ uint64_t profile_states(struct profile *);
 uint64_t profile_gap(const struct profile *, uint64_t states);
 /* Adds a row of the model, which stands for `weight` states. */
 void profile_add(struct profile *, const uint8_t *state, uint64_t weight);
-/* Ranks the rows. The table is valid until the next call. */
-struct profile_table profile_rank(struct profile *);
+/* Ranks the rows. It may run the model for a moment, unless that is NULL. The table is valid
+ * until the next call. */
+struct profile_table profile_rank(struct profile *, const struct ts *model);
 
 #endif

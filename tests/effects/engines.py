@@ -129,10 +129,13 @@ CASES = {
     "--fairness": (["--fairness", "weak"], [], STARVES),
     "--queries": (["--queries", "OneSafe"], [], MODEL),
     "--underlying-net": (["--underlying-net"], [], MODEL),
+    "--reachable": (["--reachable", "x == 99"], [], MODEL),
+    "--profile": (["--profile"], [], MODEL),
     "--token-bits": (["--token-bits", "16"], [], MODEL),
 }
 UNSEEN = {"--seed": "no figure of an exact store shows its hash function", "--self-check": "says something of wrong facts only",
-          "--force": "tests/cli/files.py", "--include": "only finds files: effects.tsv"}
+          "--force": "tests/cli/files.py", "--vary": "tests/cli/check_sizes.py", "--fail-vacuous": "tests/cli/check_vacuity.py",
+          "--include": "only finds files: effects.tsv"}
 ENGINES = {"explore": ["--property", "safety"]}
 ENGINES.update({name: ["--property", "acceptance", "--cycles", name] for name in ("ndfs", "scc", "owcty")})
 TIMES = re.compile(r"(?m)^rate .*\n|^.*(time|memory|events) .*$|, [0-9.,]+ m?s\b")

@@ -98,10 +98,12 @@ CASES = [
     (["--queries", "OneSafe"], [], MODELS), (["--token-bits", "16"], LESS, MODELS), (SWEEP, SAFETY + LESS, MODELS),
     (["--underlying-net"], [], {**MODELS, "pnml": NET.replace('id="t"', 'id="t" guard="x"')}),
     *((["--property", name], [], {**MODELS, "pnml": STUCK["pnml"]}) for name in ("sound", "live", "reversible")),
+    (["--reachable", "x == 1"], SAFETY, MODELS),
     (["--order", "best:x"], SAFETY + LESS, MODELS),
 ]
 SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --allow-lossy --move-after --runs --threads --mpi --max-errors --all-trails --keep-going --memory --time --checkpoint --resume
---max-states --max-depth --trail --json --force --no-parents --seed --quiet --stats --diagnostics --color --help --progress --self-check""".split()
+--max-states --max-depth --trail --json --force --no-parents --seed --quiet --stats --diagnostics --color --help --progress --self-check
+--profile --vary --fail-vacuous""".split()
 OTHERS = [(command, words) for command in ("sim", "graph", "info")
           for words in (["--define", "MOST=3"], ["--send-full", "lose"], ["--end-queues", "empty"], ["--spin"], ["--token-bits", "16"],
                         ["--compiler", "tcc"], ["--warn", "no-spin"], ["--warn", "truncation"])]

@@ -53,6 +53,12 @@ static inline bool loaded_is_compiled(const struct loaded *l) {
   return (l->language->traits & LANGUAGE_CHECKED) != 0;
 }
 
+/* True if the compiled model runs C code of its author's, which may have side effects. */
+static inline bool loaded_runs_c(const struct loaded *l) {
+  return (l->model != NULL && l->model->embedded != NULL) ||
+         (l->language->traits & LANGUAGE_IS_PROGRAM) != 0;
+}
+
 /* True if claims and fairness get only the basic reductions: those of an old checkpoint, and
  * those that `auto` chooses where errors are counted. */
 static inline bool loaded_keeps_basic(const struct loaded *l) {

@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-enum { FIRST_ROWS = 5, MANY_VALUES = 100, NAME_SIZE = 200 };
+enum { FIRST_ROWS = 5, MANY_VALUES = 100, MANY_STATES = 100000, NAME_SIZE = 200 };
 
 struct name {
   char at[NAME_SIZE];
@@ -109,8 +109,9 @@ void profile_print(const struct outcome *run, FILE *out) {
     places = wider(places, place_of(&t->row[i]).at);
     counts = wider(counts, values_of(&t->row[i]).at);
   }
+  const bool is_sample = t->samples < t->states;
   fprintf(out, "profile     distinct values in %s%s states%s\n",
-          t->samples < t->states ? "a sample of " : "", number_grouped(t->samples).at,
+          is_sample ? "a sample of " : "", is_sample ? number_grouped(t->samples).at : "all",
           n < t->n ? "; --profile lists all" : "");
   for (uint32_t i = 0; i < n; i++) {
     const struct name name = name_of(&t->row[i]), place = place_of(&t->row[i]);
@@ -123,9 +124,17 @@ void profile_print(const struct outcome *run, FILE *out) {
 bool profile_print_advice(const struct outcome *run, FILE *out) {
   const struct profile_table *t = &run->profile.table;
   const struct profile_row *row = t->row;
-  if (t->n == 0 || !run->profile.is_cut || row->kind == PROFILE_PROCESS ||
-      (row->trend < PROFILE_EXHAUSTED && row->values < MANY_VALUES))
+  if (t->n == 0 || !run->profile.is_cut)
     return false;
+  if (row->kind == PROFILE_PROCESS ||
+      (row->trend < PROFILE_EXHAUSTED && row->values < MANY_VALUES)) {
+    if (t->states >= MANY_STATES)
+      fputs(
+          "advice      no declaration stands out: small ones multiply; use fewer processes or "
+          "smaller constants\n",
+          out);
+    return t->states >= MANY_STATES;
+  }
   fprintf(out, "advice      %s has %s %s%s ", name_of(row).at,
           row->kind == PROFILE_VARIABLE ? "taken" : "had",
           t->samples < t->states ? "at least " : "", values_of(row).at);

@@ -24,6 +24,9 @@
 #include <math.h>
 #include <stdlib.h>
 
+/* The kind of error for a goal of --reachable that holds in no state. */
+static const char unreachable[] = "unreachable";
+
 /* Writes the number of events before the cycle, or null. */
 static void write_cycle(struct json *json, uint32_t n_events, uint32_t n_cycle) {
   if (n_cycle > 0)
@@ -34,6 +37,7 @@ static void write_cycle(struct json *json, uint32_t n_events, uint32_t n_cycle) 
 
 static void write_error(struct json *json, const struct outcome *run) {
   char text[600];
+  const bool is_unreachable = outcome_is_unreachable(run);
   if (run->result == NULL || !outcome_error_text(run, text, sizeof text)) {
     json_null(json, "error");
     return;
@@ -41,7 +45,7 @@ static void write_error(struct json *json, const struct outcome *run) {
   const struct search_error *error = &run->result->error;
   bool known = error->trail.initial != TS_NONE;
   json_object(json, "error", true);
-  json_string(json, "kind", search_error_name(error->kind));
+  json_string(json, "kind", is_unreachable ? unreachable : search_error_name(error->kind));
   json_string(json, "message", text);
   if (known)
     json_unsigned(json, "length", error->trail.n_events);
@@ -72,7 +76,9 @@ static void write_claims(struct json *json, const struct outcome *run) {
     json_string(json, "fairness", cycle_fairness_name(c->fairness));
     json_string(json, "message", c->sentence);
     json_string(json, "error",
-                c->error == SEARCH_NO_ERROR ? NULL : search_error_name(c->error));
+                c->error != SEARCH_NO_ERROR      ? search_error_name(c->error)
+                : c->verdict == OUTCOME_VIOLATED ? unreachable
+                                                 : NULL);
     if (c->has_trail)
       json_unsigned(json, "length", c->length);
     else
@@ -112,7 +118,7 @@ static void write_head(struct json *json, const struct outcome *run) {
   if (r == NULL)
     json_null(json, "errors");
   else
-    json_unsigned(json, "errors", r->stats.errors);
+    json_unsigned(json, "errors", r->stats.errors + outcome_is_unreachable(run));
   json_array(json, "unchecked", true);
   for (uint32_t i = 0; run->shape != NULL && i < run->shape->n_unchecked; i++)
     json_string(json, NULL, run->shape->unchecked[i].text);

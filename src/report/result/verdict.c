@@ -35,6 +35,11 @@ bool outcome_has_witness(const struct outcome *run) {
          !run->result->error.in_last_event;
 }
 
+bool outcome_is_unreachable(const struct outcome *run) {
+  return goal_of(run) != NULL && run->verdict == OUTCOME_VIOLATED &&
+         run->result->error.kind == SEARCH_NO_ERROR;
+}
+
 /* True if the model states a property that was not checked, and the user did not waive it. */
 static bool unchecked_matters(const struct outcome *run) {
   return run->shape != NULL && run->shape->n_unchecked > 0 && !run->ignores_unchecked &&
@@ -154,6 +159,8 @@ static bool claim_text(const struct search_error *error, const struct claim *cla
 /* Describes the error that was found; false if there is none. error->index selects a fault, a
  * state property or, for the kinds from SEARCH_UNBOUNDED on, a flaw of a Petri net. */
 bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
+  if (outcome_is_unreachable(run))
+    return snprintf(text, size, "'%s' holds in no state", goal_of(run)) > 0;
   if (run->result == NULL || run->result->error.kind == SEARCH_NO_ERROR)
     return false;
   const struct search_error *error = &run->result->error;

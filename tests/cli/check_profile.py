@@ -1,0 +1,145 @@
+#!/usr/bin/env python3
+"""The profile of a state space, the advice that starts from it, and the progress line."""
+
+import re
+import signal
+import sys
+import time
+
+from harness import ENDLESS, large, main, on_terminal
+
+FILTER = """byte level[3], victim[3], inside;
+%s
+active [3] proctype P() {
+  byte l, k; %s
+  do
+  :: l = 1;
+     do
+     :: l < 3 -> level[_pid] = l; victim[l] = _pid; k = 0;
+        do
+        :: k < 3 -> (k == _pid || level[k] < l || victim[l] != _pid); k++
+        :: else -> break
+        od;
+        l++
+     :: else -> break
+     od;
+     inside++; assert(inside == 1); %s; inside--; level[_pid] = 0
+  od
+}
+"""
+LINK = """mtype = { data, ack, junk };
+chan down = [%d] of { mtype, byte }, up = [%d] of { mtype, byte };
+%s
+active proctype Sender() {
+  byte number, seen;
+  end: do
+  :: down ! data, number
+  :: up ? ack, seen -> if :: seen == number -> number = (number + 1) %% 4; %s :: else fi
+  :: up ? junk, _
+  od
+}
+active proctype Receiver() {
+  byte got, wanted;
+  end: do
+  :: down ? data, got -> if :: got == wanted -> wanted = (wanted + 1) %% 4 :: else fi; up ! ack, got
+  :: down ? data, _
+  :: down ? data, _ -> up ! junk, 0
+  od
+}
+"""
+SHUFFLE = """byte card[5] = { 0, 1, 2, 3, 4 }, t;
+active [4] proctype Swap() {
+  do :: d_step { t = card[_pid]; card[_pid] = card[_pid + 1]; card[_pid + 1] = t; t = 0; assert(card[0] < 5) } od
+}
+%s
+"""
+CLOCKS = """int clock[3]; chan post = [1] of { int };
+active [3] proctype Node() {
+  int stamp;
+  end: do
+  :: atomic { post ! clock[_pid]; clock[_pid]++ }
+  :: atomic { post ? stamp -> if :: stamp > clock[_pid] -> clock[_pid] = stamp :: else fi; stamp = 0 }
+  od
+}
+"""
+DVE = """byte flag[3]; int laps;
+""" + "".join(f"""process P{i} {{ byte n; state a, b; init a; trans a -> b {{ effect flag[{i}] = n, n = (n + 1) % 3; }},
+  b -> a {{ guard laps >= 0; effect laps = laps + {int(i == 0)}; }}; }}
+""" for i in range(3)) + "system async;\n"
+
+PLANTED = [
+    ("entries", FILTER % ("int entries;", "", "entries++; assert(entries > 0)")),
+    ("P:visits", FILTER % ("", "short visits;", "visits++; assert(visits != 0)")),
+    ("wins", FILTER % ("int wins[3];", "", "wins[_pid]++; assert(wins[_pid] > 0)")),
+    ("down", LINK % (60, 1, "", "skip")),
+    ("up", LINK % (1, 40, "", "skip")),
+    ("sent", LINK % (2, 2, "int sent;", "sent++; assert(sent > 0)")),
+    ("debt", SHUFFLE % "int debt;\nactive proctype Bank() { do :: card[0] == 4 -> debt = debt - 3; assert(debt < 0) od }"),
+    ("log", SHUFFLE % "chan log = [20] of { byte };\nactive proctype L() { end: do :: log ! card[0] :: log ? 3 od }"),
+    ("clock", CLOCKS),
+    ("laps", DVE),
+]
+
+
+def first_row(t, text, *options):
+    model = t.file("m.dve" if "system async" in text else "m.pml", text)
+    return t.check(model, "--max-states", "35000" if options else "150000", *options, status=3)["profile"]["rows"][0]
+
+
+def check_a_planted_cause_comes_first(t):
+    for name, text in PLANTED:
+        assert first_row(t, text)["name"] == name, name
+
+
+@large
+def check_it_comes_first_with_any_method(t):
+    for name, text in PLANTED:
+        for options in (["--plan", "auto", "--plan-after", "1000"], ["--threads", "2", "--store", "tree"],
+                        ["--order", "dfs", "--store", "bitstate"]):
+            row = first_row(t, text, *options)
+            assert row["name"] == name, (name, options, row)
+
+
+def check_the_advice_starts_from_it(t):
+    out = t.run("check", t.file("m.pml", PLANTED[5][1]), "--max-states", "100000", status=3).stdout
+    assert re.search(r"\n +sent +m.pml:3 +\d+ values from 0 to \d+; still growing\n", out), out
+    assert re.search(r"\nadvice +sent has taken at least \d+ values, from 0 to \d+, and is still growing; bound it\n"
+                     r" +or try ", out), out
+    out = t.run("check", t.file("m.pml", PLANTED[3][1]), "--max-states", "100000", status=3).stdout
+    assert re.search(r"\nadvice +down has had at least [\d,]+ different contents; lower its capacity", out), out
+
+
+def check_a_small_search_is_counted_exactly(t):
+    model = t.file("m.pml", SHUFFLE % "")
+    assert t.check(model)["profile"] is None and "profile" not in t.run("check", model).stdout
+    for options in ([], ["--threads", "2", "--plan", "none"], ["--ltl", "[] (t == 0)"], ["--store", "comback"]):
+        row, = t.check(model, "--profile", *options)["profile"]["rows"]
+        assert (row["name"], row["kind"], row["line"], row["values"], row["high"], row["trend"]) == \
+            ("card", "array", 1, 120, 4, "steady"), row
+    out = t.run("check", model, "--profile").stdout
+    assert "distinct values in all states" in out and "advice" not in out, out
+
+
+def check_a_bounded_model_is_not_told_to_bound_anything(t):
+    out = t.run("check", t.file("m.pml", FILTER % ("", "", "skip")), "--max-states", "3000", status=3).stdout
+    assert "\nprofile " in out and "growing" not in out and "bound it" not in out, out
+
+
+def check_an_interrupt_shows_it(t):
+    process = t.start("check", t.file("m.pml", PLANTED[0][1]), "--checkpoint", "saved,0.1", text=True)
+    while not (t.folder / "saved").exists():
+        assert process.poll() is None
+        time.sleep(0.02)
+    process.send_signal(signal.SIGINT)
+    out = process.communicate(timeout=100)[0]
+    assert process.returncode == 3 and re.search(r"\nprofile .*\n +\S+ +m.pml:\d+ ", out), out
+
+
+@large
+def check_the_progress_line_names_the_property(t):
+    _, _, shown = on_terminal(t, "check", t.file("m.dve", ENDLESS), "--time", "2")
+    assert re.search(rb"safety: [\d,]+ states, [\d,]+ open \(growing\)", shown), shown
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))

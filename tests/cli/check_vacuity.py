@@ -1,0 +1,108 @@
+#!/usr/bin/env python3
+"""Vacuous passes in every language and output. tests/soundness/random_vacuity.py tests the rules at large."""
+
+import json
+import sys
+from xml.etree import ElementTree
+
+from harness import main
+
+LAMP = """bool on, broken; byte a[2], i;
+active proctype P() { do :: on = !on :: i = (i + 1) % 3 od }
+"""
+DVE = """byte x;
+process P { state a, b, c; init a; assert c: x < 5; trans a -> b { effect x = 1; }, b -> a {}, b -> c { guard x == 2; }; }
+"""
+GRID = """byte a, b, c, hidden_a; int steps;
+active proctype A() { end: do :: a < 30 -> a++; steps++ :: b > 3 -> a = 0 od }
+active proctype B() { end: do :: b < 30 -> b++ :: c > 3 -> b = 0 od }
+active proctype C() { end: do :: c < 30 -> c++ :: a > 3 -> c = 0 od }
+"""
+
+
+def findings(t, name, text, *options, status=0):
+    vacuity = t.check(t.file(name, text), *options, status=status)["vacuity"]
+    assert vacuity["complete"]
+    return [f["message"] for f in vacuity["findings"]]
+
+
+def check_what_a_formula_forbids_is_not_reported(t):
+    for formula in ("[] !broken", "[] (!broken && i < 3)", "! <> broken", "[] (i == 2 -> (i == 2 W i == 0))"):
+        assert findings(t, "m.pml", LAMP, "--ltl", formula) == [], formula
+    assert findings(t, "m.pml", LAMP + "never { do :: broken -> break :: else od }") == []
+
+
+def check_a_guarded_index_does_not_hide_a_premise(t):
+    assert findings(t, "m.pml", LAMP + "ltl f { [] (i < 2 && a[i] == 1 -> <> on) }") == \
+        ["the premise 'i < 2 && a[i] == 1' is never true", "'a[i] == 1' is never true"]
+
+
+def check_macros_keep_their_names(t):
+    text = LAMP + "#define dark (broken && !on)\nltl f { [] (dark -> <> on) }"
+    assert findings(t, "m.pml", text) == ["the premise 'dark' is never true", "'broken' is never true"]
+
+
+def check_never_claims_and_automata(t):
+    claim = "never { do :: broken -> break :: true od; accept: do :: !on od }"
+    assert findings(t, "m.pml", LAMP + claim) == ["it never leaves its initial state, so its premise is never true"]
+    assert findings(t, "m.pml", LAMP + claim.replace("broken", "on").replace("!on", "broken")) == []
+    assert findings(t, "m.pml", LAMP + "never { on; broken }") == ["the initial state alone decides it"]
+    assert findings(t, "m.pml", LAMP, "--ltl", "[] (on || !on)") == ["it holds in every model"]
+
+
+def check_assertions_that_mark_errors(t):
+    marks = """active proctype M() { end: atomic { broken -> assert(!broken) } }
+    active proctype N() { if :: i < 3 :: else -> printf("no"); assert(i < 3) fi; if :: broken -> assert(false) :: else fi }
+    active proctype O() { end: i >= 3 -> assert(i < 3) }
+    inline sound() { assert(i != 7) }
+    active proctype Q() { sound(); end: broken; sound() }
+    """
+    assert findings(t, "m.pml", LAMP + marks) == []
+    assert findings(t, "m.pml", LAMP.replace("od }", "od; assert(on) }")) == ["'assert(on)' is never executed"]
+
+
+def check_dve(t):
+    assert findings(t, "m.dve", DVE + "system async;") == ["the assertion 'P.c: x < 5' is never evaluated"]
+    assert findings(t, "m.dve", DVE.replace("assert c", "assert b") + "system async;", "--invariant", "P.c -> x == 1",
+                    "--ltl", "[] (P.b -> <> P.a)") == ["the premise 'P.c' is never true"]
+
+
+def check_large_models(t):
+    """The product is small, or reduced, and the conditions hold only deep in the model or nowhere."""
+    for more in ([], ["--threads", "2"]):
+        options = ["--plan-after", "100", *more]
+        assert findings(t, "m.pml", GRID + "ltl f { [] (a + b + c == 90 -> a > 1) }", *options) == []
+        assert findings(t, "m.pml", GRID + "ltl f { [] (a + b + c == 91 -> a > 1) }", *options) == \
+            ["the premise 'a + b + c == 91' is never true"]
+
+
+def check_nothing_is_said_of_states_that_were_not_seen(t):
+    endless = "int n; bool done;\nactive proctype P() { done = true; do :: n++ od }\nltl f { <> (done || n == -5) }"
+    done = t.run("check", t.file("m.pml", endless), "--claim", "f", "--fail-vacuous", "--json", "-")
+    assert json.loads(done.stdout)["vacuity"] == {"complete": False, "findings": []}
+    assert "could not test every condition" in done.stderr
+    text = LAMP + "active proctype Q() { end: broken -> assert(on) }\nltl f { [] (broken -> <> on) }"
+    for options in (["--store", "bitstate"], ["--max-states", "2"]):
+        assert findings(t, "m.pml", text, *options, status=3) == []
+
+
+def check_outputs(t):
+    model, other = t.file("m.pml", LAMP + "ltl f { [] (broken -> i < 3) }\n"), t.file("other.pml", LAMP)
+    line = "vacuous: ltl f: the premise 'broken' is never true (m.pml:3)"
+    assert t.run("check", model).stdout.splitlines()[1] == line
+    quiet = t.run("check", model, "-q")
+    assert "vacuous" not in quiet.stdout and quiet.stderr == f"warning: {line}\n"
+    assert "vacuous" not in t.run("check", model, "--warn", "no-vacuity").stdout
+    for models in ([model], [model, other]):
+        for status, options in enumerate(([], ["--fail-vacuous"])):
+            out = t.run("check", *models, "--junit", "r.xml", *options, status=status).stdout
+            suite = ElementTree.parse(t.folder / "r.xml").find("testsuite")
+            safety, formula = suite
+            assert line in out and suite.get("failures") == str(status) and "vacuous" not in safety[0].text
+            assert formula[0].tag == ("failure" if status else "system-out") and "'broken' is never" in formula[0].text
+    t.run("check", other, "--fail-vacuous")
+    t.error("check", model, "--fail-vacuous", "--warn", "no-vacuity", says="contradict")
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
