@@ -26,7 +26,7 @@ enum {
   MAX_GAP = 512, /* a sample costs about as much as five states */
   RAMP = 256,    /* the gap grows by one after this many states of up to WIDE slots */
   WIDE = 128,
-  DENSE = 1 << 14, /* states that are all sampled on request */
+  DENSE = 1 << 18, /* on request, all states are sampled until this many slots are read */
   BUDGET_PART = 64,
   MAX_WORK = 1 << 22, /* actions that are examined in search of counters */
   WALK_PART = 64, /* the random walk takes a step for this many states, within these bounds: */
@@ -203,9 +203,8 @@ uint64_t profile_states(struct profile *p) {
 
 /* The gap varies with the number of states, so that it cannot match a period of the model. */
 uint64_t profile_gap(const struct profile *p, uint64_t states) {
-  const uint64_t skipped = p->is_dense ? DENSE : 0;
-  const uint64_t ramp = (states > skipped ? states - skipped : 0) *
-                        (1 + p->shape->n_slots / WIDE) / (p->is_dense ? RAMP / 8 : RAMP);
+  const uint64_t dense = p->is_dense ? DENSE / (p->shape->n_slots + 8) : 0;
+  const uint64_t ramp = states < dense ? 0 : states * (1 + p->shape->n_slots / WIDE) / RAMP;
   const uint64_t mean = ramp < MAX_GAP ? ramp : MAX_GAP;
   return 1 + mean / 2 + (states * UINT64_C(0x9E3779B97F4A7C15) >> 40) % (mean + 1);
 }
