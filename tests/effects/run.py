@@ -33,6 +33,8 @@ from loopback import confined  # noqa: E402
 RELATIONS = {"<": operator.lt, ">": operator.gt, "=": operator.eq, "!=": operator.ne,
              "<=": operator.le, ">=": operator.ge}
 ELSEWHERE = {
+    "--vary": "tests/cli/check_sizes.py",
+    "--fail-vacuous": "tests/cli/check_vacuity.py",
     "--trail": "tests/cli/files.py", "--force": "tests/cli/files.py", "--json": "every test",
     "--quiet": "tests/cli/figures.py", "--stats": "tests/cli/output.py", "--color": "tests/cli/options.py", "--help": "tests/cli/options.py",
     "--warn": "tests/cli/verdicts.py", "--claim": "tests/cli/files.py", "--compiler auto": "tests/unit/test_native.c",

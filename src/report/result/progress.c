@@ -17,8 +17,9 @@
 #include <string.h>
 
 /* Seconds before the first line, so that short searches show none. */
-#define PROGRESS_DELAY 0.3
-#define PROGRESS_WIDTH 79
+#define PROGRESS_DELAY     0.3
+#define PROGRESS_WIDTH     79 /* if that of the terminal is unknown */
+#define PROGRESS_MAX_WIDTH 139
 
 /* Seconds between two comparisons of the open states, which vary within a level. */
 #define PROGRESS_TREND 1.0
@@ -66,7 +67,7 @@ static void update_rate(struct progress *progress, const struct search_stats *f)
 
 /* The line being built. Parts are added in order of importance, and dropped if too long. */
 struct line {
-  char text[PROGRESS_WIDTH + 1];
+  char text[PROGRESS_MAX_WIDTH + 1];
   size_t length, max_length;
 };
 
@@ -121,18 +122,18 @@ void progress_show(struct progress *progress, const struct search_stats *f) {
     return;
   update_rate(progress, f);
   const uint32_t columns = terminal_columns(progress->out);
-  struct line line = {.length = 0,
-                      .max_length = columns > 0 && columns <= PROGRESS_WIDTH ? columns - 1
-                                                                             : PROGRESS_WIDTH};
+  struct line line = {.max_length = columns == 0                    ? PROGRESS_WIDTH
+                                    : columns <= PROGRESS_MAX_WIDTH ? columns - 1
+                                                                    : PROGRESS_MAX_WIDTH};
   update_trend(progress, f);
   add(&line, "%s: %s states", short_name(progress->property).at, number_grouped(f->stored).at);
   add(&line, "%s open%s", number_grouped(f->open).at, progress->trend);
   if (f->forgetting.states > 0 && f->forgetting.reached > 0)
     add(&line, "%.1f visits per state", (double)f->visited / (double)f->forgetting.reached);
+  add_limits(&line, progress->limit, f);
   add(&line, "%s (%.0f %%)", number_bytes(f->memory.resident).at,
       100 * (double)f->memory.resident / (double)progress->memory);
   add(&line, "%.0f s", f->seconds);
-  add_limits(&line, progress->limit, f);
   add(&line, "%s %s", f->level.known ? "level" : "depth",
       number_grouped(f->level.known ? f->level.n : f->depth).at);
   add(&line, "%s events/s", number_short(progress->rate).at);
