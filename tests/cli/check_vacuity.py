@@ -76,6 +76,20 @@ def check_large_models(t):
             ["the premise 'a + b + c == 91' is never true"]
 
 
+def check_reductions_keep_the_conditions(t):
+    """Each condition holds only in states that the reduction would leave out if it did not see it."""
+    pulses = """bit a, b, c;
+    active proctype A() { a = 1; a = 0 }
+    active proctype B() { b = 1; b = 0 }
+    active proctype C() { c = 1; c = 0 }
+    ltl f { [] (a && b && c -> <> !a) }"""
+    lock = """bool busy;
+    active [3] proctype P() { end: do :: atomic { !busy -> busy = true }; works: busy = false od }
+    ltl f { [] (!(P[0]@works && P[1]@works) && !(P[1]@works && P[2]@works) && !(P[0]@works && P[2]@works)) }"""
+    for text, reduction in ((pulses, "por"), (pulses, "auto"), (lock, "symmetry"), (lock, "auto")):
+        assert findings(t, "m.pml", text, "--plan-after", "1", "--reduce", reduction) == [], reduction
+
+
 def check_nothing_is_said_of_states_that_were_not_seen(t):
     endless = "int n; bool done;\nactive proctype P() { done = true; do :: n++ od }\nltl f { <> (done || n == -5) }"
     done = t.run("check", t.file("m.pml", endless), "--claim", "f", "--fail-vacuous", "--json", "-")
