@@ -32,16 +32,34 @@ char *run_output_read(const char *path, size_t *length) {
   return text;
 }
 
+/* Like run_output_read(), without final blanks. */
+static char *read_trimmed(const char *path, size_t *length) {
+  char *text = run_output_read(path, length);
+  while (text != NULL && *length > 0 && (text[*length - 1] == '\n' || text[*length - 1] == ' '))
+    text[--*length] = '\0';
+  return text;
+}
+
 void run_output_last_line(const char *path, char *to, size_t size) {
   size_t length;
-  char *text = run_output_read(path, &length);
-  to[0] = '\0';
-  if (text == NULL)
-    return;
-  while (length > 0 && (text[length - 1] == '\n' || text[length - 1] == ' '))
-    text[--length] = '\0';
-  const char *line = strrchr(text, '\n');
-  snprintf(to, size, "%s", line == NULL ? text : line + 1);
+  char *text = read_trimmed(path, &length);
+  const char *line = text == NULL ? NULL : strrchr(text, '\n');
+  snprintf(to, size, "%s", line != NULL ? line + 1 : text != NULL ? text : "");
+  free(text);
+}
+
+void run_output_failure(const char *path, char *to, size_t size) {
+  size_t length;
+  char *text = read_trimmed(path, &length);
+  const char *from = text == NULL ? "" : text;
+  if (text != NULL && length >= size) {
+    const char *error = strstr(text, "error: "), *tail = strchr(text + length - size, '\n');
+    while (error != NULL && error > text && error[-1] != '\n')
+      error--;
+    from = error != NULL ? error : tail != NULL ? tail + 1 : text + length - size + 1;
+  }
+  if ((size_t)snprintf(to, size, "%s", from) >= size && strrchr(to, '\n') != NULL)
+    *strrchr(to, '\n') = '\0';
   free(text);
 }
 

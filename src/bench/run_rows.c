@@ -22,6 +22,8 @@
 #include <unistd.h>
 
 #define BENCH_PROGRAM "/proc/self/exe"
+#define BENCH_MESSAGE 8192u /* bytes of a failed run's messages that are kept */
+#define BENCH_LINE    300u  /* and of the last line of any other's */
 
 enum build_state { BUILD_PENDING, BUILD_DONE, BUILD_FAILED };
 
@@ -73,12 +75,19 @@ static void show_progress(void *data, double seconds) {
   w->shown = true;
 }
 
+/* A detail of several lines is indented below the first. */
 static void report_failure(struct worker *w, const char *what, const char *detail) {
   clear_progress(w);
   w->failed = true;
-  fprintf(stderr, "failed: %s: %s%s", w->row->key, what, detail[0] != '\0' ? ": " : "");
+  fprintf(stderr, "failed: %s: %s%s", w->row->key, what,
+          strchr(detail, '\n') != NULL ? ":\n  "
+          : detail[0] != '\0'          ? ": "
+                                       : "");
   for (const char *c = detail; *c != '\0'; c++)
-    fputc((unsigned char)*c < 32 || *c == 127 ? '?' : *c, stderr);
+    if (*c == '\n')
+      fputs("\n  ", stderr);
+    else
+      fputc(((unsigned char)*c < 32 && *c != '\t') || *c == 127 ? '?' : *c, stderr);
   fputc('\n', stderr);
 }
 
@@ -156,12 +165,12 @@ static bool build(struct worker *w, const struct plan_row *row, struct paths *p)
   uint8_t *state = &w->built[row - w->job->plan->rows.at];
   if (*state == BUILD_PENDING && row->line->kind == SUITE_TOOL && row->build[0] != '\0') {
     struct launch_result result = launch_shell(w, row, p, row->build, 0, 0);
-    char detail[300], what[120];
+    char detail[BENCH_MESSAGE], what[120];
     if (result.end == LAUNCH_INTERRUPTED)
       return false;
     if (result.end != LAUNCH_EXITED || result.status != 0) {
       *state = BUILD_FAILED;
-      run_output_last_line(p->err, detail, sizeof detail);
+      run_output_failure(p->err, detail, sizeof detail);
       describe(w, &result, what, sizeof what);
       report_failure(w, "its build line failed", detail[0] != '\0' ? detail : what);
     }
@@ -190,14 +199,16 @@ static double load_now(void) {
  * extracted from another tool's output. */
 static enum bench_status record(struct worker *w, const struct plan_row *row, struct paths *p,
                                 const struct launch_result *result, double load) {
-  char message[300], what[120];
+  char message[BENCH_MESSAGE], what[120];
   size_t length;
   bool good = is_good(row, result);
   char *stats = row->line->kind == SUITE_TOOL
                     ? run_output_stats(w->job->plan->suite, row, p->out)
                     : run_output_read(p->json, &length);
-  run_output_last_line(p->err, message, sizeof message);
-  if (!good) {
+  if (good) {
+    run_output_last_line(p->err, message, BENCH_LINE);
+  } else {
+    run_output_failure(p->err, message, sizeof message);
     describe(w, result, what, sizeof what);
     report_failure(w, what, message);
   }
