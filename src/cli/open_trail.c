@@ -1,7 +1,9 @@
 /* open_trail.c - reads a trail file, loads the model as its search did, and confirms the run.
  *
- * The file is trusted only as far as the model confirms it: the hash must match, every event
- * must be enabled, and the recorded error must occur at the end.
+ * The file is trusted only as far as the model confirms it: every event must be enabled, and
+ * the recorded error must occur at the end. That holds for any true counterexample, so a hash
+ * that differs only causes a note. Comments, layout and the texts of prints leave the numbers
+ * of actions and faults as they were, so trails of every format survive such edits.
  *
  * A trail holds the options of its search, a hash of the model, the claim if there was one, and
  * the run as events (transitions), each an action of the model with one of its outcomes.
@@ -100,56 +102,78 @@ static bool take_options(struct open_trail *s) {
   return true;
 }
 
-/* The name of a model option that the user gave, or NULL. */
-static const char *user_model_option(const struct options *o) {
-  for (uint32_t i = 0; i < o->n_given; i++)
-    if (options_entry(o->given[i].option)->commands & OPTIONS_MODEL)
+static bool is_recorded(const struct open_trail *s, const struct option_given *given) {
+  const char *name = options_entry(given->option)->name;
+  const size_t length = strlen(name);
+  for (uint32_t i = 0; i < s->file.n_options; i++) {
+    const char *word = s->file.option[i];
+    if (strncmp(word, name, length) == 0 &&
+        (word[length] == '\0' || (word[length] == '=' && given->text != NULL &&
+                                  strcmp(word + length + 1, given->text) == 0)))
+      return true;
+  }
+  return false;
+}
+
+/* The name of a model option that the user gave although the search did not have it, or NULL.
+ * Format 1 records no options. */
+static const char *foreign_option(const struct open_trail *s) {
+  const struct options *o = s->loaded->o;
+  for (uint32_t i = 0; i < o->n_given && s->file.format > 1; i++)
+    if ((options_entry(o->given[i].option)->commands & OPTIONS_MODEL) &&
+        !is_recorded(s, &o->given[i]))
       return options_entry(o->given[i].option)->name;
   return NULL;
 }
 
-static bool fail_wrong_model(struct open_trail *s) {
-  const char *own = user_model_option(s->loaded->o);
+/* Refuses a trail whose hash differs. `why` says where it fails, or is NULL. */
+static bool fail_wrong_model(struct open_trail *s, const char *why) {
+  struct loaded *l = s->loaded;
+  const char *own = foreign_option(s), *remedy = "";
   if (s->file.format == 1)
-    return loaded_fail(s->loaded, 2,
-                       "%s is not a trail of %s: it belongs to another model, or to another "
-                       "version of '%s'; a trail of format 1 also needs the -D, --send-full "
-                       "and --end-queues options of its search",
-                       s->path, s->loaded->path, s->file.model);
-  return loaded_fail(s->loaded, 2,
+    remedy = "; a trail of format 1 also needs the -D, --send-full and --end-queues options of "
+             "its search";
+  else if (own != NULL)
+    remedy = arena_printf(l->arena,
+                          "; or leave out --%s, since the trail records its own options", own);
+  return loaded_fail(l, 2,
                      "%s is not a trail of %s: it belongs to another model, or to another "
-                     "version of '%s'%s%s%s",
-                     s->path, s->loaded->path, s->file.model,
-                     own == NULL ? "" : "; or leave out --", own == NULL ? "" : own,
-                     own == NULL ? "" : ", since the trail records its own options");
+                     "version of '%s'%s%s%s%s",
+                     s->path, l->path, s->file.model, why == NULL ? "" : " (",
+                     why == NULL ? "" : why, why == NULL ? "" : ")", remedy);
 }
 
-/* Parses the model, and sets *is_same if its hash is the trail's. An invariant that does not
- * parse means that the trail belongs to another model, so it is not reported as an error. With
+/* How a model relates to the trail. FIT_NONE: the trail's invariants do not parse in it. */
+enum fit { FIT_NONE, FIT_EDITED, FIT_SAME };
+
+/* Parses the model, and compares its hash with the trail's. An invariant that does not parse
+ * means that the trail belongs to another model, so it is not reported as an error. With
  * formulas or automata, however, the invariants are parsed with the model, as in the search,
  * because the hash covers them first. `places` is the trail's number of process slots, and
  * old_trail_matches() compares the hash of formats 1 and 2. */
-static bool parse_model(struct open_trail *s, bool *is_same) {
+static bool parse_model(struct open_trail *s, enum fit *fit) {
   struct loaded *l = s->loaded;
   l->process_slots = s->file.places;
   const bool has_claims = l->how.n_formulas + l->how.n_claims > 0;
   const uint32_t n_read = has_claims ? s->file.n_invariants : 0;
+  *fit = FIT_NONE;
   if (!loaded_parse(l, s->file.invariant, n_read))
     return false;
   if (!loaded_is_compiled(l)) {
-    *is_same = loaded_reopen(l, s->file.invariant, s->file.n_invariants) &&
-               loaded_hash(l) == s->file.model_hash;
+    if (loaded_reopen(l, s->file.invariant, s->file.n_invariants))
+      *fit = loaded_hash(l) == s->file.model_hash ? FIT_SAME : FIT_EDITED;
     return true;
   }
   struct diag *quiet = diag_open(l->arena);
-  bool same = true;
-  for (uint32_t i = n_read; same && i < s->file.n_invariants; i++) {
+  for (uint32_t i = n_read; i < s->file.n_invariants; i++) {
     const char *text = s->file.invariant[i];
-    same = language_add_invariant(
-        l->language, l->model, quiet,
-        source_make(l->arena, "--invariant", text, (uint32_t)strlen(text)));
+    if (!language_add_invariant(
+            l->language, l->model, quiet,
+            source_make(l->arena, "--invariant", text, (uint32_t)strlen(text))))
+      return true;
   }
-  *is_same = same && (l->model->hash == s->file.model_hash || old_trail_matches(&s->file, l));
+  *fit = l->model->hash == s->file.model_hash || old_trail_matches(&s->file, l) ? FIT_SAME
+                                                                                : FIT_EDITED;
   return true;
 }
 
@@ -161,25 +185,36 @@ static bool was_cleaned(const struct loaded *l) {
   return source != NULL && source->was_cleaned;
 }
 
-/* Loads the model as the trail's search did. If the hash differs, tries the unnormalised text,
- * because earlier releases hashed a file's bytes with their original line ends. */
+/* Earlier releases hashed a file's bytes with their original line ends. If the unnormalised
+ * text has the trail's hash, it replaces the model. */
+static bool take_exact_text(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  const struct loaded clean = *l;
+  enum fit fit;
+  l->diag = diag_open(l->arena);
+  l->how.is_exact = l->is_silent = true;
+  const bool is_same = parse_model(s, &fit) && fit == FIT_SAME;
+  l->is_silent = false;
+  if (!is_same)
+    *l = clean;
+  return is_same;
+}
+
+/* Loads the model as the trail's search did. */
 static bool load_model(struct open_trail *s) {
   struct loaded *l = s->loaded;
-  bool is_same = false;
+  enum fit fit;
   /* A legacy trail also needs the earlier rules of the language. */
   l->how.unrevised = s->file.merging == TS_MERGE_LEGACY;
   l->how.condition = s->file.invariant;
   l->how.n_conditions = s->file.n_invariants;
-  if (!parse_model(s, &is_same))
+  if (!parse_model(s, &fit))
     return false;
-  if (!is_same && was_cleaned(l)) {
-    l->diag = diag_open(l->arena);
-    l->how.is_exact = l->is_silent = true;
-    is_same = parse_model(s, &is_same) && is_same;
-    l->is_silent = false;
-  }
-  if (!is_same)
-    return fail_wrong_model(s);
+  if (fit != FIT_SAME && was_cleaned(l) && take_exact_text(s))
+    fit = FIT_SAME;
+  s->is_edited = fit == FIT_EDITED;
+  if (fit == FIT_NONE || (s->is_edited && foreign_option(s) != NULL))
+    return fail_wrong_model(s, NULL);
   if (!loaded_is_compiled(l))
     return true;
   /* Formats 1 and 2 number the actions of a layout with all process slots. */
@@ -310,19 +345,25 @@ static bool fairness_holds(struct open_trail *s) {
          (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);
 }
 
-/* Faults are numbered with the model's first, then the claim's. Trails of 0.2.0 do not count
- * the model's last ones, marked `is_late`, which that release lacked. Converts such an index to
- * the current numbering. */
-static void renumber_claim_fault(struct open_trail *s) {
+/* Faults are numbered with the model's first, then the claim's. The model's last ones, marked
+ * `is_late`, were added over time, so an older trail may not count them. Where a late fault was
+ * split from another at the same position, the trail has the number of that one. Converts such
+ * an index to the current numbering. */
+static void renumber_fault(struct open_trail *s) {
   const struct ts_shape *shape = s->ts->shape;
   struct search_error *error = &s->file.error;
   uint32_t late = 0;
   if (!error->in_last_event || s->edge.kind == TS_FINE || s->edge.fault >= shape->n_faults ||
-      s->edge.fault < s->loaded->ts->shape->n_faults)
+      error->index >= s->edge.fault)
     return;
   for (uint32_t i = 0; i < shape->n_faults; i++)
     late += shape->fault[i].is_late;
-  if (error->index + late == s->edge.fault)
+  const struct ts_fault *raised = &shape->fault[s->edge.fault];
+  const struct ts_position recorded = shape->fault[error->index].position;
+  if (s->edge.fault >= s->loaded->ts->shape->n_faults
+          ? s->edge.fault - error->index <= late
+          : raised->is_late && raised->position.line == recorded.line &&
+                raised->position.column == recorded.column)
     error->index = s->edge.fault;
 }
 
@@ -341,7 +382,7 @@ static const char *validate_trail(struct open_trail *s) {
   if (!search_replay(s->ts, trail, s->loaded->budget, replay_step, s) ||
       s->n_events != trail->n_events)
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
-  renumber_claim_fault(s);
+  renumber_fault(s);
   if (!error_holds(s))
     return "the run does not end in the error that the trail records";
   return fairness_holds(s) ? NULL
@@ -377,11 +418,28 @@ static bool trail_holds(struct open_trail *s) {
     if (validate_trail(s) == NULL)
       return true;
   }
+  if (s->is_edited)
+    return fail_wrong_model(s, why);
   return loaded_fail(
       s->loaded, 2, "%s: %s%s", s->path, why,
       s->file.format < 3
           ? "; the version that wrote it may have misread the model: run cairn check again"
           : "");
+}
+
+static void print_note(const struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  struct diag *diag = diag_open(l->arena);
+  const bool has_error = s->file.error.kind != SEARCH_NO_ERROR;
+  const char *result = has_error ? "still leads to its error" : "still replays";
+  if (strcmp(source_base_name(l->path), source_base_name(s->file.model)) == 0)
+    diag_add(diag, DIAG_REMARK, (struct span){0},
+             "%s has changed since %s was written; the run %s", l->path, s->path, result);
+  else
+    diag_add(diag, DIAG_REMARK, (struct span){0},
+             "%s was written for %s, which differs from %s; the run %s", s->path, s->file.model,
+             l->path, result);
+  loaded_print_diag(l, diag);
 }
 
 static bool confirm(struct open_trail *s) {
@@ -390,6 +448,8 @@ static bool confirm(struct open_trail *s) {
     return out_of_memory(s);
   arena_guard_fallback(s->loaded->arena, &on_exhausted);
   const bool holds = trail_holds(s);
+  if (holds && s->is_edited)
+    print_note(s);
   arena_guard_fallback(s->loaded->arena, NULL);
   return holds;
 }

@@ -16,6 +16,7 @@ struct open_trail {
   const struct ts *ts;
   struct ts *product; /* of the model and the trail's claim, or NULL */
   struct ts *guided;  /* the model, if the trail names events by their steps; or NULL */
+  bool is_edited;     /* the model is not the one for which the trail was written */
   /* Private: */
   struct claim claim;    /* the claim that the trail names */
   struct options merged; /* the user's options, plus those from the file that were not given */
@@ -27,8 +28,8 @@ struct open_trail {
 
 /* Call this after loaded_start(), in place of loaded_parse() and loaded_compile(). It reads the
  * trail at `path` (NULL: the model's default trail), loads the model with the trail's options,
- * and checks that the run leads to its error. False after a message, with loaded->status set.
- * The struct must not move afterwards. */
+ * and checks that the run leads to its error. Prints a note if the model was edited. False
+ * after a message, with loaded->status set. The struct must not move afterwards. */
 bool open_trail(struct open_trail *, struct loaded *, const char *path);
 
 /* Call this before loaded_close(), also after a failure. A zeroed struct may be closed. */
