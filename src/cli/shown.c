@@ -26,6 +26,7 @@ struct display {
   struct search_options search;
   struct search_result result;
   struct why why;
+  const struct filter *filter; /* or NULL */
 };
 
 static void print_heading(const struct display *s) {
@@ -59,6 +60,7 @@ static bool print_steps(struct display *s) {
     return loaded_fail(s->run->loaded, 3, "the memory budget was reached");
   steps.color = loaded_color(s->o, stdout);
   steps.full = s->o->value[OPTION_FULL].given;
+  steps.filter = s->filter;
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
   steps.grows = s->run->error->kind == SEARCH_UNBOUNDED;
@@ -74,7 +76,8 @@ static bool print_steps(struct display *s) {
 
 static bool print_chart(struct display *s) {
   print_heading(s);
-  const struct sequence_pen pen = sequence_text(stdout);
+  struct sequence_pen pen = sequence_text(stdout);
+  pen.filter = s->filter;
   sequence_draw(s->run->ts, &s->run->error->trail, s->run->loaded->budget,
                 s->run->loaded->arena, &pen);
   return true;
@@ -87,7 +90,8 @@ static void write_json(void *context, FILE *out) {
 
 static void write_page(void *context, FILE *out) {
   struct display *s = context;
-  page_write(&s->outcome, s->run->loaded->source, out);
+  const struct page page = {&s->outcome, s->run->loaded->source, s->filter};
+  page_write(&page, s->run->loaded->arena, out);
 }
 
 /* The chart's title is like "model.pml: assertion: x < 3 (model.pml:7) after 4 steps". */
@@ -104,8 +108,41 @@ static void write_svg(void *context, FILE *out) {
   const char *title =
       arena_printf(arena, "%s: %s", s->run->loaded->path, ok ? sentence : "a counterexample");
   free(sentence);
-  const struct sequence_pen pen = sequence_svg(out, title);
+  struct sequence_pen pen = sequence_svg(out, title);
+  pen.filter = s->filter;
   sequence_draw(s->run->ts, &s->run->error->trail, s->run->loaded->budget, arena, &pen);
+}
+
+/* Sets s->filter if an option asks for one. False after a message. */
+static bool read_filter(struct display *s) {
+  static const enum option option[] = {
+      [FILTER_PROCESS] = OPTION_PROCESS, [FILTER_VARIABLE] = OPTION_VARIABLE};
+  struct loaded *l = s->run->loaded;
+  const struct option_value *v = s->o->value;
+  struct filter *filter = ARENA_NEW(l->arena, struct filter);
+  const char *given = v[OPTION_MESSAGES].given ? options_entry(OPTION_MESSAGES)->name : NULL;
+  filter->only_messages = given != NULL;
+  for (enum filter_kind kind = 0; kind < FILTER_KINDS; kind++) {
+    const char **name = ARENA_ARRAY(l->arena, s->o->n_given + 1, const char *);
+    uint32_t cursor = 0, n = 0;
+    while ((name[n] = options_next(s->o, option[kind], &cursor)) != NULL)
+      n++;
+    filter->names[kind].at = name;
+    filter->names[kind].n = n;
+    given = n > 0 ? options_entry(option[kind])->name : given;
+  }
+  if (given == NULL)
+    return true;
+  const bool has_picture = v[OPTION_HTML].given || v[OPTION_SVG].given;
+  if (!has_picture && v[OPTION_QUIET].given)
+    return loaded_fail(
+        l, 2, "--%s has no effect with --quiet: only the model's own output is shown", given);
+  if (!has_picture && options_to_stdout(s->o, OPTION_JSON))
+    return loaded_fail(l, 2, "--%s has no effect with --json -: it always has the whole run",
+                       given);
+  const char *refusal = filter_refusal(filter, s->run->ts->shape, l->arena);
+  s->filter = filter;
+  return refusal == NULL || loaded_fail(l, 2, "%s", refusal);
 }
 
 static bool print_all(struct display *s) {
@@ -153,7 +190,7 @@ bool shown_print(const struct shown *run) {
   if (run->error->kind != SEARCH_NO_ERROR &&
       why_find(run->ts, run->error, l->budget, l->arena, &s->why))
     s->outcome.why = &s->why;
-  const bool ok = print_all(s);
+  const bool ok = read_filter(s) && print_all(s);
   arena_guard(l->arena, NULL);
   return ok;
 }

@@ -5,7 +5,7 @@ report_lib = static_library('report', files(
   'format/outfile.c', 'format/table.c',
   'trail/cycle.c', 'trail/inside.c', 'trail/propositions.c', 'trail/run_json.c', 'trail/sequence.c',
   'trail/sequence_svg.c', 'trail/sequence_text.c', 'trail/steps.c', 'trail/trailfile.c', 'trail/trailhead.c',
-  'trail/steps_label.c',
+  'trail/steps_label.c', 'trail/details.c', 'trail/filter.c', 'trail/sequence_json.c', 'trail/waiters.c',
   'trail/value.c', 'trail/why.c',
   'graph/aut.c', 'graph/dot.c',
   'result/advice.c', 'result/checked.c', 'result/statistics.c', 'result/statistics_json.c', 'result/junit.c',

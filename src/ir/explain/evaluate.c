@@ -1,11 +1,10 @@
 /* evaluate.c - evaluates expressions of the model in a state, with the semantics of types.h.
  *
- * The search uses compiled code. This interpreter serves only to explain the last state of a
+ * The search uses compiled code. This interpreter serves only to explain a
  * counterexample, and returns "unknown" for whatever it cannot evaluate.
  *
- * struct evaluation holds the state, the evaluating process (`self`, and its `instance` in
- * Promela), and n_created, the number of processes started since that state, of which nothing
- * else is known. A slot is one number in the state, and a template is a proctype. Remote
+ * struct evaluation holds the state and the evaluating process (`self`, and its `instance` in
+ * Promela). A slot is one number in the state, and a template is a proctype. Remote
  * references ask for another process's variable (IR_FOREIGN), number (IR_NUMBER), existence
  * (IR_ALIVE) or label (IR_LOCATED).
  */
@@ -37,10 +36,8 @@ const struct ir_instance *evaluate_instance(const struct ir_model *m,
 /* The number of live processes. */
 uint32_t evaluate_live(const struct evaluation *e) {
   const struct ir_model *m = e->model;
-  const uint32_t before = m->live_varies
-                              ? (uint32_t)ts_value(&e->shape->slot[m->live_slot], e->state)
-                              : m->n_active;
-  return before + e->n_created;
+  return m->live_varies ? (uint32_t)ts_value(&e->shape->slot[m->live_slot], e->state)
+                        : m->n_active;
 }
 
 /* The offset of an instance's slots from the slot numbers given in its template. */
@@ -107,9 +104,10 @@ uint32_t evaluate_slot(const struct evaluation *e, const struct ir_expr *x) {
   return instance == NULL ? TS_NONE : slot_of(e, x->b, instance);
 }
 
-static struct ir_value at_slot(const struct evaluation *e, uint32_t slot) {
-  return slot == TS_NONE ? ir_unknown
-                         : value_known((int32_t)ts_value(&e->shape->slot[slot], e->state));
+struct ir_value evaluate_at(const struct evaluation *e, uint32_t slot) {
+  if (slot == TS_NONE || (e->is_unknown != NULL && e->is_unknown[slot]))
+    return ir_unknown;
+  return value_known((int32_t)ts_value(&e->shape->slot[slot], e->state));
 }
 
 /* ---- channels ---- */
@@ -129,8 +127,8 @@ static struct ir_value messages(const struct evaluation *e, const struct ir_expr
   const struct ts_channel *c = &ts_notes(e->shape)->channel[index];
   if (c->capacity == 0)
     return value_known(0);
-  const int32_t n = (int32_t)ts_value(&e->shape->slot[c->count], e->state);
-  return value_known(x->kind == IR_FREE_SPACE ? (int32_t)c->capacity - n : n);
+  const struct ir_value n = evaluate_at(e, c->count);
+  return n.known && x->kind == IR_FREE_SPACE ? value_known((int32_t)c->capacity - n.value) : n;
 }
 
 /* True if the message at that position is known to match the constants and eval() arguments of
@@ -148,6 +146,13 @@ bool evaluate_matches(const struct evaluation *e, const struct ir_operation *o,
   return true;
 }
 
+bool evaluate_can_match(const struct evaluation *e, const struct ir_operation *o) {
+  for (uint32_t i = 0; i < o->n_values; i++)
+    if (o->value[i]->kind == IR_MATCH && !evaluate(e, o->value[i]->a).known)
+      return false;
+  return true;
+}
+
 static struct ir_value polled(const struct evaluation *e, const struct ir_operation *o) {
   const uint32_t index = evaluate_channel(e, o->channel);
   if (index == TS_NONE)
@@ -155,8 +160,10 @@ static struct ir_value polled(const struct evaluation *e, const struct ir_operat
   const struct ts_channel *c = &ts_notes(e->shape)->channel[index];
   if (c->capacity == 0)
     return value_known(0);
-  const uint32_t n = (uint32_t)ts_value(&e->shape->slot[c->count], e->state);
-  for (uint32_t i = 0; i < n && (i == 0 || o->random); i++)
+  const struct ir_value n = evaluate_at(e, c->count);
+  if (!n.known || !evaluate_can_match(e, o))
+    return ir_unknown;
+  for (uint32_t i = 0; i < (uint32_t)n.value && (i == 0 || o->random); i++)
     if (evaluate_matches(e, o, c, i))
       return value_known(1);
   return value_known(0);
@@ -175,24 +182,22 @@ static struct ir_value leaf(const void *context, const struct ir_expr *x) {
   case IR_VARIABLE:
   case IR_ELEMENT:
   case IR_FOREIGN:
-    return at_slot(e, evaluate_slot(e, x));
+    return evaluate_at(e, evaluate_slot(e, x));
   case IR_AT:
     return value_known(evaluate_location(e, x->process, NULL) == x->location);
   case IR_COUNT:
-    return at_slot(e, x->channel->capacity > 0 ? x->channel->count_slot : TS_NONE);
+    return evaluate_at(e, x->channel->capacity > 0 ? x->channel->count_slot : TS_NONE);
   case IR_SELF:
     return value_known((int32_t)e->self);
   case IR_LIVE:
     return value_known((int32_t)evaluate_live(e));
   case IR_LAST:
-    return at_slot(e, e->model->last_slot);
+    return evaluate_at(e, e->model->last_slot);
   case IR_NUMBER:
     return remote_instance(e, x, &number) == NULL ? ir_unknown : value_known((int32_t)number);
   case IR_ALIVE:
   case IR_LOCATED:
     instance = remote_instance(e, x, &number);
-    if (instance == NULL && e->n_created > 0)
-      return ir_unknown;
     return value_known(
         instance != NULL &&
         (x->kind == IR_ALIVE || evaluate_location(e, x->process, instance) == x->location));
@@ -217,8 +222,7 @@ struct ir_value evaluate(const struct evaluation *e, const struct ir_expr *x) {
 static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {
   uint32_t number;
   if (x->kind == IR_FOREIGN || x->kind == IR_NUMBER)
-    return e->n_created == 0 && remote_instance(e, x, &number) == NULL &&
-           (x->a == NULL || evaluate(e, x->a).known);
+    return remote_instance(e, x, &number) == NULL && (x->a == NULL || evaluate(e, x->a).known);
   if (x->kind == IR_LENGTH || x->kind == IR_FREE_SPACE)
     return evaluate_channel(e, x->a) == TS_NONE && evaluate(e, x->a).known;
   if (x->kind != IR_ELEMENT && x->kind != IR_CHECKED && x->kind != IR_DIV &&

@@ -1,6 +1,6 @@
 /* evaluate.h - evaluates expressions of the model in a state, for reports.
  *
- * The search uses compiled code. This interpreter serves only to explain the last state of a
+ * The search uses compiled code. This interpreter serves only to explain a
  * counterexample, and returns "unknown" for whatever it cannot evaluate. Private to this
  * folder.
  */
@@ -13,10 +13,10 @@
 
 /* The context of an evaluation: a state, and the process that evaluates. */
 struct evaluation {
-  uint32_t n_created; /* processes created since `state`; only their existence is known */
   const struct ir_model *model;
   const struct ts_shape *shape;
   const uint8_t *state;
+  const bool *is_unknown;             /* by slot: the state does not hold its value; or NULL */
   const struct ir_instance *instance; /* the evaluating instance; NULL if there is none */
   uint32_t self;                      /* its process number */
 };
@@ -30,6 +30,9 @@ const struct ir_expr *evaluate_failing(const struct evaluation *, const struct i
 /* The slot of a VARIABLE, ELEMENT or FOREIGN expression. TS_NONE if it is a constant or does
  * not exist. */
 uint32_t evaluate_slot(const struct evaluation *, const struct ir_expr *);
+
+/* The value in a slot; unknown for TS_NONE. */
+struct ir_value evaluate_at(const struct evaluation *, uint32_t slot);
 
 /* The live instance that has this process number, or NULL. */
 const struct ir_instance *evaluate_instance(const struct ir_model *, const struct ts_shape *,
@@ -48,5 +51,7 @@ uint32_t evaluate_channel(const struct evaluation *, const struct ir_expr *numbe
 /* True if the message at that position is known to match the receive. */
 bool evaluate_matches(const struct evaluation *, const struct ir_operation *,
                       const struct ts_channel *, uint32_t message);
+/* True if all values that the receive matches against are known. */
+bool evaluate_can_match(const struct evaluation *, const struct ir_operation *);
 
 #endif

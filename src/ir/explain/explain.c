@@ -14,6 +14,7 @@
  * reports.
  */
 #include "ir/explain/channel_wait.h"
+#include "ir/explain/execute.h"
 #include "ir/explain/failing.h"
 #include "ir/explain/reason.h"
 
@@ -145,10 +146,18 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
   return *values == '\0' ? NULL : values;
 }
 
-/* The values with which a statement failed, in a transition from the state `before`. */
-static const char *fault(const struct ts_explain *x, const uint8_t *before,
-                         const struct ts_event_prefix *part, struct arena *arena) {
-  return failing_values(x, before, part, arena);
+static bool event(const struct ts_explain *x, const uint8_t *before,
+                  const struct ts_event_prefix *steps, const struct ts_observer *observer,
+                  struct budget *budget) {
+  const struct execute_request request = {
+      .explain = x, .before = before, .steps = steps, .observer = observer};
+  const size_t bytes = execute_bytes(x->shape);
+  void *scratch = budget_alloc(budget, BUDGET_OTHER, bytes);
+  if (scratch == NULL)
+    return false;
+  execute(&request, scratch);
+  budget_free(budget, BUDGET_OTHER, scratch, bytes);
+  return true;
 }
 
 /* ---- counting what the model checks ---- */
@@ -214,8 +223,12 @@ void ir_explain(const struct ir_model *m, const struct ir_actions *actions,
   struct explain_model *both = ARENA_NEW(m->arena, struct explain_model);
   struct ts_explain *explain = ARENA_NEW(m->arena, struct ts_explain);
   *both = (struct explain_model){m, actions};
-  *explain = (struct ts_explain){
-      .model = both, .shape = shape, .waiters = waiters, .property = property, .fault = fault};
+  *explain = (struct ts_explain){.model = both,
+                                 .shape = shape,
+                                 .waiters = waiters,
+                                 .property = property,
+                                 .fault = failing_values,
+                                 .event = event};
   struct ts_notes *notes = ir_notes(m, shape);
   notes->explain = explain;
   count_checks(m, notes);

@@ -6,12 +6,6 @@
 
 #include "ts/describe/explain.h"
 
-/* What ts_explain.model points to. */
-struct explain_model {
-  const struct ir_model *model;
-  const struct ir_actions *actions;
-};
-
 /* Implements ts_explain.fault. */
 const char *failing_values(const struct ts_explain *, const uint8_t *before,
                            const struct ts_event_prefix *, struct arena *);

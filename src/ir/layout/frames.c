@@ -18,6 +18,8 @@
  */
 #include "ir/ir.h"
 
+#include "ir/layout/largest.h"
+
 #include "base/bits.h"
 #include "ts/ts.h"
 
@@ -365,16 +367,11 @@ static bool place_slots(struct frames *f) {
       continue;
     if (i < m->n_active || i == 0)
       return false;
-    m->slots_limit =
-        f->offset > TS_MAX_BYTES
-            ? arena_printf(
-                  f->arena,
-                  "process %u does not fit in the state vector, whose limit is %u bytes", i,
-                  TS_MAX_BYTES)
-            : arena_printf(
-                  f->arena,
-                  "process %u does not fit in the state vector, whose limit is %u values", i,
-                  FRAMES_MAX_SLOTS);
+    const bool is_long = f->offset > TS_MAX_BYTES;
+    m->slots_limit = arena_printf(
+        f->arena, "process %u does not fit in the state vector, whose limit is %u %s%s", i,
+        is_long ? TS_MAX_BYTES : FRAMES_MAX_SLOTS, is_long ? "bytes" : "values",
+        largest_declarations(m, i + 1));
     drop_instances(m, i);
     f->slots.n = before.slots.n;
     f->variables.n = before.variables.n;

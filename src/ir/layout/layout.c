@@ -15,6 +15,8 @@
  */
 #include "ir/ir.h"
 
+#include "ir/layout/largest.h"
+
 #include "base/bits.h"
 #include "ts/ts.h"
 
@@ -325,8 +327,8 @@ struct ts_shape *ir_layout(struct ir_model *m, const char **why) {
     fits = !too_long(&l);
   }
   if (!fits) {
-    *why =
-        arena_printf(m->arena, "the state vector would be longer than %u bytes", TS_MAX_BYTES);
+    *why = arena_printf(m->arena, "the state vector would be longer than %u bytes%s",
+                        TS_MAX_BYTES, largest_declarations(m, 0));
     return NULL;
   }
   return make_shape(&l);

@@ -1,9 +1,11 @@
 /* page.c - a counterexample as a self-contained HTML page, in which the user steps through the
- * run. The run and the model's source are inserted as JSON into page.html, which is compiled
- * into the program. */
+ * run. The run, its chart and the model's source are inserted as JSON into page.html, which is
+ * compiled into the program. */
 #include "report/result/page.h"
 
 #include "report/format/json.h"
+#include "report/trail/sequence.h"
+#include "report/trail/sequence_pen.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -36,20 +38,24 @@ static void write_source(struct json *json, const struct source *source) {
   json_close_array(json);
 }
 
-static void write_data(const struct outcome *run, const struct source *source, FILE *out) {
+static void write_data(const struct page *page, struct arena *arena, FILE *out) {
+  const struct outcome *run = page->outcome;
+  const struct source *source = page->source;
   struct json json;
   json_begin(&json, out);
   json_object(&json, NULL, false);
   json_string(&json, "file", source == NULL ? NULL : source->name);
   write_source(&json, source);
   outcome_write_run(run, &json, "run");
+  filter_write_json(page->filter, run->replayed->shape, &json);
+  const struct sequence_pen pen = sequence_json(&json);
+  sequence_draw(run->replayed, &run->result->error.trail, run->budget, arena, &pen);
   json_close_object(&json);
   json_end(&json);
 }
 
-/* Writes page_text, the text of page.html, with the JSON in place of its mark. `run` is the
- * result of the verification, with the counterexample. */
-void page_write(const struct outcome *run, const struct source *source, FILE *out) {
+/* Writes page_text, the text of page.html, with the JSON in place of its mark. */
+void page_write(const struct page *page, struct arena *arena, FILE *out) {
   static const char mark[] = "@DATA@";
   const char *at = strstr(page_text, mark);
   char *data = NULL;
@@ -57,7 +63,7 @@ void page_write(const struct outcome *run, const struct source *source, FILE *ou
   FILE *inner = open_memstream(&data, &size);
   if (inner == NULL)
     return;
-  write_data(run, source, inner);
+  write_data(page, arena, inner);
   if (fclose(inner) == 0) {
     fwrite(page_text, 1, (size_t)(at - page_text), out);
     put_escaped(data, size, out);

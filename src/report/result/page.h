@@ -7,6 +7,7 @@
 #define CAIRN_REPORT_PAGE_H
 
 #include "report/outcome.h"
+#include "report/trail/filter.h"
 
 #include "base/source.h"
 
@@ -15,7 +16,13 @@
 
 extern const char page_text[]; /* page.html */
 
-/* The outcome must have a counterexample. The source may be NULL. */
-void page_write(const struct outcome *, const struct source *, FILE *);
+struct page {
+  const struct outcome *outcome; /* with a counterexample */
+  const struct source *source;   /* or NULL */
+  const struct filter *filter;   /* the one with which the page opens, or NULL */
+};
+
+/* The arena jumps to its guard if memory runs out. */
+void page_write(const struct page *, struct arena *, FILE *);
 
 #endif

@@ -11,6 +11,7 @@
 #include "report/trail/cycle.h"
 
 #include "report/format/style.h"
+#include "report/trail/waiters.h"
 #include "ts/movers.h"
 
 #include "base/bits.h"
@@ -110,6 +111,26 @@ static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
   }
 }
 
+static bool is_blocked(const struct cycle *cycle, const char *name) {
+  for (uint32_t i = 0; i < cycle->n_idle; i++)
+    if (cycle->idle[i].enabled == 0 && strcmp(cycle->idle[i].name, name) == 0)
+      return true;
+  return false;
+}
+
+/* Finds what the blocked idlers wait for. The last state of the cycle is also its first. */
+static void explain_blocked(const struct analysis *f, struct arena *arena) {
+  struct cycle *cycle = f->cycle;
+  struct ts_waiters all = {0};
+  if (cycle->n_idle > 0)
+    ts_explain_waiters(f->ts, f->state, arena, &all);
+  struct ts_waiter *blocked = ARENA_ARRAY(arena, all.n, struct ts_waiter);
+  for (uint32_t i = 0; i < all.n; i++)
+    if (is_blocked(cycle, all.at[i].process))
+      blocked[cycle->blocked.n++] = all.at[i];
+  cycle->blocked.at = blocked;
+}
+
 /* Fills *cycle. The last n_cycle events (transitions) of the trail form the cycle. False if it
  * has none, or cannot be replayed. */
 bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
@@ -132,7 +153,9 @@ bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct
     return false;
   cycle->length = trail->n_cycle;
   cycle->idle = idle;
+  cycle->start = f.cycle_start;
   list_idlers(&f, idle);
+  explain_blocked(&f, arena);
   return true;
 }
 
@@ -170,6 +193,10 @@ void cycle_print(const struct cycle *cycle, const struct steps *steps) {
             style_on(steps->color, STYLE_WARN),
             cycle->excluded_by == SEARCH_WEAK ? "unfair" : "weakly fair, but strongly unfair",
             style_off(steps->color), cycle_fairness_name(cycle->excluded_by));
+  if (cycle->blocked.n > 0)
+    fprintf(steps->out, "\n%*sblocked throughout, with the values after step %u:\n", indent, "",
+            cycle->start);
+  waiters_print(&cycle->blocked, steps);
 }
 
 void cycle_write_json(const struct cycle *cycle, struct json *json) {
@@ -187,6 +214,7 @@ void cycle_write_json(const struct cycle *cycle, struct json *json) {
     json_close_object(json);
   }
   json_close_array(json);
+  waiters_write_json(&cycle->blocked, json, "blocked");
   json_string(json, "excluded_by", cycle_fairness_name(cycle->excluded_by));
   json_close_object(json);
 }

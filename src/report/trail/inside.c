@@ -208,6 +208,7 @@ static void visit_record(const struct inside *in, const struct ts_shape *shape, 
     const uint8_t *state;
     const uint32_t index = channel_of(in, shape, word[0], &state);
     snprintf(name, sizeof name, "channel %u", word[0]);
+    note.index = index;
     note.channel = index == TS_NONE ? name : ts_notes(shape)->channel[index].name;
     print_message(in, shape, word, n, out);
   }

@@ -41,6 +41,7 @@ enum inside_kind { INSIDE_SEND, INSIDE_RECEIVE, INSIDE_PRINT };
 struct inside_note {
   enum inside_kind kind;
   const char *channel; /* its name; NULL for a print */
+  uint32_t index;      /* of the channel in ts_notes.channel, or TS_NONE */
   const char *text;    /* the comma-separated values, or the printed text */
 };
 

@@ -21,6 +21,8 @@ struct writer {
   struct json *json;
   const struct ts *ts;
   struct inside *inside; /* or NULL */
+  struct details *details;
+  uint64_t n_wraps; /* in the whole run */
   uint8_t *previous;
   uint32_t length;
   uint32_t skip_from, skip_to; /* steps that are left out */
@@ -78,21 +80,13 @@ static void write_note(void *context, const struct inside_note *note) {
   json_close_object(json);
 }
 
-static void write_position(struct json *json, const struct ts_position *position) {
-  json_string(json, "file", position->file);
-  if (position->file == NULL)
-    json_null(json, "line");
-  else
-    json_unsigned(json, "line", position->line);
-}
-
 /* Writes one process's part of an action. Messages and prints go with the first mover. */
 static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inner,
                        bool is_first) {
   struct json *json = w->json;
   json_object(json, NULL, true);
   json_string(json, "process", steps_mover(w->ts->shape, m));
-  write_position(json, &m->position);
+  steps_write_position(json, &m->position);
   json_string(json, "from", m->from);
   json_string(json, "to", m->to);
   json_string(json, "statement", steps_statement(w->ts->shape, m));
@@ -103,10 +97,9 @@ static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inne
   json_close_object(json);
 }
 
-static void write_moves(struct writer *w, struct ts_event event) {
+static void write_moves(struct writer *w) {
   const struct ts_shape *shape = w->ts->shape;
-  uint32_t action[STEPS_INNER];
-  const uint32_t n = steps_inner(w->ts, w->inside, w->previous, w->length, event, action);
+  const uint32_t *action = w->details->action, n = w->details->n_listed;
   json_array(w->json, "moves", false);
   for (uint32_t i = 0; i < n; i++)
     for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++)
@@ -145,7 +138,8 @@ static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
   json_unsigned(w->json, "step", n);
   wording_event(w->ts->shape, edge->event, w->previous, text, sizeof text);
   json_string(w->json, "text", *text == '\0' ? NULL : text);
-  write_moves(w, edge->event);
+  write_moves(w);
+  details_write_wraps(w->details, w->json, "wraps");
   write_changes(w, edge->kind == TS_MODEL_ERROR ? w->previous : state);
   write_custom_state(w->json, "state", w->ts->shape,
                      edge->kind == TS_MODEL_ERROR ? w->previous : state);
@@ -159,9 +153,15 @@ static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
   struct writer *w = context;
+  if (edge == NULL)
+    details_read_initial(w->details, state);
+  else
+    details_read(w->details, w->inside, w->previous, w->length, edge->event);
+  w->n_wraps += details_count_wraps(w->details);
   if (edge == NULL) {
     write_state(w->json, "initial", w->ts->shape, state);
     write_custom_state(w->json, "initial_state", w->ts->shape, state);
+    details_write_wraps(w->details, w->json, "initial_wraps");
     write_propositions(w);
     write_values(w, "initial_propositions", state, length);
     json_array(w->json, "steps", false);
@@ -182,6 +182,7 @@ static void write_run(struct writer *w, const struct search_trail *trail,
   search_replay(w->ts, trail, budget, replay_step, w);
   json_close_array(w->json);
   json_unsigned(w->json, "left_out", w->skip_to - w->skip_from);
+  json_unsigned(w->json, "wraps", w->n_wraps);
   write_state(w->json, "final", w->ts->shape, w->previous);
   write_custom_state(w->json, "final_state", w->ts->shape, w->previous);
 }
@@ -193,8 +194,10 @@ void run_json_write(struct json *json, const char *key, const struct ts *ts,
   const size_t bytes = ts_stride(ts->shape) + 8u;
   struct writer w = {.json = json, .ts = ts};
   struct inside inside;
-  w.previous = budget_alloc(budget, BUDGET_OTHER, bytes);
+  w.details = details_open(ts, budget);
+  w.previous = w.details == NULL ? NULL : budget_alloc(budget, BUDGET_OTHER, bytes);
   if (w.previous == NULL) {
+    details_close(w.details);
     json_null(json, key);
     return;
   }
@@ -209,5 +212,6 @@ void run_json_write(struct json *json, const char *key, const struct ts *ts,
   json_close_object(json);
   if (w.inside != NULL)
     inside_close(w.inside);
+  details_close(w.details);
   budget_free(budget, BUDGET_OTHER, w.previous, bytes);
 }

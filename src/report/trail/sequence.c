@@ -1,158 +1,203 @@
-/* sequence.c - computes the rows of a message sequence chart. sequence_text.c and
- * sequence_svg.c draw them.
+/* sequence.c - computes a message sequence chart from a run. Pens (sequence_pen.h) draw it.
  *
- * There is a row for each step, and a column for each process that moves. A rendezvous is an
- * arrow from the sender to the receiver. A buffered message gets a number when it is sent, and
- * an arrow from the sender's column when it is received. A receive is matched with the earliest
- * unreceived message that has the same channel and values.
+ * There is a row for each statement, and a column for each process that moves. A rendezvous is
+ * one row. A buffered message has a number, a row for its send and one for its receipt. To pair
+ * them, each channel is mirrored by a queue of the rows of its sends, and details.h says where
+ * in the buffer each statement puts or takes its message. If it cannot, as after embedded C, a
+ * send appends and a receive takes the first message with the same values.
  *
- * The chart shows a run, which is replayed from its trail, and a pen is the set of callbacks
- * that draws it. An event is one transition, and may be an atomic sequence of several actions
- * (edges of processes). A mover is a process that takes part in an action. `inside` finds an
- * event's actions and their notes: the sends, receives and prints. A mark is an arrow between
- * two columns, or a label in one.
+ * A lasso ends with the same buffers with which its cycle began. A message that is left at the
+ * end therefore shares the fate of the one that had its position at the beginning.
  */
 #include "report/trail/sequence.h"
 
 #include "report/trail/sequence_pen.h"
-#include "report/trail/steps.h"
 #include "ts/describe/wording.h"
 
 #include <string.h>
 
-/* Further processes are not shown. */
-#define SEQUENCE_MAX_COLUMNS 64u
+struct message {
+  uint32_t row, number; /* of its send */
+  const char *text;     /* its values */
+};
 
-struct message { /* a message that was sent */
-  const char *channel, *text;
-  uint32_t column, step, number;
-  bool is_received;
+struct queue {
+  struct message *at;
+  uint32_t n, capacity;
 };
 
 struct sequence {
   const struct ts *ts;
+  const struct search_trail *trail;
+  const struct filter *filter;
   struct arena *arena;
-  struct sequence_pen pen;
   struct inside *inside; /* or NULL */
+  struct details *details;
   uint8_t *previous;
   uint32_t length, step;
-  bool is_drawing; /* false in the first pass, which only finds the columns */
-  uint32_t n_columns;
-  const char *name[SEQUENCE_MAX_COLUMNS]; /* of the processes, by column */
-  struct sequence_row row;                /* the row being built */
-  uint32_t mover;      /* the column of the moving process, for draw_note() */
-  uint32_t n_buffered; /* buffered messages so far, which gives their numbers */
+  bool passes;                    /* the filter passes the current step */
+  uint32_t n_buffered;            /* buffered messages so far, which gives their numbers */
+  struct queue *queue, *at_cycle; /* by channel: now, and when the cycle began */
   struct {
-    struct message *at;
+    const char **at;
     uint32_t n, capacity;
-  } sent;
+  } names;
+  struct {
+    struct sequence_row *at;
+    uint32_t n, capacity;
+  } rows;
+  struct {
+    bool *at;
+    uint32_t n, capacity;
+  } is_shown; /* by row */
 };
 
-/* ---- rows ---- */
+/* ---- rows and columns ---- */
 
-/* Adds a mark to the row. Two are enough, since a rendezvous becomes a single arrow. */
-static void mark(struct sequence *s, uint32_t from, uint32_t to, const char *text) {
-  if (s->row.n < sizeof s->row.mark / sizeof s->row.mark[0])
-    s->row.mark[s->row.n++] = (struct sequence_mark){from, to, text};
-}
-
-static void mark_local(struct sequence *s, uint32_t column, const char *text) {
-  mark(s, column, column, text);
-}
-
-static void end_row(struct sequence *s) {
-  s->row.step = s->step;
-  s->pen.row(&s->pen, &s->row);
-  s->row.n = 0;
-}
-
-/* ---- columns ---- */
-
-/* The mover's column, which the first pass creates; TS_NONE if it is not shown. Columns go by
- * name, because models in C have no components for their processes. */
-static uint32_t column_of(struct sequence *s, const struct ts_mover *m) {
-  const char *name = steps_mover(s->ts->shape, m);
-  if (*name == '\0')
-    return TS_NONE;
-  for (uint32_t i = 0; i < s->n_columns; i++)
-    if (s->name[i] == name || strcmp(s->name[i], name) == 0)
+/* The column of a process, created on first use. Columns go by name, because models in C have
+ * no components for their processes. */
+static uint32_t column_named(struct sequence *s, const char *name) {
+  for (uint32_t i = 0; i < s->names.n; i++)
+    if (s->names.at[i] == name || strcmp(s->names.at[i], name) == 0)
       return i;
-  if (s->is_drawing || s->n_columns == SEQUENCE_MAX_COLUMNS)
-    return TS_NONE;
-  s->name[s->n_columns] = name;
-  return s->n_columns++;
+  *ARENA_PUSH(s->arena, &s->names) = name;
+  return s->names.n - 1;
+}
+
+/* TS_NONE if the action has no such mover, or that has no name. */
+static uint32_t column_of(struct sequence *s, const struct ts_action *action, uint32_t mover) {
+  const char *name =
+      mover < action->n_movers ? steps_mover(s->ts->shape, &action->mover[mover]) : "";
+  return *name == '\0' ? TS_NONE : column_named(s, name);
+}
+
+static bool is_selected(const struct sequence *s, uint32_t column) {
+  return filter_selects(s->filter, FILTER_PROCESS, s->names.at[column]);
+}
+
+/* The pointer is valid until the next row is added. */
+static struct sequence_row *add_row(struct sequence *s, enum sequence_kind kind,
+                                    uint32_t column, const char *text) {
+  const bool is_noise = kind == SEQUENCE_LOCAL && s->filter != NULL && s->filter->only_messages;
+  *ARENA_PUSH(s->arena, &s->is_shown) =
+      column == TS_NONE || (s->passes && !is_noise && is_selected(s, column));
+  struct sequence_row *row = ARENA_PUSH(s->arena, &s->rows);
+  *row = (struct sequence_row){.kind = kind,
+                               .step = s->step,
+                               .column = column,
+                               .to = TS_NONE,
+                               .partner = TS_NONE,
+                               .text = text};
+  return row;
+}
+
+/* Completes the rendezvous in the last row. */
+static void meet(struct sequence *s, uint32_t to) {
+  s->rows.at[s->rows.n - 1].to = to;
+  s->is_shown.at[s->rows.n - 1] |= s->passes && is_selected(s, to);
+}
+
+/* ---- messages ---- */
+
+/* A send or receive of one statement. */
+struct operation {
+  struct sequence *s;
+  struct ts_transfer transfer;
+  uint32_t column;
+  const char *text; /* the values; NULL if the statement has no message */
+};
+
+static const struct ts_channel *channel_of(const struct operation *op) {
+  return &ts_notes(op->s->ts->shape)->channel[op->transfer.channel];
+}
+
+static void add_send(struct sequence *s, const struct operation *op) {
+  struct queue *q = &s->queue[op->transfer.channel];
+  const struct message m = {s->rows.n, ++s->n_buffered, op->text};
+  struct sequence_row *row =
+      add_row(s, SEQUENCE_SEND, op->column,
+              arena_printf(s->arena, "%s!%s  #%u", channel_of(op)->name, m.text, m.number));
+  if (op->transfer.kind == TS_LOSE || q->n >= channel_of(op)->capacity) {
+    row->fate = SEQUENCE_LOST;
+    row->remark = "lost: the channel is full";
+    return;
+  }
+  row->fate = SEQUENCE_UNRECEIVED;
+  row->remark = "never received";
+  const uint32_t at = op->transfer.position < q->n ? op->transfer.position : q->n;
+  (void)ARENA_PUSH(s->arena, q);
+  memmove(q->at + at + 1, q->at + at, (q->n - 1 - at) * sizeof *q->at);
+  q->at[at] = m;
+}
+
+static void add_receive(struct sequence *s, const struct operation *op) {
+  struct queue *q = &s->queue[op->transfer.channel];
+  const char *label = arena_printf(s->arena, "%s: %s", channel_of(op)->name, op->text);
+  uint32_t at = op->transfer.position;
+  if (at >= q->n || strcmp(q->at[at].text, op->text) != 0)
+    for (at = 0; at < q->n && strcmp(q->at[at].text, op->text) != 0;)
+      at++;
+  at =
+      at < q->n ? at : op->transfer.position; /* a channel in the message has ceased to exist */
+  if (at >= q->n) {
+    add_row(s, SEQUENCE_RECEIVE, op->column, label);
+    return;
+  }
+  const struct message m = q->at[at];
+  struct sequence_row *row = add_row(s, SEQUENCE_RECEIVE, op->column,
+                                     arena_printf(s->arena, "#%u %s", m.number, label));
+  if (op->transfer.kind == TS_PEEK) {
+    row->remark = "stays in the channel";
+    return;
+  }
+  struct sequence_row *send = &s->rows.at[m.row];
+  row->partner = m.row;
+  row->to = send->column;
+  send->partner = s->rows.n - 1;
+  send->to = op->column;
+  send->fate = SEQUENCE_PAIRED;
+  send->remark = NULL;
+  memmove(q->at + at, q->at + at + 1, (--q->n - at) * sizeof *q->at);
+}
+
+/* The receive of a rendezvous directly follows its send. */
+static void add_operation(struct sequence *s, const struct operation *op) {
+  const bool sends = op->transfer.kind == TS_SEND || op->transfer.kind == TS_LOSE;
+  const struct ts_channel *c = channel_of(op);
+  if (c->capacity > 0)
+    (sends ? add_send : add_receive)(s, op);
+  else if (sends)
+    add_row(s, SEQUENCE_RENDEZVOUS, op->column,
+            arena_printf(s->arena, "%s: %s", c->name, op->text));
+  else if (s->rows.n > 0 && s->rows.at[s->rows.n - 1].kind == SEQUENCE_RENDEZVOUS)
+    meet(s, op->column);
+}
+
+/* Takes the channel and the values from the trace of the compiled code. */
+static void read_note(void *context, const struct inside_note *note) {
+  struct operation *op = context;
+  if (note->kind == INSIDE_PRINT)
+    return;
+  if (note->index != TS_NONE && op->transfer.channel == TS_NONE)
+    op->transfer.channel = note->index;
+  if (op->transfer.kind == TS_NO_TRANSFER)
+    op->transfer = (struct ts_transfer){note->kind == INSIDE_SEND ? TS_SEND : TS_RECEIVE,
+                                        note->index, TS_NONE};
+  op->text = arena_text(op->s->arena, note->text, strlen(note->text));
+}
+
+/* The messages in a channel are gone when its process ends. */
+static void drop_destroyed(struct sequence *s, const uint8_t *state) {
+  const struct ts_shape *shape = s->ts->shape;
+  for (uint32_t i = 0; i < ts_notes(shape)->n_channels; i++)
+    if (s->queue[i].n > 0 && !ts_slot_exists(shape, ts_notes(shape)->channel[i].count, state))
+      s->queue[i].n = 0;
 }
 
 /* ---- steps ---- */
 
-static void draw_send(struct sequence *s, const struct inside_note *note) {
-  struct message *m = ARENA_PUSH(s->arena, &s->sent);
-  *m = (struct message){.channel = arena_text(s->arena, note->channel, strlen(note->channel)),
-                        .text = arena_text(s->arena, note->text, strlen(note->text)),
-                        .column = s->mover,
-                        .step = s->step,
-                        .number = ++s->n_buffered};
-  mark_local(s, s->mover, arena_printf(s->arena, "%s!%s  #%u", m->channel, m->text, m->number));
-}
-
-/* The pending send was half of a rendezvous: takes back its mark and its number. */
-static void undo_send(struct sequence *s) {
-  s->row.n = 0;
-  s->n_buffered--;
-}
-
-static void draw_receive(struct sequence *s, const struct inside_note *note) {
-  const char *label = arena_printf(s->arena, "%s: %s", note->channel, note->text);
-  for (uint32_t i = 0; i < s->sent.n; i++) {
-    struct message *m = &s->sent.at[i];
-    if (m->is_received || strcmp(m->channel, note->channel) != 0 ||
-        strcmp(m->text, note->text) != 0)
-      continue;
-    m->is_received = true;
-    if (m->step != s->step)
-      label = arena_printf(s->arena, "#%u %s", m->number, label);
-    else
-      undo_send(s);
-    if (m->column == s->mover)
-      mark_local(s, s->mover, label);
-    else
-      mark(s, m->column, s->mover, label);
-    return;
-  }
-  mark_local(s, s->mover, label);
-}
-
-struct event_drawing {
-  struct sequence *s;
-  bool is_shown;   /* the current action was drawn as a message */
-  bool is_pending; /* the row holds a send that may turn out to be half of a rendezvous */
-};
-
-/* Draws a send or receive. A send's row stays open, since a receive in the same step makes it a
- * rendezvous. */
-static void draw_note(void *context, const struct inside_note *note) {
-  struct event_drawing *drawing = context;
-  struct sequence *s = drawing->s;
-  if (note->kind == INSIDE_PRINT)
-    return;
-  drawing->is_shown = true;
-  if (note->kind == INSIDE_SEND) {
-    if (drawing->is_pending)
-      end_row(s);
-    draw_send(s, note);
-    drawing->is_pending = true;
-    return;
-  }
-  if (drawing->is_pending && (s->sent.n == 0 || s->sent.at[s->sent.n - 1].step != s->step ||
-                              strcmp(s->sent.at[s->sent.n - 1].channel, note->channel) != 0))
-    end_row(s);
-  draw_receive(s, note);
-  end_row(s);
-  drawing->is_pending = false;
-}
-
-/* The label of a rendezvous in a language that does not trace messages (DVE): the action's sync
- * clause, or else its whole text. */
+/* The label of a rendezvous that is one action (DVE): its sync clause, or else its whole
+ * text. */
 static const char *rendezvous_text(struct sequence *s, const char *text) {
   const char *sync = text == NULL ? NULL : strstr(text, "sync ");
   if (sync == NULL)
@@ -160,99 +205,168 @@ static const char *rendezvous_text(struct sequence *s, const char *text) {
   return arena_printf(s->arena, "%.*s", (int)strcspn(sync + 5, ";"), sync + 5);
 }
 
-/* Draws action number `inner` of an event: as a rendezvous, as its messages, or else as its
- * statement. */
-static void draw_action(struct sequence *s, const struct ts_action *action, uint32_t inner,
-                        struct event_drawing *drawing) {
-  const struct ts_mover *m = action->mover;
-  drawing->is_shown = false;
-  s->mover = action->n_movers > 0 ? column_of(s, &m[0]) : TS_NONE;
-  if (s->mover == TS_NONE)
+/* Adds inner step i: as a rendezvous, as its message, or else as its statement. */
+static void add_action(struct sequence *s, uint32_t i) {
+  const struct details *d = s->details;
+  const struct ts_action *action = &s->ts->shape->action[d->action[i]];
+  struct operation op = {s, d->transfer[i], column_of(s, action, 0), NULL};
+  if (op.column == TS_NONE)
     return;
-  if (action->n_movers == 2 && column_of(s, &m[1]) != TS_NONE) {
-    mark(s, s->mover, column_of(s, &m[1]), rendezvous_text(s, m[0].text));
-    end_row(s);
+  const uint32_t to = action->n_movers == 2 ? column_of(s, action, 1) : TS_NONE;
+  if (to != TS_NONE) {
+    add_row(s, SEQUENCE_RENDEZVOUS, op.column, rendezvous_text(s, action->mover->text));
+    meet(s, to);
     return;
   }
-  if (s->inside != NULL && inner < s->inside->n_steps)
-    inside_each(s->inside, s->ts->shape, inner, draw_note, drawing);
-  if (drawing->is_shown)
-    return;
-  if (drawing->is_pending)
-    end_row(s);
-  drawing->is_pending = false;
-  mark_local(s, s->mover, steps_statement(s->ts->shape, &m[0]));
-  end_row(s);
+  if (s->inside != NULL && i < s->inside->n_steps)
+    inside_each(s->inside, s->ts->shape, i, read_note, &op);
+  else if (op.transfer.kind != TS_NO_TRANSFER)
+    op.text = arena_text(s->arena, d->message, strlen(d->message));
+  if (op.text != NULL && op.transfer.channel != TS_NONE)
+    add_operation(s, &op);
+  else if (i < d->n_listed)
+    add_row(s, SEQUENCE_LOCAL, op.column, steps_statement(s->ts->shape, action->mover));
 }
 
-static void find_columns(struct sequence *s, const struct ts_action *action) {
-  for (uint32_t m = 0; m < action->n_movers; m++)
-    column_of(s, &action->mover[m]);
-}
-
-/* Draws an event with the model's own text for it. False if there is none. */
-static bool draw_custom_event(struct sequence *s, struct ts_event event) {
-  const struct ts_action *action = &s->ts->shape->action[event.action];
+static void add_event(struct sequence *s, const struct ts_edge *edge, const uint8_t *after) {
   char text[256];
-  if (!s->is_drawing || !wording_event(s->ts->shape, event, s->previous, text, sizeof text))
-    return false;
-  s->mover = action->n_movers > 0 ? column_of(s, &action->mover[0]) : TS_NONE;
-  if (s->mover != TS_NONE) {
-    mark_local(s, s->mover, arena_text(s->arena, text, strlen(text)));
-    end_row(s);
+  details_read(s->details, s->inside, s->previous, s->length, edge->event);
+  s->passes = filter_passes(s->filter, s->details, edge, after);
+  if (wording_event(s->ts->shape, edge->event, s->previous, text, sizeof text)) {
+    const uint32_t column = column_of(s, &s->ts->shape->action[edge->event.action], 0);
+    if (column != TS_NONE)
+      add_row(s, SEQUENCE_LOCAL, column, arena_text(s->arena, text, strlen(text)));
+    return;
   }
-  return true;
+  for (uint32_t i = 0; i < s->details->n_steps; i++)
+    add_action(s, i);
 }
 
-static void draw_event(struct sequence *s, struct ts_event event) {
-  const struct ts_shape *shape = s->ts->shape;
-  uint32_t action[STEPS_INNER];
-  struct event_drawing drawing = {.s = s};
-  if (draw_custom_event(s, event))
-    return;
-  const uint32_t n = steps_inner(s->ts, s->inside, s->previous, s->length, event, action);
-  for (uint32_t i = 0; i < n; i++)
-    if (s->is_drawing)
-      draw_action(s, &shape->action[action[i]], i, &drawing);
-    else
-      find_columns(s, &shape->action[action[i]]);
-  if (drawing.is_pending)
-    end_row(s);
+/* Wraps are shown under any filter. */
+static void add_wraps(struct sequence *s) {
+  for (uint32_t i = 0; i < s->details->n_wraps; i++) {
+    char text[DETAILS_TEXT];
+    details_wrap_text(&s->details->wrap[i], text);
+    add_row(s, SEQUENCE_WRAP, TS_NONE, arena_text(s->arena, text, strlen(text)));
+  }
 }
+
+/* ---- lassos ---- */
+
+static void begin_cycle(struct sequence *s) {
+  add_row(s, SEQUENCE_CYCLE, TS_NONE, "the cycle begins here");
+  for (uint32_t i = 0; i < ts_notes(s->ts->shape)->n_channels; i++)
+    for (uint32_t k = 0; k < s->queue[i].n; k++)
+      *ARENA_PUSH(s->arena, &s->at_cycle[i]) = s->queue[i].at[k];
+}
+
+/* The row that receives the message at a position of the final queue, in one of the later
+ * iterations of the cycle; TS_NONE if none does. */
+static uint32_t later_receipt(const struct sequence *s, uint32_t channel, uint32_t position) {
+  const struct queue *first = &s->at_cycle[channel], *last = &s->queue[channel];
+  for (uint32_t round = 0; round < last->n && position < first->n; round++) {
+    const uint32_t send = first->at[position].row;
+    if (s->rows.at[send].partner != TS_NONE)
+      return s->rows.at[send].partner;
+    for (position = 0; position < last->n && last->at[position].row != send;)
+      position++;
+  }
+  return TS_NONE;
+}
+
+static void end_cycle(struct sequence *s) {
+  for (uint32_t i = 0; i < ts_notes(s->ts->shape)->n_channels; i++)
+    for (uint32_t k = 0; k < s->queue[i].n; k++) {
+      const uint32_t receipt = later_receipt(s, i, k);
+      struct sequence_row *send = &s->rows.at[s->queue[i].at[k].row];
+      if (receipt == TS_NONE)
+        continue;
+      send->fate = SEQUENCE_LATER;
+      send->to = s->rows.at[receipt].column;
+      send->remark =
+          arena_printf(s->arena, "received when step %u repeats", s->rows.at[receipt].step);
+    }
+  add_row(s, SEQUENCE_CYCLE, TS_NONE,
+          arena_printf(s->arena, "back to step %u", s->trail->n_events - s->trail->n_cycle));
+}
+
+/* ---- the chart ---- */
 
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
   struct sequence *s = context;
+  const uint8_t *after = edge != NULL && edge->kind == TS_MODEL_ERROR ? NULL : state;
   s->step = n;
   if (edge != NULL)
-    draw_event(s, edge->event);
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
+    add_event(s, edge, after);
+  else
+    details_read_initial(s->details, state);
+  add_wraps(s);
+  if (after != NULL) {
+    drop_destroyed(s, state);
     ts_copy(s->ts->shape, s->previous, state, length);
     s->length = length;
   }
-  return !ferror(s->pen.out);
+  if (s->trail->n_cycle > 0 && n == s->trail->n_events - s->trail->n_cycle)
+    begin_cycle(s);
+  if (s->trail->n_cycle > 0 && n == s->trail->n_events)
+    end_cycle(s);
+  return true;
 }
 
-/* Replays the trail twice: first to find the columns, then to draw. */
-static void draw(struct sequence *s, const struct search_trail *trail, struct budget *budget) {
-  search_replay(s->ts, trail, budget, replay_step, s);
-  s->is_drawing = true;
-  s->pen.n_columns = s->n_columns;
-  s->pen.name = s->name;
-  s->pen.begin(&s->pen);
-  search_replay(s->ts, trail, budget, replay_step, s);
-  s->pen.end(&s->pen);
+/* Removes the rows that are not shown, and the columns that only they use. A message that loses
+ * one end names the process there. */
+static void apply_filter(struct sequence *s) {
+  const char **name = s->names.at;
+  uint32_t *index = ARENA_ARRAY(s->arena, s->rows.n, uint32_t), n = 0;
+  for (uint32_t i = 0; i < s->rows.n; i++)
+    index[i] = s->is_shown.at[i] ? n++ : TS_NONE;
+  memset(&s->names, 0, sizeof s->names);
+  for (uint32_t i = 0; i < s->rows.n; i++) {
+    struct sequence_row row = s->rows.at[i];
+    if (index[i] == TS_NONE)
+      continue;
+    const bool is_loose = row.partner != TS_NONE && index[row.partner] == TS_NONE;
+    if (is_loose)
+      row.remark = arena_printf(s->arena, "%s %s", row.kind == SEQUENCE_SEND ? "to" : "from",
+                                name[row.to]);
+    if (is_loose || (row.fate == SEQUENCE_LATER &&
+                     !filter_selects(s->filter, FILTER_PROCESS, name[row.to])))
+      row.to = TS_NONE;
+    row.partner = row.partner == TS_NONE ? TS_NONE : index[row.partner];
+    row.column = row.column == TS_NONE ? TS_NONE : column_named(s, name[row.column]);
+    row.to = row.to == TS_NONE ? TS_NONE : column_named(s, name[row.to]);
+    s->rows.at[index[i]] = row;
+  }
+  s->rows.n = n;
+}
+
+static void close_sequence(void *context) {
+  struct sequence *s = context;
+  details_close(s->details);
+  if (s->inside != NULL)
+    inside_close(s->inside);
 }
 
 void sequence_draw(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
-                   struct arena *arena, const struct sequence_pen *pen) {
+                   struct arena *outer, const struct sequence_pen *pen) {
+  struct arena *arena = arena_open_nested(outer);
   struct sequence *s = ARENA_NEW(arena, struct sequence);
-  struct inside inside;
-  *s = (struct sequence){.ts = ts, .arena = arena, .pen = *pen};
+  struct inside *inside = ARENA_NEW(arena, struct inside);
+  *s = (struct sequence){.ts = ts, .trail = trail, .filter = pen->filter, .arena = arena};
   s->previous = arena_alloc(arena, ts_stride(ts->shape) + 8u);
-  if (ts_notes(ts->shape)->n_statements > 0 && inside_open(&inside, ts, budget))
-    s->inside = &inside;
-  draw(s, trail, budget);
-  if (s->inside != NULL)
-    inside_close(s->inside);
+  s->queue = ARENA_ARRAY(arena, ts_notes(ts->shape)->n_channels, struct queue);
+  s->at_cycle = ARENA_ARRAY(arena, ts_notes(ts->shape)->n_channels, struct queue);
+  arena_at_close(arena, close_sequence, s);
+  s->details = details_open(ts, budget);
+  if (ts_notes(ts->shape)->n_statements > 0)
+    s->inside = inside;
+  if (s->details == NULL || (s->inside != NULL && !inside_open(inside, ts, budget)))
+    arena_fail(arena);
+  search_replay(ts, trail, budget, replay_step, s);
+  if (s->filter != NULL)
+    apply_filter(s);
+  pen->draw(pen,
+            &(struct sequence_chart){arena, s->names.n, s->rows.n, s->names.at, s->rows.at});
+  arena_close(arena);
 }

@@ -1,35 +1,51 @@
-/* sequence_pen.h - the output interface of a message sequence chart: a pen draws its rows. */
+/* sequence_pen.h - a message sequence chart as data, and the interface of those that draw it.
+ */
 #ifndef CAIRN_REPORT_SEQUENCE_PEN_H
 #define CAIRN_REPORT_SEQUENCE_PEN_H
 
-#include <stdint.h>
-#include <stdio.h>
+#include "report/trail/filter.h"
 
-/* A local step (from == to) or an arrow. Columns are counted from 0. */
-struct sequence_mark {
-  uint32_t from, to;
-  const char *text;
+enum sequence_kind {
+  SEQUENCE_LOCAL,      /* a statement without a message */
+  SEQUENCE_RENDEZVOUS, /* an arrow from `column` to `to` */
+  SEQUENCE_SEND,       /* of a buffered message */
+  SEQUENCE_RECEIVE,
+  SEQUENCE_WRAP, /* a value wrapped around in the step above */
+  SEQUENCE_CYCLE /* the beginning or end of a lasso's cycle */
+};
+
+/* Why a buffered message has no receipt further down. */
+enum sequence_fate {
+  SEQUENCE_PAIRED, /* it has one, or the row is not a send */
+  SEQUENCE_LOST,
+  SEQUENCE_UNRECEIVED,
+  SEQUENCE_LATER /* it is received when the cycle repeats */
 };
 
 struct sequence_row {
-  uint32_t step, n;
-  struct sequence_mark mark[2];
+  enum sequence_kind kind;
+  enum sequence_fate fate;
+  uint32_t step;
+  uint32_t column;  /* of the process, from 0; TS_NONE for a row across the chart */
+  uint32_t to;      /* the column at the other end of the message, or TS_NONE */
+  uint32_t partner; /* the row at the other end of a buffered message, or TS_NONE */
+  const char *text;
+  const char *remark; /* the fate in words, or the other end if that is not shown; or NULL */
+};
+
+struct sequence_chart {
+  struct arena *arena; /* for the use of pens */
+  uint32_t n_columns, n_rows;
+  const char *const *name; /* of the processes, by column */
+  const struct sequence_row *row;
 };
 
 struct sequence_pen {
   FILE *out;
-  const char *title; /* or NULL */
-  /* The columns and their process names are set before begin() is called. */
-  uint32_t n_columns;
-  const char *const *name;
-  void (*begin)(struct sequence_pen *);
-  void (*row)(struct sequence_pen *, const struct sequence_row *);
-  void (*end)(struct sequence_pen *);
-  /* Private to the pen. */
-  uint32_t width, n_rows;
-  char *body;
-  size_t size;
-  FILE *to;
+  const char *title;           /* or NULL */
+  const struct filter *filter; /* or NULL */
+  struct json *json;           /* or NULL */
+  void (*draw)(const struct sequence_pen *, const struct sequence_chart *);
 };
 
 #endif

@@ -4,9 +4,9 @@
  * anywhere. A label that is cut to fit keeps its full text in a title element, which browsers
  * show as a tooltip.
  *
- * sequence.c computes the chart of a run, with a column per process and a row per step, and
- * calls begin(), row() and end() of this "pen". A mark in a row is an arrow between two
- * columns, or a local step if they are the same.
+ * A buffered message is a straight line from its send to its receipt, so messages that overtake
+ * each other cross. One that is lost or never received ends after a short way, in a cross or a
+ * ring. A dashed line to the end of a lasso is received when the cycle repeats.
  */
 #include "report/trail/sequence.h"
 
@@ -14,7 +14,6 @@
 
 #include "base/utf8.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #define SVG_NUMBER     44u  /* width of the step numbers */
@@ -22,6 +21,11 @@
 #define SVG_TOP        70u  /* y of the first row */
 #define SVG_ROW        24u
 #define SVG_CHAR_WIDTH 7.3 /* width of a character, a little more than in most fonts */
+
+/* XML allows neither U+FFFE nor U+FFFF. */
+static bool is_noncharacter(const unsigned char *c) {
+  return c[0] == 0xEF && c[1] == 0xBF && c[2] >= 0xBE;
+}
 
 /* Writes at most `max_chars` characters of escaped text. Invalid UTF-8 and control characters
  * become the replacement character. */
@@ -33,7 +37,7 @@ static void put(FILE *out, const char *text, uint32_t max_chars) {
       fputs("…", out);
       return;
     }
-    if (length == 0 || *c < 32 || *c == 127)
+    if (length == 0 || *c < 32 || *c == 127 || is_noncharacter(c))
       fputs("\xEF\xBF\xBD", out);
     else if (*c == '&' || *c == '<' || *c == '>' || *c == '"')
       fprintf(out, "&#%u;", *c);
@@ -44,53 +48,113 @@ static void put(FILE *out, const char *text, uint32_t max_chars) {
 }
 
 static uint32_t x_of(uint32_t column) {
-  return SVG_NUMBER + 20 + column * SVG_COLUMN;
+  return SVG_NUMBER + 24 + column * SVG_COLUMN;
 }
 
 static uint32_t chars_that_fit(uint32_t width) {
   return (uint32_t)(width / SVG_CHAR_WIDTH);
 }
 
-/* Rows are buffered, because the header of the file needs their number. */
-static void begin(struct sequence_pen *pen) {
-  pen->to = open_memstream(&pen->body, &pen->size);
+static uint32_t y_of(uint32_t row) {
+  return SVG_TOP + SVG_ROW * row;
 }
 
-static void put_mark(FILE *to, const struct sequence_mark *m, uint32_t y) {
-  const uint32_t a = x_of(m->from), b = x_of(m->to);
-  const uint32_t low = a < b ? a : b, high = a < b ? b : a;
-  fputs("<g><title>", to);
-  put(to, m->text, UINT32_MAX);
-  fputs("</title>", to);
-  if (a == b)
-    fprintf(to, "<circle cx=\"%u\" cy=\"%u\" r=\"4\"/><text x=\"%u\" y=\"%u\">", a, y, a + 9,
-            y + 4);
-  else
-    fprintf(to,
-            "<circle cx=\"%u\" cy=\"%u\" r=\"3\"/><path class=\"m\" d=\"M%u %uH%u\"/>"
-            "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">",
-            a, y, a, y, a < b ? b - 2 : b + 2, (low + high) / 2, y - 4);
-  put(to, m->text, chars_that_fit(a == b ? SVG_COLUMN - 16 : high - low - 24));
-  fputs("</text></g>\n", to);
-}
-
-static void row(struct sequence_pen *pen, const struct sequence_row *row) {
-  const uint32_t y = SVG_TOP + SVG_ROW * pen->n_rows++;
-  if (pen->to == NULL)
+/* Draws the line of the message that row i sends, if there is one. */
+static void put_line(FILE *out, const struct sequence_chart *chart, uint32_t i) {
+  const struct sequence_row *row = &chart->row[i];
+  const bool is_rendezvous = row->kind == SEQUENCE_RENDEZVOUS;
+  if (row->kind != SEQUENCE_SEND && !is_rendezvous)
     return;
-  fprintf(pen->to, "<text class=\"n\" x=\"%u\" y=\"%u\" text-anchor=\"end\">%u</text>\n",
-          SVG_NUMBER - 8, y + 4, row->step);
-  for (uint32_t i = 0; i < row->n; i++)
-    put_mark(pen->to, &row->mark[i], y);
+  const uint32_t x = x_of(row->column), y = y_of(i);
+  if (row->fate == SEQUENCE_LOST)
+    fprintf(out, "<path class=\"x\" d=\"M%u %ul-14 10m-4 -4l8 8m0 -8l-8 8\"/>\n", x, y);
+  if (row->fate == SEQUENCE_UNRECEIVED)
+    fprintf(out, "<path class=\"x\" d=\"M%u %ul-11 8a3.5 3.5 0 1 0 .1 .1\"/>\n", x, y);
+  if (row->to == TS_NONE)
+    return;
+  const bool is_later = row->fate == SEQUENCE_LATER;
+  const uint32_t to = x_of(row->to);
+  const uint32_t end = y_of(is_rendezvous ? i : is_later ? chart->n_rows - 1 : row->partner);
+  fprintf(out, "<path class=\"%s\" d=\"M%u %u", is_later ? "m d" : "m", x, y);
+  if (to == x)
+    fprintf(out, "C%u %u %u %u %u %u\"/>\n", x - 30, y, x - 30, end, x - 3, end);
+  else
+    fprintf(out, "L%u %u\"/>\n", x < to ? to - 3 : to + 3, end);
+}
+
+/* Draws the dot and the label of a row. The label avoids a line on its side. */
+static void put_mark(FILE *out, const struct sequence_chart *chart, uint32_t i) {
+  const struct sequence_row *row = &chart->row[i];
+  const uint32_t x = x_of(row->column), y = y_of(i);
+  const char *text = row->remark == NULL
+                         ? row->text
+                         : arena_printf(chart->arena, "%s (%s)", row->text, row->remark);
+  fputs("<g><title>", out);
+  put(out, text, UINT32_MAX);
+  fprintf(out, "</title><circle cx=\"%u\" cy=\"%u\" r=\"3.5\"/>", x, y);
+  if (row->kind == SEQUENCE_RENDEZVOUS && row->to != TS_NONE) {
+    const uint32_t to = x_of(row->to);
+    fprintf(out, "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">", (x + to) / 2, y - 4);
+    put(out, text, chars_that_fit((x < to ? to - x : x - to) - 24));
+  } else {
+    const bool is_beside = row->to != TS_NONE && row->to > row->column;
+    fprintf(out, "<text x=\"%u\" y=\"%u\">", x + 9,
+            !is_beside                   ? y + 4
+            : row->kind == SEQUENCE_SEND ? y - 2
+                                         : y + 11);
+    put(out, row->text, chars_that_fit(SVG_COLUMN - 16));
+    if (row->remark != NULL) {
+      fputs("<tspan class=\"n\"> (", out);
+      put(out, row->remark, UINT32_MAX);
+      fputs(")</tspan>", out);
+    }
+  }
+  fputs("</text></g>\n", out);
+}
+
+static void put_row(FILE *out, const struct sequence_chart *chart, uint32_t i, uint32_t width) {
+  const struct sequence_row *row = &chart->row[i];
+  if (row->kind == SEQUENCE_CYCLE)
+    fprintf(out, "<path class=\"x d\" d=\"M10 %uH%u\"/>", y_of(i), width - 10);
+  else
+    fprintf(out, "<text class=\"n\" x=\"%u\" y=\"%u\" text-anchor=\"end\">%u</text>\n",
+            SVG_NUMBER - 8, y_of(i) + 4, row->step);
+  if (row->column != TS_NONE) {
+    put_mark(out, chart, i);
+    return;
+  }
+  fprintf(out, "<text class=\"w\" x=\"%u\" y=\"%u\">", x_of(0) + 9,
+          row->kind == SEQUENCE_CYCLE ? y_of(i) - 4 : y_of(i) + 4);
+  put(out, row->text, UINT32_MAX);
+  fputs("</text>\n", out);
+}
+
+static uint32_t text_width(const char *text) {
+  return (uint32_t)(SVG_CHAR_WIDTH * (double)strlen(text));
+}
+
+/* Wide enough for the title, the columns, and the texts that are never cut. */
+static uint32_t width_of(const struct sequence_chart *chart, const char *title) {
+  uint32_t width = 20 + text_width(title);
+  width = x_of(chart->n_columns) > width ? x_of(chart->n_columns) : width;
+  for (uint32_t i = 0; i < chart->n_rows; i++) {
+    const struct sequence_row *row = &chart->row[i];
+    const uint32_t label =
+        text_width(row->text) < SVG_COLUMN ? text_width(row->text) : SVG_COLUMN;
+    const uint32_t end = row->column == TS_NONE ? x_of(0) + 20 + text_width(row->text)
+                         : row->remark != NULL
+                             ? x_of(row->column) + 40 + label + text_width(row->remark)
+                             : 0;
+    width = end > width ? end : width;
+  }
+  return width;
 }
 
 /* Writes what precedes the rows: size, styles, title, and each process's name and lifeline. */
-static void put_head(const struct sequence_pen *pen) {
+static void put_head(const struct sequence_pen *pen, const struct sequence_chart *chart,
+                     uint32_t width) {
   FILE *out = pen->out;
-  const uint32_t title = (uint32_t)(20 + SVG_CHAR_WIDTH * (double)strlen(pen->title));
-  const uint32_t columns = SVG_NUMBER + 20 + pen->n_columns * SVG_COLUMN;
-  const uint32_t width = columns > title ? columns : title;
-  const uint32_t height = SVG_TOP + SVG_ROW * pen->n_rows;
+  const uint32_t height = y_of(chart->n_rows);
   fprintf(out,
           "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%u\" height=\"%u\" "
           "viewBox=\"0 0 %u %u\" font-family=\"ui-monospace, monospace\" "
@@ -98,7 +162,8 @@ static void put_head(const struct sequence_pen *pen) {
           width, height, width, height);
   put(out, pen->title, UINT32_MAX);
   fputs("</title>\n<style>.n{fill:#777}.m{fill:none;stroke:#1560a8;stroke-width:1.5;"
-        "marker-end:url(#a)}.l{stroke:#bbb}.p{font-weight:bold}"
+        "marker-end:url(#a)}.x{fill:none;stroke:#c22}.d{stroke-dasharray:5 4}.w{fill:#c22}"
+        ".l{stroke:#bbb}.p{font-weight:bold}"
         "text{paint-order:stroke;stroke:#fff;stroke-width:3px}</style>\n"
         "<defs><marker id=\"a\" viewBox=\"0 0 8 8\" refX=\"7\" refY=\"4\" markerWidth=\"7\" "
         "markerHeight=\"7\" orient=\"auto\"><path d=\"M0 0L8 4L0 8z\" fill=\"#1560a8\"/>"
@@ -107,25 +172,26 @@ static void put_head(const struct sequence_pen *pen) {
         out);
   put(out, pen->title, UINT32_MAX);
   fputs("</text>\n", out);
-  for (uint32_t i = 0; i < pen->n_columns; i++) {
+  for (uint32_t i = 0; i < chart->n_columns; i++) {
     const uint32_t x = x_of(i);
     fprintf(out, "<path class=\"l\" d=\"M%u %uV%u\"/><text class=\"p\" x=\"%u\" y=\"44\">", x,
             50u, height - 8, x - 6);
-    put(out, pen->name[i], chars_that_fit(SVG_COLUMN - 10));
+    put(out, chart->name[i], chars_that_fit(SVG_COLUMN - 10));
     fputs("</text>\n", out);
   }
 }
 
-static void end(struct sequence_pen *pen) {
-  if (pen->to == NULL || fclose(pen->to) != 0)
-    return;
-  put_head(pen);
-  fwrite(pen->body, 1, pen->size, pen->out);
+/* The lines come first, so that they pass behind the labels. */
+static void draw(const struct sequence_pen *pen, const struct sequence_chart *chart) {
+  const uint32_t width = width_of(chart, pen->title);
+  put_head(pen, chart, width);
+  for (uint32_t i = 0; i < chart->n_rows; i++)
+    put_line(pen->out, chart, i);
+  for (uint32_t i = 0; i < chart->n_rows; i++)
+    put_row(pen->out, chart, i, width);
   fputs("</svg>\n", pen->out);
-  free(pen->body);
 }
 
 struct sequence_pen sequence_svg(FILE *out, const char *title) {
-  return (struct sequence_pen){
-      .out = out, .title = title, .begin = begin, .row = row, .end = end};
+  return (struct sequence_pen){.out = out, .title = title, .draw = draw};
 }

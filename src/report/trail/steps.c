@@ -109,15 +109,18 @@ static void print_custom_state(const struct steps *steps, const uint8_t *before,
 /* Prints a state. Zero variables and empty channels are summed up unless `full`. */
 void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
   const struct ts_shape *shape = steps->ts->shape;
+  const bool is_selection =
+      steps->filter != NULL && steps->filter->names[FILTER_VARIABLE].n > 0;
   print_custom_state(steps, NULL, state);
   struct list list = {.steps = steps, .indent = indent_of(steps)};
   bool zero = false, empty = false;
   for (uint32_t i = first_shown(shape); i < shape->n_slots; i++) {
     const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
     struct value value;
-    if (!value_read(shape, i, state, &value) || value.is_own_channel)
+    if (!value_read(shape, i, state, &value) || value.is_own_channel ||
+        !filter_selects(steps->filter, FILTER_VARIABLE, value.name))
       continue;
-    if (!full && !v->is_location && value.is_zero) {
+    if (!full && !is_selection && !v->is_location && value.is_zero) {
       zero |= !value.is_channel;
       empty |= value.is_channel;
       continue;
@@ -157,8 +160,11 @@ bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budg
         steps->position_width = where;
     }
   steps->previous = budget_alloc(budget, BUDGET_OTHER, ts_stride(shape) + 8u);
-  if (steps->previous == NULL)
+  steps->details = details_open(ts, budget);
+  if (steps->previous == NULL || steps->details == NULL) {
+    steps_close(steps, budget);
     return false;
+  }
   if (ts_notes(shape)->n_statements > 0) {
     steps->inside = budget_alloc(budget, BUDGET_OTHER, sizeof *steps->inside);
     if (steps->inside == NULL || !inside_open(steps->inside, ts, budget))
@@ -174,6 +180,8 @@ void steps_close(struct steps *steps, struct budget *budget) {
     inside_close(steps->inside);
     budget_free(budget, BUDGET_OTHER, steps->inside, sizeof *steps->inside);
   }
+  details_close(steps->details);
+  steps->details = NULL;
   steps->previous = NULL;
   steps->inside = NULL;
 }
@@ -222,7 +230,7 @@ static void list_process_changes(struct list *list, const uint8_t *before,
       continue;
     const bool was = ts_slot_exists(shape, v->first_slot, before);
     const bool is = ts_slot_exists(shape, v->first_slot, after);
-    if (was != is)
+    if (was != is && filter_selects(list->steps->filter, FILTER_VARIABLE, v->name))
       list_add(list, v->name, is ? " starts" : " is gone");
   }
 }
@@ -239,7 +247,8 @@ static void print_changes(const struct steps *steps, const uint8_t *before,
     struct value old, new;
     char text[2 * VALUE_TEXT + 16];
     if (!value_read(shape, i, after, &new) || !value_differs(shape, &new, i, before, after) ||
-        is_mover_location(shape, i, action, n))
+        is_mover_location(shape, i, action, n) ||
+        !filter_selects(steps->filter, FILTER_VARIABLE, new.name))
       continue;
     bool was_there = value_read(shape, i, before, &old);
     if (new.is_own_channel && (!was_there || old.is_zero))
@@ -317,17 +326,31 @@ static void print_movers(const struct steps *steps, uint64_t number, const uint3
     fprintf(steps->out, "%*s\n", steps->number_width, label);
 }
 
-/* Prints one step. `after` is NULL if the event has no successor. */
-void steps_step(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
-                const uint8_t *before, uint32_t before_length, const uint8_t *after) {
-  uint32_t action[STEPS_INNER];
-  uint32_t n =
-      steps_inner(steps->ts, steps->inside, before, before_length, edge->event, action);
+/* Prints the wraps in steps->details. */
+static void print_wraps(const struct steps *steps) {
+  const struct details *d = steps->details;
+  char text[DETAILS_TEXT];
+  for (uint32_t i = 0; i < d->n_wraps; i++) {
+    details_wrap_text(&d->wrap[i], text);
+    fprintf(steps->out, "%*s%s%s%s\n", indent_of(steps), "", style_on(steps->color, STYLE_WARN),
+            text, style_off(steps->color));
+  }
+  if (d->n_unlisted > 0)
+    fprintf(steps->out, "%*sand %s more\n", indent_of(steps), "",
+            number_grouped(d->n_unlisted).at);
+}
+
+/* Prints the step that steps->details has read. `after` is NULL if it has no successor. */
+static void print_step(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
+                       const uint8_t *after) {
+  const uint8_t *before = steps->details->before;
+  const uint32_t *action = steps->details->action, n = steps->details->n_listed;
   char text[VALUE_TEXT];
   if (wording_event(steps->ts->shape, edge->event, before, text, sizeof text))
     print_custom_event(steps, number, text);
   else
     print_movers(steps, number, action, n);
+  print_wraps(steps);
   print_fault(steps, edge);
   if (after == NULL)
     return;
@@ -335,6 +358,12 @@ void steps_step(const struct steps *steps, uint64_t number, const struct ts_edge
     steps_state(steps, after, true);
   else
     print_changes(steps, before, after, action, n);
+}
+
+void steps_step(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
+                const uint8_t *before, uint32_t before_length, const uint8_t *after) {
+  details_read(steps->details, steps->inside, before, before_length, edge->event);
+  print_step(steps, number, edge, after);
 }
 
 static void put_print(void *out, const struct inside_note *note) {
@@ -370,16 +399,57 @@ static void print_cycle(const struct steps *steps, uint32_t n) {
             style_on(steps->color, STYLE_BAD), begins, style_off(steps->color));
 }
 
-/* Prints the propositions that changed; all of them in the first state, after omitted steps and
- * with `full`. */
+/* Prints the propositions that changed since they were last printed; all of them in the first
+ * state, after omitted steps and with `full`. */
 static void print_propositions(struct steps *steps, uint32_t n, const uint8_t *state,
                                uint32_t length) {
   const struct propositions values = propositions_read(steps->ts, state, length);
   const bool all = n == 0 || steps->full || n == steps->skip_to;
-  if (n < steps->skip_from || n >= steps->skip_to)
-    steps_propositions(steps, "propositions: ", values,
-                       all ? UINT64_MAX : propositions_changed(steps->values, values));
+  steps_propositions(steps, "propositions: ", values,
+                     all ? UINT64_MAX : propositions_changed(steps->values, values));
   steps->values = values;
+}
+
+/* Prints step n unless it is left out or filtered, in which case its wraps are counted. Returns
+ * whether it was printed. */
+static bool replay_event(struct steps *steps, uint32_t n, const struct ts_edge *edge,
+                         const uint8_t *after) {
+  const struct details *d = steps->details;
+  details_read(steps->details, steps->inside, steps->previous, steps->previous_length,
+               edge->event);
+  if (n == steps->skip_from && n < steps->skip_to)
+    fprintf(steps->out, "%*s  … %s steps left out …\n", steps->number_width, "",
+            number_grouped(steps->skip_to - steps->skip_from).at);
+  if ((n < steps->skip_from || n >= steps->skip_to) &&
+      filter_passes(steps->filter, d, edge, after)) {
+    print_step(steps, n, edge, after);
+    steps->n_shown++;
+    return true;
+  }
+  if (steps->n_hidden_wraps == 0 && d->n_wraps > 0) {
+    steps->hidden_step = n;
+    steps->hidden_wrap = d->wrap[0];
+  }
+  steps->n_hidden_wraps += details_count_wraps(d);
+  return false;
+}
+
+/* Ends a run of which not all steps were printed. */
+static void print_hidden(const struct steps *steps) {
+  const int indent = steps->number_width + 2;
+  char text[DETAILS_TEXT];
+  if (steps->filter != NULL)
+    fprintf(steps->out, "%*s%s of %s steps shown\n", indent, "",
+            number_grouped(steps->n_shown).at, number_grouped(steps->n_events).at);
+  if (steps->n_hidden_wraps == 0)
+    return;
+  details_wrap_text(&steps->hidden_wrap, text);
+  fprintf(steps->out, "%*s%sin step %u, not shown, %s%s\n", indent, "",
+          style_on(steps->color, STYLE_WARN), steps->hidden_step, text,
+          style_off(steps->color));
+  if (steps->n_hidden_wraps > steps->hidden_wrap.count)
+    fprintf(steps->out, "%*s%s values wrap around in the steps not shown\n", indent, "",
+            number_grouped(steps->n_hidden_wraps).at);
 }
 
 /* The callback that prints a trail as it is replayed: `state` follows step n, and `edge` is
@@ -387,22 +457,22 @@ static void print_propositions(struct steps *steps, uint32_t n, const uint8_t *s
 bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                   uint32_t length) {
   struct steps *steps = context;
+  const uint8_t *after = edge != NULL && edge->kind == TS_MODEL_ERROR ? NULL : state;
   if (edge == NULL) {
     fprintf(steps->out, "%*u  initial state\n", steps->number_width, 0);
+    details_read_initial(steps->details, state);
+    print_wraps(steps);
     steps_state(steps, state, steps->full);
-  } else if (n >= steps->skip_from && n < steps->skip_to) {
-    if (n == steps->skip_from)
-      fprintf(steps->out, "%*s  … %s steps left out …\n", steps->number_width, "",
-              number_grouped(steps->skip_to - steps->skip_from).at);
-  } else {
-    bool ends = edge->kind == TS_MODEL_ERROR;
-    steps_step(steps, n, edge, steps->previous, steps->previous_length, ends ? NULL : state);
   }
-  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
-    print_propositions(steps, n, state, length);
+  const bool is_shown = edge == NULL || replay_event(steps, n, edge, after);
+  if (after != NULL) {
+    if (is_shown)
+      print_propositions(steps, n, state, length);
     ts_copy(steps->ts->shape, steps->previous, state, length);
     steps->previous_length = length;
   }
   print_cycle(steps, n);
+  if (n == steps->n_events)
+    print_hidden(steps);
   return !ferror(steps->out);
 }

@@ -39,6 +39,14 @@ int steps_position_text(const struct ts_shape *shape, const struct ts_mover *m, 
   return snprintf(text, size, "%s:%u", m->position.file, m->position.line);
 }
 
+void steps_write_position(struct json *json, const struct ts_position *position) {
+  json_string(json, "file", position->file);
+  if (position->file == NULL)
+    json_null(json, "line");
+  else
+    json_unsigned(json, "line", position->line);
+}
+
 const char *steps_statement(const struct ts_shape *shape, const struct ts_mover *m) {
   const char *text = m->text == NULL ? "" : m->text;
   return *text == '\0' && has_statements(shape) ? "the process ends" : text;

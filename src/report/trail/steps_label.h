@@ -2,6 +2,7 @@
 #ifndef CAIRN_REPORT_TRAIL_STEPS_LABEL_H
 #define CAIRN_REPORT_TRAIL_STEPS_LABEL_H
 
+#include "report/format/json.h"
 #include "report/trail/inside.h"
 
 #include "ts/ts.h"
@@ -23,6 +24,9 @@ void steps_mover_text(const struct ts_shape *, const struct ts_mover *, char *te
  * snprintf() does. */
 int steps_position_text(const struct ts_shape *, const struct ts_mover *, char *text,
                         size_t size);
+
+/* Writes the keys "file" and "line". */
+void steps_write_position(struct json *, const struct ts_position *);
 
 /* Stores the actions of the steps inside an event, at most STEPS_INNER, and returns their
  * number. An event without inner steps gives its own action. `inside` may be NULL. */

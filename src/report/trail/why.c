@@ -5,18 +5,15 @@
  * lists the processes that never move in the cycle.
  *
  * The explanation, struct why, is computed after the search by replaying the trail, and is
- * shown after its steps. A waiter is a process in a deadlock, and each of its `blocked` entries
- * (a need) is a statement with the reason why it is not executable. A fault is a failed
- * assertion or a model error, such as a bad index.
+ * shown after its steps. A fault is a failed assertion or a model error, such as a bad index.
  */
 #include "report/trail/why.h"
 
 #include "report/format/json.h"
 #include "report/format/style.h"
+#include "report/trail/waiters.h"
 
 #include <string.h>
-
-#define WHY_TEXT 700u /* longest text about one process; more is cut */
 
 /* ---- analysis ---- */
 
@@ -108,111 +105,6 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
 
 /* ---- text ---- */
 
-/* The label at the process's location, or NULL if it has none. The front end names a location
- * without a label "line N". */
-static const char *label_of(const struct ts_waiter *w) {
-  return w->at == NULL || strncmp(w->at, "line ", 5) == 0 ? NULL : w->at;
-}
-
-/* True if the statement need not be printed: it is empty, or contains the condition that the
- * explanation quotes. */
-static bool is_redundant(const struct ts_blocked *need) {
-  const char *end = strstr(need->reason, ", is ");
-  if (end == NULL)
-    end = strstr(need->reason, ", with ");
-  const size_t n = end == NULL ? strlen(need->reason) : (size_t)(end - need->reason);
-  char condition[WHY_TEXT];
-  snprintf(condition, sizeof condition, "%.*s", (int)n, need->reason);
-  return *need->statement == '\0' || (n > 0 && strstr(need->statement, condition) != NULL);
-}
-
-static void need_text(const struct ts_blocked *need, char *text, size_t size) {
-  const bool redundant = is_redundant(need);
-  if (*need->reason == '\0')
-    snprintf(text, size, "%s", need->statement);
-  else
-    snprintf(text, size, "%s%sneeds %s", redundant ? "" : need->statement,
-             redundant ? "" : "  ", need->reason);
-}
-
-static void position_text(const struct ts_position *position, const char *label, char *text,
-                          size_t size) {
-  if (position->file == NULL)
-    snprintf(text, size, "%s%s%s", label == NULL ? "" : "(", label == NULL ? "" : label,
-             label == NULL ? "" : ")");
-  else
-    snprintf(text, size, "%s:%u%s%s%s", position->file, position->line,
-             label == NULL ? "" : " (", label == NULL ? "" : label, label == NULL ? "" : ")");
-}
-
-struct widths {
-  int process, position;
-};
-
-static void widen(int *width, const char *text) {
-  enum { MAX_WIDTH = 40 };
-  const int n = (int)strlen(text);
-  if (n > *width && n <= MAX_WIDTH)
-    *width = n;
-}
-
-static struct widths measure(const struct why *why) {
-  struct widths widths = {0, 0};
-  char text[WHY_TEXT];
-  for (uint32_t i = 0; i < why->waiters.n; i++) {
-    const struct ts_waiter *w = &why->waiters.at[i];
-    position_text(&w->position, label_of(w), text, sizeof text);
-    widen(&widths.process, w->process);
-    widen(&widths.position, text);
-  }
-  return widths;
-}
-
-/* Prints text wrapped between words, with every line starting at `column`. */
-static void print_wrapped(const struct steps *steps, const char *text, int column) {
-  FILE *out = steps->out;
-  int at = column;
-  while (*text != '\0') {
-    const int word = (int)strcspn(text, " ");
-    if (at > column && at + 1 + word > steps->columns) {
-      fprintf(out, "\n%*s", column, "");
-      at = column;
-    } else if (at > column) {
-      fputc(' ', out);
-      at++;
-    }
-    fprintf(out, "%.*s", word, text);
-    at += word;
-    text += word;
-    text += strspn(text, " ");
-  }
-  fputc('\n', out);
-}
-
-/* Prints a line for each blocked statement of a process; the first also names the process. */
-static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
-                         const struct steps *steps) {
-  const int indent = steps->number_width + 2;
-  const int column = indent + widths->process + 2 + widths->position + 2;
-  const uint32_t lines = w->n_blocked > 0 ? w->n_blocked : 1;
-  for (uint32_t i = 0; i < lines; i++) {
-    char position[WHY_TEXT], text[WHY_TEXT + 40] = "", need[WHY_TEXT] = "";
-    const struct ts_position *at = i == 0 ? &w->position : &w->blocked[i].position;
-    position_text(at, i == 0 ? label_of(w) : NULL, position, sizeof position);
-    if (w->n_blocked > 0)
-      need_text(&w->blocked[i], need, sizeof need);
-    snprintf(text, sizeof text, "%s%s%s", i == 0 && w->is_at_end ? "at a valid end" : "",
-             i == 0 && w->is_at_end && w->n_blocked > 0 ? "; " : "", need);
-    fprintf(steps->out, "%*s%s%-*s%s  %s%-*s%s  ", indent, "",
-            style_on(steps->color, STYLE_NAME), widths->process, i == 0 ? w->process : "",
-            style_off(steps->color), style_on(steps->color, STYLE_DIM), widths->position,
-            position, style_off(steps->color));
-    print_wrapped(steps, *text == '\0' ? "has no statement left" : text, column);
-  }
-  if (w->n_more > 0)
-    fprintf(steps->out, "%*sand %u more\n", column, "", w->n_more);
-}
-
 /* Prints the explanation in the layout of the steps, whose `previous` is now the last state. */
 void why_print(const struct why *why, const struct steps *steps) {
   const int indent = steps->number_width + 2;
@@ -224,50 +116,17 @@ void why_print(const struct why *why, const struct steps *steps) {
   fprintf(steps->out, "\n%*s%snobody can move%s in this state:\n", indent, "",
           style_on(steps->color, STYLE_BAD), style_off(steps->color));
   steps_state(steps, steps->previous, false);
-  const struct widths widths = measure(why);
   if (why->waiters.n > 0)
     fputc('\n', steps->out);
-  for (uint32_t i = 0; i < why->waiters.n; i++)
-    print_waiter(&why->waiters.at[i], &widths, steps);
+  waiters_print(&why->waiters, steps);
 }
 
 /* ---- JSON ---- */
-
-static void write_position(struct json *json, const struct ts_position *position) {
-  json_string(json, "file", position->file);
-  if (position->file == NULL) {
-    json_null(json, "line");
-    json_null(json, "column");
-    return;
-  }
-  json_unsigned(json, "line", position->line);
-  json_unsigned(json, "column", position->column);
-}
 
 void why_write_json(const struct why *why, struct json *json) {
   if (why == NULL || !why->is_stuck) {
     json_null(json, "stuck");
     return;
   }
-  json_array(json, "stuck", false);
-  for (uint32_t i = 0; i < why->waiters.n; i++) {
-    const struct ts_waiter *w = &why->waiters.at[i];
-    json_object(json, NULL, false);
-    json_string(json, "process", *w->process == '\0' ? NULL : w->process);
-    write_position(json, &w->position);
-    json_string(json, "label", label_of(w));
-    json_bool(json, "valid_end", w->is_at_end);
-    json_array(json, "waits", false);
-    for (uint32_t k = 0; k < w->n_blocked; k++) {
-      json_object(json, NULL, true);
-      json_string(json, "statement", w->blocked[k].statement);
-      write_position(json, &w->blocked[k].position);
-      json_string(json, "needs", w->blocked[k].reason);
-      json_close_object(json);
-    }
-    json_close_array(json);
-    json_unsigned(json, "left_out", w->n_more);
-    json_close_object(json);
-  }
-  json_close_array(json);
+  waiters_write_json(&why->waiters, json, "stuck");
 }

@@ -48,3 +48,14 @@ const char *ts_explain_fault(const struct ts *ts, const uint8_t *before,
     return NULL;
   return e->fault(e, system_state(ts, before), prefix, arena);
 }
+
+/* A product's stutter step is not an action of the model, and does nothing. */
+bool ts_explain_event(const struct ts *ts, const uint8_t *before,
+                      const struct ts_event_prefix *steps, const struct ts_observer *observer,
+                      struct budget *budget) {
+  const struct ts_explain *e = explain_of(ts);
+  if (e == NULL || e->event == NULL ||
+      (steps != NULL && (steps->n == 0 || steps->action[0] >= e->shape->n_actions)))
+    return true;
+  return e->event(e, system_state(ts, before), steps, observer, budget);
+}

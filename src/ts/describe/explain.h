@@ -1,5 +1,5 @@
-/* explain.h - explanations for reports: why processes are blocked, and with which values a
- * condition failed.
+/* explain.h - explanations for reports: why processes are blocked, with which values a
+ * condition failed, and what an event did with values and messages.
  *
  * Only the front end knows what a statement requires, so this interface just passes on its
  * answers. Nothing here is called during a search. All texts are allocated in the given arena,
@@ -41,6 +41,39 @@ struct ts_event_prefix {
   struct ts_position position; /* of the fault */
 };
 
+/* A value that did not fit where it was stored or sent. */
+struct ts_wrap {
+  const char *target; /* the variable, or the channel; valid only during the call */
+  uint32_t field;     /* of the message, from 1; 0 for a variable */
+  int64_t value;
+  int32_t stored, low, high; /* what became of it, and the range of the target */
+  struct ts_position position;
+};
+
+enum ts_transfer_kind {
+  TS_NO_TRANSFER,
+  TS_SEND,
+  TS_LOSE, /* a send to a full channel that loses the message */
+  TS_RECEIVE,
+  TS_PEEK /* a receive that leaves the message in the channel */
+};
+
+/* What a step does with a message. A rendezvous that is a single action is only a TS_SEND. */
+struct ts_transfer {
+  enum ts_transfer_kind kind;
+  uint32_t channel;  /* an index into ts_notes.channel; TS_NONE if unknown */
+  uint32_t position; /* of the message in the buffer, 0 for the front; TS_NONE if unknown */
+};
+
+/* Is told what happens inside an event. `step` counts its inner steps from 0. `value` has the
+ * fields of the message, or is NULL if they are unknown. */
+struct ts_observer {
+  void (*wrap)(void *context, const struct ts_wrap *);
+  void (*transfer)(void *context, uint32_t step, const struct ts_transfer *,
+                   const int32_t *value);
+  void *context;
+};
+
 /* The functions that a front end provides in ts_notes.explain. Any of them may be NULL. */
 struct ts_explain {
   const void *model;
@@ -52,6 +85,8 @@ struct ts_explain {
                           struct arena *);
   const char *(*fault)(const struct ts_explain *, const uint8_t *before,
                        const struct ts_event_prefix *, struct arena *);
+  bool (*event)(const struct ts_explain *, const uint8_t *before,
+                const struct ts_event_prefix *, const struct ts_observer *, struct budget *);
   /* Describes a net's error, given its index; see enum ts_flaw. */
   void (*flaw)(const struct ts_explain *, uint32_t index, char *text, size_t size);
 };
@@ -66,5 +101,9 @@ const char *ts_explain_property(const struct ts *, uint32_t property, const uint
  * event. */
 const char *ts_explain_fault(const struct ts *, const uint8_t *before,
                              const struct ts_event_prefix *, struct arena *);
+/* Tells the observer what the steps of an event do, or with NULL steps what the creation of the
+ * initial state `before` did. False if the budget is exhausted. */
+bool ts_explain_event(const struct ts *, const uint8_t *before, const struct ts_event_prefix *,
+                      const struct ts_observer *, struct budget *);
 
 #endif

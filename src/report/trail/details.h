@@ -1,0 +1,56 @@
+/* details.h - what happens inside one event: its statements, what each does with messages, and
+ * the values that wrap around. */
+#ifndef CAIRN_REPORT_TRAIL_DETAILS_H
+#define CAIRN_REPORT_TRAIL_DETAILS_H
+
+#include "report/format/json.h"
+#include "report/trail/steps_label.h"
+#include "report/trail/value.h"
+
+#include "ts/describe/explain.h"
+
+/* Of one event, at most this many different wraps are listed. */
+#define DETAILS_WRAPS 16u
+
+struct details_wrap {
+  char target[VALUE_NAME];
+  struct ts_wrap first; /* its `target` is not valid */
+  uint32_t count;       /* how often this statement wrapped this target in the event */
+};
+
+struct details {
+  const struct ts *ts;
+  struct budget *budget;
+  const uint8_t *before;
+  uint32_t n_steps, n_listed; /* the inner steps; reports list at most STEPS_INNER */
+  uint32_t capacity;
+  uint32_t *action;             /* by inner step */
+  struct ts_transfer *transfer; /* likewise */
+  bool has_messages;
+  char message[VALUE_TEXT]; /* the values of the last one, for models that do not trace them */
+  uint32_t n_wraps;
+  uint64_t n_unlisted;
+  struct details_wrap wrap[DETAILS_WRAPS];
+};
+
+/* NULL if the budget is exhausted. */
+struct details *details_open(const struct ts *, struct budget *);
+void details_close(struct details *);
+
+/* Examines an event of the state `before`. It is also read into `inside`, which may be NULL. */
+void details_read(struct details *, struct inside *, const uint8_t *before, uint32_t length,
+                  struct ts_event);
+/* Examines the initialisers that gave the initial state its values. */
+void details_read_initial(struct details *, const uint8_t *state);
+
+/* The number of values that wrapped, including repeated and unlisted ones. */
+uint64_t details_count_wraps(const struct details *);
+
+/* "x wraps around: 256 becomes 0, as its range is 0 to 255 (m.pml:4)". */
+#define DETAILS_TEXT 700u
+void details_wrap_text(const struct details_wrap *, char text[DETAILS_TEXT]);
+
+/* Writes the wraps as an array. */
+void details_write_wraps(const struct details *, struct json *, const char *key);
+
+#endif
