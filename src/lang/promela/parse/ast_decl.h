@@ -78,12 +78,18 @@ struct promela_mtype {
   } symbols; /* in the order of the text */
 };
 
+/* The scalars of a declaration and their bytes. Nested arrays can exceed any integer type. */
+struct promela_size {
+  double values, bytes;
+};
+
 /* A typedef. Fields are variables with a `structure`; they may be arrays, have
  * initial values, and be channels with an initialiser. Never recursive. */
 struct promela_struct {
   const char *name;
   struct span span;
   struct promela_variables fields;
+  struct promela_size size;
 };
 
 /* ---- variables and channels ---- */

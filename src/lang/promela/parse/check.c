@@ -28,8 +28,12 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
     promela_error(p, promela_position_of(e), "'_' has no value: it can only be written");
     return false;
   }
-  if (e->kind == PROMELA_POLL)
+  if (e->kind == PROMELA_POLL) {
+    promela_warn_of_message(p, e->a, &e->arguments);
     return promela_check_value(p, e->a, false);
+  }
+  if (e->kind == PROMELA_EQ || e->kind == PROMELA_NE)
+    promela_warn_of_comparison(p, e);
   if (e->kind == PROMELA_RUN && !may_run) {
     if (promela_error(p, promela_position_of(e), "'run' must be the whole of its expression"))
       promela_hint(p, "it starts a process; write x = run P(); and use x");
@@ -98,6 +102,7 @@ static bool check_assigned(struct promela_parser *p, const struct promela_stmt *
     return false;
   }
   warn_of_truncation(p, stmt);
+  promela_warn_of_value(p, target->variable, stmt->a);
   return true;
 }
 
@@ -117,6 +122,7 @@ static bool check_message(struct promela_parser *p, const struct promela_stmt *s
                   stmt->a->variable->name);
     return false;
   }
+  promela_warn_of_message(p, stmt->a, &stmt->arguments);
   uint64_t n = 0;
   for (uint32_t i = 0; i < stmt->arguments.n; i++)
     n += promela_count_scalars(&stmt->arguments.at[i]->type);

@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+#define MAX_STATE_BYTES 65536 /* TS_MAX_BYTES */
+
 /* What the declarators of one declaration share. */
 struct declaration {
   enum promela_decl_where where;
@@ -204,6 +206,44 @@ static bool check_parameter(struct promela_parser *p, const struct promela_varia
   return false;
 }
 
+/* ---- sizes ---- */
+
+static struct promela_size size_of_type(const struct promela_type *type) {
+  if (type->base == PROMELA_STRUCT)
+    return type->structure->size;
+  return (struct promela_size){1, type->bits <= 8 ? 1 : type->bits <= 16 ? 2 : 4};
+}
+
+/* Includes the buffers of its channels. */
+static struct promela_size size_of_variable(const struct promela_variable *v) {
+  struct promela_size size = size_of_type(&v->type);
+  for (uint32_t i = 0; v->channel != NULL && i < v->channel->fields.n; i++) {
+    const struct promela_size field = size_of_type(&v->channel->fields.at[i]);
+    size.values += v->channel->capacity * field.values;
+    size.bytes += v->channel->capacity * field.bytes;
+  }
+  return (struct promela_size){size.values * v->length, size.bytes * v->length};
+}
+
+/* Refuses a variable that no state vector can hold, before its elements are ever enumerated.
+ * The layout checks the sum. A never claim need not be selected, and so may never need space. A
+ * field adds to the size of its struct. */
+static bool check_size(struct promela_parser *p, const struct declaration *d,
+                       const struct promela_variable *v) {
+  const struct promela_size size = size_of_variable(v);
+  if (d->where == PROMELA_DECL_FIELD) {
+    d->structure->size.values += size.values;
+    d->structure->size.bytes += size.bytes;
+  }
+  if (d->where == PROMELA_DECL_FIELD || size.values <= MAX_STATE_BYTES ||
+      (v->owner != NULL && v->owner->kind == PROMELA_NEVER))
+    return true;
+  promela_error(p, (struct promela_position){.span = v->span, .call = v->call},
+                "the state vector would be longer than %d bytes: '%s' takes %.15g bytes",
+                MAX_STATE_BYTES, v->name, size.bytes);
+  return false;
+}
+
 /* [: number | [ constant ]] [= value] after the name */
 static bool parse_rest(struct promela_parser *p, const struct declaration *d,
                        struct promela_name *name, struct promela_position position) {
@@ -235,6 +275,11 @@ static bool parse_rest(struct promela_parser *p, const struct declaration *d,
   }
   if (d->where == PROMELA_DECL_PARAMETER && !check_parameter(p, variable))
     return false;
+  if (!check_size(p, d, variable))
+    return false;
+  promela_warn_of_value(p, variable, variable->initial);
+  for (uint32_t i = 0; i < variable->list.n; i++)
+    promela_warn_of_value(p, variable, variable->list.at[i]);
   if (declare_name(p, d, name, variable))
     add_variable(p, d, variable);
   return true;

@@ -77,6 +77,12 @@ struct promela_fixup {
   struct promela_position position;
 };
 
+/* A declaration, or a field of a channel, that has had its warning. */
+struct promela_suspect {
+  struct span span;
+  uint32_t field;
+};
+
 struct promela_scope {
   struct promela_binding *first;
   uint32_t block;
@@ -127,6 +133,13 @@ struct promela_parser {
     struct promela_scope *at;
     uint32_t n, capacity;
   } scopes;
+
+  /* suspect.c */
+  struct {
+    struct promela_suspect *at;
+    uint32_t n, capacity;
+    bool has_scanned, uses_mtype;
+  } suspects;
 
   /* the proctype being read */
   struct promela_proctype *proctype;
@@ -356,6 +369,20 @@ bool promela_check_stmt(struct promela_parser *, const struct promela_stmt *);
  * a whole and if `may_run`. Returns false after an error. */
 bool promela_check_value(struct promela_parser *, const struct promela_expr *, bool may_run);
 void promela_check_model(struct promela_parser *);
+
+/* ---- suspect.c ---- */
+
+/* Warns if `outer`, which the declaration of `local` shadows, is a global. */
+void promela_warn_of_hiding(struct promela_parser *, const struct promela_variable *local,
+                            const struct promela_variable *outer);
+/* Warn of an mtype name where another type is declared: as the value of a variable (either may
+ * be NULL), in == or !=, in a send, receive or poll, and as an argument of a resolved run. */
+void promela_warn_of_value(struct promela_parser *, const struct promela_variable *,
+                           const struct promela_expr *);
+void promela_warn_of_comparison(struct promela_parser *, const struct promela_expr *);
+void promela_warn_of_message(struct promela_parser *, const struct promela_expr *channel,
+                             const struct promela_exprs *);
+void promela_warn_of_arguments(struct promela_parser *, const struct promela_expr *run);
 
 /* ---- differs.c ---- */
 

@@ -209,6 +209,7 @@ static void resolve_run(struct promela_parser *p, const struct promela_fixup *fi
     wanted += promela_count_scalars(&proctype->variables.at[i]->type);
   fixup->expr->proctype = proctype;
   proctype->is_run = true;
+  promela_warn_of_arguments(p, fixup->expr);
   const uint32_t n = argument_scalars(&fixup->expr->arguments);
   if (n != wanted &&
       promela_soft_error(p, fixup->position, "proctype '%s' takes %u argument%s, not %u",
