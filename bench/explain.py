@@ -114,21 +114,66 @@ Statements of an `inline` show their actual arguments. The end explains the erro
 | --- | --- |
 | assertion, invariant or model error | the values of the variables, the index or the operands |
 | deadlock or invalid end state | what each process waits for; in a net, the transitions that lack the fewest places |
-| [lasso](../methods/cycles.md#counterexamples) | which processes never move, and whether fairness excludes the run |
+| [lasso](../methods/cycles.md#counterexamples) | which processes never move, what the blocked ones wait for, and whether fairness excludes the run |
 
-## Pages and charts
+A trail [still replays](../reference/commands.md#edited-models) after you change comments, layout or the text of a `printf`.
 
-[`cairn trail`](../reference/commands.md#trail) replays a trail file. With `--html` it writes a page that needs no network.
-The arrow keys (or `j` and `k`), `Home` and `End` select a step; `/` searches, and `Enter` finds the next match.
+## Values that wrap around
 
-![The page of a trail: steps, messages, state and model](trail.png)
+In Promela and DVE, every view points out a value that did not fit its variable, parameter or message field, also inside
+`atomic` and `d_step`:
 
-![A deadlock, with what each process waits for](trail-stuck.png)
+    next wraps around: 256 becomes 0, as its range is 0 to 255 (ticket.pml:4)
 
-`--chart` and `--svg` draw a message sequence chart. A rendezvous is an arrow. A buffered message gets a number when it is
-sent, and an arrow when it is received.
+This includes an `int` whose outermost sums and products overflow. A step lists up to 16 different wraps, and counts
+repetitions. If steps are left out or filtered, the first wrap among them follows the last step. Nothing is said about
+values that depend on embedded C, `timeout`, `enabled()`, `pc_value()` or priorities, or about a never claim's own variables.
+
+## Showing part of a run
+
+These options of [`cairn trail`](../reference/commands.md#trail) apply to the text and the charts, and set the filters
+with which the page opens. A step must pass each kind of filter that is given, unless it fails an assertion or has a
+model error.
+
+| Option | Shows |
+| --- | --- |
+| `--messages` | steps that send or receive |
+| `--process NAME` | steps of `'worker[2]'`, of every `worker`, or of `init`; repeatable |
+| `--variable NAME` | steps that change this variable or channel, and no other values; repeatable |
+
+A variable's name may omit indices, fields and its process: `x` selects `P[0]:x` and `P[1]:x`, and `log` selects `log[3].term`.
+
+## Charts
+
+`--chart` prints a message sequence chart, and `--svg` draws it. A rendezvous is a horizontal arrow. A buffered message has
+a number and a line from its send to its receipt, so lines cross where messages do. In text, a crossing is a `+`:
+
+```text
+      Client[0]                          Server[1]
+   1  *---up!request  #1--------------.  |
+   2  |                               '->* #1 up: request
+   3  *---up!cancel  #2---------------.  |
+      |                              /   |
+   5  |                             : .--* down!grant  #3
+   6  |                             '-+->* #2 up: cancel
+   8  *<--#3 down: grant--------------'  |
+```
+
+A message without a receipt is marked as lost (`--send-full lose`), as never received or, in a lasso, as received when
+the cycle repeats. The text has room for six lines side by side, or fewer in a narrow terminal; further messages are
+linked by their numbers alone.
 
 ![A message sequence chart of models/stop-and-wait.pml](chart.svg)
+
+## The page
+
+`--html` writes a page that needs no network. It opens at the error, and has the steps, the chart and the filters.
+The arrow keys (or `j` and `k`), `Home` and `End` select a step; `c` switches to the chart and back; `/` searches, and
+`Enter` finds the next match.
+
+![The page of a trail: steps, state and model](trail.png)
+
+![A deadlock in the chart, with what each process waits for](trail-stuck.png)
 
 ## Five errors in three tools
 

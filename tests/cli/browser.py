@@ -50,8 +50,14 @@ class Browser:
         self.do("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=False)
         self.do("Network.enable")
         self.do("Page.enable")
-        self.do("Page.navigate", url=Path(page).resolve().as_uri())
-        while self.value("document.readyState") != "complete":
+        self.open(page)
+
+    def open(self, page):
+        url = Path(page).resolve().as_uri()
+        assert "errorText" not in self.do("Page.navigate", url=url), url
+        end = time.monotonic() + SECONDS
+        while self.value("document.readyState == 'complete' && location.href") != url:
+            assert time.monotonic() < end, f"{url} does not load"
             time.sleep(0.05)
 
     def __enter__(self):

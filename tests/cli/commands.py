@@ -25,7 +25,7 @@ def check_trail(t):
     assert "x: 0 -> 1" in again and "x: 1 -> 2" in again and "a -> b" in again and "m.dve:2" in again
     full = t.run("trail", "--full", "m.dve", "m.trail").stdout
     assert full.count("P.y = 5") == 3, full
-    t.file("other.dve", LOCKS.replace("= 5", "= 6"))
+    t.file("other.dve", LOCKS.replace("x + 1", "x + 0"))
     t.error("trail", "other.dve", "m.trail", says="another model")
     t.file("third.dve", ROUND.replace("x", "z"))
     t.error("trail", "third.dve", "m.trail", says="another model")
@@ -53,7 +53,7 @@ def check_damaged_trails(t):
     for event in [b"0 1\n", b"99 0\n", b"4294967296 0\n", b"00 0\n", b"-1 0\n", lines[at + 2]]:
         bad.append(b"".join(lines[:at + 1] + [event] + lines[at + 2:]))
     bad += [good.replace(b"events 2", b"events 1"), good.replace(b"events 2", b"events 4000000000"),
-            good.replace(b"invariant 0", b"deadlock -").replace(b"x < 2", b"x < 1"),
+            good.replace(b"x < 2", b"x < 3"),
             good.replace(b"error invariant 0", b"error assertion 7"), good.replace(b" after", b" in"),
             good.replace(b"trail 3", b"trail 6")]
     for text in bad:

@@ -201,7 +201,7 @@ def check_reductions_say_that_they_do_nothing(t):
 
 
 def check_included_files_are_part_of_the_model(t):
-    """A header of the user's may change: then a trail and a saved search are those of another model."""
+    """A header of the user's may change: then so has the model of a trail."""
     t.file("outer.h", '#include "inner.h"\n')
     t.file("inner.h", "#define LIMIT 5\n")
     t.file("m.pml", """c_decl { \\#include "outer.h"
@@ -215,7 +215,7 @@ active proctype P() { do :: c_expr { now.x < LIMIT } -> x++ od }
         t.file("inner.h", "#define LIMIT 5\n")
         t.file(name, text)
         assert t.check("m.pml", "--allow-c", "--no-deadlock")["states"]["stored"] == states, name
-        t.error("trail", "m.pml", "m.trail", "--allow-c", says="it belongs to another model")
+        assert "m.pml has changed" in t.run("trail", "m.pml", "m.trail", "--allow-c").stderr
 
 
 def check_a_compiler_that_crashes_is_no_crash(t):

@@ -256,7 +256,7 @@ def check_included_texts_belong_to_the_model(t):
     t.run("check", "m.pml", status=1)
     t.run("trail", "m.pml", "m.trail")
     t.file("part.inc", "byte x = 2;\n")
-    t.error("trail", "m.pml", "m.trail", says="not a trail of m.pml")
+    assert "m.pml has changed" in t.run("trail", "m.pml", "m.trail").stderr
 
 
 def check_trails_of_every_method_replay(t):

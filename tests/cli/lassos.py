@@ -48,7 +48,8 @@ def check_a_weakly_fair_cycle_is_found_when_it_closes(t):
     receiver = "active proctype Receiver() { do :: r?_ od }\n"
     sender = f"active proctype Sender() {{ do :: r!1 {COUNTERS} od }}\n"
     answer = fair_violation(t, HUGE + receiver + sender, "weak", 1000)
-    assert answer["states"]["stored"] == 2 and answer["cycle"] == {"length": 1, "idle": [], "excluded_by": None}
+    assert answer["states"]["stored"] == 2
+    assert answer["cycle"] == {"length": 1, "idle": [], "blocked": [], "excluded_by": None}
 
 
 def check_a_strongly_fair_cycle_is_found_in_a_large_component(t):
@@ -133,7 +134,8 @@ def check_a_lasso_says_who_never_moves(t):
         Often[2] never moves, although it could in 1 of the 2 states
       this run is unfair: --fairness weak excludes it
 """ in done.stdout, done.stdout
-    assert t.check("m.pml", "--claim", "served", status=1)["cycle"] == {
+    cycle = t.check("m.pml", "--claim", "served", status=1)["cycle"]
+    assert [w["process"] for w in cycle.pop("blocked")] == ["Blocked[0]"] and cycle == {
         "length": 2, "excluded_by": "weak",
         "idle": [{"process": "Blocked[0]", "enabled": 0}, {"process": "Ready[1]", "enabled": 2},
                  {"process": "Often[2]", "enabled": 1}]}
@@ -185,6 +187,7 @@ def check_the_page_shades_the_steps_that_repeat(t):
     error = t.check(semaphore(t), "--claim", "nostarve", "--fairness", "weak", status=1)["error"]
     t.run("trail", "--html", "p.html", "m.pml", "m.trail")
     with browser.Browser(t.folder / "p.html") as b:
+        b.key("Home")
         shaded = b.value("[...document.querySelectorAll('#steps li:not(.now)')].filter(li => "
                          "getComputedStyle(li).backgroundColor !== 'rgba(0, 0, 0, 0)')"
                          ".map(li => +li.firstChild.textContent)")

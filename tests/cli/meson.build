@@ -4,6 +4,9 @@ foreach name : ['acceptance', 'automaton', 'bench', 'claims', 'commands', 'effor
   test('cli-' + name, python, args: [files(name + '.py'), cli_args],
     suite: 'cli', timeout: 300, priority: 10)
 endforeach
+foreach name : ['causes', 'edited', 'explained']
+  test('cli-' + name, python, args: [files(name + '.py'), cli_args], suite: 'cli', timeout: 300, priority: 10)
+endforeach
 test('cli-wide-states', python, args: [files('wide_states.py'), cli_args], suite: 'cli', timeout: 300, priority: 10)
 test('cli-ranks', python, args: [files('ranks.py'), cli_args],
   suite: 'cli', timeout: 300, priority: 10, depends: modules)

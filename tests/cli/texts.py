@@ -72,7 +72,7 @@ def check_models_and_their_trails(t):
             answer = t.check(model, *words, "--trail", "other.trail", status=1)
             assert (answer["states"], answer["error"]) == (clean["states"], clean["error"]), (model, name)
             assert (t.folder / "other.trail").read_text() == trail, (model, name)
-            t.run("trail", model, "saved.trail")
+            assert "the run still" not in t.run("trail", model, "saved.trail").stderr, (model, name)
         for name in ["clean.trail", "other.trail"]:
             (t.folder / name).unlink()
 
@@ -80,12 +80,12 @@ def check_models_and_their_trails(t):
 def check_trails_of_a_release_hash_the_bytes(t):
     """This trail holds the hash of the model's bytes with CR LF and no last newline, as the releases wrote it."""
     (t.folder / "m.dve").write_bytes(DVE.replace("\n", "\r\n").rstrip().encode())
-    t.run("trail", "m.dve", t.file("m.trail", OLD_TRAIL))
+    assert t.run("trail", "m.dve", t.file("m.trail", OLD_TRAIL)).stderr == ""
     for pipe in ["-", "/dev/stdin"]:
         done = subprocess.run([t.cairn, "trail", pipe, "m.trail"], input=(t.folder / "m.dve").read_bytes(),
                               cwd=t.folder, env=t.environment, capture_output=True, timeout=60, check=False)
         assert done.returncode == 0 and done.stdout.startswith(b"violated: assertion"), (pipe, done)
-    t.file("m.dve", DVE.replace("< 5", "< 6"))
+    t.file("m.dve", DVE.replace("< 5", "< 2"))
     t.error("trail", "m.dve", "m.trail", says="is not a trail of")
 
 

@@ -114,8 +114,8 @@ def check_message_chart(t):
     assert a < b < c and all(len(line) <= 96 for line in shown.splitlines())
     arrows = [line for line in shown.splitlines() if "->*" in line]
     assert [(line.index("*"), line.rindex("*")) for line in arrows if "r: " in line] == [(b, c), (b, c), (a, c)], shown
-    assert [(line.index("*"), line.rindex("*")) for line in arrows if "c: " in line] == [(a, b), (a, b)], shown
-    assert re.search(r"#2 c: 2-*>\*", shown) and re.search(r"\* c!2  #2", shown), shown
+    assert [line.index("*") for line in arrows if "c: " in line] == [b, b], shown
+    assert re.search(r"\*---c!2  #2-+\. +\|.*\n.*'-+>\* #2 c: 2", shown), shown
     names = trail_of(t, "channel c;\nprocess P { byte v; state a, b; init a; trans a -> b { sync c!7; effect v = 1; }; }\n"
                      "process Q { byte w; state a, b; init a; trans a -> b { sync c?w; }; }\nsystem async;\n",
                      "d.dve", "--property", "deadlock")
@@ -227,7 +227,7 @@ def svg_texts(path):
     space = "{http://www.w3.org/2000/svg}"
     assert root.tag == space + "svg"
     return root, ["".join(e.itertext()) for e in root.iter(space + "text")], \
-        [(e.find(space + "title").text, e.find(space + "path") is not None) for e in root.iter(space + "g")]
+        [e.find(space + "title").text for e in root.iter(space + "g")]
 
 
 def check_the_chart_as_a_picture(t):
@@ -237,8 +237,8 @@ def check_the_chart_as_a_picture(t):
     assert text.count("http") == 1 and "<script" not in text and "href" not in text  # the one is the name space
     root, texts, marks = svg_texts(t.folder / "a.svg")
     assert texts[0] == "m.pml: invalid end state after 8 steps" and texts[1:4] == ["sender[0]", "middle[1]", "receiver[2]"], texts
-    assert marks == [("c!1  #1", False), ("#1 c: 1", True), ("r: 1", True), ("c!2  #2", False), ("#2 c: 2", True), ("r: 2", True),
-                     ('printf("got %d <b>\\n", y)', False), ("r: 7", True)], marks
+    assert marks == ["c!1  #1", "#1 c: 1", "r: 1", "c!2  #2", "#2 c: 2", "r: 2", 'printf("got %d <b>\\n", y)', "r: 7"], marks
+    assert text.count('<path class="m"') == 5
     chart = t.run("trail", "--chart", *names).stdout
     assert len(marks) == len([line for line in chart.splitlines() if re.match(r" +\d+  ", line)])
     assert t.run("trail", "--svg", "-", *names).stdout == text
@@ -246,7 +246,7 @@ def check_the_chart_as_a_picture(t):
     t.error("trail", "--svg", "mine.svg", *names, says="is not a chart")
     odd = trail_of(t, 'active proctype p() { printf("& < > \\t \xe9 ä %d", 1); assert(false) }\n'.encode().replace(b"\xc3\xa9", b"\xff"))
     t.run("trail", "--svg", "b.svg", *odd)
-    assert svg_texts(t.folder / "b.svg")[2][0][0].startswith('printf("& < > \\t \ufffd ä')
+    assert svg_texts(t.folder / "b.svg")[2][0].startswith('printf("& < > \\t \ufffd ä')
 
 
 def check_charts_of_models_in_c(t):
@@ -321,7 +321,7 @@ def in_browser(t, page, word):
     browser.need(t)
     seen = {}
     with browser.Browser(t.folder / page) as b:
-        for name, keys in [("begin", []), ("two", ["ArrowDown", "j"]), ("one", ["ArrowUp"]), ("down again", ["j"]), ("k", ["k"]),
+        for name, keys in [("opened", []), ("begin", ["Home"]), ("two", ["ArrowDown", "j"]), ("one", ["ArrowUp"]), ("down again", ["j"]), ("k", ["k"]),
                            ("end", ["End"]), ("beyond", ["ArrowDown"]), ("home", ["Home"])]:
             for key in keys:
                 b.key(key)
@@ -349,6 +349,7 @@ def check_the_page_is_stepped_through(t):
     seen = in_browser(t, "p.html", "got 2")
     run = t.check(names[0], status=1)["counterexample"]
     n = len(run["steps"])
+    assert seen["opened"] == seen["end"]
     assert seen["begin"]["steps"] == n + 1 and not seen["end"]["wide"]
     assert [seen[k]["now"] for k in ["begin", "two", "one", "down again", "k", "end", "beyond", "home", "clicked"]] == \
         [0, 2, 1, 2, 1, n, n, 0, 3]

@@ -175,7 +175,7 @@ def check_values_that_do_not_fit(t):
 
 
 def check_values_after_handshakes_and_new_processes(t):
-    """What was passed, cut to the channel's field; a process that began is there, and its variables are not known."""
+    """What was passed, cut to the channel's field; a process that began is there, with its variables."""
     head = "chan r = [0] of { byte, bit }; int x; bit z; int w; chan b = [1] of { byte };\nproctype s() { byte mine = 3; here: mine = 4 }\n"
     sender = "active proctype p() { r!300,3 }\n"
     for text, values in [
@@ -186,7 +186,7 @@ def check_values_after_handshakes_and_new_processes(t):
             ("init { atomic { w = run s(); x = 5; assert(x < w) } }", "x = 5, w = 1"),
             ("init { atomic { run s(); run s(); x = _nr_pr; assert(x == 2) } }", "x = 3"),
             ("init { pid a; atomic { a = run s(); b!a; assert(x == 0 && nempty(b)); b?x; assert(_nr_pr + x == 9) } }", "_nr_pr = 2, x = 1"),
-            ("init { pid a; atomic { a = run s(); w = 2; b!s[a]:mine; x = w / (w - s[a]:mine + 1) } }", None)]:
+            ("init { pid a; atomic { a = run s(); w = 2; b!s[a]:mine; x = w / (w - s[a]:mine + 1) } }", "w / (w - s[a]:mine + 1) is 2 / 0")]:
         t.file("m.pml", head + text + "\n")
         answer = t.check("m.pml", status=1)
         found = answer["error"]["values"]

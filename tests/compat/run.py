@@ -42,8 +42,10 @@ def check_trail(w, golden, name, arguments, _):
     text = path.read_text()
     # Format 1 does not record the options of the model, and no format grants --allow-c.
     needed = r"(?:-D|--send-full|--end-queues) \S+" if text.startswith("cairn trail 1") else "--allow-c"
-    answer = w.json(" ".join(["trail", arguments.split()[0], shlex.quote(str(path)), *re.findall(needed, arguments)]))
-    same(answer["error"]["kind"], re.search(r"^error (\S+)", text, re.M)[1])
+    words = ["trail --json -", arguments.split()[0], shlex.quote(str(path)), *re.findall(needed, arguments)]
+    done = w.run(" ".join(words))
+    assert done.returncode == 0 and "the run still" not in done.stderr, done.stderr  # the hash must still match
+    same(json.loads(done.stdout)["error"]["kind"], re.search(r"^error (\S+)", text, re.M)[1])
 
 
 def unpack(w, golden, name):

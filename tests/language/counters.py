@@ -40,7 +40,7 @@ def check_trails(t):
     shown = t.run("trail", "--full", "m.counters", "m.trail").stdout
     assert "b = 2 of 3" in shown and "   2  b goes on from 1\n" in shown, shown
     t.file("other.counters", MODEL + "counter d 2\n")
-    t.error("trail", "other.counters", "m.trail", says="not a trail of other.counters")
+    assert "which differs from other.counters" in t.run("trail", "other.counters", "m.trail").stderr
 
 
 def check_sim(t):

@@ -71,10 +71,11 @@ static void add(struct ranking *r, struct declaration d) {
 
 static void add_variables(struct ranking *r, struct ir_variable *const *v, uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
-    add(r, (struct declaration){.name = v[i]->name,
-                                .owner = v[i]->owner,
-                                .span = v[i]->span,
-                                .bytes = (uint64_t)v[i]->length * ir_type_bytes(v[i]->type)});
+    if (!v[i]->is_const)
+      add(r, (struct declaration){.name = v[i]->name,
+                                  .owner = v[i]->owner,
+                                  .span = v[i]->span,
+                                  .bytes = (uint64_t)v[i]->length * ir_type_bytes(v[i]->type)});
 }
 
 static void add_channel(struct ranking *r, const struct ir_channel *c) {

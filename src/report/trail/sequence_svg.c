@@ -19,7 +19,7 @@
 #define SVG_NUMBER     44u  /* width of the step numbers */
 #define SVG_COLUMN     190u /* from one process to the next */
 #define SVG_TOP        70u  /* y of the first row */
-#define SVG_ROW        24u
+#define SVG_ROW        28u
 #define SVG_CHAR_WIDTH 7.3 /* width of a character, a little more than in most fonts */
 
 /* XML allows neither U+FFFE nor U+FFFF. */

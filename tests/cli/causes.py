@@ -1,0 +1,113 @@
+#!/usr/bin/env python3
+"""Messages that name their cause, and warnings about models that are valid but suspect.
+
+    causes.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import json
+import sys
+
+from harness import main
+
+
+def check_what_fills_the_state_vector(t):
+    for text, says in [
+            ("byte x; int log[20000]; init { log[0] = x }", "log (m.pml:1) takes 80000 bytes"),
+            ("int a[9000], b[8000]; byte c[99]; init { a[0] = b[0] }",
+             ": a (m.pml:1) takes 36000 bytes, b (m.pml:1) takes 32000 bytes\n"),
+            ("active [20] proctype P() { int mine[1000]; mine[0]++ }",
+             "mine of P (m.pml:1) takes 4000 bytes in each of 20 processes"),
+            ("chan q[20] = [1000] of { int }; init { q[0]!1 }", "q (m.pml:1) takes 80040 bytes"),
+            ("typedef E { int a, b, c }; E log[6000]; init { log[0].a++ }", "log (m.pml:1) takes 72000 bytes"),
+            ("typedef A { int a[60000] }; typedef B { A b[60000] }; B log[60000]; init { skip }",
+             "'log' takes 864000000000000 bytes"),
+            ("typedef A { int a[60000] }; typedef B { A b[60000] }; chan q = [2] of { B }; init { skip }",
+             "'q' takes 28800000001 bytes")]:
+        done = t.error("check", t.file("m.pml", text + "\n"), says=says)
+        assert "the state vector would be longer than 65536 bytes" in done.stderr
+    t.file("m.dve",
+           "process P { int log[40000]; state a; init a; trans a -> a { effect log[0] = 1; }; }\nsystem async;\n")
+    t.error("check", "m.dve", says="log of P (m.dve:1) takes 80000 bytes")
+    t.file("m.pml", "proctype P() { int mine[5000]; end: mine[0] }\ninit { do :: run P() od }\n")
+    assert "mine of P (m.pml:1) takes 20000 bytes in each of 4 processes" in t.run("check", "m.pml", status=3).stdout
+
+
+def check_a_bad_index_into_channels(t):
+    head = ("chan c[2] = [1] of { bit }; chan r[2] = [0] of { bit }; chan some[2]; "
+            "typedef T { chan c[2] = [1] of { bit } }; T s; byte i = 2;\n")
+    for name, body in [("c", "c[i]!1"), ("c", "c[i]?_"), ("c", "c[2]!1"), ("c", "c[i - 3]!1"),
+                       ("c", "len(c[i]) == 0"), ("c", "c[i]?[1]"),
+                       ("c", "d_step { skip; c[i]!1 }"), ("c", "_ = len(c[i])"), ("r", "r[i]!1"), ("r", "r[i]?_"),
+                       ("s.c", "s.c[i]!1"),
+                       ("some", "some[0] = c[0]; some[i]!1"), ("own", "chan own[2] = [1] of { bit }; own[i]!1")]:
+        t.file("m.pml", head + f"init {{ {body} }}\n")
+        assert f"index of '{name}' out of range (0 to 1)" in t.check("m.pml", status=1)["error"]["message"], body
+    for body in ["some[0] = c[0]; some[i - 1]!1", "some[0] = c[0]; _ = len(some[i - 1])"]:
+        t.file("m.pml", head + f"init {{ {body} }}\n")
+        assert "no such channel" in t.check("m.pml", status=1)["error"]["message"], body
+        t.run("trail", "m.pml")
+
+
+def check_trails_in_which_both_were_one_fault(t):
+    """Earlier versions gave a bad index and a missing channel the same number."""
+    t.file("m.pml", "chan c = [1] of { bit }; chan some[2]; byte i = 1;\ninit { some[0] = c; some[i]!1 }\n")
+    t.run("check", "m.pml", status=1)
+    text = (t.folder / "m.trail").read_text()
+    assert "error model-error 1 in" in text, text
+    t.file("m.trail", text.replace("model-error 1", "model-error 0"))
+    assert t.run("trail", "m.pml").stdout.startswith("violated: model error: no such channel")
+
+
+def check_bench_shows_the_whole_error(t):
+    t.file("m.pml", "byte count;\ninit { cuont++;\n  other++ }\n")
+    own = t.run("check", str(t.folder.resolve() / "m.pml"), status=2).stderr.splitlines()
+    said = t.run("bench", "m.pml", status=1).stderr
+    assert len(own) > 5 and "".join(f"\n  {line}" for line in own) in said, said
+    loud = "seq 9000 >&2; echo 'error: the cause' >&2; seq 9000 >&2; exit 1"
+    t.file("s.tsv", f"model\tm\tm.pml\ntool\tloud\ttrue\t{loud}\n")
+    said = t.run("bench", "s.tsv", status=1).stderr
+    assert "exit status 1:\n  error: the cause\n  1\n" in said and len(said) < 20000, said[:300]
+
+
+def warnings(t, text):
+    done = t.run("info", "--diagnostics", "json", t.file("m.pml", text + "\n"))
+    return [d["message"] for d in map(json.loads, done.stderr.splitlines()) if d["severity"] == "warning"]
+
+
+def check_a_local_hides_a_global(t):
+    hides = " 'g' hides the global variable of that name"
+    assert warnings(t, "bool g; active proctype P() { bool g; g = true }") == ["the local variable" + hides]
+    assert warnings(t, "byte g; proctype P(byte g) { g++ } init { run P(1) }") == ["the parameter" + hides]
+    assert warnings(t, "byte g; inline f() { byte g; g++ } init { f(); f() }") == ["the local variable" + hides]
+    assert not warnings(t, "typedef T { byte g }; byte g; init { byte l; { byte l; l++ } } "
+                           "active proctype P() { byte l; l++ }")
+
+
+def check_an_mtype_name_in_another_type(t):
+    head = ("mtype = { A, B }; mtype:f = { X, Y }; typedef T { mtype m; byte n[2] }; T s; byte n; "
+            "mtype m; mtype:f fruit;\n"
+            "chan c = [1] of { mtype, byte }; chan d = [1] of { mtype:f }; chan e = [1] of { T, mtype }; "
+            "proctype P(mtype k; bit b) { skip }\n")
+    for body, name, target, declared in [
+            ("c!n, B; c!n, A", "'B' is a name of mtype", "field 2 of 'c'", "byte"),
+            ("c?m, A", "'A' is a name of mtype", "field 2 of 'c'", "byte"),
+            ("c?[m, eval(A)]", "'A' is a name of mtype", "field 2 of 'c'", "byte"),
+            ("c!X, 1", "'X' is a name of mtype:f", "field 1 of 'c'", "mtype"),
+            ("d!A", "'A' is a name of mtype", "field 1 of 'd'", "mtype:f"),
+            ("e!A, 1, A, B", "'A' is a name of mtype", "'n'", "byte"),
+            ("e!s, X", "'X' is a name of mtype:f", "field 2 of 'e'", "mtype"),
+            ("n = A", "'A' is a name of mtype", "'n'", "byte"),
+            ("m = (n -> A : X)", "'X' is a name of mtype:f", "'m'", "mtype"),
+            ("int i = A; i++", "'A' is a name of mtype", "'i'", "int"),
+            ("fruit == B", "'B' is a name of mtype", "'fruit'", "mtype:f"),
+            ("run P(A, B)", "'B' is a name of mtype", "'b'", "bit")]:
+        assert warnings(t, head + f"init {{ {body} }}") == [f"{name}, but {target} is declared as {declared}"], body
+    assert not warnings(t, head + "init { c!A, n; c?B, n; d!X; e!s, A; e!A, 1, 2, B; "
+                                  "m = A; fruit = Y; m != B; s.m = A; run P(A, 1) }")
+    plain = "mtype = { A, B }; chan c = [1] of { byte }; byte n; bit b; init { c!A; c?n; n == B; %s }"
+    assert not warnings(t, plain % "skip")
+    assert warnings(t, plain % "b = A") == ["'A' is a name of mtype, but 'b' is declared as bit"]
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))

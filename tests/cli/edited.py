@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+"""Trails of models that have been edited since.
+
+    edited.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import json
+import re
+import sys
+from pathlib import Path
+
+from harness import LOCKS, main
+
+NOTE = "the run still leads to its error"
+
+MODEL = """#include "part.h"
+byte n; chan c = [1] of { byte };
+active [2] proctype P() { byte t; atomic { t = n; say(t) }; n = t + 1; c!t }
+init { c?_; c?_; assert(n == LIMIT) }
+"""
+PART = '#define LIMIT 2\ninline say(v) { printf("read %d\\n", v) }\n'
+
+
+def statements(t, *words):
+    done = t.run("trail", "--json", "-", *words)
+    return [[(m["process"], m["statement"].split("(")[0]) for m in s["moves"]]
+            for s in json.loads(done.stdout)["counterexample"]["steps"]], done.stderr
+
+
+def check_edits_of_promela(t):
+    for words in [[], ["--reduce", "auto"], ["--ltl", "<> (n == 2)", "--fairness", "weak", "--property", "acceptance"]]:
+        t.file("m.pml", MODEL if "--ltl" not in words else MODEL.replace("n == LIMIT", "true"))
+        t.file("part.h", PART)
+        text = (t.folder / "m.pml").read_text()
+        t.run("check", *words[:4], "--trail", "m.trail", "m.pml", status=1)
+        before, said = statements(t, "m.pml")
+        assert said == ""
+        for model, part in [("/* why */\n" + text + "// end\n", PART),
+                            (text.replace("; ", ";\n\t").replace("\n", "\r\n"), PART),
+                            (text, PART.replace("read %d", "has now seen %d")),
+                            (text, "/* new */\n" + PART.replace(" 2", " (1 + 1)"))]:
+            t.file("m.pml", model)
+            t.file("part.h", part)
+            note = f"note: m.pml has changed since m.trail was written; {NOTE}\n"
+            assert statements(t, "m.pml") == (before, note), (words, model)
+
+
+def check_the_new_text_is_shown(t):
+    t.file("m.pml", MODEL)
+    t.file("part.h", PART)
+    t.run("check", "m.pml", status=1)
+    t.file("copy.pml", "\n\n" + MODEL)
+    t.file("part.h", PART.replace("read", "saw"))
+    done = t.run("trail", "--diagnostics", "json", "copy.pml", "m.trail")
+    assert "> saw 0" in done.stdout and "(copy.pml:6)" in done.stdout, done.stdout
+    assert json.loads(done.stderr)["message"] == f"m.trail was written for m.pml, which differs from copy.pml; {NOTE}"
+
+
+def check_a_run_that_misses_its_error_is_refused(t):
+    t.file("m.pml", MODEL)
+    t.file("part.h", PART)
+    t.run("check", "m.pml", status=1)
+    t.run("spin", "-run", "m.pml")
+    for old, new, why in [("n == LIMIT", "n <= LIMIT", "does not end in the error"),
+                          ("n = t + 1", "n == 9", "cannot be taken"),
+                          ("assert(n == LIMIT)", "n = 1 / (n - 1)", "does not end in the error")]:
+        t.file("m.pml", MODEL.replace(old, new))
+        done = t.error("trail", "m.pml", "m.trail", says=why)
+        assert "is not a trail of m.pml" in done.stderr and NOTE not in done.stderr and done.stdout == "", done
+        assert "is not a trail of" in t.run("spin", "-t", "m.pml", status=None).stderr
+    t.file("m.pml", MODEL + "/* a comment */\n")
+    done = t.run("spin", "-t", "m.pml")
+    assert "assertion violated" in done.stdout and NOTE in done.stderr, done
+    t.error("trail", "-D", "OTHER", "m.pml", "m.trail", says="leave out --define")
+
+
+def check_edits_of_dve(t):
+    t.file("m.dve", LOCKS)
+    t.run("check", "--invariant", "x < 2", "m.dve", status=1)
+    t.file("m.dve", "// two locks\n" + LOCKS.replace("; ", ";\n  "))
+    assert NOTE in t.run("trail", "m.dve").stderr
+    t.file("m.dve", LOCKS.replace("x + 1", "1"))
+    t.error("trail", "m.dve", says="does not end in the error")
+
+
+def check_edits_of_a_net(t):
+    text = (Path(t.source) / "models" / "philosophers.pnml").read_text()
+    t.file("m.pnml", text)
+    if t.run("check", "--property", "deadlock", "m.pnml", status=None).returncode == 2:
+        t.skip("this build reads no PNML")
+    before = t.run("trail", "m.pnml").stdout
+    moved = re.sub(r"(<place [^>]*[^/]>)", r'\1<graphics><position x="5" y="7"/></graphics><!-- moved -->', text)
+    assert moved != text
+    done = t.run("trail", t.file("m.pnml", moved))
+    assert done.stdout == before and NOTE in done.stderr, done
+    t.file("m.pnml", re.sub(r"(?s)<hlinitialMarking>.*?</hlinitialMarking>", "", text))
+    t.error("trail", "m.pnml", says="is not a trail of")
+
+
+def check_trails_of_earlier_formats(t):
+    compat, formats = Path(t.source) / "tests" / "compat", set()
+    for path in sorted(compat.glob("golden/*/**/*.trail")):
+        head = re.match(r"cairn trail (\d)\nmodel \w+ (\S+\.(?:pml|dve))\n", path.read_text())
+        model = head and compat / "models" / Path(head[2]).name
+        if not head or not model.exists() or (head[1], model.suffix) in formats:
+            continue
+        same = t.run("trail", t.file(model.name, model.read_text()), path, status=None)
+        if same.returncode == 0 and NOTE not in same.stderr:
+            done = t.run("trail", t.file(model.name, model.read_text() + "\n/* later */\n"), path)
+            assert done.stdout == same.stdout and NOTE in done.stderr, (path, done)
+            formats.add((head[1], model.suffix))
+    assert {number for number, _ in formats} == set("12345"), formats
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
