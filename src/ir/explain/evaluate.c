@@ -146,7 +146,8 @@ bool evaluate_matches(const struct evaluation *e, const struct ir_operation *o,
   return true;
 }
 
-bool evaluate_can_match(const struct evaluation *e, const struct ir_operation *o) {
+/* True if all values that the receive matches against are known. */
+static bool can_match(const struct evaluation *e, const struct ir_operation *o) {
   for (uint32_t i = 0; i < o->n_values; i++)
     if (o->value[i]->kind == IR_MATCH && !evaluate(e, o->value[i]->a).known)
       return false;
@@ -161,7 +162,7 @@ static struct ir_value polled(const struct evaluation *e, const struct ir_operat
   if (c->capacity == 0)
     return value_known(0);
   const struct ir_value n = evaluate_at(e, c->count);
-  if (!n.known || !evaluate_can_match(e, o))
+  if (!n.known || !can_match(e, o))
     return ir_unknown;
   for (uint32_t i = 0; i < (uint32_t)n.value && (i == 0 || o->random); i++)
     if (evaluate_matches(e, o, c, i))

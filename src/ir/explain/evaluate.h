@@ -51,7 +51,5 @@ uint32_t evaluate_channel(const struct evaluation *, const struct ir_expr *numbe
 /* True if the message at that position is known to match the receive. */
 bool evaluate_matches(const struct evaluation *, const struct ir_operation *,
                       const struct ts_channel *, uint32_t message);
-/* True if all values that the receive matches against are known. */
-bool evaluate_can_match(const struct evaluation *, const struct ir_operation *);
 
 #endif

@@ -101,8 +101,6 @@ bool promela_bind(struct promela_parser *p, struct promela_name *name,
       diag_add(p->diag, DIAG_NOTE, old->variable->span, "the first declaration");
     return false;
   }
-  if (old != NULL && !old->is_placeholder)
-    promela_warn_of_hiding(p, variable, old->variable);
   variable->depth = depth == 0 ? 0 : depth - 1;
   variable->block = p->scopes.at[depth].block;
   add_binding(p, name, variable, depth);
