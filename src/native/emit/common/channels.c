@@ -20,6 +20,8 @@
  */
 #include "native/emit/emit.h"
 
+#include "native/emit/common/operand_checks.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -90,12 +92,41 @@ const struct ir_channel *emit_constant_channel(const struct emit *e, const struc
   return c;
 }
 
+/* True if x is an array element whose index may be out of range. Its fault is then numbered
+ * here, before those inside the index, as trails expect. */
+static bool reserve_index_fault(struct emit *e, const struct ir_expr *x) {
+  if (x->kind != IR_ELEMENT)
+    return false;
+  const struct ir_range index = ir_range(x->a);
+  if (index.low >= 0 && (uint32_t)index.high < x->variable->length)
+    return false;
+  emit_index_fault(e, x);
+  return true;
+}
+
+/* The fault of an element that holds no channel, where that of its index has taken the number.
+ * It counts from LATE_FAULTS, so that the others keep theirs; this sets e->fault_base. */
+static uint32_t late_fault(struct emit *e, const struct ir_expr *x) {
+  const struct emit_faults faults = e->faults;
+  const bool is_late = *e->fault_base != '\0';
+  if (!is_late)
+    e->faults = e->late_faults;
+  const uint32_t fault = emit_fault(e, &x->variable, EMIT_FAULT, x->span, "no such channel");
+  if (!is_late) {
+    e->late_faults = e->faults;
+    e->faults = faults;
+  }
+  e->fault_base = "LATE_FAULTS + ";
+  return fault;
+}
+
 /* Prints the run-time lookup of a channel number. *ref and `kind` get the names of the
  * generated variables for the results. True if there are several kinds. */
 bool emit_search_channel(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
                          struct emit_chan_ref *ref, char kind[24]) {
   size_t from = e->expr.length;
   uint32_t label = e->labels++;
+  const bool has_index = reserve_index_fault(e, x);
   uint32_t fault = emit_fault(e, x, EMIT_FAULT, x->span, "no such channel");
   emit_operand(e, in, x);
   emit_spill(e, from);
@@ -106,6 +137,9 @@ bool emit_search_channel(struct emit *e, const struct emit_context *in, const st
   snprintf(kind, 24, "kindL%u", label);
   ref->value = 0;
   e->helpers |= EMIT_CHANNELS;
+  const char *const fault_base = e->fault_base;
+  if (has_index && !x->variable->is_const)
+    fault = late_fault(e, x);
   if (e->has_local_channels) {
     emit_line(e, "uint32_t atL%u = 0, ofL%u = 0;", label, label);
     emit_line(e, "uint32_t kindL%u = find_channel(%s, %s, &atL%u, &ofL%u);", label, in->now,
@@ -114,6 +148,7 @@ bool emit_search_channel(struct emit *e, const struct emit_context *in, const st
   } else {
     emit_check(e, in, fault, "(uint32_t)(%s - 1) >= %uu", ref->number, e->n_global_channels);
   }
+  e->fault_base = fault_base;
   ref->lookup_end = e->out->length;
   return e->n_kinds > 1;
 }
