@@ -80,6 +80,11 @@ static void check_one(const struct child *c, int to) {
   outcome_print_sentence(&outcome, texts.file[CHILD_SENTENCE]);
   if (outcome.trail_file != NULL)
     fputs(driver_result(d)->trail_command, texts.file[CHILD_TRAIL_COMMAND]);
+  for (uint32_t i = 0; i < outcome.n_claims; i++)
+    if (outcome.claim[i].witness_command != NULL)
+      fprintf(texts.file[CHILD_WITNESSES], "    %s\n", outcome.claim[i].witness_command);
+  if (o.value[OPTION_QUIET].given)
+    vacuous_print(&outcome, "warning: ", false, o.messages);
   vacuous_print(&outcome, "    ", loaded_color(&o, stdout), texts.file[CHILD_REMARKS]);
   profile_print(&outcome, texts.file[CHILD_PROFILE]);
   profile_print_advice(&outcome, texts.file[CHILD_PROFILE]);

@@ -13,6 +13,7 @@
 enum child_text {
   CHILD_SENTENCE,
   CHILD_TRAIL_COMMAND,
+  CHILD_WITNESSES, /* the commands that show them */
   CHILD_REMARKS,
   CHILD_PROFILE,
   CHILD_MESSAGES,

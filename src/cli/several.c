@@ -30,7 +30,8 @@ struct several {
   struct several_paths paths;
   struct sizes sizes;  /* n is 0 without --vary */
   struct child *reply; /* n_all of them, of which the first n have run */
-  uint32_t n, n_all;
+  uint32_t n, n_all, n_printed;
+  int width; /* of the first column, once the heading is printed */
 };
 
 static bool is_folder(const char *path) {
@@ -85,7 +86,7 @@ static void print_row(const struct several *s, uint32_t i, int width) {
   if (varies)
     printf("  %10s%s", head->searched ? number_bytes(head->resident).at : "-",
            head->is_reduced ? "  reduced" : "");
-  putchar('\n');
+  puts(head->is_vacuous ? "  vacuous" : "");
 }
 
 /* Prints what stands under a row. What makes a pass vacuous is not repeated for each size. */
@@ -97,10 +98,8 @@ static void print_details(const struct several *s, uint32_t i) {
     printf("    %s\n", reply->text[CHILD_SENTENCE]);
   if (fails && reply->text[CHILD_TRAIL_COMMAND][0] != '\0')
     printf("    %s\n", reply->text[CHILD_TRAIL_COMMAND]);
-  if (s->sizes.n > 0 && i > 0 && *remarks != '\0' &&
-      strcmp(remarks, reply[-1].text[CHILD_REMARKS]) == 0)
-    puts("    vacuous, as above");
-  else
+  fputs(reply->text[CHILD_WITNESSES], stdout);
+  if (s->sizes.n == 0 || i == 0 || strcmp(remarks, reply[-1].text[CHILD_REMARKS]) != 0)
     fputs(remarks, stdout);
   for (const char *line = reply->text[CHILD_PROFILE]; *line != '\0';) {
     const int n = (int)strcspn(line, "\n");
@@ -130,21 +129,27 @@ static void print_counts(const struct several *s) {
   putchar('\n');
 }
 
-static void print_table(const struct several *s) {
+/* Prints the rows that are new, after the heading if they are the first. */
+static void print_rows(struct several *s) {
   const bool varies = s->sizes.n > 0;
-  int width = 5;
-  for (uint32_t i = 0; i < s->n; i++)
-    width = utf8_width(label_of(s, i)) > width ? utf8_width(label_of(s, i)) : width;
-  if (s->o->value[OPTION_STATS].given)
-    putchar('\n');
-  printf("%-*s  %-12s  %13s  %9s%s\n", width, varies ? "size" : "model", "verdict", "states",
-         "time", varies ? "      memory" : "");
-  for (uint32_t i = 0; i < s->n; i++) {
-    print_row(s, i, width);
-    if (!s->o->value[OPTION_QUIET].given)
-      print_details(s, i);
+  if (s->width == 0) {
+    s->width = 5;
+    for (uint32_t i = 0; i < (varies ? s->n_all : s->n); i++)
+      s->width = utf8_width(label_of(s, i)) > s->width ? utf8_width(label_of(s, i)) : s->width;
+    printf("%s%-*s  %-12s  %13s  %9s%s\n", s->o->value[OPTION_STATS].given ? "\n" : "",
+           s->width, varies ? "size" : "model", "verdict", "states", "time",
+           varies ? "      memory" : "");
   }
-  if (varies)
+  for (; s->n_printed < s->n; s->n_printed++) {
+    print_row(s, s->n_printed, s->width);
+    if (!s->o->value[OPTION_QUIET].given)
+      print_details(s, s->n_printed);
+  }
+}
+
+static void print_table(struct several *s) {
+  print_rows(s);
+  if (s->sizes.n > 0)
     sizes_print_estimate(&s->sizes, s->reply, s->n);
   print_counts(s);
 }
@@ -207,7 +212,7 @@ static int open_report(const struct several *s, const struct report *report,
   return outfile_open(out, path) ? 0 : fail_with(2, "--%s %s: %s", name, path, strerror(errno));
 }
 
-static int write_reports(const struct several *s, struct outfile *out) {
+static int write_reports(struct several *s, struct outfile *out) {
   int status = outcome_verdict_status(verdict_of_all(s));
   if (status != 2 && s->o->value[OPTION_FAIL_VACUOUS].given && count_vacuous(s) > 0)
     status = 1;
@@ -255,6 +260,9 @@ static bool check_next(struct several *s) {
       strcmp(reply->text[CHILD_MESSAGES], reply[-1].text[CHILD_MESSAGES]) != 0)
     child_show_messages(reply);
   s->n++;
+  if (s->sizes.n > 0 && !s->o->value[OPTION_STATS].given &&
+      !options_to_stdout(s->o, OPTION_JSON))
+    print_rows(s); /* the next size may take much longer */
   return true;
 }
 

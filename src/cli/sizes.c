@@ -1,7 +1,8 @@
 /* sizes.c - reads --vary, and extrapolates from the sizes that were verified. See sizes.h.
  *
  * The estimate fits a * b^x * x^c to the states of the last three sizes along one macro, or
- * a * b^x to two. Time and memory are taken as linear in the states.
+ * a * b^x to two, or a * x^c if those are far apart. Time and memory are taken as linear in the
+ * states.
  */
 #include "cli/sizes.h"
 
@@ -123,9 +124,9 @@ static int64_t value_of(const struct sizes_macro *m, uint32_t rank) {
   if (rank < m->n)
     return m->at[rank];
   const int64_t *last = &m->at[m->n - 1];
-  return m->n > 2 && last[0] == 2 * last[-1] && last[-1] == 2 * last[-2] ? 2 * last[0]
-         : m->n > 1 ? 2 * last[0] - last[-1]
-                    : last[0] + 1;
+  if (m->n > 2 && last[-2] > 0 && last[0] * last[-2] == last[-1] * last[-1])
+    return last[0] * last[0] / last[-1];
+  return m->n > 1 ? 2 * last[0] - last[-1] : last[0] + 1;
 }
 
 static const char *definition(const struct sizes *s, const struct sizes_size *size,
@@ -188,6 +189,8 @@ static double slope(const struct point *p) {
 
 /* The factor from the states at `from` to those at `to`, by the n points, which are 2 or 3. */
 static double growth(const struct point *p, uint32_t n, double from, double to) {
+  if (n < 3 && p[1].x > 0 && p[0].x > 4 * p[1].x)
+    return pow(to / from, slope(p) * (p[0].x - p[1].x) / log(p[0].x / p[1].x));
   if (n < 3 || p[2].x <= 0)
     return exp(slope(p) * (to - from));
   const double late = log(p[0].x / p[1].x) / (p[0].x - p[1].x);

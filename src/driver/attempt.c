@@ -23,6 +23,12 @@
 
 /* ---- before the search ---- */
 
+/* One witness answers --reachable, so its search neither goes on nor numbers its trails. */
+static bool is_for_goal(const struct attempt *a) {
+  const struct claim *claim = a->system.base->shape->product_of;
+  return claim != NULL && claim->goal != NULL;
+}
+
 /* Translates the user's options into those of the search. For a Petri net, it also attaches a
  * visitor that records the largest token counts and evaluates --queries; a search that answers
  * queries goes on after errors. The implied task, a safety search that the plan adds after the
@@ -35,8 +41,8 @@ static void set_options(struct attempt *a) {
                               (a->system.ts->shape->deadlock_is_error &&
                                !v[OPTION_NO_DEADLOCK].given && !a->task->is_implied);
   a->outcome.ends_are_errors = search->deadlock_is_error;
-  search->keep_going = options_keep_going(a->plan->o);
-  search->max_errors = v[OPTION_MAX_ERRORS].number;
+  search->keep_going = options_keep_going(a->plan->o) && !is_for_goal(a);
+  search->max_errors = search->keep_going ? v[OPTION_MAX_ERRORS].number : 0;
   search->reduce.check = a->system.por;
   search->parents = !v[OPTION_NO_PARENTS].given;
   search->parallel.stack_bytes = threads_stack_bytes(a->variant->loaded);
@@ -85,6 +91,7 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->numbered.ts = a->system.base;
   a->numbered.task = (uint32_t)(a->task - a->plan->task);
   numbered_attach(&a->numbered, &a->search);
+  a->search.trails.of_errors &= !is_for_goal(a);
   *refusal = methods_measure(&a->plan->methods, a->plan->o, l, a->system.ts, &a->search);
   return *refusal == NULL;
 }

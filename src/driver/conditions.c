@@ -220,15 +220,19 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
   const struct ts_shape *shape = t->model.ts->shape;
   t->n = shape->n_claims;
   t->is_met = ARENA_ARRAY(t->job->plan->loaded->arena, t->n + 1, uint8_t);
-  for (uint32_t i = 0; i < t->n; i++)
-    t->is_met[i] = !invariant_is(shape, &shape->claim[i]) ||
-                   !client->is_wanted(client->context, shape->claim[i].condition);
+  bool are_known = true;
+  for (uint32_t i = 0; i < t->n; i++) {
+    const struct claim_condition *c = shape->claim[i].condition;
+    const bool is_wanted = client->is_wanted(client->context, c);
+    are_known &= !is_wanted || c->finding != NULL;
+    t->is_met[i] = !is_wanted || c->finding == NULL || !invariant_is(shape, &shape->claim[i]);
+  }
   if (!search_plain(t) && !search_reduced(t))
     return false;
   for (uint32_t i = 0; i < t->n; i++)
     if (!t->is_met[i])
       client->report(client->context, &t->model.ts->shape->claim[i]);
-  return true;
+  return are_known;
 }
 
 /* The author's C code is not run more often than the verdict needs. */

@@ -23,7 +23,9 @@ struct findings {
     struct outcome_finding *at;
     uint32_t n, capacity;
   } list;
-  bool *asks; /* by task: its conditions are to be tested */
+  bool *asks;      /* by task: its conditions are to be tested */
+  uint32_t safety; /* the task that has verified the assertions and invariants, or TS_NONE */
+  bool asks_safety;
 };
 
 static void add(struct findings *f, struct outcome_finding finding) {
@@ -86,6 +88,10 @@ static void find_initial(struct findings *f, uint32_t task, const struct claim *
 
 /* ---- assertions ---- */
 
+static bool is_assertion(const struct ts_statement *s) {
+  return s->position.file != NULL && (s->is_check || strncmp(s->text, "assert", 6) == 0);
+}
+
 struct assertion {
   const struct ts_statement *statement;
   bool is_executed;
@@ -110,20 +116,22 @@ static void find_assertions(struct findings *f, uint32_t task) {
     return;
   f->out->is_complete &= !a->outcome.may_omit_unreached;
   for (uint32_t i = 0; i < notes->n_statements; i++)
-    n += notes->statement[i].is_check;
+    n += is_assertion(&notes->statement[i]);
   struct assertion *list = ARENA_ARRAY(f->l->arena, n + 1, struct assertion);
   n = 0;
   for (uint32_t i = 0; i < notes->n_statements; i++)
-    if (notes->statement[i].is_check && notes->statement[i].position.file != NULL)
+    if (is_assertion(&notes->statement[i]))
       list[n++] = (struct assertion){&notes->statement[i], a->result.reached[i] != 0};
   qsort(list, n, sizeof *list, by_position);
   for (uint32_t i = 0, k; i < n; i = k) {
-    bool is_executed = false;
-    for (k = i; k < n && by_position(&list[i], &list[k]) == 0; k++)
+    bool is_executed = false, is_check = false;
+    for (k = i; k < n && by_position(&list[i], &list[k]) == 0; k++) {
       is_executed |= list[k].is_executed;
+      is_check |= list[k].statement->is_check;
+    }
     const struct ts_statement *s = list[i].statement;
     const char *macro = strncmp(s->text, "assert", 6) == 0 ? "" : "the assertion in ";
-    if (!is_executed)
+    if (is_check && !is_executed)
       add(f, (struct outcome_finding){
                  OUTCOME_ASSERTION, task,
                  arena_printf(f->l->arena, "%s'%s' is never executed", macro, s->text),
@@ -147,6 +155,8 @@ static bool safety_has_conditions(const struct findings *f) {
 
 /* The task whose property has the condition, if that is to be tested; otherwise TS_NONE. */
 static uint32_t task_of(const struct findings *f, const struct claim_condition *c) {
+  if (c->subject == TS_NONE)
+    return f->asks_safety ? f->safety : TS_NONE;
   for (uint32_t i = 0; i < f->job->plan->n_tasks; i++)
     if (f->asks[i] && f->job->plan->task[i].claim == c->subject)
       return i;
@@ -161,37 +171,51 @@ static bool is_wanted(void *findings, const struct claim_condition *c) {
 static void add_condition(void *findings, const struct claim *claim) {
   struct findings *f = findings;
   struct arena *arena = f->l->arena;
-  const bool is_assertion =
-      claim->condition->subject == TS_NONE && claim->position.file != NULL;
+  const bool is_of_dve = claim->condition->subject == TS_NONE && claim->position.file != NULL;
   struct ts_position position = claim->position;
   position.file = position.file == NULL ? NULL : arena_printf(arena, "%s", position.file);
   add(f, (struct outcome_finding){
-             is_assertion ? OUTCOME_ASSERTION : OUTCOME_CONDITION, task_of(f, claim->condition),
+             is_of_dve ? OUTCOME_ASSERTION : OUTCOME_CONDITION, task_of(f, claim->condition),
              arena_printf(arena, "%s", claim->condition->finding), position});
 }
 
 /* ---- all properties ---- */
 
-/* Finds the reasons that need no search. True if the task has conditions to test. */
+static bool is_verified(const struct job *job, uint32_t task) {
+  return job->task[task].is_done &&
+         job->task[task].attempt->outcome.verdict == OUTCOME_VERIFIED;
+}
+
+/* Without a search for safety, one for a claim that follows all runs takes its place. */
+static uint32_t safety_task(const struct job *job) {
+  uint32_t found = TS_NONE;
+  for (uint32_t i = job->plan->n_tasks; i-- > 0;) {
+    if (job->plan->task[i].claim == TS_NONE && job->task[i].is_done)
+      return is_verified(job, i) ? i : TS_NONE;
+    if (is_verified(job, i) && !job->task[i].attempt->outcome.is_partial)
+      found = i;
+  }
+  return found;
+}
+
+/* Finds the reasons that need no search. True if the task's claim has conditions to test. */
 static bool examine(struct findings *f, uint32_t task) {
   const uint32_t number = f->job->plan->task[task].claim, before = f->list.n;
   const struct claim *claim = number == TS_NONE ? NULL : &f->l->ts->shape->claim[number];
-  if (!f->job->task[task].is_done ||
-      f->job->task[task].attempt->outcome.verdict != OUTCOME_VERIFIED ||
+  if (!is_verified(f->job, task) ||
       (claim != NULL && (claim->goal != NULL || claim_is_label(claim))))
     return false;
   find_labels(f, task);
-  if (claim == NULL) {
-    find_assertions(f, task);
-    return safety_has_conditions(f);
-  }
-  if (f->list.n == before)
+  if (claim != NULL && f->list.n == before)
     find_initial(f, task, claim);
-  return f->list.n == before && conditions_exist(f->l->arena, claim);
+  return claim != NULL && f->list.n == before && conditions_exist(f->l->arena, claim);
 }
 
 static void find_all(struct findings *f) {
-  bool asks = false;
+  f->safety = safety_task(f->job);
+  if (f->safety != TS_NONE)
+    find_assertions(f, f->safety);
+  bool asks = f->asks_safety = f->safety != TS_NONE && safety_has_conditions(f);
   f->asks = ARENA_ARRAY(f->l->arena, f->job->plan->n_tasks, bool);
   for (uint32_t i = 0; i < f->job->plan->n_tasks; i++)
     asks |= f->asks[i] = examine(f, i);

@@ -9,6 +9,7 @@
 #include "lang/conditions.h"
 
 #include "lang/ltl/claim.h"
+#include "lang/ltl/lexer.h"
 #include "lang/ltl/parse.h"
 
 #include <string.h>
@@ -66,7 +67,7 @@ static void visit_boolean(struct walk *w, const struct ltl_node *f, struct conte
   struct context left = c, right = c;
   if (is_choice) {
     left.role = is_temporal(f->b) ? DECISIVE : OPTIONAL;
-    right.role = is_temporal(f->a) && f->op != LTL_IMPLIES ? DECISIVE : OPTIONAL;
+    right.role = is_temporal(f->a) ? DECISIVE : OPTIONAL;
   } else {
     left.role = right.role = REQUIRED;
   }
@@ -75,6 +76,7 @@ static void visit_boolean(struct walk *w, const struct ltl_node *f, struct conte
     left.is_premise = is_choice;
     left.in_premise |= is_choice;
     left.role = is_choice ? DECISIVE : REQUIRED;
+    right.role = is_choice && c.role != REQUIRED ? OPTIONAL : REQUIRED;
   }
   visit(w, f->a, left);
   visit(w, f->b, right);
@@ -93,7 +95,7 @@ static void visit(struct walk *w, const struct ltl_node *f, struct context c) {
   if (f->op == LTL_AND || f->op == LTL_OR || f->op == LTL_IMPLIES) {
     visit_boolean(w, f, c);
   } else if (f->b != NULL) {
-    c.role = OPTIONAL;
+    c.role = f->op == LTL_UNTIL && !c.is_negated ? REQUIRED : OPTIONAL;
     c.is_both |= f->op == LTL_EQUIVALENT;
     visit(w, f->a, c);
     c.role = f->op == LTL_UNTIL && !c.is_negated ? DECISIVE : OPTIONAL;
@@ -266,9 +268,34 @@ bool conditions_exist(struct arena *arena, const struct claim *claim) {
                                 : has_premise(claim);
 }
 
+void conditions_add_unknown(struct arena *arena, struct language_claims *out) {
+  const struct condition never = {
+      .node = ltl_node_make(arena, LTL_FALSE, NULL, NULL, (struct span){0}), .value = true};
+  struct claim claim =
+      claim_for(arena, &(struct claim){0}, (struct claim_condition){NULL, TS_NONE});
+  claim.name = claim.description = "unknown";
+  add_formula(arena, &never, claim, out);
+}
+
+const struct source *conditions_source(struct arena *arena, const char *invariant) {
+  static const char *const symbol[][2] = {
+      {"and", "&& "}, {"or", "||"}, {"not", "  !"}, {"imply", "->   "}};
+  const uint32_t length = (uint32_t)strlen(invariant);
+  char *text = arena_text(arena, invariant, length);
+  const struct source *source = source_make(arena, "--invariant", text, length);
+  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
+       t = ltl_token_at(source, t.end))
+    for (uint32_t i = 0; i < sizeof symbol / sizeof *symbol; i++)
+      if (ltl_token_is(source, t, symbol[i][0]))
+        memcpy(text + t.begin, symbol[i][1], t.end - t.begin);
+  return source;
+}
+
 bool conditions_exist_in(struct arena *arena, const char *invariant) {
-  const struct source *source =
-      source_make(arena, "--invariant", invariant, (uint32_t)strlen(invariant));
+  const struct source *source = conditions_source(arena, invariant);
   const struct ltl_formula *f = ltl_parse(arena, diag_open(arena), source, NULL);
-  return f != NULL && walk_formula(arena, f->root).found.n > 0;
+  if (f == NULL)
+    return strstr(source->text, "->") != NULL || strstr(source->text, "&&") != NULL ||
+           strstr(source->text, "||") != NULL;
+  return walk_formula(arena, f->root).found.n > 0;
 }

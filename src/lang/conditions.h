@@ -17,6 +17,12 @@ void conditions_add(struct arena *, const struct claim *claim, uint32_t subject,
  * assertion's state. Adds the atoms to the model. */
 void conditions_add_assertions(struct ir_model *, struct language_claims *out);
 
+/* Appends a claim without a finding, which stands for the conditions of an invariant that is no
+ * formula. */
+void conditions_add_unknown(struct arena *, struct language_claims *out);
+/* An invariant as a formula: `and`, `or`, `not` and `imply` become symbols. */
+const struct source *conditions_source(struct arena *, const char *invariant);
+
 /* False for a formula whose outermost operator is neither [] nor <>. */
 bool conditions_cover_all_states(const struct claim *);
 /* True if conditions_add() may add a claim. */

@@ -12,10 +12,10 @@
  * identifies the model.
  */
 #include "lang/conditions.h"
+#include "lang/formula_macros.h"
 #include "lang/lang.h"
 #include "lang/ltl/claim.h"
 #include "lang/ltl/hoa.h"
-#include "lang/ltl/lexer.h"
 #include "lang/ltl/parse.h"
 
 #include <string.h>
@@ -160,7 +160,7 @@ static bool read_goal(struct arena *arena, struct diag *diag, const char *goal,
 }
 
 /* Replaces the claims by those for their conditions, and for the conditions of the invariants.
- * An invariant is read as a formula for that, and is passed over if it is none. */
+ * An invariant is read as a formula for that. */
 static void list_conditions(struct arena *arena, const struct language_options *options,
                             const struct language_atoms *atoms,
                             struct language_claims *claims) {
@@ -171,12 +171,13 @@ static void list_conditions(struct arena *arena, const struct language_options *
     const char *text = options->condition[i];
     struct atom_reader reading = {.arena = arena, .atoms = atoms};
     const struct ltl_reader reader = {read_atom, &reading};
-    const struct source *source =
-        source_make(arena, "--invariant", text, (uint32_t)strlen(text));
-    const struct ltl_formula *f = conditions_exist_in(arena, text)
-                                      ? ltl_parse(arena, diag_open(arena), source, &reader)
-                                      : NULL;
-    if (f != NULL)
+    if (!conditions_exist_in(arena, text))
+      continue;
+    const struct ltl_formula *f =
+        ltl_parse(arena, diag_open(arena), conditions_source(arena, text), &reader);
+    if (f == NULL)
+      conditions_add_unknown(arena, &out);
+    else
       conditions_add(
           arena,
           &(struct claim){.first_atom = out.n_atoms, .n_atoms = reading.n, .formula = f->root},
@@ -244,28 +245,11 @@ static bool add_condition(void *context, struct diag *diag, const struct source 
   return condition != NULL;
 }
 
-static uint32_t count_temporal(const struct source *source) {
-  uint32_t n = 0;
-  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
-       t = ltl_token_at(source, t.end))
-    n += t.kind == LTL_T_UNARY || (t.kind == LTL_T_BINARY && t.op >= LTL_UNTIL);
-  return n;
-}
-
-/* The formula with its macros expanded, if they hide temporal operators; otherwise NULL. Other
- * macros are left to the parser of atoms, so that reports show their names. */
-static const struct source *expand_formula(const struct language *language,
-                                           struct ir_model *model,
-                                           const struct source *source) {
-  const struct source *text = language->expand == NULL ? NULL : language->expand(model, source);
-  return text != NULL && count_temporal(text) > count_temporal(source) ? text : NULL;
-}
-
 static bool add_claim(const struct language *language, struct ir_model *model,
                       struct diag *diag, const struct source *source, bool is_formula) {
   struct ir_context asking = {language, model};
   const struct language_atoms atoms = {
-      &asking, add_condition, is_formula ? expand_formula(language, model, source) : NULL};
+      &asking, add_condition, is_formula ? formula_expand(language, model, source) : NULL};
   struct language_claims claims = {.n_atoms = model->atoms.n, .hash = model->hash};
   if (!read_claims(model->arena, diag, source, &atoms, &claims, is_formula))
     return false;

@@ -46,7 +46,7 @@ enum claim_kind {
 /* Describes a claim that is violated by the states in which some condition of another property
  * holds (lang/conditions.h). */
 struct claim_condition {
-  const char *finding; /* what to report if there is no such state */
+  const char *finding; /* what to report if there is no such state; NULL: it is not known */
   uint32_t subject;    /* the index of that property's claim; TS_NONE: safety */
 };
 

@@ -53,10 +53,10 @@ struct snapshot {
 struct tally {
   uint32_t *hash, n; /* ascending; NULL: the bitmap is used */
   uint64_t bitmap[4];
-  struct snapshot earlier[2]; /* the older first */
-  bool is_doubtful;           /* its range is too small to show a trend */
-  int64_t reach;              /* how far the walk has left that range, */
-  uint32_t records;           /* and how often that has increased */
+  struct snapshot earlier[2];    /* the older first */
+  bool is_walked;                /* the random walk watches it, and finds */
+  int64_t low, high;             /* this range, */
+  uint32_t records, last_record; /* which it has extended so often, and last in this step */
 };
 
 struct profile {
@@ -66,7 +66,8 @@ struct profile {
   pthread_mutex_t lock;
   bool is_dense;
   uint64_t samples, states, next_snapshot;
-  uint32_t n_parts, n_rows, ticks;
+  uint32_t n_parts, n_rows;
+  uint32_t steps, ticks; /* of the random walk */
   struct part *part;
   struct tally *tally;
   struct profile_row *row, *ranked;
@@ -291,15 +292,17 @@ void profile_add(struct profile *p, const uint8_t *state, uint64_t weight) {
 static void note_step(struct profile *p, const uint8_t *state) {
   for (const struct part *part = p->part; part < p->part + p->n_parts; part++) {
     const struct ts_variable *v = part->variable;
-    const struct profile_row *row = &p->row[part->row];
     struct tally *t = &p->tally[part->row];
-    for (uint32_t i = v->first_slot; i < v->first_slot + v->n_slots && t->is_doubtful; i++) {
+    for (uint32_t i = v->first_slot; i < v->first_slot + v->n_slots && t->is_walked; i++) {
       const int64_t value = ts_value(&p->shape->slot[i], state);
-      const int64_t reach = value > row->high ? value - row->high : row->low - value;
-      if (reach > t->reach && ts_slot_exists(p->shape, i, state)) {
-        t->reach = reach;
-        t->records++;
-      }
+      const bool is_first = t->records == 0;
+      if ((!is_first && value >= t->low && value <= t->high) ||
+          !ts_slot_exists(p->shape, i, state))
+        continue;
+      t->low = is_first || value < t->low ? value : t->low;
+      t->high = is_first || value > t->high ? value : t->high;
+      t->records++;
+      t->last_record = p->steps;
     }
   }
 }
@@ -316,7 +319,7 @@ static void walk(struct profile *p, const struct ts *ts, struct list *next, uint
   uint32_t length = 0;
   batch->tick = tick;
   batch->context = &p->ticks;
-  for (uint64_t i = 0; i < MAX_WALK && (i < MIN_WALK || i < share); i++) {
+  for (; p->steps < MAX_WALK && (p->steps < MIN_WALK || p->steps < share); p->steps++) {
     if (length == 0)
       length = ts_code(ts)->initial(ts, 0, memset(state, 0, batch->stride));
     batch->n = 0;
@@ -326,7 +329,7 @@ static void walk(struct profile *p, const struct ts *ts, struct list *next, uint
     length = batch->n == 0 || batch->edge[k].kind != TS_FINE ? 0 : batch->edge[k].length;
     if (length > 0)
       memcpy(state, list_row(next, k), batch->stride);
-    if (length > 0 && i % WALK_GAP == 0)
+    if (length > 0 && p->steps % WALK_GAP == 0)
       note_step(p, state);
   }
 }
@@ -338,9 +341,11 @@ static void settle_doubts(struct profile *p, const struct ts *ts) {
   for (uint32_t i = 0; i < p->n_rows; i++) {
     struct tally *t = &p->tally[i];
     const uint64_t span = snapshot_of(p, i).span;
-    t->is_doubtful = span > 1 && span < FEW_VALUES && p->row[i].kind != PROFILE_PROCESS &&
-                     p->shape->slot[p->row[i].variable->first_slot].bits >= 4;
-    has_doubts |= t->is_doubtful;
+    t->is_walked = span > 1 && p->row[i].kind != PROFILE_PROCESS &&
+                   p->row[i].kind != PROFILE_CHANNEL &&
+                   (span < FEW_VALUES || span > t->earlier[0].span) &&
+                   p->shape->slot[p->row[i].variable->first_slot].bits >= 4;
+    has_doubts |= t->is_walked;
   }
   if (!has_doubts || ts == NULL)
     return;
@@ -362,21 +367,30 @@ static bool is_counter(const struct ts_shape *shape, uint32_t slot) {
   return false;
 }
 
-/* The range of a set of bits also grows for a long time, but few values fill it. */
+static bool fills_type(uint64_t span, uint32_t bits) {
+  return bits >= 8 && 10 * span >= UINT64_C(9) << bits;
+}
+
+/* The range of a set of bits also grows for a long time, but few values fill it. If the walk
+ * has gone as far as the search and has then levelled off, the row has a bound. */
 static enum profile_trend trend_of(const struct profile *p, uint32_t i) {
   const struct profile_row *row = &p->row[i];
   const struct snapshot now = snapshot_of(p, i), then = p->tally[i].earlier[0];
   const uint32_t bits = p->shape->slot[row->variable->first_slot].bits;
   const bool spreads = 20 * now.values > 21 * then.values;
   const bool is_dense = now.values >= MANY_VALUES || 16 * now.values >= now.span;
-  if (p->tally[i].records >= FEW_VALUES)
+  const struct tally *t = &p->tally[i];
+  const uint64_t walked = t->records == 0 ? 0 : (uint64_t)(t->high - t->low) + 1;
+  const bool climbs = 4 * t->last_record > 3 * p->steps || fills_type(walked, bits);
+  const bool is_bounded = walked >= now.span && !climbs;
+  if (climbs && is_dense && t->records >= FEW_VALUES && walked >= now.span + FEW_VALUES)
     return PROFILE_GROWING;
   if (now.values < FEW_VALUES || row->kind == PROFILE_PROCESS)
     return PROFILE_STEADY;
-  if (spreads && is_dense && now.span >= FEW_VALUES && 20 * now.span > 21 * then.span)
+  if (spreads && is_dense && !is_bounded && now.span >= FEW_VALUES &&
+      20 * now.span > 21 * then.span)
     return PROFILE_GROWING;
-  if (row->kind != PROFILE_CHANNEL && bits >= 8 && now.values >= 200 &&
-      10 * now.span >= UINT64_C(9) << bits)
+  if (row->kind != PROFILE_CHANNEL && now.values >= 200 && fills_type(now.span, bits))
     return PROFILE_EXHAUSTED;
   return 4 * now.values > 5 * then.values ? PROFILE_SPREADING : PROFILE_STEADY;
 }

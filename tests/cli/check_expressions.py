@@ -35,6 +35,15 @@ def check_macros(t):
     t.error("check", model, "--invariant", "unsafe", says="--invariant:1:1")
 
 
+def check_macros_are_replaced_as_text(t):
+    model = t.file("m.pml", """#define p a || b
+    #define high (V > 0)
+    bool a = 1, b, c, V = 1;
+    active proctype P() { do :: b = !b od }""")
+    for option, text in (("--ltl", "[] (p && c)"), ("--invariant", "p && c"), ("--ltl", "[] high")):
+        t.check(model, option, text)
+
+
 def check_a_definition_may_serve_the_command_line_alone(t):
     for status, most in ((0, 2), (1, 1)):
         done = t.run("check", t.file("m.pml", MODEL), f"-DMOST={most}", "--invariant", "inside <= MOST", status=status)

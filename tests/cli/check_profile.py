@@ -123,6 +123,12 @@ def check_a_small_search_is_counted_exactly(t):
 def check_a_bounded_model_is_not_told_to_bound_anything(t):
     out = t.run("check", t.file("m.pml", FILTER % ("", "", "skip")), "--max-states", "3000", status=3).stdout
     assert "\nprofile " in out and "growing" not in out and "bound it" not in out, out
+    rounds = """byte a[14], round;
+    active [14] proctype P() {
+      end: do :: atomic { a[_pid] < 3 -> a[_pid]++ } :: atomic { a[_pid] == 3 && round < 50 -> round++; a[_pid] = 0 } od
+    }"""
+    row = first_row(t, rounds)
+    assert row["name"] == "a" and row["trend"] != "growing", row
 
 
 def check_an_interrupt_shows_it(t):

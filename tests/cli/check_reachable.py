@@ -67,6 +67,13 @@ def check_a_counterexample_keeps_its_file(t):
     assert [c["trail"] for c in answer["claims"]] == ["w.trail", "w.reachable-1.trail", None]
 
 
+def check_one_witness_is_enough(t):
+    t.run("check", t.file("m.pml", GRID), "--reachable", "a == 1", "--all-trails")
+    assert t.files() == ["m.pml", "m.reachable-1.trail"]
+    t.file("n.pml", GRID)
+    assert " trail n.pml n.reachable-1.trail" in t.run("check", "m.pml", "n.pml", "--reachable", "a == 1").stdout
+
+
 def check_a_model_error_is_no_witness(t):
     answer = t.check(t.file("m.pml", GRID), "--reachable", "5 / a == 7", status=1)
     assert answer["error"]["kind"] == "model-error" and verdicts(answer)[1] == "inconclusive"

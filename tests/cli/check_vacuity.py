@@ -27,7 +27,8 @@ def findings(t, name, text, *options, status=0):
 
 
 def check_what_a_formula_forbids_is_not_reported(t):
-    for formula in ("[] !broken", "[] (!broken && i < 3)", "! <> broken", "[] (i == 2 -> (i == 2 W i == 0))"):
+    for formula in ("[] !broken", "[] (!broken && i < 3)", "! <> broken", "[] (on -> !broken)", "[] (on -> [] !broken)",
+                    "[] (i == 2 -> (i == 2 W i == 0))"):
         assert findings(t, "m.pml", LAMP, "--ltl", formula) == [], formula
     assert findings(t, "m.pml", LAMP + "never { do :: broken -> break :: else od }") == []
 
@@ -42,6 +43,28 @@ def check_macros_keep_their_names(t):
     assert findings(t, "m.pml", text) == ["the premise 'dark' is never true", "'broken' is never true"]
 
 
+def check_a_macro_without_parentheses(t):
+    text = LAMP + "#define p i < 3 || on\nltl f { [] (p && broken) }"
+    assert not [m for m in findings(t, "m.pml", text) if "p &&" in m]
+
+
+def check_assertions_in_the_search_for_a_claim(t):
+    text = LAMP + "proctype W() { assert(i < 2) }"
+    for options in ([], ["--plan", "none"]):
+        assert findings(t, "m.pml", text, "--ltl", "[] <> (on || i < 2 || i == 2)", *options)[0] == \
+            "'assert(i < 2)' is never executed"
+    assert findings(t, "m.dve", DVE + "system async;", "--ltl", "[] <> P.a") == \
+        ["the assertion 'P.c: x < 5' is never evaluated"]
+
+
+def check_invariants_that_are_no_formulas(t):
+    assert findings(t, "m.dve", DVE.replace("assert c", "assert b") + "system async;", "--invariant",
+                    "not (P.a and x == 2)", "--invariant", "x == 3 imply P.a") == \
+        ["'x == 2' is never true", "the premise 'x == 3' is never true"]
+    answer = t.check(t.file("m.pml", LAMP + "bool V;"), "--invariant", "V -> on")
+    assert answer["vacuity"] == {"complete": False, "findings": []}
+
+
 def check_never_claims_and_automata(t):
     claim = "never { do :: broken -> break :: true od; accept: do :: !on od }"
     assert findings(t, "m.pml", LAMP + claim) == ["it never leaves its initial state, so its premise is never true"]
@@ -54,8 +77,8 @@ def check_assertions_that_mark_errors(t):
     marks = """active proctype M() { end: atomic { broken -> assert(!broken) } }
     active proctype N() { if :: i < 3 :: else -> printf("no"); assert(i < 3) fi; if :: broken -> assert(false) :: else fi }
     active proctype O() { end: i >= 3 -> assert(i < 3) }
-    inline sound() { assert(i != 7) }
-    active proctype Q() { sound(); end: broken; sound() }
+    inline sound(c) { assert(c) }
+    active proctype Q() { sound(true); end: broken; sound(on) }
     """
     assert findings(t, "m.pml", LAMP + marks) == []
     assert findings(t, "m.pml", LAMP.replace("od }", "od; assert(on) }")) == ["'assert(on)' is never executed"]
@@ -114,6 +137,8 @@ def check_outputs(t):
             safety, formula = suite
             assert line in out and suite.get("failures") == str(status) and "vacuous" not in safety[0].text
             assert formula[0].tag == ("failure" if status else "system-out") and "'broken' is never" in formula[0].text
+    quiet = t.run("check", model, other, "-q")
+    assert quiet.stdout.splitlines()[1].endswith("  vacuous") and quiet.stderr == f"m.pml: warning: {line}\n"
     t.run("check", other, "--fail-vacuous")
     t.error("check", model, "--fail-vacuous", "--warn", "no-vacuity", says="contradict")
 

@@ -13,7 +13,7 @@ MAX_STATES = 1500
 # state decides it. Conditions are written over the propositions p, q and r; a leading * marks a premise.
 FORMULAS = [
     ("[] (p -> <> q)", ["*p", "q"], ["q"], None),
-    ("[] (p -> q)", ["*p", "q"], [], None),
+    ("[] (p -> q)", ["*p"], [], None),
     ("[] (p && q -> <> r)", ["*p && q", "p", "q", "r"], ["r"], None),
     ("[] (!p -> <> q)", ["p", "q"], ["*p", "q"], None),
     ("[] !(p && q)", ["p", "q"], [], None),
@@ -23,13 +23,13 @@ FORMULAS = [
     ("[] <> p", ["p"], ["p"], None),
     ("<> [] !p", ["p"], [], None),
     ("([] <> p) -> ([] <> q)", ["p", "q"], ["q"], None),
-    ("[] (p -> X q)", ["*p", "q"], [], None),
+    ("[] (p -> X q)", ["*p"], [], None),
     ("p -> <> q", ["*p", "q"], ["q"], lambda p, q, r: not p or q),
     ("<> p", ["p"], ["p"], lambda p, q, r: p),
     ("!p W q", ["p", "q"], [], lambda p, q, r: q),
-    ("p U q", ["p", "q"], ["q"], lambda p, q, r: q),
+    ("p U q", ["q"], ["q"], lambda p, q, r: q),
 ]
-INVARIANTS = [("p -> q", ["*p", "q"], lambda p, q, r: not p or q),
+INVARIANTS = [("p -> q", ["*p"], lambda p, q, r: not p or q),
               ("!(p && q)", ["p", "q"], lambda p, q, r: not (p and q))]
 
 

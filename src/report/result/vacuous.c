@@ -9,7 +9,8 @@ enum { MAX_LINES = 8 };
 /* NULL for safety. */
 static const struct outcome_claim *claim_of(const struct outcome *run,
                                             const struct outcome_finding *f) {
-  return f->property < run->n_claims && run->claim[f->property].name != NULL
+  return f->kind != OUTCOME_ASSERTION && f->property < run->n_claims &&
+                 run->claim[f->property].name != NULL
              ? &run->claim[f->property]
              : NULL;
 }

@@ -180,17 +180,19 @@ static const struct ltl_node *node_of(struct formula_builder *r, const struct pr
 }
 
 /* The formula with its Boolean operators too, for lang/conditions.h. Its propositions are
- * lowered only if the conditions are to be listed. */
+ * lowered only if the conditions are to be listed. Below an operator that stems from a macro
+ * (`is_torn`), spans do not show the operands. */
 static const struct ltl_node *split(struct formula_builder *r, const struct promela_expr *e,
-                                    struct span around) {
+                                    struct span around, bool is_torn) {
   struct arena *arena = r->l->arena;
   const struct ltl_node *leaf = NULL;
   struct ltl_node *node = NULL;
   if (e->kind == PROMELA_NOT || e->kind == PROMELA_AND || e->kind == PROMELA_OR ||
       e->kind >= PROMELA_ALWAYS) {
-    const struct ltl_node *a = split(r, e->a, e->span);
+    const bool tears = is_torn || (e->b != NULL && e->a->span.end > e->b->span.begin);
+    const struct ltl_node *a = split(r, e->a, e->span, tears);
     node = ltl_node_make(arena, operator_of(e->kind), a,
-                         e->b == NULL ? NULL : split(r, e->b, e->span), e->span);
+                         e->b == NULL ? NULL : split(r, e->b, e->span, tears), e->span);
   } else {
     node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
     leaf = r->l->lists_conditions ? atom_of(r, e, around) : NULL;
@@ -203,7 +205,8 @@ static const struct ltl_node *split(struct formula_builder *r, const struct prom
   if (leaf != NULL)
     *node = *leaf;
   if (r->l->lists_conditions && !is_temporal(e) &&
-      (is_same_span(e->span, around) || !is_balanced(source_squeeze(arena, e->span, 200))))
+      (is_torn || is_same_span(e->span, around) ||
+       !is_balanced(source_squeeze(arena, e->span, 200))))
     node->text = ir_expr_text(arena, condition_of(r->l, e));
   return node;
 }
@@ -213,7 +216,7 @@ static const struct ltl_node *split(struct formula_builder *r, const struct prom
 void lower_split_formula(struct promela_lower *l, const struct promela_formula *formula,
                          struct claim *claim) {
   struct formula_builder builder = {.l = l, .first = l->ir.atoms.n};
-  const struct ltl_node *root = split(&builder, formula->formula, (struct span){0});
+  const struct ltl_node *root = split(&builder, formula->formula, (struct span){0}, false);
   claim->formula = builder.too_many || root->height > LTL_HEIGHT
                        ? ltl_node_make(l->arena, LTL_TRUE, NULL, NULL, root->span)
                        : root;
