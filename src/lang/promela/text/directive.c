@@ -1,8 +1,9 @@
 /* directive.c - the directives and include stack of Promela's built-in C preprocessor.
  *
- * An included file is looked up relative to the including file, then in the -I directories. A
- * file may include one that is already open, since include guards can end the recursion. The
- * depth and total number of includes are therefore limited instead.
+ * An included file is looked up relative to the including file, then in the -I directories; a
+ * name in angle brackets only in those. A file may include one that is already open, since
+ * include guards can end the recursion. The depth and total number of includes are therefore
+ * limited instead.
  *
  * pp->files is the stack of open files, each with its lexer, and pp->conditions is the stack of
  * open #ifs. In one of these, `is_active` says that the current branch is taken, and
@@ -190,18 +191,25 @@ static bool exists(const struct promela_preprocessor *pp, const char *path) {
   return (outer != NULL && source_of_name(outer, path) != NULL) || access(path, F_OK) == 0;
 }
 
-/* Searches the including file's directory, then those of -I. If the file is in none, returns
- * the first path, for the error message. */
-static const char *find_file(struct promela_preprocessor *pp, const char *name,
-                             uint32_t length) {
-  const char *beside = relative_path(pp->arena, top_file(pp)->lexer.source->name, name, length);
-  for (uint32_t i = 0; i < pp->options.n_folders && *name != '/' && !exists(pp, beside); i++) {
+/* The path of the file in the first directory of -I that has it, or NULL. */
+static const char *find_in_folders(struct promela_preprocessor *pp, const char *name,
+                                   uint32_t length) {
+  for (uint32_t i = 0; i < pp->options.n_folders && *name != '/'; i++) {
     const char *path =
         arena_printf(pp->arena, "%s/%.*s", pp->options.folder[i], (int)length, name);
     if (exists(pp, path))
       return path;
   }
-  return beside;
+  return NULL;
+}
+
+/* Searches the including file's directory, then those of -I. If the file is in none, returns
+ * the first path, for the error message. */
+static const char *find_file(struct promela_preprocessor *pp, const char *name,
+                             uint32_t length) {
+  const char *beside = relative_path(pp->arena, top_file(pp)->lexer.source->name, name, length);
+  const char *path = exists(pp, beside) ? NULL : find_in_folders(pp, name, length);
+  return path != NULL ? path : beside;
 }
 
 static bool is_open(const struct promela_preprocessor *pp, const char *path) {
@@ -211,10 +219,8 @@ static bool is_open(const struct promela_preprocessor *pp, const char *path) {
   return false;
 }
 
-/* Enters the file that a string token names, unless it has had a #pragma once. */
-static void include_file(struct promela_preprocessor *pp, const struct promela_token *name) {
-  const struct span span = name->position.span;
-  const char *path = find_file(pp, name->text + 1, name->length - 2);
+/* Enters a file, unless it has had a #pragma once. */
+static void include_file(struct promela_preprocessor *pp, const char *path, struct span span) {
   for (uint32_t i = 0; i < pp->once.n; i++)
     if (source_same_file(pp->once.at[i], path))
       return;
@@ -226,10 +232,6 @@ static void include_file(struct promela_preprocessor *pp, const struct promela_t
                       PROMELA_MAX_FILES, PROMELA_MAX_OPENED);
     return;
   }
-  if (name->length == 2 || memchr(name->text, '\0', name->length) != NULL) {
-    promela_pp_fail(pp, span, "this is not a file name");
-    return;
-  }
   const char *why = NULL;
   const struct source *source =
       source_read_as(pp->model_arena, path, span.source->is_exact, &why);
@@ -237,6 +239,29 @@ static void include_file(struct promela_preprocessor *pp, const struct promela_t
     promela_pp_fail(pp, span, "cannot read '%.200s': %s", path, why);
   else
     promela_pp_enter(pp, source);
+}
+
+/* Handles #include <NAME>, whose name the lexer has split into tokens. */
+static void include_from_folders(struct promela_preprocessor *pp,
+                                 const struct promela_tokens *list) {
+  const struct span span = list->at[0].position.span;
+  const char *name = "";
+  uint32_t i = 1;
+  for (; i < list->n && i < 1000 && list->at[i].kind != PROMELA_T_GT; i++)
+    name = arena_printf(pp->arena, "%s%s%.*s", name, list->at[i].space ? " " : "",
+                        (int)list->at[i].length, list->at[i].text);
+  if (*name == '\0' || i == list->n || list->at[i].kind != PROMELA_T_GT) {
+    promela_pp_fail(pp, span, "expected a file's name between < and > after #include");
+    return;
+  }
+  const char *path = *name == '/' ? name : find_in_folders(pp, name, (uint32_t)strlen(name));
+  if (path != NULL) {
+    include_file(pp, path, span);
+    return;
+  }
+  promela_pp_fail(pp, span, "no directory of -I has the file '%.200s'", name);
+  diag_hint(pp->diag,
+            "C headers are not needed: printf and assert are statements of the language");
 }
 
 static void read_include(struct promela_preprocessor *pp, const struct promela_tokens *line,
@@ -247,16 +272,20 @@ static void read_include(struct promela_preprocessor *pp, const struct promela_t
     promela_pp_expand(pp, line->at, line->n, &expanded);
     list = &expanded;
   }
+  if (list->n > 0 && list->at[0].kind == PROMELA_T_LT) {
+    include_from_folders(pp, list);
+    return;
+  }
   if (list->n == 0 || list->at[0].kind != PROMELA_T_STRING) {
     promela_pp_fail(pp, line->n > 0 ? line->at[0].position.span : where,
                     "expected a file's name in double quotes after #include");
-    if (line->n > 0 && line->at[0].kind == PROMELA_T_LT)
-      diag_hint(pp->diag,
-                "C headers are not needed: printf and assert are statements of the language");
     return;
   }
   const struct promela_token name = list->at[0];
-  include_file(pp, &name);
+  if (name.length == 2 || memchr(name.text, '\0', name.length) != NULL)
+    promela_pp_fail(pp, name.position.span, "this is not a file name");
+  else
+    include_file(pp, find_file(pp, name.text + 1, name.length - 2), name.position.span);
 }
 
 /* ---- #if ---- */

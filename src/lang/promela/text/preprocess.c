@@ -85,6 +85,39 @@ static void warn_of_unused(struct promela_preprocessor *pp, const struct promela
               arena_text(pp->model_arena, other, strlen(other)));
 }
 
+/* True if the tokens so far end in `chan STDIN`, and `next` begins no initialiser. */
+static bool declares_input(const struct promela_tokens *out, const struct promela_token *next) {
+  return out->n >= 2 && promela_token_is(&out->at[out->n - 1], "STDIN") &&
+         promela_token_is(&out->at[out->n - 2], "chan") && next->kind != PROMELA_T_ASSIGN &&
+         next->kind != PROMELA_T_LBRACKET && next->kind != PROMELA_T_RPAREN &&
+         (out->n == 2 || out->at[out->n - 3].kind != PROMELA_T_LPAREN);
+}
+
+/* Appends the initialiser of STDIN, whose tokens take the position of that name. */
+static void add_input_buffer(struct promela_preprocessor *pp, struct promela_tokens *out) {
+  static const char text[] = " = [1] of { int }";
+  const struct promela_position position = out->at[out->n - 1].position;
+  struct promela_lexer lexer = {
+      .source = source_make(pp->model_arena, "STDIN", text, sizeof text - 1),
+      .diag = pp->diag,
+      .arena = pp->token_arena};
+  for (struct promela_token token; (token = promela_lex(&lexer)).kind != PROMELA_T_END;) {
+    token.position = position;
+    token.newline = token.on_later_line = false;
+    *ARENA_PUSH(pp->token_arena, out) = token;
+  }
+}
+
+/* True if the command line defines the macro that switches off semicolons at line ends. As a
+ * macro, the choice is part of a model's hash and of its trails. */
+static bool joins_lines(struct promela_preprocessor *pp) {
+  static const char name[] = "__EXPLICIT_SEMICOLONS__";
+  struct promela_macro *macro = promela_pp_find(pp, name, sizeof name - 1);
+  if (macro != NULL)
+    macro->is_used = true;
+  return macro != NULL;
+}
+
 static bool preprocess(struct promela_preprocessor *pp, const struct source *source,
                        struct promela_pp_options options, struct promela_tokens *out) {
   pp->options = options;
@@ -97,6 +130,7 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
     given[i] = define_from_option(pp, options.define[i]);
   /* From here on, a #define that overrides one of them gets a warning. */
   pp->command_line = given;
+  const bool joins = joins_lines(pp);
   promela_pp_enter(pp, source);
   while (!pp->failed) {
     struct promela_token token = promela_pp_next(pp);
@@ -105,6 +139,9 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
     if (out->n >= PROMELA_MAX_TOKENS)
       return promela_pp_fail(pp, token.position.span, "the model has more than %u tokens",
                              PROMELA_MAX_TOKENS);
+    if (options.reads_input && declares_input(out, &token))
+      add_input_buffer(pp, out);
+    token.joins_line = joins;
     *ARENA_PUSH(pp->token_arena, out) =
         token; /* at the end of its arena, the array grows in place */
     if (token.kind != PROMELA_T_END)

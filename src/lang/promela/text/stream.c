@@ -225,7 +225,7 @@ static bool lacks_separator(const struct promela_parser *p, const struct promela
     return !is_separator(token->kind) && token->kind != PROMELA_T_FI;
   if (p->last == PROMELA_T_RBRACE)
     return !may_follow_brace(token->kind);
-  return token->newline && p->in_sequence && p->parentheses == 0 &&
+  return token->newline && !token->joins_line && p->in_sequence && p->parentheses == 0 &&
          may_end_statement(p->last_token) && !continues_line(token->kind);
 }
 

@@ -156,6 +156,7 @@ struct promela_token {
   bool space, newline; /* preceded by white space; by a line end */
   bool on_later_line;  /* like `newline`, but counts line ends in comments and splices too */
   bool no_expand;      /* a macro name that must not be expanded again */
+  bool joins_line;     /* a line end before it implies no semicolon */
   bool implied;        /* an inserted semicolon */
 };
 
@@ -204,6 +205,7 @@ struct promela_pp_options {  /* what the command line adds to the text */
   const char *const *folder;            /* directories of -I */
   const struct source *const *appended; /* files read after the model */
   uint32_t n_folders, n_appended;
+  bool reads_input; /* `chan STDIN` gets a buffer, which the simulator fills */
 };
 
 /* Runs the preprocessor; returns false after an error. The last token is PROMELA_T_END. The
