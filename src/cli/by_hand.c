@@ -3,9 +3,9 @@
  *
  * The states of the run are kept on a stack, so that steps can be undone.
  *
- * In struct sim, state s->n - 1 is the current one, and s->expand.batch lists its enabled
- * events with their successors. A model error is a run-time error, such as a division by zero;
- * its event has no successor.
+ * In struct sim, state s->n - 1 is the current one, and s->events.expand.batch lists its
+ * enabled events with their successors. A model error is a run-time error, such as a division
+ * by zero; its event has no successor.
  */
 #include "cli/sim.h"
 
@@ -21,8 +21,8 @@
 enum user_choice { CHOICE_EVENT, CHOICE_UNDO, CHOICE_QUIT };
 
 static void list_events(struct sim *s) {
-  const struct ts_batch *b = &s->expand.batch;
-  const struct steps_label_options how = {s->steps.inside, s->length[s->n - 1], false};
+  const struct ts_batch *b = &s->events.expand.batch;
+  const struct steps_label_options how = {s->steps.inside, s->entry[s->n - 1].length, false};
   char label[400];
   for (uint32_t i = 0; i < b->n && i < MAX_LISTED; i++) {
     steps_label(s->ts, &how, sim_state(s, s->n - 1), b->edge[i].event, label, sizeof label);
@@ -31,6 +31,8 @@ static void list_events(struct sim *s) {
   }
   if (b->n > MAX_LISTED)
     printf("       … up to %u\n", b->n);
+  if (b->n > 0 && s->events.are_drawn && s->events.input == NULL)
+    puts("       (each takes one random path through its atomic sequence)");
   if (b->n == 0)
     sim_report_end(s);
 }
@@ -63,7 +65,7 @@ static void list_predecessors(struct sim *s) {
   struct list list;
   struct predecessors_totals numbers;
   const uint8_t *state = sim_state(s, s->n - 1);
-  const uint32_t length = s->length[s->n - 1];
+  const uint32_t length = s->entry[s->n - 1].length;
   if (ts_code(s->ts)->all_predecessors == NULL) {
     printf("cannot compute predecessors for this model%s%s\n", s->product == NULL ? ": " : "",
            s->product == NULL ? loaded_why_no_predecessors(&s->loaded) : "");
@@ -129,7 +131,7 @@ static bool show(struct sim *s, const char *word) {
   else if (strcmp(word, "b") == 0)
     list_predecessors(s);
   else if (strcmp(word, "?") == 0)
-    help(s->expand.batch.n);
+    help(s->events.expand.batch.n);
   else
     return false;
   return true;
@@ -137,7 +139,7 @@ static bool show(struct sim *s, const char *word) {
 
 static enum user_choice prompt(struct sim *s, uint32_t *event) {
   char line[40];
-  uint32_t n = s->expand.batch.n;
+  uint32_t n = s->events.expand.batch.n;
   while (!ferror(stdout)) {
     if (n > 0)
       printf("event 1 to %u, ", n);
@@ -172,15 +174,12 @@ static void discard_step(struct sim *s) {
     s->error[0] = '\0';
 }
 
-/* Prompts and takes steps until the user quits. False if memory ran out. TS_MEMORY_MARK saves
- * the model's data outside the state vector, so that an event can be fired again for
- * display. */
+/* Prompts and takes steps until the user quits. False if memory ran out. */
 bool sim_run_interactive(struct sim *s) {
   for (;;) {
     uint32_t event;
     bool failed;
-    ts_memory_request(s->ts, TS_MEMORY_MARK);
-    if (!expand_state(&s->expand, sim_state(s, s->n - 1), s->length[s->n - 1]))
+    if (!sim_list(s))
       return false;
     s->end = SIM_QUIT;
     s->why = (struct why){0};

@@ -2,12 +2,15 @@
 #ifndef CAIRN_CLI_SIM_H
 #define CAIRN_CLI_SIM_H
 
-#include "cli/expand.h"
+#include "cli/open_trail.h"
+#include "cli/sim_events.h"
 #include "driver/load/loader.h"
 
 #include "report/trail/steps.h"
 #include "report/trail/why.h"
 #include "ts/memory.h"
+
+#include <string.h>
 
 /* Why the run ended. SIM_CLAIM_STUCK: the product with the claim has no successor. */
 enum sim_end {
@@ -28,14 +31,19 @@ struct sim {
   const struct ts *ts; /* the model, or its product with a claim */
   struct ts *product;  /* the latter, or NULL */
   struct steps steps;
-  struct expand expand;
+  struct sim_events events;
+  struct open_trail trail;    /* of --from; zero without that option */
+  struct search_trail prefix; /* the part of it with which the run begins */
   bool is_interactive;
   bool shows_steps; /* steps are printed on standard output */
   bool is_quiet;    /* --quiet: only the model's own output is printed */
   bool is_silent;   /* an option sends a file to standard output */
   bool has_error;   /* the run violated a property, or an event ended in a model error */
   uint8_t *states;  /* one row each: the whole run if interactive, else its last state */
-  uint32_t *length;
+  struct sim_entry {
+    uint32_t length;
+    uint32_t holder; /* the process that is inside an atomic sequence (sim_events.h) */
+  } * entry;         /* one for each row */
   uint64_t n, capacity;
   uint64_t n_steps; /* steps so far */
   uint64_t seed, random;
@@ -51,14 +59,28 @@ struct sim {
 };
 
 static inline uint8_t *sim_state(const struct sim *s, uint64_t i) {
-  return s->states + i * s->expand.batch.stride;
+  return s->states + i * s->events.expand.batch.stride;
 }
 
-/* Enters an initial state (sim_run.c). False if memory ran out. */
+/* True if the options name a claim or a formula that is to run with the model. */
+static inline bool sim_has_claim(const struct options *o) {
+  return o->value[OPTION_LTL].given ||
+         (o->value[OPTION_CLAIM].given && strcmp(o->value[OPTION_CLAIM].text, "none") != 0);
+}
+
+/* Loads the model for the trail of --from, and sets `prefix` (sim_from.c). False after a
+ * message. */
+bool sim_open_from(struct sim *);
+
+/* Enters an initial state and takes the steps of the prefix (sim_run.c). False if memory ran
+ * out, or after a message. */
 bool sim_begin(struct sim *);
 
-/* Fires event `i` of the current state and shows it. Sets *failed if it has no successor. False
- * if memory ran out. */
+/* Lists the events of the current state in events.expand. False if memory ran out. */
+bool sim_list(struct sim *);
+
+/* Fires event `i` of the current state and shows it. Sets *failed if the run cannot go on after
+ * it. False if memory ran out. */
 bool sim_take(struct sim *, uint32_t i, bool *failed);
 
 /* For a state without events: sets `end` and reports it. */

@@ -4,10 +4,10 @@
  * keeps only the last one. Events are recorded only if the run has to be replayed for a chart
  * or JSON.
  *
- * An event is a transition. s->expand.batch holds the events of the current state, each with
- * its successor in a row. A fault is a failed assertion, or a model error such as a division by
- * zero. With a claim (a never claim or a formula), the run is one of the product of the model
- * and the claim.
+ * An event is a transition. s->events.expand.batch holds the events of the current state, each
+ * with its successor in a row. A fault is a failed assertion, or a model error such as a
+ * division by zero. With a claim (a never claim or a formula), the run is one of the product of
+ * the model and the claim.
  */
 #include "cli/sim.h"
 
@@ -20,29 +20,29 @@ static bool reserve_state(struct sim *s) {
   if (s->n < s->capacity)
     return true;
   uint64_t new = s->capacity == 0 ? 64 : 2 * s->capacity;
-  size_t stride = s->expand.batch.stride;
+  size_t stride = s->events.expand.batch.stride;
   void *states = budget_realloc(s->loaded.budget, BUDGET_OTHER, s->states, s->capacity * stride,
                                 new *stride);
   if (states == NULL)
     return false;
   s->states = states;
-  void *length = budget_realloc(s->loaded.budget, BUDGET_OTHER, s->length,
-                                s->capacity * sizeof *s->length, new * sizeof *s->length);
-  if (length == NULL)
+  void *entry = budget_realloc(s->loaded.budget, BUDGET_OTHER, s->entry,
+                               s->capacity * sizeof *s->entry, new * sizeof *s->entry);
+  if (entry == NULL)
     return false;
-  s->length = length;
+  s->entry = entry;
   s->capacity = new;
   return true;
 }
 
 /* Makes `row` the current state, which is always the last of the s->n states kept. */
-static bool push_state(struct sim *s, const uint8_t *row, uint32_t length) {
+static bool push_state(struct sim *s, const uint8_t *row, struct sim_entry entry) {
   if (!s->is_interactive)
     s->n = 0;
   if (!reserve_state(s))
     return false;
-  memcpy(sim_state(s, s->n), row, s->expand.batch.stride);
-  s->length[s->n++] = length;
+  memcpy(sim_state(s, s->n), row, s->events.expand.batch.stride);
+  s->entry[s->n++] = entry;
   return true;
 }
 
@@ -68,7 +68,7 @@ static void report_error(struct sim *s, const char *text) {
 static void report_violations(struct sim *s) {
   const struct ts_shape *shape = s->ts->shape;
   const uint8_t *state = sim_state(s, s->n - 1);
-  uint32_t length = s->length[s->n - 1], fault = TS_NONE;
+  uint32_t length = s->entry[s->n - 1].length, fault = TS_NONE;
   const struct ts_code *code = ts_code(s->ts);
   char text[SIM_TEXT];
   for (uint32_t i = 0; i < shape->n_properties; i++) {
@@ -93,33 +93,14 @@ static void report_violations(struct sim *s) {
   }
 }
 
-/* Enters an initial state, a random one if there are several. False if memory ran out. */
-bool sim_begin(struct sim *s) {
-  const struct ts_shape *shape = s->ts->shape;
-  uint8_t *row = s->expand.batch.rows;
-  memset(row, 0, s->expand.batch.stride);
-  uint32_t which =
-      shape->n_initial < 2 ? 0 : (uint32_t)(bits_next_random(&s->random) % shape->n_initial);
-  ts_memory_request(s->ts, TS_MEMORY_RESET);
-  uint32_t length = ts_code(s->ts)->initial(s->ts, which, row);
-  s->initial = which;
-  if (!push_state(s, row, length))
-    return false;
-  if (s->shows_steps) {
-    printf("%*u  initial state\n", s->steps.number_width, 0);
-    steps_state(&s->steps, sim_state(s, 0), false);
-  }
-  report_violations(s);
-  return true;
-}
-
 /* True if the event carries all acceptance marks of the claim. */
 static bool is_accepting(const struct sim *s, struct ts_event event) {
   const struct ts_code *code = ts_code(s->ts);
   if (s->product == NULL || !s->ts->shape->product_of->has_cycles)
     return false;
   const uint64_t all = ~UINT64_C(0) >> (64 - s->ts->shape->n_marks);
-  return (code->marks(s->ts, sim_state(s, s->n - 1), s->length[s->n - 1], event) & all) == all;
+  return (code->marks(s->ts, sim_state(s, s->n - 1), s->entry[s->n - 1].length, event) & all) ==
+         all;
 }
 
 /* Records the event's fault, if any. steps_step() has printed it if steps are shown. The edge's
@@ -160,37 +141,92 @@ static bool keep_event(struct sim *s, struct ts_event event) {
 static void show_step(struct sim *s, const struct ts_edge *edge, const uint8_t *after) {
   const uint64_t last = s->n - 1;
   if (s->shows_steps)
-    steps_step(&s->steps, s->n_steps + 1, edge, sim_state(s, last), s->length[last], after);
+    steps_step(&s->steps, s->n_steps + 1, edge, sim_state(s, last), s->entry[last].length,
+               after);
   else if (s->is_quiet)
-    steps_output(&s->steps, edge->event, sim_state(s, last), s->length[last]);
+    steps_output(&s->steps, edge->event, sim_state(s, last), s->entry[last].length);
   record_fault(s, edge);
 }
 
-/* Takes event i of the current state's successors. Sets *failed if it is a model error, which
- * has no successor. False if memory ran out. */
-bool sim_take(struct sim *s, uint32_t i, bool *failed) {
-  const struct ts_edge *edge = &s->expand.batch.edge[i];
-  const uint8_t *row = expand_row(&s->expand, i);
-  *failed = edge->kind == TS_MODEL_ERROR;
-  s->has_error |= edge->kind != TS_FINE;
-  show_step(s, edge, *failed ? NULL : row);
-  if (!keep_event(s, edge->event))
-    return false;
-  if (*failed) {
-    s->end = SIM_MODEL_ERROR;
-    return true;
+/* Takes the steps of the prefix without output; their errors are the trail's, and not this
+ * run's. A last step without a successor is left to the run. */
+static bool follow_prefix(struct sim *s) {
+  uint8_t *row = s->events.expand.batch.rows;
+  struct ts_edge edge;
+  for (uint32_t i = 0; i < s->prefix.n_events; i++, s->n_steps++) {
+    if (!ts_fire(s->ts, sim_state(s, s->n - 1), s->entry[s->n - 1].length, s->prefix.event[i],
+                 &edge, row))
+      return loaded_fail(&s->loaded, 2, "%s: step %u cannot be taken in a simulation",
+                         s->trail.path, i + 1);
+    if (edge.kind == TS_MODEL_ERROR)
+      break;
+    if (!keep_event(s, edge.event) ||
+        !push_state(s, row, (struct sim_entry){edge.length, TS_NONE}))
+      return false;
   }
-  if (s->shows_steps && is_accepting(s, edge->event))
-    puts("      (the claim accepts if this happens again and again)");
-  if (!push_state(s, row, edge->length))
+  return true;
+}
+
+/* Enters the trail's initial state, or else a random one, and takes the steps of the prefix. */
+bool sim_begin(struct sim *s) {
+  const uint32_t n = s->ts->shape->n_initial;
+  uint8_t *row = s->events.expand.batch.rows;
+  memset(row, 0, s->events.expand.batch.stride);
+  s->initial = n < 2 || s->trail.loaded != NULL ? s->prefix.initial
+                                                : (uint32_t)(bits_next_random(&s->random) % n);
+  ts_memory_request(s->ts, TS_MEMORY_RESET);
+  const uint32_t length = ts_code(s->ts)->initial(s->ts, s->initial, row);
+  if (!push_state(s, row, (struct sim_entry){length, TS_NONE}) || !follow_prefix(s))
     return false;
-  s->n_steps++;
+  if (s->shows_steps) {
+    printf("%*llu  %s\n", s->steps.number_width, (unsigned long long)s->n_steps,
+           s->n_steps == 0 ? "initial state" : "state after this step of the trail");
+    steps_state(&s->steps, sim_state(s, s->n - 1), false);
+  }
   report_violations(s);
   return true;
 }
 
+bool sim_list(struct sim *s) {
+  const struct sim_entry *entry = &s->entry[s->n - 1];
+  return sim_events_list(&s->events, sim_state(s, s->n - 1), entry->length, entry->holder,
+                         &s->random);
+}
+
+/* Takes event i of the current state's successors. Sets *failed if it is a model error, which
+ * has no successor, or if it stops inside an atomic sequence, where a claim must not move.
+ * Properties do not apply there either. False if memory ran out. */
+bool sim_take(struct sim *s, uint32_t i, bool *failed) {
+  const struct ts_edge *edge = &s->events.expand.batch.edge[i];
+  const uint8_t *row = expand_row(&s->events.expand, i);
+  const uint32_t holder = sim_events_holder(&s->events, i);
+  *failed = edge->kind == TS_MODEL_ERROR || (holder != TS_NONE && s->product != NULL);
+  s->has_error |= edge->kind != TS_FINE;
+  show_step(s, edge, *failed ? NULL : row);
+  if (!keep_event(s, edge->event))
+    return false;
+  if (edge->kind == TS_MODEL_ERROR)
+    s->end = SIM_MODEL_ERROR;
+  else if (*failed)
+    fprintf(s->shows_steps ? stdout : stderr,
+            "the atomic sequence has not ended after %u statements, so the claim cannot move\n",
+            SIM_DRAWN_STEPS_WITH_CLAIM);
+  if (*failed)
+    return true;
+  if (s->shows_steps && is_accepting(s, edge->event))
+    puts("      (the claim accepts if this happens again and again)");
+  if (s->shows_steps && holder != TS_NONE && s->events.input == NULL)
+    puts("      (the atomic sequence goes on)");
+  if (!push_state(s, row, (struct sim_entry){edge->length, holder}))
+    return false;
+  s->n_steps++;
+  if (holder == TS_NONE)
+    report_violations(s);
+  return true;
+}
+
 static bool is_valid_end(const struct sim *s) {
-  return ts_is_valid_end(s->ts, sim_state(s, s->n - 1), s->length[s->n - 1]);
+  return ts_is_valid_end(s->ts, sim_state(s, s->n - 1), s->entry[s->n - 1].length);
 }
 
 /* Finds what each process waits for. The explanation is omitted if memory runs out. */
@@ -203,7 +239,7 @@ static void find_waiters(struct sim *s) {
     s->why.is_stuck = true;
   }
   arena_guard(s->loaded.arena, NULL);
-  ts_copy(s->ts->shape, s->steps.previous, sim_state(s, s->n - 1), s->length[s->n - 1]);
+  ts_copy(s->ts->shape, s->steps.previous, sim_state(s, s->n - 1), s->entry[s->n - 1].length);
 }
 
 /* For a state without events: sets s->end to the reason and reports it. */

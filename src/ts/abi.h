@@ -7,7 +7,7 @@
 #ifndef CAIRN_TS_ABI_H
 #define CAIRN_TS_ABI_H
 
-#define TS_ABI 17u /* incremented whenever a declaration or contract here changes */
+#define TS_ABI 18u /* incremented whenever a declaration or contract here changes */
 
 #ifdef CAIRN_GENERATED
 typedef signed char int8_t;
@@ -98,12 +98,22 @@ struct ts_guide {
   uint32_t taken, tip; /* the steps matched so far, and the last one's record: 0 and TS_NONE */
 };
 
+/* Makes successors() follow one random path from each first step, for a simulation. The
+ * cursor's choice must be 0, and the batch needs a spare row for each alternative of a step. In
+ * each edge, `source` is the record of its last step. A path that reaches max_steps ends there,
+ * and its `note` is 1 + the component of the process that keeps control. */
+struct ts_draw {
+  uint64_t seed;
+  uint32_t max_steps;
+};
+
 struct ts_trace {
   uint32_t *at;
-  uint32_t n;             /* words produced; those beyond the capacity are not written */
-  uint32_t capacity;      /* words that `at` can hold */
-  uint32_t last;          /* record of the last step of the event that was returned */
-  struct ts_guide *guide; /* or NULL */
+  uint32_t n;                 /* words produced; those beyond the capacity are not written */
+  uint32_t capacity;          /* words that `at` can hold */
+  uint32_t last;              /* record of the last step of the event that was returned */
+  struct ts_guide *guide;     /* or NULL */
+  const struct ts_draw *draw; /* or NULL; excludes a guide */
 };
 
 /* The entry point to a model's embedded C, which is compiled separately. `struct ts` begins

@@ -188,6 +188,8 @@ static NOINLINE int32_t arrives(struct run *run, uint32_t n) {
     if (run->trace->guide)
       run->from = choice;
     run->trace->last = run->step;
+    if (run->trace->draw)
+      run->edges[n].source = run->step;
   }
   if (choice < run->from)
     return 0;
@@ -216,6 +218,8 @@ static NOINLINE int32_t wanted(struct run *run, uint32_t n, uint32_t action) {
       run->base = TS_NONE;
       tell_step(run, action);
       run->trace->last = run->step;
+      if (run->trace->draw)
+        run->edges[n].source = run->step;
     }
     return 1;
   }

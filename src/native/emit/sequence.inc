@@ -214,6 +214,46 @@ static NOINLINE uint32_t stop(struct run *run, uint32_t n, uint32_t fault) {
   return arrives(run, n) ? failed(run, n, run->action, fault) : n;
 }
 
+/* A number below n, from the generator SplitMix64. */
+static uint32_t random_below(uint64_t *state, uint32_t n) {
+  uint64_t z = *state += 0x9E3779B97F4A7C15ull;
+  z = (z ^ z >> 30) * 0xBF58476D1CE4E5B9ull;
+  z = (z ^ z >> 27) * 0x94D049BB133111EBull;
+  return (uint32_t)((z ^ z >> 31) % n);
+}
+
+/* Follows one random path (struct ts_draw). The alternatives of each step are the held states
+ * and the rows from `before` on, and all but one of them are dropped. */
+static NOINLINE uint32_t draw(struct run *run, uint32_t n, uint32_t before) {
+  uint64_t random = run->trace->draw->seed * 0xD1342543DE82EF95ull + run->action;
+  struct held *const h = run->held;
+  uint32_t steps, i;
+  for (steps = 1; !run->full && run->top + n > before; steps++) {
+    i = random_below(&random, run->top + n - before);
+    if (i >= run->top) {
+      i += before - run->top;
+      memmove(ROW(before), ROW(i), STRIDE);
+      run->edges[before] = run->edges[i];
+      run->top = 0;
+      return before + 1;
+    }
+    memmove(STACK(0), STACK(i), STRIDE);
+    *h = h[i];
+    h->checks = 0;
+    run->top = 1;
+    if (steps >= run->trace->draw->max_steps) {
+      run->top = 0;
+      run->step = h->step;
+      n = arrive(run, before, STACK(0), h->changed, h->length, h->fault);
+      if (n > before)
+        run->edges[before].note = (uint16_t)(1 + FIRST_SLOT + h->self);
+      return n;
+    }
+    n = go_on(run, before);
+  }
+  return n;
+}
+
 /* Explores all held states, numbers the events and closes the sequence. A path that never ends
  * is an event only if an assertion fails on it. That event is the action's last one and has no
  * successor. The same holds for a receiver whose `provided` clause raises a model error. */
@@ -221,6 +261,8 @@ static NOINLINE uint32_t end(struct run *run, uint32_t n, uint32_t before) {
   const uint32_t any = run->any;
   uint32_t i;
   run->timeout = 0;
+  if (run->trace && run->trace->draw && !run->muted)
+    n = draw(run, n, before);
   while (run->top && !run->full && !run->muted && !TICK(run))
     n = go_on(run, n);
   if (run->late_fault != TS_NONE) {
