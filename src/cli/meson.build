@@ -3,9 +3,9 @@ cli_lib = static_library('cli', files(
   'automaton.c', 'bench.c', 'by_hand.c', 'check.c', 'combinations.c', 'completion.c', 'expand.c',
   'folder.c', 'graph.c', 'help.c', 'info.c', 'launched.c', 'manual.c', 'open_trail.c',
   'set_names.c', 'several.c', 'shown.c', 'sim.c',
-  'sim_run.c', 'sim_shown.c', 'trail.c', 'renamings.c', 'undone.c', 'written.c',
+  'sim_events.c', 'sim_from.c', 'sim_run.c', 'sim_shown.c', 'trail.c', 'renamings.c', 'undone.c', 'written.c',
   'spin/flags.c', 'spin/formula.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/spin.c', 'spin/state.c',
-  'spin/verify.c', 'spin/words.c',
+  'spin/automata.c', 'spin/linked.c', 'spin/log.c', 'spin/c_names.c', 'spin/search.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)
 
 # Not in bin, where it would shadow Spin: users put this directory on their PATH.

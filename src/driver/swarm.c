@@ -108,12 +108,14 @@ static bool visit(void *member, const struct search_visited *visited) {
          !visitor_is_done(options->visitor, m->block);
 }
 
-/* Reductions that depend on the order of actions need the successors in firing order. */
+/* The first run has the order that was asked for. Reductions that depend on the order of
+ * actions need the successors in firing order. */
 static enum search_siblings siblings_of(const struct search_options *options, uint32_t run) {
   if (run == 0 || !rules_is_path(options->order.kind) ||
       rules_by_discovery(&options->reduce) != NULL)
-    return SEARCH_AS_FIRED;
-  return run == 1 ? SEARCH_REVERSED : SEARCH_SHUFFLED;
+    return options->order.siblings;
+  return run == 1 && options->order.siblings == SEARCH_AS_FIRED ? SEARCH_REVERSED
+                                                                : SEARCH_SHUFFLED;
 }
 
 /* Executes run i of the wave, and lowers min_work if its result ends the swarm. */

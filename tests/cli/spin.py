@@ -28,7 +28,7 @@ def pan(t, *flags):
 
 def check_claim_restricts_accept_labels(t):
     said = verify(t, "byte x; init { x = 1; x = 2; assert(0); accept: skip }\nltl p { <> (x == 1) }\n")
-    assert "errors: 0" in said and CUT not in said and t.files() == ["m.pml"], said
+    assert "errors: 0" in said and CUT not in said and t.files() == ["m.pml", "pan"], said
     loops = "byte x; init { x = 1; accept: do :: x = 1 od }\n"
     for claim in ["never { do :: x == 0 od }", "ltl p { <> (x == 1) }"]:
         said = verify(t, loops + claim + "\n")
@@ -124,7 +124,7 @@ def check_cycles_are_searched_after_other_errors(t):
 
 def check_words_after_the_model_are_ignored(t):
     done = t.run("spin", "-run", t.file("m.pml", FAILS), "-c0")
-    assert "errors: 1" in done.stdout and "'-c0' after the model is ignored" in done.stderr
+    assert "errors: 1" in done.stdout and "'-c0' after the model is ignored" in done.stdout and not done.stderr
     if t.has("cc"):
         t.run("spin", "-a", "m.pml", "-p")
         assert "errors: 1" in pan(t)

@@ -12,7 +12,6 @@
 #include "report/format/outfile.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* The formula of -f describes the erroneous runs, so it is negated. It is written to a file,
@@ -46,15 +45,10 @@ bool spin_parse(struct spin *s, struct loaded *l, bool warns) {
   struct options *o = spin_options(s, words, NULL);
   if (o == NULL)
     return false;
-  char *messages = NULL;
-  size_t size = 0;
-  FILE *buffer = warns ? NULL : open_memstream(&messages, &size);
-  o->messages = buffer != NULL ? buffer : stderr;
+  struct spin_messages messages;
+  spin_messages_hold(&messages, o);
   const bool fine = loaded_start(l, o) && loaded_parse(l, NULL, 0);
-  o->messages = stderr;
-  if (buffer != NULL && fclose(buffer) == 0 && !fine)
-    fputs(messages, stderr);
-  free(messages);
+  spin_messages_release(&messages, fine, warns);
   return fine;
 }
 

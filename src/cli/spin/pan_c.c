@@ -5,16 +5,21 @@
  *
  *   cairn spin FLAGS-OF-SPIN-A -pan DESCRIPTOR -DMACROS ARGUMENTS-OF-PAN MODEL
  *
- * No shell is involved, and all of the user's text is in escaped string literals.
+ * No shell is involved, and all of the user's text is in escaped string literals. For embedded
+ * C, pan.c also finds out which of its names the compiler's command line has defined, as macros
+ * or in other files (linked.c).
+ *
+ * spin -run needs no compiler, so the pan that it leaves is a shell script. The files follow
+ * the script's text, after a NUL.
  */
-#include "cli/spin/spin.h"
+#include "cli/spin/table.h"
 
 #include "driver/load/loader.h"
 #include "options/errors.h"
+#include "options/shell_quote.h"
 
 #include "report/format/outfile.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <limits.h>
 #include <stdlib.h>
@@ -31,9 +36,31 @@ static const char head[] =
 static const char tail[] =
     "\n#ifndef _POSIX_C_SOURCE\n#define _POSIX_C_SOURCE 200809L\n#endif\n"
     "#include <stdio.h>\n#include <stdlib.h>\n#include <unistd.h>\n\n"
+    "#ifdef cairn_has_symbols\n"
+    "extern char cairn_start[] __asm__(\"__executable_start\"), cairn_end[] "
+    "__asm__(\"_end\");\n"
+    "static char cairn_list[sizeof cairn_symbol / sizeof *cairn_symbol * 32 + "
+    "cairn_name_bytes];\n"
+    "static FILE *cairn_linked(void) {\n"
+    "  FILE *self = NULL;\n"
+    "  size_t i, n = 0;\n"
+    "  for (i = 0; cairn_symbol[i].name != NULL; i++) {\n"
+    "    const size_t offset = (size_t)cairn_symbol[i].address - (size_t)cairn_start;\n"
+    "    if (offset >= (size_t)cairn_end - (size_t)cairn_start)\n"
+    "      continue;\n"
+    "    if (self == NULL && (self = fopen(\"/proc/self/exe\", \"r\")) == NULL)\n"
+    "      break;\n"
+    "    if (n == 0)\n"
+    "      n = (size_t)sprintf(cairn_list, \"%d\", fileno(self));\n"
+    "    n += (size_t)sprintf(cairn_list + n, \",%s=%lu\", cairn_symbol[i].name,\n"
+    "                         (unsigned long)offset);\n"
+    "  }\n"
+    "  return self;\n"
+    "}\n"
+    "#endif\n\n"
     "int main(int argc, char **argv) {\n"
     "  const char **word = (const char **)calloc(\n"
-    "      sizeof cairn_words + sizeof cairn_macros + (size_t)argc + 5, sizeof *word);\n"
+    "      sizeof cairn_words + sizeof cairn_macros + (size_t)argc + 9, sizeof *word);\n"
     "  FILE *files = tmpfile();\n"
     "  char descriptor[16];\n"
     "  int i, n = 0;\n"
@@ -47,6 +74,14 @@ static const char tail[] =
     "  for (i = 0; cairn_words[i] != NULL; i++)\n"
     "    word[n++] = cairn_words[i];\n"
     "  word[n++] = descriptor;\n"
+    "  word[n++] = \"-program\";\n"
+    "  word[n++] = argc > 0 ? argv[0] : \"pan\";\n"
+    "#ifdef cairn_has_symbols\n"
+    "  if (cairn_linked() != NULL) {\n"
+    "    word[n++] = \"-linked\";\n"
+    "    word[n++] = cairn_list;\n"
+    "  }\n"
+    "#endif\n"
     "  for (i = 0; cairn_macros[i] != NULL; i++)\n"
     "    word[n++] = cairn_macros[i];\n"
     "  for (i = 1; i < argc; i++)\n"
@@ -80,23 +115,55 @@ static void put_macro(FILE *out, const char *before, const char *name, int lengt
           before, length, name, length, name);
 }
 
-/* Forwards the macros that embedded C tests in "\#if…" lines, since they may be defined when
- * pan.c is compiled. They may be pan's own, such as SAFETY. Names that begin with "__" belong
- * to the compiler and are skipped. */
-static void put_tested_macros(FILE *out, const char *text) {
-  for (const char *at = text; (at = strstr(at, "\\#")) != NULL;) {
-    at += 2 + strspn(at + 2, " \t");
-    if (strncmp(at, "if", 2) != 0 && strncmp(at, "elif", 4) != 0)
-      continue;
-    for (at += strcspn(at, " \t(!\n"); *at != '\0' && *at != '\n';) {
-      int n = 0;
-      while (isalnum((unsigned char)at[n]) || at[n] == '_')
-        n++;
-      if (isalpha((unsigned char)at[*at == '_']) && (n != 7 || strncmp(at, "defined", 7) != 0))
-        put_macro(out, "\"-link\", ", at, n);
-      at += n > 0 ? n : 1;
+static bool is_among(const char *name, const char *list) {
+  for (size_t n; (n = spin_next_name(&list)) > 0; list += n)
+    if (strncmp(list, name, n) == 0 && name[n] == '\0')
+      return true;
+  return false;
+}
+
+/* Forwards the macros that matter to the search, and those that embedded C may use. A C or C++
+ * compiler rejects some words as names of macros, and defines others by itself. */
+static void put_macros(FILE *out, struct spin_words names) {
+  static const char reserved[] =
+      "defined and and_eq bitand bitor compl not not_eq or or_eq xor "
+      "xor_eq linux unix _GNU_SOURCE _Pragma";
+  size_t n = 0;
+  for (const struct spin_flag *f = spin_pan_flags; f->names != NULL; f++)
+    for (const char *at = f->names;
+         f->form >= FORM_MACRO && f->setting != SPIN_IGNORED && (n = spin_next_name(&at)) > 0;
+         at += n)
+      put_macro(out, "", at + 2, (int)n - 2);
+  for (uint32_t i = 0; i < names.n; i++)
+    if (!is_among(names.at[i], reserved))
+      put_macro(out, "\"-link\", ", names.at[i], (int)strlen(names.at[i]));
+}
+
+/* False of the names that pan.c itself uses, that the linker defines, or that are thread-local
+ * in the C library. */
+static bool may_be_linked(const char *name) {
+  return strncmp(name, "cairn_", 6) != 0 && *name != '_' &&
+         !is_among(name, "main calloc tmpfile fopen fwrite fflush perror sprintf fileno execv "
+                         "execvp memcpy memset strcpy end etext edata data_start errno h_errno "
+                         "stdin stdout stderr environ atexit");
+}
+
+/* Writes a weak reference to each name, which is null unless some file defines it. */
+static void put_symbols(FILE *out, struct spin_words names) {
+  size_t bytes = 0;
+  fputs("#if defined(__GNUC__) && defined(__ELF__) && defined(__PIC__)\n", out);
+  for (uint32_t i = 0; i < names.n; i++)
+    if (may_be_linked(names.at[i]))
+      fprintf(out, "extern char cairn_%u[] __asm__(\"%s\") __attribute__((weak));\n", i,
+              names.at[i]);
+  fputs("static const struct { const char *name, *address; } cairn_symbol[] = {\n", out);
+  for (uint32_t i = 0; i < names.n; i++)
+    if (may_be_linked(names.at[i])) {
+      fprintf(out, "  {\"%s\", cairn_%u},\n", names.at[i], i);
+      bytes += strlen(names.at[i]);
     }
-  }
+  fprintf(out, "  {0, 0}};\n#define cairn_has_symbols\n#define cairn_name_bytes %zu\n#endif\n",
+          bytes);
 }
 
 static void put_files(FILE *out, const struct loaded *l) {
@@ -116,23 +183,25 @@ static void put_text(FILE *out, const char *before, const char *text, const char
   fputs(after, out);
 }
 
-static void put_program(FILE *out, const struct spin *s, const struct loaded *l) {
-  char program[PATH_MAX] = "";
-  if (readlink("/proc/self/exe", program, sizeof program - 1) < 0)
-    program[0] = '\0';
+/* The path of Cairn, or "". */
+static const char *own_path(struct spin *s) {
+  char *path = arena_alloc(s->arena, PATH_MAX);
+  return readlink("/proc/self/exe", path, PATH_MAX - 1) < 0 ? "" : path;
+}
+
+static void put_program(FILE *out, struct spin *s, const struct loaded *l) {
+  const struct spin_words names = spin_c_names(s, l);
   fputs(head, out);
-  for (uint32_t i = 0; spin_macro(i) != NULL; i++)
-    put_macro(out, "", spin_macro(i), (int)strlen(spin_macro(i)));
-  for (const struct source *f = *arena_sources(l->arena); f != NULL; f = f->earlier)
-    if (l->model->embedded != NULL)
-      put_tested_macros(out, f->text);
-  put_text(out, "  0};\nstatic const char cairn_program[] = ", program, ";\n");
+  put_macros(out, names);
+  put_text(out, "  0};\nstatic const char cairn_program[] = ", own_path(s), ";\n");
   put_text(out, "static const char cairn_model[] = ", s->model, ";\n");
   fputs("static const char *const cairn_words[] = {\"cairn\", \"spin\", ", out);
   for (char **word = s->word; *word != s->model; word++)
     put_text(out, "", *word, ", ");
   fputs("\"-pan\", 0};\n", out);
   put_files(out, l);
+  if (names.n > 0)
+    put_symbols(out, names);
   fputs(tail, out);
 }
 
@@ -159,7 +228,7 @@ static void list_formulas(const struct loaded *l) {
   }
 }
 
-static bool write_program(const struct spin *s, const struct loaded *l) {
+static bool write_program(struct spin *s, const struct loaded *l) {
   struct outfile out;
   if (source_was_read(l->arena, "pan.c"))
     return !fail_with(SPIN_FAILED, "pan.c is a part of the model: rename that file");
@@ -179,6 +248,49 @@ int spin_generate(struct spin *s) {
     list_formulas(&l);
   loaded_close(&l);
   return fine ? 0 : SPIN_FAILED;
+}
+
+/* ---- the pan of spin -run ---- */
+
+static const char script_head[] = "#!/bin/sh\n";
+
+static void put_words(FILE *out, struct spin *s, struct spin_words words) {
+  for (uint32_t i = 0; i < words.n; i++)
+    fprintf(out, " %s", shell_quote(s->arena, words.at[i]));
+}
+
+static void put_script(FILE *out, struct spin *s, const struct loaded *l) {
+  fprintf(out,
+          "%s# Written by cairn spin -run. This script runs Cairn on the model at its end.\n"
+          "cairn=%s\ntest -x \"$cairn\" || cairn=cairn\nexec \"$cairn\" spin",
+          script_head, shell_quote(s->arena, own_path(s)));
+  put_words(out, s, s->own_words);
+  fputs(" -pan 9 -program \"$0\"", out);
+  put_words(out, s, s->compiler_words);
+  fprintf(out, " \"$@\" %s 9<\"$0\"\nexit 1\n%c", shell_quote(s->arena, s->model), 0);
+  for (const struct source *f = *arena_sources(l->arena); f != NULL; f = f->earlier) {
+    fprintf(out, "%s%c%u%c", f->name, 0, f->length, 0);
+    fwrite(f->text, 1, f->length + (size_t)1, out);
+  }
+}
+
+/* Only a regular file is replaced. The new one is executable for those who may read it. */
+void spin_leave_pan(struct spin *s, const struct loaded *l) {
+  struct outfile out;
+  struct stat info;
+  if (source_was_read(l->arena, "pan") ||
+      (lstat("pan", &info) == 0 && !S_ISREG(info.st_mode))) {
+    puts("warning: pan is not written: the name is taken");
+    return;
+  }
+  if (outfile_open(&out, "pan")) {
+    put_script(out.file, s, l);
+    if (fstat(fileno(out.file), &info) == 0)
+      fchmod(fileno(out.file), info.st_mode | (info.st_mode & 0444) >> 2);
+    if (outfile_commit(&out))
+      return;
+  }
+  printf("warning: pan is not written: %s\n", strerror(errno));
 }
 
 /* ---- in pan ---- */
@@ -207,7 +319,9 @@ bool spin_take_files(struct spin *s) {
     char *all = arena_alloc(s->arena, (size_t)info.st_size + 2);
     const bool fine = pread(file, all, (size_t)info.st_size, 0) == info.st_size;
     close(file);
-    if (fine && split_files(s, all, all + info.st_size))
+    const size_t skipped =
+        strncmp(all, script_head, sizeof script_head - 1) == 0 ? strlen(all) + 1 : 0;
+    if (fine && split_files(s, all + skipped, all + info.st_size))
       return true;
   }
   return !fail_with(SPIN_FAILED,

@@ -6,7 +6,7 @@
  * run-time error. A struct spin holds the user's flags, and a struct spin_search what they made
  * the search check.
  */
-#include "cli/spin/spin.h"
+#include "cli/spin/verify.h"
 
 #include "options/errors.h"
 
@@ -15,50 +15,42 @@
 
 #include <string.h>
 
-static void print_fault(const struct ts_fault *fault, enum search_error_kind kind) {
+static const char *fault_text(struct arena *arena, const struct ts_fault *fault,
+                              enum search_error_kind kind) {
   if (kind == SEARCH_EXCLUSIVE)
-    printf("error, partial order reduction invalid: %s", fault->message);
-  else if (kind == SEARCH_CLAIM)
-    printf("event_trace error: %s", fault->message);
-  else if (kind == SEARCH_ASSERTION)
-    printf("assertion violated (%s)", fault->message);
-  else if (strstr(fault->message, "index") != NULL && strstr(fault->message, "out of") != NULL)
-    printf("assertion violated - invalid array index: %s", fault->message);
-  else
-    fputs(fault->message, stdout);
+    return arena_printf(arena, "error, partial order reduction invalid: %s", fault->message);
+  if (kind == SEARCH_CLAIM)
+    return arena_printf(arena, "event_trace error: %s", fault->message);
+  if (kind == SEARCH_ASSERTION)
+    return arena_printf(arena, "assertion violated (%s)", fault->message);
+  if (strstr(fault->message, "index") != NULL && strstr(fault->message, "out of") != NULL)
+    return arena_printf(arena, "assertion violated - invalid array index: %s", fault->message);
+  return fault->message;
 }
 
 /* True if the cycle is only the stutter step of a system that has ended, which is the last
  * action of a product. */
-static bool is_stutter_cycle(const struct outcome *outcome) {
-  const struct search_trail *trail = &outcome->result->error.trail;
+static bool is_stutter_cycle(const struct ts_shape *shape, const struct search_trail *trail) {
   return trail->n_events > 0 &&
-         trail->event[trail->n_events - 1].action == outcome->shape->n_actions - 1;
+         trail->event[trail->n_events - 1].action == shape->n_actions - 1;
 }
 
-/* Prints pan's line "pan:1: ...", if there is an error. */
-void spin_print_error(const struct outcome *outcome) {
-  const struct search_error *error = &outcome->result->error;
-  const struct claim *claim = outcome->shape->product_of;
-  if (error->kind == SEARCH_NO_ERROR)
-    return;
-  fputs("pan:1: ", stdout);
-  if (error->kind == SEARCH_ACCEPTANCE && claim->kind == CLAIM_ACCEPTANCE &&
-      is_stutter_cycle(outcome))
-    fputs("accept stutter", stdout);
-  else if (error->kind == SEARCH_ACCEPTANCE)
-    fputs("acceptance cycle", stdout);
-  else if (error->kind == SEARCH_NONPROGRESS)
-    fputs("non-progress cycle", stdout);
-  else if (error->kind == SEARCH_INVALID_END || error->kind == SEARCH_DEADLOCK)
-    fputs("invalid end state", stdout);
-  else if (error->in_last_event || error->kind == SEARCH_MODEL_ERROR)
-    print_fault(&outcome->shape->fault[error->index], error->kind);
-  else if (claim != NULL && claim->kind == CLAIM_NEVER && error->kind == SEARCH_CLAIM)
-    fputs("end state in claim reached", stdout);
-  else
-    printf("assertion violated (%s)", outcome->shape->property[error->index].text);
-  printf(" (at depth %u)\n", error->trail.n_events - error->trail.n_cycle);
+const char *spin_error_text(struct arena *arena, const struct ts_shape *shape,
+                            const struct search_error *error) {
+  const struct claim *claim = shape->product_of;
+  if (error->kind == SEARCH_ACCEPTANCE)
+    return claim->kind == CLAIM_ACCEPTANCE && is_stutter_cycle(shape, &error->trail)
+               ? "accept stutter"
+               : "acceptance cycle";
+  if (error->kind == SEARCH_NONPROGRESS)
+    return "non-progress cycle";
+  if (error->kind == SEARCH_INVALID_END || error->kind == SEARCH_DEADLOCK)
+    return "invalid end state";
+  if (error->in_last_event || error->kind == SEARCH_MODEL_ERROR)
+    return fault_text(arena, &shape->fault[error->index], error->kind);
+  if (claim != NULL && claim->kind == CLAIM_NEVER && error->kind == SEARCH_CLAIM)
+    return "end state in claim reached";
+  return arena_printf(arena, "assertion violated (%s)", shape->property[error->index].text);
 }
 
 /* ---- unreached statements ---- */
@@ -138,7 +130,10 @@ static void print_properties(const struct spin *s, const struct spin_search *sea
   else
     printf("\tnever claim         \t- (%s)\n",
            spin_has(s, SPIN_NO_CLAIM) ? "not selected" : "none specified");
-  printf("\tassertion violations\t+%s\n", has_claim ? " (if within scope of claim)" : "");
+  printf("\tassertion violations\t%s\n", spin_has(s, SPIN_NO_ASSERTIONS)
+                                             ? "- (disabled by -A flag)"
+                                         : has_claim ? "+ (if within scope of claim)"
+                                                     : "+");
   if (spin_has(s, SPIN_SAFETY) || spin_has(s, SPIN_BFS))
     puts("\tcycle checks       \t- (disabled by -DSAFETY)");
   else
@@ -152,11 +147,14 @@ static void print_properties(const struct spin *s, const struct spin_search *sea
                                                                    : "+");
 }
 
-static void print_stats(const struct spin *s, const struct outcome *outcome) {
+/* With -b, the depth limit counts as an error. */
+static void print_stats(const struct spin *s, const struct spin_result *result) {
+  const struct outcome *outcome = driver_result(result->driver)->outcome;
   const struct search_stats *f = &outcome->result->stats;
   printf("\nState-vector %u byte, depth reached %llu, errors: %llu\n",
          outcome->shape->max_bytes, (unsigned long long)f->depth,
-         (unsigned long long)f->errors);
+         (unsigned long long)f->errors +
+             (result->is_too_deep && spin_has(s, SPIN_DEPTH_IS_ERROR)));
   printf("%9llu states, stored\n%9llu states, matched\n%9llu transitions (= stored+matched)\n",
          (unsigned long long)f->stored, (unsigned long long)f->matched,
          (unsigned long long)f->stored + f->matched);
@@ -166,9 +164,9 @@ static void print_stats(const struct spin *s, const struct outcome *outcome) {
   if (!(outcome->result->store->has & STORE_EXACT))
     printf("\nlossy store: states may have been missed (%.3g wrong matches are expected)\n",
            f->expected_omissions);
-  if (spin_has(s, SPIN_STORE) && strcmp(s->set[SPIN_STORE], "bitstate") == 0 && f->stored > 0)
+  if (result->table_bytes > 0 && f->stored > 0)
     printf("hash factor: %g (best if > 100.)\n",
-           8.0 * (double)spin_table_bytes(s) / (double)f->stored);
+           8.0 * (double)result->table_bytes / (double)f->stored);
   printf("\nStats on memory usage (in Megabytes):\n%9.3f\ttotal actual memory usage\n\n",
          (double)outcome->peak_resident / (1 << 20));
 }
@@ -176,9 +174,14 @@ static void print_stats(const struct spin *s, const struct outcome *outcome) {
 /* Prints pan's closing report: what was checked, the statistics and the unreached
  * statements. */
 void spin_print_summary(const struct spin *s, const struct spin_search *search,
-                        const struct outcome *outcome) {
+                        const struct spin_result *result) {
+  const struct outcome *outcome = driver_result(result->driver)->outcome;
   const struct search_result *r = outcome->result;
-  const bool is_cut = is_incomplete(outcome, search->has_unchecked);
+  /* pan's line about the depth, which comes first, is all that it says about that limit. */
+  const bool is_only_too_deep = result->is_too_deep && r->ended_by == SEARCH_NO_LIMIT &&
+                                r->error.kind == SEARCH_NO_ERROR && !search->has_unchecked &&
+                                !spin_has(s, SPIN_DEPTH_IS_ERROR);
+  const bool is_cut = !is_only_too_deep && is_incomplete(outcome, search->has_unchecked);
   printf("\n(Cairn %s, with the command line of Spin Version 6.5.2)\n", outcome->version);
   if (is_cut)
     puts("Warning: Search not completed");
@@ -188,8 +191,8 @@ void spin_print_summary(const struct spin *s, const struct spin_search *search,
                                : strcmp(r->store->name, "compact") == 0 ? "Hash-Compact"
                                                                         : "Bit statespace");
   print_properties(s, search);
-  print_stats(s, outcome);
-  if (!is_cut && r->reached != NULL && !spin_has(s, SPIN_NO_UNREACHED))
+  print_stats(s, result);
+  if (!is_cut && !result->is_too_deep && r->reached != NULL && !spin_has(s, SPIN_NO_UNREACHED))
     print_unreached(outcome);
   printf("\npan: elapsed time %.3g seconds\n", outcome->totals.seconds);
 }

@@ -12,15 +12,17 @@
 #include "cli/spin/state.h"
 
 #include "cli/command.h"
-#include "cli/expand.h"
 #include "cli/shown.h"
+#include "cli/sim_events.h"
 #include "options/errors.h"
 
 #include "base/bits.h"
 #include "report/trail/steps.h"
 #include "ts/memory.h"
 
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -68,6 +70,14 @@ static bool is_rendezvous(const struct run *r, uint32_t queue) {
   return i != TS_NONE && ts_notes(shape)->channel[i].capacity == 0;
 }
 
+/* True if -q hides the messages of this channel. */
+static bool is_hidden(const struct run *r, uint32_t queue) {
+  for (uint32_t i = 0; i < r->s->hidden_queues.n; i++)
+    if (strtoull(r->s->hidden_queues.at[i], NULL, 10) == queue)
+      return true;
+  return false;
+}
+
 /* Prints a send, receive or printf of the current action. A mover is a process that takes part
  * in the action; in a rendezvous the receiver is the last one. */
 static void print_note(void *context, const struct inside_note *note) {
@@ -83,6 +93,8 @@ static void print_note(void *context, const struct inside_note *note) {
     return;
   }
   const uint32_t queue = spin_channel_number(r->ts->shape, note->channel, r->steps.previous);
+  if (is_hidden(r, queue))
+    return;
   if (shows(r, SPIN_COLUMNS)) {
     print_in_column(r, note, queue, p.pid);
   } else if (shows(r, sends ? SPIN_SENDS : SPIN_RECEIVES)) {
@@ -98,7 +110,8 @@ static void print_statements(const struct run *r, uint32_t action) {
   for (uint32_t i = 0; i < r->action->n_movers && shows(r, SPIN_STATEMENTS); i++) {
     const struct ts_mover *m = &r->action->mover[i];
     struct spin_process p;
-    if (!spin_process_of(steps_mover(r->ts->shape, m), &p))
+    if (!spin_process_of(steps_mover(r->ts->shape, m), &p) ||
+        p.pid != spin_number(r->s, SPIN_PROCESS, p.pid))
       continue;
     if (m->text == NULL || *m->text == '\0') {
       printf("%3llu:\tproc %2u (%.*s:1) terminates\n", (unsigned long long)r->step, p.pid,
@@ -272,11 +285,26 @@ static const char *find_trail(const struct spin *s) {
   return NULL;
 }
 
+static void warn_if_newer(const struct spin *s, const char *trail) {
+  struct stat model, written;
+  if (spin_has(s, SPIN_PAN) || stat(s->model, &model) != 0 || stat(trail, &written) != 0 ||
+      model.st_mtime <= written.st_mtime)
+    return;
+  fputs("spin: warning, \"", stdout);
+  fail_print_clean(stdout, s->model);
+  fputs("\" is newer than ", stdout);
+  fail_print_clean(stdout, trail);
+  fputc('\n', stdout);
+}
+
 /* spin -t and pan -r: replays a trail through `cairn trail`. Returns the exit status. */
 int spin_replay(struct spin *s) {
   const char *trail = find_trail(s);
   if (trail == NULL)
     return SPIN_FAILED;
+  warn_if_newer(s, trail);
+  if (spin_has(s, SPIN_REPLAY_COLUMNS))
+    s->set[SPIN_COLUMNS] = "";
   if (spin_has(s, SPIN_ONLY_PRINTF))
     s->set[SPIN_NO_INDENT] = "";
   else if (spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_COLUMNS))
@@ -284,11 +312,14 @@ int spin_replay(struct spin *s) {
   struct spin_words words = spin_command(s, "trail");
   spin_add(s, &words, "--warn=no-spin");
   add_chart(s, &words);
-  const struct options *o = spin_options(s, words, trail);
+  struct options *o = spin_options(s, words, trail);
+  struct spin_messages messages;
   if (o == NULL)
     return SPIN_FAILED;
+  spin_messages_hold(&messages, o);
   const int status =
       spin_has(s, SPIN_CHART) ? command_trail(o) : command_trail_with(o, show_trail, s);
+  spin_messages_release(&messages, status == 0, spin_has(s, SPIN_VERBOSE));
   return status == 0 ? 0 : SPIN_FAILED;
 }
 
@@ -296,9 +327,9 @@ int spin_replay(struct spin *s) {
 
 /* Takes random steps until no process can move, an error occurs or -u is reached. False if
  * memory ran out. */
-static bool walk(struct run *r, struct expand *expand, bool *has_failed) {
-  uint64_t random =
-      spin_number(r->s, SPIN_SEED, (uint64_t)time(NULL) << 22 ^ (uint64_t)getpid());
+static bool walk(struct run *r, struct sim_events *events, uint64_t random, bool *has_failed) {
+  const struct expand *expand = &events->expand;
+  uint32_t holder = TS_NONE;
   uint8_t *row = expand->batch.rows;
   memset(row, 0, expand->batch.stride);
   ts_memory_request(r->ts, TS_MEMORY_RESET);
@@ -306,13 +337,13 @@ static bool walk(struct run *r, struct expand *expand, bool *has_failed) {
   bool continues = show_step(r, 0, NULL, row, length);
   *has_failed = state_fails(r);
   while (continues && !*has_failed) {
-    ts_memory_request(r->ts, TS_MEMORY_MARK);
-    if (!expand_state(expand, r->steps.previous, r->steps.previous_length))
+    if (!sim_events_list(events, r->steps.previous, r->steps.previous_length, holder, &random))
       return false;
     if (expand->batch.n == 0)
       break;
     const uint32_t i = (uint32_t)(bits_next_random(&random) % expand->batch.n);
     const struct ts_edge *edge = &expand->batch.edge[i];
+    holder = sim_events_holder(events, i);
     continues = show_step(r, 0, edge, expand_row(expand, i), edge->length);
     *has_failed = edge->kind != TS_FINE;
   }
@@ -326,23 +357,26 @@ static bool walk(struct run *r, struct expand *expand, bool *has_failed) {
   return true;
 }
 
-static int simulate(struct spin *s, const struct options *o) {
+/* Returns the exit status; *fine is false after a message. */
+static int simulate(struct spin *s, const struct options *o, uint64_t seed, bool *fine) {
   struct loaded l;
   struct run r = {.s = s};
-  struct expand expand = {0};
-  bool has_failed = false, fine = loaded_start(&l, o);
+  struct sim_events events = {0};
+  bool has_failed = false;
+  *fine = loaded_start(&l, o);
   l.process_slots = IR_MAX_LIVE;
-  fine = fine && loaded_parse(&l, NULL, 0) && loaded_compile(&l, o, false);
-  if (fine) {
-    fine = (begin(&r, l.ts, &l) && expand_open(&expand, l.ts, l.budget) &&
-            walk(&r, &expand, &has_failed)) ||
-           loaded_fail(&l, 3, "the memory budget was reached");
-    if (expand.budget != NULL)
-      expand_close(&expand);
+  l.how.reads_input = true;
+  *fine = *fine && loaded_parse(&l, NULL, 0) && loaded_compile(&l, o, false);
+  if (*fine) {
+    *fine = (sim_events_open(&events, &l, (struct sim_events_config){l.ts, seed, 0, false}) &&
+             begin(&r, events.model, &l) && expand_open(&events.expand, r.ts, l.budget) &&
+             walk(&r, &events, seed, &has_failed)) ||
+            loaded_fail(&l, 3, "the memory budget was reached");
     steps_close(&r.steps, l.budget);
+    sim_events_close(&events);
   }
   loaded_close(&l);
-  return fine && !has_failed ? 0 : SPIN_FAILED;
+  return *fine && !has_failed ? 0 : SPIN_FAILED;
 }
 
 /* Simulates, and returns the exit status. -i and -M are left to `cairn sim`. As in Spin, claims
@@ -356,12 +390,19 @@ int spin_simulate(struct spin *s) {
     spin_add(s, &words, "--interactive");
   if (draws && !is_interactive && spin_number(s, SPIN_STEPS, 0) > 0)
     spin_add(s, &words, "--steps=%s", s->set[SPIN_STEPS]);
-  if (draws && !is_interactive && spin_has(s, SPIN_SEED))
-    spin_add(s, &words, "--seed=%s", s->set[SPIN_SEED]);
-  const struct options *o = spin_options(s, words, NULL);
+  const unsigned long long seed = spin_number(
+      s, SPIN_SEED, ((uint64_t)time(NULL) * 4194319 + (uint64_t)getpid()) % INT32_MAX);
+  if (draws && !is_interactive)
+    spin_add(s, &words, "--seed=%llu", seed);
+  struct options *o = spin_options(s, words, NULL);
+  struct spin_messages messages;
   if (o == NULL)
     return SPIN_FAILED;
-  if (is_interactive || draws)
-    return command_sim(o) > 1 ? SPIN_FAILED : 0;
-  return simulate(s, o);
+  spin_messages_hold(&messages, o);
+  bool fine = !(is_interactive || draws) || command_sim(o) <= 1;
+  const int status = is_interactive || draws ? !fine : simulate(s, o, seed, &fine);
+  spin_messages_release(&messages, fine, spin_has(s, SPIN_VERBOSE));
+  if (fine && spin_has(s, SPIN_SHOW_SEED))
+    printf("seed used: %llu\n", seed);
+  return status;
 }

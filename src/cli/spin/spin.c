@@ -7,12 +7,14 @@
  * -a, which writes a small pan.c; once compiled, that calls `cairn spin` again with SPIN_PAN,
  * and hands over the model's files.
  */
-#include "cli/spin/spin.h"
+#include "cli/spin/table.h"
 
 #include "cli/command.h"
 #include "options/errors.h"
 
 #include "base/source.h"
+
+#include <unistd.h>
 
 static const char help[] =
     "cairn spin ARGS...: take the command line of Spin\n"
@@ -22,12 +24,12 @@ static const char help[] =
     "  spin [FLAGS] [SHOW] -t[N] MODEL  replay a trail; also -k FILE\n"
     "  spin -f FORMULA                  print a never claim; also -F FILE\n"
     "  spin -V                          print the version\n"
-    "FLAGS  -DNAME -E-IDIR -N FILE -f FORMULA -F FILE -m -link FILE -o1 ... -o5\n"
-    "SHOW   -p -g -l -s -r -c -M -w -T -B -b -X -v -uN -jN\n"
-    "PAN    -a -l -f -N NAME -E -q -cN -e -n -i -I -mN -wN -kN -hN -RSN -QN -tSUFFIX\n"
-    "       -r[N] -S -C -ltl NAME -safety -np -noclaim -noreduce -bfs -collapse -hc\n"
-    "       -bitstate -link FILE -DSAFETY -DNP -DNOCLAIM -DNOREDUCE -DXUSAFE -DBFS\n"
-    "       -DCOLLAPSE -DMA -DHC -DBITSTATE -DNCORE=N -DMEMLIM=N\n"
+    "  spin --                          print this, and all flags of spin and pan\n"
+    "FLAGS  -DNAME -UNAME -E-IDIR -N FILE -f FORMULA -F FILE -m -link FILE\n"
+    "SHOW   -p -g -l -s -r -c -M -w -T -B -b -X -v -h -qN -uN -jN\n"
+    "PAN    -a -l -f -N NAME -A -E -q -cN -e -n -i -mN -wN -kN -RSN -QN -r[N] -d\n"
+    "       -ltl NAME -safety -np -noclaim -noreduce -bfs -collapse -hc -bitstate\n"
+    "       -swarmN,M -biterateN,M -p_permute -link FILE -DNAME\n"
     "Embedded C runs without --allow-c. See \"Coming from Spin\" in the manual.\n"
     "Exit: 0 done, whether or not errors were found; 1 failed\n";
 
@@ -46,8 +48,16 @@ static int print_claim(struct spin *s) {
 
 static int dispatch(struct spin *s) {
   const bool is_pan = spin_has(s, SPIN_PAN) || spin_has(s, SPIN_RUN);
-  if (spin_has(s, SPIN_HELP))
-    return fputs(help, stdout) == EOF;
+  if (spin_has(s, SPIN_ONE_STREAM)) {
+    setvbuf(stdout, NULL, _IOLBF, 0);
+    dup2(STDOUT_FILENO, STDERR_FILENO);
+  }
+  if (spin_has(s, SPIN_HELP)) {
+    fputs(help, stdout);
+    if (*s->set[SPIN_HELP] != '\0')
+      spin_print_flags(stdout);
+    return 0;
+  }
   if (spin_has(s, SPIN_VERSION))
     return puts("Spin Version 6.5.2 -- not Spin, but its command line in "
                 "Cairn " CAIRN_VERSION) == EOF;
@@ -58,8 +68,10 @@ static int dispatch(struct spin *s) {
                      "the model is missing: it is the last argument; see cairn help spin");
   if (spin_has(s, SPIN_PAN) && !spin_take_files(s))
     return SPIN_FAILED;
-  if (spin_has(s, SPIN_REPLAY) || spin_has(s, SPIN_TRAIL) || spin_has(s, SPIN_ONLY_PRINTF) ||
-      (is_pan && spin_has(s, SPIN_COLUMNS)))
+  spin_take_linked(s);
+  if (spin_has(s, SPIN_AUTOMATA))
+    return spin_print_automata(s);
+  if (spin_replays(s))
     return spin_replay(s);
   if (is_pan)
     return spin_verify(s);

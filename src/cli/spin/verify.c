@@ -9,25 +9,22 @@
  * The request is built as the words of a `cairn check` command line. A trace is Promela's trace
  * assertion.
  */
-#include "cli/spin/spin.h"
+#include "cli/spin/verify.h"
 
-#include "driver/driver.h"
 #include "driver/load/loader.h"
 #include "options/errors.h"
 
 #include "base/clock.h"
-#include "base/machine.h"
 #include "ir/embedded.h"
 
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 struct verification {
   struct spin *s;
   struct spin_search search;
-  /* Facts about the model. It `writes_trails` if its embedded C calls putrail(). */
-  bool has_claims, has_trace, has_accept_labels, claim_has_cycles, writes_trails;
+  /* Facts about the model. */
+  bool has_claims, has_trace, has_accept_labels, claim_has_cycles;
+  bool lacks_claim; /* -N gives a number that no claim has */
   bool any_accepts; /* some process or claim has accept labels in pan */
   bool claim_is_formula, trace_accepts;
 };
@@ -40,6 +37,17 @@ static const struct claim *named_claim(const struct ir_model *model, const char 
     if (!claim_is_label(claim) && claim_has_name(claim, name))
       return claim;
   }
+  return NULL;
+}
+
+/* pan numbers the formulas from the last one, and then the never claims likewise. */
+static const struct claim *numbered_claim(const struct ir_model *model, uint64_t number) {
+  for (int is_never = 0; is_never < 2; is_never++)
+    for (uint32_t i = model->claims.n; i-- > 0;) {
+      const struct claim *claim = &model->claims.at[i];
+      if (claim->kind == (is_never ? CLAIM_NEVER : CLAIM_FORMULA) && number-- == 0)
+        return claim;
+    }
   return NULL;
 }
 
@@ -65,9 +73,17 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
   const struct spin *s = v->s;
   const struct claim *claim = spin_default_claim(s, l);
   const char *name = s->set[SPIN_CLAIM];
-  const struct claim *named = name == NULL ? NULL : named_claim(l->model, name);
+  const struct claim *named = name == NULL ? NULL
+                              : s->has_claim_number
+                                  ? numbered_claim(l->model, spin_number(s, SPIN_CLAIM, 0))
+                                  : named_claim(l->model, name);
   const bool has_none = spin_has(s, SPIN_NO_CLAIM) || spin_has(s, SPIN_NP);
   uint32_t n = warn_unchecked(v, l->model, !has_none && named == NULL);
+  if (n > 0 && s->has_claim_number && !has_none)
+    return !fail_with(SPIN_FAILED,
+                      "-N%s: Cairn cannot check every claim of this model, so their "
+                      "numbers are uncertain: give a name",
+                      name);
   for (uint32_t i = 0; i < l->model->claims.n; i++) {
     const struct claim *c = &l->model->claims.at[i];
     v->has_accept_labels |= c->kind == CLAIM_ACCEPTANCE;
@@ -80,6 +96,8 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
     return true;
   if (named != NULL)
     claim = named;
+  else if (s->has_claim_number && n > 1)
+    v->lacks_claim = true;
   else if (name != NULL && n > 1)
     return !fail_with(SPIN_FAILED,
                       "cannot find claim '%.200s': cairn spin -a lists the formulas", name);
@@ -93,27 +111,40 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
   return true;
 }
 
+/* Under spin -run, the macros that pan knows reach embedded C too, if that names them. A
+ * compiled pan.c passes them on by itself. */
+static void pass_macros(struct spin *s, const struct loaded *l) {
+  const struct spin_words names = spin_c_names(s, l);
+  for (uint32_t i = 0; i < s->pan_macros.n; i++) {
+    const char *macro = s->pan_macros.at[i];
+    const size_t length = strcspn(macro, "=");
+    for (uint32_t k = 0; k < names.n; k++)
+      if (strncmp(names.at[k], macro, length) == 0 && names.at[k][length] == '\0')
+        spin_add(s, &s->c_macros, "--link=-D%s", macro);
+  }
+  for (; l->model->embedded == NULL && s->c_macros.n > 0; s->c_macros.n--) {
+    fputs("warning: ", stdout);
+    fail_print_clean(stdout, strchr(s->c_macros.at[s->c_macros.n - 1], '=') + 1);
+    fputs(" has no effect: macros for the model go before -run\n", stdout);
+  }
+}
+
 static bool read_model(struct verification *v) {
   struct spin *s = v->s;
   struct loaded l;
-  const bool fine = spin_parse(s, &l, false) && choose_claim(v, &l);
+  bool fine = spin_parse(s, &l, false);
+  if (fine && !spin_has(s, SPIN_PAN))
+    spin_leave_pan(s, &l);
+  fine = fine && choose_claim(v, &l);
   if (fine) {
     const struct ir_embedded *c = l.model->embedded;
     v->has_trace = l.model->trace != NULL;
     v->trace_accepts = v->has_trace && l.model->trace->has_accept_label;
-    v->writes_trails = c != NULL && (c->uses & IR_PUTRAIL);
-    for (; c == NULL && s->c_macros.n > 0; s->c_macros.n--) {
-      fputs("warning: ", stderr);
-      fail_print_clean(stderr, strchr(s->c_macros.at[s->c_macros.n - 1], '=') + 1);
-      fputs(" has no effect: macros for the model go before -run\n", stderr);
-    }
+    v->search.writes_trails = c != NULL && (c->uses & IR_PUTRAIL);
+    pass_macros(s, &l);
   }
   loaded_close(&l);
   return fine;
-}
-
-static bool has_bit_store(const struct spin *s) {
-  return spin_has(s, SPIN_STORE) && strcmp(s->set[SPIN_STORE], "bitstate") == 0;
 }
 
 /* Why pan would refuse these flags, or NULL. */
@@ -125,13 +156,16 @@ static const char *contradiction(const struct spin *s, const struct spin_search 
     return "-a and -l are not available with -DSAFETY or -DBFS: leave out one of them";
   if (spin_has(s, SPIN_FAIR) && !cycles)
     return "-f requires the use of -a or -l";
-  if (spin_has(s, SPIN_HASHES) && !has_bit_store(s))
+  if (spin_has(s, SPIN_HASHES) && !spin_has_bit_store(s))
     return "-k is not available: compile pan.c with -DBITSTATE";
+  if (spin_has(s, SPIN_RUNS) && !spin_has_bit_store(s))
+    return "-R is not available: compile pan.c with -DBITSTATE";
   return NULL;
 }
 
 /* Decides whether cycles are errors. spin -run implies -a if the model may have an acceptance
- * cycle. With -a and any accept label, pan does not report invalid end states (skips_ends). */
+ * cycle. With -a and any accept label, pan does not report invalid end states (skips_ends).
+ * pan's own warnings about cycles go to standard error. */
 static bool choose_cycles(struct verification *v) {
   const struct spin *s = v->s;
   const bool is_implied = !spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_SAFETY) &&
@@ -144,15 +178,15 @@ static bool choose_cycles(struct verification *v) {
   if (why != NULL)
     return !fail_with(SPIN_FAILED, "%s", why);
   if (spin_has(s, SPIN_NP) && spin_has(s, SPIN_ACCEPTANCE))
-    puts("warning: -a is disabled by -DNP, ignored");
+    fputs("warning: -a is disabled by -DNP, ignored\n", stderr);
   if (spin_has(s, SPIN_NP) && !v->search.progress)
-    puts("warning: non-progress claim requires -l flag to fully verify");
+    fputs("warning: non-progress claim requires -l flag to fully verify\n", stderr);
   if (v->trace_accepts && v->search.acceptance) {
     puts("warning: Cairn cannot check accept labels in a trace");
     v->search.has_unchecked = true;
   }
   if (v->claim_has_cycles && !v->search.acceptance)
-    puts("warning: never claim + accept labels requires -a flag to fully verify");
+    fputs("warning: never claim + accept labels requires -a flag to fully verify\n", stderr);
   return true;
 }
 
@@ -188,143 +222,73 @@ static void add_property(struct verification *v, struct spin_words *words) {
     spin_add(s, words, "--end-queues=empty");
 }
 
-static void add_limits(struct spin *s, struct spin_words *words) {
-  const unsigned long long errors = spin_number(s, SPIN_ERRORS, 1);
-  const unsigned long long megabytes = spin_number(s, SPIN_MEGABYTES, 0);
-  if (spin_has(s, SPIN_ALL_TRAILS))
-    spin_add(s, words, "--all-trails");
-  if (errors == 0)
-    spin_add(s, words, "--keep-going");
-  else if (errors > 1 || spin_has(s, SPIN_ALL_TRAILS))
-    spin_add(s, words, "--max-errors=%llu", errors);
-  if (megabytes > 0 && megabytes < machine_free_memory("") >> 20)
-    spin_add(s, words, "--memory=%lluM", megabytes);
-  if (spin_number(s, SPIN_MINUTES, 0) > 0)
-    spin_add(s, words, "--time=%.0f", 60.0 * (double)spin_number(s, SPIN_MINUTES, 0));
-  if (spin_has(s, SPIN_CORES))
-    spin_add(s, words, "--threads=%s", s->set[SPIN_CORES]);
-  if (spin_has(s, SPIN_SEED))
-    spin_add(s, words, "--seed=%s", s->set[SPIN_SEED]);
-}
-
-/* Numbered trails come from one depth-first search, so that they are the runs that pan finds.
- * Breadth-first search would fill a bit table before it gets deep, so -i does not ask for it
- * there. */
-static void add_order(struct verification *v, struct spin_words *words) {
-  struct spin *s = v->s;
-  const bool numbers = spin_has(s, SPIN_ALL_TRAILS) || v->writes_trails;
-  const bool cycles = v->search.acceptance || v->search.progress;
-  if (!numbers)
-    spin_add(s, words, "--plan=auto");
-  if (!numbers && spin_has(s, SPIN_NO_REDUCE))
-    spin_add(s, words, "--reduce=none");
-  if ((spin_has(s, SPIN_BFS) || (spin_has(s, SPIN_SHORTEST) && !has_bit_store(s))) && !cycles)
-    spin_add(s, words, "--order=bfs");
-  else if (numbers)
-    spin_add(s, words, "--order=dfs");
-}
-
-/* pan has 3 hash functions unless -k says otherwise. */
-static void add_store(struct spin *s, struct spin_words *words) {
-  if (!has_bit_store(s))
-    spin_add(s, words, "--store=%s", s->set[SPIN_STORE]);
-  else
-    spin_add(s, words, "--store=bitstate:%llu,%llu",
-             (unsigned long long)spin_number(s, SPIN_HASHES, 3),
-             (unsigned long long)spin_table_bytes(s));
-}
-
-/* ---- searching ---- */
-
-static void print_written(const char *path) {
-  fputs("pan: wrote ", stdout);
-  fail_print_clean(stdout, path);
-  fputc('\n', stdout);
-}
-
-/* Builds the command line and runs the driver. NULL after a message. */
-static struct driver *search_with(struct verification *v, FILE *messages) {
-  struct spin *s = v->s;
-  struct spin_words words = spin_command(s, "check");
-  add_property(v, &words);
-  add_limits(s, &words);
-  add_order(v, &words);
-  if (spin_has(s, SPIN_STORE))
-    add_store(s, &words);
-  struct options *o = spin_options(s, words, NULL);
-  if (o == NULL)
-    return NULL;
-  o->messages = messages;
-  const struct driver_request request = {
-      .options = o,
-      .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
-      .mode = {.skips_cycles = !v->search.acceptance && !v->search.progress,
-               .trail_stem = source_base_name(s->model),
-               .trail_suffix = spin_has(s, SPIN_SUFFIX) ? s->set[SPIN_SUFFIX] : "trail",
-               .trail_written = print_written}};
-  struct driver *d = driver_run(&request);
-  o->messages = stderr;
-  if (d == NULL)
-    fail_with(SPIN_FAILED, "out of memory");
-  return d;
-}
-
-/* If the storage flag cannot be combined with the other flags, the search is repeated with the
- * exact default store. */
-static struct driver *search(struct verification *v) {
-  struct spin *s = v->s;
-  char *messages = NULL;
-  size_t size = 0;
-  FILE *buffer = spin_has(s, SPIN_STORE) ? open_memstream(&messages, &size) : NULL;
-  struct driver *d = search_with(v, buffer != NULL ? buffer : stderr);
-  if (buffer == NULL)
-    return d;
-  const bool is_refused = d != NULL && driver_result(d)->outcome->verdict == OUTCOME_REJECTED;
-  if (fclose(buffer) == 0 && !is_refused)
-    fputs(messages, stderr);
-  free(messages);
-  if (!is_refused)
-    return d;
-  driver_close(d);
-  s->set[SPIN_STORE] = NULL;
-  d = search_with(v, stderr);
-  if (d != NULL && driver_result(d)->outcome->verdict != OUTCOME_REJECTED)
-    fputs("note: the storage flag cannot be combined with this search, so the exact default "
-          "store was used\n",
-          stderr);
-  return d;
-}
+/* ---- the result ---- */
 
 /* pan exits with 0 whatever it has found. Without -e it writes a trail at the last error that
  * -c allows, and with -i at any error. */
-static int report(const struct verification *v, struct driver *d) {
-  const struct outcome *outcome = driver_result(d)->outcome;
-  const uint64_t errors = spin_has(v->s, SPIN_SHORTEST) ? 1 : spin_number(v->s, SPIN_ERRORS, 1);
-  if (outcome->result == NULL || outcome->verdict == OUTCOME_REJECTED)
+static int report(const struct verification *v, const struct spin_result *result,
+                  struct spin_log *log) {
+  const struct spin *s = v->s;
+  const struct outcome *outcome = driver_result(result->driver)->outcome;
+  const struct search_result *r = outcome->result;
+  const uint64_t errors = spin_has(s, SPIN_SHORTEST) ? 1 : spin_number(s, SPIN_ERRORS, 1);
+  const bool has_failed = r == NULL || outcome->verdict == OUTCOME_REJECTED;
+  if (result->messages != NULL)
+    fputs(result->messages, has_failed ? stderr : stdout);
+  if (has_failed)
     return SPIN_FAILED;
-  spin_print_error(outcome);
-  if (!spin_has(v->s, SPIN_ALL_TRAILS) && errors > 0 && outcome->result->stats.errors >= errors)
-    driver_write_trail(d);
-  spin_print_summary(v->s, &v->search, outcome);
+  if (v->claim_is_formula)
+    printf("pan: ltl formula %s\n", v->search.claim);
+  if (result->is_too_deep)
+    puts("error: max search depth too small");
+  if (r->error.kind != SEARCH_NO_ERROR && log->number == 0)
+    spin_log_error(log, outcome->shape, &r->error,
+                   r->error.trail.n_events - r->error.trail.n_cycle);
+  if (!spin_has(s, SPIN_ALL_TRAILS) && errors > 0 && r->stats.errors >= errors)
+    driver_write_trail(result->driver);
+  spin_log_print(log);
+  if (result->is_too_deep && spin_has(s, SPIN_DEPTH_IS_ERROR))
+    printf("pan:%llu: depth limit reached (at depth %llu)\n",
+           (unsigned long long)r->stats.errors + 1, (unsigned long long)r->stats.depth);
+  spin_print_summary(s, &v->search, result);
   return 0;
 }
 
-/* Verifies as pan would, and returns the exit status. Under spin -run, which stands for the
- * compilation too, -l implies -DNP, and -DNP implies -l unless another search was requested. */
+/* spin -run stands for the compilation too. There -l implies -DNP, -DNP implies -l unless
+ * another search was requested, and a swarm has bit tables and a trail for each process. */
+static void imply_flags(struct spin *s) {
+  if (spin_has(s, SPIN_SWARM)) {
+    s->set[SPIN_STORE] = "bitstate";
+    s->set[SPIN_PUT_PID] = "";
+    spin_add(s, &s->compiler_words, "-DBITSTATE");
+    spin_add(s, &s->compiler_words, "-DPUTPID");
+  }
+  if (spin_has(s, SPIN_PAN))
+    return;
+  if (spin_has(s, SPIN_PROGRESS)) {
+    s->set[SPIN_NP] = "";
+    spin_add(s, &s->compiler_words, "-DNP");
+  }
+  if (spin_has(s, SPIN_NP) && !spin_has(s, SPIN_ACCEPTANCE) && !spin_has(s, SPIN_SAFETY) &&
+      !spin_has(s, SPIN_BFS))
+    s->set[SPIN_PROGRESS] = "";
+}
+
+/* Verifies as pan would, and returns the exit status. Scripts count the claims by trying
+ * numbers until pan reports one as an error. */
 int spin_verify(struct spin *s) {
   struct verification v = {.s = s};
-  if (spin_has(s, SPIN_PROGRESS) && !spin_has(s, SPIN_PAN))
-    s->set[SPIN_NP] = "";
-  if (spin_has(s, SPIN_NP) && !spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_ACCEPTANCE) &&
-      !spin_has(s, SPIN_SAFETY) && !spin_has(s, SPIN_BFS))
-    s->set[SPIN_PROGRESS] = "";
+  struct spin_log log = {.s = s, .lock = PTHREAD_MUTEX_INITIALIZER};
+  imply_flags(s);
   if (!read_model(&v) || !choose_cycles(&v))
     return SPIN_FAILED;
-  if (spin_has(s, SPIN_ALL_TRAILS) || spin_number(s, SPIN_ERRORS, 1) > 1 || v.writes_trails)
-    s->set[SPIN_CORES] = NULL; /* errors and trails are numbered by one thread */
+  if (v.lacks_claim)
+    return puts("pan:1: non-existing claim (at depth 0)\n\nWarning: Search not completed\n\n"
+                "State-vector 0 byte, depth reached 0, errors: 1") == EOF;
+  add_property(&v, &v.search.property);
   clock_watch_signals();
-  struct driver *d = search(&v);
-  const int status = d == NULL ? SPIN_FAILED : report(&v, d);
-  driver_close(d);
+  struct spin_result result = spin_search(s, &v.search, &log);
+  const int status = result.driver == NULL ? SPIN_FAILED : report(&v, &result, &log);
+  spin_result_close(&result);
   return status;
 }

@@ -55,8 +55,25 @@ uint64_t spin_number(const struct spin *s, enum spin_setting setting, uint64_t o
   return spin_has(s, setting) ? strtoull(s->set[setting], NULL, 10) : otherwise;
 }
 
-/* The size of the bitstate table: 2^N bits for -wN, with pan's default of 27. */
-uint64_t spin_table_bytes(const struct spin *s) {
-  const uint64_t bits = spin_number(s, SPIN_TABLE_BITS, 27);
-  return (uint64_t)1 << (bits < 3 ? 0 : bits > 53 ? 50 : bits - 3);
+/* ---- messages ---- */
+
+/* If there is no memory to hold them, they go to standard error at once. */
+void spin_messages_hold(struct spin_messages *m, struct options *o) {
+  *m = (struct spin_messages){.o = o};
+  m->stream = open_memstream(&m->text, &m->size);
+  o->messages = m->stream != NULL ? m->stream : stderr;
+}
+
+char *spin_messages_take(struct spin_messages *m) {
+  m->o->messages = stderr;
+  if (m->stream != NULL)
+    fclose(m->stream);
+  return m->text;
+}
+
+void spin_messages_release(struct spin_messages *m, bool fine, bool warns) {
+  char *text = spin_messages_take(m);
+  if (text != NULL && (warns || !fine))
+    fputs(text, fine ? stdout : stderr);
+  free(text);
 }

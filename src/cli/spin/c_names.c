@@ -1,0 +1,83 @@
+/* c_names.c - `cairn spin`: the identifiers that a model's embedded C may use.
+ *
+ * With Spin, that C is part of pan.c, so it sees the macros and the files on the compiler's
+ * command line. Cairn compiles it later, and has to ask for each name what that line made of
+ * it. Too many names do no harm, so these are all words in the model's files and in the headers
+ * that they include in quotes.
+ */
+#include "cli/spin/spin.h"
+
+#include "driver/load/loaded.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { MAX_HEADERS = 200 };
+
+struct scan {
+  struct spin *s;
+  const struct loaded *l;
+  struct spin_words names, headers;
+};
+
+static void add_header(struct scan *scan, const char *from, const char *name, int length) {
+  const int folder = *name == '/' ? 0 : (int)(source_base_name(from) - from);
+  const char *path = arena_printf(scan->s->arena, "%.*s%.*s", folder, from, length, name);
+  for (uint32_t i = 0; i < scan->headers.n; i++)
+    if (strcmp(scan->headers.at[i], path) == 0)
+      return;
+  if (scan->headers.n < MAX_HEADERS)
+    spin_add(scan->s, &scan->headers, "%s", path);
+}
+
+/* `at` follows the word "include" in the file `from`. */
+static void note_include(struct scan *scan, const char *from, const char *at) {
+  at += strspn(at, " \t");
+  if (*at++ != '"')
+    return;
+  const int length = (int)strcspn(at, "\"\n");
+  add_header(scan, from, at, length);
+  for (uint32_t i = 0; i < scan->l->how.n_includes; i++)
+    add_header(scan, arena_printf(scan->s->arena, "%s/", scan->l->how.include[i]), at, length);
+}
+
+/* Names that begin with "__" belong to the compiler. */
+static void scan_file(struct scan *scan, const struct source *file) {
+  for (const char *at = file->text; *at != '\0';) {
+    int n = 0;
+    while ((unsigned char)at[n] < 128 && (isalnum((unsigned char)at[n]) || at[n] == '_'))
+      n++;
+    if (n == 7 && strncmp(at, "include", 7) == 0)
+      note_include(scan, file->name, at + n);
+    else if (n > 0 && isalpha((unsigned char)at[*at == '_']))
+      spin_add(scan->s, &scan->names, "%.*s", n, at);
+    at += n > 0 ? n : 1;
+  }
+}
+
+static int compare_names(const void *a, const void *b) {
+  return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+struct spin_words spin_c_names(struct spin *s, const struct loaded *l) {
+  struct scan scan = {.s = s, .l = l};
+  if (l->model->embedded == NULL)
+    return scan.names;
+  for (const struct source *f = *arena_sources(l->arena); f != NULL; f = f->earlier)
+    scan_file(&scan, f);
+  for (uint32_t i = 0; i < scan.headers.n; i++) {
+    const char *why = NULL;
+    const struct source *header = source_read(s->arena, scan.headers.at[i], &why);
+    if (header != NULL)
+      scan_file(&scan, header);
+  }
+  uint32_t n = 0;
+  if (scan.names.n > 0)
+    qsort((void *)scan.names.at, scan.names.n, sizeof *scan.names.at, compare_names);
+  for (uint32_t i = 0; i < scan.names.n; i++)
+    if (n == 0 || strcmp(scan.names.at[n - 1], scan.names.at[i]) != 0)
+      scan.names.at[n++] = scan.names.at[i];
+  scan.names.n = n;
+  return scan.names;
+}

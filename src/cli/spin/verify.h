@@ -1,0 +1,69 @@
+/* verify.h - one verification of `cairn spin`: verify.c decides what to check, search.c runs
+ * the searches, log.c collects their errors and report.c prints the result. */
+#ifndef CAIRN_CLI_SPIN_VERIFY_H
+#define CAIRN_CLI_SPIN_VERIFY_H
+
+#include "cli/spin/spin.h"
+#include "driver/driver.h"
+
+#include <pthread.h>
+
+struct spin_search { /* what the search checks */
+  const char *claim; /* or NULL */
+  bool acceptance, progress;
+  bool skips_ends;            /* -a disables the check for invalid end states */
+  bool has_unchecked;         /* the model has a property that Cairn cannot check */
+  bool writes_trails;         /* its embedded C calls putrail() */
+  struct spin_words property; /* the options of `cairn check` that say all this */
+};
+
+/* log.c */
+
+struct spin_line { /* one of the two is NULL */
+  const char *text;
+  const char *path; /* of a trail that was written */
+};
+
+struct spin_log {
+  struct spin *s;
+  pthread_mutex_t lock;
+  uint64_t number; /* of the last error */
+  struct {
+    struct spin_line *at;
+    uint32_t n, capacity;
+  } lines;
+  struct {
+    struct search_error *at; /* their trails are not kept */
+    uint32_t n, capacity;
+  } distinct;
+};
+
+/* The callbacks of struct driver_mode. A reset also deletes the trails in the log. */
+void spin_log_reset(void *log);
+void spin_log_error(void *log, const struct ts_shape *, const struct search_error *,
+                    uint64_t depth);
+void spin_log_trail(void *log, const char *path);
+void spin_log_print(const struct spin_log *);
+
+/* search.c */
+
+struct spin_result {
+  struct driver *driver; /* NULL after a message */
+  char *messages;        /* of the driver; from malloc(), or NULL */
+  uint64_t table_bytes;  /* of a bit table; 0: another store was used */
+  bool is_too_deep;      /* states beyond the depth of -m were left out */
+};
+
+/* Runs the searches that the flags ask for, and returns the one to report. */
+struct spin_result spin_search(struct spin *, const struct spin_search *, struct spin_log *);
+void spin_result_close(struct spin_result *);
+
+/* report.c */
+
+/* pan's words for an error. */
+const char *spin_error_text(struct arena *, const struct ts_shape *,
+                            const struct search_error *);
+void spin_print_summary(const struct spin *, const struct spin_search *,
+                        const struct spin_result *);
+
+#endif
