@@ -41,6 +41,7 @@ counts: public-models all
 spin: all
 	@tests/promela/scripts.py --cairn build/cairn --all
 	@tests/promela/random_scripts.py --cairn build/cairn --count 2000
+	@bench/deep_errors.py --cairn build/cairn
 
 promela: public-models test-programs
 	@tests/promela/counts.py --cairn build/cairn --compilers tcc,cc

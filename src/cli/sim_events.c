@@ -58,9 +58,10 @@ static void add_reader(struct sim_events *e, struct arena *arena, const struct t
 static void find_input(struct sim_events *e, const struct loaded *l) {
   const struct ts_shape *shape = e->model->shape;
   const struct ts_notes *notes = ts_notes(shape);
-  for (uint32_t i = 0; i < notes->n_channels && l->how.reads_input; i++)
-    if (strcmp(notes->channel[i].name, "STDIN") == 0 && notes->channel[i].capacity > 0 &&
-        notes->channel[i].n_fields == 1)
+  if (source_of_name(l->arena, "<STDIN>") == NULL) /* the model has no plain `chan STDIN` */
+    return;
+  for (uint32_t i = 0; i < notes->n_channels; i++)
+    if (strcmp(notes->channel[i].name, "STDIN") == 0 && notes->channel[i].capacity > 0)
       e->input = &notes->channel[i];
   for (uint32_t a = 0; a < shape->n_actions && e->input != NULL; a++)
     if (shape->action[a].n_movers > 0 && reads_slot(shape, a, e->input->count))

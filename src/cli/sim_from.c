@@ -8,6 +8,8 @@
  */
 #include "cli/sim.h"
 
+#include "driver/load/claim_names.h"
+
 #include "ts/paths.h"
 #include "ts/product/shape.h"
 
@@ -98,6 +100,26 @@ static bool make_room(struct sim *s) {
 
 /* ---- opening ---- */
 
+/* The options without --claim. A trail says which claims its model is loaded with, and here the
+ * option only says whether its own one runs. */
+static const struct options *without_claims(struct arena *arena, const struct options *o) {
+  struct options *rest = ARENA_NEW(arena, struct options);
+  *rest = *o;
+  rest->given = ARENA_ARRAY(arena, o->n_given + (size_t)1, struct option_given);
+  rest->n_given = 0;
+  rest->value[OPTION_CLAIM] = (struct option_value){0};
+  for (uint32_t i = 0; i < o->n_given; i++)
+    if (o->given[i].option != OPTION_CLAIM)
+      rest->given[rest->n_given++] = o->given[i];
+  return rest;
+}
+
+/* True if the claim that the options name is that of the trail. */
+static bool names_own_claim(const struct sim *s) {
+  return s->trail.product != NULL &&
+         (!s->o->value[OPTION_CLAIM].given || claim_names_given(s->o, &s->trail.claim));
+}
+
 static bool open_prefix(struct sim *s) {
   struct loaded *l = &s->loaded;
   uint64_t step;
@@ -107,15 +129,16 @@ static bool open_prefix(struct sim *s) {
         l, 2,
         "--invariant cannot be combined with --from, which checks the invariants "
         "of the trail: leave it out");
+  l->o = without_claims(l->arena, s->o);
   if (!open_trail(&s->trail, l, path))
     return false;
   s->prefix = s->trail.file.error.trail;
   if (step != UINT64_MAX && step > s->prefix.n_events)
     return loaded_fail(l, 2, "--from: %s has only %u step%s", path, s->prefix.n_events,
                        s->prefix.n_events == 1 ? "" : "s");
-  if (sim_has_claim(s->o) && s->trail.product == NULL)
+  if (sim_has_claim(s->o) && !names_own_claim(s))
     return loaded_fail(
-        l, 2, "--from: %s was found without a claim: leave out --claim and --ltl", path);
+        l, 2, "--from: %s was not found with this claim: leave out --claim and --ltl", path);
   s->prefix.n_events = step == UINT64_MAX ? s->prefix.n_events : (uint32_t)step;
   if (s->trail.product != NULL && !sim_has_claim(s->o))
     drop_claim(s);

@@ -15,5 +15,8 @@ if xml.found()
 else
   warning('the tests of Petri nets are left out: there is no libxml2')
 endif
+test('cli-simulation', python, args: [files('simulation.py'), cli_args], suite: 'cli', timeout: 300)
+test('cli-spin-flags', python, args: [files('spin_flags.py'), cli_args], suite: 'cli', timeout: 300)
+test('spin-usage', python, args: [files('../promela/spin_usage.py'), cairn], suite: 'cli', timeout: 300)
 test('spin-scripts', python, args: [files('../promela/scripts.py'), '--cairn', cairn], suite: 'cli', timeout: 300)
 test('spin-random', python, args: [files('../promela/random_scripts.py'), '--cairn', cairn] + (quick ? ['--count', '4'] : []), suite: 'cli', timeout: 300)

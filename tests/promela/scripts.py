@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Command sequences of Spin's users, run with the real Spin and with a link named spin.
 
-Both must give the same exit status, errors or none, kind of error and trail files. Each model has one kind of error.
+Both must give the same exit status, errors or none, kinds of error and trail files, and the same lines that begin
+with "=", which a sequence prints about what else it compares.
 Without --all a sample runs. The real pan is compiled once for each model and set of flags.
 """
 import argparse
@@ -32,6 +33,31 @@ SEQUENCES = [A + "pan '' " + rest for rest in (
     A + "pan '-DNCORE=2 -DSAFETY' -V", "spin -DN=1 -run -O0 m.pml",
     "spin -DN=1 -search -O0 -safety -noclaim -bitstate m.pml", "spin -DN=1 -n3 -u40 -p m.pml",
     "spin -V && spin -f '[]<>p' | grep never", "spin -a missing.pml"]
+# Sequences with a model of their own.
+OWN = [
+    ("spin -L -O2 -DX -UX -c100 -a m.pml && pan -DNIBIS -X -A -x -T && ./pan -x", "byte n; init { assert(n); n == 2 }"),
+    ("spin -o7 -run -O0 m.pml && spin -o7 -plgrc -t m.pml | grep -o 'proc  0' | sed 's/^/=/'",
+     "init { byte x; x = 3\n - 1; assert(x == 3) }"),
+    ("spin -E-I. -h -n5 m.pml | sed -n 's/^seed/=/p'", "#include <size.h>\ninit { assert(N == 2) }"),
+    ("spin -a m.pml; for n in 0 1 2; do pan '' -a -N$n | sed -n 's/.*claim.*+ (/=/p'; done; ./pan -a -N3; rm -f *.trail",
+     "byte x; init { x = 1 }\nltl a { [] (x < 2) }\nnever n { do :: x < 2 od }\nltl b { [] (x < 3) }"),
+    ("spin -a m.pml && pan '-DPUTPID -DNOREDUCE' && ./pan && ./pan -e", "init { assert(false) }"),
+    ("spin -a m.pml && pan '' -m60 | sed 's/^error: /=/' && ./pan -m60 -b -c0", "int x; init { do :: x++ od }"),
+    ("spin -run -O0 -biterate1,1 m.pml && ./pan -w20 -p_permute -RS3 && ./pan -p_reverse", "init { assert(false) }"),
+    ("spin -run -O0 -swarm1,1 m.pml | cat", "init { assert(false) }"),
+    ("spin -a m.pml && pan -DT_REVERSE && spin -T -t m.pml && pan '-DP_RAND -DT_RAND' -RS2",
+     'init { if :: printf("=first\\n") :: printf("=last\\n") fi; assert(false) }'),
+    ("spin -run -O0 -c0 m.pml && ./pan -e && ./pan -d | sed -n 's/^[a-z]*$/=&/p' | grep init; ./pan -D | sed -n 's/^digraph/=/p'",
+     "byte n; init { if :: n = 1; assert(n == 7) :: n = 2; assert(n == 8) :: n = 3; n == 9 fi }"),
+    ("spin -run -O0 m.pml -f 2>e; echo =$(wc -l <e); spin -a m.pml; pan '' 2>&1 >/dev/null | sed 's/^/=/'; touch -d tomorrow m.pml;"
+     " spin -t m.pml | sed -n 's/^spin: warning/=/p'", "byte x; init { assert(x) }\nltl p { []<> x }"),
+    ("echo 'int twice(int a) { return 2 * a; }' >lib.c; spin -a m.pml && pan '-DK=21 lib.c'",
+     "c_decl { int twice(int); }\ninit { assert(c_expr { twice(K) != 42 }) }"),
+    ("spin -T -u8 m.pml | head -3", 'byte n; init { atomic { do :: n++; printf("=%d\\n", n) od } }'),
+    ("spin -T m.pml", 'int w; init { byte i; atomic { for (i : 1 .. 30) { if :: w = 2 * w :: w = 2 * w + 1 fi } }; printf("=\\n") }'),
+    ("echo ab | spin -T m.pml", 'chan STDIN; init { int c, d; STDIN?c; STDIN?d; printf("=%c%c\\n", d, c) }'),
+]
+OWN_SAMPLE = [0, 9, 11, 12, 13, 14]
 SAMPLE = [(0, "cases"), (1, "stuck"), (3, "live"), (13, "live"), (27, "cases")]
 PAN = ('pan() { f=$1; shift; k=$KEPT/$(cat pan.* | md5sum | cut -c1-12)$(echo $f | tr -d " "); '
        '[ -f $k ] || cc -O0 -w $f -o $k pan.c; cp $k pan && ./pan "$@"; }; ')
@@ -39,14 +65,15 @@ PAN = ('pan() { f=$1; shift; k=$KEPT/$(cat pan.* | md5sum | cut -c1-12)$(echo $f
 
 def observe(sequence, model, path, kept):
     with tempfile.TemporaryDirectory() as folder:
-        Path(folder, "m.pml").write_text(MODELS[model])
+        Path(folder, "m.pml").write_text(model)
         Path(folder, "size.h").write_text("#ifndef N\n#define N 2\n#endif\n")
         done = subprocess.run(["bash", "-c", PAN + sequence], cwd=folder, capture_output=True, text=True, timeout=120,
                               env=dict(os.environ, PATH=path, KEPT=kept, XDG_CACHE_HOME=kept))
-        kind = re.search(r"pan:1: (assertion violated|invalid end state|\S+ cycle|.*)", done.stdout)
-        return {"status": done.returncode, "kind": kind and kind.group(1),
+        kinds = re.findall(r"pan:\d+: (assertion violated|invalid end state|\S+ cycle|[^(\n]*)", done.stdout)
+        return {"status": done.returncode, "kinds": sorted(set(kinds)),
                 "errors": [n != "0" for n in re.findall(r"errors: (\d+)", done.stdout)][-1:],
-                "trails": sorted(p.name for p in Path(folder).glob("*.trail")),
+                "trails": sorted(re.sub(r"_pan_\d+", "_pan_PID", p.name) for p in Path(folder).glob("*.trail")),
+                "lines": re.findall(r"(?m)^=.*", done.stdout),
                 "texts": sorted(set(re.findall(r"(?m)^case .*", done.stdout))) if " -T " in sequence else None}
 
 
@@ -59,21 +86,23 @@ def main():
         print("SKIP: spin or cc is not installed")
         return 77
     cases = [(i, model) for i in range(len(SEQUENCES)) for model in MODELS] if args.all else SAMPLE
+    cases = [(SEQUENCES[i], MODELS[model]) for i, model in cases]
+    cases += [(sequence, model + "\n") for i, (sequence, model) in enumerate(OWN) if args.all or i in OWN_SAMPLE]
     with tempfile.TemporaryDirectory() as own:
         os.symlink(os.path.abspath(args.cairn), Path(own, "spin"))
 
         def compare(model):
             kept, failed = tempfile.mkdtemp(dir=own), 0
-            for sequence in (SEQUENCES[i] for i, name in cases if name == model):
+            for sequence in (sequence for sequence, text in cases if text == model):
                 theirs = observe(sequence, model, os.environ["PATH"], kept)
                 ours = observe(sequence, model, own + ":" + os.environ["PATH"], kept)
                 if theirs != ours:
-                    print(f"FAIL {model}: {sequence}\n  Spin:  {theirs}\n  Cairn: {ours}", flush=True)
+                    print(f"FAIL {sequence}\n  {model!r}\n  Spin:  {theirs}\n  Cairn: {ours}", flush=True)
                     failed += 1
             return failed
 
         with ThreadPoolExecutor(2) as pool:
-            failed = sum(pool.map(compare, MODELS))
+            failed = sum(pool.map(compare, dict.fromkeys(model for _, model in cases)))
     print(f"{len(cases) - failed} passed, {failed} failed")
     return int(failed > 0)
 

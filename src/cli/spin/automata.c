@@ -1,9 +1,9 @@
 /* automata.c - `cairn spin`: pan -d and -D, the automata of the proctypes and claims, as tables
  * or for Graphviz.
  *
- * The layout is pan's, and the automata are Cairn's. States are numbered from 1; state 0 is
- * that of a process that has been removed. A claim's edges are labelled with conditions over
- * its atoms.
+ * The layout is pan's, and the automata are Cairn's. States are numbered from 1, breadth-first;
+ * state 0 is that of a process that has been removed. A claim's edges are labelled with
+ * conditions over its atoms.
  */
 #include "cli/spin/spin.h"
 
@@ -94,13 +94,13 @@ static bool edge_is_global(const struct ir_edge *e) {
 }
 
 static void print_edge(struct printer *p, const struct ir_process *process,
-                       const struct ir_edge *e) {
+                       const struct ir_edge *e, const uint32_t *number) {
   const bool ends = (e->flags & IR_ENDS) != 0;
   const bool in_dstep = !ends && (process->location[e->to].flags & IR_IN_DSTEP);
   print_transition(
       p, &(struct transition){
-             .from = e->from + 1,
-             .to = ends ? 0 : e->to + 1,
+             .from = number[e->from],
+             .to = ends ? 0 : number[e->to],
              .labels = process->location[e->from].flags | (ends ? IR_VALID_END : 0u),
              .sequence = (char)(in_dstep                      ? 'D'
                                 : e->flags & IR_KEEPS_CONTROL ? 'A'
@@ -113,9 +113,22 @@ static void print_edge(struct printer *p, const struct ir_process *process,
 }
 
 static void print_process(struct printer *p, const struct ir_process *process) {
-  begin_automaton(p, false, process->name, process->initial + 1);
-  for (uint32_t i = 0; i < process->n_edges; i++)
-    print_edge(p, process, &process->edge[i]);
+  uint32_t *number = ARENA_ARRAY(p->arena, process->n_locations, uint32_t);
+  uint32_t *queue = ARENA_ARRAY(p->arena, process->n_locations, uint32_t), n = 1;
+  begin_automaton(p, false, process->name, 1);
+  queue[0] = process->initial;
+  number[process->initial] = 1;
+  for (uint32_t i = 0; i < n; i++)
+    for (uint32_t k = 0; k < process->n_edges; k++) {
+      const struct ir_edge *e = &process->edge[k];
+      if (e->from != queue[i])
+        continue;
+      if (!(e->flags & IR_ENDS) && number[e->to] == 0) {
+        queue[n++] = e->to;
+        number[e->to] = n;
+      }
+      print_edge(p, process, e, number);
+    }
   fputs(p->is_dot ? "}\n" : "", stdout);
 }
 
@@ -157,6 +170,8 @@ int spin_print_automata(struct spin *s) {
   struct loaded l;
   struct printer p = {s->arena, *s->set[SPIN_AUTOMATA] != '\0', 0};
   bool fine = spin_parse(s, &l, false);
+  if (fine && spin_has(s, SPIN_RUN))
+    spin_leave_pan(s, &l);
   for (uint32_t i = 0; fine && i < l.model->n_processes; i++)
     print_process(&p, l.model->process[i]);
   fine = fine && loaded_compile(&l, l.o, false);

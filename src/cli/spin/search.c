@@ -6,6 +6,7 @@
  *   - pan leaves out the states beyond a depth (-m), which both bounds models with counters and
  *     cuts finite ones short. So a search first ignores that depth. If it gets deeper and
  * large, it is given up for one with the bound.
+ *   - A short search that has filled its bit table is repeated in other orders.
  *   - A store that cannot be combined with the other flags is replaced by the default one.
  */
 #include "cli/spin/verify.h"
@@ -26,8 +27,11 @@ enum {
    * is meant as a bound, and gets fewer. */
   STATES_BEYOND_BOUND = 1000000,
   STATES_BEYOND_DEPTH = 20000000,
+  TRAILS_BEYOND_DEPTH = 1000, /* and the files that it may write, if -m is given */
   RETRY_FACTOR = 8, /* a depth-first search may also store that many times the bounded one */
   GOOD_HASH_FACTOR = 100,
+  SHORT_SEARCH = 1000000, /* states */
+  REPETITIONS = 2,
   SWARM_RUNS = 10,
   SWARM_TABLE_BITS = 18
 };
@@ -163,7 +167,10 @@ void spin_result_close(struct spin_result *result) {
 /* The driver's progress callback. */
 static bool is_affordable(void *round, const struct search_stats *stats) {
   struct round *r = round;
-  r->has_given_up |= !r->is_bounded && stats->depth > r->depth && stats->stored > r->allowance;
+  const bool writes_too_much =
+      spin_has(r->s, SPIN_DEPTH) && numbers_trails(r) && r->log->lines.n > TRAILS_BEYOND_DEPTH;
+  r->has_given_up |= !r->is_bounded && stats->depth > r->depth &&
+                     (stats->stored > r->allowance || writes_too_much);
   return !r->has_given_up;
 }
 
@@ -238,6 +245,11 @@ static uint64_t first_allowance(const struct round *r) {
   return r->depth < PAN_DEPTH ? STATES_BEYOND_BOUND : STATES_BEYOND_DEPTH;
 }
 
+static bool has_full_table(const struct spin_result *result) {
+  return result->table_bytes > 0 &&
+         8 * result->table_bytes / GOOD_HASH_FACTOR < searched(result)->stats.stored;
+}
+
 /* True if a search without the bound may have missed errors within it: it did not end, or
  * deeper states have filled its bit table. */
 static bool needs_bound(const struct round *r, const struct spin_result *result) {
@@ -248,8 +260,7 @@ static bool needs_bound(const struct round *r, const struct spin_result *result)
     return true;
   return found->stats.depth > r->depth && !has_error(result) &&
          (found->limit == SEARCH_MEMORY ||
-          (found->limit == SEARCH_NO_LIMIT && result->table_bytes > 0 &&
-           8 * result->table_bytes / GOOD_HASH_FACTOR < found->stats.stored));
+          (found->limit == SEARCH_NO_LIMIT && has_full_table(result)));
 }
 
 /* A depth-first search of a finite model is deep too. If the bounded search was large, the
@@ -269,7 +280,7 @@ static struct spin_result retry_unbounded(struct round *r, struct spin_result bo
   return is_whole ? whole : bounded;
 }
 
-static struct spin_result search_round(struct round *r) {
+static struct spin_result search_to_depth(struct round *r) {
   r->is_bounded = false;
   r->allowance = first_allowance(r);
   struct spin_result result = search_once(r);
@@ -316,6 +327,37 @@ static enum search_siblings siblings_of(const struct spin *s) {
              : SEARCH_AS_FIRED;
 }
 
+/* True if the search has found no error, and nothing but its table or depth has ended it. */
+static bool may_go_on(const struct round *r, const struct spin_result *result) {
+  return searched(result) != NULL && !has_error(result) && result->table_bytes > 0 &&
+         (searched(result)->limit == SEARCH_NO_LIMIT || result->is_too_deep) &&
+         !clock_stop_requested() && (r->deadline == 0 || clock_now() < r->deadline);
+}
+
+/* A full table has hidden states, and other orders and hash functions hide other ones. A
+ * repetition is reported only if it finds an error. */
+static struct spin_result search_round(struct round *r) {
+  struct spin_result first = search_to_depth(r);
+  if (!may_go_on(r, &first) || !has_full_table(&first) || !is_depth_first(r) ||
+      r->search->writes_trails || searched(&first)->stats.stored > SHORT_SEARCH)
+    return first;
+  bool goes_on = true;
+  for (uint64_t i = 1; i <= REPETITIONS && goes_on; i++) {
+    struct round other = *r;
+    other.seed += i << 24;
+    other.siblings =
+        i == 1 && r->siblings == SEARCH_AS_FIRED ? SEARCH_REVERSED : SEARCH_SHUFFLED;
+    struct spin_result again = search_to_depth(&other);
+    if (has_error(&again)) {
+      spin_result_close(&first);
+      return again;
+    }
+    goes_on = may_go_on(r, &again);
+    spin_result_close(&again);
+  }
+  return first;
+}
+
 /* -swarmN,M: N runs in all, M of them for each size of the table. Like the runs of one round
  * (driver/swarm.c), the rounds begin with the usual order and its reverse. Their tables are
  * usually full, which favours few bits per state. */
@@ -331,10 +373,7 @@ static struct spin_result search_swarm(struct round *r) {
     r->table_bytes = table_bytes(s, spin_number(s, SPIN_TABLE_BITS, SWARM_TABLE_BITS) + i);
     result = search_round(r);
     done += r->runs;
-    if (done == all || searched(&result) == NULL || has_error(&result) ||
-        result.table_bytes == 0 ||
-        (searched(&result)->limit != SEARCH_NO_LIMIT && !result.is_too_deep) ||
-        clock_stop_requested() || (r->deadline > 0 && clock_now() >= r->deadline))
+    if (done == all || !may_go_on(r, &result))
       return result;
     spin_result_close(&result);
     r->seed += r->runs;

@@ -93,14 +93,15 @@ static bool declares_input(const struct promela_tokens *out, const struct promel
          (out->n == 2 || out->at[out->n - 3].kind != PROMELA_T_LPAREN);
 }
 
-/* Appends the initialiser of STDIN, whose tokens take the position of that name. */
+/* Appends the initialiser of STDIN, whose tokens take the position of that name. Its text is
+ * listed among the model's sources, by which the simulator tells it from the user's own. */
 static void add_input_buffer(struct promela_preprocessor *pp, struct promela_tokens *out) {
   static const char text[] = " = [1] of { int }";
   const struct promela_position position = out->at[out->n - 1].position;
-  struct promela_lexer lexer = {
-      .source = source_make(pp->model_arena, "STDIN", text, sizeof text - 1),
-      .diag = pp->diag,
-      .arena = pp->token_arena};
+  struct source *source = source_make(pp->model_arena, "<STDIN>", text, sizeof text - 1);
+  struct promela_lexer lexer = {.source = source, .diag = pp->diag, .arena = pp->token_arena};
+  source->earlier = *arena_sources(pp->model_arena);
+  *arena_sources(pp->model_arena) = source;
   for (struct promela_token token; (token = promela_lex(&lexer)).kind != PROMELA_T_END;) {
     token.position = position;
     token.newline = token.on_later_line = false;

@@ -1,0 +1,202 @@
+#!/usr/bin/env python3
+"""The command line, end to end: what the less common flags of spin and pan do.
+
+    spin_flags.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+
+../promela/scripts.py compares many of them with Spin itself.
+"""
+
+import os
+import re
+import subprocess
+import sys
+
+from harness import large, main
+
+TOO_DEEP = "error: max search depth too small"
+CASES = 'byte x; init { if :: x = 1 :: x = 2 :: x = 3 :: x = 4 fi; printf("case %d\\n", x); assert(x == 0) }\n'
+COUNTER = "int x; active proctype P() { do :: x++ od }\n"
+GRID = "byte c[3]; active [3] proctype P() { do :: atomic { c[_pid] = (c[_pid] + 1) %% 40; assert(%s) } od }\n"
+
+
+def verify(t, text, *flags):
+    return t.run("spin", "-run", *flags, t.file("m.pml", text)).stdout
+
+
+def shell(t, command):
+    return subprocess.run(command, shell=True, cwd=t.folder, env=t.environment, capture_output=True, text=True,
+                          timeout=120, check=False)
+
+
+def errors(said):
+    return re.findall(r"(?m)^pan:\d+: (.*) \(at depth", said)
+
+
+def check_refused_flags_are_named(t):
+    t.file("m.pml", CASES)
+    for words in ["-J", "-o6", "-pp", "-S1", "-run -bcs", "-run -L2", "-run -DNOSTUTTER"]:
+        said = t.error("spin", *words.split(), "m.pml", status=1, says=f"'{words.split()[-1]}': ").stderr
+        assert "lists those" not in said, said
+    assert "warning: -DPEG has no effect on the search" in verify(t, CASES, "-DPEG")
+
+
+def check_flags_of_spin_do_not_turn_a_search_into_a_replay(t):
+    assert "errors: 1" in t.run("spin", "-c100", "-plgrc", "-run", t.file("m.pml", CASES)).stdout
+
+
+def check_undefine(t):
+    t.file("m.pml", "#ifdef A\n#error\n#endif\ninit { assert(AB == 2) }\n")
+    assert "errors: 0" in t.run("spin", "-DA=1", "-DAB=2", "-UA", "-run", "m.pml").stdout
+    t.run("spin", "-UA", "-DA", "-DAB=2", "-run", "m.pml", status=1)
+
+
+def check_old_rules_for_semicolons(t):
+    t.file("m.pml", "init { byte x; x = 3\n - 1;\n assert(x == 3) }\n")
+    assert "errors: 0" in t.run("spin", "-run", "m.pml").stdout
+    assert "errors: 1" in t.run("spin", "-o7", "-run", "m.pml").stdout
+    assert "assertion violated" in t.run("spin", "-t", "m.pml").stdout
+
+
+def check_angle_brackets_search_only_the_named_directories(t):
+    (t.folder / "i" / "a-b").mkdir(parents=True)
+    t.file("i/a-b/2n.h", "#define N 1\n")
+    t.file("n.h", "")
+    t.run("check", "-Ii", t.file("m.pml", "#include <a-b/2n.h>\ninit { assert(N == 1) }\n"))
+    t.error("check", "-Ii", t.file("m.pml", "#include <n.h>\n"), says="no directory of -I has the file 'n.h'")
+    for line in ["<>", "<n.h", "<"]:
+        t.error("check", t.file("m.pml", f"#include {line}\n"), says="between < and >")
+
+
+def check_claims_by_number(t):
+    model = "byte x; init { x = 1 }\nltl a { [] (x < 2) }\nnever n { do :: x < 2 od }\nltl b { [] (x < 3) }\n"
+    assert [re.search(r"never claim\s+\+ \((\w+)", verify(t, model, f"-N{i}")).group(1) for i in range(3)] == ["b", "a", "n"]
+    assert errors(verify(t, model, "-N3")) == ["non-existing claim"]
+
+
+def check_without_assertions(t):
+    said = verify(t, CASES, "-A")
+    assert "errors: 0" in said and "disabled by -A" in said and "not completed" not in said, said
+    assert errors(verify(t, "byte x; init { assert(x); accept: do :: x = 1 - x od }\n", "-A")) == ["acceptance cycle"]
+    assert errors(verify(t, "byte x; init { assert(x); x == 1 }\n", "-A", "-c0")) == ["invalid end state"]
+
+
+def check_noreduce_keeps_the_other_reductions(t):
+    model = "bit odd; active [3] proctype P() { byte v; do :: select (v : 0 .. 30); odd = v % 2; skip od }\n"
+    said = verify(t, model, "-DNOREDUCE")
+    assert "Partial Order" not in said and int(re.search(r"(\d+) states, stored", said).group(1)) < 100000, said
+
+
+def check_finite_model_deeper_than_m_is_complete(t):
+    said = verify(t, "int x; init { do :: x < 3000 -> x++ :: else -> break od; assert(x == 3000) }\n", "-m50", "-b")
+    assert "errors: 0" in said and TOO_DEEP not in said and "not completed" not in said, said
+
+
+@large
+def check_depth_bounds_a_counter(t):
+    said = verify(t, COUNTER + "ltl p { []<> (x != -1) }\n", "-m50")
+    assert TOO_DEEP in said and "errors: 0" in said and "unreached" not in said, said
+    said = verify(t, COUNTER.replace("x++", "x++; assert(x != 5 && x != 500)"), "-m50", "-e", "-b")
+    assert errors(said) == ["assertion violated (x != 5 && x != 500)", "depth limit reached"], said
+    assert "errors: 2" in said and [name for name in t.files() if "trail" in name] == ["m.pml1.trail"]
+    said = verify(t, COUNTER.replace("x++", "x++; assert(x < 5)"), "-m50", "-e")
+    assert TOO_DEEP in said and "errors: 21" in said and sum("trail" in name for name in t.files()) == 21, said[-900:]
+
+
+def check_each_distinct_error_has_one_line(t):
+    model = "byte x; init { select (x : 1 .. 6); if :: assert(x < 3) :: assert(x != 1) :: x == 9 -> skip fi; x == 2 }\n"
+    for flags in [["-c0"], ["-e"], ["-c0", "-DNCORE=2"]]:
+        assert sorted(errors(verify(t, model, *flags))) == [
+            "assertion violated (x != 1)", "assertion violated (x < 3)", "invalid end state"], flags
+    assert errors(verify(t, "byte x; init { assert(x); accept: do :: x = 1 - x od }\n", "-c0")) == [
+        "assertion violated (x)", "acceptance cycle"]
+
+
+def check_orders(t):
+    def case(*flags):
+        verify(t, CASES, *flags)
+        return t.run("spin", "-T", "-t", "m.pml").stdout.split("\n")[0]
+
+    assert [case(flag) for flag in ["-p_normal", "-t_reverse", "-DT_REVERSE"]] == ["case 1", "case 4", "case 4"]
+    for flags in ["-DT_RAND -RS{}", "-p_permute -h{}", "-DP_RAND={}"]:
+        assert len({case(*flags.format(seed).split()) for seed in range(1, 7)}) > 1, flags
+
+
+def check_swarm_grows_its_table_until_it_finds_the_error(t):
+    deep = GRID % "c[0] != 17 || c[1] != 29 || c[2] != 11"
+    assert "errors: 0" in verify(t, deep, "-swarm2,1", "-w6")
+    for flag in ["-swarm", "-biterate20,2"]:
+        said = verify(t, deep, flag, "-w11")
+        trail = re.search(r"pan: wrote (m\.pml_pan_\d+\.trail)", said).group(1)
+        assert "assertion violated" in t.run("spin", "-k", trail, "m.pml").stdout
+    assert "hash factor: 4.1943e+06" in verify(t, "byte b; init { do :: atomic { b = 1 - b; assert(b < 2) } od }\n", "-bitstate", "-M1", "-R2")
+
+
+def check_full_table_is_searched_again_in_other_orders(t):
+    last = ("int n; init { if :: do :: n = n * 5 + 1 :: n = n * 7 + 3 :: n == 77 -> skip od\n"
+            ":: do :: n > -6 -> n-- :: else -> break od; assert(n != -6) fi }\n")
+    assert errors(verify(t, last, "-bitstate", "-w10", "-k1")) == ["assertion violated (n != -6)"]
+
+
+def check_protected_trails(t):
+    assert "wrote m.pml.trail" in verify(t, CASES, "-x", "-T")
+    assert os.stat(t.folder / "m.pml.trail").st_mode & 0o222 == 0
+    assert "wrote m.trail" in verify(t, CASES, "-x")
+    assert "pan: wrote" not in verify(t, CASES, "-x")
+
+
+def check_warnings_go_to_standard_output(t):
+    t.file("m.pml", CASES)
+    for words in ["-a", "-run", "-v -t", "-v -n1"]:
+        done = t.run("spin", "-DUNUSED", *words.split(), "m.pml", status=None)
+        assert "UNUSED has no effect" in done.stdout and not done.stderr, words
+    assert t.run("spin", "-DUNUSED", "-T", "-t", "m.pml").stdout.startswith("case")
+    os.utime(t.folder / "m.pml.trail", (0, 0))
+    assert 'spin: warning, "m.pml" is newer than m.pml.trail' in t.run("spin", "-t", "m.pml").stdout
+
+
+def check_run_leaves_a_pan(t):
+    name = t.file("it's $m.pml", "byte x; init { x = N; assert(x == 1); x == 0 }\nltl p { [] (x < 9) }\n")
+    t.run("spin", "-DN=2", "-run", "-noclaim", "-E", "-A", name)
+    t.file(name, "spoilt")
+    assert errors(shell(t, "./pan").stdout) == ["assertion violated (x == 1)"]
+    assert errors(shell(t, "./pan -A").stdout) == ["invalid end state"]
+    assert "x = 2" in shell(t, "./pan -r").stdout
+    assert "not available" in shell(t, "./pan -X -l").stdout
+    (t.folder / "pan").unlink()
+    (t.folder / "pan").mkdir()
+    assert "pan is not written" in verify(t, CASES)
+
+
+def check_automata(t):
+    t.file("m.pml", 'byte g; active proctype P() { byte v; accept: atomic { v++; g = v }; printf("\\"") }\nltl p { [] g }\n')
+    table = t.run("spin", "-run", "-d", "m.pml").stdout
+    assert table == t.run("spin", "-x", "m.pml").stdout and table.startswith("proctype P\n") and "\nclaim p\n" in table
+    assert re.findall(r"\[(.....)\] m.pml:1 => (.{3})", table) == [
+        ("Aa--L", "v++"), ("----G", "g ="), ("----L", "pri"), ("--e-L", "-en")], table
+    graphs = shell(t, "./pan -D").stdout
+    assert re.findall(r"digraph (\w+)", graphs) == ["p_P", "claim_p"] and r'label="printf(\"\\\"\")"' in graphs, graphs
+
+
+def check_compiler_line_reaches_embedded_c(t):
+    t.need("cc")
+    t.file("lib.c", "int base = 5;\nint scaled(int a) { return FACTOR * a; }\n")
+    t.file("lib.h", "extern int base;\nint scaled(int);\n#define VALUE (scaled(LIMIT) + base)\n")
+    t.file("m.pml", 'c_decl {\n\\#include "lib.h"\n}\nint x; /* this and that */\n'
+                    "init { c_code { now.x = VALUE; }; end: assert(x != 47) }\n")
+    t.run("spin", "-a", "m.pml")
+    done = shell(t, "cc -fPIE -pie -DLIMIT=21 -DFACTOR=2 -o pan pan.c lib.c && ./pan && ./pan -r")
+    assert "errors: 1" in done.stdout and "x = 47" in done.stdout, done.stdout + done.stderr
+    assert "errors: 1" in verify(t, "init { assert(c_expr { VECTORSZ != 7 }) }\n", "-DVECTORSZ=7")
+
+
+def check_what_a_run_shows(t):
+    t.file("m.pml", "chan a = [1] of { bit }, b = [1] of { bit }; active proctype P() { a!1; b!1 } init { b?_; assert(0) }\n")
+    said = t.run("spin", "-s", "-q1", "-h", "m.pml", status=1).stdout
+    assert "queue 2 (b)" in said and "-> queue 1" not in said, said
+    assert said == t.run("spin", "-s", "-q1", "-h", "-n" + re.search(r"seed used: (\d+)", said).group(1), "m.pml", status=1).stdout
+    t.run("spin", "-run", "m.pml")
+    assert set(re.findall(r"proc +(\d).*\t\[", shell(t, "./pan -r -P1").stdout)) == {"1"}
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
