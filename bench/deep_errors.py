@@ -41,19 +41,22 @@ init { do :: d_step { hole % 3 < 2; slide(1) } :: d_step { hole % 3 > 0; slide(-
 init { do :: MOVE(0, 1) :: MOVE(0, 2) :: MOVE(1, 0) :: MOVE(1, 2) :: MOVE(2, 0) :: MOVE(2, 1) od }""",
     "pattern": """chan q = [4] of { byte }; int seen;
 active [3] proctype Sender() { do :: q!_pid + 1 od }
-active proctype Reader() { byte m; do :: atomic { q?m; seen = (seen * 4 + m) & 1048575; m = 0; assert(seen != 752347) } od }""",
+active proctype Reader() { byte m; do :: atomic { q?m; seen = (seen * 4 + m) & 1048575; m = 0;
+  assert(seen != 752347) } od }""",
     "lights": """int on = 1;
 active [20] proctype Button() { do :: d_step { on = (on ^ 7 << _pid) & 4194303; assert(on != 1 + 7 * 37449) } od }""",
     "filter": """byte level[4], victim[4], inside, entries;
 active [4] proctype P() { byte l, k; do :: l = 1;
   do :: l < 4 -> level[_pid] = l; victim[l] = _pid; k = 0;
-        do :: k < 4 && (k == _pid || level[k] < l || victim[l] != _pid || entries == 9) -> k++ :: k == 4 -> break od; l++
+        do :: k < 4 && (k == _pid || level[k] < l || victim[l] != _pid || entries == 9) -> k++
+           :: k == 4 -> break od; l++
      :: l == 4 -> break od;
   inside++; assert(inside == 1); entries = (entries + 1) % 10; inside--; level[_pid] = 0 od }""",
     "ring": """chan link[5] = [2] of { byte }; byte total;
 active [5] proctype Node() { byte sent, m; end: do
   :: atomic { sent < 3 && nfull(link[(_pid + 1) % 5]) -> link[(_pid + 1) % 5]!_pid; sent++ }
-  :: atomic { link[_pid]?m -> total = (total * 3 + m) % 251; m = 0; assert(total != 77 || sent != 1 || _pid != 4) } od }""",
+  :: atomic { link[_pid]?m -> total = (total * 3 + m) % 251; m = 0;
+       assert(total != 77 || sent != 1 || _pid != 4) } od }""",
     "race": """byte n, done;
 active [3] proctype P() { byte i, t; do :: i < 5 -> t = n; n = t + 1; i++ :: else -> break od; done++ }
 active proctype M() { done == 3 -> assert(n > 2) }""",

@@ -11,7 +11,8 @@ import sys
 from harness import DIVIDES, main
 
 WORD = """int word, half; init { byte i;
-  atomic { half = 1; for (i : 1 .. 30) { if :: word = 2 * word :: word = 2 * word + 1 fi; printf("%d", word % 2) }; half = 0 };
+  atomic { half = 1;
+    for (i : 1 .. 30) { if :: word = 2 * word :: word = 2 * word + 1 fi; printf("%d", word % 2) }; half = 0 };
   printf(" %d\\n", word) }
 """
 BEATS = 'int n; active [2] proctype P() { atomic { do :: n++; printf("%d %d\\n", _pid, n) od } }\n'
@@ -24,7 +25,7 @@ STEPS = 'byte x; init { x = 1; x = 2; assert(x == 0); printf("on %d\\n", x) }\n'
 
 def check_one_path_of_many(t):
     t.file("m.pml", WORD)
-    runs = [t.run("sim", "m.pml", "-q", "--seed", str(seed), "--invariant", "half == 0").stdout for seed in [1, 2, 3, 1]]
+    runs = [t.run("sim", "m.pml", "-q", "--seed", seed, "--invariant", "half == 0").stdout for seed in "1231"]
     for bits, word in map(str.split, runs):
         assert len(bits) == 30 and int(bits, 2) == int(word), runs
     assert len(set(runs)) == 3 and runs[0] == runs[3]
@@ -85,7 +86,8 @@ def check_from_the_end_meets_errors_that_last(t):
 
 
 def check_from_a_trail_with_a_claim(t):
-    t.run("check", t.file("m.pml", 'byte x; init { x = 1; x = 2; x = 3; printf("done") }\nltl p { [] (x < 2) }\n'), status=1)
+    t.file("m.pml", 'byte x; init { x = 1; x = 2; x = 3; printf("done") }\nltl p { [] (x < 2) }\n')
+    t.run("check", "m.pml", status=1)
     assert t.run("sim", "m.pml", "--from", "m.trail,2", "-q").stdout == "done"
     assert "this run is an error" in t.run("sim", "m.pml", "--from", "m.trail,1", "--claim", "p", status=1).stdout
     t.error("sim", "m.pml", "--from", "m.trail", "--claim", "q", says="not found with this claim")
@@ -93,7 +95,8 @@ def check_from_a_trail_with_a_claim(t):
 
 def check_from_leaves_room_for_more_processes(t):
     t.file("m.pml", "byte k; proctype P() { k++; end: false }\n"
-                    'init { run P(); k == 1; assert(false); do :: _nr_pr < 60 -> run P() :: k == 59 -> break od; printf("all") }\n')
+                    'init { run P(); k == 1; assert(false);'
+                    'do :: _nr_pr < 60 -> run P() :: k == 59 -> break od; printf("all") }\n')
     t.run("check", "m.pml", status=1)
     assert t.run("sim", "m.pml", "--from", "m.trail", "-q", "--steps", "999").stdout == "all"
 

@@ -69,7 +69,8 @@ def check_angle_brackets_search_only_the_named_directories(t):
 
 def check_claims_by_number(t):
     model = "byte x; init { x = 1 }\nltl a { [] (x < 2) }\nnever n { do :: x < 2 od }\nltl b { [] (x < 3) }\n"
-    assert [re.search(r"never claim\s+\+ \((\w+)", verify(t, model, f"-N{i}")).group(1) for i in range(3)] == ["b", "a", "n"]
+    for number, name in enumerate("ban"):
+        assert f"+ ({name})" in verify(t, model, f"-N{number}")
     assert errors(verify(t, model, "-N3")) == ["non-existing claim"]
 
 
@@ -128,7 +129,8 @@ def check_swarm_grows_its_table_until_it_finds_the_error(t):
         said = verify(t, deep, flag, "-w11")
         trail = re.search(r"pan: wrote (m\.pml_pan_\d+\.trail)", said).group(1)
         assert "assertion violated" in t.run("spin", "-k", trail, "m.pml").stdout
-    assert "hash factor: 4.1943e+06" in verify(t, "byte b; init { do :: atomic { b = 1 - b; assert(b < 2) } od }\n", "-bitstate", "-M1", "-R2")
+    two_states = "byte b; init { do :: atomic { b = 1 - b; assert(b < 2) } od }\n"
+    assert "hash factor: 4.1943e+06" in verify(t, two_states, "-bitstate", "-M1", "-R2")
 
 
 def check_full_table_is_searched_again_in_other_orders(t):
@@ -168,7 +170,8 @@ def check_run_leaves_a_pan(t):
 
 
 def check_automata(t):
-    t.file("m.pml", 'byte g; active proctype P() { byte v; accept: atomic { v++; g = v }; printf("\\"") }\nltl p { [] g }\n')
+    t.file("m.pml", 'byte g; active proctype P() { byte v; accept: atomic { v++; g = v }; printf("\\"") }\n'
+                    "ltl p { [] g }\n")
     table = t.run("spin", "-run", "-d", "m.pml").stdout
     assert table == t.run("spin", "-x", "m.pml").stdout and table.startswith("proctype P\n") and "\nclaim p\n" in table
     assert re.findall(r"\[(.....)\] m.pml:1 => (.{3})", table) == [
@@ -190,10 +193,12 @@ def check_compiler_line_reaches_embedded_c(t):
 
 
 def check_what_a_run_shows(t):
-    t.file("m.pml", "chan a = [1] of { bit }, b = [1] of { bit }; active proctype P() { a!1; b!1 } init { b?_; assert(0) }\n")
+    t.file("m.pml", "chan a = [1] of { bit }, b = [1] of { bit };\n"
+                    "active proctype P() { a!1; b!1 } init { b?_; assert(0) }\n")
     said = t.run("spin", "-s", "-q1", "-h", "m.pml", status=1).stdout
     assert "queue 2 (b)" in said and "-> queue 1" not in said, said
-    assert said == t.run("spin", "-s", "-q1", "-h", "-n" + re.search(r"seed used: (\d+)", said).group(1), "m.pml", status=1).stdout
+    seed = re.search(r"seed used: (\d+)", said).group(1)
+    assert said == t.run("spin", "-s", "-q1", "-h", f"-n{seed}", "m.pml", status=1).stdout
     t.run("spin", "-run", "m.pml")
     assert set(re.findall(r"proc +(\d).*\t\[", shell(t, "./pan -r -P1").stdout)) == {"1"}
 

@@ -39,22 +39,27 @@ OWN = [
     ("spin -o7 -run -O0 m.pml && spin -o7 -plgrc -t m.pml | grep -o 'proc  0' | sed 's/^/=/'",
      "init { byte x; x = 3\n - 1; assert(x == 3) }"),
     ("spin -E-I. -h -n5 m.pml | sed -n 's/^seed/=/p'", "#include <size.h>\ninit { assert(N == 2) }"),
-    ("spin -a m.pml; for n in 0 1 2; do pan '' -a -N$n | sed -n 's/.*claim.*+ (/=/p'; done; ./pan -a -N3; rm -f *.trail",
+    ("spin -a m.pml; for n in 0 1 2; do pan '' -a -N$n | sed -n 's/.*claim.*+ (/=/p'; done;"
+     " ./pan -a -N3; rm -f *.trail",
      "byte x; init { x = 1 }\nltl a { [] (x < 2) }\nnever n { do :: x < 2 od }\nltl b { [] (x < 3) }"),
     ("spin -a m.pml && pan '-DPUTPID -DNOREDUCE' && ./pan && ./pan -e", "init { assert(false) }"),
-    ("spin -a m.pml && pan '' -m60 | sed 's/^error: /=/' && ./pan -m60 -b -c0", "int x; init { do :: x++ od }"),
+    ("spin -a m.pml && pan '' -m60 | sed 's/^error: /=/' && ./pan -m60 -b -c0",
+     "int x; init { do :: x++; assert(x > 0) od }"),
     ("spin -run -O0 -biterate1,1 m.pml && ./pan -w20 -p_permute -RS3 && ./pan -p_reverse", "init { assert(false) }"),
     ("spin -run -O0 -swarm1,1 m.pml | cat", "init { assert(false) }"),
     ("spin -a m.pml && pan -DT_REVERSE && spin -T -t m.pml && pan '-DP_RAND -DT_RAND' -RS2",
      'init { if :: printf("=first\\n") :: printf("=last\\n") fi; assert(false) }'),
-    ("spin -run -O0 -c0 m.pml && ./pan -e && ./pan -d | sed -n 's/^[a-z]*$/=&/p' | grep init; ./pan -D | sed -n 's/^digraph/=/p'",
+    ("spin -run -O0 -c0 m.pml && ./pan -e && ./pan -d | sed -n 's/^[a-z]*$/=&/p' | grep init;"
+     " ./pan -D | sed -n 's/^digraph/=/p'",
      "byte n; init { if :: n = 1; assert(n == 7) :: n = 2; assert(n == 8) :: n = 3; n == 9 fi }"),
-    ("spin -run -O0 m.pml -f 2>e; echo =$(wc -l <e); spin -a m.pml; pan '' 2>&1 >/dev/null | sed 's/^/=/'; touch -d tomorrow m.pml;"
-     " spin -t m.pml | sed -n 's/^spin: warning/=/p'", "byte x; init { assert(x) }\nltl p { []<> x }"),
-    ("echo 'int twice(int a) { return 2 * a; }' >lib.c; spin -a m.pml && pan '-DK=21 lib.c'",
-     "c_decl { int twice(int); }\ninit { assert(c_expr { twice(K) != 42 }) }"),
+    ("spin -run -O0 m.pml -f 2>e; echo =$(wc -l <e); spin -a m.pml; pan '' 2>&1 >/dev/null | sed 's/^/=/'; "
+     "touch -d tomorrow m.pml; spin -t m.pml | sed -n 's/^spin: warning/=/p'",
+     "byte x; init { assert(x) }\nltl p { []<> x }"),
+    ("echo 'int twice(int a) { return 2 * a; }' >lib.c; spin -a m.pml && pan '-DHALF=21 lib.c'",
+     "c_decl { int twice(int); }\nint x; init { c_code { now.x = twice(HALF); }; assert(x != 42) }"),
     ("spin -T -u8 m.pml | head -3", 'byte n; init { atomic { do :: n++; printf("=%d\\n", n) od } }'),
-    ("spin -T m.pml", 'int w; init { byte i; atomic { for (i : 1 .. 30) { if :: w = 2 * w :: w = 2 * w + 1 fi } }; printf("=\\n") }'),
+    ("spin -T m.pml",
+     'int w; init { byte i; atomic { for (i : 1 .. 30) { if :: w = 2 * w :: w = 2 * w + 1 fi } }; printf("=\\n") }'),
     ("echo ab | spin -T m.pml", 'chan STDIN; init { int c, d; STDIN?c; STDIN?d; printf("=%c%c\\n", d, c) }'),
 ]
 OWN_SAMPLE = [0, 9, 11, 12, 13, 14]
@@ -69,10 +74,10 @@ def observe(sequence, model, path, kept):
         Path(folder, "size.h").write_text("#ifndef N\n#define N 2\n#endif\n")
         done = subprocess.run(["bash", "-c", PAN + sequence], cwd=folder, capture_output=True, text=True, timeout=120,
                               env=dict(os.environ, PATH=path, KEPT=kept, XDG_CACHE_HOME=kept))
-        kinds = re.findall(r"pan:\d+: (assertion violated|invalid end state|\S+ cycle|[^(\n]*)", done.stdout)
+        kinds = re.findall(r"pan:\d+: (assertion violated|invalid end state|\S+ cycle|[a-z -]*[a-z])", done.stdout)
         return {"status": done.returncode, "kinds": sorted(set(kinds)),
                 "errors": [n != "0" for n in re.findall(r"errors: (\d+)", done.stdout)][-1:],
-                "trails": sorted(re.sub(r"_pan_\d+", "_pan_PID", p.name) for p in Path(folder).glob("*.trail")),
+                "trails": sorted({re.sub(r"_pan_\d+", "_pan_PID", p.name) for p in Path(folder).glob("*.trail")}),
                 "lines": re.findall(r"(?m)^=.*", done.stdout),
                 "texts": sorted(set(re.findall(r"(?m)^case .*", done.stdout))) if " -T " in sequence else None}
 

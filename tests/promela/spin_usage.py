@@ -25,7 +25,8 @@ def examples(word):
 
 
 def flags(lines):
-    return {flag for line in lines if (m := re.match(r"\s*(-\S+)", line)) for flag in examples(m.group(1))} - {"--", "-->"}
+    words = [line.split()[0] for line in lines if line.lstrip().startswith("-")]
+    return {flag for word in words for flag in examples(word)} - {"--", "-->"}
 
 
 def usage_texts(folder):
@@ -36,12 +37,13 @@ def usage_texts(folder):
     source = Path(folder, "pan.c").read_text()
     body = re.search(r"(?ms)^usage\(FILE.*?^}", source).group(0)
     pan = [text.replace("\\t", " ").replace("\\n", "") for text in re.findall(r'"((?:[^"\\]|\\.)*)"', body)]
-    macros = {name for text in re.findall(r'"(?:[^"\\\n]|\\.)*"', source) for name in re.findall(r"-D[A-Z][A-Z_0-9]+", text)}
+    macros = set(re.findall(r"-D[A-Z][A-Z_0-9]+", " ".join(re.findall(r'"(?:[^"\\\n]|\\.)*"', source))))
     before = flags(line for line in own if re.match(r"\t-", line))
     if MANUAL.exists():
         manual = gzip.decompress(MANUAL.read_bytes()).decode(errors="replace")
-        before |= {flag for word in re.findall(r'(?m)^\.B[IR]? "?(-[a-zA-Z]+)(?=$| )', manual) for flag in examples(word)}
-    after = flags(line for line in own if re.match(r"\t\t +-", line)) | flags(line for line in pan if "-D" not in line[:12])
+        before |= flags(re.findall(r'(?m)^\.B[IR]? "?(-[a-zA-Z]+)(?=$| )', manual))
+    after = flags(line for line in own if re.match(r"\t\t +-", line))
+    after |= flags(line for line in pan if "-D" not in line[:12])
     return before, after | {"-D"}, macros
 
 
@@ -60,7 +62,7 @@ def main():
         before, after, macros = usage_texts(folder)
         assert len(before) > 45 and len(after) > 45 and len(macros) > 40, (before, after, macros)
         assert is_unknown("-y") and is_unknown("-run", "-y")
-        listed = set(re.findall(r"-D\w+", subprocess.run([cairn, "spin", "--"], capture_output=True, text=True, check=True).stdout))
+        listed = set(re.findall(r"-D\w+", subprocess.check_output([cairn, "spin", "--"], text=True)))
         missing = [f"spin {flag}" for flag in sorted(before) if is_unknown(flag)]
         missing += [f"pan {flag}" for flag in sorted(after) if is_unknown("-run", flag)]
         missing += sorted(macros - listed)

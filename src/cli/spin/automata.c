@@ -134,13 +134,14 @@ static void print_process(struct printer *p, const struct ir_process *process) {
 
 /* ---- claims ---- */
 
-static const char *cube_text(struct arena *arena, const struct ts_atom *atom,
-                             struct claim_cube cube) {
+static const char *cube_text(struct arena *arena, const struct ts_shape *shape,
+                             const struct claim *c, struct claim_cube cube) {
   const char *text = "";
-  for (uint32_t i = 0; i < 64; i++)
+  for (uint32_t i = 0; i < c->n_atoms; i++)
     if ((cube.positive | cube.negative) >> i & 1)
-      text = arena_printf(arena, "%s%s%s(%s)", text, *text == '\0' ? "" : " && ",
-                          cube.negative >> i & 1 ? "!" : "", atom[i].text);
+      text =
+          arena_printf(arena, "%s%s%s(%s)", text, *text == '\0' ? "" : " && ",
+                       cube.negative >> i & 1 ? "!" : "", shape->atom[c->first_atom + i].text);
   return *text == '\0' ? "(1)" : text;
 }
 
@@ -150,10 +151,8 @@ static void print_claim(struct printer *p, const struct ts_shape *shape,
   for (const struct claim_edge *e = c->edge; e < c->edge + c->first[c->n_states]; e++) {
     const char *text = e->n_cubes == 0 ? "(0)" : "";
     for (uint32_t k = 0; k < e->n_cubes; k++)
-      text =
-          arena_printf(p->arena, "%s%s%s", text, k == 0 ? "" : " || ",
-                       cube_text(p->arena, c->n_atoms == 0 ? NULL : shape->atom + c->first_atom,
-                                 e->cube[k]));
+      text = arena_printf(p->arena, "%s%s%s", text, k == 0 ? "" : " || ",
+                          cube_text(p->arena, shape, c, e->cube[k]));
     print_transition(p, &(struct transition){.from = e->from + 1,
                                              .to = e->to + 1,
                                              .labels = e->marks != 0 ? IR_ACCEPTING : 0,

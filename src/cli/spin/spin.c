@@ -7,7 +7,7 @@
  * -a, which writes a small pan.c; once compiled, that calls `cairn spin` again with SPIN_PAN,
  * and hands over the model's files.
  */
-#include "cli/spin/table.h"
+#include "cli/spin/spin.h"
 
 #include "cli/command.h"
 #include "options/errors.h"

@@ -150,6 +150,11 @@ static inline bool spin_has_bit_store(const struct spin *s) {
 /* Parses `word` into the settings and the model. False after a message. */
 bool spin_read_flags(struct spin *);
 
+/* table.c */
+
+/* Lists all flags, by what becomes of them. */
+void spin_print_flags(FILE *);
+
 /* words.c */
 
 void spin_add(struct spin *, struct spin_words *, const char *format, ...)

@@ -32,7 +32,4 @@ extern const struct spin_flag spin_own_flags[], spin_pan_flags[];
  * the caller adds that length to *at. */
 size_t spin_next_name(const char **at);
 
-/* Lists all flags, by what becomes of them. */
-void spin_print_flags(FILE *);
-
 #endif
