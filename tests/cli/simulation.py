@@ -53,6 +53,8 @@ def check_endless_sequence_keeps_control(t):
         assert len({pid for pid, _ in beats}) == 1 and [int(n) for _, n in beats] == list(range(1, 2501)), said[-300:]
     t.file("m.pml", "byte n; init { atomic { do :: n++; assert(n != 9) od } }\n")
     assert "assertion violated" in t.run("spin", "m.pml", status=1).stdout
+    t.file("m.pml", "hidden byte h; init { atomic { h = 7; do :: assert(h == 7) od } }\n")
+    t.run("spin", "-u3000", "m.pml")
 
 
 def check_standard_input(t):

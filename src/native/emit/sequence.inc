@@ -245,8 +245,10 @@ static NOINLINE uint32_t draw(struct run *run, uint32_t n, uint32_t before) {
       run->top = 0;
       run->step = h->step;
       n = arrive(run, before, STACK(0), h->changed, h->length, h->fault);
-      if (n > before)
+      if (n > before) {
+        COPY(ROW(before), STACK(0)); /* the rest of the sequence needs the hidden variables */
         run->edges[before].note = (uint16_t)(1 + FIRST_SLOT + h->self);
+      }
       return n;
     }
     n = go_on(run, before);
