@@ -12,6 +12,7 @@
 #include "driver/job.h"
 
 #include "base/clock.h"
+#include "search/rules_traits.h"
 
 /* True if the search must check exactly the task's claim and fairness, and not admit more runs
  * for the sake of reductions (stages.h). `has_cycle` is set once a search that admitted more
@@ -94,6 +95,9 @@ static void choose_methods(struct job *job, const struct job_request *request,
     a->variant->profile = profile_open(a->variant->loaded->ts->shape, plan->loaded->budget,
                                        plan->o->value[OPTION_PROFILE].given);
   search->profile = a->variant->profile;
+  search->ignores_assertions = plan->mode.ignores_assertions;
+  if (rules_is_path(search->order.kind))
+    search->order.siblings = plan->mode.siblings;
   search->progress = show_progress;
   search->stop_compiler = stop_compiler;
   search->context = job;

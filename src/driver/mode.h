@@ -2,16 +2,27 @@
 #ifndef CAIRN_DRIVER_MODE_H
 #define CAIRN_DRIVER_MODE_H
 
-#include <stdbool.h>
+#include "search/search.h"
 
 struct driver_mode { /* all zero: behave like `cairn check` */
   /* Claims are searched only for errors without a cycle. The outcome does not record this, so
    * the client must report it. */
   bool skips_cycles;
+  bool omits_por;                /* the automatic plan keeps its other reductions */
+  bool ignores_assertions;       /* as in struct search_options */
+  enum search_siblings siblings; /* of a depth-first search */
   /* Numbered trails are named STEM.SUFFIX, STEM1.SUFFIX and so on, and replace any file that is
-   * not an input. NULL: their names derive from that of the first trail. */
+   * not an input, unless `keeps_trails`. NULL: their names derive from that of the first trail.
+   */
   const char *trail_stem, *trail_suffix;
-  void (*trail_written)(const char *path); /* called for each trail; only with a stem */
+  bool keeps_trails;
+  /* Callbacks, or NULL; only with a stem. A search that begins replaces the one before it. */
+  void *context;
+  void (*search_begins)(void *context);
+  /* Called for each error that is counted, by several threads at once. */
+  void (*error_found)(void *context, const struct ts_shape *, const struct search_error *,
+                      uint64_t depth);
+  void (*trail_written)(void *context, const char *path);
 };
 
 #endif

@@ -21,6 +21,7 @@
 #include <errno.h>
 #include <limits.h>
 #include <string.h>
+#include <unistd.h>
 
 /* `cairn spin` sets trail_stem, and gets pan's names, such as model.pml3.trail. Otherwise the
  * name derives from that of the ordinary trail, and tasks after the first add ".property-N". */
@@ -60,6 +61,10 @@ static bool save(const struct numbered *n, const char *path, const struct search
   const bool force = plan->mode.trail_stem != NULL || plan->o->value[OPTION_FORCE].given;
   if (error->trail.initial == TS_NONE) {
     snprintf(why, TARGET_MESSAGE_SIZE, "the search could not rebuild the run");
+    return false;
+  }
+  if (plan->mode.keeps_trails && access(path, F_OK) == 0) {
+    snprintf(why, TARGET_MESSAGE_SIZE, "%.400s exists", path);
     return false;
   }
   if (target_refused(&(struct target){OPTIONS, path, &outfile_trail, force},
@@ -102,7 +107,12 @@ void numbered_write(void *context, long number, const struct search_error *error
   n->max = n->written == 0 || number > n->max ? number : n->max;
   n->written++;
   if (n->plan->mode.trail_written != NULL)
-    n->plan->mode.trail_written(path);
+    n->plan->mode.trail_written(n->plan->mode.context, path);
+}
+
+static void note_error(void *context, const struct search_error *error, uint64_t depth) {
+  const struct numbered *n = context;
+  n->plan->mode.error_found(n->plan->mode.context, n->ts->shape, error, depth);
 }
 
 /* Installs numbered_write() in the search, if trails are wanted. */
@@ -112,7 +122,10 @@ void numbered_attach(struct numbered *n, struct search_options *search) {
   if (n->is_wanted || v[OPTION_ALL_TRAILS].given || v[OPTION_TRAIL].given ||
       n->plan->mode.trail_stem != NULL)
     search->trails =
-        (struct search_trail_options){numbered_write, n, v[OPTION_ALL_TRAILS].given};
+        (struct search_trail_options){numbered_write, n, v[OPTION_ALL_TRAILS].given,
+                                      n->plan->mode.error_found == NULL ? NULL : note_error};
+  if (n->plan->mode.search_begins != NULL)
+    n->plan->mode.search_begins(n->plan->mode.context);
 }
 
 static void print_name(const struct numbered *n, const char *before, long number) {

@@ -148,7 +148,7 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
   const bool counts = claim != NULL && !claim->stutter_invariant;
   struct stages_reductions found = unfair_reductions(p, stages_may_use_closure(p, task));
   found.obstacle = model_obstacle(p, is_fair);
-  const unsigned off = found.obstacle.reductions;
+  const unsigned off = found.obstacle.reductions | (p->mode.omits_por ? PLAN_POR : 0u);
   /* A PLAN_ flag is twice its IR_ flag. An obstacle to PLAN_DEAD rules out all of them. */
   found.of_model &= off & PLAN_DEAD ? 0 : ~(off / PLAN_MERGE);
   found.kind = off & PLAN_POR ? NULL : found.kind;

@@ -42,6 +42,7 @@ struct language_options {
   const char *const *condition; /* conditions of the command line, parsed later */
   uint32_t n_conditions;
   bool as_spin;            /* follow Spin where it departs from its language reference */
+  bool reads_input;        /* a simulation: `chan STDIN` gets a buffer for the input */
   bool allow_c;            /* C code in the model may run */
   bool no_remarks;         /* no notes on where Spin differs */
   unsigned compiler;       /* enum native_compiler: for models in C */

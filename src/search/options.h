@@ -191,6 +191,9 @@ struct search_trail_options {
   void (*write)(void *context, long number, const struct search_error *);
   void *context;
   bool of_errors; /* numbers then begin at 1, and otherwise at 0 */
+  /* Called for each error that is counted, before its trail is written; or NULL. The partitions
+   * of a parallel search call it concurrently. */
+  void (*note)(void *context, const struct search_error *, uint64_t depth);
 };
 
 #define SEARCH_MAX_OBSERVED 64u
@@ -221,8 +224,9 @@ struct search_options {
   struct search_limit_options limit;
   struct search_parallel_options parallel;
   bool deadlock_is_error;
-  bool keep_going;     /* count all errors, report the first */
-  uint64_t max_errors; /* with keep_going: stop after that many; 0: no limit */
+  bool ignores_assertions; /* those that fail are no errors */
+  bool keep_going;         /* count all errors, report the first */
+  uint64_t max_errors;     /* with keep_going: stop after that many; 0: no limit */
   struct search_trail_options trails;
   bool parents;            /* bfs: keep what counterexamples need (1.3 bytes per state) */
   bool as_found;           /* for benchmarks: do not shorten a lasso */

@@ -69,8 +69,8 @@ def check_a_run_that_misses_its_error_is_refused(t):
         assert "is not a trail of m.pml" in done.stderr and NOTE not in done.stderr and done.stdout == "", done
         assert "is not a trail of" in t.run("spin", "-t", "m.pml", status=None).stderr
     t.file("m.pml", MODEL + "/* a comment */\n")
-    done = t.run("spin", "-t", "m.pml")
-    assert "assertion violated" in done.stdout and NOTE in done.stderr, done
+    done = t.run("spin", "-v", "-t", "m.pml")
+    assert "assertion violated" in done.stdout and NOTE in done.stdout and not done.stderr, done
     t.error("trail", "-D", "OTHER", "m.pml", "m.trail", says="leave out --define")
 
 

@@ -190,7 +190,8 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
                                                 .folder = options->include,
                                                 .n_folders = options->n_includes,
                                                 .appended = appended,
-                                                .n_appended = options->n_claim_files};
+                                                .n_appended = options->n_claim_files,
+                                                .reads_input = options->reads_input};
   struct arena *tokens;
   const bool ok =
       promela_preprocess(arena, diag, source, pp_options, &p->text, &tokens) && parse_model(p);

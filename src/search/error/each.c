@@ -62,12 +62,17 @@ static void write_trail(struct search *s, struct search_error error,
 /* Writes the trail of the error just counted, if a trail is wanted for each error. */
 void search_emit_error(struct search *s, const struct search_error *error,
                        const struct search_found *found) {
+  if (s->options->trails.note != NULL)
+    s->options->trails.note(s->options->trails.context, error, found->length);
   if (s->options->trails.of_errors)
     write_trail(s, *error, found, s->result->next_trail++);
 }
 
 /* The same for an error that ends in a cycle, whose trail is already built. */
 void search_emit_lasso(struct search *s, const struct search_error *error) {
+  if (s->options->trails.note != NULL)
+    s->options->trails.note(s->options->trails.context, error,
+                            error->trail.n_events - error->trail.n_cycle);
   if (s->options->trails.of_errors)
     s->options->trails.write(s->options->trails.context, s->result->next_trail++, error);
 }

@@ -40,6 +40,8 @@ static void record_error(struct worker *w, const struct finding *found) {
                                      .trail.initial = TS_NONE};
   if (w->was_aborted)
     return;
+  if (found->kind == SEARCH_ASSERTION && s->options->ignores_assertions)
+    return;
   if (!worker_count_error(w))
     return;
   search_emit_error(s, &noted, &found->at);
