@@ -125,9 +125,12 @@ In Promela and DVE, every view points out a value that did not fit its variable,
 
     next wraps around: 256 becomes 0, as its range is 0 to 255 (ticket.pml:4)
 
-This includes an `int` whose outermost sums and products overflow. A step lists up to 16 different wraps, and counts
-repetitions. If steps are left out or filtered, the first wrap among them follows the last step. Nothing is said about
-values that depend on embedded C, `timeout`, `enabled()`, `pc_value()` or priorities, or about a never claim's own variables.
+This includes an `int` whose outermost sums, products and left shifts overflow. A step lists up to 16 different wraps, and
+counts repetitions. If steps are left out or filtered, the first wrap among them follows the last step. `cairn check`
+searches 250,000 statements of the steps that it leaves out, and names the steps beyond that; `cairn trail` searches all.
+
+Nothing is said about complements such as `m = ~b`, about values that depend on embedded C, `timeout`, `enabled()`,
+`pc_value()` or priorities, or about a never claim's own variables.
 
 ## Showing part of a run
 
@@ -139,7 +142,7 @@ model error.
 | --- | --- |
 | `--messages` | steps that send or receive |
 | `--process NAME` | steps of `'worker[2]'`, of every `worker`, or of `init`; repeatable |
-| `--variable NAME` | steps that change this variable or channel, and no other values; repeatable |
+| `--variable NAME` | steps that change this variable or use this channel, and no other values; repeatable |
 
 A variable's name may omit indices, fields and its process: `x` selects `P[0]:x` and `P[1]:x`, and `log` selects `log[3].term`.
 
@@ -161,7 +164,7 @@ a number and a line from its send to its receipt, so lines cross where messages 
 
 A message without a receipt is marked as lost (`--send-full lose`), as never received or, in a lasso, as received when
 the cycle repeats. The text has room for six lines side by side, or fewer in a narrow terminal; further messages are
-linked by their numbers alone.
+linked by their numbers alone. The last row names the error, after `XX` in text.
 
 ![A message sequence chart of models/stop-and-wait.pml](chart.svg)
 

@@ -2,8 +2,9 @@
  *
  * The file is trusted only as far as the model confirms it: every event must be enabled, and
  * the recorded error must occur at the end. That holds for any true counterexample, so a hash
- * that differs only causes a note. Comments, layout and the texts of prints leave the numbers
- * of actions and faults as they were, so trails of every format survive such edits.
+ * that differs only causes a note, unless the file name or the error's text differs too.
+ * Comments, layout and the texts of prints leave the numbers of actions and faults as they
+ * were, so trails of every format survive such edits.
  *
  * A trail holds the options of its search, a hash of the model, the claim if there was one, and
  * the run as events (transitions), each an action of the model with one of its outcomes.
@@ -19,6 +20,7 @@
 #include "driver/output/rerun.h"
 
 #include "base/clock.h"
+#include "report/trail/cause.h"
 #include "report/trail/cycle.h"
 #include "ts/memory.h"
 #include "ts/product/product.h"
@@ -116,11 +118,12 @@ static bool is_recorded(const struct open_trail *s, const struct option_given *g
 }
 
 /* The name of a model option that the user gave although the search did not have it, or NULL.
- * Format 1 records no options. */
+ * Format 1 records no options. A path may be spelled differently. */
 static const char *foreign_option(const struct open_trail *s) {
   const struct options *o = s->loaded->o;
   for (uint32_t i = 0; i < o->n_given && s->file.format > 1; i++)
     if ((options_entry(o->given[i].option)->commands & OPTIONS_MODEL) &&
+        o->given[i].option != OPTION_INCLUDE && o->given[i].option != OPTION_CLAIM_FILE &&
         !is_recorded(s, &o->given[i]))
       return options_entry(o->given[i].option)->name;
   return NULL;
@@ -213,7 +216,9 @@ static bool load_model(struct open_trail *s) {
   if (fit != FIT_SAME && was_cleaned(l) && take_exact_text(s))
     fit = FIT_SAME;
   s->is_edited = fit == FIT_EDITED;
-  if (fit == FIT_NONE || (s->is_edited && foreign_option(s) != NULL))
+  const bool is_renamed =
+      strcmp(source_base_name(l->path), source_base_name(s->file.model)) != 0;
+  if (fit == FIT_NONE || (s->is_edited && (is_renamed || foreign_option(s) != NULL)))
     return fail_wrong_model(s, NULL);
   if (!loaded_is_compiled(l))
     return true;
@@ -227,12 +232,22 @@ static bool load_model(struct open_trail *s) {
   return loaded_compile(l, s->loaded->o, false);
 }
 
+/* The claim that the trail names, after `skip` others that fit; or NULL. A formula may have the
+ * name that an unnamed never claim is given. */
+static const struct claim *find_claim(const struct open_trail *s, uint32_t skip) {
+  const struct ts_shape *shape = s->loaded->ts->shape;
+  for (uint32_t i = 0; s->file.claim != NULL && i < shape->n_claims; i++)
+    if (strcmp(shape->claim[i].name, s->file.claim) == 0 &&
+        (!s->file.is_generalised || shape->claim[i].generalised != NULL) && skip-- == 0)
+      return &shape->claim[i];
+  return NULL;
+}
+
 /* Builds the product with the trail's claim, if it has one. A trail from a reduced model may
  * name an atomic event by its statements (a path), because its number in the full model is too
  * large to reach; paths_open() wraps the model so that it fires these. A generalised claim is
  * an equivalent automaton with several acceptance marks. */
 static bool open_product(struct open_trail *s) {
-  const struct ts_shape *shape = s->loaded->ts->shape;
   const char *why = NULL;
   s->ts = s->loaded->ts;
   if (s->file.paths.n > 0)
@@ -241,16 +256,13 @@ static bool open_product(struct open_trail *s) {
     return out_of_memory(s);
   if (s->file.claim == NULL)
     return true;
-  for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (strcmp(shape->claim[i].name, s->file.claim) == 0) {
-      if (s->file.is_generalised && shape->claim[i].generalised == NULL)
-        break;
-      s->claim = s->file.is_generalised ? claim_generalised(&shape->claim[i]) : shape->claim[i];
-      s->ts = s->product = ts_product_open(s->ts, &s->claim, s->loaded->budget, &why);
-      return s->product != NULL || loaded_fail(s->loaded, 3, "%s: %s", s->path, why);
-    }
-  return loaded_fail(s->loaded, 2, "%s: the model has no claim '%.60s'%s", s->path,
-                     s->file.claim, s->file.is_generalised ? " with several marks" : "");
+  const struct claim *claim = find_claim(s, s->n_claims_tried);
+  if (claim == NULL)
+    return loaded_fail(s->loaded, 2, "%s: the model has no claim '%.60s'%s", s->path,
+                       s->file.claim, s->file.is_generalised ? " with several marks" : "");
+  s->claim = s->file.is_generalised ? claim_generalised(claim) : *claim;
+  s->ts = s->product = ts_product_open(s->ts, &s->claim, s->loaded->budget, &why);
+  return s->product != NULL || loaded_fail(s->loaded, 3, "%s: %s", s->path, why);
 }
 
 /* ---- validation ---- */
@@ -338,33 +350,41 @@ static bool error_holds(struct open_trail *s) {
 /* True if the run satisfies the fairness that the file records. */
 static bool fairness_holds(struct open_trail *s) {
   struct cycle cycle;
-  if (s->file.fairness == SEARCH_UNFAIR ||
-      !cycle_analyse(s->ts, &s->file.error.trail, s->loaded->budget, s->loaded->arena, &cycle))
+  if (s->file.fairness == SEARCH_UNFAIR || s->file.error.trail.n_cycle == 0)
     return true;
+  if (!cycle_analyse(s->ts, &s->file.error.trail, s->loaded->budget, s->loaded->arena, &cycle))
+    arena_fail(s->loaded->arena); /* the run replays, so memory is short */
   return cycle.excluded_by == SEARCH_UNFAIR ||
          (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);
 }
 
-/* Faults are numbered with the model's first, then the claim's. The model's last ones, marked
- * `is_late`, were added over time, so an older trail may not count them. Where a late fault was
- * split from another at the same position, the trail has the number of that one. Converts such
- * an index to the current numbering. */
-static void renumber_fault(struct open_trail *s) {
+/* Faults are numbered with the model's first, then the claim's. Trails of 0.2.0 do not count
+ * the model's last ones, marked `is_late`, which that release lacked. Converts such an index to
+ * the current numbering. */
+static void renumber_claim_fault(struct open_trail *s) {
   const struct ts_shape *shape = s->ts->shape;
   struct search_error *error = &s->file.error;
   uint32_t late = 0;
   if (!error->in_last_event || s->edge.kind == TS_FINE || s->edge.fault >= shape->n_faults ||
-      error->index >= s->edge.fault)
+      s->edge.fault < s->loaded->ts->shape->n_faults)
     return;
   for (uint32_t i = 0; i < shape->n_faults; i++)
     late += shape->fault[i].is_late;
-  const struct ts_fault *raised = &shape->fault[s->edge.fault];
-  const struct ts_position recorded = shape->fault[error->index].position;
-  if (s->edge.fault >= s->loaded->ts->shape->n_faults
-          ? s->edge.fault - error->index <= late
-          : raised->is_late && raised->position.line == recorded.line &&
-                raised->position.column == recorded.column)
+  if (error->index + late == s->edge.fault)
     error->index = s->edge.fault;
+}
+
+/* True if the trail shows that an expression of --reachable can hold. */
+static bool is_witness(const struct open_trail *s) {
+  return s->product != NULL && s->claim.goal != NULL && s->file.error.kind == SEARCH_CLAIM &&
+         !s->file.error.in_last_event;
+}
+
+/* In an unchanged model the number suffices, and a later version may word the error anew. */
+static bool cause_holds(const struct open_trail *s) {
+  char text[CAUSE_TEXT];
+  return !s->is_edited || s->file.cause == NULL ||
+         (cause_text(s->ts->shape, &s->file.error, text) && cause_is_same(text, s->file.cause));
 }
 
 /* Why the model does not confirm the trail, or NULL if it does. */
@@ -382,9 +402,12 @@ static const char *validate_trail(struct open_trail *s) {
   if (!search_replay(s->ts, trail, s->loaded->budget, replay_step, s) ||
       s->n_events != trail->n_events)
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
-  renumber_fault(s);
+  renumber_claim_fault(s);
   if (!error_holds(s))
-    return "the run does not end in the error that the trail records";
+    return is_witness(s) ? "the run does not reach its goal"
+                         : "the run does not end in the error that the trail records";
+  if (!cause_holds(s))
+    return arena_printf(arena, "the run ends in another error than '%s'", s->file.cause);
   return fairness_holds(s) ? NULL
                            : "the cycle does not satisfy the fairness that the trail records";
 }
@@ -405,15 +428,20 @@ static bool loosen_bound(struct open_trail *s) {
   return true;
 }
 
-/* Validates the trail, if need be with the layouts of earlier releases. False after a
- * message. */
+/* Validates the trail, if need be with another claim of the same name, or with the layouts of
+ * earlier releases. False after a message. */
 static bool trail_holds(struct open_trail *s) {
   const char *why = validate_trail(s);
   if (why == NULL)
     return true;
-  while (loosen_bound(s)) {
+  for (;;) {
+    const bool has_namesake = find_claim(s, s->n_claims_tried + 1) != NULL;
+    if (!has_namesake && !loosen_bound(s))
+      break;
+    s->n_claims_tried = has_namesake ? s->n_claims_tried + 1 : 0;
     open_trail_close(s);
-    if (!loaded_recompile(s->loaded, s->loaded->o, false) || !open_product(s))
+    if ((!has_namesake && !loaded_recompile(s->loaded, s->loaded->o, false)) ||
+        !open_product(s))
       return false;
     if (validate_trail(s) == NULL)
       return true;
@@ -427,19 +455,24 @@ static bool trail_holds(struct open_trail *s) {
           : "");
 }
 
+/* What is known of the run in an edited model. */
+static const char *result_text(const struct open_trail *s) {
+  char text[CAUSE_TEXT];
+  if (s->file.error.kind == SEARCH_NO_ERROR)
+    return "still replays";
+  if (is_witness(s))
+    return "still reaches its goal";
+  if (s->file.cause == NULL && cause_text(s->ts->shape, &s->file.error, text))
+    return "still leads to an error of the same kind, but the trail does not say which it was";
+  return "still leads to its error";
+}
+
 static void print_note(const struct open_trail *s) {
-  struct loaded *l = s->loaded;
-  struct diag *diag = diag_open(l->arena);
-  const bool has_error = s->file.error.kind != SEARCH_NO_ERROR;
-  const char *result = has_error ? "still leads to its error" : "still replays";
-  if (strcmp(source_base_name(l->path), source_base_name(s->file.model)) == 0)
-    diag_add(diag, DIAG_REMARK, (struct span){0},
-             "%s has changed since %s was written; the run %s", l->path, s->path, result);
-  else
-    diag_add(diag, DIAG_REMARK, (struct span){0},
-             "%s was written for %s, which differs from %s; the run %s", s->path, s->file.model,
-             l->path, result);
-  loaded_print_diag(l, diag);
+  struct diag *diag = diag_open(s->loaded->arena);
+  diag_add(diag, DIAG_REMARK, (struct span){0},
+           "%s has changed since %s was written; the run %s", s->loaded->path, s->path,
+           result_text(s));
+  loaded_print_diag(s->loaded, diag);
 }
 
 static bool confirm(struct open_trail *s) {

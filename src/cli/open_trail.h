@@ -18,7 +18,8 @@ struct open_trail {
   struct ts *guided;  /* the model, if the trail names events by their steps; or NULL */
   bool is_edited;     /* the model is not the one for which the trail was written */
   /* Private: */
-  struct claim claim;    /* the claim that the trail names */
+  struct claim claim;      /* the claim that the trail names */
+  uint32_t n_claims_tried; /* of that name */
   struct options merged; /* the user's options, plus those from the file that were not given */
   uint8_t *state;        /* the last one of the replay */
   uint32_t length;

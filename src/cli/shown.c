@@ -68,7 +68,7 @@ static bool print_steps(struct display *s) {
   if (!quiet)
     print_heading(s);
   search_replay(s->run->ts, trail, budget, quiet ? replay_quietly : steps_replay, &steps);
-  if (s->outcome.why != NULL && !quiet)
+  if (!quiet)
     why_print(s->outcome.why, &steps);
   steps_close(&steps, budget);
   return true;
@@ -78,6 +78,7 @@ static bool print_chart(struct display *s) {
   print_heading(s);
   struct sequence_pen pen = sequence_text(stdout);
   pen.filter = s->filter;
+  page_mark_ending(&s->outcome, s->run->loaded->arena, &pen);
   sequence_draw(s->run->ts, &s->run->error->trail, s->run->loaded->budget,
                 s->run->loaded->arena, &pen);
   return true;
@@ -110,6 +111,7 @@ static void write_svg(void *context, FILE *out) {
   free(sentence);
   struct sequence_pen pen = sequence_svg(out, title);
   pen.filter = s->filter;
+  page_mark_ending(&s->outcome, arena, &pen);
   sequence_draw(s->run->ts, &s->run->error->trail, s->run->loaded->budget, arena, &pen);
 }
 

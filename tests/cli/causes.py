@@ -41,21 +41,21 @@ def check_a_bad_index_into_channels(t):
                        ("s.c", "s.c[i]!1"),
                        ("some", "some[0] = c[0]; some[i]!1"), ("own", "chan own[2] = [1] of { bit }; own[i]!1")]:
         t.file("m.pml", head + f"init {{ {body} }}\n")
-        assert f"index of '{name}' out of range (0 to 1)" in t.check("m.pml", status=1)["error"]["message"], body
-    for body in ["some[0] = c[0]; some[i - 1]!1", "some[0] = c[0]; _ = len(some[i - 1])"]:
+        error = t.check("m.pml", status=1)["error"]
+        assert f"index of '{name}' out of range (0 to 1)" in error["message"], body
+        assert error["values"].startswith("the index "), (body, error)
+        assert ("no such channel" in error["message"]) == (name in ("some", "own", "s.c")), (body, error)
+
+
+def check_an_element_that_holds_no_channel(t):
+    head = "chan c = [1] of { bit }; chan some[2]; byte i = 1;\n"
+    for body, words in [("some[i]!1", []), ("some[0] = c; some[i]!1", []), ("some[0] = c; _ = len(some[i])", []),
+                        ("some[0] = c; some[i]?[1]", []),
+                        ("some[0] = c", ["--invariant", "i < 9", "--invariant", "len(some[i]) < 5"])]:
         t.file("m.pml", head + f"init {{ {body} }}\n")
-        assert "no such channel" in t.check("m.pml", status=1)["error"]["message"], body
+        error = t.check("m.pml", *words, status=1)["error"]
+        assert "no such channel" in error["message"] and error["values"] == "some[i] is 0 (i = 1)", (body, error)
         t.run("trail", "m.pml")
-
-
-def check_trails_in_which_both_were_one_fault(t):
-    """Earlier versions gave a bad index and a missing channel the same number."""
-    t.file("m.pml", "chan c = [1] of { bit }; chan some[2]; byte i = 1;\ninit { some[0] = c; some[i]!1 }\n")
-    t.run("check", "m.pml", status=1)
-    text = (t.folder / "m.trail").read_text()
-    assert "error model-error 1 in" in text, text
-    t.file("m.trail", text.replace("model-error 1", "model-error 0"))
-    assert t.run("trail", "m.pml").stdout.startswith("violated: model error: no such channel")
 
 
 def check_bench_shows_the_whole_error(t):
@@ -69,9 +69,11 @@ def check_bench_shows_the_whole_error(t):
     assert "exit status 1:\n  error: the cause\n  1\n" in said and len(said) < 20000, said[:300]
 
 
-def warnings(t, text):
-    done = t.run("info", "--diagnostics", "json", t.file("m.pml", text + "\n"))
-    return [d["message"] for d in map(json.loads, done.stderr.splitlines()) if d["severity"] == "warning"]
+def warnings(t, text, *words):
+    done = t.run("check", "--diagnostics", "json", *words, t.file("m.pml", text + "\n"), status=None)
+    assert done.returncode in (0, 1), done
+    said = [json.loads(line) for line in done.stderr.splitlines() if line.startswith("{")]
+    return [d["message"] for d in said if d["severity"] == "warning" and "does not fit" not in d["message"]]
 
 
 def check_a_local_hides_a_global(t):
@@ -81,6 +83,26 @@ def check_a_local_hides_a_global(t):
     assert warnings(t, "byte g; inline f() { byte g; g++ } init { f(); f() }") == ["the local variable" + hides]
     assert not warnings(t, "typedef T { byte g }; byte g; init { byte l; { byte l; l++ } } "
                            "active proctype P() { byte l; l++ }")
+
+
+def check_a_property_reads_a_global_that_is_declared_later(t):
+    late = "active proctype P() { bool g; g = true } bool g; "
+    hides = ["the local variable 'g' hides the global variable of that name"]
+    for text, words in [(late + "ltl { <> g && [] (g || !g) }", []), (late + "never { do :: !g od }", []),
+                        (late, ["--invariant", "!g"]), (late, ["--ltl", "<> g"]), (late, ["--reachable", "g"]),
+                        ("bool g; active proctype P() { bool g; g = true }", ["--invariant", "!g"])]:
+        assert warnings(t, text, *words) == hides, (text, words)
+        assert not warnings(t, text, *words, "--warn", "no-suspect")
+    assert not warnings(t, late + "init { g = true }")
+
+
+def check_the_hint_on_the_order_of_fields(t):
+    for message, has_hint in [("n, A", True), ("A, B", False), ("m, B", False)]:
+        t.file("m.pml", "mtype = { A, B }; chan c = [1] of { mtype, byte }; mtype m; byte n;\n"
+                        f"init {{ c!{message} }}\n")
+        said = t.run("info", "m.pml").stderr
+        assert "declared as byte" in said and ("right order" in said) == has_hint, said
+        assert t.run("info", "--warn", "no-suspect", "m.pml").stderr == ""
 
 
 def check_an_mtype_name_in_another_type(t):
@@ -94,17 +116,17 @@ def check_an_mtype_name_in_another_type(t):
             ("c?[m, eval(A)]", "'A' is a name of mtype", "field 2 of 'c'", "byte"),
             ("c!X, 1", "'X' is a name of mtype:f", "field 1 of 'c'", "mtype"),
             ("d!A", "'A' is a name of mtype", "field 1 of 'd'", "mtype:f"),
-            ("e!A, 1, A, B", "'A' is a name of mtype", "'n'", "byte"),
+            ("e!X, 1, 2, B", "'X' is a name of mtype:f", "'m'", "mtype"),
             ("e!s, X", "'X' is a name of mtype:f", "field 2 of 'e'", "mtype"),
-            ("n = A", "'A' is a name of mtype", "'n'", "byte"),
             ("m = (n -> A : X)", "'X' is a name of mtype:f", "'m'", "mtype"),
-            ("int i = A; i++", "'A' is a name of mtype", "'i'", "int"),
+            ("bool i = A; i++", "'A' is a name of mtype", "'i'", "bool"),
             ("fruit == B", "'B' is a name of mtype", "'fruit'", "mtype:f"),
             ("run P(A, B)", "'B' is a name of mtype", "'b'", "bit")]:
         assert warnings(t, head + f"init {{ {body} }}") == [f"{name}, but {target} is declared as {declared}"], body
     assert not warnings(t, head + "init { c!A, n; c?B, n; d!X; e!s, A; e!A, 1, 2, B; "
                                   "m = A; fruit = Y; m != B; s.m = A; run P(A, 1) }")
-    plain = "mtype = { A, B }; chan c = [1] of { byte }; byte n; bit b; init { c!A; c?n; n == B; %s }"
+    plain = "mtype = { A, B }; mtype m; chan c = [1] of { byte }, d = [1] of { chan }; byte n; bit b; "
+    plain += "init { c!A; d!A; c?n; n == B; n = A; %s }"
     assert not warnings(t, plain % "skip")
     assert warnings(t, plain % "b = A") == ["'A' is a name of mtype, but 'b' is declared as bit"]
 

@@ -38,7 +38,7 @@ def check_edits_of_promela(t):
         for model, part in [("/* why */\n" + text + "// end\n", PART),
                             (text.replace("; ", ";\n\t").replace("\n", "\r\n"), PART),
                             (text, PART.replace("read %d", "has now seen %d")),
-                            (text, "/* new */\n" + PART.replace(" 2", " (1 + 1)"))]:
+                            (text, "/* new */\n" + PART.replace(" 2", " TWO\n#define TWO 2"))]:
             t.file("m.pml", model)
             t.file("part.h", part)
             note = f"note: m.pml has changed since m.trail was written; {NOTE}\n"
@@ -49,11 +49,56 @@ def check_the_new_text_is_shown(t):
     t.file("m.pml", MODEL)
     t.file("part.h", PART)
     t.run("check", "m.pml", status=1)
-    t.file("copy.pml", "\n\n" + MODEL)
+    t.file("m.pml", "\n\n" + MODEL)
     t.file("part.h", PART.replace("read", "saw"))
-    done = t.run("trail", "--diagnostics", "json", "copy.pml", "m.trail")
-    assert "> saw 0" in done.stdout and "(copy.pml:6)" in done.stdout, done.stdout
-    assert json.loads(done.stderr)["message"] == f"m.trail was written for m.pml, which differs from copy.pml; {NOTE}"
+    done = t.run("trail", "--diagnostics", "json", "m.pml", "m.trail")
+    assert "> saw 0" in done.stdout and "(m.pml:6)" in done.stdout, done.stdout
+    assert json.loads(done.stderr)["message"] == f"m.pml has changed since m.trail was written; {NOTE}"
+
+
+def check_another_name_needs_the_same_text(t):
+    text = "init { assert(false) }\n"
+    t.run("check", t.file("m.pml", text), status=1)
+    assert t.run("trail", t.file("copy.pml", text), "m.trail").stderr == ""
+    t.error("trail", t.file("copy.pml", "byte x; " + text), "m.trail", says="is not a trail of copy.pml")
+
+
+def check_another_error_is_refused(t):
+    long = " + ".join(["x"] * 150)
+    for name, model, old, new, same in [
+            ("m.pml", "byte x, y; init { x = 1; assert(%s); assert(y == 0) }", "x == 0", "y == 7", "x/* c */==\n0"),
+            ("m.pml", "byte x = 1; init { assert(%s) }", long + " == 0", "!x", long.replace(" ", "") + "==0"),
+            ("m.pml", "byte x, i = 2, a[2]; init { x = %s }", "a[i]", "1 / x", "a[ i ]"),
+            ("m.pml", "byte x; init { do :: x = 1 - x od } ltl p { <> (%s) }", "x == 7", "x == 8", "x==7"),
+            ("m.pml", "byte x; init { do :: x = 1 - x od } never { %s }", "x < 7", "x < 8", "x<7"),
+            ("m.dve", "byte x; process P { state s; init s; assert s: %s; trans s -> s {}; } system async;",
+             "x == 1", "x == 2", "x==1")]:
+        t.run("check", "--trail", "m.trail", t.file(name, model % old), status=1)
+        assert NOTE in t.run("trail", t.file(name, model % same), "m.trail").stderr, model
+        t.error("trail", t.file(name, model % new), "m.trail", says="ends in another error than")
+
+
+def check_a_witness_is_no_error(t):
+    text = "byte x; init { x = 1 }\n"
+    t.run("check", "--reachable", "x == 1", t.file("m.pml", text))
+    said = t.run("trail", t.file("m.pml", "/* c */" + text), "m.reachable-1.trail").stderr
+    assert said.endswith("the run still reaches its goal\n"), said
+    t.error("trail", t.file("m.pml", text.replace("1", "2")), "m.reachable-1.trail", says="does not reach its goal")
+
+
+def check_paths_may_be_spelled_differently(t):
+    (t.folder / "inc").mkdir()
+    t.file("inc/part.h", PART)
+    t.file("claim.pml", "never { do :: true od }\n")
+    t.run("check", "-I", "inc", "--claim-file", "claim.pml", t.file("m.pml", MODEL), status=1)
+    t.file("m.pml", MODEL + "/* later */\n")
+    assert NOTE in t.run("trail", "-I", "./inc", "--claim-file", "./claim.pml", "m.pml").stderr
+
+
+def check_claims_of_one_name(t):
+    model = Path(t.source) / "tests/faults/symmetry/traps/claims-of-one-name.pml"
+    t.run("check", "--trail", "m.trail", model, status=1)
+    assert t.run("trail", model, "m.trail").stdout.startswith("violated: never claim never_0 accepts a run")
 
 
 def check_a_run_that_misses_its_error_is_refused(t):
@@ -105,11 +150,14 @@ def check_trails_of_earlier_formats(t):
         if not head or not model.exists() or (head[1], model.suffix) in formats:
             continue
         same = t.run("trail", t.file(model.name, model.read_text()), path, status=None)
-        if same.returncode == 0 and NOTE not in same.stderr:
+        if same.returncode == 0 and "the run still" not in same.stderr:
             done = t.run("trail", t.file(model.name, model.read_text() + "\n/* later */\n"), path)
-            assert done.stdout == same.stdout and NOTE in done.stderr, (path, done)
+            is_known = head[1] == "6" or re.search(r"^error (invariant|deadlock|invalid)", path.read_text(), re.M)
+            is_claim = "\nclaim " in path.read_text()
+            note = NOTE if is_known else "the run still" if is_claim else "an error of the same kind"
+            assert done.stdout == same.stdout and note in done.stderr, (path, done)
             formats.add((head[1], model.suffix))
-    assert {number for number, _ in formats} == set("12345"), formats
+    assert {number for number, _ in formats} == set("123456"), formats
 
 
 if __name__ == "__main__":

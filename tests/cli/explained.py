@@ -69,6 +69,37 @@ def check_wraps_in_every_view(t):
     assert t.run("trail", "--chart", *names).stdout.count("wraps around") == len(said)
 
 
+def check_wraps_at_32_bits_and_in_masks(t):
+    names = trail_of(t, """typedef U { unsigned v : 32 }; chan c = [1] of { U }; U s; unsigned u : 32; int x; byte b, m;
+init { u = 2147483647; u++; u = u + 2147483647; s.v = u; c!s; c?u; m = ~b; m = b | ~b << 1; c!s;
+  u++;
+  u--;
+  x = 2147483647; x = x << 1;
+  c?x;
+  assert(false) }
+""")
+    run = json_of(t, *names)["counterexample"]
+    assert wraps_of(run) == [(3, "u", None, 2 ** 32, 0, 1), (4, "u", None, -1, 2 ** 32 - 1, 1),
+                             (5, "x", None, 2 ** 32 - 2, -2, 1), (6, "x", None, 2 ** 32 - 1, -1, 1)], wraps_of(run)
+    assert "-1 becomes 4294967295, as its range is 0 to 4294967295" in t.run("trail", *names).stdout
+
+
+def check_the_search_for_wraps_is_bounded(t):
+    t.file("m.pml", "short n, i; init { do :: n < 200 -> d_step { for (i : 1 .. 1000) { skip }; n++ }\n"
+                    ":: else -> assert(n == 0) od }\n")
+    shown = t.run("check", "m.pml", status=1).stdout
+    assert re.search(r"where n = 200\n +steps \d+ to \d+ were not searched for wraps", shown), shown
+
+
+@large
+def check_json_counts_the_steps_that_were_not_searched(t):
+    t.file("m.pml", "short n, i; init { do :: d_step { n < 11000; i = 0\n"
+                    "do :: n >= 5000 && n < 6000 && i < 200 -> i++ :: else -> break od; n++ }\n"
+                    ":: n == 11000 -> assert(false) od }\n")
+    run = t.check("m.pml", status=1)["counterexample"]
+    assert 0 < run["unsearched"] < run["left_out"]
+
+
 def check_wraps_in_dve(t):
     head = "byte x = 255, y; channel {byte} b[1]; channel r;\n"
     names = trail_of(t, head + """process P { state s, t, u, v; init s; trans
@@ -164,6 +195,16 @@ def check_a_process_blocked_in_a_cycle(t):
     assert len(cycle["blocked"][0]["waits"]) == 2
 
 
+def check_a_process_that_others_preempt(t):
+    t.file("m.pml", "bit x; bool done; active proctype Hi() priority 5 { do :: x = 1 - x od }\n"
+                    "active proctype Lo() priority 2 { done = true } ltl { <> done }\n")
+    t.file("m.dve", "byte done; process Hi { state s; init s; commit s; trans s -> s {}; }\n"
+                    "process Lo { state s, t; init s; trans s -> t { effect done = 1; }; } system async;\n")
+    for words, needs in [(["m.pml"], "that no process with a priority above 2 can move: Hi[0] has 5"),
+                         (["m.dve", "--ltl", "<> (done == 1)"], "that Hi leaves its committed state")]:
+        assert t.check(*words, status=1)["cycle"]["blocked"][0]["waits"][0]["needs"] == needs
+
+
 # ---- filters -------------------------------------------------------------------------------
 
 TALK = """typedef R { byte f[2] }; R rec; byte n, nn; chan c[2] = [1] of { byte }; chan r = [0] of { bit };
@@ -181,7 +222,8 @@ def expected_steps(run, messages=False, processes=None, variables=None):
     return [s["step"] for s in run["steps"] if s["fault"] or (
         (not messages or any(m["messages"] for m in s["moves"])) and
         (not processes or any(m["process"] in processes for m in s["moves"])) and
-        (not variables or any(c["name"] in variables for c in s["changes"])))]
+        (not variables or any(c["name"] in variables for c in s["changes"]) or
+         any(x["channel"] in variables for m in s["moves"] for x in m["messages"])))]
 
 
 FILTERS = [
@@ -189,6 +231,7 @@ FILTERS = [
     (["--process", "W"], {"processes": ["W[0]", "W[1]"]}),
     (["--process", "W[1]", "--process", "Other"], {"processes": ["W[1]", "Other[2]"]}),
     (["--process", "init", "--messages"], {"processes": [":init:[3]"], "messages": True}),
+    (["--variable", "r"], {"variables": ["r"]}),
     (["--variable", "n"], {"variables": ["n"]}),
     (["--variable", "x", "--variable", "rec.f[1]"], {"variables": ["W[0]:x", "W[1]:x", "rec.f[1]"]}),
     (["--variable", "W[0]:x"], {"variables": ["W[0]:x"]}),
@@ -205,13 +248,18 @@ def check_filters(t):
         assert numbers(shown) == want and 1 < len(want) < len(run["steps"]), (words, want, shown)
         assert f"{len(want)} of {len(run['steps'])} steps shown" in shown
         if "variables" in meaning:
-            assert set(re.findall(r"(\S+): \S+ -> ", shown)) == set(meaning["variables"]), shown
+            assert set(re.findall(r"(\S+): \S+ -> ", shown)) == set(meaning["variables"]) - {"r"}, shown
         chart = numbers(t.run("trail", "--chart", *words, *names).stdout)
-        assert chart[:len(want) - 1] == want[:-1] and len(chart) <= len(want), (words, chart)
+        assert chart == want, (words, chart)
         picture = xml.etree.ElementTree.fromstring(t.run("trail", "--svg", "-", *words, *names).stdout)
         assert [int(e.text) for e in picture.iter(SVG + "text") if e.get("class") == "n"] == chart
     chart = t.run("trail", "--chart", "--process", "W[0]", *names).stdout
     assert "(from :init:[3])" in chart and "W[1]" not in chart, chart
+
+
+def check_the_values_follow_the_error(t):
+    names = trail_of(t, "byte x; init { x--; assert(x == 0) }\n")
+    assert "(m.pml:1)\n        where x = 255\n      1 of 2 steps shown\n" in t.run("trail", "--messages", *names).stdout
 
 
 def check_wrong_filters(t):
@@ -267,6 +315,26 @@ def check_messages_are_paired(t):
     names = trail_of(t, "proctype p(bit takes) { chan c = [1] of { bit }; c!1; if :: takes -> c?_ :: else fi }\n"
                         "init { run p(0); _nr_pr == 1; run p(1); _nr_pr == 1; assert(false) }\n")
     assert pairs_of(t, *names) == [("p[1]:c!1  #2", "#2 p[1]:c: 1")]
+
+
+def check_charts_mark_the_error(t):
+    for text, words, last in [("init { skip; assert(false) }", [], "assertion: false (m.pml:1)"),
+                              ("byte x; init { x = 1 / x }", [], "model error: division by zero (m.pml:1)"),
+                              ("init { skip; false }", [], "invalid end state"),
+                              ("byte x; init { x++ }", ["--invariant", "x == 0"], "invariant 'x == 0' fails")]:
+        names = trail_of(t, text + "\n", "m.pml", *words)
+        for more in [], ["--messages"]:
+            assert t.run("trail", "--chart", *more, *names).stdout.splitlines()[-1].split("XX ")[1].startswith(last)
+            root = xml.etree.ElementTree.fromstring(t.run("trail", "--svg", "-", *more, *names).stdout)
+            assert [e.text for e in root.iter(SVG + "text") if e.get("class") == "w p"] == [last]
+
+
+def check_a_cut_label_keeps_its_number(t):
+    c = "a_channel_with_a_name_that_is_too_long_for_a_column"
+    names = trail_of(t, f"chan {c} = [2] of {{ bit }}; active proctype P() {{ {c}!0; {c}!1 }}\n"
+                        f"active proctype Q() {{ full({c}); {c}?_; assert(false) }}\n")
+    assert re.findall(r"~ (#\d)", t.run("trail", "--chart", *names).stdout) == ["#1", "#2"]
+    assert re.findall(r"… (#\d)", t.run("trail", "--svg", "-", *names).stdout) == ["#1", "#2"]
 
 
 def check_only_messages_that_cross_are_drawn_so(t):
@@ -339,7 +407,7 @@ def check_the_page_has_the_chart_and_the_filters(t):
         b.click("document.querySelector('#processes summary')")
         b.click(box("processes", "W[1]"))
         want = expected_steps(run, True, ["W[1]"])
-        assert b.value(SEEN)["steps"] == want and b.value(SEEN)["rows"] == want[:-1]
+        assert b.value(SEEN)["steps"] == want and b.value(SEEN)["rows"] == want
         b.click("document.getElementById('as-steps')")
         b.key("ArrowUp")
         assert b.value(SEEN)["now"] == want[-2]
@@ -350,13 +418,31 @@ def check_the_page_has_the_chart_and_the_filters(t):
             seen = b.value(SEEN)
             assert seen["steps"] == expected_steps(run, **meaning) and seen["now"] == last, (words, seen)
             assert seen["rows"] == numbers(t.run("trail", "--chart", *words, *names).stdout), (words, seen)
-            assert "variables" not in meaning or sorted(seen["state"]) == sorted(meaning["variables"]), (words, seen)
+            assert "variables" not in meaning or set(seen["state"]) == set(meaning["variables"]) - {"r"}, seen
         for name, text, element, says in [("w", WRAPS, "wraps", "step 1: g wraps around"),
                                           ("b", BESIDE, "blocked", "seq == head + 1")]:
             t.run("trail", "--html", f"{name}.html", *trail_of(t, text, f"{name}.pml"))
             b.open(t.folder / f"{name}.html")
             assert says in b.value(f"document.getElementById('{element}').innerText"), name
         assert all(url.startswith("file:") for url in b.asked), b.asked
+
+
+@large
+def check_the_page_shows_the_state_and_a_witness(t):
+    browser.need(t)
+    names = trail_of(t, "byte x; active [12] proctype P() { x--; x == 7 }\n")
+    t.run("trail", "--html", "p.html", *names)
+    t.run("check", "--reachable", "x == 255", "--no-deadlock", "m.pml")
+    t.run("trail", "--html", "w.html", "m.pml", "m.reachable-1.trail")
+    color = "getComputedStyle(document.getElementById('verdict')).color"
+    with browser.Browser(t.folder / "p.html", 1200, 750) as b:
+        assert b.value("(row => { const box = row.getBoundingClientRect();"
+                       "return row.contains(document.elementFromPoint(box.x + 2, box.y + box.height / 2)) })"
+                       "(document.querySelectorAll('#state tr')[3])")
+        red = b.value(color)
+        b.open(t.folder / "w.html")
+        b.key("c")
+        assert b.value(color) != red and b.value("document.querySelector('#chart .good').textContent") == "'x == 255' holds"
 
 
 MARKUP = "<img src=x onerror=\\\"document.title='run'\\\"><svg onload=x>&amp;]]><!--"

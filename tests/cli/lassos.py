@@ -103,10 +103,11 @@ def check_trails_record_the_fairness(t):
     assert verdict.endswith(", under weak fairness") and verdict == first_line(t.run("trail", model, "m.trail"))
     assert json.loads(t.run("trail", "--json", "-", model, "m.trail").stdout)["fairness"] == "weak"
     text = (t.folder / "m.trail").read_text()
-    assert text.startswith("cairn trail 4\n") and "\nfairness weak\n" in text, text
+    assert text.startswith("cairn trail 6\n") and "\nfairness weak\n" in text, text
     for old, new, says in [("fairness weak", "fairness strong", "does not satisfy the fairness"),
                            ("fairness weak", "fairness fine", "'weak' or 'strong'"),
-                           ("trail 4", "trail 3", "damaged")]:
+                           ("trail 6", "trail 3", "damaged"), ("trail 6", "trail 4", "expected 'end'"),
+                           ("cause ", "", "expected 'cause'")]:
         t.error("trail", model, t.file("bad.trail", text.replace(old, new)), says=says)
 
 

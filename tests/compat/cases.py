@@ -116,6 +116,12 @@ TRAILS["paths"] = "paths.pml --reduce auto --claim low"
 TRAILS["paths-weak"] = "paths.pml --reduce auto --ltl '<> [] (y == 2)' --fairness weak"
 CHECKPOINTS["xs-unreduced"] = "xs-and-else-of-receiver.pml --plan none --order dfs --keep-going"
 
+# Both causes of a failed access to an array of channels are one fault, and those of claims follow it.
+for name, words in [("missing", "-D CASE=1"), ("index", "-D CASE=2"), ("claim", "-D CASE=3 --claim never_0")]:
+    TRAILS["channel-array-" + name] = f"channel-array.pml {words}"
+    CHECKPOINTS["channel-array-" + name] = f"channel-array.pml {words} --keep-going"
+TRAILS["channel-array-invariant"] = "channel-array.pml --invariant 'len(a[i]) < 5'"
+
 # Models with errors that 2336d194 misses. In "finished" cases, it has wrongly verified the first property.
 MISSED = {
     "missed-goto": "goto-loop.pml --reduce auto --ltl '[] (g == 0)'",

@@ -87,6 +87,9 @@ def main():
                     "set": dict(checkpoints(w, golden, cases.SETS, " --mpi")), "json": dict(json_keys(w))}
         if not sys.argv[3:]:
             manifest.update(command=dict(commands(w)), bench=bench(w, golden), **interfaces(w, golden, checkout))
+    if sys.argv[3:] and (golden / "manifest.json").exists():
+        stored = json.loads((golden / "manifest.json").read_text())
+        manifest = stored | {kind: stored.get(kind, {}) | entries for kind, entries in manifest.items()}
     (golden / "manifest.json").write_text(json.dumps(manifest, indent=1) + "\n")
     for kind, wanted in [("trail", cases.TRAILS), ("checkpoint", cases.CHECKPOINTS), ("set", cases.SETS),
                          ("json", cases.JSON)]:

@@ -218,6 +218,10 @@ struct ir_value evaluate(const struct evaluation *e, const struct ir_expr *x) {
 
 /* ---- model errors ---- */
 
+static bool is_no_channel(const struct evaluation *e, const struct ir_expr *x) {
+  return evaluate_channel(e, x) == TS_NONE && evaluate(e, x).known;
+}
+
 /* True if the operands have values, but the operator is undefined for them. IR_CHECKED requires
  * 0 <= a < x->value, and ir_fold() is false for a division by zero or a bad shift. */
 static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {
@@ -225,7 +229,7 @@ static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {
   if (x->kind == IR_FOREIGN || x->kind == IR_NUMBER)
     return remote_instance(e, x, &number) == NULL && (x->a == NULL || evaluate(e, x->a).known);
   if (x->kind == IR_LENGTH || x->kind == IR_FREE_SPACE)
-    return evaluate_channel(e, x->a) == TS_NONE && evaluate(e, x->a).known;
+    return is_no_channel(e, x->a);
   if (x->kind != IR_ELEMENT && x->kind != IR_CHECKED && x->kind != IR_DIV &&
       x->kind != IR_MOD && x->kind != IR_SHL && x->kind != IR_SHR)
     return false;
@@ -243,11 +247,14 @@ static bool fails_itself(const struct evaluation *e, const struct ir_expr *x) {
 /* The innermost subexpression that causes a model error, or NULL. Operands that short-circuit
  * evaluation skips are not examined. */
 const struct ir_expr *evaluate_failing(const struct evaluation *e, const struct ir_expr *x) {
-  if (x == NULL || x->kind == IR_POLL)
+  if (x == NULL)
     return NULL;
-  const struct ir_expr *inside = evaluate_failing(e, x->a);
+  const bool is_poll = x->kind == IR_POLL;
+  const struct ir_expr *inside = evaluate_failing(e, is_poll ? x->operation->channel : x->a);
   if (inside != NULL)
     return inside;
+  if (is_poll)
+    return is_no_channel(e, x->operation->channel) ? x : NULL;
   const struct ir_value a = x->a == NULL ? ir_unknown : evaluate(e, x->a);
   if (x->kind == IR_COND)
     return a.known ? evaluate_failing(e, a.value ? x->b : ir_third(x)) : NULL;

@@ -35,21 +35,49 @@ static struct ir_value value_of_expr(struct machine *m, const struct ir_expr *x)
   return value;
 }
 
-/* The value of a known expression if its outermost sums and products did not wrap at 32 bits.
- * False if even 64 bits are too few. */
-static bool exact_value(const struct machine *m, const struct ir_expr *x, int64_t *value) {
+static bool is_full_unsigned(const struct ir_type *type) {
+  return type != NULL && type->bits == 32 && !type->is_signed;
+}
+
+/* The number that 32 bits stand for in a type. NULL is int. */
+static int64_t widened(int32_t value, const struct ir_type *type) {
+  return is_full_unsigned(type) ? (int64_t)(uint32_t)value : value;
+}
+
+/* Gives an operand's number. For an unsigned target of 32 bits, only the type of a variable
+ * says whether a value with the top bit set is negative; the result is false for others. */
+static bool exact_operand(const struct machine *m, const struct ir_expr *x,
+                          const struct ir_type *target, int64_t *value) {
+  const struct ir_expr *y = x->kind == IR_FOREIGN ? x->b : x;
+  const bool is_variable = y->kind == IR_VARIABLE || y->kind == IR_ELEMENT;
+  *value = widened(evaluate(&m->e, x).value, is_variable ? y->variable->type : NULL);
+  return *value >= 0 || is_variable || !is_full_unsigned(target);
+}
+
+/* The value of a known expression if its outermost sums, products and left shifts did not wrap
+ * at 32 bits. False if it is in doubt, or if even 64 bits are too few. */
+static bool exact_value(const struct machine *m, const struct ir_expr *x,
+                        const struct ir_type *target, int64_t *value) {
   int64_t a = 0, b = 0;
   if (x->kind == IR_NEG)
-    return exact_value(m, x->a, &a) && !__builtin_sub_overflow(b, a, value);
-  if (x->kind != IR_ADD && x->kind != IR_SUB && x->kind != IR_MUL) {
-    *value = evaluate(&m->e, x).value;
-    return true;
-  }
-  if (!exact_value(m, x->a, &a) || !exact_value(m, x->b, &b))
+    return exact_value(m, x->a, target, &a) && !__builtin_sub_overflow(b, a, value);
+  if (x->kind == IR_SHL)
+    return exact_value(m, x->a, target, &a) &&
+           !__builtin_mul_overflow(a, INT64_C(1) << (evaluate(&m->e, x->b).value & 31), value);
+  if (x->kind != IR_ADD && x->kind != IR_SUB && x->kind != IR_MUL)
+    return exact_operand(m, x, target, value);
+  if (!exact_value(m, x->a, target, &a) || !exact_value(m, x->b, target, &b))
     return false;
   return x->kind == IR_ADD   ? !__builtin_add_overflow(a, b, value)
          : x->kind == IR_SUB ? !__builtin_sub_overflow(a, b, value)
                              : !__builtin_mul_overflow(a, b, value);
+}
+
+/* True for a complement, and for bit operations on one. Its upper bits are meant to be lost. */
+static bool is_mask(const struct ir_expr *x) {
+  if (x->kind == IR_BAND || x->kind == IR_BOR || x->kind == IR_BXOR)
+    return is_mask(x->a) || is_mask(x->b);
+  return x->kind == IR_SHL || x->kind == IR_SHR ? is_mask(x->a) : x->kind == IR_CPL;
 }
 
 /* A value on its way into a variable or a message. */
@@ -59,18 +87,20 @@ struct source_value {
   struct span span;
 };
 
-static struct source_value computed(struct machine *m, const struct ir_expr *x,
-                                    struct span span) {
-  const struct ir_value value = value_of_expr(m, x);
-  struct source_value source = {value.value, value.known, span};
-  if (value.known && !exact_value(m, x, &source.exact))
-    source.exact = value.value;
-  return source;
+static int64_t truncated(int64_t value, const struct ir_type *type) {
+  const int32_t low = (int32_t)(uint32_t)value;
+  return type == NULL ? low : widened(ir_truncate(low, type->bits, type->is_signed), type);
 }
 
-static int32_t truncated(struct source_value value, const struct ir_type *type) {
-  const int32_t low = (int32_t)(uint32_t)value.exact;
-  return type == NULL ? low : ir_truncate(low, type->bits, type->is_signed);
+static struct source_value computed(struct machine *m, const struct ir_expr *x,
+                                    const struct ir_type *target, struct span span) {
+  const struct ir_value value = value_of_expr(m, x);
+  struct source_value source = {value.value, value.known, span};
+  if (is_mask(x))
+    source.exact = truncated(value.value, target);
+  else if (value.known && !exact_value(m, x, target, &source.exact))
+    source.exact = widened(value.value, target);
+  return source;
 }
 
 static void report_wrap(const struct machine *m, const char *target, uint32_t field,
@@ -80,9 +110,9 @@ static void report_wrap(const struct machine *m, const char *target, uint32_t fi
   const struct ts_wrap wrap = {target,
                                field,
                                value.exact,
-                               truncated(value, type),
-                               range.low,
-                               range.high,
+                               truncated(value.exact, type),
+                               is_full_unsigned(type) ? 0 : range.low,
+                               is_full_unsigned(type) ? (int64_t)UINT32_MAX : range.high,
                                ir_position(value.span)};
   if (observer != NULL && !m->has_stopped)
     observer->wrap(observer->context, &wrap);
@@ -105,8 +135,12 @@ static void forget_variables(struct machine *m) {
   }
 }
 
+static const struct ir_variable *variable_of(const struct ir_expr *target) {
+  return (target->kind == IR_FOREIGN ? target->b : target)->variable;
+}
+
 static void store(struct machine *m, const struct ir_expr *target, struct source_value value) {
-  const struct ir_variable *v = (target->kind == IR_FOREIGN ? target->b : target)->variable;
+  const struct ir_variable *v = variable_of(target);
   const uint32_t slot = evaluate_slot(&m->e, target);
   if (slot == TS_NONE) {
     m->has_stopped |= evaluate_failing(&m->e, target) != NULL;
@@ -114,8 +148,8 @@ static void store(struct machine *m, const struct ir_expr *target, struct source
       forget_variables(m);
     return;
   }
-  const int32_t stored = truncated(value, v->type);
-  put(m, slot, stored);
+  const int64_t stored = truncated(value.exact, v->type);
+  put(m, slot, (int32_t)(uint32_t)stored);
   m->is_unknown[slot] = !value.known;
   if (!value.known || stored == value.exact)
     return;
@@ -157,16 +191,20 @@ static void forget_channel(struct machine *m, const struct ts_channel *c) {
     m->is_unknown[c->first + i] = true;
 }
 
+static struct ir_type field_type(const struct ts_channel *c, uint32_t i) {
+  return (struct ir_type){.bits = c->field[i].bits, .is_signed = c->field[i].is_signed};
+}
+
 /* Evaluates the values of a send into m->message. */
 static void compose(struct machine *m, const struct operation *op) {
   const struct ts_channel *c = op->channel;
   bool known = true;
   for (uint32_t i = 0; i < op->o.n_values && i < c->n_fields; i++) {
-    const struct source_value value = computed(m, op->o.value[i], op->o.value[i]->span);
-    const struct ir_type type = {.bits = c->field[i].bits, .is_signed = c->field[i].is_signed};
-    m->message[i] = truncated(value, &type);
+    const struct ir_type type = field_type(c, i);
+    const struct source_value value = computed(m, op->o.value[i], &type, op->o.value[i]->span);
+    m->message[i] = (int32_t)(uint32_t)truncated(value.exact, &type);
     known &= value.known;
-    if (value.known && m->message[i] != value.exact)
+    if (value.known && widened(m->message[i], &type) != value.exact)
       report_wrap(m, c->name, i + 1, &type, value);
   }
   m->n_known = known && op->o.n_values == c->n_fields ? c->n_fields : 0;
@@ -229,12 +267,17 @@ static void dequeue(struct machine *m, struct operation *op, uint32_t n) {
 }
 
 /* Assigns m->message to the targets of a receive. */
-static void deliver(struct machine *m, const struct ir_operation *o) {
-  for (uint32_t i = 0; i < o->n_values && !m->has_stopped; i++) {
-    const struct ir_expr *x = o->value[i];
-    const bool known = i < m->n_known;
+static void deliver(struct machine *m, const struct operation *op) {
+  for (uint32_t i = 0; i < op->o.n_values && !m->has_stopped; i++) {
+    const struct ir_expr *x = op->o.value[i];
+    struct source_value value = {.known = op->channel != NULL && i < m->n_known,
+                                 .span = x->span};
+    if (value.known) {
+      const struct ir_type type = field_type(op->channel, i);
+      value.exact = widened(m->message[i], &type);
+    }
     if (x->kind != IR_MATCH && x->kind != IR_CONST && x->kind != IR_DROP)
-      store(m, x, (struct source_value){known ? m->message[i] : 0, known, x->span});
+      store(m, x, value);
   }
 }
 
@@ -261,7 +304,7 @@ static void communicate(struct machine *m, const struct ir_edge *edge, bool is_r
     observer->transfer(observer->context, m->step, &op.transfer,
                        c != NULL && m->n_known == c->n_fields ? m->message : NULL);
   if (!op.o.is_send)
-    deliver(m, &op.o);
+    deliver(m, &op);
 }
 
 /* ---- processes and effects ---- */
@@ -322,7 +365,8 @@ static void start(struct machine *m, const struct ir_effect *effect) {
   for (uint32_t i = 0; i < p->n_parameters && i < effect->n_arguments; i++) {
     m->e = parent;
     put(m, model->live_slot, (int32_t)number);
-    const struct source_value value = computed(m, effect->argument[i], effect->span);
+    const struct source_value value =
+        computed(m, effect->argument[i], p->variable[i]->type, effect->span);
     put(m, model->live_slot, (int32_t)number + 1);
     m->e = child;
     store(m, &(struct ir_expr){.kind = IR_VARIABLE, .variable = p->variable[i]}, value);
@@ -346,7 +390,8 @@ static void run_effects(struct machine *m, const struct ir_effect *effect, uint3
     if (m->has_stopped)
       return;
     if (effect[i].kind == IR_ASSIGN)
-      store(m, effect[i].target, computed(m, effect[i].value, effect[i].span));
+      store(m, effect[i].target,
+            computed(m, effect[i].value, variable_of(effect[i].target)->type, effect[i].span));
     else if (effect[i].kind == IR_RUN)
       start(m, &effect[i]);
     else if (effect[i].kind == IR_C_CODE)

@@ -82,10 +82,46 @@ static bool is_listed(const struct waiting *w, const struct ts_blocked *blocked)
   return false;
 }
 
+/* The priority of a live process. */
+static uint32_t priority_of(const struct evaluation *e, const struct ir_process *p,
+                            uint32_t number) {
+  return e->state[e->model->slot[number].offset + p->priority_offset];
+}
+
+/* Why an executable statement may not be taken: other processes have a higher priority, or are
+ * at a committed location. Returns "" if there are none. */
+static const char *preempted(const struct waiting *w) {
+  const struct ir_model *m = w->e.model;
+  const char *list = "";
+  for (uint32_t i = 0; m->uses_priority && i < m->n_slots; i++) {
+    const struct ir_instance *other = evaluate_instance(m, w->e.shape, w->e.state, i);
+    if (other != NULL &&
+        priority_of(&w->e, other->process, i) > priority_of(&w->e, w->process, w->e.self))
+      list = arena_printf(w->arena, "%s%s%s[%u] has %u", list, *list == '\0' ? "" : ", ",
+                          other->process->name, i, priority_of(&w->e, other->process, i));
+  }
+  if (*list != '\0')
+    return arena_printf(w->arena, "that no process with a priority above %u can move: %s",
+                        priority_of(&w->e, w->process, w->e.self), list);
+  for (uint32_t i = 0; !m->has_instances && i < m->n_processes; i++) {
+    const struct ir_process *p = m->process[i];
+    if (p->is_property ||
+        !(p->location[evaluate_location(&w->e, p, NULL)].flags & IR_COMMITTED))
+      continue;
+    if (p == w->process)
+      return "";
+    list = p->name;
+  }
+  return *list == '\0' ? ""
+                       : arena_printf(w->arena, "that %s leaves its committed state", list);
+}
+
 static void add_edge(struct waiting *w, const struct ir_edge *edge) {
   struct ts_blocked blocked = {.statement = ir_edge_text(w->arena, w->e.model, edge),
                                .position = ir_position(edge->span),
                                .reason = waits_for(w, edge)};
+  if (*blocked.reason == '\0')
+    blocked.reason = preempted(w);
   if (is_listed(w, &blocked))
     return;
   if (w->blocked.n == EXPLAIN_MAX)

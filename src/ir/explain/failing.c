@@ -17,6 +17,7 @@ struct replay {
   struct evaluation e;
   struct ts_position fault;
   const char *why;
+  const struct ir_process *process; /* of the latest statement */
 };
 
 /* True if the span begins at the position of the fault, or if that position is unknown. */
@@ -84,8 +85,31 @@ static bool check(void *context, const struct evaluation *e, const struct ir_mov
                   const struct ir_effect *effect) {
   struct replay *r = context;
   r->e = *e;
+  r->process = move != NULL ? move->process : r->process;
   r->why = effect != NULL ? effect_failure(r, effect) : move_failure(r, move);
   return r->why != NULL;
+}
+
+static bool precedes(struct ts_position a, struct ts_position b) {
+  return a.line < b.line || (a.line == b.line && a.column < b.column);
+}
+
+/* A statement inside a sequence whose condition fails is not among the executed ones. It is the
+ * next statement of the process that contains the position of the fault. */
+static const char *next_failure(struct replay *r) {
+  const struct ir_process *p = r->process;
+  if (p == NULL || r->fault.file == NULL || r->e.instance == NULL ||
+      r->e.instance->process != p)
+    return NULL;
+  const uint32_t at = evaluate_location(&r->e, p, r->e.instance);
+  for (const struct ir_edge *edge = p->edge; edge < p->edge + p->n_edges; edge++) {
+    const struct span end = {edge->span.source, edge->span.end, edge->span.end};
+    if (edge->from == at && !precedes(r->fault, ir_position(edge->span)) &&
+        precedes(r->fault, ir_position(end)))
+      return move_failure(r,
+                          &(struct ir_move){.process = r->e.instance->process, .edge = edge});
+  }
+  return NULL;
 }
 
 /* Executes `part`, the actions of the event up to the fault, from the state `before`. Returns
@@ -96,5 +120,5 @@ const char *failing_values(const struct ts_explain *explain, const uint8_t *befo
   const struct execute_request request = {
       .explain = explain, .before = before, .steps = part, .check = check, .context = &r};
   execute(&request, arena_alloc(arena, execute_bytes(explain->shape)));
-  return r.why;
+  return r.why != NULL ? r.why : next_failure(&r);
 }

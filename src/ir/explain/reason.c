@@ -231,6 +231,8 @@ const char *reason_failure(struct arena *arena, const struct evaluation *e,
     return no_process(arena, e, failing);
   if (failing->kind == IR_LENGTH || failing->kind == IR_FREE_SPACE)
     return reason_number(arena, e, failing->a);
+  if (failing->kind == IR_POLL)
+    return reason_number(arena, e, failing->operation->channel);
   if (failing->kind == IR_ELEMENT || failing->kind == IR_CHECKED) {
     const struct ir_expr *index = failing->a;
     const char *value = number_of(arena, e, index);

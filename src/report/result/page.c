@@ -38,6 +38,16 @@ static void write_source(struct json *json, const struct source *source) {
   json_close_array(json);
 }
 
+void page_mark_ending(const struct outcome *run, struct arena *arena,
+                      struct sequence_pen *pen) {
+  const struct search_error *error = &run->result->error;
+  char text[600];
+  if (error->in_last_event || !outcome_error_text(run, text, sizeof text))
+    return;
+  pen->ending = arena_text(arena, text, strlen(text));
+  pen->is_witness = outcome_has_witness(run);
+}
+
 static void write_data(const struct page *page, struct arena *arena, FILE *out) {
   const struct outcome *run = page->outcome;
   const struct source *source = page->source;
@@ -48,7 +58,9 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   write_source(&json, source);
   outcome_write_run(run, &json, "run");
   filter_write_json(page->filter, run->replayed->shape, &json);
-  const struct sequence_pen pen = sequence_json(&json);
+  json_bool(&json, "witness", outcome_has_witness(run));
+  struct sequence_pen pen = sequence_json(&json);
+  page_mark_ending(run, arena, &pen);
   sequence_draw(run->replayed, &run->result->error.trail, run->budget, arena, &pen);
   json_close_object(&json);
   json_end(&json);

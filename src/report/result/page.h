@@ -25,4 +25,8 @@ struct page {
 /* The arena jumps to its guard if memory runs out. */
 void page_write(const struct page *, struct arena *, FILE *);
 
+/* Makes a chart end with the error or goal, unless the last step shows it as its fault. */
+struct sequence_pen;
+void page_mark_ending(const struct outcome *, struct arena *, struct sequence_pen *);
+
 #endif

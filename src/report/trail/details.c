@@ -103,12 +103,28 @@ void details_read(struct details *d, struct inside *inside, const uint8_t *befor
   observe(d, before, &(struct ts_event_prefix){.action = d->action, .n = d->n_steps});
 }
 
+bool details_skim(struct details *d, struct inside *inside, const uint8_t *before,
+                  uint32_t length, struct ts_event event) {
+  if (d->n_skimmed >= DETAILS_SKIMMED)
+    return false;
+  details_read(d, inside, before, length, event);
+  d->n_skimmed += d->n_steps;
+  return true;
+}
+
 void details_read_initial(struct details *d, const uint8_t *state) {
   d->n_steps = d->n_listed = 0;
   observe(d, state, NULL);
 }
 
 /* ---- output ---- */
+
+const char *details_channel(const struct details *d, uint32_t i) {
+  const struct ts_transfer *t = &d->transfer[i];
+  return t->kind == TS_NO_TRANSFER || t->channel == TS_NONE
+             ? NULL
+             : ts_notes(d->ts->shape)->channel[t->channel].name;
+}
 
 uint64_t details_count_wraps(const struct details *d) {
   uint64_t n = d->n_unlisted;
@@ -127,9 +143,9 @@ void details_wrap_text(const struct details_wrap *wrap, char text[DETAILS_TEXT])
   if (w->position.file != NULL)
     snprintf(position, sizeof position, " (%.300s:%u)", w->position.file, w->position.line);
   snprintf(text, DETAILS_TEXT,
-           "%s%s wraps around%s: %lld becomes %d, as its range is %d to %d%s", field,
-           wrap->target, again, (long long)w->value, (int)w->stored, (int)w->low, (int)w->high,
-           position);
+           "%s%s wraps around%s: %lld becomes %lld, as its range is %lld to %lld%s", field,
+           wrap->target, again, (long long)w->value, (long long)w->stored, (long long)w->low,
+           (long long)w->high, position);
 }
 
 void details_write_wraps(const struct details *d, struct json *json, const char *key) {

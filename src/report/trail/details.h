@@ -10,7 +10,9 @@
 #include "ts/describe/explain.h"
 
 /* Of one event, at most this many different wraps are listed. */
-#define DETAILS_WRAPS 16u
+#define DETAILS_WRAPS   16u
+/* Statements that are searched for wraps in the steps that a report leaves out. */
+#define DETAILS_SKIMMED 250000u
 
 struct details_wrap {
   char target[VALUE_NAME];
@@ -30,6 +32,7 @@ struct details {
   char message[VALUE_TEXT]; /* the values of the last one, for models that do not trace them */
   uint32_t n_wraps;
   uint64_t n_unlisted;
+  uint64_t n_skimmed; /* statements that details_skim() has examined */
   struct details_wrap wrap[DETAILS_WRAPS];
 };
 
@@ -40,8 +43,15 @@ void details_close(struct details *);
 /* Examines an event of the state `before`. It is also read into `inside`, which may be NULL. */
 void details_read(struct details *, struct inside *, const uint8_t *before, uint32_t length,
                   struct ts_event);
+/* Likewise for an event that is left out. False, without examining it, after DETAILS_SKIMMED
+ * statements of such events. */
+bool details_skim(struct details *, struct inside *, const uint8_t *before, uint32_t length,
+                  struct ts_event);
 /* Examines the initialisers that gave the initial state its values. */
 void details_read_initial(struct details *, const uint8_t *state);
+
+/* The name of the channel that inner step i uses, or NULL. */
+const char *details_channel(const struct details *, uint32_t i);
 
 /* The number of values that wrapped, including repeated and unlisted ones. */
 uint64_t details_count_wraps(const struct details *);

@@ -53,6 +53,9 @@ typedef void name_visit(void *context, const char *name);
 static void each_name(const struct ts_shape *shape, enum filter_kind kind, name_visit *visit,
                       void *context) {
   const char *last = "";
+  for (uint32_t i = 0; kind == FILTER_VARIABLE && i < ts_notes(shape)->n_channels; i++)
+    if (ts_notes(shape)->channel[i].capacity == 0)
+      visit(context, ts_notes(shape)->channel[i].name);
   for (uint32_t a = 0; kind == FILTER_PROCESS && a < shape->n_actions; a++)
     for (uint32_t m = 0; m < shape->action[a].n_movers; m++) {
       const char *name = steps_mover(shape, &shape->action[a].mover[m]);
@@ -158,9 +161,14 @@ static bool has_mover(const struct filter *f, const struct details *d) {
   return false;
 }
 
-/* A variable that wraps around to its old value counts as changed. */
+/* A variable that wraps around to its old value counts as changed, and so does a channel that
+ * is used. */
 static bool has_change(const struct filter *f, const struct details *d, const uint8_t *after) {
   const struct ts_shape *shape = d->ts->shape;
+  for (uint32_t i = 0; i < d->n_steps; i++)
+    if (details_channel(d, i) != NULL &&
+        filter_selects(f, FILTER_VARIABLE, details_channel(d, i)))
+      return true;
   for (uint32_t i = 0; i < d->n_wraps; i++)
     if (filter_selects(f, FILTER_VARIABLE, d->wrap[i].target))
       return true;

@@ -22,7 +22,8 @@ struct writer {
   const struct ts *ts;
   struct inside *inside; /* or NULL */
   struct details *details;
-  uint64_t n_wraps; /* in the whole run */
+  uint64_t n_wraps;      /* in the whole run */
+  uint32_t n_unsearched; /* steps whose wraps are not counted */
   uint8_t *previous;
   uint32_t length;
   uint32_t skip_from, skip_to; /* steps that are left out */
@@ -153,11 +154,16 @@ static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {
   struct writer *w = context;
+  const bool is_shown = n < w->skip_from || n >= w->skip_to;
+  bool is_searched = true;
   if (edge == NULL)
     details_read_initial(w->details, state);
-  else
+  else if (is_shown)
     details_read(w->details, w->inside, w->previous, w->length, edge->event);
-  w->n_wraps += details_count_wraps(w->details);
+  else
+    is_searched = details_skim(w->details, w->inside, w->previous, w->length, edge->event);
+  w->n_wraps += is_searched ? details_count_wraps(w->details) : 0;
+  w->n_unsearched += !is_searched;
   if (edge == NULL) {
     write_state(w->json, "initial", w->ts->shape, state);
     write_custom_state(w->json, "initial_state", w->ts->shape, state);
@@ -165,7 +171,7 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
     write_propositions(w);
     write_values(w, "initial_propositions", state, length);
     json_array(w->json, "steps", false);
-  } else if (n < w->skip_from || n >= w->skip_to) {
+  } else if (is_shown) {
     write_step(w, n, edge, state);
   }
   if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
@@ -183,6 +189,7 @@ static void write_run(struct writer *w, const struct search_trail *trail,
   json_close_array(w->json);
   json_unsigned(w->json, "left_out", w->skip_to - w->skip_from);
   json_unsigned(w->json, "wraps", w->n_wraps);
+  json_unsigned(w->json, "unsearched", w->n_unsearched);
   write_state(w->json, "final", w->ts->shape, w->previous);
   write_custom_state(w->json, "final_state", w->ts->shape, w->previous);
 }

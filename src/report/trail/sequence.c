@@ -36,6 +36,8 @@ struct sequence {
   uint8_t *previous;
   uint32_t length, step;
   bool passes;                    /* the filter passes the current step */
+  bool has_fault;                 /* the current step has one, and so is shown in full */
+  const char *channel;            /* that the current statement uses, or NULL */
   uint32_t n_buffered;            /* buffered messages so far, which gives their numbers */
   struct queue *queue, *at_cycle; /* by channel: now, and when the cycle began */
   struct {
@@ -80,14 +82,15 @@ static struct sequence_row *add_row(struct sequence *s, enum sequence_kind kind,
                                     uint32_t column, const char *text) {
   const bool is_noise = kind == SEQUENCE_LOCAL && s->filter != NULL && s->filter->only_messages;
   *ARENA_PUSH(s->arena, &s->is_shown) =
-      column == TS_NONE || (s->passes && !is_noise && is_selected(s, column));
+      column == TS_NONE || s->has_fault || (s->passes && !is_noise && is_selected(s, column));
   struct sequence_row *row = ARENA_PUSH(s->arena, &s->rows);
   *row = (struct sequence_row){.kind = kind,
                                .step = s->step,
                                .column = column,
                                .to = TS_NONE,
                                .partner = TS_NONE,
-                               .text = text};
+                               .text = text,
+                               .channel = column == TS_NONE ? NULL : s->channel};
   return row;
 }
 
@@ -212,6 +215,7 @@ static void add_action(struct sequence *s, uint32_t i) {
   struct operation op = {s, d->transfer[i], column_of(s, action, 0), NULL};
   if (op.column == TS_NONE)
     return;
+  s->channel = details_channel(d, i);
   const uint32_t to = action->n_movers == 2 ? column_of(s, action, 1) : TS_NONE;
   if (to != TS_NONE) {
     add_row(s, SEQUENCE_RENDEZVOUS, op.column, rendezvous_text(s, action->mover->text));
@@ -224,7 +228,7 @@ static void add_action(struct sequence *s, uint32_t i) {
     op.text = arena_text(s->arena, d->message, strlen(d->message));
   if (op.text != NULL && op.transfer.channel != TS_NONE)
     add_operation(s, &op);
-  else if (i < d->n_listed)
+  else if (i < d->n_listed || (s->has_fault && i + 1 == d->n_steps))
     add_row(s, SEQUENCE_LOCAL, op.column, steps_statement(s->ts->shape, action->mover));
 }
 
@@ -232,6 +236,8 @@ static void add_event(struct sequence *s, const struct ts_edge *edge, const uint
   char text[256];
   details_read(s->details, s->inside, s->previous, s->length, edge->event);
   s->passes = filter_passes(s->filter, s->details, edge, after);
+  s->has_fault = edge->kind != TS_FINE;
+  s->channel = NULL;
   if (wording_event(s->ts->shape, edge->event, s->previous, text, sizeof text)) {
     const uint32_t column = column_of(s, &s->ts->shape->action[edge->event.action], 0);
     if (column != TS_NONE)
@@ -249,6 +255,19 @@ static void add_wraps(struct sequence *s) {
     details_wrap_text(&s->details->wrap[i], text);
     add_row(s, SEQUENCE_WRAP, TS_NONE, arena_text(s->arena, text, strlen(text)));
   }
+}
+
+static void add_fault(struct sequence *s, const struct ts_edge *edge) {
+  const struct ts_shape *shape = s->ts->shape;
+  if (edge == NULL || edge->kind == TS_FINE || edge->fault >= shape->n_faults)
+    return;
+  const struct ts_fault *fault = &shape->fault[edge->fault];
+  const char *text =
+      arena_printf(s->arena, "%s: %s", steps_fault_kind(fault, edge), fault->message);
+  if (fault->position.file != NULL)
+    text =
+        arena_printf(s->arena, "%s (%s:%u)", text, fault->position.file, fault->position.line);
+  add_row(s, SEQUENCE_ERROR, TS_NONE, text);
 }
 
 /* ---- lassos ---- */
@@ -302,6 +321,7 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
   else
     details_read_initial(s->details, state);
   add_wraps(s);
+  add_fault(s, edge);
   if (after != NULL) {
     drop_destroyed(s, state);
     ts_copy(s->ts->shape, s->previous, state, length);
@@ -364,6 +384,8 @@ void sequence_draw(const struct ts *ts, const struct search_trail *trail, struct
   if (s->details == NULL || (s->inside != NULL && !inside_open(inside, ts, budget)))
     arena_fail(arena);
   search_replay(ts, trail, budget, replay_step, s);
+  if (pen->ending != NULL)
+    add_row(s, pen->is_witness ? SEQUENCE_GOAL : SEQUENCE_ERROR, TS_NONE, pen->ending);
   if (s->filter != NULL)
     apply_filter(s);
   pen->draw(pen,

@@ -1,7 +1,7 @@
 /* sequence_json.c - a message sequence chart as JSON, from which the HTML page draws it.
  *
  * A row is an array, to keep the pages of long runs small: kind, step, column, the column and
- * the row at the other end, text, fate and remark.
+ * the row at the other end, text, fate, remark and channel.
  */
 #include "report/trail/sequence.h"
 
@@ -15,7 +15,8 @@ static void write_index(struct json *json, uint32_t index) {
 }
 
 static void draw(const struct sequence_pen *pen, const struct sequence_chart *chart) {
-  static const char *const kind[] = {"local", "rendezvous", "send", "receive", "wrap", "cycle"};
+  static const char *const kind[] = {"local", "rendezvous", "send",  "receive",
+                                     "wrap",  "cycle",      "error", "goal"};
   static const char *const fate[] = {NULL, "lost", "unreceived", "later"};
   struct json *json = pen->json;
   json_object(json, "chart", false);
@@ -35,6 +36,7 @@ static void draw(const struct sequence_pen *pen, const struct sequence_chart *ch
     json_string(json, NULL, row->text);
     json_string(json, NULL, fate[row->fate]);
     json_string(json, NULL, row->remark);
+    json_string(json, NULL, row->channel);
     json_close_array(json);
   }
   json_close_array(json);

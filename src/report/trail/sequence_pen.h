@@ -5,13 +5,17 @@
 
 #include "report/trail/filter.h"
 
+#include <string.h>
+
 enum sequence_kind {
   SEQUENCE_LOCAL,      /* a statement without a message */
   SEQUENCE_RENDEZVOUS, /* an arrow from `column` to `to` */
   SEQUENCE_SEND,       /* of a buffered message */
   SEQUENCE_RECEIVE,
-  SEQUENCE_WRAP, /* a value wrapped around in the step above */
-  SEQUENCE_CYCLE /* the beginning or end of a lasso's cycle */
+  SEQUENCE_WRAP,  /* a value wrapped around in the step above */
+  SEQUENCE_CYCLE, /* the beginning or end of a lasso's cycle */
+  SEQUENCE_ERROR, /* of the step above, or of the state after it */
+  SEQUENCE_GOAL   /* the end of a witness */
 };
 
 /* Why a buffered message has no receipt further down. */
@@ -30,7 +34,8 @@ struct sequence_row {
   uint32_t to;      /* the column at the other end of the message, or TS_NONE */
   uint32_t partner; /* the row at the other end of a buffered message, or TS_NONE */
   const char *text;
-  const char *remark; /* the fate in words, or the other end if that is not shown; or NULL */
+  const char *channel; /* the name of the one that the statement uses, or NULL */
+  const char *remark;  /* the fate in words, or the other end if that is not shown; or NULL */
 };
 
 struct sequence_chart {
@@ -44,8 +49,20 @@ struct sequence_pen {
   FILE *out;
   const char *title;           /* or NULL */
   const struct filter *filter; /* or NULL */
+  const char *ending;          /* the error or goal that the last state shows, or NULL */
+  bool is_witness;             /* it is a goal */
   struct json *json;           /* or NULL */
   void (*draw)(const struct sequence_pen *, const struct sequence_chart *);
 };
+
+/* True for the rows that belong to a step, and show its number. */
+static inline bool sequence_is_numbered(const struct sequence_row *row) {
+  return row->kind < SEQUENCE_CYCLE;
+}
+
+/* The end of a label that must survive when it is cut: the message's number, or "". */
+static inline const char *sequence_label_tail(const struct sequence_row *row) {
+  return row->kind == SEQUENCE_SEND ? strrchr(row->text, ' ') : "";
+}
 
 #endif

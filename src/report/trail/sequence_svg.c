@@ -47,6 +47,17 @@ static void put(FILE *out, const char *text, uint32_t max_chars) {
   }
 }
 
+/* Likewise for the label of a row. A send keeps its number. */
+static void put_label(FILE *out, const struct sequence_row *row, uint32_t max_chars) {
+  const char *tail = sequence_label_tail(row);
+  uint32_t n = 0;
+  for (const char *c = row->text; *c != '\0'; c++)
+    n += (*c & 0xC0) != 0x80;
+  put(out, row->text, n > max_chars ? max_chars - (uint32_t)strlen(tail) : max_chars);
+  if (n > max_chars)
+    fputs(tail, out);
+}
+
 static uint32_t x_of(uint32_t column) {
   return SVG_NUMBER + 24 + column * SVG_COLUMN;
 }
@@ -102,7 +113,7 @@ static void put_mark(FILE *out, const struct sequence_chart *chart, uint32_t i) 
             !is_beside                   ? y + 4
             : row->kind == SEQUENCE_SEND ? y - 2
                                          : y + 11);
-    put(out, row->text, chars_that_fit(SVG_COLUMN - 16));
+    put_label(out, row, chars_that_fit(SVG_COLUMN - 16));
     if (row->remark != NULL) {
       fputs("<tspan class=\"n\"> (", out);
       put(out, row->remark, UINT32_MAX);
@@ -116,15 +127,18 @@ static void put_row(FILE *out, const struct sequence_chart *chart, uint32_t i, u
   const struct sequence_row *row = &chart->row[i];
   if (row->kind == SEQUENCE_CYCLE)
     fprintf(out, "<path class=\"x d\" d=\"M10 %uH%u\"/>", y_of(i), width - 10);
-  else
+  if (sequence_is_numbered(row))
     fprintf(out, "<text class=\"n\" x=\"%u\" y=\"%u\" text-anchor=\"end\">%u</text>\n",
             SVG_NUMBER - 8, y_of(i) + 4, row->step);
   if (row->column != TS_NONE) {
     put_mark(out, chart, i);
     return;
   }
-  fprintf(out, "<text class=\"w\" x=\"%u\" y=\"%u\">", x_of(0) + 9,
-          row->kind == SEQUENCE_CYCLE ? y_of(i) - 4 : y_of(i) + 4);
+  fprintf(out, "<text class=\"%s\" x=\"%u\" y=\"%u\">",
+          row->kind == SEQUENCE_GOAL    ? "p"
+          : row->kind == SEQUENCE_ERROR ? "w p"
+                                        : "w",
+          x_of(0) + 9, row->kind == SEQUENCE_CYCLE ? y_of(i) - 4 : y_of(i) + 4);
   put(out, row->text, UINT32_MAX);
   fputs("</text>\n", out);
 }

@@ -53,6 +53,22 @@ static void put(struct canvas *c, uint32_t at, uint32_t end, const char *text) {
     c->line[at + n - 1] = '~';
 }
 
+/* Likewise for the label of a row. A send keeps its number. */
+static void put_label(struct canvas *c, uint32_t at, uint32_t end,
+                      const struct sequence_row *row) {
+  const char *tail = sequence_label_tail(row);
+  const uint32_t n = (uint32_t)strlen(tail);
+  end = end < c->size ? end : c->size;
+  if (at + strlen(row->text) <= end || at + n > end + 1) {
+    put(c, at, end, row->text);
+  } else if (at + n + 2 > end) {
+    put(c, at, end, n > 0 ? tail + 1 : row->text);
+  } else {
+    put(c, at, end - n, row->text);
+    put(c, end - n, end, tail);
+  }
+}
+
 static uint32_t lane_x(const struct column *column, uint32_t lane) {
   return column->x - 1 - 2 * (column->n_lanes - lane);
 }
@@ -85,7 +101,7 @@ static uint32_t space_end(const struct canvas *c, uint32_t at) {
 /* Draws a horizontal line from a to b, with these characters at its ends. A line that ends at a
  * process gets a head. The label, if any, goes into the first stretch without a crossing. */
 static void stroke(struct canvas *c, uint32_t a, uint32_t b, const char ends[2],
-                   const char *label) {
+                   const struct sequence_row *label) {
   const uint32_t low = a < b ? a : b, high = a < b ? b : a;
   uint32_t clear = low + 1;
   while (clear < high && c->line[clear] != ':')
@@ -96,9 +112,9 @@ static void stroke(struct canvas *c, uint32_t a, uint32_t b, const char ends[2],
   c->line[b] = ends[1];
   if (ends[1] == '*')
     c->line[a < b ? b - 1 : b + 1] = a < b ? '>' : '<';
-  const uint32_t at = low + (label != NULL && low + strlen(label) + 6 > clear ? 2 : 4);
+  const uint32_t at = low + (label != NULL && low + strlen(label->text) + 6 > clear ? 2 : 4);
   if (label != NULL && clear > at + 2)
-    put(c, at, clear - (clear == high && ends[1] == '*' ? 2 : 1), label);
+    put_label(c, at, clear - (clear == high && ends[1] == '*' ? 2 : 1), label);
 }
 
 /* ---- lanes ---- */
@@ -157,7 +173,7 @@ static bool draw_end(struct canvas *c, uint32_t i, uint32_t lane) {
   const struct sequence_row *row = &c->chart->row[i];
   struct column *k = &c->column[lane_column(row)];
   const uint32_t x = c->column[row->column].x, turn = lane_x(k, lane);
-  const char *label = x < turn ? row->text : NULL;
+  const struct sequence_row *label = x < turn ? row : NULL;
   if (row->kind == SEQUENCE_SEND)
     stroke(c, x, turn, "*.", label);
   else
@@ -182,18 +198,20 @@ static void draw_row(struct canvas *c, uint32_t i) {
   char number[16];
   begin_line(c);
   snprintf(number, sizeof number, "%4u", row->step);
-  if (row->kind != SEQUENCE_CYCLE)
+  if (sequence_is_numbered(row))
     put(c, 0, TEXT_NUMBER, number);
   if (row->column == TS_NONE) {
-    const char *mark = row->kind == SEQUENCE_CYCLE ? "==" : "!!";
+    const char *mark = row->kind == SEQUENCE_WRAP    ? "!!"
+                       : row->kind == SEQUENCE_ERROR ? "XX"
+                                                     : "==";
     put(c, TEXT_NUMBER, c->size, arena_printf(c->chart->arena, "%s %s ", mark, row->text));
   } else if (is_arrow) {
-    stroke(c, c->column[row->column].x, c->column[row->to].x, "**", row->text);
+    stroke(c, c->column[row->column].x, c->column[row->to].x, "**", row);
   } else if (lane == TS_NONE || !draw_end(c, i, lane)) {
     const uint32_t x = c->column[row->column].x;
     const uint32_t end = space_end(c, x + 1);
     c->line[x] = '*';
-    put(c, x + 2, end == c->size && end > x + c->width ? x + c->width - 1 : end, row->text);
+    put_label(c, x + 2, end == c->size && end > x + c->width ? x + c->width - 1 : end, row);
   }
   print_line(c);
   if (row->remark != NULL)

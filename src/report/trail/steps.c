@@ -266,14 +266,8 @@ static void print_fault(const struct steps *steps, const struct ts_edge *edge) {
   if (edge->kind == TS_FINE || edge->fault >= shape->n_faults)
     return;
   const struct ts_fault *fault = &shape->fault[edge->fault];
-  const char *kind =
-      fault->is_exclusive ? "exclusive use"
-      : (edge->kind != TS_ASSERTION || fault->has_successor) && !fault->is_assertion
-          ? "model error"
-      : fault->is_trace ? "trace"
-                        : "assertion";
   fprintf(steps->out, "%*s%s%s: %s%s", indent_of(steps), "", style_on(steps->color, STYLE_BAD),
-          kind, fault->message, style_off(steps->color));
+          steps_fault_kind(fault, edge), fault->message, style_off(steps->color));
   if (fault->position.file != NULL)
     fprintf(steps->out, " (%s:%u)", fault->position.file, fault->position.line);
   fputc('\n', steps->out);
@@ -415,13 +409,19 @@ static void print_propositions(struct steps *steps, uint32_t n, const uint8_t *s
 static bool replay_event(struct steps *steps, uint32_t n, const struct ts_edge *edge,
                          const uint8_t *after) {
   const struct details *d = steps->details;
-  details_read(steps->details, steps->inside, steps->previous, steps->previous_length,
-               edge->event);
+  const bool is_skipped = n >= steps->skip_from && n < steps->skip_to;
   if (n == steps->skip_from && n < steps->skip_to)
     fprintf(steps->out, "%*s  … %s steps left out …\n", steps->number_width, "",
             number_grouped(steps->skip_to - steps->skip_from).at);
-  if ((n < steps->skip_from || n >= steps->skip_to) &&
-      filter_passes(steps->filter, d, edge, after)) {
+  if (!is_skipped) {
+    details_read(steps->details, steps->inside, steps->previous, steps->previous_length,
+                 edge->event);
+  } else if (!details_skim(steps->details, steps->inside, steps->previous,
+                           steps->previous_length, edge->event)) {
+    steps->n_unsearched++;
+    return false;
+  }
+  if (!is_skipped && filter_passes(steps->filter, d, edge, after)) {
     print_step(steps, n, edge, after);
     steps->n_shown++;
     return true;
@@ -434,13 +434,16 @@ static bool replay_event(struct steps *steps, uint32_t n, const struct ts_edge *
   return false;
 }
 
-/* Ends a run of which not all steps were printed. */
-static void print_hidden(const struct steps *steps) {
+void steps_print_hidden(const struct steps *steps) {
   const int indent = steps->number_width + 2;
   char text[DETAILS_TEXT];
   if (steps->filter != NULL)
     fprintf(steps->out, "%*s%s of %s steps shown\n", indent, "",
             number_grouped(steps->n_shown).at, number_grouped(steps->n_events).at);
+  if (steps->n_unsearched > 0)
+    fprintf(steps->out,
+            "%*ssteps %u to %u were not searched for wraps; cairn trail does that\n", indent,
+            "", steps->skip_to - steps->n_unsearched, steps->skip_to - 1);
   if (steps->n_hidden_wraps == 0)
     return;
   details_wrap_text(&steps->hidden_wrap, text);
@@ -472,7 +475,5 @@ bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const u
     steps->previous_length = length;
   }
   print_cycle(steps, n);
-  if (n == steps->n_events)
-    print_hidden(steps);
   return !ferror(steps->out);
 }

@@ -37,6 +37,7 @@ struct steps {
   uint64_t n_hidden_wraps;
   uint32_t hidden_step;
   struct details_wrap hidden_wrap;
+  uint32_t n_unsearched; /* the last steps before skip_to, whose wraps are unknown */
   uint8_t *previous;
   uint32_t previous_length;
   struct propositions values; /* in the previous state */
@@ -67,5 +68,8 @@ int steps_columns(FILE *);
 /* A step function for search_replay(); the context is the struct steps. */
 bool steps_replay(void *context, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
                   uint32_t length);
+
+/* Sums up the steps that steps_replay() has not printed, if there are any. */
+void steps_print_hidden(const struct steps *);
 
 #endif

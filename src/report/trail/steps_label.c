@@ -52,6 +52,14 @@ const char *steps_statement(const struct ts_shape *shape, const struct ts_mover 
   return *text == '\0' && has_statements(shape) ? "the process ends" : text;
 }
 
+const char *steps_fault_kind(const struct ts_fault *fault, const struct ts_edge *edge) {
+  if (fault->is_exclusive)
+    return "exclusive use";
+  if ((edge->kind != TS_ASSERTION || fault->has_successor) && !fault->is_assertion)
+    return "model error";
+  return fault->is_trace ? "trace" : "assertion";
+}
+
 /* What a mover does: its statement, after "FROM -> TO" in a language with named locations. */
 void steps_mover_text(const struct ts_shape *shape, const struct ts_mover *m, char *text,
                       size_t size) {

@@ -44,4 +44,7 @@ struct steps_label_options {
 void steps_label(const struct ts *, const struct steps_label_options *, const uint8_t *before,
                  struct ts_event, char *text, size_t size);
 
+/* "assertion", "model error" and so on, for the fault that the edge raised. */
+const char *steps_fault_kind(const struct ts_fault *, const struct ts_edge *);
+
 #endif

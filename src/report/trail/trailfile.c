@@ -14,6 +14,7 @@
  */
 #include "report/trail/trailfile.h"
 
+#include "report/trail/cause.h"
 #include "report/trail/cycle.h"
 
 #include <string.h>
@@ -40,8 +41,21 @@ static bool has_fairness(const struct trailfile *trail) {
   return trail->fairness != SEARCH_UNFAIR && trail->error.trail.n_cycle > 0;
 }
 
-static bool needs_format_4(const struct trailfile *trail) {
-  return has_fairness(trail) || trail->acceptance || trail->progress || trail->paths.n > 0;
+/* The text of the line "cause", which may be in `buffer`; NULL if there is none. */
+static const char *cause_of(const struct trailfile *trail, char buffer[CAUSE_TEXT]) {
+  if (trail->cause != NULL || trail->shape == NULL)
+    return trail->cause;
+  return cause_text(trail->shape, &trail->error, buffer) ? buffer : NULL;
+}
+
+static int format_of(const struct trailfile *trail) {
+  const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
+  char buffer[CAUSE_TEXT];
+  if (cause_of(trail, buffer) != NULL)
+    return 6;
+  if (trail->paths.n > 0)
+    return 5;
+  return is_new || has_fairness(trail) || trail->acceptance || trail->progress ? 4 : 3;
 }
 
 /* Writes the format, the model and its options. The format is the oldest that can hold the
@@ -49,9 +63,8 @@ static bool needs_format_4(const struct trailfile *trail) {
  * for merging statements (TS_MERGE_LEGACY), and `is_revised` says that the model would mean
  * something else under it. */
 void trailfile_write_head(FILE *out, const struct trailfile *trail) {
-  const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
-  const int format = trail->paths.n > 0 ? 5 : is_new || needs_format_4(trail) ? 4 : 3;
-  fprintf(out, "cairn trail %d\nmodel %016llx ", format, (unsigned long long)trail->model_hash);
+  fprintf(out, "cairn trail %d\nmodel %016llx ", format_of(trail),
+          (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
   fputc('\n', out);
   write_texts(out, "option ", trail->option, trail->n_options);
@@ -71,11 +84,13 @@ static void write_paths(FILE *out, const struct ts_paths *paths) {
 
 void trailfile_write(FILE *out, const struct trailfile *trail) {
   const struct search_error *error = &trail->error;
+  char buffer[CAUSE_TEXT];
+  const char *cause = cause_of(trail, buffer);
   trailfile_write_head(out, trail);
   write_texts(out, "invariant ", trail->invariant, trail->n_invariants);
   if (trail->places > 0)
     fprintf(out, "places %u\n", trail->places);
-  if (trail->merging == TS_MERGE_LEGACY && needs_format_4(trail))
+  if (trail->merging == TS_MERGE_LEGACY && format_of(trail) >= 4)
     fputs("legacy\n", out);
   if (trail->merges)
     fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n" : "merge\n", out);
@@ -100,7 +115,9 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
     fputc('-', out);
   else
     fprintf(out, "%u", error->index);
-  fprintf(out, " %s\nend\n", error->in_last_event ? "in" : "after");
+  fprintf(out, " %s\n", error->in_last_event ? "in" : "after");
+  write_texts(out, "cause ", &cause, cause != NULL);
+  fputs("end\n", out);
 }
 
 /* ---- reading ---- */
@@ -235,12 +252,14 @@ static bool read_head(struct reader *r, struct trailfile *trail) {
   if (!take_word(r, "cairn trail "))
     return damaged(r, "'cairn trail 3'");
   uint32_t at = r->at;
-  trail->merging = take_word(r, "4") || take_word(r, "5") ? TS_MERGE_DEFAULT : TS_MERGE_LEGACY;
+  trail->merging = take_word(r, "4") || take_word(r, "5") || take_word(r, "6")
+                       ? TS_MERGE_DEFAULT
+                       : TS_MERGE_LEGACY;
   r->has_claims = trail->merging == TS_MERGE_DEFAULT || take_word(r, "3");
   r->has_options = r->has_claims || take_word(r, "2");
   if ((!r->has_options && !take_word(r, "1")) || r->at != r->end) {
     struct span span = {r->source, at, r->end};
-    diag_error(r->diag, span, "this version reads trails of formats 1 to 5 only");
+    diag_error(r->diag, span, "this version reads trails of formats 1 to 6 only");
     return false;
   }
   trail->format = (uint32_t)(r->source->text[at] - '0');
@@ -365,7 +384,7 @@ static bool read_paths(struct reader *r, struct trailfile *trail) {
       return false;
   }
   trail->paths = (struct ts_paths){paths.at, actions.at, paths.n};
-  return trail->format < 5 || paths.n > 0 || damaged(r, "'path'");
+  return trail->format != 5 || paths.n > 0 || damaged(r, "'path'");
 }
 
 /* Present only for a lasso. The line after it becomes current. */
@@ -439,6 +458,14 @@ static bool read_error(struct reader *r, struct search_error *error) {
   return finish_line(r);
 }
 
+/* Only format 6 has a cause, and always. */
+static bool read_cause(struct reader *r, struct trailfile *trail) {
+  if (trail->format < 6)
+    return true;
+  return next_line(r, "'cause'") && (take_word(r, "cause ") || damaged(r, "'cause'")) &&
+         take_text(r, &trail->cause) && finish_line(r);
+}
+
 /* Parses a whole file. On any damage, reports one error to `diag` and returns false. */
 bool trailfile_read(struct arena *arena, struct diag *diag, const struct source *source,
                     struct trailfile *trail) {
@@ -449,7 +476,8 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
       !read_labels(&r, "labels acceptance", &trail->acceptance) ||
       !read_labels(&r, "labels progress", &trail->progress) || !read_claim(&r, trail) ||
       !read_fairness(&r, trail) || !read_paths(&r, trail) ||
-      !read_events(&r, &trail->error.trail) || !read_error(&r, &trail->error))
+      !read_events(&r, &trail->error.trail) || !read_error(&r, &trail->error) ||
+      !read_cause(&r, trail))
     return false;
   if (!next_line(&r, "'end'"))
     return false;

@@ -2,7 +2,7 @@
  *
  * A trail is a small text file with one fact per line, in this order:
  *
- *   cairn trail 5                 format version
+ *   cairn trail 6                 format version
  *   model 1b2c3d4e5f607182 NAME   the model's hash and file name
  *   option define=N=3             one line per option that changes what the model means
  *   invariant EXPR                one line per --invariant
@@ -22,15 +22,16 @@
  *   7 0
  *   cycle 1                       for a lasso: how many of the last events form the cycle
  *   error assertion 3 after       kind; index or "-"; "in" the last event or "after" it
+ *   cause x == 0                  the error's text (cause.h)
  *   end
  *
  * In names and expressions, control bytes and backslashes are written \xHH. The hash covers the
- * text, the options and the invariants, so a trail fits one model only.
+ * text, the options and the invariants, so it shows whether the model was edited.
  *
- * Version 5 is written only if there are paths. The model's choice 2 i + 1 then selects path i
- * (ts/paths.h). Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language. It is
- * still written if neither matters and no fairness was assumed. Versions 1 and 2 can be read;
- * they have no claims or cycles, and 1 has no options.
+ * Version 6 is written if there is a cause, and otherwise 5 if there are paths. With paths, the
+ * model's choice 2 i + 1 selects path i (ts/paths.h). Version 3 is read with TS_MERGE_LEGACY
+ * and revision 0 of the language. It is still written if neither matters and no fairness was
+ * assumed. Versions 1 and 2 can be read; they have no claims or cycles, and 1 has no options.
  */
 #ifndef CAIRN_REPORT_TRAILFILE_H
 #define CAIRN_REPORT_TRAILFILE_H
@@ -56,9 +57,11 @@ struct trailfile {
   bool merges;                   /* statements are merged */
   enum ts_merging merging;       /* by this rule */
   bool acceptance, progress;     /* labels checked along with the claim, if that matters */
-  bool is_revised;           /* for writing: the model means something else under format 3 */
-  struct ts_paths paths;     /* n is 0: the choices are those of the model */
-  struct search_error error; /* with the trail; its events live in the arena */
+  bool is_revised;              /* for writing: the model means something else under format 3 */
+  const char *cause;            /* of the error, or NULL */
+  const struct ts_shape *shape; /* for writing: gives the cause if that is NULL; or NULL */
+  struct ts_paths paths;        /* n is 0: the choices are those of the model */
+  struct search_error error;    /* with the trail; its events live in the arena */
 };
 
 /* Writes a whole trail. Errors show in ferror(out). */

@@ -57,6 +57,19 @@ static const char *fault_values(struct analysis *f, uint32_t index) {
   return ts_explain_fault(f->ts, f->before, &part, f->arena);
 }
 
+/* The first property whose evaluation is a model error in the last state, or TS_NONE. */
+static uint32_t undefined_property(const struct analysis *f) {
+  uint32_t fault = TS_NONE;
+  for (uint32_t i = 0; i < f->ts->shape->n_properties; i++) {
+    i = ts_code(f->ts)->violated(f->ts, f->last, f->last_length, i, &fault);
+    if (fault != TS_NONE)
+      return i;
+    if (i >= f->ts->shape->n_properties)
+      break;
+  }
+  return TS_NONE;
+}
+
 static void explain_error(struct analysis *f, const struct search_error *error,
                           struct why *why) {
   switch (error->kind) {
@@ -68,9 +81,12 @@ static void explain_error(struct analysis *f, const struct search_error *error,
   case SEARCH_ASSERTION:
   case SEARCH_INVARIANT:
   case SEARCH_MODEL_ERROR:
-    why->values = error->in_last_event
-                      ? fault_values(f, error->index)
-                      : ts_explain_property(f->ts, error->index, f->last, f->arena);
+    if (error->in_last_event)
+      why->values = fault_values(f, error->index);
+    else
+      why->values = ts_explain_property(
+          f->ts, error->kind == SEARCH_MODEL_ERROR ? undefined_property(f) : error->index,
+          f->last, f->arena);
     break;
   default:
     break;
@@ -108,8 +124,11 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
 /* Prints the explanation in the layout of the steps, whose `previous` is now the last state. */
 void why_print(const struct why *why, const struct steps *steps) {
   const int indent = steps->number_width + 2;
-  if (why->values != NULL)
+  if (why != NULL && why->values != NULL)
     fprintf(steps->out, "%*swhere %s\n", steps->number_width + 4, "", why->values);
+  steps_print_hidden(steps);
+  if (why == NULL)
+    return;
   cycle_print(&why->cycle, steps);
   if (!why->is_stuck)
     return;

@@ -26,7 +26,8 @@ struct why {
 bool why_find(const struct ts *, const struct search_error *, struct budget *, struct arena *,
               struct why *);
 
-/* Prints the explanation, which follows the last step of the counterexample. */
+/* Prints what follows the last step of a counterexample: the explanation, which may be NULL,
+ * and the summary of the steps that were not shown. */
 void why_print(const struct why *, const struct steps *);
 
 /* Writes the array "stuck", or null. The explanation may be NULL. */

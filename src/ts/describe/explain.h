@@ -46,7 +46,7 @@ struct ts_wrap {
   const char *target; /* the variable, or the channel; valid only during the call */
   uint32_t field;     /* of the message, from 1; 0 for a variable */
   int64_t value;
-  int32_t stored, low, high; /* what became of it, and the range of the target */
+  int64_t stored, low, high; /* what became of it, and the range of the target */
   struct ts_position position;
 };
 

@@ -216,6 +216,14 @@ struct promela_model {
     struct promela_remark *at;
     uint32_t n, capacity;
   } remarks;
+  bool no_suspects; /* omit the warnings of suspect.c */
+  struct {
+    struct promela_suspect {
+      struct span span;
+      uint32_t field;
+    } * at;
+    uint32_t n, capacity;
+  } suspects; /* the declarations, or fields of channels, that have had such a warning */
   struct {
     struct promela_mtype **at;
     uint32_t n, capacity;

@@ -84,6 +84,7 @@ static struct promela_expr *parse_variable(struct promela_parser *p, struct prom
   struct promela_variable *variable = promela_find_variable(p, name, begin);
   if (variable == NULL || p->panic)
     return NULL;
+  promela_warn_of_namesakes(p, variable);
   promela_advance(p);
   struct promela_expr *e = promela_new_expr(p, PROMELA_VARIABLE, begin);
   e->variable = variable;

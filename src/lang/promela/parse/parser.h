@@ -77,12 +77,6 @@ struct promela_fixup {
   struct promela_position position;
 };
 
-/* A declaration, or a field of a channel, that has had its warning. */
-struct promela_suspect {
-  struct span span;
-  uint32_t field;
-};
-
 struct promela_scope {
   struct promela_binding *first;
   uint32_t block;
@@ -133,13 +127,6 @@ struct promela_parser {
     struct promela_scope *at;
     uint32_t n, capacity;
   } scopes;
-
-  /* suspect.c */
-  struct {
-    struct promela_suspect *at;
-    uint32_t n, capacity;
-    bool has_scanned, uses_mtype;
-  } suspects;
 
   /* the proctype being read */
   struct promela_proctype *proctype;
@@ -375,6 +362,9 @@ void promela_check_model(struct promela_parser *);
 /* Warns if `outer`, which the declaration of `local` shadows, is a global. */
 void promela_warn_of_hiding(struct promela_parser *, const struct promela_variable *local,
                             const struct promela_variable *outer);
+/* Called for each use of a variable. If a property reads a global, warns of the locals of that
+ * name, which may be declared before it. */
+void promela_warn_of_namesakes(struct promela_parser *, const struct promela_variable *);
 /* Warn of an mtype name where another type is declared: as the value of a variable (either may
  * be NULL), in == or !=, in a send, receive or poll, and as an argument of a resolved run. */
 void promela_warn_of_value(struct promela_parser *, const struct promela_variable *,

@@ -7,15 +7,21 @@
  */
 #include "lang/promela/parse/parser.h"
 
-/* True the first time that it is called for a declaration, or for one field of a channel. */
+#include <string.h>
+
+/* True the first time that it is called for a declaration, or for one field of a channel,
+ * unless these warnings are turned off. */
 static bool is_new(struct promela_parser *p, struct span declaration, uint32_t field) {
-  for (uint32_t i = 0; i < p->suspects.n; i++) {
-    const struct promela_suspect *s = &p->suspects.at[i];
+  struct promela_model *model = p->model;
+  if (model->no_suspects)
+    return false;
+  for (uint32_t i = 0; i < model->suspects.n; i++) {
+    const struct promela_suspect *s = &model->suspects.at[i];
     if (s->span.source == declaration.source && s->span.begin == declaration.begin &&
         s->field == field)
       return false;
   }
-  *ARENA_PUSH(p->arena, &p->suspects) = (struct promela_suspect){declaration, field};
+  *ARENA_PUSH(model->arena, &model->suspects) = (struct promela_suspect){declaration, field};
   return true;
 }
 
@@ -32,6 +38,19 @@ void promela_warn_of_hiding(struct promela_parser *p, const struct promela_varia
                                 : "to use the global, remove this declaration; otherwise "
                                   "rename one of them");
   diag_add(p->diag, DIAG_NOTE, outer->span, "the global is declared here");
+}
+
+void promela_warn_of_namesakes(struct promela_parser *p,
+                               const struct promela_variable *global) {
+  const bool in_claim = p->proctype != NULL && p->proctype->kind == PROMELA_NEVER;
+  if (global->owner != NULL || !(in_claim || p->in_formula || p->is_command_line))
+    return;
+  for (uint32_t i = 0; i < p->model->proctypes.n; i++) {
+    const struct promela_variables *locals = &p->model->proctypes.at[i]->variables;
+    for (uint32_t k = 0; k < locals->n; k++)
+      if (strcmp(locals->at[k]->name, global->name) == 0)
+        promela_warn_of_hiding(p, locals->at[k], global);
+  }
 }
 
 /* ---- mtype names ---- */
@@ -60,30 +79,15 @@ static bool belongs_to(const struct promela_symbol *symbol, const struct promela
          (type->mtype == symbol->mtype || (is_plain(type->mtype) && is_plain(symbol->mtype)));
 }
 
-/* True if anywhere in the text `mtype` is the type of something, and does not just begin a list
- * of names. */
-static bool uses_mtype(struct promela_parser *p) {
-  const struct promela_token *t = p->text.at;
-  for (uint32_t i = 0; !p->suspects.has_scanned && i + 3 < p->text.n; i++) {
-    if (t[i].kind != PROMELA_T_NAME ||
-        promela_keyword(t[i].text, t[i].length) != PROMELA_T_TYPE_MTYPE)
-      continue;
-    const enum promela_token_kind next = t[i + (t[i + 1].kind == PROMELA_T_COLON ? 3 : 1)].kind;
-    p->suspects.uses_mtype |= next != PROMELA_T_ASSIGN && next != PROMELA_T_LBRACE;
-  }
-  p->suspects.has_scanned = true;
-  return p->suspects.uses_mtype;
+/* True if `e` is an mtype name that is not a value of the type. */
+static bool is_misplaced(const struct promela_expr *e, const struct promela_type *type) {
+  return e->kind == PROMELA_CONST && e->symbol != NULL && !belongs_to(e->symbol, type);
 }
 
-/* True if `e` is an mtype name that is not a value of the type. A model that never uses mtype
- * as a type keeps its names in plain numbers on purpose. */
-static bool is_misplaced(struct promela_parser *p, const struct promela_expr *e,
-                         const struct promela_type *type) {
-  if (e->kind != PROMELA_CONST || e->symbol == NULL || belongs_to(e->symbol, type))
-    return false;
-  const bool is_number = type->base == PROMELA_BYTE || type->base == PROMELA_SHORT ||
-                         type->base == PROMELA_INT || type->base == PROMELA_UNSIGNED;
-  return !is_number || uses_mtype(p);
+/* Many models keep mtype names in such types on purpose. */
+static bool is_number(const struct promela_type *type) {
+  return type->base == PROMELA_BYTE || type->base == PROMELA_SHORT ||
+         type->base == PROMELA_INT || type->base == PROMELA_UNSIGNED;
 }
 
 static void warn_of_name(struct promela_parser *p, const struct promela_expr *e,
@@ -100,7 +104,8 @@ void promela_warn_of_value(struct promela_parser *p, const struct promela_variab
     promela_warn_of_value(p, target, value->b);
     promela_warn_of_value(p, target, value->c);
   }
-  if (!is_misplaced(p, value, &target->type) || !is_new(p, target->span, 0))
+  if (!is_misplaced(value, &target->type) || is_number(&target->type) ||
+      !is_new(p, target->span, 0))
     return;
   warn_of_name(p, value, arena_printf(p->arena, "'%s'", target->name), &target->type);
   diag_hint(p->diag, "here it is just the number %d", (int)value->symbol->value);
@@ -131,9 +136,46 @@ static const struct promela_variable *scalar_in(const struct promela_struct *str
   return NULL;
 }
 
-/* Checks the value for scalar number n of a message. */
+static const struct promela_expr *without_eval(const struct promela_expr *e) {
+  return e->kind == PROMELA_EVAL ? e->a : e;
+}
+
+/* True if the message has an mtype name, or a variable of an mtype, as its scalar number n. */
+static bool has_mtype_at(const struct promela_exprs *values, uint64_t n) {
+  uint32_t i = 0;
+  for (; i < values->n && n >= promela_count_scalars(&values->at[i]->type); i++)
+    n -= promela_count_scalars(&values->at[i]->type);
+  const struct promela_expr *e = i < values->n ? without_eval(values->at[i]) : NULL;
+  return e != NULL && (e->symbol != NULL || e->type.base == PROMELA_MTYPE);
+}
+
+/* Suggests a field that has the type of the name, and holds something else. */
+static void hint_at_order(struct promela_parser *p, const struct promela_channel *channel,
+                          const struct promela_exprs *values,
+                          const struct promela_symbol *name) {
+  uint64_t n = 0;
+  for (uint32_t k = 0; k < channel->fields.n; k++) {
+    if (belongs_to(name, &channel->fields.at[k]) && !has_mtype_at(values, n)) {
+      diag_hint(p->diag, "field %u has this type: are the fields in the right order?", k + 1);
+      return;
+    }
+    n += promela_count_scalars(&channel->fields.at[k]);
+  }
+}
+
+/* A channel without any field of an mtype carries the names in its other fields on purpose, if
+ * they fit there. */
+static bool is_untyped(const struct promela_channel *channel, const struct promela_type *type) {
+  for (uint32_t k = 0; k < channel->fields.n; k++)
+    if (channel->fields.at[k].base == PROMELA_MTYPE)
+      return false;
+  return type->base != PROMELA_BIT;
+}
+
+/* Checks `value`, which is scalar number n of the message. */
 static void warn_of_field(struct promela_parser *p, const struct promela_variable *chan,
-                          uint64_t n, const struct promela_expr *value) {
+                          const struct promela_exprs *values, uint64_t n,
+                          const struct promela_expr *value) {
   const struct promela_channel *channel = chan->channel;
   uint32_t i = 0;
   for (; i < channel->fields.n && n >= promela_count_scalars(&channel->fields.at[i]); i++)
@@ -145,14 +187,10 @@ static void warn_of_field(struct promela_parser *p, const struct promela_variabl
     promela_warn_of_value(p, scalar_in(type->structure, n), value);
     return;
   }
-  if (!is_misplaced(p, value, type) || !is_new(p, channel->span, i))
+  if (!is_misplaced(value, type) || is_untyped(channel, type) || !is_new(p, channel->span, i))
     return;
   warn_of_name(p, value, arena_printf(p->arena, "field %u of '%s'", i + 1, chan->name), type);
-  for (uint32_t k = 0; k < channel->fields.n; k++)
-    if (belongs_to(value->symbol, &channel->fields.at[k])) {
-      diag_hint(p->diag, "field %u has this type: are the fields in the right order?", k + 1);
-      break;
-    }
+  hint_at_order(p, channel, values, value->symbol);
   diag_add(p->diag, DIAG_NOTE, channel->span, "declared here");
 }
 
@@ -162,9 +200,9 @@ void promela_warn_of_message(struct promela_parser *p, const struct promela_expr
   uint64_t n = 0;
   for (uint32_t i = 0; chan != NULL && chan->channel != NULL && i < values->n; i++) {
     const struct promela_expr *e = values->at[i];
-    const struct promela_expr *value = e->kind == PROMELA_EVAL ? e->a : e;
+    const struct promela_expr *value = without_eval(e);
     if (value->symbol != NULL)
-      warn_of_field(p, chan, n, value);
+      warn_of_field(p, chan, values, n, value);
     n += promela_count_scalars(&e->type);
   }
 }

@@ -20,8 +20,6 @@
  */
 #include "native/emit/emit.h"
 
-#include "native/emit/common/operand_checks.h"
-
 #include <stdio.h>
 #include <string.h>
 
@@ -92,32 +90,30 @@ const struct ir_channel *emit_constant_channel(const struct emit *e, const struc
   return c;
 }
 
-/* True if x is an array element whose index may be out of range. Its fault is then numbered
- * here, before those inside the index, as trails expect. */
-static bool reserve_index_fault(struct emit *e, const struct ir_expr *x) {
-  if (x->kind != IR_ELEMENT)
+/* True if the array is constant, and each of its elements is a global channel. */
+static bool holds_only_channels(const struct emit *e, const struct ir_variable *v) {
+  if (!v->is_const || v->initial == NULL)
     return false;
-  const struct ir_range index = ir_range(x->a);
-  if (index.low >= 0 && (uint32_t)index.high < x->variable->length)
-    return false;
-  emit_index_fault(e, x);
+  for (uint32_t i = 0; i < v->length; i++)
+    if (v->initial[i] < 1 || (uint32_t)v->initial[i] > e->n_global_channels)
+      return false;
   return true;
 }
 
-/* The fault of an element that holds no channel, where that of its index has taken the number.
- * It counts from LATE_FAULTS, so that the others keep theirs; this sets e->fault_base. */
-static uint32_t late_fault(struct emit *e, const struct ir_expr *x) {
-  const struct emit_faults faults = e->faults;
-  const bool is_late = *e->fault_base != '\0';
-  if (!is_late)
-    e->faults = e->late_faults;
-  const uint32_t fault = emit_fault(e, &x->variable, EMIT_FAULT, x->span, "no such channel");
-  if (!is_late) {
-    e->late_faults = e->faults;
-    e->faults = faults;
+/* The fault of a lookup. A bad index into an array of channels raises the same one, and trails
+ * and checkpoints rely on that numbering. The message therefore names each possible cause. */
+static uint32_t lookup_fault(struct emit *e, const struct ir_expr *x) {
+  char message[200] = "no such channel";
+  if (x->kind == IR_ELEMENT) {
+    const struct ir_variable *v = x->variable;
+    const struct ir_range index = ir_range(x->a);
+    const bool is_certain =
+        index.high < 0 || index.low >= (int64_t)v->length || holds_only_channels(e, v);
+    if (index.low < 0 || index.high >= (int64_t)v->length)
+      snprintf(message, sizeof message, "%sindex of '%.80s' out of range (0 to %lld)",
+               is_certain ? "" : "no such channel, or ", v->name, (long long)v->length - 1);
   }
-  e->fault_base = "LATE_FAULTS + ";
-  return fault;
+  return emit_fault(e, x, EMIT_FAULT, x->span, message);
 }
 
 /* Prints the run-time lookup of a channel number. *ref and `kind` get the names of the
@@ -126,8 +122,7 @@ bool emit_search_channel(struct emit *e, const struct emit_context *in, const st
                          struct emit_chan_ref *ref, char kind[24]) {
   size_t from = e->expr.length;
   uint32_t label = e->labels++;
-  const bool has_index = reserve_index_fault(e, x);
-  uint32_t fault = emit_fault(e, x, EMIT_FAULT, x->span, "no such channel");
+  uint32_t fault = lookup_fault(e, x);
   emit_operand(e, in, x);
   emit_spill(e, from);
   snprintf(ref->number, sizeof ref->number, "%s", e->expr.failed ? "0" : e->expr.at + from);
@@ -137,9 +132,6 @@ bool emit_search_channel(struct emit *e, const struct emit_context *in, const st
   snprintf(kind, 24, "kindL%u", label);
   ref->value = 0;
   e->helpers |= EMIT_CHANNELS;
-  const char *const fault_base = e->fault_base;
-  if (has_index && !x->variable->is_const)
-    fault = late_fault(e, x);
   if (e->has_local_channels) {
     emit_line(e, "uint32_t atL%u = 0, ofL%u = 0;", label, label);
     emit_line(e, "uint32_t kindL%u = find_channel(%s, %s, &atL%u, &ofL%u);", label, in->now,
@@ -148,7 +140,6 @@ bool emit_search_channel(struct emit *e, const struct emit_context *in, const st
   } else {
     emit_check(e, in, fault, "(uint32_t)(%s - 1) >= %uu", ref->number, e->n_global_channels);
   }
-  e->fault_base = fault_base;
   ref->lookup_end = e->out->length;
   return e->n_kinds > 1;
 }

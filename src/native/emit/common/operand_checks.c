@@ -26,13 +26,6 @@ static void check_fault(struct emit *e, const struct emit_context *in, const str
   emit_check(e, in, emit_fault(e, x, EMIT_FAULT, x->span, message), "%s", condition);
 }
 
-uint32_t emit_index_fault(struct emit *e, const struct ir_expr *x) {
-  char message[160];
-  snprintf(message, sizeof message, "index of '%.80s' out of range (0 to %lld)",
-           x->variable->name, (long long)x->variable->length - 1);
-  return emit_fault(e, x, EMIT_FAULT, x->span, message);
-}
-
 /* Checks the index whose text starts at `from`. True if a check was printed, in which case a
  * temporary or a constant has replaced that text. */
 bool emit_check_index(struct emit *e, const struct emit_context *in, const struct ir_expr *x,
@@ -41,11 +34,12 @@ bool emit_check_index(struct emit *e, const struct emit_context *in, const struc
   int64_t n = x->variable->length;
   if (r.low >= 0 && r.high < n)
     return false;
-  char condition[64];
-  const uint32_t fault = emit_index_fault(e, x);
+  char message[160], condition[64];
+  snprintf(message, sizeof message, "index of '%.80s' out of range (0 to %lld)",
+           x->variable->name, (long long)n - 1);
   if (r.low >= n || r.high < 0) {
     emit_drop(e, from);
-    emit_check(e, in, fault, "1");
+    check_fault(e, in, x, message, "1");
     text_puts(&e->expr, "0");
     return true;
   }
@@ -57,7 +51,7 @@ bool emit_check_index(struct emit *e, const struct emit_context *in, const struc
   else
     snprintf(condition, sizeof condition, "(uint32_t)%s >= %lldu", spilled(e, from),
              (long long)n);
-  emit_check(e, in, fault, "%s", condition);
+  check_fault(e, in, x, message, condition);
   return true;
 }
 

@@ -15,7 +15,4 @@ bool emit_check_index(struct emit *, const struct emit_context *, const struct i
 bool emit_check_operand(struct emit *, const struct emit_context *,
                         const struct ir_expr *operation, size_t from);
 
-/* The number of the fault of a bad index in the array element x. */
-uint32_t emit_index_fault(struct emit *, const struct ir_expr *x);
-
 #endif
