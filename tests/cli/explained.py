@@ -200,7 +200,10 @@ def check_a_process_that_others_preempt(t):
                     "active proctype Lo() priority 2 { done = true } ltl { <> done }\n")
     t.file("m.dve", "byte done; process Hi { state s; init s; commit s; trans s -> s {}; }\n"
                     "process Lo { state s, t; init s; trans s -> t { effect done = 1; }; } system async;\n")
-    for words, needs in [(["m.pml"], "that no process with a priority above 2 can move: Hi[0] has 5"),
+    t.file("r.pml", "bit x; chan r = [0] of { bit }; active proctype Hi() priority 5 { do :: x = 1 - x od }\n"
+                    "active proctype S() priority 2 { r!1 } active proctype R() { r?1 } ltl { <> (x == 2) }\n")
+    higher = "that no process with a priority above 2 can move: Hi[0] has 5"
+    for words, needs in [(["m.pml"], higher), (["r.pml"], "that R[2] (line 2) fits the message, and " + higher),
                          (["m.dve", "--ltl", "<> (done == 1)"], "that Hi leaves its committed state")]:
         assert t.check(*words, status=1)["cycle"]["blocked"][0]["waits"][0]["needs"] == needs
 
@@ -442,7 +445,8 @@ def check_the_page_shows_the_state_and_a_witness(t):
         red = b.value(color)
         b.open(t.folder / "w.html")
         b.key("c")
-        assert b.value(color) != red and b.value("document.querySelector('#chart .good').textContent") == "'x == 255' holds"
+        assert b.value(color) != red
+        assert b.value("document.querySelector('#chart .good').textContent") == "'x == 255' holds"
 
 
 MARKUP = "<img src=x onerror=\\\"document.title='run'\\\"><svg onload=x>&amp;]]><!--"

@@ -157,11 +157,15 @@ static struct partner find_partner(struct arena *arena, const struct evaluation 
 }
 
 static const char *rendezvous(struct arena *arena, const struct evaluation *e,
-                              const struct ts_channel *c, struct channel_op op) {
+                              const struct ts_channel *c, struct channel_op op,
+                              const char *preempted) {
   const struct partner p = find_partner(arena, e, op);
   const char *half = op.sends ? "receives from" : "sends to";
   if (p.name == NULL)
     return arena_printf(arena, "a partner that %s %s: nobody does now", half, c->name);
+  if (p.guard_holds && *preempted != '\0')
+    return arena_printf(arena, "that %s (line %u) fits the message, and %s", p.name, p.line,
+                        preempted);
   return p.guard_holds
              ? arena_printf(arena,
                             "a partner that %s %s: %s (line %u) does not fit the message", half,
@@ -170,9 +174,10 @@ static const char *rendezvous(struct arena *arena, const struct evaluation *e,
                             half, c->name, p.name, p.line);
 }
 
-/* What the edge's channel operation, if it has one, waits for. */
+/* What the edge's channel operation, if it has one, waits for. `preempted` is what else may
+ * keep the process from moving, or "". */
 const char *channel_wait(struct arena *arena, const struct evaluation *e,
-                         const struct ir_edge *edge) {
+                         const struct ir_edge *edge, const char *preempted) {
   const struct channel_op op = channel_op_of(e, edge);
   if (op.channel == TS_NONE)
     return edge->operation == NULL ? ""
@@ -182,6 +187,6 @@ const char *channel_wait(struct arena *arena, const struct evaluation *e,
   if (e->model->synchronous)
     return "";
   if (c->capacity == 0)
-    return rendezvous(arena, e, c, op);
+    return rendezvous(arena, e, c, op, preempted);
   return op.sends ? send(arena, e, c) : receive(arena, e, c, edge->operation);
 }

@@ -6,6 +6,7 @@
 
 /* What the edge's operation waits for, such as "a message in c, which is empty". Returns "" if
  * it is executable, or if the edge has none. */
-const char *channel_wait(struct arena *, const struct evaluation *, const struct ir_edge *);
+const char *channel_wait(struct arena *, const struct evaluation *, const struct ir_edge *,
+                         const char *preempted);
 
 #endif

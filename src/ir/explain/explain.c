@@ -49,39 +49,6 @@ static const char *younger(const struct waiting *w) {
                       instance->process->name, next);
 }
 
-/* Why the edge is blocked, or "" if no reason is known. reason_failure() describes a model
- * error in the guard, or is NULL. An IR_ENDS edge removes the process. */
-static const char *waits_for(const struct waiting *w, const struct ir_edge *edge) {
-  const struct ir_expr *provided = w->process->provided;
-  struct ir_value value = {1, true};
-  if (edge->guard != NULL) {
-    const char *failure = reason_failure(w->arena, &w->e, edge->guard);
-    if (failure != NULL)
-      return failure;
-    value = evaluate(&w->e, edge->guard);
-    if (!value.known || value.value == 0)
-      return reason_condition(w->arena, &w->e, edge->guard);
-  }
-  if (provided != NULL) {
-    value = evaluate(&w->e, provided);
-    if (value.known && value.value == 0)
-      return arena_printf(w->arena, "provided %s", reason_condition(w->arena, &w->e, provided));
-  }
-  if (edge->flags & IR_ENDS)
-    return younger(w);
-  return channel_wait(w->arena, &w->e, edge);
-}
-
-/* Equal statements on one line that are blocked for the same reason are listed once. */
-static bool is_listed(const struct waiting *w, const struct ts_blocked *blocked) {
-  for (uint32_t i = 0; i < w->blocked.n; i++)
-    if (w->blocked.at[i].position.line == blocked->position.line &&
-        strcmp(w->blocked.at[i].reason, blocked->reason) == 0 &&
-        strcmp(w->blocked.at[i].statement, blocked->statement) == 0)
-      return true;
-  return false;
-}
-
 /* The priority of a live process. */
 static uint32_t priority_of(const struct evaluation *e, const struct ir_process *p,
                             uint32_t number) {
@@ -114,6 +81,39 @@ static const char *preempted(const struct waiting *w) {
   }
   return *list == '\0' ? ""
                        : arena_printf(w->arena, "that %s leaves its committed state", list);
+}
+
+/* Why the edge is blocked, or "" if no reason is known. reason_failure() describes a model
+ * error in the guard, or is NULL. An IR_ENDS edge removes the process. */
+static const char *waits_for(const struct waiting *w, const struct ir_edge *edge) {
+  const struct ir_expr *provided = w->process->provided;
+  struct ir_value value = {1, true};
+  if (edge->guard != NULL) {
+    const char *failure = reason_failure(w->arena, &w->e, edge->guard);
+    if (failure != NULL)
+      return failure;
+    value = evaluate(&w->e, edge->guard);
+    if (!value.known || value.value == 0)
+      return reason_condition(w->arena, &w->e, edge->guard);
+  }
+  if (provided != NULL) {
+    value = evaluate(&w->e, provided);
+    if (value.known && value.value == 0)
+      return arena_printf(w->arena, "provided %s", reason_condition(w->arena, &w->e, provided));
+  }
+  if (edge->flags & IR_ENDS)
+    return younger(w);
+  return channel_wait(w->arena, &w->e, edge, preempted(w));
+}
+
+/* Equal statements on one line that are blocked for the same reason are listed once. */
+static bool is_listed(const struct waiting *w, const struct ts_blocked *blocked) {
+  for (uint32_t i = 0; i < w->blocked.n; i++)
+    if (w->blocked.at[i].position.line == blocked->position.line &&
+        strcmp(w->blocked.at[i].reason, blocked->reason) == 0 &&
+        strcmp(w->blocked.at[i].statement, blocked->statement) == 0)
+      return true;
+  return false;
 }
 
 static void add_edge(struct waiting *w, const struct ir_edge *edge) {
