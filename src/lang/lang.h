@@ -45,6 +45,7 @@ struct language_options {
   bool reads_input;        /* a simulation: `chan STDIN` gets a buffer for the input */
   bool allow_c;            /* C code in the model may run */
   bool no_remarks;         /* no notes on where Spin differs */
+  bool no_suspects;        /* no warnings of hidden globals and misplaced mtype names */
   unsigned compiler;       /* enum native_compiler: for models in C */
   bool backward;           /* compute predecessors, if the model allows it */
   bool lists_predecessors; /* predecessors will often be listed, not only counted */
@@ -73,7 +74,7 @@ struct language_expression {
 enum language_support {
   LANGUAGE_DEFINES = 1,
   LANGUAGE_CHANNELS = 2,    /* sends_may_lose, end_needs_empty */
-  LANGUAGE_SPIN = 4,        /* as_spin, no_remarks */
+  LANGUAGE_SPIN = 4,        /* as_spin, no_remarks, no_suspects */
   LANGUAGE_TOKENS = 8,      /* token_bits; safe places */
   LANGUAGE_STATEMENTS = 16, /* truncated values, checks of merging and of dead variables */
   LANGUAGE_ENDS = 32,       /* a deadlock in an invalid end state is an error by default */

@@ -20,8 +20,8 @@ ltl never_moves { <> (x == 1) }
 """
 
 
-def replays(t, model, trail, version):
-    assert (t.folder / trail).read_text().startswith(f"cairn trail {version}\n"), (t.folder / trail).read_text()[:200]
+def replays(t, model, trail, has_paths):
+    assert ("\npath " in (t.folder / trail).read_text()) == has_paths, (t.folder / trail).read_text()[:200]
     return t.run("trail", model, trail).stdout
 
 
@@ -30,7 +30,7 @@ def check_a_counterexample_behind_many_paths_replays(t):
         t.file("m.pml", DEEP % ("", step, "; assert(y == 2)"))
         for words in ["--reduce", "auto"], ["--reduce", "auto", "--threads", "2"], ["--plan-after", "100"]:
             assert t.check("m.pml", *words, status=1)["error"]["kind"] == "assertion"
-            assert "where y = 1" in replays(t, "m.pml", "m.trail", 5)
+            assert "where y = 1" in replays(t, "m.pml", "m.trail", True)
 
 
 def check_a_lasso_behind_many_paths_replays(t):
@@ -38,7 +38,7 @@ def check_a_lasso_behind_many_paths_replays(t):
     for words in [], ["--fairness", "weak"]:
         answer = t.check("m.pml", "--claim", "f", "--reduce", "auto", *words, status=1)
         assert answer["error"]["kind"] == "acceptance-cycle"
-        assert "ltl f does not hold" in replays(t, "m.pml", "m.trail", 5)
+        assert "ltl f does not hold" in replays(t, "m.pml", "m.trail", True)
 
 
 def check_a_damaged_path_is_refused(t):
@@ -49,8 +49,10 @@ def check_a_damaged_path_is_refused(t):
     for wrong, says in [(line.rsplit(" ", 1)[0], "cannot be taken"), (line + " 1", "cannot be taken"),
                         (line.replace("path 0", "path 1"), "cannot be taken"),
                         (line + " 4000000000", "cannot be taken"),
-                        ("path 0", "the actions of the path"), ("merge", "expected 'path'")]:
+                        ("path 0", "the actions of the path"), ("merge", "cannot be taken")]:
         t.error("trail", "m.pml", t.file("bad.trail", text.replace(line, wrong)), says=says)
+    t.file("bad.trail", text.replace(line, "merge").replace("trail 6", "trail 5"))
+    t.error("trail", "m.pml", "bad.trail", says="expected 'path'")
 
 
 def check_few_paths_are_numbered_as_in_the_full_model(t):
@@ -63,7 +65,7 @@ def check_few_paths_are_numbered_as_in_the_full_model(t):
                 t.file("m.pml", f"byte y;\ninit {{ byte x; atomic {{ skip; do {body} od }}; "
                        f"x = 0; assert(y != {value}) }}")
                 t.check("m.pml", "--reduce", reduction, status=1)
-                assert f"where y = {value}" in replays(t, "m.pml", "m.trail", 3)
+                assert f"where y = {value}" in replays(t, "m.pml", "m.trail", False)
 
 
 def check_a_checkpoint_keeps_a_translated_trail(t):
@@ -73,7 +75,7 @@ def check_a_checkpoint_keeps_a_translated_trail(t):
     t.run("check", *words, "--checkpoint", "c,0.000001", "--max-visits", "100", status=1)
     (t.folder / "m.trail").unlink()
     assert [c["verdict"] for c in t.check(*words, "--resume", "c", status=1)["claims"]] == ["violated", "verified"]
-    assert "ltl f does not hold" in replays(t, "m.pml", "m.trail", 5)
+    assert "ltl f does not hold" in replays(t, "m.pml", "m.trail", True)
 
 
 def check_an_assertion_on_one_of_two_meeting_paths_fails(t):

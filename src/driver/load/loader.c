@@ -160,6 +160,7 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.as_spin = v[OPTION_SPIN].given;
   l->how.compiler = compiler_of(o);
   l->how.no_remarks = (v[OPTION_WARN].number & OPTIONS_WARN_NO_SPIN) != 0;
+  l->how.no_suspects = (v[OPTION_WARN].number & OPTIONS_WARN_NO_SUSPECT) != 0;
 }
 
 /* Registers the in-memory files of the options. source_read() prefers a source in an outer

@@ -138,6 +138,7 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
                                const struct rerun *rerun, const struct outcome *outcome) {
   struct trailfile trail = {
       .model = outcome->shape->name,
+      .shape = outcome->shape,
       .model_hash = l->ts->shape->model_hash,
       .claim = outcome->shape->product_of == NULL ? NULL : outcome->shape->product_of->name,
       .is_generalised =

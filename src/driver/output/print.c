@@ -36,8 +36,7 @@ static void print_counterexample(const struct loaded *l, const struct outcome *o
   steps.n_cycle = trail->n_cycle;
   steps.grows = outcome->result->error.kind == SEARCH_UNBOUNDED;
   search_replay(outcome->replayed, trail, l->budget, steps_replay, &steps);
-  if (outcome->why != NULL)
-    why_print(outcome->why, &steps);
+  why_print(outcome->why, &steps);
   if (outcome->trail_file != NULL)
     rerun_print_trail(rerun, out);
   steps_close(&steps, l->budget);

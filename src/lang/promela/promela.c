@@ -174,6 +174,7 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
   model->source = source;
   model->as_spin = options->as_spin;
   model->no_remarks = options->no_remarks;
+  model->no_suspects = options->no_suspects;
   struct promela_parser *p = new_parser(arena, diag, model);
   const struct source **appended =
       ARENA_ARRAY(arena, options->n_claim_files + 1, const struct source *);
