@@ -47,6 +47,7 @@ MAY_INCLUDE = {
 # it the folder may hold only headers, which are shared by all its subfolders.
 ORDER = {
     "ir": ["model", "layout", "deps", "opt", "symmetry", "explain", "values", "backward"],
+    "net": [".", "decide"],
     "native/emit": ["common", "static", "dynamic", "backward", "."],
     "report": ["format", "trail", "graph", "result"],
     "search/reduce": ["commute", "por", "proviso", "."],

@@ -65,7 +65,9 @@ int command_check(const struct options *o) {
     return several_check(o);
   const struct driver_request request = {.options = o,
                                          .host.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
-                                         .writes_trail = true};
+                                         .writes_trail = true,
+                                         .answers =
+                                             options_to_stdout(o, OPTION_JSON) ? NULL : stdout};
   clock_watch_signals();
   return report(o, driver_run(&request));
 }

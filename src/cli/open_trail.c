@@ -339,8 +339,8 @@ static bool error_holds(struct open_trail *s) {
     return property_fails(s, error->kind, error->index);
   case SEARCH_MODEL_ERROR:
     return evaluation_fails(s, error->index);
-  case SEARCH_NO_ERROR: /* written by putrail() */
-    return error->index == TS_NONE && ts_trail_requests(s->ts) != NULL;
+  case SEARCH_NO_ERROR: /* written by putrail(), or for a query about a net */
+    return error->index == TS_NONE && (ts_trail_requests(s->ts) || loaded_net(s->loaded));
   default:
     break;
   }

@@ -29,10 +29,15 @@ struct display {
   const struct filter *filter; /* or NULL */
 };
 
+/* Of a run without an error. */
+static const char *origin_of(const struct display *s) {
+  return loaded_net(s->run->loaded) != NULL ? "saved as the witness of a query" : "saved by putrail()";
+}
+
 static void print_heading(const struct display *s) {
   const uint32_t n = s->run->error->trail.n_events;
   if (s->run->error->kind == SEARCH_NO_ERROR)
-    printf("a run of %u step%s, saved by putrail()\n", n, n == 1 ? "" : "s");
+    printf("a run of %u step%s, %s\n", n, n == 1 ? "" : "s", origin_of(s));
   else
     outcome_print_verdict(&s->outcome, stdout, loaded_color(s->o, stdout));
   fputc('\n', stdout);
@@ -153,9 +158,9 @@ static bool print_all(struct display *s) {
   bool ok = true;
   if (s->run->error->kind == SEARCH_NO_ERROR && (json || page || svg))
     return loaded_fail(s->run->loaded, 2,
-                       "%s was saved by putrail() and has no error to report: leave out "
+                       "%s was %s and has no error to report: leave out "
                        "--json, --html and --svg",
-                       s->run->trail);
+                       s->run->trail, origin_of(s));
   if (s->o->value[OPTION_SEQUENCE].given)
     ok = print_chart(s);
   else if (s->o->value[OPTION_QUIET].given ||

@@ -18,6 +18,8 @@
 
 #include "base/clock.h"
 #include "base/sink.h"
+#include "net/decide/slice.h"
+#include "search/engine.h"
 #include "search/frontier/frontier.h"
 #include "ts/product/invariant.h"
 
@@ -48,16 +50,20 @@ static void set_options(struct attempt *a) {
   search->parallel.stack_bytes = threads_stack_bytes(a->variant->loaded);
   search->limit.states = v[OPTION_MAX_STATES].number;
   search->limit.depth = v[OPTION_MAX_DEPTH].number;
-  const bool answers = a->plan->queries.n > 0 && a->system.product == NULL;
+  const bool answers = plan_is_for_queries(a->plan, a->task);
   if (net != NULL) {
     net_survey_begin(&a->net, net);
-    a->visitor = (struct visitor){.survey = &a->net,
-                                  .queries = answers ? &a->plan->queries : NULL,
-                                  .is_of_product = a->system.product != NULL};
+    a->visitor =
+        (struct visitor){.survey = &a->net,
+                         .queries = answers ? &a->plan->queries
+                                            : queries_of_slice(a->task->query, net, &a->bound),
+                         .is_of_product = a->system.product != NULL};
     visitor_attach(&a->visitor, search);
   }
-  if (net != NULL && a->system.product == NULL && methods_need_components(a->plan->o))
+  if (search->engine == &engine_terminal)
     a->outcome.components = flaws_attach(&a->flaws, a->variant->loaded, search);
+  if (a->task->query != NULL)
+    search->deadlock_is_error = slice_is_deadlock(a->task->query);
   if (answers) {
     net_queries_use(&a->plan->queries, net);
     search->keep_going = true;
@@ -262,7 +268,8 @@ void attempt_judge(struct attempt *a) {
     outcome->merged = l->reductions & IR_MERGE ? &a->n_merged : NULL;
     outcome->cleared = l->reductions & IR_DEAD ? &a->n_cleared : NULL;
   }
-  if (a->net.model != NULL && !a->result.stats.por.is_used) { /* no marking was skipped */
+  if (a->net.model != NULL && !a->result.stats.por.is_used &&
+      a->task->query == NULL) { /* no marking was skipped */
     a->marking = (struct outcome_marking){a->net.max.in_marking, a->net.max.in_place};
     outcome->marking = &a->marking;
   }
@@ -276,7 +283,10 @@ void attempt_judge(struct attempt *a) {
   a->search.reduce.check = NULL;
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL)
     outcome->reason = plan_omission(plan);
-  queries_answer(&plan->queries, l, outcome, !a->flaws.has_found);
+  if (a->flaws.terminal.model != NULL)
+    flaws_name_dead(&a->flaws.terminal.anywhere, l, outcome);
+  if (plan->queries.n > 0)
+    queries_record(&plan->queries, a->task, outcome, &a->bound, !a->flaws.has_found);
   if (plan->queries.n == 0)
     outcome_judge(outcome);
   else /* queries are judged after the last search */

@@ -41,6 +41,7 @@ struct attempt {
   struct rerun rerun;
   /* What the search and the outcome point to. */
   struct net_survey net;
+  struct net_queries bound; /* of a search for one bound: the largest sum so far */
   struct visitor visitor;
   struct numbered numbered;
   struct riders riders;

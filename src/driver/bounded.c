@@ -9,6 +9,8 @@
 
 #include "driver/sharing.h"
 
+#include "net/decide/distance.h"
+
 enum {
   FIRST_COST = 11000,  /* of a first search, per state of its limit: about a second in all */
   FEW_STATES = 100000, /* a smaller limit lowers only the number of states */
@@ -21,6 +23,7 @@ enum {
   /* In a large model the remaining tasks share this part of a first search, */
   LARGE_PART = 8,
   LARGE_STATES = 1000, /* and each gets this many states more */
+  QUERY_ITEMS = 1500,  /* that queries may evaluate in a first search, per state of its limit */
   COST_WORK = 64       /* work between two looks at the cost */
 };
 
@@ -104,6 +107,11 @@ static struct bounds first_bounds(const struct job *job, uint32_t task, uint64_t
   if (is_known_large(job) && all > LARGE_STATES)
     b.states = LARGE_STATES + (all - LARGE_STATES) / LARGE_PART / job->plan->n_tasks;
   const double part = (double)b.states / (double)all;
+  const struct net_queries *queries = &job->plan->queries;
+  if (plan_is_for_queries(job->plan, &job->plan->task[task]) &&
+      distance_cost_of_open(queries) > QUERY_ITEMS)
+    b.states =
+        1 + (uint64_t)((double)b.states * QUERY_ITEMS / (double)distance_cost_of_open(queries));
   b.cost = whole * part < 0x1p63 ? (uint64_t)(whole * part) : 0;
   if (job_reduces(job, task) && (job->task[task].reductions.of_model & IR_JOIN) &&
       native_may_join(job->plan->loaded->model)) {

@@ -296,6 +296,7 @@ struct driver *driver_run(const struct driver_request *request) {
                         .rerun = &d->rerun,
                         .host = request->host,
                         .writes_trail = request->writes_trail,
+                        .answers = request->answers,
                         .began = began,
                         .deadline = seconds > 0 ? began + seconds : 0};
   d->result.outcome = d->outcome = &d->job.blank;

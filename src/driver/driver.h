@@ -18,6 +18,9 @@ struct driver_request {
   const struct options *options; /* must outlive the driver; a `problem` rejects the request */
   struct progress_host host;
   bool writes_trail; /* even without --trail */
+  /* The stream that driver_print() will get, or NULL. The answers to queries about a large net
+   * are printed there as they are found. */
+  FILE *answers;
   struct driver_mode mode;
   /* For --mpi. In ranks other than 0, driver_run() serves until rank 0 sends CLUSTER_DISMISS
    * (cluster.h), and has no result. */

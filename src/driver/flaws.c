@@ -78,6 +78,18 @@ const char *flaws_attach(struct flaws *f, const struct loaded *l,
   return words[asked];
 }
 
+void flaws_name_dead(const struct terminal_unseen *dead, const struct loaded *l,
+                     struct outcome *outcome) {
+  const struct search_error *error = &outcome->result->error;
+  if (error->kind != SEARCH_UNSOUND || error->index % TS_FLAWS != TS_NEVER_FIRES)
+    return;
+  const char **name = ARENA_ARRAY(l->arena, dead->n, const char *);
+  for (uint32_t i = 0; i < dead->n; i++)
+    name[i] = net_transition_name(loaded_net(l)->net, dead->group[i]);
+  outcome->dead = name;
+  outcome->n_dead = dead->n;
+}
+
 /* ---- in a trail ---- */
 
 /* The replay of a pump, a firing sequence that can repeat forever. `low` and `high` are the

@@ -6,7 +6,7 @@
 #include "driver/load/loader.h"
 
 #include "net/terminal.h"
-#include "search/search.h"
+#include "report/outcome.h"
 
 struct flaws {
   struct terminal terminal;
@@ -22,6 +22,10 @@ bool flaws_accept_net(struct loaded *);
 /* Makes the search check the net's terminal components for the requested properties. Returns
  * the names of these properties. */
 const char *flaws_attach(struct flaws *, const struct loaded *, struct search_options *);
+
+/* If the outcome's error is a dead transition, the first in the list, records all their names.
+ */
+void flaws_name_dead(const struct terminal_unseen *, const struct loaded *, struct outcome *);
 
 /* True if the model really has this error. Its trail must replay and end in the state
  * `last`. */

@@ -10,6 +10,7 @@
  */
 #include "driver/job.h"
 
+#include "driver/queries.h"
 #include "driver/threads.h"
 
 #include "base/clock.h"
@@ -20,6 +21,7 @@ void job_open(struct job *job) {
   struct plan *plan = job->plan;
   struct loaded *l = plan->loaded;
   variants_open(&job->variants, l);
+  job->variants.query = plan->queries.query;
   job->layout_size = job->variants.first.key.layout_size;
   job->task = ARENA_ARRAY(l->arena, plan->n_tasks, struct job_task);
   /* What a pilot search for --forget observes is compiled into the model, or else added by a
@@ -131,6 +133,9 @@ static bool is_redundant(const struct job *job, uint32_t implied) {
 }
 
 bool job_is_open(const struct job *job, uint32_t task) {
+  if (job->plan->queries.n > 0 && job->plan->task[task].claim == TS_NONE)
+    return !job->task[task].is_done &&
+           queries_need(job->plan, &job->plan->task[task], job->task[task].effort.first > 0);
   return !job->task[task].is_done &&
          !(job->plan->task[task].is_implied && is_redundant(job, task));
 }

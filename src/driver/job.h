@@ -13,6 +13,9 @@
 
 #include "report/result/progress.h"
 
+/* A result is announced early only if the user has had to wait this long for the others. */
+#define JOB_WAIT_SECONDS 0.5
+
 /* The work spent on a task so far. Saved in checkpoints (job_file.c). */
 struct job_effort {
   uint64_t first;          /* work of its first search, if that was cut short; else 0 */
@@ -56,6 +59,7 @@ struct job {
   const struct rerun *rerun;
   struct progress_host host;
   bool writes_trail;
+  FILE *answers;          /* where queries are answered during the searches; or NULL */
   double began, deadline; /* deadline 0: there is none */
   struct outcome blank;   /* the outcome without a search, and the template for all others */
   /* Set by job_open() and later calls. */
@@ -70,7 +74,9 @@ struct job {
   struct attempt *violation;      /* the first that was found, or NULL */
   enum search_limit ended_by;     /* set if the time limit or an interrupt has ended the job */
   struct progress progress;
-  struct search_stats shown; /* the outer search's latest statistics, for the host */
+  struct search_stats shown;   /* the outer search's latest statistics, for the host */
+  struct shortcuts *shortcuts; /* of a net, once they have begun */
+  struct variant *wide_net;    /* see answers_wide_net() */
   bool host_stops;
   bool suspends_none; /* a search has run out of memory beside suspended ones */
 };

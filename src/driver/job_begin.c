@@ -29,7 +29,9 @@ struct variant_key job_variant_key(const struct job *job, uint32_t task,
                                    enum plan_stage stage) {
   struct variant_key key = job->variants.first.key;
   const unsigned of_model = job->task[task].reductions.of_model;
+  const struct net_query *query = job->plan->task[task].query;
   key.layout_size = job->layout_size;
+  key.slice = query == NULL ? 0 : 1 + (uint32_t)(query - job->plan->queries.query);
   if (stage != PLAN_FIRST && job_reduces(job, task)) {
     const struct job_task *own = &job->task[task];
     key.reductions |= is_exact(own, stage) ? own->reductions.exact_of_model : of_model;

@@ -32,7 +32,7 @@ bool job_may_suspend(const struct job *job) {
 /* Only partial order reduction can bury an error that the plain search would soon reach. */
 bool job_continues_plain(const struct job *job, uint32_t task) {
   return job_reduces(job, task) && job->task[task].reductions.kind != NULL &&
-         stages_may_probe(job->plan) && job_allows_nesting(job);
+         stages_may_probe(job->plan, &job->plan->task[task]) && job_allows_nesting(job);
 }
 
 uint64_t job_suspended_bytes(const struct job *job) {

@@ -21,6 +21,8 @@
 #include "driver/pauses.h"
 
 #include "driver/bounded.h"
+#include "driver/nets/answers.h"
+#include "driver/nets/shortcuts.h"
 #include "driver/probes.h"
 #include "driver/restart.h"
 #include "driver/shared_results.h"
@@ -144,6 +146,7 @@ static void work_in_pause(struct pauses *p, const struct search_stats *stats, ui
     job_announce(p->job);
   if (work >= effort->pause) {
     effort->pause = work + (wait > 0 ? wait : effort->first + work);
+    shortcuts_continue(p->job, job_cost(p->job->outer->system.ts->shape, stats, work));
     if (wait == 0)
       probe_all(p, work);
     if (wait == 0 && is_needed(p))
@@ -154,6 +157,7 @@ static void work_in_pause(struct pauses *p, const struct search_stats *stats, ui
     p->wants_threads =
         job_is_open(p->job, p->task) && restart_wants_threads(p->job, stats, work);
   }
+  answers_announce(p->job);
   if (p->share_ends > 0 && clock_now() >= p->share_ends && is_needed(p)) {
     p->share_ends = 0;
     share_time(p);
@@ -196,6 +200,16 @@ static bool watch_width(void *context, const struct search_stats *stats, uint64_
   return !restart_wants_threads(p->job, stats, work);
 }
 
+/* The search for all queries, with the shortcuts in its pauses, works for the tasks of single
+ * queries too. */
+static double share_of_time(const struct job *job, uint32_t task, uint32_t shares,
+                            uint32_t open) {
+  const bool is_for_all = plan_is_for_queries(job->plan, &job->plan->task[task]);
+  for (uint32_t i = 0; i < job->plan->n_tasks && is_for_all; i++)
+    shares += job->plan->task[i].query != NULL && job_is_open(job, i) ? 3 : 0;
+  return is_for_all ? (double)shares / (shares + open - 1) : (double)shares / open;
+}
+
 /* Runs the task's main search, with pauses if they are possible and useful. `seconds` is its
  * share of the time; 0 means all that is left. */
 void pauses_search_main(struct job *job, uint32_t task, double seconds) {
@@ -205,10 +219,11 @@ void pauses_search_main(struct job *job, uint32_t task, double seconds) {
   const uint32_t shares = 1 + bits_count(sharing_choose(job, task, PLAN_MAIN));
   const double now = clock_now();
   if (job->deadline > 0 && open > shares && job->checkpoint->write == NULL)
-    pauses.share_ends = now + (job->deadline - now) * shares / open;
+    pauses.share_ends = now + (job->deadline - now) * share_of_time(job, task, shares, open);
   if (shares > 1 && !checkpoint_is_pending(job->checkpoint))
     job->task[task].effort.turn = 0; /* its turns alone begin small, since they reduce */
-  if (job_allows_nesting(job) && (open > 1 || stages_may_probe(job->plan)))
+  if (job_allows_nesting(job) && (open > 1 || plan_may_reduce_net(job->plan) ||
+                                  stages_may_probe(job->plan, &job->plan->task[task])))
     request.pause = (struct search_pause_options){.call = pause_main, .context = &pauses};
   else if (job->plan->threads.is_automatic && job->task[task].partitions > 0)
     request.pause = (struct search_pause_options){.call = watch_width, .context = &pauses};

@@ -17,6 +17,7 @@
 #include "driver/load/claim_names.h"
 #include "driver/methods/reductions.h"
 
+#include "net/decide/slice.h"
 #include "search/cycles/fairness.h"
 #include "search/engine.h"
 #include "search/frontier/frontier.h"
@@ -77,13 +78,10 @@ static const char *refuse_vacuous(const struct plan *p, uint32_t n_claims) {
 
 /* ---- the methods of a task ---- */
 
-/* The search algorithm for a claim's cycles, or for a net's terminal components; NULL if a
- * plain reachability search suffices. */
+/* The search algorithm for a claim's cycles; NULL if a plain reachability search suffices. */
 static const struct engine *engine_of(const struct plan *p, const struct claim *claim) {
   const char *name = p->o->value[OPTION_CYCLES].text;
-  if (claim == NULL)
-    return methods_need_components(p->o) ? &engine_terminal : NULL;
-  if (!claim->has_cycles || p->mode.skips_cycles)
+  if (claim == NULL || !claim->has_cycles || p->mode.skips_cycles)
     return NULL;
   const bool by_levels = p->o->value[OPTION_ORDER].given
                              ? (p->search.order.kind->traits & FRONTIER_NUMBERED) != 0
@@ -154,6 +152,10 @@ static const struct claim *claim_of(const struct plan *p, const struct plan_task
   return task->claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[task->claim];
 }
 
+bool plan_is_for_queries(const struct plan *p, const struct plan_task *task) {
+  return p->queries.n > 0 && task->claim == TS_NONE && task->query == NULL;
+}
+
 bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
   const struct claim *claim = claim_of(p, task);
   return claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
@@ -176,7 +178,11 @@ void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partition
   unsigned *asked = &p->methods.combination.asked;
   *asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_NO_PREDECESSORS | RULES_COMPONENTS);
   *asked |= loaded_keeps_basic(p->loaded) ? RULES_BASIC : 0u;
-  *asked |= claim == NULL && methods_need_components(p->o) ? RULES_COMPONENTS : 0u;
+  const bool needs_components =
+      claim == NULL && task->query == NULL && methods_need_components(p->o);
+  *asked |= needs_components ? RULES_COMPONENTS : 0u;
+  *asked &= ~(unsigned)RULES_FORMULAS;
+  *asked |= p->queries.n > 0 && task->query == NULL ? RULES_FORMULAS : 0u;
   *asked |= p->loaded->reductions & IR_MERGE ? RULES_MERGED : 0u;
   *asked |= claim != NULL && !claim->stutter_invariant ? RULES_COUNTS : 0u;
   const bool backward = claim == NULL && ts_code(p->loaded->ts)->predecessors != NULL;
@@ -186,7 +192,7 @@ void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partition
   p->search.parallel.partitions = partitions;
   p->search.parallel.threads = partitions < p->threads.n ? partitions : p->threads.n;
   p->search.parallel.ranks = partitions > 0 ? p->ranks : NULL;
-  p->search.engine = engine_of(p, claim);
+  p->search.engine = needs_components ? &engine_terminal : engine_of(p, claim);
   choose_order(p, p->search.engine);
   choose_reduction(p);
 }
@@ -292,12 +298,51 @@ static bool implies_safety(struct plan *p) {
   return true;
 }
 
-/* Lists the tasks: safety (claim TS_NONE) if requested, the chosen claims, then any implied
- * safety search. Returns why the request is refused, or NULL. */
+bool plan_chooses_methods(const struct plan *p) {
+  const struct option_value *v = p->o->value;
+  return p->is_automatic && !options_keep_going(p->o) && !v[OPTION_ORDER].given &&
+         !v[OPTION_CYCLES].given && !v[OPTION_REDUCE].given && !v[OPTION_NO_PARENTS].given;
+}
+
+bool plan_may_reduce_net(const struct plan *p) {
+  static const enum option prevents[] = {OPTION_MPI,   OPTION_CHECKPOINT, OPTION_RESUME,
+                                         OPTION_STORE, OPTION_FORGET,     OPTION_RUNS,
+                                         OPTION_CHECK, OPTION_SELF_CHECK};
+  for (uint32_t i = 0; i < sizeof prevents / sizeof *prevents; i++)
+    if (p->o->value[prevents[i]].given)
+      return false;
+  return loaded_net(p->loaded) != NULL && plan_chooses_methods(p);
+}
+
+/* Appends a task for each query that gets a search of its own. The shared search keeps no
+ * paths, so a witness needs one. */
+static void add_query_tasks(struct plan *p) {
+  if (p->queries.n > 0 && !plan_may_reduce_net(p) && p->o->value[OPTION_TRAIL].given &&
+      !p->o->value[OPTION_QUIET].given)
+    fputs("note: --trail has no effect: only the automatic plan finds witnesses of queries\n",
+          p->o->messages);
+  if (p->queries.n == 0 || !plan_may_reduce_net(p))
+    return;
+  struct arena *scratch = arena_open_nested(p->loaded->arena);
+  struct slice slice;
+  slice_open(&slice, p->queries.model->net, scratch);
+  for (struct net_query *query = p->queries.query; query < p->queries.query + p->queries.n;
+       query++) {
+    query->has_own_search = query->kind <= NET_BOUND &&
+                            ((query->kind != NET_BOUND && p->o->value[OPTION_TRAIL].given) ||
+                             slice_is_useful(&slice, p->queries.model, query));
+    if (query->has_own_search)
+      p->task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE, .query = query};
+  }
+  arena_close(scratch);
+}
+
+/* Lists the tasks: safety (claim TS_NONE) if requested, single queries, the chosen claims, then
+ * any implied safety search. Returns why the request is refused, or NULL. */
 static const char *choose_tasks(struct plan *p) {
   const struct ts_shape *shape = p->loaded->ts->shape;
   struct plan_task *task =
-      ARENA_ARRAY(p->loaded->arena, shape->n_claims + 1u, struct plan_task);
+      ARENA_ARRAY(p->loaded->arena, shape->n_claims + 1u + p->queries.n, struct plan_task);
   uint32_t n = 0;
   for (uint32_t i = 0; i < shape->n_claims; i++)
     n += is_chosen(p->o, &shape->claim[i]) && shape->claim[i].goal == NULL;
@@ -306,6 +351,7 @@ static const char *choose_tasks(struct plan *p) {
   p->n_tasks = 0;
   if (states)
     task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE};
+  add_query_tasks(p);
   for (uint32_t i = 0; i < shape->n_claims; i++)
     if (is_chosen(p->o, &shape->claim[i]))
       task[p->n_tasks++] = (struct plan_task){.claim = i};

@@ -11,6 +11,7 @@
 struct plan_task {
   uint32_t claim;  /* index into the shape's claims; TS_NONE: safety */
   bool is_implied; /* the safety search added to a formula or an invariant; the last task */
+  struct net_query *query; /* the one that it searches a slice of the net for; or NULL */
 };
 
 struct plan_threads { /* see threads.h */
@@ -47,6 +48,13 @@ const char *plan_choose(struct plan *);
 /* Sets `search` and `order` to the task's methods, for a search with this many partitions (0:
  * sequential). */
 void plan_begin(struct plan *, const struct plan_task *, uint32_t partitions);
+/* True if the plan is automatic, and no option fixes how it searches. */
+bool plan_chooses_methods(const struct plan *);
+/* True if the model is a net, and the options leave the plan free to search parts of it or to
+ * decide it without a search (nets/shortcuts.h). */
+bool plan_may_reduce_net(const struct plan *);
+/* True of the task whose search visits all markings, for all queries at once. */
+bool plan_is_for_queries(const struct plan *, const struct plan_task *);
 /* True if only fair cycles violate the task's claim. */
 bool plan_needs_fairness(const struct plan *, const struct plan_task *);
 /* The partitions that --threads N or --mpi demands for a task, or 0. */

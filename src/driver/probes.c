@@ -99,7 +99,7 @@ static void continue_plain(struct job *job, uint32_t task) {
 
 uint64_t probes_head_start_due(const struct job *job, uint32_t task) {
   const struct job_effort *effort = &job->task[task].effort;
-  if (effort->had_head_start || !stages_may_probe(job->plan))
+  if (effort->had_head_start || !stages_may_probe(job->plan, &job->plan->task[task]))
     return UINT64_MAX;
   return effort->first / HEAD_DIVISOR + HEAD_AFTER;
 }
@@ -107,7 +107,7 @@ uint64_t probes_head_start_due(const struct job *job, uint32_t task) {
 void probes_run(struct job *job, uint32_t task, uint64_t work, uint32_t shares, uint32_t open) {
   struct job_effort *effort = &job->task[task].effort;
   const bool was_done = job->task[task].is_done;
-  if (!stages_may_probe(job->plan))
+  if (!stages_may_probe(job->plan, &job->plan->task[task]))
     return;
   if (work >= probes_head_start_due(job, task) && may_go_on(job, task, was_done)) {
     const struct bounds bounds = {.work = 1 + per_state(job, HEAD_WORK) / open * shares,

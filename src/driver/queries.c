@@ -4,8 +4,9 @@
  * Answers replace the verdict. An answer with a single marking as its witness is valid however
  * the search ended; the others need all markings, from an exact search.
  *
- * A marking is a state of the net. An LTL query becomes a claim with a search of its own; the
- * others are answered by the search without a claim. The outcome is what is reported of a
+ * A marking is a state of the net. An LTL query becomes a claim with a search of its own. The
+ * others share the search without a claim, and the automatic plan also gives those that it can
+ * reduce for a search of their own, in a slice of the net. The outcome is what is reported of a
  * search.
  */
 #include "driver/queries.h"
@@ -64,18 +65,34 @@ bool queries_load(struct net_queries *q, struct loaded *l) {
   return fine;
 }
 
-static const char *answer_text(const struct loaded *l, const struct net_query *query) {
-  switch (query->answer) {
-  case NET_TRUE:
-    return "TRUE";
-  case NET_FALSE:
-    return "FALSE";
-  case NET_NUMBER:
-    return arena_printf(l->arena, "%" PRId64, query->number);
-  default:
-    return NULL;
-  }
+/* ---- tasks ---- */
+
+bool queries_lacks_witness(const struct plan *p, const struct net_query *query) {
+  return p->o->value[OPTION_TRAIL].given && !query->has_witness && query->kind <= NET_ALWAYS &&
+         query->answer == (query->kind == NET_POSSIBLE ? NET_TRUE : NET_FALSE);
 }
+
+bool queries_need(const struct plan *p, const struct plan_task *task, bool is_large) {
+  const struct net_queries *q = &p->queries;
+  if (task->query != NULL)
+    return task->query->answer == NET_UNKNOWN || queries_lacks_witness(p, task->query);
+  for (uint32_t i = 0; i < q->n && q->known->n_open == 1; i++)
+    if (q->query[i].has_own_search && q->query[i].answer == NET_UNKNOWN)
+      return !is_large;
+  return q->known->n_open > 0 || !is_large;
+}
+
+struct net_queries *queries_of_slice(const struct net_query *query,
+                                     const struct net_model *slice, struct net_queries *own) {
+  if (query == NULL || query->kind != NET_BOUND)
+    return NULL;
+  struct net_query *bound = ARENA_NEW(slice->net->arena, struct net_query);
+  *bound = (struct net_query){.kind = NET_BOUND, .term = slice->property->holds->a};
+  net_queries_begin(own, slice, bound, 1);
+  return own;
+}
+
+/* ---- answers ---- */
 
 /* True if the search has found a run that its claim accepts. */
 static bool is_accepted(const struct outcome *outcome) {
@@ -84,33 +101,65 @@ static bool is_accepted(const struct outcome *outcome) {
          outcome->result->internal_error == NULL;
 }
 
-/* After a search, records the queries that it has decided, and stores all answers so far in the
- * outcome. `is_live` is true if the search has not refuted the liveness of the net. `stats`
- * holds the numbers of markings and edges, and the most tokens in a place and in a marking. */
-void queries_answer(struct net_queries *q, const struct loaded *l, struct outcome *outcome,
+/* `stats` holds the numbers of markings and edges, and the most tokens in a place and in a
+ * marking. */
+void queries_record(struct net_queries *q, const struct plan_task *task,
+                    const struct outcome *outcome, const struct net_queries *own,
                     bool is_live) {
   const struct search_result *r = outcome->result;
   const struct claim *claim = outcome->shape->product_of;
-  if (q->n == 0)
-    return;
   const bool complete = r->limit == SEARCH_NO_LIMIT && r->guarantee == SEARCH_EXACT &&
                         r->error.kind == SEARCH_NO_ERROR && outcome->reason == NULL;
   const struct outcome_marking most =
       outcome->marking != NULL ? *outcome->marking : (struct outcome_marking){0};
   const uint64_t stats[NET_STATS] = {r->stats.stored, r->stats.events, most.most_in_place,
                                      most.most};
-  if (claim == NULL && complete)
-    net_queries_end(q, stats, is_live);
-  else if (claim != NULL && (complete || is_accepted(outcome)))
+  if (claim != NULL && (complete || is_accepted(outcome))) {
     net_queries_answer_ltl(q, claim->name, !complete);
-  struct outcome_answer *answer = ARENA_ARRAY(l->arena, q->n, struct outcome_answer);
+  } else if (complete && task->query == NULL) {
+    net_queries_end(q, stats, is_live);
+  } else if (complete && task->query->answer == NET_UNKNOWN) {
+    if (own->n > 0)
+      q->known->of[task->query - q->query].number = own->known->of[0].number;
+    net_queries_settle(q, (uint32_t)(task->query - q->query), NET_BY_SEARCH);
+  }
+}
+
+const char *queries_technique(enum net_technique technique) {
+  static const char *const name[] = {"explicit", "random-walk", "place-invariants",
+                                     "state-equation"};
+  return name[technique];
+}
+
+struct outcome_answer queries_answer(const struct net_query *query, struct arena *arena) {
+  struct outcome_answer a = {.id = query->id,
+                             .is_statistic = query->kind == NET_STATISTIC,
+                             .is_printed = query->is_printed,
+                             .trail_file = query->trail_file};
+  if (query->answer == NET_UNKNOWN) {
+    a.reason = query->why;
+    return a;
+  }
+  a.technique = queries_technique(query->technique);
+  a.answer = query->answer == NET_NUMBER ? arena_printf(arena, "%" PRId64, query->number)
+             : query->answer == NET_TRUE ? "TRUE"
+                                         : "FALSE";
+  return a;
+}
+
+/* Of a net's errors, only an overflow or an unbounded place keeps a search from markings. */
+void queries_report(const struct net_queries *q, struct arena *arena, struct outcome *outcome) {
+  const enum search_error_kind error = outcome->result->error.kind;
+  const char *why = "not all markings were visited";
+  char text[600];
+  if ((error == SEARCH_MODEL_ERROR || error == SEARCH_UNBOUNDED) &&
+      outcome_error_text(outcome, text, sizeof text))
+    why = arena_printf(arena, "%s: %s", why, text);
+  struct outcome_answer *answer = ARENA_ARRAY(arena, q->n, struct outcome_answer);
   for (uint32_t i = 0; i < q->n; i++) {
-    const struct net_query *query = &q->query[i];
-    answer[i].id = query->id;
-    answer[i].is_statistic = query->kind == NET_STATISTIC;
-    answer[i].answer = answer_text(l, query);
-    if (answer[i].answer == NULL)
-      answer[i].reason = query->why != NULL ? query->why : "not all markings were visited";
+    answer[i] = queries_answer(&q->query[i], arena);
+    if (answer[i].answer == NULL && answer[i].reason == NULL)
+      answer[i].reason = why;
   }
   outcome->answer = answer;
   outcome->n_answers = q->n;

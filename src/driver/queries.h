@@ -2,16 +2,32 @@
 #ifndef CAIRN_DRIVER_QUERIES_H
 #define CAIRN_DRIVER_QUERIES_H
 
-#include "driver/load/loader.h"
+#include "driver/plan.h"
 
 #include "net/query.h"
 #include "report/outcome.h"
 
 /* Reads the formulas that the options name, once the net is parsed. False after an error. */
 bool queries_load(struct net_queries *, struct loaded *);
-/* Records the queries that the outcome's search has decided, and stores all answers so far in
- * the outcome. `is_live` is true if no terminal component has refuted liveness. */
-void queries_answer(struct net_queries *, const struct loaded *, struct outcome *,
-                    bool is_live);
+
+/* True if a task without a claim can still answer something. `is_large` says that its first
+ * search was cut short; a last open query is then left to its own search. */
+bool queries_need(const struct plan *, const struct plan_task *, bool is_large);
+/* True if --trail asks for the run that has decided the query, and none is known. */
+bool queries_lacks_witness(const struct plan *, const struct net_query *);
+/* What the visitor of a search for this query (or NULL) evaluates: `own` for a bound, and
+ * otherwise NULL. */
+struct net_queries *queries_of_slice(const struct net_query *, const struct net_model *slice,
+                                     struct net_queries *own);
+
+/* Records what a complete search, or one for a claim, has shown. `own` is from
+ * queries_of_slice(), and `is_live` is true if no terminal component has refuted liveness. */
+void queries_record(struct net_queries *, const struct plan_task *, const struct outcome *,
+                    const struct net_queries *own, bool is_live);
+/* As in the JSON. */
+const char *queries_technique(enum net_technique);
+struct outcome_answer queries_answer(const struct net_query *, struct arena *);
+/* Stores all answers in the outcome. */
+void queries_report(const struct net_queries *, struct arena *, struct outcome *);
 
 #endif

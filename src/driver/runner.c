@@ -12,15 +12,14 @@
 
 #include "driver/bounded.h"
 #include "driver/job_file.h"
+#include "driver/nets/answers.h"
+#include "driver/nets/shortcuts.h"
 #include "driver/pauses.h"
 #include "driver/resume.h"
 #include "driver/sharing.h"
 #include "driver/threads.h"
 
 #include "base/clock.h"
-
-/* A violation is announced early only if the user would have to wait for the other results. */
-static const double WAIT_SECONDS = 0.5;
 
 static bool is_running(const struct job *job) {
   return !job_is_refused(job) && job->ended_by == SEARCH_NO_LIMIT;
@@ -32,7 +31,7 @@ static bool is_pending(const struct job *job, uint32_t task) {
 
 /* A single task needs a first search only if its main search uses other methods. */
 static bool needs_first(const struct job *job, uint32_t task) {
-  return job_count_open(job) > 1 || job_reduces(job, task) ||
+  return job_count_open(job) > 1 || job_reduces(job, task) || shortcuts_apply(job, task) ||
          (job->plan->is_automatic && job->task[task].partitions > 0);
 }
 
@@ -42,9 +41,12 @@ static void search_first(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks && job_allows_restart(job); i++) {
     if (!is_pending(job, i) || job->task[i].effort.first > 0 || !needs_first(job, i))
       continue;
-    if (clock_now() - job->began >= WAIT_SECONDS)
+    if (clock_now() - job->began >= JOB_WAIT_SECONDS)
       job_announce(job);
     bounded_search_first(job, i);
+    answers_update(job);
+    if (is_running(job) && shortcuts_apply(job, i))
+      shortcuts_begin(job, i);
   }
 }
 
@@ -56,6 +58,7 @@ static void search_main(struct job *job, uint32_t task, double seconds) {
   const bool is_resumed = checkpoint_is_pending(job->checkpoint);
   job_announce(job);
   pauses_search_main(job, task, seconds);
+  answers_update(job);
   if (job->task[task].failure != NULL && !is_resumed && job_suspended_bytes(job) > 0 &&
       job_stop_reason(job) == SEARCH_NO_LIMIT) {
     job->task[task].failure = NULL;
@@ -143,6 +146,7 @@ bool runner_run(struct job *job) {
   search_first(job);
   search_all_main(job);
   job_discard_all(job);
+  shortcuts_finish(job);
   progress_end(&job->progress);
   job_write_witnesses(job);
   return !job_is_refused(job);

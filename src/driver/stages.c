@@ -38,15 +38,18 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
       OPTION_ORDER,      OPTION_STORE,        OPTION_REDUCE,     OPTION_FORGET,
       OPTION_CYCLES,     OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
       OPTION_MOVE_AFTER, OPTION_RUNS,         OPTION_KEEP_GOING, OPTION_STATS,
-      OPTION_MAX_STATES, OPTION_MAX_DEPTH,    OPTION_MAX_VISITS, OPTION_QUERIES,
-      OPTION_CHECK,      OPTION_SELF_CHECK,   OPTION_MAX_ERRORS, OPTION_ALL_TRAILS};
+      OPTION_MAX_STATES, OPTION_MAX_DEPTH,    OPTION_MAX_VISITS, OPTION_CHECK,
+      OPTION_SELF_CHECK, OPTION_MAX_ERRORS,   OPTION_ALL_TRAILS};
   static const enum option property[] = {OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL,
-                                         OPTION_CLAIM, OPTION_REACHABLE};
+                                         OPTION_CLAIM,    OPTION_REACHABLE, OPTION_QUERIES};
   if (ts_trail_requests(l->ts) != NULL) /* each stage would write these trails again */
     return false;
   if (o->value[OPTION_PLAN].given)
     return o->value[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
-  if (gives_any(o, manual, sizeof manual / sizeof *manual) || methods_need_components(o))
+  if (gives_any(o, manual, sizeof manual / sizeof *manual))
+    return false;
+  if ((methods_need_components(o) || o->value[OPTION_QUERIES].given) &&
+      (o->value[OPTION_MPI].given || o->value[OPTION_CHECKPOINT].given))
     return false;
   return strcmp(l->language->name, "promela") == 0 ||
          ((loaded_is_compiled(l) || loaded_net(l) != NULL) &&
@@ -147,7 +150,8 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
   const bool reduces_fairly = p->search.fairness == SEARCH_WEAK && !loaded_keeps_basic(l);
   const bool counts = claim != NULL && !claim->stutter_invariant;
   struct stages_reductions found = unfair_reductions(p, stages_may_use_closure(p, task));
-  found.obstacle = model_obstacle(p, is_fair);
+  if (task->query == NULL) /* a slice may be small enough, even if the net is not */
+    found.obstacle = model_obstacle(p, is_fair);
   const unsigned off = found.obstacle.reductions | (p->mode.omits_por ? PLAN_POR : 0u);
   /* A PLAN_ flag is twice its IR_ flag. An obstacle to PLAN_DEAD rules out all of them. */
   found.of_model &= off & PLAN_DEAD ? 0 : ~(off / PLAN_MERGE);
@@ -173,12 +177,11 @@ struct stages_reductions stages_reductions(struct plan *p, const struct plan_tas
 
 /* ---- probes ---- */
 
-/* True if the plan is automatic and no option rules out probes. */
-bool stages_may_probe(const struct plan *p) {
-  static const enum option prevents[] = {OPTION_ORDER, OPTION_CYCLES, OPTION_REDUCE,
-                                         OPTION_QUERIES, OPTION_NO_PARENTS};
-  return p->is_automatic && !options_keep_going(p->o) && !methods_need_components(p->o) &&
-         !gives_any(p->o, prevents, sizeof prevents / sizeof *prevents);
+/* A probe looks for an error, so it is of no use to a search that needs all states. */
+bool stages_may_probe(const struct plan *p, const struct plan_task *task) {
+  if (p->queries.n > 0)
+    return plan_may_reduce_net(p) && !plan_is_for_queries(p, task);
+  return plan_chooses_methods(p) && !methods_need_components(p->o);
 }
 
 /* Turns a task's search options into those of its n-th probe. Partial order reduction can

@@ -26,7 +26,7 @@ struct stages_reductions stages_reductions(struct plan *, const struct plan_task
 /* True if a reduced search of the task may run the stutter closure of its claim. */
 bool stages_may_use_closure(const struct plan *, const struct plan_task *);
 /* True if the plan may add probes to a task's search. */
-bool stages_may_probe(const struct plan *);
+bool stages_may_probe(const struct plan *, const struct plan_task *);
 /* Turns the options of a task's sequential search into those of its n-th probe, counted from
  * 0. */
 void stages_make_probe(struct search_options *, enum search_siblings, uint64_t n);

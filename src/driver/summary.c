@@ -23,7 +23,8 @@
 /* The safety task that is added to a formula or an invariant may prove needless. It is then
  * neither done nor open, and is left out. */
 static bool is_reported(const struct job *job, uint32_t task) {
-  return job->task[task].is_done || job_is_open(job, task);
+  return job->task[task].is_done || job_is_open(job, task) ||
+         (job->plan->queries.n > 0 && job->task[task].attempt != NULL);
 }
 
 /* The limit that left an open task undecided. */
@@ -62,7 +63,9 @@ static void answer_all(struct summary *s, struct job *job) {
       continue;
     }
     if (a->result.limit == SEARCH_ABANDONED)
-      a->result.limit = a->result.ended_by = limit_of(job, task);
+      a->result.limit = a->result.ended_by = job_count_open(job) == 0 && plan->queries.n > 0
+                                                 ? SEARCH_ANSWERED
+                                                 : limit_of(job, task);
     if (!task->is_done)
       attempt_judge(a);
     *answer = judge_task(plan->loaded, a->task, &a->outcome);
@@ -81,6 +84,8 @@ static int severity(const struct attempt *a) {
  * first inconclusive attempt, else the first task's. */
 static struct attempt *choose_shown(const struct job *job) {
   struct attempt *shown = job->violation;
+  if (plan_is_for_queries(job->plan, &job->plan->task[0]) && job->task[0].attempt != NULL)
+    return job->task[0].attempt;
   for (uint32_t i = 0; i < job->plan->n_tasks && job->violation == NULL; i++) {
     struct attempt *a = is_reported(job, i) ? job->task[i].attempt : NULL;
     if (a != NULL && (shown == NULL || severity(a) > severity(shown)))
@@ -220,7 +225,7 @@ void summary_make(struct summary *s, struct job *job) {
     outcome->plan = &s->plan;
   }
   if (plan->queries.n > 0) {
-    queries_answer(&plan->queries, plan->loaded, outcome, !s->shown->flaws.has_found);
+    queries_report(&plan->queries, plan->loaded->arena, outcome);
     outcome_judge(outcome);
   } else if (s->n_answers > 1 || plan->task[0].claim != TS_NONE) {
     outcome->claim = s->answer;

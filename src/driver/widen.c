@@ -39,7 +39,8 @@ static bool has_overflowed(const struct attempt *a) {
 static bool may_end_early(const struct attempt *a) {
   const struct option_value *v = a->plan->o->value;
   const struct search_options *s = &a->search;
-  return a->system.product == NULL && !v[OPTION_INVARIANT].given && !s->keep_going &&
+  return a->system.product == NULL && a->task->query == NULL && !v[OPTION_INVARIANT].given &&
+         !s->keep_going &&
          !(v[OPTION_PROPERTY].number & ~(uint64_t)(OPTIONS_SAFETY | OPTIONS_TERMINAL)) &&
          s->limit.states == 0 && s->limit.depth == 0 && s->limit.visits == 0 &&
          s->checkpoint.resume == NULL && s->checkpoint.write == NULL &&

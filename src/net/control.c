@@ -151,19 +151,26 @@ static void add_processes(const struct net *net, struct ts_control *c, uint32_t 
   c->starts = (struct ts_rows){ARENA_ARRAY(net->arena, n + (size_t)1, uint32_t), number};
 }
 
-/* Invariants are assumed to read every place. */
-static void watch_all(const struct net *net, struct ts_control *c) {
-  struct ts_access *watched = ARENA_ARRAY(net->arena, net->n_places, struct ts_access);
-  for (uint32_t i = 0; i < net->n_places; i++)
-    watched[i] = (struct ts_access){.item = i, .kinds = TS_READ};
-  c->n_visible = net->n_places;
+/* The places that the invariants read are visible. */
+static void watch_properties(const struct net *net, struct ts_control *c,
+                             const struct net_property *property, uint32_t n_properties) {
+  const uint32_t n = n_properties > 0 ? net->n_places : 0;
+  struct ts_access *watched = ARENA_ARRAY(net->arena, n, struct ts_access);
+  bool *read = ARENA_ARRAY(net->arena, n, bool);
+  for (uint32_t i = 0; i < n_properties; i++)
+    net_term_reads(net, property[i].holds, read);
+  for (uint32_t i = 0; i < n; i++)
+    if (read[i])
+      watched[c->n_visible++] = (struct ts_access){.item = i, .kinds = TS_READ};
   c->visible = watched;
 }
 
 /* Builds the description. NULL, and so no reduction, if there are no transitions or too many,
  * or priorities, with which any transition may disable any other. */
 const struct ts_control *net_control(const struct net *net, const struct net_layout *layout,
-                                     const struct fire *fire, bool has_properties) {
+                                     const struct fire *fire,
+                                     const struct net_property *property,
+                                     uint32_t n_properties) {
   struct control_builder m = {.net = net, .layout = layout, .fire = fire};
   struct ts_control *c;
   if (fire->n_actions == 0 || fire->n_actions > MAX_TRANSITIONS || net->has_priorities)
@@ -183,7 +190,6 @@ const struct ts_control *net_control(const struct net *net, const struct net_lay
   c->guard = m.guard;
   c->guard_access = m.guard_access;
   c->term = m.term;
-  if (has_properties)
-    watch_all(net, c);
+  watch_properties(net, c, property, n_properties);
   return c;
 }

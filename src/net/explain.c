@@ -18,6 +18,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define EXPLAIN_TRANSITIONS 12u /* transitions that are listed */
 #define EXPLAIN_PLACES      4u  /* places listed for each */
@@ -204,11 +205,6 @@ static const char *fault(const struct ts_explain *x, const uint8_t *before,
   return NULL;
 }
 
-static const char *transition_name(const struct net *net, uint32_t group) {
-  const struct net_group *g = &net->transition_group[group];
-  return net->transitions_by_id ? g->id : g->name;
-}
-
 /* An error index is TS_FLAWS times the place or declared transition concerned, plus the kind of
  * flaw. */
 static void flaw(const struct ts_explain *x, uint32_t index, char *text, size_t size) {
@@ -222,10 +218,10 @@ static void flaw(const struct ts_explain *x, uint32_t index, char *text, size_t 
     snprintf(text, size, "not sound: no option to complete: the final marking is out of reach");
     break;
   case TS_NEVER_FIRES:
-    snprintf(text, size, "not sound: transition %s is dead", transition_name(net, node));
+    snprintf(text, size, "not sound: transition %s is dead", net_transition_name(net, node));
     break;
   case TS_NOT_LIVE:
-    snprintf(text, size, "not live: transition %s is dead", transition_name(net, node));
+    snprintf(text, size, "not live: transition %s is dead", net_transition_name(net, node));
     break;
   default:
     snprintf(text, size, "not reversible: the initial marking is out of reach");
@@ -246,4 +242,19 @@ const struct ts_explain *net_explain(const struct net *net, const struct net_lay
                                  .fault = fault,
                                  .flaw = flaw};
   return explain;
+}
+
+/* An unfolded name is that of its group, or the id in its place, followed by the binding. */
+const char *const *net_labels(const struct net *net, const uint32_t *transition,
+                              uint32_t n_actions) {
+  if (!net->transitions_by_id)
+    return NULL;
+  const char **label = ARENA_ARRAY(net->arena, n_actions, const char *);
+  for (uint32_t i = 0; i < n_actions; i++) {
+    const struct net_transition *t = &net->transition[transition[i]];
+    const struct net_group *group = &net->transition_group[t->group];
+    label[i] = arena_printf(net->arena, "net: %s%s", group->name,
+                            t->name + strnlen(t->name, strlen(group->id)));
+  }
+  return label;
 }

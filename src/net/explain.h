@@ -12,4 +12,8 @@ const struct ts_explain *net_explain(const struct net *, const struct net_layout
                                      const struct net_term *const *holds,
                                      const uint32_t *transition);
 
+/* The value of ts_notes.label. */
+const char *const *net_labels(const struct net *, const uint32_t *transition,
+                              uint32_t n_actions);
+
 #endif

@@ -348,6 +348,14 @@ bool fire_enabled(const struct fire *f, uint32_t action, const uint8_t *state) {
                                   f->net->transition[f->transition[action]].priority;
 }
 
+bool fire_apply(const struct fire *f, uint32_t action, const uint8_t *state, uint8_t *row) {
+  struct ts_edge edge;
+  struct ts_batch one = {.edge = &edge, .capacity = 1};
+  one.rows = row;
+  emit(f, action, state, &one);
+  return edge.kind == TS_FINE;
+}
+
 /* Writes to `row` the state from which the action leads to `state`; false if it is not enabled
  * there. Subtracts the effects modulo the slot size, just as they were added, so the
  * predecessor is unique. The guards may not notice if the subtraction wraps, but such a state

@@ -87,6 +87,9 @@ struct fire *fire_make(const struct net *, const struct net_layout *, uint32_t c
 /* Whether an action is enabled, and none of a higher priority is. */
 bool fire_enabled(const struct fire *, uint32_t action, const uint8_t *state);
 
+/* Writes to `row` the state after an enabled action. False if a counter overflows. */
+bool fire_apply(const struct fire *, uint32_t action, const uint8_t *state, uint8_t *row);
+
 /* Writes to `row` the only state from which the action can have led to `state`. False if the
  * action is not enabled there. Not for nets with reset arcs. */
 bool fire_predecessor(const struct fire *, uint32_t action, const uint8_t *state, uint8_t *row);

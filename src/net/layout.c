@@ -48,6 +48,7 @@ static void make_unit(struct layout_builder *l, const uint32_t *place, uint32_t 
   for (uint32_t i = 0; i < n; i++) {
     l->taken[sorted[i]] = true;
     l->layout->encoding[sorted[i]] = (struct net_encoding){l->n, i};
+    l->layout->bound[sorted[i]] = (struct net_bound){sorted[0], 1};
     if (l->net->place[sorted[i]].initial > 0)
       slot->initial = i;
   }
@@ -100,9 +101,12 @@ static uint32_t *find_bounds(struct layout_builder *l) {
       if (l->taken[i] || bound[i] != UINT32_MAX)
         continue;
       uint32_t n = conserve_find(l->search, i, &goal, &set, &tokens);
-      for (uint32_t k = 0; k < n; k++)
+      for (uint32_t k = 0; k < n; k++) {
+        if (!l->taken[set[k]] && bound[set[k]] == UINT32_MAX)
+          l->layout->bound[set[k]] = (struct net_bound){i, (uint32_t)tokens};
         if (bound[set[k]] > tokens)
           bound[set[k]] = (uint32_t)tokens;
+      }
     }
   }
   for (uint32_t i = 0; i < net->n_places; i++)
@@ -184,6 +188,9 @@ struct net_layout *net_layout(const struct net *net, uint32_t bits, const char *
   l.layout->encoding = ARENA_ARRAY(arena, net->n_places, struct net_encoding);
   l.slot = ARENA_ARRAY(arena, net->n_places, struct net_slot);
   l.taken = ARENA_ARRAY(arena, net->n_places, bool);
+  l.layout->bound = ARENA_ARRAY(arena, net->n_places, struct net_bound);
+  for (uint32_t i = 0; i < net->n_places; i++)
+    l.layout->bound[i] = (struct net_bound){i, UINT32_MAX};
   reserve_special(&l, true);
   find_units(&l);
   reserve_special(&l, false);

@@ -26,10 +26,17 @@ struct net_encoding {   /* where a place is stored */
   uint32_t slot, value; /* value: that of the unit when this place is marked */
 };
 
+/* A place invariant: the places with the same `set` never hold more than `tokens` together.
+ * UINT32_MAX: no bound is known. A unit is one set. */
+struct net_bound {
+  uint32_t set, tokens; /* a set is named by one of its places */
+};
+
 struct net_layout {
   uint32_t n_slots, bytes; /* bytes: a multiple of 8 */
   struct net_slot *slot;   /* by offset: 4 bytes, 2 bytes, one-byte units, one-byte counters */
   struct net_encoding *encoding; /* [place] */
+  struct net_bound *bound;       /* [place] */
   /* The offsets at which the one-byte units begin, and the one-byte counters begin and end. */
   uint32_t unit_begin, counter_begin, counter_end;
 };

@@ -12,6 +12,51 @@
 #include "net/final.h"
 #include "net/fire.h"
 
+struct net_term *net_term_make(struct arena *arena, enum net_term_kind kind,
+                               const struct net_term *a, const struct net_term *b) {
+  struct net_term *term = ARENA_NEW(arena, struct net_term);
+  *term = (struct net_term){.kind = kind, .a = a, .b = b};
+  return term;
+}
+
+/* ---- what a term reads ---- */
+
+bool net_term_is_global(const struct net_term *term) {
+  for (; term != NULL; term = term->a)
+    if ((term->kind >= NET_BOUNDED && term->kind <= NET_PROPER) || net_term_is_global(term->b))
+      return true;
+  return false;
+}
+
+static void read_arcs(const struct net_arcs *arcs, uint32_t t, bool *read) {
+  for (uint32_t k = arcs->start[t]; k < arcs->start[t + 1]; k++)
+    read[arcs->at[k].place] = true;
+}
+
+/* True if the term tests a transition. */
+static bool read_items(const struct net *net, const struct net_term *term, bool *read) {
+  bool tests = false;
+  for (; term != NULL; term = term->a) {
+    for (uint32_t i = 0; i < term->n && term->kind == NET_TOKENS; i++)
+      read[term->item[i]] = true;
+    for (uint32_t i = 0; i < term->n && term->kind == NET_FIREABLE; i++) {
+      read_arcs(&net->in, term->item[i], read);
+      read_arcs(&net->inhibitor, term->item[i], read);
+    }
+    tests |= read_items(net, term->b, read) || term->kind == NET_FIREABLE;
+  }
+  return tests;
+}
+
+/* With priorities, any place may decide whether a transition is enabled. */
+void net_term_reads(const struct net *net, const struct net_term *term, bool *read) {
+  if ((read_items(net, term, read) && net->has_priorities) || net_term_is_global(term))
+    for (uint32_t p = 0; p < net->n_places; p++)
+      read[p] = true;
+}
+
+/* ---- values ---- */
+
 static int64_t count_tokens(const struct fire *f, const struct net_term *term,
                             const uint8_t *state) {
   uint64_t sum = (uint64_t)term->value;

@@ -51,6 +51,19 @@ struct net_term {
   const struct net_term *a, *b;
 };
 
+struct net_property { /* must hold in every marking */
+  const char *text;
+  const struct net_term *holds;
+};
+
+struct net_term *net_term_make(struct arena *, enum net_term_kind, const struct net_term *a,
+                               const struct net_term *b);
+
+/* True if the term has an operator that concerns the whole net: BOUNDED, DEAD or PROPER. */
+bool net_term_is_global(const struct net_term *);
+/* Sets read[place] for the places on which the value of the term may depend. */
+void net_term_reads(const struct net *, const struct net_term *, bool *read);
+
 struct fire;
 
 /* The value of a term in a marking. Arithmetic wraps at 64 bits. */

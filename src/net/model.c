@@ -395,7 +395,8 @@ static void make_shape(struct shape_builder *s, const struct net_options *option
     add_words(s);
   s->shape->max_events = fire_max_enabled(s->fire);
   add_properties(s, options);
-  s->shape->control = net_control(s->net, s->layout, s->fire, options->n_properties > 0);
+  s->shape->control =
+      net_control(s->net, s->layout, s->fire, options->property, options->n_properties);
 }
 
 static void add_explanations(struct shape_builder *s, const struct net_options *options) {
@@ -406,6 +407,7 @@ static void add_explanations(struct shape_builder *s, const struct net_options *
   for (uint32_t i = 0; i < options->n_properties; i++)
     holds[i] = options->property[i].holds;
   notes->explain = net_explain(s->net, s->layout, s->shape, holds, s->fire->transition);
+  notes->label = net_labels(s->net, s->fire->transition, s->fire->n_actions);
   s->shape->notes = notes;
 }
 
@@ -421,8 +423,7 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
                             .layout = layout,
                             .shape = ARENA_NEW(net->arena, struct ts_shape),
                             .component_words = (layout->bytes / 8 + 62) / 63};
-  if (s.component_words == 0)
-    s.component_words = 1;
+  s.component_words += s.component_words == 0;
   make_shape(&s, options);
   model->net = net;
   model->layout = layout;
@@ -431,6 +432,7 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
   model->measure = options->measure;
   model->n_properties = options->n_properties;
   model->shape = s.shape;
+  model->counter_bits = bits;
   add_explanations(&s, options);
   model->ts.shape = s.shape;
   model->ts.self = model;

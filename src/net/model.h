@@ -8,11 +8,6 @@
 
 struct net_backward;
 
-struct net_property { /* must hold in every marking */
-  const char *text;
-  const struct net_term *holds;
-};
-
 struct net_measure { /* an integer expression that is evaluated in each marking */
   const char *text;
   const struct net_term *value;
@@ -45,7 +40,7 @@ struct net_model {
   const struct net_backward *backward;
   const struct net_property *property;
   const struct net_measure *measure;
-  uint32_t n_properties;
+  uint32_t n_properties, counter_bits;
   struct ts_shape *shape; /* that of the ts */
   const struct net_atom *atom;
   bool wants_backward;

@@ -16,6 +16,7 @@
  *   terminal.c  soundness, liveness and reversibility
  *   backward.c  the predecessors of a marking
  *   sums.c      rules out unreachable predecessors
+ *   decide/     answers questions without a search of all markings, and CTL after one
  *
  * A read arc is represented by an input and an output arc, and a capacity by an inhibitor arc
  * to each transition that adds tokens. A reset empties its place after the inputs are taken.
@@ -90,6 +91,7 @@ struct net {
   const char *unmodelled; /* an ignored feature of the file, such as "a data guard"; or NULL */
   struct net_dropped *dropped; /* by net_trim() */
   uint32_t n_dropped;
+  const uint32_t *original; /* of a part of another net: each transition's number there */
 };
 
 /* The arc between a transition and a place, or NULL. */
@@ -112,9 +114,21 @@ static inline uint32_t net_count_arcs(const struct net *net, const struct net_ar
   return arcs->start[net->n_transitions];
 }
 
+/* The name under which reports show a declared transition. */
+static inline const char *net_transition_name(const struct net *net, uint32_t group) {
+  const struct net_group *g = &net->transition_group[group];
+  return net->transitions_by_id ? g->id : g->name;
+}
+
 /* Removes transitions that can never fire and places that never change; the tokens of the
  * latter are recorded in their groups. Renumbers places and transitions, and sets the ranges of
  * the groups. */
 void net_trim(struct net *);
+
+/* A copy of a trimmed net that net_keep() may change. */
+struct net *net_copy(const struct net *, struct arena *);
+/* Keeps only the given places and transitions, in the same way. number[place] becomes its new
+ * number, or TS_NONE. */
+void net_keep(struct net *, const bool *place, const bool *transition, uint32_t *number);
 
 #endif

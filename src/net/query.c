@@ -107,6 +107,7 @@ static void evaluate_query(const struct net_queries *q, const struct net_query *
       found->answer = NET_FALSE;
     break;
   case NET_STATISTIC:
+  case NET_CTL:
     break;
   default:
     found->n_left = keep_undecided(q, query, lists + query->list, found->n_left, state);
@@ -222,19 +223,38 @@ void net_queries_answer_ltl(struct net_queries *q, const char *id, bool accepted
       q->query[i].answer = accepted != q->query[i].inverted ? NET_FALSE : NET_TRUE;
 }
 
-/* After a complete search, a query that no marking has decided gets the answer in the table.
- * NET_LIVE asks whether every transition can always fire again; `is_live` is the answer from
+const uint32_t *net_queries_undecided(const struct net_queries *q, uint32_t query) {
+  return lists_of(q, q->known) + q->query[query].list;
+}
+
+/* The answers of queries that no marking decides. */
+static const enum net_answer by_default[] = {
+    [NET_POSSIBLE] = NET_FALSE, [NET_ALWAYS] = NET_TRUE,      [NET_BOUND] = NET_NUMBER,
+    [NET_ONE_SAFE] = NET_TRUE,  [NET_QUASI_LIVE] = NET_FALSE, [NET_STABLE] = NET_TRUE,
+    [NET_LIVE] = NET_TRUE,      [NET_STATISTIC] = NET_NUMBER, [NET_CTL] = NET_UNKNOWN};
+
+void net_queries_settle(struct net_queries *q, uint32_t query, enum net_technique technique) {
+  uint32_t *open = lists_of(q, q->known), n = 0;
+  if (q->known->of[query].answer != NET_UNKNOWN)
+    return;
+  for (uint32_t i = 0; i < q->known->n_open; i++)
+    if (open[i] != query)
+      open[n++] = open[i];
+  q->known->n_open = n;
+  q->known->of[query].answer = by_default[q->query[query].kind];
+  q->query[query].technique = technique;
+  publish(q);
+}
+
+/* NET_LIVE asks whether every transition can always fire again; `is_live` is the answer from
  * the terminal strongly connected components (terminal.h). */
 void net_queries_end(struct net_queries *q, const uint64_t stats[NET_STATS], bool is_live) {
-  static const enum net_answer answer[] = {
-      [NET_POSSIBLE] = NET_FALSE, [NET_ALWAYS] = NET_TRUE,      [NET_BOUND] = NET_NUMBER,
-      [NET_ONE_SAFE] = NET_TRUE,  [NET_QUASI_LIVE] = NET_FALSE, [NET_STABLE] = NET_TRUE,
-      [NET_LIVE] = NET_TRUE,      [NET_STATISTIC] = NET_NUMBER};
   const uint32_t *open = lists_of(q, q->known);
+  memcpy(q->stats, stats, sizeof q->stats);
   for (uint32_t i = 0; i < q->known->n_open; i++) {
     const struct net_query *query = &q->query[open[i]];
     struct net_finding *found = &q->known->of[open[i]];
-    found->answer = query->kind == NET_LIVE && !is_live ? NET_FALSE : answer[query->kind];
+    found->answer = query->kind == NET_LIVE && !is_live ? NET_FALSE : by_default[query->kind];
     if (query->kind == NET_STATISTIC)
       found->number = (int64_t)stats[query->statistic];
   }

@@ -18,6 +18,7 @@ enum net_query_kind {
   NET_STABLE,      /* some place has a constant token count, summed over its colours */
   NET_LIVE,        /* every transition can always fire again; see terminal.h */
   NET_STATISTIC,   /* a statistic of the state space, passed to net_queries_end() */
+  NET_CTL,         /* needs the graph of all markings; see decide/ctl.h */
   NET_LTL,         /* the claim accepts no run; needs its own search */
   NET_NOT_ANSWERED /* unsupported; `why` gives the reason */
 };
@@ -26,18 +27,24 @@ enum net_stat { NET_MARKINGS, NET_FIRINGS, NET_MAX_IN_PLACE, NET_MAX_IN_MARKING,
 
 enum net_answer { NET_UNKNOWN, NET_TRUE, NET_FALSE, NET_NUMBER };
 
+enum net_technique { NET_BY_SEARCH, NET_BY_WALK, NET_BY_INVARIANTS, NET_BY_EQUATION };
+
 struct net_query {
   const char *id;
   enum net_query_kind kind;
   const struct net_term *term;
+  const struct net_ctl *ctl;
   const char *why;
   const struct claim *claim; /* LTL: a claim over `atom`, named after the id */
   const struct net_atom *atom;
   bool inverted; /* LTL: the answer is true if a run is accepted */
   enum net_stat statistic;
   enum net_answer answer;
-  int64_t number; /* the value, if the answer is NET_NUMBER */
-  uint32_t list;  /* QUASI_LIVE, STABLE: where its groups begin in the lists of net_findings */
+  enum net_technique technique;                 /* that found the answer */
+  const char *trail_file;                       /* of a witness, or NULL */
+  bool has_own_search, has_witness, is_printed; /* for the caller */
+  int64_t number;                               /* the value, if the answer is NET_NUMBER */
+  uint32_t list; /* QUASI_LIVE, STABLE: where its groups begin in the lists of net_findings */
 };
 
 struct net_finding { /* of one query */
@@ -61,6 +68,7 @@ struct net_queries {
   struct net_findings *known; /* of all searches so far */
   size_t bytes;               /* the size of *known */
   const uint8_t *initial;     /* the initial marking */
+  uint64_t stats[NET_STATS];  /* from net_queries_end() */
 };
 
 /* Prepares the queries in the net's arena, and answers those that need no search. */
@@ -76,6 +84,10 @@ bool net_queries_evaluate(const struct net_queries *, struct net_findings *,
                           const uint8_t *state);
 /* Merges a copy into `known`; doing so again is harmless. False if all queries are decided. */
 bool net_queries_merge(struct net_queries *, const struct net_findings *);
+/* The n_left groups that no marking has decided yet, of NET_QUASI_LIVE or NET_STABLE. */
+const uint32_t *net_queries_undecided(const struct net_queries *, uint32_t query);
+/* Gives an open query the answer that holds if no further marking can affect it. */
+void net_queries_settle(struct net_queries *, uint32_t query, enum net_technique);
 /* Records the result of an LTL query's search: whether its claim accepts a run. */
 void net_queries_answer_ltl(struct net_queries *, const char *id, bool accepted);
 /* Answers the open queries after all markings have been visited. */

@@ -129,15 +129,14 @@ static bool disable_blocked(struct trim *t, bool *disabled) {
 /* Drops the constant places, and adds their tokens to their group (the declared place that they
  * were unfolded from). net->dropped lists them, because expressions may still name them.
  * number[place] becomes the new index, or TS_NONE. */
-static void keep_places(struct trim *t, uint32_t *number) {
-  struct net *net = t->net;
+static void keep_places(struct net *net, const bool *is_kept, uint32_t *number) {
   uint32_t n = 0;
   net->dropped = ARENA_ARRAY(net->arena, net->n_places, struct net_dropped);
   for (uint32_t i = 0; i < net->n_places; i++) {
     struct net_place place = net->place[i];
     struct net_group *group = &net->place_group[place.group];
     number[i] = TS_NONE;
-    if (t->changes[i]) {
+    if (is_kept[i]) {
       if (group->n++ == 0)
         group->first = n;
       number[i] = n;
@@ -153,11 +152,12 @@ static void keep_places(struct trim *t, uint32_t *number) {
 }
 
 /* Keeps the arcs between live transitions and kept places, which get their new numbers. */
-static void keep_arcs(const struct trim *t, struct net_arcs *arcs, const uint32_t *number) {
+static void keep_arcs(const struct net *net, const bool *live, struct net_arcs *arcs,
+                      const uint32_t *number) {
   uint32_t n = 0, kept = 0;
-  for (uint32_t i = 0; i < t->net->n_transitions; i++) {
+  for (uint32_t i = 0; i < net->n_transitions; i++) {
     uint32_t from = arcs->start[i], to = arcs->start[i + 1];
-    if (!t->live[i])
+    if (!live[i])
       continue;
     arcs->start[kept++] = n; /* overwrites only entries already read: kept <= i */
     for (uint32_t k = from; k < to; k++)
@@ -169,11 +169,10 @@ static void keep_arcs(const struct trim *t, struct net_arcs *arcs, const uint32_
 
 /* Keeps the live transitions, and records the range that each declared transition has among
  * them. */
-static void keep_transitions(struct trim *t) {
-  struct net *net = t->net;
+static void keep_transitions(struct net *net, const bool *live) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < net->n_transitions; i++) {
-    if (!t->live[i])
+    if (!live[i])
       continue;
     struct net_group *group = &net->transition_group[net->transition[i].group];
     if (group->n++ == 0)
@@ -182,6 +181,48 @@ static void keep_transitions(struct trim *t) {
     net->has_priorities |= net->transition[i].priority != net->transition[0].priority;
   }
   net->n_transitions = n;
+}
+
+void net_keep(struct net *net, const bool *place, const bool *transition, uint32_t *number) {
+  keep_places(net, place, number);
+  keep_arcs(net, transition, &net->in, number);
+  keep_arcs(net, transition, &net->out, number);
+  keep_arcs(net, transition, &net->inhibitor, number);
+  keep_arcs(net, transition, &net->reset, number);
+  keep_transitions(net, transition);
+}
+
+static void *copy_array(struct arena *arena, const void *from, size_t n, size_t size) {
+  void *to = arena_array(arena, n, size);
+  return n == 0 ? to : memcpy(to, from, n * size);
+}
+
+/* The groups are empty, as they are before a net is trimmed. */
+static struct net_group *copy_groups(struct arena *arena, const struct net_group *from,
+                                     uint32_t n) {
+  struct net_group *group = copy_array(arena, from, n, sizeof *from);
+  for (uint32_t i = 0; i < n; i++)
+    group[i].first = group[i].n = 0;
+  return group;
+}
+
+struct net *net_copy(const struct net *from, struct arena *arena) {
+  struct net *net = copy_array(arena, from, 1, sizeof *from);
+  struct net_arcs *const arcs[] = {&net->in, &net->out, &net->inhibitor, &net->reset};
+  net->arena = arena;
+  net->n_dropped = 0;
+  net->place = copy_array(arena, from->place, from->n_places, sizeof *from->place);
+  net->transition =
+      copy_array(arena, from->transition, from->n_transitions, sizeof *from->transition);
+  net->place_group = copy_groups(arena, from->place_group, from->n_place_groups);
+  net->transition_group = copy_groups(arena, from->transition_group, from->n_transition_groups);
+  for (size_t i = 0; i < sizeof arcs / sizeof *arcs; i++) {
+    arcs[i]->at =
+        copy_array(arena, arcs[i]->at, net_count_arcs(net, arcs[i]), sizeof *arcs[i]->at);
+    arcs[i]->start = copy_array(arena, arcs[i]->start, net->n_transitions + (size_t)1,
+                                sizeof *arcs[i]->start);
+  }
+  return net;
 }
 
 void net_trim(struct net *net) {
@@ -206,11 +247,5 @@ void net_trim(struct net *net) {
     find_live(&t, disabled, owner);
   for (uint32_t i = 0; i < net->n_transitions; i++)
     t.live[i] = t.live[i] && !disabled[i];
-  uint32_t *number = ARENA_ARRAY(arena, net->n_places, uint32_t);
-  keep_places(&t, number);
-  keep_arcs(&t, &net->in, number);
-  keep_arcs(&t, &net->out, number);
-  keep_arcs(&t, &net->inhibitor, number);
-  keep_arcs(&t, &net->reset, number);
-  keep_transitions(&t);
+  net_keep(net, t.changes, t.live, ARENA_ARRAY(arena, net->n_places, uint32_t));
 }

@@ -47,9 +47,12 @@ struct outcome_marking {
 /* The answer to one query (--queries). */
 struct outcome_answer {
   const char *id;
-  const char *answer; /* "TRUE", "FALSE" or a number; NULL if unanswered */
-  const char *reason; /* why there is no answer, or NULL */
-  bool is_statistic;  /* a statistic of the state space, not a formula */
+  const char *answer;     /* "TRUE", "FALSE" or a number; NULL if unanswered */
+  const char *reason;     /* why there is no answer, or NULL */
+  const char *technique;  /* that found it, such as "state-equation"; or NULL */
+  const char *trail_file; /* of its witness, or NULL */
+  bool is_printed;        /* during the searches */
+  bool is_statistic;      /* a statistic of the state space, not a formula */
 };
 
 /* The name of the safety properties in text for people, and in JSON and JUnit, where scripts
@@ -132,6 +135,10 @@ struct outcome {
   bool ignores_unchecked;
   /* the property of terminal components checked ("soundness"), or NULL */
   const char *components;
+  /* What has decided a net instead of a search of it, as in outcome_answer; or NULL. */
+  const char *technique;
+  const char *const *dead; /* [n_dead]: all dead transitions, if the error is the first */
+  uint32_t n_dead;
   bool ends_are_errors; /* a deadlock or invalid end state is an error */
   bool is_partial;      /* a claim may have kept this search from some states of the system */
   bool counted_all;     /* --keep-going: the error count is meaningful */
@@ -208,8 +215,12 @@ enum search_fairness outcome_fairness(const struct outcome *);
 /* The fairness assumed by the search for any claim, or else outcome_fairness(). */
 enum search_fairness outcome_any_fairness(const struct outcome *);
 
-/* Prints the answers in the format of the Model Checking Contest. */
+/* Prints an answer in the format of the Model Checking Contest. */
+void outcome_print_answer(const struct outcome_answer *, FILE *);
+/* Those that were not printed before. */
 void outcome_print_answers(const struct outcome *, FILE *);
+/* Why queries have no answer, and where the witnesses of the others are. */
+void outcome_print_answer_notes(const struct outcome *, FILE *);
 /* "verified: " and so on. */
 void outcome_print_word(enum outcome_verdict, FILE *, bool color);
 /* The verdict in one line. */

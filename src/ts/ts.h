@@ -238,6 +238,9 @@ struct ts_notes {
   const struct ts_print *print;
   const struct ts_channel *channel;
   const char *const *symbol; /* the name of each value, or NULL */
+  /* By action: its label for tools that compare behaviour, which several may share. NULL: the
+   * texts of the actions serve. */
+  const char *const *label;
 };
 
 /* A property in the model that Cairn does not check. */

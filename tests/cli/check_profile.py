@@ -74,7 +74,8 @@ PLANTED = [
     ("down", LINK % (60, 1, "", "skip")),
     ("up", LINK % (1, 40, "", "skip")),
     ("sent", LINK % (2, 2, "int sent;", "sent++; assert(sent > 0)")),
-    ("debt", SHUFFLE % "int debt;\nactive proctype Bank() { do :: card[0] == 4 -> debt = debt - 3; assert(debt < 0) od }"),
+    ("debt", SHUFFLE % ("int debt;\n"
+                        "active proctype Bank() { do :: card[0] == 4 -> debt = debt - 3; assert(debt < 0) od }")),
     ("log", SHUFFLE % "chan log = [20] of { byte };\nactive proctype L() { end: do :: log ! card[0] :: log ? 3 od }"),
     ("clock", CLOCKS),
     ("laps", DVE),

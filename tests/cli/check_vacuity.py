@@ -11,7 +11,7 @@ LAMP = """bool on, broken; byte a[2], i;
 active proctype P() { do :: on = !on :: i = (i + 1) % 3 od }
 """
 DVE = """byte x;
-process P { state a, b, c; init a; assert c: x < 5; trans a -> b { effect x = 1; }, b -> a {}, b -> c { guard x == 2; }; }
+process P { state a, b, c; init a; assert c: x < 5; trans a -> b { effect x = 1; }, b -> a {}, b -> c {guard x == 2;}; }
 """
 GRID = """byte a, b, c, hidden_a; int steps;
 active proctype A() { end: do :: a < 30 -> a++; steps++ :: b > 3 -> a = 0 od }
@@ -75,7 +75,7 @@ def check_never_claims_and_automata(t):
 
 def check_assertions_that_mark_errors(t):
     marks = """active proctype M() { end: atomic { broken -> assert(!broken) } }
-    active proctype N() { if :: i < 3 :: else -> printf("no"); assert(i < 3) fi; if :: broken -> assert(false) :: else fi }
+active proctype N() { if :: i < 3 :: else -> printf("no"); assert(i < 3) fi; if :: broken -> assert(false) :: else fi }
     active proctype O() { end: i >= 3 -> assert(i < 3) }
     inline sound(c) { assert(c) }
     active proctype Q() { sound(true); end: broken; sound(on) }

@@ -18,6 +18,7 @@ test('rules', python, args: [files('rules.py'), cairn, meson.project_source_root
 if xml.found()
   test('cli-nets', python, args: [files('nets.py'), cli_args],
     suite: 'cli', timeout: 300)
+  test('cli-large-nets', python, args: [files('check_large_nets.py'), cli_args], suite: 'cli', timeout: 300)
 else
   warning('the tests of Petri nets are left out: there is no libxml2')
 endif

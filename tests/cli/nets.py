@@ -573,14 +573,13 @@ def check_formulas(t):
         formula("k", "<negation>" + some % fires + "</negation>"), formula("l", "<negation>" + always % fires + "</negation>"),
         formula("m", always % f"<integer-ge>{tokens}{none}</integer-ge>"),
         formula("n", some % f"<integer-gt>{none}{tokens}</integer-gt>"))))
-    done = t.run("check", "m.pnml", "--queries", "f.xml", "--quiet", status=3)
+    done = t.run("check", "m.pnml", "--queries", "f.xml", "--quiet")
     lines = done.stdout.splitlines()
     assert lines == [f"FORMULA {n} {v} TECHNIQUES EXPLICIT" for n, v in zip("abcdefgh", "TRUE TRUE FALSE TRUE 1 FALSE TRUE FALSE".split())] + \
-        ["FORMULA i TRUE TECHNIQUES EXPLICIT", "FORMULA j CANNOT_COMPUTE"] + \
+        ["FORMULA i TRUE TECHNIQUES EXPLICIT", "FORMULA j FALSE TECHNIQUES EXPLICIT"] + \
         [f"FORMULA {n} {v} TECHNIQUES EXPLICIT" for n, v in zip("klmn", "FALSE TRUE TRUE FALSE".split())], lines
-    answer = json.loads(t.run("check", "m.pnml", "--queries", "f.xml", "--json", "-", status=3).stdout)
-    assert answer["queries"][4] == {"id": "e", "answer": "1", "reason": None}
-    assert answer["queries"][9]["reason"] == "CTL formulas are not supported"
+    answer = json.loads(t.run("check", "m.pnml", "--queries", "f.xml", "--json", "-").stdout)
+    assert answer["queries"][4] == {"id": "e", "answer": "1", "reason": None, "technique": "explicit", "trail": None}
     t.error("check", "m.pnml", "--queries", "f.xml", "--json", "f.xml", "--force", says="was read, and is not written")
     # What one marking decides needs no more of them.
     t.file("f.xml", QUERY % (formula("b", some % f"<negation>{fires}</negation>") + formula("c", always % fires)))
@@ -592,7 +591,7 @@ def check_formulas(t):
     t.file("never.pnml", GROWING.replace("</page>", place("r") + transition("never") + arc("r", "never") + "</page>"))
     done = t.run("check", "never.pnml", "--queries", "QuasiLiveness", "--quiet")
     assert done.stdout == "FORMULA QuasiLiveness FALSE TECHNIQUES EXPLICIT\n", done.stdout
-    done = t.run("check", "grow.pnml", "--queries", "ReachabilityDeadlock", "--queries", "StableMarking", "--quiet", status=3)
+    done = t.run("check", "grow.pnml", "--queries", "ReachabilityDeadlock", "--queries", "StableMarking", "--quiet", "--plan", "none", status=3)
     assert done.stdout == "FORMULA ReachabilityDeadlock CANNOT_COMPUTE\nFORMULA StableMarking TRUE TECHNIQUES EXPLICIT\n", done.stdout
     done = t.run("check", "m.pnml", "--queries", "StableMarking", "--queries", "QuasiLiveness", "--queries", "OneSafe", "-q")
     assert [line.split()[2] for line in done.stdout.splitlines()] == ["TRUE", "TRUE", "TRUE"]

@@ -128,6 +128,7 @@ CASES = {
     "--cycles": (["--cycles", "owcty"], [], MODEL),
     "--fairness": (["--fairness", "weak"], [], STARVES),
     "--queries": (["--queries", "OneSafe"], [], MODEL),
+    "--shortcuts": (["--shortcuts", "none"], [], MODEL),
     "--underlying-net": (["--underlying-net"], [], MODEL),
     "--reachable": (["--reachable", "x == 99"], [], MODEL),
     "--profile": (["--profile"], [], MODEL),

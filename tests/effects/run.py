@@ -39,7 +39,7 @@ ELSEWHERE = {
     "--quiet": "tests/cli/figures.py", "--stats": "tests/cli/output.py", "--color": "tests/cli/options.py", "--help": "tests/cli/options.py",
     "--warn": "tests/cli/verdicts.py", "--claim": "tests/cli/files.py", "--compiler auto": "tests/unit/test_native.c",
     "--plan": "tests/cli/plan.py", "--plan-after": "tests/cli/plan.py", "--junit": "tests/cli/properties.py",
-    "--define": "it is -D", "--diagnostics": "tests/cli/trails.py",
+    "--shortcuts": "tests/cli/check_large_nets.py", "--define": "it is -D", "--diagnostics": "tests/cli/trails.py",
 }
 THAN = re.compile(r"(?:([0-9.]+) \* )?(?:([a-z][a-z._]*) )?with(?: (.*))?$")
 

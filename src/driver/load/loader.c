@@ -22,6 +22,7 @@
 #include "base/phase.h"
 #include "base/terminal.h"
 #include "lang/pnml/dialects.h"
+#include "net/decide/slice.h"
 #include "report/format/diagnostics.h"
 #include "report/format/number.h"
 #include "report/format/style.h"
@@ -312,7 +313,8 @@ bool loaded_copy(struct loaded *l, const struct loaded *original, bool ignores_d
 }
 
 /* Makes `l` a copy of a net, with token counters of `bits` bits. */
-bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits) {
+bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits,
+                  const struct net_query *slice) {
   const char *why = NULL;
   jmp_buf at;
   *l = *original;
@@ -324,7 +326,8 @@ bool loaded_widen(struct loaded *l, const struct loaded *original, uint32_t bits
     arena_guard(original->arena, before);
     return loaded_exhausted(l);
   }
-  struct net_model *wide = net_widen(loaded_net(original), bits, &why);
+  struct net_model *wide = slice != NULL ? slice_model(loaded_net(original), slice, bits, &why)
+                                         : net_widen(loaded_net(original), bits, &why);
   arena_guard(original->arena, before);
   l->ts = wide == NULL ? NULL : &wide->ts;
   return wide != NULL || loaded_fail(l, 3, "with counters of %u bits, %s", bits, why);

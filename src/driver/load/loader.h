@@ -4,6 +4,8 @@
 
 #include "driver/load/loaded.h"
 
+struct net_query;
+
 /* Call loaded_start(), loaded_parse() and loaded_compile() in this order. Each prints its
  * failure and returns false. loaded_close() must be called in any case. */
 bool loaded_start(struct loaded *, const struct options *);
@@ -19,9 +21,10 @@ void loaded_close(struct loaded *);
  * in another way. The copy has an arena inside the original's, and shares its budget: close it
  * with loaded_close_copy(), also after a failure. */
 bool loaded_copy(struct loaded *copy, const struct loaded *original, bool ignores_deadline);
-/* Like loaded_copy(), for a net with counters of `bits` bits. Its tables stay in the original's
+/* Like loaded_copy(), for a net with counters of `bits` bits, or for its slice for a query (or NULL). Its tables stay in the original's
  * arena. */
-bool loaded_widen(struct loaded *copy, const struct loaded *original, uint32_t bits);
+bool loaded_widen(struct loaded *copy, const struct loaded *original, uint32_t bits,
+                  const struct net_query *slice);
 void loaded_close_copy(struct loaded *);
 
 /* Reopens a model that is not compiled, with other invariants. False if memory ran out or,

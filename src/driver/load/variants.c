@@ -12,6 +12,7 @@
  */
 #include "driver/load/variants.h"
 
+#include "net/query.h"
 #include "ts/profile.h"
 
 #include <string.h>
@@ -29,7 +30,8 @@ void variants_open(struct variants *v, struct loaded *l) {
 static bool compile(struct variants *v, struct variant *variant) {
   struct loaded *l = &variant->copy;
   if (!loaded_is_compiled(v->first.loaded))
-    return loaded_widen(l, v->first.loaded, variant->key.layout_size);
+    return loaded_widen(l, v->first.loaded, variant->key.layout_size,
+                        variant->key.slice == 0 ? NULL : &v->query[variant->key.slice - 1]);
   if (!loaded_copy(l, v->first.loaded, v->ignores_deadline))
     return false;
   l->reductions = variant->key.reductions;
@@ -82,8 +84,8 @@ static bool has_key(const struct variant *variant, struct variant_key key,
          memcmp(&variant->key, &key, sizeof key) == 0;
 }
 
-/* Finds or compiles the variant, and adds a user to it. Nets differ only in layout_size, and
- * any other model that is not compiled has just one variant. */
+/* Finds or compiles the variant, and adds a user to it. Nets differ only in layout_size and
+ * slice, and any other model that is not compiled has just one variant. */
 struct variant *variants_take(struct variants *v, struct variant_key key,
                               const struct observed *assumed) {
   struct variant *variant = &v->first;
@@ -91,7 +93,7 @@ struct variant *variants_take(struct variants *v, struct variant_key key,
          !has_key(variant, key, assumed))
     variant = variant->next;
   while (loaded_net(v->first.loaded) != NULL && variant != NULL &&
-         variant->key.layout_size != key.layout_size)
+         (variant->key.layout_size != key.layout_size || variant->key.slice != key.slice))
     variant = variant->next;
   if (variant == NULL)
     variant = add(v, key, assumed);

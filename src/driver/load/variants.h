@@ -13,6 +13,7 @@ struct variant_key {
   uint32_t reductions;  /* enum ir_reduction */
   uint32_t control;     /* 1: with the facts for partial order reduction */
   uint32_t layout_size; /* process slots; for a net, bits per counter (0: as loaded) */
+  uint32_t slice;       /* of a net: 1 + the query whose slice it is; 0: the whole net */
 };
 
 struct variant {
@@ -28,8 +29,9 @@ struct variant {
 };
 
 struct variants {
-  struct variant first;  /* the model as it was loaded */
-  bool ignores_deadline; /* set while compiling for a result that is already known */
+  struct variant first;          /* the model as it was loaded */
+  const struct net_query *query; /* those to which the keys refer */
+  bool ignores_deadline;         /* set while compiling for a result that is already known */
   double parse_seconds, compile_seconds;
   int status; /* after a failure, as in struct loaded */
   char why[600];

@@ -174,6 +174,7 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   fputc('\n', out);
   outcome_print_stats(outcome, all, out);
   outcome_print_checked(outcome, out);
+  outcome_print_answer_notes(outcome, out);
   repeats_verdict |= outcome_print_unreached(outcome, out);
   repeats_verdict |= outcome->totals.search_seconds >= CHECK_LONG;
   if (outcome->n_claims > 1) {

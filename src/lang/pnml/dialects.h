@@ -25,7 +25,9 @@ enum dialect_context {
   AS_NODE_TYPE = 32768,
   AS_SPACE = 65536, /* the prefix of a namespace */
   /* the extension or root element of another file format */
-  AS_FORMAT = 131072
+  AS_FORMAT = 131072,
+  IN_MODULE = 262144, /* in the <module> that holds the net */
+  IN_PORTS = 524288   /* in its interface */
 };
 
 enum dialect_meaning {

@@ -51,9 +51,7 @@ bool net_scope_is_ambiguous(const struct net_scope *a, bool is_place, const char
 }
 
 static struct net_term *make(struct net_scope *a, enum net_term_kind kind) {
-  struct net_term *term = ARENA_NEW(a->arena, struct net_term);
-  term->kind = kind;
-  return term;
+  return net_term_make(a->arena, kind, NULL, NULL);
 }
 
 const struct net_term *net_scope_constant(struct net_scope *a, int64_t value) {
@@ -65,10 +63,7 @@ const struct net_term *net_scope_constant(struct net_scope *a, int64_t value) {
 const struct net_term *net_scope_binary(struct net_scope *a, enum net_term_kind kind,
                                         const struct net_term *left,
                                         const struct net_term *right) {
-  struct net_term *term = make(a, kind);
-  term->a = left;
-  term->b = right;
-  return term;
+  return net_term_make(a->arena, kind, left, right);
 }
 
 /* A term over n consecutive places or transitions. */

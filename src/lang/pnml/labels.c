@@ -290,9 +290,9 @@ static void audit_child(struct labels *l, const struct xml_node *parent,
     check_harmless(l, node, row, plain_value(node));
   else if (row->meaning == MEANS_TOOL)
     audit_tool(l, node, parent->name);
-  else if (where == IN_ROOT && row->inside != 0 && node != xml_child(parent, "net"))
+  else if (where == IN_ROOT && row->inside == IN_NET && node != xml_child(parent, "net"))
     warn(l, node, "only the first net is read");
-  else if (where != IN_NET && where != IN_FINALS && row->meaning != MEANS_NOTHING &&
+  else if (!(where & (IN_NET | IN_FINALS | IN_PORTS)) && row->meaning != MEANS_NOTHING &&
            node != xml_child(parent, node->name))
     warn(l, node,
          arena_printf(l->reader->arena, "only the first <%s> in <%s> is read", node->name,

@@ -388,6 +388,23 @@ static const char *type_refused(const char *type) {
   return last != NULL && dialect_find(AS_NET_TYPE, last + 1) != NULL ? NULL : type;
 }
 
+/* The Petri Net API writes the net and its final markings into a <module>. NULL if there is
+ * none.
+ */
+static const struct xml_node *only_module(struct net_reader *p, const struct xml_node *root) {
+  const struct xml_node *module = xml_child(root, "module");
+  if (module == NULL)
+    return NULL;
+  for (const struct xml_node *at = root->child; at != NULL; at = at->next)
+    if (at != module && (xml_is(at, "module") || xml_is(at, "net")))
+      reader_fail(&p->reader, at,
+                  "a 'module' is not supported beside other modules or nets: flatten them into "
+                  "one net");
+  if (xml_child(module, "finalmarkings") != NULL)
+    *ARENA_PUSH(p->reader.arena, &p->finals) = xml_child(module, "finalmarkings");
+  return module;
+}
+
 /* The first <net> of the file. NULL after an error, such as an unsupported type of net. */
 static const struct xml_node *find_net(struct net_reader *p, const struct xml_node *root) {
   struct reader *r = &p->reader;
@@ -397,7 +414,8 @@ static const struct xml_node *find_net(struct net_reader *p, const struct xml_no
                 root->space == NULL ? "" : " of ", root->space == NULL ? "" : root->space);
     return NULL;
   }
-  const struct xml_node *net = xml_child(root, "net");
+  const struct xml_node *module = only_module(p, root);
+  const struct xml_node *net = xml_child(module != NULL ? module : root, "net");
   if (net == NULL) {
     reader_fail(r, root, "there is no net in it");
     return NULL;

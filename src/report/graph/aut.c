@@ -44,11 +44,15 @@ static void aut_edge(const struct graph *g, uint64_t from, const uint8_t *before
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200];
   const struct steps_label_options how = {g->inside, length, false};
-  steps_label(g->ts, &how, before, edge->event, label, sizeof label);
+  const struct ts_shape *shape = g->ts->shape;
+  if (ts_notes(shape)->label != NULL && shape->product_of == NULL)
+    snprintf(label, sizeof label, "%s", ts_notes(shape)->label[edge->event.action]);
+  else
+    steps_label(g->ts, &how, before, edge->event, label, sizeof label);
   /* Labels are quoted and have no escapes. */
   for (char *c = label; *c != '\0'; c++)
-    if (*c == '"')
-      *c = '\'';
+    if (*c == '"' || (unsigned char)*c < 32 || *c == 127)
+      *c = *c == '"' ? '\'' : '?';
   bool failed = edge->kind == TS_MODEL_ERROR;
   fprintf(g->out, "(%llu, \"%s%s\", %llu)\n", (unsigned long long)from,
           failed ? "model error: " : "", label,

@@ -314,6 +314,11 @@ void outcome_print_stats(const struct outcome *run, bool all, FILE *out) {
   if (run->result == NULL)
     return;
   const struct search_stats *f = &run->result->stats;
+  if (run->technique != NULL) {
+    fprintf(out, "technique   %s\n", run->technique);
+    print_time(run, all, out);
+    return;
+  }
   print_states(run, all, out);
   if (run->marking != NULL)
     fprintf(out, "marking     at most %s token%s, %s in a place\n",

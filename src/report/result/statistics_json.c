@@ -1,8 +1,8 @@
 /* statistics_json.c - an outcome (the verdict and statistics of a verification) as one JSON
  * object, for --json.
  *
- * A key that does not apply is null or an empty array, except that "queries", "marking" and
- * "reduce" are then omitted. docs/reference/json.md describes the keys.
+ * A key that does not apply is null or an empty array, except that "reduce" and the keys for
+ * Petri nets are then omitted. docs/reference/json.md describes the keys.
  *
  * An event is a fired transition, and an open state is not yet fully expanded. The store is the
  * set of visited states; a lossy one keeps only hashes, and a "wrong match" is a new state that
@@ -234,13 +234,23 @@ static void write_answers(struct json *json, const struct outcome *run) {
     json_string(json, "id", run->answer[i].id);
     json_string(json, "answer", run->answer[i].answer);
     json_string(json, "reason", run->answer[i].reason);
+    json_string(json, "technique", run->answer[i].technique);
+    json_string(json, "trail", run->answer[i].trail_file);
     json_close_object(json);
   }
   json_close_array(json);
 }
 
-/* For Petri nets: the most tokens seen in a marking, and in one place. */
-static void write_marking(struct json *json, const struct outcome *run) {
+/* The keys that only Petri nets have. */
+static void write_net(struct json *json, const struct outcome *run) {
+  if (run->technique != NULL)
+    json_string(json, "technique", run->technique);
+  if (run->n_dead > 0) {
+    json_array(json, "dead_transitions", true);
+    for (uint32_t i = 0; i < run->n_dead; i++)
+      json_string(json, NULL, run->dead[i]);
+    json_close_array(json);
+  }
   if (run->marking == NULL)
     return;
   json_object(json, "marking", true);
@@ -429,7 +439,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   outcome_write_not_covered(run, &json);
   write_estimate(&json, run);
   write_counts(&json, run, f);
-  write_marking(&json, run);
+  write_net(&json, run);
   write_answers(&json, run);
   write_claims(&json, run);
   write_costs(&json, run, f);

@@ -58,18 +58,6 @@ static void judge_answers(struct outcome *run) {
     run->reason = "not all formulas were answered";
 }
 
-/* Prints the answers to queries in the format of the Model Checking Contest. */
-void outcome_print_answers(const struct outcome *run, FILE *out) {
-  for (uint32_t i = 0; i < run->n_answers; i++) {
-    const struct outcome_answer *a = &run->answer[i];
-    const char *head = a->is_statistic ? "" : "FORMULA ";
-    if (a->answer != NULL)
-      fprintf(out, "%s%s %s TECHNIQUES EXPLICIT\n", head, a->id, a->answer);
-    else
-      fprintf(out, "%s%s CANNOT_COMPUTE\n", head, a->id);
-  }
-}
-
 /* Sets run->verdict. Except for queries, it is never better than that of the search. Without a
  * search, the input counts as rejected, unless the verdict is inconclusive already. */
 void outcome_judge(struct outcome *run) {
@@ -226,7 +214,8 @@ bool outcome_deadlocks(const struct outcome *run, uint64_t *n) {
       *n = run->claim[i].deadlocks;
       return true;
     }
-  return run->result != NULL && run->n_claims == 0 && run->shape->product_of == NULL;
+  return run->result != NULL && run->n_claims == 0 && run->shape->product_of == NULL &&
+         (run->technique == NULL || (run->ends_are_errors && run->verdict == OUTCOME_VERIFIED));
 }
 
 /* The number of distinct states reached, including forgotten ones. */
@@ -336,6 +325,14 @@ static void print_verified(const struct outcome *run, FILE *out) {
   if (goal_of(run) != NULL)
     fprintf(out, "'%s' holds in none of %s%s state%s (%s)", goal_of(run), about(f), n.at,
             number_plural(outcome_reached(f)), guarantee);
+  else if (run->technique != NULL && f->stored > 0)
+    fprintf(out, "no error in the %s state%s that reduction rules leave of the net (%s)", n.at,
+            number_plural(f->stored), guarantee);
+  else if (run->technique != NULL)
+    fprintf(out, "no error in any state, proved by %s without a search (%s)",
+            strcmp(run->technique, "state-equation") == 0 ? "the state equation"
+                                                          : "place invariants",
+            guarantee);
   else if (is_estimated(f))
     fprintf(out, "no error in any state (%s), about %s state%s", guarantee, n.at,
             number_plural(outcome_reached(f)));
@@ -359,6 +356,8 @@ static void print_violated(const struct outcome *run, FILE *out) {
             r->error.kind == SEARCH_UNBOUNDED ? ", of which the last %s can repeat forever"
                                               : ", a cycle of %s",
             number_grouped(r->error.trail.n_cycle).at);
+  for (uint32_t i = 1; i < run->n_dead; i++)
+    fprintf(out, "%s%s", i == 1 ? "; also dead: " : ", ", run->dead[i]);
   if (outcome_has_witness(run))
     return;
   if (r->limit == SEARCH_MAX_ERRORS)

@@ -1,0 +1,34 @@
+/* answers.h - results for a net that do not come straight from a search of it, and their way to
+ * the user. */
+#ifndef CAIRN_DRIVER_NETS_ANSWERS_H
+#define CAIRN_DRIVER_NETS_ANSWERS_H
+
+#include "driver/job.h"
+
+struct net_run { /* from the initial marking */
+  const uint32_t *transition;
+  uint32_t n;
+};
+
+/* The whole net, with counters that are as wide as the options and the memory allow.
+ */
+struct variant *answers_wide_net(struct job *);
+
+/* Evaluates the open queries at the end of a run, and writes its trail for those that it
+ * decides, if --trail asks for that. */
+void answers_witness(struct job *, struct net_run);
+/* After a search: takes the witnesses that searches of slices have found, and evaluates CTL
+ * formulas once all markings are known. Then prints the answers, if the job goes on. */
+void answers_update(struct job *);
+/* Prints the new answers to queries, once the user has had to wait. */
+void answers_announce(struct job *);
+
+/* An attempt with a result that has no states and no error, to be handed to answers_conclude().
+ * NULL if memory ran out. */
+struct attempt *answers_begin(struct job *, uint32_t task, const char *technique);
+void answers_conclude(struct job *, struct attempt *);
+/* Makes a run the attempt's counterexample, for an invariant, a deadlock or a flaw. That is
+ * shortened unless it is a flaw. False, and the attempt is dropped, if it does not replay. */
+bool answers_refute(struct job *, struct attempt *, struct search_error, struct net_run);
+
+#endif

@@ -1,0 +1,91 @@
+/* proofs.c - settles queries about a net by showing that their goals are unreachable. See
+ * state.h. */
+#include "driver/nets/state.h"
+
+#include "base/clock.h"
+#include "net/decide/smtlib.h"
+
+enum {
+  NANOSECONDS_PER_UNIT = 200, /* of Z3's resource count */
+  GROUP_GOALS = 8             /* of a query about all places or transitions, in a round */
+};
+
+void proofs_by_invariants(struct shortcuts *s) {
+  struct goal goal;
+  for (uint32_t i = 0; i < s->queries.n && (s->allowed & OPTIONS_INVARIANTS); i++)
+    for (uint32_t k = 0; k < goals_count(&s->goals, i); k++) {
+      goals_get(&s->goals, i, k, &goal);
+      if (goal.is_provable && invariants_refute(s->invariants, goal.term))
+        net_queries_settle(&s->queries, i, NET_BY_INVARIANTS);
+    }
+}
+
+static void add_goals(struct shortcuts *s, uint32_t query) {
+  struct equation *e = &s->equation;
+  struct query_progress *progress = &s->progress[query];
+  const uint32_t count = goals_count(&s->goals, query);
+  if (progress->solved_at != s->queries.known->of[query].number)
+    progress->next_group = 0;
+  progress->solved_at = s->queries.known->of[query].number;
+  for (uint32_t k = 0, first = e->n;
+       k < count && e->n < first + GROUP_GOALS && e->n < PROOF_GOALS; k++) {
+    struct goal *goal = &s->goal[e->n];
+    goals_get(&s->goals, query, k, goal);
+    if (goal->group >= progress->next_group && smtlib_supports(e->model->net, goal->term))
+      s->term[e->n++] = goal->term;
+  }
+}
+
+bool proofs_start(struct shortcuts *s, uint64_t cost, double deadline) {
+  struct equation *e = &s->equation;
+  *e = (struct equation){.model = s->queries.model, .term = s->term};
+  if (!(s->allowed & OPTIONS_EQUATION) || s->lacks_solver)
+    return false;
+  for (uint32_t i = 0; i < s->queries.n && e->n < PROOF_GOALS; i++) {
+    add_goals(s, s->next_query);
+    s->next_query = (s->next_query + 1) % s->queries.n;
+  }
+  if (s->needs_bound)
+    s->term[e->n++] = NULL;
+  if (e->n == 0)
+    return false;
+  /* Most goals take far less than their share, so each may take several. */
+  const double share = e->n < 3 ? 1.0 / e->n : 1.0 / 3;
+  e->effort = (uint64_t)(share * (double)cost / NANOSECONDS_PER_UNIT);
+  e->seconds = deadline > 0 ? share * search_seconds_until(deadline) : 0;
+  return equation_start(e);
+}
+
+static void note_missing(struct shortcuts *s) {
+  const struct options *o = s->job->plan->o;
+  s->lacks_solver = true;
+  progress_end(&s->job->progress);
+  if (!o->value[OPTION_QUIET].given)
+    fputs("note: the state equation is not used, because Z3 could not be loaded: install it "
+          "(Debian: libz3-dev), or set CAIRN_Z3 to its library\n",
+          o->messages);
+}
+
+/* A bound that walks have raised meanwhile was not refuted, since they reached the goal. */
+void proofs_collect(struct shortcuts *s) {
+  struct equation *e = &s->equation;
+  uint32_t unfinished = TS_NONE;
+  solver_stop(&e->solver);
+  if (e->solver.is_missing)
+    note_missing(s);
+  for (uint32_t i = 0; i < e->n; i++) {
+    const enum equation_result result = equation_result(e, i);
+    const bool is_refuted = result == EQUATION_BY_INVARIANTS || result == EQUATION_BY_EQUATION;
+    if (s->term[i] == NULL) {
+      s->needs_bound = !is_refuted;
+      s->allowed &= result == EQUATION_SOLVED ? OPTIONS_WALKS : ~0u;
+    } else if (is_refuted && s->goal[i].is_provable) {
+      net_queries_settle(&s->queries, s->goal[i].query,
+                         result == EQUATION_BY_EQUATION ? NET_BY_EQUATION : NET_BY_INVARIANTS);
+    } else if (result == EQUATION_OPEN) {
+      unfinished = s->goal[i].query;
+    } else if (unfinished != s->goal[i].query) {
+      s->progress[s->goal[i].query].next_group = s->goal[i].group + 1;
+    }
+  }
+}

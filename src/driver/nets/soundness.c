@@ -1,0 +1,139 @@
+/* soundness.c - decides the soundness of a net by searching the net that reduction rules leave
+ * of it (net/decide/workflow.h). An error is translated to the original net. */
+#include "driver/nets/answers.h"
+#include "driver/nets/state.h"
+
+#include "net/decide/workflow.h"
+#include "net/fire.h"
+#include "net/pump.h"
+#include "search/engine.h"
+#include "search/frontier/frontier.h"
+
+enum { PUMP_WORK = 1 << 18, MAX_RUN = 1 << 26 };
+
+static const char technique[] = "reduction-rules";
+
+struct reduced {
+  struct job *job;
+  uint32_t task;
+  struct arena *arena;
+  const struct workflow *workflow;
+  const struct net_model *model;
+  struct flaws flaws;
+  struct search_result result;
+};
+
+static bool goes_on(void *job, const struct search_stats *stats) {
+  progress_show(&((struct job *)job)->progress, stats);
+  return job_stop_reason(job) == SEARCH_NO_LIMIT;
+}
+
+static void free_result(void *result) {
+  search_result_free(result);
+}
+
+/* An unbounded net is left to the ordinary search, which reports the place. */
+static bool search(struct reduced *r, uint64_t max_states) {
+  struct loaded l = *r->job->plan->loaded;
+  struct pump pump;
+  struct search_options options = {.engine = &engine_terminal,
+                                   .order.kind = frontier_by_name("bfs"),
+                                   .store.kind = store_by_name("full"),
+                                   .limit.states = max_states,
+                                   .parents = true,
+                                   .progress = goes_on,
+                                   .context = r->job};
+  if (r->model->shape->n_faults > 0 &&
+      pump_find(r->model, PUMP_WORK, r->job->deadline, &pump)) {
+    budget_free(l.budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
+    return false;
+  }
+  l.ts = (struct ts *)&r->model->ts;
+  flaws_attach(&r->flaws, &l, &options);
+  r->result.budget = l.budget;
+  arena_at_close(r->arena, free_result, &r->result);
+  progress_start(&r->job->progress, "the reduced net", &options.limit);
+  search_run_once(&r->model->ts, &options, l.budget, &r->result);
+  return r->result.limit == SEARCH_NO_LIMIT && r->result.internal_error == NULL;
+}
+
+/* The declared transitions of the original net that never fire. */
+static struct terminal_unseen find_dead(const struct reduced *r) {
+  const struct net *net = loaded_net(r->job->plan->loaded)->net;
+  const struct terminal_unseen *unseen = &r->flaws.terminal.anywhere;
+  const uint32_t n = r->model->net->n_transitions;
+  bool *is_enabled = ARENA_ARRAY(r->arena, n, bool);
+  bool *is_live = ARENA_ARRAY(r->arena, net->n_transition_groups, bool);
+  struct terminal_unseen dead = {ARENA_ARRAY(r->arena, net->n_transition_groups, uint32_t), 0};
+  for (uint32_t t = 0, k = 0; t < n; t++) {
+    is_enabled[t] = k == unseen->n || unseen->group[k] != t;
+    k += !is_enabled[t];
+  }
+  workflow_live_groups(r->workflow, is_enabled, is_live);
+  for (uint32_t i = 0; i < net->n_transition_groups; i++)
+    if (!is_live[i])
+      dead.group[dead.n++] = i;
+  return dead;
+}
+
+/* For a net that can always complete, and only properly. */
+static void conclude_by_dead(const struct reduced *r) {
+  const struct terminal_unseen dead = find_dead(r);
+  struct attempt *a = answers_begin(r->job, r->task, technique);
+  if (a == NULL)
+    return;
+  a->result.stats.stored = r->result.stats.stored;
+  a->result.stats.events = r->result.stats.events;
+  if (dead.n > 0) {
+    const struct search_error error = {.kind = SEARCH_UNSOUND,
+                                       .index = TS_FLAWS * dead.group[0] + TS_NEVER_FIRES};
+    if (!answers_refute(r->job, a, error, (struct net_run){0}))
+      return;
+    a->outcome.result = &a->result;
+    flaws_name_dead(&dead, a->variant->loaded, &a->outcome);
+  }
+  answers_conclude(r->job, a);
+}
+
+static void conclude_by_run(const struct reduced *r) {
+  const struct search_trail *trail = &r->result.error.trail;
+  const uint32_t *transition = r->model->fire->transition;
+  uint64_t n = 0;
+  for (uint32_t i = 0; i < trail->n_events; i++)
+    n += workflow_expand(r->workflow, transition[trail->event[i].action], NULL);
+  if (trail->initial == TS_NONE || n > MAX_RUN)
+    return;
+  uint32_t *run = ARENA_ARRAY(r->arena, n, uint32_t), length = 0;
+  for (uint32_t i = 0; i < trail->n_events; i++)
+    length += workflow_expand(r->workflow, transition[trail->event[i].action], run + length);
+  struct attempt *a = answers_begin(r->job, r->task, technique);
+  if (a != NULL && answers_refute(r->job, a, r->result.error, (struct net_run){run, length}))
+    answers_conclude(r->job, a);
+}
+
+/* The rules preserve proper completion, but no other invariant. */
+bool soundness_by_rules(struct shortcuts *s, uint64_t max_states) {
+  const struct net_model *whole = loaded_net(s->job->plan->loaded);
+  const struct option_value *v = s->job->plan->o->value;
+  const char *why = NULL;
+  if (!(s->allowed & OPTIONS_RULES) || whole->n_properties != 1 || v[OPTION_TOKEN_BITS].given ||
+      (v[OPTION_PROPERTY].number & ~(uint64_t)OPTIONS_SAFETY) != OPTIONS_SOUND)
+    return true;
+  struct arena *arena = arena_open_nested(s->arena);
+  struct reduced *r = ARENA_NEW(arena, struct reduced);
+  *r = (struct reduced){s->job, s->task, arena, .workflow = workflow_reduce(whole->net, arena)};
+  const struct net_options options = {.n_properties = 1, .property = whole->property};
+  if (r->workflow != NULL)
+    r->model = net_open(workflow_net(r->workflow), &options, &why);
+  if (r->model != NULL && search(r, max_states)) {
+    const struct search_error *error = &r->result.error;
+    if (error->kind == SEARCH_NO_ERROR ||
+        (error->kind == SEARCH_UNSOUND && error->index % TS_FLAWS == TS_NEVER_FIRES))
+      conclude_by_dead(r);
+    else if (error->kind == SEARCH_UNSOUND || error->kind == SEARCH_INVARIANT)
+      conclude_by_run(r);
+  }
+  const bool has_ended = r->result.limit != SEARCH_MAX_STATES;
+  arena_close(arena);
+  return has_ended;
+}

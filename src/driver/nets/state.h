@@ -1,0 +1,59 @@
+/* state.h - what the files behind shortcuts.h share. */
+#ifndef CAIRN_DRIVER_NETS_STATE_H
+#define CAIRN_DRIVER_NETS_STATE_H
+
+#include "driver/job.h"
+
+#include "net/decide/equation.h"
+#include "net/decide/invariants.h"
+#include "net/decide/walker.h"
+
+enum { PROOF_GOALS = 64 }; /* that the solver gets at a time */
+
+struct query_progress {
+  /* Its goals for the groups before this one have solutions, so the solver need not try them
+   * again; for a bound, as long as the largest sum is `solved_at`. */
+  uint32_t next_group;
+  int64_t solved_at;
+  bool is_seen; /* it has an answer, and its technique is recorded */
+};
+
+struct shortcuts {
+  struct job *job;
+  uint32_t task;
+  unsigned allowed; /* enum options_shortcut */
+  struct arena *arena;
+  /* A view of the plan's queries in the net with wide counters. Without those, the task's
+   * invariants as queries in their order, and then one for a dead marking that is an error. */
+  struct net_queries queries;
+  bool needs_bound; /* of such a task: the net has yet to be proved bounded */
+  struct goals goals;
+  struct query_progress *progress; /* [query] */
+  struct walker *walker;
+  struct invariants *invariants;
+  uint64_t n_walks, random;
+  uint64_t cost, solver_cost; /* the allowances so far, and at the solver's last round */
+  struct equation equation;
+  struct goal goal[PROOF_GOALS]; /* of the solver's round */
+  const struct net_term *term[PROOF_GOALS + 1];
+  uint32_t next_query; /* the first whose goals the next round takes */
+  bool lacks_solver;
+};
+
+/* proofs.c */
+
+/* Settles the queries that the place invariants decide. */
+void proofs_by_invariants(struct shortcuts *);
+/* Starts the solver on the open goals, with about `cost` nanoseconds for all of them, and at
+ * most until `deadline` unless that is 0. False if it has nothing to do. */
+bool proofs_start(struct shortcuts *, uint64_t cost, double deadline);
+/* Stops it, and settles the queries that it has decided. */
+void proofs_collect(struct shortcuts *);
+
+/* soundness.c */
+
+/* Decides the task, if it is to check soundness and reduction rules make the net smaller.
+ * False if that has more than `max_states` markings, unless this is 0. */
+bool soundness_by_rules(struct shortcuts *, uint64_t max_states);
+
+#endif

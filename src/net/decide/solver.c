@@ -1,0 +1,135 @@
+/* solver.c - Z3, loaded on demand in a child process. See solver.h.
+ *
+ * Only SMT-LIB text passes between Cairn and Z3. That takes five functions of its C interface,
+ * so Cairn builds without its headers. CAIRN_Z3 names the library if it has another name or
+ * place.
+ */
+#include "net/decide/solver.h"
+
+#include <dlfcn.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { MISSING = 77 }; /* the child's exit status if Z3 cannot be loaded */
+
+struct solver_session {
+  union {
+    struct {
+      void (*set_parameter)(const char *name, const char *value);
+      void *(*make_config)(void);
+      void *(*make_context)(void *config);
+      void (*set_error_handler)(void *context, void *handler);
+      const char *(*evaluate)(void *context, const char *commands);
+    };
+    void *function[5];
+  };
+  void *context;
+};
+
+static bool load(struct solver_session *s) {
+  static const char *const name[] = {"Z3_global_param_set", "Z3_mk_config", "Z3_mk_context",
+                                     "Z3_set_error_handler", "Z3_eval_smtlib2_string"};
+  const char *given = getenv("CAIRN_Z3");
+  void *handle = dlopen(given != NULL ? given : "libz3.so.4", RTLD_LAZY | RTLD_LOCAL);
+  if (handle == NULL && given == NULL)
+    handle = dlopen("libz3.so", RTLD_LAZY | RTLD_LOCAL);
+  for (size_t i = 0; i < sizeof name / sizeof *name; i++)
+    if (handle == NULL || (s->function[i] = dlsym(handle, name[i])) == NULL)
+      return false;
+  return true;
+}
+
+/* Z3 may call exit(), which must not run the parent's handlers or flush its streams again. */
+static void leave(void) {
+  _exit(1);
+}
+
+static void detach(pid_t parent) {
+  const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (getppid() != parent || nowhere < 0 || atexit(leave) != 0)
+    leave();
+  dup2(nowhere, STDOUT_FILENO);
+  dup2(nowhere, STDERR_FILENO);
+  close(nowhere);
+  signal(SIGSEGV, SIG_DFL);
+  signal(SIGABRT, SIG_DFL);
+}
+
+const char *solver_run(struct solver_session *s, const char *commands) {
+  const char *output = s->evaluate(s->context, commands);
+  if (output == NULL || strstr(output, "(error") != NULL)
+    leave();
+  return output;
+}
+
+bool solver_open(struct solver *s, size_t shared_bytes) {
+  void *shared =
+      mmap(NULL, shared_bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  s->shared = shared == MAP_FAILED ? NULL : shared;
+  s->shared_bytes = shared_bytes;
+  return s->shared != NULL;
+}
+
+void solver_start(struct solver *s, uint64_t memory,
+                  void (*work)(struct solver_session *, void *context), void *context) {
+  const pid_t parent = getpid(), child = fork();
+  s->child = child > 0 ? child : 0;
+  if (child != 0)
+    return;
+  struct solver_session session = {0};
+  char megabytes[24];
+  detach(parent);
+  if (!load(&session))
+    _exit(MISSING);
+  snprintf(megabytes, sizeof megabytes, "%" PRIu64, memory >> 20);
+  session.set_parameter("memory_max_size", megabytes);
+  session.context = session.make_context(session.make_config());
+  if (session.context == NULL)
+    leave();
+  session.set_error_handler(session.context, NULL);
+  work(&session, context);
+  _exit(0);
+}
+
+static bool reap(struct solver *s, int options) {
+  int status = 0;
+  const pid_t ended = waitpid(s->child, &status, options);
+  if (ended == 0 || (ended < 0 && errno == EINTR))
+    return false;
+  s->is_missing |= ended > 0 && WIFEXITED(status) && WEXITSTATUS(status) == MISSING;
+  s->child = 0;
+  return true;
+}
+
+bool solver_is_done(struct solver *s, bool waits) {
+  if (s->child == 0 || reap(s, WNOHANG))
+    return true;
+  if (waits)
+    nanosleep(&(struct timespec){.tv_nsec = 1000000}, NULL);
+  return false;
+}
+
+void solver_stop(struct solver *s) {
+  if (!solver_is_done(s, false))
+    kill(s->child, SIGKILL);
+  while (s->child != 0)
+    reap(s, 0);
+}
+
+void solver_close(struct solver *s) {
+  solver_stop(s);
+  if (s->shared != NULL)
+    munmap(s->shared, s->shared_bytes);
+  s->shared = NULL;
+}

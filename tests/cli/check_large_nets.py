@@ -1,0 +1,174 @@
+#!/usr/bin/env python3
+"""The command line, end to end: nets that are too large to search.
+
+    check_large_nets.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import json
+import signal
+import sys
+
+from harness import main
+from nets import QUERY, arc, formula, net, place, transition
+
+SOME, ALWAYS = "<exists-path><finally>%s</finally></exists-path>", "<all-paths><globally>%s</globally></all-paths>"
+
+
+def step(name, inputs, outputs):
+    return transition(name) + "".join(arc(p, name) for p in inputs) + "".join(arc(name, p) for p in outputs)
+
+
+def cycles(n):
+    return "".join(place(f"a{i}", 1) + place(f"b{i}") + step(f"go{i}", [f"a{i}"], [f"b{i}"]) +
+                   step(f"back{i}", [f"b{i}"], [f"a{i}"]) for i in range(n))
+
+
+def workflow(n, more=""):
+    """n parallel branches of two tasks."""
+    first, middle, last = ([f"{name}{i}" for i in range(n)] for name in "abc")
+    return net(place("i", 1) + place("o") + "".join(map(place, first + middle + last)) + step("split", ["i"], first) +
+               "".join(step(f"s{a}", [a], [b]) + step(f"t{a}", [b], [c]) for a, b, c in zip(first, middle, last)) +
+               step("join", last, ["o"]) + more)
+
+
+def at_least(n, *places):
+    names = "".join(f"<place>{p}</place>" for p in places)
+    return f"<integer-le><integer-constant>{n}</integer-constant><tokens-count>{names}</tokens-count></integer-le>"
+
+
+def result(t, *words, status=0):
+    done = t.run("check", "m.pnml", "--json", "-", *words, status=None)
+    if "Z3 could not" in done.stderr:
+        t.skip("Z3 is not installed")
+    assert done.returncode == status, done.stdout + done.stderr
+    return json.loads(done.stdout)
+
+
+def check_a_proof_says_how_and_counts_no_states(t):
+    t.file("m.pnml", net(cycles(40)))
+    done = t.run("check", "m.pnml", "--invariant", "a3 + b3 == 1")
+    assert done.stdout.startswith("verified: no error in any state, proved by place invariants without a search")
+    assert "states " not in done.stdout
+    answer = result(t, "--property", "one-safe")
+    assert answer["deadlocks"] is None and answer["plan"] is not None
+    assert (answer["technique"], answer["states"]["stored"], answer["guarantee"]) == ("place-invariants", 0, "exact")
+
+
+def check_small_nets_and_plain_commands_are_counted(t):
+    t.file("m.pnml", net(cycles(8)))
+    for words in (["--property", "one-safe"], ["--plan", "auto", "--plan-after", "1", "--reduce", "none"],
+                  ["--queries", "StateSpace", "--queries", "OneSafe", "--plan-after", "1"]):
+        answer = result(t, *words)
+        assert answer["states"]["stored"] == 256 and "technique" not in answer, words
+
+
+def check_an_invariant_reads_only_its_places(t):
+    t.file("m.pnml", net(cycles(12)))
+    few, every = (result(t, "--reduce", "por", "--order", "dfs", "--invariant", text)["events"]
+                  for text in ("a0 + b0 == 1", "bounded(1)"))
+    assert every == 12 * 4096 and few < every, (few, every)
+
+
+# c can be filled only once, which no sum of tokens with small weights shows.
+ONCE = place("p", 1) + place("q") + place("c") + step("t", ["p"], ["q", "c"]) + step("u", ["q", "c"], ["q"])
+
+
+def check_the_state_equation_and_its_absence(t):
+    t.file("m.pnml", net(cycles(40) + ONCE))
+    t.file("f.xml", QUERY % formula("f", SOME % f"<conjunction>{at_least(1, 'p')}{at_least(1, 'q')}{at_least(1, 'c')}"
+                                    "</conjunction>"))
+    assert result(t, "--queries", "f.xml")["queries"][0]["technique"] in ("state-equation", "place-invariants")
+    assert result(t, "--invariant", "c <= q")["technique"] == "state-equation"
+    t.environment["CAIRN_Z3"] = "./none.so"
+    done = t.run("check", "m.pnml", "--queries", "f.xml")
+    assert done.stdout.startswith("FORMULA f FALSE TECHNIQUES EXPLICIT\n"), done.stdout
+    assert done.stderr.count("libz3-dev") == 1, done.stderr
+
+
+def check_a_proof_does_not_hide_an_unbounded_place(t):
+    t.file("m.pnml", net(cycles(2) + place("heap") + step("add", ["b0", "b1"], ["b0", "b1", "heap"])))
+    for words in (["--invariant", "a0 + b0 == 1"], ["--property", "deadlock"]):
+        done = t.run("check", "m.pnml", "--plan-after", "1", *words, status=None)
+        assert "proved" not in done.stdout, done.stdout
+    done = t.run("check", "m.pnml", "--queries", "StateSpace", status=3)
+    assert "unanswered  4 formulas: not all markings were visited: place heap is unbounded" in done.stdout, done.stdout
+
+
+def check_witnesses_are_trails(t):
+    t.file("m.pnml", workflow(30))
+    t.file("f.xml", QUERY % (formula("ends", SOME % at_least(1, "o")) + formula("twice", SOME % at_least(2, "o")) +
+                             formula("stays", ALWAYS % at_least(1, "i"))))
+    ends, twice, stays = result(t, "--queries", "f.xml", "--trail", "w.trail")["queries"]
+    assert (ends["answer"], ends["technique"], ends["trail"]) == ("TRUE", "random-walk", "w.formula-1.trail")
+    assert (twice["answer"], twice["trail"], stays["answer"]) == ("FALSE", None, "FALSE")
+    assert t.run("trail", "m.pnml", ends["trail"]).stdout.startswith("a run of 62 steps")
+    assert "split" in t.run("trail", "m.pnml", stays["trail"]).stdout
+    answer = result(t, "--invariant", "o == 0", status=1)
+    assert (answer["technique"], answer["error"]["length"]) == ("random-walk", 62)
+    t.run("trail", "m.pnml", answer["trail"])
+
+
+def check_answers_come_when_they_are_known(t):
+    t.file("m.pnml", net(cycles(60)))
+    process = t.start("check", "m.pnml", "--queries", "StateSpace", "--queries", "OneSafe", text=True)
+    assert process.stdout.readline() == "FORMULA OneSafe TRUE TECHNIQUES PLACE_INVARIANTS\n"
+    assert process.poll() is None
+    process.send_signal(signal.SIGINT)
+    rest = process.stdout.read()
+    assert process.wait() == 3 and "OneSafe" not in rest and rest.count("CANNOT_COMPUTE") == 4, rest
+
+
+def check_soundness_of_wide_nets(t):
+    t.file("m.pnml", workflow(40))
+    answer = result(t, "--property", "sound")
+    assert (answer["technique"], answer["states"]["stored"]) == ("reduction-rules", 2)
+    t.file("m.pnml", workflow(40, step("x", ["i", "c0"], ["o"]) + step("y", ["i", "c1"], ["o"])).replace(
+        arc("c0", "x"), arc("o", "x")).replace(arc("c1", "y"), arc("o", "y")).replace("</net>", FINAL + "</net>"))
+    assert result(t, "--property", "sound", status=1)["dead_transitions"] == ["x", "y"]
+    t.file("m.pnml", workflow(40, step("drop", ["b7"], ["c8"])))
+    for shortcut, technique in (("walks", "random-walk"), ("rules", "reduction-rules")):
+        answer = result(t, "--property", "sound", "--shortcuts", shortcut, status=1)
+        assert answer["technique"] == technique and "no option to complete" in answer["error"]["message"]
+
+
+FINAL = '<finalmarkings><marking><place idref="o"><text>1</text></place></marking></finalmarkings>'
+
+
+def check_next_in_a_dead_marking(t):
+    t.file("m.pnml", net(place("p", 1)))
+    never = "<all-paths><next><false/></next></all-paths>"
+    mixed = ALWAYS % f"<finally>{never}</finally>"
+    for text, answers in ((formula("a", never), ["FALSE"]), (formula("CTL", never), ["TRUE"]),
+                          (formula("a", never) + formula("b", SOME % never), ["TRUE", "TRUE"]),
+                          (formula("a", mixed), [None])):
+        t.file("f.xml", QUERY % text)
+        got = result(t, "--queries", "f.xml", status=3 if None in answers else 0)["queries"]
+        assert [q["answer"] for q in got] == answers, text
+
+
+def check_next_needs_no_graph(t):
+    t.file("m.pnml", net(cycles(60)))
+    t.file("f.xml", QUERY % formula("CTL", f"<exists-path><next>{at_least(1, 'b7')}</next></exists-path>"))
+    assert result(t, "--queries", "f.xml")["queries"][0]["answer"] == "TRUE"
+
+
+def check_the_shared_search_takes_over_from_a_slice_that_overflows(t):
+    ladder = "".join(place(f"r{i + 1}") + step(f"up{i}", [f"r{i}"], [f"r{i + 1}"]) for i in range(8))
+    t.file("m.pnml", net(cycles(1) + place("r0", 1) + ladder + place("heap") + transition("add") +
+                         arc("add", "heap", 200)))
+    t.file("f.xml", QUERY % formula("f", SOME % f"<conjunction>{at_least(1, 'r8')}{at_least(1, 'heap')}</conjunction>"))
+    assert result(t, "--queries", "f.xml", "--plan-after", "1", "--shortcuts", "none")["queries"][0]["answer"] == "TRUE"
+
+
+def check_modules(t):
+    inside = "<net>" + place("i", 1) + place("o") + step("t", ["i"], ["o"]) + "</net>"
+    t.file("m.pnml", f"<pnml><module><ports/>{inside}{FINAL}</module></pnml>")
+    assert t.run("check", "m.pnml", "--property", "deadlock").stderr == ""
+    for text, says in ((f'<module><ports><port/><port><input id="x"/></port></ports>{inside}</module>', "'input'"),
+                       (f"<module>{inside}</module>{inside}", "beside"), (2 * f"<module>{inside}</module>", "beside")):
+        t.file("m.pnml", f"<pnml>{text}</pnml>")
+        t.error("check", "m.pnml", says=says)
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
