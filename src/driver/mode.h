@@ -11,6 +11,7 @@ struct driver_mode { /* all zero: behave like `cairn check` */
   bool omits_por;                /* the automatic plan keeps its other reductions */
   bool ignores_assertions;       /* as in struct search_options */
   enum search_siblings siblings; /* of a depth-first search */
+  struct search_deep_limit deep; /* of all searches but probes */
   /* Numbered trails are named STEM.SUFFIX, STEM1.SUFFIX and so on, and replace any file that is
    * not an input, unless `keeps_trails`. NULL: their names derive from that of the first trail.
    */

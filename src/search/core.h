@@ -306,6 +306,8 @@ struct search_usage search_own_usage(const struct search *);
 void search_set_own_usage(struct search *, struct search_usage own);
 /* Checks the time limit and reports progress. Call it when clock.work >= clock.next. */
 void worker_check_limits(struct worker *);
+/* Applies limit.deep, which must be set. True if that has stopped the search. */
+bool search_check_deep(struct search *, uint64_t stored, uint64_t depth);
 /* Called between two expansions. Runs the pause callback of the options. */
 void worker_pause(struct worker *);
 /* Returns SEARCH_TIME, SEARCH_INTERRUPTED after a signal, or SEARCH_NO_LIMIT. Does not stop the

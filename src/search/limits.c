@@ -125,6 +125,14 @@ void worker_check_limits(struct worker *w) {
   }
 }
 
+bool search_check_deep(struct search *s, uint64_t stored, uint64_t depth) {
+  const struct search_deep_limit *deep = &s->options->limit.deep;
+  if (depth <= deep->depth || deep->allows(deep->context, stored, depth))
+    return false;
+  search_limit(s, SEARCH_MAX_STATES);
+  return true;
+}
+
 /* Calls the pause callback of the options, which also sets the work at which it is due again.
  * Its time does not count as search time in the statistics. Pauses are skipped while the search
  * is waiting to write its last checkpoint. */

@@ -74,11 +74,21 @@ struct search_reduce_options {
 
 #define SEARCH_FEW_VISITS 10000u
 
+/* A limit on the size of a search that applies only while it is deep. */
+struct search_deep_limit {
+  uint64_t depth;
+  /* Called before states beyond `depth` are expanded, at points that do not depend on the
+   * clock. False ends the search with SEARCH_MAX_STATES. NULL: no limit. */
+  bool (*allows)(void *context, uint64_t stored, uint64_t depth);
+  void *context;
+};
+
 struct search_limit_options { /* 0: no limit */
   uint64_t states, visits;
   /* limits the average when states are forgotten, once there were SEARCH_FEW_VISITS visits */
   uint64_t visits_per_state;
   uint64_t depth; /* events from an initial state */
+  struct search_deep_limit deep;
   double seconds;
 };
 

@@ -250,6 +250,8 @@ bool step_fire(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   uint32_t from = rows->batch.n;
   bool root = open->number == STORE_NONE, more = false;
+  if (__builtin_expect(s->options->limit.deep.allows != NULL, 0) && !root)
+    search_check_deep(s, w->stats.stored, open->depth);
   if (!root && s->options->limit.depth != 0 && open->depth >= s->options->limit.depth)
     more = fire_at_depth_limit(w, open);
   else

@@ -344,6 +344,9 @@ static void search(struct team *t) {
                sum->left > 0 && sum->rows == 0) {
       search_limit(&t->whole, SEARCH_MAX_VISITS);
       t->stop = true;
+    } else if (options->limit.deep.allows != NULL &&
+               search_check_deep(&t->whole, sum->stored, t->at.levels)) {
+      t->stop = true;
     } else if (!is_sent || checks_cycles || reserve_level(t)) {
       make_round(t, is_sent && !checks_cycles);
     }

@@ -85,6 +85,7 @@ static struct search_options options_of(struct partition *p) {
   options.store.migrate_after = (whole->store.migrate_after + n - 1) / n;
   options.forget.cache_size = 0;
   options.limit.states = options.limit.visits = 0;
+  options.limit.deep.allows = NULL;
   options.parents = false;
   options.pause = (struct search_pause_options){0};
   options.progress = may_continue;
