@@ -177,9 +177,15 @@ bool sim_events_list(struct sim_events *e, const uint8_t *state, uint32_t length
       holder == TS_NONE && e->input == NULL ? count_events(e, state, length) : TS_NONE;
   if (n == e->expand.batch.n)
     return true;
+  if (n == TS_NONE)
+    return sim_events_draw(e, state, length, holder, random);
   ts_memory_request(e->model, TS_MEMORY_REWIND);
-  if (n != TS_NONE)
-    return expand_state(&e->expand, state, length);
+  return expand_state(&e->expand, state, length);
+}
+
+bool sim_events_draw(struct sim_events *e, const uint8_t *state, uint32_t length,
+                     uint32_t holder, uint64_t *random) {
+  ts_memory_request(e->model, TS_MEMORY_REWIND);
   e->are_drawn = true;
   drawn_begin(e->drawn, bits_next_random(random), read_input(e, state));
   const bool fine = expand_state(&e->expand, state, length);

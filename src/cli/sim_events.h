@@ -42,6 +42,9 @@ void sim_events_close(struct sim_events *);
  * for the event that led to it, or TS_NONE. False if memory ran out. */
 bool sim_events_list(struct sim_events *, const uint8_t *state, uint32_t length,
                      uint32_t holder, uint64_t *random);
+/* Replaces the events just listed by drawn ones. `drawn` must not be NULL. */
+bool sim_events_draw(struct sim_events *, const uint8_t *state, uint32_t length,
+                     uint32_t holder, uint64_t *random);
 /* The component of the process that keeps control after listed event i, or TS_NONE. */
 uint32_t sim_events_holder(const struct sim_events *, uint32_t i);
 

@@ -207,7 +207,7 @@ bool sim_take(struct sim *s, uint32_t i, bool *failed) {
     return false;
   if (edge->kind == TS_MODEL_ERROR)
     s->end = SIM_MODEL_ERROR;
-  else if (*failed)
+  else if (*failed && edge->kind == TS_FINE)
     fprintf(s->shows_steps ? stdout : stderr,
             "the atomic sequence has not ended after %u statements, so the claim cannot move\n",
             SIM_DRAWN_STEPS_WITH_CLAIM);

@@ -145,6 +145,12 @@ void drawn_close(struct ts *ts) {
   budget_free(d->budget, BUDGET_OTHER, d, d->bytes);
 }
 
+void drawn_limit(struct ts *ts, uint64_t max_steps) {
+  struct drawn *d = forward_of(ts);
+  if (max_steps < d->config.max_steps)
+    d->config.max_steps = (uint32_t)max_steps;
+}
+
 void drawn_begin(struct ts *ts, uint64_t random, int character) {
   struct drawn *d = forward_of(ts);
   d->listed = d->config.first_choice + INPUTS * (uint32_t)(random % SEEDS) +

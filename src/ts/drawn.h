@@ -3,8 +3,8 @@
  *
  * Listing the events of a state explores every path, of which there may be billions, and yields
  * nothing for a sequence that never ends. A *drawn* event follows a single path, for a limited
- * number of steps. Its choice holds the seed of that path and any character that arrives on the
- * input channel, so it can be fired again like any other event.
+ * number of steps or to a failed assertion. Its choice holds the seed of that path and any
+ * character that arrives on the input channel, so it can be fired again like any other event.
  */
 #ifndef CAIRN_TS_DRAWN_H
 #define CAIRN_TS_DRAWN_H
@@ -23,6 +23,9 @@ struct drawn_config {
 /* Wraps a compiled model with process instances. NULL if the budget is exhausted. */
 struct ts *drawn_open(const struct ts *, struct drawn_config, struct budget *);
 void drawn_close(struct ts *);
+
+/* Lowers the steps of the events that are fired from now on. */
+void drawn_limit(struct ts *, uint64_t max_steps);
 
 /* Until drawn_end(), a state has one drawn event for each executable action. Unless `character`
  * is negative, they first put it into the input channel, which must be empty. */

@@ -57,6 +57,21 @@ def check_endless_sequence_keeps_control(t):
     t.run("spin", "-u3000", "m.pml")
 
 
+def check_run_ends_at_its_limit_or_first_error(t):
+    for loop in ["do :: x++; assert(x < 100) od", "x++; skip; " * 6 + "assert(false)"]:
+        said = t.run("spin", "-u10", t.file("m.pml", f"int x; active proctype A() {{ atomic {{ {loop} }} }}\n")).stdout
+        assert "violated" not in said and "x = 5\n" in said and "-u10 steps" in said, said
+    t.file("m.pml", "int x; active proctype A() { atomic { do :: x++; assert(x != 3) od } }\n")
+    assert "x = 3\n" in t.run("spin", "-u500", "m.pml", status=1).stdout
+
+
+def check_stdin_as_parameter_or_field_is_no_input(t):
+    t.file("m.pml", """typedef T { chan STDIN }; T v; chan c = [1] of { byte };
+        proctype P(byte a; chan STDIN; byte b) { STDIN?a; printf("%d", a + b) }
+        init { assert(v.STDIN == 0); c!4; run P(0, c, 1) }""")
+    assert t.run("sim", "m.pml", "-q", give="a").stdout == "5"
+
+
 def check_standard_input(t):
     t.file("m.pml", READS)
     for seed in range(4):

@@ -18,6 +18,7 @@
 
 #include "base/bits.h"
 #include "report/trail/steps.h"
+#include "ts/drawn.h"
 #include "ts/memory.h"
 
 #include <stdlib.h>
@@ -34,6 +35,7 @@ struct run {
   uint64_t step, max_steps, skipped; /* statements so far, and the values of -u and -j */
   uint32_t created, columns;         /* processes created, and those in the heading of -c */
   const struct ts_action *action;    /* whose messages and output are being shown */
+  bool is_read;                      /* steps.inside holds the event that is shown next */
 };
 
 /* ---- steps ---- */
@@ -134,12 +136,16 @@ static void print_failure(const struct run *r, struct ts_position position, cons
     printf("spin: text of failed assertion: assert(%s)\n", text);
 }
 
+static bool read_event(struct run *r, struct ts_event event) {
+  return r->steps.inside != NULL && inside_read(r->steps.inside, r->ts, r->steps.previous,
+                                                r->steps.previous_length, event);
+}
+
 /* Prints the statements of an event, and its fault if it has one. */
 static void show_event(struct run *r, const struct ts_edge *edge) {
   const struct ts_shape *shape = r->ts->shape;
   struct inside *inside = r->steps.inside;
-  const bool is_known = inside != NULL && inside_read(inside, r->ts, r->steps.previous,
-                                                      r->steps.previous_length, edge->event);
+  const bool is_known = r->is_read || read_event(r, edge->event);
   for (uint32_t i = 0; i < (is_known ? inside->n_steps : 1) && r->step < r->max_steps; i++) {
     const uint32_t action = is_known ? inside_action(inside, i) : edge->event.action;
     r->action = &shape->action[action];
@@ -325,6 +331,28 @@ int spin_replay(struct spin *s) {
 
 /* ---- simulation ---- */
 
+/* Lists the events of the current state, and chooses one if there are any. An event that would
+ * go beyond -u is replaced by a drawn one, which ends there. False if memory ran out. */
+static bool choose_event(struct run *r, struct sim_events *events, uint32_t holder,
+                         uint64_t *random, uint32_t *i) {
+  const struct ts_batch *batch = &events->expand.batch;
+  const uint64_t left = r->max_steps - r->step;
+  if (events->drawn != NULL)
+    drawn_limit(events->drawn, left);
+  if (!sim_events_list(events, r->steps.previous, r->steps.previous_length, holder, random))
+    return false;
+  while (batch->n > 0) {
+    *i = (uint32_t)(bits_next_random(random) % batch->n);
+    r->is_read = read_event(r, batch->edge[*i].event);
+    if (!r->is_read || r->steps.inside->n_steps <= left || events->are_drawn ||
+        events->drawn == NULL)
+      break;
+    if (!sim_events_draw(events, r->steps.previous, r->steps.previous_length, holder, random))
+      return false;
+  }
+  return true;
+}
+
 /* Takes random steps until no process can move, an error occurs or -u is reached. False if
  * memory ran out. */
 static bool walk(struct run *r, struct sim_events *events, uint64_t random, bool *has_failed) {
@@ -337,11 +365,11 @@ static bool walk(struct run *r, struct sim_events *events, uint64_t random, bool
   bool continues = show_step(r, 0, NULL, row, length);
   *has_failed = state_fails(r);
   while (continues && !*has_failed) {
-    if (!sim_events_list(events, r->steps.previous, r->steps.previous_length, holder, &random))
+    uint32_t i = 0;
+    if (!choose_event(r, events, holder, &random, &i))
       return false;
     if (expand->batch.n == 0)
       break;
-    const uint32_t i = (uint32_t)(bits_next_random(&random) % expand->batch.n);
     const struct ts_edge *edge = &expand->batch.edge[i];
     holder = sim_events_holder(events, i);
     continues = show_step(r, 0, edge, expand_row(expand, i), edge->length);

@@ -223,7 +223,8 @@ static uint32_t random_below(uint64_t *state, uint32_t n) {
 }
 
 /* Follows one random path (struct ts_draw). The alternatives of each step are the held states
- * and the rows from `before` on, and all but one of them are dropped. */
+ * and the rows from `before` on, and all but one of them are dropped. Like its limit, a failed
+ * assertion ends the path. */
 static NOINLINE uint32_t draw(struct run *run, uint32_t n, uint32_t before) {
   uint64_t random = run->trace->draw->seed * 0xD1342543DE82EF95ull + run->action;
   struct held *const h = run->held;
@@ -241,7 +242,7 @@ static NOINLINE uint32_t draw(struct run *run, uint32_t n, uint32_t before) {
     *h = h[i];
     h->checks = 0;
     run->top = 1;
-    if (steps >= run->trace->draw->max_steps) {
+    if (steps >= run->trace->draw->max_steps || h->fault != TS_NONE) {
       run->top = 0;
       run->step = h->step;
       n = arrive(run, before, STACK(0), h->changed, h->length, h->fault);

@@ -109,12 +109,25 @@ static void mark_later_uses(struct promela_preprocessor *pp) {
   }
 }
 
-/* True if the tokens so far end in `chan STDIN`, and `next` begins no initialiser. */
+/* True if the tokens so far end inside a list of parameters or the body of a typedef. */
+static bool is_in_signature(const struct promela_tokens *out) {
+  uint32_t closed = 0;
+  for (uint32_t i = out->n; i-- > 0;) {
+    const struct promela_token *t = &out->at[i];
+    if (t->kind == PROMELA_T_RPAREN || t->kind == PROMELA_T_RBRACE)
+      closed++;
+    else if ((t->kind == PROMELA_T_LPAREN || t->kind == PROMELA_T_LBRACE) && closed-- == 0)
+      return t->kind == PROMELA_T_LPAREN || (i >= 2 && promela_token_is(t - 2, "typedef"));
+  }
+  return false;
+}
+
+/* True if the tokens so far end in the declaration of a variable `chan STDIN`, and `next`
+ * begins no initialiser. */
 static bool declares_input(const struct promela_tokens *out, const struct promela_token *next) {
   return out->n >= 2 && promela_token_is(&out->at[out->n - 1], "STDIN") &&
          promela_token_is(&out->at[out->n - 2], "chan") && next->kind != PROMELA_T_ASSIGN &&
-         next->kind != PROMELA_T_LBRACKET && next->kind != PROMELA_T_RPAREN &&
-         (out->n == 2 || out->at[out->n - 3].kind != PROMELA_T_LPAREN);
+         next->kind != PROMELA_T_LBRACKET && !is_in_signature(out);
 }
 
 /* Appends the initialiser of STDIN, whose tokens take the position of that name. Its text is
