@@ -14,6 +14,8 @@ import sys
 from harness import large, main
 
 TOO_DEEP = "error: max search depth too small"
+CUT = "Warning: Search not completed"
+COUNT_TO = "int x; init { do :: d_step { x < %d -> x++ } :: else -> break od; assert(false) }\n"
 CASES = 'byte x; init { if :: x = 1 :: x = 2 :: x = 3 :: x = 4 fi; printf("case %d\\n", x); assert(x == 0) }\n'
 COUNTER = "int x; active proctype P() { do :: x++ od }\n"
 GRID = "byte c[3]; active [3] proctype P() { do :: atomic { c[_pid] = (c[_pid] + 1) %% 40; assert(%s) } od }\n"
@@ -37,11 +39,29 @@ def check_refused_flags_are_named(t):
     for words in ["-J", "-o6", "-pp", "-S1", "-run -bcs", "-run -L2", "-run -DNOSTUTTER"]:
         said = t.error("spin", *words.split(), "m.pml", status=1, says=f"'{words.split()[-1]}': ").stderr
         assert "lists those" not in said, said
+    t.error("spin", "-run", "-P1", "m.pml", status=1, says="-P only in a replay")
     assert "warning: -DPEG has no effect on the search" in verify(t, CASES, "-DPEG")
 
 
 def check_flags_of_spin_do_not_turn_a_search_into_a_replay(t):
     assert "errors: 1" in t.run("spin", "-c100", "-plgrc", "-run", t.file("m.pml", CASES)).stdout
+
+
+def check_flags_as_loosely_as_pan_reads_them(t):
+    for flags, n in [("-u2", 1), ("-m100k", 1), ("-m", 1), ("-c", 4), ("-UFOO", 1), ("-DSAFETY -USAFETY -a", 1)]:
+        assert f"errors: {n}" in verify(t, CASES, *flags.split()), flags
+    assert "errors: 1" in t.run("spin", "-noreduce", "-run", "m.pml").stdout
+    assert "no effect" not in verify(t, CASES, "-DX=1", "-UX")
+    done = t.run("spin", "-run", "-N", "p", "m.pml")
+    assert "-N ignored" in done.stderr and "-N ignored" not in done.stdout
+
+
+def check_l_bound_finds_cycles(t):
+    model = "byte x; init { x = 1; do :: x = 3 - x od }\nltl p { []<> (x == 0) }\n"
+    assert errors(verify(t, model, "-bfspar", "-DL_BOUND=10")) == ["acceptance cycle"]
+    for command in ["./pan", "./pan -a", "./pan -a5"]:
+        assert errors(shell(t, command).stdout) == ["acceptance cycle"], command
+    assert CUT in verify(t, "init { accept: do :: skip od }\n", "-bfspar", "-DL_BOUND=10")
 
 
 def check_undefine(t):
@@ -96,11 +116,69 @@ def check_finite_model_deeper_than_m_is_complete(t):
 def check_depth_bounds_a_counter(t):
     said = verify(t, COUNTER + "ltl p { []<> (x != -1) }\n", "-m50")
     assert TOO_DEEP in said and "errors: 0" in said and "unreached" not in said, said
+    assert CUT in said and "became too large" in said, said
     said = verify(t, COUNTER.replace("x++", "x++; assert(x != 5 && x != 500)"), "-m50", "-e", "-b")
     assert errors(said) == ["assertion violated (x != 5 && x != 500)", "depth limit reached"], said
     assert "errors: 2" in said and [name for name in t.files() if "trail" in name] == ["m.pml1.trail"]
     said = verify(t, COUNTER.replace("x++", "x++; assert(x < 5)"), "-m50", "-e")
-    assert TOO_DEEP in said and "errors: 21" in said and sum("trail" in name for name in t.files()) == 21, said[-900:]
+    # The two statements are merged, so x reaches 50.
+    assert TOO_DEEP in said and "errors: 46" in said and sum("trail" in name for name in t.files()) == 46, said[-900:]
+
+
+@large
+def check_allowance_is_a_number_of_states(t):
+    """-m10 allows 1,020,000 states."""
+    assert "errors: 1" in verify(t, COUNT_TO % 1019000, "-m10")
+    said = verify(t, COUNT_TO % 1021000, "-m10")
+    assert "errors: 0" in said and TOO_DEEP in said and CUT in said, said
+    assert "errors: 1" in verify(t, COUNT_TO % 1021000, "-m100")
+    t.need("cc")
+    t.run("spin", "-a", "m.pml")
+    assert "errors: 1" in shell(t, "cc -DSC -o pan pan.c && ./pan -m10").stdout
+
+
+@large
+def check_error_beyond_the_bound_is_kept(t):
+    for flags, trails in [("-t_reverse -c0", []), ("-e", ["m.pml1.trail"])]:
+        said = verify(t, "int x; init { do :: d_step { x++; assert(x != 5000) } od }\n", "-m10", *flags.split())
+        assert errors(said) == ["assertion violated (x != 5000)"] and "errors: 1" in said and CUT in said, said
+        assert [name for name in t.files() if "trail" in name] == trails
+    assert "x = 5000" in t.run("spin", "-t1", "m.pml").stdout
+
+
+@large
+def check_bound_counts_merged_statements_once(t):
+    model = ("int g; active proctype A() { int a, b, c;\n"
+             "do :: g++; a = g; b = a + 1; c = b + 1; a = c; b = a; assert(b != 3); g >= 0; assert(b != 12) od }\n")
+    said = verify(t, model, "-e", "-m40")
+    assert TOO_DEEP in said and errors(said) == ["assertion violated (b != 3)", "assertion violated (b != 12)"], said
+    assert "b != 12" in t.run("spin", "-t2", "m.pml").stdout
+
+
+@large
+def check_second_try_keeps_the_trails_of_the_bounded_search(t):
+    said = verify(t, "int a, b, c, d; init { c_code { putrail(); }; do :: a++ :: b++ :: c++ :: d++ od }\n", "-m52")
+    assert TOO_DEEP in said and "pan: wrote m.pml.trail" in said, said
+    assert [name for name in t.files() if "trail" in name] == ["m.pml.trail"]
+
+
+@large
+def check_bound_in_other_searches(t):
+    """One that cannot merge statements, a parallel one, and a swarm."""
+    said = verify(t, COUNTER.replace("x++", "x++; assert(c_expr { now.x < 5 })"), "-e", "-m20")
+    assert TOO_DEEP in said and "errors: 6" in said and sum("trail" in name for name in t.files()) == 6, said
+    wide = "int x, y; init { do :: x++ :: y++ :: x + y < 0 -> break od }\n"
+    for flags in ["-DNCORE=2", "-bitstate -w30 -R2"]:
+        assert TOO_DEEP in verify(t, wide, "-m20", *flags.split()), flags
+
+
+@large
+def check_search_without_m_is_not_replaced(t):
+    said = verify(t, COUNT_TO % 30000000, "-DMEMLIM=20")
+    assert CUT in said and "out of memory" in said, said
+    assert int(re.search(r"depth reached (\d+)", said).group(1)) > 10000, said
+    said = verify(t, "short x; init { do :: x < 1200 -> x++ :: assert(false); break od }\n", "-e", "-m1000")
+    assert "errors: 1201" in said and sum("trail" in name for name in t.files()) == 1201, said[-900:]
 
 
 def check_each_distinct_error_has_one_line(t):
@@ -190,6 +268,29 @@ def check_compiler_line_reaches_embedded_c(t):
     done = shell(t, "cc -fPIE -pie -DLIMIT=21 -DFACTOR=2 -o pan pan.c lib.c && ./pan && ./pan -r")
     assert "errors: 1" in done.stdout and "x = 47" in done.stdout, done.stdout + done.stderr
     assert "errors: 1" in verify(t, "init { assert(c_expr { VECTORSZ != 7 }) }\n", "-DVECTORSZ=7")
+
+
+def check_linked_file_replaces_the_c_library(t):
+    t.need("cc")
+    t.file("lib.c", "int rand(void) { return 4; }\nint getppid(void) { return -3; }\n")
+    t.run("spin", "-a", t.file("m.pml", "c_decl { int getppid(void); }\n"
+                                        "int x; init { c_code { now.x = rand() - getppid(); }; assert(x != 7) }\n"))
+    assert "errors: 1" in shell(t, "cc -fPIE -pie -o pan pan.c lib.c && ./pan").stdout
+    done = shell(t, "cc -fPIE -no-pie -o pan pan.c lib.c && ./pan")
+    assert done.returncode == 1 and "pan defines 'getppid'" in done.stderr, done
+    assert "errors: 0" in shell(t, "cc -fPIE -no-pie -o pan pan.c && ./pan").stdout
+    assert "cannot use files" in shell(t, "cc -fno-pie -no-pie -o pan pan.c lib.c && ./pan").stdout
+    t.file("lib.c", "static int k; int rand(void) { return 7 + k++; }\nint getppid(void) { return 0; }\n")
+    assert "not reset for a replay" in shell(t, "cc -fPIE -pie -o pan pan.c lib.c && ./pan").stdout
+
+
+def check_macro_of_a_header_in_angle_brackets(t):
+    t.need("cc")
+    (t.folder / "inc").mkdir()
+    t.file("inc/cfg.h", "#ifdef BIG\n#define SIZE 9\n#else\n#define SIZE 1\n#endif\n")
+    t.file("m.pml", "c_decl {\n\\#include <cfg.h>\n}\ninit { assert(c_expr { SIZE < 5 }) }\n")
+    t.run("spin", "-E-Iinc", "-a", "m.pml")
+    assert "errors: 1" in shell(t, "cc -Iinc -DBIG -o pan pan.c && ./pan").stdout
 
 
 def check_what_a_run_shows(t):

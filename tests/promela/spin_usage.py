@@ -30,7 +30,7 @@ def flags(lines):
 
 
 def usage_texts(folder):
-    """The flags of spin, those after -run, and the names of macros."""
+    """The flags of spin, those after -run, the names of macros, and the letters that pan reads as flags."""
     Path(folder, "m.pml").write_text("init { skip }\nltl p { [] true }\nltl q { <> true }\n")
     own = subprocess.run(["spin", "--"], capture_output=True, text=True, check=False).stdout.splitlines()
     subprocess.run(["spin", "-a", "m.pml"], cwd=folder, capture_output=True, check=True)
@@ -44,7 +44,8 @@ def usage_texts(folder):
         before |= flags(re.findall(r'(?m)^\.B[IR]? "?(-[a-zA-Z]+)(?=$| )', manual))
     after = flags(line for line in own if re.match(r"\t\t +-", line))
     after |= flags(line for line in pan if "-D" not in line[:12])
-    return before, after | {"-D"}, macros
+    options = re.search(r"(?ms)switch \(argv\[1\]\[1\]\).*?^\t\tdefault", source).group(0)
+    return before, after | {"-D"}, macros, set(re.findall(r"case '(\w)':", options))
 
 
 def main():
@@ -59,16 +60,19 @@ def main():
         return "lists those it does" in done.stderr
 
     with tempfile.TemporaryDirectory() as folder:
-        before, after, macros = usage_texts(folder)
+        before, after, macros, letters = usage_texts(folder)
         assert len(before) > 45 and len(after) > 45 and len(macros) > 40, (before, after, macros)
         assert is_unknown("-y") and is_unknown("-run", "-y")
         listed = set(re.findall(r"-D\w+", subprocess.check_output([cairn, "spin", "--"], text=True)))
         missing = [f"spin {flag}" for flag in sorted(before) if is_unknown(flag)]
         missing += [f"pan {flag}" for flag in sorted(after) if is_unknown("-run", flag)]
+        assert len(letters) > 35, letters
+        missing += [f"pan -{c}" for c in sorted(letters)
+                    if is_unknown("-run", f"-{c}") and is_unknown("-run", f"-{c}2")]
         missing += sorted(macros - listed)
     for flag in missing:
         print(f"FAIL: the table lacks {flag}")
-    print(f"{len(before) + len(after) + len(macros) - len(missing)} passed, {len(missing)} failed")
+    print(f"{len(before) + len(after) + len(macros) + len(letters) - len(missing)} passed, {len(missing)} failed")
     return int(bool(missing))
 
 

@@ -3,7 +3,7 @@
  * With Spin, that C is part of pan.c, so it sees the macros and the files on the compiler's
  * command line. Cairn compiles it later, and has to ask for each name what that line made of
  * it. Too many names do no harm, so these are all words in the model's files and in the headers
- * that they include in quotes.
+ * that they include, other than those of the system.
  */
 #include "cli/spin/spin.h"
 
@@ -12,6 +12,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { MAX_HEADERS = 200 };
 
@@ -24,6 +25,8 @@ struct scan {
 static void add_header(struct scan *scan, const char *from, const char *name, int length) {
   const int folder = *name == '/' ? 0 : (int)(source_base_name(from) - from);
   const char *path = arena_printf(scan->s->arena, "%.*s%.*s", folder, from, length, name);
+  if (access(path, R_OK) != 0)
+    return;
   for (uint32_t i = 0; i < scan->headers.n; i++)
     if (strcmp(scan->headers.at[i], path) == 0)
       return;
@@ -34,10 +37,19 @@ static void add_header(struct scan *scan, const char *from, const char *name, in
 /* `at` follows the word "include" in the file `from`. */
 static void note_include(struct scan *scan, const char *from, const char *at) {
   at += strspn(at, " \t");
-  if (*at++ != '"')
+  const char opening = *at++;
+  if (opening != '"' && opening != '<')
     return;
-  const int length = (int)strcspn(at, "\"\n");
-  add_header(scan, from, at, length);
+  const int length = (int)strcspn(at, "\">\n");
+  if (opening == '"')
+    add_header(scan, from, at, length);
+  for (uint32_t i = 0; i < scan->s->model_options.n; i++) {
+    static const char option[] = "--link=-I";
+    const char *given = scan->s->model_options.at[i];
+    if (strncmp(given, option, sizeof option - 1) == 0)
+      add_header(scan, arena_printf(scan->s->arena, "%s/", given + sizeof option - 1), at,
+                 length);
+  }
   for (uint32_t i = 0; i < scan->l->how.n_includes; i++)
     add_header(scan, arena_printf(scan->s->arena, "%s/", scan->l->how.include[i]), at, length);
 }

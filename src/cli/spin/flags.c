@@ -38,6 +38,8 @@ static const char *argument_of(enum spin_form form, const char *rest) {
   case FORM_NUMBER:
   case FORM_MAYBE_NUMBER:
     return is_number(rest) || (*rest == '\0' && form == FORM_MAYBE_NUMBER) ? rest : NULL;
+  case FORM_LOOSE_NUMBER:
+    return digits(rest) > 0 ? rest : *rest == '\0' ? "0" : NULL;
   case FORM_TEXT:
     return *rest != '\0' ? rest : NULL;
   case FORM_MACRO:
@@ -59,15 +61,25 @@ static const struct spin_flag *find(const struct spin_flag *f, const char *word,
   return NULL;
 }
 
-/* -U removes the earlier definitions of a macro. */
-static void undefine(struct spin *s, const char *option) {
-  struct spin_words *list = &s->model_options;
+/* -U removes the earlier definitions of a macro. True if there were any. */
+static bool undefine(struct spin_words *list, const char *option) {
   const size_t length = strlen(option);
-  uint32_t n = 0;
-  for (uint32_t i = 0; i < list->n; i++)
+  const uint32_t before = list->n;
+  list->n = 0;
+  for (uint32_t i = 0; i < before; i++)
     if (strncmp(list->at[i], option, length) != 0 || strchr("=(", list->at[i][length]) == NULL)
-      list->at[n++] = list->at[i];
-  list->n = n;
+      list->at[list->n++] = list->at[i];
+  return list->n < before;
+}
+
+/* -U after -run is for the compiler, and so also for the macros of pan. */
+static void undefine_in_c(struct spin *s, const char *name) {
+  const char *argument = NULL;
+  undefine(&s->c_macros, arena_printf(s->arena, "--link=-D%s", name));
+  const struct spin_flag *f =
+      find(spin_pan_flags, arena_printf(s->arena, "-D%s", name), &argument);
+  if (undefine(&s->pan_macros, name) && f != NULL)
+    s->set[f->setting] = NULL;
 }
 
 static void take(struct spin *s, const struct spin_flag *f, const char *argument) {
@@ -79,7 +91,9 @@ static void take(struct spin *s, const struct spin_flag *f, const char *argument
   else if (f->setting == SPIN_HIDDEN_QUEUE)
     spin_add(s, &s->hidden_queues, "%s", value);
   else if (f->setting == SPIN_UNDEFINE)
-    undefine(s, value);
+    undefine(&s->model_options, value);
+  else if (f->setting == SPIN_C_UNDEFINE)
+    undefine_in_c(s, value);
   else
     s->set[f->setting] = value;
   if (f->setting == SPIN_ALL_TRAILS) /* in pan, -e undoes an earlier -c */
@@ -90,9 +104,9 @@ static void take(struct spin *s, const struct spin_flag *f, const char *argument
 
 /* True if spin -run would pass the flag to the compiler, so that it stays in force in pan. */
 static bool is_compiled_in(const struct spin_flag *f) {
-  static const enum spin_setting settings[] = {SPIN_MODEL_OPTION, SPIN_C_MACRO, SPIN_SAFETY,
-                                               SPIN_NO_CLAIM,     SPIN_BFS,     SPIN_NO_REDUCE,
-                                               SPIN_STORE,        SPIN_CORES};
+  static const enum spin_setting settings[] = {
+      SPIN_MODEL_OPTION, SPIN_C_MACRO, SPIN_SAFETY, SPIN_NO_CLAIM,  SPIN_BFS,
+      SPIN_NO_REDUCE,    SPIN_STORE,   SPIN_CORES,  SPIN_C_UNDEFINE};
   for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
     if (f->setting == settings[i])
       return true;
@@ -113,7 +127,8 @@ static bool read_flag(struct spin *s, char ***at) {
     return !fail_with(SPIN_FAILED, "%s needs an argument", word);
   if (f->form == FORM_NEXT)
     argument = *++*at;
-  if ((f->form == FORM_MACRO_NUMBER || f->setting == SPIN_SEED || f->setting == SPIN_PAN) &&
+  if ((f->form == FORM_MACRO_NUMBER || (f->setting == SPIN_SEED && is_pan) ||
+       f->setting == SPIN_PAN) &&
       !is_number(argument))
     return !fail_with(SPIN_FAILED, "%s needs a number, not '%.60s'", f->names, argument);
   if (f->setting == SPIN_WARNED)

@@ -7,10 +7,11 @@
  * linked against the resulting addresses.
  *
  * The dynamic loader refuses a position-independent executable by one flag, so a copy without
- * that flag is loaded. If anything fails, the names stay undefined, and the message about them
- * suggests -link.
+ * that flag is loaded.
  */
 #include "cli/spin/spin.h"
+
+#include "options/errors.h"
 
 #include <dlfcn.h>
 #include <limits.h>
@@ -37,38 +38,37 @@ static void clear_flag_in(char *entries, size_t bytes) {
 
 /* False if the image cannot be a library: its addresses are fixed, it is linked statically, or
  * its code expects its thread-local variables at the place that is the main program's. */
-static bool make_library(char *image, size_t size) {
+static bool make_library(char *image, size_t size, bool *is_dynamic) {
   elf_header header;
   elf_segment segment;
-  bool is_dynamic = false;
+  bool has_tls = false;
   if (size < sizeof header)
     return false;
   memcpy(&header, image, sizeof header);
-  if (memcmp(header.e_ident, ELFMAG, SELFMAG) != 0 || header.e_type != ET_DYN ||
-      header.e_phoff > size || header.e_phnum > (size - header.e_phoff) / sizeof segment)
+  if (memcmp(header.e_ident, ELFMAG, SELFMAG) != 0 || header.e_phoff > size ||
+      header.e_phnum > (size - header.e_phoff) / sizeof segment)
     return false;
   for (size_t i = 0; i < header.e_phnum; i++) {
     memcpy(&segment, image + header.e_phoff + i * sizeof segment, sizeof segment);
-    is_dynamic |= segment.p_type == PT_INTERP;
-    if (segment.p_type == PT_TLS)
-      return false;
+    *is_dynamic |= segment.p_type == PT_INTERP;
+    has_tls |= segment.p_type == PT_TLS;
     if (segment.p_type == PT_DYNAMIC && segment.p_offset <= size &&
         segment.p_filesz <= size - segment.p_offset)
       clear_flag_in(image + segment.p_offset, segment.p_filesz);
   }
-  return is_dynamic;
+  return *is_dynamic && !has_tls && header.e_type == ET_DYN;
 }
 
 /* The address at which the file is loaded, or 0. It stays loaded, and the copy stays open,
  * since the loader knows a library by its path. */
-static uintptr_t load(struct arena *arena, int file) {
+static uintptr_t load(struct arena *arena, int file, bool *is_dynamic) {
   struct stat info;
   struct link_map *map = NULL;
   if (fstat(file, &info) != 0 || !S_ISREG(info.st_mode) || info.st_size >= INT_MAX)
     return 0;
   const size_t size = (size_t)info.st_size;
   char *image = arena_alloc(arena, size + 1);
-  if (pread(file, image, size, 0) != info.st_size || !make_library(image, size))
+  if (pread(file, image, size, 0) != info.st_size || !make_library(image, size, is_dynamic))
     return 0;
   const int copy = memfd_create("pan", MFD_CLOEXEC);
   void *library = copy < 0 || write(copy, image, size) != info.st_size
@@ -88,21 +88,51 @@ static bool links_files(const struct spin *s) {
   return false;
 }
 
-/* An absolute address needs a dynamic relocation, so each name is exported. */
-void spin_take_linked(struct spin *s) {
+/* A name that pan defines cannot be used. If no library has it either, the compiler reports any
+ * use. Otherwise the library's definition would be taken in silence. A static pan contains the
+ * C library itself, so its names tell nothing. False after a message. */
+static bool do_without(const char *name, bool is_dynamic) {
+  if (dlsym(RTLD_DEFAULT, name) == NULL)
+    return true;
+  if (is_dynamic)
+    return !fail_with(
+        SPIN_FAILED,
+        "pan defines '%.60s', but cannot be loaded for embedded C: compile it with "
+        "-fPIE -pie and without thread-local variables, or name the file with -link",
+        name);
+  printf("warning: embedded C does not get '%s' from pan: if a file of yours defines it, name "
+         "that with -link\n",
+         name);
+  return true;
+}
+
+/* An absolute address needs a dynamic relocation, so each name is exported. The loader would
+ * then prefer a library's definition, so the references are redirected to a name with a prefix.
+ */
+bool spin_take_linked(struct spin *s) {
   char *at = NULL;
-  if (!spin_has(s, SPIN_LINKED) || links_files(s))
-    return;
+  if (!spin_has(s, SPIN_LINKED))
+    return true;
   const unsigned long file = strtoul(s->set[SPIN_LINKED], &at, 10);
-  const uintptr_t base = file > INT_MAX ? 0 : load(s->arena, (int)file);
-  const char *option = "--link=-Wl";
-  if (base == 0 || *at != ',')
-    return;
+  const bool has_files = links_files(s);
+  bool is_dynamic = false;
+  const uintptr_t base =
+      file > INT_MAX || has_files ? 0 : load(s->arena, (int)file, &is_dynamic);
+  const char *option = NULL;
   for (const char *equals; *at == ',' && (equals = strchr(at, '=')) != NULL;) {
     const char *name = arena_text(s->arena, at + 1, (size_t)(equals - at - 1));
     const unsigned long long address = base + strtoull(equals + 1, &at, 10);
-    option = arena_printf(s->arena, "%s,--defsym=\"%s\"=%#llx,--export-dynamic-symbol=%s",
-                          option, name, address, name);
+    if (base == 0 && !do_without(name, is_dynamic))
+      return false;
+    if (base != 0 && dlsym(RTLD_DEFAULT, name) != NULL) /* see native/compile/users.inc */
+      spin_add(s, &s->model_options, "--link=-Dcairn_linked_%s", name);
+    option = arena_printf(
+        s->arena, "%s,--wrap=%s,--defsym=__wrap_%s=%#llx,--export-dynamic-symbol=__wrap_%s",
+        option == NULL ? "--link=-Wl" : option, name, name, address, name);
   }
-  spin_add(s, &s->model_options, "%s", option);
+  if (base != 0 && option != NULL)
+    spin_add(s, &s->model_options, "%s", option);
+  else
+    s->set[SPIN_LINKED] = NULL;
+  return true;
 }

@@ -8,6 +8,7 @@
 
 #include "options/errors.h"
 
+#include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -18,6 +19,35 @@ void spin_log_reset(void *log_) {
       unlink(log->lines.at[i].path);
   log->lines.n = log->distinct.n = 0;
   log->number = 0;
+}
+
+static const char *aside_path(const struct spin_log *log, const char *path) {
+  return arena_printf(log->s->arena, "%s.%ld", path, (long)getpid());
+}
+
+void spin_log_set_aside(struct spin_log *log, struct spin_log *aside) {
+  const struct spin_log empty = {.s = log->s};
+  *aside = (struct spin_log){.s = log->s, .number = log->number};
+  aside->lines = log->lines;
+  log->lines = empty.lines;
+  for (uint32_t i = 0; i < aside->lines.n; i++)
+    if (aside->lines.at[i].path != NULL)
+      rename(aside->lines.at[i].path, aside_path(log, aside->lines.at[i].path));
+}
+
+void spin_log_end_aside(struct spin_log *log, struct spin_log *aside, bool restores) {
+  if (restores) {
+    spin_log_reset(log);
+    log->lines = aside->lines;
+    log->number = aside->number;
+  }
+  for (uint32_t i = 0; i < aside->lines.n; i++) {
+    const char *path = aside->lines.at[i].path;
+    if (path != NULL && restores)
+      rename(aside_path(log, path), path);
+    else if (path != NULL)
+      unlink(aside_path(log, path));
+  }
 }
 
 static bool is_known(const struct spin_log *log, const struct search_error *error) {

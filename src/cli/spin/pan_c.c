@@ -81,6 +81,10 @@ static const char tail[] =
     "    word[n++] = \"-linked\";\n"
     "    word[n++] = cairn_list;\n"
     "  }\n"
+    "#elif defined(cairn_lacks_symbols)\n"
+    "  puts(\"warning: embedded C cannot use files that were compiled with pan.c: \"\n"
+    "       \"compile with -fPIE -pie, or name them with -link\");\n"
+    "  fflush(stdout);\n"
     "#endif\n"
     "  for (i = 0; cairn_macros[i] != NULL; i++)\n"
     "    word[n++] = cairn_macros[i];\n"
@@ -162,7 +166,9 @@ static void put_symbols(FILE *out, struct spin_words names) {
       fprintf(out, "  {\"%s\", cairn_%u},\n", names.at[i], i);
       bytes += strlen(names.at[i]);
     }
-  fprintf(out, "  {0, 0}};\n#define cairn_has_symbols\n#define cairn_name_bytes %zu\n#endif\n",
+  fprintf(out,
+          "  {0, 0}};\n#define cairn_has_symbols\n#define cairn_name_bytes %zu\n"
+          "#else\n#define cairn_lacks_symbols\n#endif\n",
           bytes);
 }
 

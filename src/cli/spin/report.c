@@ -102,6 +102,21 @@ static void print_unreached(const struct outcome *outcome) {
 
 /* ---- the summary ---- */
 
+/* Prints a limit in the terms of pan's flags. False if it has no such text. */
+static bool print_limit(enum search_limit limit) {
+  if (limit == SEARCH_MEMORY)
+    puts("pan: out of memory: reached -DMEMLIM bound or the memory of the machine");
+  else if (limit == SEARCH_MAX_STATES)
+    puts("pan: the search beyond the depth of -m became too large; -DSC lifts this limit");
+  else if (limit == SEARCH_MAX_DEPTH)
+    puts("pan: states beyond the depth of -m were left out");
+  else if (limit == SEARCH_INTERRUPTED)
+    puts("Interrupted");
+  else
+    return false;
+  return true;
+}
+
 /* True if the search was not completed. Prints the reason, unless that is an error. A cycle may
  * end even a search that continues after errors. */
 static bool is_incomplete(const struct outcome *outcome, bool has_unchecked) {
@@ -109,11 +124,9 @@ static bool is_incomplete(const struct outcome *outcome, bool has_unchecked) {
   const bool is_cut = r->limit != SEARCH_NO_LIMIT && r->limit != SEARCH_MAX_ERRORS;
   const bool is_unchecked =
       r->verdict == SEARCH_VERIFIED && (has_unchecked || outcome->verdict != OUTCOME_VERIFIED);
-  if (r->limit == SEARCH_MEMORY)
-    puts("pan: out of memory: reached -DMEMLIM bound or the memory of the machine");
-  else if (r->limit == SEARCH_INTERRUPTED)
-    puts("Interrupted");
-  else if (is_cut && outcome->reason == NULL)
+  if (print_limit(r->limit))
+    return true;
+  if (is_cut && outcome->reason == NULL)
     printf("pan: %s\n", search_limit_text(r->limit));
   else if (outcome->reason != NULL || is_unchecked)
     printf("pan: %s\n", outcome->reason != NULL ? outcome->reason
@@ -177,11 +190,11 @@ void spin_print_summary(const struct spin *s, const struct spin_search *search,
                         const struct spin_result *result) {
   const struct outcome *outcome = driver_result(result->driver)->outcome;
   const struct search_result *r = outcome->result;
-  /* pan's line about the depth, which comes first, is all that it says about that limit. */
-  const bool is_only_too_deep = result->is_too_deep && r->ended_by == SEARCH_NO_LIMIT &&
-                                r->error.kind == SEARCH_NO_ERROR && !search->has_unchecked &&
-                                !spin_has(s, SPIN_DEPTH_IS_ERROR);
-  const bool is_cut = !is_only_too_deep && is_incomplete(outcome, search->has_unchecked);
+  if (result->is_too_deep) {
+    print_limit(result->first_limit);
+    print_limit(r->ended_by);
+  }
+  const bool is_cut = is_incomplete(outcome, search->has_unchecked);
   printf("\n(Cairn %s, with the command line of Spin Version 6.5.2)\n", outcome->version);
   if (is_cut)
     puts("Warning: Search not completed");
@@ -192,7 +205,7 @@ void spin_print_summary(const struct spin *s, const struct spin_search *search,
                                                                         : "Bit statespace");
   print_properties(s, search);
   print_stats(s, result);
-  if (!is_cut && !result->is_too_deep && r->reached != NULL && !spin_has(s, SPIN_NO_UNREACHED))
+  if (!is_cut && r->reached != NULL && !spin_has(s, SPIN_NO_UNREACHED))
     print_unreached(outcome);
   printf("\npan: elapsed time %.3g seconds\n", outcome->totals.seconds);
 }

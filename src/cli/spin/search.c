@@ -4,8 +4,8 @@
  * Usually there is one. There are more in these cases:
  *   - -swarm and -biterate make a *round* of runs for each size of the bit table.
  *   - pan leaves out the states beyond a depth (-m), which both bounds models with counters and
- *     cuts finite ones short. So a search first ignores that depth. If it gets deeper and
- * large, it is given up for one with the bound.
+ *     cuts finite ones short. So a search first ignores that depth. If it gets deeper and too
+ *     large, one with the bound follows.
  *   - A short search that has filled its bit table is repeated in other orders.
  *   - A store that cannot be combined with the other flags is replaced by the default one.
  */
@@ -17,17 +17,21 @@
 #include "base/machine.h"
 #include "base/source.h"
 
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 enum {
   PAN_DEPTH = 10000, /* without -m */
-  /* The states that a search may store once it is deeper than -m. A depth below pan's default
-   * is meant as a bound, and gets fewer. */
-  STATES_BEYOND_BOUND = 1000000,
-  STATES_BEYOND_DEPTH = 20000000,
-  TRAILS_BEYOND_DEPTH = 1000, /* and the files that it may write, if -m is given */
+  /* The states that a search may store once it is deeper than -m. A small depth is meant as a
+   * bound, and gets fewer. */
+  MIN_ALLOWANCE = 1000000,
+  ALLOWANCE_PER_LEVEL = 2000,
+  MAX_ALLOWANCE = 20000000,
+  /* And the steps of its trails, where a file counts as STEPS_PER_FILE more. */
+  TRAIL_STEPS = 10000000,
+  STEPS_PER_FILE = 1000,
   RETRY_FACTOR = 8, /* a depth-first search may also store that many times the bounded one */
   GOOD_HASH_FACTOR = 100,
   SHORT_SEARCH = 1000000, /* states */
@@ -46,8 +50,9 @@ struct round {
   uint64_t depth;
   /* Of the search that is under way: */
   bool is_bounded;
-  uint64_t allowance; /* states beyond `depth`, if it is not bounded */
-  bool has_given_up;
+  bool merges;        /* statements, although it writes all trails */
+  uint64_t allowance; /* states beyond `depth`; 0: no limit */
+  atomic_bool has_given_up;
 };
 
 /* ---- the options of a search ---- */
@@ -103,6 +108,8 @@ static void add_methods(const struct round *r, struct spin_words *words) {
                              r->siblings != SEARCH_AS_FIRED || r->is_bounded;
   if (!numbers_trails(r))
     spin_add(s, words, "--plan=auto");
+  if (r->merges)
+    spin_add(s, words, "--reduce=merge");
   if (order_of(r) != NULL)
     spin_add(s, words, "--order=%s", order_of(r));
   if (r->runs > 1 && spin_has_bit_store(s)) {
@@ -164,21 +171,22 @@ void spin_result_close(struct spin_result *result) {
   *result = (struct spin_result){0};
 }
 
-/* The driver's progress callback. */
-static bool is_affordable(void *round, const struct search_stats *stats) {
+/* The callback of struct search_deep_limit. The runs of a swarm call it concurrently. */
+static bool is_affordable(void *round, uint64_t stored, uint64_t depth) {
   struct round *r = round;
-  const bool writes_too_much =
-      spin_has(r->s, SPIN_DEPTH) && numbers_trails(r) && r->log->lines.n > TRAILS_BEYOND_DEPTH;
-  r->has_given_up |= !r->is_bounded && stats->depth > r->depth &&
-                     (stats->stored > r->allowance || writes_too_much);
-  return !r->has_given_up;
+  if (stored <= r->allowance &&
+      (!numbers_trails(r) || r->log->lines.n * (depth + STEPS_PER_FILE) <= TRAIL_STEPS))
+    return true;
+  r->has_given_up = true;
+  return false;
 }
 
-static struct driver_mode mode_of(const struct round *r) {
+static struct driver_mode mode_of(struct round *r) {
   return (struct driver_mode){.skips_cycles = !has_cycles(r),
                               .omits_por = spin_has(r->s, SPIN_NO_REDUCE),
                               .ignores_assertions = spin_has(r->s, SPIN_NO_ASSERTIONS),
                               .siblings = r->siblings,
+                              .deep = {r->depth, r->allowance > 0 ? is_affordable : NULL, r},
                               .trail_stem = trail_stem(r),
                               .trail_suffix = trail_suffix(r->s),
                               .keeps_trails = spin_has(r->s, SPIN_KEEP_TRAILS),
@@ -203,10 +211,10 @@ static struct spin_result run_driver(struct round *r) {
   spin_messages_hold(&messages, o);
   spin_log_reset(r->log);
   r->has_given_up = false;
-  result.driver = driver_run(&(struct driver_request){
-      .options = o,
-      .host = {isatty(STDERR_FILENO) ? stderr : NULL, is_affordable, r},
-      .mode = mode_of(r)});
+  result.driver = driver_run(
+      &(struct driver_request){.options = o,
+                               .host = {isatty(STDERR_FILENO) ? stderr : NULL, NULL, NULL},
+                               .mode = mode_of(r)});
   result.messages = spin_messages_take(&messages);
   o->messages = stdout; /* for a trail that cannot be written */
   if (result.driver == NULL)
@@ -237,12 +245,16 @@ static bool is_depth_first(const struct round *r) {
                              : has_cycles(r) || spin_has_bit_store(r->s);
 }
 
-/* Most depth-first searches get deeper than pan's default, so without -m only the memory limits
- * them. */
+static uint64_t at_most(uint64_t value, uint64_t limit) {
+  return value < limit ? value : limit;
+}
+
+/* Without -m, only the memory limits a search. */
 static uint64_t first_allowance(const struct round *r) {
-  if (!spin_has(r->s, SPIN_DEPTH) && is_depth_first(r))
-    return UINT64_MAX;
-  return r->depth < PAN_DEPTH ? STATES_BEYOND_BOUND : STATES_BEYOND_DEPTH;
+  if (!spin_has(r->s, SPIN_DEPTH) || spin_has(r->s, SPIN_ANY_DEPTH))
+    return 0;
+  return at_most(MIN_ALLOWANCE + ALLOWANCE_PER_LEVEL * at_most(r->depth, MAX_ALLOWANCE),
+                 MAX_ALLOWANCE);
 }
 
 static bool has_full_table(const struct spin_result *result) {
@@ -254,7 +266,8 @@ static bool has_full_table(const struct spin_result *result) {
  * deeper states have filled its bit table. */
 static bool needs_bound(const struct round *r, const struct spin_result *result) {
   const struct search_result *found = searched(result);
-  if (found == NULL || clock_stop_requested() || (has_error(result) && !counts_errors(r->s)))
+  if (found == NULL || clock_stop_requested() || spin_has(r->s, SPIN_ANY_DEPTH) ||
+      (has_error(result) && !counts_errors(r->s)))
     return false;
   if (r->has_given_up)
     return true;
@@ -263,45 +276,69 @@ static bool needs_bound(const struct round *r, const struct spin_result *result)
           (found->limit == SEARCH_NO_LIMIT && has_full_table(result)));
 }
 
+/* Returns one of two results, and withdraws the other with its lines and files. Those of the
+ * earlier one are in `aside`. */
+static struct spin_result choose(struct round *r, bool takes_earlier,
+                                 struct spin_result earlier, struct spin_log *aside,
+                                 struct spin_result later) {
+  spin_log_end_aside(r->log, aside, takes_earlier);
+  spin_result_close(takes_earlier ? &later : &earlier);
+  return takes_earlier ? earlier : later;
+}
+
 /* A depth-first search of a finite model is deep too. If the bounded search was large, the
  * whole model may not be much larger, so it gets a second try. */
 static struct spin_result retry_unbounded(struct round *r, struct spin_result bounded) {
-  const uint64_t allowance = RETRY_FACTOR * searched(&bounded)->stats.stored;
-  if (allowance < 2 * r->allowance)
+  struct spin_log aside;
+  r->allowance = RETRY_FACTOR * searched(&bounded)->stats.stored;
+  if (r->allowance < 2 * first_allowance(r))
     return bounded;
-  r->is_bounded = false;
-  r->allowance = allowance;
-  struct spin_result whole = search_once(r);
-  const bool is_whole = searched(&whole) != NULL && !r->has_given_up &&
-                        (has_error(&whole) || searched(&whole)->limit == SEARCH_NO_LIMIT);
-  spin_result_close(is_whole ? &bounded : &whole);
-  if (!is_whole)
-    spin_log_reset(r->log);
-  return is_whole ? whole : bounded;
+  spin_log_set_aside(r->log, &aside);
+  const struct spin_result whole = search_once(r);
+  const bool is_better = has_error(&whole) || (searched(&whole) != NULL && !r->has_given_up &&
+                                               searched(&whole)->limit == SEARCH_NO_LIMIT);
+  return choose(r, !is_better, bounded, &aside, whole);
 }
 
-static struct spin_result search_to_depth(struct round *r) {
-  r->is_bounded = false;
-  r->allowance = first_allowance(r);
-  struct spin_result result = search_once(r);
-  if (!needs_bound(r, &result))
-    return result;
-  const bool may_retry = r->has_given_up && is_depth_first(r);
-  spin_result_close(&result);
+/* pan's depth counts merged statements as one step. The automatic plan merges them too, and a
+ * search without that plan does if the model allows it. */
+static struct spin_result search_bounded(struct round *r) {
   r->is_bounded = true;
-  result = search_once(r);
+  r->allowance = 0;
+  r->merges = spin_has(r->s, SPIN_ALL_TRAILS) && !r->search->writes_trails;
+  struct spin_result result = r->merges ? run_driver(r) : (struct spin_result){0};
+  if (searched(&result) == NULL) {
+    spin_result_close(&result);
+    r->merges = false;
+    result = search_once(r);
+  }
+  r->is_bounded = r->merges = false;
   result.is_too_deep =
       searched(&result) != NULL && searched(&result)->limit == SEARCH_MAX_DEPTH;
+  return result;
+}
+
+/* A bounded search without an error replaces neither one with an error, nor one for which the
+ * user gave no depth. */
+static struct spin_result search_to_depth(struct round *r) {
+  struct spin_log aside;
+  r->allowance = first_allowance(r);
+  const struct spin_result first = search_once(r);
+  if (!needs_bound(r, &first))
+    return first;
+  const bool may_retry = r->has_given_up && is_depth_first(r);
+  spin_log_set_aside(r->log, &aside);
+  struct spin_result result = search_bounded(r);
+  result.first_limit = searched(&first)->limit;
+  const bool keeps_first =
+      !has_error(&result) && (has_error(&first) || !spin_has(r->s, SPIN_DEPTH));
+  result = choose(r, keeps_first, first, &aside, result);
   return may_retry && result.is_too_deep && !has_error(&result) && !clock_stop_requested()
              ? retry_unbounded(r, result)
              : result;
 }
 
 /* ---- rounds ---- */
-
-static uint64_t at_most(uint64_t value, uint64_t limit) {
-  return value < limit ? value : limit;
-}
 
 /* The size of the bit table: that of -G or -M, or else 2^bits bits. */
 static uint64_t table_bytes(const struct spin *s, uint64_t bits) {
@@ -318,13 +355,10 @@ static uint64_t seed_of(const struct spin *s) {
   return seed + (seed == 0 ? hash : hash << 32) + (spin_number(s, SPIN_RANDOM_ORDER, 0) << 44);
 }
 
-/* When pan does not replay, its -P1 reverses the order of processes. */
 static enum search_siblings siblings_of(const struct spin *s) {
   if (spin_has(s, SPIN_RANDOM_ORDER))
     return SEARCH_SHUFFLED;
-  return spin_has(s, SPIN_REVERSE_ORDER) || spin_number(s, SPIN_PROCESS, 0) == 1
-             ? SEARCH_REVERSED
-             : SEARCH_AS_FIRED;
+  return spin_has(s, SPIN_REVERSE_ORDER) ? SEARCH_REVERSED : SEARCH_AS_FIRED;
 }
 
 /* True if the search has found no error, and nothing but its table or depth has ended it. */

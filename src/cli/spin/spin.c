@@ -68,7 +68,8 @@ static int dispatch(struct spin *s) {
                      "the model is missing: it is the last argument; see cairn help spin");
   if (spin_has(s, SPIN_PAN) && !spin_take_files(s))
     return SPIN_FAILED;
-  spin_take_linked(s);
+  if (!spin_take_linked(s))
+    return SPIN_FAILED;
   if (spin_has(s, SPIN_AUTOMATA))
     return spin_print_automata(s);
   if (spin_replays(s))

@@ -29,6 +29,7 @@ enum spin_setting {
   SPIN_MODEL_OPTION, /* an option of Cairn's, for every command that reads the model */
   SPIN_C_MACRO,      /* one for its embedded C, if it has any */
   SPIN_UNDEFINE,
+  SPIN_C_UNDEFINE,
   SPIN_HIDDEN_QUEUE,
   /* What to do. */
   SPIN_HELP,
@@ -86,7 +87,8 @@ enum spin_setting {
   SPIN_PUT_PID,
   SPIN_NO_UNREACHED,
   /* How to search. */
-  SPIN_BFS,
+  SPIN_BFS, /* "parallel" or "" */
+  SPIN_BFS_CYCLES,
   SPIN_SHORTEST,
   SPIN_NO_REDUCE,
   SPIN_STORE,
@@ -102,6 +104,7 @@ enum spin_setting {
   SPIN_CORES,
   SPIN_DEPTH,
   SPIN_DEPTH_IS_ERROR,
+  SPIN_ANY_DEPTH,
   SPIN_MEGABYTES,
   SPIN_MINUTES,
   SPIN_SETTINGS
@@ -218,8 +221,9 @@ struct spin_words spin_c_names(struct spin *, const struct loaded *);
 
 /* linked.c */
 
-/* Makes the files that were compiled with pan.c available to embedded C. */
-void spin_take_linked(struct spin *);
+/* Makes the files that were compiled with pan.c available to embedded C. False after a
+ * message. */
+bool spin_take_linked(struct spin *);
 
 /* pan_c.c */
 

@@ -48,7 +48,8 @@ const struct spin_flag spin_own_flags[] = {
     {"-q", FORM_NUMBER, SPIN_HIDDEN_QUEUE, ""},
     {"-u", FORM_MAYBE_NUMBER, SPIN_STEPS, ""},
     {"-j", FORM_MAYBE_NUMBER, SPIN_SKIP, ""},
-    {"-n", FORM_NUMBER, SPIN_SEED, ""},
+    {"-n", FORM_LOOSE_NUMBER, SPIN_SEED, ""},
+    {"-n", FORM_LETTER, SPIN_SEED, "0"},
     {"-o6", FORM_ALONE, SPIN_REFUSED, "Cairn has only the current rules for priorities"},
     {"-o", FORM_NUMBER, SPIN_IGNORED, ""},
     {"-L -O -Y", FORM_LETTER, SPIN_IGNORED, ""},
@@ -79,7 +80,7 @@ const struct spin_flag spin_pan_flags[] = {
     {"-D", FORM_ALONE, SPIN_AUTOMATA, "dot"},
     {"-X", FORM_ALONE, SPIN_ONE_STREAM, ""},
     /* What to verify. */
-    {"-a", FORM_ALONE, SPIN_ACCEPTANCE, ""},
+    {"-a", FORM_MAYBE_NUMBER, SPIN_ACCEPTANCE, ""},
     {"-l -np", FORM_ALONE, SPIN_PROGRESS, ""},
     {"-f", FORM_ALONE, SPIN_FAIR, ""},
     {"-N -ltl", FORM_NEXT, SPIN_CLAIM, ""},
@@ -95,7 +96,7 @@ const struct spin_flag spin_pan_flags[] = {
     {"-DNOCLAIM", FORM_MACRO, SPIN_NO_CLAIM, ""},
     {"-DXUSAFE", FORM_MACRO, SPIN_NO_XR_XS, ""},
     /* Errors and trails. */
-    {"-c", FORM_NUMBER, SPIN_ERRORS, ""},
+    {"-c", FORM_LOOSE_NUMBER, SPIN_ERRORS, ""},
     {"-e", FORM_ALONE, SPIN_ALL_TRAILS, ""},
     {"-n", FORM_ALONE, SPIN_NO_UNREACHED, ""},
     {"-i -I", FORM_ALONE, SPIN_SHORTEST, ""},
@@ -108,15 +109,19 @@ const struct spin_flag spin_pan_flags[] = {
     {"-C", FORM_ALONE, SPIN_REPLAY_COLUMNS, ""},
     {"-P", FORM_NUMBER, SPIN_PROCESS, ""},
     /* Limits. */
-    {"-m", FORM_NUMBER, SPIN_DEPTH, ""},
+    {"-m", FORM_LOOSE_NUMBER, SPIN_DEPTH, ""},
     {"-b", FORM_ALONE, SPIN_DEPTH_IS_ERROR, ""},
+    {"-DSC", FORM_MACRO, SPIN_ANY_DEPTH, ""},
     {"-Q", FORM_NUMBER, SPIN_MINUTES, ""},
     {"-DMEMLIM", FORM_MACRO_NUMBER, SPIN_MEGABYTES, ""},
     /* Methods. */
     {"-noreduce", FORM_ALONE, SPIN_NO_REDUCE, ""},
     {"-DNOREDUCE", FORM_MACRO, SPIN_NO_REDUCE, ""},
-    {"-bfs -bfspar", FORM_ALONE, SPIN_BFS, ""},
-    {"-DBFS -DBFS_PAR", FORM_MACRO, SPIN_BFS, ""},
+    {"-bfs", FORM_ALONE, SPIN_BFS, ""},
+    {"-DBFS", FORM_MACRO, SPIN_BFS, ""},
+    {"-bfspar", FORM_ALONE, SPIN_BFS, "parallel"},
+    {"-DBFS_PAR", FORM_MACRO, SPIN_BFS, "parallel"},
+    {"-DL_BOUND", FORM_MACRO, SPIN_BFS_CYCLES, ""},
     {"-dfspar", FORM_ALONE, SPIN_CORES, "4"},
     {"-DNCORE", FORM_MACRO_NUMBER, SPIN_CORES, ""},
     {"-collapse", FORM_ALONE, SPIN_STORE, "collapse"},
@@ -145,9 +150,9 @@ const struct spin_flag spin_pan_flags[] = {
     /* These tune pan's own data structures, or its compilation. */
     {"-hash -p_normal -T0 -v -w -W -Y", FORM_ALONE, SPIN_IGNORED, ""},
     {"-O", FORM_LETTER, SPIN_IGNORED, ""},
-    {"-z", FORM_NUMBER, SPIN_IGNORED, ""},
+    {"-u -z", FORM_LOOSE_NUMBER, SPIN_IGNORED, ""},
     {"-F", FORM_TEXT, SPIN_IGNORED, ""},
-    {"-DVECTORSZ -DMEMCNT -DNFAIR -DNOFAIR -DNOBOUNDCHECK -DREACH -DSC -DNIBIS -DPERMUTED "
+    {"-DVECTORSZ -DMEMCNT -DNFAIR -DNOFAIR -DNOBOUNDCHECK -DREACH -DNIBIS -DPERMUTED "
      "-DNOCOMP -DNOVSZ -DNOFIX -DJOINPROCS -DSEPQS -DCOLLAPSE2 -DCOLLAPSE3 -DCOLLAPSE4 -DTRIX "
      "-DSPACE -DSHO -DLC -DSFH -DMURMUR -DHASH32 -DHASH64 -DZAPH -DAUTO_RESIZE -DNO_RESIZE "
      "-DCTL -DGLOB_ALPHA -DFREQ -DNO_FAST_C -DNO_CTX -DNO_HC -DBCS_NOFIX -DCYGWIN -DWIN32 "
@@ -172,13 +177,13 @@ const struct spin_flag spin_pan_flags[] = {
     {"-DSVDUMP", FORM_MACRO, SPIN_REFUSED, no_dump},
     {"-J", FORM_ALONE, SPIN_REFUSED, "the outer escape of nested unless always comes first"},
     {"-i_reverse", FORM_ALONE, SPIN_REFUSED, "processes start in the order of the text"},
+    {"-B -Z", FORM_LETTER, SPIN_REFUSED, "it is for the workers that pan itself starts"},
     {"-s", FORM_ALONE, SPIN_REFUSED, "write -k1"},
     {"-DNOSTUTTER", FORM_MACRO, SPIN_REFUSED, "a run that ends always repeats its last state"},
     {"-DPRINTF", FORM_MACRO, SPIN_REFUSED, "replay a trail to see what the model prints"},
     {"-DRANDSTOR", FORM_MACRO, SPIN_REFUSED, "a bit table stores every state"},
     {"-DRANDSTORE", FORM_MACRO, SPIN_WARNED, "a bit table stores every state"},
     {"-DSCHED", FORM_MACRO, SPIN_WARNED, no_context_bound},
-    {"-DL_BOUND", FORM_MACRO, SPIN_WARNED, "cycles of any length are searched for"},
     {"-DSDUMP", FORM_MACRO, SPIN_WARNED, no_dump},
     {"-DCHECK -DDEBUG -DVERBOSE", FORM_MACRO, SPIN_WARNED, "Cairn prints no log of its search"},
     {"-DPEG -DVAR_RANGES", FORM_MACRO, SPIN_WARNED, "see cairn check --profile and --stats"},
@@ -186,6 +191,7 @@ const struct spin_flag spin_pan_flags[] = {
     {"-DC_INIT -DC_EXIT -DON_EXIT", FORM_MACRO, SPIN_WARNED,
      "no C code runs before or after the search"},
     {"-D", FORM_TEXT, SPIN_C_MACRO, "--link=-D"},
+    {"-U", FORM_TEXT, SPIN_C_UNDEFINE, ""},
     {0}};
 
 size_t spin_next_name(const char **at) {
@@ -207,8 +213,9 @@ static bool is_listed(const struct spin_flag *f, enum spin_setting kind) {
 static void print_group(FILE *out, const char *program, const struct spin_flag *table,
                         enum spin_setting kind, const char *title) {
   static const char *const argument[] = {
-      [FORM_NUMBER] = "N",  [FORM_MAYBE_NUMBER] = "[N]", [FORM_PAIR] = "[N,M]",
-      [FORM_TEXT] = "TEXT", [FORM_NEXT] = " WORD",       [FORM_MACRO_NUMBER] = "=N"};
+      [FORM_NUMBER] = "N",       [FORM_LOOSE_NUMBER] = "N", [FORM_MAYBE_NUMBER] = "[N]",
+      [FORM_PAIR] = "[N,M]",     [FORM_TEXT] = "TEXT",      [FORM_NEXT] = " WORD",
+      [FORM_MACRO_NUMBER] = "=N"};
   size_t column = 0;
   for (const struct spin_flag *f = table; f->names != NULL; f++) {
     const char *suffix = argument[f->form] == NULL ? "" : argument[f->form];

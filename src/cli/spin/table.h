@@ -9,6 +9,7 @@ enum spin_form {
   FORM_LETTER,       /* whatever follows is ignored: -plgrc is -p */
   FORM_NUMBER,       /* attached number: -w24 */
   FORM_MAYBE_NUMBER, /* -t or -t2 */
+  FORM_LOOSE_NUMBER, /* as atoi() reads it: -m100k is -m100, and -c is -c0 */
   FORM_PAIR,         /* -swarm, -swarm4 or -swarm4,2 */
   FORM_TEXT,         /* attached text: -DN=3 */
   FORM_NEXT,         /* the next word: -N claim */

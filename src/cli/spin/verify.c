@@ -102,7 +102,7 @@ static bool choose_claim(struct verification *v, const struct loaded *l) {
     return !fail_with(SPIN_FAILED,
                       "cannot find claim '%.200s': cairn spin -a lists the formulas", name);
   else if (name != NULL)
-    printf("warning: %s claim defined, -N ignored\n", n == 1 ? "only one" : "no");
+    fprintf(stderr, "warning: %s claim defined, -N ignored\n", n == 1 ? "only one" : "no");
   if (claim != NULL) {
     v->search.claim = arena_printf(s->arena, "%s", claim->name);
     v->claim_has_cycles = claim->has_cycles;
@@ -150,6 +150,9 @@ static bool read_model(struct verification *v) {
 /* Why pan would refuse these flags, or NULL. */
 static const char *contradiction(const struct spin *s, const struct spin_search *search) {
   const bool cycles = search->acceptance || search->progress;
+  if (spin_number(s, SPIN_PROCESS, 0) != 0)
+    return "Cairn supports pan's flag -P only in a replay: processes start in the order of the "
+           "text";
   if (spin_has(s, SPIN_PROGRESS) && !spin_has(s, SPIN_NP))
     return "-l is not available: compile pan.c with -DNP";
   if (cycles && (spin_has(s, SPIN_SAFETY) || spin_has(s, SPIN_BFS)))
@@ -163,11 +166,29 @@ static const char *contradiction(const struct spin *s, const struct spin_search 
   return NULL;
 }
 
+/* With -DL_BOUND, pan's parallel breadth-first search finds short acceptance cycles even
+ * without -a. Cairn searches depth-first for all of them. A model without a claim keeps its
+ * check for invalid end states, unless -a is given. */
+static void imply_cycles(struct verification *v) {
+  struct spin *s = v->s;
+  if (!spin_has(s, SPIN_BFS_CYCLES) || !spin_has(s, SPIN_BFS) || *s->set[SPIN_BFS] == '\0')
+    return;
+  if (v->search.claim != NULL)
+    s->set[SPIN_ACCEPTANCE] = "";
+  if (spin_has(s, SPIN_ACCEPTANCE)) {
+    s->set[SPIN_BFS] = s->set[SPIN_SAFETY] = NULL;
+  } else if (v->has_accept_labels) {
+    puts("warning: with -DL_BOUND and no claim, Cairn checks accept labels only with -a");
+    v->search.has_unchecked = true;
+  }
+}
+
 /* Decides whether cycles are errors. spin -run implies -a if the model may have an acceptance
  * cycle. With -a and any accept label, pan does not report invalid end states (skips_ends).
  * pan's own warnings about cycles go to standard error. */
 static bool choose_cycles(struct verification *v) {
   const struct spin *s = v->s;
+  imply_cycles(v);
   const bool is_implied = !spin_has(s, SPIN_PAN) && !spin_has(s, SPIN_SAFETY) &&
                           !spin_has(s, SPIN_BFS) && !spin_has(s, SPIN_NO_CLAIM) &&
                           (v->search.claim != NULL || v->has_accept_labels || v->trace_accepts);
@@ -247,6 +268,9 @@ static int report(const struct verification *v, const struct spin_result *result
   if (!spin_has(s, SPIN_ALL_TRAILS) && errors > 0 && r->stats.errors >= errors)
     driver_write_trail(result->driver);
   spin_log_print(log);
+  if (r->internal_error != NULL && spin_has(s, SPIN_LINKED))
+    puts("pan: the variables of files compiled with pan.c are not reset for a replay: name "
+         "these files with -link instead");
   if (result->is_too_deep && spin_has(s, SPIN_DEPTH_IS_ERROR))
     printf("pan:%llu: depth limit reached (at depth %llu)\n",
            (unsigned long long)r->stats.errors + 1, (unsigned long long)r->stats.depth);

@@ -44,14 +44,19 @@ void spin_log_error(void *log, const struct ts_shape *, const struct search_erro
                     uint64_t depth);
 void spin_log_trail(void *log, const char *path);
 void spin_log_print(const struct spin_log *);
+/* Moves the lines to `aside` and renames their trails, so that another search can run. */
+void spin_log_set_aside(struct spin_log *, struct spin_log *aside);
+/* Either puts them back in place of the present ones, or deletes them. */
+void spin_log_end_aside(struct spin_log *, struct spin_log *aside, bool restores);
 
 /* search.c */
 
 struct spin_result {
-  struct driver *driver; /* NULL after a message */
-  char *messages;        /* of the driver; from malloc(), or NULL */
-  uint64_t table_bytes;  /* of a bit table; 0: another store was used */
-  bool is_too_deep;      /* states beyond the depth of -m were left out */
+  struct driver *driver;         /* NULL after a message */
+  char *messages;                /* of the driver; from malloc(), or NULL */
+  uint64_t table_bytes;          /* of a bit table; 0: another store was used */
+  bool is_too_deep;              /* states beyond the depth of -m were left out */
+  enum search_limit first_limit; /* if so, what ended the search without that bound */
 };
 
 /* Runs the searches that the flags ask for, and returns the one to report. */

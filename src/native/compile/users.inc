@@ -190,14 +190,31 @@ static void cairn_srand(unsigned seed) {
   cairn_srandom(seed);
 }
 
+/* A file that was compiled with pan.c may have its own (cli/spin/linked.c). */
+#ifndef cairn_linked_rand
 #define rand cairn_rand
+#endif
+#ifndef cairn_linked_srand
 #define srand cairn_srand
+#endif
+#ifndef cairn_linked_random
 #define random cairn_random
+#endif
+#ifndef cairn_linked_srandom
 #define srandom cairn_srandom
+#endif
+#ifndef cairn_linked_srand48
 #define srand48 cairn_srand48
+#endif
+#ifndef cairn_linked_drand48
 #define drand48 cairn_drand48
+#endif
+#ifndef cairn_linked_lrand48
 #define lrand48 cairn_lrand48
+#endif
+#ifndef cairn_linked_mrand48
 #define mrand48 cairn_mrand48
+#endif
 #endif
 
 #define malloc cairn_malloc
