@@ -98,6 +98,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
                                        plan->o->value[OPTION_PROFILE].given);
   search->profile = a->variant->profile;
   search->ignores_assertions = plan->mode.ignores_assertions;
+  if (a->stage != PLAN_PROBE)
+    search->limit.deep = plan->mode.deep;
   if (rules_is_path(search->order.kind))
     search->order.siblings = plan->mode.siblings;
   search->progress = show_progress;

@@ -124,7 +124,8 @@ static bool check_numbering(struct options *o) {
   bool reduces = false;
   uint32_t cursor = 0;
   for (const char *list; (list = options_next(o, OPTION_REDUCE, &cursor)) != NULL;)
-    reduces |= strcmp(list, "none") != 0 && strcmp(list, "symmetry") != 0;
+    reduces |= strcmp(list, "none") != 0 && strcmp(list, "symmetry") != 0 &&
+               !(v[OPTION_SPIN].given && strcmp(list, "merge") == 0); /* as pan -e does */
   if (v[OPTION_ALL_TRAILS].given && (plans || reduces))
     return options_fail(o, "--all-trails needs every error, and %s skips some: leave it out",
                         plans ? "--plan auto" : "--reduce");
