@@ -237,7 +237,8 @@ def error_complaints(a):
     # Symmetry reduction adds the removals of ended processes to the trail of a deadlock.
     symmetry = a.get("symmetry") or {}
     is_extended = e["kind"] == "invalid-end-state" and (symmetry.get("applied") or symmetry.get("obstacle"))
-    if cycle is None and e["length"] > a["depth"] + 1 and not is_extended:  # cycles are searched for again
+    is_searched = "technique" not in a  # a random walk has no depth
+    if cycle is None and e["length"] > a["depth"] + 1 and is_searched and not is_extended:  # cycles are searched for again
         yield "an error after %d events, depth %d" % (e["length"], a["depth"])
 
 

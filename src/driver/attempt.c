@@ -19,7 +19,6 @@
 #include "base/clock.h"
 #include "base/sink.h"
 #include "net/decide/slice.h"
-#include "search/engine.h"
 #include "search/frontier/frontier.h"
 #include "ts/product/invariant.h"
 
@@ -60,7 +59,8 @@ static void set_options(struct attempt *a) {
                          .is_of_product = a->system.product != NULL};
     visitor_attach(&a->visitor, search);
   }
-  if (search->engine == &engine_terminal)
+  if (net != NULL && a->system.product == NULL && a->task->query == NULL &&
+      methods_need_components(a->plan->o))
     a->outcome.components = flaws_attach(&a->flaws, a->variant->loaded, search);
   if (a->task->query != NULL)
     search->deadlock_is_error = slice_is_deadlock(a->task->query);

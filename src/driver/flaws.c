@@ -163,6 +163,7 @@ static bool flaw_persists(const struct loaded *l, uint32_t index, const uint8_t 
   struct future f = {*loaded_net(l), last, initial, index};
   const struct search_options options = {.order.kind = frontier_kinds[0],
                                          .store.kind = store_kinds[0],
+                                         .keep_going = true, /* past violated invariants */
                                          .visit = is_consistent,
                                          .visitor = &f};
   struct search_result result;
@@ -171,7 +172,7 @@ static bool flaw_persists(const struct loaded *l, uint32_t index, const uint8_t 
   f.model.ts.self = &f;
   atomic_init(&f.model.ts.code, &f.model.code);
   search_run_once(&f.model.ts, &options, l->budget, &result);
-  const bool holds = result.verdict == SEARCH_VERIFIED,
+  const bool holds = result.limit == SEARCH_NO_LIMIT && !result.has_failed_event,
              is_spent = result.limit == SEARCH_MEMORY;
   search_result_free(&result);
   if (is_spent)

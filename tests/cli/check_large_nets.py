@@ -131,6 +131,15 @@ def check_soundness_of_wide_nets(t):
         assert answer["technique"] == technique and "no option to complete" in answer["error"]["message"]
 
 
+def check_a_stuck_run_with_tokens_left_over_replays(t):
+    t.file("m.pnml", net(place("i", 1) + place("o") + place("rest") + step("t", ["i"], ["o", "rest"])).replace(
+        "</net>", FINAL + "</net>"))
+    trail = result(t, "--property", "sound", status=1)["trail"]
+    text = (t.folder / trail).read_text().splitlines()
+    t.file(trail, "".join(("error unsound 1 after" if line.startswith("error") else line) + "\n" for line in text))
+    assert "no option to complete" in t.run("trail", "m.pnml", trail).stdout
+
+
 FINAL = '<finalmarkings><marking><place idref="o"><text>1</text></place></marking></finalmarkings>'
 
 

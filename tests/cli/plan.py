@@ -70,7 +70,8 @@ def check_dve_and_nets_need_a_property(t):
     for model in "philosophers.dve", "philosophers.pnml":
         path = f"{t.source}/models/{model}"
         assert t.check(path)["plan"] is None
-        answer = t.check(path, "--property", "deadlock", "--plan-after", "2", status=1)
+        searches = ["--shortcuts", "none"] if model.endswith(".pnml") else []
+        answer = t.check(path, "--property", "deadlock", "--plan-after", "2", *searches, status=1)
         assert answer["plan"]["reductions"][0] == "por" and answer["error"]["kind"] == "deadlock"
         t.run("trail", path, answer["trail"])
 

@@ -40,7 +40,9 @@ def check_trails(t):
     shown = t.run("trail", "--full", "m.counters", "m.trail").stdout
     assert "b = 2 of 3" in shown and "   2  b goes on from 1\n" in shown, shown
     t.file("other.counters", MODEL + "counter d 2\n")
-    assert "which differs from other.counters" in t.run("trail", "other.counters", "m.trail").stderr
+    t.error("trail", "other.counters", "m.trail", says="is not a trail of other.counters")
+    t.file("m.counters", MODEL + "counter d 2\n")
+    assert "which differs from m.counters" in t.run("trail", "m.counters", "m.trail").stderr
 
 
 def check_sim(t):
