@@ -60,6 +60,8 @@ nets: public-models all
 	@tests/pnml/random_nets.py --cairn build/cairn --count 2000
 	@tests/pnml/special_nets.py --cairn build/cairn --count 5000
 	@tests/pnml/questions.py --cairn build/cairn --most 500000
+	@tests/pnml/techniques.py --cairn build/cairn --count 5000
+	@tests/pnml/contest.py --cairn build/cairn
 
 soundness: test-programs
 	@build/tests/soundness/reductions -n 1000000

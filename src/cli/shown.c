@@ -31,7 +31,8 @@ struct display {
 
 /* Of a run without an error. */
 static const char *origin_of(const struct display *s) {
-  return loaded_net(s->run->loaded) != NULL ? "saved as the witness of a query" : "saved by putrail()";
+  return loaded_net(s->run->loaded) != NULL ? "saved as the witness of a query"
+                                            : "saved by putrail()";
 }
 
 static void print_heading(const struct display *s) {

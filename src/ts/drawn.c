@@ -24,10 +24,11 @@ struct drawn {
   struct list list;
   uint32_t listed; /* the choice of the events that are listed; 0: the model's own */
   bool has_failed;
-  size_t bytes;     /* of this block, which ends with the three arrays */
-  uint64_t *others; /* a bitmap of all actions */
-  uint8_t *state;   /* a row for a state with its input */
-  uint32_t *holder; /* by action: the note of its last drawn edge */
+  struct ts_draw how; /* of the current call */
+  size_t bytes;       /* of this block, which ends with the three arrays */
+  uint64_t *others;   /* a bitmap of all actions */
+  uint8_t *state;     /* a row for a state with its input */
+  uint32_t *holder;   /* by action: the note of its last drawn edge */
 };
 
 static const uint8_t *with_input(struct drawn *d, const uint8_t *state, uint32_t length,
@@ -48,9 +49,9 @@ static void draw(struct drawn *d, const uint8_t *state, uint32_t length, struct 
                  const uint64_t *skip, struct ts_trace *trace) {
   const struct ts *inner = d->forward.inner;
   const uint32_t code = first.choice - d->config.first_choice;
-  const struct ts_draw how = {d->config.seed * SEEDS + code / INPUTS, d->config.max_steps};
+  d->how = (struct ts_draw){d->config.seed * SEEDS + code / INPUTS, d->config.max_steps};
   state = with_input(d, state, length, code % INPUTS);
-  trace->draw = &how;
+  trace->draw = &d->how;
   while (!d->has_failed) {
     struct ts_event cursor = {first.action, 0};
     d->list.batch.n = 0;

@@ -21,8 +21,8 @@ void loaded_close(struct loaded *);
  * in another way. The copy has an arena inside the original's, and shares its budget: close it
  * with loaded_close_copy(), also after a failure. */
 bool loaded_copy(struct loaded *copy, const struct loaded *original, bool ignores_deadline);
-/* Like loaded_copy(), for a net with counters of `bits` bits, or for its slice for a query (or NULL). Its tables stay in the original's
- * arena. */
+/* Like loaded_copy(), for a net with counters of `bits` bits, or for its slice for a query (or
+ * NULL). Its tables stay in the original's arena. */
 bool loaded_widen(struct loaded *copy, const struct loaded *original, uint32_t bits,
                   const struct net_query *slice);
 void loaded_close_copy(struct loaded *);

@@ -19,6 +19,6 @@ struct walker *walker_open(struct net_queries *, uint64_t seed, struct arena *);
  * the first marking that answers one, or after about `work`. `counts` is NULL, or says how
  * often to fire each transition. */
 struct walk walker_run(struct walker *, const struct goal *, const uint32_t *counts,
-                     uint64_t work);
+                       uint64_t work);
 
 #endif

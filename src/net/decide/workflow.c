@@ -99,11 +99,10 @@ static bool are_equal(struct row a, struct row b) {
 static struct row merge(struct workflow *w, struct row a, struct row b, uint32_t without) {
   struct row sum = {ARENA_ARRAY(w->arena, (size_t)a.n + b.n, struct net_arc), 0};
   for (uint32_t i = 0, k = 0; i < a.n || k < b.n;) {
-    const uint32_t left = i < a.n ? a.at[i].place : TS_NONE;
-    const uint32_t right = k < b.n ? b.at[k].place : TS_NONE;
-    struct net_arc arc = {left < right ? left : right, 0};
-    arc.weight += left == arc.place ? a.at[i++].weight : 0;
-    arc.weight += right == arc.place ? b.at[k++].weight : 0;
+    struct net_arc arc =
+        k == b.n || (i < a.n && a.at[i].place <= b.at[k].place) ? a.at[i++] : b.at[k++];
+    if (k < b.n && b.at[k].place == arc.place)
+      arc.weight += b.at[k++].weight;
     if (arc.place != without)
       sum.at[sum.n++] = arc;
   }

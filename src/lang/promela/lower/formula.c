@@ -52,6 +52,7 @@ static struct ir_expr *negation(struct promela_lower *l, struct ir_expr *e) {
 
 /* Lowers a condition without temporal operators, which may contain -> and <->. */
 static struct ir_expr *condition_of(struct promela_lower *l, const struct promela_expr *e) {
+  // NOLINTNEXTLINE(clang-analyzer-core.NullDereference): a binary operator has both operands
   switch (e->kind) {
   case PROMELA_NOT:
     return negation(l, condition_of(l, e->a));
