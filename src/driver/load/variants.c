@@ -19,7 +19,7 @@
 
 void variants_open(struct variants *v, struct loaded *l) {
   *v = (struct variants){
-      .first = {.key = {l->reductions, l->wants_control, l->ts->shape->process_slots},
+      .first = {.key = {l->reductions, l->wants_control, l->ts->shape->process_slots, 0},
                 .loaded = l},
       .parse_seconds = l->parse_seconds,
       .compile_seconds = l->compile_seconds};
