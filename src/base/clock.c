@@ -11,6 +11,8 @@
 #include <stddef.h>
 #include <time.h>
 
+static const double SAME_REQUEST_SECONDS = 0.5;
+
 static atomic_bool stop_requested;
 static _Thread_local const atomic_bool *own_stop;
 
@@ -24,14 +26,19 @@ void clock_request_stop(void) {
   atomic_store(&stop_requested, true);
 }
 
-/* Restores the default handlers: a user who signals twice does not want to wait for a clean
- * exit. */
+/* A user who signals twice does not want to wait for a clean exit. But timeout(1) sends one
+ * SIGTERM to the process and another to its group, so a repetition within an instant is the
+ * same request. */
 static void on_signal(int number) {
-  (void)number;
+  static _Atomic double first;
+  double earlier = 0;
+  const double now = clock_now();
   clock_request_stop();
-  signal(SIGINT, SIG_DFL);
-  signal(SIGTERM, SIG_DFL);
-  signal(SIGHUP, SIG_DFL);
+  if (atomic_compare_exchange_strong(&first, &earlier, now) ||
+      (number == SIGTERM && now - earlier < SAME_REQUEST_SECONDS))
+    return;
+  signal(number, SIG_DFL);
+  raise(number);
 }
 
 /* A signal that was ignored at startup stays ignored; nohup and background jobs rely on

@@ -174,6 +174,7 @@ def check_a_want_of_memory_comes_with_advice(t):
         assert all(e["bytes"] == int(e["bytes_per_state"] * found) or abs(e["bytes"] / e["bytes_per_state"] / found - 1) < 0.001
                    for e in estimates.values()), (words, estimates, found)
         advice = done.stdout[done.stdout.index("advice  "):]
+        advice = re.sub(r"P\d\.n has taken at least .*; bound it\n +or ", "", advice, count=1)
         assert advice.endswith("\n") and (" try " + others in advice or " or " + others in advice), (words, advice)
         used = answer["store_in_use"]
         smaller = [s for s, e in estimates.items() if e["bytes_per_state"] < estimates[used]["bytes_per_state"] and

@@ -42,7 +42,7 @@ def check_trails(t):
     t.file("other.counters", MODEL + "counter d 2\n")
     t.error("trail", "other.counters", "m.trail", says="is not a trail of other.counters")
     t.file("m.counters", MODEL + "counter d 2\n")
-    assert "which differs from m.counters" in t.run("trail", "m.counters", "m.trail").stderr
+    assert "m.counters has changed since m.trail was written" in t.run("trail", "m.counters", "m.trail").stderr
 
 
 def check_sim(t):

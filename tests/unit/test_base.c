@@ -685,6 +685,7 @@ static void test_clock(void **state) {
   assert_false(clock_stop_requested());
   clock_watch_signals();
   raise(SIGTERM);
+  raise(SIGTERM); /* as timeout(1) does */
   assert_true(clock_stop_requested());
   const pid_t child = fork(); /* a second signal ends the process */
   if (child == 0) {
