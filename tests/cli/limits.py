@@ -189,7 +189,7 @@ def check_a_want_of_memory_comes_with_advice(t):
             t.run("check", "--ltl", "[]<>P0.n<250", "--store", store, *words, "--max-states", "10", "m.dve", status=3)
         assert "automaton" not in said[said.index("advice  "):], said
     said = t.run("check", "--memory", t.room(35), "--max-states", "100", "m.dve", status=3).stdout
-    assert "advice      try --reduce auto;\n            or a larger --max-states\n" in said, said
+    assert "; bound it\n            or try --reduce auto;\n            or a larger --max-states\n" in said, said
 
 
 def check_sizes_may_have_decimals(t):
