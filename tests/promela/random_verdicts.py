@@ -59,7 +59,7 @@ PADDINGS = [
     (LONG_SEQUENCE, []),
     ("byte u[9000]; short v; IDLE(2) u[v] = 0; R4(R512(skip)) }", []),  # conflicts by process
     (LONG_SEQUENCE, []),
-    ("byte u[60000]; int v; IDLE(2) u[v] = 0; R4(R512(skip)) }", ["--memory", "64M"]),  # all conflict
+    ("byte u[60000]; int v; IDLE(2) u[v] = 0; R4(R512(skip)) }", ["--memory", "66M"]),  # all conflict
     ("bit u; IDLE(1) atomic { R4(R512(u)) } }", []),  # no facts
 ]
 
