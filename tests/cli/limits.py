@@ -250,6 +250,8 @@ def check_time_limit_while_compiling(t):
     # These macros expand to 2 ** 60 empty pieces.
     macros = "#define M0\n" + "".join(f"#define M{i + 1} M{i} M{i}\n" for i in range(60))
     t.file("macros.c", macros + "M60\n" + C_MODEL)
+    # libtcc cannot free the block that it holds at the moment when it is interrupted.
+    t.environment["LSAN_OPTIONS"] = f"suppressions={t.file('leaks.txt', 'leak:^tcc_')}:print_suppressions=0"
     for words in [["m.dve"], ["m.dve", "--compiler", "cc"], ["m.pml", "--allow-c"], ["m.c", "-D", "FLAGS=0"],
                   ["macros.c", "-D", "FLAGS=0", "--compiler", "tcc"]]:
         done = t.run("check", *words, "--time", "2.5" if words == ["m.dve"] else "0.1", status=3)

@@ -174,9 +174,13 @@ def check_bound_in_other_searches(t):
 
 @large
 def check_search_without_m_is_not_replaced(t):
+    t.skip_if_sanitized()
     said = verify(t, COUNT_TO % 30000000, "-DMEMLIM=20")
     assert CUT in said and "out of memory" in said, said
     assert int(re.search(r"depth reached (\d+)", said).group(1)) > 10000, said
+
+
+def check_trails_within_the_allowance_are_all_written(t):
     said = verify(t, "short x; init { do :: x < 1200 -> x++ :: assert(false); break od }\n", "-e", "-m1000")
     assert "errors: 1201" in said and sum("trail" in name for name in t.files()) == 1201, said[-900:]
 
