@@ -59,7 +59,8 @@ def check_liveness(t):
 
 def check_nets(t):
     for net in nets(t):
-        assert search(t, net, "--queries", "QuasiLiveness", "--queries", "OneSafe")["states"]["stored"] > 0
+        answer = search(t, net, "--queries", "QuasiLiveness", "--queries", "OneSafe", "--plan", "none")
+        assert answer["states"]["stored"] > 0
 
 
 def check_models_in_c(t):
