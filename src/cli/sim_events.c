@@ -15,6 +15,7 @@
 #include "ts/drawn.h"
 #include "ts/memory.h"
 #include "ts/product/product.h"
+#include "ts/sets.h"
 
 #include <string.h>
 
@@ -26,21 +27,6 @@ struct sim_reader { /* a control location whose statements may use STDIN */
 };
 
 /* ---- STDIN ---- */
-
-static bool reads_slot(const struct ts_shape *shape, uint32_t action, uint32_t slot) {
-  for (uint32_t i = shape->reads.start[action]; i < shape->reads.start[action + 1]; i++) {
-    const uint32_t item = shape->reads.item[i];
-    if (item == slot)
-      return true;
-    if (item < shape->n_slots)
-      continue;
-    const uint32_t *start = &shape->group_start[item - shape->n_slots];
-    for (uint32_t g = start[0]; g < start[1]; g++)
-      if (slot >= shape->group[g].first && slot - shape->group[g].first < shape->group[g].n)
-        return true;
-  }
-  return false;
-}
 
 static void add_reader(struct sim_events *e, struct arena *arena, const struct ts_mover *m) {
   const struct ts_shape *shape = e->model->shape;
@@ -64,7 +50,7 @@ static void find_input(struct sim_events *e, const struct loaded *l) {
     if (strcmp(notes->channel[i].name, "STDIN") == 0 && notes->channel[i].capacity > 0)
       e->input = &notes->channel[i];
   for (uint32_t a = 0; a < shape->n_actions && e->input != NULL; a++)
-    if (shape->action[a].n_movers > 0 && reads_slot(shape, a, e->input->count))
+    if (shape->action[a].n_movers > 0 && sets_contain(shape, &shape->reads, a, e->input->count))
       add_reader(e, l->arena, &shape->action[a].mover[0]);
 }
 

@@ -59,8 +59,7 @@ static void set_options(struct attempt *a) {
                          .is_of_product = a->system.product != NULL};
     visitor_attach(&a->visitor, search);
   }
-  if (net != NULL && a->system.product == NULL && a->task->query == NULL &&
-      methods_need_components(a->plan->o))
+  if (net != NULL && plan_needs_components(a->plan, a->task))
     a->outcome.components = flaws_attach(&a->flaws, a->variant->loaded, search);
   if (a->task->query != NULL)
     search->deadlock_is_error = slice_is_deadlock(a->task->query);
@@ -285,12 +284,12 @@ void attempt_judge(struct attempt *a) {
     outcome->reason = plan_omission(plan);
   if (a->flaws.terminal.model != NULL)
     flaws_name_dead(&a->flaws.terminal.anywhere, l, outcome);
-  if (plan->queries.n > 0)
-    queries_record(&plan->queries, a->task, outcome, &a->bound, !a->flaws.has_found);
-  if (plan->queries.n == 0)
+  if (plan->queries.n == 0) {
     outcome_judge(outcome);
-  else /* queries are judged after the last search */
+  } else { /* queries are judged after the last search */
+    queries_record(&plan->queries, a->task, outcome, &a->bound, !a->flaws.has_found);
     outcome->verdict = outcome->reason == NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE;
+  }
 }
 
 /* Moves the attempt and its counterexample to the model without reductions, so that the user

@@ -107,11 +107,11 @@ static struct bounds first_bounds(const struct job *job, uint32_t task, uint64_t
   if (is_known_large(job) && all > LARGE_STATES)
     b.states = LARGE_STATES + (all - LARGE_STATES) / LARGE_PART / job->plan->n_tasks;
   const double part = (double)b.states / (double)all;
-  const struct net_queries *queries = &job->plan->queries;
-  if (plan_is_for_queries(job->plan, &job->plan->task[task]) &&
-      distance_cost_of_open(queries) > QUERY_ITEMS)
-    b.states =
-        1 + (uint64_t)((double)b.states * QUERY_ITEMS / (double)distance_cost_of_open(queries));
+  const uint64_t items = plan_is_for_queries(job->plan, &job->plan->task[task])
+                             ? distance_cost_of_open(&job->plan->queries)
+                             : 0;
+  if (items > QUERY_ITEMS)
+    b.states = 1 + (uint64_t)((double)b.states * QUERY_ITEMS / (double)items);
   b.cost = whole * part < 0x1p63 ? (uint64_t)(whole * part) : 0;
   if (job_reduces(job, task) && (job->task[task].reductions.of_model & IR_JOIN) &&
       native_may_join(job->plan->loaded->model)) {

@@ -156,6 +156,10 @@ bool plan_is_for_queries(const struct plan *p, const struct plan_task *task) {
   return p->queries.n > 0 && task->claim == TS_NONE && task->query == NULL;
 }
 
+bool plan_needs_components(const struct plan *p, const struct plan_task *task) {
+  return task->claim == TS_NONE && task->query == NULL && methods_need_components(p->o);
+}
+
 bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
   const struct claim *claim = claim_of(p, task);
   return claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
@@ -178,8 +182,7 @@ void plan_begin(struct plan *p, const struct plan_task *task, uint32_t partition
   unsigned *asked = &p->methods.combination.asked;
   *asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_NO_PREDECESSORS | RULES_COMPONENTS);
   *asked |= loaded_keeps_basic(p->loaded) ? RULES_BASIC : 0u;
-  const bool needs_components =
-      claim == NULL && task->query == NULL && methods_need_components(p->o);
+  const bool needs_components = plan_needs_components(p, task);
   *asked |= needs_components ? RULES_COMPONENTS : 0u;
   *asked &= ~(unsigned)RULES_FORMULAS;
   *asked |= p->queries.n > 0 && task->query == NULL ? RULES_FORMULAS : 0u;
@@ -308,21 +311,21 @@ bool plan_may_reduce_net(const struct plan *p) {
   static const enum option prevents[] = {OPTION_MPI,   OPTION_CHECKPOINT, OPTION_RESUME,
                                          OPTION_STORE, OPTION_FORGET,     OPTION_RUNS,
                                          OPTION_CHECK, OPTION_SELF_CHECK};
-  for (uint32_t i = 0; i < sizeof prevents / sizeof *prevents; i++)
-    if (p->o->value[prevents[i]].given)
-      return false;
-  return loaded_net(p->loaded) != NULL && plan_chooses_methods(p);
+  return !options_any_given(p->o, prevents, sizeof prevents / sizeof *prevents) &&
+         loaded_net(p->loaded) != NULL && plan_chooses_methods(p);
 }
 
 /* Appends a task for each query that gets a search of its own. The shared search keeps no
  * paths, so a witness needs one. */
 static void add_query_tasks(struct plan *p) {
-  if (p->queries.n > 0 && !plan_may_reduce_net(p) && p->o->value[OPTION_TRAIL].given &&
-      !p->o->value[OPTION_QUIET].given)
-    fputs("note: --trail has no effect: only the automatic plan finds witnesses of queries\n",
-          p->o->messages);
-  if (p->queries.n == 0 || !plan_may_reduce_net(p))
+  if (p->queries.n == 0)
     return;
+  if (!plan_may_reduce_net(p)) {
+    if (p->o->value[OPTION_TRAIL].given && !p->o->value[OPTION_QUIET].given)
+      fputs("note: --trail has no effect: only the automatic plan finds witnesses of queries\n",
+            p->o->messages);
+    return;
+  }
   struct arena *scratch = arena_open_nested(p->loaded->arena);
   struct slice slice;
   slice_open(&slice, p->queries.model->net, scratch);
@@ -387,10 +390,8 @@ static bool may_fall_back(const struct plan *p) {
   static const enum option prevents[] = {OPTION_PROPERTY, OPTION_LTL,      OPTION_CYCLES,
                                          OPTION_FAIRNESS, OPTION_QUERIES,  OPTION_CHECKPOINT,
                                          OPTION_RESUME,   OPTION_REACHABLE};
-  for (uint32_t i = 0; i < sizeof prevents / sizeof *prevents; i++)
-    if (p->o->value[prevents[i]].given)
-      return false;
-  return !p->loaded->names_reductions;
+  return !options_any_given(p->o, prevents, sizeof prevents / sizeof *prevents) &&
+         !p->loaded->names_reductions;
 }
 
 /* Lists the tasks, falling back to safety if that makes the request valid. Returns why it is

@@ -55,6 +55,8 @@ bool plan_chooses_methods(const struct plan *);
 bool plan_may_reduce_net(const struct plan *);
 /* True of the task whose search visits all markings, for all queries at once. */
 bool plan_is_for_queries(const struct plan *, const struct plan_task *);
+/* True if the task's search must find the terminal strongly connected components. */
+bool plan_needs_components(const struct plan *, const struct plan_task *);
 /* True if only fair cycles violate the task's claim. */
 bool plan_needs_fairness(const struct plan *, const struct plan_task *);
 /* The partitions that --threads N or --mpi demands for a task, or 0. */

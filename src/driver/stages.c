@@ -24,13 +24,6 @@
 
 #include <string.h>
 
-static bool gives_any(const struct options *o, const enum option *list, size_t n) {
-  for (size_t i = 0; i < n; i++)
-    if (o->value[list[i]].given)
-      return true;
-  return false;
-}
-
 /* True if the command gets the automatic plan. Unless --plan decides, no `manual` option may be
  * given, and models other than Promela need an explicit property. */
 bool stages_apply(const struct options *o, const struct loaded *l) {
@@ -46,14 +39,14 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
     return false;
   if (o->value[OPTION_PLAN].given)
     return o->value[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
-  if (gives_any(o, manual, sizeof manual / sizeof *manual))
+  if (options_any_given(o, manual, sizeof manual / sizeof *manual))
     return false;
   if ((methods_need_components(o) || o->value[OPTION_QUERIES].given) &&
       (o->value[OPTION_MPI].given || o->value[OPTION_CHECKPOINT].given))
     return false;
   return strcmp(l->language->name, "promela") == 0 ||
          ((loaded_is_compiled(l) || loaded_net(l) != NULL) &&
-          gives_any(o, property, sizeof property / sizeof *property));
+          options_any_given(o, property, sizeof property / sizeof *property));
 }
 
 /* ---- reductions ---- */

@@ -59,6 +59,10 @@ struct net_property { /* must hold in every marking */
 struct net_term *net_term_make(struct arena *, enum net_term_kind, const struct net_term *a,
                                const struct net_term *b);
 
+/* True if the term's root yields a number, and not a truth value. */
+static inline bool net_term_is_number(const struct net_term *term) {
+  return term->kind <= NET_TOKENS || (term->kind >= NET_ADD && term->kind <= NET_NEG);
+}
 /* True if the term has an operator that concerns the whole net: BOUNDED, DEAD or PROPER. */
 bool net_term_is_global(const struct net_term *);
 /* Sets read[place] for the places on which the value of the term may depend. */

@@ -202,6 +202,15 @@ static inline bool options_checks(const struct options *o, enum options_check ch
   return o->value[OPTION_CHECK].given && o->value[OPTION_CHECK].number == check;
 }
 
+/* True if any of the n options is given. */
+static inline bool options_any_given(const struct options *o, const enum option *list,
+                                     size_t n) {
+  for (size_t i = 0; i < n; i++)
+    if (o->value[list[i]].given)
+      return true;
+  return false;
+}
+
 static inline bool options_keep_going(const struct options *o) {
   return o->value[OPTION_KEEP_GOING].given || o->value[OPTION_MAX_ERRORS].given ||
          o->value[OPTION_ALL_TRAILS].given;

@@ -151,10 +151,6 @@ struct attempt *answers_begin(struct job *job, uint32_t task, const char *techni
   return a;
 }
 
-void answers_conclude(struct job *job, struct attempt *a) {
-  job_keep(job, a, true);
-}
-
 bool answers_refute(struct job *job, struct attempt *a, struct search_error error,
                     struct net_run run) {
   const struct net_model *m = loaded_net(a->variant->loaded);

@@ -23,10 +23,9 @@ void answers_update(struct job *);
 /* Prints the new answers to queries, once the user has had to wait. */
 void answers_announce(struct job *);
 
-/* An attempt with a result that has no states and no error, to be handed to answers_conclude().
+/* An attempt with a result that has no states and no error, to be handed to job_keep().
  * NULL if memory ran out. */
 struct attempt *answers_begin(struct job *, uint32_t task, const char *technique);
-void answers_conclude(struct job *, struct attempt *);
 /* Makes a run the attempt's counterexample, for an invariant, a deadlock or a flaw. That is
  * shortened unless it is a flaw. False, and the attempt is dropped, if it does not replay. */
 bool answers_refute(struct job *, struct attempt *, struct search_error, struct net_run);

@@ -71,7 +71,7 @@ static void refute_task(struct shortcuts *s, uint32_t query, struct walk walk) {
                                                       : TS_NOT_REVERSIBLE;
     a->result.error.kind = search_flaw_error(a->result.error.index);
   }
-  answers_conclude(s->job, a);
+  job_keep(s->job, a, true);
 }
 
 /* Marks the queries that have answers. Returns a newly marked one, or TS_NONE. */
@@ -106,7 +106,7 @@ static void conclude_proofs(struct shortcuts *s) {
   }
   struct attempt *a = answers_begin(s->job, s->task, queries_technique(technique));
   if (a != NULL)
-    answers_conclude(s->job, a);
+    job_keep(s->job, a, true);
 }
 
 /* ---- walks ---- */
@@ -296,5 +296,5 @@ void shortcuts_finish(struct job *job) {
   job->task[0].is_done = false;
   struct attempt *a = answers_begin(job, 0, technique);
   if (a != NULL)
-    answers_conclude(job, a);
+    job_keep(job, a, true);
 }

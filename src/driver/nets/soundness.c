@@ -92,7 +92,7 @@ static void conclude_by_dead(const struct reduced *r) {
     a->outcome.result = &a->result;
     flaws_name_dead(&dead, a->variant->loaded, &a->outcome);
   }
-  answers_conclude(r->job, a);
+  job_keep(r->job, a, true);
 }
 
 static void conclude_by_run(const struct reduced *r) {
@@ -108,7 +108,7 @@ static void conclude_by_run(const struct reduced *r) {
     length += workflow_expand(r->workflow, transition[trail->event[i].action], run + length);
   struct attempt *a = answers_begin(r->job, r->task, technique);
   if (a != NULL && answers_refute(r->job, a, r->result.error, (struct net_run){run, length}))
-    answers_conclude(r->job, a);
+    job_keep(r->job, a, true);
 }
 
 /* The rules preserve proper completion, but no other invariant. */

@@ -81,12 +81,6 @@ static const struct net_term *read_operator(struct queries *q, const struct xml_
              : formula_fail(q, node, "'%s' has a wrong number of operands", node->name);
 }
 
-static const struct net_term *read_deadlock(struct queries *q) {
-  struct net_term *term = ARENA_NEW(q->scope.arena, struct net_term);
-  term->kind = NET_DEAD;
-  return term;
-}
-
 const struct net_term *formula_state(struct queries *q, const struct xml_node *node) {
   for (size_t i = 0; i < sizeof operators / sizeof *operators; i++)
     if (xml_is(node, operators[i].name))
@@ -100,7 +94,7 @@ const struct net_term *formula_state(struct queries *q, const struct xml_node *n
   if (xml_is(node, "true") || xml_is(node, "false"))
     return net_scope_constant(&q->scope, xml_is(node, "true"));
   if (xml_is(node, "deadlock"))
-    return read_deadlock(q);
+    return net_term_make(q->scope.arena, NET_DEAD, NULL, NULL);
   return formula_fail(q, node, "'%s' is not supported in a state formula", node->name);
 }
 

@@ -43,10 +43,6 @@ struct invariants *invariants_open(const struct net_model *model, struct arena *
 
 /* ---- linear sums ---- */
 
-static bool is_arithmetic(const struct net_term *term) {
-  return term->kind <= NET_TOKENS || (term->kind >= NET_ADD && term->kind <= NET_NEG);
-}
-
 /* A bound on the absolute value of the term and its parts, if a place has at most `tokens`.
  * Infinite if it is not linear. */
 static double magnitude(const struct net_term *term, double tokens) {
@@ -58,7 +54,7 @@ static double magnitude(const struct net_term *term, double tokens) {
   if (term->kind == NET_MUL)
     return term->a->kind == NET_CONST || term->b->kind == NET_CONST ? (a + 1) * (b + 1)
                                                                     : INFINITY;
-  return is_arithmetic(term) ? a + b : fmax(1, fmax(a, b));
+  return net_term_is_number(term) ? a + b : fmax(1, fmax(a, b));
 }
 
 bool invariants_is_linear(const struct net_term *term) {
@@ -67,7 +63,7 @@ bool invariants_is_linear(const struct net_term *term) {
 
 /* Adds factor * term to the sum. False if it has a truth value as an operand. */
 static bool add(struct invariants *v, const struct net_term *term, double factor) {
-  if (!is_arithmetic(term))
+  if (!net_term_is_number(term))
     return false;
   if (term->kind == NET_MUL) {
     const bool is_left = term->a->kind == NET_CONST;
@@ -165,7 +161,7 @@ static enum truth of_bounded(const struct invariants *v, int64_t bound) {
 }
 
 static enum truth evaluate(struct invariants *v, const struct net_term *term) {
-  if (is_arithmetic(term))
+  if (net_term_is_number(term))
     return compare(v, NET_NE, term, NULL);
   if (term->kind >= NET_LT && term->kind <= NET_NE)
     return compare(v, term->kind, term->a, term->b);

@@ -116,7 +116,7 @@ static const struct net_term *renumber(struct arena *arena, const struct net_ter
                                        const uint32_t *place, const uint32_t *transition) {
   if (term == NULL)
     return NULL;
-  struct net_term *copy = net_term_make(arena, term->kind, NULL, NULL);
+  struct net_term *copy = ARENA_NEW(arena, struct net_term);
   uint32_t *item = ARENA_ARRAY(arena, term->n, uint32_t);
   for (uint32_t i = 0; i < term->n; i++)
     item[i] = (term->kind == NET_TOKENS ? place : transition)[term->item[i]];

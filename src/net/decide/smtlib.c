@@ -127,17 +127,13 @@ static const char *const operator[] = {
     [NET_NOT] = "not",     [NET_LT] = "<",    [NET_LE] = "<=", [NET_EQ] = "=",
     [NET_NE] = "distinct", [NET_AND] = "and", [NET_OR] = "or"};
 
-static bool is_number(const struct net_term *term) {
-  return term->kind <= NET_TOKENS || (term->kind >= NET_ADD && term->kind <= NET_NEG);
-}
-
 static void write_number(struct text *out, const struct net_model *m,
                          const struct net_term *term) {
   if (term->kind == NET_CONST) {
     write_integer(out, term->value);
     return;
   }
-  if (!is_number(term)) {
+  if (!net_term_is_number(term)) {
     text_puts(out, " (ite");
     smtlib_term(out, m, term);
     text_puts(out, " 1 0");
@@ -161,7 +157,7 @@ void smtlib_term(struct text *out, const struct net_model *m, const struct net_t
     write_bounded(out, m->net, term->value);
     return;
   }
-  if (is_number(term)) {
+  if (net_term_is_number(term)) {
     text_puts(out, " (distinct 0");
     write_number(out, m, term);
   } else if (is_dead || term->kind == NET_FIREABLE) {

@@ -1,14 +1,14 @@
 /* workflow.c - reduction rules that preserve soundness. See workflow.h, and
  * docs/methods/nets.md for the argument.
  *
- *   fusion      A place that starts and ends empty is removed if it is the only input of all
- * its consumers. Each pair of a producer and a consumer becomes one transition. self-loop   A
- * transition that only tests for a token in a place that starts empty is removed. duplicates Of
- * two places or transitions with the same arcs, one is removed.
+ * Fusion removes a place that starts and ends empty, if it is the only input of all its
+ * consumers. Each pair of a producer and a consumer becomes one transition. A transition that
+ * only tests for a token in a place that starts empty is removed, and so is one of two places
+ * or transitions with the same arcs.
  *
- * They reduce a net that is composed of sequences, choices, parallel branches and loops to one
- * transition. A transition of the net under reduction is called a step here. The first steps
- * are the original transitions, and a fusion appends new ones.
+ * The rules reduce a net that is composed of sequences, choices, parallel branches and loops to
+ * one transition. A transition of the net under reduction is called a step here. The first
+ * steps are the original transitions, and a fusion appends new ones.
  */
 #include "net/decide/workflow.h"
 

@@ -13,6 +13,7 @@
 
 #include "report/format/number.h"
 #include "report/result/symmetry.h"
+#include "report/trail/steps_label.h"
 
 #include <string.h>
 
@@ -99,11 +100,7 @@ static void write_obstacle(struct json *json, const struct plan_obstacle *o) {
   json_object(json, NULL, true);
   write_reductions(json, o->reductions);
   json_string(json, "cause", cause);
-  json_string(json, "file", o->place.file);
-  if (o->place.file == NULL)
-    json_null(json, "line");
-  else
-    json_unsigned(json, "line", o->place.line);
+  steps_write_position(json, &o->place);
   json_close_object(json);
 }
 

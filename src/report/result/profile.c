@@ -6,6 +6,7 @@
 #include "report/result/profile.h"
 
 #include "report/format/number.h"
+#include "report/trail/steps_label.h"
 
 #include "base/utf8.h"
 
@@ -162,11 +163,7 @@ static void write_row(const struct outcome *run, const struct profile_row *row,
   json_object(json, NULL, true);
   json_string(json, "name", name_of(row).at);
   json_string(json, "kind", kind[row->kind]);
-  json_string(json, "file", p->file);
-  if (p->file == NULL)
-    json_null(json, "line");
-  else
-    json_unsigned(json, "line", p->line);
+  steps_write_position(json, p);
   json_unsigned(json, "instances", row->instances);
   json_unsigned(json, "values", row->values);
   json_bool(json, "estimated", row->is_estimate);

@@ -2,6 +2,7 @@
 #include "report/result/symmetry.h"
 
 #include "report/format/number.h"
+#include "report/trail/steps_label.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -70,11 +71,7 @@ void symmetry_print(const struct ts_group *g, FILE *out) {
 static void write_obstacle(const struct ts_obstacle *o, struct json *json) {
   json_object(json, "obstacle", true);
   json_string(json, "cause", o->cause);
-  json_string(json, "file", o->place.file);
-  if (o->place.file == NULL)
-    json_null(json, "line");
-  else
-    json_unsigned(json, "line", o->place.line);
+  steps_write_position(json, &o->place);
   json_close_object(json);
 }
 

@@ -3,6 +3,7 @@
 #include "report/result/vacuous.h"
 
 #include "report/format/style.h"
+#include "report/trail/steps_label.h"
 
 enum { MAX_LINES = 8 };
 
@@ -50,11 +51,7 @@ void vacuous_write(const struct outcome *run, struct json *json) {
     json_string(json, "kind", kind[f->kind]);
     json_string(json, "claim", claim_of(run, f) == NULL ? NULL : claim_of(run, f)->name);
     json_string(json, "message", f->text);
-    json_string(json, "file", f->position.file);
-    if (f->position.file == NULL)
-      json_null(json, "line");
-    else
-      json_unsigned(json, "line", f->position.line);
+    steps_write_position(json, &f->position);
     json_close_object(json);
   }
   json_close_array(json);

@@ -65,8 +65,8 @@ struct ts_transfer {
   uint32_t position; /* of the message in the buffer, 0 for the front; TS_NONE if unknown */
 };
 
-/* Is told what happens inside an event. `step` counts its inner steps from 0. `value` has the
- * fields of the message, or is NULL if they are unknown. */
+/* Callbacks for what happens inside an event. `step` counts its inner steps from 0. `value` has
+ * the fields of the message, or is NULL if they are unknown. */
 struct ts_observer {
   void (*wrap)(void *context, const struct ts_wrap *);
   void (*transfer)(void *context, uint32_t step, const struct ts_transfer *,

@@ -150,10 +150,7 @@ static void add_input_buffer(struct promela_preprocessor *pp, struct promela_tok
  * macro, the choice is part of a model's hash and of its trails. */
 static bool joins_lines(struct promela_preprocessor *pp) {
   static const char name[] = "__EXPLICIT_SEMICOLONS__";
-  struct promela_macro *macro = promela_pp_find(pp, name, sizeof name - 1);
-  if (macro != NULL)
-    macro->is_used = true;
-  return macro != NULL;
+  return promela_pp_find(pp, name, sizeof name - 1) != NULL;
 }
 
 static bool preprocess(struct promela_preprocessor *pp, const struct source *source,
