@@ -110,16 +110,23 @@ def check_a_checkpoint_keeps_the_riders(t):
 
 
 def check_a_reduced_shared_search_resumes(t):
+    """The first runs have no time at all, and must still continue the saved search. The others get ever more time,
+    so that their number is bounded on any machine."""
     t.file("m.pml", MANY)
+    instants, growing = ["0.000001"] * 12, [f"{0.001 * 1.2 ** i:.6f}" for i in range(64)]
     for threads in "1", "2":
-        words = ["m.pml", *LARGE, "--threads", threads, "--checkpoint", "c", "--time", "0.02"]
-        answer = json.loads(t.run("check", *words, "--json", "-", status=None).stdout)
-        for _ in range(2000):
+        words = ["m.pml", *LARGE, "--threads", threads, "--checkpoint", "c", "--json", "-"]
+        stored = []
+        for seconds in instants + growing:
+            resume = ["--resume", "c"] if stored else []
+            answer = json.loads(t.run("check", *words, *resume, "--time", seconds, status=None).stdout)
+            stored.append(answer["states"]["stored"])
             if "inconclusive" not in verdicts(answer):
                 break
-            answer = json.loads(t.run("check", *words, "--resume", "c", "--json", "-", status=None).stdout)
+        assert len(stored) > len(instants) and stored[3] < stored[7] < stored[11], (threads, stored)
         assert verdicts(answer) == VERDICTS and answer["claims"][-1]["shared"], (threads, verdicts(answer))
         trails_replay(t, "m.pml", answer)
+        (t.folder / "c").unlink()
 
 
 if __name__ == "__main__":
