@@ -17,6 +17,7 @@
 #include "lang/ltl/claim.h"
 #include "lang/ltl/hoa.h"
 #include "lang/ltl/parse.h"
+#include "lang/ltl/short_circuit.h"
 
 #include <string.h>
 #include <strings.h>
@@ -72,6 +73,7 @@ static bool formula_claim(struct arena *arena, struct diag *diag, const struct s
                           .is_requested = true,
                           .n_atoms = reading.n,
                           .formula = f->root};
+  short_circuit_prepare(claim);
   const bool fits = ltl_claim_make(arena, f->root, claim, &why);
   if (!fits)
     diag_error(diag, all, "%s", why);

@@ -66,7 +66,12 @@ struct claim {
   const struct claim_edge *edge; /* sorted by source state */
   const uint32_t *first;         /* each state's first edge; n_states + 1 entries */
   uint32_t n_atoms, first_atom;  /* its range of shape->atom; at most 64 atoms */
-  const uint8_t *is_error;       /* by state: 1 if reaching it is an error; NULL if none is */
+  /* The atoms that a formula reads only under a condition, like the second one of
+   * `i < N && a[i] > 0`. If there are any, `reads` gives the atoms that it reads in a letter.
+   */
+  uint64_t guarded;
+  uint64_t (*reads)(const struct claim *, uint64_t letter);
+  const uint8_t *is_error; /* by state: 1 if reaching it is an error; NULL if none is */
   /* Finite runs of the system are ignored. Otherwise their last state repeats forever (the
    * stutter extension). */
   bool ignores_finite_runs;
@@ -123,6 +128,24 @@ static inline bool claim_follows_all(const struct claim *claim) {
     if (claim_edge_waits(&claim->edge[i]))
       return true;
   return false;
+}
+
+/* The part of claim_letter() for a state in which some atom has raised `fault`. */
+uint32_t claim_fault_read(const struct ts *, const struct claim *, const uint8_t *state,
+                          uint32_t length, uint64_t letter, uint32_t fault);
+
+/* The letter of a state of the system. Sets *fault to the model error of an atom that the claim
+ * reads there, or to TS_NONE. */
+static inline uint64_t claim_letter(const struct ts *system, const struct claim *claim,
+                                    const uint8_t *state, uint32_t length, uint32_t *fault) {
+  *fault = TS_NONE;
+  if (claim->n_atoms == 0)
+    return 0;
+  const uint64_t letter =
+      ts_code(system)->letter(system, state, length, claim->first_atom, claim->n_atoms, fault);
+  if (*fault != TS_NONE && claim->guarded != 0)
+    *fault = claim_fault_read(system, claim, state, length, letter, *fault);
+  return letter;
 }
 
 /* A copy of the claim that uses its generalised automaton, which must exist. */

@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
-"""Macros and implications in the expressions of the command line."""
+"""Macros, implications and guarded operands in the expressions of the command line."""
 
+import json
+import random
 import sys
 
 from harness import main
@@ -58,6 +60,70 @@ def check_implication(t):
         t.check(model, "--invariant", text, status=status)
     for status, text in ((0, "x -> P.b"), (0, "P.b -> P->y == 1"), (1, "P.a -> x"), (0, "(x == 1) -> (P->y -> x)")):
         t.check(t.file("m.dve", DVE), "--invariant", text, status=status)
+
+
+FILLS = """byte a[3], i, j;
+active proctype P() { do :: i < 3 -> a[i] = 1; i++ :: i == 3 -> i = 0 od }
+active proctype Q() { byte n; do :: n = (n + 1) % 3; j = n od }
+"""
+
+
+def outcome(answer):
+    return answer["verdict"], answer["error"] and answer["error"]["kind"] == "model-error"
+
+
+def ask(t, *words):
+    return json.loads(t.run("check", *words, "--json", "-", "--compiler", "tcc", status=None).stdout)
+
+
+def check_a_guard_protects_an_index(t):
+    t.file("m.pml", FILLS)
+    t.file("m.dve", "byte a[3], i;\nprocess P { state s; init s; trans s -> s { guard i < 3; effect a[i] = 1, i = i + 1; },"
+           " s -> s { guard i == 3; effect i = 0; }; }\nsystem async;")
+    cases = {"[] (i < 3 -> a[i] < 2)": ("verified", None),
+             "[] (i >= 3 || a[i] < 2)": ("verified", None),
+             "[] ! (i < 3 && 6 / (3 - i) == 0)": ("verified", None),
+             "[] ((i < 3 && a[i] == 2) -> X (i == 9))": ("verified", None),
+             "<> [] (i < 3 && a[i] == 1)": ("violated", False),
+             "[] (a[i] < 2 || i >= 3)": ("violated", True),
+             "[] (i < 3 -> <> (a[i] < 2))": ("violated", True),
+             "[] ((i < 3 -> a[i] < 2) && a[i] < 2)": ("violated", True)}
+    for model in "m.pml", "m.dve":
+        for formula, expected in cases.items():
+            for words in [], ["--reduce", "auto"], ["--property", "safety", "--plan-after", "1"]:
+                answer = ask(t, model, "--ltl", formula, "--trail", f"{model}.trail", *words)
+                assert outcome(answer) == expected, (model, formula, words, answer["error"])
+            if expected[0] == "violated":
+                assert t.run("trail", model, f"{model}.trail").stdout.startswith("violated"), (model, formula)
+
+
+def check_a_formula_reads_the_same_atoms_as_in_the_model(t):
+    """Under `[] (... || true)` only a model error can violate the formula, so the order of errors plays no part."""
+    chance = random.Random(1)
+
+    def condition(depth):
+        if depth == 0:
+            return chance.choice(["i < 3", "i == 3", "i > j", "j == 0", "a[i] == 1", "a[j] == 1", "2 / j == 1"])
+        operator = chance.choice(["&&", "&&", "||", "||", "->", "->", "<->"])
+        return f"{chance.choice(['', '', '!'])}(({condition(depth - 1)}) {operator} ({condition(chance.randrange(depth))}))"
+
+    seen = set()
+    for _ in range(40):
+        formula = f"[] ({condition(chance.randint(1, 3))} || i < 9)"
+        inside = outcome(ask(t, t.file("in.pml", f"{FILLS}ltl p {{ {formula} }}\n")))
+        assert outcome(ask(t, t.file("m.pml", FILLS), "--ltl", formula, "--reduce", "auto")) == inside, formula
+        seen.add(inside)
+    assert seen == {("verified", None), ("violated", True)}, seen
+
+
+def check_symmetry_keeps_the_order_of_guarded_atoms(t):
+    """The automaton treats both processes alike, but only the index of the first operand is always read."""
+    t.file("m.pml", """byte a[2], v[2]; bit busy;
+        active [2] proctype P() {
+          do :: atomic { !busy -> busy = 1; v[_pid] = 5 }; atomic { v[_pid] = 0; busy = 0 } :: a[1] = 1 od }""")
+    for first, second in (0, 1), (1, 0):
+        answer = ask(t, "m.pml", "--ltl", f"[] (a[v[{first}]] == 0 || a[v[{second}]] == 0)", "--reduce", "symmetry")
+        assert outcome(answer) == ("violated", True), (first, answer["verdict"])
 
 
 if __name__ == "__main__":

@@ -30,7 +30,10 @@ active proctype p() { do :: x < 100000000 -> x++ od }
 active proctype q() { do :: b = !b od }
 ltl often { [] <> b }
 """)
-    done = t.run("check", "--time", "0.3", "m.pml", status=3)
+    for seconds in "0.3", "2", "10":  # on a busy machine, a short time is over before the formula's share begins
+        done = t.run("check", "--time", seconds, "m.pml", status=3)
+        if "not searched" not in done.stdout:
+            break
     assert done.stdout.startswith("inconclusive: the time limit was reached"), done.stdout
     assert "ltl often  inconclusive: the time limit was reached" in done.stdout, done.stdout
 

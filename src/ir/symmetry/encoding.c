@@ -447,6 +447,35 @@ static void add_automaton(struct encoding *e, const struct claim *c, const uint3
   }
 }
 
+static bool has_faults(const struct faults *faults) {
+  for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
+    if (faults->of[kind] != TERM_FALSE)
+      return true;
+  return false;
+}
+
+/* Whether the model error of a guarded atom counts depends on the order of the formula's
+ * operands, which the automaton does not show. So if there can be one, each atom and its errors
+ * get a label of their own, and no renaming may exchange two of them. */
+static void pin_guarded_atoms(struct encoding *e, const struct claim *c) {
+  struct faults faults[64];
+  uint32_t atom[64];
+  bool may_fail = false;
+  for (uint32_t i = 0; i < c->n_atoms; i++) {
+    machine_begin(e->machine, NULL, NULL);
+    atom[i] =
+        machine_condition(e->machine, e->network->model->atoms.at[c->first_atom + i].condition);
+    faults[i] = e->machine->faults;
+    may_fail |= (c->guarded >> i & 1) && has_faults(&faults[i]);
+  }
+  for (uint32_t i = 0; i < c->n_atoms && may_fail; i++) {
+    const uint32_t mark = e->graph.pending.n;
+    push(e, ROLE_CONDITION, 0, encoding_number(e, atom[i]));
+    push_faults(e, &faults[i], 0);
+    graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_CLAIM, e->graph.vertex.n), mark);
+  }
+}
+
 /* A search may run the claim, its generalised form or its stutter closure. */
 void encoding_add_claim(struct encoding *e, uint32_t index) {
   const struct ir_model *m = e->network->model;
@@ -458,6 +487,8 @@ void encoding_add_claim(struct encoding *e, uint32_t index) {
     atom[i] = machine_condition(e->machine, m->atoms.at[c->first_atom + i].condition);
   push_faults(e, &e->machine->faults, 0);
   graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_ATOMS, index), mark);
+  if (c->guarded != 0)
+    pin_guarded_atoms(e, c);
   for (; c != NULL; c = c->closure) {
     add_automaton(e, c, atom);
     add_automaton(e, c->generalised, atom);

@@ -106,8 +106,7 @@ static uint64_t observe(const struct commutation *c, const uint8_t *state, uint3
   uint32_t seen[2] = {0, TS_NONE}; /* a violated invariant, and the fault */
   uint64_t hash = 0;
   if (c->claim != NULL && c->claim->n_atoms > 0) {
-    hash =
-        code->letter(c->ts, state, length, c->claim->first_atom, c->claim->n_atoms, &seen[1]);
+    hash = claim_letter(c->ts, c->claim, state, length, &seen[1]);
     hash = XXH3_64bits_withSeed(seen, sizeof seen, hash);
   }
   for (; seen[0] < n; seen[0]++) {

@@ -40,8 +40,7 @@ void stutter_check_add(struct stutter_check *c, const struct ts *system,
   uint32_t fault = TS_NONE, i = 0;
   if (c->n == STUTTER_CHECK_LETTERS || claim->n_atoms == 0)
     return;
-  c->letter[c->n] =
-      ts_code(system)->letter(system, state, length, claim->first_atom, claim->n_atoms, &fault);
+  c->letter[c->n] = claim_letter(system, claim, state, length, &fault);
   while (c->letter[i] != c->letter[c->n])
     i++;
   c->n += i == c->n && fault == TS_NONE;

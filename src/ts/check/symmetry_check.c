@@ -84,10 +84,8 @@ static bool has_same_moves(const struct symmetry_check *c, const uint8_t *state,
   uint32_t own_fault = TS_NONE, fault = TS_NONE;
   if (claim == NULL || claim->n_atoms == 0)
     return true;
-  const uint64_t a =
-      ts_code(ts)->letter(ts, state, length, claim->first_atom, claim->n_atoms, &own_fault);
-  const uint64_t b =
-      ts_code(ts)->letter(ts, image, length, claim->first_atom, claim->n_atoms, &fault);
+  const uint64_t a = claim_letter(ts, claim, state, length, &own_fault);
+  const uint64_t b = claim_letter(ts, claim, image, length, &fault);
   if (own_fault != TS_NONE || fault != TS_NONE)
     return own_fault != TS_NONE && fault != TS_NONE;
   return a == b || (has_moves(claim, a, b) && has_moves(claim, b, a));

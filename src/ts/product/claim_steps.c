@@ -139,11 +139,8 @@ static bool finish_path(const struct walk *w, const struct claim_edge *so_far) {
 
 /* Evaluates the atoms and counts one step. False after a fault. */
 static bool letter_of(struct walk *w, uint64_t *letter) {
-  const struct claim *c = w->claim;
   uint32_t fault = TS_NONE;
-  *letter = c->n_atoms == 0 ? 0
-                            : w->code->letter(w->system, w->work, w->length, c->first_atom,
-                                              c->n_atoms, &fault);
+  *letter = claim_letter(w->system, w->claim, w->work, w->length, &fault);
   if (fault != TS_NONE)
     return fail(w, fault);
   return w->steps++ < MAX_STEPS || fail_limit(w, 1);

@@ -1,0 +1,21 @@
+/* claim.c - decides whether a model error in an atom is an error of the claim. See claim.h.
+ *
+ * An atom that raises an error is false in the letter. That is harmless if the formula does not
+ * read it: short-circuit evaluation then gives the same values whatever that atom is.
+ */
+#include "ts/claim.h"
+
+uint32_t claim_fault_read(const struct ts *system, const struct claim *claim,
+                          const uint8_t *state, uint32_t length, uint64_t letter,
+                          uint32_t fault) {
+  const uint64_t read = claim->reads(claim, letter);
+  uint32_t found = TS_NONE;
+  for (uint32_t i = 0; i < claim->n_atoms && found != fault; i++) {
+    uint32_t own = TS_NONE;
+    if (read >> i & 1)
+      ts_code(system)->letter(system, state, length, claim->first_atom + i, 1, &own);
+    if (own == fault || found == TS_NONE)
+      found = own;
+  }
+  return found;
+}
