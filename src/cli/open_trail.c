@@ -374,6 +374,17 @@ static void renumber_claim_fault(struct open_trail *s) {
     error->index = s->edge.fault;
 }
 
+/* If several atoms of a formula raise model errors in one state, older trails name the last
+ * one, which short-circuit evaluation may skip. The product raises them in an action of its
+ * own. */
+static void adopt_atom_fault(struct open_trail *s) {
+  struct search_error *error = &s->file.error;
+  if (s->product != NULL && s->claim.guarded != 0 && error->in_last_event &&
+      error->kind == SEARCH_MODEL_ERROR && s->edge.kind == TS_MODEL_ERROR &&
+      s->edge.event.action >= s->loaded->ts->shape->n_actions)
+    error->index = s->edge.fault;
+}
+
 /* True if the trail shows that an expression of --reachable can hold. */
 static bool is_witness(const struct open_trail *s) {
   return s->product != NULL && s->claim.goal != NULL && s->file.error.kind == SEARCH_CLAIM &&
@@ -403,6 +414,7 @@ static const char *validate_trail(struct open_trail *s) {
       s->n_events != trail->n_events)
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
   renumber_claim_fault(s);
+  adopt_atom_fault(s);
   if (!error_holds(s))
     return is_witness(s) ? "the run does not reach its goal"
                          : "the run does not end in the error that the trail records";

@@ -150,16 +150,28 @@ static int compare_letters(const void *left, const void *right) {
 
 /* Lists all letters of the n atoms that can occur, and perhaps more. claim_stutter.c decides
  * over these whether the claim allows partial order reduction. False if there are too many. */
+/* The bits of `mask` that the low bits of `choice` select. */
+static uint64_t subset_of(uint64_t mask, uint32_t choice) {
+  uint64_t subset = 0;
+  for (; mask != 0; mask &= mask - 1, choice >>= 1)
+    subset |= choice & 1 ? mask & ~(mask - 1) : 0;
+  return subset;
+}
+
+/* A guarded atom that raises a model error is false, whatever the other atoms imply. So each
+ * one that may do so gets one more variable. */
 bool claim_alphabet(struct arena *arena, const struct ir_property *atom, uint32_t n,
-                    struct alphabet *alphabet) {
+                    uint64_t guarded, struct alphabet *alphabet) {
   struct graph g = {.arena = arena};
   uint32_t literal[64], n_letters = 0;
+  uint64_t failing = 0;
   for (uint32_t i = 0; i < n; i++) {
+    failing |= (uint64_t)((guarded >> i & 1) && ir_may_fail(atom[i].condition)) << i;
     literal[i] = literal_of(&g, atom[i].condition, 0);
     g.nodes.at[literal[i] / 2].uses++;
     g.nodes.at[literal[i] / 2].is_needed = true;
   }
-  const uint32_t n_variables = find_variables(&g);
+  const uint32_t n_own = find_variables(&g), n_variables = n_own + bits_count(failing);
   /* With too many variables, the atoms themselves count as free. */
   const bool is_split = n_variables <= MAX_VARIABLES && g.nodes.n <= MAX_NODES;
   if (!is_split && n > MAX_VARIABLES)
@@ -167,7 +179,7 @@ bool claim_alphabet(struct arena *arena, const struct ir_property *atom, uint32_
   const uint32_t n_valuations = 1u << (is_split ? n_variables : n);
   uint64_t *letter = ARENA_ARRAY(arena, n_valuations, uint64_t);
   for (uint32_t v = 0; v < n_valuations; v++)
-    letter[v] = is_split ? evaluate(&g, literal, n, v) : v;
+    letter[v] = is_split ? evaluate(&g, literal, n, v) & ~subset_of(failing, v >> n_own) : v;
   qsort(letter, n_valuations, sizeof *letter, compare_letters);
   for (uint32_t v = 0; v < n_valuations; v++)
     if (v == 0 || letter[v] != letter[n_letters - 1])

@@ -10,8 +10,8 @@
 bool claim_same_expr(const struct ir_expr *, const struct ir_expr *);
 
 /* Lists, in the arena, all letters of n atoms that can occur, and perhaps more. False if there
- * are too many. */
+ * are too many. `guarded` is that of the claim (ts/claim.h). */
 bool claim_alphabet(struct arena *, const struct ir_property *atom, uint32_t n,
-                    struct alphabet *);
+                    uint64_t guarded, struct alphabet *);
 
 #endif

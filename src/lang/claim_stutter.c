@@ -102,24 +102,14 @@ static bool is_small(const struct claim *claim) {
   return cubes <= MAX_CUBES;
 }
 
-/* An atom that fails unread is false, and so may give a letter that claim_alphabet() excludes.
- */
-static bool may_fail_unread(const struct ir_model *m, const struct claim *claim) {
-  for (uint32_t i = 0; i < claim->n_atoms; i++)
-    if ((claim->guarded >> i & 1) && ir_may_fail(m->atoms.at[claim->first_atom + i].condition))
-      return true;
-  return false;
-}
-
 /* A claim with variables has transient states, and is no finite automaton over its atoms.
  * profiles_decide() tests whether repeating a letter can change the prefixes that an automaton
  * can follow (PROFILES_READ), or also the words that it accepts (PROFILES_ACCEPTED). */
 static void analyse(const struct ir_model *m, struct claim *claim) {
   struct alphabet alphabet;
   if (claim->first_transient != 0 || claim->n_marks != 1 || !is_small(claim) ||
-      may_fail_unread(m, claim) ||
       !claim_alphabet(m->arena, claim->n_atoms == 0 ? NULL : m->atoms.at + claim->first_atom,
-                      claim->n_atoms, &alphabet))
+                      claim->n_atoms, claim->guarded, &alphabet))
     return;
   const struct buchi *all = violations(m->arena, claim, &alphabet, claim->has_cycles);
   if (all->n_states > PROFILES_STATES)

@@ -6,16 +6,11 @@
 #include "ts/claim.h"
 
 uint32_t claim_fault_read(const struct ts *system, const struct claim *claim,
-                          const uint8_t *state, uint32_t length, uint64_t letter,
-                          uint32_t fault) {
+                          const uint8_t *state, uint32_t length, uint64_t letter) {
   const uint64_t read = claim->reads(claim, letter);
-  uint32_t found = TS_NONE;
-  for (uint32_t i = 0; i < claim->n_atoms && found != fault; i++) {
-    uint32_t own = TS_NONE;
+  uint32_t fault = TS_NONE;
+  for (uint32_t i = 0; i < claim->n_atoms && fault == TS_NONE; i++)
     if (read >> i & 1)
-      ts_code(system)->letter(system, state, length, claim->first_atom + i, 1, &own);
-    if (own == fault || found == TS_NONE)
-      found = own;
-  }
-  return found;
+      ts_code(system)->letter(system, state, length, claim->first_atom + i, 1, &fault);
+  return fault;
 }

@@ -130,9 +130,9 @@ static inline bool claim_follows_all(const struct claim *claim) {
   return false;
 }
 
-/* The part of claim_letter() for a state in which some atom has raised `fault`. */
+/* The part of claim_letter() for a state in which some atom has raised a model error. */
 uint32_t claim_fault_read(const struct ts *, const struct claim *, const uint8_t *state,
-                          uint32_t length, uint64_t letter, uint32_t fault);
+                          uint32_t length, uint64_t letter);
 
 /* The letter of a state of the system. Sets *fault to the model error of an atom that the claim
  * reads there, or to TS_NONE. */
@@ -144,7 +144,7 @@ static inline uint64_t claim_letter(const struct ts *system, const struct claim 
   const uint64_t letter =
       ts_code(system)->letter(system, state, length, claim->first_atom, claim->n_atoms, fault);
   if (*fault != TS_NONE && claim->guarded != 0)
-    *fault = claim_fault_read(system, claim, state, length, letter, *fault);
+    *fault = claim_fault_read(system, claim, state, length, letter);
   return letter;
 }
 

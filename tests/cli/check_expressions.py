@@ -126,5 +126,31 @@ def check_symmetry_keeps_the_order_of_guarded_atoms(t):
         assert outcome(answer) == ("violated", True), (first, answer["verdict"])
 
 
+def check_symmetry_keeps_conditions_that_may_fail(t):
+    """Each of the two conditions is true wherever it is defined, and they are defined in symmetric states."""
+    model = """byte a[2], v[2] = 5, h; bit busy;
+        active [2] proctype P() {
+          do :: atomic { !busy && h == 2 -> busy = 1; v[_pid] = 0 }; atomic { v[_pid] = 5; busy = 0 }
+             :: h = (h + 1) % 3 od }
+        """
+    either = "h < 3 || a[v[0]] == 0 || a[v[1]] == 0"
+    for text, words in ("", ["--ltl", f"[] ({either})"]), ("", ["--invariant", either]), (f"ltl p {{ [] ({either}) }}", []):
+        t.run("check", t.file("m.pml", model + text), *words, "--plan-after", "1", "--fail-vacuous")
+
+
+def check_the_first_error_of_a_formula_is_named(t):
+    t.file("m.pml", "byte a[2], i, z = 1; active proctype P() { d_step { i = 2; z = 0 } }")
+    for formula in "[] (a[i] == 0 || 1 / z == 1)", "[] (a[i] == 0 && 1 / z == 1)":
+        assert "index of 'a'" in t.run("check", "m.pml", "--ltl", formula, status=1).stdout.splitlines()[0], formula
+
+
+def check_a_guarded_formula_with_next_is_reduced(t):
+    t.file("m.pml", FILLS)
+    p = "(i < 3 && a[i] == 1)"
+    words = ["m.pml", "--ltl", f"[] (({p} && X !{p}) -> X (i < 4))"]
+    reduced = t.check(*words, "--reduce", "merge")
+    assert reduced["states"]["stored"] < t.check(*words, "--plan", "none")["states"]["stored"]
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -8,6 +8,7 @@ TRAILS = {
     "dve-invariant": "counters.dve --invariant 'a + c < 4'",
     "dve-model-error": "handshake.dve",
     "dve-ltl": f"counters.dve {FAILS}",
+    "dve-ltl-two-errors": "counters.dve --ltl '[](6 / a > 0 && 6 % b < 9)'",
     "dve-hoa": "counters.dve --claim stays.hoa",
     "dve-auto": "counters.dve --invariant 'a + c < 4' --reduce auto",
     "promela-assertion": "workers.pml -D LIMIT=3",

@@ -454,10 +454,11 @@ static bool has_faults(const struct faults *faults) {
   return false;
 }
 
-/* Whether the model error of a guarded atom counts depends on the order of the formula's
- * operands, which the automaton does not show. So if there can be one, each atom and its errors
- * get a label of their own, and no renaming may exchange two of them. */
-static void pin_guarded_atoms(struct encoding *e, const struct claim *c) {
+/* A search goes on after a model error in one of the atoms `tolerated`, which then counts as
+ * false. The conditions of the automaton show neither that value nor the order of a formula's
+ * operands, which decides whether the error counts. So if there can be such an error, each atom
+ * and its errors get a label of their own, and no renaming may exchange two of them. */
+static void pin_atoms(struct encoding *e, const struct claim *c, uint64_t tolerated) {
   struct faults faults[64];
   uint32_t atom[64];
   bool may_fail = false;
@@ -466,7 +467,7 @@ static void pin_guarded_atoms(struct encoding *e, const struct claim *c) {
     atom[i] =
         machine_condition(e->machine, e->network->model->atoms.at[c->first_atom + i].condition);
     faults[i] = e->machine->faults;
-    may_fail |= (c->guarded >> i & 1) && has_faults(&faults[i]);
+    may_fail |= (tolerated >> i & 1) && has_faults(&faults[i]);
   }
   for (uint32_t i = 0; i < c->n_atoms && may_fail; i++) {
     const uint32_t mark = e->graph.pending.n;
@@ -487,8 +488,10 @@ void encoding_add_claim(struct encoding *e, uint32_t index) {
     atom[i] = machine_condition(e->machine, m->atoms.at[c->first_atom + i].condition);
   push_faults(e, &e->machine->faults, 0);
   graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_ATOMS, index), mark);
-  if (c->guarded != 0)
-    pin_guarded_atoms(e, c);
+  /* The test for vacuity tolerates errors in all atoms. */
+  const uint64_t tolerated = c->condition != NULL ? UINT64_MAX : c->guarded;
+  if (tolerated != 0)
+    pin_atoms(e, c, tolerated);
   for (; c != NULL; c = c->closure) {
     add_automaton(e, c, atom);
     add_automaton(e, c->generalised, atom);
