@@ -78,8 +78,10 @@ def ask(t, *words):
 
 def check_a_guard_protects_an_index(t):
     t.file("m.pml", FILLS)
-    t.file("m.dve", "byte a[3], i;\nprocess P { state s; init s; trans s -> s { guard i < 3; effect a[i] = 1, i = i + 1; },"
-           " s -> s { guard i == 3; effect i = 0; }; }\nsystem async;")
+    t.file("m.dve", """byte a[3], i;
+        process P { state s; init s; trans s -> s { guard i < 3; effect a[i] = 1, i = i + 1; },
+                                           s -> s { guard i == 3; effect i = 0; }; }
+        system async;""")
     cases = {"[] (i < 3 -> a[i] < 2)": ("verified", None),
              "[] (i >= 3 || a[i] < 2)": ("verified", None),
              "[] ! (i < 3 && 6 / (3 - i) == 0)": ("verified", None),
@@ -105,7 +107,8 @@ def check_a_formula_reads_the_same_atoms_as_in_the_model(t):
         if depth == 0:
             return chance.choice(["i < 3", "i == 3", "i > j", "j == 0", "a[i] == 1", "a[j] == 1", "2 / j == 1"])
         operator = chance.choice(["&&", "&&", "||", "||", "->", "->", "<->"])
-        return f"{chance.choice(['', '', '!'])}(({condition(depth - 1)}) {operator} ({condition(chance.randrange(depth))}))"
+        sign = chance.choice(["", "", "!"])
+        return f"{sign}(({condition(depth - 1)}) {operator} ({condition(chance.randrange(depth))}))"
 
     seen = set()
     for _ in range(40):
@@ -134,7 +137,8 @@ def check_symmetry_keeps_conditions_that_may_fail(t):
              :: h = (h + 1) % 3 od }
         """
     either = "h < 3 || a[v[0]] == 0 || a[v[1]] == 0"
-    for text, words in ("", ["--ltl", f"[] ({either})"]), ("", ["--invariant", either]), (f"ltl p {{ [] ({either}) }}", []):
+    formula = f"[] ({either})"
+    for text, words in ("", ["--ltl", formula]), ("", ["--invariant", either]), (f"ltl p {{ {formula} }}", []):
         t.run("check", t.file("m.pml", model + text), *words, "--plan-after", "1", "--fail-vacuous")
 
 
