@@ -169,6 +169,16 @@ def check_the_shared_search_takes_over_from_a_slice_that_overflows(t):
     assert result(t, "--queries", "f.xml", "--plan-after", "1", "--shortcuts", "none")["queries"][0]["answer"] == "TRUE"
 
 
+def check_a_slice_keeps_what_releases_an_inhibitor(t):
+    """Only the inhibitor arc connects the goal with the transition that empties the lock."""
+    gate = (place("lock", 200) + step("drain", ["lock"], []) + place("p", 1) + place("goal") +
+            step("enter", ["p"], ["goal"]) + arc("lock", "enter").replace("<arc ", '<arc type="inhibitor" '))
+    t.file("m.pnml", net(cycles(40) + gate))
+    t.file("f.xml", QUERY % formula("f", SOME % at_least(1, "goal")))
+    answer = result(t, "--queries", "f.xml", "--plan-after", "1", "--shortcuts", "none")
+    assert answer["queries"][0]["answer"] == "TRUE", answer["queries"]
+
+
 def check_modules(t):
     inside = "<net>" + place("i", 1) + place("o") + step("t", ["i"], ["o"]) + "</net>"
     t.file("m.pnml", f"<pnml><module><ports/>{inside}{FINAL}</module></pnml>")
