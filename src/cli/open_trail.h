@@ -36,4 +36,9 @@ bool open_trail(struct open_trail *, struct loaded *, const char *path);
 /* Call this before loaded_close(), also after a failure. A zeroed struct may be closed. */
 void open_trail_close(struct open_trail *);
 
+/* Private: why the loaded model does not confirm the trail, or NULL if it does. */
+const char *open_trail_validate(struct open_trail *);
+/* Private: true if the trail shows that an expression of --reachable can hold. */
+bool open_trail_is_witness(const struct open_trail *);
+
 #endif

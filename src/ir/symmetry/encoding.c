@@ -1,4 +1,4 @@
-/* encoding.c - translates steps and properties into vertices. See encoding.h.
+/* encoding.c - translates terms and steps into vertices. See encoding.h.
  *
  * A term is encoded in one of two ways. As a *number*, it keeps its value under a renaming. As
  * what is *written* to a cell with few values, it denotes one of that cell's value vertices,
@@ -10,47 +10,13 @@
  */
 #include "ir/symmetry/encoding.h"
 
-#include "ts/claim.h"
+#include "ir/symmetry/encoding_labels.h"
 
 #include "base/bits.h"
 
-/* The second highest byte of the label of a VERTEX_TERM or VERTEX_OTHER; below SORT_TERMS it is
- * an enum term_kind. */
-enum sort {
-  SORT_TERMS = 16,
-  SORT_CASE,
-  SORT_SAME, /* two cells have values in one SORT_CLASS */
-  SORT_CLASS,
-  SORT_FUNCTION, /* a table as what is written, with a SORT_CASE for each value */
-  SORT_CONVERSION,
-  SORT_LOCATION,
-  SORT_PROPERTY,
-  SORT_CHANGE,
-  SORT_CLAIM,
-  SORT_ATOMS
-};
-
-/* The upper half of the label of an arc. */
-enum role {
-  ROLE_OPERAND,
-  ROLE_OWNER,
-  ROLE_NUMBERED, /* a value vertex, with the number in the lower half */
-  ROLE_CONDITION,
-  ROLE_RESULT,
-  ROLE_TARGET,
-  ROLE_FAULT,
-  ROLE_MATCH,
-  ROLE_WRITE,
-  ROLE_CHANNEL
-};
-
 enum { FIRST_MEMO_SIZE = 1024 };
 
-static uint64_t label_of(enum vertex_kind kind, uint32_t sort, uint64_t rest) {
-  return (uint64_t)kind << 56 | (uint64_t)sort << 48 | rest;
-}
-
-static void push(struct encoding *e, enum role role, uint32_t detail, uint32_t to) {
+void encoding_push(struct encoding *e, uint32_t role, uint32_t detail, uint32_t to) {
   graph_push(&e->graph, (uint64_t)role << 32 | detail, to);
 }
 
@@ -115,12 +81,12 @@ static void add_cell(struct encoding *e, uint32_t cell, uint32_t owner, uint32_t
   const uint32_t flags = (c->range.low < 0) | (uint32_t)c->is_hidden << 1 |
                          (uint32_t)c->values.is_any << 2 | (uint32_t)c->is_pinned << 3;
   if (owner != TS_NONE)
-    push(e, ROLE_OWNER, position, owner);
+    encoding_push(e, ROLE_OWNER, position, owner);
   const uint64_t rest =
       bits << 40 | (uint64_t)stored_bits(e->network, cell) << 32 | (c->is_pinned ? cell : 0);
   e->of_cell[cell] = add_base(e, label_of(VERTEX_CELL, flags, rest), mark, cell, 0);
   for (uint32_t i = 0; i < c->values.n && !c->values.is_any; i++) {
-    push(e, ROLE_OWNER, 0, e->of_cell[cell]);
+    encoding_push(e, ROLE_OWNER, 0, e->of_cell[cell]);
     add_base(e, label_of(VERTEX_VALUE, 0, 0), mark, cell, i);
   }
 }
@@ -154,10 +120,10 @@ static uint32_t node_vertex(struct encoding *e, uint32_t process, uint32_t locat
   const uint32_t mark = e->graph.pending.n;
   if (e->of_node[process][location] != TS_NONE)
     return e->of_node[process][location];
-  push(e, ROLE_OWNER, 0, process);
+  encoding_push(e, ROLE_OWNER, 0, process);
   for (uint32_t i = 0; i < a->tracked.n && !e->is_partial; i++)
     if (!a->node[location].known[i].known)
-      push(e, ROLE_OPERAND, 0, cell_vertex(e, a->tracked.at[i]));
+      encoding_push(e, ROLE_OPERAND, 0, cell_vertex(e, a->tracked.at[i]));
   bool is_end = false;
   for (uint32_t i = a->first_edge[location]; i < a->first_edge[location + 1]; i++)
     is_end |= (a->edge[i]->flags & IR_ENDS) != 0;
@@ -208,8 +174,8 @@ static uint32_t remember(struct encoding *e, uint32_t term, uint32_t cell, uint3
 
 static uint32_t add_case(struct encoding *e, uint32_t condition, uint32_t result) {
   const uint32_t mark = e->graph.pending.n;
-  push(e, ROLE_CONDITION, 0, condition);
-  push(e, ROLE_RESULT, 0, result);
+  encoding_push(e, ROLE_CONDITION, 0, condition);
+  encoding_push(e, ROLE_RESULT, 0, result);
   return add_term(e, SORT_CASE, 0, mark);
 }
 
@@ -221,7 +187,7 @@ static uint32_t push_inverse(struct encoding *e, const struct term *table, uint3
         table->arg[i] == number ? value_vertex(e, (uint32_t)table->value, i) : TS_NONE;
     count += table->arg[i] == number;
     if (value != TS_NONE)
-      push(e, ROLE_OPERAND, 0, value);
+      encoding_push(e, ROLE_OPERAND, 0, value);
   }
   return count;
 }
@@ -237,7 +203,7 @@ static uint32_t add_same(struct encoding *e, struct term a, struct term b) {
       first++;
     if (first == i && push_inverse(e, &b, a.arg[i]) > 0) {
       push_inverse(e, &a, a.arg[i]);
-      push(e, ROLE_OPERAND, 0, add_term(e, SORT_CLASS, 0, top));
+      encoding_push(e, ROLE_OPERAND, 0, add_term(e, SORT_CLASS, 0, top));
     }
   }
   return add_term(e, SORT_SAME, 0, mark);
@@ -260,16 +226,17 @@ static uint32_t add_number(struct encoding *e, struct term x) {
     if (x.kind == TERM_TABLE) {
       const uint32_t value = x.arg[i] == 0 ? TS_NONE : value_vertex(e, (uint32_t)x.value, i);
       if (value != TS_NONE)
-        push(e, ROLE_NUMBERED, x.arg[i], value);
+        encoding_push(e, ROLE_NUMBERED, x.arg[i], value);
     } else if (x.kind != TERM_SWITCH) {
-      push(e, ROLE_OPERAND, is_commutative(&x) ? 0 : i, encoding_number(e, x.arg[i]));
+      encoding_push(e, ROLE_OPERAND, is_commutative(&x) ? 0 : i, encoding_number(e, x.arg[i]));
     } else if (i % 2 == 0) {
       const uint32_t condition = encoding_number(e, x.arg[i]);
-      push(e, ROLE_OPERAND, 0, add_case(e, condition, encoding_number(e, x.arg[i + 1])));
+      encoding_push(e, ROLE_OPERAND, 0,
+                    add_case(e, condition, encoding_number(e, x.arg[i + 1])));
     }
   }
   if (x.kind == TERM_POLL)
-    push(e, ROLE_CHANNEL, 0, channel_vertex(e, (uint32_t)x.value));
+    encoding_push(e, ROLE_CHANNEL, 0, channel_vertex(e, (uint32_t)x.value));
   const uint32_t value = x.kind == TERM_TABLE || x.kind == TERM_POLL ? 0 : (uint32_t)x.value;
   return add_term(e, x.kind, (uint64_t)x.op << 32 | value, mark);
 }
@@ -286,7 +253,7 @@ static void push_numbered(struct encoding *e, uint32_t cell, struct ir_range ran
   const struct value_list *list = &e->network->terms.cell[cell].values;
   for (uint32_t i = 0; i < list->n && !list->is_any; i++)
     if (list->at[i] >= range.low && list->at[i] <= range.high)
-      push(e, ROLE_NUMBERED, (uint32_t)list->at[i], value_vertex(e, cell, i));
+      encoding_push(e, ROLE_NUMBERED, (uint32_t)list->at[i], value_vertex(e, cell, i));
 }
 
 static uint32_t written(struct encoding *, uint32_t term, uint32_t cell);
@@ -299,8 +266,8 @@ static uint32_t add_written(struct encoding *e, uint32_t term, uint32_t cell) {
   if (!list->is_any && x.kind == TERM_CONST && value_list_find(list, x.value) != TS_NONE)
     return value_vertex(e, cell, value_list_find(list, x.value));
   if (list->is_any || (x.kind != TERM_TABLE && x.kind != TERM_SWITCH)) {
-    push(e, ROLE_OPERAND, 0, encoding_number(e, term));
-    push(e, ROLE_TARGET, 0, cell_vertex(e, cell));
+    encoding_push(e, ROLE_OPERAND, 0, encoding_number(e, term));
+    encoding_push(e, ROLE_TARGET, 0, cell_vertex(e, cell));
     push_numbered(e, cell, x.range);
     return add_term(e, SORT_CONVERSION, 0, mark);
   }
@@ -310,7 +277,7 @@ static uint32_t add_written(struct encoding *e, uint32_t term, uint32_t cell) {
         is_table ? value_vertex(e, (uint32_t)x.value, i) : encoding_number(e, x.arg[i]);
     const uint32_t value = is_table ? term_const(t, (int32_t)x.arg[i]) : x.arg[i + 1];
     if (condition != TS_NONE)
-      push(e, ROLE_OPERAND, 0, add_case(e, condition, written(e, value, cell)));
+      encoding_push(e, ROLE_OPERAND, 0, add_case(e, condition, written(e, value, cell)));
   }
   return add_term(e, SORT_FUNCTION, x.kind, mark);
 }
@@ -323,34 +290,35 @@ static uint32_t written(struct encoding *e, uint32_t term, uint32_t cell) {
 
 /* ---- steps ---- */
 
-static void push_faults(struct encoding *e, const struct faults *faults, uint32_t phase) {
+void encoding_push_faults(struct encoding *e, const struct faults *faults, uint32_t phase) {
   for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
     if (faults->of[kind] != TERM_FALSE)
-      push(e, ROLE_FAULT, phase * FAULT_KINDS + kind, encoding_number(e, faults->of[kind]));
+      encoding_push(e, ROLE_FAULT, phase * FAULT_KINDS + kind,
+                    encoding_number(e, faults->of[kind]));
 }
 
 /* A cell with one value is a constant, and stays in place. */
-static void push_writes(struct encoding *e, const struct bindings *writes) {
+void encoding_push_writes(struct encoding *e, const struct bindings *writes) {
   for (uint32_t i = 0; i < writes->n; i++) {
     const struct value_list *list = &e->network->terms.cell[writes->at[i].key].values;
     if (list->is_any || list->n > 1)
-      push(e, ROLE_WRITE, 0, written(e, writes->at[i].term, writes->at[i].key));
+      encoding_push(e, ROLE_WRITE, 0, written(e, writes->at[i].term, writes->at[i].key));
   }
 }
 
 /* A sorted send compares the values, before they are truncated, with those in the channel. */
 static void push_message(struct encoding *e, const struct step *s) {
   struct terms *t = &e->network->terms;
-  push(e, ROLE_CHANNEL, 0, channel_vertex(e, s->channel));
-  push(e, ROLE_MATCH, 0, encoding_number(e, s->match));
+  encoding_push(e, ROLE_CHANNEL, 0, channel_vertex(e, s->channel));
+  encoding_push(e, ROLE_MATCH, 0, encoding_number(e, s->match));
   for (uint32_t f = 0; f < s->n_fields && (s->flags & STEP_SENDS); f++) {
     const uint32_t cell = e->network->channel[s->channel].first_field + f;
     if (s->field[f] == TERM_NONE)
       continue;
-    push(e, ROLE_WRITE, 1,
-         written(e, term_truncate(t, s->field[f], t->cell[cell].range), cell));
+    encoding_push(e, ROLE_WRITE, 1,
+                  written(e, term_truncate(t, s->field[f], t->cell[cell].range), cell));
     if (s->flags & STEP_SORTED) {
-      push(e, ROLE_OPERAND, f, encoding_number(e, s->field[f]));
+      encoding_push(e, ROLE_OPERAND, f, encoding_number(e, s->field[f]));
       push_numbered(e, cell, t->cell[cell].range);
     }
   }
@@ -360,16 +328,16 @@ static void push_message(struct encoding *e, const struct step *s) {
 static void add_step(struct encoding *e, uint32_t process, uint32_t index) {
   const struct step *s = &e->network->actor[process].step.at[index];
   const uint32_t mark = e->graph.pending.n;
-  push(e, ROLE_OWNER, 0, node_vertex(e, process, s->from));
-  push(e, ROLE_CONDITION, 0, encoding_number(e, s->guard));
-  push_faults(e, &s->faults[PHASE_GUARD], PHASE_GUARD);
+  encoding_push(e, ROLE_OWNER, 0, node_vertex(e, process, s->from));
+  encoding_push(e, ROLE_CONDITION, 0, encoding_number(e, s->guard));
+  encoding_push_faults(e, &s->faults[PHASE_GUARD], PHASE_GUARD);
   if (s->channel != TS_NONE)
     push_message(e, s);
   if (!(s->flags & STEP_RUNS)) {
-    push(e, ROLE_TARGET, 0, node_vertex(e, process, s->to));
-    push_faults(e, &s->faults[PHASE_MESSAGE], PHASE_MESSAGE);
-    push_faults(e, &s->faults[PHASE_EFFECT], PHASE_EFFECT);
-    push_writes(e, &s->writes);
+    encoding_push(e, ROLE_TARGET, 0, node_vertex(e, process, s->to));
+    encoding_push_faults(e, &s->faults[PHASE_MESSAGE], PHASE_MESSAGE);
+    encoding_push_faults(e, &s->faults[PHASE_EFFECT], PHASE_EFFECT);
+    encoding_push_writes(e, &s->writes);
   }
   add_base(e, label_of(VERTEX_STEP, 0, (uint64_t)s->flags << 32 | s->rank), mark, process,
            index);
@@ -378,134 +346,10 @@ static void add_step(struct encoding *e, uint32_t process, uint32_t index) {
 void encoding_add_node(struct encoding *e, uint32_t process, uint32_t location) {
   const struct node *node = &e->network->actor[process].node[location];
   const uint32_t mark = e->graph.pending.n;
-  push(e, ROLE_OWNER, 0, node_vertex(e, process, location));
-  push(e, ROLE_CONDITION, 0, encoding_number(e, node->provided));
-  push_faults(e, &node->provided_faults, 0);
+  encoding_push(e, ROLE_OWNER, 0, node_vertex(e, process, location));
+  encoding_push(e, ROLE_CONDITION, 0, encoding_number(e, node->provided));
+  encoding_push_faults(e, &node->provided_faults, 0);
   graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_LOCATION, 0), mark);
   for (uint32_t i = 0; i < node->n_steps; i++)
     add_step(e, process, node->first_step + i);
-}
-
-/* ---- properties ---- */
-
-/* Properties of one kind may be mapped to each other. */
-void encoding_add_property(struct encoding *e, const struct ir_property *p) {
-  const uint32_t mark = e->graph.pending.n;
-  machine_begin(e->machine, NULL, NULL);
-  push(e, ROLE_CONDITION, 0, encoding_number(e, machine_condition(e->machine, p->condition)));
-  push_faults(e, &e->machine->faults, 0);
-  graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_PROPERTY, p->is_assertion), mark);
-}
-
-static void add_change(struct encoding *e, uint32_t index) {
-  const struct ir_change *change = &e->network->model->changes.at[index];
-  const uint32_t mark = e->graph.pending.n;
-  struct step step = {.flags = STEP_CONTINUES};
-  machine_begin(e->machine, NULL, NULL);
-  machine_effects(e->machine, change->effect, change->n_effects);
-  machine_collect(e->machine, NULL, &step);
-  push_writes(e, &step.writes);
-  push_faults(e, &e->machine->faults, 0);
-  graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_CHANGE, index), mark);
-}
-
-static uint32_t cube_condition(struct terms *t, struct claim_cube cube, const uint32_t *atom) {
-  const uint32_t mark = t->stack.n;
-  for (uint32_t i = 0; i < 64; i++) {
-    if (cube.positive >> i & 1)
-      term_push(t, atom[i]);
-    if (cube.negative >> i & 1)
-      term_push(t, term_not(t, atom[i]));
-  }
-  return term_junction(t, IR_AND, mark);
-}
-
-static bool is_parallel(const struct claim_edge *a, const struct claim_edge *b) {
-  return a->to == b->to && a->marks == b->marks && a->fault == b->fault &&
-         a->change == b->change;
-}
-
-/* Adds, with a label of its own, the condition of each set of parallel edges. */
-static void add_automaton(struct encoding *e, const struct claim *c, const uint32_t *atom) {
-  struct terms *t = &e->network->terms;
-  for (uint32_t i = 0; c != NULL && i < c->first[c->n_states]; i++) {
-    const struct claim_edge *edge = &c->edge[i];
-    const uint32_t mark = e->graph.pending.n, top = t->stack.n;
-    uint32_t first = c->first[edge->from];
-    while (!is_parallel(&c->edge[first], edge))
-      first++;
-    terms_spend(t, c->first[edge->from + 1] - c->first[edge->from]);
-    if (first < i)
-      continue;
-    for (uint32_t k = i; k < c->first[edge->from + 1]; k++)
-      for (uint32_t j = 0; is_parallel(&c->edge[k], edge) && j < c->edge[k].n_cubes; j++)
-        term_push(t, cube_condition(t, c->edge[k].cube[j], atom));
-    push(e, ROLE_CONDITION, 0, encoding_number(e, term_junction(t, IR_OR, top)));
-    graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_CLAIM, e->graph.vertex.n), mark);
-    if (edge->change != 0)
-      add_change(e, edge->change - 1);
-  }
-}
-
-static bool has_faults(const struct faults *faults) {
-  for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
-    if (faults->of[kind] != TERM_FALSE)
-      return true;
-  return false;
-}
-
-/* A search goes on after a model error in one of the atoms `tolerated`, which then counts as
- * false. The conditions of the automaton show neither that value nor the order of a formula's
- * operands, which decides whether the error counts. So if there can be such an error, each atom
- * and its errors get a label of their own, and no renaming may exchange two of them. */
-static void pin_atoms(struct encoding *e, const struct claim *c, uint64_t tolerated) {
-  struct faults faults[64];
-  uint32_t atom[64];
-  bool may_fail = false;
-  for (uint32_t i = 0; i < c->n_atoms; i++) {
-    machine_begin(e->machine, NULL, NULL);
-    atom[i] =
-        machine_condition(e->machine, e->network->model->atoms.at[c->first_atom + i].condition);
-    faults[i] = e->machine->faults;
-    may_fail |= (tolerated >> i & 1) && has_faults(&faults[i]);
-  }
-  for (uint32_t i = 0; i < c->n_atoms && may_fail; i++) {
-    const uint32_t mark = e->graph.pending.n;
-    push(e, ROLE_CONDITION, 0, encoding_number(e, atom[i]));
-    push_faults(e, &faults[i], 0);
-    graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_CLAIM, e->graph.vertex.n), mark);
-  }
-}
-
-/* A search may run the claim, its generalised form or its stutter closure. */
-void encoding_add_claim(struct encoding *e, uint32_t index) {
-  const struct ir_model *m = e->network->model;
-  const struct claim *c = &m->claims.at[index];
-  const uint32_t mark = e->graph.pending.n;
-  uint32_t atom[64] = {0};
-  machine_begin(e->machine, NULL, NULL);
-  for (uint32_t i = 0; i < c->n_atoms; i++)
-    atom[i] = machine_condition(e->machine, m->atoms.at[c->first_atom + i].condition);
-  push_faults(e, &e->machine->faults, 0);
-  graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_ATOMS, index), mark);
-  /* The test for vacuity tolerates errors in all atoms. */
-  const uint64_t tolerated = c->condition != NULL ? UINT64_MAX : c->guarded;
-  if (tolerated != 0)
-    pin_atoms(e, c, tolerated);
-  for (; c != NULL; c = c->closure) {
-    add_automaton(e, c, atom);
-    add_automaton(e, c->generalised, atom);
-  }
-}
-
-void encoding_add_model(struct encoding *e) {
-  const struct network *n = e->network;
-  for (uint32_t i = 0; i < n->n_actors; i++)
-    for (uint32_t l = 0; l < n->actor[i].process->n_locations; l++)
-      if (n->actor[i].node[l].is_covered)
-        encoding_add_node(e, i, l);
-  for (uint32_t i = 0; i < n->model->n_properties; i++)
-    encoding_add_property(e, &n->model->property[i]);
-  if (n->model->claim_start != 0)
-    add_change(e, n->model->claim_start - 1);
 }

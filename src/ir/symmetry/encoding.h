@@ -53,4 +53,9 @@ void encoding_add_model(struct encoding *);
 /* The vertex that stands for the number which a term denotes. */
 uint32_t encoding_number(struct encoding *, uint32_t term);
 
+/* Private: these add arcs to the next vertex. `role` is an enum role (encoding_labels.h). */
+void encoding_push(struct encoding *, uint32_t role, uint32_t detail, uint32_t to);
+void encoding_push_faults(struct encoding *, const struct faults *, uint32_t phase);
+void encoding_push_writes(struct encoding *, const struct bindings *);
+
 #endif

@@ -6,7 +6,7 @@
 #ifndef CAIRN_LANG_LTL_SHORT_CIRCUIT_H
 #define CAIRN_LANG_LTL_SHORT_CIRCUIT_H
 
-#include "ts/claim.h"
+#include "ir/ir.h"
 
 /* Sets `guarded` and `reads` of a claim whose `formula` refers to its atoms. */
 void short_circuit_prepare(struct claim *);
