@@ -14,13 +14,11 @@
  */
 #include "cli/open_trail.h"
 
-#include "driver/flaws.h"
 #include "driver/load/old_trail.h"
 #include "driver/output/rerun.h"
 
 #include "base/clock.h"
 #include "report/trail/cause.h"
-#include "ts/memory.h"
 #include "ts/product/product.h"
 
 #include <string.h>

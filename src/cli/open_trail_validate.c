@@ -9,8 +9,6 @@
 #include "report/trail/cycle.h"
 #include "ts/memory.h"
 
-#include <string.h>
-
 /* Called for each step of the replay: keeps the last edge and the last state. */
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
                         const uint8_t *state, uint32_t length) {

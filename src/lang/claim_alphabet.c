@@ -148,8 +148,6 @@ static int compare_letters(const void *left, const void *right) {
   return (*a > *b) - (*a < *b);
 }
 
-/* Lists all letters of the n atoms that can occur, and perhaps more. claim_stutter.c decides
- * over these whether the claim allows partial order reduction. False if there are too many. */
 /* The bits of `mask` that the low bits of `choice` select. */
 static uint64_t subset_of(uint64_t mask, uint32_t choice) {
   uint64_t subset = 0;
@@ -158,7 +156,10 @@ static uint64_t subset_of(uint64_t mask, uint32_t choice) {
   return subset;
 }
 
-/* A guarded atom that raises a model error is false, whatever the other atoms imply. So each
+/* Lists all letters of the n atoms that can occur, and perhaps more. claim_stutter.c decides
+ * over these whether the claim allows partial order reduction. False if there are too many.
+ *
+ * A guarded atom that raises a model error is false, whatever the other atoms imply. So each
  * one that may do so gets one more variable. */
 bool claim_alphabet(struct arena *arena, const struct ir_property *atom, uint32_t n,
                     uint64_t guarded, struct alphabet *alphabet) {

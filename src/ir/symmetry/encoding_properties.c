@@ -65,13 +65,6 @@ static void add_automaton(struct encoding *e, const struct claim *c, const uint3
   }
 }
 
-static bool has_faults(const struct faults *faults) {
-  for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
-    if (faults->of[kind] != TERM_FALSE)
-      return true;
-  return false;
-}
-
 /* A search goes on after a model error in one of the atoms `tolerated`, which then counts as
  * false. The conditions of the automaton show neither that value nor the order of a formula's
  * operands, which decides whether the error counts. So if there can be such an error, each atom

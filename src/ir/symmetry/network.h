@@ -20,6 +20,13 @@ struct faults {
   uint32_t of[FAULT_KINDS];
 };
 
+static inline bool has_faults(const struct faults *f) {
+  for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
+    if (f->of[kind] != TERM_FALSE)
+      return true;
+  return false;
+}
+
 /* The parts of a step, which are evaluated under different conditions. */
 enum { PHASE_GUARD, PHASE_MESSAGE, PHASE_EFFECT, PHASES };
 

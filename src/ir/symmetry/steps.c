@@ -122,13 +122,6 @@ static void take(struct builder *b, uint32_t index, struct step *s, struct posit
 static bool advance(struct builder *, struct position *, uint32_t stop);
 static bool choose(struct builder *, struct position *, uint32_t index, uint32_t stop);
 
-static bool has_faults(const struct faults *f) {
-  for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
-    if (f->of[kind] != TERM_FALSE)
-      return true;
-  return false;
-}
-
 /* True if, outside a d_step, exactly one edge of the location is executable in every state:
  * one is certain, or two have opposite guards. The first executable one is then taken, as
  * inside a d_step. */

@@ -3,6 +3,8 @@
 
 #include "lang/ltl/syntax.h"
 
+#include "base/bits.h"
+
 struct evaluation {
   bool is_temporal;
   bool value;      /* meaningless if it is temporal */
@@ -42,7 +44,6 @@ static uint64_t atoms_read(const struct claim *claim, uint64_t letter) {
 }
 
 void short_circuit_prepare(struct claim *claim) {
-  const uint64_t all = claim->n_atoms == 0 ? 0 : UINT64_MAX >> (LTL_ATOMS - claim->n_atoms);
-  claim->guarded = all & ~evaluate(claim->formula, 0).always;
+  claim->guarded = bits_lowest(claim->n_atoms) & ~evaluate(claim->formula, 0).always;
   claim->reads = atoms_read;
 }

@@ -89,7 +89,7 @@ bool invariant_is_complete(const struct claim *claim) {
 }
 
 /* The index, among the initial state's edges, of one on which the claim waits in this state of
- * the model. TS_NONE if another edge is enabled, none is, or reading it is a model error. */
+ * the model. TS_NONE if another edge is enabled, none is, or claim_letter() raises an error. */
 uint32_t invariant_wait(const struct ts *model, const struct claim *claim, const uint8_t *state,
                         uint32_t length) {
   const uint32_t first = claim->first[claim->initial], end = claim->first[claim->initial + 1];
