@@ -24,7 +24,7 @@ import tempfile
 import time
 from pathlib import Path
 
-LOOSE = re.compile(r"[\d.,]+( (?:thousand|million|billion))? per second|[\d.,]+ (?:bytes|[KMG]iB)|[\d.]+ m?s\b")
+LOOSE = re.compile(r"[\d.,]+( (?:thousand|million|billion))? per second|[\d.,]+ (?:bytes|[KMGT]iB)|[\d.]+ m?s\b")
 SYNOPSIS = re.compile(r"\b(?:MODEL|FILE|FORMULA|SUITE|EXPR|STRATEGY|LEVEL|NAME)\b|[\[…]{1}[:,A-Z]")
 # A run by hand ends at once, as nothing is typed.
 REFUSED = 2
@@ -86,17 +86,22 @@ def blocks(text):
             lines, inside = [], None
 
 
-def plain(text):
-    return [LOOSE.sub("#", line.rstrip()) for line in text.rstrip().split("\n")]
+def lines_of(text):
+    return [line.rstrip() for line in text.rstrip().split("\n")] + ["(its end)"]
+
+
+def is_alike(a, b):
+    """Whether two lines differ only in times and sizes. In a table, a longer figure takes up some of its padding."""
+    return any(LOOSE.sub(mask, a) == LOOSE.sub(mask, b) for mask in ("#", lambda figure: "#".rjust(len(figure[0]))))
 
 
 def same_output(checked, where, command, shown):
     done = checked.shell(command)
     checked.run += 1
-    if plain(done.stdout) != plain("\n".join(shown)):
-        pairs = zip(plain(done.stdout) + ["(its end)"], plain("\n".join(shown)) + ["(its end)"])
-        is_now, was = next(((a, b) for a, b in pairs if a != b), ("", ""))
-        checked.fail(where, command, f"prints   {is_now}\n    not      {was}")
+    for is_now, was in zip(lines_of(done.stdout), lines_of("\n".join(shown))):
+        if not is_alike(is_now, was):
+            checked.fail(where, command, f"prints   {is_now}\n    not      {was}")
+            return
 
 
 def one_command(checked, where, line):
