@@ -9,7 +9,8 @@ test that reports how many cases it ran (cmocka's lines, or lines "N passed, N f
 skipped]", of which the last counts) counts as that many, any other as one. One that
 reports a failure, or that no case passed, has failed even with exit status 0; a test skips
 itself with status 77. The tests' lines that begin with SKIP are printed, then how long the
-build and the tests took, and which tests took longest. The last line printed is
+build and the tests took, which tests took longest, and each test that failed with its lines
+that begin with FAIL, or else the end of its output. The last line printed is
 
     N passed, N failed[, N skipped]
 
@@ -29,6 +30,7 @@ from pathlib import Path
 SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?(?:[,;].*)?\s*$", re.MULTILINE)
 SKIP = re.compile(r"^(?:SKIP|SKIPPED|skipped):? (.*)$", re.MULTILINE)
 SHOWN = 15  # tests that are named for taking longest
+QUOTED = 8  # lines of a test that failed
 CMOCKA = re.compile(r"^\[\s+(PASSED|FAILED|SKIPPED)\s+\]\s+(?:\w+:\s+)?(\d+) test\(s\)", re.MULTILINE)
 
 
@@ -60,6 +62,13 @@ def skips(test):
     """What an entry of Meson's log says that it has skipped, and why."""
     said = SKIP.findall(test.get("stdout") or "") or (["see the log"] if test["result"] == "SKIP" else [])
     return [f"{test['name']}: {line}" for line in said]
+
+
+def failure(test: dict) -> str:
+    """The name of a test that failed and the lines that say why, indented so that none reads as a summary."""
+    lines = ((test.get("stdout") or "") + (test.get("stderr") or "")).splitlines()
+    quoted = [line for line in lines if line.startswith("FAIL")][:QUOTED] or lines[-QUOTED:]
+    return "\n    | ".join([f"{test['name']} ({test['result']})", *quoted])
 
 
 def where_time_went(building, testing, tests):
@@ -95,6 +104,8 @@ def selftest():
     assert of("EXPECTEDFAIL", "0 passed, 1 failed\n") == {"passed": 1}
     assert skips({"name": "a", "result": "OK", "stdout": "SKIP b: no c\n1 passed, 0 failed, 1 skipped\n"}) == ["a: b: no c"]
     assert skips({"name": "a", "result": "SKIP"}) == ["a: see the log"] and skips({"name": "a", "result": "OK"}) == []
+    assert failure({"name": "a", "result": "FAIL", "stdout": "b\nFAIL c\nd\n"}) == "a (FAIL)\n    | FAIL c"
+    assert failure({"name": "a", "result": "TIMEOUT", "stderr": "b\n" * 99}) == "a (TIMEOUT)" + "\n    | b" * QUOTED
     took = [{"name": "a", "duration": 1.2}, {"name": "b", "duration": 7}]
     assert where_time_went(60.4, 8.6, took) == "build 60 s, tests 9 s; longest: b 7 s, a 1 s"
     with contextlib.redirect_stdout(io.StringIO()):
@@ -121,7 +132,7 @@ def main():
         one = cases(test)
         count += one
         if one["failed"]:
-            failures.append(test["name"])
+            failures.append(failure(test))
         for line in skips(test):
             print(f"skipped: {line}")
     print(where_time_went(built - began, ended - built, tests))
