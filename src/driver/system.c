@@ -54,6 +54,9 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
       .obstacle.cause = "--fairness follows each process round a cycle", .has_copies = true};
   static const struct ts_group useless = {
       .obstacle.cause = "renaming saves too few of the first states", .has_copies = true};
+  static const struct ts_group costly = {
+      .obstacle.cause = "so few renamings of so many variables would cost more than they save",
+      .has_copies = true};
   static const struct ts_group inexact = {
       .obstacle.cause =
           "renaming could hide unreached statements (--reduce symmetry accepts that)",
@@ -71,6 +74,8 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
     return !l->model->is_distributed;
   else if (group->worth == TS_USELESS)
     s->symmetry = &useless;
+  else if (group->worth == TS_COSTLY)
+    s->symmetry = &costly;
   return true;
 }
 

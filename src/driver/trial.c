@@ -117,7 +117,7 @@ bool trial_judge(const struct ts *model, struct ts_group *group, struct budget *
   if (group->worth != TS_UNTRIED)
     return true;
   if (symmetry_order(group) < 1 + (double)group->n_features / FEATURES_PER_EVENT) {
-    group->worth = TS_USELESS;
+    group->worth = TS_COSTLY;
     return true;
   }
   while ((uint64_t)size * ts_stride(model->shape) > MAX_BYTES)

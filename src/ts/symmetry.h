@@ -106,7 +106,8 @@ struct ts_implication { /* statement `then` counts as reached if `given` is */
   uint32_t given, then;
 };
 
-enum ts_worth { TS_UNTRIED, TS_USEFUL, TS_USELESS };
+/* A useless group saves too few states; a costly one is too small for the size of its keys. */
+enum ts_worth { TS_UNTRIED, TS_USEFUL, TS_USELESS, TS_COSTLY };
 
 struct ts_group {
   uint32_t n_classes; /* 0: there is no symmetry to use, and the obstacle says why */

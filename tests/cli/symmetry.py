@@ -367,7 +367,8 @@ active [2] proctype P() { bit c[80];
   end: do :: d_step { ones = (ones + c[at]) % 3; c[at] = !c[at]; at = (at + 1) % 80 }; assert(ones < 3) od }""")
     words = [model, "--max-states", "500"]
     assert t.check(*words, *NAMED, status=3)["symmetry"]["order"] == 2
-    assert not t.check(*words, "--reduce", "auto", status=3)["symmetry"]["applied"]
+    dropped = t.check(*words, "--reduce", "auto", status=3)["symmetry"]
+    assert not dropped["applied"] and "would cost more than they save" in dropped["obstacle"]["cause"]
 
 
 def check_a_continued_probe_lifts_its_trail(t):
