@@ -75,6 +75,16 @@ def check_dot(t):
     assert text.startswith("digraph") and '[label="(c == \\"U\\") && !q"]' in text, text
 
 
+def check_an_operator_used_as_a_name(t):
+    model = "byte next, a[2], X[2]; bool p; init { skip }"
+    for word, formula in [("next", "[] (next == 0)"), ("next", "[] (1 >= next)"), ("next", "[] a[next]"), ("X", "<> X[0]")]:
+        for words in [(t.file("m.pml", model), "--ltl", formula), (t.file("b.pml", f"{model} ltl f {{ {formula} }}"),)]:
+            assert f"hint: in a formula, '{word}' is an operator" in t.run("check", *words, status=2).stderr, words
+    for formula in ["next missing", "next (p &&)", "p U"]:
+        for words in [("m.pml", "--ltl", formula), (t.file("b.pml", f"{model} ltl f {{ {formula} }}"),)]:
+            assert "is an operator" not in t.run("check", *words, status=2).stderr, words
+
+
 def check_messages(t):
     t.error("automaton", "p R q", says="formula:1:3: error: unexpected 'R': an operator is expected here")
     for formula in ["G p", "[] (p -> F q)"]:

@@ -23,14 +23,38 @@ void ltl_warn_implication(struct diag *diag, struct span implication, struct spa
             implies);
 }
 
-/* After a syntax error, adds a hint if the formula has G or F as a word. */
-void ltl_hint_at_letters(struct diag *diag, const struct source *source) {
-  struct ltl_token t = ltl_token_at(source, 0);
-  for (; t.kind != LTL_T_END; t = ltl_token_at(source, t.end))
+void ltl_hint_at_reserved(struct diag *diag, const char *word, uint32_t length) {
+  diag_hint(diag, "in a formula, '%.*s' is an operator: rename a variable of that name",
+            (int)length, word);
+}
+
+static bool is_sign_of_expression(struct ltl_token t) {
+  return t.kind == LTL_T_OTHER || t.kind == LTL_T_JOIN;
+}
+
+/* True if `t` is a word such as `next` or `U` where an expression has a name. */
+static bool is_reserved_name(const struct source *source, struct ltl_token before,
+                             struct ltl_token t) {
+  if ((t.kind != LTL_T_UNARY && t.kind != LTL_T_BINARY) ||
+      !isalpha((unsigned char)source->text[t.begin]))
+    return false;
+  const struct ltl_token after = ltl_token_at(source, t.end);
+  return is_sign_of_expression(before) || is_sign_of_expression(after) ||
+         ltl_token_is(source, before, "[") || ltl_token_is(source, after, "[");
+}
+
+void ltl_hint_at_words(struct diag *diag, const struct source *source) {
+  struct ltl_token before = {.kind = LTL_T_END}, t = ltl_token_at(source, 0);
+  for (; t.kind != LTL_T_END; before = t, t = ltl_token_at(source, t.end)) {
     if (ltl_token_is(source, t, "F") || ltl_token_is(source, t, "G")) {
       diag_hint(diag, "here G, always, is written [], and F, eventually, <>");
       return;
     }
+    if (is_reserved_name(source, before, t)) {
+      ltl_hint_at_reserved(diag, source->text + t.begin, t.end - t.begin);
+      return;
+    }
+  }
 }
 
 /* Warns if the text of an atom (atomic proposition) looks like a formula in another notation,

@@ -12,8 +12,11 @@ void ltl_warn_implication(struct diag *, struct span implication, struct span le
  * Without a model, nothing else would reject it. */
 void ltl_warn_other_notation(struct diag *, const char *text, struct span);
 
-/* After a syntax error, adds a hint if the text uses G or F, the operators of other notations.
- */
-void ltl_hint_at_letters(struct diag *, const struct source *);
+/* After a syntax error, adds the hint that this word is an operator and cannot be a name. */
+void ltl_hint_at_reserved(struct diag *, const char *word, uint32_t length);
+
+/* After a syntax error, adds a hint if the text uses G or F, the operators of other notations,
+ * or an operator such as `next` as a name. */
+void ltl_hint_at_words(struct diag *, const struct source *);
 
 #endif

@@ -447,7 +447,7 @@ struct ltl_formula *ltl_parse(struct arena *arena, struct diag *diag,
 }
 
 /* Parses the whole source. Without a reader, any expression is accepted as an atom. NULL after
- * an error, which gets a hint if the text uses G or F as operators. */
+ * an error, which gets a hint if the text misuses a word. */
 struct ltl_formula *ltl_parse_as(enum ltl_mode mode, struct arena *arena, struct diag *diag,
                                  const struct source *source, const struct ltl_reader *reader) {
   struct parser p = {
@@ -464,7 +464,7 @@ struct ltl_formula *ltl_parse_as(enum ltl_mode mode, struct arena *arena, struct
     root = report_expected(&p, p.token, "an operator");
   if (root == NULL) {
     if (reader != NULL)
-      ltl_hint_at_letters(diag, source);
+      ltl_hint_at_words(diag, source);
     return NULL;
   }
   warn(&p, root);

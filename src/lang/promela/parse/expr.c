@@ -12,6 +12,7 @@
  * are those of ltl blocks. The tree's height and the nesting (promela_nest(), p->depth) are
  * limited, so that the parser and later passes may recurse.
  */
+#include "lang/ltl/mistakes.h"
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>
@@ -243,7 +244,7 @@ static uint32_t unary_operator(struct promela_parser *p, enum promela_expr_kind 
  */
 static struct promela_expr *parse_unary(struct promela_parser *p) {
   enum promela_expr_kind kind;
-  const struct promela_position begin = p->token.position;
+  const struct promela_token sign = p->token;
   const uint32_t n = unary_operator(p, &kind);
   if (n == 0)
     return p->grammar->primary(p);
@@ -252,14 +253,17 @@ static struct promela_expr *parse_unary(struct promela_parser *p) {
     return NULL;
   for (uint32_t i = 0; i < n; i++)
     promela_advance(p);
+  const char *operand = promela_at(p, PROMELA_T_NAME) ? NULL : p->token.text;
   struct promela_expr *a =
       kind >= PROMELA_ALWAYS ? parse_binary(p, STATE_PRECEDENCE) : parse_unary(p);
   p->depth--;
+  if (a == NULL && sign.kind == PROMELA_T_NAME && p->token.text == operand)
+    ltl_hint_at_reserved(p->diag, sign.text, sign.length);
   if (a == NULL || !check_operand(p, a))
     return NULL;
   struct promela_expr *e = a;
   for (uint32_t i = 0; i < (twice ? 2u : 1u); i++) {
-    e = promela_new_expr(p, kind, begin);
+    e = promela_new_expr(p, kind, sign.position);
     e->a = a;
     if (kind == PROMELA_NOT || kind >= PROMELA_ALWAYS)
       e->type = (struct promela_type){.base = PROMELA_BIT, .is_bool = true, .bits = 1};
