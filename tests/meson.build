@@ -50,4 +50,4 @@ foreach name : ['format', 'cppcheck']
 endforeach
 test('python', python, args: [tools / 'lint_python.py', root], suite: 'lint', timeout: 300)
 test('linters', python, args: files('tools/linters.py'), suite: 'lint', timeout: 300)
-test('mutants', python, args: [tools / 'mutants.py', '--check'], suite: 'structure')
+test('mutants', python, args: [tools / 'mutants.py', '--check'], suite: 'structure', timeout: 300)

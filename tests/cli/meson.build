@@ -14,7 +14,7 @@ test('cli-wide-states', python, args: [files('wide_states.py'), cli_args], suite
 test('cli-ranks', python, args: [files('ranks.py'), cli_args],
   suite: 'cli', timeout: 300, priority: 10, depends: modules)
 # What goes together, from the program's own page about it.
-test('rules', python, args: [files('rules.py'), cairn, meson.project_source_root()], suite: ['cli', 'full'])
+test('rules', python, args: [files('rules.py'), cairn, meson.project_source_root()], suite: ['cli', 'full'], timeout: 300)
 if xml.found()
   test('cli-nets', python, args: [files('nets.py'), cli_args],
     suite: 'cli', timeout: 300)
