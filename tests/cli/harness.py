@@ -19,6 +19,7 @@ import sys
 import tempfile
 import termios
 import time
+import traceback
 from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -254,7 +255,8 @@ def main(tests):
                 t.skipped_parts.append(reason)
             except Exception as problem:  # any of them is a failed test
                 failed += 1
-                print(f"FAILED {name[6:]}: {type(problem).__name__}: {problem}", flush=True)
+                lines = ", ".join(f"{Path(f.filename).name}:{f.lineno}" for f in traceback.extract_tb(problem.__traceback__)[1:4])
+                print(f"FAILED {name[6:]} ({lines}): {type(problem).__name__}: {problem}", flush=True)
             finally:
                 t.end()
             for reason in t.skipped_parts:
