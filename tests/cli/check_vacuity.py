@@ -91,11 +91,14 @@ def check_dve(t):
 
 
 def check_large_models(t):
-    """The product is small, or reduced, and the conditions hold only deep in the model or nowhere."""
+    """The product is small, or reduced, and the conditions hold only deep in the model or nowhere.
+
+    --fail-vacuous lifts the time limit of the search for conditions, which a busy machine would reach.
+    """
     for more in ([], ["--threads", "2"]):
-        options = ["--plan-after", "100", *more]
+        options = ["--plan-after", "100", "--fail-vacuous", *more]
         assert findings(t, "m.pml", GRID + "ltl f { [] (a + b + c == 90 -> a > 1) }", *options) == []
-        assert findings(t, "m.pml", GRID + "ltl f { [] (a + b + c == 91 -> a > 1) }", *options) == \
+        assert findings(t, "m.pml", GRID + "ltl f { [] (a + b + c == 91 -> a > 1) }", *options, status=1) == \
             ["the premise 'a + b + c == 91' is never true"]
 
 

@@ -173,6 +173,8 @@ def ask(cairn, words, model, name="m.pml", command="check"):
         if "answer.json" in files:
             with open(os.path.join(folder, "answer.json"), encoding="utf-8") as f:
                 answer = without_times(json.load(f))
+            if model is MANY:  # its search may last until the optimised code arrives
+                answer.pop("compiler", None)
     return done.returncode, done.stderr, (done.returncode, shown(done.stdout), shown(done.stderr), files, answer)
 
 
