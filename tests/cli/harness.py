@@ -182,6 +182,9 @@ class Test:
     def check(self, *words, status=0):
         """check --json -: the object."""
         answer = json.loads(self.run("check", "--json", "-", *words, status=status).stdout)
+        if "--fail-vacuous" in words and answer["verdict"] == "verified" and answer["vacuity"]["findings"]:
+            assert status == 1, f"{words}: a vacuous pass ended with status {status}"
+            status = 0
         wrong = contradictions(answer, status)
         assert not wrong, f"{words}: {wrong}"
         return answer
