@@ -8,9 +8,9 @@
  */
 #include "lang/promela/parse/parser.h"
 
-#include <string.h>
+#include "ir/ir.h"
 
-#define MAX_STATE_BYTES 65536 /* TS_MAX_BYTES */
+#include <string.h>
 
 /* What the declarators of one declaration share. */
 struct declaration {
@@ -237,12 +237,12 @@ static bool check_size(struct promela_parser *p, const struct declaration *d,
     d->structure->size.values += size.values;
     d->structure->size.bytes += size.bytes;
   }
-  if (d->where == PROMELA_DECL_FIELD || size.values <= MAX_STATE_BYTES ||
+  if (d->where == PROMELA_DECL_FIELD || size.values <= TS_MAX_BYTES ||
       (v->owner != NULL && v->owner->kind == PROMELA_NEVER))
     return true;
   promela_error(p, (struct promela_position){.span = v->span, .call = v->call},
-                "the state vector would be longer than %d bytes: '%s' takes %.15g bytes",
-                MAX_STATE_BYTES, v->name, size.bytes);
+                "the state vector would be longer than %u bytes: '%s' takes %.15g bytes",
+                TS_MAX_BYTES, v->name, size.bytes);
   return false;
 }
 
