@@ -107,8 +107,9 @@ CASES = {
     "--link": (["--link", "-lm"], [], MODEL),
     "--no-xr-xs": (["--no-xr-xs"], [], "chan q = [2] of { bit }; active [2] proctype P() { xs q; accept: q!1 }"),
     "--memory": (["--memory", "64M"], [], MODEL),
-    "--time": (["--time", "0.01"], ["--max-states", "300000"], MANY),
-    "--checkpoint": (["--checkpoint", "file,0.01"], ["--max-states", "80000"], MANY),
+    # These searches may last until the optimised code arrives, which the answer would show.
+    "--time": (["--time", "0.01"], ["--max-states", "300000", "--compiler", "tcc"], MANY),
+    "--checkpoint": (["--checkpoint", "file,0.01"], ["--max-states", "80000", "--compiler", "tcc"], MANY),
     "--resume": (["--resume", "nothing"], [], MODEL),
     "--max-states": (["--max-states", "20"], [], MODEL),
     "--max-depth": (["--max-depth", "5"], [], MODEL),
@@ -173,8 +174,6 @@ def ask(cairn, words, model, name="m.pml", command="check"):
         if "answer.json" in files:
             with open(os.path.join(folder, "answer.json"), encoding="utf-8") as f:
                 answer = without_times(json.load(f))
-            if model is MANY:  # its search may last until the optimised code arrives
-                answer.pop("compiler", None)
     return done.returncode, done.stderr, (done.returncode, shown(done.stdout), shown(done.stderr), files, answer)
 
 
