@@ -24,7 +24,7 @@ import tempfile
 import time
 from pathlib import Path
 
-LOOSE = re.compile(r"[\d.,]+( (?:thousand|million|billion))? per second|[\d.,]+ (?:bytes|[KMGT]iB)|[\d.]+ m?s\b")
+LOOSE = re.compile(r"[\d.,]+( (?:thousand|million|billion))? per second|[\d.,]+ (?:bytes|[KMG]iB)|[\d.]+ m?s\b")
 SYNOPSIS = re.compile(r"\b(?:MODEL|FILE|FORMULA|SUITE|EXPR|STRATEGY|LEVEL|NAME)\b|[\[…]{1}[:,A-Z]")
 # A run by hand ends at once, as nothing is typed.
 REFUSED = 2
