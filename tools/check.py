@@ -34,11 +34,15 @@ QUOTED = 8  # lines of a test that failed
 CMOCKA = re.compile(r"^\[\s+(PASSED|FAILED|SKIPPED)\s+\]\s+(?:\w+:\s+)?(\d+) test\(s\)", re.MULTILINE)
 
 
+def output_of(test: dict) -> str:
+    return "\n".join(filter(None, (test.get("stdout"), test.get("stderr"))))
+
+
 def cases(test):
     """Counter of passed, failed and skipped cases of one entry of Meson's log."""
     if test["result"] == "SKIP":
         return Counter(skipped=1)
-    output = (test.get("stdout") or "") + "\n" + (test.get("stderr") or "")
+    output = output_of(test)
     count = Counter()
     for kind, n in CMOCKA.findall(output):
         count[kind.lower()] += int(n)
@@ -66,7 +70,7 @@ def skips(test):
 
 def failure(test: dict) -> str:
     """The name of a test that failed and the lines that say why, indented so that none reads as a summary."""
-    lines = ((test.get("stdout") or "") + (test.get("stderr") or "")).splitlines()
+    lines = output_of(test).splitlines()
     quoted = [line for line in lines if line.startswith("FAIL")][:QUOTED] or lines[-QUOTED:]
     return "\n    | ".join([f"{test['name']} ({test['result']})", *quoted])
 
