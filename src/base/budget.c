@@ -16,6 +16,7 @@
 #include "base/machine.h"
 
 #include <assert.h>
+#include <pthread.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
@@ -80,11 +81,19 @@ void budget_close(struct budget *budget) {
   free(budget);
 }
 
-/* Returns to the system the freed memory that the C library retains. */
-void budget_trim(void) {
+static void trim(void) {
 #ifdef __GLIBC__
   malloc_trim(0);
 #endif
+}
+
+/* Returns to the system the freed memory that the C library retains. If another allocator
+ * replaces glibc's, as under a sanitizer, the first call initialises glibc's. That is not
+ * thread-safe, so the other threads wait for it. */
+void budget_trim(void) {
+  static pthread_once_t first = PTHREAD_ONCE_INIT;
+  pthread_once(&first, trim);
+  trim();
 }
 
 uint64_t budget_limit(const struct budget *budget) {
