@@ -181,7 +181,9 @@ class Test:
 
     def check(self, *words, status=0):
         """check --json -: the object."""
-        answer = json.loads(self.run("check", "--json", "-", *words, status=status).stdout)
+        done = self.run("check", "--json", "-", *words, status=status)
+        assert done.stdout, f"{words}: no JSON, and status {done.returncode}: {done.stderr[:1500]}"
+        answer = json.loads(done.stdout)
         if "--fail-vacuous" in words and answer["verdict"] == "verified" and answer["vacuity"]["findings"]:
             assert status == 1, f"{words}: a vacuous pass ended with status {status}"
             status = 0
