@@ -741,18 +741,54 @@ static void test_array_grows(void **state) {
   }
 }
 
+static void *trim_together(void *barrier) {
+  pthread_barrier_wait(barrier);
+  budget_trim();
+  return NULL;
+}
+
+/* Only the first call of a process can race, so each try has a process of its own. */
+static void test_budget_trim(void **state) {
+  (void)state;
+  enum { TRIES = 300, TRIMMERS = 8 };
+  for (int i = 0; i < TRIES; i++) {
+    const pid_t child = fork();
+    int status = -1;
+    assert_true(child >= 0);
+    if (child == 0) {
+      pthread_t thread[TRIMMERS];
+      pthread_barrier_t barrier;
+      signal(SIGSEGV, SIG_DFL);
+      pthread_barrier_init(&barrier, NULL, TRIMMERS);
+      for (int k = 0; k < TRIMMERS; k++)
+        if (pthread_create(&thread[k], NULL, trim_together, &barrier) != 0)
+          _exit(1);
+      for (int k = 0; k < TRIMMERS; k++)
+        pthread_join(thread[k], NULL);
+      _exit(0);
+    }
+    assert_int_equal(waitpid(child, &status, 0), child);
+    assert_int_equal(status, 0);
+  }
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void) {
   const struct CMUnitTest tests[] = {
-      TEST(test_budget_counts),  TEST(test_budget_limit),   TEST(test_budget_injection),
-      TEST(test_budget_remap),   TEST(test_budget_threads), TEST(test_array_grows),
-      TEST(test_machine),        TEST(test_machine_cpus),   TEST(test_arena),
-      TEST(test_arena_guard),    TEST(test_arena_inside),   TEST(test_phase),
-      TEST(test_text),           TEST(test_source_places),  TEST(test_source_squeeze),
-      TEST(test_source_read),    TEST(test_source_pipe),    TEST(test_diag_excerpt),
-      TEST(test_diag_long_line), TEST(test_diag_messages),  TEST(test_diag_long_message),
-      TEST(test_diag_closest),   TEST(test_clock),          TEST(test_bits),
+      TEST(test_budget_trim),   TEST(test_budget_counts),
+      TEST(test_budget_limit),  TEST(test_budget_injection),
+      TEST(test_budget_remap),  TEST(test_budget_threads),
+      TEST(test_array_grows),   TEST(test_machine),
+      TEST(test_machine_cpus),  TEST(test_arena),
+      TEST(test_arena_guard),   TEST(test_arena_inside),
+      TEST(test_phase),         TEST(test_text),
+      TEST(test_source_places), TEST(test_source_squeeze),
+      TEST(test_source_read),   TEST(test_source_pipe),
+      TEST(test_diag_excerpt),  TEST(test_diag_long_line),
+      TEST(test_diag_messages), TEST(test_diag_long_message),
+      TEST(test_diag_closest),  TEST(test_clock),
+      TEST(test_bits),
   };
   return cmocka_run_group_tests_name("base", tests, NULL, NULL);
 }
