@@ -1,9 +1,6 @@
 /* stepper.c - fires transitions and evaluates terms on the cells of a marking. See model.h. */
-#include "net/final.h"
+#include "net/conditions.h"
 #include "net/fire.h"
-#include "net/model.h"
-
-#include "ts/stepper.h"
 
 struct net_stepper {
   struct ts_stepper stepper;
@@ -93,9 +90,6 @@ static uint32_t read_tokens(const struct net_layout *layout, struct stepper_path
                                     : (uint32_t)path->read(path, slot);
 }
 
-/* A leaf that stands for the valid end states, and one for the action that its index names. */
-static const struct net_term is_final = {.kind = NET_PROPER}, is_fireable = {.kind = NET_DEAD};
-
 __attribute__((noinline)) static int64_t value_in_marking(const struct net_model *m,
                                                           struct stepper_path *path,
                                                           const struct net_term *term) {
@@ -106,8 +100,7 @@ __attribute__((noinline)) static int64_t value_in_marking(const struct net_model
   }
   for (uint32_t i = m->layout->counter_end; i < m->layout->bytes; i++)
     row[i] = 0;
-  return term == &is_final ? final_is_reached(m->net, m->layout, row)
-                           : net_evaluate(m->fire, term, row);
+  return net_evaluate(m->fire, term, row);
 }
 
 /* Arithmetic reads only its places, and anything else the whole marking. */
@@ -133,65 +126,25 @@ static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_c
                              struct stepper_path *path) {
   const struct net_model *m = model_of(stepper);
   const struct net_term *term = leaf->subject;
-  const bool is_true = term == &is_fireable ? is_enabled(m, path, leaf->index)
+  const bool is_true = term == NULL ? is_enabled(m, path, leaf->index)
                        : leaf->index == TS_NONE
                            ? value_of(m, path, term) != 0
-                           : read_tokens(m->layout, path, leaf->index) <= term->value;
+                           : holds(m->layout, path, leaf->index, (uint32_t)term->value + 1);
   return is_true ? TS_PASSED : TS_BLOCKED;
-}
-
-static struct ts_condition *any_fireable(const struct fire *f, const struct net_term *term,
-                                         struct arena *arena) {
-  struct ts_condition *leaves = NULL;
-  for (uint32_t i = 0; i < (term->kind == NET_DEAD ? f->n_actions : term->n); i++) {
-    const uint32_t action = term->kind == NET_DEAD ? i : f->number[term->item[i]];
-    if (action != TS_NONE)
-      leaves = stepper_leaf(arena, &is_fireable, action, leaves);
-  }
-  return stepper_join(arena, TS_OR, leaves);
-}
-
-static struct ts_condition *all_bounded(const struct net *net, const struct net_term *term,
-                                        struct arena *arena) {
-  struct ts_condition *leaves = NULL;
-  for (uint32_t i = 0; i < net->n_place_groups; i++)
-    if (net->place_group[i].max_constant > (uint64_t)term->value)
-      return stepper_join(arena, TS_OR, NULL);
-  for (uint32_t place = 0; place < net->n_places; place++)
-    leaves = stepper_leaf(arena, term, place, leaves);
-  return stepper_join(arena, TS_AND, leaves);
-}
-
-static struct ts_condition *condition_of(const struct net_model *m, const struct net_term *term,
-                                         struct arena *arena) {
-  struct ts_condition *first;
-  switch (term->kind) {
-  case NET_FIREABLE:
-    return any_fireable(m->fire, term, arena);
-  case NET_DEAD:
-    return stepper_join(arena, TS_NOT, any_fireable(m->fire, term, arena));
-  case NET_BOUNDED:
-    return all_bounded(m->net, term, arena);
-  case NET_NOT:
-    return stepper_join(arena, TS_NOT, condition_of(m, term->a, arena));
-  case NET_AND:
-  case NET_OR:
-    first = condition_of(m, term->a, arena);
-    first->next = condition_of(m, term->b, arena);
-    return stepper_join(arena, term->kind == NET_AND ? TS_AND : TS_OR, first);
-  default:
-    return stepper_leaf(arena, term, TS_NONE, NULL);
-  }
 }
 
 static struct ts_condition *condition(const struct ts_stepper *stepper, enum ts_condition_of of,
                                       uint32_t index, struct arena *arena) {
   const struct net_model *m = model_of(stepper);
-  if (of == TS_OF_VALID_END)
-    return m->net->n_finals == 0 ? stepper_join(arena, TS_OR, NULL)
-                                 : stepper_leaf(arena, &is_final, TS_NONE, NULL);
-  return condition_of(m, of == TS_OF_ATOM ? m->atom[index].holds : m->property[index].holds,
-                      arena);
+  const struct net_conditions c = {m, arena};
+  return of == TS_OF_VALID_END
+             ? net_condition_final(c)
+             : net_condition(c, of == TS_OF_ATOM ? m->atom[index].holds : m->property[index].holds);
+}
+
+static bool holds_in_row(const struct ts_stepper *stepper, const void *term,
+                         const uint8_t *row) {
+  return net_evaluate(model_of(stepper)->fire, term, row) != 0;
 }
 
 const struct ts_stepper *net_stepper(const struct net_model *m) {
@@ -202,7 +155,8 @@ const struct ts_stepper *net_stepper(const struct net_model *m) {
                                    .is_static = true,
                                    .follow = follow,
                                    .condition = condition,
-                                   .test = test};
+                                   .test = test,
+ .holds = holds_in_row};
   for (uint32_t i = 0; i < m->layout->n_slots; i++)
     if (m->layout->slot[i].initial > INT32_MAX)
       s->stepper.obstacle = "a place holds more than 2,147,483,647 tokens";

@@ -154,7 +154,7 @@ void search_run_once(const struct ts *, const struct search_options *, struct bu
                      struct search_result *);
 /* Frees a suspended search (search_pause_options), which may be NULL. */
 void search_discard(struct search_suspended *);
-/* Replays the counterexample without a cycle that the caller has put into a result, and
+/* Replays the counterexample that the caller has put into a result, and
  * shortens it if the options say so. False if it does not replay, or memory ran out. */
 bool search_adopt_trail(const struct ts *, const struct search_options *,
                         struct search_result *);

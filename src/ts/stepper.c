@@ -33,7 +33,10 @@ uint32_t stepper_decode(const struct ts_stepper *s, const int32_t *cells, uint8_
 struct ts_condition *stepper_join(struct arena *arena, enum ts_condition_kind kind,
                                   struct ts_condition *operand) {
   struct ts_condition *c = ARENA_NEW(arena, struct ts_condition);
-  *c = (struct ts_condition){.kind = kind, .operand = operand};
+  *c = (struct ts_condition){
+      .kind = kind, .is_temporal = kind >= TS_INITIAL, .operand = operand};
+  for (; operand != NULL; operand = operand->next)
+    c->is_temporal |= operand->is_temporal;
   return c;
 }
 

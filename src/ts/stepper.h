@@ -32,12 +32,39 @@ enum stepper_end {
   TS_FAILED   /* some event of the state has a fault; of a condition: a model error */
 };
 
-/* AND and OR evaluate their operands in order, until one decides. */
+enum { TS_ANY_VALUE = -1 };
+
+struct ts_summand { /* the weight times the cell, or once if the cell has this value */
+  uint32_t cell;
+  int32_t value, weight;
+};
+
+struct ts_sum {
+  struct ts_summand *at;
+  uint32_t n, capacity;
+  int64_t constant;
+  bool is_largest; /* it stands for the largest of its terms, which are not negative */
+};
+
+enum ts_condition_kind {
+  TS_LEAF,
+  TS_SUM, /* the subject, a struct ts_sum, is at most 0 */
+  TS_NOT,
+  TS_AND, /* these two evaluate their operands in order, until one decides */
+  TS_OR,
+  TS_INITIAL, /* from here on they are temporal, and their operands must not fail */
+  TS_NEXT,    /* EX, E U and A U of CTL, on runs that end in a state without successors */
+  TS_UNTIL,
+  TS_ALL_UNTIL
+};
+
 struct ts_condition {
-  enum ts_condition_kind { TS_LEAF, TS_NOT, TS_AND, TS_OR } kind;
+  enum ts_condition_kind kind;
+  bool is_temporal;                    /* it or some operand is */
   struct ts_condition *operand, *next; /* the first operand; the next one of the parent */
   const void *subject;                 /* of a leaf, for the stepper */
   uint32_t index;
+  const void *origin; /* what it was translated from, for ts_stepper.holds; or NULL */
 };
 
 enum ts_condition_of { TS_OF_PROPERTY, TS_OF_ATOM, TS_OF_VALID_END };
@@ -52,7 +79,7 @@ struct ts_stepper {
   bool has_inner_states;
   bool has_timeout; /* if no path executes a step, all are followed again with `timeout` */
   /* The paths of a process are few, only compare cells, and execute no statement of the notes,
-   * so they may be listed in advance. */
+   * so they may be listed in advance. Process i has action i, and no leaf fails. */
   bool is_static;
   enum stepper_end (*follow)(const struct ts_stepper *, uint32_t process, bool timeout,
                              struct stepper_path *);
@@ -61,6 +88,8 @@ struct ts_stepper {
                                     uint32_t index, struct arena *);
   enum stepper_end (*test)(const struct ts_stepper *, const struct ts_condition *leaf,
                            struct stepper_path *);
+  /* The value of a condition's origin in a row, computed without the stepper. */
+  bool (*holds)(const struct ts_stepper *, const void *origin, const uint8_t *row);
   /* Of a stored state: its control cell, and its length in bytes. NULL: 0, and max_bytes. */
   int32_t (*control)(const struct ts_stepper *, const int32_t *cells);
   uint32_t (*length)(const struct ts_stepper *, const int32_t *cells);

@@ -110,6 +110,10 @@ static void choose_methods(struct job *job, const struct job_request *request,
         (search->reduce.automatic || claim_counts_only_errors(plan_claim(plan, a->task)));
   if ((job->distrusted & REDUCE_POR) || request->is_symbolic)
     search->reduce.kind = search->reduce.secondary = NULL;
+  if (request->is_symbolic) {
+    a->uses_closure = a->drops_fairness = false;
+    search->fairness = methods.fairness;
+  }
   /* A cycle that will be searched for again is not worth shortening. */
   search->as_found |= a->drops_fairness || a->uses_closure;
   if (a->stage == PLAN_PROBE)

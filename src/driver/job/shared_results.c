@@ -12,6 +12,7 @@
 
 #include "driver/job/sharing.h"
 
+#include "report/trail/cycle.h"
 #include "search/frontier/frontier.h"
 #include "ts/product/invariant.h"
 #include "ts/product/product.h"
@@ -64,19 +65,32 @@ void shared_results_copy(struct job *job, const struct attempt *a, bool is_decis
 
 /* ---- refuted riders ---- */
 
-/* Follows the witness. In a product, it renumbers its events: a choice there also encodes k,
- * the claim's edge that waits, which is TS_NONE if the invariant is false. `row` has space for
- * two states, and gets the last one. Returns its length, or TS_NONE if the claim does not wait
- * all the way, or an event has a fault. */
-static uint32_t follow(const struct ts *ts, struct search_trail *trail, uint8_t *row) {
+/* The edge on which the claim waits in a state of the product, or TS_NONE. The claim of an
+ * invariant must have no choice. */
+static uint32_t waiting_edge(const struct ts *product, const uint8_t *row, uint32_t length) {
+  const struct claim *claim = product->shape->product_of;
+  const struct ts *model = ts_product_model(product);
+  const uint8_t *own = ts_product_system(row);
+  const uint32_t first = claim->first[claim->initial];
+  for (uint32_t i = first; i < claim->first[claim->initial + 1]; i++)
+    if (claim_edge_waits(&claim->edge[i]) && !invariant_is(model->shape, claim))
+      return i - first;
+  return invariant_wait(model, claim, own, length - (uint32_t)(own - row));
+}
+
+/* Follows the witness. In a product, it renumbers the events of the model: a choice there also
+ * encodes k, the claim's edge that waits. `row` has space for two states, and gets the last
+ * one. Returns its length, or TS_NONE if the claim does not wait all the way, or an event has a
+ * fault. */
+static uint32_t follow(const struct ts *ts, struct sharing_witness *w, uint8_t *row) {
   const struct claim *claim = ts->shape->product_of;
+  struct search_trail *trail = &w->trail;
   const size_t stride = ts_stride(ts->shape);
   uint32_t length = ts_code(ts)->initial(ts, trail->initial, row), k = 0;
   for (uint32_t i = 0; i < trail->n_events; i++) {
     struct ts_edge edge;
-    if (claim != NULL) {
-      const uint8_t *own = ts_product_system(row);
-      k = invariant_wait(ts_product_model(ts), claim, own, length - (uint32_t)(own - row));
+    if (claim != NULL && !w->is_of_product) {
+      k = waiting_edge(ts, row, length);
       trail->event[i].choice = trail->event[i].choice * product_max_edges(claim) + k;
     }
     if (k == TS_NONE || !ts_fire(ts, row, length, trail->event[i], &edge, row + stride) ||
@@ -97,9 +111,10 @@ static bool prepend(struct search_result *r, const struct search_trail *stem) {
   if (event == NULL)
     return false;
   memcpy(event, stem->event, stem->n_events * sizeof *event);
-  memcpy(event + stem->n_events, trail->event, trail->n_events * sizeof *event);
+  if (trail->n_events > 0)
+    memcpy(event + stem->n_events, trail->event, trail->n_events * sizeof *event);
   budget_free(r->budget, BUDGET_OTHER, trail->event, r->trail_bytes);
-  *trail = (struct search_trail){stem->initial, (uint32_t)n, 0, event};
+  *trail = (struct search_trail){stem->initial, (uint32_t)n, stem->n_cycle, event};
   r->trail_bytes = bytes;
   return true;
 }
@@ -134,9 +149,10 @@ static bool complete(struct attempt *a, struct sharing_witness *w, uint8_t *row)
                                          .store.kind = store_by_name("full"),
                                          .limit.states = CONTINUATION_STATES,
                                          .deadlock_is_error = a->search.deadlock_is_error,
+                                         .first_property = a->search.first_property,
                                          .parents = true,
                                          .seed = a->search.seed};
-  const uint32_t length = follow(a->system.base, &w->trail, row);
+  const uint32_t length = follow(a->system.base, w, row);
   struct ts *view =
       length == TS_NONE ? NULL : invariant_view_from(a->system.base, row, length, budget);
   if (view == NULL)
@@ -156,6 +172,37 @@ static bool complete(struct attempt *a, struct sharing_witness *w, uint8_t *row)
   return search_adopt_trail(a->system.base, &finishing, r);
 }
 
+static bool is_fair(const struct attempt *a) {
+  const struct loaded *l = a->variant->loaded;
+  struct cycle cycle;
+  return a->search.fairness == SEARCH_UNFAIR ||
+         (cycle_analyse(a->system.base, &a->result.error.trail, l->budget, l->arena, &cycle) &&
+          cycle.excluded_by != SEARCH_WEAK && cycle.excluded_by != a->search.fairness);
+}
+
+/* True if the lasso replays, is accepted and is fair. */
+static bool adopt_lasso(struct attempt *a, const struct sharing_witness *w) {
+  const struct ts *product = a->system.base;
+  struct search_result *r = &a->result;
+  const struct search_options options = {.order.kind = frontier_by_name("bfs"),
+                                         .store.kind = store_by_name("full"),
+                                         .limit.seconds = a->search.limit.seconds,
+                                         .first_property = a->search.first_property,
+                                         .fairness = a->search.fairness,
+                                         .shortens = true};
+  a->has_result = true;
+  r->verdict = SEARCH_VIOLATED;
+  r->guarantee = SEARCH_EXACT;
+  r->store = a->search.store.kind;
+  r->error = (struct search_error){
+      product->shape->product_of->kind == CLAIM_PROGRESS ? SEARCH_NONPROGRESS : SEARCH_ACCEPTANCE,
+      TS_NONE};
+  if (!prepend(r, &w->trail) || !search_adopt_trail(product, &options, r))
+    return false;
+  add_shared_stats(r, &w->stats);
+  return is_fair(a);
+}
+
 static void confirm(struct job *job, uint32_t task) {
   struct sharing_witness *w = job->task[task].witness;
   const struct job_request request = {
@@ -167,7 +214,7 @@ static void confirm(struct job *job, uint32_t task) {
   const size_t bytes = 2 * (size_t)ts_stride(a->system.base->shape);
   uint8_t *row = budget_alloc(budget, BUDGET_OTHER, bytes);
   a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  const bool is_found = row != NULL && complete(a, w, row);
+  const bool is_found = row != NULL && (w->trail.n_cycle > 0 ? adopt_lasso(a, w) : complete(a, w, row));
   budget_free(budget, BUDGET_OTHER, row, row == NULL ? 0 : bytes);
   if (!is_found) {
     job_drop(job, a);

@@ -294,16 +294,14 @@ static const char *explicit_option(const struct options *o, const struct loaded 
                                     OPTION_KEEP_GOING,   OPTION_MAX_STATES, OPTION_MAX_DEPTH,
                                     OPTION_MAX_VISITS,   OPTION_MAX_ERRORS, OPTION_ALL_TRAILS,
                                     OPTION_CHECK,        OPTION_SELF_CHECK, OPTION_CHECKPOINT,
-                                    OPTION_RESUME,       OPTION_MPI,        OPTION_QUERIES};
+                                    OPTION_RESUME,       OPTION_MPI};
   for (uint32_t i = 0; i < sizeof own / sizeof *own; i++)
     if (o->value[own[i]].given)
       return options_entry(own[i])->name;
   if ((search->reduce.kind != NULL && !search->reduce.automatic) ||
       (l->reductions & (REDUCE_CALLS | REDUCE_SYMMETRY)))
     return "reduce, other than merge, dead, slice and join";
-  return options_warn_truncation(o)   ? "warn truncation"
-         : methods_need_components(o) ? "property sound, live or reversible"
-                                      : NULL;
+  return options_warn_truncation(o) ? "warn truncation" : NULL;
 }
 
 static const char *read_all(struct methods *m, const struct options *o, struct loaded *l,

@@ -34,13 +34,6 @@ static void take_results(struct job *job, bool is_tentative) {
   job_announce(job);
 }
 
-static bool has_open_task(const struct job *job) {
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (session_may_answer(job, i))
-      return true;
-  return false;
-}
-
 static void give_up(struct job *job) {
   symbolic_stop(job->symbolic);
   job->busy_cores = 0;
@@ -54,15 +47,15 @@ static void work_for(struct job *job, uint64_t work) {
     return;
   const bool is_tentative = job->session->options.is_tentative;
   const uint64_t end = work / 2 * SYMBOLIC_WORK_COST + job->cost;
-  symbolic_limit(job->symbolic, work);
   for (bool is_first = true;
        job->symbolic != NULL && (work == UINT64_MAX || is_first || job->cost < end);
        is_first = false) {
-    if (!has_open_task(job)) {
+    if (!session_is_needed(job)) {
       give_up(job);
       return;
     }
-    symbolic_start(job->symbolic, work);
+    session_withdraw(job);
+    symbolic_start(job->symbolic, work, true);
     session_wait(job, job->symbolic);
     take_results(job, is_tentative);
   }
@@ -86,11 +79,11 @@ static void note_open_tasks(const struct job *job) {
     return;
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
     const struct claim *claim = plan_claim(plan, &plan->task[i]);
-    if (job_is_open(job, i))
+    if (job_is_open(job, i) && plan->queries.n == 0)
       fprintf(plan->o->messages, "note: %s %s, so the explicit engine checks it\n",
               claim == NULL ? "safety" : claim->description,
               claim == NULL || session_may_answer(job, i) ? "was not decided on sets"
-                                                          : "is no invariant");
+                                                          : "has variables");
   }
 }
 
@@ -137,24 +130,41 @@ static void share_memory(struct job *job) {
     job->sets.end = SYMBOLIC_NO_MEMORY;
 }
 
+/* Walks and the solver keep the leader of a net's queries waiting for seconds. */
+static bool starts_early(const struct job *job) {
+  const struct plan *plan = job->plan;
+  if (job->sets.has_begun || plan->queries.n == 0 || !has_own_core(job))
+    return false;
+  for (uint32_t i = 0; i < plan->n_tasks; i++)
+    if (job->task[i].effort.first > 0)
+      return stages_may_use_sets(plan);
+  return false;
+}
+
 static void update(struct job *job) {
+  if (starts_early(job)) {
+    job->sets.has_begun = true;
+    session_open(job, true);
+  }
   if (job->symbolic != NULL && has_own_core(job) && job->busy_cores > 0 &&
       symbolic_wait(job->symbolic, 0))
     take_results(job, true);
-  if (job->symbolic != NULL && !has_open_task(job) && job->leader != NULL)
+  if (job->symbolic != NULL && !session_is_needed(job) && job->leader != NULL)
     give_up(job);
   if (job->symbolic != NULL)
     share_memory(job);
   job->busy_cores = job->symbolic != NULL && has_own_core(job);
-  if (job->busy_cores > 0)
-    symbolic_start(job->symbolic, UINT64_MAX);
+  if (job->busy_cores == 0)
+    return;
+  session_withdraw(job);
+  symbolic_start(job->symbolic, UINT64_MAX, false);
 }
 
 /* A task whose search has run out of memory gets the engine with all of it. */
 static void finish(struct job *job) {
   const bool may_go_on = job_stop_reason(job) == SEARCH_NO_LIMIT && !job_is_refused(job) &&
                          job->ended_by == SEARCH_NO_LIMIT && job->sets.has_begun &&
-                         has_open_task(job);
+                         session_is_needed(job);
   if (may_go_on)
     work_to_end(job);
   if (may_go_on && job->sets.end == SYMBOLIC_NO_MEMORY && session_open(job, true))

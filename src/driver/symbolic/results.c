@@ -9,6 +9,7 @@
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
 #include "driver/nets/widen.h"
+#include "driver/symbolic/nets.h"
 
 #include "search/frontier/frontier.h"
 #include "ts/samples.h"
@@ -18,20 +19,11 @@
 /* The explicit search may store states of this many bytes in all, and do this much work. */
 enum { AUDIT_BYTES = 1 << 18, AUDIT_WORK = 1 << 14, AUDIT_TICKS = 64 };
 
-/* A task that has run out of memory is done, but may still be decided. */
-static bool reopens(struct job *job, uint32_t task) {
-  if (task == TS_NONE || (job->task[task].is_done && !session_may_answer(job, task)))
-    return false;
-  if (job->task[task].is_done)
-    job_reopen(job, task);
-  return true;
-}
-
 static void take_violation(struct job *job, uint32_t task,
                            const struct symbolic_answer *answer) {
   struct search_stats stats = symbolic_report(job->symbolic)->stats;
   stats.sets.is_shortest = answer->is_shortest;
-  if (!reopens(job, task))
+  if (!session_reopens(job, task))
     return;
   job_drop_witness(job, task);
   struct sharing_witness *w = sharing_add_witness(job, task, &answer->path);
@@ -40,6 +32,7 @@ static void take_violation(struct job *job, uint32_t task,
   w->key = job->session->variant->key;
   w->stage = PLAN_MAIN;
   w->shortens = !answer->is_shortest;
+  w->is_of_product = answer->is_of_product;
   w->stats = stats;
   shared_results_confirm(job);
 }
@@ -97,8 +90,6 @@ static void make_result(struct job *job, enum search_limit limit, struct search_
   }
   if (r->n_statements > 0 && (r->reached == NULL || r->endless == NULL))
     limit = SEARCH_MEMORY;
-  r->stats = report->stats;
-  r->work = report->work;
   r->error = (struct search_error){.index = TS_NONE, .trail.initial = TS_NONE};
   r->has_failed_event = false;
   r->store = store_kinds[0];
@@ -110,14 +101,13 @@ static void make_result(struct job *job, enum search_limit limit, struct search_
 /* False if a reduction has failed its audit. */
 static bool keep_result(struct job *job, uint32_t task, const struct search_result *result) {
   struct symbolic_report *report = symbolic_report(job->symbolic);
-  const struct job_request request = {.task = task, .stage = PLAN_MAIN, .is_symbolic = true};
-  struct attempt *a = job_begin(job, &request, &job->session->variant->key);
+  struct attempt *a = session_begin(job, task);
   if (a == NULL)
     return true;
-  a->has_result = true;
   const bool is_copied = search_result_copy(&a->result, result);
-  a->result.stats.deadlocks = a->system.product == NULL ? result->stats.deadlocks : 0;
-  a->outcome.digits = job->sets.digits;
+  a->result.stats = report->stats;
+  a->result.work = report->work;
+  a->result.stats.deadlocks = a->system.product == NULL ? report->stats.deadlocks : 0;
   a->search.reduce.is_audited &= report->samples != NULL;
   a->result.samples = report->samples;
   report->samples = NULL;
@@ -129,26 +119,48 @@ static bool keep_result(struct job *job, uint32_t task, const struct search_resu
   return is_trusted;
 }
 
-/* Gives the result to the questions with this verdict. The task of safety may ask for more,
- * such as liveness, and then takes only violations. False as for keep_result(). */
-static bool take_all(struct job *job, enum symbolic_verdict verdict, enum search_limit limit) {
+/* True if all questions of the task hold, or else some is open and none has failed. */
+static bool has_verdict(const struct job *job, uint32_t task, enum symbolic_verdict verdict) {
+  const struct session *s = job->session;
+  const struct symbolic_answer *answer = symbolic_report(job->symbolic)->answer;
+  bool is_asked = false;
+  for (uint32_t i = 0; i < s->options.n_questions; i++) {
+    if (s->purpose[i].task != task)
+      continue;
+    if (answer[i].verdict != verdict && answer[i].verdict != SYMBOLIC_HOLDS)
+      return false;
+    is_asked |= answer[i].verdict == verdict;
+  }
+  return is_asked;
+}
+
+/* Gives the result to the tasks with this verdict. False as for keep_result(). */
+static bool take_all(struct job *job, enum symbolic_verdict verdict,
+                     const struct search_result *result) {
+  for (uint32_t task = 0; task < job->plan->n_tasks; task++)
+    if (session_may_answer(job, task) && has_verdict(job, task, verdict) &&
+        session_reopens(job, task) && !keep_result(job, task, result))
+      return false;
+  return true;
+}
+
+/* Takes the answers that rest on the set of all states. False as for keep_result(). */
+static bool take_complete(struct job *job) {
   struct session *s = job->session;
   const struct symbolic_report *report = symbolic_report(job->symbolic);
-  struct search_result result = {0};
-  bool is_trusted = true;
-  for (uint32_t i = 0; i < s->n_questions && is_trusted; i++) {
-    const uint32_t task = s->task[i];
-    if (report->answer[i].verdict != verdict || task == TS_NONE ||
-        !session_may_answer(job, task))
-      continue;
-    if (result.budget == NULL)
-      make_result(job, limit, &result);
-    if (report->complaint == NULL && reopens(job, task))
-      is_trusted = keep_result(job, task, &result);
-  }
-  if (result.budget != NULL)
-    search_result_free(&result);
-  return is_trusted;
+  if (s->result.budget == NULL && report->reached != NULL && report->complaint == NULL)
+    make_result(job, SEARCH_NO_LIMIT, &s->result);
+  if (s->result.budget == NULL || report->complaint != NULL)
+    return true;
+  nets_take_answers(job);
+  return take_all(job, SYMBOLIC_HOLDS, &s->result);
+}
+
+static void take_limit(struct job *job, enum search_limit limit) {
+  struct search_result result;
+  make_result(job, limit, &result);
+  take_all(job, SYMBOLIC_OPEN, &result);
+  search_result_free(&result);
 }
 
 /* ---- the end of a session ---- */
@@ -185,16 +197,17 @@ bool results_take(struct job *job) {
   const struct symbolic_report *report = symbolic_report(job->symbolic);
   const enum search_limit limit = limit_of(job, report->end);
   add_costs(job, report);
-  for (uint32_t i = 0; i < s->n_questions; i++)
-    if (report->answer[i].verdict == SYMBOLIC_FAILS) {
-      take_violation(job, s->task[i], &report->answer[i]);
-      s->task[i] = TS_NONE;
+  for (uint32_t i = 0; i < s->options.n_questions; i++)
+    if (report->answer[i].verdict == SYMBOLIC_FAILS && report->answer[i].n_failed == 0 &&
+        !s->question[i].omits_path) {
+      take_violation(job, s->purpose[i].task, &report->answer[i]);
+      s->purpose[i].task = TS_NONE;
     }
-  if (report->end == SYMBOLIC_RUNNING)
+  bool goes_on = !take_complete(job);
+  if (report->end == SYMBOLIC_RUNNING && !goes_on && report->complaint == NULL)
     return false;
-  bool goes_on = !take_all(job, SYMBOLIC_HOLDS, SEARCH_NO_LIMIT);
   if (limit != SEARCH_NO_LIMIT && !s->options.is_tentative)
-    take_all(job, SYMBOLIC_OPEN, limit);
+    take_limit(job, limit);
   if (report->complaint != NULL) {
     job->sets.end = SYMBOLIC_DISAGREES;
     job_note_failure(job, report->complaint, "the symbolic engine");

@@ -1,7 +1,9 @@
 /* session.c - see session.h. */
 #include "driver/symbolic/session.h"
 
+#include "driver/plan/plan.h"
 #include "driver/plan/threads.h"
+#include "driver/symbolic/nets.h"
 
 #include "ts/product/invariant.h"
 #include "ts/stepper.h"
@@ -12,7 +14,18 @@
 static const double PROGRESS_SECONDS = 0.05;
 enum { RESERVE_PART = 16 }; /* of the budget, for confirming and auditing the answers */
 
+static bool has_variables(const struct ts_shape *shape, const struct claim *claim) {
+  bool changes = claim->first_transient != 0 || ts_notes(shape)->claim_start != 0;
+  for (uint32_t i = 0; i < claim->first[claim->n_states]; i++)
+    changes |= claim->edge[i].change != 0;
+  return changes;
+}
+
 /* A claim with cycles could be violated by an atomic sequence that never ends. */
+static bool is_invariant(const struct ts_shape *shape, const struct claim *claim) {
+  return !claim->has_cycles && invariant_is(shape, claim);
+}
+
 bool session_may_answer(const struct job *job, uint32_t task) {
   const struct plan *plan = job->plan;
   const struct ts *ts = plan->loaded->ts;
@@ -22,17 +35,56 @@ bool session_may_answer(const struct job *job, uint32_t task) {
                              t->attempt->result.error.kind == SEARCH_NO_ERROR &&
                              !t->attempt->result.stats.sets.is_used;
   return (job_is_open(job, task) || lacked_memory) && ts->stepper != NULL &&
-         plan->queries.n == 0 && !plan_needs_components(plan, &plan->task[task]) &&
-         (claim == NULL || (!claim->has_cycles && invariant_is(ts->shape, claim)));
+         &plan->task[task] != plan->beside_queries && plan->task[task].query == NULL &&
+         (claim == NULL || is_invariant(ts->shape, claim) ||
+          (claim->goal == NULL && !has_variables(ts->shape, claim)));
 }
 
-/* The variant has the reductions that all its tasks allow. Only libtcc compiles it. */
+bool session_is_needed(const struct job *job) {
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    if (session_may_answer(job, i) && !plan_is_for_queries(job->plan, &job->plan->task[i]))
+      return true;
+  for (uint32_t i = 0; i < job->plan->queries.n; i++)
+    if (nets_may_answer(job, &job->plan->queries.query[i]))
+      return true;
+  return false;
+}
+
+bool session_reopens(struct job *job, uint32_t task) {
+  if (task == TS_NONE || (job->task[task].is_done && !session_may_answer(job, task)))
+    return false;
+  if (job->task[task].is_done)
+    job_reopen(job, task);
+  return true;
+}
+
+struct attempt *session_begin(struct job *job, uint32_t task) {
+  const struct job_request request = {.task = task, .stage = PLAN_MAIN, .is_symbolic = true};
+  struct attempt *a = job_begin(job, &request, &job->session->variant->key);
+  if (a == NULL)
+    return NULL;
+  a->has_result = true;
+  a->outcome.digits = job->sets.digits;
+  return a;
+}
+
+void session_withdraw(struct job *job) {
+  const struct session *s = job->session;
+  for (uint32_t i = 1; i < s->options.n_questions; i++) {
+    const struct session_purpose *p = &s->purpose[i];
+    if (p->query != NULL ? p->query->answer != NET_UNKNOWN
+                         : p->task == TS_NONE || !session_may_answer(job, p->task))
+      symbolic_withdraw(job->symbolic, i);
+  }
+}
+
+/* The variant has the reductions that all its tasks allow without admitting more runs. Only libtcc compiles it. */
 static struct variant_key key_of(const struct job *job) {
   const struct variant_key first = job->variants.first.key;
   struct variant_key key = {.reductions = SESSION_REDUCTIONS, .layout_size = job->layout_size};
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (session_may_answer(job, i))
-      key.reductions &= job_variant_key(job, i, PLAN_MAIN).reductions;
+      key.reductions &= job_variant_key(job, i, PLAN_PROBE).reductions;
   if (job->sets.layout_size > key.layout_size)
     key.layout_size = job->sets.layout_size;
   key.is_brief = loaded_is_compiled(job->plan->loaded);
@@ -51,34 +103,54 @@ struct symbolic_options session_options(const struct job *job, const struct load
       .stack_bytes = threads_stack_bytes(l)};
 }
 
-static void add_questions(struct job *job, struct session *s) {
+void session_add(struct session *s, struct symbolic_question question,
+                 struct session_purpose purpose) {
+  s->question[s->options.n_questions] = question;
+  s->purpose[s->options.n_questions++] = purpose;
+}
+
+/* The automaton is that of the attempt that will get the lasso. */
+static void add_claim(struct job *job, struct session *s, uint32_t task) {
   const struct plan *plan = job->plan;
   const struct loaded *l = s->variant->loaded;
-  const struct claim **claim =
-      ARENA_ARRAY(plan->loaded->arena, plan->n_tasks, const struct claim *);
-  s->task = ARENA_ARRAY(plan->loaded->arena, plan->n_tasks + 1u, uint32_t);
-  s->task[0] = TS_NONE;
-  s->options.claim = claim;
+  const struct plan_task *t = &plan->task[task];
+  struct net_query *query = t->formula;
+  struct symbolic_question q = {SYMBOLIC_INVARIANT, &l->ts->shape->claim[t->claim]};
+  if (query != NULL || !is_invariant(l->ts->shape, q.claim))
+    q = (struct symbolic_question){
+        SYMBOLIC_CLAIM, plan_claim_for(plan, t, l, plan_methods(plan, t, 0).engine),
+        .omits_path = query != NULL && !plan->o->value[OPTION_TRAIL].given};
+  session_add(s, q, (struct session_purpose){task, query, query != NULL && query->inverted});
+}
+
+/* A task of safety that is not needed yet still takes a violation. */
+static void add_questions(struct job *job, struct session *s) {
+  const struct plan *plan = job->plan;
+  const size_t n = (size_t)plan->n_tasks + plan->queries.n + NETS_FLAW_QUESTIONS + 1;
+  s->options.question = s->question =
+      ARENA_ARRAY(plan->loaded->arena, n, struct symbolic_question);
+  s->purpose = ARENA_ARRAY(plan->loaded->arena, n, struct session_purpose);
   s->options.is_for_claims = true;
+  s->options.ignores_properties = plan->queries.n > 0;
+  session_add(s, (struct symbolic_question){SYMBOLIC_SAFETY}, (struct session_purpose){TS_NONE});
+  nets_add_queries(job, s);
   for (uint32_t i = 0; i < plan->n_tasks; i++)
     if (session_may_answer(job, i) && plan->task[i].claim != TS_NONE) {
-      claim[s->options.n_claims++] = &l->ts->shape->claim[plan->task[i].claim];
-      s->task[s->options.n_claims] = i;
-    } else if (plan->task[i].claim == TS_NONE &&
+      add_claim(job, s, i);
+    } else if (plan->task[i].claim == TS_NONE && plan->queries.n == 0 &&
                (session_may_answer(job, i) || !job->task[i].is_done)) {
-      s->task[0] = i;
+      s->purpose[0].task = i;
       s->options.is_for_claims = !session_may_answer(job, i);
-      s->options.deadlock_is_error = plan_counts_deadlocks(plan, &plan->task[i], l->ts->shape);
+      s->options.deadlock_is_error =
+          plan_counts_deadlocks(plan, &plan->task[i], s->variant->loaded->ts->shape);
+      if (plan_needs_components(plan, &plan->task[i]))
+        nets_add_flaws(job, s, i);
     }
-  s->n_questions = s->options.n_claims + 1;
 }
 
 bool session_open(struct job *job, bool is_tentative) {
   const struct plan *plan = job->plan;
-  uint32_t first = 0;
-  while (first < plan->n_tasks && !session_may_answer(job, first))
-    first++;
-  if (first == plan->n_tasks)
+  if (!session_is_needed(job))
     return false;
   struct session *s = ARENA_NEW(plan->loaded->arena, struct session);
   struct variant *v = s->variant = variants_take(&job->variants, key_of(job), NULL);
@@ -93,6 +165,7 @@ bool session_open(struct job *job, bool is_tentative) {
                                  !plan->o->value[OPTION_TOKEN_BITS].given &&
                                  loaded_net(l)->counter_bits < 32;
   s->options.is_tentative = is_tentative;
+  s->options.fairness = plan->search.fairness;
   s->options.is_audited = !plan->o->value[OPTION_NO_AUDIT].given;
   s->options.profile =
       !is_tentative || plan->o->value[OPTION_PROFILE].given ? v->profile : NULL;
@@ -113,6 +186,8 @@ void session_close(struct job *job) {
   if (job->symbolic == NULL)
     return;
   symbolic_close(job->symbolic);
+  if (job->session->result.budget != NULL)
+    search_result_free(&job->session->result);
   variants_release(&job->variants, job->session->variant);
   job->symbolic = NULL;
   job->session = NULL;

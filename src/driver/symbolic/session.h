@@ -9,16 +9,33 @@
 /* The reductions that keep their meaning for sets of states. */
 enum { SESSION_REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN };
 
+struct session_purpose {   /* of a question */
+  uint32_t task;           /* TS_NONE if there is none, or it has had its violation */
+  struct net_query *query; /* or NULL */
+  bool is_negated;         /* the query is true if the question fails */
+};
+
 struct session {
   struct variant *variant;
   struct symbolic_options options;
-  uint32_t *task; /* by question; TS_NONE if there is none, or it has had its answer */
-  uint32_t n_questions;
-  uint64_t work; /* that has been added to the job's cost */
+  struct symbolic_question *question;
+  struct session_purpose *purpose;
+  uint64_t work;               /* that has been added to the job's cost */
+  struct search_result result; /* for the tasks that hold; it has a budget once it is audited */
 };
 
 /* True if the engine can answer the task, and that is open or has run out of memory. */
 bool session_may_answer(const struct job *, uint32_t task);
+/* True if it can answer some task, or some query that the searches have left open. */
+bool session_is_needed(const struct job *);
+/* Appends a question. The arrays have room for all. */
+void session_add(struct session *, struct symbolic_question, struct session_purpose);
+/* Tells the engine which questions have been answered in other ways. */
+void session_withdraw(struct job *);
+/* True if the task can take an answer. One that has run out of memory is opened again. */
+bool session_reopens(struct job *, uint32_t task);
+/* As job_begin(), for an attempt with an empty result. */
+struct attempt *session_begin(struct job *, uint32_t task);
 /* Sets job->session and job->symbolic, which has yet to be started. False if there is nothing
  * to answer, or after a failure. */
 bool session_open(struct job *, bool is_tentative);

@@ -251,17 +251,17 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
     return true;
   if (!has_time(t))
     return false;
-  const struct claim **open = ARENA_ARRAY(job->plan->loaded->arena, t->n, const struct claim *);
+  struct symbolic_question *open = ARENA_ARRAY(job->plan->loaded->arena, t->n + 1u, struct symbolic_question);
   unload(t);
   if (!load(t, key->reductions & ~job->distrusted, false))
     return false;
   struct symbolic_options options = session_options(job, &t->model);
-  options.claim = open;
-  options.is_for_claims = options.omits_paths = true;
+  options.question = open;
+  options.is_for_claims = open[options.n_questions++].omits_path = true;
   options.order = job->sets.stats.sets.is_used ? job->sets.stats.sets.order + 1 : 0;
   for (uint32_t i = 0; i < t->n; i++)
     if (!t->is_met[i])
-      open[options.n_claims++] = &t->model.ts->shape->claim[i];
+      open[options.n_questions++] = (struct symbolic_question){SYMBOLIC_INVARIANT, &t->model.ts->shape->claim[i], .omits_path = true};
   struct symbolic *s = symbolic_open(t->model.ts, &options, t->model.budget);
   if (s == NULL)
     return false;
@@ -269,14 +269,14 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
   const uint64_t work = t->cost_left / SYMBOLIC_WORK_COST * SETS_FACTOR;
   progress_start(&job->progress, "vacuity", &(const struct search_limit_options){0});
   while (r->end == SYMBOLIC_RUNNING && r->work < work) {
-    symbolic_start(s, work - r->work);
+    symbolic_start(s, work - r->work, true);
     session_wait(job, s);
   }
   progress_end(&job->progress);
   const bool is_complete =
       r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
-  for (uint32_t i = 0; i < options.n_claims && is_complete; i++)
-    t->is_met[open[i] - t->model.ts->shape->claim] = r->answer[i + 1].verdict == SYMBOLIC_FAILS;
+  for (uint32_t i = 1; i < options.n_questions && is_complete; i++)
+    t->is_met[open[i].claim - t->model.ts->shape->claim] = r->answer[i].verdict == SYMBOLIC_FAILS;
   t->cost_left = is_complete || r->end != SYMBOLIC_RUNNING ? t->cost_left : 0;
   symbolic_close(s);
   return is_complete;

@@ -207,12 +207,19 @@ bool step_holds(struct interpreter *in, const struct ir_expr *x) {
 
 /* ---- all kinds ---- */
 
-static bool is_any_at(struct interpreter *in, enum ir_location_flag flag) {
-  const struct step_process *p;
-  for (uint32_t i = 0; (p = step_process(in, i)) != NULL; i++)
-    for (uint32_t at = 0; at < p->process->n_locations; at++)
-      if ((p->process->location[at].flags & flag) && step_is_at(in, p, at))
-        return true;
+bool step_is_at_label(struct interpreter *in, const struct step_process *p,
+                      enum ir_expr_kind kind) {
+  const enum ir_location_flag flag = kind == IR_ACCEPTED ? IR_ACCEPTING : IR_PROGRESS;
+  for (uint32_t at = 0; at < p->process->n_locations; at++)
+    if ((p->process->location[at].flags & flag) && step_is_at(in, p, at))
+      return true;
+  return false;
+}
+
+static bool is_any_at_label(struct interpreter *in, enum ir_expr_kind kind) {
+  for (uint32_t i = 0; i < in->m->stepper.n_processes; i++)
+    if (step_is_at_label(in, &in->m->process[i], kind))
+      return true;
   return false;
 }
 
@@ -251,9 +258,9 @@ static int32_t process_value(struct interpreter *in, const struct ir_expr *x) {
   case IR_STUCK:
     return in->m->is_stuck(in);
   case IR_NONPROGRESS:
-    return !is_any_at(in, IR_PROGRESS);
+    return !is_any_at_label(in, x->kind);
   case IR_ACCEPTED:
-    return is_any_at(in, IR_ACCEPTING);
+    return is_any_at_label(in, x->kind);
   case IR_TIMEOUT:
     return in->timeout;
   default: /* embedded C, `else` outside its edge, or DROP */

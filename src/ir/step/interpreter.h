@@ -146,6 +146,8 @@ struct step_queue step_find_channel(struct interpreter *, int32_t number);
 /* expr.c */
 
 int32_t step_value(struct interpreter *, const struct ir_expr *);
+/* True if the process is at a label of the kind that IR_ACCEPTED or IR_NONPROGRESS tests. */
+bool step_is_at_label(struct interpreter *, const struct step_process *, enum ir_expr_kind);
 /* NULL is true. */
 bool step_holds(struct interpreter *, const struct ir_expr *);
 /* The cell of a VARIABLE, ELEMENT or FOREIGN; TS_NONE for a constant, or after a fault. */

@@ -216,15 +216,29 @@ static enum stepper_end follow(const struct ts_stepper *stepper, uint32_t proces
                 (m->model->has_instances ? step_follow_instance : step_follow_process)(&in));
 }
 
-static struct ts_condition *condition_of(const struct ir_expr *x, struct arena *arena) {
+/* A leaf for each process, numbered from 1, since their paths would multiply. */
+static struct ts_condition *any_at_label(const struct ts_stepper *stepper,
+                                         const struct ir_expr *x, struct arena *arena) {
+  struct ts_condition *leaves = NULL;
+  for (uint32_t i = stepper->n_processes; i > 0; i--)
+    leaves = stepper_leaf(arena, x, i, leaves);
+  return stepper_join(arena, TS_OR, leaves);
+}
+
+static struct ts_condition *condition_of(const struct ts_stepper *stepper,
+                                         const struct ir_expr *x, struct arena *arena) {
+  if (x->kind == IR_ACCEPTED)
+    return any_at_label(stepper, x, arena);
+  if (x->kind == IR_NONPROGRESS)
+    return stepper_join(arena, TS_NOT, any_at_label(stepper, x, arena));
   if (x->kind == IR_NOT)
-    return stepper_join(arena, TS_NOT, condition_of(x->a, arena));
+    return stepper_join(arena, TS_NOT, condition_of(stepper, x->a, arena));
   if (x->kind != IR_AND && x->kind != IR_OR && x->kind != IR_IMPLY)
     return stepper_leaf(arena, x, 0, NULL);
-  struct ts_condition *a = condition_of(x->a, arena);
+  struct ts_condition *a = condition_of(stepper, x->a, arena);
   if (x->kind == IR_IMPLY)
     a = stepper_join(arena, TS_NOT, a);
-  a->next = condition_of(x->b, arena);
+  a->next = condition_of(stepper, x->b, arena);
   return stepper_join(arena, x->kind == IR_AND ? TS_AND : TS_OR, a);
 }
 
@@ -235,7 +249,7 @@ static struct ts_condition *condition(const struct ts_stepper *stepper, enum ts_
   const struct ir_model *m = model_of(stepper)->model;
   struct ts_condition *leaves = NULL;
   if (of != TS_OF_VALID_END)
-    return condition_of((of == TS_OF_ATOM ? m->atoms.at : m->property)[index].condition, arena);
+    return condition_of(stepper, (of == TS_OF_ATOM ? m->atoms.at : m->property)[index].condition, arena);
   for (uint32_t i = 0; m->has_instances && i <= stepper->n_processes; i++)
     leaves = stepper_leaf(arena, NULL, i, leaves);
   return stepper_join(arena, m->has_instances ? TS_AND : TS_OR, leaves);
@@ -264,7 +278,10 @@ static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_c
                              struct stepper_path *path) {
   const struct step_model *m = model_of(stepper);
   struct interpreter in = {.m = m, .path = path};
-  return end_of(&in, leaf->subject != NULL ? step_holds(&in, leaf->subject)
+  const struct ir_expr *x = leaf->subject;
+  if (x != NULL && leaf->index > 0)
+    return end_of(&in, step_is_at_label(&in, &m->process[leaf->index - 1], x->kind));
+  return end_of(&in, x != NULL ? step_holds(&in, x)
                      : leaf->index < stepper->n_processes
                          ? may_stay(&in, &m->process[leaf->index])
                          : are_empty(&in, m->channel, m->n_channels, 0));

@@ -19,7 +19,6 @@ enum {
   /* The audit reads this many cells, about 10 ms, and more in proportion to the search. */
   BASE_CELLS = 1000000,
   WORK_PART = 8,
-  EVENT_CELLS = 16, /* what an event costs beside its cells */
   WALK = 4,         /* states */
   PROFILE_CELLS = 1000000,
   PROFILE_STATES = 4096
@@ -38,7 +37,7 @@ static void draw(struct space *s, uint64_t *random) {
 }
 
 static bool spend(struct audit *a) {
-  const uint64_t cells = EVENT_CELLS + stepper_cells(a->space->learner.stepper);
+  const uint64_t cells = oracle_cost(&a->space->oracle);
   a->cells_left -= cells < a->cells_left ? cells : a->cells_left;
   return a->cells_left > 0;
 }
@@ -68,9 +67,10 @@ static void test_state(struct audit *a) {
     r->complaint = "a state of the set has an error that was not found";
   if (found.is_deadlock != set_contains(&s->d, s->deadlocks, s->state))
     r->complaint = "the deadlocks of the set are not those of the model";
-  for (uint32_t i = 0; i < s->options->n_claims; i++)
-    if (r->answer[i + 1].verdict != SYMBOLIC_FAILS &&
-        invariant_wait(o->ts, s->options->claim[i], o->row, o->length) == TS_NONE)
+  for (uint32_t i = 0; i < s->options->n_questions; i++)
+    if (s->options->question[i].kind == SYMBOLIC_INVARIANT &&
+        r->answer[i].verdict == SYMBOLIC_OPEN &&
+        invariant_wait(o->ts, s->options->question[i].claim, o->row, o->length) == TS_NONE)
       r->complaint = "a state of the set violates a formula that was found to hold";
 }
 

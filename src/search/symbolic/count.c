@@ -5,6 +5,9 @@
  */
 #include "search/symbolic/count.h"
 
+#include "search/symbolic/sets.h"
+
+#include "base/adjacency.h"
 #include "base/array.h"
 
 #include <gmp.h>
@@ -69,6 +72,38 @@ bool count_states(struct diagrams *d, dd set, struct count *c) {
       c->width[dd_level(d, DD_SET, node)]++;
   }
   return is_kept;
+}
+
+/* A diagram that is no set, but has a path for each event: beside its edges, a node has one to
+ * its own part that enables each label whose relation begins on its level. */
+static dd with_events(const struct learner *l, const uint32_t *first, const uint32_t *label,
+                      dd set) {
+  struct diagrams *d = l->d;
+  dd result = DD_EMPTY;
+  if (set == DD_FULL || dd_recall(d, set, 0, DD_EVENTS, &result))
+    return result;
+  const uint32_t level = dd_level(d, DD_SET, set), base = d->top;
+  for (uint32_t i = 0; i < dd_width(d, DD_SET, set); i++)
+    dd_push_edge(d, 0, with_events(l, first, label, dd_edges(d, set)[i].child));
+  for (uint32_t i = first[level]; i < first[level + 1]; i++)
+    dd_push_edge(d, 0, set_within(d, set, learned(l, learned_label(l, label[i], false)), 0));
+  return dd_remember(d, set, 0, DD_EVENTS, dd_pop_set(d, level, base));
+}
+
+static uint32_t top_level(const struct learner *l, uint32_t label) {
+  const dd relation = learned(l, learned_label(l, label, false));
+  return relation <= DD_FULL ? 0 : dd_level(l->d, DD_RELATION, relation);
+}
+
+bool count_events(const struct learner *l, dd set, struct count *c) {
+  uint32_t *first = ARENA_ARRAY(l->d->arena, l->d->n_levels + 2u, uint32_t);
+  uint32_t *label = ARENA_ARRAY(l->d->arena, l->n_labels + 1u, uint32_t);
+  for (uint32_t i = 0; i < l->n_labels; i++)
+    adjacency_count(first, top_level(l, i));
+  adjacency_sum(first, l->d->n_levels);
+  for (uint32_t i = 0; i < l->n_labels; i++)
+    label[adjacency_place(first, top_level(l, i))] = i;
+  return count_states(l->d, with_events(l, first, label, set), c);
 }
 
 void count_free(struct budget *budget, struct count *c) {

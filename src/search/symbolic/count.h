@@ -2,7 +2,7 @@
 #ifndef CAIRN_SEARCH_SYMBOLIC_COUNT_H
 #define CAIRN_SEARCH_SYMBOLIC_COUNT_H
 
-#include "search/symbolic/diagram.h"
+#include "search/symbolic/learn.h"
 
 struct count {
   /* Set by the caller. */
@@ -18,6 +18,8 @@ struct count {
 
 /* Within a step. False, with the last result kept, if memory ran out. */
 bool count_states(struct diagrams *, dd set, struct count *);
+/* Likewise the pairs of a state and a label (learn.h) that it enables. */
+bool count_events(const struct learner *, dd set, struct count *);
 void count_free(struct budget *, struct count *);
 
 #endif

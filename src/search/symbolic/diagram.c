@@ -237,10 +237,7 @@ static void slide(struct diagrams *d, enum dd_kind kind) {
       check_stop(d);
   }
   h->used = to;
-  const uint64_t next = (uint64_t)to * COLLECT_FACTOR;
-  h->collect_at = next < COLLECT_WORDS ? COLLECT_WORDS
-                  : next < MAX_WORDS   ? (uint32_t)next
-                                       : MAX_WORDS;
+  h->survived = to;
   fill_table(d, h);
   d->work += h->n_nodes;
 }
@@ -253,12 +250,27 @@ static void collect(struct diagrams *d) {
     spread_marks(d, &d->heap[kind], true);
   d->is_moving = true;
   d->roots(d->context);
-  d->is_moving = false;
   for (enum dd_kind kind = 0; kind < DD_KINDS; kind++)
     slide(d, kind);
+  d->is_moving = false;
   memset(d->cache, 0, (d->cache_mask + (size_t)1) * sizeof *d->cache);
   d->has_advanced = false;
   d->collections++;
+}
+
+static bool is_due(const struct dd_heap *h) {
+  const uint64_t next = (uint64_t)h->survived * COLLECT_FACTOR;
+  const uint64_t at = next < COLLECT_WORDS ? COLLECT_WORDS : next < MAX_WORDS ? next : MAX_WORDS;
+  return h->used >= at - at / FREE_PART;
+}
+
+/* It comes early if the heap could not double, since a call cannot collect. */
+void dd_tidy(struct diagrams *d) {
+  const struct dd_heap *h = &d->heap[DD_SET];
+  if (d->collects_always || is_due(h) ||
+      (budget_left(d->budget) < 4 * (uint64_t)h->capacity * sizeof *h->word &&
+       h->used - h->survived > (h->capacity - h->survived) / 2))
+    collect(d);
 }
 
 /* ---- growth ---- */
@@ -310,7 +322,7 @@ static bool make_space(struct diagrams *d, struct dd_heap *h) {
       d->stack_size *= 2;
     return d->stack_size > size;
   }
-  if (d->has_advanced && h->used >= h->collect_at - h->collect_at / FREE_PART) {
+  if (d->has_advanced && is_due(h)) {
     collect(d);
     if (has_space(h))
       return true;
@@ -338,6 +350,8 @@ static void grow_cache(struct diagrams *d) {
 
 void dd_poll(struct diagrams *d) {
   d->next_poll = d->work + POLL_WORK;
+  if (d->poll != NULL)
+    d->poll(d->poller);
   check_stop(d);
   grow_cache(d);
 }
@@ -351,6 +365,7 @@ enum dd_status dd_run(struct diagrams *d, void (*step)(void *context), void *con
   if (setjmp(leave) != 0) {
     if (d->status != DD_FINE)
       return d->status;
+    d->has_advanced &= !d->is_pinned;
     if (d->collects_always && d->has_advanced)
       collect(d);
     else if (!make_space(d, d->full))
@@ -362,6 +377,17 @@ enum dd_status dd_run(struct diagrams *d, void (*step)(void *context), void *con
   return DD_FINE;
 }
 
+void dd_call(struct diagrams *d, void (*step)(void *context), void *context) {
+  jmp_buf *const outer = d->leave;
+  d->is_pinned = true;
+  const enum dd_status status = dd_run(d, step, context);
+  d->is_pinned = false;
+  d->leave = outer;
+  arena_guard(d->arena, outer);
+  if (status != DD_FINE)
+    dd_leave(d, status);
+}
+
 /* ---- opening and closing ---- */
 
 bool dd_open(struct diagrams *d) {
@@ -371,7 +397,6 @@ bool dd_open(struct diagrams *d) {
         .used = DD_FIRST,
         .capacity = FIRST_WORDS,
         .edge_words = (kind == DD_SET ? sizeof(struct dd_edge) : sizeof(struct dd_arc)) / 4,
-        .collect_at = COLLECT_WORDS,
         .n_slots = FIRST_SLOTS};
     if (!resize(d, &h->word, 0, FIRST_WORDS, sizeof *h->word) ||
         !resize(d, &h->marks, 0, count_entries(FIRST_WORDS), sizeof *h->marks) ||

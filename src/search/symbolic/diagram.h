@@ -42,8 +42,9 @@ enum dd_status {
   DD_FINE,
   DD_NO_MEMORY,
   DD_TOO_WIDE, /* a node would have more than max_edges */
-  DD_STOPPED,  /* afterwards the diagrams may only be closed */
-  DD_CANCELLED /* by the step */
+  DD_STOPPED,   /* afterwards the diagrams may only be closed, or read unless is_moving */
+  DD_CANCELLED, /* by the step */
+  DD_POSTPONED  /* by the callback `poll` */
 };
 
 /* A node's first word has its level and its number of edges. The second is the closure of a set
@@ -51,7 +52,7 @@ enum dd_status {
 struct dd_heap {
   uint32_t *word;
   uint32_t used, capacity, edge_words;
-  uint32_t collect_at;   /* garbage is not collected below this size, if memory allows */
+  uint32_t survived;     /* words, at the last collection */
   struct dd_slot *table; /* finds a node by its edges */
   uint32_t n_slots, n_nodes;
   struct dd_marks *marks; /* for each 64 words */
@@ -61,7 +62,10 @@ struct dd_cached {
   uint32_t a, b, c, result;
 };
 
-/* The third key of the cache, unless that is a node. */
+/* No node has this bit, which tells apart the operations whose keys are all in use. */
+#define DD_TAG UINT32_C(0x80000000)
+
+/* The third key of the cache, unless that is a node or has DD_TAG. */
 enum dd_operation {
   DD_UNION = 2,
   DD_MINUS,
@@ -69,7 +73,9 @@ enum dd_operation {
   DD_IMAGE,
   DD_UNITE_RELATIONS,
   DD_LEARNED,
-  DD_NO_PREDECESSOR
+  DD_NO_PREDECESSOR,
+  DD_EVENTS,
+  DD_REACH /* plus an enum direction */
 };
 
 struct diagrams {
@@ -81,6 +87,8 @@ struct diagrams {
   /* Calls dd_root() for each diagram that is kept between two calls of a step. */
   void (*roots)(void *context);
   void *context;
+  void (*poll)(void *poller); /* called about every millisecond; may leave the step; or NULL */
+  void *poller;
   /* Set by dd_open() and later calls. */
   struct arena *arena; /* for the users; if it runs out of memory, the step ends */
   struct dd_heap heap[DD_KINDS];
@@ -91,7 +99,9 @@ struct diagrams {
   uint64_t misses;                  /* of the cache, since it has grown */
   uint64_t made, collections;       /* nodes, and garbage collections */
   bool has_advanced; /* set by a step that will not repeat all that it did since a collection */
-  bool is_moving;    /* dd_root() updates, and does not mark */
+  bool is_moving;    /* a collection is renumbering the nodes */
+  bool is_pinned;    /* within dd_call() */
+  uint32_t stamp;    /* the last number that has told calls apart in the cache */
   jmp_buf *leave;
   enum dd_status status;
   struct dd_heap *full; /* what the step lacked, if it lacked space; NULL: the stack */
@@ -102,6 +112,11 @@ bool dd_open(struct diagrams *);
 void dd_close(struct diagrams *);
 /* Calls the step until it returns. Calls must not be nested. */
 enum dd_status dd_run(struct diagrams *, void (*step)(void *context), void *context);
+/* Within a step that makes no nodes itself, and so is never repeated: runs another one. No node
+ * moves meanwhile, and a failure leaves both. */
+void dd_call(struct diagrams *, void (*step)(void *context), void *context);
+/* Between such calls: collects the garbage if that is due. */
+void dd_tidy(struct diagrams *);
 /* Leaves the step. DD_FINE makes space and calls it again. */
 _Noreturn void dd_leave(struct diagrams *, enum dd_status);
 void dd_root(struct diagrams *, enum dd_kind, dd *);

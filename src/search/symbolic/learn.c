@@ -46,7 +46,7 @@ struct learning {
   struct {
     uint32_t *at;
     uint32_t n, capacity;
-  } choice; /* of the current group */
+  } choice, label; /* of the current group, and of the current path */
   struct pair_map groups, stages;
   uint32_t *first; /* by level: its first stage. Those of `timeout` are on one more level */
   bool has_grown;  /* some stage of the current list has */
@@ -115,11 +115,14 @@ static void add_move(struct learner *l, bool timeout, uint32_t level) {
   const uint32_t n = make_cube(l, true);
   for (uint32_t i = 0; i < n; i++)
     changes |= literal[i].sets || literal[i].by != 0;
-  if (changes)
-    relations_add(l->d, &l->relations,
-                  timeout ? LEARNED_TIMEOUT_MOVES
-                          : LEARNED_MOVES + (literal->child < level ? literal->child : level),
-                  literal, n);
+  relations_add(l->d, &l->relations,
+                timeout   ? LEARNED_TIMEOUT_MOVES
+                : changes ? LEARNED_MOVES + (literal->child < level ? literal->child : level)
+                          : LEARNED_LOOPS,
+                literal, n);
+  for (uint32_t i = 0; i < l->own->label.n; i++)
+    relations_add(l->d, &l->relations, learned_label(l, l->own->label.at[i], timeout), literal,
+                  n);
 }
 
 /* ---- groups and stages ---- */
@@ -161,6 +164,7 @@ static void select_group(struct learner *l, uint32_t group) {
   own->current = group;
   own->leaf = NULL;
   own->choice.n = 0;
+  l->recorder.sample = sample;
   while (g->parent != TS_NONE && own->choice.n <= g->position)
     *ARENA_PUSH(l->d->arena, &own->choice) = 0;
   for (; g->parent != TS_NONE; g = &own->group.at[g->parent])
@@ -211,9 +215,21 @@ static void enable(struct learner *l) {
   own->is_enabled = true;
 }
 
+static void add_label(struct learner *l, uint32_t label) {
+  struct learning *own = l->own;
+  uint32_t i = 0;
+  while (i < own->label.n && own->label.at[i] != label)
+    i++;
+  if (i == own->label.n && label != TS_NONE)
+    *ARENA_PUSH(l->d->arena, &own->label) = label;
+}
+
 static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
   struct learner *l = (struct learner *)path;
-  (void)action;
+  const struct ts_action *a =
+      l->n_labels == 0 || action == TS_NONE ? NULL : &l->stepper->shape->action[action];
+  for (uint32_t i = 0; a != NULL && i < a->n_movers; i++)
+    add_label(l, l->stepper->is_static ? action : a->mover[i].component);
   if (statement != TS_NONE)
     l->reached[statement] = 1;
   enable(l);
@@ -227,7 +243,7 @@ static int follow(struct learner *l, bool is_new) {
   recorder_clear(&l->recorder);
   own->is_new = is_new;
   own->is_enabled = false;
-  own->n_chosen = 0;
+  own->n_chosen = own->label.n = 0;
   own->top_read = TS_NONE;
   if (setjmp(own->abandon) != 0)
     return ESCAPED;
@@ -339,10 +355,22 @@ dd learn_timeouts(struct learner *l, dd set, dd *stuck) {
   return set_image(l->d, *stuck, learned(l, LEARNED_TIMEOUT_MOVES));
 }
 
-dd learn_condition(struct learner *l, dd set, const struct ts_condition *leaf, dd *undefined) {
+dd learned_moves(const struct learner *l) {
+  dd moves = DD_EMPTY;
+  for (uint32_t level = l->d->n_levels; level-- > 0;)
+    moves = relation_union(l->d, moves, learned(l, LEARNED_MOVES + level));
+  return moves;
+}
+
+static void forget_condition(struct learner *l) {
   relations_update(l->d, &l->relations);
   for (uint32_t i = LEARNED_TRUE; i <= LEARNED_TESTED; i++)
     l->relations.at[i] = DD_EMPTY;
+}
+
+dd learn_condition(struct learner *l, dd set, const struct ts_condition *leaf, dd *undefined) {
+  forget_condition(l);
+  l->recorder.sample = sample;
   l->own->leaf = leaf;
   l->own->level = 0;
   cover(l, set, LEARNED_TESTED);
@@ -365,9 +393,12 @@ static int32_t decide(struct recorder *r, uint32_t cell, int64_t bound) {
   return (int32_t)(bound - 1 + own->choice.at[own->n_chosen++]);
 }
 
-/* Records the paths of the current group without any state. False if they are too many. */
+/* Records the paths of the current group or leaf without any state. False if they are too many.
+ */
 static bool list_paths(struct learner *l) {
   struct learning *own = l->own;
+  l->recorder.sample = decide;
+  own->choice.n = 0;
   for (uint32_t n = 0; n < MAX_LISTED; n++) {
     const int end = follow(l, true);
     if (end == ESCAPED)
@@ -380,6 +411,14 @@ static bool list_paths(struct learner *l) {
     own->choice.at[own->choice.n - 1] = 1;
   }
   return false;
+}
+
+dd learn_leaves(struct learner *l, dd set, const struct ts_condition **leaf) {
+  forget_condition(l);
+  for (; (l->own->leaf = *leaf) != NULL && (*leaf)->kind == TS_LEAF && list_paths(l);)
+    *leaf = (*leaf)->next;
+  relations_update(l->d, &l->relations);
+  return set_minus(l->d, set, set_without(l->d, set, learned(l, LEARNED_TRUE)));
 }
 
 /* A group begins on the last level, from which it escapes to the first that it reads. */
@@ -413,17 +452,15 @@ void learner_open(struct learner *l) {
     own->first[i] = own->first[i + 1] = TS_NONE;
   }
   l->recorder = (struct recorder){.path = {.choose = choose, .execute = execute},
-                                  .sample = decide,
                                   .cells = l->initial,
                                   .is_variable = has_level};
   recorder_open(&l->recorder, l->stepper, arena);
-  relations_append(l->d, &l->relations, LEARNED_MOVES + n_levels);
+  relations_append(l->d, &l->relations, learned_label(l, l->n_labels, false));
   const uint32_t control = l->level[stepper_control_cell(l->stepper)];
   relations_add(l->d, &l->relations, LEARNED_STORED, &(struct dd_arc){.child = control},
                 l->stepper->has_inner_states && control != TS_NONE);
   for (uint32_t i = 0; i < l->stepper->n_processes; i++)
     for (int timeout = 0; timeout < (l->stepper->has_timeout ? 2 : 1); timeout++)
       add_process(l, i, timeout);
-  l->recorder.sample = sample;
   l->has_new_fault = false;
 }

@@ -20,6 +20,7 @@ enum {
   LEARNED_TIMEOUT_ENABLED, /* these three hold only for the states in which none is */
   LEARNED_TIMEOUT_FAULTY,
   LEARNED_TIMEOUT_MOVES,
+  LEARNED_LOOPS,  /* the moves that change nothing, without `timeout` */
   LEARNED_STORED, /* no inner state */
   LEARNED_TRUE,   /* these three are of the latest condition */
   LEARNED_UNDEFINED,
@@ -37,6 +38,9 @@ struct learner {
   /* By cell: it has a level. If a path changes another one, that is marked here, and the step
    * is cancelled. */
   bool *is_variable;
+  /* If not 0, the moves are also kept by *label*: the process of a static stepper, or else each
+   * component that moves (ts/movers.h). */
+  uint32_t n_labels;
   /* Set by learner_open() and later calls. */
   struct relations relations;
   uint32_t *level;  /* by cell */
@@ -59,9 +63,18 @@ void learn_all(struct learner *, dd set);
 dd learn_timeouts(struct learner *, dd set, dd *stuck);
 /* The states of the set in which the leaf is true, and those in which it is a model error. */
 dd learn_condition(struct learner *, dd set, const struct ts_condition *leaf, dd *undefined);
+/* For a static stepper: the states in which one of the leaves from *leaf on is true. It takes
+ * as many as it can list together, and advances *leaf past them. */
+dd learn_leaves(struct learner *, dd set, const struct ts_condition **leaf);
+/* The union of the moves of all levels. */
+dd learned_moves(const struct learner *);
 
 static inline dd learned(const struct learner *l, uint32_t relation) {
   return l->relations.at[relation];
+}
+
+static inline uint32_t learned_label(const struct learner *l, uint32_t label, bool timeout) {
+  return LEARNED_MOVES + l->d->n_levels + 2 * label + timeout;
 }
 
 #endif

@@ -1,3 +1,4 @@
 search_sources += files(
-  'audit.c', 'count.c', 'diagram.c', 'learn.c', 'oracle.c', 'order.c', 'route.c', 'questions.c', 'race.c',
-  'relations.c', 'saturate.c', 'sets.c', 'space.c', 'supports.c', 'symbolic.c', 'witness.c')
+  'agenda.c', 'audit.c', 'branching.c', 'count.c', 'cycles.c', 'diagram.c', 'graph.c', 'lasso.c', 'late.c', 'learn.c',
+  'oracle.c', 'order.c', 'pairs.c', 'questions.c', 'race.c', 'reach.c', 'relations.c', 'route.c', 'saturate.c', 'sets.c',
+  'space.c', 'sums.c', 'supports.c', 'symbolic.c', 'witness.c')

@@ -1,6 +1,8 @@
 /* oracle.c - see oracle.h. */
 #include "search/symbolic/oracle.h"
 
+#include "ts/movers.h"
+
 #include <string.h>
 
 /* A batch has more rows than a state usually has events, since resuming repeats some work. */
@@ -66,7 +68,7 @@ struct oracle_findings oracle_examine(struct oracle *o, oracle_visit *visit, voi
   struct ts_event cursor = {0, 0};
   uint32_t fault;
   struct oracle_findings found = {.is_deadlock = true,
-                                  .violates =
+                                  .violates = !o->ignores_properties &&
                                       code->violated(o->ts, o->row, o->length, 0, &fault) <
                                       o->ts->shape->n_properties};
   for (bool more = true; more;) {
@@ -83,4 +85,28 @@ struct oracle_findings oracle_examine(struct oracle *o, oracle_visit *visit, voi
   }
   found.is_deadlock = found.is_deadlock && !ts_is_valid_end(o->ts, o->row, o->length);
   return found;
+}
+
+static void close_movers(void *oracle) {
+  struct oracle *o = oracle;
+  movers_close(o->movers);
+  o->movers = NULL;
+}
+
+static void note_mover(void *moves, uint32_t component) {
+  ((bool *)moves)[component] = true;
+}
+
+const bool *oracle_movers(struct oracle *o, struct ts_event event) {
+  struct diagrams *d = o->learner->d;
+  const uint32_t n = o->ts->shape->n_components;
+  if (o->moves == NULL) {
+    arena_at_close(d->arena, close_movers, o);
+    o->moves = ARENA_ARRAY(d->arena, n, bool);
+  }
+  if (o->movers == NULL && (o->movers = movers_open(o->ts, d->budget)) == NULL)
+    dd_leave(d, DD_NO_MEMORY);
+  memset(o->moves, 0, n * sizeof *o->moves);
+  movers_of_event(o->movers, o->row, o->length, event, note_mover, o->moves);
+  return o->moves;
 }

@@ -8,11 +8,13 @@
 struct oracle {
   const struct ts *ts;
   const struct learner *learner;
-  bool errors_are_limits; /* as in struct symbolic_options */
+  bool errors_are_limits, ignores_properties; /* as in struct symbolic_options */
   uint8_t *row;           /* the current state */
   uint32_t length;
   struct ts_batch batch; /* some of its events */
   int32_t *cells;
+  struct movers *movers;
+  bool *moves; /* by component */
 };
 
 /* What the events of a state have shown. */
@@ -33,5 +35,11 @@ bool oracle_load(struct oracle *, const int32_t *state);
 bool oracle_read(struct oracle *, const uint8_t *row, int32_t *state);
 /* `visit` may be NULL. */
 struct oracle_findings oracle_examine(struct oracle *, oracle_visit *, void *context);
+/* By component: it moves in this event of the current state. */
+const bool *oracle_movers(struct oracle *, struct ts_event);
+/* What one state or event costs, in cells. */
+static inline uint64_t oracle_cost(const struct oracle *o) {
+  return 16 + stepper_cells(o->learner->stepper);
+}
 
 #endif

@@ -6,23 +6,30 @@
 #include "search/symbolic/questions.h"
 
 #include "search/symbolic/sets.h"
+#include "search/symbolic/sums.h"
 
 #include "ts/product/invariant.h"
-
-struct truth { /* two disjoint parts of a set */
-  dd holds, undefined;
-};
 
 static dd false_part(struct diagrams *d, dd set, struct truth t) {
   return set_minus(d, set_minus(d, set, t.holds), t.undefined);
 }
 
-static struct truth evaluate(struct learner *l, const struct ts_condition *c, dd set) {
+struct truth questions_evaluate(struct questions *q, const struct ts_condition *c, dd set) {
+  struct learner *l = q->learner;
+  const struct ts_condition *x = c->operand;
   struct truth all = {DD_EMPTY, DD_EMPTY};
-  if (c->kind == TS_LEAF && set != DD_EMPTY)
+  if (set == DD_EMPTY)
+    return all;
+  if (c->kind == TS_LEAF)
     all.holds = learn_condition(l, set, c, &all.undefined);
-  for (const struct ts_condition *x = c->operand; x != NULL && set != DD_EMPTY; x = x->next) {
-    const struct truth t = evaluate(l, x, set);
+  if (c->kind == TS_SUM)
+    all.holds = sums_not_positive(l, set, c->subject);
+  if (c->kind == TS_OR && l->stepper->is_static) {
+    all.holds = learn_leaves(l, set, &x);
+    set = x == NULL ? DD_EMPTY : set_minus(l->d, set, all.holds);
+  }
+  for (; x != NULL && set != DD_EMPTY; x = x->next) {
+    const struct truth t = questions_evaluate(q, x, set);
     all.undefined = set_union(l->d, all.undefined, t.undefined);
     all.holds = c->kind == TS_OR ? set_union(l->d, all.holds, t.holds) : DD_EMPTY;
     set = c->kind == TS_AND ? t.holds : false_part(l->d, set, t);
@@ -44,19 +51,20 @@ static struct truth truth_of(struct questions *q, enum ts_condition_of of, uint3
                                                                         : ends)];
   if (*c == NULL)
     *c = stepper->condition(stepper, of, index, arena);
-  return evaluate(q->learner, *c, set);
+  return questions_evaluate(q, *c, set);
 }
 
-static dd stored_part(struct learner *l, dd set) {
+dd questions_stored(struct questions *q, dd set) {
+  struct learner *l = q->learner;
   relations_update(l->d, &l->relations);
   return set_within(l->d, set, learned(l, LEARNED_STORED), DD_EMPTY);
 }
 
 dd questions_violating(struct questions *q, dd set) {
   struct learner *l = q->learner;
-  const uint32_t n = l->stepper->shape->n_properties;
+  const uint32_t n = q->ignores_properties ? 0 : l->stepper->shape->n_properties;
   dd found = DD_EMPTY;
-  set = n == 0 ? DD_EMPTY : stored_part(l, set);
+  set = n == 0 ? DD_EMPTY : questions_stored(q, set);
   for (uint32_t i = 0; i < n && found == DD_EMPTY; i++)
     found = set_minus(l->d, set, truth_of(q, TS_OF_PROPERTY, i, set).holds);
   return found;
@@ -72,55 +80,65 @@ dd questions_faulty(struct questions *q, dd set, dd stuck) {
 dd questions_deadlocks(struct questions *q, dd set) {
   struct learner *l = q->learner;
   set = set_without(l->d, set, learned(l, LEARNED_ENABLED));
-  set = stored_part(l, set_without(l->d, set, learned(l, LEARNED_TIMEOUT_ENABLED)));
+  set = questions_stored(q, set_without(l->d, set, learned(l, LEARNED_TIMEOUT_ENABLED)));
   return set_minus(l->d, set, truth_of(q, TS_OF_VALID_END, 0, set).holds);
 }
 
 /* ---- claims ---- */
 
-static dd select_letters(struct diagrams *d, dd set, const struct truth *atom,
-                         struct claim_cube cube) {
-  for (uint32_t i = 0; i < 64 && set != DD_EMPTY; i++) {
-    set = cube.positive >> i & 1 ? set_intersection(d, set, atom[i].holds) : set;
-    set = cube.negative >> i & 1 ? set_minus(d, set, atom[i].holds) : set;
-  }
-  return set;
+void questions_atoms(struct questions *q, dd set, const struct claim *claim,
+                     struct truth *atom) {
+  for (uint32_t i = 0; i < claim->n_atoms; i++)
+    atom[i] = truth_of(q, TS_OF_ATOM, claim->first_atom + i, set);
 }
 
-/* Those states with a model error in an atom that the claim reads, of some letter. */
-static dd find_undefined(struct diagrams *d, const struct claim *claim,
-                         const struct truth *atom, uint32_t i) {
-  for (dd left = atom[i].undefined; left != DD_EMPTY;) {
-    dd same = left;
-    uint64_t letter = 0;
-    for (uint32_t k = 0; k < claim->n_atoms; k++) {
-      const dd holds = set_intersection(d, same, atom[k].holds);
-      same = holds != DD_EMPTY ? holds : same;
-      letter |= (uint64_t)(holds != DD_EMPTY) << k;
+dd questions_enabling(struct diagrams *d, dd set, const struct claim_edge *e,
+                      const struct truth *atom) {
+  dd all = DD_EMPTY;
+  for (const struct claim_cube *cube = e->cube; cube < e->cube + e->n_cubes; cube++) {
+    dd left = set;
+    for (uint32_t i = 0; i < 64 && left != DD_EMPTY; i++) {
+      left = cube->positive >> i & 1 ? set_intersection(d, left, atom[i].holds) : left;
+      left = cube->negative >> i & 1 ? set_minus(d, left, atom[i].holds) : left;
     }
-    if (claim->guarded == 0 || claim_atoms_read(claim, claim->initial, letter) >> i & 1)
-      return same;
-    left = set_minus(d, left, same);
+    all = set_union(d, all, left);
   }
-  return DD_EMPTY;
+  return all;
+}
+
+/* Whether an atom is read depends on the letter, so those are tried one by one. */
+dd questions_undefined(struct diagrams *d, const struct claim *claim, uint32_t at,
+                       const struct truth *atom) {
+  dd all = DD_EMPTY;
+  for (uint32_t i = 0; i < claim->n_atoms; i++)
+    for (dd left = atom[i].undefined; left != DD_EMPTY;) {
+      dd same = left;
+      uint64_t letter = 0;
+      for (uint32_t k = 0; k < claim->n_atoms && claim->guarded != 0; k++) {
+        const dd holds = set_intersection(d, same, atom[k].holds);
+        same = holds != DD_EMPTY ? holds : same;
+        letter |= (uint64_t)(holds != DD_EMPTY) << k;
+      }
+      if (claim->guarded == 0 || claim_atoms_read(claim, at, letter) >> i & 1)
+        all = set_union(d, all, same);
+      left = set_minus(d, left, same);
+    }
+  return all;
 }
 
 dd questions_unsafe(struct questions *q, dd set, const struct claim *claim) {
   struct diagrams *d = q->learner->d;
   struct truth atom[64] = {{DD_EMPTY, DD_EMPTY}};
-  dd unsafe = DD_EMPTY, blocked = set = stored_part(q->learner, set);
-  for (uint32_t i = 0; i < claim->n_atoms; i++)
-    atom[i] = truth_of(q, TS_OF_ATOM, claim->first_atom + i, set);
-  for (uint32_t i = 0; i < claim->n_atoms; i++)
-    unsafe = set_union(d, unsafe, find_undefined(d, claim, atom, i));
+  dd blocked = set = questions_stored(q, set);
+  questions_atoms(q, set, claim, atom);
+  dd unsafe = questions_undefined(d, claim, claim->initial, atom);
   for (const struct claim_edge *e = claim->edge + claim->first[claim->initial];
-       e < claim->edge + claim->first[claim->initial + 1]; e++)
-    for (uint32_t k = 0; k < e->n_cubes; k++) {
-      const dd enabled = select_letters(d, set, atom, e->cube[k]);
-      if (invariant_edge_waits(claim, e))
-        blocked = set_minus(d, blocked, enabled);
-      else
-        unsafe = set_union(d, unsafe, enabled);
-    }
+       e < claim->edge + claim->first[claim->initial + 1]; e++) {
+    const dd enabled = questions_enabling(d, set, e, atom);
+    if (invariant_edge_waits(claim, e))
+      blocked = set_minus(d, blocked, enabled);
+    else
+      unsafe = set_union(d, unsafe, enabled);
+  }
   return unsafe != DD_EMPTY ? unsafe : blocked;
 }

@@ -8,8 +8,26 @@
 
 struct questions {
   struct learner *learner;
+  bool ignores_properties;
   struct ts_condition **condition; /* the properties, the atoms, the valid ends; as needed */
 };
+
+struct truth { /* two disjoint parts of a set */
+  dd holds, undefined;
+};
+
+/* The states that are not inner ones. */
+dd questions_stored(struct questions *, dd set);
+/* Of a condition that is not temporal. */
+struct truth questions_evaluate(struct questions *, const struct ts_condition *, dd set);
+/* Evaluates the atoms of a claim in stored states. */
+void questions_atoms(struct questions *, dd set, const struct claim *, struct truth *atom);
+/* From these: the states in which an edge is enabled, and those in which the claim reads an
+ * undefined atom in its state `at`. */
+dd questions_enabling(struct diagrams *, dd set, const struct claim_edge *,
+                      const struct truth *atom);
+dd questions_undefined(struct diagrams *, const struct claim *, uint32_t at,
+                       const struct truth *atom);
 
 /* The states in which a property is false or a model error. */
 dd questions_violating(struct questions *, dd set);

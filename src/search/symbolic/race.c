@@ -6,8 +6,8 @@
  */
 #include "search/symbolic/race.h"
 
+#include "search/symbolic/agenda.h"
 #include "search/symbolic/audit.h"
-#include "search/symbolic/witness.h"
 
 #include "base/array.h"
 #include "ts/samples.h"
@@ -25,8 +25,7 @@ enum {
   /* From this lap on, a tentative race ends unless it has found this many states for each node
    * that it has made. Below that, hardly any model finishes. */
   JUDGED_LAP = FIRST_LAP << 3,
-  STATES_PER_NODE = 3,
-  ERROR_LAPS = 4 /* claims may still fail on their own until the lap is this much longer */
+  STATES_PER_NODE = 3
 };
 
 /* The racers that remain after each lap. */
@@ -58,88 +57,6 @@ static void begin_laps(struct race *r) {
   }
   r->orders = (struct orders){&r->supports, &r->stop, r->arena, NULL};
   r->lap = FIRST_LAP;
-}
-
-/* ---- answers ---- */
-
-static void answer(struct race *r, uint32_t question, struct symbolic_answer a) {
-  if (r->answer[question].verdict != SYMBOLIC_OPEN)
-    return;
-  r->answer[question] = a;
-  const uint32_t unasked = r->options->is_for_claims && r->answer->verdict == SYMBOLIC_OPEN;
-  if (++r->report.n_answered + unasked > r->options->n_claims)
-    r->report.end = SYMBOLIC_ANSWERED;
-}
-
-static void answer_rest(struct race *r, struct symbolic_answer a) {
-  for (uint32_t i = 0; i <= r->options->n_claims; i++)
-    answer(r, i, a);
-}
-
-/* True if a slot holds more than a cell, so that a fault may be the stepper's alone. */
-static bool exceeds_cells(const struct ts_shape *shape) {
-  for (uint32_t i = 0; i < shape->n_slots; i++)
-    if (shape->slot[i].bits == 32 && !shape->slot[i].is_signed)
-      return true;
-  return false;
-}
-
-static enum dd_status ask(struct race *r, struct space *s, uint32_t question) {
-  struct witness w = {.space = s,
-                      .claim = question == 0 ? NULL : r->options->claim[question - 1],
-                      .has_deadlocks = r->options->deadlock_is_error};
-  if (r->answer[question].verdict != SYMBOLIC_OPEN || r->report.end != SYMBOLIC_RUNNING)
-    return DD_FINE;
-  const enum dd_status status = witness_find(&w);
-  if (status == DD_FINE && w.is_violated && w.is_confirmed && !w.needs_layout) {
-    r->path_capacity[question] = w.capacity;
-    r->error_lap = question == 0 && w.has_error ? r->lap : r->error_lap;
-    answer(r, question,
-           (struct symbolic_answer){
-               SYMBOLIC_FAILS, {0, (uint32_t)w.n_events, 0, w.event}, w.is_shortest});
-    return DD_FINE;
-  }
-  array_free(r->budget, BUDGET_STORE, w.event, w.capacity * sizeof *w.event);
-  if (status != DD_FINE || !w.is_violated)
-    return status;
-  r->report.end = w.needs_layout                                 ? SYMBOLIC_NEEDS_LAYOUT
-                  : w.meets_limit || exceeds_cells(r->ts->shape) ? SYMBOLIC_POOR
-                                                                 : SYMBOLIC_DISAGREES;
-  if (r->report.end == SYMBOLIC_DISAGREES)
-    r->report.complaint = "the compiled model does not confirm an error";
-  return DD_FINE;
-}
-
-/* Deadlocks are known only now. They do not concern the claims. */
-static enum dd_status conclude(struct race *r, struct space *s) {
-  enum dd_status status = space_conclude(s);
-  if (status == DD_FINE && r->options->is_audited && r->error_lap == 0)
-    status = symbolic_audit(s, &r->report);
-  if (r->report.complaint != NULL)
-    r->report.end = SYMBOLIC_DISAGREES;
-  if (status == DD_FINE && s->n_deadlocks > 0)
-    status = ask(r, s, 0);
-  if (status != DD_FINE || r->report.end == SYMBOLIC_DISAGREES)
-    return status;
-  r->report.reached = s->learner.reached;
-  r->report.endless = s->oracle.batch.endless;
-  if (r->error_lap == 0)
-    answer_rest(r, (struct symbolic_answer){.verdict = SYMBOLIC_HOLDS});
-  return DD_FINE;
-}
-
-/* Tests the open questions in the states that a space has counted last. */
-static enum dd_status examine(struct race *r, struct space *s) {
-  enum dd_status status = DD_FINE;
-  s->learner.has_new_fault = false;
-  for (uint32_t i = 0; i <= r->options->n_claims && status == DD_FINE; i++)
-    status = ask(r, s, i);
-  if (status == DD_FINE && r->report.end == SYMBOLIC_RUNNING && space_is_complete(s))
-    status = conclude(r, s);
-  if (status == DD_FINE && r->report.end == SYMBOLIC_RUNNING && r->error_lap != 0 &&
-      (space_is_complete(s) || r->lap >= ERROR_LAPS * r->error_lap))
-    answer_rest(r, r->answer[0]);
-  return status;
 }
 
 /* ---- racers ---- */
@@ -207,9 +124,13 @@ static enum dd_status advance(struct race *r, struct racer *racer) {
   racer->counted = s->d.work;
   keep_count(r, s, order);
   if (has_news)
-    status = examine(r, s);
+    status = agenda_examine(r, s);
   if (status == DD_FINE && space_is_complete(s))
     keep_count(r, s, order);
+  for (struct racer *x = r->racer; x < r->racer + ORDER_KINDS && r->allowance > 0; x++)
+    if (x != racer)
+      drop(r, x);
+  s->d.max_edges = r->allowance > 0 ? DD_MAX : s->d.max_edges;
   return status;
 }
 
@@ -228,7 +149,7 @@ static enum dd_status end_lap(struct race *r, struct space *best) {
   const uint32_t last = sizeof survivors / sizeof *survivors - 1;
   while (count_racers(r) > survivors[lap < last ? lap : last])
     drop(r, extreme(r, false));
-  const enum dd_status status = examine(r, best);
+  const enum dd_status status = agenda_examine(r, best);
   if (r->options->is_tentative && r->lap >= JUDGED_LAP && r->report.end == SYMBOLIC_RUNNING &&
       best->count.log2 < log2(STATES_PER_NODE * (double)best->d.made))
     r->report.end = SYMBOLIC_POOR;
@@ -242,7 +163,8 @@ static void take_status(struct race *r, struct racer *racer, enum dd_status stat
     begin_laps(r);
   } else if (status == DD_STOPPED) {
     r->report.end = SYMBOLIC_STOPPED;
-    r->best = NULL;
+    if (r->best != NULL && r->best->d.is_moving)
+      r->report.reached = NULL;
   } else if (status == DD_TOO_WIDE || count_racers(r) == 1) {
     r->report.end = status == DD_TOO_WIDE ? SYMBOLIC_TOO_WIDE : SYMBOLIC_NO_MEMORY;
     if (status == DD_TOO_WIDE && racer->space != NULL && space_count(racer->space) == DD_FINE)
@@ -263,8 +185,8 @@ static void prepare(struct race *r) {
   uint32_t fault;
   r->report.stats.sets.is_used = true;
   r->report.stats.stored = r->report.stats.peak.stored = 1;
-  if (ts_code(ts)->violated(ts, row, length, 0, &fault) < ts->shape->n_properties) {
-    answer_rest(r, (struct symbolic_answer){.verdict = SYMBOLIC_FAILS, .is_shortest = true});
+  if (!r->options->ignores_properties && ts_code(ts)->violated(ts, row, length, 0, &fault) < ts->shape->n_properties) {
+    agenda_fail_all(r, (struct symbolic_answer){.verdict = SYMBOLIC_FAILS, .is_shortest = true});
     return;
   }
   stepper_encode(ts->stepper, row, initial);
@@ -280,7 +202,7 @@ static void step(struct race *r) {
     racer++;
   const bool is_lap_over = racer == r->racer + ORDER_KINDS;
   racer = is_lap_over ? extreme(r, true) : racer;
-  const enum dd_status status = is_lap_over            ? end_lap(r, racer->space)
+  const enum dd_status status = r->allowance > 0 ? agenda_continue(r) : is_lap_over            ? end_lap(r, racer->space)
                                 : racer->space == NULL ? enter(r, racer)
                                                        : advance(r, racer);
   if (status != DD_FINE)
@@ -299,16 +221,19 @@ void race_step(struct race *r) {
   r->report.work = r->closed_work;
   for (enum order_kind k = 0; k < ORDER_KINDS; k++)
     r->report.work += r->racer[k].space == NULL ? 0 : r->racer[k].space->d.work;
-  if (r->report.end != SYMBOLIC_RUNNING && r->best != NULL && r->options->profile != NULL)
+  if (r->report.end != SYMBOLIC_RUNNING && r->report.end != SYMBOLIC_STOPPED &&
+      r->best != NULL && r->options->profile != NULL)
     symbolic_sample(r->best);
   for (enum order_kind k = 0; k < ORDER_KINDS && r->report.end == SYMBOLIC_NO_MEMORY; k++)
     drop(r, &r->racer[k]);
+  r->report.reached = r->best == NULL ? NULL : r->report.reached;
+  r->report.endless = r->best == NULL ? NULL : r->report.endless;
 }
 
 void race_close(struct race *r) {
   for (enum order_kind k = 0; k < ORDER_KINDS; k++)
     drop(r, &r->racer[k]);
-  for (uint32_t i = 0; i <= r->options->n_claims; i++)
+  for (uint32_t i = 0; i < r->options->n_questions; i++)
     if (r->path_capacity[i] > 0)
       array_free(r->budget, BUDGET_STORE, r->answer[i].path.event,
                  r->path_capacity[i] * sizeof(struct ts_event));

@@ -1,4 +1,4 @@
-/* race.h - races the variable orders, and answers the questions from the best one. */
+/* race.h - races the variable orders, and has the best one answer the questions (agenda.h). */
 #ifndef CAIRN_SEARCH_SYMBOLIC_RACE_H
 #define CAIRN_SEARCH_SYMBOLIC_RACE_H
 
@@ -12,7 +12,11 @@ struct race {
   struct budget *budget;
   atomic_bool stop;
   struct symbolic_answer *answer;
-  uint64_t *path_capacity; /* by question */
+  uint64_t *path_capacity;   /* by question */
+  atomic_bool *is_withdrawn; /* likewise */
+  /* Called often during a late question, with the report up to date. It may take long. */
+  void (*check_in)(void *context);
+  void *context;
   /* Set by race_step(). */
   struct symbolic_report report;
   struct arena *arena;
@@ -28,9 +32,12 @@ struct race {
   uint64_t closed_work; /* of the racers that have lost */
   uint64_t error_lap;   /* in which an error of the model was found; else 0 */
   struct count count;   /* the largest so far */
+  uint64_t allowance;   /* the work of a late question's turn; 0 before these begin */
+  uint64_t postponed_at; /* the work at which the current turn ends */
+  uint32_t turn;         /* its question */
 };
 
-/* Does a fraction of a second of work, and updates the report. */
+/* Does a fraction of a second of work or one turn, and updates the report. */
 void race_step(struct race *);
 void race_close(struct race *);
 

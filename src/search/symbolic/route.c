@@ -15,7 +15,7 @@ static struct diagrams *diagrams_of(const struct route *p) {
 static bool find_earlier(struct route *p, dd set, dd relation) {
   struct diagrams *d = diagrams_of(p);
   const uint32_t level = dd_level(d, DD_SET, set);
-  if (!set_find_predecessor(d, set, relation, p->state, p->earlier, ++p->stamp))
+  if (!set_find_predecessor(d, set, relation, p->state, p->earlier, ++d->stamp))
     return false;
   memcpy(p->state + level, p->earlier + level, (d->n_levels - level) * sizeof *p->state);
   return true;
@@ -46,9 +46,7 @@ static void widen(void *route) {
       p->is_found = true;
       return;
     }
-    dd moves = DD_EMPTY;
-    for (uint32_t level = l->d->n_levels; level-- > 0;)
-      moves = relation_union(l->d, moves, learned(l, LEARNED_MOVES + level));
+    const dd moves = learned_moves(l);
     const dd next =
         set_minus(l->d, set_union(l->d, set_image(l->d, ring[0], moves), by_timeout), p->seen);
     p->seen = set_union(l->d, p->seen, next);

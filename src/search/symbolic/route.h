@@ -24,7 +24,6 @@ struct route {
   struct saturation again;
   dd *ring, seen, moves;
   uint64_t n_rings, ring_capacity, until, position;
-  uint32_t stamp;
   bool is_found;
 };
 

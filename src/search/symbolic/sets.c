@@ -170,6 +170,40 @@ dd set_image(struct diagrams *d, dd set, dd relation) {
   return dd_remember(d, set, relation, DD_IMAGE, dd_pop_set(d, level, base));
 }
 
+/* The states of `from` that have a successor in `to`, or the reverse. */
+static dd related(struct diagrams *d, enum direction direction, dd from, dd to, dd relation) {
+  const uint32_t a = from | (direction == BACKWARD ? DD_TAG : 0),
+                 b = to | (direction == FORWARD ? DD_TAG : 0);
+  dd result = from == to && relation == DD_FULL ? from : DD_EMPTY;
+  if (result != DD_EMPTY || from == DD_EMPTY || to == DD_EMPTY || relation == DD_EMPTY ||
+      dd_recall(d, a, b, relation, &result))
+    return result;
+  const uint32_t level = dd_level(d, DD_SET, from), base = d->top, n = dd_width(d, DD_SET, to);
+  const struct dd_edge *y = dd_edges(d, to);
+  struct arcs arcs;
+  arcs_open(&arcs, d, relation, level);
+  for (const struct dd_edge *x = dd_edges(d, from), *end = end_of(d, from); x < end; x++)
+    for (uint32_t i = 0; (i = arcs_find(&arcs, x->value, i)) < arcs.n; i++) {
+      const int32_t value = arc_target(&arcs.at[i], x->value);
+      const uint32_t k = edges_find(y, n, value);
+      const dd child = k < n && y[k].value == value
+                           ? related(d, direction, x->child, y[k].child, arcs.at[i].child)
+                           : DD_EMPTY;
+      if (child != DD_EMPTY)
+        insert(d, base, direction == FORWARD ? value : x->value, child);
+    }
+  return dd_remember(d, a, b, relation, dd_pop_set(d, level, base));
+}
+
+dd set_step(struct diagrams *d, enum direction direction, dd set, dd within, dd relation) {
+  return direction == FORWARD ? related(d, FORWARD, set, within, relation)
+                              : related(d, BACKWARD, within, set, relation);
+}
+
+dd set_intersection(struct diagrams *d, dd a, dd b) {
+  return related(d, BACKWARD, a < b ? a : b, a < b ? b : a, DD_FULL);
+}
+
 /* ---- single states ---- */
 
 dd set_of_state(struct diagrams *d, const int32_t *state) {

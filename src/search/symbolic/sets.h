@@ -9,12 +9,11 @@
 
 #include "search/symbolic/diagram.h"
 
+enum direction { BACKWARD, FORWARD };
+
 dd set_union(struct diagrams *, dd, dd);
 dd set_minus(struct diagrams *, dd, dd);
-
-static inline dd set_intersection(struct diagrams *d, dd a, dd b) {
-  return set_minus(d, a, set_minus(d, a, b));
-}
+dd set_intersection(struct diagrams *, dd, dd);
 
 /* The states that the relation does not accept. */
 dd set_without(struct diagrams *, dd set, dd relation);
@@ -23,6 +22,8 @@ dd set_within(struct diagrams *, dd set, dd in, dd out);
 /* The same for a node that is unlikely to come again, which is kept out of the cache. */
 dd set_within_once(struct diagrams *, dd set, dd in, dd out);
 dd set_image(struct diagrams *, dd set, dd relation);
+/* The states of `within` that are predecessors or successors of the set. */
+dd set_step(struct diagrams *, enum direction, dd set, dd within, dd relation);
 
 /* The position of the first of n sorted edges whose value is not smaller. */
 static inline uint32_t edges_find(const struct dd_edge *edge, uint32_t n, int32_t value) {

@@ -7,6 +7,8 @@ static void list_roots(void *space) {
   struct space *s = space;
   dd_root(&s->d, DD_SET, &s->reached);
   dd_root(&s->d, DD_SET, &s->deadlocks);
+  dd_root(&s->d, DD_SET, &s->failing);
+  graph_roots(&s->graph);
   relations_roots(&s->d, &s->learner.relations);
   saturation_roots(&s->saturation);
   route_roots(&s->route);
@@ -19,6 +21,10 @@ static void open_parts(void *space) {
   route_open(&s->route);
   oracle_open(&s->oracle, s->ts, &s->learner);
   s->oracle.errors_are_limits = s->options->errors_are_limits;
+  s->oracle.ignores_properties = s->questions.ignores_properties =
+      s->options->ignores_properties;
+  s->graph = (struct graph){&s->d,       &s->questions,     &s->oracle,
+                            &s->reached, &s->route.initial, .is_audited = s->options->is_audited};
   s->state = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
   s->count.width = ARENA_ARRAY(s->d.arena, s->d.n_levels, uint32_t);
   s->count.omits_inner = s->learner.stepper->has_inner_states &&
@@ -34,7 +40,20 @@ static void begin(void *space) {
   saturation_begin(&s->saturation, s->route.initial);
 }
 
+static uint32_t count_labels(const struct space *s) {
+  const struct ts_stepper *stepper = s->learner.stepper;
+  for (uint32_t i = 0; i < s->options->n_questions; i++) {
+    const struct symbolic_question *q = &s->options->question[i];
+    if (q->kind == SYMBOLIC_EVENTS)
+      return stepper->n_processes;
+    if (q->kind == SYMBOLIC_CLAIM && s->options->fairness != SEARCH_UNFAIR && !stepper->is_static)
+      return stepper->shape->n_components;
+  }
+  return 0;
+}
+
 enum dd_status space_open(struct space *s) {
+  s->learner.n_labels = count_labels(s);
   s->d.roots = list_roots;
   s->d.context = s;
   s->learner.d = &s->d;

@@ -3,8 +3,7 @@
 #define CAIRN_SEARCH_SYMBOLIC_SPACE_H
 
 #include "search/symbolic/count.h"
-#include "search/symbolic/oracle.h"
-#include "search/symbolic/questions.h"
+#include "search/symbolic/graph.h"
 #include "search/symbolic/route.h"
 #include "search/symbolic/task.h"
 
@@ -19,6 +18,8 @@ struct space {
   struct questions questions;
   struct route route;
   struct oracle oracle;
+  struct graph graph; /* for the late questions */
+  dd failing;         /* the states that violate one of these */
   dd reached, deadlocks; /* as of the last space_count() and space_conclude() */
   struct count count;    /* of `reached` */
   uint64_t n_deadlocks, until;

@@ -11,6 +11,8 @@
 
 /* Operations nest three deep on a level. This leaves room for the sanitizers. */
 enum { STACK_PER_LEVEL = 2048 };
+/* If it has an answer and does not pause as soon as this, it does so before the next visit. */
+static const double NEWS_SECONDS = 0.01;
 
 struct symbolic {
   struct race race;
@@ -19,77 +21,107 @@ struct symbolic {
   uint64_t peak_bytes;
   pthread_t thread;
   bool has_thread;
+  double resumed;
+  int32_t *cells; /* for symbolic_contains(), which must not disturb a paused step */
   pthread_mutex_t lock; /* of the rest */
-  pthread_cond_t has_paused;
-  bool is_running;
+  pthread_cond_t has_changed;
+  bool is_running, is_awaited, has_news;
+  bool is_pause_seen; /* by symbolic_wait(), so that the caller has had its answers */
+  uint32_t n_seen; /* answers, when it last started */
   uint64_t until;
   struct search_stats progress;
 };
 
-static void *run(void *symbolic) {
+/* Publishes the progress, and blocks for as long as the engine is to pause. */
+static void check_in(void *symbolic) {
   struct symbolic *s = symbolic;
   struct symbolic_report *r = &s->race.report;
-  const uint32_t n_answered = r->n_answered;
+  const uint64_t bytes = budget_used_all(s->race.budget);
+  s->peak_bytes = bytes > s->peak_bytes ? bytes : s->peak_bytes;
+  r->stats.sets.bytes = s->peak_bytes;
+  r->stats.seconds += clock_now() - s->resumed;
+  r->stats.memory.resident = budget_peak_resident();
+  r->stats.sets.work = r->work;
+  pthread_mutex_lock(&s->lock);
+  const bool has_ended = r->end != SYMBOLIC_RUNNING;
+  s->progress = r->stats;
+  s->has_news = r->n_answered != s->n_seen;
+  s->is_running = !has_ended && r->work < s->until && !(s->has_news && s->is_awaited);
+  if (!s->is_running)
+    pthread_cond_broadcast(&s->has_changed);
+  while (!s->is_running && !has_ended && !atomic_load(&s->race.stop))
+    pthread_cond_wait(&s->has_changed, &s->lock);
+  pthread_mutex_unlock(&s->lock);
+  s->resumed = clock_now();
+}
+
+static void *run(void *symbolic) {
+  struct symbolic *s = symbolic;
+  s->resumed = clock_now();
   for (bool goes_on = true; goes_on;) {
-    const double began = clock_now();
     race_step(&s->race);
-    const uint64_t bytes = budget_used_all(s->race.budget);
-    s->peak_bytes = bytes > s->peak_bytes ? bytes : s->peak_bytes;
-    r->stats.sets.bytes = s->peak_bytes;
-    r->stats.seconds += clock_now() - began;
-    r->stats.memory.resident = budget_peak_resident();
-    r->stats.sets.work = r->work;
-    pthread_mutex_lock(&s->lock);
-    goes_on = r->end == SYMBOLIC_RUNNING && r->n_answered == n_answered && r->work < s->until;
-    s->progress = r->stats;
-    s->is_running = goes_on;
-    if (!goes_on)
-      pthread_cond_signal(&s->has_paused);
-    pthread_mutex_unlock(&s->lock);
+    goes_on = s->race.report.end == SYMBOLIC_RUNNING;
+    check_in(s);
   }
   return NULL;
 }
 
-void symbolic_limit(struct symbolic *s, uint64_t work) {
+static void set_limit(struct symbolic *s, uint64_t work) {
   pthread_mutex_lock(&s->lock);
   const uint64_t done = s->progress.sets.work;
   s->until = work < UINT64_MAX - done ? done + work : UINT64_MAX;
   pthread_mutex_unlock(&s->lock);
 }
 
-void symbolic_start(struct symbolic *s, uint64_t work) {
+void symbolic_start(struct symbolic *s, uint64_t work, bool is_awaited) {
   struct symbolic_report *r = &s->race.report;
-  if (s->has_thread || r->end != SYMBOLIC_RUNNING)
-    return;
-  symbolic_limit(s, work);
-  s->is_running = true;
-  s->has_thread = thread_start(&s->thread, s->stack_bytes, THREAD_NO_SIGNALS, run, s);
-  if (!s->has_thread)
-    r->end = SYMBOLIC_NO_MEMORY;
+  set_limit(s, work);
+  pthread_mutex_lock(&s->lock);
+  const bool starts = !s->is_running && r->end == SYMBOLIC_RUNNING &&
+                      (!s->has_thread || s->is_pause_seen);
+  if (starts) {
+    s->n_seen = r->n_answered;
+    s->is_running = true;
+    s->is_pause_seen = s->has_news = false;
+    s->is_awaited = is_awaited;
+    pthread_cond_broadcast(&s->has_changed);
+  }
+  if (starts && !s->has_thread) {
+    s->is_running = s->has_thread =
+        thread_start(&s->thread, s->stack_bytes, THREAD_NO_SIGNALS, run, s);
+    if (!s->has_thread)
+      r->end = SYMBOLIC_NO_MEMORY;
+  }
+  pthread_mutex_unlock(&s->lock);
 }
 
 bool symbolic_wait(struct symbolic *s, double seconds) {
   struct timespec end;
-  if (!s->has_thread)
-    return true;
+  pthread_mutex_lock(&s->lock);
+  seconds = seconds == 0 && s->has_news && !s->is_awaited ? NEWS_SECONDS : seconds;
+  s->is_awaited |= seconds > 0;
   clock_gettime(CLOCK_REALTIME, &end);
   const int64_t nanoseconds = end.tv_nsec + (int64_t)(seconds * 1e9);
   end = (struct timespec){end.tv_sec + nanoseconds / 1000000000, nanoseconds % 1000000000};
-  pthread_mutex_lock(&s->lock);
   if (s->is_running && seconds > 0)
-    pthread_cond_timedwait(&s->has_paused, &s->lock, &end);
-  s->has_thread = s->is_running;
+    pthread_cond_timedwait(&s->has_changed, &s->lock, &end);
+  const bool has_paused = s->is_pause_seen = !s->is_running;
   pthread_mutex_unlock(&s->lock);
-  if (!s->has_thread)
-    pthread_join(s->thread, NULL);
-  return !s->has_thread;
+  return has_paused;
+}
+
+void symbolic_withdraw(struct symbolic *s, uint32_t question) {
+  atomic_store(&s->race.is_withdrawn[question], true);
 }
 
 void symbolic_stop(struct symbolic *s) {
+  pthread_mutex_lock(&s->lock);
   atomic_store(&s->race.stop, true);
+  pthread_cond_broadcast(&s->has_changed);
+  pthread_mutex_unlock(&s->lock);
   if (s->has_thread)
     pthread_join(s->thread, NULL);
-  s->has_thread = false;
+  s->has_thread = s->is_running = false;
   if (s->race.report.end == SYMBOLIC_RUNNING)
     s->race.report.end = SYMBOLIC_STOPPED;
 }
@@ -107,30 +139,33 @@ struct symbolic_report *symbolic_report(struct symbolic *s) {
 
 bool symbolic_contains(struct symbolic *s, const uint8_t *row) {
   struct space *space = s->race.best;
-  return oracle_read(&space->oracle, row, space->state) &&
-         set_contains(&space->d, space->reached, space->state);
+  struct oracle oracle = {.learner = &space->learner, .cells = s->cells};
+  int32_t *state = s->cells + stepper_cells(space->learner.stepper);
+  return oracle_read(&oracle, row, state) && set_contains(&space->d, space->reached, state);
 }
 
 /* The whole stack is charged to the budget, although only deep diagrams touch it. */
 struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_options *options,
                                struct budget *budget) {
-  const size_t n = options->n_claims + (size_t)1, cells = stepper_cells(ts->stepper);
+  const size_t n = options->n_questions, cells = stepper_cells(ts->stepper);
   const size_t bytes =
-      sizeof(struct symbolic) + n * (sizeof(struct symbolic_answer) + sizeof(uint64_t));
+      sizeof(struct symbolic) + n * (sizeof(struct symbolic_answer) + sizeof(uint64_t) + sizeof(atomic_bool)) + 2 * cells * sizeof(int32_t);
   const size_t stack = THREAD_STACK_SMALL + options->stack_bytes +
                        (cells < DD_MAX ? cells : DD_MAX) * STACK_PER_LEVEL;
   struct symbolic *s = budget_alloc(budget, BUDGET_OTHER, bytes);
   if (s == NULL)
     return NULL;
-  *s = (struct symbolic){.race = {.ts = ts, .options = options},
+  *s = (struct symbolic){.race = {.ts = ts, .options = options, .check_in = check_in, .context = s},
                          .whole = budget,
                          .bytes = bytes,
                          .lock = PTHREAD_MUTEX_INITIALIZER,
-                         .has_paused = PTHREAD_COND_INITIALIZER,
+                         .has_changed = PTHREAD_COND_INITIALIZER,
                          .progress.sets.is_used = true};
   struct race *r = &s->race;
   r->path_capacity = (uint64_t *)(s + 1);
   r->report.answer = r->answer = (struct symbolic_answer *)(r->path_capacity + n);
+  s->cells = (int32_t *)(r->answer + n);
+  r->is_withdrawn = (atomic_bool *)(s->cells + 2 * cells);
   r->budget = budget_share(budget, options->max_bytes);
   s->stack_bytes = r->budget != NULL && budget_claim(budget, BUDGET_OTHER, stack) ? stack : 0;
   r->arena = s->stack_bytes == 0 ? NULL : arena_open(r->budget, BUDGET_STORE);

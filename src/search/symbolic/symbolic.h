@@ -1,9 +1,8 @@
-/* symbolic.h - the symbolic engine: checks safety and invariants on sets of states.
+/* symbolic.h - the symbolic engine: answers questions (task.h) on sets of states.
  *
  * It needs a stepper (ts/stepper.h), and runs on a thread of its own, whose stack suits the
- * depth of its diagrams. Its *questions* are safety, number 0, and the claims of invariants
- * (ts/product/invariant.h). It does not name errors: it gives the path to a state from which a
- * small explicit search finds one. See docs/internals/symbolic.md.
+ * depth of its diagrams. It does not name errors: it gives a lasso, or the path to a state from
+ * which a small explicit search finds one. See docs/internals/symbolic.md.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_SYMBOLIC_H
 #define CAIRN_SEARCH_SYMBOLIC_SYMBOLIC_H
@@ -21,13 +20,14 @@ struct symbolic *symbolic_open(const struct ts *, const struct symbolic_options 
 /* Accepts NULL, and stops it first. */
 void symbolic_close(struct symbolic *);
 
-/* Unless it is running, lets it run until it has a new answer, has ended, or has done about
- * this much more work. */
-void symbolic_start(struct symbolic *, uint64_t work);
-/* Sets that work anew while it runs. */
-void symbolic_limit(struct symbolic *, uint64_t work);
-/* True if it is not running, or no longer after at most these seconds. */
+/* Lets it run until it has ended or has done about this much more work, and, if it is awaited,
+ * until it has a new answer. It stays in a pause that symbolic_wait() has not reported. */
+void symbolic_start(struct symbolic *, uint64_t work, bool is_awaited);
+/* True if it is not running, or no longer after at most these seconds. It is awaited from now
+ * on, unless they are 0 and it has no new answer. */
 bool symbolic_wait(struct symbolic *, double seconds);
+/* Saves the work on a late question. */
+void symbolic_withdraw(struct symbolic *, uint32_t question);
 /* Ends it for good, and waits for that. */
 void symbolic_stop(struct symbolic *);
 /* Its latest statistics, also while it runs. */
@@ -35,7 +35,7 @@ struct search_stats symbolic_progress(struct symbolic *);
 
 /* The next two are valid while it is not running. */
 struct symbolic_report *symbolic_report(struct symbolic *);
-/* Whether a row is in the set of all reachable states, which must be known. */
+/* Whether a row is in the set of all reachable states, which needs report->reached. */
 bool symbolic_contains(struct symbolic *, const uint8_t *row);
 
 #endif

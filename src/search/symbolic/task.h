@@ -5,14 +5,32 @@
 #include "search/search.h"
 
 #include "ts/claim.h"
+#include "ts/stepper.h"
+
+struct symbolic_question {
+  enum symbolic_kind {
+    SYMBOLIC_SAFETY,    /* question 0, and no other */
+    SYMBOLIC_INVARIANT, /* the claim of one (ts/product/invariant.h) never stops waiting */
+    /* The others are *late*: they need all states, and none of those may have an error. */
+    SYMBOLIC_CLAIM,      /* it accepts no fair run and has no error; it has no variables */
+    SYMBOLIC_CONDITIONS, /* `condition` and those that follow it hold in all states */
+    SYMBOLIC_MAXIMUM,    /* of the sum that is the subject of `condition` */
+    SYMBOLIC_STATES,
+    SYMBOLIC_EVENTS /* of a static stepper */
+  } kind;
+  const struct claim *claim;
+  const struct ts_condition *condition;
+  bool omits_path;
+  bool lists_all; /* the conditions that fail, and not only the first */
+};
 
 struct symbolic_options {
-  const struct claim *const *claim; /* questions 1 to n_claims */
-  uint32_t n_claims;
-  bool deadlock_is_error;
+  const struct symbolic_question *question;
+  uint32_t n_questions;
+  enum search_fairness fairness;
+  bool deadlock_is_error, ignores_properties;
   bool is_for_claims;     /* nobody asks about safety, unless an error comes before a claim's */
   bool errors_are_limits; /* model errors are overflows of a net's counters, which may widen */
-  bool omits_paths;
   bool is_tentative; /* it gives up if it makes poor progress */
   bool is_audited;
   bool collects_always; /* for tests: garbage is collected at every chance */
@@ -35,10 +53,19 @@ enum symbolic_end {
 };
 
 struct symbolic_answer {
-  enum symbolic_verdict { SYMBOLIC_OPEN, SYMBOLIC_HOLDS, SYMBOLIC_FAILS } verdict;
-  /* To a state that has an error, or in which the claim does not wait. */
+  enum symbolic_verdict {
+    SYMBOLIC_OPEN,
+    SYMBOLIC_HOLDS, /* or it has a number */
+    SYMBOLIC_FAILS,
+    SYMBOLIC_DECLINED /* it is left to the explicit engine, or was withdrawn */
+  } verdict;
+  /* To a state that has an error, in which the claim does not wait, or in which a condition is
+   * false. A path of the product leads to an error of the claim, or is a lasso. */
   struct search_trail path;
-  bool is_shortest;
+  bool is_shortest, is_of_product;
+  uint32_t *failed, n_failed; /* the positions of conditions */
+  int64_t maximum;
+  const char *digits; /* of a count */
 };
 
 struct symbolic_report {
@@ -47,7 +74,7 @@ struct symbolic_report {
   uint32_t n_answered;
   struct search_stats stats; /* of the states that are known to be reachable */
   const char *digits;        /* their number; or NULL */
-  const uint8_t *reached;    /* by statement, once all states are known; or NULL */
+  const uint8_t *reached;    /* by statement, once all states are known and have no error; or NULL */
   const uint8_t *endless;    /* likewise, as far as the audit has seen */
   struct samples
       *samples;          /* for an audit of the model's reductions; the caller may take them */

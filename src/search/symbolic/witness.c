@@ -14,13 +14,23 @@
 /* Rings may take as much work as the search has, and this much more: about half a second. */
 enum { RING_WORK = 5000000 };
 
+static bool is_safety(const struct witness *w) {
+  return w->question->kind == SYMBOLIC_SAFETY;
+}
+
+static bool has_deadlocks(const struct witness *w) {
+  return is_safety(w) && w->space->options->deadlock_is_error;
+}
+
 /* An error of a state comes before one of its events, whose trail is one longer. */
 static dd violations(struct witness *w, dd set, dd stuck, bool is_learned) {
   struct questions *q = &w->space->questions;
-  if (w->claim != NULL)
-    return questions_unsafe(q, set, w->claim);
+  if (w->question->kind == SYMBOLIC_CONDITIONS)
+    return set_intersection(&w->space->d, set, w->space->failing);
+  if (!is_safety(w))
+    return questions_unsafe(q, set, w->question->claim);
   dd found = questions_violating(q, set);
-  if (found == DD_EMPTY && w->has_deadlocks && is_learned)
+  if (found == DD_EMPTY && has_deadlocks(w) && is_learned)
     found = questions_deadlocks(q, set);
   return found != DD_EMPTY ? found : questions_faulty(q, set, stuck);
 }
@@ -50,9 +60,11 @@ static void take_state(void *witness, const int32_t *state) {
   const struct oracle_findings found = oracle_examine(o, leads_on, w);
   const bool is_violation =
       found.violates ||
-      (w->claim != NULL ? invariant_wait(o->ts, w->claim, o->row, o->length) == TS_NONE
-                        : found.has_fault || (found.is_deadlock && w->has_deadlocks));
-  w->needs_layout |= found.needs_layout && w->claim == NULL;
+      (is_safety(w) ? found.has_fault || (found.is_deadlock && has_deadlocks(w))
+       : w->question->claim == NULL
+           ? set_contains(&w->space->d, w->space->failing, state)
+           : invariant_wait(o->ts, w->question->claim, o->row, o->length) == TS_NONE);
+  w->needs_layout |= found.needs_layout && is_safety(w);
   w->meets_limit |= found.meets_limit;
   w->is_confirmed = is_violation || (w->is_confirmed && w->has_event);
   w->n_events = is_violation ? 0 : w->n_events;
@@ -66,14 +78,14 @@ static void look(void *witness) {
   struct space *s = w->space;
   dd found = violations(w, s->reached, s->saturation.stuck, false);
   w->has_error = found != DD_EMPTY;
-  if (!w->has_error && w->claim == NULL && w->has_deadlocks)
+  if (!w->has_error && has_deadlocks(w))
     found = s->deadlocks;
   w->is_violated = found != DD_EMPTY;
   for (uint64_t random = 0; found > DD_FULL;)
     found = set_draw(&s->d, found, &random, s->state);
   if (!w->is_violated)
     return;
-  w->needs_layout = w->claim == NULL && oracle_load(&s->oracle, s->state) &&
+  w->needs_layout = is_safety(w) && oracle_load(&s->oracle, s->state) &&
                     oracle_examine(&s->oracle, NULL, NULL).needs_layout;
   w->later = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
   w->successor = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
@@ -83,7 +95,7 @@ enum dd_status witness_find(struct witness *w) {
   struct space *s = w->space;
   struct route *p = &s->route;
   enum dd_status status = dd_run(&s->d, look, w);
-  w->is_confirmed = s->options->omits_paths;
+  w->is_confirmed = w->question->omits_path;
   if (status != DD_FINE || !w->is_violated || w->needs_layout || w->is_confirmed)
     return status;
   p->wanted = in_ring;

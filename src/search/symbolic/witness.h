@@ -8,8 +8,7 @@
 struct witness {
   /* Set by the caller. */
   struct space *space;
-  const struct claim *claim; /* NULL: safety */
-  bool has_deadlocks;        /* they violate it */
+  const struct symbolic_question *question; /* a late one is violated by space->failing */
   /* The result. The events are an array of the budget, which the caller frees. */
   bool is_violated, is_shortest;
   bool has_error; /* some reached state has one other than a deadlock */

@@ -1,0 +1,18 @@
+/* nets.h - the queries and flaws of a net, as questions of the symbolic engine. */
+#ifndef CAIRN_DRIVER_SYMBOLIC_NETS_H
+#define CAIRN_DRIVER_SYMBOLIC_NETS_H
+
+#include "driver/symbolic/session.h"
+
+enum { NETS_FLAW_QUESTIONS = 2 };
+
+/* True if the query is open, and has no claim, whose task would stand for it. */
+bool nets_may_answer(const struct job *, const struct net_query *);
+void nets_add_queries(struct job *, struct session *);
+/* Asks what the task demands beside safety: soundness, liveness or reversibility. */
+void nets_add_flaws(struct job *, struct session *, uint32_t task);
+
+/* Takes the answers to queries, and the flaws that have been found, after the audit. */
+void nets_take_answers(struct job *);
+
+#endif

@@ -1,0 +1,174 @@
+/* agenda.c - see agenda.h.
+ *
+ * Late questions differ in cost by orders of magnitude. So they take turns, each with the same
+ * allowance of work, which grows after each round. One that exceeds it begins again in the
+ * next, and finds much of its work in the cache.
+ */
+#include "search/symbolic/agenda.h"
+
+#include "search/symbolic/audit.h"
+#include "search/symbolic/late.h"
+#include "search/symbolic/witness.h"
+
+#include "base/array.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+enum {
+  ERROR_LAPS = 4, /* claims may still fail on their own until the lap is this much longer */
+  FIRST_ALLOWANCE = 1 << 20,
+  ALLOWANCE_FACTOR = 4,
+  /* A tentative race declines a question after this much more work for each state. An explicit
+   * search has then answered it, or soon will. */
+  WORK_PER_STATE = 32
+};
+
+static void answer(struct race *r, uint32_t question, struct symbolic_answer a) {
+  if (r->answer[question].verdict != SYMBOLIC_OPEN)
+    return;
+  r->answer[question] = a;
+  const uint32_t unasked = r->options->is_for_claims && r->answer->verdict == SYMBOLIC_OPEN;
+  if (++r->report.n_answered + unasked >= r->options->n_questions)
+    r->report.end = SYMBOLIC_ANSWERED;
+}
+
+void agenda_fail_all(struct race *r, struct symbolic_answer a) {
+  for (uint32_t i = 0; i < r->options->n_questions; i++) {
+    const struct symbolic_question *q = &r->options->question[i];
+    answer(r, i,
+           i == 0 || (q->claim != NULL && !q->omits_path)
+               ? a
+               : (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED});
+  }
+}
+
+/* True if a slot holds more than a cell, so that a fault may be the stepper's alone. */
+static bool exceeds_cells(const struct ts_shape *shape) {
+  for (uint32_t i = 0; i < shape->n_slots; i++)
+    if (shape->slot[i].bits == 32 && !shape->slot[i].is_signed)
+      return true;
+  return false;
+}
+
+/* If a reached state violates the question, its answer is `a` with the path. */
+static enum dd_status ask(struct race *r, struct space *s, uint32_t question,
+                          struct symbolic_answer a) {
+  struct witness w = {.space = s, .question = &r->options->question[question]};
+  if (r->answer[question].verdict != SYMBOLIC_OPEN || r->report.end != SYMBOLIC_RUNNING)
+    return DD_FINE;
+  const enum dd_status status = witness_find(&w);
+  if (status == DD_FINE && w.is_violated && w.is_confirmed && !w.needs_layout) {
+    r->path_capacity[question] = w.capacity;
+    r->error_lap = question == 0 && w.has_error ? r->lap : r->error_lap;
+    a.verdict = SYMBOLIC_FAILS;
+    a.path = (struct search_trail){0, (uint32_t)w.n_events, 0, w.event};
+    a.is_shortest = w.is_shortest;
+    answer(r, question, a);
+    return DD_FINE;
+  }
+  array_free(r->budget, BUDGET_STORE, w.event, w.capacity * sizeof *w.event);
+  if (status != DD_FINE || !w.is_violated)
+    return status;
+  r->report.end = w.needs_layout                                 ? SYMBOLIC_NEEDS_LAYOUT
+                  : w.meets_limit || exceeds_cells(r->ts->shape) ? SYMBOLIC_POOR
+                                                                 : SYMBOLIC_DISAGREES;
+  if (r->report.end == SYMBOLIC_DISAGREES)
+    r->report.complaint = "the compiled model does not confirm an error";
+  return DD_FINE;
+}
+
+/* Deadlocks are known only now. They do not concern the claims. */
+static enum dd_status conclude(struct race *r, struct space *s) {
+  enum dd_status status = space_conclude(s);
+  if (status == DD_FINE && r->options->is_audited && r->error_lap == 0)
+    status = symbolic_audit(s, &r->report);
+  if (r->report.complaint != NULL)
+    r->report.end = SYMBOLIC_DISAGREES;
+  if (status == DD_FINE && s->n_deadlocks > 0)
+    status = ask(r, s, 0, (struct symbolic_answer){0});
+  if (status != DD_FINE || r->report.end == SYMBOLIC_DISAGREES)
+    return status;
+  r->report.reached = r->error_lap == 0 ? s->learner.reached : NULL;
+  r->report.endless = s->oracle.batch.endless;
+  for (uint32_t i = 0; i < r->options->n_questions && r->error_lap == 0; i++)
+    if (r->options->question[i].kind < SYMBOLIC_CLAIM)
+      answer(r, i, (struct symbolic_answer){.verdict = SYMBOLIC_HOLDS});
+  r->allowance = r->error_lap == 0 ? FIRST_ALLOWANCE + s->d.work / 2 : 0;
+  return DD_FINE;
+}
+
+enum dd_status agenda_examine(struct race *r, struct space *s) {
+  enum dd_status status = DD_FINE;
+  s->learner.has_new_fault = false;
+  for (uint32_t i = 0; i < r->options->n_questions && status == DD_FINE; i++)
+    if (r->options->question[i].kind < SYMBOLIC_CLAIM)
+      status = ask(r, s, i, (struct symbolic_answer){0});
+  if (status == DD_FINE && r->report.end == SYMBOLIC_RUNNING && space_is_complete(s))
+    status = conclude(r, s);
+  if (status == DD_FINE && r->report.end == SYMBOLIC_RUNNING && r->error_lap != 0 &&
+      (space_is_complete(s) || r->lap >= ERROR_LAPS * r->error_lap))
+    agenda_fail_all(r, r->answer[0]);
+  return status;
+}
+
+/* ---- late questions ---- */
+
+static void poll_question(void *race) {
+  struct race *r = race;
+  r->report.work = r->closed_work + r->best->d.work;
+  r->check_in(r->context);
+  if (r->best->d.work >= r->postponed_at)
+    dd_leave(&r->best->d, DD_POSTPONED);
+  if (r->postponed_at != UINT64_MAX && atomic_load(&r->is_withdrawn[r->turn]))
+    dd_leave(&r->best->d, DD_CANCELLED);
+}
+
+static bool is_open_late(const struct race *r, uint32_t question) {
+  return r->options->question[question].kind >= SYMBOLIC_CLAIM &&
+         r->answer[question].verdict == SYMBOLIC_OPEN;
+}
+
+/* Goes on to the next open question. False if it is the only one. */
+static bool pass_turn(struct race *r) {
+  uint32_t n_open = 0;
+  for (uint32_t i = 0; i < r->options->n_questions; i++)
+    n_open += is_open_late(r, i);
+  do {
+    r->turn = (r->turn + 1) % r->options->n_questions;
+    r->allowance *= r->turn == 0 && r->allowance < UINT64_MAX >> 8 ? ALLOWANCE_FACTOR : 1;
+  } while (!is_open_late(r, r->turn));
+  return n_open > 1;
+}
+
+enum dd_status agenda_continue(struct race *r) {
+  struct space *s = r->best;
+  const bool takes_turns = pass_turn(r);
+  const struct symbolic_question *question = &r->options->question[r->turn];
+  const double limit =
+      fmin(0x1p62, r->options->is_tentative
+                       ? FIRST_ALLOWANCE + WORK_PER_STATE * (double)s->count.states
+                       : INFINITY);
+  const bool is_last_try = !takes_turns || (double)r->allowance >= limit;
+  struct symbolic_answer a = {.verdict = SYMBOLIC_DECLINED};
+  s->d.poll = poll_question;
+  s->d.poller = r;
+  r->postponed_at = s->d.work + (is_last_try ? (uint64_t)limit : r->allowance);
+  enum dd_status status =
+      atomic_load(&r->is_withdrawn[r->turn]) ? DD_FINE : late_answer(s, question, r->arena, &a);
+  r->postponed_at = UINT64_MAX;
+  if (getenv("TRACE")) fprintf(stderr, "question %u %s status %d verdict %d work %lu nodes %u\n", r->turn, question->claim ? question->claim->name : "", status, a.verdict, s->d.work, s->d.heap[0].n_nodes);
+  if (status == DD_FINE && s->failing != DD_EMPTY)
+    status = ask(r, s, r->turn, a);
+  if (s->graph.complaint != NULL) {
+    r->report.complaint = s->graph.complaint;
+    r->report.end = SYMBOLIC_DISAGREES;
+  }
+  if (status == DD_STOPPED || r->report.end != SYMBOLIC_RUNNING)
+    return status == DD_STOPPED ? status : DD_FINE;
+  if (status != DD_POSTPONED || is_last_try)
+    answer(r, r->turn,
+           status == DD_FINE ? a : (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED});
+  return DD_FINE;
+}

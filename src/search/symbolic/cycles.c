@@ -1,0 +1,101 @@
+/* cycles.c - the fixed point of Emerson and Lei, for each component of the claim.
+ *
+ * No operation removes a pair that is on a fair accepting cycle. What none of them removes has
+ * a successor, and reaches each goal within the set. See docs/internals/symbolic.md.
+ */
+#include "search/symbolic/cycles.h"
+
+#include "ts/product/claim_sccs.h"
+
+#include "base/bits.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+struct candidates {
+  struct pairs *pairs;
+  dd *left, *kept; /* the latter is scratch */
+};
+
+static bool take_kept(struct candidates *c) {
+  const bool has_shrunk = pairs_assign(c->pairs, c->left, c->kept);
+  dd_tidy(c->pairs->graph->d);
+  return has_shrunk;
+}
+
+static int mode(void) { return getenv("MODE") ? atoi(getenv("MODE")) : 0; }
+
+/* Removes the pairs without a successor, until there are none. */
+static void trim(struct candidates *c) {
+  do {
+    if (mode() & 1) {
+      pairs_step(c->pairs, FORWARD, c->left, c->left, ANY_STEP, c->kept);
+      take_kept(c);
+    }
+    pairs_step(c->pairs, BACKWARD, c->left, c->left, ANY_STEP, c->kept);
+  } while (take_kept(c));
+}
+
+/* Keeps the pairs that reach such a step. Weak fairness is also content with reaching a pair in
+ * which the mover is disabled, and strong fairness with being one. */
+static bool require(struct candidates *c, enum direction direction, struct demand demand) {
+  struct pairs *p = c->pairs;
+  pairs_step(p, direction, c->left, c->left, demand, c->kept);
+  if (demand.mover != TS_NONE && p->fairness == SEARCH_WEAK)
+    pairs_add_disabled(p, c->kept, c->left, demand.mover);
+  pairs_reach(p, direction, c->kept, c->left);
+  if (demand.mover != TS_NONE && p->fairness == SEARCH_STRONG)
+    pairs_add_disabled(p, c->kept, c->left, demand.mover);
+  return take_kept(c);
+}
+
+static void prune(struct candidates *c, uint32_t n_marks) {
+  const struct pairs *p = c->pairs;
+  uint32_t rounds = 0;
+  for (bool has_shrunk = true; has_shrunk; rounds++) {
+    has_shrunk = false;
+    if (!(mode() & 4) || n_marks + p->n_movers == 0) trim(c);
+    else { pairs_step(c->pairs, BACKWARD, c->left, c->left, ANY_STEP, c->kept); has_shrunk = take_kept(c); }
+    if (getenv("TRACE")) fprintf(stderr, "round %u work %lu nodes %u\n", rounds, p->graph->d->work, p->graph->d->heap[0].n_nodes);
+    for (int dir = (mode() & 2) ? FORWARD : BACKWARD; dir >= 0; dir--) {
+    for (uint32_t i = 0; i < n_marks; i++)
+      has_shrunk |= require(c, dir, (struct demand){UINT64_C(1) << i, TS_NONE, false});
+    for (uint32_t i = 0; i < p->n_movers; i++)
+      has_shrunk |= p->enabled[i] != DD_EMPTY && require(c, dir, (struct demand){0, i, false});
+    }
+  }
+}
+
+/* True if the claim accepts every run from this state. Some run is always fair. */
+static bool is_terminal(const struct claim *claim, uint32_t q) {
+  for (uint32_t i = claim->first[q]; i < claim->first[q + 1]; i++)
+    if (claim_edge_waits(&claim->edge[i]) && claim->edge[i].marks == bits_lowest(claim->n_marks))
+      return !claim->ignores_finite_runs;
+  return false;
+}
+
+dd *cycles_find(struct pairs *p) {
+  struct graph *g = p->graph;
+  const struct claim_scc *scc = claim_sccs(g->arena, g->d->budget, p->claim);
+  struct candidates c = {p, pairs_copy(p, NULL), pairs_copy(p, NULL)};
+  bool *is_done = ARENA_ARRAY(g->arena, p->n, bool);
+  if (scc == NULL)
+    dd_leave(g->d, DD_NO_MEMORY);
+  for (uint32_t q = 0; q < p->n; q++)
+    if (p->reached[q] != DD_EMPTY && is_terminal(p->claim, q)) {
+      c.left[q] = p->reached[q];
+      return c.left;
+    }
+  for (uint32_t q = 0; q < p->n; q++) {
+    if (is_done[q] || scc[q].marks == CLAIM_SCC_NONE)
+      continue;
+    for (uint32_t k = q; k < p->n; k++) {
+      c.left[k] = scc[k].id == scc[q].id ? p->reached[k] : DD_EMPTY;
+      is_done[k] |= scc[k].id == scc[q].id;
+    }
+    prune(&c, scc[q].marks == CLAIM_SCC_ALL ? 0 : p->claim->n_marks);
+    if (!pairs_are_empty(p, c.left))
+      return c.left;
+  }
+  return NULL;
+}

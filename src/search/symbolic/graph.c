@@ -1,0 +1,282 @@
+/* graph.c - see graph.h. */
+#include "search/symbolic/graph.h"
+
+#include "search/symbolic/reach.h"
+
+#include "ts/product/claim_steps.h"
+
+enum {
+  /* The audit reads this many cells, and more in proportion to the work. */
+  BASE_CELLS = 300000,
+  WORK_PART = 8,
+  SAMPLES = 4 /* for each result, at most */
+};
+
+struct kept {
+  struct kept *below;
+  uint32_t n;
+  dd set[];
+};
+
+dd *graph_keep(struct graph *g, uint32_t n) {
+  struct kept *k = arena_alloc(g->arena, sizeof *k + n * sizeof *k->set);
+  k->below = g->kept;
+  k->n = n;
+  g->kept = k;
+  return k->set;
+}
+
+void graph_roots(struct graph *g) {
+  dd *const own[] = {&g->stored, &g->dead, &g->inner, &g->stuck};
+  if (g->d == NULL)
+    return;
+  for (uint32_t i = 0; i < sizeof own / sizeof *own; i++)
+    dd_root(g->d, DD_SET, own[i]);
+  dd_root(g->d, DD_RELATION, &g->moves);
+  for (struct kept *k = g->kept; k != NULL; k = k->below)
+    for (uint32_t i = 0; i < k->n; i++)
+      dd_root(g->d, DD_SET, &k->set[i]);
+}
+
+/* ---- calls ---- */
+
+struct call {
+  struct graph *graph;
+  dd set, within;
+  enum direction direction;
+  uint32_t mover;
+  dd (*combine)(struct diagrams *, dd, dd);
+  const void *subject;
+  dd result, *enabling, *undefined;
+};
+
+static void combine(void *call) {
+  struct call *c = call;
+  c->result = c->combine(c->graph->d, c->set, c->within);
+}
+
+static dd combined(struct graph *g, dd (*operation)(struct diagrams *, dd, dd), dd a, dd b) {
+  struct call c = {g, a, b, .combine = operation};
+  dd_call(g->d, combine, &c);
+  return c.result;
+}
+
+dd graph_union(struct graph *g, dd a, dd b) {
+  return combined(g, set_union, a, b);
+}
+
+dd graph_minus(struct graph *g, dd a, dd b) {
+  return combined(g, set_minus, a, b);
+}
+
+dd graph_intersection(struct graph *g, dd a, dd b) {
+  return a == g->stored ? b : b == g->stored ? a : combined(g, set_intersection, a, b);
+}
+
+static void make_state(void *call) {
+  struct call *c = call;
+  c->result = set_of_state(c->graph->d, c->subject);
+}
+
+dd graph_state(struct graph *g, const int32_t *state) {
+  struct call c = {g, .subject = state};
+  dd_call(g->d, make_state, &c);
+  return c.result;
+}
+
+/* ---- the audit ---- */
+
+/* Makes a random state of the set the oracle's, if the audit can afford that. */
+static bool draw_sample(struct graph *g, dd set) {
+  if (!g->is_audited || set == DD_EMPTY ||
+      g->audited_cells > BASE_CELLS + g->d->work / WORK_PART)
+    return false;
+  while (set != DD_FULL)
+    set = set_draw(g->d, set, &g->random, g->state);
+  g->audited_cells += oracle_cost(g->oracle);
+  return oracle_load(g->oracle, g->state);
+}
+
+static void require(struct graph *g, bool holds, const char *complaint) {
+  if (holds)
+    return;
+  g->complaint = complaint;
+  dd_leave(g->d, DD_CANCELLED);
+}
+
+struct sample {
+  const struct call *call;
+  dd target;
+  bool has_edge, leaves_result; /* into the target */
+};
+
+static bool test_event(void *sample, const struct ts_edge *edge, const uint8_t *row) {
+  struct sample *s = sample;
+  struct graph *g = s->call->graph;
+  int32_t *successor = g->state + g->d->n_levels;
+  g->audited_cells += oracle_cost(g->oracle);
+  if (oracle_read(g->oracle, row, successor) && set_contains(g->d, s->target, successor) &&
+      (s->call->mover == TS_NONE || oracle_movers(g->oracle, edge->event)[s->call->mover])) {
+    s->has_edge = true;
+    s->leaves_result |= !set_contains(g->d, s->call->result, successor);
+  }
+  return s->call->direction == FORWARD ? !s->leaves_result : !s->has_edge;
+}
+
+/* The result was found from the states of `source`, and has those of `given` in any case. */
+static void audit_edges(const struct call *c, dd source, dd given) {
+  struct graph *g = c->graph;
+  const bool is_forward = c->direction == FORWARD;
+  for (uint32_t i = 0; i < SAMPLES && draw_sample(g, is_forward ? source : c->within); i++) {
+    struct sample s = {c, .target = is_forward ? c->within : source};
+    oracle_examine(g->oracle, test_event, &s);
+    require(g,
+            is_forward ? !s.leaves_result
+                       : set_contains(g->d, c->result, g->state) ==
+                             (s.has_edge || set_contains(g->d, given, g->state)),
+            "the steps between two sets of states are not those of the model");
+  }
+}
+
+/* ---- edges ---- */
+
+static dd by_timeout(struct graph *g, enum direction direction, dd set, dd within,
+                     uint32_t relation) {
+  const dd moves = learned(g->questions->learner, relation);
+  dd *const from = direction == FORWARD ? &set : &within;
+  *from = moves == DD_EMPTY ? DD_EMPTY : set_intersection(g->d, *from, g->stuck);
+  return set_step(g->d, direction, set, within, moves);
+}
+
+/* One path of the stepper, which may begin or end in an inner state. */
+static dd by_path(struct graph *g, enum direction direction, dd set, dd within,
+                  uint32_t mover) {
+  const struct learner *l = g->questions->learner;
+  const dd moves = mover == TS_NONE ? g->moves : learned(l, learned_label(l, mover, false));
+  return set_union(
+      g->d, set_step(g->d, direction, set, within, moves),
+      by_timeout(g, direction, set, within,
+                 mover == TS_NONE ? LEARNED_TIMEOUT_MOVES : learned_label(l, mover, true)));
+}
+
+/* The inner states that such a path leads to, and then any others. */
+static dd through_inner(struct graph *g, enum direction direction, dd set, uint32_t mover) {
+  return reach_within(g->questions->learner, direction,
+                      by_path(g, direction, set, g->inner, mover), g->inner);
+}
+
+static void step(void *call) {
+  struct call *c = call;
+  struct graph *g = c->graph;
+  const dd set = set_union(g->d, c->set, through_inner(g, c->direction, c->set, TS_NONE));
+  const dd moved = c->mover == TS_NONE ? DD_EMPTY : through_inner(g, c->direction, set, c->mover);
+  c->result = set_union(g->d, by_path(g, c->direction, set, c->within, c->mover),
+                        by_path(g, c->direction, moved, c->within, TS_NONE));
+}
+
+dd graph_step(struct graph *g, enum direction direction, dd set, dd within, uint32_t mover) {
+  struct call c = {g, set, within, direction, .mover = mover};
+  if (set == DD_EMPTY || within == DD_EMPTY)
+    return DD_EMPTY;
+  dd_call(g->d, step, &c);
+  audit_edges(&c, set, DD_EMPTY);
+  return c.result;
+}
+
+static void reach(void *call) {
+  struct call *c = call;
+  struct graph *g = c->graph;
+  const dd within = set_union(g->d, set_union(g->d, c->within, c->set), g->inner);
+  dd closed = DD_EMPTY;
+  for (dd set = c->set; set != closed;) {
+    closed = reach_within(g->questions->learner, c->direction, set, within);
+    set = set_union(g->d, closed,
+                    by_timeout(g, c->direction, closed, within, LEARNED_TIMEOUT_MOVES));
+  }
+  c->result = set_minus(g->d, closed, g->inner);
+}
+
+dd graph_reach(struct graph *g, enum direction direction, dd set, dd within) {
+  struct call c = {g, set, within, direction, .mover = TS_NONE};
+  if (set == DD_EMPTY || within == DD_EMPTY || set == within)
+    return set;
+  dd_call(g->d, reach, &c);
+  audit_edges(&c, c.result, set);
+  return c.result;
+}
+
+/* ---- conditions ---- */
+
+static void select_states(void *call) {
+  struct call *c = call;
+  c->result = questions_evaluate(c->graph->questions, c->subject, c->set).holds;
+}
+
+dd graph_select(struct graph *g, dd set, const struct ts_condition *condition) {
+  const struct ts_stepper *stepper = g->questions->learner->stepper;
+  struct call c = {g, set, .subject = condition};
+  dd_call(g->d, select_states, &c);
+  for (uint32_t i = 0;
+       i < SAMPLES && condition->origin != NULL && draw_sample(g, i == 0 ? c.result : set); i++)
+    require(g,
+            stepper->holds(stepper, condition->origin, g->oracle->row) ==
+                set_contains(g->d, c.result, g->state),
+            "a condition has another value in the set of states than in the model");
+  return c.result;
+}
+
+static void read_claim(void *call) {
+  struct call *c = call;
+  struct graph *g = c->graph;
+  const struct claim *claim = c->subject;
+  struct truth atom[64] = {{DD_EMPTY, DD_EMPTY}};
+  questions_atoms(g->questions, g->stored, claim, atom);
+  for (uint32_t i = 0; i < claim->first[claim->n_states]; i++)
+    c->enabling[i] = questions_enabling(g->d, g->stored, &claim->edge[i], atom);
+  for (uint32_t at = 0; at < claim->n_states; at++)
+    c->undefined[at] = questions_undefined(g->d, claim, at, atom);
+}
+
+void graph_read(struct graph *g, const struct claim *claim, dd *enabling, dd *undefined) {
+  const struct oracle *o = g->oracle;
+  const uint32_t n = claim->first[claim->n_states];
+  struct call c = {g, .subject = claim, .enabling = enabling, .undefined = undefined};
+  dd_call(g->d, read_claim, &c);
+  for (uint32_t i = 0; i < SAMPLES * n; i++) {
+    uint32_t fault;
+    if (!draw_sample(g, i < n ? enabling[i] : g->stored))
+      continue;
+    const uint64_t letter = claim_letter(o->ts, claim, o->row, o->length, &fault);
+    for (uint32_t k = 0; k < n; k++)
+      require(g,
+              product_edge_enabled(&claim->edge[k], letter) ==
+                  set_contains(g->d, enabling[k], g->state),
+              "an atom has another value in the set of states than in the model");
+  }
+}
+
+/* ---- opening ---- */
+
+static void classify(void *graph) {
+  struct graph *g = graph;
+  const struct learner *l = g->questions->learner;
+  g->stored = questions_stored(g->questions, *g->reached);
+  g->inner = set_minus(g->d, *g->reached, g->stored);
+  g->stuck = set_without(g->d, g->stored, learned(l, LEARNED_ENABLED));
+  g->dead = set_without(g->d, g->stuck, learned(l, LEARNED_TIMEOUT_ENABLED));
+  g->moves = relation_union(g->d, learned_moves(l), learned(l, LEARNED_LOOPS));
+  dd left = g->inner;
+  for (dd before = DD_EMPTY; left != before;) {
+    before = left;
+    left = set_step(g->d, BACKWARD, left, left, g->moves);
+  }
+  g->is_endless = left != DD_EMPTY;
+}
+
+void graph_open(struct graph *g) {
+  if (g->is_open)
+    return;
+  dd_call(g->d, classify, g);
+  g->state = ARENA_ARRAY(g->d->arena, 2 * (size_t)g->d->n_levels, int32_t);
+  g->is_open = true;
+}

@@ -1,0 +1,58 @@
+/* graph.h - the reachable states of a complete space without faults, as a graph.
+ *
+ * Its nodes are the stored states and its edges the events, so inner states and `timeout` do
+ * not show. The functions are for a step that makes no nodes itself (dd_call()). None of them
+ * moves a node: only the sets from graph_keep() survive a call of dd_tidy().
+ */
+#ifndef CAIRN_SEARCH_SYMBOLIC_GRAPH_H
+#define CAIRN_SEARCH_SYMBOLIC_GRAPH_H
+
+#include "search/symbolic/oracle.h"
+#include "search/symbolic/questions.h"
+#include "search/symbolic/sets.h"
+
+struct graph {
+  /* Set by the caller. */
+  struct diagrams *d;
+  struct questions *questions;
+  struct oracle *oracle;
+  const dd *reached, *initial;
+  bool is_audited;     /* sampled results are compared with the compiled model */
+  struct arena *arena; /* for what one question needs */
+  /* Set by graph_open() and later calls. */
+  bool is_open;
+  bool is_endless; /* some atomic sequence is, so the graph lacks runs */
+  enum { GRAPH_UNTESTED, GRAPH_REVERSIBLE, GRAPH_IRREVERSIBLE } reversibility;
+  dd stored, dead;       /* all nodes, and those without an edge */
+  struct kept *kept;     /* a stack; restoring an earlier value releases the later sets */
+  const char *complaint; /* of the audit, which then cancels the step */
+  /* Private. */
+  dd inner, stuck, moves;
+  int32_t *state;
+  uint64_t random, audited_cells;
+};
+
+/* Does nothing the second time. */
+void graph_open(struct graph *);
+void graph_roots(struct graph *);
+/* An array of n empty sets. */
+dd *graph_keep(struct graph *, uint32_t n);
+
+dd graph_union(struct graph *, dd, dd);
+dd graph_minus(struct graph *, dd, dd);
+dd graph_intersection(struct graph *, dd, dd);
+dd graph_state(struct graph *, const int32_t *state);
+
+/* The states of `within` that one edge connects with the set. Only the events in which this
+ * component moves count, unless it is TS_NONE. */
+dd graph_step(struct graph *, enum direction, dd set, dd within, uint32_t mover);
+/* The set, with the states of `within` that a path through these connects with it. */
+dd graph_reach(struct graph *, enum direction, dd set, dd within);
+
+/* The states of a set in which a condition holds that is not temporal and never fails. */
+dd graph_select(struct graph *, dd set, const struct ts_condition *);
+/* By edge of the claim, the states that enable it; by state of the claim, those in which it
+ * reads an undefined atom. */
+void graph_read(struct graph *, const struct claim *, dd *enabling, dd *undefined);
+
+#endif

@@ -1,0 +1,209 @@
+/* lasso.c - see lasso.h.
+ *
+ * Breadth-first rings around a goal guide a walk of the compiled model. A cycle visits its
+ * goals in turn, and then returns to its start. If it cannot, it has descended into another
+ * component, and begins again there (Clarke, Grumberg, McMillan and Zhao, DAC 1995).
+ */
+#include "search/symbolic/lasso.h"
+
+#include "ts/product/shape.h"
+
+#include "base/bits.h"
+
+#include <string.h>
+
+struct walk {
+  struct pairs *pairs;
+  struct {
+    struct ts_event *at;
+    uint32_t n, capacity;
+  } event;
+  int32_t *state, *next; /* the current pair, with `at`; scratch */
+  uint32_t at;
+  /* What the cycle has met so far. The arrays are by component. */
+  uint64_t marks;
+  bool *has_moved, *was_enabled, *was_disabled;
+  /* The step that is being sought. */
+  const dd *target;
+  struct demand demand;
+  const struct claim_edge *taken;
+  bool has_events;
+};
+
+static bool is_in(const struct walk *w, const dd *set) {
+  return set_contains(w->pairs->graph->d, set[w->at], w->state);
+}
+
+static _Noreturn void complain(const struct walk *w) {
+  w->pairs->graph->complaint = "the compiled model does not follow a counterexample";
+  dd_leave(w->pairs->graph->d, DD_CANCELLED);
+}
+
+/* ---- steps ---- */
+
+/* Takes the event, which leads to w->next, if some edge of the claim suits. */
+static void try_event(struct walk *w, struct ts_event event, bool moves) {
+  const struct pairs *p = w->pairs;
+  const struct claim *claim = p->claim;
+  const uint32_t first = claim->first[w->at];
+  for (uint32_t i = first; i < claim->first[w->at + 1]; i++) {
+    const struct claim_edge *e = &claim->edge[i];
+    if ((w->demand.marks & ~e->marks) != 0 || e->fault != 0 ||
+        !set_contains(p->graph->d, w->target[e->to], w->next) ||
+        !set_contains(p->graph->d, p->enabling[i], w->state))
+      continue;
+    const bool *movers = moves && p->n_movers > 0 ? oracle_movers(p->graph->oracle, event) : NULL;
+    if (w->demand.mover != TS_NONE && (movers == NULL || !movers[w->demand.mover]))
+      return;
+    for (uint32_t k = 0; movers != NULL && k < p->n_movers; k++)
+      w->has_moved[k] |= movers[k];
+    event.choice = event.choice * product_max_edges(claim) + i - first;
+    *ARENA_PUSH(p->graph->arena, &w->event) = event;
+    w->taken = e;
+    return;
+  }
+}
+
+static bool visit_event(void *walk, const struct ts_edge *edge, const uint8_t *row) {
+  struct walk *w = walk;
+  w->has_events = true;
+  if (oracle_read(w->pairs->graph->oracle, row, w->next))
+    try_event(w, edge->event, true);
+  return w->taken == NULL;
+}
+
+static void note_state(struct walk *w) {
+  const struct pairs *p = w->pairs;
+  for (uint32_t i = 0; i < p->n_movers; i++)
+    (set_contains(p->graph->d, p->enabled[i], w->state) ? w->was_enabled : w->was_disabled)[i] =
+        true;
+}
+
+static void step_into(struct walk *w, const dd *target, struct demand demand) {
+  struct graph *g = w->pairs->graph;
+  const size_t bytes = g->d->n_levels * sizeof *w->state;
+  w->target = target;
+  w->demand = demand;
+  w->taken = NULL;
+  w->has_events = false;
+  memcpy(w->next, w->state, bytes);
+  oracle_load(g->oracle, w->state);
+  oracle_examine(g->oracle, visit_event, w);
+  if (!w->has_events)
+    try_event(w, (struct ts_event){g->oracle->ts->shape->n_actions, 0}, false);
+  if (w->taken == NULL)
+    complain(w);
+  memcpy(w->state, w->next, bytes);
+  w->at = w->taken->to;
+  w->marks |= w->taken->marks;
+  note_state(w);
+}
+
+/* ---- paths ---- */
+
+struct ring {
+  const dd *set;
+  const struct ring *inner;
+};
+
+/* The goal must be reachable within the set. */
+static void walk_to(struct walk *w, const dd *goal, const dd *within) {
+  struct pairs *p = w->pairs;
+  struct kept *const before = p->graph->kept;
+  const struct ring *ring = &(struct ring){goal, NULL};
+  dd *seen = pairs_copy(p, goal);
+  while (!is_in(w, ring->set)) {
+    struct ring *outer = ARENA_NEW(p->graph->arena, struct ring);
+    dd *set = pairs_copy(p, NULL);
+    pairs_step(p, BACKWARD, ring->set, within, ANY_STEP, set);
+    pairs_subtract(p, set, seen);
+    if (pairs_are_empty(p, set))
+      complain(w);
+    for (uint32_t q = 0; q < p->n; q++)
+      seen[q] = graph_union(p->graph, seen[q], set[q]);
+    *outer = (struct ring){set, ring};
+    ring = outer;
+    dd_tidy(p->graph->d);
+  }
+  while ((ring = ring->inner) != NULL)
+    step_into(w, ring->set, ANY_STEP);
+  p->graph->kept = before;
+}
+
+/* If the goal is out of reach, the pairs that reach it are removed from the set instead. */
+static bool try_walk(struct walk *w, const dd *goal, dd *within) {
+  struct pairs *p = w->pairs;
+  struct kept *const before = p->graph->kept;
+  dd *reaching = pairs_copy(p, goal);
+  if (!is_in(w, goal))
+    pairs_reach(p, BACKWARD, reaching, within);
+  const bool reaches = is_in(w, reaching);
+  if (reaches)
+    walk_to(w, goal, reaching);
+  else if (pairs_are_empty(p, reaching))
+    complain(w);
+  else
+    pairs_subtract(p, within, reaching);
+  p->graph->kept = before;
+  return reaches;
+}
+
+/* ---- cycles ---- */
+
+static bool is_owed(const struct walk *w, uint32_t mover) {
+  return !w->has_moved[mover] && w->was_enabled[mover] &&
+         (w->pairs->fairness == SEARCH_STRONG || !w->was_disabled[mover]);
+}
+
+/* A step that the cycle lacks; ANY_STEP if there is none. */
+static struct demand next_demand(const struct walk *w) {
+  const uint64_t marks = bits_lowest(w->pairs->claim->n_marks) & ~w->marks;
+  for (uint32_t i = 0; i < w->pairs->n_movers && marks == 0; i++)
+    if (is_owed(w, i))
+      return (struct demand){0, i, false};
+  return (struct demand){marks & -marks, TS_NONE, false};
+}
+
+/* False if the cycle from the current pair does not close. The set has then shrunk. */
+static bool try_cycle(struct walk *w, dd *within, dd *start, dd *goal) {
+  struct pairs *p = w->pairs;
+  const uint32_t first = w->event.n;
+  memset(start, 0, p->n * sizeof *start);
+  start[w->at] = graph_state(p->graph, w->state);
+  memset(w->has_moved, 0, 3 * (size_t)p->n_movers * sizeof *w->has_moved);
+  w->marks = 0;
+  note_state(w);
+  for (;;) {
+    const struct demand demand = next_demand(w);
+    const bool is_met = w->event.n > first && demand.marks == 0 && demand.mover == TS_NONE;
+    if (is_met && is_in(w, start))
+      return true;
+    if (!is_met)
+      pairs_step(p, BACKWARD, within, within, demand, goal);
+    if (demand.mover != TS_NONE && p->fairness == SEARCH_WEAK)
+      pairs_add_disabled(p, goal, within, demand.mover);
+    if (!try_walk(w, is_met ? start : goal, within))
+      return false;
+    if (!is_met && (demand.mover == TS_NONE || is_owed(w, demand.mover)))
+      step_into(w, within, demand);
+  }
+}
+
+struct search_trail lasso_make(struct pairs *p, dd *goal, bool has_cycle) {
+  struct graph *g = p->graph;
+  struct walk w = {.pairs = p,
+                   .state = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
+                   .next = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
+                   .at = p->claim->initial,
+                   .has_moved = ARENA_ARRAY(g->arena, 3 * (size_t)p->n_movers + 1, bool)};
+  w.was_enabled = w.has_moved + p->n_movers;
+  w.was_disabled = w.was_enabled + p->n_movers;
+  for (dd set = *g->initial; set != DD_FULL;)
+    set = set_draw(g->d, set, &g->random, w.state);
+  walk_to(&w, goal, p->reached);
+  dd *start = pairs_copy(p, NULL), *scratch = pairs_copy(p, NULL);
+  uint32_t stem = w.event.n;
+  while (has_cycle && !try_cycle(&w, goal, start, scratch))
+    stem = w.event.n;
+  return (struct search_trail){0, w.event.n, w.event.n - stem, w.event.at};
+}

@@ -1,0 +1,144 @@
+/* pairs.c - see pairs.h. */
+#include "search/symbolic/pairs.h"
+
+#include <string.h>
+
+dd *pairs_copy(struct pairs *p, const dd *set) {
+  dd *copy = graph_keep(p->graph, p->n);
+  return set == NULL ? copy : memcpy(copy, set, p->n * sizeof *set);
+}
+
+bool pairs_are_empty(const struct pairs *p, const dd *set) {
+  for (uint32_t q = 0; q < p->n; q++)
+    if (set[q] != DD_EMPTY)
+      return false;
+  return true;
+}
+
+bool pairs_assign(const struct pairs *p, dd *set, const dd *value) {
+  const bool differs = memcmp(set, value, p->n * sizeof *set) != 0;
+  memcpy(set, value, p->n * sizeof *set);
+  return differs;
+}
+
+void pairs_subtract(struct pairs *p, dd *set, const dd *removed) {
+  for (uint32_t q = 0; q < p->n; q++)
+    set[q] = graph_minus(p->graph, set[q], removed[q]);
+}
+
+void pairs_add_disabled(struct pairs *p, dd *set, const dd *within, uint32_t mover) {
+  for (uint32_t q = 0; q < p->n; q++)
+    set[q] = graph_union(p->graph, set[q], graph_minus(p->graph, within[q], p->enabled[mover]));
+}
+
+/* ---- steps ---- */
+
+/* A step of the system from a state that enables the claim's edge, or a stutter step. */
+static dd step_by(struct pairs *p, enum direction direction, dd set, dd within, dd enabling,
+                  uint32_t mover) {
+  struct graph *g = p->graph;
+  dd *const from = direction == FORWARD ? &set : &within;
+  *from = graph_intersection(g, *from, enabling);
+  const dd dead = mover != TS_NONE || p->claim->ignores_finite_runs ? DD_EMPTY : g->dead;
+  return graph_union(g, graph_step(g, direction, set, within, mover),
+                     graph_intersection(g, graph_intersection(g, dead, set), within));
+}
+
+/* The edges between two states of the claim are taken together. */
+void pairs_step(struct pairs *p, enum direction direction, const dd *set, const dd *within,
+                struct demand demand, dd *result) {
+  const struct claim *claim = p->claim;
+  const dd *from = direction == FORWARD ? set : within, *to = direction == FORWARD ? within : set;
+  memset(result, 0, p->n * sizeof *result);
+  dd_spend(p->graph->d, 1 + p->n / 8);
+  for (uint32_t q = 0; q < p->n; q++) {
+    const uint32_t first = claim->first[q], end = from[q] == DD_EMPTY ? 0 : claim->first[q + 1];
+    for (uint32_t i = first; i < end; i++) {
+      const struct claim_edge *e = &claim->edge[i];
+      if (to[e->to] != DD_EMPTY && (demand.marks & ~e->marks) == 0 &&
+          !(demand.skips_loops && e->to == q))
+        p->merged[e->to] = graph_union(p->graph, p->merged[e->to], p->enabling[i]);
+    }
+    for (uint32_t i = first; i < end; i++) {
+      const uint32_t next = claim->edge[i].to;
+      const uint32_t source = direction == FORWARD ? q : next, at = q + next - source;
+      if (p->merged[next] != DD_EMPTY && result[at] != within[at])
+        result[at] = graph_union(
+            p->graph, result[at],
+            step_by(p, direction, set[source], within[at], p->merged[next], demand.mover));
+      p->merged[next] = DD_EMPTY;
+    }
+  }
+}
+
+/* While the claim loops in one state, saturation takes all steps at once. */
+void pairs_reach(struct pairs *p, enum direction direction, dd *set, const dd *within) {
+  struct graph *g = p->graph;
+  struct kept *const before = g->kept;
+  dd *grown = pairs_copy(p, set), *open = pairs_copy(p, NULL), *added = pairs_copy(p, NULL);
+  while (!pairs_are_empty(p, grown)) {
+    for (uint32_t q = 0; q < p->n; q++) {
+      if (grown[q] != DD_EMPTY && set[q] != within[q]) {
+        const dd start =
+            direction == FORWARD ? graph_intersection(g, set[q], p->looping[q]) : set[q];
+        const dd loop = graph_intersection(g, within[q], p->looping[q]);
+        grown[q] = set[q] = graph_union(g, set[q], graph_reach(g, direction, start, loop));
+      }
+      open[q] = set[q] == within[q] ? DD_EMPTY : within[q];
+    }
+    pairs_step(p, direction, grown, open, (struct demand){0, TS_NONE, direction == BACKWARD},
+               added);
+    for (uint32_t q = 0; q < p->n; q++) {
+      const dd united = graph_union(g, set[q], added[q]);
+      grown[q] = united == set[q] ? DD_EMPTY : united;
+      set[q] = united;
+    }
+    dd_tidy(g->d);
+  }
+  g->kept = before;
+}
+
+/* ---- opening ---- */
+
+static void read_edges(struct pairs *p) {
+  struct graph *g = p->graph;
+  const struct claim *claim = p->claim;
+  graph_read(g, claim, p->enabling, p->failing);
+  for (uint32_t i = 0; i < claim->first[p->n]; i++) {
+    const struct claim_edge *e = &claim->edge[i];
+    if (e->to == e->from)
+      p->looping[e->to] = graph_union(g, p->looping[e->to], p->enabling[i]);
+    if (e->fault != 0)
+      p->failing[e->from] = graph_union(
+          g, p->failing[e->from],
+          graph_minus(g, p->enabling[i], claim->ignores_finite_runs ? g->dead : DD_EMPTY));
+  }
+}
+
+void pairs_open(struct pairs *p) {
+  struct graph *g = p->graph;
+  const struct claim *claim = p->claim;
+  const struct learner *l = g->questions->learner;
+  p->n = claim->n_states;
+  p->n_movers = p->fairness == SEARCH_UNFAIR || l->stepper->is_static ? 0 : l->n_labels;
+  p->enabling = graph_keep(g, claim->first[p->n]);
+  p->enabled = graph_keep(g, p->n_movers);
+  p->failing = pairs_copy(p, NULL);
+  p->reached = pairs_copy(p, NULL);
+  p->looping = pairs_copy(p, NULL);
+  p->merged = pairs_copy(p, NULL);
+  dd *all = pairs_copy(p, NULL);
+  read_edges(p);
+  for (uint32_t q = 0; q < p->n; q++)
+    all[q] = g->stored;
+  p->reached[claim->initial] = p->looping[claim->initial] == g->stored ? g->stored : *g->initial;
+  pairs_reach(p, FORWARD, p->reached, all);
+  for (uint32_t q = 0; q < p->n; q++)
+    p->failing[q] = claim->is_error != NULL && claim->is_error[q]
+                        ? p->reached[q]
+                        : graph_intersection(g, p->failing[q], p->reached[q]);
+  for (uint32_t i = 0; i < p->n_movers && claim->has_cycles; i++)
+    if (learned(l, learned_label(l, i, false)) != DD_EMPTY ||
+        learned(l, learned_label(l, i, true)) != DD_EMPTY)
+      p->enabled[i] = graph_step(g, BACKWARD, g->stored, g->stored, i);
+}

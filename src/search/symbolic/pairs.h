@@ -1,0 +1,52 @@
+/* pairs.h - the product of a graph (graph.h) with a claim that has no variables.
+ *
+ * A set of *pairs* is an array with a set of states for each state of the claim, which so needs
+ * no level. The steps are those of ts/product/product.h.
+ */
+#ifndef CAIRN_SEARCH_SYMBOLIC_PAIRS_H
+#define CAIRN_SEARCH_SYMBOLIC_PAIRS_H
+
+#include "search/options.h"
+#include "search/symbolic/graph.h"
+
+struct pairs {
+  /* Set by the caller. */
+  struct graph *graph;
+  const struct claim *claim;
+  enum search_fairness fairness;
+  /* Set by pairs_open(). All sets are kept. */
+  uint32_t n;        /* states of the claim */
+  dd *enabling;      /* by edge of the claim: the states that enable it */
+  dd *failing;       /* the pairs that are errors, or whose step is one */
+  dd *reached;       /* from the initial pair */
+  uint32_t n_movers; /* components to be fair to, or 0 */
+  dd *enabled;       /* by component: the states in which it can move */
+  dd *looping, *merged; /* private */
+};
+
+struct demand { /* on a step */
+  uint64_t marks;
+  uint32_t mover; /* or TS_NONE */
+  bool skips_loops; /* of the claim */
+};
+
+#define ANY_STEP ((struct demand){0, TS_NONE, false})
+
+/* Those that may collect garbage say so. This one does. */
+void pairs_open(struct pairs *);
+/* A kept copy, or an empty set for NULL. */
+dd *pairs_copy(struct pairs *, const dd *);
+bool pairs_are_empty(const struct pairs *, const dd *);
+/* Replaces `set`, and says whether it has changed. */
+bool pairs_assign(const struct pairs *, dd *set, const dd *value);
+void pairs_subtract(struct pairs *, dd *set, const dd *removed);
+/* Adds the pairs of `within` in which the component cannot move. */
+void pairs_add_disabled(struct pairs *, dd *set, const dd *within, uint32_t mover);
+
+/* The pairs of `within` that one step connects with the set. `result` must be neither. */
+void pairs_step(struct pairs *, enum direction, const dd *set, const dd *within, struct demand,
+                dd *result);
+/* Extends a part of `within` by all that paths there connect with it. It collects garbage. */
+void pairs_reach(struct pairs *, enum direction, dd *set, const dd *within);
+
+#endif
