@@ -118,7 +118,8 @@ static struct ts_condition *compared(struct net_conditions c, const struct net_t
 static struct ts_condition *covers_final(struct net_conditions c, bool is_exact) {
   const struct net *net = c.model->net;
   struct ts_condition *finals = NULL;
-  for (const struct net_final *f = net->final; f != NULL && f < net->final + net->n_finals; f++) {
+  for (const struct net_final *f = net->final; f != NULL && f < net->final + net->n_finals;
+       f++) {
     struct ts_condition *parts = is_exact ? net_condition_tokens(c, false) : NULL;
     struct ts_sum *all = is_exact ? (struct ts_sum *)(uintptr_t)parts->subject : new_sum(c, 0);
     int64_t tokens = 0;

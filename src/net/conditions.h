@@ -21,7 +21,8 @@ struct ts_condition *net_condition_final(struct net_conditions);
 /* Some binding of a declared transition is enabled. */
 struct ts_condition *net_condition_enabled(struct net_conditions, uint32_t group);
 /* A declared place holds at most this many tokens, of all colours together. */
-struct ts_condition *net_condition_at_most(struct net_conditions, uint32_t group, int64_t tokens);
+struct ts_condition *net_condition_at_most(struct net_conditions, uint32_t group,
+                                           int64_t tokens);
 /* No declared place holds more than one. */
 struct ts_condition *net_condition_safe(struct net_conditions);
 

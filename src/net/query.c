@@ -260,3 +260,9 @@ void net_queries_end(struct net_queries *q, const uint64_t stats[NET_STATS], boo
   q->known->n_open = 0;
   publish(q);
 }
+void net_queries_decide(struct net_queries *q, struct net_query *o, enum net_answer a,
+                        enum net_technique t) {
+  net_queries_settle(q, (uint32_t)(o - q->query), t);
+  q->known->of[o - q->query].answer = a;
+  publish(q);
+}

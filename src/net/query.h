@@ -27,7 +27,13 @@ enum net_stat { NET_MARKINGS, NET_FIRINGS, NET_MAX_IN_PLACE, NET_MAX_IN_MARKING,
 
 enum net_answer { NET_UNKNOWN, NET_TRUE, NET_FALSE, NET_NUMBER };
 
-enum net_technique { NET_BY_SEARCH, NET_BY_WALK, NET_BY_INVARIANTS, NET_BY_EQUATION };
+enum net_technique {
+  NET_BY_SEARCH,
+  NET_BY_WALK,
+  NET_BY_SETS,
+  NET_BY_INVARIANTS,
+  NET_BY_EQUATION
+};
 
 struct net_query {
   const char *id;
@@ -47,6 +53,7 @@ struct net_query {
   bool has_own_search, has_witness, is_printed; /* for the caller */
   int64_t number;                               /* the value, if the answer is NET_NUMBER */
   char digits[24];                              /* of that, for the caller */
+  const char *count; /* all digits of a count on sets, which replace these; or NULL */
   uint32_t list; /* QUASI_LIVE, STABLE: where its groups begin in the lists of net_findings */
 };
 
@@ -90,6 +97,8 @@ bool net_queries_merge(struct net_queries *, const struct net_findings *);
 /* The n_left groups that no marking has decided yet, of NET_QUASI_LIVE or NET_STABLE. */
 const uint32_t *net_queries_undecided(const struct net_queries *, uint32_t query);
 /* Gives an open query the answer that holds if no further marking can affect it. */
+void net_queries_decide(struct net_queries *, struct net_query *, enum net_answer,
+                        enum net_technique);
 void net_queries_settle(struct net_queries *, uint32_t query, enum net_technique);
 /* Takes back the answer to a query, if it has one. No search evaluates the query again until
  * net_queries_reopen(), which must not be called during one, and says whether there was any. */

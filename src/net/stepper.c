@@ -137,9 +137,9 @@ static struct ts_condition *condition(const struct ts_stepper *stepper, enum ts_
                                       uint32_t index, struct arena *arena) {
   const struct net_model *m = model_of(stepper);
   const struct net_conditions c = {m, arena};
-  return of == TS_OF_VALID_END
-             ? net_condition_final(c)
-             : net_condition(c, of == TS_OF_ATOM ? m->atom[index].holds : m->property[index].holds);
+  return of == TS_OF_VALID_END ? net_condition_final(c)
+                               : net_condition(c, of == TS_OF_ATOM ? m->atom[index].holds
+                                                                   : m->property[index].holds);
 }
 
 static bool holds_in_row(const struct ts_stepper *stepper, const void *term,
@@ -156,7 +156,7 @@ const struct ts_stepper *net_stepper(const struct net_model *m) {
                                    .follow = follow,
                                    .condition = condition,
                                    .test = test,
- .holds = holds_in_row};
+                                   .holds = holds_in_row};
   for (uint32_t i = 0; i < m->layout->n_slots; i++)
     if (m->layout->slot[i].initial > INT32_MAX)
       s->stepper.obstacle = "a place holds more than 2,147,483,647 tokens";

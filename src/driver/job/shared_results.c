@@ -194,9 +194,10 @@ static bool adopt_lasso(struct attempt *a, const struct sharing_witness *w) {
   r->verdict = SEARCH_VIOLATED;
   r->guarantee = SEARCH_EXACT;
   r->store = a->search.store.kind;
-  r->error = (struct search_error){
-      product->shape->product_of->kind == CLAIM_PROGRESS ? SEARCH_NONPROGRESS : SEARCH_ACCEPTANCE,
-      TS_NONE};
+  r->error = (struct search_error){product->shape->product_of->kind == CLAIM_PROGRESS
+                                       ? SEARCH_NONPROGRESS
+                                       : SEARCH_ACCEPTANCE,
+                                   .index = TS_NONE};
   if (!prepend(r, &w->trail) || !search_adopt_trail(product, &options, r))
     return false;
   add_shared_stats(r, &w->stats);
@@ -214,7 +215,8 @@ static void confirm(struct job *job, uint32_t task) {
   const size_t bytes = 2 * (size_t)ts_stride(a->system.base->shape);
   uint8_t *row = budget_alloc(budget, BUDGET_OTHER, bytes);
   a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
-  const bool is_found = row != NULL && (w->trail.n_cycle > 0 ? adopt_lasso(a, w) : complete(a, w, row));
+  const bool is_found =
+      row != NULL && (w->trail.n_cycle > 0 ? adopt_lasso(a, w) : complete(a, w, row));
   budget_free(budget, BUDGET_OTHER, row, row == NULL ? 0 : bytes);
   if (!is_found) {
     job_drop(job, a);

@@ -102,7 +102,7 @@ struct sharing_witness *sharing_add_witness(struct job *job, uint32_t task,
     return NULL;
   job->task[task].witness = w;
   job->task[task].witness_bytes = bytes;
-  w->trail = (struct search_trail){trail->initial, trail->n_events, 0, w->event};
+  w->trail = (struct search_trail){trail->initial, trail->n_events, trail->n_cycle, w->event};
   for (uint32_t i = 0; i < trail->n_events; i++)
     w->event[i] = trail->event[i];
   return w;

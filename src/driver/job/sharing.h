@@ -14,7 +14,7 @@ struct sharing_witness {
   struct variant_key key; /* of the model that was searched */
   enum plan_stage stage;
   bool shortens;
-  bool is_of_product; /* the trail is, and may be a lasso */
+  bool is_of_product;        /* the trail is, and may be a lasso */
   struct search_stats stats; /* of the search until then */
   struct search_trail trail; /* of the model, without the carrier's claim */
   struct ts_event event[];

@@ -288,13 +288,12 @@ static unsigned request_flags(const struct options *o) {
 /* The name of a given option that the symbolic engine cannot honour, or NULL. */
 static const char *explicit_option(const struct options *o, const struct loaded *l,
                                    const struct search_options *search) {
-  static const enum option own[] = {OPTION_ORDER,        OPTION_STORE,      OPTION_FORGET,
-                                    OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
-                                    OPTION_MOVE_AFTER,   OPTION_RUNS,       OPTION_ALLOW_LOSSY,
-                                    OPTION_KEEP_GOING,   OPTION_MAX_STATES, OPTION_MAX_DEPTH,
-                                    OPTION_MAX_VISITS,   OPTION_MAX_ERRORS, OPTION_ALL_TRAILS,
-                                    OPTION_CHECK,        OPTION_SELF_CHECK, OPTION_CHECKPOINT,
-                                    OPTION_RESUME,       OPTION_MPI};
+  static const enum option own[] = {
+      OPTION_ORDER,       OPTION_STORE,      OPTION_FORGET,     OPTION_ACTION_ORDER,
+      OPTION_PROGRESS,    OPTION_NO_PARENTS, OPTION_MOVE_AFTER, OPTION_RUNS,
+      OPTION_ALLOW_LOSSY, OPTION_KEEP_GOING, OPTION_MAX_STATES, OPTION_MAX_DEPTH,
+      OPTION_MAX_VISITS,  OPTION_MAX_ERRORS, OPTION_ALL_TRAILS, OPTION_CHECK,
+      OPTION_SELF_CHECK,  OPTION_CHECKPOINT, OPTION_RESUME,     OPTION_MPI};
   for (uint32_t i = 0; i < sizeof own / sizeof *own; i++)
     if (o->value[own[i]].given)
       return options_entry(own[i])->name;

@@ -132,8 +132,8 @@ void queries_record(struct net_queries *q, const struct plan_task *task,
 }
 
 const char *queries_technique(enum net_technique technique) {
-  static const char *const name[] = {"explicit", "random-walk", "place-invariants",
-                                     "state-equation"};
+  static const char *const name[] = {"explicit", "random-walk", "decision-diagrams",
+                                     "place-invariants", "state-equation"};
   return name[technique];
 }
 
@@ -148,7 +148,7 @@ struct outcome_answer queries_answer(struct net_query *query) {
   }
   a.technique = queries_technique(query->technique);
   snprintf(query->digits, sizeof query->digits, "%" PRId64, query->number);
-  a.answer = query->answer == NET_NUMBER ? query->digits
+  a.answer = query->answer == NET_NUMBER ? (query->count != NULL ? query->count : query->digits)
              : query->answer == NET_TRUE ? "TRUE"
                                          : "FALSE";
   return a;

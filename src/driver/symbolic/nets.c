@@ -64,8 +64,8 @@ static struct ts_condition *may_fire(struct net_conditions c, bool is_initial,
 }
 
 /* The transition is enabled, or the place has changed. */
-static struct ts_condition *decides_group(struct net_conditions c, const struct net_query *query,
-                                          uint32_t group) {
+static struct ts_condition *decides_group(struct net_conditions c,
+                                          const struct net_query *query, uint32_t group) {
   if (query->kind == NET_QUASI_LIVE)
     return net_condition_enabled(c, group);
   const struct net_group *g = &c.model->net->place_group[group];
@@ -74,7 +74,8 @@ static struct ts_condition *decides_group(struct net_conditions c, const struct 
     tokens += c.model->net->place[place].initial;
   struct ts_condition *more =
       stepper_join(c.arena, TS_NOT, net_condition_at_most(c, group, tokens));
-  return stepper_join(c.arena, TS_OR, before(more, net_condition_at_most(c, group, tokens - 1)));
+  return stepper_join(c.arena, TS_OR,
+                      before(more, net_condition_at_most(c, group, tokens - 1)));
 }
 
 /* NULL if there is none, or the query is not linear. */
@@ -123,7 +124,8 @@ void nets_add_queries(struct job *job, struct session *s) {
     const struct symbolic_question question = {
         kind_of(query), .condition = of_query(conditions_of(s), q, i), .omits_path = true};
     if (question.condition != NULL || query->kind != NET_BOUND)
-      session_add(s, question, (struct session_purpose){TS_NONE, query, query->kind == NET_STABLE});
+      session_add(s, question,
+                  (struct session_purpose){TS_NONE, query, query->kind == NET_STABLE});
   }
 }
 
@@ -131,17 +133,19 @@ void nets_add_queries(struct job *job, struct session *s) {
 void nets_add_flaws(struct job *job, struct session *s, uint32_t task) {
   const uint64_t property = job->plan->o->value[OPTION_PROPERTY].number;
   const struct net_conditions c = conditions_of(s);
-  struct ts_condition *list =
-      property & OPTIONS_REVERSIBLE ? possibly(c, stepper_join(c.arena, TS_INITIAL, NULL)) : NULL;
+  struct ts_condition *list = property & OPTIONS_REVERSIBLE
+                                  ? possibly(c, stepper_join(c.arena, TS_INITIAL, NULL))
+                                  : NULL;
   list = property & OPTIONS_LIVE ? may_fire(c, false, list) : list;
   list = property & OPTIONS_SOUND ? before(possibly(c, net_condition_final(c)), list) : list;
   session_add(s, (struct symbolic_question){SYMBOLIC_CONDITIONS, .condition = list},
-              (struct session_purpose){task});
+              (struct session_purpose){.task = task});
   if (property & OPTIONS_SOUND)
     session_add(s,
-                (struct symbolic_question){SYMBOLIC_CONDITIONS, .condition = may_fire(c, true, NULL),
+                (struct symbolic_question){SYMBOLIC_CONDITIONS,
+                                           .condition = may_fire(c, true, NULL),
                                            .omits_path = true, .lists_all = true},
-                (struct session_purpose){task});
+                (struct session_purpose){.task = task});
 }
 
 /* ---- answers ---- */
@@ -170,7 +174,7 @@ static void take_flaw(struct job *job, uint32_t task, const struct symbolic_answ
   a->result.store = a->search.store.kind;
   a->result.stats = job->sets.stats;
   a->observers.flaws.terminal.model = NULL;
-  if (!answers_refute(job, a, (struct search_error){search_flaw_error(flaw), flaw},
+  if (!answers_refute(job, a, (struct search_error){search_flaw_error(flaw), .index = flaw},
                       (struct net_run){run, answer->path.n_events}))
     return;
   a->outcome.result = &a->result;
@@ -187,7 +191,7 @@ static void take_query(struct job *job, const struct session_purpose *p,
   if (answer->digits != NULL)
     p->query->count = arena_printf(job->plan->loaded->arena, "%s", answer->digits);
   q->known->of[i].number = answer->maximum;
-  net_queries_decide(q, i,
+  net_queries_decide(q, p->query,
                      is_number                                              ? NET_NUMBER
                      : (answer->verdict == SYMBOLIC_HOLDS) != p->is_negated ? NET_TRUE
                                                                             : NET_FALSE,
@@ -200,12 +204,14 @@ void nets_take_answers(struct job *job) {
   const struct symbolic_answer *answer = symbolic_report(job->symbolic)->answer;
   for (uint32_t i = 1; i < s->options.n_questions; i++) {
     const struct session_purpose *p = &s->purpose[i];
-    const bool has_failed = answer[i].verdict == SYMBOLIC_FAILS, is_dead = s->question[i].lists_all;
+    const bool has_failed = answer[i].verdict == SYMBOLIC_FAILS,
+               is_dead = s->question[i].lists_all;
     if (p->query != NULL && p->query->answer == NET_UNKNOWN && !p->query->is_withdrawn &&
         (answer[i].verdict == SYMBOLIC_HOLDS || (has_failed && s->question[i].omits_path)))
       take_query(job, p, &answer[i]);
     else if (p->query == NULL && has_failed && answer[i].n_failed > 0 &&
-             (!is_dead || answer[i - 1].verdict == SYMBOLIC_HOLDS) && session_reopens(job, p->task))
+             (!is_dead || answer[i - 1].verdict == SYMBOLIC_HOLDS) &&
+             session_reopens(job, p->task))
       take_flaw(job, p->task, &answer[i], is_dead);
   }
 }

@@ -78,7 +78,8 @@ void session_withdraw(struct job *job) {
   }
 }
 
-/* The variant has the reductions that all its tasks allow without admitting more runs. Only libtcc compiles it. */
+/* The variant has the reductions that all its tasks allow without admitting more runs. Only
+ * libtcc compiles it. */
 static struct variant_key key_of(const struct job *job) {
   const struct variant_key first = job->variants.first.key;
   struct variant_key key = {.reductions = SESSION_REDUCTIONS, .layout_size = job->layout_size};
@@ -115,7 +116,7 @@ static void add_claim(struct job *job, struct session *s, uint32_t task) {
   const struct loaded *l = s->variant->loaded;
   const struct plan_task *t = &plan->task[task];
   struct net_query *query = t->formula;
-  struct symbolic_question q = {SYMBOLIC_INVARIANT, &l->ts->shape->claim[t->claim]};
+  struct symbolic_question q = {SYMBOLIC_INVARIANT, .claim = &l->ts->shape->claim[t->claim]};
   if (query != NULL || !is_invariant(l->ts->shape, q.claim))
     q = (struct symbolic_question){
         SYMBOLIC_CLAIM, plan_claim_for(plan, t, l, plan_methods(plan, t, 0).engine),
@@ -132,7 +133,8 @@ static void add_questions(struct job *job, struct session *s) {
   s->purpose = ARENA_ARRAY(plan->loaded->arena, n, struct session_purpose);
   s->options.is_for_claims = true;
   s->options.ignores_properties = plan->queries.n > 0;
-  session_add(s, (struct symbolic_question){SYMBOLIC_SAFETY}, (struct session_purpose){TS_NONE});
+  session_add(s, (struct symbolic_question){.kind = SYMBOLIC_SAFETY},
+              (struct session_purpose){.task = TS_NONE});
   nets_add_queries(job, s);
   for (uint32_t i = 0; i < plan->n_tasks; i++)
     if (session_may_answer(job, i) && plan->task[i].claim != TS_NONE) {

@@ -251,7 +251,8 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
     return true;
   if (!has_time(t))
     return false;
-  struct symbolic_question *open = ARENA_ARRAY(job->plan->loaded->arena, t->n + 1u, struct symbolic_question);
+  struct symbolic_question *open =
+      ARENA_ARRAY(job->plan->loaded->arena, t->n + 1u, struct symbolic_question);
   unload(t);
   if (!load(t, key->reductions & ~job->distrusted, false))
     return false;
@@ -261,7 +262,8 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
   options.order = job->sets.stats.sets.is_used ? job->sets.stats.sets.order + 1 : 0;
   for (uint32_t i = 0; i < t->n; i++)
     if (!t->is_met[i])
-      open[options.n_questions++] = (struct symbolic_question){SYMBOLIC_INVARIANT, &t->model.ts->shape->claim[i], .omits_path = true};
+      open[options.n_questions++] = (struct symbolic_question){
+          SYMBOLIC_INVARIANT, &t->model.ts->shape->claim[i], .omits_path = true};
   struct symbolic *s = symbolic_open(t->model.ts, &options, t->model.budget);
   if (s == NULL)
     return false;
@@ -276,7 +278,8 @@ static bool search_sets(struct tests *t, const struct variant_key *key) {
   const bool is_complete =
       r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
   for (uint32_t i = 1; i < options.n_questions && is_complete; i++)
-    t->is_met[open[i].claim - t->model.ts->shape->claim] = r->answer[i].verdict == SYMBOLIC_FAILS;
+    t->is_met[open[i].claim - t->model.ts->shape->claim] =
+        r->answer[i].verdict == SYMBOLIC_FAILS;
   t->cost_left = is_complete || r->end != SYMBOLIC_RUNNING ? t->cost_left : 0;
   symbolic_close(s);
   return is_complete;

@@ -249,7 +249,8 @@ static struct ts_condition *condition(const struct ts_stepper *stepper, enum ts_
   const struct ir_model *m = model_of(stepper)->model;
   struct ts_condition *leaves = NULL;
   if (of != TS_OF_VALID_END)
-    return condition_of(stepper, (of == TS_OF_ATOM ? m->atoms.at : m->property)[index].condition, arena);
+    return condition_of(stepper,
+                        (of == TS_OF_ATOM ? m->atoms.at : m->property)[index].condition, arena);
   for (uint32_t i = 0; m->has_instances && i <= stepper->n_processes; i++)
     leaves = stepper_leaf(arena, NULL, i, leaves);
   return stepper_join(arena, m->has_instances ? TS_AND : TS_OR, leaves);

@@ -158,7 +158,10 @@ enum dd_status agenda_continue(struct race *r) {
   enum dd_status status =
       atomic_load(&r->is_withdrawn[r->turn]) ? DD_FINE : late_answer(s, question, r->arena, &a);
   r->postponed_at = UINT64_MAX;
-  if (getenv("TRACE")) fprintf(stderr, "question %u %s status %d verdict %d work %lu nodes %u\n", r->turn, question->claim ? question->claim->name : "", status, a.verdict, s->d.work, s->d.heap[0].n_nodes);
+  if (getenv("TRACE"))
+    fprintf(stderr, "question %u %s status %d verdict %d work %lu nodes %u\n", r->turn,
+            question->claim ? question->claim->name : "", status, a.verdict, s->d.work,
+            s->d.heap[0].n_nodes);
   if (status == DD_FINE && s->failing != DD_EMPTY)
     status = ask(r, s, r->turn, a);
   if (s->graph.complaint != NULL) {

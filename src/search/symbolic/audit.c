@@ -19,7 +19,7 @@ enum {
   /* The audit reads this many cells, about 10 ms, and more in proportion to the search. */
   BASE_CELLS = 1000000,
   WORK_PART = 8,
-  WALK = 4,         /* states */
+  WALK = 4, /* states */
   PROFILE_CELLS = 1000000,
   PROFILE_STATES = 4096
 };

@@ -74,7 +74,7 @@ dd branching_select(struct graph *g, dd set, const struct ts_condition *c) {
   dd *kept = graph_keep(g, N_KEPT);
   kept[ASKED] = set;
   dd_tidy(g->d);
-  set = c->kind == TS_NEXT   ? select_next(g, kept, c)
+  set = c->kind == TS_NEXT    ? select_next(g, kept, c)
         : c->kind >= TS_UNTIL ? select_until(g, kept, c)
                               : select_joined(g, kept, c);
   g->kept = before;

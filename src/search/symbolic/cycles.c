@@ -23,7 +23,9 @@ static bool take_kept(struct candidates *c) {
   return has_shrunk;
 }
 
-static int mode(void) { return getenv("MODE") ? atoi(getenv("MODE")) : 0; }
+static int mode(void) {
+  return getenv("MODE") ? atoi(getenv("MODE")) : 0;
+}
 
 /* Removes the pairs without a successor, until there are none. */
 static void trim(struct candidates *c) {
@@ -54,14 +56,21 @@ static void prune(struct candidates *c, uint32_t n_marks) {
   uint32_t rounds = 0;
   for (bool has_shrunk = true; has_shrunk; rounds++) {
     has_shrunk = false;
-    if (!(mode() & 4) || n_marks + p->n_movers == 0) trim(c);
-    else { pairs_step(c->pairs, BACKWARD, c->left, c->left, ANY_STEP, c->kept); has_shrunk = take_kept(c); }
-    if (getenv("TRACE")) fprintf(stderr, "round %u work %lu nodes %u\n", rounds, p->graph->d->work, p->graph->d->heap[0].n_nodes);
+    if (!(mode() & 4) || n_marks + p->n_movers == 0)
+      trim(c);
+    else {
+      pairs_step(c->pairs, BACKWARD, c->left, c->left, ANY_STEP, c->kept);
+      has_shrunk = take_kept(c);
+    }
+    if (getenv("TRACE"))
+      fprintf(stderr, "round %u work %lu nodes %u\n", rounds, p->graph->d->work,
+              p->graph->d->heap[0].n_nodes);
     for (int dir = (mode() & 2) ? FORWARD : BACKWARD; dir >= 0; dir--) {
-    for (uint32_t i = 0; i < n_marks; i++)
-      has_shrunk |= require(c, dir, (struct demand){UINT64_C(1) << i, TS_NONE, false});
-    for (uint32_t i = 0; i < p->n_movers; i++)
-      has_shrunk |= p->enabled[i] != DD_EMPTY && require(c, dir, (struct demand){0, i, false});
+      for (uint32_t i = 0; i < n_marks; i++)
+        has_shrunk |= require(c, dir, (struct demand){UINT64_C(1) << i, TS_NONE, false});
+      for (uint32_t i = 0; i < p->n_movers; i++)
+        has_shrunk |=
+            p->enabled[i] != DD_EMPTY && require(c, dir, (struct demand){0, i, false});
     }
   }
 }
@@ -69,7 +78,8 @@ static void prune(struct candidates *c, uint32_t n_marks) {
 /* True if the claim accepts every run from this state. Some run is always fair. */
 static bool is_terminal(const struct claim *claim, uint32_t q) {
   for (uint32_t i = claim->first[q]; i < claim->first[q + 1]; i++)
-    if (claim_edge_waits(&claim->edge[i]) && claim->edge[i].marks == bits_lowest(claim->n_marks))
+    if (claim_edge_waits(&claim->edge[i]) &&
+        claim->edge[i].marks == bits_lowest(claim->n_marks))
       return !claim->ignores_finite_runs;
   return false;
 }
@@ -81,6 +91,8 @@ dd *cycles_find(struct pairs *p) {
   bool *is_done = ARENA_ARRAY(g->arena, p->n, bool);
   if (scc == NULL)
     dd_leave(g->d, DD_NO_MEMORY);
+  if (getenv("TRACE"))
+    fprintf(stderr, "reached work %lu\n", g->d->work);
   for (uint32_t q = 0; q < p->n; q++)
     if (p->reached[q] != DD_EMPTY && is_terminal(p->claim, q)) {
       c.left[q] = p->reached[q];
@@ -90,10 +102,16 @@ dd *cycles_find(struct pairs *p) {
     if (is_done[q] || scc[q].marks == CLAIM_SCC_NONE)
       continue;
     for (uint32_t k = q; k < p->n; k++) {
-      c.left[k] = scc[k].id == scc[q].id ? p->reached[k] : DD_EMPTY;
+      c.left[k] = scc[k].id == scc[q].id
+                      ? ((mode() & 8) && p->reached[k] ? g->stored : p->reached[k])
+                      : DD_EMPTY;
       is_done[k] |= scc[k].id == scc[q].id;
     }
     prune(&c, scc[q].marks == CLAIM_SCC_ALL ? 0 : p->claim->n_marks);
+    for (uint32_t k = 0; k < p->n; k++)
+      c.left[k] = graph_intersection(g, c.left[k], p->reached[k]);
+    if (getenv("TRACE"))
+      fprintf(stderr, "pruned work %lu\n", g->d->work);
     if (!pairs_are_empty(p, c.left))
       return c.left;
   }

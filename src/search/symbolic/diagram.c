@@ -260,7 +260,9 @@ static void collect(struct diagrams *d) {
 
 static bool is_due(const struct dd_heap *h) {
   const uint64_t next = (uint64_t)h->survived * COLLECT_FACTOR;
-  const uint64_t at = next < COLLECT_WORDS ? COLLECT_WORDS : next < MAX_WORDS ? next : MAX_WORDS;
+  const uint64_t at = next < COLLECT_WORDS ? COLLECT_WORDS
+                      : next < MAX_WORDS   ? next
+                                           : MAX_WORDS;
   return h->used >= at - at / FREE_PART;
 }
 

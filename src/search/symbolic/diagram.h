@@ -41,7 +41,7 @@ enum dd_kind { DD_SET, DD_RELATION, DD_KINDS };
 enum dd_status {
   DD_FINE,
   DD_NO_MEMORY,
-  DD_TOO_WIDE, /* a node would have more than max_edges */
+  DD_TOO_WIDE,  /* a node would have more than max_edges */
   DD_STOPPED,   /* afterwards the diagrams may only be closed, or read unless is_moving */
   DD_CANCELLED, /* by the step */
   DD_POSTPONED  /* by the callback `poll` */

@@ -169,7 +169,8 @@ static void step(void *call) {
   struct call *c = call;
   struct graph *g = c->graph;
   const dd set = set_union(g->d, c->set, through_inner(g, c->direction, c->set, TS_NONE));
-  const dd moved = c->mover == TS_NONE ? DD_EMPTY : through_inner(g, c->direction, set, c->mover);
+  const dd moved =
+      c->mover == TS_NONE ? DD_EMPTY : through_inner(g, c->direction, set, c->mover);
   c->result = set_union(g->d, by_path(g, c->direction, set, c->within, c->mover),
                         by_path(g, c->direction, moved, c->within, TS_NONE));
 }

@@ -52,7 +52,8 @@ static void try_event(struct walk *w, struct ts_event event, bool moves) {
         !set_contains(p->graph->d, w->target[e->to], w->next) ||
         !set_contains(p->graph->d, p->enabling[i], w->state))
       continue;
-    const bool *movers = moves && p->n_movers > 0 ? oracle_movers(p->graph->oracle, event) : NULL;
+    const bool *movers =
+        moves && p->n_movers > 0 ? oracle_movers(p->graph->oracle, event) : NULL;
     if (w->demand.mover != TS_NONE && (movers == NULL || !movers[w->demand.mover]))
       return;
     for (uint32_t k = 0; movers != NULL && k < p->n_movers; k++)

@@ -17,7 +17,7 @@ struct late {
 static void check_claim(struct late *l) {
   struct pairs p = {&l->space->graph, l->question->claim,
                     .fairness = l->space->options->fairness};
-  pairs_open(&p);
+  pairs_explore(&p);
   const bool has_error = !pairs_are_empty(&p, p.failing);
   dd *goal = has_error ? p.failing : p.claim->has_cycles ? cycles_find(&p) : NULL;
   if (goal == NULL)
@@ -51,7 +51,8 @@ static void measure(void *late) {
   struct space *s = l->space;
   struct count count = {0};
   if (l->question->kind == SYMBOLIC_MAXIMUM) {
-    l->answer.maximum = sums_maximum(&s->learner, s->graph.stored, l->question->condition->subject);
+    l->answer.maximum =
+        sums_maximum(&s->learner, s->graph.stored, l->question->condition->subject);
     return;
   }
   if (!(l->question->kind == SYMBOLIC_EVENTS ? count_events(&s->learner, s->reached, &count)

@@ -164,7 +164,6 @@ static void select_group(struct learner *l, uint32_t group) {
   own->current = group;
   own->leaf = NULL;
   own->choice.n = 0;
-  l->recorder.sample = sample;
   while (g->parent != TS_NONE && own->choice.n <= g->position)
     *ARENA_PUSH(l->d->arena, &own->choice) = 0;
   for (; g->parent != TS_NONE; g = &own->group.at[g->parent])
@@ -291,6 +290,7 @@ static void record(struct learner *l, int end) {
  * see whether it is new, and then again, on the same state, to record it. */
 static void cover(struct learner *l, dd set, uint32_t followed) {
   struct learning *own = l->own;
+  l->recorder.sample = sample;
   while (set != DD_EMPTY) {
     own->batch = bits_next_random(&own->random);
     for (uint32_t found = 0, missed = 0; missed < 2 * found + 1 && found < MAX_BATCH;) {
@@ -370,7 +370,6 @@ static void forget_condition(struct learner *l) {
 
 dd learn_condition(struct learner *l, dd set, const struct ts_condition *leaf, dd *undefined) {
   forget_condition(l);
-  l->recorder.sample = sample;
   l->own->leaf = leaf;
   l->own->level = 0;
   cover(l, set, LEARNED_TESTED);

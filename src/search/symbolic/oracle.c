@@ -68,9 +68,10 @@ struct oracle_findings oracle_examine(struct oracle *o, oracle_visit *visit, voi
   struct ts_event cursor = {0, 0};
   uint32_t fault;
   struct oracle_findings found = {.is_deadlock = true,
-                                  .violates = !o->ignores_properties &&
+                                  .violates =
+                                      !o->ignores_properties &&
                                       code->violated(o->ts, o->row, o->length, 0, &fault) <
-                                      o->ts->shape->n_properties};
+                                          o->ts->shape->n_properties};
   for (bool more = true; more;) {
     o->batch.n = 0;
     more = code->successors(o->ts, o->row, o->length, &cursor, NULL, &o->batch) == 1;

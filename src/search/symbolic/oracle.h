@@ -9,7 +9,7 @@ struct oracle {
   const struct ts *ts;
   const struct learner *learner;
   bool errors_are_limits, ignores_properties; /* as in struct symbolic_options */
-  uint8_t *row;           /* the current state */
+  uint8_t *row;                               /* the current state */
   uint32_t length;
   struct ts_batch batch; /* some of its events */
   int32_t *cells;

@@ -48,7 +48,8 @@ static dd step_by(struct pairs *p, enum direction direction, dd set, dd within, 
 void pairs_step(struct pairs *p, enum direction direction, const dd *set, const dd *within,
                 struct demand demand, dd *result) {
   const struct claim *claim = p->claim;
-  const dd *from = direction == FORWARD ? set : within, *to = direction == FORWARD ? within : set;
+  const dd *from = direction == FORWARD ? set : within,
+           *to = direction == FORWARD ? within : set;
   memset(result, 0, p->n * sizeof *result);
   dd_spend(p->graph->d, 1 + p->n / 8);
   for (uint32_t q = 0; q < p->n; q++) {
@@ -115,7 +116,7 @@ static void read_edges(struct pairs *p) {
   }
 }
 
-void pairs_open(struct pairs *p) {
+void pairs_explore(struct pairs *p) {
   struct graph *g = p->graph;
   const struct claim *claim = p->claim;
   const struct learner *l = g->questions->learner;
@@ -131,7 +132,8 @@ void pairs_open(struct pairs *p) {
   read_edges(p);
   for (uint32_t q = 0; q < p->n; q++)
     all[q] = g->stored;
-  p->reached[claim->initial] = p->looping[claim->initial] == g->stored ? g->stored : *g->initial;
+  p->reached[claim->initial] =
+      p->looping[claim->initial] == g->stored ? g->stored : *g->initial;
   pairs_reach(p, FORWARD, p->reached, all);
   for (uint32_t q = 0; q < p->n; q++)
     p->failing[q] = claim->is_error != NULL && claim->is_error[q]

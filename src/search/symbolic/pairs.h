@@ -14,26 +14,26 @@ struct pairs {
   struct graph *graph;
   const struct claim *claim;
   enum search_fairness fairness;
-  /* Set by pairs_open(). All sets are kept. */
-  uint32_t n;        /* states of the claim */
-  dd *enabling;      /* by edge of the claim: the states that enable it */
-  dd *failing;       /* the pairs that are errors, or whose step is one */
-  dd *reached;       /* from the initial pair */
-  uint32_t n_movers; /* components to be fair to, or 0 */
-  dd *enabled;       /* by component: the states in which it can move */
+  /* Set by pairs_explore(). All sets are kept. */
+  uint32_t n;           /* states of the claim */
+  dd *enabling;         /* by edge of the claim: the states that enable it */
+  dd *failing;          /* the pairs that are errors, or whose step is one */
+  dd *reached;          /* from the initial pair */
+  uint32_t n_movers;    /* components to be fair to, or 0 */
+  dd *enabled;          /* by component: the states in which it can move */
   dd *looping, *merged; /* private */
 };
 
 struct demand { /* on a step */
   uint64_t marks;
-  uint32_t mover; /* or TS_NONE */
+  uint32_t mover;   /* or TS_NONE */
   bool skips_loops; /* of the claim */
 };
 
 #define ANY_STEP ((struct demand){0, TS_NONE, false})
 
 /* Those that may collect garbage say so. This one does. */
-void pairs_open(struct pairs *);
+void pairs_explore(struct pairs *);
 /* A kept copy, or an empty set for NULL. */
 dd *pairs_copy(struct pairs *, const dd *);
 bool pairs_are_empty(const struct pairs *, const dd *);

@@ -185,8 +185,10 @@ static void prepare(struct race *r) {
   uint32_t fault;
   r->report.stats.sets.is_used = true;
   r->report.stats.stored = r->report.stats.peak.stored = 1;
-  if (!r->options->ignores_properties && ts_code(ts)->violated(ts, row, length, 0, &fault) < ts->shape->n_properties) {
-    agenda_fail_all(r, (struct symbolic_answer){.verdict = SYMBOLIC_FAILS, .is_shortest = true});
+  if (!r->options->ignores_properties &&
+      ts_code(ts)->violated(ts, row, length, 0, &fault) < ts->shape->n_properties) {
+    agenda_fail_all(r,
+                    (struct symbolic_answer){.verdict = SYMBOLIC_FAILS, .is_shortest = true});
     return;
   }
   stepper_encode(ts->stepper, row, initial);
@@ -202,7 +204,8 @@ static void step(struct race *r) {
     racer++;
   const bool is_lap_over = racer == r->racer + ORDER_KINDS;
   racer = is_lap_over ? extreme(r, true) : racer;
-  const enum dd_status status = r->allowance > 0 ? agenda_continue(r) : is_lap_over            ? end_lap(r, racer->space)
+  const enum dd_status status = r->allowance > 0       ? agenda_continue(r)
+                                : is_lap_over          ? end_lap(r, racer->space)
                                 : racer->space == NULL ? enter(r, racer)
                                                        : advance(r, racer);
   if (status != DD_FINE)

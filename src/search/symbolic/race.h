@@ -28,11 +28,11 @@ struct race {
     uint64_t counted; /* its work at its last count */
   } racer[ORDER_KINDS];
   struct space *best;
-  uint64_t lap;         /* the work of each racer at which they are next compared */
-  uint64_t closed_work; /* of the racers that have lost */
-  uint64_t error_lap;   /* in which an error of the model was found; else 0 */
-  struct count count;   /* the largest so far */
-  uint64_t allowance;   /* the work of a late question's turn; 0 before these begin */
+  uint64_t lap;          /* the work of each racer at which they are next compared */
+  uint64_t closed_work;  /* of the racers that have lost */
+  uint64_t error_lap;    /* in which an error of the model was found; else 0 */
+  struct count count;    /* the largest so far */
+  uint64_t allowance;    /* the work of a late question's turn; 0 before these begin */
   uint64_t postponed_at; /* the work at which the current turn ends */
   uint32_t turn;         /* its question */
 };

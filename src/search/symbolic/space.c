@@ -23,8 +23,9 @@ static void open_parts(void *space) {
   s->oracle.errors_are_limits = s->options->errors_are_limits;
   s->oracle.ignores_properties = s->questions.ignores_properties =
       s->options->ignores_properties;
-  s->graph = (struct graph){&s->d,       &s->questions,     &s->oracle,
-                            &s->reached, &s->route.initial, .is_audited = s->options->is_audited};
+  s->graph =
+      (struct graph){&s->d,       &s->questions,     &s->oracle,
+                     &s->reached, &s->route.initial, .is_audited = s->options->is_audited};
   s->state = ARENA_ARRAY(s->d.arena, s->d.n_levels, int32_t);
   s->count.width = ARENA_ARRAY(s->d.arena, s->d.n_levels, uint32_t);
   s->count.omits_inner = s->learner.stepper->has_inner_states &&
@@ -46,7 +47,8 @@ static uint32_t count_labels(const struct space *s) {
     const struct symbolic_question *q = &s->options->question[i];
     if (q->kind == SYMBOLIC_EVENTS)
       return stepper->n_processes;
-    if (q->kind == SYMBOLIC_CLAIM && s->options->fairness != SEARCH_UNFAIR && !stepper->is_static)
+    if (q->kind == SYMBOLIC_CLAIM && s->options->fairness != SEARCH_UNFAIR &&
+        !stepper->is_static)
       return stepper->shape->n_components;
   }
   return 0;

@@ -18,8 +18,8 @@ struct space {
   struct questions questions;
   struct route route;
   struct oracle oracle;
-  struct graph graph; /* for the late questions */
-  dd failing;         /* the states that violate one of these */
+  struct graph graph;    /* for the late questions */
+  dd failing;            /* the states that violate one of these */
   dd reached, deadlocks; /* as of the last space_count() and space_conclude() */
   struct count count;    /* of `reached` */
   uint64_t n_deadlocks, until;

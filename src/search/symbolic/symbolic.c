@@ -22,12 +22,12 @@ struct symbolic {
   pthread_t thread;
   bool has_thread;
   double resumed;
-  int32_t *cells; /* for symbolic_contains(), which must not disturb a paused step */
+  int32_t *cells;       /* for symbolic_contains(), which must not disturb a paused step */
   pthread_mutex_t lock; /* of the rest */
   pthread_cond_t has_changed;
   bool is_running, is_awaited, has_news;
   bool is_pause_seen; /* by symbolic_wait(), so that the caller has had its answers */
-  uint32_t n_seen; /* answers, when it last started */
+  uint32_t n_seen;    /* answers, when it last started */
   uint64_t until;
   struct search_stats progress;
 };
@@ -77,8 +77,8 @@ void symbolic_start(struct symbolic *s, uint64_t work, bool is_awaited) {
   struct symbolic_report *r = &s->race.report;
   set_limit(s, work);
   pthread_mutex_lock(&s->lock);
-  const bool starts = !s->is_running && r->end == SYMBOLIC_RUNNING &&
-                      (!s->has_thread || s->is_pause_seen);
+  const bool starts =
+      !s->is_running && r->end == SYMBOLIC_RUNNING && (!s->has_thread || s->is_pause_seen);
   if (starts) {
     s->n_seen = r->n_answered;
     s->is_running = true;
@@ -149,18 +149,21 @@ struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_option
                                struct budget *budget) {
   const size_t n = options->n_questions, cells = stepper_cells(ts->stepper);
   const size_t bytes =
-      sizeof(struct symbolic) + n * (sizeof(struct symbolic_answer) + sizeof(uint64_t) + sizeof(atomic_bool)) + 2 * cells * sizeof(int32_t);
+      sizeof(struct symbolic) +
+      n * (sizeof(struct symbolic_answer) + sizeof(uint64_t) + sizeof(atomic_bool)) +
+      2 * cells * sizeof(int32_t);
   const size_t stack = THREAD_STACK_SMALL + options->stack_bytes +
                        (cells < DD_MAX ? cells : DD_MAX) * STACK_PER_LEVEL;
   struct symbolic *s = budget_alloc(budget, BUDGET_OTHER, bytes);
   if (s == NULL)
     return NULL;
-  *s = (struct symbolic){.race = {.ts = ts, .options = options, .check_in = check_in, .context = s},
-                         .whole = budget,
-                         .bytes = bytes,
-                         .lock = PTHREAD_MUTEX_INITIALIZER,
-                         .has_changed = PTHREAD_COND_INITIALIZER,
-                         .progress.sets.is_used = true};
+  *s = (struct symbolic){
+      .race = {.ts = ts, .options = options, .check_in = check_in, .context = s},
+      .whole = budget,
+      .bytes = bytes,
+      .lock = PTHREAD_MUTEX_INITIALIZER,
+      .has_changed = PTHREAD_COND_INITIALIZER,
+      .progress.sets.is_used = true};
   struct race *r = &s->race;
   r->path_capacity = (uint64_t *)(s + 1);
   r->report.answer = r->answer = (struct symbolic_answer *)(r->path_capacity + n);

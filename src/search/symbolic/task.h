@@ -31,7 +31,7 @@ struct symbolic_options {
   bool deadlock_is_error, ignores_properties;
   bool is_for_claims;     /* nobody asks about safety, unless an error comes before a claim's */
   bool errors_are_limits; /* model errors are overflows of a net's counters, which may widen */
-  bool is_tentative; /* it gives up if it makes poor progress */
+  bool is_tentative;      /* it gives up if it makes poor progress */
   bool is_audited;
   bool collects_always; /* for tests: garbage is collected at every chance */
   bool skips_rings;     /* for tests: paths are always retraced (route.h) */
@@ -74,8 +74,9 @@ struct symbolic_report {
   uint32_t n_answered;
   struct search_stats stats; /* of the states that are known to be reachable */
   const char *digits;        /* their number; or NULL */
-  const uint8_t *reached;    /* by statement, once all states are known and have no error; or NULL */
-  const uint8_t *endless;    /* likewise, as far as the audit has seen */
+  const uint8_t
+      *reached; /* by statement, once all states are known and have no error; or NULL */
+  const uint8_t *endless; /* likewise, as far as the audit has seen */
   struct samples
       *samples;          /* for an audit of the model's reductions; the caller may take them */
   uint64_t audited;      /* states */
