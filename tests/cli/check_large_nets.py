@@ -84,7 +84,7 @@ def check_the_state_equation_and_its_absence(t):
     t.environment["CAIRN_Z3"] = "./none.so"
     done = t.run("check", "m.pnml", "--queries", "f.xml")
     assert done.stdout.startswith("FORMULA f FALSE TECHNIQUES EXPLICIT\n"), done.stdout
-    assert done.stderr.count("libz3-dev") == 1, done.stderr
+    assert done.stderr.count("libz3-dev") == 1 and "none.so: cannot open" in done.stderr, done.stderr
 
 
 def check_a_proof_does_not_hide_an_unbounded_place(t):
@@ -230,6 +230,14 @@ def check_a_solver_that_gives_up_proves_nothing(t):
     words = use_a_solver_that_says(t, "unknown")
     t.file("m.pnml", net(cycles(6)))
     assert result(t, "--property", "deadlock", *words).get("technique") is None
+
+
+def check_a_solver_that_fails_says_why(t):
+    t.file("m.pnml", net(cycles(6)))
+    for answer, says in (("(error no licence)", "(error no licence)"), ('" + (__builtin_abort(), 0) ? "" : "', "signal 6"),
+                         ('" + (__builtin__exit(9), 0) ? "" : "', "status 9")):
+        done = t.run("check", "m.pnml", "--property", "deadlock", *use_a_solver_that_says(t, answer))
+        assert done.stderr.count("Z3 has failed") == 1 and says in done.stderr, done.stderr
 
 
 def check_the_audit_withdraws_false_proofs(t):

@@ -46,6 +46,9 @@ class Formulas:
             names, value = self.places()
             return tag("tokens-count", names), value
         (a, f), (b, g) = self.number(0), self.number(0)
+        if self.rng.random() < 0.2:
+            (c, h), (d, k) = self.number(0), self.number(0)
+            return tag("integer-difference", a, b, c, d), lambda m: f(m) - g(m) - h(m) - k(m)
         if self.rng.random() < 0.5:
             return tag("integer-difference", a, b), lambda m: f(m) - g(m)
         return tag("integer-product", a, b), lambda m: f(m) * g(m)

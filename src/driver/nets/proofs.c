@@ -57,22 +57,31 @@ bool proofs_start(struct shortcuts *s, uint64_t cost, double deadline) {
   return equation_start(e);
 }
 
-static void note_missing(struct shortcuts *s) {
+/* A job gets one such note. */
+static void note_failure(struct shortcuts *s, const struct solver *solver) {
   const struct options *o = s->job->plan->o;
-  s->lacks_solver = true;
+  bool is_silent = o->value[OPTION_QUIET].given;
+  for (const struct shortcuts *each = s->job->shortcuts; each != NULL; each = each->next)
+    is_silent |= each->has_solver_failed;
+  s->has_solver_failed = true;
+  s->lacks_solver = solver->is_missing;
+  if (is_silent)
+    return;
   progress_end(&s->job->progress);
-  if (!o->value[OPTION_QUIET].given)
-    fputs("note: the state equation is not used, because Z3 could not be loaded: install it "
-          "(Debian: libz3-dev), or set CAIRN_Z3 to its library\n",
-          o->messages);
+  fprintf(o->messages,
+          solver->is_missing
+              ? "note: the state equation is not used, because Z3 could not be loaded: %s\n"
+                "note: install it (Debian: libz3-dev), or set CAIRN_Z3 to its library\n"
+              : "note: Z3 has failed, so the state equation may decide less: %s\n",
+          solver->failure);
 }
 
 void proofs_collect(struct shortcuts *s) {
   struct equation *e = &s->equation;
   uint32_t unfinished = TS_NONE;
   solver_stop(&e->solver);
-  if (e->solver.is_missing)
-    note_missing(s);
+  if (e->solver.is_missing || e->solver.failure[0] != '\0')
+    note_failure(s, &e->solver);
   audits_traps(s);
   for (uint32_t i = 0; i < e->n; i++) {
     const enum equation_result result = equation_result(e, i);

@@ -43,7 +43,7 @@ struct shortcuts {
   struct goal goal[PROOF_GOALS]; /* of the solver's round */
   const struct net_term *term[PROOF_GOALS + 1];
   uint32_t next_query; /* the first whose goals the next round takes */
-  bool lacks_solver;
+  bool lacks_solver, has_solver_failed;
   struct net_audit *audit; /* or NULL */
   uint64_t audit_cost;     /* for the walker's walks */
   bool has_sought_transitions;

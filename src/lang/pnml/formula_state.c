@@ -56,17 +56,22 @@ static const struct {
     {"integer-lt", NET_LT, false, 2, 2},          {"integer-ge", NET_LE, true, 2, 2},
     {"integer-gt", NET_LT, true, 2, 2},           {"integer-eq", NET_EQ, false, 2, 2},
     {"integer-ne", NET_NE, false, 2, 2},          {"integer-sum", NET_ADD, false, 1, 10000},
-    {"integer-difference", NET_SUB, false, 2, 2}, {"integer-product", NET_MUL, false, 1, 10000},
+    {"integer-difference", NET_SUB, false, 2, 10000}, {"integer-product", NET_MUL, false, 1, 10000},
 };
 
-/* Reads the operands of operators[o], and combines them. */
+/* Reads the operands of operators[o], and combines them. A difference is its first operand
+ * plus the negatives of the others, since a chain may group them in any way. */
 static const struct net_term *read_operator(struct queries *q, const struct xml_node *node,
                                             size_t o) {
-  struct net_chain chain = {.arena = q->scope.arena, .kind = operators[o].kind};
+  const bool subtracts = operators[o].kind == NET_SUB;
+  struct net_chain chain = {.arena = q->scope.arena,
+                            .kind = subtracts ? NET_ADD : operators[o].kind};
   for (const struct xml_node *at = node->child; at != NULL; at = at->next) {
     const struct net_term *one = formula_state(q, at);
     if (one == NULL)
       return NULL;
+    if (subtracts && chain.n > 0)
+      one = net_scope_binary(&q->scope, NET_NEG, one, NULL);
     net_chain_add(&chain, one);
   }
   if (chain.n < operators[o].least || chain.n > operators[o].most)

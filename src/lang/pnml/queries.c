@@ -100,9 +100,17 @@ static bool has_ctl(const struct xml_node *root) {
   return false;
 }
 
+/* TAPAAL writes the same format under a namespace of its own. */
+static bool is_known_space(const char *space) {
+  static const char *const known[] = {"http://mcc.lip6.fr", "http://tapaal.net"};
+  for (size_t i = 0; space != NULL && i < sizeof known / sizeof *known; i++)
+    if (strncmp(space, known[i], strlen(known[i])) == 0)
+      return true;
+  return space == NULL;
+}
+
 bool queries_read(struct queries_list *list, const struct net *net, struct diag *diag,
                   const struct source *source) {
-  static const char space[] = "http://mcc.lip6.fr";
   const struct xml_node *root = xml_read(net->arena, diag, source);
   if (root == NULL)
     return false;
@@ -111,8 +119,7 @@ bool queries_read(struct queries_list *list, const struct net *net, struct diag 
   q->source = source;
   q->is_ctl = has_ctl(root);
   net_scope_open(&q->scope, net, diag);
-  if (!xml_is(root, "property-set") ||
-      (root->space != NULL && strncmp(root->space, space, strlen(space)) != 0))
+  if (!xml_is(root, "property-set") || !is_known_space(root->space))
     return formula_fail(q, root, "this is not a formula file: the outermost element is '%s'",
                         root->space == NULL ? root->name
                                             : arena_printf(net->arena, "%s' of '%s", root->name,

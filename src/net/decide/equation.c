@@ -15,12 +15,13 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 enum {
   MAX_TRAPS = 16,          /* for one term */
   LIBRARY_BYTES = 64 << 20 /* of Z3's code, and what its allocator does not count */
 };
+
+static const char NO_MEMORY[] = "the memory budget was reached";
 
 struct child {
   const struct equation *equation;
@@ -49,7 +50,7 @@ static uint32_t *row_of(const struct equation *e, uint32_t term) {
 
 static const char *flush(struct child *c) {
   if (c->text.failed)
-    _exit(1);
+    solver_fail(c->session, NO_MEMORY);
   const char *output = solver_run(c->session, c->text.length > 0 ? c->text.at : "");
   c->text.length = 0;
   return output;
@@ -120,7 +121,7 @@ static bool add_trap(struct child *c) {
   shared[0]++;
   text_puts(&c->traps, ")))");
   if (c->traps.failed)
-    _exit(1);
+    solver_fail(c->session, NO_MEMORY);
   text_puts(&c->text, c->traps.at + from);
   return true;
 }
@@ -186,7 +187,7 @@ static void solve(struct solver_session *session, void *equation) {
   struct child c = {.equation = e, .net = net, .session = session};
   jmp_buf out_of_memory;
   if (setjmp(out_of_memory) != 0)
-    return;
+    solver_fail(session, NO_MEMORY);
   arena_guard(net->arena, &out_of_memory);
   text_init(&c.text, arena_budget(net->arena), BUDGET_OTHER);
   text_init(&c.traps, arena_budget(net->arena), BUDGET_OTHER);

@@ -20,7 +20,10 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { MISSING = 77 }; /* the child's exit status if Z3 cannot be loaded */
+enum {
+  MISSING = 77, /* the child's exit status if Z3 cannot be loaded */
+  FAILURE_BYTES = 512
+};
 
 struct solver_session {
   union {
@@ -34,18 +37,30 @@ struct solver_session {
     void *function[5];
   };
   void *context;
+  char *failure;
 };
+
+/* Keeps the first line of the first reason. */
+static void record(char *failure, const char *why) {
+  if (failure[0] == '\0' && why != NULL)
+    snprintf(failure, FAILURE_BYTES, "%.*s", (int)strcspn(why, "\n"), why);
+}
 
 static bool load(struct solver_session *s) {
   static const char *const name[] = {"Z3_global_param_set", "Z3_mk_config", "Z3_mk_context",
                                      "Z3_set_error_handler", "Z3_eval_smtlib2_string"};
   const char *given = getenv("CAIRN_Z3");
   void *handle = dlopen(given != NULL ? given : "libz3.so.4", RTLD_LAZY | RTLD_LOCAL);
-  if (handle == NULL && given == NULL)
-    handle = dlopen("libz3.so", RTLD_LAZY | RTLD_LOCAL);
+  if (handle == NULL)
+    record(s->failure, dlerror());
+  if (handle == NULL && (given != NULL || (handle = dlopen("libz3.so", RTLD_LAZY)) == NULL))
+    return false;
+  s->failure[0] = '\0';
   for (size_t i = 0; i < sizeof name / sizeof *name; i++)
-    if (handle == NULL || (s->function[i] = dlsym(handle, name[i])) == NULL)
+    if ((s->function[i] = dlsym(handle, name[i])) == NULL) {
+      record(s->failure, dlerror());
       return false;
+    }
   return true;
 }
 
@@ -66,18 +81,25 @@ static void detach(pid_t parent) {
   signal(SIGABRT, SIG_DFL);
 }
 
+void solver_fail(struct solver_session *s, const char *why) {
+  record(s->failure, why);
+  _exit(1);
+}
+
 const char *solver_run(struct solver_session *s, const char *commands) {
   const char *output = s->evaluate(s->context, commands);
-  if (output == NULL || strstr(output, "(error") != NULL)
-    leave();
+  const char *error = output == NULL ? "it gave no answer" : strstr(output, "(error");
+  if (error != NULL)
+    solver_fail(s, error);
   return output;
 }
 
 bool solver_open(struct solver *s, size_t shared_bytes) {
+  s->shared_bytes = shared_bytes + FAILURE_BYTES;
   void *shared =
-      mmap(NULL, shared_bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+      mmap(NULL, s->shared_bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   s->shared = shared == MAP_FAILED ? NULL : shared;
-  s->shared_bytes = shared_bytes;
+  s->failure = s->shared == NULL ? NULL : (char *)shared + shared_bytes;
   return s->shared != NULL;
 }
 
@@ -85,9 +107,11 @@ void solver_start(struct solver *s, uint64_t memory,
                   void (*work)(struct solver_session *, void *context), void *context) {
   const pid_t parent = getpid(), child = fork();
   s->child = child > 0 ? child : 0;
+  if (child < 0)
+    snprintf(s->failure, FAILURE_BYTES, "its process did not start: %s", strerror(errno));
   if (child != 0)
     return;
-  struct solver_session session = {0};
+  struct solver_session session = {.failure = s->failure};
   char megabytes[24];
   detach(parent);
   if (!load(&session))
@@ -96,24 +120,32 @@ void solver_start(struct solver *s, uint64_t memory,
   session.set_parameter("memory_max_size", megabytes);
   session.context = session.make_context(session.make_config());
   if (session.context == NULL)
-    leave();
+    solver_fail(&session, "it could not create a context");
   session.set_error_handler(session.context, NULL);
   work(&session, context);
   _exit(0);
 }
 
-static bool reap(struct solver *s, int options) {
+/* A child that solver_stop() has killed has not failed. */
+static bool reap(struct solver *s, bool is_killed) {
   int status = 0;
-  const pid_t ended = waitpid(s->child, &status, options);
+  const pid_t ended = waitpid(s->child, &status, is_killed ? 0 : WNOHANG);
   if (ended == 0 || (ended < 0 && errno == EINTR))
     return false;
   s->is_missing |= ended > 0 && WIFEXITED(status) && WEXITSTATUS(status) == MISSING;
   s->child = 0;
+  if (is_killed || s->failure[0] != '\0')
+    return true;
+  if (WIFSIGNALED(status))
+    snprintf(s->failure, FAILURE_BYTES, "it was ended by signal %d (%s)", WTERMSIG(status),
+             strsignal(WTERMSIG(status)));
+  else if (WEXITSTATUS(status) != 0)
+    snprintf(s->failure, FAILURE_BYTES, "it exited with status %d", WEXITSTATUS(status));
   return true;
 }
 
 bool solver_is_done(struct solver *s, bool waits) {
-  if (s->child == 0 || reap(s, WNOHANG))
+  if (s->child == 0 || reap(s, false))
     return true;
   if (waits)
     nanosleep(&(struct timespec){.tv_nsec = 1000000}, NULL);
@@ -124,12 +156,12 @@ void solver_stop(struct solver *s) {
   if (!solver_is_done(s, false))
     kill(s->child, SIGKILL);
   while (s->child != 0)
-    reap(s, 0);
+    reap(s, true);
 }
 
 void solver_close(struct solver *s) {
   solver_stop(s);
   if (s->shared != NULL)
     munmap(s->shared, s->shared_bytes);
-  s->shared = NULL;
+  s->shared = s->failure = NULL;
 }

@@ -19,6 +19,7 @@ struct solver {
   void *shared; /* zeroed memory that both processes see */
   size_t shared_bytes;
   bool is_missing; /* the library could not be loaded */
+  char *failure;   /* in the shared memory: why the child has failed, or "" */
 };
 
 /* Maps the shared memory. False if that fails. */
@@ -32,6 +33,8 @@ bool solver_is_done(struct solver *, bool waits);
 void solver_stop(struct solver *);
 void solver_close(struct solver *);
 
+/* In the child: ends it, for this reason. */
+_Noreturn void solver_fail(struct solver_session *, const char *why);
 /* In the child: executes SMT-LIB commands and returns their output, which is valid until the
  * next call. The child ends if they have an error. */
 const char *solver_run(struct solver_session *, const char *commands);
