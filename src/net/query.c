@@ -2,6 +2,7 @@
  *
  * Quasi-liveness keeps a list of the transitions that were not enabled yet, and stable marking
  * one of the places that have not changed yet. Either is decided when its list is empty.
+ * Liveness keeps the first list too, for proofs that a transition is dead.
  */
 #include "net/query.h"
 
@@ -17,14 +18,14 @@ static uint32_t *lists_of(const struct net_queries *q, struct net_findings *f) {
 }
 
 static uint32_t groups_of(const struct net *net, const struct net_query *query) {
-  return query->kind == NET_STABLE       ? net->n_place_groups
-         : query->kind == NET_QUASI_LIVE ? net->n_transition_groups
-                                         : 0;
+  if (query->kind == NET_QUASI_LIVE || query->kind == NET_LIVE)
+    return net->n_transition_groups;
+  return query->kind == NET_STABLE ? net->n_place_groups : 0;
 }
 
 /* The answer when no group is left. */
 static enum net_answer answer_if_empty(const struct net_query *query) {
-  return query->kind == NET_STABLE ? NET_FALSE : NET_TRUE;
+  return query->kind == NET_STABLE ? NET_FALSE : query->kind == NET_LIVE ? NET_UNKNOWN : NET_TRUE;
 }
 
 /* Sums over all colours, as the Model Checking Contest does. */
@@ -91,6 +92,7 @@ static void evaluate_query(const struct net_queries *q, const struct net_query *
       found->answer = NET_FALSE;
     break;
   case NET_LIVE:
+    found->n_left = keep_undecided(q, query, lists + query->list, found->n_left, state);
     if (q->model->net->n_transition_groups > 0 && !fire_any(q->model->fire, state))
       found->answer = NET_FALSE;
     break;
@@ -140,6 +142,8 @@ void net_queries_begin(struct net_queries *q, const struct net_model *model,
   uint32_t *lists = lists_of(q, q->known);
   for (uint32_t i = 0; i < n; i++) {
     query[i].answer = static_answer(net, &query[i]);
+    query[i].ctl_as_read = query[i].ctl;
+    query[i].proof = NET_BY_LOCAL_SEARCH;
     q->known->of[i] =
         (struct net_finding){INT64_MIN, query[i].answer, groups_of(net, &query[i])};
     for (uint32_t k = 0; k < q->known->of[i].n_left; k++)
@@ -190,7 +194,9 @@ bool net_queries_merge(struct net_queries *q, const struct net_findings *f) {
     const uint32_t n_left = known->n_left;
     known->number = other->number > known->number ? other->number : known->number;
     known->n_left = intersect(open + query->list, n_left, lists + query->list, other->n_left);
-    known->answer = n_left > 0 && known->n_left == 0 ? answer_if_empty(query) : other->answer;
+    known->answer = other->answer == NET_UNKNOWN && n_left > 0 && known->n_left == 0
+                        ? answer_if_empty(query)
+                        : other->answer;
     if (known->answer == NET_UNKNOWN)
       open[n++] = open[i];
   }
@@ -199,10 +205,9 @@ bool net_queries_merge(struct net_queries *q, const struct net_findings *f) {
 }
 
 /* A run that the claim accepts refutes the query, or proves it if it is `inverted`. */
-void net_queries_answer_ltl(struct net_queries *q, uint32_t claim_number, bool accepted) {
-  for (uint32_t i = 0; i < q->n; i++)
-    if (q->query[i].kind == NET_LTL && q->query[i].claim_number == claim_number)
-      q->query[i].answer = accepted != q->query[i].inverted ? NET_FALSE : NET_TRUE;
+void net_queries_answer_ltl(struct net_queries *q, struct net_query *query, bool accepted,
+                            enum net_technique technique) {
+  net_queries_decide(q, query, accepted != query->inverted ? NET_FALSE : NET_TRUE, technique);
 }
 
 const uint32_t *net_queries_undecided(const struct net_queries *q, uint32_t query) {
@@ -215,7 +220,9 @@ static const enum net_answer by_default[] = {
     [NET_ONE_SAFE] = NET_TRUE,  [NET_QUASI_LIVE] = NET_FALSE, [NET_STABLE] = NET_TRUE,
     [NET_LIVE] = NET_TRUE,      [NET_STATISTIC] = NET_NUMBER, [NET_CTL] = NET_UNKNOWN};
 
-void net_queries_settle(struct net_queries *q, uint32_t query, enum net_technique technique) {
+void net_queries_decide(struct net_queries *q, struct net_query *own, enum net_answer answer,
+                        enum net_technique technique) {
+  const uint32_t query = (uint32_t)(own - q->query);
   uint32_t *open = lists_of(q, q->known), n = 0;
   if (q->known->of[query].answer != NET_UNKNOWN)
     return;
@@ -223,14 +230,20 @@ void net_queries_settle(struct net_queries *q, uint32_t query, enum net_techniqu
     if (open[i] != query)
       open[n++] = open[i];
   q->known->n_open = n;
-  q->known->of[query].answer = by_default[q->query[query].kind];
-  q->query[query].technique = technique;
+  q->known->of[query].answer = answer;
+  own->technique = technique;
   publish(q);
+}
+
+void net_queries_settle(struct net_queries *q, uint32_t query, enum net_technique technique) {
+  net_queries_decide(q, &q->query[query], by_default[q->query[query].kind], technique);
 }
 
 void net_queries_withdraw(struct net_queries *q, uint32_t query) {
   struct net_query *own = &q->query[query];
-  own->is_withdrawn |= own->answer != NET_UNKNOWN;
+  own->is_withdrawn |= own->answer != NET_UNKNOWN && own->kind != NET_LTL;
+  own->ctl = own->ctl_as_read;
+  own->proof = NET_BY_LOCAL_SEARCH;
   own->answer = NET_UNKNOWN;
   own->technique = NET_BY_SEARCH;
   q->known->of[query].answer = NET_UNKNOWN;

@@ -27,13 +27,25 @@ enum net_stat { NET_MARKINGS, NET_FIRINGS, NET_MAX_IN_PLACE, NET_MAX_IN_MARKING,
 
 enum net_answer { NET_UNKNOWN, NET_TRUE, NET_FALSE, NET_NUMBER };
 
-enum net_technique { NET_BY_SEARCH, NET_BY_WALK, NET_BY_INVARIANTS, NET_BY_EQUATION };
+enum net_technique {
+  NET_BY_SEARCH,
+  NET_BY_WALK,
+  NET_BY_LOCAL_SEARCH, /* of a formula: its form, or a few markings */
+  NET_BY_INVARIANTS,
+  NET_BY_EQUATION
+};
+
+static inline bool net_technique_is_proof(enum net_technique technique) {
+  return technique == NET_BY_INVARIANTS || technique == NET_BY_EQUATION;
+}
 
 struct net_query {
   const char *id;
   enum net_query_kind kind;
   const struct net_term *term;
-  const struct net_ctl *ctl;
+  /* `ctl` may get simpler between two searches, and keeps its value in the initial marking. */
+  const struct net_ctl *ctl, *ctl_as_read;
+  enum net_technique proof; /* CTL, LTL: the strongest technique that has simplified it */
   const char *why;
   const struct claim *claim; /* LTL: a claim over `atom`, named after the id */
   const struct net_atom *atom;
@@ -47,13 +59,17 @@ struct net_query {
   bool has_own_search, has_witness, is_printed; /* for the caller */
   int64_t number;                               /* the value, if the answer is NET_NUMBER */
   char digits[24];                              /* of that, for the caller */
-  uint32_t list; /* QUASI_LIVE, STABLE: where its groups begin in the lists of net_findings */
+  uint32_t list; /* QUASI_LIVE, STABLE, LIVE: where its groups begin in net_findings */
 };
+
+static inline bool net_query_is_open_formula(const struct net_query *query) {
+  return (query->kind == NET_CTL || query->kind == NET_LTL) && query->answer == NET_UNKNOWN;
+}
 
 struct net_finding { /* of one query */
   int64_t number;    /* BOUND: the largest so far */
   uint32_t answer;   /* enum net_answer */
-  uint32_t n_left;   /* QUASI_LIVE, STABLE: length of the sorted list of undecided groups */
+  uint32_t n_left;   /* QUASI_LIVE, STABLE, LIVE: length of the sorted list of undecided groups */
 };
 
 /* What the visited markings have shown. It has no pointers, so that each thread of a search can
@@ -87,16 +103,20 @@ bool net_queries_evaluate(const struct net_queries *, struct net_findings *,
                           const uint8_t *state);
 /* Merges a copy into `known`; doing so again is harmless. False if all queries are decided. */
 bool net_queries_merge(struct net_queries *, const struct net_findings *);
-/* The n_left groups that no marking has decided yet, of NET_QUASI_LIVE or NET_STABLE. */
+/* The n_left groups that no marking has decided yet, of NET_QUASI_LIVE, NET_STABLE or NET_LIVE. */
 const uint32_t *net_queries_undecided(const struct net_queries *, uint32_t query);
 /* Gives an open query the answer that holds if no further marking can affect it. */
 void net_queries_settle(struct net_queries *, uint32_t query, enum net_technique);
-/* Takes back the answer to a query, if it has one. No search evaluates the query again until
- * net_queries_reopen(), which must not be called during one, and says whether there was any. */
+/* Gives a query this answer, unless it has one. */
+void net_queries_decide(struct net_queries *, struct net_query *, enum net_answer,
+                        enum net_technique);
+/* Takes back the answer to a query, if it has one, and its simplifications. No shared search
+ * evaluates it again until net_queries_reopen(), which must not be called during one, and says whether there was any. */
 void net_queries_withdraw(struct net_queries *, uint32_t query);
 bool net_queries_reopen(struct net_queries *);
-/* Records the result of an LTL query's search: whether its claim accepts a run. */
-void net_queries_answer_ltl(struct net_queries *, uint32_t claim_number, bool accepted);
+/* Decides an LTL query by whether its claim accepts a run. */
+void net_queries_answer_ltl(struct net_queries *, struct net_query *, bool accepted,
+                            enum net_technique);
 /* Answers the open queries after all markings have been visited. `is_live` is the answer to
  * NET_LIVE (terminal.h). */
 void net_queries_end(struct net_queries *, const uint64_t stats[NET_STATS], bool is_live);

@@ -234,7 +234,8 @@ def check_a_solver_that_gives_up_proves_nothing(t):
 
 def check_a_solver_that_fails_says_why(t):
     t.file("m.pnml", net(cycles(6)))
-    for answer, says in (("(error no licence)", "(error no licence)"), ('" + (__builtin_abort(), 0) ? "" : "', "signal 6"),
+    for answer, says in (("(error no licence)", "(error no licence)"),
+                         ('" + (__builtin_abort(), 0) ? "" : "', "signal 6"),
                          ('" + (__builtin__exit(9), 0) ? "" : "', "status 9")):
         done = t.run("check", "m.pnml", "--property", "deadlock", *use_a_solver_that_says(t, answer))
         assert done.stderr.count("Z3 has failed") == 1 and says in done.stderr, done.stderr
@@ -254,6 +255,60 @@ def check_the_audit_withdraws_false_proofs(t):
     assert done.stderr.count("the audit has found a fault") == 1, done.stderr
     t.file("f.xml", QUERY % formula("far", SOME % at_least(300000, "q")))
     assert answers_of(result(t, "--queries", "f.xml", "--invariant", "q < 5", *words, status=1)) == ["TRUE"]
+
+
+def check_the_audit_withdraws_simplifications(t):
+    """As above. The second formula is not decided by the false proof, but by the graph of what that leaves of it."""
+    words = use_a_solver_that_says(t, "unsat")
+    t.file("m.pnml", net(place("p", 300000) + place("q") + step("t", ["p"], ["q"])))
+    far, near = at_least(300000, "q"), at_least(5, "q")
+    texts = [ALWAYS % (SOME % far), SOME % f"<disjunction>{SOME % far}{ALWAYS % '<is-fireable/>'}</disjunction>",
+             f"<exists-path><next><finally>{far}</finally></next></exists-path>", ALWAYS % (SOME % near)]
+    t.file("f.xml", QUERY % "".join(formula("f", text) for text in texts))
+    assert answers_of(result(t, "--queries", "f.xml", "--no-audit", *words)) == 4 * ["FALSE"]
+    answer = result(t, "--queries", "f.xml", *words)
+    assert [(q["answer"], q["technique"]) for q in answer["queries"]] == 4 * [("TRUE", "explicit")], answer["queries"]
+    for text in texts[:3]:
+        t.file("f.xml", QUERY % formula("f", text))
+        assert answers_of(result(t, "--queries", "f.xml", "--invariant", "q < 5", *words, status=1)) == ["TRUE"], text
+
+
+def check_a_dead_transition_refutes_liveness(t):
+    for more in (step("x", ["a0", "b0"], ["a0", "b0"]), ONCE + step("x", ["p", "c"], ["p", "c"])):
+        t.file("m.pnml", net(cycles(40) + more))
+        query = result(t, "--queries", "Liveness")["queries"][0]
+        assert query["answer"] == "FALSE" and query["technique"] in ("place-invariants", "state-equation"), query
+
+
+def check_formulas_without_a_graph(t):
+    t.file("m.pnml", net(cycles(40) + ONCE))
+    never, often = f"<conjunction>{at_least(1, 'p')}{at_least(1, 'c')}</conjunction>", at_least(1, "b0")
+    texts = (ALWAYS % (SOME % never), SOME % (ALWAYS % at_least(1, "a0", "b0")),
+             SOME % f"<exists-path><globally>{often}</globally></exists-path>",
+             f"<all-paths><disjunction><next>{at_least(1, 'a1', 'a2')}</next><finally>{never}</finally></disjunction>"
+             "</all-paths>",
+             f"<all-paths><conjunction><next>{at_least(1, 'a1', 'a2')}</next><globally><negation>{never}</negation>"
+             "</globally></conjunction></all-paths>", ALWAYS % f"<finally>{often}</finally>")
+    t.file("f.xml", QUERY % "".join(formula("f", text) for text in texts))
+    assert answers_of(result(t, "--queries", "f.xml")) == ["FALSE", "TRUE", "TRUE", "TRUE", "TRUE", "FALSE"]
+
+
+def check_the_cycle_of_a_walk_is_not_taken_for_fair(t):
+    t.file("m.pnml", net(cycles(2)))
+    t.file("f.xml", QUERY % formula("f", ALWAYS % f"<finally>{at_least(1, 'b0')}</finally>"))
+    for fairness in ([], ["--fairness", "weak"]):
+        plain, large = (t.run("check", "m.pnml", "--queries", "f.xml", *fairness, *plan, status=None)
+                        for plan in (["--plan", "none"], ["--plan-after", "1"]))
+        assert plain.stdout.split()[:3] == large.stdout.split()[:3], plain.stdout + large.stdout
+
+
+def check_formulas_about_an_unbounded_net(t):
+    t.file("m.pnml", net(cycles(1) + place("heap") + step("add", ["a0"], ["a0", "heap"])))
+    some = f"<finally>{at_least(400, 'heap')}</finally>"
+    t.file("f.xml", QUERY % (formula("a", f"<all-paths>{some}</all-paths>") + formula("b", SOME % at_least(1, "b0")) +
+                             formula("c", f"<exists-path><next>{some}</next></exists-path>") +
+                             formula("d", SOME % (SOME % at_least(400, "heap")))))
+    assert answers_of(result(t, "--queries", "f.xml")) == ["FALSE", "TRUE", "TRUE", "TRUE"]
 
 
 def check_every_technique_is_audited(t):

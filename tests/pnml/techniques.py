@@ -1,12 +1,15 @@
 #!/usr/bin/env python3
 """Each technique for large nets on its own, against an explorer that knows only the definitions.
 
-    techniques.py [--cairn PROGRAM] [--count N] [--seed N]
+    techniques.py [--cairn PROGRAM] [--count N] [--seed N] [--temporal]
 
 The nets are small and random, with special arcs; `--plan-after 1` makes them count as large. Every net gets
 reachability formulas, bounds and the named questions under one shortcut after the other, a search of a slice, CTL
 formulas and an LTL formula. A random workflow net, most often damaged, is checked for soundness beside it, and so are
 the proofs on a net with large weights. The run fails if a technique never answers, or an audit fails.
+
+With --temporal, each net instead gets nested CTL and LTL formulas, whose answers under the shortcuts must be those of
+`--plan none`, and for CTL those of the explorer too.
 """
 import argparse
 import collections
@@ -106,6 +109,16 @@ class Formulas:
             tag("globally", tag("finally", p)), tag("finally", tag("globally", p)), tag("finally", p),
             tag("globally", tag("disjunction", p, tag("finally", q))),
             tag("until", tag("before", p), tag("reach", q)))))
+
+    def path(self, depth=3):
+        """An LTL formula without its quantifier."""
+        name = self.rng.choice(("next", "finally", "globally", "until", "negation", "conjunction", "disjunction"))
+        if depth == 0:
+            return self.state(1)[0]
+        a, b = self.path(self.rng.randrange(depth)), self.path(depth - 1)
+        if name == "until":
+            return tag(name, tag("before", a), tag("reach", b))
+        return tag(name, a, b) if name.endswith("junction") else tag(name, b)
 
     def named(self):
         net, graph = self.net, self.graph
@@ -225,6 +238,21 @@ class Checker:
             plain = self.ask(texts, None, "--plan", "none")
             self.ask(texts, [q["answer"] for q in plain["queries"]], *LARGE)
 
+    def temporal(self, f, turn):
+        ctl, sets = zip(*(f.ctl(f.rng.randrange(2, 5)) for _ in range(8)))
+        ltl = [tag(f.rng.choice(("all-paths", "exists-path")), f.path(f.rng.randrange(1, 5))) for _ in range(8)]
+        texts = (*ctl, *ltl) if turn % 4 else ltl
+        words = ("--queries", "Liveness") if turn % 4 == 1 else ()
+        plain = [q["answer"] for q in self.ask(texts, None, *words, "--plan", "none")["queries"]]
+        assert turn % 4 == 0 or plain[:8] == [str(f.net.first in where).upper() for where in sets], "\n".join(ctl)
+        for shortcuts in ("walks", "invariants", ("equation", "walks,invariants,equation", "none")[turn % 3]):
+            got = self.ask(texts, plain, *words, *LARGE, "--shortcuts", shortcuts, "--seed", str(turn))["queries"]
+            used = {q["technique"] for q in got}
+            assert "walks" in shortcuts or "random-walk" not in used, (shortcuts, used)
+            assert "equation" in shortcuts or "state-equation" not in used, (shortcuts, used)
+            assert shortcuts != "walks" or "place-invariants" not in used, used
+            assert shortcuts != "none" or used == {"explicit"}, used
+
     def heavy(self, f, turn):
         """Proofs must not depend on the counters. With fixed ones, an overflow may leave a formula open."""
         net, graph = f.net, f.graph
@@ -284,6 +312,7 @@ def main():
     parser.add_argument("--cairn", default="build/cairn", type=os.path.abspath)
     parser.add_argument("--count", type=int, default=60)
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--temporal", action="store_true")
     args = parser.parse_args()
     checker, failed = Checker(args.cairn), 0
     with tempfile.TemporaryDirectory() as folder:
@@ -291,7 +320,10 @@ def main():
         for turn in range(args.seed, args.seed + args.count):
             rng = random.Random(turn)
             try:
-                net, graph = draw(rng, Wide if turn % 3 else Net)
+                net, graph = draw(rng, Heavy if args.temporal and turn % 5 == 0 else Wide if turn % 3 else Net)
+                if args.temporal:
+                    checker.temporal(Formulas(rng, net, graph), turn)
+                    continue
                 checker.queries(Formulas(rng, net, graph), turn)
                 checker.safety(Formulas(rng, net, graph), turn)
                 net, graph = draw(rng, Workflow)
@@ -301,7 +333,8 @@ def main():
             except AssertionError as e:
                 failed += 1
                 print("FAIL --seed %d: %s\n%s" % (turn, e, net.xml()), flush=True)
-    wanted = ["random-walk", "place-invariants", "stubborn sets", "trails", "verified reduction-rules", "audits"]
+    wanted = ["random-walk", "place-invariants", "audits"]
+    wanted += ["local-search"] if args.temporal else ["stubborn sets", "trails", "verified reduction-rules"]
     if checker.seen["no Z3"]:
         print("SKIP the state equation: Z3 is not installed")
     unused = [name for name in wanted + ["state-equation"] * (not checker.seen["no Z3"]) if not checker.seen[name]]

@@ -148,8 +148,7 @@ static bool is_redundant(const struct job *job, uint32_t implied) {
 }
 
 bool job_is_open(const struct job *job, uint32_t task) {
-  if (plan_answers_queries(job->plan, &job->plan->task[task]) &&
-      job->plan->task[task].claim == TS_NONE)
+  if (plan_answers_queries(job->plan, &job->plan->task[task]))
     return !job->task[task].is_done &&
            queries_need(job->plan, &job->plan->task[task], job->task[task].effort.first > 0);
   return !job->task[task].is_done &&

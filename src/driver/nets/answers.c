@@ -221,8 +221,9 @@ static void finish(struct job *job) {
   }
   if (technique == NULL)
     return;
-  job->task[0].is_done = false;
-  struct attempt *a = answers_begin(job, 0, technique);
+  const uint32_t first = job->plan->beside_queries == job->plan->task;
+  job->task[first].is_done = false;
+  struct attempt *a = answers_begin(job, first, technique);
   if (a != NULL)
     job_keep(job, a, true);
 }

@@ -39,23 +39,41 @@ static void report(struct job *job, const char *complaint, const char *methods) 
   job_note_failure(job, complaint, methods);
 }
 
-static void withdraw(struct shortcuts *s, uint32_t query) {
-  struct net_query *q = &s->queries.query[query];
+static void take_back(struct job *job, struct net_queries *queries, uint32_t query) {
+  struct net_query *q = &queries->query[query];
   if (q->is_printed)
-    fprintf(s->job->plan->o->messages, "note: the answer to %s is withdrawn\n", q->id);
-  q->is_printed = s->progress[query].is_seen = false;
-  net_queries_withdraw(&s->queries, query);
+    fprintf(job->plan->o->messages, "note: the answer to %s is withdrawn\n", q->id);
+  q->is_printed = false;
+  net_queries_withdraw(queries, query);
+}
+
+static void withdraw(struct shortcuts *s, uint32_t query) {
+  s->progress[query].is_seen = false;
+  take_back(s->job, &s->queries, query);
+}
+
+/* Whichever engine has answered a CTL query has done so for the simplified formula. The search
+ * for an LTL query has the original claim. */
+static void withdraw_formulas(struct job *job) {
+  struct net_queries *q = &job->plan->queries;
+  for (uint32_t i = 0; i < q->n; i++)
+    if (net_technique_is_proof(q->query[i].proof) &&
+        (q->query[i].kind == NET_CTL || q->query[i].answer == NET_UNKNOWN ||
+         net_technique_is_proof(q->query[i].technique)))
+      take_back(job, q, i);
 }
 
 static void withdraw_proofs(struct shortcuts *s) {
   struct job_task *task = &s->job->task[s->task];
   s->allowed &= ~PROOFS;
   for (uint32_t i = 0; i < s->queries.n; i++)
-    if (s->queries.query[i].technique >= NET_BY_INVARIANTS)
+    if (net_technique_is_proof(s->queries.query[i].technique))
       withdraw(s, i);
   if (shortcuts_have_queries(s))
     return;
   net_queries_reopen(&s->queries);
+  if (s->simplifier != NULL)
+    simplify_all(s->simplifier);
   if (s->is_proved) {
     job_drop(s->job, task->attempt);
     task->attempt = NULL;
@@ -69,6 +87,7 @@ static bool judge_proofs(struct shortcuts *s, const char *complaint) {
     return complaint == NULL;
   s->job->plan->distrusts_proofs = true;
   report(s->job, complaint, "place invariants and the state equation");
+  withdraw_formulas(s->job);
   for (struct shortcuts *each = s->job->shortcuts; each != NULL; each = each->next)
     withdraw_proofs(each);
   audits_reopen(s->job);

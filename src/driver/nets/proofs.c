@@ -17,7 +17,7 @@ void proofs_by_invariants(struct shortcuts *s) {
       goals_get(&s->goals, i, k, &goal);
       if (goal.is_provable && invariants_refute(s->invariants, goal.term) &&
           audits_accept(s, &goal))
-        net_queries_settle(&s->queries, i, NET_BY_INVARIANTS);
+        goals_settle(&s->goals, &goal, NET_BY_INVARIANTS);
     }
 }
 
@@ -91,7 +91,7 @@ void proofs_collect(struct shortcuts *s) {
       s->allowed &= result == EQUATION_SOLVED ? OPTIONS_WALKS : ~0u;
     } else if (is_refuted && s->goal[i].is_provable) {
       if (audits_accept(s, &s->goal[i]))
-        net_queries_settle(&s->queries, s->goal[i].query,
+        goals_settle(&s->goals, &s->goal[i],
                            result == EQUATION_BY_EQUATION ? NET_BY_EQUATION
                                                           : NET_BY_INVARIANTS);
     } else if (result == EQUATION_OPEN) {

@@ -77,6 +77,8 @@ bool queries_lacks_witness(const struct plan *p, const struct net_query *query) 
 
 bool queries_need(const struct plan *p, const struct plan_task *task, bool is_large) {
   const struct net_queries *q = &p->queries;
+  if (task->claim != TS_NONE)
+    return task->formula == NULL || task->formula->answer == NET_UNKNOWN;
   if (task->query != NULL)
     return !p->distrusts_slices &&
            (task->query->answer == NET_UNKNOWN || queries_lacks_witness(p, task->query));
@@ -120,8 +122,9 @@ void queries_record(struct net_queries *q, const struct plan_task *task,
       outcome->marking != NULL ? *outcome->marking : (struct outcome_marking){0};
   const uint64_t stats[NET_STATS] = {r->stats.stored, r->stats.events, most.most_in_place,
                                      most.most};
-  if (task->claim != TS_NONE && (complete || is_accepted(outcome))) {
-    net_queries_answer_ltl(q, task->claim, !complete);
+  if (task->claim != TS_NONE) {
+    if (task->formula != NULL && (complete || is_accepted(outcome)))
+      net_queries_answer_ltl(q, task->formula, !complete, NET_BY_SEARCH);
   } else if (complete && task->query == NULL) {
     net_queries_end(q, stats, is_live);
   } else if (complete && task->query->answer == NET_UNKNOWN) {
@@ -132,8 +135,11 @@ void queries_record(struct net_queries *q, const struct plan_task *task,
 }
 
 const char *queries_technique(enum net_technique technique) {
-  static const char *const name[] = {"explicit", "random-walk", "place-invariants",
-                                     "state-equation"};
+  static const char *const name[] = {[NET_BY_SEARCH] = "explicit",
+                                     [NET_BY_WALK] = "random-walk",
+                                     [NET_BY_LOCAL_SEARCH] = "local-search",
+                                     [NET_BY_INVARIANTS] = "place-invariants",
+                                     [NET_BY_EQUATION] = "state-equation"};
   return name[technique];
 }
 

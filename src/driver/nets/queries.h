@@ -10,7 +10,7 @@
 /* Reads the formulas that the options name, once the net is parsed. False after an error. */
 bool queries_load(struct plan *);
 
-/* True if a task without a claim can still answer something. `is_large` says that its first
+/* True if a task can still answer something. `is_large` says that its first
  * search was cut short; a last open query is then left to its own search. The shared search
  * must end while an answer is withdrawn. */
 bool queries_need(const struct plan *, const struct plan_task *, bool is_large);

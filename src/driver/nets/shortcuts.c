@@ -1,7 +1,7 @@
 /* shortcuts.c - walks and the solver, as activities. See shortcuts.h.
  *
  * They work on queries, so the invariants and the deadlock check of a safety task are restated
- * as such. The solver runs beside the walks, in a process of its own.
+ * as such, and so are the conditions of CTL and LTL formulas. The solver runs beside the walks, in a process of its own.
  */
 #include "driver/nets/shortcuts.h"
 
@@ -27,6 +27,8 @@ enum {
 
 static uint32_t count_open(const struct shortcuts *s) {
   uint32_t n = 0;
+  if (s->simplifier != NULL)
+    return temporal_count_open(s);
   for (uint32_t i = 0; i < s->queries.n; i++)
     n += goals_count(&s->goals, i) > 0;
   return shortcuts_have_queries(s) || job_is_open(s->job, s->task)
@@ -80,8 +82,10 @@ static void conclude_proofs(struct shortcuts *s) {
                                      ? NET_BY_EQUATION
                                      : NET_BY_INVARIANTS;
   mark_answered(s, false);
+  if (s->simplifier != NULL)
+    simplify_all(s->simplifier);
   answers_announce(s->job);
-  if (shortcuts_have_queries(s) || s->needs_bound || (property & OPTIONS_TERMINAL) ||
+  if (!shortcuts_have_verdict(s) || s->needs_bound || (property & OPTIONS_TERMINAL) ||
       !job_is_open(s->job, s->task))
     return;
   for (uint32_t i = 0; i < q->n; i++) {
@@ -102,16 +106,16 @@ static uint64_t walk_once(struct shortcuts *s, const struct goal *goal,
   const struct walk walk = walker_run(s->walker, goal, counts, WALK_WORK);
   const uint32_t answered = mark_answered(s, true);
   audits_walk(s, walk);
-  if (answered != TS_NONE && !shortcuts_have_queries(s))
+  if (answered != TS_NONE && shortcuts_have_verdict(s))
     refute_task(s, answered, walk);
-  else if (answered != TS_NONE)
+  else if (answered != TS_NONE && shortcuts_have_queries(s))
     answers_witness(s->job, (struct net_run){walk.transition, walk.n});
   answers_announce(s->job);
   return WALKER_NANOSECONDS * walk.work;
 }
 
 /* The open queries take turns. False if none is left. */
-static bool walk_for(struct shortcuts *s, uint64_t cost, double end) {
+static bool walk_to_goals(struct shortcuts *s, uint64_t cost, double end) {
   struct goal goal;
   for (uint64_t spent = 0, idle = 0; spent < cost; s->n_walks++) {
     const uint32_t query = (uint32_t)(s->n_walks % s->queries.n);
@@ -125,6 +129,17 @@ static bool walk_for(struct shortcuts *s, uint64_t cost, double end) {
     }
   }
   return true;
+}
+
+/* Formulas get local searches too, with most of the cost. False if nothing is left to do. */
+static bool walk_for(struct shortcuts *s, uint64_t cost, double end) {
+  if (s->simplifier == NULL || s->walker == NULL)
+    return walk_to_goals(s, cost, end);
+  walk_to_goals(s, cost / 4, end);
+  simplify_all(s->simplifier);
+  for (uint64_t spent = cost / 4; spent < cost && may_go_on(s, end);)
+    spent += temporal_search(s);
+  return may_go_on(s, end);
 }
 
 /* A solution of the state equation often is a run, or leads close to the goal. */
@@ -166,7 +181,7 @@ static void walk(struct shortcuts *s, uint64_t cost) {
 
 /* Under a time limit, walks for queries go on until the solver is done. */
 static void join_solver(struct shortcuts *s, uint64_t cost) {
-  const bool walks_on = s->job->deadline > 0 && shortcuts_have_queries(s);
+  const bool walks_on = s->job->deadline > 0 && !shortcuts_have_verdict(s);
   if (!s->is_solving)
     return;
   mark_answered(s, false);
@@ -206,12 +221,16 @@ static void close_solver(void *shortcuts) {
 }
 
 static void begin(struct shortcuts *s, uint64_t cost) {
-  const struct plan *p = s->job->plan;
+  struct plan *p = s->job->plan;
   s->queries = p->queries;
-  if (shortcuts_have_queries(s))
-    net_queries_use(&s->queries, loaded_net(answers_wide_net(s->job)->loaded));
-  else
+  if (shortcuts_have_verdict(s))
     restate_task(s);
+  else
+    net_queries_use(&s->queries, loaded_net(answers_wide_net(s->job)->loaded));
+  if (s->subject == SHORTCUTS_OF_FORMULAS) {
+    s->simplifier = simplify_open(&p->queries, &s->queries, s->queries.model, s->arena);
+    simplify_all(s->simplifier);
+  }
   s->progress = ARENA_ARRAY(s->arena, s->queries.n, struct query_progress);
   net_facts_find(&s->facts, s->queries.model);
   s->invariants = invariants_open(&s->facts, s->arena);
@@ -223,9 +242,9 @@ static void begin(struct shortcuts *s, uint64_t cost) {
   conclude_proofs(s);
   walk(s, (count_open(s) < MAX_SHARES ? count_open(s) : MAX_SHARES) * cost);
   const bool has_ended =
-      shortcuts_have_queries(s) || !may_go_on(s, 0) || soundness_by_rules(s, FEW_STATES);
+      !shortcuts_have_verdict(s) || !may_go_on(s, 0) || soundness_by_rules(s, FEW_STATES);
   const uint32_t shares = count_open(s) < MAX_SHARES ? count_open(s) : MAX_SHARES;
-  cost *= shortcuts_have_queries(s) ? (shares + 1) / 2 * 10 : 3;
+  cost *= shortcuts_have_verdict(s) ? 3 : (shares + 1) / 2 * 10;
   start_solver(s, SOLVER_FACTOR * cost);
   walk(s, cost);
   join_solver(s, FIRST_WALKS);
@@ -247,20 +266,24 @@ static void guarded(struct shortcuts *s, void (*work)(struct shortcuts *, uint64
     work(s, cost);
   } else {
     job_unwind(job, active);
-    *(job->shortcuts == s ? &job->shortcuts : &job->shortcuts->next) = s->next;
+    struct shortcuts **link = &job->shortcuts;
+    while (*link != s)
+      link = &(*link)->next;
+    *link = s->next;
     arena_close(s->arena);
   }
   arena_guard_fallback(arena, before);
 }
 
 /* Small limits of the first search, as in tests, shorten the first walks too. */
-static void open_shortcuts(struct job *job, uint32_t task) {
+static void open_shortcuts(struct job *job, uint32_t task, enum shortcuts_subject subject) {
   const struct option_value *v = job->plan->o->value;
   struct arena *arena = arena_open_nested(job->plan->loaded->arena);
   struct shortcuts *s = ARENA_NEW(arena, struct shortcuts);
   s->next = job->shortcuts;
   job->shortcuts = s;
   s->job = job;
+  s->subject = subject;
   s->task = task;
   s->arena = arena;
   s->allowed = v[OPTION_SHORTCUTS].given ? (unsigned)v[OPTION_SHORTCUTS].number : ~0u;
@@ -270,35 +293,39 @@ static void open_shortcuts(struct job *job, uint32_t task) {
   guarded(s, begin, v[OPTION_PLAN_AFTER].number < 100 ? FIRST_WALKS / 50 : FIRST_WALKS);
 }
 
-static bool is_for(const struct activity_slice *slice) {
-  const struct plan *plan = slice->job->plan;
-  return plan_is_for_queries(plan, &plan->task[slice->task]) ==
-         (slice->argument == SHORTCUTS_OF_QUERIES);
-}
-
 /* NULL unless they have begun. */
-static struct shortcuts *shortcuts_of(const struct activity_slice *slice) {
+static struct shortcuts *of_subject(const struct activity_slice *slice) {
   struct shortcuts *s = slice->job->shortcuts;
-  while (s != NULL && s->task != slice->task)
+  while (s != NULL && (int)s->subject != slice->argument)
     s = s->next;
-  return is_for(slice) ? s : NULL;
+  return s;
 }
 
-/* They open a task that its first search has left open. */
+static struct shortcuts *shortcuts_of(const struct activity_slice *slice) {
+  struct shortcuts *s = of_subject(slice);
+  return s != NULL && s->task == slice->task ? s : NULL;
+}
+
+/* They open a task that its first search has left open. All formulas share theirs. */
 static uint32_t shares(const struct activity_slice *slice) {
   const struct job *job = slice->job;
-  const struct job_task *task = &job->task[slice->task];
+  const struct option_value *allowed = &job->plan->o->value[OPTION_SHORTCUTS];
   const struct shortcuts *s = shortcuts_of(slice);
   if (slice->phase != ACTIVITY_OPENING)
     return s != NULL && may_go_on(s, 0) ? activity_all_shares(job) : 0;
-  return is_for(slice) && tasks_have_shortcuts(job->plan, &job->plan->task[slice->task]) &&
-         (slice->argument == SHORTCUTS_OF_QUERIES ? job->plan->queries.known->n_open > 0
-                                                  : !task->is_done);
+  if (!(tasks_shortcuts(job->plan, &job->plan->task[slice->task]) & (unsigned)slice->argument))
+    return 0;
+  if (slice->argument == SHORTCUTS_OF_FORMULAS)
+    return of_subject(slice) == NULL &&
+           (!allowed->given ||
+            (allowed->number & (OPTIONS_WALKS | OPTIONS_INVARIANTS | OPTIONS_EQUATION)));
+  return slice->argument == SHORTCUTS_OF_QUERIES ? job->plan->queries.known->n_open > 0
+                                                 : !job->task[slice->task].is_done;
 }
 
 static uint64_t run_walks(const struct activity_slice *slice) {
   if (slice->phase == ACTIVITY_OPENING) {
-    open_shortcuts(slice->job, slice->task);
+    open_shortcuts(slice->job, slice->task, (enum shortcuts_subject)slice->argument);
     return 0;
   }
   guarded(shortcuts_of(slice), walk, slice->cost);

@@ -3,10 +3,12 @@
 #define CAIRN_DRIVER_NETS_STATE_H
 
 #include "driver/job/job.h"
+#include "driver/nets/shortcuts.h"
 
 #include "net/decide/audit.h"
 #include "net/decide/equation.h"
 #include "net/decide/invariants.h"
+#include "net/decide/simplify.h"
 
 enum { PROOF_GOALS = 64 }; /* that the solver gets at a time */
 
@@ -19,14 +21,17 @@ struct query_progress {
 };
 
 struct shortcuts {
-  struct shortcuts *next; /* those of the job's other task, or NULL */
+  struct shortcuts *next; /* those of another subject, or NULL */
   struct job *job;
-  uint32_t task;
+  enum shortcuts_subject subject;
+  uint32_t task; /* in whose rounds they work */
   unsigned allowed; /* enum options_shortcut */
   struct arena *arena;
-  /* A view of the plan's queries in the net with wide counters. Without those, the task's
-   * invariants as queries in their order, and then one for a dead marking that is an error. */
+  /* A view of the plan's queries in the net with wide counters, or the conditions of its
+   * formulas. For a verdict, the task's invariants as queries in their order, and then one for a
+   * dead marking that is an error. */
   struct net_queries queries;
+  struct simplifier *simplifier; /* of formulas; otherwise NULL */
   bool needs_bound; /* of such a task: the net has yet to be proved bounded */
   bool is_proved;   /* such a task is done by a proof */
   struct goals goals;
@@ -34,7 +39,7 @@ struct shortcuts {
   struct query_progress *progress; /* [query] */
   struct walker *walker;
   struct invariants *invariants;
-  uint64_t n_walks, random;
+  uint64_t n_walks, n_searches, random;
   uint64_t cost;        /* of all slices of the walks */
   uint64_t solver_cost; /* of its last slice */
   double solver_end;
@@ -50,7 +55,11 @@ struct shortcuts {
 };
 
 static inline bool shortcuts_have_queries(const struct shortcuts *s) {
-  return plan_is_for_queries(s->job->plan, &s->job->plan->task[s->task]);
+  return s->subject == SHORTCUTS_OF_QUERIES;
+}
+
+static inline bool shortcuts_have_verdict(const struct shortcuts *s) {
+  return s->subject == SHORTCUTS_OF_VERDICT;
 }
 
 /* audits.c. If a test fails, the technique is switched off, and its answers are withdrawn. */
@@ -79,6 +88,13 @@ void proofs_by_invariants(struct shortcuts *);
 bool proofs_start(struct shortcuts *, uint64_t cost, double deadline);
 /* Stops it, and settles the queries that it has decided. */
 void proofs_collect(struct shortcuts *);
+
+/* temporal.c */
+
+/* The formulas that these shortcuts have yet to decide. */
+uint32_t temporal_count_open(const struct shortcuts *);
+/* Makes a local search for one of them. Returns its cost. */
+uint64_t temporal_search(struct shortcuts *);
 
 /* soundness.c */
 

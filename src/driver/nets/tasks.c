@@ -1,6 +1,8 @@
 /* tasks.c - the tasks that a net adds to the plan. See tasks.h. */
 #include "driver/nets/tasks.h"
 
+#include "driver/nets/shortcuts.h"
+
 #include "net/decide/distance.h"
 #include "net/decide/slice.h"
 
@@ -57,15 +59,29 @@ void tasks_add_queries(struct plan *p) {
   arena_close(scratch);
 }
 
-bool tasks_have_shortcuts(const struct plan *p, const struct plan_task *task) {
-  if (!plan_may_reduce_net(p) || task->claim != TS_NONE || task->query != NULL)
-    return false;
-  if (!plan_is_for_queries(p, task))
-    return p->n_invariants > 0 || (p->o->value[OPTION_PROPERTY].number & TASKS_GOALS) != 0;
+struct net_query *tasks_formula(const struct plan *p, uint32_t claim) {
   for (uint32_t i = 0; i < p->queries.n; i++)
-    if (p->queries.query[i].kind <= NET_LIVE)
-      return true;
-  return false;
+    if (p->queries.query[i].kind == NET_LTL && p->queries.query[i].claim_number == claim)
+      return &p->queries.query[i];
+  return NULL;
+}
+
+unsigned tasks_shortcuts(const struct plan *p, const struct plan_task *task) {
+  unsigned subjects = 0;
+  if (!plan_may_reduce_net(p) || task->query != NULL)
+    return 0;
+  if (task->claim != TS_NONE)
+    return task->formula != NULL && task->formula->answer == NET_UNKNOWN ? SHORTCUTS_OF_FORMULAS
+                                                                         : 0;
+  if (!plan_is_for_queries(p, task))
+    return p->n_invariants > 0 || (p->o->value[OPTION_PROPERTY].number & TASKS_GOALS) != 0
+               ? SHORTCUTS_OF_VERDICT
+               : 0;
+  for (const struct net_query *q = p->queries.query; q < p->queries.query + p->queries.n; q++)
+    subjects |= q->kind <= NET_LIVE                             ? SHORTCUTS_OF_QUERIES
+                : q->kind == NET_CTL && q->answer == NET_UNKNOWN ? SHORTCUTS_OF_FORMULAS
+                                                                : 0;
+  return subjects;
 }
 
 uint64_t tasks_first_states(const struct plan *p, const struct plan_task *task,

@@ -10,6 +10,8 @@ enum { TASKS_GOALS = OPTIONS_DEADLOCK | OPTIONS_TERMINAL };
 /* Appends a task for the properties that are named beside queries, and one for each query that
  * gets a search of its own. */
 void tasks_add_queries(struct plan *);
+/* The LTL query that a claim is for, or NULL. */
+struct net_query *tasks_formula(const struct plan *, uint32_t claim);
 
 /* True if the model is a net, and the options leave the plan free to search parts of it or to
  * decide it without a search (nets/shortcuts.h). */
@@ -20,8 +22,8 @@ bool plan_answers_queries(const struct plan *, const struct plan_task *);
 bool plan_is_for_queries(const struct plan *, const struct plan_task *);
 /* True if the task's search must find the terminal strongly connected components. */
 bool plan_needs_components(const struct plan *, const struct plan_task *);
-/* True if the task asks something that shortcuts can decide. */
-bool tasks_have_shortcuts(const struct plan *, const struct plan_task *);
+/* What the task asks that shortcuts can decide, as a set of enum shortcuts_subject. */
+unsigned tasks_shortcuts(const struct plan *, const struct plan_task *);
 /* Lowers the state limit of a first search that has to evaluate long queries. */
 uint64_t tasks_first_states(const struct plan *, const struct plan_task *, uint64_t states);
 

@@ -320,7 +320,7 @@ static const char *choose_tasks(struct plan *p) {
   tasks_add_queries(p);
   for (uint32_t i = 0; i < shape->n_claims; i++)
     if (is_chosen(p->o, &shape->claim[i]))
-      task[p->n_tasks++] = (struct plan_task){.claim = i};
+      task[p->n_tasks++] = (struct plan_task){.claim = i, .formula = tasks_formula(p, i)};
   if (n == 0 && shape->n_unchecked == 0)
     p->methods.combination.asked |= RULES_SAFETY_ONLY;
   if (!states && p->beside_queries == NULL)

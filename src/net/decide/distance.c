@@ -65,7 +65,7 @@ uint64_t distance_cost_of_open(const struct net_queries *q) {
   const struct net *net = q->model->net;
   uint64_t cost = 0;
   for (uint32_t i = 0; i < q->n; i++)
-    if (q->query[i].answer == NET_UNKNOWN && q->query[i].kind < NET_LIVE)
+    if (q->query[i].answer == NET_UNKNOWN && q->query[i].kind <= NET_LIVE)
       cost += q->query[i].kind == NET_ONE_SAFE ? net->n_places
               : q->query[i].term != NULL
                   ? distance_cost(net, q->query[i].term)

@@ -48,7 +48,7 @@ uint32_t goals_count(const struct goals *g, uint32_t query) {
   const enum net_query_kind kind = q->query[query].kind;
   if (kind > NET_LIVE || q->query[query].answer != NET_UNKNOWN)
     return 0;
-  return kind == NET_QUASI_LIVE || kind == NET_STABLE ? q->known->of[query].n_left : 1;
+  return q->known->of[query].n_left + (kind != NET_QUASI_LIVE && kind != NET_STABLE);
 }
 
 /* Fills node[1] and node[2], and returns the root of the goal of a query about all places or
@@ -56,8 +56,9 @@ uint32_t goals_count(const struct goals *g, uint32_t query) {
 static struct net_term of_group(const struct goals *g, struct goal *goal, uint32_t k) {
   const struct net_queries *q = g->queries;
   const struct net *net = q->model->net;
-  const uint32_t group = goal->group = net_queries_undecided(q, goal->query)[k];
-  if (q->query[goal->query].kind == NET_QUASI_LIVE)
+  const uint32_t group = net_queries_undecided(q, goal->query)[k];
+  goal->group = 1 + group;
+  if (q->query[goal->query].kind != NET_STABLE)
     return (struct net_term){.kind = NET_FIREABLE,
                              .n = net->transition_group[group].n,
                              .item = g->identity + net->transition_group[group].first};
@@ -70,7 +71,7 @@ static struct net_term of_group(const struct goals *g, struct goal *goal, uint32
 void goals_get(const struct goals *g, uint32_t query, uint32_t k, struct goal *goal) {
   const struct net_query *asked = &g->queries->query[query];
   struct net_term *node = goal->node;
-  *goal = (struct goal){.query = query, .term = node, .is_provable = asked->kind != NET_LIVE};
+  *goal = (struct goal){.query = query, .term = node, .is_provable = asked->kind != NET_LIVE || k > 0};
   switch (asked->kind) {
   case NET_POSSIBLE:
     goal->term = asked->term;
@@ -88,7 +89,7 @@ void goals_get(const struct goals *g, uint32_t query, uint32_t k, struct goal *g
     goal->term = g->not_safe;
     break;
   case NET_LIVE:
-    goal->term = &dead;
+    node[0] = k == 0 ? dead : of_group(g, goal, k - 1);
     break;
   default:
     node[0] = of_group(g, goal, k);
@@ -100,12 +101,21 @@ bool goals_is_reached(const struct goals *g, const struct goal *goal) {
   const enum net_query_kind kind = g->queries->query[goal->query].kind;
   if (kind == NET_BOUND)
     return known->number > goal->node[1].value;
-  if (kind != NET_QUASI_LIVE && kind != NET_STABLE)
+  if (goal->group == 0)
     return known->answer == (kind == NET_POSSIBLE ? NET_TRUE : NET_FALSE);
   for (uint32_t k = 0; k < known->n_left; k++)
-    if (net_queries_undecided(g->queries, goal->query)[k] == goal->group)
+    if (net_queries_undecided(g->queries, goal->query)[k] + 1 == goal->group)
       return false;
   return true;
+}
+
+/* A net with a dead transition is not live. */
+void goals_settle(const struct goals *g, const struct goal *goal, enum net_technique technique) {
+  struct net_query *query = &g->queries->query[goal->query];
+  if (query->kind == NET_LIVE)
+    net_queries_decide(g->queries, query, NET_FALSE, technique);
+  else
+    net_queries_settle(g->queries, goal->query, technique);
 }
 
 /* As in final.c, a marking is final if it covers a final one that is not empty, and has no
