@@ -125,7 +125,8 @@ void nets_add_queries(struct job *job, struct session *s) {
         kind_of(query), .condition = of_query(conditions_of(s), q, i), .omits_path = true};
     if (question.condition != NULL || query->kind != NET_BOUND)
       session_add(s, question,
-                  (struct session_purpose){TS_NONE, query, query->kind == NET_STABLE});
+                  (struct session_purpose){TS_NONE, query, query->kind == NET_STABLE,
+                                           net_technique_is_proof(query->proof)});
   }
 }
 
@@ -188,6 +189,8 @@ static void take_query(struct job *job, const struct session_purpose *p,
   struct net_queries *q = &job->plan->queries;
   const uint32_t i = (uint32_t)(p->query - q->query);
   const bool is_number = p->query->kind == NET_BOUND || p->query->kind == NET_STATISTIC;
+  if (p->is_simplified && job->plan->distrusts_proofs)
+    return;
   if (answer->digits != NULL)
     p->query->count = arena_printf(job->plan->loaded->arena, "%s", answer->digits);
   q->known->of[i].number = answer->maximum;

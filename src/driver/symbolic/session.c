@@ -121,7 +121,9 @@ static void add_claim(struct job *job, struct session *s, uint32_t task) {
     q = (struct symbolic_question){
         SYMBOLIC_CLAIM, plan_claim_for(plan, t, l, plan_methods(plan, t, 0).engine),
         .omits_path = query != NULL && !plan->o->value[OPTION_TRAIL].given};
-  session_add(s, q, (struct session_purpose){task, query, query != NULL && query->inverted});
+  session_add(
+      s, q,
+      (struct session_purpose){task, query, .is_negated = query != NULL && query->inverted});
 }
 
 /* A task of safety that is not needed yet still takes a violation. */

@@ -13,6 +13,7 @@ struct session_purpose {   /* of a question */
   uint32_t task;           /* TS_NONE if there is none, or it has had its violation */
   struct net_query *query; /* or NULL */
   bool is_negated;         /* the query is true if the question fails */
+  bool is_simplified;      /* its formula is, by proofs that an audit may yet withdraw */
 };
 
 struct session {
