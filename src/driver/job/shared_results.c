@@ -172,16 +172,9 @@ static bool complete(struct attempt *a, struct sharing_witness *w, uint8_t *row)
   return search_adopt_trail(a->system.base, &finishing, r);
 }
 
-static bool is_fair(const struct attempt *a) {
-  const struct loaded *l = a->variant->loaded;
-  struct cycle cycle;
-  return a->search.fairness == SEARCH_UNFAIR ||
-         (cycle_analyse(a->system.base, &a->result.error.trail, l->budget, l->arena, &cycle) &&
-          cycle.excluded_by != SEARCH_WEAK && cycle.excluded_by != a->search.fairness);
-}
-
 /* True if the lasso replays, is accepted and is fair. */
-static bool adopt_lasso(struct attempt *a, const struct sharing_witness *w) {
+static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing_witness *w) {
+  const struct loaded *l = a->variant->loaded;
   const struct ts *product = a->system.base;
   struct search_result *r = &a->result;
   const struct search_options options = {.order.kind = frontier_by_name("bfs"),
@@ -198,10 +191,17 @@ static bool adopt_lasso(struct attempt *a, const struct sharing_witness *w) {
                                        ? SEARCH_NONPROGRESS
                                        : SEARCH_ACCEPTANCE,
                                    .index = TS_NONE};
-  if (!prepend(r, &w->trail) || !search_adopt_trail(product, &options, r))
-    return false;
+  struct cycle cycle = {.excluded_by = SEARCH_UNFAIR};
+  const bool is_checked =
+      prepend(r, &w->trail) && search_adopt_trail(product, &options, r) &&
+      (options.fairness == SEARCH_UNFAIR ||
+       cycle_analyse(product, &r->error.trail, l->budget, l->arena, &cycle));
+  const bool is_wrong = r->internal_error != NULL || (cycle.excluded_by != SEARCH_UNFAIR &&
+                                                      cycle.excluded_by <= options.fairness);
+  if (is_wrong)
+    job_note_failure(job, "the compiled model does not confirm a cycle", "the symbolic engine");
   add_shared_stats(r, &w->stats);
-  return is_fair(a);
+  return is_checked && !is_wrong;
 }
 
 static void confirm(struct job *job, uint32_t task) {
@@ -216,7 +216,7 @@ static void confirm(struct job *job, uint32_t task) {
   uint8_t *row = budget_alloc(budget, BUDGET_OTHER, bytes);
   a->search.limit.seconds = job->deadline > 0 ? search_seconds_until(job->deadline) : 0;
   const bool is_found =
-      row != NULL && (w->trail.n_cycle > 0 ? adopt_lasso(a, w) : complete(a, w, row));
+      row != NULL && (w->trail.n_cycle > 0 ? adopt_lasso(job, a, w) : complete(a, w, row));
   budget_free(budget, BUDGET_OTHER, row, row == NULL ? 0 : bytes);
   if (!is_found) {
     job_drop(job, a);

@@ -9,9 +9,6 @@
 
 #include "base/bits.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-
 struct candidates {
   struct pairs *pairs;
   dd *left, *kept; /* the latter is scratch */
@@ -23,29 +20,21 @@ static bool take_kept(struct candidates *c) {
   return has_shrunk;
 }
 
-static int mode(void) {
-  return getenv("MODE") ? atoi(getenv("MODE")) : 0;
-}
-
 /* Removes the pairs without a successor, until there are none. */
 static void trim(struct candidates *c) {
-  do {
-    if (mode() & 1) {
-      pairs_step(c->pairs, FORWARD, c->left, c->left, ANY_STEP, c->kept);
-      take_kept(c);
-    }
+  do
     pairs_step(c->pairs, BACKWARD, c->left, c->left, ANY_STEP, c->kept);
-  } while (take_kept(c));
+  while (take_kept(c));
 }
 
 /* Keeps the pairs that reach such a step. Weak fairness is also content with reaching a pair in
  * which the mover is disabled, and strong fairness with being one. */
-static bool require(struct candidates *c, enum direction direction, struct demand demand) {
+static bool require(struct candidates *c, struct demand demand) {
   struct pairs *p = c->pairs;
-  pairs_step(p, direction, c->left, c->left, demand, c->kept);
+  pairs_step(p, BACKWARD, c->left, c->left, demand, c->kept);
   if (demand.mover != TS_NONE && p->fairness == SEARCH_WEAK)
     pairs_add_disabled(p, c->kept, c->left, demand.mover);
-  pairs_reach(p, direction, c->kept, c->left);
+  pairs_reach(p, BACKWARD, c->kept, c->left);
   if (demand.mover != TS_NONE && p->fairness == SEARCH_STRONG)
     pairs_add_disabled(p, c->kept, c->left, demand.mover);
   return take_kept(c);
@@ -53,25 +42,13 @@ static bool require(struct candidates *c, enum direction direction, struct deman
 
 static void prune(struct candidates *c, uint32_t n_marks) {
   const struct pairs *p = c->pairs;
-  uint32_t rounds = 0;
-  for (bool has_shrunk = true; has_shrunk; rounds++) {
+  for (bool has_shrunk = true; has_shrunk;) {
     has_shrunk = false;
-    if (!(mode() & 4) || n_marks + p->n_movers == 0)
-      trim(c);
-    else {
-      pairs_step(c->pairs, BACKWARD, c->left, c->left, ANY_STEP, c->kept);
-      has_shrunk = take_kept(c);
-    }
-    if (getenv("TRACE"))
-      fprintf(stderr, "round %u work %lu nodes %u\n", rounds, p->graph->d->work,
-              p->graph->d->heap[0].n_nodes);
-    for (int dir = (mode() & 2) ? FORWARD : BACKWARD; dir >= 0; dir--) {
-      for (uint32_t i = 0; i < n_marks; i++)
-        has_shrunk |= require(c, dir, (struct demand){UINT64_C(1) << i, TS_NONE, false});
-      for (uint32_t i = 0; i < p->n_movers; i++)
-        has_shrunk |=
-            p->enabled[i] != DD_EMPTY && require(c, dir, (struct demand){0, i, false});
-    }
+    trim(c);
+    for (uint32_t i = 0; i < n_marks; i++)
+      has_shrunk |= require(c, (struct demand){UINT64_C(1) << i, TS_NONE, false});
+    for (uint32_t i = 0; i < p->n_movers; i++)
+      has_shrunk |= p->enabled[i] != DD_EMPTY && require(c, (struct demand){0, i, false});
   }
 }
 
@@ -91,8 +68,6 @@ dd *cycles_find(struct pairs *p) {
   bool *is_done = ARENA_ARRAY(g->arena, p->n, bool);
   if (scc == NULL)
     dd_leave(g->d, DD_NO_MEMORY);
-  if (getenv("TRACE"))
-    fprintf(stderr, "reached work %lu\n", g->d->work);
   for (uint32_t q = 0; q < p->n; q++)
     if (p->reached[q] != DD_EMPTY && is_terminal(p->claim, q)) {
       c.left[q] = p->reached[q];
@@ -102,16 +77,10 @@ dd *cycles_find(struct pairs *p) {
     if (is_done[q] || scc[q].marks == CLAIM_SCC_NONE)
       continue;
     for (uint32_t k = q; k < p->n; k++) {
-      c.left[k] = scc[k].id == scc[q].id
-                      ? ((mode() & 8) && p->reached[k] ? g->stored : p->reached[k])
-                      : DD_EMPTY;
+      c.left[k] = scc[k].id == scc[q].id ? p->reached[k] : DD_EMPTY;
       is_done[k] |= scc[k].id == scc[q].id;
     }
     prune(&c, scc[q].marks == CLAIM_SCC_ALL ? 0 : p->claim->n_marks);
-    for (uint32_t k = 0; k < p->n; k++)
-      c.left[k] = graph_intersection(g, c.left[k], p->reached[k]);
-    if (getenv("TRACE"))
-      fprintf(stderr, "pruned work %lu\n", g->d->work);
     if (!pairs_are_empty(p, c.left))
       return c.left;
   }

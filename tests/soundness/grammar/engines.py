@@ -93,7 +93,7 @@ def test(args, seed):
     return notes
 
 
-def main():
+def main(test_seed, min_shares):
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default="build/cairn", type=os.path.abspath)
     parser.add_argument("--count", type=int, default=1000)
@@ -107,10 +107,10 @@ def main():
         while total < args.count and (args.keep_going or not counts["failed"]):
             seeds = range(args.first + total, args.first + min(total + 8 * args.jobs - 7, args.count))
             total += len(seeds)
-            for notes in pool.map(lambda seed: test(args, seed), seeds):
+            for notes in pool.map(lambda seed: test_seed(args, seed), seeds):
                 counts.update(notes)
     print("models with: " + ", ".join(f"{note} {counts[note]}" for note in sorted(counts)))
-    rare = [note for note, share in MIN_SHARES.items() if total >= run.MIN_SAMPLE and counts[note] < share * total]
+    rare = [note for note, share in min_shares.items() if total >= run.MIN_SAMPLE and counts[note] < share * total]
     for note in [] if counts["failed"] else rare:
         print(f"FAIL: only {counts[note]} of {total} models have: {note}")
     print(f"{total - counts['unusable'] - counts['failed']} passed, {counts['failed']} failed")
@@ -118,4 +118,4 @@ def main():
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(test, MIN_SHARES))
