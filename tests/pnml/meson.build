@@ -10,6 +10,8 @@ if xml.found()
     suite: 'models', timeout: 300)
   test('net temporal formulas', python,
     args: [files('techniques.py'), '--cairn', cairn, '--temporal', '--count', quick or few > 1 ? '15' : '100'], suite: 'models', timeout: 300)
+  test('net examinations on sets', python,
+    args: [files('examinations.py'), '--cairn', cairn, '--count', quick or few > 1 ? '15' : '100'], suite: 'models', timeout: 300)
   test('net CTL', python, args: [files('contest.py'), '--cairn', cairn, '--only', 'ctl', quick or few > 1 ? ['CSRepetitions', 'Eratosthenes'] : []],
     suite: 'counts', timeout: 300)
   test('net questions', python, args: [files('questions.py'), '--cairn', cairn, '--most', '500'], suite: 'counts', timeout: 300)
