@@ -69,7 +69,7 @@ static uint32_t mark_answered(struct shortcuts *s, bool by_walk) {
     if (s->queries.query[i].answer != NET_UNKNOWN && !s->progress[i].is_seen) {
       s->progress[i].is_seen = true;
       found = i;
-      if (by_walk)
+      if (by_walk && s->queries.query[i].technique == NET_BY_SEARCH)
         s->queries.query[i].technique = NET_BY_WALK;
     }
   return found;

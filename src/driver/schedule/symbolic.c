@@ -54,7 +54,7 @@ static void work_for(struct job *job, uint64_t work) {
       give_up(job);
       return;
     }
-    session_withdraw(job);
+    session_inform(job);
     symbolic_start(job->symbolic, work, true);
     session_wait(job, job->symbolic);
     take_results(job, is_tentative);
@@ -156,7 +156,7 @@ static void update(struct job *job) {
   job->busy_cores = job->symbolic != NULL && has_own_core(job);
   if (job->busy_cores == 0)
     return;
-  session_withdraw(job);
+  session_inform(job);
   symbolic_start(job->symbolic, UINT64_MAX, false);
 }
 

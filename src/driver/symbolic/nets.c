@@ -126,8 +126,16 @@ void nets_add_queries(struct job *job, struct session *s) {
     if (question.condition != NULL || query->kind != NET_BOUND)
       session_add(s, question,
                   (struct session_purpose){TS_NONE, query, query->kind == NET_STABLE,
-                                           net_technique_is_proof(query->proof)});
+                                           net_technique_is_proof(query->proof), query->ctl});
   }
+}
+
+void nets_restate(struct session *s, uint32_t question) {
+  const struct net_conditions c = conditions_of(s);
+  struct session_purpose *p = &s->purpose[question];
+  p->ctl = p->query->ctl;
+  p->is_simplified |= net_technique_is_proof(p->query->proof);
+  s->question[question].condition = initially(c, of_formula(c, p->ctl));
 }
 
 /* The first question has the flaws that need a path, in the order of flaw_at(). */

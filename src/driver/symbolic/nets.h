@@ -9,6 +9,8 @@ enum { NETS_FLAW_QUESTIONS = 2 };
 /* True if the query is open, and has no claim, whose task would stand for it. */
 bool nets_may_answer(const struct job *, const struct net_query *);
 void nets_add_queries(struct job *, struct session *);
+/* Gives a question the current formula of its CTL query. */
+void nets_restate(struct session *, uint32_t question);
 /* Asks what the task demands beside safety: soundness, liveness or reversibility. */
 void nets_add_flaws(struct job *, struct session *, uint32_t task);
 

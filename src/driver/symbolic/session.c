@@ -68,13 +68,15 @@ struct attempt *session_begin(struct job *job, uint32_t task) {
   return a;
 }
 
-void session_withdraw(struct job *job) {
-  const struct session *s = job->session;
+void session_inform(struct job *job) {
+  struct session *s = job->session;
   for (uint32_t i = 1; i < s->options.n_questions; i++) {
     const struct session_purpose *p = &s->purpose[i];
     if (p->query != NULL ? p->query->answer != NET_UNKNOWN
                          : p->task == TS_NONE || !session_may_answer(job, p->task))
       symbolic_withdraw(job->symbolic, i);
+    else if (p->query != NULL && p->query->ctl != p->ctl)
+      nets_restate(s, i);
   }
 }
 

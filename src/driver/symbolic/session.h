@@ -9,11 +9,12 @@
 /* The reductions that keep their meaning for sets of states. */
 enum { SESSION_REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN };
 
-struct session_purpose {   /* of a question */
-  uint32_t task;           /* TS_NONE if there is none, or it has had its violation */
-  struct net_query *query; /* or NULL */
-  bool is_negated;         /* the query is true if the question fails */
-  bool is_simplified;      /* its formula is, by proofs that an audit may yet withdraw */
+struct session_purpose {     /* of a question */
+  uint32_t task;             /* TS_NONE if there is none, or it has had its violation */
+  struct net_query *query;   /* or NULL */
+  bool is_negated;           /* the query is true if the question fails */
+  bool is_simplified;        /* its formula is, by proofs that an audit may yet withdraw */
+  const struct net_ctl *ctl; /* that formula */
 };
 
 struct session {
@@ -31,8 +32,8 @@ bool session_may_answer(const struct job *, uint32_t task);
 bool session_is_needed(const struct job *);
 /* Appends a question. The arrays have room for all. */
 void session_add(struct session *, struct symbolic_question, struct session_purpose);
-/* Tells the engine which questions have been answered in other ways. */
-void session_withdraw(struct job *);
+/* Tells the engine which questions have been answered in other ways, or have become simpler. */
+void session_inform(struct job *);
 /* True if the task can take an answer. One that has run out of memory is opened again. */
 bool session_reopens(struct job *, uint32_t task);
 /* As job_begin(), for an attempt with an empty result. */

@@ -74,6 +74,7 @@ enum dd_operation {
   DD_UNITE_RELATIONS,
   DD_LEARNED,
   DD_NO_PREDECESSOR,
+  DD_ACCEPTED,
   DD_EVENTS,
   DD_REACH /* plus an enum direction */
 };

@@ -417,7 +417,7 @@ dd learn_leaves(struct learner *l, dd set, const struct ts_condition **leaf) {
   for (; (l->own->leaf = *leaf) != NULL && (*leaf)->kind == TS_LEAF && list_paths(l);)
     *leaf = (*leaf)->next;
   relations_update(l->d, &l->relations);
-  return set_minus(l->d, set, set_without(l->d, set, learned(l, LEARNED_TRUE)));
+  return set_accepted(l->d, set, learned(l, LEARNED_TRUE));
 }
 
 /* A group begins on the last level, from which it escapes to the first that it reads. */

@@ -103,6 +103,24 @@ dd set_without(struct diagrams *d, dd set, dd relation) {
   return dd_remember(d, set, relation, DD_WITHOUT, pop_like(d, set, is_same, base));
 }
 
+/* The arcs for a value are united first, so that each child is visited once. */
+dd set_accepted(struct diagrams *d, dd set, dd relation) {
+  dd result = relation == DD_FULL ? set : DD_EMPTY;
+  if (set == DD_EMPTY || relation <= DD_FULL ||
+      dd_recall(d, set, relation, DD_ACCEPTED, &result))
+    return result;
+  const uint32_t level = dd_level(d, DD_SET, set), base = d->top;
+  struct arcs arcs;
+  arcs_open(&arcs, d, relation, level);
+  for (const struct dd_edge *x = dd_edges(d, set), *end = end_of(d, set); x < end; x++) {
+    dd rest = DD_EMPTY;
+    for (uint32_t i = 0; rest != DD_FULL && (i = arcs_find(&arcs, x->value, i)) < arcs.n; i++)
+      rest = arcs.at[i].child == DD_FULL ? DD_FULL : relation_union(d, rest, arcs.at[i].child);
+    dd_push_edge(d, x->value, set_accepted(d, x->child, rest));
+  }
+  return dd_remember(d, set, relation, DD_ACCEPTED, dd_pop_set(d, level, base));
+}
+
 /* The first arc of `out` takes part in the recursion, so that what it removes is never built.
  */
 dd set_within_once(struct diagrams *d, dd set, dd in, dd out) {

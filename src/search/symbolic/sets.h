@@ -17,6 +17,8 @@ dd set_intersection(struct diagrams *, dd, dd);
 
 /* The states that the relation does not accept. */
 dd set_without(struct diagrams *, dd set, dd relation);
+/* Those that it accepts. This suits a union of many conditions. */
+dd set_accepted(struct diagrams *, dd set, dd relation);
 /* Those that `in` accepts and `out` does not. */
 dd set_within(struct diagrams *, dd set, dd in, dd out);
 /* The same for a node that is unlikely to come again, which is kept out of the cache. */

@@ -19,7 +19,8 @@ struct symbolic_question {
     SYMBOLIC_EVENTS /* of a static stepper */
   } kind;
   const struct claim *claim;
-  const struct ts_condition *condition;
+  /* The caller may replace it at any time by another with the same answer. */
+  const struct ts_condition *_Atomic condition;
   bool omits_path;
   bool lists_all; /* the conditions that fail, and not only the first */
 };
