@@ -65,6 +65,7 @@ nets: public-models all
 	@tests/pnml/special_nets.py --cairn build/cairn --count 5000
 	@tests/pnml/questions.py --cairn build/cairn --most 500000
 	@tests/pnml/techniques.py --cairn build/cairn --count 5000
+	@tests/pnml/techniques.py --cairn build/cairn --count 5000 --temporal
 	@tests/pnml/contest.py --cairn build/cairn
 
 soundness: test-programs

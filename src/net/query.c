@@ -25,7 +25,9 @@ static uint32_t groups_of(const struct net *net, const struct net_query *query) 
 
 /* The answer when no group is left. */
 static enum net_answer answer_if_empty(const struct net_query *query) {
-  return query->kind == NET_STABLE ? NET_FALSE : query->kind == NET_LIVE ? NET_UNKNOWN : NET_TRUE;
+  return query->kind == NET_STABLE ? NET_FALSE
+         : query->kind == NET_LIVE ? NET_UNKNOWN
+                                   : NET_TRUE;
 }
 
 /* Sums over all colours, as the Model Checking Contest does. */

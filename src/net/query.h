@@ -69,7 +69,7 @@ static inline bool net_query_is_open_formula(const struct net_query *query) {
 struct net_finding { /* of one query */
   int64_t number;    /* BOUND: the largest so far */
   uint32_t answer;   /* enum net_answer */
-  uint32_t n_left;   /* QUASI_LIVE, STABLE, LIVE: length of the sorted list of undecided groups */
+  uint32_t n_left; /* QUASI_LIVE, STABLE, LIVE: length of the sorted list of undecided groups */
 };
 
 /* What the visited markings have shown. It has no pointers, so that each thread of a search can
@@ -103,7 +103,8 @@ bool net_queries_evaluate(const struct net_queries *, struct net_findings *,
                           const uint8_t *state);
 /* Merges a copy into `known`; doing so again is harmless. False if all queries are decided. */
 bool net_queries_merge(struct net_queries *, const struct net_findings *);
-/* The n_left groups that no marking has decided yet, of NET_QUASI_LIVE, NET_STABLE or NET_LIVE. */
+/* The n_left groups that no marking has decided yet, of NET_QUASI_LIVE, NET_STABLE or NET_LIVE.
+ */
 const uint32_t *net_queries_undecided(const struct net_queries *, uint32_t query);
 /* Gives an open query the answer that holds if no further marking can affect it. */
 void net_queries_settle(struct net_queries *, uint32_t query, enum net_technique);
@@ -111,7 +112,8 @@ void net_queries_settle(struct net_queries *, uint32_t query, enum net_technique
 void net_queries_decide(struct net_queries *, struct net_query *, enum net_answer,
                         enum net_technique);
 /* Takes back the answer to a query, if it has one, and its simplifications. No shared search
- * evaluates it again until net_queries_reopen(), which must not be called during one, and says whether there was any. */
+ * evaluates it again until net_queries_reopen(), which must not be called during one, and says
+ * whether there was any. */
 void net_queries_withdraw(struct net_queries *, uint32_t query);
 bool net_queries_reopen(struct net_queries *);
 /* Decides an LTL query by whether its claim accepts a run. */

@@ -21,6 +21,7 @@ void observers_attach(struct observers *o, struct plan *plan, const struct plan_
     outcome->components = flaws_attach(&o->flaws, l, search);
   if (plan_answers_queries(plan, task) && task->query == NULL)
     search->first_property = net->n_properties;
+  search->as_found |= task->formula != NULL; /* its run is not shown */
   if (task->query != NULL)
     search->deadlock_is_error = slice_is_deadlock(task->query);
   if (answers) {

@@ -92,8 +92,7 @@ void proofs_collect(struct shortcuts *s) {
     } else if (is_refuted && s->goal[i].is_provable) {
       if (audits_accept(s, &s->goal[i]))
         goals_settle(&s->goals, &s->goal[i],
-                           result == EQUATION_BY_EQUATION ? NET_BY_EQUATION
-                                                          : NET_BY_INVARIANTS);
+                     result == EQUATION_BY_EQUATION ? NET_BY_EQUATION : NET_BY_INVARIANTS);
     } else if (result == EQUATION_OPEN) {
       unfinished = s->goal[i].query;
     } else if (unfinished != s->goal[i].query) {

@@ -1,7 +1,8 @@
 /* shortcuts.c - walks and the solver, as activities. See shortcuts.h.
  *
  * They work on queries, so the invariants and the deadlock check of a safety task are restated
- * as such, and so are the conditions of CTL and LTL formulas. The solver runs beside the walks, in a process of its own.
+ * as such, and so are the conditions of CTL and LTL formulas. The solver runs beside the walks,
+ * in a process of its own.
  */
 #include "driver/nets/shortcuts.h"
 

@@ -24,16 +24,16 @@ struct shortcuts {
   struct shortcuts *next; /* those of another subject, or NULL */
   struct job *job;
   enum shortcuts_subject subject;
-  uint32_t task; /* in whose rounds they work */
+  uint32_t task;    /* in whose rounds they work */
   unsigned allowed; /* enum options_shortcut */
   struct arena *arena;
   /* A view of the plan's queries in the net with wide counters, or the conditions of its
-   * formulas. For a verdict, the task's invariants as queries in their order, and then one for a
-   * dead marking that is an error. */
+   * formulas. For a verdict, the task's invariants as queries in their order, and then one for
+   * a dead marking that is an error. */
   struct net_queries queries;
   struct simplifier *simplifier; /* of formulas; otherwise NULL */
-  bool needs_bound; /* of such a task: the net has yet to be proved bounded */
-  bool is_proved;   /* such a task is done by a proof */
+  bool needs_bound;              /* of such a task: the net has yet to be proved bounded */
+  bool is_proved;                /* such a task is done by a proof */
   struct goals goals;
   struct net_facts facts;
   struct query_progress *progress; /* [query] */

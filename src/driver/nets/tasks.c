@@ -78,9 +78,9 @@ unsigned tasks_shortcuts(const struct plan *p, const struct plan_task *task) {
                ? SHORTCUTS_OF_VERDICT
                : 0;
   for (const struct net_query *q = p->queries.query; q < p->queries.query + p->queries.n; q++)
-    subjects |= q->kind <= NET_LIVE                             ? SHORTCUTS_OF_QUERIES
+    subjects |= q->kind <= NET_LIVE                              ? SHORTCUTS_OF_QUERIES
                 : q->kind == NET_CTL && q->answer == NET_UNKNOWN ? SHORTCUTS_OF_FORMULAS
-                                                                : 0;
+                                                                 : 0;
   return subjects;
 }
 

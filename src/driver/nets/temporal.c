@@ -1,7 +1,7 @@
 /* temporal.c - gives the open CTL and LTL queries local searches in turn. See state.h.
  *
- * Each search starts afresh. Their sizes are powers of two, each with an equal share of the
- * work.
+ * Each search starts afresh. The first ones double in size, and each larger size then gets an
+ * equal share of the work.
  */
 #include "driver/nets/answers.h"
 #include "driver/nets/state.h"
@@ -12,8 +12,9 @@
 enum {
   MIN_WORK = 1 << 12,
   MAX_WORK = 1 << 24,
-  BYTES_PER_WORK = 128, /* of the memory that is left; a search takes under a third of that */
-  MAX_SHIFT = 10
+  CTL_DOUBLINGS = 8, /* nested searches need more work than a lasso */
+  LTL_DOUBLINGS = 2,
+  BYTES_PER_WORK = 128 /* of the memory that is left; a search takes under a third of that */
 };
 
 uint32_t temporal_count_open(const struct shortcuts *s) {
@@ -30,8 +31,7 @@ static void search_ctl(struct shortcuts *s, struct net_query *query, struct near
   const struct net_ctl *part = query->ctl;
   while (part->a != NULL && part->kind < CTL_EX)
     part = part->b != NULL && bits_next_random(&s->random) & 1 ? part->b : part->a;
-  const enum near_truth truth =
-      local_ctl(near, part, work, 1 + (uint32_t)(bits_next_random(&s->random) % MAX_SHIFT));
+  const enum near_truth truth = local_ctl(near, part, 0, work);
   if (truth != NEAR_MAYBE)
     simplify_given(s->simplifier, query, part, truth == NEAR_YES);
 }
@@ -55,11 +55,13 @@ uint64_t temporal_search(struct shortcuts *s) {
   struct net_query *query = &q->query[s->n_searches % q->n];
   const uint64_t round = s->n_searches++ / q->n + 1;
   const uint64_t fits = budget_left(arena_budget(s->arena)) / BYTES_PER_WORK;
-  uint64_t work = (MIN_WORK + 4 * (uint64_t)q->model->net->n_transitions) * (round & -round);
+  const uint64_t usual = query->kind == NET_CTL ? CTL_DOUBLINGS : LTL_DOUBLINGS;
+  uint64_t work = (MIN_WORK + 4 * (uint64_t)q->model->net->n_transitions)
+                  << (round <= usual ? round - 1 : usual + (uint64_t)__builtin_ctzll(round));
   work = work < MAX_WORK ? work : MAX_WORK;
   struct arena *scratch = arena_open_nested(s->arena);
   struct near *near = near_open(s->queries.model->fire, s->queries.initial,
-                                   bits_next_random(&s->random), scratch);
+                                bits_next_random(&s->random), scratch);
   (query->kind == NET_CTL ? search_ctl : search_ltl)(s, query, near, work < fits ? work : fits);
   work = near_work(near);
   arena_close(scratch);

@@ -14,7 +14,7 @@ struct outcome_answer;
 struct plan_task {
   uint32_t claim;  /* index into the shape's claims; TS_NONE: safety */
   bool is_implied; /* the safety search added to a formula or an invariant; the last task */
-  struct net_query *query; /* the one that it searches a slice of the net for; or NULL */
+  struct net_query *query;   /* the one that it searches a slice of the net for; or NULL */
   struct net_query *formula; /* the LTL query that its claim is for; or NULL */
 };
 

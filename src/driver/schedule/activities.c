@@ -37,9 +37,10 @@ const struct activity_row activities[] = {
     /* A warning may take as long again as the verdict. */
     {&activity_vacuity, 0, ACTIVITY_CLOSING, .weight = 1},
 
-    /* Walks and the solver again, for the CTL and LTL queries about a net, and their conditions. */
+    /* Walks and the solver again, for the CTL and LTL queries about a net, and their
+       conditions. */
     {&activity_solver, SHORTCUTS_OF_FORMULAS, ACTIVITY_ROUND, .weight = 6},
-    {&activity_walks, SHORTCUTS_OF_FORMULAS, FROM_START, .weight = 1},
+    {&activity_walks, SHORTCUTS_OF_FORMULAS, FROM_START, .weight = 2},
 
     {.activity = NULL}};
 

@@ -51,12 +51,18 @@ static const struct {
   bool turned;          /* the operands are exchanged */
   uint32_t least, most; /* number of operands */
 } operators[] = {
-    {"conjunction", NET_AND, false, 1, 10000},    {"disjunction", NET_OR, false, 1, 10000},
-    {"negation", NET_NOT, false, 1, 1},           {"integer-le", NET_LE, false, 2, 2},
-    {"integer-lt", NET_LT, false, 2, 2},          {"integer-ge", NET_LE, true, 2, 2},
-    {"integer-gt", NET_LT, true, 2, 2},           {"integer-eq", NET_EQ, false, 2, 2},
-    {"integer-ne", NET_NE, false, 2, 2},          {"integer-sum", NET_ADD, false, 1, 10000},
-    {"integer-difference", NET_SUB, false, 2, 10000}, {"integer-product", NET_MUL, false, 1, 10000},
+    {"conjunction", NET_AND, false, 1, 10000},
+    {"disjunction", NET_OR, false, 1, 10000},
+    {"negation", NET_NOT, false, 1, 1},
+    {"integer-le", NET_LE, false, 2, 2},
+    {"integer-lt", NET_LT, false, 2, 2},
+    {"integer-ge", NET_LE, true, 2, 2},
+    {"integer-gt", NET_LT, true, 2, 2},
+    {"integer-eq", NET_EQ, false, 2, 2},
+    {"integer-ne", NET_NE, false, 2, 2},
+    {"integer-sum", NET_ADD, false, 1, 10000},
+    {"integer-difference", NET_SUB, false, 2, 10000},
+    {"integer-product", NET_MUL, false, 1, 10000},
 };
 
 /* Reads the operands of operators[o], and combines them. A difference is its first operand

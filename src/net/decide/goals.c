@@ -71,7 +71,8 @@ static struct net_term of_group(const struct goals *g, struct goal *goal, uint32
 void goals_get(const struct goals *g, uint32_t query, uint32_t k, struct goal *goal) {
   const struct net_query *asked = &g->queries->query[query];
   struct net_term *node = goal->node;
-  *goal = (struct goal){.query = query, .term = node, .is_provable = asked->kind != NET_LIVE || k > 0};
+  *goal = (struct goal){
+      .query = query, .term = node, .is_provable = asked->kind != NET_LIVE || k > 0};
   switch (asked->kind) {
   case NET_POSSIBLE:
     goal->term = asked->term;
@@ -110,7 +111,8 @@ bool goals_is_reached(const struct goals *g, const struct goal *goal) {
 }
 
 /* A net with a dead transition is not live. */
-void goals_settle(const struct goals *g, const struct goal *goal, enum net_technique technique) {
+void goals_settle(const struct goals *g, const struct goal *goal,
+                  enum net_technique technique) {
   struct net_query *query = &g->queries->query[goal->query];
   if (query->kind == NET_LIVE)
     net_queries_decide(g->queries, query, NET_FALSE, technique);

@@ -1,7 +1,8 @@
 /* goals.h - open queries, restated as markings to look for.
  *
  * A marking that satisfies a goal decides its query or brings it closer to an answer. If no
- * reachable marking does, the query has an answer (goals_settle()). Walks try the former, and proofs the latter.
+ * reachable marking does, the query has an answer (goals_settle()). Walks try the former, and
+ * proofs the latter.
  */
 #ifndef CAIRN_NET_DECIDE_GOALS_H
 #define CAIRN_NET_DECIDE_GOALS_H
@@ -25,7 +26,8 @@ struct goals {
 
 void goals_open(struct goals *, struct net_queries *, struct arena *);
 /* The number of goals of a query: 0 if it is answered or has none, one for each undecided place
- * or transition if it concerns all of them, and otherwise 1. Liveness has one more, a dead marking. */
+ * or transition if it concerns all of them, and otherwise 1. Liveness has one more, a dead
+ * marking. */
 uint32_t goals_count(const struct goals *, uint32_t query);
 /* Sets *goal to goal number k of the query, as of now. */
 void goals_get(const struct goals *, uint32_t query, uint32_t k, struct goal *);

@@ -5,9 +5,9 @@
 #include "net/decide/ctl.h"
 #include "net/decide/near.h"
 
-/* Whether the formula holds in the initial marking. A temporal operator gives each search for
- * an operand its own work, shifted right by `shift`. */
-enum near_truth local_ctl(struct near *, const struct net_ctl *, uint64_t work, uint32_t shift);
+/* Whether the formula holds in the marking. */
+enum near_truth local_ctl(struct near *, const struct net_ctl *, uint32_t marking,
+                          uint64_t work);
 
 /* Whether the claim of an LTL query accepts a run that avoids its useless states. */
 enum near_truth local_ltl(struct near *, const struct net_query *, const bool *is_useful,

@@ -1,7 +1,7 @@
 /* near.c - short depth-first searches for a path or a lasso. See near.h.
  *
  * A random walk in a net with many independent parts seldom returns to a marking. So a search
- * prefers transitions by random priorities, which it keeps for a while: one part then moves
+ * tries transitions in a random order, which it keeps for a while: one part then moves
  * until it closes a cycle or stops. Only cycles that close on the stack are seen, so "no" also
  * needs a graph without cycles, or without marked moves.
  */
@@ -15,10 +15,9 @@
 #include <string.h>
 #include <xxhash.h>
 
-enum { BATCH = 32, NODE_WORK = 24, STEP_WORK = 2 };
+enum { NODE_WORK = 24, MAX_SHIFT = 10 };
 
-struct step {
-  uint32_t action; /* TS_NONE: a dead marking repeats */
+struct move {
   uint32_t state;
   bool is_marked;
 };
@@ -31,14 +30,16 @@ struct visit { /* what is known of a node, for one key */
 struct frame {
   struct near_node node;
   uint32_t visit;
-  uint32_t first_step; /* its untried steps are from here on */
   uint32_t marks;      /* on the stack up to it */
+  uint32_t first_move; /* its moves are from here on */
+  uint64_t order;      /* of its actions */
+  uint32_t rank, action, moves_left;
 };
 
 struct seeker {
   const struct near_question *question;
-  uint32_t number, first_frame;
-  uint64_t end, bias;
+  uint32_t number;
+  uint64_t end, order;
   bool is_partial, has_cycle, has_mark;
 };
 
@@ -52,15 +53,17 @@ struct near {
   const struct fire *fire;
   struct arena *arena;
   uint64_t work, random;
-  uint64_t patience; /* a mask: priorities change once in about so many steps */
-  uint8_t *rows;
+  uint64_t patience; /* a mask: the order changes once in about so many steps */
+  uint32_t n_ranks;  /* a power of two, at least the number of actions */
+  uint32_t shift;    /* from the work of a search to that of one nested in it */
+  uint8_t *row;
   struct hash_table marking_index;
   struct pair_map visit_index;
   LIST(const uint8_t *) marking;
   LIST(struct visit) visit;
   LIST(bool) is_refuted; /* [search] */
   LIST(struct frame) frame;
-  LIST(struct step) step, move;
+  LIST(struct move) move;
 };
 
 /* ---- markings ---- */
@@ -78,12 +81,13 @@ static uint32_t number_of(struct near *p, const uint8_t *row) {
 }
 
 struct near *near_open(const struct fire *fire, const uint8_t *initial, uint64_t seed,
-                         struct arena *arena) {
+                       struct arena *arena) {
   struct near *p = ARENA_NEW(arena, struct near);
   *p = (struct near){.fire = fire, .arena = arena, .random = seed};
   p->patience = bits_lowest(2 * (uint32_t)(bits_next_random(&p->random) % 6));
-  p->rows = arena_array(arena, BATCH, fire->bytes + (size_t)8);
-  p->work = fire->bytes / 8;
+  p->shift = 1 + (uint32_t)(bits_next_random(&p->random) % MAX_SHIFT);
+  p->n_ranks = 1u << bits_for(fire->n_actions);
+  p->row = arena_alloc(arena, fire->bytes + 8);
   number_of(p, initial);
   return p;
 }
@@ -100,51 +104,32 @@ bool near_evaluate(struct near *p, const struct net_term *term, uint32_t marking
 /* ---- steps ---- */
 
 void near_allow(struct near *p, uint32_t state, bool is_marked) {
-  *ARENA_PUSH(p->arena, &p->move) = (struct step){TS_NONE, state, is_marked};
+  *ARENA_PUSH(p->arena, &p->move) = (struct move){state, is_marked};
 }
 
-static void add_steps(struct near *p, uint32_t action) {
-  for (uint32_t i = 0; i < p->move.n; i++)
-    *ARENA_PUSH(p->arena, &p->step) =
-        (struct step){action, p->move.at[i].state, p->move.at[i].is_marked};
-  p->work += STEP_WORK * p->move.n + p->fire->bytes / 128;
-}
-
-/* Lists each pair of an action and a move. The one to try first comes last. */
-static void expand(struct near *p, struct seeker *s, uint32_t marking) {
-  struct ts_edge edge[BATCH];
-  struct ts_batch batch = {
-      .edge = edge, .rows = p->rows, .stride = p->fire->bytes, .capacity = BATCH};
-  struct ts_event cursor = {0, 0};
-  const uint64_t drawn = bits_next_random(&p->random);
-  const uint32_t first = p->step.n;
-  uint32_t best = first;
-  uint64_t least = UINT64_MAX;
-  s->bias = drawn & p->patience ? s->bias : drawn;
-  p->work += p->fire->n_actions / 8;
-  for (int32_t more = 1; more != 0; batch.n = 0) {
-    more = fire_successors(p->fire, p->marking.at[marking], &cursor, NULL, &batch);
-    for (uint32_t k = 0; k < batch.n; k++) {
-      uint64_t seed = s->bias + edge[k].event.action;
-      const uint64_t rank = bits_next_random(&seed);
-      best = rank < least ? p->step.n : best;
-      least = rank < least ? rank : least;
-      add_steps(p, edge[k].event.action);
-    }
+/* Advances to the next enabled action, or in a dead marking once to TS_NONE. An odd stride
+ * visits every rank. */
+static bool next_action(struct near *p, struct frame *f) {
+  const bool is_first = f->rank == 0;
+  const uint32_t offset = (uint32_t)(f->order >> 32), stride = (uint32_t)f->order | 1;
+  while (f->rank < p->n_ranks) {
+    f->action = (offset + f->rank++ * stride) & (p->n_ranks - 1);
+    if (f->action >= p->fire->n_actions)
+      continue;
+    p->work += p->fire->ranked != NULL ? 1 + p->fire->n_actions / 8 : 1;
+    if (fire_enabled(p->fire, f->action, p->marking.at[f->node.marking]))
+      return true;
   }
-  if (p->step.n == first)
-    add_steps(p, TS_NONE);
-  best += s->bias >> 62 ? 0 : (uint32_t)(s->bias >> 32) % p->move.n;
-  const struct step chosen = p->step.at[best];
-  p->step.at[best] = p->step.at[p->step.n - 1];
-  p->step.at[p->step.n - 1] = chosen;
+  f->action = TS_NONE;
+  return is_first;
 }
 
 /* ---- the search ---- */
 
 /* A node that an earlier search has left undecided is entered again. True for a witness. */
 static bool arrive(struct near *p, struct seeker *s, struct near_node node, uint32_t marks) {
-  const uint64_t key = (uintptr_t)s->question->key, id = (uint64_t)node.state << 32 | node.marking;
+  const uint64_t key = (uintptr_t)s->question->key,
+                 id = (uint64_t)node.state << 32 | node.marking;
   uint32_t visit = pair_map_find(&p->visit_index, key, id);
   p->work += NODE_WORK;
   if (visit == PAIR_MAP_NONE) {
@@ -157,53 +142,56 @@ static bool arrive(struct near *p, struct seeker *s, struct near_node node, uint
     if (v.leads_to_witness || v.search == s->number || p->is_refuted.at[v.search])
       return v.leads_to_witness || (closes && marks > p->frame.at[v.frame].marks);
   }
+  const uint64_t drawn = bits_next_random(&p->random);
+  s->order = drawn & p->patience ? s->order : bits_next_random(&p->random);
   p->visit.at[visit] = (struct visit){s->number, p->frame.n, false};
-  *ARENA_PUSH(p->arena, &p->frame) = (struct frame){node, visit, p->step.n, marks};
+  *ARENA_PUSH(p->arena, &p->frame) =
+      (struct frame){node, visit, marks, p->move.n, .order = s->order};
   const enum near_truth truth = s->question->enter(s->question, node);
-  const bool may_leave = truth != NEAR_YES && p->move.n > 0;
-  s->is_partial |= truth == NEAR_MAYBE || (may_leave && p->work >= s->end);
-  if (may_leave && p->work < s->end)
-    expand(p, s, node.marking);
-  p->move.n = 0;
+  s->is_partial |= truth == NEAR_MAYBE;
   return truth == NEAR_YES;
 }
 
-/* Takes the next step from the top of the stack, or pops that. True for a witness. */
+/* Takes the next step from the top of the stack, or pops that. One order in four does not begin
+ * with the first move. True for a witness. */
 static bool advance(struct near *p, struct seeker *s) {
-  const struct frame top = p->frame.at[p->frame.n - 1];
-  if (p->step.n == top.first_step) {
+  struct frame *f = &p->frame.at[p->frame.n - 1];
+  const uint32_t n = p->move.n - f->first_move;
+  s->is_partial |= n > 0 && p->work >= s->end;
+  if (n == 0 || p->work >= s->end || (f->moves_left == 0 && !next_action(p, f))) {
+    p->move.n = f->first_move;
     p->frame.n--;
     return false;
   }
-  const struct step step = p->step.at[--p->step.n];
-  struct near_node node = {top.node.marking, step.state};
-  if (p->work >= s->end ||
-      (step.action != TS_NONE &&
-       !fire_apply(p->fire, step.action, p->marking.at[node.marking], p->rows))) {
+  const uint32_t tried = f->moves_left == 0 ? 0 : n - f->moves_left;
+  const uint64_t first = f->order >> 62 ? 0 : f->order >> 40;
+  const struct move move = p->move.at[f->first_move + (first + tried) % n];
+  f->moves_left = n - tried - 1;
+  s->has_mark |= move.is_marked;
+  if (f->action != TS_NONE &&
+      !fire_apply(p->fire, f->action, p->marking.at[f->node.marking], p->row)) {
     s->is_partial = true;
     return false;
   }
-  if (step.action != TS_NONE)
-    node.marking = number_of(p, p->rows);
-  s->has_mark |= step.is_marked;
-  return arrive(p, s, node, top.marks + step.is_marked);
+  const uint32_t marking = f->action == TS_NONE ? f->node.marking : number_of(p, p->row);
+  return arrive(p, s, (struct near_node){marking, move.state}, f->marks + move.is_marked);
 }
 
-enum near_truth near_seek(struct near *p, const struct near_question *question,
-                           struct near_node start) {
+enum near_truth near_seek(struct near_question *question, struct near_node start) {
+  struct near *p = question->near;
+  question->inner_work = question->work >> p->shift;
   struct seeker s = {.question = question,
                      .number = p->is_refuted.n,
-                     .first_frame = p->frame.n,
                      .end = p->work + question->work,
-                     .bias = bits_next_random(&p->random)};
-  const uint32_t first_step = p->step.n;
+                     .order = bits_next_random(&p->random)};
+  const uint32_t first_frame = p->frame.n, first_move = p->move.n;
   *ARENA_PUSH(p->arena, &p->is_refuted) = false;
   bool is_found = arrive(p, &s, start, 0);
-  while (!is_found && p->frame.n > s.first_frame)
+  while (!is_found && p->frame.n > first_frame)
     is_found = advance(p, &s);
-  while (p->frame.n > s.first_frame)
+  while (p->frame.n > first_frame)
     p->visit.at[p->frame.at[--p->frame.n].visit].leads_to_witness = true;
-  p->step.n = first_step;
+  p->move.n = first_move;
   p->is_refuted.at[s.number] = !is_found && !s.is_partial && !(s.has_cycle && s.has_mark);
   return is_found ? NEAR_YES : p->is_refuted.at[s.number] ? NEAR_NO : NEAR_MAYBE;
 }

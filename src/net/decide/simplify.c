@@ -66,8 +66,8 @@ static void need_all(struct simplifier *s) {
        q++) {
     if (net_query_is_open_formula(q) && q->kind == NET_CTL)
       need(s, q->ctl);
-    for (uint32_t i = 0; q->kind == NET_LTL && q->answer == NET_UNKNOWN && i < q->claim->n_atoms;
-         i++)
+    for (uint32_t i = 0;
+         q->kind == NET_LTL && q->answer == NET_UNKNOWN && i < q->claim->n_atoms; i++)
       condition_of(s, q->atom[i].holds);
   }
 }
@@ -218,14 +218,16 @@ void simplify_all(struct simplifier *s) {
 struct simplifier *simplify_open(struct net_queries *formulas, struct net_queries *conditions,
                                  const struct net_model *model, struct arena *arena) {
   struct simplifier *s = ARENA_NEW(arena, struct simplifier);
-  *s = (struct simplifier){formulas, conditions, model, net_initial(model), arena,
-                           .pruned = ARENA_ARRAY(arena, formulas->n, struct pruned)};
+  *s = (struct simplifier){formulas, conditions,
+                           model,    net_initial(model),
+                           arena,    .pruned = ARENA_ARRAY(arena, formulas->n, struct pruned)};
   condition_of(s, &alive);
   need_all(s);
   s->is_needed = ARENA_ARRAY(arena, s->condition.n, bool);
   net_queries_begin(conditions, model, s->condition.at, s->condition.n);
   for (uint32_t i = 0; i < formulas->n; i++) {
-    const size_t n = formulas->query[i].kind == NET_LTL ? formulas->query[i].claim->n_states : 0;
+    const size_t n =
+        formulas->query[i].kind == NET_LTL ? formulas->query[i].claim->n_states : 0;
     s->pruned[i].is_useful = memset(ARENA_ARRAY(arena, 2 * n, bool), true, n);
   }
   return s;

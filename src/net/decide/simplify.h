@@ -1,7 +1,7 @@
 /* simplify.h - simplifies CTL and LTL queries by what is known of their conditions.
  *
- * A condition is a largest part of a formula that has no temporal operator. Each becomes a query
- * of its own: whether it always keeps its initial value. Walks and proofs answer those.
+ * A condition is a largest part of a formula that has no temporal operator. Each becomes a
+ * query of its own: whether it always keeps its initial value. Walks and proofs answer those.
  */
 #ifndef CAIRN_NET_DECIDE_SIMPLIFY_H
 #define CAIRN_NET_DECIDE_SIMPLIFY_H
@@ -26,7 +26,8 @@ void simplify_given(struct simplifier *, struct net_query *, const struct net_ct
 const bool *simplify_useful(const struct simplifier *, const struct net_query *);
 
 /* True if the edge reads some letter in which these atoms are true, and these false. */
-static inline bool simplify_may_take(const struct claim_edge *e, uint64_t ones, uint64_t zeros) {
+static inline bool simplify_may_take(const struct claim_edge *e, uint64_t ones,
+                                     uint64_t zeros) {
   for (uint32_t k = 0; k < e->n_cubes; k++)
     if ((e->cube[k].positive & zeros) == 0 && (e->cube[k].negative & ones) == 0)
       return true;
