@@ -239,6 +239,8 @@ static void print_text(const struct facts *f) {
     printf("net         %u places, %u transitions (%u and %u in the text)\n",
            net->net->n_places, net->net->n_transitions, net->net->n_place_groups,
            net->net->n_transition_groups);
+  if (net != NULL && net->net->n_nested_units > 0)
+    printf("units       %u in the text (NUPN)\n", net->net->n_nested_units);
   printf("size        %u process%s, %u variable%s, %u channel%s, %u action%s\n",
          model->n_processes, model->n_processes == 1 ? "" : "es", shape->n_variables,
          shape->n_variables == 1 ? "" : "s", model->n_channels,

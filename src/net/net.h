@@ -39,7 +39,8 @@ struct net_place {
   const char *name;
   uint32_t group; /* the declared place that it was unfolded from */
   uint32_t initial;
-  uint32_t capacity; /* 0: none */
+  uint32_t capacity;    /* 0: none */
+  uint32_t nested_unit; /* 0: none */
 };
 
 struct net_transition {
@@ -86,6 +87,10 @@ struct net {
   struct net_arcs reset;                /* weights are unused */
   bool has_priorities;                  /* not all priorities are equal */
   bool places_by_id, transitions_by_id; /* unfolded names are built from ids, not from names */
+  /* The units that the file declares (NUPN), numbered from 1 in its order. They form trees, but
+   * say nothing certain about markings. */
+  uint32_t n_nested_units;
+  const uint32_t *nested_parent; /* [unit]: 0 for a root */
   uint32_t n_finals;
   const struct net_final *final;
   struct ts_position unmodelled_at;

@@ -466,6 +466,22 @@ def check_the_witness_of_a_slice_is_a_run_of_the_net(t):
     assert trail == "w.trail" and t.run("trail", "m.pnml", trail).stdout.count("enter") == 2
 
 
+def check_nested_units_are_only_a_hint(t):
+    def unit(name, places, subunits=""):
+        return f'<unit id="{name}"><places>{places}</places><subunits>{subunits}</subunits></unit>'
+    left, right = unit("l", "a0\n b0"), unit("r", "a1 b1")
+    for units, is_read in ((unit("u", "", "l r") + left + right, True), (left + right + unit("u", ""), True),
+                           (left + right + left, False), (left + right + unit("u", "a0"), False),
+                           (left + right + unit("u", "go0"), False), (left + right + unit("u", "", "x"), False),
+                           (left + unit("u", "", "v") + unit("v", "", "u l"), False), (left + "<unit/>", False),
+                           (left + unit("u", "", "l") + unit("v", "", "l"), False),
+                           (230 * "<a>" + 230 * "</a>", False)):
+        t.file("m.pnml", net(f'{cycles(2)}<toolspecific tool="nupn"><structure>{units}</structure></toolspecific>'))
+        done = t.run("info", "m.pnml")
+        assert done.stdout.count("units       3 in") == done.stdout.count("NUPN") == is_read, units
+        assert done.stderr == "", done.stderr
+
+
 def check_modules(t):
     inside = "<net>" + place("i", 1) + place("o") + step("t", ["i"], ["o"]) + "</net>"
     t.file("m.pnml", f"<pnml><module><ports/>{inside}{FINAL}</module></pnml>")

@@ -261,7 +261,8 @@ static bool make_places(struct instances *b, struct colours *c, struct net *net,
         .name = place_name(b, by_name ? place->name : place->id, place->sort, colour->cell),
         .group = colour->place,
         .initial = (uint32_t)colour->initial,
-        .capacity = place->capacity};
+        .capacity = place->capacity,
+        .nested_unit = place->nested_unit};
   }
   return fine;
 }
@@ -379,6 +380,8 @@ struct net *instances_net(struct instances *b, struct colours *c) {
   for (uint32_t i = 0; i < b->net->n_places && c->all.n > 0; i++)
     special[i] = number[special[i]];
   special_add(net, b->net, special);
+  net->n_nested_units = b->net->n_nested_units;
+  net->nested_parent = b->net->nested_parent;
   net->n_finals = b->net->final.n;
   net->final = b->net->final.at;
   net->unmodelled = b->net->unmodelled;

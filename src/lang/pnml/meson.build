@@ -2,5 +2,5 @@
 # error in place of nets.
 lang_sources += files('expressions.c', 'expressions_read.c', 'claims.c', 'colours.c', 'conditions.c', 'dialects.c', 'formula_ctl.c', 'formula_ltl.c', 'formula_state.c',
   'labels.c', 'special.c', 'workflow.c', 'instances.c', 'joins.c', 'language.c',
-  'names.c', 'queries.c', 'read.c', 'sorts.c', 'terms.c', 'unfold.c', 'xml_tree.c')
+  'names.c', 'queries.c', 'read.c', 'sorts.c', 'terms.c', 'unfold.c', 'units.c', 'xml_tree.c')
 lang_sources += xml.found() ? files('xml.c', 'xml_library.c') : files('xml_none.c')

@@ -6,6 +6,7 @@
  * read last, because their inscriptions need the sorts of their places.
  */
 #include "lang/pnml/labels.h"
+#include "lang/pnml/units.h"
 
 #include <string.h>
 
@@ -30,6 +31,7 @@ struct net_reader {
     const struct xml_node **at;
     uint32_t n, capacity;
   } arc, finals;
+  const struct xml_node *units;
   struct labels labels;
   struct net_arc *final; /* the final marking given by labels of places */
   uint32_t n_final;      /* its number of places */
@@ -79,6 +81,8 @@ static void gather(struct net_reader *p, const struct xml_node *page) {
       *ARENA_PUSH(p->reader.arena, &p->arc) = at;
     else if (meaning == MEANS_FINALS)
       *ARENA_PUSH(p->reader.arena, &p->finals) = at;
+    else if (xml_is_nupn(at))
+      p->units = at;
   }
 }
 
@@ -440,6 +444,7 @@ static void read_net(struct net_reader *p, const struct xml_node *net) {
   for (uint32_t i = 0; i < p->arc.n; i++)
     read_arc(p, p->arc.at[i]);
   read_finals(p);
+  units_read(p->net, p->units);
 }
 
 struct symmetric_net *symmetric_read(struct arena *arena, struct diag *diag,

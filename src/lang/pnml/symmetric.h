@@ -93,7 +93,8 @@ struct symmetric_place {
   struct span span;
   const struct symmetric_sort *sort;
   struct symmetric_sum initial;
-  uint32_t capacity; /* 0: none */
+  uint32_t capacity;    /* 0: none */
+  uint32_t nested_unit; /* as in net/net.h */
 };
 
 struct symmetric_arc {
@@ -148,7 +149,9 @@ struct symmetric_net {
     struct net_final *at;
     uint32_t n, capacity;
   } final;
-  const char *unmodelled; /* as in net/net.h */
+  uint32_t n_nested_units; /* these three as in net/net.h */
+  const uint32_t *nested_parent;
+  const char *unmodelled;
   struct span unmodelled_at;
   /* it uses labels that earlier releases ignored, so the model hash must differ */
   bool is_revised;

@@ -17,6 +17,7 @@
 #include <string.h>
 
 #define XML_MAX_DEPTH 200u
+#define NUPN_DEPTH    4u   /* toolspecific, structure, unit, places */
 #define XML_NAMES     256u /* slots in the table of interned names; a power of two */
 
 /* An element whose end tag has not been read yet. */
@@ -175,7 +176,8 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
   if (r->failed)
     return;
   keep_text(r);
-  if (r->skipped > 0 || is_skipped(name)) {
+  if (r->skipped > 0 || is_skipped(name) ||
+      (r->depth >= NUPN_DEPTH && xml_is_nupn(r->level[r->depth - NUPN_DEPTH].node))) {
     r->skipped++;
     return;
   }
@@ -195,7 +197,8 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
   } else {
     r->root = node;
   }
-  if (xml_is(node, "toolspecific") && dialect_is_opaque(xml_attribute(node, "tool")))
+  if (xml_is(node, "toolspecific") && dialect_is_opaque(xml_attribute(node, "tool")) &&
+      !(xml_is_nupn(node) && r->depth + NUPN_DEPTH <= XML_MAX_DEPTH))
     r->skipped++;
   else
     r->level[r->depth++] = (struct level){node, &node->child};

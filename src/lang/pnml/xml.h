@@ -33,6 +33,8 @@ struct xml_node *xml_read(struct arena *, struct diag *, const struct source *);
 struct span xml_span(const struct source *, const struct xml_node *);
 
 bool xml_is(const struct xml_node *, const char *name);
+/* True of the <toolspecific> element with a net's units, of which three levels are kept. */
+bool xml_is_nupn(const struct xml_node *);
 /* The first child of this name, or NULL; `node` may be NULL. */
 const struct xml_node *xml_child(const struct xml_node *, const char *name);
 /* The value of an attribute, or NULL. */

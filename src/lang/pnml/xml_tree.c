@@ -27,3 +27,8 @@ const char *xml_attribute(const struct xml_node *node, const char *name) {
       return node->attribute[i].value;
   return NULL;
 }
+
+bool xml_is_nupn(const struct xml_node *node) {
+  const char *tool = xml_is(node, "toolspecific") ? xml_attribute(node, "tool") : NULL;
+  return tool != NULL && strcmp(tool, "nupn") == 0;
+}
