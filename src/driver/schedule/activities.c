@@ -40,7 +40,7 @@ const struct activity_row activities[] = {
     /* Walks and the solver again, for the CTL and LTL queries about a net, and their
        conditions. */
     {&activity_solver, SHORTCUTS_OF_FORMULAS, ACTIVITY_ROUND, .weight = 6},
-    {&activity_walks, SHORTCUTS_OF_FORMULAS, FROM_START, .weight = 1},
+    {&activity_walks, SHORTCUTS_OF_FORMULAS, FROM_START, .weight = 2},
 
     {.activity = NULL}};
 
