@@ -37,11 +37,9 @@ static struct ts_sum *new_sum(struct net_conditions c, int64_t constant) {
 
 static void add_place(struct net_conditions c, struct ts_sum *sum, uint32_t place,
                       int32_t weight) {
-  const struct net_layout *layout = c.model->layout;
-  const struct net_encoding spot = layout->encoding[place];
-  *ARENA_PUSH(c.arena, sum) = (struct ts_summand){
-      spot.slot, layout->slot[spot.slot].is_unit ? (int32_t)spot.value + 1 : TS_ANY_VALUE,
-      weight};
+  const struct ts_flag at = net_cell(c.model, place);
+  *ARENA_PUSH(c.arena, sum) =
+      (struct ts_summand){at.cell, at.value != 0 ? at.value : TS_ANY_VALUE, weight};
 }
 
 static void add_group(struct net_conditions c, struct ts_sum *sum, uint32_t group) {

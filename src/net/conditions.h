@@ -10,6 +10,14 @@
 
 #include "ts/stepper.h"
 
+/* The cell of a place, and its value if the place has a token; 0 for a counter. */
+static inline struct ts_flag net_cell(const struct net_model *m, uint32_t place) {
+  const struct net_encoding spot = m->layout->encoding[place];
+  return m->layout->slot[spot.slot].is_unit
+             ? (struct ts_flag){spot.slot, (int32_t)spot.value + 1}
+             : stepper_flag(m->ts.stepper, spot.slot);
+}
+
 struct net_conditions {
   const struct net_model *model;
   struct arena *arena;

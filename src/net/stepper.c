@@ -13,21 +13,21 @@ static const struct net_model *model_of(const struct ts_stepper *stepper) {
 
 /* ---- transitions ---- */
 
-static bool holds(const struct net_layout *layout, struct stepper_path *path, uint32_t place,
+static bool holds(const struct net_model *m, struct stepper_path *path, uint32_t place,
                   uint32_t tokens) {
-  const struct net_encoding spot = layout->encoding[place];
-  if (!layout->slot[spot.slot].is_unit)
-    return path->is_at_least(path, spot.slot, tokens);
-  return tokens == 0 || (tokens == 1 && stepper_equals(path, spot.slot, spot.value + 1));
+  const struct ts_flag at = net_cell(m, place);
+  if (at.value == 0)
+    return path->is_at_least(path, at.cell, tokens);
+  return tokens == 0 || (tokens == 1 && stepper_equals(path, at.cell, at.value));
 }
 
 static bool has_tokens(const struct net_model *m, struct stepper_path *path, uint32_t t) {
   const struct net_arcs *in = &m->net->in, *inhibitor = &m->net->inhibitor;
   for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++)
-    if (!holds(m->layout, path, in->at[i].place, in->at[i].weight))
+    if (!holds(m, path, in->at[i].place, in->at[i].weight))
       return false;
   for (uint32_t i = inhibitor->start[t]; i < inhibitor->start[t + 1]; i++)
-    if (holds(m->layout, path, inhibitor->at[i].place, inhibitor->at[i].weight))
+    if (holds(m, path, inhibitor->at[i].place, inhibitor->at[i].weight))
       return false;
   return true;
 }
@@ -43,19 +43,20 @@ static bool is_enabled(const struct net_model *m, struct stepper_path *path, uin
   return true;
 }
 
-/* False if the counter overflows. A cell holds at most INT32_MAX. */
-static bool put(const struct net_layout *layout, struct stepper_path *path,
-                struct net_arc arc) {
-  const struct net_encoding spot = layout->encoding[arc.place];
-  const struct net_slot *slot = &layout->slot[spot.slot];
+/* False if the cell overflows. It holds at most INT32_MAX. */
+static bool put(const struct net_model *m, struct stepper_path *path, struct net_arc arc) {
+  const struct ts_flag at = net_cell(m, arc.place);
+  const struct net_slot *slot = &m->layout->slot[at.cell];
   const int64_t max = slot->max < INT32_MAX ? slot->max : INT32_MAX;
-  if (slot->is_unit)
-    path->write(path, spot.slot, (int32_t)spot.value + 1);
+  if (at.value != 0 && (arc.weight > 1 || path->is_at_least(path, at.cell, 1)))
+    return false;
+  if (at.value != 0)
+    path->write(path, at.cell, at.value);
   else if (arc.weight > INT32_MAX || ((!slot->is_bounded || slot->max > max) &&
-                                      path->is_at_least(path, spot.slot, max - arc.weight + 1)))
+                                      path->is_at_least(path, at.cell, max - arc.weight + 1)))
     return false;
   else
-    path->add(path, spot.slot, (int32_t)arc.weight);
+    path->add(path, at.cell, (int32_t)arc.weight);
   return true;
 }
 
@@ -69,25 +70,26 @@ static enum stepper_end follow(const struct ts_stepper *stepper, uint32_t action
     return TS_BLOCKED;
   path->execute(path, action, TS_NONE);
   for (uint32_t i = net->in.start[t]; i < net->in.start[t + 1]; i++) {
-    const uint32_t slot = m->layout->encoding[net->in.at[i].place].slot;
-    if (!m->layout->slot[slot].is_unit)
-      path->add(path, slot, -(int32_t)net->in.at[i].weight);
+    const struct ts_flag at = net_cell(m, net->in.at[i].place);
+    path->add(path, at.cell, at.value != 0 ? -at.value : -(int32_t)net->in.at[i].weight);
   }
-  for (uint32_t i = net->reset.start[t]; i < net->reset.start[t + 1]; i++)
-    path->write(path, m->layout->encoding[net->reset.at[i].place].slot, 0);
+  for (uint32_t i = net->reset.start[t]; i < net->reset.start[t + 1]; i++) {
+    const struct ts_flag at = net_cell(m, net->reset.at[i].place);
+    if (at.value == 0 || stepper_equals(path, at.cell, at.value))
+      path->write(path, at.cell, 0);
+  }
   for (uint32_t i = net->out.start[t]; i < net->out.start[t + 1]; i++)
-    if (!put(m->layout, path, net->out.at[i]))
+    if (!put(m, path, net->out.at[i]))
       return TS_FAILED;
   return TS_PASSED;
 }
 
 /* ---- terms ---- */
 
-static uint32_t read_tokens(const struct net_layout *layout, struct stepper_path *path,
+static uint32_t read_tokens(const struct net_model *m, struct stepper_path *path,
                             uint32_t place) {
-  const uint32_t slot = layout->encoding[place].slot;
-  return layout->slot[slot].is_unit ? holds(layout, path, place, 1)
-                                    : (uint32_t)path->read(path, slot);
+  const struct ts_flag at = net_cell(m, place);
+  return at.value != 0 ? holds(m, path, place, 1) : (uint32_t)path->read(path, at.cell);
 }
 
 __attribute__((noinline)) static int64_t value_in_marking(const struct net_model *m,
@@ -96,7 +98,9 @@ __attribute__((noinline)) static int64_t value_in_marking(const struct net_model
   uint8_t row[TS_MAX_BYTES + 8];
   for (uint32_t i = 0; i < m->layout->n_slots; i++) {
     const struct net_slot *slot = &m->layout->slot[i];
-    ts_write(row + slot->offset, slot->bytes, (uint32_t)path->read(path, i) - slot->is_unit);
+    ts_write(row + slot->offset, slot->bytes,
+             slot->is_unit ? (uint32_t)path->read(path, i) - 1
+                           : read_tokens(m, path, slot->place[0]));
   }
   for (uint32_t i = m->layout->counter_end; i < m->layout->bytes; i++)
     row[i] = 0;
@@ -112,7 +116,7 @@ static int64_t value_of(const struct net_model *m, struct stepper_path *path,
   if (term->kind <= NET_TOKENS) {
     uint64_t sum = (uint64_t)term->value;
     for (uint32_t i = 0; term->kind == NET_TOKENS && i < term->n; i++)
-      sum += read_tokens(m->layout, path, term->item[i]);
+      sum += read_tokens(m, path, term->item[i]);
     return (int64_t)sum;
   }
   a.value = value_of(m, path, term->a);
@@ -129,7 +133,7 @@ static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_c
   const bool is_true = term == NULL ? is_enabled(m, path, leaf->index)
                        : leaf->index == TS_NONE
                            ? value_of(m, path, term) != 0
-                           : holds(m->layout, path, leaf->index, (uint32_t)term->value + 1);
+                           : holds(m, path, leaf->index, (uint32_t)term->value + 1);
   return is_true ? TS_PASSED : TS_BLOCKED;
 }
 
@@ -147,11 +151,51 @@ static bool holds_in_row(const struct ts_stepper *stepper, const void *term,
   return net_evaluate(model_of(stepper)->fire, term, row) != 0;
 }
 
+/* ---- flags ---- */
+
+/* Numbers the places of which at most one should have a token, by a declared unit or by an
+ * invariant; 0 for the others. */
+static uint32_t exclusive_set(const struct net_model *m, uint32_t place) {
+  const struct net_bound bound = m->layout->bound[place];
+  if (m->layout->slot[m->layout->encoding[place].slot].is_unit)
+    return 0;
+  if (m->net->place[place].nested_unit != 0)
+    return m->net->place[place].nested_unit;
+  return bound.tokens == 1 ? 1 + m->net->n_nested_units + bound.set : 0;
+}
+
+static const struct ts_flag *find_flags(const struct net_model *m) {
+  const struct net *net = m->net;
+  struct ts_flag *flag = ARENA_ARRAY(net->arena, m->layout->n_slots + 1u, struct ts_flag);
+  struct {
+    uint64_t tokens;
+    uint32_t n_places;
+    struct ts_flag last;
+  } *set =
+      arena_array(net->arena, 1 + (size_t)net->n_nested_units + net->n_places, sizeof *set);
+  bool has_flags = false;
+  for (uint32_t place = 0; place < net->n_places; place++) {
+    set[exclusive_set(m, place)].tokens += net->place[place].initial;
+    set[exclusive_set(m, place)].n_places++;
+  }
+  for (uint32_t place = 0; place < net->n_places; place++) {
+    const uint32_t slot = m->layout->encoding[place].slot, i = exclusive_set(m, place);
+    flag[slot] = (struct ts_flag){slot, 0};
+    if (i == 0 || set[i].n_places < 2 || set[i].tokens > 1)
+      continue;
+    set[i].last.cell = set[i].last.value++ == 0 ? slot : set[i].last.cell;
+    flag[slot] = set[i].last;
+    has_flags = true;
+  }
+  return has_flags ? flag : NULL;
+}
+
 const struct ts_stepper *net_stepper(const struct net_model *m) {
   struct net_stepper *s = ARENA_NEW(m->net->arena, struct net_stepper);
   s->model = m;
   s->stepper = (struct ts_stepper){.shape = m->shape,
                                    .n_processes = m->fire->n_actions,
+                                   .flag = find_flags(m),
                                    .is_static = true,
                                    .follow = follow,
                                    .condition = condition,

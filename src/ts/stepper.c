@@ -13,20 +13,32 @@ int32_t stepper_cell(const struct ts_shape *shape, uint32_t slot, const uint8_t 
              : 0;
 }
 
-void stepper_encode(const struct ts_stepper *s, const uint8_t *row, int32_t *cells) {
-  for (uint32_t i = 0; i < s->shape->n_slots; i++)
-    cells[i] = stepper_cell(s->shape, i, row);
+bool stepper_encode(const struct ts_stepper *s, const uint8_t *row, int32_t *cells) {
+  bool fits = true;
+  memset(cells, 0, stepper_cells(s) * sizeof *cells);
+  for (uint32_t i = 0; i < s->shape->n_slots; i++) {
+    const int32_t value = stepper_cell(s->shape, i, row);
+    const struct ts_flag flag = stepper_flag(s, i);
+    if (value == 0)
+      continue;
+    fits &= flag.value == 0 || (value == 1 && cells[flag.cell] == 0);
+    cells[flag.cell] = flag.value == 0 ? value : flag.value;
+  }
   cells[stepper_control_cell(s)] = s->control == NULL ? 0 : s->control(s, cells);
+  return fits;
 }
 
 /* Cells that are 0 are skipped, because the frames of a process slot overlap. */
 uint32_t stepper_decode(const struct ts_stepper *s, const int32_t *cells, uint8_t *row) {
   const struct ts_shape *shape = s->shape;
   memset(row, 0, ts_stride(shape));
-  for (uint32_t i = 0; i < shape->n_slots; i++)
-    if (cells[i] != 0)
+  for (uint32_t i = 0; i < shape->n_slots; i++) {
+    const struct ts_flag flag = stepper_flag(s, i);
+    const int32_t value = flag.value == 0 ? cells[i] : cells[flag.cell] == flag.value;
+    if (value != 0)
       ts_write(row + shape->slot[i].offset, shape->slot[i].bytes,
-               (uint32_t)(cells[i] - bias_of(shape, i)));
+               (uint32_t)(value - bias_of(shape, i)));
+  }
   return s->length == NULL ? shape->max_bytes : s->length(s, cells);
 }
 

@@ -69,11 +69,19 @@ struct ts_condition {
 
 enum ts_condition_of { TS_OF_PROPERTY, TS_OF_ATOM, TS_OF_VALID_END };
 
+struct ts_flag { /* a slot that is 1 if the cell has this value, and otherwise 0 */
+  uint32_t cell;
+  int32_t value; /* 0: the slot is no flag, and this is its own cell */
+};
+
 struct ts_stepper {
   const struct ts_shape *shape;
   const char *obstacle;       /* why it cannot follow this model, after "because"; or NULL */
   uint32_t n_processes;       /* in a net, transitions */
   const struct ts_range *own; /* by process: its location and variables; or NULL */
+  /* By slot, or NULL. Flags that are thought to exclude each other share the cell of one of
+   * them, and the others' cells are 0. A path that would set two fails, without a fault. */
+  const struct ts_flag *flag;
   /* Long atomic sequences are followed in parts. Between them, the control cell is not 0, and
    * the cells are an *inner state*, which no search stores. */
   bool has_inner_states;
@@ -103,6 +111,10 @@ static inline uint32_t stepper_cells(const struct ts_stepper *s) {
   return s->shape->n_slots + 1;
 }
 
+static inline struct ts_flag stepper_flag(const struct ts_stepper *s, uint32_t slot) {
+  return s->flag == NULL ? (struct ts_flag){slot, 0} : s->flag[slot];
+}
+
 static inline bool stepper_is_inner(const struct ts_stepper *s, const int32_t *cells) {
   return s->has_inner_states && cells[stepper_control_cell(s)] != 0;
 }
@@ -113,7 +125,8 @@ static inline bool stepper_equals(struct stepper_path *path, uint32_t cell, int6
 
 /* The cell of a slot, in a whole row. */
 int32_t stepper_cell(const struct ts_shape *, uint32_t slot, const uint8_t *row);
-void stepper_encode(const struct ts_stepper *, const uint8_t *row, int32_t *cells);
+/* False if two flags of a cell are set. */
+bool stepper_encode(const struct ts_stepper *, const uint8_t *row, int32_t *cells);
 /* Fills a whole row, and returns the state's length. */
 uint32_t stepper_decode(const struct ts_stepper *, const int32_t *cells, uint8_t *row);
 

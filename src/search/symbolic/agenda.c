@@ -13,8 +13,6 @@
 #include "base/array.h"
 
 #include <math.h>
-#include <stdio.h>
-#include <stdlib.h>
 
 enum {
   ERROR_LAPS = 4, /* claims may still fail on their own until the lap is this much longer */
@@ -44,12 +42,13 @@ void agenda_fail_all(struct race *r, struct symbolic_answer a) {
   }
 }
 
-/* True if a slot holds more than a cell, so that a fault may be the stepper's alone. */
-static bool exceeds_cells(const struct ts_shape *shape) {
+/* True if slots can hold more than cells, so that a fault may be the stepper's alone. */
+static bool exceeds_cells(const struct ts *ts) {
+  const struct ts_shape *shape = ts->shape;
   for (uint32_t i = 0; i < shape->n_slots; i++)
     if (shape->slot[i].bits == 32 && !shape->slot[i].is_signed)
       return true;
-  return false;
+  return ts->stepper->flag != NULL;
 }
 
 /* If a reached state violates the question, its answer is `a` with the path. */
@@ -71,9 +70,9 @@ static enum dd_status ask(struct race *r, struct space *s, uint32_t question,
   array_free(r->budget, BUDGET_STORE, w.event, w.capacity * sizeof *w.event);
   if (status != DD_FINE || !w.is_violated)
     return status;
-  r->report.end = w.needs_layout                                 ? SYMBOLIC_NEEDS_LAYOUT
-                  : w.meets_limit || exceeds_cells(r->ts->shape) ? SYMBOLIC_POOR
-                                                                 : SYMBOLIC_DISAGREES;
+  r->report.end = w.needs_layout                          ? SYMBOLIC_NEEDS_LAYOUT
+                  : w.meets_limit || exceeds_cells(r->ts) ? SYMBOLIC_POOR
+                                                          : SYMBOLIC_DISAGREES;
   if (r->report.end == SYMBOLIC_DISAGREES)
     r->report.complaint = "the compiled model does not confirm an error";
   return DD_FINE;
@@ -136,7 +135,7 @@ static bool pass_turn(struct race *r) {
   for (uint32_t i = 0; i < r->options->n_questions; i++)
     n_open += is_open_late(r, i);
   do {
-    r->turn = (r->turn + 1) % r->options->n_questions;
+    r->turn = r->turn + 1 < r->options->n_questions ? r->turn + 1 : 0;
     r->allowance *= r->turn == 0 && r->allowance < UINT64_MAX >> 8 ? ALLOWANCE_FACTOR : 1;
   } while (!is_open_late(r, r->turn));
   return n_open > 1;
@@ -158,10 +157,6 @@ enum dd_status agenda_continue(struct race *r) {
   enum dd_status status =
       atomic_load(&r->is_withdrawn[r->turn]) ? DD_FINE : late_answer(s, question, r->arena, &a);
   r->postponed_at = UINT64_MAX;
-  if (getenv("TRACE"))
-    fprintf(stderr, "question %u %s status %d verdict %d work %lu nodes %u\n", r->turn,
-            question->claim ? question->claim->name : "", status, a.verdict, s->d.work,
-            s->d.heap[0].n_nodes);
   if (status == DD_FINE && s->failing != DD_EMPTY)
     status = ask(r, s, r->turn, a);
   if (s->graph.complaint != NULL) {

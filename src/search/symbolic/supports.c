@@ -119,15 +119,19 @@ static void walk(struct walker *w, const atomic_bool *stop) {
 /* An action that reads a group of slots, as under priorities, says nothing about the order. */
 static void take_static(struct walker *w) {
   const struct ts_shape *shape = w->supports->stepper->shape;
+  uint32_t *listed_by = ARENA_ARRAY(w->arena, shape->n_slots + 1u, uint32_t);
   for (w->action = 0; w->action < shape->n_actions; w->action++) {
     const uint32_t *item = shape->reads.item + shape->reads.start[w->action];
     const bool is_whole = shape->reads.start[w->action + 1] > shape->reads.start[w->action] &&
                           *item >= shape->n_slots;
     const struct ts_rows *rows = is_whole ? &shape->writes : &shape->reads;
     uint32_t n = 0;
-    for (uint32_t i = rows->start[w->action]; i < rows->start[w->action + 1]; i++)
-      if (w->supports->is_variable[rows->item[i]])
-        w->list[n++] = rows->item[i];
+    for (uint32_t i = rows->start[w->action]; i < rows->start[w->action + 1]; i++) {
+      const uint32_t cell = stepper_flag(w->supports->stepper, rows->item[i]).cell;
+      if (w->supports->is_variable[cell] && listed_by[cell] != w->action + 1)
+        w->list[n++] = cell;
+      listed_by[cell] = w->action + 1;
+    }
     add_support(w, w->action, n);
   }
 }
@@ -143,7 +147,7 @@ static void mark_written(struct supports *s, struct arena *arena) {
          is_named[shape->n_slots + g] && i < shape->group_start[g + 1]; i++)
       memset(is_named + shape->group[i].first, true, shape->group[i].n);
   for (uint32_t i = 0; i < shape->n_slots; i++)
-    s->is_variable[i] = is_named[i] && shape->slot[i].bits > 0;
+    s->is_variable[stepper_flag(s->stepper, i).cell] |= is_named[i] && shape->slot[i].bits > 0;
   s->is_variable[stepper_control_cell(s->stepper)] = s->stepper->control != NULL;
 }
 

@@ -56,7 +56,8 @@ static bool check_accesses(struct check *check) {
   for (uint32_t i = 0; i < r->recorder.n_touched; i++) {
     const uint32_t slot = r->recorder.touched[i];
     const struct recorder_access *a = &r->recorder.access[slot];
-    if (slot == shape->n_slots || shape->slot[slot].bits == 0)
+    if (slot == shape->n_slots || shape->slot[slot].bits == 0 ||
+        stepper_flag(check->inner->stepper, slot).value != 0)
       continue;
     const bool changes = a->is_set ? a->low != a->by || a->high != a->by : a->by != 0;
     if (changes && !sets_contain(shape, &shape->writes, r->action, slot))
@@ -99,7 +100,8 @@ static bool follow_process(struct check *check, uint32_t process, bool timeout) 
     r->action = TS_NONE;
     const enum stepper_end end = stepper->follow(stepper, process, timeout, &r->recorder.path);
     r->has_moved |= r->action != TS_NONE;
-    if (end == TS_FAILED)
+    r->is_partial |= end == TS_FAILED && stepper->flag != NULL;
+    if (end == TS_FAILED && stepper->flag == NULL)
       return check_complain(check, NULL, "interpreted, a step has a fault, but no event has");
     if (end == TS_PASSED && !(check_accesses(check) && find_successor(check)))
       return false;
@@ -112,7 +114,8 @@ static bool compare(struct check *check, const uint8_t *state) {
   struct real_sets *r = check->real;
   const struct ts_stepper *stepper = check->inner->stepper;
   const struct ts_batch *all = &check->original.batch;
-  stepper_encode(stepper, state, r->cells);
+  if (!stepper_encode(stepper, state, r->cells))
+    return true;
   memset(r->is_found, 0, all->n);
   r->n_paths = 0;
   r->has_moved = r->is_partial = false;
