@@ -1,11 +1,10 @@
-/* shortcuts.c - walks and the solver, as activities. See shortcuts.h.
+/* shortcuts.c - what the automatic plan tries on a net that has outgrown its first search, as
+ * activities: walks, place invariants, the state equation and, for soundness, reduction rules.
  *
  * They work on queries, so the invariants and the deadlock check of a safety task are restated
  * as such, and so are the conditions of CTL and LTL formulas. The solver runs beside the walks,
  * in a process of its own.
  */
-#include "driver/nets/shortcuts.h"
-
 #include "driver/nets/answers.h"
 #include "driver/nets/queries.h"
 #include "driver/nets/state.h"

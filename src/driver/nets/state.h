@@ -1,9 +1,9 @@
-/* state.h - what the files behind shortcuts.h share. */
+/* state.h - what shortcuts.c shares with the files that it uses. */
 #ifndef CAIRN_DRIVER_NETS_STATE_H
 #define CAIRN_DRIVER_NETS_STATE_H
 
 #include "driver/job/job.h"
-#include "driver/nets/shortcuts.h"
+#include "driver/nets/tasks.h"
 
 #include "net/decide/audit.h"
 #include "net/decide/equation.h"

@@ -1,8 +1,6 @@
 /* tasks.c - the tasks that a net adds to the plan. See tasks.h. */
 #include "driver/nets/tasks.h"
 
-#include "driver/nets/shortcuts.h"
-
 #include "net/decide/distance.h"
 #include "net/decide/slice.h"
 

@@ -1,4 +1,4 @@
-/* tasks.h - what a net adds to the plan: tasks for its queries, and shortcuts (shortcuts.h). */
+/* tasks.h - what a net adds to the plan: tasks for its queries, and shortcuts (shortcuts.c). */
 #ifndef CAIRN_DRIVER_NETS_TASKS_H
 #define CAIRN_DRIVER_NETS_TASKS_H
 
@@ -7,6 +7,13 @@
 /* The properties that shortcuts can refute. */
 enum { TASKS_GOALS = OPTIONS_DEADLOCK | OPTIONS_TERMINAL };
 
+/* What shortcuts work on; the argument of their rows in the table of activities. */
+enum shortcuts_subject {
+  SHORTCUTS_OF_QUERIES = 1, /* those that single markings decide */
+  SHORTCUTS_OF_VERDICT = 2,
+  SHORTCUTS_OF_FORMULAS = 4 /* the CTL and LTL queries */
+};
+
 /* Appends a task for the properties that are named beside queries, and one for each query that
  * gets a search of its own. */
 void tasks_add_queries(struct plan *);
@@ -14,7 +21,7 @@ void tasks_add_queries(struct plan *);
 struct net_query *tasks_formula(const struct plan *, uint32_t claim);
 
 /* True if the model is a net, and the options leave the plan free to search parts of it or to
- * decide it without a search (nets/shortcuts.h). */
+ * decide it without a search (nets/shortcuts.c). */
 bool plan_may_reduce_net(const struct plan *);
 /* True of a task whose results answer queries, and are no verdict. */
 bool plan_answers_queries(const struct plan *, const struct plan_task *);

@@ -93,7 +93,8 @@ static bool is_constant(const struct net_ctl *f) {
 static bool is_seen(struct simplifier *s, const struct net_ctl *f, bool value) {
   if (f->kind == CTL_TERM) {
     const struct net_query *c = f->term->kind == NET_CONST ? NULL : condition_of(s, f->term);
-    return c != NULL && ((c->kind == NET_ALWAYS) == value || c->technique == NET_BY_WALK);
+    return c != NULL &&
+           ((c->kind == NET_ALWAYS) == value || c->answer == (value ? NET_TRUE : NET_FALSE));
   }
   if (f->kind == CTL_NOT)
     return is_seen(s, f->a, !value);
@@ -126,7 +127,7 @@ static const struct net_ctl *combine(struct simplifier *s, const struct net_ctl 
 /* With `is_initial`, the result need be right only in the initial marking. */
 static const struct net_ctl *rewrite(struct simplifier *s, const struct net_ctl *f,
                                      bool is_initial) {
-  if (f == NULL || f == s->given)
+  if (f == NULL || (is_initial && f == s->given))
     return f == NULL ? NULL : &constant[s->value];
   if (f->kind == CTL_TERM && f->term->kind == NET_CONST)
     return &constant[f->term->value != 0];
@@ -211,7 +212,7 @@ void simplify_all(struct simplifier *s) {
   memset(s->is_needed, false, s->condition.n);
   need_all(s);
   for (uint32_t i = 0; i < s->condition.n; i++)
-    if (!s->is_needed[i])
+    if (!s->is_needed[i]) /* neither true nor false */
       net_queries_decide(s->conditions, &s->condition.at[i], NET_NUMBER, NET_BY_SEARCH);
 }
 
