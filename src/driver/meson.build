@@ -15,6 +15,7 @@ driver_lib = static_library('driver', files(
   'plan/plan.c', 'plan/stages.c', 'plan/threads.c',
   'schedule/activities.c', 'schedule/bounded.c', 'schedule/plain.c', 'schedule/probes.c', 'schedule/runner.c',
   'schedule/schedule.c', 'schedule/symbolic.c', 'schedule/turns.c', 'schedule/waiting.c',
-  'symbolic/nets.c', 'symbolic/results.c', 'symbolic/session.c',
+  'symbolic/net_answers.c', 'symbolic/net_questions.c',
+  'symbolic/results.c', 'symbolic/session.c',
   'vacuity/conditions.c', 'vacuity/vacuity.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)

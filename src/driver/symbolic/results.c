@@ -9,7 +9,7 @@
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
 #include "driver/nets/widen.h"
-#include "driver/symbolic/nets.h"
+#include "driver/symbolic/net_answers.h"
 
 #include "search/frontier/frontier.h"
 #include "ts/samples.h"

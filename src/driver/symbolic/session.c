@@ -3,7 +3,7 @@
 
 #include "driver/plan/plan.h"
 #include "driver/plan/threads.h"
-#include "driver/symbolic/nets.h"
+#include "driver/symbolic/net_questions.h"
 
 #include "ts/product/invariant.h"
 #include "ts/stepper.h"
@@ -104,12 +104,6 @@ struct symbolic_options session_options(const struct job *job, const struct load
       .skips_rings = test != NULL && strstr(test, "retrace") != NULL,
       .max_bytes = left - left / RESERVE_PART,
       .stack_bytes = threads_stack_bytes(l)};
-}
-
-void session_add(struct session *s, struct symbolic_question question,
-                 struct session_purpose purpose) {
-  s->question[s->options.n_questions] = question;
-  s->purpose[s->options.n_questions++] = purpose;
 }
 
 /* The automaton is that of the attempt that will get the lasso. */

@@ -2,36 +2,15 @@
 #ifndef CAIRN_DRIVER_SYMBOLIC_SESSION_H
 #define CAIRN_DRIVER_SYMBOLIC_SESSION_H
 
-#include "driver/job/job.h"
-
-#include "search/symbolic/symbolic.h"
+#include "driver/symbolic/state.h"
 
 /* The reductions that keep their meaning for sets of states. */
 enum { SESSION_REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN };
-
-struct session_purpose {     /* of a question */
-  uint32_t task;             /* TS_NONE if there is none, or it has had its violation */
-  struct net_query *query;   /* or NULL */
-  bool is_negated;           /* the query is true if the question fails */
-  bool is_simplified;        /* its formula is, by proofs that an audit may yet withdraw */
-  const struct net_ctl *ctl; /* that formula */
-};
-
-struct session {
-  struct variant *variant;
-  struct symbolic_options options;
-  struct symbolic_question *question;
-  struct session_purpose *purpose;
-  uint64_t work;               /* that has been added to the job's cost */
-  struct search_result result; /* for the tasks that hold; it has a budget once it is audited */
-};
 
 /* True if the engine can answer the task, and that is open or has run out of memory. */
 bool session_may_answer(const struct job *, uint32_t task);
 /* True if it can answer some task, or some query that the searches have left open. */
 bool session_is_needed(const struct job *);
-/* Appends a question. The arrays have room for all. */
-void session_add(struct session *, struct symbolic_question, struct session_purpose);
 /* Tells the engine which questions have been answered in other ways, or have become simpler. */
 void session_inform(struct job *);
 /* True if the task can take an answer. One that has run out of memory is opened again. */

@@ -2,7 +2,7 @@
 #ifndef CAIRN_SEARCH_SYMBOLIC_AGENDA_H
 #define CAIRN_SEARCH_SYMBOLIC_AGENDA_H
 
-#include "search/symbolic/race.h"
+#include "search/symbolic/state.h"
 
 /* Gives this path to an error of the model to the open questions that can use it. */
 void agenda_fail_all(struct race *, struct symbolic_answer);

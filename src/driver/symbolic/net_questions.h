@@ -1,8 +1,8 @@
-/* nets.h - the queries and flaws of a net, as questions of the symbolic engine. */
-#ifndef CAIRN_DRIVER_SYMBOLIC_NETS_H
-#define CAIRN_DRIVER_SYMBOLIC_NETS_H
+/* net_questions.h - the queries and flaws of a net, as questions of the symbolic engine. */
+#ifndef CAIRN_DRIVER_SYMBOLIC_NET_QUESTIONS_H
+#define CAIRN_DRIVER_SYMBOLIC_NET_QUESTIONS_H
 
-#include "driver/symbolic/session.h"
+#include "driver/symbolic/state.h"
 
 enum { NETS_FLAW_QUESTIONS = 2 };
 
@@ -13,8 +13,5 @@ void nets_add_queries(struct job *, struct session *);
 void nets_restate(struct session *, uint32_t question);
 /* Asks what the task demands beside safety: soundness, liveness or reversibility. */
 void nets_add_flaws(struct job *, struct session *, uint32_t task);
-
-/* Takes the answers to queries, and the flaws that have been found, after the audit. */
-void nets_take_answers(struct job *);
 
 #endif
