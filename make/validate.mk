@@ -67,6 +67,7 @@ nets: public-models all
 	@tests/pnml/techniques.py --cairn build/cairn --count 5000
 	@tests/pnml/techniques.py --cairn build/cairn --count 5000 --temporal
 	@tests/pnml/contest.py --cairn build/cairn
+	@tests/pnml/contest.py --cairn build/cairn --table contest-all --time 10
 
 soundness: test-programs
 	@build/tests/soundness/reductions -n 1000000
@@ -106,11 +107,14 @@ grammar-coverage: all
 IN_FILES = CAIRN_CPUS=1 tests/soundness/grammar/engines_files.py --cairn build/cairn
 symbolic: all
 	@CAIRN_CPUS=1 tests/soundness/grammar/engines.py --cairn build/cairn --count 20000 --jobs $$(nproc)
+	@CAIRN_CPUS=1 tests/soundness/grammar/cycles.py --cairn build/cairn --count 12000 --jobs $$(nproc)
 	@tests/pnml/special_nets.py --cairn build/cairn --symbolic --count 5000
+	@tests/pnml/examinations.py --cairn build/cairn --count 5000
 	@$(PUBLIC_MODELS)
 	@$(IN_FILES) own cases faults
 	@$(IN_FILES) own cases faults --stress collect,retrace
 	@$(IN_FILES) reference ltsmin --seconds 30 --explicit 1000000
+	@tests/ltl/beem.py --cairn build/cairn --engine symbolic
 
 por: public-models all
 	@tests/soundness/por_conditions.py --cairn build/cairn --shared --jobs $$(nproc)

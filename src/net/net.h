@@ -16,8 +16,8 @@
  *   terminal.c  soundness, liveness and reversibility
  *   backward.c  the predecessors of a marking
  *   sums.c      rules out unreachable predecessors
- *   decide/     answers questions without a search of all markings, audits that, and answers
- * CTL
+ *   stepper.c   transitions for the symbolic engine, and in conditions.c terms
+ *   decide/     answers questions without a search of all markings, and audits that; CTL
  *
  * A read arc is represented by an input and an output arc, and a capacity by an inhibitor arc
  * to each transition that adds tokens. A reset empties its place after the inputs are taken.
@@ -87,10 +87,9 @@ struct net {
   struct net_arcs reset;                /* weights are unused */
   bool has_priorities;                  /* not all priorities are equal */
   bool places_by_id, transitions_by_id; /* unfolded names are built from ids, not from names */
-  /* The units that the file declares (NUPN), numbered from 1 in its order. They form trees, but
-   * say nothing certain about markings. */
+  /* The units that the file declares (NUPN) are numbered from 1. Each should hold at most one
+   * token, but nothing relies on that. */
   uint32_t n_nested_units;
-  const uint32_t *nested_parent; /* [unit]: 0 for a root */
   uint32_t n_finals;
   const struct net_final *final;
   struct ts_position unmodelled_at;

@@ -80,11 +80,19 @@ static void write_other_value(struct stepper_path *path, uint32_t cell, int32_t 
   sound_write(path, cell, value == 77 ? 78 : value);
 }
 
-/* Process 1 never moves ("steps"), no step fails ("failures") or all do ("alarms"), or 77 is
- * written as 78 ("writes"). */
+static bool has_set_bit(const struct ts_stepper *stepper, uint32_t process,
+                        struct stepper_path *path) {
+  const struct ts_range own = stepper->own[process];
+  return path->read(path, own.first + own.n - 1) == 1;
+}
+
+/* Process 1 never moves ("steps") or never resets its bit ("idling"), no step fails
+ * ("failures") or all do ("alarms"), or 77 is written as 78 ("writes"). */
 static enum stepper_end follow_wrongly(const struct ts_stepper *stepper, uint32_t process,
                                        bool timeout, struct stepper_path *path) {
   if (has_fault("steps") && process == 1)
+    return TS_BLOCKED;
+  if (has_fault("idling") && process == 1 && has_set_bit(stepper, process, path))
     return TS_BLOCKED;
   if (has_fault("writes") && path->write != write_other_value) {
     sound_write = path->write;

@@ -17,6 +17,7 @@ SETS = ["--engine", "symbolic", "--plan", "none"]
 CLOCK = "active proctype Clock() { byte t; do :: t = (t + 1) % 9 od }\n"
 WATCH = "byte g;\nactive proctype Watch() { do :: assert(g != 77) od }\n"
 SET = "active proctype Set() { g = 77; end: false }\n"
+IDLE = "active proctype Idle() { bit b; do :: b = 1 - b od }\n"
 # The fault, a broken model that it lets pass, and options.
 CASES = [
     ("steps", WATCH + SET + CLOCK, []),
@@ -24,6 +25,8 @@ CASES = [
     ("failures", WATCH + SET + CLOCK, []),
     ("conditions", "byte g;\n" + SET + CLOCK, ["--invariant", "g < 77"]),
     ("conditions", "byte g;\n" + SET + CLOCK, ["--ltl", "[] (g < 77)"]),
+    ("conditions", "byte g;\n" + SET + CLOCK, ["--ltl", "[] <> (g < 77)"]),
+    ("idling", "byte g;\n" + SET + IDLE, ["--ltl", "<> (g == 77)"]),
 ]
 QUEUE = """chan c = [2] of { byte }; byte sum;
 proctype Send(byte v) { atomic { c!v; sum = sum + v } }
@@ -103,6 +106,15 @@ def check_failing_allocations_beside_errors(t):
 def check_failing_allocations_while_collecting_and_retracing(t):
     t.environment["CAIRN_SYMBOLIC"] = "collect,retrace"
     refuse_each_allocation(t, t.file("m.pml", QUEUE % (4, 4)), "--engine", "symbolic", status=1)
+
+
+def check_failing_allocations_in_fair_cycles(t):
+    t.file("m.pml", "byte g;\n" + SET + IDLE + "ltl set { <> (g == 77) }\nltl unset { [] <> (g == 0) }\n")
+    refuse_each_allocation(t, "m.pml", *SETS, "--fairness", "strong", status=1)
+
+
+def check_failing_allocations_in_a_net(t):
+    refuse_each_allocation(t, f"{t.source}/models/order.pnml", *SETS, "--property", "sound", status=None)
 
 
 if __name__ == "__main__":

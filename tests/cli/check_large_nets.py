@@ -390,7 +390,8 @@ def check_witnesses_are_trails(t):
 
 def check_answers_come_when_they_are_known(t):
     t.file("m.pnml", net(cycles(60)))
-    process = t.start("check", "m.pnml", "--queries", "StateSpace", "--queries", "OneSafe", text=True)
+    process = t.start("check", "m.pnml", "--queries", "StateSpace", "--queries", "OneSafe", "--engine", "explicit",
+                      text=True)
     assert process.stdout.readline() == "FORMULA OneSafe TRUE TECHNIQUES PLACE_INVARIANTS\n"
     assert process.poll() is None
     process.send_signal(signal.SIGINT)
@@ -472,9 +473,7 @@ def check_nested_units_are_only_a_hint(t):
     left, right = unit("l", "a0\n b0"), unit("r", "a1 b1")
     for units, is_read in ((unit("u", "", "l r") + left + right, True), (left + right + unit("u", ""), True),
                            (left + right + left, False), (left + right + unit("u", "a0"), False),
-                           (left + right + unit("u", "go0"), False), (left + right + unit("u", "", "x"), False),
-                           (left + unit("u", "", "v") + unit("v", "", "u l"), False), (left + "<unit/>", False),
-                           (left + unit("u", "", "l") + unit("v", "", "l"), False),
+                           (left + right + unit("u", "go0"), False),
                            (230 * "<a>" + 230 * "</a>", False)):
         t.file("m.pnml", net(f'{cycles(2)}<toolspecific tool="nupn"><structure>{units}</structure></toolspecific>'))
         done = t.run("info", "m.pnml")

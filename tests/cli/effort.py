@@ -210,7 +210,8 @@ def check_many_passes_over_wide_levels_are_given_up(t):
            "active proctype P() { do :: n < 60 -> busy = 1; busy = 0; n++\n"
            "  :: a = (a + 1) % 40 :: b = (b + 1) % 40 :: a + b < 0 od }")
     t.environment["CAIRN_CPUS"] = "4"
-    assert "poor progress on 4" in plan_line(t, "m.pml", "--claim", "settles", "--plan-after", "1000", "--memory", "1G")
+    assert "poor progress on 4" in plan_line(t, "m.pml", "--claim", "settles", "--plan-after", "1000", "--memory", "1G",
+                                             "--engine", "explicit")
 
 
 @large

@@ -132,14 +132,21 @@ def check_formulas_and_vacuity(t):
     done = t.run("check", "m.pml", *SETS, "--json", "-", status=1)
     answer = json.loads(done.stdout)
     assert verdicts(answer) == ["verified", "verified", "violated", "verified", "violated"], verdicts(answer)
-    assert [claim["events"] > 0 for claim in answer["claims"]] == [False] * 4 + [True]
-    assert re.findall(r"note: (.*) is no invariant", done.stderr) == ["ltl live"], done.stderr
+    assert not any(claim["events"] for claim in answer["claims"]) and "explicit engine" not in done.stderr
     assert [(f["claim"], f["message"]) for f in answer["vacuity"]["findings"]] == [
         ("idle", "the premise 'x == 9' is never true")]
     for claim in answer["claims"][2::2]:
         assert f"{claim['what']} does not hold" in t.run("trail", "m.pml", claim["trail"]).stdout
     t.check("m.pml", *SETS, "--claim", "idle", "--fail-vacuous", status=1)
     t.check("m.pml", *SETS, "--claim", "low", "--invariant", "y < 2", "--fail-vacuous")
+
+
+def check_what_is_left_to_the_explicit_engine(t):
+    for model, says in ((CYCLE + "never { byte n; accept: do :: n = 1 - n od }", "has variables"),
+                        (CYCLE + "active proctype R() { atomic { do :: skip :: break od } }\n"
+                         "ltl live { [] <> (x == 0) }", "was not decided on sets")):
+        done = t.run("check", t.file("m.pml", model), *SETS, "--force", status=1)
+        assert f"{says}, so the explicit engine checks it" in done.stderr, done.stderr
 
 
 def check_reachable(t):
@@ -272,8 +279,8 @@ def check_the_plain_command_uses_sets(t):
         assert re.search(r"^plan .*symbolic search", out, re.M), out
 
 
-def check_sets_do_not_answer_for_liveness(t):
-    """The sets prove the formula. That the net has no error does not make it live: `once` fires once."""
+def check_the_plain_command_finds_a_flaw_on_sets(t):
+    """`once` fires once, and only after a meeting that no walk finds."""
     rings = [[f"p{i}_{k}" for k in range(6)] for i in range(14)]
     steps = {f"t{ring[k]}": ([ring[k]], [ring[k - 1]]) for ring in rings for k in range(6)}
     meeting = [ring[1 + i % 5] for i, ring in enumerate(rings)]
@@ -288,8 +295,21 @@ def check_sets_do_not_answer_for_liveness(t):
            "".join(f'<arc id="a{i}" source="{a}" target="{b}"/>' for i, (a, b) in enumerate(arcs)) +
            "</page></net></pnml>")
     t.skip_if_sanitized()
-    answer = t.check("n.pnml", "--property", "live", "--ltl", "[] (used <= 1)", "--memory", "60M", status=3)
-    assert sorted(verdicts(answer)) == ["inconclusive", "verified"], answer["claims"]
+    answer = t.check("n.pnml", "--property", "live", "--ltl", "[] (used <= 1)", "--memory", "60M", status=1)
+    assert sorted(verdicts(answer)) == ["verified", "violated"], answer["claims"]
+    assert answer["engine"] == "symbolic" and "once is dead" in answer["error"]["message"], answer["error"]
+
+
+def check_the_plain_command_checks_fairness_on_sets(t):
+    """The last dial always can turn. The one before it is enabled only now and then."""
+    t.file("m.pml", dials(20) + "ltl last { [] <> (d19 == 1) }\nltl before { [] <> (d18 == 1) }\n")
+    for fairness, expected in (("none", ["violated", "violated"]), ("weak", ["verified", "violated"]),
+                               ("strong", ["verified", "verified"])):
+        answer = t.check("m.pml", "--fairness", fairness, "--force", status=int("violated" in expected))
+        assert verdicts(answer) == ["verified", *expected], (fairness, answer["claims"])
+        for claim in answer["claims"]:
+            if claim["verdict"] == "violated":
+                assert "cycle" in t.run("trail", "m.pml", claim["trail"]).stdout
 
 
 @large
@@ -310,7 +330,7 @@ def check_a_checkpoint_keeps_what_the_sets_answered(t):
     """Only the sets can answer the first two properties, and nothing the last."""
     if t.is_sanitized():
         t.skip("waiting for the sets takes too long")
-    t.file("m.pml", dials(40) + "ltl low { [] (d0 + d20 < 9) }\nltl live { [] <> (d0 + d20 < 9) }\n")
+    t.file("m.pml", dials(40) + "ltl low { [] (d0 + d20 < 9) }\nnever counts { bit n; do :: n = 1 - n od }\n")
     for seconds in 1, 4, 16, 64:
         t.run("check", "m.pml", "--checkpoint", "c", "--time", str(seconds), "--json", "a.json", "--force", status=3)
         before = json.loads((t.folder / "a.json").read_text())

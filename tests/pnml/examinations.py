@@ -5,6 +5,7 @@
 
 The symbolic engine must give each answer itself. It must be that of the explicit engine and, except for LTL, that of
 the explorer. Flaws must have trails that replay. Every other net has garbage collected at every chance.
+Some nets declare units. If these are false, only the answers must be right.
 """
 import argparse
 import os
@@ -18,7 +19,24 @@ from techniques import NAMED, Checker, Formulas, Heavy, Wide, Workflow, draw, ta
 SETS = ["--engine", "symbolic"]
 
 
-def queries(checker, f):
+def declare_units(rng, net, graph, is_honest):
+    """Adds them to m.pnml. True if none ever has two tokens."""
+    def is_safe(unit):
+        return all(sum(m[p] for p in unit) <= 1 for m in (graph if is_honest else [net.first]))
+    units = []
+    for p in rng.sample(range(len(net.first)), len(net.first)):
+        unit = next((unit for unit in units if is_safe([*unit, p])), None)
+        if unit is not None:
+            unit.append(p)
+        elif is_safe([p]):
+            units.append([p])
+    text = "".join(tag("unit", tag("places", " ".join("p%d" % p for p in unit))) for unit in units)
+    with open("m.pnml", "w", encoding="utf-8") as f:
+        f.write(net.xml().replace("</net>", '<toolspecific tool="nupn">%s</toolspecific></net>' % tag("structure", text)))
+    return all(sum(m[p] for p in unit) <= 1 for m in graph for unit in units)
+
+
+def queries(checker, f, is_on_sets):
     net, graph = f.net, f.graph
     ltl = [tag(f.rng.choice(("all-paths", "exists-path")), f.path(f.rng.randrange(1, 5))) for _ in range(3)]
     ctl, sets = zip(*(f.ctl(f.rng.randrange(1, 5)) for _ in range(8)))
@@ -29,13 +47,14 @@ def queries(checker, f):
     expected = [*plain[:len(ltl)], *(net.first in where for where in sets), *values, *f.named(), *figures]
     assert plain == [str(x).upper() for x in expected], "explicitly %s, expected %s" % (plain, expected)
     answers = checker.ask(texts, expected, *words, *SETS)["queries"]
-    assert all(q["technique"] == "decision-diagrams" for q in answers[:len(texts)] + answers[-4:]), answers
+    assert not is_on_sets or {q["technique"] for q in answers[:len(texts)] + answers[-4:]} == {"decision-diagrams"}, answers
 
 
-def flaw(checker, net, graph, names):
+def flaw(checker, net, graph, names, is_on_sets=True):
     result = checker.check(*SETS, "--property", ",".join(names), "--trail", "m.trail", "--force")
     expected = all(holds(net, graph, name) for name in names)
-    assert (result["engine"], result["verdict"]) == ("symbolic", "verified" if expected else "violated"), result
+    assert result["verdict"] == ("verified" if expected else "violated"), result
+    assert result["engine"] == "symbolic" or not is_on_sets, result
     checker.seen["%s %s" % (names[0], result["verdict"])] += 1
     if not expected:
         checker.replays("m.trail")
@@ -61,8 +80,10 @@ def main():
                 name = ("live", "reversible")[turn % 2]  # random nets seldom are
                 net, graph = (draw(rng, Net, lambda n, g: holds(n, g, name)) if turn % 5 == 0 else
                               draw(rng, Heavy if turn % 7 == 0 else Wide if turn % 3 else Net))
-                queries(checker, Formulas(rng, net, graph))
-                flaw(checker, net, graph, rng.sample(("live", "reversible", "sound"), rng.choice((1, 1, 1, 2))))
+                is_true = rng.random() < 0.4 or declare_units(rng, net, graph, rng.random() < 0.7)
+                checker.seen["false units"] += not is_true
+                queries(checker, Formulas(rng, net, graph), is_true)
+                flaw(checker, net, graph, rng.sample(("live", "reversible", "sound"), rng.choice((1, 1, 1, 2))), is_true)
                 net, graph = draw(rng, Workflow)
                 flaw(checker, net, graph, ["sound"])
             except AssertionError as e:

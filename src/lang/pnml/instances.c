@@ -381,7 +381,6 @@ struct net *instances_net(struct instances *b, struct colours *c) {
     special[i] = number[special[i]];
   special_add(net, b->net, special);
   net->n_nested_units = b->net->n_nested_units;
-  net->nested_parent = b->net->nested_parent;
   net->n_finals = b->net->final.n;
   net->final = b->net->final.at;
   net->unmodelled = b->net->unmodelled;

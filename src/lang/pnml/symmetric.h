@@ -149,8 +149,7 @@ struct symmetric_net {
     struct net_final *at;
     uint32_t n, capacity;
   } final;
-  uint32_t n_nested_units; /* these three as in net/net.h */
-  const uint32_t *nested_parent;
+  uint32_t n_nested_units; /* this and the next as in net/net.h */
   const char *unmodelled;
   struct span unmodelled_at;
   /* it uses labels that earlier releases ignored, so the model hash must differ */

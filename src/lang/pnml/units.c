@@ -19,40 +19,20 @@ static bool own(const struct names *ids, const struct xml_node *list, uint32_t *
   return true;
 }
 
-static bool has_cycle(const uint32_t *parent, uint32_t n, struct arena *arena) {
-  uint32_t *seen_from = ARENA_ARRAY(arena, n + (size_t)1, uint32_t);
-  for (uint32_t start = 1; start <= n; start++) {
-    uint32_t u = start;
-    for (; u != 0 && seen_from[u] == 0; u = parent[u])
-      seen_from[u] = start;
-    if (seen_from[u] == start)
-      return true;
-  }
-  return false;
-}
-
 void units_read(struct symmetric_net *net, const struct xml_node *tool) {
   const struct xml_node *first = xml_child(xml_child(tool, "structure"), "unit");
-  struct names places = {.arena = net->arena}, units = {.arena = net->arena};
+  struct names places = {.arena = net->arena};
   uint32_t n = 0;
   if (first == NULL)
     return;
-  for (const struct xml_node *at = first; at != NULL; at = at->next)
-    if (xml_attribute(at, "id") == NULL || !names_add(&units, xml_attribute(at, "id"), ++n))
-      return;
   for (uint32_t p = 0; p < net->n_places; p++)
     if (net->place[p].sort->n_cells == 0)
       names_add(&places, net->place[p].id, p);
   uint32_t *of_place = ARENA_ARRAY(net->arena, net->n_places, uint32_t);
-  uint32_t *parent = ARENA_ARRAY(net->arena, n + (size_t)1, uint32_t), u = 1;
-  for (const struct xml_node *at = first; at != NULL; at = at->next, u++)
-    if (!own(&places, xml_child(at, "places"), of_place, u) ||
-        !own(&units, xml_child(at, "subunits"), parent, u))
+  for (const struct xml_node *at = first; at != NULL; at = at->next)
+    if (!own(&places, xml_child(at, "places"), of_place, ++n))
       return;
-  if (has_cycle(parent, n, net->arena))
-    return;
   net->n_nested_units = n;
-  net->nested_parent = parent;
   for (uint32_t p = 0; p < net->n_places; p++)
     net->place[p].nested_unit = of_place[p];
 }

@@ -6,7 +6,7 @@
 #include "lang/pnml/xml.h"
 
 /* Reads the <toolspecific> element, which may be NULL, once the places are known. Units are
- * only a hint, so the net gets none if they do not form trees over places without colours. */
+ * only a hint, so the net gets none unless they are disjoint sets of places without colours. */
 void units_read(struct symmetric_net *, const struct xml_node *);
 
 #endif
