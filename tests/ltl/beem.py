@@ -5,7 +5,7 @@
 
 Words are options of `cairn check`, as --cycles scc. A model is left out if its product has more than STATES
 states (2,000,000), as far as a search shows that: owcty visits them all, the others end with the first cycle. That a store
-that may miss states found none counts as OK. With --done answers are kept in FILE, and those that it has are not asked for
+that may miss states found none counts as OK. With --engine symbolic only the time is limited. With --done answers are kept in FILE, and those that it has are not asked for
 again, so that a run that was stopped goes on. Not part of `meson test`: it takes minutes.
 """
 
@@ -28,7 +28,7 @@ SHARED = Path(os.environ.get("CAIRN_SHARED", Path(__file__).resolve().parents[2]
 def ask(cairn, path, options, words):
     with tempfile.TemporaryDirectory() as folder:
         done = subprocess.run([cairn, "check", path, "--property", "acceptance", "--compiler", "tcc", "--json", "-",
-                               "--max-states", str(options.most), "--time", str(options.seconds), *words],
+                               *["--max-states", str(options.most)] * ("symbolic" not in words), "--time", str(options.seconds), *words],
                               cwd=folder, capture_output=True, text=True, errors="replace")
     return json.loads(done.stdout) if done.stdout.startswith("{") else {"verdict": done.stderr}
 
@@ -84,6 +84,7 @@ def main():
             print(f"FAIL {row['model']}: {answer['verdict'].strip()[:300]} ({kind}), not {row['verdict']}")
             sys.stdout.flush()
     print(f"{right} right, {wrong} wrong, {len(left_out)} left out: {' '.join(left_out)}")
+    print(f"{sum(a.get('engine') == 'symbolic' and not a['limit'] for a in answers.known.values())} decided on sets")
     print(f"{len(known)} known to differ: {' '.join(known)}")
     return 1 if wrong or not right else 0
 
