@@ -75,6 +75,8 @@ struct ir_model {
   /* ir_layout() assumes that priorities never interrupt an atomic sequence. That is wrong, but
    * reproduces the action numbers in older trails and checkpoints. */
   bool ignores_preemption;
+  /* Priorities rule out reductions, as they did for older trails and checkpoints. */
+  bool keeps_priorities;
   /* Some accesses of initialisers, `xr` and `xs` are left out. That is wrong, but reproduces
    * the merged steps in older trails. */
   bool overlooks_accesses;

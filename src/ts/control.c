@@ -5,6 +5,8 @@
  */
 #include "ts/control.h"
 
+#include "ts/facts.h"
+
 #include <assert.h>
 
 unsigned ts_access_lookup(unsigned kinds, const unsigned table[TS_ACCESS_KINDS]) {
@@ -72,4 +74,35 @@ bool ts_guard_holds(const struct ts_shape *shape, const struct ts_guard *guard,
     }
   }
   return stack[0] != 0;
+}
+
+/* ---- priorities ---- */
+
+static bool has_ended(const struct ts_control *c, uint32_t location) {
+  return c->first_step[location + 1] == c->first_step[location] + 1 &&
+         (c->step[c->first_step[location]].flags & TS_STEP_ENDS);
+}
+
+/* An ended process counts only if it may be removed while an older one can still move. */
+bool ts_control_applies(const struct ts_shape *shape, const struct ts_control *c,
+                        const uint8_t *state) {
+  uint16_t moving = TS_NO_PRIORITY, removed = TS_NO_PRIORITY;
+  for (uint32_t i = 0; i < c->n_processes; i++) {
+    const struct ts_process *p = &c->process[i];
+    const uint32_t at = facts_location(
+        shape,
+        &(struct ts_instance){p->location_slot, p->live_slot, p->number, p->tag_slot, p->tag},
+        state);
+    if (at == TS_NONE)
+      continue;
+    const uint16_t own = (uint16_t)ts_value(&shape->slot[p->priority_slot], state);
+    if (own == TS_NO_PRIORITY)
+      return false;
+    if (!has_ended(c, p->first + at))
+      moving = ts_priority_join(ts_priority_join(moving, own), p->priorities_ahead[at]);
+    else if (moving != TS_NO_PRIORITY)
+      removed = ts_priority_join(removed, own);
+    removed = p->can_end ? removed : TS_NO_PRIORITY;
+  }
+  return ts_priority_join(moving, removed) != TS_SEVERAL_PRIORITIES;
 }

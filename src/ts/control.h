@@ -184,12 +184,24 @@ struct ts_process {
   /* The process exists while the value of live_slot is above `number` and the value of tag_slot
    * is `tag`. A slot of TS_NONE imposes no condition. */
   uint32_t live_slot, number, tag_slot, tag;
+  /* The rest is set only under ts_control.has_priorities. */
+  uint32_t priority_slot;
+  const uint16_t *priorities_ahead; /* by its own location: those that it may still assign */
+  bool can_end;
 };
+
+/* A set of priorities is one of these, or its only member. */
+enum { TS_NO_PRIORITY = 0, TS_SEVERAL_PRIORITIES = 256 };
+
+static inline uint16_t ts_priority_join(uint16_t a, uint16_t b) {
+  return a == TS_NO_PRIORITY || a == b ? b : b == TS_NO_PRIORITY ? a : TS_SEVERAL_PRIORITIES;
+}
 
 /* Each array first_x has one entry for each owner, plus one: the x of owner i are x[first_x[i]]
  * to x[first_x[i+1]-1]. */
 struct ts_control {
   uint32_t first_slot; /* slot i here is slot first_slot + i of the shape */
+  bool has_priorities; /* the facts ignore them; see ts_control_applies() */
   uint32_t n_processes, n_locations, n_steps, n_items;
   const struct ts_process *process;
   const struct ts_step *step;     /* sorted by source location */
@@ -218,5 +230,10 @@ struct ts_control {
    * same for all of them. NULL in other systems. */
   const uint32_t *orbit;
 };
+
+/* Under has_priorities: true if they make no difference in this state or any later one, so that
+ * the facts hold. The shape numbers its slots as the control does. */
+bool ts_control_applies(const struct ts_shape *, const struct ts_control *,
+                        const uint8_t *state);
 
 #endif

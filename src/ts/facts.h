@@ -68,6 +68,7 @@ struct ts_facts {
   const bool *removes; /* by action: it removes an ended process. NULL: no fact concerns that */
   bool removes_at_once; /* no removal matters; otherwise only those that the model omits */
   bool fair;            /* local steps do not change which other processes are enabled */
+  bool has_priorities;  /* a higher process may hold up all local steps of another */
 };
 
 /* The location of a process in a state, or TS_NONE if it does not exist. */

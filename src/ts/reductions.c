@@ -14,9 +14,10 @@ const struct ts_exclusion ts_exclusions[MODEL_FEATURES] = {
     [FEATURE_EMBEDDED_C] = {"embedded C", "the model has embedded C", REDUCE_ALL, 0},
     [FEATURE_C_MODEL] = {"C code", "a model in C does not describe its processes", REDUCE_ALL,
                          0},
-    /* Any step may disable any other, or changes what all others read. */
-    [FEATURE_PRIORITIES] = {"priorities", "processes have priorities", OF_STEPS | OF_NUMBERS,
-                            0},
+    /* The search must go on as it began. */
+    [FEATURE_OLD_PRIORITIES] = {"priorities", "a checkpoint of 0.2.0 or earlier has priorities",
+                                OF_STEPS | OF_NUMBERS, 0},
+    /* Any step changes what all others read. */
     [FEATURE_LAST] = {"_last", "_last is used", OF_STEPS | OF_NUMBERS, 0},
     /* There is one step, in which two writes to a variable are an error whatever the values. */
     [FEATURE_SYNCHRONOUS] = {"'system sync'", "the system is synchronous",
@@ -37,6 +38,8 @@ const struct ts_exclusion ts_exclusions[MODEL_FEATURES] = {
     /* The analysis of renamings does not follow its automaton. */
     [FEATURE_TRACE] = {"a trace assertion", "the model has a trace assertion", REDUCE_SYMMETRY,
                        0},
+    /* A removal has the priority of its process. */
+    [FEATURE_PRIORITIES] = {"priorities", "processes have priorities", REDUCE_CALLS, 0},
 };
 
 enum model_feature ts_excluding(uint32_t features, unsigned reductions) {

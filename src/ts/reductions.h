@@ -42,7 +42,7 @@ struct ts_reductions_text ts_reductions_text(unsigned reductions, const char *la
 enum model_feature {
   FEATURE_EMBEDDED_C,
   FEATURE_C_MODEL,
-  FEATURE_PRIORITIES,
+  FEATURE_OLD_PRIORITIES,
   FEATURE_LAST,
   FEATURE_SYNCHRONOUS,
   FEATURE_NET_PRIORITIES,
@@ -52,6 +52,7 @@ enum model_feature {
   FEATURE_COUNTING_CLAIM,
   FEATURE_LONG_SEQUENCES,
   FEATURE_TRACE,
+  FEATURE_PRIORITIES,
   MODEL_FEATURES
 };
 

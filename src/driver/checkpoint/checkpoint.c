@@ -48,6 +48,7 @@ static const struct record_field stage_fields[] = {
     FIELD("merging", merging, 0),
     FIELD("is_automatic", is_automatic, 8),
     FIELD("is_basic", is_basic, RECORD_ADDED),
+    FIELD("reduces_priorities", reduces_priorities, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -115,6 +116,7 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   if (c->format > OLDEST)
     record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
   l->is_basic = c->stage.is_basic != 0;
+  l->keeps_priorities = c->stage.reduces_priorities == 0;
   c->symmetry.is_lacking = true;
   c->has_groups = c->format > ASYMMETRIC_SET;
   c->has_audit = c->format > UNAUDITED_SET;

@@ -35,6 +35,7 @@ struct loaded {
   bool names_symmetry; /* --reduce or --check names it, so it is used even if it does not pay */
   bool shares_searches;       /* as in struct ir_model */
   bool lacks_symmetry;        /* the search continues a checkpoint of a format up to 21 */
+  bool keeps_priorities;      /* as in struct ir_model */
   bool merges_unless_counted; /* drop REDUCE_MERGE if a claim may count steps */
   unsigned checked;           /* the reductions whose facts --check tests */
   uint32_t process_slots;     /* set before loaded_compile(); 0: automatic */

@@ -71,8 +71,10 @@ bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
   }
   l->model = l->language->parse(l->arena, l->diag, l->source, &l->how);
   bool fine = l->model != NULL;
-  if (fine)
+  if (fine) {
     l->model->hash = hash_included(l, l->model->hash);
+    l->model->keeps_priorities = l->keeps_priorities;
+  }
   for (uint32_t i = 0; fine && i < n; i++) {
     struct source *text =
         source_make(l->arena, "--invariant", invariant[i], (uint32_t)strlen(invariant[i]));

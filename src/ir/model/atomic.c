@@ -66,14 +66,18 @@ static bool may_be_rendezvous(const struct ir_model *m, const struct ir_edge *e)
   return any;
 }
 
+bool atomic_is_unguarded(const struct ir_edge *e) {
+  const struct ir_expr *g = e->guard;
+  return e->operation == NULL &&
+         (g == NULL || g->kind == IR_ELSE || (g->kind == IR_CONST && g->value != 0));
+}
+
 /* True if a process that has this edge among its options can always move. */
 static bool never_blocks(const struct ir_edge *e) {
-  const struct ir_expr *g = e->guard;
   for (uint32_t i = 0; i < e->n_effects; i++)
     if (e->effect[i].kind == IR_RUN)
       return false;
-  return e->operation == NULL && !(e->flags & IR_ENDS) &&
-         (g == NULL || g->kind == IR_ELSE || (g->kind == IR_CONST && g->value != 0));
+  return atomic_is_unguarded(e) && !(e->flags & IR_ENDS);
 }
 
 /* A process may also be in a stored state just before or after a rendezvous, but does not block
@@ -82,7 +86,7 @@ const bool *atomic_may_be_stored(const struct ir_model *m, const struct ir_proce
   bool *stored = ARENA_ARRAY(m->arena, p->n_locations, bool);
   for (uint32_t l = 0; l < p->n_locations; l++)
     stored[l] = !(p->location[l].flags & IR_IN_DSTEP);
-  for (uint32_t k = 0; k < p->n_edges && p->provided == NULL; k++)
+  for (uint32_t k = 0; k < p->n_edges && p->provided == NULL && !m->uses_priority; k++)
     stored[p->edge[k].from] &= !never_blocks(&p->edge[k]);
   for (uint32_t k = 0; k < p->n_edges; k++) {
     const struct ir_edge *e = &p->edge[k];

@@ -28,4 +28,7 @@ const bool *atomic_may_end_at_rendezvous(const struct ir_model *, const struct i
  * that leads there, or may block there within a sequence. */
 const bool *atomic_may_be_stored(const struct ir_model *, const struct ir_process *);
 
+/* True if no condition or channel can hold up the edge or, for `else`, all of its siblings. */
+bool atomic_is_unguarded(const struct ir_edge *);
+
 #endif

@@ -15,6 +15,7 @@
  * gives the soundness argument, and says what happens when a merged step fails.
  */
 #include "ir/model/atomic.h"
+#include "ir/model/priorities.h"
 #include "ir/opt/opt.h"
 
 #include "base/cut.h"
@@ -36,6 +37,7 @@ struct merge {
   uint32_t *user;    /* by item: 1 + the only process that accesses it, NO_USER or MANY_USERS */
   uint16_t *kinds;   /* by item: the kinds of access by all processes */
   uint16_t *visible; /* by item: the kinds of access by properties and claims */
+  struct priorities priorities; /* if the model uses them */
   bool has_timeout;
 };
 
@@ -276,8 +278,9 @@ static void find_local(const struct merge *m, struct graph *g) {
 /* Removes from the local locations those that the model's merging rule excludes. Only
  * TS_MERGE_LEGACY, the rule of old trails and checkpoints, merges sequences that may loop.
  * TS_MERGE_FAIR excludes steps that may enable another process: a pending local step holds off
- * every timeout, and every rendezvous with the location that it leads to. Returns true if a
- * location remains that fairness would exclude. */
+ * every timeout, and every rendezvous with the location that it leads to. Under priorities it
+ * holds off lower processes too, and such a rendezvous may enable a higher one. Returns true if
+ * a location remains that fairness would exclude. */
 static bool apply_rule(const struct merge *m, struct graph *g) {
   const enum ts_merging rule = m->model->merging;
   const bool *loops = atomic_may_loop(m->model, g->process);
@@ -285,6 +288,9 @@ static bool apply_rule(const struct merge *m, struct graph *g) {
   bool unfair = false;
   for (uint32_t l = 0; l < g->process->n_locations; l++) {
     const bool enables = m->has_timeout || approaches[l];
+    if (m->model->uses_priority &&
+        (approaches[l] || m->priorities.of[g->process->index].high > m->priorities.all.low))
+      g->local[l] = false;
     if (loops[l] && rule != TS_MERGE_LEGACY)
       g->local[l] = false;
     if (enables && rule == TS_MERGE_FAIR)
@@ -366,6 +372,9 @@ static bool open_merge(struct merge *m, struct ir_model *model,
     return false;
   }
   find_users(m);
+  m->facts->has_priorities = model->uses_priority;
+  if (model->uses_priority)
+    m->priorities = priorities_bound(model);
   return true;
 }
 

@@ -1,6 +1,8 @@
 /* stepper.c - builds the interpreter's tables, and offers it as a stepper (ts/stepper.h). */
 #include "ir/step/interpreter.h"
 
+#include "ir/model/priorities.h"
+
 /* ---- tables ---- */
 
 static const struct step_channel *list_channels(const struct ir_model *m,
@@ -76,36 +78,11 @@ static void add_actions(const struct step_model *s, const struct ir_process *p,
   t->first = first;
 }
 
-static void allow_priority(struct step_model *s, struct step_template *t, struct ir_range r) {
-  if (r.low < 0 || r.high > UINT8_MAX)
-    r = (struct ir_range){0, UINT8_MAX};
-  t->priority.low = r.low < t->priority.low ? r.low : t->priority.low;
-  t->priority.high = r.high > t->priority.high ? r.high : t->priority.high;
-  s->max_priority = r.high > s->max_priority ? r.high : s->max_priority;
-}
-
-static void note_effect(struct step_model *s, struct step_template *t,
-                        const struct ir_effect *e) {
-  if (e->kind == IR_RUN)
-    allow_priority(s, &t[e->process->index],
-                   e->value == NULL ? (struct ir_range){1, 1} : ir_range(e->value));
-  for (uint32_t i = 0; e->kind == IR_SET_PRIORITY && i < s->model->n_processes; i++)
-    allow_priority(s, &t[i], ir_range(e->value));
-}
-
 static void bound_priorities(struct step_model *s, struct step_template *t) {
-  const struct ir_model *m = s->model;
-  for (uint32_t i = 0; i < m->n_processes; i++)
-    t[i].priority = (struct ir_range){UINT8_MAX, 0};
-  for (uint32_t i = 0; i < m->n_active; i++) {
-    const int32_t priority = m->active[i]->priority & UINT8_MAX;
-    allow_priority(s, &t[m->active[i]->index], (struct ir_range){priority, priority});
-  }
-  for (uint32_t i = 0; i < m->n_processes; i++)
-    for (const struct ir_edge *e = m->process[i]->edge;
-         e < m->process[i]->edge + m->process[i]->n_edges; e++)
-      for (uint32_t k = 0; k < e->n_effects; k++)
-        note_effect(s, t, &e->effect[k]);
+  const struct priorities bounds = priorities_bound(s->model);
+  for (uint32_t i = 0; i < s->model->n_processes; i++)
+    t[i].priority = bounds.of[i];
+  s->max_priority = bounds.all.high;
 }
 
 static struct step_template *make_templates(struct step_model *s) {

@@ -10,6 +10,7 @@
  */
 #include "ir/symmetry/encoding.h"
 
+#include "ir/model/priorities.h"
 #include "ir/symmetry/encoding_labels.h"
 
 #include "base/bits.h"
@@ -46,13 +47,16 @@ void encoding_open(struct encoding *e, struct machine *m, bool is_partial) {
                          .of_channel = nothing(n->arena, n->n_channels),
                          .of_node = ARENA_ARRAY(n->arena, n->n_actors, uint32_t *),
                          .is_partial = is_partial};
+  const struct ir_range *priority =
+      n->model->uses_priority ? priorities_bound(n->model).of : NULL;
   terms_spend(&n->terms, n->n_cells);
   for (uint32_t i = 0; i < n->n_actors; i++) {
     const struct ir_process *p = n->actor[i].process;
+    const uint64_t rank = priority == NULL ? 0 : (uint64_t)priority[p->index].low;
     e->of_node[i] = nothing(n->arena, p->n_locations);
     add_base(e,
              label_of(VERTEX_PROCESS, p->is_deterministic,
-                      (uint64_t)p->location_bytes << 32 | p->n_locations),
+                      rank << 40 | (uint64_t)p->location_bytes << 32 | p->n_locations),
              0, i, 0);
   }
 }

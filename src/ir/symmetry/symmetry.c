@@ -7,6 +7,7 @@
 #include "ir/symmetry/symmetry.h"
 
 #include "ir/embedded.h"
+#include "ir/model/priorities.h"
 #include "ir/symmetry/group.h"
 #include "ts/product/invariant.h"
 
@@ -30,6 +31,8 @@ static void refuse_features(struct network *n) {
   const enum model_feature feature = ts_excluding(ir_features(n->model), REDUCE_SYMMETRY);
   if (feature != MODEL_FEATURES)
     network_refuse(n, ts_exclusions[feature].clause, ir_feature_span(n->model, feature));
+  if (n->model->uses_priority && !priorities_only_order_setup(n->model))
+    network_refuse(n, "priorities do more than order a set-up", n->model->priority_use);
 }
 
 static void find_steps(struct analysis *a) {

@@ -60,6 +60,13 @@ static bool is_among(struct ts_range actions, const struct ts_edge *edge) {
   return edge->event.action - actions.first < actions.n;
 }
 
+static bool has_events(const struct facts *f, struct ts_range local) {
+  for (uint32_t i = 0; i < f->here.batch.n; i++)
+    if (is_among(local, &f->here.batch.edge[i]))
+      return true;
+  return false;
+}
+
 /* True if f->then, which has only local events, has the same ones as f->here. */
 static bool same_events(const struct facts *f, struct ts_range local) {
   uint32_t k = 0;
@@ -171,6 +178,10 @@ static void check_local(struct facts *f, struct ts_range local, const uint8_t *s
     const struct ts_edge *edge = &f->here.batch.edge[i];
     if (is_among(local, edge) || edge->kind == TS_MODEL_ERROR ||
         !fill(f, &f->then, list_row(&f->here, i), edge->length, check_only(&f->only, local)))
+      continue;
+    const bool is_held_up =
+        f->facts->has_priorities && (f->then.batch.n == 0 || !has_events(f, local));
+    if (is_held_up)
       continue;
     if (!same_events(f, local))
       complain(f, CHECK_MERGED, "a step that would be merged depends on", edge->event.action,

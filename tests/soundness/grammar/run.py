@@ -87,8 +87,6 @@ def trials(r, family, model):
     if family in ("promela", "dve") or r.random() < THOROUGH:
         return [*safety_trials(r, model), *verdict_trials(r, model)]
     if not model.is_replicated:
-        if "priority" in model.text and not model.has_claims:  # which rules out partial order reduction
-            return [("compare_safety", [ALL])]
         strategy = r.choice(STRATEGIES + ["por:stubborn"] * 10 * (":: skip :: skip" in model.text))
         strategy += ",merge" * (r.random() < (0.7 if model.has_claims else 0.2) and not COUNTS.search(model.text))
         found = [("self_check", [["--check", "por", "--reduce", strategy], ALL])]

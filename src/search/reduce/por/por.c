@@ -70,7 +70,8 @@ struct reduction {
   struct process_view view; /* the processes of the current state */
   struct guard_cache guards;
   struct choice_cache cache;
-  bool has_view; /* `view` was read from the current state */
+  bool has_facts; /* they hold in the current state */
+  bool has_view;  /* `view` was read from the current state */
   struct need need[PROCESS_BITS];
   uint64_t *skip;        /* the actions to skip, as last returned */
   const uint32_t *local; /* the processes that have only local steps */
@@ -177,10 +178,12 @@ static void ensure_view(struct reduction *r) {
 /* Also lists the processes that have only local steps. Each state gets a new stamp, which
  * outdates all cached values; they are cleared only when it wraps around. */
 static uint64_t por_enter_state(struct reduction *r, const uint8_t *row, uint32_t length) {
-  if (r->control == NULL)
-    return 0;
   r->has_sets = r->has_stubborn = r->has_view = false;
-  r->next = 0;
+  r->next = r->n_local = 0;
+  r->has_facts = r->control != NULL &&
+                 (!r->control->has_priorities || ts_control_applies(r->shape, r->control, row));
+  if (!r->has_facts)
+    return 0;
   if (process_view_begin(&r->view)) {
     memset(r->guards.evaluated, 0, r->guards.n_guards * sizeof *r->guards.evaluated);
     memset(r->need, 0, sizeof r->need);
@@ -205,7 +208,7 @@ static const uint64_t *por_guess(struct reduction *r) {
 }
 
 static void por_add_enabled(struct reduction *r, const struct ts_edge *edge, uint32_t n) {
-  if (r->control == NULL)
+  if (!r->has_facts)
     return;
   ensure_view(r);
   process_view_add_events(&r->view, edge, n);
@@ -216,12 +219,12 @@ static const struct reduction_choice *por_cached_choice(struct reduction *r,
                                                         const struct ts_edge *edge,
                                                         uint32_t n) {
   static const struct reduction_choice none = {false, 0, 0};
-  return r->control == NULL ? &none : choice_cache_find(&r->cache, strategy, edge, n);
+  return !r->has_facts ? &none : choice_cache_find(&r->cache, strategy, edge, n);
 }
 
 static void por_cache_choice(struct reduction *r, enum por_strategy strategy,
                              const struct reduction_choice *choice) {
-  if (r->control != NULL)
+  if (r->has_facts)
     choice_cache_add(&r->cache, strategy, choice);
 }
 
@@ -383,7 +386,7 @@ static const uint64_t *por_choose(struct reduction *r, enum por_strategy strateg
                                   uint32_t which, uint64_t *work) {
   if (strategy == POR_LOCAL)
     return local_set(r, which);
-  if (r->control == NULL)
+  if (!r->has_facts)
     return NULL;
   if (strategy == POR_STUBBORN)
     return stubborn_set(r, which, work);
