@@ -10,6 +10,7 @@
  */
 #include "ir/symmetry/network.h"
 
+#include "ir/model/priorities.h"
 #include "ir/model/visit.h"
 #include "ir/opt/opt.h"
 
@@ -179,7 +180,18 @@ static void refuse_calls(struct network *n) {
   }
 }
 
+/* Such a removal holds up the older processes, so a run cannot leave it out. */
+static void refuse_urgent_removals(struct network *n) {
+  const struct priorities b = priorities_bound(n->model);
+  for (uint32_t i = first_removable(n); i < n->n_actors; i++)
+    if (i > 0 && b.of[n->actor[i].process->index].high > b.all.low)
+      network_refuse(n, "a process of higher priority ends, and is not declared first",
+                     n->actor[i].process->span);
+}
+
 void network_check_removals(struct network *n) {
+  if (n->model->uses_priority)
+    refuse_urgent_removals(n);
   if (n->model->removes_ended && n->creator != TS_NONE)
     refuse_calls(n);
   if (first_removable(n) == n->n_actors)

@@ -32,8 +32,9 @@ def base(seed):
 
 def assign_somewhere(r, text):
     """After a statement of some process."""
-    end = re.search(r"^(never|ltl|trace|notrace) |\Z", text, re.M).start()
-    places = [(a, b) for a, b in parts(text) if text[a + 1] == "s" and HEAD.search(text).start() < a < end]
+    start = re.search(r"proctype |^init ", text, re.M).start()
+    end = re.search(r"^(⟦o)?(never|ltl|trace|notrace) |\Z", text, re.M).start()
+    places = [(a, b) for a, b in parts(text) if text[a + 1] == "s" and start < a < end]
     if not places:
         return text
     _, b = r.choice(places)
