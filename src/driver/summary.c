@@ -214,6 +214,8 @@ void summary_make(struct summary *s, struct job *job) {
   struct outcome *outcome = s->shown == NULL ? &job->blank : &s->shown->outcome;
   if (s->shown == NULL || plan->queries.n == 0)
     record_unsearched(job, outcome);
+  if (s->shown == NULL && plan->answer != NULL)
+    queries_report(plan, outcome);
   if (s->shown == NULL)
     return;
   outcome->checkpoints = (struct outcome_checkpoints){c->written, c->bytes, c->seconds};

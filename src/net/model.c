@@ -426,7 +426,7 @@ struct net_model *net_open(const struct net *net, const struct net_options *opti
   add_explanations(&s, options);
   model->ts.shape = s.shape;
   model->ts.self = model;
-  model->ts.stepper = net_stepper(model);
+  model->ts.stepper = net_stepper(model, true);
   model->code = net_code;
   model->code.ends = net->n_finals > 0 ? ends : NULL;
   model->code.undo = net_count_arcs(net, &net->reset) > 0 ? NULL : undo;

@@ -76,6 +76,8 @@ const uint8_t *net_initial(const struct net_model *);
 bool net_group_enabled(const struct net_model *, uint32_t group, const uint8_t *state);
 
 /* The net as a stepper (ts/stepper.h) with a process for each action, in the net's arena. */
-const struct ts_stepper *net_stepper(const struct net_model *);
+/* It must be the model's own when it is used. With `trusts_units`, the places of a declared
+ * unit share a cell. */
+const struct ts_stepper *net_stepper(const struct net_model *, bool trusts_units);
 
 #endif

@@ -155,16 +155,16 @@ static bool holds_in_row(const struct ts_stepper *stepper, const void *term,
 
 /* Numbers the places of which at most one should have a token, by a declared unit or by an
  * invariant; 0 for the others. */
-static uint32_t exclusive_set(const struct net_model *m, uint32_t place) {
+static uint32_t exclusive_set(const struct net_model *m, uint32_t place, bool trusts_units) {
   const struct net_bound bound = m->layout->bound[place];
   if (m->layout->slot[m->layout->encoding[place].slot].is_unit)
     return 0;
-  if (m->net->place[place].nested_unit != 0)
+  if (trusts_units && m->net->place[place].nested_unit != 0)
     return m->net->place[place].nested_unit;
   return bound.tokens == 1 ? 1 + m->net->n_nested_units + bound.set : 0;
 }
 
-static const struct ts_flag *find_flags(const struct net_model *m) {
+static const struct ts_flag *find_flags(const struct net_model *m, bool trusts_units) {
   const struct net *net = m->net;
   struct ts_flag *flag = ARENA_ARRAY(net->arena, m->layout->n_slots + 1u, struct ts_flag);
   struct {
@@ -175,11 +175,12 @@ static const struct ts_flag *find_flags(const struct net_model *m) {
       arena_array(net->arena, 1 + (size_t)net->n_nested_units + net->n_places, sizeof *set);
   bool has_flags = false;
   for (uint32_t place = 0; place < net->n_places; place++) {
-    set[exclusive_set(m, place)].tokens += net->place[place].initial;
-    set[exclusive_set(m, place)].n_places++;
+    set[exclusive_set(m, place, trusts_units)].tokens += net->place[place].initial;
+    set[exclusive_set(m, place, trusts_units)].n_places++;
   }
   for (uint32_t place = 0; place < net->n_places; place++) {
-    const uint32_t slot = m->layout->encoding[place].slot, i = exclusive_set(m, place);
+    const uint32_t slot = m->layout->encoding[place].slot,
+                   i = exclusive_set(m, place, trusts_units);
     flag[slot] = (struct ts_flag){slot, 0};
     if (i == 0 || set[i].n_places < 2 || set[i].tokens > 1)
       continue;
@@ -190,12 +191,12 @@ static const struct ts_flag *find_flags(const struct net_model *m) {
   return has_flags ? flag : NULL;
 }
 
-const struct ts_stepper *net_stepper(const struct net_model *m) {
+const struct ts_stepper *net_stepper(const struct net_model *m, bool trusts_units) {
   struct net_stepper *s = ARENA_NEW(m->net->arena, struct net_stepper);
   s->model = m;
   s->stepper = (struct ts_stepper){.shape = m->shape,
                                    .n_processes = m->fire->n_actions,
-                                   .flag = find_flags(m),
+                                   .flag = find_flags(m, trusts_units),
                                    .is_static = true,
                                    .follow = follow,
                                    .condition = condition,

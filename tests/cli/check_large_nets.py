@@ -13,6 +13,7 @@ from harness import main
 from nets import QUERY, arc, formula, net, place, transition
 
 SOME, ALWAYS = "<exists-path><finally>%s</finally></exists-path>", "<all-paths><globally>%s</globally></all-paths>"
+SETS = ["--engine", "symbolic"]
 
 
 def step(name, inputs, outputs):
@@ -479,6 +480,45 @@ def check_nested_units_are_only_a_hint(t):
         done = t.run("info", "m.pnml")
         assert done.stdout.count("units       3 in") == done.stdout.count("NUPN") == is_read, units
         assert done.stderr == "", done.stderr
+
+
+def check_false_units_are_ignored(t):
+    fork = place("s", 1) + "".join(map(place, "xyz")) + step("fork", "s", "xyz")
+    for safe, says in ("true", 1), ("false", 0):
+        units = f'<structure safe="{safe}"><unit id="u"><places>x y z</places></unit></structure>'
+        t.file("m.pnml", net(f'{cycles(39)}{fork}<toolspecific tool="nupn">{units}</toolspecific>'))
+        done = t.run("check", "m.pnml", "--queries", "StateSpace", *SETS)
+        assert f"STATES {2**40} " in done.stdout and done.stderr.count("the units are ignored") == says, done
+
+
+def check_a_violated_invariant_beside_queries_on_sets(t):
+    t.file("m.pnml", net(cycles(40)))
+    answer = result(t, "--queries", "StateSpace", "--invariant", "b0 + b1 < 2", *SETS, status=1)
+    assert answer["queries"][0]["answer"] == str(2**40) and answer["error"]["length"] == 2, answer
+
+
+def check_queries_on_sets_are_reported_without_a_search(t):
+    """One query is decided by the net's text, and another cannot be read."""
+    t.file("m.pnml", net(cycles(40) + place("still", 1)))
+    often = "<all-paths><globally><finally>%s</finally></globally></all-paths>"
+    t.file("f.xml", QUERY % (formula("holds", often % at_least(1, "a0", "b0")) + formula("fails", often % at_least(1, "a0"))
+                             + formula("nested", often % f"<exists-path><next>{at_least(1, 'a0')}</next></exists-path>")))
+    for words in [], ["--trail", "w.trail"]:
+        answer = result(t, "--queries", "f.xml", "--queries", "StableMarking", *SETS, *words, status=3)
+        found = {q["id"]: (q["answer"], q["technique"]) for q in answer["queries"]}
+        assert found == {"holds": ("TRUE", "decision-diagrams"), "fails": ("FALSE", "decision-diagrams"),
+                         "nested": (None, None), "StableMarking": ("TRUE", "explicit")}, found
+        assert answer["technique"] == "decision-diagrams"
+
+
+def check_queries_on_sets_are_reported_at_the_time_limit(t):
+    """The markings are the permutations of 30 tokens."""
+    n = 30
+    t.file("m.pnml", net("".join(place(f"p{i}_{k}", int(i == k)) for i in range(n) for k in range(n)) + "".join(
+        step(f"t{i}_{a}_{b}", [f"p{i}_{a}", f"p{i + 1}_{b}"], [f"p{i}_{b}", f"p{i + 1}_{a}"])
+        for i in range(n - 1) for a in range(n) for b in range(a + 1, n))))
+    answer = result(t, "--queries", "StateSpace", *SETS, "--time", "2", status=3)
+    assert [q["answer"] for q in answer["queries"]] == [None] * 4 and answer["verdict"] == "inconclusive", answer
 
 
 def check_modules(t):

@@ -5,7 +5,7 @@
 
 The symbolic engine must give each answer itself. It must be that of the explicit engine and, except for LTL, that of
 the explorer. Flaws must have trails that replay. Every other net has garbage collected at every chance.
-Some nets declare units. If these are false, only the answers must be right.
+Some nets declare units, which may be false.
 """
 import argparse
 import os
@@ -36,7 +36,7 @@ def declare_units(rng, net, graph, is_honest):
     return all(sum(m[p] for p in unit) <= 1 for m in graph for unit in units)
 
 
-def queries(checker, f, is_on_sets):
+def queries(checker, f):
     net, graph = f.net, f.graph
     ltl = [tag(f.rng.choice(("all-paths", "exists-path")), f.path(f.rng.randrange(1, 5))) for _ in range(3)]
     ctl, sets = zip(*(f.ctl(f.rng.randrange(1, 5)) for _ in range(8)))
@@ -47,14 +47,14 @@ def queries(checker, f, is_on_sets):
     expected = [*plain[:len(ltl)], *(net.first in where for where in sets), *values, *f.named(), *figures]
     assert plain == [str(x).upper() for x in expected], "explicitly %s, expected %s" % (plain, expected)
     answers = checker.ask(texts, expected, *words, *SETS)["queries"]
-    assert not is_on_sets or {q["technique"] for q in answers[:len(texts)] + answers[-4:]} == {"decision-diagrams"}, answers
+    assert {q["technique"] for q in answers[:len(texts)] + answers[-4:]} == {"decision-diagrams"}, answers
 
 
-def flaw(checker, net, graph, names, is_on_sets=True):
+def flaw(checker, net, graph, names):
     result = checker.check(*SETS, "--property", ",".join(names), "--trail", "m.trail", "--force")
     expected = all(holds(net, graph, name) for name in names)
     assert result["verdict"] == ("verified" if expected else "violated"), result
-    assert result["engine"] == "symbolic" or not is_on_sets, result
+    assert result["engine"] == "symbolic", result
     checker.seen["%s %s" % (names[0], result["verdict"])] += 1
     if not expected:
         checker.replays("m.trail")
@@ -80,10 +80,10 @@ def main():
                 name = ("live", "reversible")[turn % 2]  # random nets seldom are
                 net, graph = (draw(rng, Net, lambda n, g: holds(n, g, name)) if turn % 5 == 0 else
                               draw(rng, Heavy if turn % 7 == 0 else Wide if turn % 3 else Net))
-                is_true = rng.random() < 0.4 or declare_units(rng, net, graph, rng.random() < 0.7)
-                checker.seen["false units"] += not is_true
-                queries(checker, Formulas(rng, net, graph), is_true)
-                flaw(checker, net, graph, rng.sample(("live", "reversible", "sound"), rng.choice((1, 1, 1, 2))), is_true)
+                if rng.random() < 0.6:
+                    checker.seen["false units"] += not declare_units(rng, net, graph, rng.random() < 0.7)
+                queries(checker, Formulas(rng, net, graph))
+                flaw(checker, net, graph, rng.sample(("live", "reversible", "sound"), rng.choice((1, 1, 1, 2))))
                 net, graph = draw(rng, Workflow)
                 flaw(checker, net, graph, ["sound"])
             except AssertionError as e:

@@ -47,8 +47,9 @@ struct job_task {
   struct attempt *suspended[JOB_ACCOUNTS]; /* by activity; or NULL */
 };
 
-struct job_sets { /* what the symbolic engine has done */
-  bool has_begun; /* beside a leader */
+struct job_sets {     /* what the symbolic engine has done */
+  bool has_begun;     /* beside a leader */
+  bool ignores_units; /* those that a net declares have proved false */
   enum symbolic_end end;
   uint32_t layout_size; /* that it needs, as in struct job */
   struct search_stats stats;

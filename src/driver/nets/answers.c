@@ -209,24 +209,31 @@ static void update(struct job *job) {
     answers_announce(job);
 }
 
-/* If no search has answered a query, the report shows none. */
+/* If no explicit search has had a part in the answers, the report shows none. */
 static void finish(struct job *job) {
   const struct net_queries *q = &job->plan->queries;
   const char *technique = NULL;
   update(job);
   for (uint32_t i = 0; i < q->n; i++) {
     const char *own = queries_technique(q->query[i].technique);
-    if (q->query[i].technique == NET_BY_SEARCH)
+    if (q->query[i].technique != NET_BY_SEARCH)
+      technique = technique == NULL || technique == own ? own : "several";
+    else if (job->totals.events > 0)
       return;
-    technique = technique == NULL || technique == own ? own : "several";
   }
+  if (technique == NULL && q->n > 0 && job->sets.stats.sets.is_used)
+    technique = queries_technique(NET_BY_SETS);
   if (technique == NULL)
     return;
   const uint32_t first = job->plan->beside_queries == job->plan->task;
   job->task[first].is_done = false;
   struct attempt *a = answers_begin(job, first, technique);
-  if (a != NULL)
-    job_keep(job, a, true);
+  if (a == NULL)
+    return;
+  for (uint32_t i = 0; i < q->n; i++)
+    if (q->query[i].answer == NET_UNKNOWN)
+      a->result.limit = a->result.ended_by = job->ended_by;
+  job_keep(job, a, true);
 }
 
 const struct activity activity_answers = {.update = update, .finish = finish};

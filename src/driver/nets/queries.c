@@ -122,6 +122,8 @@ void queries_record(struct net_queries *q, const struct plan_task *task,
       outcome->marking != NULL ? *outcome->marking : (struct outcome_marking){0};
   const uint64_t stats[NET_STATS] = {r->stats.stored, r->stats.events, most.most_in_place,
                                      most.most};
+  if (outcome->technique != NULL) /* there was no search */
+    return;
   if (task->claim != TS_NONE) {
     if (task->formula != NULL && (complete || is_accepted(outcome)))
       net_queries_answer_ltl(q, task->formula, !complete, NET_BY_SEARCH);

@@ -70,11 +70,14 @@ static void make_result(struct job *job, enum search_limit limit, struct search_
   const bool tests = limit == SEARCH_NO_LIMIT && job->session->options.is_audited;
   struct containment c = {job->symbolic, l->ts->shape,
                           arena_alloc(job->plan->loaded->arena, stride + 8u), false};
+  const uint32_t n_ignored =
+      job->session->options.ignores_properties ? l->ts->shape->n_properties : 0;
   const struct search_options options = {.order.kind = frontier_by_name("bfs"),
                                          .store.kind = store_kinds[0],
                                          .limit.states =
                                              tests ? 2 + AUDIT_BYTES / (stride + 8) : 1,
                                          .pause = {.call = is_brief, .ticks = AUDIT_TICKS},
+                                         .first_property = n_ignored,
                                          .visit = tests ? test_state : NULL,
                                          .visitor = &c};
   search_run_once(l->ts, &options, l->budget, r);
@@ -185,6 +188,19 @@ static bool widen_layout(struct job *job) {
   return net == NULL || !widen_is_unbounded(net, job->session->work, job->deadline);
 }
 
+/* False if no declared units were in use. */
+static bool drop_units(struct job *job) {
+  const struct net_model *net = loaded_net(job->session->variant->loaded);
+  if (net == NULL || net->net->n_nested_units == 0 || job->sets.ignores_units)
+    return false;
+  if (!job->plan->o->value[OPTION_QUIET].given)
+    fputs("note: a unit that the file declares (NUPN) can hold two tokens, so the units are "
+          "ignored\n",
+          job->plan->o->messages);
+  job->sets.ignores_units = true;
+  return true;
+}
+
 static enum search_limit limit_of(const struct job *job, enum symbolic_end end) {
   return end == SYMBOLIC_NO_MEMORY  ? SEARCH_MEMORY
          : end == SYMBOLIC_TOO_WIDE ? SEARCH_TOO_WIDE
@@ -213,6 +229,7 @@ bool results_take(struct job *job) {
     job_note_failure(job, report->complaint, "the symbolic engine");
   }
   goes_on |= report->end == SYMBOLIC_NEEDS_LAYOUT && widen_layout(job);
+  goes_on |= report->end == SYMBOLIC_EXCEEDS_CELLS && drop_units(job);
   const uint64_t states = report->stats.stored, left = UINT64_MAX - job->totals.states;
   job->totals.states += states < left ? states : left;
   session_close(job);

@@ -114,9 +114,9 @@ static void add_claim(struct job *job, struct session *s, uint32_t task) {
   struct net_query *query = t->formula;
   struct symbolic_question q = {SYMBOLIC_INVARIANT, .claim = &l->ts->shape->claim[t->claim]};
   if (query != NULL || !is_invariant(l->ts->shape, q.claim))
-    q = (struct symbolic_question){
-        SYMBOLIC_CLAIM, plan_claim_for(plan, t, l, plan_methods(plan, t, 0).engine),
-        .omits_path = query != NULL && !plan->o->value[OPTION_TRAIL].given};
+    q = (struct symbolic_question){SYMBOLIC_CLAIM,
+                                   plan_claim_for(plan, t, l, plan_methods(plan, t, 0).engine),
+                                   .omits_path = query != NULL};
   session_add(
       s, q,
       (struct session_purpose){task, query, .is_negated = query != NULL && query->inverted});
@@ -160,6 +160,8 @@ bool session_open(struct job *job, bool is_tentative) {
   const struct loaded *l = v->loaded;
   if (v->profile == NULL)
     v->profile = profile_open(l->ts->shape, l->budget, plan->o->value[OPTION_PROFILE].given);
+  if (job->sets.ignores_units)
+    l->ts->stepper = net_stepper(loaded_net(l), false);
   s->options = session_options(job, l);
   s->options.errors_are_limits = loaded_net(l) != NULL &&
                                  !plan->o->value[OPTION_TOKEN_BITS].given &&

@@ -20,10 +20,12 @@ static bool own(const struct names *ids, const struct xml_node *list, uint32_t *
 }
 
 void units_read(struct symmetric_net *net, const struct xml_node *tool) {
-  const struct xml_node *first = xml_child(xml_child(tool, "structure"), "unit");
+  const struct xml_node *structure = xml_child(tool, "structure");
+  const struct xml_node *first = xml_child(structure, "unit");
   struct names places = {.arena = net->arena};
   uint32_t n = 0;
-  if (first == NULL)
+  const char *safe = first == NULL ? NULL : xml_attribute(structure, "safe");
+  if (first == NULL || (safe != NULL && strcmp(safe, "false") == 0))
     return;
   for (uint32_t p = 0; p < net->n_places; p++)
     if (net->place[p].sort->n_cells == 0)

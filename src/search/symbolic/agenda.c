@@ -70,9 +70,10 @@ static enum dd_status ask(struct race *r, struct space *s, uint32_t question,
   array_free(r->budget, BUDGET_STORE, w.event, w.capacity * sizeof *w.event);
   if (status != DD_FINE || !w.is_violated)
     return status;
-  r->report.end = w.needs_layout                          ? SYMBOLIC_NEEDS_LAYOUT
-                  : w.meets_limit || exceeds_cells(r->ts) ? SYMBOLIC_POOR
-                                                          : SYMBOLIC_DISAGREES;
+  r->report.end = w.needs_layout         ? SYMBOLIC_NEEDS_LAYOUT
+                  : w.meets_limit        ? SYMBOLIC_POOR
+                  : exceeds_cells(r->ts) ? SYMBOLIC_EXCEEDS_CELLS
+                                         : SYMBOLIC_DISAGREES;
   if (r->report.end == SYMBOLIC_DISAGREES)
     r->report.complaint = "the compiled model does not confirm an error";
   return DD_FINE;

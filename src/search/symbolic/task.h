@@ -45,7 +45,8 @@ struct symbolic_options {
 enum symbolic_end {
   SYMBOLIC_RUNNING,
   SYMBOLIC_ANSWERED,
-  SYMBOLIC_POOR, /* it makes poor progress, or cannot confirm an error */
+  SYMBOLIC_POOR, /* it makes poor progress, or an error is a limit of the compiled model */
+  SYMBOLIC_EXCEEDS_CELLS, /* a state of the compiled model does */
   SYMBOLIC_NO_MEMORY,
   SYMBOLIC_TOO_WIDE, /* too many cells, or values of one */
   SYMBOLIC_STOPPED,

@@ -58,9 +58,9 @@ def loops(seed):
 
     atoms = [r.choice([test(), test(), f"P0@{labels or 'L'}"]) for _ in range(3)]
     claim = (f"// --property {'acceptance' if labels == 'accept' else 'progress'}\n" if labels
-             else f"ltl f {{ {r.choice(FORMULAS).format(*atoms)} }}\n")
+             else f"ltl f {{ {r.choice(FORMULAS).format(*atoms)} }}\n// --no-deadlock \n")
     return Model("bit x, y, z; byte i;\n" + f"chan c = [{r.choice('001')}] of {{ bit }};\n" * has_channel
-                 + "".join(map(process, range(n))) + claim + "// --no-deadlock \n", ".pml")
+                 + "".join(map(process, range(n))) + claim, ".pml")
 
 
 def derived(seed):
