@@ -241,11 +241,12 @@ struct search_options {
   bool keep_going;         /* count all errors, report the first */
   uint64_t max_errors;     /* with keep_going: stop after that many; 0: no limit */
   struct search_trail_options trails;
-  bool parents;            /* bfs: keep what counterexamples need (1.3 bytes per state) */
-  bool as_found;           /* for benchmarks: do not shorten a lasso */
-  bool shortens;           /* also shorten a counterexample without a cycle */
-  uint64_t seed;           /* of the hash function, and of SEARCH_SHUFFLED */
-  struct curve *growth;    /* records the store's growth, for an estimate; or NULL */
+  bool parents;          /* bfs: keep what counterexamples need (1.3 bytes per state) */
+  bool as_found;         /* for benchmarks: do not shorten a lasso */
+  bool shortens;         /* also shorten a counterexample without a cycle */
+  uint64_t earlier_cost; /* of the searches before this one, which earns shortening more time */
+  uint64_t seed;         /* of the hash function, and of SEARCH_SHUFFLED */
+  struct curve *growth;  /* records the store's growth, for an estimate; or NULL */
   struct profile *profile; /* gets a sample of the new states (ts/profile.h); or NULL */
   struct search_checkpoint_options checkpoint;
   struct search_pause_options pause;
@@ -254,6 +255,8 @@ struct search_options {
   /* Called about ten times per second with the statistics so far; may be NULL. False stops the
    * search (SEARCH_INTERRUPTED). */
   bool (*progress)(void *context, const struct search_stats *);
+  /* Called before an error's trail is shortened for a noticeable time; may be NULL. */
+  void (*found)(void *context, const struct ts_shape *, uint32_t n_events);
   /* Stops the C compiler when the search needs its memory; may be NULL. */
   void (*stop_compiler)(void *context);
   void *context;

@@ -271,7 +271,6 @@ bool search_adopt_trail(const struct ts *ts, const struct search_options *option
   struct search_result unused;
   search_begin(&s, &w, ts, options, result->budget, &unused);
   s.result = result;
-  w.stats.stored = result->stats.stored; /* which decides how far shortening explores */
   s.hash = hash_open(s.shape, options->seed, s.budget);
   const bool is_open = s.hash != NULL && worker_open_walk(&w);
   if (is_open)

@@ -113,3 +113,14 @@ void search_stats_serialize(struct search_stats *stats, struct sink *sink) {
 void search_parallel_serialize(struct search_parallel *stats, struct sink *sink) {
   record_serialize(RECORD(parallel, 64), stats, sink);
 }
+
+/* An event or expansion costs a look-up, and copying and hashing a state. A step within an
+ * atomic sequence also compares states, and an iteration of a d_step copies nothing. The
+ * weights, in nanoseconds, are the lowest that were measured with libtcc's code, so a search
+ * rarely takes less time than its cost. */
+uint64_t search_cost(const struct ts_shape *shape, const struct search_stats *stats,
+                     uint64_t work) {
+  const uint64_t width = ts_stride(shape);
+  return work * (32 + width / 12) + stats->inner.steps * (44 + width / 3) +
+         stats->inner.iterations * 16;
+}

@@ -129,4 +129,8 @@ struct sink;
 void search_stats_serialize(struct search_stats *, struct sink *);
 void search_parallel_serialize(struct search_parallel *, struct sink *);
 
+/* An estimate of a sequential search's time, in nanoseconds of unoptimised code. Unlike work,
+ * it grows with the width of the states and the length of atomic sequences. */
+uint64_t search_cost(const struct ts_shape *, const struct search_stats *, uint64_t work);
+
 #endif

@@ -170,9 +170,6 @@ void job_discard_stage(struct job *, uint32_t task, enum plan_stage);
 
 /* job_suspend.c */
 
-/* An estimate of a sequential search's time, in nanoseconds of unoptimised code. Unlike work,
- * it grows with the width of the states and the length of atomic sequences. */
-uint64_t job_cost(const struct ts_shape *, const struct search_stats *, uint64_t work);
 /* True if there is enough memory to keep suspended searches. */
 bool job_may_suspend(const struct job *);
 /* The memory of all suspended searches; 0 if there are none. */

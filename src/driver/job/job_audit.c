@@ -13,7 +13,7 @@
 #include "ts/quotient.h"
 
 enum {
-  /* In nanoseconds of job_cost(). All tasks share the base, which a user does not notice. */
+  /* In nanoseconds of search_cost(). All tasks share the base, which a user does not notice. */
   BASE_COST = 15000000,
   SEARCH_PART = 50,      /* of a search's cost on each thread */
   MAX_COST = 2000000000, /* by then, all samples have had long walks */
@@ -126,7 +126,7 @@ static uint64_t credit_of(const struct job *job, const struct attempt *a) {
   const uint64_t tasks = 1 + (uint64_t)__builtin_popcountll(a->riders.all);
   const uint64_t cost =
       BASE_COST * tasks / job->plan->n_tasks +
-      job_cost(shape, &a->result.stats, a->result.work) / SEARCH_PART / threads;
+      search_cost(shape, &a->result.stats, a->result.work) / SEARCH_PART / threads;
   const struct ts_shape *model = a->variant->loaded->ts->shape;
   const uint64_t facts =
       model->n_atoms + (model->facts == NULL ? 0 : facts_count(model->facts));

@@ -3,6 +3,7 @@
 #include "driver/job/job.h"
 
 #include "base/clock.h"
+#include "report/format/number.h"
 #include "search/rules_traits.h"
 #include "ts/product/product.h"
 
@@ -45,6 +46,18 @@ static bool show_progress(void *context, const struct search_stats *stats) {
   if (job->client.progress != NULL && !job->client_stops)
     job->client_stops = !job->client.progress(job->client.context, &job->shown);
   return !job->client_stops && !clock_stop_requested();
+}
+
+static void announce_error(void *context, const struct ts_shape *shape, uint32_t n_events) {
+  struct job *job = context;
+  const struct options *o = job->plan->o;
+  if (o->value[OPTION_QUIET].given || o->is_for_spin || job->plan->queries.n > 0)
+    return;
+  progress_end(&job->progress);
+  fprintf(o->messages, "note: %s is violated; shortening a counterexample of %s steps\n",
+          shape->product_of == NULL ? "a property" : shape->product_of->description,
+          number_grouped(n_events).at);
+  fflush(o->messages);
 }
 
 /* A callback of the search: stops the C compiler for every variant. */
@@ -91,6 +104,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
   if (rules_is_path(methods.order.kind))
     search->order.siblings = plan->mode.siblings;
   search->progress = show_progress;
+  search->found = announce_error;
+  search->earlier_cost = job->cost;
   search->stop_compiler = stop_compiler;
   search->context = job;
   search->parallel.busy_cores = &job->busy_cores;

@@ -149,7 +149,7 @@ static bool run_attempt(struct job *job, const struct job_request *request, stru
   const struct search_result *r = &a->result;
   const struct search_stats before = r->stats;
   const struct ts_shape *shape = a->system.ts->shape;
-  const uint64_t work = r->work, cost = job_cost(shape, &before, work);
+  const uint64_t work = r->work, cost = search_cost(shape, &before, work);
   const uint64_t left = budget_left_nominal(r->budget) + a->bytes;
   job->totals.searches += a->suspended == NULL;
   const bool is_valid = widen_search(a, request->is_tentative, job->deadline);
@@ -163,7 +163,7 @@ static bool run_attempt(struct job *job, const struct job_request *request, stru
   job->totals.events += r->stats.events - before.events;
   job->totals.search_seconds += r->stats.seconds - before.seconds;
   *spent = (struct job_spent){r->work - work,
-                              job_cost(a->system.ts->shape, &r->stats, r->work) - cost,
+                              search_cost(a->system.ts->shape, &r->stats, r->work) - cost,
                               r->stats.stored, request->slot != NULL && a->suspended == NULL};
   job->cost += spent->cost;
   return is_valid;

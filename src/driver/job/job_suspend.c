@@ -13,17 +13,6 @@ enum {
   STATE_EXTRA = 64  /* bytes that a state takes beside its vector, at most */
 };
 
-/* An event or expansion costs a look-up, and copying and hashing a state. A step within an
- * atomic sequence also compares states, and an iteration of a d_step copies nothing. The
- * weights, in nanoseconds, are the lowest that were measured with libtcc's code, so a search
- * rarely takes less time than its cost. */
-uint64_t job_cost(const struct ts_shape *shape, const struct search_stats *stats,
-                  uint64_t work) {
-  const uint64_t width = ts_stride(shape);
-  return work * (32 + width / 12) + stats->inner.steps * (44 + width / 3) +
-         stats->inner.iterations * 16;
-}
-
 bool job_may_suspend(const struct job *job) {
   const struct budget *budget = job->plan->loaded->budget;
   const uint64_t limit = budget_limit(budget);

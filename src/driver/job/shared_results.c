@@ -168,6 +168,7 @@ static bool complete(struct attempt *a, struct sharing_witness *w, uint8_t *row)
   r->store = a->search.store.kind;
   struct search_options finishing = options;
   finishing.shortens = w->shortens;
+  finishing.earlier_cost = a->search.earlier_cost;
   finishing.limit.seconds = a->search.limit.seconds;
   return search_adopt_trail(a->system.base, &finishing, r);
 }
@@ -182,6 +183,7 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
                                          .limit.seconds = a->search.limit.seconds,
                                          .first_property = a->search.first_property,
                                          .fairness = a->search.fairness,
+                                         .earlier_cost = a->search.earlier_cost,
                                          .shortens = true};
   a->has_result = true;
   r->verdict = SEARCH_VIOLATED;

@@ -1,8 +1,8 @@
 /* activity.h - the interface between the scheduler and what it gives time to.
  *
  * An activity works on a task beside the main searches, in slices whose size is a cost
- * (job_cost()). To add one, export a `struct activity`, declare it below, and give it a row in
- * activities.c. It hands a result to job_keep(), or lets job_search() do so.
+ * (search_cost()). To add one, export a `struct activity`, declare it below, and give it a row
+ * in activities.c. It hands a result to job_keep(), or lets job_search() do so.
  */
 #ifndef CAIRN_DRIVER_SCHEDULE_ACTIVITY_H
 #define CAIRN_DRIVER_SCHEDULE_ACTIVITY_H

@@ -34,7 +34,7 @@ static bool is_within(void *context, const struct search_stats *stats, uint64_t 
   if (b->cost > 0)
     *due = sooner(*due, work + COST_WORK);
   const uint64_t cost =
-      job_cost(shape, stats, work) - job_cost(shape, &a->result.stats, a->result.work);
+      search_cost(shape, stats, work) - search_cost(shape, &a->result.stats, a->result.work);
   return *due > work && (b->cost == 0 || cost < b->cost) &&
          (!b->spares_memory || job_may_suspend(job));
 }

@@ -4,7 +4,7 @@
 
 #include "driver/job/job.h"
 
-/* A search ends at the first of these that it reaches; 0: no bound. The cost (job_cost())
+/* A search ends at the first of these that it reaches; 0: no bound. The cost (search_cost())
  * of a search that continues count from there. */
 struct bounds {
   uint64_t states, cost;

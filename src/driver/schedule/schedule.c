@@ -131,7 +131,7 @@ struct pauses {
 static void hold_round(struct pauses *p, const struct search_stats *stats, uint64_t work) {
   struct job *job = p->job;
   struct job_effort *effort = &job->task[p->task].effort;
-  const uint64_t cost = job_cost(job->leader->system.ts->shape, stats, work);
+  const uint64_t cost = search_cost(job->leader->system.ts->shape, stats, work);
   const uint64_t wait =
       effort->first > 0 ? 0 : bounded_work_to_exceed(bounded_first_states(job), stats);
   effort->pause = work + (wait > 0 ? wait : work + effort->first / ROUND_PART + 1);

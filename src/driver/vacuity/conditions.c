@@ -116,7 +116,7 @@ static bool is_affordable(void *tests, const struct search_stats *stats, uint64_
   if (work < *due)
     return true;
   *due = work + COST_WORK;
-  return job_cost(t->system.ts->shape, stats, work) < t->cost_left;
+  return search_cost(t->system.ts->shape, stats, work) < t->cost_left;
 }
 
 /* True if the search settles all conditions. */
@@ -139,7 +139,7 @@ static bool search(struct tests *t, struct search_options options) {
   search_run_once(t->view != NULL ? t->view : t->system.ts, &options, t->model.budget, &result);
   progress_end(&t->job->progress);
   const bool is_complete = result.verdict == SEARCH_VERIFIED;
-  const uint64_t cost = job_cost(t->system.ts->shape, &result.stats, result.work);
+  const uint64_t cost = search_cost(t->system.ts->shape, &result.stats, result.work);
   t->cost_left -= cost < t->cost_left ? cost : t->cost_left;
   search_result_free(&result);
   return is_complete || !has_open(t);

@@ -11,10 +11,10 @@ enum {
   MAX_ARCS = 8000000
 };
 
-bool around_open(struct around *a, struct worker *w) {
+bool around_open(struct around *a, struct worker *w, uint64_t max_cost) {
   struct search *s = w->search;
   const struct store_config config = {.shape = s->shape, .budget = s->budget};
-  *a = (struct around){.worker = w, .kind = store_by_name("full")};
+  *a = (struct around){.worker = w, .kind = store_by_name("full"), .max_cost = max_cost};
   a->store = a->kind->open(&config);
   a->work = a->store == NULL ? NULL : a->kind->begin(a->store);
   a->row = budget_alloc(s->budget, BUDGET_OTHER, ts_stride(s->shape));
@@ -92,7 +92,7 @@ static bool fire(struct around *a) {
   struct ts_batch *batch = &a->rows.batch;
   struct ts_event cursor = {0, 0};
   const uint32_t length = a->kind->get(a->work, a->fired, a->row);
-  batch->effort = &a->effort;
+  batch->effort = &a->stats.inner;
   batch->tick = worker_is_overdue;
   batch->context = a->worker;
   for (int32_t left = 1; left == 1;) {
@@ -104,13 +104,16 @@ static bool fire(struct around *a) {
   return true;
 }
 
+uint64_t around_cost(const struct around *a) {
+  return search_cost(a->worker->search->shape, &a->stats, a->fired + a->n_arcs);
+}
+
 /* True if another state may be expanded: the size limits hold, enough memory is left for
  * searching the graph, and the user has not interrupted. */
 static bool can_expand(struct around *a) {
   struct budget *budget = a->worker->search->budget;
   const uint64_t limit = budget_limit(budget), used = budget_used_all(budget);
-  if (a->n_arcs >= MAX_ARCS || a->n >= AROUND_MARKED / 2 ||
-      (a->max_steps > 0 && a->effort.steps >= a->max_steps))
+  if (a->n_arcs >= MAX_ARCS || a->n >= AROUND_MARKED / 2 || around_cost(a) >= a->max_cost)
     return false;
   if (worker_is_overdue(a->worker) || used > limit || limit - used < RESERVE_PER_STATE * a->n)
     return false;
@@ -124,8 +127,8 @@ static bool can_expand(struct around *a) {
 }
 
 /* The arcs of a state that could not be finished are dropped. */
-void around_explore(struct around *a, uint64_t fired, uint64_t known, uint32_t levels) {
-  while (!a->stopped && a->fired < fired && a->n < known && !around_is_done(a, levels)) {
+void around_explore(struct around *a, uint64_t fired, uint32_t levels) {
+  while (!a->stopped && a->fired < fired && !around_is_done(a, levels)) {
     const bool fine = can_expand(a) && fire(a);
     if (!fine) {
       a->stopped = true;

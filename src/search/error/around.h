@@ -28,15 +28,15 @@ struct around {
   uint64_t *first; /* [state]: its first arc; entry `fired` ends the last list */
   struct around_arc *arc;
   uint64_t n_arcs, firsts_capacity, arcs_capacity;
-  uint64_t level_end; /* the first state of the next level */
-  uint32_t level;     /* distance of the next state to expand from the added ones */
-  struct ts_effort effort;
-  uint64_t max_steps; /* of atomic sequences, after which no state is expanded; 0: no limit */
+  uint64_t level_end;        /* the first state of the next level */
+  uint32_t level;            /* distance of the next state to expand from the added ones */
+  struct search_stats stats; /* only `inner` is counted */
+  uint64_t max_cost;         /* after which no state is expanded */
   bool stopped; /* out of memory, a call of the model took too long, or the user interrupted */
 };
 
 /* False if memory ran out; around_close() works even then. */
-bool around_open(struct around *, struct worker *);
+bool around_open(struct around *, struct worker *, uint64_t max_cost);
 void around_close(struct around *);
 
 /* Both return a state's number, or AROUND_NONE. around_add() adds a new state as a starting
@@ -45,8 +45,10 @@ uint32_t around_add(struct around *, const uint8_t *state, uint32_t length);
 uint32_t around_find(struct around *, const uint8_t *state, uint32_t length);
 
 /* Continues the breadth-first expansion from the added states, until `fired` states are
- * expanded, `known` are discovered, or all others are at least `levels` - 1 events away. */
-void around_explore(struct around *, uint64_t fired, uint64_t known, uint32_t levels);
+ * expanded, or all others are at least `levels` - 1 events away. */
+void around_explore(struct around *, uint64_t fired, uint32_t levels);
+/* Of the exploration so far, as by search_cost(). */
+uint64_t around_cost(const struct around *);
 /* True if all states nearer than that have been expanded. */
 static inline bool around_is_done(const struct around *a, uint32_t levels) {
   return a->fired == a->n || a->level + 1 >= levels;

@@ -2,7 +2,7 @@
  *
  * Depth-first search finds long paths, and its first cycle is seldom the nearest. So the
  * product is explored again (around.h), breadth-first from the initial state. If that is cut
- * short without a gain, it is explored from all states of the lasso. With one mark, the
+ * short, it is also explored from all states of the lasso. With one mark, the
  * shortest lasso in that graph (nearest.h) replaces the original. With several marks or
  * fairness, the cycle stays, and the shortest path to one of its states becomes the stem.
  *
@@ -22,22 +22,23 @@
 #include <string.h>
 
 enum {
-  MAX_FIRED = 1000000, /* states to expand */
-  MIN_STATES = 25000,  /* a search that stored fewer states counts as having this many */
-  NEW_FACTOR = 3,      /* new states allowed per stored or expanded one */
-  STEPS_FACTOR = 40,   /* steps of atomic sequences allowed per state, in a round */
-  FIRST_SEARCH = 500,  /* states expanded before the first search for a lasso, */
-  GROWTH = 8,          /* and the factor from one search to the next */
-  MAX_ROUNDS = 4,      /* of shortening a path; another round follows only if */
-  MIN_GAIN = 8,        /* the last one removed more than 1/MIN_GAIN of the events */
-  ROUND_SHARE = 16,    /* a round expands 1/ROUND_SHARE of the stored states, or MIN_STATES */
-  MAX_ENDS = 4096      /* error states that are compared */
+  /* Exploring may have this part of the searches' cost. An event takes it about twice as long,
+   * since it keeps and searches the graph. */
+  COST_PART = 12,
+  MIN_COST = 20000000,      /* which a user does not notice, */
+  NOTICED_COST = 100000000, /* and which one does */
+  FIRST_SEARCH = 500,       /* states expanded before the first search for a lasso, */
+  GROWTH = 8,               /* and the factor from one search to the next */
+  MAX_ROUNDS = 4,           /* of shortening a path; another round follows only if */
+  MIN_GAIN = 8,             /* the last one removed more than 1/MIN_GAIN of the events */
+  MAX_ENDS = 4096           /* error states that are compared */
 };
 
 struct shorten {
   struct search *search;
   struct search_trail *trail;
   struct around around;
+  uint64_t cost_left;
   bool plain;             /* one mark and no fairness: any cycle with the mark will do */
   struct ts_event *event; /* scratch for another trail */
   /* Unless `plain`, state[i] is where the cycle's event i is fired, and the first state is
@@ -47,6 +48,17 @@ struct shorten {
 
 static uint32_t stem_length(const struct shorten *d) {
   return d->trail->n_events - d->trail->n_cycle;
+}
+
+/* The exploration gets this part of the cost that is left. */
+static bool open_around(struct shorten *d, uint32_t part) {
+  return around_open(&d->around, d->search->worker, d->cost_left / part);
+}
+
+static void close_around(struct shorten *d) {
+  const uint64_t cost = around_cost(&d->around);
+  d->cost_left -= cost < d->cost_left ? cost : d->cost_left;
+  around_close(&d->around);
 }
 
 /* ---- along the lasso ---- */
@@ -85,33 +97,31 @@ static bool replay(struct shorten *d, walk_step *step) {
 
 /* ---- searching the graph ---- */
 
-/* Replaces the trail by a shorter lasso of the graph. False if none was found. */
-static bool improve_lasso(struct shorten *d) {
+/* Replaces the trail by a shorter lasso of the graph, if there is one. */
+static void improve_lasso(struct shorten *d) {
   struct search_trail *trail = d->trail;
   struct nearest_lasso lasso = {.event = d->event, .most = trail->n_events};
   if (!nearest_lasso(&d->around, &lasso))
-    return false;
+    return;
   memcpy(trail->event, lasso.event, lasso.n * sizeof *lasso.event);
   trail->n_events = lasso.n;
   trail->n_cycle = lasso.n_cycle;
-  return true;
 }
 
 /* Keeps the cycle, rotated to start at the state that is nearest to the initial one, and makes
- * the shortest path there the stem. False if that is no shorter. */
-static bool improve_stem(struct shorten *d) {
+ * the shortest path there the stem, if that is shorter. */
+static void improve_stem(struct shorten *d) {
   struct search_trail *trail = d->trail;
   struct nearest_lasso lasso = {.event = d->event, .most = stem_length(d)};
   const struct ts_event *cycle = trail->event + stem_length(d);
   const uint32_t n = trail->n_cycle;
   uint32_t which;
   if (!replay(d, find_state) || !nearest_stem(&d->around, d->state, n, &lasso, &which))
-    return false;
+    return;
   for (uint32_t i = 0; i < n; i++)
     lasso.event[lasso.n + i] = cycle[(which + i) % n];
   trail->n_events = lasso.n + n;
   memcpy(trail->event, lasso.event, trail->n_events * sizeof *lasso.event);
-  return true;
 }
 
 /* The distance beyond which states cannot shorten the lasso. */
@@ -120,31 +130,25 @@ static uint32_t levels(const struct shorten *d) {
 }
 
 /* Explores the product from the states that `add` supplies: the initial one, or all of the
- * lasso. Returns true if the lasso became shorter. Sets *all if every useful state was
- * explored. */
-static bool explore_and_improve(struct shorten *d, walk_step *add, bool *all) {
+ * lasso. True if every useful state was explored. */
+static bool explore_and_improve(struct shorten *d, walk_step *add) {
   struct around *a = &d->around;
-  const uint64_t stored = d->search->worker->stats.stored;
-  const uint64_t known = stored + NEW_FACTOR * (stored > MIN_STATES ? stored : MIN_STATES);
-  bool shorter = false;
-  *all = false;
-  if (around_open(a, d->search->worker) && replay(d, add) && a->n > 0)
-    for (uint64_t most = FIRST_SEARCH;
-         a->fired < MAX_FIRED && a->n < known && !a->stopped && !*all; most *= GROWTH) {
-      around_explore(a, most < MAX_FIRED ? most : MAX_FIRED, known, levels(d));
-      shorter |= d->plain ? improve_lasso(d) : improve_stem(d);
-      *all = around_is_done(a, levels(d));
+  bool is_done = false;
+  if (open_around(d, add == add_initial ? 2 : 1) && replay(d, add) && a->n > 0)
+    for (uint64_t most = FIRST_SEARCH; !a->stopped && !is_done; most *= GROWTH) {
+      around_explore(a, most, levels(d));
+      (d->plain ? improve_lasso : improve_stem)(d);
+      is_done = around_is_done(a, levels(d));
     }
-  around_close(a);
-  return shorter;
+  close_around(d);
+  return is_done;
 }
 
 static void shorten_lasso(struct shorten *d) {
   const size_t states = (d->trail->n_cycle + UINT64_C(1)) * sizeof *d->state;
-  bool all;
   d->state = budget_alloc(d->search->budget, BUDGET_OTHER, states);
-  if (d->state != NULL && !explore_and_improve(d, add_initial, &all) && !all)
-    (void)explore_and_improve(d, add_state, &all);
+  if (d->state != NULL && !explore_and_improve(d, add_initial))
+    (void)explore_and_improve(d, add_state);
   budget_free(d->search->budget, BUDGET_OTHER, d->state, states);
 }
 
@@ -184,15 +188,11 @@ static void improve_path(struct shorten *d) {
   struct around *a = &d->around;
   struct search_trail *trail = d->trail;
   const uint32_t failing = d->search->result->error.in_last_event;
-  const uint64_t part = d->search->worker->stats.stored / ROUND_SHARE;
   struct nearest_lasso path = {.event = d->event, .most = trail->n_events - failing};
   struct ts_event last = {0, 0};
   uint32_t n = 0, which;
-  if (around_open(a, d->search->worker) && replay(d, add_path_state) && !a->stopped) {
-    const uint64_t fired = a->n + (part > MIN_STATES ? part : MIN_STATES);
-    a->max_steps = STEPS_FACTOR * fired;
-    around_explore(a, fired < MAX_FIRED ? fired : MAX_FIRED, NEW_FACTOR * fired,
-                   trail->n_events);
+  if (open_around(d, 3) && replay(d, add_path_state) && !a->stopped) {
+    around_explore(a, UINT64_MAX, trail->n_events);
     for (uint64_t i = 0; i < a->n && n < MAX_ENDS && !worker_is_overdue(a->worker); i++)
       if (has_error(d, i, &last))
         d->state[n++] = (uint32_t)i;
@@ -203,7 +203,7 @@ static void improve_path(struct shorten *d) {
     trail->n_events = path.n + failing;
     memcpy(trail->event, path.event, trail->n_events * sizeof *path.event);
   }
-  around_close(a);
+  close_around(d);
 }
 
 static void shorten_path(struct shorten *d) {
@@ -232,7 +232,14 @@ void search_shorten_trail(struct search *s) {
   if (s->options->as_found || trail->n_events == 0 || s->ts->stateful != NULL ||
       ts_memory_has_changed(s->ts))
     return;
+  const struct search_stats *stats = &s->result->stats;
+  const uint64_t earned = (s->options->earlier_cost +
+                           search_cost(s->shape, stats, stats->events + stats->visited)) /
+                          COST_PART;
+  if (earned >= NOTICED_COST && s->options->found != NULL)
+    s->options->found(s->options->context, s->shape, trail->n_events);
   struct shorten d = {.search = s,
+                      .cost_left = earned > MIN_COST ? earned : MIN_COST,
                       .trail = trail,
                       .plain = s->shape->n_marks == 1 && s->options->fairness == SEARCH_UNFAIR};
   const size_t events = trail->n_events * sizeof *d.event;

@@ -226,6 +226,8 @@ static int32_t check_successors(const struct ts *ts, const uint8_t *state, uint3
   uint32_t from = out->n;
   const struct ts_code *code = ts_code(check->inner);
   int32_t more = code->successors(check->inner, state, length, cursor, skip, out);
+  if (out->joins) /* join_check.c asks for other events on purpose */
+    return more;
   pthread_mutex_lock(&check->mutex);
   check->inner_code = code;
   list_poll_begin(&check->poll, out);
