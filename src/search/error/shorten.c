@@ -22,9 +22,9 @@
 #include <string.h>
 
 enum {
-  /* Exploring may have this part of the searches' cost. An event takes it about twice as long,
+  /* Exploring may have this part of the searches' cost. An event takes it somewhat longer,
    * since it keeps and searches the graph. */
-  COST_PART = 12,
+  COST_PART = 8,
   MIN_COST = 20000000,      /* which a user does not notice, */
   NOTICED_COST = 100000000, /* and which one does */
   FIRST_SEARCH = 500,       /* states expanded before the first search for a lasso, */
