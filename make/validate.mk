@@ -100,6 +100,7 @@ audit: public-models all
 
 grammar: all
 	@CAIRN_CPUS=1 tests/soundness/grammar/run.py --cairn build/cairn --count 100000 --jobs $$(nproc)
+	@CAIRN_CPUS=1 tests/soundness/grammar/priorities.py --cairn build/cairn --count 10000 --jobs $$(nproc)
 
 grammar-coverage: all
 	@CAIRN_CPUS=1 tests/soundness/grammar/coverage.py --count 3000

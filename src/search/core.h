@@ -85,6 +85,7 @@ struct search {
   struct tree *tree; /* of open states (tree/tree.h); NULL if none is ever needed */
   struct path_source path_source; /* of counterexamples */
   struct parents parents;
+  struct disk disk;                   /* without a folder until search_spill() */
   struct search_found found;          /* locates result->error */
   struct ts_event *kept_trail;        /* of an error that an earlier one may still replace */
   struct ts_trail_requests *requests; /* for trails, by the model's code; or NULL */
@@ -426,8 +427,10 @@ bool search_open_migration(struct search *);
 void search_close_migration(struct search *);
 /* Migrates all states to the next store. Rows [from, to), if any, have been answered but not
  * yet passed to the order. Returns false if no migration is possible, which changes nothing, or
- * if states were lost, which sets the limit. */
+ * if states were lost, which sets the limit. It spills if that is all that can free memory. */
 bool search_migrate(struct search *, struct rows *, uint32_t from, uint32_t to);
+/* True if the queue has moved to disk now (spill.c). */
+bool search_spill(struct search *, bool is_for_migration);
 /* Called when the order or the engine runs out of memory. As search_migrate(), for the range
  * that is being settled, if any. */
 bool worker_reclaim(struct worker *);

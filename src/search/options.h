@@ -3,6 +3,7 @@
 #ifndef CAIRN_SEARCH_OPTIONS_H
 #define CAIRN_SEARCH_OPTIONS_H
 
+#include "base/disk.h"
 #include "store/store.h"
 #include "ts/ts.h"
 
@@ -244,6 +245,7 @@ struct search_options {
   bool parents;          /* bfs: keep what counterexamples need (1.3 bytes per state) */
   bool as_found;         /* for benchmarks: do not shorten a lasso */
   bool shortens;         /* also shorten a counterexample without a cycle */
+  struct disk disk;      /* for a sequential search that is never saved; it may lack a folder */
   uint64_t earlier_cost; /* of the searches before this one, which earns shortening more time */
   uint64_t seed;         /* of the hash function, and of SEARCH_SHUFFLED */
   struct curve *growth;  /* records the store's growth, for an estimate; or NULL */

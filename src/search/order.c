@@ -9,6 +9,10 @@ static bool reclaim(void *context) {
   return worker_reclaim(context);
 }
 
+static bool spill(void *worker) {
+  return search_spill(((struct worker *)worker)->search, false);
+}
+
 /* Whether the store profits from knowing the reference of each row's parent. With a tree, the
  * parent may have been forgotten, so its reference is unsafe unless the store rebuilds
  * states. */
@@ -33,6 +37,7 @@ bool worker_open_order(struct worker *w, bool skips_root) {
       .effort = &w->stats.inner,
       .tick = worker_tick,
       .reclaim = reclaim,
+      .spill = spill,
       .context = w,
       .stats = &w->stats,
       .uses_parents = wants_parent_refs(s),

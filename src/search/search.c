@@ -180,6 +180,9 @@ void search_conclude(struct search *s) {
   struct search_result *result = s->result;
   struct worker *w = s->worker;
   search_report(s);
+  if (s->disk.has_lost_data)
+    search_limit(s, SEARCH_MEMORY);
+  result->disk = s->disk;
   result->stats.forgetting.kept_known &= result->limit == SEARCH_NO_LIMIT &&
                                          result->stats.open == 0 &&
                                          !result->stats.forgetting.caches;

@@ -124,6 +124,7 @@ struct search_result {
   bool migration_failed; /* the last migration lost states and ended the search */
   /* the store that there was too little memory to migrate to; or NULL */
   const struct store_kind *next_kind;
+  struct disk disk;        /* without a folder if nothing was spilled */
   uint64_t *truncated;     /* as in a batch (ts/abi.h), or NULL */
   uint8_t *reached;        /* a byte per statement, set if it was executed */
   uint8_t *endless;        /* likewise, set if a non-terminating sequence of steps passed it */

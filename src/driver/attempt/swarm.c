@@ -124,6 +124,7 @@ static void make_run(void *swarm, uint32_t i) {
   options.pause = (struct search_pause_options){.call = may_win, .context = m};
   options.progress = show_progress;
   options.found = NULL;
+  options.disk.folder = NULL;
   options.stop_compiler = options.stop_compiler == NULL ? NULL : stop_compiler;
   options.visit = m->block == NULL ? NULL : visit;
   options.context = options.visitor = m;

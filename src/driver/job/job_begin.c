@@ -7,6 +7,7 @@
 #include "search/rules_traits.h"
 #include "ts/product/product.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* True if the search must check exactly the task's claim and fairness, and not admit more runs
@@ -84,6 +85,18 @@ static void choose_reductions(const struct job_task *task, struct attempt *a) {
   a->outcome.reduce = "auto";
 }
 
+/* /tmp is often kept in memory. */
+static struct disk disk_of(const struct options *o) {
+  const struct option_value *size = &o->value[OPTION_DISK],
+                            *named = &o->value[OPTION_DISK_FOLDER];
+  const char *folder = named->given ? named->text : getenv("TMPDIR");
+  if (o->is_for_spin || (size->given && size->number == 0) ||
+      o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given)
+    return (struct disk){0};
+  return (struct disk){.folder = folder == NULL || *folder == '\0' ? "/var/tmp" : folder,
+                       .limit = size->given ? size->number : 0};
+}
+
 /* Sets the search options for the attempt's stage. */
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
@@ -106,6 +119,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->progress = show_progress;
   search->found = announce_error;
   search->earlier_cost = job->cost;
+  if (a->role == ATTEMPT_LEADING && request->partitions == 0)
+    search->disk = disk_of(plan->o);
   search->stop_compiler = stop_compiler;
   search->context = job;
   search->parallel.busy_cores = &job->busy_cores;

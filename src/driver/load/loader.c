@@ -10,6 +10,7 @@
 #include "options/errors.h"
 
 #include "base/clock.h"
+#include "base/disk.h"
 #include "base/machine.h"
 #include "base/phase.h"
 #include "base/terminal.h"
@@ -168,8 +169,20 @@ static void register_files(struct loaded *l) {
   l->arena = inner;
 }
 
+static bool check_folder(struct loaded *l, const char *folder) {
+  struct disk disk = {.folder = folder};
+  struct disk_file file = {.disk = &disk};
+  (void)disk_append(&file, NULL, 0);
+  disk_close(&file);
+  return disk.error == 0 ||
+         loaded_fail(l, 2, "--disk-folder %s: %s; name a folder in which files can be made",
+                     folder, strerror(disk.error));
+}
+
 bool loaded_start(struct loaded *l, const struct options *o) {
   *l = (struct loaded){.path = o->operand[0], .o = o, .color = loaded_color(o, o->messages)};
+  if (o->value[OPTION_DISK_FOLDER].given && !check_folder(l, o->value[OPTION_DISK_FOLDER].text))
+    return false;
   if (o->value[OPTION_MEMORY].given && !check_memory(l, o->value[OPTION_MEMORY].number))
     return false;
   l->budget = open_budget(o);

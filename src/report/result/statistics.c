@@ -230,6 +230,10 @@ static void print_store_memory(const struct outcome *run, bool all, FILE *out) {
   fputc('\n', out);
   if (all && f->memory.parents > 0)
     fprintf(out, "parents     %s\n", number_bytes(f->memory.parents).at);
+  if (run->result->disk.peak > 0)
+    fprintf(out, "disk        %s at most, of %s in %s\n",
+            number_bytes(run->result->disk.peak).at, number_bytes(run->result->disk.limit).at,
+            run->result->disk.folder);
 }
 
 static void print_states(const struct outcome *run, bool all, FILE *out) {

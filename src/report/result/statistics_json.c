@@ -358,6 +358,7 @@ static void write_costs(struct json *json, const struct outcome *run,
   write_stat(json, "store_vectors", f, v->memory.store.vector_bytes);
   write_stat(json, "open", f, v->memory.open);
   write_stat(json, "parents", f, v->memory.parents);
+  json_unsigned(json, "disk", run->result == NULL ? 0 : run->result->disk.peak);
   json_unsigned(json, "model", run->model_bytes);
   json_unsigned(json, "code", run->code_bytes);
   json_unsigned(json, "budget", run->memory_limit);

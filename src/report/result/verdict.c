@@ -265,9 +265,15 @@ static void print_unchecked(const struct outcome *run, FILE *out) {
     fprintf(out, "%s%s", i > 0 ? ", " : "", run->shape->unchecked[i].text);
 }
 
-/* Says why a migration to another store did not save the search. */
+/* Says why the disk or another store did not save the search. */
 static void print_failed_migration(const struct search_result *r, FILE *out) {
-  if (r->migration_failed)
+  if (r->disk.error == DISK_AT_LIMIT)
+    fprintf(out, "; the files in %s would exceed %s (--disk)", r->disk.folder,
+            number_bytes(r->disk.limit).at);
+  else if (r->disk.error != 0)
+    fprintf(out, "; the files in %s have failed: %s (--disk-folder)", r->disk.folder,
+            strerror(r->disk.error));
+  else if (r->migration_failed)
     fprintf(out, "; states were on their way to the store %s, and not all arrived",
             r->store->name);
   else if (r->next_kind != NULL)

@@ -15,8 +15,11 @@
 #include "base/array.h"
 
 #include <stdint.h>
+#include <string.h>
 
 #define PARENTS_PAGE 4096u
+
+enum { BITS, NTHS, FILES, SPILLED_BYTES = 16 * DISK_PAGE /* of each array, in memory */ };
 
 void parents_init(struct parents *p, struct budget *budget) {
   *p = (struct parents){.budget = budget};
@@ -29,6 +32,9 @@ void parents_free(struct parents *p) {
   if (p->nth)
     budget_unmap(budget, BUDGET_PARENTS, p->nth, p->nth_capacity);
   array_free(budget, BUDGET_PARENTS, p->far, p->far_capacity * sizeof *p->far);
+  for (uint32_t i = 0; p->spilled != NULL && i < FILES; i++)
+    disk_close(&p->spilled[i].file);
+  budget_free(budget, BUDGET_PARENTS, p->spilled, FILES * sizeof *p->spilled);
   parents_init(p, budget);
 }
 
@@ -46,17 +52,83 @@ static void *resize(struct budget *budget, void *old, uint64_t bytes, uint64_t n
              : budget_map(budget, BUDGET_PARENTS, next, false);
 }
 
+/* ---- spilling ---- */
+
+/* Moves the whole pages among the `used` bytes of an array to its file. */
+static bool flush(struct parents_file *f, void *array, uint64_t used) {
+  const size_t bytes = used / DISK_PAGE * DISK_PAGE;
+  if (bytes == 0)
+    return true;
+  if (!disk_append(&f->file, array, bytes))
+    return false;
+  const size_t rest = used - bytes + 1; /* the last byte of bits may be partly used */
+  memmove(array, (uint8_t *)array + bytes, rest);
+  memset((uint8_t *)array + rest, 0, bytes);
+  return true;
+}
+
+static bool flush_both(struct parents *p) {
+  const bool is_written =
+      flush(&p->spilled[BITS], p->bit, (p->end - p->first_bit - (p->end > 0)) / 8) &&
+      flush(&p->spilled[NTHS], p->nth, p->n - p->first_nth - (p->n > 0));
+  p->first_bit = 8 * p->spilled[BITS].file.size;
+  p->first_nth = p->spilled[NTHS].file.size;
+  return is_written;
+}
+
+/* The capacity counts `per_byte` items to a byte. */
+static void *shrink(struct budget *budget, void *array, uint64_t *capacity, uint32_t per_byte) {
+  void *smaller = *capacity / per_byte <= SPILLED_BYTES
+                      ? NULL
+                      : resize(budget, array, *capacity / per_byte, SPILLED_BYTES);
+  if (smaller == NULL)
+    return array;
+  *capacity = (uint64_t)SPILLED_BYTES * per_byte;
+  return smaller;
+}
+
+bool parents_spill(struct parents *p, struct disk *disk) {
+  p->spilled = budget_alloc(p->budget, BUDGET_PARENTS, FILES * sizeof *p->spilled);
+  if (p->spilled == NULL)
+    return false;
+  p->spilled[BITS].file.disk = p->spilled[NTHS].file.disk = disk;
+  if (!flush_both(p))
+    return false;
+  p->bit = shrink(p->budget, p->bit, &p->capacity, 8);
+  p->nth = shrink(p->budget, p->nth, &p->nth_capacity, 1);
+  return true;
+}
+
+static const uint8_t *spilled_at(struct parents_file *f, uint64_t offset) {
+  if (f->page_number != 1 + offset / DISK_PAGE)
+    disk_read(&f->file, offset / DISK_PAGE * DISK_PAGE, f->page, DISK_PAGE);
+  f->page_number = 1 + offset / DISK_PAGE;
+  return f->page + offset % DISK_PAGE;
+}
+
+static uint64_t word_at(const struct parents *p, uint64_t i) {
+  uint64_t word;
+  if (i >= p->first_bit / 64)
+    return p->bit[i - p->first_bit / 64];
+  memcpy(&word, spilled_at(&p->spilled[BITS], i * sizeof word), sizeof word);
+  return word;
+}
+
+/* ---- adding ---- */
+
 /* Makes space for the bit at position `end`, and for one more byte of `nth`. */
 bool parents_extend(struct parents *p, uint64_t end) {
-  if (end >= p->capacity) {
-    uint64_t size = next_size(p->capacity / 8, end / 8 + 1);
+  if (p->spilled != NULL && !flush_both(p))
+    return false;
+  if (end - p->first_bit >= p->capacity) {
+    uint64_t size = next_size(p->capacity / 8, (end - p->first_bit) / 8 + 1);
     uint64_t *bit = resize(p->budget, p->bit, p->capacity / 8, size);
     if (!bit)
       return false;
     p->bit = bit;
     p->capacity = size * 8;
   }
-  if (p->n == p->nth_capacity) {
+  if (p->n - p->first_nth == p->nth_capacity) {
     uint64_t size = next_size(p->nth_capacity, PARENTS_PAGE);
     uint8_t *nth = resize(p->budget, p->nth, p->nth_capacity, size);
     if (!nth)
@@ -87,8 +159,14 @@ bool parents_add_initial(struct parents *p, uint32_t nth) {
   return true;
 }
 
-/* Finds a state's large index by binary search. */
-static uint32_t far_nth(const struct parents *p, uint64_t id) {
+/* ---- reading ---- */
+
+/* A large index takes a binary search. */
+static uint32_t nth_of(const struct parents *p, uint64_t id) {
+  const uint8_t nth =
+      id >= p->first_nth ? p->nth[id - p->first_nth] : *spilled_at(&p->spilled[NTHS], id);
+  if (nth < 255)
+    return nth;
   uint64_t low = 0, high = p->n_far;
   while (high - low > 1) {
     uint64_t middle = low + (high - low) / 2;
@@ -104,16 +182,16 @@ static uint32_t far_nth(const struct parents *p, uint64_t id) {
  * word. The one's position minus id is the number of zeros before it. */
 struct parents_step parents_get(const struct parents *p, struct parents_cursor *c,
                                 uint64_t id) {
-  struct parents_step step = {UINT64_MAX, p->nth[id] < 255 ? p->nth[id] : far_nth(p, id)};
+  struct parents_step step = {UINT64_MAX, nth_of(p, id)};
   if (id < p->initial)
     return step;
   if (!c->begun)
     *c = (struct parents_cursor){true, (p->end + 63) / 64, p->n};
   while (c->ones > id) {
     c->word--;
-    c->ones -= (uint64_t)__builtin_popcountll(p->bit[c->word]);
+    c->ones -= (uint64_t)__builtin_popcountll(word_at(p, c->word));
   }
-  uint64_t word = p->bit[c->word];
+  uint64_t word = word_at(p, c->word);
   for (uint64_t skip = id - c->ones; skip > 0; skip--)
     word &= word - 1;
   step.parent = c->word * 64 + (uint64_t)__builtin_ctzll(word) - id;
@@ -122,10 +200,10 @@ struct parents_step parents_get(const struct parents *p, struct parents_cursor *
 
 struct parents_step parents_next(const struct parents *p, struct parents_walk *w) {
   uint64_t id = w->id++;
-  struct parents_step step = {UINT64_MAX, p->nth[id] < 255 ? p->nth[id] : far_nth(p, id)};
-  uint64_t at = w->bit / 64, word = p->bit[at] >> (w->bit % 64) << (w->bit % 64);
+  struct parents_step step = {UINT64_MAX, nth_of(p, id)};
+  uint64_t at = w->bit / 64, word = word_at(p, at) >> (w->bit % 64) << (w->bit % 64);
   while (word == 0)
-    word = p->bit[++at];
+    word = word_at(p, ++at);
   uint64_t one = at * 64 + (uint64_t)__builtin_ctzll(word);
   w->bit = one + 1;
   if (id >= p->initial)

@@ -8,6 +8,7 @@
 #define CAIRN_SEARCH_ERROR_PARENTS_H
 
 #include "base/budget.h"
+#include "base/disk.h"
 #include "base/sink.h"
 
 #include <assert.h>
@@ -17,6 +18,12 @@
 struct parents_far { /* a successor index that does not fit in a byte */
   uint64_t id;
   uint32_t nth;
+};
+
+struct parents_file { /* the start of an array, and the page of it that was last read */
+  struct disk_file file;
+  uint64_t page_number; /* from 1; 0: none */
+  uint8_t page[DISK_PAGE];
 };
 
 struct parents {
@@ -30,6 +37,10 @@ struct parents {
   struct parents_far *far; /* by ascending id */
   uint64_t n_far, far_capacity;
   struct budget *budget;
+  /* After parents_spill(): two files, with the bits and indices before these two. The arrays
+   * and their capacities count from there. */
+  struct parents_file *spilled;
+  uint64_t first_bit, first_nth;
 };
 
 /* How a state was first reached. */
@@ -40,6 +51,10 @@ struct parents_step {
 
 void parents_init(struct parents *, struct budget *);
 void parents_free(struct parents *);
+
+/* Keeps all but the latest links on this disk from now on; they cannot be saved then. False if
+ * it or the budget fails, which loses nothing. */
+bool parents_spill(struct parents *, struct disk *);
 
 /* Saves the links, or loads them into an empty struct. False if memory ran out or the file was
  * refused. */
@@ -54,12 +69,13 @@ bool parents_add_far(struct parents *, uint32_t nth);
 static inline bool parents_add(struct parents *p, uint64_t parent, uint32_t nth) {
   assert(parent >= p->last);
   uint64_t at = p->end + (parent - p->last);
-  if ((at >= p->capacity || p->n == p->nth_capacity) && !parents_extend(p, at))
+  if ((at - p->first_bit >= p->capacity || p->n - p->first_nth == p->nth_capacity) &&
+      !parents_extend(p, at))
     return false;
   if (nth >= 255 && !parents_add_far(p, nth))
     return false;
-  p->nth[p->n++] = nth < 255 ? (uint8_t)nth : 255;
-  p->bit[at / 64] |= UINT64_C(1) << (at % 64);
+  p->nth[p->n++ - p->first_nth] = nth < 255 ? (uint8_t)nth : 255;
+  p->bit[(at - p->first_bit) / 64] |= UINT64_C(1) << (at % 64);
   p->end = at + 1;
   p->last = parent;
   return true;

@@ -199,6 +199,17 @@ static bool bfs_add(struct frontier *f, uint32_t node) {
   return true;
 }
 
+static bool add_row(struct frontier *f, const struct rows *rows, uint32_t i) {
+  while (!queue_add(&f->queue, rows->ref[i], rows_at(rows, i), rows->batch.edge[i].length))
+    if (f->config.spill == NULL || !f->config.spill(f->config.context))
+      return false;
+  return true;
+}
+
+static bool bfs_spill(struct frontier *f, struct disk *disk) {
+  return f->queue.keeps != QUEUE_NODES && queue_spill(&f->queue, disk);
+}
+
 /* Adds the new states among the rows. The store's answer is 1 for a new state and 0 for an old
  * one. */
 static bool enqueue(struct frontier *f, const struct open_range *range) {
@@ -213,9 +224,7 @@ static bool enqueue(struct frontier *f, const struct open_range *range) {
   bool nodes = f->queue.keeps == QUEUE_NODES;
   for (uint32_t i = range->from; i < range->to; i++)
     if (rows->answer[i] == STORE_NEW) {
-      if (nodes ? !bfs_add(f, tdtree_node(rows->number[i]))
-                : !queue_add(&f->queue, rows->ref[i], rows_at(rows, i),
-                             rows->batch.edge[i].length))
+      if (nodes ? !bfs_add(f, tdtree_node(rows->number[i])) : !add_row(f, rows, i))
         return false;
     }
   return true;
@@ -306,6 +315,8 @@ static uint64_t bfs_migration_bytes(const struct frontier *f, const struct store
   uint64_t waiting = f->queue.tail - f->queue.head;
   uint64_t bytes = waiting * pack_bytes(f->pack), freed = waiting * f->queue.item_bytes;
   uint64_t slack = bytes < QUEUE_SLACK ? bytes + QUEUE_SLACK / 32 : QUEUE_SLACK;
+  if (f->queue.file.disk != NULL)
+    bytes = 0;
   return becomes_packed(f, to) ? (bytes > freed ? bytes - freed : 0) + slack : 0;
 }
 
@@ -328,6 +339,7 @@ static bool bfs_begin_migration(struct frontier *f, const struct store_kind *to)
   if (!queue_open_for(&f->next, to, c->shape, c->budget))
     return false;
   f->next.head = f->next.tail = f->queue.head;
+  f->next.file.disk = f->queue.file.disk;
   if (f->queue.keeps == QUEUE_REFS)
     pack_all(f);
   return true;
@@ -455,6 +467,7 @@ const struct frontier_kind frontier_bfs = {
     .migrate = bfs_begin_migration,
     .migrated = bfs_state_migrated,
     .use = bfs_end_migration,
+    .spill = bfs_spill,
     .can_save = bfs_can_save,
     .serialize = bfs_serialize,
     .report = bfs_report,

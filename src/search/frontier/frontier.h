@@ -38,6 +38,8 @@ struct frontier_listener {
   bool (*left)(void *context, const struct open *top);
 };
 
+struct disk;
+
 struct frontier_config {
   const struct ts_shape *shape;
   const struct store_kind *store_kind;
@@ -51,6 +53,8 @@ struct frontier_config {
    * that the allocation is worth retrying. It calls the order's migrate(), migrated() and
    * use(). */
   bool (*reclaim)(void *context);
+  /* Like reclaim(), but it only calls the order's spill(), and so may be called at any time. */
+  bool (*spill)(void *context);
   void *context;
   struct search_stats *stats; /* the worker's; the order maintains depth and peak.open */
   /* State numbers are nodes of this tree, in which the order must close them. NULL: states are
@@ -159,6 +163,9 @@ struct frontier_kind {
   /* Switches to the new store after the migration, even a failed one that ends the search.
    * False if migrate() ran out of memory and lost open states. */
   bool (*use)(struct frontier *, const struct store_kind *, struct store_work *);
+
+  /* Optional: keeps the open states on this disk from now on. False if it cannot. */
+  bool (*spill)(struct frontier *, struct disk *);
 
   /* True if the order can be saved now: no row is pending, and no state or root is partly
    * expanded. */

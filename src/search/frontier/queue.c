@@ -73,6 +73,7 @@ void queue_close(struct queue *q) {
   }
   drop(q, q->spare);
   pack_close(q->pack);
+  disk_close(&q->file);
   *q = (struct queue){0};
 }
 
@@ -99,7 +100,71 @@ static struct queue_block *new_block(struct queue *q) {
   return block;
 }
 
+static uint8_t *items_of(struct queue_block *block) {
+  return (uint8_t *)(block + 1);
+}
+
+/* ---- spilling ---- */
+
+bool queue_spill(struct queue *q, struct disk *disk) {
+  struct disk_file file = {.disk = disk};
+  for (struct queue_block *b = q->first; b != q->last && b->next != q->last; b = b->next)
+    if (!disk_append(&file, items_of(b->next), (size_t)(b->next->end - items_of(b->next)))) {
+      disk_close(&file);
+      return false;
+    }
+  while (q->first != q->last && q->first->next != q->last) {
+    struct queue_block *written = q->first->next;
+    q->first->next = written->next;
+    drop(q, written);
+  }
+  q->file = file;
+  drop(q, q->spare);
+  q->spare = NULL;
+  return true;
+}
+
+static bool has_file(const struct queue *q) {
+  return q->file.disk != NULL && q->first != q->last;
+}
+
+static bool flush_last(struct queue *q) {
+  const uint8_t *from = items_of(q->last) + q->last_read;
+  if (!disk_append(&q->file, from, (size_t)(q->write - from)))
+    return false;
+  q->write = items_of(q->last);
+  q->last_read = 0;
+  return true;
+}
+
+static size_t at_most(uint64_t bytes, size_t room) {
+  return bytes < room ? (size_t)bytes : room;
+}
+
+/* Fills the first block from the file, and then from the last block. It may end within an item.
+ */
+static void refill(struct queue *q) {
+  const uint8_t *limit = (uint8_t *)q->first + q->first->bytes;
+  uint8_t *to = items_of(q->first);
+  size_t n = (size_t)(q->first->end - q->read);
+  q->read = memmove(to, q->read, n);
+  to += n;
+  n = at_most(q->file.size - q->file_read, (size_t)(limit - to));
+  disk_read(&q->file, q->file_read, to, n);
+  disk_discard(&q->file, q->file_read += n);
+  to += n;
+  const uint8_t *from = items_of(q->last) + q->last_read;
+  n = at_most((uint64_t)(q->write - from), (size_t)(limit - to));
+  memcpy(to, from, n);
+  q->last_read += n;
+  q->first->end = to + n;
+}
+
+/* ---- items ---- */
+
 static bool extend(struct queue *q) {
+  if (has_file(q))
+    return flush_last(q);
   struct queue_block *block = new_block(q);
   if (!block)
     return false;
@@ -109,10 +174,10 @@ static bool extend(struct queue *q) {
     q->last->next = block;
   } else {
     q->first = block;
-    q->read = (uint8_t *)(block + 1);
+    q->read = items_of(block);
   }
   q->last = block;
-  q->write = (uint8_t *)(block + 1);
+  q->write = items_of(block);
   q->end = (uint8_t *)block + block->bytes;
   return true;
 }
@@ -137,7 +202,7 @@ bool queue_add(struct queue *q, uint64_t ref, const uint8_t *row, uint32_t lengt
 static void advance(struct queue *q) {
   struct queue_block *done = q->first;
   q->first = done->next;
-  q->read = (uint8_t *)(q->first + 1);
+  q->read = items_of(q->first);
   drop(q, q->spare);
   q->spare = done;
 }
@@ -156,7 +221,9 @@ static void prefetch_node(const struct queue *q) {
 
 void queue_read(struct queue *q, uint8_t *row, struct open *open) {
   assert(q->first && (q->first != q->last || q->read < q->write));
-  if (q->first != q->last && q->read == q->first->end)
+  if (has_file(q) && (size_t)(q->first->end - q->read) < q->item_bytes)
+    refill(q);
+  else if (q->first != q->last && q->read == q->first->end)
     advance(q);
   if (q->keeps == QUEUE_STATES) {
     open->length = pack_unrow(q->pack, q->read, row);

@@ -3,13 +3,15 @@
  * An item is as small as the search allows. If the store numbers its states consecutively, the
  * queue is just a range of numbers. If the store can return a state for a ref, an item is the
  * ref, and otherwise the packed state. With a tree of open states, it is the node. Items are
- * kept in a list of blocks, which are reused or freed once they have been read.
+ * kept in a list of blocks, which are reused or freed once they have been read. A queue that
+ * *spills* has two blocks at most, and keeps the items between them in a file.
  */
 #ifndef CAIRN_SEARCH_FRONTIER_QUEUE_H
 #define CAIRN_SEARCH_FRONTIER_QUEUE_H
 
 #include "search/frontier/frontier.h"
 
+#include "base/disk.h"
 #include "ts/pack.h"
 
 enum queue_keeps { QUEUE_NOTHING, QUEUE_REFS, QUEUE_STATES, QUEUE_NODES };
@@ -26,8 +28,11 @@ struct queue {
   struct budget *budget;
   uint32_t item_bytes; /* bytes of the largest item */
   struct queue_block *first, *last, *spare;
-  uint8_t *read;        /* in the first block */
-  uint8_t *write, *end; /* in the last */
+  uint8_t *read;         /* in the first block */
+  uint8_t *write, *end;  /* in the last */
+  struct disk_file file; /* it has a disk if the queue spills */
+  uint64_t file_read;    /* bytes that have gone on to the first block, */
+  size_t last_read;      /* and those of the last block that have */
 };
 
 /* False if the budget is exhausted; queue_close() works even then. */
@@ -38,6 +43,10 @@ bool queue_open_for(struct queue *, const struct store_kind *, const struct ts_s
                     struct budget *);
 void queue_set_store(struct queue *, struct store_work *);
 void queue_close(struct queue *);
+/* Makes the queue spill from now on; it cannot be saved then. False, with nothing changed, if
+ * the disk fails. Later, the caller must test has_lost_data before it trusts what it has read.
+ */
+bool queue_spill(struct queue *, struct disk *);
 
 /* Appends a state. `ref` is its ref or, with QUEUE_NODES, its node. False if the budget is
  * exhausted. */

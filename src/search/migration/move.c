@@ -317,11 +317,13 @@ static bool copy(struct search *s, const struct store_kind *kind) {
   return !s->result->migration_failed;
 }
 
-bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
+static bool migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
   const struct store_kind *kind = s->migration.next;
   if (kind == NULL || kind == s->migration.refused || s->migration.is_running || s->stop)
     return false;
   const bool copies = search_must_copy(s, kind);
+  if (copies && !frontier_fits(s, kind, budget_left_nominal(s->budget)))
+    (void)search_spill(s, true);
   if (!(copies ? frontier_fits(s, kind, budget_left_nominal(s->budget))
                : prepare_migration(s, kind)))
     return false;
@@ -334,6 +336,10 @@ bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t
   s->migration.is_running = false;
   search_choose_next_store(s);
   return ok;
+}
+
+bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
+  return migrate(s, rows, from, to) || search_spill(s, false);
 }
 
 bool worker_reclaim(struct worker *w) {

@@ -1,0 +1,89 @@
+/* disk.c - see disk.h. */
+#include "base/disk.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+enum { DISCARD_BYTES = 1 << 18 }; /* are given back at once */
+
+static bool fail(struct disk *d, int error) {
+  d->error = d->error != 0 ? d->error : error;
+  return false;
+}
+
+static bool open_file(struct disk_file *f) {
+  struct disk *d = f->disk;
+  struct statvfs space;
+  char path[PATH_MAX];
+  if (snprintf(path, sizeof path, "%s/cairn-XXXXXX", d->folder) >= (int)sizeof path)
+    return fail(d, ENAMETOOLONG);
+  f->fd = mkostemp(path, O_CLOEXEC);
+  if (f->fd < 0)
+    return fail(d, errno);
+  f->is_open = true;
+  if (unlink(path) != 0 || fstatvfs(f->fd, &space) != 0)
+    return fail(d, errno);
+  if (d->limit == 0)
+    d->limit = (uint64_t)space.f_bavail * space.f_frsize / 2;
+  return true;
+}
+
+bool disk_append(struct disk_file *f, const void *from, size_t bytes) {
+  struct disk *d = f->disk;
+  if (d->error != 0 || (!f->is_open && !open_file(f)))
+    return false;
+  if (bytes > d->limit - d->used)
+    return fail(d, DISK_AT_LIMIT);
+  struct rlimit most; /* a write beyond it would raise a signal */
+  if (getrlimit(RLIMIT_FSIZE, &most) == 0 && f->size + bytes > most.rlim_cur)
+    return fail(d, EFBIG);
+  for (size_t done = 0; done < bytes;) {
+    const ssize_t n =
+        pwrite(f->fd, (const char *)from + done, bytes - done, (off_t)(f->size + done));
+    if (n == 0 || (n < 0 && errno != EINTR))
+      return fail(d, n == 0 ? ENOSPC : errno);
+    done += n > 0 ? (size_t)n : 0;
+  }
+  f->size += bytes;
+  d->used += bytes;
+  d->peak = d->used > d->peak ? d->used : d->peak;
+  return true;
+}
+
+void disk_read(const struct disk_file *f, uint64_t offset, void *to, size_t bytes) {
+  for (size_t done = 0; done < bytes;) {
+    const ssize_t n = pread(f->fd, (char *)to + done, bytes - done, (off_t)(offset + done));
+    if (n == 0 || (n < 0 && errno != EINTR)) {
+      fail(f->disk, n == 0 ? EIO : errno);
+      f->disk->has_lost_data = true;
+      memset(to, 0, bytes);
+      return;
+    }
+    done += n > 0 ? (size_t)n : 0;
+  }
+}
+
+/* Where a file cannot have holes, its bytes go on counting. */
+void disk_discard(struct disk_file *f, uint64_t offset) {
+  const uint64_t bytes = offset / DISCARD_BYTES * DISCARD_BYTES - f->discarded;
+  if (bytes == 0 || fallocate(f->fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,
+                              (off_t)f->discarded, (off_t)bytes) != 0)
+    return;
+  f->discarded += bytes;
+  f->disk->used -= bytes;
+}
+
+void disk_close(struct disk_file *f) {
+  if (f->is_open) {
+    close(f->fd);
+    f->disk->used -= f->size - f->discarded;
+  }
+  *f = (struct disk_file){0};
+}

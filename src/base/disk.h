@@ -1,0 +1,38 @@
+/* disk.h - temporary files for what does not fit in memory, under one limit.
+ *
+ * The files have no names, so they vanish with the process, however it ends.
+ */
+#ifndef CAIRN_BASE_DISK_H
+#define CAIRN_BASE_DISK_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct disk {
+  const char *folder;
+  uint64_t limit; /* bytes; 0 becomes half of the folder's free space */
+  uint64_t used, peak;
+  int error;          /* the first errno, or DISK_AT_LIMIT; 0: none */
+  bool has_lost_data; /* a read has failed */
+};
+
+enum { DISK_AT_LIMIT = -1, DISK_PAGE = 4096 };
+
+/* Starts as {disk}. */
+struct disk_file {
+  struct disk *disk;
+  int fd;
+  bool is_open;
+  uint64_t size, discarded; /* bytes, and those at its start that take no space */
+};
+
+/* False after an error, or at the limit. The size then stays. */
+bool disk_append(struct disk_file *, const void *, size_t bytes);
+/* After an error, the bytes are zero. */
+void disk_read(const struct disk_file *, uint64_t offset, void *, size_t bytes);
+/* The bytes before this offset will not be read again. */
+void disk_discard(struct disk_file *, uint64_t offset);
+void disk_close(struct disk_file *);
+
+#endif
