@@ -254,14 +254,15 @@ def check_por_says_where_it_leaves_nothing_out(t):
     assert warnings("--claim", "next", "--reduce", "por", "m.pml") == counted
     for words in [["--claim", "small", "--reduce", "por"], ["--claim", "next", "--reduce", "auto"], ["--claim", "next"]]:
         assert warnings(*words, "m.pml") == [], words
-    for name, why in [("last.pml", "_last is used"), ("sync.dve", "the system is synchronous"),
-                      ("turn.pml", "processes have priorities")]:
+    for name, why in [("last.pml", "_last is used"), ("sync.dve", "the system is synchronous")]:
         assert warnings("--reduce", "por", name) == ["warning: --reduce por has no effect in this model: " + why]
         assert warnings("--reduce", "auto", name) == []
     for named, excluded in [("merge", "merge"), ("calls,dead", "calls"), ("symmetry,por,merge", "por, merge, symmetry")]:
-        done = t.run("check", "turn.pml", "--reduce", named)
-        assert f"warning: --reduce {excluded} has no effect in this model: processes have priorities\n" in done.stderr
+        done = t.run("check", "last.pml", "--reduce", named)
+        assert f"warning: --reduce {excluded} has no effect in this model: _last is used\n" in done.stderr
         assert "\nmerged " not in done.stdout
+    assert "warning: --reduce calls has no effect in this model: processes have priorities\n" in t.run(
+        "check", "turn.pml", "--reduce", "por,merge,calls").stderr
 
 
 def check_a_lasso_is_short(t):

@@ -135,5 +135,10 @@ def check_counts_without_the_reduction_stay(t):
     assert t.check("m.pml", "--reduce", "auto", "--keep-going")["events"] == 5
 
 
+def check_the_two_self_checks_agree(t):
+    t.file("m.pml", "active [2] proctype P() { atomic { skip; if :: skip :: skip fi } }")
+    t.check("m.pml", "--check", "join", "--self-check")
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

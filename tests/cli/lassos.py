@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 import browser
-from harness import main
+from harness import large, main
 
 HUGE = "byte a, b, c, d; bit done, t, u; chan r = [0] of { bit };\nltl served { <> done }\n"
 COUNTERS = ":: a++ :: b++ :: c++ :: d++"
@@ -246,6 +246,17 @@ def check_a_cycle_must_be_fair_to_processes_beyond_the_limit(t):
         (t.folder / "m.trail").unlink()
         assert "unfair to a later one" in t.run("check", *words, "-D", "K=70", "-D", "G=1", status=3).stdout
         assert t.files() == ["m.pml"]
+
+
+@large
+def check_a_long_search_announces_its_lasso_before_shortening_it(t):
+    """The cycle is in the last branch that the search tries."""
+    t.file("m.pml", """byte a, b, c; bit late; int pad[200];
+        active proctype P() { if :: do :: a++ :: b = (b + 1) % 100 :: c = (c + 1) % 60 od :: late = 1 fi }
+        ltl early { [] <> !late }""")
+    words = ["check", "m.pml", "--claim", "early", "--plan", "none", "--force"]
+    assert "note: ltl early is violated; shortening a counterexample of " in t.run(*words, status=1).stderr
+    assert t.run(*words, "--quiet", status=1).stderr == ""
 
 
 if __name__ == "__main__":

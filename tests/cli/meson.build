@@ -1,6 +1,6 @@
 # The command line, end to end, by theme.
 cli_args = ['--cairn', cairn, '--source', meson.project_source_root()] + (quick ? ['--quick'] : [])
-foreach name : ['acceptance', 'automaton', 'bench', 'claims', 'commands', 'effort', 'embedded', 'environment', 'figures', 'files', 'foreign', 'joining', 'lassos', 'limits', 'methods', 'migration', 'newcomer', 'options', 'output', 'plan', 'preserved', 'properties', 'resume', 'several', 'sharing', 'spin', 'symbolic', 'symmetry', 'texts', 'threads', 'trails', 'verdicts', 'why', 'widths']
+foreach name : ['acceptance', 'automaton', 'bench', 'claims', 'commands', 'disk', 'effort', 'embedded', 'environment', 'figures', 'files', 'foreign', 'joining', 'lassos', 'limits', 'methods', 'migration', 'newcomer', 'options', 'output', 'plan', 'preserved', 'priorities', 'properties', 'resume', 'several', 'sharing', 'spin', 'symbolic', 'symmetry', 'texts', 'threads', 'trails', 'verdicts', 'why', 'widths']
   test('cli-' + name, python, args: [files(name + '.py'), cli_args],
     suite: 'cli', timeout: 600, priority: name == 'effort' ? 30 : 10)
 endforeach

@@ -160,6 +160,9 @@ CHECKPOINTS.update(LOST)
 TRAILS["paths-formula"] = "paths.pml --reduce auto --claim none --ltl '[] (y != 1)'"
 TRAILS["symmetric"] = "users.pml --reduce symmetry --ltl '<> (1 == 0)'"
 TRAILS["merged-initialiser"] = "merged-initialiser.pml --reduce merge"
+TRAILS["merged-priority"] = "setup-priority.pml -D BAD --reduce merge"
+CHECKPOINTS["priority-auto"] = "setup-priority.pml --reduce auto"
+CHECKPOINTS["priority-planned"] = f"setup-priority.pml {PLANNED}"
 TRAILS["merged-xr"] = "merged-xr.pml --reduce merge"
 CHECKPOINTS["provided-violated"] = "provided.pml --plan none --ltl '[] (n < 2)' --ltl '[] (turn < 3)'"
 

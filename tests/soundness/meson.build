@@ -76,6 +76,8 @@ test('engines', python, args: [files('grammar/engines.py'), '--cairn', cairn, '-
   env: unfilled, suite: 'soundness', timeout: 600)
 test('cycles on sets', python, args: [files('grammar/cycles.py'), '--cairn', cairn, '--count', few == 1 ? '100' : '12'],
   env: unfilled, suite: 'soundness', timeout: 600)
+test('priorities', python, args: [files('grammar/priorities.py'), '--cairn', cairn, '--count', few == 1 ? '200' : '12'],
+  env: unfilled, suite: 'soundness', timeout: 600)
 in_files = [files('grammar/engines_files.py'), '--cairn', cairn, '--explicit', '3000']
 test('engines on small models', python, args: in_files + ['own', '--only', 'models/',
   '--every', few == 1 ? '3' : '24'], env: unfilled, suite: 'soundness', timeout: 600)
