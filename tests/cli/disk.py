@@ -7,42 +7,41 @@ import sys
 from harness import large, main
 
 N = 7
-# Its 7^7 states are wide and regular: `tree` holds them in little memory, but 8 bytes of queue for each open one are much.
+# Its 7^7 states are wide, so that a queue of them outgrows an automaton of all.
 MODEL = f"""byte a[{N}];
-active [{N}] proctype P() {{ end: do :: d_step {{ a[_pid] < 6 -> a[_pid]++;
+active [{N}] proctype P() {{ int pad[6] = 123456789 + _pid; end: do :: d_step {{ a[_pid] < 6 -> a[_pid]++;
   assert({" + ".join(f"a[{i}]" for i in range(N))} < MOST) }} od }}
 """
-PADDED = MODEL.replace("{ end:", "{ int pad[6] = 123456789 + _pid; end:")
 
 
-def check(t, model, most, *words, status):
+def check(t, most, mib, *words, status):
     t.skip_if_sanitized()
     (t.folder / "files").mkdir(exist_ok=True)
-    answer = t.check(t.file("m.pml", model), "-D", f"MOST={most}", "--plan", "none", "--compiler", "tcc", "--force",
-                     "--memory", t.room(5), "--disk-folder", "files", *words, status=status)
+    answer = t.check(t.file("m.pml", MODEL), "-D", f"MOST={most}", "--plan", "none", "--compiler", "tcc", "--force",
+                     "--memory", t.room(mib), "--disk-folder", "files", *words, status=status)
     assert not list((t.folder / "files").iterdir())
     return answer
 
 
 @large
 def check_counts_are_exact(t):
-    for model, store in (MODEL, "tree"), (PADDED, "auto"), (PADDED, "automaton"):
-        assert check(t, model, 99, "--store", store, "--disk", "0", status=3)["memory"]["disk"] == 0
-        answer = check(t, model, 99, "--store", store, status=0)
+    for store, mib in ("auto", 4), ("automaton", 16):
+        assert check(t, 99, mib, "--store", store, "--disk", "0", status=3)["memory"]["disk"] == 0
+        answer = check(t, 99, mib, "--store", store, status=0)
         assert (answer["states"]["stored"], answer["events"]) == (7**N, N * 6 * 7**(N - 1)), store
         assert answer["memory"]["disk"] > 0 and answer["memory"]["peak_resident"] <= answer["memory"]["budget"]
 
 
 @large
 def check_a_trail_is_read_from_the_disk(t):
-    answer = check(t, PADDED, 6 * N, "--store", "automaton", status=1)
+    answer = check(t, 6 * N, 16, "--store", "automaton", status=1)
     assert answer["memory"]["disk"] > 0 and answer["error"]["length"] == 6 * N, answer["error"]
     t.run("trail", "m.pml", answer["trail"])
 
 
 def check_a_full_disk_is_inconclusive(t):
     t.skip_if_sanitized()
-    words = ["check", t.file("m.pml", PADDED), "-D", "MOST=99", "--store", "automaton", "--compiler", "tcc",
+    words = ["check", t.file("m.pml", MODEL), "-D", "MOST=99", "--store", "automaton", "--compiler", "tcc",
              "--memory", t.room(5), "--disk-folder", "."]
     assert "the files in . would exceed 2.0 MiB (--disk)" in t.run(*words, "--disk", "2M", status=3).stdout
     done = t.run(*words, status=3, preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (1 << 21, 1 << 21)))

@@ -250,11 +250,12 @@ def check_a_cycle_must_be_fair_to_processes_beyond_the_limit(t):
 
 @large
 def check_a_long_search_announces_its_lasso_before_shortening_it(t):
-    """The cycle is in the last branch that the search tries."""
-    t.file("m.pml", """byte a, b, c; bit late; int pad[200];
-        active proctype P() { if :: do :: a++ :: b = (b + 1) % 100 :: c = (c + 1) % 60 od :: late = 1 fi }
+    """The cycle is in the last level. The wide states count as much work."""
+    t.file("m.pml", """byte a, b, c; bit late; int pad[2000];
+        active proctype P() { do :: d_step { a < 69 -> a++ } :: d_step { b < 69 -> b++ } :: d_step { c < 69 -> c++ }
+                                 :: a + b + c == 207 -> late = 1 od }
         ltl early { [] <> !late }""")
-    words = ["check", "m.pml", "--claim", "early", "--plan", "none", "--force"]
+    words = ["check", "m.pml", "--claim", "early", "--order", "bfs", "--force"]
     assert "note: ltl early is violated; shortening a counterexample of " in t.run(*words, status=1).stderr
     assert t.run(*words, "--quiet", status=1).stderr == ""
 
