@@ -252,6 +252,17 @@ static bool is_in_option(struct span span) {
   return false;
 }
 
+static bool has_empty_dstep_choice(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->n_processes; i++) {
+    const struct ir_process *p = m->process[i];
+    const uint32_t *first = ir_edges_first(m->arena, p);
+    for (uint32_t l = 0; l < p->n_locations; l++)
+      if ((p->location[l].flags & IR_IN_DSTEP) && first[l] == first[l + 1])
+        return true;
+  }
+  return false;
+}
+
 static const char *unaudited_feature(const struct loaded *l, bool uses_por) {
   const struct ir_model *m = l->model;
   const bool uses_accesses = uses_por || (m->reductions & REDUCE_MERGE);
@@ -264,6 +275,8 @@ static const char *unaudited_feature(const struct loaded *l, bool uses_por) {
        i++)
     if (claim_counts_only_errors(&m->claims.at[i]))
       return "reductions with a never claim whose conditions may fail";
+  if (has_empty_dstep_choice(m))
+    return "a choice in a d_step whose options are all false";
   if (has_indexed_claim(m))
     return "'xr' or 'xs' with a variable index";
   for (uint32_t i = 0; i < m->n_processes && (m->reductions & REDUCE_DEAD); i++)

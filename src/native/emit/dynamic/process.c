@@ -329,15 +329,17 @@ static void inner_edge(struct emit *e, struct emit_step *s) {
   emit_line(e, "}");
 }
 
-/* Prints the case for edges [i, end) inside a d_step. The first executable one is taken, and it
- * is a model error if there is none. */
-static void inner_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end) {
+/* Prints the case for a location inside a d_step, with edges [i, end). The first executable one
+ * is taken, and it is a model error if there is none. */
+static void inner_case(struct emit *e, struct steps *f, uint32_t location, uint32_t i,
+                       uint32_t end) {
   const struct ir_process *p = f->process;
   const struct ir_edge **sorted = f->sorted;
-  const struct ir_location *at = &p->location[sorted[i]->from];
-  uint32_t fault = emit_fault(e, at, EMIT_FAULT, at->span.source ? at->span : sorted[i]->span,
-                              "blocked inside a d_step");
-  struct case_head head = open_case(e, f->fold, sorted[i]->from);
+  const struct ir_location *at = &p->location[location];
+  uint32_t fault =
+      emit_fault(e, at, EMIT_FAULT, at->span.source || i == end ? at->span : sorted[i]->span,
+                 "blocked inside a d_step");
+  struct case_head head = open_case(e, f->fold, location);
   for (uint32_t k = i; k < end; k++) {
     struct emit_step s = {.process = p,
                           .edge = sorted[k],
@@ -357,7 +359,6 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t i, uint32_t end
  * (`grown`) and the failed assertion (`broken`). */
 static void dstep_function(struct emit *e, struct steps *f) {
   const struct ir_process *p = f->process;
-  const struct ir_edge **sorted = f->sorted;
   function_head(e, p, "inner", "uint8_t *const row");
   size_t begin = e->out->length;
   emit_line(e, "uint64_t changed = run->changed;");
@@ -366,12 +367,10 @@ static void dstep_function(struct emit *e, struct steps *f) {
   e->depth++;
   f->fold = emit_fold_open(e, p, "inner");
   location_switch(e, f->fold, p, "row");
-  for (uint32_t i = 0, j; i < p->n_edges; i = j) {
-    for (j = i; j < p->n_edges && sorted[j]->from == sorted[i]->from;)
-      j++;
-    if (p->location[sorted[i]->from].flags & IR_IN_DSTEP)
-      inner_case(e, f, i, j);
-  }
+  const uint32_t *first = ir_edges_first(e->arena, p);
+  for (uint32_t l = 0; l < p->n_locations; l++)
+    if (p->location[l].flags & IR_IN_DSTEP)
+      inner_case(e, f, l, first[l], first[l + 1]);
   if (f->fold != NULL)
     emit_fold_close(e, f->fold);
   emit_line(e, "default:");
