@@ -501,8 +501,9 @@ def check_queries_on_sets_are_reported_without_a_search(t):
     """One query is decided by the net's text, and another cannot be read."""
     t.file("m.pnml", net(cycles(40) + place("still", 1)))
     often = "<all-paths><globally><finally>%s</finally></globally></all-paths>"
-    t.file("f.xml", QUERY % (formula("holds", often % at_least(1, "a0", "b0")) + formula("fails", often % at_least(1, "a0"))
-                             + formula("nested", often % f"<exists-path><next>{at_least(1, 'a0')}</next></exists-path>")))
+    conditions = {"holds": at_least(1, "a0", "b0"), "fails": at_least(1, "a0"),
+                  "nested": f"<exists-path><next>{at_least(1, 'a0')}</next></exists-path>"}
+    t.file("f.xml", QUERY % "".join(formula(name, often % text) for name, text in conditions.items()))
     for words in [], ["--trail", "w.trail"]:
         answer = result(t, "--queries", "f.xml", "--queries", "StableMarking", *SETS, *words, status=3)
         found = {q["id"]: (q["answer"], q["technique"]) for q in answer["queries"]}

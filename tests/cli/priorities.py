@@ -33,7 +33,7 @@ def states(t, *words):
 
 
 def check_a_setup_keeps_each_reduction(t):
-    for text in ("init priority 2 { skip }\n" + WORKERS, RUN + "init priority 2 { run W(); run W(); run W(); run W() }"):
+    for text in ("init priority 2 { skip }\n" + WORKERS, RUN + "init priority 2 { %s }" % ("run W(); " * 4)):
         t.file("m.pml", text)
         plain = t.check("m.pml", "--plan", "none")["states"]["stored"]
         for name in "por", "merge", "symmetry":

@@ -5,8 +5,9 @@
                [--time SECONDS] [--options WORDS] [--verbose] [NET…]
 
 Each examination of a large net gets the plain command with --time (default 5), and with --options if those are given.
-No answer may contradict the contest's verdict. The CTL formulas of contest.tsv are about small nets, have no time limit,
-and must all be answered. An examination is chosen by the beginning of its name, as in --examinations CTL,StateSpace.
+No answer may contradict the contest's verdict. The CTL formulas of contest.tsv are about small nets, have no time
+limit, and must all be answered. An examination is chosen by the beginning of its name, as in
+--examinations CTL,StateSpace.
 """
 import collections
 import os

@@ -31,8 +31,9 @@ def declare_units(rng, net, graph, is_honest):
         elif is_safe([p]):
             units.append([p])
     text = "".join(tag("unit", tag("places", " ".join("p%d" % p for p in unit))) for unit in units)
+    tool = '<toolspecific tool="nupn">%s</toolspecific>' % tag("structure", text)
     with open("m.pnml", "w", encoding="utf-8") as f:
-        f.write(net.xml().replace("</net>", '<toolspecific tool="nupn">%s</toolspecific></net>' % tag("structure", text)))
+        f.write(net.xml().replace("</net>", tool + "</net>"))
     return all(sum(m[p] for p in unit) <= 1 for m in graph for unit in units)
 
 

@@ -42,13 +42,15 @@ def loops(seed):
         return r.choice([f"{name} = {r.randrange(2)}", f"{name} = 1 - {name}", f"{name} = {r.choice('xyz')}"])
 
     def step():
-        simple = [change(), change(), test(), "skip"] + [f"c!{r.choice('01x')}", f"c?{r.choice('yz1')}"] * 2 * has_channel
+        simple = [change(), change(), test(), "skip"]
+        simple += [f"c!{r.choice('01x')}", f"c?{r.choice('yz1')}"] * 2 * has_channel
         return statement(r.choice(simple + [f"atomic {{ {r.choice(simple)}; {r.choice(simple)} }}",
                                             f"d_step {{ {test()}; {change()} }}"]
                                   + ["timeout"] * 2 * has_timeout + [LONG.format(r.choice(simple))] * 3 * has_long))
 
     def process(k):
-        options = [step() + "".join(optional("; " + step()) for _ in range(r.choice([0, 0, 1]))) for _ in range(r.choice([1, 1, 2]))]
+        options = [step() + "".join(optional("; " + step()) for _ in range(r.choice([0, 0, 1])))
+                   for _ in range(r.choice([1, 1, 2]))]
         if is_blinking:  # only strong fairness makes the first process move
             options = [f"atomic {{ x == 1 -> {change()} }}" if k == 0 else "x = 1 - x"] + options[1:]
         options[0] += f"; {labels or 'L'}: {step()}" * (k == 0)
@@ -71,8 +73,8 @@ def derived(seed):
         if model.has_claims and "system sync" not in model.text:
             break
     processes, *claim = re.sub(r"// --fairness \w+", "", model.marked).split("never {", 1)
-    return Model("never {".join([processes.replace("assert(", "_ = (") if model.suffix == ".pml" else processes, *claim]),
-                 model.suffix)
+    processes = processes.replace("assert(", "_ = (") if model.suffix == ".pml" else processes
+    return Model("never {".join([processes, *claim]), model.suffix)
 
 
 class Cycles(engines.Engines):

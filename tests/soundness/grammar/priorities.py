@@ -39,7 +39,8 @@ def assign_somewhere(r, text):
         return text
     _, b = r.choice(places)
     value = r.choice("1112")
-    return text[:b] + optional(r.choice([f"; _priority = {value}", f"; set_priority({r.randrange(3)}, {value})"])) + text[b:]
+    step = r.choice([f"_priority = {value}", f"set_priority({r.randrange(3)}, {value})"])
+    return text[:b] + optional(f"; {step}") + text[b:]
 
 
 def ranked(seed):
