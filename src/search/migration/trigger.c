@@ -16,7 +16,7 @@ enum {
   TRIGGER_NEAR = 16,     /* the margin is this fraction of the budget, */
   TRIGGER_LAST = 64,     /* or this one before the first lossy store */
   TRIGGER_MIN_STORE = 8, /* a store below this fraction of the budget does not migrate */
-  TRIGGER_COPY = 2,      /* this fraction of the store is added to the margin for a copy */
+  TRIGGER_COPY = 4,      /* this fraction of the index is added to the margin for a copy */
   TRIGGER_TREND = 32,    /* the trend is sampled when the store has grown by this fraction */
   TRIGGER_REST = 6,      /* the store is assumed to hold this fraction more states */
   TRIGGER_WAITS = 200    /* waits before the compiler is stopped */
@@ -48,7 +48,7 @@ static uint64_t memory_needed(const struct search *s, const struct store_usage *
   const struct store_kind *next = s->migration.next;
   const uint64_t growth = next->has & STORE_EXACT ? usage->index_bytes / 4 : 0;
   if (search_must_copy(s, next))
-    return growth + usage->reserved / TRIGGER_COPY;
+    return growth + usage->index_bytes / TRIGGER_COPY;
   return growth + s->worker->order->migration_bytes(s->worker->frontier, next);
 }
 
