@@ -10,6 +10,7 @@ endforeach
 foreach name : ['causes', 'edited', 'explained']
   test('cli-' + name, python, args: [files(name + '.py'), cli_args], suite: 'cli', timeout: 300, priority: 10)
 endforeach
+test('cli-symmetry-idioms', python, args: [files('symmetry_idioms.py'), cli_args], suite: 'cli', timeout: 300, priority: 10)
 test('cli-wide-states', python, args: [files('wide_states.py'), cli_args], suite: 'cli', timeout: 300, priority: 10)
 test('cli-ranks', python, args: [files('ranks.py'), cli_args],
   suite: 'cli', timeout: 300, priority: 10, depends: modules)

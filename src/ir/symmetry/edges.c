@@ -75,17 +75,124 @@ static void operate(struct machine *m, const struct ir_edge *e, struct step *s) 
   m->faults = before;
 }
 
+/* ---- edges inside a step ---- */
+
+/* `timeout` may be true in the first edge of a sequence, but not in the others. A poll would
+ * not see the messages that the step has sent. */
+static bool is_opaque(const struct ir_expr *e, const void *unused) {
+  (void)unused;
+  return e->kind == IR_TIMEOUT || e->kind == IR_POLL;
+}
+
+/* The channel of an operation, or NULL if it depends on the state or does not exist. */
+static const struct channel *known_channel(struct machine *m, const struct ir_operation *o) {
+  const struct term x = term_at(m->terms, machine_evaluate(m, o->channel));
+  return x.kind == TERM_CONST && x.value >= 1 && (uint32_t)x.value <= m->network->n_channels
+             ? &m->network->channel[x.value - 1]
+             : NULL;
+}
+
+/* True of the step's first send to a known buffer. Sends to different buffers commute, unless a
+ * trace assertion observes them. */
+static bool may_append(struct machine *m, const struct ir_operation *o) {
+  if (!o->is_send || o->sorted || m->network->model->trace != NULL ||
+      ir_any_subexpr(o->channel, is_opaque, NULL))
+    return false;
+  for (uint32_t i = 0; i < o->n_values; i++)
+    if (ir_any_subexpr(o->value[i], is_opaque, NULL))
+      return false;
+  const struct faults faults = m->faults;
+  const bool is_shared = m->is_shared;
+  const struct channel *c = known_channel(m, o);
+  const bool is_first = c != NULL && c->count != TS_NONE &&
+                        o->n_values == c->declared->n_fields &&
+                        machine_read(m, c->count) == TERM_FALSE;
+  m->faults = faults;
+  m->is_shared = is_shared;
+  return is_first;
+}
+
+bool machine_may_pass(struct machine *m, const struct ir_edge *e, bool is_in_dstep) {
+  for (uint32_t i = 0; i < e->n_effects; i++) {
+    const struct ir_effect *f = &e->effect[i];
+    if (f->kind == IR_RUN || ir_any_subexpr(f->value, is_opaque, NULL) ||
+        ir_any_subexpr(f->target, is_opaque, NULL))
+      return false;
+  }
+  return e->sync == IR_NO_SYNC && !(e->flags & IR_ENDS) && (e->escape == 0 || is_in_dstep) &&
+         !ir_any_subexpr(e->guard, is_opaque, NULL) &&
+         (e->operation == NULL || (e->guard == NULL && may_append(m, e->operation)));
+}
+
+/* The condition that a buffer is not full. It is true if `assumed` says so in a usual way. */
+static uint32_t has_space(struct terms *t, const struct channel *c, uint32_t assumed) {
+  const uint32_t count = term_cell(t, c->count);
+  const uint32_t capacity = term_const(t, (int32_t)c->declared->capacity);
+  const uint32_t space = term_apply(t, IR_SUB, capacity, count);
+  const uint32_t is_full = term_and(t, term_compare(t, IR_LT, TERM_FALSE, count),
+                                    term_compare(t, IR_EQ, space, TERM_FALSE));
+  const uint32_t test[] = {term_compare(t, IR_LT, count, capacity),
+                           term_compare(t, IR_EQ, count, TERM_FALSE), term_not(t, is_full)};
+  for (size_t i = 0; i < sizeof test / sizeof *test; i++)
+    if (term_and(t, assumed, term_not(t, test[i])) == TERM_FALSE)
+      return TERM_TRUE;
+  return test[0];
+}
+
+uint32_t machine_ready(struct machine *m, const struct ir_edge *e, uint32_t assumed) {
+  if (e->operation == NULL)
+    return machine_condition(m, e->guard);
+  const struct channel *c = known_channel(m, e->operation);
+  m->is_shared = true;
+  return m->network->model->lossy ? TERM_TRUE : has_space(m->terms, c, assumed);
+}
+
+static void append(struct machine *m, const struct ir_operation *o) {
+  struct terms *t = m->terms;
+  const struct channel *c = known_channel(m, o);
+  for (uint32_t i = 0; i < o->n_values; i++) {
+    const uint32_t cell = c->first_field + i, value = machine_evaluate(m, o->value[i]);
+    machine_write(m, cell, term_truncate(t, value, t->cell[cell].range));
+  }
+  machine_write(m, c->count, m->network->model->lossy ? has_space(t, c, TERM_TRUE) : TERM_TRUE);
+}
+
+/* ---- whole edges ---- */
+
 void machine_edge(struct machine *m, const struct ir_edge *e, struct step *s) {
-  const bool operates = e->operation != NULL || e->sync != IR_NO_SYNC;
+  const bool operates = s != NULL && (e->operation != NULL || e->sync != IR_NO_SYNC);
   terms_spend(m->terms, 4);
   if (operates && !e->late)
     operate(m, e, s);
+  if (s == NULL && e->operation != NULL)
+    append(m, e->operation);
   machine_write(m, m->self->location, term_const(m->terms, (int32_t)e->to));
   machine_effects(m, e->effect, e->n_effects);
   if (operates && e->late)
     operate(m, e, s);
-  for (uint32_t i = 0; i < e->n_effects; i++)
+  for (uint32_t i = 0; s != NULL && i < e->n_effects; i++)
     s->flags |= e->effect[i].kind == IR_RUN ? STEP_RUNS : 0u;
+}
+
+/* Promela tries a receive from a constant rendezvous channel only when a message is offered. */
+static bool is_passive(const struct network *n, const struct ir_operation *o) {
+  if (o == NULL || o->is_send)
+    return false;
+  const struct ir_range number = ir_range(o->channel);
+  return number.low == number.high && number.low >= 1 &&
+         (uint32_t)number.low <= n->n_channels && n->channel[number.low - 1].count == TS_NONE;
+}
+
+/* Whether the guard of such a receive, or of a handshake in DVE, raises its error depends on
+ * the edges of the partner, even on those that are never executable and so have no step. */
+void network_check_handshakes(struct network *n) {
+  for (const struct actor *a = n->actor; a < n->actor + n->n_actors; a++)
+    for (uint32_t i = 0; i < a->step.n; i++) {
+      const struct ir_edge *e = a->edge[a->step.at[i].edge];
+      if ((e->sync != IR_NO_SYNC || is_passive(n, e->operation)) &&
+          has_faults(&a->step.at[i].faults[PHASE_GUARD]))
+        network_refuse(n, "the guard of a synchronisation may raise an error", e->span);
+    }
 }
 
 /* True if the step need not say what a cell gets. Its value follows from the target, or it is a

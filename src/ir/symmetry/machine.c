@@ -40,6 +40,8 @@ uint32_t machine_read(struct machine *m, uint32_t cell) {
   m->is_shared |= !c->is_constant && c->owner == TS_NONE;
   if (m->value[cell] != TERM_NONE)
     return m->value[cell];
+  if (c->channel != TS_NONE && m->network->channel[c->channel].count == cell)
+    return TERM_FALSE;
   if (is_own(m, c) && m->known != NULL && m->known[c->tracked].known)
     return term_const(m->terms, m->known[c->tracked].value);
   return term_cell(m->terms, cell);
@@ -292,7 +294,8 @@ static uint32_t channel_value(struct machine *m, const struct ir_expr *e, uint32
     return poll(m, e, index);
   if (c->count == TS_NONE)
     return TERM_FALSE;
-  const uint32_t count = term_cell(t, c->count);
+  const uint32_t count =
+      term_apply(t, IR_ADD, term_cell(t, c->count), machine_read(m, c->count));
   return e->kind != IR_FREE_SPACE
              ? count
              : term_apply(t, IR_SUB, term_const(t, (int32_t)c->declared->capacity), count);

@@ -26,6 +26,7 @@ void machine_open(struct machine *, struct network *);
 void machine_begin(struct machine *, const struct actor *self, const struct ir_value *known);
 /* Undoes the writes after the first `mark` ones of the log. */
 void machine_undo(struct machine *, uint32_t mark);
+/* For the count of a channel, this is the number of messages that the step has appended. */
 uint32_t machine_read(struct machine *, uint32_t cell);
 void machine_write(struct machine *, uint32_t cell, uint32_t term);
 
@@ -48,8 +49,13 @@ uint32_t machine_match(struct machine *, const struct ir_operation *, const stru
 
 /* ---- edges.c ---- */
 
+/* True if the edge may be a later one of the current step. */
+bool machine_may_pass(struct machine *, const struct ir_edge *, bool is_in_dstep);
+/* The condition that such an edge is executable, in states that satisfy `assumed`. */
+uint32_t machine_ready(struct machine *, const struct ir_edge *, uint32_t assumed);
 /* Executes the channel operation, the move and the effects of an edge, on step->channel. Fills
- * in the step's flags and message, and the faults of the message. */
+ * in the step's flags and message, and the faults of the message. The step is NULL for a later
+ * edge, whose send becomes a write to the cells of its channel. */
 void machine_edge(struct machine *, const struct ir_edge *, struct step *);
 /* Fills step->writes from the log. `known` is that of the target. */
 void machine_collect(struct machine *, const struct ir_value *known, struct step *);

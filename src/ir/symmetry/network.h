@@ -70,8 +70,10 @@ struct step {
   /* By field: the value sent, or the one that a receive demands; TERM_NONE if there is none. */
   uint32_t *field;
   uint32_t n_fields;
-  uint64_t used_fields;     /* of a receive: those that it compares or stores; bit i % 64 */
-  struct bindings writes;   /* the cells that it changes, all at once */
+  uint64_t used_fields; /* of a receive: those that it compares or stores; bit i % 64 */
+  /* The cells that it changes, all at once. A write to the count of a channel is the number of
+   * messages that later edges append, 0 or 1, and those to its fields are that message. */
+  struct bindings writes;
   struct bindings executes; /* the conditions under which it executes edges, by their index */
   bool is_shared, waits;    /* the step, or its guard, accesses what others can access */
 };
@@ -159,7 +161,8 @@ void network_propagate(struct machine *, struct actor *);
 /* ---- steps.c: finds the nodes and their steps ---- */
 
 void network_find_steps(struct machine *, struct actor *);
-/* Refuses errors that the steps do not describe exactly. Call it after the last pass. */
+/* edges.c: refuses errors that the steps do not describe exactly. Call it after the last pass.
+ */
 void network_check_handshakes(struct network *);
 
 /* ---- values.c ---- */

@@ -7,6 +7,7 @@
  */
 #include "ir/symmetry/group.h"
 
+#include "ir/model/atomic.h"
 #include "ir/model/visit.h"
 
 enum {
@@ -158,6 +159,7 @@ enum cause {
   CAUSE_ARITHMETIC,
   CAUSE_SCAN,
   CAUSE_SEQUENCE,
+  CAUSE_BROADCAST,
   CAUSE_RANGE,
   CAUSE_BITS,
   CAUSE_ORDER,
@@ -286,8 +288,12 @@ static void suspect(struct reading *r, enum cause cause, struct span span) {
   r->span = span.source != NULL ? span : r->span;
 }
 
+static bool is_counted(const struct ir_expr *e, const void *reading) {
+  return is_variable(e) && ((const struct reading *)reading)->is_counted[e->variable->variable];
+}
+
 static bool is_counter(const struct reading *r, const struct ir_expr *e) {
-  return is_variable(e) && r->is_counted[e->variable->variable] && has_id(r, e);
+  return is_counted(e, r) && has_id(r, e);
 }
 
 static void read_expr(void *context, struct ir_expr *e) {
@@ -325,6 +331,13 @@ static void read_step(struct reading *r, const struct actor *a, const struct ste
         (a->process->location[e->from].flags & IR_IN_DSTEP))
       suspect(r, CAUSE_SEQUENCE, e->span);
   }
+  const struct ir_edge *first =
+      ir_original_edge(a->process, (uint32_t)(a->edge[s->edge] - a->process->edge));
+  if (first->operation != NULL && ir_any_subexpr(first->operation->channel, is_counted, r))
+    suspect(r,
+            first->operation->is_send && atomic_continues(a->process, first) ? CAUSE_BROADCAST
+                                                                             : CAUSE_SCAN,
+            first->span);
   if (s->flags & STEP_SORTED)
     suspect(r, CAUSE_SORTED, a->edge[s->edge]->span);
   if (s->faults[PHASE_EFFECT].of[FAULT_ERROR] == TERM_TRUE ||
@@ -358,6 +371,8 @@ static struct ts_obstacle describe_node(struct diagnosis *d, uint32_t culprit) {
       [CAUSE_ARITHMETIC] = "ids are used in arithmetic",
       [CAUSE_SCAN] = "a loop visits the ids in a fixed order",
       [CAUSE_SEQUENCE] = "a d_step tries the ids in a fixed order",
+      [CAUSE_BROADCAST] =
+          "a loop over the ids may block at a send, or sends twice to one channel",
       [CAUSE_RANGE] = "a statement raises an error for some ids",
       [CAUSE_BITS] = "ids select the bits of a mask",
       [CAUSE_ORDER] = "ids are compared with <, <=, > or >=",

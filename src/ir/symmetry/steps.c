@@ -26,6 +26,7 @@ struct builder {
   uint32_t *seen, stamp, *queue, *order;
   struct bindings executed; /* edges, with their conditions */
   struct ir_value *known;   /* scratch space, by tracked cell */
+  uint32_t assumed;         /* the guard of the step, and the conditions of the open branches */
   uint32_t edges_left, depth;
 };
 
@@ -37,23 +38,6 @@ struct position {
 
 /* ---- the control graph ---- */
 
-/* `timeout` may be true in the first edge of a sequence, but not in the others. */
-static bool may_time_out(const struct ir_expr *e, const void *unused) {
-  (void)unused;
-  return e->kind == IR_TIMEOUT || e->kind == IR_POLL; /* whose operands are not visited */
-}
-
-static bool is_plain(const struct ir_edge *e, bool is_in_dstep) {
-  for (uint32_t i = 0; i < e->n_effects; i++) {
-    const struct ir_effect *f = &e->effect[i];
-    if (f->kind == IR_RUN || ir_any_subexpr(f->value, may_time_out, NULL) ||
-        ir_any_subexpr(f->target, may_time_out, NULL))
-      return false;
-  }
-  return e->operation == NULL && e->sync == IR_NO_SYNC && !(e->flags & IR_ENDS) &&
-         (e->escape == 0 || is_in_dstep) && !ir_any_subexpr(e->guard, may_time_out, NULL);
-}
-
 static bool is_in_dstep(const struct builder *b, uint32_t location) {
   return (b->a->process->location[location].flags & IR_IN_DSTEP) != 0;
 }
@@ -62,7 +46,7 @@ static bool is_in_dstep(const struct builder *b, uint32_t location) {
 static bool is_passable(const struct builder *b, uint32_t location) {
   const struct actor *a = b->a;
   for (uint32_t i = a->first_edge[location]; i < a->first_edge[location + 1]; i++)
-    if (!is_plain(a->edge[i], is_in_dstep(b, location)))
+    if (!machine_may_pass(b->m, a->edge[i], is_in_dstep(b, location)))
       return false;
   return a->first_edge[location] < a->first_edge[location + 1] &&
          (a->process->provided == NULL || is_in_dstep(b, location));
@@ -112,6 +96,7 @@ static uint32_t meeting_of(struct builder *b, uint32_t location) {
 
 /* ---- passing through a sequence ---- */
 
+/* `s` is NULL unless the edge is the first of its step. */
 static void take(struct builder *b, uint32_t index, struct step *s, struct position *at) {
   const struct ir_edge *e = b->a->edge[index];
   machine_edge(b->m, e, s);
@@ -134,7 +119,7 @@ static bool is_deterministic(struct builder *b, uint32_t location) {
     const struct ir_expr *e = a->edge[i]->guard;
     const bool is_else = e != NULL && e->kind == IR_ELSE;
     const uint32_t own = is_else ? term_not(b->t, term_or(b->t, guard[0], guard[1]))
-                                 : machine_condition(b->m, e);
+                                 : machine_ready(b->m, a->edge[i], b->assumed);
     const struct faults faults = machine_take_faults(b->m);
     may_fail |= has_faults(&faults); /* an event beside those of the other edges, also `else` */
     if (own != TERM_FALSE && n++ < 2)
@@ -195,19 +180,25 @@ static void merge(struct builder *b, uint32_t condition, const struct branch bra
   machine_add_faults(b->m, branch[1].faults, term_not(b->t, condition));
 }
 
+/* Only sends need assumptions, which cost work. */
+static uint32_t assume(struct builder *b, uint32_t assumed, uint32_t condition) {
+  return b->m->network->n_channels == 0 ? TERM_TRUE : term_and(b->t, assumed, condition);
+}
+
 /* Takes edge `index` if the condition holds, and otherwise a later one, up to `stop`. */
 static bool branch_at(struct builder *b, struct position *at, uint32_t index,
                       uint32_t condition, uint32_t stop) {
   const struct faults before = machine_take_faults(b->m);
-  const uint32_t log = b->m->log.n;
+  const uint32_t log = b->m->log.n, assumed = b->assumed;
   struct branch branch[2] = {{.end = *at}, {.end = *at}};
-  struct step unused = {0};
   uint32_t executed = b->executed.n;
-  take(b, index, &unused, &branch[0].end);
+  b->assumed = assume(b, assumed, condition);
+  take(b, index, NULL, &branch[0].end);
   if (!advance(b, &branch[0].end, stop))
     return false;
   close_branch(b, &branch[0], log, executed, condition);
   executed = b->executed.n;
+  b->assumed = assume(b, assumed, term_not(b->t, condition));
   if (!choose(b, &branch[1].end, index + 1, stop) || !advance(b, &branch[1].end, stop) ||
       branch[0].end.continues != branch[1].end.continues)
     return false;
@@ -223,9 +214,8 @@ static bool branch_at(struct builder *b, struct position *at, uint32_t index,
 static bool choose(struct builder *b, struct position *at, uint32_t index, uint32_t stop) {
   const uint32_t end = b->a->first_edge[at->location + 1];
   uint32_t condition = TERM_FALSE;
-  struct step unused = {0};
   while (index < end &&
-         (condition = machine_condition(b->m, b->a->edge[index]->guard)) == TERM_FALSE)
+         (condition = machine_ready(b->m, b->a->edge[index], b->assumed)) == TERM_FALSE)
     index++;
   if (index == end)
     return false;
@@ -233,8 +223,10 @@ static bool choose(struct builder *b, struct position *at, uint32_t index, uint3
     stop = stop != TS_NONE ? stop : meeting_of(b, at->location);
     if (stop == TS_NONE || b->depth == MIN_DEPTH + 2 * b->m->network->n_actors)
       return false;
+    const uint32_t assumed = b->assumed;
     b->depth++;
     const bool meets = branch_at(b, at, index, condition, stop);
+    b->assumed = assumed;
     b->depth--;
     return meets;
   }
@@ -242,7 +234,7 @@ static bool choose(struct builder *b, struct position *at, uint32_t index, uint3
   blocked.of[FAULT_ERROR] = term_not(b->t, condition);
   if (is_in_dstep(b, at->location))
     machine_add_faults(b->m, blocked, TERM_TRUE);
-  take(b, index, &unused, at);
+  take(b, index, NULL, at);
   return true;
 }
 
@@ -334,6 +326,7 @@ static void add_step(struct builder *b, struct step s) {
   machine_begin(m, b->a, known_after(b, &b->a->node[s.from], s.guard));
   b->executed.n = 0;
   b->edges_left = MAX_EDGES;
+  b->assumed = s.guard;
   s.to = s.from;
   s.faults[PHASE_MESSAGE] = s.faults[PHASE_EFFECT] = no_faults;
   if (s.guard != TERM_FALSE) {
@@ -415,27 +408,6 @@ static void add_node(struct builder *b, uint32_t location) {
       rank = s.rank + 1;
   }
   node->n_steps = a->step.n - node->first_step;
-}
-
-/* Promela tries a receive from a constant rendezvous channel only when a message is offered. */
-static bool is_passive(const struct network *n, const struct ir_operation *o) {
-  if (o == NULL || o->is_send)
-    return false;
-  const struct ir_range number = ir_range(o->channel);
-  return number.low == number.high && number.low >= 1 &&
-         (uint32_t)number.low <= n->n_channels && n->channel[number.low - 1].count == TS_NONE;
-}
-
-/* Whether the guard of such a receive, or of a handshake in DVE, raises its error depends on
- * the edges of the partner, even on those that are never executable and so have no step. */
-void network_check_handshakes(struct network *n) {
-  for (const struct actor *a = n->actor; a < n->actor + n->n_actors; a++)
-    for (uint32_t i = 0; i < a->step.n; i++) {
-      const struct ir_edge *e = a->edge[a->step.at[i].edge];
-      if ((e->sync != IR_NO_SYNC || is_passive(n, e->operation)) &&
-          has_faults(&a->step.at[i].faults[PHASE_GUARD]))
-        network_refuse(n, "the guard of a synchronisation may raise an error", e->span);
-    }
 }
 
 void network_find_steps(struct machine *m, struct actor *a) {

@@ -19,14 +19,17 @@ from concurrent.futures import ThreadPoolExecutor
 
 import collisions
 import dve
+import idioms
 import positions
 import promela
 from searches import Failure, Searches, Unusable
 
 FAMILIES = {"collisions": collisions.derive, "promela": promela.general, "replicated-promela": promela.replicated,
-            "dve": dve.general, "replicated-dve": dve.replicated, "positions": positions.reference}
+            "dve": dve.general, "replicated-dve": dve.replicated, "positions": positions.reference,
+            "idioms": idioms.derive}
 RARE = ["positions", "replicated-dve", "promela", "positions", "replicated-dve", "dve", "positions", "replicated-dve"]
 TURNS = [name for rare in RARE for name in ["collisions", "collisions", "replicated-promela"] * 2 + [rare]]
+TURNS += ["idioms"] * 4
 THOROUGH = 0.06  # the share of the small and the replicated models that get all trials
 MAX_UNUSABLE = 0.08
 # The share of the models in which each must be seen. They are about half of what a large sample has.
@@ -82,8 +85,19 @@ def verdict_trials(r, model):
         yield "compare_formulas", [common]
 
 
+def idiom_trials(r, model):
+    """The self-check, and a search that is audited, merges and shares."""
+    checked = ["--check", "symmetry", "--reduce", r.choice(["symmetry", "merge,symmetry", "auto,symmetry"])]
+    audited = r.choice([["--reduce", "auto,symmetry", *r.choice(METHODS[:6])], ["--plan-after", "1", "--threads", "1"]])
+    common = ["--no-deadlock"] * (r.random() < 0.6)
+    return [("compare_verdicts", [checked, common]) if model.has_claims else ("compare_safety", [checked]),
+            ("compare_verdicts", [audited, common, False, True])]
+
+
 def trials(r, family, model):
     """Most small models get only the one or two searches that are most likely to show a fault."""
+    if family == "idioms":
+        return idiom_trials(r, model)
     if family in ("promela", "dve") or r.random() < THOROUGH:
         return [*safety_trials(r, model), *verdict_trials(r, model)]
     if not model.is_replicated:
