@@ -256,7 +256,8 @@ def error_complaints(a):
     symmetry = a.get("symmetry") or {}
     is_extended = e["kind"] == "invalid-end-state" and (symmetry.get("applied") or symmetry.get("obstacle"))
     is_searched = "technique" not in a and not is_symbolic(a)  # a random walk has no depth
-    if cycle is None and e["length"] > a["depth"] + 1 and is_searched and not is_extended:  # cycles are searched for again
+    searched = e["length"] - e.get("removals", 0)
+    if cycle is None and searched > a["depth"] + 1 and is_searched and not is_extended:  # cycles are searched for again
         yield "an error after %d events, depth %d" % (e["length"], a["depth"])
 
 

@@ -222,6 +222,7 @@ static bool load_model(struct open_trail *s) {
    * events do not depend on this, but a report may list all events of a state. */
   l->reductions |= s->file.paths.n > 0 ? REDUCE_JOIN : 0u;
   l->merging = s->file.merging;
+  l->keeps_selects = !s->file.merges_selects;
   return loaded_compile(l, s->loaded->o, false);
 }
 

@@ -64,8 +64,10 @@ struct ir_model {
   bool is_distributed;  /* other ranks analyse it too, and must reach the same results */
   bool shares_searches; /* formulas `[] p` may be checked in the search for another property */
   bool merges_unfairly; /* something was merged that TS_MERGE_FAIR would not merge */
-  uint32_t n_merged;    /* edges into which a following edge was merged */
-  uint32_t n_cleared;   /* effects that set dead variables to zero */
+  bool keeps_selects;  /* no loop of a `select` is merged, as in older trails and checkpoints */
+  bool merges_selects; /* one was */
+  uint32_t n_merged;   /* edges into which a following edge was merged */
+  uint32_t n_cleared;  /* effects that set dead variables to zero */
   uint32_t n_active;
   struct ir_process **active; /* the initial processes by number */
   uint32_t wanted_slots;      /* process slots that ir_layout() should provide; 0: it decides */

@@ -158,11 +158,12 @@ struct outcome {
   const char *strategy;          /* the replacement strategy in use, or NULL */
   /* the system to replay the counterexample on; NULL if there is none */
   const struct ts *replayed;
-  struct ts_paths paths;                 /* to which its events refer; n is 0: none */
-  struct budget *budget;                 /* for the replay */
-  const struct diag *diag;               /* diagnostics about the model, or NULL */
-  const struct why *why;                 /* explanation of the counterexample, or NULL */
-  const char *trail_file;                /* where the counterexample was written, or NULL */
+  struct ts_paths paths;   /* to which its events refer; n is 0: none */
+  uint32_t n_removals;     /* of processes, which were put between the events of the trail */
+  struct budget *budget;   /* for the replay */
+  const struct diag *diag; /* diagnostics about the model, or NULL */
+  const struct why *why;   /* explanation of the counterexample, or NULL */
+  const char *trail_file;  /* where the counterexample was written, or NULL */
   const struct outcome_marking *marking; /* NULL unless the model is a net */
   const struct outcome_answer *answer;   /* [n_answers], if queries replace the verdict */
   uint32_t n_answers;

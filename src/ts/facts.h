@@ -67,7 +67,10 @@ struct ts_facts {
   } inert;
   const bool *removes; /* by action: it removes an ended process. NULL: no fact concerns that */
   bool removes_at_once; /* no removal matters; otherwise only those that the model omits */
-  bool fair;            /* local steps do not change which other processes are enabled */
+  bool
+      omits_before_timeouts; /* the model takes a `timeout` although it has omitted a removal */
+  uint32_t joined_length;    /* a removal that leaves at most this many bytes does matter */
+  bool fair;                 /* local steps do not change which other processes are enabled */
 };
 
 /* The location of a process in a state, or TS_NONE if it does not exist. */

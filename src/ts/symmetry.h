@@ -139,11 +139,18 @@ struct ts_symmetry {
   /* By claim, and last for safety. Tasks that may share a search have the same group. */
   struct ts_group **group;
   uint32_t n_groups;
+  /* NULL, or by claim: the group of safety maps this formula `[] p` to another one, and so only
+   * preserves their conjunction. All formulas then have groups of their own. */
+  const bool *is_exchanged;
   /* By process number, if the model has been changed to keep ended processes; otherwise NULL.
    * `live` then counts the processes, and they are kept while there are at least keeps_from. */
   const struct ts_removals *removals;
   struct ts_place live;
   uint32_t keeps_from;
+  /* TS_NONE, or the processes from this one on are removed after all once they have all ended.
+   * No renaming applies from then on. */
+  uint32_t joined;
+  bool precede_timeouts; /* the model itself makes the removals before it takes a `timeout` */
 };
 
 /* ---- applying them ---- */

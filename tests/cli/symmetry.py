@@ -149,12 +149,12 @@ def check_obstacles_are_named_with_their_line(t):
 
 
 def check_hidden_orders_are_obstacles(t):
-    """A d_step prefers its first option, and timeout waits for the removals, which begin with the youngest."""
+    """A d_step prefers its first option, and _nr_pr shows the removals, which begin with the youngest."""
     server = """chan c[2] = [1] of { bit };
 active [2] proctype Client() { c[_pid]!1; end: false }
 active proctype Server() { d_step { skip; if :: c[0]?_ :: c[1]?_ :: else fi }; end: false }"""
-    watch = "byte n; active proctype Watch() { timeout -> assert(n == 2) } active [2] proctype P() { n++ }"
-    for text, word, harmless in (server, "d_step", "atomic"), (watch, "timeout", "n == 2"):
+    watch = "byte n; active proctype Watch() { end: _nr_pr == 2 -> assert(n > 0) } active [2] proctype P() { n++ }"
+    for text, word, harmless in (server, "d_step", "atomic"), (watch, "_nr_pr == 2", "n == 2"):
         for instead in word, harmless:
             t.file("m.pml", text.replace(word, instead))
             assert t.check("m.pml", *NAMED)["symmetry"]["applied"] == (instead == harmless), instead

@@ -79,5 +79,207 @@ active proctype Sender() { byte i, round;
     assert agrees(t, text.replace("atomic { for", "d_step { for"), 2, status=1)["error"]["kind"] == "model-error"
 
 
+# ---- joins ----
+
+JOIN = """byte last = 9, n; bit done[3];
+proctype W(byte me) { n++; last = me; done[me] = (n == 3) }
+init { atomic { run W(0); run W(1); run W(2) };
+  WAIT }
+"""
+
+
+def check_a_join_waits_for_all(t):
+    for wait in ["_nr_pr == 1", "_nr_pr < 2", "1 >= _nr_pr", "do :: _nr_pr != 1 :: else -> break od",
+                 "atomic { skip; _nr_pr == 1 }"]:
+        agrees(t, JOIN.replace("WAIT", f"{wait}; assert(n == 3 && done[last])"), 6)
+    agrees(t, JOIN.replace("WAIT", "_nr_pr == 1") + "ltl joined { <> [] (_nr_pr <= 1 && n == 3) }", 6)
+
+
+def check_the_run_after_a_join_is_renamed_back(t):
+    text = JOIN.replace("WAIT", "_nr_pr == 1; done[last] = 0; assert(done[0] || done[1] || done[2])")
+    agrees(t, text, 6, status=1)
+    text = JOIN.replace("WAIT", "_nr_pr == 1; do :: done[last] = !done[last] od")
+    agrees(t, text + "ltl rests { <> [] (done[0] || done[1] || done[2]) }", 6, status=1)
+
+
+def check_other_counts_show_the_order(t):
+    """Only the oldest worker can be the one that is left."""
+    for k in range(3):
+        text = JOIN.replace("n++;", "n++; end: (last == 9 || last == me || n == 3);").replace(
+            "WAIT", f"end: _nr_pr == 2 -> assert(done[{k}] || last != {k})")
+        t.file("m.pml", text)
+        agrees(t, text, 2 if k == 0 else 1, status=t.run("check", "m.pml", "--force", status=None).returncode)
+    agrees(t, JOIN.replace("WAIT", "end: _nr_pr == 2 -> assert(n == 3)"), 2, status=1)
+    for wait in "_nr_pr == 3", "_nr_pr - n == 1", "_nr_pr % 2":
+        agrees(t, JOIN.replace("WAIT", f"end: {wait}; end2: _nr_pr == 2 -> assert(n == 3)"), 1, status=1)
+        assert obstacle(t) == ("processes end in a fixed order, which _nr_pr can show", 4), obstacle(t)
+
+
+def check_a_process_that_stays_blocks_the_removal_of_older_ones(t):
+    text = JOIN.replace("WAIT", "_nr_pr == 1")
+    agrees(t, text.replace("n++;", "n++; end: n < 3;"), 6, status=1)
+    stays = "proctype Stays() { end: false }\n" + text.replace("run W(2)", "run W(2); run Stays()")
+    assert agrees(t, stays, 6, status=1)["error"]["kind"] == "invalid-end-state"
+
+
+def check_processes_below_a_join_end_one_by_one(t):
+    text = """bit go[2];
+active proctype Watch() { end: _nr_pr == 2; assert(go[0]) }
+active [2] proctype Old() { go[_pid - 1] = 1 }
+active [2] proctype Young() { skip; end: _nr_pr > 3 }
+"""
+    agrees(t, text, 2, status=1)
+
+
+# ---- timeouts ----
+
+RETRY = """chan net = [1] of { byte }; bit acked[4]; byte tries;
+active proctype Server() { byte who; end: do :: net?who -> if :: acked[who] = 1 :: skip fi od }
+active [3] proctype Client() { net!_pid; do :: acked[_pid] -> break
+  :: timeout -> LATE; net!_pid od }
+"""
+
+
+def check_removals_precede_a_timeout(t):
+    agrees(t, RETRY.replace("LATE", "skip"), 6)
+    agrees(t, RETRY.replace("LATE", "assert(acked[1] + acked[2] + acked[3] < 2)"), 6, status=1)
+    text = "byte n; active proctype Watch() { timeout -> assert(n < 3) } active [3] proctype P() { n++ }"
+    assert agrees(t, text, 6, status=1)["error"]["length"] == 8
+
+
+def check_a_claim_waits_for_the_removals(t):
+    text = "byte n, g; active proctype Watch() { do :: timeout -> g = 1 - g od } active [3] proctype P() { n++ }\n"
+    for formula in "[] (g == 0)", "<> [] (g == 0)", "(n < 3) U (g == 1)", "[] (n == 3 -> <> (g == 2))":
+        agrees(t, f"{text}ltl f {{ {formula} }}", 6, status=1)
+    agrees(t, text + "ltl f { [] <> (g == 1) }", 6)
+    agrees(t, text + "ltl f { [] !timeout }", 1, status=1)
+
+
+def check_waiting_ends_the_claim_on_a_channel(t):
+    """Both would violate the xs of a process that was kept."""
+    for wait in "timeout", "_nr_pr == 1":
+        agrees(t, f"""chan c[2] = [1] of {{ bit }}; byte n;
+active proctype Watch() {{ {wait}; if :: c[0]!1 :: c[1]!1 fi }}
+active [2] proctype P() {{ xs c[_pid - 1]; n++ }}""", 1)
+        assert obstacle(t) == ("a process that ends gives up its xr or xs", 3), obstacle(t)
+
+
+def check_a_timeout_and_a_join_are_not_combined(t):
+    agrees(t, JOIN.replace("WAIT", "timeout; _nr_pr == 1; assert(n < 3)"), 1, status=1)
+
+
+# ---- a formula for each process ----
+
+LOCK = """byte owner = 9, only = ONLY; bit inside[4];
+active [4] proctype P() { end: do :: atomic { owner == 9 && (only == 9 || only == _pid) -> owner = _pid };
+  inside[_pid] = 1; only = (only == 9 -> 9 : _pid); inside[_pid] = 0; owner = 9 :: owner == _pid -> only = 9 od }
+"""
+SHARING = [["--reduce", "auto,symmetry", "--check", "symmetry"], ["--reduce", "auto,symmetry", "--threads", "2"],
+           ["--plan-after", "1"]]
+
+
+def for_each(formula, processes=range(4), only=9):
+    return LOCK.replace("ONLY", str(only)) + "".join(f"ltl f{k} {{ [] ({formula.replace('K', str(k))}) }}\n" for k in processes)
+
+
+def orders(t):
+    info = json.loads(t.run("info", "m.pml", "--json", "-").stdout)
+    return [one["symmetry"]["order"] for one in [info, *info["claim_symmetry"]]]
+
+
+def check_a_group_may_exchange_formulas(t):
+    t.file("m.pml", for_each("inside[K] -> owner == K"))
+    assert orders(t) == [24, 6, 6, 6, 6]
+    answer = t.check("m.pml", "--plan-after", "1", "--threads", "1")
+    assert all(claim["shared"] for claim in answer["claims"][1:]) and answer["symmetry"]["order"] == 24, answer
+    t.file("m.pml", for_each("inside[K] -> owner == K", range(3)))
+    assert orders(t) == [6, 2, 2, 2]
+    t.file("m.pml", for_each("inside[K] -> owner == K", range(3)) + "ltl other { [] (inside[3] -> owner != 0) }")
+    assert orders(t)[0] == 2
+
+
+def check_exchanged_formulas_keep_their_own_verdicts(t):
+    """A representative has the owner in one place only. If only one process may enter, only its formula fails."""
+    for only in 9, 0, 1, 2, 3:
+        t.file("m.pml", for_each("!inside[K]", only=only) + "ltl valid { [] (owner == 9 || owner < 4) }")
+        assert orders(t)[0] == 24
+        expected = ["verified", *("violated" if only in (9, k) else "verified" for k in range(4)), "verified"]
+        for way in SHARING:
+            answer = t.check("m.pml", *way, "--force", status=1)
+            assert verdicts(answer)[1:] == expected, (only, way, verdicts(answer))
+
+
+def check_a_selected_formula_is_not_exchanged(t):
+    for k in range(4):
+        t.file("m.pml", for_each("!inside[K]"))
+        for way in SHARING:
+            t.check("m.pml", "--claim", f"f{k}", *way, "--force", status=1)
+
+
+# ---- select ----
+
+ARBITER = """bit waits[3]; byte owner = 3, k;
+active [3] proctype P() { end: do :: waits[_pid] = 1; end2: owner == _pid; CHECK; waits[_pid] = 0; owner = 3 od }
+active proctype Arbiter() { byte j; do :: owner == 3 ->
+  CHOICE;
+  if :: waits[j] -> owner = j :: else fi od }
+"""
+
+
+def arbiter(choice, check="skip"):
+    return ARBITER.replace("CHOICE", choice).replace("CHECK", check)
+
+
+def check_select_is_a_free_choice(t):
+    for choice in ["select (j : 0 .. 3 - 1)", "atomic { select (j : 0 .. 3 - 1) }",
+                   "j = 0; do :: j < 2 -> j++ :: break od"]:
+        agrees(t, arbiter(choice), 6)
+        agrees(t, arbiter(choice, "assert(waits[0] + waits[1] + waits[2] < 3)"), 6, status=1)
+    agrees(t, arbiter("select (j : 0 .. 3 - 1)") + "ltl f { [] <> (owner == 3) -> [] <> (owner != 3) }", 6, status=1)
+
+
+def check_choices_that_prefer_some_ids(t):
+    agrees(t, arbiter("select (j : 0 .. 3 - 2)"), 2)
+    for choice in ["d_step { select (j : 0 .. 3 - 1) }", "j = 0; do :: j < 2 -> j++ :: waits[j] -> break od",
+                   "j = 0; do :: j < 2 -> j++; waits[j] = waits[0] :: break od"]:
+        t.file("m.pml", arbiter(choice))
+        assert orders(t)[0] < 6, choice
+        t.check("m.pml", *CHECKED, "--no-deadlock")
+
+
+def check_a_select_that_is_seen_stays_a_loop(t):
+    """The watcher sees a value that the choice passes on its way."""
+    text = arbiter("select (k : 0 .. 3 - 1); j = k") + "active proctype Watch() { end: k == 1; assert(k != 2) }"
+    agrees(t, text, 1, status=1)
+    assert obstacle(t)[1] == 4, obstacle(t)
+
+
+def check_a_loop_of_selects_lets_others_move(t):
+    text = "bit g; active proctype Spin() { byte j; do :: select (j : 0 .. 3 - 1) od }\nactive proctype Q() { g = 1; assert(!g) }"
+    agrees(t, text, 1, status=1)
+
+
+def check_a_trail_says_whether_selects_are_merged(t):
+    t.file("m.pml", arbiter("select (j : 0 .. 3 - 1)", "assert(_pid != 2)"))
+    for words, line in ([], "merge select"), (["--fairness", "weak"], "merge fair"):
+        answer = t.check("m.pml", "--reduce", "merge", *words, "--force", status=1)
+        assert line in (t.folder / answer["trail"]).read_text().splitlines(), words
+        replays(t, "m.pml", answer)
+
+
+# ---- obstacles ----
+
+def check_the_line_that_counts_an_id_is_blamed(t):
+    """The comparison in line 2 is the first to fail, but only because `owner` has too many values."""
+    for choice in "j = k; k++", "select (k : 0 .. 3 - 1); j = k":
+        t.file("m.pml", arbiter(choice) + "active proctype Watch() { end: k == 7 }")
+        assert obstacle(t) == ("a variable that holds ids is counted up or down", 4), obstacle(t)
+
+
+def check_a_loop_over_channels_is_blamed(t):
+    t.file("m.pml", BROADCAST.replace("STEP { GUARD;", "{").replace("BODY", "\nc[i]!1"))
+    assert obstacle(t) == ("a loop visits the ids in a fixed order", 5), obstacle(t)
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -256,6 +256,7 @@ bool attempt_unreduce(struct attempt *a) {
     outcome->shape = a->system.base->shape;
     outcome->system = r->variant->loaded->ts->shape;
     outcome->paths = r->paths;
+    outcome->n_removals = r->lift.n_inserted;
     return true;
   }
   a->result.error.trail.initial = TS_NONE;

@@ -4,11 +4,15 @@
  * For each event of the first, the second takes an event whose successor, renamed in the same
  * way, is the same. A cycle of representatives may end with the processes in each other's
  * places, and is then repeated until the real state recurs.
+ *
+ * A join removes processes that have been renamed. Their last frames then complete the real
+ * state, so that it can still be renamed and compared.
  */
 #include "driver/attempt/lift.h"
 
 #include "base/array.h"
 #include "ts/list.h"
+#include "ts/product/claim_steps.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
 
@@ -17,13 +21,14 @@
 enum { ROWS = 16, MAX_EVENTS = 1 << 26 };
 
 /* Rows of walk.states. */
-enum { STORED, REAL, NEXT_STORED, SCRATCH, CYCLE_START, N_STATES };
+enum { STORED, REAL, NEXT_STORED, SCRATCH, CYCLE_START, COMPLETED, N_STATES };
 
 struct walk {
   struct lift *lift;
   const struct ts *ts, *model;
   struct list states, successors;
   uint32_t length;             /* of both states */
+  uint32_t longest;            /* of the states so far, and so of row COMPLETED */
   uint32_t prefix;             /* bytes before the model's state */
   uint8_t who[TS_MAX_MEMBERS]; /* by member of the representative: which real one it is */
   bool has_failed;             /* the last event was a model error */
@@ -45,7 +50,10 @@ static bool is_renamed(const struct walk *w) {
   return false;
 }
 
+/* Call whenever both states are new. */
 static void represent(struct walk *w) {
+  memcpy(row_of(w, COMPLETED), row_of(w, REAL), w->length);
+  w->longest = w->length > w->longest ? w->length : w->longest;
   if (w->lift->group != NULL)
     symmetry_represent(w->lift->group, row_of(w, STORED) + w->prefix, w->length - w->prefix,
                        w->who);
@@ -58,6 +66,20 @@ static uint64_t marks_of(const struct walk *w, uint32_t which, const struct ts_e
              : code->marks(w->ts, row_of(w, which), w->length, edge->event);
 }
 
+/* A successor of the real state, renamed like the representative. */
+static const uint8_t *arranged(const struct walk *w, const uint8_t *row, uint32_t length) {
+  const struct ts_group *g = w->lift->group;
+  uint8_t *state = row_of(w, SCRATCH) + w->prefix;
+  copy_row(w, SCRATCH, row_of(w, COMPLETED));
+  memcpy(row_of(w, SCRATCH), row, length);
+  if (length < w->longest)
+    state[g->live.offset] = (uint8_t)g->n_processes;
+  symmetry_arrange(g, state, w->longest - w->prefix, w->who);
+  if (length < w->longest)
+    state[g->live.offset] = row[w->prefix + g->live.offset];
+  return row_of(w, SCRATCH);
+}
+
 /* How well an event of the real state fits the stored one: 0 not at all, and 3 best. */
 static uint32_t fit_of(const struct walk *w, const struct ts_edge *stored,
                        const struct ts_edge *edge, const uint8_t *row) {
@@ -65,16 +87,11 @@ static uint32_t fit_of(const struct walk *w, const struct ts_edge *stored,
   const uint32_t own_faults = w->model->shape->n_faults; /* those of the claim follow */
   if (edge->kind != stored->kind)
     return 0;
-  if (edge->kind != TS_MODEL_ERROR) {
-    copy_row(w, SCRATCH, row);
-    if (edge->length != stored->length ||
-        marks_of(w, REAL, edge) != marks_of(w, STORED, stored))
-      return 0;
-    symmetry_arrange(w->lift->group, row_of(w, SCRATCH) + w->prefix, edge->length - w->prefix,
-                     w->who);
-    if (memcmp(row_of(w, SCRATCH), row_of(w, NEXT_STORED), edge->length) != 0)
-      return 0;
-  }
+  if (edge->kind != TS_MODEL_ERROR &&
+      (edge->length != stored->length ||
+       marks_of(w, REAL, edge) != marks_of(w, STORED, stored) ||
+       memcmp(arranged(w, row, edge->length), row_of(w, NEXT_STORED), edge->length) != 0))
+    return 0;
   if (edge->kind == TS_FINE || edge->fault == stored->fault)
     return 3;
   if (edge->fault >= own_faults || stored->fault >= own_faults ||
@@ -115,6 +132,44 @@ static bool append(struct lift *l, struct ts_event event) {
   return true;
 }
 
+/* Lists the next removal that is pending in the real state. False if there is none. */
+static bool find_removal(struct walk *w) {
+  const struct ts_symmetry *s = w->model->shape->symmetry;
+  const uint8_t *state = row_of(w, REAL) + w->prefix;
+  struct lift *l = w->lift;
+  const uint32_t live = s->removals == NULL ? 0 : (uint32_t)symmetry_read(s->live, state);
+  if (live < s->keeps_from || live <= l->n_removals)
+    return false;
+  const struct ts_removals *p = &s->removals[live - 1 - l->n_removals];
+  const uint32_t action = p->action[symmetry_read(p->location, state)];
+  if (action != TS_NONE)
+    l->removal[l->n_removals++] = action;
+  return action != TS_NONE;
+}
+
+/* Puts the pending removals before an event, which may need them for a `timeout`. They repeat a
+ * letter, which the claim reads in a loop before or after its edge. */
+static void insert_removals(struct walk *w, struct ts_event event) {
+  struct lift *l = w->lift;
+  const struct claim *claim = w->ts->shape->product_of;
+  uint32_t at = 0, edge = event.choice % l->scale, fault = TS_NONE;
+  uint64_t letter = 0;
+  if (claim != NULL) {
+    at = ts_product_state(row_of(w, REAL));
+    letter = claim_letter_at(w->model, claim, at, row_of(w, REAL) + w->prefix,
+                             w->length - w->prefix, &fault);
+  }
+  while (fault == TS_NONE && find_removal(w)) {
+    uint32_t own = claim == NULL ? 0 : product_loop(claim, at, letter);
+    if (own == TS_NONE) {
+      own = edge;
+      at = claim->edge[claim->first[at] + edge].to;
+      edge = product_loop(claim, at, letter);
+    }
+    l->insertion[l->n_inserted++] = (struct lift_insertion){l->trail.n_events, own, edge};
+  }
+}
+
 static enum lift_status follow(struct walk *w, const struct ts_event *event, uint32_t n) {
   struct lift *l = w->lift;
   for (uint32_t i = 0; i < n; i++) {
@@ -129,6 +184,8 @@ static enum lift_status follow(struct walk *w, const struct ts_event *event, uin
     w->has_failed = edge.kind == TS_MODEL_ERROR;
     if (real.action == w->model->shape->n_actions && !w->has_failed && w->n_stutters++ == 0)
       l->first_stutter = l->trail.n_events;
+    if (real.action < w->model->shape->n_actions && w->model->shape->symmetry->precede_timeouts)
+      insert_removals(w, real);
     if (!append(l, real))
       return LIFT_NO_MEMORY;
     l->of_event = (struct search_error){0};
@@ -182,17 +239,17 @@ static bool is_deadlocked(struct walk *w) {
 
 /* Lists the removals that are pending in the last state, which has no other event. */
 static void find_removals(struct walk *w) {
-  const struct ts_symmetry *s = w->model->shape->symmetry;
-  const uint8_t *state = row_of(w, REAL) + w->prefix;
-  struct lift *l = w->lift;
-  uint32_t live = s->removals == NULL ? 0 : (uint32_t)symmetry_read(s->live, state);
-  for (live = live >= s->keeps_from ? live : 0; live > 0; live--) {
-    const struct ts_removals *p = &s->removals[live - 1];
-    const uint32_t action = p->action[symmetry_read(p->location, state)];
-    if (action == TS_NONE)
-      break;
-    l->removal[l->n_removals++] = action;
-  }
+  while (find_removal(w))
+    continue;
+}
+
+/* True if the removals all come before the cycle. */
+static bool precede_cycle(const struct walk *w, const struct search_trail *found) {
+  const struct lift *l = w->lift;
+  if (l->n_inserted > 0 &&
+      l->insertion[l->n_inserted - 1].at >= l->trail.n_events - l->trail.n_cycle)
+    return false;
+  return w->n_stutters == 0 || w->n_stutters >= l->n_removals - l->n_inserted + found->n_cycle;
 }
 
 static enum lift_status follow_cycle(struct walk *w, const struct search_trail *found) {
@@ -208,9 +265,7 @@ static enum lift_status follow_cycle(struct walk *w, const struct search_trail *
   l->trail.n_cycle = l->trail.n_events - begin;
   if (w->n_stutters > 0)
     find_removals(w);
-  /* The removals must all come before the cycle. */
-  while (status == LIFT_FINE &&
-         w->n_stutters < l->n_removals + (w->n_stutters > 0 ? found->n_cycle : 0))
+  while (status == LIFT_FINE && !precede_cycle(w, found))
     status = follow(w, cycle, found->n_cycle);
   return status;
 }
@@ -231,8 +286,8 @@ static enum lift_status walk_trail(struct walk *w, const struct search_trail *fo
   find_violation(w);
   if (w->n_stutters > 0 || is_deadlocked(w))
     find_removals(w);
-  if (w->n_stutters > 0 && l->n_removals > w->n_stutters)
-    l->n_removals = w->n_stutters;
+  if (w->n_stutters > 0 && l->n_removals > l->n_inserted + w->n_stutters)
+    l->n_removals = l->n_inserted + w->n_stutters;
   return LIFT_FINE;
 }
 
@@ -244,6 +299,7 @@ enum lift_status lift_trail(struct lift *l, const struct search_trail *found) {
                    .prefix = is_product ? PRODUCT_BYTES : 0};
   l->trail.initial = found->initial;
   l->first_stutter = TS_NONE;
+  l->scale = is_product ? product_max_edges(l->ts->shape->product_of) : 1;
   bool fine = list_open(&w.states, l->ts->shape, N_STATES, l->budget);
   fine &= list_open(&w.successors, l->ts->shape, ROWS, l->budget);
   const enum lift_status status = fine ? walk_trail(&w, found) : LIFT_NO_MEMORY;
@@ -254,7 +310,14 @@ enum lift_status lift_trail(struct lift *l, const struct search_trail *found) {
 
 /* A stutter step and a removal both have the model's choice 0, so the claim's edge stays. */
 void lift_add_removals(const struct lift *l, struct search_trail *trail) {
-  for (uint32_t i = 0; i < l->n_removals; i++)
+  for (uint32_t i = 0; i < l->n_inserted; i++) {
+    const struct lift_insertion one = l->insertion[i];
+    struct ts_event *event = &trail->event[one.at + i];
+    memmove(event + 1, event, (trail->n_events++ - one.at - i) * sizeof *event);
+    event[0] = (struct ts_event){l->removal[i], one.edge};
+    event[1].choice += one.then - event[1].choice % l->scale;
+  }
+  for (uint32_t i = l->n_inserted; i < l->n_removals; i++)
     if (l->first_stutter != TS_NONE)
       trail->event[l->first_stutter + i].action = l->removal[i];
     else

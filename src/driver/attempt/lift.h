@@ -5,6 +5,12 @@
 #include "search/search.h"
 #include "ts/symmetry.h"
 
+/* A removal that goes before event `at`. In a product, it takes the claim's edge `edge`, and
+ * the event then takes edge `then`. */
+struct lift_insertion {
+  uint32_t at, edge, then;
+};
+
 struct lift {
   /* Set by the caller; all others begin as zero. */
   struct budget *budget;
@@ -17,9 +23,13 @@ struct lift {
   /* The errors of the run's last event and last state, which may concern another copy of a
    * process than the error that was found. They have no trails. */
   struct search_error of_event, of_state;
-  /* The removals of ended processes that the search left out. In the full model they take the
-   * place of the first stutter steps of a product, and otherwise follow the trail. */
+  /* The removals of ended processes that the search left out. In a model with `timeout`, the
+   * first n_inserted go between the events. The others take the place of the first stutter
+   * steps of a product, and otherwise follow the trail. */
   uint32_t n_removals, removal[TS_MAX_MEMBERS];
+  uint32_t n_inserted;
+  struct lift_insertion insertion[TS_MAX_MEMBERS];
+  uint32_t scale;         /* a choice modulo this is the claim's edge */
   uint32_t first_stutter; /* an index into the trail, or TS_NONE */
 };
 

@@ -363,7 +363,8 @@ static enum replay_status try_replay(const struct replay *r, const struct ts *ts
     return search_trail_cycles(r->system.base, &r->trail, budget_of(r)) ? REPLAY_FINE
                                                                         : REPLAY_BROKEN;
   const unsigned wanted = REPLAYS | ending_of(r, ts, found, found->n_events);
-  const unsigned met = ending_of(r, r->system.base, &r->trail, found->n_events);
+  const unsigned met =
+      ending_of(r, r->system.base, &r->trail, found->n_events + r->lift.n_inserted);
   return (wanted | met) & LACKS_MEMORY ? REPLAY_NO_MEMORY
          : wanted & ~met               ? REPLAY_BROKEN
                                        : REPLAY_FINE;

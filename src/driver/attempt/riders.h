@@ -13,6 +13,7 @@ struct job;
 
 struct riders {
   uint64_t all; /* whose atoms are visible; observer.watched are those still to be tested */
+  uint64_t exchanged; /* by the symmetry group, so that a state refutes all of them or none */
   const struct claim *claim[SEARCH_MAX_OBSERVED];
   const struct ts *model;
   bool is_of_product; /* the states that are searched begin with the carrier's claim */

@@ -48,6 +48,7 @@ static const struct record_field stage_fields[] = {
     FIELD("merging", merging, 0),
     FIELD("is_automatic", is_automatic, 8),
     FIELD("is_basic", is_basic, RECORD_ADDED),
+    FIELD("keeps_selects", keeps_selects, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -109,12 +110,14 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
   l->process_slots = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  c->stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY, .is_basic = true};
+  c->stage = (struct checkpoint_stage){
+      .merging = TS_MERGE_LEGACY, .is_basic = true, .keeps_selects = true};
   c->has_job = c->format > OLDEST;
   c->has_partitions = c->format > SEQUENTIAL;
   if (c->format > OLDEST)
     record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
   l->is_basic = c->stage.is_basic != 0;
+  l->keeps_selects = c->stage.keeps_selects != 0;
   c->symmetry.is_lacking = true;
   c->has_groups = c->format > ASYMMETRIC_SET;
   c->has_audit = c->format > UNAUDITED_SET;

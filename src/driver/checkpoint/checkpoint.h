@@ -16,9 +16,10 @@
 
 /* Settings that determine how the model is compiled and planned. Absent from format 14. */
 struct checkpoint_stage {
-  uint64_t merging;      /* enum ts_merging */
-  uint64_t is_automatic; /* 0, or a CHECKPOINT_PLAN constant */
-  uint64_t is_basic;     /* as in struct loaded */
+  uint64_t merging;       /* enum ts_merging */
+  uint64_t is_automatic;  /* 0, or a CHECKPOINT_PLAN constant */
+  uint64_t is_basic;      /* as in struct loaded */
+  uint64_t keeps_selects; /* likewise */
 };
 
 /* What decides the representatives of symmetry reduction. Absent from formats up to 21. */

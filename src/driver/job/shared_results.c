@@ -39,6 +39,8 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   }
   if (a->system.product != NULL)
     a->result.stats.deadlocks = 0; /* a product has none */
+  if (carrier->riders.exchanged != 0)
+    a->system.symmetry = carrier->system.symmetry; /* which the counts are about */
   a->observers.survey.max = carrier->observers.survey.max;
   a->search.order = carrier->search.order;
   a->search.limit = carrier->search.limit;

@@ -7,13 +7,18 @@
  * A rider is refuted by the first state in which its claim does not simply wait
  * (ts/product/invariant.h). That is no verdict yet, and does not affect the search: the path to
  * the state is kept as the rider's witness, and the rider is alone from then on.
+ *
+ * The symmetry group of safety may exchange riders. A representative then stands for states
+ * that refute others than it does, so they ride only all together, and are refuted together.
  */
 #include "driver/job/sharing.h"
 
+#include "base/bits.h"
 #include "ts/control.h"
 #include "ts/product/invariant.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
+#include "ts/symmetry.h"
 
 /* ---- who rides ---- */
 
@@ -72,13 +77,24 @@ uint64_t sharing_remaining(const struct job *job, uint32_t carrier, uint64_t rid
   return riders;
 }
 
-void sharing_dissolve(struct job *job, uint32_t carrier, uint64_t riders) {
-  job->task[carrier].effort.is_alone = true;
+static void set_alone(struct job *job, uint32_t carrier, uint64_t riders) {
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     job->task[sharing_task(job, carrier, i)].effort.is_alone |= riders >> i & 1;
 }
 
+void sharing_dissolve(struct job *job, uint32_t carrier, uint64_t riders) {
+  job->task[carrier].effort.is_alone = true;
+  set_alone(job, carrier, riders);
+}
+
 /* ---- during the search ---- */
+
+/* As ts_symmetry.is_exchanged; NULL also if the attempt renames nothing. */
+static const bool *exchanged_claims(const struct attempt *a) {
+  return a->system.base->shape->renamings == NULL
+             ? NULL
+             : a->variant->loaded->ts->shape->symmetry->is_exchanged;
+}
 
 /* The watched riders that this state refutes. */
 static uint64_t find_refuted(const void *attempt, uint64_t watched, const uint8_t *state,
@@ -86,12 +102,13 @@ static uint64_t find_refuted(const void *attempt, uint64_t watched, const uint8_
   const struct riders *r = &((const struct attempt *)attempt)->riders;
   const uint8_t *own = r->is_of_product ? ts_product_system(state) : state;
   uint64_t refuted = 0;
-  for (; watched != 0; watched &= watched - 1) {
-    const int i = __builtin_ctzll(watched);
+  for (uint64_t rest = watched & r->exchanged ? watched | r->exchanged : watched; rest != 0;
+       rest &= rest - 1) {
+    const int i = __builtin_ctzll(rest);
     if (invariant_wait(r->model, r->claim[i], own, length - (uint32_t)(own - state)) == TS_NONE)
       refuted |= UINT64_C(1) << i;
   }
-  return refuted;
+  return (refuted & r->exchanged ? refuted | r->exchanged : refuted) & watched;
 }
 
 struct sharing_witness *sharing_add_witness(struct job *job, uint32_t task,
@@ -127,7 +144,7 @@ static void keep_witness(struct job_task *task, const struct attempt *a,
 }
 
 /* A rider that a first search refutes makes its own, which finds a shortest counterexample just
- * as soon, unless that search has gone on in a pause. */
+ * as soon, unless that search has gone on in a pause. So does one that has another group. */
 static void note_refuted(void *attempt, uint32_t i, const struct search_trail *trail,
                          const struct search_stats *stats) {
   const struct attempt *a = attempt;
@@ -135,8 +152,25 @@ static void note_refuted(void *attempt, uint32_t i, const struct search_trail *t
   struct job_task *task = &job->task[sharing_task(job, (uint32_t)(a->task - a->plan->task), i)];
   task->effort.is_alone = true;
   if ((a->stage != PLAN_FIRST || a->role != ATTEMPT_LEADING) && trail->initial != TS_NONE &&
-      !task->is_done && task->witness == NULL)
+      !task->is_done && task->witness == NULL && exchanged_claims(a) == NULL)
     keep_witness(task, a, trail, stats);
+}
+
+/* Sets r->exchanged, and returns the riders that the attempt's group does not preserve. */
+static uint64_t find_exchanged(const struct attempt *a, struct riders *r) {
+  const struct ts_shape *shape = a->variant->loaded->ts->shape;
+  const bool *is_exchanged = exchanged_claims(a);
+  uint32_t n = 0;
+  if (is_exchanged == NULL)
+    return 0;
+  if (a->system.product != NULL)
+    return r->all;
+  for (uint32_t i = 0; i < shape->n_claims; i++)
+    n += is_exchanged[i];
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    if ((r->all >> i & 1) && is_exchanged[r->claim[i] - shape->claim])
+      r->exchanged |= UINT64_C(1) << i;
+  return bits_count(r->exchanged) == n ? 0 : r->exchanged;
 }
 
 /* Under partial order reduction, the attempt searches a view of the system in which the atoms
@@ -157,7 +191,10 @@ bool sharing_attach(struct job *job, struct attempt *a, uint64_t all, uint64_t w
   r->model = l->ts;
   r->is_of_product = a->system.product != NULL;
   r->job = job;
-  r->observer = (struct search_observer){watched & r->all, find_refuted, note_refuted, a};
+  const uint64_t lost = find_exchanged(a, r);
+  set_alone(job, carrier, lost);
+  r->observer =
+      (struct search_observer){watched & r->all & ~lost, find_refuted, note_refuted, a};
   a->search.observer = &r->observer;
   if (a->search.reduce.kind == NULL || a->system.ts->shape->control == NULL)
     return true;

@@ -28,6 +28,7 @@ struct loaded {
   bool wants_control;  /* facts for partial order reduction, set before loaded_compile() */
   unsigned reductions; /* of the model (enum ts_reduction), set before loaded_compile() */
   enum ts_merging merging;
+  bool keeps_selects; /* as in struct ir_model */
   /* The search continues a checkpoint of a format up to 19, so it must not add to that
    * version's automatic reductions: por without fairness or never claims, merge and dead. */
   bool is_basic;

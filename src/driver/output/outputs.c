@@ -142,6 +142,7 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
       .merges = (l->reductions & REDUCE_MERGE) != 0,
       .is_revised = l->model != NULL && l->model->is_revised,
       .merging = l->merging,
+      .merges_selects = l->model != NULL && l->model->merges_selects,
       .paths = outcome->paths};
   record_labels(l, &trail);
   return trail;

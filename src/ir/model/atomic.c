@@ -6,6 +6,26 @@
 
 #include "base/cut.h"
 
+static bool is_unconditional(const struct ir_edge *e) {
+  return e->operation == NULL && e->sync == IR_NO_SYNC && e->escape == 0 &&
+         !(e->flags & IR_ENDS) &&
+         (e->guard == NULL || (e->guard->kind == IR_CONST && e->guard->value != 0));
+}
+
+uint32_t atomic_select_test(const struct ir_edge *const *edge, const uint32_t *first,
+                            uint32_t location) {
+  if (first[location + 1] - first[location] != 2)
+    return TS_NONE;
+  const uint32_t test = first[location] + is_unconditional(edge[first[location]]);
+  const struct ir_edge *e = edge[test], *exit = edge[2 * first[location] + 1 - test];
+  return is_unconditional(exit) && exit->to != location && exit->to != e->to &&
+                 e->guard != NULL && e->guard->kind == IR_LT && e->operation == NULL &&
+                 e->escape == 0 && first[e->to + 1] - first[e->to] == 1 &&
+                 is_unconditional(edge[first[e->to]]) && edge[first[e->to]]->to == location
+             ? test
+             : TS_NONE;
+}
+
 /* Marks every location from which a marked one is reached without giving up control. */
 static bool *propagate_backward(struct arena *arena, const struct ir_process *p, bool *marked) {
   uint32_t *into = ARENA_ARRAY(arena, p->n_locations, uint32_t); /* linked lists of edge + 1 */
@@ -38,7 +58,9 @@ const bool *atomic_may_loop(const struct ir_model *m, const struct ir_process *p
   uint32_t *component = ARENA_ARRAY(m->arena, p->n_locations, uint32_t);
   bool *loops = ARENA_ARRAY(m->arena, p->n_locations, bool);
   for (uint32_t k = 0; k < p->n_edges; k++)
-    to[k] = atomic_continues(p, edge[k]) ? edge[k]->to : edge[k]->from;
+    to[k] = atomic_continues(p, ir_original_edge(p, (uint32_t)(edge[k] - p->edge)))
+                ? edge[k]->to
+                : edge[k]->from;
   const struct cut_graph graph = {p->n_locations, ir_edges_first(m->arena, p), to};
   cut_graph(m->arena, &graph, CUT_NONE, component);
   for (uint32_t k = 0; k < p->n_edges; k++) {

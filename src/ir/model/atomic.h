@@ -13,8 +13,15 @@ static inline bool atomic_continues(const struct ir_process *p, const struct ir_
   return (e->flags & IR_KEEPS_CONTROL) != 0 || (p->location[e->to].flags & IR_IN_DSTEP) != 0;
 }
 
+/* If a location has the form `do :: a < b -> step :: break od`, as that of a `select` does,
+ * returns the index of the comparison, and otherwise TS_NONE. `edge` and `first` are the
+ * results of ir_edges_in_order() and ir_edges_first(). */
+uint32_t atomic_select_test(const struct ir_edge *const *edge, const uint32_t *first,
+                            uint32_t location);
+
 /* True where a sequence may enter a loop that never gives up control. Loops within one d_step
- * do not count: an endless d_step is a model error. */
+ * do not count: an endless d_step is a model error. Nor do those that merging makes, which end.
+ */
 const bool *atomic_may_loop(const struct ir_model *, const struct ir_process *);
 
 /* Like atomic_may_loop(), by template and location. Also true where a sequence may pass control

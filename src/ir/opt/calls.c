@@ -14,6 +14,7 @@
 #include "ir/model/visit.h"
 #include "ts/control.h"
 #include "ts/facts.h"
+#include "ts/symmetry.h"
 
 struct calls {
   const struct ir_model *model;
@@ -266,4 +267,7 @@ void ir_removal_facts(struct ir_model *m, const struct ir_actions *actions,
     removes[i] = (actions->at[i].move->edge->flags & IR_ENDS) != 0;
   facts->removes = removes;
   facts->removes_at_once = at_once;
+  const struct ts_symmetry *s = at_once ? NULL : shape->symmetry;
+  facts->omits_before_timeouts = s != NULL && s->precede_timeouts;
+  facts->joined_length = s == NULL || s->joined == TS_NONE ? 0 : m->slot[s->joined].offset;
 }

@@ -10,9 +10,11 @@
  * case. If none of the steps is enabled, the state is stored after all; it may be a deadlock.
  *
  * Other processes must not be postponed forever. So each cycle of control keeps a location that
- * is not local, and a sequence that may loop is never merged. Under fairness, a merged step
- * must also leave unchanged which other processes are enabled. docs/internals/proofs-model.md
- * gives the soundness argument, and says what happens when a merged step fails.
+ * is not local, and a sequence that may loop is never merged. The exception is the loop of
+ * a `select`, which ends after a few rounds, and becomes one event that begins at its entry.
+ * Under fairness, a merged step must also leave unchanged which other processes are enabled.
+ * docs/internals/proofs-model.md gives the soundness argument, and says what happens when a
+ * merged step fails.
  */
 #include "ir/model/atomic.h"
 #include "ir/opt/opt.h"
@@ -24,7 +26,9 @@
 #include <string.h>
 
 /* A location is merged only if at most this many paths of merged steps start there. */
-#define MERGE_MAX_PATHS 8u
+#define MERGE_MAX_PATHS  8u
+/* The loop of a `select` is merged only if it has at most this many values. */
+#define MERGE_MAX_VALUES 33
 
 enum { NO_USER = 0, MANY_USERS = UINT32_MAX };
 
@@ -294,6 +298,75 @@ static bool apply_rule(const struct merge *m, struct graph *g) {
   return unfair;
 }
 
+/* ---- the loops of select ---- */
+
+/* The value that an edge assigns, if that to `v` is its only effect; otherwise NULL. */
+static const struct ir_expr *assigned(const struct ir_edge *e, const struct ir_variable *v) {
+  const struct ir_effect *f = e->effect;
+  return e->n_effects == 1 && f->kind == IR_ASSIGN && f->target->kind == IR_VARIABLE &&
+                 f->target->variable == v
+             ? f->value
+             : NULL;
+}
+
+/* True if a loop is `do :: v < c -> v++ :: break od`, and v can reach the constant c. */
+static bool counts_up(const struct graph *g, const struct ir_edge *test) {
+  const struct ir_expr *v = test->guard->a, *end = test->guard->b;
+  const uint32_t first = g->first[test->from];
+  if (v->kind != IR_VARIABLE || end->kind != IR_CONST ||
+      end->value > ir_type_range(v->variable->type).high ||
+      g->edge[first]->n_effects + g->edge[first + 1]->n_effects > 0)
+    return false;
+  const struct ir_expr *next = assigned(g->edge[g->first[test->to]], v->variable);
+  return next != NULL && next->kind == IR_ADD && next->a->kind == IR_VARIABLE &&
+         next->a->variable == v->variable && next->b->kind == IR_CONST && next->b->value == 1;
+}
+
+/* The only edge into such a loop, if it starts the counter at a constant and is no part of an
+ * atomic sequence; otherwise NULL. */
+static const struct ir_edge *entry_of(const struct graph *g, const struct ir_edge *test) {
+  const struct ir_process *p = g->process;
+  const struct ir_edge *entry = NULL;
+  uint32_t n = 0;
+  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++) {
+    n += e->to == test->from || e->to == test->to;
+    entry = e->to == test->from && e->from != test->to ? e : entry;
+  }
+  if (n != 3 || entry == NULL || entry->operation != NULL)
+    return NULL;
+  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+    if (e->to == entry->from && atomic_continues(p, e))
+      return NULL;
+  const struct ir_variable *v = test->guard->a->variable;
+  const struct ir_expr *start = assigned(entry, v);
+  const struct ir_range range = ir_type_range(v->type);
+  return start != NULL && start->kind == IR_CONST && start->value >= range.low &&
+                 start->value <= range.high &&
+                 (int64_t)test->guard->b->value - start->value < MERGE_MAX_VALUES
+             ? entry
+             : NULL;
+}
+
+/* Returns by location whether it belongs to a local loop of a `select`. The locations from
+ * which these are entered cease to be local, and so cut every other cycle through them. */
+static bool *find_selects(const struct merge *m, struct graph *g) {
+  bool *is_select = ARENA_ARRAY(m->scratch, g->process->n_locations, bool);
+  if (m->model->keeps_selects || m->model->merging != TS_MERGE_DEFAULT)
+    return is_select;
+  for (uint32_t l = 0; l < g->process->n_locations; l++) {
+    const uint32_t test = g->local[l] ? atomic_select_test(g->edge, g->first, l) : TS_NONE;
+    if (test == TS_NONE || !g->local[g->edge[test]->to] || !counts_up(g, g->edge[test]))
+      continue;
+    arena_poll(m->scratch);
+    const struct ir_edge *entry = entry_of(g, g->edge[test]);
+    if (entry == NULL)
+      continue;
+    g->local[entry->from] = false;
+    is_select[l] = is_select[g->edge[test]->to] = true;
+  }
+  return is_select;
+}
+
 /* ---- edges ---- */
 
 /* True for a known rendezvous send, after which the sender loses control whatever its flags. */
@@ -326,15 +399,21 @@ static void add_facts(const struct merge *m, const struct graph *g) {
 
 /* Sets IR_KEEPS_CONTROL on a template's edges to local locations, and returns their number. The
  * original edges are kept, so that this can be undone. */
-static uint32_t merge_process(const struct merge *m, struct ir_process *p, bool *unfair) {
+static uint32_t merge_process(const struct merge *m, struct ir_process *p,
+                              struct ir_model *model) {
   struct graph g;
   uint32_t n = 0;
   open_graph(&g, m->model, p);
   find_local(m, &g);
-  *unfair |= apply_rule(m, &g);
+  model->merges_unfairly |= apply_rule(m, &g);
+  const bool *is_select = find_selects(m, &g);
   cut_cycles(&g, m->model->arena);
   cut_sequences(&g, m->scratch);
   bound_paths(&g);
+  for (uint32_t l = 0; l < p->n_locations; l++) {
+    g.local[l] |= is_select[l];
+    model->merges_selects |= is_select[l];
+  }
   for (uint32_t k = 0; k < p->n_edges; k++)
     n += is_merged(m->model, &g, &p->edge[k]);
   if (n == 0)
@@ -375,7 +454,7 @@ bool ir_merge(struct ir_model *model, const struct ir_actions *actions,
   if (!open_merge(&m, model, actions, shape))
     return false;
   for (uint32_t i = 0; i < model->n_processes; i++)
-    model->n_merged += merge_process(&m, model->process[i], &model->merges_unfairly);
+    model->n_merged += merge_process(&m, model->process[i], model);
   arena_close(m.scratch);
   return model->n_merged > 0;
 }

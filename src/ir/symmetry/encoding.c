@@ -37,6 +37,13 @@ static uint32_t *nothing(struct arena *arena, uint32_t n) {
   return vertex;
 }
 
+/* A join removes the processes from `joined` on together, and older ones one by one. */
+static uint64_t removal_rank(const struct network *n, uint32_t process) {
+  if (n->joined == TS_NONE || process < n->first_removable)
+    return 0;
+  return 1 + (process < n->joined ? process : n->joined);
+}
+
 void encoding_open(struct encoding *e, struct machine *m, bool is_partial) {
   struct network *n = m->network;
   *e = (struct encoding){.network = n,
@@ -50,10 +57,11 @@ void encoding_open(struct encoding *e, struct machine *m, bool is_partial) {
   for (uint32_t i = 0; i < n->n_actors; i++) {
     const struct ir_process *p = n->actor[i].process;
     e->of_node[i] = nothing(n->arena, p->n_locations);
-    add_base(e,
-             label_of(VERTEX_PROCESS, p->is_deterministic,
-                      (uint64_t)p->location_bytes << 32 | p->n_locations),
-             0, i, 0);
+    add_base(
+        e,
+        label_of(VERTEX_PROCESS, p->is_deterministic,
+                 removal_rank(n, i) << 40 | (uint64_t)p->location_bytes << 32 | p->n_locations),
+        0, i, 0);
   }
 }
 

@@ -47,6 +47,9 @@ void encoding_open(struct encoding *, struct machine *, bool is_partial);
 void encoding_add_node(struct encoding *, uint32_t process, uint32_t location);
 void encoding_add_property(struct encoding *, const struct ir_property *);
 void encoding_add_claim(struct encoding *, uint32_t claim);
+/* Adds only the states in which a claim `[] p` waits, so that it may be mapped to another one.
+ * Returns its vertex, or TS_NONE if it had to be added like any claim. */
+uint32_t encoding_add_invariant(struct encoding *, uint32_t claim);
 /* Adds all covered nodes and all properties, but no claim. */
 void encoding_add_model(struct encoding *);
 /* The vertex that stands for the number which a term denotes. */

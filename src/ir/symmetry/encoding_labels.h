@@ -18,6 +18,7 @@ enum sort {
   SORT_PROPERTY,
   SORT_CHANGE,
   SORT_CLAIM,
+  SORT_INVARIANT,
   SORT_ATOMS
 };
 

@@ -3,7 +3,7 @@
 
 #include "ir/symmetry/encoding_labels.h"
 
-#include "ts/claim.h"
+#include "ts/product/invariant.h"
 
 /* Properties of one kind may be mapped to each other. */
 void encoding_add_property(struct encoding *e, const struct ir_property *p) {
@@ -38,6 +38,11 @@ static uint32_t cube_condition(struct terms *t, struct claim_cube cube, const ui
   return term_junction(t, IR_AND, mark);
 }
 
+static void push_cubes(struct terms *t, const struct claim_edge *edge, const uint32_t *atom) {
+  for (uint32_t i = 0; i < edge->n_cubes; i++)
+    term_push(t, cube_condition(t, edge->cube[i], atom));
+}
+
 static bool is_parallel(const struct claim_edge *a, const struct claim_edge *b) {
   return a->to == b->to && a->marks == b->marks && a->fault == b->fault &&
          a->change == b->change;
@@ -56,8 +61,8 @@ static void add_automaton(struct encoding *e, const struct claim *c, const uint3
     if (first < i)
       continue;
     for (uint32_t k = i; k < c->first[edge->from + 1]; k++)
-      for (uint32_t j = 0; is_parallel(&c->edge[k], edge) && j < c->edge[k].n_cubes; j++)
-        term_push(t, cube_condition(t, c->edge[k].cube[j], atom));
+      if (is_parallel(&c->edge[k], edge))
+        push_cubes(t, &c->edge[k], atom);
     encoding_push(e, ROLE_CONDITION, 0, encoding_number(e, term_junction(t, IR_OR, top)));
     graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_CLAIM, e->graph.vertex.n), mark);
     if (edge->change != 0)
@@ -88,15 +93,19 @@ static void pin_atoms(struct encoding *e, const struct claim *c, uint64_t tolera
   }
 }
 
-/* A search may run the claim, its generalised form or its stutter closure. */
-void encoding_add_claim(struct encoding *e, uint32_t index) {
-  const struct ir_model *m = e->network->model;
-  const struct claim *c = &m->claims.at[index];
-  const uint32_t mark = e->graph.pending.n;
-  uint32_t atom[64] = {0};
+static void evaluate_atoms(struct encoding *e, const struct claim *c, uint32_t *atom) {
   machine_begin(e->machine, NULL, NULL);
   for (uint32_t i = 0; i < c->n_atoms; i++)
-    atom[i] = machine_condition(e->machine, m->atoms.at[c->first_atom + i].condition);
+    atom[i] =
+        machine_condition(e->machine, e->network->model->atoms.at[c->first_atom + i].condition);
+}
+
+/* A search may run the claim, its generalised form or its stutter closure. */
+void encoding_add_claim(struct encoding *e, uint32_t index) {
+  const struct claim *c = &e->network->model->claims.at[index];
+  const uint32_t mark = e->graph.pending.n;
+  uint32_t atom[64] = {0};
+  evaluate_atoms(e, c, atom);
   encoding_push_faults(e, &e->machine->faults, 0);
   graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_ATOMS, index), mark);
   /* The test for vacuity tolerates errors in all atoms. */
@@ -107,6 +116,27 @@ void encoding_add_claim(struct encoding *e, uint32_t index) {
     add_automaton(e, c, atom);
     add_automaton(e, c->generalised, atom);
   }
+}
+
+/* The vertex has the two conditions that invariant_wait() tests: some edge leaves, and some
+ * edge waits. The test for vacuity looks at each of its claims alone. */
+uint32_t encoding_add_invariant(struct encoding *e, uint32_t index) {
+  const struct claim *c = &e->network->model->claims.at[index];
+  struct terms *t = &e->network->terms;
+  const uint32_t mark = e->graph.pending.n, top = t->stack.n;
+  uint32_t atom[64] = {0};
+  evaluate_atoms(e, c, atom);
+  if (has_faults(&e->machine->faults) || c->condition != NULL) {
+    encoding_add_claim(e, index);
+    return TS_NONE;
+  }
+  for (uint32_t waits = 0; waits < 2; waits++) {
+    for (uint32_t i = c->first[c->initial]; i < c->first[c->initial + 1]; i++)
+      if (invariant_edge_waits(c, &c->edge[i]) == waits)
+        push_cubes(t, &c->edge[i], atom);
+    encoding_push(e, ROLE_CONDITION, waits, encoding_number(e, term_junction(t, IR_OR, top)));
+  }
+  return graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_INVARIANT, 0), mark);
 }
 
 void encoding_add_model(struct encoding *e) {

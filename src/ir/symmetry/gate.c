@@ -4,14 +4,20 @@
  * opens only after it. The covered nodes are closed under steps, and are all that the proof
  * examines.
  *
- * Removals go by age, and so are not symmetric. Behind the gate, ended
- * processes therefore stay. That changes no verdict unless the model can notice it. An `xr` or
- * `xs` of a process that stays can only add an error, which a real run has too.
+ * Removals go by age, and so are not symmetric. Behind the gate, ended processes therefore
+ * stay. That changes no verdict unless the model can notice it. An `xr` or `xs` of a process
+ * that stays can only add an error, which a real run has too.
+ *
+ * A model may wait for removals in two ways. If it compares _nr_pr with constants, the
+ * processes above the largest number that it can tell apart are removed once all of them have
+ * ended, and the gate shuts. If it uses `timeout`, they stay, and a counterexample gets the
+ * removals back.
  */
 #include "ir/symmetry/network.h"
 
 #include "ir/model/visit.h"
 #include "ir/opt/opt.h"
+#include "ts/product/claim_steps.h"
 
 #include <string.h>
 
@@ -113,8 +119,14 @@ bool network_cover(struct network *n, bool skips_setup) {
 
 /* ---- removals ---- */
 
+enum { MAX_ATOMS = 10 /* of a claim whose letters are enumerated */ };
+
 struct removals {
-  bool *is_removable; /* by proctype */
+  uint32_t first, end;                  /* the processes that can be removed */
+  bool *is_removable;                   /* by proctype */
+  const struct ir_expr *compared;       /* the _nr_pr of the comparison that is being visited */
+  const struct ir_expr *join, *timeout; /* NULL if there is none */
+  uint32_t joined;
   const char *cause;
   struct span span;
 };
@@ -126,22 +138,82 @@ static void notice(struct removals *r, const char *cause, struct span span) {
   }
 }
 
+/* If this compares _nr_pr with a constant, finds the youngest process whose removal changes the
+ * result. */
+static void find_join(struct removals *r, const struct ir_expr *e) {
+  const bool is_left = e->a->kind == IR_LIVE;
+  const struct ir_expr *live = is_left ? e->a : e->b;
+  if (live->kind != IR_LIVE)
+    return;
+  const struct ir_range other = ir_range(is_left ? e->b : e->a);
+  if (other.low != other.high)
+    return;
+  r->compared = live;
+  int32_t result[2] = {0};
+  for (uint32_t i = r->first; i < r->end; i++) {
+    for (int32_t k = 0; k < 2; k++)
+      ir_fold(e->kind, is_left ? (int32_t)i + k : other.low,
+              is_left ? other.low : (int32_t)i + k, &result[k]);
+    if (result[0] != result[1] && (r->join == NULL || i > r->joined)) {
+      r->join = e;
+      r->joined = i;
+    }
+  }
+}
+
 static void find_observer(void *context, struct ir_expr *e) {
   struct removals *r = context;
-  if (e->kind == IR_LIVE)
+  if (e->kind >= IR_LT && e->kind <= IR_NE)
+    find_join(r, e);
+  if (e->kind == IR_LIVE && e != r->compared)
     notice(r, "processes end in a fixed order, which _nr_pr can show", e->span);
-  if (e->kind == IR_TIMEOUT || e->kind == IR_STUCK)
-    notice(r, "processes end in a fixed order, which timeout can show", e->span);
+  if (e->kind == IR_LIVE)
+    r->compared = NULL;
+  if (e->kind == IR_TIMEOUT && r->timeout == NULL)
+    r->timeout = e;
+  if (e->kind == IR_STUCK)
+    notice(r, "processes end in a fixed order, which timeout in a property can show", e->span);
   if ((e->kind == IR_FOREIGN || e->kind == IR_NUMBER || e->kind == IR_ALIVE ||
        (e->kind == IR_LOCATED && ir_is_end(e->process, e->location))) &&
       r->is_removable[e->process->index])
     notice(r, "processes end in a fixed order, which a remote reference can show", e->span);
 }
 
+/* True if any edge of the claim can be stretched over several equal letters, by a loop before
+ * or after it. The translation of a counterexample needs that to insert a removal. */
+static bool can_wait(const struct claim *c, uint32_t n_atoms) {
+  for (const struct claim_edge *e = c->edge; e < c->edge + c->first[c->n_states]; e++)
+    for (uint64_t letter = 0; letter >> n_atoms == 0; letter++)
+      if (product_edge_enabled(e, letter) && product_loop(c, e->from, letter) == TS_NONE &&
+          (e->fault != 0 || product_loop(c, e->to, letter) == TS_NONE))
+        return false;
+  return true;
+}
+
+/* After a `timeout` or a join, the ended processes are gone for certain. */
+static void check_waiting(struct removals *r, const struct ir_model *m) {
+  if (r->join != NULL && r->timeout != NULL)
+    notice(r, "processes end in a fixed order, and both _nr_pr and timeout wait for that",
+           r->timeout->span);
+  for (uint32_t i = 0; i < m->exclusives.claim.n; i++)
+    if (r->is_removable[m->exclusives.claim.at[i].process->index])
+      notice(r, "a process that ends gives up its xr or xs",
+             m->exclusives.claim.at[i].channel->span);
+  for (uint32_t i = 0; i < m->claims.n && r->timeout != NULL; i++) {
+    const struct claim *c = &m->claims.at[i];
+    if (c->n_atoms > MAX_ATOMS || m->changes.n > 0 || c->first_transient != 0 ||
+        !can_wait(c, c->n_atoms) ||
+        (c->generalised != NULL && !can_wait(c->generalised, c->n_atoms)))
+      notice(r, "a claim cannot wait while processes end before a timeout", r->timeout->span);
+  }
+}
+
 /* Looks for a way to notice that the processes from `first` on are not removed. */
 static struct removals find_observers(const struct network *n, uint32_t first) {
   const struct ir_model *m = n->model;
-  struct removals r = {.is_removable = ARENA_ARRAY(n->arena, m->n_processes, bool)};
+  struct removals r = {.first = first,
+                       .end = n->n_actors,
+                       .is_removable = ARENA_ARRAY(n->arena, m->n_processes, bool)};
   for (uint32_t i = first; i < n->n_actors; i++) {
     const struct ir_process *p = n->actor[i].process;
     r.is_removable[p->index] = p->can_end;
@@ -157,15 +229,25 @@ static struct removals find_observers(const struct network *n, uint32_t first) {
       notice(&r, "a claim may count the steps in which processes end", (struct span){0});
   if (m->merging != TS_MERGE_DEFAULT)
     notice(&r, "--fairness applies to the steps in which processes end", (struct span){0});
+  if (r.join != NULL || r.timeout != NULL)
+    check_waiting(&r, m);
   return r;
 }
 
-/* The oldest process that can be removed behind the gate, or n_actors. */
-static uint32_t first_removable(const struct network *n) {
+void network_find_removals(struct network *n) {
   uint32_t first = n->n_actors;
   while (n->model->has_instances && first > 0 && n->actor[first - 1].process->can_end)
     first--;
-  return first;
+  n->first_removable = first;
+  n->joined = TS_NONE;
+  if (first == n->n_actors)
+    return;
+  const struct removals r = find_observers(n, first);
+  n->waits_for_removals = r.timeout != NULL;
+  if (r.join != NULL) {
+    n->joined = r.joined;
+    n->join = r.join->span;
+  }
 }
 
 /* A creator that waits for its processes uses them as calls. The gate would then open only at
@@ -182,9 +264,9 @@ static void refuse_calls(struct network *n) {
 void network_check_removals(struct network *n) {
   if (n->model->removes_ended && n->creator != TS_NONE)
     refuse_calls(n);
-  if (first_removable(n) == n->n_actors)
+  if (n->first_removable == n->n_actors)
     return;
-  const struct removals r = find_observers(n, first_removable(n));
+  const struct removals r = find_observers(n, n->first_removable);
   if (r.cause != NULL)
     network_refuse(n, r.cause, r.span);
 }
@@ -195,25 +277,54 @@ static struct ir_expr *new_expr(struct arena *arena, struct ir_expr e) {
   return copy;
 }
 
-/* The guard of a removal: false, or `_nr_pr != n_actors`. */
+static struct ir_expr *constant(struct arena *arena, uint32_t value) {
+  return new_expr(arena, (struct ir_expr){.kind = IR_CONST, .value = (int32_t)value});
+}
+
+static struct ir_expr *binary(struct arena *arena, enum ir_expr_kind kind, struct ir_expr *a,
+                              struct ir_expr *b) {
+  return a == NULL ? b : new_expr(arena, (struct ir_expr){.kind = kind, .a = a, .b = b});
+}
+
+static struct ir_expr *has_ended(const struct network *n, uint32_t number) {
+  struct arena *arena = n->model->arena;
+  struct ir_process *p = n->model->process[n->actor[number].process->index];
+  struct ir_expr *any = NULL;
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    if (p->edge[k].flags & IR_ENDS) {
+      const struct ir_expr at = {.kind = IR_LOCATED,
+                                 .process = p,
+                                 .location = p->edge[k].from,
+                                 .a = constant(arena, number)};
+      any = binary(arena, IR_OR, any, new_expr(arena, at));
+    }
+  return any;
+}
+
+/* The guard of a removal: false, or `_nr_pr != n_actors`, or else that all joined processes
+ * have ended. */
 static struct ir_expr *removal_guard(const struct network *n, bool is_never) {
   struct arena *arena = n->model->arena;
-  struct ir_expr *all = new_expr(
-      arena, (struct ir_expr){.kind = IR_CONST, .value = is_never ? 0 : (int32_t)n->n_actors});
-  if (is_never)
-    return all;
-  struct ir_expr *live = new_expr(arena, (struct ir_expr){.kind = IR_LIVE});
-  return new_expr(arena, (struct ir_expr){.kind = IR_NE, .a = live, .b = all});
+  if (n->joined == TS_NONE && (is_never || n->creator == TS_NONE))
+    return constant(arena, 0);
+  struct ir_expr *live = new_expr(arena, (struct ir_expr){.kind = IR_LIVE}), *all = NULL;
+  struct ir_expr *is_shut = binary(arena, IR_NE, live, constant(arena, n->n_actors));
+  for (uint32_t i = n->joined; i < n->n_actors; i++)
+    all = binary(arena, IR_AND, all, has_ended(n, i));
+  return all == NULL ? is_shut : binary(arena, IR_OR, is_shut, all);
 }
 
 /* A process that is removed before the last `run` keeps the gate shut for ever. If the model
- * cannot notice process numbers, as --reduce calls has then shown, none is removed at all. */
+ * cannot notice process numbers, as --reduce calls has then shown, none is removed at all. A
+ * removal before a `timeout` would change the numbers of later processes in a counterexample.
+ */
 uint32_t network_disable_removals(struct network *n) {
   struct ir_model *m = n->model;
-  const bool is_never = m->removes_ended && find_observers(n, 0).cause == NULL;
-  if (!is_never && first_removable(n) == n->n_actors)
+  const bool is_never =
+      m->removes_ended && !ir_model_uses(m, IR_TIMEOUT) && find_observers(n, 0).cause == NULL;
+  if (!is_never && n->first_removable == n->n_actors)
     return TS_NONE;
-  struct ir_expr *guard = removal_guard(n, is_never || n->creator == TS_NONE);
+  struct ir_expr *guard = removal_guard(n, is_never);
   for (uint32_t i = is_never ? 0 : n->n_actors - 1; i < n->n_actors; i++) {
     const struct ir_process *p = n->actor[i].process;
     for (uint32_t k = 0; k < p->n_edges; k++)

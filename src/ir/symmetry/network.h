@@ -132,6 +132,11 @@ struct network {
   struct channel *channel;
   struct instance_constants *constants; /* NULL in a model without instances */
   uint32_t creator;                     /* the process that runs the others, or TS_NONE */
+  /* The processes from first_removable on can be removed behind the gate. Those from `joined`
+   * on are, once all of them have ended; it is TS_NONE if no test of _nr_pr needs that. */
+  uint32_t first_removable, joined;
+  struct span join;        /* that test */
+  bool waits_for_removals; /* a process uses `timeout`, and some process can be removed */
   struct ts_obstacle *obstacle;
 };
 
@@ -177,6 +182,8 @@ void network_settle_values(struct network *);
 /* Sets node.is_covered. With `skips_setup`, the gate also waits for the code with which `init`
  * prepares the data. False if that makes no difference. */
 bool network_cover(struct network *, bool skips_setup);
+/* Finds out which removals the model waits for. */
+void network_find_removals(struct network *);
 /* Refuses the model if it can tell that processes are not removed. */
 void network_check_removals(struct network *);
 /* Keeps processes from being removed behind the gate. Returns how many must be live for

@@ -157,6 +157,7 @@ enum cause {
   CAUSE_INDEX,
   CAUSE_COPIES,
   CAUSE_ARITHMETIC,
+  CAUSE_COUNTED,
   CAUSE_SCAN,
   CAUSE_SEQUENCE,
   CAUSE_BROADCAST,
@@ -170,6 +171,7 @@ struct reading {
   const struct network *network;
   bool *is_id, *is_counted, *is_by_id; /* by variable of the shape */
   bool has_grown;
+  bool reads_wide; /* a statement reads an id from a variable with too many values to list */
   enum cause cause;
   struct span span;
 };
@@ -207,14 +209,20 @@ static void spread_in(void *context, struct ir_expr *e) {
     mark(r, r->is_id, e->a);
 }
 
+static bool counts(const struct ir_effect *e) {
+  return e->kind == IR_ASSIGN && is_variable(e->target) &&
+         (e->value->kind == IR_ADD || e->value->kind == IR_SUB) &&
+         ir_is_read(e->value, e->target->variable);
+}
+
 static void spread_by(struct reading *r, const struct ir_effect *effect, uint32_t count) {
   for (uint32_t i = 0; i < count; i++) {
     const struct ir_effect *e = &effect[i];
     if (e->kind == IR_ASSIGN && has_id(r, e->value))
       mark(r, r->is_id, e->target);
-    if (e->kind == IR_ASSIGN && is_variable(e->target) &&
-        (e->value->kind == IR_ADD || e->value->kind == IR_SUB) &&
-        ir_is_read(e->value, e->target->variable))
+    if (e->kind == IR_ASSIGN && has_id(r, e->target))
+      mark(r, r->is_id, e->value);
+    if (counts(e))
       mark(r, r->is_counted, e->target);
   }
 }
@@ -296,8 +304,26 @@ static bool is_counter(const struct reading *r, const struct ir_expr *e) {
   return is_counted(e, r) && has_id(r, e);
 }
 
+static bool is_wide_id(const struct reading *r, const struct ir_expr *e) {
+  return is_variable(e) && has_id(r, e) &&
+         r->network->terms.cell[e->variable->first_slot].values.is_any;
+}
+
+/* Where an id has too many values, even its harmless uses are asymmetric. The statement that
+ * makes those values is to blame. */
+static void find_counting(struct reading *r) {
+  const struct network *n = r->network;
+  for (const struct actor *a = n->actor; a < n->actor + n->n_actors; a++)
+    for (const struct ir_edge *e = a->process->edge; e < a->process->edge + a->process->n_edges;
+         e++)
+      for (uint32_t i = 0; i < e->n_effects; i++)
+        if (counts(&e->effect[i]) && is_wide_id(r, e->effect[i].target))
+          suspect(r, CAUSE_COUNTED, e->span);
+}
+
 static void read_expr(void *context, struct ir_expr *e) {
   struct reading *r = context;
+  r->reads_wide |= is_wide_id(r, e);
   const bool a = has_id(r, e->a), b = has_id(r, e->b);
   const bool has_constant =
       (e->a != NULL && e->a->kind == IR_CONST) || (e->b != NULL && e->b->kind == IR_CONST);
@@ -369,6 +395,7 @@ static struct ts_obstacle describe_node(struct diagnosis *d, uint32_t culprit) {
       [CAUSE_INDEX] = "an array of the processes has a constant index",
       [CAUSE_COPIES] = "the copies of a process differ in more than their ids",
       [CAUSE_ARITHMETIC] = "ids are used in arithmetic",
+      [CAUSE_COUNTED] = "a variable that holds ids is counted up or down",
       [CAUSE_SCAN] = "a loop visits the ids in a fixed order",
       [CAUSE_SEQUENCE] = "a d_step tries the ids in a fixed order",
       [CAUSE_BROADCAST] =
@@ -380,11 +407,14 @@ static struct ts_obstacle describe_node(struct diagnosis *d, uint32_t culprit) {
   const struct network *n = d->network;
   const size_t size = n->shape->n_variables + (size_t)1;
   bool *flags = ARENA_ARRAY(n->arena, 3 * size, bool);
-  struct reading r = {n, flags, flags + size, flags + 2 * size, false, CAUSE_NONE, {0}};
+  struct reading r = {
+      .network = n, .is_id = flags, .is_counted = flags + size, .is_by_id = flags + 2 * size};
   find_ids(&r);
   read_node(d, &r, d->item.at[culprit]);
   if (r.cause < CAUSE_SCAN)
     read_node(d, &r, d->item.at[find_accomplice(d, culprit)]);
+  if (r.reads_wide)
+    find_counting(&r);
   return (struct ts_obstacle){text[r.cause], ir_position(r.span)};
 }
 
@@ -400,6 +430,9 @@ struct ts_obstacle group_obstacle(struct machine *machine, const bool *has_claim
     return (struct ts_obstacle){0};
   if (is_symmetric(&d, d.item.n, TS_NONE))
     return (struct ts_obstacle){"the processes can neither be swapped nor rotated", {0}};
+  if (n->joined != TS_NONE && !is_symmetric(&d, 0, TS_NONE))
+    return (struct ts_obstacle){"processes end in a fixed order, which _nr_pr can show",
+                                ir_position(n->join)};
   const uint32_t culprit = find_culprit(&d);
   const struct item item = d.item.at[culprit];
   if (item.kind == ITEM_NODE)

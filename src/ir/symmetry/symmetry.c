@@ -15,6 +15,8 @@
 /* Work is counted in units of some nanoseconds. */
 enum { MODEL_WORK = 12000000, GROUP_WORK = 24000000, OBSTACLE_WORK = 3000000, MAX_PASSES = 4 };
 
+enum { MAX_EXCHANGED = 64 /* claims; no more can share one search */ };
+
 static const char no_copies[] = "no two processes are interchangeable";
 
 struct analysis {
@@ -52,13 +54,17 @@ static void find_steps(struct analysis *a) {
 
 /* ---- groups ---- */
 
-static struct group *find_group(struct analysis *a) {
+/* With `vertex`, the claims are invariants that may be exchanged, and it gets their vertices.
+ */
+static struct group *find_group(struct analysis *a, uint32_t *vertex) {
   struct group *g = ARENA_NEW(a->network.arena, struct group);
   encoding_open(&g->encoding, &a->machine, false);
   encoding_add_model(&g->encoding);
   for (uint32_t i = 0; i < a->network.model->claims.n; i++)
-    if (a->has_claim[i])
+    if (a->has_claim[i] && vertex == NULL)
       encoding_add_claim(&g->encoding, i);
+    else if (vertex != NULL)
+      vertex[i] = a->has_claim[i] ? encoding_add_invariant(&g->encoding, i) : TS_NONE;
   group_find(g);
   return g;
 }
@@ -66,10 +72,10 @@ static struct group *find_group(struct analysis *a) {
 /* Finds the model's own group, and with it the better of the two gates. */
 static struct group *find_own_group(struct analysis *a) {
   network_cover(&a->network, false);
-  struct group *early = find_group(a);
+  struct group *early = find_group(a, NULL);
   if (!network_cover(&a->network, true))
     return early;
-  struct group *late = find_group(a);
+  struct group *late = find_group(a, NULL);
   if (group_size(late) > group_size(early))
     return late;
   network_cover(&a->network, false);
@@ -113,29 +119,59 @@ static struct ts_group *complete(struct analysis *a, struct group *g) {
   return out;
 }
 
-/* True if a task may share its search with others (driver/sharing.h). The last is safety. */
-static bool may_share(const struct analysis *a, uint32_t task) {
+/* True if a claim may share the search for safety (driver/job/sharing.h). */
+static bool may_share(const struct analysis *a, uint32_t claim) {
   const struct ir_model *m = a->network.model;
-  return task == m->claims.n ||
-         (m->shares_searches && invariant_is(a->network.shape, &m->claims.at[task]));
+  return m->shares_searches && invariant_is(a->network.shape, &m->claims.at[claim]);
 }
 
-/* The tasks that may share a search get one group, which preserves all their claims. */
+/* True if a claim has the group of safety. */
+static bool shares_group(const struct analysis *a, uint32_t claim) {
+  return may_share(a, claim) && a->out->is_exchanged == NULL;
+}
+
+static const bool *find_exchanged(struct analysis *a, const struct group *g,
+                                  const uint32_t *vertex) {
+  const struct ir_model *m = a->network.model;
+  bool *is_exchanged = ARENA_ARRAY(m->arena, m->claims.n, bool);
+  for (const struct class *c = g->class.at; c < g->class.at + g->class.n; c++)
+    for (uint32_t k = 0; k + 1 < c->n; k++)
+      for (uint32_t i = 0; i < m->claims.n; i++)
+        is_exchanged[i] |= vertex[i] != TS_NONE && c->map[k][vertex[i]] != vertex[i];
+  return is_exchanged;
+}
+
+/* The group of safety preserves each claim that may share its search or, if that makes it
+ * larger, only the set of them. */
+static struct ts_group *find_shared_group(struct analysis *a, struct group *own) {
+  const uint32_t n_claims = a->network.model->claims.n;
+  struct ts_group **out = &a->out->group[n_claims];
+  uint32_t n_shared = 0;
+  for (uint32_t i = 0; i < n_claims; i++)
+    n_shared += a->has_claim[i] = own->class.n > 0 && may_share(a, i);
+  struct group *fixing = n_shared > 0 ? find_group(a, NULL) : own;
+  *out = complete(a, fixing); /* in case the work runs out below */
+  if (n_shared < 2 || n_claims > MAX_EXCHANGED || group_size(fixing) >= group_size(own))
+    return *out;
+  uint32_t *vertex = ARENA_ARRAY(a->network.arena, n_claims, uint32_t);
+  struct group *exchanging = find_group(a, vertex);
+  if (group_size(exchanging) <= group_size(fixing))
+    return *out;
+  struct ts_group *larger = complete(a, exchanging);
+  a->out->is_exchanged = find_exchanged(a, exchanging, vertex);
+  return larger;
+}
+
 static void find_groups(struct analysis *a) {
   const uint32_t n_claims = a->network.model->claims.n;
   struct ts_group **out = a->out->group;
   struct group *own = find_own_group(a);
-  for (uint32_t task = n_claims + 1; task-- > 0;) {
-    bool has_any = false;
-    if (task < n_claims && (own->class.n == 0 || may_share(a, task))) {
-      out[task] = out[n_claims];
-      continue;
-    }
-    for (uint32_t i = 0; i < n_claims; i++) {
-      a->has_claim[i] = own->class.n > 0 && (task == n_claims ? may_share(a, i) : i == task);
-      has_any |= a->has_claim[i];
-    }
-    out[task] = complete(a, has_any ? find_group(a) : own);
+  out[n_claims] = find_shared_group(a, own);
+  for (uint32_t task = n_claims; task-- > 0;) {
+    for (uint32_t i = 0; i < n_claims; i++)
+      a->has_claim[i] = i == task;
+    out[task] = own->class.n == 0 || shares_group(a, task) ? out[n_claims]
+                                                           : complete(a, find_group(a, NULL));
   }
 }
 
@@ -164,6 +200,8 @@ static void keep_ended_processes(struct analysis *a) {
   for (uint32_t i = 0; i < n->n_actors; i++)
     removals[i] = removals_of(n, &n->actor[i]);
   a->out->removals = removals;
+  a->out->joined = n->joined;
+  a->out->precede_timeouts = n->waits_for_removals;
   a->out->live = group_place(n, n->model->live_slot);
 }
 
@@ -180,6 +218,7 @@ static void analyse(struct analysis *a, const char *obstacle) {
     a->has_copies = false;
     network_refuse(n, no_copies, (struct span){0});
   }
+  network_find_removals(n);
   terms_open(&n->terms);
   find_steps(a);
   n->terms.work = GROUP_WORK;
@@ -198,6 +237,7 @@ static void analyse_within_memory(struct analysis *a, const char *obstacle) {
   }
   arena_poll(a->network.model->arena);
   a->obstacle = (struct ts_obstacle){"the analysis needs more memory", {0}};
+  a->out->is_exchanged = NULL;
   memset(a->out->group, 0, a->out->n_groups * sizeof(struct ts_group *));
 }
 
@@ -221,8 +261,8 @@ void ir_find_symmetry(struct ir_model *m, struct ts_shape *shape, const char *ob
   /* The group of safety comes first, so those that must equal it have it or lack it too. */
   for (uint32_t i = a->out->n_groups; i-- > 0;)
     if (a->out->group[i] == NULL)
-      a->out->group[i] = i < m->claims.n && may_share(a, i) ? a->out->group[m->claims.n]
-                                                            : no_group(a, a->obstacle);
+      a->out->group[i] = i < m->claims.n && shares_group(a, i) ? a->out->group[m->claims.n]
+                                                               : no_group(a, a->obstacle);
   keep_ended_processes(a);
   shape->symmetry = a->out;
   arena_close(arena);

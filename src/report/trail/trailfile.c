@@ -83,7 +83,10 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
   if (trail->merging == TS_MERGE_LEGACY && format_of(trail) >= 4)
     fputs("legacy\n", out);
   if (trail->merges)
-    fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n" : "merge\n", out);
+    fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n"
+          : trail->merges_selects         ? "merge select\n"
+                                          : "merge\n",
+          out);
   if (trail->acceptance)
     fputs("labels acceptance\n", out);
   if (trail->progress)
@@ -318,6 +321,8 @@ static bool read_merge(struct reader *r, struct trailfile *trail) {
   trail->merges = take_word(r, "merge");
   if (trail->merges && trail->merging == TS_MERGE_DEFAULT && take_word(r, " fair"))
     trail->merging = TS_MERGE_FAIR;
+  trail->merges_selects =
+      trail->merges && trail->merging == TS_MERGE_DEFAULT && take_word(r, " select");
   return !trail->merges || (finish_line(r) && next_line(r, "'initial'"));
 }
 

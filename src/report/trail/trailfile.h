@@ -9,7 +9,7 @@
  *   places 32                     the number of process slots, if it had to grow; for a
  *                                 net, the bits of the widened counters
  *   legacy                        read the model as in version 3
- *   merge [fair]                  statements were merged
+ *   merge [fair|select]           statements were merged
  *   labels acceptance             or progress, or both lines: these were also checked
  *   claim NAME                    the claim that ran with the model, if any
  *   general                       its generalised automaton was used
@@ -56,6 +56,7 @@ struct trailfile {
   uint32_t places;               /* as in struct ts_shape; 0 if there is no line "places" */
   bool merges;                   /* statements are merged */
   enum ts_merging merging;       /* by this rule */
+  bool merges_selects;           /* and so is the loop of a `select` */
   bool acceptance, progress;     /* labels checked along with the claim, if that matters */
   bool is_revised;              /* for writing: the model means something else under format 3 */
   const char *cause;            /* of the error, or NULL */

@@ -163,7 +163,9 @@ static struct lockstep_result compare_events(struct lockstep *l, const uint8_t *
     else if (!is_covered(l, state, edge, list_row(full, i)))
       return (struct lockstep_result){"the reduced model lacks an outcome of", action, false};
   }
-  if (l->end < own->n && !full->poll->is_stopped)
+  const bool may_time_out =
+      r.omits_removal && full->batch.n == 1 && l->m.facts->omits_before_timeouts;
+  if (l->end < own->n && !may_time_out && !full->poll->is_stopped)
     return (struct lockstep_result){"only the reduced model can execute",
                                     own->edge[l->end].event.action, false};
   return r;

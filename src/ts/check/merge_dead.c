@@ -267,7 +267,8 @@ static void check_removal(struct facts *f, const uint8_t *state, uint32_t length
                               {f->left, length, &f->then},
                               {f->right, length, &f->other},
                               &f->random,
-                              !f->facts->removes_at_once};
+                              !f->facts->removes_at_once,
+                              f->facts->joined_length};
   const enum removal_result result = removal_compare(&walk);
   f->tested += result != REMOVAL_UNTESTED;
   f->short_of_memory |= result == REMOVAL_UNTESTED;

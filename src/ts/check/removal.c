@@ -23,6 +23,10 @@ static void advance(const struct ts *ts, struct removal_side *side, uint32_t i) 
   ts_copy(ts->shape, side->state, list_row(side->list, i), side->length);
 }
 
+static bool is_joined(const struct removal_walk *w, const struct removal_side *side) {
+  return w->joined_length > 0 && side->length <= w->joined_length;
+}
+
 /* Makes the removals that this side wants, and lists the events of the resulting state. A
  * removal is always the first event, because the youngest process comes first. */
 static enum removal_result settle(const struct removal_walk *w, struct removal_side *side,
@@ -35,6 +39,8 @@ static enum removal_result settle(const struct removal_walk *w, struct removal_s
     const bool must_be_invisible = w->is_omitted || batch->n > 1;
     const uint64_t labels = check_labels(ts, side->state, side->length);
     advance(ts, side, 0);
+    if (is_joined(w, side))
+      return REMOVAL_SAME;
     if (must_be_invisible && check_labels(ts, side->state, side->length) != labels)
       return REMOVAL_DIFFERS;
   }
@@ -66,7 +72,7 @@ enum removal_result removal_compare(struct removal_walk *w) {
       settled = settle(w, &w->early, true);
     if (settled != REMOVAL_SAME)
       return settled;
-    if (lacks_room(ts->shape, late))
+    if (is_joined(w, &w->early) || is_joined(w, &w->late) || lacks_room(ts->shape, late))
       return REMOVAL_SAME;
     const uint32_t skipped = late->n > 0 && is_removal(w, &late->edge[0]);
     if (late->n - skipped != early->n || check_labels(ts, w->late.state, w->late.length) !=

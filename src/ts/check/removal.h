@@ -17,7 +17,8 @@ struct removal_walk {
   const bool *removes; /* by action: it removes an ended process */
   struct removal_side late, early;
   uint64_t *random;
-  bool is_omitted; /* the reduction leaves removals out, and does not only hasten them */
+  bool is_omitted;        /* the reduction leaves removals out, and does not only hasten them */
+  uint32_t joined_length; /* as in struct ts_facts; the walk ends at such a removal */
 };
 
 enum removal_result { REMOVAL_SAME, REMOVAL_DIFFERS, REMOVAL_UNTESTED };

@@ -15,6 +15,7 @@
 #include "ts/forward.h"
 #include "ts/list.h"
 #include "ts/product/claim_steps.h"
+#include "ts/product/invariant.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -61,6 +62,15 @@ static uint32_t count_violated(const struct ts *ts, const uint8_t *state, uint32
   return count;
 }
 
+/* True if the formulas that the group of safety exchanges all hold in the state. */
+static bool keeps_exchanged(const struct ts *ts, const uint8_t *state, uint32_t length) {
+  const bool *is_exchanged = ts->shape->symmetry->is_exchanged;
+  for (uint32_t i = 0; is_exchanged != NULL && i < ts->shape->n_claims; i++)
+    if (is_exchanged[i] && invariant_wait(ts, &ts->shape->claim[i], state, length) == TS_NONE)
+      return false;
+  return true;
+}
+
 /* True if the claim can do with letter b whatever it can do with letter a. */
 static bool has_moves(const struct claim *claim, uint64_t a, uint64_t b) {
   for (uint32_t i = 0; i < claim->first[claim->n_states]; i++) {
@@ -91,22 +101,38 @@ static bool has_same_moves(const struct symmetry_check *c, const uint8_t *state,
   return a == b || (has_moves(claim, a, b) && has_moves(claim, b, a));
 }
 
+/* The youngest of the joined processes is another one in the renamed state, so only the length
+ * that its removal leaves is compared. */
+static void forget_removals(struct ts_batch *b, uint32_t length) {
+  for (uint32_t i = 0; i < b->n; i++)
+    if (b->edge[i].kind != TS_MODEL_ERROR && b->edge[i].length < length)
+      memset(b->rows + i * b->stride, 0, b->stride);
+}
+
 /* What the renaming fails to preserve, or NULL. The lists hold the successors. */
 static const char *difference(struct symmetry_check *c, const struct ts_renaming *r,
                               const uint8_t *state, const uint8_t *image, uint32_t length) {
   const struct ts *ts = c->forward.inner;
   struct ts_batch *own = &c->own.batch;
+  const struct ts_symmetry *s = ts->shape->symmetry;
+  const bool is_joining = s->removals != NULL && s->joined != TS_NONE;
   for (uint32_t i = 0; i < own->n; i++) {
     uint8_t *row = own->rows + i * own->stride;
-    if (own->edge[i].kind == TS_MODEL_ERROR)
+    if (own->edge[i].kind == TS_MODEL_ERROR || (is_joining && own->edge[i].length < length))
       continue;
     if (!symmetry_applies(c->group, row))
       return "the set of states to which it applies";
     symmetry_rename(r, row, own->edge[i].length);
   }
+  if (is_joining) {
+    forget_removals(own, length);
+    forget_removals(&c->renamed.batch, length);
+  }
   if (!is_included(c, &c->own, &c->renamed) || !is_included(c, &c->renamed, &c->own))
     return "the successors";
-  if (count_violated(ts, state, length) != count_violated(ts, image, length))
+  if (count_violated(ts, state, length) != count_violated(ts, image, length) ||
+      (c->claim == NULL &&
+       keeps_exchanged(ts, state, length) != keeps_exchanged(ts, image, length)))
     return "the properties";
   if (own->n == 0 && ts_is_valid_end(ts, state, length) != ts_is_valid_end(ts, image, length))
     return "a valid end";

@@ -54,4 +54,14 @@ static inline bool product_edge_enabled(const struct claim_edge *e, uint64_t let
   return false;
 }
 
+/* The index among a state's edges of a loop that the letter enables and that has no fault, or
+ * TS_NONE. */
+static inline uint32_t product_loop(const struct claim *c, uint32_t state, uint64_t letter) {
+  for (uint32_t i = c->first[state]; i < c->first[state + 1]; i++)
+    if (c->edge[i].to == state && c->edge[i].fault == 0 &&
+        product_edge_enabled(&c->edge[i], letter))
+      return i - c->first[state];
+  return TS_NONE;
+}
+
 #endif

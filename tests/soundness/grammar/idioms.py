@@ -12,14 +12,14 @@ SUBJECTS = {
     "broadcasts": "broadcast! lossy- exclusive- formula- ending",
     "joins": "join! ending! formula broadcast- timeout- exclusive- bystander never-",
     "timeouts": "timeout! ending! formula broadcast- exclusive- bystander never- progress-",
-    "selects": "select! formula ending broadcast-",
+    "selects": "select! formula ending",
     "formulas": "each! formula- ending- broadcast- select-",
 }
 
 
 class Protocol:
     def __init__(self, r):
-        self.r, self.n = r, r.choice([2, 2, 3]) if r.has("broadcast") else r.choice([2, 3, 3])
+        self.r, self.n = r, r.choice([2, 2, 2, 3] if r.has("broadcast") or r.has("select") else [2, 3, 3])
         self.is_run = r.random() < (0.7 if r.has("join") else 0.3)
         self.others = ["B"] * r.has("bystander") + ["L"]
         self.is_leader_last = not self.is_run and r.random() < (0.1 if r.has("ending") else 0.5)
@@ -105,11 +105,11 @@ class Protocol:
             (1 if is_member else 8, "broadcast", lambda: self.broadcast(me)),
             (0.2 if is_member else 8, "join", lambda: self.wait(self.count())),
             (3, "timeout", lambda: self.wait(r.choice(["timeout"] * 4 + ["timeout && g", "timeout || g"]))),
-            (2 if is_member else 8, "select", self.select)))
+            ((self.n == 2) * 0.5 if is_member else 8, "select", self.select)))
 
     def body(self, me, ends):
         r = self.r
-        steps = self.step(me) + "".join(optional(f"; {self.step(me)}") for _ in range(r.choice([0, 1, 1])))
+        steps = self.step(me) + "".join(optional(f"; {self.step(me)}") for _ in range(r.choice([0, 0, 1] if r.has("select") else [0, 1, 1])))
         mark = "progress: " * r.maybe("progress")
         text = f"{mark}{steps}" if ends else f"end: do :: skip; {mark}{steps} {':: break ' * r.maybe('ending')}od"
         names = [name for name in "jkv" if re.search(rf"\b{name}\b", text)]

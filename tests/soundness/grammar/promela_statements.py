@@ -68,7 +68,7 @@ class Statements(Expressions):
             (1, "set-priority", lambda: f"_priority = {self.stored()} + 1"),
             (1, "inline", lambda: f"copy({self.variable(1)}, ({self.stored()}))"),
             (1, "declaration", lambda: f"{{ skip; byte t = {self.stored()}; {self.variable(0)} = t }}"),
-            (1, "select", lambda: f"select ({self.scalar()} : 0 .. {r.choice([self.top, self.stored()])})"))
+            (1, "select", lambda: f"select ({self.scalar()} : 0 .. {r.choice([self.top, f'{self.top + 1} - 1', self.stored()])})"))
 
     # ---- compound statements ----
 
@@ -201,7 +201,7 @@ class Statements(Expressions):
         counts = (1,) * 7 + (2,) if self.is_small else r.choice([(1,), (1, 1, 2), (1, 2, 3)])
         depth = 1 if self.is_small else r.choice([1, 1, 2])
         before = r.derive("prefix", (4, "", ""), (2 * (not self.is_small), "", lambda: self.sequence(1) + "; "),
-                          (2 * self.local("x"), "", f"select (x : 0 .. {min(self.top, 2)}); "),
+                          (2 * self.local("x"), "", f"select (x : 0 .. {min(self.top, 2)}{r.choice(['', ' + 0'])}); "),
                           (8 * self.local("x"), "remote", "x = 1 - x; "), (4, "private", "u = 0; "))
 
         def rest():
