@@ -47,8 +47,7 @@ static void write_error(struct json *json, const struct outcome *run) {
     json_null(json, "length");
   write_cycle(json, known ? error->trail.n_events : 0, known ? error->trail.n_cycle : 0);
   json_string(json, "values", run->why == NULL ? NULL : run->why->values);
-  if (run->n_removals > 0)
-    json_unsigned(json, "removals", run->n_removals);
+  json_unsigned(json, "removals", run->n_removals);
   json_close_object(json);
 }
 

@@ -73,11 +73,13 @@ class Protocol:
         choice = r.choice([f"select ({name} : 0 .. {n} - 1)"] * 6 + [
             f"select ({name} : 1 .. {n} - 1)", f"select ({name} : 0 .. {n} - 2)", f"select ({name} : 0 .. {n} - 1 - g)",
             f"k = 0; do :: k < {n - 1} -> k++ :: break od", f"k = 0; do :: k < {n - 1} -> k++; g = 1 - g :: break od",
-            f"k = 0; do :: k < {n - 1} -> k++ :: a[k] -> break od", f"k = 0; do :: k < {n - 1} -> k++ :: k = 0; break od"])
+            f"k = 0; do :: k < {n - 1} -> k++ :: a[k] -> break od",
+            f"k = 0; do :: k < {n - 1} -> k++ :: k = 0; break od"])
         use = r.choice(["o = k", "a[k] = 1 - a[k]", "if :: a[k] -> o = k :: else fi", "g = a[k]", "a[k]", "skip",
                         f"select (j : 0 .. {n} - 1); a[j] = a[k]"])
-        return r.choice(["{}; {}"] * 3 + ["atomic {{ {}; {} }}", "atomic {{ g = 0; {} }}; {}", "d_step {{ {}; skip }}; {}",
-                                          "if :: {}; {} :: g = 0 fi", "do :: {} :: break od; {}"]).format(choice, use)
+        return r.choice(["{}; {}"] * 3 + ["atomic {{ {}; {} }}", "atomic {{ g = 0; {} }}; {}",
+                                          "d_step {{ {}; skip }}; {}", "if :: {}; {} :: g = 0 fi",
+                                          "do :: {} :: break od; {}"]).format(choice, use)
 
     # ---- processes ----
 
@@ -96,10 +98,12 @@ class Protocol:
         return statement(r.derive(
             "member" if is_member else "leader",
             (1, "", lambda: r.choice(["g = 1 - g", "g = 1", f"o = {me}", self.check()])),
-            (4 * is_member, "", lambda: r.choice(["a[ME] = 1", "a[ME] = g", "o = ME", "g = (o == ME)", "a[ME] = 1 - a[ME]"])),
+            (4 * is_member, "", lambda: r.choice(["a[ME] = 1", "a[ME] = g", "o = ME", "g = (o == ME)",
+                                                  "a[ME] = 1 - a[ME]"])),
             (is_member, "ending", lambda: r.choice(["g", "o != ME", "if :: g :: !g -> a[ME] fi"])),
-            (5 * is_member, "broadcast", lambda: r.choice(["c[ME]?_", "c[ME]?v; a[ME] = (v == ME)", "c[ME]?v; g = (v > 0)",
-                                                           "if :: c[ME]?_ :: q?v -> g = (v == ME) fi"])),
+            (5 * is_member, "broadcast", lambda: r.choice([
+                "c[ME]?_", "c[ME]?v; a[ME] = (v == ME)", "c[ME]?v; g = (v > 0)",
+                "if :: c[ME]?_ :: q?v -> g = (v == ME) fi"])),
             (2 * is_member, "exclusive", lambda: r.choice(["q!0", "if :: q?_ :: empty(q) fi"])),
             (not is_member, "exclusive", "if :: q?_ :: empty(q) fi"),
             (1 if is_member else 8, "broadcast", lambda: self.broadcast(me)),
@@ -109,7 +113,8 @@ class Protocol:
 
     def body(self, me, ends):
         r = self.r
-        steps = self.step(me) + "".join(optional(f"; {self.step(me)}") for _ in range(r.choice([0, 0, 1] if r.has("select") else [0, 1, 1])))
+        more = r.choice([0, 0, 1] if r.has("select") else [0, 1, 1])
+        steps = self.step(me) + "".join(optional(f"; {self.step(me)}") for _ in range(more))
         mark = "progress: " * r.maybe("progress")
         text = f"{mark}{steps}" if ends else f"end: do :: skip; {mark}{steps} {':: break ' * r.maybe('ending')}od"
         names = [name for name in "jkv" if re.search(rf"\b{name}\b", text)]

@@ -68,7 +68,8 @@ class Statements(Expressions):
             (1, "set-priority", lambda: f"_priority = {self.stored()} + 1"),
             (1, "inline", lambda: f"copy({self.variable(1)}, ({self.stored()}))"),
             (1, "declaration", lambda: f"{{ skip; byte t = {self.stored()}; {self.variable(0)} = t }}"),
-            (1, "select", lambda: f"select ({self.scalar()} : 0 .. {r.choice([self.top, f'{self.top + 1} - 1', self.stored()])})"))
+            (1, "select", lambda: f"select ({self.scalar()} : 0 .. "
+                                  f"{r.choice([self.top, f'{self.top + 1} - 1', self.stored()])})"))
 
     # ---- compound statements ----
 
