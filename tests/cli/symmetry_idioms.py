@@ -5,7 +5,7 @@ import json
 import sys
 
 from harness import main
-from symmetry import replays, stored, unreached
+from symmetry import replays, unreached
 
 CHECKED = ["--check", "symmetry", "--reduce", "merge,symmetry"]
 WAYS = [CHECKED, ["--reduce", "auto,symmetry"], ["--plan-after", "1"]]
@@ -38,7 +38,8 @@ def obstacle(t):
 # ---- broadcasts ----
 
 BROADCAST = """chan c[3] = [2] of { byte }; chan q = [3] of { byte }; bit got[3]; byte who = 3;
-active [3] proctype P() { byte v; end: do :: c[_pid]?v -> got[_pid] = 1; who = _pid :: q?v -> got[_pid] = (v == _pid) od }
+active [3] proctype P() { byte v; end: do :: c[_pid]?v -> got[_pid] = 1; who = _pid
+  :: q?v -> got[_pid] = (v == _pid) od }
 active proctype Sender() { byte i; end: do :: empty(c[0]) && empty(c[1]) && empty(c[2]) && empty(q) -> q!who; empty(q);
   STEP { GUARD; for (i : 0 .. 2) { BODY }; i = 0 } od }
 """
@@ -179,7 +180,8 @@ SHARING = [["--reduce", "auto,symmetry", "--check", "symmetry"], ["--reduce", "a
 
 
 def for_each(formula, processes=range(4), only=9):
-    return LOCK.replace("ONLY", str(only)) + "".join(f"ltl f{k} {{ [] ({formula.replace('K', str(k))}) }}\n" for k in processes)
+    formulas = (f"ltl f{k} {{ [] ({formula.replace('K', str(k))}) }}\n" for k in processes)
+    return LOCK.replace("ONLY", str(only)) + "".join(formulas)
 
 
 def orders(t):
@@ -255,7 +257,8 @@ def check_a_select_that_is_seen_stays_a_loop(t):
 
 
 def check_a_loop_of_selects_lets_others_move(t):
-    text = "bit g; active proctype Spin() { byte j; do :: select (j : 0 .. 3 - 1) od }\nactive proctype Q() { g = 1; assert(!g) }"
+    text = "bit g; active proctype Spin() { byte j; do :: select (j : 0 .. 3 - 1) od }\n"
+    text += "active proctype Q() { g = 1; assert(!g) }"
     agrees(t, text, 1, status=1)
 
 
@@ -278,7 +281,7 @@ def check_the_line_that_counts_an_id_is_blamed(t):
 
 def check_a_loop_over_channels_is_blamed(t):
     t.file("m.pml", BROADCAST.replace("STEP { GUARD;", "{").replace("BODY", "\nc[i]!1"))
-    assert obstacle(t) == ("a loop visits the ids in a fixed order", 5), obstacle(t)
+    assert obstacle(t) == ("a loop visits the ids in a fixed order", 6), obstacle(t)
 
 
 if __name__ == "__main__":
