@@ -44,9 +44,9 @@ class Protocol:
             f"if :: j != {me} -> {send} :: else fi", f"if :: a[j] -> {send}; a[j] = 0 :: else fi",
             f"if :: j != o -> {send} :: else -> c[j]!{n} fi", f"{send}; a[j] = len(c[j]) > 1",
             r.choice([f"{send}; {send}", "q!j", "q!a[j]", f"{send}; g = a[j]", f"g = 1 - g; {send}", "c[j]!!o",
-                      f"c[j]!len(c[(j + 1) % {n}])", f"{send}; g = c[0]?[1]", f"c[j]!g; g = len(c[j]) > 1",
+                      f"c[j]!len(c[(j + 1) % {n}])", f"{send}; g = c[0]?[1]", "c[j]!g; g = len(c[j]) > 1",
                       f"if :: {send}; break :: else fi", f"if :: {send} :: skip fi", f"c[(j + 1) % {n}]!j",
-                      f"if :: c[j]?_ :: else fi; {send}", f"if :: q!j :: else fi"])])
+                      f"if :: c[j]?_ :: else fi; {send}", "if :: q!j :: else fi"])])
         guard = r.choice(["", "", self.each(space.replace("j", "ME"), " && ") + " -> ", self.one("empty(c[ME]) -> ")])
         loop = f"for (j : {int(r.random() < 0.05)} .. {n - 1}) {{ {body} }}; j = 0"
         if r.random() < 0.15 and "break" not in body:
