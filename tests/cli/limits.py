@@ -170,7 +170,7 @@ def check_a_want_of_memory_comes_with_advice(t):
                           (["--forget", "cache"], "more --memory\n"),
                           (["--order", "dfs", "--store", "full"], "--forget cache, more --memory, "),
                           (["--ltl", "[]<>P0.n<250", "--store", "full"], "more --memory\n"), ([], "--forget cache, ")]:
-        done = t.run("check", "--memory", t.room(4), *words, "--json", "a.json", "m.dve", status=3)
+        done = t.run("check", "--memory", t.room(4), "--disk", "0", *words, "--json", "a.json", "m.dve", status=3)
         answer = json.loads((t.folder / "a.json").read_text())
         estimates = {e["store"]: e for e in answer["store_estimates"]}
         assert set(estimates) >= {"full", "tree", "collapse", "automaton", "comback"}, (words, estimates)

@@ -118,7 +118,8 @@ bool priorities_only_order_setup(const struct ir_model *m) {
   const struct priorities b = priorities_bound(m);
   for (uint32_t i = 0; i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
-    if (b.of[i].low < b.of[i].high || (b.of[i].high > b.all.low && !never_waits(m, p)))
+    if (b.of[i].low < b.of[i].high ||
+        (b.of[i].high > b.all.low && (b.of[i].high < b.all.high || !never_waits(m, p))))
       return false;
     for (uint32_t k = 0; k < p->n_edges; k++)
       for (uint32_t j = 0; j < p->edge[k].n_effects; j++) {

@@ -17,8 +17,8 @@ struct priorities priorities_bound(const struct ir_model *);
 const uint16_t **priorities_ahead(const struct ir_model *);
 
 /* True if priorities only order a set-up. Each template then has one priority, which nothing
- * reads or assigns. The processes above the lowest exist from the start, and never wait before
- * their end, so they interrupt nobody. */
+ * reads or assigns. The processes above the lowest share one, exist from the start, and never
+ * wait before their end, so they interrupt nobody. */
 bool priorities_only_order_setup(const struct ir_model *);
 
 #endif

@@ -38,6 +38,13 @@ static uint32_t *nothing(struct arena *arena, uint32_t n) {
   return vertex;
 }
 
+/* A join removes the processes from `joined` on together, and older ones one by one. */
+static uint64_t removal_rank(const struct network *n, uint32_t process) {
+  if (n->joined == TS_NONE || process < n->first_removable)
+    return 0;
+  return 1 + (process < n->joined ? process : n->joined);
+}
+
 void encoding_open(struct encoding *e, struct machine *m, bool is_partial) {
   struct network *n = m->network;
   *e = (struct encoding){.network = n,
@@ -47,17 +54,18 @@ void encoding_open(struct encoding *e, struct machine *m, bool is_partial) {
                          .of_channel = nothing(n->arena, n->n_channels),
                          .of_node = ARENA_ARRAY(n->arena, n->n_actors, uint32_t *),
                          .is_partial = is_partial};
-  const struct ir_range *priority =
-      n->model->uses_priority ? priorities_bound(n->model).of : NULL;
+  const struct priorities b =
+      n->model->uses_priority ? priorities_bound(n->model) : (struct priorities){0};
   terms_spend(&n->terms, n->n_cells);
   for (uint32_t i = 0; i < n->n_actors; i++) {
     const struct ir_process *p = n->actor[i].process;
-    const uint64_t rank = priority == NULL ? 0 : (uint64_t)priority[p->index].low;
+    const bool is_higher = b.of != NULL && b.of[p->index].high > b.all.low;
     e->of_node[i] = nothing(n->arena, p->n_locations);
-    add_base(e,
-             label_of(VERTEX_PROCESS, p->is_deterministic,
-                      rank << 40 | (uint64_t)p->location_bytes << 32 | p->n_locations),
-             0, i, 0);
+    add_base(
+        e,
+        label_of(VERTEX_PROCESS, p->is_deterministic + 2u * is_higher,
+                 removal_rank(n, i) << 40 | (uint64_t)p->location_bytes << 32 | p->n_locations),
+        0, i, 0);
   }
 }
 

@@ -70,8 +70,10 @@ struct step {
   /* By field: the value sent, or the one that a receive demands; TERM_NONE if there is none. */
   uint32_t *field;
   uint32_t n_fields;
-  uint64_t used_fields;     /* of a receive: those that it compares or stores; bit i % 64 */
-  struct bindings writes;   /* the cells that it changes, all at once */
+  uint64_t used_fields; /* of a receive: those that it compares or stores; bit i % 64 */
+  /* The cells that it changes, all at once. A write to the count of a channel is the number of
+   * messages that later edges append, 0 or 1, and those to its fields are that message. */
+  struct bindings writes;
   struct bindings executes; /* the conditions under which it executes edges, by their index */
   bool is_shared, waits;    /* the step, or its guard, accesses what others can access */
 };
@@ -130,6 +132,11 @@ struct network {
   struct channel *channel;
   struct instance_constants *constants; /* NULL in a model without instances */
   uint32_t creator;                     /* the process that runs the others, or TS_NONE */
+  /* The processes from first_removable on can be removed behind the gate. Those from `joined`
+   * on are, once all of them have ended; it is TS_NONE if no test of _nr_pr needs that. */
+  uint32_t first_removable, joined;
+  struct span join;        /* that test */
+  bool waits_for_removals; /* a process uses `timeout`, and some process can be removed */
   struct ts_obstacle *obstacle;
 };
 
@@ -159,7 +166,8 @@ void network_propagate(struct machine *, struct actor *);
 /* ---- steps.c: finds the nodes and their steps ---- */
 
 void network_find_steps(struct machine *, struct actor *);
-/* Refuses errors that the steps do not describe exactly. Call it after the last pass. */
+/* edges.c: refuses errors that the steps do not describe exactly. Call it after the last pass.
+ */
 void network_check_handshakes(struct network *);
 
 /* ---- values.c ---- */
@@ -174,6 +182,8 @@ void network_settle_values(struct network *);
 /* Sets node.is_covered. With `skips_setup`, the gate also waits for the code with which `init`
  * prepares the data. False if that makes no difference. */
 bool network_cover(struct network *, bool skips_setup);
+/* Finds out which removals the model waits for. */
+void network_find_removals(struct network *);
 /* Refuses the model if it can tell that processes are not removed. */
 void network_check_removals(struct network *);
 /* Keeps processes from being removed behind the gate. Returns how many must be live for

@@ -7,6 +7,7 @@
  */
 #include "ir/symmetry/group.h"
 
+#include "ir/model/atomic.h"
 #include "ir/model/visit.h"
 
 enum {
@@ -156,8 +157,10 @@ enum cause {
   CAUSE_INDEX,
   CAUSE_COPIES,
   CAUSE_ARITHMETIC,
+  CAUSE_COUNTED,
   CAUSE_SCAN,
   CAUSE_SEQUENCE,
+  CAUSE_BROADCAST,
   CAUSE_RANGE,
   CAUSE_BITS,
   CAUSE_ORDER,
@@ -168,6 +171,7 @@ struct reading {
   const struct network *network;
   bool *is_id, *is_counted, *is_by_id; /* by variable of the shape */
   bool has_grown;
+  bool reads_wide; /* a statement reads an id from a variable with too many values to list */
   enum cause cause;
   struct span span;
 };
@@ -205,14 +209,20 @@ static void spread_in(void *context, struct ir_expr *e) {
     mark(r, r->is_id, e->a);
 }
 
+static bool counts(const struct ir_effect *e) {
+  return e->kind == IR_ASSIGN && is_variable(e->target) &&
+         (e->value->kind == IR_ADD || e->value->kind == IR_SUB) &&
+         ir_is_read(e->value, e->target->variable);
+}
+
 static void spread_by(struct reading *r, const struct ir_effect *effect, uint32_t count) {
   for (uint32_t i = 0; i < count; i++) {
     const struct ir_effect *e = &effect[i];
     if (e->kind == IR_ASSIGN && has_id(r, e->value))
       mark(r, r->is_id, e->target);
-    if (e->kind == IR_ASSIGN && is_variable(e->target) &&
-        (e->value->kind == IR_ADD || e->value->kind == IR_SUB) &&
-        ir_is_read(e->value, e->target->variable))
+    if (e->kind == IR_ASSIGN && has_id(r, e->target))
+      mark(r, r->is_id, e->value);
+    if (counts(e))
       mark(r, r->is_counted, e->target);
   }
 }
@@ -286,12 +296,34 @@ static void suspect(struct reading *r, enum cause cause, struct span span) {
   r->span = span.source != NULL ? span : r->span;
 }
 
+static bool is_counted(const struct ir_expr *e, const void *reading) {
+  return is_variable(e) && ((const struct reading *)reading)->is_counted[e->variable->variable];
+}
+
 static bool is_counter(const struct reading *r, const struct ir_expr *e) {
-  return is_variable(e) && r->is_counted[e->variable->variable] && has_id(r, e);
+  return is_counted(e, r) && has_id(r, e);
+}
+
+static bool is_wide_id(const struct reading *r, const struct ir_expr *e) {
+  return is_variable(e) && has_id(r, e) &&
+         r->network->terms.cell[e->variable->first_slot].values.is_any;
+}
+
+/* Where an id has too many values, even its harmless uses are asymmetric. The statement that
+ * makes those values is to blame. */
+static void find_counting(struct reading *r) {
+  const struct network *n = r->network;
+  for (const struct actor *a = n->actor; a < n->actor + n->n_actors; a++)
+    for (const struct ir_edge *e = a->process->edge; e < a->process->edge + a->process->n_edges;
+         e++)
+      for (uint32_t i = 0; i < e->n_effects; i++)
+        if (counts(&e->effect[i]) && is_wide_id(r, e->effect[i].target))
+          suspect(r, CAUSE_COUNTED, e->span);
 }
 
 static void read_expr(void *context, struct ir_expr *e) {
   struct reading *r = context;
+  r->reads_wide |= is_wide_id(r, e);
   const bool a = has_id(r, e->a), b = has_id(r, e->b);
   const bool has_constant =
       (e->a != NULL && e->a->kind == IR_CONST) || (e->b != NULL && e->b->kind == IR_CONST);
@@ -325,6 +357,13 @@ static void read_step(struct reading *r, const struct actor *a, const struct ste
         (a->process->location[e->from].flags & IR_IN_DSTEP))
       suspect(r, CAUSE_SEQUENCE, e->span);
   }
+  const struct ir_edge *first =
+      ir_original_edge(a->process, (uint32_t)(a->edge[s->edge] - a->process->edge));
+  if (first->operation != NULL && ir_any_subexpr(first->operation->channel, is_counted, r))
+    suspect(r,
+            first->operation->is_send && atomic_continues(a->process, first) ? CAUSE_BROADCAST
+                                                                             : CAUSE_SCAN,
+            first->span);
   if (s->flags & STEP_SORTED)
     suspect(r, CAUSE_SORTED, a->edge[s->edge]->span);
   if (s->faults[PHASE_EFFECT].of[FAULT_ERROR] == TERM_TRUE ||
@@ -356,8 +395,11 @@ static struct ts_obstacle describe_node(struct diagnosis *d, uint32_t culprit) {
       [CAUSE_INDEX] = "an array of the processes has a constant index",
       [CAUSE_COPIES] = "the copies of a process differ in more than their ids",
       [CAUSE_ARITHMETIC] = "ids are used in arithmetic",
+      [CAUSE_COUNTED] = "a variable that holds ids is counted up or down",
       [CAUSE_SCAN] = "a loop visits the ids in a fixed order",
       [CAUSE_SEQUENCE] = "a d_step tries the ids in a fixed order",
+      [CAUSE_BROADCAST] =
+          "a loop over the ids may block at a send, or sends twice to one channel",
       [CAUSE_RANGE] = "a statement raises an error for some ids",
       [CAUSE_BITS] = "ids select the bits of a mask",
       [CAUSE_ORDER] = "ids are compared with <, <=, > or >=",
@@ -365,11 +407,14 @@ static struct ts_obstacle describe_node(struct diagnosis *d, uint32_t culprit) {
   const struct network *n = d->network;
   const size_t size = n->shape->n_variables + (size_t)1;
   bool *flags = ARENA_ARRAY(n->arena, 3 * size, bool);
-  struct reading r = {n, flags, flags + size, flags + 2 * size, false, CAUSE_NONE, {0}};
+  struct reading r = {
+      .network = n, .is_id = flags, .is_counted = flags + size, .is_by_id = flags + 2 * size};
   find_ids(&r);
   read_node(d, &r, d->item.at[culprit]);
   if (r.cause < CAUSE_SCAN)
     read_node(d, &r, d->item.at[find_accomplice(d, culprit)]);
+  if (r.reads_wide)
+    find_counting(&r);
   return (struct ts_obstacle){text[r.cause], ir_position(r.span)};
 }
 
@@ -385,6 +430,9 @@ struct ts_obstacle group_obstacle(struct machine *machine, const bool *has_claim
     return (struct ts_obstacle){0};
   if (is_symmetric(&d, d.item.n, TS_NONE))
     return (struct ts_obstacle){"the processes can neither be swapped nor rotated", {0}};
+  if (n->joined != TS_NONE && !is_symmetric(&d, 0, TS_NONE))
+    return (struct ts_obstacle){"processes end in a fixed order, which _nr_pr can show",
+                                ir_position(n->join)};
   const uint32_t culprit = find_culprit(&d);
   const struct item item = d.item.at[culprit];
   if (item.kind == ITEM_NODE)
