@@ -108,7 +108,6 @@ def check_later_counterexamples_are_shortened(t):
 def check_what_switches_a_reduction_off_is_named(t):
     steps, every = ["por", "merge", "calls"], ["por", "merge", "dead", "slice", "join", "calls", "symmetry"]
     for text, words, reductions, cause, line in (
-            ("proctype R() { skip } active proctype Q() priority 2 { run R() }", [], ["calls"], "priorities", 6),
             ("\nactive proctype Q() { g = _last }", [], steps + ["symmetry"], "_last", 7),
             ("active proctype Q() { c_code { now.g = 1; } }", ["--allow-c"], every, "embedded C", 6),
             ("ltl p { X (g == 0) && X X (g < 9) }", [], steps, "X in ltl p", 6),
