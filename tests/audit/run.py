@@ -34,7 +34,7 @@ CASES = [
     ("initial", COPIED % "!=", "dead"),
     ("initial", "proctype P() { byte a[2] = { 5, 6 }; byte b = a[0]; a[0] = 7; assert(b != 5) }\ninit { run P() }\n",
      "dead"),
-    ("removals", CLOCKS + "bit done;\nproctype W() { done = 1 }\ninit { run W(); done; assert(_nr_pr == 3) }\n",
+    ("removals", CLOCKS + "bit done;\nproctype W() { done = 1 }\ninit { run W(); done; assert(_nr_pr % 2) }\n",
      "calls"),
 ]
 PLANNED = ["--plan", "auto", "--plan-after", "1"]

@@ -202,7 +202,7 @@ def main():
 
         def command(model, options, mib):
             compiler = [] if "--compiler" in options else ["--compiler", "tcc"]
-            return [args.cairn, "check", "--json", "-", "--trail", os.devnull, "--no-deadlock",
+            return [args.cairn, "check", "--json", "-", "--trail", os.devnull, "--no-deadlock", "--disk", "0",
                     *(["--memory", "%.1fM" % mib] if mib else []), *compiler, *options, os.path.join(folder, model + ".dve")]
 
         for name, model, mib, options, part, quick in CASES:

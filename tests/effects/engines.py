@@ -109,6 +109,7 @@ CASES = {
     "--link": (["--link", "-lm"], [], MODEL),
     "--no-xr-xs": (["--no-xr-xs"], [], "chan q = [2] of { bit }; active [2] proctype P() { xs q; accept: q!1 }"),
     "--memory": (["--memory", "64M"], [], MODEL),
+    "--disk-folder": (["--disk-folder", "missing"], [], MODEL),
     # These searches may last until the optimised code arrives, which the answer would show.
     "--time": (["--time", "0.01"], ["--max-states", "300000", "--compiler", "tcc"], MANY),
     "--checkpoint": (["--checkpoint", "file,0.01"], ["--max-states", "80000", "--compiler", "tcc"], MANY),
@@ -139,7 +140,7 @@ CASES = {
 }
 UNSEEN = {"--seed": "no figure of an exact store shows its hash function", "--self-check": "says something of wrong facts only",
           "--force": "tests/cli/files.py", "--vary": "tests/cli/check_sizes.py", "--fail-vacuous": "tests/cli/check_vacuity.py",
-          "--include": "only finds files: effects.tsv"}
+          "--include": "only finds files: effects.tsv", "--disk": "needs a full memory: tests/cli/disk.py"}
 ENGINES = {"explore": ["--property", "safety"]}
 ENGINES.update({name: ["--property", "acceptance", "--cycles", name] for name in ("ndfs", "scc", "owcty")})
 TIMES = re.compile(r"(?m)^rate .*\n|^.*(time|memory|events) .*$|, [0-9.,]+ m?s\b")

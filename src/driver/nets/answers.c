@@ -137,7 +137,6 @@ void answers_announce(struct job *job) {
   struct net_queries *q = &job->plan->queries;
   if (q->n == 0)
     return;
-  activity_symbolic.update(job); /* walks and the solver leave no other occasion */
   take_results(job);
   if (job->answers == NULL || clock_now() - job->began < JOB_WAIT_SECONDS)
     return;

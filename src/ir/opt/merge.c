@@ -338,7 +338,8 @@ static const struct ir_edge *entry_of(const struct graph *g, const struct ir_edg
     n += e->to == test->from || e->to == test->to;
     entry = e->to == test->from && e->from != test->to ? e : entry;
   }
-  if (n != 3 || entry == NULL || entry->operation != NULL)
+  if (n != 3 || entry == NULL || entry->operation != NULL || p->initial == test->from ||
+      p->initial == test->to)
     return NULL;
   for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
     if (e->to == entry->from && atomic_continues(p, e))

@@ -159,7 +159,8 @@ static bool add_edge(struct builder *b, struct step s, bool is_ordered) {
          e->sync == IR_NO_SYNC;
 }
 
-/* The order of a location's edges matters inside a d_step, with `unless`, and around `else`. */
+/* The order of a location's edges matters in a d_step or D_proctype, with `unless`, and around
+ * `else`. */
 static void add_node(struct builder *b, uint32_t location) {
   struct actor *a = b->a;
   struct node *node = &a->node[location];
@@ -184,7 +185,8 @@ static void add_node(struct builder *b, uint32_t location) {
     if (is_else && is_certain && !has_escapes)
       continue;
     is_certain |= add_edge(b, s, has_escapes) && !is_else;
-    if (a->step.n > before && (in_dstep || has_escapes || is_else))
+    if (a->step.n > before &&
+        (in_dstep || has_escapes || is_else || a->process->is_deterministic))
       rank = s.rank + 1;
   }
   node->n_steps = a->step.n - node->first_step;

@@ -161,6 +161,11 @@ bool parents_add_initial(struct parents *p, uint32_t nth) {
 
 /* ---- reading ---- */
 
+/* Every state then counts as an initial one, which no replay confirms. */
+static bool is_lost(const struct parents *p) {
+  return p->spilled != NULL && p->spilled->file.disk->has_lost_data;
+}
+
 /* A large index takes a binary search. */
 static uint32_t nth_of(const struct parents *p, uint64_t id) {
   const uint8_t nth =
@@ -187,11 +192,13 @@ struct parents_step parents_get(const struct parents *p, struct parents_cursor *
     return step;
   if (!c->begun)
     *c = (struct parents_cursor){true, (p->end + 63) / 64, p->n};
-  while (c->ones > id) {
+  while (c->ones > id && !is_lost(p)) {
     c->word--;
     c->ones -= (uint64_t)__builtin_popcountll(word_at(p, c->word));
   }
   uint64_t word = word_at(p, c->word);
+  if (is_lost(p))
+    return step;
   for (uint64_t skip = id - c->ones; skip > 0; skip--)
     word &= word - 1;
   step.parent = c->word * 64 + (uint64_t)__builtin_ctzll(word) - id;
@@ -202,8 +209,10 @@ struct parents_step parents_next(const struct parents *p, struct parents_walk *w
   uint64_t id = w->id++;
   struct parents_step step = {UINT64_MAX, nth_of(p, id)};
   uint64_t at = w->bit / 64, word = word_at(p, at) >> (w->bit % 64) << (w->bit % 64);
-  while (word == 0)
+  while (word == 0 && !is_lost(p))
     word = word_at(p, ++at);
+  if (is_lost(p))
+    return step;
   uint64_t one = at * 64 + (uint64_t)__builtin_ctzll(word);
   w->bit = one + 1;
   if (id >= p->initial)

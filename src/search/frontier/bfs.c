@@ -267,7 +267,7 @@ static bool bfs_next(struct frontier *f, struct open *open) {
   }
   if (f->expanded == f->level_end && f->queue.keeps == QUEUE_NODES)
     enter_level(f); /* the nodes that were added from outside */
-  if (f->expanded == f->level_end)
+  if (f->expanded == f->level_end || !queue_prepare(&f->queue))
     return false;
   open->depth = f->levels - 1; /* a node's own depth overrides this */
   queue_take(&f->queue, f->row, open);
@@ -325,6 +325,9 @@ static void pack_all(struct frontier *f) {
   struct open open;
   f->next.head = f->next.tail = f->queue.head;
   while (!queue_is_empty(&f->queue) && !f->failed) {
+    f->failed = !queue_prepare(&f->queue);
+    if (f->failed)
+      return;
     queue_take(&f->queue, f->spare, &open);
     f->failed = !queue_add(&f->next, 0, f->spare, open.length);
   }

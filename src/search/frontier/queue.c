@@ -160,6 +160,12 @@ static void refill(struct queue *q) {
   q->first->end = to + n;
 }
 
+bool queue_refill(struct queue *q) {
+  if (has_file(q) && (size_t)(q->first->end - q->read) < q->item_bytes)
+    refill(q);
+  return !q->file.disk->has_lost_data;
+}
+
 /* ---- items ---- */
 
 static bool extend(struct queue *q) {
@@ -221,9 +227,7 @@ static void prefetch_node(const struct queue *q) {
 
 void queue_read(struct queue *q, uint8_t *row, struct open *open) {
   assert(q->first && (q->first != q->last || q->read < q->write));
-  if (has_file(q) && (size_t)(q->first->end - q->read) < q->item_bytes)
-    refill(q);
-  else if (q->first != q->last && q->read == q->first->end)
+  if (q->first != q->last && q->read == q->first->end)
     advance(q);
   if (q->keeps == QUEUE_STATES) {
     open->length = pack_unrow(q->pack, q->read, row);

@@ -44,8 +44,7 @@ bool queue_open_for(struct queue *, const struct store_kind *, const struct ts_s
 void queue_set_store(struct queue *, struct store_work *);
 void queue_close(struct queue *);
 /* Makes the queue spill from now on; it cannot be saved then. False, with nothing changed, if
- * the disk fails. Later, the caller must test has_lost_data before it trusts what it has read.
- */
+ * the disk fails. */
 bool queue_spill(struct queue *, struct disk *);
 
 /* Appends a state. `ref` is its ref or, with QUEUE_NODES, its node. False if the budget is
@@ -54,6 +53,12 @@ bool queue_add(struct queue *, uint64_t ref, const uint8_t *row, uint32_t length
 /* Replaces queue_add() for QUEUE_NOTHING: appends all states with numbers below `tail`. */
 static inline void queue_extend(struct queue *q, uint64_t tail) {
   q->tail = tail;
+}
+
+bool queue_refill(struct queue *);
+/* Must precede queue_take(). False if the disk has lost the state. */
+static inline bool queue_prepare(struct queue *q) {
+  return q->file.disk == NULL || queue_refill(q);
 }
 
 /* The part of queue_take() that reads an item. */

@@ -339,7 +339,11 @@ static bool migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t
 }
 
 bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t to) {
-  return migrate(s, rows, from, to) || search_spill(s, false);
+  const bool had_spilled = s->disk.folder != NULL;
+  if (migrate(s, rows, from, to))
+    return true;
+  (void)search_spill(s, false);
+  return !had_spilled && s->disk.folder != NULL && s->disk.error == 0 && !s->stop;
 }
 
 bool worker_reclaim(struct worker *w) {
