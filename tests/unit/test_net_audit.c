@@ -68,7 +68,7 @@ static struct net_model *model_of(struct arena *arena, const struct matrix *m) {
                       .n_finals = 1,
                       .final = &final};
   for (uint32_t p = 0; p < PLACES; p++)
-    net->place[p] = (struct net_place){place[p], p, m->initial[p], 0};
+    net->place[p] = (struct net_place){place[p], p, m->initial[p], 0, 0};
   for (uint32_t t = 0; t < TRANSITIONS; t++)
     net->transition[t] = (struct net_transition){name[t], t, 0};
   net_trim(net);
