@@ -145,13 +145,20 @@ static void hold_round(struct pauses *p, const struct search_stats *stats, uint6
   p->wants_threads = job_is_open(job, p->task) && restart_wants_threads(job, stats, work);
 }
 
+/* The symbolic engine works for all tasks, and is not looked after in overtime. While it runs,
+ * it keeps half of the time that overtime would have. */
+static bool is_overtime(const struct pauses *p) {
+  const double delay = p->job->symbolic != NULL ? (p->job->deadline - p->overtime) / 2 : 0;
+  return p->overtime > 0 && clock_now() >= p->overtime + delay;
+}
+
 static void work_in_pause(struct pauses *p, const struct search_stats *stats, uint64_t work) {
   if (shared_results_confirm(p->job))
     job_announce(p->job);
   if (work >= p->job->task[p->task].effort.pause)
     hold_round(p, stats, work);
   update(p->job);
-  if (p->overtime > 0 && clock_now() >= p->overtime) {
+  if (is_overtime(p)) {
     p->overtime = 0;
     serve(p->job, (struct round){.phase = ACTIVITY_OVERTIME});
   }

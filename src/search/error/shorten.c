@@ -27,11 +27,14 @@ enum {
   COST_PART = 8,
   MIN_COST = 20000000,      /* which a user does not notice, */
   NOTICED_COST = 100000000, /* and which one does */
-  FIRST_SEARCH = 500,       /* states expanded before the first search for a lasso, */
-  GROWTH = 8,               /* and the factor from one search to the next */
-  MAX_ROUNDS = 4,           /* of shortening a path; another round follows only if */
-  MIN_GAIN = 8,             /* the last one removed more than 1/MIN_GAIN of the events */
-  MAX_ENDS = 4096           /* error states that are compared */
+  /* A long trail is useless as it is. It may have this much for each event, up to a limit. */
+  EVENT_COST = 30000,
+  MAX_EVENTS = 10000,
+  FIRST_SEARCH = 500, /* states expanded before the first search for a lasso, */
+  GROWTH = 8,         /* and the factor from one search to the next */
+  MAX_ROUNDS = 4,     /* of shortening a path; another round follows only if */
+  MIN_GAIN = 8,       /* the last one removed more than 1/MIN_GAIN of the events */
+  MAX_ENDS = 4096     /* error states that are compared */
 };
 
 struct shorten {
@@ -236,10 +239,13 @@ void search_shorten_trail(struct search *s) {
   const uint64_t earned = (s->options->earlier_cost +
                            search_cost(s->shape, stats, stats->events + stats->visited)) /
                           COST_PART;
+  const uint64_t needed =
+      MIN_COST +
+      (uint64_t)EVENT_COST * (trail->n_events < MAX_EVENTS ? trail->n_events : MAX_EVENTS);
   if (earned >= NOTICED_COST && s->options->found != NULL)
     s->options->found(s->options->context, s->shape, trail->n_events);
   struct shorten d = {.search = s,
-                      .cost_left = earned > MIN_COST ? earned : MIN_COST,
+                      .cost_left = earned > needed ? earned : needed,
                       .trail = trail,
                       .plain = s->shape->n_marks == 1 && s->options->fairness == SEARCH_UNFAIR};
   const size_t events = trail->n_events * sizeof *d.event;
