@@ -20,13 +20,11 @@ enum {
   MAX_STRIDE = 8192,   /* bounds the tables, which every search allocates */
   FIELDS_PER_WORD = 4, /* on average; more would make decoding slow */
   SPARE_FIELDS = 64,
-  FEW_FIELDS = 48, /* doing all of these takes less time than finding out which have changed */
   NO_FIELD = UINT16_MAX
 };
 
 struct field {
   uint64_t mask;      /* over word `word` of the row */
-  uint64_t reference; /* that word of the reference row */
   uint16_t word, out; /* `out`: its word in the encoding */
   uint16_t next;      /* another field of the same word, or NO_FIELD */
   uint8_t shift, end; /* it has the bits [shift, end) of `out` */
@@ -161,7 +159,6 @@ static bool append(struct codec *c, uint32_t word, uint64_t bits) {
     if (c->n_fields == c->max_fields || c->bits + n > c->max_bits)
       return false;
     c->field[c->n_fields] = (struct field){.mask = bits ^ rest,
-                                           .reference = c->reference[word],
                                            .word = (uint16_t)word,
                                            .out = (uint16_t)(c->bits / 64),
                                            .next = c->first_field[word],
@@ -206,48 +203,7 @@ bool codec_extend(struct codec *c) {
   return fine;
 }
 
-/* ---- encoding and decoding with few fields ---- */
-
-/* True if the row differs from the reference in a bit that is not covered. */
-typedef bool exceeds_fn(const struct codec *, const uint8_t *row);
-
-static inline bool exceeds_portable(const struct codec *c, const uint8_t *row) {
-  uint64_t lacking = 0;
-  for (uint32_t i = 0; i < c->words; i++)
-    lacking |= (pack_load(row + 8 * i) ^ c->reference[i]) & ~c->covered[i];
-  return lacking != 0;
-}
-
-#ifdef PACK_BMI2
-/* Rows have at least four words (MIN_STRIDE). The last four may overlap the ones before them.
- */
-PACK_BMI2 static inline bool exceeds_native(const struct codec *c, const uint8_t *row) {
-  __m256i lacking = _mm256_setzero_si256();
-  for (uint32_t next = 0; next < c->words; next += 4) {
-    const uint32_t i = next < c->words - 4 ? next : c->words - 4;
-    const __m256i varied = pack_load_four(row + 8 * i) ^ pack_load_four(c->reference + i);
-    lacking |= varied & ~pack_load_four(c->covered + i);
-  }
-  return !_mm256_testz_si256(lacking, lacking);
-}
-#endif
-
-PACK_INLINE bool encode_all(const struct codec *c, const uint8_t *row, uint64_t length,
-                            uint8_t *restrict encoded, pack_extract_fn *extract,
-                            exceeds_fn *exceeds) {
-  const uint32_t words = c->words, n = c->n_fields;
-  const struct field *field = c->field;
-  uint64_t out = 0;
-  pack_store(encoded, 0);
-  for (uint32_t k = 0; k < n; k++) {
-    const struct field *f = &field[k];
-    const uint64_t word = f->word == words ? length : pack_load(row + 8 * f->word);
-    const uint64_t bits = extract(f->mask, &c->moves[k], word ^ f->reference) << f->shift;
-    out = f->shift == 0 ? bits : out | bits;
-    pack_store(encoded + 8 * f->out, out);
-  }
-  return ((length ^ c->reference[words]) & ~c->covered[words]) == 0 && !exceeds(c, row);
-}
+/* ---- encoding and decoding what differs from the previous state ---- */
 
 /* Word i of an encoded state, which is 0 beyond its end. */
 static inline uint64_t word_of(struct codec_state state, uint32_t i) {
@@ -255,27 +211,6 @@ static inline uint64_t word_of(struct codec_state state, uint32_t i) {
              ? pack_load(state.at + 8 * i) & bits_lowest(8 * (state.bytes - 8 * i))
              : 0;
 }
-
-PACK_INLINE uint32_t decode_all(const struct codec *c, struct codec_state state,
-                                uint8_t *restrict row, pack_deposit_fn *deposit) {
-  const uint32_t words = c->words, n = c->n_fields;
-  const struct field *field = c->field;
-  uint64_t length = c->reference[words], in = 0;
-  memcpy(row, c->reference, 8 * (size_t)words);
-  for (uint32_t k = 0; k < n; k++) {
-    const struct field *f = &field[k];
-    if (f->shift == 0)
-      in = word_of(state, f->out);
-    const uint64_t bits = deposit(f->mask, &c->moves[k], in >> f->shift);
-    if (f->word == words)
-      length ^= bits;
-    else
-      pack_store(row + 8 * f->word, pack_load(row + 8 * f->word) ^ bits);
-  }
-  return (uint32_t)length;
-}
-
-/* ---- with many fields: only what differs from the previous state ---- */
 
 /* Sets word i of the last encoded row, and updates its encoding. Returns the changed bits that
  * are not covered. */
@@ -326,34 +261,25 @@ PACK_INLINE uint32_t decode_changes(struct codec *c, struct codec_state state, u
   return (uint32_t)d->row[c->words];
 }
 
-/* ---- choosing among these ---- */
-
 static bool encode_portable(struct codec *c, const uint8_t *row, uint32_t length,
                             uint8_t *encoded) {
-  return c->n_fields <= FEW_FIELDS
-             ? encode_all(c, row, length, encoded, pack_extract_portable, exceeds_portable)
-             : encode_changes(c, row, length, encoded, pack_extract_portable,
-                              pack_differences_portable);
+  return encode_changes(c, row, length, encoded, pack_extract_portable,
+                        pack_differences_portable);
 }
 
 static uint32_t decode_portable(struct codec *c, struct codec_state state, uint8_t *row) {
-  return c->n_fields <= FEW_FIELDS ? decode_all(c, state, row, pack_deposit_portable)
-                                   : decode_changes(c, state, row, pack_deposit_portable);
+  return decode_changes(c, state, row, pack_deposit_portable);
 }
 
 #ifdef PACK_BMI2
 PACK_BMI2 static bool encode_native(struct codec *c, const uint8_t *row, uint32_t length,
                                     uint8_t *encoded) {
-  return c->n_fields <= FEW_FIELDS
-             ? encode_all(c, row, length, encoded, pack_extract_native, exceeds_native)
-             : encode_changes(c, row, length, encoded, pack_extract_native,
-                              pack_differences_native);
+  return encode_changes(c, row, length, encoded, pack_extract_native, pack_differences_native);
 }
 
 PACK_BMI2 static uint32_t decode_native(struct codec *c, struct codec_state state,
                                         uint8_t *row) {
-  return c->n_fields <= FEW_FIELDS ? decode_all(c, state, row, pack_deposit_native)
-                                   : decode_changes(c, state, row, pack_deposit_native);
+  return decode_changes(c, state, row, pack_deposit_native);
 }
 #else
 #define encode_native encode_portable

@@ -17,7 +17,8 @@ struct variant *answers_wide_net(struct job *);
 /* Evaluates the open queries at the end of a run, and writes its trail for those that it
  * decides, if --trail asks for that. */
 void answers_witness(struct job *, struct net_run);
-/* Prints the new answers to queries, once the user has had to wait. */
+/* Prints the new answers to queries, once the user has had to wait. First takes those of the
+ * sets, which have no other occasion during walks and proofs. */
 void answers_announce(struct job *);
 
 /* An attempt with a result that has no states and no error, to be handed to job_keep().

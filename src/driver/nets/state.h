@@ -2,7 +2,6 @@
 #ifndef CAIRN_DRIVER_NETS_STATE_H
 #define CAIRN_DRIVER_NETS_STATE_H
 
-#include "driver/nets/answers.h"
 #include "driver/nets/tasks.h"
 #include "driver/schedule/activity.h"
 
@@ -102,11 +101,5 @@ uint64_t temporal_search(struct shortcuts *);
 /* Decides the task, if it is to check soundness and reduction rules make the net smaller.
  * False if that has more than `max_states` markings, unless this is 0. */
 bool soundness_by_rules(struct shortcuts *, uint64_t max_states);
-
-/* Takes the answers of the sets too, which have no other occasion during walks and proofs. */
-static inline void shortcuts_announce(struct job *job) {
-  activity_symbolic.update(job);
-  answers_announce(job);
-}
 
 #endif

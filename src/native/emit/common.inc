@@ -28,22 +28,30 @@ void *memset(void *, int, __SIZE_TYPE__);
  * gcc turns a long copy of known length into one string instruction, which at 350 bytes takes
  * three times as long as plain moves. */
 #ifdef __TINYC__
+#define copy_long memcpy
 #ifdef COPY_WORDS
 #define COPY(to, from) COPY_WORDS((uint64_t *)(to), (const uint64_t *)(from))
 #else
 #define COPY(to, from) memcpy((to), (from), STRIDE)
 #endif
-#elif STRIDE <= 256
+#else
+static inline __attribute__((always_inline, unused)) void copy_long(void *to, const void *from,
+                                                                    uint32_t bytes) {
+  uint32_t i = 0;
+  for (; i + 64 <= bytes; i += 64)
+    memcpy((uint8_t *)to + i, (const uint8_t *)from + i, 64);
+  memcpy((uint8_t *)to + i, (const uint8_t *)from + i, bytes % 64);
+}
+
+#if STRIDE <= 256
 #define COPY(to, from) memcpy((to), (from), STRIDE)
 #else
 #define COPY(to, from) copy_row((to), (from))
 
 static NOINLINE void copy_row(uint8_t *to, const uint8_t *from) {
-  uint32_t i = 0;
-  for (; i + 64 <= STRIDE; i += 64)
-    memcpy(to + i, from + i, 64);
-  memcpy(to + i, from + i, STRIDE % 64);
+  copy_long(to, from, STRIDE);
 }
+#endif
 #endif
 //@ BEFORE
 

@@ -11,13 +11,14 @@
 /* The overhead of an attempt to reduce, in units of one step examined. */
 enum { COST_LOCAL = 40, COST_CHOICE = 60, COST_PER_EVENT = 30 };
 
-/* True if a strategy is to be tried in this state. In a product, either all strategies are
- * tried or none, because the chosen set must not depend on the claim
- * (docs/internals/proofs-por.md). */
+/* True if a strategy is to be tried in this state. In a product, the chosen set must not depend
+ * on the claim, so a strategy is tried whenever a later one is (docs/internals/proofs-por.md).
+ */
 static bool should_try(const struct worker *w, enum por_strategy strategy) {
+  const unsigned from_here = w->reducer.cost_model.tries >> strategy;
   if (w->reducer.has_fixed_sets)
-    return (w->search->options->reduce.disabled >> strategy & 1) == 0;
-  return w->reducer.cost_model.tries >> strategy & 1;
+    return from_here != 0 && (w->search->options->reduce.disabled >> strategy & 1) == 0;
+  return from_here & 1;
 }
 
 /* The result of an attempt: no reduced set, only sets that fail the proviso, or an accepted

@@ -334,7 +334,7 @@ static void print_can_move(struct emit *e) {
   emit_line(e, "  uint32_t i;");
   emit_line(e, "  run->fault = TS_NONE;");
   emit_line(e, "  if (number < 0 || (uint32_t)number >= LIVE(s))\n    return 0;");
-  emit_line(e, "  probe = *run;");
+  emit_line(e, "  copy_long(&probe, run, sizeof probe);");
   emit_line(e, "  for (i = 0; !run->probe && i < 8; i++) probe.asked[i] = 0;");
   emit_line(e, "  if (probe.asked[number >> 5] >> (number & 31) & 1) return 0;");
   emit_line(e, "  probe.asked[number >> 5] |= 1u << (number & 31);");

@@ -17,7 +17,10 @@ enum {
   NEXT_JUDGE = 1 << 22, /* or after this many more */
   /* one more note is required per this many states before the first judgement */
   STATES_PER_NOTE = 2048,
-  EXPENSIVE = 1 << 24, /* examined steps that force an early judgement */
+  /* Examined steps that force an early judgement, and how many more for each earlier state.
+   * Without the latter, late periods would be too short to collect notes. */
+  EXPENSIVE = 1 << 24,
+  EXPENSIVE_PER_STATE = 1024,
   EVENT = 110,         /* examined steps that take as long as an event */
   OFTEN = 32,          /* success in fewer than one of this many tries is rare */
   STATES = 10,         /* states saved for each skipped state that stays unreached */
@@ -51,7 +54,7 @@ void cost_model_open(struct cost_model *m, const struct search_reduce_options *o
 void cost_model_tried(struct cost_model *m, enum por_strategy strategy, uint64_t work) {
   struct strategy_cost *g = &m->strategy[strategy];
   g->work += work;
-  if (g->work > EXPENSIVE && !m->always && !m->follows)
+  if (g->work > EXPENSIVE + EXPENSIVE_PER_STATE * m->judged && !m->always && !m->follows)
     m->judge_at = m->next_update = m->expanded; /* at once */
   if (++g->tried >= RECENT) {
     g->tried /= 2;
