@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The plain command on large real models, on one and two cores, beside `spin -run -O2`.
 
-    bench/hard.py [--cairn PROGRAM] [--seconds N] [--only TOOL] [--tsv FILE] [MODEL...]
+    bench/hard.py [--cairn PROGRAM] [--seconds N] [--engine NAME] [--only TOOL] [--tsv FILE] [MODEL...]
 
 The models are the rows of $CAIRN_SHARED/reference/hard.tsv, and ten more that take seconds. Every command has a time
 limit and an empty compiler cache, and is timed by the wall clock, so the machine should be idle. Cairn's rate is the
@@ -111,6 +111,7 @@ def main() -> int:
     parser.add_argument("--cairn", default="build/cairn")
     parser.add_argument("--seconds", type=int, default=60, help="limit for one command")
     parser.add_argument("--only", choices=TOOLS, action="append", help="run only this; may be repeated")
+    parser.add_argument("--engine", help="keep Cairn to this engine")
     parser.add_argument("--tsv", type=Path)
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
@@ -129,6 +130,7 @@ def main() -> int:
     for row in rows:
         model = Path(public.promela(row["file"])).resolve()
         options = shlex.split(row["options"] + MORE_OPTIONS.get(row["file"], ""))
+        options += ["--engine", args.engine] if args.engine else []
         results = measured[row["file"]] = {}
         for tool in tools:
             r = results[tool] = (run_spin(args, model, options) if tool == "pan"

@@ -20,6 +20,17 @@
 #include <assert.h>
 #include <string.h>
 
+/* The default store is generous until its tables have this part of the budget. */
+enum { AMPLE_PART = 64 };
+
+static uint64_t ample_bytes(const struct search *s) {
+  const struct search_options *o = s->options;
+  if (!(o->store.migrates || o->store.encodes) || o->forget.kind != NULL)
+    return 0;
+  return budget_limit(s->budget) / AMPLE_PART /
+         (o->parallel.partitions > 0 ? o->parallel.partitions : 1);
+}
+
 /* Opens the store that the search starts or resumes with. Its `store_bits` per state have one
  * user: the engine, the queue proviso or the forgetting method. */
 static bool open_store(struct search *s) {
@@ -41,6 +52,7 @@ static bool open_store(struct search *s) {
     config.recycles = true;
     s->store_kind = tree_store_kind(s->store_kind);
   }
+  config.ample = ample_bytes(s);
   config.codec = s->codec;
   config.shares_codec = s->is_partition;
   return search_open_store(s->worker, s->store_kind, &config, &s->store, &s->worker->store);

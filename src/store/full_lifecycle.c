@@ -55,6 +55,7 @@ struct store *full_open(const struct store_config *config) {
     return NULL;
   }
   s->budget = config->budget;
+  s->index.ample = config->ample;
   s->pack = pack;
   s->row_bytes = row_bytes;
   s->rows = rows;

@@ -83,6 +83,7 @@ struct store_config {
   /* Reuse the memory and the refs of removed states, so that ids stay below the peak number of
    * stored states. */
   bool recycles;
+  uint64_t ample;     /* a hash table of fewer bytes may trade memory for speed */
   uint32_t hash_bits; /* for tests: only that many low bits of each hash are used; 0: all */
   uint32_t parameter; /* between the kind's min_parameter and max_parameter; 0: default */
   uint64_t size;      /* bytes of a fixed-size table; 0: the kind chooses */

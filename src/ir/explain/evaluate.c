@@ -24,34 +24,27 @@ static bool is_at_least(struct stepper_path *path, uint32_t cell, int64_t bound)
   return read_cell(path, cell) >= bound;
 }
 
-/* A state does not show whether `timeout` is true. */
-static bool is_timeout(const struct ir_expr *x, const void *context) {
-  (void)context;
-  return x->kind == IR_TIMEOUT;
-}
-
-static struct interpreter *open_reader(struct reader *r, const struct evaluation *e,
-                                       const struct ir_expr *x) {
+static struct interpreter *open_reader(struct reader *r, const struct evaluation *e) {
   const struct step_model *m = (const struct step_model *)e->stepper;
   *r = (struct reader){.path = {.read = read_cell, .is_at_least = is_at_least},
                        .in = {.m = m, .path = &r->path},
-                       .e = e,
-                       .has_unknown = x != NULL && ir_any_subexpr(x, is_timeout, NULL)};
+                       .e = e};
   if (e->instance != NULL)
     r->in.self =
         &m->process[m->in_slot[e->self] + (e->instance - e->model->slot[e->self].instance)];
   return &r->in;
 }
 
+/* A state does not show whether `timeout` is true. */
 static bool is_known(const struct reader *r) {
-  return !r->has_unknown && !r->in.has_failed;
+  return !r->has_unknown && !r->in.has_read_timeout && !r->in.has_failed;
 }
 
 /* ---- processes ---- */
 
 const struct ir_instance *evaluate_instance(const struct evaluation *e, uint32_t number) {
   struct reader r;
-  const struct step_process *p = step_process(open_reader(&r, e, NULL), number);
+  const struct step_process *p = step_process(open_reader(&r, e), number);
   if (p == NULL)
     return NULL;
   return &e->model->slot[number].instance[p - r.in.m->process - r.in.m->in_slot[number]];
@@ -59,7 +52,7 @@ const struct ir_instance *evaluate_instance(const struct evaluation *e, uint32_t
 
 uint32_t evaluate_live(const struct evaluation *e) {
   struct reader r;
-  return step_live(open_reader(&r, e, NULL));
+  return step_live(open_reader(&r, e));
 }
 
 uint32_t evaluate_location(const struct evaluation *e, const struct ir_process *p,
@@ -72,7 +65,7 @@ uint32_t evaluate_location(const struct evaluation *e, const struct ir_process *
 
 struct ir_value evaluate(const struct evaluation *e, const struct ir_expr *x) {
   struct reader r;
-  const int32_t value = step_value(open_reader(&r, e, x), x);
+  const int32_t value = step_value(open_reader(&r, e), x);
   return is_known(&r) ? value_known(value) : ir_unknown;
 }
 
@@ -80,13 +73,13 @@ const struct ir_expr *evaluate_failing(const struct evaluation *e, const struct 
   struct reader r;
   if (x == NULL)
     return NULL;
-  step_value(open_reader(&r, e, NULL), x);
+  step_value(open_reader(&r, e), x);
   return r.has_unknown ? NULL : r.in.failing;
 }
 
 uint32_t evaluate_slot(const struct evaluation *e, const struct ir_expr *x) {
   struct reader r;
-  const uint32_t slot = step_cell(open_reader(&r, e, x), x);
+  const uint32_t slot = step_cell(open_reader(&r, e), x);
   return is_known(&r) ? slot : TS_NONE;
 }
 
@@ -106,7 +99,7 @@ uint32_t evaluate_channel(const struct evaluation *e, const struct ir_expr *numb
 
 uint32_t evaluate_message(const struct evaluation *e, const struct ir_operation *o) {
   struct reader r;
-  struct interpreter *in = open_reader(&r, e, NULL);
+  struct interpreter *in = open_reader(&r, e);
   const struct step_queue q = step_find_channel(in, step_value(in, o->channel));
   const uint32_t position = q.of == NULL ? TS_NONE : step_find_message(in, o, q);
   return is_known(&r) ? position : TS_NONE;

@@ -76,7 +76,7 @@ struct interpreter {
   const struct step_process *self; /* NULL in a property */
   bool has_failed;
   const struct ir_expr *failing; /* the innermost expression that has failed, or NULL */
-  bool timeout;
+  bool timeout, has_read_timeout;
   bool has_hidden_data; /* hidden variables may not be 0 */
   bool is_probing;      /* it only tests whether processes can move */
   uint64_t probed[4];   /* these processes, by number */

@@ -78,15 +78,37 @@ static bool try_store(struct estimate *e, const struct store_kind *kind, struct 
   return ok && curve_seen(curve) > 0;
 }
 
+static void insert_estimate(struct search_result *result, struct search_estimate e) {
+  uint32_t at = result->n_estimates++;
+  for (; at > 0 && result->estimate[at - 1].bytes > e.bytes; at--)
+    result->estimate[at] = result->estimate[at - 1];
+  result->estimate[at] = e;
+}
+
 void search_add_estimate(struct search_result *result, const struct store_kind *kind,
                          const struct curve *curve) {
   const double states = (double)curve->states;
   const struct curve_estimate end = curve_extrapolate(curve);
-  uint32_t at = result->n_estimates++;
-  for (; at > 0 && result->estimate[at - 1].bytes > end.likely / states; at--)
-    result->estimate[at] = result->estimate[at - 1];
-  result->estimate[at] = (struct search_estimate){kind, end.likely / states, end.low / states,
-                                                  end.high / states, curve_seen(curve)};
+  insert_estimate(result, (struct search_estimate){kind, end.likely / states, end.low / states,
+                                                   end.high / states, curve_seen(curve)});
+}
+
+void search_correct_estimate(struct search *s, const struct store_kind *kind,
+                             const struct store *partial) {
+  struct search_result *r = s->result;
+  struct store_usage usage;
+  uint32_t n = 0;
+  kind->usage(partial, &usage);
+  if (usage.states < ESTIMATE_MIN_STATES || search_estimated(r, kind) == 0)
+    return;
+  for (uint32_t i = 0; i < r->n_estimates; i++)
+    if (r->estimate[i].kind != kind)
+      r->estimate[n++] = r->estimate[i];
+  r->n_estimates = n;
+  const double each = (double)usage.bytes / (double)usage.states;
+  insert_estimate(r, (struct search_estimate){
+                         kind, each, (double)usage.bytes / (double)s->worker->stats.stored,
+                         each, usage.states});
 }
 
 /* Whether a kind can return its states in discovery order, and cheaply. */

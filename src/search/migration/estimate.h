@@ -40,5 +40,8 @@ void search_add_estimate(struct search_result *, const struct store_kind *,
 
 /* The watch of a search with options->growth: measures the worker's store when that is due. */
 uint32_t search_note_growth(void *worker, struct rows *, uint32_t from, uint32_t to, bool put);
+/* Replaces the estimate for a kind by what a copy that did not fit has measured. */
+void search_correct_estimate(struct search *, const struct store_kind *,
+                             const struct store *partial);
 
 #endif

@@ -301,6 +301,7 @@ static bool copy(struct search *s, const struct store_kind *kind) {
       !frontier_fits(s, kind, budget_left(s->budget)) ||
       (w->engine->begin_migration != NULL && !w->engine->begin_migration(w, kind))) {
     if (opened) {
+      search_correct_estimate(s, kind, store);
       kind->end(work);
       kind->close(store);
       budget_trim();

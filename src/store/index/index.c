@@ -59,7 +59,7 @@ void index_close(struct index *index) {
 
 /* The preferred size after the next growth step. */
 static uint64_t next_size(const struct index *index, uint64_t bytes) {
-  bool twice = bytes >= INDEX_DOUBLE_FROM && bytes < INDEX_DOUBLE_TO;
+  bool twice = bytes >= INDEX_DOUBLE_FROM && (bytes < INDEX_DOUBLE_TO || bytes < index->ample);
   return index->tight ? bytes / 6 * 7 : twice ? 2 * bytes : bytes / 4 * 5;
 }
 

@@ -27,6 +27,7 @@ struct index {
   uint32_t id_bits; /* low bits of a slot: id + 1, 0 if free; above them the tag */
   bool wide;        /* the processor has the instructions for INDEX_WIDE */
   bool skewed;      /* the hashes may be far from uniform */
+  uint64_t ample;   /* double while smaller than this: more memory, less work */
   bool tight;       /* grow by only a sixth at a time: less memory, more work */
   uint64_t entries; /* including the overflow list */
   uint64_t grow_at; /* the number of entries at which the table grows */
