@@ -33,11 +33,12 @@ endif
 tcc = cc.find_library('tcc', has_headers: 'libtcc.h')
 xxhash = dependency('libxxhash')
 gmp = dependency('gmp')
+jansson = dependency('jansson', version: '>=2.14')
 threads = dependency('threads')
 dl = cc.find_library('dl', required: false)
 math = cc.find_library('m', required: false)
 xml = dependency('libxml-2.0', required: false)
-external = [tcc, xxhash, gmp, threads, dl, math]
+external = [tcc, xxhash, gmp, jansson, threads, dl, math]
 
 include = include_directories('src', 'include')
 # Meson's own. The first python3 of PATH may be a script that looks for one, for half a second each time.

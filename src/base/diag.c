@@ -286,11 +286,14 @@ void diag_each(const struct diag *diag, void (*report)(void *context, const stru
                void *context) {
   static const char *const name[] = {"error", "warning", "note", "note"};
   for (const struct message *at = diag->first; at != NULL; at = at->next) {
-    struct diag_item item = {.severity = name[at->severity], .text = at->text};
+    struct diag_item item = {.severity = name[at->severity],
+                             .text = at->text,
+                             .is_attached = at->severity == DIAG_NOTE};
     const struct source *source = at->span.source;
     if (source != NULL) {
       const uint32_t begin = at->span.begin < source->length ? at->span.begin : source->length;
       const uint32_t end = at->span.end < source->length ? at->span.end : source->length;
+      item.span = (struct span){source, begin, end < begin ? begin : end};
       item.file = source->name;
       item.line = source_line(source, begin);
       item.column = source_column(source, begin);
@@ -299,6 +302,7 @@ void diag_each(const struct diag *diag, void (*report)(void *context, const stru
     }
     report(context, &item);
     item.severity = "hint";
+    item.is_attached = true;
     for (const struct hint *hint = at->hint; hint != NULL; hint = hint->next) {
       item.text = hint->text;
       report(context, &item);

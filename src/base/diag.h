@@ -48,6 +48,8 @@ struct diag_item {
   const char *file;     /* NULL, with all numbers 0, if it has no position */
   uint32_t line, column, end_line, end_column; /* from 1; the end is after the last byte */
   const char *text;
+  struct span span;
+  bool is_attached; /* a hint or a note about the message before it */
 };
 
 /* Calls `report` with each message, in order. */

@@ -167,11 +167,15 @@ static struct source *make_exact(struct arena *arena, const char *name, const ch
   return source;
 }
 
-/* An already read source to use instead of reading the file, or NULL. */
+/* An already read source to use instead of reading the file, or NULL. A text that was given in
+ * memory stands for its file under any path. */
 static const struct source *find_known(struct arena *arena, const char *path, const char *name,
                                        bool exact) {
   struct arena *outer = arena_outer(arena);
   const struct source *known = outer == NULL ? NULL : source_of_name(outer, path);
+  for (const struct source *s = outer == NULL ? NULL : *arena_sources(outer);
+       known == NULL && s != NULL; s = s->earlier)
+    known = s->inode == 0 && source_same_file(s->name, path) ? s : NULL;
   if (known != NULL || !exact)
     return known;
   known = source_of_name(arena, name);
@@ -259,6 +263,15 @@ bool source_was_read(struct arena *arena, const char *path) {
   while (source != NULL && (source->device != status.st_dev || source->inode != status.st_ino))
     source = source->earlier;
   return source != NULL;
+}
+
+bool span_same_file(struct span a, struct span b) {
+  return a.source != NULL && b.source != NULL &&
+         (a.source == b.source || strcmp(a.source->name, b.source->name) == 0);
+}
+
+bool span_contains(struct span outer, struct span inner) {
+  return outer.begin <= inner.begin && inner.end <= outer.end && span_same_file(outer, inner);
 }
 
 uint32_t source_line(const struct source *source, uint32_t offset) {

@@ -27,6 +27,11 @@ struct span {
   uint32_t begin, end;
 };
 
+/* True if both have a position in sources of the same name. */
+bool span_same_file(struct span, struct span);
+/* The same, and `inner` lies within `outer`. */
+bool span_contains(struct span outer, struct span inner);
+
 /* The largest text accepted, in bytes. */
 #define SOURCE_MAX (256u << 20)
 

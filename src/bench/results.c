@@ -2,10 +2,10 @@
 #include "bench/results.h"
 
 #include "report/format/json.h"
-#include "report/format/json_read.h"
 
 #include <errno.h>
 #include <inttypes.h>
+#include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -23,58 +23,48 @@ static const char *end_name(enum launch_end end) {
 
 /* ---- reading ---- */
 
-struct reader {
-  struct arena *arena;
-  struct results_run run;
-  bool fields;
-};
-
-static bool has_path(const struct json_leaf *leaf, const char *path) {
-  return strcmp(leaf->path, path) == 0;
+static const char *text_of(struct arena *arena, const json_t *string) {
+  return json_is_string(string) ? arena_printf(arena, "%s", json_string_value(string)) : NULL;
 }
 
-static const char *text_of(struct arena *arena, const struct json_leaf *leaf) {
-  char *text = arena_alloc(arena, leaf->length + 1);
-  json_unescape(leaf->text, leaf->length, text, leaf->length + 1);
-  return text;
-}
-
-/* Keeps a scalar of the line for use in formulas, named by its path without the prefix
- * "figures.". Nulls and array elements are skipped, and true and false become 1 and 0. */
-static void add_field(struct reader *r, const struct json_leaf *leaf) {
-  static const char prefix[] = "figures.";
-  bool own = strncmp(leaf->path, prefix, sizeof prefix - 1) == 0;
-  const char *name = own ? leaf->path + sizeof prefix - 1 : leaf->path;
-  struct formula_value value = {.kind = FORMULA_TEXT};
-  if (leaf->in_array ||
-      (leaf->kind == JSON_LITERAL && leaf->length > 0 && leaf->text[0] == 'n'))
-    return;
-  if (leaf->kind == JSON_NUMBER) {
-    value = formula_value_of(leaf->text, leaf->length);
-  } else if (leaf->kind == JSON_LITERAL) {
-    value = (struct formula_value){.kind = FORMULA_NUMBER, .number = leaf->text[0] == 't'};
-  } else {
-    value.text = text_of(r->arena, leaf);
-    value.length = strlen(value.text);
+/* Keeps the scalars of a line for use in formulas, named by their paths without the prefix
+ * "figures.". Nulls and arrays are skipped, and true and false become 1 and 0. */
+static void add_fields(struct arena *arena, json_t *object, const char *prefix,
+                       struct results_run *run) {
+  const char *key;
+  json_t *member;
+  json_object_foreach(object, key, member) {
+    const char *name = arena_printf(arena, "%s%s", prefix, key), *text = text_of(arena, member);
+    struct formula_value value = {
+        FORMULA_NUMBER, .number = json_is_true(member) ? 1 : json_number_value(member)};
+    if (text != NULL)
+      value = (struct formula_value){FORMULA_TEXT, .text = text, .length = strlen(text)};
+    if (json_is_object(member))
+      add_fields(arena, member,
+                 strcmp(name, "figures") == 0 ? "" : arena_printf(arena, "%s.", name), run);
+    else if (!json_is_array(member) && !json_is_null(member))
+      *ARENA_PUSH(arena, &run->fields) = (struct results_field){name, value};
   }
-  *ARENA_PUSH(r->arena, &r->run.fields) =
-      (struct results_field){arena_text(r->arena, name, strlen(name)), value};
 }
 
-/* Called for each scalar of a line's JSON. `good` says whether the run ended properly; its
- * value has length 4 if it is "true". */
-static void take_leaf(void *data, const struct json_leaf *leaf) {
-  struct reader *r = data;
-  if (has_path(leaf, "key"))
-    r->run.key = text_of(r->arena, leaf);
-  else if (has_path(leaf, "repeat"))
-    r->run.repeat = (uint32_t)strtoul(leaf->text, NULL, 10);
-  else if (has_path(leaf, "fingerprint"))
-    r->run.fingerprint = strtoull(leaf->text, NULL, 16);
-  else if (has_path(leaf, "good"))
-    r->run.good = leaf->length == 4;
-  else if (r->fields)
-    add_field(r, leaf);
+/* The run has no key if the line is damaged. */
+static struct results_run read_run(struct arena *arena, const char *line, size_t length,
+                                   bool fields) {
+  json_t *object = json_loadb(line, length, JSON_DECODE_INT_AS_REAL | JSON_ALLOW_NUL, NULL);
+  const char *fingerprint = text_of(arena, json_object_get(object, "fingerprint"));
+  const double repeat = json_number_value(json_object_get(object, "repeat"));
+  struct results_run run = {.key = text_of(arena, json_object_get(object, "key")),
+                            .repeat = repeat > 0 && repeat < UINT32_MAX ? (uint32_t)repeat : 0,
+                            .fingerprint =
+                                fingerprint == NULL ? 0 : strtoull(fingerprint, NULL, 16),
+                            .good = json_is_true(json_object_get(object, "good"))};
+  static const char *const own[] = {"key", "repeat", "fingerprint", "good"};
+  for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+    json_object_del(object, own[i]);
+  if (fields)
+    add_fields(arena, object, "", &run);
+  json_decref(object);
+  return run;
 }
 
 struct results *results_read(struct arena *arena, const char *path, bool fields) {
@@ -86,11 +76,11 @@ struct results *results_read(struct arena *arena, const char *path, bool fields)
   size_t capacity = 0;
   ssize_t length;
   while ((length = getline(&line, &capacity, file)) > 0) {
-    struct reader r = {.arena = arena, .fields = fields};
-    if (!json_read(line, (size_t)length, take_leaf, &r) || r.run.key == NULL)
+    const struct results_run run = read_run(arena, line, (size_t)length, fields);
+    if (run.key == NULL)
       results->damaged += length > 1;
     else
-      *ARENA_PUSH(arena, &results->runs) = r.run;
+      *ARENA_PUSH(arena, &results->runs) = run;
   }
   bool failed = ferror(file) != 0;
   free(line);
@@ -153,20 +143,20 @@ static void write_head(FILE *out, const struct results_line *l) {
     strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%SZ", &utc);
   snprintf(fingerprint, sizeof fingerprint, "%016" PRIx64, l->fingerprint);
   json_begin(&json, out);
-  json_object(&json, NULL, true);
-  json_unsigned(&json, "format", 1);
-  json_string(&json, "key", l->key);
-  json_unsigned(&json, "repeat", l->repeat);
-  json_string(&json, "fingerprint", fingerprint);
-  json_string(&json, "date", date);
-  json_bool(&json, "good", l->good);
-  json_string(&json, "end", end_name(l->launch.end));
-  json_signed(&json, "status", l->launch.status);
-  json_real(&json, "wall", l->launch.wall);
-  json_real(&json, "cpu", l->launch.cpu);
-  json_unsigned(&json, "peak", l->launch.peak);
-  json_real(&json, "load", l->load);
-  json_string(&json, "message", l->message);
+  json_open_object(&json, NULL, true);
+  json_put_unsigned(&json, "format", 1);
+  json_put_string(&json, "key", l->key);
+  json_put_unsigned(&json, "repeat", l->repeat);
+  json_put_string(&json, "fingerprint", fingerprint);
+  json_put_string(&json, "date", date);
+  json_put_bool(&json, "good", l->good);
+  json_put_string(&json, "end", end_name(l->launch.end));
+  json_put_signed(&json, "status", l->launch.status);
+  json_put_real(&json, "wall", l->launch.wall);
+  json_put_real(&json, "cpu", l->launch.cpu);
+  json_put_unsigned(&json, "peak", l->launch.peak);
+  json_put_real(&json, "load", l->load);
+  json_put_string(&json, "message", l->message);
   json_close_object(&json);
 }
 

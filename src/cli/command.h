@@ -19,6 +19,10 @@ int command_trail(const struct options *);
 struct shown;
 int command_trail_with(const struct options *, bool (*show)(const struct shown *),
                        void *context);
+/* Likewise for a random run of `cairn sim`, which is not printed. */
+int command_sim_with(const struct options *, bool (*show)(const struct shown *), void *context);
+int command_lsp(const struct options *);
+int command_dap(const struct options *);
 int command_info(const struct options *);
 int command_graph(const struct options *);
 int command_automaton(const struct options *);

@@ -109,7 +109,8 @@ static void help_values(enum command command, FILE *out) {
 void options_help(enum command command, bool all, FILE *out) {
   const struct command_entry *c = options_command(command);
   if (command != COMMAND_NONE) {
-    fprintf(out, "cairn %s %s: %s\n", c->name, c->operands, c->summary);
+    fprintf(out, "cairn %s%s%s: %s\n", c->name, c->most > 0 ? " " : "", c->operands,
+            c->summary);
     help_options(command, all, out);
     if (all)
       help_values(command, out);

@@ -5,6 +5,8 @@ cli_lib = static_library('cli', files(
   'sim_run.c', 'sim_shown.c', 'trail.c', 'renamings.c', 'undone.c', 'written.c', 'sizes.c', 'open_trail.c',
   'open_trail_validate.c',
   'sim_events.c', 'sim_from.c',
+  'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/findings.c', 'editor/lsp.c', 'editor/navigation.c',
+  'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c', 'editor/workspace.c',
   'spin/flags.c', 'spin/formula.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/spin.c', 'spin/state.c',
   'spin/automata.c', 'spin/linked.c', 'spin/log.c', 'spin/c_names.c', 'spin/search.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)

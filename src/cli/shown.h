@@ -14,7 +14,9 @@ struct shown {
   const struct search_error *error;
   const char *trail; /* the file's path */
   enum search_fairness fairness;
-  void *context; /* as passed to command_trail_with() */
+  void *context;      /* as passed to command_trail_with() */
+  const char *ending; /* of a simulation, in words; else NULL */
+  bool has_error;     /* the simulation has met one */
 };
 
 /* False after a failure, which has been printed. */

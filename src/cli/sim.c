@@ -51,11 +51,12 @@ static uint64_t draw_seed(void) {
 static void prepare(struct sim *s) {
   const struct option_value *v = s->o->value;
   const bool charts = v[OPTION_SEQUENCE].given || v[OPTION_SVG].given;
-  s->is_silent = options_to_stdout(s->o, OPTION_JSON) || options_to_stdout(s->o, OPTION_SVG);
-  s->is_interactive = v[OPTION_INTERACTIVE].given;
+  s->is_silent = options_to_stdout(s->o, OPTION_JSON) || options_to_stdout(s->o, OPTION_SVG) ||
+                 s->show != NULL;
+  s->is_interactive = v[OPTION_INTERACTIVE].given && s->show == NULL;
   s->is_quiet = v[OPTION_QUIET].given;
   s->shows_steps = s->is_interactive || (!s->is_silent && !s->is_quiet && !charts);
-  s->keeps_events = v[OPTION_JSON].given || charts;
+  s->keeps_events = v[OPTION_JSON].given || charts || s->show != NULL;
   s->seed = s->is_interactive || v[OPTION_SEED].given ? v[OPTION_SEED].number : draw_seed();
 }
 
@@ -139,7 +140,12 @@ static bool load(struct sim *s) {
 }
 
 int command_sim(const struct options *o) {
-  struct sim s = {.o = o};
+  return command_sim_with(o, NULL, NULL);
+}
+
+int command_sim_with(const struct options *o, bool (*show)(const struct shown *),
+                     void *context) {
+  struct sim s = {.o = o, .show = show, .context = context};
   bool ok = loaded_start(&s.loaded, o) && load(&s);
   if (ok) {
     ok = run(&s);

@@ -25,8 +25,12 @@ enum sim_end {
 /* The longest error message. */
 #define SIM_TEXT 400u
 
+struct shown;
+
 struct sim {
   const struct options *o;
+  bool (*show)(const struct shown *); /* of command_sim_with(), or NULL */
+  void *context;
   struct loaded loaded;
   const struct ts *ts; /* the model, or its product with a claim */
   struct ts *product;  /* the latter, or NULL */

@@ -2,6 +2,7 @@
  * replaying its trail. */
 #include "cli/sim.h"
 
+#include "cli/shown.h"
 #include "cli/written.h"
 
 #include "report/trail/run_json.h"
@@ -24,21 +25,21 @@ static void write_json(void *context, FILE *out) {
   const struct search_trail trail = trail_of(s);
   struct json json;
   json_begin(&json, out);
-  json_object(&json, NULL, false);
-  json_unsigned(&json, "format", 1);
-  json_string(&json, "cairn", CAIRN_VERSION);
-  json_string(&json, "model", s->loaded.path);
+  json_open_object(&json, NULL, false);
+  json_put_unsigned(&json, "format", 1);
+  json_put_string(&json, "cairn", CAIRN_VERSION);
+  json_put_string(&json, "model", s->loaded.path);
   if (s->is_interactive)
-    json_null(&json, "seed");
+    json_put_null(&json, "seed");
   else
-    json_unsigned(&json, "seed", s->seed);
-  json_string(&json, "end", end[s->end]);
+    json_put_unsigned(&json, "seed", s->seed);
+  json_put_string(&json, "end", end[s->end]);
   if (*s->error == '\0') {
-    json_null(&json, "error");
+    json_put_null(&json, "error");
   } else {
-    json_object(&json, "error", true);
-    json_unsigned(&json, "step", s->error_step);
-    json_string(&json, "message", s->error);
+    json_open_object(&json, "error", true);
+    json_put_unsigned(&json, "step", s->error_step);
+    json_put_string(&json, "message", s->error);
     json_close_object(&json);
   }
   why_write_json(&s->why, &json);
@@ -64,9 +65,30 @@ static void write_svg(void *context, FILE *out) {
   draw(s, &pen);
 }
 
+static bool hand_over(struct sim *s) {
+  static const char *const end[] = {[SIM_LIMIT] = "the limit of --steps was reached",
+                                    [SIM_VALID_END] = "the run ends properly",
+                                    [SIM_DEADLOCK] = "deadlock: no event is enabled",
+                                    [SIM_CLAIM_STUCK] =
+                                        "the claim accepts no run that goes on from here",
+                                    [SIM_MODEL_ERROR] = "the run cannot go on",
+                                    [SIM_QUIT] = "the run was ended"};
+  const struct search_error run = {.trail = trail_of(s)};
+  const char *error = *s->error == '\0'
+                          ? ""
+                          : arena_printf(s->loaded.arena, "step %llu: %s; ",
+                                         (unsigned long long)s->error_step, s->error);
+  return s->show(
+      &(struct shown){&s->loaded, s->ts, &run, .context = s->context, .has_error = s->has_error,
+                      .ending = arena_printf(s->loaded.arena, "%s%s (--seed %llu)", error,
+                                             end[s->end], (unsigned long long)s->seed)});
+}
+
 bool sim_show(struct sim *s) {
   const struct option_value *v = s->o->value;
   jmp_buf on_exhausted;
+  if (s->show != NULL)
+    return hand_over(s);
   if (setjmp(on_exhausted) != 0)
     return loaded_exhausted(&s->loaded);
   arena_guard(s->loaded.arena, &on_exhausted);

@@ -10,7 +10,7 @@ int command_trail_with(const struct options *o, bool (*show)(const struct shown 
   const bool ok = loaded_start(&loaded, o) &&
                   open_trail(&trail, &loaded, o->n_operands > 1 ? o->operand[1] : NULL) &&
                   show(&(struct shown){&loaded, trail.ts, &trail.file.error, trail.path,
-                                       trail.file.fairness, context});
+                                       trail.file.fairness, .context = context});
   open_trail_close(&trail);
   loaded_close(&loaded);
   return ok ? 0 : loaded.status;

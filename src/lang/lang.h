@@ -14,6 +14,7 @@
 #include "base/diag.h"
 #include "ir/ir.h"
 
+struct symbols;
 struct ts;
 
 /* How to read a model, as given on the command line. A language ignores the options that it
@@ -123,6 +124,10 @@ struct language {
   /* Frees what only parsing needs, once nothing more will be parsed for the model. May be
    * called repeatedly. NULL: there is nothing to free. */
   void (*finish)(struct ir_model *);
+
+  /* Finds the symbols (symbols.h) of a text that may have errors. May be NULL. */
+  void (*index)(struct arena *, const struct source *, const struct language_options *,
+                struct symbols *);
 };
 
 /* All languages, ended by NULL. */

@@ -15,10 +15,10 @@ if tcc_path.startswith('/')
   tcc_shared = custom_target('tcc_shared', output: 'libtcc_shared.a',
     command: [find_program('objcopy'), '--redefine-sym', 'stdout=cairn_tcc_stdout', '--redefine-sym',
       'stderr=cairn_tcc_stderr', '--redefine-sym', 'environ=cairn_tcc_environ', tcc_path, '@OUTPUT@'])
-  shared_needs = [xxhash, gmp, threads, dl, math]
+  shared_needs = [xxhash, gmp, jansson, threads, dl, math]
 else
   tcc_shared = []
-  shared_needs = [tcc, xxhash, gmp, threads, dl, math]
+  shared_needs = [tcc, xxhash, gmp, jansson, threads, dl, math]
 endif
 # It stays loaded: threads that are still there have a timer and a destructor of it (base/guard.c).
 map = meson.current_source_dir() / 'cairn.map'

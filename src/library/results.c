@@ -6,8 +6,7 @@
  */
 #include "library/library.h"
 
-#include "report/format/json_read.h"
-
+#include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -84,35 +83,28 @@ const char *cairn_run_json(struct cairn *c) {
 
 /* ---- statistics ---- */
 
-struct stat_lookup {
-  const char *name;
-  bool found;
-  double value;
-};
-
-static void match_leaf(void *context, const struct json_leaf *leaf) {
-  struct stat_lookup *lookup = context;
-  char number[40];
-  if (leaf->in_array || leaf->kind != JSON_NUMBER || strcmp(leaf->path, lookup->name) != 0 ||
-      leaf->length >= sizeof number)
-    return;
-  memcpy(number, leaf->text, leaf->length);
-  number[leaf->length] = '\0';
-  lookup->value = strtod(number, NULL);
-  lookup->found = true;
+/* The number at a path of keys like "states.stored". False if there is none. */
+static bool read_figure(const char *text, const char *name, double *value) {
+  json_t *report = json_loads(text, JSON_DECODE_INT_AS_REAL | JSON_ALLOW_NUL, NULL),
+         *at = report;
+  for (size_t n = 0; n == 0 || name[n - 1] != '\0'; n += strcspn(name + n, ".") + 1)
+    at = json_object_getn(at, name + n, strcspn(name + n, "."));
+  const bool is_found = json_is_number(at);
+  if (is_found)
+    *value = json_number_value(at);
+  json_decref(report);
+  return is_found;
 }
 
 int cairn_figure(struct cairn *c, const char *name, double *value) {
-  struct stat_lookup lookup = {.name = name};
   const char *json = cairn_json(c);
   if (json == NULL)
     return library_fail(c, "there is no run of which there could be figures");
   library_enter(c);
-  json_read(json, strlen(json), match_leaf, &lookup);
+  const bool is_found = read_figure(json, name, value);
   library_leave(c);
-  if (!lookup.found)
+  if (!is_found)
     return library_fail(c, "the run has no figure '%.60s': docs/reference/json.md lists them",
                         name);
-  *value = lookup.value;
   return 0;
 }

@@ -110,7 +110,7 @@ static bool take_operand(struct options *o, const char *word) {
     if (o->command == COMMAND_NONE)
       return options_fail(o, "unexpected '%.60s'", word);
     return options_fail(o, "unexpected '%.60s': cairn %s takes %s", word, command->name,
-                        command->operands);
+                        command->most > 0 ? command->operands : "no arguments");
   }
   if (*word == '\0')
     return options_fail(o, o->command == COMMAND_AUTOMATON

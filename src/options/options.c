@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#define IN_EDITOR    (1u << COMMAND_LSP | 1u << COMMAND_DAP)
 #define IN_NONE      (1u << COMMAND_NONE)
 #define IN_CHECK     (1u << COMMAND_CHECK)
 #define IN_SIM       (1u << COMMAND_SIM)

@@ -1,7 +1,7 @@
 page_text = custom_target('page_text', input: ['../native/embed.py', 'result/page.html'], output: 'page_text.c',
   command: [python, '@INPUT0@', 'page_text', '@INPUT1@', '@OUTPUT@', 'report/result/page.h'])
 report_lib = static_library('report', files(
-  'format/chart.c', 'format/diagnostics.c', 'format/json.c', 'format/json_read.c', 'format/number.c',
+  'format/chart.c', 'format/diagnostics.c', 'format/json.c', 'format/number.c',
   'format/outfile.c', 'format/table.c',
   'trail/cause.c', 'trail/cycle.c', 'trail/inside.c', 'trail/propositions.c', 'trail/run_json.c', 'trail/sequence.c',
   'trail/sequence_svg.c', 'trail/sequence_text.c', 'trail/steps.c', 'trail/trailfile.c', 'trail/trailhead.c',

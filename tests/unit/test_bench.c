@@ -1,7 +1,6 @@
-/* test_bench.c - the parts of `cairn bench`: JSON read back, tables, formulas, results. */
+/* test_bench.c - the parts of `cairn bench`: tables, formulas, results. */
 #include "bench/formula.h"
 #include "bench/results.h"
-#include "report/format/json_read.h"
 #include "report/format/table.h"
 
 #include <setjmp.h>
@@ -11,98 +10,6 @@
 #include <unistd.h>
 
 #include <cmocka.h>
-
-/* ---- JSON ------------------------------------------------------------------------- */
-
-struct heard {
-  char text[4096];
-  size_t length;
-};
-
-static void hear(void *data, const struct json_leaf *leaf) {
-  struct heard *h = data;
-  int n = snprintf(h->text + h->length, sizeof h->text - h->length, "%s%s=%c%.*s\n", leaf->path,
-                   leaf->in_array ? "[]" : "", "#\"?"[leaf->kind], (int)leaf -> length,
-                   leaf -> text);
-  h->length += (size_t)n;
-}
-
-/* What is read is in memory of exactly its size, so that a look after it is found. */
-static bool read_json(const char *text, size_t length, struct heard *h) {
-  char *copy = malloc(length + (length == 0));
-  memcpy(copy, text, length);
-  *h = (struct heard){0};
-  bool fine = json_read(copy, length, hear, h);
-  free(copy);
-  return fine;
-}
-
-static void test_json_parts(void **state) {
-  (void)state;
-  struct heard h;
-  static const char text[] =
-      " {\"a\": {\"b\" : -1.5e+3, \"c\":[1,{\"d\":true}]},\t\"e\":\"x\\\"y\", "
-      "\"f\":null, \"g\":[], \"h\":{} , \"i\":false}\r\n";
-  assert_true(read_json(text, strlen(text), &h));
-  assert_string_equal(h.text, "a.b=#-1.5e+3\na.c[]=#1\na.c.d[]=?true\ne=\"x\\\"y\nf=?null\n"
-                              "i=?false\n");
-  assert_true(read_json("0", 1, &h));
-  assert_string_equal(h.text, "=#0\n");
-}
-
-static void test_json_mistakes(void **state) {
-  (void)state;
-  static const char *const wrong[] = {
-      "",        " ",         "{",         "}",        "[1,]",      "{\"a\":1,}", "{\"a\"}",
-      "{a:1}",   "[1 2]",     "1 2",       "\"a",      "\"\\",      "\"\\q\"",    "\"\\u12g4\"",
-      "\"\\u12", "tru",       "nul",       "-",        "+1",        "1.",         ".5",
-      "1e",      "1e+",       "01",        "1.e3",     "--1",       "1-2",        "\"a\nb\"",
-      "[1}",     "{\"a\":]}", "truefalse", "{\"a\":1", "\"\\u000",  "NaN",        "Infinity",
-      "'a'",     "{,}",       "[,1]",      "1e5.5",    "{\"a\" 1}", "[\"a\":1]",  "0x10"};
-  struct heard h;
-  for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++)
-    if (read_json(wrong[i], strlen(wrong[i]), &h))
-      fail_msg("taken: %s", wrong[i]);
-  assert_false(read_json("1\0", 2, &h));
-  assert_false(read_json("\"a\0b\"", 5, &h));
-  /* Every beginning of a text is a mistake, and is not read beyond its end. */
-  static const char whole[] = "{\"k\":[1.5e-3,\"\\u00e9\",true,null,{\"l\":-0}]}";
-  for (size_t n = 0; n + 1 < sizeof whole; n++)
-    assert_false(read_json(whole, n, &h));
-  assert_true(read_json(whole, sizeof whole - 1, &h));
-}
-
-static void test_json_depth(void **state) {
-  (void)state;
-  struct heard h;
-  char text[200];
-  memset(text, '[', 100);
-  memset(text + 100, ']', 100);
-  assert_false(read_json(text, 200, &h));
-  assert_true(read_json(text + 80, 40, &h));
-  /* A way that is too long for its place is a mistake as well. */
-  char *keys = malloc(6000);
-  size_t n = 0;
-  for (int i = 0; i < 8; i++)
-    n += (size_t)sprintf(keys + n, "{\"%0100d\":", i);
-  n += (size_t)sprintf(keys + n, "1}}}}}}}}");
-  assert_false(read_json(keys, n, &h));
-  free(keys);
-}
-
-static void test_json_escapes(void **state) {
-  (void)state;
-  char to[16];
-  static const char text[] = "a\\n\\t\\\"\\\\\\/\\u0041\\u00e9\\u0000";
-  json_unescape(text, strlen(text), to, sizeof to);
-  assert_string_equal(to, "a\n\t\"\\/A??");
-  json_unescape("abcdef", 6, to, 4);
-  assert_string_equal(to, "abc");
-  json_unescape("\\u00", 4, to, sizeof to);
-  assert_string_equal(to, "?");
-  json_unescape("a\\", 2, to, sizeof to);
-  assert_string_equal(to, "a\\");
-}
 
 /* ---- tables ----------------------------------------------------------------------- */
 
@@ -374,8 +281,6 @@ static void test_results(void **state) {
 
 int main(void) {
   const struct CMUnitTest tests[] = {
-      cmocka_unit_test(test_json_parts),       cmocka_unit_test(test_json_mistakes),
-      cmocka_unit_test(test_json_depth),       cmocka_unit_test(test_json_escapes),
       cmocka_unit_test(test_tables),           cmocka_unit_test(test_table_numbers),
       cmocka_unit_test(test_formulas),         cmocka_unit_test(test_formulas_unknown),
       cmocka_unit_test(test_formula_mistakes), cmocka_unit_test(test_values),

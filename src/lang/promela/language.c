@@ -103,4 +103,5 @@ const struct language language_promela = {
     .read_atom = read_atom,
     .expand = expand,
     .finish = finish,
+    .index = promela_index,
 };

@@ -1,4 +1,4 @@
 lang_sources += files('language.c', 'promela.c')
-foreach room : ['flow', 'lower', 'parse', 'text']
+foreach room : ['flow', 'index', 'lower', 'parse', 'text']
   subdir(room)
 endforeach

@@ -5,7 +5,7 @@
 #include "lang/promela/promela.h"
 
 #include "lang/lang.h"
-#include "lang/promela/parse/parser.h"
+#include "lang/promela/index/index.h"
 
 #include <string.h>
 
@@ -189,4 +189,60 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
       promela_preprocess(arena, diag, source, pp_options, &p->text, &tokens) && parse_model(p);
   arena_close(tokens);
   return ok ? model : NULL;
+}
+
+/* ---- the index ---- */
+
+/* Reads the name as a condition of a model that has nothing but the macros. */
+static const char *macro_value(const struct symbols *symbols, const struct symbol *macro) {
+  const struct promela_model *whole = symbols->context;
+  struct promela_model model = {
+      .arena = whole->arena, .tree = whole->tree, .macros = whole->macros};
+  const char *body = macro->declaration + strlen("#define ") + strlen(macro->name);
+  if (*body != ' ')
+    return NULL;
+  const struct source *text =
+      source_make(model.arena, "", body + 1, (uint32_t)strlen(body + 1));
+  const struct promela_expr *e = promela_read_condition(&model, diag_open(model.arena), text);
+  const struct source *expanded = promela_expand(&model, text);
+  int32_t value;
+  const char *result = e != NULL && promela_fold(e, &value)
+                           ? arena_printf(model.arena, "%d", value)
+                       : expanded != NULL ? expanded->text
+                                          : text->text;
+  return strcmp(result, text->text) != 0 ? result : NULL;
+}
+
+static void note_broken(void *context, const struct diag_item *item) {
+  struct span *broken = context;
+  if (broken->source == NULL && strcmp(item->severity, "error") == 0)
+    *broken = item->span;
+}
+
+void promela_index(struct arena *arena, const struct source *source,
+                   const struct language_options *options, struct symbols *out) {
+  struct promela_model *model = ARENA_NEW(arena, struct promela_model);
+  *model = (struct promela_model){.arena = arena, .tree = arena, .source = source};
+  *out = (struct symbols){.value = macro_value, .context = model};
+  struct promela_parser *p = new_parser(arena, diag_open(arena), model);
+  struct index x = {.arena = arena, .out = out, .parser = p};
+  const struct promela_pp_options pp_options = {.define = options->define,
+                                                .n_defines = options->n_defines,
+                                                .n_fixed = options->n_fixed,
+                                                .macros = &model->macros,
+                                                .folder = options->include,
+                                                .n_folders = options->n_includes,
+                                                .defined = index_declare_macro,
+                                                .context = &x};
+  struct arena *tokens;
+  if (!promela_preprocess(arena, p->diag, source, pp_options, &p->text, &tokens)) {
+    diag_each(p->diag, note_broken, &out->broken);
+    *ARENA_PUSH(tokens, &p->text) =
+        (struct promela_token){.position.span = {source, source->length, source->length}};
+  }
+  index_parse(&x);
+  index_declare_members(&x);
+  index_find_uses(&x, source);
+  for (enum promela_token_kind k = PROMELA_T_ACTIVE; k < PROMELA_TOKENS; k++)
+    *ARENA_PUSH(arena, &out->keywords) = promela_keyword_name(k);
 }

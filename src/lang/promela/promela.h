@@ -11,6 +11,7 @@
 #include "lang/promela/parse/ast.h"
 
 struct language_options;
+struct symbols;
 
 /* Reads a model with the given options (lang.h). #include paths are relative to the including
  * file. Returns NULL after reporting errors; warnings may be reported in either case. */
@@ -25,5 +26,9 @@ struct promela_expr *promela_read_condition(struct promela_model *, struct diag 
 /* A text of the command line with the model's macros expanded. NULL if that fails, or the model
  * has none. */
 const struct source *promela_expand(struct promela_model *, const struct source *);
+
+/* See struct language. */
+void promela_index(struct arena *, const struct source *, const struct language_options *,
+                   struct symbols *);
 
 #endif

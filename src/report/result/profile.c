@@ -61,9 +61,10 @@ static void print_range(const struct profile_row *row, FILE *out) {
   print_signed(row->high, out);
 }
 
-static void print_detail(const struct outcome *run, const struct profile_row *row, FILE *out) {
+void profile_print_values(const struct outcome *run, const struct profile_row *row, FILE *out) {
   static const char *const trend[] = {"", "; new ones keep appearing", "; fills its type",
                                       "; still growing"};
+  fprintf(out, "%s ", values_of(row).at);
   if (row->kind == PROFILE_CHANNEL) {
     fprintf(out, "contents, up to %lld of %u message%s", (long long)row->high, row->capacity,
             number_plural(row->capacity));
@@ -78,7 +79,7 @@ static void print_detail(const struct outcome *run, const struct profile_row *ro
   }
   if (row->instances > 1)
     fprintf(out, ", in %u instances", row->instances);
-  fprintf(out, "%s\n", trend[trend_of(run, row)]);
+  fputs(trend[trend_of(run, row)], out);
 }
 
 static struct name place_of(const struct profile_row *row) {
@@ -116,9 +117,11 @@ void profile_print(const struct outcome *run, FILE *out) {
           n < t->n ? "; --profile lists all" : "");
   for (uint32_t i = 0; i < n; i++) {
     const struct name name = name_of(&t->row[i]), place = place_of(&t->row[i]);
-    fprintf(out, "            %s%*s  %s%*s  %*s ", name.at, names - utf8_width(name.at), "",
-            place.at, places - utf8_width(place.at), "", counts, values_of(&t->row[i]).at);
-    print_detail(run, &t->row[i], out);
+    fprintf(out, "            %s%*s  %s%*s  %*s", name.at, names - utf8_width(name.at), "",
+            place.at, places - utf8_width(place.at), "",
+            counts - utf8_width(values_of(&t->row[i]).at), "");
+    profile_print_values(run, &t->row[i], out);
+    fputc('\n', out);
   }
 }
 
@@ -160,28 +163,28 @@ static void write_row(const struct outcome *run, const struct profile_row *row,
   static const char *const kind[] = {"variable", "array", "channel", "process"};
   static const char *const trend[] = {"steady", "spreading", "exhausted", "growing"};
   const struct ts_position *p = &row->variable->position;
-  json_object(json, NULL, true);
-  json_string(json, "name", name_of(row).at);
-  json_string(json, "kind", kind[row->kind]);
+  json_open_object(json, NULL, true);
+  json_put_string(json, "name", name_of(row).at);
+  json_put_string(json, "kind", kind[row->kind]);
   steps_write_position(json, p);
-  json_unsigned(json, "instances", row->instances);
-  json_unsigned(json, "values", row->values);
-  json_bool(json, "estimated", row->is_estimate);
-  json_signed(json, "low", row->low);
-  json_signed(json, "high", row->high);
-  json_string(json, "trend", trend[trend_of(run, row)]);
+  json_put_unsigned(json, "instances", row->instances);
+  json_put_unsigned(json, "values", row->values);
+  json_put_bool(json, "estimated", row->is_estimate);
+  json_put_signed(json, "low", row->low);
+  json_put_signed(json, "high", row->high);
+  json_put_string(json, "trend", trend[trend_of(run, row)]);
   json_close_object(json);
 }
 
 void profile_write(const struct outcome *run, struct json *json) {
   const struct profile_table *t = &run->profile.table;
   if (t->samples == 0) {
-    json_null(json, "profile");
+    json_put_null(json, "profile");
     return;
   }
-  json_object(json, "profile", false);
-  json_unsigned(json, "samples", t->samples);
-  json_array(json, "rows", false);
+  json_open_object(json, "profile", false);
+  json_put_unsigned(json, "samples", t->samples);
+  json_open_array(json, "rows", false);
   for (uint32_t i = 0; i < t->n && (i < FIRST_ROWS || run->profile.is_requested); i++)
     write_row(run, &t->row[i], json);
   json_close_array(json);

@@ -11,5 +11,7 @@ void profile_print(const struct outcome *, FILE *);
 bool profile_print_advice(const struct outcome *, FILE *);
 /* Writes the key "profile". */
 void profile_write(const struct outcome *, struct json *);
+/* The end of a row: "12 values from 0 to 11; still growing". */
+void profile_print_values(const struct outcome *, const struct profile_row *, FILE *);
 
 #endif

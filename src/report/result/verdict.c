@@ -6,7 +6,7 @@
 #include "report/format/number.h"
 #include "report/format/style.h"
 #include "report/outcome.h"
-#include "report/trail/cycle.h"
+#include "report/trail/why.h"
 
 #include "ts/claim.h"
 #include "ts/describe/explain.h"
@@ -176,6 +176,21 @@ bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
     snprintf(text, size, "%s", search_error_name(error->kind));
   }
   return true;
+}
+
+const struct ts_position *outcome_error_position(const struct outcome *run) {
+  const struct search_error *error = run->result == NULL ? NULL : &run->result->error;
+  const struct ts_position *at = NULL;
+  if (error == NULL)
+    return NULL;
+  if (is_fault(error) && error->index < run->shape->n_faults)
+    at = &run->shape->fault[error->index].position;
+  else if (error->kind == SEARCH_ASSERTION && error->index < run->shape->n_properties)
+    at = &run->shape->property[error->index].position;
+  for (uint32_t i = 0; at == NULL && run->why != NULL && i < run->why->waiters.n; i++)
+    if (run->why->is_stuck && !run->why->waiters.at[i].is_at_end)
+      at = &run->why->waiters.at[i].position;
+  return at != NULL && at->file != NULL ? at : NULL;
 }
 
 /* Each answer to a query is proven, and so is a witness, even by a partial search. */

@@ -120,7 +120,9 @@ struct promela_parser {
   bool panic, stopped;
   struct promela_position note; /* position of the last error, for its notes */
   bool has_note;
-  uint32_t depth; /* nesting of sequences and expressions */
+  uint32_t depth;                           /* nesting of sequences and expressions */
+  void (*observe)(struct promela_parser *); /* called before a token is consumed; or NULL */
+  void *observer;
 
   /* names.c */
   struct {

@@ -161,6 +161,8 @@ void promela_pp_read_define(struct promela_preprocessor *pp, const struct promel
     warn_of_override(pp, macro);
     promela_pp_undefine(pp, &at[0]);
     promela_pp_define(pp, macro);
+    if (pp->options.defined != NULL)
+      pp->options.defined(pp->options.context, macro);
   }
 }
 

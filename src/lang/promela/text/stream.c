@@ -274,6 +274,8 @@ void promela_advance(struct promela_parser *p) {
                       : p->token.use.source != NULL ? p->token.use
                                                     : p->token.position.span;
     p->consumed = p->token.kind;
+    if (p->observe != NULL)
+      p->observe(p);
     *ARENA_PUSH(p->arena, &p->log) = p->token;
   }
   if (p->has_ahead) {

@@ -200,6 +200,8 @@ const char *promela_join(struct arena *, const struct promela_token *, uint32_t 
 
 /* ---- preprocess.c ---- */
 
+struct promela_macro;
+
 struct promela_pp_options {  /* what the command line adds to the text */
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
@@ -210,6 +212,8 @@ struct promela_pp_options {  /* what the command line adds to the text */
   const struct source *const *appended; /* files read after the model */
   uint32_t n_folders, n_appended;
   bool reads_input; /* `chan STDIN` gets a buffer, which the simulator fills */
+  void (*defined)(void *context, const struct promela_macro *); /* or NULL */
+  void *context;
 };
 
 /* Runs the preprocessor; returns false after an error. The last token is PROMELA_T_END. The

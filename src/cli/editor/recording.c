@@ -1,0 +1,181 @@
+/* recording.c - keeps the states of a run, and evaluates expressions in them. See recording.h.
+ *
+ * An expression is compiled into a copy of the model, so it means what it would in a check.
+ */
+#include "cli/editor/recording.h"
+
+#include "cli/editor/rpc.h"
+
+#include "ts/product/product.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static size_t states_bytes(const struct recording *r) {
+  return (r->n_steps + (size_t)1) * r->stride;
+}
+
+static size_t edges_bytes(const struct recording *r) {
+  return (r->n_steps + (size_t)1) * sizeof *r->edge;
+}
+
+/* A model error has no successor, so the state before it stays. */
+static bool keep(void *recording, uint32_t n, const struct ts_edge *edge, const uint8_t *state,
+                 uint32_t length) {
+  struct recording *r = recording;
+  const bool stays = edge != NULL && edge->kind == TS_MODEL_ERROR;
+  r->edge[n] = edge != NULL ? *edge : (struct ts_edge){0};
+  r->edge[n].length = stays ? r->edge[n - 1].length : length;
+  ts_copy(r->shape, r->states + n * r->stride, stays ? recording_state(r, n - 1) : state,
+          r->edge[n].length);
+  return true;
+}
+
+bool recording_open(struct recording *r, const struct shown *run) {
+  const struct search_trail *trail = &run->error->trail;
+  struct budget *budget = run->loaded->budget;
+  *r = (struct recording){.run = run,
+                          .shape = run->ts->shape,
+                          .n_steps = trail->n_events,
+                          .cycle_start =
+                              trail->n_cycle > 0 ? trail->n_events - trail->n_cycle : TS_NONE,
+                          .stride = ts_stride(run->ts->shape) + 8u};
+  r->states = budget_alloc(budget, BUDGET_OTHER, states_bytes(r));
+  r->edge = budget_alloc(budget, BUDGET_OTHER, edges_bytes(r));
+  FILE *out = open_memstream(&r->text, &r->size);
+  return (out != NULL && steps_open(&r->steps, run->ts, out, budget) && r->states != NULL &&
+          r->edge != NULL && search_replay(run->ts, trail, budget, keep, r)) ||
+         loaded_fail(run->loaded, 3, "the states of the run do not fit into the memory budget");
+}
+
+static void forget(struct recording_expression *e) {
+  if (e->text != NULL)
+    loaded_close_copy(&e->model);
+  free(e->text);
+  e->text = NULL;
+}
+
+void recording_close(struct recording *r) {
+  struct budget *budget = r->run->loaded->budget;
+  FILE *out = r->steps.out;
+  for (uint32_t i = 0; i < RECORDING_EXPRESSIONS; i++)
+    forget(&r->expression[i]);
+  if (out != NULL) {
+    steps_close(&r->steps, budget);
+    fclose(out);
+  }
+  free(r->text);
+  budget_free(budget, BUDGET_OTHER, r->states, states_bytes(r));
+  budget_free(budget, BUDGET_OTHER, r->edge, edges_bytes(r));
+}
+
+/* ---- steps ---- */
+
+const struct ts_mover *recording_mover(const struct recording *r, uint32_t position) {
+  const uint32_t action = r->edge[position].event.action;
+  return action < r->shape->n_actions && r->shape->action[action].n_movers > 0
+             ? r->shape->action[action].mover
+             : NULL;
+}
+
+uint32_t recording_actions(struct recording *r, uint32_t position,
+                           uint32_t action[STEPS_INNER]) {
+  return steps_inner(r->run->ts, r->steps.inside, recording_state(r, position - 1),
+                     r->edge[position - 1].length, r->edge[position].event, action);
+}
+
+static json_t *take_text(const struct recording *r) {
+  fflush(r->steps.out);
+  json_t *text = rpc_text("%.*s", (int)ftell(r->steps.out), r->text);
+  rewind(r->steps.out);
+  return text;
+}
+
+json_t *recording_step_text(struct recording *r, uint32_t position) {
+  const struct ts_edge *edge = &r->edge[position];
+  steps_step(&r->steps, position, edge, recording_state(r, position - 1), edge[-1].length,
+             edge->kind == TS_MODEL_ERROR ? NULL : recording_state(r, position));
+  return take_text(r);
+}
+
+json_t *recording_ending(const struct recording *r) {
+  const struct search_options search = {.fairness = r->run->fairness};
+  struct search_result result = {.verdict = SEARCH_VIOLATED, .error = *r->run->error};
+  struct outcome outcome = {.shape = r->shape, .result = &result, .search = &search};
+  if (result.error.kind == SEARCH_NO_ERROR)
+    return rpc_text("%s", r->run->ending != NULL ? r->run->ending : "the trail ends here");
+  outcome_judge(&outcome);
+  outcome_print_sentence(&outcome, r->steps.out);
+  return take_text(r);
+}
+
+/* ---- expressions ---- */
+
+static void take_error(void *text, const struct diag_item *item) {
+  json_t **first = text;
+  if (*first == NULL && strcmp(item->severity, "error") == 0)
+    *first = rpc_text("%s", item->text);
+}
+
+/* An expression that reads a hidden variable, or `_last`, adds that to the state. */
+static bool has_same_layout(const struct ts_shape *a, const struct ts_shape *b) {
+  bool is_same = a->n_slots == b->n_slots && a->max_bytes == b->max_bytes;
+  for (uint32_t i = 0; is_same && i < a->n_slots; i++)
+    is_same =
+        a->slot[i].offset == b->slot[i].offset && a->slot[i].variable == b->slot[i].variable;
+  return is_same;
+}
+
+/* Returns NULL, or why it cannot be evaluated. */
+static json_t *compile(const struct recording *r, struct recording_expression *e) {
+  struct loaded original = *r->run->loaded;
+  const uint32_t n = original.how.n_conditions;
+  const char **condition = calloc(n + (size_t)1, sizeof *condition);
+  json_t *why = NULL;
+  for (uint32_t i = 0; condition != NULL && i <= n; i++)
+    condition[i] = i < n ? original.how.condition[i] : e->text;
+  original.how.condition = condition;
+  original.how.n_conditions = condition == NULL ? 0 : n + 1;
+  original.measure[0] = e->text;
+  original.n_measures = 1;
+  original.is_brief = !loaded_runs_c(&original);
+  const bool is_parsed = loaded_copy(&e->model, &original, true);
+  if (!is_parsed && e->model.status == 3 && e->model.diag != original.diag)
+    diag_each(e->model.diag, take_error, &why);
+  if (why == NULL && !(is_parsed && loaded_compile(&e->model, original.o, false)))
+    why = rpc_text("%s", e->model.why);
+  if (why == NULL && !has_same_layout(e->model.ts->shape, original.ts->shape))
+    why = rpc_text("it reads something that is not part of the state");
+  free(condition);
+  return why;
+}
+
+/* The model with this expression; NULL with a reason in *why. */
+static const struct ts *model_for(struct recording *r, const char *text, json_t **why) {
+  for (uint32_t i = 0; i < RECORDING_EXPRESSIONS; i++)
+    if (r->expression[i].text != NULL && strcmp(r->expression[i].text, text) == 0)
+      return r->expression[i].model.ts;
+  struct recording_expression *e = &r->expression[r->n_compiled++ % RECORDING_EXPRESSIONS];
+  forget(e);
+  e->text = loaded_is_compiled(r->run->loaded) ? strdup(text) : NULL;
+  *why = e->text != NULL ? compile(r, e) : rpc_text("no variable has this name");
+  if (*why == NULL)
+    return e->model.ts;
+  forget(e);
+  return NULL;
+}
+
+bool recording_evaluate(struct recording *r, uint32_t position, const char *expression,
+                        json_t **text) {
+  const struct ts *ts = model_for(r, expression, text);
+  const uint8_t *whole = recording_state(r, position);
+  const uint8_t *state = r->shape->product_of != NULL ? ts_product_system(whole) : whole;
+  const uint32_t length = r->edge[position].length - (uint32_t)(state - whole);
+  uint32_t fault = TS_NONE;
+  if (ts == NULL)
+    return false;
+  ts_code(ts)->violated(ts, state, length, ts->shape->n_properties - 1, &fault);
+  *text = fault != TS_NONE ? rpc_text("%s", ts->shape->fault[fault].message)
+                           : rpc_text("%d", ts_code(ts)->measure(ts, state, length, 0));
+  return fault == TS_NONE;
+}

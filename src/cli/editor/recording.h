@@ -1,0 +1,54 @@
+/* recording.h - a run with all its states, for the debugger. Position k is the state after k
+ * steps. */
+#ifndef CAIRN_CLI_EDITOR_RECORDING_H
+#define CAIRN_CLI_EDITOR_RECORDING_H
+
+#include "cli/shown.h"
+
+#include "report/trail/steps.h"
+
+#include <jansson.h>
+
+enum { RECORDING_EXPRESSIONS = 8 }; /* that stay compiled */
+
+struct recording {
+  const struct shown *run;
+  const struct ts_shape *shape;
+  uint32_t n_steps;
+  uint32_t cycle_start; /* a position, or TS_NONE */
+  size_t stride;
+  uint8_t *states;      /* by position */
+  struct ts_edge *edge; /* that leads to a position, with the length of its state */
+  struct steps steps;   /* prints into `text` */
+  char *text;
+  size_t size;
+  struct recording_expression {
+    char *text;          /* NULL: unused */
+    struct loaded model; /* which has it as its last measure and invariant */
+  } expression[RECORDING_EXPRESSIONS];
+  uint32_t n_compiled;
+};
+
+/* Replays the run. False after a message. Close it in any case. */
+bool recording_open(struct recording *, const struct shown *);
+void recording_close(struct recording *);
+
+static inline const uint8_t *recording_state(const struct recording *r, uint32_t position) {
+  return r->states + position * r->stride;
+}
+
+/* The first process that moves in the step to a position from 1 on; NULL if none does. */
+const struct ts_mover *recording_mover(const struct recording *, uint32_t position);
+/* The actions of the statements in that step, and their number. */
+uint32_t recording_actions(struct recording *, uint32_t position, uint32_t action[STEPS_INNER]);
+
+/* The caller owns these texts: the step to a position, as `cairn trail` prints it; and how the
+ * run ends. */
+json_t *recording_step_text(struct recording *, uint32_t position);
+json_t *recording_ending(const struct recording *);
+
+/* The value of an expression over globals and remote references, or else why it has none. */
+bool recording_evaluate(struct recording *, uint32_t position, const char *expression,
+                        json_t **text);
+
+#endif

@@ -1,0 +1,312 @@
+/* view.c - threads, frames and variables at a position of a run. See view.h. */
+#include "cli/editor/view.h"
+
+#include "cli/editor/rpc.h"
+
+#include "report/trail/value.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* A reference to variables is SCOPES * frame + scope. */
+enum scope {
+  SCOPE_CHANGED,
+  SCOPE_LOCALS,
+  SCOPE_GLOBALS,
+  SCOPE_CHANNELS,
+  SCOPE_PROPOSITIONS,
+  SCOPES
+};
+
+/* The one thread of a state without processes. */
+static const struct ts_waiter whole_run = {.process = "run"};
+
+void view_move(struct view *v, uint32_t position) {
+  const struct recording *r = v->recording;
+  if (v->arena != NULL)
+    arena_close(v->arena);
+  v->arena = arena_open_nested(r->run->loaded->arena);
+  v->position = position;
+  ts_explain_waiters(r->run->ts, recording_state(r, position), v->arena, &v->processes);
+  if (v->processes.n == 0)
+    v->processes = (struct ts_waiters){1, &whole_run};
+}
+
+void view_close(struct view *v) {
+  json_decref(v->names);
+}
+
+/* ---- threads ---- */
+
+static json_int_t id_of(struct view *v, const char *name) {
+  size_t i = 0;
+  v->names = v->names != NULL ? v->names : json_array();
+  while (i < json_array_size(v->names) &&
+         strcmp(json_string_value(json_array_get(v->names, i)), name) != 0)
+    i++;
+  if (i == json_array_size(v->names))
+    json_array_append_new(v->names, json_string_nocheck(name));
+  return (json_int_t)i + 1;
+}
+
+static const struct ts_waiter *process_named(const struct view *v, const char *name) {
+  for (uint32_t i = 0; name != NULL && i < v->processes.n; i++)
+    if (strcmp(v->processes.at[i].process, name) == 0)
+      return &v->processes.at[i];
+  return NULL;
+}
+
+static const char *name_of(const struct view *v, json_int_t thread) {
+  return json_string_value(json_array_get(v->names, (size_t)(thread - 1)));
+}
+
+bool view_moves(const struct view *v, json_int_t thread, uint32_t position) {
+  const struct recording *r = v->recording;
+  const struct ts_mover *mover = recording_mover(r, position);
+  const char *name = name_of(v, thread);
+  for (uint32_t i = 0; mover != NULL && name != NULL &&
+                       i < r->shape->action[r->edge[position].event.action].n_movers;
+       i++)
+    if (strcmp(steps_mover(r->shape, &mover[i]), name) == 0)
+      return true;
+  return false;
+}
+
+/* The mover of the next step, or at the end that of a last step that fails; or NULL. */
+static const struct ts_mover *focused_mover(const struct view *v) {
+  const struct recording *r = v->recording;
+  if (v->position < r->n_steps)
+    return recording_mover(r, v->position + 1);
+  return r->edge[v->position].kind != TS_FINE ? recording_mover(r, v->position) : NULL;
+}
+
+json_int_t view_focus(struct view *v) {
+  const struct ts_mover *mover = focused_mover(v);
+  const struct ts_waiter *p =
+      mover == NULL ? NULL : process_named(v, steps_mover(v->recording->shape, mover));
+  for (uint32_t i = 0; p == NULL && i < v->processes.n; i++)
+    p = v->processes.at[i].is_at_end ? NULL : &v->processes.at[i];
+  json_decref(view_threads(v));
+  return id_of(v, (p != NULL ? p : v->processes.at)->process);
+}
+
+json_t *view_threads(struct view *v) {
+  json_t *threads = json_array();
+  for (uint32_t i = 0; i < v->processes.n; i++) {
+    const char *name = v->processes.at[i].process;
+    json_array_append_new(
+        threads, json_pack("{sI so}", "id", id_of(v, name), "name", rpc_text("%s", name)));
+  }
+  return json_pack("{so}", "threads", threads);
+}
+
+static struct ts_position position_of(struct view *v, const struct ts_waiter *p) {
+  const struct recording *r = v->recording;
+  const struct ts_mover *mover = focused_mover(v);
+  const struct ts_edge *last = &r->edge[v->position];
+  if (mover == NULL || strcmp(steps_mover(r->shape, mover), p->process) != 0)
+    return p->position;
+  const bool has_failed = v->position == r->n_steps && last->fault < r->shape->n_faults &&
+                          r->shape->fault[last->fault].position.file != NULL;
+  return has_failed ? r->shape->fault[last->fault].position : mover->position;
+}
+
+static json_t *source_of(const char *file) {
+  char *real = file == NULL ? NULL : realpath(file, NULL);
+  json_t *source = real == NULL
+                       ? NULL
+                       : json_pack("{so so}", "name", rpc_text("%s", source_base_name(file)),
+                                   "path", rpc_text("%s", *file == '/' ? file : real));
+  free(real);
+  return source;
+}
+
+json_t *view_stack(struct view *v, json_int_t thread) {
+  const struct recording *r = v->recording;
+  const struct ts_waiter *p = process_named(v, name_of(v, thread));
+  if (p == NULL)
+    return json_pack("{s[] si}", "stackFrames", "totalFrames", 0);
+  const struct ts_position at = position_of(v, p);
+  json_t *source = source_of(at.file);
+  const char *cycle = v->position == r->cycle_start  ? ", where the cycle begins"
+                      : v->position > r->cycle_start ? ", in the cycle"
+                                                     : "";
+  return json_pack(
+      "{s[{sI so so* sI sI}] si}", "stackFrames", "id", thread, "name",
+      rpc_text("%s after step %u of %u%s", p->process, v->position, r->n_steps, cycle),
+      "source", source, "line", source == NULL ? 0 : at.line - 1 + v->first_line, "column",
+      source == NULL ? 0 : v->first_column, "totalFrames", 1);
+}
+
+/* ---- variables ---- */
+
+json_t *view_scopes(struct view *v, json_int_t frame) {
+  static const char *const name[] = {"Changed by the last step", "Locals", "Globals",
+                                     "Channels", "Propositions"};
+  const struct recording *r = v->recording;
+  json_t *scopes = json_array();
+  for (int i = 0; i < SCOPES; i++)
+    if ((i != SCOPE_CHANNELS || ts_notes(r->shape)->n_channels > 0) &&
+        (i != SCOPE_PROPOSITIONS || propositions_count(r->run->ts) > 0))
+      json_array_append_new(scopes,
+                            json_pack("{ss sI sb}", "name", name[i], "variablesReference",
+                                      SCOPES * (frame & INT32_MAX) + i, "expensive", 0));
+  return json_pack("{so}", "scopes", scopes);
+}
+
+/* What follows the qualifier of a local of this process, "P[0]:" or "P."; or NULL. */
+static const char *local_name(const char *name, const char *process) {
+  const size_t n = process == NULL ? 0 : strlen(process);
+  return n > 0 && strncmp(name, process, n) == 0 && (name[n] == ':' || name[n] == '.')
+             ? name + n + 1
+             : NULL;
+}
+
+static bool is_local(const struct view *v, const char *name) {
+  for (uint32_t i = 0; i < v->processes.n; i++)
+    if (local_name(name, v->processes.at[i].process) != NULL)
+      return true;
+  return false;
+}
+
+/* False for control locations, and for what reports leave out. */
+static bool read_value(const struct view *v, uint32_t position, uint32_t slot,
+                       struct value *out) {
+  const struct ts_shape *shape = v->recording->shape;
+  return !shape->variable[shape->slot[slot].variable].is_location &&
+         value_read(shape, slot, recording_state(v->recording, position), out) &&
+         !out->is_own_channel;
+}
+
+static void add_variable(json_t *list, const char *name, json_t *value) {
+  json_array_append_new(list, json_pack("{so so si}", "name", rpc_text("%s", name), "value",
+                                        value, "variablesReference", 0));
+}
+
+static void add_change(const struct view *v, uint32_t slot, const struct value *now,
+                       json_t *list) {
+  struct value old;
+  if (v->position > 0 && read_value(v, v->position - 1, slot, &old) &&
+      strcmp(old.text, now->text) != 0)
+    add_variable(list, now->name, rpc_text("%s -> %s", old.text, now->text));
+}
+
+static void add_propositions(const struct view *v, json_t *list) {
+  const struct recording *r = v->recording;
+  const struct propositions p = propositions_read(r->run->ts, recording_state(r, v->position),
+                                                  r->edge[v->position].length);
+  for (uint32_t i = 0; i < propositions_count(r->run->ts); i++)
+    add_variable(list, propositions_text(r->run->ts, i),
+                 json_string(p.undefined >> i & 1 ? "undefined"
+                             : p.holds >> i & 1   ? "true"
+                                                  : "false"));
+}
+
+/* Only if each of its statements is blocked for a known reason. */
+static void add_waits(const struct ts_waiter *p, json_t *list) {
+  for (uint32_t i = 0; i < p->n_blocked; i++)
+    if (*p->blocked[i].reason == '\0')
+      return;
+  for (uint32_t i = 0; i < p->n_blocked; i++)
+    add_variable(list, "(waits for)", rpc_text("%s", p->blocked[i].reason));
+}
+
+json_t *view_variables(struct view *v, json_int_t reference) {
+  const enum scope scope = (enum scope)((reference & INT64_MAX) % SCOPES);
+  const char *process = name_of(v, reference / SCOPES);
+  json_t *list = json_array();
+  struct value value;
+  for (uint32_t i = 0; i < v->recording->shape->n_slots; i++) {
+    if (!read_value(v, v->position, i, &value))
+      continue;
+    const char *local = local_name(value.name, process);
+    if (scope == SCOPE_CHANGED)
+      add_change(v, i, &value, list);
+    else if (scope == SCOPE_LOCALS ? local != NULL
+             : value.is_channel    ? scope == SCOPE_CHANNELS
+                                   : scope == SCOPE_GLOBALS && !is_local(v, value.name))
+      add_variable(list, scope == SCOPE_LOCALS ? local : value.name,
+                   rpc_text("%s", value.text));
+  }
+  if (scope == SCOPE_LOCALS && process_named(v, process) != NULL)
+    add_waits(process_named(v, process), list);
+  if (scope == SCOPE_PROPOSITIONS)
+    add_propositions(v, list);
+  return json_pack("{so}", "variables", list);
+}
+
+/* ---- expressions ---- */
+
+static size_t word_length(const char *at) {
+  size_t n = 0;
+  while (isalnum((unsigned char)at[n]) || at[n] == '_')
+    n++;
+  return n;
+}
+
+/* The qualified name of a value of the process that begins with this word; or false. */
+static bool find_local(const struct view *v, const char *process, const char *word,
+                       struct value *out) {
+  const size_t n = word_length(word);
+  for (uint32_t i = 0; i < v->recording->shape->n_slots; i++) {
+    const char *local =
+        read_value(v, v->position, i, out) ? local_name(out->name, process) : NULL;
+    if (local != NULL && word_length(local) == n && memcmp(local, word, n) == 0)
+      return true;
+  }
+  return false;
+}
+
+/* Writes the expression with its locals qualified, and with the number for `_pid`. */
+static void qualify(const struct view *v, const char *process, const char *at, FILE *out) {
+  const char *pid = process == NULL ? NULL : strrchr(process, '[');
+  struct value local;
+  for (char before = ' '; *at != '\0'; before = at[-1]) {
+    const size_t n = word_length(at);
+    if (n > 0 && strchr(".:@", before) == NULL && find_local(v, process, at, &local))
+      fprintf(out, "%.*s", (int)strlen(process) + 1, local.name);
+    if (pid != NULL && n == 4 && memcmp(at, "_pid", n) == 0)
+      fprintf(out, "%.*s", (int)word_length(pid + 1), pid + 1);
+    else
+      fwrite(at, 1, n > 0 ? n : 1, out);
+    at += n > 0 ? n : 1;
+  }
+}
+
+/* The text of the value with this name, or the list of the elements and fields of a variable;
+ * NULL if there is none. */
+static json_t *value_named(const struct view *v, const char *name) {
+  enum { MAX_PARTS = 64 };
+  const size_t n = strlen(name);
+  const char *parts = "";
+  struct value value;
+  for (uint32_t i = 0, count = 0;
+       n > 0 && i < v->recording->shape->n_slots && count <= MAX_PARTS; i++) {
+    if (!read_value(v, v->position, i, &value) || strncmp(value.name, name, n) != 0)
+      continue;
+    if (value.name[n] == '\0')
+      return rpc_text("%s", value.text);
+    if ((value.name[n] == '[' || value.name[n] == '.') && count++ < MAX_PARTS)
+      parts = arena_printf(v->arena, "%s, %s = %s", parts, value.name + n, value.text);
+    else if (count > MAX_PARTS)
+      parts = arena_printf(v->arena, "%s, …", parts);
+  }
+  return *parts == '\0' ? NULL : rpc_text("%s", parts + 2);
+}
+
+bool view_evaluate(struct view *v, json_int_t frame, const char *expression, json_t **text) {
+  char *qualified = NULL;
+  size_t size = 0;
+  FILE *out = open_memstream(&qualified, &size);
+  *text = NULL;
+  if (out == NULL)
+    return false;
+  qualify(v, name_of(v, frame), expression, out);
+  fclose(out);
+  *text = value_named(v, qualified);
+  const bool ok =
+      *text != NULL || recording_evaluate(v->recording, v->position, qualified, text);
+  free(qualified);
+  return ok;
+}

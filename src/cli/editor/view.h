@@ -1,0 +1,37 @@
+/* view.h - one position of a run, in the terms of the Debug Adapter Protocol.
+ *
+ * Each process is a thread with one frame, at the statement that it executes next. A frame has
+ * the id of its thread. The caller owns the bodies of responses that the functions return.
+ */
+#ifndef CAIRN_CLI_EDITOR_VIEW_H
+#define CAIRN_CLI_EDITOR_VIEW_H
+
+#include "cli/editor/recording.h"
+
+#include "ts/describe/explain.h"
+
+struct view {
+  struct recording *recording;
+  uint32_t position;
+  json_int_t first_line, first_column; /* 0 or 1, as the client counts */
+  json_t *names;                       /* of all threads so far; an id is 1 + an index */
+  struct arena *arena;                 /* for this position; NULL before the first */
+  struct ts_waiters processes;
+};
+
+void view_move(struct view *, uint32_t position);
+void view_close(struct view *);
+
+/* The thread that moves next; at the end, the one that is to blame. */
+json_int_t view_focus(struct view *);
+/* True if this thread moves in the step to a position. */
+bool view_moves(const struct view *, json_int_t thread, uint32_t position);
+
+json_t *view_threads(struct view *);
+json_t *view_stack(struct view *, json_int_t thread);
+json_t *view_scopes(struct view *, json_int_t frame);
+json_t *view_variables(struct view *, json_int_t reference);
+/* As recording_evaluate(), but the frame's locals need no qualifier. */
+bool view_evaluate(struct view *, json_int_t frame, const char *expression, json_t **text);
+
+#endif

@@ -1,0 +1,1 @@
+lang_sources += files('declare.c', 'units.c', 'uses.c')

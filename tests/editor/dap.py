@@ -1,0 +1,175 @@
+#!/usr/bin/env python3
+"""`cairn dap`: stepping through counterexamples and random runs."""
+
+import json
+import sys
+
+from clients import Debugger, main
+
+RELAY = """mtype = { ping };
+chan c = [1] of { mtype, byte };
+byte total, seen[2];
+active proctype Sender() {
+  byte i = 4;
+  c!ping, i
+}
+active proctype Receiver() {
+  byte got;
+  c?ping, got;
+  atomic { total = got;
+           seen[1] = 1 };
+  assert(total < 4)
+}
+"""
+LASSO = """byte x;
+active proctype P() {
+  x = 1;
+  do
+  :: x = 2;
+     x = 3
+  od
+}
+ltl back { [] <> (x == 0) }
+"""
+
+
+def checked(t, text, name="m.pml", *more):
+    t.run("check", t.file(name, text), "--quiet", *more, status=1)
+    return Debugger(t)
+
+
+def check_it_stops_at_the_error_and_steps_back(t):
+    d = checked(t, RELAY)
+    assert d.launch(model="m.pml") == ("exception", "Receiver[1] after step 4 of 4", 13)
+    assert "assertion: total < 4" in d.stop["text"] and d.frame["source"]["path"] == str((t.folder / "m.pml").resolve())
+    assert "c!ping, i" in d.output()
+    assert [thread["name"] for thread in d.ask("threads")["threads"]] == ["Sender[0]", "Receiver[1]"]
+    assert d.go("stepBack") == ("step", "Receiver[1] after step 3 of 4", 13)
+    assert d.scope("Changed") == {"total": "0 -> 4", "seen[1]": "0 -> 1"} and d.scope("Locals") == {"got": "4"}
+    assert d.go("stepBack")[2] == 11 and d.scope("Globals").items() >= {"total": "0", "seen[1]": "0"}.items()
+    assert d.go("stepBack")[2] == 10 and d.scope("Channels") == {"c": "[<ping, 4>]"}
+    assert d.go("stepBack") == d.go("stepBack") == ("step", "Sender[0] after step 0 of 4", 6)
+    assert d.go("next")[1] == "Receiver[1] after step 1 of 4"
+    assert d.go("continue") == d.go("continue") == d.go("next") == ("exception", "Receiver[1] after step 4 of 4", 13)
+    d.end()
+
+
+def check_breakpoints_in_both_directions(t):
+    d = checked(t, RELAY)
+    assert d.launch([3, 10, 12], model="m.pml") == ("breakpoint", "Receiver[1] after step 1 of 4", 10)
+    assert [b["verified"] for b in d.breakpoints] == [False, True, True]
+    assert [d.go("continue")[0::2] for _ in range(2)] == [("breakpoint", 11), ("exception", 13)]
+    assert [d.go("reverseContinue")[0::2] for _ in range(3)] == [("breakpoint", 11), ("breakpoint", 10), ("entry", 6)]
+    d.end()
+
+
+def check_expressions(t):
+    d = checked(t, RELAY)
+    d.launch([11], model="m.pml")
+    for expression, value in (
+        ("got", "4"),
+        ("got * 2 + _pid", "9"),
+        ("Sender[0]:i", "4"),
+        ("c", "[]"),
+        ("len(c) == 0 && !total", "1"),
+        ("seen", "[0] = 0, [1] = 0"),
+        ("ping", "1"),
+    ):
+        assert d.value(expression) == value, expression
+    for expression, says in (
+        ("oops", "undeclared name"),
+        ("got +", "expected"),
+        ("seen[got]", "index"),
+        ("1 / total", "zero"),
+        ("", "expected"),
+        ("_last", "not part of the state"),
+    ):
+        assert d.value(expression).startswith("error: ") and says in d.value(expression), (
+            expression,
+            d.value(expression),
+        )
+    d.go("next")
+    assert d.value("len(c) == 0 && !total") == "0" and d.value("total + 1") == "5"
+    d.end()
+
+
+def check_a_lasso_marks_its_cycle_and_goes_round(t):
+    d = checked(t, LASSO)
+    assert (
+        d.launch(model="m.pml")[1].endswith("where the cycle begins")
+        and d.stop["description"] == "the cycle begins here"
+    )
+    start = d.frame["name"]
+    assert (
+        "the cycle begins here" in d.output()
+        and list(d.scope("Propositions").values()) == ["false"]
+        and d.value("x > 0") == "1"
+    )
+    assert d.go("next")[1].endswith("in the cycle")
+    assert d.go("continue")[0] == "exception" and "ltl back does not hold" in d.stop["text"]
+    assert d.go("next")[1] == start
+    d.end()
+
+
+def check_a_deadlock_and_a_model_error(t):
+    d = checked(t, "byte x;\nactive proctype A() { skip }\nactive proctype B() {\n  x == 1\n}\n")
+    assert (
+        d.launch(model="m.pml") == ("exception", "B[1] after step 1 of 1", 4)
+        and "x == 1" in d.scope("Locals")["(waits for)"]
+    )
+    d.end()
+    d = checked(
+        t,
+        "byte x = 1;\nprocess P { byte y = 7; state a; init a;\n"
+        "trans a -> a { effect x = x - 1, y = 6 / x; }; }\nsystem async;\n",
+        "m.dve",
+        "--trail",
+        "d.trail",
+    )
+    assert d.launch(model="m.dve", trail="d.trail") == ("exception", "P after step 1 of 1", 3)
+    assert d.scope("Locals")["y"] == "7" and d.value("y + x") == "8"
+    d.end()
+
+
+def check_a_simulation_is_that_of_cairn_sim(t):
+    t.file("m.pml", "byte x;\nactive [2] proctype P() { do :: x = x * 3 + _pid :: x++ od }\n")
+    words = ["--seed", "5", "--steps", "20"]
+    run = json.loads(t.run("sim", "m.pml", *words, "--json", "-").stdout)["run"]
+    d = Debugger(t, linesStartAt1=False)
+    assert d.launch(model="m.pml", simulate=True, arguments=words, stopOnEntry=True)[0::2] == ("entry", 1)
+    for step in run["steps"]:
+        assert d.frame["name"].startswith(step["moves"][0]["process"])
+        d.go("next")
+    assert d.value("x") == run["final"]["x"] and "--seed 5" in d.stop["text"] and d.stop["reason"] == "step"
+    d.go("reverseContinue")
+    other = next(thread for thread in d.ask("threads")["threads"] if thread["id"] != d.stop["threadId"])
+    assert d.go("stepOut", threadId=other["id"])[1].startswith(other["name"])
+    d.end()
+
+
+def check_mistakes_get_errors(t):
+    d = checked(t, RELAY)
+    assert not d.respond("threads")["success"]
+    for arguments, says in (
+        ({}, "MODEL"),
+        ({"model": "none.pml", "trail": "m.trail"}, "none.pml"),
+        ({"model": 3}, "strings"),
+        ({"model": "m.pml", "trail": "m.pml"}, "error"),
+        ({"model": "m.pml", "arguments": ["--oops"]}, "oops"),
+        ({"model": "m.pml", "cwd": "nowhere"}, "nowhere"),
+    ):
+        response = d.respond("launch", **arguments)
+        assert not response["success"] and says in response["message"], response
+    d.write(b"Content-Length: 2\r\n\r\n{]")
+    assert "not JSON" in d.read()["message"]
+    d.launch(model="m.pml")
+    assert not d.respond("launch", model="m.pml")["success"] and not d.respond("goto")["success"]
+    for number in -1, 0, 99, 2**62:
+        assert d.ask("stackTrace", threadId=number)["stackFrames"] == []
+        d.ask("scopes", frameId=number)
+        d.ask("variables", variablesReference=number)
+    d.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))

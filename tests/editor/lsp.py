@@ -1,0 +1,498 @@
+#!/usr/bin/env python3
+"""`cairn lsp`: the protocol, diagnostics, navigation and checks."""
+
+import os
+import re
+import sys
+
+from clients import Editor, frame, large, main
+
+ERROR, WARNING, INFORMATION, HINT = 1, 2, 3, 4
+HEADER = """#define N 3
+#define TWICE (2 * N)
+mtype = { req, ack };
+typedef Pair { byte key; short value[N] };
+typedef Other { bit key };
+"""
+MODEL = """#include "defs.h"
+#define BUMP(v) v = v + step
+#define DECLARE byte hidden_one
+Pair pair[2]; Other other;
+chan c = [2] of { mtype, byte };
+byte step = 1;
+inline push(p) {
+  c!req, p.key + mine
+}
+active proctype P() {
+  byte mine, step;
+  DECLARE;
+  BUMP(mine);
+again:
+  push(pair[other.key]);
+  hidden_one = TWICE;
+  goto again
+}
+active proctype Q() {
+  unsigned mine : 3;
+again:
+  push(pair[0]); step++
+}
+ltl safe { [] (P[0]:mine < N || Q@again) }
+"""
+COUNTER = """byte x;
+active proctype P() {
+  do
+  :: x < 3 -> x++
+  :: x > 7 -> x = 0
+  :: x == 3 -> assert(x < LIMIT)
+  od
+}
+ltl idle { [] (x > 5 -> <> (x == 0)) }
+ltl { [] <> (x == 0) }
+ltl { [] (x < 4) }
+"""
+ENDLESS = """int a = 1, b;
+active proctype P() { do :: a = a * 69069 + b :: b = b * 1664525 + a + 1 :: assert(a != 7 || b != 7) od }
+"""
+NESTED = {"textDocument": {"documentSymbol": {"hierarchicalDocumentSymbolSupport": True}}}
+
+
+def opened(t, text=MODEL, capabilities=None):
+    t.file("defs.h", HEADER)
+    e = Editor(t, capabilities)
+    e.open("m.pml", text)
+    return e
+
+
+def place(text, line, word, nth=0):
+    return line, [m.start() for m in re.finditer(rf"\b{word}\b", text.split("\n")[line - 1])][nth]
+
+
+def lines(locations):
+    return sorted((os.path.basename(at["uri"]), at["range"]["start"]["line"] + 1) for at in locations)
+
+
+# ---- the protocol ----
+
+
+def check_the_life_cycle(t):
+    e = Editor(t, False)
+    assert e.response(e.begin("textDocument/hover"))["error"]["code"] == -32002
+    assert e.ask("initialize", capabilities={})["capabilities"]["textDocumentSync"]["change"] == 1
+    assert e.response(e.begin("initialize"))["error"]["code"] == -32600
+    assert e.response(e.begin("textDocument/rename"))["error"]["code"] == -32601
+    assert (
+        e.response(e.begin("textDocument/hover", textDocument={"uri": "file:///none.pml"}))["error"]["code"] == -32602
+    )
+    assert e.ask("shutdown") is None
+    assert e.response(e.begin("textDocument/hover"))["error"]["code"] == -32600
+    e.tell("exit")
+    assert e.process.wait() == 0
+    e = Editor(t)
+    e.tell("exit")
+    assert e.process.wait() == 1
+    assert t.run("lsp", give="", status=1).stdout == ""
+
+
+def check_messages_may_arrive_in_any_pieces(t):
+    e = Editor(t)
+    body = b'{"jsonrpc":"2.0","id":"\xc3\xa9","method":"x"}'
+    whole = b"content-type: application/vscode-jsonrpc; charset=utf-8\r\ncontent-length:%d\r\n\r\n%s" % (
+        len(body),
+        body,
+    )
+    for byte in whole:
+        e.write(bytes([byte]))
+    e.write(whole * 2)
+    assert [e.read()["id"] for _ in range(3)] == ["é"] * 3
+    e.end()
+
+
+def check_a_bad_message_gets_an_error_and_the_next_one_an_answer(t):
+    e = opened(t)
+    big = 65 << 20
+    for bad, code, says in (
+        (b"Content-Length: 3\r\n\r\n{]}", -32700, "not JSON"),
+        (b"Content-Length: 0\r\n\r\n", -32700, "not JSON"),
+        (b"Content-Length: 3\r\n\r\n\"\xff\"", -32700, "not JSON"),
+        (b"Content-Length: 9000\r\n\r\n" + b"[" * 9000, -32700, "not JSON"),
+        (b"Length: 2\r\n\r\n{}", -32700, "Content-Length"),
+        (b"Content-Length: -2\r\n\r\n{}", -32700, "Content-Length"),
+        (b"x" * 20000, -32700, "Content-Length"),
+        (b"Content-Length: %d\r\n\r\n" % big + b" " * big, -32700, "64 MiB"),
+        (frame([]), -32600, "no request"),
+        (frame({"id": {}, "method": "x"}), -32600, "no request"),
+    ):
+        e.write(bad)
+        error = e.response(None)["error"]
+        assert error["code"] == code and says in error["message"], (bad[:40], error)
+        assert e.at("hover", "m.pml", 6, 6)
+    for params in ({}, {"textDocument": 1}, {"textDocument": {"uri": e.uri("m.pml")}, "contentChanges": [1]}):
+        for method in "didOpen", "didChange":
+            e.tell("textDocument/" + method, **params)
+    assert e.at("hover", "m.pml", -5, 2**40) is None and e.at("hover", "m.pml", 6, 6)
+    e.end()
+
+
+def check_positions_count_utf16_units_with_any_line_end(t):
+    e = Editor(t)
+    for end in "\n", "\r\n", "\r":
+        text = f"/* é😀 */ byte x;{end}init {{ /* 😀😀 */ x = y }}{end}"
+        e.open("m.pml", text)
+        assert e.diagnostics[e.uri("m.pml")][0]["range"] == {
+            "start": {"line": 1, "character": 22},
+            "end": {"line": 1, "character": 23},
+        }
+        assert e.at("definition", "m.pml", 2, 18)[0]["range"]["start"] == {"line": 0, "character": 15}
+    e.end()
+
+
+def check_uris_with_spaces_and_accents(t):
+    (t.folder / "été 100%").mkdir()
+    t.file("été 100%/a b#.h", "byte x = oops;\n")
+    e = Editor(t)
+    e.open("été 100%/m.pml", '#include "../été 100%/a b#.h"\ninit { x++ }\n')
+    assert e.shown("été 100%/a b#.h") == [(1, ERROR, "undeclared name 'oops'")]
+    assert e.open("été 100%/a b#.h", "byte x;\n") == [] == e.shown("été 100%/m.pml")
+    assert e.at("definition", "été 100%/m.pml", 2, 7)[0]["uri"] == e.uri("été 100%/a b#.h")
+    e.tell(
+        "textDocument/didOpen", textDocument={"uri": "untitled:1", "languageId": "dve", "version": 1, "text": "byte;"}
+    )
+    e.settle()
+    assert e.diagnostics["untitled:1"][0]["severity"] == ERROR
+    e.end()
+
+
+# ---- diagnostics ----
+
+
+def check_diagnostics_follow_the_unsaved_text(t):
+    t.file("m.pml", "init { skip }\n")
+    e = Editor(t)
+    assert e.open("m.pml", "byte count;\ninit { cuont++ }\n") == [
+        (2, ERROR, "undeclared name 'cuont'\nhint: did you mean 'count'?")
+    ]
+    assert e.change("m.pml", "byte x;\nbyte x;\ninit { skip }\n")[0][:2] == (2, ERROR)
+    assert e.diagnostics[e.uri("m.pml")][0]["relatedInformation"][0]["location"]["range"]["start"]["line"] == 0
+    assert e.change("m.pml", "init { skip }\n") == []
+    assert e.open("m.dve", "process P { state a; init b; }\nsystem async;\n")[0][:2] == (1, ERROR)
+    e.close("m.dve")
+    assert e.shown("m.dve") == []
+    e.end()
+
+
+def check_an_included_file_is_read_as_part_of_its_model(t):
+    t.file("part.h", "inline f() { x++ }\n")
+    e = Editor(t)
+    assert e.open("m.pml", 'byte x;\n#include "part.h"\ninit { f() }\n') == []
+    assert e.open("part.h", "inline f() { x++ }\n") == []
+    assert lines(e.at("definition", "part.h", 1, 13)) == [("m.pml", 1)]
+    assert e.change("part.h", "inline g() { x++ }\n") == [] and e.shown("m.pml")[0][:2] == (3, ERROR)
+    e.close("part.h")
+    assert e.shown("m.pml") == []
+    e.end()
+
+
+def check_settings(t):
+    e = Editor(t, defines=["N=2"])
+    assert e.open("m.pml", "byte a[N];\ninit { skip }\n") == []
+    assert (
+        "#define N 2" in e.at("hover", "m.pml", 1, 7)["contents"]["value"] and e.at("definition", "m.pml", 1, 7) == []
+    )
+    for settings, says in (
+        ({}, "undeclared name 'N'"),
+        ({"arguments": ["--oops"]}, "in the settings"),
+        ({"defines": "N=2"}, "in the settings"),
+        ({"arguments": ["other.pml"]}, "one model"),
+    ):
+        e.tell("workspace/didChangeConfiguration", settings={"cairn": settings})
+        assert says in e.shown("m.pml")[0][2], settings
+    e.end()
+
+
+def check_editing_runs_no_c_and_writes_nothing(t):
+    t.file("cc", '#!/bin/sh\ntouch "$0.ran"\n')
+    os.chmod(t.folder / "cc", 0o755)
+    t.environment["CC"] = str(t.folder / "cc")
+    text = (
+        'c_decl {\n\\#include <stdio.h>\n}\n'
+        'c_code { __attribute__((constructor)) void f(void) { fopen("ran", "w"); } }\n'
+        'init { c_code { f(); } }\n'
+    )
+    for arguments, expected in (
+        ([], ["embedded C is run only with --allow-c"]),
+        (["--allow-c", "--disk-folder", ".", "--json", "r.json"], []),
+    ):
+        e = Editor(t, arguments=arguments)
+        assert [message.split("\n")[0] for _, _, message in e.open("m.pml", text)] == expected, e.shown("m.pml")
+        assert e.open("m.c", "int main(void) { return 0; }\n")[0][1] == ERROR
+        for method in "hover", "completion", "documentSymbol", "codeLens":
+            e.at(method, "m.pml", 5, 1)
+        e.end()
+    assert t.files() == ["cc"] and not [path for path in (t.folder / "cache").rglob("*") if path.is_file()]
+
+
+@large
+def check_a_model_beyond_the_limits_does_not_end_the_server(t):
+    os.mkfifo(t.folder / "pipe")
+    e = Editor(t)
+    bomb = "#define A0 1 +\n" + "".join(f"#define A{i + 1} A{i} A{i}\n" for i in range(40)) + "byte x = A40 1;\n"
+    for text in (
+        bomb,
+        "init { " + "(" * 50000 + " }",
+        '#include "pipe"\n',
+        '#include "/dev/stdin"\nbyte;',
+        '#include "m.pml"\n',
+    ):
+        t.file("m.pml", "")
+        assert e.open("m.pml", text), text[:40]
+        if "pipe" not in text:
+            e.at("documentSymbol", "m.pml")
+    assert e.change("m.pml", "init { skip }") == []
+    e.end()
+
+
+# ---- navigation ----
+
+DEFINITIONS = [  # line, word, its occurrence there: the files and lines of its declarations
+    (4, "Pair", 0, [("defs.h", 4)]),
+    (8, "req", 0, [("defs.h", 3)]),
+    (8, "key", 0, [("defs.h", 4)]),
+    (15, "key", 0, [("defs.h", 5)]),
+    (8, "p", 0, [("m.pml", 7)]),
+    (8, "mine", 0, [("m.pml", 11), ("m.pml", 20)]),
+    (2, "v", 1, [("m.pml", 2)]),
+    (2, "step", 0, [("m.pml", 11)]),
+    (13, "BUMP", 0, [("m.pml", 2)]),
+    (13, "mine", 0, [("m.pml", 11)]),
+    (15, "push", 0, [("m.pml", 7)]),
+    (15, "pair", 0, [("m.pml", 4)]),
+    (16, "hidden_one", 0, [("m.pml", 3)]),
+    (16, "TWICE", 0, [("defs.h", 2)]),
+    (17, "again", 0, [("m.pml", 14)]),
+    (22, "step", 0, [("m.pml", 6)]),
+    (24, "mine", 0, [("m.pml", 11)]),
+    (24, "again", 0, [("m.pml", 21)]),
+    (24, "Q", 0, [("m.pml", 19)]),
+]
+
+
+def check_definitions_through_macros_inlines_structures_and_includes(t):
+    e = opened(t)
+    assert [d for d in e.shown("m.pml") if d[1] == ERROR] == []
+    for line, word, nth, expected in DEFINITIONS:
+        assert lines(e.at("definition", "m.pml", *place(MODEL, line, word, nth))) == expected, (line, word)
+    assert e.at("definition", "m.pml", 17, 3) == []
+    e.end()
+
+
+def check_navigation_survives_syntax_errors(t):
+    e = opened(t)
+    for line, junk in (
+        (9, " if"),
+        (12, " do ::"),
+        (12, " x = (;"),
+        (18, " }"),
+        (18, " /*"),
+        (18, ' "'),
+        (18, " BUMP(1, 2)"),
+        (18, " proctype"),
+        (18, " typedef T {"),
+        (9, " inline f( {"),
+    ):
+        rows = MODEL.split("\n")
+        rows[line - 1] += junk
+        assert ERROR in [severity for _, severity, _ in e.change("m.pml", "\n".join(rows))], junk
+        for line, word, nth, expected in DEFINITIONS[-4:] + DEFINITIONS[:2]:
+            assert lines(e.at("definition", "m.pml", *place(MODEL, line, word, nth))) == expected, (junk, line, word)
+    e.change("m.pml", MODEL.replace("#define BUMP(v) v = v + step", '#include "no'))
+    assert lines(e.at("definition", "m.pml", *place(MODEL, 22, "step"))) == [("m.pml", 6)]
+    e.end()
+
+
+def check_references(t):
+    e = opened(t)
+    for line, word, declared, expected in (
+        (6, "step", True, [6, 22]),
+        (6, "step", False, [22]),
+        (11, "mine", False, [8, 13, 24]),
+        (7, "push", False, [15, 22]),
+    ):
+        found = e.at("references", "m.pml", *place(MODEL, line, word), context={"includeDeclaration": declared})
+        assert lines(found) == [("m.pml", n) for n in expected], word
+    found = e.at("references", "m.pml", *place(MODEL, 24, "N"), context={"includeDeclaration": True})
+    assert lines(found) == [("defs.h", 1), ("defs.h", 2), ("defs.h", 4), ("m.pml", 24)]
+    e.end()
+
+
+def check_hover(t):
+    e = opened(t)
+    for line, word, expected in (
+        (22, "step", "byte step  // global, from 0 to 255"),
+        (16, "TWICE", "#define TWICE (2 * N)  // = 6"),
+        (20, "mine", "unsigned mine : 3  // a local of Q, from 0 to 7"),
+        (8, "req", "mtype req  // the value 2"),
+        (8, "c", "chan c = [2] of { mtype, byte }  // global"),
+        (15, "push", "inline push(p)"),
+        (24, "N", "#define N 3"),
+        (15, "pair", "Pair pair[2]  // global"),
+        (24, "P", "active proctype P()"),
+    ):
+        assert e.at("hover", "m.pml", *place(MODEL, line, word))["contents"] == {
+            "kind": "plaintext",
+            "value": expected,
+        }, word
+    e.end()
+
+
+def check_outline(t):
+    e = opened(t, capabilities=NESTED)
+    outline = {s["name"]: [child["name"] for child in s["children"]] for s in e.at("documentSymbol", "m.pml")}
+    assert outline == {
+        "BUMP": [],
+        "DECLARE": [],
+        "hidden_one": [],
+        "pair": [],
+        "other": [],
+        "c": [],
+        "step": [],
+        "push": [],
+        "P": ["mine", "step", "again"],
+        "Q": ["mine", "again"],
+        "safe": [],
+    }, outline
+    e.end()
+    e = opened(t)
+    assert ("again", "Q") in [(s["name"], s.get("containerName")) for s in e.at("documentSymbol", "m.pml")]
+    e.end()
+
+
+def check_completion(t):
+    e = opened(t)
+
+    def offered(typed, **more):
+        e.change("m.pml", MODEL.replace("step++\n", "step++; " + typed + "\n"))
+        return {item["label"] for item in e.at("completion", "m.pml", 22, 25 + len(typed), **more)}
+
+    assert offered("pair[other.key].") == offered("pair[0].va") == {"key", "value"} and offered("other.") == {"key"}
+    assert offered("goto ") == offered("P@") == {"again"} and offered("P[0]:") == {"mine", "step", "hidden_one"}
+    words = offered("mi")
+    assert {"mine", "step", "push", "TWICE", "req", "atomic"} <= words and not {
+        "hidden_one",
+        "key",
+        "again",
+        "p",
+        "safe",
+    } & words
+    assert offered("if ::", context={"triggerKind": 2, "triggerCharacter": ":"}) == set()
+    e.end()
+
+
+# ---- checks ----
+
+
+def check_lenses_check_and_put_the_results_at_their_lines(t):
+    e = Editor(t, defines=["LIMIT=3"], showsTrails=True)
+    e.open("m.pml", COUNTER)
+    lenses = e.at("codeLens", "m.pml")
+    assert [(x["range"]["start"]["line"] + 1, x["command"]["arguments"][1:]) for x in lenses] == [
+        (1, []),
+        (9, ["idle"]),
+        (10, ["ltl_0"]),
+        (11, ["ltl_1"]),
+    ]
+    assert e.check("m.pml") == "violated"
+    assert e.shown("m.pml")[0][:2] == (6, ERROR) and "assertion: x < LIMIT (m.pml:6)" in e.shown("m.pml")[0][2].replace(
+        "< 3", "< LIMIT"
+    )
+    debug = [x for x in e.at("codeLens", "m.pml") if x["command"]["command"] == "cairn.debug"][0]
+    assert debug["range"]["start"]["line"] == 5 and debug["command"]["arguments"] == [
+        e.uri("m.pml"),
+        str(t.folder / "m.trail"),
+    ]
+    t.file("m.pml", COUNTER)
+    assert t.run("trail", "m.pml", "m.trail").stderr == ""
+    assert e.change("m.pml", COUNTER.replace("LIMIT", "LIMIT + 1")) == [] and len(e.at("codeLens", "m.pml")) == 4
+    assert e.check("m.pml") == "violated"
+    assert [d[:2] for d in e.shown("m.pml")][:5] == [
+        (1, INFORMATION),
+        (9, INFORMATION),
+        (10, ERROR),
+        (11, INFORMATION),
+        (9, WARNING),
+    ], e.shown("m.pml")
+    assert e.check("m.pml", "ltl_1") == "verified" and (11, INFORMATION) in [d[:2] for d in e.shown("m.pml")]
+    e.change("m.pml", COUNTER.split("ltl")[0].replace("LIMIT", "LIMIT + 1"))
+    assert e.check("m.pml") == "verified" and (5, HINT, "unreached: x = 0") in e.shown("m.pml")
+    e.change("m.pml", "byte x = LIMIT;\nactive proctype P() {\n  x == 0\n}\n")
+    assert e.check("m.pml") == "violated" and e.shown("m.pml")[0][:2] == (3, ERROR)
+    e.change("m.pml", "byte x = LIMIT +;")
+    assert e.check("m.pml") == "rejected"
+    e.end()
+
+
+def check_a_check_shows_progress_and_can_be_cancelled(t):
+    e = Editor(t, {"window": {"workDoneProgress": True}}, arguments=["--engine", "explicit"])
+    e.open("m.pml", ENDLESS)
+    for by_token in True, False:
+        request = e.begin("workspace/executeCommand", command="cairn.check", arguments=[e.uri("m.pml")])
+        create = e.wait(lambda m: m.get("method") == "window/workDoneProgress/create")
+        e.write(frame({"jsonrpc": "2.0", "id": create["id"], "result": None}))
+        progress = [e.wait(lambda m: m.get("method") == "$/progress")["params"] for _ in range(2)]
+        assert progress[0]["token"] == create["params"]["token"] and progress[0]["value"]["cancellable"]
+        assert re.fullmatch(r"[\d,]+ states", progress[1]["value"]["message"])
+        assert e.at("hover", "m.pml", 1, 4)
+        assert (
+            "is running"
+            in e.response(e.begin("workspace/executeCommand", command="cairn.check", arguments=[e.uri("m.pml")]))[
+                "error"
+            ]["message"]
+        )
+        if by_token:
+            e.tell("window/workDoneProgress/cancel", token=create["params"]["token"])
+            assert e.response(request)["result"] == {"verdict": "inconclusive"}
+        else:
+            e.tell("$/cancelRequest", id=request)
+            assert e.response(request)["error"]["code"] == -32800
+        e.wait(lambda m: m.get("method") == "$/progress" and m["params"]["value"]["kind"] == "end")
+        shown = e.shown("m.pml")
+        assert shown[0][1] == WARNING and any(
+            line == 1 and message.startswith("profile: a has") for line, _, message in shown
+        ), shown
+        e.unread = []
+    e.end()
+
+
+def check_a_verdict_on_an_earlier_text_is_not_put_at_lines(t):
+    e = Editor(t)
+    e.open("m.pml", "init { skip }\n")
+    e.write(
+        frame(
+            {
+                "jsonrpc": "2.0",
+                "id": "c",
+                "method": "workspace/executeCommand",
+                "params": {"command": "cairn.check", "arguments": [e.uri("m.pml")]},
+            }
+        )
+        + frame(
+            {
+                "jsonrpc": "2.0",
+                "method": "textDocument/didChange",
+                "params": {
+                    "textDocument": {"uri": e.uri("m.pml"), "version": 2},
+                    "contentChanges": [{"text": "init { assert(false) }\n"}],
+                },
+            }
+        )
+    )
+    e.response("c")
+    assert (
+        e.shown("m.pml") == []
+        and "has changed since" in e.wait(lambda m: m.get("method") == "window/showMessage")["params"]["message"]
+    )
+    e.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
