@@ -12,6 +12,7 @@
 ##   make/validate.mk  long comparisons with Spin and with published results
 ##   make/bench.mk     benchmarks
 ##   make/package.mk   the Debian package, and a test of installing
+##   make/editors.mk   the extension for VS Code
 
 PREFIX ?= /usr/local
 # The absolute path. Make's own abspath would split it at spaces.
@@ -73,4 +74,4 @@ setup-build:
 setup:
 	@scripts/setup
 
-include make/ci.mk make/validate.mk make/bench.mk make/package.mk
+include make/ci.mk make/validate.mk make/bench.mk make/package.mk make/editors.mk
