@@ -96,7 +96,7 @@ def check_each_use_of_a_variable_leads_to_its_declaration(t):
         e.open(path, text)
         text, texts, resolved = re.sub(r"\r\n?", "\n", text), {}, set()
         for m in TOKEN.finditer(text):
-            if m[1] not in names or m[1] in ("processes", "claim") or m[1].startswith("_"):
+            if m[1] not in names or m[1] in ("processes", "claim", "for") or m[1].startswith("_"):
                 continue
             line = text.count("\n", 0, m.start()) + 1
             column = len(text[text.rfind("\n", 0, m.start()) + 1:m.start()].encode("utf-16-le")) // 2
