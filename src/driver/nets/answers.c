@@ -133,7 +133,7 @@ static void take_results(struct job *job) {
   audits_reopen(job);
 }
 
-static void announce(struct job *job) {
+void answers_announce(struct job *job) {
   struct net_queries *q = &job->plan->queries;
   if (q->n == 0)
     return;
@@ -148,11 +148,6 @@ static void announce(struct job *job) {
       fflush(job->answers);
       q->query[i].is_printed = true;
     }
-}
-
-void answers_announce(struct job *job) {
-  activity_symbolic.update(job);
-  announce(job);
 }
 
 /* ---- tasks ---- */
@@ -210,7 +205,7 @@ static void update(struct job *job) {
   if (job->leader == NULL)
     ctl_answer(&job->plan->queries, job->deadline);
   if (job->leader != NULL || job_count_open(job) > 0)
-    announce(job);
+    answers_announce(job);
 }
 
 /* If no explicit search has had a part in the answers, the report shows none. */

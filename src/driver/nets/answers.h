@@ -3,7 +3,7 @@
 #ifndef CAIRN_DRIVER_NETS_ANSWERS_H
 #define CAIRN_DRIVER_NETS_ANSWERS_H
 
-#include "driver/job/job.h"
+#include "driver/schedule/activity.h"
 
 struct net_run { /* from the initial marking */
   const uint32_t *transition;
@@ -17,9 +17,14 @@ struct variant *answers_wide_net(struct job *);
 /* Evaluates the open queries at the end of a run, and writes its trail for those that it
  * decides, if --trail asks for that. */
 void answers_witness(struct job *, struct net_run);
-/* Prints the new answers to queries, once the user has had to wait. First takes those of the
- * sets, which have no other occasion during walks and proofs. */
+/* Prints the new answers to queries, once the user has had to wait. */
 void answers_announce(struct job *);
+
+/* First takes those of the sets, which have no other occasion during walks and proofs. */
+static inline void answers_collect(struct job *job) {
+  activity_symbolic.update(job);
+  answers_announce(job);
+}
 
 /* An attempt with a result that has no states and no error, to be handed to job_keep().
  * NULL if memory ran out. */

@@ -84,7 +84,7 @@ static void conclude_proofs(struct shortcuts *s) {
   mark_answered(s, false);
   if (s->simplifier != NULL)
     simplify_all(s->simplifier);
-  answers_announce(s->job);
+  answers_collect(s->job);
   if (!shortcuts_have_verdict(s) || s->needs_bound || (property & OPTIONS_TERMINAL) ||
       !job_is_open(s->job, s->task))
     return;
@@ -110,7 +110,7 @@ static uint64_t walk_once(struct shortcuts *s, const struct goal *goal,
     refute_task(s, answered, walk);
   else if (answered != TS_NONE && shortcuts_have_queries(s))
     answers_witness(s->job, (struct net_run){walk.transition, walk.n});
-  answers_announce(s->job);
+  answers_collect(s->job);
   return WALKER_NANOSECONDS * walk.work;
 }
 
@@ -187,7 +187,7 @@ static void join_solver(struct shortcuts *s, uint64_t cost) {
   mark_answered(s, false);
   while (may_go_on(s, s->solver_end) &&
          !solver_is_done(&s->equation.solver, !(walks_on && walk_for(s, cost, s->solver_end))))
-    answers_announce(s->job);
+    answers_collect(s->job);
   s->is_solving = false;
   proofs_collect(s);
   conclude_proofs(s);

@@ -65,6 +65,6 @@ uint64_t temporal_search(struct shortcuts *s) {
   (query->kind == NET_CTL ? search_ctl : search_ltl)(s, query, near, work < fits ? work : fits);
   work = near_work(near);
   arena_close(scratch);
-  answers_announce(s->job);
+  answers_collect(s->job);
   return WALKER_NANOSECONDS * (work + MIN_WORK / 16);
 }
