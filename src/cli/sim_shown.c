@@ -73,7 +73,8 @@ static bool hand_over(struct sim *s) {
                                         "the claim accepts no run that goes on from here",
                                     [SIM_MODEL_ERROR] = "the run cannot go on",
                                     [SIM_QUIT] = "the run was ended"};
-  const struct search_error run = {.trail = trail_of(s)};
+  const struct search_error run = {
+      .kind = s->end == SIM_DEADLOCK ? SEARCH_DEADLOCK : SEARCH_NO_ERROR, .trail = trail_of(s)};
   const char *error = *s->error == '\0'
                           ? ""
                           : arena_printf(s->loaded.arena, "step %llu: %s; ",

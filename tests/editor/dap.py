@@ -93,6 +93,30 @@ def check_expressions(t):
     d.end()
 
 
+def check_names_mean_the_locals_of_the_frame(t):
+    d = checked(
+        t,
+        "byte z = 7;\ninit { byte y = 2; y++; assert(false) }\n"
+        "active proctype P() { byte z = 3; { byte b = 1; b++ };\n{ byte b = 2; b++ } }\n",
+    )
+    d.launch(model="m.pml")
+    assert [d.value(text) for text in ("y", "y + z", "P[1]:z")] == ["3", "10", "3"]
+    d.frame = {"id": next(thread["id"] for thread in d.ask("threads")["threads"] if thread["name"] == "P[1]")}
+    assert d.value("(0 -> 1:z)") == "3" and "several blocks" in d.value("b")
+    d.end()
+
+
+def check_both_partners_of_a_rendezvous_are_at_their_statements(t):
+    d = checked(
+        t,
+        "chan c = [0] of { byte };\nactive proctype S() { c!4 }\nactive proctype R() { byte x;\n"
+        "if :: x > 0\n:: c?x fi; assert(x == 0) }\n",
+    )
+    assert d.launch(model="m.pml", stopOnEntry=True)[2] == 2 and d.scope("Locals") == {}
+    assert d.ask("stackTrace", threadId=d.ask("threads")["threads"][1]["id"])["stackFrames"][0]["line"] == 5
+    d.end()
+
+
 def check_a_lasso_marks_its_cycle_and_goes_round(t):
     d = checked(t, LASSO)
     assert (

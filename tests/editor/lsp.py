@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """`cairn lsp`: the protocol, diagnostics, navigation and checks."""
 
+import json
 import os
 import re
 import sys
@@ -460,6 +461,42 @@ def check_a_check_shows_progress_and_can_be_cancelled(t):
             line == 1 and message.startswith("profile: a has") for line, _, message in shown
         ), shown
         e.unread = []
+    e.end()
+
+
+def check_a_verdict_goes_when_an_included_file_changes(t):
+    t.file("d.h", "#define N 2\n")
+    e = Editor(t)
+    e.open("m.pml", '#include "d.h"\ninit { assert(N == 1) }\n')
+    e.open("d.h", "#define N 1\n")
+    assert e.check("m.pml") == "verified" and e.shown("m.pml")
+    e.close("d.h")
+    assert e.shown("m.pml") == [] and e.check("m.pml") == "violated"
+    e.tell("workspace/didChangeWatchedFiles", changes=[])
+    assert e.shown("m.pml")
+    t.file("d.h", "#define N 1\n")
+    e.tell("workspace/didChangeWatchedFiles", changes=[])
+    assert e.shown("m.pml") == []
+    e.end()
+
+
+def check_an_assertion_that_fails_under_a_formula_is_shown(t):
+    e = Editor(t, showsTrails=True)
+    e.open("m.pml", "byte x;\ninit { x = 1;\n  assert(x == 0) }\nltl a { [] (x < 2) }\n")
+    assert e.check("m.pml", "a") == "violated" and (3, ERROR) in [d[:2] for d in e.shown("m.pml")]
+    assert "cairn.debug" in [lens["command"]["command"] for lens in e.at("codeLens", "m.pml")]
+    e.end()
+
+
+def check_half_a_character_and_a_redefined_macro(t):
+    e = Editor(t)
+    e.open("m.pml", "")
+    text = "#define N 1\n#undef N\n#define N 2\ninit { /* \ud83d \ud83d\ude00 \\ud83d */ N; y }\n"
+    params = {"textDocument": {"uri": e.uri("m.pml")}, "contentChanges": [{"text": text}]}
+    body = json.dumps({"method": "textDocument/didChange", "params": params}).encode()
+    e.write(b"Content-Length: %d\r\n\r\n%s" % (len(body), body))
+    assert e.shown("m.pml")[0][:2] == (4, ERROR)
+    assert lines(e.at("definition", "m.pml", 4, 25)) == [("m.pml", 3)]
     e.end()
 
 

@@ -9,6 +9,7 @@ const run = promisify(execFile);
 const PAGE_BYTES = 256 << 20;
 
 let client: LanguageClient | undefined;
+let watcher: vscode.FileSystemWatcher | undefined;
 let restarting: Promise<void> = Promise.resolve();
 
 function settings(): { program: string; defines: string[]; arguments: string[] } {
@@ -76,7 +77,7 @@ async function startServer(): Promise<void> {
       documentSelector: [{ language: "promela" }, { language: "dve" }],
       initializationOptions: () => ({ ...settings(), showsTrails: true }),
       // eslint-disable-next-line @typescript-eslint/no-deprecated -- the server takes pushed settings
-      synchronize: { configurationSection: "cairn" },
+      synchronize: { configurationSection: "cairn", fileEvents: watcher },
     },
   );
   await client.start();
@@ -126,7 +127,9 @@ function complete(given: vscode.DebugConfiguration): vscode.DebugConfiguration {
 
 export async function activate(context: vscode.ExtensionContext): Promise<void> {
   const command = vscode.commands.registerCommand;
+  watcher = vscode.workspace.createFileSystemWatcher("**/*.{pml,prom,promela,prm,pm,pr,spin,h,inc,ltl,hoa}");
   context.subscriptions.push(
+    watcher,
     command("cairn.restart", restart),
     command("cairn.page", showPage),
     command("cairn.debug", (model: string, trail: string) => debug({ model: vscode.Uri.parse(model).fsPath, trail })),

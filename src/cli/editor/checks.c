@@ -147,13 +147,10 @@ void checks_take_response(struct checks *c, const json_t *response) {
   begin_progress(c);
 }
 
-/* The texts of the document and of the open ones that it includes. */
-static json_t *texts_of(const struct workspace *w, const struct document *root) {
-  json_t *texts = json_pack("{sO}", "", w->arguments);
-  for (const struct document *d = w->documents; d != NULL; d = d->next)
-    if (d == root || json_object_get(root->includes, json_string_value(d->uri)) != NULL)
-      json_object_set(texts, json_string_value(d->uri), d->text);
-  return texts;
+/* Included files may have changed on disk without notice. */
+static void read_again(struct workspace *w) {
+  workspace_touch(w);
+  editor_publish(w);
 }
 
 void checks_start(struct checks *c, json_t *id, const json_t *params) {
@@ -172,6 +169,7 @@ void checks_start(struct checks *c, json_t *id, const json_t *params) {
                                    : strerror(errno));
     return;
   }
+  read_again(w);
   d = workspace_root(w, d);
   const pid_t child = fork();
   if (child == 0)
@@ -187,7 +185,7 @@ void checks_start(struct checks *c, json_t *id, const json_t *params) {
                        {.in = ends[0], .out = -1},
                        json_incref(id),
                        json_incref(d->uri),
-                       .texts = texts_of(w, d)};
+                       .hash = d->hash};
   ask_for_progress(c, params);
 }
 
@@ -203,9 +201,8 @@ void checks_cancel(struct checks *c, const json_t *params) {
 static void show_report(struct checks *c) {
   struct workspace *w = c->workspace;
   struct document *d = workspace_find(w, json_string_value(c->uri));
-  json_t *texts = d == NULL ? NULL : texts_of(w, d);
-  const bool is_current = json_equal(texts, c->texts);
-  json_decref(texts);
+  read_again(w);
+  const bool is_current = d != NULL && d->hash == c->hash;
   if (is_current)
     findings_take(w, d, c->report);
   editor_publish(w);
@@ -231,7 +228,7 @@ static void finish(struct checks *c) {
   else
     workspace_reply(w, c->id, json_pack("{sO}", "verdict", rpc_get(c->report, "verdict")));
   rpc_close(&c->from);
-  json_t *const value[] = {c->id, c->uri, c->texts, c->token, c->report};
+  json_t *const value[] = {c->id, c->uri, c->token, c->report};
   for (size_t i = 0; i < sizeof value / sizeof(json_t *); i++)
     json_decref(value[i]);
   *c = (struct checks){.workspace = w};

@@ -14,7 +14,7 @@ struct checks {
   pid_t child; /* 0: none runs */
   struct rpc from;
   json_t *id, *uri;    /* of the request, and of the model */
-  json_t *texts;       /* the open ones when it began, by URI */
+  uint64_t hash;       /* the model's, when the check began */
   json_t *token;       /* of its progress, or NULL */
   json_int_t creation; /* the request for the token, until it is answered; or 0 */
   json_t *report;      /* see findings.h */

@@ -5,12 +5,14 @@
 #include "cli/editor/places.h"
 
 #include <string.h>
+#include <xxhash.h>
 
 struct reading {
   const struct workspace *workspace;
   struct document *document;
   struct loaded loaded;
   json_t *last; /* the diagnostic to which notes and hints belong */
+  uint64_t hash;
 };
 
 static json_t *array_at(json_t *object, const char *key) {
@@ -80,6 +82,19 @@ static void note_includes(const struct reading *r, bool are_all) {
   }
 }
 
+static uint64_t hash_texts(const struct reading *r) {
+  const struct source *model = r->loaded.source;
+  const json_t *arguments = r->workspace->arguments;
+  uint64_t hash = model == NULL ? 0 : XXH3_64bits(model->text, model->length);
+  for (const struct source *s = *arena_sources(r->loaded.arena); s != NULL; s = s->earlier)
+    hash = XXH3_64bits_withSeed(s->text, s->length, hash);
+  for (size_t i = 0; i < json_array_size(arguments); i++) {
+    const json_t *word = json_array_get(arguments, i);
+    hash = XXH3_64bits_withSeed(json_string_value(word), json_string_length(word), hash);
+  }
+  return hash;
+}
+
 static void add_limit(const struct reading *r) {
   add_general(r, EDITOR_WARNING,
               workspace_is_late() ? "the model takes too long to read while typing; check it"
@@ -103,6 +118,7 @@ static void parse(void *reading, struct arena *arena) {
     const char *const *invariant = loaded_invariants(l, l->o, &n);
     note_includes(r, loaded_parse(l, invariant, n));
     diag_each(l->diag, add_item, r);
+    r->hash = hash_texts(r);
   }
   if (l->status == 3)
     add_limit(r);
@@ -114,11 +130,17 @@ static void parse(void *reading, struct arena *arena) {
     fclose(nowhere);
 }
 
+/* The findings of a check last as long as what it has read. */
 static void refresh(const struct workspace *w, struct document *d) {
   struct reading r = {.workspace = w, .document = d};
   json_object_clear(d->diagnostics);
   if (!workspace_limited(parse, &r))
     add_limit(&r);
+  if (r.hash != d->hash) {
+    json_object_clear(d->findings);
+    json_array_clear(d->violations);
+  }
+  d->hash = r.hash;
 }
 
 /* ---- publishing ---- */

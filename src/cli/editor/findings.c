@@ -112,7 +112,7 @@ static json_t *place_of_claim(const struct query *q, const char *name) {
   return NULL;
 }
 
-/* `row` is a property, or the whole report if it lists none. The report's error has a position,
+/* `row` is a property, or the whole report. The report's error has a position,
  * and belongs to the property with the same trail. */
 static void add_verdict(struct query *q, const json_t *row) {
   const json_t *report = q->params, *error = rpc_get(report, "error");
@@ -148,9 +148,13 @@ static void add_each(struct query *q, const char *list, enum editor_severity sev
 
 static void add_all(struct query *q) {
   const json_t *claims = rpc_get(q->params, "claims");
-  for (size_t i = 0; i < json_array_size(claims); i++)
-    add_verdict(q, json_array_get(claims, i));
-  if (json_array_size(claims) == 0)
+  bool is_shown = false; /* the report's own verdict */
+  for (size_t i = 0; i < json_array_size(claims); i++) {
+    const json_t *row = json_array_get(claims, i);
+    is_shown |= json_equal(rpc_get(row, "verdict"), rpc_get(q->params, "verdict"));
+    add_verdict(q, row);
+  }
+  if (!is_shown)
     add_verdict(q, q->params);
   add_each(q, "vacuity.findings", EDITOR_WARNING, "vacuous", "message");
   add_each(q, "unreached", EDITOR_HINT, "unreached", "text");

@@ -102,7 +102,7 @@ json_t *recording_ending(const struct recording *r) {
   const struct search_options search = {.fairness = r->run->fairness};
   struct search_result result = {.verdict = SEARCH_VIOLATED, .error = *r->run->error};
   struct outcome outcome = {.shape = r->shape, .result = &result, .search = &search};
-  if (result.error.kind == SEARCH_NO_ERROR)
+  if (result.error.kind == SEARCH_NO_ERROR || r->run->ending != NULL)
     return rpc_text("%s", r->run->ending != NULL ? r->run->ending : "the trail ends here");
   outcome_judge(&outcome);
   outcome_print_sentence(&outcome, r->steps.out);

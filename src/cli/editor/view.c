@@ -29,7 +29,7 @@ void view_move(struct view *v, uint32_t position) {
   v->arena = arena_open_nested(r->run->loaded->arena);
   v->position = position;
   ts_explain_waiters(r->run->ts, recording_state(r, position), v->arena, &v->processes);
-  if (v->processes.n == 0)
+  if (v->processes.n == 0 || *v->processes.at->process == '\0')
     v->processes = (struct ts_waiters){1, &whole_run};
 }
 
@@ -61,16 +61,20 @@ static const char *name_of(const struct view *v, json_int_t thread) {
   return json_string_value(json_array_get(v->names, (size_t)(thread - 1)));
 }
 
+/* The first statement of a process in the step to a position, or NULL. */
+static const struct ts_mover *part_of(struct recording *r, const char *process,
+                                      uint32_t position) {
+  uint32_t action[STEPS_INNER];
+  const uint32_t n = process == NULL ? 0 : recording_actions(r, position, action);
+  for (uint32_t i = 0; i < n && action[i] < r->shape->n_actions; i++)
+    for (uint32_t k = 0; k < r->shape->action[action[i]].n_movers; k++)
+      if (strcmp(steps_mover(r->shape, &r->shape->action[action[i]].mover[k]), process) == 0)
+        return &r->shape->action[action[i]].mover[k];
+  return NULL;
+}
+
 bool view_moves(const struct view *v, json_int_t thread, uint32_t position) {
-  const struct recording *r = v->recording;
-  const struct ts_mover *mover = recording_mover(r, position);
-  const char *name = name_of(v, thread);
-  for (uint32_t i = 0; mover != NULL && name != NULL &&
-                       i < r->shape->action[r->edge[position].event.action].n_movers;
-       i++)
-    if (strcmp(steps_mover(r->shape, &mover[i]), name) == 0)
-      return true;
-  return false;
+  return part_of(v->recording, name_of(v, thread), position) != NULL;
 }
 
 /* The mover of the next step, or at the end that of a last step that fails; or NULL. */
@@ -105,7 +109,9 @@ static struct ts_position position_of(struct view *v, const struct ts_waiter *p)
   const struct recording *r = v->recording;
   const struct ts_mover *mover = focused_mover(v);
   const struct ts_edge *last = &r->edge[v->position];
-  if (mover == NULL || strcmp(steps_mover(r->shape, mover), p->process) != 0)
+  if (mover != NULL)
+    mover = part_of(v->recording, p->process, v->position + (v->position < r->n_steps));
+  if (mover == NULL)
     return p->position;
   const bool has_failed = v->position == r->n_steps && last->fault < r->shape->n_faults &&
                           r->shape->fault[last->fault].position.file != NULL;
@@ -170,13 +176,14 @@ static bool is_local(const struct view *v, const char *name) {
   return false;
 }
 
-/* False for control locations, and for what reports leave out. */
+/* False for the control locations of processes, and for what reports leave out. */
 static bool read_value(const struct view *v, uint32_t position, uint32_t slot,
                        struct value *out) {
   const struct ts_shape *shape = v->recording->shape;
-  return !shape->variable[shape->slot[slot].variable].is_location &&
-         value_read(shape, slot, recording_state(v->recording, position), out) &&
-         !out->is_own_channel;
+  return value_read(shape, slot, recording_state(v->recording, position), out) &&
+         !out->is_own_channel &&
+         !(shape->variable[shape->slot[slot].variable].is_location &&
+           process_named(v, out->name) != NULL);
 }
 
 static void add_variable(json_t *list, const char *name, json_t *value) {
@@ -203,13 +210,15 @@ static void add_propositions(const struct view *v, json_t *list) {
                                                   : "false"));
 }
 
-/* Only if each of its statements is blocked for a known reason. */
-static void add_waits(const struct ts_waiter *p, json_t *list) {
+/* The reasons are only valid in a deadlock. */
+static void add_waits(const struct view *v, const struct ts_waiter *p, json_t *list) {
+  const enum search_error_kind kind = v->recording->run->error->kind;
+  if (v->position < v->recording->n_steps ||
+      (kind != SEARCH_DEADLOCK && kind != SEARCH_INVALID_END))
+    return;
   for (uint32_t i = 0; i < p->n_blocked; i++)
-    if (*p->blocked[i].reason == '\0')
-      return;
-  for (uint32_t i = 0; i < p->n_blocked; i++)
-    add_variable(list, "(waits for)", rpc_text("%s", p->blocked[i].reason));
+    if (*p->blocked[i].reason != '\0')
+      add_variable(list, "(waits for)", rpc_text("%s", p->blocked[i].reason));
 }
 
 json_t *view_variables(struct view *v, json_int_t reference) {
@@ -230,7 +239,7 @@ json_t *view_variables(struct view *v, json_int_t reference) {
                    rpc_text("%s", value.text));
   }
   if (scope == SCOPE_LOCALS && process_named(v, process) != NULL)
-    add_waits(process_named(v, process), list);
+    add_waits(v, process_named(v, process), list);
   if (scope == SCOPE_PROPOSITIONS)
     add_propositions(v, list);
   return json_pack("{so}", "variables", list);
@@ -245,33 +254,65 @@ static size_t word_length(const char *at) {
   return n;
 }
 
-/* The qualified name of a value of the process that begins with this word; or false. */
-static bool find_local(const struct view *v, const char *process, const char *word,
-                       struct value *out) {
+/* Finds a local of the process that begins with this word. Returns how many declarations have
+ * that name, up to 2: those of inner blocks are listed as NAME:LINE. */
+static uint32_t find_local(const struct view *v, const char *process, const char *word,
+                           struct value *out) {
   const size_t n = word_length(word);
-  for (uint32_t i = 0; i < v->recording->shape->n_slots; i++) {
+  uint32_t found = 0;
+  struct value value;
+  for (uint32_t i = 0; i < v->recording->shape->n_slots && found < 2; i++) {
     const char *local =
-        read_value(v, v->position, i, out) ? local_name(out->name, process) : NULL;
-    if (local != NULL && word_length(local) == n && memcmp(local, word, n) == 0)
-      return true;
+        read_value(v, v->position, i, &value) ? local_name(value.name, process) : NULL;
+    if (local == NULL || word_length(local) != n || memcmp(local, word, n) != 0)
+      continue;
+    found = local[n] == ':' ? 2 : 1;
+    *out = value;
   }
+  return found;
+}
+
+/* True if the word at `at` is a field, or follows the name of a process. */
+static bool is_selected(const struct view *v, const char *begin, const char *at) {
+  if (at == begin || at[-1] != ':')
+    return at > begin && (at[-1] == '.' || at[-1] == '@');
+  at--;
+  for (uint32_t depth = 0; at > begin && (depth > 0 || at[-1] == ']'); at--)
+    depth = depth + (at[-1] == ']') - (at[-1] == '[');
+  while (at > begin && word_length(at - 1) > 0)
+    at--;
+  const size_t n = word_length(at);
+  for (uint32_t i = 0; n > 0 && i < v->processes.n; i++)
+    if (word_length(v->processes.at[i].process) == n &&
+        memcmp(v->processes.at[i].process, at, n) == 0)
+      return true;
   return false;
 }
 
-/* Writes the expression with its locals qualified, and with the number for `_pid`. */
-static void qualify(const struct view *v, const char *process, const char *at, FILE *out) {
+/* Writes the expression with its locals qualified, and with the number for `_pid`. No
+ * expression can refer to `init`, so in one its scalars are replaced by their values. False if
+ * a name is ambiguous. */
+static bool qualify(const struct view *v, const char *process, const char *text, FILE *out) {
   const char *pid = process == NULL ? NULL : strrchr(process, '[');
   struct value local;
-  for (char before = ' '; *at != '\0'; before = at[-1]) {
+  for (const char *at = text; *at != '\0';) {
     const size_t n = word_length(at);
-    if (n > 0 && strchr(".:@", before) == NULL && find_local(v, process, at, &local))
-      fprintf(out, "%.*s", (int)strlen(process) + 1, local.name);
-    if (pid != NULL && n == 4 && memcmp(at, "_pid", n) == 0)
+    const uint32_t found =
+        n > 0 && !is_selected(v, text, at) ? find_local(v, process, at, &local) : 0;
+    const char *own = found > 0 ? local_name(local.name, process) : NULL;
+    if (found > 1)
+      return false;
+    if (own != NULL && *process == ':' && own[n] == '\0')
+      fprintf(out, text[n] == '\0' ? "%s" : "(%s)", text[n] == '\0' ? local.name : local.text);
+    else if (own != NULL)
+      fprintf(out, "%.*s", (int)(own + n - local.name), local.name);
+    else if (pid != NULL && n == 4 && memcmp(at, "_pid", n) == 0)
       fprintf(out, "%.*s", (int)word_length(pid + 1), pid + 1);
     else
       fwrite(at, 1, n > 0 ? n : 1, out);
     at += n > 0 ? n : 1;
   }
+  return true;
 }
 
 /* The text of the value with this name, or the list of the elements and fields of a variable;
@@ -302,11 +343,12 @@ bool view_evaluate(struct view *v, json_int_t frame, const char *expression, jso
   *text = NULL;
   if (out == NULL)
     return false;
-  qualify(v, name_of(v, frame), expression, out);
+  const bool is_clear = qualify(v, name_of(v, frame), expression, out);
   fclose(out);
-  *text = value_named(v, qualified);
-  const bool ok =
-      *text != NULL || recording_evaluate(v->recording, v->position, qualified, text);
+  *text = is_clear ? value_named(v, qualified)
+                   : json_string("several blocks declare this name; see the locals");
+  const bool ok = is_clear && (*text != NULL ||
+                               recording_evaluate(v->recording, v->position, qualified, text));
   free(qualified);
   return ok;
 }

@@ -76,13 +76,6 @@ void workspace_touch(struct workspace *w) {
     d->is_stale = true;
 }
 
-/* The findings of a check are about the earlier text. */
-static void outdate(struct document *d) {
-  d->is_stale = true;
-  json_object_clear(d->findings);
-  json_array_clear(d->violations);
-}
-
 static void set_text(struct workspace *w, struct document *changed, json_t *text,
                      json_t *version) {
   json_decref(changed->text);
@@ -90,8 +83,7 @@ static void set_text(struct workspace *w, struct document *changed, json_t *text
   changed->text = json_incref(text);
   changed->version = json_incref(version);
   for (struct document *d = w->documents; d != NULL; d = d->next)
-    if (d == changed || includes(d, changed))
-      outdate(d);
+    d->is_stale |= d == changed || includes(d, changed);
 }
 
 static void free_document(struct document *d) {
@@ -174,9 +166,7 @@ void workspace_configure(struct workspace *w, const json_t *settings) {
   json_t *arguments = json_array();
   add_arguments(arguments, "-D", rpc_get(settings, "defines"));
   add_arguments(arguments, "", rpc_get(settings, "arguments"));
-  for (struct document *d = w->documents; d != NULL; d = d->next)
-    if (!json_equal(arguments, w->arguments))
-      outdate(d);
+  workspace_touch(w);
   json_decref(w->arguments);
   w->arguments = arguments;
 }

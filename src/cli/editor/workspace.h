@@ -19,6 +19,7 @@ struct document {
   json_t *diagnostics; /* of its text: arrays by URI */
   json_t *findings;    /* of the last check: likewise */
   json_t *violations;  /* of that: objects of "uri", "range" and "trail" */
+  uint64_t hash;       /* of the settings and of all texts that it was read from */
   bool is_stale;       /* it has changed since `diagnostics` were made */
 };
 

@@ -193,6 +193,10 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
 
 /* ---- the index ---- */
 
+/* Tokens before an error of the preprocessor. More come from a macro that grows out of bounds.
+ */
+enum { MAX_PARTIAL = 100000 };
+
 /* Reads the name as a condition of a model that has nothing but the macros. */
 static const char *macro_value(const struct symbols *symbols, const struct symbol *macro) {
   const struct promela_model *whole = symbols->context;
@@ -237,6 +241,7 @@ void promela_index(struct arena *arena, const struct source *source,
   struct arena *tokens;
   if (!promela_preprocess(arena, p->diag, source, pp_options, &p->text, &tokens)) {
     diag_each(p->diag, note_broken, &out->broken);
+    p->text.n = p->text.n < MAX_PARTIAL ? p->text.n : MAX_PARTIAL;
     *ARENA_PUSH(tokens, &p->text) =
         (struct promela_token){.position.span = {source, source->length, source->length}};
   }

@@ -108,6 +108,7 @@ enum fit {
   FIT_LOCAL,
   FIT_MEMBER,
   FIT_MACRO,
+  FIT_EARLIER_MACRO, /* of the same file; only the last one counts */
   FIT_BOUND,
   FIT_PARAMETER,
   FIT_DECLARED
@@ -124,7 +125,8 @@ static enum fit fit_of(const struct resolver *r, struct path *path, struct span 
   if (is_bound(r, span, s))
     return FIT_BOUND;
   if (s->kind == SYMBOL_MACRO)
-    return FIT_MACRO;
+    return s->span.begin < span.begin && span_same_file(s->span, span) ? FIT_EARLIER_MACRO
+                                                                       : FIT_MACRO;
   if ((s->kind == SYMBOL_FIELD) != (path->last == PROMELA_T_DOT) ||
       (s->kind == SYMBOL_LABEL) != names_label || s->kind == SYMBOL_CLAIM)
     return FIT_NONE;
@@ -143,9 +145,10 @@ static const struct symbol *resolve(struct resolver *r, struct path *path,
   struct hash_probe probe = index_probe(x, name);
   for (const struct symbol *s; (s = index_next(x, &probe, name)) != NULL;) {
     const enum fit fit = fit_of(r, path, t->position.span, s);
-    if (fit < best)
+    const bool competes = fit == best && fit == FIT_EARLIER_MACRO;
+    if (fit < best || (competes && s->span.begin < x->out->uses.at[first].symbol->span.begin))
       continue;
-    x->out->uses.n = fit > best ? first : x->out->uses.n;
+    x->out->uses.n = fit > best || competes ? first : x->out->uses.n;
     best = fit;
     *ARENA_PUSH(x->arena, &x->out->uses) = (struct symbol_use){t->position.span, s};
   }
