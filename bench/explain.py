@@ -116,7 +116,10 @@ Statements of an `inline` show their actual arguments. The end explains the erro
 | deadlock or invalid end state | what each process waits for; in a net, the transitions that lack the fewest places |
 | [lasso](../methods/liveness.md#counterexamples) | which processes never move, what the blocked ones wait for, and whether fairness excludes the run |
 
-A trail [still replays](../reference/commands.md#edited-models) after you change comments, layout or the text of a `printf`.
+A trail [still replays](../reference/commands.md#edited-models) after you edit statements that it does not execute. After a
+fix, `cairn trail` shows the run up to the step that has become impossible, and why.
+
+If the blocked processes of an invalid end state only wait at the heads of their loops, a hint suggests an `end` label.
 
 ## Values that wrap around
 
@@ -148,7 +151,8 @@ A variable's name may omit indices, fields and its process: `x` selects `P[0]:x`
 
 ## Charts
 
-`--chart` prints a message sequence chart, and `--svg` draws it. A rendezvous is a horizontal arrow. A buffered message has
+`--chart` prints a message sequence chart, and `--svg` draws it. Processes stand in the order of the model, and a message that does not fit is repeated
+in full on the next line. A rendezvous is a horizontal arrow. A buffered message has
 a number and a line from its send to its receipt, so lines cross where messages do. In text, a crossing is a `+`:
 
 ```text

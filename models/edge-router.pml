@@ -75,3 +75,5 @@ active proctype Network() {
   :: atomic { to_gateway?what, p -> what = 0; p = 0 }
   od
 }
+
+/* cairn test: --expect verified */

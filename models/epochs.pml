@@ -1,7 +1,7 @@
 /* A leader announces one epoch after another, and a follower checks each.
  *
- * Run:     cairn check models/epochs.pml
- * Expect:  verified, because the epochs wrap around after LAST.
+ * cairn test: --expect verified
+ *          The epochs wrap around after LAST.
  * Try:     cairn check models/epochs.pml -D LAST=1000000000 --time 2
  *          reaches the limit, and the profile names the variable that is to blame. */
 #ifndef LAST

@@ -1,9 +1,9 @@
 /* A spin lock, for the tutorial (docs/guide/tutorial.md).
  *
- * Run:     cairn check models/lock.pml
- * Expect:  violated: both users find the lock free, and both go in.
- * Try:     cairn check models/lock.pml -D FIXED
- *          tests and takes the lock in one step: verified. */
+ * cairn test: --expect violated
+ *          Both users find the lock free, and both go in.
+ * cairn test: -D FIXED --expect verified
+ *          The lock is tested and taken in one step. */
 bool busy;
 byte inside;
 

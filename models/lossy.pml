@@ -7,10 +7,10 @@
  * What is to be shown: every number arrives once, and in order. The numbers count up to
  * COUNT and begin again, which keeps the state space finite.
  *
- * Run:     cairn check models/lossy.pml
- * Expect:  verified, also with larger numbers: -D COUNT=20
- * Try:     cairn check models/lossy.pml -D TRUSTING
- *          the receiver does not look at the bit: violated, a message arrives twice. */
+ * cairn test: --expect verified
+ *          This holds with larger numbers too: -D COUNT=20
+ * cairn test: -D TRUSTING --expect violated
+ *          The receiver does not look at the bit: a message arrives twice. */
 #ifndef COUNT
 #define COUNT 4
 #endif

@@ -3,10 +3,10 @@
  * Each says that it wants to go in, gives way to the other, and waits until the other
  * does not want to or has given way later.
  *
- * Run:     cairn check models/mutex.pml
- * Expect:  verified: the assertion holds on every run, and nobody gets stuck.
- * Try:     cairn check models/mutex.pml -D FORGET
- *          leaves out the giving way of process 1: violated, both are inside after a few steps.
+ * cairn test: --expect verified
+ *          The assertion holds on every run, and nobody gets stuck.
+ * cairn test: -D FORGET --expect violated
+ *          This leaves out the giving way of process 1: both are inside after a few steps.
  *          Swapping the two assignments before the wait goes wrong as well. */
 bool want[2];
 byte gave_way; /* who gave way last */

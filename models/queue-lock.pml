@@ -1,11 +1,11 @@
 /* A queue lock, whose users differ only in their ids (docs/methods/reductions.md). Each one waits for
  * the user that came before it.
  *
- * Run:     cairn check models/queue-lock.pml
- * Expect:  verified. The plan line names the permutations of the users, so only one of up to 24
+ * cairn test: --expect verified
+ *          The plan line names the permutations of the users, so only one of up to 24
  *          similar states is stored.
- * Try:     cairn check models/queue-lock.pml -D ORDERED
- *          counts the times that a user waits for one with a higher id. The plan line then says
+ * cairn test: -D ORDERED --expect verified
+ *          This counts the times that a user waits for one with a higher id. The plan line then says
  *          which statement makes the users differ. */
 #ifndef USERS
 #define USERS 4

@@ -1,12 +1,13 @@
 /* Absolute block signalling on a railway line (docs/methods/symbolic.md). A signaller lets a train
  * into a section only after the signaller at its far end has accepted it.
  *
- * Run:     cairn check models/railway.pml
- * Expect:  verified: no section ever holds two trains.
+ * cairn test: --expect verified
+ *          No section ever holds two trains.
  * Try:     cairn check models/railway.pml -D SECTIONS=12 --engine symbolic
  *          has far too many states to visit one by one. Each step concerns at most two
  *          neighbouring sections, so their decision diagram is small.
- *          With -D HASTY, a section is reported as free before its train has left. */
+ *          With -D HASTY, a section is reported as free before its train has left:
+ * cairn test: -D HASTY --expect violated */
 #ifndef SECTIONS
 #define SECTIONS 2
 #endif

@@ -1,7 +1,8 @@
 /* stack.c - a lock-free stack (Treiber 1986), each access to shared memory a step.
  *
- *   cairn check models/stack.c              the ABA problem: a node is in two hands
- *   cairn check models/stack.c -D TAGGED    a counter beside the pointer: none is
+ * The ABA problem puts a node into two hands, and a counter beside the pointer prevents that:
+ *   cairn test: --expect violated
+ *   cairn test: -D TAGGED --expect verified
  *
  * Nodes that were popped are pushed again. A process that stands between reading the top and
  * swapping it may meet the same node on top again, with another one below it: its swap

@@ -47,3 +47,5 @@ end:
   :: acknowledgements??_
   od
 }
+
+/* cairn test: --expect verified */

@@ -35,3 +35,5 @@ active [PHONES] proctype Phone() {
        state[_pid] = idle }
   od
 }
+
+/* cairn test: --vary PHONES=2..3 --expect verified */

@@ -25,7 +25,8 @@ bool model_suite_is_requested(const struct options *o) {
 
 enum option model_suite_option(const struct options *o) {
   static const enum option options[] = {OPTION_STORES, OPTION_ORDERS, OPTION_REDUCTIONS,
-                                        OPTION_DEFINE, OPTION_TIME,   OPTION_MEMORY};
+                                        OPTION_DEFINE, OPTION_VARY,   OPTION_TIME,
+                                        OPTION_MEMORY};
   for (uint32_t i = 0; i < sizeof options / sizeof *options; i++)
     if (o->value[options[i]].given)
       return options[i];
@@ -81,6 +82,9 @@ static void add_model(struct text *text, struct arena *arena, const struct optio
   text_printf(text, "model\t%s\t%s\t", source_base_name(path), path);
   for (const char *define; (define = options_next(o, OPTION_DEFINE, &cursor)) != NULL;)
     text_printf(text, " -D %s", shell_quote(arena, define));
+  cursor = 0;
+  for (const char *size; (size = options_next(o, OPTION_VARY, &cursor)) != NULL;)
+    text_printf(text, " --vary %s", shell_quote(arena, size));
   if (o->value[OPTION_TIME].given)
     text_printf(text, " --time %s", o->value[OPTION_TIME].text);
   if (o->value[OPTION_MEMORY].given)

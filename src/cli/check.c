@@ -68,6 +68,10 @@ int command_check(const struct options *o) {
   return report(o, driver_run(&request));
 }
 
+int command_test(const struct options *o) {
+  return several_check(o);
+}
+
 /* The other ranks are dismissed before the report. */
 int command_check_launched(const struct launched *l) {
   const struct options *o = &l->options;

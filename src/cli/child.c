@@ -6,6 +6,7 @@
 #include "driver/load/loader.h"
 
 #include "base/clock.h"
+#include "report/result/expected.h"
 #include "report/result/junit.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
@@ -68,6 +69,7 @@ static void send_reply(int to, struct child_head *head, struct texts *texts) {
 
 static struct child_head head_of(const struct outcome *outcome) {
   struct child_head head = {.verdict = outcome->verdict,
+                            .status = outcome_status(outcome),
                             .searched = outcome->result != NULL,
                             .is_vacuous = outcome->vacuity.n > 0,
                             .is_reduced =
@@ -92,7 +94,8 @@ static void check_one(const struct child *c, int to) {
   const struct driver_request request = {.options = &o,
                                          .client.terminal =
                                              isatty(STDERR_FILENO) ? stderr : NULL,
-                                         .writes_trail = true};
+                                         .writes_trail = c->test_suffix == NULL,
+                                         .mode.test_suffix = c->test_suffix};
   clock_watch_signals();
   struct driver *d = driver_run(&request);
   if (d == NULL)
@@ -100,6 +103,9 @@ static void check_one(const struct child *c, int to) {
   struct outcome outcome = *driver_result(d)->outcome;
   struct child_head head = head_of(&outcome);
   outcome_print_sentence(&outcome, texts.file[CHILD_SENTENCE]);
+  expected_print_unmet(&outcome, "    ", loaded_color(&o, stdout), texts.file[CHILD_UNMET]);
+  if (o.problem[0] != '\0')
+    fprintf(o.messages, "%s: error: %s\n", c->label, o.problem);
   if (outcome.trail_file != NULL)
     fputs(driver_result(d)->trail_command, texts.file[CHILD_TRAIL_COMMAND]);
   for (uint32_t i = 0; i < outcome.n_claims; i++)
@@ -158,7 +164,7 @@ static bool receive(struct arena *arena, int from, struct child *reply) {
 
 /* Fills in the reply of a child that ended without sending one. */
 static void set_missing_reply(struct arena *arena, struct child *reply, int status) {
-  reply->head = (struct child_head){.verdict = OUTCOME_INCONCLUSIVE};
+  reply->head = (struct child_head){.verdict = OUTCOME_INCONCLUSIVE, .status = 3};
   for (uint32_t i = 0; i < CHILD_TEXTS; i++)
     reply->text[i] = "";
   reply->text[CHILD_SENTENCE] =

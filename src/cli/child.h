@@ -12,6 +12,7 @@
  * reasons why a pass is vacuous, and CHILD_PROFILE is the profile with the advice. */
 enum child_text {
   CHILD_SENTENCE,
+  CHILD_UNMET, /* expectations */
   CHILD_TRAIL_COMMAND,
   CHILD_WITNESSES, /* the commands that show them */
   CHILD_REMARKS,
@@ -24,6 +25,7 @@ enum child_text {
 
 struct child_head {
   enum outcome_verdict verdict;
+  int status;    /* with which the check alone would exit */
   bool searched; /* the next members are valid */
   bool is_vacuous, is_reduced;
   uint64_t stored, largest; /* states of the search that decides, and of the largest one */
@@ -35,8 +37,17 @@ struct child_head {
 struct child {
   const struct options *o; /* with the model as its only operand */
   const char *title;       /* for messages and in JUnit */
+  const char *label;       /* in the first column of the table */
+  /* Only for `cairn test`: the options as the model lists them, the command that repeats the
+   * check or NULL, and as in struct driver_mode. */
+  const char *words, *command, *test_suffix;
   struct child_head head;
   const char *text[CHILD_TEXTS]; /* in the arena */
+};
+
+struct children {
+  struct child *at;
+  uint32_t n, capacity;
 };
 
 /* Checks the model, and fills in `head` and `text`. With --stats, the whole report is printed.

@@ -12,6 +12,7 @@ void command_check_refused(const struct options *);
 /* `check` with --mpi, in rank 0. The command line may be invalid. */
 struct launched;
 int command_check_launched(const struct launched *);
+int command_test(const struct options *);
 int command_sim(const struct options *);
 int command_trail(const struct options *);
 /* Like command_trail(), but `show` displays the confirmed run. If it returns false, it must

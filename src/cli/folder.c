@@ -3,7 +3,7 @@
  * Models are recognised by their extension. C files and shared objects are skipped: few of them
  * are models, and checking one means running it.
  */
-#include "cli/several.h"
+#include "cli/folder.h"
 
 #include "lang/lang.h"
 

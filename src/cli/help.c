@@ -115,6 +115,10 @@ void options_help(enum command command, bool all, FILE *out) {
       help_values(command, out);
     if (command == COMMAND_CHECK)
       fputs("Exit: 0 verified, 1 violated, 2 usage or model error, 3 inconclusive\n", out);
+    if (command == COMMAND_TEST)
+      fputs("A check is a comment such as /* cairn test: -D BROKEN --expect violated */\n"
+            "Exit: 0 all passed, 1 unexpected verdict, 2 invalid check, 3 inconclusive\n",
+            out);
     return;
   }
   fprintf(out, "cairn: %s\n\n", c->summary);

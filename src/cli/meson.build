@@ -3,7 +3,7 @@ cli_lib = static_library('cli', files(
   'automaton.c', 'bench.c', 'by_hand.c', 'check.c', 'child.c', 'combinations.c', 'completion.c', 'expand.c',
   'folder.c', 'graph.c', 'help.c', 'info.c', 'launched.c', 'manual.c', 'set_names.c', 'several.c', 'shown.c', 'sim.c',
   'sim_run.c', 'sim_shown.c', 'trail.c', 'renamings.c', 'undone.c', 'written.c', 'sizes.c', 'open_trail.c',
-  'open_trail_validate.c',
+  'open_trail_validate.c', 'follow.c', 'follow_print.c', 'listed.c', 'several_table.c', 'spin/listing.c',
   'sim_events.c', 'sim_from.c',
   'spin/flags.c', 'spin/formula.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/spin.c', 'spin/state.c',
   'spin/automata.c', 'spin/linked.c', 'spin/log.c', 'spin/c_names.c', 'spin/search.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',

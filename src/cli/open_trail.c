@@ -4,19 +4,22 @@
  * the recorded error must occur at the end. That holds for any true counterexample, so a hash
  * that differs only causes a note, unless the file name or the error's text differs too.
  * Comments, layout and the texts of prints leave the numbers of actions and faults as they
- * were, so trails of every format survive such edits.
+ * were, so trails of every format survive such edits. After other edits, the run is sought by
+ * the names of its statements (follow.h), if the trail has them.
  *
  * Actions are numbered by the compilation, so the model is compiled as it was then, with the
  * same statement merging and number of process slots.
  */
 #include "cli/open_trail.h"
 
+#include "cli/follow_print.h"
 #include "driver/load/old_trail.h"
 #include "driver/output/rerun.h"
 
 #include "base/clock.h"
 #include "report/trail/cause.h"
 #include "ts/product/product.h"
+#include "ts/product/shape.h"
 
 #include <string.h>
 #include <unistd.h>
@@ -284,12 +287,89 @@ static bool loosen_bound(struct open_trail *s) {
   return true;
 }
 
-/* Validates the trail, if need be with another claim of the same name, or with the layouts of
- * earlier releases. False after a message. */
+struct adoption {
+  struct open_trail *s;
+  const char *why; /* the first run with all statements was refused; or NULL */
+};
+
+static bool adopt(void *context, const struct search_trail *run, const struct ts_edge *last) {
+  struct adoption *a = context;
+  const char *why = open_trail_adopt(a->s, run, last);
+  a->why = a->why == NULL ? why : a->why;
+  return why == NULL;
+}
+
+/* True if the model, with one of the claims of the trail's name, has a run with the trail's
+ * statements and error. */
+static bool follow_claims(struct open_trail *s, struct adoption *a) {
+  const struct trailfile recorded = s->file;
+  s->n_claims_tried = 0;
+  do {
+    open_trail_close(s);
+    if (!open_product(s))
+      arena_fail(s->loaded->arena); /* it has been opened before, so memory is short */
+    const struct follow_request own = {s->ts, &recorded, 1, adopt, a};
+    if (follow_trail(&own, s->loaded->arena).is_accepted)
+      return true;
+  } while (find_claim(s, ++s->n_claims_tried) != NULL);
+  return false;
+}
+
+/* Refuses the trail. A claim may block a run that the model allows, so the model alone decides
+ * how far the run gets. */
+static bool fail_edited(struct open_trail *s, const char *why) {
+  struct loaded *l = s->loaded;
+  const struct follow_request request = {
+      l->ts, &s->file, s->product == NULL ? 1 : product_max_edges(&s->claim), NULL, NULL};
+  struct follow_result part = follow_trail(&request, l->arena);
+  part.run.n_cycle = 0;
+  if (part.wanted != NULL)
+    why =
+        arena_printf(l->arena, "step %u cannot be taken in this model", part.run.n_events + 1);
+  else if (why == NULL)
+    why = s->file.error.trail.n_cycle > 0
+              ? "the run is no longer a cycle that violates the property"
+              : "the run does not end in the error that the trail records";
+  if (s->shows_part)
+    follow_print(l, &part, why);
+  return loaded_fail(
+      l, 2,
+      "%s is not a trail of %s since the model has changed: %s; run cairn check to "
+      "look for other counterexamples",
+      s->path, l->path, why);
+}
+
+/* Seeks the run by its statements. An edit may let more of them be merged than the run allows,
+ * so it is also sought without merging. False after a message. */
+static bool follow_names(struct open_trail *s) {
+  struct loaded *l = s->loaded;
+  struct adoption adoption = {s, NULL};
+  s->file.paths.n = 0;
+  if (follow_claims(s, &adoption))
+    return true;
+  if (l->model != NULL && (l->reductions & REDUCE_MERGE)) {
+    open_trail_close(s);
+    l->reductions &= ~(unsigned)REDUCE_MERGE;
+    if (!loaded_recompile(l, l->o, false))
+      return false;
+    if (follow_claims(s, &adoption))
+      return true;
+  }
+  return fail_edited(s, adoption.why);
+}
+
+/* Validates the trail, if need be by the names of its statements, with another claim of the
+ * same name, or with the layouts of earlier releases. False after a message. */
 static bool trail_holds(struct open_trail *s) {
+  const struct search_error recorded = s->file.error;
   const char *why = open_trail_validate(s);
   if (why == NULL)
     return true;
+  if (s->is_edited && s->file.statements.first != NULL &&
+      recorded.trail.initial < s->ts->shape->n_initial) {
+    s->file.error = recorded;
+    return follow_names(s);
+  }
   for (;;) {
     const bool has_namesake = find_claim(s, s->n_claims_tried + 1) != NULL;
     if (!has_namesake && !loosen_bound(s))
@@ -343,10 +423,19 @@ static bool confirm(struct open_trail *s) {
   return holds;
 }
 
-bool open_trail(struct open_trail *s, struct loaded *loaded, const char *path) {
-  *s = (struct open_trail){.loaded = loaded, .path = path};
+static bool open_all(struct open_trail *s) {
   return find_file(s) && read_file(s) && take_options(s) && load_model(s) && open_product(s) &&
          confirm(s);
+}
+
+bool open_trail(struct open_trail *s, struct loaded *loaded, const char *path) {
+  *s = (struct open_trail){.loaded = loaded, .path = path};
+  return open_all(s);
+}
+
+bool open_trail_or_show(struct open_trail *s, struct loaded *loaded, const char *path) {
+  *s = (struct open_trail){.loaded = loaded, .path = path, .shows_part = true};
+  return open_all(s);
 }
 
 void open_trail_close(struct open_trail *s) {

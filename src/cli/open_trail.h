@@ -18,6 +18,7 @@ struct open_trail {
   struct ts *guided;  /* the model, if the trail names events by their steps; or NULL */
   bool is_edited;     /* the model is not the one for which the trail was written */
   /* Private: */
+  bool shows_part;         /* see open_trail_or_show() */
   struct claim claim;      /* the claim that the trail names */
   uint32_t n_claims_tried; /* of that name */
   struct options merged; /* the user's options, plus those from the file that were not given */
@@ -33,11 +34,19 @@ struct open_trail {
  * after a message, with loaded->status set. The struct must not move afterwards. */
 bool open_trail(struct open_trail *, struct loaded *, const char *path);
 
+/* Like open_trail(). If an edit has made the run impossible, it first prints the steps that
+ * remain possible, and the reason, to standard output. */
+bool open_trail_or_show(struct open_trail *, struct loaded *, const char *path);
+
 /* Call this before loaded_close(), also after a failure. A zeroed struct may be closed. */
 void open_trail_close(struct open_trail *);
 
 /* Private: why the loaded model does not confirm the trail, or NULL if it does. */
 const char *open_trail_validate(struct open_trail *);
+/* Private: likewise for a run of an edited model, in which the error may have another number.
+ * `last` is the edge of its last event. If the result is NULL, the run replaces the trail's. */
+const char *open_trail_adopt(struct open_trail *, const struct search_trail *,
+                             const struct ts_edge *last);
 /* Private: true if the trail shows that an expression of --reachable can hold. */
 bool open_trail_is_witness(const struct open_trail *);
 

@@ -8,6 +8,7 @@
 #include "report/trail/cause.h"
 #include "report/trail/cycle.h"
 #include "ts/memory.h"
+#include "ts/product/product.h"
 
 /* Called for each step of the replay: keeps the last edge and the last state. */
 static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
@@ -75,8 +76,11 @@ static bool error_holds(struct open_trail *s) {
     return error->index == TS_NONE && is_deadlock(s);
   case SEARCH_ASSERTION:
   case SEARCH_INVARIANT:
-  case SEARCH_CLAIM:
     return property_fails(s, error->kind, error->index);
+  case SEARCH_CLAIM: /* older trails go one step further; see claim_end.h */
+    return property_fails(s, error->kind, error->index) ||
+           (s->product != NULL && error->index + 1 == s->ts->shape->n_properties &&
+            ts_product_fails_next(s->ts, s->state, s->length));
   case SEARCH_MODEL_ERROR:
     return evaluation_fails(s, error->index);
   case SEARCH_NO_ERROR: /* written by putrail(), or for a query about a net */
@@ -161,4 +165,38 @@ const char *open_trail_validate(struct open_trail *s) {
     return arena_printf(arena, "the run ends in another error than '%s'", s->file.cause);
   return fairness_holds(s) ? NULL
                            : "the cycle does not satisfy the fairness that the trail records";
+}
+
+/* The first number from `from` on that the recorded error may have now, or TS_NONE. Errors
+ * without a cause can be told apart only by their numbers, unless they are the only one of
+ * their kind. */
+static uint32_t next_index(const struct open_trail *s, uint32_t from) {
+  const struct ts_shape *shape = s->ts->shape;
+  const struct search_error *error = &s->file.error;
+  if (error->in_last_event || error->index == TS_NONE || s->n_events != error->trail.n_events)
+    return TS_NONE;
+  if (error->kind == SEARCH_MODEL_ERROR)
+    return from < shape->n_faults ? from : TS_NONE;
+  if (error->kind == SEARCH_INVARIANT && s->file.n_invariants > 1)
+    return TS_NONE;
+  while (from < shape->n_properties &&
+         search_property_error(&shape->property[from]) != error->kind)
+    from++;
+  return from < shape->n_properties ? from : TS_NONE;
+}
+
+const char *open_trail_adopt(struct open_trail *s, const struct search_trail *run,
+                             const struct ts_edge *last) {
+  struct search_error *error = &s->file.error;
+  const struct search_error recorded = *error;
+  error->trail = *run;
+  error->index = error->in_last_event && last->kind != TS_FINE ? last->fault : error->index;
+  const char *why = open_trail_validate(s);
+  for (uint32_t i = 0; why != NULL && (i = next_index(s, i)) != TS_NONE; i++) {
+    error->index = i;
+    why = error_holds(s) && cause_holds(s) ? NULL : why;
+  }
+  if (why != NULL)
+    *error = recorded;
+  return why;
 }

@@ -1,47 +1,57 @@
-/* several.c - `cairn check` with several models, or several sizes of one: a table, and one exit
- * status.
+/* several.c - `cairn test`, and `cairn check` with several models or several sizes of one: a
+ * table, and one exit status.
  *
  * They are checked one after the other, each in a child process (child.h), and the reports are
  * assembled from the replies.
  */
 #include "cli/several.h"
 
-#include "cli/child.h"
-#include "cli/sizes.h"
-#include "driver/load/loader.h"
+#include "cli/listed.h"
+#include "cli/several_table.h"
 #include "driver/output/target.h"
 #include "options/errors.h"
 
 #include "base/clock.h"
 #include "base/source.h"
-#include "base/utf8.h"
-#include "report/format/number.h"
+#include "report/format/json.h"
 #include "report/format/outfile.h"
-#include "report/format/style.h"
 #include "report/result/junit.h"
 
 #include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
 
-struct several {
-  const struct options *o;
-  struct arena *arena;
-  struct several_paths paths;
-  struct sizes sizes;  /* n is 0 without --vary */
-  struct child *reply; /* n_all of them, of which the first n have run */
-  uint32_t n, n_all, n_printed;
-  int width; /* of the first column, once the heading is printed */
-};
+static const char how_to_list[] = "add a comment such as /* cairn test: --expect verified */";
 
 static bool is_folder(const char *path) {
   struct stat info;
   return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
 }
 
+static bool has_several_models(const struct options *o) {
+  return o->n_operands > 1 || (o->n_operands == 1 && is_folder(o->operand[0]));
+}
+
+/* An option that needs a single check, or OPTIONS. Sizes end at a violation, so they can share
+ * the file of --trail. */
+static enum option single_option(const struct options *o) {
+  static const enum option single[] = {OPTION_TRAIL, OPTION_CHECKPOINT, OPTION_RESUME,
+                                       OPTION_QUERIES, OPTION_ALL_TRAILS};
+  for (uint32_t i = !has_several_models(o); i < sizeof single / sizeof *single; i++)
+    if (o->value[single[i]].given)
+      return single[i];
+  return OPTIONS;
+}
+
+/* A single size has a table too, unless that rules out the model or an option. */
 bool several_is_requested(const struct options *o) {
-  return o->value[OPTION_VARY].given || o->n_operands > 1 ||
-         (o->n_operands == 1 && is_folder(o->operand[0]));
+  bool has_several_sizes = false;
+  uint32_t cursor = 0;
+  for (const char *text; (text = options_next(o, OPTION_VARY, &cursor)) != NULL;)
+    has_several_sizes |= strpbrk(text, ".,") != NULL;
+  return has_several_models(o) || has_several_sizes ||
+         (o->value[OPTION_VARY].given && single_option(o) == OPTIONS &&
+          strcmp(o->operand[0], "-") != 0);
 }
 
 /* ---- the combined report ---- */
@@ -57,101 +67,33 @@ static enum outcome_verdict verdict_of_all(const struct several *s) {
   return s->n < s->n_all ? OUTCOME_INCONCLUSIVE : OUTCOME_VERIFIED;
 }
 
-static uint32_t count_vacuous(const struct several *s) {
-  uint32_t n = 0;
-  for (uint32_t i = 0; i < s->n; i++)
-    n += s->reply[i].head.is_vacuous;
-  return n;
-}
-
-static const char *label_of(const struct several *s, uint32_t i) {
-  return s->sizes.n > 0 ? sizes_label(&s->sizes, i) : s->reply[i].title;
-}
-
-static void print_row(const struct several *s, uint32_t i, int width) {
-  static const char *const style[] = {[OUTCOME_VERIFIED] = STYLE_GOOD,
-                                      [OUTCOME_VIOLATED] = STYLE_BAD,
-                                      [OUTCOME_INCONCLUSIVE] = STYLE_WARN,
-                                      [OUTCOME_REJECTED] = STYLE_BAD};
-  const struct child_head *head = &s->reply[i].head;
-  const bool color = loaded_color(s->o, stdout), varies = s->sizes.n > 0;
-  printf("%s%*s  %s%-12s%s", label_of(s, i), width - utf8_width(label_of(s, i)), "",
-         style_on(color, style[head->verdict]), outcome_verdict_name(head->verdict),
-         style_off(color));
-  if (head->searched)
-    printf("  %13s  %9s", number_grouped(varies ? head->largest : head->stored).at,
-           number_seconds(head->seconds).at);
-  else
-    printf("  %13s  %9s", "-", "-");
-  if (varies)
-    printf("  %10s%s", head->searched ? number_bytes(head->resident).at : "-",
-           head->is_reduced ? "  reduced" : "");
-  puts(head->is_vacuous ? "  vacuous" : "");
-}
-
-/* Prints what stands under a row. What makes a pass vacuous is not repeated for each size. */
-static void print_details(const struct several *s, uint32_t i) {
-  const struct child *reply = &s->reply[i];
-  const char *remarks = reply->text[CHILD_REMARKS];
-  const bool fails = reply->head.verdict != OUTCOME_VERIFIED;
-  if (fails && reply->text[CHILD_SENTENCE][0] != '\0')
-    printf("    %s\n", reply->text[CHILD_SENTENCE]);
-  if (fails && reply->text[CHILD_TRAIL_COMMAND][0] != '\0')
-    printf("    %s\n", reply->text[CHILD_TRAIL_COMMAND]);
-  fputs(reply->text[CHILD_WITNESSES], stdout);
-  if (s->sizes.n == 0 || i == 0 || strcmp(remarks, reply[-1].text[CHILD_REMARKS]) != 0)
-    fputs(remarks, stdout);
-  for (const char *line = reply->text[CHILD_PROFILE]; *line != '\0';) {
-    const int n = (int)strcspn(line, "\n");
-    printf("    %.*s\n", n, line);
-    line += n + (line[n] == '\n');
-  }
-}
-
-static void print_counts(const struct several *s) {
-  static const enum outcome_verdict all[] = {OUTCOME_VERIFIED, OUTCOME_VIOLATED,
-                                             OUTCOME_INCONCLUSIVE, OUTCOME_REJECTED};
-  const char *mark = ": ";
-  printf("\n%u %s%s", s->n_all, s->sizes.n > 0 ? "size" : "model", number_plural(s->n_all));
-  for (uint32_t k = 0; k < sizeof all / sizeof *all; k++) {
-    uint32_t n = 0;
+/* Likewise for the statuses. */
+static int status_of_all(const struct several *s) {
+  static const int order[] = {2, 1, 3};
+  for (uint32_t k = 0; k < sizeof order / sizeof *order; k++)
     for (uint32_t i = 0; i < s->n; i++)
-      n += s->reply[i].head.verdict == all[k];
-    if (n > 0) {
-      printf("%s%u %s", mark, n, outcome_verdict_name(all[k]));
-      mark = ", ";
-    }
-  }
-  if (s->n < s->n_all)
-    printf("%s%u not checked", mark, s->n_all - s->n);
-  if (count_vacuous(s) > 0)
-    printf("; %u with a vacuous pass", count_vacuous(s));
-  putchar('\n');
+      if (s->reply[i].head.status == order[k])
+        return order[k];
+  return s->n < s->n_all ? 3 : 0;
 }
 
-/* Prints the rows that are new, after the heading if they are the first. */
-static void print_rows(struct several *s) {
-  const bool varies = s->sizes.n > 0;
-  if (s->width == 0) {
-    s->width = 5;
-    for (uint32_t i = 0; i < (varies ? s->n_all : s->n); i++)
-      s->width = utf8_width(label_of(s, i)) > s->width ? utf8_width(label_of(s, i)) : s->width;
-    printf("%s%-*s  %-12s  %13s  %9s%s\n", s->o->value[OPTION_STATS].given ? "\n" : "",
-           s->width, varies ? "size" : "model", "verdict", "states", "time",
-           varies ? "      memory" : "");
+/* Writes the member "checks", with a comma. It has an entry for each element of "models". */
+static void write_checks(const struct several *s, FILE *out) {
+  struct json json;
+  fputs("  \"checks\": ", out);
+  json_begin(&json, out);
+  json_array(&json, NULL, true);
+  for (uint32_t i = 0; i < s->n; i++) {
+    if (s->reply[i].text[CHILD_JSON][0] == '\0')
+      continue;
+    json_object(&json, NULL, true);
+    json_string(&json, "position", s->reply[i].label);
+    json_string(&json, "options", s->reply[i].words);
+    json_bool(&json, "passed", s->reply[i].head.status == 0);
+    json_close_object(&json);
   }
-  for (; s->n_printed < s->n; s->n_printed++) {
-    print_row(s, s->n_printed, s->width);
-    if (!s->o->value[OPTION_QUIET].given)
-      print_details(s, s->n_printed);
-  }
-}
-
-static void print_table(struct several *s) {
-  print_rows(s);
-  if (s->sizes.n > 0)
-    sizes_print_estimate(&s->sizes, s->reply, s->n);
-  print_counts(s);
+  json_close_array(&json);
+  fputs(",\n", out);
 }
 
 static void write_objects(const struct several *s, FILE *out) {
@@ -159,6 +101,8 @@ static void write_objects(const struct several *s, FILE *out) {
           CAIRN_VERSION, outcome_verdict_name(verdict_of_all(s)));
   if (s->sizes.n > 0)
     sizes_write(&s->sizes, s->reply, s->n, out);
+  if (several_is_test(s))
+    write_checks(s, out);
   fprintf(out, "  \"not_checked\": %u,\n  \"models\": [\n", s->n_all - s->n);
   const char *comma = "";
   for (uint32_t i = 0; i < s->n; i++)
@@ -213,11 +157,9 @@ static int open_report(const struct several *s, const struct report *report,
 }
 
 static int write_reports(struct several *s, struct outfile *out) {
-  int status = outcome_verdict_status(verdict_of_all(s));
-  if (status != 2 && s->o->value[OPTION_FAIL_VACUOUS].given && count_vacuous(s) > 0)
-    status = 1;
+  int status = status_of_all(s);
   if (!options_to_stdout(s->o, OPTION_JSON))
-    print_table(s);
+    several_print_table(s);
   for (uint32_t i = 0; i < N_REPORTS; i++) {
     if (out[i].file == NULL)
       continue;
@@ -231,7 +173,26 @@ static int write_reports(struct several *s, struct outfile *out) {
   return status;
 }
 
-/* Lists the checks, each with its own options. */
+/* Lists the checks of `cairn test`. Returns 0, or the exit status. */
+static int list_tests(struct several *s) {
+  struct children all = {0};
+  for (uint32_t i = 0; i < s->paths.n; i++) {
+    const char *path = s->paths.at[i];
+    const uint32_t before = all.n;
+    const char *why = listed_read(s->arena, s->o, path, &all);
+    if (why != NULL)
+      return fail_with(2, "%s: %s", path, why);
+    s->n_unlisted += all.n == before;
+    for (uint32_t k = 0; all.n == before && k < s->o->n_operands; k++)
+      if (options_operand(s->o, k) == path)
+        return fail_with(2, "%s lists no check: %s", path, how_to_list);
+  }
+  s->reply = all.at;
+  s->n_all = all.n;
+  return all.n > 0 ? 0 : fail_with(2, "none of these models lists a check: %s", how_to_list);
+}
+
+/* Lists the checks of `cairn check`, each with its own options. */
 static void list_checks(struct several *s) {
   s->n_all = s->sizes.n > 0 ? s->sizes.n : s->paths.n;
   s->reply = ARENA_ARRAY(s->arena, s->n_all, struct child);
@@ -240,15 +201,16 @@ static void list_checks(struct several *s) {
     *own = *s->o;
     own->n_operands = 1;
     own->operand[0] = s->paths.at[s->sizes.n > 0 ? 0 : i];
-    s->reply[i] = (struct child){.o = own, .title = own->operand[0]};
+    s->reply[i] = (struct child){.o = own, .title = own->operand[0], .label = own->operand[0]};
     if (s->sizes.n > 0) {
       sizes_apply(&s->sizes, i, own);
-      s->reply[i].title = arena_printf(s->arena, "%s %s", own->operand[0], label_of(s, i));
+      s->reply[i].label = sizes_label(&s->sizes, i);
+      s->reply[i].title = arena_printf(s->arena, "%s %s", own->operand[0], s->reply[i].label);
     }
   }
 }
 
-/* Makes the next check. Sizes of one model usually have the same warnings, which are shown
+/* Makes the next check. The checks of one model usually have the same warnings, which are shown
  * once. False if no process could be started. */
 static bool check_next(struct several *s) {
   struct child *reply = &s->reply[s->n];
@@ -256,26 +218,40 @@ static bool check_next(struct several *s) {
     printf("%s%s:\n", s->n > 0 ? "\n" : "", reply->title);
   if (!child_run(reply, s->arena))
     return false;
-  if (s->sizes.n == 0 || s->n == 0 ||
+  const bool repeats_models = s->sizes.n > 0 || several_is_test(s);
+  if (!repeats_models || s->n == 0 ||
+      strcmp(reply->o->operand[0], reply[-1].o->operand[0]) != 0 ||
       strcmp(reply->text[CHILD_MESSAGES], reply[-1].text[CHILD_MESSAGES]) != 0)
     child_show_messages(reply);
   s->n++;
-  if (s->sizes.n > 0 && !s->o->value[OPTION_STATS].given &&
+  if (repeats_models && !s->o->value[OPTION_STATS].given &&
       !options_to_stdout(s->o, OPTION_JSON))
-    print_rows(s); /* the next size may take much longer */
+    several_print_rows(s); /* the next check may take much longer */
   return true;
 }
 
-/* Sizes end at the first that is not verified. */
+/* Sizes end at the first that is not verified, or not as expected. */
 static bool goes_on(const struct several *s) {
-  return s->n < s->n_all && !clock_stop_requested() &&
-         (s->sizes.n == 0 || s->n == 0 || s->reply[s->n - 1].head.verdict == OUTCOME_VERIFIED);
+  const struct option_value *v = s->o->value;
+  if (s->n == s->n_all || clock_stop_requested())
+    return false;
+  if (s->n == 0)
+    return true;
+  const struct child_head *last = &s->reply[s->n - 1].head;
+  if (s->sizes.n > 0 &&
+      (v[OPTION_EXPECT].given ? last->status != 0 : last->verdict != OUTCOME_VERIFIED))
+    return false;
+  return !v[OPTION_FAIL_FAST].given ||
+         (several_is_test(s) ? last->status == 0 : last->status != 1);
 }
 
 static int check_all(struct several *s) {
   struct outfile out[N_REPORTS] = {{0}};
   int status = 0;
-  list_checks(s);
+  if (several_is_test(s))
+    status = list_tests(s);
+  else
+    list_checks(s);
   for (uint32_t i = 0; i < N_REPORTS && status == 0; i++)
     status = open_report(s, &reports[i], &out[i]);
   clock_watch_signals();
@@ -293,12 +269,14 @@ static int check_all(struct several *s) {
 /* Collects the files named, and the models in the directories named. Returns 0, or the exit
  * status. */
 static int find_models(struct several *s) {
-  for (uint32_t i = 0; i < s->o->n_operands; i++) {
-    const char *path = options_operand(s->o, i);
+  for (uint32_t i = 0; i < s->o->n_operands || i == 0; i++) {
+    const char *path = s->o->n_operands == 0 ? "." : options_operand(s->o, i);
     const uint32_t before = s->paths.n;
     if (strcmp(path, "-") == 0)
       return fail_with(2, "standard input cannot be %s: name a file",
-                       s->o->n_operands > 1 ? "one of several models" : "read for each size");
+                       several_is_test(s)     ? "tested"
+                       : s->o->n_operands > 1 ? "one of several models"
+                                              : "read for each size");
     if (!is_folder(path))
       *ARENA_PUSH(s->arena, &s->paths) = path;
     else if (!folder_models(s->arena, path, &s->paths))
@@ -308,24 +286,29 @@ static int find_models(struct several *s) {
           2, "%s: this directory has no models: expected files ending in .pml, .dve or .pnml",
           path);
   }
+  for (uint32_t i = 0; s->o->n_operands == 0 && i < s->paths.n; i++)
+    s->paths.at[i] += strlen("./");
   return 0;
 }
 
-/* Refuses options that need a single model. Returns 0, or the exit status. */
-static int check_options(const struct options *o) {
-  static const enum option alone[] = {OPTION_TRAIL, OPTION_CHECKPOINT, OPTION_RESUME,
-                                      OPTION_QUERIES, OPTION_ALL_TRAILS};
-  const bool varies = o->value[OPTION_VARY].given;
-  if (varies && (o->n_operands > 1 || is_folder(o->operand[0])))
-    return fail_with(2, "--vary applies to a single model: name one file");
-  for (uint32_t i = varies; i < sizeof alone / sizeof *alone; i++) /* one size can fail */
-    if (o->value[alone[i]].given)
-      return fail_with(2,
-                       varies ? "--%s applies to a single size: leave it out, or use -D"
-                              : "--%s applies to a single model: leave it out, or check this "
-                                "model alone",
-                       options_entry(alone[i])->name);
-  return 0;
+/* Reads the sizes, and refuses options that need a single check. Returns 0, or the exit status.
+ * With several models, a single size applies to each. */
+static int check_options(struct several *s) {
+  const char *why = sizes_read(&s->sizes, s->o, s->arena);
+  const enum option single = single_option(s->o);
+  if (why != NULL)
+    return fail_with(2, "%s", why);
+  if (has_several_models(s->o) && s->sizes.n > 1)
+    return fail_with(2, "--vary applies to a single model: name one file, or give one value");
+  s->sizes.n = has_several_models(s->o) ? 0 : s->sizes.n;
+  if (single == OPTIONS)
+    return 0;
+  return fail_with(2,
+                   s->sizes.n > 0
+                       ? "--%s applies to a single size: leave it out, or give --vary one value"
+                       : "--%s applies to a single model: leave it out, or check this "
+                         "model alone",
+                   options_entry(single)->name);
 }
 
 int several_check(const struct options *o) {
@@ -336,9 +319,7 @@ int several_check(const struct options *o) {
   int status = 3;
   if (s.arena != NULL && setjmp(on_exhausted) == 0) {
     arena_guard(s.arena, &on_exhausted);
-    status = check_options(o);
-    if (status == 0)
-      status = sizes_read(&s.sizes, o, s.arena);
+    status = check_options(&s);
     if (status == 0)
       status = find_models(&s);
     if (status == 0)

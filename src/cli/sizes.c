@@ -6,8 +6,6 @@
  */
 #include "cli/sizes.h"
 
-#include "options/errors.h"
-
 #include "report/format/number.h"
 
 #include <ctype.h>
@@ -99,7 +97,7 @@ static int compare_sizes(const void *a, const void *b) {
   return sum != 0 ? sum : first;
 }
 
-int sizes_read(struct sizes *s, const struct options *o, struct arena *arena) {
+const char *sizes_read(struct sizes *s, const struct options *o, struct arena *arena) {
   uint32_t cursor = 0, n = 1;
   *s = (struct sizes){.arena = arena};
   for (const char *text; (text = options_next(o, OPTION_VARY, &cursor)) != NULL;) {
@@ -107,16 +105,16 @@ int sizes_read(struct sizes *s, const struct options *o, struct arena *arena) {
     if (why == NULL && (n *= s->macro[s->n_macros - 1].n) > MAX_SIZES)
       why = "the combinations are more than 10,000 sizes";
     if (why != NULL)
-      return fail_with(2, "--vary %.60s: %s", text, why);
+      return arena_printf(arena, "--vary %.60s: %s", text, why);
   }
   if (s->n_macros == 0)
-    return 0;
+    return NULL;
   s->size = ARENA_ARRAY(arena, n, struct sizes_size);
   for (; s->n < n; s->n++)
     for (uint32_t i = 0, rest = s->n; i < s->n_macros; rest /= s->macro[i++].n)
       s->size[s->n].rank[i] = rest % s->macro[i].n;
   qsort(s->size, n, sizeof *s->size, compare_sizes);
-  return 0;
+  return NULL;
 }
 
 /* The value of this rank. The one after the last continues the last step. */
@@ -233,6 +231,9 @@ static bool estimate(const struct sizes *s, const struct child *child, uint32_t 
   const enum outcome_verdict last = n == 0 ? OUTCOME_REJECTED : child[n - 1].head.verdict;
   if (last == OUTCOME_VIOLATED || last == OUTCOME_REJECTED)
     return false;
+  for (uint32_t i = 0; i + 1 < n; i++)
+    if (child[i].head.verdict != OUTCOME_VERIFIED) /* as --expect may allow */
+      return false;
   struct point *point = ARENA_ARRAY(s->arena, n, struct point);
   n -= last != OUTCOME_VERIFIED;
   for (uint32_t i = 0; i < s->n_macros; i++) {

@@ -23,8 +23,8 @@ struct sizes {
   } * size;
 };
 
-/* Returns 0, or the exit status after a message. Without --vary there are no sizes. */
-int sizes_read(struct sizes *, const struct options *, struct arena *);
+/* Returns what is wrong, or NULL. Without --vary there are no sizes. */
+const char *sizes_read(struct sizes *, const struct options *, struct arena *);
 /* "N=2 K=3" */
 const char *sizes_label(const struct sizes *, uint32_t i);
 /* Makes each --vary of the options name only its value in size i. */

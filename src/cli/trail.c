@@ -7,8 +7,12 @@ int command_trail_with(const struct options *o, bool (*show)(const struct shown 
                        void *context) {
   struct loaded loaded;
   struct open_trail trail = {0};
+  const bool is_text = show == shown_print && !o->value[OPTION_QUIET].given &&
+                       !o->is_for_spin && !options_to_stdout(o, OPTION_JSON) &&
+                       !options_to_stdout(o, OPTION_SVG) && !options_to_stdout(o, OPTION_HTML);
   const bool ok = loaded_start(&loaded, o) &&
-                  open_trail(&trail, &loaded, o->n_operands > 1 ? o->operand[1] : NULL) &&
+                  (is_text ? open_trail_or_show : open_trail)(
+                      &trail, &loaded, o->n_operands > 1 ? o->operand[1] : NULL) &&
                   show(&(struct shown){&loaded, trail.ts, &trail.file.error, trail.path,
                                        trail.file.fairness, context});
   open_trail_close(&trail);

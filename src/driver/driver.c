@@ -7,6 +7,7 @@
 #include "driver/nets/queries.h"
 #include "driver/output/outputs.h"
 #include "driver/output/print.h"
+#include "driver/plan/expect.h"
 #include "driver/plan/threads.h"
 #include "driver/schedule/runner.h"
 #include "driver/schedule/schedule.h"
@@ -14,6 +15,7 @@
 
 #include "base/clock.h"
 #include "base/guard.h"
+#include "report/result/expected.h"
 #include "report/trail/why.h"
 #include "search/frontier/frontier.h"
 
@@ -143,6 +145,7 @@ static bool load(struct driver *d) {
   rerun_prepare(&d->rerun, l, &d->checkpoint);
   if (d->plan.ranks != NULL)
     d->identity = cluster_identify(l, d->checkpoint.headers, d->checkpoint.resumed.id);
+  why = why != NULL ? why : expect_refusal(&d->plan);
   if (why == NULL && !is_follower(d))
     why = checkpoint_keep_old(&d->checkpoint, l->arena);
   return why == NULL || job_refuse(&d->job, why);
@@ -195,6 +198,7 @@ static void finish(struct driver *d) {
   struct attempt *shown = d->summary.shown;
   if (shown == NULL) {
     loaded_fail(&d->loaded, 3, "%s", d->outcome->reason);
+    expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);
     return;
   }
   d->result.outcome = d->outcome = &shown->outcome;
@@ -215,13 +219,15 @@ static void finish(struct driver *d) {
   record_costs(d);
   schedule_close(&d->job);
   d->outcome->vacuity = d->job.vacuity;
+  expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);
 }
 
 /* Lets the time limit or an interrupt stop a long call of the model's own code, even outside a
  * search. */
 static bool is_time_up(void *driver) {
   const struct driver *d = driver;
-  return job_stop_reason(&d->job) != SEARCH_NO_LIMIT;
+  const enum search_limit reason = job_stop_reason(&d->job);
+  return reason == SEARCH_TIME || reason == SEARCH_INTERRUPTED;
 }
 
 static void record_out_of_memory(struct driver *d) {
@@ -308,9 +314,11 @@ const struct driver_result *driver_result(const struct driver *d) {
 
 void driver_print(struct driver *d, FILE *out) {
   const struct guard_stop outer = guard_stop_by((struct guard_stop){is_time_up, d});
-  if (d->outcome->verdict != OUTCOME_REJECTED)
+  if (d->outcome->verdict != OUTCOME_REJECTED) {
     print_report(&d->loaded, d->outcome,
                  d->summary.shown == NULL ? NULL : &d->summary.shown->rerun, out);
+    expected_print(d->outcome, loaded_color(d->loaded.o, out), out);
+  }
   guard_stop_by(outer);
 }
 
@@ -326,6 +334,7 @@ void driver_write_trail(struct driver *d) {
     return;
   a->numbered.loaded = attempt_shown(a);
   a->numbered.replay = NULL;
+  a->numbered.ts = a->system.base;
   numbered_write(&a->numbered, a->result.next_trail, &a->result.error);
 }
 

@@ -12,7 +12,7 @@ driver_lib = static_library('driver', files(
   'nets/answers.c', 'nets/audits.c', 'nets/flaws.c', 'nets/observers.c', 'nets/proofs.c', 'nets/queries.c',
   'nets/shortcuts.c', 'nets/soundness.c', 'nets/tasks.c', 'nets/temporal.c', 'nets/visitor.c', 'nets/widen.c',
   'output/outputs.c', 'output/print.c', 'output/rerun.c', 'output/target.c',
-  'plan/plan.c', 'plan/stages.c', 'plan/threads.c',
+  'plan/expect.c', 'plan/plan.c', 'plan/stages.c', 'plan/threads.c',
   'schedule/activities.c', 'schedule/bounded.c', 'schedule/plain.c', 'schedule/probes.c', 'schedule/runner.c',
   'schedule/schedule.c', 'schedule/symbolic.c', 'schedule/turns.c', 'schedule/waiting.c',
   'symbolic/net_answers.c', 'symbolic/net_questions.c',

@@ -1,4 +1,5 @@
-/* mode.h - settings that make the driver behave like Spin's verifier, pan. */
+/* mode.h - settings that make the driver behave like Spin's verifier, pan, or serve `cairn
+ * test`. */
 #ifndef CAIRN_DRIVER_MODE_H
 #define CAIRN_DRIVER_MODE_H
 
@@ -17,6 +18,9 @@ struct driver_mode { /* all zero: behave like `cairn check` */
    */
   const char *trail_stem, *trail_suffix;
   bool keeps_trails;
+  /* If set, only unexpected violations leave a trail, with this before the extension of its
+   * name. */
+  const char *test_suffix;
   /* Callbacks, or NULL; only with a stem. A search that begins replaces the one before it. */
   void *context;
   void (*search_begins)(void *context);

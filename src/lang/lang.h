@@ -43,9 +43,10 @@ struct language_options {
   uint32_t n_conditions;
   bool as_spin;            /* follow Spin where it departs from its language reference */
   bool reads_input;        /* a simulation: `chan STDIN` gets a buffer for the input */
+  bool keeps_text;         /* the model keeps its text after preprocessing */
   bool allow_c;            /* C code in the model may run */
   bool no_remarks;         /* no notes on where Spin differs */
-  bool no_suspects;        /* no warnings of hidden globals and misplaced mtype names */
+  bool no_suspects;        /* no warnings of valid text that is probably a mistake */
   unsigned compiler;       /* enum native_compiler: for models in C */
   bool backward;           /* compute predecessors, if the model allows it */
   bool lists_predecessors; /* predecessors will often be listed, not only counted */

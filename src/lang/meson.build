@@ -1,5 +1,5 @@
 lang_sources = []
-lang_sources += files('claim_alphabet.c', 'claim_stutter.c', 'conditions.c', 'find_word.c', 'formula.c',
+lang_sources += files('claim_alphabet.c', 'claim_stutter.c', 'comparisons.c', 'conditions.c', 'find_word.c', 'formula.c',
   'formula_macros.c', 'lang.c', 'languages.c')
 subdir('c')
 subdir('dve')

@@ -170,6 +170,9 @@ static bool has_cli_only_option(struct cairn *c, const struct options *o) {
   const char *json = o->value[OPTION_JSON].text;
   if (o->value[OPTION_MPI].given)
     return library_fail(c, "--mpi is for the command line; the library has --threads");
+  if (o->value[OPTION_EXPECT].given)
+    return library_fail(c,
+                        "--expect is for the command line: compare the result of cairn_run()");
   if (json == NULL || strcmp(json, "-") != 0)
     return o->wants_help &&
            library_fail(c, "help is for the command line: see `cairn check --help`");

@@ -49,6 +49,7 @@ static void add_variable(struct shape_builder *s, uint32_t i, struct ts_variable
                                    .first_slot = i,
                                    .n_slots = 1,
                                    .is_location = slot->is_unit,
+                                   .is_unit = slot->is_unit,
                                    .type = slot->is_unit ? "unit" : "tokens",
                                    .position = group->position};
   *ts_slot = (struct ts_slot){

@@ -29,11 +29,12 @@ static bool check_targets(struct options *o) {
 }
 
 /* Options that print to standard output conflict with an output file that is sent there.
- * --quiet counts except with `check`, where its entry just repeats --stats. */
+ * --quiet counts except with `check` and `test`, where its entry just repeats --stats. */
 static bool check_stdout(struct options *o) {
   static const enum option file[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
-  const enum option shown[] = {OPTION_INTERACTIVE, OPTION_SEQUENCE, OPTION_STATS,
-                               o->command != COMMAND_CHECK ? OPTION_QUIET : OPTION_STATS};
+  const enum option shown[] = {
+      OPTION_INTERACTIVE, OPTION_SEQUENCE, OPTION_STATS,
+      o->command == COMMAND_CHECK || o->command == COMMAND_TEST ? OPTION_STATS : OPTION_QUIET};
   for (uint32_t i = 0; i < sizeof file / sizeof file[0]; i++)
     for (uint32_t k = 0; k < sizeof shown / sizeof shown[0]; k++)
       if (options_to_stdout(o, file[i]) && o->value[shown[k]].given)
@@ -46,6 +47,7 @@ static bool check_stdout(struct options *o) {
 /* Outputs must not overwrite each other or the input, and standard input has only one
  * reader. */
 static bool check_files(struct options *o) {
+  const bool has_models = o->command == COMMAND_CHECK || o->command == COMMAND_TEST;
   if (options_to_stdout(o, OPTION_TRAIL))
     return options_fail(
         o, "--trail needs a file; standard output shows the counterexample anyway");
@@ -54,7 +56,7 @@ static bool check_files(struct options *o) {
   if (!check_targets(o) || !check_stdout(o))
     return false;
   for (uint32_t i = 0; i < sizeof output_options / sizeof output_options[0]; i++)
-    for (uint32_t k = 0; k < o->n_operands && (k == 0 || o->command == COMMAND_CHECK); k++)
+    for (uint32_t k = 0; k < o->n_operands && (k == 0 || has_models); k++)
       if (o->value[output_options[i]].given && !options_to_stdout(o, output_options[i]) &&
           source_same_file(o->value[output_options[i]].text, options_operand(o, k)))
         return options_fail(o, "--%s names the %s itself",
@@ -128,6 +130,30 @@ static bool check_numbering(struct options *o) {
   return true;
 }
 
+/* The names of properties are checked once the model is loaded (driver/plan/expect.c). */
+static bool check_expectations(struct options *o) {
+  const char *overall = NULL;
+  uint32_t cursor = 0;
+  for (const char *text; (text = options_next(o, OPTION_EXPECT, &cursor)) != NULL;) {
+    const char *verdict = options_expected_verdict(text);
+    if (strcmp(verdict, "verified") != 0 && strcmp(verdict, "violated") != 0 &&
+        strcmp(verdict, "inconclusive") != 0)
+      return options_fail(o,
+                          "--expect must be verified, violated or inconclusive, or NAME= and "
+                          "one of these, not '%.60s'",
+                          text);
+    if (verdict == text && overall != NULL && strcmp(overall, text) != 0)
+      return options_fail(o, "--expect %s and --expect %s contradict each other", overall,
+                          text);
+    if (verdict == text)
+      overall = text;
+    else if (o->value[OPTION_FAIL_FAST].given || o->value[OPTION_QUERIES].given)
+      return options_fail(o, "--expect %.60s needs a verdict for each property: leave out --%s",
+                          text, o->value[OPTION_QUERIES].given ? "queries" : "fail-fast");
+  }
+  return true;
+}
+
 /* Refuses the pairs in which option a makes option b pointless, and then runs the other
  * checks. */
 static bool check_conflicts(struct options *o) {
@@ -152,6 +178,7 @@ static bool check_conflicts(struct options *o) {
       {COMMAND_CHECK, OPTION_QUIET, OPTION_STATS, "only the verdict is printed"},
       {COMMAND_CHECK, OPTION_QUERIES, OPTION_FAIL_VACUOUS,
        "queries are answered, not verified"},
+      {COMMAND_CHECK, OPTION_QUERIES, OPTION_FAIL_FAST, "queries are answered, not verified"},
       {COMMAND_TRAIL, OPTION_SEQUENCE, OPTION_FULL, "a chart does not show states"},
       {COMMAND_TRAIL, OPTION_SVG, OPTION_FULL, "a chart does not show states"},
       {COMMAND_TRAIL, OPTION_HTML, OPTION_FULL, "the page always includes whole states"},
@@ -165,7 +192,7 @@ static bool check_conflicts(struct options *o) {
       return options_fail(o, "--%s has no effect with --%s: %s",
                           options_entry(clash[i].b)->name, options_entry(clash[i].a)->name,
                           clash[i].why);
-  return check_files(o) && check_values(o) && check_numbering(o);
+  return check_files(o) && check_values(o) && check_numbering(o) && check_expectations(o);
 }
 
 bool options_parse(struct options *o, int argc, char **argv, struct option_given *buffer) {

@@ -8,6 +8,7 @@
 
 #define IN_NONE      (1u << COMMAND_NONE)
 #define IN_CHECK     (1u << COMMAND_CHECK)
+#define IN_TEST      (1u << COMMAND_TEST)
 #define IN_SIM       (1u << COMMAND_SIM)
 #define IN_TRAIL     (1u << COMMAND_TRAIL)
 #define IN_INFO      (1u << COMMAND_INFO)
@@ -86,4 +87,9 @@ bool options_has_value(const struct options *o, enum option option, const char *
     if (strcmp(given, text) == 0)
       return true;
   return false;
+}
+
+const char *options_expected_verdict(const char *value) {
+  const char *equals = strrchr(value, '=');
+  return equals == NULL ? value : equals + 1;
 }

@@ -155,6 +155,9 @@ bool options_to_stdout(const struct options *, enum option);
 /* Whether a repeatable option was given with this text. */
 bool options_has_value(const struct options *, enum option, const char *text);
 
+/* The verdict in a value of --expect: what follows its last "=", or all of it. */
+const char *options_expected_verdict(const char *value);
+
 /* The table itself, for help, manual and completion. */
 enum option_kind {
   OPTION_FLAG,

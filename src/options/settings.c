@@ -16,7 +16,7 @@ static bool is_recorded(enum option option) {
       OPTION_JSON,     OPTION_TRAIL,       OPTION_FORCE,      OPTION_QUIET,
       OPTION_COLOR,    OPTION_COMPILER,    OPTION_HELP,       OPTION_JUNIT,
       OPTION_THREADS,  OPTION_MPI,         OPTION_PROFILE,    OPTION_FAIL_VACUOUS,
-      OPTION_NO_AUDIT, OPTION_ENGINE};
+      OPTION_NO_AUDIT, OPTION_ENGINE,      OPTION_EXPECT,     OPTION_FAIL_FAST};
   for (uint32_t i = 0; i < sizeof omitted / sizeof *omitted; i++)
     if (omitted[i] == option)
       return false;

@@ -100,6 +100,22 @@ struct outcome_vacuity {
   bool fails;       /* --fail-vacuous */
 };
 
+/* A verdict that --expect asks for, or implies. */
+struct outcome_expectation {
+  const char *name;     /* of the property, as in the table of them; NULL: the whole check */
+  uint32_t property;    /* as in outcome_finding; TS_NONE: the whole check */
+  const char *sentence; /* of the property's result, or NULL */
+  const char *trail_file;
+  enum outcome_verdict expected, found;
+  bool is_met;
+  bool is_implied; /* "verified", for a property that no --expect names */
+};
+
+struct outcome_expectations {
+  const struct outcome_expectation *at;
+  uint32_t n;
+};
+
 struct outcome_profile {
   struct profile_table table; /* empty unless one of these is set: */
   bool is_requested;
@@ -122,6 +138,7 @@ struct outcome {
   struct outcome_totals totals;
   struct audit_summary audit;
   struct outcome_vacuity vacuity;
+  struct outcome_expectations expectations;
   struct outcome_profile profile;
   const struct plan_report *plan; /* NULL: the automatic plan was not used */
   bool could_reduce;              /* --reduce auto would add a reduction */
@@ -192,9 +209,10 @@ bool outcome_has_witness(const struct outcome *);
 /* True if it showed that there is none. */
 bool outcome_is_unreachable(const struct outcome *);
 
-/* The exit status: 0 verified, 1 violated or failing as vacuous, 2 rejected, 3 inconclusive. */
+/* The exit status: 0 verified, 1 violated or failing as vacuous, 2 rejected, 3 inconclusive.
+ * With expectations it is 0 if all are met, 3 if only inconclusive results miss them, and
+ * otherwise 1. */
 int outcome_status(const struct outcome *);
-int outcome_verdict_status(enum outcome_verdict);
 
 /* One sentence about the error found; false if there is none. */
 bool outcome_error_text(const struct outcome *, char *text, size_t size);
@@ -247,7 +265,8 @@ void outcome_print_advice(const struct outcome *, FILE *);
 void outcome_print_checked(const struct outcome *, FILE *);
 /* Prints the unreached statements, if they are known. True if it printed any. */
 bool outcome_print_unreached(const struct outcome *, FILE *);
-/* The counterexample as JSON: as a document of its own, or under a key. */
+/* The counterexample as JSON: as a document of its own, or under a key in the data of the page.
+ */
 struct json;
 void outcome_write_run_json(const struct outcome *, FILE *);
 void outcome_write_run(const struct outcome *, struct json *, const char *key);

@@ -81,7 +81,8 @@ const char *search_limit_text(enum search_limit limit) {
       "the search gave way to another one",
       "the limit on errors was reached",
       "a step exceeds a limit of Cairn",
-      "the symbolic engine's limit of 65,535 variables, or values of one, was reached"};
+      "the symbolic engine's limit of 65,535 variables, or values of one, was reached",
+      "--fail-fast stopped the search"};
   return text[limit];
 }
 

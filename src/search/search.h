@@ -36,7 +36,8 @@ enum search_limit {
   SEARCH_ABANDONED, /* by the caller, in a pause */
   SEARCH_MAX_ERRORS,
   SEARCH_STEP_LIMIT, /* an event cannot be computed within a limit: see limit_fault */
-  SEARCH_TOO_WIDE    /* for a decision diagram */
+  SEARCH_TOO_WIDE,   /* for a decision diagram */
+  SEARCH_FAILED_FAST /* another property is violated, and the caller wants no more */
 };
 
 enum search_error_kind {

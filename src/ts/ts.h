@@ -54,6 +54,7 @@ struct ts_variable { /* a variable, array, control location or channel part */
   uint32_t component;
   uint32_t first_slot, n_slots;
   bool is_array, is_location;
+  bool is_unit;   /* of a net: its value says which of the places in `values` has the token */
   bool is_hidden; /* omitted from reports, because the model prints its own states */
   /* The pattern for an element's name, with "[]" for each index ("r[].in.a[]"), and the number
    * of values of each index. If NULL, an element is written as the name with one index. */

@@ -59,8 +59,8 @@ def check_mistakes(t):
         t.error("check", "m.pml", "--vary", value, says=says)
     t.error("check", "m.pml", "--vary", "N=1", "--vary", "N=2", says="varied already")
     t.error("check", "m.pml", "--vary", "N=1", "-DN=2", says="-D defines")
-    t.error("check", "m.pml", "m.pml", "--vary", "N=1", says="single model")
-    t.error("check", "m.pml", "--vary", "N=1", "--checkpoint", "saved", says="single size")
+    t.error("check", "m.pml", "m.pml", "--vary", "N=1,2", says="single model")
+    t.error("check", "m.pml", "--vary", "N=1,2", "--checkpoint", "saved", says="single size")
     t.error("check", t.file("m.dve", ROUND), "--vary", "N=1", says="language dve")
 
 

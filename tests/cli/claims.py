@@ -119,7 +119,7 @@ def check_a_lasso_is_shown_again(t):
     t.file("m.pml", COUNTS)
     done = t.run("check", "--claim", "stays", "m.pml", status=1)
     text = (t.folder / "m.trail").read_text()
-    assert text.startswith("cairn trail 6\n") and "\nclaim stays\n" in text and "\ncycle " in text, text
+    assert text.startswith("cairn trail 7\n") and "\nclaim stays\n" in text and "\ncycle " in text, text
     shown = t.run("trail", "m.pml", "m.trail").stdout
     steps = [line for line in done.stdout.splitlines() if line.startswith("   ")]
     assert steps and all(line in shown for line in steps), shown
@@ -310,7 +310,7 @@ def check_several_marks_need_fewer_states(t):
         shown = t.run("trail", "m.pml", "m.trail").stdout
         assert all(line in shown for line in done.stdout.splitlines() if line.startswith("   ")), shown
     t.run("check", "--ltl", "<> (x == 30)", "m.pml", status=1)
-    t.file("bad.trail", (t.folder / "m.trail").read_text().replace("initial 0\n", "general\ninitial 0\n"))
+    t.file("bad.trail", (t.folder / "m.trail").read_text().replace("statement ", "general\nstatement ", 1))
     t.error("trail", "m.pml", "bad.trail", says="no claim '<> (x == 30)' with several marks")
 
 
@@ -573,7 +573,7 @@ def check_automata_of_other_tools(t):
     t.run("trail", "m.dve", "m.trail")
     t.file("a.hoa", HOA.replace("x == 2", "x == 8"))
     assert t.check("--claim", "a.hoa", "m.dve")["verdict"] == "verified"
-    t.error("trail", "m.dve", "m.trail", says="it belongs to another model")
+    t.error("trail", "m.dve", "m.trail", says="since the model has changed")
     t.file("a.hoa", HOA.replace("x == 2", "y == 2"))
     t.error("check", "--claim", "a.hoa", "m.dve", says="proposition:1:1")
     t.file("a.hoa", HOA.replace("Inf(0) & Inf(1)", "Fin(0) & Inf(2)"))

@@ -111,12 +111,67 @@ def check_a_run_that_misses_its_error_is_refused(t):
                           ("assert(n == LIMIT)", "n = 1 / (n - 1)", "does not end in the error")]:
         t.file("m.pml", MODEL.replace(old, new))
         done = t.error("trail", "m.pml", "m.trail", says=why)
-        assert "is not a trail of m.pml" in done.stderr and NOTE not in done.stderr and done.stdout == "", done
+        assert "is not a trail of m.pml" in done.stderr and NOTE not in done.stderr, done
+        assert re.search("is no longer possible|every step is still possible", done.stdout), done
         assert "is not a trail of" in t.run("spin", "-t", "m.pml", status=None).stderr
     t.file("m.pml", MODEL + "/* a comment */\n")
     done = t.run("spin", "-v", "-t", "m.pml")
     assert "assertion violated" in done.stdout and NOTE in done.stdout and not done.stderr, done
     t.error("trail", "-D", "OTHER", "m.pml", "m.trail", says="leave out --define")
+
+
+RACE = """byte n, done, other;
+active [2] proctype P() { byte t, k; select (k : 1 .. 3);
+  atomic { if :: other == 9 -> skip :: k == 3 -> t = n fi }; n = t + 1; done++ }
+active proctype judge() { if :: other == 8 :: done == 2 -> assert(n == 2) fi }
+"""
+
+
+def check_edits_of_statements_that_are_not_executed(t):
+    edits = [("other == 9 -> skip", "other == 9 -> skip :: other == 7 -> n = 1 / n; t = n"),
+             ("other == 8", "other == 8 -> assert(other == 3); n = 0"), (":: other == 8", ""),
+             ("byte n,", "byte fresh[3], n,"), ("done++ }", "done++; other = 0 }"),
+             ("active [2]", "proctype unused() { assert(n == 5) }\nactive [2]")]
+    for text, words in [(RACE, []), (RACE, ["--reduce", "auto"]), (RACE, ["--invariant", "done < 2"]),
+                        (RACE, ["--ltl", "[] (done < 2)"]),
+                        (RACE.replace("n == 2", "true"), ["--ltl", "<> (n == 2)"]),
+                        (RACE.replace("n == 2", "true").replace("done++", "done++; do :: k = 4 - k od"),
+                         ["--ltl", "<> (done == 2 && n == 2) || <> [] (done < 2)", "--fairness", "weak"])]:
+        t.run("check", t.file("m.pml", text), "--trail", "m.trail", *words, status=1)
+        before = [move for step in statements(t, "m.pml")[0] for move in step]
+        for old, new in edits:
+            if old not in text or ("done++" in old and "<>" in str(words)):
+                continue
+            t.file("m.pml", text.replace(old, new))
+            after, said = statements(t, "m.pml")
+            assert [move for step in after for move in step] == before and NOTE in said, (words, new)
+            assert NOTE in t.run("sim", "m.pml", "--from", "m.trail,0", "--steps", "1", "--seed", "1").stderr
+    t.run("check", "--invariant", "x < 2", t.file("m.dve", LOCKS), "--trail", "d.trail", status=1)
+    assert NOTE in t.run("trail", t.file("m.dve", LOCKS.replace("trans a", "trans b -> a {}, a")), "d.trail").stderr
+
+
+def check_edits_before_a_cycle_of_inert_data_or_a_failing_provided_clause(t):
+    for text, more in [
+            ("bit b, z; active proctype P() { do %s :: b = 1 - b od } ltl f { <> z }", ["--reduce", "auto"]),
+            ("byte a[2], i = 2, z; active proctype P() provided (a[i] == 0) { do %s :: i = 0 od }", [])]:
+        t.run("check", t.file("m.pml", text % ""), "--trail", "m.trail", *more, status=1)
+        assert NOTE in t.run("trail", t.file("m.pml", text % ":: z == 7 -> skip")).stderr
+
+
+def check_the_step_that_a_fix_makes_impossible(t):
+    text = "byte x, y; active proctype P() { x = 1; x < 5; y = 4 / x; y++; assert(y == 0) }"
+    t.run("check", t.file("m.pml", text), status=1)
+    for old, new, steps, says in [
+            ("x < 5", "x < 1", 1,
+             "step 2 is no longer possible: P[0]: x < 5\n    it is blocked (m.pml:1): it needs x < 1"),
+            ("y++", "x++; y++", 3, "P[0] is at another statement: x++"),
+            ("y++; ", "", 3, "step 4 is no longer possible: P[0]: y++\n    the model no longer has this statement"),
+            ("x = 1", "x = 0", 2, "it is now a model error: division by zero"),
+            ("x = 1;", "atomic { x = 1; y = 9 };", 0, "the same step now continues with y = 9"),
+            ("y++", "y = 0", 5, "every step is still possible, but the run does not end in the error")]:
+        done = t.error("trail", t.file("m.pml", text.replace(old, new)), says="since the model has changed")
+        assert says in done.stdout and re.findall(r"(?m)^ +(\d+)  ", done.stdout)[-1] == str(steps), (new, done.stdout)
+        assert t.error("trail", "m.pml", "--json", "-").stdout == ""
 
 
 def check_edits_of_dve(t):
@@ -152,12 +207,12 @@ def check_trails_of_earlier_formats(t):
         same = t.run("trail", t.file(model.name, model.read_text()), path, status=None)
         if same.returncode == 0 and "the run still" not in same.stderr:
             done = t.run("trail", t.file(model.name, model.read_text() + "\n/* later */\n"), path)
-            is_known = head[1] == "6" or re.search(r"^error (invariant|deadlock|invalid)", path.read_text(), re.M)
+            is_known = head[1] >= "6" or re.search(r"^error (invariant|deadlock|invalid)", path.read_text(), re.M)
             is_claim = "\nclaim " in path.read_text()
             note = NOTE if is_known else "the run still" if is_claim else "an error of the same kind"
             assert done.stdout == same.stdout and note in done.stderr, (path, done)
             formats.add((head[1], model.suffix))
-    assert {number for number, _ in formats} == set("123456"), formats
+    assert {number for number, _ in formats} == set("1234567"), formats
 
 
 if __name__ == "__main__":

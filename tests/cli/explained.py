@@ -332,12 +332,14 @@ def check_charts_mark_the_error(t):
             assert [e.text for e in root.iter(SVG + "text") if e.get("class") == "w p"] == [last]
 
 
-def check_a_cut_label_keeps_its_number(t):
+def check_a_cut_label_keeps_its_number_and_is_repeated(t):
     c = "a_channel_with_a_name_that_is_too_long_for_a_column"
     names = trail_of(t, f"chan {c} = [2] of {{ bit }}; active proctype P() {{ {c}!0; {c}!1 }}\n"
                         f"active proctype Q() {{ full({c}); {c}?_; assert(false) }}\n")
-    assert re.findall(r"~ (#\d)", t.run("trail", "--chart", *names).stdout) == ["#1", "#2"]
-    assert re.findall(r"… (#\d)", t.run("trail", "--svg", "-", *names).stdout) == ["#1", "#2"]
+    chart = t.run("trail", "--chart", *names).stdout
+    assert re.findall(r"~ (#\d)", chart) == ["#1", "#2"]
+    assert re.findall(c + r"!\d  (#\d)", chart) == ["#1", "#2"]
+    assert re.findall(c + r"!\d  (#\d)<(?!/title)", t.run("trail", "--svg", "-", *names).stdout) == ["#1", "#2"]
 
 
 def check_only_messages_that_cross_are_drawn_so(t):

@@ -77,8 +77,14 @@ KEYS = {
     "unchecked", "states", "events", "deadlocks", "levels", "back_level_edges", "depth", "seconds",
     "memory"}
 
-WRITES_JSON = ["check", "sim", "trail", "info"]
+WRITES_JSON = ["check", "test", "sim", "trail", "info"]
 COMMANDS = ["check", "sim", "trail", "info", "graph", "automaton", "bench"]
+
+
+def in_format(text, number):
+    """A trail without the statements of format 7, as an earlier format has it."""
+    text = re.sub(r"(?m)^statement .*\n", "", text.replace("cairn trail 7", f"cairn trail {number}"))
+    return re.sub(r"(?m)^(\d+ \d+) .*", r"\1", text)
 
 
 def json_file(words, folder):

@@ -3,7 +3,7 @@
 
 import sys
 
-from harness import main
+from harness import in_format, main
 
 PATHS = "do :: i < 40 -> if :: %s :: skip fi; i++ :: else -> i = 0; break od"
 # The event with y == 1 comes after the 2^40 paths of the one with y == 2.
@@ -51,7 +51,7 @@ def check_a_damaged_path_is_refused(t):
                         (line + " 4000000000", "cannot be taken"),
                         ("path 0", "the actions of the path"), ("merge", "cannot be taken")]:
         t.error("trail", "m.pml", t.file("bad.trail", text.replace(line, wrong)), says=says)
-    t.file("bad.trail", text.replace(line, "merge").replace("trail 6", "trail 5"))
+    t.file("bad.trail", in_format(text.replace(line, "merge"), 5))
     t.error("trail", "m.pml", "bad.trail", says="expected 'path'")
 
 

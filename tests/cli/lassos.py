@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 import browser
-from harness import large, main
+from harness import large, in_format, main
 
 HUGE = "byte a, b, c, d; bit done, t, u; chan r = [0] of { bit };\nltl served { <> done }\n"
 COUNTERS = ":: a++ :: b++ :: c++ :: d++"
@@ -103,7 +103,8 @@ def check_trails_record_the_fairness(t):
     assert verdict.endswith(", under weak fairness") and verdict == first_line(t.run("trail", model, "m.trail"))
     assert json.loads(t.run("trail", "--json", "-", model, "m.trail").stdout)["fairness"] == "weak"
     text = (t.folder / "m.trail").read_text()
-    assert text.startswith("cairn trail 6\n") and "\nfairness weak\n" in text, text
+    assert text.startswith("cairn trail 7\n") and "\nfairness weak\n" in text, text
+    text = in_format(text, 6)
     for old, new, says in [("fairness weak", "fairness strong", "does not satisfy the fairness"),
                            ("fairness weak", "fairness fine", "'weak' or 'strong'"),
                            ("trail 6", "trail 3", "damaged"), ("trail 6", "trail 4", "expected 'end'"),

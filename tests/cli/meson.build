@@ -7,7 +7,7 @@ endforeach
 foreach name : ['expressions', 'profile', 'reachable', 'sizes', 'vacuity']
   test('cli-' + name, python, args: [files('check_' + name + '.py'), cli_args], suite: 'cli', timeout: 300, priority: 10)
 endforeach
-foreach name : ['causes', 'edited', 'explained']
+foreach name : ['author', 'causes', 'edited', 'expect', 'explained']
   test('cli-' + name, python, args: [files(name + '.py'), cli_args], suite: 'cli', timeout: 300, priority: 10)
 endforeach
 test('cli-symmetry-idioms', python, args: [files('symmetry_idioms.py'), cli_args], suite: 'cli', timeout: 300, priority: 10)

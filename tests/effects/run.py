@@ -34,6 +34,7 @@ RELATIONS = {"<": operator.lt, ">": operator.gt, "=": operator.eq, "!=": operato
              "<=": operator.le, ">=": operator.ge}
 ELSEWHERE = {
     "--vary": "tests/cli/check_sizes.py",
+    "--expect": "tests/cli/expect.py", "--fail-fast": "tests/cli/expect.py",
     "--fail-vacuous": "tests/cli/check_vacuity.py",
     "--trail": "tests/cli/files.py", "--force": "tests/cli/files.py", "--json": "every test",
     "--quiet": "tests/cli/figures.py", "--stats": "tests/cli/output.py", "--color": "tests/cli/options.py", "--help": "tests/cli/options.py",

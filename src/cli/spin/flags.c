@@ -141,24 +141,27 @@ static bool read_flag(struct spin *s, char ***at) {
 }
 
 /* Spin is silent about these words, so the warning must not look like a failure. */
-static void warn_of_ignored(const char *word) {
+static void warn_of_ignored(const char *word, const char *why) {
   fputs("warning: as in Spin, '", stdout);
   fail_print_clean(stdout, word);
-  fputs("' after the model is ignored: put flags before the model\n", stdout);
+  printf("' %s\n", why);
 }
 
-/* A pan passes the model as the last word (pan_c.c), and may name a trail before it. For spin,
- * the model is the first word that is not a flag. */
+/* A pan passes the model as the last word (pan_c.c), and may name a trail before it. Any other
+ * word ends pan's flags. For spin, the model is the first word that is not a flag. */
 bool spin_read_flags(struct spin *s) {
+  bool have_ended = false;
   for (char **at = s->word; *at != NULL; at++) {
     if (s->model != NULL)
-      warn_of_ignored(*at);
+      warn_of_ignored(*at, "after the model is ignored: put flags before the model");
     else if (spin_has(s, SPIN_PAN) ? at[1] == NULL : **at != '-')
       s->model = *at;
+    else if (have_ended)
+      warn_of_ignored(*at, "is ignored: put flags before any other word");
     else if (**at != '-' && (spin_replays(s) || spin_has(s, SPIN_PROCESS)))
       s->set[SPIN_TRAIL] = *at;
-    else if (**at != '-')
-      return !fail_with(SPIN_FAILED, "unexpected '%.60s': pan takes only flags", *at);
+    else if ((have_ended = **at != '-'))
+      warn_of_ignored(*at, "is ignored: pan takes only flags");
     else if (!read_flag(s, &at))
       return false;
   }

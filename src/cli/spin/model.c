@@ -42,7 +42,9 @@ bool spin_parse(struct spin *s, struct loaded *l, bool warns) {
     return false;
   struct spin_messages messages;
   spin_messages_hold(&messages, o);
-  const bool fine = loaded_start(l, o) && loaded_parse(l, NULL, 0);
+  bool fine = loaded_start(l, o);
+  l->how.keeps_text = spin_has(s, SPIN_LISTING);
+  fine = fine && loaded_parse(l, NULL, 0);
   spin_messages_release(&messages, fine, warns);
   return fine;
 }

@@ -211,29 +211,6 @@ static void put_program(FILE *out, struct spin *s, const struct loaded *l) {
   fputs(tail, out);
 }
 
-/* Prints "ltl NAME: FORMULA" for each formula, with the text between the braces of its block.
- * Scripts read the names of the formulas from these lines. */
-static void list_formulas(const struct loaded *l) {
-  for (uint32_t i = 0; i < l->model->claims.n; i++) {
-    const struct claim *claim = &l->model->claims.at[i];
-    if (claim->kind != CLAIM_FORMULA)
-      continue;
-    const struct source *f =
-        claim->position.file == NULL ? NULL : source_of_name(l->arena, claim->position.file);
-    struct span span = {0};
-    if (f != NULL && claim->position.line - 1 < f->n_lines) {
-      const uint32_t line = f->line[claim->position.line - 1];
-      const uint32_t from =
-          line +
-          (claim->position.column - 1 < f->length - line ? claim->position.column - 1 : 0);
-      const uint32_t brace = from + (uint32_t)strcspn(f->text + from, "{}");
-      const uint32_t begin = f->text[brace] == '{' ? brace + 1 : from;
-      span = (struct span){f, begin, begin + (uint32_t)strcspn(f->text + begin, "}")};
-    }
-    printf("ltl %s: %s\n", claim->name, source_squeeze(l->arena, span, SOURCE_MAX));
-  }
-}
-
 static bool write_program(struct spin *s, const struct loaded *l) {
   struct outfile out;
   if (source_was_read(l->arena, "pan.c"))
@@ -249,8 +226,10 @@ static bool write_program(struct spin *s, const struct loaded *l) {
 int spin_generate(struct spin *s) {
   struct loaded l;
   const bool fine = spin_parse(s, &l, true) && write_program(s, &l);
-  if (fine)
-    list_formulas(&l);
+  if (fine) {
+    spin_list_formulas(&l);
+    spin_leave_claims(&l);
+  }
   loaded_close(&l);
   return fine ? 0 : SPIN_FAILED;
 }

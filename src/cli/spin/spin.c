@@ -14,6 +14,7 @@ static const char help[] =
     "  spin [FLAGS] -run [PAN] MODEL    verify; also -search\n"
     "  spin [FLAGS] [SHOW] MODEL        simulate; -nSEED, -i\n"
     "  spin [FLAGS] [SHOW] -t[N] MODEL  replay a trail; also -k FILE\n"
+    "  spin [FLAGS] -I MODEL            list it with macros and inlines expanded\n"
     "  spin -f FORMULA                  print a never claim; also -F FILE\n"
     "  spin -V                          print the version\n"
     "  spin --                          print this, and all flags of spin and pan\n"
@@ -62,6 +63,8 @@ static int dispatch(struct spin *s) {
     return SPIN_FAILED;
   if (!spin_take_linked(s))
     return SPIN_FAILED;
+  if (spin_has(s, SPIN_LISTING) && !is_pan)
+    return spin_list_model(s);
   if (spin_has(s, SPIN_AUTOMATA))
     return spin_print_automata(s);
   if (spin_replays(s))

@@ -35,6 +35,7 @@ enum spin_setting {
   SPIN_HELP,
   SPIN_VERSION,
   SPIN_GENERATE,
+  SPIN_LISTING,
   SPIN_RUN,
   SPIN_PAN,      /* the descriptor from which pan hands over the model's files */
   SPIN_PROGRAM,  /* the name by which pan was called */
@@ -213,6 +214,16 @@ void spin_write_formula(const struct ltl_node *root, FILE *);
 
 /* pan -d and -D. Returns the exit status. */
 int spin_print_automata(struct spin *);
+
+/* listing.c */
+
+/* Prints "ltl NAME: FORMULA" for each formula, from which scripts read the names. */
+void spin_list_formulas(const struct loaded *);
+/* spin -I. Returns the exit status. */
+int spin_list_model(struct spin *);
+/* Writes the never claims of the model's formulas to SPIN_FORMULA_FILE, as spin -a does. A
+ * failure only causes a warning. */
+void spin_leave_claims(const struct loaded *);
 
 /* c_names.c */
 

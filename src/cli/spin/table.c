@@ -56,7 +56,7 @@ const struct spin_flag spin_own_flags[] = {
     {"-E-w -E-P -E-E -Pcpp", FORM_ALONE, SPIN_IGNORED, ""},
     {"-E -P -Z", FORM_LETTER, SPIN_REFUSED, "Cairn has its own preprocessor"},
     {"-I", FORM_TEXT, SPIN_REFUSED, "write -E-IDIR to search DIR for included files"},
-    {"-I", FORM_ALONE, SPIN_REFUSED, "pan -d lists the statements after inlining"},
+    {"-I", FORM_ALONE, SPIN_LISTING, ""},
     {"-A", FORM_LETTER, SPIN_REFUSED, "Cairn slices by itself, and gives no advice on it"},
     {"-C -d", FORM_LETTER, SPIN_REFUSED,
      "cairn info lists the variables and channels of a model"},

@@ -11,6 +11,7 @@
 #include "options/errors.h"
 
 #include "report/format/number.h"
+#include "report/trail/claim_end.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -33,15 +34,20 @@ static void name_file(const struct numbered *n, long number, char path[static PA
   rerun_numbered(n->rerun, infix, number, path, PATH_MAX);
 }
 
-/* Writes a trail, whose events may refer to paths. */
-static bool write_file(const struct numbered *n, const char *path,
+/* Writes a trail of `ts`, whose events may refer to paths. The search may still be running, so
+ * a model with memory outside its states is not replayed. */
+static bool write_file(const struct numbered *n, const char *path, const struct ts *ts,
                        const struct search_error *error, struct ts_paths paths,
                        char why[static TARGET_MESSAGE_SIZE]) {
   struct trailfile trail = outputs_trail(n->plan, n->loaded, n->rerun, n->outcome);
   trail.fairness = n->fairness;
   trail.error = *error;
   trail.paths = paths;
-  if (outputs_save_trail(path, &trail))
+  if (ts->memory != NULL || ts->stateful != NULL || ts->is_serial)
+    ts = NULL;
+  else
+    claim_end_trim(ts, &trail.error, n->loaded->budget);
+  if (outputs_save_trail(path, &trail, ts, n->loaded->budget))
     return true;
   snprintf(why, TARGET_MESSAGE_SIZE, "%.400s: %s", path, strerror(errno));
   return false;
@@ -65,7 +71,7 @@ static bool save(const struct numbered *n, const char *path, const struct search
                      plan->loaded->arena, why))
     return false;
   if (n->replay == NULL || !replay_is_needed(n->replay))
-    return write_file(n, path, error, n->outcome->paths, why);
+    return write_file(n, path, n->ts, error, n->outcome->paths, why);
   struct replay replay = {.variants = n->replay->variants,
                           .searched = n->replay->searched,
                           .claim = n->replay->claim,
@@ -76,7 +82,7 @@ static bool save(const struct numbered *n, const char *path, const struct search
   replay_hand_over(n->replay, &replay);
   if (replay_translate(&replay, n->ts, &error->trail) == REPLAY_FINE) {
     replay_swap(&replay, &result);
-    is_written = write_file(n, path, &result.error, replay.paths, why);
+    is_written = write_file(n, path, replay.system.base, &result.error, replay.paths, why);
     replay_swap(&replay, &result);
   }
   replay_hand_over(&replay, n->replay);

@@ -124,7 +124,9 @@ struct attempt *job_fail(struct job *job, uint32_t task, int status, const char 
 enum search_limit job_stop_reason(const struct job *job) {
   if (job->client_stops || clock_stop_requested())
     return SEARCH_INTERRUPTED;
-  return job->deadline > 0 && clock_now() >= job->deadline ? SEARCH_TIME : SEARCH_NO_LIMIT;
+  if (job->deadline > 0 && clock_now() >= job->deadline)
+    return SEARCH_TIME;
+  return job->has_failed_fast ? SEARCH_FAILED_FAST : SEARCH_NO_LIMIT;
 }
 
 /* True if the implied safety search is unnecessary. It cannot change a violation or an

@@ -83,7 +83,7 @@ struct job {
    * runs out of memory. `leader` is the leading one among them. Either may be NULL. */
   struct attempt *active, *leader;
   struct attempt *violation;  /* the first that was found, or NULL */
-  enum search_limit ended_by; /* set if the time limit or an interrupt has ended the job */
+  enum search_limit ended_by; /* set if a reason of job_stop_reason() has ended the job */
   struct progress progress;
   struct search_stats shown;   /* the leader's latest statistics, for the client */
   struct shortcuts *shortcuts; /* of a net, once they have begun */
@@ -93,7 +93,8 @@ struct job {
   struct job_sets sets;
   uint32_t busy_cores; /* that the leader's threads leave to it */
   bool client_stops;
-  bool suspends_none; /* a search has run out of memory beside suspended ones */
+  bool has_failed_fast; /* a property is violated under --fail-fast */
+  bool suspends_none;   /* a search has run out of memory beside suspended ones */
 };
 
 struct job_request {
@@ -123,8 +124,8 @@ struct job_spent {
 void job_open(struct job *);
 void job_close(struct job *);
 
-/* Why the job must stop: SEARCH_INTERRUPTED, SEARCH_TIME, or else SEARCH_NO_LIMIT. Safe in a
- * signal handler. */
+/* Why the job must stop: SEARCH_INTERRUPTED, SEARCH_TIME, SEARCH_FAILED_FAST, or else
+ * SEARCH_NO_LIMIT. Safe in a signal handler. */
 enum search_limit job_stop_reason(const struct job *);
 
 /* True if a search for the task is still needed. */

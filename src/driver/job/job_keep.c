@@ -4,6 +4,9 @@
 
 #include "driver/attempt/judge.h"
 #include "driver/output/outputs.h"
+#include "driver/plan/expect.h"
+
+#include "report/trail/claim_end.h"
 
 /* A completed attempt that found the same error in the system (not in a claim), or NULL. */
 static const struct attempt *same_violation(const struct job *job, const struct attempt *a) {
@@ -24,22 +27,32 @@ static const struct attempt *same_violation(const struct job *job, const struct 
  * own. False if memory ran out. */
 static bool publish(struct job *job, struct attempt *a) {
   const struct plan *plan = job->plan;
-  const bool writes = job->writes_trail || plan->o->value[OPTION_TRAIL].given;
+  const char *suffix = plan->mode.test_suffix;
+  const bool writes = suffix != NULL ? !expect_violation(plan, a->task)
+                                     : job->writes_trail || plan->o->value[OPTION_TRAIL].given;
+  const uint32_t number = (uint32_t)(a->task - plan->task) + 1;
   const struct attempt *same = same_violation(job, a);
   if (same != NULL)
     a->outcome.trail_file = same->outcome.trail_file;
   const bool is_renamed = a->system.base->shape->renamings != NULL;
-  if (same != NULL || (job->violation != NULL && !writes && !is_renamed))
-    return true;
-  if (!attempt_unreduce(a))
+  const bool is_shown = same == NULL && (job->violation == NULL || writes || is_renamed);
+  if (is_shown && !attempt_unreduce(a))
     return false;
+  claim_end_trim(a->system.base, &a->result.error, plan->loaded->budget);
+  if (!is_shown)
+    return true;
   a->rerun = *job->rerun;
   const struct claim *claim = a->outcome.shape->product_of;
-  if (job->violation != NULL && !rerun_name(&a->rerun, claim == NULL ? NULL : claim->name,
-                                            (uint32_t)(a->task - plan->task) + 1))
+  if (suffix != NULL)
+    rerun_suffix(&a->rerun,
+                 job->violation == NULL
+                     ? suffix
+                     : arena_printf(plan->loaded->arena, "%s.property-%u", suffix, number));
+  else if (job->violation != NULL &&
+           !rerun_name(&a->rerun, claim == NULL ? NULL : claim->name, number))
     return true;
   if (writes && attempt_has_trail(a))
-    outputs_write_trail(plan, attempt_shown(a), &a->rerun, &a->outcome);
+    outputs_write_trail(plan, attempt_shown(a), a->system.base, &a->rerun, &a->outcome);
   return true;
 }
 
@@ -90,6 +103,11 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   job->n_done += is_decisive;
   if (is_decisive && job->violation == NULL && attempt_has_error(a))
     job->violation = a;
+  if (is_decisive && a->outcome.verdict == OUTCOME_VIOLATED &&
+      job->plan->o->value[OPTION_FAIL_FAST].given) {
+    job->has_failed_fast = true;
+    job->ended_by = job->ended_by == SEARCH_NO_LIMIT ? SEARCH_FAILED_FAST : job->ended_by;
+  }
   if (job->violation != NULL && job->violation != a)
     search_result_trim(&a->result);
 }
@@ -114,13 +132,13 @@ void job_write_witnesses(struct job *job) {
          !rerun_suffix(&a->rerun, arena_printf(plan->loaded->arena, ".reachable-%u", number))))
       continue;
     takes_name = false;
-    outputs_write_trail(plan, attempt_shown(a), &a->rerun, &a->outcome);
+    outputs_write_trail(plan, attempt_shown(a), a->system.base, &a->rerun, &a->outcome);
   }
 }
 
 void job_announce(struct job *job) {
   FILE *out = job->plan->o->messages;
-  const uint32_t left = job_count_open(job);
+  const uint32_t left = job->has_failed_fast ? 0 : job_count_open(job);
   for (uint32_t i = 0; i < job->plan->n_tasks && left > 0; i++) {
     struct job_task *task = &job->task[i];
     if (!task->is_done || task->is_announced ||

@@ -58,7 +58,8 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
     return RESTART_NONE;
   if (r->is_slow)
     return RESTART_SLOW_THREADS;
-  if (r->ended_by == SEARCH_ABANDONED && restart_wants_threads(job, &r->stats, r->work))
+  if (r->ended_by == SEARCH_ABANDONED && !job->has_failed_fast &&
+      restart_wants_threads(job, &r->stats, r->work))
     return RESTART_THREADS_AGAIN;
   if (r->limit == SEARCH_MEMORY && job_suspended_bytes(job) > 0 &&
       a->search.checkpoint.resume == NULL)

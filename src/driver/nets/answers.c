@@ -66,7 +66,7 @@ static void write_trail(struct job *job, const struct loaded *l, struct net_quer
   if (is_only_trail(job) ||
       rerun_suffix(&rerun, arena_printf(plan->loaded->arena, ".formula-%u",
                                         1 + (uint32_t)(query - plan->queries.query))))
-    outputs_write_trail(plan, l, &rerun, &outcome);
+    outputs_write_trail(plan, l, l->ts, &rerun, &outcome);
   query->trail_file = outcome.trail_file;
 }
 

@@ -148,17 +148,24 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
   return trail;
 }
 
-bool outputs_save_trail(const char *path, const struct trailfile *trail) {
+bool outputs_save_trail(const char *path, const struct trailfile *trail, const struct ts *ts,
+                        struct budget *budget) {
+  struct trailfile named = *trail;
   struct outfile out;
   if (!outfile_open(&out, path))
     return false;
-  trailfile_write(out.file, trail);
+  struct arena *arena = ts == NULL ? NULL : arena_open(budget, BUDGET_OTHER);
+  if (arena != NULL)
+    named.statements = statements_list(ts, &trail->error.trail, arena);
+  trailfile_write(out.file, &named);
+  if (arena != NULL)
+    arena_close(arena);
   return outfile_commit(&out);
 }
 
 /* A trail that cannot be written leaves the verdict as it is. */
-void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct rerun *rerun,
-                         struct outcome *outcome) {
+void outputs_write_trail(const struct plan *plan, const struct loaded *l, const struct ts *ts,
+                         struct rerun *rerun, struct outcome *outcome) {
   const struct options *o = l->o;
   struct trailfile trail = outputs_trail(plan, l, rerun, outcome);
   trail.fairness = outcome_fairness(outcome);
@@ -166,7 +173,7 @@ void outputs_write_trail(const struct plan *plan, const struct loaded *l, struct
   rerun_choose(rerun, &trail);
   if (!may_write_trail(plan->loaded, rerun))
     return;
-  const bool fine = outputs_save_trail(rerun->trail_path, &trail);
+  const bool fine = outputs_save_trail(rerun->trail_path, &trail, ts, l->budget);
   if (fine && is_regular_file(rerun->trail_path))
     outcome->trail_file = rerun->trail_path;
   else if (!fine)

@@ -12,17 +12,19 @@
 bool outputs_probe(const struct options *, struct outcome *);
 /* Once the model is parsed: why an output would overwrite another file, or NULL. */
 const char *outputs_refusal(const struct loaded *, const char *checkpoint);
-/* Writes the trail of a counterexample in this variant of the model. Sets outcome->trail_file,
- * or warns. */
-void outputs_write_trail(const struct plan *, const struct loaded *, struct rerun *,
-                         struct outcome *);
+/* Writes the trail of a counterexample in `ts`, which is this variant of the model or a product
+ * of it. Sets outcome->trail_file, or warns. */
+void outputs_write_trail(const struct plan *, const struct loaded *, const struct ts *ts,
+                         struct rerun *, struct outcome *);
 /* Writes the JSON and JUnit files that were asked for. False after a message. */
 bool outputs_write_reports(const struct loaded *, const struct outcome *);
 
 /* The contents of a trail file for this search, except for the error and the fairness. */
 struct trailfile outputs_trail(const struct plan *, const struct loaded *, const struct rerun *,
                                const struct outcome *);
-/* False, with errno set, if the file cannot be written. */
-bool outputs_save_trail(const char *path, const struct trailfile *);
+/* Writes the file, with the statements of the run in `ts` unless that is NULL. False, with
+ * errno set, if it cannot be written. */
+bool outputs_save_trail(const char *path, const struct trailfile *, const struct ts *ts,
+                        struct budget *);
 
 #endif

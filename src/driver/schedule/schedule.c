@@ -186,7 +186,8 @@ static bool pause_leader(void *context, const struct search_stats *stats, uint64
                    watch = work + job_watch_memory(job);
     *due = p->lacks_memory ? UINT64_MAX : watch < pause ? watch : pause;
   }
-  return waiting_needs_leader(job) && !p->wants_threads && !job_distrusts(job, job->leader);
+  return !job->has_failed_fast && waiting_needs_leader(job) && !p->wants_threads &&
+         !job_distrusts(job, job->leader);
 }
 
 /* The pause callback of a leader beside which nothing can run. */

@@ -120,6 +120,32 @@ static void add_edge(struct waiting *w, const struct ir_edge *edge) {
     *ARENA_PUSH(w->arena, &w->blocked) = blocked;
 }
 
+/* Marks what can be reached from the locations that are marked already, without leaving one
+ * that `stops` marks. */
+static void mark_reachable(const struct ir_process *p, bool *is_reached, const bool *stops) {
+  for (bool has_changed = true; has_changed;) {
+    has_changed = false;
+    for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+      if (is_reached[e->from] && !is_reached[e->to] && !(e->flags & IR_ENDS) &&
+          (stops == NULL || !stops[e->from]))
+        has_changed = is_reached[e->to] = true;
+  }
+}
+
+/* True if the location lies on a cycle, and the process can come to it before any other
+ * location that follows it. */
+static bool is_loop_head(struct arena *arena, const struct ir_process *p, uint32_t at) {
+  bool *follows = ARENA_ARRAY(arena, p->n_locations, bool);
+  bool *precedes = ARENA_ARRAY(arena, p->n_locations, bool);
+  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+    if (e->from == at && !(e->flags & IR_ENDS))
+      follows[e->to] = true;
+  mark_reachable(p, follows, NULL);
+  precedes[p->initial] = true;
+  mark_reachable(p, precedes, follows);
+  return follows[at] && precedes[at];
+}
+
 /* Describes one process: its location, and why each statement there is blocked. */
 static void add_process(struct arena *arena, const struct evaluation *e,
                         const struct ir_process *p, const char *name, struct ts_waiter *out) {
@@ -130,9 +156,13 @@ static void add_process(struct arena *arena, const struct evaluation *e,
                             .at = location->name,
                             .position = ir_position(location->span),
                             .is_at_end = (location->flags & IR_VALID_END) != 0};
+  out->is_at_loop = e->model->has_instances && is_loop_head(arena, p, at);
+  out->only_receives = true;
   for (uint32_t i = 0; i < p->n_edges; i++)
-    if (p->edge[i].from == at)
+    if (p->edge[i].from == at) {
       add_edge(&w, ir_original_edge(p, i));
+      out->only_receives &= p->edge[i].operation != NULL && !p->edge[i].operation->is_send;
+    }
   out->n_blocked = w.blocked.n;
   out->blocked = w.blocked.at;
   if (w.blocked.n > 0 && w.blocked.at[0].position.file != NULL)

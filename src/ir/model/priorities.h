@@ -1,5 +1,5 @@
-/* priorities.h - which priorities processes can have. Call these after ir_layout(), and only if
- * the model uses priorities. */
+/* priorities.h - which priorities processes can have. Call these only if the model uses
+ * priorities. The bounds are tighter after ir_layout(). */
 #ifndef CAIRN_IR_MODEL_PRIORITIES_H
 #define CAIRN_IR_MODEL_PRIORITIES_H
 

@@ -1,5 +1,6 @@
 /* lower_expr.c - lowers DVE expressions: resolves names, folds constants and balances chains of
  * operators. Functions return NULL after an error. */
+#include "lang/comparisons.h"
 #include "lang/dve/lower.h"
 
 static struct ir_expr *new_expr(struct dve_lower *l, enum ir_expr_kind kind, struct span span) {
@@ -285,6 +286,32 @@ static struct ir_expr *lower_chain(struct dve_lower *l, const struct dve_expr *e
   return right == NULL ? NULL : dve_lower_binary(l, e->op, left, right, span);
 }
 
+static bool is_order(enum ir_expr_kind op) {
+  return op >= IR_LT && op <= IR_GE;
+}
+
+static bool is_chain(const struct dve_expr *e) {
+  return is_order(e->op) && e->a->form == DVE_FORM_BINARY && is_order(e->a->op);
+}
+
+/* As in Promela, a guard gets a warning only for a value that cannot occur. */
+static void warn_of_comparison(struct dve_lower *l, const struct dve_expr *e,
+                               const struct ir_expr *a, const struct ir_expr *b) {
+  const struct ir_expr *number = a->kind == IR_CONST ? a : b, *other = number == a ? b : a;
+  const bool is_in_property = l->in_assertion || l->scope == NULL || l->scope->is_property;
+  if (is_chain(e))
+    comparison_warn_chain(l->diag, e->span, "and");
+  if (e == l->first_link || number->kind != IR_CONST ||
+      (other->kind != IR_VARIABLE && other->kind != IR_ELEMENT) ||
+      (is_order(e->op) && !is_in_property))
+    return;
+  const struct ir_variable *v = other->variable;
+  const struct comparison c = {
+      e->span, e->op, v->name, v->type->bits, v->type->is_signed, number->value, number == a};
+  if (comparison_is_constant(&c))
+    comparison_warn_constant(l->diag, &c);
+}
+
 struct ir_expr *dve_lower_expr(struct dve_lower *l, const struct dve_expr *e) {
   switch ((enum dve_form)e->form) {
   case DVE_FORM_NUMBER:
@@ -301,8 +328,11 @@ struct ir_expr *dve_lower_expr(struct dve_lower *l, const struct dve_expr *e) {
   case DVE_FORM_BINARY:
     break;
   }
+  l->first_link = is_chain(e) ? e->a : l->first_link;
   struct ir_expr *a = lower_operand(l, e->a);
   struct ir_expr *b = a == NULL ? NULL : lower_operand(l, e->b);
+  if (b != NULL && e->op >= IR_LT && e->op <= IR_NE)
+    warn_of_comparison(l, e, a, b);
   return b == NULL ? NULL : dve_lower_binary(l, e->op, a, b, e->span);
 }
 

@@ -162,7 +162,9 @@ static void lower_assertion(struct dve_lower *l, const struct dve_assertion *a,
   if (!find_location(l, a->state, &at->location))
     return;
   l->location = at->location;
+  l->in_assertion = true;
   struct ir_expr *condition = dve_lower_expr(l, a->condition);
+  l->in_assertion = false;
   if (p->is_property)
     l->asserted[number] = condition;
   if (condition == NULL || p->is_property)

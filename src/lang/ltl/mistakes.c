@@ -23,6 +23,10 @@ void ltl_hint_at_reserved(struct diag *diag, const char *word, uint32_t length) 
             (int)length, word);
 }
 
+void ltl_hint_at_leads_to(struct diag *diag) {
+  diag_hint(diag, "for p ~> q, p leads to q, write [] (p -> <> q)");
+}
+
 static bool is_sign_of_expression(struct ltl_token t) {
   return t.kind == LTL_T_OTHER || t.kind == LTL_T_JOIN;
 }
@@ -40,6 +44,10 @@ static bool is_reserved_name(const struct source *source, struct ltl_token befor
 
 void ltl_hint_at_words(struct diag *diag, const struct source *source) {
   struct ltl_token before = {.kind = LTL_T_END}, t = ltl_token_at(source, 0);
+  if (strstr(source->text, "~>") != NULL || strstr(source->text, "↝") != NULL) {
+    ltl_hint_at_leads_to(diag);
+    return;
+  }
   for (; t.kind != LTL_T_END; before = t, t = ltl_token_at(source, t.end)) {
     if (ltl_token_is(source, t, "F") || ltl_token_is(source, t, "G")) {
       diag_hint(diag, "here G, always, is written [], and F, eventually, <>");
@@ -61,6 +69,9 @@ void ltl_warn_other_notation(struct diag *diag, const char *text, struct span sp
   if (!is_glued && !has_sign)
     return;
   diag_warning(diag, span, "this is read as one proposition");
-  diag_hint(diag, is_glued ? "write a space after an operator, as in G F a"
-                           : "the operators of formulas are && || ! -> and <->");
+  if (strstr(text, "~>") != NULL)
+    ltl_hint_at_leads_to(diag);
+  else
+    diag_hint(diag, is_glued ? "write a space after an operator, as in G F a"
+                             : "the operators of formulas are && || ! -> and <->");
 }

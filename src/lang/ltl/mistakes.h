@@ -19,4 +19,7 @@ void ltl_hint_at_reserved(struct diag *, const char *word, uint32_t length);
  * or an operator such as `next` as a name. */
 void ltl_hint_at_words(struct diag *, const struct source *);
 
+/* Says how to write the leads-to operator of TLA+. */
+void ltl_hint_at_leads_to(struct diag *);
+
 #endif

@@ -1,4 +1,4 @@
-lang_sources += files('language.c', 'promela.c')
+lang_sources += files('language.c', 'promela.c', 'varied.c')
 foreach room : ['flow', 'lower', 'parse', 'text']
   subdir(room)
 endforeach

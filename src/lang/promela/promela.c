@@ -6,6 +6,7 @@
 
 #include "lang/lang.h"
 #include "lang/promela/parse/parser.h"
+#include "lang/promela/varied.h"
 
 #include <string.h>
 
@@ -101,10 +102,11 @@ static struct promela_expr *read_condition(struct promela_model *model, struct d
  * variable that was declared before it. */
 struct promela_expr *promela_read_condition(struct promela_model *model, struct diag *diag,
                                             const struct source *source) {
-  const uint32_t n_remarks = model->remarks.n;
+  const uint32_t n_remarks = model->remarks.n, n_suspects = model->suspects.n;
   const bool is_plain = model->macros == NULL ||
                         read_condition(model, diag_open(model->arena), NULL, source) != NULL;
   model->remarks.n = n_remarks;
+  model->suspects.n = n_suspects;
   return read_condition(model, diag, is_plain ? NULL : model->macros, source);
 }
 
@@ -187,6 +189,11 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
   struct arena *tokens;
   const bool ok =
       promela_preprocess(arena, diag, source, pp_options, &p->text, &tokens) && parse_model(p);
+  if (ok && options->keeps_text)
+    model->preprocessed = promela_join(arena, p->text.at, p->text.n - 1, true);
   arena_close(tokens);
+  for (uint32_t i = options->n_defines - options->n_fixed;
+       ok && !options->no_suspects && i < options->n_defines; i++)
+    varied_warn(arena, diag, source, &pp_options, options->define[i]);
   return ok ? model : NULL;
 }

@@ -57,11 +57,11 @@ static void dot_state(const struct graph *g, uint64_t number, const uint8_t *sta
       fputs("\\n", g->out);
       print_escaped(g->out, line);
     }
-  for (uint32_t i = 0; i < shape->n_slots; i++) {
-    const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
+  for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
+    const struct ts_variable *v = &shape->variable[shape->slot[at.slot].variable];
     struct value value;
-    if (!value_read(shape, i, state, &value) || value.is_own_channel ||
-        (!v->is_location && value.is_zero))
+    if (!value_read_at(shape, at, state, &value) || value.is_own_channel ||
+        ((!v->is_location || v->is_unit) && value.is_zero))
       continue;
     fputs("\\n", g->out);
     print_escaped(g->out, value.name);

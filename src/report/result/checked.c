@@ -88,6 +88,12 @@ static bool ended_early(const struct outcome *run) {
          !run->counted_all;
 }
 
+/* Counts the claims that are not listed by name. */
+static void add_rest(struct list *list, uint32_t n_claims) {
+  if (n_claims > CHECKED_MAX_CLAIMS)
+    add_count(list, n_claims - CHECKED_MAX_CLAIMS, "more claim");
+}
+
 /* Prints the line "checked". */
 static void print_checked(const struct outcome *run, FILE *out) {
   struct list list = {out, ended_early(run) ? "looked for  " : "checked     ", 0};
@@ -104,10 +110,12 @@ static void print_checked(const struct outcome *run, FILE *out) {
     add_item(&list, run->components);
   if (safety && has_trace(run->system))
     add_item(&list, "the trace");
-  for (uint32_t i = 0, named = 0; i < run->n_claims; i++)
+  uint32_t named = 0;
+  for (uint32_t i = 0; i < run->n_claims; i++)
     if (run->claim[i].name != NULL && !run->claim[i].is_unsearched &&
         named++ < CHECKED_MAX_CLAIMS)
       add_item(&list, run->claim[i].description);
+  add_rest(&list, named);
   if (safety)
     add_item(&list, "model errors");
   if (ended_early(run))
@@ -133,10 +141,7 @@ static void add_claims(const struct outcome *run, struct list *list) {
   for (uint32_t i = 0; i < ts_notes(run->system)->n_unselected; i++)
     add_claim(list, ts_notes(run->system)->unselected[i], ts_notes(run->system)->unselected[i],
               &named);
-  if (named > CHECKED_MAX_CLAIMS) {
-    begin_item(list);
-    fprintf(list->out, "%u more claims", named - CHECKED_MAX_CLAIMS);
-  }
+  add_rest(list, named);
 }
 
 /* True if deadlocks are errors in this model, but only claims were searched for. Those searches

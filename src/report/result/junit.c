@@ -2,6 +2,7 @@
 #include "report/result/junit.h"
 
 #include "report/format/outfile.h"
+#include "report/result/expected.h"
 
 #include "base/utf8.h"
 
@@ -12,7 +13,13 @@ struct test {
   enum outcome_verdict verdict;
   double seconds;
   uint32_t property; /* as in outcome_finding; TS_NONE: the test is not for one */
+  const struct outcome_expectation *expectation; /* that it stands for, or NULL */
 };
+
+/* A test for the verdict of the whole check answers for all properties. */
+static bool concerns(const struct test *t, const struct outcome_finding *f) {
+  return f->property == t->property || (t->expectation != NULL && t->property == TS_NONE);
+}
 
 /* Writes escaped text. Characters that XML 1.0 forbids (control characters, and U+FFFE and
  * U+FFFF, whose UTF-8 is EF BF BE and EF BF BF) become the replacement character. */
@@ -38,7 +45,7 @@ static void write_attribute(const char *name, const char *value, FILE *out) {
 
 static bool is_vacuous(const struct outcome *run, const struct test *t) {
   for (uint32_t i = 0; i < run->vacuity.n; i++)
-    if (run->vacuity.at[i].property == t->property)
+    if (concerns(t, &run->vacuity.at[i]))
       return true;
   return false;
 }
@@ -51,7 +58,7 @@ static bool fails(const struct outcome *run, const struct test *t) {
 static void write_findings(const struct outcome *run, const struct test *t, FILE *out) {
   for (const struct outcome_finding *f = run->vacuity.at;
        is_vacuous(run, t) && f < run->vacuity.at + run->vacuity.n; f++) {
-    if (f->property != t->property)
+    if (!concerns(t, f))
       continue;
     fputs("\nvacuous: ", out);
     write_text(f->text, out);
@@ -74,6 +81,10 @@ static void write_test(const struct outcome *run, const struct test *t, FILE *ou
   } else if (t->verdict == OUTCOME_VERIFIED) {
     element = "system-out";
     fputs("      <system-out>", out);
+  } else if (t->expectation != NULL) {
+    fprintf(out, "      <%s type=\"unexpected\" message=\"%s, but should be %s\">", element,
+            outcome_verdict_name(t->expectation->found),
+            outcome_verdict_name(t->expectation->expected));
   } else {
     fprintf(out, "      <%s type=\"%s\"", element, outcome_verdict_name(t->verdict));
     write_attribute("message", t->message, out);
@@ -99,28 +110,51 @@ static bool needs_overall(const struct outcome *run) {
   return true;
 }
 
-/* Test i: a claim, a query, or, after those, the overall test. */
+/* True if the tests are the expectations. The usual ones serve if the whole check is only
+ * expected to be verified. */
+static bool tests_expectations(const struct outcome *run) {
+  const struct outcome_expectation *e = run->expectations.at;
+  return run->expectations.n > 1 ||
+         (run->expectations.n == 1 && (e->name != NULL || e->expected != OUTCOME_VERIFIED));
+}
+
+/* Test i: an expectation; or else a claim, a query, or, after those, the overall test. */
 static struct test test_of(const struct outcome *run, uint32_t i, const char *sentence) {
+  if (tests_expectations(run)) {
+    const struct outcome_expectation *e = &run->expectations.at[i];
+    return (struct test){e->name != NULL ? e->name : "verdict",
+                         e->sentence != NULL ? e->sentence : sentence,
+                         e->trail_file,
+                         expected_result(e),
+                         i == 0 ? run->totals.search_seconds : 0,
+                         e->property,
+                         e};
+  }
   if (i < run->n_claims) {
     const struct outcome_claim *c = &run->claim[i];
-    return (struct test){c->description, c->sentence, c->trail_file, c->verdict, c->seconds, i};
+    return (struct test){c->description, c->sentence, c->trail_file, c->verdict,
+                         c->seconds,     i,           NULL};
   }
   if (i < run->n_claims + run->n_answers) {
     const struct outcome_answer *a = &run->answer[i - run->n_claims];
     return (struct test){a->id, a->answer != NULL ? a->answer : a->reason,
                          NULL,  a->answer != NULL ? OUTCOME_VERIFIED : OUTCOME_INCONCLUSIVE,
-                         0,     TS_NONE};
+                         0,     TS_NONE,
+                         NULL};
   }
   return (struct test){run->result == NULL ? "model" : OUTCOME_SAFETY_ID,
                        sentence,
                        run->trail_file,
                        run->verdict,
                        run->totals.search_seconds,
-                       run->n_claims == 0 ? 0 : TS_NONE};
+                       run->n_claims == 0 ? 0 : TS_NONE,
+                       NULL};
 }
 
 void junit_write_suite(const struct outcome *run, FILE *out) {
-  const uint32_t n = run->n_claims + run->n_answers + needs_overall(run);
+  const uint32_t n = tests_expectations(run)
+                         ? run->expectations.n
+                         : run->n_claims + run->n_answers + needs_overall(run);
   uint32_t failures = 0, errors = 0;
   char *sentence = NULL;
   size_t size = 0;

@@ -6,6 +6,7 @@
 #include "report/format/diagnostics.h"
 #include "report/format/json.h"
 #include "report/outcome.h"
+#include "report/result/expected.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
 #include "report/result/sets.h"
@@ -109,7 +110,8 @@ static void write_head(struct json *json, const struct outcome *run) {
   if (run->replayed == NULL)
     json_null(json, "counterexample");
   else
-    run_json_write(json, "counterexample", run->replayed, &r->error.trail, false, run->budget);
+    run_json_write(json, "counterexample", run->replayed, &r->error.trail, RUN_JSON_SHORT,
+                   run->budget);
   if (r == NULL)
     json_null(json, "errors");
   else
@@ -128,8 +130,8 @@ void outcome_write_run(const struct outcome *run, struct json *json, const char 
   json_string(json, "trail", run->trail_file);
   write_error(json, run);
   write_reasons(json, run);
-  run_json_write(json, "counterexample", run->replayed, &run->result->error.trail, true,
-                 run->budget);
+  run_json_write(json, "counterexample", run->replayed, &run->result->error.trail,
+                 key == NULL ? RUN_JSON_WHOLE : RUN_JSON_PAGE, run->budget);
   json_close_object(json);
 }
 
@@ -436,6 +438,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   write_costs(&json, run, f);
   unreached_write(&json, run);
   vacuous_write(run, &json);
+  expected_write(run, &json);
   profile_write(run, &json);
   json_string(&json, "limit",
               r == NULL || r->limit == SEARCH_NO_LIMIT ? NULL : search_limit_text(r->limit));

@@ -6,6 +6,7 @@
 #include "report/format/number.h"
 #include "report/format/style.h"
 #include "report/outcome.h"
+#include "report/result/expected.h"
 #include "report/trail/cycle.h"
 
 #include "ts/claim.h"
@@ -85,7 +86,7 @@ void outcome_judge(struct outcome *run) {
     run->verdict = OUTCOME_INCONCLUSIVE;
 }
 
-int outcome_verdict_status(enum outcome_verdict verdict) {
+static int status_of(enum outcome_verdict verdict) {
   static const int status[] = {[OUTCOME_VERIFIED] = 0,
                                [OUTCOME_VIOLATED] = 1,
                                [OUTCOME_REJECTED] = 2,
@@ -95,7 +96,8 @@ int outcome_verdict_status(enum outcome_verdict verdict) {
 
 int outcome_status(const struct outcome *run) {
   const bool fails = run->vacuity.fails && run->vacuity.n > 0;
-  return outcome_verdict_status(fails ? OUTCOME_VIOLATED : run->verdict);
+  const bool expects = run->expectations.n > 0 && run->verdict != OUTCOME_REJECTED;
+  return status_of(fails ? OUTCOME_VIOLATED : expects ? expected_verdict(run) : run->verdict);
 }
 
 /* Appends " (file:line)" if the position is known. */

@@ -1,7 +1,7 @@
 /* filter.c - selects the steps and variables of a run that a view shows. See filter.h.
  *
  * Full names are those that reports print: "P[1]" or ":init:[0]" for a process, and "a[2].f",
- * "P[1]:x" or "P.x" for a variable. In a net, places that share a slot are joined by "|".
+ * "P[1]:x" or "P.x" for a variable.
  */
 #include "report/trail/filter.h"
 
@@ -23,7 +23,7 @@ static bool begins_with(const char *name, const char *pattern) {
     else if (*name++ != *pattern++)
       return false;
   }
-  return *name == '\0' || strchr("[.:|<", *name) != NULL;
+  return *name == '\0' || strchr("[.:<", *name) != NULL;
 }
 
 static bool matches(enum filter_kind kind, const char *name, const char *pattern) {
@@ -32,7 +32,7 @@ static bool matches(enum filter_kind kind, const char *name, const char *pattern
   if (kind == FILTER_PROCESS)
     return strncmp(name, ":init:", 6) == 0 && strncmp(pattern, "init", 4) == 0 &&
            (pattern[4] == '\0' || strcmp(name + 6, pattern + 4) == 0);
-  for (const char *at = name; (at = strpbrk(at, ".:|")) != NULL;)
+  for (const char *at = name; (at = strpbrk(at, ".:")) != NULL;)
     if (begins_with(++at, pattern))
       return true;
   return false;
@@ -68,7 +68,10 @@ static void each_name(const struct ts_shape *shape, enum filter_kind kind, name_
     char name[VALUE_NAME];
     if (v->is_hidden)
       continue;
-    if (v->channel == 0) {
+    if (v->is_unit) {
+      for (uint32_t k = 0; k < v->n_values; k++)
+        visit(context, v->values[k]);
+    } else if (v->channel == 0) {
       ts_slot_name(shape, i, name, sizeof name);
       visit(context, name);
     } else if (ts_notes(shape)->channel[v->channel - 1].first == i) {
@@ -172,10 +175,11 @@ static bool has_change(const struct filter *f, const struct details *d, const ui
   for (uint32_t i = 0; i < d->n_wraps; i++)
     if (filter_selects(f, FILTER_VARIABLE, d->wrap[i].target))
       return true;
-  for (uint32_t i = shape->product_of != NULL; i < shape->n_slots; i++) {
+  for (struct value_cursor at = {shape->product_of != NULL, 0}; at.slot < shape->n_slots;
+       value_advance(shape, &at)) {
     struct value value;
-    if (value_read(shape, i, after, &value) && !value.is_own_channel &&
-        value_differs(shape, &value, i, d->before, after) &&
+    if (value_read_at(shape, at, after, &value) && !value.is_own_channel &&
+        value_differs(shape, &value, at.slot, d->before, after) &&
         filter_selects(f, FILTER_VARIABLE, value.name))
       return true;
   }

@@ -12,6 +12,7 @@
 struct writer {
   struct json *json;
   const struct ts *ts;
+  enum run_json_form form;
   struct inside *inside; /* or NULL */
   struct details *details;
   uint64_t n_wraps;      /* in the whole run */
@@ -23,12 +24,22 @@ struct writer {
 
 /* ---- parts of a step ---- */
 
-static void write_state(struct json *json, const char *key, const struct ts_shape *shape,
-                        const uint8_t *state) {
+/* Unless the run is for the page, the places that share a slot are one value, since scripts
+ * depend on its name. */
+static bool read_value(const struct writer *w, struct value_cursor at, const uint8_t *state,
+                       struct value *value) {
+  return w->form == RUN_JSON_PAGE
+             ? value_read_at(w->ts->shape, at, state, value)
+             : at.place == 0 && value_read(w->ts->shape, at.slot, state, value);
+}
+
+static void write_state(const struct writer *w, const char *key, const uint8_t *state) {
+  const struct ts_shape *shape = w->ts->shape;
+  struct json *json = w->json;
   json_object(json, key, true);
-  for (uint32_t i = 0; i < shape->n_slots; i++) {
+  for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
     struct value value;
-    if (value_read(shape, i, state, &value) && !value.is_own_channel)
+    if (read_value(w, at, state, &value) && !value.is_own_channel)
       json_string(json, value.name, value.text);
   }
   json_close_object(json);
@@ -45,13 +56,13 @@ static void write_changes(struct writer *w, const uint8_t *after) {
   const struct ts_shape *shape = w->ts->shape;
   struct json *json = w->json;
   json_array(json, "changes", true);
-  for (uint32_t i = 0; i < shape->n_slots; i++) {
+  for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
     struct value old, new;
-    const bool is_now = value_read(shape, i, after, &new);
-    const bool was = value_read(shape, i, w->previous, &old);
+    const bool is_now = read_value(w, at, after, &new);
+    const bool was = read_value(w, at, w->previous, &old);
     const struct value *any = is_now ? &new : &old;
     if ((!is_now && !was) || any->is_own_channel ||
-        (is_now == was && !value_differs(shape, any, i, w->previous, after)))
+        (is_now == was && !value_differs(shape, any, at.slot, w->previous, after)))
       continue;
     json_object(json, NULL, true);
     json_string(json, "name", any->name);
@@ -156,7 +167,7 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
   w->n_wraps += is_searched ? details_count_wraps(w->details) : 0;
   w->n_unsearched += !is_searched;
   if (edge == NULL) {
-    write_state(w->json, "initial", w->ts->shape, state);
+    write_state(w, "initial", state);
     write_custom_state(w->json, "initial_state", w->ts->shape, state);
     details_write_wraps(w->details, w->json, "initial_wraps");
     write_propositions(w);
@@ -181,14 +192,15 @@ static void write_run(struct writer *w, const struct search_trail *trail,
   json_unsigned(w->json, "left_out", w->skip_to - w->skip_from);
   json_unsigned(w->json, "wraps", w->n_wraps);
   json_unsigned(w->json, "unsearched", w->n_unsearched);
-  write_state(w->json, "final", w->ts->shape, w->previous);
+  write_state(w, "final", w->previous);
   write_custom_state(w->json, "final_state", w->ts->shape, w->previous);
 }
 
 void run_json_write(struct json *json, const char *key, const struct ts *ts,
-                    const struct search_trail *trail, bool all, struct budget *budget) {
+                    const struct search_trail *trail, enum run_json_form form,
+                    struct budget *budget) {
   const size_t bytes = ts_stride(ts->shape) + 8u;
-  struct writer w = {.json = json, .ts = ts};
+  struct writer w = {.json = json, .ts = ts, .form = form};
   struct inside inside;
   w.details = details_open(ts, budget);
   w.previous = w.details == NULL ? NULL : budget_alloc(budget, BUDGET_OTHER, bytes);
@@ -197,7 +209,7 @@ void run_json_write(struct json *json, const char *key, const struct ts *ts,
     json_null(json, key);
     return;
   }
-  if (!all && trail->n_events > RUN_JSON_MAX_STEPS) {
+  if (form == RUN_JSON_SHORT && trail->n_events > RUN_JSON_MAX_STEPS) {
     w.skip_from = RUN_JSON_MAX_STEPS / 2 + 1;
     w.skip_to = trail->n_events - RUN_JSON_MAX_STEPS / 2 + 1;
   }

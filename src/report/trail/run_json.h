@@ -11,11 +11,16 @@
 #include "search/search.h"
 #include "ts/ts.h"
 
-/* A run with more steps loses its middle, unless `all` is set. */
 #define RUN_JSON_MAX_STEPS 10000u
+
+enum run_json_form {
+  RUN_JSON_SHORT, /* a run with more than RUN_JSON_MAX_STEPS loses its middle */
+  RUN_JSON_WHOLE,
+  RUN_JSON_PAGE /* whole, and with the places of a net one by one */
+};
 
 /* Replays the trail and writes the run under `key`, or null if the budget is exhausted. */
 void run_json_write(struct json *, const char *key, const struct ts *,
-                    const struct search_trail *, bool all, struct budget *);
+                    const struct search_trail *, enum run_json_form, struct budget *);
 
 #endif

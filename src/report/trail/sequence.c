@@ -14,6 +14,7 @@
 #include "report/trail/sequence_pen.h"
 #include "ts/describe/wording.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 struct message {
@@ -361,6 +362,46 @@ static void apply_filter(struct sequence *s) {
   s->rows.n = n;
 }
 
+struct rank {
+  uint64_t key;
+  uint32_t column;
+};
+
+static int by_key(const void *a, const void *b) {
+  const uint64_t x = ((const struct rank *)a)->key, y = ((const struct rank *)b)->key;
+  return (x > y) - (x < y);
+}
+
+/* Orders processes as the model does: by their component, which in Promela follows the pid, and
+ * otherwise by their first action. */
+static uint64_t key_of(const struct ts_shape *shape, const char *name) {
+  for (uint32_t a = 0; a < shape->n_actions; a++)
+    for (uint32_t m = 0; m < shape->action[a].n_movers; m++)
+      if (strcmp(steps_mover(shape, &shape->action[a].mover[m]), name) == 0)
+        return (uint64_t)shape->action[a].mover[m].component << 32 | a;
+  return UINT64_MAX;
+}
+
+static void sort_columns(struct sequence *s) {
+  const uint32_t n = s->names.n;
+  struct rank *rank = ARENA_ARRAY(s->arena, n + 1u, struct rank);
+  uint32_t *column = ARENA_ARRAY(s->arena, n + 1u, uint32_t);
+  const char **name = ARENA_ARRAY(s->arena, n + 1u, const char *);
+  for (uint32_t i = 0; i < n; i++)
+    rank[i] = (struct rank){key_of(s->ts->shape, s->names.at[i]), i};
+  qsort(rank, n, sizeof *rank, by_key);
+  for (uint32_t i = 0; i < n; i++) {
+    column[rank[i].column] = i;
+    name[i] = s->names.at[rank[i].column];
+  }
+  s->names.at = name;
+  for (uint32_t i = 0; i < s->rows.n; i++) {
+    struct sequence_row *row = &s->rows.at[i];
+    row->column = row->column == TS_NONE ? TS_NONE : column[row->column];
+    row->to = row->to == TS_NONE ? TS_NONE : column[row->to];
+  }
+}
+
 static void close_sequence(void *context) {
   struct sequence *s = context;
   details_close(s->details);
@@ -388,6 +429,7 @@ void sequence_draw(const struct ts *ts, const struct search_trail *trail, struct
     add_row(s, pen->is_witness ? SEQUENCE_GOAL : SEQUENCE_ERROR, TS_NONE, pen->ending);
   if (s->filter != NULL)
     apply_filter(s);
+  sort_columns(s);
   pen->draw(pen,
             &(struct sequence_chart){arena, s->names.n, s->rows.n, s->names.at, s->rows.at});
   arena_close(arena);

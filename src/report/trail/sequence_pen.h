@@ -60,6 +60,20 @@ static inline bool sequence_is_numbered(const struct sequence_row *row) {
   return row->kind < SEQUENCE_CYCLE;
 }
 
+/* True for the rows of messages, whose labels are shown whole. */
+static inline bool sequence_is_message(const struct sequence_row *row) {
+  return row->kind >= SEQUENCE_RENDEZVOUS && row->kind <= SEQUENCE_RECEIVE;
+}
+
+/* The bytes of the longest such label. */
+static inline uint32_t sequence_longest_message(const struct sequence_chart *chart) {
+  size_t longest = 0;
+  for (uint32_t i = 0; i < chart->n_rows; i++)
+    if (sequence_is_message(&chart->row[i]) && strlen(chart->row[i].text) > longest)
+      longest = strlen(chart->row[i].text);
+  return (uint32_t)longest;
+}
+
 /* The end of a label that must survive when it is cut: the message's number, or "". */
 static inline const char *sequence_label_tail(const struct sequence_row *row) {
   return row->kind == SEQUENCE_SEND ? strrchr(row->text, ' ') : "";

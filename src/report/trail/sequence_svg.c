@@ -1,8 +1,8 @@
 /* sequence_svg.c - a message sequence chart as SVG.
  *
  * The file is self-contained, with no scripts, fonts or links, so it can be viewed or embedded
- * anywhere. A label that is cut to fit keeps its full text in a title element, which browsers
- * show as a tooltip.
+ * anywhere. A statement that is cut to fit keeps its full text in a title element, which
+ * browsers show as a tooltip.
  *
  * A buffered message is a straight line from its send to its receipt, so messages that overtake
  * each other cross. One that is lost or never received ends after a short way, in a cross or a
@@ -17,7 +17,7 @@
 #include <string.h>
 
 #define SVG_NUMBER     44u  /* width of the step numbers */
-#define SVG_COLUMN     190u /* from one process to the next */
+#define SVG_COLUMN     190u /* from one process to the next, unless a message needs more */
 #define SVG_TOP        70u  /* y of the first row */
 #define SVG_ROW        28u
 #define SVG_CHAR_WIDTH 7.3 /* width of a character, a little more than in most fonts */
@@ -47,19 +47,14 @@ static void put(FILE *out, const char *text, uint32_t max_chars) {
   }
 }
 
-/* Likewise for the label of a row. A send keeps its number. */
-static void put_label(FILE *out, const struct sequence_row *row, uint32_t max_chars) {
-  const char *tail = sequence_label_tail(row);
-  uint32_t n = 0;
-  for (const char *c = row->text; *c != '\0'; c++)
-    n += (*c & 0xC0) != 0x80;
-  put(out, row->text, n > max_chars ? max_chars - (uint32_t)strlen(tail) : max_chars);
-  if (n > max_chars)
-    fputs(tail, out);
-}
+/* The chart, with the distance between its processes. */
+struct picture {
+  const struct sequence_chart *chart;
+  uint32_t column;
+};
 
-static uint32_t x_of(uint32_t column) {
-  return SVG_NUMBER + 24 + column * SVG_COLUMN;
+static uint32_t x_of(const struct picture *p, uint32_t column) {
+  return SVG_NUMBER + 24 + column * p->column;
 }
 
 static uint32_t chars_that_fit(uint32_t width) {
@@ -71,12 +66,12 @@ static uint32_t y_of(uint32_t row) {
 }
 
 /* Draws the line of the message that row i sends, if there is one. */
-static void put_line(FILE *out, const struct sequence_chart *chart, uint32_t i) {
-  const struct sequence_row *row = &chart->row[i];
+static void put_line(FILE *out, const struct picture *p, uint32_t i) {
+  const struct sequence_row *row = &p->chart->row[i];
   const bool is_rendezvous = row->kind == SEQUENCE_RENDEZVOUS;
   if (row->kind != SEQUENCE_SEND && !is_rendezvous)
     return;
-  const uint32_t x = x_of(row->column), y = y_of(i);
+  const uint32_t x = x_of(p, row->column), y = y_of(i);
   if (row->fate == SEQUENCE_LOST)
     fprintf(out, "<path class=\"x\" d=\"M%u %ul-14 10m-4 -4l8 8m0 -8l-8 8\"/>\n", x, y);
   if (row->fate == SEQUENCE_UNRECEIVED)
@@ -84,8 +79,8 @@ static void put_line(FILE *out, const struct sequence_chart *chart, uint32_t i) 
   if (row->to == TS_NONE)
     return;
   const bool is_later = row->fate == SEQUENCE_LATER;
-  const uint32_t to = x_of(row->to);
-  const uint32_t end = y_of(is_rendezvous ? i : is_later ? chart->n_rows - 1 : row->partner);
+  const uint32_t to = x_of(p, row->to);
+  const uint32_t end = y_of(is_rendezvous ? i : is_later ? p->chart->n_rows - 1 : row->partner);
   fprintf(out, "<path class=\"%s\" d=\"M%u %u", is_later ? "m d" : "m", x, y);
   if (to == x)
     fprintf(out, "C%u %u %u %u %u %u\"/>\n", x - 30, y, x - 30, end, x - 3, end);
@@ -94,17 +89,17 @@ static void put_line(FILE *out, const struct sequence_chart *chart, uint32_t i) 
 }
 
 /* Draws the dot and the label of a row. The label avoids a line on its side. */
-static void put_mark(FILE *out, const struct sequence_chart *chart, uint32_t i) {
-  const struct sequence_row *row = &chart->row[i];
-  const uint32_t x = x_of(row->column), y = y_of(i);
+static void put_mark(FILE *out, const struct picture *p, uint32_t i) {
+  const struct sequence_row *row = &p->chart->row[i];
+  const uint32_t x = x_of(p, row->column), y = y_of(i);
   const char *text = row->remark == NULL
                          ? row->text
-                         : arena_printf(chart->arena, "%s (%s)", row->text, row->remark);
+                         : arena_printf(p->chart->arena, "%s (%s)", row->text, row->remark);
   fputs("<g><title>", out);
   put(out, text, UINT32_MAX);
   fprintf(out, "</title><circle cx=\"%u\" cy=\"%u\" r=\"3.5\"/>", x, y);
   if (row->kind == SEQUENCE_RENDEZVOUS && row->to != TS_NONE) {
-    const uint32_t to = x_of(row->to);
+    const uint32_t to = x_of(p, row->to);
     fprintf(out, "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">", (x + to) / 2, y - 4);
     put(out, text, chars_that_fit((x < to ? to - x : x - to) - 24));
   } else {
@@ -113,7 +108,7 @@ static void put_mark(FILE *out, const struct sequence_chart *chart, uint32_t i) 
             !is_beside                   ? y + 4
             : row->kind == SEQUENCE_SEND ? y - 2
                                          : y + 11);
-    put_label(out, row, chars_that_fit(SVG_COLUMN - 16));
+    put(out, row->text, chars_that_fit(p->column - 16));
     if (row->remark != NULL) {
       fputs("<tspan class=\"n\"> (", out);
       put(out, row->remark, UINT32_MAX);
@@ -123,22 +118,22 @@ static void put_mark(FILE *out, const struct sequence_chart *chart, uint32_t i) 
   fputs("</text></g>\n", out);
 }
 
-static void put_row(FILE *out, const struct sequence_chart *chart, uint32_t i, uint32_t width) {
-  const struct sequence_row *row = &chart->row[i];
+static void put_row(FILE *out, const struct picture *p, uint32_t i, uint32_t width) {
+  const struct sequence_row *row = &p->chart->row[i];
   if (row->kind == SEQUENCE_CYCLE)
     fprintf(out, "<path class=\"x d\" d=\"M10 %uH%u\"/>", y_of(i), width - 10);
   if (sequence_is_numbered(row))
     fprintf(out, "<text class=\"n\" x=\"%u\" y=\"%u\" text-anchor=\"end\">%u</text>\n",
             SVG_NUMBER - 8, y_of(i) + 4, row->step);
   if (row->column != TS_NONE) {
-    put_mark(out, chart, i);
+    put_mark(out, p, i);
     return;
   }
   fprintf(out, "<text class=\"%s\" x=\"%u\" y=\"%u\">",
           row->kind == SEQUENCE_GOAL    ? "p"
           : row->kind == SEQUENCE_ERROR ? "w p"
                                         : "w",
-          x_of(0) + 9, row->kind == SEQUENCE_CYCLE ? y_of(i) - 4 : y_of(i) + 4);
+          x_of(p, 0) + 9, row->kind == SEQUENCE_CYCLE ? y_of(i) - 4 : y_of(i) + 4);
   put(out, row->text, UINT32_MAX);
   fputs("</text>\n", out);
 }
@@ -148,16 +143,16 @@ static uint32_t text_width(const char *text) {
 }
 
 /* Wide enough for the title, the columns, and the texts that are never cut. */
-static uint32_t width_of(const struct sequence_chart *chart, const char *title) {
+static uint32_t width_of(const struct picture *p, const char *title) {
   uint32_t width = 20 + text_width(title);
-  width = x_of(chart->n_columns) > width ? x_of(chart->n_columns) : width;
-  for (uint32_t i = 0; i < chart->n_rows; i++) {
-    const struct sequence_row *row = &chart->row[i];
+  width = x_of(p, p->chart->n_columns) > width ? x_of(p, p->chart->n_columns) : width;
+  for (uint32_t i = 0; i < p->chart->n_rows; i++) {
+    const struct sequence_row *row = &p->chart->row[i];
     const uint32_t label =
-        text_width(row->text) < SVG_COLUMN ? text_width(row->text) : SVG_COLUMN;
-    const uint32_t end = row->column == TS_NONE ? x_of(0) + 20 + text_width(row->text)
+        text_width(row->text) < p->column ? text_width(row->text) : p->column;
+    const uint32_t end = row->column == TS_NONE ? x_of(p, 0) + 20 + text_width(row->text)
                          : row->remark != NULL
-                             ? x_of(row->column) + 40 + label + text_width(row->remark)
+                             ? x_of(p, row->column) + 40 + label + text_width(row->remark)
                              : 0;
     width = end > width ? end : width;
   }
@@ -165,10 +160,9 @@ static uint32_t width_of(const struct sequence_chart *chart, const char *title) 
 }
 
 /* Writes what precedes the rows: size, styles, title, and each process's name and lifeline. */
-static void put_head(const struct sequence_pen *pen, const struct sequence_chart *chart,
-                     uint32_t width) {
+static void put_head(const struct sequence_pen *pen, const struct picture *p, uint32_t width) {
   FILE *out = pen->out;
-  const uint32_t height = y_of(chart->n_rows);
+  const uint32_t height = y_of(p->chart->n_rows);
   fprintf(out,
           "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%u\" height=\"%u\" "
           "viewBox=\"0 0 %u %u\" font-family=\"ui-monospace, monospace\" "
@@ -186,23 +180,26 @@ static void put_head(const struct sequence_pen *pen, const struct sequence_chart
         out);
   put(out, pen->title, UINT32_MAX);
   fputs("</text>\n", out);
-  for (uint32_t i = 0; i < chart->n_columns; i++) {
-    const uint32_t x = x_of(i);
+  for (uint32_t i = 0; i < p->chart->n_columns; i++) {
+    const uint32_t x = x_of(p, i);
     fprintf(out, "<path class=\"l\" d=\"M%u %uV%u\"/><text class=\"p\" x=\"%u\" y=\"44\">", x,
             50u, height - 8, x - 6);
-    put(out, chart->name[i], chars_that_fit(SVG_COLUMN - 10));
+    put(out, p->chart->name[i], chars_that_fit(p->column - 10));
     fputs("</text>\n", out);
   }
 }
 
 /* The lines come first, so that they pass behind the labels. */
 static void draw(const struct sequence_pen *pen, const struct sequence_chart *chart) {
-  const uint32_t width = width_of(chart, pen->title);
-  put_head(pen, chart, width);
+  const uint32_t wanted = (uint32_t)(SVG_CHAR_WIDTH * sequence_longest_message(chart)) + 32;
+  const struct picture picture = {chart, wanted > SVG_COLUMN ? wanted : SVG_COLUMN},
+                       *p = &picture;
+  const uint32_t width = width_of(p, pen->title);
+  put_head(pen, p, width);
   for (uint32_t i = 0; i < chart->n_rows; i++)
-    put_line(pen->out, chart, i);
+    put_line(pen->out, p, i);
   for (uint32_t i = 0; i < chart->n_rows; i++)
-    put_row(pen->out, chart, i, width);
+    put_row(pen->out, p, i, width);
   fputs("</svg>\n", pen->out);
 }
 

@@ -23,8 +23,9 @@
 
 #define TEXT_NUMBER     6u /* width of the step numbers */
 #define TEXT_MIN_COLUMN 14u
-#define TEXT_MAX_COLUMN 30u
-#define TEXT_LANES      6u /* at most, beside one column; they are two characters apart */
+#define TEXT_MAX_COLUMN 30u /* unless a message needs more */
+#define TEXT_ARROW      4u  /* what an arrow adds to its label */
+#define TEXT_LANES      6u  /* at most, beside one column; they are two characters apart */
 
 struct column {
   uint32_t x;                /* of its lifeline */
@@ -39,6 +40,7 @@ struct canvas {
   uint32_t width; /* of a column without the lanes */
   uint32_t size;  /* of a line */
   char *line;
+  bool has_label; /* the line has the whole label of its row */
 };
 
 /* ---- lines ---- */
@@ -59,7 +61,8 @@ static void put_label(struct canvas *c, uint32_t at, uint32_t end,
   const char *tail = sequence_label_tail(row);
   const uint32_t n = (uint32_t)strlen(tail);
   end = end < c->size ? end : c->size;
-  if (at + strlen(row->text) <= end || at + n > end + 1) {
+  c->has_label = at + strlen(row->text) <= end;
+  if (c->has_label || at + n > end + 1) {
     put(c, at, end, row->text);
   } else if (at + n + 2 > end) {
     put(c, at, end, n > 0 ? tail + 1 : row->text);
@@ -76,6 +79,7 @@ static uint32_t lane_x(const struct column *column, uint32_t lane) {
 /* Begins a line with the lifelines and the lanes that are in use. */
 static void begin_line(struct canvas *c) {
   memset(c->line, ' ', c->size);
+  c->has_label = false;
   for (const struct column *k = c->column; k < c->column + c->chart->n_columns; k++) {
     c->line[k->x] = '|';
     for (uint32_t i = 0; i < k->n_lanes; i++)
@@ -191,6 +195,20 @@ static void draw_remark(struct canvas *c, const struct sequence_row *row) {
   print_line(c);
 }
 
+/* Repeats a label that has been cut, on as many lines as it needs. */
+static void draw_whole(struct canvas *c, const struct sequence_row *row) {
+  const uint32_t length = (uint32_t)strlen(row->text), own = c->column[row->column].x + 2;
+  const uint32_t at = own + length <= c->size           ? own
+                      : TEXT_NUMBER + length <= c->size ? c->size - length
+                                                        : TEXT_NUMBER;
+  for (uint32_t done = 0; done < length; done += c->size - at) {
+    begin_line(c);
+    put(c, at, c->size,
+        arena_printf(c->chart->arena, "%.*s", (int)(c->size - at), row->text + done));
+    print_line(c);
+  }
+}
+
 static void draw_row(struct canvas *c, uint32_t i) {
   const struct sequence_row *row = &c->chart->row[i];
   const uint32_t lane = has_line(row) ? lane_of(c, i) : TS_NONE;
@@ -211,9 +229,12 @@ static void draw_row(struct canvas *c, uint32_t i) {
     const uint32_t x = c->column[row->column].x;
     const uint32_t end = space_end(c, x + 1);
     c->line[x] = '*';
-    put_label(c, x + 2, end == c->size && end > x + c->width ? x + c->width - 1 : end, row);
+    const bool is_bounded = !sequence_is_message(row) && end == c->size && end > x + c->width;
+    put_label(c, x + 2, is_bounded ? x + c->width - 1 : end, row);
   }
   print_line(c);
+  if (sequence_is_message(row) && !c->has_label)
+    draw_whole(c, row);
   if (row->remark != NULL)
     draw_remark(c, row);
 }
@@ -252,7 +273,9 @@ static void lay_out(struct canvas *c) {
       break;
   }
   const uint32_t available = n == 0 || used > columns ? 0 : (columns - used) / n;
-  c->width = available < min ? min : available > TEXT_MAX_COLUMN ? TEXT_MAX_COLUMN : available;
+  const uint32_t wanted = sequence_longest_message(c->chart) + TEXT_ARROW;
+  const uint32_t widest = wanted > TEXT_MAX_COLUMN ? wanted : TEXT_MAX_COLUMN;
+  c->width = available < min ? min : available > widest ? widest : available;
   for (uint32_t i = 0; i < n; i++, x += c->width) {
     x += c->column[i].n_lanes == 0 ? 0 : 2 * c->column[i].n_lanes + 1;
     c->column[i].x = x;

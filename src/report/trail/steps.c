@@ -102,13 +102,14 @@ void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
   print_custom_state(steps, NULL, state);
   struct list list = {.steps = steps, .indent = indent_of(steps)};
   bool zero = false, empty = false;
-  for (uint32_t i = first_shown(shape); i < shape->n_slots; i++) {
-    const struct ts_variable *v = &shape->variable[shape->slot[i].variable];
+  for (struct value_cursor at = {first_shown(shape), 0}; at.slot < shape->n_slots;
+       value_advance(shape, &at)) {
+    const struct ts_variable *v = &shape->variable[shape->slot[at.slot].variable];
     struct value value;
-    if (!value_read(shape, i, state, &value) || value.is_own_channel ||
+    if (!value_read_at(shape, at, state, &value) || value.is_own_channel ||
         !filter_selects(steps->filter, FILTER_VARIABLE, value.name))
       continue;
-    if (!full && !is_selection && !v->is_location && value.is_zero) {
+    if (!full && !is_selection && (!v->is_location || v->is_unit) && value.is_zero) {
       zero |= !value.is_channel;
       empty |= value.is_channel;
       continue;
@@ -230,14 +231,16 @@ static void print_changes(const struct steps *steps, const uint8_t *before,
   struct list list = {.steps = steps, .indent = indent_of(steps)};
   print_custom_state(steps, before, after);
   list_process_changes(&list, before, after);
-  for (uint32_t i = first_shown(shape); i < shape->n_slots; i++) {
+  for (struct value_cursor at = {first_shown(shape), 0}; at.slot < shape->n_slots;
+       value_advance(shape, &at)) {
     struct value old, new;
     char text[2 * VALUE_TEXT + 16];
-    if (!value_read(shape, i, after, &new) || !value_differs(shape, &new, i, before, after) ||
-        is_mover_location(shape, i, action, n) ||
+    if (!value_read_at(shape, at, after, &new) ||
+        !value_differs(shape, &new, at.slot, before, after) ||
+        is_mover_location(shape, at.slot, action, n) ||
         !filter_selects(steps->filter, FILTER_VARIABLE, new.name))
       continue;
-    bool was_there = value_read(shape, i, before, &old);
+    bool was_there = value_read_at(shape, at, before, &old);
     if (new.is_own_channel && (!was_there || old.is_zero))
       continue;
     if (!was_there)

@@ -1,4 +1,4 @@
-/* trailfile.c - writes and reads trail files. See trailfile.h.
+/* trailfile.c - reads trail files. See trailfile.h.
  *
  * The reader accepts exactly what the writer writes. A file that was truncated, concatenated or
  * edited by accident is refused at the position of the damage, instead of showing some other
@@ -6,114 +6,7 @@
  */
 #include "report/trail/trailfile.h"
 
-#include "report/trail/cause.h"
-#include "report/trail/cycle.h"
-
 #include <string.h>
-
-/* ---- writing ---- */
-
-static void write_escaped(FILE *out, const char *text) {
-  for (const unsigned char *c = (const unsigned char *)text; *c != '\0'; c++)
-    if (*c < 32 || *c == 127 || *c == '\\')
-      fprintf(out, "\\x%02x", *c);
-    else
-      fputc(*c, out);
-}
-
-static void write_texts(FILE *out, const char *word, const char *const *text, uint32_t n) {
-  for (uint32_t i = 0; i < n; i++) {
-    fputs(word, out);
-    write_escaped(out, text[i]);
-    fputc('\n', out);
-  }
-}
-
-static bool has_fairness(const struct trailfile *trail) {
-  return trail->fairness != SEARCH_UNFAIR && trail->error.trail.n_cycle > 0;
-}
-
-/* The text of the line "cause", which may be in `buffer`; NULL if there is none. */
-static const char *cause_of(const struct trailfile *trail, char buffer[CAUSE_TEXT]) {
-  if (trail->cause != NULL || trail->shape == NULL)
-    return trail->cause;
-  return cause_text(trail->shape, &trail->error, buffer) ? buffer : NULL;
-}
-
-static int format_of(const struct trailfile *trail) {
-  const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
-  char buffer[CAUSE_TEXT];
-  if (cause_of(trail, buffer) != NULL)
-    return 6;
-  if (trail->paths.n > 0)
-    return 5;
-  return is_new || has_fairness(trail) || trail->acceptance || trail->progress ? 4 : 3;
-}
-
-/* The format is the oldest that can hold the trail, so that earlier releases can read it where
- * possible. */
-void trailfile_write_head(FILE *out, const struct trailfile *trail) {
-  fprintf(out, "cairn trail %d\nmodel %016llx ", format_of(trail),
-          (unsigned long long)trail->model_hash);
-  write_escaped(out, trail->model);
-  fputc('\n', out);
-  write_texts(out, "option ", trail->option, trail->n_options);
-}
-
-/* An event's choice counts the paths through its atomic sequence. If those are too many to
- * number, the trail names events by their paths: a line lists the actions inside one, after a
- * choice among the events that have these actions. */
-static void write_paths(FILE *out, const struct ts_paths *paths) {
-  for (uint32_t i = 0; i < paths->n; i++) {
-    fprintf(out, "path %u", paths->at[i].choice);
-    for (uint32_t k = 0; k < paths->at[i].n; k++)
-      fprintf(out, " %u", paths->action[paths->at[i].first + k]);
-    fputc('\n', out);
-  }
-}
-
-void trailfile_write(FILE *out, const struct trailfile *trail) {
-  const struct search_error *error = &trail->error;
-  char buffer[CAUSE_TEXT];
-  const char *cause = cause_of(trail, buffer);
-  trailfile_write_head(out, trail);
-  write_texts(out, "invariant ", trail->invariant, trail->n_invariants);
-  if (trail->places > 0)
-    fprintf(out, "places %u\n", trail->places);
-  if (trail->merging == TS_MERGE_LEGACY && format_of(trail) >= 4)
-    fputs("legacy\n", out);
-  if (trail->merges)
-    fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n"
-          : trail->merges_selects         ? "merge select\n"
-                                          : "merge\n",
-          out);
-  if (trail->acceptance)
-    fputs("labels acceptance\n", out);
-  if (trail->progress)
-    fputs("labels progress\n", out);
-  if (trail->claim != NULL)
-    write_texts(out, "claim ", &trail->claim, 1);
-  if (trail->is_generalised)
-    fputs("general\n", out);
-  if (has_fairness(trail))
-    fprintf(out, "fairness %s\n", cycle_fairness_name(trail->fairness));
-  write_paths(out, &trail->paths);
-  fprintf(out, "initial %u\nevents %u\n", error->trail.initial, error->trail.n_events);
-  for (uint32_t i = 0; i < error->trail.n_events; i++)
-    fprintf(out, "%u %u\n", error->trail.event[i].action, error->trail.event[i].choice);
-  if (error->trail.n_cycle > 0)
-    fprintf(out, "cycle %u\n", error->trail.n_cycle);
-  fprintf(out, "error %s ", search_error_name(error->kind));
-  if (error->index == TS_NONE)
-    fputc('-', out);
-  else
-    fprintf(out, "%u", error->index);
-  fprintf(out, " %s\n", error->in_last_event ? "in" : "after");
-  write_texts(out, "cause ", &cause, cause != NULL);
-  fputs("end\n", out);
-}
-
-/* ---- reading ---- */
 
 struct reader {
   struct arena *arena;
@@ -123,6 +16,10 @@ struct reader {
   uint32_t end;     /* of the current line, without its newline */
   bool has_options; /* format 2 and later */
   bool has_claims;  /* format 3 and later */
+  struct {
+    uint32_t *at;
+    uint32_t n, capacity;
+  } steps; /* becomes statements.step */
 };
 
 static bool damaged(struct reader *r, const char *expected) {
@@ -174,6 +71,10 @@ static bool take_number(struct reader *r, uint32_t *value) {
   }
   *value = (uint32_t)number;
   return true;
+}
+
+static bool take_space(struct reader *r) {
+  return take_word(r, " ") || damaged(r, "a space");
 }
 
 static int hex_digit(char c) {
@@ -245,14 +146,15 @@ static bool read_head(struct reader *r, struct trailfile *trail) {
   if (!take_word(r, "cairn trail "))
     return damaged(r, "'cairn trail 3'");
   uint32_t at = r->at;
-  trail->merging = take_word(r, "4") || take_word(r, "5") || take_word(r, "6")
-                       ? TS_MERGE_DEFAULT
-                       : TS_MERGE_LEGACY;
+  trail->merging =
+      take_word(r, "4") || take_word(r, "5") || take_word(r, "6") || take_word(r, "7")
+          ? TS_MERGE_DEFAULT
+          : TS_MERGE_LEGACY;
   r->has_claims = trail->merging == TS_MERGE_DEFAULT || take_word(r, "3");
   r->has_options = r->has_claims || take_word(r, "2");
   if ((!r->has_options && !take_word(r, "1")) || r->at != r->end) {
     struct span span = {r->source, at, r->end};
-    diag_error(r->diag, span, "this version reads trails of formats 1 to 6 only");
+    diag_error(r->diag, span, "this version reads trails of formats 1 to 7 only");
     return false;
   }
   trail->format = (uint32_t)(r->source->text[at] - '0');
@@ -381,6 +283,39 @@ static bool read_paths(struct reader *r, struct trailfile *trail) {
   return trail->format != 5 || paths.n > 0 || damaged(r, "'path'");
 }
 
+/* Format 7 names the actions of the run, in ascending order. */
+static bool read_statements(struct reader *r, struct trailfile *trail) {
+  struct statements *s = &trail->statements;
+  while (trail->format >= 7 && take_word(r, "statement ")) {
+    struct statement *own = ARENA_PUSH(r->arena, s);
+    const uint32_t at = r->at;
+    if (!take_number(r, &own->action))
+      return false;
+    if (s->n > 1 && own->action <= own[-1].action) {
+      r->at = at;
+      return damaged(r, "a higher number than in the line before");
+    }
+    if (!take_space(r) || !take_number(r, &own->rank) || !take_space(r) ||
+        !take_text(r, &own->name) || !finish_line(r) || !next_line(r, "'initial'"))
+      return false;
+  }
+  return true;
+}
+
+/* An action, which must have a line "statement" if the format has those. */
+static bool take_action(struct reader *r, struct statements *s, uint32_t *action) {
+  const uint32_t at = r->at;
+  if (!take_number(r, action))
+    return false;
+  if (s->first == NULL)
+    return true;
+  *ARENA_PUSH(r->arena, &r->steps) = *action;
+  if (statements_find(s, *action) != NULL)
+    return true;
+  r->at = at;
+  return damaged(r, "the action of a line 'statement'");
+}
+
 /* Present only for a lasso. The line after it becomes current. */
 static bool read_cycle(struct reader *r, struct search_trail *trail) {
   if (!r->has_claims || !take_word(r, "cycle "))
@@ -395,7 +330,9 @@ static bool read_cycle(struct reader *r, struct search_trail *trail) {
   return finish_line(r) && next_line(r, "'error'");
 }
 
-static bool read_events(struct reader *r, struct search_trail *trail) {
+static bool read_events(struct reader *r, struct trailfile *file) {
+  struct search_trail *trail = &file->error.trail;
+  struct statements *s = &file->statements;
   if (!take_word(r, "initial "))
     return damaged(r, "'invariant' or 'initial'");
   if (!take_number(r, &trail->initial) || !finish_line(r) || !next_line(r, "'events'"))
@@ -411,14 +348,21 @@ static bool read_events(struct reader *r, struct search_trail *trail) {
     return damaged(r, "no more events than the file has lines");
   }
   trail->event = ARENA_ARRAY(r->arena, trail->n_events, struct ts_event);
-  for (uint32_t i = 0; i < trail->n_events; i++) {
-    if (!next_line(r, "an event") || !take_number(r, &trail->event[i].action))
+  if (file->format >= 7)
+    s->first = ARENA_ARRAY(r->arena, trail->n_events + (size_t)1, uint32_t);
+  for (uint32_t i = 0, inner; i < trail->n_events; i++) {
+    if (!next_line(r, "an event") || !take_action(r, s, &trail->event[i].action) ||
+        !take_space(r) || !take_number(r, &trail->event[i].choice))
       return false;
-    if (!take_word(r, " "))
-      return damaged(r, "a space");
-    if (!take_number(r, &trail->event[i].choice) || !finish_line(r))
+    while (s->first != NULL && take_word(r, " "))
+      if (!take_action(r, s, &inner))
+        return false;
+    if (s->first != NULL)
+      s->first[i + 1] = r->steps.n;
+    if (!finish_line(r))
       return false;
   }
+  s->step = r->steps.at;
   return true;
 }
 
@@ -438,8 +382,8 @@ static bool read_error(struct reader *r, struct search_error *error) {
     return damaged(r, "'error'");
   if (!take_kind(r, &error->kind))
     return false;
-  if (!take_word(r, " "))
-    return damaged(r, "a space");
+  if (!take_space(r))
+    return false;
   error->index = TS_NONE;
   if (!take_word(r, "-") && !take_number(r, &error->index))
     return false;
@@ -452,9 +396,9 @@ static bool read_error(struct reader *r, struct search_error *error) {
   return finish_line(r);
 }
 
-/* Only format 6 has a cause, and always. */
+/* Format 6 always has a cause, and format 7 may have one. */
 static bool read_cause(struct reader *r, struct trailfile *trail) {
-  if (trail->format < 6)
+  if (trail->format < 6 || (trail->format > 6 && r->source->text[r->at] != 'c'))
     return true;
   return next_line(r, "'cause'") && (take_word(r, "cause ") || damaged(r, "'cause'")) &&
          take_text(r, &trail->cause) && finish_line(r);
@@ -468,9 +412,8 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
       !read_legacy(&r, trail) || !read_merge(&r, trail) ||
       !read_labels(&r, "labels acceptance", &trail->acceptance) ||
       !read_labels(&r, "labels progress", &trail->progress) || !read_claim(&r, trail) ||
-      !read_fairness(&r, trail) || !read_paths(&r, trail) ||
-      !read_events(&r, &trail->error.trail) || !read_error(&r, &trail->error) ||
-      !read_cause(&r, trail))
+      !read_fairness(&r, trail) || !read_paths(&r, trail) || !read_statements(&r, trail) ||
+      !read_events(&r, trail) || !read_error(&r, &trail->error) || !read_cause(&r, trail))
     return false;
   if (!next_line(&r, "'end'"))
     return false;

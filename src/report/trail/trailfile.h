@@ -2,7 +2,7 @@
  *
  * A trail is a small text file with one fact per line, in this order:
  *
- *   cairn trail 6                 format version
+ *   cairn trail 7                 format version
  *   model 1b2c3d4e5f607182 NAME   the model's hash and file name
  *   option define=N=3             one line per option that changes what the model means
  *   invariant EXPR                one line per --invariant
@@ -16,9 +16,10 @@
  *   fairness weak                 or strong, if the search for this cycle assumed it
  *   path 0 12 14 15               an event named by its steps: its choice among the events
  *                                 with these steps, and their actions; one line per path
+ *   statement 12 3 P[0]: x++      one line per action of the run (statements.h)
  *   initial 0                     which initial state
  *   events 2                      how many lines follow
- *   12 0                          action and choice of each event
+ *   12 0 13                       action and choice of each event, and its further steps
  *   7 0
  *   cycle 1                       for a lasso: how many of the last events form the cycle
  *   error assertion 3 after       kind; index or "-"; "in" the last event or "after" it
@@ -28,14 +29,16 @@
  * In names and expressions, control bytes and backslashes are written \xHH. The hash covers the
  * text, the options and the invariants, so it shows whether the model was edited.
  *
- * Version 6 is written if there is a cause, and otherwise 5 if there are paths. With paths, the
- * model's choice 2 i + 1 selects path i (ts/paths.h). Version 3 is read with TS_MERGE_LEGACY
- * and revision 0 of the language. It is still written if neither matters and no fairness was
- * assumed. Versions 1 and 2 can be read; they have no claims or cycles, and 1 has no options.
+ * Version 7 is written if the statements are known, and otherwise 6 if there is a cause, or 5
+ * if there are paths. With paths, the model's choice 2 i + 1 selects path i (ts/paths.h).
+ * Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language. It is still written if
+ * neither matters and no fairness was assumed. Versions 1 and 2 can be read; they have no
+ * claims or cycles, and 1 has no options.
  */
 #ifndef CAIRN_REPORT_TRAILFILE_H
 #define CAIRN_REPORT_TRAILFILE_H
 
+#include "report/trail/statements.h"
 #include "search/search.h"
 
 #include "base/diag.h"
@@ -62,6 +65,7 @@ struct trailfile {
   const char *cause;            /* of the error, or NULL */
   const struct ts_shape *shape; /* for writing: gives the cause if that is NULL; or NULL */
   struct ts_paths paths;        /* n is 0: the choices are those of the model */
+  struct statements statements; /* `first` is NULL if the trail has none */
   struct search_error error;    /* with the trail; its events live in the arena */
 };
 

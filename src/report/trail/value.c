@@ -94,8 +94,29 @@ bool value_read(const struct ts_shape *shape, uint32_t slot, const uint8_t *stat
   return true;
 }
 
+void value_advance(const struct ts_shape *shape, struct value_cursor *at) {
+  const struct ts_variable *v = &shape->variable[shape->slot[at->slot].variable];
+  if (!v->is_unit || ++at->place == v->n_values)
+    *at = (struct value_cursor){at->slot + 1, 0};
+}
+
+bool value_read_at(const struct ts_shape *shape, struct value_cursor at, const uint8_t *state,
+                   struct value *out) {
+  const struct ts_variable *v = &shape->variable[shape->slot[at.slot].variable];
+  if (!v->is_unit)
+    return value_read(shape, at.slot, state, out);
+  *out = (struct value){.place = at.place + 1, .n_slots = 1};
+  out->is_zero = ts_value(&shape->slot[at.slot], state) != at.place;
+  out->text[0] = out->is_zero ? '0' : '1';
+  snprintf(out->name, sizeof out->name, "%s", v->values[at.place]);
+  return true;
+}
+
 bool value_differs(const struct ts_shape *shape, const struct value *value, uint32_t slot,
                    const uint8_t *before, const uint8_t *after) {
+  if (value->place > 0)
+    return (ts_value(&shape->slot[slot], before) == value->place - 1) !=
+           (ts_value(&shape->slot[slot], after) == value->place - 1);
   for (uint32_t i = slot; i < slot + value->n_slots; i++)
     if (ts_value(&shape->slot[i], before) != ts_value(&shape->slot[i], after))
       return true;

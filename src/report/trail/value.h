@@ -2,7 +2,7 @@
  *
  * An array is shown element by element, and a buffered channel as a whole: c = [<1, red>, <2,
  * green>]. A channel variable that still names its own channel is omitted, since the channel is
- * shown under that name.
+ * shown under that name. The places of a net that share a slot are shown one by one.
  */
 #ifndef CAIRN_REPORT_VALUE_H
 #define CAIRN_REPORT_VALUE_H
@@ -17,12 +17,23 @@ struct value {
   bool is_zero;        /* 0, or a channel without messages */
   bool is_own_channel; /* a variable whose value is the channel of the same name */
   bool is_channel;
+  uint32_t place;   /* 1 + the index of the place in its slot, or 0 */
   uint32_t n_slots; /* slots covered, starting at the one that was read */
 };
 
 /* Reads the value that starts at `slot`. False if the slot is hidden, absent from this state,
  * or part of a value that starts at an earlier slot. */
 bool value_read(const struct ts_shape *, uint32_t slot, const uint8_t *state, struct value *);
+
+/* A slot, or one of the places that share it. */
+struct value_cursor {
+  uint32_t slot, place;
+};
+
+void value_advance(const struct ts_shape *, struct value_cursor *);
+/* Like value_read(), but gives the tokens of a place instead of its whole slot. */
+bool value_read_at(const struct ts_shape *, struct value_cursor, const uint8_t *state,
+                   struct value *);
 
 /* True if any slot of the value differs between the two states. */
 bool value_differs(const struct ts_shape *, const struct value *, uint32_t slot,

@@ -112,6 +112,31 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
 
 /* ---- text ---- */
 
+/* A server that waits for work forever is no error, but needs a label to say so. The hint is
+ * given if one process is blocked at the head of its loop, or several wait there for messages.
+ */
+static void hint_at_end_label(const struct ts_waiters *waiters, const struct steps *steps) {
+  const struct ts_waiter *idle = NULL;
+  uint32_t n = 0, n_receiving = 0;
+  for (uint32_t i = 0; i < waiters->n; i++) {
+    const struct ts_waiter *w = &waiters->at[i];
+    if (w->is_at_end)
+      continue;
+    if (!w->is_at_loop)
+      return;
+    idle = idle == NULL ? w : idle;
+    n++;
+    n_receiving += w->only_receives;
+  }
+  if (n == 0 || (n > 1 && n_receiving < n))
+    return;
+  const int indent = steps->number_width + 2;
+  fprintf(steps->out,
+          "\n%*shint: %s waits at the head of its loop. If it may stay there forever,\n"
+          "%*sput the label end: before that loop.\n",
+          indent, "", n == 1 ? idle->process : "each blocked process", indent + 6, "");
+}
+
 /* steps->previous is the last state by then. */
 void why_print(const struct why *why, const struct steps *steps) {
   const int indent = steps->number_width + 2;
@@ -129,6 +154,7 @@ void why_print(const struct why *why, const struct steps *steps) {
   if (why->waiters.n > 0)
     fputc('\n', steps->out);
   waiters_print(&why->waiters, steps);
+  hint_at_end_label(&why->waiters, steps);
 }
 
 /* ---- JSON ---- */

@@ -25,6 +25,8 @@ struct ts_waiter {
   const char *at;              /* its label or control location, or NULL */
   struct ts_position position; /* of its next statement */
   bool is_at_end;              /* it is at a valid end state */
+  bool is_at_loop;             /* it is at the head of its outermost loop */
+  bool only_receives;          /* all its statements there are receives */
   uint32_t n_blocked, n_more;  /* statements listed, and statements omitted */
   const struct ts_blocked *blocked;
 };

@@ -355,6 +355,30 @@ uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   return length + PRODUCT_BYTES;
 }
 
+bool ts_product_fails_next(const struct ts *ts, const uint8_t *state, uint32_t length) {
+  const struct product *p = product_of(ts);
+  const uint8_t *is_error = p->automaton->is_error;
+  const uint32_t at = ts_product_state(state);
+  bool fails = false;
+  if (is_error == NULL)
+    return false;
+  if (p->vars != NULL) {
+    struct product_paths paths;
+    find_paths(p, state, length, &paths);
+    for (uint32_t i = 0; i < paths.n; i++)
+      fails |= is_error[paths.at[i].to] && paths.at[i].fault == 0;
+    return fails;
+  }
+  uint16_t edge[PRODUCT_EDGES];
+  uint32_t fault = TS_NONE;
+  const uint64_t letter = claim_letter_at(p->system, p->automaton, at, ts_product_system(state),
+                                          length - PRODUCT_BYTES, &fault);
+  const uint32_t n = fault == TS_NONE ? enabled_edges(p, at, letter, edge) : 0;
+  for (uint32_t i = 0; i < n; i++)
+    fails |= is_error[edge_of(p, at, edge[i])->to] && edge_of(p, at, edge[i])->fault == 0;
+  return fails;
+}
+
 /* Checks the system's properties, and then that the claim is not in an error state. A goal does
  * not wait for the claim's step, so that its witness ends where it holds. */
 uint32_t product_violated(const struct ts *ts, const uint8_t *state, uint32_t length,

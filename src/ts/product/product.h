@@ -42,6 +42,8 @@ const uint8_t *ts_product_system(const uint8_t *state);
 
 /* The system of a product. */
 const struct ts *ts_product_model(const struct ts *product);
+/* True if the claim can enter an error state by reading the system's part of this state. */
+bool ts_product_fails_next(const struct ts *product, const uint8_t *state, uint32_t length);
 /* True if atom i of the claim holds in a product state. Sets *fault as ts_code.letter does. */
 bool ts_product_atom(const struct ts *product, const uint8_t *state, uint32_t length,
                      uint32_t i, uint32_t *fault);

@@ -8,6 +8,9 @@
 
 #include "lang/claim_alphabet.h"
 #include "lang/ltl/claim.h"
+#include "lang/promela/parse/expr_text.h"
+
+#include <string.h>
 
 /* ---- atoms ---- */
 
@@ -70,23 +73,28 @@ static bool is_balanced(const char *text) {
   return depth == 0;
 }
 
-/* The source text of the atom that remains when negations are taken off. NULL if macros or
- * inlines leave it without a text of its own. */
+/* The text of the atom that remains when negations are taken off. It is printed from the tree
+ * if the condition `is_part` of a larger macro, or otherwise has no source text of its own. */
 static const char *atom_text(struct promela_lower *l, const struct promela_expr *e,
-                             const struct ir_expr *condition) {
+                             const struct ir_expr *condition, bool is_part) {
   bool negated = false;
   for (; condition->kind == IR_NOT; condition = condition->a)
     negated = !negated;
   for (; e->kind == PROMELA_NOT && !is_same_span(e->span, e->a->span); e = e->a)
     negated = !negated;
   const char *text = source_squeeze(l->arena, e->span, 200);
-  return negated || e->call != NULL || *text == '\0' || !is_balanced(text) ? NULL : text;
+  if (!is_part && !negated && e->call == NULL && *text != '\0' && is_balanced(text))
+    return text;
+  for (; e->kind == PROMELA_NOT; e = e->a)
+    negated = !negated;
+  text = promela_expr_text(l->arena, e);
+  return negated ? arena_printf(l->arena, "!(%s)", text) : text;
 }
 
 bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t first,
                 struct claim_cube *cube, bool *too_many) {
   struct ir_expr *condition = condition_of(l, e);
-  return lower_atom_of(l, atom_text(l, e, condition), condition, first, cube, too_many);
+  return lower_atom_of(l, atom_text(l, e, condition, false), condition, first, cube, too_many);
 }
 
 /* ---- formulas ---- */
@@ -135,14 +143,27 @@ static enum ltl_op operator_of(enum promela_expr_kind kind) {
   }
 }
 
-/* Turns a condition into a leaf. If it has the same span as the enclosing formula (`around`),
- * both come from one macro, and the atom has no source text of its own. */
+/* True if the operand's span is that of a macro which also holds the operator of `parent`. The
+ * text then shows no operator before the operand, or none between it and the other one. */
+static bool is_borrowed(const struct promela_expr *e, const struct promela_expr *parent) {
+  if (parent == NULL || e->span.source == NULL || e->span.source != parent->span.source)
+    return false;
+  const struct span own = e->span, around = parent->span;
+  if (is_same_span(own, around))
+    return true;
+  if (parent->b == NULL)
+    return around.begin + strspn(own.source->text + around.begin, "( \t\n") >= own.begin;
+  const struct span other = (e == parent->a ? parent->b : parent->a)->span;
+  return own.begin <= other.begin && other.begin < own.end;
+}
+
+/* Turns a condition into a leaf. `parent` is the enclosing formula, or NULL. */
 static const struct ltl_node *atom_of(struct formula_builder *r, const struct promela_expr *e,
-                                      struct span around) {
+                                      const struct promela_expr *parent) {
   struct arena *arena = r->l->arena;
   struct claim_cube cube;
   struct ir_expr *condition = condition_of(r->l, e);
-  const char *text = is_same_span(e->span, around) ? NULL : atom_text(r->l, e, condition);
+  const char *text = atom_text(r->l, e, condition, is_borrowed(e, parent));
   if (r->keeps_constants &&
       condition->kind == IR_CONST) { /* n == n or n != n, a new atom each time */
     condition = lower_new(r->l, condition->value != 0 ? IR_EQ : IR_NE, e->span);
@@ -158,11 +179,11 @@ static const struct ltl_node *atom_of(struct formula_builder *r, const struct pr
 }
 
 static const struct ltl_node *node_of(struct formula_builder *r, const struct promela_expr *e,
-                                      struct span around) {
+                                      const struct promela_expr *parent) {
   if (!is_temporal(e))
-    return atom_of(r, e, around);
-  const struct ltl_node *a = node_of(r, e->a, e->span);
-  const struct ltl_node *b = e->b == NULL ? NULL : node_of(r, e->b, e->span);
+    return atom_of(r, e, parent);
+  const struct ltl_node *a = node_of(r, e->a, e);
+  const struct ltl_node *b = e->b == NULL ? NULL : node_of(r, e->b, e);
   return ltl_node_make(r->l->arena, operator_of(e->kind), a, b, e->span);
 }
 
@@ -170,19 +191,19 @@ static const struct ltl_node *node_of(struct formula_builder *r, const struct pr
  * lowered only if the conditions are to be listed. Below an operator that stems from a macro
  * (`is_torn`), spans do not show the operands. */
 static const struct ltl_node *split(struct formula_builder *r, const struct promela_expr *e,
-                                    struct span around, bool is_torn) {
+                                    const struct promela_expr *parent, bool is_torn) {
   struct arena *arena = r->l->arena;
   const struct ltl_node *leaf = NULL;
   struct ltl_node *node = NULL;
   if (e->kind == PROMELA_NOT || e->kind == PROMELA_AND || e->kind == PROMELA_OR ||
       e->kind >= PROMELA_ALWAYS) {
     const bool tears = is_torn || (e->b != NULL && e->a->span.end > e->b->span.begin);
-    const struct ltl_node *a = split(r, e->a, e->span, tears);
+    const struct ltl_node *a = split(r, e->a, e, tears);
     node = ltl_node_make(arena, operator_of(e->kind), a,
-                         e->b == NULL ? NULL : split(r, e->b, e->span, tears), e->span);
+                         e->b == NULL ? NULL : split(r, e->b, e, tears), e->span);
   } else {
     node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
-    leaf = r->l->lists_conditions ? atom_of(r, e, around) : NULL;
+    leaf = r->l->lists_conditions ? atom_of(r, e, parent) : NULL;
   }
   if (leaf != NULL && leaf->op == LTL_NOT) {
     node->atom = leaf->a->atom;
@@ -192,9 +213,8 @@ static const struct ltl_node *split(struct formula_builder *r, const struct prom
   if (leaf != NULL)
     *node = *leaf;
   if (r->l->lists_conditions && !is_temporal(e) &&
-      (is_torn || is_same_span(e->span, around) ||
-       !is_balanced(source_squeeze(arena, e->span, 200))))
-    node->text = ir_expr_text(arena, condition_of(r->l, e));
+      (is_torn || is_borrowed(e, parent) || !is_balanced(source_squeeze(arena, e->span, 200))))
+    node->text = promela_expr_text(arena, e);
   return node;
 }
 
@@ -203,7 +223,7 @@ static const struct ltl_node *split(struct formula_builder *r, const struct prom
 void lower_split_formula(struct promela_lower *l, const struct promela_formula *formula,
                          struct claim *claim) {
   struct formula_builder builder = {.l = l, .first = l->ir.atoms.n};
-  const struct ltl_node *root = split(&builder, formula->formula, (struct span){0}, false);
+  const struct ltl_node *root = split(&builder, formula->formula, NULL, false);
   claim->formula = builder.too_many || root->height > LTL_HEIGHT
                        ? ltl_node_make(l->arena, LTL_TRUE, NULL, NULL, root->span)
                        : root;
@@ -217,7 +237,7 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
                    bool keeps_constants, struct claim *claim, const char **why) {
   struct formula_builder builder = {
       .l = l, .first = l->ir.atoms.n, .keeps_constants = keeps_constants};
-  const struct ltl_node *root = node_of(&builder, formula->formula, (struct span){0});
+  const struct ltl_node *root = node_of(&builder, formula->formula, NULL);
   *claim = (struct claim){.name = formula->name,
                           .alias = formula->alias,
                           .description = arena_printf(l->arena, "ltl %s", formula->name),

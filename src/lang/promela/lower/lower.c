@@ -209,6 +209,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   if (diag_errors(diag) > errors)
     return NULL;
   lower_hidden(l);
+  lower_note_preemption(l);
   lower_resolve_c(l);
   if (diag_errors(diag) > errors)
     return NULL;

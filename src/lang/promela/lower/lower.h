@@ -274,4 +274,9 @@ struct promela_lower *lower_of(struct ir_model *);
  * has seen. Call it again after parsing an expression of the command line. */
 void lower_features(struct promela_lower *);
 
+/* ---- preemption.c ---- */
+
+/* Remarks on the first atomic sequence that a priority may interrupt. */
+void lower_note_preemption(struct promela_lower *);
+
 #endif

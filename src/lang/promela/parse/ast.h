@@ -210,6 +210,7 @@ struct promela_model {
   struct arena *tree; /* child arena for expressions and statements; freed after lowering */
   const struct source *source;
   const struct source *macros; /* their definitions at the end of the text, or NULL */
+  const char *preprocessed;    /* the text, if the options ask for it */
   bool as_spin;                /* follow Spin where it departs from its language reference */
   bool no_remarks;             /* do not report these differences */
   struct {

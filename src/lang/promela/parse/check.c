@@ -25,6 +25,8 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
   }
   if (e->kind == PROMELA_EQ || e->kind == PROMELA_NE)
     promela_warn_of_comparison(p, e);
+  if (e->kind >= PROMELA_LT && e->kind <= PROMELA_NE)
+    promela_warn_of_constant(p, e);
   if (e->kind == PROMELA_RUN && !may_run) {
     if (promela_error(p, promela_position_of(e), "'run' must be the whole of its expression"))
       promela_hint(p, "it starts a process; write x = run P(); and use x");
@@ -154,7 +156,10 @@ bool promela_check_stmt(struct promela_parser *p, const struct promela_stmt *stm
   if (stmt->target != NULL && stmt->target->kind != PROMELA_SCRATCH &&
       !promela_check_value(p, stmt->target, false))
     return false;
-  if (stmt->a != NULL && !promela_check_value(p, stmt->a, may_run))
+  p->in_assertion = stmt->kind == PROMELA_ASSERT;
+  const bool is_valid = stmt->a == NULL || promela_check_value(p, stmt->a, may_run);
+  p->in_assertion = false;
+  if (!is_valid)
     return false;
   if (stmt->b != NULL && !promela_check_value(p, stmt->b, false))
     return false;

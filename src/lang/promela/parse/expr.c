@@ -168,6 +168,11 @@ static struct promela_expr *parse_binary(struct promela_parser *p, int precedenc
   while (left != NULL) {
     struct binary_op op;
     const uint32_t n = binary_operator(p, &op);
+    if (n == 0 && p->in_formula && at_pair(p, PROMELA_T_TILDE, PROMELA_T_GT)) {
+      if (promela_error(p, p->token.position, "'~>' is not an operator of LTL"))
+        ltl_hint_at_leads_to(p->diag);
+      return NULL;
+    }
     if (n == 0 || op.precedence < precedence)
       return left;
     for (uint32_t i = 0; i < n; i++)

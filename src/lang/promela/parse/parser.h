@@ -137,7 +137,7 @@ struct promela_parser {
   struct promela_proctype *proctype;
   struct promela_stmt *loop, *d_step; /* innermost loop, outermost d_step */
   bool has_statements;                /* a statement has been parsed in this proctype */
-  bool in_formula;
+  bool in_formula, in_assertion;
   bool is_command_line; /* the text is a command-line condition */
   bool allow_struct;    /* a whole struct is allowed: in messages and arguments */
   struct {
@@ -370,6 +370,8 @@ void promela_warn_of_hiding(struct promela_parser *, const struct promela_variab
 /* Called for each use of a variable. If a property reads a global, warns of the locals of that
  * name, which may be declared before it. */
 void promela_warn_of_namesakes(struct promela_parser *, const struct promela_variable *);
+/* Warns if a comparison continues a chain, or the type of its variable decides it. */
+void promela_warn_of_constant(struct promela_parser *, const struct promela_expr *);
 /* Warn of an mtype name where another type is declared: as the value of a variable (either may
  * be NULL), in == or !=, in a send, receive or poll, and as an argument of a resolved run. */
 void promela_warn_of_value(struct promela_parser *, const struct promela_variable *,

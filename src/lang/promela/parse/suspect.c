@@ -2,12 +2,17 @@
  *
  * A local that hides a global leaves the global, which properties read, unchanged. An mtype
  * name is only a number, so it is accepted wherever a number is, and equals the names of other
- * subtypes that have the same one. Each declaration gets at most one warning, also if it is in
- * an inline that is called several times.
+ * subtypes that have the same one. A comparison with a constant result makes a property hold
+ * whatever the model does. Each declaration or comparison gets at most one warning, also if it
+ * is in an inline that is called several times.
  */
+#include "lang/comparisons.h"
 #include "lang/promela/parse/parser.h"
 
 #include <string.h>
+
+/* In place of the number of a field. */
+#define COMPARISON (UINT32_MAX - 1)
 
 /* True the first time that it is called for a declaration, or for one field of a channel,
  * unless these warnings are turned off. */
@@ -51,6 +56,57 @@ void promela_warn_of_namesakes(struct promela_parser *p,
       if (strcmp(locals->at[k]->name, global->name) == 0)
         promela_warn_of_hiding(p, locals->at[k], global);
   }
+}
+
+/* ---- comparisons ---- */
+
+/* The variable or field that an expression reads, or NULL. */
+static const struct promela_variable *variable_of(const struct promela_expr *e) {
+  return e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD ? e->variable : NULL;
+}
+
+static bool is_order(const struct promela_expr *e) {
+  return e->kind >= PROMELA_LT && e->kind <= PROMELA_GE;
+}
+
+static bool is_equality(const struct promela_expr *e) {
+  return e->kind == PROMELA_EQ || e->kind == PROMELA_NE;
+}
+
+/* `a == b == c` is meant as written if c is a truth value and the others are too. */
+static bool is_chain(const struct promela_expr *e) {
+  if (e->a->parenthesised)
+    return false;
+  return is_order(e) ? is_order(e->a) : is_equality(e->a) && e->b->type.base != PROMELA_BIT;
+}
+
+static bool is_in_property(const struct promela_parser *p) {
+  return p->in_assertion || p->in_formula || p->is_command_line ||
+         (p->proctype != NULL && p->proctype->kind == PROMELA_NEVER);
+}
+
+/* Outside properties, a guard such as `i >= 0` is usually just redundant, and only a test for a
+ * value that cannot occur is reported. */
+void promela_warn_of_constant(struct promela_parser *p, const struct promela_expr *e) {
+  static const enum ir_expr_kind op[] = {IR_LT, IR_LE, IR_GT, IR_GE, IR_EQ, IR_NE};
+  struct comparison c = {.span = e->span, .op = op[e->kind - PROMELA_LT]};
+  if (is_chain(e) && is_new(p, e->span, COMPARISON)) {
+    comparison_warn_chain(p->diag, e->span, "&&");
+    is_new(p, e->a->span, COMPARISON); /* its first link needs no warning of its own */
+  }
+  c.is_constant_first = promela_fold(e->a, &c.constant);
+  const struct promela_expr *other = c.is_constant_first ? e->b : e->a;
+  const struct promela_expr *number = c.is_constant_first ? e->a : e->b;
+  const struct promela_variable *v =
+      variable_of(other->kind == PROMELA_REMOTE_VAR && other->b != NULL ? other->b : other);
+  if (v == NULL || number->symbol != NULL || !promela_fold(number, &c.constant) ||
+      !(is_equality(e) || is_in_property(p)))
+    return;
+  c.variable = v->name;
+  c.bits = v->type.bits;
+  c.is_signed = v->type.is_signed;
+  if (comparison_is_constant(&c) && is_new(p, e->span, COMPARISON))
+    comparison_warn_constant(p->diag, &c);
 }
 
 /* ---- mtype names ---- */
@@ -110,11 +166,6 @@ void promela_warn_of_value(struct promela_parser *p, const struct promela_variab
   warn_of_name(p, value, arena_printf(p->arena, "'%s'", target->name), &target->type);
   diag_hint(p->diag, "here it is just the number %d", (int)value->symbol->value);
   diag_add(p->diag, DIAG_NOTE, target->span, "declared here");
-}
-
-/* The variable or field that an expression reads, or NULL. */
-static const struct promela_variable *variable_of(const struct promela_expr *e) {
-  return e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD ? e->variable : NULL;
 }
 
 void promela_warn_of_comparison(struct promela_parser *p, const struct promela_expr *e) {

@@ -1,0 +1,174 @@
+/* expect.c - matches the values of --expect with properties and their results. See expect.h.
+ *
+ * A value is VERDICT or NAME=VERDICT. If all values have a name, the properties that they leave
+ * out are expected to be verified, so that an expected violation hides no other.
+ */
+#include "driver/plan/expect.h"
+
+#include "base/clock.h"
+#include "ts/claim.h"
+
+#include <string.h>
+
+static bool has_name(const char *value) {
+  return options_expected_verdict(value) != value;
+}
+
+static enum outcome_verdict verdict_in(const char *value) {
+  enum outcome_verdict verdict = OUTCOME_VERIFIED;
+  while (strcmp(outcome_verdict_name(verdict), options_expected_verdict(value)) != 0)
+    verdict++;
+  return verdict;
+}
+
+/* True if the value has this name, apart from blanks. */
+static bool names(const char *value, const char *name) {
+  if (!has_name(value) || name == NULL)
+    return false;
+  for (const char *end = options_expected_verdict(value) - 1;; value++, name++) {
+    value += strspn(value, " ");
+    name += strspn(name, " ");
+    if (value == end || *value != *name)
+      return value == end && *name == '\0';
+  }
+}
+
+/* NULL for safety. */
+static const struct claim *claim_of(const struct plan *p, const struct plan_task *task) {
+  return task->claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[task->claim];
+}
+
+/* A claim may be called "safety" too, and then goes by its description. */
+static bool names_property(const char *value, const char *name, const char *description) {
+  if (names(value, OUTCOME_SAFETY_TITLE))
+    return name == NULL;
+  return name != NULL && (names(value, name) || names(value, description));
+}
+
+static bool names_task(const struct plan *p, const char *value, const struct plan_task *task) {
+  const struct claim *claim = claim_of(p, task);
+  return claim == NULL ? names_property(value, NULL, NULL)
+                       : names_property(value, claim->name, claim->description);
+}
+
+static const char *unknown_name(const struct plan *p, const char *value) {
+  struct arena *arena = p->loaded->arena;
+  const char *known = "";
+  for (uint32_t i = 0; i < p->n_tasks; i++) {
+    const struct claim *claim = claim_of(p, &p->task[i]);
+    if (names_task(p, value, &p->task[i]))
+      return NULL;
+    known = arena_printf(arena, "%s%s'%s'", known, i > 0 ? ", " : "",
+                         claim == NULL ? OUTCOME_SAFETY_TITLE : claim->name);
+  }
+  char *text = arena_printf(
+      arena, "--expect %.200s names no property of this check: choose from %s", value, known);
+  for (char *c = text; *c != '\0'; c++)
+    *c = (unsigned char)*c < 32 || *c == 127 ? '?' : *c;
+  return text;
+}
+
+const char *expect_refusal(const struct plan *p) {
+  const char *why = NULL;
+  uint32_t cursor = 0;
+  for (const char *value;
+       why == NULL && (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
+    why = has_name(value) ? unknown_name(p, value) : NULL;
+  return why;
+}
+
+bool expect_violation(const struct plan *p, const struct plan_task *task) {
+  bool is_expected = false;
+  uint32_t cursor = 0;
+  for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
+    if (names_task(p, value, task))
+      return verdict_in(value) == OUTCOME_VIOLATED;
+    else if (!has_name(value))
+      is_expected = verdict_in(value) == OUTCOME_VIOLATED;
+  return is_expected;
+}
+
+/* ---- after the searches ---- */
+
+struct expectations {
+  struct outcome_expectation *at;
+  uint32_t n, capacity;
+};
+
+static struct outcome_expectation of_property(const struct outcome_claim *result, uint32_t i) {
+  const struct outcome_claim *c = &result[i];
+  return (struct outcome_expectation){.name = c->name == NULL ? OUTCOME_SAFETY_TITLE
+                                                              : c->description,
+                                      .property = i,
+                                      .sentence = c->sentence,
+                                      .trail_file = c->trail_file,
+                                      .found = c->verdict};
+}
+
+/* Safety has no result of its own if the search for a formula has made that needless. */
+static enum outcome_verdict implied_safety(const struct outcome_claim *result, uint32_t n) {
+  enum outcome_verdict verdict = OUTCOME_INCONCLUSIVE;
+  for (uint32_t i = 0; i < n; i++)
+    if (result[i].is_undecided)
+      return OUTCOME_VIOLATED;
+    else if (result[i].covers && result[i].verdict == OUTCOME_VERIFIED &&
+             result[i].witness_command == NULL && !result[i].has_trail)
+      verdict = OUTCOME_VERIFIED;
+  return verdict;
+}
+
+static struct outcome_expectation of_name(const char *value, const struct outcome_claim *result,
+                                          uint32_t n, struct arena *arena) {
+  for (uint32_t i = 0; i < n; i++)
+    if (names_property(value, result[i].name, result[i].description))
+      return of_property(result, i);
+  const size_t length = (size_t)(options_expected_verdict(value) - 1 - value);
+  return (struct outcome_expectation){.name = arena_text(arena, value, length),
+                                      .property = TS_NONE,
+                                      .found = names(value, OUTCOME_SAFETY_TITLE)
+                                                   ? implied_safety(result, n)
+                                                   : OUTCOME_INCONCLUSIVE};
+}
+
+/* Adds the properties that no value names. One whose search has ended at an error of the system
+ * is left out if safety is expected to be violated. */
+static void add_implied(struct expectations *list, const struct outcome_claim *result,
+                        uint32_t n, struct arena *arena) {
+  const uint32_t n_given = list->n;
+  for (uint32_t i = 0; i < n; i++) {
+    bool is_settled = false;
+    for (const struct outcome_expectation *e = list->at; e < list->at + n_given; e++)
+      is_settled |=
+          e->property == i || (result[i].is_undecided && e->expected == OUTCOME_VIOLATED &&
+                               strcmp(e->name, OUTCOME_SAFETY_TITLE) == 0);
+    if (is_settled)
+      continue;
+    struct outcome_expectation *e = ARENA_PUSH(arena, list);
+    *e = of_property(result, i);
+    e->is_implied = true;
+    e->is_met = e->found == OUTCOME_VERIFIED;
+  }
+}
+
+/* An interrupted check does not count as the inconclusive one that was expected. */
+void expect_judge(const struct plan *p, const struct outcome_claim *result, uint32_t n,
+                  struct outcome *outcome) {
+  struct arena *arena = p->loaded->arena;
+  struct expectations list = {0};
+  bool has_overall = false;
+  uint32_t cursor = 0;
+  for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;) {
+    struct outcome_expectation *e = ARENA_PUSH(arena, &list);
+    *e = has_name(value) ? of_name(value, result, n, arena)
+                         : (struct outcome_expectation){.property = TS_NONE,
+                                                        .trail_file = outcome->trail_file,
+                                                        .found = outcome->verdict};
+    e->expected = verdict_in(value);
+    e->is_met = e->found == e->expected &&
+                !(e->found == OUTCOME_INCONCLUSIVE && clock_stop_requested());
+    has_overall |= !has_name(value);
+  }
+  if (list.n > 0 && !has_overall)
+    add_implied(&list, result, n, arena);
+  outcome->expectations = (struct outcome_expectations){list.at, list.n};
+}

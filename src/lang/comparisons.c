@@ -1,0 +1,44 @@
+/* comparisons.c - see comparisons.h. */
+#include "lang/comparisons.h"
+
+static int64_t lowest(const struct comparison *c) {
+  return c->is_signed ? -(INT64_C(1) << (c->bits - 1)) : 0;
+}
+
+static int64_t highest(const struct comparison *c) {
+  return lowest(c) + (INT64_C(1) << c->bits) - 1;
+}
+
+static bool holds(const struct comparison *c, int64_t value) {
+  const int32_t own = (int32_t)value;
+  int32_t result = 0;
+  ir_fold(c->op, c->is_constant_first ? c->constant : own,
+          c->is_constant_first ? own : c->constant, &result);
+  return result != 0;
+}
+
+/* A variable of 32 bits is compared as a signed one, whatever its type. */
+bool comparison_is_constant(const struct comparison *c) {
+  if (c->bits == 0 || c->bits >= 32)
+    return false;
+  if (c->op == IR_EQ || c->op == IR_NE)
+    return c->constant < lowest(c) || c->constant > highest(c);
+  return holds(c, lowest(c)) == holds(c, highest(c));
+}
+
+void comparison_warn_constant(struct diag *diag, const struct comparison *c) {
+  diag_warning(diag, c->span,
+               "this comparison with %d is always %s: '%s' ranges from %lld to %lld",
+               (int)c->constant, holds(c, lowest(c)) ? "true" : "false", c->variable,
+               (long long)lowest(c), (long long)highest(c));
+  diag_hint(diag,
+            "a value outside that range wraps around when it is stored: use a wider type, "
+            "or test the value before");
+}
+
+void comparison_warn_chain(struct diag *diag, struct span span, const char *conjunction) {
+  diag_warning(
+      diag, span,
+      "comparisons do not chain: the second one compares the result of the first, 0 or 1");
+  diag_hint(diag, "for a <= x <= b, write a <= x %s x <= b", conjunction);
+}

@@ -1,0 +1,27 @@
+/* comparisons.h - warnings of comparisons that do not test what they seem to, for any language
+ * with the operators of C. */
+#ifndef CAIRN_LANG_COMPARISONS_H
+#define CAIRN_LANG_COMPARISONS_H
+
+#include "base/diag.h"
+#include "ir/ir.h"
+
+/* A variable that is compared with a constant. */
+struct comparison {
+  struct span span;
+  enum ir_expr_kind op; /* from IR_LT to IR_NE */
+  const char *variable;
+  uint32_t bits; /* of its type */
+  bool is_signed;
+  int32_t constant;
+  bool is_constant_first;
+};
+
+/* True if the variable's type decides the comparison. */
+bool comparison_is_constant(const struct comparison *);
+void comparison_warn_constant(struct diag *, const struct comparison *);
+
+/* Warns of a chain such as a <= x <= b. `conjunction` is the language's operator. */
+void comparison_warn_chain(struct diag *, struct span, const char *conjunction);
+
+#endif

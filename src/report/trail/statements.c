@@ -1,0 +1,144 @@
+/* statements.c - names the statements of a run. See statements.h. */
+#include "report/trail/statements.h"
+
+#include "report/trail/steps_label.h"
+
+#include "base/array.h"
+#include "base/hash_table.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <xxhash.h>
+
+const char *statements_name(struct arena *arena, const struct ts_shape *shape,
+                            uint32_t action) {
+  const struct ts_action *a = &shape->action[action];
+  const char *name = a->n_movers == 0 ? ":" : "";
+  for (uint32_t m = 0; m < a->n_movers; m++) {
+    char text[600];
+    steps_mover_text(shape, &a->mover[m], text, sizeof text);
+    name = arena_printf(arena, "%s%s%s: %s", name, m > 0 ? " | " : "",
+                        steps_mover(shape, &a->mover[m]), text);
+  }
+  return name;
+}
+
+static const char *process_of(const struct ts_shape *shape, uint32_t action) {
+  const struct ts_action *a = &shape->action[action];
+  return a->n_movers == 0 ? "" : steps_mover(shape, a->mover);
+}
+
+/* The table holds the first action of each process, under which `count` has its actions so
+ * far. */
+uint32_t *statements_ranks(struct arena *arena, const struct ts_shape *shape) {
+  uint32_t *rank = ARENA_ARRAY(arena, shape->n_actions + 1u, uint32_t);
+  uint32_t *count = ARENA_ARRAY(arena, shape->n_actions + 1u, uint32_t);
+  struct hash_table table = {0};
+  for (uint32_t a = 0; a < shape->n_actions; a++) {
+    const char *process = process_of(shape, a);
+    const uint64_t hash = XXH3_64bits(process, strlen(process));
+    uint32_t first = a;
+    for (struct hash_probe p = hash_table_probe(&table, hash); hash_table_next(&p);)
+      if (strcmp(process_of(shape, p.number), process) == 0)
+        first = p.number;
+    if (first == a)
+      hash_table_add(arena, &table, hash, a);
+    rank[a] = count[first]++;
+  }
+  return rank;
+}
+
+static int by_action(const void *action, const void *entry) {
+  const uint32_t a = *(const uint32_t *)action, b = ((const struct statement *)entry)->action;
+  return (a > b) - (a < b);
+}
+
+const struct statement *statements_find(const struct statements *s, uint32_t action) {
+  return s->n == 0 ? NULL : bsearch(&action, s->at, s->n, sizeof *s->at, by_action);
+}
+
+/* ---- listing ---- */
+
+struct listing {
+  const struct ts *ts;
+  struct arena *arena;
+  struct inside inside;
+  uint8_t *previous;
+  uint32_t length, n_events;
+  struct statements list;
+  uint32_t n_steps;
+  uint64_t capacity; /* of list.step, which is taken from the budget */
+};
+
+static void close_listing(void *context) {
+  struct listing *l = context;
+  inside_close(&l->inside);
+  if (l->list.step != NULL)
+    array_free(arena_budget(l->arena), BUDGET_OTHER, l->list.step,
+               l->capacity * sizeof(uint32_t));
+}
+
+/* Allocates nothing in the arena, since a jump would leak the buffers of the replay. */
+static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
+                        const uint8_t *state, uint32_t length) {
+  struct listing *l = context;
+  if (edge != NULL) {
+    while (l->capacity < (uint64_t)l->n_steps + STEPS_INNER) {
+      uint32_t *step = l->n_steps > INT32_MAX
+                           ? NULL
+                           : array_grow(arena_budget(l->arena), BUDGET_OTHER, l->list.step,
+                                        &l->capacity, sizeof *step);
+      if (step == NULL)
+        return false;
+      l->list.step = step;
+    }
+    uint32_t *step = l->list.step + l->n_steps;
+    const uint32_t n_inner =
+        steps_inner(l->ts, &l->inside, l->previous, l->length, edge->event, step);
+    step[0] = edge->event.action;
+    l->list.first[n] = l->n_steps += n_inner > 0 ? n_inner : 1;
+    l->n_events = n;
+  }
+  if (edge == NULL || edge->kind != TS_MODEL_ERROR) {
+    ts_copy(l->ts->shape, l->previous, state, length);
+    l->length = length;
+  }
+  return true;
+}
+
+static struct statements list_all(const struct ts *ts, const struct search_trail *trail,
+                                  struct arena *arena) {
+  const struct ts_shape *shape = ts->shape;
+  struct listing *l = ARENA_NEW(arena, struct listing);
+  *l = (struct listing){.ts = ts, .arena = arena};
+  l->previous = arena_alloc(arena, ts_stride(shape) + 8u);
+  l->list.first = ARENA_ARRAY(arena, trail->n_events + (size_t)1, uint32_t);
+  arena_at_close(arena, close_listing, l);
+  if (!inside_open(&l->inside, ts, arena_budget(arena)) ||
+      !search_replay(ts, trail, arena_budget(arena), replay_step, l) ||
+      l->n_events != trail->n_events)
+    return (struct statements){0};
+  const uint32_t *rank = statements_ranks(arena, shape);
+  bool *is_used = ARENA_ARRAY(arena, shape->n_actions + 1u, bool);
+  for (uint32_t i = 0; i < l->n_steps; i++)
+    is_used[l->list.step[i]] = true;
+  for (uint32_t a = 0; a < shape->n_actions; a++)
+    if (is_used[a]) {
+      const struct statement own = {a, rank[a], statements_name(arena, shape, a)};
+      *ARENA_PUSH(arena, &l->list) = own;
+    }
+  return l->list;
+}
+
+struct statements statements_list(const struct ts *ts, const struct search_trail *trail,
+                                  struct arena *arena) {
+  jmp_buf out_of_memory;
+  if (setjmp(out_of_memory) != 0) {
+    arena_guard(arena, NULL);
+    return (struct statements){0};
+  }
+  arena_guard(arena, &out_of_memory);
+  const struct statements list = list_all(ts, trail, arena);
+  arena_guard(arena, NULL);
+  return list;
+}

@@ -1,0 +1,186 @@
+#!/usr/bin/env python3
+"""--expect, --fail-fast and `cairn test`.
+
+    expect.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import json
+import re
+import sys
+from pathlib import Path
+from xml.etree import ElementTree
+
+from harness import main
+
+COUNTER = """#ifndef N
+#define N 3
+#endif
+byte n;
+active proctype p() { do :: n = (n + 1) % N od }
+ltl small { [] (n < 3) }
+ltl zero { [] (n == 0) }
+ltl moves { [] <> (n == 1) }
+"""
+# Only `early` has a short counterexample, and no machine finishes the other searches.
+HUGE = """int a = 1, b = 2;
+active proctype p() { do :: a = a * 69069 + b od }
+active proctype q() { do :: b = b * 1664525 + a + 1 od }
+ltl late { [] <> (a != b + 1 || a == b + 1) }
+ltl early { [] (a == 1) }
+ltl later { [] (a != 0 || b != 0 || a == b) }
+"""
+
+
+def expect(*values):
+    return [word for value in values for word in ("--expect", value)]
+
+
+def cases(t, name):
+    return [(suite.get("name"), case.get("name"), case[0].tag)
+            for suite in ElementTree.parse(t.folder / name).getroot() for case in suite]
+
+
+def check_statuses(t):
+    t.file("m.pml", COUNTER)
+    for values, more, status in [
+            (["violated"], [], 0), (["verified"], [], 1), (["inconclusive"], [], 1),
+            (["zero=violated"], [], 0), (["ltl zero=violated", "safety=verified", "moves=verified"], [], 0),
+            (["zero=verified"], [], 1), (["small=violated"], [], 1),
+            (["small=verified"], [], 1), (["small=verified", "violated"], [], 0),
+            (["zero=violated"], ["-D", "N=4"], 1),
+            (["violated"], ["--claim", "small", "--max-states", "1"], 3),
+            (["small=violated"], ["--claim", "small", "--max-states", "1"], 3),
+            (["inconclusive"], ["--claim", "small", "--max-states", "1"], 0),
+            (["[](n==1)=violated"], ["--ltl", "[] (n == 1)", "--claim", "none"], 0),
+            (["reachable n == 7=violated"], ["--reachable", "n == 7", "--claim", "none"], 0),
+            (["verified"], ["--ltl", "n == 0", "--claim", "none", "--fail-vacuous"], 1)]:
+        done = t.run("check", "m.pml", *expect(*values), *more, status=status)
+        if "--fail-vacuous" not in more:
+            assert done.stdout.splitlines()[-1].startswith("unexpected: " if status else "as expected: "), done.stdout
+
+
+def check_an_expected_assertion_leaves_formulas_undecided(t):
+    t.file("m.pml", "byte n; init { assert(n == 1); do :: n = 1 - n od } ltl moves { [] <> n }")
+    t.run("check", "m.pml", *expect("safety=violated"))
+    t.run("check", "m.pml", *expect("moves=violated"), status=1)
+
+
+def check_safety_beside_a_formula(t):
+    text = "byte n; init { do :: n = 1 - n; assert(n < %d) od }"
+    for formula in ["[] (n < 9)", "[] <> n"]:
+        t.run("check", t.file("m.pml", text % 2), "--ltl", formula, *expect("safety=verified"))
+        t.run("check", t.file("m.pml", text % 1), "--ltl", formula, *expect("safety=verified"), status=1)
+        t.run("check", "m.pml", "--ltl", formula, *expect("safety=violated"))
+
+
+def check_refusals(t):
+    t.file("m.pml", COUNTER)
+    t.error("check", "m.pml", *expect("broken"), says="must be verified, violated or inconclusive")
+    t.error("check", "m.pml", *expect("smal=verified"), says="'safety', 'small', 'zero', 'moves'")
+    t.error("check", "m.pml", "--ltl", "[] (n < 9)", "--claim", "none", *expect("safety=verified"), says="names no")
+    t.error("check", "m.pml", *expect("verified", "violated"), says="contradict")
+    t.error("check", "m.pml", "--fail-fast", *expect("zero=violated"), says="leave out --fail-fast")
+    t.error("check", t.file("bad.pml", "init { x }"), *expect("violated"))
+
+
+def check_reports(t):
+    t.run("check", t.file("m.pml", COUNTER), "-D", "N=4", *expect("zero=violated"), "--junit", "r.xml", "--json",
+          "r.json", status=1)
+    assert [c[1:] for c in cases(t, "r.xml")] == [
+        ("ltl zero", "system-out"), ("safety", "system-out"), ("ltl small", "failure"), ("ltl moves", "system-out")]
+    assert json.loads((t.folder / "r.json").read_text())["expectations"][2] == {
+        "property": "ltl small", "expected": "verified", "found": "violated", "met": False}
+
+
+def check_sizes_and_resuming(t):
+    t.file("m.pml", COUNTER)
+    done = t.run("check", "m.pml", "--claim", "small", "--vary", "N=4..6", *expect("violated"))
+    assert "3 sizes: 3 violated; 3 as expected" in done.stdout, done.stdout
+    t.run("check", "m.pml", "--claim", "small", "--vary", "N=3..4", *expect("violated"), status=1)
+    t.file("big.pml", "int x; init { do :: x < 5000 -> x++ :: else -> assert(0) od }")
+    t.run("check", "big.pml", "--checkpoint", "c,0.000001", "--max-visits", "3000", *expect("violated"), status=3)
+    t.run("check", "big.pml", "--resume", "c", *expect("violated"))
+    t.run("check", "big.pml", "--resume", "c", status=1)
+
+
+def check_fail_fast(t):
+    t.file("m.pml", HUGE)
+    for more in [[], ["--plan", "none"], ["--threads", "2"], ["--order", "bfs"]]:
+        answer = t.check("m.pml", "--fail-fast", "--claim", "early", "--claim", "later",
+                         "--invariant", "a != b || a == b", *more, status=1)
+        assert answer["error"]["message"] == "ltl early does not hold" and answer["error"]["length"] == 1, answer
+        assert [c["verdict"] for c in answer["claims"]].count("violated") == 1
+    done = t.run("check", "m.pml", "--fail-fast", status=1)
+    assert "--fail-fast stopped the search" in done.stdout and "goes on" not in done.stderr, done
+    models = t.file("a.pml", "init { assert(0) }"), t.file("b.pml", "init { skip }")
+    done = t.run("check", *models, "--fail-fast", status=1)
+    assert "1 violated, 1 not checked" in done.stdout
+    t.run("check", "b.pml", "--fail-fast")
+
+
+def check_listed_checks(t):
+    (t.folder / "spec").mkdir()
+    t.file("spec/low.ltl", "[] (n < 9)\n")
+    t.file("spec/plain.pml", "init { assert(0) }")
+    t.file("spec/m.pml", """/* cairn test: --expect zero=violated
+ * Not a check, although it says cairn test: --expect verified
+ * cairn test: --claim small --vary N=2..3 */
+// cairn test: --claim-file low.ltl --expect violated\r
+""" + COUNTER + """/* cairn test: --ltl '[] (n != 7)' --claim "none" */""")
+    done = t.run("test", "--junit", "r.xml", "--json", "r.json")
+    assert re.findall(r"(?m)^(\S+) +passed +(\w+)", done.stdout) == [
+        ("spec/m.pml:1", "violated"), ("spec/m.pml:3", "verified"), ("spec/m.pml:3", "verified"),
+        ("spec/m.pml:4", "violated"), ("spec/m.pml:13", "verified")], done.stdout
+    assert done.stdout.endswith("5 checks: 5 passed; 1 model lists no check\n")
+    assert t.files() == ["r.json", "r.xml", "spec"]
+    assert {c[2] for c in cases(t, "r.xml")} == {"system-out"}
+    assert len({c[0] for c in cases(t, "r.xml")}) == 5
+    assert json.loads((t.folder / "r.json").read_text())["checks"][2] == {
+        "position": "spec/m.pml:3", "options": "--claim small --vary N=2..3 (N=3)", "passed": True}
+    t.error("test", "spec/plain.pml", says="lists no check")
+    t.error("test", "nowhere.pml", says="nowhere.pml")
+
+
+def check_failed_checks(t):
+    t.file("m.pml", "// cairn test: --claim zero\n// cairn test: --claim small --expect violated\n"
+           "// cairn test: --claim small -D N=4\n" + COUNTER)
+    done = t.run("test", "m.pml", "--junit", "r.xml", status=1)
+    assert done.stdout.count("FAILED") == 3 and "check m.pml --claim zero --expect verified" in done.stdout
+    assert [c[2] for c in cases(t, "r.xml")] == ["failure"] * 3
+    assert "ltl zero" in t.run("trail", "m.pml", "m.test-1.trail").stdout
+    assert "ltl small" in t.run("trail", "m.pml", "m.test-3.trail").stdout
+    assert "1 failed, 2 not run" in t.run("test", "--fail-fast", status=1).stdout
+    t.file("m.pml", "// cairn test: --claim small --max-states 1 --expect violated\n" + COUNTER)
+    t.run("test", status=3)
+
+
+def check_lines_name_no_files_or_programs(t):
+    for words, says in [
+            *((f"--{name} out", f"cannot ask for --{name}") for name in
+              ["json", "junit", "trail", "checkpoint", "resume", "link", "disk-folder"]),
+            *((f"--{name}", f"cannot ask for --{name}") for name in ["allow-c", "force", "all-trails", "mpi", "help"]),
+            ("other.pml", "unexpected 'other.pml'"), ("--ltl '[] n", "quote is not closed"), ("--ltl", "needs a value"),
+            ("--expcet violated", "did you mean '--expect'"), ("--vary N=3..1", "range is empty"),
+            ("--store help", "cannot ask for help")]:
+        t.file("m.pml", f"// cairn test: --expect violated\n// cairn test: {words}\n{COUNTER}")
+        done = t.error("test", "m.pml", says=says)
+        assert done.stderr.startswith("m.pml:2: error: ") and "1 passed, 1 failed" in done.stdout, done
+        assert t.files() == ["m.pml"]
+
+
+def check_embedded_c_needs_permission(t):
+    t.file("m.pml", "// cairn test:\ninit { c_code { ; } }")
+    t.error("test", says="--allow-c")
+    t.run("test", "--allow-c")
+
+
+def check_the_example_models(t):
+    models = Path(t.source) / "models"
+    if t.run("info", models / "order.pnml", status=None).returncode == 2:
+        t.skip("this build reads no PNML")
+    done = t.run("test", models, models / "stack.c")
+    assert re.search(r"\n(\d\d) checks: \1 passed; 1 model lists no check\n", done.stdout), done.stdout
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))

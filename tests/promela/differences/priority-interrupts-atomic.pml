@@ -1,0 +1,7 @@
+// rule: A process of higher priority that becomes executable interrupts an atomic sequence.
+// cairn: violated assertion 7 6
+// note: Spin merges its statements
+// spin: 7 7 1
+bit opened, logged;
+active proctype door() priority 1 { atomic { opened = 1; logged = 1 } }
+active proctype alarm() priority 2 { opened -> assert(logged) }
