@@ -153,20 +153,20 @@ static void write_head(FILE *out, const struct results_line *l) {
     strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%SZ", &utc);
   snprintf(fingerprint, sizeof fingerprint, "%016" PRIx64, l->fingerprint);
   json_begin(&json, out);
-  json_object(&json, NULL, true);
-  json_unsigned(&json, "format", 1);
-  json_string(&json, "key", l->key);
-  json_unsigned(&json, "repeat", l->repeat);
-  json_string(&json, "fingerprint", fingerprint);
-  json_string(&json, "date", date);
-  json_bool(&json, "good", l->good);
-  json_string(&json, "end", end_name(l->launch.end));
-  json_signed(&json, "status", l->launch.status);
-  json_real(&json, "wall", l->launch.wall);
-  json_real(&json, "cpu", l->launch.cpu);
-  json_unsigned(&json, "peak", l->launch.peak);
-  json_real(&json, "load", l->load);
-  json_string(&json, "message", l->message);
+  json_open_object(&json, NULL, true);
+  json_put_unsigned(&json, "format", 1);
+  json_put_string(&json, "key", l->key);
+  json_put_unsigned(&json, "repeat", l->repeat);
+  json_put_string(&json, "fingerprint", fingerprint);
+  json_put_string(&json, "date", date);
+  json_put_bool(&json, "good", l->good);
+  json_put_string(&json, "end", end_name(l->launch.end));
+  json_put_signed(&json, "status", l->launch.status);
+  json_put_real(&json, "wall", l->launch.wall);
+  json_put_real(&json, "cpu", l->launch.cpu);
+  json_put_unsigned(&json, "peak", l->launch.peak);
+  json_put_real(&json, "load", l->load);
+  json_put_string(&json, "message", l->message);
   json_close_object(&json);
 }
 

@@ -260,20 +260,20 @@ static void print_text(const struct facts *f) {
 /* ---- JSON ---- */
 
 static void json_processes(struct json *json, const struct ir_model *model) {
-  json_array(json, "processes", false);
+  json_open_array(json, "processes", false);
   for (uint32_t i = 0; i < model->n_processes; i++) {
     const struct ir_process *p = model->process[i];
-    json_object(json, NULL, true);
-    json_string(json, "name", p->name);
-    json_bool(json, "property", p->is_property);
-    json_unsigned(json, "transitions", p->n_edges);
-    json_string(json, "initial", p->location[p->initial].name);
-    json_array(json, "locations", true);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", p->name);
+    json_put_bool(json, "property", p->is_property);
+    json_put_unsigned(json, "transitions", p->n_edges);
+    json_put_string(json, "initial", p->location[p->initial].name);
+    json_open_array(json, "locations", true);
     for (uint32_t k = 0; k < p->n_locations; k++) {
-      json_object(json, NULL, true);
-      json_string(json, "name", p->location[k].name);
-      json_bool(json, "committed", (p->location[k].flags & IR_COMMITTED) != 0);
-      json_bool(json, "accepting", (p->location[k].flags & IR_ACCEPTING) != 0);
+      json_open_object(json, NULL, true);
+      json_put_string(json, "name", p->location[k].name);
+      json_put_bool(json, "committed", (p->location[k].flags & IR_COMMITTED) != 0);
+      json_put_bool(json, "accepting", (p->location[k].flags & IR_ACCEPTING) != 0);
       json_close_object(json);
     }
     json_close_array(json);
@@ -283,51 +283,51 @@ static void json_processes(struct json *json, const struct ir_model *model) {
 }
 
 static void json_channels(struct json *json, const struct ir_model *model) {
-  json_array(json, "channels", false);
+  json_open_array(json, "channels", false);
   for (uint32_t i = 0; i < model->n_channels; i++) {
     const struct ir_channel *c = model->channel[i];
-    json_object(json, NULL, true);
-    json_string(json, "name", c->name);
-    json_unsigned(json, "capacity", c->capacity);
-    json_unsigned(json, "fields", c->n_fields);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", c->name);
+    json_put_unsigned(json, "capacity", c->capacity);
+    json_put_unsigned(json, "fields", c->n_fields);
     json_close_object(json);
   }
   json_close_array(json);
 }
 
 static void json_variables(struct json *json, const struct ts_shape *shape) {
-  json_array(json, "variables", false);
+  json_open_array(json, "variables", false);
   for (uint32_t i = 0; i < shape->n_variables; i++) {
     const struct ts_variable *v = &shape->variable[i];
     const struct ts_slot *slot = v->n_slots > 0 ? &shape->slot[v->first_slot] : NULL;
-    json_object(json, NULL, true);
-    json_string(json, "name", v->name);
-    json_string(json, "type", v->type);
-    json_bool(json, "location", v->is_location);
-    json_bool(json, "array", v->is_array);
-    json_unsigned(json, "elements", v->n_slots);
-    json_unsigned(json, "component", v->component);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", v->name);
+    json_put_string(json, "type", v->type);
+    json_put_bool(json, "location", v->is_location);
+    json_put_bool(json, "array", v->is_array);
+    json_put_unsigned(json, "elements", v->n_slots);
+    json_put_unsigned(json, "component", v->component);
     if (slot != NULL) {
-      json_unsigned(json, "offset", slot->offset);
-      json_unsigned(json, "bytes", slot->bytes);
-      json_unsigned(json, "bits", slot->bits);
-      json_bool(json, "signed", slot->is_signed);
+      json_put_unsigned(json, "offset", slot->offset);
+      json_put_unsigned(json, "bytes", slot->bytes);
+      json_put_unsigned(json, "bits", slot->bits);
+      json_put_bool(json, "signed", slot->is_signed);
     }
-    json_unsigned(json, "line", v->position.line);
+    json_put_unsigned(json, "line", v->position.line);
     json_close_object(json);
   }
   json_close_array(json);
 }
 
 static void json_components(struct json *json, const struct ts_shape *shape) {
-  json_array(json, "components", false);
+  json_open_array(json, "components", false);
   for (uint32_t i = 0; i < shape->n_components; i++) {
     const struct ts_component *c = &shape->component[i];
-    json_object(json, NULL, true);
-    json_string(json, "name", c->name);
-    json_unsigned(json, "offset", c->offset);
-    json_unsigned(json, "bytes", c->bytes);
-    json_unsigned(json, "slots", c->n_slots);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", c->name);
+    json_put_unsigned(json, "offset", c->offset);
+    json_put_unsigned(json, "bytes", c->bytes);
+    json_put_unsigned(json, "slots", c->n_slots);
     json_close_object(json);
   }
   json_close_array(json);
@@ -335,9 +335,9 @@ static void json_components(struct json *json, const struct ts_shape *shape) {
 
 static void json_names(struct json *json, const char *key, struct set_names *names) {
   char name[200];
-  json_array(json, key, true);
+  json_open_array(json, key, true);
   while (set_names_next(names, name, sizeof name))
-    json_string(json, NULL, name);
+    json_put_string(json, NULL, name);
   json_close_array(json);
 }
 
@@ -349,7 +349,7 @@ static void json_set(struct json *json, const char *key, const struct ts_shape *
 }
 
 static void json_groups(struct json *json, const struct ts_shape *shape) {
-  json_object(json, "groups", false);
+  json_open_object(json, "groups", false);
   for (uint32_t g = 0; g < shape->n_groups; g++) {
     struct set_names names;
     char key[16];
@@ -364,20 +364,20 @@ static void json_groups(struct json *json, const struct ts_shape *shape) {
 
 static void json_actions(struct json *json, const struct facts *f) {
   const struct ts_shape *shape = f->shape;
-  json_array(json, "actions", false);
+  json_open_array(json, "actions", false);
   for (uint32_t a = 0; a < shape->n_actions; a++) {
-    json_object(json, NULL, true);
-    json_array(json, "movers", true);
+    json_open_object(json, NULL, true);
+    json_open_array(json, "movers", true);
     for (uint32_t m = 0; m < shape->action[a].n_movers; m++) {
       const struct ts_mover *mover = &shape->action[a].mover[m];
-      json_object(json, NULL, true);
-      json_string(json, "process",
-                  mover->component == TS_NONE ? mover->name
-                                              : shape->component[mover->component].name);
-      json_string(json, "from", mover->from);
-      json_string(json, "to", mover->to);
-      json_string(json, "text", mover->text);
-      json_unsigned(json, "line", mover->position.line);
+      json_open_object(json, NULL, true);
+      json_put_string(json, "process",
+                      mover->component == TS_NONE ? mover->name
+                                                  : shape->component[mover->component].name);
+      json_put_string(json, "from", mover->from);
+      json_put_string(json, "to", mover->to);
+      json_put_string(json, "text", mover->text);
+      json_put_unsigned(json, "line", mover->position.line);
       json_close_object(json);
     }
     json_close_array(json);
@@ -396,20 +396,20 @@ static void write_object(void *context, FILE *file) {
   char hash[24];
   snprintf(hash, sizeof hash, "%016llx", (unsigned long long)model->hash);
   json_begin(&json, file);
-  json_object(&json, NULL, false);
-  json_unsigned(&json, "format", 1);
-  json_string(&json, "cairn", CAIRN_VERSION);
-  json_string(&json, "model", f->o->operand[0]);
-  json_string(&json, "language", model->language);
-  json_string(&json, "hash", hash);
-  json_bool(&json, "synchronous", model->synchronous);
-  json_unsigned(&json, "state_bytes", f->shape->max_bytes);
-  json_unsigned(&json, "packed_bits", f->packed_bits);
+  json_open_object(&json, NULL, false);
+  json_put_unsigned(&json, "format", 1);
+  json_put_string(&json, "cairn", CAIRN_VERSION);
+  json_put_string(&json, "model", f->o->operand[0]);
+  json_put_string(&json, "language", model->language);
+  json_put_string(&json, "hash", hash);
+  json_put_bool(&json, "synchronous", model->synchronous);
+  json_put_unsigned(&json, "state_bytes", f->shape->max_bytes);
+  json_put_unsigned(&json, "packed_bits", f->packed_bits);
   undone_json(&f->undone, &json);
   renamings_json(&f->renamings, &json);
-  json_array(&json, "unchecked", true);
+  json_open_array(&json, "unchecked", true);
   for (uint32_t i = 0; i < model->n_unchecked; i++)
-    json_string(&json, NULL, model->unchecked[i].text);
+    json_put_string(&json, NULL, model->unchecked[i].text);
   json_close_array(&json);
   json_processes(&json, model);
   json_channels(&json, model);

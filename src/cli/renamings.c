@@ -52,10 +52,10 @@ void renamings_print(const struct renamings *r) {
 
 void renamings_json(const struct renamings *r, struct json *json) {
   symmetry_write(group_of(r, n_claims(r)), json);
-  json_array(json, "claim_symmetry", false);
+  json_open_array(json, "claim_symmetry", false);
   for (uint32_t i = 0; i < n_claims(r); i++) {
-    json_object(json, NULL, true);
-    json_string(json, "name", r->shape->claim[i].name);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", r->shape->claim[i].name);
     symmetry_write(group_of(r, i), json);
     json_close_object(json);
   }

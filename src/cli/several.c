@@ -82,14 +82,14 @@ static void write_checks(const struct several *s, FILE *out) {
   struct json json;
   fputs("  \"checks\": ", out);
   json_begin(&json, out);
-  json_array(&json, NULL, true);
+  json_open_array(&json, NULL, true);
   for (uint32_t i = 0; i < s->n; i++) {
     if (s->reply[i].text[CHILD_JSON][0] == '\0')
       continue;
-    json_object(&json, NULL, true);
-    json_string(&json, "position", s->reply[i].label);
-    json_string(&json, "options", s->reply[i].words);
-    json_bool(&json, "passed", s->reply[i].head.status == 0);
+    json_open_object(&json, NULL, true);
+    json_put_string(&json, "position", s->reply[i].label);
+    json_put_string(&json, "options", s->reply[i].words);
+    json_put_bool(&json, "passed", s->reply[i].head.status == 0);
     json_close_object(&json);
   }
   json_close_array(&json);

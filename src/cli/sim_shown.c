@@ -24,21 +24,21 @@ static void write_json(void *context, FILE *out) {
   const struct search_trail trail = trail_of(s);
   struct json json;
   json_begin(&json, out);
-  json_object(&json, NULL, false);
-  json_unsigned(&json, "format", 1);
-  json_string(&json, "cairn", CAIRN_VERSION);
-  json_string(&json, "model", s->loaded.path);
+  json_open_object(&json, NULL, false);
+  json_put_unsigned(&json, "format", 1);
+  json_put_string(&json, "cairn", CAIRN_VERSION);
+  json_put_string(&json, "model", s->loaded.path);
   if (s->is_interactive)
-    json_null(&json, "seed");
+    json_put_null(&json, "seed");
   else
-    json_unsigned(&json, "seed", s->seed);
-  json_string(&json, "end", end[s->end]);
+    json_put_unsigned(&json, "seed", s->seed);
+  json_put_string(&json, "end", end[s->end]);
   if (*s->error == '\0') {
-    json_null(&json, "error");
+    json_put_null(&json, "error");
   } else {
-    json_object(&json, "error", true);
-    json_unsigned(&json, "step", s->error_step);
-    json_string(&json, "message", s->error);
+    json_open_object(&json, "error", true);
+    json_put_unsigned(&json, "step", s->error_step);
+    json_put_string(&json, "message", s->error);
     json_close_object(&json);
   }
   why_write_json(&s->why, &json);

@@ -74,12 +74,12 @@ void undone_print_action(const struct undone *u, uint32_t action) {
 void undone_json(const struct undone *u, struct json *json) {
   if (!u->is_requested)
     return;
-  json_object(json, "backward", true);
-  json_bool(json, "can", u->why_not == NULL);
-  json_bool(json, "only_without_claims", u->why_not == NULL && u->has_claims);
-  json_string(json, "why_not", u->why_not);
+  json_open_object(json, "backward", true);
+  json_put_bool(json, "can", u->why_not == NULL);
+  json_put_bool(json, "only_without_claims", u->why_not == NULL && u->has_claims);
+  json_put_string(json, "why_not", u->why_not);
   if (u->undo != NULL)
-    json_unsigned(json, "counted_by_code", u->n_compiled);
+    json_put_unsigned(json, "counted_by_code", u->n_compiled);
   json_close_object(json);
 }
 
@@ -88,9 +88,9 @@ void undone_json_action(const struct undone *u, struct json *json, uint32_t acti
   if (!u->is_requested || u->why_not != NULL)
     return;
   const struct undo_cost mode = mode_of(u, action);
-  json_object(json, "undone", true);
-  json_string(json, "how", names[mode.kind]);
+  json_open_object(json, "undone", true);
+  json_put_string(json, "how", names[mode.kind]);
   if (mode.kind != UNDO_IMPOSSIBLE && mode.n_candidates < UINT64_MAX)
-    json_unsigned(json, "states", mode.n_candidates);
+    json_put_unsigned(json, "states", mode.n_candidates);
   json_close_object(json);
 }

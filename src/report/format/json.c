@@ -81,11 +81,11 @@ static void close_group(struct json *json, char bracket) {
   json->first = false;
 }
 
-void json_object(struct json *json, const char *key, bool compact) {
+void json_open_object(struct json *json, const char *key, bool compact) {
   open_group(json, key, compact, '{');
 }
 
-void json_array(struct json *json, const char *key, bool compact) {
+void json_open_array(struct json *json, const char *key, bool compact) {
   open_group(json, key, compact, '[');
 }
 
@@ -97,7 +97,7 @@ void json_close_array(struct json *json) {
   close_group(json, ']');
 }
 
-void json_string(struct json *json, const char *key, const char *value) {
+void json_put_string(struct json *json, const char *key, const char *value) {
   begin_value(json, key);
   if (value == NULL)
     fputs("null", json->file);
@@ -105,17 +105,17 @@ void json_string(struct json *json, const char *key, const char *value) {
     write_string(json->file, value);
 }
 
-void json_unsigned(struct json *json, const char *key, uint64_t value) {
+void json_put_unsigned(struct json *json, const char *key, uint64_t value) {
   begin_value(json, key);
   fprintf(json->file, "%llu", (unsigned long long)value);
 }
 
-void json_signed(struct json *json, const char *key, int64_t value) {
+void json_put_signed(struct json *json, const char *key, int64_t value) {
   begin_value(json, key);
   fprintf(json->file, "%lld", (long long)value);
 }
 
-void json_real(struct json *json, const char *key, double value) {
+void json_put_real(struct json *json, const char *key, double value) {
   begin_value(json, key);
   if (isfinite(value))
     fprintf(json->file, "%.9g", value);
@@ -123,12 +123,12 @@ void json_real(struct json *json, const char *key, double value) {
     fputs("null", json->file);
 }
 
-void json_bool(struct json *json, const char *key, bool value) {
+void json_put_bool(struct json *json, const char *key, bool value) {
   begin_value(json, key);
   fputs(value ? "true" : "false", json->file);
 }
 
-void json_null(struct json *json, const char *key) {
+void json_put_null(struct json *json, const char *key) {
   begin_value(json, key);
   fputs("null", json->file);
 }

@@ -22,16 +22,16 @@ void json_begin(struct json *, FILE *);
 void json_end(struct json *); /* a final newline */
 
 /* Key NULL: an element of an array. `compact` puts the content on one line. */
-void json_object(struct json *, const char *key, bool compact);
-void json_array(struct json *, const char *key, bool compact);
+void json_open_object(struct json *, const char *key, bool compact);
+void json_open_array(struct json *, const char *key, bool compact);
 void json_close_object(struct json *);
 void json_close_array(struct json *);
 
-void json_string(struct json *, const char *key, const char *value); /* NULL: null */
-void json_unsigned(struct json *, const char *key, uint64_t value);
-void json_signed(struct json *, const char *key, int64_t value);
-void json_real(struct json *, const char *key, double value);
-void json_bool(struct json *, const char *key, bool value);
-void json_null(struct json *, const char *key);
+void json_put_string(struct json *, const char *key, const char *value); /* NULL: null */
+void json_put_unsigned(struct json *, const char *key, uint64_t value);
+void json_put_signed(struct json *, const char *key, int64_t value);
+void json_put_real(struct json *, const char *key, double value);
+void json_put_bool(struct json *, const char *key, bool value);
+void json_put_null(struct json *, const char *key);
 
 #endif

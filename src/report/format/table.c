@@ -192,19 +192,19 @@ static bool exact_count(double number) {
 static void write_json(const struct table *t, FILE *out) {
   struct json json;
   json_begin(&json, out);
-  json_object(&json, NULL, false);
-  json_string(&json, "title", t->title);
-  json_array(&json, "rows", false);
+  json_open_object(&json, NULL, false);
+  json_put_string(&json, "title", t->title);
+  json_open_array(&json, "rows", false);
   for (uint32_t row = 0; row < rows_of(t); row++) {
-    json_object(&json, NULL, true);
+    json_open_object(&json, NULL, true);
     for (uint32_t i = 0; i < t->columns.n; i++) {
       const struct cell *cell = cell_at(t, row, i);
       if (cell->kind == CELL_NUMBER && exact_count(cell->number))
-        json_signed(&json, t->columns.at[i], (int64_t)cell->number);
+        json_put_signed(&json, t->columns.at[i], (int64_t)cell->number);
       else if (cell->kind == CELL_NUMBER)
-        json_real(&json, t->columns.at[i], cell->number);
+        json_put_real(&json, t->columns.at[i], cell->number);
       else
-        json_string(&json, t->columns.at[i], cell->kind == CELL_TEXT ? cell->text : NULL);
+        json_put_string(&json, t->columns.at[i], cell->kind == CELL_TEXT ? cell->text : NULL);
     }
     json_close_object(&json);
   }

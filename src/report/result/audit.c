@@ -34,14 +34,14 @@ void audit_summary_print(const struct audit_summary *s, FILE *out) {
 
 void audit_summary_write(const struct audit_summary *s, struct json *json) {
   if (is_empty(s)) {
-    json_null(json, "audit");
+    json_put_null(json, "audit");
     return;
   }
-  json_object(json, "audit", true);
-  json_bool(json, "whole", s->audits > 0 && s->partial == 0);
-  json_unsigned(json, "sampled", s->sampled);
-  json_unsigned(json, "walked", s->walked);
-  json_string(json, "failed", s->failure);
-  json_string(json, "switched_off", s->switched_off);
+  json_open_object(json, "audit", true);
+  json_put_bool(json, "whole", s->audits > 0 && s->partial == 0);
+  json_put_unsigned(json, "sampled", s->sampled);
+  json_put_unsigned(json, "walked", s->walked);
+  json_put_string(json, "failed", s->failure);
+  json_put_string(json, "switched_off", s->switched_off);
   json_close_object(json);
 }

@@ -218,17 +218,17 @@ void outcome_print_checked(const struct outcome *run, FILE *out) {
 }
 
 void outcome_write_not_covered(const struct outcome *run, struct json *json) {
-  json_array(json, "not_covered", true);
+  json_open_array(json, "not_covered", true);
   if (!is_covered(run)) {
     if (ts_notes(run->system)->n_asserts > 0)
-      json_string(json, NULL, "assertions");
+      json_put_string(json, NULL, "assertions");
     if (count_invariants(run->system) > 0)
-      json_string(json, NULL, "invariants");
+      json_put_string(json, NULL, "invariants");
     if (has_trace(run->system))
-      json_string(json, NULL, "trace");
-    json_string(json, NULL, "model errors");
+      json_put_string(json, NULL, "trace");
+    json_put_string(json, NULL, "model errors");
   }
   if (run->n_claims > 0 && !has_safety_search(run))
-    json_string(json, NULL, "deadlocks");
+    json_put_string(json, NULL, "deadlocks");
   json_close_array(json);
 }

@@ -37,14 +37,14 @@ void expected_print(const struct outcome *run, bool color, FILE *out) {
 }
 
 void expected_write(const struct outcome *run, struct json *json) {
-  json_array(json, "expectations", run->expectations.n == 0);
+  json_open_array(json, "expectations", run->expectations.n == 0);
   for (uint32_t i = 0; i < run->expectations.n; i++) {
     const struct outcome_expectation *e = &run->expectations.at[i];
-    json_object(json, NULL, true);
-    json_string(json, "property", e->name);
-    json_string(json, "expected", outcome_verdict_name(e->expected));
-    json_string(json, "found", outcome_verdict_name(e->found));
-    json_bool(json, "met", e->is_met);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "property", e->name);
+    json_put_string(json, "expected", outcome_verdict_name(e->expected));
+    json_put_string(json, "found", outcome_verdict_name(e->found));
+    json_put_bool(json, "met", e->is_met);
     json_close_object(json);
   }
   json_close_array(json);

@@ -21,17 +21,17 @@ static void put_escaped(const char *text, size_t size, FILE *out) {
 /* Writes the model's text as an array of lines, or null if it is missing or too long. */
 static void write_source(struct json *json, const struct source *source) {
   if (source == NULL || source->length > PAGE_MAX_SOURCE) {
-    json_null(json, "source");
+    json_put_null(json, "source");
     return;
   }
-  json_array(json, "source", false);
+  json_open_array(json, "source", false);
   for (uint32_t i = 0; i < source->n_lines; i++) {
     const char *line = source->text + source->line[i];
     const char *end = memchr(line, '\n', source->length - source->line[i]);
     const size_t n =
         end == NULL ? (size_t)(source->length - source->line[i]) : (size_t)(end - line);
     char *text = strndup(line, n);
-    json_string(json, NULL, text == NULL ? "" : text);
+    json_put_string(json, NULL, text == NULL ? "" : text);
     free(text);
   }
   json_close_array(json);
@@ -52,12 +52,12 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   const struct source *source = page->source;
   struct json json;
   json_begin(&json, out);
-  json_object(&json, NULL, false);
-  json_string(&json, "file", source == NULL ? NULL : source->name);
+  json_open_object(&json, NULL, false);
+  json_put_string(&json, "file", source == NULL ? NULL : source->name);
   write_source(&json, source);
   outcome_write_run(run, &json, "run");
   filter_write_json(page->filter, run->replayed->shape, &json);
-  json_bool(&json, "witness", outcome_has_witness(run));
+  json_put_bool(&json, "witness", outcome_has_witness(run));
   struct sequence_pen pen = sequence_json(&json);
   page_mark_ending(run, arena, &pen);
   sequence_draw(run->replayed, &run->result->error.trail, run->budget, arena, &pen);

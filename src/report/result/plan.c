@@ -58,10 +58,10 @@ void plan_report_print(const struct plan_report *p, FILE *out) {
 }
 
 static void write_reductions(struct json *json, unsigned reductions) {
-  json_array(json, "reductions", true);
+  json_open_array(json, "reductions", true);
   for (uint32_t i = 0; i < TS_REDUCTIONS; i++)
     if (reductions & ts_reduction_names[i].reduction)
-      json_string(json, NULL, ts_reduction_names[i].name);
+      json_put_string(json, NULL, ts_reduction_names[i].name);
   json_close_array(json);
 }
 
@@ -69,29 +69,29 @@ static void write_obstacle(struct json *json, const struct plan_obstacle *o) {
   char cause[400];
   snprintf(cause, sizeof cause, "%s%s%s", o->cause, o->claim == NULL ? "" : " ",
            o->claim == NULL ? "" : o->claim);
-  json_object(json, NULL, true);
+  json_open_object(json, NULL, true);
   write_reductions(json, o->reductions);
-  json_string(json, "cause", cause);
+  json_put_string(json, "cause", cause);
   steps_write_position(json, &o->place);
   json_close_object(json);
 }
 
 void plan_report_write(const struct plan_report *p, struct json *json) {
   if (p == NULL) {
-    json_null(json, "plan");
+    json_put_null(json, "plan");
     return;
   }
-  json_object(json, "plan", true);
-  json_string(json, "stage", plan_stage_name(p->stage, p->reductions));
-  json_string(json, "order", p->order);
+  json_open_object(json, "plan", true);
+  json_put_string(json, "stage", plan_stage_name(p->stage, p->reductions));
+  json_put_string(json, "order", p->order);
   write_reductions(json, p->reductions);
-  json_unsigned(json, "probes", p->probes);
-  json_unsigned(json, "threads_given_up", p->slow_threads);
+  json_put_unsigned(json, "probes", p->probes);
+  json_put_unsigned(json, "threads_given_up", p->slow_threads);
   if (p->has_trail)
-    json_bool(json, "shortest", p->is_shortest);
+    json_put_bool(json, "shortest", p->is_shortest);
   else
-    json_null(json, "shortest");
-  json_array(json, "disabled", true);
+    json_put_null(json, "shortest");
+  json_open_array(json, "disabled", true);
   for (uint32_t i = 0; i < p->n_obstacles; i++)
     write_obstacle(json, &p->obstacle[i]);
   json_close_array(json);

@@ -160,28 +160,28 @@ static void write_row(const struct outcome *run, const struct profile_row *row,
   static const char *const kind[] = {"variable", "array", "channel", "process"};
   static const char *const trend[] = {"steady", "spreading", "exhausted", "growing"};
   const struct ts_position *p = &row->variable->position;
-  json_object(json, NULL, true);
-  json_string(json, "name", name_of(row).at);
-  json_string(json, "kind", kind[row->kind]);
+  json_open_object(json, NULL, true);
+  json_put_string(json, "name", name_of(row).at);
+  json_put_string(json, "kind", kind[row->kind]);
   steps_write_position(json, p);
-  json_unsigned(json, "instances", row->instances);
-  json_unsigned(json, "values", row->values);
-  json_bool(json, "estimated", row->is_estimate);
-  json_signed(json, "low", row->low);
-  json_signed(json, "high", row->high);
-  json_string(json, "trend", trend[trend_of(run, row)]);
+  json_put_unsigned(json, "instances", row->instances);
+  json_put_unsigned(json, "values", row->values);
+  json_put_bool(json, "estimated", row->is_estimate);
+  json_put_signed(json, "low", row->low);
+  json_put_signed(json, "high", row->high);
+  json_put_string(json, "trend", trend[trend_of(run, row)]);
   json_close_object(json);
 }
 
 void profile_write(const struct outcome *run, struct json *json) {
   const struct profile_table *t = &run->profile.table;
   if (t->samples == 0) {
-    json_null(json, "profile");
+    json_put_null(json, "profile");
     return;
   }
-  json_object(json, "profile", false);
-  json_unsigned(json, "samples", t->samples);
-  json_array(json, "rows", false);
+  json_open_object(json, "profile", false);
+  json_put_unsigned(json, "samples", t->samples);
+  json_open_array(json, "rows", false);
   for (uint32_t i = 0; i < t->n && (i < FIRST_ROWS || run->profile.is_requested); i++)
     write_row(run, &t->row[i], json);
   json_close_array(json);

@@ -56,23 +56,26 @@ void sets_print(const struct outcome *run, FILE *out) {
 void sets_write(const struct outcome *run, struct json *json) {
   const struct search_sets *sets = run->result == NULL ? NULL : &run->result->stats.sets;
   char name[NAME_SIZE];
-  json_string(json, "engine", sets == NULL ? NULL : sets->is_used ? "symbolic" : "explicit");
+  json_put_string(json, "engine",
+                  sets == NULL    ? NULL
+                  : sets->is_used ? "symbolic"
+                                  : "explicit");
   if (sets == NULL || !sets->is_used) {
-    json_null(json, "sets");
+    json_put_null(json, "sets");
     return;
   }
-  json_object(json, "sets", true);
-  json_unsigned(json, "nodes", sets->nodes);
-  json_unsigned(json, "nodes_made", sets->made);
-  json_unsigned(json, "levels", sets->levels);
-  json_unsigned(json, "paths", sets->paths);
-  json_unsigned(json, "collections", sets->collections);
-  json_unsigned(json, "bytes", sets->bytes);
-  json_array(json, "widest", true);
+  json_open_object(json, "sets", true);
+  json_put_unsigned(json, "nodes", sets->nodes);
+  json_put_unsigned(json, "nodes_made", sets->made);
+  json_put_unsigned(json, "levels", sets->levels);
+  json_put_unsigned(json, "paths", sets->paths);
+  json_put_unsigned(json, "collections", sets->collections);
+  json_put_unsigned(json, "bytes", sets->bytes);
+  json_open_array(json, "widest", true);
   for (uint32_t i = 0; name_widest(run, i, name); i++) {
-    json_object(json, NULL, true);
-    json_string(json, "name", name);
-    json_unsigned(json, "nodes", sets->widest[i].nodes);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", name);
+    json_put_unsigned(json, "nodes", sets->widest[i].nodes);
     json_close_object(json);
   }
   json_close_array(json);

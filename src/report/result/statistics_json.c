@@ -25,67 +25,67 @@ static const char unreachable[] = "unreachable";
 /* Writes the number of events before the cycle, or null. */
 static void write_cycle(struct json *json, uint32_t n_events, uint32_t n_cycle) {
   if (n_cycle > 0)
-    json_unsigned(json, "cycle_start", n_events - n_cycle);
+    json_put_unsigned(json, "cycle_start", n_events - n_cycle);
   else
-    json_null(json, "cycle_start");
+    json_put_null(json, "cycle_start");
 }
 
 static void write_error(struct json *json, const struct outcome *run) {
   char text[600];
   const bool is_unreachable = outcome_is_unreachable(run);
   if (run->result == NULL || !outcome_error_text(run, text, sizeof text)) {
-    json_null(json, "error");
+    json_put_null(json, "error");
     return;
   }
   const struct search_error *error = &run->result->error;
   bool known = error->trail.initial != TS_NONE;
-  json_object(json, "error", true);
-  json_string(json, "kind", is_unreachable ? unreachable : search_error_name(error->kind));
-  json_string(json, "message", text);
+  json_open_object(json, "error", true);
+  json_put_string(json, "kind", is_unreachable ? unreachable : search_error_name(error->kind));
+  json_put_string(json, "message", text);
   if (known)
-    json_unsigned(json, "length", error->trail.n_events);
+    json_put_unsigned(json, "length", error->trail.n_events);
   else
-    json_null(json, "length");
+    json_put_null(json, "length");
   write_cycle(json, known ? error->trail.n_events : 0, known ? error->trail.n_cycle : 0);
-  json_string(json, "values", run->why == NULL ? NULL : run->why->values);
-  json_unsigned(json, "removals", run->n_removals);
+  json_put_string(json, "values", run->why == NULL ? NULL : run->why->values);
+  json_put_unsigned(json, "removals", run->n_removals);
   json_close_object(json);
 }
 
 /* The fairness assumed, and the explanation of the counterexample. */
 static void write_reasons(struct json *json, const struct outcome *run) {
-  json_string(json, "fairness", cycle_fairness_name(outcome_any_fairness(run)));
+  json_put_string(json, "fairness", cycle_fairness_name(outcome_any_fairness(run)));
   why_write_json(run->why, json);
   cycle_write_json(run->why == NULL ? NULL : &run->why->cycle, json);
 }
 
 /* The result for each property. */
 static void write_claims(struct json *json, const struct outcome *run) {
-  json_array(json, "claims", true);
+  json_open_array(json, "claims", true);
   for (uint32_t i = 0; i < run->n_claims; i++) {
     const struct outcome_claim *c = &run->claim[i];
-    json_object(json, NULL, true);
-    json_string(json, "name", c->name);
-    json_string(json, "what", c->description);
-    json_string(json, "verdict", outcome_verdict_name(c->verdict));
-    json_string(json, "guarantee", search_guarantee_name(c->guarantee));
-    json_string(json, "fairness", cycle_fairness_name(c->fairness));
-    json_string(json, "message", c->sentence);
-    json_string(json, "error",
-                c->error != SEARCH_NO_ERROR      ? search_error_name(c->error)
-                : c->verdict == OUTCOME_VIOLATED ? unreachable
-                                                 : NULL);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", c->name);
+    json_put_string(json, "what", c->description);
+    json_put_string(json, "verdict", outcome_verdict_name(c->verdict));
+    json_put_string(json, "guarantee", search_guarantee_name(c->guarantee));
+    json_put_string(json, "fairness", cycle_fairness_name(c->fairness));
+    json_put_string(json, "message", c->sentence);
+    json_put_string(json, "error",
+                    c->error != SEARCH_NO_ERROR      ? search_error_name(c->error)
+                    : c->verdict == OUTCOME_VIOLATED ? unreachable
+                                                     : NULL);
     if (c->has_trail)
-      json_unsigned(json, "length", c->length);
+      json_put_unsigned(json, "length", c->length);
     else
-      json_null(json, "length");
+      json_put_null(json, "length");
     write_cycle(json, c->length, c->n_cycle);
-    json_unsigned(json, "stored", c->stored);
-    json_unsigned(json, "events", c->events);
-    json_real(json, "seconds", c->seconds);
-    json_string(json, "stage", c->stage);
-    json_bool(json, "shared", c->is_shared);
-    json_string(json, "trail", c->trail_file);
+    json_put_unsigned(json, "stored", c->stored);
+    json_put_unsigned(json, "events", c->events);
+    json_put_real(json, "seconds", c->seconds);
+    json_put_string(json, "stage", c->stage);
+    json_put_bool(json, "shared", c->is_shared);
+    json_put_string(json, "trail", c->trail_file);
     json_close_object(json);
   }
   json_close_array(json);
@@ -95,39 +95,39 @@ static void write_claims(struct json *json, const struct outcome *run) {
  * checked. */
 static void write_head(struct json *json, const struct outcome *run) {
   const struct search_result *r = run->result;
-  json_unsigned(json, "format", 1);
-  json_string(json, "cairn", run->version);
-  json_string(json, "model", run->model);
-  json_string(json, "verdict", outcome_verdict_name(run->verdict));
-  json_string(json, "guarantee",
-              r == NULL ? NULL : search_guarantee_name(outcome_guarantee(run)));
+  json_put_unsigned(json, "format", 1);
+  json_put_string(json, "cairn", run->version);
+  json_put_string(json, "model", run->model);
+  json_put_string(json, "verdict", outcome_verdict_name(run->verdict));
+  json_put_string(json, "guarantee",
+                  r == NULL ? NULL : search_guarantee_name(outcome_guarantee(run)));
   if (r == NULL)
-    json_null(json, "expected_wrong_matches");
+    json_put_null(json, "expected_wrong_matches");
   else
-    json_real(json, "expected_wrong_matches", r->stats.expected_omissions);
+    json_put_real(json, "expected_wrong_matches", r->stats.expected_omissions);
   write_error(json, run);
   write_reasons(json, run);
   if (run->replayed == NULL)
-    json_null(json, "counterexample");
+    json_put_null(json, "counterexample");
   else
     run_json_write(json, "counterexample", run->replayed, &r->error.trail, RUN_JSON_SHORT,
                    run->budget);
   if (r == NULL)
-    json_null(json, "errors");
+    json_put_null(json, "errors");
   else
-    json_unsigned(json, "errors", r->stats.errors + outcome_is_unreachable(run));
-  json_array(json, "unchecked", true);
+    json_put_unsigned(json, "errors", r->stats.errors + outcome_is_unreachable(run));
+  json_open_array(json, "unchecked", true);
   for (uint32_t i = 0; run->shape != NULL && i < run->shape->n_unchecked; i++)
-    json_string(json, NULL, run->shape->unchecked[i].text);
+    json_put_string(json, NULL, run->shape->unchecked[i].text);
   json_close_array(json);
 }
 
 void outcome_write_run(const struct outcome *run, struct json *json, const char *key) {
-  json_object(json, key, false);
-  json_unsigned(json, "format", 1);
-  json_string(json, "cairn", run->version);
-  json_string(json, "model", run->model);
-  json_string(json, "trail", run->trail_file);
+  json_open_object(json, key, false);
+  json_put_unsigned(json, "format", 1);
+  json_put_string(json, "cairn", run->version);
+  json_put_string(json, "model", run->model);
+  json_put_string(json, "trail", run->trail_file);
   write_error(json, run);
   write_reasons(json, run);
   run_json_write(json, "counterexample", run->replayed, &run->result->error.trail,
@@ -146,40 +146,40 @@ void outcome_write_run_json(const struct outcome *run, FILE *file) {
 static void write_stat(struct json *json, const char *key, const struct search_stats *f,
                        uint64_t value) {
   if (f == NULL)
-    json_null(json, key);
+    json_put_null(json, key);
   else
-    json_unsigned(json, key, value);
+    json_put_unsigned(json, key, value);
 }
 
 /* The coverage estimate of a lossy store, or null. */
 static void write_estimate(struct json *json, const struct outcome *run) {
   const struct search_stats *f = run->result == NULL ? NULL : &run->result->stats;
   if (f == NULL || (f->memory.store.kept_bits == 0 && f->memory.store.set_bits == 0)) {
-    json_null(json, "estimate");
+    json_put_null(json, "estimate");
     return;
   }
-  json_object(json, "estimate", true);
-  json_real(json, "coverage", outcome_coverage(f->stored, f->expected_omissions));
-  json_real(json, "chance_of_none", exp(-f->expected_omissions));
-  json_real(json, "chance_at_end", f->memory.store.omission_chance);
-  json_unsigned(json, "kept_bits", f->memory.store.kept_bits);
-  json_unsigned(json, "set_bits", f->memory.store.set_bits);
-  json_unsigned(json, "table_bits", f->memory.store.table_bits);
+  json_open_object(json, "estimate", true);
+  json_put_real(json, "coverage", outcome_coverage(f->stored, f->expected_omissions));
+  json_put_real(json, "chance_of_none", exp(-f->expected_omissions));
+  json_put_real(json, "chance_at_end", f->memory.store.omission_chance);
+  json_put_unsigned(json, "kept_bits", f->memory.store.kept_bits);
+  json_put_unsigned(json, "set_bits", f->memory.store.set_bits);
+  json_put_unsigned(json, "table_bits", f->memory.store.table_bits);
   if (run->n_runs > 1)
-    json_real(json, "union_coverage", outcome_union_coverage(run));
+    json_put_real(json, "union_coverage", outcome_union_coverage(run));
   else
-    json_null(json, "union_coverage");
-  json_unsigned(json, "runs_at_once", run->runs_at_once > 1 ? run->runs_at_once : 1);
-  json_array(json, "runs", true);
+    json_put_null(json, "union_coverage");
+  json_put_unsigned(json, "runs_at_once", run->runs_at_once > 1 ? run->runs_at_once : 1);
+  json_open_array(json, "runs", true);
   for (uint32_t i = 0; i < run->n_runs; i++) {
-    json_object(json, NULL, true);
-    json_unsigned(json, "seed", run->run[i].seed);
-    json_unsigned(json, "stored", run->run[i].stored);
+    json_open_object(json, NULL, true);
+    json_put_unsigned(json, "seed", run->run[i].seed);
+    json_put_unsigned(json, "stored", run->run[i].stored);
     if (run->run[i].is_stopped)
-      json_null(json, "expected_wrong_matches");
+      json_put_null(json, "expected_wrong_matches");
     else
-      json_real(json, "expected_wrong_matches", run->run[i].wrong_matches);
-    json_bool(json, "complete", run->run[i].complete);
+      json_put_real(json, "expected_wrong_matches", run->run[i].wrong_matches);
+    json_put_bool(json, "complete", run->run[i].complete);
     json_close_object(json);
   }
   json_close_array(json);
@@ -190,30 +190,30 @@ static void write_estimate(struct json *json, const struct outcome *run) {
 static void write_shares(struct json *json, const struct search_stats *f) {
   double reached = (double)outcome_reached(f);
   if (!f->forgetting.is_used || reached <= 0) {
-    json_null(json, "stored_share");
-    json_null(json, "visited_share");
+    json_put_null(json, "stored_share");
+    json_put_null(json, "visited_share");
     return;
   }
-  json_real(json, "stored_share", (double)f->peak.stored / reached);
-  json_real(json, "visited_share", (double)f->visited / reached);
+  json_put_real(json, "stored_share", (double)f->peak.stored / reached);
+  json_put_real(json, "visited_share", (double)f->visited / reached);
 }
 
 /* Statistics of partial order reduction. */
 static void write_choice(struct json *json, const struct search_stats *f) {
   if (f == NULL || !f->por.is_used) {
-    json_null(json, "reduced");
+    json_put_null(json, "reduced");
     return;
   }
-  json_object(json, "reduced", true);
+  json_open_object(json, "reduced", true);
   for (uint32_t g = 0; g < POR_STRATEGIES; g++)
-    json_unsigned(json, search_strategy_name((enum por_strategy)g), f->por.reduced[g]);
-  json_unsigned(json, "refused", f->por.refused);
-  json_unsigned(json, "untried", f->por.untried);
-  json_unsigned(json, "left_out", f->por.skipped);
-  json_array(json, "stopped", true);
+    json_put_unsigned(json, search_strategy_name((enum por_strategy)g), f->por.reduced[g]);
+  json_put_unsigned(json, "refused", f->por.refused);
+  json_put_unsigned(json, "untried", f->por.untried);
+  json_put_unsigned(json, "left_out", f->por.skipped);
+  json_open_array(json, "stopped", true);
   for (uint32_t g = 0; g < POR_STRATEGIES; g++)
     if (f->por.stopped[g])
-      json_string(json, NULL, search_strategy_name((enum por_strategy)g));
+      json_put_string(json, NULL, search_strategy_name((enum por_strategy)g));
   json_close_array(json);
   json_close_object(json);
 }
@@ -222,14 +222,14 @@ static void write_choice(struct json *json, const struct search_stats *f) {
 static void write_answers(struct json *json, const struct outcome *run) {
   if (run->n_answers == 0)
     return;
-  json_array(json, "queries", false);
+  json_open_array(json, "queries", false);
   for (uint32_t i = 0; i < run->n_answers; i++) {
-    json_object(json, NULL, true);
-    json_string(json, "id", run->answer[i].id);
-    json_string(json, "answer", run->answer[i].answer);
-    json_string(json, "reason", run->answer[i].reason);
-    json_string(json, "technique", run->answer[i].technique);
-    json_string(json, "trail", run->answer[i].trail_file);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "id", run->answer[i].id);
+    json_put_string(json, "answer", run->answer[i].answer);
+    json_put_string(json, "reason", run->answer[i].reason);
+    json_put_string(json, "technique", run->answer[i].technique);
+    json_put_string(json, "trail", run->answer[i].trail_file);
     json_close_object(json);
   }
   json_close_array(json);
@@ -238,40 +238,40 @@ static void write_answers(struct json *json, const struct outcome *run) {
 /* The keys that concern only Petri nets. */
 static void write_net(struct json *json, const struct outcome *run) {
   if (run->technique != NULL)
-    json_string(json, "technique", run->technique);
+    json_put_string(json, "technique", run->technique);
   if (run->n_dead > 0) {
-    json_array(json, "dead_transitions", true);
+    json_open_array(json, "dead_transitions", true);
     for (uint32_t i = 0; i < run->n_dead; i++)
-      json_string(json, NULL, run->dead[i]);
+      json_put_string(json, NULL, run->dead[i]);
     json_close_array(json);
   }
   if (run->marking == NULL) {
-    json_null(json, "marking");
+    json_put_null(json, "marking");
     return;
   }
-  json_object(json, "marking", true);
-  json_unsigned(json, "most", run->marking->most);
-  json_unsigned(json, "most_in_place", run->marking->most_in_place);
+  json_open_object(json, "marking", true);
+  json_put_unsigned(json, "most", run->marking->most);
+  json_put_unsigned(json, "most_in_place", run->marking->most_in_place);
   json_close_object(json);
 }
 
 /* Statistics of the preliminary search of --forget. */
 static void write_first_pass(struct json *json, const struct search_stats *f) {
   if (f == NULL || !f->first.is_used) {
-    json_null(json, "first_pass");
+    json_put_null(json, "first_pass");
     return;
   }
-  json_object(json, "first_pass", true);
-  json_unsigned(json, "visited", f->first.visited);
-  json_unsigned(json, "events", f->first.events);
-  json_real(json, "seconds", f->first.seconds);
-  json_unsigned(json, "counters", f->first.bytes);
-  json_bool(json, "complete", f->first.is_complete);
-  json_unsigned(json, "uncounted", f->forgetting.uncounted);
+  json_open_object(json, "first_pass", true);
+  json_put_unsigned(json, "visited", f->first.visited);
+  json_put_unsigned(json, "events", f->first.events);
+  json_put_real(json, "seconds", f->first.seconds);
+  json_put_unsigned(json, "counters", f->first.bytes);
+  json_put_bool(json, "complete", f->first.is_complete);
+  json_put_unsigned(json, "uncounted", f->forgetting.uncounted);
   if (f->first.is_pilot)
-    json_bool(json, "held", f->first.has_held);
+    json_put_bool(json, "held", f->first.has_held);
   else
-    json_null(json, "held");
+    json_put_null(json, "held");
   json_close_object(json);
 }
 
@@ -281,14 +281,17 @@ static void write_counts(struct json *json, const struct outcome *run,
   static const struct search_stats none;
   const struct search_stats *v = f == NULL ? &none : f;
   const struct search_stats *if_levels = v->level.known ? f : NULL;
-  json_object(json, "states", true);
+  json_open_object(json, "states", true);
   write_stat(json, "stored", f, v->stored);
   write_stat(json, "visited", f, v->visited);
   write_stat(json, "matched", f, v->matched);
   write_stat(json, "open", f, v->open);
   char digits[24];
   snprintf(digits, sizeof digits, "%llu", (unsigned long long)v->stored);
-  json_string(json, "digits", f == NULL ? NULL : run->digits != NULL ? run->digits : digits);
+  json_put_string(json, "digits",
+                  f == NULL             ? NULL
+                  : run->digits != NULL ? run->digits
+                                        : digits);
   write_stat(json, "peak_stored", f, v->peak.stored);
   write_stat(json, "peak_open", f, v->peak.open);
   const struct search_stats *if_tree = v->peak.tree > 0 ? f : NULL;
@@ -316,11 +319,11 @@ static void write_counts(struct json *json, const struct outcome *run,
   write_stat(json, "longest_back_level_edge", if_back_edges, v->level.longest_back_edge);
   write_stat(json, "widest_level", if_levels, v->level.widest);
   if (if_levels == NULL || v->level.width == NULL) {
-    json_null(json, "level_widths");
+    json_put_null(json, "level_widths");
   } else {
-    json_array(json, "level_widths", true);
+    json_open_array(json, "level_widths", true);
     for (uint64_t i = 0; i < v->level.n; i++)
-      json_unsigned(json, NULL, v->level.width[i]);
+      json_put_unsigned(json, NULL, v->level.width[i]);
     json_close_array(json);
   }
   write_stat(json, "depth", f, v->depth);
@@ -333,92 +336,92 @@ static void write_costs(struct json *json, const struct outcome *run,
                         const struct search_stats *f) {
   static const struct search_stats none;
   const struct search_stats *v = f == NULL ? &none : f;
-  json_object(json, "seconds", true);
-  json_real(json, "parse", run->parse_seconds);
-  json_real(json, "compile", run->compile_seconds);
-  json_real(json, "search", run->totals.search_seconds);
+  json_open_object(json, "seconds", true);
+  json_put_real(json, "parse", run->parse_seconds);
+  json_put_real(json, "compile", run->compile_seconds);
+  json_put_real(json, "search", run->totals.search_seconds);
   json_close_object(json);
-  json_object(json, "totals", true);
-  json_unsigned(json, "searches", run->totals.searches);
-  json_unsigned(json, "states", run->totals.states);
-  json_unsigned(json, "events", run->totals.events);
-  json_real(json, "seconds", run->totals.seconds);
+  json_open_object(json, "totals", true);
+  json_put_unsigned(json, "searches", run->totals.searches);
+  json_put_unsigned(json, "states", run->totals.states);
+  json_put_unsigned(json, "events", run->totals.events);
+  json_put_real(json, "seconds", run->totals.seconds);
   json_close_object(json);
   if (v->seconds > 0)
-    json_real(json, "events_per_second", (double)v->events / v->seconds);
+    json_put_real(json, "events_per_second", (double)v->events / v->seconds);
   else
-    json_null(json, "events_per_second");
-  json_object(json, "memory", true);
-  json_unsigned(json, "peak_resident", run->peak_resident);
+    json_put_null(json, "events_per_second");
+  json_open_object(json, "memory", true);
+  json_put_unsigned(json, "peak_resident", run->peak_resident);
   write_stat(json, "store", f, v->memory.store.bytes);
   /* An interrupted migration has lost states, so the ratio would be wrong. */
   if (v->memory.store.states > 0 && (run->result == NULL || !run->result->migration_failed))
-    json_real(json, "bytes_per_state",
-              (double)v->memory.store.bytes / (double)v->memory.store.states);
+    json_put_real(json, "bytes_per_state",
+                  (double)v->memory.store.bytes / (double)v->memory.store.states);
   else
-    json_null(json, "bytes_per_state");
+    json_put_null(json, "bytes_per_state");
   write_stat(json, "store_index", f, v->memory.store.index_bytes);
   write_stat(json, "store_vectors", f, v->memory.store.vector_bytes);
   write_stat(json, "open", f, v->memory.open);
   write_stat(json, "parents", f, v->memory.parents);
-  json_unsigned(json, "disk", run->result == NULL ? 0 : run->result->disk.peak);
-  json_unsigned(json, "model", run->model_bytes);
-  json_unsigned(json, "code", run->code_bytes);
-  json_unsigned(json, "budget", run->memory_limit);
+  json_put_unsigned(json, "disk", run->result == NULL ? 0 : run->result->disk.peak);
+  json_put_unsigned(json, "model", run->model_bytes);
+  json_put_unsigned(json, "code", run->code_bytes);
+  json_put_unsigned(json, "budget", run->memory_limit);
   json_close_object(json);
 }
 
 /* The final store, the migrations that led to it, and the estimated size of each store. */
 static void write_stores(struct json *json, const struct search_result *r) {
-  json_string(json, "store_in_use", r == NULL || r->store == NULL ? NULL : r->store->name);
-  json_array(json, "moves", true);
+  json_put_string(json, "store_in_use", r == NULL || r->store == NULL ? NULL : r->store->name);
+  json_open_array(json, "moves", true);
   for (uint32_t i = 0; r != NULL && i < r->n_migrations; i++) {
-    json_object(json, NULL, true);
-    json_string(json, "to", r->migration[i].to->name);
-    json_unsigned(json, "states", r->migration[i].states);
-    json_real(json, "seconds", r->migration[i].seconds);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "to", r->migration[i].to->name);
+    json_put_unsigned(json, "states", r->migration[i].states);
+    json_put_real(json, "seconds", r->migration[i].seconds);
     json_close_object(json);
   }
   json_close_array(json);
-  json_array(json, "store_estimates", true);
+  json_open_array(json, "store_estimates", true);
   for (uint32_t i = 0; r != NULL && i < r->n_estimates; i++) {
-    json_object(json, NULL, true);
-    json_string(json, "store", r->estimate[i].kind->name);
-    json_real(json, "bytes_per_state", r->estimate[i].bytes);
-    json_real(json, "least", r->estimate[i].low);
-    json_real(json, "most", r->estimate[i].high);
-    json_unsigned(json, "states", r->estimate[i].states);
-    json_unsigned(json, "bytes",
-                  (uint64_t)(r->estimate[i].bytes * (double)outcome_reached(&r->stats)));
+    json_open_object(json, NULL, true);
+    json_put_string(json, "store", r->estimate[i].kind->name);
+    json_put_real(json, "bytes_per_state", r->estimate[i].bytes);
+    json_put_real(json, "least", r->estimate[i].low);
+    json_put_real(json, "most", r->estimate[i].high);
+    json_put_unsigned(json, "states", r->estimate[i].states);
+    json_put_unsigned(json, "bytes",
+                      (uint64_t)(r->estimate[i].bytes * (double)outcome_reached(&r->stats)));
     json_close_object(json);
   }
   json_close_array(json);
 }
 
 static void write_checkpoints(struct json *json, const struct outcome_checkpoints *c) {
-  json_object(json, "checkpoints", true);
-  json_unsigned(json, "written", c->written);
-  json_real(json, "seconds", c->seconds);
-  json_unsigned(json, "bytes", c->bytes);
+  json_open_object(json, "checkpoints", true);
+  json_put_unsigned(json, "written", c->written);
+  json_put_real(json, "seconds", c->seconds);
+  json_put_unsigned(json, "bytes", c->bytes);
   json_close_object(json);
 }
 
 static void write_parallel(struct json *json, const struct search_result *r) {
   if (r == NULL || r->parallel.partitions == 0) {
-    json_null(json, "parallel");
+    json_put_null(json, "parallel");
     return;
   }
   const struct search_parallel *p = &r->parallel;
-  json_object(json, "parallel", true);
-  json_unsigned(json, "partitions", p->partitions);
-  json_unsigned(json, "threads", p->threads);
-  json_unsigned(json, "ranks", p->ranks);
-  json_unsigned(json, "rounds", p->rounds);
-  json_unsigned(json, "crossed_events", p->crossed);
-  json_unsigned(json, "bytes", p->bytes);
-  json_unsigned(json, "largest_partition", p->largest);
-  json_unsigned(json, "work", p->work);
-  json_unsigned(json, "critical_work", p->critical);
+  json_open_object(json, "parallel", true);
+  json_put_unsigned(json, "partitions", p->partitions);
+  json_put_unsigned(json, "threads", p->threads);
+  json_put_unsigned(json, "ranks", p->ranks);
+  json_put_unsigned(json, "rounds", p->rounds);
+  json_put_unsigned(json, "crossed_events", p->crossed);
+  json_put_unsigned(json, "bytes", p->bytes);
+  json_put_unsigned(json, "largest_partition", p->largest);
+  json_put_unsigned(json, "work", p->work);
+  json_put_unsigned(json, "critical_work", p->critical);
   json_close_object(json);
 }
 
@@ -427,7 +430,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   const struct search_result *r = run->result;
   const struct search_stats *f = r == NULL ? NULL : &r->stats;
   json_begin(&json, file);
-  json_object(&json, NULL, false);
+  json_open_object(&json, NULL, false);
   write_head(&json, run);
   outcome_write_not_covered(run, &json);
   write_estimate(&json, run);
@@ -440,37 +443,38 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   vacuous_write(run, &json);
   expected_write(run, &json);
   profile_write(run, &json);
-  json_string(&json, "limit",
-              r == NULL || r->limit == SEARCH_NO_LIMIT ? NULL : search_limit_text(r->limit));
+  json_put_string(&json, "limit",
+                  r == NULL || r->limit == SEARCH_NO_LIMIT ? NULL
+                                                           : search_limit_text(r->limit));
   char *reason = outcome_reason(run);
-  json_string(&json, "reason", reason);
+  json_put_string(&json, "reason", reason);
   free(reason);
   diagnostics_write(&json, "diagnostics", run->diag);
   plan_report_write(run->plan, &json);
   audit_summary_write(&run->audit, &json);
   sets_write(run, &json);
-  json_string(&json, "order", run->order);
-  json_string(&json, "reduce", run->reduce);
+  json_put_string(&json, "order", run->order);
+  json_put_string(&json, "reduce", run->reduce);
   symmetry_write(run->symmetry, &json);
   write_choice(&json, f);
   write_first_pass(&json, f);
   if (run->merged == NULL)
-    json_null(&json, "merged");
+    json_put_null(&json, "merged");
   else
-    json_unsigned(&json, "merged", *run->merged);
+    json_put_unsigned(&json, "merged", *run->merged);
   if (run->cleared == NULL)
-    json_null(&json, "cleared");
+    json_put_null(&json, "cleared");
   else
-    json_unsigned(&json, "cleared", *run->cleared);
-  json_string(&json, "forget", run->forget);
-  json_string(&json, "strategy", run->strategy);
-  json_string(&json, "progress", run->progress);
-  json_string(&json, "store", run->store);
+    json_put_unsigned(&json, "cleared", *run->cleared);
+  json_put_string(&json, "forget", run->forget);
+  json_put_string(&json, "strategy", run->strategy);
+  json_put_string(&json, "progress", run->progress);
+  json_put_string(&json, "store", run->store);
   write_stores(&json, r);
   write_checkpoints(&json, &run->checkpoints);
   write_parallel(&json, r);
-  json_string(&json, "compiler", run->compiler);
-  json_string(&json, "trail", run->trail_file);
+  json_put_string(&json, "compiler", run->compiler);
+  json_put_string(&json, "trail", run->trail_file);
   json_close_object(&json);
   json_end(&json);
 }

@@ -69,8 +69,8 @@ void symmetry_print(const struct ts_group *g, FILE *out) {
 }
 
 static void write_obstacle(const struct ts_obstacle *o, struct json *json) {
-  json_object(json, "obstacle", true);
-  json_string(json, "cause", o->cause);
+  json_open_object(json, "obstacle", true);
+  json_put_string(json, "cause", o->cause);
   steps_write_position(json, &o->place);
   json_close_object(json);
 }
@@ -78,25 +78,25 @@ static void write_obstacle(const struct ts_obstacle *o, struct json *json) {
 void symmetry_write(const struct ts_group *g, struct json *json) {
   const bool is_applied = symmetry_is_applied(g);
   const double order = is_applied ? symmetry_order(g) : 1;
-  json_object(json, "symmetry", true);
-  json_bool(json, "applied", is_applied);
+  json_open_object(json, "symmetry", true);
+  json_put_bool(json, "applied", is_applied);
   if (order < 1e15)
-    json_unsigned(json, "order", (uint64_t)order);
+    json_put_unsigned(json, "order", (uint64_t)order);
   else
-    json_real(json, "order", order < 1e300 ? order : 1e300);
-  json_array(json, "classes", true);
+    json_put_real(json, "order", order < 1e300 ? order : 1e300);
+  json_open_array(json, "classes", true);
   for (uint32_t i = 0; is_applied && i < g->n_classes; i++) {
-    json_object(json, NULL, true);
-    json_string(json, "kind", kind_of(&g->class[i]));
-    json_array(json, "processes", true);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "kind", kind_of(&g->class[i]));
+    json_open_array(json, "processes", true);
     for (uint32_t k = 0; k < g->class[i].n; k++)
-      json_string(json, NULL, g->name[g->class[i].first + k]);
+      json_put_string(json, NULL, g->name[g->class[i].first + k]);
     json_close_array(json);
     json_close_object(json);
   }
   json_close_array(json);
   if (g == NULL || is_applied)
-    json_null(json, "obstacle");
+    json_put_null(json, "obstacle");
   else
     write_obstacle(&g->obstacle, json);
   json_close_object(json);

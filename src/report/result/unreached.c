@@ -170,26 +170,26 @@ bool outcome_print_unreached(const struct outcome *run, FILE *out) {
 
 static void write_statement(void *context, const struct ts_statement *s) {
   struct json *json = context;
-  json_object(json, NULL, true);
-  json_string(json, "process", s->process);
-  json_string(json, "file", s->position.file);
-  json_unsigned(json, "line", s->position.line);
-  json_unsigned(json, "column", s->position.column);
-  json_string(json, "text", s->text);
+  json_open_object(json, NULL, true);
+  json_put_string(json, "process", s->process);
+  json_put_string(json, "file", s->position.file);
+  json_put_unsigned(json, "line", s->position.line);
+  json_put_unsigned(json, "column", s->position.column);
+  json_put_string(json, "text", s->text);
   if (s->call_site.file == NULL)
-    json_null(json, "called");
+    json_put_null(json, "called");
   else
-    json_unsigned(json, "called", s->call_site.line);
+    json_put_unsigned(json, "called", s->call_site.line);
   json_close_object(json);
 }
 
 static void write_list(struct json *json, const struct outcome *run, const char *key,
                        enum unreached_kind kind) {
   if (!is_known(run)) {
-    json_null(json, key);
+    json_put_null(json, key);
     return;
   }
-  json_array(json, key, false);
+  json_open_array(json, key, false);
   unreached_each(run, kind, write_statement, json);
   json_close_array(json);
 }
@@ -197,5 +197,5 @@ static void write_list(struct json *json, const struct outcome *run, const char 
 void unreached_write(struct json *json, const struct outcome *run) {
   write_list(json, run, "unreached", UNREACHED);
   write_list(json, run, "never_possible", UNREACHED_NEVER_POSSIBLE);
-  json_bool(json, "unreached_incomplete", is_known(run) && run->may_omit_unreached);
+  json_put_bool(json, "unreached_incomplete", is_known(run) && run->may_omit_unreached);
 }

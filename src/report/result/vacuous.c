@@ -42,15 +42,15 @@ void vacuous_print(const struct outcome *run, const char *head, bool color, FILE
 void vacuous_write(const struct outcome *run, struct json *json) {
   static const char *const kind[] = {"condition", "initial-state", "label", "assertion"};
   const struct outcome_vacuity *v = &run->vacuity;
-  json_object(json, "vacuity", false);
-  json_bool(json, "complete", v->is_complete);
-  json_array(json, "findings", false);
+  json_open_object(json, "vacuity", false);
+  json_put_bool(json, "complete", v->is_complete);
+  json_open_array(json, "findings", false);
   for (uint32_t i = 0; i < v->n; i++) {
     const struct outcome_finding *f = &v->at[i];
-    json_object(json, NULL, true);
-    json_string(json, "kind", kind[f->kind]);
-    json_string(json, "claim", claim_of(run, f) == NULL ? NULL : claim_of(run, f)->name);
-    json_string(json, "message", f->text);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "kind", kind[f->kind]);
+    json_put_string(json, "claim", claim_of(run, f) == NULL ? NULL : claim_of(run, f)->name);
+    json_put_string(json, "message", f->text);
     steps_write_position(json, &f->position);
     json_close_object(json);
   }

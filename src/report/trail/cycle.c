@@ -194,20 +194,20 @@ void cycle_print(const struct cycle *cycle, const struct steps *steps) {
 
 void cycle_write_json(const struct cycle *cycle, struct json *json) {
   if (cycle == NULL || cycle->length == 0) {
-    json_null(json, "cycle");
+    json_put_null(json, "cycle");
     return;
   }
-  json_object(json, "cycle", false);
-  json_unsigned(json, "length", cycle->length);
-  json_array(json, "idle", false);
+  json_open_object(json, "cycle", false);
+  json_put_unsigned(json, "length", cycle->length);
+  json_open_array(json, "idle", false);
   for (uint32_t i = 0; i < cycle->n_idle; i++) {
-    json_object(json, NULL, true);
-    json_string(json, "process", cycle->idle[i].name);
-    json_unsigned(json, "enabled", cycle->idle[i].enabled);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "process", cycle->idle[i].name);
+    json_put_unsigned(json, "enabled", cycle->idle[i].enabled);
     json_close_object(json);
   }
   json_close_array(json);
   waiters_write_json(&cycle->blocked, json, "blocked");
-  json_string(json, "excluded_by", cycle_fairness_name(cycle->excluded_by));
+  json_put_string(json, "excluded_by", cycle_fairness_name(cycle->excluded_by));
   json_close_object(json);
 }

@@ -149,21 +149,21 @@ void details_wrap_text(const struct details_wrap *wrap, char text[DETAILS_TEXT])
 }
 
 void details_write_wraps(const struct details *d, struct json *json, const char *key) {
-  json_array(json, key, true);
+  json_open_array(json, key, true);
   for (const struct details_wrap *w = d->wrap; w < d->wrap + d->n_wraps; w++) {
     char text[DETAILS_TEXT];
     details_wrap_text(w, text);
-    json_object(json, NULL, true);
-    json_string(json, "name", w->target);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", w->target);
     if (w->first.field > 0)
-      json_unsigned(json, "field", w->first.field);
+      json_put_unsigned(json, "field", w->first.field);
     else
-      json_null(json, "field");
-    json_signed(json, "value", w->first.value);
-    json_signed(json, "stored", w->first.stored);
-    json_unsigned(json, "count", w->count);
+      json_put_null(json, "field");
+    json_put_signed(json, "value", w->first.value);
+    json_put_signed(json, "stored", w->first.stored);
+    json_put_unsigned(json, "count", w->count);
     steps_write_position(json, &w->first.position);
-    json_string(json, "message", text);
+    json_put_string(json, "message", text);
     json_close_object(json);
   }
   json_close_array(json);

@@ -206,20 +206,20 @@ struct listing {
 static void write_name(void *context, const char *name) {
   const struct listing *l = context;
   if (filter_selects(l->filter, l->kind, name))
-    json_string(l->json, NULL, name);
+    json_put_string(l->json, NULL, name);
 }
 
 void filter_write_json(const struct filter *f, const struct ts_shape *shape,
                        struct json *json) {
   static const char *const key[] = {"processes", "variables"};
-  json_object(json, "filter", false);
-  json_bool(json, "messages", f != NULL && f->only_messages);
+  json_open_object(json, "filter", false);
+  json_put_bool(json, "messages", f != NULL && f->only_messages);
   for (enum filter_kind kind = 0; kind < FILTER_KINDS; kind++) {
     if (f == NULL || f->names[kind].n == 0) {
-      json_null(json, key[kind]);
+      json_put_null(json, key[kind]);
       continue;
     }
-    json_array(json, key[kind], true);
+    json_open_array(json, key[kind], true);
     each_name(shape, kind, write_name, &(struct listing){f, kind, json});
     json_close_array(json);
   }

@@ -25,11 +25,11 @@ struct propositions propositions_read(const struct ts *ts, const uint8_t *state,
 
 void propositions_write(struct json *json, const char *key, const struct ts *ts,
                         struct propositions values) {
-  json_array(json, key, true);
+  json_open_array(json, key, true);
   for (uint32_t i = 0; i < propositions_count(ts); i++)
     if ((values.undefined >> i & 1) != 0)
-      json_null(json, NULL);
+      json_put_null(json, NULL);
     else
-      json_bool(json, NULL, (values.holds >> i & 1) != 0);
+      json_put_bool(json, NULL, (values.holds >> i & 1) != 0);
   json_close_array(json);
 }

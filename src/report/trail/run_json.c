@@ -36,11 +36,11 @@ static bool read_value(const struct writer *w, struct value_cursor at, const uin
 static void write_state(const struct writer *w, const char *key, const uint8_t *state) {
   const struct ts_shape *shape = w->ts->shape;
   struct json *json = w->json;
-  json_object(json, key, true);
+  json_open_object(json, key, true);
   for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
     struct value value;
     if (read_value(w, at, state, &value) && !value.is_own_channel)
-      json_string(json, value.name, value.text);
+      json_put_string(json, value.name, value.text);
   }
   json_close_object(json);
 }
@@ -49,13 +49,13 @@ static void write_state(const struct writer *w, const char *key, const uint8_t *
 static void write_custom_state(struct json *json, const char *key, const struct ts_shape *shape,
                                const uint8_t *state) {
   char text[WORDING_STATE];
-  json_string(json, key, wording_state(shape, state, text, sizeof text) ? text : NULL);
+  json_put_string(json, key, wording_state(shape, state, text, sizeof text) ? text : NULL);
 }
 
 static void write_changes(struct writer *w, const uint8_t *after) {
   const struct ts_shape *shape = w->ts->shape;
   struct json *json = w->json;
-  json_array(json, "changes", true);
+  json_open_array(json, "changes", true);
   for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
     struct value old, new;
     const bool is_now = read_value(w, at, after, &new);
@@ -64,10 +64,10 @@ static void write_changes(struct writer *w, const uint8_t *after) {
     if ((!is_now && !was) || any->is_own_channel ||
         (is_now == was && !value_differs(shape, any, at.slot, w->previous, after)))
       continue;
-    json_object(json, NULL, true);
-    json_string(json, "name", any->name);
-    json_string(json, "from", was ? old.text : NULL);
-    json_string(json, "to", is_now ? new.text : NULL);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "name", any->name);
+    json_put_string(json, "from", was ? old.text : NULL);
+    json_put_string(json, "to", is_now ? new.text : NULL);
     json_close_object(json);
   }
   json_close_array(json);
@@ -77,10 +77,10 @@ static void write_note(void *context, const struct inside_note *note) {
   static const char *const kind[] = {
       [INSIDE_SEND] = "send", [INSIDE_RECEIVE] = "receive", [INSIDE_PRINT] = "print"};
   struct json *json = context;
-  json_object(json, NULL, true);
-  json_string(json, "kind", kind[note->kind]);
-  json_string(json, "channel", note->channel);
-  json_string(json, "text", note->text);
+  json_open_object(json, NULL, true);
+  json_put_string(json, "kind", kind[note->kind]);
+  json_put_string(json, "channel", note->channel);
+  json_put_string(json, "text", note->text);
   json_close_object(json);
 }
 
@@ -88,13 +88,13 @@ static void write_note(void *context, const struct inside_note *note) {
 static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inner,
                        bool is_first) {
   struct json *json = w->json;
-  json_object(json, NULL, true);
-  json_string(json, "process", steps_mover(w->ts->shape, m));
+  json_open_object(json, NULL, true);
+  json_put_string(json, "process", steps_mover(w->ts->shape, m));
   steps_write_position(json, &m->position);
-  json_string(json, "from", m->from);
-  json_string(json, "to", m->to);
-  json_string(json, "statement", steps_statement(w->ts->shape, m));
-  json_array(json, "messages", true);
+  json_put_string(json, "from", m->from);
+  json_put_string(json, "to", m->to);
+  json_put_string(json, "statement", steps_statement(w->ts->shape, m));
+  json_open_array(json, "messages", true);
   if (is_first && w->inside != NULL && inner < w->inside->n_steps)
     inside_each(w->inside, w->ts->shape, inner, write_note, json);
   json_close_array(json);
@@ -104,7 +104,7 @@ static void write_move(struct writer *w, const struct ts_mover *m, uint32_t inne
 static void write_moves(struct writer *w) {
   const struct ts_shape *shape = w->ts->shape;
   const uint32_t *action = w->details->action, n = w->details->n_listed;
-  json_array(w->json, "moves", false);
+  json_open_array(w->json, "moves", false);
   for (uint32_t i = 0; i < n; i++)
     for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++)
       write_move(w, &shape->action[action[i]].mover[m], i, m == 0);
@@ -114,7 +114,7 @@ static void write_moves(struct writer *w) {
 static void write_fault(struct writer *w, const struct ts_edge *edge) {
   const struct ts_shape *shape = w->ts->shape;
   const bool is_ok = edge->kind == TS_FINE || edge->fault >= shape->n_faults;
-  json_string(w->json, "fault", is_ok ? NULL : shape->fault[edge->fault].message);
+  json_put_string(w->json, "fault", is_ok ? NULL : shape->fault[edge->fault].message);
 }
 
 /* Writes the values of the claim's propositions, if a claim runs with the model. */
@@ -127,9 +127,9 @@ static void write_values(struct writer *w, const char *key, const uint8_t *state
 static void write_propositions(struct writer *w) {
   if (w->ts->shape->product_of == NULL)
     return;
-  json_array(w->json, "propositions", true);
+  json_open_array(w->json, "propositions", true);
   for (uint32_t i = 0; i < propositions_count(w->ts); i++)
-    json_string(w->json, NULL, propositions_text(w->ts, i));
+    json_put_string(w->json, NULL, propositions_text(w->ts, i));
   json_close_array(w->json);
 }
 
@@ -138,10 +138,10 @@ static void write_propositions(struct writer *w) {
 static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
                        const uint8_t *state) {
   char text[VALUE_TEXT] = "";
-  json_object(w->json, NULL, false);
-  json_unsigned(w->json, "step", n);
+  json_open_object(w->json, NULL, false);
+  json_put_unsigned(w->json, "step", n);
   wording_event(w->ts->shape, edge->event, w->previous, text, sizeof text);
-  json_string(w->json, "text", *text == '\0' ? NULL : text);
+  json_put_string(w->json, "text", *text == '\0' ? NULL : text);
   write_moves(w);
   details_write_wraps(w->details, w->json, "wraps");
   write_changes(w, edge->kind == TS_MODEL_ERROR ? w->previous : state);
@@ -172,7 +172,7 @@ static bool replay_step(void *context, uint32_t n, const struct ts_edge *edge,
     details_write_wraps(w->details, w->json, "initial_wraps");
     write_propositions(w);
     write_values(w, "initial_propositions", state, length);
-    json_array(w->json, "steps", false);
+    json_open_array(w->json, "steps", false);
   } else if (is_shown) {
     write_step(w, n, edge, state);
   }
@@ -189,9 +189,9 @@ static void write_run(struct writer *w, const struct search_trail *trail,
                       struct budget *budget) {
   search_replay(w->ts, trail, budget, replay_step, w);
   json_close_array(w->json);
-  json_unsigned(w->json, "left_out", w->skip_to - w->skip_from);
-  json_unsigned(w->json, "wraps", w->n_wraps);
-  json_unsigned(w->json, "unsearched", w->n_unsearched);
+  json_put_unsigned(w->json, "left_out", w->skip_to - w->skip_from);
+  json_put_unsigned(w->json, "wraps", w->n_wraps);
+  json_put_unsigned(w->json, "unsearched", w->n_unsearched);
   write_state(w, "final", w->previous);
   write_custom_state(w->json, "final_state", w->ts->shape, w->previous);
 }
@@ -206,7 +206,7 @@ void run_json_write(struct json *json, const char *key, const struct ts *ts,
   w.previous = w.details == NULL ? NULL : budget_alloc(budget, BUDGET_OTHER, bytes);
   if (w.previous == NULL) {
     details_close(w.details);
-    json_null(json, key);
+    json_put_null(json, key);
     return;
   }
   if (form == RUN_JSON_SHORT && trail->n_events > RUN_JSON_MAX_STEPS) {
@@ -215,7 +215,7 @@ void run_json_write(struct json *json, const char *key, const struct ts *ts,
   }
   if (ts_notes(ts->shape)->n_statements > 0 && inside_open(&inside, ts, budget))
     w.inside = &inside;
-  json_object(json, key, false);
+  json_open_object(json, key, false);
   write_run(&w, trail, budget);
   json_close_object(json);
   if (w.inside != NULL)

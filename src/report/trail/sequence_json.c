@@ -9,9 +9,9 @@
 
 static void write_index(struct json *json, uint32_t index) {
   if (index == TS_NONE)
-    json_null(json, NULL);
+    json_put_null(json, NULL);
   else
-    json_unsigned(json, NULL, index);
+    json_put_unsigned(json, NULL, index);
 }
 
 static void draw(const struct sequence_pen *pen, const struct sequence_chart *chart) {
@@ -19,24 +19,24 @@ static void draw(const struct sequence_pen *pen, const struct sequence_chart *ch
                                      "wrap",  "cycle",      "error", "goal"};
   static const char *const fate[] = {NULL, "lost", "unreceived", "later"};
   struct json *json = pen->json;
-  json_object(json, "chart", false);
-  json_array(json, "processes", true);
+  json_open_object(json, "chart", false);
+  json_open_array(json, "processes", true);
   for (uint32_t i = 0; i < chart->n_columns; i++)
-    json_string(json, NULL, chart->name[i]);
+    json_put_string(json, NULL, chart->name[i]);
   json_close_array(json);
-  json_array(json, "rows", false);
+  json_open_array(json, "rows", false);
   for (uint32_t i = 0; i < chart->n_rows; i++) {
     const struct sequence_row *row = &chart->row[i];
-    json_array(json, NULL, true);
-    json_string(json, NULL, kind[row->kind]);
-    json_unsigned(json, NULL, row->step);
+    json_open_array(json, NULL, true);
+    json_put_string(json, NULL, kind[row->kind]);
+    json_put_unsigned(json, NULL, row->step);
     write_index(json, row->column);
     write_index(json, row->to);
     write_index(json, row->partner);
-    json_string(json, NULL, row->text);
-    json_string(json, NULL, fate[row->fate]);
-    json_string(json, NULL, row->remark);
-    json_string(json, NULL, row->channel);
+    json_put_string(json, NULL, row->text);
+    json_put_string(json, NULL, fate[row->fate]);
+    json_put_string(json, NULL, row->remark);
+    json_put_string(json, NULL, row->channel);
     json_close_array(json);
   }
   json_close_array(json);

@@ -34,11 +34,11 @@ int steps_position_text(const struct ts_shape *shape, const struct ts_mover *m, 
 }
 
 void steps_write_position(struct json *json, const struct ts_position *position) {
-  json_string(json, "file", position->file);
+  json_put_string(json, "file", position->file);
   if (position->file == NULL)
-    json_null(json, "line");
+    json_put_null(json, "line");
   else
-    json_unsigned(json, "line", position->line);
+    json_put_unsigned(json, "line", position->line);
 }
 
 const char *steps_statement(const struct ts_shape *shape, const struct ts_mover *m) {

@@ -129,30 +129,30 @@ void waiters_print(const struct ts_waiters *waiters, const struct steps *steps) 
 static void write_position(struct json *json, const struct ts_position *position) {
   steps_write_position(json, position);
   if (position->file == NULL)
-    json_null(json, "column");
+    json_put_null(json, "column");
   else
-    json_unsigned(json, "column", position->column);
+    json_put_unsigned(json, "column", position->column);
 }
 
 void waiters_write_json(const struct ts_waiters *waiters, struct json *json, const char *key) {
-  json_array(json, key, false);
+  json_open_array(json, key, false);
   for (uint32_t i = 0; i < waiters->n; i++) {
     const struct ts_waiter *w = &waiters->at[i];
-    json_object(json, NULL, false);
-    json_string(json, "process", *w->process == '\0' ? NULL : w->process);
+    json_open_object(json, NULL, false);
+    json_put_string(json, "process", *w->process == '\0' ? NULL : w->process);
     write_position(json, &w->position);
-    json_string(json, "label", label_of(w));
-    json_bool(json, "valid_end", w->is_at_end);
-    json_array(json, "waits", false);
+    json_put_string(json, "label", label_of(w));
+    json_put_bool(json, "valid_end", w->is_at_end);
+    json_open_array(json, "waits", false);
     for (uint32_t k = 0; k < w->n_blocked; k++) {
-      json_object(json, NULL, true);
-      json_string(json, "statement", w->blocked[k].statement);
+      json_open_object(json, NULL, true);
+      json_put_string(json, "statement", w->blocked[k].statement);
       write_position(json, &w->blocked[k].position);
-      json_string(json, "needs", w->blocked[k].reason);
+      json_put_string(json, "needs", w->blocked[k].reason);
       json_close_object(json);
     }
     json_close_array(json);
-    json_unsigned(json, "left_out", w->n_more);
+    json_put_unsigned(json, "left_out", w->n_more);
     json_close_object(json);
   }
   json_close_array(json);

@@ -161,7 +161,7 @@ void why_print(const struct why *why, const struct steps *steps) {
 
 void why_write_json(const struct why *why, struct json *json) {
   if (why == NULL || !why->is_stuck) {
-    json_null(json, "stuck");
+    json_put_null(json, "stuck");
     return;
   }
   waiters_write_json(&why->waiters, json, "stuck");
