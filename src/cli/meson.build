@@ -3,7 +3,7 @@ cli_lib = static_library('cli', files(
   'automaton.c', 'bench.c', 'by_hand.c', 'check.c', 'child.c', 'combinations.c', 'completion.c', 'expand.c',
   'folder.c', 'graph.c', 'help.c', 'info.c', 'launched.c', 'manual.c', 'set_names.c', 'several.c', 'shown.c', 'sim.c',
   'sim_run.c', 'sim_shown.c', 'trail.c', 'renamings.c', 'undone.c', 'written.c', 'sizes.c', 'open_trail.c',
-  'open_trail_validate.c',
+  'open_trail_validate.c', 'follow.c', 'follow_print.c', 'listed.c', 'several_table.c', 'spin/listing.c',
   'sim_events.c', 'sim_from.c',
   'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/findings.c', 'editor/lsp.c', 'editor/navigation.c',
   'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c', 'editor/workspace.c',
