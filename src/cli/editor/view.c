@@ -177,12 +177,12 @@ static bool is_local(const struct view *v, const char *name) {
 }
 
 /* False for the control locations of processes, and for what reports leave out. */
-static bool read_value(const struct view *v, uint32_t position, uint32_t slot,
+static bool read_value(const struct view *v, uint32_t position, struct value_cursor at,
                        struct value *out) {
   const struct ts_shape *shape = v->recording->shape;
-  return value_read(shape, slot, recording_state(v->recording, position), out) &&
+  return value_read_at(shape, at, recording_state(v->recording, position), out) &&
          !out->is_own_channel &&
-         !(shape->variable[shape->slot[slot].variable].is_location &&
+         !(shape->variable[shape->slot[at.slot].variable].is_location &&
            process_named(v, out->name) != NULL);
 }
 
@@ -191,10 +191,10 @@ static void add_variable(json_t *list, const char *name, json_t *value) {
                                         value, "variablesReference", 0));
 }
 
-static void add_change(const struct view *v, uint32_t slot, const struct value *now,
+static void add_change(const struct view *v, struct value_cursor at, const struct value *now,
                        json_t *list) {
   struct value old;
-  if (v->position > 0 && read_value(v, v->position - 1, slot, &old) &&
+  if (v->position > 0 && read_value(v, v->position - 1, at, &old) &&
       strcmp(old.text, now->text) != 0)
     add_variable(list, now->name, rpc_text("%s -> %s", old.text, now->text));
 }
@@ -226,7 +226,8 @@ json_t *view_variables(struct view *v, json_int_t reference) {
   const char *process = name_of(v, reference / SCOPES);
   json_t *list = json_array();
   struct value value;
-  for (uint32_t i = 0; i < v->recording->shape->n_slots; i++) {
+  for (struct value_cursor i = {0}; i.slot < v->recording->shape->n_slots;
+       value_advance(v->recording->shape, &i)) {
     if (!read_value(v, v->position, i, &value))
       continue;
     const char *local = local_name(value.name, process);
@@ -261,7 +262,8 @@ static uint32_t find_local(const struct view *v, const char *process, const char
   const size_t n = word_length(word);
   uint32_t found = 0;
   struct value value;
-  for (uint32_t i = 0; i < v->recording->shape->n_slots && found < 2; i++) {
+  for (struct value_cursor i = {0}; i.slot < v->recording->shape->n_slots && found < 2;
+       value_advance(v->recording->shape, &i)) {
     const char *local =
         read_value(v, v->position, i, &value) ? local_name(value.name, process) : NULL;
     if (local == NULL || word_length(local) != n || memcmp(local, word, n) != 0)
@@ -322,8 +324,10 @@ static json_t *value_named(const struct view *v, const char *name) {
   const size_t n = strlen(name);
   const char *parts = "";
   struct value value;
-  for (uint32_t i = 0, count = 0;
-       n > 0 && i < v->recording->shape->n_slots && count <= MAX_PARTS; i++) {
+  uint32_t count = 0;
+  for (struct value_cursor i = {0};
+       n > 0 && i.slot < v->recording->shape->n_slots && count <= MAX_PARTS;
+       value_advance(v->recording->shape, &i)) {
     if (!read_value(v, v->position, i, &value) || strncmp(value.name, name, n) != 0)
       continue;
     if (value.name[n] == '\0')
