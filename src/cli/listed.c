@@ -12,10 +12,11 @@
 #include "base/source.h"
 #include "lang/lang.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
-static const char marker[] = "cairn test:";
+static const char marker[] = "cairn test";
 
 struct words {
   char **at;
@@ -34,28 +35,43 @@ static bool ends_with(const char *begin, const char *end, const char *text) {
   return (size_t)(end - begin) >= n && memcmp(end - n, text, n) == 0;
 }
 
-/* The text after the marker, up to the end of its comment; NULL if the line lists no check. */
-static char *options_in(struct arena *arena, const char *line, size_t length) {
-  for (const char *at = line; at + strlen(marker) <= line + length; at++) {
+/* The start of the options of a line's first check from `at` on, or NULL. The colon may be
+ * missing before an option. */
+static const char *find_options(const char *line, const char *at, const char *end,
+                                const char **closer) {
+  for (; at + strlen(marker) <= end; at++) {
     if ((*at | 0x20) != 'c' || strncasecmp(at, marker, strlen(marker)) != 0)
       continue;
-    const char *before = at;
+    const char *before = at, *after = at + strlen(marker);
     while (before > line && (before[-1] == ' ' || before[-1] == '\t'))
       before--;
-    const bool is_instruction = ends_with(line, before, "<?");
-    if (before > line && !is_instruction && !ends_with(line, before, "*") &&
-        !ends_with(line, before, "//"))
-      continue;
-    at += strlen(marker);
-    at += strspn(at, " \t");
-    char *text = arena_text(arena, at, (size_t)(line + length - at));
-    char *end = strstr(text, is_instruction ? "?>" : "*/");
-    for (end = end != NULL ? end : text + strlen(text); end > text && strchr(" \t\r", end[-1]);)
-      end--;
-    *end = '\0';
-    return text;
+    after += strspn(after, " \t");
+    *closer = ends_with(line, before, "<?") ? "?>" : "*/";
+    const bool begins = before == line || **closer == '?' || ends_with(line, before, "*") ||
+                        ends_with(line, before, "//");
+    if (begins && (*after == ':' || *after == '-'))
+      return after + (*after == ':');
   }
   return NULL;
+}
+
+/* The options from *at to the end of their comment or line, to which *at is moved. */
+static char *take_options(struct arena *arena, const char **at, const char *end,
+                          const char *closer) {
+  const char *begin = *at + strspn(*at, " \t");
+  const char *closed = memmem(begin, (size_t)(end - begin), closer, strlen(closer));
+  for (*at = end = closed != NULL ? closed : end; end > begin && strchr(" \t\r", end[-1]);)
+    end--;
+  return arena_text(arena, begin, (size_t)(end - begin));
+}
+
+/* True if the line after this line end goes on with an option. */
+static bool is_continued(const char *end) {
+  if (*end != '\n')
+    return false;
+  end += 1 + strspn(end + 1, " \t*/");
+  end += strncmp(end, "--", 2) == 0;
+  return end[0] == '-' && isalpha((unsigned char)end[1]);
 }
 
 /* Splits at blanks outside single and double quotes. False if a quote is not closed. */
@@ -79,20 +95,19 @@ static bool split(struct arena *arena, const char *text, struct words *words) {
 /* True if the value is the path of a file or directory to read. */
 static bool is_input(const struct option_given *given) {
   return given->option == OPTION_CLAIM_FILE || given->option == OPTION_INCLUDE ||
-         (given->option == OPTION_CLAIM && language_is_automaton(given->text)) ||
-         (given->option == OPTION_QUERIES && strpbrk(given->text, "./") != NULL);
+         (given->option == OPTION_CLAIM && language_is_automaton(given->text));
 }
 
 /* Any option whose argument is a path is refused, unless it is known to be an input. */
 static bool is_forbidden(enum option option) {
-  static const enum option others[] = {OPTION_ALLOW_C, OPTION_FORCE, OPTION_ALL_TRAILS,
-                                       OPTION_MPI,     OPTION_HELP,  OPTION_QUIET,
-                                       OPTION_STATS,   OPTION_COLOR, OPTION_DIAGNOSTICS};
+  static const enum option others[] = {
+      OPTION_ALLOW_C, OPTION_FORCE, OPTION_ALL_TRAILS, OPTION_MPI,   OPTION_HELP,
+      OPTION_QUIET,   OPTION_STATS, OPTION_QUERIES,    OPTION_COLOR, OPTION_DIAGNOSTICS};
   const char *argument = options_entry(option)->argument;
   for (size_t i = 0; i < sizeof others / sizeof *others; i++)
     if (option == others[i])
       return true;
-  return option != OPTION_CLAIM_FILE && option != OPTION_QUERIES &&
+  return option != OPTION_CLAIM_FILE &&
          (strstr(argument, "FILE") != NULL || strstr(argument, "FOLDER") != NULL);
 }
 
@@ -158,8 +173,7 @@ static struct words complete(struct arena *arena, const struct options *line,
     for (size_t i = 0; i < sizeof own / sizeof *own; i++)
       applies &= g->option != own[i];
     if (g->option == OPTION_FAIL_VACUOUS) /* these lines do not look for vacuous passes */
-      applies &= !line->value[OPTION_QUERIES].given &&
-                 !(line->value[OPTION_WARN].number & OPTIONS_WARN_NO_VACUITY);
+      applies &= !(line->value[OPTION_WARN].number & OPTIONS_WARN_NO_VACUITY);
     if (applies)
       add_option(arena, &words, g->option, g->text);
   }
@@ -199,14 +213,15 @@ static void add_check(struct arena *arena, struct child check, const char *size,
 }
 
 static void add_line(struct arena *arena, const struct options *command, const char *path,
-                     struct child check, struct children *all) {
+                     struct child check, bool goes_on, struct children *all) {
   struct words words = {0};
   struct sizes sizes = {0};
   const bool is_closed = split(arena, check.words, &words);
   struct options *o = parse(arena, command->program, words, path);
-  if (!is_closed) {
+  if (!is_closed || goes_on) {
     o->problem[0] = '\0';
-    options_fail(o, "a quote is not closed: a check must be on one line");
+    options_fail(o, "%s: a check must be on one line",
+                 is_closed ? "the next line has more options" : "a quote is not closed");
   } else {
     check_line(o);
   }
@@ -235,12 +250,12 @@ const char *listed_read(struct arena *arena, const struct options *command, cons
   const struct source *source = source_read(scratch, path, &why);
   for (uint32_t i = 0; source != NULL && i < source->n_lines; i++) {
     const char *line = source->text + source->line[i];
-    const char *words = options_in(arena, line, strcspn(line, "\n"));
-    if (words != NULL)
-      add_line(arena, command, path,
-               (struct child){.label = printable(arena_printf(arena, "%s:%u", path, i + 1)),
-                              .words = words},
-               all);
+    const char *end = line + strcspn(line, "\n"), *closer = NULL;
+    for (const char *at = line; (at = find_options(line, at, end, &closer)) != NULL;) {
+      const struct child check = {.label = printable(arena_printf(arena, "%s:%u", path, i + 1)),
+                                  .words = take_options(arena, &at, end, closer)};
+      add_line(arena, command, path, check, at == end && is_continued(end), all);
+    }
   }
   why = source != NULL ? NULL : arena_text(arena, why, strlen(why));
   arena_close(scratch);

@@ -51,7 +51,7 @@ bool several_is_requested(const struct options *o) {
     has_several_sizes |= strpbrk(text, ".,") != NULL;
   return has_several_models(o) || has_several_sizes ||
          (o->value[OPTION_VARY].given && single_option(o) == OPTIONS &&
-          strcmp(o->operand[0], "-") != 0);
+          !o->value[OPTION_MPI].given && strcmp(o->operand[0], "-") != 0);
 }
 
 /* ---- the combined report ---- */

@@ -42,6 +42,7 @@ struct ir_model {
   struct arena *arena;
   const char *name; /* file name */
   const char *language;
+  bool no_suspects; /* as in struct language_options */
   const struct source *source;
   uint64_t hash;    /* of the text, the options and the invariants */
   bool synchronous; /* all processes move at once (DVE: system sync) */

@@ -76,9 +76,9 @@ struct language_expression {
 enum language_support {
   LANGUAGE_DEFINES = 1,
   LANGUAGE_CHANNELS = 2,    /* sends_may_lose, end_needs_empty */
-  LANGUAGE_SPIN = 4,        /* as_spin, no_remarks, no_suspects */
+  LANGUAGE_SPIN = 4,        /* as_spin, no_remarks */
   LANGUAGE_TOKENS = 8,      /* token_bits; safe places */
-  LANGUAGE_STATEMENTS = 16, /* truncated values, checks of merging and of dead variables */
+  LANGUAGE_STATEMENTS = 16, /* no_suspects, truncation, checks of merging and dead variables */
   LANGUAGE_ENDS = 32,       /* a deadlock in an invalid end state is an error by default */
   LANGUAGE_COMPILED = 64    /* the choice of compiler */
 };

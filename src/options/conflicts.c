@@ -134,6 +134,10 @@ static bool check_numbering(struct options *o) {
 static bool check_expectations(struct options *o) {
   const char *overall = NULL;
   uint32_t cursor = 0;
+  if (o->value[OPTION_EXPECT].given && o->value[OPTION_QUERIES].given)
+    return options_fail(o,
+                        "--queries has answers, and no verdict to expect: compare those that "
+                        "cairn check prints");
   for (const char *text; (text = options_next(o, OPTION_EXPECT, &cursor)) != NULL;) {
     const char *verdict = options_expected_verdict(text);
     if (strcmp(verdict, "verified") != 0 && strcmp(verdict, "violated") != 0 &&
@@ -147,9 +151,9 @@ static bool check_expectations(struct options *o) {
                           text);
     if (verdict == text)
       overall = text;
-    else if (o->value[OPTION_FAIL_FAST].given || o->value[OPTION_QUERIES].given)
-      return options_fail(o, "--expect %.60s needs a verdict for each property: leave out --%s",
-                          text, o->value[OPTION_QUERIES].given ? "queries" : "fail-fast");
+    else if (o->value[OPTION_FAIL_FAST].given)
+      return options_fail(
+          o, "--expect %.60s needs a verdict for each property: leave out --fail-fast", text);
   }
   return true;
 }

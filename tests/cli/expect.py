@@ -83,6 +83,16 @@ def check_refusals(t):
     t.error("check", t.file("bad.pml", "init { x }"), *expect("violated"))
 
 
+def check_no_listed_expectation_is_dropped(t):
+    for comment, status in (("/* cairn test: --claim small */ /* cairn test: --claim small --expect violated */", 1),
+                            ("// cairn test: --claim small\n// cairn test --claim small --expect violated", 1),
+                            ("// cairn test: --claim small\n// Cairn test : --claim small --expect violated", 1),
+                            ("/* cairn test: --claim small\n * --expect violated */", 2),
+                            ("/* cairn test: --claim small\n * - a remark; cairn test runs this */", 0)):
+        t.run("test", t.file("m.pml", comment + "\n" + COUNTER), status=status)
+    t.error("check", "m.pnml", "--queries", "Liveness", *expect("verified"), says="no verdict to expect")
+
+
 def check_reports(t):
     t.run("check", t.file("m.pml", COUNTER), "-D", "N=4", *expect("zero=violated"), "--junit", "r.xml", "--json",
           "r.json", status=1)

@@ -97,6 +97,7 @@ struct ir_model *dve_lower_file(struct arena *arena, struct diag *diag,
   model->arena = arena;
   model->name = source->name;
   model->language = "dve";
+  model->no_suspects = options != NULL && options->no_suspects;
   model->source = source;
   model->synchronous = file->synchronous;
   model->global = dve_lower_variables(&l, &file->variables, NULL, &model->n_globals);

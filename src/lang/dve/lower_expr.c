@@ -299,6 +299,8 @@ static void warn_of_comparison(struct dve_lower *l, const struct dve_expr *e,
                                const struct ir_expr *a, const struct ir_expr *b) {
   const struct ir_expr *number = a->kind == IR_CONST ? a : b, *other = number == a ? b : a;
   const bool is_in_property = l->in_assertion || l->scope == NULL || l->scope->is_property;
+  if (l->model->no_suspects)
+    return;
   if (is_chain(e))
     comparison_warn_chain(l->diag, e->span, "and");
   if (e == l->first_link || number->kind != IR_CONST ||

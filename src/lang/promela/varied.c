@@ -19,6 +19,7 @@ static void scan(struct uses *u, const struct source *source) {
   struct promela_token before = {.text = ""}, last = before;
   for (struct promela_token t; (t = promela_lex(&lexer)).kind != PROMELA_T_END;
        before = last, last = t) {
+    u->needs_value |= t.kind == PROMELA_T_PASTE; /* which may form the name */
     if (!promela_token_is(&t, u->name))
       continue;
     const bool is_directive = before.kind == PROMELA_T_HASH;

@@ -33,7 +33,7 @@ void expected_print(const struct outcome *run, bool color, FILE *out) {
   for (uint32_t i = 0; i < run->expectations.n && !run->expectations.at[i].is_implied; i++)
     fprintf(out, "%s %s is %s", i == 0 ? ":" : ",", subject_of(&run->expectations.at[i]),
             outcome_verdict_name(run->expectations.at[i].found));
-  fputc('\n', out);
+  fputs(run->vacuity.fails && run->vacuity.n > 0 ? "; but a pass is vacuous\n" : "\n", out);
 }
 
 void expected_write(const struct outcome *run, struct json *json) {
