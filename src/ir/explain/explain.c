@@ -125,7 +125,7 @@ static void add_edge(struct waiting *w, const struct ir_edge *edge) {
 static void mark_reachable(const struct ir_process *p, bool *is_reached, const bool *stops) {
   for (bool has_changed = true; has_changed;) {
     has_changed = false;
-    for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+    for (const struct ir_edge *e = p->edge; e != NULL && e < p->edge + p->n_edges; e++)
       if (is_reached[e->from] && !is_reached[e->to] && !(e->flags & IR_ENDS) &&
           (stops == NULL || !stops[e->from]))
         has_changed = is_reached[e->to] = true;
@@ -137,7 +137,7 @@ static void mark_reachable(const struct ir_process *p, bool *is_reached, const b
 static bool is_loop_head(struct arena *arena, const struct ir_process *p, uint32_t at) {
   bool *follows = ARENA_ARRAY(arena, p->n_locations, bool);
   bool *precedes = ARENA_ARRAY(arena, p->n_locations, bool);
-  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+  for (const struct ir_edge *e = p->edge; e != NULL && e < p->edge + p->n_edges; e++)
     if (e->from == at && !(e->flags & IR_ENDS))
       follows[e->to] = true;
   mark_reachable(p, follows, NULL);

@@ -334,14 +334,14 @@ static const struct ir_edge *entry_of(const struct graph *g, const struct ir_edg
   const struct ir_process *p = g->process;
   const struct ir_edge *entry = NULL;
   uint32_t n = 0;
-  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++) {
+  for (const struct ir_edge *e = p->edge; e != NULL && e < p->edge + p->n_edges; e++) {
     n += e->to == test->from || e->to == test->to;
     entry = e->to == test->from && e->from != test->to ? e : entry;
   }
   if (n != 3 || entry == NULL || entry->operation != NULL || p->initial == test->from ||
       p->initial == test->to)
     return NULL;
-  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+  for (const struct ir_edge *e = p->edge; e != NULL && e < p->edge + p->n_edges; e++)
     if (e->to == entry->from && atomic_continues(p, e))
       return NULL;
   const struct ir_variable *v = test->guard->a->variable;

@@ -10,7 +10,7 @@
 
 /* The first edge after which the process keeps control outside a d_step, or NULL. */
 static const struct ir_edge *first_gap(const struct ir_process *p) {
-  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+  for (const struct ir_edge *e = p->edge; e != NULL && e < p->edge + p->n_edges; e++)
     if ((e->flags & IR_KEEPS_CONTROL) && !(p->location[e->to].flags & IR_IN_DSTEP))
       return e;
   return NULL;
