@@ -139,6 +139,7 @@ CASES = {
     "--token-bits": (["--token-bits", "16"], [], MODEL),
 }
 UNSEEN = {"--seed": "no figure of an exact store shows its hash function", "--self-check": "says something of wrong facts only",
+          "--expect": "tests/cli/expect.py", "--fail-fast": "tests/cli/expect.py",
           "--force": "tests/cli/files.py", "--vary": "tests/cli/check_sizes.py", "--fail-vacuous": "tests/cli/check_vacuity.py",
           "--include": "only finds files: effects.tsv", "--disk": "needs a full memory: tests/cli/disk.py"}
 ENGINES = {"explore": ["--property", "safety"]}
