@@ -37,15 +37,16 @@ void spin_list_formulas(const struct loaded *l) {
   }
 }
 
-static void put_condition(FILE *out, const struct claim_edge *e,
-                          const struct ir_property *atom) {
+static void put_condition(FILE *out, const struct claim_edge *e, const struct ir_model *m,
+                          uint32_t first_atom) {
   for (uint32_t k = 0; k < e->n_cubes; k++) {
     const struct claim_cube *c = &e->cube[k];
     const char *conjunction = "";
     fputs(k > 0 ? " || (" : "(", out);
     for (uint32_t i = 0; i < 64; i++)
       if ((c->positive | c->negative) >> i & 1) {
-        fprintf(out, "%s%s(%s)", conjunction, c->negative >> i & 1 ? "!" : "", atom[i].text);
+        fprintf(out, "%s%s(%s)", conjunction, c->negative >> i & 1 ? "!" : "",
+                m->atoms.at[first_atom + i].text);
         conjunction = " && ";
       }
     fputs(*conjunction == '\0' ? "1)" : ")", out);
@@ -54,7 +55,7 @@ static void put_condition(FILE *out, const struct claim_edge *e,
 
 /* Marks are on edges, so each state is written twice, and marked edges lead to the accepting
  * copy. */
-static void put_claim(FILE *out, const struct claim *claim, const struct ir_property *atom) {
+static void put_claim(FILE *out, const struct claim *claim, const struct ir_model *m) {
   fprintf(out, "never %s {\n", claim->name);
   for (uint32_t k = 0; k < 2 * claim->n_states; k++) {
     const uint32_t state = (claim->initial + k / 2) % claim->n_states;
@@ -66,7 +67,7 @@ static void put_claim(FILE *out, const struct claim *claim, const struct ir_prop
     fprintf(out, "%sS%u:\n\tif\n", k % 2 == 1 ? "accept_" : "", state);
     for (uint32_t i = claim->first[state]; i < claim->first[state + 1]; i++) {
       fputs("\t:: ", out);
-      put_condition(out, &claim->edge[i], atom);
+      put_condition(out, &claim->edge[i], m, claim->first_atom);
       fprintf(out, " -> goto %sS%u\n", claim->edge[i].marks != 0 ? "accept_" : "",
               claim->edge[i].to);
     }
@@ -87,8 +88,7 @@ void spin_leave_claims(const struct loaded *l) {
     for (uint32_t i = 0; i < m->claims.n; i++) {
       const struct claim *claim = &m->claims.at[i];
       if (claim->kind == CLAIM_FORMULA)
-        put_claim(out.file, claim,
-                  claim->n_atoms == 0 ? NULL : m->atoms.at + claim->first_atom);
+        put_claim(out.file, claim, m);
     }
     if (outfile_commit(&out))
       return;
