@@ -14,11 +14,12 @@ from pathlib import Path
 
 
 def checked_files(root: Path) -> list[str]:
-    """All Python files that are not exempt, outside hidden folders and build folders."""
+    """All Python files that are not exempt, outside hidden folders, build folders and npm's packages."""
     found: set[str] = set()
     for folder, children, names in os.walk(root):
         children[:] = [name for name in children
-                       if not name.startswith(".") and not Path(folder, name, "meson-private").exists()]
+                       if not name.startswith(".") and name != "node_modules"
+                       and not Path(folder, name, "meson-private").exists()]
         found.update(str(Path(folder, name).relative_to(root)) for name in names if name.endswith(".py"))
     return sorted(found - set((root / "tools/python-exempt.txt").read_text().splitlines()))
 
