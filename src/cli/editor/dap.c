@@ -49,10 +49,7 @@ static void respond(struct adapter *a, const json_t *request, json_t *body, json
 }
 
 static json_t *take_messages(struct adapter *a) {
-  fflush(a->messages);
-  json_t *text = rpc_text("%.*s", (int)ftell(a->messages), a->message_text);
-  rewind(a->messages);
-  return text;
+  return rpc_take_text(a->messages, &a->message_text);
 }
 
 /* ---- breakpoints ---- */

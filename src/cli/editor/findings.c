@@ -23,9 +23,7 @@ struct capture {
 };
 
 static void set_message(json_t *object, struct capture *c) {
-  fflush(c->out);
-  json_object_set_new(object, "message", rpc_text("%.*s", (int)ftell(c->out), c->text));
-  rewind(c->out);
+  json_object_set_new(object, "message", rpc_take_text(c->out, &c->text));
 }
 
 json_t *findings_report(struct driver *driver) {

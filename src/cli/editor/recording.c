@@ -84,18 +84,11 @@ uint32_t recording_actions(struct recording *r, uint32_t position,
                      r->edge[position - 1].length, r->edge[position].event, action);
 }
 
-static json_t *take_text(const struct recording *r) {
-  fflush(r->steps.out);
-  json_t *text = rpc_text("%.*s", (int)ftell(r->steps.out), r->text);
-  rewind(r->steps.out);
-  return text;
-}
-
 json_t *recording_step_text(struct recording *r, uint32_t position) {
   const struct ts_edge *edge = &r->edge[position];
   steps_step(&r->steps, position, edge, recording_state(r, position - 1), edge[-1].length,
              edge->kind == TS_MODEL_ERROR ? NULL : recording_state(r, position));
-  return take_text(r);
+  return rpc_take_text(r->steps.out, &r->text);
 }
 
 json_t *recording_ending(const struct recording *r) {
@@ -106,7 +99,7 @@ json_t *recording_ending(const struct recording *r) {
     return rpc_text("%s", r->run->ending != NULL ? r->run->ending : "the trail ends here");
   outcome_judge(&outcome);
   outcome_print_sentence(&outcome, r->steps.out);
-  return take_text(r);
+  return rpc_take_text(r->steps.out, &r->text);
 }
 
 /* ---- expressions ---- */

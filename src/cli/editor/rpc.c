@@ -193,6 +193,13 @@ json_t *rpc_text(const char *format, ...) {
   return string;
 }
 
+json_t *rpc_take_text(FILE *stream, char *const *text) {
+  fflush(stream);
+  json_t *string = rpc_text("%.*s", (int)ftell(stream), *text);
+  rewind(stream);
+  return string;
+}
+
 json_t *rpc_get(const json_t *value, const char *path) {
   for (;;) {
     const size_t n = strcspn(path, ".");

@@ -6,6 +6,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdio.h>
 
 struct rpc {
   int in, out; /* descriptors */
@@ -33,6 +34,8 @@ void rpc_send(const struct rpc *, json_t *message);
 
 /* A JSON string, in which invalid UTF-8 is replaced. */
 json_t *rpc_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* The same for what was written to a stream of open_memstream(text, ...), which is rewound. */
+json_t *rpc_take_text(FILE *, char *const *text);
 /* The value at a path of keys like "position.line", or NULL. */
 json_t *rpc_get(const json_t *, const char *path);
 /* The same for a string, or else `fallback`. */
