@@ -18,7 +18,7 @@ const uint16_t **priorities_ahead(const struct ir_model *);
 
 /* True if priorities only order a set-up. Each template then has one priority, which nothing
  * reads or assigns. The processes above the lowest share one, exist from the start, and never
- * wait before their end, so they interrupt nobody. */
+ * wait before their end, so they interrupt no process. */
 bool priorities_only_order_setup(const struct ir_model *);
 
 #endif
