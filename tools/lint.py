@@ -11,7 +11,8 @@ slow, so a file found clean is remembered in the user's cache folder by the hash
 that its result depends on: the tool, its command, and the files that it includes.
 
 `tidy` checks the files affected by changes since the commit in .ci/tidy-base, and all files
-if Git does not know that commit or the configuration changed. `tidy-all` always checks all.
+if Git does not know that commit or the configuration changed. The slow analyzer runs only on
+the .c files that have changed themselves. `tidy-all` runs everything on all files.
 """
 
 import hashlib
@@ -112,13 +113,15 @@ def flags_may_differ(root: Path, base: str) -> bool:
 
 
 def affected(root, files, included):
-    """The files whose result may differ from that at the last commit known to be clean."""
+    """The files whose result may differ from that at the last commit known to be clean, and those to analyze."""
     base = (root / ".ci" / "tidy-base").read_text().strip()
     changed = changed_lines(root, base)
-    if changed is None or root / ".clang-tidy" in changed or (root / "meson.build" in changed and flags_may_differ(root, base)):
-        print(f"clang-tidy: commit {base} is unknown or has another configuration; checking everything")
-        return files
-    return [file for file in files if any(path in changed for path in included.all(file))]
+    if changed is None:
+        print(f"clang-tidy: commit {base} is unknown; checking everything")
+        return files, files
+    if root / ".clang-tidy" not in changed and not flags_may_differ(root, base):
+        files = [file for file in files if any(path in changed for path in included.all(file))]
+    return files, [file for file in files if file in changed]
 
 
 def tidy_scope(root, compiled, included):
@@ -159,10 +162,12 @@ def check_tidy(root, build, everything=False):
     compiled = {(Path(c["directory"]) / c["file"]).resolve(): c["command"] for c in commands}
     included = Included(root)
     scope = tidy_scope(root, compiled, included)
+    files, analyzed = (sorted(scope), scope) if everything else affected(root, sorted(scope), included)
 
     def check(file):
+        checks = [] if file in analyzed else ["--checks=-clang-analyzer-*"]
         key = shared.copy()
-        key.update((compiled.get(file, "").replace(str(root), "") + json.dumps(scope[file])).encode())
+        key.update((compiled.get(file, "").replace(str(root), "") + json.dumps([scope[file], checks])).encode())
         for path in included.all(file):
             key.update(str(path.relative_to(root)).encode() + b"\0" + included.text(path) + b"\0")
         mark = clean / key.hexdigest()
@@ -172,7 +177,7 @@ def check_tidy(root, build, everything=False):
         flags = [] if file in compiled else ["--", "-D_GNU_SOURCE", "-Iinclude", "-Isrc"]
         run = subprocess.run(["clang-tidy", "-p", str(build), "--quiet", "--warnings-as-errors=*",
                               "--extra-arg=-Wno-unknown-warning-option", "--header-filter=(src|tests|bench)/",
-                              *only, str(file), *flags],
+                              *checks, *only, str(file), *flags],
                              cwd=root, env={**HUGE_PAGES, **os.environ}, capture_output=True, text=True)
         if run.returncode == 0 or only_old_lines(run.stdout, scope[file]):
             mark.touch()
@@ -180,8 +185,7 @@ def check_tidy(root, build, everything=False):
         print(run.stdout + ("" if run.stdout else run.stderr), end="", flush=True)
         return False
 
-    files = sorted(scope) if everything else affected(root, sorted(scope), included)
-    print(f"clang-tidy: {len(files)} of {len(scope)} files to check", flush=True)
+    print(f"clang-tidy: {len(files)} of {len(scope)} files to check, {len(analyzed)} with the analyzer", flush=True)
     failed = []
     with ThreadPoolExecutor(JOBS) as pool:
         for done, (file, is_clean) in enumerate(zip(files, pool.map(check, files)), 1):
@@ -191,7 +195,7 @@ def check_tidy(root, build, everything=False):
                 print(f"clang-tidy: {done} files checked, {len(failed)} with findings", flush=True)
     for file in failed:
         print(f"failed: {file.relative_to(root)}")
-    print(f"{len(files) - len(failed)} passed, {len(failed)} failed, {len(scope) - len(files)} skipped")
+    print(f"{len(files) - len(failed)} passed, {len(failed)} failed")
     return 1 if failed else 0
 
 

@@ -8,15 +8,45 @@
 
 #include <signal.h>
 #include <stdatomic.h>
-#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
 static const double SAME_REQUEST_SECONDS = 0.5;
 
+/* The work clock is that of a host this many times slower than the estimates, which keeps tests
+ * of time limits short. */
+enum { WORK_SLOWDOWN = 10, READING_NANOSECONDS = 1000 };
+
+static bool counts_work;
+static _Atomic uint64_t spent; /* nanoseconds */
 static atomic_bool stop_requested;
 static _Thread_local const atomic_bool *own_stop;
 
+/* Runs before any thread or signal handler can read the clock. */
+__attribute__((constructor)) static void choose_clock(void) {
+  const char *name = getenv("CAIRN_CLOCK");
+  counts_work = name != NULL && strcmp(name, "work") == 0;
+}
+
+bool clock_counts_work(void) {
+  return counts_work;
+}
+
+/* Relaxed, so that the clock orders no threads and hides no race from a sanitizer. */
+void clock_spend(uint64_t nanoseconds) {
+  if (counts_work)
+    atomic_fetch_add_explicit(&spent, nanoseconds, memory_order_relaxed);
+}
+
 double clock_now(void) {
+  if (!counts_work)
+    return clock_real();
+  clock_spend(READING_NANOSECONDS);
+  return WORK_SLOWDOWN * 1e-9 * (double)atomic_load_explicit(&spent, memory_order_relaxed);
+}
+
+double clock_real(void) {
   struct timespec now;
   clock_gettime(CLOCK_MONOTONIC, &now);
   return (double)now.tv_sec + 1e-9 * (double)now.tv_nsec;
@@ -32,7 +62,7 @@ void clock_request_stop(void) {
 static void on_signal(int number) {
   static _Atomic double first;
   double earlier = 0;
-  const double now = clock_now();
+  const double now = clock_real();
   clock_request_stop();
   if (atomic_compare_exchange_strong(&first, &earlier, now) ||
       (number == SIGTERM && now - earlier < SAME_REQUEST_SECONDS))

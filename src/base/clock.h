@@ -2,14 +2,26 @@
  *
  * After clock_watch_signals(), SIGINT, SIGTERM or SIGHUP makes clock_stop_requested() true. A
  * second signal ends the process at once.
+ *
+ * With CAIRN_CLOCK=work, which tests set, clock_now() is the work clock. It advances with the
+ * work that is reported to it, and a little with each reading, so that any loop that polls it
+ * reaches its deadline. A time limit then does not depend on the host or its load.
  */
 #ifndef CAIRN_BASE_CLOCK_H
 #define CAIRN_BASE_CLOCK_H
 
 #include <stdatomic.h>
 #include <stdbool.h>
+#include <stdint.h>
 
-double clock_now(void); /* seconds since an arbitrary moment */
+/* Seconds since an arbitrary moment. */
+double clock_now(void);
+/* The same, but never the work clock: for waiting, and for measuring the host. */
+double clock_real(void);
+bool clock_counts_work(void);
+/* Reports work that takes about this long. Safe in a signal handler. */
+void clock_spend(uint64_t nanoseconds);
+
 void clock_watch_signals(void);
 /* Has the effect of a first signal, however often it is called. Safe in a signal handler. */
 void clock_request_stop(void);

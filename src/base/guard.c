@@ -30,6 +30,8 @@
 
 #define GUARD_STACK ((size_t)64 << 10)
 enum { GUARD_POLL = SIGURG, POLL_MS = 500 };
+/* Guarded code counts no work, so the work clock is charged with the CPU time of long calls. */
+enum { WORK_POLL_MS = 100 };
 
 struct guard {
   sigjmp_buf at;
@@ -136,6 +138,8 @@ static void on_poll(int number, siginfo_t *info, void *context) {
       guard != NULL && guard == mine.lasting && mine.entered == mine.entered_before;
   mine.lasting = guard;
   mine.entered_before = mine.entered;
+  if (lasts)
+    clock_spend(WORK_POLL_MS * UINT64_C(1000000));
   if (lasts && guard_must_stop())
     leave_with(GUARD_STOPPED);
 }
@@ -144,10 +148,12 @@ static void on_poll(int number, siginfo_t *info, void *context) {
 
 static void start_timer(struct guard_thread *t) {
   struct sigevent event = {.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = GUARD_POLL};
-  const struct timespec every = {POLL_MS / 1000, POLL_MS % 1000 * 1000000L};
+  const clockid_t clock = clock_counts_work() ? CLOCK_THREAD_CPUTIME_ID : CLOCK_MONOTONIC;
+  const long ms = clock_counts_work() ? WORK_POLL_MS : POLL_MS;
+  const struct timespec every = {ms / 1000, ms % 1000 * 1000000L};
   const struct itimerspec times = {every, every};
   event.sigev_notify_thread_id = gettid();
-  if (t->has_timer || timer_create(CLOCK_MONOTONIC, &event, &t->timer) != 0)
+  if (t->has_timer || timer_create(clock, &event, &t->timer) != 0)
     return;
   t->has_timer = true;
   timer_settime(t->timer, 0, &times, NULL);

@@ -123,7 +123,7 @@ static enum launch_end watch(const struct launch *l, pid_t pid, double begin) {
   double terminated_at = 0;
   while (!has_ended(pid)) {
     bool stop = wait_briefly();
-    double now = clock_now();
+    double now = clock_real();
     if (stop) {
       kill(-pid, SIGKILL);
       end = LAUNCH_INTERRUPTED;
@@ -148,12 +148,12 @@ struct launch_result launch_run(const struct launch *l) {
   struct launch_result result = {0};
   struct rusage used = {0};
   int status = 0;
-  double begin = clock_now();
+  double begin = clock_real();
   pid_t pid = start(l);
   if (pid < 0)
     return (struct launch_result){.end = LAUNCH_NOT_STARTED, .status = errno};
   result.end = watch(l, pid, begin);
-  result.wall = clock_now() - begin;
+  result.wall = clock_real() - begin;
   kill(-pid, SIGKILL); /* kills leftovers; safe, since the unreaped pid cannot be reused */
   while (wait4(pid, &status, 0, &used) < 0 && errno == EINTR)
     ;

@@ -3,6 +3,7 @@
 
 #include "driver/attempt/judge.h"
 #include "driver/nets/queries.h"
+#include "driver/plan/scale.h"
 
 #include "report/result/symmetry.h"
 #include "search/frontier/frontier.h"
@@ -146,7 +147,7 @@ static void report_plan(struct summary *s, const struct job *job) {
   const struct ts_exclusion *sequences = &ts_exclusions[FEATURE_LONG_SEQUENCES];
   const struct plan_obstacle too_large = {sequences->excluded, sequences->cause, NULL, {0}};
   const struct plan *plan = job->plan;
-  const uint64_t small = plan->o->value[OPTION_PLAN_AFTER].number;
+  const uint64_t small = scale_first_states(plan->o);
   struct plan_obstacle *list =
       ARENA_ARRAY(plan->loaded->arena, plan->n_tasks + 2, struct plan_obstacle);
   struct plan_report *report = &s->plan;

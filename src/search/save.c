@@ -82,7 +82,7 @@ bool search_serialize_head(struct search *s, struct sink *sink) {
   if (s->worker->samples != NULL)
     parts |= SAVED_SAMPLES;
   if (sink_is_reading(sink))
-    sink_stop_by(sink, worker_is_overdue, s->worker);
+    sink_stop_by(sink, worker_tick_overdue, s->worker);
   sink_section(sink, "search");
   serialize_store_kind(&s->store_kind, sink);
   sink_pass(sink, &config->parameter, sizeof config->parameter);

@@ -112,9 +112,9 @@ void pool_close(struct pool *pool) {
 /* Waits until a counter has reached `target`; returns its value. */
 static uint64_t await(struct pool *pool, _Atomic uint64_t *counter, uint64_t target,
                       pthread_cond_t *raised) {
-  const double end = clock_now() + SPIN_SECONDS;
+  const double end = clock_real() + SPIN_SECONDS;
   uint64_t value = atomic_load(counter);
-  while (value < target && pool->spins && clock_now() < end)
+  while (value < target && pool->spins && clock_real() < end)
     value = atomic_load(counter);
   if (value >= target)
     return value;
@@ -131,10 +131,10 @@ static void try_job(struct pool *pool, uint32_t i, uint32_t me, uint64_t pass) {
   uint64_t before = pass - 1;
   if (!atomic_compare_exchange_strong(&pool->slot[i].claimed, &before, pass))
     return;
-  const double began = clock_now();
+  const double began = clock_real();
   clock_stop_by(pool->stop);
   pool->job(pool->context, i);
-  pool->slot[i].seconds = clock_now() - began;
+  pool->slot[i].seconds = clock_real() - began;
   if (atomic_fetch_add(&pool->done, 1) + 1 == pass * pool->jobs && me != 0)
     wake(pool, &pool->ended);
 }
@@ -188,10 +188,10 @@ static double run_together(struct pool *pool, pool_job *job, void *context) {
 }
 
 static double run_alone(const struct pool *pool, pool_job *job, void *context) {
-  const double began = clock_now();
+  const double began = clock_real();
   for (uint32_t i = 0; i < pool->jobs; i++)
     job(context, i);
-  return clock_now() - began;
+  return clock_real() - began;
 }
 
 void pool_run(struct pool *pool, pool_job *job, void *context, uint64_t work) {

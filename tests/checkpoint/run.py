@@ -2,9 +2,8 @@
 """Kills searches at random moments, lets them go on, and compares with one that nobody disturbed.
 
 Each way to search (order, store, reduction, forgetting, cycles) is run once in peace. Then it is begun
-with --checkpoint and killed by SIGKILL, or stopped by SIGTERM or --time, after a random time; what is left
-goes on with --resume, and is killed again, until it ends. All figures and the verdict must be
-those of the run in peace. Searches count that were killed by SIGKILL at least once. Then files
+with --checkpoint and killed by SIGKILL, or stopped by SIGTERM or --time, after a random amount of work; what is left
+goes on with --resume, and is stopped again. All figures and the verdict must be those of the run in peace. Then files
 are damaged, and asked about by other options and models: each must be one error with exit
 status 2.
 
@@ -14,15 +13,11 @@ import argparse
 import json
 import os
 import random
-import shutil
 import signal
 import subprocess
 import sys
 import tempfile
 import time
-
-sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-from figures import is_sanitized  # noqa: E402
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 RISING, ROUND, PAIRS = [os.path.join(HERE, name) for name in ("grid.dve", "rings.dve", "pairs.dve")]
@@ -83,7 +78,7 @@ def kinds(words):
 
 
 def few_ways():
-    """Ways that have each kind at least once: under the sanitizers a search takes ten times as long."""
+    """Ways that have each kind at least once."""
     left, chosen = set().union(*(kinds(words) for _, words in WAYS)), []
     while left:
         chosen.append(max(WAYS, key=lambda way: len(kinds(way[1]) & left)))
@@ -118,51 +113,39 @@ class Way:
         with open(self.json, encoding="utf-8") as file:
             return json.load(file), said.strip()
 
-    def disturb(self, random_, seconds, resume):
-        """Begins or goes on, and is stopped at some moment; how, '' if it was done before."""
-        more = ["--checkpoint", "%s,%g" % (self.file, seconds / 12)] + (["--resume", self.file] if resume else [])
-        how = random_.choice(["kill", "kill", "kill", "term", "time"])
-        moment = random_.uniform(0.05, 1.1) * seconds
-        if how == "time":
-            more += ["--time", "%.3f" % max(0.001, moment)]
-        process = self.start(*more)
+    def disturb(self, how, seconds):
+        """Begins or goes on, and is stopped once it has saved these seconds of the work clock. If it outruns the
+        signal, it leaves the checkpoint that a later signal would have left. True if it was killed."""
+        def version():
+            return os.path.exists(self.file) and os.stat(self.file).st_mtime_ns
+
+        before = version()
+        process = self.start("--checkpoint", "%s,%f" % (self.file, seconds), *["--resume", self.file] * bool(before),
+                             *["--time", "%f" % seconds] * (how == "time"))
         try:
+            while how != "time" and process.poll() is None and version() == before:
+                time.sleep(0.002)
             if how != "time":
-                time.sleep(moment)
                 process.send_signal(signal.SIGKILL if how == "kill" else signal.SIGTERM)
             said = process.communicate(timeout=300)[1]
         finally:
             process.kill()
-        if process.returncode == 2:
-            raise AssertionError("%s: %s" % (" ".join(process.args), said))
-        if process.returncode == -signal.SIGKILL:
-            return "kill"
-        return how if process.returncode == 3 and self.is_stopped() else ""
-
-    def is_stopped(self):
-        with open(self.json, encoding="utf-8") as file:
-            return json.load(file)["limit"] is not None
+        assert process.returncode in (0, 1, 3, -signal.SIGKILL), (process.args, process.returncode, said)
+        return process.returncode == -signal.SIGKILL
 
 
 def differences(peace, other):
     return ["%s: %s, not %s" % (key, other[key], peace[key]) for key in SAME if peace[key] != other[key]]
 
 
-def disturbed(way, random_, peace, seconds):
-    """One search, stopped until it has been stopped enough; what differs, how it was stopped, and whether it was done before."""
-    stops, resume, how = [], False, None
+def disturbed(way, random_, peace):
+    """One search, stopped up to three times; what differs, and how often it was killed."""
     if os.path.exists(way.file):
         os.unlink(way.file)
-    for _ in range(random_.randint(1, 3)):
-        how = way.disturb(random_, seconds, resume)
-        if not how:
-            break
-        stops.append(how)
-        resume = os.path.exists(way.file)
-    if not resume:
-        return [], [], how == ""  # else it was too early: there is no file yet
+    stops = ["kill"] + random_.sample(["kill", "term", "time"], random_.randint(0, 2))
+    killed = sum(way.disturb(how, random_.uniform(0.1, 0.8) / len(stops) * peace["seconds"]["search"]) for how in stops)
     got, said = way.end("--resume", way.file)
-    return ([said] if got is None else differences(peace, got)), stops, False
+    return ["stopped by %s: %s" % (stops, wrong) for wrong in ([said] if got is None else differences(peace, got))], killed
 
 
 def refused(way, name, more, word):
@@ -244,51 +227,25 @@ def main():
     options = parser.parse_args()
     cairn = os.path.abspath(options.cairn)
     random_ = random.Random(options.seed)
-    failed = stopped = killed = searches = 0
-    for model, words in few_ways() if (options.few or is_sanitized(cairn)) and not options.ways else WAYS:
+    os.environ["CAIRN_CLOCK"] = "work"
+    failed = killed = searches = 0
+    for model, words in few_ways() if options.few and not options.ways else WAYS:
         if options.ways not in words:
             continue
-        folder = tempfile.mkdtemp(prefix="checkpoint.")
-        try:
+        with tempfile.TemporaryDirectory() as folder:
             way = Way(cairn, model, words, folder)
-            began = time.monotonic()
             peace, said = way.end()
-            seconds = time.monotonic() - began
-            if peace is None:
-                print("FAIL %s: %s" % (words, said))
-                failed += 1
-                continue
-            if peace["limit"] is not None:
-                print("FAIL %s: it ends at a limit: %s" % (words, peace["limit"]))
-                failed += 1
-                continue
-            done = tries = 0
-            while done < options.kills and tries < 10 * options.kills + 10:
-                tries += 1
-                wrong, stops, done_before = disturbed(way, random_, peace, seconds)
-                stopped += len(stops)
-                killed += stops.count("kill")
-                searches += len(stops) > 0
-                done += "kill" in stops
-                if done_before:
-                    seconds *= 0.8  # it was done before: the machine was busier when it ran in peace
-                if wrong:
-                    failed += 1
-                    print("FAIL %s, stopped by %s: %s" % (words, ", ".join(stops), "; ".join(wrong)[:1000]), flush=True)
-            if done < options.kills:
-                failed += 1
-                print("FAIL %s: only %d searches could be killed" % (words, done))
-            if options.v:
-                print("%-70s %5.2f s, %d searches were killed and went on" % (words, seconds, done), flush=True)
-        finally:
-            shutil.rmtree(folder)
-    folder = tempfile.mkdtemp(prefix="checkpoint.")
-    for sentence in damage(cairn, folder, random_) + other_memory(cairn, folder) + first_search(cairn, folder):
-        failed += 1
-        print("FAIL " + sentence)
-    shutil.rmtree(folder)
-    print("%d searches stopped %d times, %d of these by SIGKILL, and gone on, %d failed"
-          % (searches, stopped, killed, failed))
+            assert peace is not None and peace["limit"] is None, (words, said, peace)
+            for _ in range(options.kills):
+                wrong, kills = disturbed(way, random_, peace)
+                searches, killed, failed = searches + 1, killed + kills, failed + bool(wrong)
+                if wrong or options.v:
+                    print("%s %s: %s" % ("FAIL" if wrong else "ok", words, "; ".join(wrong)[:1000]), flush=True)
+    with tempfile.TemporaryDirectory() as folder:
+        for sentence in damage(cairn, folder, random_) + other_memory(cairn, folder) + first_search(cairn, folder):
+            failed += 1
+            print("FAIL " + sentence)
+    print("%d searches were stopped and went on, with %d kills; %d failed" % (searches, killed, failed))
     return 1 if failed or not searches else 0
 
 

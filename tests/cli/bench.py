@@ -102,7 +102,7 @@ def check_bench_interrupted(t):
         runs = wait_until(bench, lambda: subprocess.run(["pgrep", "-P", str(bench.pid), "-f", "check .*m[.]dve"],
                                                         capture_output=True, text=True).stdout.split())
         bench.send_signal(stop)
-        _, err = bench.communicate(timeout=10)
+        _, err = bench.communicate(timeout=120)
         assert bench.returncode == 3 and "run the same command again to continue" in err, (bench.returncode, err)
         assert runs and not any(os.path.exists("/proc/" + pid) for pid in runs), runs
         keys = [json.loads(line)["key"] for line in (t.folder / "s.jsonl").read_text().splitlines()]

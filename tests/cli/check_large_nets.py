@@ -220,6 +220,7 @@ def use_a_solver_that_says(t, answer):
 
 
 def check_the_time_limit_of_the_solver_ends_with_each_check(t):
+    t.use_real_time()
     words = use_a_solver_that_says(t, "unsat")
     t.file("m.pnml", net(cycles(3)))
     t.file("f.xml", QUERY % (3 * formula("f", SOME % at_least(2, "a0"))))

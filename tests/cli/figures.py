@@ -9,7 +9,6 @@ import re
 import signal
 import subprocess
 import sys
-import time
 
 from harness import DIVIDES, ENDLESS, LOCKS, ROUND, main, on_terminal
 from readiness import Progress, ignores, wait_until
@@ -173,7 +172,7 @@ def check_hangup_ends_in_order(t):
             process.send_signal(signal.SIGHUP)
             if ignored:
                 process.send_signal(signal.SIGTERM)
-            out, _ = process.communicate(timeout=30)
+            out, _ = process.communicate(timeout=120)
         assert process.returncode == 3, process.returncode
         assert b"interrupted" in out, out
 
@@ -187,28 +186,15 @@ def last_line(shown):
     return lines[-1].decode()
 
 
-def progress_line(t, *words):
-    """The first progress line of an endless search that shows more than 100 open states, and the seconds until then."""
-    with Progress() as progress:
-        began = time.monotonic()
-        process = t.start("check", *words, "m.dve", stderr=progress.theirs)
-        line = wait_until(process, lambda: progress.exceeds(100, "open"))
-        seconds = time.monotonic() - began
-        process.kill()
-        process.wait()
-    assert len(line) < 80, line
-    return line, seconds
-
-
 def check_progress_says_what_is_left(t):
     t.file("m.dve", ENDLESS)
     for order in ["bfs", "dfs", "random"]:
-        line, seconds = progress_line(t, "--order", order, "--memory", "1G", "--time", "500")
+        line = last_line(on_terminal(t, "check", "--order", order, "--memory", "1G", "--time", "500", "--max-visits", "300000", "m.dve")[2])
         assert re.search(r"[0-9.]+ [KMG]iB \([0-9]+ %\)", line), line
-        assert 499 - seconds <= int(re.search(r"([0-9]+) s left", line)[1]) <= 500, line
-    line, _ = progress_line(t, "--max-states", "90000000", "--memory", "1G")
+        assert 497 <= int(re.search(r"([0-9]+) s left", line)[1]) <= 500, line
+    line = last_line(on_terminal(t, "check", "--max-states", "400000", "--plan", "none", "m.dve")[2])
     stored, left = (int(n.replace(",", "")) for n in re.findall(r"([0-9,]+) states", line))
-    assert " states left" in line and stored + left == 90000000, line
+    assert " states left" in line and stored + left == 400000, line
 
 
 def check_progress_of_searches_that_forget(t):

@@ -27,7 +27,7 @@ import schema  # noqa: E402
 from budgets import with_room  # noqa: E402
 from figures import complaints as contradictions, is_sanitized  # noqa: E402
 from loopback import confined  # noqa: E402
-from readiness import time_limits  # noqa: E402
+from readiness import HANG_SECONDS  # noqa: E402
 
 LOCKS = """byte x;
 process P { byte y = 5; state a, b; init a; trans a -> b { effect x = x + 1; }; }
@@ -120,7 +120,7 @@ class Test:
         self.cairn, self.source, self.folder = cairn, source, folder
         self.started, self.skipped_parts = [], []
         self.environment = dict(os.environ, XDG_CACHE_HOME=str(folder / "cache"), TERM="xterm", CAIRN_CPUS="1")
-        self.environment.update(confined(folder / "cache"))
+        self.environment.update(confined(folder / "cache"), CAIRN_CLOCK="work")
         self.environment.pop("NO_COLOR", None)
 
     def file(self, name, text):
@@ -130,7 +130,7 @@ class Test:
 
     def run(self, *words, status=0, give=None, **more):
         before = json_file(words, self.folder)
-        done = subprocess.run([self.cairn, *words], cwd=self.folder, env=self.environment, timeout=120,
+        done = subprocess.run([self.cairn, *words], cwd=self.folder, env=self.environment, timeout=HANG_SECONDS,
                               input=give, capture_output=True, text=True, errors="surrogateescape", **more)
         if status is not None:
             assert done.returncode == status, \
@@ -198,26 +198,24 @@ class Test:
         assert not wrong, f"{words}: {wrong}"
         return answer
 
-    def timed(self, seconds, *words, status=3, until=lambda answer: True):
-        """check --time: the report and the object. A run is repeated with more time if the limit ended it before
-        the model could run, before it had the expected status, or before until(object) holds."""
-        for limit in time_limits(seconds):
-            done = self.run("check", "--time", limit, "--json", "timed.json", *words, status=None)
-            assert done.returncode in (status, 3), done
-            answer = json.loads((self.folder / "timed.json").read_text())
-            (self.folder / "timed.json").unlink()
-            wrong = contradictions(answer, done.returncode)
-            assert not wrong, f"{words}: {wrong}"
-            is_cut = done.returncode == 3 and "time limit" in answer["reason"]
-            if not is_cut or (status == 3 and "before the model could run" not in done.stderr and until(answer)):
-                assert done.returncode == status, done
-                return done.stdout, answer
+    def timed(self, seconds, *words, status=3):
+        """check --time, with a limit that lets the model run: the report and the object."""
+        done = self.run("check", "--time", str(seconds), "--json", "timed.json", *words, status=status)
+        answer = json.loads((self.folder / "timed.json").read_text())
+        (self.folder / "timed.json").unlink()
+        wrong = contradictions(answer, status)
+        assert not wrong and "before the model could run" not in done.stderr, (wrong, done)
+        return done.stdout, answer
+
+    def use_real_time(self):
+        """For the few tests that the work clock cannot serve. They must hold however slow the machine is."""
+        del self.environment["CAIRN_CLOCK"]
 
     def files(self):
         return sorted(p.name for p in self.folder.iterdir() if p.name != "cache")
 
 
-def on_terminal(t, *words, seconds=60):
+def on_terminal(t, *words, seconds=HANG_SECONDS):
     """Runs with standard error on a terminal; gives status, output, what the terminal got."""
     ours, theirs = pty.openpty()
     process = t.start(*words, stdin=subprocess.DEVNULL, stderr=theirs)
@@ -234,7 +232,7 @@ def on_terminal(t, *words, seconds=60):
             break
     out = process.stdout.read()
     os.close(ours)
-    return process.wait(timeout=30), out, shown
+    return process.wait(timeout=HANG_SECONDS), out, shown
 
 
 def on_wide_terminal(t, columns, *words):

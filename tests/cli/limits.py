@@ -7,14 +7,13 @@
 import json
 import os
 import re
-import select
 import signal
 import subprocess
 import sys
 import time
 
 from harness import ENDLESS, MIXED, ROUND, large, main
-from readiness import HANG_SECONDS, Progress, catches, is_blocked, time_limits, wait_until
+from readiness import HANG_SECONDS, Progress, catches, is_blocked, wait_until
 from threads import C_MODEL
 
 
@@ -24,13 +23,28 @@ def check_time_limit(t):
     assert said.startswith("inconclusive: ") and "no error so far" in said, said
 
 
+def check_the_real_clock_ends_both_engines(t):
+    t.use_real_time()
+    t.environment["CAIRN_CPUS"] = "2"
+    began = time.monotonic()
+    answer = json.loads(t.run("check", t.file("m.dve", MIXED), "--time", "1", "--json", "-", status=3).stdout)
+    assert "time limit" in answer["reason"] and 1 <= time.monotonic() - began < 60, answer
+
+
+def check_the_work_clock_repeats(t):
+    t.file("m.dve", ENDLESS)
+    first, again, longer = (t.timed(seconds, "m.dve", "--plan", "none")[1]["events"] for seconds in (0.2, 0.2, 0.4))
+    assert first == again and 1.8 < longer / first < 2.2, (first, again, longer)
+
+
 def check_time_limit_in_the_first_of_several_searches(t):
     t.file("m.pml", """int x; bool b
 active proctype p() { do :: x < 100000000 -> x++ od }
 active proctype q() { do :: b = !b od }
 ltl often { [] <> b }
 """)
-    said, _ = t.timed(0.3, "m.pml", until=lambda answer: answer["claims"] and all(claim["stored"] for claim in answer["claims"]))
+    said, answer = t.timed(1.5, "m.pml")
+    assert all(claim["stored"] for claim in answer["claims"]), answer
     assert said.startswith("inconclusive: the time limit was reached"), said
     assert "ltl often  inconclusive: the time limit was reached" in said, said
 
@@ -81,39 +95,27 @@ def check_time_limit_while_a_counterexample_is_shortened(t):
 
 
 def check_time_limit_while_a_checkpoint_is_read(t):
-    """The file comes through a pipe, so slowly that its end would take minutes."""
+    """The end of the file is missing, so reading all of it would be an error."""
     t.file("m.dve", ENDLESS)
     t.timed(0.01, "m.dve", "--store", "bitstate:3,64M", "--checkpoint", "c")
-    os.mkfifo(t.folder / "pipe")
-    for limit in time_limits(0.01):
-        process = t.start("check", "m.dve", "--resume", "pipe", "--time", limit, text=True)
-        # This end also reads, so that neither opening nor writing depends on a process that may have ended.
-        with open(t.folder / "c", "rb") as file, open(t.folder / "pipe", "r+b", buffering=0) as pipe:
-            deadline = time.monotonic() + HANG_SECONDS
-            while process.poll() is None:
-                assert time.monotonic() < deadline, "the time limit does not end the reading"
-                if select.select([], [pipe], [], 0.1)[1]:
-                    assert pipe.write(file.read(select.PIPE_BUF)), "the whole file was read"
-                    time.sleep(0.005)
-        out, err = process.communicate(timeout=HANG_SECONDS)
-        if "before the model could run" not in err:
-            break
-    assert process.returncode == 3 and "time limit" in out and "--resume pipe" in err, (out, err)
+    os.truncate(t.folder / "c", 60 << 20)
+    t.error("check", "m.dve", "--resume", "c", says="damaged")
+    done = t.run("check", "m.dve", "--resume", "c", "--time", "0.01", status=3)
+    assert "time limit" in done.stdout and "--resume c" in done.stderr, done
 
 
 @large
 def check_a_first_search_leaves_time_for_the_second(t):
     t.file("m.dve", ENDLESS)
     for way in ["in-degree", "pseudo-root:pilot"]:
-        _, got = t.timed(2, "--forget", way, "m.dve", until=lambda answer: answer["states"]["visited"] > 0)
+        _, got = t.timed(2, "--forget", way, "m.dve")
         # The second search has run. bench/timing.py measures how the time is shared.
         assert not got["first_pass"]["complete"] and got["states"]["visited"] > 0, (way, got)
 
 
 def check_time_limit_in_a_first_search_with_a_checkpoint(t):
     t.file("m.dve", ENDLESS)
-    _, got = t.timed(1, "--forget", "in-degree", "--checkpoint", "saved", "m.dve",
-                     until=lambda answer: answer["first_pass"] and answer["first_pass"]["visited"] > 0)
+    _, got = t.timed(1, "--forget", "in-degree", "--checkpoint", "saved", "m.dve")
     assert not got["first_pass"]["complete"] and got["first_pass"]["visited"] > 0 and "time limit" in got["limit"], got
     assert "saved" not in t.files()  # a search cannot be resumed from incomplete counters
 
@@ -250,6 +252,7 @@ def endless_compiler(t):
 
 
 def check_time_limit_while_compiling(t):
+    t.use_real_time()
     endless_compiler(t)
     t.file("m.dve", ENDLESS)
     t.file("m.pml", "byte x; active proctype P() { c_code { now.x++; } }\n")

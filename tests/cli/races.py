@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Parallel searches whose levels are wide enough to run on several threads, for a build with ThreadSanitizer.
+"""Parallel searches whose levels are wide enough to run on several threads, and the two engines side by side,
+for a build with ThreadSanitizer.
 
     races.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 
@@ -10,6 +11,7 @@ import os
 import sys
 
 from harness import main
+from symbolic import SCRAMBLED, dials
 from threads import C_MODEL, WORKERS, nets
 from wide_states import GROWS
 
@@ -77,6 +79,27 @@ def check_checkpoint(t):
 def check_swarm(t):
     answer = t.check(t.file("m.dve", CUBE), "--store", "bitstate,1M", "--runs", "4", "--threads", "2", status=3)
     assert answer["verdict"] == "inconclusive"
+
+
+def check_two_engines(t):
+    """The sets answer in several steps, or are stopped; the last run leaves the winner to chance."""
+    t.file("m.pml", dials(5) + "ltl low { [] (d0 < 9) }\nltl often { [] <> (d1 == 1) }\n")
+    for cores, way, engine in [("2", "first", "symbolic"), ("2", "last", "explicit"), ("4", "last", "explicit"),
+                               ("2", "", "")]:
+        t.environment.update(CAIRN_CPUS=cores, CAIRN_SCALE="10000", CAIRN_SYMBOLIC=way)
+        answer = t.check("m.pml", "--force", status=1)
+        assert [claim["verdict"] for claim in answer["claims"]] == ["verified", "verified", "violated"], answer
+        assert answer["sets"] and engine in answer["engine"], (way, answer)
+
+
+def check_sets_answer_while_the_leader_runs(t):
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="1000")
+    assert t.check(t.file("m.pml", dials(20) + "ltl low { [] (d0 < 9) }\n"))["engine"] == "symbolic"
+
+
+def check_a_limit_stops_both_engines(t):
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="1000")
+    assert t.timed(0.5, t.file("m.pml", SCRAMBLED))[1]["sets"]
 
 
 if __name__ == "__main__":

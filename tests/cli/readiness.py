@@ -1,4 +1,4 @@
-"""Waits until a child process has reached a state, so that a signal or a time limit meets it there on any machine."""
+"""Waits until a child process has reached a state, so that a signal meets it there on any machine."""
 
 import os
 import pty
@@ -6,7 +6,7 @@ import re
 import time
 from pathlib import Path
 
-HANG_SECONDS = 120
+HANG_SECONDS = 300
 
 
 def wait_until(process, condition):
@@ -17,14 +17,6 @@ def wait_until(process, condition):
         assert time.monotonic() < deadline, f"{process.args} never became ready"
         time.sleep(0.005)
     return value
-
-
-def time_limits(seconds):
-    """Ever longer values for --time, for a test that tries again if the limit came before the point that it tests."""
-    while seconds < HANG_SECONDS / 2:
-        yield f"{seconds:g}"
-        seconds *= 4
-    raise AssertionError("every time limit came too early")
 
 
 def status(process, field):

@@ -113,7 +113,7 @@ def check_an_interrupt_prints_the_command_that_resumes(t):
 def check_a_failed_write_is_reported_during_the_search(t):
     folder = t.folder / "disk"
     folder.mkdir()
-    process = t.start("check", t.file("m.dve", ENDLESS), "--checkpoint", "disk/saved,0.01", "--time", "60", text=True)
+    process = t.start("check", t.file("m.dve", ENDLESS), "--checkpoint", "disk/saved,0.01", text=True)
     wait_for(folder / "saved", process)
     moved = folder.rename(t.folder / "gone")
     assert "warning: a checkpoint was not written: disk/saved" in process.stderr.readline()

@@ -123,8 +123,7 @@ def check_a_checkpoint_keeps_the_riders(t):
 
 
 def check_a_reduced_shared_search_resumes(t):
-    """The first runs have no time at all, and must still continue the saved search. The others get ever more time,
-    so that their number is bounded on any machine."""
+    """The first runs have no time at all, and must still continue the saved search. The others get ever more time."""
     t.file("m.pml", MANY)
     instants, growing = ["0.000001"] * 12, [f"{0.001 * 1.2 ** i:.6f}" for i in range(64)]
     for threads in "1", "2":

@@ -221,7 +221,7 @@ def says_how_far_it_got(out, answer):
 
 
 def check_the_time_limit(t):
-    out, answer = t.timed(0.3, t.file("m.pml", SCRAMBLED), *UNREDUCED, until=has_covered_states)
+    out, answer = t.timed(0.3, t.file("m.pml", SCRAMBLED), *UNREDUCED)
     says_how_far_it_got(out, answer)
     assert "time limit" in answer["limit"] and "--engine explicit" in out, out
 
@@ -331,12 +331,7 @@ def check_a_checkpoint_keeps_what_the_sets_answered(t):
     if t.is_sanitized():
         t.skip("waiting for the sets takes too long")
     t.file("m.pml", dials(40) + "ltl low { [] (d0 + d20 < 9) }\nnever counts { bit n; do :: n = 1 - n od }\n")
-    for seconds in 1, 4, 16, 64:
-        t.run("check", "m.pml", "--checkpoint", "c", "--time", str(seconds), "--json", "a.json", "--force", status=3)
-        before = json.loads((t.folder / "a.json").read_text())
-        if verdicts(before)[:2] == ["verified"] * 2:
-            break
-        (t.folder / "c").unlink(missing_ok=True)
+    before = t.check("m.pml", "--checkpoint", "c", "--time", "8", status=3)
     after = t.check("m.pml", "--resume", "c", "--time", "0.001", status=3)
     assert verdicts(after) == ["verified", "verified", "inconclusive"], verdicts(after)
     assert after["claims"][:2] == before["claims"][:2], (after["claims"], before["claims"])

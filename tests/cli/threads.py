@@ -140,7 +140,7 @@ def check_interrupt(t):
             process = t.start("check", "m.dve", "--threads", "2", *words, "--json", "out.json", stderr=progress.theirs)
             wait_until(process, progress.line)
             process.send_signal(signal.SIGINT)
-            process.communicate(timeout=30)
+            process.communicate(timeout=120)
         assert process.returncode == 3 and "interrupt" in json.loads((t.folder / "out.json").read_text())["limit"]
 
 

@@ -34,7 +34,7 @@ def check_tidy():
     files = {"src/a.c": '#include "a.h"\n' + GOOD, "src/a.h": "\n", "src/b.c": GOOD, "tests/t.c": GOOD}
     for name, text in files.items():
         write(name, text)
-    write(".clang-tidy", "Checks: '-*,misc-redundant-expression'\n")
+    write(".clang-tidy", "Checks: '-*,misc-redundant-expression,clang-analyzer-core.*'\n")
     write("build/compile_commands.json", json.dumps(
         [{"directory": os.getcwd(), "file": name, "command": f"cc -c {name}"} for name in files if name[-1] == "c"]))
     project = "project('a', 'c',\n  version: '1.0',\n  default_options: ['c_std=c11'])\n"
@@ -51,6 +51,11 @@ def check_tidy():
         commit()
         expect(1, name + ":", "lint.py", "tidy")
         write(name, text)
+    write("src/a.h", "\n\n")
+    expect(0, "1 of 3 files to check, 0 with the analyzer", "lint.py", "tidy")
+    write("src/b.c", "int f(void) { int *p = 0; return *p; }\n")
+    expect(1, "NullDereference", "lint.py", "tidy")
+    write("src/b.c", GOOD)
     write("tests/unbuilt.c", BAD)
     expect(1, "tests/unbuilt.c:", "lint.py", "tidy")
     expect(1, "\nfailed: tests/unbuilt.c\n", "lint.py", "tidy")

@@ -6,6 +6,7 @@
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
 #include "driver/nets/widen.h"
+#include "driver/plan/scale.h"
 
 #include "base/clock.h"
 #include "search/parallel/pace.h"
@@ -137,7 +138,7 @@ static void grant_patience(struct job *job, uint32_t task) {
   struct job_effort *effort = &job->task[task].effort;
   if (effort->patience == 0 && job->plan->threads.is_automatic && job_allows_restart(job) &&
       !checkpoint_is_pending(job->checkpoint))
-    effort->patience = PACE_PATIENCE;
+    effort->patience = scale_threshold(PACE_PATIENCE);
 }
 
 /* ---- the search ---- */

@@ -9,6 +9,7 @@
 #include "driver/nets/queries.h"
 #include "driver/nets/state.h"
 #include "driver/nets/tasks.h"
+#include "driver/plan/scale.h"
 #include "driver/schedule/activity.h"
 
 #include "base/bits.h"
@@ -111,6 +112,7 @@ static uint64_t walk_once(struct shortcuts *s, const struct goal *goal,
   else if (answered != TS_NONE && shortcuts_have_queries(s))
     answers_witness(s->job, (struct net_run){walk.transition, walk.n});
   answers_collect(s->job);
+  clock_spend(WALKER_NANOSECONDS * walk.work);
   return WALKER_NANOSECONDS * walk.work;
 }
 
@@ -164,11 +166,13 @@ static double end_of_round(const struct shortcuts *s, uint64_t cost) {
   return now + (s->job->deadline > 0 && share < patience ? share : patience);
 }
 
+/* The solver's process cannot follow the work clock. It then has only its count, and that clock
+ * stands still while it is awaited. */
 static void start_solver(struct shortcuts *s, uint64_t cost) {
+  const bool is_timed = s->job->deadline > 0 && !clock_counts_work();
   s->solver_cost = cost;
   s->solver_end = end_of_round(s, cost);
-  s->is_solving =
-      may_go_on(s, 0) && proofs_start(s, cost, s->job->deadline > 0 ? s->solver_end : 0);
+  s->is_solving = may_go_on(s, 0) && proofs_start(s, cost, is_timed ? s->solver_end : 0);
 }
 
 static void walk(struct shortcuts *s, uint64_t cost) {
@@ -185,6 +189,9 @@ static void join_solver(struct shortcuts *s, uint64_t cost) {
   if (!s->is_solving)
     return;
   mark_answered(s, false);
+  while (clock_counts_work() && count_open(s) > 0 && !clock_stop_requested())
+    if (solver_is_done(&s->equation.solver, true))
+      break;
   while (may_go_on(s, s->solver_end) &&
          !solver_is_done(&s->equation.solver, !(walks_on && walk_for(s, cost, s->solver_end))))
     answers_collect(s->job);
@@ -290,7 +297,7 @@ static void open_shortcuts(struct job *job, uint32_t task, enum shortcuts_subjec
   s->allowed &= job->plan->distrusts_proofs ? OPTIONS_WALKS | OPTIONS_RULES : ~0u;
   s->random = v[OPTION_SEED].number;
   arena_at_close(arena, close_solver, s);
-  guarded(s, begin, v[OPTION_PLAN_AFTER].number < 100 ? FIRST_WALKS / 50 : FIRST_WALKS);
+  guarded(s, begin, scale_first_states(job->plan->o) < 100 ? FIRST_WALKS / 50 : FIRST_WALKS);
 }
 
 /* NULL unless they have begun. */

@@ -7,6 +7,7 @@
 #include "driver/nets/state.h"
 
 #include "base/bits.h"
+#include "base/clock.h"
 #include "net/decide/local.h"
 
 enum {
@@ -66,5 +67,7 @@ uint64_t temporal_search(struct shortcuts *s) {
   work = near_work(near);
   arena_close(scratch);
   answers_collect(s->job);
-  return WALKER_NANOSECONDS * (work + MIN_WORK / 16);
+  const uint64_t cost = WALKER_NANOSECONDS * (work + MIN_WORK / 16);
+  clock_spend(cost);
+  return cost;
 }

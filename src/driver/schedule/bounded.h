@@ -3,6 +3,7 @@
 #define CAIRN_DRIVER_SCHEDULE_BOUNDED_H
 
 #include "driver/job/job.h"
+#include "driver/plan/scale.h"
 
 /* A search ends at the first of these that it reaches; 0: no bound. The cost (search_cost())
  * of a search that continues count from there. */
@@ -12,9 +13,8 @@ struct bounds {
   bool spares_memory; /* it also ends when suspended searches have to be freed */
 };
 
-/* The state limit of a first search: --plan-after. */
 static inline uint64_t bounded_first_states(const struct job *job) {
-  return job->plan->o->value[OPTION_PLAN_AFTER].number;
+  return scale_first_states(job->plan->o);
 }
 
 /* A lower bound on the work needed to exceed `states` states; 0 if the search already has. */

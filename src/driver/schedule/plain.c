@@ -43,9 +43,10 @@ static struct bounds first_bounds(const struct job *job, uint32_t task) {
   struct bounds b = {.states = all};
   if (!job->plan->is_automatic)
     return b;
-  const double whole = (double)FIRST_COST * (double)(all > FEW_STATES ? all : FEW_STATES);
-  if (is_known_large(job) && all > LARGE_STATES)
-    b.states = LARGE_STATES + (all - LARGE_STATES) / LARGE_PART / job->plan->n_tasks;
+  const uint64_t few = scale_threshold(FEW_STATES), each = scale_threshold(LARGE_STATES);
+  const double whole = (double)FIRST_COST * (double)(all > few ? all : few);
+  if (is_known_large(job) && all > each)
+    b.states = each + (all - each) / LARGE_PART / job->plan->n_tasks;
   const double part = (double)b.states / (double)all;
   b.states = tasks_first_states(job->plan, &job->plan->task[task], b.states);
   b.cost = whole * part < 0x1p63 ? (uint64_t)(whole * part) : 0;

@@ -47,7 +47,7 @@ static uint64_t credit(struct job *job, uint32_t task, uint32_t i, uint64_t earn
   const struct activity_row *row = &activities[i];
   struct job_effort *effort = &job->task[task].effort;
   const double all = (double)(effort->earned[i] += earned);
-  const double head = smaller(row->head, max_head);
+  const double head = smaller((double)scale_threshold((uint64_t)row->head), max_head);
   const double left = row->weight * ((double)effort->first_cost + all) +
                       smaller(row->pace * all, head) - (double)effort->spent[i];
   return left > 0 ? (uint64_t)smaller(left, 0x1p62) : 0;
@@ -196,7 +196,7 @@ static bool watch_width(void *context, const struct search_stats *stats, uint64_
   const struct pauses *p = context;
   if (work < *due)
     return true;
-  *due = 2 * work + PACE_PATIENCE;
+  *due = 2 * work + scale_threshold(PACE_PATIENCE);
   return !restart_wants_threads(p->job, stats, work);
 }
 

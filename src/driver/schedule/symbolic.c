@@ -4,6 +4,7 @@
  * leader has proved the model large. It then keeps a core until it has answered or given up, or
  * runs in the leader's pauses if there is only one.
  */
+#include "driver/plan/scale.h"
 #include "driver/schedule/activity.h"
 #include "driver/symbolic/results.h"
 
@@ -96,6 +97,8 @@ static uint32_t shares(const struct activity_slice *s) {
   return is_named || stages_may_use_sets(s->job->plan) ? activity_all_shares(s->job) : 0;
 }
 
+static void update(struct job *);
+
 static uint64_t run(const struct activity_slice *s) {
   struct job *job = s->job;
   const uint64_t before = job->cost;
@@ -105,14 +108,16 @@ static uint64_t run(const struct activity_slice *s) {
     note_open_tasks(job);
     return ACTIVITY_ENDED;
   }
-  if (job->sets.has_begun ? job->symbolic == NULL || has_own_core(job)
-                          : s->cost < (has_own_core(job) ? SPARE_START_COST : START_COST))
+  const uint64_t start = scale_threshold(has_own_core(job) ? SPARE_START_COST : START_COST);
+  if (job->sets.has_begun ? job->symbolic == NULL || has_own_core(job) : s->cost < start)
     return 0;
   if (!job->sets.has_begun)
     session_open(job, true);
   job->sets.has_begun = true;
   if (!has_own_core(job))
     work_for(job, s->cost / SYMBOLIC_WORK_COST);
+  else if (session_is_forced("first") || session_is_forced("last"))
+    update(job); /* before another activity of this round can answer */
   return job->cost - before;
 }
 
@@ -141,13 +146,14 @@ static bool starts_early(const struct job *job) {
   return false;
 }
 
-static void update(struct job *job) {
+/* Takes the answers of an engine that has its own core, and lets it go on. */
+static void visit(struct job *job) {
   if (starts_early(job)) {
     job->sets.has_begun = true;
     session_open(job, true);
   }
   if (job->symbolic != NULL && has_own_core(job) && job->busy_cores > 0 &&
-      symbolic_wait(job->symbolic, 0))
+      !session_is_forced("last") && symbolic_wait(job->symbolic, 0))
     take_results(job, true);
   if (job->symbolic != NULL && !session_is_needed(job) && job->leader != NULL)
     give_up(job);
@@ -158,6 +164,14 @@ static void update(struct job *job) {
     return;
   session_inform(job);
   symbolic_start(job->symbolic, UINT64_MAX, false);
+}
+
+static void update(struct job *job) {
+  visit(job);
+  while (job->busy_cores > 0 && session_is_forced("first")) {
+    session_wait(job, job->symbolic);
+    visit(job);
+  }
 }
 
 /* A task whose search has run out of memory gets the engine with all of it. */

@@ -95,15 +95,17 @@ static struct variant_key key_of(const struct job *job) {
                                                                                     : key;
 }
 
-/* Tests set CAIRN_SYMBOLIC to make small models take the paths of large ones. */
+bool session_is_forced(const char *word) {
+  const char *words = getenv("CAIRN_SYMBOLIC");
+  return words != NULL && strstr(words, word) != NULL;
+}
+
 struct symbolic_options session_options(const struct job *job, const struct loaded *l) {
-  const char *test = getenv("CAIRN_SYMBOLIC");
   const uint64_t left = budget_left(job->plan->loaded->budget);
-  return (struct symbolic_options){
-      .collects_always = test != NULL && strstr(test, "collect") != NULL,
-      .skips_rings = test != NULL && strstr(test, "retrace") != NULL,
-      .max_bytes = left - left / RESERVE_PART,
-      .stack_bytes = threads_stack_bytes(l)};
+  return (struct symbolic_options){.collects_always = session_is_forced("collect"),
+                                   .skips_rings = session_is_forced("retrace"),
+                                   .max_bytes = left - left / RESERVE_PART,
+                                   .stack_bytes = threads_stack_bytes(l)};
 }
 
 /* The automaton is that of the attempt that will get the lasso. */

@@ -27,4 +27,8 @@ struct symbolic_options session_options(const struct job *, const struct loaded 
 /* Waits until the engine pauses, shows its progress, and stops it when the job must stop. */
 void session_wait(struct job *, struct symbolic *);
 
+/* True if CAIRN_SYMBOLIC has this word, by which a test forces a path that otherwise depends on
+ * the model's size or on timing. docs/internals/testing.md lists the words. */
+bool session_is_forced(const char *word);
+
 #endif

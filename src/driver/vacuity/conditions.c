@@ -12,6 +12,7 @@
 #include "driver/vacuity/conditions.h"
 
 #include "driver/methods/reductions.h"
+#include "driver/plan/scale.h"
 #include "driver/plan/threads.h"
 #include "driver/schedule/bounded.h"
 #include "driver/symbolic/session.h"
@@ -179,7 +180,7 @@ static void unload(struct tests *t) {
 static bool search_plain(struct tests *t) {
   struct search_options options = {
       .order = {.kind = frontier_by_name("dfs"), .siblings = SEARCH_SHUFFLED},
-      .limit.states = t->job->plan->o->value[OPTION_PLAN_AFTER].number};
+      .limit.states = scale_first_states(t->job->plan->o)};
   if (search(t, options))
     return true;
   options.order = (struct search_order_options){.kind = frontier_by_name("bfs")};

@@ -141,7 +141,7 @@ static bool use_cached(struct build *build) {
   if (build->cache == NULL)
     return false;
   const struct unit unit = unit_of(build);
-  double begin = clock_now();
+  double begin = clock_real();
   struct text object;
   struct reason ignored;
   text_init(&object, build->budget, BUDGET_CODE);
@@ -151,14 +151,14 @@ static bool use_cached(struct build *build) {
   text_free(&object);
   reason_free(&ignored);
   if (done)
-    publish_code(build, true, clock_now() - begin);
+    publish_code(build, true, clock_real() - begin);
   return done;
 }
 
 /* Runs the system compiler, publishes its code and caches it. */
 static bool use_cc(struct build *build, struct reason *why) {
   const struct unit unit = unit_of(build);
-  double begin = clock_now();
+  double begin = clock_real();
   struct cc_limits limits = cc_limits_for(build->source.length);
   struct text object;
   text_init(&object, build->budget, BUDGET_CODE);
@@ -166,7 +166,7 @@ static bool use_cc(struct build *build, struct reason *why) {
       cc_compile(build->compiler, &unit, &limits, wait_or_cancel, build, &object, why) &&
       load_object(&object, &unit, build->budget, &build->cc, why);
   if (done) {
-    publish_code(build, false, clock_now() - begin);
+    publish_code(build, false, clock_real() - begin);
     if (build->cache != NULL)
       cache_put(build->cache, build->key, &object, CACHE_MAX_BYTES);
   }
@@ -232,10 +232,10 @@ static void start_thread(struct build *build) {
 
 static bool open_tcc(struct build *build, struct reason *why) {
   const struct unit unit = unit_of(build);
-  double begin = clock_now();
+  double begin = clock_real();
   if (!instant_build(&unit, build->budget, &build->tcc, why))
     return false;
-  build->stats.tcc = clock_now() - begin;
+  build->stats.tcc = clock_real() - begin;
   set_code(build, build->tcc.symbol, &build->with_tcc);
   return true;
 }

@@ -74,7 +74,7 @@ static pid_t start(const struct run_request *request) {
 
 /* Polls until the child ends, its time is up or the caller cancels. Does not reap it. */
 static enum run_result wait_for(const struct run_request *request, pid_t child) {
-  double end = clock_now() + request->seconds;
+  double end = clock_real() + request->seconds;
   for (;;) {
     siginfo_t info = {0};
     int got = waitid(P_PID, (id_t)child, &info, WEXITED | WNOHANG | WNOWAIT);
@@ -82,7 +82,7 @@ static enum run_result wait_for(const struct run_request *request, pid_t child) 
       return RUN_DONE; /* SIGCHLD is ignored, so there is no status: the output decides */
     if (got == 0 && info.si_pid == child)
       return info.si_code == CLD_EXITED && info.si_status == 0 ? RUN_DONE : RUN_FAILED;
-    if (clock_now() >= end)
+    if (clock_real() >= end)
       return RUN_TOO_LONG;
     if (request->stop(request->context, RUN_SLICE))
       return RUN_STOPPED;

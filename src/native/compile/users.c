@@ -30,9 +30,9 @@ void users_put_line(struct text *text, const char *path, uint32_t line) {
 
 static bool stop(void *context, double seconds) {
   (void)context;
-  double until = clock_now() + seconds;
+  double until = clock_real() + seconds;
   const struct timespec nap = {.tv_nsec = 2000000};
-  while (clock_now() < until && !clock_stop_requested())
+  while (clock_real() < until && !clock_stop_requested())
     nanosleep(&nap, NULL);
   if (clock_stop_requested())
     phase_cut();

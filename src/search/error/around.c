@@ -93,7 +93,7 @@ static bool fire(struct around *a) {
   struct ts_event cursor = {0, 0};
   const uint32_t length = a->kind->get(a->work, a->fired, a->row);
   batch->effort = &a->stats.inner;
-  batch->tick = worker_is_overdue;
+  batch->tick = worker_tick_overdue;
   batch->context = a->worker;
   for (int32_t left = 1; left == 1;) {
     batch->n = 0;

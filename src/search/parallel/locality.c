@@ -42,7 +42,7 @@ static void count_changes(struct choice *c) {
   const struct ts *ts = c->team->whole.ts;
   struct worker *w = &c->partition->worker;
   struct ts_batch batch = w->walk;
-  batch.tick = worker_is_overdue;
+  batch.tick = worker_tick_overdue;
   batch.context = w;
   for (uint32_t i = 0; i < c->sample.n && !worker_is_overdue(w); i++) {
     const uint8_t *row = c->sample.rows + i * c->sample.stride;

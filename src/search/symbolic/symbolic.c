@@ -39,6 +39,7 @@ static void check_in(void *symbolic) {
   const uint64_t bytes = budget_used_all(s->race.budget);
   s->peak_bytes = bytes > s->peak_bytes ? bytes : s->peak_bytes;
   r->stats.sets.bytes = s->peak_bytes;
+  clock_spend((r->work - s->progress.sets.work) * SYMBOLIC_WORK_COST);
   r->stats.seconds += clock_now() - s->resumed;
   r->stats.memory.resident = budget_peak_resident();
   r->stats.sets.work = r->work;

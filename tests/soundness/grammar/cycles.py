@@ -5,6 +5,7 @@
 
 Half of the models are small loops whose verdicts often depend on fairness; the others come from the grammars of run.py.
 Verdicts must agree, and lassos must replay and be fair. Every other model has garbage collected at every chance.
+Under one kind of fairness, each also goes through the plain command, as in engines.py.
 """
 import random
 import re
@@ -20,7 +21,7 @@ from searches import Failure, Unusable
 
 FAIRNESS = ["none", "weak", "strong"]
 MIN_SHARES = {"holds on sets": 0.2, "lasso on sets": 0.2, "finite error on sets": 0.02, "weak decides": 0.02,
-              "strong decides": 0.003}
+              "strong decides": 0.003, "plan first: symbolic": 0.3, "plan last: explicit, beside sets": 0.3}
 FORMULAS = ["[] <> {0}", "[] <> {0}", "<> {0}", "[] ({0} -> <> {1})", "[] ({0} -> <> {1})", "<> [] {0}", "{0} U {1}",
             "([] <> {0}) -> ([] <> {1})", "([] <> {0} && [] <> {1}) -> <> [] {2}", "[] ({0} -> X {1})",
             "[] ({0} -> X <> {1})", "[] ({0} -> ({1} U {2}))"]
@@ -100,6 +101,9 @@ def test(args, seed):
             trial = "compare_cycles", ["none" if seed % 3 == 0 else "auto", fairness]
             try:
                 verdicts.append(searches.compare_cycles(*trial[1]))
+                if fairness == FAIRNESS[seed // 3 % 3]:
+                    trial = "compare_plans", [engines.SCALES[seed // 2 % 4], ["--fairness", fairness], False]
+                    searches.compare_plans(*trial[1])
             except Unusable:
                 return {"unusable"}
             except Failure as failure:

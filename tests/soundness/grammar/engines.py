@@ -5,6 +5,8 @@
 
 Verdicts must agree and trails must replay. Without an error, so must the unreached statements, and without reductions
 the counts. In turn, garbage is collected at every chance, and paths are retraced instead of found by rings.
+Each model also goes through the plain command with scaled thresholds: on two cores with either engine first,
+and on one.
 """
 import argparse
 import os
@@ -19,18 +21,21 @@ from searches import Failure, Searches, Unusable
 
 FAMILIES = ["promela", "collisions", "dve", "promela", "replicated-promela", "collisions", "replicated-dve", "promela"]
 STRESS = ["", "collect", "retrace", "collect,retrace", ""]
-MIN_SHARES = {"counted": 0.15, "verified": 0.15, "violated": 0.15, "claim": 0.02}
+MIN_SHARES = {"counted": 0.15, "verified": 0.15, "violated": 0.15, "claim": 0.02,
+              "plan first: symbolic": 0.4, "plan last: explicit, beside sets": 0.3, "plan alone: symbolic": 0.1}
+# First searches of one, three and ten states.
+SCALES = [100000, 100000, 40000, 10000]
 
 
 class Engines(Searches):
-    stress = ""
+    stress, plan = "", {}
 
     def environment(self):
-        return {**os.environ, "CAIRN_SYMBOLIC": self.stress}
+        return {**os.environ, "CAIRN_SYMBOLIC": self.stress, **self.plan}
 
-    def symbolic(self, options, safety):
+    def symbolic(self, options, safety, engine=("--engine", "symbolic")):
         self.writes_trails = True
-        answer = self.reduced(["--engine", "symbolic", "--force", *options], safety=safety)
+        answer = self.reduced([*engine, "--force", *options], safety=safety)
         self.writes_trails = False
         for claim in answer["claims"]:
             if claim["trail"] and (done := self.run(self.model, "trail", [claim["trail"]])).returncode != 0:
@@ -55,6 +60,23 @@ class Engines(Searches):
             if answer["error"]["length"] > plain["error"]["length"] and "atomic" not in self.model.text:
                 raise Failure("a longer trail", options, f"{answer['error']}, but {plain['error']} explicitly")
 
+    def compare_plans(self, scale, common, safety):
+        plain = self.plain(*common, safety=safety)
+        for way, cores in ("first", "2"), ("last", "2"), ("alone", "1"):
+            self.plan = {"CAIRN_SCALE": str(scale), "CAIRN_CPUS": cores, "CAIRN_SYMBOLIC": f"{self.stress},{way}"}
+            try:
+                answer = self.symbolic(common, safety, engine=())
+                self.compare_claims(common, answer["claims"], plain["claims"])
+                if safety and plain["verdict"] == "verified":
+                    self.compare_unreached(common, answer, plain)
+                if way == "last" and answer["engine"] != "explicit":
+                    raise Failure("another engine", common, answer["verdict"])
+            except Failure as failure:
+                raise Failure(failure.kind, ["=".join(pair) for pair in self.plan.items()], failure) from None
+            beside = ", beside sets" * bool(answer["engine"] == "explicit" and answer["sets"])
+            self.notes.add(f"plan {way}: {answer['engine']}{beside}")
+        self.plan = {}
+
     def compare_all(self, options):
         plain = self.plain()
         answer = self.symbolic(options, False)
@@ -66,16 +88,19 @@ class Engines(Searches):
 def trials(seed, model):
     """Most models have an error soon, so they are also searched without their assertions and deadlocks."""
     options = ["--plan", "none" if seed % 3 > 0 else "auto"]
+    scale = SCALES[seed // len(FAMILIES) % len(SCALES)]
     yield model, ("compare_safety_of", [options, []])
     if model.has_claims:
         yield model, ("compare_all", [options])
+    yield model, ("compare_plans", [scale, [], not model.has_claims])
     if model.suffix == ".pml":
         calm = Model(model.marked.replace("assert(", "_ = ("), ".pml")
         yield calm, ("compare_safety_of", [options, ["--no-deadlock"]])
+        yield calm, ("compare_plans", [scale, ["--no-deadlock"], True])
 
 
 def test(args, seed):
-    notes = set()
+    notes, searches = set(), {}
     kind = type("Stressed", (Engines,), {"stress": STRESS[seed % len(STRESS)]})
     whole = run.FAMILIES[FAMILIES[seed % len(FAMILIES)]](seed, None)
     if "system sync" in whole.text:
@@ -83,7 +108,7 @@ def test(args, seed):
     with tempfile.TemporaryDirectory() as folder:
         for model, trial in trials(seed, whole):
             try:
-                getattr(kind(args.cairn, folder, model, notes), trial[0])(*trial[1])
+                getattr(searches.setdefault(model.text, kind(args.cairn, folder, model, notes)), trial[0])(*trial[1])
             except Unusable:
                 return notes or {"unusable"}
             except Failure as failure:
@@ -110,7 +135,10 @@ def main(test_seed, min_shares):
             for notes in pool.map(lambda seed: test_seed(args, seed), seeds):
                 counts.update(notes)
     print("models with: " + ", ".join(f"{note} {counts[note]}" for note in sorted(counts)))
-    rare = [note for note, share in min_shares.items() if total >= run.MIN_SAMPLE and counts[note] < share * total]
+    # A small sample must reach a third of each share, rounded down.
+    counts["a comparison"], scale = total - counts["unusable"], total if total >= run.MIN_SAMPLE else total / 3
+    rare = [note for note, share in min_shares.items() if counts[note] < int(share * scale)]
+    rare += ["a comparison"] * (counts["a comparison"] < 0.7 * total)
     for note in [] if counts["failed"] else rare:
         print(f"FAIL: only {counts[note]} of {total} models have: {note}")
     print(f"{total - counts['unusable'] - counts['failed']} passed, {counts['failed']} failed")

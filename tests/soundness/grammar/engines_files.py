@@ -234,7 +234,7 @@ def main():
     counts = Counter(note for model in models for note in test(args, model))
     passed, failed = counts.pop("passed", 0), counts.pop("failed", 0)
     print("models with: " + ", ".join(f"{note} {counts[note]}" for note in sorted(counts)))
-    print(f"{passed} passed, {failed} failed, {len(models) - passed - failed} skipped")
+    print(f"{passed} passed, {failed} failed, {len(models) - passed - failed} left out")
     return 1 if failed or 2 * passed <= len(models) - counts["unfinished"] or not passed else 0
 
 

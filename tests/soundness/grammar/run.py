@@ -157,7 +157,7 @@ def test(args, seed):
 
 def judge(counts, total, is_mixed):
     """What is wrong with the sample as a whole."""
-    if counts["unusable"] == total or (total >= MIN_SAMPLE and counts["unusable"] > MAX_UNUSABLE * total):
+    if counts["unusable"] > total / 3 or (total >= MIN_SAMPLE and counts["unusable"] > MAX_UNUSABLE * total):
         yield f"{counts['unusable']} of {total} models are rejected or too large"
     for note, share in MIN_SHARES.items() if total >= MIN_SAMPLE and is_mixed else []:
         if counts[note] < share * total:

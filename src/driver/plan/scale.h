@@ -1,0 +1,26 @@
+/* scale.h - the thresholds of the scheduler, as tests scale them.
+ *
+ * CAIRN_SCALE=N divides them by N, so that a small model passes through the stages of one that
+ * is N times larger.
+ */
+#ifndef CAIRN_DRIVER_PLAN_SCALE_H
+#define CAIRN_DRIVER_PLAN_SCALE_H
+
+#include "options/options.h"
+
+#include <stdlib.h>
+
+/* Rounds up, since a bound of 0 usually means none. */
+static inline uint64_t scale_threshold(uint64_t threshold) {
+  const char *text = getenv("CAIRN_SCALE");
+  const long long n = text == NULL ? 1 : strtoll(text, NULL, 10);
+  return n > 1 && threshold > 0 ? (threshold - 1) / (uint64_t)n + 1 : threshold;
+}
+
+/* The state limit of a first search: --plan-after, or its scaled default. */
+static inline uint64_t scale_first_states(const struct options *o) {
+  const struct option_value *after = &o->value[OPTION_PLAN_AFTER];
+  return after->given ? after->number : scale_threshold(after->number);
+}
+
+#endif
