@@ -13,8 +13,7 @@ from harness import large, main
 
 INPUTS = Path(__file__).resolve().parent.parent / "faults" / "inputs"
 EXPLICIT = ["--engine", "explicit"]
-NARROW, CHAIN, BURIED = (str(INPUTS / name) for name in (
-    "narrow-levels-many-threads.pml", "owcty-chain-of-rounds.pml", "clock-buries-shallow-error.pml"))
+NARROW, CHAIN, BURIED = "narrow.pml", "chain.pml", str(INPUTS / "clock-buries-shallow-error.pml")
 
 # Each event takes LOOPS iterations in a state of WIDTH bytes. The unread variable gives the plan a reduction.
 COSTLY = """byte pad[WIDTH], unread; int n;
@@ -44,12 +43,19 @@ active proctype P() { end: do :: d_step { x < N -> x++ } :: d_step { y < N -> y+
 """
 # STEPS narrow levels, and then a grid of wide ones.
 FUNNEL = """int n; byte v[5];
-#define UP(i) :: d_step { v[i] < 19 -> v[i]++ }
+#define UP(i) :: d_step { v[i] < 9 -> v[i]++ }
 active proctype P() {
   do :: d_step { n < STEPS -> n++ } :: n == STEPS -> break od;
   end: do UP(0) UP(1) UP(2) UP(3) UP(4) od
 }
 """
+
+
+def scale(t):
+    """A 32nd of the thresholds, and two models of about that part of their size."""
+    t.environment["CAIRN_SCALE"] = "32"
+    t.file(NARROW, (INPUTS / "narrow-levels-many-threads.pml").read_text().replace("300000", "9400"))
+    t.file(CHAIN, (INPUTS / "owcty-chain-of-rounds.pml").read_text().replace("100000", "3100"))
 
 
 def counts(answer):
@@ -71,38 +77,42 @@ def costly(kind, width, loops, last):
 def is_cut_short(t, *words):
     """Whether a model below the state limit needs more than the first stage."""
     answer = t.check(*words)
-    assert answer["states"]["stored"] < 100000
+    assert answer["states"]["stored"] < 3125
     return answer["totals"]["searches"] > 1
 
 
 def check_long_sequences_end_the_first_stage(t):
+    scale(t)
     t.file("m.pml", COSTLY)
     t.environment["CAIRN_CPUS"] = "2"
-    assert is_cut_short(t, *costly("atomic", 600, 100, 21000))
-    assert is_cut_short(t, *costly("d_step", 1, 1000, 70000))
+    assert is_cut_short(t, *costly("atomic", 600, 100, 660))
+    assert is_cut_short(t, *costly("d_step", 1, 1000, 2200))
 
 
 def check_wide_states_end_the_first_stage(t):
-    steps = "".join(f":: d_step {{ n = (n + {i} * pad[23999]) % 9000; unread = 1 }}\n" for i in range(1, 65))
+    scale(t)
+    steps = "".join(f":: d_step {{ n = (n + {i} * pad[23999]) % 280; unread = 1 }}\n" for i in range(1, 65))
     t.file("m.pml", f"byte pad[24000], unread; short n; active proctype P() {{ pad[23999] = 1; do {steps} od }}")
     assert is_cut_short(t, "m.pml")
 
 
 def check_a_cheap_model_stays_in_the_first_stage(t):
+    scale(t)
     t.file("m.pml", COSTLY)
-    for words in costly("atomic", 1, 100, 20000), costly("d_step", 2000, 500, 20000):
+    for words in costly("atomic", 1, 100, 625), costly("d_step", 2000, 500, 625):
         answer = t.check(*words)
         assert answer["totals"]["searches"] == 1 and counts(answer) == counts(t.check(*words, "--plan", "none"))
 
 
 def check_a_large_model_has_one_first_stage(t):
     """Reduction leaves a few states, so the first searches are nearly all of the work."""
+    scale(t)
     claims = "".join(f"ltl p{i} {{ [] <> (g < {i + 1}) }}\n" for i in range(8))
     t.file("m.pml", "byte g; active [20] proctype P() { byte x; x = 1; end: x == 2 }\n" + claims +
            "ltl no { <> (g == 1) }")
     answer = t.check("m.pml", status=1)
     assert [c["verdict"] for c in answer["claims"]] == ["verified"] * 9 + ["violated"]
-    assert answer["claims"][-1]["stage"] == "plain" and 100000 < answer["totals"]["states"] < 125000
+    assert answer["claims"][-1]["stage"] == "plain" and 3125 < answer["totals"]["states"] < 4200
 
 
 def check_large_products_leave_a_small_model_its_first_stages(t):
@@ -178,7 +188,7 @@ def check_the_plain_search_goes_on(t):
 @large
 def check_the_plain_search_goes_on_for_riders(t):
     t.file("m.pml", Path(BURIED).read_text().replace("assert(up < 5)", "skip") + "ltl low { [] (up < 5) }")
-    safety, low = t.check("m.pml", "--plan", "auto", "--max-states", "4000000", "--memory", "2G", status=1)["claims"]
+    safety, low = t.check("m.pml", "--plan", "auto", "--max-states", "1500000", "--memory", "2G", status=1)["claims"]
     assert (safety["verdict"], low["verdict"], low["stage"]) == ("inconclusive", "violated", "plain")
     t.run("trail", "m.pml", "m.trail")
 
@@ -190,6 +200,7 @@ def check_the_plain_search_has_a_small_share(t):
 
 
 def check_slow_threads_are_given_up(t):
+    scale(t)
     for words in [NARROW, *EXPLICIT], [CHAIN, "--claim", "settles"]:
         t.environment["CAIRN_CPUS"] = "1"
         alone = t.check(*words, "--memory", "4G")
@@ -206,40 +217,41 @@ def check_slow_threads_are_given_up(t):
 
 def check_many_passes_over_wide_levels_are_given_up(t):
     """Every round has plenty of work, but OWCTY removes only one link of the chain in each pass."""
+    scale(t)
     t.file("m.pml", "byte n, a, b; bit busy; ltl settles { <> [] (busy == 0) }\n"
-           "active proctype P() { do :: n < 60 -> busy = 1; busy = 0; n++\n"
-           "  :: a = (a + 1) % 40 :: b = (b + 1) % 40 :: a + b < 0 od }")
+           "active proctype P() { do :: n < 30 -> busy = 1; busy = 0; n++\n"
+           "  :: a = (a + 1) % 16 :: b = (b + 1) % 16 :: a + b < 0 od }")
     t.environment["CAIRN_CPUS"] = "4"
-    assert "poor progress on 4" in plan_line(t, "m.pml", "--claim", "settles", "--plan-after", "1000", "--memory", "1G",
+    assert "poor progress on 4" in plan_line(t, "m.pml", "--claim", "settles", "--plan-after", "100", "--memory", "1G",
                                              "--engine", "explicit")
 
 
-@large
 def check_threads_that_were_asked_for_stay(t):
+    scale(t)
     t.environment["CAIRN_CPUS"] = "4"
     assert t.check(NARROW, "--threads", "2")["parallel"]["partitions"] == 2
-    t.check(NARROW, "--threads", "2", "--plan", "auto", "--plan-after", "100", "--max-visits", "2000", "--checkpoint",
+    t.check(NARROW, "--threads", "2", "--plan", "auto", "--plan-after", "100", "--max-visits", "200", "--checkpoint",
             "c,0.000001", status=3)
     assert t.check(NARROW, "--resume", "c")["parallel"]["partitions"] == 2
 
 
-@large
 def check_threads_stay_on_wide_levels_and_return_to_them(t):
+    scale(t)
     t.file("m.pml", FUNNEL)
     t.environment["CAIRN_CPUS"] = "2"
     searches = []
-    for steps in 10, 8000:
+    for steps in 10, 250:
         answer = t.check("m.pml", f"-DSTEPS={steps}", *EXPLICIT, "--memory", "2G")
-        assert answer["states"]["stored"] == steps + 1 + 20 ** 5 and answer["parallel"]["partitions"] == 2
+        assert answer["states"]["stored"] == steps + 1 + 10 ** 5 and answer["parallel"]["partitions"] == 2
         searches.append(answer["totals"]["searches"])
     assert searches[1] == searches[0] + 2
-    answer = t.check("m.pml", "-DSTEPS=8000", "--plan", "none", "--threads", "auto", "--memory", "2G")
+    answer = t.check("m.pml", "-DSTEPS=250", "--plan", "none", "--threads", "auto", "--memory", "2G")
     assert answer["parallel"]["partitions"] == 2 and answer["totals"]["searches"] == 3, answer["totals"]
 
 
-@large
 def check_threads_do_not_return_to_narrow_levels(t):
-    t.file("m.pml", "int n;\nactive proctype P() { end: do :: d_step { n < 3000000 -> n++ } od }\n")
+    scale(t)
+    t.file("m.pml", "int n;\nactive proctype P() { end: do :: d_step { n < 94000 -> n++ } od }\n")
     t.environment["CAIRN_CPUS"] = "4"
     answers = [t.check("m.pml", *EXPLICIT, "--memory", "2G", "--compiler", compiler) for compiler in ("tcc", "auto")]
     for answer in answers:
@@ -248,14 +260,14 @@ def check_threads_do_not_return_to_narrow_levels(t):
     assert totals(answers[0]) == totals(answers[1])
 
 
-@large
 def check_giving_up_threads_with_checkpoints(t):
     """One checkpoint holds the parallel search, and one the sequential search that has replaced it."""
+    scale(t)
     t.environment["CAIRN_CPUS"] = "4"
     for i, model in enumerate([[NARROW], [CHAIN, "--claim", "settles"]]):
-        words = [*model, "--plan", "auto", "--plan-after", "100", "--memory", "1G"]
+        words = [*model, "--plan", "auto", "--plan-after", "10", "--memory", "1G"]
         whole = t.check(*words)
-        for visits, seconds, is_parallel in ("200", ",0.000001", True), ("250000", ",0.002", False):
+        for visits, seconds, is_parallel in ("100", ",0.000001", True), ("7800", ",0.002", False):
             name = f"c{i}-{visits}"
             cut = t.check(*words, "--max-visits", visits, "--checkpoint", name + seconds, status=3)
             assert (cut["parallel"] is not None) == is_parallel
@@ -269,7 +281,7 @@ def check_very_many_paths_do_not_stall_a_round(t):
            "  atomic { do :: i < 30 -> i++; if :: x = x * 2 :: x = x * 2 + 1 fi :: else -> break od }; x > 5 }\n"
            "active proctype A() { atomic { s == 0 -> s = 1 }; assert(false) }")
     for threads in "1", "2", "3", "8":
-        answer = t.check("m.pml", "--plan", "none", "--threads", threads, "--time", "20", status=1)
+        answer = t.check("m.pml", "--plan", "none", "--threads", threads, status=1)
         assert answer["error"]["length"] == 2 and answer["events"] < 20000, answer["events"]
 
 

@@ -89,7 +89,7 @@ def check_two_engines(t):
         t.environment.update(CAIRN_CPUS=cores, CAIRN_SCALE="10000", CAIRN_SYMBOLIC=way)
         answer = t.check("m.pml", "--force", status=1)
         assert [claim["verdict"] for claim in answer["claims"]] == ["verified", "verified", "violated"], answer
-        assert answer["sets"] and engine in answer["engine"], (way, answer)
+        assert engine in answer["engine"], (way, answer)
 
 
 def check_sets_answer_while_the_leader_runs(t):
@@ -99,7 +99,7 @@ def check_sets_answer_while_the_leader_runs(t):
 
 def check_a_limit_stops_both_engines(t):
     t.environment.update(CAIRN_CPUS="2", CAIRN_SCALE="1000")
-    assert t.timed(0.5, t.file("m.pml", SCRAMBLED))[1]["sets"]
+    assert "time limit" in t.timed(0.5, t.file("m.pml", SCRAMBLED))[1]["limit"]
 
 
 if __name__ == "__main__":

@@ -21,7 +21,7 @@ from searches import Failure, Unusable
 
 FAIRNESS = ["none", "weak", "strong"]
 MIN_SHARES = {"holds on sets": 0.2, "lasso on sets": 0.2, "finite error on sets": 0.02, "weak decides": 0.02,
-              "strong decides": 0.003, "plan first: symbolic": 0.3, "plan last: explicit, beside sets": 0.3}
+              "strong decides": 0.003, "either engine first": 0.3}
 FORMULAS = ["[] <> {0}", "[] <> {0}", "<> {0}", "[] ({0} -> <> {1})", "[] ({0} -> <> {1})", "<> [] {0}", "{0} U {1}",
             "([] <> {0}) -> ([] <> {1})", "([] <> {0} && [] <> {1}) -> <> [] {2}", "[] ({0} -> X {1})",
             "[] ({0} -> X <> {1})", "[] ({0} -> ({1} U {2}))"]

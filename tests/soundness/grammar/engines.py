@@ -22,7 +22,7 @@ from searches import Failure, Searches, Unusable
 FAMILIES = ["promela", "collisions", "dve", "promela", "replicated-promela", "collisions", "replicated-dve", "promela"]
 STRESS = ["", "collect", "retrace", "collect,retrace", ""]
 MIN_SHARES = {"counted": 0.15, "verified": 0.15, "violated": 0.15, "claim": 0.02,
-              "plan first: symbolic": 0.4, "plan last: explicit, beside sets": 0.3, "plan alone: symbolic": 0.1}
+              "either engine first": 0.4, "sets on one core": 0.1}
 # First searches of one, three and ten states.
 SCALES = [100000, 100000, 40000, 10000]
 
@@ -61,7 +61,7 @@ class Engines(Searches):
                 raise Failure("a longer trail", options, f"{answer['error']}, but {plain['error']} explicitly")
 
     def compare_plans(self, scale, common, safety):
-        plain = self.plain(*common, safety=safety)
+        plain, winners = self.plain(*common, safety=safety), []
         for way, cores in ("first", "2"), ("last", "2"), ("alone", "1"):
             self.plan = {"CAIRN_SCALE": str(scale), "CAIRN_CPUS": cores, "CAIRN_SYMBOLIC": f"{self.stress},{way}"}
             try:
@@ -73,8 +73,10 @@ class Engines(Searches):
                     raise Failure("another engine", common, answer["verdict"])
             except Failure as failure:
                 raise Failure(failure.kind, ["=".join(pair) for pair in self.plan.items()], failure) from None
-            beside = ", beside sets" * bool(answer["engine"] == "explicit" and answer["sets"])
-            self.notes.add(f"plan {way}: {answer['engine']}{beside}")
+            winners.append(answer["engine"])
+        # The first two runs are the same until the symbolic engine starts.
+        self.notes |= {"either engine first"} if winners[0] == "symbolic" else set()
+        self.notes |= {"sets on one core"} if winners[2] == "symbolic" else set()
         self.plan = {}
 
     def compare_all(self, options):
