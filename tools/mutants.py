@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """mutants.py - applies small wrong changes to the program, and reports those that no test catches.
 
-    mutants.py [--folder FOLDER] [--quick | --parts] [--trust] [--go-on] [--same] [--list] [--check] [WORD…]
+    mutants.py [--folder FOLDER] [--quick | --parts] [--trust] [--go-on] [--same] [--list] [--check]
+               [--sample N [--seed S]] [WORD…]
 
 tests/mutants/*.mutants hold the changes. Each names a function and the text of a line in
 it, so that it survives that code moves:
@@ -19,20 +20,24 @@ The tree is copied to FOLDER (build/mutants) and built there. Each mutant is bui
 tests named, then by those of its part (PARTS), the quickest first, then by all others; the first line
 that reports a failure ends it. A test is run without any mutant when it is first needed (its time is kept in
 FOLDER): one that fails is left out, and one that takes ten times as long as then has caught a
-mutant, too.
+mutant, too. The suite `long` is left out, since CI does not run it.
 
 --parts: not by all others, which is enough while tests are written. --quick: only by those named, if any.
 --trust: tests that passed without any mutant in FOLDER before are believed to do so still. --go-on: what
 was caught in FOLDER before is not run again. --same: mutants that are said to change nothing are run, and
 one that is caught is an error.
 --check: only look whether each text is found, as `make check` does. WORD…: only mutants whose name or
-place contains one of them. A mutant whose text is not found, or that does not compile, is an error.
+place contains one of them; NAME.mutants is just that file. A mutant whose text is not found, or that does not
+compile, is an error.
+--sample: only N of these, drawn at random from those without `same`; --seed (1) selects the draw.
 Exit status 1 if a mutant lives. It takes hours: this is run by hand (`make mutants`).
 """
 
 import argparse
+import functools
 import json
 import os
+import random
 import re
 import shutil
 import signal
@@ -48,6 +53,8 @@ PARTS = {  # folders under src, the longest that fits counts: tests that are abo
     "base": ["base"],
     "ts": ["ts", "hash", "pack", "product", "independence", "reductions", "search", "compiled models", "models"],
     "ir": ["ir", "emit", "run", "compiled models", "dve", "models", "promela cases", "promela counts"],
+    "ir/step": ["step", "compiled models", "models"],
+    "search/symbolic": ["symbolic", "cli-symbolic"],
     "native": ["native", "emit", "run", "compiled models", "models", "promela cases"],
     "store": ["store", "cut", "cleary", "lossy", "move", "search", "effects", "stores"],
     "search": ["search", "forget", "reduce", "move", "effects", "soundness", "pressure", "models", "checkpoint"],
@@ -57,10 +64,10 @@ PARTS = {  # folders under src, the longest that fits counts: tests that are abo
     "lang/pnml": NETS,
     "lang/ltl": ["ltl", "words", "sizes", "cli-automaton", "ltl verdicts", "ltl syntax beside spin"],
 }
-PARTS.update(options=PARTS["cli"], driver=PARTS["cli"] + ["cli-claims", "cli-soundness"], library=["library"],
-             bench=["bench", "cli-bench"])
+PARTS.update(options=PARTS["cli"], driver=PARTS["cli"] + ["schedule", "cli-claims", "cli-soundness"],
+             library=["library"], bench=["bench", "cli-bench"])
 FAILURE = re.compile(r"\[  FAILED  \]|FAIL(ED)?\b|\d+ passed, [1-9]\d* failed")
-NEVER = {"lint", "structure", "fuzz"}  # suites that look at text
+NEVER = {"lint", "structure", "fuzz", "long"}  # suites that look at text, or that CI does not run
 
 
 class Mutant:
@@ -107,7 +114,7 @@ def body_of(lines, function):
         return 0, len(lines)
     begins = re.compile(r"^[A-Za-z_].*\b%s\(" % re.escape(function))
     for i, line in enumerate(lines):
-        if not begins.match(line):
+        if function not in line or not begins.match(line):
             continue
         for end in range(i, len(lines)):
             if lines[end].rstrip().endswith(";") and not any("{" in l for l in lines[i:end + 1]):
@@ -117,11 +124,18 @@ def body_of(lines, function):
     return None
 
 
-def places(paths, mutant):
+@functools.cache
+def sources(root):
+    """(path, base name, text) of each source file, read before any is changed."""
+    return [(p, p.name, p.read_text(encoding="utf-8")) for p in sorted((root / "src").rglob("*"))
+            if p.suffix in (".c", ".h", ".inc")]
+
+
+def places(files, mutant):
     """Where the text is: (path, lines with the change); and whether there is such a function."""
     found, seen, n = [], False, len(mutant.old)
-    for path in paths:
-        lines = path.read_text(encoding="utf-8").splitlines()
+    for path, text in files:
+        lines = text.splitlines()
         body = body_of(lines, mutant.function)
         if body is None:
             continue
@@ -135,10 +149,9 @@ def places(paths, mutant):
 def find(root, mutant):
     """(path, lines with the change), or a sentence that says why not. A function may have moved
     to another file."""
-    everywhere = sorted(p for p in (root / "src").rglob("*") if p.suffix in (".c", ".h", ".inc"))
-    found, seen = places([p for p in everywhere if p.name == mutant.file], mutant)
+    found, seen = places([(p, text) for p, name, text in sources(root) if name == mutant.file], mutant)
     if not seen and mutant.function != "*":
-        found, seen = places(everywhere, mutant)
+        found, seen = places([(p, text) for p, _, text in sources(root) if mutant.function in text], mutant)
     if len(found) == 1:
         return found[0]
     if not seen:
@@ -160,6 +173,7 @@ class Tree:
         self.copy()
         shared = Path(os.environ.get("CAIRN_SHARED", ROOT.parent / "shared")).resolve()
         self.env = {**os.environ, "CAIRN_SHARED": str(shared), "PYTHONUNBUFFERED": "1",
+                    "CAIRN_CPUS": "1",  # as in Meson's test setup, which introspection does not show
                     "TMPDIR": str(folder / "tmp"), "XDG_CACHE_HOME": str(folder / "tmp" / "cache")}
         if not (folder / "shared").exists() and shared.is_dir():
             (folder / "shared").symlink_to(shared)  # where some tests look for it
@@ -302,11 +316,19 @@ def main():
     parser.add_argument("--same", action="store_true")
     parser.add_argument("--list", action="store_true")
     parser.add_argument("--check", action="store_true")
+    parser.add_argument("--sample", type=int)
+    parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("words", nargs="*")
     args = parser.parse_args()
     mutants, wrong = read_mutants(sorted((ROOT / "tests" / "mutants").glob("*.mutants")))
     mutants = [m for m in mutants if not args.words
-               or any(w in " ".join((m.name, m.where, m.file, m.function)) for w in args.words)]
+               or any(m.where.startswith(w) if ".mutants" in w else w in " ".join((m.name, m.where, m.file, m.function))
+                      for w in args.words)]
+    if args.sample is not None:
+        mutants = [m for m in mutants if not m.same]
+        if not 0 < args.sample <= len(mutants):
+            parser.error("--sample must be between 1 and the %d mutants selected" % len(mutants))
+        mutants = sorted(random.Random(args.seed).sample(mutants, args.sample), key=mutants.index)
     wrong += ["%s: %s: %s" % (m.where, m.name, place) for m in mutants
               if isinstance(place := find(ROOT, m), str)]
     for line in wrong:
