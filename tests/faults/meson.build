@@ -1,5 +1,6 @@
 # Inputs that invite a false "verified" or a crash.
 test('faults', python, args: [files('run.py'), cairn], suite: 'cli', timeout: 600, priority: 30)
+test('proofs', python, args: [files('run.py'), cairn, '--table', files('proofs.tsv')], suite: 'cli', timeout: 120)
 test('cli-soundness', python,
   args: [files('../cli/soundness.py'), cli_args], suite: 'cli', timeout: 300)
 random_verdicts = files('../promela/random_verdicts.py')

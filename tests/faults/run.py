@@ -1,12 +1,15 @@
 #!/usr/bin/env python3
 """Commands on inputs that invite a wrong answer.
 
-    run.py CAIRN
+    run.py CAIRN [--table FILE] [WORD...]
 
-Each row of expected.tsv is run by bash in a copy of inputs/. Its exit status must be one of `status`. Its output
-must match the regular expression `output`, or must not if that starts with "!".
+Each row of the table (expected.tsv) is run by bash in a copy of inputs/, with tests/ in $TESTS. Its exit status must be
+one of `status`. Its output must match the regular expression `output`, or must not if that starts with "!". Words
+select the rows whose command contains one of them.
 """
+import argparse
 import csv
+import operator
 import os
 import re
 import shutil
@@ -16,12 +19,26 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+STAMP = operator.attrgetter("st_mtime_ns", "st_size", "st_mode")
 
 
-def passes(row, cairn):
+def link_inputs(source, stock, folder):
+    """Hard links are much cheaper than copies. They lead to a stock of copies, renewed if a row has changed them."""
+    for entry in os.scandir(source):
+        copy, link = f"{stock}/{entry.name}", f"{folder}/{entry.name}"
+        if entry.is_dir():
+            shutil.copytree(entry, link)
+            continue
+        if not os.path.exists(copy) or STAMP(os.stat(copy)) != STAMP(entry.stat()):
+            Path(copy).unlink(missing_ok=True)
+            shutil.copy2(entry, copy)
+        os.link(copy, link)
+
+
+def passes(row, cairn, stock):
     with tempfile.TemporaryDirectory() as folder:
-        shutil.copytree(HERE / "inputs", folder, dirs_exist_ok=True)
-        env = dict(os.environ, PATH=f"{cairn.parent}:{os.environ['PATH']}", XDG_CACHE_HOME=folder)
+        link_inputs(HERE / "inputs", stock, folder)
+        env = dict(os.environ, PATH=f"{cairn.parent}:{os.environ['PATH']}", XDG_CACHE_HOME=folder, TESTS=HERE.parent)
         done = subprocess.run(["bash", "-c", row["command"]], cwd=folder, env=env, text=True, timeout=300,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
     pattern = row["output"] or ""
@@ -33,9 +50,16 @@ def passes(row, cairn):
 
 
 def main():
-    with open(HERE / "expected.tsv", encoding="utf-8") as table:
-        rows = list(csv.DictReader(table, delimiter="\t", quoting=csv.QUOTE_NONE))
-    passed = sum(passes(row, Path(sys.argv[1]).resolve()) for row in rows)
+    parser = argparse.ArgumentParser()
+    parser.add_argument("cairn", type=Path)
+    parser.add_argument("--table", default=HERE / "expected.tsv")
+    parser.add_argument("words", nargs="*", default=[""])
+    args = parser.parse_intermixed_args()
+    with open(args.table, encoding="utf-8") as table:
+        rows = [row for row in csv.DictReader(table, delimiter="\t", quoting=csv.QUOTE_NONE)
+                if any(word in row["command"] for word in args.words)]
+    with tempfile.TemporaryDirectory() as stock:
+        passed = sum(passes(row, args.cairn.resolve(), stock) for row in rows)
     print(f"{passed} passed, {len(rows) - passed} failed")
     return 0 if 0 < passed == len(rows) else 1
 
