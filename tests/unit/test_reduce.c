@@ -5,6 +5,7 @@
  * s3 by b and from s5 by a, and both times the path is not in normal form. What the text
  * says of the figure determines the edges here, closed under the diamond.
  */
+#include "search/core.h"
 #include "search/frontier/frontier.h"
 #include "search/frontier/origins.h"
 #include "search/reduce/por/cost_model.h"
@@ -338,10 +339,45 @@ static void test_no_memory(void **state) {
   }
 }
 
+/* In a product, a strategy that the cost model rests is still tried before a later one, or else
+ * a state of the system could get two different reduced sets. */
+static void test_product_strategies(void **state) {
+  (void)state;
+  static const unsigned with_earlier[] = {0, 1, 3, 3, 7, 7, 7, 7};
+  struct budget *budget = budget_open(0);
+  struct ts ts = {.shape = &shape, .code = &code};
+  struct search_options options = {.order.kind = frontier_by_name("dfs"),
+                                   .reduce.kind = named("por")};
+  struct search search = {.ts = &ts, .options = &options, .hash = hash_open(&shape, 0, budget)};
+  struct rows rows;
+  const struct open open = {.row = (uint8_t[64]){0}, .length = 1, .into = &rows};
+  assert_true(rows_open(&rows, &shape, budget, 16));
+  options.reduce.always = true;
+  for (unsigned way = 0; way < 64; way++) {
+    struct worker w = {.search = &search};
+    options.reduce.disabled = way / 8;
+    assert_true(reducer_open(&w.reducer, &shape, &options, budget));
+    w.reducer.has_fixed_sets = true;
+    const unsigned tries = w.reducer.cost_model.tries &= way % 8;
+    rows.batch.n = 0;
+    worker_fire_reduced(&w, &open, &(struct ts_event){0, 0});
+    for (unsigned i = 0; i < POR_STRATEGIES; i++)
+      assert_int_equal(w.reducer.cost_model.strategy[i].tried,
+                       (with_earlier[tries] & ~options.reduce.disabled) >> i & 1);
+    reducer_close(&w.reducer, budget);
+  }
+  rows_close(&rows, budget);
+  hash_close(search.hash);
+  budget_close(budget);
+}
+
 int main(void) {
-  const struct CMUnitTest tests[] = {
-      cmocka_unit_test(test_worth),        cmocka_unit_test(test_diamond),
-      cmocka_unit_test(test_origins),      cmocka_unit_test(test_tnf_misses),
-      cmocka_unit_test(test_others_cover), cmocka_unit_test(test_no_memory)};
+  const struct CMUnitTest tests[] = {cmocka_unit_test(test_worth),
+                                     cmocka_unit_test(test_diamond),
+                                     cmocka_unit_test(test_origins),
+                                     cmocka_unit_test(test_tnf_misses),
+                                     cmocka_unit_test(test_others_cover),
+                                     cmocka_unit_test(test_no_memory),
+                                     cmocka_unit_test(test_product_strategies)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }
