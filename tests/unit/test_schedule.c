@@ -1,0 +1,152 @@
+/* test_schedule.c - the slices that the scheduler gives out.
+ *
+ * This file replaces the table of activities and all of the job that schedule.c calls. The
+ * leader does 100 units of work, which cost 10 each, and stores 50 states. So its rounds come
+ * at the work 0, 1, 3, 7, 15, 31 and 63, if a tiny first search has gone before.
+ */
+#include "driver/job/restart.h"
+#include "driver/job/shared_results.h"
+#include "driver/job/sharing.h"
+#include "driver/schedule/activity.h"
+#include "driver/schedule/schedule.h"
+#include "driver/schedule/waiting.h"
+
+#include <stdarg.h>
+
+#include <cmocka.h>
+
+enum { HALF, HEAD, SAVER, GREEDY, ONCE, OVERTIME, CLOSING, ROWS };
+
+static struct scene {
+  uint32_t tasks, shares; /* open tasks; those that a slice of task 0 serves */
+  uint64_t first, first_cost, plan_after, stop_at;
+  double deadline;
+  char slices[ROWS][80]; /* by row: their costs, with a "j" for each join */
+} scene;
+
+static uint32_t shares(const struct activity_slice *s) {
+  return s->task == 0 ? scene.shares : 0;
+}
+
+static uint64_t run(const struct activity_slice *s) {
+  const int row = s->argument;
+  sprintf(strchr(scene.slices[row], 0), " %u", (unsigned)s->cost);
+  return row == ONCE ? ACTIVITY_ENDED : row == SAVER ? 0 : row == GREEDY ? 130 : s->cost;
+}
+
+static void join(const struct activity_slice *s) {
+  *strchr(scene.slices[s->argument], 0) = 'j';
+}
+
+static const struct activity fake = {shares, .run = run}, joined = {shares, run, .join = join};
+const struct activity_row activities[] = {
+    {&fake, HALF, ACTIVITY_ROUND, .weight = 0.5},
+    {&fake, HEAD, ACTIVITY_ROUND, .pace = 4, .head = 400},
+    {&fake, SAVER, ACTIVITY_OPENING | ACTIVITY_ROUND, .weight = 1},
+    {&fake, GREEDY, ACTIVITY_ROUND, .weight = 1},
+    {&fake, ONCE, ACTIVITY_ROUND | ACTIVITY_CLOSING, .weight = 1},
+    {&fake, OVERTIME, ACTIVITY_OVERTIME, .weight = 0},
+    {&joined, CLOSING, ACTIVITY_CLOSING, .weight = 2},
+    {.activity = NULL}};
+
+#pragma GCC diagnostic ignored "-Wunused-parameter"
+#define STUB(declaration, result)                                                              \
+  declaration {                                                                                \
+    return result;                                                                             \
+  }
+STUB(uint64_t search_cost(const struct ts_shape *s, const struct search_stats *t,
+                          uint64_t work),
+     10 * work)
+STUB(enum search_limit job_stop_reason(const struct job *j), j->ended_by)
+STUB(uint32_t job_count_open(const struct job *j), scene.tasks)
+STUB(bool job_is_open(const struct job *j, uint32_t task), true)
+STUB(bool job_allows_nesting(const struct job *j), true)
+STUB(bool job_distrusts(const struct job *j, const struct attempt *a), false)
+STUB(uint32_t job_helped_shares(const struct job *j, uint32_t task), 0)
+STUB(uint64_t job_watch_memory(struct job *j), 10)
+STUB(bool waiting_needs_leader(const struct job *j), true)
+STUB(bool shared_results_confirm(struct job *j), false)
+STUB(uint64_t sharing_choose(const struct job *j, uint32_t task, enum plan_stage s), 0)
+STUB(bool restart_wants_threads(const struct job *j, const struct search_stats *s, uint64_t w),
+     false)
+STUB(void job_announce(struct job *j), )
+STUB(void job_discard_all(struct job *j), )
+STUB(void job_discard_stage(struct job *j, uint32_t task, enum plan_stage s), )
+STUB(void job_unwind(struct job *j, const struct attempt *a), )
+
+struct job_spent job_search(struct job *job, const struct job_request *r) {
+  static struct ts ts;
+  static struct attempt leader = {.system.ts = &ts};
+  job->leader = &leader;
+  for (uint64_t work = 0, due = 0; work < 100; work++, job->cost += 10) {
+    if (work >= due)
+      assert_true(r->pause.call(r->pause.context, &(struct search_stats){.stored = work / 2},
+                                work, &due));
+    if (work + 1 == scene.stop_at)
+      job->ended_by = SEARCH_INTERRUPTED;
+  }
+  job->leader = NULL;
+  return (struct job_spent){0};
+}
+
+static void play(struct scene s) {
+  struct budget *budget = budget_open(0);
+  struct options options = {.value[OPTION_PLAN_AFTER].number = s.plan_after};
+  struct loaded loaded = {.arena = arena_open(budget, BUDGET_MODEL)};
+  struct plan plan = {
+      .o = &options, .loaded = &loaded, .n_tasks = s.tasks, .is_automatic = true};
+  struct job_task task[5] = {{.effort = {.first = s.first, .first_cost = s.first_cost}}};
+  static struct checkpoint none;
+  struct job job = {&plan, &none, .deadline = s.deadline, .task = task};
+  scene = s;
+  schedule_open(&job);
+  schedule_lead(&job, 0, 0);
+  schedule_finish(&job);
+  schedule_close(&job);
+  arena_close(loaded.arena);
+  budget_close(budget);
+}
+
+#define assert_slices(row, costs) assert_string_equal(scene.slices[row], costs)
+
+static void credits(void **state) {
+  play((struct scene){1, 1, .first = 1});
+  assert_slices(HALF, " 5 10 20 40 80 160");
+  assert_slices(SAVER, " 0 10 30 70 150 310 630");
+  assert_slices(GREEDY, " 10 180 370"); /* in debt, and then 20 is too small a slice */
+  assert_slices(ONCE, " 10");
+  assert_slices(CLOSING, " 2000j");
+  play((struct scene){5, 2, .first = 1, .first_cost = 2});
+  assert_slices(HALF, " 1 2 4 8 16 32 64");
+}
+
+static void head_starts(void **state) {
+  play((struct scene){1, 1, .first = 1, .plan_after = 100});
+  assert_slices(HEAD, " 40 80 160 120");
+  play((struct scene){1, 1, .first = 1, .plan_after = 2}); /* the cost of 2 * 8 units of work */
+  assert_slices(HEAD, " 40 80 40");
+}
+
+static void rounds(void **state) {
+  play((struct scene){1, 1, .first = 160});
+  assert_slices(SAVER, " 0 110 330 770");
+  play((struct scene){1, 1, .plan_after = 20}); /* without a first search */
+  assert_slices(SAVER, " 0 420 850");
+  play((struct scene){1, 1, .first = 1, .stop_at = 5});
+  assert_slices(SAVER, " 0 10 30");
+  assert_slices(CLOSING, " 2000j");
+}
+
+/* One deadline has passed, and the other never comes, whatever the time is. */
+static void overtime(void **state) {
+  play((struct scene){2, 1, .deadline = 1e-9});
+  assert_slices(OVERTIME, " 0");
+  play((struct scene){2, 1, .deadline = 1e18});
+  assert_slices(OVERTIME, "");
+}
+
+int main(void) {
+  const struct CMUnitTest tests[] = {cmocka_unit_test(credits), cmocka_unit_test(head_starts),
+                                     cmocka_unit_test(rounds), cmocka_unit_test(overtime)};
+  return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,331 @@
+/* test_symbolic.c - the symbolic engine against plain sets, on random systems.
+ *
+ * A state has three cells with values from -1 to 2, so a plain set is one word. Each process
+ * has a few rules, which are cubes. Odd seeds collect garbage at every chance.
+ */
+#include "search/symbolic/branching.h"
+#include "search/symbolic/cycles.h"
+#include "search/symbolic/space.h"
+
+#include "base/bits.h"
+
+#include <stdarg.h>
+
+#include <cmocka.h>
+
+enum { CELLS = 3, STATES = 64, PROCESSES = 3, RULES = 3, ALL = PROCESSES, ATOMS = 3 };
+#define BIT(s) (UINT64_C(1) << (s))
+
+static struct dd_arc rule[PROCESSES][RULES][CELLS]; /* `child` is the cell, or TS_NONE */
+static uint64_t next[ALL + 1][STATES], atom[ATOMS], reached, dead, seed;
+static uint32_t start, verdicts[2];
+static struct space space;
+static struct diagrams *const d = &space.d;
+static atomic_bool never;
+
+/* ---- plain sets ---- */
+
+static int32_t below(int32_t n) {
+  return (int32_t)(bits_next_random(&seed) >> 33) % n;
+}
+
+static int32_t value_of(uint32_t s, uint32_t cell) {
+  return (int32_t)(s >> 2 * cell & 3) - 1;
+}
+
+static uint64_t random_set(void) {
+  const uint64_t a = bits_next_random(&seed), b = bits_next_random(&seed);
+  return below(2) ? a | b : a & b;
+}
+
+static void make_rule(struct dd_arc *arc, uint32_t process) {
+  for (uint32_t i = 0; i < CELLS; i++) {
+    const int32_t low = below(4) - 1, high = low + below(3 - low), sets = below(2);
+    const int32_t by = sets ? below(4) - 1 : below(4 - high + low) - 1 - low;
+    arc[i] = below(2) ? (struct dd_arc){low, high, by, (uint32_t)sets, i}
+                      : (struct dd_arc){-1, 2, .child = TS_NONE};
+  }
+  for (uint32_t s = 0; s < STATES; s++) {
+    uint64_t to = 1;
+    for (uint32_t i = 0; i < CELLS; i++) {
+      const int32_t v = value_of(s, i), result = arc[i].by + (arc[i].sets ? 0 : v);
+      to = v < arc[i].low || v > arc[i].high ? 0 : to << ((result + 1) << 2 * i);
+    }
+    next[process][s] |= to;
+    next[ALL][s] |= to;
+  }
+}
+
+static uint64_t step(enum direction direction, uint32_t process, uint64_t set) {
+  uint64_t result = 0;
+  for (uint32_t s = 0; s < STATES; s++)
+    if (set & (direction == FORWARD ? BIT(s) : next[process][s]))
+      result |= direction == FORWARD ? next[process][s] : BIT(s);
+  return result;
+}
+
+static uint64_t reach(enum direction direction, uint64_t set, uint64_t within) {
+  const uint64_t more = set | (step(direction, ALL, set) & within);
+  return more == set ? set : reach(direction, more, within);
+}
+
+/* The diagram of a plain set, for level 0. Equal sets must be the same node. */
+static dd diagram(uint64_t set, uint32_t level) {
+  const uint32_t base = d->top;
+  if (level == CELLS)
+    return set & 1;
+  for (int32_t v = 0; v < 4; v++)
+    dd_push_edge(d, v - 1, diagram(set >> (v << 2 * level), level + 1));
+  return dd_pop_set(d, level, base);
+}
+
+static uint64_t plain(dd set) {
+  uint64_t result = 0;
+  for (uint32_t s = 0; s < STATES; s++)
+    if (set_contains(d, set, (int32_t[]){value_of(s, 0), value_of(s, 1), value_of(s, 2)}))
+      result |= BIT(s);
+  return result;
+}
+
+/* ---- the stepper ---- */
+
+static enum stepper_end follow(const struct ts_stepper *s, uint32_t process, bool timeout,
+                               struct stepper_path *path) {
+  (void)s, (void)timeout;
+  const struct dd_arc *arc = rule[process][path->choose(path, RULES)];
+  for (uint32_t k = 0, i = process; k < CELLS; k++, i = (i + 1) % CELLS) {
+    if (arc[i].child == TS_NONE)
+      continue;
+    if (!path->is_at_least(path, i, arc[i].low) || path->is_at_least(path, i, arc[i].high + 1))
+      return TS_BLOCKED;
+    (arc[i].sets ? path->write : path->add)(path, i, arc[i].by);
+  }
+  path->execute(path, process, TS_NONE);
+  return TS_PASSED;
+}
+
+static struct ts_condition *condition(const struct ts_stepper *s, enum ts_condition_of of,
+                                      uint32_t index, struct arena *arena) {
+  return of == TS_OF_ATOM ? stepper_leaf(arena, s, index, NULL)
+                          : stepper_join(arena, TS_OR, NULL);
+}
+
+static enum stepper_end test(const struct ts_stepper *s, const struct ts_condition *leaf,
+                             struct stepper_path *path) {
+  uint64_t set = atom[leaf->index];
+  for (uint32_t i = 0; i < s->shape->n_slots; i++)
+    set >>= (path->read(path, i) + 1) << 2 * i;
+  return set & 1 ? TS_PASSED : TS_BLOCKED;
+}
+
+/* ---- steps for dd_run() ---- */
+
+#define assert_set(set, expected) assert_int_equal(set, diagram(expected, 0))
+
+static dd relation_of(uint32_t process) {
+  struct relations *r = &space.learner.relations;
+  const uint32_t target = relations_append(d, r, 1);
+  for (uint32_t k = 0; k < RULES; k++) {
+    struct dd_arc literal[CELLS];
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < CELLS; i++)
+      if (rule[process][k][i].child != TS_NONE)
+        literal[n++] = rule[process][k][i];
+    relations_add(d, r, target, literal, n);
+  }
+  relations_update(d, r);
+  return r->at[target];
+}
+
+static void operations(void *unused) {
+  (void)unused;
+  const uint64_t x = atom[0], y = atom[1], accepted = step(BACKWARD, 0, UINT64_MAX);
+  const dd a = diagram(x, 0), b = diagram(y, 0), p = relation_of(0), q = relation_of(1);
+  const dd all = relation_union(d, relation_union(d, p, q), relation_of(2));
+  assert_set(set_union(d, a, b), x | y);
+  assert_set(set_minus(d, a, b), x & ~y);
+  assert_set(set_intersection(d, a, b), x & y);
+  assert_set(set_accepted(d, a, p), x & accepted);
+  assert_set(set_without(d, a, p), x & ~accepted);
+  assert_set(set_within(d, a, q, p), x & step(BACKWARD, 1, UINT64_MAX) & ~accepted);
+  assert_set(set_image(d, a, all), step(FORWARD, ALL, x));
+  assert_set(set_step(d, FORWARD, a, b, all), step(FORWARD, ALL, x) & y);
+  assert_set(set_step(d, BACKWARD, b, a, all), step(BACKWARD, ALL, y) & x);
+  int32_t from[CELLS];
+  const uint64_t sources = x & step(BACKWARD, ALL, BIT(start));
+  assert_int_equal(set_find_predecessor(d, a, all, space.learner.initial, from, ++d->stamp),
+                   sources != 0);
+  assert_true(sources == 0 || (sources & plain(set_of_state(d, from))));
+}
+
+/* A random formula of CTL, and the states in which it holds. */
+static struct ts_condition *formula(uint32_t depth, uint64_t *holds) {
+  if (depth == 0) {
+    const uint32_t i = (uint32_t)below(ATOMS);
+    *holds = atom[i];
+    return stepper_leaf(d->arena, NULL, i, NULL);
+  }
+  const enum ts_condition_kind kinds[] = {TS_NOT, TS_NEXT,  TS_AND,
+                                          TS_OR,  TS_UNTIL, TS_ALL_UNTIL};
+  const int32_t k = below(6);
+  uint64_t a, b = 0;
+  struct ts_condition *operand = formula(depth - 1, &a);
+  operand->next = k < 2 ? NULL : formula(depth - 1, &b);
+  uint64_t always = b;
+  for (uint64_t before = 0; always != before;
+       always |= a & ~dead & ~step(BACKWARD, ALL, ~always))
+    before = always;
+  *holds =
+      (uint64_t[]){~a, step(BACKWARD, ALL, a), a & b, a | b, reach(BACKWARD, b, a), always}[k];
+  return stepper_join(d->arena, kinds[k], operand);
+}
+
+static void branching(void *graph) {
+  graph_open(graph);
+  for (uint32_t depth = 1; depth <= 3; depth++) {
+    uint64_t holds;
+    const struct ts_condition *c = formula(depth, &holds);
+    assert_int_equal(plain(branching_select(graph, space.route.initial, c)),
+                     holds & BIT(start));
+    assert_int_equal(plain(branching_select(graph, space.reached, c)), holds & reached);
+  }
+}
+
+/* Whether a fair run stays in the set and meets atoms 1 and 2 for ever. Dead states repeat. */
+static bool has_cycle(uint64_t set, enum search_fairness fairness) {
+  if (set == 0)
+    return false;
+  const uint64_t scc = reach(FORWARD, set & -set, set) & reach(BACKWARD, set & -set, set);
+  uint64_t unfair = 0;
+  for (uint32_t p = 0; p < PROCESSES && fairness != SEARCH_UNFAIR; p++) {
+    const uint64_t enabled = scc & step(BACKWARD, p, UINT64_MAX);
+    if (!(scc & step(FORWARD, p, scc)) && (fairness == SEARCH_STRONG || enabled == scc))
+      unfair |= enabled;
+  }
+  return (!unfair && (scc & atom[1]) && (scc & atom[2]) &&
+          (scc & (dead | step(FORWARD, ALL, scc)))) ||
+         has_cycle(set & ~(unfair ? unfair : scc), fairness);
+}
+
+static void cycles(void *graph) {
+  static const struct claim_cube cube[] = {{0, 0}, {1, 0}, {1 | 2, 0}, {1 | 4, 0}};
+  static const struct claim_edge edge[] = {{0, 0, 0, cube, 1, 0, 0},
+                                           {0, 1, 0, cube, 1, 0, 0},
+                                           {1, 1, 0, cube + 1, 1, 0, 0},
+                                           {1, 1, 1, cube + 2, 1, 0, 0},
+                                           {1, 1, 2, cube + 3, 1, 0, 0}};
+  const struct claim claim = {.n_states = 2,
+                              .n_marks = 2,
+                              .edge = edge,
+                              .first = (uint32_t[]){0, 2, 5},
+                              .n_atoms = ATOMS,
+                              .has_cycles = true};
+  graph_open(graph);
+  for (enum search_fairness f = SEARCH_UNFAIR; f <= SEARCH_STRONG; f++) {
+    struct pairs pairs = {graph, &claim, .fairness = f};
+    const bool expected = has_cycle(reached & atom[0], f);
+    pairs_explore(&pairs);
+    assert_int_equal(cycles_find(&pairs) != NULL, expected);
+    verdicts[expected]++;
+  }
+}
+
+/* ---- tests ---- */
+
+/* Saturation pauses often, and must never lose a state or have one too many. */
+static void saturate(void) {
+  for (uint64_t before = BIT(start); !space_is_complete(&space);
+       before = plain(space.reached)) {
+    assert_int_equal(space_continue(&space, d->work + 300), DD_FINE);
+    assert_int_equal(space_count(&space), DD_FINE);
+    assert_int_equal((plain(space.reached) | before) & reached, plain(space.reached));
+  }
+  assert_int_equal(space_conclude(&space), DD_FINE);
+  assert_int_equal(plain(space.reached), reached);
+  assert_int_equal(space.count.states, bits_count(reached));
+  assert_int_equal(plain(space.deadlocks), reached & dead);
+  assert_int_equal(d->collections > 0, d->collects_always);
+}
+
+static void random_systems(void **state) {
+  (void)state;
+  const struct ts_mover mover[] = {{.component = 0}, {.component = 1}, {.component = 2}};
+  const struct ts_action action[] = {{1, mover}, {1, mover + 1}, {1, mover + 2}};
+  const struct ts_shape shape = {
+      .n_slots = CELLS, .n_components = PROCESSES, .n_atoms = ATOMS, .action = action};
+  const struct ts ts = {.shape = &shape};
+  const struct ts_stepper stepper = {
+      &shape, NULL, PROCESSES, .follow = follow, .condition = condition, .test = test};
+  const struct symbolic_question question = {.kind = SYMBOLIC_CLAIM};
+  const struct symbolic_options options = {&question, 1, .fairness = SEARCH_WEAK};
+  struct budget *budget = budget_open(0);
+  for (uint32_t n = 0; n < 600; n++) {
+    seed = n;
+    memset(next, 0, sizeof next);
+    for (uint32_t i = 0; i < PROCESSES * RULES; i++)
+      make_rule(rule[i / RULES][i % RULES], i / RULES);
+    for (uint32_t i = 0; i < ATOMS; i++)
+      atom[i] = random_set();
+    start = (uint32_t)below(STATES);
+    reached = reach(FORWARD, BIT(start), UINT64_MAX);
+    dead = ~step(BACKWARD, ALL, UINT64_MAX);
+    const int32_t initial[] = {value_of(start, 0), value_of(start, 1), value_of(start, 2), 0};
+    space = (struct space){
+        &ts, &options, .d = {budget, CELLS, DD_MAX, &never, .collects_always = n % 2},
+        .learner = {.stepper = &stepper, .initial = initial, .cell = (uint32_t[]){0, 1, 2}}};
+    assert_int_equal(space_open(&space), DD_FINE);
+    space.graph.arena = d->arena;
+    assert_int_equal(dd_run(d, operations, NULL), DD_FINE);
+    saturate();
+    assert_int_equal(dd_run(d, branching, &space.graph), DD_FINE);
+    assert_int_equal(dd_run(d, cycles, &space.graph), DD_FINE);
+    space_close(&space);
+    space = (struct space){0};
+    assert_int_equal(budget_used(budget, BUDGET_STORE), 0);
+  }
+  budget_close(budget);
+  assert_true(verdicts[false] > 400 && verdicts[true] > 400);
+}
+
+/* 10^n_levels states, and as many nodes of garbage as of the set. */
+static void count_powers(void *set) {
+  dd *node = set;
+  *node = DD_FULL;
+  for (uint32_t level = d->n_levels; level-- > 0;) {
+    dd_node(d, DD_SET, level, &(struct dd_edge){0, *node}, 1);
+    for (int32_t v = 0; v < 10; v++)
+      dd_push_edge(d, v, *node);
+    *node = dd_pop_set(d, level, 0);
+  }
+  d->collects_always = true;
+  dd_tidy(d);
+  assert_true(count_states(d, *node, &space.count));
+}
+
+static void keep(void *set) {
+  dd_root(d, DD_SET, set);
+}
+
+/* It outgrows the first heap, its table and a word. */
+static void large_set(void **state) {
+  (void)state;
+  space = (struct space){
+      .d = {budget_open(0), 1000, DD_MAX, &never, .roots = keep, &space.reached}};
+  assert_true(dd_open(d));
+  assert_int_equal(dd_run(d, count_powers, &space.reached), DD_FINE);
+  assert_int_equal(d->made, 2000);
+  assert_int_equal(d->heap[DD_SET].n_nodes, 1000);
+  assert_int_equal(space.count.states, UINT64_MAX);
+  char digits[1002] = "1";
+  memset(digits + 1, '0', 1000);
+  assert_string_equal(space.count.digits, digits);
+  count_free(d->budget, &space.count);
+  dd_close(d);
+  budget_close(d->budget);
+}
+
+int main(void) {
+  const struct CMUnitTest tests[] = {cmocka_unit_test(random_systems),
+                                     cmocka_unit_test(large_set)};
+  return cmocka_run_group_tests(tests, NULL, NULL);
+}
