@@ -2,7 +2,9 @@
 
 import contextlib
 import json
+import lzma
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -56,6 +58,23 @@ def workspace(cairn):
     with tempfile.TemporaryDirectory() as folder:
         shutil.copytree(HERE / "models", folder, dirs_exist_ok=True)
         yield Workspace(cairn, Path(folder))
+
+
+def all_cases(every=1):
+    for path in sorted(HERE.glob("golden/*/manifest.json")):
+        for kind, entries in json.loads(path.read_text()).items():
+            for name, case in list(entries.items())[::every]:
+                yield path.parent, kind, name, case
+
+
+def one_engine(arguments):
+    """With several threads the plan's engines race, and the counts are the winner's."""
+    return " --engine explicit" * ("--plan auto" in arguments and bool(re.search("--threads [2-9]", arguments)))
+
+
+def stored(path):
+    """The contents of a golden file, which may be compressed."""
+    return path.read_bytes() if path.exists() else lzma.decompress(Path(f"{path}.xz").read_bytes())
 
 
 def summary(answer):

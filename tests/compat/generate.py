@@ -3,7 +3,8 @@
 
 With CASE names, only these trails and checkpoints are written: enough for a new file format. The name `json`
 stands for the keys of all commands.
-Stored files that are already there are kept, so that running it again only adds new cases.
+Stored files that are already there are kept, so that running it again only adds new cases. Commands, JSON keys,
+headers and examples that another release has in the same form are not stored again.
 """
 
 import json
@@ -13,7 +14,7 @@ import sys
 from pathlib import Path
 
 import cases
-from common import HERE, claims, keys, summary, workspace
+from common import HERE, all_cases, claims, keys, one_engine, summary, workspace
 
 
 def store(path, data):
@@ -24,11 +25,13 @@ def store(path, data):
 def trails(w, golden):
     for name, arguments in cases.TRAILS.items():
         if w.run(f"check {arguments} --trail {name}.trail").returncode == 1:
-            store(golden / f"{name}.trail", (w.folder / f"{name}.trail").read_bytes())
+            if not (golden / f"{name}.trail").exists():
+                store(golden / f"{name}.trail.xz", lzma.compress((w.folder / f"{name}.trail").read_bytes()))
             yield name, arguments
 
 
 def checkpoints(w, golden, table, more=""):
+    has_engines = w.run("check counters.dve --engine explicit").returncode != 2
     for name, arguments in table.items():
         # The search saves itself as often as it can, and stops at the limit without saving again.
         visits = cases.VISITS.get(name, 150)
@@ -38,7 +41,8 @@ def checkpoints(w, golden, table, more=""):
             continue
         for path in [] if (golden / f"{name}.ckpt.xz").exists() else w.folder.glob(f"{name}.ckpt*"):
             store(golden / f"{path.name}.xz", lzma.compress(path.read_bytes()))
-        assert w.run(f"check {arguments}{more} --resume {name}.ckpt --json result.json").returncode != 2, name
+        engine = one_engine(arguments) if has_engines else ""
+        assert w.run(f"check {arguments}{more}{engine} --resume {name}.ckpt --json result.json").returncode != 2, name
         answer = json.loads((w.folder / "result.json").read_text())
         yield name, {"arguments": arguments + more, "result": summary(answer), "claims": claims(answer)}
 
@@ -66,8 +70,14 @@ def bench(w, golden):
     return {"suite.tsv": w.run("bench suite.tsv --show --table tsv").stdout}
 
 
+def sources(headers, examples):
+    paths = [*sorted(headers.rglob("*.h")), *(examples / f"{name}.c" for name in cases.CLIENTS)]
+    return [path.read_bytes() for path in paths]
+
+
 def interfaces(w, golden, checkout):
-    if not (checkout / "include").exists():
+    others = [sources(path, path.parent) for path in HERE.glob("golden/*/include") if path.parent != golden]
+    if not (checkout / "include").exists() or sources(checkout / "include", checkout / "examples") in others:
         return {}
     shutil.copytree(checkout / "include", golden / "include", dirs_exist_ok=True)
     clients = {}
@@ -76,6 +86,14 @@ def interfaces(w, golden, checkout):
         output = w.client(golden, name, arguments, checkout / "build/src/library/libcairn.so")
         clients[name] = {"arguments": arguments, "output": output}
     return {"client": clients, "model": {"grid.c": summary(w.json("check grid.c --invariant !corner --keep-going"))}}
+
+
+def write_manifest(golden, manifest):
+    """One line for each case."""
+    known = [case for other, *case in all_cases() if other != golden and case[0] in ("json", "command")]
+    parts = [f'"{kind}": {{' + ",".join(f"\n {json.dumps(name)}: {json.dumps(case)}" for name, case in entries.items()
+                                        if [kind, name, case] not in known) + "}" for kind, entries in manifest.items()]
+    (golden / "manifest.json").write_text("{" + ",\n".join(parts) + "}\n")
 
 
 def main():
@@ -93,7 +111,7 @@ def main():
     if sys.argv[3:] and (golden / "manifest.json").exists():
         stored = json.loads((golden / "manifest.json").read_text())
         manifest = stored | {kind: stored.get(kind, {}) | entries for kind, entries in manifest.items()}
-    (golden / "manifest.json").write_text(json.dumps(manifest, indent=1) + "\n")
+    write_manifest(golden, manifest)
     for kind, wanted in [("trail", cases.TRAILS), ("checkpoint", cases.CHECKPOINTS), ("set", cases.SETS),
                          ("json", cases.JSON)]:
         print(f"{kind}: {len(manifest[kind])} written; not supported:", *(n for n in wanted if n not in manifest[kind]))

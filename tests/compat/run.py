@@ -6,13 +6,12 @@ import fnmatch
 import json
 import lzma
 import re
-import shlex
 import shutil
 import sys
 from pathlib import Path
 
 from cases import DECIDED
-from common import HERE, claims, keys, summary, workspace
+from common import all_cases, claims, keys, one_engine, stored, summary, workspace
 
 # Results of a release that were not justified. These searches merged statements unsoundly, so they are resumed
 # and then repeated with the remaining reductions. A search for a formula reported 0 deadlocks without counting.
@@ -51,11 +50,11 @@ def same(found, expected):
 
 def check_trail(w, golden, name, arguments, _):
     """`cairn trail` succeeds only if every step is enabled and the run ends in the recorded error."""
-    path = golden / f"{name}.trail"
-    text = path.read_text()
+    text = stored(golden / f"{name}.trail").decode()
+    (w.folder / "golden.trail").write_text(text)
     # Format 1 does not record the options of the model, and no format grants --allow-c.
     needed = r"(?:-D|--send-full|--end-queues) \S+" if text.startswith("cairn trail 1") else "--allow-c"
-    words = ["trail --json -", arguments.split()[0], shlex.quote(str(path)), *re.findall(needed, arguments)]
+    words = ["trail --json -", arguments.split()[0], "golden.trail", *re.findall(needed, arguments)]
     done = w.run(" ".join(words))
     assert done.returncode == 0 and "the run still" not in done.stderr, done.stderr  # the hash must still match
     same(json.loads(done.stdout)["error"]["kind"], re.search(r"^error (\S+)", text, re.M)[1])
@@ -79,7 +78,7 @@ def resume(w, name, arguments):
 def check_checkpoint(w, golden, name, case, _):
     features, given = unpack(w, golden, name), case["arguments"]
     bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
-    is_missed = "lost" in name or ("missed" in name and golden.name != "d2d5d3e0")
+    is_missed = golden.name != "24eb4b1c" and ("lost" in name or ("missed" in name and golden.name != "d2d5d3e0"))
     expected, reduce = case, REPEATED.get((golden.name, name))
     if reduce or (features and name != "planned" and not is_missed):  # there, a new command would share a search
         basic = given.replace("--reduce auto", "--reduce por,merge,dead")  # what `auto` meant to the writer
@@ -91,7 +90,7 @@ def check_checkpoint(w, golden, name, case, _):
             fresh["claims"] = [b if a["verdict"] == "verified" else a for a, b in zip(fresh["claims"], complete)]
         expected = {"result": summary(fresh), "claims": claims(fresh)}
     for arguments in sorted({given, bare}):
-        answer, said = resume(w, name, arguments)
+        answer, said = resume(w, name, arguments + one_engine(given))
         same(re.findall(r"could miss errors under (.*); the affected searches start again", said), features)
         same("again without statement merging" in said, bool(reduce))
         if is_missed:
@@ -114,7 +113,7 @@ def is_blank(key, found):
 
 
 def check_json(w, golden, arguments, expected, _):
-    shutil.copy(golden / "promela-include.trail", w.folder)
+    (w.folder / "promela-include.trail").write_bytes(stored(golden / "promela-include.trail"))
     if arguments in NOW_NULL:
         expected = expected.replace(NOW_NULL[arguments] + ":number", NOW_NULL[arguments])
     found = keys(w.json(arguments))
@@ -147,24 +146,19 @@ CHECKS = {"trail": check_trail, "checkpoint": check_checkpoint, "set": check_che
           "command": check_command, "bench": check_bench, "client": check_client, "model": check_model}
 
 
-def all_cases():
-    for golden in sorted((HERE / "golden").iterdir()):
-        for kind, entries in json.loads((golden / "manifest.json").read_text()).items():
-            for name, case in entries.items():
-                yield golden, kind, name, case
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--cairn", required=True)
     parser.add_argument("--library", type=lambda path: Path(path).resolve(), help="libcairn.so")
     parser.add_argument("--no-pnml", action="store_true", help="for a build without libxml2")
+    parser.add_argument("--no-mpi", action="store_true", help="all but */set/*, which need mpirun")
+    parser.add_argument("--every", type=int, default=1, metavar="N", help="each Nth case of each release and kind")
     parser.add_argument("pattern", nargs="?", default="*", help="RELEASE/KIND/NAME, with wildcards")
     options = parser.parse_args()
     passed = failed = skipped = 0
-    for golden, kind, name, case in all_cases():
+    for golden, kind, name, case in all_cases(options.every):
         label = f"{golden.name}/{kind}/{name}"
-        if not fnmatch.fnmatch(label, options.pattern):
+        if not fnmatch.fnmatch(label, options.pattern) or (kind == "set" and options.no_mpi):
             continue
         if (kind == "client" and not options.library) or (options.no_pnml and ".pnml" in f"{name} {case}"):
             print(f"SKIPPED {label}: needs {'--library' if kind == 'client' else 'libxml2'}")
