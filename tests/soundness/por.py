@@ -1,16 +1,16 @@
 #!/usr/bin/env python3
 """A reduction keeps deadlocks, errors, and which statements are reached.
 
-    por.py [--cairn PROGRAM] [--reduce NAMES] [--most STATES] [--table FILE] [--turns] [MODEL|FOLDER…]
+    por.py [--cairn PROGRAM] [--reduce NAMES]… [--most STATES] [--turns] [MODEL|FOLDER…]
 
-Each model is searched plainly and with --reduce NAMES (por) in all WAYS: the verdict, the number of deadlocks,
+Each model is searched plainly, once, and with each --reduce NAMES (por) in all WAYS: the verdict, the number of deadlocks,
 whether there are errors that are no deadlocks, and the statements that are never reached must be the
 same, and states at most as many. A counterexample must be found again (the program replays it). Models
-that are rejected, or too large, are passed over. --most: also all reference models of at most that many
+that are rejected, or too large, are named and left out. --most: also all reference models of at most that many
 states, and the small cases. --turns: of WAYS only the first two, and one of the others, which take turns.
---table: writes the states of each model, without and with reduction.
 """
 import argparse
+import collections
 import json
 import os
 import shlex
@@ -20,6 +20,7 @@ import sys
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import figures  # noqa: E402
 import models as reference  # noqa: E402
+import sample  # noqa: E402
 
 WAYS = [["--order", "dfs"], ["--order", "bfs"], ["--order", "bfs", "--store", "tree"], ["--order", "random"],
         ["--order", "bbfs:7"]]
@@ -35,12 +36,11 @@ class Faults(list):
 
 def run(faults, cairn, words, *more):
     """The figures, or None if there are none to compare."""
-    command = [cairn, "check", *words, "--time", "60", "--json", "-", "--trail", "/dev/null", "--compiler", "tcc",
-               *more]
+    command = [cairn, "check", *words, "--json", "-", "--trail", "/dev/null", "--compiler", "tcc", *more]
     done = subprocess.run(command, capture_output=True, text=True, timeout=200, check=False)
     answer = json.loads(done.stdout) if done.stdout else {"verdict": "rejected"}
-    if done.returncode not in (0, 1, 2, 3) or (not done.stdout and done.returncode != 2) or "time limit" in (answer.get("limit") or ""):
-        faults.append(f"{words} {more}: crash or timeout, exit status {done.returncode}: {done.stderr.strip()[:400]}")
+    if done.returncode not in (0, 1, 2, 3) or (not done.stdout and done.returncode != 2):
+        faults.append(f"{words} {more}: crash, exit status {done.returncode}: {done.stderr.strip()[:400]}")
     if answer["verdict"] == "rejected" or answer.get("limit"):
         return None
     for complaint in figures.complaints(answer, done.returncode):
@@ -84,52 +84,53 @@ def chosen(args):
     return models
 
 
+def compare(faults, cairn, words, plain, reduce, way):
+    """Whether the reduced search has fewer states."""
+    way, exact = ["--reduce", reduce, *way], "dead" not in reduce
+    por = run(faults, cairn, words, "--keep-going", *way)
+    if por is None:
+        faults.append(f"{words} {way}: no answer")
+        return False
+    for what, value in facts(plain, exact).items():
+        if facts(por, exact)[what] != value:
+            faults.append(f"{words} {way}: {what} {facts(por, exact)[what]}, not {value}")
+    if por["states"]["stored"] > plain["states"]["stored"]:
+        faults.append(f"{words} {way}: more states")
+    if plain["errors"]:
+        run(faults, cairn, words, *way)
+    return por["states"]["stored"] < plain["states"]["stored"]
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default="build/cairn")
-    parser.add_argument("--reduce", default="por")
+    parser.add_argument("--reduce", action="append")
     parser.add_argument("--most", type=int)
-    parser.add_argument("--table")
     parser.add_argument("--turns", action="store_true")
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     if args.most is not None and not os.path.isdir(reference.SHARED):
-        print("skipped: no reference models at", reference.SHARED)
+        print("SKIP: no reference models at", reference.SHARED)
         return 77
-    faults, tested, searches, smaller, lines = Faults(), 0, 0, 0, []
-    exact = "dead" not in args.reduce
-    for words in chosen(args):
-        words = [*words, *options_of(words[0]), "--property", "safety"]
+    faults, tested, passed, searches, smaller = Faults(), 0, 0, 0, collections.Counter()
+    models = chosen(args)
+    for words in models:
+        words, before = [*words, *options_of(words[0]), "--property", "safety"], len(faults)
         plain = run(faults, args.cairn, words, "--keep-going")
         if plain is None:
+            print("left out:", words[0])
             continue
         tested += 1
-        line = [os.path.basename(words[0]), " ".join(words[1:-2]), str(plain["states"]["stored"])]
-        ways = [*WAYS[:2], WAYS[2 + tested % (len(WAYS) - 2)]] if args.turns else WAYS
-        for way in ways:
-            por = run(faults, args.cairn, words, "--keep-going", "--reduce", args.reduce, *way)
-            if por is None:
-                faults.append(f"{words} {way}: no answer with {args.reduce}")
-                continue
-            for what, value in facts(plain, exact).items():
-                if facts(por, exact)[what] != value:
-                    faults.append(f"{words} {way}: {what} {facts(por, exact)[what]}, not {value}")
-            if por["states"]["stored"] > plain["states"]["stored"]:
-                faults.append(f"{words} {way}: more states")
+        for way in [*WAYS[:2], WAYS[2 + tested % (len(WAYS) - 2)]] if args.turns else WAYS:
             searches += 1
-            smaller += por["states"]["stored"] < plain["states"]["stored"]
-            line.append(str(por["states"]["stored"]))
-        if plain["errors"]:
-            for way in ways:
-                run(faults, args.cairn, words, "--reduce", args.reduce, *way)
-        lines.append("\t".join(line))
-    if args.table:
-        with open(args.table, "w", encoding="utf-8") as f:
-            print("\n".join(lines), file=f)
-    print(f"{tested} models, {smaller} of {searches} searches with fewer states")
-    if tested >= 20 and 10 * smaller < searches:
-        faults.append("hardly any search had fewer states")
-    return 1 if faults or not tested else 0
+            for reduce in args.reduce or ["por"]:
+                smaller[reduce] += compare(faults, args.cairn, words, plain, reduce, way)
+        passed += len(faults) == before
+    for reduce, n in smaller.items():
+        print(f"{reduce}: {n} of {searches} searches with fewer states")
+        if tested >= 20 and 10 * n < searches:
+            faults.append(f"{reduce}: hardly any search had fewer states")
+    return sample.conclude(passed, len(faults), len(models) - tested, share=0.85)
 
 
 if __name__ == "__main__":
