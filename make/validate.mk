@@ -3,6 +3,7 @@
 #   make counts         counts of all reference models up to two million states, both compilers, every exact store
 #   make promela        Promela: counts of all reference models, their automata and random models beside Spin
 #   make spin           30 command sequences of Spin's users and 2,000 random models, with the real Spin and with cairn spin
+#   make spin-answers   renews tests/spin-answers: the tests of Meson's suite `spin` ask the real Spin
 #   make nets           Petri nets: counts of all reference nets up to two million markings, formulas, random nets
 #   make soundness      every way to search: on a million tiny random systems, then on real models (hours)
 #   make por            --check por on all reference models
@@ -20,7 +21,7 @@
 #   make truth          what lossy stores print against what they omit; 5,000 random combinations of options
 
 .PHONY: counts promela spin nets soundness por ltl budget models checkpoint ranks mutants estimates truth
-.PHONY: audit grammar grammar-coverage symbolic test-programs public-models
+.PHONY: audit grammar grammar-coverage symbolic spin-answers test-programs public-models
 
 test-programs: configure
 	@ninja -C build
@@ -46,6 +47,12 @@ spin: all
 	@tests/promela/scripts.py --cairn build/cairn --all
 	@tests/promela/random_scripts.py --cairn build/cairn --count 2000
 	@bench/deep_errors.py --cairn build/cairn
+
+# The stored answers are replaced only if all tests pass.
+spin-answers: test-programs
+	@rm -rf build/spin-answers && mkdir build/spin-answers
+	@CAIRN_RENEW_SPIN="$(CURDIR)/build/spin-answers" tools/check.py build --suite spin
+	@tests/spin_answers.py build/spin-answers
 
 promela: public-models test-programs
 	@tests/promela/counts.py --cairn build/cairn --compilers tcc,cc
@@ -86,7 +93,7 @@ soundness: test-programs
 	@build/tests/soundness/formulas -p 5 -n 100000
 	@build/tests/soundness/cycles -p 5 -n 100000
 	@tests/soundness/models.py --cairn build/cairn
-	@for way in por por:alone por:chosen por:stubborn; do python3 tests/soundness/por.py --cairn build/cairn --reduce $$way --most 200000 || exit 1; done
+	@python3 tests/soundness/por.py --cairn build/cairn --most 200000 $(addprefix --reduce ,por por:alone por:chosen por:stubborn)
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --limits
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --pilot
 	@for kind in mixed sync promela; do tests/backward/random_models.py --kind $$kind --count 1000 || exit 1; done

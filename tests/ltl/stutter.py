@@ -5,16 +5,18 @@
 
 `--reduce por` warns about each claim that may count steps. That is compared with a table of hand-written claims; for
 random formulas with X, with `cairn automaton`, which decides it by another method; and for the claims of `spin -f`,
-which must never count steps. The last part is skipped without Spin.
+which must never count steps.
 """
 import argparse
 import os
 import random
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
+
+sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+import spin_answers  # noqa: E402
 
 MODEL = "byte p, q, r;\nactive proctype P() { p = 1; q = 1; r = 1 }\n"
 
@@ -50,7 +52,7 @@ def counting(cairn, text):
         path = os.path.join(folder, "model.pml")
         with open(path, "w", encoding="utf-8") as file:
             file.write(MODEL + text)
-        done = subprocess.run([cairn, "check", path, "--reduce", "por", "--trail", os.devnull, "--time", "60"],
+        done = subprocess.run([cairn, "check", path, "--reduce", "por", "--trail", os.devnull],
                               capture_output=True, text=True, timeout=200, check=False)
     assert done.returncode in (0, 1), done.stderr
     return set(re.findall(r"(\w+): it may count steps", done.stderr))
@@ -94,11 +96,9 @@ def main():
     formulas = [f for f in (formula(r, 3, ["[]", "<>", "X", "X"]) for _ in range(args.count)) if "X" in f]
     wrong += differences(args.cairn, [
         (f, f"ltl NAME {{ {f} }}", "stutter-invariant" not in output(args.cairn, "automaton", f)) for f in formulas])
-    if not shutil.which("spin"):
-        print("skipped: the claims of spin -f")
-        return 1 if wrong else 0
+    r = random.Random(2)  # a smaller sample must be a prefix of the stored one
     formulas = [formula(r, 3, ["[]", "<>", "!"]) for _ in range(args.count)]
-    wrong += differences(args.cairn, [(f, output("spin", "-f", f).replace("never", "never NAME", 1), False)
+    wrong += differences(args.cairn, [(f, spin_answers.never_claim(f).replace("never", "never NAME", 1), False)
                                       for f in formulas])
     return 1 if wrong else 0
 

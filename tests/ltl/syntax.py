@@ -5,18 +5,20 @@
 
 Spin prints the formulas of a model with all parentheses. Read without and with them, a formula
 must give the same automaton. And a formula inside of a Promela model, which is read by the grammar of that language, must give the
-same answer as one of the command line, with the same number of states. Exit status 77 (skipped) where Spin is not installed.
+same answer as one of the command line, with the same number of states.
 """
 
 import argparse
 import json
 import random
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import spin_answers  # noqa: E402
 
 BINARY = ["&&", "||", "->", "<->", "U", "V", "until", "stronguntil", "release", "implies", "equivalent"]
 UNARY = ["!", "[]", "<>", "always", "eventually"]
@@ -36,16 +38,16 @@ def random_formula(rng):
     return text if "! !" not in text and "! a ==" not in text else random_formula(rng)
 
 
-def as_spin_prints(folder, formula):
-    model = folder / "m.pml"
-    model.write_text(f"bool a, b; int x, y;\nactive proctype P() {{ skip }}\nltl f {{ {formula} }}\n")
-    try:  # it makes the automaton as well, which can take it minutes
-        run = subprocess.run(["spin", "-a", model.name], cwd=folder, capture_output=True, text=True, timeout=10)
-    except subprocess.TimeoutExpired:
-        return None
-    found = re.search(r"^ltl f: (.*)$", run.stdout, re.MULTILINE)
-    assert found, f"Spin does not take {formula}: {run.stdout}"
-    return found.group(1)
+def as_spin_prints(formula):
+    """Spin is stopped once it has printed the formula: the automaton can take it minutes."""
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "m.pml").write_text(f"bool a, b; int x, y;\nactive proctype P() {{ skip }}\nltl f {{ {formula} }}\n")
+        with subprocess.Popen(["stdbuf", "-oL", "spin", "-a", "m.pml"], cwd=folder, stdout=subprocess.PIPE, text=True) as spin:
+            line = spin.stdout.readline()
+            spin.kill()
+            spin.stdout.read()  # waits for its preprocessor, which writes into the folder
+    assert line.startswith("ltl f: "), f"Spin does not take {formula}: {line}"
+    return line.removeprefix("ltl f: ").strip()
 
 
 def automaton(cairn, formula):
@@ -88,25 +90,21 @@ def main():
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()
     options.cairn = str(Path(options.cairn).resolve())
-    if shutil.which("spin") is None:
-        print("spin is not installed: skipped")
-        return 77
     rng = random.Random(options.seed)
     formulas = [f for f in (random_formula(rng) for _ in range(options.count)) if not is_odd(f)] + MORE
-    failed = slow = 0
+    failed = 0
     with tempfile.TemporaryDirectory() as name:
         for formula in formulas:
-            grouped = as_spin_prints(Path(name), formula)
-            slow += grouped is None
-            if grouped is not None and automaton(options.cairn, formula) != automaton(options.cairn, grouped):
+            grouped = spin_answers.answer("groupings", as_spin_prints, formula)
+            if automaton(options.cairn, formula) != automaton(options.cairn, grouped):
                 print(f"{formula}\n  is {grouped}\n  for Spin, and something else here")
                 failed += 1
             differs = differs_inside(options.cairn, Path(name), formula)
             if differs is not None:
                 print(f"{formula}\n  {differs}")
                 failed += 1
-    print(f"{len(formulas)} formulas, {failed} failed, {slow} left out")
-    return 1 if failed or slow > len(formulas) // 10 else 0
+    print(f"{2 * len(formulas) - failed} passed, {failed} failed")
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":

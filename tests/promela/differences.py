@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs the models of differences/, where Spin departs from its language reference.
 
-    differences.py [--cairn PROGRAM] [--spin-every N] [MODEL…]
+    differences.py [--cairn PROGRAM] [MODEL…]
 
 The lines at the head of a model say what comes out:
 
@@ -10,10 +10,8 @@ The lines at the head of a model say what comes out:
     // cairn --spin: verified 9 8 the same with --spin; without this line the same as above
     // asks: --claim never_0      what is asked for; without this line --property safety --keep-going
     // note: some words           of the note that --warn spin gives, and --warn no-spin does not
-    // spin: 4 4 1                states, transitions and errors of Spin's verifier, which is run where
-                                  there is one, with no reduction; refused; no end (not run)
-
-Spin is run for every N-th model (1), or not at all (0): what it says depends on nothing here.
+    // spin: 4 4 1                states, transitions and errors of Spin's verifier with no reduction;
+                                  refused; no end (not run)
 
 docs/reference/promela.md has to name each model in its table, and no other ones.
 """
@@ -21,14 +19,13 @@ import argparse
 import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, HERE)
-import random_spin  # noqa: E402
+sys.path.append(os.path.dirname(HERE))
+import spin_answers  # noqa: E402
 
 FOLDER = os.path.join(HERE, "differences")
 TABLE = os.path.join(HERE, "..", "..", "docs", "reference", "promela.md")
@@ -48,7 +45,7 @@ def ask_cairn(cairn, path, *options):
     """(what is to be compared, what was said)"""
     with tempfile.TemporaryDirectory() as folder:
         p = subprocess.run([cairn, "check", path, "--json", "-", *options], cwd=folder,
-                           capture_output=True, text=True, errors="replace", timeout=60)
+                           capture_output=True, text=True, errors="replace", timeout=120)
     if p.returncode == 2:
         return "rejected", p.stderr
     j = json.loads(p.stdout[p.stdout.index("{"):])
@@ -57,18 +54,13 @@ def ask_cairn(cairn, path, *options):
 
 
 def ask_spin(path):
-    with tempfile.TemporaryDirectory() as folder:
-        shutil.copy(path, os.path.join(folder, "m.pml"))
-        p = random_spin.run(["spin", "-a", "-o1", "-o2", "-o3", "m.pml"], folder, 60)
-        if re.search(r"Error: |placed incorrectly", p.stdout):
-            return "refused"
-        random_spin.run(["gcc", "-O0", "-w", "-DNOREDUCE", "-DSAFETY", "-DNOFAIR", "-o", "pan", "pan.c"], folder, 120)
-        out = random_spin.run(["./pan", "-n", "-c0", "-m10000"], folder, 60).stdout
-    m = re.search(r"errors: (\d+).*?(\d+) states, stored.*?(\d+) transitions", out, re.S)
-    return "%s %s %s" % (m[2], m[3], m[1]) if m else out[:200]
+    with open(path, encoding="ascii") as f:
+        text = re.sub(r"(?m)^// .*\n", "", f.read())
+    found = spin_answers.search("differences", text, "-DSAFETY -DNOFAIR", "-c0 -m10000", mend=False)
+    return found if isinstance(found, str) else "%d %d %d" % found[:3]
 
 
-def complaints(args, name, by_spin):
+def complaints(args, name):
     path = os.path.join(FOLDER, name)
     head = read_head(path)
     asks = head.get("asks", "--property safety --keep-going").split()
@@ -84,7 +76,7 @@ def complaints(args, name, by_spin):
         yield "a note that was not expected: " + said[:200]
     if ": note: " in re.sub(r"warning:.*?note:", "", ask_cairn(args.cairn, path, *asks, "--warn", "no-spin")[1], flags=re.S):
         yield "a note with --warn no-spin"
-    if by_spin and head["spin"] != "no end":
+    if head["spin"] != "no end":
         got = ask_spin(path)
         if got != head["spin"]:
             yield "spin: %s, not %s" % (got, head["spin"])
@@ -93,17 +85,13 @@ def complaints(args, name, by_spin):
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--cairn", default="build/cairn")
-    parser.add_argument("--spin-every", type=int, default=1)
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     args.cairn = os.path.abspath(args.cairn)
-    if args.spin_every and not (shutil.which("spin") and shutil.which("gcc")):
-        print("SKIPPED: what Spin says, for there is no spin or no gcc")
-        args.spin_every = 0
     names = sorted(n for n in os.listdir(FOLDER) if not args.models or any(m in n for m in args.models))
     failed = 0
-    for i, name in enumerate(names):
-        found = list(complaints(args, name, args.spin_every and i % args.spin_every == 0))
+    for name in names:
+        found = list(complaints(args, name))
         failed += bool(found)
         for line in found:
             print("FAIL %s: %s" % (name, line))

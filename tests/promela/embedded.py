@@ -6,8 +6,7 @@
 Each model in the folder `embedded` is searched by the verifier that `spin -a -o1 -o2 -o3` makes, with all
 reductions off, and by cairn; compared are stored states, transitions (events + 1) and how many errors there are. (Steps
 of a never claim are counted in another way, and after a model error Spin goes on: there only states, and whether there are errors.)
-A first line "// spin order: ORDER" has cairn search in that order. Skipped, visibly, where there is no
-spin, or neither tcc nor gcc.
+A first line "// spin order: ORDER" has cairn search in that order.
 """
 import argparse
 import os
@@ -31,7 +30,7 @@ def compare(cairn, path, compiler):
     extra += ["--order", first[len(ORDER):]] if first.startswith(ORDER) else []
     with tempfile.TemporaryDirectory() as folder:
         shutil.copy(path, os.path.join(folder, "m.pml"))
-        want, why = ask_spin(folder, seconds=20)
+        want, why = ask_spin(text)
         got, wrong = ask_cairn(cairn, folder, extra)
     if want is None or got is None:
         return why or wrong
@@ -46,9 +45,6 @@ def main():
     options.add_argument("--cairn", default="build/cairn")
     options.add_argument("names", nargs="*")
     options = options.parse_args()
-    if not shutil.which("spin") or not (shutil.which("tcc") or shutil.which("gcc")):
-        print("skipped: spin and a C compiler are needed")
-        return 77
     folder = os.path.join(HERE, "embedded")
     failed = 0
     models = sorted(name for name in os.listdir(folder) if not options.names or name[:-4] in options.names)

@@ -12,14 +12,14 @@ beside the others that moves permanently. An assertion of the model that Spin co
 Cairn has it as a property of states: a claim that nothing breaks has no search.
 With --timeout claims are never claims that ask for timeout. Each of their states can always be left, in a single statement, without an assertion
 or an end, and a process asks for timeout as well: else Spin does not mean what it says (docs/reference/promela.md).
-Models that ask for _nr_pr are left out, as Spin counts the claim; an error of Spin's without a cycle in its trail does not count
+Models that ask for _nr_pr are not drawn, as Spin counts the claim; an error of Spin's without a cycle in its trail does not count
 (it may take a state for one of its stack's that has left it, where a run has ended), nor does a search of it that went as deep as it may
 (it does not end where the claim goes round in an atomic sequence and the run has ended).
-Models with model errors, those that Spin refuses, and those it cannot search in a few seconds do not
-count. Skipped, visibly, where there is no spin, or neither tcc nor gcc.
+Models with model errors, those that Spin refuses, and those too large for spin_answers.py are left out.
 """
 import argparse
 import concurrent.futures
+import itertools
 import json
 import os
 import random
@@ -32,10 +32,10 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, HERE)
 import random_model  # noqa: E402
 import random_spin  # noqa: E402
-from random_spin import MISUSE, mend_priorities, run  # noqa: E402
+import sample  # noqa: E402
+from spin_answers import MISUSE, run, search  # noqa: E402
 
 ENGINES = ["ndfs", "scc", "owcty"]
-DEEPEST = 200000
 # Handshakes (Spin takes a sender that waits for one that is enabled), and what is enabled by others only.
 FAIR_NOT = r"\[0\] of|timeout|provided|priority"
 # One step would be refused, as a loop without end.
@@ -138,47 +138,10 @@ def never_own(r):
     return "\n".join(out) + "\nout: skip\n}\n"
 
 
-def ask_spin(folder, everything, fair):
-    """(stored states, errors), or None with the reason."""
-    p = run(["spin", "-a", "-o1", "-o2", "-o3", "m.pml"], folder, 20)
-    if not os.path.exists(os.path.join(folder, "pan.c")):
-        return None, "spin refuses: " + p.stdout[:300]
-    mend_priorities(folder)
-    compiler = ["tcc"] if shutil.which("tcc") else ["gcc", "-O0"]
-    p = run([*compiler, "-w", "-DNOREDUCE", *([] if fair else ["-DNOFAIR"]), "-DVECTORSZ=8192", "-o", "pan", "pan.c"], folder, 120)
-    if p.returncode != 0:
-        return None, "the compiler refuses"
-    p = run(["./pan", "-a", *(["-f"] if fair else []), "-n", "-m%d" % DEEPEST, "-w18", *(["-c0"] if everything else [])], folder, 2)
-    out = p.stdout
-    with open(os.path.join(folder, "said"), "w", encoding="ascii", errors="replace") as f:
-        f.write(out)
-    depth = re.search(r"depth reached (\d+)", out)
-    if depth and int(depth[1]) >= DEEPEST - 1:
-        return None, "pan: as deep as it may go"
-    m = re.search(r"(\d+) states, stored", out)
-    errors = re.search(r"errors: (\d+)", out)
-    wrong = re.search(r"max search depth too small|VECTORSZ is too small|Uerror|aborted|too many processes|too many queues|bad queue|"
-                      "block in d_step|blocking sel", out + p.stderr)
-    if m is None or errors is None or wrong:
-        return None, "pan: " + (wrong.group(0) if wrong else (out + p.stderr).strip()[:200])
-    if any(re.search(text, out) for text in MISUSE.values()):
-        return None, "a model error"
-    return (int(m[1]), int(errors[1])), ""
-
-
-def has_cycle(folder):
-    """Whether what Spin found is a cycle that it can show; what is no cycle (an assertion, a claim's end) counts as well."""
-    with open(os.path.join(folder, "said"), encoding="ascii", errors="replace") as f:
-        if "acceptance cycle" not in f.read():
-            return True
-    with open(os.path.join(folder, "m.pml.trail"), encoding="ascii") as f:
-        return any(line.startswith("-1:") for line in f)
-
-
 def ask_cairn(cairn, folder, engine, claim, fair):
     p = run([cairn, "check", "m.pml", "--spin", "--warn", "no-spin", *(["--claim", claim] if claim else []), "--cycles", engine,
              "--trail", os.devnull,
-             *(["--fairness", "weak"] if fair else []), "--json", "-"], folder, 300)
+             *(["--fairness", "weak"] if fair else []), "--json", "-"], folder)
     if p.returncode not in (0, 1) or "{" not in p.stdout:
         return None, "cairn: exit status %d: %s%s" % (p.returncode, p.stderr.strip()[:400], p.stdout[:200])
     j = json.loads(p.stdout[p.stdout.index("{"):])
@@ -188,75 +151,61 @@ def ask_cairn(cairn, folder, engine, claim, fair):
     return (j["states"]["stored"], j["errors"], (j.get("error") or {}).get("kind")), ""
 
 
-def failed_assertion(folder):
-    with open(os.path.join(folder, "said"), encoding="ascii", errors="replace") as f:
-        return "assertion violated" in f.read()
-
-
 def with_idle(text):
     """The model with one more process, which moves permanently: no run ends."""
     first = re.search(r"^(active|init)\b", text, re.MULTILINE).start()
     return text[:first] + IDLE + text[first:]
 
 
-def compare_idle(args, folder, claim):
-    path = os.path.join(folder, "m.pml")
-    with open(path, encoding="ascii") as f:
-        text = f.read()
-    with open(path, "w", encoding="ascii") as f:
-        f.write(with_idle(text))
-    for name in ("pan", "pan.c"):
-        os.remove(os.path.join(folder, name))
-    return compare_all(args, folder, claim, idle=True)
-
-
-def compare_all(args, folder, claim, idle=False):
-    want, why = ask_spin(folder, False, args.fair)
-    if want is None:
-        return "skipped", why
+def compare_all(args, folder, text, claim, idle=False):
+    with open(os.path.join(folder, "m.pml"), "w", encoding="ascii") as f:
+        f.write(text)
+    want = search("claims", text, "-DVECTORSZ=8192" + " -DNOFAIR" * (not args.fair), "-a -m200000" + " -f" * args.fair)
+    if isinstance(want, str) or {"aborted", "too deep", *MISUSE} & set(want.notes):
+        return "left out", "spin: %s" % (want,)
     for engine in ["scc"] if args.fair else ENGINES:
         got, why = ask_cairn(args.cairn, folder, engine, claim, args.fair)
         if got is None:
             return "differs", why
         if got[2] == "model-error":
-            return "skipped", "a model error"
-        if args.fair and got[1] > 0 and want[1] == 0 and not idle:
-            return compare_idle(args, folder, claim)
-        if got[1] == 0 and want[1] > 0 and not has_cycle(folder):
-            return "skipped", "no cycle in Spin's trail"
-        if got[1] == 0 and want[1] > 0 and failed_assertion(folder):
+            return "left out", "a model error"
+        if args.fair and got[1] > 0 and want.errors == 0 and not idle:
+            return compare_all(args, folder, with_idle(text), claim, idle=True)
+        if got[1] == 0 and want.errors > 0 and "no cycle in the trail" in want.notes:
+            return "left out", "no cycle in Spin's trail"
+        if got[1] == 0 and want.errors > 0 and "assertion" in want.notes:
             states, why = ask_cairn(args.cairn, folder, engine, None, args.fair)
             if states is not None and states[2] == "assertion":
-                return "skipped", "an assertion of the model"
-        if (got[1] > 0) != (want[1] > 0):
+                return "left out", "an assertion of the model"
+        if (got[1] > 0) != (want.errors > 0):
             return "differs", "%s: %s, but Spin %s" % (engine, got, want)
-        if claim == "never_0" and not args.fair and want[1] == 0 and got[0] < want[0]:
-            return "differs", "%s: %d states, not %d" % (engine, got[0], want[0])
+        if claim == "never_0" and not args.fair and want.errors == 0 and got[0] < want.states:
+            return "differs", "%s: %d states, not %d" % (engine, got[0], want.states)
     return "same", ""
 
 
-def compare(args, seed):
+def models(args):
+    """(seed, text, claim), without the constructs that Spin cannot judge."""
+    for seed in itertools.count(args.first):
+        r = random.Random(seed)
+        claim = "never_0" if args.timeout else r.choice(["f", "never_0"])
+        text = random_model.Model(seed).text()
+        make = never_timeout if args.timeout else r.choice([never, never_own])
+        text += "\n" + (make(r) if claim == "never_0" else "ltl f { %s }\n" % formula(r, 3))
+        if "_nr_pr" not in text and not (args.fair and re.search(FAIR_NOT, text)):
+            yield seed, text, claim
+
+
+def compare(args, seed, text, claim):
     """(seed, verdict, sentence)"""
-    r = random.Random(seed)
-    claim = "never_0" if args.timeout else r.choice(["f", "never_0"])
-    text = random_model.Model(seed).text()
-    make = never_timeout if args.timeout else r.choice([never, never_own])
-    text += "\n" + (make(r) if claim == "never_0" else "ltl f { %s }\n" % formula(r, 3))
-    if "_nr_pr" in text:
-        return seed, "skipped", "the number of processes"
-    if args.fair and re.search(FAIR_NOT, text):
-        return seed, "skipped", "fairness"
     with tempfile.TemporaryDirectory() as folder:
-        path = os.path.join(folder, "m.pml")
-        with open(path, "w", encoding="ascii") as f:
-            f.write(text)
         try:
-            answer = compare_all(args, folder, claim)
+            answer = compare_all(args, folder, text, claim)
         except random_spin.subprocess.TimeoutExpired as late:
-            answer = "differs" if late.cmd[0] == args.cairn else "skipped", str(late)
+            answer = "differs", str(late)
         if answer[0] == "differs" and args.keep:
             os.makedirs(args.keep, exist_ok=True)
-            shutil.copy(path, os.path.join(args.keep, "%d.pml" % seed))
+            shutil.copy(os.path.join(folder, "m.pml"), os.path.join(args.keep, "%d.pml" % seed))
     return (seed, *answer)
 
 
@@ -270,18 +219,16 @@ def main():
     parser.add_argument("--timeout", action="store_true")
     parser.add_argument("--keep")
     args = parser.parse_args()
-    if not shutil.which("spin") or not (shutil.which("tcc") or shutil.which("gcc")):
-        print("SKIPPED: there is no spin, or no C compiler for what it makes")
-        return 77
+    if args.fair and args.timeout:
+        parser.error("Spin's fairness does not see timeout")
     args.cairn = os.path.abspath(args.cairn)
-    count = {"same": 0, "differs": 0, "skipped": 0}
+    count = {"same": 0, "differs": 0, "left out": 0}
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
-        for seed, verdict, sentence in pool.map(lambda s: compare(args, s), range(args.first, args.first + args.count)):
+        for seed, verdict, sentence in pool.map(lambda m: compare(args, *m), itertools.islice(models(args), args.count)):
             count[verdict] += 1
             if verdict == "differs":
                 print("FAIL seed %d: %s" % (seed, sentence))
-    print("%(same)d same, %(differs)d differ, %(skipped)d not comparable" % count)
-    return 1 if count["differs"] or not count["same"] else 0
+    return sample.conclude(count["same"], count["differs"], count["left out"], share=0.6, slack=2)
 
 
 if __name__ == "__main__":

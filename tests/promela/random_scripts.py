@@ -17,6 +17,9 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import spin_answers  # noqa: E402
+
 FORMULAS = ["<> P", "[] P", "P U Q", "[] (P -> <> Q)", "<> [] P", "[] <> P", "P -> <> Q", "P W Q", "(<> P) || ([] Q)",
             "(<> P) && (<> Q)", "P U (Q U R)", "([] <> P) -> ([] <> Q)", "P", "([] P) && (<> Q)",
             "[] (P -> (P U Q))", "P V (Q U R)"]
@@ -71,7 +74,7 @@ def has_error(done):
     return errors > 0
 
 
-def verdicts(text, claim, path, is_cairn):
+def verdicts(text, claim, path=os.environ["PATH"], is_cairn=False):
     """Whether pan and pan -a find an error. Cairn's trails are replayed."""
     compiler, found = "tcc -w" if shutil.which("tcc") else "cc -O0 -w", []
     with tempfile.TemporaryDirectory() as folder:
@@ -89,7 +92,7 @@ def verdicts(text, claim, path, is_cairn):
 
 def compare(seed, link):
     text, claim = model(random.Random(seed))
-    theirs = verdicts(text, claim, os.environ["PATH"], False)
+    theirs = spin_answers.answer("random-scripts", verdicts, text, claim)
     ours = verdicts(text, claim, link + ":" + os.environ["PATH"], True)
     if ours != theirs:
         print(f"FAIL seed {seed}: Spin {theirs}, Cairn {ours}\n{text}{claim}")
@@ -103,9 +106,6 @@ def main():
     parser.add_argument("--count", type=int, default=40)
     parser.add_argument("--first", type=int, default=1)
     args = parser.parse_args()
-    if not shutil.which("spin") or not shutil.which("cc"):
-        print("SKIP: spin or cc is not installed")
-        return 77
     with tempfile.TemporaryDirectory() as link, ThreadPoolExecutor(2) as pool:
         for name in ("spin", "cairn"):
             os.symlink(os.path.abspath(args.cairn), Path(link, name))

@@ -6,22 +6,20 @@
 Some processes send and receive on a buffered channel, one with two fields, a rendezvous channel and an array of channels; a trace or
 notrace is about some of them. Compared are, over all states: stored states, transitions, and whether there is an error. Where a
 message fits two events of the trace Spin ends, and so does Cairn, by a model error. Spin has a rendezvous send count for the trace
-even where nobody takes the message: models in which it alone reports an error, of a trace about such sends, are counted apart.
-Skipped, visibly, where there is no spin, or neither tcc nor gcc.
+even where nobody takes the message: models in which it alone reports an error, of a trace about such sends, are left out.
 """
 import argparse
 import json
 import os
 import random
-import re
 import shutil
 import subprocess
 import sys
 import tempfile
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, HERE)
-from random_spin import run  # noqa: E402
+sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+import sample  # noqa: E402
+from spin_answers import run, search  # noqa: E402
 
 HEAD = """mtype = { red, green };
 chan a = [%d] of { byte };
@@ -86,26 +84,16 @@ def trace(r):
     return "\n".join(out) + "\nout:\n" + r.choice(["}", "  a!1 }"]) + "\n"
 
 
-def ask_spin(folder):
-    p = run(["spin", "-a", "-o1", "-o2", "-o3", "m.pml"], folder, 20)
-    if not os.path.exists(os.path.join(folder, "pan.c")):
-        return None, "spin refuses: " + p.stdout[:300]
-    compiler = ["tcc"] if shutil.which("tcc") else ["gcc", "-O0"]
-    if run([*compiler, "-w", "-DNOREDUCE", "-DNOFAIR", "-o", "pan", "pan.c"], folder, 120).returncode != 0:
-        return None, "the compiler refuses"
-    out = run(["./pan", "-E", "-n", "-c0", "-m200000", "-w18"], folder, 5).stdout
-    if "non-determinism" in out:
-        return "several", ""
-    stored, moves = re.search(r"(\d+) states, stored", out), re.search(r"(\d+) transitions", out)
-    errors = re.search(r"errors: (\d+)", out)
-    if stored is None or moves is None or errors is None:
-        return None, "pan: " + out.strip()[:200]
-    return (int(stored[1]), int(moves[1]) - 1, int(errors[1]) > 0), ""
+def ask_spin(text):
+    found = search("traces", text, "-DNOFAIR", "-E -c0 -m200000")
+    if isinstance(found, str):
+        return "several" if found == "ambiguous trace" else None, found
+    return (found.states, found.transitions - 1, found.errors > 0), ""
 
 
 def ask_cairn(cairn, folder, *words):
     p = run([cairn, "check", "m.pml", "--property", "safety", "--no-deadlock", "--warn", "no-spin", "--keep-going", "--trail", os.devnull,
-             "--json", "-", *words], folder, 300)
+             "--json", "-", *words], folder)
     if p.returncode not in (0, 1) or "{" not in p.stdout:
         return None, "cairn: exit status %d: %s%s" % (p.returncode, p.stderr.strip()[:400], p.stdout[:200])
     j = json.loads(p.stdout[p.stdout.index("{"):])
@@ -116,15 +104,15 @@ def ask_cairn(cairn, folder, *words):
 
 
 def compare(cairn, folder, text):
-    want, why = ask_spin(folder)
+    want, why = ask_spin(text)
     if want is None:
-        return "skipped", why
+        return "left out", why
     got, why = ask_cairn(cairn, folder, "--self-check")
     if got is None:
         return "differs", why
     offers = "d!" in text[text.index("trace {"):]
     if want == "several" and not got[2] and offers:
-        return "apart", ""
+        return "left out", ""
     if want == "several":  # the first error that Cairn shows may be another
         return ("several", "") if got[2] else ("differs", "%s, but Spin has two events for one message" % (got,))
     reduced, why = ask_cairn(cairn, folder, "--reduce", "por")
@@ -133,7 +121,7 @@ def compare(cairn, folder, text):
     if got[:3] == want:
         return "same", ""
     if want[2] and not got[2] and offers and got[:2] == want[:2]:
-        return "apart", ""
+        return "left out", ""
     return "differs", "%s, but Spin %s" % (got, want)
 
 
@@ -144,10 +132,7 @@ def main():
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--keep")
     args = parser.parse_args()
-    if not shutil.which("spin") or not (shutil.which("tcc") or shutil.which("gcc")):
-        print("SKIPPED: there is no spin, or no C compiler for what it makes")
-        return 77
-    count = {"same": 0, "several": 0, "apart": 0, "differs": 0, "skipped": 0}
+    count = {"same": 0, "several": 0, "differs": 0, "left out": 0}
     for seed in range(args.first, args.first + args.count):
         r = random.Random(seed)
         text = HEAD % r.choice([1, 2]) + "".join(proctype(r, i) for i in range(r.randrange(2, 4))) + trace(r)
@@ -158,16 +143,15 @@ def main():
             try:
                 verdict, sentence = compare(os.path.abspath(args.cairn), folder, text)
             except subprocess.TimeoutExpired as late:
-                verdict, sentence = "differs" if late.cmd[0] == os.path.abspath(args.cairn) else "skipped", str(late)
+                verdict, sentence = "differs", str(late)
             count[verdict] += 1
             if verdict == "differs":
                 print("FAIL seed %d: %s" % (seed, sentence))
                 if args.keep:
                     os.makedirs(args.keep, exist_ok=True)
                     shutil.copy(path, os.path.join(args.keep, "%d.pml" % seed))
-    print("%(same)d same, %(several)d with two events for a message, %(apart)d apart, %(differs)d differ, %(skipped)d not comparable"
-          % count)
-    return 1 if count["differs"] or not count["same"] else 0
+    print("%(same)d with the same counts, %(several)d with two events for a message" % count)
+    return sample.conclude(count["same"] + count["several"], count["differs"], count["left out"], share=0.8, slack=2) or not count["same"]
 
 
 if __name__ == "__main__":

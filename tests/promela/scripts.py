@@ -8,12 +8,14 @@ Without --all a sample runs. The real pan is compiled once for each model and se
 import argparse
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import spin_answers  # noqa: E402
 
 MODELS = {
     "cases": 'byte a, b; init { if :: a = 1 :: a = 2 :: a = 3 fi; if :: b = 1 :: b = 2 :: b = 3 :: b = 4 fi;\n'
@@ -87,9 +89,6 @@ def main():
     parser.add_argument("--cairn", required=True)
     parser.add_argument("--all", action="store_true")
     args = parser.parse_args()
-    if not shutil.which("spin") or not shutil.which("cc"):
-        print("SKIP: spin or cc is not installed")
-        return 77
     cases = [(i, model) for i in range(len(SEQUENCES)) for model in MODELS] if args.all else SAMPLE
     cases = [(SEQUENCES[i], MODELS[model]) for i, model in cases]
     cases += [(sequence, model + "\n") for i, (sequence, model) in enumerate(OWN) if args.all or i in OWN_SAMPLE]
@@ -99,7 +98,8 @@ def main():
         def compare(model):
             kept, failed = tempfile.mkdtemp(dir=own), 0
             for sequence in (sequence for sequence, text in cases if text == model):
-                theirs = observe(sequence, model, os.environ["PATH"], kept)
+                theirs = spin_answers.answer("scripts", lambda *q: observe(*q, os.environ["PATH"], kept),
+                                             sequence, model)
                 ours = observe(sequence, model, own + ":" + os.environ["PATH"], kept)
                 if theirs != ours:
                     print(f"FAIL {sequence}\n  {model!r}\n  Spin:  {theirs}\n  Cairn: {ours}", flush=True)

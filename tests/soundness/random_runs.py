@@ -10,19 +10,20 @@ fairness: formulas, never claims and progress labels under --fairness weak. One 
 
 Models are generated until the reduction has applied to N of them. Each of those is searched with --plan none, with
 --reduce auto under --check por, and by the plan, with one and two threads. The verdicts must agree, and trails must
-replay. Without Spin, `cairn automaton` writes its claims.
+replay.
 """
 import argparse
 import collections
-import functools
 import json
 import os
 import random
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
+
+sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+import spin_answers  # noqa: E402
 
 CONDITIONS = ["p", "q", "!p", "!q", "(p && q)", "(p || !q)", "(!p && !q)"]
 DEFINES = "#define p (a == 1)\n#define q (b != 0)\n"
@@ -50,12 +51,6 @@ def formula_with_next(r):
                      f"[] ({f} -> X {g})", f"X {formula(r, 2, True)}", f"[] {formula(r, 2, True)}"]).replace("!!", "")
 
 
-@functools.lru_cache(maxsize=None)
-def translated(cairn, text):
-    command = ["spin", "-f", text] if shutil.which("spin") else [cairn, "automaton", "--format", "never", text]
-    return subprocess.run(command, capture_output=True, text=True, timeout=60, check=True).stdout
-
-
 def as_ltl2ba(claim):
     """ltl2ba uses `if`, and goes to a final `skip` where Spin asserts."""
     claim = re.sub(r"atomic \{ (.*) -> assert\(.*\) \}", r"\1 -> goto accept_all", claim)
@@ -79,12 +74,12 @@ def written_claim(r):
     return "never {\n" + "\n".join(lines) + "\n" + r.choice(["skip", "skip", "skip; false"]) + "\n}\n"
 
 
-def property_of(r, cairn):
+def property_of(r):
     """Returns the kind, the text and the options that select it."""
     kind = r.choice(["spin", "ltl2ba", "written", "written", "next"])
     if kind == "next":
         return kind, f"ltl f {{ {formula_with_next(r)} }}\n", ["--claim", "f"]
-    text = written_claim(r) if kind == "written" else translated(cairn, formula(r, 2))
+    text = written_claim(r) if kind == "written" else spin_answers.never_claim(formula(r, 2))
     return kind, as_ltl2ba(text) if kind == "ltl2ba" else text, ["--claim", "never_0"]
 
 
@@ -127,12 +122,12 @@ def dve_case(r):
     return "dve", text + "system async property L;\n", ["--claim", "L"]
 
 
-def claims_case(r, cairn):
+def claims_case(r):
     if r.random() < 0.15:
         return dve_case(r)
     pools = [LOCAL, LOCAL, LOOPS, SHARED, VISIBLE, VISIBLE] + [CHANNELS] * (r.random() < 0.3)
     pools += [["assert(!g)", "assert(!x)"]] * (r.random() < 0.15)
-    kind, text, options = property_of(r, cairn)
+    kind, text, options = property_of(r)
     processes = [process(r, name, pools, 0.4) for name in "PQR"[:r.randint(2, 3)]]
     return kind, DECLARATIONS + "".join(processes) + text, options
 
@@ -164,7 +159,7 @@ def dve_fairness_case(r):
     return "dve", text + "system async;\n", ["--ltl", "<> (a == 1)", "--fairness", "weak"]
 
 
-def fairness_case(r, cairn):
+def fairness_case(r):
     if r.random() < 0.15:
         return dve_fairness_case(r)
     wait, steps = r.choice(WAITS)
@@ -189,7 +184,7 @@ def fairness_case(r, cairn):
 
 def search(cairn, path, options):
     trail = path + ".trail"
-    command = [cairn, "check", path, "--time", "60", "--json", "-", "--trail", trail, "--compiler", "tcc", *options]
+    command = [cairn, "check", path, "--json", "-", "--trail", trail, "--compiler", "tcc", *options]
     done = subprocess.run(command, capture_output=True, text=True, timeout=200, check=False)
     if done.returncode == 2:
         return None
@@ -250,8 +245,9 @@ def main():
     make = claims_case if args.point == "claims" else fairness_case
     verdicts, kinds = collections.Counter(), collections.Counter()
     with tempfile.TemporaryDirectory() as folder:
-        for seed in range(args.first, args.first + 4 * args.count):
-            kind, text, options = make(random.Random(seed), args.cairn)
+        # All are made first, so that the questions to Spin do not depend on which models Cairn reduces.
+        cases = {seed: make(random.Random(seed)) for seed in range(args.first, args.first + 4 * args.count)}
+        for seed, (kind, text, options) in cases.items():
             path = os.path.join(folder, "model.dve" if kind == "dve" else "model.pml")
             with open(path, "w", encoding="utf-8") as file:
                 file.write(text)
