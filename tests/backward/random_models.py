@@ -18,6 +18,8 @@ import tempfile
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.insert(0, os.path.join(ROOT, "tests", "oracle"))
 from random_dve import Maker  # noqa: E402
+sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+import sample  # noqa: E402
 
 # Globals, an array, locals of each process, channels (name, fields, capacity, typed); and their types.
 SHAPES = [(["byte"], 0, [1, 0], []), (["byte"], 0, [0, 1], [("c0", 1, 0, False)]), ([], 2, [0, 0], []),
@@ -160,7 +162,7 @@ def main():
     parser.add_argument("--keep")
     parser.add_argument("--lists", action="store_true", help="compile lists, too")
     args = parser.parse_args()
-    status = 0
+    passed = failed = 0
     with tempfile.TemporaryDirectory() as folder:
         folder = args.keep or folder
         for first in range(args.seed, args.seed + args.count, 100):
@@ -170,10 +172,15 @@ def main():
                 paths.append(os.path.join(folder, "%d.%s" % (seed, ending)))
                 with open(paths[-1], "w", encoding="ascii") as f:
                     f.write(text)
-            status |= subprocess.run([args.back, *(["-l"] if args.lists else []), "-w", args.work, *paths], check=False).returncode
+            done = subprocess.run([args.back, *(["-l"] if args.lists else []), "-w", args.work, *paths], stdout=subprocess.PIPE, text=True)
+            print(done.stdout, end="", flush=True)
+            if done.returncode == 0:
+                passed += int(re.search(r"(?m)^(\d+) models, ", done.stdout)[1])
+            else:
+                failed += len(paths)
             for path in [] if args.keep else paths:
                 os.unlink(path)
-    return 1 if status or args.count < 1 else 0
+    return sample.conclude(passed, failed, args.count - passed - failed, share=0.7, slack=2)
 
 
 if __name__ == "__main__":

@@ -19,6 +19,9 @@ import sys
 import tempfile
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import sample  # noqa: E402
+
 # Where the other tool's verdict is not followed: why.
 KNOWN = [re.compile(r"rether\.\d\.prop3"),      # there is a lasso, which replays
          re.compile(r"lifts\.[3-8]\.prop2")]     # no component of the whole product accepts
@@ -28,8 +31,8 @@ SHARED = Path(os.environ.get("CAIRN_SHARED", Path(__file__).resolve().parents[2]
 def ask(cairn, path, options, words):
     with tempfile.TemporaryDirectory() as folder:
         done = subprocess.run([cairn, "check", path, "--property", "acceptance", "--compiler", "tcc", "--json", "-",
-                               *["--max-states", str(options.most)] * ("symbolic" not in words), "--time", str(options.seconds), *words],
-                              cwd=folder, capture_output=True, text=True, errors="replace")
+                               *(["--time", str(options.seconds)] if "symbolic" in words else ["--max-states", str(options.most)]), *words],
+                              cwd=folder, capture_output=True, text=True, errors="replace", timeout=3600)
     return json.loads(done.stdout) if done.stdout.startswith("{") else {"verdict": done.stderr}
 
 
@@ -86,7 +89,7 @@ def main():
     print(f"{right} right, {wrong} wrong, {len(left_out)} left out: {' '.join(left_out)}")
     print(f"{sum(a.get('engine') == 'symbolic' and not a['limit'] for a in answers.known.values())} decided on sets")
     print(f"{len(known)} known to differ: {' '.join(known)}")
-    return 1 if wrong or not right else 0
+    return sample.conclude(right, wrong, len(left_out) + len(known), share=0.5)
 
 
 if __name__ == "__main__":

@@ -4,7 +4,8 @@
     verdicts.py --verdict BUILD/tests/ltl/verdict --source SOURCE_ROOT
 
 The formula is cut out of the model's text, so that our parser reads it and the model's own language only its
-expressions. The shared cases are left out, with a line that says so, where they are not at hand.
+expressions. The shared cases are skipped where they are absent. Those with fairness, which this search lacks, are
+named and left to promela/cases.py.
 """
 
 import argparse
@@ -14,6 +15,9 @@ import re
 import subprocess
 import sys
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import sample  # noqa: E402
 
 # (model, formula, verdict). Peterson: nobody has to want in, but who does gets in if the processes go on.
 OWN = [
@@ -38,9 +42,9 @@ def formula_of(text, name):
 def rows(shared):
     with open(shared / "cases" / "expected.tsv") as file:
         for row in csv.DictReader(file, delimiter="\t"):
-            if row["mode"].startswith("ltl:") and "fairness" not in row["options"]:
+            if row["mode"].startswith("ltl:"):
                 path = shared / "cases" / row["file"]
-                yield path, formula_of(path.read_text(), row["mode"][4:]), row["verdict"]
+                yield path, formula_of(path.read_text(), row["mode"][4:]), None if "fairness" in row["options"] else row["verdict"]
 
 
 def main():
@@ -53,16 +57,19 @@ def main():
     if (shared / "cases" / "expected.tsv").exists():
         cases += rows(shared)
     else:
-        print("the shared cases are not here: left out")
-    failed = 0
+        print(f"SKIP the shared cases: there is no {shared} (set CAIRN_SHARED)")
+    failed = left_out = 0
     for path, formula, verdict in cases:
+        if verdict is None:
+            print(f"left out: {path.name} with fairness")
+            left_out += 1
+            continue
         done = subprocess.run([options.verdict, str(path), formula], capture_output=True, text=True, timeout=120)
         said = done.stdout.split("\t")[0] if done.returncode == 0 else done.stderr
         if said != verdict:
             failed += 1
             print(f"{path.name}: {formula}\n  {said}, not {verdict}")
-    print(f"{len(cases)} formulas, {failed} failed")
-    return 1 if failed or not cases else 0
+    return sample.conclude(len(cases) - failed - left_out, failed, left_out, share=0.8)
 
 
 if __name__ == "__main__":

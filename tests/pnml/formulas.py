@@ -17,6 +17,7 @@ import sys
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from counts import wanted  # noqa: E402
 from reference import SHARED, arguments, read_table  # noqa: E402
+import sample  # noqa: E402
 
 NAMED = ("ReachabilityDeadlock", "OneSafe", "QuasiLiveness", "StableMarking", "Liveness")
 
@@ -27,6 +28,7 @@ def run(args, instance, path, examination, verdicts):
     query = examination if examination in NAMED else \
         os.path.join(SHARED, "models", "pnml", "mcc-props", instance, examination + ".xml")
     if examination not in NAMED and not os.path.exists(query):
+        print("left out: %s has no file for %s" % (instance, examination))
         count["left out"] = len(verdicts)
         return count, said
     command = [args.cairn, "check", path, "--queries", query, "--quiet", "--threads", args.threads]
@@ -83,8 +85,7 @@ def main():
     too_many = total["not answered"] > ltl // 100
     if too_many:
         print("FAIL %d of %d LTL formulas were not answered" % (total["not answered"], ltl))
-    print("%(same)d passed, %(differs)d failed, %(not answered)d not answered, %(left out)d left out" % total)
-    return 1 if total["differs"] or too_many or not total["same"] else 0
+    return sample.conclude(total["same"], total["differs"] + too_many, total["not answered"] + total["left out"], share=0.9)
 
 
 if __name__ == "__main__":

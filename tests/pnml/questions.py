@@ -42,7 +42,7 @@ def main():
         if got != want or args.verbose:
             print("%s %s: %s, expected %s" % ("ok" if got == want else "FAIL", name, got, want), flush=True)
     print("%d passed, %d failed" % (passed, failed))
-    return 1 if failed else 0
+    return 1 if failed or not passed else 0
 
 
 if __name__ == "__main__":

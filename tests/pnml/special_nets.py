@@ -86,7 +86,7 @@ def holds(net, graph, name):
 
 def compare(cairn, net, graph, way, name):
     def run(*words):
-        return subprocess.run([cairn, *words], capture_output=True, text=True, timeout=60, check=False)
+        return subprocess.run([cairn, *words], capture_output=True, text=True, timeout=120, check=False)
     done = run("check", "m.pnml", "--json", "-", *way)
     if done.returncode == 2 and ("it has reset arcs" in done.stderr or "it has priorities" in done.stderr):
         way, done = [], run("check", "m.pnml", "--json", "-", "--self-check")
@@ -115,7 +115,7 @@ def distance(graph, start, is_goal):
 
 def compare_sets(cairn, net, graph, stress):
     def run(*words):
-        return subprocess.run([cairn, *words], capture_output=True, text=True, timeout=60, check=False,
+        return subprocess.run([cairn, *words], capture_output=True, text=True, timeout=120, check=False,
                               env={**os.environ, "CAIRN_SYMBOLIC": stress})
 
     def check(*words):

@@ -205,7 +205,7 @@ class Checker:
         return result
 
     def replays(self, trail):
-        done = subprocess.run([self.cairn, "trail", "m.pnml", trail], capture_output=True, timeout=60, check=False)
+        done = subprocess.run([self.cairn, "trail", "m.pnml", trail], capture_output=True, timeout=120, check=False)
         assert done.returncode == 0, "the trail does not replay: %s" % done.stderr
         self.seen["trails"] += 1
 

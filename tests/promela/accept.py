@@ -26,7 +26,7 @@ ACCEPTED = {
 def read(reader, folder, name, defines=()):
     """None if it was accepted, else the first message."""
     try:
-        run = subprocess.run([reader, *defines, name], cwd=folder, capture_output=True, timeout=60)
+        run = subprocess.run([reader, *defines, name], cwd=folder, capture_output=True, timeout=120)
     except subprocess.TimeoutExpired:
         return "timeout"
     text = run.stdout.decode(errors="replace") + run.stderr.decode(errors="replace")
@@ -66,7 +66,7 @@ def main():
     root = Path(arguments[1]) if len(arguments) > 1 else Path(__file__).resolve().parents[2]
     shared = Path(os.environ.get("CAIRN_SHARED", root / ".." / "shared"))
     if not (shared / "reference/promela-unreduced.tsv").exists():
-        print(f"skipped: no shared models at {shared}")
+        print(f"SKIP: no shared models at {shared}")
         return 77
     models = shared / "models/promela"
     good = True

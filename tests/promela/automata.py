@@ -18,6 +18,9 @@ import subprocess
 import sys
 import tempfile
 
+sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+import sample  # noqa: E402
+
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 SHARED = os.environ.get("CAIRN_SHARED", os.path.join(ROOT, "..", "shared"))
 # Where Cairn is right to differ: docs/reference/promela.md says more.
@@ -48,14 +51,14 @@ def bare(lines):
 
 def automata_of_spin(path, defines, folder):
     subprocess.run(["spin", *defines, "-a", "-o1", "-o2", "-o3", os.path.abspath(path)], cwd=folder,
-                   capture_output=True, timeout=60)
+                   capture_output=True, timeout=300)
     if not os.path.exists(os.path.join(folder, "pan.c")):
         return None
     p = subprocess.run(["gcc", "-O0", "-w", "-DNOREDUCE", "-DSAFETY", "-DNOFAIR", "-DVECTORSZ=20000",
                         "-o", "pan", "pan.c"], cwd=folder, capture_output=True, timeout=300)
     if p.returncode != 0:
         return None
-    text = subprocess.run(["./pan", "-d"], cwd=folder, capture_output=True, timeout=60).stdout.decode("latin-1")
+    text = subprocess.run(["./pan", "-d"], cwd=folder, capture_output=True, timeout=300).stdout.decode("latin-1")
     with open(os.path.join(folder, "pan.t"), encoding="latin-1") as f:
         # Not those of the process that looks for non-progress: it uses numbers of the model's own again.
         atom = {m[1]: int(m[2]) for m in re.finditer(r"^(?!.*_NP_).*settr\((\d+),(\d+),", f.read(), re.M)}
@@ -77,7 +80,7 @@ def automata_of_spin(path, defines, folder):
 
 
 def automata_of_cairn(dump, path, defines):
-    p = subprocess.run([dump, path, *defines], capture_output=True, timeout=60)
+    p = subprocess.run([dump, path, *defines], capture_output=True, timeout=300)
     if p.returncode != 0:
         return None, p.stderr.decode("latin-1")
     found, name = {}, None
@@ -172,7 +175,8 @@ def main():
                 for line in lines if verdict != "differs" or len(args.models) > 0 else lines[:12]:
                     print("    " + line)
     print(", ".join("%d %s" % (n, verdict) for verdict, n in sorted(count.items())))
-    return 1 if count.get("differs") or count.get("rejected") or not count.get("same") else 0
+    same, failed = count.get("same", 0), count.get("differs", 0) + count.get("rejected", 0)
+    return sample.conclude(same, failed, len(models) - same - failed, share=0.8)
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@ come (--forget pseudo-root), in several orders: states visited, events, deadlock
 none be visited again. --self-check lists all states before each that is found: the one that it was found from must be
 among them, each must lead there, and they must be as many as are counted. With --store comback:backward states are
 found again by undoing events: the figures must be the same, too. All of that also with dead variables set to zero, and one way with merged steps. --turns: breadth-first with --forget pseudo-root, and of the other
-ways one for each model, by turns. What the model says that it cannot do is skipped.
+ways one for each model, by turns. What the model says that it cannot do is left out, except with --cases.
 """
 import argparse
 import concurrent.futures
@@ -23,6 +23,7 @@ sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import random_model  # noqa: E402
 from figures import complaints as contradictions  # noqa: E402
 from reference import SHARED, read_table  # noqa: E402
+import sample  # noqa: E402
 
 REDUCE = ["--reduce", "dead"]
 # Small models, the states of each, how many keep a counter for a state before them that is never reached, and of how
@@ -96,6 +97,7 @@ def differences(args, path, plain, reduce, ways):
         check = ["--self-check"] if words[1] == "pseudo-root" and order == "bfs" else []
         answer = ask(args, path, "--order", order, *words, *check, *reduce)
         if answer is None:
+            found += ["%s %s: refused" % (order, " ".join([*words, *reduce]))] * args.cases
             continue
         if isinstance(answer, str) or answer.get("limit"):
             found.append("%s %s: %s" % (order, " ".join([*words, *reduce]), answer if isinstance(answer, str) else answer["limit"]))
@@ -118,7 +120,7 @@ def compare(args, path, name, turn=0):
     if isinstance(plain, str):
         return name, "failed", [plain], None
     if plain is None or plain.get("limit"):
-        return name, "skipped", [], None
+        return name, "left out", [], None
     found, full = differences(args, path, plain, [], ways_of(args, turn))
     dead = ask(args, path, *REDUCE)
     if isinstance(dead, dict) and not dead.get("limit"):
@@ -191,18 +193,18 @@ def main():
     if args.shared and not os.path.isdir(os.path.join(SHARED, "reference")):
         print("SKIPPED: there is no %s (set CAIRN_SHARED)" % SHARED)
         return 77
-    count, worst = {"passed": 0, "failed": 0, "refused": 0, "skipped": 0}, 0
+    count, worst = {"passed": 0, "failed": 0, "refused": 0, "left out": 0}, 0
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         for name, how, found, full in pool.map(lambda task: task[0](args, task[1]), tasks(args)):
             count[how] += 1
             worst += full is not None and full > 0.1
-            if args.verbose:
+            if args.verbose or (how != "passed" and (args.cases or args.shared)):
                 print("%s %s %s" % (how, name, full), flush=True)
             for sentence in found:
                 print("%s: %s" % (name, sentence))
-    print("%s; %d keep a tenth or more of their states for numbers that cannot be told" %
-          (", ".join("%d %s" % (n, how) for how, n in count.items()), worst))
-    return 1 if count["failed"] or not count["passed"] else 0
+    print("%d keep a tenth or more of their states for numbers that cannot be told" % worst)
+    return sample.conclude(count["passed"], count["failed"], count["refused"] + count["left out"],
+                           share=1 if args.cases else 0.9 if args.shared else 0.6, slack=0 if args.cases else 2)
 
 
 if __name__ == "__main__":

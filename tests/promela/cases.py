@@ -78,10 +78,9 @@ def complaints(cairn, row, options):
         yield "%s, not %s: %s" % (got, row["verdict"], (answer.get("error") or p.stderr or answer))
     if row["states"]:
         _, answer = ask(cairn, path, [*options, "--keep-going"])
-        if answer:
-            got = answer["states"]["stored"], (answer["events"] or 0) + 1
-            if got != (int(row["states"]), int(row["transitions"])):
-                yield "%d states and %d transitions, not %s and %s" % (*got, row["states"], row["transitions"])
+        got = answer["states"]["stored"], (answer["events"] or 0) + 1
+        if got != (int(row["states"]), int(row["transitions"])):
+            yield "%d states and %d transitions, not %s and %s" % (*got, row["states"], row["transitions"])
 
 
 def run_row(cairn, row, with_cc):
@@ -109,17 +108,16 @@ def main():
         print("SKIPPED: there is no %s (set CAIRN_SHARED)" % SHARED)
         return 77
     rows = [r for r in read_cases() if not args.cases or any(c in r["file"] for c in args.cases)]
-    chosen = rows
     with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor(2) as pool:
         os.environ["XDG_CACHE_HOME"] = cache
         has_cc = shutil.which("cc") is not None
-        results = list(pool.map(lambda i: run_row(os.path.abspath(args.cairn), chosen[i], has_cc and i % args.cc_every == 0),
-                                range(len(chosen))))
+        results = list(pool.map(lambda i: run_row(os.path.abspath(args.cairn), rows[i], has_cc and i % args.cc_every == 0),
+                                range(len(rows))))
     for _, wrong in results:
         for line in wrong:
             print("FAIL", line)
     failed = sum(len(wrong) for _, wrong in results)
-    print("%d passed, %d failed, %d skipped" % (sum(n for n, _ in results), failed, len(rows) - len(chosen)))
+    print("%d passed, %d failed" % (sum(n for n, _ in results), failed))
     return 1 if failed or not any(n for n, _ in results) else 0
 
 

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 """Compares claims, labels and non-progress cycles of real Promela models with Spin's own runs.
 
-    claims.py [--cairn PROGRAM] [--most STATES] [--cycles ndfs,scc,owcty] [--verbose] [MODEL…]
+    claims.py [--cairn PROGRAM] [--most STATES] [--cycles ndfs,scc,owcty] [MODEL…]
 
 Every complete row of reference/promela-spin.tsv in the modes claim, np and accept without reductions: whether there is
 an error, for each engine of cycles; and, where all states were visited, the claim is not made of a formula and
 there is no error, the stored states. Those of formulas differ, for the automata do, and so do those of searches that
-go on after a cycle. Skipped, and named: rows whose run of Spin ended early (kind "runtime: …").
+go on after a cycle. Left out, and named: rows whose run of Spin ended early (kind "runtime: …").
 """
 import json
 import os
@@ -16,6 +16,7 @@ import sys
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
 from reference import SHARED, arguments, read_table  # noqa: E402
+import sample  # noqa: E402
 
 
 def words_of(row):
@@ -54,21 +55,19 @@ def main():
     rows = [r for r in read_table("promela-spin.tsv") if r["status"] == "complete" and r["variant"] == "full-o123" and
             (r["mode"].startswith("claim:") or r["mode"] in ("np", "accept")) and int(r["states_stored"]) <= args.most and
             (not args.models or any(m in r["file"] for m in args.models))]
-    passed = failed = skipped = 0
+    passed = failed = left_out = 0
     for row in sorted(rows, key=lambda r: int(r["states_stored"])):
         for engine in args.cycles.split(","):
             if row["first_error_kind"].startswith("runtime:"):
-                skipped += 1
-                if args.verbose:
-                    print("skipped", row["file"], row["mode"], row["first_error_kind"])
+                left_out += 1
+                print("left out:", row["file"], row["mode"], row["first_error_kind"])
             else:
                 wrong = complaint(args, row, engine)
                 passed += wrong is None
                 failed += wrong is not None
                 if wrong is not None:
                     print("FAIL", row["file"], row["mode"], row["search"], engine + ":", wrong)
-    print("%d passed, %d failed, %d skipped" % (passed, failed, skipped))
-    return 1 if failed or not passed else 0
+    return sample.conclude(passed, failed, left_out, share=0.85)
 
 
 if __name__ == "__main__":

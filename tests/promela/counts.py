@@ -8,7 +8,7 @@
 Every row of reference/promela-unreduced.tsv: stored states, and transitions (events + 1,
 for Spin counts reaching the initial state), for every order, store and compiler, all
 errors passed over. Where the table of Spin's own runs knows only one kind of error, it must be
-the first one of a depth-first search. Skipped, and named: models
+the first one of a depth-first search. Left out, and named: models
 rows whose run of Spin ended early (kind "runtime: …"), and those of KNOWN below. The largest come last.
 The tables and models are in the
 folder CAIRN_SHARED (default ../shared beside the sources); without it everything is
@@ -25,6 +25,7 @@ import tempfile
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
 from reference import SHARED, arguments, read_table  # noqa: E402
+import sample  # noqa: E402
 
 # Where Cairn is right to differ; docs/reference/promela.md says more.
 INDEX = "an index out of range ends the branch; Spin goes on with element 0, and its search ends early"
@@ -33,18 +34,18 @@ KINDS = {"assertion": "assertion", "invalid end state": "invalid-end-state"}
 
 
 def run(args, row, order, store, compiler):
-    """(verdict, sentence): same, differs or skipped."""
+    """(verdict, sentence): same, differs or left out."""
     path = os.path.join(SHARED, "models", "promela", row["file"])
     if row["first_error_kind"].startswith("runtime:"):
-        return "skipped", row["first_error_kind"]
+        return "left out", row["first_error_kind"]
     if row["file"] in KNOWN:
-        return "skipped", "known to differ: " + KNOWN[row["file"]]
+        return "left out", "known to differ: " + KNOWN[row["file"]]
     command = [args.cairn, "check", path, *row["defines"].split(), "--allow-c", "--property", "safety", "--keep-going", "--order", order, "--store", store,
                *(["--memory", args.memory] if args.memory else []), "--compiler", compiler, "--trail", os.devnull, "--json", "-"]
     threads = ["--threads", args.threads] if order == "bfs" else []
     p = subprocess.run(command + threads, capture_output=True, text=True, errors="replace", timeout=3600)
     if p.returncode == 2 and "--threads needs a thread-safe model" in p.stderr:
-        return "skipped", "embedded C runs on one thread"
+        return "left out", "embedded C runs on one thread"
     if p.returncode not in (0, 1, 3) or "{" not in p.stdout:
         return "differs", "exit status %d: %s" % (p.returncode, (p.stderr or p.stdout).strip()[:400])
     answer = json.loads(p.stdout[p.stdout.index("{"):])
@@ -81,7 +82,7 @@ def plan(args):
 def main():
     args = arguments("models", least=0, most=None, orders="bfs,dfs", stores="auto", compilers="tcc", memory=None, jobs=2,
                      threads="1")
-    count, named = {"same": 0, "differs": 0, "skipped": 0}, set()
+    count, named = {"same": 0, "differs": 0, "left out": 0}, set()
     with tempfile.TemporaryDirectory() as cache, concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
         os.environ["XDG_CACHE_HOME"] = cache
         runs = list(plan(args))
@@ -91,13 +92,12 @@ def main():
             count[verdict] += 1
             if verdict == "differs":
                 print("FAIL %s %s %s %s: %s" % (name, order, store, compiler, why), flush=True)
-            elif verdict == "skipped" and name not in named:
+            elif verdict == "left out" and name not in named:
                 named.add(name)
-                print("SKIP %s: %s" % (name, why), flush=True)
+                print("left out: %s: %s" % (name, why), flush=True)
             elif args.verbose:
                 print("%s %s %s %s %s" % (verdict, name, order, store, compiler), flush=True)
-    print("%(same)d passed, %(differs)d failed, %(skipped)d skipped" % count)
-    return 1 if count["differs"] or not count["same"] else 0
+    return sample.conclude(count["same"], count["differs"], count["left out"], share=0.9)
 
 
 if __name__ == "__main__":

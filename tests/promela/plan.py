@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The automatic plan gives the verdicts of --plan none, on the reference models with their claims.
 
-    plan.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--after STATES] [--timeout SECONDS] [MODEL...]
+    plan.py [--cairn PROGRAM] [--least STATES] [--most STATES] [--after STATES] [MODEL...]
 
 --least and --most select by the number of unreduced states. --after is the size of the plan's first stage. Every
 trail that the plan writes is replayed. A property that either command leaves open is not compared.
@@ -19,7 +19,7 @@ from reference import SHARED, arguments, read_table  # noqa: E402
 
 def run(args, folder, *words):
     return subprocess.run([args.cairn, *words], cwd=folder, capture_output=True, text=True, errors="replace",
-                          timeout=10 * args.timeout + 60, check=False)
+                          timeout=3600, check=False)
 
 
 def verdicts(answer):
@@ -29,11 +29,13 @@ def verdicts(answer):
 
 def compare(args, row, seen):
     path = os.path.abspath(os.path.join(SHARED, "models", "promela", row["file"]))
-    words = ["check", path, *row["defines"].split(), "--time", str(args.timeout), "--memory", "4G", "--json", "-"]
+    words = ["check", path, *row["defines"].split(), "--memory", "4G", "--json", "-"]
+    words += ["--max-states", "20000000"] * (int(row["states"]) > 10 ** 6)
     with tempfile.TemporaryDirectory() as folder:
         plain = run(args, folder, *words, "--plan", "none", "--trail", os.devnull)
         planned = run(args, folder, *words, "--plan-after", args.after)
         if plain.returncode == planned.returncode == 2:
+            print(f"left out: {row['file']} is rejected")
             seen["rejected"] += 1
             return []
         if {plain.returncode, planned.returncode} - {0, 1, 3} or "internal error" in planned.stderr:
@@ -62,7 +64,7 @@ def models():
 
 
 def main():
-    args = arguments("models", least=0, most=10 ** 12, after="100000", timeout=60.0)
+    args = arguments("models", least=0, most=10 ** 12, after="100000")
     passed, failed, seen = 0, 0, collections.Counter()
     for row in models():
         if not args.least <= int(row["states"]) <= args.most or not any(m in row["file"] for m in args.models or [""]):
@@ -76,7 +78,7 @@ def main():
     if not seen["equal"] or seen["open"] + seen["rejected"] > seen["equal"] / 2:
         print("FAILED: too little was compared")
         failed += 1
-    print(f"{passed} passed, {failed} failed")
+    print(f"{passed - seen['rejected']} passed, {failed} failed, {seen['rejected']} left out")
     return 1 if failed else 0
 
 

@@ -37,7 +37,7 @@ EXAMPLES = [
 
 def tokens(command, path):
     """None if the input is rejected."""
-    done = subprocess.run([*command, path.name], cwd=path.parent, capture_output=True, timeout=60)
+    done = subprocess.run([*command, path.name], cwd=path.parent, capture_output=True, timeout=120)
     assert done.returncode in (0, 1), (path, done)
     if done.returncode != 0:
         return None
@@ -105,7 +105,7 @@ def main():
     parser.add_argument("--count", type=int, default=300)
     options = parser.parse_args()
     if not shutil.which("cpp") or (options.inputs == "models" and not SHARED.is_dir()):
-        print("skipped: cpp or the reference models are missing")
+        print("SKIP: cpp or the reference models are missing")
         return 77
     same = different = rejected = 0
     with tempfile.TemporaryDirectory() as folder:

@@ -4,9 +4,10 @@
     stuck.py [--cairn PROGRAM] [--count N] [--first SEED]
 
 The states where `--invariant '!timeout'` fails are counted, and so are those of the graph from which nothing leads on. Models that are too
-large, or have errors of their own, do not count.
+large, or have errors of their own, are left out.
 """
 import argparse
+import itertools
 import json
 import os
 import re
@@ -16,6 +17,8 @@ import tempfile
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import random_model  # noqa: E402
+sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+import sample  # noqa: E402
 
 MOST = "20000"
 
@@ -30,8 +33,6 @@ def errors(cairn, folder, *words):
 def compare(cairn, folder, seed):
     """Whether the two numbers are the same, or None; and the number."""
     text = random_model.Model(seed).text()
-    if "timeout" in text:
-        return None, 0
     with open(os.path.join(folder, "m.pml"), "w", encoding="ascii") as f:
         f.write(text)
     found = errors(cairn, folder, "--invariant", "!timeout")
@@ -39,8 +40,7 @@ def compare(cairn, folder, seed):
         return None, 0
     graph = subprocess.run([cairn, "graph", "m.pml", "--format", "aut"], cwd=folder, capture_output=True, text=True, timeout=120)
     head = re.match(r"des \(\d+, *\d+, *(\d+)\)", graph.stdout)
-    if head is None:
-        return None, 0
+    assert head, "seed %d: no graph: %s" % (seed, graph.stderr)
     stuck = int(head[1]) - len(set(re.findall(r"^\((\d+),", graph.stdout, re.MULTILINE)))
     if stuck != found:
         print("FAIL seed %d: timeout in %d states, %d without an event" % (seed, found, stuck))
@@ -55,13 +55,14 @@ def main():
     args = parser.parse_args()
     same = differ = stuck = 0
     with tempfile.TemporaryDirectory() as folder:
-        for seed in range(args.first, args.first + args.count):
+        seeds = (seed for seed in itertools.count(args.first) if "timeout" not in random_model.Model(seed).text())
+        for seed in itertools.islice(seeds, args.count):
             fine, n = compare(os.path.abspath(args.cairn), folder, seed)
             same += fine is True
             differ += fine is False
             stuck += n
-    print("%d same, %d differ, %d states without an event" % (same, differ, stuck))
-    return 1 if differ or not stuck else 0
+    print("%d states without an event" % stuck)
+    return sample.conclude(same, differ, args.count - same - differ, share=0.5, slack=2) or not stuck
 
 
 if __name__ == "__main__":

@@ -28,8 +28,7 @@ def search(cairn, folder, *options):
     """Returns the JSON result and the messages. Only --max-states or an endless sequence may leave it inconclusive."""
     for trail in glob.glob(os.path.join(folder, "*.trail")):
         os.remove(trail)
-    done = run(cairn, folder, (0, 1, 3), "check", model_in(folder), "--time", "60", "--json", "-", "--compiler", "tcc",
-               *options)
+    done = run(cairn, folder, (0, 1, 3), "check", model_in(folder), "--json", "-", "--compiler", "tcc", *options)
     if done.returncode == 3 and "--max-states" not in options and "atomic sequence forever" not in done.stdout:
         raise Failure(f"{' '.join(options)}: inconclusive\n{done.stderr}")
     if not done.stdout:

@@ -25,6 +25,7 @@ import tempfile
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 from figures import complaints as contradictions  # noqa: E402
 from reference import ROOT, SHARED, read_table  # noqa: E402
+import sample  # noqa: E402
 
 ORDERS = ["bfs", "dfs", "bbfs:40", "alt:3,5", "random"]
 STORES = ["full", "tree", "collapse", "auto"]
@@ -148,22 +149,24 @@ def main():
     args = parser.parse_args()
     args.cairn = os.path.abspath(args.cairn)
     if not os.path.isdir(SHARED):
-        print("0 passed, 0 failed, all skipped: no models at " + SHARED)
+        print("SKIP: no models at " + SHARED)
         return 77
-    passed = failed = skipped = turn = 0
+    passed = failed = left_out = turn = 0
     refused, gave_up = {}, dict.fromkeys(GAVE_UP, 0)
     with tempfile.TemporaryDirectory() as cache:
         os.environ["XDG_CACHE_HOME"] = cache
         for name, model, states in models(args):
             if args.models and not any(m in name for m in args.models):
                 continue
+            model = [*model, "--property", "safety"]  # most ways cannot check claims
             plain = ask(args, model, ["--order", "bfs", "--store", "full"])
             if "broken" in plain:
                 failed += 1
                 print("FAIL %s: %s" % (name, plain["broken"]), flush=True)
                 continue
             if "verdict" not in plain or plain["limit"] is not None:
-                skipped += 1
+                print("left out: %s: %s" % (name, plain.get("refused") or plain["limit"]))
+                left_out += args.ways or len(list(ways(states)))
                 continue
             all_ways = list(ways(plain["states"]["stored"]))
             count = args.ways or len(all_ways)
@@ -187,8 +190,7 @@ def main():
         if passed + failed >= 200 and count > GAVE_UP[how] * (passed + failed):
             failed += 1
             print("FAIL: that is more than %d %%" % (100 * GAVE_UP[how]))
-    print("%d passed, %d failed, %d skipped" % (passed, failed, skipped))
-    return 1 if failed or not passed else 0
+    return sample.conclude(passed, failed, left_out, share=0.9)
 
 
 if __name__ == "__main__":

@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
 """--forget pseudo-root on real models, against the search that forgets nothing.
 
-    once.py [--cairn PROGRAM] [--dve STATES] [--nets N] [--promela N] [--limits] [--orders LIST] [--time SECONDS]
+    once.py [--cairn PROGRAM] [--dve STATES] [--nets N] [--promela N] [--limits] [--orders LIST]
             [--pilot] [--reduce LIST] [--table FILE] [MODEL…]
 
 All BEEM models of at most --dve states, the --nets smallest nets, and the --promela smallest models in Promela,
 each in every order: the states visited must be exactly those of the full search, each once; events, deadlocks and
 errors must be the same. --limits: then again with room for 50, 30 and 10 % of the most states that were stored;
 a search that ends must have the same verdict and at least as many visits and deadlocks, exactly as many if it did not go
-on as state caching; one that gives up must say why. Searches that take longer than --time (60) fail unless --limits restricts their room. What
+on as state caching; one that gives up must say why. Searches that visit 100 times as many states as there are fail unless --limits restricts their room. What
 the program refuses is counted by its words. --pilot: all with pseudo-root:pilot.
 --reduce: both searches with these reductions and in the same order (so not in best:pseudo-root);
 with por take orders other than bfs and dfs, which choose
@@ -23,6 +23,7 @@ import sys
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import models as reference  # noqa: E402
 from reference import ROOT, SHARED, read_table  # noqa: E402
+import sample  # noqa: E402
 
 ORDERS = "bfs dfs bbfs:16 alt:2,2 random best:pseudo-root"
 SHARES = (50, 30, 10)
@@ -69,7 +70,8 @@ class Run:
     def search(self, name, words, plain, order, size=None):
         """The answer, or None; counts what came of it."""
         forget = "pseudo-root" + (":pilot" if self.args.pilot else "") + ("" if size is None else ",size=%d" % size)
-        got = reference.ask(self.args, words, [*PLAIN, "--time", str(self.args.time), "--order", order, "--forget", forget])
+        bound = ["--max-visits", str(100 * plain["states"]["stored"])]
+        got = reference.ask(self.args, words, [*PLAIN, *bound, "--order", order, "--forget", forget])
         key = "limited" if size else "whole"
         if "refused" in got:
             self.refused[got["refused"]] += 1
@@ -77,11 +79,10 @@ class Run:
         if "broken" in got:
             wrong = [got["broken"]]
         elif got["limit"] is not None:
-            cut = "time" in got["limit"]
             wrong = [] if got["verdict"] == "inconclusive" and size else ["%s: %s" % (got["verdict"], got["limit"])]
             if plain["errors"] and got["verdict"] == "violated" and size:
                 wrong = []
-            key += ", cut short" if cut else ", gave up"
+            key += ", gave up"
         else:
             wrong = differences(plain, got, size is not None)
         for w in wrong:
@@ -97,13 +98,16 @@ class Run:
     def model(self, name, words):
         plain = reference.ask(self.args, words, PLAIN)
         if "verdict" not in plain or plain["limit"] is not None:
-            self.count["models passed over"] += 1
+            print("FAIL %s: the plain search has no answer: %s" % (name, plain.get("limit") or plain))
+            self.count["failed"] += 1
             return
         self.count["models"] += 1
         for order in self.args.orders.split():
             if self.args.reduce:
                 plain = reference.ask(self.args, words, [*PLAIN, "--order", order])
                 if "verdict" not in plain:
+                    self.refused[str(plain)] += 1
+                    self.count["failed"] += "broken" in plain
                     continue
             got = self.search(name, words, plain, order)
             for share in SHARES if self.args.limits and got is not None else ():
@@ -120,13 +124,12 @@ def main():
     parser.add_argument("--limits", action="store_true")
     parser.add_argument("--pilot", action="store_true")
     parser.add_argument("--reduce")
-    parser.add_argument("--time", type=int, default=60)
     parser.add_argument("--table")
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     args.cairn, args.promela = os.path.abspath(args.cairn), 50000 if args.most_promela else -1
     if not os.path.isdir(SHARED):
-        print("skipped: no models at " + SHARED)
+        print("SKIP: no models at " + SHARED)
         return 77
     run = Run(args)
     for name, words in chosen(args):
@@ -134,7 +137,7 @@ def main():
     for message, n in run.refused.items():
         print("refused %d times: %s" % (n, message))
     print(", ".join("%d %s" % (n, what) for what, n in sorted(run.count.items())))
-    return 1 if run.count["failed"] or not run.count["whole"] else 0
+    return sample.conclude(run.count["whole"], run.count["failed"], run.refused.total(), share=0.9)
 
 
 if __name__ == "__main__":

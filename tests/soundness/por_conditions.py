@@ -18,6 +18,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from por import options_of  # noqa: E402
 from reference import SHARED, read_table  # noqa: E402
+import sample  # noqa: E402
 
 PROMELA = ["--property", "safety,acceptance,progress"]
 PROPERTIES = {".dve": ["--property", "safety", "--ltl", "<> (1 == 0)"], ".pnml": []}
@@ -43,12 +44,13 @@ def reference_models():
 def check(args, file, options):
     """Returns the outcome, and how many searches and reduced sets were tested."""
     command = [args.cairn, "check", str(file), *options, *PROPERTIES.get(file.suffix, PROMELA), "--keep-going",
-               "--max-states", str(args.states), "--memory", "3G", "--time", "900", "--trail", os.devnull]
+               "--max-states", str(args.states), "--memory", "3G", "--trail", os.devnull]
     done = subprocess.run([*command, "--check", "por", "--threads", str(args.threads)], capture_output=True, text=True,
-                          errors="replace", check=False)
-    if done.returncode == 2 and subprocess.run(command, capture_output=True, check=False).returncode == 2:
+                          errors="replace", timeout=900)
+    if done.returncode == 2 and subprocess.run(command, capture_output=True, timeout=900).returncode == 2:
+        print(f"left out: {file} is rejected")
         return "rejected", 0, 0
-    gave_up = re.search("time limit|memory ran out while", done.stdout)
+    gave_up = "memory ran out while" in done.stdout
     if done.returncode not in (0, 1, 3) or "internal error" in done.stderr or gave_up:
         print(f"FAIL {file}: status {done.returncode}\n{done.stdout[:200]}\n{done.stderr[-1500:]}", flush=True)
         return "failed", 0, 0
@@ -74,8 +76,8 @@ def main():
     outcomes = collections.Counter(outcome for outcome, _, _ in results)
     print(f"{sum(r[2] for r in results)} reduced sets in {sum(r[1] for r in results)} searches; "
           f"{outcomes['not reduced']} models were not reduced, and {outcomes['rejected']} rejected")
-    print(f"{outcomes['passed']} passed, {outcomes['failed']} failed")
-    return 0 if outcomes["passed"] > 0 and outcomes["failed"] == 0 else 1
+    left_out = outcomes["not reduced"] + outcomes["rejected"]
+    return sample.conclude(outcomes["passed"], outcomes["failed"], left_out, share=0.5)
 
 
 if __name__ == "__main__":

@@ -53,7 +53,8 @@ def differences(cairn, model, names, order, asked):
     words = ["--order", order, "--claim", "none", *asked]
     full, wrong = answer(cairn, model, *words)
     if full["verdict"] == "rejected":
-        return wrong
+        with open(model, encoding="utf-8", errors="replace") as f:
+            return wrong + [model + " is rejected"] * ("// expect: rejected" not in f.read())
     for name in names:
         got, alone = answer(cairn, model, "--store", name + PARAMETER.get(name, ""), *words)
         wrong += alone
